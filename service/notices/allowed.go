@@ -12,8 +12,8 @@ import (
 	"gongdi/service/support/identity"
 )
 
-// Allowed names what the caller may do with a notice now, by the names of the
-// calls. Whoever only reads it, since it reaches their area, can post its sheet.
+// Allowed returns the names of the actions that the caller may take on a notice now; the names are those of the
+// endpoints. Staff who can only read the notice, because it reaches their area, may still record a posting (现场张贴).
 func (s *Service) Allowed(ctx context.Context, caller model.Caller, n *model.Notice) ([]string, error) {
 	draft := func() error { return refuseUnlessDraft(n) }
 	step := func(name string, refuse func() error) identity.Step {
@@ -63,7 +63,8 @@ func refuseUnlessShown(n *model.Notice, now time.Time) error {
 	return refuseUnlessPublished(n)
 }
 
-// refuseReview keeps who wrote a draft, or a material edit, from reviewing it.
+// refuseReview returns an error unless the caller may review the notice's draft or pending revision. The author of
+// either may not review it.
 func (s *Service) refuseReview(tx *gorm.DB, caller model.Caller, n *model.Notice) error {
 	if n.Stage != model.NoticePublished {
 		if err := refuseUnlessDraft(n); err != nil {

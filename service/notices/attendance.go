@@ -19,7 +19,7 @@ import (
 	"gongdi/service/registry"
 )
 
-// What is refused of somebody who signs in.
+// Errors that reject a resident's sign-in (签到) at a meeting.
 var (
 	ErrCodeWrong    = fault.New(fault.Invalid, "sign_in_code_wrong", "没有这个签到码，请看清会场的签到码后重试")
 	ErrNotInvited   = fault.New(fault.Forbidden, "not_invited", "这次会议没有请您家，请在纸质签到表上签到")
@@ -31,8 +31,8 @@ const (
 	bindingName  vault.Field = "binding.name"
 )
 
-// SignIn notes, by the code that hangs in the room, that a resident came. A
-// second time changes nothing.
+// SignIn records a resident's attendance at a meeting, by the sign-in code displayed in the room. Signing in again
+// changes nothing.
 func (s *Service) SignIn(ctx context.Context, caller model.Caller, code string) (*model.Meeting, error) {
 	code = strings.ToUpper(strings.NewReplacer(" ", "", "-", "").Replace(code))
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*model.Meeting, error) {
@@ -80,11 +80,10 @@ func (s *Service) recordAttendance(tx *gorm.DB, m *model.Meeting, residentID str
 	return nil
 }
 
-// Signature is a line of the paper on which people sign in.
+// Signature is one line of a meeting's paper sign-in sheet (签到表).
 type Signature struct{ Name, PropertyID string }
 
-// NoteAttendance copies the sheet of paper on which people signed in, with a
-// scan of it.
+// NoteAttendance records the attendees from a meeting's paper sign-in sheet, and attaches scans of the sheet.
 func (s *Service) NoteAttendance(ctx context.Context, caller model.Caller, m *model.Meeting, signed []Signature,
 	scans []string) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
@@ -129,10 +128,10 @@ func (s *Service) NoteAttendance(ctx context.Context, caller model.Caller, m *mo
 	})
 }
 
-// AttendancePapers is what the scans of a meeting's sheets belong to.
+// AttendancePapers returns the owner reference to which the scans of a meeting's sign-in sheets are attached.
 func AttendancePapers(id string) model.About { return model.About{Type: "meeting", ID: id} }
 
-// Attended is somebody who came, readable.
+// Attended is an attendee of a meeting, with the decrypted name and the label of the home.
 type Attended struct {
 	model.Attendee
 	Who, Label string
@@ -156,7 +155,7 @@ func (s *Service) AttendanceOf(ctx context.Context, meetingID string, l Listing)
 	return rows, total, nil
 }
 
-// AttendanceCount is how many came: what other residents may know.
+// AttendanceCount returns the number of a meeting's attendees. Other residents may see only this number.
 func (s *Service) AttendanceCount(ctx context.Context, meetingID string) (count int64, err error) {
 	if err := s.DB.Read(ctx).Raw("SELECT COUNT(*) FROM meeting_attendees WHERE meeting_id = ?",
 		meetingID).Scan(&count).Error; err != nil {
@@ -165,12 +164,12 @@ func (s *Service) AttendanceCount(ctx context.Context, meetingID string) (count 
 	return count, nil
 }
 
-// A meeting is there for residents once its notice was shown.
+// meetingsForHomes selects the meetings of some audiences that residents may see: those whose notice has been shown.
 const meetingsForHomes = `FROM meetings WHERE audience_id IN ? AND EXISTS (SELECT 1 FROM notices n
 WHERE n.id = notice_id
 AND n.published_at <= ? AND (n.withdrawn_at IS NULL OR n.withdrawn_at >= n.published_at))`
 
-// MeetingsForResident lists the meetings for one's own homes, the latest first.
+// MeetingsForResident lists the meetings to which the caller's homes are invited, the latest first.
 func (s *Service) MeetingsForResident(ctx context.Context, caller model.Caller,
 	l Listing) ([]model.Meeting, int64, error) {
 	audiences, err := s.audiencesOf(s.DB.Read(ctx), caller.ID)
@@ -180,7 +179,8 @@ func (s *Service) MeetingsForResident(ctx context.Context, caller model.Caller,
 	return s.listMeetings(ctx, meetingsForHomes, []any{audiences, s.Now()}, l)
 }
 
-// SeesMeeting is a meeting for one of a resident's homes.
+// SeesMeeting returns a meeting if one of the resident's homes is invited and its notice has been shown. Otherwise it
+// returns fault.ErrNotFound.
 func (s *Service) SeesMeeting(ctx context.Context, caller model.Caller, id string) (*model.Meeting, error) {
 	m, err := readMeeting(s.DB.Read(ctx), meetingByID, id)
 	if err != nil {
@@ -200,7 +200,7 @@ func (s *Service) SeesMeeting(ctx context.Context, caller model.Caller, id strin
 	return m, nil
 }
 
-// CameTo reports when a resident signed in; nil for not at all.
+// CameTo returns when a resident signed in to a meeting, or nil if they did not.
 func (s *Service) CameTo(ctx context.Context, residentID, meetingID string) (*time.Time, error) {
 	var rows []model.Attendee
 	err := s.DB.Read(ctx).Raw("SELECT * FROM meeting_attendees WHERE meeting_id = ? AND attendee = ?", meetingID,

@@ -9,7 +9,7 @@ import (
 	"gongdi/service/support/identity"
 )
 
-// Audience is whom a notice would reach, and how it would be signed.
+// Audience is a preview of the homes that a notice would reach (范围), and of the office that would issue it.
 type Audience struct {
 	Label     string `json:"label"`
 	Homes     int64  `json:"homes" doc:"without parking spaces and storage rooms"`
@@ -25,7 +25,8 @@ type Audience struct {
 const countAudience = `SELECT COUNT(*), COALESCE(SUM(EXISTS (SELECT 1 FROM ` + registry.ActiveBindings +
 	" b WHERE b.property_id = p.id)), 0) " + registry.HomesJoined + "WHERE ? AND ? AND " + registry.NotAccessory
 
-// DescribeAudience returns a place in the caller's area, or some buildings of it.
+// DescribeAudience returns the preview of a notice's audience: a place in the caller's area, optionally limited to some
+// of its buildings.
 func (s *Service) DescribeAudience(ctx context.Context, caller model.Caller, kind model.AudienceType, id string,
 	buildings []string) (a Audience, _ error) {
 	db := s.DB.Read(ctx)

@@ -17,8 +17,8 @@ import (
 const chosenBuildings = `SELECT b.id, b.label, e.name AS estate FROM buildings b JOIN estates e ON e.id = b.estate_id
 WHERE e.id = ? AND b.id IN ? ORDER BY b.sort_key`
 
-// narrowToBuildings limits a notice to some buildings of its estate, and names them in its label. A notice that a
-// gate or a meeting reads cannot be limited, since it would pass for one to the whole estate.
+// narrowToBuildings limits a notice to some buildings of its estate, and names them in its audience label. A notice on
+// which a project's gate (关口) or a meeting relies cannot be limited, since it would pass for one to the whole estate.
 func narrowToBuildings(db *gorm.DB, n *model.Notice, ids []string) error {
 	const location = "body.building_ids"
 	ids = slices.Compact(slices.Sorted(slices.Values(ids)))
@@ -48,11 +48,12 @@ func narrowToBuildings(db *gorm.DB, n *model.Notice, ids []string) error {
 	return nil
 }
 
-// toAudiences is the condition that a notice is for one of some places. It takes their ids twice.
+// toAudiences is the SQL condition that a notice is addressed to one of some places. It takes the list of place IDs
+// twice.
 const toAudiences = `audience_id IN ? AND (notices.buildings = ''
 OR EXISTS (SELECT 1 FROM buildings own WHERE own.id IN ? AND INSTR(notices.buildings, own.id) > 0))`
 
-// homesOf is the condition that a notice is for the home p of the estate e.
+// homesOf returns the SQL condition that the home p of the estate e is in the notice's audience.
 func homesOf(n *model.Notice) clause.Expr {
 	if n.Buildings == "" {
 		return gorm.Expr(registry.InAudience[n.AudienceType], n.AudienceID)

@@ -15,16 +15,16 @@ import (
 	"gongdi/service/document"
 )
 
-// Warning says that something of a notice will not reach its reader as it was meant.
+// Warning describes a problem in a notice that could keep readers from seeing or understanding it as intended.
 type Warning struct{ Code, Message string }
 
 var (
 	relativeDate = regexp.MustCompile(`[今明后昨]天|[本下]周|今明两[天日]|[今明昨](?:[日早晨晚夜]|[上中下]午)`)
-	// noDate are words in which 明 or 今 only seems to begin one: 注明日期, 楼道照明晚上关闭.
+	// noDate matches phrases in which 明 or 今 only seems to begin a relative date, such as 注明日期 or 楼道照明晚上关闭.
 	noDate = regexp.MustCompile(`[注写标载列证声照文透清]明|说明[日早晨晚夜上中下]|明日期|今日头条`)
 )
 
-// templateBlank is a place that the console's templates leave to the writer, such as 【请填写：停水原因】.
+// templateBlank matches a placeholder that the console's templates leave for the writer to fill in, such as 【请填写：停水原因】.
 var templateBlank = regexp.MustCompile(`【请(填写|选择)：[^【】\n]*】`)
 
 // refuseBlanks returns a field error if the title or the body still has a template's blank.
@@ -61,8 +61,8 @@ func CheckText(title, body string) ([]Warning, error) {
 	return out, nil
 }
 
-// CheckTime warns of works, an outage or a meeting that are over when their notice is published,
-// or whose text names another time.
+// CheckTime returns warnings if the works, outage or meeting that a notice announces are already over at publication,
+// or if the notice's text names a different time.
 func CheckTime(n *model.Notice, now time.Time) []Warning {
 	if n.HappensFrom == nil {
 		return nil
@@ -80,10 +80,11 @@ func CheckTime(n *model.Notice, now time.Time) []Warning {
 		Warning{"time_past", "所填时间（" + quantity.InstantWords(*n.HappensFrom) + "起）已经过去，居民的首页不会提醒。请核对年份和日期"})
 }
 
-// longestBody is in characters.
+// longestBody is the maximum length of a notice's body, in characters.
 const longestBody = 20000
 
-// TidyBody returns a text as it is stored: with pasted rows as a table, unless that would make it too long.
+// TidyBody returns a notice's body in the form in which it is stored. Pasted rows become a table, unless that would
+// make the body too long.
 func TidyBody(typed string) string {
 	if tidy := document.TidyText(typed); utf8.RuneCountInString(tidy) <= longestBody {
 		return tidy

@@ -30,7 +30,7 @@ func readMeetingInArea(db *gorm.DB, caller model.Caller, id string) (*model.Meet
 	return m, registry.CheckArea(caller, m.AreaCode)
 }
 
-// MeetingRecord opens a meeting for correction. Until the meeting is over, its notice follows.
+// MeetingRecord opens a meeting for correction. Until the meeting is over, its notice is updated to match.
 func (s *Service) MeetingRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
 	m, err := readMeetingInArea(db, caller, id)
 	if err != nil {
@@ -71,7 +71,7 @@ func (s *Service) MeetingRecord(db *gorm.DB, caller model.Caller, id string) (*c
 	return r, nil
 }
 
-// withdrawMeeting cancels a meeting that did not take place, also after its time.
+// withdrawMeeting cancels a meeting that did not take place, even after its scheduled time.
 func (s *Service) withdrawMeeting(tx *gorm.DB, m *model.Meeting, reason string) error {
 	const query = `SELECT (SELECT COUNT(*) FROM meeting_attendees WHERE meeting_id = ? AND noted_by = ''),
 (SELECT COUNT(*) FROM notices WHERE id = ? AND stage <> 'withdrawn')`
@@ -104,7 +104,8 @@ func (s *Service) checkCorrectedTime(tx *gorm.DB, before, m *model.Meeting,
 	return nil
 }
 
-// correctCall rewrites the notice that calls a meeting: a draft in place, a published one as a revision.
+// correctCall updates the notice that announces a corrected meeting: a draft in place, a published notice as a
+// revision.
 func (s *Service) correctCall(tx *gorm.DB, caller model.Caller, before, m *model.Meeting, reason string) error {
 	n, err := readNotice(tx, s.DB.Locked(noticeByID), m.NoticeID)
 	if errors.Is(err, fault.ErrNotFound) || err == nil && n.Stage == model.NoticeWithdrawn {
@@ -113,7 +114,7 @@ func (s *Service) correctCall(tx *gorm.DB, caller model.Caller, before, m *model
 	if err != nil {
 		return err
 	}
-	r, err := findRevision(tx, n.ID) // an edit that waits for review is not lost
+	r, err := findRevision(tx, n.ID) // Build on any edit that awaits review, so that it is not lost.
 	if errors.Is(err, ErrNothingToReview) {
 		r = &model.NoticeRevision{NoticeID: n.ID, Title: n.Title, Reference: n.Reference, Body: n.Body, Files: n.Files}
 	} else if err != nil {
@@ -135,7 +136,8 @@ func (s *Service) correctCall(tx *gorm.DB, caller model.Caller, before, m *model
 	return s.updateNotice(tx, n)
 }
 
-// replaceCallLines updates the lines that callLines wrote. Where the clerk has reworded one, the new line goes on top.
+// replaceCallLines updates the lines on a meeting's kind, time and place that callLines wrote into a notice's body. If
+// the clerk has reworded a changed line, the new line is added at the top.
 func replaceCallLines(body string, before, m *model.Meeting) string {
 	const prefix = "更正后的"
 	lines, old := strings.Split(body, "\n"), callLines(before)
@@ -150,7 +152,7 @@ func replaceCallLines(body string, before, m *model.Meeting) string {
 	return strings.Join(lines, "\n")
 }
 
-// followCall gives a meeting the audience and the time of its rewritten draft notice.
+// followCall copies the audience and the time from an edited draft notice to the meeting that it announces.
 func (s *Service) followCall(tx *gorm.DB, n *model.Notice) error {
 	m, err := readMeeting(tx, s.DB.Locked(meetingByID), n.AboutID)
 	if errors.Is(err, fault.ErrNotFound) || err == nil && m.NoticeID != n.ID {
@@ -169,7 +171,7 @@ func (s *Service) followCall(tx *gorm.DB, n *model.Notice) error {
 	return nil
 }
 
-// AttendeeRecord opens a name that was copied from a sign-in sheet.
+// AttendeeRecord opens for correction an attendee's name that staff copied from a paper sign-in sheet.
 func (s *Service) AttendeeRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
 	a, err := store.One[model.Attendee](db, "attendee "+id, "SELECT * FROM meeting_attendees WHERE id = ?", id)
 	if err != nil {
@@ -188,7 +190,8 @@ func (s *Service) AttendeeRecord(db *gorm.DB, caller model.Caller, id string) (*
 	return r, nil
 }
 
-// PostingRecord opens a posting for whoever recorded it, and for those who tend its notice.
+// PostingRecord opens a posting record (现场张贴) for correction by the person who made it, or by staff who may edit its
+// notice.
 func (s *Service) PostingRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
 	p, err := store.One[model.Posting](db, "posting "+id, "SELECT * FROM notice_postings WHERE id = ?", id)
 	if err != nil {
@@ -205,7 +208,7 @@ func (s *Service) PostingRecord(db *gorm.DB, caller model.Caller, id string) (*c
 		corrections.Files("files", "张贴照片", postingPictures(id)),
 	}}
 	r.Withdrawal = &corrections.Withdrawal{Name: "张贴记录", Parent: n.ID, Note: reprintNote}
-	if n.Kind != model.OutageNotice { // its page has no such card
+	if n.Kind != model.OutageNotice { // The page of an outage notice has no 知晓情况 card.
 		r.Withdrawal.Note += "原内容留在“知晓情况”的“更正”中。"
 	}
 	if p.StaffID != caller.ID && !mayCorrectNotice(caller, n) {
@@ -219,7 +222,8 @@ const toldHomes = "SELECT p.id AS value, p.room AS label, CONCAT(e.name, b.label
 JOIN notice_reads r ON r.property_id = p.id WHERE r.notice_id = ? AND r.version = ? AND r.told_at IS NOT NULL AND ?
 ORDER BY r.told_at DESC, p.label, p.id`
 
-// NoticeRecord opens the marks 当面告知 of the homes that the caller looks after, the latest first.
+// NoticeRecord opens for correction a notice's "told in person" marks (当面告知) on the homes that the caller looks after,
+// the latest first.
 func (s *Service) NoticeRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
 	n, err := readNotice(db, noticeByID, id)
 	if err != nil {

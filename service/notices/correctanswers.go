@@ -29,7 +29,8 @@ func readObjectionInArea(db *gorm.DB, caller model.Caller, id string) (*model.Ob
 	return o, n, registry.CheckArea(caller, n.AreaCode)
 }
 
-// ObjectionRecord opens an objection that was copied from paper. Withdrawn, it stays in the statement.
+// ObjectionRecord opens for correction an objection (异议) that staff entered from paper. If withdrawn, the objection is
+// still listed in the publicity statement (公示情况说明).
 func (s *Service) ObjectionRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
 	o, n, err := readObjectionInArea(db, caller, id)
 	if err != nil {
@@ -78,7 +79,7 @@ func (s *Service) redateObjection(tx *gorm.DB, n *model.Notice, o *model.Objecti
 	return setAnswerDeadline(tx, o)
 }
 
-// recheckObjection replaces the moderation's copy of an objection.
+// recheckObjection submits a corrected objection to moderation (内容审核) again, replacing the earlier copy.
 func (s *Service) recheckObjection(tx *gorm.DB, caller model.Caller, n *model.Notice, o *model.Objection) error {
 	words, err := s.Vault.Reveal(objectionWords, o.Words)
 	if err != nil {
@@ -91,7 +92,7 @@ func (s *Service) recheckObjection(tx *gorm.DB, caller model.Caller, n *model.No
 	return s.checkObjection(tx, caller, o, n.AreaCode, words, papers[o.ID])
 }
 
-// ObjectionStepRecord opens the office's answer to an objection. The latest step can be withdrawn.
+// ObjectionStepRecord opens the office's answer to an objection for correction. The latest step can also be withdrawn.
 func (s *Service) ObjectionStepRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
 	step, err := store.One[model.ObjectionStep](db, "step "+id, "SELECT * FROM objection_steps WHERE id = ?", id)
 	if err != nil {
@@ -122,7 +123,7 @@ func (s *Service) ObjectionStepRecord(db *gorm.DB, caller model.Caller, id strin
 	}, nil
 }
 
-// revertObjection gives an objection the status that it had before its latest step.
+// revertObjection restores the status that an objection had before its latest step.
 func (s *Service) revertObjection(tx *gorm.DB, step *model.ObjectionStep) error {
 	if _, err := store.One[model.Objection](tx, "objection", s.DB.Locked(objectionByID), step.ObjectionID); err != nil {
 		return err
@@ -142,7 +143,7 @@ func (s *Service) revertObjection(tx *gorm.DB, step *model.ObjectionStep) error 
 	return nil
 }
 
-// SuggestionRecord opens the answer to a suggestion.
+// SuggestionRecord opens the office's answer to a suggestion (意见建议) for correction.
 func (s *Service) SuggestionRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
 	g, err := store.One[model.Suggestion](db, "suggestion "+id, "SELECT * FROM suggestions WHERE id = ?", id)
 	if err != nil {

@@ -6,19 +6,20 @@ import (
 	"gongdi/model/quantity"
 )
 
-// Period divides published notices into those that still apply and those that are over.
+// Period is a filter that selects the published notices that still apply, or those that are over.
 type Period string
 
-// The periods. The empty one has all notices.
+// The values of Period. The empty value selects all notices.
 const (
 	Current Period = "current"
 	Past    Period = "past"
 )
 
-// currentDays is how long a notice without dates is current, unless it is pinned.
+// currentDays is how many days a notice without dates counts as current, unless it is pinned.
 const currentDays = 7
 
-// What has a start and no later end lasts for the day on which it begins.
+// isCurrent is the SQL condition that a notice still applies. An event with a start but no later end lasts for the day
+// on which it begins.
 const isCurrent = `(CASE WHEN ends_on <> '' THEN ends_on >= ?
 WHEN happens_until > happens_from THEN happens_until > ?
 WHEN happens_from IS NOT NULL THEN happens_from >= ?

@@ -9,8 +9,8 @@ import (
 	"gongdi/model/quantity"
 )
 
-// LastDay is the last day of the latest publicity period on one version of a
-// thing that notices are about; none when it was never shown.
+// LastDay returns the last day of the latest publicity period (公示) for one version of the matter that notices are
+// about, or "" if it was never publicised.
 func LastDay(tx *gorm.DB, about model.Matter) (quantity.Date, error) {
 	var days []quantity.Date
 	err := tx.Raw(`SELECT ends_on FROM notices WHERE about_type = ? AND about_id = ? AND about_version = ?

@@ -10,7 +10,8 @@ import (
 
 const toEstate = "audience_id IN " + registry.PlacesOfEstate
 
-// remarksOfEstate are the objections and suggestions to an estate's notices, and its residents' to the street's.
+// remarksOfEstate selects the IDs of the objections and suggestions to an estate's notices, and of those that its
+// residents made to the street's notices.
 const remarksOfEstate = `SELECT o.id FROM objections o JOIN notices n ON n.id = o.notice_id WHERE ` + toEstate + `
 OR audience_id = @street AND o.resident_id <> ''
 AND o.property_id IN (SELECT id FROM properties WHERE estate_id = @estate)
@@ -18,15 +19,16 @@ UNION ALL SELECT g.id FROM suggestions g JOIN notices n ON n.id = g.notice_id WH
 OR audience_id = @street AND g.resident_id IN
 (SELECT b.resident_id FROM ` + registry.ActiveBindingsNow + " b WHERE b.estate_id = @estate)"
 
-// RowsOfEstate move with an estate.
+// RowsOfEstate lists this package's tables whose area_code is a copy of their estate's, and so must be updated when the
+// estate moves.
 var RowsOfEstate = []registry.EstateRows{
 	{Table: "notices", Words: "公告", Where: toEstate},
 	{Table: "meetings", Words: "会议", Where: toEstate},
-	// This package chose their area when it submitted them.
+	// This package set the area of these moderation rows when it submitted them.
 	{Table: "safety_checks", Where: "about_id IN (SELECT id FROM (" + remarksOfEstate + ") remarks)"},
 }
 
-// RefreshLabels lets drafts follow a renamed place.
+// RefreshLabels updates the audience label of draft notices when their place is renamed.
 var RefreshLabels = registry.RefreshLabels("notices", "audience_label", "audience_id",
 	"stage = 'draft' AND notices.buildings = ''")
 
@@ -35,8 +37,8 @@ AND (stage = 'published' AND (ends_on >= @today OR COALESCE(happens_until, happe
 OR EXISTS (SELECT 1 FROM objections o JOIN properties p ON p.id = o.property_id WHERE o.notice_id = n.id
 AND p.estate_id = @estate AND o.status NOT IN ('settled', 'withdrawn', 'unsettled'))) ORDER BY id`
 
-// LeaveCommunityNotices points out the former community's notices that still concern the estate's residents,
-// who now read those of the new one.
+// LeaveCommunityNotices runs when an estate moves to another community. It adds a task for each unfinished notice of
+// the former community, because the estate's residents can no longer read it.
 var LeaveCommunityNotices = registry.FollowEstate("notices", func(r *endings.Run, m registry.Relocation) error {
 	var open []struct{ ID, Title string }
 	args := map[string]any{"area": m.From.AreaCode, "estate": r.EstateID, "now": r.Now, "today": quantity.DateOf(r.Now)}

@@ -11,10 +11,11 @@ import (
 	"gongdi/model"
 )
 
-// aboutService marks a vote's 未送达公告. Its text lists the voters that it covers, so nobody may edit it.
+// aboutService is the AboutType of a vote's public notice of unserved voters (未送达公告). Its text lists the voters that it
+// covers, so nobody may edit it.
 const aboutService = "motion_service"
 
-// ErrGenerated refuses to write or edit a 未送达公告 by hand.
+// ErrGenerated rejects writing or editing a notice of unserved voters (未送达公告) by hand.
 var ErrGenerated = fault.New(fault.Conflict, "notice_generated", "未送达公告按送达记录生成，不能手工编写或修改。如有错误，请撤回后在表决页面重新发布")
 
 func refuseGenerated(n *model.Notice) error {
@@ -24,7 +25,8 @@ func refuseGenerated(n *model.Notice) error {
 	return nil
 }
 
-// AnnounceUnserved publishes a vote's 未送达公告 to the vote's scope. It stays a draft where announcements need a review.
+// AnnounceUnserved publishes a vote's notice of unserved voters (未送达公告) to the vote's scope. The notice stays a draft
+// if announcements require a review.
 func (s *Service) AnnounceUnserved(ctx context.Context, tx *gorm.DB, caller model.Caller, m *model.Motion,
 	title, body string) (*model.Notice, error) {
 	n := &model.Notice{
@@ -36,7 +38,7 @@ func (s *Service) AnnounceUnserved(ctx context.Context, tx *gorm.DB, caller mode
 	return n, s.saveAndPublish(ctx, tx, caller, n, Draft{})
 }
 
-// ListOfUnserved returns a vote's 未送达公告 of every stage, the oldest first.
+// ListOfUnserved returns a vote's notices of unserved voters (未送达公告) in every stage, the oldest first.
 func ListOfUnserved(db *gorm.DB, motionID string) (rows []model.Notice, _ error) {
 	const query = "SELECT * FROM notices WHERE about_type = ? AND about_id = ? ORDER BY created_at, id"
 	if err := db.Raw(query, aboutService, motionID).Scan(&rows).Error; err != nil {
@@ -45,7 +47,8 @@ func ListOfUnserved(db *gorm.DB, motionID string) (rows []model.Notice, _ error)
 	return rows, nil
 }
 
-// EndOfUnserved drops the 未送达公告 of an ended vote that nobody has seen, and withdraws all of a cancelled one.
+// EndOfUnserved cleans up the notices of unserved voters (未送达公告) when a vote ends. It deletes drafts and withdraws
+// scheduled notices; if the vote was cancelled, it also withdraws published ones.
 func (s *Service) EndOfUnserved(tx *gorm.DB, m *model.Motion) error {
 	rows, err := ListOfUnserved(tx, m.ID)
 	for i := 0; err == nil && i < len(rows); i++ {

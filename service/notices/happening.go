@@ -9,7 +9,8 @@ import (
 	"gongdi/model/quantity"
 )
 
-// A notice without an end lasts for the day on which it begins.
+// disruptionsForHomes selects the published outage and works notices of some audiences that have not ended. A notice
+// without an end lasts for the day on which it begins.
 const disruptionsForHomes = `SELECT * FROM notices WHERE ` + toAudiences + `
 AND stage = 'published' AND published_at <= ?
 AND kind IN ('outage', 'works') AND happens_from < ?

@@ -15,8 +15,8 @@ var (
 	collapsing = regexp.MustCompile(`(?m)^ |  |\t`)
 )
 
-// renderHTML returns the page of a notice's text: every typed character, escaped, with headings,
-// tables, line breaks and links to web addresses. It holds nothing active and loads nothing.
+// renderHTML renders a notice's body as HTML: every typed character, escaped, with headings, tables, line breaks and
+// links to web addresses. The result has no active content and loads no resources.
 func renderHTML(body string) string {
 	var out strings.Builder
 	for _, b := range document.ParseText(body) {

@@ -11,8 +11,8 @@ import (
 	"gongdi/internal/store"
 )
 
-// ImportTerms stores least lengths of publicity periods, in days by subject, for the subjects
-// that have none stored. A length below the law's is raised to it.
+// ImportTerms stores minimum publicity periods (公示期), given in days by subject, for the subjects that have none stored.
+// A period below the legal minimum is raised to it.
 func (s *Service) ImportTerms(ctx context.Context, days map[string]int) error {
 	for subject, wanted := range days {
 		i := indexOfTerm(subject)

@@ -15,16 +15,16 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// LiftPublicity is the publicity of a lift plan as one resident sees it.
+// LiftPublicity is the publicity notice (公示) of a lift plan, as one resident sees it.
 type LiftPublicity struct {
 	*model.Notice
-	MayObject bool // it runs, and she owns a home that it reaches
+	MayObject bool // the period is running, and the resident owns a home that the notice reaches
 }
 
 const publicitiesOfLift = `SELECT id FROM notices WHERE about_type = 'lift_plan' AND about_id = ? AND kind = 'publicity'
 ORDER BY ends_on DESC, id DESC`
 
-// ListLiftPublicities returns the publicities of a plan that a resident may read, the last to end first.
+// ListLiftPublicities returns a lift plan's publicity notices (公示) that a resident may read, latest end date first.
 func (s *Service) ListLiftPublicities(ctx context.Context, residentID, planID string) ([]LiftPublicity, error) {
 	db := s.DB.Read(ctx)
 	var ids []string
@@ -32,7 +32,7 @@ func (s *Service) ListLiftPublicities(ctx context.Context, residentID, planID st
 		return nil, fmt.Errorf("list the publicities of lift plan %s: %w", planID, err)
 	}
 	var all []LiftPublicity
-	for _, id := range ids { // one for each version at most, as a rule
+	for _, id := range ids { // Usually at most one per version of the plan.
 		p, err := s.ReadLiftPublicity(db, residentID, id)
 		if err != nil {
 			return nil, err
@@ -44,7 +44,8 @@ func (s *Service) ListLiftPublicities(ctx context.Context, residentID, planID st
 	return all, nil
 }
 
-// ReadLiftPublicity returns a publicity as a resident sees it; the zero value if she may not read it.
+// ReadLiftPublicity returns a lift plan's publicity notice (公示) as a resident sees it, or the zero value if the
+// resident may not read it.
 func (s *Service) ReadLiftPublicity(db *gorm.DB, residentID, noticeID string) (LiftPublicity, error) {
 	n, homes, err := s.noticeForResident(db, model.Caller{Kind: model.ResidentSession, ID: residentID}, noticeID)
 	if errors.Is(err, fault.ErrNotFound) {
@@ -70,7 +71,8 @@ func (s *Service) HasConcern(ctx context.Context, residentID string, n *model.No
 	return slices.ContainsFunc(concerns, func(c model.LiftConcern) bool { return c.ResidentID == residentID }), err
 }
 
-// listConcernedOwners returns who has raised a concern about a notice's lift, and can now object to it formally.
+// listConcernedOwners returns the IDs of the residents who have raised a concern (有意见) about a notice's lift and can
+// now object to it formally.
 func (s *Service) listConcernedOwners(tx *gorm.DB, n *model.Notice) (residents []string, _ error) {
 	concerns, err := s.listConcerns(tx, n)
 	if err != nil {
@@ -88,13 +90,14 @@ func (s *Service) listConcernedOwners(tx *gorm.DB, n *model.Notice) (residents [
 	return residents, nil
 }
 
-// DescribeRightToObject reminds an owner with a concern that it is no formal objection.
+// DescribeRightToObject returns the text that reminds an owner that their concern (有意见) about a lift is not a formal
+// objection, and gives the deadline for one.
 func DescribeRightToObject(n *model.Notice) string {
 	return "您对装电梯提过意见，那还不算正式异议。还是不同意的，现在可以正式提，" + n.EndsOn.Until(n.EndsProvisional) + "截止。"
 }
 
-// sendBatch tells some residents of a notice. Owners with a concern get a reminder instead, with the last batch; that
-// also reaches those who are only heard.
+// sendBatch notifies one batch of residents of a notice. Owners with a concern about the lift get a reminder of their
+// right to object instead, with the last batch. That reminder also reaches neighbours who are only consulted.
 func (s *Service) sendBatch(tx *gorm.DB, n *model.Notice, text string, residents []string, isLast bool) error {
 	concerned, err := s.listConcernedOwners(tx, n)
 	if err != nil {

@@ -9,7 +9,7 @@ import (
 	"gongdi/service/support/access"
 )
 
-// Listing narrows a list of notices.
+// Listing holds the filters and the paging for a list of notices.
 type Listing struct {
 	Kind          model.NoticeKind
 	Period        Period // for residents only
@@ -30,7 +30,7 @@ func (s *Service) listNotices(ctx context.Context, from string, args []any, orde
 		", id DESC", Args: args}, l.Offset, l.Limit)
 }
 
-// Versions are a notice's texts, the first one first.
+// Versions returns all versions of a notice's text, the earliest first.
 func (s *Service) Versions(ctx context.Context, id string) ([]model.NoticeVersion, error) {
 	var rows []model.NoticeVersion
 	if err := s.DB.Read(ctx).Raw("SELECT * FROM notice_versions WHERE notice_id = ? ORDER BY version",

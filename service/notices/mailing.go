@@ -14,7 +14,7 @@ import (
 const lastBroadcastSent = `SELECT * FROM broadcasts WHERE notice_id = ? AND done_at IS NOT NULL
 ORDER BY made_at DESC, id DESC LIMIT 1`
 
-// ReadMailing returns a notice's latest message with the homes that it was for; nil until one is sent.
+// ReadMailing returns the latest broadcast of a notice with the homes that it addressed, or nil if none has been sent.
 func (s *Service) ReadMailing(ctx context.Context, caller model.Caller, n *model.Notice) (*messages.Mailing, error) {
 	db := s.DB.Read(ctx)
 	var sent []model.Broadcast

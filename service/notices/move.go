@@ -15,7 +15,8 @@ import (
 	"gongdi/service/document"
 )
 
-// proposeTimes gives a revision its times; one that is nil stays as the notice has it.
+// proposeTimes validates and sets the start and end times of a notice's revision. A nil time leaves the notice's
+// current value.
 func (s *Service) proposeTimes(tx *gorm.DB, n *model.Notice, r *model.NoticeRevision, from, until *time.Time) error {
 	r.HappensFrom = cmp.Or(toMillisecond(from), n.HappensFrom)
 	r.HappensUntil = cmp.Or(toMillisecond(until), n.HappensUntil)
@@ -34,14 +35,15 @@ func checkTimes(from, until *time.Time) error {
 	return nil
 }
 
-// isMoved reports whether a revision changes the times. One without a start leaves them.
+// isMoved reports whether a revision changes a notice's start or end time. A revision without a start time changes
+// neither.
 func isMoved(n *model.Notice, r *model.NoticeRevision) bool {
 	isSame := func(a, b *time.Time) bool { return a == b || a != nil && b != nil && a.Equal(*b) }
 	return r.HappensFrom != nil && (!isSame(n.HappensFrom, r.HappensFrom) || !isSame(n.HappensUntil, r.HappensUntil))
 }
 
-// replaceTimeLines puts the new times into the labelled lines that say exactly the old ones.
-// The writer's own words stay.
+// replaceTimeLines writes a revision's new times into those labelled lines of the body that state exactly the old
+// times. Lines in the writer's own wording are unchanged.
 func replaceTimeLines(body string, n *model.Notice, r *model.NoticeRevision) string {
 	if n.HappensUntil == nil {
 		return body
@@ -66,7 +68,7 @@ func formatCallTimes(from, until time.Time) string {
 	return quantity.InstantWords(from) + " 至 " + until.In(quantity.Shanghai).Format("1月2日 15:04")
 }
 
-// moveNotice gives a revision's times to the notice, and to the meeting that it calls.
+// moveNotice copies a revision's start and end times to the notice, and to the meeting that the notice announces.
 func (s *Service) moveNotice(tx *gorm.DB, n *model.Notice, r *model.NoticeRevision) error {
 	n.HappensFrom, n.HappensUntil = r.HappensFrom, r.HappensUntil
 	m, err := s.findMovedMeeting(tx, n, r)
@@ -80,8 +82,8 @@ func (s *Service) moveNotice(tx *gorm.DB, n *model.Notice, r *model.NoticeRevisi
 	return nil
 }
 
-// findMovedMeeting returns the meeting that a notice calls, with a revision's times, or nil if it calls none.
-// It refuses times that the meeting cannot have.
+// findMovedMeeting returns the meeting that a notice announces, with the revision's times applied, or nil if there is
+// none. It returns an error if those times are invalid for the meeting.
 func (s *Service) findMovedMeeting(tx *gorm.DB, n *model.Notice, r *model.NoticeRevision) (*model.Meeting, error) {
 	before, err := readMeeting(tx, s.DB.Locked(meetingByID), n.AboutID)
 	if errors.Is(err, fault.ErrNotFound) || err == nil && before.NoticeID != n.ID {

@@ -1,5 +1,5 @@
-// Package notices lets the committee and the street speak to an audience, runs
-// publicity periods, and takes what residents say to them.
+// Package notices publishes the notices (公告) of a community or street to an audience, runs publicity periods (公示), and
+// records residents' objections and suggestions.
 package notices
 
 import (
@@ -17,25 +17,23 @@ import (
 	"gongdi/service/support/safety"
 )
 
-// Service keeps notices.
+// Service manages notices (公告), publicity periods and residents' meetings.
 type Service struct {
 	DB    *store.DB
 	Vault *vault.Vault
 	Audit *audit.Log
 	store.Clock
-	// Safety checks what residents write before others see it.
+	// Safety moderates residents' texts (内容审核) before others see them.
 	Safety *safety.Service
-	// Reviewed are the kinds that another person must review before they are
-	// published.
+	// Reviewed lists the kinds of notice that a second member of staff must review before publication.
 	Reviewed []model.NoticeKind
-	// AnswerDays is within how many working days an objection is answered, 5
-	// unless set.
+	// AnswerDays is the number of working days within which an objection must be answered. Zero means 5.
 	AnswerDays int
 	// ListConcerns returns the concerns about the lift that a notice publicises.
 	ListConcerns func(db *gorm.DB, n *model.Notice) ([]model.LiftConcern, error)
 }
 
-// What is refused of notices.
+// Errors that reject an operation on a notice.
 var (
 	ErrNotDraft      = fault.New(fault.Conflict, "notice_not_draft", "只有草稿可以修改、删除或发布")
 	ErrNotPublished  = fault.New(fault.Conflict, "notice_not_published", "这份公告没有发布，或已经撤回")
@@ -45,7 +43,7 @@ var (
 	ErrOver          = fault.New(fault.Conflict, "publicity_over", "公示期已经结束")
 )
 
-// FilesOf is what the attachments of a notice belong to.
+// FilesOf returns the owner reference to which a notice's files are attached.
 func FilesOf(id string) model.About { return model.About{Type: "notice", ID: id} }
 
 const noticeByID = "SELECT * FROM notices WHERE id = ?"
@@ -79,7 +77,7 @@ func (s *Service) updateNotice(tx *gorm.DB, n *model.Notice) error {
 	return nil
 }
 
-// FindForStaff is a notice as a member of staff may tend it: in their area.
+// FindForStaff returns a notice that the caller may manage, that is, one in the caller's area.
 func (s *Service) FindForStaff(ctx context.Context, caller model.Caller, id string) (*model.Notice, error) {
 	n, err := readNotice(s.DB.Read(ctx), noticeByID, id)
 	if err == nil {
@@ -88,8 +86,8 @@ func (s *Service) FindForStaff(ctx context.Context, caller model.Caller, id stri
 	return n, err
 }
 
-// FindReadable is a notice as a member of staff may read it: in their area, or
-// published to the whole street that their area is part of.
+// FindReadable returns a notice that a member of staff may read: one in their area, or one published to the whole
+// street that contains their area.
 func (s *Service) FindReadable(ctx context.Context, caller model.Caller, id string) (*model.Notice, error) {
 	n, err := readNotice(s.DB.Read(ctx), noticeByID, id)
 	if err == nil {

@@ -15,7 +15,7 @@ import (
 )
 
 const (
-	// Those bound to a home of the audience, in the order of their ids.
+	// nextResidents selects the next 500 residents bound to a home in a notice's audience, in the order of their IDs.
 	nextResidents = `SELECT DISTINCT b.resident_id FROM ` + registry.ActiveBindings + ` b
 JOIN properties p ON p.id = b.property_id JOIN estates e ON e.id = p.estate_id
 WHERE ? AND b.resident_id > ? ORDER BY b.resident_id LIMIT 500`
@@ -23,9 +23,8 @@ WHERE ? AND b.resident_id > ? ORDER BY b.resident_id LIMIT 500`
 	broadcastByID  = "SELECT * FROM broadcasts WHERE id = ?"
 )
 
-// notifyAudience leaves word for the whole audience in the transaction of the
-// cause: one row, however many there are. It takes the place of earlier word
-// that has not reached everybody.
+// notifyAudience queues a broadcast about a notice in the caller's transaction: a single row, however large the
+// audience. It replaces any earlier broadcast of the notice that is not yet fully delivered.
 func (s *Service) notifyAudience(tx *gorm.DB, n *model.Notice, text string, from time.Time) error {
 	if err := dropBroadcasts(tx, n.ID); err != nil {
 		return err
@@ -44,10 +43,10 @@ func dropBroadcasts(tx *gorm.DB, noticeID string) error {
 	return nil
 }
 
-// newNotification is what the audience of a notice is told.
+// newNotification builds the inbox message and push about a notice for its audience.
 func newNotification(n *model.Notice, text string) messages.Notification {
 	title := n.Title
-	if n.Stage == model.NoticePublished && isCorrected(n) { // else the push would repeat the first one
+	if n.Stage == model.NoticePublished && isCorrected(n) { // Otherwise the push would look the same as the first one.
 		title = "有更正：" + title
 	}
 	return messages.Notification{
@@ -56,15 +55,15 @@ func newNotification(n *model.Notice, text string) messages.Notification {
 	}
 }
 
-// KindWords are the kinds in the office's words.
+// KindWords maps each kind of notice to its Chinese label.
 var KindWords = map[model.NoticeKind]string{
 	model.Announcement: "公告", model.Publicity: "公示", model.PolicyNotice: "政策解读",
 	model.WorksNotice: "施工通知", model.OutageNotice: "停水停电通知", model.CallToMeet: "会议通知",
 }
 
-// Deliver tells those who are still to be told, some hundreds at a time; each
-// once, whatever replicas do it and whenever one dies: how far it has come is
-// kept with the messages themselves.
+// Deliver sends the queued broadcasts of notices to their audiences, in batches of 500 residents. Each resident is
+// notified once, even with several replicas or after a crash, because the progress is stored in the same transaction as
+// the messages.
 func (s *Service) Deliver(ctx context.Context) error {
 	var ids []string
 	if err := s.DB.Read(ctx).Raw(openBroadcasts, s.Now()).Scan(&ids).Error; err != nil {
@@ -85,7 +84,8 @@ func (s *Service) deliverSome(ctx context.Context, id string) (more bool, err er
 	err = store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		var b model.Broadcast
 		err := tx.Raw(s.DB.Locked(broadcastByID), id).Take(&b).Error
-		if errors.Is(err, gorm.ErrRecordNotFound) || err == nil && b.DoneAt != nil { // dropped, or done by another
+		// The broadcast was deleted, or another replica has finished it.
+		if errors.Is(err, gorm.ErrRecordNotFound) || err == nil && b.DoneAt != nil {
 			more = false
 			return nil
 		}
@@ -119,8 +119,8 @@ func (s *Service) deliverSome(ctx context.Context, id string) (more bool, err er
 	return more, err
 }
 
-// notifyApplicants tells applicants what the notice's code shows. The reason for a correction or withdrawal is not
-// public.
+// notifyApplicants sends residents who have only applied to bind a home the public news of a notice, as its QR code
+// shows it. The reason for a correction or withdrawal is not public, so it is left out.
 func notifyApplicants(tx *gorm.DB, n *model.Notice, now time.Time) error {
 	text := formatFirstNews(n) + n.Title
 	switch {
@@ -133,13 +133,13 @@ func notifyApplicants(tx *gorm.DB, n *model.Notice, now time.Time) error {
 	return registry.SendToApplicants(tx, news, now)
 }
 
-// Progress is how far the notification of a notice has come.
+// Progress is the delivery progress of a notice's broadcast to its audience.
 type Progress struct {
 	Told int
 	Done bool
 }
 
-// ProgressOf adds up what was told of a notice's latest version.
+// ProgressOf returns the delivery progress of a notice's latest broadcast.
 func (s *Service) ProgressOf(ctx context.Context, noticeID string) (Progress, error) {
 	var rows []model.Broadcast
 	if err := s.DB.Read(ctx).Raw("SELECT * FROM broadcasts WHERE notice_id = ? ORDER BY made_at DESC, id DESC LIMIT 1",

@@ -15,23 +15,22 @@ import (
 	"gongdi/service/support/access"
 )
 
-// Objected is an objection with its dated steps, readable.
+// Objected is an objection (异议) to a notice, with its texts decrypted, its attachments and its dated steps.
 type Objected struct {
 	model.Objection
 	Label, From, Said string
 	Papers            []string
 	Steps             []Stepped
-	Overdue           bool // see IsUnansweredLate
+	Overdue           bool // past its deadline and unanswered; see IsUnansweredLate
 }
 
-// Stepped is one step, readable.
+// Stepped is one step in the handling of an objection, with its text decrypted.
 type Stepped struct {
 	model.ObjectionStep
 	Said string
 }
 
-// ObjectionsTo lists the objections to a notice, the oldest first; those of one
-// resident alone when one is named.
+// ObjectionsTo lists the objections to a notice, the oldest first. If residentID is set, it lists only that resident's.
 func (s *Service) ObjectionsTo(ctx context.Context, noticeID, residentID string) ([]Objected, error) {
 	db := s.DB.Read(ctx)
 	var rows []struct {
@@ -58,7 +57,7 @@ WHERE o.notice_id = ? AND (? = '' OR o.resident_id = ?) ORDER BY o.at, o.id`, no
 	return out, s.withSteps(db, out, ids)
 }
 
-// withSteps adds the steps and papers of objections.
+// withSteps loads the steps and attachments of the given objections into them.
 func (s *Service) withSteps(db *gorm.DB, to []Objected, ids []string) error {
 	if len(ids) == 0 {
 		return nil
@@ -87,19 +86,18 @@ func (s *Service) withSteps(db *gorm.DB, to []Objected, ids []string) error {
 	return nil
 }
 
-// OpenObjection is one that waits for the office.
+// OpenObjection is an objection (异议) that the office has not finished handling, with its notice's title.
 type OpenObjection struct {
 	model.Objection
 	Title, Label string
-	Overdue      bool `gorm:"-"` // its last working day is past
+	Overdue      bool `gorm:"-"` // the deadline for the answer has passed
 }
 
 const objectionsOpen = `FROM objections o JOIN notices n ON n.id = o.notice_id
 LEFT JOIN properties p ON p.id = o.property_id
 WHERE n.area_code BETWEEN ? AND o.status NOT IN ('settled', 'withdrawn', 'unsettled')`
 
-// OpenObjections lists what the caller's area has still to settle, the most
-// urgent first.
+// OpenObjections lists the objections in the caller's area that are still being handled, the earliest deadline first.
 func (s *Service) OpenObjections(ctx context.Context, caller model.Caller, offset,
 	limit int) ([]OpenObjection, int64, error) {
 	rows, total, err := store.Page[OpenObjection](s.DB.Read(ctx), store.List{
@@ -114,7 +112,7 @@ func (s *Service) OpenObjections(ctx context.Context, caller model.Caller, offse
 	return rows, total, err
 }
 
-// ObjectionCount is how many objections a notice has drawn.
+// ObjectionCount returns the number of objections to a notice.
 func (s *Service) ObjectionCount(ctx context.Context, noticeID string) (count int, err error) {
 	if err := s.DB.Read(ctx).Raw("SELECT COUNT(*) FROM objections WHERE notice_id = ?",
 		noticeID).Scan(&count).Error; err != nil {

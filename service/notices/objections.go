@@ -14,8 +14,7 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// ErrObjectionStep says that an objection does not go from where it stands to
-// where it is sent.
+// ErrObjectionStep is returned when an objection cannot move from its current status to the requested one.
 var ErrObjectionStep = fault.New(fault.Conflict, "objection_step", "异议目前的状态不能进行这一步")
 
 const (
@@ -24,7 +23,7 @@ const (
 	stepWords      vault.Field = "objection_step.words"
 )
 
-// ObjectionPapers is what the papers of an objection belong to.
+// ObjectionPapers returns the owner reference to which an objection's files are attached.
 func ObjectionPapers(id string) model.About { return model.About{Type: "objection", ID: id} }
 
 func (s *Service) insertObjectionStep(tx *gorm.DB, o *model.Objection, staffID, words string) error {
@@ -62,8 +61,7 @@ func (s *Service) advanceObjection(tx *gorm.DB, id, staffID string, to model.Obj
 	return &o, s.insertObjectionStep(tx, &o, staffID, words)
 }
 
-// MoveObjection takes the next step with an objection, says why, and tells who
-// raised it.
+// MoveObjection moves an objection to a new status with an explanation, and notifies the resident who filed it.
 func (s *Service) MoveObjection(ctx context.Context, caller model.Caller, n *model.Notice, id string,
 	to model.ObjectionStatus, words string) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
@@ -82,7 +80,7 @@ func (s *Service) MoveObjection(ctx context.Context, caller model.Caller, n *mod
 	})
 }
 
-// WithdrawObjection is the objector's own end of it.
+// WithdrawObjection withdraws an objection at the request of the resident who filed it.
 func (s *Service) WithdrawObjection(ctx context.Context, caller model.Caller, id string) error {
 	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
 		_, err := s.advanceObjection(tx, id, "", model.ObjectionWithdrawn, "")
@@ -90,15 +88,15 @@ func (s *Service) WithdrawObjection(ctx context.Context, caller model.Caller, id
 	})
 }
 
-// ObjectionWords are the statuses of an objection in the office's words.
+// ObjectionWords maps each status of an objection to its Chinese label.
 var ObjectionWords = map[model.ObjectionStatus]string{
 	model.ObjectionSubmitted: "已提交", model.ObjectionAccepted: "已受理", model.ObjectionNegotiating: "协商中",
 	model.ObjectionMediating: "调解中",
 	model.ObjectionSettled:   "已解决", model.ObjectionWithdrawn: "已撤回", model.ObjectionUnsettled: "未能解决",
 }
 
-// HasObjection refuses, with not found, an objection to another notice, or of
-// another resident where one is named.
+// HasObjection returns fault.ErrNotFound unless the objection exists and belongs to the given notice and resident. An
+// empty noticeID or residentID matches any.
 func (s *Service) HasObjection(ctx context.Context, noticeID, residentID, id string) error {
 	var n int
 	err := s.DB.Read(ctx).Raw(
@@ -126,13 +124,15 @@ const (
 		standingObjections + " AND about.about_id IN ? GROUP BY about.about_id"
 )
 
-// OpenObjections is how many objections stand against one thing, with a notice that has one.
+// OpenObjections is the number of unresolved objections (异议) to one publicised matter, with the ID of one notice that
+// has such an objection.
 type OpenObjections struct {
 	AboutID, NoticeID string
 	Count             int
 }
 
-// ListOpenObjections is CountOpenObjections for any version of many things. Those without any are left out.
+// ListOpenObjections counts unresolved objections as CountOpenObjections does, but for several matters and across all
+// their versions. Matters without any are omitted.
 func ListOpenObjections(tx *gorm.DB, aboutType string, ids []string) ([]OpenObjections, error) {
 	var rows []OpenObjections
 	if err := tx.Raw(objectionsToMatters, aboutType, ids).Scan(&rows).Error; err != nil {
@@ -141,11 +141,10 @@ func ListOpenObjections(tx *gorm.DB, aboutType string, ids []string) ([]OpenObje
 	return rows, nil
 }
 
-// CountOpenObjections counts the written objections that stand against a version of a
-// thing that notices are about; against any version where none is named. One
-// that could not be settled still stands; one that was settled or taken back
-// does not. An unanswered objection to a withdrawn notice with the same subject and
-// audience counts too, so that posting anew does not get around it.
+// CountOpenObjections counts the unresolved written objections (异议) to one version of a publicised matter, or to all
+// its versions if the version is 0. An objection that could not be settled counts; a settled or withdrawn one does not.
+// An unanswered objection to a withdrawn notice with the same subject and audience counts too, so that republishing
+// cannot evade it.
 func CountOpenObjections(tx *gorm.DB, about model.Matter) (int, error) {
 	var n int
 	err := tx.Raw(objectionsToMatter, about.Type, about.ID, about.Version, about.Version).Scan(&n).Error

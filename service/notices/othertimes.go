@@ -23,8 +23,8 @@ var (
 	timeLabel  = regexp.MustCompile(`(时间|时段|日期)$`)
 )
 
-// warnOfOtherTimes warns where the text names a day or an hour that the notice's own times do not have.
-// Those are what the paper prints large, and what the phone reminds of.
+// warnOfOtherTimes returns a warning if a notice's text names a date or time of day that differs from its start and end
+// fields. The fields are what the poster prints in large type and what the mini-program's reminders use.
 func warnOfOtherTimes(n *model.Notice, today quantity.Date) []Warning {
 	for line := range strings.Lines(n.Title + "\n" + n.Body) {
 		if words := findOtherTime(strings.TrimSpace(line), n, today); words != "" {
@@ -35,7 +35,8 @@ func warnOfOtherTimes(n *model.Notice, today quantity.Date) []Warning {
 	return nil
 }
 
-// findOtherTime passes over a day that is past, such as that of a burst pipe, unless its line is labelled as the time.
+// findOtherTime returns the first date or time of day in a line that differs from the notice's own times, or "". It
+// ignores a past date, such as that of a burst pipe, unless the line is labelled as the time.
 func findOtherTime(line string, n *model.Notice, today quantity.Date) string {
 	from := *n.HappensFrom
 	until := from
@@ -70,7 +71,8 @@ func findOtherTime(line string, n *model.Notice, today quantity.Date) string {
 	return ""
 }
 
-// readDay gives a day without a year the one that is nearest to an instant.
+// readDay converts a match of saidDay to a date. If the match has no year, it uses the year that puts the date closest
+// to near.
 func readDay(found []string, near time.Time) quantity.Date {
 	const halfYear = 183 * 24 * time.Hour
 	month := time.Month(readNumber(found[2] + found[5]))
@@ -85,7 +87,8 @@ func readDay(found []string, near time.Time) quantity.Date {
 	return quantity.DateOf(time.Date(year, month, day, 0, 0, 0, 0, quantity.Shanghai))
 }
 
-// isClockOf compares on a dial of twelve, because 下午 may stand elsewhere in the sentence.
+// isClockOf reports whether a match of saidClock is the time of day of t. It compares on a 12-hour clock, because 下午
+// may appear elsewhere in the sentence.
 func isClockOf(found []string, t time.Time) bool {
 	hour, minute, _ := t.In(quantity.Shanghai).Clock()
 	said := readNumber(found[2] + found[3])
@@ -95,7 +98,7 @@ func isClockOf(found []string, t time.Time) bool {
 	return readNumber(found[1])%12 == hour%12 && said == minute
 }
 
-// readNumber reads figures or Chinese numerals. No words are 0.
+// readNumber parses Arabic or Chinese numerals. It returns 0 for an empty or unparsable text.
 func readNumber(words string) int {
 	n, err := strconv.Atoi(roster.ReadNumeral(words))
 	if err != nil {

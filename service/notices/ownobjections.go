@@ -8,10 +8,10 @@ import (
 	"gongdi/model/quantity"
 )
 
-// OwnObjection is an objection in the list of what a resident has reported.
+// OwnObjection is an objection (异议) as shown in a resident's list of their own reports.
 type OwnObjection struct {
 	model.Objection
-	Title string // of the notice
+	Title string // the notice's title
 	Said  string `gorm:"-"`
 }
 

@@ -13,8 +13,7 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// DoorText is what a stairwell is told of a notice. It refuses with
-// ErrNotPublished for a draft and for one that was withdrawn.
+// DoorText returns the text of a notice's stairwell poster. It returns ErrNotPublished for a draft or withdrawn notice.
 func (s *Service) DoorText(ctx context.Context, n *model.Notice) (doorcode.DoorText, error) {
 	if n.Stage != model.NoticePublished {
 		return doorcode.DoorText{}, ErrNotPublished
@@ -22,8 +21,8 @@ func (s *Service) DoorText(ctx context.Context, n *model.Notice) (doorcode.DoorT
 	return s.doorTextOf(ctx, n)
 }
 
-// PreviewText is the DoorText that a draft would have if it were published now. It refuses with
-// ErrNotDraft.
+// PreviewText returns the poster text that a draft notice would have if it were published now. It returns ErrNotDraft
+// for any other notice.
 func (s *Service) PreviewText(ctx context.Context, draft *model.Notice) (doorcode.DoorText, error) {
 	if err := refuseUnlessDraft(draft); err != nil {
 		return doorcode.DoorText{}, err
@@ -38,7 +37,7 @@ func (s *Service) PreviewText(ctx context.Context, draft *model.Notice) (doorcod
 func (s *Service) doorTextOf(ctx context.Context, n *model.Notice) (w doorcode.DoorText, err error) {
 	w = doorcode.DoorText{Kind: "notice", ID: n.ID, Sort: KindWords[n.Kind], Title: n.Title, Where: n.AudienceLabel,
 		AreaCode: n.AreaCode, How: []string{"请各户打开查看，看后点“知道了”。"}}
-	if n.Kind == model.OutageNotice { // its title says which of the two
+	if n.Kind == model.OutageNotice { // The title says whether water or power is cut.
 		w.Sort = "通知"
 	}
 	if w.Issuer, err = s.findIssuer(s.DB.Read(ctx), n); err != nil {
@@ -50,7 +49,7 @@ func (s *Service) doorTextOf(ctx context.Context, n *model.Notice) (w doorcode.D
 	if n.HappensFrom != nil {
 		w.Lines = append(w.Lines, formatHappening(n))
 	}
-	if n.HappensFrom != nil && isCorrected(n) { // the earlier sheet and message may still be read
+	if n.HappensFrom != nil && isCorrected(n) { // Residents may still see the earlier poster and message.
 		w.Notice.Remark = "（通知有更正，以这份为准）"
 		w.Lines = append(w.Lines, w.Notice.Remark)
 	}
@@ -61,7 +60,7 @@ func (s *Service) doorTextOf(ctx context.Context, n *model.Notice) (w doorcode.D
 	return w, err
 }
 
-// describePeriod says until when a publicity period runs, and where objections are handed in.
+// describePeriod adds to a poster's text when the publicity period ends, and where objections are handed in.
 func (s *Service) describePeriod(ctx context.Context, n *model.Notice, to *document.NoticeText) error {
 	if n.StatusAt(s.Now()) == model.NoticeHasEnded {
 		to.Period = []string{"公示期已于" + n.EndsOn.Words() + "届满。"}
@@ -82,7 +81,8 @@ func (s *Service) describePeriod(ctx context.Context, n *model.Notice, to *docum
 	return nil
 }
 
-// formatHappening says when works, an outage or a meeting take place. The notice must have a start.
+// formatHappening returns the text line that states when a notice's works, outage or meeting take place. The notice
+// must have a start time.
 func formatHappening(n *model.Notice) string {
 	if end := n.HappeningEnd(); end != nil {
 		return "时间：" + formatTimes(*n.HappensFrom, *end)
@@ -90,8 +90,8 @@ func formatHappening(n *model.Notice) string {
 	return "时间：" + messages.FormatInstant(*n.HappensFrom) + "起"
 }
 
-// ToRemind lists the households that have neither read a running notice nor
-// been told of it, in walking order, as far as the caller may see.
+// ToRemind lists the households that the caller looks after and that have neither read a running notice nor been told
+// of it in person, in door-to-door order.
 func (s *Service) ToRemind(ctx context.Context, caller model.Caller, n *model.Notice,
 	q registry.DoorFilter) ([]document.Reminder, int64, error) {
 	if n.StatusAt(s.Now()) != model.NoticeIsPublished {

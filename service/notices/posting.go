@@ -14,7 +14,7 @@ import (
 	"gongdi/model/quantity"
 )
 
-// Posted is a sheet that was posted, with its pictures.
+// Posted is the record that a notice was posted on site (现场张贴), with its photos.
 type Posted struct {
 	model.Posting
 	Pictures []string
@@ -22,7 +22,7 @@ type Posted struct {
 
 func postingPictures(id string) model.About { return model.About{Type: "notice_posting", ID: id} }
 
-// RecordPosting records that a notice's sheet hangs on a wall, with pictures as proof.
+// RecordPosting records that a printed notice was posted on site (现场张贴), with photos as proof.
 func (s *Service) RecordPosting(ctx context.Context, caller model.Caller, n *model.Notice, p Posted) (Posted, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (Posted, error) {
 		now := s.Now()
@@ -47,7 +47,7 @@ func (s *Service) RecordPosting(ctx context.Context, caller model.Caller, n *mod
 	})
 }
 
-// Postings are where a notice's sheets hang, the first one first.
+// Postings returns the records of where a notice was posted on site (现场张贴), the earliest first.
 func (s *Service) Postings(ctx context.Context, noticeID string) ([]Posted, error) {
 	db := s.DB.Read(ctx)
 	var rows []model.Posting
@@ -66,15 +66,15 @@ func (s *Service) Postings(ctx context.Context, noticeID string) ([]Posted, erro
 	return out, err
 }
 
-// noticeOf finds the notice of what a file belongs to.
+// noticeOf maps each type of file owner to the query that returns the ID of its notice.
 var noticeOf = map[string]string{
 	"notice":         "SELECT id FROM notices WHERE id = ?",
 	"notice_posting": "SELECT notice_id FROM notice_postings WHERE id = ?",
 	"objection":      "SELECT notice_id FROM objections WHERE id = ?",
 }
 
-// FileAbout finds what a file under a notice belongs to: the notice, a sheet
-// that was posted, or an objection, which only those see who tend the notice.
+// FileAbout returns the owner reference of a file under a notice: the notice itself, a posting record or an objection.
+// Only staff who manage the notice may see an objection's files; others get fault.ErrNotFound.
 func (s *Service) FileAbout(ctx context.Context, caller model.Caller, n *model.Notice,
 	fileID string) (model.About, error) {
 	db := s.DB.Read(ctx)

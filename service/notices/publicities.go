@@ -10,7 +10,7 @@ import (
 	"gongdi/model/quantity"
 )
 
-// SchemeNotice is a notice with the written objections to it.
+// SchemeNotice is a notice relevant to a renewal scheme (改造方案), with the counts of the written objections to it.
 type SchemeNotice struct {
 	ID                 string
 	Kind               model.NoticeKind
@@ -20,16 +20,16 @@ type SchemeNotice struct {
 	AboutType, AboutID string
 	AboutVersion       int
 	EndsOn             quantity.Date
-	Standing           int // neither settled nor taken back
-	Unanswered         int // those of them that the office has not finished with
+	Standing           int // number of objections that are neither settled nor withdrawn
+	Unanswered         int // number of objections that the office is still handling
 }
 
-// About is the thing that the notice is about; the zero value for none.
+// About returns the matter that the notice is about, or the zero value if there is none.
 func (n *SchemeNotice) About() model.Matter {
 	return model.Matter{Type: n.AboutType, ID: n.AboutID, Version: n.AboutVersion}
 }
 
-// SchemeNotices are what was posted on some estates' schemes, the latest period first.
+// SchemeNotices lists the notices on some estates' renewal schemes (改造方案), the latest publicity period first.
 type SchemeNotices []SchemeNotice
 
 const noticesOnSchemes = `SELECT n.id, n.kind, n.stage, n.subject, n.audience_id, n.about_type,
@@ -42,10 +42,11 @@ ORDER BY n.ends_on DESC, n.id DESC`
 
 const audiencesOfSchemes = "SELECT DISTINCT audience_id FROM notices WHERE about_type = 'scheme' AND about_id IN ?"
 
-// SchemeSubject is the subject of a scheme's publicity period.
+// SchemeSubject is the Subject of a notice that publicises a renewal scheme (改造方案).
 const SchemeSubject = "renovation_scheme"
 
-// ListSchemeNotices returns the notices of every stage on the schemes of some estates or buildings, in two statements.
+// ListSchemeNotices returns the notices, in every stage, on the renewal schemes of some estates or buildings. It uses
+// at most two SQL queries.
 func ListSchemeNotices(tx *gorm.DB, placeIDs, schemeIDs []string) (SchemeNotices, error) {
 	var audiences []string
 	if len(schemeIDs) > 0 {
@@ -60,10 +61,10 @@ func ListSchemeNotices(tx *gorm.DB, placeIDs, schemeIDs []string) (SchemeNotices
 	return rows, nil
 }
 
-// Publicity is how far something was shown.
+// Publicity summarises the publicity periods (公示) of a scheme: when the latest one ends, and the unresolved objections.
 type Publicity struct {
-	LastDay   quantity.Date // of the latest period; none when it was never shown
-	Unsettled int           // written objections that stand
+	LastDay   quantity.Date // last day of the latest period; empty if never publicised
+	Unsettled int           // number of unresolved written objections
 
 	NoticeID, ObjectedToID, DraftID string
 }
@@ -87,8 +88,8 @@ func (p *Publicity) addObjections(n *SchemeNotice, count int) {
 	}
 }
 
-// ShownTo is how far schemes were shown to an estate or a building, with the objections to withdrawn notices. It reads
-// the notices about things that match.
+// ShownTo summarises the publicity (公示) of schemes to an estate or building, including objections to withdrawn notices.
+// It considers only the notices whose matter satisfies matches.
 func (l SchemeNotices) ShownTo(placeID string, matches func(about model.Matter) bool) Publicity {
 	var p Publicity
 	for i := range l {
@@ -101,13 +102,13 @@ func (l SchemeNotices) ShownTo(placeID string, matches func(about model.Matter) 
 	return p
 }
 
-// ShownAsPresent is how far the present version of an estate's own scheme was shown. A notice that names no scheme
-// counts for it.
+// ShownAsPresent summarises the publicity (公示) of the current version of an estate's own scheme. A notice that names no
+// scheme counts for that version.
 func (l SchemeNotices) ShownAsPresent(estateID string, version model.Matter) Publicity {
 	return l.ShownTo(estateID, func(about model.Matter) bool { return about == version || about.Type != version.Type })
 }
 
-// ShownOf is how far one version was shown. Its objections are those of CountOpenObjections.
+// ShownOf summarises the publicity (公示) of one version of a scheme. It counts objections as CountOpenObjections does.
 func (l SchemeNotices) ShownOf(version model.Matter) Publicity {
 	var p Publicity
 	var own []*SchemeNotice

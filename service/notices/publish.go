@@ -14,15 +14,16 @@ import (
 	"gongdi/service/support/calendar"
 )
 
-// Publish shows a draft to its audience, at once or from an instant on, and
-// begins its publicity period. Everybody is told in the background.
+// Publish publishes a draft notice to its audience, now or at the given time, and starts its publicity period.
+// Residents are notified in the background.
 func (s *Service) Publish(ctx context.Context, caller model.Caller, id string, at *time.Time) (*model.Notice, error) {
 	return s.changeNotice(ctx, caller, id, "publish", "", func(tx *gorm.DB, n *model.Notice) error {
 		return s.publishNotice(tx, caller, n, at)
 	})
 }
 
-// WriteAndPublish is Write and Publish within the caller's transaction. A notice that needs a review stays a draft.
+// WriteAndPublish creates and publishes a notice within the caller's transaction. A notice that needs a review stays a
+// draft.
 func (s *Service) WriteAndPublish(ctx context.Context, tx *gorm.DB, caller model.Caller, d Draft) error {
 	n := &model.Notice{ID: store.NewID(), Stage: model.NoticeDraft, CreatedBy: caller.ID, CreatedAt: s.Now()}
 	if err := s.fillNotice(ctx, caller, n, d); err != nil {
@@ -69,7 +70,7 @@ func (s *Service) publishNotice(tx *gorm.DB, caller model.Caller, n *model.Notic
 	if err != nil {
 		return err
 	}
-	if err := narrowToBuildings(tx, n, n.ListBuildings()); err != nil { // they may have been renamed
+	if err := narrowToBuildings(tx, n, n.ListBuildings()); err != nil { // The buildings may have been renamed.
 		return err
 	}
 	n.Issuer = issuer
@@ -95,7 +96,8 @@ func beginPeriod(tx *gorm.DB, n *model.Notice, from time.Time) error {
 	return nil
 }
 
-// insertVersion makes the present text a version, from an instant on.
+// insertVersion stores a notice's current text as a new version, effective at from, and starts its publicity period
+// then.
 func insertVersion(tx *gorm.DB, n *model.Notice, caller model.Caller, reason string, from time.Time) error {
 	n.Version++
 	n.HTML = renderHTML(n.Body)
@@ -115,7 +117,7 @@ func insertVersion(tx *gorm.DB, n *model.Notice, caller model.Caller, reason str
 
 func formatFirstNews(n *model.Notice) string { return "请看新的" + KindWords[n.Kind] + "：" }
 
-// announceVersion tells the audience of a notice's latest version, in a message that begins with the news.
+// announceVersion notifies the audience of a notice's latest version. The message starts with the text news.
 func (s *Service) announceVersion(tx *gorm.DB, n *model.Notice, news string, from time.Time) error {
 	text := news + n.Title
 	if n.HappensFrom != nil {
@@ -127,14 +129,15 @@ func (s *Service) announceVersion(tx *gorm.DB, n *model.Notice, news string, fro
 	return s.notifyAudience(tx, n, text, from)
 }
 
-// Withdraw takes a published notice back, for a reason that stays visible.
+// Withdraw withdraws a published notice. The reason remains visible to its readers.
 func (s *Service) Withdraw(ctx context.Context, caller model.Caller, id, reason string) (*model.Notice, error) {
 	return s.changeNotice(ctx, caller, id, "withdraw", reason, func(tx *gorm.DB, n *model.Notice) error {
 		return s.withdrawNotice(tx, n, reason)
 	})
 }
 
-// withdrawNotice tells those who could read it; what was never shown is dropped in silence.
+// withdrawNotice marks a published notice as withdrawn and notifies its audience. A scheduled notice that was never
+// shown is withdrawn without a notification.
 func (s *Service) withdrawNotice(tx *gorm.DB, n *model.Notice, reason string) error {
 	if err := refuseUnlessPublished(n); err != nil {
 		return err

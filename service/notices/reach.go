@@ -14,8 +14,7 @@ import (
 	"gongdi/service/registry"
 )
 
-// RecordToldInPerson notes that households whom the caller looks after were told at
-// the door (当面告知).
+// RecordToldInPerson records that households whom the caller looks after were told of a notice in person (当面告知).
 func (s *Service) RecordToldInPerson(ctx context.Context, caller model.Caller, n *model.Notice,
 	propertyIDs []string) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
@@ -39,7 +38,8 @@ func (s *Service) RecordToldInPerson(ctx context.Context, caller model.Caller, n
 	})
 }
 
-// Reach counts the households that know of a notice's latest version.
+// Reach counts the homes in a notice's audience, and those that have read, confirmed or been told in person of its
+// latest version.
 type Reach struct{ Homes, Read, Confirmed, Told int64 }
 
 const (
@@ -51,7 +51,8 @@ COUNT(r.told_at) AS told_homes FROM estates e CROSS JOIN `
 r.read_at, r.confirmed_at, r.told_at`
 )
 
-// audienceOf is the households of a notice p, with what they know of it r if that is asked for.
+// audienceOf returns the query for the homes (alias p) in a notice's audience. With withReads, it also joins their read
+// records (alias r).
 func audienceOf(caller model.Caller, n *model.Notice, withReads bool) registry.DoorList {
 	l := registry.DoorList{
 		Of: "the readers of notice " + n.ID, Caller: caller, AreaCode: n.AreaCode, Tables: "properties p", Alias: "p",
@@ -65,8 +66,8 @@ func audienceOf(caller model.Caller, n *model.Notice, withReads bool) registry.D
 	return l
 }
 
-// ReachOf counts who has read, confirmed, and been told, among those whom the
-// caller looks after.
+// ReachOf counts the homes that have read, confirmed or been told in person of a notice, among those that the caller
+// looks after.
 func (s *Service) ReachOf(ctx context.Context, caller model.Caller, n *model.Notice) (Reach, error) {
 	var r Reach
 	l := audienceOf(caller, n, true)
@@ -80,8 +81,8 @@ func (s *Service) ReachOf(ctx context.Context, caller model.Caller, n *model.Not
 	return r, nil
 }
 
-// ReadersCount is how many households have read a notice's latest version:
-// what other residents may know.
+// ReadersCount returns how many households have read a notice's latest version. Other residents may see only this
+// number.
 func (s *Service) ReadersCount(ctx context.Context, n *model.Notice) (count int64, err error) {
 	const query = "SELECT COUNT(read_at) FROM notice_reads WHERE notice_id = ? AND version = ?"
 	if err := s.DB.Read(ctx).Raw(query, n.ID, n.Version).Scan(&count).Error; err != nil {
@@ -90,7 +91,7 @@ func (s *Service) ReadersCount(ctx context.Context, n *model.Notice) (count int6
 	return count, nil
 }
 
-// UnitReach is how many households of a unit have still to be told.
+// UnitReach counts the households of one stairwell (单元), and those that do not yet know of a notice.
 type UnitReach struct {
 	UnitID   string `json:"unit_id"`
 	Estate   string `json:"estate"`
@@ -100,20 +101,22 @@ type UnitReach struct {
 	Missing  int64  `json:"missing" doc:"neither read nor told in person"`
 }
 
-// Homes are grouped before names are joined: a short key sorts faster.
+// reachByUnit counts, per stairwell, the homes that do not yet know of a notice. It groups homes before joining names,
+// because a short key sorts faster.
 const reachByUnit = `SELECT u.id AS unit_id, e.name AS estate, b.label AS building, u.label AS unit, x.homes, x.missing
 FROM (SELECT p.unit_id, COUNT(*) AS homes, SUM(` + notTold + `) AS missing FROM estates e CROSS JOIN units u
 CROSS JOIN %s WHERE u.estate_id = e.id AND p.unit_id = u.id AND %s AND %s GROUP BY p.unit_id) x
 JOIN units u ON u.id = x.unit_id JOIN buildings b ON b.id = u.building_id JOIN estates e ON e.id = u.estate_id
 ORDER BY e.name, e.id, b.sort_key, u.sort_key, u.id`
 
-// unitsInAudience narrows units u to an audience below a community, before their homes are read.
+// unitsInAudience holds the SQL conditions that limit stairwells u to an estate, building or stairwell, before their
+// homes are read.
 var unitsInAudience = map[model.AudienceType]string{
 	model.ToEstate: " AND u.estate_id = ?", model.ToBuilding: " AND u.building_id = ?", model.ToUnit: " AND u.id = ?",
 }
 
-// ReachByUnit counts, unit by unit, who of those whom the caller looks after
-// has still to be told.
+// ReachByUnit counts, per stairwell (单元), the households that the caller looks after and that do not yet know of a
+// notice.
 func (s *Service) ReachByUnit(ctx context.Context, caller model.Caller, n *model.Notice) ([]UnitReach, error) {
 	var rows []UnitReach
 	l := audienceOf(caller, n, true)
@@ -130,7 +133,7 @@ func (s *Service) ReachByUnit(ctx context.Context, caller model.Caller, n *model
 	return rows, nil
 }
 
-// Reader is one household and what it knows of a notice.
+// Reader is one household in a notice's audience, with when it read, confirmed or was told of the notice.
 type Reader struct {
 	PropertyID  string     `json:"property_id"`
 	Label       string     `json:"label"`
@@ -142,8 +145,7 @@ type Reader struct {
 	ToldAt      *time.Time `json:"told_in_person_at,omitempty"`
 }
 
-// ReadersOf lists the households of a notice's audience whom the caller looks
-// after, in walking order.
+// ReadersOf lists the households in a notice's audience that the caller looks after, in door-to-door order.
 func (s *Service) ReadersOf(ctx context.Context, caller model.Caller, n *model.Notice,
 	q registry.DoorFilter) ([]Reader, int64, error) {
 	l := audienceOf(caller, n, q.Pending)

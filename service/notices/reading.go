@@ -15,7 +15,7 @@ import (
 	"gongdi/service/registry"
 )
 
-// audiencesOf are all audiences that a resident's homes belong to.
+// audiencesOf returns the IDs of all places (notice audiences) that contain one of a resident's homes.
 func (s *Service) audiencesOf(tx *gorm.DB, residentID string) ([]string, error) {
 	homes, err := registry.HomesBoundTo(tx, residentID, s.Now())
 	var audiences []string
@@ -31,8 +31,7 @@ AND (? = '' OR kind = ?)`
 
 const pinnedFirst = "pinned DESC, published_at DESC"
 
-// ForResident lists the notices of one's own homes: pinned ones first, then
-// the newest.
+// ForResident lists the published notices addressed to the caller's homes: pinned ones first, then the newest.
 func (s *Service) ForResident(ctx context.Context, caller model.Caller, l Listing) ([]model.Notice, int64, error) {
 	audiences, err := s.audiencesOf(s.DB.Read(ctx), caller.ID)
 	if err != nil || len(audiences) == 0 {
@@ -57,14 +56,15 @@ func (s *Service) ListCurrent(ctx context.Context, audiences []string, limit int
 	return rows[:min(limit, len(rows))], int64(len(rows)), nil
 }
 
-// FindForResident is a notice that was shown to one of a resident's homes, or hears it as
-// a neighbour; also when it was withdrawn since.
+// FindForResident returns a notice that was shown to one of the resident's homes, or on which the resident is consulted
+// as a neighbour. It does so even if the notice has since been withdrawn.
 func (s *Service) FindForResident(ctx context.Context, caller model.Caller, id string) (*model.Notice, error) {
 	n, _, err := s.noticeForResident(s.DB.Read(ctx), caller, id)
 	return n, err
 }
 
-// noticeForResident is a notice with those of a resident's homes that it is for or heard on it.
+// noticeForResident returns a notice, with those of the resident's homes that it addresses or consults. It returns
+// fault.ErrNotFound if there are none or the notice was never shown.
 func (s *Service) noticeForResident(tx *gorm.DB, caller model.Caller,
 	id string) (*model.Notice, []registry.BoundHome, error) {
 	n, err := readNotice(tx, noticeByID, id)
@@ -90,8 +90,8 @@ func wasShown(n *model.Notice, now time.Time) bool {
 		(n.WithdrawnAt == nil || !n.WithdrawnAt.Before(*n.PublishedAt))
 }
 
-// Read notes that a household has read a notice, and confirmed that it knows
-// of it. The first time of each counts, until a new version.
+// Read records that the caller's households have read a notice and, if confirmed is set, acknowledged it. Only the
+// first time of each is stored for a version.
 func (s *Service) Read(ctx context.Context, caller model.Caller, id string, confirmed bool) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		n, homes, err := s.noticeForResident(tx, caller, id)
@@ -112,7 +112,7 @@ func (s *Service) Read(ctx context.Context, caller model.Caller, id string, conf
 }
 
 const (
-	// What was read before was another text.
+	// forgetEarlier clears the read records that refer to another version of the notice.
 	forgetEarlier = `UPDATE notice_reads SET version = ?, read_at = NULL, confirmed_at = NULL, told_at = NULL, told_by = ''
 WHERE notice_id = ? AND property_id IN ? AND version <> ?`
 
@@ -122,7 +122,8 @@ WHERE notice_id = ? AND property_id IN ?`
 	toldAtDoor = "UPDATE notice_reads SET told_at = ?, told_by = ? WHERE notice_id = ? AND property_id IN ?"
 )
 
-// markHomes notes something of homes for the latest version.
+// markHomes runs an update on the read records of some homes for a notice's latest version. It first creates missing
+// records and resets those of earlier versions.
 func (s *Service) markHomes(tx *gorm.DB, n *model.Notice, properties []string, update string, args ...any) error {
 	if len(properties) == 0 {
 		return nil
@@ -166,8 +167,7 @@ JOIN notices n ON n.id = r.notice_id AND n.version = r.version
 JOIN ` + registry.ActiveBindings + ` b ON b.property_id = r.property_id
 WHERE b.resident_id = ? AND r.read_at IS NOT NULL AND r.notice_id IN ?`
 
-// ReadAmong gives those of some notices that a household of the caller's has
-// read as they are now.
+// ReadAmong returns the IDs of those given notices whose current version one of the caller's households has read.
 func (s *Service) ReadAmong(ctx context.Context, caller model.Caller, ids []string) ([]string, error) {
 	if len(ids) == 0 {
 		return nil, nil
@@ -179,8 +179,8 @@ func (s *Service) ReadAmong(ctx context.Context, caller model.Caller, ids []stri
 	return read, nil
 }
 
-// Published is a notice for whoever stands before the sheet at the door; one that
-// was taken back since is refused with ErrNotPublished.
+// Published returns a published notice for anybody who scans its poster. It returns ErrNotPublished if the notice has
+// since been withdrawn.
 func (s *Service) Published(ctx context.Context, id string) (*model.Notice, error) {
 	n, err := readNotice(s.DB.Read(ctx), noticeByID, id)
 	switch {

@@ -16,7 +16,7 @@ var (
 	sentenceEnd = regexp.MustCompile(`[。！!\d]$|^特此`)
 )
 
-// listLines returns the lines that have words, without white space and a heading's mark.
+// listLines returns the non-empty lines of a text, without white space and without the heading mark #.
 func listLines(text string) (lines []string) {
 	for line := range strings.Lines(text) {
 		if line = strings.TrimLeft(strings.Join(strings.Fields(line), ""), "#"); line != "" {
@@ -26,7 +26,8 @@ func listLines(text string) (lines []string) {
 	return lines
 }
 
-// CheckRepeats warns of a body that repeats what every page and paper adds to it: title, issuer and date.
+// CheckRepeats returns warnings if a notice's body repeats the title, issuer or date, which every page and printout
+// adds by itself.
 func CheckRepeats(n *model.Notice) (out []Warning) {
 	lines := listLines(n.Body)
 	title := strings.Join(listLines(n.Title), "")
@@ -47,8 +48,8 @@ func CheckRepeats(n *model.Notice) (out []Warning) {
 	return out
 }
 
-// findSignature returns an office and a date that close a text. Attachments may follow if it has both.
-// A date under another signer is that signer's.
+// findSignature returns the office name and the date with which a text is signed. If both are present, a list of
+// attachments may follow them. A date under any other signer's name is ignored.
 func findSignature(lines []string, knownIssuer string) (issuer, date string) {
 	for i := len(lines) - 1; i > 0; i-- {
 		isLast := i == len(lines)-1

@@ -16,13 +16,13 @@ import (
 	"gongdi/model"
 )
 
-// ErrNothingToReview says that a published notice has no revision that waits.
+// ErrNothingToReview is returned when a published notice has no revision that awaits review.
 var ErrNothingToReview = fault.New(fault.Conflict, "nothing_to_review", "没有待审核的修改")
 
 func (s *Service) demandsReview(n *model.Notice) bool { return slices.Contains(s.Reviewed, n.Kind) }
 
-// Review lets a draft be published, or makes a material edit a new version, by
-// somebody who did not write it.
+// Review approves a draft notice for publication, or makes a published notice's pending revision its new version. The
+// reviewer must not be the author.
 func (s *Service) Review(ctx context.Context, caller model.Caller, id string) (*model.Notice, error) {
 	return s.changeNotice(ctx, caller, id, "review", "", func(tx *gorm.DB, n *model.Notice) error {
 		if err := s.refuseReview(tx, caller, n); err != nil {
@@ -47,7 +47,7 @@ func (s *Service) reviewRevision(tx *gorm.DB, caller model.Caller, n *model.Noti
 	return s.reviseNotice(tx, caller, n, *r)
 }
 
-// findRevision is the material edit that waits for review.
+// findRevision returns the revision of a notice that awaits review, or ErrNothingToReview.
 func findRevision(tx *gorm.DB, noticeID string) (*model.NoticeRevision, error) {
 	var rows []model.NoticeRevision
 	if err := tx.Raw("SELECT * FROM notice_revisions WHERE notice_id = ?", noticeID).Scan(&rows).Error; err != nil {
@@ -59,17 +59,17 @@ func findRevision(tx *gorm.DB, noticeID string) (*model.NoticeRevision, error) {
 	return &rows[0], nil
 }
 
-// Revision is a material edit.
+// Revision is the input for a substantive edit of a published notice.
 type Revision struct {
 	Title, Body, Reason string
-	Files               []string   // all of the new version; nil for those of the present one
-	Reference           *string    // nil for the present one
-	From, Until         *time.Time // nil for the present ones
+	Files               []string   // all file IDs of the new version; nil leaves the files unchanged
+	Reference           *string    // document number (文号); nil leaves it unchanged
+	From, Until         *time.Time // start and end of the event; nil leaves each unchanged
 }
 
-// Revise changes a published notice materially: a new version, and a
-// publicity period begins anew. Earlier versions stay readable, with the files
-// and times that they had. Where the kind demands a review, the edit waits for it.
+// Revise makes a substantive edit to a published notice. It creates a new version and restarts any publicity period.
+// Earlier versions stay readable with their own files and times. If the kind of notice requires a review, the edit
+// waits for it.
 func (s *Service) Revise(ctx context.Context, caller model.Caller, id string, d Revision) (*model.Notice, error) {
 	return s.changeNotice(ctx, caller, id, "revise", d.Reason, func(tx *gorm.DB, n *model.Notice) error {
 		if err := s.checkRevisable(n); err != nil {
@@ -149,7 +149,7 @@ func (s *Service) reviseNotice(tx *gorm.DB, caller model.Caller, n *model.Notice
 // isCorrected reports whether a notice was revised after residents could first read it.
 func isCorrected(n *model.Notice) bool { return n.Version > 1 && !n.UpdatedAt.Before(*n.PublishedAt) }
 
-// RevisionOf is the material edit that waits for review; nil for none.
+// RevisionOf returns the revision of a notice that awaits review, or nil if there is none.
 func (s *Service) RevisionOf(ctx context.Context, id string) (*model.NoticeRevision, error) {
 	r, err := findRevision(s.DB.Read(ctx), id)
 	if errors.Is(err, ErrNothingToReview) {

@@ -11,10 +11,11 @@ import (
 	"gongdi/service/support/safety"
 )
 
-// ErrRunning says that a publicity period is not over.
+// ErrRunning is returned when a publicity period (公示期) has not ended yet.
 var ErrRunning = fault.New(fault.Conflict, "publicity_running", "公示期尚未结束")
 
-// passedWords is what a statement, which is posted, says of a resident's words.
+// passedWords returns a resident's text for the publicly posted statement, or a placeholder if the text has not passed
+// moderation (内容审核).
 func passedWords(standing safety.ReviewStatus, words string) string {
 	if standing.Shown() {
 		return words
@@ -22,7 +23,7 @@ func passedWords(standing safety.ReviewStatus, words string) string {
 	return "（内容未通过审核，不公开；原文存档）"
 }
 
-// Statement writes what came of a publicity period that is over (公示情况说明).
+// Statement writes to w the report on the outcome of a publicity period that has ended (公示情况说明).
 func (s *Service) Statement(ctx context.Context, caller model.Caller, n *model.Notice, w io.Writer) error {
 	switch {
 	case n.Kind != model.Publicity:

@@ -21,7 +21,7 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// Term is the least length of a publicity period, with its source.
+// Term is the minimum length of the publicity period (公示期) for one subject, with its legal source.
 type Term struct {
 	Subject  string `json:"subject" enum:"@publicity_subject"`
 	Words    string `json:"words"`
@@ -30,7 +30,7 @@ type Term struct {
 	Lawful   int    `json:"lawful_days" doc:"the fewest that can be set"`
 }
 
-// ShippedTerms are the lengths as they come; a street sets others.
+// ShippedTerms are the default minimum publicity periods (公示期) by subject. A street can override them.
 var ShippedTerms = []Term{
 	{"vote", "业主表决事项", 15, "《物业管理条例》第十四条：应当于会议召开15日以前通知全体业主", 15},
 	{"lift_scheme", "加装电梯方案", 10, "各地通行不少于10日（上海、杭州、广州），由街道设定", 1},
@@ -41,7 +41,7 @@ var ShippedTerms = []Term{
 
 const ownTerms county.Setting[int] = "publicity_term"
 
-// Terms are the least lengths of publicity periods as they are set for an area.
+// Terms returns the minimum publicity periods (公示期) that apply in an area.
 func (s *Service) Terms(ctx context.Context, area string) ([]Term, error) {
 	return readTerms(s.DB.Read(ctx), area)
 }
@@ -67,7 +67,8 @@ func readTerms(db *gorm.DB, area string) ([]Term, error) {
 	return out, err
 }
 
-// WarnOfShortPublicity says so if a publicity on paper was shorter than the street asks today.
+// WarnOfShortPublicity adds a warning to the run if a publicity period held offline (线下登记) was shorter than the
+// street's current minimum.
 func WarnOfShortPublicity(r *endings.Run, record *outside.Record) error {
 	if record.Kind != way.PublicityRecord || record.IsWithdrawn() {
 		return nil
@@ -87,7 +88,7 @@ func WarnOfShortPublicity(r *endings.Run, record *outside.Record) error {
 	return nil
 }
 
-// SetTerm sets the least length of a subject, for what is written from now on.
+// SetTerm sets the minimum publicity period of a subject, in days. It applies to notices written from now on.
 func (s *Service) SetTerm(ctx context.Context, caller model.Caller, subject string, days int) error {
 	i := indexOfTerm(subject)
 	if i < 0 {
@@ -123,8 +124,8 @@ AND (due_provisional = ? OR due_on >= ?)`
 	moveDeadline    = "UPDATE objections SET due_on = ?, due_provisional = ? WHERE id = ?"
 )
 
-// Recompute computes anew, when a notice of holidays comes, the publicity
-// periods and the deadlines of objections that were estimates or still run.
+// Recompute recalculates the publicity periods and objection deadlines that are provisional or still running. It is
+// called when a holiday announcement changes the calendar.
 func (s *Service) Recompute(_ context.Context, tx *gorm.DB, c term.Calendar) error {
 	today := quantity.DateOf(s.Now())
 	var periods []model.Notice

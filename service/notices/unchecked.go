@@ -13,7 +13,7 @@ import (
 	"gongdi/service/support/safety"
 )
 
-// uncheckedText is what somebody wrote before there were checks of content.
+// uncheckedText is a suggestion or objection that was stored before moderation (内容审核) existed.
 type uncheckedText struct {
 	ID, AreaCode, Words, ResidentID, StaffID string
 }
@@ -28,8 +28,8 @@ JOIN objection_steps s ON s.objection_id = o.id AND s.number = 1
 WHERE ` + safety.NeverChecked("objection", "o.id") + ` AND o.id > ? ORDER BY o.id LIMIT 200`
 )
 
-// CheckEarlier puts to the check what was written before there were any: until
-// then it is shown to nobody else. Every replica may do it.
+// CheckEarlier submits to moderation (内容审核) the suggestions and objections that were stored before moderation existed.
+// Until then they are shown to nobody else. Every replica may run it.
 func (s *Service) CheckEarlier(ctx context.Context) error {
 	for _, sort := range []struct {
 		query string
