@@ -14,14 +14,15 @@ import (
 	"gongdi/service/support/identity"
 )
 
-// ErrOwnAcceptance refuses to let a clerk take back an answer that she has accepted.
+// ErrOwnAcceptance rejects a clerk's attempt to retract a survey answer that the same clerk accepted.
 var ErrOwnAcceptance = fault.New(fault.Forbidden, "own_entry", "这份手机作答是您核对计入的，须由另一位工作人员撤回")
 
-// Acceptance says who accepted a waiting answer, and as whose.
+// Acceptance describes a clerk's acceptance of a pending answer from an unverified resident: who accepted it, and who
+// gave it in which relation to the home.
 type Acceptance struct {
-	EntryID    string // for the new response or ballot
+	EntryID    string // ID for the new response or ballot
 	StaffID    string
-	AuthorID   string // the account that answered
+	AuthorID   string // ID of the resident's account that answered
 	Relation   model.Relation
 	AnsweredAt time.Time
 }
@@ -35,7 +36,8 @@ func (s *Service) LockHomes(tx *gorm.DB, id string, homes []string) (*model.Surv
 	return v, s.DB.HoldRows(tx, "survey_homes", "survey_id = ? AND property_id IN ?", id, homes)
 }
 
-// IsOpenToApplicants reports whether a survey takes waiting answers now.
+// IsOpenToApplicants reports whether a survey currently accepts pending answers from residents whose binding to a home
+// is not yet verified.
 func (s *Service) IsOpenToApplicants(ctx context.Context, id string) (bool, error) {
 	v, err := readSurvey(s.DB.Read(ctx), surveyByID, id)
 	return err == nil && v.TakesWaitingAnswers() && v.StatusAt(s.Now()) == model.SurveyOpen, err
@@ -53,7 +55,8 @@ func (s *Service) AdmitWaiting(tx *gorm.DB, v *model.Survey, residentID string, 
 	return s.noteDanger(tx, v, f.PropertyID, residentID, questions, answers)
 }
 
-// RespondIn is Respond for a named survey, within a transaction. A refusal leaves the home's answer as it was.
+// RespondIn is like Respond for a non-anonymous survey, but runs within the given transaction. If it rejects the form,
+// the home's earlier answer is unchanged.
 func (s *Service) RespondIn(tx *gorm.DB, residentID, surveyID string, f FilledForm) error {
 	v, err := readSurvey(tx, surveyByID, surveyID)
 	if err != nil {
@@ -69,8 +72,8 @@ func (s *Service) RespondIn(tx *gorm.DB, residentID, surveyID string, f FilledFo
 	return s.saveResponse(tx, v, row, f)
 }
 
-// EnterAccepted stores a waiting answer as its home's response. The caller has locked the survey, and has checked that
-// it is not too late and that the home has no response.
+// EnterAccepted stores a pending answer that a clerk has accepted as its home's response. The caller must have locked
+// the survey, and checked that it is not too late and that the home has no response.
 func (s *Service) EnterAccepted(tx *gorm.DB, v *model.Survey, f FilledForm, a Acceptance) error {
 	h, err := store.One[model.SurveyHome](tx, "a home of survey "+v.ID,
 		"SELECT * FROM survey_homes WHERE survey_id = ? AND property_id = ?", v.ID, f.PropertyID)
@@ -85,8 +88,8 @@ func (s *Service) EnterAccepted(tx *gorm.DB, v *model.Survey, f FilledForm, a Ac
 	return s.saveResponse(tx, v, row, f)
 }
 
-// takeBack removes what staff have typed or accepted for a home. A verified resident's answer stays, and after the
-// close so does what came in time.
+// takeBack retracts the response that staff entered or accepted for a home. It leaves a verified resident's own answer
+// in place. After the survey closes, only late entries can be retracted.
 func (s *Service) takeBack(ctx context.Context, tx *gorm.DB, caller model.Caller, v *model.Survey, home string,
 	isLate bool) error {
 	row, err := store.One[model.SurveyResponse](tx, "a response", s.DB.Locked(responseOfParty), v.ID, home)

@@ -19,22 +19,20 @@ import (
 
 const sheetField vault.Field = "survey_answer.content"
 
-// anonymousAnswer is an answer to an anonymous survey before it is kept.
+// anonymousAnswer is a response to an anonymous survey before it is stored.
 type anonymousAnswer struct {
 	answers  opinion.Answers
 	findings []opinion.InvalidField
 	visit    model.SurveyVisit
 }
 
-// content is what is kept of an anonymous answer: nothing of who gave it or
-// where they live.
+// content is the stored form of an anonymous answer. It contains nothing about who gave it or where they live.
 type content struct {
 	Answers json.RawMessage `json:"a"`
 }
 
-// answersRewritten is how many earlier answers are written anew with each that comes:
-// so none is ever the only one that a moment, a transaction or a place in the
-// file belongs to.
+// answersRewritten is how many earlier anonymous answers are rewritten together with each new one. As a result, no
+// time, transaction or position in the database file identifies a single answer.
 const answersRewritten = 15
 
 const (
@@ -43,9 +41,8 @@ const (
 	numbersTaken     = "SELECT id FROM survey_answers WHERE id IN ?"
 )
 
-// takeAnonymous keeps that a party took part, and apart from it what was
-// answered. No idempotency key is kept beside it, for that would name whoever
-// sent which body; a second answer is refused.
+// takeAnonymous stores that a household or person took part in an anonymous survey and, separately, the answers. It
+// stores no idempotency key, since that would link the sender to the request body. A second answer returns ErrAnswered.
 func (s *Service) takeAnonymous(ctx context.Context, v *model.Survey, a anonymousAnswer,
 	open func(*gorm.DB) (*model.SurveyResponse, error)) (receipt *Receipt, err error) {
 	var from placedAnswer
@@ -77,7 +74,7 @@ func (s *Service) takeAnonymous(ctx context.Context, v *model.Survey, a anonymou
 		from = placedAnswer{row.EstateID, row.BuildingID, false, a.answers}
 		return s.insertAmongOthers(tx, v.ID, a.answers)
 	}
-	if err = store.Tx(ctx, s.DB, save); errors.Is(err, gorm.ErrDuplicatedKey) { // a number drawn twice
+	if err = store.Tx(ctx, s.DB, save); errors.Is(err, gorm.ErrDuplicatedKey) { // A random ID collided; retry once.
 		err = store.Tx(ctx, s.DB, save)
 	}
 	if err == nil {
@@ -86,8 +83,8 @@ func (s *Service) takeAnonymous(ctx context.Context, v *model.Survey, a anonymou
 	return receipt, err
 }
 
-// insertAmongOthers lays an answer among others: some of those that are there are taken up,
-// and all are laid down again under new numbers.
+// insertAmongOthers stores an anonymous answer so that it cannot be singled out: it removes some existing answers, and
+// inserts them and the new one, shuffled, under new random IDs.
 func (s *Service) insertAmongOthers(tx *gorm.DB, surveyID string, answers opinion.Answers) error {
 	text, err := opinion.Encode(answers)
 	if err != nil {
@@ -117,14 +114,14 @@ func (s *Service) insertAmongOthers(tx *gorm.DB, surveyID string, answers opinio
 	return nil
 }
 
-// takeUp removes some answers, from a place drawn by lot, to be laid again,
-// under a seal that is new.
+// takeUp deletes up to answersRewritten anonymous answers, starting at a random ID, and returns them freshly encrypted
+// for reinsertion.
 func (s *Service) takeUp(tx *gorm.DB, surveyID string) ([]model.SurveyAnswer, error) {
 	var some []model.SurveyAnswer
 	if err := tx.Raw(someAnswers, surveyID, randomNumber(), answersRewritten).Scan(&some).Error; err != nil {
 		return nil, fmt.Errorf("take up answers of survey %s: %w", surveyID, err)
 	}
-	if short := answersRewritten - len(some); short > 0 { // past the end one begins at the start
+	if short := answersRewritten - len(some); short > 0 { // Wrap around to the lowest IDs.
 		var more []model.SurveyAnswer
 		if err := tx.Raw(someAnswers, surveyID, 0, answersRewritten).Scan(&more).Error; err != nil {
 			return nil, fmt.Errorf("take up answers of survey %s: %w", surveyID, err)
@@ -153,10 +150,10 @@ func (s *Service) takeUp(tx *gorm.DB, surveyID string) ([]model.SurveyAnswer, er
 	return some, nil
 }
 
-// randomNumber is a number that fits every engine's INTEGER.
+// randomNumber returns a random positive number that fits the INTEGER type of every supported database.
 func randomNumber() int64 { return 1 + rand.Int64N(1<<31-2) }
 
-// drawNumbers draws numbers that no answer has.
+// drawNumbers returns n distinct random IDs that no stored anonymous answer uses.
 func drawNumbers(tx *gorm.DB, n int) ([]int64, error) {
 	drawn := map[int64]bool{}
 	for len(drawn) < n {
@@ -183,8 +180,8 @@ func drawNumbers(tx *gorm.DB, n int) ([]int64, error) {
 	return numbers, nil
 }
 
-// block is to what length answers are filled up, so that the length of a
-// sealed one says little of it.
+// block is the size in bytes to whose multiple anonymous answers are padded, so that the ciphertext's length reveals
+// little.
 const block = 512
 
 func padText(text string) string {

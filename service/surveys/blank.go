@@ -10,8 +10,8 @@ import (
 	"gongdi/service/support/identity"
 )
 
-// PrintBlank writes the questionnaire to hand out. It refuses one that is printed on a motion's
-// ballot papers, and one that is over.
+// PrintBlank writes a blank paper questionnaire to w. It rejects a survey that is printed on a motion's ballot papers,
+// and one that is closed.
 func (s *Service) PrintBlank(ctx context.Context, caller model.Caller, v *model.Survey, w io.Writer) error {
 	switch {
 	case v.MotionID != "":

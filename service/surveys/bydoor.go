@@ -19,7 +19,8 @@ import (
 	"gongdi/service/support/identity"
 )
 
-// byDoorNotice ends the introduction, which every release of the phone shows and the paper prints.
+// byDoorNotice tells residents that staff read the answers by door number. It is appended to the survey's introduction,
+// which every mini-program release shows and the paper form prints.
 const byDoorNotice = "本问卷记名，工作人员会按房号查看、导出回答，以便处理。"
 
 var errNotByDoor = fault.New(fault.Conflict, "survey_not_by_door", "这份问卷没有告知居民会按户导出，不能导出房号")
@@ -64,12 +65,14 @@ func (s *Service) readDoorAnswers(db *gorm.DB, surveyID, home string) ([]doorAns
 	return doors, nil
 }
 
-// isReadByDoor reports whether the form has told residents that their answers are read by door.
+// isReadByDoor reports whether staff may read a survey's answers by door number, which requires that its introduction
+// told residents so.
 func isReadByDoor(v *model.Survey) bool {
 	return v.ByDoor && !v.Anonymous && strings.Contains(v.Intro, byDoorNotice)
 }
 
-// listReadByDoor leaves out sensitive questions, and those that are asked only after one.
+// listReadByDoor returns the questions whose answers staff may read by door number. It omits sensitive questions, and
+// those that are shown depending on one.
 func listReadByDoor(all []opinion.Question) (questions []opinion.Question) {
 	isLeftOut := map[string]bool{}
 	for _, q := range all {
@@ -82,7 +85,8 @@ func listReadByDoor(all []opinion.Question) (questions []opinion.Question) {
 	return questions
 }
 
-// ExportByDoor writes what each door answered, in words and in walking order, and logs that.
+// ExportByDoor writes each home's answers to w as a spreadsheet (逐户答卷), as text and in door-to-door order. It records
+// the export in the audit log.
 func (s *Service) ExportByDoor(ctx context.Context, caller model.Caller, v *model.Survey, w io.Writer) error {
 	if !isReadByDoor(v) {
 		return errNotByDoor

@@ -14,20 +14,22 @@ import (
 	"gongdi/model/rule/opinion"
 )
 
-// EstateSurvey is a survey that asks a whole estate for its consent or its satisfaction, with that estate's figures.
+// EstateSurvey is a survey that asks a whole estate for its consent to renewal or its satisfaction, with that estate's
+// figures.
 type EstateSurvey struct {
 	Survey      *model.Survey
-	Rated       *opinion.Question // see FindRated; nil for none
+	Rated       *opinion.Question // the question that yields the satisfaction rate, or nil; see FindRated
 	AsksConsent bool
-	EndedAt     time.Time // when it has ended, or will
-	Homes       int64     // the estate's, at publication; 0 in a draft
+	EndedAt     time.Time // when the survey ended, or will end
+	Homes       int64     // number of the estate's homes at publication; 0 in a draft
 	Answered    int64
 
-	// The rest is set once the survey is closed.
-	Consent       *ConsentCount
-	Grades        opinion.GradeCount // of Rated; zero if hidden or in conflict
-	LacksValid    bool               // the grades were read, and none is valid
-	IsHidden      bool               // anonymity hides answers that the estate gave, or may have given
+	// Consent and the following fields are set only once the survey is closed.
+	Consent *ConsentCount
+	// grade counts of the Rated question; zero if hidden or if its labels contradict its grades
+	Grades        opinion.GradeCount
+	LacksValid    bool // the grades were counted, and none is valid
+	IsHidden      bool // anonymity hides answers that the estate gave, or may have given
 	GradeConflict string
 }
 
@@ -39,12 +41,12 @@ type questionnaire struct {
 	blank                 *opinion.Tally
 }
 
-// askedSurvey is a survey with the estates that it asks.
+// askedSurvey is a survey together with the estates in its audience.
 type askedSurvey struct {
 	*model.Survey
 	questionnaire
 	estates []askedEstate             // in the order of the survey's results
-	tallies map[string]*opinion.Tally // by part: the whole, and the estates of a wide survey
+	tallies map[string]*opinion.Tally // by part key: the total and, for a community's or street's survey, each estate
 }
 
 type askedEstate struct {
@@ -52,14 +54,16 @@ type askedEstate struct {
 	Homes, Answered              int64
 }
 
-// An estate moves within its street only, so the street's surveys include those of its former community.
+// Queries for the surveys that cover some estates. An estate moves only within its street, so the street's surveys
+// include those of its former community.
 const (
 	surveysOverEstates = `SELECT v.*, (SELECT COUNT(*) FROM survey_responses r WHERE r.survey_id = v.id)
 + (SELECT COUNT(*) FROM survey_participants p WHERE p.survey_id = v.id) AS answered
 FROM surveys v WHERE v.audience_type = 'estate' AND v.audience_id IN @estates
 UNION ALL SELECT v.*, 0 FROM surveys v WHERE v.audience_type IN ('community', 'street')
 AND SUBSTR(v.audience_id, 1, 9) IN (SELECT SUBSTR(e.area_code, 1, 9) FROM estates e WHERE e.id IN @estates)`
-	// What an anonymous survey hides of one estate depends on all the others.
+	// estatesOfSurveys counts the homes and responses of surveys by estate. For an anonymous survey it reads all estates,
+	// because what is hidden of one depends on the others.
 	estatesOfSurveys = `SELECT v.id AS survey_id, e.id AS estate_id, e.area_code,
 (SELECT COUNT(*) FROM survey_homes h WHERE h.survey_id = v.id AND h.estate_id = e.id) AS homes,
 CASE WHEN v.anonymous = 1 THEN (SELECT COUNT(*) FROM survey_homes h CROSS JOIN survey_participants p
@@ -76,15 +80,15 @@ func isWide(v *model.Survey) bool {
 	return v.AudienceType == model.ToCommunity || v.AudienceType == model.ToStreet
 }
 
-// needsTallies reports whether a gate reads more of a closed survey than its rows say. Only the tallies know the
-// estates of persons who answered anonymously.
+// needsTallies reports whether checking a project's gate (关口) needs the closed survey's tallies as well as its row
+// counts. Only the tallies record the estates of persons who answered anonymously.
 func (a *askedSurvey) needsTallies() bool {
 	return a.consent >= 0 || isWide(a.Survey) && a.Anonymous && a.Unit != model.PerHousehold
 }
 
-// ListByEstate lists for each estate the surveys of it, its community or its street that have a consent question or ask
-// for satisfaction, drafts included, the latest ending first. It sends a fixed number of statements and writes nothing.
-// It leaves out the grades, which no gate reads.
+// ListByEstate returns, by estate ID, the surveys of the estate, its community or its street that ask for consent or
+// satisfaction, including drafts, the latest ending first. It uses a fixed number of SQL queries and writes nothing. It
+// omits the satisfaction grades, which no project gate (关口) needs.
 func (s *Service) ListByEstate(tx *gorm.DB, estateIDs []string) (map[string][]EstateSurvey, error) {
 	asked, err := readAskedSurveys(tx, estateIDs)
 	if err != nil {
@@ -97,7 +101,8 @@ func (s *Service) ListByEstate(tx *gorm.DB, estateIDs []string) (map[string][]Es
 	return s.groupByEstate(tx, estateIDs, asked, closed)
 }
 
-// ListRated is ListByEstate for the closed surveys that can give a satisfaction rate, with their grades.
+// ListRated is like ListByEstate, but returns only the closed surveys that can yield a satisfaction rate (满意率), and
+// includes their grades.
 func (s *Service) ListRated(tx *gorm.DB, estateIDs []string) (map[string][]EstateSurvey, error) {
 	asked, err := readAskedSurveys(tx, estateIDs)
 	if err != nil {
@@ -110,7 +115,8 @@ func (s *Service) ListRated(tx *gorm.DB, estateIDs []string) (map[string][]Estat
 	return s.groupByEstate(tx, estateIDs, asked, asked)
 }
 
-// groupByEstate describes the asked surveys for each estate, and those in closed with their figures.
+// groupByEstate returns the surveys in asked as lists by estate ID. Those that are also in closed include their final
+// figures.
 func (s *Service) groupByEstate(tx *gorm.DB, estateIDs []string,
 	asked, closed []*askedSurvey) (map[string][]EstateSurvey, error) {
 	if err := addEstatesOfWide(tx, asked, estateIDs); err != nil {
@@ -167,7 +173,8 @@ func readAskedSurveys(tx *gorm.DB, estateIDs []string) ([]*askedSurvey, error) {
 	return asked, nil
 }
 
-// questionnaireCache parses equal questionnaires once: most surveys are made from a template.
+// questionnaireCache caches parsed questionnaires, so that identical ones are parsed once. Most surveys come from a
+// template.
 type questionnaireCache map[questionnaireKey]questionnaire
 
 type questionnaireKey struct {
@@ -198,8 +205,8 @@ func (c questionnaireCache) parse(v *model.Survey) (questionnaire, error) {
 	return q, nil
 }
 
-// addEstatesOfWide finds whom the surveys of communities and streets ask: a published one the estates whose homes it
-// took, a draft those that lie in its area now.
+// addEstatesOfWide fills in the estates covered by community and street surveys. For a published survey these are the
+// estates whose homes it included; for a draft, those in its area now.
 func addEstatesOfWide(tx *gorm.DB, asked []*askedSurvey, estateIDs []string) error {
 	ids := surveyIDs(asked, func(a *askedSurvey) bool { return isWide(a.Survey) })
 	if len(ids) == 0 {
@@ -230,7 +237,7 @@ func surveyIDs(asked []*askedSurvey, matches func(*askedSurvey) bool) (ids []str
 	return ids
 }
 
-// describeEstates returns the survey as each of its estates sees it. Only a closed survey has tallies.
+// describeEstates returns one EstateSurvey for each estate that the survey covers. Only a closed survey has tallies.
 func (a *askedSurvey) describeEstates() []EstateSurvey {
 	out := make([]EstateSurvey, len(a.estates))
 	for i, e := range a.estates {
@@ -242,7 +249,7 @@ func (a *askedSurvey) describeEstates() []EstateSurvey {
 	}
 	for i, t := range a.shownTallies() {
 		e := &out[i]
-		if t != nil { // anonymous persons are in no count of homes
+		if t != nil { // Anonymous answers per person are not in any count of homes.
 			e.Answered = max(e.Answered, t.N)
 		}
 		if e.AsksConsent {
@@ -283,7 +290,7 @@ func (a *askedSurvey) shownTallies() []*opinion.Tally {
 	return tallies
 }
 
-// countConsent counts an estate's consent from its tally, which is nil if hidden.
+// countConsent counts an estate's answers to the consent question from its tally t, which is nil if hidden.
 func (a *askedSurvey) countConsent(t *opinion.Tally, e askedEstate) *ConsentCount {
 	if t == nil {
 		return &ConsentCount{IsHidden: true}

@@ -39,7 +39,7 @@ func (s *Service) Tick(ctx context.Context, caller model.Caller, id string, c ti
 	})
 }
 
-// ReadWork returns the facts of a published survey's checklist, without the photos.
+// ReadWork returns the data for a published survey's task checklist, without the photos.
 func (s *Service) ReadWork(ctx context.Context, caller model.Caller, v *model.Survey) (way.SurveyWork, error) {
 	status := v.StatusAt(s.Now())
 	work := way.SurveyWork{Survey: way.Survey{ID: v.ID, Title: v.Title, Ticks: v.Ticks},

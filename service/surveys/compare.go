@@ -9,19 +9,18 @@ import (
 	"gongdi/model/rule/opinion"
 )
 
-// Comparison sets a survey beside an earlier round of it.
+// Comparison compares a survey's results with those of an earlier round.
 type Comparison struct {
 	Earlier  *Results
-	SameRule bool // whether 满意率 is counted alike
-	// Hidden says that fewer than five took part in one of them, anonymously.
-	// Otherwise each shows what it shows by itself: two rounds have no answer in
-	// common, so that nothing more can be had by subtraction.
+	SameRule bool // both surveys compute the satisfaction rate (满意率) by the same rule
+	// Hidden is true if either survey is anonymous and had fewer than five participants. Otherwise each round shows what
+	// it would show alone: two rounds share no answers, so subtraction reveals nothing more.
 	Hidden  bool
 	Changes []opinion.Change
 }
 
-// Compare sets results beside those of the survey with an id, or without one
-// beside those of the round before; there may be none.
+// Compare compares survey results with those of the survey with the given ID or, if id is empty, of the previous round.
+// It returns nil if there is no previous round.
 func (s *Service) Compare(ctx context.Context, caller model.Caller, now *Results, id string) (*Comparison, error) {
 	earlier, err := s.earlierRound(ctx, caller, now.Survey, id)
 	if err != nil || earlier == nil {

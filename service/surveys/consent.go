@@ -13,28 +13,29 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// ConsentCount counts homes by their answer to the consent question. A hidden one has no counts.
+// ConsentCount counts homes by their answer to the question on consent to renewal (改造意愿). If IsHidden is set, all
+// counts are zero.
 type ConsentCount struct {
 	Participating, Agree int64
-	Oppose               int64 // of a closed survey; without 不清楚
+	Oppose               int64 // set only for a closed survey; excludes "don't know" (不清楚)
 	IsHidden             bool
 }
 
-// PlaceConsent is the consent of a survey's audience, or of one estate in it.
+// PlaceConsent is the result of the consent question (改造意愿) for a survey's whole audience, or for one estate in it.
 type PlaceConsent struct {
 	ConsentCount
 	EstateID, Label string
 	Homes           int64
-	IsFinal         bool // the survey is closed and the place is a whole estate: the count decides
-	CanAgree        bool // see Survey.CanGiveConsent
+	IsFinal         bool // the survey is closed and the place is a whole estate, so the count is decisive
+	CanAgree        bool // agreement in this survey counts as the estate's consent; see Survey.CanGiveConsent
 }
 
-// ConsentResults are the answers to a survey's consent question.
+// ConsentResults holds the results of a survey's question on consent to renewal (改造意愿).
 type ConsentResults struct {
 	Question string
 	Whole    PlaceConsent
-	ByStaff  int64          // how many of its answers staff entered; 0 in an anonymous survey
-	Estates  []PlaceConsent // of a community's or a street's survey
+	ByStaff  int64          // number of consent answers that staff entered; 0 in an anonymous survey
+	Estates  []PlaceConsent // results by estate, for a community's or street's survey
 }
 
 // markedConsent returns the index of the question that is marked as the consent question, or -1.
@@ -42,9 +43,9 @@ func markedConsent(questions []opinion.Question) int {
 	return slices.IndexFunc(questions, func(q opinion.Question) bool { return q.Consent })
 }
 
-// countFinalConsent counts an estate's consent in a closed survey that some of its homes answered. The figure can lack
-// answers: a restart loses the place of a few anonymous ones. The consent is then hidden, unless they could not change
-// the outcome.
+// countFinalConsent counts an estate's consent in a closed survey; answered is how many of its homes took part. The
+// figure f can miss answers, because a restart loses the location of a few anonymous ones. The count is then hidden,
+// unless the missing answers could not change the outcome.
 func countFinalConsent(f opinion.Figure, homes, answered int64) ConsentCount {
 	participating, agree := f.CountConsent()
 	lacking := max(answered-participating-f.Missing, 0)
@@ -64,8 +65,8 @@ func countFinalConsent(f opinion.Figure, homes, answered int64) ConsentCount {
 	return ConsentCount{Participating: participating, Agree: agree, Oppose: oppose}
 }
 
-// ReadConsent returns the consent in a survey's results, or nil without a consent question. It reads the slices by
-// estate unless by says that the results have them.
+// ReadConsent returns the results of a survey's consent question, or nil if it has none. by is how r is sliced; if the
+// results by estate are needed and r lacks them, they are read.
 func (s *Service) ReadConsent(ctx context.Context, r *Results, by Slicing) (*ConsentResults, error) {
 	v := r.Survey
 	questions, err := Questions(v)
@@ -129,7 +130,7 @@ func readEstateConsents(db *gorm.DB, r *Results, question int, isClosed bool) ([
 	return out, nil
 }
 
-// sayConsent words a home's answer to the consent question, as its owner reads it.
+// sayConsent returns a home's answer to the consent question as the text shown to its owner.
 func sayConsent(q *opinion.Question, answers opinion.Answers) string {
 	answer, isGiven := answers[q.Code]
 	if !isGiven {
@@ -138,8 +139,8 @@ func sayConsent(q *opinion.Question, answers opinion.Answers) string {
 	return opinion.Say(q, answer)
 }
 
-// notifyOfEnteredConsent tells a home's bound owners that staff entered its answer to the consent question, or replaced
-// an earlier form by one without it. As with a ballot, the message does not show the answer.
+// notifyOfEnteredConsent notifies a home's bound owners that staff entered its answer to the consent question, or
+// replaced an earlier form with one that lacks this answer. As with a ballot, the message does not show the answer.
 func (s *Service) notifyOfEnteredConsent(tx *gorm.DB, v *model.Survey, questions []opinion.Question,
 	row *model.SurveyResponse, answers opinion.Answers) error {
 	i := markedConsent(questions)

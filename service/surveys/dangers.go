@@ -15,7 +15,7 @@ import (
 	"gongdi/model/rule/opinion"
 )
 
-// namesDanger reports whether a written answer states a danger, by the rule for complaints.
+// namesDanger reports whether a free-text answer mentions a danger (险情), by the same rule as for complaints.
 func namesDanger(questions []opinion.Question, answers opinion.Answers, written time.Time) bool {
 	return slices.ContainsFunc(questions, func(q opinion.Question) bool {
 		text := answers[q.Code].Text

@@ -9,7 +9,7 @@ import (
 	"gongdi/service/registry"
 )
 
-// Door is a home on the way from door to door.
+// Door is one home in a survey's door-to-door list, with the status of its visit and its answer.
 type Door struct {
 	PropertyID string            `json:"property_id"`
 	Label      string            `json:"label"`
@@ -34,7 +34,7 @@ type Door struct {
 const doorColumns = `h.property_id, p.label, e.name AS estate, b.label AS building, u.label AS unit, h.visit,
 p.floor, r.party_id IS NOT NULL AS answered`
 
-// answerColumns returns the SQL of what a Door says about its answer; see isFinal.
+// answerColumns returns the SQL columns for the fields of Door that describe the home's answer; see isFinal.
 func answerColumns(v *model.Survey) string {
 	if v.Anonymous {
 		return ", r.party_id IS NOT NULL AS final"
@@ -46,7 +46,8 @@ AND w.state = 'waiting') AS waiting,
 COALESCE(r.channel = 'accepted' OR r.channel = 'mini_program' AND r.relation = 'owner', 0) AS final`
 }
 
-// joinAnswer joins to the homes h of a survey who answered for them, r.
+// joinAnswer returns the SQL join from a survey's homes (alias h) to their responses, or to their participation rows if
+// it is anonymous (alias r).
 func joinAnswer(v *model.Survey) string {
 	table := "survey_responses"
 	if v.Anonymous {
@@ -55,9 +56,8 @@ func joinAnswer(v *model.Survey) string {
 	return " LEFT JOIN " + table + " r ON r.survey_id = h.survey_id AND r.party_id = h.property_id"
 }
 
-// Doors lists the homes that a member of staff looks after in walking order:
-// building, unit, from the top floor as rooms are numbered. With Pending only those
-// that are still to be asked.
+// Doors lists the survey's homes that the caller looks after, in door-to-door order: by building, then stairwell, then
+// from the top floor down by room number. With q.Pending it lists only homes that must still be asked.
 func (s *Service) Doors(ctx context.Context, caller model.Caller, v *model.Survey,
 	q registry.DoorFilter) ([]Door, int64, error) {
 	doors, total, err := s.readDoors(ctx, caller, v, q)

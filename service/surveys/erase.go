@@ -17,7 +17,7 @@ import (
 )
 
 const (
-	// Surveys that were over before an instant and hold answers still.
+	// toErase selects the next survey that ended before @before and still has answers.
 	toErase = `SELECT s.* FROM surveys s WHERE s.stage = 'published' AND COALESCE(s.closed_at, s.closes_at) < @before
 AND s.id > @after AND (
 EXISTS (SELECT 1 FROM survey_responses r WHERE r.survey_id = s.id AND (r.answers <> '{}' OR r.sealed <> ''))
@@ -31,9 +31,8 @@ LIMIT 500) AS due)`
 WHERE survey_id = ? AND released = 1 LIMIT 500) AS due)`
 )
 
-// Erase forgets what was answered in surveys that were over before an instant:
-// answers, and the figures of parts in which fewer than five answered. The
-// totals stay as the survey's published result, with which homes took part.
+// Erase deletes the answers of surveys that ended before the given time, and the figures of subgroups with fewer than
+// five responses. The totals remain as the survey's published result, as does the record of which homes took part.
 //
 // Law: PIPL art. 19, art. 47.
 func (s *Service) Erase(ctx context.Context, before time.Time) error {
@@ -60,10 +59,10 @@ func (s *Service) eraseAnswers(ctx context.Context, v *model.Survey) error {
 		return err
 	}
 	erase := eraseAnonymous
-	if !v.Anonymous { // the figures of an anonymous one are complete when its answers are released
+	if !v.Anonymous { // An anonymous survey's figures are already complete once its answers are released.
 		erase = eraseResponses
 		if err := s.storeFigures(ctx, v); errors.Is(err, figurelog.ErrTaken) {
-			return nil // the next time
+			return nil // Try again on the next run.
 		} else if err != nil {
 			return err
 		}
@@ -84,8 +83,8 @@ func (s *Service) eraseAnswers(ctx context.Context, v *model.Survey) error {
 	return nil
 }
 
-// eraseParts removes the figures of parts that are as good as single answers. An estate keeps its consent and its
-// satisfaction, as it would keep the totals of a survey of its own.
+// eraseParts deletes the stored figures of subgroups so small that they could reveal single answers. An estate retains
+// its consent and satisfaction figures, as it would retain the totals of its own survey.
 func (s *Service) eraseParts(ctx context.Context, k *storedFigures) error {
 	outcomes := []int{markedConsent(k.questions), FindRated(k.survey, k.questions)}
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
@@ -119,7 +118,7 @@ func (s *Service) eraseParts(ctx context.Context, k *storedFigures) error {
 	})
 }
 
-// How the personal data of single answers is erased.
+// Erasure rules for the personal data of individual survey responses.
 var (
 	EraseForm  = store.EmptyColumns("survey_forms", "sealed")
 	EraseDraft = store.DeleteRows("begun_responses")
@@ -131,8 +130,8 @@ var (
 	UnlinkParticipants = store.UnlinkColumn("survey_participants", "survey_id", "party_id")
 )
 
-// ForgetResident takes a resident who leaves from their answers and erases the encrypted
-// ones, which the surveys' figures then lose.
+// ForgetResident unlinks a departing resident from their survey responses and erases the encrypted answers, which then
+// drop out of the surveys' figures.
 func ForgetResident(tx *gorm.DB, residentID string) error {
 	const encrypted = "SELECT survey_id FROM survey_responses WHERE resident_id = ? AND sealed <> ''"
 	var surveys []string

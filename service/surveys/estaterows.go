@@ -8,16 +8,17 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// RowsOfEstate move with an estate.
+// RowsOfEstate lists this package's tables whose area_code is a copy of their estate's, and so must be updated when the
+// estate moves.
 var RowsOfEstate = []registry.EstateRows{
 	{Table: "surveys", Words: "问卷", Where: "audience_id IN " + registry.PlacesOfEstate},
 }
 
-// RefreshLabels lets drafts follow a renamed place.
+// RefreshLabels updates the audience label of draft surveys when their place is renamed.
 var RefreshLabels = registry.RefreshLabels("surveys", "audience_label", "audience_id", "stage = 'draft'")
 
-// communitySurveys are the published surveys of a whole community that ask the estate @estate, and are running or have
-// passed to the street. split says that some of their homes now lie in another community.
+// communitySurveys selects the published community-wide surveys that include the estate @estate, and are running or
+// were handed over to the street. The column split is true if some of their homes now lie in another community.
 const communitySurveys = `SELECT s.id, s.title, s.area_code, s.audience_id,
 EXISTS (SELECT 1 FROM survey_homes h JOIN estates e ON e.id = h.estate_id
 WHERE h.survey_id = s.id AND e.area_code <> s.audience_id) AS split
@@ -30,9 +31,9 @@ type communitySurvey struct {
 	Split                           bool
 }
 
-// LeaveCommunitySurveys passes the former community's running surveys to the street, and back once all their homes lie
-// in that community again. Hiding only the estate's rows would not do: the totals tell its answers by subtraction,
-// and an anonymous answer names no home.
+// LeaveCommunitySurveys runs when an estate moves to another community. It hands the former community's running surveys
+// over to the street, and back once all their homes lie in that community again. Hiding only the estate's rows would
+// not suffice: the totals reveal its answers by subtraction, and an anonymous answer names no home.
 var LeaveCommunitySurveys = registry.FollowEstate("surveys", func(r *endings.Run, m registry.Relocation) error {
 	args := map[string]any{
 		"estate": r.EstateID, "from": m.From.AreaCode, "street": model.StreetOf(m.From.AreaCode), "now": r.Now,

@@ -26,7 +26,7 @@ import (
 //go:embed templates.json
 var templateData []byte
 
-// Template is a questionnaire to begin from.
+// Template is a built-in questionnaire from which staff can start a new survey.
 type Template struct {
 	Code      string             `json:"code"`
 	Title     string             `json:"title"`
@@ -35,9 +35,8 @@ type Template struct {
 	Questions []opinion.Question `json:"questions"`
 }
 
-// Templates are the questionnaires that come with the program: wishes at the
-// door (入户意愿调查表), satisfaction (改造满意度调查), management (长效管理模式意愿), and
-// satisfaction on one page (改造满意度问卷).
+// Templates returns the built-in questionnaires: the door-to-door survey of wishes (入户意愿调查表), satisfaction (改造满意度调查),
+// long-term management (长效管理模式意愿), and one-page satisfaction (改造满意度问卷).
 func Templates() ([]Template, error) {
 	var out []Template
 	if err := json.Unmarshal(templateData, &out); err != nil {
@@ -46,7 +45,8 @@ func Templates() ([]Template, error) {
 	return out, nil
 }
 
-// newSurveyReport puts results as they are printed, beside an earlier round if there is one.
+// newSurveyReport converts survey results to their printed form, with the comparison to an earlier round if there is
+// one.
 func newSurveyReport(r *Results, earlier *Comparison) document.SurveyReport {
 	v := r.Survey
 	out := document.SurveyReport{
@@ -98,8 +98,8 @@ func newSurveyReport(r *Results, earlier *Comparison) document.SurveyReport {
 	return out
 }
 
-// Printed is the report of results as somebody of the office takes it along
-// now, beside an earlier round if there is one.
+// Printed returns the printable report of a survey's results, with the caller as its author. It includes the comparison
+// to an earlier round if there is one.
 func (s *Service) Printed(ctx context.Context, caller model.Caller, r *Results,
 	earlier *Comparison) (document.SurveyReport, error) {
 	out := newSurveyReport(r, earlier)
@@ -126,9 +126,8 @@ func (s *Service) Printed(ctx context.Context, caller model.Caller, r *Results,
 	return out, err
 }
 
-// Report writes the figures of a survey as somebody of the office takes them
-// along now: A4. They stand beside those of the earlier survey that compare
-// names, without one beside those of the round before.
+// Report writes a survey's results to w as an A4 PDF. It compares them with the survey whose ID is compare or, if that
+// is empty, with the previous round.
 func (s *Service) Report(ctx context.Context, caller model.Caller, v *model.Survey, compare string, w io.Writer) error {
 	r, err := s.Results(ctx, v, Unsliced)
 	if err != nil {
@@ -195,10 +194,9 @@ func decimalText(h opinion.Hundredths) string {
 	return fmt.Sprintf("%s%d.%02d", sign, h/100, h%100)
 }
 
-// Export gives the answers in codes, with words as they were written, and
-// leaves a line in the log. Those of an anonymous survey are without estate and
-// building, and none are given of fewer than five. Progress is told response by
-// response.
+// Export returns a survey's results and its responses as coded rows, with free text verbatim, and records the export in
+// the audit log. An anonymous survey's rows have no estate or building, and none are returned if it has fewer than
+// five. It calls progress after each response.
 func (s *Service) Export(ctx context.Context, caller model.Caller, v *model.Survey,
 	progress func(done, total int64)) (*Results, document.CodedAnswers, error) {
 	r, err := s.Results(ctx, v, Unsliced)
@@ -231,17 +229,17 @@ func (s *Service) Export(ctx context.Context, caller model.Caller, v *model.Surv
 	}))
 }
 
-// eachWhole is eachResponse with the words of each.
+// eachWhole is like eachResponse, but always includes each response's encrypted answers, such as free text.
 func (s *Service) eachWhole(ctx context.Context, v *model.Survey, and string, fn func(reply)) error {
 	return s.eachResponse(s.DB.Read(ctx), v, []opinion.Question{{Sensitive: true}}, and, fn)
 }
 
-// homeWords are the columns that say whose answers a row has, in the office's words.
+// homeWords maps the export columns that describe the respondent to their Chinese headings.
 var homeWords = map[string]string{"building": "楼栋", "unit": "单元", "floor_group": "楼层", "relation": "填写人",
 	"channel": "填写方式"}
 
-// WriteBook writes a survey's figures, answers and code book as .xlsx. Whose
-// answers they are stands in words; what was answered in the codes of the book.
+// WriteBook writes a survey's figures, responses and code book as .xlsx. The columns about the respondent are in
+// Chinese text; the answers use the code book's codes.
 func WriteBook(w io.Writer, r document.SurveyReport, c document.CodedAnswers) error {
 	worded := document.CodedAnswers{Head: slices.Clone(c.Head)}
 	for i, head := range c.Head {

@@ -14,17 +14,21 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// ErrEnded refuses to reopen a survey: two sets of final figures could differ by one person's answer.
+// ErrEnded rejects extending a survey that has closed or is about to. If it were reopened, two sets of final figures
+// could differ by one person's answer.
 var ErrEnded = fault.New(fault.Conflict, "survey_ended", "问卷已经结束或不到一分钟就截止，不能延长；结束后可以再发起一轮")
 
-// extensionMargin lets an extension commit before any replica's clock releases the final figures.
+// extensionMargin is how long before the close an extension is last accepted, so that it commits before any replica
+// releases the final figures.
 const extensionMargin = time.Minute
 
-// Clearing the progress of the invitation makes Deliver send it again.
+// extendSurvey moves a survey's closing time. It also resets the invitation's delivery progress, so that Deliver sends
+// it again.
 const extendSurvey = `UPDATE surveys SET closes_at = ?, extension_reason = ?, updated_at = ?,
 reached = '', told = 0, told_at = NULL WHERE id = ?`
 
-// Extend moves the close of a published survey to a later instant (延期). Residents who have not answered are told.
+// Extend moves the closing time of a published survey to a later time (延期). Residents who have not answered are
+// notified.
 func (s *Service) Extend(ctx context.Context, caller model.Caller, id string, closesAt time.Time,
 	reason string) (*model.Survey, error) {
 	closesAt, reason = store.Millisecond(closesAt), strings.TrimSpace(reason)
@@ -64,7 +68,8 @@ func checkExtension(v *model.Survey, closesAt, now time.Time) error {
 	return nil
 }
 
-// readInvitation returns the message to a survey's audience, with the reason of its last extension.
+// readInvitation returns the invitation message for a survey's audience, including the reason for its latest extension,
+// if any.
 func readInvitation(tx *gorm.DB, v *model.Survey) (messages.Notification, error) {
 	invitation := newNotification(v)
 	var reason string

@@ -21,24 +21,24 @@ import (
 
 const tallyField vault.Field = "survey_tally.state"
 
-// whole is the part that is all of a survey.
+// whole is the key of the tally that covers all responses to a survey.
 const whole = "all"
 
 func partOf(by Slicing, key string) string { return string(by) + "/" + key }
 
-// slicings are by what responses are counted.
+// slicings are the dimensions by which survey responses are tallied.
 var slicings = []Slicing{ByEstate, ByBuilding, ByUnit, ByFloorGroup, ByRelation, ByChannel}
 
-// storedFigures are the figures of a survey as they are kept ready, and what is to be
-// added to them, by the part of the survey.
+// storedFigures holds a survey's precomputed tally, and the changes still to be added to it by part (the total or a
+// subgroup).
 type storedFigures struct {
 	survey    *model.Survey
 	questions []opinion.Question
 	blank     *opinion.Tally
-	whole     *opinion.Tally     // as it is stored; nil if it is not, or does not count
-	entries   []figurelog.Change // of the log, which changes hold
+	whole     *opinion.Tally     // the stored total; nil if none is stored or it is stale
+	entries   []figurelog.Change // the change log entries that are counted in changes
 	changes   map[string]*opinion.Tally
-	recounted bool // changes hold every response, so that what is stored does not count
+	recounted bool // changes cover every response, so the stored tallies must be ignored
 }
 
 func (s *Service) newStoredFigures(v *model.Survey) (*storedFigures, error) {
@@ -61,7 +61,8 @@ func (k *storedFigures) tallyOf(part string) *opinion.Tally {
 	return t
 }
 
-// countReply adds a response to every part that it is in, or takes it back.
+// countReply applies do, which adds or removes a response, to the total and to every subgroup that the response belongs
+// to.
 func (k *storedFigures) countReply(r reply, do func(*opinion.Tally, opinion.Answers)) {
 	do(k.tallyOf(whole), r.answers)
 	for _, by := range slicings {
@@ -69,10 +70,10 @@ func (k *storedFigures) countReply(r reply, do func(*opinion.Tally, opinion.Answ
 	}
 }
 
-// countSheet adds an anonymous answer, which is in no part but the whole.
+// countSheet adds an anonymous answer to the total only, since it belongs to no known subgroup.
 func (k *storedFigures) countSheet(r reply) { k.tallyOf(whole).Add(r.answers) }
 
-// delta is a response as it enters the figures, or leaves them.
+// delta is a change log record of a response that is added to a survey's figures or removed from them.
 type delta struct {
 	Leaves                         bool
 	Estate, Building, Unit, Floors string
@@ -85,7 +86,8 @@ func subjectOf(surveyID string) figurelog.Subject {
 	return figurelog.Subject{Kind: figurelog.Survey, ID: surveyID}
 }
 
-// recordResponse logs that a response takes the place of an earlier one, which has no id if there was none.
+// recordResponse writes to the figures' change log that row replaces the response earlier. earlier has an empty ID if
+// there was none.
 func (s *Service) recordResponse(tx *gorm.DB, row, earlier *model.SurveyResponse) error {
 	var deltas []delta
 	for _, r := range []*model.SurveyResponse{earlier, row} {
@@ -134,8 +136,8 @@ func (s *Service) countDelta(k *storedFigures, sealed string) error {
 	return nil
 }
 
-// readFigures reads the stored figures of some surveys, and counts in memory what they lack.
-// All its reads must be of one instant (ReadAtOnce).
+// readFigures reads the stored figures of some surveys, and counts the changes not yet stored in memory. db must be a
+// consistent snapshot (see ReadAtOnce).
 func (s *Service) readFigures(db *gorm.DB, surveys ...*model.Survey) (all []*storedFigures, _ error) {
 	var ids []string
 	var subjects []figurelog.Subject
@@ -167,7 +169,7 @@ func (s *Service) readFigures(db *gorm.DB, surveys ...*model.Survey) (all []*sto
 	return all, nil
 }
 
-// countChanges counts the entries of the log, or every response where the entries do not suffice.
+// countChanges counts the change log's entries into k, or recounts every response if the entries are not sufficient.
 func (s *Service) countChanges(db *gorm.DB, k *storedFigures) error {
 	if k.survey.Anonymous {
 		return s.addHeldBack(db, k)
@@ -184,7 +186,8 @@ func (s *Service) countChanges(db *gorm.DB, k *storedFigures) error {
 	return nil
 }
 
-// storeFigures applies the log to the stored figures of a survey, or fails with figurelog.ErrTaken.
+// storeFigures applies the change log to a survey's stored figures. It returns figurelog.ErrTaken if another replica
+// has stored them meanwhile.
 func (s *Service) storeFigures(ctx context.Context, v *model.Survey) error {
 	if v.Anonymous {
 		return s.releaseAnonymousAnswers(ctx, v)
@@ -211,7 +214,7 @@ func (s *Service) storeFigures(ctx context.Context, v *model.Survey) error {
 	})
 }
 
-// saveTallies adds the changes to what is kept.
+// saveTallies adds k's changes to the survey's stored tallies.
 func (s *Service) saveTallies(tx *gorm.DB, k *storedFigures) error {
 	parts := make([]string, 0, len(k.changes))
 	for part := range k.changes {
@@ -239,7 +242,7 @@ func (s *Service) saveTallies(tx *gorm.DB, k *storedFigures) error {
 
 const talliesByID = "SELECT * FROM survey_tallies WHERE id IN ?"
 
-// readTallies are parts as they are kept.
+// readTallies returns the stored tallies of the given parts (the total or subgroups) of a survey.
 func (s *Service) readTallies(db *gorm.DB, k *storedFigures, parts []string) (map[string]*opinion.Tally, error) {
 	ids := make([]string, 0, len(parts))
 	for _, part := range parts {
@@ -252,7 +255,7 @@ func (s *Service) readTallies(db *gorm.DB, k *storedFigures, parts []string) (ma
 	return s.openTallies(k, rows)
 }
 
-// openTallies decrypts those of the rows that are of the survey.
+// openTallies decrypts those rows that belong to k's survey, and returns the tallies by part.
 func (s *Service) openTallies(k *storedFigures, rows []model.SurveyTally) (map[string]*opinion.Tally, error) {
 	out := make(map[string]*opinion.Tally, len(rows))
 	if k.recounted {
@@ -275,7 +278,7 @@ func (s *Service) openTallies(k *storedFigures, rows []model.SurveyTally) (map[s
 	return out, nil
 }
 
-// wholeNow are the figures of all responses: what is stored, and what readFigures has counted.
+// wholeNow returns the current tally of all responses: the stored total plus the changes that readFigures counted.
 func (k *storedFigures) wholeNow() *opinion.Tally {
 	now := k.blank.Like()
 	now.Merge(cmp.Or(k.whole, k.blank))
@@ -283,9 +286,10 @@ func (k *storedFigures) wholeNow() *opinion.Tally {
 	return now
 }
 
-// talliesBy are the figures of every slice that anybody answered in.
+// talliesBy returns the current tally of every subgroup of one dimension that has at least one response, by subgroup
+// key.
 func (s *Service) talliesBy(db *gorm.DB, k *storedFigures, by Slicing) (map[string]*opinion.Tally, error) {
-	const slicesOf = "SELECT * FROM survey_tallies WHERE id >= ? AND id < ?" // "0" comes next to "/"
+	const slicesOf = "SELECT * FROM survey_tallies WHERE id >= ? AND id < ?" // "0" is the character after "/".
 	var rows []model.SurveyTally
 	if err := db.Raw(slicesOf, k.tallyID(string(by))+"/", k.tallyID(string(by))+"0").Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the figures of survey %s: %w", k.survey.ID, err)
@@ -304,7 +308,7 @@ func (s *Service) talliesBy(db *gorm.DB, k *storedFigures, by Slicing) (map[stri
 	return out, nil
 }
 
-// addChanges adds the changes of parts that begin so to what is kept of them.
+// addChanges adds to the stored tallies in kept the changes of those parts whose key starts with prefix.
 func (k *storedFigures) addChanges(kept map[string]*opinion.Tally, prefix string) {
 	for part, change := range k.changes {
 		if !strings.HasPrefix(part, prefix) {
@@ -317,13 +321,14 @@ func (k *storedFigures) addChanges(kept map[string]*opinion.Tally, prefix string
 	}
 }
 
-// toCatchUp finds surveys by their ids, and anonymous ones that are over or where enough
-// answers wait to be let out. The log has no entries of those: it would tell when each came.
+// toCatchUp selects the surveys with the given IDs, and the anonymous surveys that have unreleased answers and are
+// either over or have enough of them to release. Anonymous surveys have no change log entries, because those would
+// reveal when each answer arrived.
 const toCatchUp = `SELECT s.* FROM surveys s WHERE s.id IN @ids OR s.anonymous = 1 AND s.stage = 'published'
 AND (SELECT COUNT(*) FROM survey_answers a WHERE a.survey_id = s.id AND a.released = 0)
 >= CASE WHEN s.closes_at <= @now OR s.closed_at IS NOT NULL THEN 1 ELSE @fewest END ORDER BY s.id`
 
-// CatchUp stores the figures that are out of date, so that readers have few answers to count.
+// CatchUp updates the stored survey figures that are out of date, so that readers have few answers left to count.
 func (s *Service) CatchUp(ctx context.Context) error {
 	changed, err := figurelog.ListSubjects(s.DB.Read(ctx), figurelog.Survey)
 	if err != nil {

@@ -19,9 +19,9 @@ const (
 	answersOfSurveys   = "SELECT survey_id, content FROM survey_answers WHERE survey_id IN ?"
 )
 
-// addFinalTallies gives closed surveys the tallies of the whole and of their estates. Unlike readFigures, it needs no
-// snapshot and waits for no lock, so it can run in a write transaction: a closed survey's stored tallies are final once
-// nothing waits for the job, and the others are counted from their answers.
+// addFinalTallies fills in the total and per-estate tallies of closed surveys. Unlike readFigures, it needs no snapshot
+// and waits for no lock, so it can run in a write transaction. A closed survey's stored tallies are final once the
+// background job has nothing left to add; any other survey is recounted from its answers.
 func (s *Service) addFinalTallies(tx *gorm.DB, closed []*askedSurvey) error {
 	if len(closed) == 0 {
 		return nil
@@ -31,7 +31,7 @@ func (s *Service) addFinalTallies(tx *gorm.DB, closed []*askedSurvey) error {
 		a.tallies = map[string]*opinion.Tally{}
 		byID[a.ID] = a
 	}
-	// While a release is under way, the answers in memory may or may not be stored yet. They then count as lacking.
+	// While a release is running, the answers in memory may or may not be stored yet. They are then treated as missing.
 	unplaced := slices.DeleteFunc(s.pending.surveys(), func(id string) bool { return byID[id] == nil })
 	if len(unplaced) > 0 && s.pending.letting.TryLock() {
 		defer s.pending.letting.Unlock()
@@ -60,7 +60,8 @@ func (s *Service) addFinalTallies(tx *gorm.DB, closed []*askedSurvey) error {
 	return s.recountAnonymous(tx, byID, anonymous)
 }
 
-// findBehind finds the surveys that have answers which the job has not stored yet.
+// findBehind returns the IDs of the surveys with answers that the background job has not yet added to the stored
+// tallies.
 func findBehind(tx *gorm.DB, closed []*askedSurvey) (map[string]bool, error) {
 	isBehind := map[string]bool{}
 	changed, err := figurelog.ListSubjects(tx, figurelog.Survey)
@@ -84,7 +85,7 @@ func findBehind(tx *gorm.DB, closed []*askedSurvey) (map[string]bool, error) {
 	return isBehind, nil
 }
 
-// mostTalliesAtOnce stays below SQLite's limit of arguments.
+// mostTalliesAtOnce is the maximum number of tally IDs in one query. It is below SQLite's limit on arguments.
 const mostTalliesAtOnce = 30_000
 
 func (s *Service) addStoredTallies(tx *gorm.DB, byID map[string]*askedSurvey) error {
@@ -127,7 +128,8 @@ func (a *askedSurvey) tallyOf(part string) *opinion.Tally {
 	return a.tallies[part]
 }
 
-// placeInEstates adds the anonymous answers that wait in memory to their estates, as placeAnswers will.
+// placeInEstates adds the anonymous answers that are pending in memory to their estates' tallies, as placeAnswers will
+// do later.
 func (a *askedSurvey) placeInEstates(waiting []placedAnswer) {
 	for _, p := range waiting {
 		if !p.inEstate {
@@ -164,7 +166,8 @@ func (s *Service) recountResponses(tx *gorm.DB, byID map[string]*askedSurvey, id
 	return nil
 }
 
-// recountAnonymous counts the whole only: an anonymous answer holds no place.
+// recountAnonymous recounts the total of each given anonymous survey from its stored answers. Estates are not
+// recounted, because an anonymous answer stores no location.
 func (s *Service) recountAnonymous(tx *gorm.DB, byID map[string]*askedSurvey, ids []string) error {
 	if len(ids) == 0 {
 		return nil

@@ -17,12 +17,12 @@ import (
 
 const surveyByMotion = "SELECT * FROM surveys WHERE motion_id = ?"
 
-// OfMotion is the questionnaire that a motion carries (一户一表); nil for none.
+// OfMotion returns the questionnaire that is attached to a motion's ballot (一户一表), or nil if there is none.
 func OfMotion(tx *gorm.DB, motionID string) (*model.Survey, error) {
 	return surveyOfMotion(tx, surveyByMotion, motionID)
 }
 
-// HoldOf is OfMotion, held alone until the end of the transaction.
+// HoldOf is like OfMotion, but locks the survey's row until the transaction ends.
 func (s *Service) HoldOf(tx *gorm.DB, motionID string) (*model.Survey, error) {
 	return surveyOfMotion(tx, s.DB.Locked(surveyByMotion), motionID)
 }
@@ -35,8 +35,7 @@ func surveyOfMotion(tx *gorm.DB, query, motionID string) (*model.Survey, error) 
 	return v, err
 }
 
-// Release makes a draft one of its own again, when the motion that was to
-// carry it is gone.
+// Release detaches a draft survey from its motion once that motion is gone, which makes it a standalone draft again.
 func (s *Service) Release(tx *gorm.DB, v *model.Survey) error {
 	if err := tx.Exec("UPDATE surveys SET motion_id = '', updated_at = ? WHERE id = ?", s.Now(), v.ID).Error; err != nil {
 		return fmt.Errorf("release survey %s: %w", v.ID, err)
@@ -44,13 +43,13 @@ func (s *Service) Release(tx *gorm.DB, v *model.Survey) error {
 	return nil
 }
 
-// MotionTerms is what a questionnaire takes over from the motion that it goes with.
+// MotionTerms holds the scope, period and homes that a questionnaire inherits from the motion it is attached to.
 type MotionTerms struct {
 	Scope, ScopeID, Label string
 	OpensAt, ClosesAt     time.Time
 	Over                  bool
-	// Homes are those of the roll, TakingPart those of them whose ballot
-	// counts: queries of their ids, each with one argument, the motion's id.
+	// Homes is an SQL query for the IDs of the homes on the voter roll (表决名册), and TakingPart one for those whose ballot
+	// counts. Each takes the motion's ID as its only argument.
 	Homes, TakingPart string
 }
 
@@ -61,9 +60,8 @@ const (
 	countHomes    = "SELECT COUNT(*) FROM survey_homes WHERE survey_id = ?"
 )
 
-// FollowMotion brings a questionnaire to where its motion stands: published with it,
-// for the homes on its roll, open as long as it. Answers of homes that no
-// longer take part go with their ballots.
+// FollowMotion synchronises a questionnaire with its motion: it is published with the motion, covers the homes on the
+// voter roll and has the same period. It deletes the responses of homes whose ballots no longer count.
 func (s *Service) FollowMotion(tx *gorm.DB, v *model.Survey, c MotionTerms) error {
 	now := s.Now()
 	v.AudienceType, v.AudienceID, v.AudienceLabel = model.AudienceType(c.Scope), c.ScopeID, c.Label
@@ -87,17 +85,17 @@ func (s *Service) FollowMotion(tx *gorm.DB, v *model.Survey, c MotionTerms) erro
 	return nil
 }
 
-// FilledForm is what a household filled in beside its choice.
+// FilledForm holds a household's answers to a questionnaire, such as the one that accompanies its ballot.
 type FilledForm struct {
 	PropertyID string
 	Answers    opinion.Answers
-	Ticked     []string // sensitive questions whose answering was agreed to
+	Ticked     []string // codes of the sensitive questions that the respondent agreed to answer
 }
 
 // HasAnswers reports whether anything was filled in or ticked.
 func (f FilledForm) HasAnswers() bool { return len(f.Answers)+len(f.Ticked) > 0 }
 
-// Validate returns a survey's questions and the form's answers without the empty ones, or names the wrong answers.
+// Validate returns a survey's questions and the form's non-empty answers. The error names any invalid answers.
 func (f FilledForm) Validate(v *model.Survey) ([]opinion.Question, opinion.Answers, error) {
 	questions, err := Questions(v)
 	if err != nil {
@@ -109,8 +107,8 @@ func (f FilledForm) Validate(v *model.Survey) ([]opinion.Question, opinion.Answe
 
 const formsOfHome = "SELECT * FROM survey_forms WHERE survey_id = ? AND property_id = ? ORDER BY laid_at DESC, id DESC"
 
-// SaveAnswers keeps what a household filled in, whole or not at all, and names it. The
-// same again is the same form. The caller holds the household's ballot.
+// SaveAnswers validates and stores a household's form as a whole, and returns its ID. Identical answers return the ID
+// of the existing form. The caller must have locked the household's ballot.
 func (s *Service) SaveAnswers(tx *gorm.DB, v *model.Survey, f FilledForm) (string, error) {
 	questions, answers, err := f.Validate(v)
 	if err != nil {
@@ -146,7 +144,7 @@ func (s *Service) SaveAnswers(tx *gorm.DB, v *model.Survey, f FilledForm) (strin
 	return form.ID, nil
 }
 
-// AnswersOnForm returns what was answered on a stored form; nil without one.
+// AnswersOnForm returns the answers on a stored form, or nil if formID is empty.
 func (s *Service) AnswersOnForm(db *gorm.DB, formID string) (opinion.Answers, error) {
 	if formID == "" {
 		return nil, nil
@@ -166,8 +164,7 @@ func formsOf(tx *gorm.DB, surveyID, propertyID string) ([]model.SurveyForm, erro
 	return forms, nil
 }
 
-// CountedBallot is the ballot that counts for a household, and the form that came
-// with it.
+// CountedBallot describes the ballot that counts for a household, and the questionnaire form submitted with it.
 type CountedBallot struct {
 	PropertyID, FormID, BallotID string
 	ResidentID, EnteredBy        string
@@ -176,9 +173,8 @@ type CountedBallot struct {
 	At                           time.Time
 }
 
-// SetCurrentAnswers makes what came with the ballot that counts the household's answer. A
-// ballot that came without a form, as when co-owners settle a dispute, leaves
-// the household's latest answers.
+// SetCurrentAnswers makes the form that came with a household's counted ballot its survey response. If the ballot came
+// without a form, as when co-owners settle a dispute, the household's latest form is used.
 func (s *Service) SetCurrentAnswers(tx *gorm.DB, v *model.Survey, g CountedBallot) error {
 	var earlier model.SurveyResponse
 	err := tx.Raw(s.DB.Locked(responseOfParty), v.ID, g.PropertyID).Take(&earlier).Error
@@ -222,13 +218,13 @@ func (s *Service) SetCurrentAnswers(tx *gorm.DB, v *model.Survey, g CountedBallo
 
 const dropResponse = "DELETE FROM survey_responses WHERE survey_id = ? AND party_id = ?"
 
-// WithdrawHousehold takes back a household's answer when no ballot of theirs counts.
+// WithdrawHousehold deletes a household's survey response, for example when none of its ballots counts.
 func (s *Service) WithdrawHousehold(tx *gorm.DB, v *model.Survey, propertyID string) error {
 	return deleteResponses(tx, v.ID, dropResponse, propertyID)
 }
 
-// deleteResponses runs a statement that takes the survey's id and one more, and has the
-// figures counted anew if it has deleted any.
+// deleteResponses runs a DELETE statement with surveyID and id as its arguments. If it deletes any row, the survey's
+// figures are marked for a recount.
 func deleteResponses(tx *gorm.DB, surveyID, statement, id string) error {
 	done := tx.Exec(statement, surveyID, id)
 	if done.Error != nil {
@@ -240,7 +236,7 @@ func deleteResponses(tx *gorm.DB, surveyID, statement, id string) error {
 	return figurelog.Record(tx, figurelog.Survey, surveyID)
 }
 
-// OwnAnswers are the answers that a resident gave themselves, by home.
+// OwnAnswers returns the answers that the resident personally gave in a survey, by home ID.
 func (s *Service) OwnAnswers(ctx context.Context, caller model.Caller,
 	surveyID string) (map[string]opinion.Answers, error) {
 	var rows []model.SurveyResponse

@@ -11,7 +11,8 @@ import (
 	"gongdi/model/rule/opinion"
 )
 
-// FindLateDeadline returns until when a closed survey takes papers, or nil if it takes no late paper now.
+// FindLateDeadline returns the time until which staff may still enter paper forms (补录) for a closed survey, or nil if
+// it accepts none now.
 func FindLateDeadline(v *model.Survey, now time.Time) *time.Time {
 	deadline := v.EndsAt().AddDate(0, 0, model.LateAnswerDays)
 	if v.StatusAt(now) != model.SurveyClosed || v.Anonymous || v.MotionID != "" || v.Open || !now.Before(deadline) {
@@ -20,7 +21,8 @@ func FindLateDeadline(v *model.Survey, now time.Time) *time.Time {
 	return &deadline
 }
 
-// holdForReply locks a survey that takes a reply now, and reports whether the reply comes after the close.
+// holdForReply locks a survey, checks that it accepts the reply now, and reports whether the reply is a late entry
+// after the close.
 func (s *Service) holdForReply(tx *gorm.DB, v *model.Survey, r Reply) (isLate bool, _ error) {
 	if !r.Late {
 		return false, s.holdOpen(tx, v)
@@ -35,7 +37,8 @@ func (s *Service) holdForReply(tx *gorm.DB, v *model.Survey, r Reply) (isLate bo
 	return true, nil
 }
 
-// checkLatePaper refuses a paper for a home that has an answer, or for an estate whose consent is decided.
+// checkLatePaper rejects a paper form entered after the close if its home already has a response, or if its estate's
+// consent is already decided.
 func (s *Service) checkLatePaper(tx *gorm.DB, v *model.Survey, questions []opinion.Question,
 	paper *model.SurveyResponse) error {
 	const ofEstate = " WHERE survey_id = ? AND estate_id = ?"
@@ -74,7 +77,8 @@ func (s *Service) checkLatePaper(tx *gorm.DB, v *model.Survey, questions []opini
 	return nil
 }
 
-// describeLate says how many answers were typed or accepted after the close; it is empty for none.
+// describeLate returns a sentence on how many responses staff entered or accepted after the close, or "" if there are
+// none.
 func describeLate(db *gorm.DB, surveyID string) (string, error) {
 	const query = "SELECT COUNT(*) FROM survey_responses WHERE survey_id = ? AND late = 1"
 	var late int64

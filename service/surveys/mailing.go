@@ -10,7 +10,7 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// ReadMailing returns a survey's invitation with the homes that it was for; nil until it is sent.
+// ReadMailing returns a survey's invitation message with the homes that it addressed, or nil if it has not been sent.
 func (s *Service) ReadMailing(ctx context.Context, caller model.Caller, v *model.Survey) (*messages.Mailing, error) {
 	if v.ToldAt == nil {
 		return nil, nil

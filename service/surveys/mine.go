@@ -30,7 +30,8 @@ JOIN survey_homes h ON h.property_id = b.property_id JOIN properties p ON p.id =
 WHERE b.resident_id = ? AND h.survey_id = ?
 ORDER BY p.sort_key, p.id, CASE b.relation WHEN 'owner' THEN 0 ELSE 1 END`
 
-// homesOf are a resident's, each once, as an owner where they are one.
+// homesOf returns a resident's homes in a survey's audience, each once. The relation "owner" takes precedence over any
+// other.
 func (s *Service) homesOf(tx *gorm.DB, surveyID, residentID string) ([]Home, error) {
 	var rows, out []Home
 	if err := tx.Raw(homesOfResident, s.Now(), residentID, surveyID).Scan(&rows).Error; err != nil {
@@ -44,8 +45,8 @@ func (s *Service) homesOf(tx *gorm.DB, surveyID, residentID string) ([]Home, err
 	return out, nil
 }
 
-// FindForResident is a survey that a resident may answer or has been asked: published, and
-// for a home that they are bound to.
+// FindForResident returns a published survey that covers a home to which the resident is bound. Otherwise it returns
+// fault.ErrNotFound.
 func (s *Service) FindForResident(ctx context.Context, caller model.Caller, id string) (*model.Survey, error) {
 	db := s.DB.Read(ctx)
 	v, err := readSurvey(db, surveyByID, id)
@@ -66,8 +67,7 @@ var mineStatus = map[model.SurveyStatus]string{
 	model.SurveyClosed:    " AND (s.closes_at <= @now OR s.closed_at IS NOT NULL)",
 }
 
-// ListMine is a page of the surveys that a resident is or was asked, those that
-// close last first.
+// ListMine returns a page of the published surveys that cover a resident's homes, the latest closing time first.
 func (s *Service) ListMine(ctx context.Context, caller model.Caller, status model.SurveyStatus, offset,
 	limit int) ([]model.Survey, int64, error) {
 	from := `FROM surveys s WHERE s.stage = 'published' AND s.id IN (SELECT h.survey_id FROM ` +
@@ -79,7 +79,7 @@ WHERE b.resident_id = @resident)` + mineStatus[status]
 	}, offset, limit)
 }
 
-// GivenAnswers is what was answered for one of a resident's homes.
+// GivenAnswers describes the survey response of one of a resident's homes, as far as the resident may see it.
 type GivenAnswers struct {
 	PropertyID string          `json:"property_id"`
 	Label      string          `json:"label"`
@@ -91,11 +91,11 @@ type GivenAnswers struct {
 	EnteredConsent string `json:"entered_consent,omitempty" example:"同意" doc:"for an owner: the answer to the consent question on a form that staff entered, in words"`
 	CaseID         string `json:"complaint_id,omitempty" doc:"the case in which the caller denies that answer; see survey_id in POST /complaints"`
 	Accepted       bool   `json:"accepted,omitempty" doc:"that form is a waiting answer which staff accepted"`
-	EnteredID      string `json:"-"` // of that form
+	EnteredID      string `json:"-"` // ID of the response that staff entered
 }
 
-// GivenBy says for each of a resident's homes whether it has answered, and
-// what they themselves did.
+// GivenBy returns, for each of a resident's homes, whether it has answered the survey, and the answers that the
+// resident personally gave.
 func (s *Service) GivenBy(ctx context.Context, caller model.Caller, v *model.Survey) ([]GivenAnswers, error) {
 	db := s.DB.Read(ctx)
 	own, err := s.homesOf(db, v.ID, caller.ID)
@@ -140,8 +140,8 @@ func (s *Service) GivenBy(ctx context.Context, caller model.Caller, v *model.Sur
 	return out, nil
 }
 
-// describeResponse adds what a resident may read of their home's response: all of their own, and as an owner the
-// consent that staff entered, unless the home has changed hands since.
+// describeResponse adds to g the parts of a home's response that the resident may read. Residents see all of their own
+// response. Owners also see a consent answer that staff entered, unless the home has changed hands since.
 func (s *Service) describeResponse(db *gorm.DB, g *GivenAnswers, row *model.SurveyResponse,
 	questions []opinion.Question, residentID string, relation model.Relation) error {
 	g.Answered = true
@@ -172,7 +172,7 @@ func (s *Service) describeResponse(db *gorm.DB, g *GivenAnswers, row *model.Surv
 	return nil
 }
 
-// partyOf is whose one answer it is.
+// partyOf returns the ID of the party that may answer once: the resident in a per-person survey, otherwise the home.
 func partyOf(v *model.Survey, propertyID, residentID string) string {
 	if v.Unit == model.PerPerson && residentID != "" {
 		return residentID
@@ -191,8 +191,8 @@ AND NOT EXISTS (SELECT 1 FROM survey_participants p
 WHERE p.survey_id = s.id AND p.party_id = CASE s.unit WHEN 'person' THEN @resident ELSE h.property_id END)
 ORDER BY s.closes_at, s.id`
 
-// Waiting lists the open surveys that a home of the caller's has not answered,
-// by id, title and close. What stands on a motion's form is answered there.
+// Waiting lists the open surveys that one of the caller's homes has not answered, with only ID, title and closing time
+// set. It omits questionnaires attached to a motion, which are answered with the ballot.
 func (s *Service) Waiting(ctx context.Context, caller model.Caller) ([]model.Survey, error) {
 	return s.waitingFor(s.DB.Read(ctx), caller.ID)
 }
@@ -206,10 +206,10 @@ func (s *Service) waitingFor(db *gorm.DB, residentID string) ([]model.Survey, er
 	return rows, nil
 }
 
-// noteAnswered notes that a resident has answered a survey, once it waits for
-// none of their homes.
+// noteAnswered marks a survey's invitation in the resident's inbox as answered, once none of the resident's homes still
+// has to answer.
 func (s *Service) noteAnswered(tx *gorm.DB, surveyID, residentID string) error {
-	if residentID == "" { // at the door
+	if residentID == "" { // Staff entered the response at the door.
 		return nil
 	}
 	waiting, err := s.waitingFor(tx, residentID)

@@ -13,7 +13,7 @@ import (
 const followDraft = `UPDATE surveys SET area_code = ?, audience_type = ?, audience_id = ?, audience_label = ?,
 opens_at = ?, closes_at = ? WHERE motion_id = ?`
 
-// FollowDraft gives the questionnaire of a draft motion, if it has one, the motion's community, scope and period.
+// FollowDraft copies a draft motion's community, scope and period to its questionnaire, if it has one.
 func (s *Service) FollowDraft(tx *gorm.DB, m *model.Motion) error {
 	err := tx.Exec(followDraft, m.AreaCode, m.ScopeType, m.ScopeID, m.ScopeLabel, m.OpensAt, m.ClosesAt, m.ID).Error
 	if err != nil {
@@ -22,7 +22,7 @@ func (s *Service) FollowDraft(tx *gorm.DB, m *model.Motion) error {
 	return nil
 }
 
-// CopyToMotion gives a draft motion the questions that an earlier motion carried, if any.
+// CopyToMotion copies the questionnaire of the motion fromID, if it has one, to the draft motion m.
 func (s *Service) CopyToMotion(ctx context.Context, tx *gorm.DB, caller model.Caller, fromID string,
 	m *model.Motion) error {
 	from, err := OfMotion(tx, fromID)

@@ -13,8 +13,8 @@ import (
 	"gongdi/model/rule/opinion"
 )
 
-// FindRated returns the index of the question that can give an estate its satisfaction rate, or -1. A survey that
-// asks consent has none, nor has one whose vote asks it.
+// FindRated returns the index of the question that yields an estate's satisfaction rate (满意率), or -1. A survey that
+// asks for consent, or is attached to a motion, has none.
 func FindRated(v *model.Survey, questions []opinion.Question) int {
 	if v.MotionID != "" || opinion.AsksConsent(questions) {
 		return -1
@@ -22,7 +22,8 @@ func FindRated(v *model.Survey, questions []opinion.Question) int {
 	return opinion.FindSatisfaction(questions)
 }
 
-// markOverall marks a survey's overall question by its wording, where its author has marked none.
+// markOverall detects a survey's overall satisfaction question by its wording and marks it, unless the author has
+// marked one.
 func markOverall(v *model.Survey) error {
 	questions, err := Questions(v)
 	if err != nil || !opinion.MarkOverall(v.Title, questions) {
@@ -36,7 +37,8 @@ func markOverall(v *model.Survey) error {
 	return nil
 }
 
-// A survey is not erased if it holds answers, or never had any.
+// surveysToMark selects the published standalone surveys with a satisfaction question that are not erased: they still
+// have answers, or never had any.
 const surveysToMark = `SELECT s.id FROM surveys s WHERE s.stage = 'published' AND s.motion_id = ''
 AND s.questions LIKE '%"satisfaction"%' AND (
 EXISTS (SELECT 1 FROM survey_responses r WHERE r.survey_id = s.id AND (r.answers <> '{}' OR r.sealed <> ''))
@@ -44,8 +46,8 @@ OR EXISTS (SELECT 1 FROM survey_answers a WHERE a.survey_id = s.id)
 OR NOT EXISTS (SELECT 1 FROM survey_responses r WHERE r.survey_id = s.id)
 AND NOT EXISTS (SELECT 1 FROM survey_participants p WHERE p.survey_id = s.id)) ORDER BY s.id`
 
-// BackfillOverall marks the surveys that earlier releases published. An erased one stays as it is, because its small
-// estates have kept only the figures of its first satisfaction question.
+// BackfillOverall marks the overall satisfaction question in surveys that earlier releases published. It skips erased
+// surveys, because their small estates retain only the figures of the first satisfaction question.
 func (s *Service) BackfillOverall(ctx context.Context) error {
 	var ids []string
 	if err := s.DB.Read(ctx).Raw(surveysToMark).Scan(&ids).Error; err != nil {

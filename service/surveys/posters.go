@@ -10,8 +10,7 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// DoorText is what a stairwell is told of a survey. It refuses with
-// ErrNotPublished for a draft and for one that is over.
+// DoorText returns the text of a survey's stairwell poster. It returns ErrNotPublished for a draft or closed survey.
 func (s *Service) DoorText(v *model.Survey) (doorcode.DoorText, error) {
 	w := doorcode.DoorText{Kind: "survey", ID: v.ID, Sort: "问卷", Title: v.Title, Where: v.AudienceLabel,
 		AreaCode: v.AreaCode}
@@ -31,8 +30,8 @@ func (s *Service) DoorText(v *model.Survey) (doorcode.DoorText, error) {
 	return w, nil
 }
 
-// ToRemind lists the homes that are still to be asked while a survey is open,
-// in walking order, as far as the caller may see.
+// ToRemind lists the homes that the caller looks after and that must still be asked in an open survey, in door-to-door
+// order.
 func (s *Service) ToRemind(ctx context.Context, caller model.Caller, v *model.Survey,
 	q registry.DoorFilter) ([]document.Reminder, int64, error) {
 	if v.StatusAt(s.Now()) != model.SurveyOpen {

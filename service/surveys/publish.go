@@ -15,8 +15,8 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// takeHomes writes down the audience as it is. A slice by floors is as lifts are
-// felt.
+// takeHomes inserts a snapshot of a survey's homes; the caller appends the condition. Floors are grouped by how much a
+// lift matters to them.
 const takeHomes = `INSERT INTO survey_homes (survey_id, property_id, estate_id, building_id, unit_id, floor_group,
 visit, visited_by, visited_at)
 SELECT ?, p.id, p.estate_id, p.building_id, p.unit_id,
@@ -26,20 +26,21 @@ WHEN COALESCE(p.floor_physical, p.floor) <= 3 THEN '2-3' WHEN COALESCE(p.floor_p
 ELSE '6+' END, '', '', NULL
 FROM properties p JOIN estates e ON e.id = p.estate_id WHERE `
 
-// homesAsked are the homes that a survey goes to: of households the dwellings, of
-// persons all but parking spaces, storage rooms and common rooms.
+// homesAsked holds the SQL condition for the homes that a survey covers. A per-household survey covers dwellings; a
+// per-person survey covers all but parking spaces, storage rooms and common rooms.
 var homesAsked = map[model.SurveyUnit]string{
 	model.PerHousehold: registry.Dwelling + " AND ",
 	model.PerPerson:    registry.NotAccessory + " AND ",
 }
 
-// Publish freezes a survey with the homes that it goes to, and has the
-// audience told once it opens.
+// Publish publishes a draft survey and fixes the list of homes that it covers. The audience is notified once the survey
+// opens.
 func (s *Service) Publish(ctx context.Context, caller model.Caller, id string) (*model.Survey, error) {
 	return s.changeSurvey(ctx, caller, id, "publish", s.publishDraft)
 }
 
-// publishDraft stores the homes; the caller stores the survey.
+// publishDraft validates a draft survey, stores the list of its homes and marks v as published. The caller must store
+// v.
 func (s *Service) publishDraft(tx *gorm.DB, v *model.Survey) error {
 	now := s.Now()
 	switch {
@@ -50,10 +51,10 @@ func (s *Service) publishDraft(tx *gorm.DB, v *model.Survey) error {
 	case !now.Before(v.ClosesAt):
 		return ErrOver
 	}
-	if err := checkOneYes(v); err != nil { // a copy, or the draft of an earlier release
+	if err := checkOneYes(v); err != nil { // A copy, or a draft from an earlier release, was never checked.
 		return err
 	}
-	// With the area named, neither engine reads the homes of the whole county.
+	// With the area in the condition, neither database reads the homes of the whole county.
 	inArea, codes := access.WhereArea("e.area_code", v.AreaCode)
 	taken := tx.Exec(takeHomes+homesAsked[v.Unit]+registry.InAudience[v.AudienceType]+" AND "+inArea,
 		append([]any{v.ID, v.AudienceID}, codes...)...)
@@ -66,7 +67,7 @@ func (s *Service) publishDraft(tx *gorm.DB, v *model.Survey) error {
 	return markOverall(v)
 }
 
-// Close ends a survey before its time.
+// Close closes a published survey before its scheduled end.
 func (s *Service) Close(ctx context.Context, caller model.Caller, id string) (*model.Survey, error) {
 	v, err := s.changeSurvey(ctx, caller, id, "close", func(tx *gorm.DB, v *model.Survey) error {
 		if v.Stage != model.SurveyPublished || v.ClosedAt != nil {
@@ -85,15 +86,14 @@ func (s *Service) Close(ctx context.Context, caller model.Caller, id string) (*m
 	if err != nil {
 		return nil, err
 	}
-	// An answer that is under way on another node commits before this, or begins again and is
-	// too late. In the transaction above it would lose to every new answer.
+	// Locking the homes makes an answer in progress on another node either commit first, or restart and be too late.
+	// Inside the transaction above, the lock would lose to every new answer.
 	return v, store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		return s.DB.HoldRows(tx, "survey_homes", "survey_id = ?", id)
 	})
 }
 
-// OpenResults lets everybody read the figures of a survey that is over, or
-// takes them back.
+// OpenResults makes the results of a closed survey public, or hides them again.
 func (s *Service) OpenResults(ctx context.Context, caller model.Caller, id string, open bool) (*model.Survey, error) {
 	return s.changeSurvey(ctx, caller, id, map[bool]string{true: "open results", false: "withdraw results"}[open],
 		func(_ *gorm.DB, v *model.Survey) error {
@@ -106,10 +106,12 @@ func (s *Service) OpenResults(ctx context.Context, caller model.Caller, id strin
 }
 
 const (
-	// A vote tells of its own questionnaire.
+	// toTell selects the open surveys whose invitation is not yet fully sent. It skips questionnaires attached to a
+	// motion, because the vote announces them.
 	toTell = `SELECT id FROM surveys WHERE stage = 'published' AND motion_id = '' AND told_at IS NULL
 AND closed_at IS NULL AND opens_at <= ? AND closes_at > ? ORDER BY opens_at LIMIT 20`
-	// Those bound to a home of the audience, in the order of their ids; after an extension, who has not answered.
+	// nextResidents selects the next 500 residents bound to a survey's homes, in the order of their IDs. After an
+	// extension it selects only those who have not answered.
 	nextResidents = `SELECT DISTINCT b.resident_id FROM survey_homes h JOIN surveys s ON s.id = h.survey_id
 JOIN ` + registry.ActiveBindings + ` b ON b.property_id = h.property_id
 WHERE h.survey_id = ? AND b.resident_id > ? AND (s.extension_reason = ''
@@ -119,8 +121,7 @@ ORDER BY b.resident_id LIMIT 500`
 	boundParty = "CASE s.unit WHEN 'person' THEN b.resident_id ELSE h.property_id END"
 )
 
-// Deliver tells the audiences of surveys that have opened, some hundreds at a
-// time, each once.
+// Deliver sends the invitations of the surveys that have opened, in batches of 500 residents and once to each.
 func (s *Service) Deliver(ctx context.Context) error {
 	var ids []string
 	now := s.Now()
@@ -175,7 +176,8 @@ func (s *Service) notifyNextResidents(ctx context.Context, id string) (more bool
 	return more, err
 }
 
-// notifyApplicants tells the applicants of all homes that are asked, whether or not those have answered.
+// notifyApplicants sends news of a survey to residents with a pending request to bind one of its homes, whether or not
+// that home has answered.
 func notifyApplicants(tx *gorm.DB, v *model.Survey, now time.Time) error {
 	n := newNotification(v)
 	n.Text = "小区有一份问卷：" + v.Title + "\n" + n.Fields["closes"] + "截止。"

@@ -14,20 +14,19 @@ import (
 	"gongdi/model/rule/opinion"
 )
 
-// placedAnswer is an anonymous answer with where it is from: in memory only.
+// placedAnswer is an anonymous answer together with its estate and building. It exists only in memory.
 type placedAnswer struct {
 	estate, building string
-	inEstate         bool // is in the figures of its estate
+	inEstate         bool // already counted in its estate's figures
 	answers          opinion.Answers
 }
 
-// pending are anonymous answers whose place is not in the figures yet. Nothing
-// that is stored tells it: with the one who took part in a building, it would
-// tell what they answered. What a stop of the program loses are slices' figures
-// of fewer than five, never an answer.
+// pending holds in memory the anonymous answers that are not yet counted for their estate and building. Their location
+// is never stored: together with the record of who took part in a building, it would reveal a person's answers. A
+// restart loses only subgroup figures of fewer than five answers, never an answer.
 type pending struct {
 	mu, letting sync.Mutex
-	of          map[string][]placedAnswer // by survey
+	of          map[string][]placedAnswer // by survey ID
 }
 
 func (p *pending) addAnswer(surveyID string, one placedAnswer) {
@@ -45,7 +44,7 @@ func (p *pending) copyAnswers(surveyID string) []placedAnswer {
 	return slices.Clone(p.of[surveyID])
 }
 
-// putBack puts back what is left of the first n, before those that came since.
+// putBack replaces a survey's first n pending answers with left, in front of the answers that arrived since.
 func (p *pending) putBack(surveyID string, n int, left []placedAnswer) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -56,7 +55,7 @@ func (p *pending) putBack(surveyID string, n int, left []placedAnswer) {
 	delete(p.of, surveyID)
 }
 
-// surveys are those that answers wait in.
+// surveys returns the IDs of the surveys that have pending anonymous answers in memory.
 func (p *pending) surveys() []string {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -68,8 +67,8 @@ const (
 	releaseAnswers = "UPDATE survey_answers SET released = 1 WHERE survey_id = ? AND released = 0"
 )
 
-// releaseAnonymousAnswers puts anonymous answers into the figures, by no fewer than five at a
-// time while the survey is open: so two looks never differ by one answer.
+// releaseAnonymousAnswers adds held-back anonymous answers to a survey's figures. While the survey is open it adds at
+// least five at a time, so that two views of the figures never differ by a single answer.
 func (s *Service) releaseAnonymousAnswers(ctx context.Context, v *model.Survey) error {
 	s.pending.letting.Lock()
 	defer s.pending.letting.Unlock()
@@ -79,7 +78,7 @@ func (s *Service) releaseAnonymousAnswers(ctx context.Context, v *model.Survey) 
 		return fmt.Errorf("count answers of survey %s: %w", v.ID, err)
 	}
 	some := s.pending.copyAnswers(v.ID)
-	if n == 0 { // another replica has let them out
+	if n == 0 { // Another replica has released them.
 		n = len(some)
 	}
 	if n == 0 || n < opinion.FewestShown && !over {
@@ -108,8 +107,8 @@ func (s *Service) releaseAnonymousAnswers(ctx context.Context, v *model.Survey) 
 	return err
 }
 
-// releaseAll adds what waits to the figures of the whole; where none are kept
-// it counts all that ever was let out.
+// releaseAll adds the held-back anonymous answers to the survey's total and marks them as released. If no total is
+// stored, it also counts all answers released earlier.
 func (s *Service) releaseAll(tx *gorm.DB, k *storedFigures) error {
 	stored, err := s.readTallies(tx, k, []string{whole})
 	if err != nil {
@@ -124,8 +123,8 @@ func (s *Service) releaseAll(tx *gorm.DB, k *storedFigures) error {
 	return nil
 }
 
-// addHeldBack counts, for whoever reads, what still waits of a survey that is
-// over. While it is open nothing is shown but what was let out.
+// addHeldBack counts into k, for reading only, the anonymous answers of a closed survey that are still held back. While
+// a survey is open, only released answers are shown.
 func (s *Service) addHeldBack(db *gorm.DB, k *storedFigures) error {
 	there, over := k.whole != nil, k.survey.StatusAt(s.Now()) == model.SurveyClosed
 	if there && !over {
@@ -138,10 +137,10 @@ func (s *Service) addHeldBack(db *gorm.DB, k *storedFigures) error {
 	return err
 }
 
-// placeAnswers adds answers to the figures of their estate, and then of their
-// building, by no fewer than five at a time; when the survey is over also fewer
-// where five are there already. So what is stored of a place is of five or more,
-// and whoever is in a building's figures is in its estate's.
+// placeAnswers adds anonymous answers to their estate's figures and then to their building's, at least five at a time,
+// and returns those that must still wait. Once the survey is over, it adds fewer if the place then has at least five.
+// So the stored figures of a place always cover five or more answers, and every answer counted for a building is also
+// counted for its estate.
 func (s *Service) placeAnswers(tx *gorm.DB, k *storedFigures, some []placedAnswer, over bool) ([]placedAnswer, error) {
 	for _, step := range []struct {
 		by   Slicing

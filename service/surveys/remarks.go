@@ -14,7 +14,7 @@ import (
 	"gongdi/service/registry"
 )
 
-// Remark is an answer that is dissatisfied or has words, with its door.
+// Remark is a survey response that expresses dissatisfaction or has free text, with its home's door number.
 type Remark struct {
 	PropertyID   string   `json:"property_id"`
 	EstateID     string   `json:"estate_id"`
@@ -38,7 +38,8 @@ type Remark struct {
 	homeHasTask   bool
 }
 
-// Remarks is a page of remarks: dangers, the dissatisfied, then the others, each in walking order.
+// Remarks is a page of a survey's remarks: dangers first, then dissatisfied responses, then the rest, each in
+// door-to-door order.
 type Remarks struct {
 	Items        []Remark `json:"items"`
 	Total        int      `json:"total"`
@@ -49,7 +50,7 @@ type Remarks struct {
 	outcomes map[string]model.SurveyRemark // by digest
 }
 
-// WaitingForm is the content of a waiting answer.
+// WaitingForm is the content of a pending survey answer that awaits a clerk's decision.
 type WaitingForm struct {
 	AuthorID   string
 	Answers    opinion.Answers
@@ -146,7 +147,8 @@ func (s *Service) readWritten(db *gorm.DB, surveyID, home string, questions []op
 	return all, nil
 }
 
-// findGraded returns the question that tells who is dissatisfied, or the zero value.
+// findGraded returns the satisfaction question that identifies dissatisfied respondents, or the zero value if there is
+// no usable one.
 func findGraded(questions []opinion.Question) opinion.Question {
 	i := opinion.FindSatisfaction(questions)
 	if i < 0 || questions[i].GradeConflict() != "" {
@@ -170,7 +172,8 @@ func listWords(questions []opinion.Question, answers opinion.Answers) (words []s
 	return words
 }
 
-// sortRemarks orders and counts the rows that have something to say.
+// sortRemarks orders and counts the remarks that mention a danger, are dissatisfied or have free text, and drops the
+// rest.
 func sortRemarks(all []Remark) (list Remarks) {
 	var dangers, dissatisfied, others []Remark
 	for _, r := range all {

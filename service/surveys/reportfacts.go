@@ -10,7 +10,8 @@ import (
 	"gongdi/model/rule/opinion"
 )
 
-// sayRateRule says how rates and scores were computed, in each question's own grades. It is empty without any.
+// sayRateRule returns the report's explanation of how satisfaction rates and scores were computed, using each
+// question's own grade labels. It is empty if there are none.
 func sayRateRule(figures []opinion.Figure) string {
 	var formulas, conflicts []string
 	titles := map[string][]string{}
@@ -41,7 +42,8 @@ func sayRateRule(figures []opinion.Figure) string {
 	return strings.Join(append(formulas, conflicts...), "；")
 }
 
-// sayEntered says how many answers staff entered. An anonymous answer has no channel, so the visits are counted.
+// sayEntered returns the report's sentence on how many responses staff entered. An anonymous answer stores no channel,
+// so the door visits are counted instead.
 func sayEntered(r *Results) string {
 	if r.Survey.Anonymous {
 		return fmt.Sprintf("按入户记录，工作人员录入 %d 份。", r.Visits[string(model.VisitAnswered)])
@@ -54,7 +56,8 @@ func sayEntered(r *Results) string {
 	return text + "。"
 }
 
-// nameEstates lists the estates that a community's or street's survey asked. Any other audience names its own.
+// nameEstates returns the names of the estates that a community's or street's survey covered. It returns "" for other
+// audiences, whose label already names the estate.
 func (s *Service) nameEstates(ctx context.Context, v *model.Survey) (string, error) {
 	if !isWide(v) {
 		return "", nil

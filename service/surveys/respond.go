@@ -18,22 +18,22 @@ import (
 	"gongdi/service/registry"
 )
 
-// Reply is what is sent as an answer.
+// Reply is the input for answering a survey, from a resident or from staff at the door.
 type Reply struct {
-	PropertyID string // which of a resident's homes; may be left out where there is one
+	PropertyID string // the home for which the resident answers; may be empty if there is only one
 	Answers    opinion.Answers
-	Ticked     []string       // sensitive questions whose answering was agreed to
-	Relation   model.Relation // at the door: of whoever answered
+	Ticked     []string       // codes of the sensitive questions that the respondent agreed to answer
+	Relation   model.Relation // for a door visit: the respondent's relation to the home
 	Visit      model.SurveyVisit
-	Scans      []string // of the paper that it was entered from
-	TakeBack   bool     // with a visit that has no answer: remove what staff entered
-	Late       bool     // may come after the close
+	Scans      []string // file IDs of scans of the paper form
+	TakeBack   bool     // for a visit without an answer: delete the response that staff entered earlier
+	Late       bool     // the reply may be entered after the survey closed (补录)
 
 	attach func(tx *gorm.DB, responseID string) error
 }
 
-// Receipt is what became of an answer; what was answered is not in it, for
-// receipts of repeated requests are kept.
+// Receipt confirms that a survey response was recorded. It omits the answers, because receipts are stored in order to
+// answer repeated requests.
 type Receipt struct {
 	PropertyID string
 	Anonymous  bool
@@ -41,12 +41,12 @@ type Receipt struct {
 	Relation   model.Relation
 	Channel    model.SurveyChannel
 	Version    int
-	At         *time.Time // none of an anonymous survey
+	At         *time.Time // when the response was given; nil for an anonymous survey
 }
 
-// Respond takes a resident's answer. A household has one: a later one takes
-// its place, but a tenant's never an owner's. Of an anonymous survey only that
-// they took part is kept beside who they are.
+// Respond stores a resident's response to a survey. A household has one response: a later one replaces it, but a
+// tenant's never replaces an owner's. For an anonymous survey, only the fact of participation is stored with the
+// resident's identity.
 func (s *Service) Respond(ctx context.Context, caller model.Caller, v *model.Survey, r Reply) (*Receipt, error) {
 	return s.takeReply(ctx, v, r, func(tx *gorm.DB) (*model.SurveyResponse, error) {
 		return s.newOwnResponse(tx, v, caller, r.PropertyID)
@@ -96,8 +96,8 @@ const doorHome = `SELECT h.* FROM survey_homes h JOIN properties p ON p.id = h.p
 JOIN estates e ON e.id = p.estate_id
 WHERE h.survey_id = ? AND h.property_id = ? AND ?`
 
-// HasDoor refuses, with not found, a home that is not in the survey or that
-// the caller does not look after.
+// HasDoor returns a survey's row for a home. It returns fault.ErrNotFound if the home is not in the survey or the
+// caller does not look after it.
 func (s *Service) HasDoor(ctx context.Context, caller model.Caller, v *model.Survey,
 	propertyID string) (*model.SurveyHome, error) {
 	return store.One[model.SurveyHome](s.DB.Read(ctx), "a door of survey "+v.ID, doorHome,
@@ -107,7 +107,7 @@ func (s *Service) HasDoor(ctx context.Context, caller model.Caller, v *model.Sur
 const noteVisit = `UPDATE survey_homes SET visit = ?, visited_by = ?, visited_at = ?
 WHERE survey_id = ? AND property_id = ?`
 
-// EnterPaper takes what came of a visit at the door, and the answer if there is one.
+// EnterPaper records the outcome of a door-to-door visit for a survey, and the household's answers if it gave any.
 func (s *Service) EnterPaper(ctx context.Context, caller model.Caller, v *model.Survey, h *model.SurveyHome,
 	r Reply) (*Receipt, error) {
 	if r.Visit == model.NotVisited && !r.TakeBack {
@@ -166,7 +166,7 @@ func (s *Service) holdOpen(tx *gorm.DB, v *model.Survey) error {
 	return err
 }
 
-// takeReply checks an answer and keeps it whole or not at all.
+// takeReply validates a survey response and stores it atomically.
 func (s *Service) takeReply(ctx context.Context, v *model.Survey, r Reply,
 	from func(*gorm.DB) (*model.SurveyResponse, error)) (*Receipt, error) {
 	if v.MotionID != "" {
@@ -202,13 +202,13 @@ func (s *Service) takeReply(ctx context.Context, v *model.Survey, r Reply,
 			Version: row.Version, At: &row.AnsweredAt}, nil
 	}
 	receipt, err := store.Do(ctx, s.DB, save)
-	if errors.Is(err, gorm.ErrDuplicatedKey) { // one person, two homes, at once
+	if errors.Is(err, gorm.ErrDuplicatedKey) { // The same person answered for two homes concurrently; retry once.
 		receipt, err = store.Do(ctx, s.DB, save)
 	}
 	return receipt, err
 }
 
-// saveResponse validates a form and stores it as a party's response to a named survey.
+// saveResponse validates a form and stores it as a household's or person's response to a non-anonymous survey.
 func (s *Service) saveResponse(tx *gorm.DB, v *model.Survey, row *model.SurveyResponse, f FilledForm) error {
 	questions, answers, err := f.Validate(v)
 	if err != nil {
@@ -232,8 +232,8 @@ func (s *Service) saveResponse(tx *gorm.DB, v *model.Survey, row *model.SurveyRe
 	return s.followResponse(tx, v, questions, row, answers)
 }
 
-// followResponse deletes the respondent's draft, notes that she has answered, tells the office of a danger,
-// and tells the owners of what staff entered.
+// followResponse runs the follow-ups of a stored response: it deletes the respondent's draft, marks the invitation as
+// answered, flags any danger, and notifies the owners of a consent answer that staff entered.
 func (s *Service) followResponse(tx *gorm.DB, v *model.Survey, questions []opinion.Question,
 	row *model.SurveyResponse, answers opinion.Answers) error {
 	if err := deleteDraft(tx, v.ID, row.ResidentID); err != nil {
@@ -252,7 +252,8 @@ func (s *Service) followResponse(tx *gorm.DB, v *model.Survey, questions []opini
 
 const responseOfParty = "SELECT * FROM survey_responses WHERE survey_id = ? AND party_id = ?"
 
-// insertResponse writes the one answer of a party. The caller holds the home's row.
+// insertResponse stores the single response of a household or person, replacing an earlier one where that is allowed.
+// The caller must have locked the home's row.
 func (s *Service) insertResponse(tx *gorm.DB, row *model.SurveyResponse) error {
 	var earlier model.SurveyResponse
 	err := tx.Raw(s.DB.Locked(responseOfParty), row.SurveyID, row.PartyID).Take(&earlier).Error
@@ -277,8 +278,8 @@ func (s *Service) insertResponse(tx *gorm.DB, row *model.SurveyResponse) error {
 	return s.recordResponse(tx, row, &earlier)
 }
 
-// fillAnswers puts coded answers in the clear, to be counted, and words and
-// sensitive ones under seal.
+// fillAnswers writes answers into a response row: coded answers in plain text, so that they can be counted, and free
+// text and sensitive answers encrypted.
 func (s *Service) fillAnswers(row *model.SurveyResponse, questions []opinion.Question,
 	answers opinion.Answers) (err error) {
 	row.UpdatedAt = s.Now()
@@ -288,7 +289,8 @@ func (s *Service) fillAnswers(row *model.SurveyResponse, questions []opinion.Que
 		v, given := answers[q.Code]
 		switch {
 		case !given:
-		case q.Sensitive, q.Inline && questions[i-1].Sensitive: // that a line was filled in tells the choice
+		// A filled-in blank would reveal the sensitive choice before it.
+		case q.Sensitive, q.Inline && questions[i-1].Sensitive:
 			apart[q.Code] = v
 		case q.Type == opinion.Text:
 			apart[q.Code], coded[q.Code] = v, opinion.Value{Kind: opinion.Word}
@@ -304,7 +306,7 @@ func (s *Service) fillAnswers(row *model.SurveyResponse, questions []opinion.Que
 	return err
 }
 
-// answersOf reads an answer whole.
+// answersOf returns all answers of a response, including the encrypted ones.
 func (s *Service) answersOf(row *model.SurveyResponse) (opinion.Answers, error) {
 	answers, err := opinion.Decode(row.Answers)
 	if err != nil || row.Sealed == "" {
@@ -321,12 +323,14 @@ func (s *Service) answersOf(row *model.SurveyResponse) (opinion.Answers, error) 
 	return answers, err
 }
 
-// outranks reports whether a response is an owner's for the household, which only an owner may replace.
+// outranks reports whether the earlier response blocks one from a respondent with the relation next: only an owner may
+// replace an owner's response for the household.
 func outranks(earlier *model.SurveyResponse, next model.Relation) bool {
 	return earlier.Relation == model.RelationOwner && next != model.RelationOwner && earlier.PartyID == earlier.PropertyID
 }
 
-// isFinal reports whether staff may not type over a response: an owner gave it on her phone, or it was accepted.
+// isFinal reports whether staff may not overwrite a response: an owner gave it in the mini-program, or a clerk accepted
+// it.
 func isFinal(r *model.SurveyResponse) bool {
 	isOwnersOwn := r.Channel == model.SurveyByPhone && r.Relation == model.RelationOwner
 	return isOwnersOwn || r.Channel == model.SurveyAccepted

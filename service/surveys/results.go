@@ -16,10 +16,10 @@ import (
 	"gongdi/model/rule/opinion"
 )
 
-// Slicing is by what figures are sliced.
+// Slicing is the dimension by which survey results are broken down.
 type Slicing string
 
-// The slicings. An anonymous survey keeps estates and buildings only.
+// The dimensions by which survey results can be broken down. An anonymous survey supports only estate and building.
 const (
 	Unsliced     Slicing = ""
 	ByEstate     Slicing = "estate"
@@ -30,38 +30,38 @@ const (
 	ByChannel    Slicing = "channel"
 )
 
-// Results are the figures of a survey.
+// Results holds the aggregated results of a survey.
 type Results struct {
 	Survey    *model.Survey
-	Base      int64 // homes of the audience
+	Base      int64 // number of homes in the audience
 	Responses int64
-	Counted   int64 // responses that the figures are of; fewer only while an anonymous survey is open
+	Counted   int64 // number of responses included in the figures; below Responses only while an anonymous survey is open
 	Rate      opinion.Hundredths
-	Channels  map[string]int64 // responses by channel; none of an anonymous survey
-	Visits    map[string]int64 // homes by what came of the latest visit
-	Hidden    bool             // fewer than five took part in an anonymous survey
+	Channels  map[string]int64 // number of responses by channel; nil for an anonymous survey
+	Visits    map[string]int64 // number of homes by the outcome of the latest door visit
+	Hidden    bool             // the figures are withheld because fewer than five responses are counted
 	Questions []opinion.Figure
 	Slices    []Slice
-	Kept      bool // whether the survey keeps by what the slices were asked for
+	Kept      bool // the survey supports the requested breakdown
 
-	entered *opinion.Tally // of the responses that staff entered; nil for none
+	entered *opinion.Tally // tally of the responses that staff entered at the door; nil if there are none
 }
 
-// Slice are the figures of a part of the audience.
+// Slice holds the survey results of one subgroup of the audience, such as a building.
 type Slice struct {
 	Key, Label string
-	Base       int64 // 0 where homes cannot be told apart so: by relation, by channel
+	Base       int64 // number of homes in the subgroup; 0 for a breakdown by relation or channel
 	Responses  int64
 	Rate       opinion.Hundredths
-	Hidden     bool // fewer than five took part, or that could be had by subtraction
+	Hidden     bool // withheld because fewer than five took part, or because subtraction would reveal such a group
 	Questions  []opinion.Figure
 
-	around string // the estate of a building
+	around string // key of the enclosing place, such as a building's estate
 }
 
-// reply is one response, as it is counted.
+// reply is one survey response, decoded for counting.
 type reply struct {
-	row     *model.SurveyResponse // what it is sliced by
+	row     *model.SurveyResponse // supplies the attributes for the breakdowns
 	answers opinion.Answers
 }
 
@@ -84,8 +84,8 @@ func (r reply) sliceKey(by Slicing) string {
 	}
 }
 
-// Results are the figures of a survey as they are now: those that are kept,
-// with what came since. Reading them writes nothing.
+// Results returns a survey's current results, broken down by the given dimension: the stored figures plus later
+// changes. It writes nothing.
 func (s *Service) Results(ctx context.Context, v *model.Survey, by Slicing) (r *Results, err error) {
 	err = s.readAtOnce(ctx, v.Anonymous, func(db *gorm.DB) error {
 		read, err := s.readFigures(db, v)
@@ -100,7 +100,8 @@ func (s *Service) Results(ctx context.Context, v *model.Survey, by Slicing) (r *
 	return r, err
 }
 
-// WholeResults is Results for several surveys, without channels, visits and slices.
+// WholeResults is like Results for several surveys, but returns only the totals, without channels, visits or
+// breakdowns.
 func (s *Service) WholeResults(ctx context.Context, surveys []*model.Survey) ([]*Results, error) {
 	if len(surveys) == 0 {
 		return nil, nil
@@ -121,7 +122,8 @@ func (s *Service) WholeResults(ctx context.Context, surveys []*model.Survey) ([]
 	})
 }
 
-// readAtOnce reads figures as of one instant; of anonymous surveys, while no answers are released.
+// readAtOnce runs read on a consistent database snapshot. If anonymous is set, it also blocks the release of anonymous
+// answers meanwhile.
 func (s *Service) readAtOnce(ctx context.Context, anonymous bool, read func(db *gorm.DB) error) error {
 	if anonymous {
 		s.pending.letting.Lock()
@@ -130,8 +132,8 @@ func (s *Service) readAtOnce(ctx context.Context, anonymous bool, read func(db *
 	return s.DB.ReadAtOnce(ctx, read)
 }
 
-// wholeResults gives the figures of all responses. Of an anonymous survey more may have taken
-// part than are counted yet.
+// wholeResults returns the results over all responses. In an anonymous survey, more may have taken part than are
+// counted yet.
 func wholeResults(db *gorm.DB, k *storedFigures) (*Results, error) {
 	v, all := k.survey, k.wholeNow()
 	r := &Results{Survey: v, Base: v.Base, Visits: map[string]int64{}, Counted: all.N, Responses: all.N}
@@ -149,7 +151,7 @@ func wholeResults(db *gorm.DB, k *storedFigures) (*Results, error) {
 	return r, nil
 }
 
-// addParts adds how the answers came, the slices that were asked for, and the visits.
+// addParts adds to r the response counts by channel, the requested breakdown and the door visit counts.
 func (s *Service) addParts(db *gorm.DB, k *storedFigures, by Slicing, r *Results) (err error) {
 	v := k.survey
 	if !v.Anonymous {
@@ -189,7 +191,8 @@ func (s *Service) countVisits(db *gorm.DB, v *model.Survey, r *Results) error {
 	return nil
 }
 
-// eachResponse reads every response that counts; a further condition may narrow those that are not anonymous.
+// eachResponse calls fn for every response that counts in a survey. The SQL fragment and can add a condition for a
+// non-anonymous survey.
 func (s *Service) eachResponse(db *gorm.DB, v *model.Survey, questions []opinion.Question, and string,
 	fn func(reply)) (err error) {
 	if v.Anonymous {
@@ -220,7 +223,8 @@ FROM survey_responses WHERE survey_id = ?`+and, v.ID).Rows()
 	return rows.Err()
 }
 
-// eachSheet reads anonymous answers: those that were let out, and those that wait.
+// eachSheet calls fn for each anonymous answer of a survey. The flags select released answers, held-back (waiting)
+// answers, or both.
 func (s *Service) eachSheet(db *gorm.DB, surveyID string, released, waiting bool, fn func(reply)) (err error) {
 	rows, err := db.Raw(`SELECT content FROM survey_answers
 WHERE survey_id = ? AND (released = 1 AND ? OR released = 0 AND ?) ORDER BY id`,
@@ -335,9 +339,9 @@ func (s *Service) readSlices(db *gorm.DB, k *storedFigures, by Slicing, counted 
 	return out, nil
 }
 
-// hideSmallSlices keeps small slices of an anonymous survey back, and what they could be
-// had from: estates within the whole, buildings within their estate, and those
-// of an estate that is hidden are too.
+// hideSmallSlices marks as hidden the small subgroups of an anonymous survey, and those from which they could be
+// derived by subtraction. It checks estates against the total and buildings against their estate. The buildings of a
+// hidden estate are hidden too.
 func hideSmallSlices(out []Slice, by Slicing, kept map[string]*opinion.Tally, counted int64) {
 	estates := make([]Slice, 0, len(kept))
 	if by == ByEstate {
@@ -364,8 +368,8 @@ func hideSmallSlices(out []Slice, by Slicing, kept map[string]*opinion.Tally, co
 	}
 }
 
-// hideAmong hides those of a whole that are too few, minding those of the
-// whole who are in none.
+// hideAmong marks as hidden those member subgroups that could expose too few respondents. of is the enclosing total,
+// which may include responses that are in no subgroup.
 func hideAmong(out []Slice, of int64, member func(i int) bool) {
 	var sizes []int64
 	var places []int
@@ -379,7 +383,7 @@ func hideAmong(out []Slice, of int64, member func(i int) bool) {
 	}
 }
 
-// ReadSlicing reads by what figures are to be sliced.
+// ReadSlicing parses and validates the name of a dimension for breaking down survey results.
 func ReadSlicing(text string) (Slicing, error) {
 	by := Slicing(text)
 	switch by {
@@ -390,8 +394,8 @@ func ReadSlicing(text string) (Slicing, error) {
 	}
 }
 
-// PublicResults are the figures of a survey that the office has opened to
-// everybody; of fewer than five responses none are shown.
+// PublicResults returns the results of a survey that the office has made public. The figures are hidden if there are
+// fewer than five responses.
 func (s *Service) PublicResults(ctx context.Context, id string) (*Results, error) {
 	v, err := readSurvey(s.DB.Read(ctx), surveyByID, id)
 	if err == nil && !v.Open {

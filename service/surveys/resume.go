@@ -16,15 +16,15 @@ import (
 	"gongdi/model/rule/opinion"
 )
 
-// ErrDraftOnPhone says that an unfinished answer to an anonymous survey is kept
-// by the phone alone: here it would stand beside who gives it.
+// ErrDraftOnPhone is returned for a draft response to an anonymous survey. Such a draft is stored only on the phone,
+// because on the server it would be linked to its author.
 var ErrDraftOnPhone = fault.New(fault.Conflict, "draft_stays_on_phone", "匿名问卷未完成的回答只保存在您的手机上")
 
 const draftField vault.Field = "survey_draft.content"
 
-// DraftAnswers is what a resident has filled in so far.
+// DraftAnswers is a resident's unfinished response to a survey.
 type DraftAnswers struct {
-	PropertyID string // which of their homes it is for; may be empty
+	PropertyID string // the resident's home that the draft is for; may be empty
 	Answers    opinion.Answers
 	At         time.Time
 }
@@ -41,9 +41,8 @@ const (
 WHERE closes_at <= ? OR closed_at IS NOT NULL)`
 )
 
-// SaveDraftAnswers keeps what a resident has filled in so far, under seal, until they
-// send it or the survey is over. What is there must be right, not whole; with
-// nothing in it the draft is gone.
+// SaveDraftAnswers stores a resident's unfinished response, encrypted, until it is submitted or the survey closes. The
+// answers must be valid but need not be complete. Saving no answers deletes the draft.
 func (s *Service) SaveDraftAnswers(ctx context.Context, caller model.Caller, v *model.Survey,
 	r Reply) (*DraftAnswers, error) {
 	if v.Anonymous {
@@ -84,14 +83,14 @@ func (s *Service) SaveDraftAnswers(ctx context.Context, caller model.Caller, v *
 		}).Error
 	}
 	err = store.Tx(ctx, s.DB, save)
-	if errors.Is(err, gorm.ErrDuplicatedKey) { // two phones at once
+	if errors.Is(err, gorm.ErrDuplicatedKey) { // Two phones saved concurrently; retry once.
 		err = store.Tx(ctx, s.DB, save)
 	}
 	return b, err
 }
 
-// ReadDraftAnswers is what a resident has filled in so far; not found where there is
-// nothing, or the survey is over.
+// ReadDraftAnswers returns a resident's unfinished response. It returns fault.ErrNotFound if there is none or the
+// survey is not open.
 func (s *Service) ReadDraftAnswers(ctx context.Context, caller model.Caller, v *model.Survey) (*DraftAnswers, error) {
 	switch {
 	case v.Anonymous:
@@ -118,7 +117,7 @@ func (s *Service) ReadDraftAnswers(ctx context.Context, caller model.Caller, v *
 	return &DraftAnswers{PropertyID: content.Home, Answers: answers, At: rows[0].UpdatedAt}, err
 }
 
-// deleteDraft drops a draft that has become an answer.
+// deleteDraft deletes a resident's draft response once the response has been submitted.
 func deleteDraft(tx *gorm.DB, surveyID, residentID string) error {
 	if residentID == "" {
 		return nil
@@ -129,7 +128,7 @@ func deleteDraft(tx *gorm.DB, surveyID, residentID string) error {
 	return nil
 }
 
-// dropStale removes drafts of surveys that are over.
+// dropStale deletes the draft responses of surveys that have closed.
 func (s *Service) dropStale(ctx context.Context) error {
 	now, stale := s.Now(), 0
 	if err := s.DB.Read(ctx).Raw("SELECT COUNT(*) "+staleMark, now).Scan(&stale).Error; err != nil {

@@ -13,20 +13,20 @@ import (
 	"gongdi/model/rule/opinion"
 )
 
-// FilesOf is what the scans of a response belong to.
+// FilesOf returns the owner reference to which the scans of a survey response are attached.
 func FilesOf(responseID string) model.About {
 	return model.About{Type: "survey_response", ID: responseID}
 }
 
-// HouseholdAnswer is a household's answer as the office reads it.
+// HouseholdAnswer is a household's survey response as shown to staff, with its decrypted answers and its scans.
 type HouseholdAnswer struct {
 	model.SurveyResponse
 	Whole   opinion.Answers
 	ScanIDs []string
 }
 
-// Response is what a home answered, with its scans: for whoever may read
-// single answers, and logged. Nothing is found of an anonymous survey.
+// Response returns one home's survey response with its scans, and records the access in the audit log. It is for staff
+// who may read individual answers. For an anonymous survey it returns fault.ErrNotFound.
 func (s *Service) Response(ctx context.Context, caller model.Caller, v *model.Survey,
 	propertyID string) (*HouseholdAnswer, error) {
 	db := s.DB.Read(ctx)

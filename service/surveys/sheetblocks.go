@@ -7,10 +7,10 @@ import (
 	"gongdi/model/rule/opinion"
 )
 
-// What a clerk may leave out of a questionnaire's workbook, or write in everyday words.
+// This file completes the cells that a clerk may leave empty in a questionnaire's workbook, or write in everyday words.
 
-// completeBlock fills the empty cells of a matrix row from the row above, and puts a line without
-// a condition after the option 其他 of the question above.
+// completeBlock fills the empty cells of a matrix row from the row above. It also attaches a fill-in blank that has no
+// display condition to the "other" option (其他) of the question above.
 func completeBlock(q, above *opinion.Question) {
 	if q.Inline && q.ShowIf == nil {
 		for _, o := range above.Options {
@@ -32,11 +32,11 @@ func completeBlock(q, above *opinion.Question) {
 	q.Section, q.Required = cmp.Or(q.Section, above.Section), q.Required || above.Required
 }
 
-// answerSeparator is written between a condition's answers; no code holds a blank.
+// answerSeparator separates the answers of a display condition in an exported cell. No option code contains a space.
 const answerSeparator = " | "
 
-// parseCondition reads one answer to q, or several. An option may itself hold a separator
-// (排水管网、化粪池), so a cell is split only where every part is an answer.
+// parseCondition parses a display condition's cell as one or several answers to q. An option's label may itself contain
+// a separator (排水管网、化粪池), so the cell is split only if every part is a valid answer.
 func parseCondition(q *opinion.Question, cell string) *opinion.Condition {
 	one := &opinion.Condition{Question: q.Code, Equals: answerOf(q, cell)}
 	if one.CanBeMet(q) {

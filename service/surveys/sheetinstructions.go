@@ -10,7 +10,8 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// On paper, an option can send its reader on, or end in a line to write on. Such words do nothing on the phone.
+// jumpVerb matches the verb of a skip instruction, such as 跳至. On paper, an option's text can tell the reader to skip
+// ahead or end in a blank to write on; in the mini-program such text has no effect.
 
 const jumpVerb = `(?:[跳转答填做至→]|进入|->|(?i:go|skip)\s*(?i:to))[转答写问至到往向\s:：]*`
 
@@ -24,7 +25,8 @@ var (
 		`[(（](?:注明|说明|写明|自填|[\s　_＿]*)[)）]|[_＿]{2,}|(?:[:：_＿]|—{2,})$)`)
 )
 
-// readInstructions warns of the jumps and blanks in question i that no condition or text question carries out.
+// readInstructions warns of skip instructions and blanks in the text of question i that no display condition or text
+// question implements.
 func (r *sheetReader) readInstructions(i int) {
 	const advice = "里的跳题说明不起作用：请给要跳过的每道题填写“显示条件”，否则人人都会被问到"
 	q := &r.questions[i]
@@ -48,13 +50,13 @@ func (r *sheetReader) readInstructions(i int) {
 		case !typedBlank.MatchString(o.Label):
 		case line == nil:
 			r.warn(p.optionLocation(j), quoteCell(o.Label)+"后面没有地方写字：请紧接着加一道题，题型填“"+lineWord+"”")
-		case line.Inline: // we print the line ourselves
+		case line.Inline: // We print the blank line ourselves.
 			o.Label = cmp.Or(typedBlank.ReplaceAllString(o.Label, ""), o.Label)
 		}
 	}
 }
 
-// findLine returns the text question that an option of q brings up, or nil.
+// findLine returns the free-text question that is shown when option o of q is chosen, or nil.
 func (r *sheetReader) findLine(q *opinion.Question, o *opinion.Option) *opinion.Question {
 	for i, later := range r.questions {
 		if later.Type == opinion.Text && dependsOn(later, q) && isShownFor(later, o) {
@@ -64,7 +66,8 @@ func (r *sheetReader) findLine(q *opinion.Question, o *opinion.Option) *opinion.
 	return nil
 }
 
-// findNextNumber returns the number of the question that follows an option of question i; empty at the end.
+// findNextNumber returns the number of the question that comes next if option o of question i is chosen, or "" at the
+// end.
 func (r *sheetReader) findNextNumber(i int, o *opinion.Option) string {
 	next := i + len(opinion.BlockAt(r.questions, i))
 	for next < len(r.questions) && dependsOn(r.questions[next], &r.questions[i]) && !isShownFor(r.questions[next], o) {

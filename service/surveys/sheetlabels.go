@@ -11,7 +11,8 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// A questionnaire that was typed for paper has numbers, boxes and limits in its words. We add those ourselves.
+// Tick boxes and numerals in the text of a questionnaire that was typed for paper. Gongdi adds numbers, boxes and
+// limits itself.
 
 const (
 	tickBoxes = "□☐▢◻○◯"
@@ -31,8 +32,9 @@ var (
 
 func trimTickBox(label string) string { return cmp.Or(strings.Trim(label, tickBoxes+" 　"), label) }
 
-// dropTypedNumbers removes the number before each question. One that a figure follows, as in 1、2栋, is taken for
-// part of the wording unless the questionnaire is numbered throughout. A decimal such as 1.5米 always is.
+// dropTypedNumbers removes the typed number before each question. A number followed by another numeral, as in 1、2栋, is
+// treated as part of the wording unless the whole questionnaire is numbered. A decimal such as 1.5米 is always part of
+// the wording.
 func (r *sheetReader) dropTypedNumbers() {
 	isNumbered := isNumberedThroughout(r.questions)
 	for i := range r.questions {
@@ -60,7 +62,7 @@ func isNumberedThroughout(questions []opinion.Question) bool {
 	return count > 1
 }
 
-// readTypedLimits takes 最多选2项 and the like from the words of a question with several choices.
+// readTypedLimits sets the minimum and maximum number of choices from phrases such as 最多选2项 in a question's text.
 func (r *sheetReader) readTypedLimits(q *opinion.Question, p *questionPlace) {
 	location := cellLocation(p.sheet, p.at[labelColumn][0], p.row)
 	limits := typedLimit.FindAllStringSubmatch(q.Label, -1)
@@ -82,7 +84,8 @@ func (r *sheetReader) readTypedLimits(q *opinion.Question, p *questionPlace) {
 	q.Label = cmp.Or(typedRemark.ReplaceAllString(q.Label, ""), q.Label)
 }
 
-// warnOfUngraded points out a single choice whose options are grades of satisfaction.
+// warnOfUngraded warns of a single-choice question whose options look like satisfaction grades, since it yields no
+// satisfaction rate.
 func (r *sheetReader) warnOfUngraded(q *opinion.Question, p *questionPlace) {
 	_, err := opinion.ReadGrades(q.Options)
 	namesIt := func(o opinion.Option) bool { return strings.Contains(o.Label, "满意") }
@@ -91,7 +94,8 @@ func (r *sheetReader) warnOfUngraded(q *opinion.Question, p *questionPlace) {
 	}
 }
 
-// tidyLabels runs after the conditions, which may name a question by its typed words.
+// tidyLabels removes paper-only text, such as numbers and limits, from the imported questions. It must run after the
+// display conditions are read, since those may name a question by its typed text.
 func (r *sheetReader) tidyLabels() {
 	r.dropTypedNumbers()
 	for i := range r.questions {

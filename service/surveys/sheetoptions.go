@@ -12,7 +12,8 @@ import (
 	"gongdi/service/document"
 )
 
-// optionPlace is the cell of an option's label; its column is -1 where the sheet has none.
+// optionPlace is the position of the cell that holds an option's label. The column is -1 if the sheet has no such
+// column.
 type optionPlace struct{ row, column int }
 
 // readOptions adds a row's option to the last question, or its several options under 选项1, 选项2….
@@ -21,7 +22,7 @@ func (r *sheetReader) readOptions(row *workbook.Record[column]) {
 	code := cellText(row, optionCodeColumn)
 	exclusive := r.readFlag(row, exclusiveColumn)
 	cellAt := row.At
-	if row.Cell(labelColumn).Text != "" { // questions may share merged options
+	if row.Cell(labelColumn).Text != "" { // Several questions may share merged option cells.
 		cellAt = row.Shown
 	}
 	filled := slices.DeleteFunc(slices.Sorted(slices.Values(row.Columns[optionColumn])),
@@ -51,7 +52,8 @@ func (p *questionPlace) optionLocation(j int) string {
 	return cellLocation(p.sheet, p.options[j].column, p.options[j].row)
 }
 
-// tidyOptions splits options that share one cell, and drops the 是 and 否 that a yes/no question has anyway.
+// tidyOptions splits options that share one cell, and drops the options 是 and 否 from a yes/no question, which has them
+// implicitly.
 func (r *sheetReader) tidyOptions(q *opinion.Question, p *questionPlace) {
 	if len(q.Options) == 1 && q.Options[0].Code == "" && !q.Options[0].Exclusive {
 		separators := "\n;；|" + tickBoxes
@@ -81,8 +83,8 @@ func lacksGradeCode(o opinion.Option) bool {
 		!slices.ContainsFunc(opinion.Grades, func(g opinion.Option) bool { return g.Code == o.Code })
 }
 
-// readGrades grades a satisfaction question's options by their words. Codes count only where every option has a
-// grade's code and no label contradicts it.
+// readGrades assigns satisfaction grades to a question's options from their labels. Typed option codes are used only if
+// every option has a grade's code and no label contradicts it.
 func (r *sheetReader) readGrades(q *opinion.Question, p *questionPlace) {
 	if len(q.Options) == 0 {
 		return
@@ -97,7 +99,7 @@ func (r *sheetReader) readGrades(q *opinion.Question, p *questionPlace) {
 	recoded, err := q.Regrade()
 	if unclear := new(opinion.GradeError); errors.As(err, &unclear) {
 		r.addFinding(p.optionLocation(unclear.Option), unclear.Message)
-		q.Options = nil // so that the cell is named once
+		q.Options = nil // Report the cell only once.
 		return
 	}
 	p.recoded = recoded
@@ -111,7 +113,8 @@ func (r *sheetReader) readGrades(q *opinion.Question, p *questionPlace) {
 	}
 }
 
-// remarkOnGrade says how a written option is counted, where its author may not expect it.
+// remarkOnGrade returns a warning that explains how a typed option is graded, if its author may not expect that grade.
+// Otherwise it returns "".
 func remarkOnGrade(written opinion.Option, graded []opinion.Option) string {
 	label := quoteCell(written.Label)
 	switch i := slices.IndexFunc(graded, func(o opinion.Option) bool { return o.Label == written.Label }); {
@@ -132,7 +135,8 @@ func remarkOnGrade(written opinion.Option, graded []opinion.Option) string {
 
 var conditionPart = regexp.MustCompile(`[^\s|;；、,，/或]+`)
 
-// recodeAnswers puts the codes that the question's options have now into a condition's cell.
+// recodeAnswers replaces the typed option codes in a display condition's cell with the grade codes that the question's
+// options were given.
 func (p *questionPlace) recodeAnswers(cell string) string {
 	return conditionPart.ReplaceAllStringFunc(cell, func(part string) string {
 		if code, known := p.recoded[part]; known {

@@ -19,14 +19,14 @@ import (
 	"gongdi/service/document"
 )
 
-// ReadQuestionnaire reads the questions of a workbook, and warns of what it did not use. It refuses with
-// ErrNoHeader, with ErrBadSheet that names each wrong cell, and with what the
-// reader of lists refuses.
+// ReadQuestionnaire parses the questions from a spreadsheet, and returns warnings about content that it did not use. It
+// returns ErrNoHeader if there is no header row, ErrBadSheet with each invalid cell named, or an error from the
+// workbook reader.
 func ReadQuestionnaire(ctx context.Context, src io.ReaderAt, size int64) ([]opinion.Question, []SheetWarning, error) {
 	r := sheetReader{refusal: ErrBadSheet}
 	headers, err := questionnaires.Read(ctx, src, size, r.readLine)
 	switch {
-	case errors.Is(err, errReadBreak): // the rest is too much in any case
+	case errors.Is(err, errReadBreak): // Too many questions already, so the rest was not read.
 	case err != nil:
 		return nil, nil, err
 	case headers == 0:
@@ -64,7 +64,8 @@ func (r *sheetReader) completeQuestions() {
 			continue
 		}
 		completeBlock(&r.questions[i], &r.questions[i-1])
-		if len(r.places[i].options) == 0 && len(r.questions[i].Options) > 0 { // those of the matrix row above
+		// The options were copied from the matrix row above.
+		if len(r.places[i].options) == 0 && len(r.questions[i].Options) > 0 {
 			r.places[i].recoded = r.places[i-1].recoded
 		}
 	}
@@ -80,14 +81,14 @@ var questionnaires = func() workbook.List[column] {
 	return list
 }()
 
-// questionPlace is where a question stands in the workbook.
+// questionPlace records where a question is in the imported workbook, with its raw cell texts.
 type questionPlace struct {
 	sheet       string
 	row         int
 	at          workbook.Columns[column]
 	options     []optionPlace
-	cells       [columns]string   // of its first row
-	recoded     map[string]string // the grade of each option code that was written
+	cells       [columns]string   // cell texts of the question's first row
+	recoded     map[string]string // maps each typed option code to its grade's code
 	ifWhat, how string
 }
 
@@ -96,12 +97,13 @@ type sheetReader struct {
 	places    []questionPlace
 	refusal   *fault.Error
 	warnings  []SheetWarning
-	sheets    []string // those with rows below a header
+	sheets    []string // names of the worksheets that have rows below a header
 
-	isRenumbered bool // the typed numbers are not ours, so a jump to one of them means another question
+	isRenumbered bool // the typed question numbers differ from ours, so a skip instruction may point to the wrong question
 }
 
-// cellText returns what a row says in a column. A cell that is merged over several questions counts for each.
+// cellText returns the text of a row's cell in a column. A cell that is merged across several questions applies to
+// each.
 func cellText(row *workbook.Record[column], c column) string {
 	cell := row.Cell(c)
 	if row.Cell(labelColumn).Text != "" && c != optionCodeColumn && c != exclusiveColumn && c != codeColumn {
@@ -204,7 +206,7 @@ func parseBound(cell string) *opinion.Decimal {
 	return &bound
 }
 
-// nameAll gives codes to what was written without.
+// nameAll generates codes for the questions and options that have none.
 func (r *sheetReader) nameAll() {
 	for i := range r.questions {
 		q := &r.questions[i]
@@ -237,8 +239,8 @@ func freeCode(letter string, n int, taken func(string) bool) string {
 	}
 }
 
-// readCondition reads on which answer a question is shown. The earlier question
-// and its option may be named by what they say.
+// readCondition parses the display condition of question i. The condition may name the earlier question and its option
+// by their text instead of their codes.
 func (r *sheetReader) readCondition(i int) {
 	p, q := &r.places[i], &r.questions[i]
 	switch {
@@ -298,7 +300,7 @@ var columnOf = map[string]column{
 	"consent": consentColumn, "overall": overallColumn,
 }
 
-// placeFinding says in which cell something is wrong.
+// placeFinding records a validation error, located at the workbook cell that caused it.
 func (r *sheetReader) placeFinding(f opinion.InvalidField) {
 	m := foundAt.FindStringSubmatch(f.Location)
 	if m == nil {

@@ -13,9 +13,9 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// Whatever a questionnaire's workbook holds and the reader does not use is named in a warning.
+// This file produces a warning for everything in a questionnaire's workbook that the import does not use.
 
-// SheetWarning is a part of a workbook that was not read, or not read as it stands.
+// SheetWarning is a warning that part of an imported workbook was ignored, or was not imported exactly as written.
 type SheetWarning struct {
 	Location string `json:"location" doc:"the sheet, with the cell or row: 问卷!C2"`
 	Message  string `json:"message"`
@@ -38,7 +38,7 @@ func (r *sheetReader) warn(location, message string) {
 	}
 }
 
-// checkCells reports the cells of a row that belong to no known column or cannot be taken as they are.
+// checkCells reports the cells of a row that belong to no known column or cannot be imported as written.
 func (r *sheetReader) checkCells(row *workbook.Record[column]) {
 	if !slices.Contains(r.sheets, row.Sheet) {
 		r.sheets = append(r.sheets, row.Sheet)
@@ -73,7 +73,8 @@ func (r *sheetReader) checkCell(row *workbook.Record[column], c column, i int) {
 	}
 }
 
-// warnOfStrayCells names what a row without a question says of one, unless it repeats the question's own row.
+// warnOfStrayCells warns of question settings in a row that starts no question, unless they repeat the question's first
+// row.
 func (r *sheetReader) warnOfStrayCells(row *workbook.Record[column]) {
 	for c := range columns {
 		text := cellText(row, c)
@@ -86,7 +87,7 @@ func (r *sheetReader) warnOfStrayCells(row *workbook.Record[column]) {
 	}
 }
 
-// warnOfOtherSheets names the filled sheets that gave no question.
+// warnOfOtherSheets warns of each non-empty worksheet that yielded no question.
 func (r *sheetReader) warnOfOtherSheets(ctx context.Context, src io.ReaderAt, size int64) (err error) {
 	book, err := workbook.Open(ctx, src, size)
 	if err != nil {

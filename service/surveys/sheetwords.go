@@ -10,7 +10,7 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// The words that clerks use for a questionnaire's headings, types and ticks.
+// This file lists the words that clerks use for a questionnaire's column headings, question types and yes/no marks.
 
 func wholeCell(pattern string) *regexp.Regexp { return regexp.MustCompile(`^(?:` + pattern + `)$`) }
 
@@ -38,7 +38,7 @@ var otherHeadings = [columns]*regexp.Regexp{
 }
 
 func guessColumn(heading string) (column, bool) {
-	name, _ := workbook.Heading(strings.ReplaceAll(heading, "必填", "必答")) // Heading drops 必填
+	name, _ := workbook.Heading(strings.ReplaceAll(heading, "必填", "必答")) // workbook.Heading would drop 必填.
 	for c := range columns {
 		if otherHeadings[c].MatchString(name) {
 			return c, true
@@ -63,7 +63,7 @@ var (
 	typeSpelling     = strings.NewReplacer("2级", "两级", "二级", "两级", "3级", "三级", "4级", "四级")
 )
 
-// readType sets a question's type from its cell. Other words are left for opinion.Check to refuse.
+// readType sets a question's type from the text of its cell. Unknown text is left for opinion.Check to reject.
 func readType(q *opinion.Question, cell string) {
 	word := typeSpelling.Replace(strings.TrimSuffix(strings.Trim(rule.Fold(cell), "[]【】()"), "题"))
 	q.Type = opinion.Type(word)
@@ -95,13 +95,13 @@ var (
 	optionalWords = wholeCell(`选[答填][题项]?|可选|可不[答填]`)
 )
 
-// foldTick also drops the selector that a phone's keyboard puts behind ✔.
+// foldTick normalises a yes/no cell. It also drops the Unicode variation selector that a phone's keyboard adds after ✔.
 func foldTick(cell string) string { return strings.TrimRight(rule.Fold(cell), "\ufe0e\ufe0f。.") }
 
 func isYes(cell string) bool { return slices.Contains(yesWords, foldTick(cell)) }
 func isNo(cell string) bool  { return slices.Contains(noWords, foldTick(cell)) }
 
-// parseFlag reads a cell of a column that takes yes or no.
+// parseFlag parses a cell of a yes/no column, and reports whether its text was understood.
 func parseFlag(c column, cell string) (yes, understood bool) {
 	word := foldTick(cell)
 	if isYes(cell) || flagWords[c].MatchString(word) {

@@ -1,5 +1,5 @@
-// Package surveys asks the homes of an area what they want and how satisfied
-// they are, keeps their answers, and computes figures from them.
+// Package surveys runs questionnaires (问卷) that ask the homes of an area about their wishes and their satisfaction. It
+// stores the responses and computes statistics from them.
 package surveys
 
 import (
@@ -21,14 +21,14 @@ import (
 	"gongdi/service/support/audit"
 )
 
-// Service keeps surveys.
+// Service manages surveys (问卷), their responses and their results.
 type Service struct {
 	DB    *store.DB
 	Vault *vault.Vault
 	Audit *audit.Log
 	Codes *doorcode.Service
 	store.Clock
-	// AcceptedChanged is called when an accepted answer is taken back.
+	// AcceptedChanged is called when a response that a clerk had accepted is retracted.
 	AcceptedChanged func(tx *gorm.DB, responseID string, counts bool) error
 	// ReadWaiting returns a survey's waiting answers by home.
 	ReadWaiting func(db *gorm.DB, surveyID string) (map[string][]WaitingForm, error)
@@ -39,7 +39,7 @@ type Service struct {
 	pending pending
 }
 
-// What is refused of surveys.
+// Errors that reject an operation on a survey.
 var (
 	ErrNotDraft      = fault.New(fault.Conflict, "survey_not_draft", "问卷已经发布，不能修改；可以复制为新的版本")
 	ErrNotPublished  = fault.New(fault.Conflict, "survey_not_published", "问卷还没有发布，或已经结束")
@@ -59,7 +59,7 @@ func readSurvey(tx *gorm.DB, query, id string) (*model.Survey, error) {
 	return store.One[model.Survey](tx, "survey "+id, query, id)
 }
 
-// FindForStaff is a survey as a member of staff may tend it: in their area.
+// FindForStaff returns a survey that the caller may manage, that is, one in the caller's area.
 func (s *Service) FindForStaff(ctx context.Context, caller model.Caller, id string) (*model.Survey, error) {
 	v, err := readSurvey(s.DB.Read(ctx), surveyByID, id)
 	if err == nil {
@@ -68,8 +68,8 @@ func (s *Service) FindForStaff(ctx context.Context, caller model.Caller, id stri
 	return v, err
 }
 
-// FindReadable is a survey as a member of staff may read it and take it to the doors:
-// in their area, or published to an area that theirs is part of.
+// FindReadable returns a survey that a member of staff may read and conduct door to door: one in their area, or one
+// published to an area that contains theirs.
 func (s *Service) FindReadable(ctx context.Context, caller model.Caller, id string) (*model.Survey, error) {
 	v, err := readSurvey(s.DB.Read(ctx), surveyByID, id)
 	if err == nil {
@@ -78,8 +78,8 @@ func (s *Service) FindReadable(ctx context.Context, caller model.Caller, id stri
 	return v, err
 }
 
-// Questions are what a survey asks. Its consent question is marked, also where it was stored without the mark.
-// A questionnaire that a vote carries has none: the vote asks that.
+// Questions parses and returns a survey's questions. It marks the consent question, even if that was stored without the
+// mark. A per-person survey has none, nor has a questionnaire attached to a motion, because the vote asks for consent.
 func Questions(v *model.Survey) ([]opinion.Question, error) {
 	var questions []opinion.Question
 	if err := json.Unmarshal([]byte(v.Questions), &questions); err != nil {
@@ -109,10 +109,11 @@ func (s *Service) changeSurvey(ctx context.Context, caller model.Caller, id, ver
 	})
 }
 
-// mostFindings is how many wrong places one refusal names.
+// mostFindings is the maximum number of invalid fields that one error lists.
 const mostFindings = 200
 
-// refuseFindings makes findings a refusal that names the wrong places.
+// refuseFindings converts validation findings to one error that lists the invalid fields. It returns nil if there are
+// none.
 func refuseFindings(findings []opinion.InvalidField) error {
 	if len(findings) == 0 {
 		return nil
@@ -124,8 +125,8 @@ func refuseFindings(findings []opinion.InvalidField) error {
 	return refusal
 }
 
-// List is a page of the surveys of a member of staff's area and of those that
-// reach it, the newest first.
+// List returns a page of the surveys in the caller's area and of the published street-wide surveys that reach it, the
+// newest first.
 func (s *Service) List(ctx context.Context, caller model.Caller, offset, limit int) ([]model.Survey, int64, error) {
 	return store.Page[model.Survey](s.DB.Read(ctx), store.List{
 		Of: "surveys", Columns: "*", From: "FROM surveys WHERE area_code BETWEEN ? OR area_code = ? AND stage <> 'draft'",

@@ -11,7 +11,7 @@ import (
 	"gongdi/service/registry"
 )
 
-// TextAnswer is an answer in words.
+// TextAnswer is one free-text answer to a survey question.
 type TextAnswer struct {
 	Question string `json:"question"`
 	Building string `json:"building,omitempty" doc:"not of an anonymous survey"`
@@ -20,8 +20,8 @@ type TextAnswer struct {
 	buildingID string
 }
 
-// Texts finds answers in words that hold a text; residents never see them. Words are
-// stored encrypted, so every response that has some is opened.
+// Texts returns a page of a survey's free-text answers that contain the string holds, optionally for one question.
+// Residents never see these answers. Free text is stored encrypted, so every response that has any is decrypted.
 func (s *Service) Texts(ctx context.Context, v *model.Survey, question, holds string,
 	p registry.Page) ([]TextAnswer, int64, error) {
 	questions, err := Questions(v)

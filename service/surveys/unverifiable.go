@@ -9,8 +9,8 @@ import (
 	"gongdi/service/registry"
 )
 
-// CountUnverifiable counts the homes of an audience, among the caller's, that could not answer an anonymous or
-// personal survey by phone until a clerk verifies them.
+// CountUnverifiable counts the homes in an audience, among those that the caller looks after, that could not answer an
+// anonymous or per-person survey in the mini-program until a clerk verifies their residents.
 func (s *Service) CountUnverifiable(ctx context.Context, caller model.Caller, kind model.AudienceType, id string,
 	unit model.SurveyUnit) (int64, error) {
 	homes := gorm.Expr(homesAsked[unit]+registry.InAudience[kind]+" AND ?", id, registry.LookedAfter(caller))

@@ -12,26 +12,26 @@ import (
 	"gongdi/model/rule/opinion"
 )
 
-// WishPart are the wished contents of a part of the audience, the most wanted
-// first: of an estate, a building or a unit.
+// WishPart lists the renewal works (改造内容) that one estate, building or stairwell asked for in a survey, the most wanted
+// first.
 type WishPart struct {
 	Key, Label      string
-	Base, Responses int64 // homes; answers
+	Base, Responses int64 // number of homes; number of responses
 	Rate            opinion.Hundredths
-	Hidden          bool // too few in an anonymous survey
+	Hidden          bool // withheld because too few answered an anonymous survey
 	Wishes          []opinion.Wish
 }
 
-// Wishes are the wished contents of a survey as a whole and by its parts, as
-// 「一区一个方案、一栋一个方案、一单元一个方案」 needs them.
+// Wishes holds the renewal works (改造内容) asked for in a survey, in total and by place, as the policy
+// 「一区一个方案、一栋一个方案、一单元一个方案」 requires.
 type Wishes struct {
 	Survey *model.Survey
 	Whole  WishPart
-	Kept   bool // whether the survey keeps by what the parts were asked for
+	Kept   bool // the survey supports the requested breakdown
 	Parts  []WishPart
 }
 
-// ReadLevel reads at which level wishes are asked for.
+// ReadLevel parses the level (estate, building or stairwell) by which a survey's wishes are broken down.
 func ReadLevel(text string) (Slicing, error) {
 	by := Slicing(text)
 	switch by { //nolint:exhaustive // schemes have three levels
@@ -42,7 +42,7 @@ func ReadLevel(text string) (Slicing, error) {
 	}
 }
 
-// Wishes ranks what was wished in a survey.
+// Wishes ranks the renewal works (改造内容) that respondents asked for in a survey, in total and by the given level.
 func (s *Service) Wishes(ctx context.Context, v *model.Survey, by Slicing) (*Wishes, error) {
 	r, err := s.Results(ctx, v, by)
 	if err != nil {
@@ -59,8 +59,8 @@ func (s *Service) Wishes(ctx context.Context, v *model.Survey, by Slicing) (*Wis
 	return w, nil
 }
 
-// latestWishes finds the survey of wishes that reached an estate, a building
-// or a unit and opened last.
+// latestWishes selects the most recently opened survey that asked an estate, building or stairwell which renewal works
+// it wants.
 const latestWishes = `SELECT s.* FROM surveys s WHERE s.stage = 'published' AND s.opens_at <= ?
 AND s.questions LIKE '%%"wish":true%%'
 AND EXISTS (SELECT 1 FROM properties p JOIN survey_homes h ON h.property_id = p.id AND h.survey_id = s.id
@@ -74,8 +74,8 @@ var levels = map[model.AudienceType]struct {
 		"unit_id"},
 }
 
-// WishesOf are the wishes of one estate, building or unit in the latest survey
-// that asked there; without such a survey the survey is nil and the part empty.
+// WishesOf returns the latest survey that asked an estate, building or stairwell which renewal works it wants, and that
+// place's results. If there is no such survey, it returns nil and an empty WishPart.
 func (s *Service) WishesOf(ctx context.Context, level model.AudienceType, id string) (*model.Survey, WishPart, error) {
 	l, known := levels[level]
 	if !known {

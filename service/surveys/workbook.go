@@ -18,14 +18,14 @@ import (
 	"gongdi/service/document"
 )
 
-// What is refused of a questionnaire in a workbook.
+// Errors for the import of a questionnaire from a workbook.
 var (
 	ErrNoHeader  = fault.New(fault.Invalid, "questionnaire_no_header", "没有找到表头：请保留一行列名，至少有“题型”和“题目”")
 	ErrBadSheet  = fault.New(fault.Invalid, "questionnaire_has_errors", "问卷表格有误，没有导入；请按列出的位置修改")
 	errReadBreak = errors.New("the rest of the sheet is not needed")
 )
 
-// column is what a column of the workbook holds.
+// column identifies the meaning of a column in a questionnaire's workbook.
 type column int
 
 const (
@@ -74,7 +74,7 @@ var typeWords = []struct {
 	{opinion.Number, "数字"}, {opinion.Text, "文字"}, {opinion.YesNo, "是否"},
 }
 
-// lineWord is the type of the line after 其他.
+// lineWord is the workbook's name for the question type of a fill-in blank after the option "other" (其他).
 const lineWord = "其他填空"
 
 var notes = []string{
@@ -93,8 +93,7 @@ var notes = []string{
 	"十三、请不要改动列名；列的先后可以调整。导入只替换草稿的题目，有一处错误就不导入。",
 }
 
-// WriteQuestionnaire writes questions as a workbook that ReadQuestionnaire
-// takes back as they are.
+// WriteQuestionnaire writes questions to w as a workbook that ReadQuestionnaire can import unchanged.
 func WriteQuestionnaire(w io.Writer, questions []opinion.Question, from model.Provenance) error {
 	var rows [][]string
 	for i := range questions {
@@ -148,7 +147,7 @@ func questionRow(q *opinion.Question) []string {
 	return row
 }
 
-// typeWord is a type of question in the office's words.
+// typeWord returns the Chinese name of a question's type.
 func typeWord(q *opinion.Question) string {
 	switch {
 	case q.HasFewerGrades():
@@ -178,7 +177,7 @@ func valueText(v opinion.Value) string {
 	return v.Text
 }
 
-// Import puts the questions of a workbook in the place of a draft's.
+// Import replaces a draft survey's questions with those read from a workbook.
 func (s *Service) Import(ctx context.Context, caller model.Caller, id string, src io.ReaderAt,
 	size int64) (*model.Survey, []SheetWarning, error) {
 	questions, warnings, err := ReadQuestionnaire(ctx, src, size)
@@ -199,7 +198,7 @@ func (s *Service) Import(ctx context.Context, caller model.Caller, id string, sr
 	return v, warnings, err
 }
 
-// TemplateOf is a questionnaire that comes with the program.
+// TemplateOf returns the built-in questionnaire with the given code.
 func TemplateOf(code string) (Template, error) {
 	all, err := Templates()
 	if err != nil {
