@@ -10,10 +10,10 @@ import (
 	"gongdi/model/quantity"
 )
 
-// MostRoundedUp returns the largest cash receipt that a home's lift share takes if the clerk confirms the excess;
-// 0 for any other pledge. entered are its receipts that await their check.
+// MostRoundedUp returns the largest cash receipt that can be entered for a home's lift share if the clerk confirms the
+// overpayment. It returns 0 for any other pledge. entered lists the pledge's receipts that await their second check.
 func (p *Pledged) MostRoundedUp(entered []model.PledgePart) quantity.Fen {
-	var open quantity.Fen // below 0 once the home has paid too much
+	var open quantity.Fen // negative if the home has overpaid
 	switch st := p.Standing; {
 	case p.PurposeType != model.ForLift || p.PropertyID == "" || p.IsGift():
 		return 0
@@ -38,7 +38,8 @@ func (s *Service) chooseReceiptCheck(e Entry) voucherCheck {
 	return s.checkReceivable
 }
 
-// checkRoundedUp is checkReceivable for cash that may exceed a lift share. It notes the excess on the voucher.
+// checkRoundedUp validates a receipt like checkReceivable, but lets a cash payment exceed a lift share by a limited
+// amount. It stores the excess in the voucher's AboveShare.
 func (s *Service) checkRoundedUp(tx *gorm.DB, p *Pledged, part model.PledgePart, v *model.Voucher) error {
 	refusal := s.checkReceivable(tx, p, part, v)
 	if !errors.Is(refusal, ErrAbovePledge) || v.Source != model.Cash {
@@ -61,7 +62,8 @@ func (s *Service) checkRoundedUp(tx *gorm.DB, p *Pledged, part model.PledgePart,
 	return nil
 }
 
-// claimableExcess is what a home has paid beyond its pledges, less its rounding up, which waits for the settlement.
+// claimableExcess returns the amount that a home has paid beyond its pledges, less the part that it paid by rounding
+// up. That part is not refunded before the settlement (结算).
 func (p *party) claimableExcess() quantity.Fen {
 	return p.excess - min(p.roundedUp, max(p.excess, 0))
 }

@@ -19,7 +19,8 @@ func (p *Pledged) MayAdvance() quantity.Fen {
 	return max(p.RoomFor(model.HousingFund), 0)
 }
 
-// advanceHousingFund moves from a pledge's housing fund to its cash what a cash receipt needs.
+// advanceHousingFund moves an amount from a pledge's housing fund (公积金) part to its cash part, as far as the cash
+// receipt v needs it, and stores the changed parts.
 func advanceHousingFund(tx *gorm.DB, p *Pledged, v *model.Voucher) error {
 	if v.Kind != model.Receipt || v.Source != model.Cash || p.MayAdvance() == 0 {
 		return nil

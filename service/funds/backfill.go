@@ -22,8 +22,9 @@ import (
 const settledOrSpent = `SELECT plan_id FROM lift_settlements
 UNION SELECT purpose_id FROM vouchers WHERE purpose_type = 'lift' AND kind = 'expense'`
 
-// BackfillSettlements finds, in the history of endings, what the settlements of earlier releases rested on, and
-// stores which lifts need settling or are balanced. It books nothing and sends no message.
+// BackfillSettlements upgrades the lift settlements (结算) stored by earlier releases. It derives each settlement's basis
+// from the history of endings (变更登记), and stores which lifts need settling or are balanced. It books nothing and sends
+// no message.
 func (s *Service) BackfillSettlements(ctx context.Context, history *endings.Service) error {
 	var planIDs []string
 	if err := s.DB.Read(ctx).Raw(settledOrSpent).Scan(&planIDs).Error; err != nil {
@@ -60,7 +61,7 @@ func (s *Service) backfillPlan(tx *gorm.DB, history *endings.Service, planID str
 		case row.GivenUp:
 			row.LiftEnd = model.LiftEndWithdrawn
 		case !row.Basis.InForce && (end == model.LiftEndVoteLost || end == model.LiftEndOtherVariant):
-			row.LiftEnd = end // no ending dates these, and without an agreement nobody owes anything
+			row.LiftEnd = end // No ending records the date of these two outcomes, and without an agreement nobody owes anything.
 		}
 		err := tx.Exec("UPDATE lift_settlements SET lift_end = ?, lapsed_by = ?, struck = ? WHERE id = ?", row.LiftEnd,
 			row.LapsedBy, row.Struck, row.ID).Error
@@ -75,7 +76,8 @@ func (s *Service) backfillPlan(tx *gorm.DB, history *endings.Service, planID str
 	return err
 }
 
-// listEndingsOfPlan returns the annulments and replacements of a plan's votes, and the strikes of its signatures.
+// listEndingsOfPlan returns the recorded events (变更登记) that annulled or replaced a lift plan's votes, or ruled its
+// signatures invalid.
 func listEndingsOfPlan(tx *gorm.DB, history *endings.Service, plan *model.LiftPlan) ([]*endings.Run, error) {
 	all, err := history.ListApplied(tx, []string{plan.EstateID}, voting.KindAnnulled, voting.KindReplaced,
 		registry.KindStrike)
@@ -99,7 +101,8 @@ func listEndingsOfPlan(tx *gorm.DB, history *endings.Service, plan *model.LiftPl
 	return slices.DeleteFunc(all, func(e *endings.Run) bool { return !cited[e.ID] && !cited[e.SubjectID] }), nil
 }
 
-// replayEnding marks a plan's settlements, which are in the order of their numbers, as the ending would today.
+// replayEnding applies a past ending (变更登记), such as an annulled vote or a struck signature, to a lift plan's
+// settlements as if it were handled by the current code. rows must be sorted by number, and is changed in place.
 func replayEnding(e *endings.Run, rows []model.LiftSettlement) {
 	var standing *model.LiftSettlement
 	stands := e.Status == model.EndingEffective

@@ -8,18 +8,19 @@ import (
 // BillState says whether a resident is asked to pay a pledge now.
 type BillState string
 
-// The states.
+// The values of BillState.
 const (
 	BillDue      BillState = "due"
-	BillSaidPaid BillState = "said_paid" // the home said 我交了, and the office looks for the money
-	BillNotFound BillState = "not_found" // it said so too long ago, and no receipt was entered
-	BillChecking BillState = "checking"  // receipts for all of it await their check
+	BillSaidPaid BillState = "said_paid" // the home reported a payment (我交了), and the office is looking for the money
+	BillNotFound BillState = "not_found" // the home reported a payment too long ago, and no receipt was entered
+	BillChecking BillState = "checking"  // receipts for the whole amount await their second check
 )
 
 // IsAsked reports whether the resident is asked to act.
 func (b BillState) IsAsked() bool { return b == BillDue || b == BillNotFound }
 
-// BillState returns the state of the bill of the resident who reads a pledge; "" if there is no bill.
+// BillState returns the pledge's payment state for the resident who is viewing it, or "" if that resident has nothing
+// to pay now.
 func (p *Pledged) BillState() BillState {
 	switch {
 	case p.Own == nil || !p.Own.isDebtor && !p.Own.isRelative || p.MoneyToCome() == 0:
@@ -37,21 +38,22 @@ func (p *Pledged) BillState() BillState {
 	return ""
 }
 
-// isAcceptedGift reports whether the office has confirmed a gift to an estate, or booked a part of it. It can then be
-// paid without a due date or an account.
+// isAcceptedGift reports whether the pledge is a gift to an estate that the office has confirmed or partly booked. Such
+// a gift can be paid without a due date or a payment account.
 func (p *Pledged) isAcceptedGift() bool {
 	isAccepted := p.Stage == model.PledgeConfirmed || p.Standing.Received > 0
 	return p.IsOffer() && p.IsGift() && isAccepted
 }
 
-// MoneyToAsk is MoneyToCome less the receipts that await their check.
+// MoneyToAsk returns the money still to be paid on the pledge, less the receipts that await their second check.
 func (p *Pledged) MoneyToAsk() quantity.Fen { return max(p.MoneyToCome()-p.arrivingMoney, 0) }
 
 // IsReadByRelative reports whether the resident who reads a pledge is a relative of the owner who owes it.
 func (p *Pledged) IsReadByRelative() bool { return p.Own != nil && p.Own.isRelative }
 
-// showBillToRelative returns a home's own debt to a confirmed relative; nil for anybody and anything else.
-// Gifts, and what a seller still owes, are no bills of the home.
+// showBillToRelative returns the pledge p, marked as viewed by a relative, if the resident is a confirmed relative of
+// the home and p is the home's own debt. Otherwise it returns nil. Gifts and a seller's remaining debt are not debts of
+// the home.
 func (h *household) showBillToRelative(residentID string, p *Pledged) *Pledged {
 	a := h.AccountOf(residentID)
 	isRelative := a != nil && a.Active && a.Relation == model.RelationFamily
@@ -62,7 +64,8 @@ func (h *household) showBillToRelative(residentID string, p *Pledged) *Pledged {
 	return p
 }
 
-// nameOtherAuthor names to an owner who made a pledge on the phone, unless that is the reader or a former owner.
+// nameOtherAuthor returns the name of the person who made a pledge on the phone, for display to an owner of the home.
+// It returns "" if that person is the viewer or a former owner, or if the viewer is not an owner.
 func (h *household) nameOtherAuthor(residentID string, p *model.Pledge) string {
 	a := h.AccountOf(p.ResidentID)
 	isFormerOwner := a != nil && !a.Active && a.Relation == model.RelationOwner

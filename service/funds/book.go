@@ -10,15 +10,15 @@ import (
 	"gongdi/model/quantity"
 )
 
-// bookingSide is one side of a booking before it has its place.
+// bookingSide is the debit or credit side of a double-entry booking, before it is stored as a ledger line.
 type bookingSide struct {
 	account       model.Account
 	debit, credit quantity.Fen
 }
 
-// sidesOf are the two sides of a kind of voucher: what comes in is an asset and
-// somebody's contribution, what goes back lessens both, what is spent is no
-// longer there.
+// sidesOf returns the debit and credit sides for a kind of voucher. A receipt increases assets and contributed funds, a
+// refund reduces both, and an expense moves the amount from assets to spending. It returns nil for reversals and
+// transfers.
 func sidesOf(kind model.VoucherKind, amount quantity.Fen) []bookingSide {
 	switch kind {
 	case model.Receipt:
@@ -32,7 +32,7 @@ func sidesOf(kind model.VoucherKind, amount quantity.Fen) []bookingSide {
 	return nil
 }
 
-// insertLedgerLines adds the lines of a voucher to the ledger. The purpose's ledger is held.
+// insertLedgerLines adds the lines of a voucher to the ledger. The caller must have locked the ledger.
 func (s *Service) insertLedgerLines(tx *gorm.DB, v *model.Voucher) error {
 	what, kind, on := sidesOf(v.Kind, v.Amount), v.Kind, v.OnDate
 	if v.Kind == model.Reversal {
@@ -64,14 +64,14 @@ func (s *Service) insertSides(tx *gorm.DB, v *model.Voucher, what []bookingSide,
 	return nil
 }
 
-// checkStillAllowed looks again at what may have changed since a voucher was entered:
-// nothing is given out that is not there, and the maintenance fund's account
-// of a home is drawn, or filled again, by what is booked.
+// checkStillAllowed repeats, at booking time, the checks whose result may have changed since the voucher was entered,
+// such as that no more is paid out than the ledger holds. For a voucher of the maintenance fund (维修资金), it also debits
+// or credits the home's fund balance.
 func (s *Service) checkStillAllowed(tx *gorm.DB, v *model.Voucher, what []bookingSide) error {
 	if err := s.checkFundDecision(tx, v); err != nil {
 		return err
 	}
-	drawn := quantity.Fen(0) // what comes in
+	drawn := quantity.Fen(0) // the net inflow to the ledger's assets
 	for _, one := range what {
 		if one.account == model.Assets {
 			drawn += one.debit - one.credit
@@ -101,7 +101,7 @@ func (s *Service) checkStillAllowed(tx *gorm.DB, v *model.Voucher, what []bookin
 	return nil
 }
 
-// reverseSides are sides that cancel others.
+// reverseSides returns the given booking sides with debit and credit swapped, so that they cancel the originals.
 func reverseSides(of []bookingSide) []bookingSide {
 	out := make([]bookingSide, 0, len(of))
 	for _, one := range of {
@@ -110,8 +110,8 @@ func reverseSides(of []bookingSide) []bookingSide {
 	return out
 }
 
-// markReversed has the voucher that a correction undoes stand as reversed; its paper
-// may be entered anew.
+// markReversed marks the voucher that the reversal v cancels as reversed (冲销) and returns it. The same paper voucher
+// can then be entered again. It returns ErrNotBooked unless that voucher is booked.
 func (s *Service) markReversed(tx *gorm.DB, v *model.Voucher) (*model.Voucher, error) {
 	first, err := voucherOf(tx, s.DB.Locked(voucherByID), v.Reverses)
 	if err != nil {

@@ -14,16 +14,17 @@ import (
 	"gongdi/service/funds/dues"
 )
 
-// Receivable is how much may still be entered for a pledge.
+// Receivable holds the amounts for which receipts may still be entered on a pledge.
 type Receivable struct {
-	Asked    quantity.Fen // by its collection, or else pledged
-	Open     quantity.Fen // less booked and entered receipts; below 0 if they exceed what is asked
+	Asked    quantity.Fen // the amount that the pledge's collection asks for, or else the pledged amount
+	Open     quantity.Fen // Asked less booked and entered receipts; negative if they exceed Asked
 	BySource []model.PledgePart
 
 	MostRoundedUp quantity.Fen
 }
 
-// Warn returns the warning of a receipt that waits for its check while its pledge's receipts exceed what is asked.
+// Warn returns a warning if v is a receipt that awaits its second check and the pledge's receipts exceed the amount
+// asked. Otherwise it returns nil.
 func (r Receivable) Warn(v *model.Voucher) []ExpenseWarning {
 	if r.Open >= 0 || v.Kind != model.Receipt || v.Stage != model.VoucherEntered {
 		return nil
@@ -86,7 +87,8 @@ func newReceivable(p *Pledged, collected *dues.AskedPledge, entered []model.Pled
 	return r
 }
 
-// numberVoucher returns the next number of a locked ledger, such as 收7K3M-012. Its letters tell ledgers apart.
+// numberVoucher returns the next voucher number of a ledger, such as 收7K3M-012. The four characters before the dash
+// identify the ledger. The caller must have locked the ledger.
 func numberVoucher(tx *gorm.DB, of *model.Pledge, kind model.VoucherKind) (string, error) {
 	word := "收"
 	if kind == model.Refund {

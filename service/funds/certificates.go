@@ -18,10 +18,11 @@ import (
 	"gongdi/service/support/identity"
 )
 
-// ErrNothingToCertify says that there is neither a pledge that stands nor money.
+// ErrNothingToCertify means that no contribution certificate (出资证明) can be issued, because there is neither a valid
+// pledge nor a payment.
 var ErrNothingToCertify = fault.New(fault.Conflict, "nothing_to_certify", "没有答应出钱，也没有到账，不能出具出资证明")
 
-// mostCertificates of one file.
+// mostCertificates is the maximum number of contribution certificates in one file.
 const mostCertificates = 3_000
 
 const (
@@ -29,8 +30,8 @@ const (
 	pledgesOfOne  = "FROM pledges p WHERE p.id = ?"
 )
 
-// Certificate certifies, to each payer of a pledge, all that they have pledged and paid for its home and purpose,
-// with full names. That it left is logged.
+// Certificate returns a contribution certificate (出资证明) with full names for each payer of a pledge. It covers all that
+// the payer has pledged and paid for the same home and purpose. The export is recorded in the audit log.
 func (s *Service) Certificate(ctx context.Context, caller model.Caller,
 	of *model.Pledge) ([]document.Certificate, error) {
 	out, err := s.OwnCertificate(ctx, caller, of)
@@ -40,7 +41,8 @@ func (s *Service) Certificate(ctx context.Context, caller model.Caller,
 	return out, s.RecordExport(ctx, caller, model.PrintPapers, AboutPledge(of.ID), of.AreaCode)
 }
 
-// OwnCertificate is Certificate without the log. A resident gets only their own, with co-payers masked.
+// OwnCertificate returns a pledge's contribution certificates (出资证明) like Certificate, but writes no audit record. A
+// resident gets only their own certificate, with the names of co-payers masked.
 func (s *Service) OwnCertificate(ctx context.Context, caller model.Caller,
 	of *model.Pledge) ([]document.Certificate, error) {
 	from, args := pledgesOfOne, []any{of.ID}
@@ -58,8 +60,8 @@ func (s *Service) OwnCertificate(ctx context.Context, caller model.Caller,
 	return s.makeCertificates(ctx, caller, p, rows, of.ID)
 }
 
-// CertificatesFor certifies everybody who pledged to a purpose; that they left
-// is logged.
+// CertificatesFor returns the contribution certificates (出资证明) of everybody who pledged to an estate or lift, and
+// records the export in the audit log.
 func (s *Service) CertificatesFor(ctx context.Context, caller model.Caller,
 	p *Purpose) ([]document.Certificate, error) {
 	rows, total, err := s.PledgesTo(ctx, p.Purpose, 0, MostRows)
@@ -80,7 +82,8 @@ func (s *Service) CertificatesFor(ctx context.Context, caller model.Caller,
 		ID: p.ID}, p.AreaCode)
 }
 
-// makeCertificates makes one for each payer, in the order of their first pledge; with an id, for its payers alone.
+// makeCertificates builds one contribution certificate for each payer, in the order of their first pledges. If pledgeID
+// is not empty, it includes only the payers of that pledge.
 func (s *Service) makeCertificates(ctx context.Context, caller model.Caller, p *Purpose, rows []Pledged,
 	pledgeID string) ([]document.Certificate, error) {
 	db := s.DB.Read(ctx)
@@ -125,7 +128,8 @@ func (s *Service) makeCertificates(ctx context.Context, caller model.Caller, p *
 	return out, nil
 }
 
-// certificateFrame is what all certificates of a purpose have alike.
+// certificateFrame returns a certificate with only the fields that all certificates of an estate or lift share. For a
+// lift it also returns the plan's state.
 func (s *Service) certificateFrame(db *gorm.DB, caller model.Caller,
 	p *Purpose) (document.Certificate, *planState, error) {
 	c := document.Certificate{Purpose: p.Label, Lift: p.Type == model.ForLift, On: quantity.DateOf(s.Now()),
@@ -155,7 +159,8 @@ func (s *Service) certificateFrame(db *gorm.DB, caller model.Caller,
 	return c, state, err
 }
 
-// mayReadName lets the office read every name, and a resident their own.
+// mayReadName reports whether the caller may see the member's full name. Staff may see every name, and a resident only
+// their own.
 func (h *household) mayReadName(caller model.Caller, m *registry.Member) bool {
 	if caller.Kind == model.StaffSession {
 		return true
@@ -166,7 +171,8 @@ func (h *household) mayReadName(caller model.Caller, m *registry.Member) bool {
 		len(own) == 1 && own[0].OwnerID == m.ID
 }
 
-// certificateNumber stays the same however often a certificate is printed. Later payers of a pledge get a suffix.
+// certificateNumber returns the number of a contribution certificate, which is the same on every print. Later payers of
+// a pledge get a suffix.
 func certificateNumber(c *contribution, h *household) string {
 	p := &c.pledge.Pledge
 	number := "CZ" + strings.ReplaceAll(string(quantity.DateOf(p.CreatedAt)), "-", "") + "-" +
@@ -177,11 +183,12 @@ func certificateNumber(c *contribution, h *household) string {
 	return fmt.Sprintf("%s-%04X", number, crc32.ChecksumIEEE([]byte(c.payer))>>16)
 }
 
-// What a reversal took back was never paid, so that neither is printed.
+// movedForPledges selects the booked receipts and refunds of pledges. A reversed voucher counts as never paid, so
+// neither it nor its reversal is printed.
 const movedForPledges = `SELECT * FROM vouchers WHERE pledge_id IN ? AND stage = 'booked'
 AND kind IN ('receipt', 'refund') ORDER BY on_date, checked_at, id`
 
-// movedFor is what came in and went back for pledges, by pledge.
+// movedFor returns the booked receipts and refunds of the given pledges, by pledge id.
 func movedFor(db *gorm.DB, of []Pledged) (map[string][]model.Voucher, error) {
 	ids := make([]string, 0, len(of))
 	for i := range of {
@@ -200,7 +207,8 @@ func movedFor(db *gorm.DB, of []Pledged) (map[string][]model.Voucher, error) {
 	return out, nil
 }
 
-// certifiedShare is the home's share or, once it is settled, its part as far as that is agreed or paid.
+// certifiedShare returns the lift share (分摊额) to print on a certificate: the home's share in the plan or, after the
+// settlement, its settled part as far as the home has agreed to it or paid it.
 func certifiedShare(state *planState, group []*contribution) quantity.Fen {
 	for _, c := range group {
 		if line := c.pledge.Standing.Settled; line != nil {

@@ -18,15 +18,15 @@ import (
 	"gongdi/service/registry"
 )
 
-// What is refused of a collection's money.
+// Errors for the payments and refunds of a collection (筹资).
 var (
 	ErrCollectionNotOpen = fault.New(fault.Conflict, "collection_not_open", "这项筹资尚未发布，或者已经结束")
 	ErrAboveRemainder    = fault.New(fault.Conflict, "above_collection_refund", "超过本户现在可退的金额：筹资的余款按各户所交比例退还")
 	errLabourRefund      = fault.InvalidField("body.source", "捐物、投工投劳不能折成钱退还")
 )
 
-// A home has one pledge in a collection. It comes into being with the first promise or payment, and its parts are
-// what was paid and the rest of the promise. So a home that promised nothing never has money still to come.
+// A home has one pledge in a collection. The pledge is created with the first promise or payment, and its parts are the
+// amounts paid plus the rest of the promise. So a home that promised nothing never has an outstanding amount.
 
 // NewHomePledge makes the pledge of a home in a collection, without storing it.
 func NewHomePledge(c *model.Collection, id, propertyID, label string) *Pledged {
@@ -36,7 +36,8 @@ func NewHomePledge(c *model.Collection, id, propertyID, label string) *Pledged {
 	}}
 }
 
-// storeHomePledge creates a home's pledge if it has none, and notes who promises. SetPromise must follow.
+// storeHomePledge creates a home's pledge in a collection if none exists, and records which resident makes the promise.
+// The caller must call SetPromise afterwards.
 func (s *Service) storeHomePledge(tx *gorm.DB, p *Pledged, by author) error {
 	if err := registry.CheckLiving(s.DB, tx, p.PropertyID); err != nil {
 		return err
@@ -54,7 +55,8 @@ func (s *Service) storeHomePledge(tx *gorm.DB, p *Pledged, by author) error {
 	return s.writePledge(tx, p, err == nil)
 }
 
-// StorePromise stores that an owner promises the whole amount of a home. The ledger must be locked.
+// StorePromise stores an owner's promise to pay the whole amount that a collection asks of the home. The ledger must be
+// locked.
 func (s *Service) StorePromise(tx *gorm.DB, c *model.Collection, h *dues.AskedHome, residentID string) error {
 	p := NewHomePledge(c, h.ID, h.PropertyID, h.Label)
 	p.Parts = []model.PledgePart{{Source: model.Cash, Amount: h.Asked}}
@@ -65,8 +67,9 @@ func (s *Service) StorePromise(tx *gorm.DB, c *model.Collection, h *dues.AskedHo
 	return s.SetPromise(tx, c, h.ID, h.Asked)
 }
 
-// SetPromise stores what a home promises, and fits its pledge to that and to its vouchers. A pledge with neither
-// promise nor money is withdrawn. 我交了 ends if a running collection's promise is lowered to what is paid.
+// SetPromise stores the amount that a home promises to a collection, and rebuilds the pledge's parts from that amount
+// and its vouchers. A pledge with neither a promise nor a payment is withdrawn. The home's report of payment (我交了) is
+// cleared if the promise in a running collection is lowered to the amount already paid.
 func (s *Service) SetPromise(tx *gorm.DB, c *model.Collection, pledgeID string, promised quantity.Fen) error {
 	paid, err := dues.ListHomePayments(tx, pledgeID)
 	if err != nil {
@@ -101,7 +104,7 @@ promised = ?, stage = ?, due_on = ?, updated_at = ? WHERE id = ?`,
 	return store.InsertAll(tx, joinParts(parts))
 }
 
-// enterCollected enters a receipt or a refund of a home in a collection. The ledger is held.
+// enterCollected enters a receipt or a refund of a home in a collection (筹资). The caller must have locked the ledger.
 func (s *Service) enterCollected(ctx context.Context, tx *gorm.DB, caller model.Caller, of *dues.AskedPledge,
 	v *model.Voucher, scans []string) error {
 	c := &of.Collection
@@ -124,7 +127,8 @@ func (s *Service) enterCollected(ctx context.Context, tx *gorm.DB, caller model.
 	return s.SetPromise(tx, c, h.ID, h.Promised)
 }
 
-// admitPayment writes nothing before its last refusal, because a bank list goes on after a refused row.
+// admitPayment validates a home's payment to a collection, and creates the home's pledge if it has none. It writes
+// nothing until all checks have passed, because the import of a bank statement continues after a rejected row.
 func (s *Service) admitPayment(tx *gorm.DB, c *model.Collection, h *dues.AskedHome, p *Pledged,
 	v *model.Voucher) error {
 	if err := s.assignVoucher(tx, v, p, cmp.Or(v.Source, model.Cash)); err != nil {
@@ -173,8 +177,8 @@ func (s *Service) admitRefund(tx *gorm.DB, c *model.Collection, p *Pledged, v *m
 	return account.ChargeRemainder(tx, c, v)
 }
 
-// checkCollectedRefund refuses more than a home is due. While a running collection has spent nothing, a home
-// may also get back all that it paid.
+// checkCollectedRefund rejects a refund from a collection that exceeds the refund due to the home. While a running
+// collection has spent nothing, a home may also get back all that it paid.
 func checkCollectedRefund(a *dues.Account, c *model.Collection, v *model.Voucher) error {
 	var own dues.SourcePayment
 	var held quantity.Fen
@@ -195,8 +199,8 @@ func checkCollectedRefund(a *dues.Account, c *model.Collection, v *model.Voucher
 	return nil
 }
 
-// followCollections checks a voucher that has just been decided against the collections of its ledger, fits the
-// home's pledge to it, and tells the home of a booking.
+// followCollections checks a voucher that has just been booked or rejected against the collections (筹资) of its ledger,
+// updates the home's pledge to match, and notifies the home of a booking.
 func (s *Service) followCollections(tx *gorm.DB, v *model.Voucher) error {
 	if all, err := dues.ListPublished(tx, v.PurposeID); err != nil || len(all) == 0 {
 		return err
@@ -214,7 +218,7 @@ func (s *Service) followCollections(tx *gorm.DB, v *model.Voucher) error {
 	c := &asked[v.PledgeID].Collection
 	h, err := dues.ReadAskedHome(tx, c.ID, v.PropertyID)
 	if errors.Is(err, fault.ErrNotFound) && v.Stage == model.VoucherRejected {
-		return nil // of a retired home, whose pledge stays withdrawn
+		return nil // The home is retired, so its pledge stays withdrawn.
 	}
 	if err != nil {
 		return err
@@ -235,7 +239,8 @@ func (s *Service) followCollections(tx *gorm.DB, v *model.Voucher) error {
 	return dues.NotifyBooked(tx, c, h, v, s.Now())
 }
 
-// standCollected completes the standing of the pledges that belong to collections.
+// standCollected fills in the collection's title, and updates the status and refund due, for each pledge that belongs
+// to a collection (筹资).
 func standCollected(tx *gorm.DB, all []Pledged) error {
 	var ids []string
 	for i := range all {
@@ -274,7 +279,7 @@ func standCollected(tx *gorm.DB, all []Pledged) error {
 	return nil
 }
 
-// CollectionWords are the stages of a collection in the office's words.
+// CollectionWords maps each stage of a collection (筹资) to the Chinese label that staff see.
 var CollectionWords = map[model.CollectionStage]string{
 	model.CollectionDraft: "草稿", model.CollectionOpen: "筹资中", model.CollectionClosed: "已结束",
 	model.CollectionCancelled: "已取消",

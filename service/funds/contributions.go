@@ -9,18 +9,18 @@ import (
 	"gongdi/service/document"
 )
 
-// contribution is what one payer has of one pledge.
+// contribution is one payer's portion of one pledge: the amounts pledged and the vouchers.
 type contribution struct {
 	pledge   *Pledged
 	payer    model.Payer
-	holds    bool // owes the rest and gets refunds
+	holds    bool // the payer is the pledge's holder, who owes the rest and gets any refund
 	pledged  map[model.Source]quantity.Fen
 	vouchers []model.Voucher
-	others   quantity.Fen // of a holder: what earlier payers left in the account
+	others   quantity.Fen // for the holder: the net amount that earlier payers paid on the pledge
 }
 
-// splitPledge divides a pledge among its payers, the holder last. What others paid counts as pledged by them, and
-// the rest as the holder's. h is nil for other contributors than households.
+// splitPledge divides a pledge among its payers, with the current holder last. Amounts paid by other payers count as
+// pledged by them, and the rest as pledged by the holder. h is nil if the contributor is not a household.
 func splitPledge(p *Pledged, h *household, moved []model.Voucher) []*contribution {
 	holder := &contribution{pledge: p, holds: true, pledged: map[model.Source]quantity.Fen{}}
 	for _, part := range p.Parts {
@@ -52,8 +52,8 @@ func splitPledge(p *Pledged, h *household, moved []model.Voucher) []*contributio
 	return append(all[1:], holder)
 }
 
-// isTakenOver reports whether its payer has neither promised nor paid anything, but only bought the home.
-// A signed share on which nobody has paid is simply the buyer's.
+// isTakenOver reports whether the contribution's payer has neither promised nor paid anything, but only bought the
+// home. A signed share on which nobody has paid counts as the buyer's own.
 func (c *contribution) isTakenOver(h *household) bool {
 	if h == nil || len(c.vouchers) > 0 || c.pledge.signed && c.pledge.Standing.Received == 0 {
 		return false
@@ -62,7 +62,8 @@ func (c *contribution) isTakenOver(h *household) bool {
 	return promiser != c.payer && !promiser.Overlaps(c.payer)
 }
 
-// isShownTo leaves a buyer who has paid nothing out of the office's print, and others' money out of a resident's.
+// isShownTo reports whether the contribution appears on certificates printed for the caller. Staff see all except those
+// of a buyer who has paid nothing; a resident sees only their own.
 func (c *contribution) isShownTo(caller model.Caller, h *household) bool {
 	if caller.Kind == model.StaffSession {
 		return !c.isTakenOver(h)
@@ -70,7 +71,7 @@ func (c *contribution) isShownTo(caller model.Caller, h *household) bool {
 	return c.holds && h.isHolder(caller.ID, &c.pledge.Pledge) || h.isAccountOf(caller.ID, c.payer, &c.pledge.Pledge)
 }
 
-// groupContributions collects what the caller may see by home and payer.
+// groupContributions returns the contributions that the caller may see, grouped by home and payer.
 func groupContributions(caller model.Caller, rows []Pledged, homes map[string]*household,
 	moved map[string][]model.Voucher) (groups [][]*contribution) {
 	places := map[string]int{}
@@ -90,7 +91,8 @@ func groupContributions(caller model.Caller, rows []Pledged, homes map[string]*h
 	return groups
 }
 
-// sumContributions adds up what one payer has pledged and paid; nothing of either is not certified.
+// sumContributions adds one payer's pledged, paid and refunded amounts to the certificate c. It reports whether there
+// is any amount to certify.
 func sumContributions(c *document.Certificate, of []*contribution) bool {
 	parts := map[model.Source]*document.CertifiedPart{}
 	for _, source := range model.SourceOrder {

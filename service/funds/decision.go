@@ -18,7 +18,8 @@ WHERE estate_id = ? AND motion_id = ? AND kind = 'receipt' AND stage IN ?`
 WHERE estate_id = ? AND motion_id = ? AND reverses = '' AND stage IN ?`
 )
 
-// ReviewDecision leaves the street a task for maintenance funds that were drawn or raised on an ended vote.
+// ReviewDecision creates a task for the street if maintenance funds (维修资金) were drawn or raised on the basis of the
+// motion m, whose decision is no longer valid.
 func ReviewDecision(r *endings.Run, m *model.Motion) error {
 	query, words := drawnOnMotion, "动用"
 	if m.Subject == "fund_raise" {
@@ -45,8 +46,8 @@ const drawnByUnit = `SELECT MIN(v.property_id) FROM vouchers v JOIN properties p
 WHERE v.purpose_type = ? AND v.purpose_id = ? AND v.source = ? AND v.stage = ? AND v.kind IN ('receipt', 'refund')
 GROUP BY p.building_id, p.unit_id HAVING SUM(CASE WHEN v.kind = 'receipt' THEN v.amount ELSE -v.amount END) > 0`
 
-// checkFundDecision refuses to draw or spend maintenance funds without a vote that still stands.
-// Refunds and reversals need none.
+// checkFundDecision rejects a voucher that draws or spends maintenance funds (维修资金) without a valid owners' vote.
+// Refunds and reversals need no vote.
 func (s *Service) checkFundDecision(tx *gorm.DB, v *model.Voucher) error {
 	switch {
 	case v.Source != model.MaintenanceFund, v.Kind == model.Refund, v.Kind == model.Reversal:
@@ -68,7 +69,8 @@ func (s *Service) checkFundDecision(tx *gorm.DB, v *model.Voucher) error {
 	return nil
 }
 
-// describeEndedVotes returns the caveats of the votes that ledger entries cite.
+// describeEndedVotes returns, by motion id, a Chinese note for each vote that the ledger entries cite, saying that it
+// was annulled, replaced or challenged. The note is empty for a vote that is still valid.
 func describeEndedVotes(db *gorm.DB, rows []LedgerEntry) (map[string]string, error) {
 	words := map[string]string{"": ""}
 	for i := range rows {

@@ -8,7 +8,8 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// KeepPledges names the pledges that stay with a departure's homes.
+// KeepPledges is the consequence of an owner's departure, such as a sale or death, that reports how many pledges of the
+// homes stay unchanged. It changes no data.
 var KeepPledges = endings.Consequence{
 	Tables: "pledges",
 	Apply: registry.WithDeparture(func(r *endings.Run, d *registry.Departure) error {

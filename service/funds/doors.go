@@ -11,8 +11,8 @@ import (
 	"gongdi/service/registry/address"
 )
 
-// NarrowToDoor returns the rows whose home in an estate a typed door fits, the best fit first. certain is the home
-// that the door names among those of the rows, or empty if somebody has to choose.
+// NarrowToDoor returns the rows whose home matches a typed door number within an estate, best match first. certain is
+// the id of the one home among the rows that the number clearly identifies, or empty if the user has to choose.
 func NarrowToDoor[T any](ctx context.Context, db *store.DB, estateID, door string, rows []T,
 	homeOf func(*T) string) (fitting []T, certain string, _ error) {
 	found, err := registry.SearchHomes(ctx, db, registry.HomeSearch{

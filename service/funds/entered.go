@@ -10,14 +10,14 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// DescribeEntry is the message about a promise of money that staff entered for a home.
+// DescribeEntry returns the notification that tells a home's owners about a pledge that staff entered for the home.
 func DescribeEntry(p *model.Pledge, promise string) messages.Notification {
 	return messages.Notification{Kind: messages.MoneyEntered, AboutType: "pledge", AboutID: p.ID,
 		PushText: "社区登记了您家的出资，请看一看",
 		Text:     "社区登记了：您家" + promise + "\n" + p.Label + "。" + messages.DenialAdvice + "手机上不收钱。"}
 }
 
-// notifyOfPledge tells the bound owners of a pledge that staff entered for their home.
+// notifyOfPledge notifies a home's bound owners of a pledge that staff entered for the home.
 func (s *Service) notifyOfPledge(tx *gorm.DB, p *Pledged) error {
 	if p.PropertyID == "" {
 		return nil

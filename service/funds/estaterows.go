@@ -7,7 +7,7 @@ import (
 
 const purposeSubject = "CONCAT(purpose_type, ':', purpose_id)"
 
-// RowsOfEstate move with an estate.
+// RowsOfEstate lists the tables of this package whose rows move with an estate when it is moved to another area.
 var RowsOfEstate = []registry.EstateRows{
 	{Table: "pledges", Words: "认缴", Figures: figurelog.Purpose, Subject: purposeSubject},
 	{Table: "vouchers", Words: "收支凭证"},

@@ -13,7 +13,8 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// An unsigned pledge of a lift share is its author's intention. It lapses when she sells the home or dies.
+// sharePledges is the SQL condition for homes' pledges of lift shares that are not withdrawn. Until it is signed, such
+// a pledge is only its author's intention, and lapses when the author sells the home or dies.
 
 const sharePledges = "+purpose_type = 'lift' AND property_id <> '' AND gift = 0 AND stage <> 'withdrawn'"
 
@@ -39,15 +40,15 @@ func (h *household) isOfFormerOwner(p *model.Pledge) bool {
 	return hasOwnerLeft || authors != model.UnknownPayer
 }
 
-// isEndedIntention reports whether a pledge has ended without a signature or money, so that only its author's words
-// are left of it. A signature stores its pledge with neither AsOwner nor CreatedBy.
+// isEndedIntention reports whether a pledge ended without ever being signed or paid, so that it was only a statement of
+// intent. A pledge created by a signature has neither AsOwner nor CreatedBy set.
 func (p *Pledged) isEndedIntention() bool {
 	isUnsigned := p.AsOwner || p.CreatedBy != "" || Lapse(p.Lapse) == LapseOwnerLeft
 	return isUnsigned && p.Standing.Ended && p.Standing.Received == 0 && p.Standing.Settlement == nil
 }
 
-// LapseIntentions lapses the unsigned pledges of owners who sold or died, and restores them when that is taken back.
-// It runs after the owners and their bindings have changed.
+// LapseIntentions returns the consequence that lapses the unsigned pledges of owners who sold or died, and restores
+// them when the event is reverted. It runs after the owners and their bindings have changed.
 func (s *Service) LapseIntentions() endings.Consequence {
 	review := registry.WithDeparture(func(r *endings.Run, d *registry.Departure) error {
 		lapsed, err := s.reviewIntentions(r.Tx, "property_id IN ?", d.Homes)
@@ -59,13 +60,14 @@ func (s *Service) LapseIntentions() endings.Consequence {
 	return endings.Consequence{Tables: "pledges", Apply: review, Revert: review}
 }
 
-// ReviewIntentions implements lifts.Pledges.
+// ReviewIntentions implements lifts.Pledges. It lapses a lift plan's unsigned pledges whose authors have sold the home
+// or died.
 func (s *Service) ReviewIntentions(tx *gorm.DB, planID string) error {
 	_, err := s.reviewIntentions(tx, "purpose_type = 'lift' AND purpose_id = ?", planID)
 	return err
 }
 
-// BackfillIntentions lapses the pledges that earlier releases left standing after a sale or a death.
+// BackfillIntentions lapses the unsigned lift pledges that earlier releases left valid after a sale or a death.
 func (s *Service) BackfillIntentions(ctx context.Context) error {
 	var plans []string
 	err := s.DB.Read(ctx).Raw("SELECT DISTINCT purpose_id FROM pledges WHERE " + sharePledges).Scan(&plans).Error
@@ -86,8 +88,8 @@ func (s *Service) BackfillIntentions(ctx context.Context) error {
 	return nil
 }
 
-// storePromisers names the owners in pledges that the office entered before payers were stored. A later sale could
-// not find them, because it joins the home's history only after its consequences have run.
+// storePromisers fills in the payer of a lift plan's pledges that staff entered before payers were stored. A later sale
+// could not determine these owners, because a sale is added to the home's history only after its consequences have run.
 func (s *Service) storePromisers(tx *gorm.DB, planID string) error {
 	rows, err := findPledges(tx, "payer = '' AND resident_id = '' AND property_id <> '' AND gift = 0 AND "+pledgesOfPlan,
 		planID)
@@ -107,8 +109,8 @@ func (s *Service) storePromisers(tx *gorm.DB, planID string) error {
 	return nil
 }
 
-// reviewIntentions stores or clears LapseOwnerLeft for the pledges of a condition, and counts the new lapses.
-// A share that is signed, settled or fully paid stays with the home.
+// reviewIntentions sets or clears LapseOwnerLeft on the lift share pledges that match the SQL condition where, and
+// returns the number of newly lapsed pledges. A share that is signed, settled or fully paid stays with the home.
 func (s *Service) reviewIntentions(tx *gorm.DB, where string, arg any) (lapsed int, _ error) {
 	rows, err := findPledges(tx, where+" AND lapse IN ('', ?) AND "+sharePledges, arg, LapseOwnerLeft)
 	if err != nil || len(rows) == 0 {

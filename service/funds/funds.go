@@ -1,6 +1,5 @@
-// Package funds follows the money of a lift or of an estate's works: what is
-// pledged, what has come in, what it was used for, and what the law allows each
-// source to be used for. It takes no payment.
+// Package funds tracks the money of a lift or of an estate's renewal works: pledges (认缴), receipts, expenses and
+// refunds, and the legal limits on the use of each source of money. It does not process payments.
 package funds
 
 import (
@@ -24,7 +23,7 @@ import (
 	"gongdi/service/support/safety"
 )
 
-// Service holds what the ledger depends on.
+// Service manages pledges, vouchers and the ledgers of lifts and estates.
 type Service struct {
 	DB       *store.DB
 	Vault    *vault.Vault
@@ -33,7 +32,8 @@ type Service struct {
 	Messages *messages.Service
 	Safety   *safety.Service
 	store.Clock
-	// ListDoubtedActs returns the acts of an estate that are in doubt.
+	// ListDoubtedActs returns an estate's acts, such as signatures and pledges, that may not have been made by the owner
+	// (待核实).
 	ListDoubtedActs func(tx *gorm.DB, estateID string) ([]*model.Act, error)
 }
 
@@ -43,11 +43,11 @@ const (
 	voucherPayee vault.Field = "voucher.payee"
 )
 
-// Purpose is what money is for, where it lies, and what it is called.
+// Purpose is the lift plan or estate renewal that money is raised for, with its location and display label.
 type Purpose struct {
 	model.Purpose
 	EstateID, UnitID, AreaCode, Label string
-	Version                           int // of a variant
+	Version                           int // the current version of the lift plan; 0 for an estate
 }
 
 const (
@@ -66,8 +66,8 @@ func purposeOf(tx *gorm.DB, of model.Purpose) (*Purpose, error) {
 	return store.One[Purpose](tx, fmt.Sprintf("%s %s", of.Type, of.ID), query, of.ID)
 }
 
-// PurposeOf is a purpose in the area of a member of staff; another one is
-// refused at its place in what was sent.
+// PurposeOf returns a lift plan or estate as a Purpose. If it does not exist or lies outside the caller's area,
+// PurposeOf returns a validation error for the request field at.
 func (s *Service) PurposeOf(ctx context.Context, caller model.Caller, of model.Purpose, at string) (*Purpose, error) {
 	p, err := purposeOf(s.DB.Read(ctx), of)
 	if errors.Is(err, fault.ErrNotFound) || err == nil && !caller.Covers(p.AreaCode) {
@@ -76,8 +76,8 @@ func (s *Service) PurposeOf(ctx context.Context, caller model.Caller, of model.P
 	return p, err
 }
 
-// FindForResident is a purpose that concerns a resident: a lift of their stairwell, works
-// of their estate.
+// FindForResident returns a purpose that concerns the calling resident: a lift of their stairwell or the works of their
+// estate. It returns an error for any other purpose.
 func (s *Service) FindForResident(ctx context.Context, caller model.Caller, of model.Purpose) (*Purpose, error) {
 	p, err := purposeOf(s.DB.Read(ctx), of)
 	if err != nil {
@@ -93,7 +93,8 @@ func (s *Service) FindForResident(ctx context.Context, caller model.Caller, of m
 	return p, nil
 }
 
-// TieTo is a resident's tie to one of their homes, the owner's before others.
+// TieTo returns the calling resident's binding (绑定) to a home, preferring a binding as owner. It returns a validation
+// error if the resident is not bound to the home.
 func (s *Service) TieTo(ctx context.Context, caller model.Caller, propertyID string) (*registry.BoundHome, error) {
 	homes, err := registry.HomesBoundTo(s.DB.Read(ctx), caller.ID, s.Now())
 	if err != nil {
@@ -107,8 +108,8 @@ func (s *Service) TieTo(ctx context.Context, caller model.Caller, propertyID str
 	return nil, fault.InvalidField("body.property_id", "这不是您已核实的房屋")
 }
 
-// LockLedger keeps others from a purpose's ledger, and opens it when it is new. Every
-// change of pledges or money begins here, so the overview is told here too.
+// LockLedger locks the ledger of a lift or estate for the transaction, and creates the ledger if it does not exist.
+// Every change of pledges or money starts here, so it also records the change for the overview (总览) statistics.
 func (s *Service) LockLedger(tx *gorm.DB, of model.Purpose) error {
 	row := model.Ledger{PurposeType: of.Type, PurposeID: of.ID, OpenedAt: s.Now()}
 	if err := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&row).Error; err != nil {

@@ -9,8 +9,8 @@ import (
 	"gongdi/model"
 )
 
-// isGift reports whether what a home's people pledge freely is a person's gift. The maintenance fund belongs to the
-// home, and what a paying home pledges to its lift is its share unless it is all a donation.
+// isGift reports whether a household's voluntary pledge is a personal gift (捐资). Maintenance fund money belongs to the
+// home, and a lift pledge by a home that has a share counts as that share unless all of it is a donation.
 func isGift(p *model.Pledge, parts []model.PledgePart, state *planState) bool {
 	allFrom := func(source model.Source) bool {
 		return !slices.ContainsFunc(parts, func(part model.PledgePart) bool { return part.Source != source })
@@ -24,7 +24,8 @@ func isGift(p *model.Pledge, parts []model.PledgePart, state *planState) bool {
 // binds reports whether a pledge is a share that its home has signed.
 func (s *planState) binds(p *model.Pledge) bool { return !p.IsGift() && s.owesShare(p.PropertyID) }
 
-// findReplaceable says of a home's new pledge whose it is, and returns the earlier ones that it may replace.
+// findReplaceable sets the Gift and Payer fields of a home's new pledge p, and returns the home's earlier pledges that
+// p may replace.
 func (s *Service) findReplaceable(tx *gorm.DB, p *model.Pledge, parts []model.PledgePart,
 	state *planState) ([]earlierPledge, error) {
 	h, err := s.readHousehold(tx, p.PropertyID)
@@ -39,7 +40,7 @@ func (s *Service) findReplaceable(tx *gorm.DB, p *model.Pledge, parts []model.Pl
 	return slices.DeleteFunc(all, func(old earlierPledge) bool { return h.isApart(&old, p, state) }), err
 }
 
-// nameGiver sets the payer of a new pledge, or checks the one that the office has named.
+// nameGiver sets the payer of a new pledge, or validates the payer that staff have named.
 func (h *household) nameGiver(p *model.Pledge) error {
 	switch {
 	case p.Payer == "":
@@ -51,8 +52,9 @@ func (h *household) nameGiver(p *model.Pledge) error {
 	return h.checkPeople([]string{string(p.Payer)}, "body.giver_id")
 }
 
-// isApart reports whether an earlier pledge of the home stands beside a new one, whatever their sources:
-// a gift replaces, and is replaced by, only its own giver's word. A signed share leaves all gifts alone.
+// isApart reports whether the home's earlier pledge old is independent of the new pledge p, whatever their sources, so
+// that p cannot replace it. A gift replaces, and is replaced by, only a pledge of the same giver. A signed share does
+// not affect any gift.
 func (h *household) isApart(old *earlierPledge, p *model.Pledge, state *planState) bool {
 	switch {
 	case !old.IsGift() && !p.IsGift():
@@ -64,7 +66,8 @@ func (h *household) isApart(old *earlierPledge, p *model.Pledge, state *planStat
 	return !h.isSameGiver(old, p)
 }
 
-// isSameGiver compares people. What the office entered for all owners is also each owner's.
+// isSameGiver reports whether an earlier pledge and a new pledge were made by the same person. A pledge that staff
+// entered for all owners counts as each owner's own.
 func (h *household) isSameGiver(old *earlierPledge, p *model.Pledge) bool {
 	before, all := h.promiserOf(&old.Pledge), h.newPromiser(&model.Pledge{UpdatedAt: p.UpdatedAt})
 	switch {
@@ -78,8 +81,8 @@ func (h *household) isSameGiver(old *earlierPledge, p *model.Pledge) bool {
 	return p.Payer == all && (old.ByOwner || old.AsOwner && h.firstOwnersOf(&old.Pledge) == all)
 }
 
-// findSharePledges returns the pledges that a signature replaces. A gift stays beside the share, unless it is all
-// that the home has pledged and the signer's own: then it said how the share would be paid.
+// findSharePledges returns the pledges that a signature on the lift agreement replaces. A gift stays beside the share,
+// unless it is the home's only pledge and was made by the signer: such a gift only stated how the share would be paid.
 func (s *Service) findSharePledges(tx *gorm.DB, of model.Purpose, by *model.LiftSignature) ([]earlierPledge, error) {
 	all, err := s.earlierOf(tx, of, by.PropertyID)
 	if err != nil || !by.Accept || len(all) != 1 || !all[0].IsGift() {

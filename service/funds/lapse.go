@@ -17,7 +17,8 @@ func (s *Service) lockPlanLedger(tx *gorm.DB, p *lifts.Plan) error {
 	return s.LockLedger(tx, liftOf(p.Plan.ID))
 }
 
-// StoreLapses implements lifts.Pledges.
+// StoreLapses implements lifts.Pledges. It stores the cause on each pledge that has lapsed under the plan's state, and
+// returns the number of new lapses.
 func (s *Service) StoreLapses(tx *gorm.DB, state *lifts.State, by string) (lapsed int, _ error) {
 	if err := s.lockPlanLedger(tx, state.Plan); err != nil {
 		return 0, err
@@ -26,7 +27,7 @@ func (s *Service) StoreLapses(tx *gorm.DB, state *lifts.State, by string) (lapse
 	if err != nil {
 		return 0, fmt.Errorf("list the pledges to lift plan %s: %w", state.Plan.Plan.ID, err)
 	}
-	for i := range rows { // those of one stairwell
+	for i := range rows { // The rows are the pledges of a single stairwell.
 		cause := lapseOf(&rows[i], &planState{State: state})
 		if cause == "" {
 			continue
@@ -44,7 +45,8 @@ const restorePledges = "UPDATE pledges SET lapse = '', lapsed_by = '' WHERE " + 
 AND NOT EXISTS (SELECT 1 FROM vouchers v WHERE v.pledge_id = pledges.id AND v.kind = 'refund'
 AND v.stage IN ('entered', 'booked') AND v.entered_at >= ?)`
 
-// RestoreLapsed implements lifts.Pledges.
+// RestoreLapsed implements lifts.Pledges. It restores the pledges that lapsed because of the ending e, except those
+// refunded since, and returns the ids of the homes whose pledges stay lapsed.
 func (s *Service) RestoreLapsed(tx *gorm.DB, p *lifts.Plan, e *model.Ending) (stayOut []string, _ error) {
 	if err := s.lockPlanLedger(tx, p); err != nil {
 		return nil, err
@@ -67,7 +69,8 @@ func (s *Service) RestoreLapsed(tx *gorm.DB, p *lifts.Plan, e *model.Ending) (st
 	return stayOut, nil
 }
 
-// resumeLapsed gives the new pledge of a contributor without a home the id, and so the money, of their lapsed one.
+// resumeLapsed handles a new lift pledge by a contributor that is not a household. If the same contributor has a lapsed
+// pledge with payments, it assigns that pledge's id, and so its payments, to row and returns true.
 func (s *Service) resumeLapsed(tx *gorm.DB, row *model.Pledge, parts []model.PledgePart) (resumed bool, _ error) {
 	if row.PurposeType != model.ForLift {
 		return false, nil
@@ -97,7 +100,7 @@ func (s *Service) resumeLapsed(tx *gorm.DB, row *model.Pledge, parts []model.Ple
 	return false, nil
 }
 
-// CarryOver implements lifts.Pledges.
+// CarryOver implements lifts.Pledges. It moves the valid pledges of the given homes to the new plan version p.
 func (s *Service) CarryOver(tx *gorm.DB, p *lifts.Plan, homes []string) error {
 	if err := s.lockPlanLedger(tx, p); err != nil {
 		return err
@@ -110,7 +113,8 @@ func (s *Service) CarryOver(tx *gorm.DB, p *lifts.Plan, homes []string) error {
 	return nil
 }
 
-// FollowShares implements lifts.Pledges.
+// FollowShares implements lifts.Pledges. It sets each home's valid pledge to its share in p, and reports whether any
+// pledge changed.
 func (s *Service) FollowShares(tx *gorm.DB, p *lifts.Plan) (changed bool, _ error) {
 	if err := s.lockPlanLedger(tx, p); err != nil {
 		return false, err
@@ -133,7 +137,8 @@ func (s *Service) FollowShares(tx *gorm.DB, p *lifts.Plan) (changed bool, _ erro
 	return changed, nil
 }
 
-// setShare changes a pledge's amount, and keeps its payer and its due day.
+// setShare changes the amount of a pledge to share, and reports whether the amount differed. The payer and the due date
+// stay unchanged.
 func (old *earlierPledge) setShare(tx *gorm.DB, share quantity.Fen) (changed bool, _ error) {
 	var pledged quantity.Fen
 	for _, part := range old.Parts {
@@ -158,7 +163,7 @@ func storeParts(tx *gorm.DB, pledgeID string, parts []model.PledgePart) error {
 	return nil
 }
 
-// EverReceivedFor implements lifts.Pledges.
+// EverReceivedFor implements lifts.Pledges. It returns the amount received for a lift plan, without deducting refunds.
 func (s *Service) EverReceivedFor(tx *gorm.DB, planID string) (received quantity.Fen, _ error) {
 	if err := tx.Raw(receivedForPlan+" AND kind = 'receipt'", planID).Scan(&received).Error; err != nil {
 		return 0, fmt.Errorf("add up the receipts of lift plan %s: %w", planID, err)

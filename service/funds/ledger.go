@@ -17,10 +17,10 @@ type LedgerEntry struct {
 	model.Voucher
 	At       time.Time
 	In, Out  quantity.Fen
-	Counts   model.VoucherKind // of a reversal what it takes back
-	Label    string            // of the household's home
+	Counts   model.VoucherKind // the kind that the entry counts as; for a reversal, the kind of the reversed voucher
+	Label    string            // the label of the contributing home
 	Contrib  model.Contributor
-	CalledBy string `gorm:"column:called"` // sealed
+	CalledBy string `gorm:"column:called"` // the contributor's name; stored encrypted
 }
 
 const (
@@ -31,14 +31,15 @@ const (
 	withPapers = ") l JOIN vouchers v ON v.id = l.voucher_id LEFT JOIN pledges p ON p.id = v.pledge_id"
 )
 
-// Filter narrows a ledger; empty members take all.
+// Filter selects ledger entries. An empty field matches all entries.
 type Filter struct {
 	Purpose  model.Purpose
 	Area     string
-	EstateID string // with its lifts
+	EstateID string // includes the estate's lifts
 }
 
-// applyTo narrows a query over ledger lines l that ends with a condition.
+// applyTo appends the filter's conditions to a query over ledger_lines (alias l), and returns the query and its
+// arguments. The query must end with a WHERE condition.
 func (f Filter) applyTo(query string) (string, []any) {
 	inArea, args := access.WhereArea("l.area_code", f.Area)
 	query += " AND " + inArea
@@ -48,7 +49,7 @@ func (f Filter) applyTo(query string) (string, []any) {
 	switch of := f.Purpose; {
 	case of.Type != "" && of.ID != "":
 		query, args = query+" AND l.purpose_type = ? AND l.purpose_id = ?", append(args, of.Type, of.ID)
-	case of.Type != "": // the plus has SQLite read the area's lines, not those of all areas
+	case of.Type != "": // The unary plus makes SQLite read only the area's lines, not those of all areas.
 		query, args = query+" AND +l.purpose_type = ?", append(args, of.Type)
 	case of.ID != "":
 		query, args = query+" AND l.purpose_id = ?", append(args, of.ID)
@@ -56,7 +57,7 @@ func (f Filter) applyTo(query string) (string, []any) {
 	return query, args
 }
 
-// Ledger lists what came in and went out, in the order in which it was booked.
+// Ledger returns one page of the booked income and expenses in booking order, and the total number of entries.
 func (s *Service) Ledger(ctx context.Context, f Filter, offset, limit int) ([]LedgerEntry, int64, error) {
 	db := s.DB.Read(ctx)
 	lines, args := f.applyTo(movements)
@@ -81,17 +82,17 @@ func (s *Service) Ledger(ctx context.Context, f Filter, offset, limit int) ([]Le
 	return rows, total, nil
 }
 
-// Total is what one source, estate, purpose or month comes to. What a correction
-// took back is in none of it, and what went back to contributors is no use.
+// Total holds the sums received, refunded and spent for one source, estate, purpose or month. Reversed vouchers are not
+// included, and refunds do not count as spending.
 type Total struct {
 	Key               string
 	In, Refunded, Out quantity.Fen
 }
 
-// Balance is what is left.
+// Balance returns the amount received less refunds and expenses.
 func (t Total) Balance() quantity.Fen { return t.In - t.Refunded - t.Out }
 
-// Total is what one entry adds to its source: a correction takes away what it
+// Total returns the amounts that the entry adds to the totals of its source. A reversal subtracts the amount that it
 // reverses.
 func (b *LedgerEntry) Total() Total {
 	t := Total{Key: string(b.Source)}
@@ -106,19 +107,19 @@ func (b *LedgerEntry) Total() Total {
 	return t
 }
 
-// GroupBy is what totals are by.
+// GroupBy is the key by which ledger totals are grouped.
 type GroupBy string
 
-// The totals.
+// The values of GroupBy.
 const (
 	BySource  GroupBy = "source"
 	ByEstate  GroupBy = "estate"
 	ByPurpose GroupBy = "purpose"
-	ByLift    GroupBy = "lift" // ByPurpose, of lifts alone
+	ByLift    GroupBy = "lift" // like ByPurpose, but for lifts only
 	ByMonth   GroupBy = "month"
 )
 
-// movedOf is how lines of assets add up to a Total.
+// movedOf is the SQL fragment that sums the ledger lines of the assets account into the columns of a Total.
 const (
 	movedOf = `SUM(CASE WHEN l.kind = 'receipt' THEN l.debit - l.credit ELSE 0 END) AS ` + "`in`" + `,
 SUM(CASE WHEN l.kind = 'refund' THEN l.credit - l.debit ELSE 0 END) AS refunded,
@@ -134,7 +135,7 @@ var totals = map[GroupBy]string{
 	ByMonth:   "SELECT SUBSTR(l.on_date, 1, 7) AS `key`, " + movedOf,
 }
 
-// Totals adds a ledger up.
+// Totals returns the sums of the ledger entries that match f, grouped by the given key.
 func (s *Service) Totals(ctx context.Context, f Filter, by GroupBy) ([]Total, error) {
 	return totalsOf(s.DB.Read(ctx), f, by)
 }
@@ -155,16 +156,17 @@ func totalsOf(db *gorm.DB, f Filter, by GroupBy) ([]Total, error) {
 	return rows, nil
 }
 
-// Overview is what everybody whom a purpose concerns may know: what is pledged
-// and what came in stand side by side.
+// Overview summarises the pledged, received and spent amounts of a lift or estate. Everybody concerned with that lift
+// or estate may see it.
 type Overview struct {
-	Pledged    quantity.Fen // by pledges that stand
+	Pledged    quantity.Fen // the sum of the valid pledges
 	Pledges    int
-	Sources    []Total // came in and went out
+	Sources    []Total // the amounts received, refunded and spent, by source
 	Households HouseholdSums
 }
 
-// OverviewOf adds up a purpose; how many pledges it has matters little.
+// OverviewOf returns the pledged, received and spent totals of a lift or estate. Its cost depends little on the number
+// of pledges.
 func (s *Service) OverviewOf(ctx context.Context, of model.Purpose) (*Overview, error) {
 	db := s.DB.Read(ctx)
 	o, err := s.standingSum(db, of)
@@ -195,8 +197,8 @@ FROM ledger_lines l WHERE l.voucher_id = v.id)
 UNION SELECT l.voucher_id FROM ledger_lines l JOIN vouchers v ON v.id = l.voucher_id
 WHERE v.stage NOT IN ('booked', 'reversed')`
 
-// Unbalanced lists vouchers whose lines do not balance, or are not what their
-// stage says; there are none.
+// Unbalanced returns the ids of vouchers whose debits and credits differ, or whose ledger lines do not match their
+// stage. It returns none for a consistent ledger.
 func (s *Service) Unbalanced(ctx context.Context) ([]string, error) {
 	var ids []string
 	if err := s.DB.Read(ctx).Raw(unbalancedVouchers).Scan(&ids).Error; err != nil {
@@ -209,8 +211,7 @@ const receivedByEstate = `SELECT l.purpose_id AS estate_id, l.source, SUM(l.cred
 WHERE l.account = 'funds' AND l.purpose_type = 'estate' AND l.purpose_id IN ?
 GROUP BY l.purpose_id, l.source`
 
-// Received is what has come in for the works of some estates, less
-// what went back, by estate and source.
+// Received returns the amounts received for the works of the given estates, less refunds, by estate id and source.
 func Received(tx *gorm.DB, estateIDs []string) (map[string]map[model.Source]quantity.Fen, error) {
 	var rows []struct {
 		EstateID string

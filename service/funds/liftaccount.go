@@ -15,33 +15,34 @@ import (
 
 type fenBySource = map[model.Source]quantity.Fen
 
-// LiftAccount is a lift's whole ledger, by who paid.
+// LiftAccount is the complete ledger of one lift plan, grouped by payer.
 type LiftAccount struct {
 	state     *planState
 	agreed    *lifts.Agreed // nil if no agreement ever came into force
 	pledges   []Pledged
 	parties   []*party
-	spent     map[string]quantity.Fen // money, by source
-	held      fenBySource             // money
+	spent     map[string]quantity.Fen // money spent, by source; excludes labour and goods
+	held      fenBySource             // money in the account, by source; excludes labour and goods
 	Bookings  int
-	Waiting   int         // vouchers that are not checked yet
-	Confirmed *Settlement // outdated or not, with today's payments; nil for none
+	Waiting   int         // the number of vouchers that await their second check
+	Confirmed *Settlement // the confirmed settlement, even if outdated, with current payments; nil if there is none
 }
 
-// party is a home, by its id, or a giver, by the id of the pledge.
+// party is one payer in a lift's account: either a home, identified by its property id, or a donor or other outside
+// contributor, identified by the pledge id.
 type party struct {
 	settle.Party
 	label    string
-	pledge   *Pledged // on which it pays
+	pledge   *Pledged // the pledge on which the party's payments are booked
 	holdings []holding
-	excess   quantity.Fen // paid beyond what its standing pledges promise
-	claim    quantity.Fen // to a refund; below 0 if it has paid too little
-	expected quantity.Fen // the claim that the next settlement would give, while the last is outdated
-	payable  quantity.Fen // of the claim, now
-	capped   bool         // no other refund is allowed
+	excess   quantity.Fen // the amount paid beyond the party's valid pledges
+	claim    quantity.Fen // the refund owed to the party; negative if it has paid too little
+	expected quantity.Fen // the refund that the next settlement would grant, while the last one is outdated
+	payable  quantity.Fen // the part of claim that can be refunded now
+	capped   bool         // no refund above payable is allowed
 
-	refundedAt time.Time    // when its last refund was entered
-	roundedUp  quantity.Fen // paid above its share on a standing pledge
+	refundedAt time.Time    // when the party's last refund was entered
+	roundedUp  quantity.Fen // the amount paid above the share by rounding up, on a valid pledge
 }
 
 // holding is the money that one pledge has paid from one source, less refunds.
@@ -77,7 +78,8 @@ func (s *Service) LockLiftAccount(tx *gorm.DB, planID string) (*LiftAccount, err
 	return s.ReadLiftAccount(tx, planID)
 }
 
-// LockReceived is ReceivedFor, and keeps others from booking until the transaction ends.
+// LockReceived locks a lift's ledger until the transaction ends, and returns the amount received for the lift, as
+// ReceivedFor does.
 func (s *Service) LockReceived(tx *gorm.DB, planID string) (quantity.Fen, error) {
 	if err := s.LockLedger(tx, liftOf(planID)); err != nil {
 		return 0, err
@@ -149,7 +151,8 @@ func (a *LiftAccount) addParty(p settle.Party, label string) *party {
 	return a.parties[len(a.parties)-1]
 }
 
-// addGiver names no home and no person, because the settlement is posted in the stairwell.
+// addGiver adds the contributor of a pledge to the account as an outside party, and returns that party. Its label names
+// no home and no person, because the settlement is posted in the stairwell.
 func (a *LiftAccount) addGiver(p *Pledged) *party {
 	giver := a.addParty(settle.Party{ID: p.ID, Outside: true, Recalled: p.Standing.Ended}, ContributorWords[p.Contributor])
 	if giver.pledge = p; p.Contributor == model.Household {
@@ -158,7 +161,8 @@ func (a *LiftAccount) addGiver(p *Pledged) *party {
 	return giver
 }
 
-// groupPledges makes the parties, those with a signed share first, and returns them by pledge.
+// groupPledges builds the account's parties (payers), starting with the homes that have a signed share, and returns
+// them by pledge id.
 func (a *LiftAccount) groupPledges() map[string]*party {
 	if a.agreed != nil {
 		for _, own := range a.agreed.Shares {
@@ -186,7 +190,8 @@ func (a *LiftAccount) groupPledges() map[string]*party {
 	return byPledge
 }
 
-// rankPledge is highest for the one of a home's pledges that takes its further payments.
+// rankPledge returns a pledge's priority among the pledges of one home. Further payments go to the pledge with the
+// highest rank.
 func rankPledge(p *Pledged) int {
 	switch {
 	case !p.Standing.Ended:
@@ -215,7 +220,7 @@ func (a *LiftAccount) addPayments(payer *party, p *Pledged) {
 		}
 		payer.addHolding(holding{p, source, fen})
 	}
-	if earlier > 0 || payer.excess > 0 { // what is open on one pledge is not set off against another's refund
+	if earlier > 0 || payer.excess > 0 { // An amount open on one pledge is not set off against the refund of another.
 		earlier, payer.excess = max(earlier, 0), max(payer.excess, 0)
 	}
 	payer.excess += earlier
@@ -252,7 +257,7 @@ func (a *LiftAccount) applyVouchers(vouchers []model.Voucher, byPledge map[strin
 		case v.Stage == model.VoucherEntered:
 			a.Waiting++
 		case v.Stage != model.VoucherBooked || v.Source == model.InKind || payer == nil:
-		case v.Kind == model.Receipt: // a refund that was paid in again was made on no claim
+		case v.Kind == model.Receipt: // Money that is paid in again reduces the amount that counts as refunded on a claim.
 			payer.Received[string(v.Source)] += v.Amount
 			payer.Refunded = max(payer.Refunded-v.Amount, 0)
 			if v.AboveShare > 0 && !a.FindPledge(v.PledgeID).Standing.Ended {
@@ -266,7 +271,7 @@ func (a *LiftAccount) applyVouchers(vouchers []model.Voucher, byPledge map[strin
 	a.Bookings = len(vouchers) - a.Waiting
 }
 
-// applyTotal takes over the ledger's total of one source.
+// applyTotal stores the ledger's spent and held amounts of one source in the account. It ignores labour and goods.
 func (a *LiftAccount) applyTotal(t Total) {
 	if source := model.Source(t.Key); source != model.InKind {
 		a.spent[t.Key] = t.Out
@@ -274,7 +279,8 @@ func (a *LiftAccount) applyTotal(t Total) {
 	}
 }
 
-// toBasis is the account as the rule takes it; the parties keep their order.
+// toBasis converts the account to the input of the settlement rule, with unpaid as the unpaid bills. The parties keep
+// their order.
 func (a *LiftAccount) toBasis(unpaid quantity.Fen) settle.Account {
 	basis := settle.Account{Spent: a.spent, Unpaid: unpaid, InForce: a.agreed != nil}
 	for _, p := range a.parties {
@@ -283,7 +289,8 @@ func (a *LiftAccount) toBasis(unpaid quantity.Fen) settle.Account {
 	return basis
 }
 
-// applyLiftAccounts corrects where pledges stand by their lift's settlement and by what its account can refund.
+// applyLiftAccounts updates the parts and states of lift pledges according to their lift's settlement and to the
+// refunds that its account can pay.
 func (s *Service) applyLiftAccounts(tx *gorm.DB, all []Pledged, states map[string]*planState) error {
 	for planID, state := range states {
 		if state == nil {

@@ -15,12 +15,13 @@ import (
 	"gongdi/service/registry"
 )
 
-// LiftAnswer is whether a home's owners would pay its share in a variant's present version. A yes is their pledge.
+// LiftAnswer says whether a home's owners would pay the home's share in the current version of a lift plan. A yes is
+// stored as their pledge.
 type LiftAnswer struct {
-	WillPay    model.WillPay // empty until they have answered
-	Most       *quantity.Fen // may be below the share
+	WillPay    model.WillPay // empty until the owners have answered
+	Most       *quantity.Fen // the most that the home would pay; may be below its share
 	LeastHomes *int
-	By         string // the co-owner who pledged, if that is not the reader
+	By         string // the name of the co-owner who pledged, unless that is the viewer
 	IsFinal    bool   // the home has signed or paid
 
 	Note     *model.NotedDecline // if the answer is a no that a clerk has noted
@@ -47,8 +48,8 @@ func (s *Service) checkNotDeclined(tx *gorm.DB, p *model.Pledge, parts []model.P
 	return nil
 }
 
-// ReadLiftAnswers returns the answers of some homes, by their ids. What a tenant, a relative or a seller pledged is
-// not the home's answer.
+// ReadLiftAnswers returns, by property id, whether each of the given homes would pay its lift share. A pledge by a
+// tenant, a relative or a former owner does not count as the home's answer.
 func (s *Service) ReadLiftAnswers(ctx context.Context, reader model.Caller, state *lifts.State,
 	homes ...string) (map[string]LiftAnswer, error) {
 	db := s.DB.Read(ctx)
@@ -112,8 +113,8 @@ func (s *Service) readOwnLiftAnswers(db *gorm.DB, reader model.Caller, state *li
 	return answers, err
 }
 
-// NoteLiftDecline stores or takes back a clerk's note that a home will not pay its share in a variant's present
-// version. It is refused once the home has answered, signed or paid.
+// NoteLiftDecline stores or deletes a clerk's note that a home will not pay its share in the current version of a lift
+// plan. It returns ErrHomeHasAnswered once the home has answered, signed or paid.
 func (s *Service) NoteLiftDecline(ctx context.Context, caller model.Caller, of *Purpose, version int,
 	propertyID string, isDeclined bool) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
@@ -151,8 +152,8 @@ func (s *Service) NoteLiftDecline(ctx context.Context, caller model.Caller, of *
 	})
 }
 
-// DeclineLift stores an owner's no to her share in a variant's present version, and withdraws the home's pledge.
-// It is refused once the home has signed or paid.
+// DeclineLift stores an owner's refusal to pay the home's share in the current version of a lift plan, and withdraws
+// the home's pledge. It returns an error once the home has signed or paid.
 func (s *Service) DeclineLift(ctx context.Context, caller model.Caller, home *registry.BoundHome, planID string,
 	version int, intent model.LiftIntent) error {
 	if home.Relation != model.RelationOwner {

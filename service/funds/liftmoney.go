@@ -13,7 +13,7 @@ import (
 	"gongdi/service/lifts"
 )
 
-// liftRows is what is stored about the money of some lifts.
+// liftRows holds the database rows about the money of several lifts.
 type liftRows struct {
 	pledges     []model.Pledge
 	vouchers    []model.Voucher
@@ -43,8 +43,9 @@ WHERE s.plan_id IN ? AND s.stage = 'confirmed' AND t.revoked_at IS NULL`
 	changesOfLifts = "SELECT * FROM pay_account_changes WHERE purpose_type = 'lift' AND purpose_id IN ?"
 )
 
-// SumLiftAccounts summarises what ReadLiftAccount returns for many plans, by their ids. The number of statements
-// grows only with revised plans that are not in force, and with those that an older program wrote.
+// SumLiftAccounts returns a summary of the account (see ReadLiftAccount) of each given lift plan, by plan id. The
+// number of SQL statements grows only with revised plans that are not in force, and with plans stored by an older
+// release.
 func (s *Service) SumLiftAccounts(tx *gorm.DB, states []lifts.VotedState) (map[string]lift.Money, error) {
 	byPlan := make(map[string]*planState, len(states))
 	ids := make([]string, 0, len(states))
@@ -103,7 +104,7 @@ func (r *liftRows) addPayAccount(m *lift.Money, planID string) {
 	}
 }
 
-// summarise applies the confirmed settlement and the refunds to the account, and adds it up.
+// summarise applies the confirmed settlement and the refunds to the account, and returns the account's totals.
 func (a *LiftAccount) summarise(vouchers []model.Voucher, settlements []model.LiftSettlement,
 	topUps []model.TopUp) (lift.Money, error) {
 	m := lift.Money{IsBooked: a.Bookings > 0, Spent: sumFen(a.spent)}

@@ -16,15 +16,15 @@ import (
 // ErrAboveRefundDue refuses a refund that would be paid with the money of other homes.
 var ErrAboveRefundDue = fault.New(fault.Conflict, "above_refund_due", "退还的金额超过现在可退的金额：已花费的、待付的和其他出资人的钱不能退")
 
-// LiftRefund is what a lift's account owes on a pledge.
+// LiftRefund is the refund that a lift's account owes on a pledge.
 type LiftRefund struct {
-	Claim    quantity.Fen // with what the account cannot pay yet
-	BySource fenBySource  // what can be paid now
+	Claim    quantity.Fen // the whole refund owed (应退), including the part that cannot be paid yet
+	BySource fenBySource  // the amounts that can be refunded now
 	capped   bool
 }
 
-// computeRefunds sets what each pledge can be refunded now. Givers come first:
-// what was not spent of their money never stands in for a home that has not paid.
+// computeRefunds sets the amount that can be refunded now on each pledge. Outside contributors are refunded first, so
+// that their unspent money never covers for a home that has not paid.
 func (a *LiftAccount) computeRefunds() (err error) {
 	available := sumFen(a.held) - a.unpaidBills()
 	if a.Current() == nil {
@@ -62,9 +62,9 @@ func (a *LiftAccount) notePayable(lines []SettledLine) {
 	}
 }
 
-// claimWithoutSettlement sets the claims of an unsettled lift, and returns the money available for them.
-// Once the plan has ended, they are what a settlement without open bills would give. The unpaid bills of an
-// outdated settlement stay reserved.
+// claimWithoutSettlement sets each party's refund claim for a lift without a current settlement, and returns the money
+// available for refunds. Once the plan has ended, the claims are those that a settlement without unpaid bills would
+// produce. The unpaid bills of an outdated settlement stay reserved.
 func (a *LiftAccount) claimWithoutSettlement() (quantity.Fen, error) {
 	basis := a.toBasis(0)
 	for i := range basis.Parties {
@@ -74,7 +74,7 @@ func (a *LiftAccount) claimWithoutSettlement() (quantity.Fen, error) {
 	if err != nil {
 		return 0, err
 	}
-	var ofGivers quantity.Fen // unspent, and not to be refunded
+	var ofGivers quantity.Fen // outside contributors' money that is unspent and not to be refunded
 	isFrozen := a.isOutdated() || a.hasLostJoiner()
 	for i, p := range a.parties {
 		unspent := p.Paid - result.Parts[i]
@@ -93,7 +93,8 @@ func (a *LiftAccount) claimWithoutSettlement() (quantity.Fen, error) {
 	return sumFen(a.held) - max(ofGivers, a.unpaidBills()), nil
 }
 
-// isJoinedOnly reports whether the homes' claims come from a later joining, and from no settlement or lapse.
+// isJoinedOnly reports whether the homes' refund claims arise only from a home joining the lift later (后加入), and not
+// from a settlement or a lapsed pledge.
 func (a *LiftAccount) isJoinedOnly() bool {
 	return a.Current() == nil && a.agreed != nil && len(a.agreed.Joiners) > 0 &&
 		!slices.ContainsFunc(a.parties, func(p *party) bool {
@@ -101,7 +102,8 @@ func (a *LiftAccount) isJoinedOnly() bool {
 		})
 }
 
-// sumJoinersMoney is what the newcomers have paid, as far as it has not gone to the others yet.
+// sumJoinersMoney returns the amount that homes which joined the lift later (后加入) have paid and that has not yet been
+// refunded to the other homes.
 func (a *LiftAccount) sumJoinersMoney() (sum quantity.Fen) {
 	for _, p := range a.parties {
 		switch {
@@ -112,10 +114,11 @@ func (a *LiftAccount) sumJoinersMoney() (sum quantity.Fen) {
 			sum -= p.Refunded
 		}
 	}
-	if a.isOutdated() { // anything more would rest on its parts
+	if a.isOutdated() { // Any larger amount would depend on the outdated settlement's parts.
 		return sum
 	}
-	open := quantity.Fen(0) // when all have paid, the rest is the others' whatever went back before
+	// Once all homes have paid, the rest belongs to the original homes, regardless of earlier refunds.
+	open := quantity.Fen(0)
 	for _, p := range a.parties {
 		if !p.Outside {
 			open += p.claim
@@ -124,7 +127,8 @@ func (a *LiftAccount) sumJoinersMoney() (sum quantity.Fen) {
 	return max(sum, open)
 }
 
-// payClaims shares what is available among the givers or among the homes, and returns the rest.
+// payClaims divides the available money among the refund claims of the outside contributors (if outside is true) or of
+// the homes, and returns the remainder.
 func (a *LiftAccount) payClaims(outside bool, available quantity.Fen) (quantity.Fen, error) {
 	claims := make([]settle.Claim, len(a.parties))
 	for i, p := range a.parties {
@@ -140,7 +144,8 @@ func (a *LiftAccount) payClaims(outside bool, available quantity.Fen) (quantity.
 	return available, err
 }
 
-// refundOrder returns fund money first, so that none of it is turned into cash.
+// refundOrder returns a sort key that puts maintenance fund and housing fund money first in a refund, so that none of
+// it is refunded as cash.
 func refundOrder(h holding) int {
 	return -slices.Index([]model.Source{model.HousingFund, model.MaintenanceFund}, h.source)
 }
@@ -163,7 +168,8 @@ func (p *party) spreadClaim() {
 const refundsEntered = `SELECT COALESCE(SUM(amount), 0) FROM vouchers
 WHERE pledge_id = ? AND stage = 'entered' AND kind = 'refund' AND source <> 'in_kind'`
 
-// checkLiftRefund validates a refund that is being entered; those that wait for their check count as made.
+// checkLiftRefund validates a refund from a lift's account that is being entered. Refunds that await their second check
+// count as already paid.
 func (s *Service) checkLiftRefund(tx *gorm.DB, v *model.Voucher) error {
 	var entered quantity.Fen
 	if err := tx.Raw(refundsEntered, v.PledgeID).Scan(&entered).Error; err != nil {
@@ -179,8 +185,9 @@ func (s *Service) checkLiftRefund(tx *gorm.DB, v *model.Voucher) error {
 	return checkBalance(tx, v)
 }
 
-// checkRefund reports whether a refund is due. Another is allowed only outside any claim,
-// as when money went to the wrong account; the pledge then still stands.
+// checkRefund validates a refund from a lift's account and reports whether it is due. A refund that is not due is
+// allowed only outside any refund claim, such as for money paid into the wrong account; the pledge then stays valid.
+// entered is the sum of the pledge's refunds that await their second check.
 func (a *LiftAccount) checkRefund(v *model.Voucher, entered quantity.Fen) (isDue bool, _ error) {
 	st := a.FindPledge(v.PledgeID).Standing
 	most := max(st.RefundDue-entered, 0)

@@ -16,7 +16,7 @@ import (
 	"gongdi/service/voting"
 )
 
-// What the law and the policy forbid.
+// Errors for uses of money that the law or local policy forbids.
 var (
 	ErrOwnersOnly     = fault.New(fault.Forbidden, "owners_only", "只有产权人可以用住房公积金、维修资金出资")
 	ErrAboveShare     = fault.New(fault.Conflict, "above_own_share", "住房公积金出资不能超过本户扣除补贴后的分摊额")
@@ -34,8 +34,8 @@ var (
 
 // checkSourceLimits refuses what a source may not be used for, and more than a lift costs.
 //
-// Law: 金府办〔2021〕140号 二(四); 《住宅专项维修资金管理办法》: each home's account
-// is its own; 住房公积金 by owners, for a lift at most the own share.
+// Law: 金府办〔2021〕140号 二(四); 《住宅专项维修资金管理办法》: each home's account is its own; 住房公积金 by owners, for a lift at most the own
+// share.
 func (s *Service) checkSourceLimits(tx *gorm.DB, p *Pledged, state *planState, relation model.Relation) error {
 	for i, part := range p.Parts {
 		at := fmt.Sprintf("body.sources[%d].source", i)
@@ -89,7 +89,8 @@ func (s *Service) checkWithinCost(tx *gorm.DB, p *Pledged, state *planState) err
 	return nil
 }
 
-// checkWithinShare refuses more of the housing fund than a home's share in a lift. A renewal has no such share.
+// checkWithinShare returns ErrAboveShare if a home pledges more housing fund (公积金) money than its share in a lift. An
+// estate renewal has no such share and is not checked.
 func checkWithinShare(tx *gorm.DB, p *Pledged, part model.PledgePart, state *planState) error {
 	if p.PurposeType != model.ForLift {
 		return nil
@@ -107,7 +108,8 @@ func checkWithinShare(tx *gorm.DB, p *Pledged, part model.PledgePart, state *pla
 const pledgedBySource = `SELECT COALESCE(SUM(t.amount), 0) FROM pledge_parts t JOIN pledges p ON p.id = t.pledge_id
 WHERE p.property_id = ? AND t.source = ? AND p.stage <> 'withdrawn' AND p.id <> ? AND `
 
-// pledgedFrom is what a home has pledged from a source elsewhere.
+// pledgedFrom returns the sum that the home of p has pledged from a source in its other pledges that match the SQL
+// condition where.
 func pledgedFrom(tx *gorm.DB, source model.Source, p *Pledged, where string, args ...any) (quantity.Fen, error) {
 	var sum quantity.Fen
 	err := tx.Raw(pledgedBySource+where, append([]any{p.PropertyID, source, p.ID}, args...)...).Scan(&sum).Error
@@ -117,8 +119,8 @@ func pledgedFrom(tx *gorm.DB, source model.Source, p *Pledged, where string, arg
 	return sum, nil
 }
 
-// withinSubsidy refuses more of the treasury than a variant counts on, or than
-// the lift has cost so far: a late subsidy repays what the homes advanced.
+// withinSubsidy returns ErrAboveSubsidy if treasury money for a lift would exceed both the amount that the plan budgets
+// and the lift's cost so far. The cost counts because a late subsidy repays money that the homes advanced.
 func (s *Service) withinSubsidy(tx *gorm.DB, part model.PledgePart, state *planState) error {
 	if state == nil {
 		return nil
@@ -146,7 +148,7 @@ func (s *Service) withinBalance(tx *gorm.DB, p *Pledged, part model.PledgePart) 
 	if err != nil {
 		return err
 	}
-	// A balance is drawn when money comes in; what is open of other pledges is not.
+	// The balance is debited when a receipt is booked, so it still includes the unpaid amounts of other pledges.
 	others, err := s.openOf(tx, p)
 	if err != nil {
 		return err
@@ -157,8 +159,7 @@ func (s *Service) withinBalance(tx *gorm.DB, p *Pledged, part model.PledgePart) 
 	return nil
 }
 
-// openOf is what a home's other pledges that stand still mean to draw from the
-// maintenance fund.
+// openOf returns the amount that the home's other valid pledges have yet to draw from its maintenance fund (维修资金).
 func (s *Service) openOf(tx *gorm.DB, p *Pledged) (quantity.Fen, error) {
 	var rows []model.Pledge
 	err := tx.Raw(`SELECT p.* FROM pledges p JOIN pledge_parts t ON t.pledge_id = p.id
@@ -194,7 +195,7 @@ func (s *Service) fundBalance(tx *gorm.DB, propertyID string) (quantity.Fen, err
 	return rows[0], nil
 }
 
-// RecordBalance notes what the maintenance fund's account of a home holds.
+// RecordBalance stores the balance of a home's maintenance fund (维修资金) account.
 func (s *Service) RecordBalance(ctx context.Context, caller model.Caller, propertyID, areaCode string,
 	b model.MaintenanceBalance) error {
 	if b.AsOf > quantity.DateOf(s.Now()) {
@@ -213,8 +214,7 @@ func (s *Service) RecordBalance(ctx context.Context, caller model.Caller, proper
 	})
 }
 
-// BalanceOf is what the maintenance fund's account of a home was recorded to
-// hold; nil when nothing is recorded.
+// BalanceOf returns the recorded balance of a home's maintenance fund (维修资金) account, or nil if none is recorded.
 func (s *Service) BalanceOf(ctx context.Context, propertyID string) (*model.MaintenanceBalance, error) {
 	var rows []model.MaintenanceBalance
 	if err := s.DB.Read(ctx).Raw("SELECT * FROM maintenance_balances WHERE property_id = ?",
@@ -234,7 +234,8 @@ type HomeBalance struct {
 	AsOf              quantity.Date
 }
 
-// BalancesFor lists the homes that a purpose concerns, with their maintenance funds.
+// BalancesFor returns one page of the homes of a lift's stairwell or of an estate, with their maintenance fund
+// balances, and the total number of homes.
 func (s *Service) BalancesFor(ctx context.Context, p *Purpose, offset, limit int) ([]HomeBalance, int64, error) {
 	where, id := "p.estate_id = ?", p.EstateID
 	if p.Type == model.ForLift {
@@ -248,7 +249,8 @@ func (s *Service) BalancesFor(ctx context.Context, p *Purpose, offset, limit int
 	}, offset, limit)
 }
 
-// HomeArea is the area of a home that a member of staff covers.
+// HomeArea returns the area code of a home. It returns fault.ErrNotFound if the home does not exist or lies outside the
+// caller's area.
 func (s *Service) HomeArea(ctx context.Context, caller model.Caller, propertyID string) (string, error) {
 	var areas []string
 	err := s.DB.Read(ctx).Raw("SELECT e.area_code FROM properties p JOIN estates e ON e.id = p.estate_id WHERE p.id = ?",
@@ -262,13 +264,14 @@ func (s *Service) HomeArea(ctx context.Context, caller model.Caller, propertyID 
 	return areas[0], nil
 }
 
-// fundMotion is the passed vote that lets the maintenance fund of a home be
-// used.
+// fundMotion returns the id of the passed owners' vote that allows the voucher to use the home's maintenance fund
+// (维修资金). It returns ErrNoFundMotion if there is none.
 //
 // Law: Civil Code art. 278 para. 1 (5), by the ordinary majority.
 func (s *Service) fundMotion(tx *gorm.DB, v *model.Voucher) (string, error) {
 	return s.passedMotion(tx, v.PropertyID, model.Ordinary, "fund_use", func(d voting.Decided) bool {
-		switch won := d.Adopted(); { // an option that names a lift plan or a scheme allows the money for that alone
+		// An adopted option that names a lift plan or a scheme allows the money for that purpose only.
+		switch won := d.Adopted(); {
 		case won != nil && won.Ref != nil && won.Ref.Type == model.RefLiftPlan:
 			return v.PurposeType == model.ForLift && v.PurposeID == won.Ref.ID
 		case won != nil && won.Ref != nil && won.Ref.Type == model.RefScheme:

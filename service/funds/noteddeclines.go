@@ -15,26 +15,26 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// What is refused of a no that a clerk notes.
+// Errors for a clerk's note that a home declines to pay.
 var (
 	ErrHomeHasAnswered = fault.New(fault.Conflict, "home_has_answered", "本户已经自己答复，不能代记，也不能代为撤回")
 	ErrHomeNotAsked    = fault.InvalidField("body.property_id", "这一户不用出资")
 )
 
-// EraseNotedDeclines is how noted declines are erased.
+// EraseNotedDeclines is the erasure rule that deletes clerks' notes that a home declines to pay.
 var EraseNotedDeclines = store.DeleteRows("noted_declines").By("property_id")
 
-// DeclineNote is a no that a clerk notes for a home, or takes back.
+// DeclineNote is a request to store or delete a clerk's note that a home declines to pay.
 type DeclineNote struct {
 	Subject     model.Object // a collection or a lift plan
 	PlanVersion int
 	PropertyID  string
 	IsDeclined  bool
-	Refusal     string // what the owner said, in her words
+	Refusal     string // the text of the refusal, as shown to the owner
 }
 
-// StoreDeclineNote stores or deletes a note, tells the home's owners and logs it. Repeating it changes nothing.
-// The subject's ledger must be locked.
+// StoreDeclineNote stores or deletes a clerk's note that a home declines to pay, notifies the home's owners and writes
+// an audit record. Repeating the call changes nothing. The subject's ledger must be locked.
 func (s *Service) StoreDeclineNote(ctx context.Context, tx *gorm.DB, caller model.Caller, n DeclineNote) error {
 	var isNoted bool
 	err := tx.Raw("SELECT COUNT(*) > 0 "+noteOfHome, n.PropertyID, n.Subject.ID, n.PlanVersion).Scan(&isNoted).Error
@@ -77,7 +77,8 @@ func newNoteMessage(about model.Object, text string) messages.Notification {
 const noteOfHome = `FROM noted_declines
 WHERE property_id = ? AND subject_id = ? AND plan_version = ? AND ending_id = ''`
 
-// DropDeclineNote deletes a note when the home answers itself, so that it does not return if that answer ends.
+// DropDeclineNote deletes a clerk's note that a home declines to pay. Call it when the home gives its own answer, so
+// that the note does not apply again if that answer ends.
 func DropDeclineNote(tx *gorm.DB, propertyID, subjectID string, planVersion int) error {
 	if err := tx.Exec("DELETE "+noteOfHome, propertyID, subjectID, planVersion).Error; err != nil {
 		return fmt.Errorf("drop the noted decline of home %s: %w", propertyID, err)
@@ -85,7 +86,8 @@ func DropDeclineNote(tx *gorm.DB, propertyID, subjectID string, planVersion int)
 	return nil
 }
 
-// EndDeclineNotes has a home asked again when an owner sells or dies, since a note does not say which owner spoke.
+// EndDeclineNotes is the consequence that ends clerks' notes that a home declines to pay when an owner sells or dies,
+// so that the home is asked again. A note does not record which owner declined.
 var EndDeclineNotes = endings.Consequence{
 	Tables: "noted_declines",
 	Apply: registry.WithDeparture(func(r *endings.Run, d *registry.Departure) error {
@@ -100,7 +102,8 @@ var EndDeclineNotes = endings.Consequence{
 		return done.Error
 	}),
 	Revert: registry.WithDeparture(func(r *endings.Run, d *registry.Departure) error {
-		if r.Kind == registry.KindSale && len(d.Owners) > 0 { // of a buyer who never was one
+		// Delete the notes about the buyer, whose purchase is being reverted.
+		if r.Kind == registry.KindSale && len(d.Owners) > 0 {
 			err := r.Tx.Exec("DELETE FROM noted_declines WHERE property_id IN ? AND ending_id = ''", d.Homes).Error
 			if err != nil {
 				return fmt.Errorf("delete the noted declines of a buyer: %w", err)

@@ -17,14 +17,16 @@ import (
 	"gongdi/service/support/safety"
 )
 
-// isOffer is model.Pledge.IsOffer for the row p. The + keeps SQLite from reading all pledges to estates.
+// isOffer is the SQL form of model.Pledge.IsOffer for the pledge row p. The unary + keeps SQLite from reading all
+// pledges to estates.
 const isOffer = "p.collection_id = '' AND +p.purpose_type = 'estate' AND p.property_id <> ''"
 
-// IsWaitingOffer is the condition that pledge p is an offer which no clerk has confirmed, withdrawn or booked.
+// IsWaitingOffer is the SQL condition that pledge p is a household's voluntary offer (自愿出资出力) which no clerk has
+// confirmed, withdrawn or booked.
 const IsWaitingOffer = isOffer + ` AND p.stage = 'pledged' AND NOT EXISTS (SELECT 1 FROM vouchers v
 WHERE v.pledge_id = p.id AND v.kind = 'receipt' AND v.stage = 'booked')`
 
-// EraseNote erases the text of a pledge.
+// EraseNote is the erasure rule that empties the note of a pledge.
 var EraseNote = store.EmptyColumns("pledges", "note")
 
 // IsUnpriced reports whether a pledge is labour or goods without a price.
@@ -40,7 +42,7 @@ func (p *Pledged) OfferedKind() model.OfferKind {
 	return p.Offer
 }
 
-// describeOffer says what an offer gives, such as 出力 or 出500元.
+// describeOffer returns a Chinese phrase for a household's voluntary offer, such as 出力 or 出500元.
 func (p *Pledged) describeOffer() string {
 	if len(p.Parts) == 1 && p.Parts[0].Source == model.InKind {
 		return p.Offer.DescribeInKind()
@@ -48,7 +50,8 @@ func (p *Pledged) describeOffer() string {
 	return "出" + p.Standing.Pledged.Words()
 }
 
-// hideNoteFrom leaves a text only to its author, or to the givers for whom the office entered it.
+// hideNoteFrom clears the pledge's note unless the given resident wrote it, or the pledge is a gift that staff entered
+// for its givers.
 func (p *Pledged) hideNoteFrom(residentID string) {
 	if p.ResidentID != residentID && (p.ResidentID != "" || !p.IsGift()) {
 		p.Note = ""
@@ -59,7 +62,8 @@ func hasSource(parts []model.PledgePart, source model.Source) bool {
 	return slices.ContainsFunc(parts, func(p model.PledgePart) bool { return p.Source == source })
 }
 
-// validateOffer accepts a part without a price only for labour or goods that a text describes.
+// validateOffer validates the note and offer kind of a draft pledge. A part without an amount is accepted only for
+// labour or goods that are offered to an estate and described in the note.
 func (d *Draft) validateOffer(of model.PurposeType) error {
 	if of == model.ForLift && (d.Note != "" || d.Offer != "") {
 		return fault.InvalidField("body.note", "只有小区改造的出资可以写说明、分出力和出物")
@@ -113,7 +117,8 @@ func (s *Service) notifyOfAnswer(tx *gorm.DB, p *Pledged, before model.PledgeSta
 	return messages.Send(tx, givers[p.ID], n, s.Now())
 }
 
-// ListOffers lists the offers in the caller's area that are not withdrawn; with an estate's id, only its own.
+// ListOffers returns one page of the households' voluntary offers (自愿出资出力) in the caller's area that are not withdrawn,
+// and their total number. A non-empty estateID limits the list to that estate.
 func (s *Service) ListOffers(ctx context.Context, caller model.Caller, estateID string, offset,
 	limit int) ([]Pledged, int64, error) {
 	const from = "FROM pledges p WHERE " + isOffer + ` AND p.area_code BETWEEN ? AND p.stage <> 'withdrawn'
@@ -121,8 +126,8 @@ AND ? IN ('', p.purpose_id)`
 	return s.listPledges(ctx, from, []any{access.Area(caller.AreaCode), estateID}, offset, limit)
 }
 
-// HouseholdSums is what households have paid towards an estate's works, less refunds. A gift is no part of what a
-// collection asks.
+// HouseholdSums holds the amounts that households have paid towards an estate's works, less refunds. Gifts are counted
+// separately from payments to collections (筹资).
 type HouseholdSums struct {
 	Collected quantity.Fen `json:"collected_fen,omitempty" doc:"paid to an estate's collections, less refunds"`
 	Gifts     quantity.Fen `json:"gifts_fen,omitempty" doc:"paid on households' offers to an estate, less refunds"`
@@ -134,7 +139,8 @@ COALESCE(SUM(CASE WHEN p.collection_id = '' THEN l.debit - l.credit ELSE 0 END),
 FROM ledger_lines l CROSS JOIN pledges p ON p.id = l.pledge_id
 WHERE l.account = 'assets' AND l.purpose_type = 'estate' AND l.purpose_id = ? AND p.property_id <> ''`
 
-// SumHouseholds adds up the households' payments to a purpose. A lift has neither sum.
+// SumHouseholds returns the households' payments to an estate's collections and their gifts. Both sums are 0 for a
+// lift.
 func SumHouseholds(db *gorm.DB, of model.Purpose) (HouseholdSums, error) {
 	var sums HouseholdSums
 	if of.Type != model.ForEstate {
@@ -146,7 +152,8 @@ func SumHouseholds(db *gorm.DB, of model.Purpose) (HouseholdSums, error) {
 	return sums, nil
 }
 
-// describeHouseholds returns a paper's sentences on each collection of a purpose, and on the gifts beside them.
+// describeHouseholds returns Chinese sentences for a printed document: one for each collection (筹资) of a purpose, and
+// one for the households' gifts, if any.
 func (s *Service) describeHouseholds(ctx context.Context, of model.Purpose,
 	describe func(*dues.Summary) string) ([]string, error) {
 	lines, err := s.describeCollections(ctx, of.ID, describe)

@@ -8,15 +8,16 @@ import (
 	"gongdi/model/rule/settle"
 )
 
-// OutdatedBecause says why nothing is asked or refunded by a confirmed settlement.
+// OutdatedBecause is the reason why a lift's confirmed settlement (结算) is outdated. An outdated settlement is not used
+// to request payments or to make refunds.
 type OutdatedBecause string
 
-// The causes.
+// The values of OutdatedBecause.
 const (
 	OutdatedByEnd      OutdatedBecause = "lift_ended"
-	OutdatedByResuming OutdatedBecause = "lift_resumed"   // the lift had ended, and goes on again
-	OutdatedByStrike   OutdatedBecause = "struck"         // a signature or a top-up
-	OutdatedByLedger   OutdatedBecause = "ledger_changed" // it gives another result now
+	OutdatedByResuming OutdatedBecause = "lift_resumed"   // the lift project had ended and has resumed
+	OutdatedByStrike   OutdatedBecause = "struck"         // a signature or an accepted top-up was ruled invalid (作废)
+	OutdatedByLedger   OutdatedBecause = "ledger_changed" // the current ledger yields a different result
 )
 
 // Current returns the settlement in effect; nil if there is none, or it is outdated.
@@ -29,12 +30,14 @@ func (a *LiftAccount) Current() *Settlement {
 
 func (a *LiftAccount) isOutdated() bool { return a.Confirmed != nil && a.Confirmed.Outdated }
 
-// needsSettlement reports whether settling is a task.
+// needsSettlement reports whether staff must settle the lift: its settlement is outdated, or the lift ended with
+// expenses and has no settlement.
 func (a *LiftAccount) needsSettlement() bool {
 	return a.isOutdated() || a.Confirmed == nil && a.state.HasEnded() && sumFen(a.spent) > 0
 }
 
-// findOutdated compares the confirmed settlement with the lift's state, and with the result of today's ledger.
+// findOutdated returns the reason why the confirmed settlement is outdated, or "" if it is not. It compares the
+// settlement with the lift's state and with today, the result computed from the current ledger.
 func (a *LiftAccount) findOutdated(today settle.Result) OutdatedBecause {
 	row := a.Confirmed
 	hasLapsed := row.LiftEnd != a.End() || row.LapsedBy != ""
@@ -48,7 +51,7 @@ func (a *LiftAccount) findOutdated(today settle.Result) OutdatedBecause {
 	case today.Cost != row.Result.Cost, today.Burden != row.Result.Burden, today.Spent < row.Result.Spent:
 		return OutdatedByLedger
 	}
-	for i, p := range a.parties { // money that the settlement does not know of
+	for i, p := range a.parties { // Look for money that the settlement does not include.
 		if p.Paid-today.Parts[i] > max(p.claim, 0) {
 			return OutdatedByLedger
 		}
@@ -56,8 +59,9 @@ func (a *LiftAccount) findOutdated(today settle.Result) OutdatedBecause {
 	return ""
 }
 
-// applyOutdatedLine leaves a home owing its signed share. What a settlement has taken off that share does not become
-// a debt again, and what was paid above it is not refunded, before the next settlement.
+// applyOutdatedLine pauses a home's line of an outdated settlement, and sets its pledge back to the signed share. Until
+// the next settlement, an amount that a settlement took off that share does not become a debt again, and an amount paid
+// above the share is not refunded.
 func (a *LiftAccount) applyOutdatedLine(p *party, line *SettledLine) {
 	line.IsPaused = true
 	p.pledge.Standing.OutdatedLine = line
@@ -69,7 +73,7 @@ func (a *LiftAccount) applyOutdatedLine(p *party, line *SettledLine) {
 		signed = p.pledge.Standing.Pledged
 	}
 	least := min(signed, line.Part)
-	if a.Confirmed.LiftEnd != "" { // its parts shared the cost of giving up
+	if a.Confirmed.LiftEnd != "" { // That settlement only divided the cost of abandoning the lift.
 		least = signed
 		if a.Confirmed.Number > 1 && !a.hasSignedSince(p) { // an earlier settlement may have refunded a surplus
 			least -= min(line.Refunded, p.pledge.Standing.Refunded, least)
@@ -88,14 +92,15 @@ func (a *LiftAccount) hasSignedSince(p *party) bool {
 	return h.Agreement.At.After(a.Confirmed.ComputedAt) || h.Agreement.At.After(p.refundedAt)
 }
 
-// setPledged has a home's standing pledge promise another sum than the stored one.
+// setPledged sets the amount of a home's valid pledge to fen in memory, overriding the stored amount, and recomputes
+// the party's excess.
 func (p *party) setPledged(fen quantity.Fen) {
 	p.excess = p.Paid - fen
 	p.pledge.setAmount(fen, p.Paid)
 }
 
-// lateBalance is what can still be booked on a settlement that only later bookings have outdated: the home's transfer
-// may have been under way. Nobody is asked for it.
+// lateBalance returns the amount that can still be booked under a settlement that is outdated only by later bookings,
+// because the home's bank transfer may already have been under way. The home is not asked to pay this amount.
 func (s PledgeState) lateBalance() quantity.Fen {
 	if s.OutdatedLine == nil || s.Settlement.Because != OutdatedByLedger {
 		return 0
@@ -103,7 +108,7 @@ func (s PledgeState) lateBalance() quantity.Fen {
 	return max(s.OutdatedLine.Balance(), 0)
 }
 
-// hasLostJoiner reports whether a home that had joined later is out again.
+// hasLostJoiner reports whether a home that joined the lift later (后加入) has dropped out again.
 func (a *LiftAccount) hasLostJoiner() bool {
 	return a.agreed != nil && (a.agreed.IsBackInForce || slices.ContainsFunc(a.parties, a.isLostJoiner))
 }
@@ -114,14 +119,15 @@ func (a *LiftAccount) isLostJoiner(p *party) bool {
 		p.pledge.PlanVersion > plan.As.Joining.Keeps[0] && p.pledge.Standing.Received > 0
 }
 
-// isUnsigned reports whether a home's signature was struck or taken back.
+// isUnsigned reports whether a home's signature on the lift agreement was ruled invalid (作废) or withdrawn.
 func (a *LiftAccount) isUnsigned(id string) bool {
 	p := a.findParty(id)
 	return p != nil && p.pledge != nil && p.pledge.Stage == model.PledgeWithdrawn ||
 		a.agreed != nil && slices.Contains(a.agreed.Unsigned, id)
 }
 
-// findAgreed returns the most that a home owes without a top-up. What it received of a lost joiner's money is no debt.
+// findAgreed returns the most that a home owes without accepting a top-up (补交). Money refunded to the home out of the
+// payment of a later joiner who has since dropped out does not count as a debt.
 func (a *LiftAccount) findAgreed(home settle.Party) quantity.Fen {
 	switch p := a.findParty(home.ID); {
 	case a.isUnsigned(home.ID):
@@ -132,12 +138,14 @@ func (a *LiftAccount) findAgreed(home settle.Party) quantity.Fen {
 	return home.Share
 }
 
-// deductRefunds lowers an agreed sum by what went back on the pledge, but not below what is paid of it.
+// deductRefunds returns the agreed amount less the pledge's refunds. It does not lower the amount below the part that
+// is already paid.
 func (p *Pledged) deductRefunds(agreed, paid quantity.Fen) quantity.Fen {
 	return max(agreed-p.Standing.Refunded, min(agreed, paid))
 }
 
-// restoreShares raises the pledges that a joining had lowered, once the earlier agreement is in force again.
+// restoreShares raises the pledges that were lowered when another home joined the lift (后加入), once the earlier
+// agreement is in force again.
 func (a *LiftAccount) restoreShares() {
 	if !a.hasLostJoiner() {
 		return
@@ -149,13 +157,15 @@ func (a *LiftAccount) restoreShares() {
 	}
 }
 
-// staysOut reports whether a home's pledge ended with the lift, which goes on again without the home's signature.
+// staysOut reports whether a home's pledge lapsed when the lift ended, and the lift has since resumed without the
+// home's signature.
 func (a *LiftAccount) staysOut(p *Pledged) bool {
 	return !a.state.HasEnded() && (Lapse(p.Lapse) == LapseMotion || Lapse(p.Lapse) == LapseVariant)
 }
 
-// wasSettledBeforeJoining reports whether a lost joiner came and went after the confirmed settlement. If that knew
-// the joiner, the refunds of his money were made before its top-ups were accepted.
+// wasSettledBeforeJoining reports whether a later joiner both joined and dropped out after the confirmed settlement. If
+// the settlement included the joiner, the refunds out of the joiner's money were made before the settlement's top-ups
+// were accepted.
 func (a *LiftAccount) wasSettledBeforeJoining() bool {
 	isUnknown := func(p *party) bool {
 		isOnIt := slices.ContainsFunc(a.Confirmed.Homes, func(line SettledLine) bool { return line.ID == p.ID })
@@ -164,14 +174,16 @@ func (a *LiftAccount) wasSettledBeforeJoining() bool {
 	return a.Confirmed.PlanVersion <= a.agreed.Version && slices.ContainsFunc(a.parties, isUnknown)
 }
 
-// CarryTopUp returns the acceptance that passes from the confirmed settlement to a line of the next; nil for none.
-// It falls to a lower part, unless the lift has ended: then it stays the most that the home has agreed to.
+// CarryTopUp returns the accepted top-up (补交) that carries over from the confirmed settlement to a line of the next
+// settlement, or nil if there is none. The accepted amount drops to the new part if that is lower, unless the lift has
+// ended: then it remains the most that the home has agreed to.
 func (a *LiftAccount) CarryTopUp(next *SettledLine) *model.TopUp {
 	p := a.FindPledge(next.PledgeID)
 	if p == nil || p.Standing.Line() == nil || p.Standing.Line().TopUp == nil {
 		return nil
 	}
-	if a.agreed != nil && next.Share == 0 { // a lost joiner; on an ended lift its pledge is not withdrawn
+	// The home joined later and dropped out; on an ended lift its pledge is not withdrawn.
+	if a.agreed != nil && next.Share == 0 {
 		return nil
 	}
 	row := *p.Standing.Line().TopUp
@@ -180,7 +192,7 @@ func (a *LiftAccount) CarryTopUp(next *SettledLine) *model.TopUp {
 	case a.isUnsigned(next.ID):
 		return nil
 	case a.hasLostJoiner() && next.Refunded > 0 && a.wasSettledBeforeJoining():
-		row.Part = p.deductRefunds(row.Part, next.Paid) // some went back with the joiner's money
+		row.Part = p.deductRefunds(row.Part, next.Paid) // Part of it was refunded out of the joiner's money.
 	}
 	if !a.state.HasEnded() {
 		row.Part = min(row.Part, next.Part)

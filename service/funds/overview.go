@@ -10,9 +10,8 @@ import (
 	"gongdi/model/quantity"
 )
 
-// What a pledge adds to a purpose when it stands. Whoever was given everything
-// back is left out, unless the home has signed that it pays: money went out for
-// their pledge, and what came in is that much.
+// SQL fragments that sum the valid pledges of a purpose. A fully refunded pledge (one with receipts, and refunds of the
+// same amount) is left out, unless the home has signed for its share.
 const (
 	standingPledges = `WHERE p.purpose_type = ? AND p.purpose_id = ? AND p.stage <> 'withdrawn'
 AND (p.id NOT IN (` + refundedPledges + `) OR p.gift = 0 AND p.property_id IN ? AND NOT ` + hasSuccessor + `)`
@@ -35,8 +34,8 @@ AND p.lapse = '' AND (p.most IS NULL OR p.most >= COALESCE(
 AND s.property_id = p.property_id), 0))`
 )
 
-// standingCondition is the condition on pledges that stand, as standing says of each;
-// none when no pledge to the purpose can.
+// standingCondition returns the SQL WHERE clause and arguments that select the valid pledges of a purpose, by the same
+// rules as the function standing. The clause is empty if no pledge to the purpose can be valid.
 func (s *Service) standingCondition(db *gorm.DB, of model.Purpose) (where string, args []any, err error) {
 	if of.Type != model.ForLift {
 		return standingPledges, []any{of.Type, of.ID, of.Type, of.ID, []string{}}, nil
@@ -80,11 +79,11 @@ func (s *Service) standingSum(db *gorm.DB, of model.Purpose) (*Overview, error) 
 	return &o, nil
 }
 
-// Promised is what is pledged of one source, and what of that has been paid.
+// Promised holds the amount pledged from one source, and the part of that amount that has been paid.
 type Promised struct{ Pledged, Paid quantity.Fen }
 
-// PledgedTo adds up the pledges to a purpose that stand, by source. What is paid
-// above a pledge pays no other.
+// PledgedTo returns the sums of the valid pledges to a lift or estate, by source. An overpayment on one pledge does not
+// count towards another.
 func (s *Service) PledgedTo(ctx context.Context, of model.Purpose) (map[model.Source]Promised, error) {
 	return s.promisedTo(s.DB.Read(ctx), of)
 }

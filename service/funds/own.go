@@ -13,7 +13,7 @@ import (
 	"gongdi/service/registry"
 )
 
-// OwnView is how a pledge concerns the resident who reads it.
+// OwnView describes how a pledge relates to the resident who is viewing it.
 type OwnView struct {
 	PaymentsOnly bool         `json:"payments_only,omitempty" doc:"it has passed on: the figures are one's own payments"`
 	SellerPays   bool         `json:"seller_pays,omitempty" doc:"a former owner owes the rest and gets the refunds"`
@@ -22,7 +22,7 @@ type OwnView struct {
 	PledgedBy    string       `json:"pledged_by,omitempty" doc:"who else made this pledge for one's home"`
 
 	isDebtor   bool
-	isRelative bool // of the owner who owes it
+	isRelative bool // the viewer is a relative of the owner who owes the pledge
 	today      quantity.Date
 }
 
@@ -30,13 +30,15 @@ func (v *OwnView) mayChange() bool { return !v.PaymentsOnly && !v.SellerPays }
 
 const pledgesNearResident = "SELECT p.* FROM pledges p WHERE p.property_id IN (" + registry.HomesEverBound + ")"
 
-// listOwn returns pledges as a resident may see them. rest continues the query's condition, and may order it.
+// listOwn returns the pledges of a resident's current and former homes, reduced to the details that the resident may
+// see. rest is SQL that continues the query's WHERE condition and may add an ORDER BY.
 func (s *Service) listOwn(db *gorm.DB, residentID, rest string, args ...any) ([]Pledged, error) {
 	all, err := s.listWithRelatives(db, residentID, rest, args...)
 	return slices.DeleteFunc(all, func(p Pledged) bool { return p.Own.isRelative }), err
 }
 
-// listWithRelatives is listOwn with the debts of the homes where the resident is a confirmed relative.
+// listWithRelatives returns a resident's pledges like listOwn, plus the debts of the homes in which the resident is a
+// confirmed relative.
 func (s *Service) listWithRelatives(db *gorm.DB, residentID, rest string, args ...any) ([]Pledged, error) {
 	var rows []model.Pledge
 	if err := db.Raw(pledgesNearResident+rest, append([]any{residentID}, args...)...).Scan(&rows).Error; err != nil {
@@ -64,7 +66,8 @@ func (s *Service) listWithRelatives(db *gorm.DB, residentID, rest string, args .
 	return out, err
 }
 
-// showTo cuts a pledge down to what a resident may see; nil if that is nothing.
+// showTo returns the pledge reduced to the details that the resident may see, or nil if the resident may see none.
+// moved lists the pledge's booked receipts and refunds.
 func (h *household) showTo(residentID string, p *Pledged, moved []model.Voucher) *Pledged {
 	if p.isEndedIntention() && h.isOfFormerOwner(&p.Pledge) {
 		return nil
@@ -95,7 +98,7 @@ func (h *household) showTo(residentID string, p *Pledged, moved []model.Voucher)
 	return p
 }
 
-// bareCopy is a pledge without its state, and without when and where it is to be paid.
+// bareCopy returns a copy of a pledge without its state, conditions, due date and payment account.
 func bareCopy(p *Pledged) *Pledged {
 	out := &Pledged{Pledge: p.Pledge, Parts: p.Parts}
 	out.DueOn, out.Most, out.LeastHomes = "", nil, nil
@@ -103,7 +106,7 @@ func bareCopy(p *Pledged) *Pledged {
 	return out
 }
 
-// ownPayments is a pledge as if it consisted of some of its vouchers alone.
+// ownPayments returns a copy of the pledge whose parts and state are computed from the given vouchers only.
 func ownPayments(p *Pledged, vouchers []model.Voucher) *Pledged {
 	st := PledgeState{Status: StatusReceived, BySource: map[model.Source]quantity.Fen{}, Ended: true}
 	var parts []model.PledgePart
@@ -133,12 +136,12 @@ func (s *Service) PledgesOfResident(ctx context.Context, caller model.Caller, of
 	return page[:min(limit, len(page))], int64(len(all)), err
 }
 
-// VisiblePledge is a pledge of which a resident sees anything.
+// VisiblePledge returns a pledge if the calling resident may see any part of it, and fault.ErrNotFound otherwise.
 func (s *Service) VisiblePledge(ctx context.Context, caller model.Caller, id string) (*model.Pledge, error) {
 	return s.findOwn(ctx, caller, id, func(*OwnView) bool { return true })
 }
 
-// OwnPledge is a pledge on which a resident may act.
+// OwnPledge returns a pledge if the calling resident may change it, and fault.ErrNotFound otherwise.
 func (s *Service) OwnPledge(ctx context.Context, caller model.Caller, id string) (*model.Pledge, error) {
 	return s.findOwn(ctx, caller, id, (*OwnView).mayChange)
 }

@@ -19,10 +19,10 @@ import (
 	"gongdi/service/support/identity"
 )
 
-// ErrPaperTooLong asks to narrow what is to be written to one file.
+// ErrPaperTooLong means that an export has too many rows for one file, so the user must narrow the selection.
 var ErrPaperTooLong = fault.New(fault.TooLarge, "paper_too_long", "内容太多，一个文件放不下：请按项目输出，或者改用表格文件")
 
-// MostRows of a workbook, and MostPrinted of what is to be printed.
+// MostRows is the maximum number of rows in an exported workbook, and MostPrinted the maximum in a printed document.
 const (
 	MostRows    = 50_000
 	MostPrinted = 10_000
@@ -36,39 +36,39 @@ func CheckRowCount(total int64, most int) error {
 	return nil
 }
 
-// StatusWords are the statuses of a pledge in the office's words.
+// StatusWords maps each pledge status to the Chinese label that staff see.
 var StatusWords = map[Status]string{
 	StatusPledged: "认缴", StatusConfirmed: "已确认", StatusPartReceived: "部分到账", StatusReceived: "已到账", StatusRefunded: "已退还",
 	StatusWithdrawn: "已撤回", StatusLapsed: "已失效",
 }
 
 var (
-	// LapseWords are why a pledge lapses in the office's words.
+	// LapseWords maps each reason why a pledge lapses (失效) to the Chinese label that staff see.
 	LapseWords = map[Lapse]string{
 		LapseMotion: "表决未通过或已失效", LapseChanged: "方案已变更", LapseWithdrawn: "方案已撤回", LapseShare: "分摊额超过所附上限",
 		LapseHomes: "出资户数少于所附条件", LapseVariant: "另一个方案已生效", LapseOwnerLeft: "认缴人签约前已过户或去世",
 	}
-	// ContributorWords are the kinds of contributor in the office's words.
+	// ContributorWords maps each kind of contributor to the Chinese label that staff see.
 	ContributorWords = map[model.Contributor]string{
 		model.Household: "住户", model.AllOwners: "全体业主", model.OriginalUnit: "原产权单位", model.PipelineCompany: "管线单位",
 		model.SocialCapital: "社会资本", model.Treasury: "财政",
 	}
-	// VoucherWords are the kinds of voucher in the office's words.
+	// VoucherWords maps each kind of voucher to the Chinese label that staff see.
 	VoucherWords = map[model.VoucherKind]string{model.Receipt: "到账", model.Refund: "退还", model.Expense: "支出",
 		model.Reversal: "冲销", model.Transfer: "划转"}
-	// GroundWords are the grounds for money of the treasury in the office's words.
+	// GroundWords maps each policy ground for treasury money (财政资金) to the Chinese label that staff see.
 	GroundWords = map[model.FiscalGround]string{
 		model.GroundInfrastructure: "公共基础设施", model.GroundNoOwnerUnit: "无产权单位管理", model.GroundUnable: "居民或原产权单位无力承担",
 		model.GroundNoFund: "无维修资金",
 	}
 )
 
-// NewProvenance is who makes a paper, and when.
+// NewProvenance returns the author and time to print on a document that the caller generates now.
 func (s *Service) NewProvenance(tx *gorm.DB, caller model.Caller) (model.Provenance, error) {
 	return identity.Maker(tx, s.Vault, caller.ID, s.Now())
 }
 
-// StaffNames are the names of the office's accounts, by id.
+// StaffNames returns the names of all staff accounts, by id. The username stands in for an empty name.
 func (s *Service) StaffNames(tx *gorm.DB) (map[string]string, error) {
 	var rows []struct{ ID, Username, Name string }
 	if err := tx.Raw("SELECT id, username, name FROM staff").Scan(&rows).Error; err != nil {
@@ -88,7 +88,7 @@ func (s *Service) StaffNames(tx *gorm.DB) (map[string]string, error) {
 	return names, nil
 }
 
-// RecordExport logs that a paper left the office.
+// RecordExport writes an audit record that the caller exported a document about thing.
 func (s *Service) RecordExport(ctx context.Context, caller model.Caller, right model.Right, thing model.About,
 	area string) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
@@ -97,8 +97,8 @@ func (s *Service) RecordExport(ctx context.Context, caller model.Caller, right m
 	})
 }
 
-// PledgePaper is the list of pledges to a purpose (认缴清单), owners masked; that
-// it left is logged.
+// PledgePaper returns the printable list of pledges to a lift or estate (认缴清单), with owners' names masked, and records
+// the export in the audit log. It returns ErrPaperTooLong if there are more than most pledges.
 func (s *Service) PledgePaper(ctx context.Context, caller model.Caller, p *Purpose,
 	most int) (document.PledgeList, error) {
 	list := document.PledgeList{Purpose: p.Label, Lift: p.Type == model.ForLift}
@@ -151,7 +151,8 @@ func linesOf(number int, p *Pledged) []document.PledgeLine {
 	return lines
 }
 
-// contributorName names one that is no household; a kind that is its name is said once.
+// contributorName returns the display name of a contributor that is not a household, as "kind：name". It returns only
+// the kind's label if the name is empty or the same as that label.
 func contributorName(kind model.Contributor, name string) string {
 	if word := ContributorWords[kind]; name != "" && name != word {
 		return word + "：" + name
@@ -194,8 +195,8 @@ func notesOn(p *Pledged) string {
 	return strings.Join(notes, "；")
 }
 
-// sourceTotals set what is pledged beside what came in, in the order of the
-// policy's list.
+// sourceTotals returns the pledged, received, refunded and spent amounts of each source that has any, in the order in
+// which the policy lists the sources.
 func sourceTotals(pledged map[model.Source]quantity.Fen, came []Total) []document.SourceTotal {
 	var out []document.SourceTotal
 	for _, source := range model.SourceOrder {
@@ -212,8 +213,8 @@ func sourceTotals(pledged map[model.Source]quantity.Fen, came []Total) []documen
 	return out
 }
 
-// LedgerPaper is a ledger in the order in which it was booked (收支台账); that it
-// left is logged. Without a purpose it is the whole of the caller's area.
+// LedgerPaper returns the printable ledger (收支台账) in booking order, and records the export in the audit log. If p is
+// nil, the ledger covers the caller's whole area.
 func (s *Service) LedgerPaper(ctx context.Context, caller model.Caller, f Filter, p *Purpose,
 	most int) (document.LedgerList, error) {
 	list := document.LedgerList{Several: p == nil}
@@ -286,7 +287,7 @@ func entryOf(r *LedgerEntry) document.LedgerEntry {
 const purposesOfArea = `SELECT p.id, CONCAT(p.unit_label, '加装电梯') AS label FROM lift_plans p WHERE p.area_code BETWEEN ?
 UNION ALL SELECT e.id, CONCAT(e.name, '改造') AS label FROM estates e WHERE e.area_code BETWEEN ?`
 
-// purposesIn names an area and all purposes in it.
+// purposesIn returns the name of an area, and the labels of all its lift plans and estates by id.
 func purposesIn(db *gorm.DB, area string) (name string, labels map[string]string, err error) {
 	labels, err = store.ReadNames(db, purposesOfArea, access.Area(area), access.Area(area))
 	if err != nil {

@@ -33,14 +33,14 @@ WHERE c.area_code BETWEEN ? AND (? = '' OR c.purpose_id = ?) ORDER BY c.entered_
 	forgetAccount = "DELETE FROM pay_account_changes WHERE purpose_type = ? AND purpose_id = ?"
 )
 
-// What is refused of the account into which households pay.
+// Errors for the bank account into which households pay (收款账户).
 var (
 	ErrOwnPayAccount  = fault.New(fault.Forbidden, "own_pay_account", "不能核对自己填写的收款账户，请另一位同事核对")
 	ErrAccountChanged = fault.New(fault.Conflict, "pay_account_changed", "收款账户已经核对过或者改过了，请重新打开看")
 	ErrDueDayPast     = fault.New(fault.Conflict, "due_day_past", "交款日期已经过了，请重新填写收款账户")
 )
 
-// accountsOf finds into which accounts pledges are paid, by purpose.
+// accountsOf returns the bank accounts into which the given pledges are paid, by purpose id.
 func accountsOf(tx *gorm.DB, rows []model.Pledge) (map[string]model.PayAccount, error) {
 	ids := make([]string, 0, len(rows))
 	for i := range rows {
@@ -57,31 +57,34 @@ func accountsOf(tx *gorm.DB, rows []model.Pledge) (map[string]model.PayAccount, 
 	return out, nil
 }
 
-// PayAccountOf is into which account households pay for a purpose; empty until the
-// office has said so.
+// PayAccountOf returns the bank account (收款账户) into which households pay for a lift or estate. The account is empty
+// until staff have entered and confirmed one.
 func (s *Service) PayAccountOf(ctx context.Context, p *Purpose) (model.PayAccount, error) {
 	return ReadPayAccount(s.DB.Read(ctx), p.ID)
 }
 
-// ReadPayAccount is PayAccountOf for the id of a purpose.
+// ReadPayAccount returns the bank account (收款账户) into which households pay for the lift or estate with the given id.
+// The account is empty if none is confirmed.
 func ReadPayAccount(db *gorm.DB, purposeID string) (model.PayAccount, error) {
 	of, err := accountsOf(db, []model.Pledge{{PurposeID: purposeID}})
 	return of[purposeID], err
 }
 
-// RemitCode is what whoever pays writes in the transfer's words, so that the
-// bank's list leads back to the pledge: the last eight characters of its id.
+// RemitCode returns the code that a payer writes in the remark of a bank transfer, so that the bank statement can be
+// matched to the pledge. The code is the last eight characters of the pledge id, in upper case.
 func RemitCode(pledgeID string) string {
 	return strings.ToUpper(pledgeID[max(len(pledgeID)-8, 0):])
 }
 
-// WaitingAccount is an account that waits for another person's check, and what it is for.
+// WaitingAccount is a receiving bank account (收款账户) that awaits a second person's check, with the label of its lift or
+// estate.
 type WaitingAccount struct {
 	model.PayAccountChange
 	Label string
 }
 
-// WaitingAccounts are those of the caller's area, or that of one purpose.
+// WaitingAccounts returns the receiving bank accounts in the caller's area that await a second person's check. A
+// non-empty purposeID limits the list to that lift or estate.
 func (s *Service) WaitingAccounts(ctx context.Context, caller model.Caller,
 	purposeID string) ([]WaitingAccount, error) {
 	var rows []WaitingAccount
@@ -92,7 +95,8 @@ func (s *Service) WaitingAccounts(ctx context.Context, caller model.Caller,
 	return rows, nil
 }
 
-// FindWaitingAccount is one of them.
+// FindWaitingAccount returns a receiving bank account that awaits a second person's check. It returns fault.ErrNotFound
+// if the account lies outside the caller's area.
 func (s *Service) FindWaitingAccount(ctx context.Context, caller model.Caller,
 	id string) (*model.PayAccountChange, error) {
 	row, err := store.One[model.PayAccountChange](s.DB.Read(ctx), "pay account "+id, accountWaiting, id)
@@ -102,9 +106,8 @@ func (s *Service) FindWaitingAccount(ctx context.Context, caller model.Caller,
 	return row, err
 }
 
-// NamePayAccount says into which account households are to pay what they pledged,
-// and by when, in place of what waits already. It counts once another person has
-// confirmed it.
+// NamePayAccount enters the bank account into which households are to pay their pledges, and the due date. It replaces
+// any entry that still awaits its check, and takes effect once a second person has confirmed it.
 func (s *Service) NamePayAccount(ctx context.Context, caller model.Caller, p *Purpose,
 	to model.PayAccount) (*model.PayAccountChange, error) {
 	if to.DueOn < quantity.DateOf(s.Now()) {
@@ -129,8 +132,8 @@ func (s *Service) NamePayAccount(ctx context.Context, caller model.Caller, p *Pu
 	})
 }
 
-// ConfirmPayAccount is the second person's word on the account that they have read:
-// from now on households pay into it, and their owners are told.
+// ConfirmPayAccount records a second person's confirmation of the receiving bank account (收款账户) that they have
+// reviewed. Households then pay into this account, and those who owe money are notified.
 func (s *Service) ConfirmPayAccount(ctx context.Context, caller model.Caller,
 	read *model.PayAccountChange) (Reminded, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (Reminded, error) {
@@ -166,7 +169,8 @@ func (s *Service) ConfirmPayAccount(ctx context.Context, caller model.Caller,
 }
 
 func (s *Service) refuseEnded(tx *gorm.DB, of model.Purpose) error {
-	if settled, err := isSettled(tx, of); settled || err != nil { // its balances are still paid
+	// A settled lift still needs an account for its balances.
+	if settled, err := isSettled(tx, of); settled || err != nil {
 		return err
 	}
 	state, err := s.stateOf(tx, &model.Pledge{PurposeType: of.Type, PurposeID: of.ID})
@@ -183,7 +187,8 @@ func (s *Service) recordAccount(ctx context.Context, tx *gorm.DB, caller model.C
 		model.Object{Type: string(a.PurposeType), ID: a.PurposeID, AreaCode: a.AreaCode}, verb, words)
 }
 
-// payInto sets where and by when a purpose's pledges are paid, and tells their owners.
+// payInto sets the bank account and due date for the pledges of a lift or estate, and notifies the residents who owe
+// money.
 func (s *Service) payInto(tx *gorm.DB, p *Purpose, to model.PayAccount) (Reminded, error) {
 	if err := tx.Exec(nameAccount, to.Holder, to.Bank, to.AccountNumber, to.DueOn, p.Type, p.ID).Error; err != nil {
 		return Reminded{}, fmt.Errorf("set the account for %s %s: %w", p.Type, p.ID, err)

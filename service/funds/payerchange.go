@@ -12,7 +12,7 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// The kinds of ending that name another payer. Their input is a list of people's ids.
+// The kinds of ending (变更登记) that change the payer of a pledge or voucher. Their input is a list of person ids.
 const (
 	KindPledgePayer  = "pledge_payer"
 	KindVoucherPayer = "voucher_payer"
@@ -20,16 +20,17 @@ const (
 
 const payerField = "body.payer_ids"
 
-// payerChange is a request to name other people on a pledge, or on one of its vouchers.
+// payerChange is a request to change the people recorded as the payers of a pledge or of one of its vouchers.
 type payerChange struct {
 	*household
 	purpose *Purpose
 	pledge  *model.Pledge
-	voucher *model.Voucher // nil for the pledge itself
+	voucher *model.Voucher // nil if the change is to the pledge itself
 	to      model.Payer
 }
 
-// holdPayerChange holds the ledger of an ending's subject and reads the request.
+// holdPayerChange locks the ledger of the pledge or voucher that the ending is about, and returns the requested change
+// of payer.
 func (s *Service) holdPayerChange(r *endings.Run) (c payerChange, err error) {
 	pledgeID := r.SubjectID
 	if r.Kind == KindVoucherPayer {
@@ -62,8 +63,9 @@ func (s *Service) holdPayerChange(r *endings.Run) (c payerChange, err error) {
 	return c, c.checkPeople(ids, payerField)
 }
 
-// PreparePayerChange refuses what changes nothing, and a share for others than former owners.
-// Like a voucher, the change needs a second person.
+// PreparePayerChange validates a request to change the payer of a pledge or voucher. It rejects a request that changes
+// nothing, and one that assigns a home's share to anybody but former owners. Like a voucher, the change needs a second
+// person's confirmation.
 func (s *Service) PreparePayerChange(r *endings.Run) error {
 	c, err := s.holdPayerChange(r)
 	if err != nil {
@@ -94,7 +96,7 @@ func (h *household) describe(who model.Payer) string {
 	return cmp.Or(h.newNames(who).Names, "本户（不记姓名）")
 }
 
-// ChangeVoucherPayer corrects who paid a voucher or got it back.
+// ChangeVoucherPayer corrects the person recorded as the payer of a receipt or as the recipient of a refund.
 func (s *Service) ChangeVoucherPayer(r *endings.Run) error {
 	c, err := s.holdPayerChange(r)
 	if err != nil {
@@ -109,7 +111,8 @@ func (s *Service) ChangeVoucherPayer(r *endings.Run) error {
 	return nil
 }
 
-// ChangePledgePayer records who keeps a share after a sale, or corrects who made a gift. Both sides are told.
+// ChangePledgePayer records who remains responsible for a share after a sale, or corrects who made a gift. It notifies
+// the previous and the new payers.
 func (s *Service) ChangePledgePayer(r *endings.Run) error {
 	c, err := s.holdPayerChange(r)
 	if err != nil {

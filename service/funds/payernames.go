@@ -11,7 +11,7 @@ import (
 	"gongdi/model"
 )
 
-// PayerNames names people of a home for the office.
+// PayerNames holds the ids and masked names of a home's payers, for display to staff.
 type PayerNames struct {
 	IDs   []string `json:"ids" doc:"empty where only the home is known"`
 	Names string   `json:"names" doc:"masked"`
@@ -22,7 +22,7 @@ func (h *household) newNames(who model.Payer) *PayerNames {
 	return &PayerNames{IDs: who.IDs(), Names: strings.Join(h.listNames(who, nil), "、")}
 }
 
-// nameHolders says of households' pledges who owes them and gets their refunds.
+// nameHolders sets the Holder field of each household's pledge to the people who owe it and get its refunds.
 func (s *Service) nameHolders(db *gorm.DB, all []Pledged) error {
 	homes, err := s.readHouseholds(db, pledgeRows(all))
 	for i := range all {
@@ -47,7 +47,7 @@ func (s *Service) nameHolders(db *gorm.DB, all []Pledged) error {
 	return err
 }
 
-// NamePayers says who paid households' vouchers or got them back, by voucher.
+// NamePayers returns, by voucher id, the people who paid each household receipt or received each household refund.
 func (s *Service) NamePayers(ctx context.Context, vouchers []model.Voucher) (map[string]*PayerNames, error) {
 	db := s.DB.Read(ctx)
 	ids := make([]string, len(vouchers))
@@ -73,7 +73,7 @@ func (s *Service) NamePayers(ctx context.Context, vouchers []model.Voucher) (map
 	return out, nil
 }
 
-// PossiblePayer is somebody whom the office can name as a payer.
+// PossiblePayer is a current or former owner or resident of a home whom staff can select as a payer.
 type PossiblePayer struct {
 	ID     string `json:"id"`
 	Name   string `json:"name" doc:"masked"`

@@ -13,15 +13,17 @@ import (
 	"gongdi/service/registry"
 )
 
-// household says who of a home's people promised, owes and paid.
+// household is a home's owners and residents, with the data needed to determine who promised, owes and paid its
+// pledges.
 type household struct {
 	*registry.Household
 	sellers   []model.SellerAccount
-	corrected []string // see readCorrected
+	corrected []string // the ids of vouchers whose payer staff have corrected; see readCorrected
 	now       time.Time
 }
 
-// readHouseholds reads the homes of some pledges, by their ids. Other contributors have none.
+// readHouseholds returns the households of the given pledges' homes, by property id. Pledges without a home are
+// skipped.
 func (s *Service) readHouseholds(tx *gorm.DB, pledges []model.Pledge) (map[string]*household, error) {
 	var homes []string
 	for i := range pledges {
@@ -68,7 +70,8 @@ func pledgeRows(all []Pledged) []model.Pledge {
 
 func (h *household) owners() model.Payer { return model.NewPayer(h.Owners()...) }
 
-// isPersonal reports whether a pledge stays with who made it: a gift, or what a tenant or relative promised a lift.
+// isPersonal reports whether a pledge stays with the person who made it, and not with the home: a gift, or a tenant's
+// or relative's pledge to a lift.
 func (h *household) isPersonal(p *model.Pledge) bool {
 	if p.IsGift() || p.AsOwner || p.PurposeType != model.ForLift {
 		return p.IsGift()
@@ -80,7 +83,8 @@ func (h *household) isPersonal(p *model.Pledge) bool {
 	return a != nil && a.Relation != model.RelationOwner
 }
 
-// promiserOf is who made a pledge. For a row without a payer it is the author, or the owners of its day.
+// promiserOf returns the people who made a pledge. If the row stores no payer, they are its author or the home's owners
+// at the time.
 func (h *household) promiserOf(p *model.Pledge) model.Payer {
 	if author := h.unlistedAuthor(p, p.UpdatedAt); author != "" && !h.isPersonal(p) {
 		return author
@@ -100,7 +104,7 @@ func (h *household) firstOwnersOf(p *model.Pledge) model.Payer {
 	return model.NewPayer(h.OwnersOn(quantity.DateOf(p.CreatedAt), p.CreatedAt, p.ID)...)
 }
 
-// holderOf is who owes the rest of a pledge and gets its refunds.
+// holderOf returns the people who owe the rest of a pledge and get its refunds.
 func (h *household) holderOf(p *model.Pledge) model.Payer {
 	if h.isPersonal(p) {
 		return h.promiserOf(p)
@@ -108,7 +112,8 @@ func (h *household) holderOf(p *model.Pledge) model.Payer {
 	return cmp.Or(p.KeptBy, h.unlistedAuthor(p, h.now), h.owners())
 }
 
-// recordedPayerOf is the payer stored with a voucher. For a row without one it is the giver, or the owners of its day.
+// recordedPayerOf returns the payer stored with a voucher. If none is stored, it returns the giver of a personal
+// pledge, or else the home's owners on the voucher's date.
 func (h *household) recordedPayerOf(p *model.Pledge, v *model.Voucher) model.Payer {
 	cameLater := p.ResidentID != "" && !slices.ContainsFunc(h.Accounts, func(a registry.Account) bool {
 		return a.ResidentID == p.ResidentID && !a.CreatedAt.After(v.EnteredAt)
@@ -122,7 +127,8 @@ func (h *household) recordedPayerOf(p *model.Pledge, v *model.Voucher) model.Pay
 	return model.NewPayer(h.OwnersOn(v.OnDate, v.EnteredAt, v.ID)...)
 }
 
-// isAccountOf reports whether a resident is, or represents, one of the people who have to do with a pledge.
+// isAccountOf reports whether a resident's account belongs to, or represents, one of the people in who, who are payers
+// of the pledge p.
 func (h *household) isAccountOf(residentID string, who model.Payer, p *model.Pledge) bool {
 	a := h.AccountOf(residentID)
 	switch {
@@ -136,13 +142,14 @@ func (h *household) isAccountOf(residentID string, who model.Payer, p *model.Ple
 				slices.Contains(h.listNames(who, func(*registry.Member) bool { return true }), h.Member(residentID).Name)
 	}
 	gone := model.NewPayer(slices.DeleteFunc(who.IDs(), h.owners().Has)...)
-	if gone == model.UnknownPayer { // an owner who matches no row of the roster speaks for them all
+	if gone == model.UnknownPayer { // An owner's account that matches no row of the owners' list represents all owners.
 		return who.Overlaps(h.owners()) && a.OwnerID == "" && h.isOwner(residentID)
 	}
 	return gone.Overlaps(h.soldAs(a, p))
 }
 
-// soldAs is the owners that an account stood for. Where no sale has noted it, its binding or its pledge tells.
+// soldAs returns the owners that a resident's account represented before the home was sold. If no sale recorded them,
+// they are derived from the account's binding or from its pledge.
 func (h *household) soldAs(a *registry.Account, p *model.Pledge) model.Payer {
 	var ids []string
 	for _, s := range h.sellers {
@@ -175,7 +182,7 @@ func (h *household) isHolder(residentID string, p *model.Pledge) bool {
 	if !h.isPersonal(p) && p.KeptBy == "" {
 		return h.isOwner(residentID)
 	}
-	// The office entered a gift of a home that has never had an owner on the roster.
+	// Staff entered a gift for a home that has never had an owner on the owners' list.
 	if p.ResidentID == "" && !slices.ContainsFunc(h.Members, func(m registry.Member) bool { return m.IsOwner }) &&
 		h.promiserOf(p) == model.UnknownPayer {
 		return h.isOwner(residentID)
@@ -192,8 +199,8 @@ func (h *household) listHolders(p *model.Pledge) (residents []string) {
 	return residents
 }
 
-// isAgreed reports whether the holder of a pledge may be reminded of it. Nobody inherits a gift, and a buyer takes
-// over a signed share but no mere intention.
+// isAgreed reports whether the current holder of a pledge may be reminded to pay it. Nobody inherits a gift, and a
+// buyer takes over a signed share but not an unsigned pledge.
 func (h *household) isAgreed(p *Pledged) bool {
 	promiser := h.promiserOf(&p.Pledge)
 	if h.isPersonal(&p.Pledge) {
@@ -206,7 +213,7 @@ func (h *household) isAgreed(p *Pledged) bool {
 		promiser == holder || promiser.Overlaps(holder) || h.isOwner(p.ResidentID)
 }
 
-// ResidentsToTell returns, by pledge, the accounts of those who owe it and get its refunds.
+// ResidentsToTell returns, by pledge id, the ids of the residents who owe the pledge and get its refunds.
 func (s *Service) ResidentsToTell(tx *gorm.DB, pledges []model.Pledge) (map[string][]string, error) {
 	homes, err := s.readHouseholds(tx, pledges)
 	out := map[string][]string{}
@@ -218,7 +225,8 @@ func (s *Service) ResidentsToTell(tx *gorm.DB, pledges []model.Pledge) (map[stri
 	return out, err
 }
 
-// residentsToRemind is ResidentsToTell without those who never agreed to pay.
+// residentsToRemind returns, by pledge id, the ids of the residents who owe the pledge. It leaves out pledges whose
+// holder never agreed to pay.
 func (s *Service) residentsToRemind(tx *gorm.DB, pledges []Pledged) (map[string][]string, error) {
 	homes, err := s.readHouseholds(tx, pledgeRows(pledges))
 	out := map[string][]string{}
@@ -230,7 +238,8 @@ func (s *Service) residentsToRemind(tx *gorm.DB, pledges []Pledged) (map[string]
 	return out, err
 }
 
-// newPromiser is who makes a pledge now.
+// newPromiser returns the people to record as the makers of a new pledge: its author if the pledge is personal, or else
+// the home's living owners.
 func (h *household) newPromiser(p *model.Pledge) model.Payer {
 	if a := h.AccountOf(p.ResidentID); a != nil && h.isPersonal(p) {
 		return model.NewPayer(a.MemberID())
@@ -238,7 +247,8 @@ func (h *household) newPromiser(p *model.Pledge) model.Payer {
 	return model.NewPayer(h.LivingOn(quantity.DateOf(p.UpdatedAt), h.Owners())...)
 }
 
-// setPledgePayer names who makes a pledge that is being stored. What seller and buyer agreed holds for one version.
+// setPledgePayer sets the Payer and KeptBy fields of a pledge that is being stored. An agreement that the seller keeps
+// the share (KeptBy) applies to one plan version only.
 func (s *Service) setPledgePayer(tx *gorm.DB, p *model.Pledge) error {
 	if p.PropertyID == "" || p.IsGift() && p.Payer != "" {
 		return nil
@@ -253,13 +263,14 @@ func (s *Service) setPledgePayer(tx *gorm.DB, p *model.Pledge) error {
 	if err != nil {
 		return fmt.Errorf("read who keeps pledge %s: %w", p.ID, err)
 	}
-	if h.isOwner(p.ResidentID) && !h.isHolder(p.ResidentID, p) { // a buyer's word binds no seller
+	if h.isOwner(p.ResidentID) && !h.isHolder(p.ResidentID, p) { // A pledge made by the buyer does not bind the seller.
 		p.KeptBy = ""
 	}
 	return nil
 }
 
-// setVoucherPayer names who pays a household's voucher, or gets it back. A reversal copies that from its voucher.
+// setVoucherPayer sets the payer of a household's receipt or the recipient of its refund. It skips reversals, which
+// copy the payer from the reversed voucher.
 func (s *Service) setVoucherPayer(tx *gorm.DB, v *model.Voucher) error {
 	if v.PledgeID == "" || v.PropertyID == "" || v.Kind == model.Reversal {
 		return nil
@@ -278,7 +289,8 @@ func (s *Service) setVoucherPayer(tx *gorm.DB, v *model.Voucher) error {
 	return nil
 }
 
-// listNames names people in the roster's order: in full where reveal says so, else masked. reveal may be nil.
+// listNames returns the names of the people in who, in the order of the owners' list. A name is masked unless reveal
+// returns true for the person. reveal may be nil.
 func (h *household) listNames(who model.Payer, reveal func(*registry.Member) bool) (names []string) {
 	for i := range h.Members {
 		switch m := &h.Members[i]; {

@@ -9,11 +9,13 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// ErrMoneyStands refuses to retire a place whose money would be left without it.
+// ErrMoneyStands means that a home or estate cannot be retired (注销), because it still has unrefunded payments,
+// unchecked vouchers or a maintenance fund balance.
 var ErrMoneyStands = fault.New(fault.Conflict, "money_stands",
 	"名下还有未退还的到账款、待复核的凭证或维修资金余额，请先退还、复核或更正")
 
-// The subject is a home or an estate. Of an estate, the money of other contributors counts too.
+// SQL for the money of an ending's subject, which is a home or an estate. For an estate, the money of contributors
+// other than households counts too.
 const (
 	ofSubject     = "estate_id = @estate AND @subject IN (property_id, estate_id)"
 	standingMoney = `SELECT EXISTS (SELECT 1 FROM ledger_lines WHERE account = 'assets'
@@ -27,7 +29,7 @@ func subjectArgs(r *endings.Run) map[string]any {
 	return map[string]any{"estate": r.EstateID, "subject": r.SubjectID, "homes": registry.HomesAt(r.EstateID, r.SubjectID)}
 }
 
-// holdPledgesOfPlace holds the ledgers in which the subject has pledged, and returns its pledges.
+// holdPledgesOfPlace locks every ledger in which the ending's home or estate has a pledge, and returns those pledges.
 func (s *Service) holdPledgesOfPlace(r *endings.Run) (pledges []model.Pledge, _ error) {
 	err := r.Tx.Raw("SELECT * FROM pledges WHERE "+ofSubject+" ORDER BY purpose_id", subjectArgs(r)).Scan(&pledges).Error
 	if err != nil {
@@ -44,7 +46,8 @@ func (s *Service) holdPledgesOfPlace(r *endings.Run) (pledges []model.Pledge, _ 
 	return pledges, nil
 }
 
-// CheckNoMoney refuses an ending while its subject has money standing.
+// CheckNoMoney returns ErrMoneyStands if the home or estate that an ending is about still has unrefunded payments,
+// unchecked vouchers or a maintenance fund balance.
 func (s *Service) CheckNoMoney(r *endings.Run) error {
 	if _, err := s.holdPledgesOfPlace(r); err != nil {
 		return err
@@ -61,7 +64,8 @@ func (s *Service) CheckNoMoney(r *endings.Run) error {
 
 const withdrawnPledgesKey = "withdrawn_pledges"
 
-// WithdrawPledgesOfPlace withdraws the unpaid pledges of a retired home or estate.
+// WithdrawPledgesOfPlace returns the consequence that withdraws the unpaid pledges of a retired home or estate, and
+// restores them when the retirement is reverted.
 func (s *Service) WithdrawPledgesOfPlace() endings.Consequence {
 	return endings.Consequence{Tables: "pledges", Apply: s.withdrawPledgesOfPlace, Revert: s.restorePledgesOfPlace}
 }
@@ -109,7 +113,8 @@ func setPledgeStages(r *endings.Run, stages map[string]model.PledgeStage, format
 const relabelPledges = `UPDATE pledges SET label = (SELECT p.label FROM properties p WHERE p.id = pledges.property_id)
 WHERE estate_id = @estate AND property_id IN @homes`
 
-// FollowHomeLabels gives pledges the present labels of their homes, by which bank lists are matched.
+// FollowHomeLabels returns the consequence that copies the homes' current labels to their pledges. Bank statements are
+// matched by these labels.
 func FollowHomeLabels() endings.Consequence {
 	follow := func(r *endings.Run) error {
 		if err := r.Tx.Exec(relabelPledges, subjectArgs(r)).Error; err != nil {

@@ -15,7 +15,7 @@ import (
 	"gongdi/service/registry"
 )
 
-// What is refused of pledges.
+// Errors for changes to pledges.
 var (
 	ErrVersionPast     = fault.New(fault.Conflict, "plan_outdated", "方案已有新版本，请看过以后再答应出钱")
 	ErrSigned          = fault.New(fault.Conflict, "agreement_signed", "本户已签署费用分摊协议，答应出的钱不能再撤回或更改")
@@ -25,10 +25,10 @@ var (
 	ErrPledgeConfirmed = fault.New(fault.Conflict, "pledge_confirmed", "这笔钱已经确认")
 )
 
-// Draft is what somebody pledges.
+// Draft is the input for a new pledge (认缴).
 type Draft struct {
 	Purpose     model.Purpose
-	Version     int // of the plan that was read
+	Version     int // the version of the lift plan that the pledger saw
 	Contributor model.Contributor
 	PropertyID  string
 	Name        string
@@ -37,26 +37,26 @@ type Draft struct {
 	LeastHomes  *int
 	DueOn       quantity.Date
 	Ground      model.FiscalGround
-	Giver       model.Payer // of a gift that the office enters; all owners if empty
+	Giver       model.Payer // the giver of a gift that staff enter; empty means all owners
 	Offer       model.OfferKind
 	Note        string
 }
 
-// Pledged is a pledge with where it stands.
+// Pledged is a pledge (认缴) with its parts and its computed state.
 type Pledged struct {
 	model.Pledge
 	Parts    []model.PledgePart
 	Standing PledgeState
-	Called   string // of a contributor without a home, readable
+	Called   string // the decrypted name of a contributor that is not a household
 	PayTo    model.PayAccount
-	Holder   *PayerNames // for the office: who owes it and gets its refunds
-	Own      *OwnView    // for a resident
-	signed   bool        // it is a share that the home has signed
+	Holder   *PayerNames // for staff: the people who owe the pledge and get its refunds
+	Own      *OwnView    // set when a resident views the pledge
+	signed   bool        // the pledge is a lift share that the home has signed for
 
 	CollectionTitle string
 
-	Arriving      quantity.Fen // receipts that await their check
-	arrivingMoney quantity.Fen // the same without goods and labour
+	Arriving      quantity.Fen // the sum of the receipts that await their second check
+	arrivingMoney quantity.Fen // Arriving without goods and labour
 }
 
 func (p *Pledged) sumParts() (sum quantity.Fen) {
@@ -72,8 +72,8 @@ type author struct {
 	relation        model.Relation
 }
 
-// PledgeLift keeps what a home pledges on a variant's present version, in place
-// of what it pledged before, until it has signed the cost agreement.
+// PledgeLift stores a home's pledge on the current version of a lift plan, replacing its earlier pledge. A pledge can
+// be replaced until the home has signed the cost agreement.
 func (s *Service) PledgeLift(ctx context.Context, caller model.Caller, relation model.Relation,
 	d Draft) (*Pledged, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*Pledged, error) {
@@ -88,7 +88,8 @@ func (s *Service) PledgeLift(ctx context.Context, caller model.Caller, relation 
 	})
 }
 
-// checkVersion refuses an answer to any but a variant's present version.
+// checkVersion returns an error unless version is the current version of the lift plan. For an older version the error
+// is ErrVersionPast.
 func (p *Purpose) checkVersion(version int) error {
 	switch {
 	case version < 1 || version > p.Version:
@@ -99,8 +100,8 @@ func (p *Purpose) checkVersion(version int) error {
 	return nil
 }
 
-// PledgeEstate keeps what a home pledges towards its estate's works, in place of
-// what it pledged before from the same sources and of the same kind.
+// PledgeEstate stores a home's pledge towards its estate's works, replacing its earlier pledge from the same sources
+// and of the same kind.
 func (s *Service) PledgeEstate(ctx context.Context, caller model.Caller, t *registry.BoundHome,
 	d Draft) (*Pledged, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*Pledged, error) {
@@ -116,7 +117,8 @@ func (s *Service) PledgeEstate(ctx context.Context, caller model.Caller, t *regi
 	})
 }
 
-// Enter keeps a pledge that the office was handed.
+// Enter stores a pledge that staff enter on a contributor's behalf, notifies the owners if it is a home's pledge, and
+// writes an audit record.
 func (s *Service) Enter(ctx context.Context, caller model.Caller, p *Purpose, d Draft) (*Pledged, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*Pledged, error) {
 		if d.Version != 0 {
@@ -138,7 +140,7 @@ func (s *Service) Enter(ctx context.Context, caller model.Caller, p *Purpose, d 
 	})
 }
 
-// AboutPledge names a pledge in the audit log.
+// AboutPledge returns the reference to a pledge that is used in the audit log.
 func AboutPledge(id string) model.About { return model.About{Type: "pledge", ID: id} }
 
 func (s *Service) insertPledge(tx *gorm.DB, p *Purpose, d Draft, by author) (*Pledged, error) {
@@ -260,8 +262,8 @@ func (s *Service) writePledge(tx *gorm.DB, p *Pledged, before bool) error {
 	return nil
 }
 
-// labelOf is what a household's home is called; it must be one that the
-// purpose is for.
+// labelOf returns the label of a pledging home, or "" if propertyID is empty. It returns a validation error if the home
+// does not belong to the lift plan or estate.
 func labelOf(tx *gorm.DB, p *Purpose, propertyID string) (string, error) {
 	if propertyID == "" {
 		return "", nil
@@ -288,7 +290,7 @@ func readPledge(tx *gorm.DB, query, id string) (*model.Pledge, error) {
 	return store.One[model.Pledge](tx, "pledge "+id, query, id)
 }
 
-// PledgeOf is a pledge in the area of a member of staff.
+// PledgeOf returns a pledge by id. It returns fault.ErrNotFound if the pledge lies outside the caller's area.
 func (s *Service) PledgeOf(ctx context.Context, caller model.Caller, id string) (*model.Pledge, error) {
 	p, err := readPledge(s.DB.Read(ctx), pledgeByID, id)
 	if err == nil && !caller.Covers(p.AreaCode) {
@@ -297,8 +299,8 @@ func (s *Service) PledgeOf(ctx context.Context, caller model.Caller, id string) 
 	return p, err
 }
 
-// Withdraw takes a pledge back, which is free until the home has signed the
-// cost agreement. What has come in is then to be given back.
+// Withdraw withdraws a pledge, which is allowed until the home has signed the cost agreement. Money already received
+// for a lift then becomes refundable; an estate's pledge that holds money returns ErrMoneyCameIn.
 func (s *Service) Withdraw(ctx context.Context, caller model.Caller, of *model.Pledge) (*Pledged, error) {
 	return s.changePledge(ctx, caller, of, "withdraw", func(p *Pledged, state *planState) error {
 		switch {
@@ -315,8 +317,8 @@ func (s *Service) Withdraw(ctx context.Context, caller model.Caller, of *model.P
 	})
 }
 
-// Confirm notes that the office has confirmed a pledge with who made it, and
-// by when it is due.
+// Confirm records that staff have confirmed a pledge with the person who made it, and sets its due date unless dueOn is
+// empty.
 func (s *Service) Confirm(ctx context.Context, caller model.Caller, of *model.Pledge,
 	dueOn quantity.Date) (*Pledged, error) {
 	return s.changePledge(ctx, caller, of, "confirm", func(p *Pledged, _ *planState) error {
@@ -334,7 +336,7 @@ func (s *Service) Confirm(ctx context.Context, caller model.Caller, of *model.Pl
 	})
 }
 
-// Ground notes why the policy lets the treasury pay.
+// Ground stores the policy ground (政策依据) on which the treasury may pay a pledge.
 func (s *Service) Ground(ctx context.Context, caller model.Caller, of *model.Pledge,
 	ground model.FiscalGround) (*Pledged, error) {
 	return s.changePledge(ctx, caller, of, "ground", func(p *Pledged, _ *planState) error {

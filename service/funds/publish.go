@@ -12,8 +12,9 @@ import (
 	"gongdi/service/notices"
 )
 
-// Publish shows income and use to whom they concern, as a notice (收支公布): by
-// source and entry, households without their homes.
+// Publish creates and publishes a notice of income and expenses (收支公布) for a lift's stairwell or for an estate. The
+// notice lists totals by source and the individual expenses, and names no home. If the notice needs a second person's
+// review, it is returned unpublished.
 func (s *Service) Publish(ctx context.Context, caller model.Caller, n *notices.Service,
 	p *Purpose) (*model.Notice, error) {
 	text, err := s.accountOf(ctx, p)
@@ -34,12 +35,13 @@ func (s *Service) Publish(ctx context.Context, caller model.Caller, n *notices.S
 	}
 	shown, err := n.Publish(ctx, caller, written.ID, nil)
 	if errors.Is(err, notices.ErrReviewMissing) {
-		return written, nil // another person looks at it first
+		return written, nil // A second person must review the notice first.
 	}
 	return shown, err
 }
 
-// mostEntries of a notice; a longer ledger shows its newest by source alone.
+// mostEntries is the maximum number of ledger entries listed for residents. For a longer ledger, the published notice
+// shows only the totals by source.
 const mostEntries = 200
 
 func (s *Service) accountOf(ctx context.Context, p *Purpose) (string, error) {

@@ -18,20 +18,19 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// ErrNoRaiseMotion says that nobody has allowed the fund to be raised.
+// ErrNoRaiseMotion means that no owners' vote has approved refilling the maintenance fund (续筹).
 var ErrNoRaiseMotion = fault.New(fault.Conflict, "raise_motion_needed", "续筹、补建维修资金须先经有关业主表决通过（特别事项：筹集维修资金）")
 
-// RaiseEntry is what somebody enters of money that came into a home's account.
+// RaiseEntry is the input for a payment into a home's maintenance fund account (续筹).
 type RaiseEntry struct {
 	Entry
-	MotionID string // empty for the newest that passed
+	MotionID string // the authorising vote; empty means the newest one that passed
 }
 
-// Raise enters money that the owner of a home paid into the maintenance fund.
-// The home's account holds it when another person has checked it.
+// Raise enters money that the owner of a home paid into the maintenance fund (续筹). The amount is added to the home's
+// balance once a second person has checked the entry.
 //
-// Law: Civil Code art. 278 para. 1 (6), by the special majority of the owners
-// who draw on the fund.
+// Law: Civil Code art. 278 para. 1 (6), by the special majority of the owners who draw on the fund.
 func (s *Service) Raise(ctx context.Context, caller model.Caller, propertyID string,
 	e RaiseEntry) (*model.FundRaise, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*model.FundRaise, error) {
@@ -63,8 +62,8 @@ func (s *Service) Raise(ctx context.Context, caller model.Caller, propertyID str
 	})
 }
 
-// raiseMotion is the passed vote that lets the maintenance fund of a home be
-// raised; only names one of them.
+// raiseMotion returns the id of the passed owners' vote that allows a home's maintenance fund to be refilled (续筹), or
+// ErrNoRaiseMotion. If only is not empty, just the motion with that id is accepted.
 func (s *Service) raiseMotion(tx *gorm.DB, propertyID, only string) (string, error) {
 	return s.passedMotion(tx, propertyID, model.Special, "fund_raise",
 		func(d voting.Decided) bool { return only == "" || d.Motion.ID == only }, ErrNoRaiseMotion)
@@ -100,7 +99,8 @@ func raiseIn(tx *gorm.DB, query, id string) (*model.FundRaise, error) {
 	return store.One[model.FundRaise](tx, "raised money "+id, query, id)
 }
 
-// RaiseOf is an entry in the area of a member of staff.
+// RaiseOf returns a payment into a maintenance fund (续筹) by id. It returns fault.ErrNotFound if the entry lies outside
+// the caller's area.
 func (s *Service) RaiseOf(ctx context.Context, caller model.Caller, id string) (*model.FundRaise, error) {
 	r, err := raiseIn(s.DB.Read(ctx), raiseByID, id)
 	if err == nil && !caller.Covers(r.AreaCode) {
@@ -109,7 +109,7 @@ func (s *Service) RaiseOf(ctx context.Context, caller model.Caller, id string) (
 	return r, err
 }
 
-// Raises lists what came into the account of a home, the oldest first.
+// Raises returns one page of the payments into a home's maintenance fund account, oldest first, and their total number.
 func (s *Service) Raises(ctx context.Context, propertyID string, offset, limit int) ([]model.FundRaise, int64, error) {
 	return store.Page[model.FundRaise](s.DB.Read(ctx), store.List{
 		Of: "what was raised for home " + propertyID, Columns: "*", From: "FROM fund_raises WHERE property_id = ?",
@@ -118,9 +118,8 @@ func (s *Service) Raises(ctx context.Context, propertyID string, offset, limit i
 	}, offset, limit)
 }
 
-// CheckRaise adds what another person entered to the home's account, or takes
-// back what a correction undoes. Both hold the account's row, so that nothing
-// is added twice.
+// CheckRaise books a maintenance fund entry that another person made: it adds a payment to the home's balance, or
+// subtracts it for a reversal. Both cases lock the account's row, so that nothing is added twice.
 func (s *Service) CheckRaise(ctx context.Context, caller model.Caller, id string) (*model.FundRaise, error) {
 	return s.settleRaise(ctx, caller, id, "check", "", func(tx *gorm.DB, r *model.FundRaise) (*model.FundRaise, error) {
 		if r.Stage != model.VoucherEntered {
@@ -142,8 +141,8 @@ func (s *Service) CheckRaise(ctx context.Context, caller model.Caller, id string
 	})
 }
 
-// addToBalance adds to a home's account; one that was not recorded begins with
-// what came in.
+// addToBalance adds the entry's amount to the home's maintenance fund balance. If no balance is recorded, it starts
+// from 0.
 func (s *Service) addToBalance(tx *gorm.DB, caller model.Caller, r *model.FundRaise) error {
 	row := model.MaintenanceBalance{PropertyID: r.PropertyID, AsOf: r.OnDate, UpdatedBy: caller.ID, UpdatedAt: s.Now()}
 	if err := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&row).Error; err != nil {
@@ -184,20 +183,20 @@ func (s *Service) takeBack(tx *gorm.DB, caller model.Caller, r *model.FundRaise)
 	return nil
 }
 
-// RejectRaise sends back an entry that does not agree with its paper.
+// RejectRaise rejects an unchecked maintenance fund entry that does not match its paper voucher.
 func (s *Service) RejectRaise(ctx context.Context, caller model.Caller, id, reason string) (*model.FundRaise, error) {
 	return s.settleRaise(ctx, caller, id, "reject", reason,
 		func(tx *gorm.DB, r *model.FundRaise) (*model.FundRaise, error) {
 			if r.Stage != model.VoucherEntered {
 				return nil, ErrNotEntered.Carrying("state", string(r.Stage))
 			}
-			r.Slot = r.ID // the paper may be entered anew
+			r.Slot = r.ID // The same paper voucher may be entered again.
 			return r, s.decideRaise(tx, caller, r, model.VoucherRejected)
 		})
 }
 
-// ReverseRaise enters the correction of money that was added (冲销); another
-// person checks it.
+// ReverseRaise enters the reversal (冲销) of a booked payment into a maintenance fund. A second person must check the
+// reversal.
 func (s *Service) ReverseRaise(ctx context.Context, caller model.Caller, id, reason string) (*model.FundRaise, error) {
 	return s.settleRaise(ctx, caller, id, "reverse", reason,
 		func(tx *gorm.DB, r *model.FundRaise) (*model.FundRaise, error) {

@@ -20,17 +20,17 @@ AND p.due_on <> '' AND p.due_on <= ?
 AND p.reminded_on <> ? ORDER BY p.id`
 )
 
-// DueSoon is how many days ahead a household is reminded.
+// DueSoon is the number of days before the due date from which a household is reminded to pay.
 const DueSoon = 7
 
-// Reminded says who was told to pay.
+// Reminded summarises who was notified to pay.
 type Reminded struct {
-	Pledges int            // that somebody was told of
-	Homes   messages.Split // all that owe, also those where nobody is bound
+	Pledges int            // the number of pledges for which a resident was notified
+	Homes   messages.Split // all homes that owe money, including those without a bound resident
 }
 
-// Remind tells those whose pledge is due within a week, or was,
-// and has not all come in; each pledge once a day.
+// Remind notifies the residents whose pledges are due within a week or overdue, and are not fully paid. Each pledge
+// gets at most one reminder a day.
 func (s *Service) Remind(ctx context.Context, caller model.Caller, p *Purpose) (Reminded, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (Reminded, error) {
 		if err := s.LockLedger(tx, p.Purpose); err != nil {
@@ -54,8 +54,8 @@ func (s *Service) Remind(ctx context.Context, caller model.Caller, p *Purpose) (
 	})
 }
 
-// notifyWhoOwes tells those from whom money is still to come: first why
-// they are told now, then by when.
+// notifyWhoOwes notifies the residents who still owe money on the given pledges. The message starts with the reason
+// why, followed by the due date.
 func (s *Service) notifyWhoOwes(tx *gorm.DB, p *Purpose, all []Pledged, why string) (Reminded, error) {
 	all, err := s.dropDoubted(tx, all)
 	if err != nil {
@@ -95,18 +95,20 @@ func (s *Service) notifyWhoOwes(tx *gorm.DB, p *Purpose, all []Pledged, why stri
 	return told, err
 }
 
-// NotifyDebtors implements lifts.Pledges.
+// NotifyDebtors implements lifts.Pledges. It notifies the residents who owe money for a lift plan of the reason why and
+// of the amount owed.
 func (s *Service) NotifyDebtors(tx *gorm.DB, planID, why string) error {
 	return s.notifyOfNewDebts(tx, why, pledgesOfPlan, planID)
 }
 
-// isInDebt reports whether money is open on a pledge that is signed or has a due date.
+// isInDebt reports whether money is still owed on a pledge that is signed or has a due date.
 func (p *Pledged) isInDebt() bool {
 	isBinding := p.signed || p.DueOn != ""
 	return isBinding && p.MoneyToAsk() > 0
 }
 
-// notifyOfNewDebts tells those who owe money on the pledges of a condition why that has changed, and how much it is.
+// notifyOfNewDebts notifies the residents who owe money on the pledges that match the SQL condition where. The message
+// states the reason why and the amount owed.
 func (s *Service) notifyOfNewDebts(tx *gorm.DB, why, where string, args ...any) error {
 	rows, err := findPledges(tx, where, args...)
 	if err != nil {

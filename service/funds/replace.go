@@ -13,13 +13,15 @@ import (
 	"gongdi/service/registry"
 )
 
-// earlierPledge is a pledge of a home; ByOwner says that who made it on the phone is an owner now.
+// earlierPledge is an existing pledge that a new pledge may replace. ByOwner is true if the resident who made it on the
+// phone is currently an owner of the home.
 type earlierPledge struct {
 	model.Pledge
 	ByOwner  bool
-	Refunded bool                          `gorm:"-"` // all that came in went back: it is settled
-	Parts    []model.PledgePart            `gorm:"-"`
-	Money    map[model.Source]quantity.Fen `gorm:"-"` // that is there, or waits for its check
+	Refunded bool               `gorm:"-"` // all money received was refunded, so the pledge is closed
+	Parts    []model.PledgePart `gorm:"-"`
+	// the net amount received, plus receipts that await their second check
+	Money map[model.Source]quantity.Fen `gorm:"-"`
 }
 
 const (
@@ -32,7 +34,7 @@ ORDER BY p.created_at, p.id`
 AND kind = 'receipt'`
 )
 
-// earlierOf are a home's pledges to a purpose, the oldest first.
+// earlierOf returns a home's pledges to a lift or estate, oldest first. Pledges of collections are not included.
 func (s *Service) earlierOf(tx *gorm.DB, of model.Purpose, propertyID string) ([]earlierPledge, error) {
 	var rows []earlierPledge
 	if err := tx.Raw(earlierPledges, s.Now(), of.Type, of.ID, propertyID).Scan(&rows).Error; err != nil {
@@ -86,10 +88,10 @@ func amountFrom(parts []model.PledgePart, source model.Source) (sum quantity.Fen
 	return sum
 }
 
-// replacePledge makes room for a home's new pledge, so that nothing is promised twice:
-// a home has one share in a lift, and a giver one gift of each source and kind. One in whose place
-// the new one comes gives it its id, and with that its money. An owner's own word
-// is replaced by owners alone.
+// replacePledge withdraws or reduces the earlier pledges that a home's new pledge replaces, so that nothing is promised
+// twice: a home has one share in a lift, and a giver has one gift of each source and kind. If the new pledge continues
+// an earlier one, row takes over its id, and so its payments, and before is true. Only an owner may replace a pledge
+// that an owner made.
 func (s *Service) replacePledge(tx *gorm.DB, row *model.Pledge, parts []model.PledgePart, state *planState,
 	by author) (before bool, err error) {
 	if row.PropertyID == "" {
@@ -142,13 +144,14 @@ func (s *Service) replacePledge(tx *gorm.DB, row *model.Pledge, parts []model.Pl
 	return true, nil
 }
 
-// replacesPart reports whether a new pledge to an estate says anew what a part of an earlier one said.
+// replacesPart reports whether a new pledge to an estate replaces the part old of an earlier pledge: it has the same
+// source and, for labour or goods, the same kind.
 func replacesPart(row *model.Pledge, parts []model.PledgePart, old model.PledgePart, kind model.OfferKind) bool {
 	return hasSource(parts, old.Source) && (old.Source != model.InKind || kind == row.Offer)
 }
 
-// goingOn is the pledge that a new one goes on with: one with money before
-// others, none of which parts stay, and none that is settled; -1 for none.
+// goingOn returns the index of the earlier pledge that a new pledge continues, or -1 if there is none. It prefers a
+// pledge with payments, and skips pledges that are fully refunded or have a part that stays.
 func goingOn(all []earlierPledge, stays func(model.PledgePart) bool) int {
 	at := -1
 	for i := range all {
@@ -168,7 +171,8 @@ func (old *earlierPledge) sumPaid() (sum quantity.Fen) {
 	return sum
 }
 
-// checkRaised refuses a new pledge that is not above the money of this one. After a lapse it may equal it.
+// checkRaised returns ErrMoneyCameIn unless the new parts cover the money paid on this pledge from each source and
+// exceed it in total. After a lapse, the total may equal the amount paid.
 func (old *earlierPledge) checkRaised(parts []model.PledgePart) error {
 	pledged := quantity.Fen(0)
 	for _, p := range parts {
@@ -185,7 +189,8 @@ func (old *earlierPledge) checkRaised(parts []model.PledgePart) error {
 	return nil
 }
 
-// reducePledge takes from an earlier pledge what a new one says anew.
+// reducePledge deletes the parts of an earlier pledge that a new pledge replaces, and withdraws the pledge if no part
+// is left. It returns ErrMoneyCameIn if such a part has payments.
 func reducePledge(tx *gorm.DB, old *earlierPledge, stays func(model.PledgePart) bool, at time.Time) error {
 	if old.Stage == model.PledgeWithdrawn {
 		return nil
@@ -221,9 +226,9 @@ func withdrawPledge(tx *gorm.DB, pledgeID string, at time.Time) error {
 	return nil
 }
 
-// FollowSignature has a home pledge the share that it signed, whatever it
-// pledged before; money that is there for the home counts for it. A signature
-// that is taken back takes the pledge with it.
+// FollowSignature sets a home's pledge to the share that it signed for in the lift agreement, whatever it pledged
+// before. Money that the home has already paid counts towards the share. If the signature is withdrawn, the pledge is
+// withdrawn too.
 func (s *Service) FollowSignature(tx *gorm.DB, p *lifts.Plan, signed *model.LiftSignature) error {
 	purpose, err := purposeOf(tx, liftOf(p.Plan.ID))
 	if err != nil {
@@ -238,11 +243,11 @@ func (s *Service) FollowSignature(tx *gorm.DB, p *lifts.Plan, signed *model.Lift
 	}
 	own := p.Share(signed.PropertyID)
 	if own.Fen == 0 {
-		return nil // what it gives beside is its own
+		return nil // The home has no share, so any gift that it makes is unaffected.
 	}
 	row := s.newPledge(purpose, Draft{Contributor: model.Household, PropertyID: signed.PropertyID},
 		author{resident: signed.ResidentID})
-	// The share keeps the label of its version, but bank lists are matched by the present one.
+	// The share stores the home's label at that plan version, but bank statements are matched by the current label.
 	row.Label, err = registry.ReadHomeLabel(tx, own.PropertyID)
 	if err != nil {
 		return err
@@ -272,8 +277,9 @@ func (s *Service) FollowSignature(tx *gorm.DB, p *lifts.Plan, signed *model.Lift
 	return moveTopUps(tx, all, out.ID)
 }
 
-// moveTopUps keeps a home's answers to a settlement when it signs again after a full refund, and so gets a new pledge.
-// Those of sellers who kept the share do not bind the buyer.
+// moveTopUps moves a home's answers to a settlement's top-up requests (补交) to the new pledge that it gets when it signs
+// again after a full refund. The answers of sellers who kept the share are not moved, because they do not bind the
+// buyer.
 func moveTopUps(tx *gorm.DB, from []earlierPledge, pledgeID string) error {
 	for i := range from {
 		if !from[i].Refunded || from[i].KeptBy != "" {
@@ -286,8 +292,8 @@ func moveTopUps(tx *gorm.DB, from []earlierPledge, pledgeID string) error {
 	return nil
 }
 
-// spreadShare divides a share by source: first what is paid, then what was pledged
-// otherwise than in cash, the rest in cash.
+// spreadShare divides a share among sources: first the amounts already paid, then the amounts pledged from sources
+// other than cash, and the rest as cash.
 func (old *earlierPledge) spreadShare(share quantity.Fen) []model.PledgePart {
 	var parts []model.PledgePart
 	add := func(source model.Source, fen quantity.Fen) {
@@ -310,7 +316,7 @@ func (old *earlierPledge) spreadShare(share quantity.Fen) []model.PledgePart {
 const receivedForPlan = `SELECT COALESCE(SUM(credit - debit), 0) FROM ledger_lines
 WHERE purpose_type = 'lift' AND purpose_id = ? AND account = 'funds'`
 
-// ReceivedFor is what came in for a lift's variant, less what went back.
+// ReceivedFor returns the amount received for a lift plan, less refunds.
 func (s *Service) ReceivedFor(tx *gorm.DB, planID string) (received quantity.Fen, err error) {
 	if err := tx.Raw(receivedForPlan, planID).Scan(&received).Error; err != nil {
 		return 0, fmt.Errorf("add up what came in for lift plan %s: %w", planID, err)

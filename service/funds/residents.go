@@ -11,13 +11,14 @@ import (
 	"gongdi/service/lifts"
 )
 
-// Use is what was spent for one stated reason (事由).
+// Use is the total amount spent for one stated reason (事由).
 type Use struct {
 	Note   string       `json:"note" doc:"the reason on the vouchers; may be empty"`
 	Amount quantity.Fen `json:"amount_fen"`
 }
 
-// The reversal of an expense leaves its voucher in the stage reversed.
+// usesOfPurpose selects the booked expenses of a purpose. A reversed expense is left out, because its voucher is in the
+// stage reversed.
 const usesOfPurpose = `SELECT v.note, v.amount FROM ledger_lines l JOIN vouchers v ON v.id = l.voucher_id
 WHERE l.account = 'assets' AND l.purpose_type = ? AND l.purpose_id = ? AND v.kind = 'expense' AND v.stage = 'booked'`
 
@@ -55,8 +56,8 @@ OR EXISTS (SELECT 1 FROM ledgers l WHERE l.purpose_type = 'lift' AND l.purpose_i
 AND NOT ` + isPaidUp + `
 OR EXISTS (SELECT 1 FROM lift_settlements t WHERE t.plan_id = p.purpose_id)) ORDER BY p.due_on, p.id`
 
-// ListOpenPledges lists a resident's pledges that have a bill or an open settled balance, by due date. A confirmed
-// relative gets the home's bills alone.
+// ListOpenPledges returns a resident's pledges that have an amount to pay or an open settlement balance, sorted by due
+// date. A confirmed relative gets only the home's amounts to pay.
 func (s *Service) ListOpenPledges(ctx context.Context, caller model.Caller) ([]Pledged, error) {
 	all, err := s.listWithRelatives(s.DB.Read(ctx), caller.ID, " AND NOT "+IsBalanced("p.purpose_id")+dueOrSettled)
 	if err != nil {
@@ -74,8 +75,8 @@ func (p *Pledged) AsksForTopUp() bool {
 	return line != nil && line.Requested() > 0 && line.Refusal == nil && !p.Own.Away && !p.Own.isRelative
 }
 
-// OpenBalance is the settled balance that waits for the home: not a request that it has declined, and of an outdated
-// settlement only today's claim to a refund.
+// OpenBalance returns the home's open settlement balance: positive if it has to pay, negative if it is owed a refund. A
+// top-up that the home has declined is not included. For an outdated settlement, only the current refund claim counts.
 func (s PledgeState) OpenBalance() quantity.Fen {
 	switch {
 	case s.OutdatedLine != nil:
@@ -88,7 +89,7 @@ func (s PledgeState) OpenBalance() quantity.Fen {
 	return s.Settled.Balance()
 }
 
-// Owed is what has been agreed to and has not come in. Nobody is reminded of more.
+// Owed returns the amount that the payer has agreed to and not yet paid. Reminders never ask for more.
 func (s PledgeState) Owed() quantity.Fen {
 	switch {
 	case s.NotAsked != "":
@@ -101,7 +102,7 @@ func (s PledgeState) Owed() quantity.Fen {
 	return s.StillToCome()
 }
 
-// MoneyToCome is what is still to be paid, without the goods and labour that are still to be given.
+// MoneyToCome returns the amount of money still to be paid on the pledge, excluding outstanding goods and labour.
 func (p *Pledged) MoneyToCome() quantity.Fen {
 	inKind := max(amountFrom(p.Parts, model.InKind)-p.Standing.BySource[model.InKind], 0)
 	return max(p.Standing.Owed()-inKind, 0)

@@ -19,7 +19,8 @@ AND (? OR l.needs_settlement = 1 OR EXISTS (SELECT 1 FROM lift_settlements s WHE
 WHERE plan_id = ? AND stage = 'confirmed' AND lapsed_by = '' AND lift_end <> ?`
 )
 
-// ReviewSettlement implements lifts.Pledges.
+// ReviewSettlement implements lifts.Pledges. It stores whether a lift needs a settlement, and notifies the homes if
+// their settlement has become outdated or valid again.
 func (s *Service) ReviewSettlement(tx *gorm.DB, state *lifts.State, by string) error {
 	planID := state.Plan.Plan.ID
 	var ledgers int
@@ -45,7 +46,8 @@ func (s *Service) ReviewSettlement(tx *gorm.DB, state *lifts.State, by string) e
 	return s.notifyOfReview(tx, a)
 }
 
-// reviewLedger is ReviewSettlement after a change of money. The ledger must be locked.
+// reviewLedger calls ReviewSettlement for a lift after its money has changed, and does nothing for an estate. The
+// ledger must be locked.
 func (s *Service) reviewLedger(tx *gorm.DB, of model.Purpose) error {
 	if of.Type != model.ForLift {
 		return nil
@@ -64,7 +66,8 @@ func IsBalanced(planID string) string {
 WHERE bl.purpose_type = 'lift' AND bl.purpose_id = ` + planID + " AND bl.balanced_version = bp.version)"
 }
 
-// findBalancedVersion returns the plan's version if IsBalanced is to hold, and else 0.
+// findBalancedVersion returns the plan's version if the lift is in force and settled with nothing left to pay or refund
+// (see IsBalanced), and 0 otherwise.
 func (a *LiftAccount) findBalancedVersion() int {
 	isFinal := a.Confirmed != nil && !a.Confirmed.Outdated && !a.Confirmed.IsReshared && a.unpaidBills() == 0
 	isOpen := slices.ContainsFunc(a.pledges, func(p Pledged) bool {
@@ -76,8 +79,8 @@ func (a *LiftAccount) findBalancedVersion() int {
 	return a.Plan().Version
 }
 
-// storeReview stores for 今日待办 whether settling is a task and whether the lift is balanced. It reports whether the
-// settlement has become outdated or stands again since the last review.
+// storeReview stores, for the clerks' task list (今日待办), whether the lift needs a settlement and whether its account is
+// balanced. It reports whether the settlement has become outdated, or valid again, since the last review.
 func (a *LiftAccount) storeReview(tx *gorm.DB) (changed bool, _ error) {
 	err := tx.Exec(`UPDATE ledgers SET needs_settlement = ?, balanced_version = ?
 WHERE purpose_type = 'lift' AND purpose_id = ?`, a.needsSettlement(), a.findBalancedVersion(), a.planID()).Error
@@ -95,7 +98,8 @@ WHERE purpose_type = 'lift' AND purpose_id = ?`, a.needsSettlement(), a.findBala
 	return done.RowsAffected > 0, nil
 }
 
-// notifyOfReview tells the homes with an open balance, whose last message named a sum.
+// notifyOfReview notifies the homes with an open balance that the settlement has become outdated or valid again,
+// because their last message stated an amount.
 func (s *Service) notifyOfReview(tx *gorm.DB, a *LiftAccount) error {
 	text := "电梯的账不用重算了，请看看您家现在的数"
 	if a.isOutdated() {
@@ -113,7 +117,7 @@ func (s *Service) notifyOfReview(tx *gorm.DB, a *LiftAccount) error {
 	return nil
 }
 
-// NotifyOfBalance sends a text to those who owe a settled line and get its refunds.
+// NotifyOfBalance sends a message to the residents who pay the balance of a settlement line or receive its refund.
 func (s *Service) NotifyOfBalance(tx *gorm.DB, a *LiftAccount, line *SettledLine, text string) error {
 	p := a.FindPledge(line.PledgeID)
 	if p == nil {
@@ -129,8 +133,8 @@ func (s *Service) NotifyOfBalance(tx *gorm.DB, a *LiftAccount, line *SettledLine
 	}, s.Now())
 }
 
-// restoreSettlement has the settlement that an annulment outdated stand again, in place of any made since.
-// Top-ups that were accepted since do not pass to the lift that goes on.
+// restoreSettlement reinstates the settlement that an annulment had outdated, replacing any settlement confirmed since.
+// Top-ups accepted since the annulment do not carry over to the resumed lift.
 func (s *Service) restoreSettlement(tx *gorm.DB, planID string, annulment *model.Ending) error {
 	var ids []string
 	err := tx.Raw("SELECT id FROM lift_settlements WHERE plan_id = ? AND lapsed_by = ? ORDER BY number", planID,

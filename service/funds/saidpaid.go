@@ -13,10 +13,10 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// ErrNothingToPay refuses 我交了 for a pledge that asks the resident for no money.
+// ErrNothingToPay means that a resident reported a payment (我交了) for a pledge on which they owe no money.
 var ErrNothingToPay = fault.New(fault.Conflict, "nothing_to_pay", "这笔钱现在不用您交。已经交了的，请告诉社区")
 
-// SayPaid stores or takes back a resident's word that a pledge is paid (我交了). It books nothing.
+// SayPaid stores or clears a resident's report that a pledge is paid (我交了). It books nothing.
 func (s *Service) SayPaid(ctx context.Context, caller model.Caller, of *model.Pledge, isPaid bool) (*Pledged, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*Pledged, error) {
 		if isPaid || of.SaidPaidOn != "" {
@@ -39,10 +39,10 @@ func (s *Service) SayPaid(ctx context.Context, caller model.Caller, of *model.Pl
 			return p, EndSaidPaid(tx, p.ID)
 		case !p.Own.isDebtor || p.MoneyToCome() == 0:
 			return nil, ErrNothingToPay
-		case p.MoneyToAsk() == 0: // the clerk was faster
+		case p.MoneyToAsk() == 0: // A clerk has already entered the receipt.
 			const waiting = "pledge_id = ? AND kind = 'receipt' AND stage = 'entered'"
 			return p, tx.Exec(answerSaidPaid+waiting, today, p.ID).Error
-		case model.IsResting(p.SaidPaidOn, today): // a second tap
+		case model.IsResting(p.SaidPaidOn, today): // The resident has already reported the payment.
 			return p, nil
 		}
 		p.SaidPaidOn = today
@@ -50,7 +50,8 @@ func (s *Service) SayPaid(ctx context.Context, caller model.Caller, of *model.Pl
 	})
 }
 
-// storeSaidPaid leaves updated_at alone, which dates the promise.
+// storeSaidPaid stores the date on which a resident reported a pledge as paid (我交了). It does not change updated_at,
+// which is the date of the promise.
 func storeSaidPaid(tx *gorm.DB, pledgeID string, day quantity.Date) error {
 	err := tx.Exec("UPDATE pledges SET said_paid_on = ? WHERE id = ? AND said_paid_on <> ?", day, pledgeID, day).Error
 	if err != nil {
@@ -61,7 +62,8 @@ func storeSaidPaid(tx *gorm.DB, pledgeID string, day quantity.Date) error {
 
 const answerSaidPaid = "UPDATE vouchers SET said_paid_on = ? WHERE said_paid_on = '' AND "
 
-// EndSaidPaid ends a pledge's 我交了, and those that its receipts would give back.
+// EndSaidPaid clears a resident's report of payment (我交了) from a pledge, and from its receipts, which would otherwise
+// restore it when rejected or reversed.
 func EndSaidPaid(tx *gorm.DB, pledgeID string) error {
 	err := tx.Exec("UPDATE vouchers SET said_paid_on = '' WHERE pledge_id = ? AND said_paid_on <> ''", pledgeID).Error
 	if err != nil {
@@ -70,7 +72,7 @@ func EndSaidPaid(tx *gorm.DB, pledgeID string) error {
 	return storeSaidPaid(tx, pledgeID, "")
 }
 
-// takeSaidPaid moves a pledge's 我交了 to a receipt that is about to be stored.
+// takeSaidPaid moves the resident's report of payment (我交了) from a pledge to a receipt that is about to be stored.
 func takeSaidPaid(tx *gorm.DB, v *model.Voucher) error {
 	if v.Kind != model.Receipt {
 		return nil
@@ -84,8 +86,9 @@ func takeSaidPaid(tx *gorm.DB, v *model.Voucher) error {
 const laterReceipts = `SELECT id FROM vouchers WHERE pledge_id = ? AND kind = 'receipt'
 AND stage IN ('entered', 'booked') AND id > ? ORDER BY id`
 
-// returnSaidPaid follows a voucher that has just been decided. The 我交了 of a rejected or reversed receipt passes to
-// the next receipt that stands, or else back to the pledge. A newer word stays.
+// returnSaidPaid runs after a voucher has been booked or rejected. It moves the resident's report of payment (我交了) from
+// a rejected or reversed receipt to the next valid receipt, or else back to the pledge. A newer report is not
+// overwritten.
 func returnSaidPaid(tx *gorm.DB, decided *model.Voucher) error {
 	fallen := decided
 	if decided.Stage == model.VoucherBooked {
@@ -111,7 +114,8 @@ func returnSaidPaid(tx *gorm.DB, decided *model.Voucher) error {
 		fallen.SaidPaidOn, fallen.PledgeID).Error
 }
 
-// endSellersWords turns 我交了 on a sold home into a task of the sale, so that the buyer is asked as if nothing was said.
+// endSellersWords clears the sellers' reports of payment (我交了) on a sold home's pledges, and adds a task to the sale
+// for staff to check each one. The buyer is then asked to pay as if nothing had been reported.
 func endSellersWords(r *endings.Run, pledges []model.Pledge) error {
 	for i := range pledges {
 		p := &pledges[i]

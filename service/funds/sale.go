@@ -19,7 +19,8 @@ WHERE o.id IN ? AND EXISTS (SELECT 1 FROM pledges p WHERE p.property_id = o.prop
 AND NOT EXISTS (SELECT 1 FROM seller_accounts a WHERE a.property_id = o.property_id AND a.owner_id = o.id
 AND a.resident_id = b.resident_id)`
 
-// RememberSellers lets sellers go on seeing what they paid. It runs while they are still owners and bound.
+// RememberSellers is the consequence of a sale that records the sellers' accounts, so that they can still see their own
+// payments. It runs while they are still owners and bound.
 var RememberSellers = endings.Consequence{
 	Tables: "seller_accounts",
 	Apply: registry.WithDeparture(func(r *endings.Run, d *registry.Departure) error {
@@ -37,8 +38,9 @@ func findPledges(tx *gorm.DB, where string, args ...any) (rows []model.Pledge, _
 	return rows, nil
 }
 
-// PassOnShares says what a sale means for the homes' money, and puts payers in doubt before the street.
-// It runs after the owners have changed.
+// PassOnShares returns the consequence of a sale for the homes' pledges. It describes which amounts pass to the buyers,
+// notifies them of debts, and creates a task for the street where a voucher's payer may be wrong. It runs after the
+// owners have changed.
 func (s *Service) PassOnShares() endings.Consequence {
 	return endings.Consequence{Tables: "pledges vouchers", Apply: registry.WithDeparture(s.passOnShares),
 		Revert: registry.WithDeparture(returnShares)}
@@ -73,7 +75,7 @@ func (s *Service) passOnShares(r *endings.Run, d *registry.Departure) error {
 		"v.on_date > ? AND (v.payer = '' OR v.payer <> pledges.resident_id)", r.HappenedOn)
 }
 
-// NotifyNewOwner tells an owner who has just been bound what they owe with the home.
+// NotifyNewOwner notifies a newly bound owner of the unpaid lift shares that they took over with the home.
 func (s *Service) NotifyNewOwner(tx *gorm.DB, b *model.Binding) error {
 	rows, err := findPledges(tx, "property_id = ? AND +purpose_type = 'lift'", b.PropertyID)
 	if err != nil || len(rows) == 0 {
@@ -86,7 +88,8 @@ func (s *Service) NotifyNewOwner(tx *gorm.DB, b *model.Binding) error {
 	return s.notifyOfDebts(tx, all, b.ResidentID)
 }
 
-// notifyOfDebts tells those who have taken over unpaid lift shares, or only one resident among them.
+// notifyOfDebts notifies the residents who have taken over unpaid lift shares with a home. If only is not empty, just
+// that resident is notified.
 func (s *Service) notifyOfDebts(tx *gorm.DB, all []Pledged, only string) error {
 	homes, err := s.readHouseholds(tx, pledgeRows(all))
 	if err != nil {
@@ -113,13 +116,14 @@ func (s *Service) notifyOfDebts(tx *gorm.DB, all []Pledged, only string) error {
 	return nil
 }
 
-// hasTakenOver reports whether a holder of a pledge got it with the home, from those who promised it.
+// hasTakenOver reports whether a resident who holds a pledge acquired it with the home from the people who made it.
 func (h *household) hasTakenOver(residentID string, p *model.Pledge) bool {
 	promiser := h.promiserOf(p)
 	return p.ResidentID != residentID && promiser != h.holderOf(p) && !promiser.Has(h.AccountOf(residentID).MemberID())
 }
 
-// returnShares ends what sellers agreed with a buyer who never was one.
+// returnShares runs when a sale is reverted. It cancels agreements that the sellers keep their shares, and adds tasks
+// to check the payers of vouchers entered since the sale.
 func returnShares(r *endings.Run, d *registry.Departure) error {
 	kept, err := findPledges(r.Tx, "property_id IN ? AND kept_by <> ''", d.Homes)
 	if err != nil {
@@ -138,7 +142,8 @@ func returnShares(r *endings.Run, d *registry.Departure) error {
 WHERE o.property_id = v.property_id AND INSTR(v.payer, o.id) > 0)`, r.EffectiveAt)
 }
 
-// doubtPayers adds a task for each share that has a standing voucher v under a condition.
+// doubtPayers adds a task to check the payer for each share pledge of the homes that has an entered or booked voucher
+// matching the SQL condition, in which the voucher's alias is v.
 func doubtPayers(r *endings.Run, d *registry.Departure, why, condition string, arg any) error {
 	rows, err := findPledges(r.Tx, `property_id IN ? AND gift = 0 AND EXISTS (SELECT 1 FROM vouchers v
 WHERE v.pledge_id = pledges.id AND v.stage IN ('entered', 'booked') AND v.kind <> 'reversal' AND `+condition+")",

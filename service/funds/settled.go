@@ -16,31 +16,33 @@ import (
 // ErrNothingToSettle refuses to settle a lift that has no bookings and no open bills.
 var ErrNothingToSettle = fault.New(fault.Conflict, "nothing_to_settle", "这个方案没有入账的收支，也没有按协议待付的款项，不需要结算")
 
-// Settlement is a final account with a line for each party.
+// Settlement is the final account of a lift (结算), with a line for each paying home and each outside contributor.
 type Settlement struct {
 	model.LiftSettlement
 	Homes, Givers []SettledLine
-	Shares        quantity.Fen    // all signed shares
-	Because       OutdatedBecause // of the confirmed one
-	IsReshared    bool            // a home has joined since, and is not on its paper
+	Shares        quantity.Fen    // the sum of all signed shares
+	Because       OutdatedBecause // why the confirmed settlement is outdated; empty if it is not
+	IsReshared    bool            // a home has joined the lift since, and is not on the printed settlement
 }
 
-// SettledLine is what a settlement means for one party.
+// SettledLine is the result of a lift's settlement (结算) for one home or outside contributor.
 type SettledLine struct {
 	settle.Party
 	Label, PledgeID string
 	Part            quantity.Fen
 	Agreed          quantity.Fen // the most that the home has signed for or accepted
 	TopUp           *model.TopUp
-	Refusal         *model.TopUp // of the request, while that is open
-	IsPaused        bool         // nothing is asked: it is outdated, the lift is suspended, or the home has to sign again
-	RefundDue       quantity.Fen // only in the confirmed settlement
+	Refusal         *model.TopUp // the home's refusal of the requested top-up, while that request is open
+	// no payment is requested: the settlement is outdated, the lift is suspended, or the home has to sign again
+	IsPaused  bool
+	RefundDue quantity.Fen // only in the confirmed settlement
 }
 
-// Balance is 应补 above 0, and 应退 below.
+// Balance returns the party's settled part less its payments: positive is an amount to pay (应补), negative a refund
+// (应退).
 func (l *SettledLine) Balance() quantity.Fen { return l.Part - l.Paid }
 
-// Requested is the part of the balance that the home has not agreed to.
+// Requested returns the part of the balance that the home has not agreed to pay. It returns 0 while the line is paused.
 func (l *SettledLine) Requested() quantity.Fen {
 	if l.IsPaused {
 		return 0
@@ -48,10 +50,11 @@ func (l *SettledLine) Requested() quantity.Fen {
 	return l.Part - l.committed()
 }
 
-// committed is the home's part as far as it is agreed or paid.
+// committed returns the home's settled part, as far as the home has agreed to it or paid it.
 func (l *SettledLine) committed() quantity.Fen { return min(l.Part, max(l.Agreed, l.Paid)) }
 
-// Owed is the part of the balance that the home is reminded of.
+// Owed returns the part of the balance that the home has agreed to and is reminded to pay. It returns 0 while the line
+// is paused.
 func (l *SettledLine) Owed() quantity.Fen {
 	if l.IsPaused {
 		return 0
@@ -59,7 +62,7 @@ func (l *SettledLine) Owed() quantity.Fen {
 	return max(l.Balance()-l.Requested(), 0)
 }
 
-// ListPapers returns the ids of the papers on which the home has answered.
+// ListPapers returns the ids of the paper forms on which the home accepted or declined a top-up (补交).
 func (l *SettledLine) ListPapers() (ids []string) {
 	for _, t := range []*model.TopUp{l.TopUp, l.Refusal} {
 		if t != nil && t.PaperID != "" {
@@ -85,7 +88,9 @@ func (a *LiftAccount) Settle(unpaid quantity.Fen) (row model.LiftSettlement, err
 	return row, err
 }
 
-// ProposeUnpaid is the agreed cost and compensation less what was spent, until a settlement has said otherwise.
+// ProposeUnpaid returns the suggested amount of unpaid bills for a new settlement: the agreed cost and compensation
+// less the amount spent. Once a settlement exists or the lift has ended, it returns the confirmed settlement's
+// remaining unpaid bills, if any.
 func (a *LiftAccount) ProposeUnpaid() quantity.Fen {
 	if a.state.HasEnded() || a.Confirmed != nil && a.Confirmed.LiftEnd == "" {
 		return a.unpaidBills()
@@ -98,7 +103,8 @@ func (a *LiftAccount) ProposeUnpaid() quantity.Fen {
 	return max(unpaid, 0)
 }
 
-// Describe lists a settlement's parties with what they had paid on its day.
+// Describe builds a Settlement from a stored row, with a line for each party and the amounts paid when the settlement
+// was computed.
 func (a *LiftAccount) Describe(row model.LiftSettlement) *Settlement {
 	out := &Settlement{LiftSettlement: row}
 	for i, then := range row.Basis.Parties {
@@ -148,8 +154,8 @@ func (a *LiftAccount) readSettlement(tx *gorm.DB) error {
 	return a.applySettlement(row, accepted)
 }
 
-// applySettlement applies the confirmed settlement to today's payments. It ceases to apply once all homes have
-// signed for another total.
+// applySettlement applies the confirmed settlement to the account's current payments. The settlement no longer applies
+// once all homes have signed for a different total.
 func (a *LiftAccount) applySettlement(row model.LiftSettlement, answers []model.TopUp) (err error) {
 	isReshared := a.agreed != nil && a.agreed.Version != row.PlanVersion
 	if isReshared {
@@ -185,7 +191,8 @@ func (a *LiftAccount) applySettlement(row model.LiftSettlement, answers []model.
 	return nil
 }
 
-// applyToGiver sets a giver's claim. What it has given since waits for the next settlement.
+// applyToGiver sets an outside contributor's refund claim from its settlement line. Money that it has paid since is
+// left to the next settlement.
 func (a *LiftAccount) applyToGiver(line *SettledLine) {
 	p := a.findParty(line.ID)
 	if p == nil {
@@ -196,11 +203,11 @@ func (a *LiftAccount) applyToGiver(line *SettledLine) {
 	p.claim, p.capped = -line.Balance(), hasClaim || p.Recalled
 	wasRefunded := line.Refunded > 0 && (a.Confirmed.Result.Burden == 0 || a.Confirmed.Number > 1)
 	isShare := p.pledge.PropertyID != "" && !p.pledge.IsGift()
-	if a.Confirmed.LiftEnd != a.End() { // the giver has promised all of it again
+	if a.Confirmed.LiftEnd != a.End() { // The lift's state has changed, so the giver's whole pledge applies again.
 		return
 	}
 	if st := &p.pledge.Standing; (hasClaim || wasRefunded) && !isShare && !st.Ended {
-		st.Status, st.Pledged = StatusReceived, line.Part // its refund creates no debt
+		st.Status, st.Pledged = StatusReceived, line.Part // The giver's refund creates no debt.
 		lowerParts(p.pledge.Parts, line.Part)
 	}
 }
@@ -212,8 +219,8 @@ func lowerParts(parts []model.PledgePart, total quantity.Fen) {
 	}
 }
 
-// replaceShares puts today's shares into a stored account, and reports whether their total is the same,
-// as it is when a home has joined.
+// replaceShares puts the current shares into the stored basis of a settlement, and reports whether their total is
+// unchanged, as it is when a home has joined later.
 func (a *LiftAccount) replaceShares(basis *settle.Account) bool {
 	var parties []settle.Party
 	difference := quantity.Fen(0)
@@ -235,14 +242,15 @@ func (a *LiftAccount) replaceShares(basis *settle.Account) bool {
 	return difference == 0
 }
 
-// updateLine adds today's payments and the home's answers to its line, and sets its claim.
+// updateLine updates a home's settlement line with its current payments and its answers to top-up requests, and sets
+// its refund claim.
 func (a *LiftAccount) updateLine(line *SettledLine, answers []model.TopUp) {
 	p := a.findParty(line.ID)
 	if p == nil || p.pledge == nil {
 		return
 	}
 	line.Paid = p.Paid
-	line.Agreed = a.findAgreed(line.Party) // it depends on what is paid
+	line.Agreed = a.findAgreed(line.Party) // Agreed depends on the amount paid.
 	p.claim = p.Paid - line.Part
 	p.capped = true
 	for i, t := range answers {
@@ -277,14 +285,16 @@ func (a *LiftAccount) applyToHome(line *SettledLine) {
 	}
 }
 
-// applyLine has a pledge promise the home's part, as far as that is agreed or paid.
+// applyLine attaches a settlement line to the pledge, and sets the pledged amount to the home's settled part, as far as
+// the home has agreed to it or paid it.
 func (p *Pledged) applyLine(line *SettledLine) {
 	st := &p.Standing
 	st.Settled, st.signedParts = line, p.Parts
 	if !st.Ended {
 		p.setAmount(line.committed(), line.Paid)
 	}
-	for _, source := range model.SourceOrder { // so that money can come and go by each
+	// Add an empty part for each source in use, so that receipts and refunds can be entered for it.
+	for _, source := range model.SourceOrder {
 		isUsed := st.BySource[source] > 0 || amountFrom(st.signedParts, source) > 0 || p.RoomFor(source) > 0
 		if isUsed && amountFrom(p.Parts, source) == 0 {
 			p.Parts = append(p.Parts, model.PledgePart{PledgeID: p.ID, Source: source})
@@ -292,7 +302,8 @@ func (p *Pledged) applyLine(line *SettledLine) {
 	}
 }
 
-// setAmount has a standing pledge promise a sum, of which its home has paid some.
+// setAmount sets the amount of a valid pledge to fen in memory, divides it among the sources, and updates the status
+// from the amount paid.
 func (p *Pledged) setAmount(fen, paid quantity.Fen) {
 	st := &p.Standing
 	st.Pledged = fen
@@ -306,8 +317,8 @@ func (p *Pledged) setAmount(fen, paid quantity.Fen) {
 	}
 }
 
-// RoomFor is how much may still come in from a source. A settlement's balance is paid in cash,
-// or from what is open of the sources that the home had pledged.
+// RoomFor returns the amount that may still be received on the pledge from a source. A settlement's balance is paid in
+// cash, or from the unpaid rest of the sources that the home had pledged.
 func (p *Pledged) RoomFor(source model.Source) quantity.Fen {
 	switch st := &p.Standing; {
 	case st.lateBalance() > 0 && source == model.Cash:
@@ -339,7 +350,7 @@ func (s *Service) checkBalancePayment(tx *gorm.DB, p *Pledged, v *model.Voucher)
 	return s.checkLawful(tx, v)
 }
 
-// unpaidBills is what the confirmed settlement, outdated or not, still expects to be paid out.
+// unpaidBills returns the amount of bills that the confirmed settlement, even if outdated, still expects to be paid.
 func (a *LiftAccount) unpaidBills() quantity.Fen {
 	if a.Confirmed == nil {
 		return 0
@@ -350,7 +361,8 @@ func (a *LiftAccount) unpaidBills() quantity.Fen {
 const mayBeAdjusted = "SELECT EXISTS (SELECT 1 " + confirmedSettlement + `) OR EXISTS (SELECT 1 FROM pledges
 WHERE purpose_type = 'lift' AND purpose_id = ? AND stage = 'withdrawn' AND plan_version > 1)`
 
-// readAdjustedAccount returns nil unless a settlement or a lost joiner changes what a lift's stored pledges promise.
+// readAdjustedAccount returns a lift's account if a settlement, or a later joiner who dropped out, changes the amounts
+// of its stored pledges. Otherwise it returns nil.
 func (s *Service) readAdjustedAccount(tx *gorm.DB, of model.Purpose) (*LiftAccount, error) {
 	if of.Type != model.ForLift {
 		return nil, nil
@@ -369,7 +381,8 @@ func (s *Service) readAdjustedAccount(tx *gorm.DB, of model.Purpose) (*LiftAccou
 	return a, nil
 }
 
-// SettledBurden implements lifts.Pledges.
+// SettledBurden implements lifts.Pledges. It returns the total that the homes pay under the settlement in effect, or
+// nil if there is none.
 func (s *Service) SettledBurden(tx *gorm.DB, planID string) (*quantity.Fen, error) {
 	a, err := s.readAdjustedAccount(tx, liftOf(planID))
 	if a == nil || a.Current() == nil {
@@ -378,7 +391,8 @@ func (s *Service) SettledBurden(tx *gorm.DB, planID string) (*quantity.Fen, erro
 	return &a.Confirmed.Result.Burden, nil
 }
 
-// sumPromised adds up the pledges that stand, by source, and counts them.
+// sumPromised returns the pledged and paid sums of the account's valid pledges by source, and the number of those
+// pledges.
 func (a *LiftAccount) sumPromised() (sums map[model.Source]Promised, pledges int) {
 	sums = map[model.Source]Promised{}
 	for i := range a.pledges {

@@ -14,11 +14,11 @@ import (
 	"gongdi/service/lifts"
 )
 
-// Status is where a pledge stands. It follows from what was said, from the
-// owners' vote and the plan, and from the ledger; nothing has to be set.
+// Status is the status of a pledge. It is not stored, but computed from the pledge, the owners' vote, the lift plan and
+// the ledger.
 type Status string
 
-// The statuses.
+// The values of Status.
 const (
 	StatusPledged      Status = "pledged"       // 认缴
 	StatusConfirmed    Status = "confirmed"     // 确认
@@ -29,48 +29,49 @@ const (
 	StatusLapsed       Status = "lapsed"        // 自动失效
 )
 
-// Lapse is what makes a pledge lapse by itself.
+// Lapse is the reason why a pledge has lapsed automatically (自动失效).
 type Lapse string
 
-// The causes.
+// The values of Lapse.
 const (
 	LapseMotion    Lapse = "motion_not_passed" // the owners' vote failed
-	LapseChanged   Lapse = "plan_changed"      // there is a later version
+	LapseChanged   Lapse = "plan_changed"      // the lift plan has a later version
 	LapseWithdrawn Lapse = "plan_withdrawn"
-	LapseShare     Lapse = "share_above_max" // the own share is above what was said
-	LapseHomes     Lapse = "too_few_homes"   // fewer homes pay than was asked for
+	LapseShare     Lapse = "share_above_max" // the home's share exceeds the maximum stated in the pledge
+	LapseHomes     Lapse = "too_few_homes"   // fewer homes pay than the minimum stated in the pledge
 	LapseVariant   Lapse = "other_variant_in_force"
-	LapseOwnerLeft Lapse = "owner_left" // its author sold the home or died before it signed
+	LapseOwnerLeft Lapse = "owner_left" // the pledge's author sold the home or died before the home signed
 )
 
-// PledgeState is where a pledge stands, with what has come in and gone back.
+// PledgeState is the computed status of a pledge, with the amounts received and refunded.
 type PledgeState struct {
 	Status    Status
 	Pledged   quantity.Fen
-	Received  quantity.Fen // came in
+	Received  quantity.Fen // the amount received, before refunds
 	Refunded  quantity.Fen
-	BySource  map[model.Source]quantity.Fen // came in, less what went back
-	RefundDue quantity.Fen                  // of one that is withdrawn or has lapsed, or above what is pledged
+	BySource  map[model.Source]quantity.Fen // the amounts received, less refunds
+	RefundDue quantity.Fen                  // the refund due on a withdrawn or lapsed pledge, or for an overpayment
 	LapsesIf  []Lapse
-	Because   Lapse // of one that has lapsed
-	Ended     bool  // withdrawn, lapsed or superseded: no money may come in for it any more
+	Because   Lapse // the reason, if the pledge has lapsed
+	Ended     bool  // withdrawn, lapsed or superseded: no more money may be received
 	NotAsked  NotAsked
 
-	Refund       LiftRefund
-	Settlement   *Settlement  // the confirmed one, if this pledge takes a home's balance; even after it has ended
-	Settled      *SettledLine // the home's line, while that is in effect
-	OutdatedLine *SettledLine // the home's line, while that is outdated
+	Refund LiftRefund
+	// the lift's confirmed settlement, if a home's balance is paid on this pledge; set even after the pledge has ended
+	Settlement   *Settlement
+	Settled      *SettledLine // the home's settlement line, while the settlement is in effect
+	OutdatedLine *SettledLine // the home's settlement line, while the settlement is outdated
 	signedParts  []model.PledgePart
 }
 
 // Line returns the home's line in the confirmed settlement, outdated or not; nil for none.
 func (s PledgeState) Line() *SettledLine { return cmp.Or(s.Settled, s.OutdatedLine) }
 
-// isOver reports whether nothing is promised by a pledge now. One that was refunded
-// and has not ended is promised again when money comes in for it again.
+// isOver reports whether the pledge currently promises nothing, because it has ended or was fully refunded. A refunded
+// pledge that has not ended becomes valid again when new money is received for it.
 func (s PledgeState) isOver() bool { return s.Ended || s.Status == StatusRefunded }
 
-// StillToCome is how much money may still come in.
+// StillToCome returns the amount that may still be received on the pledge.
 func (s PledgeState) StillToCome() quantity.Fen {
 	if s.Settled != nil {
 		return max(s.Settled.Balance(), 0)
@@ -81,16 +82,16 @@ func (s PledgeState) StillToCome() quantity.Fen {
 	return max(s.Pledged-s.Received+s.Refunded, 0)
 }
 
-// planState is what a lift's pledges hang on; nil of an estate's works.
+// planState is the state of the lift plan on which pledges depend. A nil pointer stands for an estate's works.
 type planState struct{ *lifts.State }
 
-// owesShare reports whether a home has signed that it pays its share. What a home
-// without a share gives is its own.
+// owesShare reports whether a home has signed the agreement to pay its lift share. A contribution by a home without a
+// share is voluntary.
 func (s *planState) owesShare(propertyID string) bool {
 	return s != nil && s.Owes(propertyID)
 }
 
-// refuseEnded refuses what is for a lift that has ended.
+// refuseEnded returns an error if the lift has ended. It returns nil for an estate's works.
 func (s *planState) refuseEnded() error {
 	if s == nil {
 		return nil
@@ -154,8 +155,8 @@ func lapsesIf(p *model.Pledge) []Lapse {
 	return out
 }
 
-// lapseOf says why a pledge has lapsed; empty for one that has not. StoreLapses stores the
-// answer before the plan can change it.
+// lapseOf returns the reason why a pledge has lapsed, or "" if it has not. StoreLapses stores the result before a
+// change of the plan can alter it.
 func lapseOf(p *model.Pledge, state *planState) Lapse {
 	switch {
 	case state == nil:
@@ -164,7 +165,8 @@ func lapseOf(p *model.Pledge, state *planState) Lapse {
 		return Lapse(p.Lapse)
 	case state.End() == model.LiftEndWithdrawn:
 		return LapseWithdrawn
-	case p.PropertyID != "" && p.PlanVersion != state.Plan.As.Version: // others have no share that changes
+	// Other contributors have no share that a new version could change.
+	case p.PropertyID != "" && p.PlanVersion != state.Plan.As.Version:
 		return LapseChanged
 	case state.End().IsByVote():
 		return LapseMotion
@@ -178,21 +180,21 @@ func lapseOf(p *model.Pledge, state *planState) Lapse {
 	return ""
 }
 
-// atOnce is how many ids go into one query: engines bound how many it takes.
+// atOnce is the maximum number of ids in one query, because database engines limit the number of parameters.
 const atOnce = 500
 
-// sums is what the ledger has of one pledge.
+// sums holds the ledger totals of one pledge: received, refunded, and net by source.
 type sums struct {
 	in, back quantity.Fen
 	net      map[model.Source]quantity.Fen
 	// superseded: refunded in full, and another pledge of the home counts instead.
 	superseded bool
 
-	arriving, arrivingInKind quantity.Fen // receipts that await their check
+	arriving, arrivingInKind quantity.Fen // receipts that await their second check: all, and those for labour or goods
 }
 
-// standingOf says where a pledge stands. What a home has signed binds it whatever
-// came in and went back; otherwise whoever was given everything back owes nothing.
+// standingOf computes the state of a pledge. A share that a home has signed stays binding regardless of receipts and
+// refunds; on any other pledge, nothing is owed after a full refund.
 func standingOf(p *model.Pledge, parts []model.PledgePart, state *planState, got sums) PledgeState {
 	st := PledgeState{Received: got.in, Refunded: got.back, BySource: got.net, LapsesIf: lapsesIf(p)}
 	for _, part := range parts {
@@ -290,12 +292,13 @@ func (s *Service) readPledgeState(tx *gorm.DB, p *model.Pledge) (*Pledged, *plan
 	return &out[0], state, nil
 }
 
-// ReadStandings returns pledges with their standings, in the same order.
+// ReadStandings returns the given pledges with their parts and computed states, in the same order.
 func (s *Service) ReadStandings(tx *gorm.DB, rows []model.Pledge) ([]Pledged, error) {
 	return s.standAll(tx, rows, map[string]*planState{})
 }
 
-// standAll says where pledges stand, asking each variant once.
+// standAll returns the pledges with their computed states, taking collections, settlements and rival lift plans into
+// account. states caches the state of each lift plan, so that it is read only once.
 func (s *Service) standAll(tx *gorm.DB, rows []model.Pledge, states map[string]*planState) ([]Pledged, error) {
 	all, err := s.standEach(tx, rows, states)
 	if err != nil {
@@ -310,7 +313,8 @@ func (s *Service) standAll(tx *gorm.DB, rows []model.Pledge, states map[string]*
 	return all, askForLatestPledge(tx, all)
 }
 
-// standEach says where each pledge stands by itself, whatever else is in its ledger.
+// standEach returns the pledges with the state that each has on its own, without regard to the other entries in its
+// ledger.
 func (s *Service) standEach(tx *gorm.DB, rows []model.Pledge, states map[string]*planState) ([]Pledged, error) {
 	ids := make([]string, 0, len(rows))
 	for _, r := range rows {
@@ -348,7 +352,7 @@ func (s *Service) standEach(tx *gorm.DB, rows []model.Pledge, states map[string]
 	return out, nil
 }
 
-// ReadStanding is a pledge with where it stands.
+// ReadStanding returns a pledge with its parts, its computed state and the names of its holders.
 func (s *Service) ReadStanding(ctx context.Context, p *model.Pledge) (*Pledged, error) {
 	out, _, err := s.listPledges(ctx, pledgesOfOne, []any{p.ID}, 0, 1)
 	if err != nil {
@@ -359,12 +363,12 @@ func (s *Service) ReadStanding(ctx context.Context, p *model.Pledge) (*Pledged, 
 
 const pledgesTo = "FROM pledges p WHERE p.purpose_type = ? AND p.purpose_id = ?"
 
-// PledgesTo lists what is pledged to a purpose, in the order in which it came.
+// PledgesTo returns one page of the pledges to a lift or estate, oldest first, and their total number.
 func (s *Service) PledgesTo(ctx context.Context, of model.Purpose, offset, limit int) ([]Pledged, int64, error) {
 	return s.listPledges(ctx, pledgesTo, []any{of.Type, of.ID}, offset, limit)
 }
 
-// PledgesOfHome lists what is pledged for a home, in the order in which it came.
+// PledgesOfHome returns one page of a home's pledges, oldest first, and their total number.
 func (s *Service) PledgesOfHome(ctx context.Context, propertyID string, offset, limit int) ([]Pledged, int64, error) {
 	return s.listPledges(ctx, "FROM pledges p WHERE p.property_id = ?", []any{propertyID}, offset, limit)
 }
@@ -384,7 +388,7 @@ func (s *Service) listPledges(ctx context.Context, from string, args []any, offs
 	return out, total, s.nameHolders(db, out)
 }
 
-// Words are printed on every pledge, by its purpose.
+// Words holds the Chinese explanatory text that is printed on every pledge, by type of purpose.
 var Words = map[model.PurposeType]string{
 	model.ForLift:   "认缴是意向，签署本版协议后生效；表决未通过、方案变更或条件未满足即自动失效。",
 	model.ForEstate: "认缴是意向，到账以前可以撤回。",

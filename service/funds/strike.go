@@ -12,7 +12,8 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// StrikePledge withdraws a pledge that was not its home's. What was paid on it stays booked.
+// StrikePledge withdraws a pledge that was ruled invalid (作废) because the home did not make it. Payments on the pledge
+// stay booked.
 func (s *Service) StrikePledge(r *endings.Run, pledgeID string) error {
 	row, err := readPledge(r.Tx, pledgeByID, pledgeID)
 	if err != nil {
@@ -52,7 +53,7 @@ func (s *Service) StrikePledge(r *endings.Run, pledgeID string) error {
 	return r.AddTask(row.Label+"作废的认缴已有款项到账，请核实交款人后退还", linkToLedger(row))
 }
 
-// StrikeTopUp revokes an accepted top-up, with its copies in later settlements.
+// StrikeTopUp revokes a home's acceptance of a top-up (补交), and its copies in later settlements.
 func (s *Service) StrikeTopUp(r *endings.Run, a *model.Act) error {
 	const revoke = `UPDATE top_ups SET revoked_at = ? WHERE revoked_at IS NULL AND pledge_id = ? AND paper_id = ?
 AND resident_id = ? AND accepted_on = ?`
@@ -66,7 +67,8 @@ AND resident_id = ? AND accepted_on = ?`
 	return nil
 }
 
-// OutdateSettlement implements lifts.Pledges. It marks replaced settlements too, because one may stand again.
+// OutdateSettlement implements lifts.Pledges. It marks a lift's settlements as outdated, including replaced ones,
+// because a replaced settlement may be reinstated.
 func (s *Service) OutdateSettlement(r *endings.Run, planID string) error {
 	if err := s.LockLedger(r.Tx, liftOf(planID)); err != nil {
 		return err
@@ -82,7 +84,8 @@ func (s *Service) OutdateSettlement(r *endings.Run, planID string) error {
 	return s.reviewLedger(r.Tx, liftOf(planID))
 }
 
-// dropDoubted leaves out the pledges that rest on an open doubt.
+// dropDoubted returns the pledges without those that depend on an act, such as a signature, that is still being
+// verified (待核实).
 func (s *Service) dropDoubted(tx *gorm.DB, pledges []Pledged) ([]Pledged, error) {
 	var acts []*model.Act
 	for estateID := range store.GroupBy(pledges, func(p *Pledged) string { return p.EstateID }) {

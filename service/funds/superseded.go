@@ -7,9 +7,9 @@ import (
 	"gorm.io/gorm"
 )
 
-// hasSuccessor is the condition that the home of lift pledge p has another pledge on the same
-// version that counts in its place: one that was not refunded in full, or a later one. A
-// refunded pledge with a successor is over, although the home's signature still binds it to pay.
+// hasSuccessor is the SQL condition that the home of lift pledge p has another pledge on the same plan version that
+// counts in its place: either a later pledge, or one that was not fully refunded. A refunded pledge with a successor
+// has ended, although the home's signature still binds the home to pay.
 const hasSuccessor = `(p.purpose_type = 'lift' AND p.property_id <> '' AND EXISTS (SELECT 1 FROM pledges o
 WHERE o.purpose_type = p.purpose_type AND o.purpose_id = p.purpose_id AND o.property_id = p.property_id
 AND o.plan_version = p.plan_version AND o.id <> p.id AND o.stage <> 'withdrawn'

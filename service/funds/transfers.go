@@ -11,8 +11,9 @@ import (
 	"gongdi/model/quantity"
 )
 
-// prepareLiftBooking validates a lift's voucher again before it is booked, and moves money to its source if
-// it needs that: for a refund that is due, and for the reversal of a receipt whose money was transferred.
+// prepareLiftBooking validates a lift's voucher again before it is booked, and transfers money from other sources to
+// the voucher's source if necessary. This applies to a refund that is due, and to the reversal of a receipt whose money
+// was transferred away.
 func (s *Service) prepareLiftBooking(tx *gorm.DB, v *model.Voucher, checkedBy string) error {
 	if v.PurposeType != model.ForLift || v.PledgeID == "" || v.Kind == model.Receipt {
 		return nil
@@ -72,8 +73,8 @@ func (s *Service) BookSettlementTransfers(tx *gorm.DB, before *LiftAccount,
 	})
 }
 
-// transferFor books transfers until each source holds what is needed of it, first from money that no refund needs.
-// They take place, reference and both names from paper.
+// transferFor books transfers between the sources of a lift's account until each source holds its amount in needed. It
+// first uses money that no refund needs. The transfers copy the purpose, the reference and both staff ids from paper.
 func (s *Service) transferFor(tx *gorm.DB, a *LiftAccount, needed fenBySource, paper *model.Voucher) error {
 	due := a.sumRefundsDue()
 	maps.Copy(due, needed)
@@ -94,7 +95,8 @@ func (s *Service) transferFor(tx *gorm.DB, a *LiftAccount, needed fenBySource, p
 	return nil
 }
 
-// bookTransfer has one source take over spending that another has advanced (归垫).
+// bookTransfer books a transfer of fen between two sources: the source from takes over spending that the source to has
+// advanced (归垫).
 func (s *Service) bookTransfer(tx *gorm.DB, paper *model.Voucher, from, to model.Source, fen quantity.Fen) error {
 	now, sides := s.Now(), reverseSides(sidesOf(model.Expense, fen))
 	for _, source := range []model.Source{to, from} {
@@ -116,8 +118,8 @@ func (s *Service) bookTransfer(tx *gorm.DB, paper *model.Voucher, from, to model
 	return nil
 }
 
-// transferOutlays books the transfers for a refund that takes a collection's money from other sources, or takes
-// them back for its reversal.
+// transferOutlays books the transfers for a refund that takes a collection's money from other sources. For the reversal
+// of such a refund, it books the opposite transfers.
 func (s *Service) transferOutlays(tx *gorm.DB, v *model.Voucher, checkedBy string) error {
 	if v.PurposeType != model.ForEstate || v.PledgeID == "" || v.Kind == model.Receipt {
 		return nil

@@ -13,10 +13,11 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// A clerk can pass an owner whom the list lacks. The listed owners may then have sold long ago, so the list alone does
-// not say whose money comes in.
+// A clerk can approve the binding of an owner who is not on the owners' list (业主名册). The listed owners may then have
+// sold long ago, so the list alone does not say who made a payment.
 
-// readCorrected reads the vouchers whose payer the office has named, where that matters.
+// readCorrected loads the ids of the vouchers whose payer staff have corrected. It does so only for a home that has had
+// an owner who was missing from the owners' list.
 func (h *household) readCorrected(tx *gorm.DB) error {
 	for _, a := range h.Accounts {
 		if a.DecidedAt == nil || len(h.UnlistedAt(*a.DecidedAt)) == 0 {
@@ -32,7 +33,8 @@ func (h *household) readCorrected(tx *gorm.DB) error {
 	return nil
 }
 
-// unlistedAuthor returns the author of a pledge if she is bound and the list lacked her at an instant; else "".
+// unlistedAuthor returns the author of a pledge if the author is a bound owner who was missing from the owners' list at
+// the given time. Otherwise it returns "".
 func (h *household) unlistedAuthor(p *model.Pledge, at time.Time) model.Payer {
 	for _, a := range h.UnlistedAt(at) {
 		if a.Active && a.ResidentID == p.ResidentID {
@@ -42,7 +44,7 @@ func (h *household) unlistedAuthor(p *model.Pledge, at time.Time) model.Payer {
 	return ""
 }
 
-// unlistedPayers returns the owners whom the list lacked and who may have paid a voucher.
+// unlistedPayers returns the accounts of owners who were missing from the owners' list and may have paid the voucher.
 func (h *household) unlistedPayers(p *model.Pledge, v *model.Voucher) []*registry.Account {
 	if p.KeptBy != "" || h.isPersonal(p) || slices.Contains(h.corrected, v.ID) {
 		return nil
@@ -50,8 +52,8 @@ func (h *household) unlistedPayers(p *model.Pledge, v *model.Voucher) []*registr
 	return h.UnlistedAt(v.EnteredAt)
 }
 
-// payerOf is who paid a voucher or got it back. An owner whom the list lacked is the payer if the pledge is hers, or
-// once the list says that she has replaced those whom it named.
+// payerOf returns the people who paid a receipt or received a refund. An owner who was missing from the owners' list is
+// the payer if that owner made the pledge, or once the list shows that this owner has replaced the recorded ones.
 func (h *household) payerOf(p *model.Pledge, v *model.Voucher) model.Payer {
 	recorded := h.recordedPayerOf(p, v)
 	if a := h.AccountOf(string(recorded)); a != nil && !h.isPersonal(p) {
@@ -72,7 +74,8 @@ func (h *household) payerOf(p *model.Pledge, v *model.Voucher) model.Payer {
 	return recorded
 }
 
-// listedAs returns an account's person under the id that the list has given her since.
+// listedAs returns the person behind a resident's account as a Payer, using the id that the owners' list has assigned
+// since, if any.
 func (h *household) listedAs(a *registry.Account) model.Payer {
 	if a.Active {
 		return model.NewPayer(a.MemberID())
@@ -80,8 +83,8 @@ func (h *household) listedAs(a *registry.Account) model.Payer {
 	return model.NewPayer(a.ResidentID)
 }
 
-// isPayerInDoubt reports whether money that stands under the listed owners may be that of an owner whom the list still
-// lacks. Its certificate then names the home and no person.
+// isPayerInDoubt reports whether a contribution recorded under the listed owners may belong to an owner who is still
+// missing from the owners' list. Its certificate then names the home and no person.
 func (h *household) isPayerInDoubt(c *contribution) bool {
 	p := &c.pledge.Pledge
 	isStillUnlisted := func(a *registry.Account) bool { return a.Active && a.OwnerID == "" }
@@ -96,7 +99,8 @@ func (h *household) isPayerInDoubt(c *contribution) bool {
 	})
 }
 
-// KeepUnlistedPayers stores the payers that follow from bindings, before a sale resets those bindings.
+// KeepUnlistedPayers returns the consequence of a sale that stores the voucher payers derived from bindings, before the
+// sale resets those bindings.
 func (s *Service) KeepUnlistedPayers() endings.Consequence {
 	return endings.Consequence{Tables: "vouchers", Apply: registry.WithDeparture(s.storeUnlistedPayers)}
 }

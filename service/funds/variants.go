@@ -9,15 +9,16 @@ import (
 	"gongdi/model"
 )
 
-// NotAsked says why a home is not asked to pay a pledge that stands. Its money can still be booked.
+// NotAsked is the reason why a home is not asked to pay a valid pledge. Payments on the pledge can still be booked.
 type NotAsked string
 
-// The causes.
+// The values of NotAsked.
 const (
-	NotAskedOtherVariant NotAsked = "other_variant"   // the home has chosen another variant of its stairwell since
-	NotAskedJoining      NotAsked = "joining_pending" // it joins by a version that is not fully signed yet
-	NotAskedPaused       NotAsked = "paused"          // its collection is paused
-	NotAskedChallenged   NotAsked = "vote_challenged" // its lift is suspended
+	NotAskedOtherVariant NotAsked = "other_variant" // the home has since chosen another lift plan of its stairwell
+	// the home joins the lift through a plan version that is not fully signed yet
+	NotAskedJoining    NotAsked = "joining_pending"
+	NotAskedPaused     NotAsked = "paused"          // the pledge's collection is paused
+	NotAskedChallenged NotAsked = "vote_challenged" // the lift is suspended because its vote is challenged
 )
 
 func (s *planState) findNotAsked(p *model.Pledge) NotAsked {
@@ -37,7 +38,8 @@ JOIN lift_plans l ON l.id = o.purpose_id AND l.version = o.plan_version AND l.st
 WHERE o.property_id = p.property_id AND o.purpose_id <> p.purpose_id AND o.gift = 0 AND o.stage <> 'withdrawn'
 AND o.lapse = '' AND o.due_on <> '' AND (o.created_at > p.created_at OR o.created_at = p.created_at AND o.id > p.id))`
 
-// askForLatestPledge asks a home that has signed no variant only for the latest of its pledges that are due.
+// askForLatestPledge marks an unsigned lift pledge as NotAskedOtherVariant if the home has a later pledge with a due
+// date on another lift plan. The home is then asked to pay only its latest pledge.
 func askForLatestPledge(tx *gorm.DB, all []Pledged) error {
 	var unsigned []string
 	for i := range all {

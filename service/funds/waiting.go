@@ -13,13 +13,13 @@ import (
 	"gongdi/service/support/identity"
 )
 
-// WaitingVoucher is a voucher with all that its second reader compares with the paper.
+// WaitingVoucher is a voucher with the details that the second person compares with the paper original.
 type WaitingVoucher struct {
 	model.Voucher
 	PurposeLabel string
 	Contributor  model.Contributor
-	Label        string   // of the household's home
-	Name         string   // of another contributor
+	Label        string   // the label of the contributing home
+	Name         string   // the name of a contributor that is not a household
 	FileIDs      []string `gorm:"-"`
 }
 
@@ -28,19 +28,21 @@ const (
 CASE WHEN l.id IS NULL THEN CONCAT(e.name, '改造') ELSE CONCAT(l.unit_label, '加装电梯') END AS purpose_label`
 	waitingFrom = `FROM vouchers v JOIN estates e ON e.id = v.estate_id LEFT JOIN pledges p ON p.id = v.pledge_id
 LEFT JOIN lift_plans l ON l.id = v.purpose_id WHERE v.area_code BETWEEN ?`
-	// What its own clerk has rejected was a slip of the pen, and is left out.
+	// waitsOrDecidedSince selects unchecked vouchers, and receipts and refunds checked since a given time. A voucher
+	// rejected by the clerk who entered it was a typing mistake, and is left out.
 	waitsOrDecidedSince = ` AND (v.stage = 'entered' OR v.checked_at >= ? AND v.checked_by <> v.entered_by
 AND v.kind IN ('receipt', 'refund'))`
 )
 
-// WaitingFilter narrows the vouchers that wait for their check; empty members take all.
+// WaitingFilter selects among the vouchers that await their second check. An empty field matches all vouchers.
 type WaitingFilter struct {
 	PurposeID    string `query:"purpose_id" maxLength:"64" doc:"only those of one variant or estate"`
 	CollectionID string `query:"collection_id" maxLength:"64" doc:"only those of the homes of one collection"`
 	WithToday    bool   `query:"with_today" doc:"then also the receipts and refunds that were checked today; the newest first"`
 }
 
-// Waiting lists the vouchers that wait for their check, the oldest first.
+// Waiting returns one page of the vouchers in the caller's area that await their second check, oldest first, and their
+// total number. See WaitingFilter.WithToday for the alternative order.
 func (s *Service) Waiting(ctx context.Context, caller model.Caller, f WaitingFilter,
 	offset, limit int) ([]WaitingVoucher, int64, error) {
 	db := s.DB.Read(ctx)
@@ -87,7 +89,8 @@ func (s *Service) Waiting(ctx context.Context, caller model.Caller, f WaitingFil
 	return rows, total, nil
 }
 
-// NewMayCheck returns a function that reports whether the caller may be the second person for an account's entries.
+// NewMayCheck returns a function that reports whether the caller may do the second check (复核) of entries made by a
+// given staff account. The function caches its results.
 func (s *Service) NewMayCheck(ctx context.Context, caller model.Caller) func(enteredBy string) (bool, error) {
 	known := map[string]bool{}
 	return func(enteredBy string) (bool, error) {

@@ -17,7 +17,7 @@ import (
 	"gongdi/service/schemes"
 )
 
-// ExpenseWarning is what both clerks should know before a voucher is booked. It refuses nothing.
+// ExpenseWarning is a warning shown to the clerks who enter and check a voucher. It does not block the booking.
 type ExpenseWarning struct {
 	Code    string       `json:"code" enum:"takes_from_refunds,lift_ended,vote_challenged,possible_duplicate,above_open,paid_without_works"`
 	Message string       `json:"message"`
@@ -26,7 +26,8 @@ type ExpenseWarning struct {
 
 var errDryRun = errors.New("roll back the dry run")
 
-// PreviewExpense is Spend with its warnings, and stores nothing.
+// PreviewExpense does a dry run of Spend: it validates an expense and returns the voucher with its warnings, but stores
+// nothing.
 func (s *Service) PreviewExpense(ctx context.Context, caller model.Caller, p *Purpose,
 	e Entry) (v *model.Voucher, warnings []ExpenseWarning, _ error) {
 	err := store.Tx(ctx, s.DB, func(tx *gorm.DB) (err error) {
@@ -69,10 +70,11 @@ func (s *Service) listWarnings(tx *gorm.DB, v *model.Voucher) ([]ExpenseWarning,
 	return append(a.warnOfDecision(v.Amount, others), ofWorks...), err
 }
 
-// warnOfDecision warns of an expense that takes from refunds, or that the owners' decision no longer covers. The
-// other expenses wait for their check too.
+// warnOfDecision returns warnings for a lift expense that uses money owed as refunds, or that the owners' decision no
+// longer covers. others is the sum of the other expenses that await their second check.
 func (a *LiftAccount) warnOfDecision(amount, others quantity.Fen) []ExpenseWarning {
-	others = max(min(others, a.SumHeld()-amount), 0) // no more can be booked beside it
+	// The account could not book more than this in addition to the expense.
+	others = max(min(others, a.SumHeld()-amount), 0)
 	taken := a.sumRefundableAfter(others) - a.sumRefundableAfter(others+amount)
 	if a.IsSuspended() {
 		return append(warnOfRefunds("", taken), warnOfChallenge("加装电梯的"))
@@ -87,8 +89,8 @@ func (a *LiftAccount) warnOfDecision(amount, others quantity.Fen) []ExpenseWarni
 	return warnOfRefunds(ended, taken)
 }
 
-// warnOfWorks warns if the expenses that wait for their check bring spending to half of the cost or more, while
-// nothing shows any works. A lift that has ended has its own warning.
+// warnOfWorks returns a warning if the unchecked expenses (waiting) bring a lift's spending to half of its cost or
+// more, while no construction work is recorded. A lift that has ended gets a different warning.
 func (a *LiftAccount) warnOfWorks(tx *gorm.DB, waiting quantity.Fen) ([]ExpenseWarning, error) {
 	money := lift.Money{Spent: sumFen(a.spent), UnpaidBills: a.unpaidBills()}
 	if a.Confirmed != nil {
@@ -132,7 +134,8 @@ func warnOfRefunds(preface string, taken quantity.Fen) []ExpenseWarning {
 		Message: fmt.Sprintf("%s这笔支出会占用应退给出资人的 %s 元，请核实确应支付。", preface, taken)}}
 }
 
-// sumRefundableAfter returns how much of today's claims the account can still pay after further spending.
+// sumRefundableAfter returns how much of the current refund claims the account could still pay after the given
+// additional spending.
 func (a *LiftAccount) sumRefundableAfter(spending quantity.Fen) quantity.Fen {
 	var claims quantity.Fen
 	for i := range a.pledges {

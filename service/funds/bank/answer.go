@@ -14,13 +14,14 @@ import (
 	"gongdi/service/funds"
 )
 
-// What is refused of an answer about twins.
+// Errors for a clerk's answer about possible duplicate payments.
 var (
 	ErrNoTwin     = fault.New(fault.Conflict, "not_a_twin", "这两笔对不上，或者其中一笔已经处理，请刷新后查看")
 	ErrTwinBooked = fault.New(fault.Conflict, "twin_booked", "这一笔已经入账；确属重复的，请冲销，或者退回尚未入账的那一笔")
 )
 
-// Answer says whether a receipt, or else a row of a bank's list, is the same payment as some receipts.
+// Answer is a clerk's decision on whether a receipt, or a row of a bank statement, is the same payment as certain other
+// receipts.
 type Answer struct {
 	ReceiptID string   `json:"receipt_id,omitempty" maxLength:"64"`
 	ListID    string   `json:"bank_list_id,omitempty" maxLength:"64" doc:"with row, instead of receipt_id"`
@@ -30,7 +31,8 @@ type Answer struct {
 	IsSame    bool     `json:"same" doc:"true rejects the receipt, or lets the twins stand for the row; false also takes that back for a row"`
 }
 
-// AnswerTwins stores an answer, so that nobody is asked again. It books nothing.
+// AnswerTwins stores a clerk's decision on possible duplicate payments, so that nobody is asked about them again. A
+// receipt declared a duplicate is rejected. Nothing is booked.
 func (s *Service) AnswerTwins(ctx context.Context, caller model.Caller, in Answer) error {
 	if (in.ReceiptID == "") == (in.ListID == "") {
 		return fault.InvalidField("body.receipt_id", "请指明一张凭证，或者银行流水的一行，二者取一")
@@ -63,8 +65,9 @@ func (s *Service) AnswerTwins(ctx context.Context, caller model.Caller, in Answe
 	})
 }
 
-// answerForReceipt rejects a receipt that is the same as its twin. It returns the ids that the answer holds for, so
-// that the twin then stands for the receipt's bank row.
+// answerForReceipt validates a clerk's answer about the receipt v, and rejects v if it is declared a duplicate. It
+// returns the ids of the receipt and bank transactions to store the answer for, so that the remaining receipt then
+// covers v's bank statement row.
 func (s *Service) answerForReceipt(tx *gorm.DB, caller model.Caller, in Answer, v model.Voucher) ([]string, error) {
 	all, err := s.readSimilar(tx, caller.AreaCode, []model.Voucher{v})
 	if err != nil {
@@ -84,7 +87,7 @@ func (s *Service) answerForReceipt(tx *gorm.DB, caller model.Caller, in Answer, 
 		return []string{v.ID}, nil
 	case all[at].Stage == model.VoucherBooked:
 		return nil, ErrTwinBooked
-	case areParts: // they cannot stand for the other transfers of this receipt, which are open again
+	case areParts: // The parts cannot cover the receipt's other bank transfers, which become open again.
 		return []string{v.ID}, s.RejectIn(tx, caller, &v)
 	}
 	return all[at].listRecordIDs(), s.RejectIn(tx, caller, &v)
@@ -117,7 +120,8 @@ func (s *Service) answerForRow(ctx context.Context, caller model.Caller, in Answ
 	})
 }
 
-// claimMovement checks that some receipts can stand for a locked movement.
+// claimMovement validates that the given receipts can be the same payment as a locked bank transaction, and records the
+// first of them on the transaction.
 func (s *Service) claimMovement(tx *gorm.DB, caller model.Caller, m *model.BankMovement, twinIDs []string) error {
 	rows := []Row{{Movement: *m}}
 	if err := addReceipts(tx, rows); err != nil {

@@ -7,7 +7,7 @@ import (
 	"gongdi/model/quantity"
 )
 
-// balance is what the account held after the row, where the list says so.
+// balance returns the account's balance after the row, and whether the bank statement gives one.
 func (e *bankEntry) balance() (quantity.Fen, bool) {
 	at := e.record.Column(balanceColumn)
 	if e.record.At(at).IsNothing() || e.fault != nil && e.fault.Code == "row_overflows" {
@@ -34,7 +34,7 @@ func (t *bankTable) balanceSteps(entries []*bankEntry) map[*bankEntry]quantity.F
 		case given:
 			before[account] = balance
 		case follows && e.written != 0 && !e.failed && (e.flow == flowIn || e.flow == flowOut):
-			before[account] = last + e.change() // a list may give the balance once a day
+			before[account] = last + e.change() // A statement may give the balance only once a day.
 		default:
 			delete(before, account)
 		}
@@ -42,7 +42,7 @@ func (t *bankTable) balanceSteps(entries []*bankEntry) map[*bankEntry]quantity.F
 	return steps
 }
 
-// change is what a row adds to the balance.
+// change returns the signed amount that the row adds to the account's balance.
 func (e *bankEntry) change() quantity.Fen {
 	if e.flow == flowOut {
 		return -e.amount
@@ -50,8 +50,8 @@ func (e *bankEntry) change() quantity.Fen {
 	return e.written
 }
 
-// inOrderOfTime returns a table's entries from the earliest on: many lists begin with the latest.
-// Within one day the balances tell.
+// inOrderOfTime returns a table's entries in chronological order, because many statements start with the latest row. If
+// the dates do not show the order, it is derived from the balances.
 func (t *bankTable) inOrderOfTime(entries []*bankEntry) []*bankEntry {
 	backward := slices.Clone(entries)
 	slices.Reverse(backward)
@@ -76,13 +76,14 @@ func (t *bankTable) inOrderOfTime(entries []*bankEntry) []*bankEntry {
 	return entries
 }
 
-// checkBalances compares each row with the change of the balance. Where a list holds receipts only,
-// a balance that grew by less is a warning: payments out are missing between its rows.
+// checkBalances compares each row's amount with the change in the balance, and excludes rows that differ. If the
+// statement lists only incoming payments, a smaller increase is just a warning, because outgoing payments are missing
+// between its rows.
 func (t *bankTable) checkBalances(entries []*bankEntry) {
 	for e, step := range t.balanceSteps(entries) {
 		fee, err := t.amountAt(e.record, e.record.Column(feeColumn))
 		if e.fault != nil || step == e.change() || err == nil && step == e.change()-max(fee, -fee) ||
-			e.flow == flowOut && e.written < 0 && step == e.amount { // a debit that was taken back
+			e.flow == flowOut && e.written < 0 && step == e.amount { // a reversed debit
 			continue
 		}
 		at := e.record.Column(balanceColumn)

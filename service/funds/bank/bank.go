@@ -1,12 +1,12 @@
-// Package bank reads banks' statement lists (银行流水), proposes the pledge that each row pays, and enters the rows
-// that a clerk has matched as receipts. It also finds payments that may be recorded twice.
-// Begin with ReadBank, EnterBank and ListTwins.
+// Package bank reads bank statements (银行流水), proposes the pledge that each row pays, and enters the rows that a clerk
+// has matched as receipts. It also finds payments that may be recorded twice.
+// Start with ReadBank, EnterBank and ListTwins.
 package bank
 
 import "gongdi/service/funds"
 
-// Service imports bank lists.
+// Service imports bank statements (银行流水).
 type Service struct{ *funds.Service }
 
-// atOnce is the most ids in one query.
+// atOnce is the maximum number of ids in one query.
 const atOnce = 500

@@ -17,14 +17,14 @@ import (
 	"gongdi/service/funds/dues"
 )
 
-// What is refused of rows of a bank's list.
+// Errors for entering the rows of a bank statement as receipts.
 var (
 	ErrNothingEntered = fault.New(fault.Conflict, "nothing_entered", "没有一行可以登记，原因见各行")
 	ErrOutgoing       = fault.New(fault.Conflict, "row_outgoing", "这一行是支出，不能登记为到账")
 	ErrPartsDiffer    = fault.New(fault.Conflict, "parts_differ", "各户金额之和不等于这一笔尚未登记的金额")
 )
 
-// Choice is a row that a clerk has matched to a pledge, or divided among several.
+// Choice is a bank statement row that a clerk has matched to a pledge, or divided among several pledges.
 type Choice struct {
 	Sheet string // needed only where two sheets have the row
 	Row   int
@@ -33,21 +33,21 @@ type Choice struct {
 	AboveShare bool // the clerk confirms the excess of parts that round up a lift share
 }
 
-// Part is what one pledge gets of a row.
+// Part is the portion of a bank statement row that is assigned to one pledge.
 type Part struct {
-	Field    string // where the request has it, for errors
+	Field    string // the part's path in the request body, for error messages
 	PledgeID string
-	Amount   quantity.Fen // 0 for all that is open of the row
-	Source   model.Source // empty for the pledge's only one, or the one that is filled
+	Amount   quantity.Fen // 0 means the row's whole open amount
+	Source   model.Source // if empty, the pledge's only source or the source that the amount fills is used
 }
 
-// Entered is what came of the rows.
+// Entered is the result of entering bank statement rows: the receipts created and the rows rejected.
 type Entered struct {
 	Entered []Outcome `json:"entered" doc:"receipts that wait for their check, one for each part"`
 	Refused []Outcome `json:"refused"`
 }
 
-// Outcome is what came of one row.
+// Outcome is the result of entering one bank statement row: a receipt, or an error code and message.
 type Outcome struct {
 	Sheet   string `json:"sheet"`
 	Row     int    `json:"row"`
@@ -56,7 +56,7 @@ type Outcome struct {
 	Message string `json:"message,omitempty"`
 }
 
-// outcomeDetails is what came of rows as a problem answer carries it.
+// outcomeDetails converts row outcomes to the form in which an error response carries them.
 func outcomeDetails(of []Outcome) []map[string]any {
 	out := make([]map[string]any, 0, len(of))
 	for _, o := range of {
@@ -66,16 +66,16 @@ func outcomeDetails(of []Outcome) []map[string]any {
 	return out
 }
 
-// choiceWithRow is a choice with what it is about.
+// choiceWithRow is a clerk's Choice with the bank transaction and the pledges that it refers to.
 type choiceWithRow struct {
 	Choice
 	movementID string
-	pledges    []*model.Pledge // of its parts
+	pledges    []*model.Pledge // the pledge of each part, in order
 }
 
-// EnterBank enters rows of a list as receipts for pledges; another person
-// checks them as any receipt. A movement that stands as a receipt, from this
-// list, another or by hand, is refused in its row; the others are entered.
+// EnterBank enters rows of a bank statement as receipts for pledges; a second person checks them like any other
+// receipt. A row whose transaction already has a receipt, from any statement or entered by hand, is rejected, and the
+// other rows are still entered. It returns ErrNothingEntered if every row is rejected.
 func (s *Service) EnterBank(ctx context.Context, caller model.Caller, list *model.BankList,
 	choices []Choice) (*Entered, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*Entered, error) {
@@ -100,7 +100,7 @@ func (s *Service) EnterBank(ctx context.Context, caller model.Caller, list *mode
 	})
 }
 
-// resolveChoices finds the rows and the pledges that were named.
+// resolveChoices looks up the bank statement rows and the pledges that the choices refer to.
 func resolveChoices(tx *gorm.DB, caller model.Caller, list *model.BankList, choices []Choice) ([]choiceWithRow,
 	error) {
 	var rows []model.BankRow
@@ -182,8 +182,8 @@ func pledgesBy(tx *gorm.DB, caller model.Caller, choices []Choice) (map[string]*
 	return out, nil
 }
 
-// holdBank holds what is booked in one order, so that two clerks wait for one
-// another: the movements, then the ledgers.
+// holdBank locks the rows' bank transactions and then their ledgers, and returns the transactions by id. The fixed
+// order makes two clerks wait for each other instead of deadlocking.
 func (s *Service) holdBank(tx *gorm.DB, rows []choiceWithRow) (map[string]*model.BankMovement, error) {
 	ids := make([]string, 0, len(rows))
 	var ledgers []model.Purpose
@@ -218,8 +218,8 @@ func (s *Service) lockLedgers(tx *gorm.DB, ledgers []model.Purpose) error {
 	return nil
 }
 
-// enterRow enters one row, or notes why it is refused; only what is no refusal
-// ends the others.
+// enterRow enters one bank statement row and adds the receipts, or the reason for rejecting the row, to out. It returns
+// only unexpected errors, which abort the other rows too.
 func (s *Service) enterRow(ctx context.Context, tx *gorm.DB, caller model.Caller, c *choiceWithRow,
 	m *model.BankMovement,
 	out *Entered) error {
@@ -248,7 +248,7 @@ func (s *Service) enterRow(ctx context.Context, tx *gorm.DB, caller model.Caller
 	return nil
 }
 
-// enterMovement enters what is open of a movement, and returns the ids of the receipts.
+// enterMovement enters the open amount of a bank transaction as receipts, and returns their ids.
 func (s *Service) enterMovement(ctx context.Context, tx *gorm.DB, caller model.Caller, c *choiceWithRow,
 	m *model.BankMovement) ([]string, error) {
 	if m.Direction != model.MoneyIn {
@@ -275,7 +275,8 @@ func (s *Service) enterMovement(ctx context.Context, tx *gorm.DB, caller model.C
 	return []string{id}, err
 }
 
-// enterParts enters all parts of a row or none, since the list goes on after a refused row.
+// enterParts enters the parts of a divided row and returns the receipts' ids. It enters all parts or none, because the
+// import continues after a rejected row.
 func (s *Service) enterParts(ctx context.Context, tx *gorm.DB, caller model.Caller, c *choiceWithRow,
 	row *Row) (ids []string, _ error) {
 	if err := tx.Exec("SAVEPOINT parts").Error; err != nil {
@@ -322,7 +323,8 @@ func (s *Service) enterPart(ctx context.Context, tx *gorm.DB, caller model.Calle
 	return v.ID, tx.Create(&model.BankReceipt{VoucherID: v.ID, MovementID: m.ID}).Error
 }
 
-// noteReceipt writes the movement's own row, which makes two clerks conflict on different Galera nodes too.
+// noteReceipt stores a receipt's id in the bank transaction's own database row. This write makes two clerks conflict
+// even on different Galera nodes.
 func noteReceipt(tx *gorm.DB, m *model.BankMovement, voucherID string) error {
 	if err := tx.Exec("UPDATE bank_movements SET voucher_id = ? WHERE id = ?", voucherID, m.ID).Error; err != nil {
 		return fmt.Errorf("note the receipt of bank movement %s: %w", m.ID, err)
@@ -330,7 +332,8 @@ func noteReceipt(tx *gorm.DB, m *model.BankMovement, voucherID string) error {
 	return nil
 }
 
-// newReference returns the bank's reference, with a number if the pledge has a part of the row already.
+// newReference returns the voucher number for a receipt from this row: the bank's reference, with a counter appended if
+// the pledge already has a receipt from the row.
 func (r *Row) newReference(pledgeID string) string {
 	ofBank := cmp.Or(r.Movement.Reference, "银行流水-"+r.Movement.Slot[:16])
 	reference := ofBank
@@ -341,7 +344,8 @@ func (r *Row) newReference(pledgeID string) string {
 	return reference
 }
 
-// sourceFor is the source of a pledge that a payment fills when the clerk names none.
+// sourceFor returns the source of a pledge to which a bank payment is assigned: the one that the clerk named, or else
+// one inferred from the amount and the payer.
 func (s *Service) sourceFor(tx *gorm.DB, paid Part, m *model.BankMovement,
 	pledge *model.Pledge, mayRoundUp bool) (model.Source, error) {
 	if paid.Source != "" || pledge.CollectionID != "" {

@@ -8,7 +8,7 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// amountAt reads the money in a cell; an empty one, or one that says nothing, is 0.
+// amountAt parses the amount of money in a cell. An empty or placeholder cell is 0.
 func (t *bankTable) amountAt(r *bankRow, column int) (quantity.Fen, error) {
 	if column < 0 || column >= len(r.Cells) || r.Cells[column].IsNothing() {
 		return 0, nil
@@ -21,8 +21,8 @@ func (t *bankTable) amountAt(r *bankRow, column int) (quantity.Fen, error) {
 	return quantity.Fen(fen), err
 }
 
-// referenceOf reads the bank's own number; it is not whole where a sheet has
-// taken it for a number or a date and lost its last digits.
+// referenceOf returns the bank's reference number (流水号) in a cell. whole is false if the spreadsheet stored it as a
+// number or date and lost its last digits.
 func referenceOf(c workbook.Cell) (reference string, whole bool) {
 	if rule.IsBlank(c.Text) {
 		return "", true
@@ -34,12 +34,13 @@ func referenceOf(c workbook.Cell) (reference string, whole bool) {
 	return strings.TrimLeft(rule.Compact(typed), "'`"), true
 }
 
-// isPlaceholder reports whether a reference is what banks print where there is none: zeros, or nines.
+// isPlaceholder reports whether a reference is a placeholder that banks print instead of a real number: all zeros or
+// all nines.
 func isPlaceholder(reference string) bool {
 	return strings.Trim(reference, "0-_./") == "" || len(reference) >= 8 && strings.Trim(reference, "9") == ""
 }
 
-// joinTexts returns what some columns of a row say, one after the other.
+// joinTexts returns the text of the given columns of a row, joined with spaces.
 func joinTexts(r *bankRow, columns ...int) string {
 	var words []string
 	for _, i := range columns {

@@ -9,16 +9,16 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// door is what a text says of one home, with the key of its room. Any part may be missing.
+// door is a home's address (building, stairwell and room key) as parsed from a text. Any part may be missing.
 type door struct {
 	rule.Home
-	withUnit rule.Home // the reading of 1-301 or 2栋1-3 in which the 1 is a stairwell
+	withUnit rule.Home // the alternative reading of 1-301 or 2栋1-3, in which the 1 is a stairwell
 }
 
-// unreadable stands for a building whose numbers make no sense. It fits no home.
+// unreadable is the placeholder for a building whose numbers cannot be parsed. It matches no home.
 const unreadable = "?"
 
-// fits reports whether nothing that was written contradicts a home.
+// fits reports whether no part of the parsed address contradicts the home h.
 func (d door) fits(h rule.Home) bool {
 	said := d.Home
 	if d.withUnit.Building != "" && h.Unit != "" {
@@ -30,12 +30,14 @@ func (d door) fits(h rule.Home) bool {
 		(said.Unit == "" || h.Unit == "" || said.Unit == h.Unit) && (zone == "" || homeZone == "" || zone == homeZone)
 }
 
-// mayMean is fits with the second reading of 1-301.
+// mayMean reports whether the parsed address fits the home h, also trying the reading in which the 1 of 1-301 is a
+// stairwell.
 func (d door) mayMean(h rule.Home) bool {
 	return d.fits(h) || d.withUnit.Unit != "" && d.withUnit == rule.Home{Unit: h.Unit, Room: h.Room}
 }
 
-// spellsOut reports whether a door that fits a home names its building, and nothing that the home lacks.
+// spellsOut reports whether a parsed address that fits the home h names its building, and names no zone or stairwell
+// that the home lacks.
 func (d door) spellsOut(h rule.Home) bool {
 	zone, building := rule.CutZone(d.Building)
 	homeZone, _ := rule.CutZone(h.Building)
@@ -48,7 +50,7 @@ const (
 )
 
 var (
-	// Sums, dates, counts and street numbers name no door.
+	// otherNumbers matches amounts, dates, counts and street numbers, which are not door numbers.
 	otherNumbers = regexp.MustCompile(`(?:\b[0-9]{1,2},[0-9]{3}|[0-9]+)\.[0-9]{2}(?:$|[^0-9.])|` +
 		`20[0-9]{2}[-/.][0-9]{1,2}[-/.][0-9]{1,2}\b|[路街巷道月][0-9]+号(?:院|$)|(?:[0-9]+|[` + rule.Numerals + `]+)[元块万年月日]|` +
 		`(?:尾号|金额|¥):?[0-9]+|第[0-9一二三四五][期笔次]`)
@@ -58,16 +60,16 @@ var (
 	doorNumber = regexp.MustCompile(`^(?:[A-Z]?[0-9]{1,4}|[A-Z])$`)
 	roomNumber = regexp.MustCompile(`^(?:(?:` + roomKinds + `).+|[A-Z]?[0-9]{3,4}(?:[A-Z甲乙丙丁]|附[0-9]+)?|` +
 		`[0-9]{1,2}F[0-9]+)$`)
-	// likelyRoom is a floor and a door on it, unlike 800 and 2026.
+	// likelyRoom matches a number that reads as a floor plus a door on that floor, unlike 800 and 2026.
 	likelyRoom    = regexp.MustCompile(`^[1-4]?[0-9](?:0[1-9]|1[0-9])$`)
 	joinsNumbers  = regexp.MustCompile(`^[\p{P}\p{S} 第的之和与及跟]*$`)
 	namedBuilding = regexp.MustCompile(`(\p{Han}{1,2}[楼栋幢座])-?$`)
 )
 
-// foldNote returns a note in one spelling of width, case and hyphens.
+// foldNote normalises the character width, case and hyphens of a transfer's remark (附言).
 func foldNote(words string) string { return rule.FoldDoor(rule.StandardText(words)) }
 
-// readLabel reads a home's label as a note is read, so that the two compare.
+// readLabel parses a home's label in the same way as a transfer's remark, so that the two can be compared.
 func readLabel(label string) rule.Home {
 	if doors := readDoors(foldNote(label)); len(doors) == 1 {
 		return doors[0].Home
@@ -75,13 +77,14 @@ func readLabel(label string) rule.Home {
 	return rule.Home{}
 }
 
-// token is a whole number or letter, with the word that says what it counts.
+// token is a complete number or letter of an address, with the word that follows it, such as 栋 or 单元.
 type token struct {
 	value, word   string
-	before, after string // the text since the last token, and all that follows
+	before, after string // the text since the previous token, and all text after this one
 }
 
-// doorReader finds where the doors of a sentence begin and end. It collects numbers until a room comes.
+// doorReader is the parser state that splits a sentence into home addresses. It collects numbers until it reaches a
+// room number.
 type doorReader struct {
 	doors                       []door
 	zone, building, unit, floor string
@@ -89,7 +92,8 @@ type doorReader struct {
 	afterRoom                   bool
 }
 
-// readDoors returns the doors that a folded text names. Numbers are read whole, never by their end.
+// readDoors returns the home addresses named in a text normalised by foldNote. A number is always read in full, never
+// matched by its last digits.
 func readDoors(text string) []door {
 	text = otherNumbers.ReplaceAllString(text, "另")
 	var r doorReader
@@ -97,7 +101,7 @@ func readDoors(text string) []door {
 	for _, at := range doorToken.FindAllStringSubmatchIndex(text, -1) {
 		written := text[at[2]:at[3]]
 		t := token{value: rule.Room(written), word: text[at[3]:at[1]], before: text[end:at[0]], after: text[at[1]:]}
-		isWord := written[0] > 'Z' && t.word == "" && !roomNumber.MatchString(t.value) // as the 三 of 张三
+		isWord := written[0] > 'Z' && t.word == "" && !roomNumber.MatchString(t.value) // such as the 三 in the name 张三
 		if isWord && !strings.HasPrefix(t.after, "-") && !r.endsInSide(t) {
 			continue
 		}
@@ -142,7 +146,7 @@ func (t token) isBuilding() bool {
 
 func (r *doorReader) hasBegun() bool { return r.building+r.unit+r.floor != "" || len(r.bare) > 0 }
 
-// endsInSide reports whether a token is the 西 of 3楼西 or 1单元西户, and not that of 1栋西门.
+// endsInSide reports whether a token is a side that ends an address, such as the 西 in 3楼西 or 1单元西户, but not in 1栋西门.
 func (r *doorReader) endsInSide(t token) bool {
 	isDoor := r.floor != "" || strings.Trim(t.value, sides) != ""
 	continues := r.hasBegun() && joinsNumbers.MatchString(t.before)
@@ -197,7 +201,7 @@ func (r *doorReader) readNumber(t token, followsRoom bool) {
 	}
 }
 
-// addRoom completes a door.
+// addRoom completes the current address with a room number, and starts the next address.
 func (r *doorReader) addRoom(room string) {
 	if r.floor != "" {
 		room = r.floor + "楼" + room
@@ -219,7 +223,8 @@ func (r *doorReader) addRoom(room string) {
 	*r = doorReader{doors: append(r.doors, d), afterRoom: true}
 }
 
-// endNumbers takes the last bare number for the room where building and stairwell are known, as in 1栋2单元3-1.
+// endNumbers ends a run of bare numbers. If the building and stairwell are known, it takes the last number as the room,
+// as in 1栋2单元3-1.
 func (r *doorReader) endNumbers() {
 	count := len(r.bare)
 	if count > 2 || count > 1 && r.building != "" || count > 0 && r.unit != "" {
@@ -230,7 +235,8 @@ func (r *doorReader) endNumbers() {
 	r.bare = nil
 }
 
-// endDoor keeps a building or stairwell that no room follows, since it still rules other homes out.
+// endDoor ends the current address. It keeps a building or stairwell without a room, because that still rules out other
+// homes.
 func (r *doorReader) endDoor() {
 	r.endNumbers()
 	if r.building != "" || r.unit != "" {

@@ -10,9 +10,9 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// settleFlows finds the direction of the rows whose amount stands in a column for both, without a
-// mark beside it: by its sign, the balance, the account's own name, a title, or the headings.
-// It reports whether the list says nothing at all, so that its rows were taken for receipts.
+// settleFlows determines the direction (in or out) of rows whose amount is in a column for both directions and has no
+// direction mark. It uses the sign, the balance, the account holder's name, a title or the headings. It reports whether
+// the statement gave no hint, so that rows were assumed to be incoming.
 func (t *bankTable) settleFlows(entries []*bankEntry) (assumed bool) {
 	open := slices.DeleteFunc(slices.Clone(entries), func(e *bankEntry) bool { return e.flow != noFlow || e.written == 0 })
 	steps := t.balanceSteps(entries)
@@ -53,12 +53,13 @@ func (t *bankTable) settleFlows(entries []*bankEntry) (assumed bool) {
 	return assumed
 }
 
-// hasTwinAmounts reports whether two columns of amounts have one heading and nothing tells them apart.
+// hasTwinAmounts reports whether the table has two amount columns with the same heading and no direction.
 func (t *bankTable) hasTwinAmounts() bool {
 	return len(t.plain) > 1 && t.head().HeadingAt(t.plain[0]) == t.head().HeadingAt(t.plain[1])
 }
 
-// flowByNames is the direction of a row that names both sides, one of them the account's holder.
+// flowByNames returns the direction of a row that names both payer and payee, one of whom is the account holder.
+// Otherwise it returns noFlow.
 func (e *bankEntry) flowByNames() flow {
 	switch holder := e.table.holder; {
 	case holder == "" || len(e.record.Columns[payeeColumn]) == 0:
@@ -76,7 +77,7 @@ func (e *bankEntry) flowByBalance(steps map[*bankEntry]quantity.Fen) flow {
 	if balance, given := e.balance(); !known && given && balance >= 0 && balance < e.amount {
 		return flowOut
 	} else if !known && given {
-		step = balance // right if the account began empty
+		step = balance // This is correct if the account started with a zero balance.
 	}
 	switch step {
 	case e.amount:
@@ -88,7 +89,8 @@ func (e *bankEntry) flowByBalance(steps map[*bankEntry]quantity.Fen) flow {
 	}
 }
 
-// markReversals finds the rows that take a credit back: a credit with a minus, or a debit that is called so.
+// markReversals marks the rows that reverse an incoming payment (冲正): a negative credit, or a debit whose text calls it
+// a reversal. It excludes positive credits with such a text.
 func markReversals(entries []*bankEntry) {
 	for _, e := range entries {
 		called := reversalWords.MatchString(e.otherTexts())
@@ -99,8 +101,8 @@ func markReversals(entries []*bankEntry) {
 	}
 }
 
-// holdReversed leaves out each reversal with the credit that it takes back. Entries come in the
-// order of time, also over several tables.
+// holdReversed excludes each reversal row together with the credit that it reverses. entries must be in chronological
+// order, even across several tables.
 func holdReversed(entries []*bankEntry) {
 	for i, e := range entries {
 		if !e.reversal || e.failed && !e.undone {
@@ -121,7 +123,8 @@ func holdReversed(entries []*bankEntry) {
 	}
 }
 
-// creditsTakenBack returns the credit that the reversal at a position takes back, or all that it may be.
+// creditsTakenBack returns the credit that the reversal at the given position cancels, or all possible credits if that
+// is unclear.
 func (e *bankEntry) creditsTakenBack(entries []*bankEntry, position int) []*bankEntry {
 	var earlier []*bankEntry // the nearest first
 	for _, c := range slices.Backward(entries[:position]) {
@@ -154,7 +157,7 @@ func (e *bankEntry) creditsTakenBack(entries []*bankEntry, position int) []*bank
 	})
 }
 
-// warnOfReturns warns at a credit whose payer was paid the same amount afterwards.
+// warnOfReturns adds a warning to each credit whose payer was later paid the same amount.
 func warnOfReturns(entries []*bankEntry) {
 	type payment struct {
 		payer  string

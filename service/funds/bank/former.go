@@ -10,7 +10,7 @@ import (
 	"gongdi/service/support/access"
 )
 
-// WhyFormerHome says that a row names what a pledge's home was called before it was renumbered.
+// WhyFormerHome means that a bank statement row names the label that the pledge's home had before it was renumbered.
 const WhyFormerHome Reason = "former_home"
 
 const formerHomeLabels = `SELECT f.place_id, f.label FROM estates e JOIN former_labels f ON f.estate_id = e.id
@@ -36,7 +36,8 @@ func (o *openPledges) addFormerDoors(db *gorm.DB, area string) error {
 	return nil
 }
 
-// findByFormerDoor returns the pledges of homes that had a label and no longer answer to it.
+// findByFormerDoor returns the pledges of homes whose former label matches the address d, while their current label
+// does not.
 func (o *openPledges) findByFormerDoor(d door) (found []*openPledge) {
 	for _, former := range o.byFormerDoor[d.Room] {
 		for _, p := range o.byProperty[former.propertyID] {

@@ -7,7 +7,7 @@ import (
 	"gongdi/internal/workbook"
 )
 
-// bankColumn is what a column of a bank's list holds.
+// bankColumn identifies the meaning of a column in a bank statement.
 type bankColumn int
 
 const (
@@ -21,9 +21,9 @@ const (
 	referenceColumn
 	partyColumn   // the other party, perhaps with its account number
 	nameColumn    // 户名: the payer, or the account's own name
-	payeeColumn   // who was paid, beside a column for who paid
-	accountColumn // the account's own number
-	goodsColumn   // what a wallet calls the payer's note
+	payeeColumn   // the payee, in a statement that also has a payer column
+	accountColumn // the number of the statement's own account
+	goodsColumn   // the payer's remark, as payment apps label it (商品)
 	balanceColumn
 	feeColumn
 	stateColumn
@@ -31,8 +31,8 @@ const (
 	unitColumn
 )
 
-// bankLists are known by the names under which banks write the columns, the
-// better ones first; several columns of words are read together.
+// bankLists describes the column headings by which bank statements are recognised, with the preferred headings first.
+// Several remark columns are read together.
 var bankLists = workbook.List[bankColumn]{
 	Needed:  [][]bankColumn{{dayColumn}, {inColumn, amountColumn}},
 	Guess:   guessBankColumn,
@@ -66,7 +66,8 @@ var bankLists = workbook.List[bankColumn]{
 	},
 }
 
-// bankForms are headings that banks put together from the same few words; the first that fits decides.
+// bankForms lists patterns for the column headings that banks compose from the same few words. The first matching
+// pattern decides the column.
 var bankForms = []struct {
 	column bankColumn
 	form   *regexp.Regexp
@@ -88,7 +89,8 @@ var (
 	notDirection   = regexp.MustCompile(`额|名|号|摘要|说明|项目|明细|日期|时间|备注|用途|不计`)
 )
 
-// guessBankColumn reads a heading by its form. 收(付)方名称 keeps what stands in its brackets.
+// guessBankColumn identifies a column by matching its heading against patterns. The heading is also tried with its
+// bracketed text kept, as in 收(付)方名称.
 func guessBankColumn(heading string) (bankColumn, bool) {
 	name, _ := workbook.Heading(heading)
 	whole := strings.NewReplacer("(", "", ")", "").Replace(heading)

@@ -6,10 +6,10 @@ import (
 	"gongdi/model/quantity"
 )
 
-// maxInstalments is the most transfers of a home whose sums are compared with one receipt.
+// maxInstalments is the maximum number of a home's bank transfers whose sums are compared with one receipt.
 const maxInstalments = 10
 
-// addsUp reports whether the amount at an index, alone or with some of the others, makes a sum.
+// addsUp reports whether amounts[at], alone or together with some of the other amounts, equals sum.
 func addsUp(amounts []quantity.Fen, at int, sum quantity.Fen) bool {
 	reached := []quantity.Fen{amounts[at]}
 	for i, amount := range amounts[:min(len(amounts), maxInstalments)] {
@@ -30,13 +30,15 @@ func (r *Row) canBePartOf(p *payment, listings []listing) bool {
 	return r.isNear(p) && !p.isTransfer() && r.OpenAmount() <= p.restFor(listings)
 }
 
-// canBePartOf reports the same of a receipt that was entered from a bank's row.
+// canBePartOf reports whether p, a receipt from a bank statement row, can be one of several transfers that a clerk has
+// typed as the single receipt whole.
 func (p *payment) canBePartOf(whole *payment) bool {
 	return p.Amount < whole.Amount && p.isOfHome(whole) && p.isTransfer() && !whole.isTransfer() &&
 		p.isNearReceipt(whole)
 }
 
-// listInstalments returns the receipts that can be parts of a typed one, and their amounts.
+// listInstalments returns the bank transfer receipts that may be instalments of the hand-typed receipt p, and their
+// amounts.
 func (p *payment) listInstalments(all []*payment) (parts []*payment, amounts []quantity.Fen) {
 	for _, other := range all {
 		if other.canBePartOf(p) {
@@ -47,7 +49,8 @@ func (p *payment) listInstalments(all []*payment) (parts []*payment, amounts []q
 	return parts, amounts
 }
 
-// isPartOf reports whether a receipt, with other transfers of its home, adds up to a typed one.
+// isPartOf reports whether the receipt p, together with other transfers of its home, adds up to the hand-typed receipt
+// whole.
 func (p *payment) isPartOf(whole *payment, all []*payment) bool {
 	if !p.canBePartOf(whole) {
 		return false
@@ -56,8 +59,8 @@ func (p *payment) isPartOf(whole *payment, all []*payment) bool {
 	return addsUp(amounts, slices.Index(parts, p), whole.restFor(p.listings))
 }
 
-// pickRows returns those of some open rows that add up to a typed receipt, with each other or with the transfers that
-// were entered from earlier lists.
+// pickRows returns the open statement rows that add up to the hand-typed receipt p, either with each other or with
+// transfers entered from earlier statements.
 func (p *payment) pickRows(rows []*Row, listings map[string][]listing, all []*payment) (picked []*Row) {
 	if len(rows) == 0 {
 		return nil

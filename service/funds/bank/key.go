@@ -18,15 +18,16 @@ import (
 type namedMovement struct {
 	model.BankMovement
 	row       model.BankRow
-	firstSlot string // the key of its first reading, under which it may be stored
+	firstSlot string // the key computed as older releases did, under which the transaction may already be stored
 }
 
-// namesOneMovement reports whether a bank's reference names one movement: a short one is
-// the number of a day's entry, or of a slip.
+// namesOneMovement reports whether a bank's reference number uniquely identifies a transaction. A short reference is
+// only a daily sequence number or a slip number.
 func namesOneMovement(reference string) bool { return len(reference) >= 8 && !isPlaceholder(reference) }
 
-// movementFacts returns what tells a movement from others: the bank's reference if that is unique,
-// else the day, the words, and how often the file has said the same.
+// movementFacts returns the string that identifies a bank transaction. Besides direction, amount and payer, it holds
+// the bank's reference if that is unique, or else the date, the remark and the number of identical rows so far in the
+// file.
 func movementFacts(l *bankLine, said firstReading, unique bool, times map[string]int) string {
 	facts := []string{string(l.direction), strconv.FormatInt(int64(l.amount), 10),
 		strings.ToLower(rule.Compact(said.payer))}
@@ -38,9 +39,9 @@ func movementFacts(l *bankLine, said firstReading, unique bool, times map[string
 	return key + "\x00" + strconv.Itoa(times[key])
 }
 
-// keyMovements gives each line its key. A line that the file has named before is
-// left out with a finding; of lines without the bank's reference the second,
-// equal one is another movement.
+// keyMovements builds a bank transaction with its deduplication key for each line. A line that repeats an earlier one
+// of the file is left out with a finding. Identical lines without a unique bank reference count as separate
+// transactions.
 func (s *Service) keyMovements(sheet *bankSheet, list *model.BankList) (out []namedMovement, findings []Finding) {
 	times, firstTimes, seen := map[string]int{}, map[string]int{}, map[string]bool{}
 	for _, l := range sheet.lines {
@@ -67,12 +68,12 @@ func (s *Service) keyMovements(sheet *bankSheet, list *model.BankList) (out []na
 	return out, findings
 }
 
-// sameMovementWithin is by how many days two lists may date one movement apart: one gives the day
-// of the transfer, another that of the booking.
+// sameMovementWithin is the maximum number of days by which two statements may differ on the date of one transaction:
+// one gives the transfer date, another the booking date.
 const sameMovementWithin = 10
 
-// matchStored gives a row the key of its first reading where the movement is stored under that, so
-// that it is not booked twice, and warns where a stored movement of its key has a far other day.
+// matchStored switches a row to the key used by older releases if its transaction is stored under that key, so that it
+// is not booked twice. It returns a warning for each row whose stored transaction has a very different date.
 func matchStored(tx *gorm.DB, rows []namedMovement) (warnings []Finding, err error) {
 	taken, days := map[string]bool{}, map[string]quantity.Date{}
 	var slots []string

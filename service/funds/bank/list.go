@@ -28,45 +28,45 @@ const (
 	bankMovement vault.Field = "bank_movement.slot"
 )
 
-// List is a bank's list with where each of its rows stands.
+// List is an imported bank statement (银行流水) with the current state of its rows.
 type List struct {
 	List     model.BankList
 	Findings []Finding
 	Counts   Counts
-	Rows     []Row // those that were asked for
+	Rows     []Row // the requested page of rows
 }
 
-// Counts are of the readable rows of a list.
+// Counts holds the numbers of a bank statement's readable rows: all, known from an earlier statement, outgoing, and
+// fully entered.
 type Counts struct {
 	Rows, Known, Outgoing, Entered int
 }
 
-// Row is one readable row.
+// Row is one readable row of a bank statement, with its receipts and proposed pledges.
 type Row struct {
 	Sheet    string
 	Line     int
-	Known    bool // an earlier list named it
+	Known    bool // an earlier statement contained the same transaction
 	Movement model.BankMovement
 	Payer    string
 	Words    string
-	Receipts Receipts    // that stand for it
-	Proposed []Candidate // of one that is open
-	Parts    []Candidate // among which it may be divided
+	Receipts Receipts    // the receipts that cover the row
+	Proposed []Candidate // the pledges proposed for an open row
+	Parts    []Candidate // the pledges among which the row may be divided
 	Twins    []Twin      // receipts that may be the same payment
 }
 
-// OpenAmount is what can still be entered of the row.
+// OpenAmount returns the part of the row's amount that can still be entered as a receipt.
 func (r *Row) OpenAmount() quantity.Fen { return r.Receipts.subtractFrom(&r.Movement) }
 
 // Open reports whether the row can still be entered.
 func (r *Row) Open() bool { return r.OpenAmount() > 0 }
 
-// errDryBank undoes what a dry run has kept.
+// errDryBank rolls back the transaction of a dry run.
 var errDryBank = errors.New("a dry run")
 
-// ReadBank reads a bank's list, keeps its rows, and proposes to which pledges
-// they belong. A row that another list named is the same movement. A dry run
-// keeps nothing.
+// ReadBank parses a bank statement, stores its rows, and proposes the pledges that they pay. A row that another
+// statement already contained counts as the same transaction. If dry is true, nothing is stored.
 func (s *Service) ReadBank(ctx context.Context, caller model.Caller, src io.ReaderAt, size int64,
 	dry bool) (*List, error) {
 	sheet, err := readBank(ctx, src, size, quantity.DateOf(s.Now()))
@@ -154,7 +154,8 @@ func insertMovements(tx *gorm.DB, some []namedMovement) error {
 	return nil
 }
 
-// BankListOf is a list in the area of a member of staff.
+// BankListOf returns an imported bank statement by id. It returns fault.ErrNotFound if the statement lies outside the
+// caller's area.
 func (s *Service) BankListOf(ctx context.Context, caller model.Caller, id string) (*model.BankList, error) {
 	var list model.BankList
 	err := s.DB.Read(ctx).Raw("SELECT * FROM bank_lists WHERE id = ?", id).Take(&list).Error
@@ -167,7 +168,8 @@ func (s *Service) BankListOf(ctx context.Context, caller model.Caller, id string
 	return &list, nil
 }
 
-// BankList is a list as it stands now, with proposals for what is not entered.
+// BankList returns one page of a bank statement's rows in their current state, with proposed pledges for the rows that
+// are not yet entered.
 func (s *Service) BankList(ctx context.Context, caller model.Caller, list *model.BankList, offset,
 	limit int) (*List, error) {
 	return s.readBankList(s.DB.Read(ctx), caller, list, offset, limit)
@@ -252,7 +254,7 @@ func (o *openPledges) proposeFor(r *Row) {
 	ranked := o.proposePledges(&rest, r.Payer, r.Words, o.homesOf[r.Payer])
 	r.Parts = proposeParts(ranked, rest.Amount)
 	r.Proposed = slices.Clone(ranked[:min(len(ranked), mostCandidates)])
-	if len(r.Receipts) > 0 { // the note does not say whose the rest is
+	if len(r.Receipts) > 0 { // The remark does not say whom the remaining amount belongs to.
 		for i := range r.Proposed {
 			r.Proposed[i].doubt()
 		}
@@ -261,9 +263,10 @@ func (o *openPledges) proposeFor(r *Row) {
 
 const ownersNamed = "SELECT DISTINCT o.name_index, o.property_id FROM owners o WHERE o.name_index IN ?"
 
-// ownedBy finds the homes of whoever paid or is named in a note, by the digest of the name.
+// ownedBy returns, by name, the ids of the homes owned by the payers of open rows and by people named in their remarks.
+// Owners are looked up by the hash of the name.
 func (s *Service) ownedBy(db *gorm.DB, rows []Row) (map[string][]string, error) {
-	spellings := map[string][]string{} // by digest
+	spellings := map[string][]string{} // by name hash
 	isListed := map[string]bool{}
 	for i := range rows {
 		if !rows[i].Open() {

@@ -12,57 +12,57 @@ import (
 	"gongdi/service/funds"
 )
 
-// Reason is why a row of a bank's list may belong to a pledge.
+// Reason is a reason why a row of a bank statement may belong to a pledge.
 type Reason string
 
-// The reasons.
+// The values of Reason.
 const (
-	WhyCode       Reason = "remit_code"  // the pledge's own words stand in the row
-	WhyHome       Reason = "home"        // its home stands in the row
-	WhyName       Reason = "name"        // who paid owns the home, or made the pledge
-	WhyNamedOwner Reason = "named_owner" // an owner of the home stands in the row
-	WhyEstate     Reason = "estate"      // its estate stands in the row
-	WhyAmount     Reason = "amount"      // it is what is still to come in
+	WhyCode       Reason = "remit_code"  // the row contains the pledge's remittance code
+	WhyHome       Reason = "home"        // the row contains the address of the pledge's home
+	WhyName       Reason = "name"        // the payer owns the home, or made the pledge
+	WhyNamedOwner Reason = "named_owner" // the row's remark names an owner of the home
+	WhyEstate     Reason = "estate"      // the row names the pledge's estate
+	WhyAmount     Reason = "amount"      // the row's amount equals the amount still to be paid
 )
 
-// Certainty is how sure a proposal is.
+// Certainty is the confidence with which a pledge is proposed for a bank statement row.
 type Certainty string
 
-// The degrees.
+// The values of Certainty.
 const (
 	SureHigh   Certainty = "high"
 	SureMedium Certainty = "medium"
 	SureLow    Certainty = "low"
 )
 
-// Candidate is a pledge that a row may belong to.
+// Candidate is a pledge that a bank statement row may belong to.
 type Candidate struct {
 	Pledge  *funds.Pledged
-	Source  model.Source // of the part that it would fill; empty when it cannot be told
-	Left    quantity.Fen // of the pledge, before this row
+	Source  model.Source // the source of the pledge part that the row would pay; empty if unclear
+	Left    quantity.Fen // the pledge's unpaid amount before this row
 	Reasons []Reason
 	Sure    Certainty
 	Estate  string
-	Caution string // why it is not preselected, in the office's words
+	Caution string // the reason, in Chinese for staff, why the candidate is not preselected
 
 	MostRoundedUp quantity.Fen // the largest cash receipt for a lift share, if the clerk confirms its excess
 
 	points     int
-	isRuledOut bool // by the note
+	isRuledOut bool // the transfer's remark contradicts this candidate
 }
 
-// openPledge is one for which money may come in.
+// openPledge is a pledge that can still receive money, with the data for matching it to bank statement rows.
 type openPledge struct {
 	*funds.Pledged
 	left   map[model.Source]quantity.Fen
 	whole  quantity.Fen
 	home   rule.Home
-	estate string // folded like a note
+	estate string // the estate's name, normalised by foldNote
 
 	mostRoundedUp quantity.Fen
 }
 
-// openPledges finds them by what a row may say.
+// openPledges indexes the pledges that can still receive money by remittance code, door number, home, name and amount.
 type openPledges struct {
 	byCode, byDoor, byProperty, byName map[string][]*openPledge
 	byLeft                             map[quantity.Fen][]*openPledge
@@ -84,7 +84,8 @@ func newOpenPledges() *openPledges {
 	}
 }
 
-// addPledge indexes a pledge. One with nothing left to pay is proposed by its code or door alone.
+// addPledge adds a pledge to the indexes. A pledge with nothing left to pay is indexed only by its remittance code and
+// door number.
 func (o *openPledges) addPledge(p *openPledge) {
 	o.all = append(o.all, p)
 	o.byCode[funds.RemitCode(p.ID)] = append(o.byCode[funds.RemitCode(p.ID)], p)
@@ -105,7 +106,7 @@ func (o *openPledges) addPledge(p *openPledge) {
 	}
 }
 
-// fittingAmounts are the amounts that would fill the pledge or a part of it.
+// fittingAmounts returns the amounts that would exactly pay the rest of the pledge or of one of its parts.
 func (p *openPledge) fittingAmounts() []quantity.Fen {
 	out := []quantity.Fen{p.whole}
 	for _, fen := range p.left {
@@ -116,11 +117,11 @@ func (p *openPledge) fittingAmounts() []quantity.Fen {
 	return out
 }
 
-// mostCandidates are shown for a row.
+// mostCandidates is the maximum number of pledges proposed for one bank statement row.
 const mostCandidates = 5
 
-// proposePledges lists the pledges that a row may belong to, the likeliest first; owned
-// are the homes of whoever paid. Amount alone proposes only what few others are.
+// proposePledges returns the pledges that a bank transaction may belong to, likeliest first. owned lists the payer's
+// homes. The amount alone leads to a proposal only if few pledges match it.
 func (o *openPledges) proposePledges(m *model.BankMovement, payer, words string, owned []string) []Candidate {
 	found := map[*openPledge][]Reason{}
 	say := func(why Reason, of []*openPledge) {
@@ -168,10 +169,10 @@ func (o *openPledges) proposePledges(m *model.BankMovement, payer, words string,
 	return rankCandidates(out)
 }
 
-// findByDoor returns the pledges whose homes a door fits, and marks those that it tells from every other home of
-// their estate.
+// findByDoor returns the pledges whose homes may match the address d. It sets isClear for each pledge whose home the
+// address distinguishes from every other home of its estate.
 func (o *openPledges) findByDoor(d door, isClear map[*openPledge]bool) (found []*openPledge) {
-	meant := map[string]string{} // a home, by its estate
+	meant := map[string]string{} // the matching home's id, by estate
 	isAmbiguous := map[string]bool{}
 	near := o.byDoor[d.Room]
 	if d.withUnit.Room != d.Room {
@@ -199,7 +200,7 @@ var reasonPoints = map[Reason]int{
 	WhyCode: 100, WhyHome: 40, WhyFormerHome: 40, WhyName: 40, WhyNamedOwner: 35, WhyEstate: 5, WhyAmount: 30,
 }
 
-// doubt keeps a candidate from being preselected.
+// doubt lowers a candidate's certainty from high to medium, so that it is not preselected.
 func (c *Candidate) doubt() {
 	if c.Sure == SureHigh {
 		c.Sure = SureMedium
@@ -232,8 +233,9 @@ func (p *openPledge) newCandidate(amount quantity.Fen, payer string, n *note, wh
 	return c
 }
 
-// sourceFor is the part that an amount would fill: the one that it fills exactly,
-// or what is paid directly. Only the housing fund itself pays from the housing fund.
+// sourceFor returns the source of the pledge that a payment fills: the part that it matches exactly, or else cash, or
+// "" if unclear. While the home may advance its housing fund (公积金) part, a payment that fits counts as cash unless the
+// housing fund itself is the payer.
 func (p *openPledge) sourceFor(amount quantity.Fen, payer string) model.Source {
 	mostCash := max(p.left[model.Cash]+p.left[model.HousingFund], p.mostRoundedUp)
 	if p.MayAdvance() > 0 && amount <= mostCash && !strings.Contains(payer, "公积金") {
@@ -257,7 +259,8 @@ func (p *openPledge) sourceFor(amount quantity.Fen, payer string) model.Source {
 	return ""
 }
 
-// rankCandidates orders candidates; of two that are as likely neither is sure, and none is surer than the first.
+// rankCandidates sorts candidates by score, best first. If the top two are tied, or the first is not highly certain, no
+// candidate stays highly certain.
 func rankCandidates(of []Candidate) []Candidate {
 	slices.SortFunc(of, func(a, b Candidate) int {
 		return cmp.Or(cmp.Compare(b.points, a.points), cmp.Compare(a.Pledge.ID, b.Pledge.ID))
@@ -270,8 +273,8 @@ func rankCandidates(of []Candidate) []Candidate {
 	return of
 }
 
-// proposeParts returns the candidates of one estate that a row names in the same way, if what they have left to
-// pay adds up to its amount.
+// proposeParts returns the candidates among which a row's amount may be divided: those of one estate that the row names
+// in the same way, if their unpaid amounts add up to the row's amount.
 func proposeParts(ranked []Candidate, amount quantity.Fen) []Candidate {
 	if len(ranked) == 0 || ranked[0].Sure == SureHigh {
 		return nil

@@ -9,18 +9,18 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// note is what the words of a transfer say about whom it is for.
+// note is the parsed remark (附言) of a bank transfer: the hints on whom the payment is for.
 type note struct {
-	coded      []*openPledge // whose remittance codes it has
+	coded      []*openPledge // the pledges whose remittance codes appear in the remark
 	doors      []door
 	estates    []string
-	homesNamed []string // of the owners that it names, other than the payer
+	homesNamed []string // the homes of the owners named in the remark, other than the payer
 	forAnother bool
 	forSeveral bool
 }
 
 var (
-	// These words contain 代, 替, 给 or 为, and name nobody else.
+	// notForAnother matches words that contain 代, 替, 给 or 为 but do not mean paying for somebody else.
 	notForAnother = regexp.MustCompile(`代[收扣发理码表]|[现时年]代|替换|给排?水|[给为](?:了|电梯|加装|小区|改造|社区|本人|自己)`)
 	forAnother    = regexp.MustCompile(`[代替帮幫]|垫[付交缴资]|委托|之托|[给为].{1,16}[交缴付出转]|` +
 		`[爸妈爷奶婆哥姐弟妹叔姨舅姑]|父母|[父母]亲|岳[父母]|儿子|女儿|邻居|隔壁|对门|房东|朋友|亲戚`)
@@ -29,7 +29,8 @@ var (
 	hanRun     = regexp.MustCompile(`\p{Han}{2,}`)
 )
 
-// filler replaces a name, so that its characters are not read as numbers or as 代.
+// filler is the character that replaces a name in a remark, so that the name's characters are not read as numbers or as
+// 代.
 const filler = "某"
 
 func removePayer(text, payer string) string {
@@ -83,8 +84,8 @@ func (o *openPledges) readNote(m *model.BankMovement, payer, words string) *note
 	return n
 }
 
-// findByShortName returns the estates that a text names without their ending. Such a name may be an ordinary word, so
-// it counts only directly before a door, and only the longest counts.
+// findByShortName returns the estates that a text names without their suffix. Such a short name may be an ordinary
+// word, so it counts only directly before a door number, and only the longest match counts.
 func (o *openPledges) findByShortName(text string) (found []string) {
 	longest := len("两字")
 	for estate, short := range o.shortNames {
@@ -105,7 +106,8 @@ func (n *note) namesOtherEstate(estate string) bool {
 	return len(n.estates) > 0 && !slices.Contains(n.estates, estate)
 }
 
-// rulesOut reports whether the note names another place than a candidate's. No fitting sum or name outweighs that.
+// rulesOut reports whether the remark names a different place than the candidate's home. A matching amount or name does
+// not outweigh that.
 func (n *note) rulesOut(p *openPledge, reasons []Reason) bool {
 	if slices.Contains(reasons, WhyCode) {
 		return false
@@ -115,7 +117,7 @@ func (n *note) rulesOut(p *openPledge, reasons []Reason) bool {
 	return n.namesOtherEstate(p.estate) || len(n.estates) > 0 && len(n.doors) > 0 && !isAtDoor
 }
 
-// findCaution says why a candidate must not be preselected, or nothing.
+// findCaution returns the reason, in Chinese, why a candidate must not be preselected, or "" if there is none.
 func (n *note) findCaution(p *openPledge, reasons []Reason, isClear bool) string {
 	has := func(why Reason) bool { return slices.Contains(reasons, why) }
 	otherCode := slices.ContainsFunc(n.coded, func(q *openPledge) bool { return q != p })

@@ -13,13 +13,13 @@ import (
 	"gongdi/service/support/access"
 )
 
-// By how many days two records of one payment may be dated apart.
+// The maximum number of days between the dates of two records of one payment.
 const (
-	twinWithin  = 7  // cash can wait over a holiday
-	typedWithin = 31 // a receipt that is typed after its transfer often has the day of typing
+	twinWithin  = 7  // cash may be deposited only after a holiday
+	typedWithin = 31 // a receipt typed after its transfer often carries the date of typing
 )
 
-// Twin is a receipt that may be the same payment as a bank's row or as another receipt.
+// Twin is a possible duplicate: a receipt that may be the same payment as a bank statement row or as another receipt.
 type Twin struct {
 	ID        string             `json:"id"`
 	Stage     model.VoucherStage `json:"status" enum:"@voucher_status"`
@@ -31,20 +31,20 @@ type Twin struct {
 	IsOther   bool               `json:"other,omitempty" doc:"a clerk has said that it is another payment"`
 }
 
-// payment is an entered or booked receipt, with what tells it from others.
+// payment is an entered or booked receipt, with the details needed to detect duplicates.
 type payment struct {
 	ID, PledgeID, PropertyID, EstateID string
 	Estate, Home, Reference            string
 	Stage                              model.VoucherStage
 	Amount                             quantity.Fen
 	OnDate                             quantity.Date
-	Name                               string // of a contributor without a home; encrypted
+	Name                               string // the encrypted name of a contributor that is not a household
 
-	payers   []string // name indexes of the home's owners, the contributor, and whoever the bank names
+	payers   []string // name hashes of the home's owners, and of the contributor or the payer named by the bank
 	listings []listing
 }
 
-// listing is a movement in one of the lists that name it.
+// listing is one occurrence of a bank transaction in an imported statement.
 type listing struct {
 	VoucherID, MovementID, Reference, Payer, ListID string
 	Amount                                          quantity.Fen
@@ -56,15 +56,16 @@ func (p *payment) toTwin() Twin {
 		Reference: p.Reference}
 }
 
-// isDistinctFrom reports whether the bank tells a movement from that of some listings: one list has both, or each has a
-// reference of its own.
+// isDistinctFrom reports whether l is provably a different bank transaction from that of the given listings: one
+// statement contains both, or each has its own unique reference.
 func (l listing) isDistinctFrom(listings []listing) bool {
 	return slices.ContainsFunc(listings, func(other listing) bool {
 		return l.ListID == other.ListID || namesOneMovement(l.Reference) && namesOneMovement(other.Reference)
 	})
 }
 
-// restFor returns how much of a receipt can be the movement of some listings. The rest stands for other movements.
+// restFor returns how much of the receipt's amount could be the bank transaction of the given listings. The remainder
+// is already matched to other transactions.
 func (p *payment) restFor(listings []listing) quantity.Fen {
 	rest := p.Amount
 	isCounted := map[string]bool{}
@@ -77,12 +78,12 @@ func (p *payment) restFor(listings []listing) quantity.Fen {
 	return max(rest, 0)
 }
 
-// isTransfer reports whether one movement of the bank is known to hold the whole receipt.
+// isTransfer reports whether a single bank transaction is known to cover the whole receipt.
 func (p *payment) isTransfer() bool {
 	return slices.ContainsFunc(p.listings, func(l listing) bool { return l.Amount >= p.Amount })
 }
 
-// isNear reports whether a receipt's date allows it to be the transfer of a day.
+// isNear reports whether the receipt's date is close enough for it to be a bank transfer made on the given day.
 func (p *payment) isNear(day quantity.Date) bool {
 	if !p.isTransfer() {
 		return p.OnDate >= day.AddDays(-twinWithin) && p.OnDate <= day.AddDays(typedWithin)
@@ -90,7 +91,8 @@ func (p *payment) isNear(day quantity.Date) bool {
 	return slices.ContainsFunc(p.listings, func(l listing) bool { return isWithinAWeek(l.OnDate, day) })
 }
 
-// isNearReceipt is isNear for two receipts, of which either, both or none may be a transfer.
+// isNearReceipt reports whether two receipts are dated close enough to be the same payment. Either, both or neither may
+// be a bank transfer.
 func (p *payment) isNearReceipt(other *payment) bool {
 	switch {
 	case other.isTransfer():
@@ -116,7 +118,8 @@ AND ` + isStanding + " AND v.on_date BETWEEN ? AND ?"
 	answersOfSubjects   = "SELECT * FROM twin_answers WHERE subject_id IN ?"
 )
 
-// listingsOfReceipts are the three ways in which a receipt stands for a movement; see addReceipts.
+// listingsOfReceipts holds one query for each of the three ways in which a receipt is matched to a bank transaction;
+// see addReceipts.
 var listingsOfReceipts = []string{
 	listingColumns + ", b.voucher_id FROM bank_receipts b CROSS JOIN bank_movements m ON m.id = b.movement_id" +
 		joinRows + "b.voucher_id IN ?",
@@ -126,7 +129,8 @@ var listingsOfReceipts = []string{
 		joinRows + "LENGTH(v.reference) >= 8 AND m.amount = v.amount AND v.id IN ?",
 }
 
-// readPayments returns the receipts of an area that are dated near some days; narrow continues the condition.
+// readPayments returns the entered and booked receipts of an area that are dated near the given days. narrow is SQL
+// that continues the WHERE condition.
 func (s *Service) readPayments(db *gorm.DB, area string, days []quantity.Date, narrow string,
 	args ...any) ([]*payment, error) {
 	const within = twinWithin + typedWithin
@@ -184,21 +188,23 @@ func readListings(db *gorm.DB, movementIDs []string) (map[string][]listing, erro
 	return groupRows(db, listingsOfMovements, movementIDs, func(l *listing) string { return l.MovementID })
 }
 
-// answers are clerks' answers, by the id of the receipt or movement that they were asked about.
+// answers holds clerks' answers about possible duplicates, by the id of the receipt or bank transaction that was asked
+// about.
 type answers map[string][]model.TwinAnswer
 
 func readAnswers(db *gorm.DB, subjectIDs []string) (answers, error) {
 	return groupRows(db, answersOfSubjects, subjectIDs, func(a *model.TwinAnswer) string { return a.SubjectID })
 }
 
-// saysOther reports whether a clerk has said that one of some records is another payment than a receipt.
+// saysOther reports whether a clerk has said that the receipt twinID is a different payment from any of the given
+// receipts or bank transactions.
 func (all answers) saysOther(twinID string, subjectIDs ...string) bool {
 	return slices.ContainsFunc(subjectIDs, func(id string) bool {
 		return slices.ContainsFunc(all[id], func(a model.TwinAnswer) bool { return a.TwinID == twinID && !a.IsSame })
 	})
 }
 
-// listRecordIDs returns the ids of a receipt and of the movements that it stands for.
+// listRecordIDs returns the id of the receipt and the ids of the bank transactions matched to it.
 func (p *payment) listRecordIDs() []string {
 	ids := []string{p.ID}
 	for _, l := range p.listings {

@@ -11,19 +11,20 @@ import (
 	"gongdi/model/quantity"
 )
 
-// Receipt is an entered or booked voucher that stands for a movement, or for a part of it.
+// Receipt is an entered or booked voucher that covers all or part of a bank transaction.
 type Receipt struct {
 	ID, PledgeID, Label, AreaCode, Reference string
-	MovementID                               string // empty if it was entered by hand
+	MovementID                               string // empty if the receipt was entered by hand
 	Stage                                    model.VoucherStage
 	Amount                                   quantity.Fen
-	IsSame                                   bool // a clerk has said that it is this movement
+	IsSame                                   bool // a clerk has confirmed that the receipt is this bank transaction
 }
 
-// Receipts are those of one movement.
+// Receipts is the list of receipts that cover one bank transaction.
 type Receipts []Receipt
 
-// subtractFrom returns the part of an incoming movement that the receipts do not cover.
+// subtractFrom returns the part of an incoming bank transaction that the receipts do not cover. It returns 0 for an
+// outgoing one.
 func (all Receipts) subtractFrom(m *model.BankMovement) quantity.Fen {
 	if m.Direction != model.MoneyIn {
 		return 0
@@ -35,7 +36,7 @@ func (all Receipts) subtractFrom(m *model.BankMovement) quantity.Fen {
 	return max(rest, 0)
 }
 
-// Stage is booked once every receipt is.
+// Stage returns VoucherEntered if any receipt awaits its second check, and VoucherBooked otherwise.
 func (all Receipts) Stage() model.VoucherStage {
 	if slices.ContainsFunc(all, func(r Receipt) bool { return r.Stage == model.VoucherEntered }) {
 		return model.VoucherEntered
@@ -58,7 +59,7 @@ AND NOT EXISTS (SELECT 1 FROM bank_receipts b WHERE b.voucher_id = v.id) ORDER B
 WHERE reference IN ? AND direction = 'in'`
 )
 
-// groupRows runs a query for some keys, and groups its rows by theirs.
+// groupRows runs a query for the given keys in batches, and groups the resulting rows by keyOf.
 func groupRows[T any](db *gorm.DB, query string, keys []string, keyOf func(*T) string) (map[string][]T, error) {
 	var all []T
 	keys = slices.Sorted(slices.Values(keys))
@@ -72,8 +73,8 @@ func groupRows[T any](db *gorm.DB, query string, keys []string, keyOf func(*T) s
 	return store.GroupBy(all, keyOf), nil
 }
 
-// addReceipts finds what stands for each row: from any list that named it, by hand under the bank's reference,
-// or by a clerk's answer.
+// addReceipts sets the Receipts of each statement row. A receipt covers a row if it was entered from any statement that
+// contains the transaction, was entered by hand under the bank's reference, or was matched by a clerk's answer.
 func addReceipts(db *gorm.DB, rows []Row) error {
 	var ids, references []string
 	for i := range rows {
@@ -116,8 +117,9 @@ func addReceipts(db *gorm.DB, rows []Row) error {
 	return nil
 }
 
-// pickReceipts returns a movement's receipts. Another movement of its reference and amount is the same transfer,
-// unless its payer differs. Under a batch number, a smaller receipt by hand may be anybody's and does not count.
+// pickReceipts returns the receipts that cover the bank transaction m. Another transaction with the same reference and
+// amount is the same transfer, unless its payer differs. If the reference is a batch number, a smaller hand-entered
+// receipt could be anybody's and does not count.
 func pickReceipts(m *model.BankMovement, namesakes []model.BankMovement, ofLists map[string][]Receipt,
 	byHand []Receipt) Receipts {
 	found := slices.Clone(ofLists[m.ID])

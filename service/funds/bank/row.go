@@ -12,24 +12,24 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// bankEntry is a row of a bank's list while its meaning is worked out.
+// bankEntry is a row of a bank statement while it is being parsed.
 type bankEntry struct {
 	bankLine
 	record   *bankRow
 	table    *bankTable
-	amountAt int          // the column of its amount
-	written  quantity.Fen // with the sign that the list writes; 0 where it cannot be read
-	flow     flow         // noFlow until something states it
-	section  flow         // of the line above its part of the table
-	reversal bool         // takes an earlier credit back
-	failed   bool         // the list says that the money did not move or did not stay
-	undone   bool         // it says that the money was taken back
-	opening  bool         // no movement: a balance brought forward
-	fault    *Finding     // why it is left out
+	amountAt int          // the index of the column that holds the amount
+	written  quantity.Fen // the amount with the sign used in the statement; 0 if unreadable
+	flow     flow         // the direction; noFlow until it is determined
+	section  flow         // the direction given by the section title above the row
+	reversal bool         // the row reverses an earlier credit
+	failed   bool         // the statement says that the payment failed or was returned
+	undone   bool         // the statement says that the payment was reversed
+	opening  bool         // the row is an opening balance, not a transaction
+	fault    *Finding     // why the row is excluded
 	warnings []Finding
 }
 
-// Longest texts of a row, in characters.
+// The maximum lengths of a row's texts, in characters.
 const (
 	longestReference = 64
 	longestPayer     = 100
@@ -41,7 +41,8 @@ var (
 	figure     = regexp.MustCompile(`^[^\p{Han}]*[0-9][^\p{Han}]*[万亿美港欧日元年月0-9]*$`)
 )
 
-// newFinding quotes figures, directions and states only: findings are stored unencrypted.
+// newFinding returns a finding about one cell of the row. It quotes the cell's value only for numbers, directions and
+// statuses, because findings are stored unencrypted.
 func (e *bankEntry) newFinding(column int, code, message string) Finding {
 	r := e.record
 	f := workbook.Finding{Sheet: r.Sheet, Row: r.Number, Column: workbook.Letters(column),
@@ -54,7 +55,7 @@ func (e *bankEntry) newFinding(column int, code, message string) Finding {
 	return Finding{Finding: f}
 }
 
-// leaveOut stops the row; its first error stands.
+// leaveOut excludes the row from the import with an error. Only the row's first error is kept.
 func (e *bankEntry) leaveOut(column int, code, message string) {
 	if e.fault == nil {
 		f := e.newFinding(column, code, message)
@@ -68,7 +69,7 @@ func (e *bankEntry) warn(column int, code, message string) {
 	e.warnings = append(e.warnings, f)
 }
 
-// readEntry reads what a row says by itself.
+// readEntry parses one row on its own, without regard to the other rows.
 func (t *bankTable) readEntry(r *bankRow, today quantity.Date) *bankEntry {
 	e := &bankEntry{bankLine: bankLine{sheet: r.Sheet, row: r.Number}, record: r, table: t, amountAt: -1}
 	if r.Overflows(t.amountColumns()...) {
@@ -86,7 +87,8 @@ func (t *bankTable) readEntry(r *bankRow, today quantity.Date) *bankEntry {
 	return e
 }
 
-// dayOf returns the day of a row and its column. A time of day alone gives way to the next column.
+// dayOf returns the date of a row and the column that holds it. A cell with only a time of day is skipped in favour of
+// the next date column.
 func dayOf(r *bankRow) (day quantity.Date, column int) {
 	column = r.Column(dayColumn)
 	for _, at := range r.Columns[dayColumn] {
@@ -130,7 +132,7 @@ func (e *bankEntry) firstAmount(columns []int) (amount quantity.Fen, column int,
 	return 0, -1, true
 }
 
-// readAmount reads what came in or went out: from two columns, or from one.
+// readAmount reads the row's amount, either from separate income and expense columns or from a single amount column.
 func (e *bankEntry) readAmount() {
 	t := e.table
 	came, in, soundIn := e.firstAmount(t.in)
@@ -177,7 +179,7 @@ func (e *bankEntry) readMarks() {
 		case f == flowNeither:
 			e.failed = true
 			e.leaveOut(at, "not_counted", "这一笔标为“不计收支”，不作为到账")
-		case f == noFlow && len(t.in) > 0 && len(t.out) > 0: // the column of the amount says it
+		case f == noFlow && len(t.in) > 0 && len(t.out) > 0: // The amount's column already gives the direction.
 		case f == noFlow:
 			e.leaveOut(at, "direction_unknown", "看不出是收入还是支出，请在这一格写明“收入”或“支出”")
 		case marked != noFlow && f != marked, e.flow == flowOut && f == flowIn,
@@ -190,7 +192,8 @@ func (e *bankEntry) readMarks() {
 	e.flow = cmp.Or(marked, e.flow)
 }
 
-// readState leaves out what the list calls closed, failed, unpaid or refunded.
+// readState excludes a row that the statement marks as closed, failed, unpaid or refunded, or whose status is not
+// recognised.
 func (e *bankEntry) readState() {
 	r := e.record
 	const notStayed = "这一笔已关闭、失败、未支付或已退回，不作为到账；如有部分到账，请按实际金额手工登记"
@@ -234,5 +237,5 @@ func (e *bankEntry) readReference() {
 	}
 }
 
-// otherTexts is what a row says beside its figures and names.
+// otherTexts returns the text of the row's remark columns and unrecognised columns.
 func (e *bankEntry) otherTexts() string { return joinTexts(e.record, e.table.texts...) }

@@ -16,7 +16,7 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// What is refused of a bank's list as a whole.
+// Errors that reject a whole bank statement file.
 var (
 	ErrNoBankHeader     = fault.New(fault.Invalid, "bank_list_no_header", "没有找到表头：应有“交易日期”和“收入金额”（或“贷方发生额”“金额”）等列名")
 	ErrTooManyMovements = fault.New(fault.TooLarge, "bank_list_too_many", "一个文件最多 5000 行，请按日期分成几个文件")
@@ -26,13 +26,13 @@ var (
 
 const mostMovements = 5000
 
-// Finding is what is wrong with a cell of a bank's list, or only odd.
+// Finding is an error or warning about a cell of a bank statement.
 type Finding struct {
 	workbook.Finding
 	Warning bool
 }
 
-// bankLine is one readable row of a bank's list.
+// bankLine is one readable row of a bank statement.
 type bankLine struct {
 	sheet            string
 	row              int
@@ -44,10 +44,11 @@ type bankLine struct {
 	formerly         firstReading
 }
 
-// firstReading is what releases up to schema 297001 read of a row, and keyed its movement by.
+// firstReading holds a row's fields as releases up to schema 297001 parsed them. Those releases built the transaction's
+// key from these values.
 type firstReading struct{ reference, payer, words string }
 
-// bankSheet is a bank's list while it is read.
+// bankSheet is the state of a bank statement while it is being parsed.
 type bankSheet struct {
 	today    quantity.Date
 	rows     int
@@ -58,7 +59,7 @@ type bankSheet struct {
 	entries []*bankEntry
 }
 
-// bankRow is a row below the names of the columns.
+// bankRow is a data row of a bank statement, below the column headings.
 type bankRow = workbook.Record[bankColumn]
 
 // readBank reads the rows below the header of each sheet that has one.
@@ -79,7 +80,8 @@ func readBank(ctx context.Context, src io.ReaderAt, size int64, today quantity.D
 	return b, nil
 }
 
-// takeRow keeps a row with its table.
+// takeRow classifies a row and adds it to the table of its header. It returns ErrTooManyMovements if the file has too
+// many transactions.
 func (b *bankSheet) takeRow(r *bankRow) error {
 	if len(b.tables) == 0 || b.tables[len(b.tables)-1].header != r.Header {
 		b.tables = append(b.tables, &bankRows{header: r.Header})
@@ -103,7 +105,7 @@ func (b *bankSheet) takeRow(r *bankRow) error {
 	return nil
 }
 
-// bankRows are the rows below one header, as they come.
+// bankRows holds the rows below one header, in file order.
 type bankRows struct {
 	header  *workbook.Header
 	all     []placedRow
@@ -116,7 +118,7 @@ type placedRow struct {
 	section flow
 }
 
-// rowKind says what a row below a header is.
+// rowKind classifies a row of a bank statement as a transaction, an opening balance, a total or other text.
 type rowKind uint8
 
 const (
@@ -133,8 +135,8 @@ var (
 	footerWords  = regexp.MustCompile(`^(?:合计|总计|小计|本页|本期|期末|过次页|[借贷]方|收入|支出|累计|总笔数|制表|打印|导出|#|共[0-9计]|第[0-9]+页)`)
 )
 
-// kindOfRow takes a row with a day and an amount for a movement, whatever word it begins with,
-// unless a cell is nothing but a word for a sum and it names nobody.
+// kindOfRow classifies a row. A row with a date and an amount is a transaction whatever word it starts with, unless one
+// cell holds only a word for a total, such as 合计, and the row names no party.
 func kindOfRow(r *bankRow) rowKind {
 	var words []string
 	for _, c := range r.Cells {
@@ -165,7 +167,8 @@ func kindOfRow(r *bankRow) rowKind {
 	return movementRow
 }
 
-// sectionFlow is the direction that a line of its own gives the rows below it: 二、支出明细.
+// sectionFlow returns the direction that a section title, such as 二、支出明细, gives to the rows below it. It returns noFlow
+// for any other row.
 func sectionFlow(r *bankRow) flow {
 	filled := slices.DeleteFunc(slices.Clone(r.Cells), workbook.Cell.IsNothing)
 	if len(filled) != 1 || len(filled[0].Text) > 60 || strings.ContainsAny(filled[0].Text, ":：") {
@@ -174,7 +177,7 @@ func sectionFlow(r *bankRow) flow {
 	return flowOfTitle(filled[0].Text)
 }
 
-// readTable works out what the rows of one table mean, and returns them in the order of time.
+// readTable parses the rows of one table, and returns them in chronological order.
 func (b *bankSheet) readTable(rows *bankRows) []*bankEntry {
 	t := &bankTable{}
 	for _, r := range rows.all {
@@ -213,7 +216,7 @@ func (b *bankSheet) readTable(rows *bankRows) []*bankEntry {
 	return entries
 }
 
-// settle turns the rows of all tables into lines and findings, in the order of the file.
+// settle converts the rows of all tables into lines and findings, in file order.
 func (b *bankSheet) settle() {
 	var inTime []*bankEntry
 	for _, rows := range b.tables {

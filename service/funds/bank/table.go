@@ -10,23 +10,23 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// bankTable is the rows below one header, with what its columns mean.
+// bankTable holds the rows below one header of a bank statement, with the meaning of its columns.
 type bankTable struct {
 	rows []*bankRow
 
-	in, out, plain []int // columns of amounts that came in, went out, or may be either
+	in, out, plain []int // the columns of incoming amounts, outgoing amounts, and amounts of either direction
 	marks          []int // columns that state the direction
-	texts          []int // columns of words, and those that are not known
+	texts          []int // remark columns and unrecognised columns
 	units          map[int]workbook.Unit
-	title          flow   // of all rows, by a line above them or the sheet's name
-	holder         string // the account's own name, where the list gives it
-	ownName        bool   // nameColumn holds it
+	title          flow   // the direction of all rows, as given by a title above them or by the sheet's name
+	holder         string // the account holder's name, if the statement gives it
+	ownName        bool   // nameColumn holds the account holder's name, not the payer's
 }
 
-// head is a row by which the table's headings are looked up.
+// head returns the table's first row, through which its headings are looked up.
 func (t *bankTable) head() *bankRow { return t.rows[0] }
 
-// readLayout works out the columns by their headings and by what stands in them.
+// readLayout determines the meaning of the table's columns from their headings and contents.
 func (t *bankTable) readLayout() {
 	r := t.head()
 	t.in, t.out = slices.Clone(r.Columns[inColumn]), slices.Clone(r.Columns[outColumn])
@@ -56,18 +56,18 @@ func (t *bankTable) readLayout() {
 
 var holderLine = regexp.MustCompile(`(?:^|\s)(?:本方|账户|客户)?(?:户\s*名|账户名称?|客户名称|单位名称|企业名称)\s*[:：]\s*\[?([^\s\]]+)`)
 
-// flowOfColumn is the direction in the brackets behind a heading, or in the row above it.
+// flowOfColumn returns the direction given in brackets after a column's heading, or in the row above the heading.
 func flowOfColumn(r *bankRow, at int) flow {
 	_, aside := workbook.Heading(r.HeadingAt(at))
 	group := r.GroupAt(at)
 	if group == "" && at > 0 && r.HeadingAt(at-1) != "" && !slices.Contains(r.Columns[amountColumn], at-1) &&
 		slices.Contains(r.Unnamed(), at-1) {
-		group = r.GroupAt(at - 1) // over 笔数 and 金额, not merged
+		group = r.GroupAt(at - 1) // The group heading spans 笔数 and 金额 without merged cells.
 	}
 	return cmp.Or(flowOf(aside), flowOf(group))
 }
 
-// findMarks takes the columns that are headed as directions, or else those whose cells are directions.
+// findMarks finds the columns that state the direction (in or out): by their headings, or else by their cell values.
 func (t *bankTable) findMarks() {
 	r := t.head()
 	if t.marks = r.Columns[signColumn]; len(t.marks) > 0 || len(t.in) > 0 && len(t.out) > 0 {
@@ -118,18 +118,19 @@ func (t *bankTable) isStatement() bool {
 	return signs > 1 || len(r.Columns[balanceColumn]) > 0
 }
 
-// namesArePayers reports whether 姓名 beside a column for the other party names different people.
+// namesArePayers reports whether the name column (姓名) holds payers rather than the account holder: its values vary, and
+// the table has no column for the account's own number.
 func (t *bankTable) namesArePayers() bool {
 	return !t.isConstant(nameColumn) && len(t.head().Columns[accountColumn]) == 0
 }
 
-// isConstant reports whether a column says the same in every row.
+// isConstant reports whether a column has the same non-empty text in every row.
 func (t *bankTable) isConstant(column bankColumn) bool {
 	first := t.head().Text(column)
 	return first != "" && !slices.ContainsFunc(t.rows, func(r *bankRow) bool { return r.Text(column) != first })
 }
 
-// takesOutgoing reports whether the table has a place for money that left.
+// takesOutgoing reports whether the table's columns can represent outgoing payments.
 func (t *bankTable) takesOutgoing() bool { return len(t.out) > 0 || len(t.marks) > 0 || len(t.in) == 0 }
 
 // listsReceipts reports whether the headings are those of a list of payments received: 到账日期, 缴款人.
@@ -146,7 +147,8 @@ func (t *bankTable) listsReceipts() bool {
 
 var accountNumber = regexp.MustCompile(`[0-9*][0-9* -]{4,}[0-9*]`)
 
-// otherParty returns who paid, or who was paid; never the account's own name.
+// otherParty returns the name of a row's counterparty: the payer of an incoming payment or the payee of an outgoing
+// one. It never returns the account holder's own name.
 func (t *bankTable) otherParty(r *bankRow, f flow) string {
 	payer := r.Text(payerColumn)
 	if f == flowOut && len(r.Columns[payeeColumn]) > 0 {

@@ -13,11 +13,11 @@ import (
 	"gongdi/service/registry"
 )
 
-// TwinCaution is shown with a row or a receipt that has a twin.
+// TwinCaution is the warning shown with a bank statement row or a receipt that may duplicate an existing receipt.
 const TwinCaution = "可能与已登记的到账是同一笔"
 
-// ListTwins returns, by voucher id, the receipts that may be the same payment: those of the same sum and a near date
-// from the same home or payer, and a home's transfers that add up to a receipt.
+// ListTwins returns, by voucher id, the possible duplicates of the given receipts: receipts with the same amount and a
+// close date from the same home or payer, and a home's transfers that add up to one receipt.
 func (s *Service) ListTwins(ctx context.Context, caller model.Caller, of []model.Voucher) (map[string][]Twin, error) {
 	receipts := slices.DeleteFunc(slices.Clone(of), func(v model.Voucher) bool { return v.Kind != model.Receipt })
 	twins := map[string][]Twin{}
@@ -45,7 +45,8 @@ func (s *Service) ListTwins(ctx context.Context, caller model.Caller, of []model
 	return twins, nil
 }
 
-// readSimilar returns those of some receipts that stand, with all that can be their twins.
+// readSimilar returns the given receipts that are entered or booked, together with all receipts that could be their
+// duplicates.
 func (s *Service) readSimilar(db *gorm.DB, area string, receipts []model.Voucher) ([]*payment, error) {
 	var estates, pledges, homes []string
 	var days []quantity.Date
@@ -79,7 +80,7 @@ func (p *payment) isTwinOf(other *payment) bool {
 		return false
 	}
 	isSamePayer := slices.ContainsFunc(p.payers, func(name string) bool { return slices.Contains(other.payers, name) })
-	isOneSlip := p.Reference == other.Reference // for two homes of the payer
+	isOneSlip := p.Reference == other.Reference // one slip for two homes of the same payer
 	return (p.isOfHome(other) || isSamePayer && !isOneSlip) && p.restFor(other.listings) == p.Amount &&
 		p.isNearReceipt(other)
 }
@@ -88,7 +89,8 @@ func (p *payment) isOfHome(other *payment) bool {
 	return p.PledgeID == other.PledgeID || p.PropertyID != "" && p.PropertyID == other.PropertyID
 }
 
-// paidPledges finds receipts by what a bank's row may say. Unlike openPledges it has those that are paid in full.
+// paidPledges indexes existing receipts by the details that a bank statement row may contain. Unlike openPledges, it
+// includes fully paid pledges.
 type paidPledges struct {
 	*openPledges
 	byPledge, byPayer map[string][]*payment
@@ -116,7 +118,7 @@ func newPaidPledges(open *openPledges, all []*payment) *paidPledges {
 // listRelated returns the receipts of a row's payer, and of the homes that the row may be for.
 func (paid *paidPledges) listRelated(r *Row, payerIndex string) []*payment {
 	related := slices.Clone(paid.byPayer[payerIndex])
-	isPlaced := false // a door alone then does not point to its namesakes in other estates
+	isPlaced := false // If the row is already placed, a door number alone does not match the same number in other estates.
 	if len(r.Proposed) > 0 && r.Proposed[0].isNamed() {
 		best := &r.Proposed[0]
 		isPlaced = best.Sure == SureHigh && (slices.Contains(best.Reasons, WhyCode) || slices.Contains(best.Reasons, WhyName))
@@ -134,13 +136,15 @@ func (paid *paidPledges) listRelated(r *Row, payerIndex string) []*payment {
 	return slices.Compact(related)
 }
 
-// isNamed reports whether more than its sum speaks for a candidate, and the note does not rule it out.
+// isNamed reports whether the candidate matches by more than its amount or estate, and the transfer's remark does not
+// rule it out.
 func (c *Candidate) isNamed() bool {
 	namesHome := func(why Reason) bool { return why != WhyAmount && why != WhyEstate }
 	return !c.isRuledOut && slices.ContainsFunc(c.Reasons, namesHome)
 }
 
-// addTwins finds the twins of the open rows. A row with an unanswered twin is not preselected.
+// addTwins finds the receipts that may duplicate each open statement row. A row with a possible duplicate that no clerk
+// has answered is not preselected.
 func (s *Service) addTwins(db *gorm.DB, area string, open *openPledges, rows []Row) error {
 	ids := make([]string, len(rows))
 	days := make([]quantity.Date, len(rows))
@@ -186,19 +190,19 @@ func (s *Service) addTwins(db *gorm.DB, area string, open *openPledges, rows []R
 	return nil
 }
 
-// isNear reports whether a receipt has a date near an open row's, and does not stand for the row already.
+// isNear reports whether the row is open, and the receipt is dated close to it and does not already cover it.
 func (r *Row) isNear(p *payment) bool {
 	standsForIt := slices.ContainsFunc(r.Receipts, func(v Receipt) bool { return v.ID == p.ID })
 	return r.Open() && !standsForIt && p.isNear(r.Movement.OnDate)
 }
 
-// canHold reports whether a receipt can be the whole or a part of what is open of a row.
+// canHold reports whether the receipt could be all or part of the row's open amount.
 func (r *Row) canHold(p *payment, listings []listing) bool {
 	return r.isNear(p) && p.Amount <= r.OpenAmount() && p.restFor(listings) == p.Amount
 }
 
-// addTwinsWithin takes the receipts of a row's sum. It also takes all, or all of that week, if they add up to the row,
-// as with one transfer for two homes.
+// addTwinsWithin marks as possible duplicates the receipts that equal the row's open amount. It also marks all the
+// receipts, or all within a week of the row, if together they equal that amount, as with one transfer for two homes.
 func (r *Row) addTwinsWithin(within []*payment, said answers) {
 	var sum, sumOfWeek quantity.Fen
 	isOfWeek := func(p *payment) bool { return isWithinAWeek(p.OnDate, r.Movement.OnDate) }
@@ -229,7 +233,8 @@ func (r *Row) addTwin(p *payment, said answers) {
 	}
 }
 
-// HasUnanswered reports whether a clerk has yet to say if one of some twins is the same payment.
+// HasUnanswered reports whether any of the possible duplicates has not yet been declared a different payment by a
+// clerk.
 func HasUnanswered(twins []Twin) bool {
 	return slices.ContainsFunc(twins, func(t Twin) bool { return !t.IsOther })
 }

@@ -9,7 +9,7 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// flow is the direction that a word, a heading or a title states.
+// flow is the direction of a payment (in or out), as stated by a cell, heading or title of a bank statement.
 type flow int8
 
 const (
@@ -19,7 +19,8 @@ const (
 	flowNeither flow = 2 // 不计收支: between the holder's own accounts
 )
 
-// flowWords are from the bank's side, to which money that comes in is a credit.
+// flowWords lists the words for each direction. They take the bank's point of view, in which incoming money is a credit
+// (贷).
 var flowWords = map[flow][]string{
 	flowIn: strings.Fields(`贷 贷方 贷记 收 收入 已收入 收方 入 入账 入帐 进 进账 转入 存 存入 来 来账 来帐 汇入 收款 流入 增加
 c cr credit in income`),
@@ -28,7 +29,8 @@ d dr debit out expense`),
 	flowNeither: strings.Fields(`不计收支 不计入收支 中性交易 资金转移`),
 }
 
-// flowOf reads a text that is nothing but a direction: 贷, 1-收入, 借(支出), 收入金额.
+// flowOf returns the direction stated by a text that holds only a direction, such as 贷, 1-收入, 借(支出) or 收入金额. It returns
+// noFlow for any other text.
 func flowOf(text string) flow {
 	if len(text) > 60 {
 		return noFlow
@@ -56,16 +58,16 @@ var (
 	amountWords = regexp.MustCompile(`^(?:本[期次笔]|交易)|(?:发生额|金额|明细|记录|额)$|(?:单位|人民币)?[十百千万亿]*元$|^[万亿分]$|^单位$|^人民币$`)
 	titleIn     = regexp.MustCompile(`收入|贷方|收款|到账|缴款|缴费|交款|转入|来账|入账明细`)
 	titleOut    = regexp.MustCompile(`支出|借方|付款|退款|转出|往账|支付明细|拨付|出账`)
-	// Amounts, and names of accounts, are no title.
+	// titleNoise matches totals and account details, which are not titles.
 	titleNoise = regexp.MustCompile(`合计|总计|总额|笔数|[0-9]笔|户名|账号|帐号|[收付]款(?:人|方|单位|账户)`)
-	// outgoingWords in a row's text make it doubtful that an unsigned amount came in.
+	// outgoingWords matches words in a row's text which suggest that an unsigned amount may be outgoing.
 	outgoingWords   = regexp.MustCompile(`退|支出|支取|转出|汇出|付款|支付|付给|拨付|取款|取现|扣|手续费|工程款|材料款|定金|消费|冲|借`)
 	plainlyOutgoing = regexp.MustCompile(`退[款回还费]|支出|支取|转出|汇出`)
 	reversalWords   = regexp.MustCompile(`冲正|冲销|冲账|冲帐|抹账|抹帐|红冲|撤销|退汇|退票`)
 	receiptWords    = regexp.MustCompile(`^(?:到账|收款|缴款|缴费|交款|汇款|付款)(?:日期|时间|金额|人|方|单位|户名|账户)`)
 )
 
-// flowOfMark reads a cell of a column that holds directions, in which a word may say more: 转账收入.
+// flowOfMark returns the direction in a cell of a direction column. Unlike flowOf, it accepts extra words, as in 转账收入.
 func flowOfMark(text string) flow {
 	s := rule.Fold(text)
 	in, out := strings.ContainsAny(s, "贷收入进来存") || s == "+", strings.ContainsAny(s, "借支付出往取") || s == "-"
@@ -80,7 +82,8 @@ func flowOfMark(text string) flow {
 	return flowOut
 }
 
-// flowOfTitle reads a title or a sheet's name that speaks of one direction only: 十一月支出明细.
+// flowOfTitle returns the direction of a title or sheet name that mentions only one direction, such as 十一月支出明细.
+// Otherwise it returns noFlow.
 func flowOfTitle(text string) flow {
 	text = rule.Fold(text)
 	switch in, out := titleIn.MatchString(text), titleOut.MatchString(text); {
@@ -92,7 +95,8 @@ func flowOfTitle(text string) flow {
 	return flowOut
 }
 
-// outcome is what a list says became of a payment.
+// outcome is the result of a payment according to a bank statement: it succeeded, it failed or was returned, or it is
+// unknown.
 type outcome uint8
 
 const (
@@ -102,18 +106,18 @@ const (
 )
 
 var (
-	// undoneHeading is over a column that says whether a payment was undone: 冲正标志, 退款状态.
+	// undoneHeading matches the heading of a column that says whether a payment was reversed, such as 冲正标志 or 退款状态.
 	undoneHeading = regexp.MustCompile(`冲正|冲销|冲账|抹账|红冲|撤销|退款|退汇|作废`)
 	notUndone     = regexp.MustCompile(`^(?:否|n|no|false|0|0\.00|正常.*|[未无非不].*)$`)
 	failedState   = regexp.MustCompile(`关闭|失败|不成功|未|待|撤|取消|退|冲|抹|作废|中$|过期|超时|拒|冻结|无效|异常|fail|closed|cancel|refund|unpaid`)
 	soundState    = regexp.MustCompile(`成功|完成|正常|有效|^是$|^已(?:收|到账|入账|记账|存入|支|付|转|缴|结|清算|确认|核|复核|对账|提现)|已收钱|已到账|` +
 		`^未(?:冲正|退款|撤销|对账|打印)$|^无退款$|^资金转移$|^(?:success|ok|paid|completed)$`)
-	// plainFailure needs no heading to be understood.
+	// plainFailure matches texts that mean a failed or reversed payment in any column, whatever its heading.
 	plainFailure = regexp.MustCompile(`^(?:(?:交易|订单|支付|转账|入账|汇款|付款)已?(?:关闭|失败|取消|撤销)|失败|已(?:关闭|撤销|作废|取消|冲正|退还|退回)|` +
 		`被冲正|已(?:全额)?退款|退款成功|[未待](?:支付|付款|到账)|等待(?:买家)?付款|作废)$`)
 )
 
-// outcomeOf reads a cell of a column of states.
+// outcomeOf returns the payment outcome stated by a cell of a status column with the given heading.
 func outcomeOf(heading, text string) outcome {
 	s := rule.Fold(text)
 	if undoneHeading.MatchString(heading) {

@@ -18,16 +18,17 @@ import (
 	"gongdi/service/funds/dues"
 )
 
-// ErrAreaChanged refuses a decision on an area that no longer waits for one.
+// ErrAreaChanged means that a home's corrected floor area has already been reviewed, or has changed again since the
+// clerk saw it.
 var ErrAreaChanged = fault.New(fault.Conflict, "collection_area_changed", "有房屋已经核对过，或者面积又有更正，请刷新后再办")
 
-// HomeArea is a home with the area that the registry has for it.
+// HomeArea is a home with its floor area according to the registry.
 type HomeArea struct {
 	PropertyID string        `json:"property_id" minLength:"1" maxLength:"64"`
 	Area       quantity.Area `json:"area_m2,omitempty" doc:"in the registry today; none if unknown"`
 }
 
-// AreaChange is a home whose area was corrected after its amount was set.
+// AreaChange describes a home whose floor area was corrected after a collection (筹资) had set the amount asked of it.
 type AreaChange struct {
 	HomeArea
 	Label      string        `json:"label"`
@@ -37,7 +38,8 @@ type AreaChange struct {
 	Individual bool          `json:"individual" doc:"the office has set this home's amount by hand"`
 }
 
-// readRate returns the rate of the publication. Homes that were added later have no standard amount.
+// readRate returns the collection's rate per area as at publication. Homes that were added later have no standard
+// amount and do not affect it.
 func readRate(tx *gorm.DB, c *model.Collection) (collect.Rate, error) {
 	rate := collect.Rate{Amount: c.Amount, Area: collect.OneM2, Unit: c.Unit()}
 	if c.Basis != collect.TotalByArea {
@@ -51,7 +53,7 @@ func readRate(tx *gorm.DB, c *model.Collection) (collect.Rate, error) {
 	return rate, nil
 }
 
-// ListAreaChanges returns the homes of a view whose corrected areas wait for the office's decision.
+// ListAreaChanges returns the homes of a collection whose corrected floor areas await a clerk's decision.
 func (s *Service) ListAreaChanges(ctx context.Context, v *View) (changes []AreaChange, _ error) {
 	rate, err := readRate(s.DB.Read(ctx), &v.Collection)
 	if err != nil {
@@ -76,7 +78,9 @@ func (s *Service) ListAreaChanges(ctx context.Context, v *View) (changes []AreaC
 	return changes, nil
 }
 
-// ReviewAreas recomputes the amounts of homes from the corrected areas that a clerk has read, or keeps them.
+// ReviewAreas records a clerk's decision on homes whose floor areas were corrected: it recomputes their amounts if
+// recompute is true, and otherwise keeps them. It returns ErrAreaChanged if an area differs from the one that the clerk
+// saw.
 func (s *Service) ReviewAreas(ctx context.Context, caller model.Caller, of *model.Collection, homes []HomeArea,
 	recompute bool, reason string) error {
 	if strings.TrimSpace(reason) == "" {
@@ -116,7 +120,8 @@ func (s *Service) ReviewAreas(ctx context.Context, caller model.Caller, of *mode
 	})
 }
 
-// keepAmount also keeps the reason for which the amount was once set.
+// keepAmount confirms a home's current amount after a correction of its area, and appends reason to the reason already
+// stored.
 func (s *Service) keepAmount(ctx context.Context, tx *gorm.DB, caller model.Caller, c *model.Collection,
 	h *dues.AskedHome, reason string) error {
 	former, err := s.Vault.Reveal(homeReason, h.Reason)

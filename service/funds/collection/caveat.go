@@ -14,8 +14,8 @@ import (
 	"gongdi/service/voting"
 )
 
-// FollowCaveat implements voting.CaveatHook. When an adopted scheme's vote is annulled or challenged, the running
-// collections within its scope pause until a clerk decides or the decision stands again.
+// FollowCaveat implements voting.CaveatHook. When the vote that adopted a renewal scheme is annulled or challenged, the
+// running collections within its scope are paused until a clerk decides or the decision is valid again.
 func (s *Service) FollowCaveat(r *endings.Run, d voting.Decided, before model.Caveat) error {
 	m := d.Motion
 	if !schemes.IsOnScheme(m) {
@@ -36,12 +36,13 @@ func (s *Service) FollowCaveat(r *endings.Run, d voting.Decided, before model.Ca
 	return s.setPauses(r.Tx, r.Describe, within, model.PauseByVote+m.ID, !stands)
 }
 
-// pausesCollections is false for a decision that no collection rests on: a rejection, or one that was replaced.
+// pausesCollections reports whether losing this decision should pause collections. It is true for a vote on a scheme,
+// unless the vote rejected the scheme or was replaced.
 func pausesCollections(d voting.Decided) bool {
 	return schemes.IsOnScheme(d.Motion) && !d.WasRejected() && d.Motion.Replacement() == nil
 }
 
-// lockWithin is lockRunning for the collections within a vote's scope.
+// lockWithin locks the estate's ledger and returns the running collections within the scope of the vote m.
 func (s *Service) lockWithin(tx *gorm.DB, m *model.Motion) ([]model.Collection, error) {
 	running, err := s.lockRunning(tx, m.EstateID)
 	if err != nil {
@@ -60,8 +61,8 @@ func (s *Service) lockWithin(tx *gorm.DB, m *model.Motion) ([]model.Collection, 
 	return within, nil
 }
 
-// saveOpened stores a collection that is published or reopened. While its scheme's vote is challenged it is paused
-// from the start. After an annulment, opening it is the clerk's decision to go on.
+// saveOpened stores a collection that is being published or reopened. If its scheme's vote is challenged, the
+// collection starts paused. After an annulment it does not, because opening it is the clerk's decision to continue.
 func saveOpened(tx *gorm.DB, c *model.Collection) error {
 	challenged, err := schemes.ListChallenged(tx, c.EstateID)
 	if err != nil {

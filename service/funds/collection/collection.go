@@ -1,5 +1,6 @@
-// Package collection asks each home of a scope for an amount (筹资): drafts, publication, corrections, promises,
-// payment slips and the end. Its money is booked by package funds and added up by package dues.
+// Package collection manages collections (筹资), which ask each home of an estate, building or stairwell for an amount:
+// drafts, publication, corrections, promises, payment slips and closing. Package funds books the money, and package
+// dues computes the sums.
 package collection
 
 import (
@@ -21,7 +22,7 @@ import (
 	"gongdi/service/funds/dues"
 )
 
-// Service manages collections.
+// Service manages collections (筹资).
 type Service struct {
 	*funds.Service
 	ReadConsent SchemeConsentReader
@@ -29,7 +30,7 @@ type Service struct {
 	sums dues.Sums
 }
 
-// What is refused of collections.
+// Errors for changes to collections.
 var (
 	ErrCollectionPublished = fault.New(fault.Conflict, "collection_published",
 		"这项筹资已经发布。个别住户有误请逐户更正；标准有误请取消后重新发起")
@@ -40,7 +41,7 @@ var (
 
 const homeReason vault.Field = "collection_home.reason"
 
-// Exemption frees a home from a collection.
+// Exemption exempts a home from paying to a collection (免交).
 type Exemption struct {
 	PropertyID string `json:"property_id" minLength:"1" maxLength:"64"`
 	Reason     string `json:"reason" minLength:"1" maxLength:"200" doc:"read by the office, and by the home's owners in the copy of their data"`
@@ -63,7 +64,7 @@ func (s *Service) FindCollection(ctx context.Context, caller model.Caller, id st
 	return c, err
 }
 
-// CreateCollection stores a draft.
+// CreateCollection stores a draft collection (筹资) with its exemptions.
 func (s *Service) CreateCollection(ctx context.Context, caller model.Caller, c model.Collection,
 	exempt []Exemption) (*model.Collection, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*model.Collection, error) {
@@ -78,7 +79,7 @@ func (s *Service) CreateCollection(ctx context.Context, caller model.Caller, c m
 	})
 }
 
-// EditCollection replaces a draft and its exemptions.
+// EditCollection replaces a draft collection and its exemptions.
 func (s *Service) EditCollection(ctx context.Context, caller model.Caller, of *model.Collection, to model.Collection,
 	exempt []Exemption) error {
 	return s.changeCollection(ctx, caller, of, "edit", "", func(tx *gorm.DB, c *model.Collection) error {
@@ -93,7 +94,7 @@ func (s *Service) EditCollection(ctx context.Context, caller model.Caller, of *m
 	})
 }
 
-// DiscardCollection deletes a draft.
+// DiscardCollection deletes a draft collection.
 func (s *Service) DiscardCollection(ctx context.Context, caller model.Caller, of *model.Collection) error {
 	return s.changeCollection(ctx, caller, of, "discard", of.Title, func(tx *gorm.DB, c *model.Collection) error {
 		if err := clearDraft(tx, c); err != nil {
@@ -103,7 +104,8 @@ func (s *Service) DiscardCollection(ctx context.Context, caller model.Caller, of
 	})
 }
 
-// clearDraft deletes the exemptions of a draft, and refuses any other collection.
+// clearDraft deletes the exemptions of a draft collection. It returns ErrCollectionPublished if the collection is not a
+// draft.
 func clearDraft(tx *gorm.DB, c *model.Collection) error {
 	if c.Stage != model.CollectionDraft {
 		return ErrCollectionPublished
@@ -151,7 +153,7 @@ func (s *Service) prepareDraft(tx *gorm.DB, caller model.Caller, c *model.Collec
 	return store.InsertAll(tx, rows)
 }
 
-// PublishCollection freezes what each home is asked for, and tells the owners.
+// PublishCollection opens a draft collection: it freezes the amount asked of each home, and notifies the owners.
 func (s *Service) PublishCollection(ctx context.Context, caller model.Caller, of *model.Collection) error {
 	return s.changeCollection(ctx, caller, of, "publish", "", func(tx *gorm.DB, c *model.Collection) error {
 		homes, obstacle, err := s.previewHomes(tx, c)
@@ -186,7 +188,8 @@ func (s *Service) PublishCollection(ctx context.Context, caller model.Caller, of
 	})
 }
 
-// ExtendCollection moves the due date of a running collection and of its pledges, and tells who has yet to pay.
+// ExtendCollection postpones the due date of a running collection and of its pledges, and notifies the homes that have
+// yet to pay.
 func (s *Service) ExtendCollection(ctx context.Context, caller model.Caller, of *model.Collection, due quantity.Date,
 	reason string) error {
 	note := "至" + due.Words() + "：" + reason
@@ -209,7 +212,7 @@ func (s *Service) ExtendCollection(ctx context.Context, caller model.Caller, of 
 	})
 }
 
-// EndCollection closes or cancels a collection. Unpaid promises lapse, and what is left becomes refundable.
+// EndCollection closes or cancels a collection. Unpaid promises lapse, and the remaining money becomes refundable.
 func (s *Service) EndCollection(ctx context.Context, caller model.Caller, of *model.Collection,
 	stage model.CollectionStage, reason string) error {
 	verb, news := "close", "筹资结束了"
@@ -247,7 +250,8 @@ func (s *Service) EndCollection(ctx context.Context, caller model.Caller, of *mo
 	})
 }
 
-// ReopenCollection takes back a closing or a cancellation. Lapsed promises stay lapsed.
+// ReopenCollection reopens a closed or cancelled collection. Lapsed promises stay lapsed. It returns ErrCollectionStays
+// once refunds of the remaining money have begun.
 func (s *Service) ReopenCollection(ctx context.Context, caller model.Caller, of *model.Collection,
 	reason string) error {
 	return s.changeCollection(ctx, caller, of, "restore", reason, func(tx *gorm.DB, c *model.Collection) error {
@@ -262,14 +266,16 @@ func (s *Service) ReopenCollection(ctx context.Context, caller model.Caller, of 
 		if err := saveOpened(tx, c); err != nil {
 			return err
 		}
-		if homes, _, err = dues.ListAskedHomes(tx, c); err != nil { // the remainder is no claim any more
+		// Read the homes again, because the remaining money is no longer refundable.
+		if homes, _, err = dues.ListAskedHomes(tx, c); err != nil {
 			return err
 		}
 		return s.notifyAsked(tx, c, homes, "筹资恢复了")
 	})
 }
 
-// holdCollection holds a collection and its ledger for a change, and reads it again.
+// holdCollection locks a collection and its ledger for a change, invalidates the cached sums, and returns the
+// collection as read under the lock.
 func (s *Service) holdCollection(tx *gorm.DB, of *model.Collection) (*model.Collection, error) {
 	if err := s.LockLedger(tx, of.Purpose()); err != nil {
 		return nil, err

@@ -14,8 +14,8 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// DeclineAmount stores that an owner's home gives nothing to a collection (这次不出), and withdraws its pledge.
-// The amount asked stays, so no share changes.
+// DeclineAmount stores an owner's answer that the home pays nothing to a collection (这次不出), and withdraws the home's
+// pledge. The amount asked stays unchanged, so no share changes.
 func (s *Service) DeclineAmount(ctx context.Context, caller model.Caller, of *model.Collection,
 	propertyID string) error {
 	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
@@ -38,7 +38,8 @@ func (s *Service) DeclineAmount(ctx context.Context, caller model.Caller, of *mo
 	})
 }
 
-// storeOwnAnswer stores which owner has declined, or that none has. Either replaces what a clerk has noted.
+// storeOwnAnswer stores which owner has declined to pay, or that none has if declinedBy is empty. In both cases it
+// deletes any clerk's note that the home declines.
 func storeOwnAnswer(tx *gorm.DB, h *dues.AskedHome, declinedBy string) error {
 	if err := tx.Exec("UPDATE collection_homes SET declined_by = ? WHERE id = ?", declinedBy, h.ID).Error; err != nil {
 		return fmt.Errorf("store who declined amount %s: %w", h.ID, err)
@@ -46,8 +47,8 @@ func storeOwnAnswer(tx *gorm.DB, h *dues.AskedHome, declinedBy string) error {
 	return funds.DropDeclineNote(tx, h.PropertyID, h.CollectionID, 0)
 }
 
-// NoteDecline stores or takes back a clerk's note that a home gives nothing to a running collection. It is refused
-// once the home has answered or paid.
+// NoteDecline stores or deletes a clerk's note that a home will pay nothing to a running collection. It returns an
+// error once the home has answered or paid.
 func (s *Service) NoteDecline(ctx context.Context, caller model.Caller, of *model.Collection, propertyID string,
 	isDeclined bool) error {
 	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
@@ -79,8 +80,9 @@ AND collection_id IN (SELECT id FROM collections WHERE estate_id = ?)
 AND NOT EXISTS (SELECT 1 FROM ` + registry.ActiveBindings + ` b WHERE b.resident_id = collection_homes.declined_by
 AND b.property_id = collection_homes.property_id AND b.relation = 'owner')`
 
-// EndDeclines lets a collection ask a home again if the person who declined is no longer bound as its owner.
-// It runs after the bindings have changed and before HandOverAmounts. An ended collection may be reopened.
+// EndDeclines returns the consequence that clears a home's refusal to pay if the person who declined is no longer bound
+// as its owner, so that the collection asks again. It runs after the bindings have changed and before HandOverAmounts.
+// It covers ended collections too, because they may be reopened.
 func EndDeclines() endings.Consequence {
 	end := registry.WithDeparture(func(r *endings.Run, d *registry.Departure) error {
 		return r.Tx.Exec(endDeclines, d.Homes, r.EstateID, r.Now).Error

@@ -21,14 +21,16 @@ ORDER BY c.id, h.id`
 ON g.resident_id = b.resident_id AND g.property_id = b.property_id WHERE g.id = ? AND b.relation = 'owner'`
 )
 
-// HandOverAmounts leaves a collection's amount and payments with a home whose owner sold or died. What that owner
-// promised lapses, since nobody else agreed to it. It runs after their bindings have ended.
+// HandOverAmounts returns the consequence of an owner's sale or death for running collections. The amount asked and the
+// payments stay with the home, but that owner's promise lapses, because nobody else agreed to it. It runs after the
+// owner's bindings have ended.
 func (s *Service) HandOverAmounts() endings.Consequence {
 	return endings.Consequence{Tables: "collection_homes",
 		Apply: registry.WithDeparture(s.handOverAmounts), Revert: registry.WithDeparture(s.restorePromises)}
 }
 
-// eachAskedHome visits some homes in each running collection, holding the ledger.
+// eachAskedHome calls visit for each of the given homes in each running collection of the estate, with the ledger
+// locked.
 func (s *Service) eachAskedHome(r *endings.Run, homes []string,
 	visit func(*model.Collection, *dues.AskedHome) error) error {
 	var rows []*dues.AskedPledge
@@ -42,7 +44,7 @@ func (s *Service) eachAskedHome(r *endings.Run, homes []string,
 		}
 		h, err := dues.ReadAskedHome(r.Tx, c.ID, row.PropertyID)
 		if errors.Is(err, fault.ErrNotFound) || c.EndedAt != nil {
-			continue // retired or ended meanwhile
+			continue // The home was retired or the collection ended in the meantime.
 		}
 		if err != nil {
 			return err
@@ -82,7 +84,8 @@ func (s *Service) handOverAmounts(r *endings.Run, d *registry.Departure) error {
 	return r.Save(endedPromisesKey, ended)
 }
 
-// restorePromises also ends what a buyer has promised since. It restores none for a home that has declined since.
+// restorePromises restores the sellers' promises to collections when a sale or death is reverted, and ends any promise
+// that a buyer has made since. It restores nothing for a home that has declined since.
 func (s *Service) restorePromises(r *endings.Run, d *registry.Departure) error {
 	var ended map[string]quantity.Fen
 	if err := r.Load(endedPromisesKey, &ended); err != nil {
@@ -100,7 +103,7 @@ func (s *Service) restorePromises(r *endings.Run, d *registry.Departure) error {
 	})
 }
 
-// LeaveOutRetiredHomes takes retired homes out of the sums of running collections.
+// LeaveOutRetiredHomes returns the consequence that removes retired homes from the sums of running collections.
 func LeaveOutRetiredHomes() endings.Consequence {
 	outdate := func(r *endings.Run) error { return dues.OutdateSums(r.Tx, r.EstateID) }
 	return endings.Consequence{Tables: "collections collection_homes", Revert: outdate, Apply: func(r *endings.Run) error {

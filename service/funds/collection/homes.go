@@ -18,7 +18,8 @@ import (
 	"gongdi/service/funds/dues"
 )
 
-// previewHomes computes what publishing a draft now would ask, and says what would stop it.
+// previewHomes returns the homes of a draft collection with the amounts that publishing it now would ask. obstacle is
+// the reason, in Chinese, why it cannot be published, or empty.
 func (s *Service) previewHomes(tx *gorm.DB, c *model.Collection) (homes []dues.AskedHome, obstacle string, err error) {
 	if homes, err = dues.ListHomesInScope(tx, c); err != nil {
 		return nil, "", err
@@ -59,8 +60,8 @@ func (s *Service) previewHomes(tx *gorm.DB, c *model.Collection) (homes []dues.A
 	return homes, obstacle, nil
 }
 
-// CorrectAmount sets what a running collection asks of one home; 0 exempts it. A home that was registered after
-// the publication is added. No other home's amount changes, and a promise is lowered but never raised.
+// CorrectAmount sets the amount that a running collection asks of one home; 0 exempts the home. A home that was
+// registered after the publication is added. No other home's amount changes, and a promise is lowered but never raised.
 func (s *Service) CorrectAmount(ctx context.Context, caller model.Caller, of *model.Collection, propertyID string,
 	asked quantity.Fen, reason string) error {
 	if strings.TrimSpace(reason) == "" {
@@ -88,7 +89,8 @@ func (s *Service) CorrectAmount(ctx context.Context, caller model.Caller, of *mo
 	})
 }
 
-// storeAmount sets a home's amount, which also answers a corrected area, and tells the owners of a change.
+// storeAmount sets the amount asked of a home, marks any correction of its area as reviewed, notifies the owners and
+// writes an audit record.
 func (s *Service) storeAmount(ctx context.Context, tx *gorm.DB, caller model.Caller, c *model.Collection,
 	h *dues.AskedHome, asked quantity.Fen, reason string) error {
 	note := fmt.Sprintf("%s：应出由 %s 元改为 %s 元", h.Label, h.Asked, asked)
@@ -105,7 +107,8 @@ func (s *Service) storeAmount(ctx context.Context, tx *gorm.DB, caller model.Cal
 	if err != nil {
 		return fmt.Errorf("read the reason of home %s: %w", h.PropertyID, err)
 	}
-	if former == "" || !strings.HasPrefix(reason, former) { // a reason that is only added to stays about the same owners
+	// A reason that is only extended still refers to the same owners.
+	if former == "" || !strings.HasPrefix(reason, former) {
 		now := s.Now()
 		h.ReasonAt = &now
 	}

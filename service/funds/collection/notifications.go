@@ -13,7 +13,8 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// notifyAsked tells the owners of some homes a piece of news, and what it means for each home.
+// notifyAsked sends the owners of the given homes a message about the collection: the headline news, and what it means
+// for each of their homes.
 func (s *Service) notifyAsked(tx *gorm.DB, c *model.Collection, homes []dues.AskedHome, news string) error {
 	due := c.DueOn.Words()
 	return dues.NotifyOwners(tx, c, homes, news, s.Now(), func(h *dues.AskedHome) string {
@@ -45,7 +46,8 @@ func (s *Service) notifyAsked(tx *gorm.DB, c *model.Collection, homes []dues.Ask
 	})
 }
 
-// notifyApplicants tells applicants that a collection has opened, without any amount.
+// notifyApplicants notifies residents who have applied to be bound as owners that a collection has opened. The message
+// contains no amount.
 func (s *Service) notifyApplicants(tx *gorm.DB, c *model.Collection) error {
 	n := messages.Notification{Kind: "collection", AboutType: "collection", AboutID: c.ID, PushText: "小区开始筹资了"}
 	n.Text = fmt.Sprintf("%s：%s\n%s截止。在纸上办也算数。手机上不收钱，谁在手机上向您要都别给。", n.PushText, c.Title, c.DueOn.Words())
@@ -60,7 +62,7 @@ func describeOverpayment(h *dues.AskedHome) string {
 	return fmt.Sprintf("，多交的%s元应退给您家，请找社区办理", h.Claim)
 }
 
-// notifyUnpaid tells a piece of news to the homes that have yet to pay.
+// notifyUnpaid sends the message news to the owners of the homes that have yet to pay.
 func (s *Service) notifyUnpaid(tx *gorm.DB, c *model.Collection, news string) error {
 	homes, _, err := dues.ListAskedHomes(tx, c)
 	if err != nil {
@@ -70,7 +72,8 @@ func (s *Service) notifyUnpaid(tx *gorm.DB, c *model.Collection, news string) er
 	return s.notifyAsked(tx, c, homes, news)
 }
 
-// notifySellers tells former owners of the refunds that they have kept for themselves.
+// notifySellers notifies former owners of the refunds that are due to them because they kept the pledge when they sold
+// the home.
 func (s *Service) notifySellers(tx *gorm.DB, c *model.Collection, homes []dues.AskedHome) error {
 	var kept []model.Pledge
 	err := tx.Raw("SELECT * FROM pledges WHERE collection_id = ? AND kept_by <> '' ORDER BY id", c.ID).Scan(&kept).Error

@@ -18,19 +18,24 @@ import (
 	"gongdi/service/voting"
 )
 
-// SchemeConsentReader returns an estate's consent to its scheme, and the passed votes of its single buildings.
+// SchemeConsentReader returns the state of an estate's consent to its renewal scheme, and the passed votes of its
+// individual buildings.
 type SchemeConsentReader func(tx *gorm.DB, estateID string) (project.Consent, []*model.Motion, error)
 
-// pauseByRecord is the cause of a pause when an outside record of the scheme's vote no longer counts.
+// pauseByRecord is the cause stored for a paused collection when the record of a scheme vote held offline (线下登记) is no
+// longer valid.
 const pauseByRecord = model.PauseByVote + "outside"
 
-// recordBacking sorts the running collections of an estate whose scheme once passed by an outside record.
+// recordBacking divides an estate's running collections into those that the owners' consent to the scheme still covers
+// and those that it does not. It applies to estates whose scheme once passed in a vote held offline (线下登记).
 type recordBacking struct {
 	backed, unbacked []model.Collection
-	refusedAt        time.Time // zero unless the consent is a no
+	refusedAt        time.Time // when a vote rejected the scheme; zero otherwise
 }
 
-// lockBacking locks the estate's ledger only if the estate has such a record.
+// lockBacking returns an estate's running collections, divided by whether a valid consent to the scheme covers them. It
+// locks the ledger and returns collections only if the estate has a confirmed offline record (线下登记) of a passed scheme
+// vote.
 func (s *Service) lockBacking(tx *gorm.DB, estateID string) (b recordBacking, _ error) {
 	records, err := outside.ListByScope(tx, estateID)
 	saidYes := func(r outside.Record) bool { return r.Kind == way.SchemeRecord && r.IsPassed && r.WasConfirmed() }
@@ -75,8 +80,9 @@ func isCoveredByAny(tx *gorm.DB, votes []*model.Motion, c *model.Collection) (bo
 	return false, nil
 }
 
-// followBacking ends the pauses of collections whose scheme stands again. Only an event that speaks against the
-// scheme begins a pause, so that other events do not undo a clerk's decision to go on.
+// followBacking resumes the collections whose scheme has a valid consent again. It pauses the others only if isAgainst
+// is true, meaning that the event counts against the scheme, so that other events do not undo a clerk's decision to
+// continue.
 func (s *Service) followBacking(tx *gorm.DB, describe describer, estateID string, isAgainst bool) error {
 	b, err := s.lockBacking(tx, estateID)
 	if err != nil {
@@ -88,7 +94,8 @@ func (s *Service) followBacking(tx *gorm.DB, describe describer, estateID string
 	return s.setPauses(tx, describe, b.unbacked, pauseByRecord, true)
 }
 
-// FollowRecord pauses an estate's collections when its scheme's outside record is taken back, or a later one says no.
+// FollowRecord pauses an estate's collections when the offline record (线下登记) of its scheme vote is withdrawn, or a
+// later record shows a rejection. It resumes them when the consent is valid again.
 func (s *Service) FollowRecord(r *endings.Run, record *outside.Record) error {
 	if record.Kind != way.SchemeRecord {
 		return nil
@@ -97,7 +104,8 @@ func (s *Service) FollowRecord(r *endings.Run, record *outside.Record) error {
 	return s.followBacking(r.Tx, r.Describe, record.EstateID, isAgainst)
 }
 
-// FollowOutcome implements voting.OutcomeHook. A vote held here can overturn an outside record, or take its place.
+// FollowOutcome implements voting.OutcomeHook. It pauses or resumes collections after a scheme vote is sealed, because
+// a vote held in Gongdi can overturn or replace an offline record (线下登记).
 func (s *Service) FollowOutcome(tx *gorm.DB, m *model.Motion) error {
 	if m.Stage != model.StageSealed {
 		return nil
@@ -117,12 +125,13 @@ func (s *Service) FollowOutcome(tx *gorm.DB, m *model.Motion) error {
 	return nil
 }
 
-// isAgainstScheme reports whether a sealed vote stands, and did not adopt the estate's or a building's scheme.
+// isAgainstScheme reports whether a sealed vote is still valid and did not adopt the estate's or a building's scheme.
 func isAgainstScheme(m *model.Motion, d voting.Decision) bool {
 	return m.Caveat() == "" && m.ScopeType != model.ScopeUnit && !m.OtherMatter && d.OutcomeFor(nil) != vote.Passed
 }
 
-// BackfillRecordPauses pauses the collections that earlier releases kept running on a record that no longer counts.
+// BackfillRecordPauses pauses the collections that earlier releases kept running although the offline record (线下登记) of
+// their scheme vote is no longer valid.
 func (s *Service) BackfillRecordPauses(ctx context.Context) error {
 	estateIDs, err := s.listCollectingEstates(ctx)
 	if err != nil {

@@ -17,8 +17,8 @@ import (
 // ErrNotPaused refuses to continue a collection that is not paused.
 var ErrNotPaused = fault.New(fault.Conflict, "collection_not_paused", "这项筹资没有暂停")
 
-// PauseCollections pauses the running collections of an estate whose project is stopped. Taking the stop back
-// ends the pause, unless another stop holds it too.
+// PauseCollections returns the consequence that pauses the running collections of an estate whose renewal project is
+// stopped. Reverting the stop ends the pause, unless another cause remains.
 func (s *Service) PauseCollections() endings.Consequence {
 	return endings.Consequence{Tables: "collections", Apply: s.followStop, Revert: s.followStop}
 }
@@ -40,18 +40,18 @@ func (s *Service) lockRunning(tx *gorm.DB, estateID string) ([]model.Collection,
 	return slices.DeleteFunc(all, func(c model.Collection) bool { return c.Stage != model.CollectionOpen }), err
 }
 
-// listOtherCauses returns the causes of a collection's pause, except one.
+// listOtherCauses returns the causes for which a collection is paused, without the given cause.
 func listOtherCauses(c *model.Collection, cause string) []string {
 	return slices.DeleteFunc(strings.Fields(c.PausedBy), func(other string) bool { return other == cause })
 }
 
-// describer adds a sentence to the preview of an ending.
+// describer is a function that adds a sentence to the preview of a recorded change (变更登记).
 type describer func(format string, args ...any)
 
 // describeNothing is the describer of an event that has no preview.
 func describeNothing(string, ...any) {}
 
-// setPauses adds a cause to the pauses of some collections, or removes it.
+// setPauses adds a cause of pausing to each of the given collections if pauses is true, and otherwise removes it.
 func (s *Service) setPauses(tx *gorm.DB, describe describer, all []model.Collection, cause string,
 	pauses bool) error {
 	for i := range all {
@@ -71,7 +71,7 @@ func (s *Service) setPauses(tx *gorm.DB, describe describer, all []model.Collect
 	return nil
 }
 
-// ContinueCollection lets a paused collection go on although the cause of its pause remains.
+// ContinueCollection resumes a paused collection although the cause of its pause remains.
 func (s *Service) ContinueCollection(ctx context.Context, caller model.Caller, of *model.Collection,
 	reason string) error {
 	if strings.TrimSpace(reason) == "" {
@@ -86,7 +86,8 @@ func (s *Service) ContinueCollection(ctx context.Context, caller model.Caller, o
 	})
 }
 
-// storePause stores why a collection is paused. Who has yet to pay is told when the pause begins or ends.
+// storePause stores the causes for which a collection is paused. Homes that have yet to pay are notified when the pause
+// begins or ends.
 func (s *Service) storePause(tx *gorm.DB, c *model.Collection, causes []string) error {
 	wasPaused := c.IsPaused()
 	c.PausedBy = strings.Join(causes, " ")

@@ -17,10 +17,11 @@ import (
 	"gongdi/service/registry"
 )
 
-// ErrAmountChanged refuses a promise of an amount that the home is not asked for.
+// ErrAmountChanged means that the amount which an owner promised is no longer the amount asked of the home.
 var ErrAmountChanged = fault.New(fault.Conflict, "collection_amount_changed", "您家应出的金额改过了，请重新打开看一看")
 
-// OwnAmount is what a collection asks of a home that a resident owns, or in which she is a confirmed relative.
+// OwnAmount is the amount that a collection (筹资) asks of a home, as seen by a resident who is its owner or a confirmed
+// relative.
 type OwnAmount struct {
 	CollectionID string                `json:"collection_id"`
 	EstateID     string                `json:"estate_id"`
@@ -54,7 +55,8 @@ JOIN collection_homes h ON h.collection_id = c.id AND h.property_id = p.id
 WHERE p.id IN ? AND c.stage <> 'draft' AND ` + registry.Living + `
 ORDER BY c.due_on, c.id, p.sort_key`
 
-// ListOwnAmounts lists what published collections ask of the homes of an owner or a confirmed relative.
+// ListOwnAmounts returns the amounts that published collections ask of the homes in which the caller is an owner or a
+// confirmed relative.
 func (s *Service) ListOwnAmounts(ctx context.Context, caller model.Caller) ([]OwnAmount, error) {
 	db := s.DB.Read(ctx)
 	amounts, err := s.listOwnAmounts(db, caller)
@@ -82,7 +84,7 @@ func (s *Service) ListOwnAmounts(ctx context.Context, caller model.Caller) ([]Ow
 }
 
 func (s *Service) listOwnAmounts(tx *gorm.DB, caller model.Caller) (rows []OwnAmount, _ error) {
-	// The homes come first: with a subquery, MariaDB may read every home of the estate.
+	// Read the homes first: with a subquery, MariaDB may read every home of the estate.
 	var ties []model.Binding
 	err := tx.Raw("SELECT b.property_id, b.relation FROM "+registry.ActiveBindings+" b WHERE b.resident_id = ? "+
 		"AND b.relation IN ('owner', 'family')", s.Now(), caller.ID).Scan(&ties).Error
@@ -112,10 +114,11 @@ func (s *Service) listOwnAmounts(tx *gorm.DB, caller model.Caller) (rows []OwnAm
 type OwnCollection struct {
 	*model.Collection
 	PropertyIDs []string
-	ReadOnlyIDs []string // of those, where she is a relative
+	ReadOnlyIDs []string // the subset of PropertyIDs in which the resident is only a relative
 }
 
-// FindOwnCollection returns a published collection that asks a home of the caller as its owner or a relative.
+// FindOwnCollection returns a published collection that includes a home in which the caller is an owner or a relative.
+// Otherwise it returns fault.ErrNotFound.
 func (s *Service) FindOwnCollection(ctx context.Context, caller model.Caller, id string) (*OwnCollection, error) {
 	return s.findOwnCollection(s.DB.Read(ctx), caller, id)
 }
@@ -142,7 +145,8 @@ func (s *Service) findOwnCollection(tx *gorm.DB, caller model.Caller, id string)
 	return own, err
 }
 
-// ViewOwnCollection reads an owner's homes and the collection's total.
+// ViewOwnCollection returns a resident's view of a collection: their own homes, the collection's totals and the payment
+// account.
 func (s *Service) ViewOwnCollection(ctx context.Context, own *OwnCollection) (*View, error) {
 	db := s.DB.Read(ctx)
 	summary, err := s.sums.SummarizeForOwner(db, own.Collection, own.PropertyIDs, s.Now())
@@ -153,7 +157,8 @@ func (s *Service) ViewOwnCollection(ctx context.Context, own *OwnCollection) (*V
 	return &View{Summary: *summary, PayTo: account}, err
 }
 
-// PromiseAmount turns the amount that an owner has read into the home's pledge.
+// PromiseAmount stores an owner's promise to pay the amount asked of the home. It returns ErrAmountChanged if read, the
+// amount that the owner saw, is no longer that amount.
 func (s *Service) PromiseAmount(ctx context.Context, caller model.Caller, of *model.Collection, propertyID string,
 	read quantity.Fen) error {
 	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error {

@@ -12,8 +12,9 @@ import (
 
 var errSlipsPaused = fault.New(fault.Conflict, "collection_paused", "改造方案的表决已撤销、被推翻或结果待定，继续筹资以后才能打印交款通知单")
 
-// ListSlips returns the payment slips of those of a view's homes that are reminded, and logs the export. A home that
-// was named alone gets one for its open sum, whatever it has said.
+// ListSlips returns the payment slips (交款通知单) for the view's homes that are to be reminded, and records the export in
+// the audit log. If isNamed is true, the home was requested individually and gets a slip for its unpaid amount even if
+// it has declined or reported a payment.
 func (s *Service) ListSlips(ctx context.Context, caller model.Caller, v *View, isNamed bool) (*document.Slips, error) {
 	if v.Stage != model.CollectionOpen {
 		return nil, funds.ErrCollectionNotOpen

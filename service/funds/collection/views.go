@@ -15,15 +15,15 @@ import (
 	"gongdi/service/support/access"
 )
 
-// View is a collection with its homes and figures. Those of a draft are a preview.
+// View is a collection (筹资) with its homes and totals. For a draft, the amounts are a preview.
 type View struct {
-	dues.Summary        // for the office, its homes have their reasons decrypted
-	Obstacle     string // what stops a draft from being published
+	dues.Summary        // for staff, the homes' reasons are decrypted
+	Obstacle     string // the reason why a draft cannot be published; empty if it can
 	PayTo        model.PayAccount
 	IsOverdue    bool // set for the office only
 }
 
-// ViewCollection reads a collection with its homes and figures.
+// ViewCollection returns a collection with its homes and totals.
 func (s *Service) ViewCollection(ctx context.Context, c *model.Collection) (*View, error) {
 	return s.viewCollection(s.DB.Read(ctx), c)
 }
@@ -91,7 +91,7 @@ func (s *Service) ListPublishedCollections(ctx context.Context, estateID string)
 	return s.viewCollections(s.DB.Read(ctx), rows)
 }
 
-// DescribeBasis says how the amounts are computed.
+// DescribeBasis returns a Chinese phrase that states how the homes' amounts are computed, such as 每户500元.
 func (v *View) DescribeBasis() string {
 	if v.Basis == collect.PerM2 && v.WholeYuan {
 		return fmt.Sprintf("每平方米%s元，四舍五入到元", v.Amount)

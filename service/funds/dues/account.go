@@ -10,30 +10,30 @@ import (
 	"gongdi/model/rule/settle"
 )
 
-// HomeMoney is what a home has paid into a collection, and got back.
+// HomeMoney holds a home's payments to a collection (筹资) and its refunds.
 type HomeMoney struct {
-	Received  quantity.Fen // booked, less what went back while the collection ran
-	Refunded  quantity.Fen // booked, of what was left at the end
-	Arriving  quantity.Fen // receipts that wait for their check
-	Leaving   quantity.Fen // refunds that wait for their check
-	RefundDue quantity.Fen // can be entered now
-	Claim     quantity.Fen // RefundDue, and the overpayment that the collection cannot pay yet
+	Received  quantity.Fen // booked receipts, less refunds made while the collection was running
+	Refunded  quantity.Fen // booked refunds of the money left when the collection ended
+	Arriving  quantity.Fen // receipts that await their second check
+	Leaving   quantity.Fen // refunds that await their second check
+	RefundDue quantity.Fen // the refund that can be entered now
+	Claim     quantity.Fen // RefundDue plus the overpayment that the collection cannot refund yet
 
 	Refunds []model.PledgePart `gorm:"-"` // RefundDue by source
 }
 
-// SourcePayment is a home's money from one source.
+// SourcePayment holds a home's payments to a collection from one source of money.
 type SourcePayment struct {
 	PledgeID string
 	Source   model.Source
-	Asked    quantity.Fen // of the home
-	Returned quantity.Fen // went back while the collection ran
+	Asked    quantity.Fen // the amount asked of the home, over all sources
+	Returned quantity.Fen // refunds made while the collection was running
 	HomeMoney
 
-	overpaid quantity.Fen // its part of what the home paid above its amount
+	overpaid quantity.Fen // this source's part of the amount that the home paid above the amount asked
 }
 
-// Held is what was booked and is not on its way back.
+// Held returns the booked payments less all refunds, including refunds that await their second check.
 func (p *SourcePayment) Held() quantity.Fen { return p.Received - p.Refunded - p.Leaving }
 
 const (
@@ -58,7 +58,7 @@ func listPayments(tx *gorm.DB, where string, args ...any) (rows []*SourcePayment
 	return rows, nil
 }
 
-// ListHomePayments returns what a home has paid on its pledge, by source.
+// ListHomePayments returns a home's payments on its collection pledge, by source.
 func ListHomePayments(tx *gorm.DB, pledgeID string) ([]*SourcePayment, error) {
 	return listPayments(tx, "h.id = ?", pledgeID)
 }
@@ -78,9 +78,9 @@ func SumPayments(all []*SourcePayment) (m HomeMoney) {
 
 // Account is a collection's part of its estate's ledger.
 type Account struct {
-	Payments []*SourcePayment // of money, not of labour and goods
+	Payments []*SourcePayment // payments of money only, without labour and goods
 	ByPledge map[string][]*SourcePayment
-	left     map[model.Source]quantity.Fen // after all that is entered has gone out
+	left     map[model.Source]quantity.Fen // the balance by source, counting unchecked expenses and refunds as paid
 }
 
 // SumLeft returns the money that the collection still has.
@@ -91,7 +91,8 @@ func (a *Account) SumLeft() (sum quantity.Fen) {
 	return max(sum, 0)
 }
 
-// ReadAccount adds up a collection's vouchers, optionally without one, and computes what is refundable.
+// ReadAccount sums a collection's vouchers and computes the refunds due. If without is not empty, the voucher with that
+// id is left out.
 func ReadAccount(tx *gorm.DB, c *model.Collection, without string) (*Account, error) {
 	all, err := listPayments(tx, "h.collection_id = ? AND v.id <> ?", c.ID, without)
 	if err != nil {
@@ -124,7 +125,8 @@ func ReadAccount(tx *gorm.DB, c *model.Collection, without string) (*Account, er
 	return a, a.shareRemainder()
 }
 
-// claimOverpayment sets a home's claim to the money that it paid above its amount. No expense lowers it.
+// claimOverpayment sets a home's refund claim to the money that it paid above the amount asked. Expenses do not lower
+// this claim.
 func claimOverpayment(ofHome []*SourcePayment, hasEnded bool) {
 	home := SumPayments(ofHome)
 	above := home.Received - ofHome[0].Asked
@@ -146,8 +148,8 @@ func claimOverpayment(ofHome []*SourcePayment, hasEnded bool) {
 	}
 }
 
-// shareRemainder divides what an ended collection has left: first among the overpayments, then in proportion to
-// the other money that each home paid.
+// shareRemainder divides the money left in an ended collection into refunds: first among the overpayments, then in
+// proportion to each home's other payments.
 func (a *Account) shareRemainder() error {
 	err := shareRefunds(a.Payments, a.SumLeft(), func(p *SourcePayment) settle.Claim {
 		if p.Claim == 0 {
@@ -168,7 +170,8 @@ func (a *Account) shareRemainder() error {
 	return err
 }
 
-// shareOverpayments makes refundable what homes paid above their amounts, as far as its source still holds it.
+// shareOverpayments sets the refunds due for payments above the amounts asked, as far as each source still holds the
+// money.
 func (a *Account) shareOverpayments() error {
 	for _, source := range model.SourceOrder {
 		if a.left[source] <= 0 {

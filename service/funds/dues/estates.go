@@ -8,11 +8,11 @@ import (
 	"gongdi/model/quantity"
 )
 
-// EstateSum adds up the collections of an estate that are open or closed.
+// EstateSum holds the totals of an estate's open and closed collections (筹资).
 type EstateSum struct {
 	EstateID string
 	Asked    quantity.Fen
-	Counted  quantity.Fen // each home's payments up to its amount, as in collect.Progress
+	Counted  quantity.Fen // the sum of each home's payments up to the amount asked, as in collect.Progress
 }
 
 // countedOfHomes adds up the payments of the homes h, each up to its amount.
@@ -26,7 +26,7 @@ WHERE c.estate_id IN ? AND c.stage IN ('open', 'closed') AND ` + isStillAsked + 
 const netPayment = `SUM(CASE WHEN v.kind = 'receipt' THEN v.amount
 WHEN v.kind = 'refund' AND NOT ` + isRemainder + ` THEN -v.amount ELSE 0 END)`
 
-// SumEstates returns the sums of some estates by their ids, in one statement.
+// SumEstates returns the collection totals of the given estates, by estate id, in one SQL statement.
 func SumEstates(db *gorm.DB, estateIDs []string) (map[string]EstateSum, error) {
 	var rows []EstateSum
 	if err := db.Raw(sumsOfEstates, estateIDs).Scan(&rows).Error; err != nil {
@@ -39,7 +39,8 @@ func SumEstates(db *gorm.DB, estateIDs []string) (map[string]EstateSum, error) {
 	return sums, nil
 }
 
-// HasOverpayment is the condition that the collection still has to refund money that home h paid above its amount.
+// HasOverpayment is the SQL condition that a collection still has to refund money that its home h paid above the amount
+// asked.
 const HasOverpayment = `COALESCE((SELECT SUM(` + signedAmount + `) > h.asked
 AND SUM(CASE WHEN v.source = 'in_kind' THEN 0 ELSE ` + signedAmount + ` END) > 0
 FROM vouchers v WHERE v.pledge_id = h.id AND v.stage = 'booked'), FALSE)`

@@ -14,60 +14,65 @@ import (
 	"gongdi/service/registry"
 )
 
-// AskedHome is a home of a collection, with its place and its money.
+// AskedHome is a home that a collection (筹资) asks for an amount, with its address and payments.
 type AskedHome struct {
 	model.CollectionHome
 	Label, Building, Unit, Room string
 	Floor                       *int
 	Promised                    quantity.Fen
-	SellerKeeps                 bool          // a former owner gets the refunds, as the two agreed
-	CurrentArea                 quantity.Area // in the registry today; 0 if unknown
-	AreaChanged                 bool          // the office has yet to check the amount against CurrentArea
-	SaidPaidOn                  quantity.Date // of its pledge
+	SellerKeeps                 bool          // a former owner gets the refunds, as agreed with the buyer
+	CurrentArea                 quantity.Area // the current floor area in the registry; 0 if unknown
+	AreaChanged                 bool          // staff have yet to review the amount against CurrentArea
+	SaidPaidOn                  quantity.Date // the date on which the home reported its pledge as paid (我交了)
 	NotedBy                     string        // the clerk who noted that the home declines
 	NotedAt                     *time.Time
 	AwaitsRefunds               bool // the collection has ended, and has refunded nothing yet
 	HomeMoney                   `gorm:"-"`
 }
 
-// IsExempt reports whether the office has freed the home from paying.
+// IsExempt reports whether staff have exempted the home from paying.
 func (h *AskedHome) IsExempt() bool { return h.Asked == 0 && h.Reason != "" }
 
-// Unpaid is what is missing of the home's amount. What waits for its check counts as paid.
+// Unpaid returns the part of the amount asked that the home has not paid. Receipts that await their second check count
+// as paid.
 func (h *AskedHome) Unpaid() quantity.Fen { return max(h.Asked-h.Received-h.Arriving, 0) }
 
 // IsDeclined reports whether the home has said 这次不出, on the phone or to a clerk, and has neither pledged nor paid
 // since.
 func (h *AskedHome) IsDeclined() bool {
-	isNoted := h.NotedAt != nil && h.Promised == 0 // taking back a death may restore a note beside a pledge
+	// Reverting a recorded death may restore a note although a pledge exists.
+	isNoted := h.NotedAt != nil && h.Promised == 0
 	hasSaidNo := h.DeclinedBy != "" || isNoted
 	return hasSaidNo && h.Received+h.Arriving == 0
 }
 
-// IsDeclineNoted reports whether the home's no is only a clerk's note.
+// IsDeclineNoted reports whether the home's refusal to pay is only a clerk's note, and not an owner's own answer.
 func (h *AskedHome) IsDeclineNoted() bool { return h.IsDeclined() && h.DeclinedBy == "" }
 
-// MayPayLate reports whether an ended collection still takes the payment of which the home said 我交了. That may
-// have come in several transfers.
+// MayPayLate reports whether an ended collection still accepts a payment that the home has reported (我交了). The payment
+// may have arrived in several transfers.
 func (h *AskedHome) MayPayLate() bool {
 	isExpected := h.SaidPaidOn != "" || h.Arriving > 0
 	return h.AwaitsRefunds && isExpected
 }
 
-// IsToRemind reports whether the home is told how and when to pay.
+// IsToRemind reports whether the home should be reminded to pay: it has an unpaid amount, has not declined, and has not
+// recently reported a payment.
 func (h *AskedHome) IsToRemind(now time.Time) bool {
 	return h.Unpaid() > 0 && !h.IsDeclined() && !model.IsResting(h.SaidPaidOn, quantity.DateOf(now))
 }
 
-// HasChangedArea is the condition that collection c asks home h by another area than its property p has today.
+// HasChangedArea is the SQL condition that open collection c bases the amount of home h on a floor area that differs
+// from the current area of its property p.
 const HasChangedArea = `(c.stage = 'open' AND c.basis <> 'per_home' AND h.asked > 0
 AND COALESCE(p.area, 0) <> COALESCE(h.checked_area, h.area, 0))`
 
-// HasBegunRefunds is the condition that ended collection c has begun to pay back what it had left.
+// HasBegunRefunds is the SQL condition that the ended collection c has begun to refund its remaining money.
 const HasBegunRefunds = `EXISTS (SELECT 1 FROM collection_outlays ro JOIN vouchers rv ON rv.id = ro.voucher_id
 WHERE ro.collection_id = c.id AND rv.kind = 'refund' AND rv.stage IN ('entered', 'booked'))`
 
-// IsNoteOfHome is the condition that noted decline n counts for home h of a collection.
+// IsNoteOfHome is the SQL condition that n, a clerk's note that a home declines to pay, applies to the collection home
+// h.
 const IsNoteOfHome = "n.property_id = h.property_id AND n.subject_id = h.collection_id AND n.ending_id = ''"
 
 const (
@@ -101,7 +106,8 @@ func ListHomesInScope(tx *gorm.DB, c *model.Collection) (homes []AskedHome, _ er
 	return homes, nil
 }
 
-// ListAskedHomes returns the homes of a published collection with their money, and what is left of it.
+// ListAskedHomes returns the homes of a published collection with their payments, and the money that the collection has
+// left.
 func ListAskedHomes(tx *gorm.DB, c *model.Collection) (homes []AskedHome, left quantity.Fen, _ error) {
 	if err := tx.Raw(askedHomes+" ORDER BY p.sort_key, p.id", c.ID).Scan(&homes).Error; err != nil {
 		return nil, 0, fmt.Errorf("list the homes of collection %s: %w", c.ID, err)
@@ -158,7 +164,8 @@ type AskedPledge struct {
 const askedPledges = `SELECT c.*, h.id AS pledge_id, h.property_id, h.asked FROM collection_homes h
 JOIN collections c ON c.id = h.collection_id WHERE h.id IN ? AND c.stage <> 'draft'`
 
-// FindAskedPledges returns those of some pledge ids that belong to a collection.
+// FindAskedPledges returns, by pledge id, the collection and home of each given pledge id that belongs to a published
+// collection.
 func FindAskedPledges(tx *gorm.DB, ids ...string) (map[string]*AskedPledge, error) {
 	found := map[string]*AskedPledge{}
 	for some := range slices.Chunk(ids, atOnce) {

@@ -40,7 +40,7 @@ func NotifyOwners(tx *gorm.DB, c *model.Collection, homes []AskedHome, news stri
 	return messages.SendAll(tx, all)
 }
 
-// NotifyBooked tells a home's owners that one of its vouchers was booked.
+// NotifyBooked notifies a home's owners that one of its vouchers in a collection was booked.
 func NotifyBooked(tx *gorm.DB, c *model.Collection, h *AskedHome, v *model.Voucher, now time.Time) error {
 	if h.SellerKeeps {
 		return nil
@@ -53,7 +53,8 @@ func NotifyBooked(tx *gorm.DB, c *model.Collection, h *AskedHome, v *model.Vouch
 	})
 }
 
-// AnnounceAccount tells the homes that have not paid to a running collection that its account is new.
+// AnnounceAccount notifies the homes that have yet to pay to an estate's running collections that there is a new
+// receiving bank account.
 func AnnounceAccount(tx *gorm.DB, purposeID string, now time.Time) error {
 	all, err := ListPublished(tx, purposeID)
 	if err != nil {

@@ -17,14 +17,16 @@ import (
 var ErrEarmarked = fault.New(fault.Conflict, "collection_money_short",
 	"可用的结余不足：各项筹资的钱分开计算，待复核的支出和应退给住户的余款不能再用")
 
-// earmark is what an estate's ledger holds of one source for one collection, or for none.
+// earmark is the amount of one source that an estate's ledger holds for one collection, or for no collection if
+// CollectionID is empty.
 type earmark struct {
 	CollectionID string
 	Source       model.Source
 	Amount       quantity.Fen
 }
 
-// A voucher counts for the collection of its pledge, or for none. Its outlays move it to where they take the money.
+// SQL that divides an estate's money among its collections. A voucher counts for the collection of its pledge, or for
+// none. Its rows in collection_outlays reassign it to the collections and sources that it draws on.
 const (
 	countedVouchers = ` LEFT JOIN pledges p ON p.id = v.pledge_id
 WHERE v.purpose_type = 'estate' AND v.purpose_id = @estate AND v.id <> @without AND v.source <> 'in_kind'
@@ -39,7 +41,8 @@ UNION ALL SELECT o.collection_id, o.source, -o.amount` + countedOutlays + `
 ) moved GROUP BY collection_id, source ORDER BY 1, 2`
 )
 
-// listEarmarks divides an estate's money among its collections, after the outgoing vouchers of some stages.
+// listEarmarks returns an estate's balances by collection and source. It deducts the refunds and expenses in the given
+// stages, and ignores the voucher whose id is without.
 func listEarmarks(tx *gorm.DB, estateID, without string, stages ...model.VoucherStage) (rows []earmark, _ error) {
 	args := map[string]any{"estate": estateID, "without": without, "stages": stages}
 	if err := tx.Raw(earmarksOfEstate, args).Scan(&rows).Error; err != nil {
@@ -53,7 +56,7 @@ func ReadCollection(tx *gorm.DB, id string) (*model.Collection, error) {
 	return store.One[model.Collection](tx, "collection "+id, "SELECT * FROM collections WHERE id = ?", id)
 }
 
-// ListPublished returns the collections whose money is in a ledger, the newest first. A lift's ledger has none.
+// ListPublished returns the published collections of an estate, newest first. For a lift plan's id it returns none.
 func ListPublished(tx *gorm.DB, purposeID string) (rows []model.Collection, _ error) {
 	err := tx.Raw("SELECT * FROM collections WHERE estate_id = ? AND stage <> 'draft' ORDER BY created_at DESC, id",
 		purposeID).Scan(&rows).Error
@@ -63,8 +66,8 @@ func ListPublished(tx *gorm.DB, purposeID string) (rows []model.Collection, _ er
 	return rows, nil
 }
 
-// ChargeCollections stores whose money pays an expense that is being entered. Unless a collection is named, it
-// takes the estate's other money first, then that of the running collections in proportion to what they hold.
+// ChargeCollections stores which collections pay for an expense that is being entered. Unless a collection is named, it
+// uses the estate's other money first, then the running collections in proportion to their balances.
 func ChargeCollections(tx *gorm.DB, v *model.Voucher, named string) error {
 	all, err := ListPublished(tx, v.PurposeID)
 	if err != nil {
@@ -123,7 +126,8 @@ func TakenFromRefunds(tx *gorm.DB, v *model.Voucher) (taken quantity.Fen, _ erro
 	return taken, nil
 }
 
-// insertOutlays takes a part of a voucher from some earmarks, in proportion to what they hold.
+// insertOutlays charges amount, a part of the voucher v, to the given collection balances in proportion to their size.
+// It returns ErrEarmarked if they hold too little.
 func insertOutlays(tx *gorm.DB, v *model.Voucher, amount quantity.Fen, from []earmark) error {
 	weights, missing := make([]int64, len(from)), amount
 	for i, h := range from {
@@ -147,8 +151,8 @@ func insertOutlays(tx *gorm.DB, v *model.Voucher, amount quantity.Fen, from []ea
 	return store.InsertAll(tx, rows)
 }
 
-// ChargeRemainder stores that a refund pays out what a collection had left: from its own source, and where that
-// was spent, from what other sources hold beyond their own refunds.
+// ChargeRemainder records that a refund pays out an ended collection's remaining money. It uses the refund's own source
+// first and, if that is spent, the money that other sources hold beyond their own refunds.
 func (a *Account) ChargeRemainder(tx *gorm.DB, c *model.Collection, v *model.Voucher) error {
 	own := max(min(a.left[v.Source], v.Amount), 0)
 	if err := insertOutlays(tx, v, own, []earmark{{c.ID, v.Source, own}}); err != nil {

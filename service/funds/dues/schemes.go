@@ -12,10 +12,11 @@ import (
 	"gongdi/service/schemes"
 )
 
-// EstateCollection is a collection that is not cancelled, as far as an estate's way reads it.
+// EstateCollection is a collection (筹资) that is not cancelled, with the fields needed to compute an estate's progress
+// (进展).
 type EstateCollection struct {
 	ID, EstateID, ScopeID string
-	BuildingID            string // of a stairwell's collection
+	BuildingID            string // set if the collection's scope is a stairwell
 	Stage                 model.CollectionStage
 	DueOn                 quantity.Date
 	EndedAt               *time.Time
@@ -24,7 +25,7 @@ type EstateCollection struct {
 	Homes                 int
 }
 
-// EstateCollections are those of one estate, the newest first.
+// EstateCollections lists the collections of one estate, newest first.
 type EstateCollections []EstateCollection
 
 // Only a collection of a part of the estate needs its sum.
@@ -49,11 +50,11 @@ func ListEstateCollections(db *gorm.DB, estateIDs []string) (map[string]EstateCo
 	return byEstate, nil
 }
 
-// FindFor reports whether the residents' part of a version has been asked for. If not, it returns the id of a draft
-// that would ask for it, if there is one.
+// FindFor reports whether a published collection asks for the residents' part of the cost of a scheme version. If not,
+// it returns the id of a draft that would ask for it, if there is one.
 //
-// Choice: a collection that had ended or was due before the scheme was begun is for something else. Any other counts
-// if it covers the scheme's scope. Collections of parts of that scope count once they ask for the whole sum together.
+// Choice: a collection that had ended or was due before the scheme was begun is for something else. Any other counts if
+// it covers the scheme's scope. Collections of parts of that scope count once they ask for the whole sum together.
 func (all EstateCollections) FindFor(v *schemes.EstateVersion) (published bool, draftID string) {
 	var inParts quantity.Fen
 	for _, c := range all {

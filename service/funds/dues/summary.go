@@ -10,16 +10,16 @@ import (
 	"gongdi/model/rule/collect"
 )
 
-// Summary is a collection with its homes and figures.
+// Summary is a collection (筹资) with its homes and totals.
 type Summary struct {
 	model.Collection
 	ScopeLabel string
 	Homes      []AskedHome
 	Progress   collect.Progress
-	Left       quantity.Fen // of its money
+	Left       quantity.Fen // the money that the collection still holds
 	RefundDue  quantity.Fen
 	Claim      quantity.Fen
-	HomeCount  int // of the whole collection, also where Homes holds only some
+	HomeCount  int // the number of homes in the whole collection, even if Homes holds only some
 }
 
 const scopeLabel = `SELECT CONCAT(e.name, COALESCE(b.label, ''), COALESCE(u.label, '')) FROM estates e
@@ -39,7 +39,8 @@ func Summarize(db *gorm.DB, c *model.Collection, homes []AskedHome, left quantit
 	return v, nil
 }
 
-// DescribePublicProgress says how far a collection is, in words that betray no exemption.
+// DescribePublicProgress returns a Chinese description of a collection's progress for residents, worded so that it
+// reveals no exemption.
 func (v *Summary) DescribePublicProgress() string {
 	text := fmt.Sprintf("已收到%s元", v.Progress.Received)
 	switch tenths, shown := v.Progress.PublicTenths(v.HomeCount); {
@@ -51,7 +52,8 @@ func (v *Summary) DescribePublicProgress() string {
 	switch {
 	case v.Target == 0:
 		return text
-	case v.Target > collect.Whole*9/10: // that it is met would say that the missing money is exempt
+	// Saying that such a high target is met would reveal that the missing money is exempt.
+	case v.Target > collect.Whole*9/10:
 		return text + "；目标是" + quantity.BasisPoints(v.Target).String()
 	}
 	return text + v.describeTarget()
@@ -67,7 +69,7 @@ func (v *Summary) describeTarget() string {
 	return "；还没达到" + quantity.BasisPoints(v.Target).String() + "的目标"
 }
 
-// DescribeProgress says how far a collection is, for the office.
+// DescribeProgress returns a Chinese description of a collection's progress for staff, with exact figures.
 func (v *Summary) DescribeProgress() string {
 	p := v.Progress
 	return fmt.Sprintf("应出%s元，到账%s元，计入%s元，出资率%s，%d户中%d户交齐%s", p.Asked, p.Received, p.Counted,

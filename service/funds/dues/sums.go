@@ -13,8 +13,9 @@ import (
 	"gongdi/model/rule/collect"
 )
 
-// Sums caches what an owner's page needs of all the other homes: the total, and the shared refunds. An entry is
-// used only while its ledger's version is the same, so every replica sees a change at once. No write reads it.
+// Sums caches the collection-wide figures that an owner's page needs: the totals and the division of refunds. An entry
+// is used only while its ledger's version is unchanged, so every replica sees a change at once. Writes never read this
+// cache.
 type Sums struct {
 	totals   cache.Cache[string, versioned[*total]]
 	accounts cache.Cache[string, versioned[*Account]]
@@ -25,8 +26,8 @@ type versioned[T any] struct {
 	value   T
 }
 
-// OutdateSums must be called by each transaction that changes the homes, amounts, stage or money of an estate's
-// collections. Promises and unchecked receipts change no sum.
+// OutdateSums invalidates the cached sums of an estate's collections. Every transaction that changes their homes,
+// amounts, stage or money must call it. Promises and unchecked receipts change no sum.
 func OutdateSums(tx *gorm.DB, estateID string) error {
 	if err := tx.Exec("UPDATE ledgers SET sums_version = sums_version + 1"+ofEstate, estateID).Error; err != nil {
 		return fmt.Errorf("outdate the sums of estate %s: %w", estateID, err)
@@ -36,7 +37,8 @@ func OutdateSums(tx *gorm.DB, estateID string) error {
 
 const ofEstate = " WHERE purpose_type = 'estate' AND purpose_id = ?"
 
-// readCached reads the version before the value, so that a value is never older than the version it is stored with.
+// readCached returns a collection's cached value if the ledger's version is unchanged, and otherwise calls read and
+// caches the result. It reads the version first, so that a value is never older than the version stored with it.
 func readCached[T any](db *gorm.DB, from *cache.Cache[string, versioned[T]], c *model.Collection, now time.Time,
 	read func() (T, error)) (value T, err error) {
 	var version int64
@@ -65,7 +67,8 @@ FROM collections c JOIN collection_homes h ON h.collection_id = c.id JOIN proper
 LEFT JOIN vouchers v ON v.pledge_id = h.id AND v.stage = 'booked'
 WHERE c.id = ? AND ` + isStillAsked + ` GROUP BY h.property_id) homes`
 
-// ReadOwnHome returns a home as its owner sees it: with its refunds, unless a seller has kept them.
+// ReadOwnHome returns a home of a collection as its owner sees it. Refunds are included unless they go to a former
+// owner.
 func (s *Sums) ReadOwnHome(db *gorm.DB, c *model.Collection, propertyID string, now time.Time) (*AskedHome, error) {
 	h, err := ReadAskedHome(db, c.ID, propertyID)
 	switch {
@@ -93,7 +96,8 @@ func (s *Sums) ReadOwnHome(db *gorm.DB, c *model.Collection, propertyID string, 
 	return h, nil
 }
 
-// SummarizeForOwner returns some homes of a published collection, with the sums that its public progress needs.
+// SummarizeForOwner returns a summary of a published collection with only the given homes, and with the totals needed
+// to show its public progress.
 func (s *Sums) SummarizeForOwner(db *gorm.DB, c *model.Collection, propertyIDs []string,
 	now time.Time) (*Summary, error) {
 	v, err := Summarize(db, c, nil, 0)

@@ -1,5 +1,5 @@
-// Package fundstest is the journeys' way to the types of package funds. Go recompiles the direct
-// importers of a package after every edit in it, and the journeys are the largest package of all.
+// Package fundstest lets the journey (end-to-end) tests use package funds without importing it directly. Go recompiles
+// a package's direct importers after every edit to it, and the journey tests are the largest package of all.
 package fundstest
 
 import (
@@ -25,7 +25,7 @@ func ReceivedBySource(t testing.TB, s *funds.Service, of model.Purpose, area str
 	return received
 }
 
-// NewEntry returns an entry with a reference of its own.
+// NewEntry returns a voucher entry with a unique reference number.
 func NewEntry(amount quantity.Fen, day quantity.Date) funds.Entry {
 	return funds.Entry{Amount: amount, OnDate: day, Reference: store.NewID()}
 }

@@ -8,7 +8,8 @@ import (
 	"gongdi/service/support/identity"
 )
 
-// SettlementPaper is a settlement as it was computed (结算表), with doors and no names; printing is logged.
+// SettlementPaper returns the printable form of a settlement as it was computed (结算表), with door numbers but no
+// residents' names. The export is recorded in the audit log.
 func (s *Service) SettlementPaper(ctx context.Context, caller model.Caller,
 	row *model.LiftSettlement) (*document.Settlement, error) {
 	db := s.DB.Read(ctx)

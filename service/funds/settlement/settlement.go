@@ -21,14 +21,15 @@ import (
 // Service manages settlements and top-ups.
 type Service struct{ *funds.Service }
 
-// What is refused of settlements.
+// Errors for confirming or discarding settlements.
 var (
 	ErrOwnSettlement = fault.New(fault.Forbidden, "own_settlement", "不能复核自己提交的结算，请另一位同事复核")
 	ErrLedgerChanged = fault.New(fault.Conflict, "ledger_changed", "这份结算提交以后，台账、方案或者结算有变动，请重新结算")
 	ErrSettled       = fault.New(fault.Conflict, "settlement_confirmed", "这份结算已经复核；如有错误，请重新结算")
 )
 
-// hasChangedSince reports whether a proposed settlement is out of date.
+// hasChangedSince reports whether the proposed settlement then is out of date, because the lift's account or state has
+// changed since it was computed.
 func hasChangedSince(a *funds.LiftAccount, then *model.LiftSettlement) (bool, error) {
 	now, err := a.Settle(then.Basis.Unpaid)
 	isZero := func(f quantity.Fen) bool { return f == 0 } // a new pledge alone changes nothing
@@ -60,7 +61,8 @@ func moveSettlements(tx *gorm.DB, planID string, from, to model.SettlementStage)
 	return nil
 }
 
-// ProposeSettlement stores a settlement for a second person, in place of one that waits.
+// ProposeSettlement computes a lift's settlement (结算) and stores it for a second person to confirm. It replaces any
+// proposal that still awaits confirmation.
 func (s *Service) ProposeSettlement(ctx context.Context, caller model.Caller, planID, reason string,
 	unpaid quantity.Fen) (*funds.Settlement, error) {
 	if reason = strings.TrimSpace(reason); reason == "" {
@@ -131,8 +133,8 @@ func (s *Service) DropSettlement(ctx context.Context, caller model.Caller, of *m
 	})
 }
 
-// ConfirmSettlement puts another person's settlement into effect, in place of the one before.
-// It books the transfers that its refunds need, and tells each home its balance.
+// ConfirmSettlement puts a settlement that another person proposed into effect, replacing the previous one. It books
+// the transfers that its refunds need, and notifies each home of its balance.
 func (s *Service) ConfirmSettlement(ctx context.Context, caller model.Caller, of *model.LiftSettlement,
 	reason string) (*funds.Settlement, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*funds.Settlement, error) {
@@ -163,7 +165,7 @@ const lastNumber = "SELECT MAX(number) FROM lift_settlements WHERE plan_id = ?"
 
 func (s *Service) replaceSettlement(tx *gorm.DB, a *funds.LiftAccount, row *model.LiftSettlement,
 	staffID string) error {
-	row, err := readSettlementRow(tx, row.PlanID, row.ID) // as it is under the lock
+	row, err := readSettlementRow(tx, row.PlanID, row.ID) // Read the row again under the lock.
 	if err != nil {
 		return err
 	}
@@ -204,15 +206,15 @@ func describeBalance(a *funds.LiftAccount, line *funds.SettledLine) string {
 	return "您家不用补，也没有要退的"
 }
 
-// Settlements is all that the office needs to settle a lift.
+// Settlements holds a lift's settlements (结算) and the account figures that staff need to propose a new one.
 type Settlements struct {
-	All      []*funds.Settlement // the newest first, without those that were dropped
-	Current  *funds.Settlement   // the confirmed one, outdated or not, with today's payments; nil for none
+	All      []*funds.Settlement // newest first, without discarded proposals
+	Current  *funds.Settlement   // the confirmed settlement, even if outdated, with current payments; nil if there is none
 	End      model.LiftEnd
 	Held     quantity.Fen // money in the account
-	Unpaid   quantity.Fen // proposed for the next
+	Unpaid   quantity.Fen // the suggested amount of unpaid bills for the next settlement
 	Bookings int
-	Waiting  int // vouchers that are not checked yet, and so in no settlement
+	Waiting  int // the number of unchecked vouchers, which no settlement includes
 }
 
 // ListSettlements returns the settlements of a lift.

@@ -17,29 +17,30 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// ErrTopUpChanged refuses an answer to a request that no longer stands as it was read.
+// ErrTopUpChanged means that the top-up request (补交) being answered has changed or ended since it was displayed.
 var ErrTopUpChanged = fault.New(fault.Conflict, "top_up_changed", "要补的钱有变动，请重新打开看一看")
 
 // ErrOutdated refuses an answer to a settlement that has to be computed again.
 var ErrOutdated = fault.New(fault.Conflict, "settlement_outdated", "电梯的账要重新算，现在不用回话，请等新的结算")
 
-// Answer is a home's yes or no to the part that it has read in a settlement.
+// Answer is a home's acceptance or refusal of a top-up (补交), with the settlement and the settled part that the home
+// saw.
 type Answer struct {
 	Declines     bool
 	SettlementID string
 	Part         quantity.Fen
-	SignedOn     quantity.Date // of a paper
-	Scans        []string      // of a paper
+	SignedOn     quantity.Date // the date on a paper answer
+	Scans        []string      // the file ids of a paper answer's scans
 }
 
-// TopUpFiles is what the scans of an acceptance belong to.
+// TopUpFiles returns the reference under which the scans of a paper answer to a top-up request are stored.
 func TopUpFiles(paperID string) model.About { return model.About{Type: "top_up", ID: paperID} }
 
-// AnswerTopUp makes what lies above the signed share owed, or declines it; a home that has declined can still accept.
-// Only an owner can answer, and a repeat changes nothing.
+// AnswerTopUp records an owner's answer to a top-up request (补交): accepting makes the amount above the signed share a
+// debt. A home that has declined can still accept. Only an owner can answer, and repeating an answer changes nothing.
 func (s *Service) AnswerTopUp(ctx context.Context, caller model.Caller, of *model.Pledge, in Answer) error {
 	switch tie, err := s.TieTo(ctx, caller, of.PropertyID); {
-	case of.KeptBy != "": // only the sellers who keep the share can act on it
+	case of.KeptBy != "": // Only the sellers who kept the share can act on this pledge.
 	case err != nil:
 		return err
 	case tie.Relation != model.RelationOwner:
@@ -54,7 +55,7 @@ func (s *Service) AnswerTopUp(ctx context.Context, caller model.Caller, of *mode
 	})
 }
 
-// EnterTopUp records an answer on paper.
+// EnterTopUp records a home's answer to a top-up request (补交) that was given on paper.
 func (s *Service) EnterTopUp(ctx context.Context, caller model.Caller, of *model.Pledge, in Answer) error {
 	return s.changeTopUp(ctx, of, func(tx *gorm.DB, a *funds.LiftAccount, line *funds.SettledLine) error {
 		if in.SignedOn > quantity.DateOf(s.Now()) || in.SignedOn < quantity.DateOf(a.Confirmed.ComputedAt) {
@@ -72,7 +73,8 @@ func (s *Service) EnterTopUp(ctx context.Context, caller model.Caller, of *model
 	})
 }
 
-// An answer is also revoked in the settlements that it was carried over from, because one of them may stand again.
+// revokeTopUp revokes an answer to a top-up request. It also revokes the answer in the settlements that it was carried
+// over from, because one of them may be reinstated.
 const revokeTopUp = `UPDATE top_ups SET revoked_at = ? WHERE revoked_at IS NULL
 AND settlement_id IN (SELECT id FROM lift_settlements WHERE plan_id = ?)
 AND pledge_id = ? AND paper_id = ? AND resident_id = ? AND accepted_on = ? AND declined = ? AND part >= ?`
@@ -84,7 +86,8 @@ func describeAnswer(t *model.TopUp) string {
 	return "同意"
 }
 
-// RevokeTopUp takes back the latest answer, which was entered or given by mistake; its row stays.
+// RevokeTopUp revokes a home's latest answer to a top-up request (补交), when it was entered or given by mistake. The row
+// is kept and marked as revoked.
 func (s *Service) RevokeTopUp(ctx context.Context, caller model.Caller, of *model.Pledge, reason string) error {
 	return s.changeTopUp(ctx, of, func(tx *gorm.DB, a *funds.LiftAccount, line *funds.SettledLine) error {
 		t := cmp.Or(line.Refusal, line.TopUp)
@@ -122,7 +125,8 @@ func (s *Service) changeTopUp(ctx context.Context, of *model.Pledge,
 	})
 }
 
-// insertTopUp stores an answer and tells the owners. Accepting moves a due date that has passed a week ahead.
+// insertTopUp stores an answer to a top-up request and notifies the owners. If the home accepts and the pledge's due
+// date has passed, the due date moves to a week from today.
 func (s *Service) insertTopUp(tx *gorm.DB, a *funds.LiftAccount, line *funds.SettledLine, in Answer,
 	row model.TopUp) (isNew bool, err error) {
 	switch {
@@ -168,7 +172,7 @@ func (s *Service) notifyOfTopUp(tx *gorm.DB, a *funds.LiftAccount, line *funds.S
 	return messages.Send(tx, residents[p.ID], funds.DescribeEntry(&p, promise), s.Now())
 }
 
-// carryTopUps keeps acceptances for the next settlement.
+// carryTopUps copies the homes' accepted top-ups (补交) to the next settlement.
 func carryTopUps(tx *gorm.DB, before *funds.LiftAccount, next *funds.Settlement) error {
 	for i := range next.Homes {
 		row := before.CarryTopUp(&next.Homes[i])
@@ -184,7 +188,7 @@ func carryTopUps(tx *gorm.DB, before *funds.LiftAccount, next *funds.Settlement)
 	return nil
 }
 
-// TopUpScans returns the file ids of a settlement's answers on paper, by paper.
+// TopUpScans returns the file ids of the scans of a settlement's paper answers, by paper id.
 func (s *Service) TopUpScans(ctx context.Context, of *funds.Settlement) (map[string][]string, error) {
 	papers := []string{""}
 	for i := range of.Homes {
