@@ -17,46 +17,47 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// State is how far the agreement on one version of a variant has come.
+// State is the progress of the vote and the cost agreement (费用分摊协议) on one version of a lift plan.
 type State struct {
 	Plan    *Plan
 	Verdict voting.Verdict
-	Homes   []HomeState // in their order
-	Waiting int         // papers that a second person is still to compare
-	Earlier *State      // the version that all have signed, while this one lets homes join and lacks signatures
-	Rival   *Plan       // another variant of the stairwell that is in force
-	// IsChallenged says that the vote adopted this version, and that ballots struck since would turn it.
+	Homes   []HomeState // in the order of the plan's shares
+	Waiting int         // the number of paper signatures that await a second person's check
+	Earlier *State      // the fully signed earlier version, while this version adds later joiners and lacks signatures
+	Rival   *Plan       // another lift plan of the stairwell that is in force
+	// IsChallenged is true if the vote adopted this version, but ballots ruled invalid since would change the outcome.
 	IsChallenged bool
 
-	Records outside.Records // on this version, or on one that it continues
-	Record  *outside.Record // the one that Verdict comes from; nil where that is a vote held here
+	Records outside.Records // the offline records (线下登记) on this version, or on a version that it continues
+	Record  *outside.Record // the offline record that Verdict comes from; nil if the vote was held in Gongdi
 
-	variants []*State // of the stairwell: at least the open ones with a vote or a signature
+	variants []*State // the stairwell's lift plans: at least the open ones with a vote or a signature
 }
 
-// HomeState is where one home stands.
+// HomeState holds one home's share and signatures on a version of a lift plan.
 type HomeState struct {
 	Share     model.LiftShare
-	Agreement *model.LiftSignature // the latest that stands; nil for none
+	Agreement *model.LiftSignature // the latest valid declaration on the cost agreement; nil if there is none
 	Consent   *model.LiftSignature
-	Paper     *model.LiftSignature // one that is not compared yet
-	Lapsed    *model.LiftSignature // the latest on the agreement that a lapse has ended
+	Paper     *model.LiftSignature // a paper signature that awaits its second check
+	Lapsed    *model.LiftSignature // the latest declaration on the agreement that has lapsed (失效)
 
-	unchecked []model.LiftPaper // the kinds of all papers that are not compared yet
+	unchecked []model.LiftPaper // the kinds of all paper signatures that await their second check
 }
 
-// HasLapsed reports whether the home's signature has lapsed, and it has not declared itself since.
+// HasLapsed reports whether the home's signature has lapsed (失效), and the home has made no new declaration since.
 func (h *HomeState) HasLapsed() bool { return h.Agreement == nil && h.Lapsed != nil && h.Lapsed.Accept }
 
 // Signed reports whether the home has signed the cost agreement.
 func (h *HomeState) Signed() bool { return h.Agreement != nil && h.Agreement.Accept }
 
-// Consents reports whether the home's consent is there, or not needed.
+// Consents reports whether the home has consented to the lift occupying its property (占用专有部分同意书), or no such consent is
+// needed.
 func (h *HomeState) Consents() bool {
 	return !h.Share.Occupied || h.Consent != nil && h.Consent.Accept
 }
 
-// Formed reports whether all who pay have signed.
+// Formed reports whether at least one home has a share to pay, and all such homes have signed the cost agreement.
 func (s *State) Formed() bool {
 	paying := 0
 	for i := range s.Homes {
@@ -70,10 +71,9 @@ func (s *State) Formed() bool {
 	return paying > 0
 }
 
-// InForce reports whether the agreement binds those who signed it: the vote
-// passed this version, all who pay have signed, whoever's own part is
-// occupied consents, and no other variant is in force. A challenge of the
-// vote does not dissolve it.
+// InForce reports whether the cost agreement binds its signers (生效): the vote passed this version, all paying homes
+// have signed, every owner whose property the lift occupies has consented, and no other plan of the stairwell is in
+// force. A challenge to the vote does not end the agreement.
 func (s *State) InForce() bool { return s.isComplete() && s.Rival == nil }
 
 func (s *State) isComplete() bool {
@@ -97,7 +97,7 @@ func readSignatures(tx *gorm.DB, p *Plan) (*State, error) {
 	return newState(p, rows), nil
 }
 
-// newState takes the declarations in the order in which they were made.
+// newState builds the State of a plan version from its signature rows, which must be in chronological order.
 func newState(p *Plan, rows []model.LiftSignature) *State {
 	out := &State{Plan: p, Homes: make([]HomeState, len(p.Shares))}
 	at := map[string]*HomeState{}
@@ -125,13 +125,14 @@ func newState(p *Plan, rows []model.LiftSignature) *State {
 	return out
 }
 
-// StateOf is how far the agreement on a variant's present version has come.
+// StateOf returns the state of the vote and the agreement on a version of a lift plan. number 0 means the current
+// version.
 func (s *Service) StateOf(ctx context.Context, p *model.LiftPlan, number int) (*State, error) {
 	return s.StateIn(s.DB.Read(ctx), p.ID, number)
 }
 
-// StateIn is StateOf inside another's transaction: what pledges and gates ask.
-// Number 0 is the present version.
+// StateIn returns the state of the vote and the agreement on a version of a lift plan, within the caller's transaction.
+// number 0 means the current version.
 func (s *Service) StateIn(tx *gorm.DB, planID string, number int) (*State, error) {
 	p, err := readPlan(tx, planID)
 	if err != nil {
@@ -144,7 +145,7 @@ func (s *Service) StateIn(tx *gorm.DB, planID string, number int) (*State, error
 	return state, s.findRival(tx, state)
 }
 
-// readState is StateIn without regard to the stairwell's other variants.
+// readState returns the state of a plan version like StateIn, but ignores the stairwell's other lift plans.
 func (s *Service) readState(tx *gorm.DB, p *model.LiftPlan, number int) (*State, error) {
 	as, err := readVersion(tx, p, number)
 	if err != nil {
@@ -169,7 +170,7 @@ func (s *Service) readState(tx *gorm.DB, p *model.LiftPlan, number int) (*State,
 	return out, findEarlier(tx, out)
 }
 
-// lockState is lockPlan with the state of the present version.
+// lockState locks a lift plan and returns the state of its current version.
 func (s *Service) lockState(tx *gorm.DB, planID string) (*State, error) {
 	if _, err := s.lockPlan(tx, planID); err != nil {
 		return nil, err
@@ -177,7 +178,7 @@ func (s *Service) lockState(tx *gorm.DB, planID string) (*State, error) {
 	return s.StateIn(tx, planID, 0)
 }
 
-// Home is where one home stands; nil when the version does not know it.
+// Home returns the state of one home, or nil if the plan version does not include that home.
 func (s *State) Home(propertyID string) *HomeState {
 	for i := range s.Homes {
 		if s.Homes[i].Share.PropertyID == propertyID {
@@ -187,8 +188,9 @@ func (s *State) Home(propertyID string) *HomeState {
 	return nil
 }
 
-// LinkMotion makes a special motion of the unit's owners, subject lift, the one that
-// votes on a variant's present version (step A). A sealed one stays.
+// LinkMotion sets the motion that votes on the current version of a lift plan (step A). It must be a special motion of
+// the stairwell's owners with the subject lift. It returns ErrVoted if a vote has already passed the version or its
+// result is undetermined.
 func (s *Service) LinkMotion(ctx context.Context, caller model.Caller, planID, motionID string) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		held, err := s.lockPlan(tx, planID)
@@ -216,7 +218,8 @@ func (s *Service) LinkMotion(ctx context.Context, caller model.Caller, planID, m
 	})
 }
 
-// LinkOption makes a motion that is being published the vote on the variant that one of its options names.
+// LinkOption links a motion that is being published to the lift plan that one of its options names, as the vote on that
+// plan.
 func (s *Service) LinkOption(tx *gorm.DB, m *model.Motion, ref *model.OptionRef, at string) error {
 	held, err := s.lockPlan(tx, ref.ID)
 	if err != nil {
@@ -231,7 +234,8 @@ func (s *Service) LinkOption(tx *gorm.DB, m *model.Motion, ref *model.OptionRef,
 	return s.reconcile(tx, held.UnitID, "")
 }
 
-// linkVersion stores the motion, nil if there is none, that votes on the present version of a locked variant.
+// linkVersion stores m as the motion that votes on the current version of a locked lift plan, and returns that version.
+// It returns a validation error for the field at if m is nil or not a suitable motion.
 func (s *Service) linkVersion(tx *gorm.DB, held *model.LiftPlan, m *model.Motion, at string) (*Plan, error) {
 	var building string
 	if err := tx.Raw("SELECT building_id FROM units WHERE id = ?", held.UnitID).Scan(&building).Error; err != nil {
@@ -260,11 +264,10 @@ func (s *Service) linkVersion(tx *gorm.DB, held *model.LiftPlan, m *model.Motion
 	return p, figurelog.RecordPurpose(tx, model.Purpose{Type: model.ForLift, ID: held.ID})
 }
 
-// ErrVoted says that the owners have decided on this version.
+// ErrVoted means that the owners have already voted on this version of the lift plan.
 var ErrVoted = fault.New(fault.Conflict, "plan_voted", "这一版方案已经表决，如需重新表决请先修改方案")
 
-// HasHome refuses, with not found, a home that a variant's present version does
-// not know.
+// HasHome returns fault.ErrNotFound unless the current version of a lift plan includes the home.
 func (s *Service) HasHome(ctx context.Context, p *model.LiftPlan, propertyID string) error {
 	var n int
 	err := s.DB.Read(ctx).Raw("SELECT COUNT(*) FROM lift_shares WHERE plan_id = ? AND version = ? AND property_id = ?",

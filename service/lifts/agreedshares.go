@@ -14,19 +14,20 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// Agreed is a version that came into force.
+// Agreed holds the shares of a lift plan version whose cost agreement came into force (生效).
 type Agreed struct {
 	Version  int
 	Shares   []model.LiftShare
 	Joiners  []string // the homes that joined later, up to this version
-	Unsigned []string // the homes whose signatures were struck or taken back since
-	// IsBackInForce says that a later version had let a home join, whose signature was struck.
+	Unsigned []string // the homes whose signatures have since been ruled invalid or withdrawn
+	// IsBackInForce is true if this version applies again, because a later version added a home whose signature was then
+	// ruled invalid (作废).
 	IsBackInForce bool
 }
 
-// AgreedShares returns the latest version of a plan that ever came into force, whatever has ended it since;
-// nil if none did. A joining counts only while its joiners' signatures are not struck.
-// The state is that of the present version.
+// AgreedShares returns the latest version of a lift plan that ever came into force, even if it has ended since, or nil
+// if none did. A version that adds later joiners counts only while their signatures are not ruled invalid. state must
+// be that of the current version.
 func (s *Service) AgreedShares(tx *gorm.DB, state *State) (*Agreed, error) {
 	p := state.Plan
 	agreed := &Agreed{}
@@ -64,7 +65,7 @@ func (s *Service) AgreedShares(tx *gorm.DB, state *State) (*Agreed, error) {
 	return agreed, nil
 }
 
-// onVersion returns the signatures on a version of the same plan.
+// onVersion returns a State with the signatures on the version p of the same plan.
 func (s *State) onVersion(tx *gorm.DB, p *Plan) (*State, error) {
 	if p == s.Plan {
 		return s, nil
@@ -75,8 +76,8 @@ func (s *State) onVersion(tx *gorm.DB, p *Plan) (*State, error) {
 const signaturesEverMade = `SELECT * FROM lift_signatures WHERE plan_id = ? AND version = ? AND ending_id = ''
 AND (channel = 'phone' OR confirmed_by <> '') ORDER BY at, id`
 
-// cameIntoForce reports whether a version was ever in force. Where that is not stored, it replays the signatures.
-// until is when the version was revised or withdrawn; nil if it was not.
+// cameIntoForce reports whether a plan version was ever in force. If that is not stored, it replays the signatures.
+// until is the time when the version was revised or withdrawn, or nil.
 func (s *Service) cameIntoForce(tx *gorm.DB, p *Plan, until *time.Time) (bool, error) {
 	if p.As.CameIntoForce != nil {
 		return *p.As.CameIntoForce, nil

@@ -11,7 +11,7 @@ import (
 	"gongdi/service/voting"
 )
 
-// Allowed names what the caller may do with a variant now, by the names of the calls.
+// Allowed returns the names of the API actions that the caller may currently perform on a lift plan.
 func (s *Service) Allowed(ctx context.Context, caller model.Caller, state *State) ([]string, error) {
 	p := &state.Plan.Plan
 	if p.Stage != model.LiftOpen {
@@ -19,7 +19,7 @@ func (s *Service) Allowed(ctx context.Context, caller model.Caller, state *State
 	}
 	db := s.DB.Read(ctx)
 	verdict := state.Verdict
-	if state.Record != nil { // the owners can still vote here
+	if state.Record != nil { // Despite an offline record, the owners can still hold a vote in Gongdi.
 		verdict = voting.VerdictNone
 	}
 	free := func() error { return refuseWithdrawn(p) }
@@ -50,7 +50,8 @@ func refuseWithdrawn(p *model.LiftPlan) error {
 	return nil
 }
 
-// refuseDecided keeps a vote from being named for a version that was voted on.
+// refuseDecided returns ErrVoted if the vote on a plan version passed or is undetermined, so that no other vote is
+// linked to the version.
 func refuseDecided(verdict voting.Verdict) error {
 	if verdict == voting.VerdictPassed || verdict == voting.VerdictUndetermined {
 		return ErrVoted
@@ -58,7 +59,7 @@ func refuseDecided(verdict voting.Verdict) error {
 	return nil
 }
 
-// revisionByAnother is what somebody else than the caller proposed.
+// revisionByAnother returns a plan's pending revision. It returns ErrOwnRevision if the caller proposed the revision.
 func revisionByAnother(tx *gorm.DB, caller model.Caller, planID string) (*model.LiftRevision, error) {
 	row, err := readRevision(tx, planID)
 	if err != nil {
@@ -70,15 +71,15 @@ func revisionByAnother(tx *gorm.DB, caller model.Caller, planID string) (*model.
 const whoEntered = `SELECT DISTINCT entered_by FROM lift_signatures
 WHERE plan_id = ? AND version IN ? AND channel = 'paper' AND confirmed_by = '' AND lapsed_by = ''`
 
-// refuseOwnPapers refuses unless another than the caller entered a paper that
-// is still to be compared.
+// refuseOwnPapers returns an error unless somebody other than the caller entered a paper signature that still awaits
+// its second check.
 func refuseOwnPapers(tx *gorm.DB, caller model.Caller, p *Plan) error {
 	var staff []string
 	if err := tx.Raw(whoEntered, p.Plan.ID, p.lineage()).Scan(&staff).Error; err != nil {
 		return fmt.Errorf("find what is to be compared on lift plan %s: %w", p.Plan.ID, err)
 	}
 	refusal := error(ErrNothingSigned)
-	for _, id := range staff { // a handful of colleagues
+	for _, id := range staff { // There are only a few staff ids.
 		if refusal = identity.OtherThan(tx, caller, id, ErrOwnSignature); refusal == nil {
 			return nil
 		}

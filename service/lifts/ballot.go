@@ -10,13 +10,13 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// FindVoted implements motion.FindLifts.
+// FindVoted implements motion.FindLifts. It returns the lift plan versions that a motion votes on, with their shares.
 func FindVoted(db *gorm.DB, q *model.Motion) ([]motion.VotedLift, error) {
 	lifts, err := findVotedVersions(db, q)
 	if err != nil {
 		return nil, err
 	}
-	for i := range lifts { // a handful
+	for i := range lifts { // There are only a few plans.
 		l := &lifts[i]
 		plan, err := readPlan(db, l.Version.PlanID)
 		if err != nil {
@@ -31,7 +31,7 @@ func FindVoted(db *gorm.DB, q *model.Motion) ([]motion.VotedLift, error) {
 			return nil, err
 		}
 		decides := present.MotionID == q.ID
-		if l.Option != "" && q.Stage == model.StageDraft { // publishing links it
+		if l.Option != "" && q.Stage == model.StageDraft { // An option's plan is linked only when the motion is published.
 			decides = plan.Version == voted.As.Version
 		}
 		l.MotionID, l.Version, l.Shares, l.Outdated = q.ID, voted.As, voted.Shares, !decides || plan.Stage != model.LiftOpen
@@ -39,13 +39,15 @@ func FindVoted(db *gorm.DB, q *model.Motion) ([]motion.VotedLift, error) {
 	return lifts, nil
 }
 
-// versionsOfMotion puts first, for each plan, the version whose digest the motion holds. A motion holds only one
-// digest, so of its other plans the latest version before its publication comes first.
+// versionsOfMotion selects the lift plan versions that a motion votes on. For each plan, the version whose digest the
+// motion stores sorts first. A motion stores only one digest, so for its other plans the latest version before its
+// publication sorts first.
 const versionsOfMotion = `SELECT v.plan_id, v.version FROM lift_plans p JOIN lift_plan_versions v ON v.plan_id = p.id
 WHERE p.estate_id = @estate AND (v.motion_id = @motion OR v.digest = @digest)
 ORDER BY p.created_at, p.id, v.digest = @digest DESC, v.created_at <= @published DESC, v.version DESC`
 
-// findVotedVersions sets only the option, the plan's id and the version's number.
+// findVotedVersions returns the lift plan versions that a motion votes on. Only the option, the plan id and the version
+// number are set.
 func findVotedVersions(db *gorm.DB, q *model.Motion) (lifts []motion.VotedLift, _ error) {
 	if q.HasOptions() {
 		for _, o := range q.Contest.Options {

@@ -15,7 +15,7 @@ import (
 	"gongdi/model/quantity"
 )
 
-// What is refused of joining later.
+// Errors for homes that join a lift later (后加入).
 var (
 	ErrJoinsAlready = fault.New(fault.Conflict, "joins_already", "这一户已经参加，不需要再加入")
 	ErrPriceUnknown = fault.New(fault.Invalid, "price_unknown",
@@ -25,21 +25,21 @@ var (
 	errPriceTooHigh = fault.InvalidField("body.price_fen", "后加入的金额应低于各户分摊的总额")
 )
 
-// Newcomers are homes that want to join later.
+// Newcomers lists the homes that want to join a lift later (后加入), and their price.
 type Newcomers struct {
 	PropertyIDs []string
-	Price       quantity.Fen // for each; 0 for what follows from the present version
-	Judgment    string       // that sets the price
+	Price       quantity.Fen // the price for each home; 0 means the price that follows from the current version
+	Judgment    string       // the court judgment that sets the price, if any
 }
 
-// Joined is what a later joining changes for one home: what it pays, or what it is given back.
+// Joined is the effect of a later joining (后加入) on one home: the amount that it pays, or the amount refunded to it.
 type Joined struct {
 	Share      model.LiftShare
 	Pays, Back quantity.Fen
 }
 
-// BuyIn says what homes that join later would pay, as if they had from the start, and what each of the others is
-// given back. After a settlement it shares the settled burden.
+// BuyIn computes what the homes that join a lift later (后加入) would pay, as if they had taken part from the start, and
+// what each other home would get back. After a settlement, it divides the homes' settled total.
 func (s *Service) BuyIn(ctx context.Context, p *model.LiftPlan, n Newcomers) ([]Joined, error) {
 	db := s.DB.Read(ctx)
 	present, err := readVersion(db, p, 0)
@@ -63,7 +63,8 @@ func (s *Service) BuyIn(ctx context.Context, p *model.LiftPlan, n Newcomers) ([]
 	return out, err
 }
 
-// admit returns the present version's terms and shares with the newcomers, and what all homes bear together.
+// admit returns the current plan version with the newcomers added to its terms and shares, and the total that all homes
+// pay together. at is the request path used in validation errors.
 func (s *Service) admit(tx *gorm.DB, present *Plan, n Newcomers, at string) (*Plan, quantity.Fen, error) {
 	ids := slices.Compact(slices.Sorted(slices.Values(n.PropertyIDs)))
 	for _, id := range ids {
@@ -94,10 +95,10 @@ func (s *Service) admit(tx *gorm.DB, present *Plan, n Newcomers, at string) (*Pl
 	}
 	t := &next.As.Terms
 	t.Households = slices.DeleteFunc(t.Households, func(h model.LiftHousehold) bool {
-		return h.Out && byID(homes, h.PropertyID) == nil // retired since
+		return h.Out && byID(homes, h.PropertyID) == nil // The home has been retired since.
 	})
 	for _, h := range homes {
-		if present.Share(h.ID) == nil { // registered since
+		if present.Share(h.ID) == nil { // The home has been registered since.
 			householdIn(t, h.ID).Out = true
 		}
 	}
@@ -105,14 +106,15 @@ func (s *Service) admit(tx *gorm.DB, present *Plan, n Newcomers, at string) (*Pl
 	return &next, burden, err
 }
 
-// shareForPrice returns the share of toShare that bears price of a burden, rounded half up.
+// shareForPrice converts a price within the total burden to the same proportion of toShare: price × toShare ÷ burden,
+// rounded half up and at least 1 fen.
 func shareForPrice(price, toShare, burden quantity.Fen) quantity.Fen {
 	n := new(big.Int).Mul(big.NewInt(int64(price)), big.NewInt(int64(toShare)))
 	n.Add(n, big.NewInt(int64(burden/2)))
 	return max(quantity.Fen(n.Quo(n, big.NewInt(int64(burden))).Int64()), 1)
 }
 
-// Join proposes the revision that lets homes join at the price that BuyIn quotes.
+// Join proposes a revision of a lift plan that lets homes join later (后加入) at the price that BuyIn computes.
 func (s *Service) Join(ctx context.Context, caller model.Caller, id string, n Newcomers) (*Plan, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*Plan, error) {
 		state, err := s.lockState(tx, id)
@@ -131,12 +133,14 @@ func (s *Service) Join(ctx context.Context, caller model.Caller, id string, n Ne
 	})
 }
 
-// CanCancelJoining reports whether there is a version to return to without the homes that are joining.
+// CanCancelJoining reports whether a later joining (后加入) can be cancelled, because there is an earlier version without
+// the joining homes to return to.
 func (s *State) CanCancelJoining() bool {
 	return len(s.bases()) > 1 && len(s.Plan.As.Joining.Joiners) > 0
 }
 
-// CancelJoining proposes the return to the terms before the joinings that are not fully signed.
+// CancelJoining proposes a revision of a lift plan that returns to the terms from before any later joinings (后加入) that
+// are not fully signed.
 func (s *Service) CancelJoining(ctx context.Context, caller model.Caller, id string) (*Plan, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*Plan, error) {
 		state, err := s.lockState(tx, id)
@@ -159,8 +163,8 @@ func (s *Service) CancelJoining(ctx context.Context, caller model.Caller, id str
 	})
 }
 
-// SettledPart returns what a home bears of the settled burden under a joining version; nil for any other version,
-// and before a settlement.
+// SettledPart returns a home's part of the settled total under a plan version that adds later joiners. It returns nil
+// for any other version, and before a settlement.
 func (s *Service) SettledPart(ctx context.Context, p *Plan, propertyID string) (*quantity.Fen, error) {
 	if !p.IsJoining() || p.As.ToShare == 0 {
 		return nil, nil

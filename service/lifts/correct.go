@@ -17,7 +17,7 @@ const hearingHomes = `SELECT p.id AS value, p.label FROM properties p WHERE p.es
 AND (p.id = ? OR p.building_id = (SELECT building_id FROM units WHERE id = ?) AND ` + registry.Living + `)
 ORDER BY p.label, p.id`
 
-// HearingRecord opens the note of a hearing for correction.
+// HearingRecord returns the correctable fields (更正) of the record of a neighbour's opinion (征求意见).
 func (s *Service) HearingRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
 	h, err := store.One[model.LiftHearing](db, "hearing "+id, "SELECT * FROM lift_hearings WHERE id = ?", id)
 	if err != nil {
@@ -40,7 +40,8 @@ func (s *Service) HearingRecord(db *gorm.DB, caller model.Caller, id string) (*c
 	}}, registry.CheckArea(caller, p.AreaCode)
 }
 
-// PlanRecord opens the papers of a plan's official steps. A finished step that needs a paper keeps at least one.
+// PlanRecord returns the documents of a lift plan's official steps as correctable fields (更正). A finished step that
+// requires a document must keep at least one.
 func (s *Service) PlanRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
 	p, err := readPlan(db, id)
 	if err != nil {

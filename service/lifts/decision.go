@@ -16,7 +16,7 @@ const plansOfMotion = `SELECT p.id, p.estate_id, u.building_id, p.unit_id, p.uni
 JOIN lift_plan_versions v ON v.plan_id = p.id AND v.version = p.version JOIN units u ON u.id = p.unit_id
 WHERE v.motion_id = ? AND p.stage = ? ORDER BY p.id`
 
-// listVotedPlans returns the open variants whose present version a motion decides.
+// listVotedPlans returns the open lift plans whose current version a motion votes on.
 func listVotedPlans(tx *gorm.DB, motionID string) (plans []votedPlan, _ error) {
 	if err := tx.Raw(plansOfMotion, motionID, model.LiftOpen).Scan(&plans).Error; err != nil {
 		return nil, fmt.Errorf("find the lift plans of motion %s: %w", motionID, err)
@@ -24,7 +24,8 @@ func listVotedPlans(tx *gorm.DB, motionID string) (plans []votedPlan, _ error) {
 	return plans, nil
 }
 
-// ReviewDecision leaves the street a task for each variant whose vote has ended.
+// ReviewDecision creates a task for the street for each open lift plan that depends on the motion m, whose decision is
+// no longer valid.
 func ReviewDecision(r *endings.Run, m *model.Motion) error {
 	plans, err := listVotedPlans(r.Tx, m.ID)
 	if err != nil {
@@ -43,7 +44,8 @@ func addReviewTask(r *endings.Run, p votedPlan) error {
 	return r.AddTask(text, "/lifts/"+p.UnitID+"?plan="+p.ID)
 }
 
-// Unlink implements voting.Unlink.
+// Unlink implements voting.Unlink. It unlinks a motion from the lift plans whose vote it no longer qualifies as, and
+// reports whether it unlinked any.
 func Unlink(tx *gorm.DB, m *model.Motion) (released bool, _ error) {
 	plans, err := listVotedPlans(tx, m.ID)
 	if err != nil {

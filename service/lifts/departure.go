@@ -18,8 +18,8 @@ const (
 		" b WHERE b.property_id = lift_intents.property_id AND b.resident_id = lift_intents.resident_id)"
 )
 
-// HideIntents takes what the departed said of a lift out of the counts and out of the next household's sight.
-// It runs after their bindings have ended.
+// HideIntents is the consequence of a departure, such as a sale, that removes the departed residents' opinions on a
+// lift (意愿摸底) from the counts and hides them from the next household. It runs after their bindings have ended.
 var HideIntents = endings.Consequence{
 	Tables: "lift_intents",
 	Apply:  registry.WithDeparture(hideUnbound),
@@ -28,7 +28,7 @@ var HideIntents = endings.Consequence{
 		err := r.Tx.Raw("SELECT property_id FROM lift_intents WHERE ending_id = ? AND "+intentsAtHomes, r.ID, d.Homes,
 			d.Homes).Scan(&own).Error
 		if err == nil {
-			err = hideUnbound(r, d) // of a buyer who never was one
+			err = hideUnbound(r, d) // Hide the opinions of the buyer, whose purchase is being reverted.
 		}
 		if err != nil || len(own) == 0 {
 			return err
@@ -46,7 +46,7 @@ func hideUnbound(r *endings.Run, d *registry.Departure) error {
 	return done.Error
 }
 
-// titledSignature is a signature with the title of the version that it is on.
+// titledSignature is a signature with the title of the plan version that was signed.
 type titledSignature struct {
 	model.LiftSignature
 	Title string
@@ -66,7 +66,8 @@ WHERE p.estate_id = ? AND `+where+" ORDER BY s.plan_id, s.property_id, s.at, s.i
 
 func isSamePlan(a, b titledSignature) bool { return a.PlanID == b.PlanID }
 
-// KeepSignatures names the agreements that a sale does not change.
+// KeepSignatures is the consequence of a sale that lists the lift agreements whose signatures stay valid. It changes no
+// data.
 var KeepSignatures = endings.Consequence{
 	Tables: "lift_signatures",
 	Apply: registry.WithDeparture(func(r *endings.Run, d *registry.Departure) error {
@@ -81,7 +82,8 @@ var KeepSignatures = endings.Consequence{
 
 func linkToPlan(id string) string { return "/lifts/plans/" + id }
 
-// StrikeSignatures takes some out of effect; rows and receipts stay. The home's pledge follows what stands then.
+// StrikeSignatures marks the given lift signatures as invalid (作废); their rows and receipts are kept. Each home's
+// pledge is then updated to match its remaining valid signatures.
 func (s *Service) StrikeSignatures(r *endings.Run, ids []string) error {
 	rows, err := findSignatures(r, "s.ending_id = '' AND s.id IN ?", ids)
 	if err != nil {
@@ -90,7 +92,7 @@ func (s *Service) StrikeSignatures(r *endings.Run, ids []string) error {
 	return s.markSignatures(r, rows, r.ID, "作废")
 }
 
-// RestoreSignatures puts those back in effect that an ending has struck.
+// RestoreSignatures makes valid again the lift signatures that the ending r had ruled invalid (作废).
 func (s *Service) RestoreSignatures(r *endings.Run) error {
 	rows, err := findSignatures(r, "s.ending_id = ?", r.ID)
 	if err != nil {
@@ -99,7 +101,8 @@ func (s *Service) RestoreSignatures(r *endings.Run) error {
 	return s.markSignatures(r, rows, "", "恢复")
 }
 
-// markSignatures takes the rows in the order of plans and homes.
+// markSignatures sets the ending id of the given signatures, which invalidates them or, if endingID is empty, restores
+// them, and notifies the owners. rows must be sorted by plan and home. deed is the Chinese verb used in messages.
 func (s *Service) markSignatures(r *endings.Run, rows []titledSignature, endingID, deed string) error {
 	var ids []string
 	for i, row := range rows {
@@ -182,7 +185,8 @@ func (s *Service) markOfHome(r *endings.Run, plan *model.LiftPlan, home string, 
 	return s.notifyOfLostJoiner(r, after.Plan)
 }
 
-// notifyOfLostJoiner corrects the message that promised the neighbours money back.
+// notifyOfLostJoiner notifies the stairwell that a later joiner's signature is invalid, correcting the earlier message
+// that promised the neighbours a refund.
 func (s *Service) notifyOfLostJoiner(r *endings.Run, p *Plan) error {
 	const news = "后加入的邻居签的字不算数了，各家还按原来的协议出钱"
 	r.Describe("其他各户恢复按原协议分摊，在手机上告知原因和还要交的金额")

@@ -15,7 +15,7 @@ import (
 	"gongdi/service/document"
 )
 
-// DrawingsOf returns what the drawings of all of a plan's versions are attached to.
+// DrawingsOf returns the reference under which the drawings of all of a lift plan's versions are stored.
 func DrawingsOf(planID string) model.About { return model.About{Type: "lift_drawing", ID: planID} }
 
 // attachDrawings attaches the caller's uploads to a plan. It accepts pictures and PDFs.
@@ -31,7 +31,8 @@ func attachDrawings(tx *gorm.DB, caller model.Caller, planID string, ids []strin
 	return err
 }
 
-// reviseDrawings returns the drawings of a plan's next version. With nil ids, they are those of the present one.
+// reviseDrawings returns the drawing ids for a plan's next version, and attaches the files to the plan. If ids is nil,
+// it returns the current version's drawings.
 func reviseDrawings(tx *gorm.DB, caller model.Caller, p *model.LiftPlan, ids []string) ([]string, error) {
 	if ids != nil {
 		return ids, attachDrawings(tx, caller, p.ID, ids)
@@ -56,7 +57,8 @@ func releaseDrawings(tx *gorm.DB, planID string, proposed []string) error {
 	return files.DetachBut(tx, DrawingsOf(planID), used)
 }
 
-// ListVersionsWithDrawing returns the versions of a plan that have a drawing. One that is only proposed is not found.
+// ListVersionsWithDrawing returns the versions of a lift plan that include the given drawing. It returns
+// fault.ErrNotFound if none does, such as for a drawing that is only in a proposed revision.
 func (s *Service) ListVersionsWithDrawing(ctx context.Context, planID, fileID string) ([]model.LiftPlanVersion, error) {
 	versions, err := listAllVersions(s.DB.Read(ctx), planID)
 	versions = slices.DeleteFunc(versions, func(v model.LiftPlanVersion) bool {
@@ -75,7 +77,7 @@ func listAllVersions(db *gorm.DB, planID string) (versions []model.LiftPlanVersi
 	return versions, nil
 }
 
-// FindPublicisedVersion returns the version of a plan that a notice publicises; nil for none.
+// FindPublicisedVersion returns the lift plan version that a publicity notice (公示) is about, or nil if there is none.
 func (s *Service) FindPublicisedVersion(ctx context.Context, n *model.Notice) (*model.LiftPlanVersion, error) {
 	db := s.DB.Read(ctx)
 	p, err := findPublicised(db, n)
@@ -89,7 +91,7 @@ func (s *Service) FindPublicisedVersion(ctx context.Context, n *model.Notice) (*
 	return v, err
 }
 
-// AddDrawings adds to a printed notice the drawings of the version that it publicises.
+// AddDrawings adds to a printed notice the drawings of the lift plan version that it publicises.
 func (s *Service) AddDrawings(ctx context.Context, from *files.Service, n *model.Notice,
 	text *document.NoticeText) error {
 	v, err := s.FindPublicisedVersion(ctx, n)

@@ -10,11 +10,11 @@ import (
 	"gongdi/service/voting"
 )
 
-// ErrMotionEnded refuses what would rest on an annulled or replaced vote.
+// ErrMotionEnded rejects a signature or pledge on a plan version whose vote was annulled or replaced.
 var ErrMotionEnded = fault.New(fault.Conflict, "motion_not_passed", "对这一版方案的表决已撤销或被取代，不能再签字或者答应出钱")
 
-// End returns why a lift has ended; it is empty while the lift goes on. Signing, pledges, reminders, the ledger and
-// settlements all follow it.
+// End returns the reason why a lift project has ended, or "" while it continues. Signing, pledges, reminders, the
+// ledger and settlements all depend on this result.
 func (s *State) End() model.LiftEnd {
 	switch {
 	case s.Plan.Plan.Stage == model.LiftWithdrawn:
@@ -39,14 +39,15 @@ var refusalsOfEnds = map[model.LiftEnd]error{
 	model.LiftEndOtherVariant: ErrOtherInForce,
 }
 
-// RefuseEnded refuses what would go towards a lift that has ended.
+// RefuseEnded returns an error that names the reason if the lift project has ended, and nil otherwise.
 func (s *State) RefuseEnded() error { return refusalsOfEnds[s.End()] }
 
 const citedByPlan = `SELECT motion_id FROM lift_plan_versions WHERE plan_id = @plan
 UNION SELECT lapsed_by FROM lift_signatures WHERE plan_id = @plan
 UNION SELECT ending_id FROM lift_signatures WHERE plan_id = @plan`
 
-// ListCitedIDs returns the ids of a plan's votes, and of the endings that ended or struck its signatures.
+// ListCitedIDs returns the ids of a lift plan's votes, and of the endings (变更登记) that lapsed or invalidated its
+// signatures.
 func ListCitedIDs(tx *gorm.DB, planID string) (ids []string, _ error) {
 	if err := tx.Raw(citedByPlan, map[string]any{"plan": planID}).Scan(&ids).Error; err != nil {
 		return nil, fmt.Errorf("list the votes and endings of lift plan %s: %w", planID, err)

@@ -11,7 +11,7 @@ import (
 	"gongdi/model/rule/share"
 )
 
-// floorPart is what the paying homes of one floor have together under share.FloorThenArea.
+// floorPart holds the total share and total area of one floor's paying homes, under the mode share.FloorThenArea.
 type floorPart struct {
 	fen  quantity.Fen
 	area quantity.Area
@@ -41,7 +41,8 @@ func explainFloorThenArea(p *Plan, own model.LiftShare, floor int) string {
 		hundredthsText(coefficients), p.As.ToShare, floors[floor].fen, own.Area, floors[floor].area)
 }
 
-// describeFloorParts is the first step of share.FloorThenArea as papers print it; empty for other modes.
+// describeFloorParts returns the Chinese text, for printed documents, that lists each floor's coefficient and total
+// under share.FloorThenArea. It returns "" for other modes.
 func describeFloorParts(p *Plan) string {
 	floors, _ := sumFloors(p)
 	if p.As.Terms.Sharing.Mode != share.FloorThenArea || len(floors) == 0 {

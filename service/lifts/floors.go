@@ -13,7 +13,7 @@ type MissingFloor struct {
 	Proposed   *int   `json:"proposed_floor" nullable:"true" doc:"from the room number; null where that does not say"`
 }
 
-// Door is a home's place in its stairwell.
+// Door is a home with its room number and floor in its stairwell.
 type Door struct {
 	PropertyID  string `json:"property_id"`
 	Label       string `json:"label"`
@@ -29,7 +29,8 @@ func (s *Service) ListMissingFloors(ctx context.Context, unitID string) ([]Missi
 	return proposeFloors(homes), err
 }
 
-// ListDoors returns the homes of a stairwell with their floors in today's registry, or else the proposed ones.
+// ListDoors returns the homes of a stairwell with their floors from the registry, or with a proposed floor where the
+// registry has none.
 func (s *Service) ListDoors(ctx context.Context, unitID string) ([]Door, error) {
 	homes, err := homesOf(s.DB.Read(ctx), unitID)
 	proposed := map[string]*int{}
@@ -45,7 +46,7 @@ func (s *Service) ListDoors(ctx context.Context, unitID string) ([]Door, error) 
 }
 
 func proposeFloors(homes []home) (missing []MissingFloor) {
-	// Where no number is below 1000, the first digit is the stairwell's or the building's.
+	// If no room number is below 1000, the first digit denotes the stairwell or the building.
 	beginsLow := false
 	for _, h := range homes {
 		if floor := floorInRoom(h.Room); floor != nil && *floor < 10 {

@@ -13,11 +13,12 @@ import (
 	"gongdi/model/quantity"
 )
 
-// ErrOtherInForce refuses signatures and pledges on a variant while another one of its stairwell is in force.
+// ErrOtherInForce rejects signatures and pledges on a lift plan while another plan of its stairwell is in force.
 var ErrOtherInForce = fault.New(fault.Conflict, "other_variant_in_force",
 	"本单元已有另一个方案生效，这个方案不能签字或者答应出钱；如要改用这个方案，须先由社区撤回已生效的方案")
 
-// Binding returns the version that is in force: this one, or the earlier one while homes are joining; nil for none.
+// Binding returns the state of the plan version that is in force: this version, or the earlier one while later joiners
+// are still signing. It returns nil if none is in force.
 func (s *State) Binding() *State {
 	switch {
 	case s.InForce():
@@ -33,7 +34,7 @@ JOIN lift_plan_versions v ON v.plan_id = p.id AND v.version = p.version
 WHERE p.unit_id = ? AND p.id <> ? AND p.stage = 'open'
 AND (v.motion_id <> '' OR EXISTS (SELECT 1 FROM lift_signatures g WHERE g.plan_id = p.id))`
 
-// findRival sets State.Rival.
+// findRival sets state.Rival to the stairwell's other lift plan that is in force, if there is one.
 func (s *Service) findRival(tx *gorm.DB, state *State) error {
 	p := &state.Plan.Plan
 	if p.Stage != model.LiftOpen {
@@ -46,14 +47,14 @@ func (s *Service) findRival(tx *gorm.DB, state *State) error {
 	return s.markRivals(tx, append(others, state))
 }
 
-// readStates returns the present versions of the plans that a query finds, each as if it were the only variant.
+// readStates returns the state of the current version of each lift plan that a query selects, ignoring rival plans.
 func (s *Service) readStates(tx *gorm.DB, query string, args ...any) ([]*State, error) {
 	var plans []model.LiftPlan
 	if err := tx.Raw(query, args...).Scan(&plans).Error; err != nil {
 		return nil, fmt.Errorf("list the variants of a stairwell: %w", err)
 	}
 	states := make([]*State, 0, len(plans))
-	for i := range plans { // a handful
+	for i := range plans { // There are only a few plans.
 		state, err := s.readState(tx, &plans[i], 0)
 		if err != nil {
 			return nil, err
@@ -63,7 +64,7 @@ func (s *Service) readStates(tx *gorm.DB, query string, args ...any) ([]*State, 
 	return states, nil
 }
 
-// markRivals leaves one of a stairwell's variants in force, and makes it the rival of the others.
+// markRivals chooses the one lift plan of a stairwell that is in force, if any, and sets it as the Rival of the others.
 func (s *Service) markRivals(tx *gorm.DB, states []*State) error {
 	var first *State
 	for _, state := range states {
@@ -88,7 +89,8 @@ func (s *Service) markRivals(tx *gorm.DB, states []*State) error {
 	return nil
 }
 
-// SignedOtherLast reports whether no variant is in force, and the one that a home signed last is another.
+// SignedOtherLast reports whether no lift plan of the stairwell is in force, and the home's latest signature is on a
+// different plan than this one.
 func (s *State) SignedOtherLast(propertyID string) bool {
 	var last *model.LiftSignature
 	for _, variant := range s.variants {
@@ -106,12 +108,14 @@ func (s *State) SignedOtherLast(propertyID string) bool {
 	return last != nil && last.PlanID != s.Plan.Plan.ID
 }
 
-// compareSignatures orders by the day of signing first, because a paper can be entered late.
+// compareSignatures orders two signatures by date of signing first, because a paper signature can be entered late, and
+// then by time of entry.
 func compareSignatures(a, b *model.LiftSignature) int {
 	return cmp.Or(cmp.Compare(a.SignedOn, b.SignedOn), a.At.Compare(b.At), cmp.Compare(a.ID, b.ID))
 }
 
-// breakTie chooses between two complete variants, which one vote on both or an older program can leave.
+// breakTie chooses which of two fully passed and signed lift plans is in force. A tie can result from one vote on both
+// plans, or from an older release.
 //
 // Choice: the one that more was paid into, since that is the one being built; then the one that was complete first.
 func (s *Service) breakTie(tx *gorm.DB, a, b *State) (*State, error) {
@@ -133,7 +137,7 @@ func (s *Service) breakTie(tx *gorm.DB, a, b *State) (*State, error) {
 	return b, nil
 }
 
-// completedAt returns when the last of a variant's vote, signatures and consents came.
+// completedAt returns the time at which a lift plan became complete: the latest of its vote, signatures and consents.
 func (s *Service) completedAt(tx *gorm.DB, state *State) (time.Time, error) {
 	passed, err := s.passedAt(tx, state.Plan)
 	times := []time.Time{passed}
@@ -147,8 +151,8 @@ func (s *Service) completedAt(tx *gorm.DB, state *State) (time.Time, error) {
 	return slices.MaxFunc(times, time.Time.Compare), err
 }
 
-// storeForce records that a version has come into force. Of an older program's version it records either answer,
-// because a change to the plan can take away what that follows from.
+// storeForce records that a plan version has come into force. For a version stored by an older release it also records
+// a negative answer, because a change to the plan can remove the data that the answer is derived from.
 func (s *Service) storeForce(tx *gorm.DB, state *State) (err error) {
 	came := state.Binding() != nil
 	p := cmp.Or(state.Binding(), state).Plan
@@ -168,5 +172,5 @@ func (s *Service) storeForce(tx *gorm.DB, state *State) (err error) {
 	return nil
 }
 
-// lostTie reports whether only its rival keeps a variant from being in force.
+// lostTie reports whether a lift plan is fully passed and signed, but not in force because a rival plan is.
 func (s *State) lostTie() bool { return s.Rival != nil && s.isComplete() }

@@ -18,23 +18,22 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// ErrOwnerHasSpoken says that a tenant's or relative's word does not replace
-// the owner's.
+// ErrOwnerHasSpoken means that a tenant or relative tried to replace the owner's answer.
 var ErrOwnerHasSpoken = fault.New(fault.Conflict, "owner_has_answered", "产权人已经作答，不能再由其他人更改")
 
-// LeastAnswers is how many households must have answered before neighbours are
-// shown counts: of fewer one could tell who said what.
+// LeastAnswers is the minimum number of households that must have answered before neighbours see the counts. With
+// fewer, individual answers could be inferred.
 const LeastAnswers = 5
 
-// RecordIntent records what a household thinks of a lift; the latest stands. It binds
-// nobody.
+// RecordIntent stores a household's non-binding opinion on a lift (意愿摸底), replacing its earlier one.
 func (s *Service) RecordIntent(ctx context.Context, caller model.Caller, t *registry.BoundHome,
 	in model.LiftIntent) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error { return s.StoreIntent(tx, caller, t, in) })
 }
 
-// StoreIntent is RecordIntent in the caller's transaction. An intent that declines a share keeps the owners' earlier
-// stance and concerns. An owner's no that names no variant, as the mini-program of 0.4.0 sends it, declines all.
+// StoreIntent stores a household's opinion on a lift in the caller's transaction. An intent that declines a share keeps
+// the owners' earlier stance and concerns. An owner's refusal that names no plan, as version 0.4.0 of the mini-program
+// sends it, declines all open plans.
 func (s *Service) StoreIntent(tx *gorm.DB, caller model.Caller, t *registry.BoundHome, in model.LiftIntent) error {
 	in.UnitID, in.PropertyID, in.ResidentID, in.Relation, in.At = t.UnitID, t.PropertyID, caller.ID, t.Relation, s.Now()
 	var before model.LiftIntent
@@ -68,7 +67,7 @@ func (s *Service) StoreIntent(tx *gorm.DB, caller model.Caller, t *registry.Boun
 	return messages.Answered(tx, caller.ID, "unit", t.UnitID)
 }
 
-// readOpenVersions returns the present version of each open variant of a stairwell, by its id.
+// readOpenVersions returns the current version number of each open lift plan of a stairwell, by plan id.
 func readOpenVersions(db *gorm.DB, unitID string) (map[string]int, error) {
 	var plans []model.LiftPlan
 	err := db.Raw("SELECT id, version FROM lift_plans WHERE unit_id = ? AND stage = 'open'", unitID).Scan(&plans).Error
@@ -82,7 +81,8 @@ func readOpenVersions(db *gorm.DB, unitID string) (map[string]int, error) {
 	return versions, nil
 }
 
-// ListDecliners returns the homes whose owner has said no to her share in a version. A later pledge outranks that.
+// ListDecliners returns the ids of the homes whose owner has declined to pay the share in a plan version. A later
+// pledge overrides such a refusal.
 func ListDecliners(db *gorm.DB, p *Plan) (homes []string, _ error) {
 	var rows []model.LiftIntent
 	err := db.Raw("SELECT * FROM lift_intents i WHERE i.unit_id = ? AND "+isOwnersIntent, p.Plan.UnitID).Scan(&rows).Error
@@ -97,7 +97,7 @@ func ListDecliners(db *gorm.DB, p *Plan) (homes []string, _ error) {
 	return homes, nil
 }
 
-// distinctConcerns drops what is said twice, and never is nil: a nil list would be kept
+// distinctConcerns returns the concerns without duplicates. The result is never nil, because a nil list would be stored
 // as NULL.
 func distinctConcerns(said []model.Concern) []model.Concern {
 	out := []model.Concern{}
@@ -109,31 +109,32 @@ func distinctConcerns(said []model.Concern) []model.Concern {
 	return out
 }
 
-// Intents is how a stairwell thinks of a lift.
+// Intents summarises the opinions of a stairwell's households on a lift (意愿摸底).
 type Intents struct {
 	Homes    int
 	Answers  int
 	Stances  map[model.Stance]int
 	WillPay  map[model.WillPay]int
 	Concerns map[model.Concern]int
-	// Campaign is when the stairwell began to ask; nil when it has not.
+	// Campaign is the stairwell's request for a lift (发起), or nil if none has been started.
 	Campaign *model.LiftCampaign
-	Said     []Said // of every home whose owner answered
-	Others   []Said // by tenants and relatives, which are not counted
+	Said     []Said // the answer of each home whose owner answered
+	Others   []Said // the answers of tenants and relatives, which are not counted
 }
 
-// Said is what one home said.
+// Said is one home's opinion on a lift (意愿摸底), with the home's label and floor.
 type Said struct {
 	model.LiftIntent
 	Label       string
 	Floor       *int
-	AuthorBound bool // else the household of today must not read it
+	AuthorBound bool // the author is still bound to the home; if not, the current household must not see the answer
 }
 
 const (
 	dwellingsOfUnit = `SELECT COUNT(*) FROM properties p WHERE unit_id = ?
 AND ` + registry.NotAccessory + " AND " + registry.Living
-	// livingIntents leaves out homes that were retired or have left the stairwell.
+	// livingIntents is the SQL join of lift intents with their homes. It leaves out homes that were retired or have left
+	// the stairwell.
 	livingIntents = "lift_intents i JOIN properties p ON p.id = i.property_id AND p.unit_id = i.unit_id AND " +
 		registry.Living
 	isOwnersIntent = "i.ending_id = '' AND i.relation = 'owner'"
@@ -143,7 +144,7 @@ AND b.resident_id = i.resident_id) AS author_bound FROM ` + livingIntents + `
 WHERE i.unit_id = ? AND i.ending_id = '' ORDER BY p.sort_key, p.id`
 )
 
-// IntentsOf counts what the owners of a stairwell have said.
+// IntentsOf returns the opinions of a stairwell's households on a lift, with counts of the owners' answers.
 func (s *Service) IntentsOf(ctx context.Context, unitID string) (*Intents, error) {
 	db := s.DB.Read(ctx)
 	in := &Intents{Stances: map[model.Stance]int{}, WillPay: map[model.WillPay]int{}, Concerns: map[model.Concern]int{}}
@@ -170,7 +171,7 @@ func (s *Service) IntentsOf(ctx context.Context, unitID string) (*Intents, error
 	return in, err
 }
 
-// Shown reports whether neighbours may be shown the counts.
+// Shown reports whether enough households have answered for neighbours to see the counts.
 func (in *Intents) Shown() bool { return in.Answers >= LeastAnswers }
 
 const campaignOfUnit = "SELECT * FROM lift_campaigns WHERE unit_id = ?"
@@ -186,8 +187,8 @@ func readCampaign(tx *gorm.DB, unitID string) (*model.LiftCampaign, error) {
 	return &rows[0], nil
 }
 
-// Start begins to ask a stairwell for a lift (发起): its owners are asked, and
-// the committee finds it in its list. One that has begun goes on.
+// Start starts a stairwell's campaign for a lift (发起): its owners are asked for their opinions, and it appears in the
+// community's list. If a campaign already exists, Start returns it. Only an owner may call it.
 func (s *Service) Start(ctx context.Context, caller model.Caller, unitID string) (*model.LiftCampaign, error) {
 	ties, err := s.TiesTo(ctx, caller, unitID)
 	if err != nil {
@@ -219,7 +220,7 @@ func (s *Service) Start(ctx context.Context, caller model.Caller, unitID string)
 	})
 }
 
-// Campaign is a stairwell that asks for a lift, in the office's list.
+// Campaign is a stairwell's request for a lift (发起) as listed for staff, with its counts of homes, answers and plans.
 type Campaign struct {
 	model.LiftCampaign
 	UnitLabel            string
@@ -239,8 +240,7 @@ const campaignsOfArea = `FROM lift_campaigns c JOIN units u ON u.id = c.unit_id
 JOIN buildings b ON b.id = u.building_id JOIN estates e ON e.id = c.estate_id
 WHERE e.retired_at IS NULL AND c.area_code BETWEEN ?`
 
-// Campaigns lists the stairwells of the caller's area that ask for a lift, the
-// newest first.
+// Campaigns returns one page of the lift campaigns (发起) in the caller's area, newest first, and their total number.
 func (s *Service) Campaigns(ctx context.Context, caller model.Caller, offset, limit int) ([]Campaign, int64, error) {
 	return store.Page[Campaign](s.DB.Read(ctx), store.List{
 		Of: "campaigns", Columns: campaignColumns, From: campaignsOfArea, Order: "c.started_at DESC, c.id DESC",

@@ -10,42 +10,48 @@ import (
 	"gongdi/model"
 )
 
-// IsJoining reports whether the version continues an earlier one, whose vote and publicity it keeps.
+// IsJoining reports whether the plan version continues an earlier one to let homes join later (后加入), keeping its vote
+// and publicity period.
 func (p *Plan) IsJoining() bool { return len(p.As.Joining.Keeps) > 0 }
 
-// WasJoined is the SQL condition that IsJoining holds for any version of the plan with an id.
+// WasJoined returns the SQL condition that any version of a lift plan is a later joining (see IsJoining). planID is an
+// SQL expression for the plan's id.
 func WasJoined(planID string) string {
 	return "EXISTS (SELECT 1 FROM lift_plan_versions j WHERE j.plan_id = " + planID +
 		` AND j.joining LIKE '%"Keeps":[%')`
 }
 
-// NeedsConsent reports whether those who paid before must sign this version too.
+// NeedsConsent reports whether this version adds later joiners on terms that the existing paying homes must sign too.
 func (p *Plan) NeedsConsent() bool { return p.IsJoining() && p.As.Joining.SignedFrom == p.As.Version }
 
-// lineage returns the versions that this one continues, the oldest first, and then its own number.
+// lineage returns the numbers of the versions that this version continues, oldest first, followed by its own number.
 func (p *Plan) lineage() []int { return slices.Concat(p.As.Joining.Keeps, []int{p.As.Version}) }
 
-// counts reports whether a declaration was made on this version, or on one whose declarations it keeps.
+// counts reports whether a signature or consent applies to this plan version: it was made on this version, or on an
+// earlier one whose declarations carry over.
 func (p *Plan) counts(row *model.LiftSignature) bool {
-	if row.Kind == model.LiftConsent { // joining does not change what is occupied
+	if row.Kind == model.LiftConsent { // A later joining does not change which property the lift occupies.
 		return row.Version >= p.lineage()[0] && row.Version <= p.As.Version
 	}
 	return row.Version >= p.As.Joining.SignedFrom && slices.Contains(p.lineage(), row.Version)
 }
 
-// keptSince is the SQL condition that plan p has had only joining versions since a signature.
+// keptSince returns the SQL condition that every version of plan p after a signature only adds later joiners. signature
+// is the SQL alias of the signature row.
 func keptSince(signature string) string {
 	return "NOT EXISTS (SELECT 1 FROM lift_plan_versions n WHERE n.plan_id = p.id AND n.version > " + signature +
 		".version AND JSON_EXTRACT(n.joining, '$.Keeps[0]') IS NULL)"
 }
 
-// IsPending reports whether the version lets homes join and waits for signatures, still or again.
+// IsPending reports whether the plan version adds later joiners (后加入) and lacks signatures, either still or again after
+// a joiner's signature was ruled invalid.
 func (s *State) IsPending() bool {
 	came := s.Plan.As.CameIntoForce
 	return s.Plan.IsJoining() && !s.Formed() && (came == nil || !*came || s.hasLostJoiner())
 }
 
-// listUnsigned returns the paying homes that have neither a signature that stands nor one that lapsed with the lift.
+// listUnsigned returns the ids of the paying homes that have neither a valid signature nor one that lapsed when the
+// lift ended.
 func (s *State) listUnsigned() (homes []string) {
 	for i := range s.Homes {
 		if h := &s.Homes[i]; h.Share.Fen > 0 && !h.Signed() && (h.Lapsed == nil || !h.Lapsed.Accept) {
@@ -55,7 +61,8 @@ func (s *State) listUnsigned() (homes []string) {
 	return homes
 }
 
-// hasLostJoiner reports, of a version that came into force, whether a joiner's signature was struck.
+// hasLostJoiner reports whether a later joiner's signature has been ruled invalid. It is meaningful only for a version
+// that came into force.
 func (s *State) hasLostJoiner() bool {
 	return slices.ContainsFunc(s.listUnsigned(), s.Plan.hasJoiner)
 }
@@ -64,7 +71,8 @@ func (p *Plan) hasJoiner(propertyID string) bool {
 	return slices.Contains(p.As.Joining.Joiners, propertyID)
 }
 
-// findEarlier sets State.Earlier.
+// findEarlier sets state.Earlier to the fully signed earlier version, if the current version adds later joiners and
+// still lacks signatures.
 func findEarlier(tx *gorm.DB, state *State) error {
 	if !state.IsPending() {
 		return nil
@@ -97,12 +105,13 @@ func findEarlier(tx *gorm.DB, state *State) error {
 	return nil
 }
 
-// PaysEarlier reports whether a home still pays by the earlier agreement.
+// PaysEarlier reports whether a home still pays under the earlier agreement, while a version that adds later joiners
+// lacks signatures.
 func (s *State) PaysEarlier(propertyID string) bool {
 	return s.Earlier != nil && s.Earlier.Plan.shareOrNone(propertyID).Fen > 0
 }
 
-// Owes reports whether a home has signed that it pays a share.
+// Owes reports whether a home has signed an agreement to pay a share of the lift.
 func (s *State) Owes(propertyID string) bool {
 	h := s.Home(propertyID)
 	return h != nil && h.Signed() && h.Share.Fen > 0 || s.PaysEarlier(propertyID)
@@ -115,8 +124,8 @@ func (s *State) SignsLast(propertyID string) bool {
 	})
 }
 
-// bases returns the versions that a revision can continue, the newest first. While homes are joining, these reach
-// back to what all have signed, or else to what was voted on.
+// bases returns the numbers of the versions that a new revision can continue, newest first. While a later joining is
+// pending, they reach back to the version that all homes have signed, or else to the version that was voted on.
 func (s *State) bases() []int {
 	p := s.Plan
 	oldest := 0
@@ -137,7 +146,7 @@ func (s *State) bases() []int {
 	return numbers
 }
 
-// composeNext computes the version that would follow the present one.
+// composeNext computes, without storing it, the plan version that a draft would create after the current one.
 func (s *Service) composeNext(tx *gorm.DB, caller model.Caller, held *model.LiftPlan, d Draft) (*Plan, error) {
 	d.UnitID = held.UnitID
 	next, err := s.composePlan(tx, caller, d)
@@ -173,7 +182,7 @@ func (s *Service) composeNext(tx *gorm.DB, caller model.Caller, held *model.Lift
 	return next, nil
 }
 
-// followVersion has pledges and signatures follow a version that was just stored, and tells the stairwell.
+// followVersion updates the pledges and signatures after a new plan version was stored, and notifies the stairwell.
 func (s *Service) followVersion(tx *gorm.DB, before *State, p *Plan) error {
 	text := "装电梯的方案改了，签过的请重新签\n交过的钱为您留着，重新签以前可以要求退回。"
 	if p.IsJoining() {
@@ -197,7 +206,7 @@ func (s *Service) followVersion(tx *gorm.DB, before *State, p *Plan) error {
 	return s.finishSigning(tx, after, false)
 }
 
-// carryOver moves to a joining version the pledges that it takes nothing from.
+// carryOver moves pledges to a new version that adds later joiners, for the homes that are no worse off under it.
 func (s *Service) carryOver(tx *gorm.DB, before *State, p *Plan) error {
 	after, err := s.readState(tx, &p.Plan, 0)
 	if err != nil {
@@ -206,7 +215,7 @@ func (s *Service) carryOver(tx *gorm.DB, before *State, p *Plan) error {
 	var carried, takenBack []string
 	for _, own := range p.Shares {
 		switch id := own.PropertyID; {
-		case after.Owes(id) && !before.Owes(id): // on a version that this one does not continue
+		case after.Owes(id) && !before.Owes(id): // The home signed a version that this one does not continue.
 			takenBack = append(takenBack, id)
 		case after.Owes(id), !before.Owes(id) && own.Joins && own.Fen <= before.Plan.shareOrNone(id).Fen:
 			carried = append(carried, id)
@@ -219,7 +228,8 @@ func (s *Service) carryOver(tx *gorm.DB, before *State, p *Plan) error {
 	return s.Pledges.CarryOver(tx, p, carried)
 }
 
-// followDeclaration has the pledges follow what now stands of a home's declarations.
+// followDeclaration updates a home's pledge to match its currently valid declarations, after a signature or consent has
+// changed.
 func (s *Service) followDeclaration(tx *gorm.DB, plan *model.LiftPlan, row *model.LiftSignature) error {
 	state, err := s.readState(tx, plan, 0)
 	if err != nil {
@@ -233,8 +243,9 @@ func (s *Service) followDeclaration(tx *gorm.DB, plan *model.LiftPlan, row *mode
 	return s.finishSigning(tx, state, row.Kind == model.LiftAgreement && state.Plan.hasJoiner(row.PropertyID))
 }
 
-// finishSigning lowers the pledges once all have signed a joining version, and stores what has come into force.
-// A joiner who signs again after a strike lowers the shares although no stored pledge changes.
+// finishSigning lowers the pledges to the new shares once all homes have signed a version that adds later joiners, and
+// stores which version is in force. byJoiner is true if a joiner has just signed: signing again after an invalidation
+// lowers the shares although no stored pledge changes.
 func (s *Service) finishSigning(tx *gorm.DB, state *State, byJoiner bool) error {
 	if p := state.Plan; p.IsJoining() && state.Formed() {
 		changed, err := s.Pledges.FollowShares(tx, p)

@@ -10,8 +10,8 @@ import (
 	"gongdi/model/rule/share"
 )
 
-// asJoining returns next as a version that continues base; nil unless it only lets homes join and raises nobody
-// else's share. homes are those of the registry.
+// asJoining returns next as a version that continues base with later joiners (后加入). It returns nil unless next only
+// adds homes and raises no other home's share. homes lists the stairwell's homes in the registry.
 func asJoining(base, next *Plan, homes []home, judgment string) *Plan {
 	if worksOf(base.As.Terms) != worksOf(next.As.Terms) {
 		return nil
@@ -23,7 +23,7 @@ func asJoining(base, next *Plan, homes []home, judgment string) *Plan {
 	}
 	newcomers, follows := newcomersOf(base, &out), priceFollows(base, &out)
 	if len(newcomers) == 0 && (!follows || base.As.Version == base.Plan.Version) {
-		return nil // without newcomers, only the return to an earlier version continues it
+		return nil // Without newcomers, only a return to an earlier version counts as continuing it.
 	}
 	out.As.Edition = base.As.Edition // the newcomers sign the text that the others signed
 	out.As.Joining = model.LiftJoining{
@@ -36,13 +36,13 @@ func asJoining(base, next *Plan, homes []home, judgment string) *Plan {
 	return &out
 }
 
-// worksOf is substanceOf without who pays what.
+// worksOf returns a comparable form of a plan's terms like substanceOf, but without the cost sharing.
 func worksOf(t model.LiftTerms) string {
 	t.Sharing, t.Running.Sharing, t.Households = share.Sharing{}, share.Sharing{}, nil
 	return substanceOf(t)
 }
 
-// divideAsSigned divides by new terms, with the floors and areas that base was computed from.
+// divideAsSigned computes the shares under the new terms t, using the floors and areas from which base was computed.
 func divideAsSigned(base *Plan, t *model.LiftTerms, homes []home) ([]model.LiftShare, error) {
 	homes = slices.Clone(homes)
 	for i := range homes {
@@ -58,7 +58,8 @@ func divideAsSigned(base *Plan, t *model.LiftTerms, homes []home) ([]model.LiftS
 	return r.Shares, nil
 }
 
-// evenOut spares the homes of base the fen by which dividing anew can round them up; see share.BuyIn.
+// evenOut adjusts shares so that no home of base pays a fen more only because the new division rounds differently; see
+// share.BuyIn.
 func evenOut(base *Plan, t *model.LiftTerms, shares []model.LiftShare) {
 	amounts := []func(*model.LiftShare) *quantity.Fen{func(s *model.LiftShare) *quantity.Fen { return &s.Yearly }}
 	if t.Sharing.Mode != share.Fixed {
@@ -74,7 +75,7 @@ func evenOut(base *Plan, t *model.LiftTerms, shares []model.LiftShare) {
 		}
 		moves, err := share.BuyIn(before, after)
 		if err != nil {
-			continue // a share rises by more than rounding, and stays so
+			continue // A share rises by more than rounding, so it is left as it is.
 		}
 		for i, m := range moves {
 			*amount(&shares[i]) = before[m.HomeID] + m.Pays - m.Back
@@ -82,7 +83,8 @@ func evenOut(base *Plan, t *model.LiftTerms, shares []model.LiftShare) {
 	}
 }
 
-// takesAway reports whether next leaves a home of base out, asks more of it, or changes who is compensated or occupied.
+// takesAway reports whether next drops a home that takes part in base, raises its share, or changes any home's
+// compensation or occupied property.
 func takesAway(base, next *Plan) bool {
 	for _, s := range slices.Concat(base.Shares, next.Shares) {
 		was, is := base.shareOrNone(s.PropertyID), next.shareOrNone(s.PropertyID)
@@ -107,7 +109,8 @@ func newcomersOf(base, next *Plan) (ids []string) {
 	return ids
 }
 
-// priceFollows reports whether what the newcomers pay, and who gets it, follows from the terms of base.
+// priceFollows reports whether the newcomers' price, and its division among the other homes, follows from the terms of
+// base without any change to them.
 func priceFollows(base, next *Plan) bool {
 	was, is := base.As.Terms, next.As.Terms
 	for _, s := range next.Shares {
@@ -119,7 +122,8 @@ func priceFollows(base, next *Plan) bool {
 	return substanceOf(was) == substanceOf(is) && (was.Sharing.Mode != share.Fixed || sumsFollow(base, next))
 }
 
-// sumsFollow is priceFollows for fixed sums. Those who paid before may round their parts either way.
+// sumsFollow reports whether the fixed amounts in next follow from those in base. The amounts of the existing homes may
+// differ by one fen for rounding.
 func sumsFollow(base, next *Plan) bool {
 	want, err := joiningTerms(base, newcomersOf(base, next), 0)
 	return err == nil && !slices.ContainsFunc(next.Shares, func(s model.LiftShare) bool {
@@ -165,7 +169,7 @@ func joiningTerms(base *Plan, newcomers []string, price quantity.Fen) (model.Lif
 	return t, err
 }
 
-// householdIn returns a home's own terms for changing, and adds them if it has none.
+// householdIn returns a pointer to a home's individual terms in t, adding an entry if the home has none.
 func householdIn(t *model.LiftTerms, id string) *model.LiftHousehold {
 	at := slices.IndexFunc(t.Households, func(h model.LiftHousehold) bool { return h.PropertyID == id })
 	if at < 0 {

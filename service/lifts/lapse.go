@@ -13,9 +13,9 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// reconcile locks a stairwell's variants, stores which one is in force and what has lapsed, and asks for signatures.
-// It runs after every change to a vote or a signature, and before it too, because older programs stored none of this.
-// annulmentID names the annulment that is being recorded or reverted, if any.
+// reconcile locks a stairwell's lift plans, stores which plan is in force and which signatures and pledges have lapsed,
+// and requests missing signatures. It runs after every change to a vote or a signature, and also before it, because
+// older releases stored none of this. annulmentID is the annulment that is being recorded or reverted, if any.
 func (s *Service) reconcile(tx *gorm.DB, unitID, annulmentID string) error {
 	if err := s.DB.HoldRows(tx, "lift_plans", "unit_id = ?", unitID); err != nil {
 		return err
@@ -53,7 +53,7 @@ func (s *Service) reconcile(tx *gorm.DB, unitID, annulmentID string) error {
 const lapseSignatures = `UPDATE lift_signatures SET lapsed_by = ?
 WHERE plan_id = ? AND version IN ? AND kind = 'agreement' AND lapsed_by = ''`
 
-// storeLapse ends the pledges and the signatures on a variant, and tells its stairwell.
+// storeLapse marks the pledges and signatures on an ended lift plan as lapsed (失效), and notifies its stairwell.
 func (s *Service) storeLapse(tx *gorm.DB, state *State, by string) error {
 	p := state.Plan
 	pledges, err := s.Pledges.StoreLapses(tx, state, by)
@@ -77,7 +77,7 @@ func (s *Service) storeLapse(tx *gorm.DB, state *State, by string) error {
 		"。为它交过钱的，请找社区办退款。如果已经花了钱，各家分担多少，等社区算账。")
 }
 
-// eachVotedPlan calls fn with the open variants that a vote, or a question of it, decides.
+// eachVotedPlan calls fn for each open lift plan that a motion, or any question of an assembly, votes on.
 func eachVotedPlan(tx *gorm.DB, m *model.Motion, fn func(votedPlan) error) error {
 	for _, q := range m.Motions() {
 		if q.Subject != "lift" {
@@ -96,16 +96,18 @@ func eachVotedPlan(tx *gorm.DB, m *model.Motion, fn func(votedPlan) error) error
 	return nil
 }
 
-// FollowOutcome implements voting.OutcomeHook.
+// FollowOutcome implements voting.OutcomeHook. It updates which lift plan is in force, and which signatures and pledges
+// have lapsed, after a vote's outcome has changed.
 func (s *Service) FollowOutcome(tx *gorm.DB, m *model.Motion) error {
-	if m.ScopeType == model.ScopeUnit { // it outranks an outside record even if no plan is linked to it
+	// A stairwell's vote overrides an offline record even if no plan is linked to the vote.
+	if m.ScopeType == model.ScopeUnit {
 		return s.reconcileUnit(tx, m.ScopeID)
 	}
 	return eachVotedPlan(tx, m, func(p votedPlan) error { return s.reconcileUnit(tx, p.UnitID) })
 }
 
-// FollowEnding stores the lapses that follow from an ending of a decision. It runs before the ending's own
-// consequences and after them.
+// FollowEnding returns the consequence that stores which lift signatures and pledges lapse when a vote's decision is
+// annulled or replaced. It runs both before and after the ending's own consequences.
 func (s *Service) FollowEnding() endings.Consequence {
 	follow := forVotedPlans(func(r *endings.Run, p votedPlan) error {
 		if err := figurelog.RecordPurpose(r.Tx, model.Purpose{Type: model.ForLift, ID: p.ID}); err != nil {
@@ -126,7 +128,8 @@ func forVotedPlans(fn func(*endings.Run, votedPlan) error) func(*endings.Run) er
 	}
 }
 
-// RestoreLapsed undoes the lapses of an annulment that was recorded by mistake.
+// RestoreLapsed returns the consequence that restores the lapsed signatures and pledges when an annulment that was
+// recorded by mistake is reverted.
 //
 // Choice: a home that has been refunded since stays out until it signs again, so that no refund becomes a debt.
 func (s *Service) RestoreLapsed() endings.Consequence {
@@ -175,7 +178,8 @@ func (s *Service) restoreLapsed(r *endings.Run, p votedPlan) error {
 const homesStruckSince = "SELECT DISTINCT s.property_id FROM lift_signatures s JOIN " + endings.Effective + ` e
 ON e.id = s.ending_id WHERE s.plan_id = ? AND s.kind = 'agreement' AND e.effective_at >= ? ORDER BY 1`
 
-// withdrawStruckSince withdraws the restored pledges whose signatures were struck during an annulment.
+// withdrawStruckSince withdraws the restored pledges whose signatures were ruled invalid (作废) while the vote was
+// annulled.
 func (s *Service) withdrawStruckSince(r *endings.Run, planID string) error {
 	var homes []string
 	if err := r.Tx.Raw(homesStruckSince, planID, r.EffectiveAt).Scan(&homes).Error; err != nil {

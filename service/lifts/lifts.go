@@ -1,5 +1,5 @@
-// Package lifts leads a stairwell to its lift: who wants one, variants with
-// exact cost shares side by side, and the agreement of those who pay.
+// Package lifts manages adding a lift to a stairwell (加装电梯): the residents' opinions, alternative plans with exact cost
+// shares, and the cost agreement of the paying homes.
 package lifts
 
 import (
@@ -22,7 +22,7 @@ import (
 	"gongdi/service/voting"
 )
 
-// Service holds what lifts depend on.
+// Service manages lift plans, signatures and the official steps of lift projects.
 type Service struct {
 	DB    *store.DB
 	Vault *vault.Vault
@@ -30,47 +30,53 @@ type Service struct {
 	Key   *evidence.Key
 	store.Clock
 	Corrections *corrections.Service
-	// ObjectionsPass lets a lift go on while written objections stand; unless
-	// set they hold it up until they are settled.
+	// ObjectionsPass lets a lift project proceed despite unresolved written objections. If it is false, objections block
+	// the project until they are resolved.
 	ObjectionsPass bool
 	Pledges        Pledges
-	// TextOwners queues the SMS about a paper for a home's owners who have not bound, if SMS is on.
+	// TextOwners queues an SMS about a paper signature to the home's owners who have not bound an account, if SMS is
+	// enabled.
 	TextOwners func(tx *gorm.DB, plan *model.LiftPlan, propertyID string) error
 
 	opened voting.OpenedResults
 }
 
-// Pledges follow what homes sign; the funds keep them.
+// Pledges is the interface through which lifts keeps the homes' pledges (认缴) and settlements in step with their
+// signatures. Package funds implements it.
 type Pledges interface {
 	FollowSignature(tx *gorm.DB, p *Plan, signed *model.LiftSignature) error
-	// ReceivedFor is what came in for a variant, less what went back.
+	// ReceivedFor returns the amount received for a lift plan, less refunds.
 	ReceivedFor(tx *gorm.DB, planID string) (quantity.Fen, error)
-	// LockReceived is ReceivedFor, and keeps others from booking until the transaction ends.
+	// LockReceived locks the lift's ledger until the transaction ends, and returns the amount received, less refunds.
 	LockReceived(tx *gorm.DB, planID string) (quantity.Fen, error)
-	// SettledBurden is what the homes bear by the settlement in effect; nil without one.
+	// SettledBurden returns the total that the homes pay under the settlement in effect, or nil if there is none.
 	SettledBurden(tx *gorm.DB, planID string) (*quantity.Fen, error)
-	// EverReceivedFor is ReceivedFor before refunds.
+	// EverReceivedFor returns the amount received for a lift plan, without deducting refunds.
 	EverReceivedFor(tx *gorm.DB, planID string) (quantity.Fen, error)
-	// StoreLapses makes the lapses that follow from a state final, and counts the new ones.
+	// StoreLapses stores the pledges that have lapsed under the plan's state, making the lapses final, and returns the
+	// number of new ones. by is the id of the plan or annulment that caused them.
 	StoreLapses(tx *gorm.DB, state *State, by string) (int, error)
-	// RestoreLapsed undoes an ending's lapses, except after a refund. It returns the homes that stay lapsed.
+	// RestoreLapsed restores the pledges that lapsed because of the ending e, except those refunded since. It returns the
+	// ids of the homes whose pledges stay lapsed.
 	RestoreLapsed(tx *gorm.DB, p *Plan, e *model.Ending) ([]string, error)
 	// ReviewIntentions lapses the unsigned pledges of owners who have sold or died.
 	ReviewIntentions(tx *gorm.DB, planID string) error
-	// ReviewSettlement follows a change of state: it stores whether settling is a task, and tells the homes if their
-	// settlement has become outdated or stands again. by is as for StoreLapses.
+	// ReviewSettlement runs after a plan's state has changed. It stores whether the lift needs a settlement, and notifies
+	// the homes if their settlement has become outdated or valid again. by is as for StoreLapses.
 	ReviewSettlement(tx *gorm.DB, state *State, by string) error
-	// OutdateSettlement marks a lift's settlements, because something that they rested on was struck or restored.
+	// OutdateSettlement marks a lift's settlements as outdated, because a signature or top-up that they depend on was
+	// ruled invalid or restored.
 	OutdateSettlement(r *endings.Run, planID string) error
-	// NotifyDebtors tells those who owe money for a variant why their debt has changed, and how much it is.
+	// NotifyDebtors notifies the residents who owe money for a lift plan of the reason why their debt has changed, and of
+	// its amount.
 	NotifyDebtors(tx *gorm.DB, planID, why string) error
-	// CarryOver moves the standing pledges of some homes to a new version.
+	// CarryOver moves the valid pledges of the given homes to the new plan version p.
 	CarryOver(tx *gorm.DB, p *Plan, homes []string) error
-	// FollowShares sets the homes' standing pledges to their shares, and reports whether one changed.
+	// FollowShares sets the amount of each home's valid pledge to its share in p, and reports whether any pledge changed.
 	FollowShares(tx *gorm.DB, p *Plan) (bool, error)
 }
 
-// What is refused of lifts.
+// Errors for residents' and staff actions on lift plans.
 var (
 	ErrNotYourHome   = fault.New(fault.Forbidden, "not_your_home", "这不是您家的房子")
 	ErrOwnersOnly    = fault.New(fault.Forbidden, "owners_only", "只有产权人可以办理")
@@ -78,7 +84,7 @@ var (
 	ErrPlanWithdrawn = fault.New(fault.Conflict, "plan_withdrawn", "这个方案已经撤回")
 )
 
-// Unit is a stairwell, as lifts look at it.
+// Unit is a stairwell (单元) with its estate, area code and full label.
 type Unit struct{ ID, EstateID, AreaCode, Label string }
 
 const unitByID = `SELECT u.id, u.estate_id, e.area_code, CONCAT(e.name, b.label, u.label) AS label
@@ -88,7 +94,7 @@ func readUnit(tx *gorm.DB, id string) (*Unit, error) {
 	return store.One[Unit](tx, "unit "+id, unitByID, id)
 }
 
-// UnitOf is a stairwell in the area of a member of staff.
+// UnitOf returns a stairwell by id. It returns fault.ErrNotFound if the stairwell lies outside the caller's area.
 func (s *Service) UnitOf(ctx context.Context, caller model.Caller, id string) (*Unit, error) {
 	u, err := readUnit(s.DB.Read(ctx), id)
 	if err == nil && !caller.Covers(u.AreaCode) {
@@ -97,8 +103,8 @@ func (s *Service) UnitOf(ctx context.Context, caller model.Caller, id string) (*
 	return u, err
 }
 
-// TiesTo are the homes of a resident in a stairwell; whoever has none there
-// does not see it.
+// TiesTo returns the homes in a stairwell to which the calling resident is bound. It returns fault.ErrNotFound if there
+// are none.
 func (s *Service) TiesTo(ctx context.Context, caller model.Caller, unitID string) ([]registry.BoundHome, error) {
 	homes, err := registry.HomesBoundTo(s.DB.Read(ctx), caller.ID, s.Now())
 	homes = slices.DeleteFunc(homes, func(h registry.BoundHome) bool { return h.UnitID != unitID })
@@ -110,9 +116,8 @@ func (s *Service) TiesTo(ctx context.Context, caller model.Caller, unitID string
 
 const homeInUnit = "SELECT COUNT(*) FROM properties WHERE id = ? AND unit_id = ?"
 
-// TieTo is a resident's tie to one home of a stairwell that they see: of
-// several the owner's. A neighbour's home is not theirs; one elsewhere is not
-// there.
+// TieTo returns the calling resident's binding to one home of their stairwell, preferring a binding as owner. It
+// returns ErrNotYourHome for a neighbour's home, and fault.ErrNotFound for a home outside the stairwell.
 func (s *Service) TieTo(ctx context.Context, caller model.Caller, unitID,
 	propertyID string) (*registry.BoundHome, error) {
 	ties, err := s.TiesTo(ctx, caller, unitID)
@@ -138,7 +143,7 @@ func (s *Service) TieTo(ctx context.Context, caller model.Caller, unitID,
 	return nil, ErrNotYourHome
 }
 
-// home is a home of a stairwell as the division needs it.
+// home is a home of a stairwell, with the fields needed to compute cost shares.
 type home struct {
 	ID, Building, Unit, Room, Label string
 	Floor                           *int

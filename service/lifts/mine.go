@@ -12,34 +12,34 @@ import (
 	"gongdi/service/registry"
 )
 
-// OwnShare is what one home has under one variant, and why.
+// OwnShare is one home's cost share under one lift plan, with an explanation.
 type OwnShare struct {
 	Plan   model.LiftPlan
 	As     model.LiftPlanVersion
 	Share  model.LiftShare
-	Weight int64 // of all together
+	Weight int64 // the total weight of all homes
 	Reason string
-	// HousingFund is the most that the housing fund may be drawn for: the own
-	// share after subsidy, owners only; nothing for others.
+	// HousingFund is the most that may be drawn from the housing fund (公积金): for an owner, the home's share after subsidy;
+	// for other residents, 0.
 	//
 	// Law: 金府办〔2021〕140号 二(四), 「用于对拥有产权的既有住宅加装电梯」.
 	HousingFund quantity.Fen
-	// IfMoreJoin is the share when so many more homes join, at the most: those
-	// that would lighten it least come first.
+	// IfMoreJoin lists the highest share that the home would pay if one, two or more further homes joined. The homes that
+	// would reduce the share least are assumed to join first.
 	IfMoreJoin []MoreJoin
 }
 
-// MoreJoin is a share when so many more homes join.
+// MoreJoin is a home's share if the given number of further homes joined the lift.
 type MoreJoin struct {
 	Homes int          `json:"homes"`
 	Fen   quantity.Fen `json:"share_fen"`
 }
 
-// mostJoiners bounds how far ahead a household is shown.
+// mostJoiners is the maximum number of further joining homes for which a household's share is projected.
 const mostJoiners = 10
 
-// MyShare is what a home has under one variant, and beside it under all that
-// lie before its stairwell. A tenant gets the variants without a share.
+// MyShare returns a home's share under the lift plan p, and its shares under all open plans of its stairwell for
+// comparison. A tenant gets the plans without shares.
 func (s *Service) MyShare(ctx context.Context, p *Plan, open []VotedState,
 	t *registry.BoundHome) (of *OwnShare, variants []OwnShare, err error) {
 	homes, err := homesOf(s.DB.Read(ctx), p.Plan.UnitID)
@@ -76,7 +76,7 @@ func ownShare(p *Plan, homes []home, t *registry.BoundHome) *OwnShare {
 	return m
 }
 
-// explainShare says in a sentence why a home pays what it pays.
+// explainShare returns a Chinese sentence that explains how a home's share was computed.
 func explainShare(p *Plan, m *OwnShare) string {
 	t, own := p.As.Terms, p.As.Terms.Of(m.Share.PropertyID)
 	switch {
@@ -121,15 +121,14 @@ func hundredthsText(n int64) string {
 	return strconv.FormatInt(n/100, 10) + "." + strconv.FormatInt(100+n%100, 10)[1:]
 }
 
-// weighsNothing reports whether a division asks nothing of a floor.
+// weighsNothing reports whether a cost-sharing rule gives a floor the coefficient 0, so that the floor pays nothing.
 func weighsNothing(by share.Sharing, floor int) bool {
 	coefficient, set := by.Coefficients[floor]
 	return (takesOwnCoefficient(by) || by.Mode == share.FloorThenArea) && set && coefficient == 0
 }
 
-// ifMoreJoin divides anew with more and more of those who do not join, those
-// of the smallest weight first. Amounts that were agreed one by one do not
-// follow from who joins.
+// ifMoreJoin returns a home's share recomputed with one, two and more of the non-participating homes added, lowest
+// weight first. It returns an empty list for individually agreed amounts, which do not depend on who joins.
 func ifMoreJoin(p *Plan, homes []home, own model.LiftShare) []MoreJoin {
 	out := []MoreJoin{}
 	t := p.As.Terms
@@ -144,7 +143,7 @@ func ifMoreJoin(p *Plan, homes []home, own model.LiftShare) []MoreJoin {
 		}
 	}
 	weight := func(i int) int64 { return weighJoiner(p, all, i, own) }
-	apart = slices.DeleteFunc(apart, func(i int) bool { // would pay nothing, and so change nothing
+	apart = slices.DeleteFunc(apart, func(i int) bool { // These homes would pay nothing, and so change nothing.
 		return all[i].Coefficient != nil && *all[i].Coefficient == 0 || all[i].Floor != nil &&
 			weighsNothing(t.Sharing, *all[i].Floor) && all[i].Coefficient == nil
 	})
@@ -153,7 +152,7 @@ func ifMoreJoin(p *Plan, homes []home, own model.LiftShare) []MoreJoin {
 		all[i].Out = false
 		shares, err := share.Divide(p.As.ToShare, t.Sharing, all)
 		if err != nil {
-			return out // a floor without a coefficient: what would be, nobody can say
+			return out // A floor has no coefficient, so the share cannot be computed.
 		}
 		for _, s := range shares {
 			if s.Home.ID == own.PropertyID {
@@ -164,12 +163,12 @@ func ifMoreJoin(p *Plan, homes []home, own model.LiftShare) []MoreJoin {
 	return out
 }
 
-// weighJoiner orders the homes that do not join by how much each would lighten a share. One that cannot
-// be weighed gets 0, and is met again in the division.
+// weighJoiner returns a sort key for a non-participating home: how much its joining would reduce the share own. A home
+// whose weight cannot be computed gets 0, and its error appears again when the shares are divided.
 func weighJoiner(p *Plan, all []share.Home, joiner int, own model.LiftShare) int64 {
 	by, homes := p.As.Terms.Sharing, slices.Clone(all)
 	homes[joiner].Out = false
-	if by.Mode != share.FloorThenArea { // there a weight depends on the neighbours
+	if by.Mode != share.FloorThenArea { // Under FloorThenArea, a weight depends on the other homes.
 		homes = homes[joiner : joiner+1]
 	}
 	shares, err := share.Divide(0, by, homes)

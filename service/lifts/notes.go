@@ -8,7 +8,8 @@ import (
 	"gongdi/model"
 )
 
-// Note tells the office why a variant is not in force, or which version is, and what to do; empty if all is as usual.
+// Note returns a Chinese explanation for staff of why a lift plan is not in force, or which version is, and what to do
+// next. It returns "" if there is nothing unusual.
 func (s *State) Note() string {
 	switch {
 	case s.Rival != nil:
@@ -27,7 +28,8 @@ func (s *State) Note() string {
 	return s.listHomes((*HomeState).HasLapsed) + " 先前的签署已失效，须重新签署；未退的款项在重新签署后继续计入。"
 }
 
-// NoteFor is Note for the residents of one home.
+// NoteFor returns a Chinese explanation of a lift plan's unusual state for the residents of one home, or "" if there is
+// none.
 func (s *State) NoteFor(propertyID string) string {
 	h := s.Home(propertyID)
 	switch {
@@ -51,7 +53,8 @@ func (s *State) NoteFor(propertyID string) string {
 	return ""
 }
 
-// joiningText says on the printed agreement what a joining version keeps.
+// joiningText returns the clause of the printed agreement that states what carries over to a version with later
+// joiners. It returns "" for other versions.
 func (s *State) joiningText() string {
 	p, j := s.Plan, s.Plan.As.Joining
 	if !p.IsJoining() {

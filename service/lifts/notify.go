@@ -10,7 +10,8 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// notifyOfPaper tells a home's owners of a declaration that staff entered, without waiting for its second check.
+// notifyOfPaper notifies a home's owners of a paper signature or refusal that staff entered, without waiting for its
+// second check.
 func (s *Service) notifyOfPaper(tx *gorm.DB, p *Plan, row *model.LiftSignature) error {
 	own := p.Share(row.PropertyID)
 	declared := "同意"
@@ -25,7 +26,7 @@ func (s *Service) notifyOfPaper(tx *gorm.DB, p *Plan, row *model.LiftSignature) 
 		declared += "装电梯的分摊协议"
 	}
 	sums := own.Label
-	if own.Fen > 0 { // also with a consent, whose message takes the place of the agreement's
+	if own.Fen > 0 { // Include the share for a consent too, because its message replaces the agreement's message.
 		sums += fmt.Sprintf("，按方案要出%s元", own.Fen)
 	}
 	if own.Compensation > 0 {

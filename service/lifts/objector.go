@@ -56,7 +56,8 @@ func listVariantsBeside(db *gorm.DB, planID string) (plans []model.LiftPlan, _ e
 	return plans, nil
 }
 
-// FindVoteClose returns when the running vote on any variant of a plan's stairwell closes; nil if none runs.
+// FindVoteClose returns the earliest closing time of the running votes on any lift plan of the same stairwell, or nil
+// if no vote is running.
 func (s *Service) FindVoteClose(ctx context.Context, planID string) (closesAt *time.Time, _ error) {
 	db := s.DB.Read(ctx)
 	plans, err := listVariantsBeside(db, planID)
@@ -74,7 +75,8 @@ func (s *Service) FindVoteClose(ctx context.Context, planID string) (closesAt *t
 	return closesAt, err
 }
 
-// ListConcernsOf returns the concerns about any variant of the lift that a notice publicises.
+// ListConcernsOf returns the owners' objections raised outside the publicity period (有意见) against any lift plan of the
+// stairwell that a notice publicises.
 func ListConcernsOf(db *gorm.DB, n *model.Notice) ([]model.LiftConcern, error) {
 	p, err := findPublicised(db, n)
 	if p == nil {
@@ -91,8 +93,8 @@ func ListConcernsOf(db *gorm.DB, n *model.Notice) ([]model.LiftConcern, error) {
 	return complaints.ListConcerns(db, ids)
 }
 
-// findPublicised returns the plan that a notice publicises; nil for none. A notice may name any id, so only a plan of
-// its own area counts.
+// findPublicised returns the lift plan that a publicity notice is about, or nil if there is none. A notice may name any
+// id, so only a plan in the notice's own area counts.
 func findPublicised(db *gorm.DB, n *model.Notice) (*model.LiftPlan, error) {
 	if n.Kind != model.Publicity || n.AboutType != "lift_plan" {
 		return nil, nil

@@ -18,8 +18,8 @@ import (
 	"gongdi/service/voting"
 )
 
-// FindRecordedPlan implements outside.PlanFinder: a stairwell's record is about the present version of the variant
-// that it names, or of the only one.
+// FindRecordedPlan implements outside.PlanFinder. It links a stairwell's offline record (线下登记) to the current version
+// of the lift plan that the record names, or of the stairwell's only plan.
 func FindRecordedPlan(tx *gorm.DB, record *model.OutsideRecord) error {
 	var plans []model.LiftPlan
 	if err := tx.Raw(openPlansOfUnit, record.ScopeID).Scan(&plans).Error; err != nil {
@@ -38,8 +38,9 @@ func FindRecordedPlan(tx *gorm.DB, record *model.OutsideRecord) error {
 	return nil
 }
 
-// applyRecords lets an outside record stand in for the owners' vote on a version; d is the vote that is linked to it.
-// A sealed vote outranks the record. A running one does too, unless the record says yes.
+// applyRecords uses an offline record (线下登记) as the owners' vote on a plan version; d is the vote in Gongdi that is
+// linked to the version. A sealed vote overrides the record. A running vote does too, unless the record shows that the
+// plan passed.
 func (s *Service) applyRecords(tx *gorm.DB, state *State, d voting.Decided, ofUnit outside.Records) error {
 	p := state.Plan
 	state.Records = ofUnit.Where(func(r *outside.Record) bool {
@@ -55,7 +56,8 @@ func (s *Service) applyRecords(tx *gorm.DB, state *State, d voting.Decided, ofUn
 	}
 	verdict := voting.VerdictPassed
 	switch {
-	case !outrankedAt.IsZero() && outrankedAt.Before(*record.ConfirmedAt): // it never counted
+	// The record was overridden before it was confirmed, so it never counted.
+	case !outrankedAt.IsZero() && outrankedAt.Before(*record.ConfirmedAt):
 		return nil
 	case record.IsWithdrawn():
 		verdict = voting.VerdictAnnulled
@@ -74,8 +76,9 @@ func (s *Service) applyRecords(tx *gorm.DB, state *State, d voting.Decided, ofUn
 const motionsOfUnit = `SELECT DISTINCT v.motion_id FROM lift_plans p JOIN lift_plan_versions v ON v.plan_id = p.id
 WHERE p.unit_id = ? AND v.motion_id <> ''`
 
-// findOutranking returns when a vote on a stairwell's lift was first sealed here, on whichever variant or version;
-// zero for never. A yes that is linked to no plan contradicts no record.
+// findOutranking returns the time when a vote on the stairwell's lift was first sealed in Gongdi, on any plan or
+// version, or zero if none was. A passed vote that is linked to no plan is ignored, because it contradicts no offline
+// record.
 func (s *Service) findOutranking(tx *gorm.DB, p *model.LiftPlan) (first time.Time, _ error) {
 	var linked []string
 	if err := tx.Raw(motionsOfUnit, p.UnitID).Scan(&linked).Error; err != nil {
@@ -90,7 +93,8 @@ func (s *Service) findOutranking(tx *gorm.DB, p *model.LiftPlan) (first time.Tim
 	return first, err
 }
 
-// IsOutranked reports whether a record on this plan counts for nothing, because another vote or version has its place.
+// IsOutranked reports whether an offline record (线下登记) on this plan no longer counts, because another vote or version
+// has replaced it.
 func (s *State) IsOutranked(record *outside.Record) bool {
 	if record.Kind == way.PublicityRecord {
 		return !s.Plan.Continues(record.PlanVersion)
@@ -98,7 +102,7 @@ func (s *State) IsOutranked(record *outside.Record) bool {
 	return s.Record == nil || s.Record.ID != record.ID || s.Verdict == voting.VerdictReplaced
 }
 
-// ListRecords returns the version's outside records, and marks those that are outranked.
+// ListRecords returns the plan version's offline records (线下登记), with IsOutranked set on those that no longer count.
 func (s *State) ListRecords() outside.Records {
 	all := slices.Clone(s.Records)
 	for i := range all {
@@ -107,7 +111,8 @@ func (s *State) ListRecords() outside.Records {
 	return all
 }
 
-// RecordedPublicity returns the outside record of the version's publicity; nil for none that stands.
+// RecordedPublicity returns the valid offline record (线下登记) of the plan version's publicity period (公示), or nil if
+// there is none.
 func (s *State) RecordedPublicity() *outside.Record {
 	if record := s.Records.Find(way.PublicityRecord); record.SaysYes() {
 		return record
@@ -115,14 +120,14 @@ func (s *State) RecordedPublicity() *outside.Record {
 	return nil
 }
 
-// AwaitsOldSheets reports whether the vote was held on paper and no signature stands yet. The homes may have signed
-// long ago, so it is the office's turn and nobody is asked.
+// AwaitsOldSheets reports whether the vote was held offline and no signature is recorded yet. The homes may have signed
+// on paper long ago, so staff must act next and no home is asked to sign.
 func (s *State) AwaitsOldSheets() bool {
 	return s.Record != nil && s.Earlier == nil && s.CountSigned() == 0
 }
 
-// checkSigningDay refuses a day on which a paper cannot have been signed. It reports whether the paper is older than
-// the version, and so is the owners' own agreement and not our text.
+// checkSigningDay rejects a date on which a paper cannot have been signed. It reports whether the paper is older than
+// the plan version, in which case it is the owners' own agreement and not the text generated by Gongdi.
 func (s *State) checkSigningDay(day, today quantity.Date) (isOutside bool, _ error) {
 	switch {
 	case day > today:
@@ -139,7 +144,8 @@ func (s *State) checkSigningDay(day, today quantity.Date) (isOutside bool, _ err
 	return true, nil
 }
 
-// describeOutside says on a lift's papers what was done without Gongdi; it is empty if nothing was.
+// describeOutside returns the Chinese note for a lift's printed documents that states what was done outside Gongdi, or
+// "" if nothing was.
 func (s *State) describeOutside() string {
 	var text string
 	if s.Record != nil {
@@ -151,7 +157,8 @@ func (s *State) describeOutside() string {
 	return text
 }
 
-// FollowRecord stores what follows from the record of a lift's vote. Taking it back works like an annulment.
+// FollowRecord updates a lift plan's signatures and pledges after an offline record (线下登记) of its vote is stored or
+// withdrawn. Withdrawing the record has the effect of an annulment.
 func (s *Service) FollowRecord(r *endings.Run, record *outside.Record) error {
 	if record.ScopeType != model.ScopeUnit || record.PlanID == "" {
 		return nil
@@ -182,7 +189,8 @@ func (s *Service) FollowRecord(r *endings.Run, record *outside.Record) error {
 	return nil
 }
 
-// reconcileUnit is reconcile after a change that can reach variants which no vote names.
+// reconcileUnit runs reconcile after a change that may also affect lift plans without a linked vote. It first marks the
+// overview figures of plans with offline records as changed.
 func (s *Service) reconcileUnit(tx *gorm.DB, unitID string) error {
 	records, err := outside.ListByScope(tx, unitID)
 	if err != nil {

@@ -13,7 +13,8 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// ErrAgreementStands refuses to take a home out of a stairwell whose lift it has signed for.
+// ErrAgreementStands means that a home cannot be removed from its stairwell, because it has a signed or unchecked lift
+// agreement.
 var ErrAgreementStands = fault.New(fault.Conflict, "agreement_stands",
 	"房屋还有已签署或待复核的加装电梯协议，请先修改或撤回那个方案")
 
@@ -42,7 +43,8 @@ func isOfSubject(r *endings.Run, propertyID string) bool {
 	return r.SubjectID == r.EstateID || r.SubjectID == propertyID
 }
 
-// CheckNothingSigned refuses an ending while a home of its subject has signed a cost agreement.
+// CheckNothingSigned returns ErrAgreementStands if the home that an ending is about, or any home of that estate, has
+// signed a lift cost agreement or has a paper signature awaiting its check.
 func CheckNothingSigned(r *endings.Run) error {
 	plans, err := readPlansOfPlace(r)
 	if err != nil {
@@ -62,7 +64,8 @@ func CheckNothingSigned(r *endings.Run) error {
 	return nil
 }
 
-// DescribeOutdatedPlans names the open plans whose shares no longer fit the subject. It runs after the change.
+// DescribeOutdatedPlans returns the consequence that lists the open lift plans whose shares no longer match the changed
+// home or estate. It runs after the change.
 func DescribeOutdatedPlans() endings.Consequence {
 	describe := func(r *endings.Run) error {
 		plans, err := readPlansOfPlace(r)
@@ -86,7 +89,8 @@ func DescribeOutdatedPlans() endings.Consequence {
 	return endings.Consequence{Tables: "lift_plans lift_shares", Apply: describe, Revert: describe}
 }
 
-// CompareWithRegistry lists the homes for which a plan's shares rest on what the registry no longer says.
+// CompareWithRegistry returns the homes whose data in a lift plan differs from the current registry: removed homes,
+// added homes and changed floor areas.
 func (s *Service) CompareWithRegistry(ctx context.Context, p *Plan) ([]registry.OutdatedHome, error) {
 	return compareWithRegistry(s.DB.Read(ctx), p)
 }

@@ -15,8 +15,8 @@ import (
 	"gongdi/service/support/county"
 )
 
-// defaultPresets are tables that other places have published or use. They are where a
-// street begins; what those who pay agree on is what counts.
+// defaultPresets lists tables of floor coefficients (楼层系数) that other cities have published or use. They are only a
+// starting point for a street; the agreement of the paying homes decides.
 var defaultPresets = []model.LiftPreset{
 	{
 		Name: "广州参考系数（三层为 1）", Source: "广州市指导意见的通行做法：三层为 1，二层 0.5，一层 0，四层起每层加 0.1；未核对原文，仅供协商参考",
@@ -35,7 +35,7 @@ var defaultPresets = []model.LiftPreset{
 	},
 }
 
-// Seed fills an empty table of presets; what a street has edited stays.
+// Seed inserts the default cost-sharing presets if the table is empty, so a street's edits are never overwritten.
 func (s *Service) Seed(ctx context.Context) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		var n int
@@ -58,10 +58,11 @@ func (s *Service) Seed(ctx context.Context) error {
 const presetsOfArea = `SELECT * FROM lift_presets WHERE area_code = '' OR ? LIKE CONCAT(area_code, '%')
 ORDER BY area_code, id`
 
-// ownPresets are shipped presets as one street of several has changed them, by id. A dropped one has no name.
+// ownPresets is the setting that holds one street's changes to the built-in presets, by preset id, when several streets
+// share a server. A deleted preset has an empty name.
 const ownPresets county.Setting[model.LiftPreset] = "lift_preset"
 
-// Presets lists the tables that a member of staff may begin from.
+// Presets returns the cost-sharing presets (tables of floor coefficients) from which the caller can start a lift plan.
 func (s *Service) Presets(ctx context.Context, caller model.Caller) ([]model.LiftPreset, error) {
 	var rows []model.LiftPreset
 	if err := s.DB.Read(ctx).Raw(presetsOfArea, caller.AreaCode).Scan(&rows).Error; err != nil {
@@ -71,7 +72,8 @@ func (s *Service) Presets(ctx context.Context, caller model.Caller) ([]model.Lif
 	return slices.DeleteFunc(rows, func(p model.LiftPreset) bool { return p.Name == "" }), err
 }
 
-// PresetOf is a preset that a street may edit: its own, or a shipped one.
+// PresetOf returns a cost-sharing preset that the caller's street may edit: its own, or a built-in one. Otherwise it
+// returns fault.ErrNotFound.
 func (s *Service) PresetOf(ctx context.Context, caller model.Caller, id string) (*model.LiftPreset, error) {
 	all, err := s.Presets(ctx, caller)
 	if err != nil {
@@ -85,7 +87,8 @@ func (s *Service) PresetOf(ctx context.Context, caller model.Caller, id string) 
 	return nil, fault.ErrNotFound
 }
 
-// writePreset calls write, unless that would change a shipped preset for other streets too.
+// writePreset calls write to change a preset. If that would change a built-in preset for other streets too, it stores p
+// as the caller's street's own override instead.
 func writePreset(tx *gorm.DB, caller model.Caller, p model.LiftPreset, write func() error) error {
 	var shipped int
 	err := tx.Raw("SELECT COUNT(*) FROM lift_presets WHERE id = ? AND area_code = ''", p.ID).Scan(&shipped).Error
@@ -98,8 +101,8 @@ func writePreset(tx *gorm.DB, caller model.Caller, p model.LiftPreset, write fun
 	return ownPresets.Write(tx, caller, p.ID, p, write)
 }
 
-// SetPreset adds a table, or changes one; a shipped one becomes the street's
-// own. A table must say where it comes from.
+// SetPreset adds or changes a cost-sharing preset. A changed built-in preset becomes the street's own. A preset must
+// state its source.
 func (s *Service) SetPreset(ctx context.Context, caller model.Caller, p model.LiftPreset) (*model.LiftPreset, error) {
 	if err := checkPreset(p.Sharing); err != nil {
 		return nil, err
@@ -131,7 +134,7 @@ func checkPreset(by share.Sharing) error {
 	return nil
 }
 
-// DropPreset takes a table away; plans that began from it stay as they are.
+// DropPreset deletes a cost-sharing preset. Lift plans that were based on it are unchanged.
 func (s *Service) DropPreset(ctx context.Context, caller model.Caller, id string) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		drop := func() error { return tx.Exec("DELETE FROM lift_presets WHERE id = ?", id).Error }

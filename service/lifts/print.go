@@ -16,40 +16,40 @@ import (
 	"gongdi/service/support/identity"
 )
 
-// PrintAgreement writes the cost agreement on a version (费用分摊协议), A4, to be
-// read and signed. It names homes and nobody's name.
+// PrintAgreement writes the cost agreement (费用分摊协议) of a plan version to w as an A4 document for signing. It lists
+// homes but no personal names.
 func (s *Service) PrintAgreement(state *State, w io.Writer) error {
 	return document.LiftAgreement(w, newLiftPaper(state))
 }
 
-// TranscribeAgreement returns the words of PrintAgreement, for the phone.
+// TranscribeAgreement returns the text of the printed cost agreement, for display on the phone.
 func (s *Service) TranscribeAgreement(state *State) []document.TextBlock {
 	return document.TranscribeAgreement(newLiftPaper(state))
 }
 
-// PrintCompensation writes who is compensated by how much (补偿清单).
+// PrintCompensation writes the printable list of compensated homes and their amounts (补偿清单) to w.
 func (s *Service) PrintCompensation(state *State, w io.Writer) error {
 	return document.LiftCompensation(w, newLiftPaper(state))
 }
 
-// PrintSignatures writes the sheet that the homes sign on (签字表).
+// PrintSignatures writes the printable signature sheet for the homes (签字表) to w.
 func (s *Service) PrintSignatures(state *State, w io.Writer) error {
 	return document.LiftSignatures(w, newLiftPaper(state))
 }
 
-// PrintShares writes what each home pays (分摊表), A4; SharesBook as .xlsx. That
-// they left is logged before.
+// PrintShares writes the table of each home's share (分摊表) to w as an A4 document; SharesBook writes it as .xlsx. The
+// caller must first record the export with SharesLeave.
 func (s *Service) PrintShares(state *State, from model.Provenance, w io.Writer) error {
 	return document.LiftShares(w, newLiftPaper(state), from)
 }
 
-// SharesBook writes what each home pays as .xlsx.
+// SharesBook writes the table of each home's share (分摊表) to w as an .xlsx workbook.
 func (s *Service) SharesBook(state *State, from model.Provenance, w io.Writer) error {
 	return document.LiftSharesBook(w, newLiftPaper(state), from)
 }
 
-// SharesLeave logs that the table of shares left the office, and says when and
-// by whom.
+// SharesLeave records the export of a plan's table of shares in the audit log, and returns the author and time to print
+// on it.
 func (s *Service) SharesLeave(ctx context.Context, caller model.Caller,
 	p *model.LiftPlan) (model.Provenance, error) {
 	from, err := identity.Maker(s.DB.Read(ctx), s.Vault, caller.ID, s.Now())
@@ -108,8 +108,8 @@ func newLiftPaper(state *State) document.LiftPaper {
 	return p
 }
 
-// weightWords is a weight as a reader can compute with it: a coefficient, that
-// times square metres, square metres, or a part of the whole in per cent.
+// weightWords formats a home's weight for display, according to the sharing mode: as a coefficient, a coefficient times
+// square metres, square metres, or a percentage of the whole.
 func weightWords(mode share.Mode, weight, whole int64) string {
 	switch mode {
 	case share.CoefficientArea:
@@ -127,7 +127,7 @@ func weightWords(mode share.Mode, weight, whole int64) string {
 	return hundredthsText(weight)
 }
 
-// ModeWords are the measures of a division in the office's words.
+// ModeWords maps each cost-sharing mode to the Chinese label that staff see.
 var ModeWords = map[share.Mode]string{
 	share.Coefficient: "按楼层系数", share.CoefficientArea: "按楼层系数乘以专有部分面积", share.PercentByFloor: "按各层比例，层内参加的各户均摊",
 	share.Area: "按专有部分面积", share.Equal: "参加的各户均摊", share.Fixed: "按逐户约定的金额",

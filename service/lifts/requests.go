@@ -13,7 +13,7 @@ import (
 	"gongdi/service/voting"
 )
 
-// Lacks reports whether the agreement still needs a paper of the home.
+// Lacks reports whether the home's signature or consent of the given kind is required and still missing.
 func (h *HomeState) Lacks(kind model.LiftPaper) bool {
 	if kind == model.LiftConsent {
 		return !h.Consents()
@@ -21,8 +21,8 @@ func (h *HomeState) Lacks(kind model.LiftPaper) bool {
 	return h.Share.Fen > 0 && !h.Signed()
 }
 
-// Refuses reports whether the home has said no to a paper that is needed of it. Taking a signature back is a no.
-// A refusal of the agreement holds for its version, also through a new vote.
+// Refuses reports whether the home has refused a required signature or consent. Withdrawing a signature counts as a
+// refusal. A refusal of the agreement stays valid for its plan version, even after a new vote.
 func (h *HomeState) Refuses(kind model.LiftPaper) bool {
 	if kind == model.LiftConsent {
 		return h.Lacks(kind) && h.Consent != nil
@@ -31,10 +31,12 @@ func (h *HomeState) Refuses(kind model.LiftPaper) bool {
 	return h.Lacks(kind) && last != nil && !last.Accept && last.Version == h.Share.Version
 }
 
-// AwaitsCheck reports whether staff have entered such a paper, and no second person has checked it.
+// AwaitsCheck reports whether staff have entered a paper signature of the given kind that no second person has checked
+// yet.
 func (h *HomeState) AwaitsCheck(kind model.LiftPaper) bool { return slices.Contains(h.unchecked, kind) }
 
-// OwesAnswer reports whether a paper is needed of the home, and it has said neither yes nor no.
+// OwesAnswer reports whether a signature or consent is required of the home, and the home has neither given nor refused
+// it.
 func (h *HomeState) OwesAnswer(kind model.LiftPaper) bool {
 	return h.Lacks(kind) && !h.Refuses(kind) && !h.AwaitsCheck(kind)
 }
@@ -49,7 +51,8 @@ func (s *State) CountSigned() (n int) {
 	return n
 }
 
-// SayRequest asks a home for a paper, in the words of its message and of its next step.
+// SayRequest returns the Chinese text that asks a home for its signature or consent. The text is used in the home's
+// message and as its next step.
 func (s *State) SayRequest(kind model.LiftPaper, propertyID string) string {
 	switch {
 	case kind == model.LiftConsent:
@@ -62,7 +65,8 @@ func (s *State) SayRequest(kind model.LiftPaper, propertyID string) string {
 	return "投票通过了，请您家签出资协议"
 }
 
-// SignsByPhone reports whether a home's owners can sign on the phone: it is not retired, and no organisation's.
+// SignsByPhone reports whether a home's owners can sign on the phone: the home is not retired and is not owned by an
+// organisation.
 func SignsByPhone(db *gorm.DB, propertyID string) (can bool, _ error) {
 	const query = "SELECT EXISTS (SELECT 1 FROM properties p WHERE p.id = ? AND p.tenure <> ? AND " + registry.Living + ")"
 	if err := db.Raw(query, propertyID, model.TenureOrganisation).Scan(&can).Error; err != nil {
@@ -77,8 +81,9 @@ const (
 WHERE plan_id = ? AND version = ? AND property_id IN ?`
 )
 
-// requestSignatures sends one message to each home that a locked variant has begun to wait for. The mark that a
-// home was asked lasts as long as the wait, so that a home is asked again after a strike, for example.
+// requestSignatures sends one message to each home whose signature or consent has newly become due. The plan must be
+// locked. A home stays marked as asked only while its answer is due, so it is asked again if, for example, its
+// signature is ruled invalid.
 func (s *Service) requestSignatures(tx *gorm.DB, state *State) error {
 	v := &state.Plan.As
 	var asked, changed []string

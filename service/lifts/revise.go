@@ -22,24 +22,23 @@ import (
 	"gongdi/service/voting"
 )
 
-// What is refused of a new version.
+// Errors for confirming or discarding a revision of a lift plan.
 var (
 	ErrNoRevision    = fault.New(fault.Conflict, "no_revision", "没有等待复核的方案修改")
 	ErrOtherRevision = fault.New(fault.Conflict, "revision_changed", "您看过之后，这项修改又改动了，请刷新后重新核对")
 	ErrOwnRevision   = fault.New(fault.Forbidden, "own_revision", "不能复核自己提出的方案修改")
 )
 
-// Revise writes what a variant says anew. A title or a typing error is corrected
-// beside the version, which keeps its words and what was signed. What changes
-// who pays what, or what is built, is a new version; when the present one is
-// signed, voted on or paid for, it waits until another person has decided.
+// Revise edits a lift plan. A changed title or cost item name is stored as a correction, and the version keeps its
+// signed content. A change to the shares or the works creates a new version. If the current version is signed, voted on
+// or paid for, the new version waits for a second person's confirmation.
 func (s *Service) Revise(ctx context.Context, caller model.Caller, id string, d Draft) (*Plan, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*Plan, error) {
 		held, err := s.lockPlan(tx, id)
 		if err != nil {
 			return nil, err
 		}
-		next := d // the transaction may run again
+		next := d // Copy the draft, because the transaction may be retried.
 		if next.Terms.DrawingIDs, err = reviseDrawings(tx, caller, held, d.Terms.DrawingIDs); err != nil {
 			return nil, err
 		}
@@ -55,7 +54,7 @@ func (s *Service) revise(ctx context.Context, tx *gorm.DB, caller model.Caller, 
 	}
 	compared := d.Terms
 	if present.As.SignedBlankAsZero {
-		compared.Running.Free = false // its papers already say 0, so stating that changes nothing
+		compared.Running.Free = false // This version's documents already print 0, so stating that it is free changes nothing.
 	}
 	same := substanceOf(compared) == substanceOf(present.As.Terms)
 	if same && (d.Title != present.As.Title || !slices.Equal(namesOf(d.Terms.Items), namesOf(present.As.Items()))) {
@@ -82,8 +81,8 @@ func (s *Service) revise(ctx context.Context, tx *gorm.DB, caller model.Caller, 
 	return s.replaceVersion(ctx, tx, caller, held, next)
 }
 
-// substanceOf is what terms say of money and works, without the names of costs,
-// for comparison.
+// substanceOf returns a normalised form of a plan's terms on money and works, without the names of cost items, for
+// comparing two versions.
 func substanceOf(t model.LiftTerms) string {
 	t.Items = slices.Clone(t.Items)
 	for i := range t.Items {
@@ -106,7 +105,7 @@ func substanceOf(t model.LiftTerms) string {
 	}
 	text, err := json.Marshal(t)
 	if err != nil {
-		panic(err) // numbers and strings alone
+		panic(err) // The terms hold only numbers and strings, so this cannot fail.
 	}
 	return string(text)
 }
@@ -125,8 +124,8 @@ func namesOf(items []model.CostItem) []string {
 	return names
 }
 
-// correctWording puts a title and the names of costs beside the version: its terms and
-// its digest stay as they are signed.
+// correctWording stores a corrected title and cost item names alongside a plan version. The version's signed terms and
+// digest stay unchanged.
 func (s *Service) correctWording(ctx context.Context, tx *gorm.DB, caller model.Caller, p *Plan, d Draft) error {
 	now := s.Now()
 	v := &p.As
@@ -138,8 +137,8 @@ func (s *Service) correctWording(ctx context.Context, tx *gorm.DB, caller model.
 	return s.Audit.RecordOn(ctx, tx, caller, model.PlanLifts, &p.Plan, "correct", d.Reason)
 }
 
-// replaceVersion makes a variant's next version. What was signed before was signed on
-// another one, and no longer counts unless homes only join.
+// replaceVersion stores p as the next version of a lift plan. Signatures on earlier versions no longer count, unless
+// the new version only adds later joiners.
 func (s *Service) replaceVersion(ctx context.Context, tx *gorm.DB, caller model.Caller, held *model.LiftPlan,
 	p *Plan) (*Plan, error) {
 	before, err := s.readState(tx, held, 0)
@@ -170,17 +169,17 @@ func (s *Service) replaceVersion(ctx context.Context, tx *gorm.DB, caller model.
 	return p, s.Audit.RecordOn(ctx, tx, caller, model.PlanLifts, held, "revise", p.As.Reason)
 }
 
-// Impact is what a new version would undo of the present one.
+// Impact summarises the signatures, vote and payments on a lift plan's current version that a new version would affect.
 type Impact struct {
-	Signatures int // homes that have signed, and papers still to be compared
+	Signatures int // the number of homes that have signed, plus paper signatures awaiting their check
 	MotionID   string
 	Verdict    voting.Verdict
-	Received   quantity.Fen // came in, less what went back
-	Joining    *Plan        // the new version, if it only lets homes join
-	Outdated   bool         // it was proposed as a joining, and no longer is one
+	Received   quantity.Fen // the amount received, less refunds
+	Joining    *Plan        // the new version, if it only adds later joiners
+	Outdated   bool         // the revision was proposed as a later joining, but no longer qualifies as one
 }
 
-// Any reports whether somebody relies on the present version.
+// Any reports whether the current version has any signature, vote or payment that a new version would affect.
 func (t Impact) Any() bool {
 	return t.Signatures > 0 || t.MotionID != "" || t.Verdict == voting.VerdictPassed || t.Received > 0
 }
@@ -243,8 +242,8 @@ func (s *Service) dropRevision(tx *gorm.DB, planID string) error {
 	return releaseDrawings(tx, planID, nil)
 }
 
-// RevisionOf is what is proposed for a variant, and what it would undo; nil for
-// nothing.
+// RevisionOf returns a lift plan's revision that awaits a second person, or nil if there is none, and its impact on the
+// current version.
 func (s *Service) RevisionOf(ctx context.Context, caller model.Caller,
 	p *model.LiftPlan) (*model.LiftRevision, Impact, error) {
 	db := s.DB.Read(ctx)
@@ -264,7 +263,7 @@ func (s *Service) RevisionOf(ctx context.Context, caller model.Caller,
 		return nil, Impact{}, err
 	}
 	next, err := s.composeProposed(db, caller, p, row)
-	if _, refused := errors.AsType[*fault.Error](err); refused { // confirming it gives the reason
+	if _, refused := errors.AsType[*fault.Error](err); refused { // Confirming the revision will report the reason.
 		touches.Outdated = row.OnlyJoining
 		return row, touches, nil
 	}
@@ -274,7 +273,8 @@ func (s *Service) RevisionOf(ctx context.Context, caller model.Caller,
 	return row, touches, err
 }
 
-// impactOfJoining counts the homes that have signed, and would have to sign the joining version too.
+// impactOfJoining returns the impact of a version that adds later joiners. It counts the homes that have signed and
+// would have to sign the new version too.
 func impactOfJoining(tx *gorm.DB, present, next *Plan, verdict voting.Verdict) (Impact, error) {
 	t := Impact{Verdict: verdict, Joining: next}
 	before, err := readSignatures(tx, present)
@@ -304,8 +304,9 @@ func (s *Service) composeProposed(tx *gorm.DB, caller model.Caller, p *model.Lif
 	return next, err
 }
 
-// ConfirmRevision makes what another person proposed the variant's next version. seen is
-// when the proposal that the caller read was made, or zero; a later one is ErrOtherRevision.
+// ConfirmRevision makes the revision that another person proposed the lift plan's next version. seen is the proposal
+// time of the revision that the caller reviewed, or zero; if the revision has changed since, it returns
+// ErrOtherRevision.
 func (s *Service) ConfirmRevision(ctx context.Context, caller model.Caller, id string, seen time.Time) (*Plan, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*Plan, error) {
 		held, err := s.lockPlan(tx, id)
@@ -328,7 +329,7 @@ func (s *Service) ConfirmRevision(ctx context.Context, caller model.Caller, id s
 	})
 }
 
-// DropRevision takes back what is proposed; the present version stays.
+// DropRevision discards a lift plan's pending revision; the current version stays.
 func (s *Service) DropRevision(ctx context.Context, caller model.Caller, id string) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		held, err := s.lockPlan(tx, id)

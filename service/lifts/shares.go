@@ -10,7 +10,7 @@ import (
 	"gongdi/model/rule/share"
 )
 
-// What is refused of a division, each at its place in the body.
+// Validation errors for dividing a lift's cost. Each is reported with the location of its field in the request body.
 var (
 	ErrNobodyPays         = fault.New(fault.Invalid, "nobody_pays", "按这个办法没有任何一户出资，请检查参加的住户和系数")
 	ErrPercentNotWhole    = fault.New(fault.Invalid, "percent_not_whole", "各层比例合计应为 100%")
@@ -24,7 +24,7 @@ var (
 	ErrTooFewFloors       = fault.New(fault.Invalid, "subsidy_floors", "本单元楼层数不够领取这项补贴")
 )
 
-// refusals are the rule's, in the office's words, at their place in the body.
+// refusals maps each error of package share to the Chinese error shown to staff and to its field in the request body.
 var refusals = map[*share.Refusal]struct {
 	told *fault.Error
 	at   string
@@ -66,14 +66,14 @@ func explainRefusal(err error, at string, homes []home) error {
 	return err
 }
 
-// ComputedShares is what follows from a variant's terms.
+// ComputedShares holds the subsidy, the total to be shared and the homes' shares, as computed from a lift plan's terms.
 type ComputedShares struct {
 	Subsidy quantity.Fen
 	ToShare quantity.Fen
 	Shares  []model.LiftShare
 }
 
-// computeShares divides by a variant's terms among the homes of its stairwell.
+// computeShares validates a lift plan's terms and divides the cost among the homes of its stairwell.
 func computeShares(t *model.LiftTerms, homes []home) (*ComputedShares, error) {
 	if err := errors.Join(checkItems(t), checkHouseholds(t, homes), checkFloors(t, homes)); err != nil {
 		return nil, firstFault(err)
@@ -124,8 +124,8 @@ func divideYearly(t *model.LiftTerms, homes []home) (map[string]quantity.Fen, er
 	return out, nil
 }
 
-// weighHomes are the homes with their terms. Parking spaces and storage rooms do
-// not join unless they are said to.
+// weighHomes converts the homes, with their individual terms, to the input of share.Divide. Parking spaces and storage
+// rooms do not take part unless the terms say so.
 func weighHomes(t *model.LiftTerms, homes []home) []share.Home {
 	out := make([]share.Home, 0, len(homes))
 	for _, h := range homes {

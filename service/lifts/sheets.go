@@ -19,23 +19,23 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// ErrPaperWaiting refuses to enter a home again before its earlier paper is checked or sent back.
+// ErrPaperWaiting means that a home's earlier paper signature must be checked or returned before another is entered.
 var ErrPaperWaiting = fault.New(fault.Conflict, "paper_waiting", "有的住户已经登记过签字，正在等待复核")
 
-// SheetLine is one home's signature on a sheet.
+// SheetLine is one home's signature on a paper signature sheet.
 type SheetLine struct {
 	model.LiftSignature
 	Label string
 	Fen   quantity.Fen // the share in the signed version
 }
 
-// Sheet is a signed paper that waits for its check.
+// Sheet is a paper signature sheet for a lift plan that awaits a second person's check.
 type Sheet struct {
 	ID       string
 	Lines    []SheetLine
 	Scans    []string
-	MayCheck bool // the caller did not enter it
-	Outdated bool // the variant was changed or withdrawn since
+	MayCheck bool // the caller may check the sheet, because somebody else entered it
+	Outdated bool // the lift plan has been changed or withdrawn since
 }
 
 const waitingLines = `SELECT g.*, s.label, s.fen FROM lift_signatures g
@@ -50,7 +50,7 @@ func readWaitingLines(tx *gorm.DB, planIDs ...string) (lines []SheetLine, _ erro
 	return lines, nil
 }
 
-// ListWaitingSheets returns the unchecked papers of some variants.
+// ListWaitingSheets returns the paper signature sheets of the given lift plans that await their second check.
 func (s *Service) ListWaitingSheets(ctx context.Context, caller model.Caller, plans []Plan) ([]Sheet, error) {
 	db, byID := s.DB.Read(ctx), map[string]*Plan{}
 	for i := range plans {
@@ -86,7 +86,8 @@ func (s *Service) ListWaitingSheets(ctx context.Context, caller model.Caller, pl
 	return sheets, nil
 }
 
-// EnterSheet records what several homes declared on one paper, all or none, and returns the sheet's id.
+// EnterSheet records the declarations of several homes from one paper signature sheet, all or none, and returns the
+// sheet's id.
 func (s *Service) EnterSheet(ctx context.Context, caller model.Caller, planID string, homes []Declaration,
 	scans []string) (string, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (string, error) {
@@ -129,7 +130,8 @@ func checkSheet(tx *gorm.DB, p *model.LiftPlan, homes []Declaration) error {
 	return nil
 }
 
-// locateOnSheet says which of a sheet's homes a refusal is about.
+// locateOnSheet rewrites a validation error so that it points to the home at the given index of the sheet in the
+// request body.
 func locateOnSheet(err error, index int) error {
 	at := fmt.Sprintf("body.homes[%d]", index)
 	refusal, refused := errors.AsType[*fault.Error](err)
@@ -144,7 +146,7 @@ func locateOnSheet(err error, index int) error {
 	return err
 }
 
-// readSheet returns the lines of a sheet that are still unchecked.
+// readSheet returns the unchecked lines of a paper signature sheet, or ErrNothingSigned if there are none.
 func readSheet(tx *gorm.DB, planID, sheetID string) ([]SheetLine, error) {
 	if _, err := findSheet(tx, planID, sheetID); err != nil {
 		return nil, err
@@ -157,7 +159,7 @@ func readSheet(tx *gorm.DB, planID, sheetID string) ([]SheetLine, error) {
 	return lines, err
 }
 
-// FindSheet returns the id of a variant's sheet, given that id or the id of a signature on it.
+// FindSheet returns the id of a lift plan's paper signature sheet, given that id or the id of a signature on the sheet.
 func (s *Service) FindSheet(ctx context.Context, planID, id string) (string, error) {
 	return findSheet(s.DB.Read(ctx), planID, id)
 }
@@ -171,7 +173,7 @@ func findSheet(tx *gorm.DB, planID, id string) (string, error) {
 	return row.Sheet(), nil
 }
 
-// ConfirmSheet is the second person's check of all homes on a sheet.
+// ConfirmSheet records a second person's check of all unchecked signatures on a paper sheet.
 func (s *Service) ConfirmSheet(ctx context.Context, caller model.Caller, planID, sheetID string) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		held, err := s.lockPlan(tx, planID)
@@ -191,7 +193,8 @@ func (s *Service) ConfirmSheet(ctx context.Context, caller model.Caller, planID,
 	})
 }
 
-// ReturnSheet removes an unchecked entry and tells who made it. The audit log keeps the homes and the reason.
+// ReturnSheet deletes the unchecked signatures of a paper sheet and notifies the clerk who entered them. The homes and
+// the reason are recorded in the audit log.
 func (s *Service) ReturnSheet(ctx context.Context, caller model.Caller, planID, sheetID, reason string) error {
 	if reason = strings.TrimSpace(reason); reason == "" {
 		return fault.InvalidField("body.reason", "请填写退回的原因")
@@ -212,7 +215,8 @@ func (s *Service) ReturnSheet(ctx context.Context, caller model.Caller, planID, 
 		if err := tx.Exec("DELETE FROM lift_signatures WHERE id IN ?", ids).Error; err != nil {
 			return fmt.Errorf("send back a paper on lift plan %s: %w", planID, err)
 		}
-		if _, err = findSheet(tx, planID, sheetID); errors.Is(err, fault.ErrNotFound) { // no home was confirmed singly
+		// No signature of the sheet was confirmed individually, so the scans can be deleted.
+		if _, err = findSheet(tx, planID, sheetID); errors.Is(err, fault.ErrNotFound) {
 			err = files.Discard(tx, FilesOf(sheetID))
 		}
 		if err != nil {

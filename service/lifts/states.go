@@ -11,7 +11,7 @@ import (
 	"gongdi/service/voting"
 )
 
-// VotedState is a State with the vote on its version; Vote.Motion is nil if there is none.
+// VotedState is a lift plan's State together with the vote on its version. Vote.Motion is nil if there is no vote.
 type VotedState struct {
 	*State
 	Vote voting.Decided
@@ -25,9 +25,9 @@ WHERE p.id IN ? ORDER BY x.position`
 	signaturesOfPlans = "SELECT * FROM lift_signatures WHERE plan_id IN ? AND ending_id = '' ORDER BY at, id"
 )
 
-// ReadStates is StateIn for the present versions of many plans, among them all open variants of their stairwells.
-// The number of statements grows only with plans that a home is joining or that were voted on paper, and with two
-// complete variants of one stairwell.
+// ReadStates returns the states of the current versions of many lift plans at once. rows must include all open plans of
+// their stairwells. The number of SQL statements grows only with plans that a home is joining or that were voted on
+// offline, and with stairwells that have two complete plans.
 func (s *Service) ReadStates(tx *gorm.DB, rows []model.LiftPlan) ([]VotedState, error) {
 	plans := make(map[string]*Plan, len(rows))
 	ids := make([]string, 0, len(rows))
@@ -83,10 +83,11 @@ func (s *Service) ReadStates(tx *gorm.DB, rows []model.LiftPlan) ([]VotedState, 
 	return states, s.markAllRivals(tx, states)
 }
 
-// Outcome returns what the vote decided on this variant; it is empty before the seal.
+// Outcome returns the vote's outcome for this lift plan. It is empty until the vote is sealed (封存).
 func (s VotedState) Outcome() vote.Outcome { return s.Vote.OutcomeFor(s.Plan.asOption()) }
 
-// VoteState returns where the vote on this variant stands; the zero value if there is none.
+// VoteState returns the state of the vote on this lift plan, or the zero value if there is no vote or an offline record
+// stands in for it.
 func (s VotedState) VoteState() voting.VoteState {
 	if s.Vote.Motion == nil || s.Record != nil {
 		return voting.VoteState{}
@@ -111,7 +112,7 @@ func (p *Plan) findVerdict(d voting.Decided) voting.Verdict {
 	switch {
 	case p.As.MotionID == "":
 		return voting.VerdictNone
-	case d.Motion == nil: // a deleted draft
+	case d.Motion == nil: // The linked draft motion was deleted.
 		return voting.VerdictPending
 	}
 	return voting.VerdictOf(d.Motion.Stage, d.OutcomeFor(p.asOption()))
@@ -132,7 +133,8 @@ func (s *Service) markAllRivals(tx *gorm.DB, states []VotedState) error {
 	return nil
 }
 
-// Continues reports whether this version is, or keeps the vote and publicity of, the version with a number.
+// Continues reports whether this plan version is the version with the given number, or continues it and keeps its vote
+// and publicity period.
 func (p *Plan) Continues(version int) bool {
 	return version >= p.lineage()[0] && version <= p.As.Version
 }

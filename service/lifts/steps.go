@@ -17,11 +17,11 @@ import (
 	"gongdi/service/voting"
 )
 
-// ErrGate says that a step is not done before what it needs is there; its
-// fields say precisely what is missing.
+// ErrGate means that an official step cannot be completed because a precondition is not met. The error's fields list
+// the missing conditions.
 var ErrGate = fault.New(fault.Conflict, "gate_unmet", "这一步还不能办结")
 
-// StepProgress is a step with how far it has come, and what it still needs.
+// StepProgress is an official step of a lift project, with its dates, documents and unmet preconditions.
 type StepProgress struct {
 	model.StepRule
 	Row   model.LiftStep
@@ -29,18 +29,18 @@ type StepProgress struct {
 	Unmet []UnmetGate
 }
 
-// UnmetGate is a gate that is not met, and why.
+// UnmetGate is an unmet precondition of an official step (关口), with the reason.
 type UnmetGate struct {
 	Gate model.Gate
 	Why  string
 }
 
-// StepFiles is what the papers of a step belong to.
+// StepFiles returns the reference under which the documents of a lift plan's official step are stored.
 func StepFiles(planID string, step model.Step) model.About {
 	return model.About{Type: "lift_step", ID: planID + "/" + string(step)}
 }
 
-// Steps are the official steps of a variant in their order.
+// Steps returns the official steps of a lift plan in order, with their progress.
 func (s *Service) Steps(ctx context.Context, p *model.LiftPlan) ([]StepProgress, error) {
 	return s.readSteps(s.DB.Read(ctx), p)
 }
@@ -53,7 +53,7 @@ func (s *Service) readSteps(tx *gorm.DB, p *model.LiftPlan) ([]StepProgress, err
 	return s.StepsIn(tx, state)
 }
 
-// StepsIn is Steps for a variant whose present state has been read.
+// StepsIn returns the official steps of a lift plan like Steps, using a current state that has already been read.
 func (s *Service) StepsIn(tx *gorm.DB, state *State) ([]StepProgress, error) {
 	p := &state.Plan.Plan
 	var rows []model.LiftStep
@@ -96,7 +96,8 @@ func (s *Service) StepsIn(tx *gorm.DB, state *State) ([]StepProgress, error) {
 	return out, nil
 }
 
-// lastDayOfPublicity returns when the publicity of a version ends, or that of one which it keeps; empty for none.
+// lastDayOfPublicity returns the last day of the publicity period (公示) of a plan version, or of a version that it
+// continues. It returns "" if there is none.
 func lastDayOfPublicity(tx *gorm.DB, p *Plan) (day quantity.Date, err error) {
 	for version := p.As.Version; version >= p.lineage()[0] && day == "" && err == nil; version-- {
 		day, err = notices.LastDay(tx, model.Matter{Type: "lift_plan", ID: p.Plan.ID, Version: version})
@@ -104,7 +105,7 @@ func lastDayOfPublicity(tx *gorm.DB, p *Plan) (day quantity.Date, err error) {
 	return day, err
 }
 
-// gateFacts is what the gates of one variant are judged by.
+// gateFacts holds the data against which the preconditions of one lift plan's official steps are checked.
 type gateFacts struct {
 	rows       map[model.Step]model.LiftStep
 	files      map[string][]model.File
@@ -135,7 +136,7 @@ var notPassedTexts = map[voting.Verdict]string{ //nolint:gosec // words of the o
 	voting.VerdictUndetermined: "业主表决结果待定", voting.VerdictAnnulled: "业主表决已撤销", voting.VerdictReplaced: "业主表决已被取代",
 }
 
-// whyUnmet says why a gate is not met; empty when it is.
+// whyUnmet returns the reason, in Chinese, why a step's precondition is not met, or "" if it is met.
 func (w *gateFacts) whyUnmet(gate model.Gate, papers []model.File) string {
 	switch gate {
 	case model.GatePaper:
@@ -195,8 +196,8 @@ func (w *gateFacts) unsignedText() string {
 	return ""
 }
 
-// RecordStep notes how far a step has come. It is done only when what it needs is
-// there; the papers that come along count.
+// RecordStep stores the dates, note and documents of a lift plan's official step, and returns all steps. It returns
+// ErrGate if the step is marked as done while a precondition is unmet; documents sent with this call count.
 func (s *Service) RecordStep(ctx context.Context, caller model.Caller, planID string, row model.LiftStep,
 	papers []string) ([]StepProgress, error) {
 	today := quantity.DateOf(s.Now())
@@ -234,7 +235,7 @@ func (s *Service) RecordStep(ctx context.Context, caller model.Caller, planID st
 	})
 }
 
-// HasStep refuses, with not found, a step that there is not.
+// HasStep returns fault.ErrNotFound if step is not one of the official steps of a lift project.
 func HasStep(step model.Step) error {
 	if !slices.ContainsFunc(model.Steps, func(r model.StepRule) bool { return r.Code == step }) {
 		return fault.ErrNotFound
@@ -242,12 +243,12 @@ func HasStep(step model.Step) error {
 	return nil
 }
 
-// WorksRecorded is the SQL condition that the works of plan p, or a step after them, have a date.
+// WorksRecorded is the SQL condition that the construction step of lift plan p, or any later step, has a date.
 const WorksRecorded = `EXISTS (SELECT 1 FROM lift_steps w WHERE w.plan_id = p.id
 AND w.step IN ('construction', 'inspection', 'acceptance', 'registration', 'subsidy', 'operation')
 AND (w.begun_on <> '' OR w.done_on <> ''))`
 
-// AreWorksRecorded reports whether WorksRecorded holds for a plan.
+// AreWorksRecorded reports whether a lift plan's construction step, or any later step, has a date.
 func AreWorksRecorded(tx *gorm.DB, planID string) (isRecorded bool, _ error) {
 	err := tx.Raw("SELECT "+WorksRecorded+" FROM lift_plans p WHERE p.id = ?", planID).Scan(&isRecorded).Error
 	if err != nil {

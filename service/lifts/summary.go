@@ -7,7 +7,7 @@ import (
 	"gongdi/service/document"
 )
 
-// AgreementSummary is the present version's agreement in everyday words, for one home.
+// AgreementSummary is a plain-language summary of the current cost agreement for one home.
 type AgreementSummary struct {
 	Lines      []document.PlainLine `json:"lines" doc:"what the standard text means for the home, beside its share"`
 	Clauses    []string             `json:"clauses,omitempty" doc:"that the office added, word for word" example:"[\"一楼住户不承担电费。\"]"`
@@ -15,9 +15,9 @@ type AgreementSummary struct {
 	Withdrawal string               `json:"withdrawal" doc:"whether a signature made now can be taken back" example:"10户签齐以前，还可以收回"`
 }
 
-// Summarize returns what a home reads before it signs. It is nil for a home that the version does not know, and for
-// one that signed the owners' own paper instead of this text. isCollecting says that homes were told where to pay,
-// so that a bill follows the signature.
+// Summarize returns the summary of the cost agreement that a home reads before signing. It returns nil for a home that
+// is not in the version, and for a home that signed the owners' own paper agreement instead. isCollecting is true if
+// the homes have been told where to pay, so that a bill follows the signature.
 func (s *State) Summarize(propertyID string, isCollecting bool) *AgreementSummary {
 	at := slices.IndexFunc(s.Homes, func(h HomeState) bool { return h.Share.PropertyID == propertyID })
 	if at < 0 || hasSignedOutside(s.Homes[at]) {

@@ -11,7 +11,7 @@ import (
 // ErrSuspended refuses a signature or an accepted top-up while a lift's vote is challenged.
 var ErrSuspended = fault.New(fault.Conflict, "lift_suspended", "有票作废，装电梯的投票结果还定不下来；街道处理以前不能签字")
 
-// SuspendedText tells the office why a lift is suspended.
+// SuspendedText is the message that explains to staff why a lift project is suspended.
 const SuspendedText = "业主表决结果待定：封存后作废的票足以改变结论，街道撤销或维持以前，不能据此继续办理或用款。"
 
 const (
@@ -30,8 +30,8 @@ func (s *State) refuseSigning() error {
 	return s.RefuseEnded()
 }
 
-// FollowChallenge implements voting.CaveatHook: it tells a stairwell that its lift is suspended, or goes on.
-// FollowEnding handles the other caveats.
+// FollowChallenge implements voting.CaveatHook. It notifies a stairwell that its lift project is suspended by a
+// challenge to the vote, or has resumed. FollowEnding handles annulled and replaced votes.
 func (s *Service) FollowChallenge(r *endings.Run, d voting.Decided, before model.Caveat) error {
 	if d.HasEnded() || before != "" && before != model.Challenged {
 		return nil

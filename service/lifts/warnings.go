@@ -7,11 +7,11 @@ import (
 	"gongdi/model/rule/share"
 )
 
-// TermWarning names a home's own term that changes nothing.
+// TermWarning reports that one of a home's individual terms in a lift plan has no effect.
 type TermWarning struct{ Code, Message, PropertyID string }
 
-// WarnOfTerms lists the homes' terms that do not apply under the way of sharing. The terms of a home that
-// does not join are judged like the others, since they set its price for joining later.
+// WarnOfTerms returns a warning for each individual term of a home that has no effect under the plan's sharing mode.
+// The terms of a home that does not take part are checked too, because they set its price for joining later.
 func (p *Plan) WarnOfTerms(t *model.LiftTerms) []TermWarning {
 	warnings := []TermWarning{}
 	because := "分摊方式是“" + ModeWords[t.Sharing.Mode] + "”"

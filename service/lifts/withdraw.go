@@ -15,11 +15,12 @@ import (
 	"gongdi/service/support/identity"
 )
 
-// ErrSecondPersonNeeded says that a withdrawal was stored and has not taken effect.
+// ErrSecondPersonNeeded means that a request to withdraw a lift plan was stored, and takes effect only when a second
+// person confirms it.
 var ErrSecondPersonNeeded = fault.New(fault.Conflict, "second_person_needed", "这个方案已经收了钱。撤回申请已记下，另一位同事确认后生效")
 
-// Withdraw takes a variant back and tells the stairwell; what was signed on it lapses.
-// Once money is in, the request is only stored until a second person repeats it.
+// Withdraw withdraws a lift plan and notifies the stairwell; its signatures lapse. If money has been received, the
+// first call only stores the request and returns ErrSecondPersonNeeded, and a second person must repeat it.
 func (s *Service) Withdraw(ctx context.Context, caller model.Caller, id, reason string) error {
 	waits, err := store.Do(ctx, s.DB, func(tx *gorm.DB) (bool, error) {
 		p, err := s.lockPlan(tx, id)
@@ -70,7 +71,8 @@ func (s *Service) withdrawPlan(tx *gorm.DB, p *model.LiftPlan, details string) e
 	if err := s.Pledges.ReviewSettlement(tx, state, p.ID); err != nil {
 		return err
 	}
-	if err := s.reconcile(tx, p.UnitID, ""); err != nil { // it may have kept other variants out
+	// The withdrawn plan may have kept other plans from coming into force.
+	if err := s.reconcile(tx, p.UnitID, ""); err != nil {
 		return err
 	}
 	return s.notifyUnit(tx, present, "装电梯的方案撤回了："+present.As.Title+"\n"+details)
@@ -97,7 +99,8 @@ func (s *Service) requestWithdrawal(ctx context.Context, tx *gorm.DB, caller mod
 	return s.Audit.RecordOn(ctx, tx, caller, model.PlanLifts, p, "request_withdrawal", reason)
 }
 
-// FindWithdrawal returns the request that waits for a second person, or nil. A new version ends it.
+// FindWithdrawal returns the request to withdraw a lift plan that awaits a second person, or nil. A new plan version
+// cancels the request.
 func (s *Service) FindWithdrawal(ctx context.Context, p *model.LiftPlan) (*model.LiftWithdrawal, error) {
 	return findWithdrawal(s.DB.Read(ctx), p)
 }
@@ -114,7 +117,7 @@ func findWithdrawal(tx *gorm.DB, p *model.LiftPlan) (*model.LiftWithdrawal, erro
 	return &rows[0], nil
 }
 
-// DropWithdrawal discards the request; the variant stays.
+// DropWithdrawal discards a pending request to withdraw a lift plan; the plan stays open.
 func (s *Service) DropWithdrawal(ctx context.Context, caller model.Caller, id string) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		p, err := s.lockPlan(tx, id)
