@@ -14,9 +14,8 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// isDecidedBy reports whether a motion decides on schemes for those whom a scheme
-// is for. It was a draft when it was tied, and might have become another one
-// before it was published.
+// isDecidedBy reports whether a motion is an owners' vote on a scheme and its scope covers the scheme's scope. The
+// motion was a draft when it was linked, and may have been edited before it was published.
 func isDecidedBy(tx *gorm.DB, m *model.Motion, row *model.Scheme) (bool, error) {
 	covers, err := Covers(tx, m, row.EstateID, row.ScopeType, row.ScopeID)
 	return IsOnScheme(m) && covers, err
@@ -64,7 +63,7 @@ func verdictOf(tx *gorm.DB, key *evidence.Key, row *model.Scheme, version int,
 	return voting.VerdictOf(stage, outcome), nil
 }
 
-// VerdictOn is what the owners' vote on a version came to.
+// VerdictOn returns the result of the owners' vote on a scheme version.
 func (s *Service) VerdictOn(ctx context.Context, v *Version) (voting.Verdict, error) {
 	return verdictOf(s.DB.Read(ctx), s.Voting.Key, &v.Scheme, v.As.Version, v.As.MotionID)
 }
@@ -72,8 +71,8 @@ func (s *Service) VerdictOn(ctx context.Context, v *Version) (voting.Verdict, er
 const votedVersions = `SELECT version, motion_id FROM scheme_versions WHERE scheme_id = ? AND motion_id <> ''
 ORDER BY version DESC`
 
-// decidedVersion finds the latest version of a scheme on which the owners' vote came
-// to a verdict; 0 for none.
+// decidedVersion returns the number of the latest version of a scheme whose owners' vote has the verdict as, or 0 if
+// there is none.
 func decidedVersion(tx *gorm.DB, key *evidence.Key, row *model.Scheme, as voting.Verdict) (int, error) {
 	var tied []struct {
 		Version  int
@@ -91,7 +90,7 @@ func decidedVersion(tx *gorm.DB, key *evidence.Key, row *model.Scheme, as voting
 	return 0, nil
 }
 
-// requireNoVerdict refuses when a version of a scheme has a verdict.
+// requireNoVerdict returns the error refusal if the vote on any version of the scheme has the verdict as.
 func (s *Service) requireNoVerdict(tx *gorm.DB, row *model.Scheme, as voting.Verdict, refusal error) error {
 	number, err := decidedVersion(tx, s.Voting.Key, row, as)
 	if err == nil && number > 0 {
@@ -103,8 +102,8 @@ func (s *Service) requireNoVerdict(tx *gorm.DB, row *model.Scheme, as voting.Ver
 const standingOfEstate = `SELECT * FROM schemes WHERE estate_id = ? AND stage = 'open' AND published > 0
 ORDER BY created_at, id`
 
-// ApprovedIn are all schemes of an estate, of its buildings and of its
-// stairwells in the versions that the owners' votes passed.
+// ApprovedIn returns the open schemes of an estate, its buildings and its stairwells that an owners' vote has passed,
+// each in the passed version.
 func ApprovedIn(ctx context.Context, tx *gorm.DB, key *evidence.Key, estateID string) ([]Version, error) {
 	tx = tx.WithContext(ctx)
 	var rows []model.Scheme
@@ -112,7 +111,7 @@ func ApprovedIn(ctx context.Context, tx *gorm.DB, key *evidence.Key, estateID st
 		return nil, fmt.Errorf("find the schemes of estate %s: %w", estateID, err)
 	}
 	var out []Version
-	for i := range rows { // as many as the estate has stairwells at most
+	for i := range rows { // There is at most one scheme for each stairwell, each building and the estate.
 		v, err := approvedVersion(tx, key, &rows[i])
 		if err != nil {
 			return nil, err
@@ -132,8 +131,7 @@ func approvedVersion(tx *gorm.DB, key *evidence.Key, row *model.Scheme) (*Versio
 	return readVersion(tx, row, number)
 }
 
-// ApprovedVersion is the number of the version that the owners' vote passed; 0
-// for none.
+// ApprovedVersion returns the number of the latest scheme version that an owners' vote passed, or 0 if there is none.
 func (s *Service) ApprovedVersion(ctx context.Context, row *model.Scheme) (int, error) {
 	return decidedVersion(s.DB.Read(ctx), s.Voting.Key, row, voting.VerdictPassed)
 }

@@ -16,14 +16,14 @@ import (
 	"gongdi/service/support/county"
 )
 
-// Content is an entry of the catalogue with its class.
+// Content is a kind of work (改造内容) from the renewal catalogue, with the details of its class.
 type Content struct {
 	model.SchemeContent
 	ClassName string
 	ComesLast bool
 }
 
-// What one street of several has changed or added in the catalogue.
+// The settings that hold one street's changes and additions to the catalogue, when several streets share a server.
 const (
 	ownClasses  county.Setting[model.SchemeClass]   = "scheme_class"
 	ownContents county.Setting[model.SchemeContent] = "scheme_content"
@@ -40,7 +40,7 @@ func readClasses(db *gorm.DB, area string) (classes []model.SchemeClass, err err
 	return classes, err
 }
 
-// readContents reads the catalogue of an area, in its order.
+// readContents returns the kinds of work in an area's catalogue, in catalogue order.
 func readContents(db *gorm.DB, area string) ([]Content, error) {
 	var rows []model.SchemeContent
 	if err := db.Raw("SELECT * FROM scheme_contents").Scan(&rows).Error; err != nil {
@@ -63,7 +63,7 @@ func readContents(db *gorm.DB, area string) ([]Content, error) {
 	return contents, err
 }
 
-// Catalogue is what the schemes of an area may contain, and the classes of it.
+// Catalogue returns the classes and the kinds of work (改造内容) from which an area's schemes are composed.
 func (s *Service) Catalogue(ctx context.Context, area string) ([]model.SchemeClass, []Content, error) {
 	classes, err := readClasses(s.DB.Read(ctx), area)
 	if err != nil {
@@ -73,8 +73,8 @@ func (s *Service) Catalogue(ctx context.Context, area string) ([]model.SchemeCla
 	return classes, rows, err
 }
 
-// SetClass adds a class of contents or changes it. Published versions keep the
-// words that they were published with.
+// SetClass adds or changes a class of works in the catalogue. Published scheme versions keep the names that they were
+// published with.
 func (s *Service) SetClass(ctx context.Context, caller model.Caller, c model.SchemeClass) error {
 	c.UpdatedBy, c.UpdatedAt = caller.ID, s.Now()
 	return s.changeCatalogue(ctx, caller, "scheme_class", c.Code, func(tx *gorm.DB) error {
@@ -84,8 +84,8 @@ func (s *Service) SetClass(ctx context.Context, caller model.Caller, c model.Sch
 	})
 }
 
-// SetContent adds a content to the catalogue, changes or retires it. Versions
-// that name it keep the words that they were written with.
+// SetContent adds, changes or retires a kind of work (改造内容) in the catalogue. Existing scheme versions keep the names
+// that they were written with.
 func (s *Service) SetContent(ctx context.Context, caller model.Caller, c model.SchemeContent) error {
 	c.UpdatedBy, c.UpdatedAt = caller.ID, s.Now()
 	return s.changeCatalogue(ctx, caller, "scheme_content", c.Code, func(tx *gorm.DB) error {

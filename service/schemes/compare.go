@@ -14,29 +14,29 @@ import (
 	"gongdi/service/support/county"
 )
 
-// Difference is what a later version of a scheme says otherwise.
+// Difference lists the changes in works and funding between two versions of a scheme.
 type Difference struct {
 	From, To *Version
 	Lines    []LineChange
 	Funds    []FundChange
 }
 
-// LineChange is one content on which two versions differ; Before or After is
-// nil where a version does not name it.
+// LineChange is one kind of work (改造内容) on which two scheme versions differ. Before or After is nil if that version
+// does not include it.
 type LineChange struct {
 	Code          string
 	Before, After *model.SchemeLine
 }
 
-// FundChange is money of one source, for one content or the whole, that two
-// versions have in different amounts.
+// FundChange is a difference between two scheme versions in the amount from one source, for one kind of work or for the
+// whole scheme.
 type FundChange struct {
 	Source        model.Source
 	Content       string
 	Before, After quantity.Fen
 }
 
-// Compare says how two versions differ.
+// Compare returns the differences in works and funding between two versions of a scheme.
 func Compare(from, to *Version) Difference {
 	d := Difference{From: from, To: to}
 	for _, c := range scheme.Diff(from.toLines(), to.toLines()) {
@@ -78,20 +78,21 @@ func (v *Version) findLine(code string) *model.SchemeLine {
 	return &v.Lines[at]
 }
 
-// Warning is Order's for one version, with the words of what it names.
+// Warning reports that a scheme version funds improvement works (Early) while safety or underground works (Open) are
+// unresolved. It is the result of scheme.Order, with the works' names.
 type Warning struct {
 	Early  []string
 	Open   []OpenContent
 	Policy model.Policy
 }
 
-// OpenContent is a content that comes first and is not settled.
+// OpenContent is a safety or underground work that should come first but is unresolved, with the cause.
 type OpenContent struct {
 	Code, Name string
 	Cause      scheme.Cause
 }
 
-// Words is a warning as people read it.
+// Words returns the warning as Chinese text for display.
 func (w *Warning) Words() string {
 	words := map[scheme.Cause]string{scheme.Unsaid: "未摸底", scheme.IsDeferred: "暂缓", scheme.WithoutMoney: "未安排资金"}
 	text := "提升类内容（" + joinNames(w.Early) + "）已安排资金，而下列房屋安全、地下管线内容尚未落实："
@@ -102,7 +103,7 @@ func (w *Warning) Words() string {
 		text += o.Name + "（" + words[o.Cause] + "）"
 	}
 	text += "。应当先地下后地上，先解决房屋安全、后考虑功能提升"
-	if w.Policy == model.DefaultPolicy { // of another policy it is not known that it says so
+	if w.Policy == model.DefaultPolicy { // Only the default policy is known to contain this rule.
 		text += "（" + w.Policy.Number + "）"
 	}
 	return text + "。"
@@ -118,8 +119,8 @@ func joinNames(names []string) (text string) {
 	return text
 }
 
-// WarningOn warns when a version pays for comfort while safety or what lies
-// underground is open, in it and in the schemes around it; nil when it does not.
+// WarningOn returns a warning if a scheme version funds improvement works while safety or underground works are
+// unresolved, both in this version and in the enclosing building's and estate's schemes. Otherwise it returns nil.
 func (s *Service) WarningOn(ctx context.Context, v *Version) (*Warning, error) {
 	db := s.DB.Read(ctx)
 	all, err := readContents(db, v.Scheme.AreaCode)
@@ -171,8 +172,8 @@ const aroundScheme = `SELECT * FROM schemes WHERE estate_id = ? AND stage = 'ope
 AND (scope_type = 'estate'
 OR scope_type = 'building' AND scope_id = (SELECT building_id FROM units WHERE id = ?))`
 
-// surroundingBudgets are the schemes of the estate and the building that a scheme lies in:
-// of a published version as they are published, of a draft as they are now.
+// surroundingBudgets returns the budgets of the schemes of the estate and the building that enclose a scheme. For a
+// published version it uses their published versions, and for a draft their current versions.
 func surroundingBudgets(db *gorm.DB, v *Version) ([]scheme.Budget, error) {
 	var rows []model.Scheme
 	if err := db.Raw(aroundScheme, v.Scheme.EstateID, v.Scheme.ID, v.Scheme.ScopeID).Scan(&rows).Error; err != nil {
@@ -196,15 +197,15 @@ func surroundingBudgets(db *gorm.DB, v *Version) ([]scheme.Budget, error) {
 	return out, nil
 }
 
-// SuggestionOnScheme is a suggestion of a resident on a scheme, and where it went: the
-// version published after it was adopted, 0 for none yet.
+// SuggestionOnScheme is a resident's suggestion (意见建议) on a scheme. AdoptedIn is the first version published after the
+// suggestion was adopted, or 0 if there is none yet.
 type SuggestionOnScheme struct {
 	notices.Suggested
-	On, AdoptedIn int // versions
+	On, AdoptedIn int // version numbers: the one commented on, and the one that adopted the suggestion
 }
 
-// Suggestions lists what residents suggested on a scheme, the oldest first. A
-// resident sees those that are answered and may be shown, and the own.
+// Suggestions returns the residents' suggestions on a scheme, oldest first. A resident sees only their own, and those
+// that are answered and may be shown publicly.
 func (s *Service) Suggestions(ctx context.Context, id, residentID string) ([]SuggestionOnScheme, error) {
 	rows, err := s.Notices.SuggestionsAbout(ctx, model.SchemeMatter(id, 0), residentID)
 	if err != nil {

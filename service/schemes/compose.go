@@ -14,18 +14,18 @@ import (
 	"gongdi/model/rule/scheme"
 )
 
-// Draft is what a version is written from.
+// Draft is the input for a version of a renewal scheme (改造方案).
 type Draft struct {
 	Title, Coverage, Focus, Measures string
 	StartsOn, EndsOn                 quantity.Date
 	Lines                            []scheme.Line
-	Funds                            []model.SchemeFund // source, content, amount, ground, note
+	Funds                            []model.SchemeFund // only the source, content, amount, ground and note are read
 	Drawings                         []model.SchemeDrawing
 	Reason                           string
 }
 
-// composeVersion makes a version of a draft. A content that the catalogue no longer
-// offers stays where the version before has it.
+// composeVersion validates a draft and builds a scheme version from it. A kind of work that the catalogue no longer
+// offers is still allowed if the previous version (before) includes it.
 func (s *Service) composeVersion(tx *gorm.DB, caller model.Caller, row model.Scheme, d Draft,
 	before []model.SchemeLine) (*Version, error) {
 	if d.EndsOn != "" && d.EndsOn < d.StartsOn {
@@ -56,7 +56,8 @@ func (s *Service) composeVersion(tx *gorm.DB, caller model.Caller, row model.Sch
 	return v, files.Attach(tx, caller, FilesOf(row.ID), ids, "body.drawings")
 }
 
-// wordsOf gives the words of every content that a version may name.
+// wordsOf returns, by code, the name, class and unit of every kind of work that a scheme version may include: those in
+// the catalogue and those in the previous version.
 func wordsOf(tx *gorm.DB, area string, before []model.SchemeLine) (map[string]model.SchemeLine, error) {
 	contents, err := readContents(tx, area)
 	if err != nil {

@@ -21,7 +21,8 @@ func listVotedSchemes(tx *gorm.DB, motionID string) (rows []model.Scheme, _ erro
 	return rows, nil
 }
 
-// ReviewDecision leaves the street a task for each scheme whose vote has ended.
+// ReviewDecision creates a task for the street for each open scheme that depends on the motion m, whose decision is no
+// longer valid.
 func ReviewDecision(r *endings.Run, m *model.Motion) error {
 	rows, err := listVotedSchemes(r.Tx, m.ID)
 	if err != nil {
@@ -42,7 +43,8 @@ func ListChallenged(tx *gorm.DB, estateID string) ([]*model.Motion, error) {
 	return slices.DeleteFunc(all, isOther), err
 }
 
-// Unlink implements voting.Unlink.
+// Unlink implements voting.Unlink. It unlinks a motion from the schemes whose vote it no longer qualifies as, and
+// reports whether it unlinked any.
 func Unlink(tx *gorm.DB, m *model.Motion) (released bool, _ error) {
 	rows, err := listVotedSchemes(tx, m.ID)
 	if err != nil {

@@ -15,7 +15,8 @@ import (
 	"gongdi/service/voting"
 )
 
-// EstateVersion is a version of a standing scheme, as far as an estate's way and gates read it.
+// EstateVersion is a version of an open scheme, with the fields needed to compute an estate's progress (进展) and step
+// preconditions.
 type EstateVersion struct {
 	SchemeID, EstateID string
 	ScopeType          model.ScopeType
@@ -26,11 +27,11 @@ type EstateVersion struct {
 	PublishedAt        *time.Time
 
 	SchemeCreatedAt      time.Time
-	ResidentsFen         quantity.Fen // what the homes pay themselves; see residentsSources
+	ResidentsFen         quantity.Fen // the amount that the homes pay themselves; see residentsSources
 	CollectionPassedOver bool
 }
 
-// Matter is what notices say that the version is.
+// Matter returns the reference by which notices identify this scheme version.
 func (v *EstateVersion) Matter() model.Matter { return model.SchemeMatter(v.SchemeID, v.Version) }
 
 const versionsOfEstates = `SELECT v.scheme_id, s.estate_id, s.scope_type, s.scope_id, v.version, v.motion_id,
@@ -40,7 +41,7 @@ v.created_at, v.published_at, s.created_at AS scheme_created_at, v.collection_pa
 FROM schemes s JOIN scheme_versions v ON v.scheme_id = s.id
 WHERE s.estate_id IN ? AND s.stage = 'open' ORDER BY v.version DESC`
 
-// ListEstateVersions returns the versions of all standing schemes of some estates, the highest first.
+// ListEstateVersions returns the versions of all open schemes of the given estates, highest version number first.
 func ListEstateVersions(tx *gorm.DB, estateIDs []string) ([]EstateVersion, error) {
 	var rows []EstateVersion
 	if err := tx.Raw(versionsOfEstates, residentsSources, estateIDs).Scan(&rows).Error; err != nil {
@@ -49,8 +50,8 @@ func ListEstateVersions(tx *gorm.DB, estateIDs []string) ([]EstateVersion, error
 	return rows, nil
 }
 
-// FindApproved returns the first version of an estate's own scheme that the owners' vote passed; nil when none did.
-// A later version that is not voted on leaves it standing.
+// FindApproved returns the first of the given versions of an estate's own scheme that an owners' vote passed, or nil if
+// none did. A later version that has not been voted on does not replace the passed one.
 func FindApproved(versions []EstateVersion, votes *voting.EstateVotes) (*EstateVersion, error) {
 	for i := range versions {
 		v := &versions[i]
@@ -70,7 +71,7 @@ func FindApproved(versions []EstateVersion, votes *voting.EstateVotes) (*EstateV
 	return nil, nil
 }
 
-// ReadPublicity returns how far a version was shown to residents.
+// ReadPublicity returns the state of a scheme version's publicity period (公示).
 func (s *Service) ReadPublicity(ctx context.Context, v *Version) (notices.Publicity, error) {
 	posted, err := notices.ListSchemeNotices(s.DB.Read(ctx), []string{v.Scheme.EstateID}, []string{v.Scheme.ID})
 	version := model.SchemeMatter(v.Scheme.ID, v.As.Version)

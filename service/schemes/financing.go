@@ -18,10 +18,11 @@ import (
 	"gongdi/service/registry"
 )
 
-// ErrNothingToCollect refuses to pass over a collection that no passed version calls for.
+// ErrNothingToCollect means that a collection cannot be skipped, because the scheme has no passed version in which
+// residents pay.
 var ErrNothingToCollect = fault.New(fault.Conflict, "scheme_nothing_to_collect", "这个方案尚未表决通过，或者不需要居民出资")
 
-// residentsSources are what each home pays itself, and what a collection asks for.
+// residentsSources lists the sources of money that each home pays itself, and that a collection asks for.
 //
 // Choice: the maintenance fund and common income are the owners' too, but are already paid in. Gifts are voluntary.
 var residentsSources = []model.Source{model.Cash, model.HousingFund}
@@ -35,11 +36,11 @@ type SourceSum struct {
 // IsResidents reports whether the homes pay this sum themselves.
 func (s SourceSum) IsResidents() bool { return slices.Contains(residentsSources, s.Source) }
 
-// Financing is the money that is planned for works. None of it need have arrived.
+// Financing is the planned funding of renewal works. It does not say whether any of the money has been received.
 type Financing struct {
-	Sources   []SourceSum  // each source once, the largest first
+	Sources   []SourceSum  // one entry for each source, largest first
 	Residents quantity.Fen // the part of Sources that the homes pay themselves
-	Homes     int          // among which Residents is shared; 0 if the registry has none
+	Homes     int          // the number of homes that share Residents; 0 if the registry has none
 }
 
 // Financing adds up a version's money by source.
@@ -74,7 +75,8 @@ func (f Financing) PerHome() (amount quantity.Fen, exact bool) {
 	return (f.Residents + homes/2) / homes, f.Residents%homes == 0
 }
 
-// DescribePerHome words the average, as in 平均每户约 592.59 元. It is empty when the homes pay nothing or are unknown.
+// DescribePerHome returns the average amount per home as Chinese text, such as 平均每户约 592.59 元. It returns "" if the
+// homes pay nothing or their number is unknown.
 func (f Financing) DescribePerHome() string {
 	amount, exact := f.PerHome()
 	switch {
@@ -86,7 +88,8 @@ func (f Financing) DescribePerHome() string {
 	return fmt.Sprintf("平均每户约 %s 元", amount)
 }
 
-// DescribeResidents words the residents' part, as in 平均每户 500.00 元（96 户，共 48,000.00 元）. It is empty for none.
+// DescribeResidents returns the residents' part as Chinese text, such as 平均每户 500.00 元（96 户，共 48,000.00 元）. It returns
+// "" if the residents pay nothing.
 func (f Financing) DescribeResidents() string {
 	switch {
 	case f.Residents == 0:
@@ -97,8 +100,8 @@ func (f Financing) DescribeResidents() string {
 	return fmt.Sprintf("%s（%d 户，共 %s 元）", f.DescribePerHome(), f.Homes, f.Residents)
 }
 
-// DescribeFinancing words what a home would pay, the whole cost, and each source, in a line each. No sum stands twice.
-// Notices, votes and ballots all state it in these words.
+// DescribeFinancing returns Chinese text with one line each for the amount per home, the total cost and the sources of
+// money. No amount appears twice. Notices, votes and ballots all use this text.
 func (v *Version) DescribeFinancing() string {
 	f := v.Financing()
 	if len(f.Sources) == 0 {
@@ -122,7 +125,8 @@ func (v *Version) DescribeFinancing() string {
 	return own + "\n" + v.describeEstimate() + "。\n计划资金来源：" + strings.Join(sums, "；") + "。"
 }
 
-// describeEstimate words the whole cost, and says so if some planned works have no estimate.
+// describeEstimate returns the estimated total cost as Chinese text, with a note if some planned works have no
+// estimate.
 func (v *Version) describeEstimate() string {
 	if v.As.Estimate == 0 {
 		return "费用还没有估算"
@@ -135,7 +139,8 @@ func (v *Version) describeEstimate() string {
 	return words
 }
 
-// sourceWords names a source for residents, who may not know that 直接出资 means themselves.
+// sourceWords returns the label of a source of money for residents. It prefixes 直接出资 with 居民, because residents may not
+// know that it means their own money.
 func sourceWords(source model.Source) string {
 	if source == model.Cash {
 		return "居民" + model.Sources[source]
@@ -155,9 +160,9 @@ func countHomes(tx *gorm.DB, row *model.Scheme) (int, error) {
 	return homes, nil
 }
 
-// ReadEstateFinancing adds up the published schemes of an estate, each in the version that was passed, else in the
-// latest. The estate's own scheme stands for those of its buildings, and theirs for those of stairwells. Homes counts
-// only the scopes in which residents pay.
+// ReadEstateFinancing sums the funding of an estate's published schemes, each in its passed version or else its latest
+// published one. Only the widest scope counts: the estate's own scheme replaces those of its buildings, which replace
+// those of stairwells. Homes counts only the scopes in which residents pay.
 func ReadEstateFinancing(tx *gorm.DB, key *evidence.Key, estateID string) (Financing, error) {
 	var rows []model.Scheme
 	if err := tx.Raw(standingOfEstate, estateID).Scan(&rows).Error; err != nil {
@@ -188,8 +193,8 @@ func ReadEstateFinancing(tx *gorm.DB, key *evidence.Key, estateID string) (Finan
 	return total, nil
 }
 
-// PassOverCollection stores that the office does not collect the residents' part of the passed version for now
-// (暂不筹资), or takes that back. A later version that is passed asks again.
+// PassOverCollection sets or clears the mark that staff will not collect the residents' part of the passed scheme
+// version for now (暂不筹资). The mark does not carry over to a later passed version.
 func (s *Service) PassOverCollection(ctx context.Context, caller model.Caller, id string, passedOver bool) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		row, err := s.lockScheme(tx, id)

@@ -21,11 +21,11 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// ErrVoted says that a version has been decided on, or is being.
+// ErrVoted means that the owners have already voted, or are voting, on this scheme version.
 var ErrVoted = fault.New(fault.Conflict, "scheme_voted", "这一版方案已经交付表决，需要重新表决的，请编制新版本")
 
-// LinkMotion makes a motion of the owners, subject scheme, the one that votes on the
-// present version. It must not have opened: nobody has voted on anything else.
+// LinkMotion sets the motion that votes on a scheme's current version. It must be an owners' motion with the subject
+// scheme, and voting must not have opened, so that nobody has voted on different content.
 func (s *Service) LinkMotion(ctx context.Context, caller model.Caller, id, motionID string) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		row, err := s.lockScheme(tx, id)
@@ -71,7 +71,8 @@ func (s *Service) LinkMotion(ctx context.Context, caller model.Caller, id, motio
 	})
 }
 
-// describeLinked returns the financing of the version that a motion was linked to so far; empty for none.
+// describeLinked returns the funding text of the scheme version that a motion is currently linked to, or "" if it is
+// linked to none.
 func describeLinked(tx *gorm.DB, row *model.Scheme, motionID string) (string, error) {
 	var numbers []int
 	err := tx.Raw("SELECT version FROM scheme_versions WHERE scheme_id = ? AND motion_id = ?", row.ID,
@@ -89,9 +90,8 @@ func describeLinked(tx *gorm.DB, row *model.Scheme, motionID string) (string, er
 	return v.DescribeFinancing(), nil
 }
 
-// checkVotable refuses a present version that is not published, or that the owners
-// have decided on or are deciding on. One that they refused may be put to them
-// again.
+// checkVotable returns an error if the scheme's current version is not published, or if its vote has passed, is pending
+// or is undetermined. A version that the owners rejected may be put to a vote again.
 func (s *Service) checkVotable(tx *gorm.DB, row *model.Scheme) error {
 	if row.Published != row.Version {
 		return ErrUnshown
@@ -110,14 +110,14 @@ func (s *Service) checkVotable(tx *gorm.DB, row *model.Scheme) error {
 	}
 }
 
-// Vote is what a motion on a scheme is drafted from.
+// Vote holds the settings from which a motion on a scheme is drafted.
 type Vote struct {
 	Kind              model.MotionKind
 	OpensAt, ClosesAt time.Time
 	DoorList          bool
 }
 
-// MotionWording is what the vote on a scheme's present version says.
+// MotionWording holds the title, summary and text of the motion on a scheme's current version.
 type MotionWording struct {
 	Title   string `json:"title"`
 	Summary string `json:"summary"`
@@ -126,7 +126,8 @@ type MotionWording struct {
 	digest string
 }
 
-// WordMotion words the vote on the present version, and stores nothing. It refuses a version that cannot be voted on.
+// WordMotion returns the wording of a motion on the scheme's current version, and stores nothing. It returns an error
+// if that version cannot be voted on.
 func (s *Service) WordMotion(ctx context.Context, row *model.Scheme) (MotionWording, error) {
 	db := s.DB.Read(ctx)
 	if row.Stage != model.SchemeOpen {
@@ -148,8 +149,8 @@ func (s *Service) WordMotion(ctx context.Context, row *model.Scheme) (MotionWord
 	}, nil
 }
 
-// DraftMotion drafts the motion that votes on the present version, and ties it; the
-// office publishes it as any other.
+// DraftMotion creates a draft motion on the scheme's current version and links it to that version. Staff publish it
+// like any other motion.
 func (s *Service) DraftMotion(ctx context.Context, caller model.Caller, row *model.Scheme,
 	d Vote) (*model.Motion, error) {
 	w, err := s.WordMotion(ctx, row)
@@ -167,9 +168,8 @@ func (s *Service) DraftMotion(ctx context.Context, caller model.Caller, row *mod
 	return m, s.LinkMotion(ctx, caller, row.ID, m.ID)
 }
 
-// Announce drafts the notice that publicises the present version, for the days
-// that the street has set at least unless more are asked for. Residents object
-// and suggest on it.
+// Announce creates the draft notice for the publicity period (公示) of a scheme's current version, during which residents
+// can object and make suggestions. days is the period's length; 0 means the minimum that the street has set.
 func (s *Service) Announce(ctx context.Context, caller model.Caller, row *model.Scheme,
 	days int) (*model.Notice, error) {
 	if row.Stage != model.SchemeOpen {
@@ -185,7 +185,8 @@ func (s *Service) Announce(ctx context.Context, caller model.Caller, row *model.
 	return s.Notices.Write(ctx, caller, v.PublicityDraft(days))
 }
 
-// PublicityDraft is the notice that publicises a version, for so many days; 0 for the least that the street has set.
+// PublicityDraft returns the draft notice for a scheme version's publicity period (公示) of the given number of days; 0
+// means the minimum that the street has set.
 func (v *Version) PublicityDraft(days int) notices.Draft {
 	about := model.SchemeMatter(v.Scheme.ID, v.As.Version)
 	return notices.Draft{
@@ -198,7 +199,8 @@ func (v *Version) PublicityDraft(days int) notices.Draft {
 	}
 }
 
-// publicityTitle says 方案 and 公示 once each, whatever the scheme's own title says.
+// publicityTitle returns the title of the publicity notice, without repeating 方案 or 公示 if the scheme's own title
+// already has them.
 func (v *Version) publicityTitle() string {
 	subject := strings.TrimPrefix(strings.TrimSuffix(strings.TrimSuffix(v.As.Title, "公示"), "的"), "关于")
 	if !strings.Contains(subject, "方案") {
@@ -207,13 +209,14 @@ func (v *Version) publicityTitle() string {
 	return "关于" + store.FitColumn(subject, 95) + "的公示"
 }
 
-// joinWithin cuts the works so that they and the money fit into so many characters.
+// joinWithin joins the texts works and money, truncating works so that the result fits into the given number of
+// characters.
 func joinWithin(works, money string, characters int) string {
 	return store.FitColumn(works, characters-utf8.RuneCountInString(money)) + money
 }
 
-// summarizeWorks says what is renewed. It names only the first works, so that a long list does not push the
-// money off a small screen.
+// summarizeWorks returns a Chinese sentence that lists the planned works. It names only the first six, so that a long
+// list does not push the cost off a small screen.
 func (v *Version) summarizeWorks() string {
 	const mostNamed = 6
 	var names []string
@@ -229,7 +232,8 @@ func (v *Version) summarizeWorks() string {
 	return text + "。"
 }
 
-// summarizeDates is a further line on the months of the works; empty if they are not planned yet.
+// summarizeDates returns an extra line of Chinese text with the months in which the works start and end, or "" if they
+// are not scheduled yet.
 func (v *Version) summarizeDates() string {
 	if v.As.StartsOn == "" {
 		return ""
@@ -238,7 +242,7 @@ func (v *Version) summarizeDates() string {
 	return "\n" + monthOf(v.As.StartsOn) + "到" + strings.TrimPrefix(monthOf(v.As.EndsOn), year) + "施工。"
 }
 
-// monthOf is the month of a day: 2027年1月.
+// monthOf formats the month of a date in Chinese, such as 2027年1月.
 func monthOf(d quantity.Date) string { return d.Start().In(quantity.Shanghai).Format("2006年1月") }
 
 func (v *Version) titledWorks() string {
@@ -272,8 +276,8 @@ func (v *Version) worksText() string {
 	return strings.TrimSpace(b.String())
 }
 
-// mayDecide reports whether a motion decides on schemes for those whom a scheme is for,
-// and has not opened.
+// mayDecide reports whether a motion can be linked to a scheme: it is an owners' vote on a scheme, its scope covers the
+// scheme's scope, and voting has not opened.
 func (s *Service) mayDecide(tx *gorm.DB, motionID string, row *model.Scheme) (bool, error) {
 	m, err := motion.Read(tx, motionID)
 	if errors.Is(err, fault.ErrNotFound) {

@@ -10,7 +10,8 @@ import (
 	"gongdi/service/voting"
 )
 
-// LinkOption makes a motion that is being published the vote on the version that one of its options names.
+// LinkOption links a motion that is being published to the scheme version that one of its options names, as the vote on
+// that version.
 func (s *Service) LinkOption(tx *gorm.DB, m *model.Motion, ref *model.OptionRef, at string) error {
 	row, err := s.lockScheme(tx, ref.ID)
 	if err != nil {

@@ -33,7 +33,7 @@ WHERE v.motion_id = ? AND v.published_at IS NOT NULL ORDER BY v.version DESC LIM
 // nil when there is none, or when the caller has no home in its estate and so cannot read it.
 func (s *Service) FindVotedVersion(ctx context.Context, caller model.Caller, m *model.Motion) (*VotedVersion, error) {
 	mayBeLinked := IsOnScheme(m) || m.VersionDigest != ""
-	if !mayBeLinked || m.HasOptions() { // each option names its own
+	if !mayBeLinked || m.HasOptions() { // Each option names its own version.
 		return nil, nil
 	}
 	db := s.DB.Read(ctx)

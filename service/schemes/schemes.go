@@ -1,5 +1,5 @@
-// Package schemes leads an estate, a building or a stairwell to what is to be
-// renovated: a scheme in versions, shown to the residents, decided by the owners.
+// Package schemes manages the renewal schemes (改造方案) of estates, buildings and stairwells: their versions, their
+// publication to residents, and the owners' votes on them.
 package schemes
 
 import (
@@ -21,7 +21,7 @@ import (
 	"gongdi/service/voting"
 )
 
-// Service holds what schemes depend on.
+// Service manages renewal schemes (改造方案) and their catalogue of works.
 type Service struct {
 	DB      *store.DB
 	Audit   *audit.Log
@@ -31,7 +31,7 @@ type Service struct {
 	store.Clock
 }
 
-// What is refused of schemes.
+// Errors for changes to schemes.
 var (
 	ErrExists    = fault.New(fault.Conflict, "scheme_exists", "这里已经有一个改造方案，请在原方案上编制新版本")
 	ErrWithdrawn = fault.New(fault.Conflict, "scheme_withdrawn", "这个方案已经撤回")
@@ -42,7 +42,7 @@ var (
 	ErrUnshown   = fault.New(fault.Conflict, "scheme_not_published", "现行版本尚未公布")
 )
 
-// Scope is what a scheme is for.
+// Scope is the estate, building or stairwell that a scheme covers.
 type Scope struct{ ID, EstateID, AreaCode, Label string }
 
 var places = map[model.ScopeType]string{
@@ -75,7 +75,7 @@ func readScheme(tx *gorm.DB, query, id string) (*model.Scheme, error) {
 	return store.One[model.Scheme](tx, "scheme "+id, query, id)
 }
 
-// FindForStaff is a scheme in the area of a member of staff.
+// FindForStaff returns a scheme by id. It returns fault.ErrNotFound if the scheme lies outside the caller's area.
 func (s *Service) FindForStaff(ctx context.Context, caller model.Caller, id string) (*model.Scheme, error) {
 	row, err := readScheme(s.DB.Read(ctx), schemeByID, id)
 	if err == nil && !caller.Covers(row.AreaCode) {
@@ -84,7 +84,7 @@ func (s *Service) FindForStaff(ctx context.Context, caller model.Caller, id stri
 	return row, err
 }
 
-// lockScheme keeps others from a scheme that stands.
+// lockScheme locks a scheme's row and returns the scheme. It returns ErrWithdrawn if the scheme is withdrawn.
 func (s *Service) lockScheme(tx *gorm.DB, id string) (*model.Scheme, error) {
 	row, err := store.HoldOne[model.Scheme](s.DB, tx, "scheme", "schemes", id)
 	if err == nil && row.Stage != model.SchemeOpen {
@@ -93,7 +93,8 @@ func (s *Service) lockScheme(tx *gorm.DB, id string) (*model.Scheme, error) {
 	return row, err
 }
 
-// FindForResident is a published scheme of an estate in which a resident has a home.
+// FindForResident returns a scheme if it has a published version and the calling resident has a home in its estate.
+// Otherwise it returns fault.ErrNotFound.
 func (s *Service) FindForResident(ctx context.Context, caller model.Caller, id string) (*model.Scheme, error) {
 	row, err := readScheme(s.DB.Read(ctx), schemeByID, id)
 	if err != nil {
@@ -108,8 +109,8 @@ func (s *Service) FindForResident(ctx context.Context, caller model.Caller, id s
 	return row, nil
 }
 
-// ListedScheme is a scheme in a list, with its present version, or its latest
-// published one for residents, and what the owners' vote on that came to.
+// ListedScheme is a scheme as an item of a list, with its current version (for residents, its latest published version)
+// and the result of the owners' vote on that version.
 type ListedScheme struct {
 	Scheme  model.Scheme        `gorm:"embedded"`
 	As      model.SchemeVersion `gorm:"embedded;embeddedPrefix:v_"`
@@ -126,8 +127,8 @@ WHERE s.area_code BETWEEN ? AND (? = '' OR s.estate_id = ?)`
 WHERE s.estate_id = ? AND s.published > 0`
 )
 
-// ListOfEstate lists the schemes of an estate, or of all in the caller's area, the oldest
-// first.
+// ListOfEstate returns one page of the schemes in the caller's area, oldest first, and their total number. A non-empty
+// estateID limits the list to that estate.
 func (s *Service) ListOfEstate(ctx context.Context, caller model.Caller, estateID string, offset,
 	limit int) ([]ListedScheme, int64, error) {
 	return s.listSchemes(ctx, inArea, []any{access.Area(caller.AreaCode), estateID, estateID}, offset, limit)
@@ -155,5 +156,5 @@ func (s *Service) listSchemes(ctx context.Context, from string, args []any, offs
 	return rows, total, nil
 }
 
-// FilesOf is what the drawings of a scheme belong to.
+// FilesOf returns the reference under which a scheme's drawings are stored.
 func FilesOf(id string) model.About { return model.About{Type: "scheme", ID: id} }

@@ -13,28 +13,29 @@ import (
 	"gongdi/service/surveys"
 )
 
-// Advice is what residents' wishes and cases propose for a scheme. It decides
-// nothing.
+// Advice lists the works suggested for a scheme on the basis of residents' survey answers and cases (诉求件). It is not
+// binding.
 type Advice struct {
-	Survey *model.Survey // the latest that asked there; nil without one
+	Survey *model.Survey // the latest survey of wishes that covered the place; nil if there is none
 	Part   surveys.WishPart
-	Since  quantity.Date // from which cases are counted
+	Since  quantity.Date // the date from which cases are counted
 	Items  []Proposal
 }
 
-// Proposal is a content that a scheme might have, and what speaks for it.
+// Proposal is a kind of work suggested for a scheme, with the residents' wishes and the number of cases that support
+// it.
 type Proposal struct {
 	Content
-	Wish  *opinion.Wish // nil when nobody named it
-	Cases int64         // of its categories, in the whole estate
+	Wish  *opinion.Wish // nil if no resident wished for this work
+	Cases int64         // the number of cases in the work's categories, in the whole estate
 }
 
-// casesFor is how far back cases are counted, in days.
+// casesFor is the number of past days over which residents' cases (诉求件) are counted.
 const casesFor = 365
 
-// Suggest proposes contents: the most wanted first, then what most cases are
-// about, then safety and what lies underground, which the policy has come first
-// and somebody has to look at.
+// Suggest returns the kinds of work suggested for a place's scheme: first those that residents want most, then those
+// with the most cases, then safety and underground works, which the policy puts first and which must always be
+// examined.
 func (s *Service) Suggest(ctx context.Context, caller model.Caller, kind model.ScopeType,
 	placeID string) (*Advice, error) {
 	db := s.DB.Read(ctx)
@@ -63,7 +64,8 @@ func (s *Service) Suggest(ctx context.Context, caller model.Caller, kind model.S
 	return advice, nil
 }
 
-// newProposal is nil for a content that nothing speaks for.
+// newProposal returns the proposal for one kind of work. It returns nil if the work is retired, or if it has no wishes
+// or cases and is neither a safety nor an underground work.
 func newProposal(c Content, part surveys.WishPart, cases map[string]int64) *Proposal {
 	p := &Proposal{Content: c}
 	for _, category := range strings.Fields(c.Categories) {
