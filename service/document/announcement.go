@@ -7,10 +7,11 @@ import (
 	"strings"
 )
 
-// ResultPart selects a part of a result's announcement; the zero value is both.
+// ResultPart selects which part of a vote's result announcement (结果公告) is written. The zero value selects both the page
+// for the wall and the annex.
 type ResultPart string
 
-// The parts.
+// The parts of a result announcement: the page that is posted on the wall, and the annex (附件).
 const (
 	WallOnly  ResultPart = "wall"
 	AnnexOnly ResultPart = "annex"
@@ -18,9 +19,9 @@ const (
 
 const resultName, annexName = "结果公告", "附件"
 
-// WriteResult writes the announcement of a sealed result (表决结果公告, 意愿征询结果公告) on A4, or one part of it:
-// the page for the wall, then its annex and any list of doors, numbered apart. The same result always gives the same
-// bytes.
+// WriteResult writes the announcement of a sealed result (表决结果公告, 意愿征询结果公告) as an A4 PDF, or only the selected part.
+// The page for the wall comes first, then the annex and any list of homes (door list), each with its own page numbers.
+// The same result always produces the same bytes.
 func WriteResult(w io.Writer, r Result, part ResultPart) error {
 	if r.isSurvey() && part != AnnexOnly {
 		about, what := r.paperName(resultName)
@@ -55,7 +56,8 @@ func (a *announcement) drawAfterWall(part ResultPart) {
 	a.drawDoorList()
 }
 
-// drawAnnex sets the whole record of a result, which can be read and filed without the wall's page.
+// drawAnnex draws the annex (附件): the complete record of a result, which can be read and filed without the page that is
+// posted on the wall.
 func (a *announcement) drawAnnex() {
 	r := a.r
 	a.drawOpening()
@@ -80,14 +82,14 @@ func (a *announcement) drawAnnex() {
 	a.drawClosing()
 }
 
-// An announcement is the sheet of one result.
+// An announcement is a PDF being drawn, together with the vote result that it describes.
 type announcement struct {
 	*sheet
 	r *Result
 }
 
-// newSheetOf begins a sheet about a motion, under the name that it has in an
-// owners' vote or in a survey.
+// newSheetOf starts a PDF about a motion and draws its title. The document name, paper, is adapted to an owners' vote
+// or a willingness poll (意愿征询).
 func newSheetOf(r *Result, paper string) (*announcement, error) {
 	about, what := r.paperName(paper)
 	s, err := newSheet(about + what)
@@ -99,7 +101,7 @@ func newSheetOf(r *Result, paper string) (*announcement, error) {
 	return a, nil
 }
 
-// drawTop sets the paper's name and, where the decision does not stand, says so first.
+// drawTop draws the document's title, followed by a warning if the decision is annulled, replaced or challenged.
 func (a *announcement) drawTop(about, what string) {
 	a.drawTitle(about, what)
 	if a.r.Caveat != "" {
@@ -108,7 +110,7 @@ func (a *announcement) drawTop(about, what string) {
 	}
 }
 
-// describeEffect says what follows from a caveat.
+// describeEffect returns the phrase that says whether a decision with a caveat is suspended or no longer in force.
 func (r *Result) describeEffect() string {
 	if r.IsSuspended {
 		return "该决定暂不作为办理和用款的依据"
@@ -129,7 +131,7 @@ func (a *announcement) drawOpening() {
 
 const alteredText = "数据库中的名册或表决票在封存之后被改动过。所列数字均取自封存时签署的结果，不受影响；分项统计和明细不予列出。"
 
-// drawOutcome sets the verdict, why it is so, and the figures that it rests on.
+// drawOutcome draws the vote's outcome, its explanation, and the figures behind it.
 func (a *announcement) drawOutcome() {
 	r := a.r
 	a.drawVerdict(r.verdictText())
@@ -154,7 +156,7 @@ func (a *announcement) drawOutcome() {
 
 const percentNote = "百分比舍去两位小数以后的部分，不进位，仅供阅读；是否达到要求以整数直接比较，不以百分比比较。弃权计入参与、不计入同意；无效的不计入参与。"
 
-// drawFigures sets what a motion had to reach, and what was counted.
+// drawFigures draws the tables of the thresholds that a motion had to reach and of the votes counted.
 func (s *sheet) drawFigures(r *Result) {
 	s.drawTable(r.requirementTable())
 	if r.Selection != nil {
@@ -177,7 +179,7 @@ func (a *announcement) drawMotion() {
 	a.grounds()
 }
 
-// question sets the text that was put to the vote.
+// question draws the full text that was put to the vote.
 func (a *announcement) question() {
 	if a.r.Text != "" {
 		a.drawPlain("全文：")
@@ -231,8 +233,8 @@ func (a *announcement) drawItems() {
 	a.drawNote("可以选择多项，各项之和不等于参与总数。")
 }
 
-// drawParts sets the figures of buildings, units and channels. A single building or
-// unit is the whole, whose figures stand above.
+// drawParts draws the result's breakdowns by building, stairwell and voting channel. A breakdown with only one building
+// or stairwell is omitted, because it would repeat the totals.
 func (a *announcement) drawParts() {
 	r := a.r
 	withheld, begun := false, false
@@ -252,7 +254,7 @@ func (a *announcement) drawParts() {
 		}
 		withheld = withheld || slices.ContainsFunc(p.parts, func(p Part) bool { return p.Withheld })
 		if !slices.ContainsFunc(p.parts, func(p Part) bool { return !p.Withheld }) {
-			continue // a table that says nothing
+			continue // Every row is withheld.
 		}
 		if !begun && !r.isSurvey() {
 			begin()
@@ -268,14 +270,15 @@ func (a *announcement) drawParts() {
 	}
 }
 
-// Words that the name of a paper puts around its subject, or that ask for an answer.
+// The words that SubjectOf strips from the start and the end of a title: document-name wording such as 关于 and 公告, and
+// question wording such as 是否同意.
 var (
 	beforeSubject = []string{"关于", "您是否同意", "您是否愿意", "是否同意", "是否愿意", "是否", "您家同意", "您同意", "您愿意"}
 	afterSubject  = []string{"的", "公告", "通知", "结果", "业主表决", "表决", "投票", "意愿征询", "意愿调查", "意见征询", "吗", "？", "?", "。"}
 )
 
-// SubjectOf is what a title is about: 关于…的表决 and 是否同意…？ are about …. It
-// is empty for a title that names nothing else.
+// SubjectOf extracts the subject of a title: it returns X for 关于X的表决 and for 是否同意X？. It returns "" if the title
+// consists only of such wording.
 func SubjectOf(title string) string {
 	subject := strings.TrimSpace(title)
 	for {

@@ -6,8 +6,8 @@ import (
 	"gongdi/model"
 )
 
-// The notice, the announcement and the workbook of an assembly (业主大会). Its Result holds what the
-// questions share; each of Result.Questions holds its own wording, rule and figures.
+// isAssembly reports whether r is the result of an owners' assembly (业主大会). For an assembly, r holds the data that the
+// questions share, and each of Result.Questions holds its own wording, rule and figures.
 
 func (r *Result) isAssembly() bool { return len(r.Questions) > 0 }
 
@@ -23,7 +23,7 @@ func (r *Result) hasSelection() bool {
 
 func questionNumber(i int) string { return "议题" + chineseNumeral(int64(i+1)) }
 
-// drawWording sets what a question asks and by which rule it is counted.
+// drawWording draws the full text of an assembly's question and the rule by which its votes are counted.
 func (a *announcement) drawWording(q *Result) {
 	a.drawFacts(textWidth, append(q.ruleFacts(), fact{"全文", blankLines.ReplaceAllString(q.Text, "\n")})...)
 	if q.Citation != "" {
@@ -31,7 +31,7 @@ func (a *announcement) drawWording(q *Result) {
 	}
 }
 
-// drawOutcomes sets all verdicts in one table, before the count of each question.
+// drawOutcomes draws the outcomes of all of an assembly's questions in one table, before their detailed counts.
 func (a *announcement) drawOutcomes() {
 	t := table{columns: []column{
 		{"序号", 1, centred}, {"议题", 5, flushLeft}, {"参与（人）", 2, centred}, {"参与面积（㎡）", 3, centred},
@@ -55,7 +55,7 @@ func (a *announcement) drawOutcomes() {
 	}
 }
 
-// drawCounts sets the count of each question.
+// drawCounts draws the vote count of each question of an assembly.
 func (a *announcement) drawCounts() {
 	a.drawHeading("各议题的计票")
 	a.drawNote(percentNote)
@@ -71,7 +71,7 @@ func (a *announcement) drawCounts() {
 	}
 }
 
-// writeQuestions writes the verdicts of an assembly on one sheet, then a sheet for each question.
+// writeQuestions writes the outcomes of an assembly on one worksheet, then a worksheet for each question.
 func (b *book) writeQuestions(r *Result, from model.Provenance) {
 	t := b.newSheet("结果", field{"序号", 16}, field{"议题", 40}, field{"参与人数", 12}, field{"参与面积（㎡）", 18},
 		field{"结果", 40})
@@ -87,7 +87,8 @@ func (b *book) writeQuestions(r *Result, from model.Provenance) {
 	}
 }
 
-// partsOfAll returns the buildings, units or channels of a motion; in an assembly those of each question.
+// partsOfAll returns the breakdown rows (buildings, stairwells or channels) that pick selects from a result. For an
+// assembly it returns the rows of every question, each labelled with the question's number.
 func (r *Result) partsOfAll(pick func(*Result) []Part) []Part {
 	if !r.isAssembly() {
 		return pick(r)

@@ -7,21 +7,21 @@ import (
 	"strings"
 )
 
-// The ballot of an assembly, and of a motion with options, in points. Its margins are narrower than
-// a letter's, so that four questions fit on a page in 12-point type.
+// Layout of the ballot paper of an assembly or of a motion with options, in points. Its margins are narrower than those
+// of other documents, so that four questions fit on a page in 12-point type.
 const (
 	ballotLeft, ballotRight = 45.0, pageWidth - 45.0
 	ballotWidth             = ballotRight - ballotLeft
 	ballotTop, ballotLead   = 36.0, 18.0
-	signingTop              = 706.0 // the questions end above it
+	signingTop              = 706.0 // top of the signature area; the questions end above it
 	ballotFoot              = 802.0
-	markInset, markSide     = 22.0, 16.0 // the corner marks
+	markInset, markSide     = 22.0, 16.0 // margin and size of the corner marks
 	tickSide, tickRow       = 15.0, 25.0
 	tickIndent, tickGap     = 24.0, 6.0
-	ballotCodeSide          = 78.0 // with Papers.HasLargeCode
+	ballotCodeSide          = 78.0 // side of the QR code when Papers.HasLargeCode is set
 )
 
-// A ballotRow is a line of a question, or of its boxes; a page breaks only between rows.
+// A ballotRow is one line of a question's text or tick boxes on a ballot paper. Pages break only between rows.
 type ballotRow struct {
 	height float64
 	draw   func(y float64)
@@ -34,14 +34,15 @@ func heightOf(rows []ballotRow) (sum float64) {
 	return sum
 }
 
-// A questionBallot is one voter's paper while it is drawn.
+// A questionBallot holds the state for drawing one voter's ballot paper of an assembly or a motion with options.
 type questionBallot struct {
 	*sheet
 	papers Papers
 	voter  *PaperVoter
 }
 
-// drawQuestionBallot sets one voter's paper. Every page has the home, the code and a place to sign.
+// drawQuestionBallot draws one voter's ballot paper of an assembly or a motion with options. Every page shows the home,
+// the paper's code and a place to sign.
 func (s *sheet) drawQuestionBallot(p Papers, v *PaperVoter) {
 	b := questionBallot{s, p, v}
 	s.copies = append(s.copies, subdocument{first: s.pages, footer: b.drawFoot})
@@ -51,7 +52,8 @@ func (s *sheet) drawQuestionBallot(p Papers, v *PaperVoter) {
 	s.fillBallot(p, v, func(on *sheet) { questionBallot{on, p, v}.drawAgenda(freshPage) })
 }
 
-// drawAgenda sets the questions and the place to sign. An empty page has room for the height freshPage.
+// drawAgenda draws a ballot's questions and its signature area. freshPage is the height available for questions on an
+// empty page.
 func (b questionBallot) drawAgenda(freshPage float64) {
 	s := b.sheet
 	p := b.papers
@@ -63,7 +65,7 @@ func (b questionBallot) drawAgenda(freshPage float64) {
 		rows := slices.Concat(b.textRows(heading+m.tickLimit(), 13), b.textRows(m.Summary, bodySize),
 			b.textRows(b.voter.Notes[i], bodySize), b.textRows(m.Replaces, bodySize), b.financingRows(m), b.boxRows(m))
 		height := heightOf(rows)
-		if height > freshPage { // it is divided anyway, but does not begin without a box
+		if height > freshPage { // The question is split anyway; require room for its first rows only.
 			height = 4 * tickRow
 		}
 		if s.y+height > signingTop {
@@ -93,7 +95,7 @@ func (m PaperMotion) tickLimit() string {
 	return "（限选 1 项）"
 }
 
-// drawRows sets rows, and repeats a heading where they go on to another page.
+// drawRows draws the rows, and repeats the heading when they continue on a new page.
 func (b questionBallot) drawRows(rows []ballotRow, heading string) {
 	for _, row := range rows {
 		if b.y+row.height > signingTop {
@@ -112,7 +114,7 @@ func (b questionBallot) turnPage() {
 	b.drawHeader()
 }
 
-// drawClipped sets a text on one line, cut short where it is wider.
+// drawClipped draws text on one line, truncated with an ellipsis if it is wider than width.
 func (b questionBallot) drawClipped(x, y, width float64, text string, size float64) {
 	letters := []rune(strings.ReplaceAll(b.printableText(text), "\n", " "))
 	if m := b.newMeasure(size, 0, 0); m.textLength(string(letters)) > width {
@@ -162,7 +164,7 @@ func (b questionBallot) drawVoterFacts(x, width float64) {
 			values.separator = '、'
 		}
 		lines := values.wrapText(b.printableText(f.value))
-		if len(lines) > mostLines { // the list to sign names them all
+		if len(lines) > mostLines { // The signature list (签名表) has the full list.
 			lines = append(lines[:mostLines-1], line{text: "……（其余见签名表）"})
 		}
 		for _, l := range lines {
@@ -206,7 +208,7 @@ func (b questionBallot) textRows(text string, size float64) (rows []ballotRow) {
 	return rows
 }
 
-// financingRows says of each option that is a scheme who would pay for it.
+// financingRows returns the text rows that say who would pay for each option that is a renewal scheme (改造方案).
 func (b questionBallot) financingRows(m PaperMotion) (rows []ballotRow) {
 	if m.Selection == nil {
 		return nil
@@ -220,7 +222,8 @@ func (b questionBallot) financingRows(m PaperMotion) (rows []ballotRow) {
 	return rows
 }
 
-// boxRows returns the boxes of a question, in the order of the keys by which a clerk enters them.
+// boxRows returns the rows of a question's tick boxes, in the order of the keyboard keys that a clerk uses to enter
+// them.
 func (b questionBallot) boxRows(m PaperMotion) []ballotRow {
 	if m.Selection == nil {
 		return b.gridRows([]string{"同意", "不同意", "弃权"})
@@ -236,7 +239,7 @@ func (b questionBallot) boxRows(m PaperMotion) []ballotRow {
 	return append(b.gridRows(labels), b.gridRows([]string{"都不同意", "弃权"})...)
 }
 
-// gridRows sets boxes in three columns; in two or one where a label needs the width.
+// gridRows lays out labelled tick boxes in three columns, or in two or one if a label needs more width.
 func (b questionBallot) gridRows(labels []string) (rows []ballotRow) {
 	side := tickSide * b.zoom
 	height := tickRow * b.zoom
@@ -283,7 +286,8 @@ func (b questionBallot) drawSigning() {
 	b.y = y + ballotLead
 }
 
-// drawFoot sets the corner marks, by which a scan is seen to be whole, and whose page of how many it is.
+// drawFoot draws a ballot page's corner marks, which show that a scan is complete, and its footer with the home, the
+// paper's code and the page number.
 func (b questionBallot) drawFoot(page, pages int) {
 	for _, x := range []float64{markInset, pageWidth - markInset - markSide} {
 		for _, y := range []float64{markInset, pageHeight - markInset - markSide} {

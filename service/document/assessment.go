@@ -10,25 +10,25 @@ import (
 	"gongdi/model/quantity"
 )
 
-// Assessment is a frozen table of a period (考核通报). Scores and points are in
-// 0.01 point, shares in 0.01 per cent.
+// Assessment holds the finalised scores of communities and departments for one period (考核通报). Scores and points are in
+// 0.01 point, percentages in 0.01 per cent.
 type Assessment struct {
 	Period, Issuer, Reason string
 	Author                 string
-	Policy                 string // as it is cited
-	Hidden                 bool   // the indicators only: no places and no points
+	Policy                 string // the policy document, as cited in the bulletin
+	Hidden                 bool   // print only the indicators, without ranks or points
 	From, Until, Day       quantity.Date
 	AsOf                   time.Time
 	Version, Ranked        int
-	Units                  []AssessedUnit // in the order of their places
+	Units                  []AssessedUnit // in rank order
 }
 
-// AssessedUnit is one unit's line.
+// AssessedUnit is the row of one community or department in an assessment (考核).
 type AssessedUnit struct {
-	Place     int // 0 for a unit without data
+	Place     int // rank; 0 for a unit without data
 	Name      string
 	Community bool
-	Reached   int64 // the share of what could be reached, by which it is ranked
+	Reached   int64 // score as a share of the attainable points (得分率), which decides the rank
 	Score     int64
 	Measured  int64
 	Marks     []AssessedMark
@@ -39,14 +39,14 @@ func (u AssessedUnit) hasData() bool {
 	return slices.ContainsFunc(u.Marks, func(m AssessedMark) bool { return m.Den > 0 })
 }
 
-// AssessedMark is what one indicator gives, and what it was counted from.
+// AssessedMark is a unit's score on one assessment indicator, with the numerator and denominator behind it.
 type AssessedMark struct {
 	Label, NumLabel, DenLabel, Note            string
 	Weight, Num, Den /* 0: no data */, Percent int64
 	Score                                      int64
 }
 
-// AssessedItem was entered by hand.
+// AssessedItem is a bonus or deduction (加减分) that staff entered by hand, with its reason.
 type AssessedItem struct {
 	Points int64
 	Reason string
@@ -60,7 +60,7 @@ func pointsText(hundredths int64) string {
 	return fmt.Sprintf("%s%d.%02d", sign, hundredths/100, hundredths%100)
 }
 
-// AssessmentBulletin writes a circular: A4, to be sealed and sent round.
+// AssessmentBulletin writes the assessment bulletin (考核通报) as an A4 PDF, to be stamped and circulated.
 //
 // Law: 金府办〔2021〕140号 五(五), 「采取平时督导和定期考核相结合」、「考评通报」.
 func AssessmentBulletin(w io.Writer, a Assessment) error {
@@ -134,8 +134,8 @@ func placesTable(units []AssessedUnit) table {
 	return t
 }
 
-// marksTable sets a kind's units against its indicators, numbered; the labels
-// say what each number stands for. A unit without data is left out.
+// marksTable returns a table of either the communities or the departments against their numbered indicators, and labels
+// that explain the numbers. A unit without data is left out.
 func marksTable(a Assessment, community bool) (t table, labels []string) {
 	for _, u := range a.Units {
 		if u.Community != community || !u.hasData() {

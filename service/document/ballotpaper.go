@@ -12,55 +12,54 @@ import (
 	"gongdi/model/quantity"
 )
 
-// Papers are ballots to be printed, one for each voter (表决票、征询表): the
-// motions that stand on them, and the voters in walking order.
+// Papers describes a batch of paper ballots to print, one for each voter (表决票、征询表): the motions on them, and the voters
+// in door-to-door order.
 type Papers struct {
 	Estate, Convener string
-	Title            string // of an assembly or a motion with options, whose papers have a layout of their own
-	Specimen         bool   // a sample, without a list to sign
-	IsCompact        bool   // not enlarged to fill the page, as those printed before 0.4.0
-	IsFullLength     bool   // as printed before 0.6.0: a poll on a whole page
-	HasLargeCode     bool   // as printed before 0.7.0: the clerk's code is the large one on a ballot
-	BallotBox        string // where papers are put; may be empty
-	Address          string // of the ballot box; may be empty
-	Telephone        string // whom to ask; may be empty
-	ByPhone          bool   // whether one can vote on the phone too
-	PhoneCode        []byte // the picture that opens the first motion there; may be empty
-	Privacy          string // the line on what is kept, and why
-	DoorList         bool   // the result of one of the motions comes with the list of doors
+	Title            string // Title is set for an assembly or a motion with options, whose ballots have their own layout.
+	Specimen         bool   // a sample ballot (样张), printed without a signature list
+	IsCompact        bool   // do not enlarge the text to fill the page, as on ballots printed before 0.4.0
+	IsFullLength     bool   // give a willingness poll's form a whole page, as printed before 0.6.0
+	HasLargeCode     bool   // make the clerk's QR code the large one on a ballot, as printed before 0.7.0
+	BallotBox        string // where the ballot box is; may be empty
+	Address          string // address of the ballot box; may be empty
+	Telephone        string // number for enquiries; may be empty
+	ByPhone          bool   // whether voters can also vote on their phones
+	PhoneCode        []byte // image of the QR code that opens the first motion on a phone; may be empty
+	Privacy          string // the privacy notice: which personal data are stored, and why
+	DoorList         bool   // whether the result of any of the motions is published with a list of homes
 	Motions          []PaperMotion
 	Voters           []PaperVoter
-	Mailing          *Mailing // nil for papers that go to the doors
+	Mailing          *Mailing // set for ballots sent by post; nil for ballots delivered to the door
 }
 
-// PaperMotion is one question on a paper.
+// PaperMotion is one motion (表决事项) as printed on a paper ballot.
 type PaperMotion struct {
 	Kind        Kind
 	Title, Text string
-	Summary     string // above the text
-	Question    string // before the boxes, as on the phone
-	Replaces    string // the sentence on the decision that it would end
+	Summary     string // printed above Text
+	Question    string // printed before the tick boxes; the same wording as on the phone
+	Replaces    string // the sentence about the earlier decision that this motion would replace
 	Items       []string
 	Closes      time.Time
-	Form        *PaperForm // nil for none
-	Selection   *Selection // nil for yes or no
+	Form        *PaperForm // the questionnaire printed with the motion; nil if none
+	Selection   *Selection // the options to choose from; nil for a yes-or-no motion
 
-	IsScheme   bool // it decides a renewal scheme, whose long text is set tightly
-	IsRestated bool // the text says all that the summary says
+	IsScheme   bool // the motion decides a renewal scheme (改造方案), whose long text is printed compactly
+	IsRestated bool // Text already contains everything in Summary
 }
 
-// PaperVoter is whom a paper is for.
+// PaperVoter is the voter for whom a paper ballot is printed.
 type PaperVoter struct {
-	Code           string // that a clerk types or scans
+	Code           string // the ballot paper's code, which a clerk types or scans
 	Building, Unit string
 	Homes          []PaperHome
 	Owners         []string
 	Area           quantity.Area
-	Notes          map[int]string // what holds for this voter, by the index of the motion
+	Notes          map[int]string // notes that apply only to this voter, keyed by the motion's index
 }
 
-// PaperHome is one of the homes that a voter stands for; nil where its area is
-// not known.
+// PaperHome is one of a voter's homes on a paper ballot. Area is nil if it is unknown.
 type PaperHome struct {
 	Label string
 	Area  *quantity.Area
@@ -74,7 +73,7 @@ func (v *PaperVoter) homeLabels() []string {
 	return labels
 }
 
-// homesText names the homes, each with its area where there are several.
+// homesText returns the voter's homes as text, each with its area if there are several.
 func (v *PaperVoter) homesText() string {
 	if len(v.Homes) < 2 {
 		return joinLabels(v.homeLabels())
@@ -93,7 +92,7 @@ func (v *PaperVoter) homesText() string {
 	return joinLabels(phrases)
 }
 
-// homesInLines is how many homes stand in a line each; more run on.
+// homesInLines is the most homes that a ballot lists one per line; longer lists are printed as running text.
 const homesInLines = 8
 
 func (v *PaperVoter) totalArea() string {
@@ -104,12 +103,12 @@ func (v *PaperVoter) totalArea() string {
 	return text
 }
 
-// papersInPart is how many papers are held in memory before they are written.
+// papersInPart is how many ballot papers are held in memory before they are written out.
 const papersInPart = 50
 
-// BallotPapers writes the papers, in an owners' vote after a list to sign for each stairwell. It is
-// A4, to be printed on one side. The file is written in parts, each followed by the
-// PDF comment "%papers DONE/TOTAL", from which a client shows the progress.
+// BallotPapers writes the paper ballots as an A4 PDF for single-sided printing. In an owners' vote, a signature list
+// (签名表) precedes each stairwell's ballots. The file is written in parts, each followed by the PDF comment "%papers
+// DONE/TOTAL", from which a client shows the progress.
 func BallotPapers(w io.Writer, p Papers) error {
 	return writeInParts(w, p.Estate+p.ballotName(), len(p.Voters), papersInPart, func(s *sheet, from, to int) {
 		s.drawPapers(p, from, to)
@@ -126,7 +125,7 @@ func (s *sheet) drawPapers(p Papers, from, to int) {
 	}
 }
 
-// drawVoter sets one voter's paper, after the list to sign where a stairwell begins.
+// drawVoter draws the ballot of voter i, preceded by the signature list if the voter is the first of a stairwell.
 func (s *sheet) drawVoter(p Papers, i int) {
 	v := &p.Voters[i]
 	if p.hasPollForms() {
@@ -158,8 +157,8 @@ func (s *sheet) drawPaper(p Papers, v *PaperVoter) {
 	s.continued = nil
 }
 
-// drawContinuation heads a further page of a paper with its home and its code, so that a loose
-// or scanned page finds its voter.
+// drawContinuation draws the home and the code at the top of a ballot's continuation page, so that a loose or scanned
+// page can be matched to its voter.
 func (s *sheet) drawContinuation(v *PaperVoter) {
 	const side = 64.0
 	s.drawCode(v.Code, right-side, s.y, side)
@@ -178,9 +177,9 @@ func (s *sheet) drawContinuation(v *PaperVoter) {
 	s.y += 6
 }
 
-// explanation is what stands above the question: the summary and the text, without repeating
-// each other or the question, which stands at the boxes. Lines that both have, such as what a home would pay, are
-// returned apart: they stand at the boxes too, on the page that is signed.
+// explanation returns the text printed above a motion's question: the summary and the full text, without repeating each
+// other or the question. Lines found in both, such as the amount that a home would pay, are returned in atBoxes and
+// printed at the tick boxes, on the page that is signed.
 func (m PaperMotion) explanation() (above, atBoxes string) {
 	question, summary := strings.TrimSpace(m.Question), strings.TrimSpace(m.Summary)
 	text := "\n" + strings.TrimSpace(blankLines.ReplaceAllString(lineEnds.Replace(m.Text), "\n")) + "\n"
@@ -231,7 +230,7 @@ func (p Papers) procedureName() string {
 	return "表决"
 }
 
-// beginPage begins a page unless this one is empty.
+// beginPage starts a new page unless the current one is empty, and restarts the section numbering.
 func (s *sheet) beginPage() {
 	if s.y > top {
 		s.newPage()
@@ -256,11 +255,11 @@ func (s *sheet) signatureList(p Papers, building, unit string) {
 		offices: []string{"经办人", "见证人"}})
 }
 
-// blankLines stand between paragraphs on a screen; on paper they would cost a
-// second page.
+// blankLines matches the blank lines between paragraphs. They are removed in print, where they would cost a second
+// page.
 var blankLines = regexp.MustCompile(`\n\s*\n`)
 
-// heading is the title, unless that is the question itself.
+// heading returns the motion's title, or a generic heading if the title equals the question.
 func (m PaperMotion) heading() string {
 	if m.Title == m.Question {
 		return "征求意见的事项"
@@ -278,7 +277,8 @@ func (m PaperMotion) boxedItems() []string {
 
 func (s *sheet) drawBallot(p Papers, v *PaperVoter) {
 	s.drawTitle(p.Estate, p.ballotName())
-	if p.isSurvey() { // in the gap under the title, so that MeasureBallot holds for papers that were printed without it
+	// Drawn in the gap under the title, so that MeasureBallot stays correct for ballots printed without this line.
+	if p.isSurvey() {
 		s.drawCentred(pageWidth/2, s.y-bodyLead-1, NoMoney, textStyle{size: 14, shade: bold})
 	}
 	drawFacts := func(x, width float64) {
@@ -301,7 +301,7 @@ func (s *sheet) drawBallot(p Papers, v *PaperVoter) {
 	})
 }
 
-// drawMotions sets a ballot below its head: each motion with its boxes, and the places to sign.
+// drawMotions draws the body of a ballot, below its header: each motion with its tick boxes, and the signature area.
 func (s *sheet) drawMotions(p Papers, v *PaperVoter) {
 	advice := adviceSize * min(s.zoom, 1.2)
 	instructions := strings.Join(p.fillingInstructions(), "\n")
@@ -319,18 +319,18 @@ func (s *sheet) drawMotions(p Papers, v *PaperVoter) {
 		page := s.pages
 		atBoxes := s.drawExplanation(m)
 		ticking := s.lead() * 5
-		if atBoxes != "" { // three lines of the reserve are for the question
+		if atBoxes != "" { // Three of the reserved lines are for the question.
 			ticking += max(s.sizedHeight(s.size(), atBoxes+"\n"+m.Question)-3*s.lead(), 0)
 		}
 		note := strings.TrimSpace(v.Notes[i] + "\n" + m.Replaces)
 		if note != "" {
 			ticking += s.sizedHeight(s.size(), note)
 		}
-		if i == len(p.Motions)-1 && m.Form == nil { // the last choice and the name to it share a page
+		if i == len(p.Motions)-1 && m.Form == nil { // Keep the last tick boxes and the signature on one page.
 			ticking += s.sizedHeight(s.size(), "☐ "+strings.Join(m.Items, "　　☐ ")) + signing
 		}
 		s.keepTogether(ticking)
-		if s.pages > page { // nobody ticks a box without its question
+		if s.pages > page { // Repeat the heading, so that the boxes never appear without their subject.
 			s.drawPlain("（接上页）" + m.heading())
 		}
 		if atBoxes != "" {
@@ -356,16 +356,16 @@ func (s *sheet) drawMotions(p Papers, v *PaperVoter) {
 		boxesPage = s.pages
 	}
 	s.skipHeight(bodyLead / 2)
-	s.needHeight(signing) // nobody signs under nothing
+	s.needHeight(signing) // Keep the instructions on the same page as the signature.
 	s.writeInSize(advice, instructions)
 	s.skipHeight(4)
 	s.drawPlacesToSign(p)
-	if s.isFitting && s.pages > boxesPage { // no size may part the signature from the boxes
+	if s.isFitting && s.pages > boxesPage { // Reject a font size that separates the signature from the boxes.
 		s.newPage()
 	}
 }
 
-// drawExplanation sets a motion's text, and returns the lines that stand at the boxes instead.
+// drawExplanation draws a motion's text, and returns the lines that are to be printed at the tick boxes instead.
 func (s *sheet) drawExplanation(m PaperMotion) string {
 	text, atBoxes := m.explanation()
 	if s.isTight {
@@ -376,7 +376,8 @@ func (s *sheet) drawExplanation(m PaperMotion) string {
 	return atBoxes
 }
 
-// drawYesOrNo sets the three boxes. Enlarged, they have their line to themselves.
+// drawYesOrNo draws the tick boxes for agree, disagree and abstain. When they are enlarged, the hint goes on its own
+// line.
 func (s *sheet) drawYesOrNo() {
 	const choices, hint = "☐ 同意　　☐ 不同意　　☐ 弃权", "（只选一项，打√）"
 	if s.zoom == 1 || s.isTight {
@@ -389,7 +390,7 @@ func (s *sheet) drawYesOrNo() {
 
 func (s *sheet) drawPlacesToSign(p Papers) {
 	room := strings.Repeat("\n", int(math.Ceil(s.zoom)))
-	s.zoom = 1 // the heads of the table fill their cells
+	s.zoom = 1 // The table's headings already fill their cells.
 	s.requireHeight(signingHeight)
 	endBand := s.measureBand("signature")
 	places := table{
@@ -409,14 +410,14 @@ func (s *sheet) drawPlacesToSign(p Papers) {
 	s.drawNote(p.privacyText(strings.Replace(p.Privacy, "本次表决", "本次"+p.procedureName(), 1)))
 }
 
-// The type of a ballot, which somebody of seventy-five fills in: of the choices,
-// and of the words on how to do so.
+// Font sizes on a ballot, which must be legible to a 75-year-old: largeSize for the choices and adviceSize for the
+// instructions.
 const (
 	largeSize  = 16.0
 	adviceSize = 11.5
 )
 
-// signingHeight is what the places to sign take with the lines under them.
+// signingHeight is the height of a ballot's signature area, including the lines under it, in points.
 const signingHeight = 104.0
 
 func (p Papers) earliestClose() time.Time {

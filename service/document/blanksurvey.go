@@ -7,14 +7,14 @@ import (
 	"gongdi/model/rule/opinion"
 )
 
-// BlankForm is a questionnaire to hand out.
+// BlankForm holds the data for printing a blank questionnaire to hand out.
 type BlankForm struct {
 	Survey            *model.Survey
 	Questions         []opinion.Question
-	DoorNotice        string // the end of the introduction, which says that answers are read by door; may be empty
-	AsksEstate        bool   // it goes to several
-	Office, Telephone string // where it is handed in
-	Code              []byte // the picture that opens it on the phone; may be empty
+	DoorNotice        string // the introduction's last part, which says that answers are linked to the home; may be empty
+	AsksEstate        bool   // ask for the estate, because the survey covers several estates
+	Office, Telephone string // the office where the form is handed in, and its telephone number
+	Code              []byte // image of the QR code that opens the survey on a phone; may be empty
 	From              model.Provenance
 }
 
@@ -24,8 +24,8 @@ const (
 	whoFilledIn       = "填写人：☐ 产权人　☐ 家里人　☐ 租户"
 )
 
-// BlankSurvey writes a questionnaire to hand out: A4. Its fields and numbers are those of the
-// console's form for entering papers.
+// BlankSurvey writes a blank questionnaire as an A4 PDF. Its fields and question numbers match the console's form for
+// entering paper responses.
 func BlankSurvey(w io.Writer, f BlankForm) error {
 	return writeInParts(w, f.Survey.Title, 1, 1, func(s *sheet, _, _ int) {
 		if !s.drawShortForm(f) {

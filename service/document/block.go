@@ -2,8 +2,8 @@ package document
 
 import "strings"
 
-// drawTitle sets the document's name: large and centred, on one line or, if it
-// does not fit, each part from a new line, in lines of like length.
+// drawTitle draws the document's title, large and centred. If the title does not fit on one line, each part starts a
+// new line and is wrapped into lines of similar length.
 func (s *sheet) drawTitle(parts ...string) {
 	whole := s.printableText(strings.Join(parts, ""))
 	size := 22.0
@@ -24,14 +24,15 @@ func (s *sheet) drawTitle(parts ...string) {
 	s.y += bodyLead
 }
 
-// balanceLines narrows the measure as far as the number of lines allows, and ends no line inside a word.
+// balanceLines wraps text into lines of similar length, by narrowing the width as far as possible without adding a
+// line. It avoids breaking a line inside a word.
 func balanceLines(m measure, text string) []line {
 	lines := m.wrapPhrases(text)
 	if len(lines) == strings.Count(text, "\n")+1 {
 		return lines
 	}
 	narrowest := max(m.widestPhrase(text), 40)
-	if narrowest > m.width { // it is torn anyway
+	if narrowest > m.width { // The widest phrase has to be split anyway.
 		narrowest = m.width / 2
 	}
 	for {
@@ -44,7 +45,7 @@ func balanceLines(m measure, text string) []line {
 	}
 }
 
-// drawHeading begins a numbered section, 一、, together with what follows it.
+// drawHeading draws a numbered section heading (一、), and keeps it on the same page as the lines that follow.
 func (s *sheet) drawHeading(text string) {
 	s.section++
 	s.part = 0
@@ -53,25 +54,25 @@ func (s *sheet) drawHeading(text string) {
 	s.drawHead(chineseNumeral(int64(s.section))+"、"+text, 15)
 }
 
-// headingHeight is what a heading takes at most.
+// headingHeight returns the maximum height of a section heading.
 func (s *sheet) headingHeight(text string) float64 {
 	lines := s.newMeasure(15, textWidth, 0).wrapPhrases(s.printableText(chineseNumeral(int64(s.section+1)) + "、" + text))
 	return bodyLead*0.45 + 24*float64(len(lines)) + 3
 }
 
-// notes sets lines of small print, each a paragraph.
+// notes draws each of the lines as a paragraph of small print.
 func (s *sheet) notes(lines []string) {
 	for _, l := range lines {
 		s.drawNote(l)
 	}
 }
 
-// noteHeight is what a note takes.
+// noteHeight returns the height of text when drawn by drawNote.
 func (s *sheet) noteHeight(text string) float64 {
 	return (smallLead + 1.5) * float64(len(s.newMeasure(smallSize, textWidth, 0).wrapText(s.printableText(text))))
 }
 
-// drawSubheading begins a numbered part of a section, （一）.
+// drawSubheading draws a numbered subsection heading, such as （一）.
 func (s *sheet) drawSubheading(text string) {
 	s.part++
 	s.skipHeight(bodyLead * 0.2)
@@ -80,7 +81,7 @@ func (s *sheet) drawSubheading(text string) {
 }
 
 func (s *sheet) drawHead(text string, size float64) {
-	zoom := min(s.zoom, 1.35) // it stays smaller than the title
+	zoom := min(s.zoom, 1.35) // Keep headings smaller than the title.
 	size *= zoom
 	lead := 24 * zoom
 	for _, l := range s.newMeasure(size, textWidth, 0).wrapPhrases(s.printableText(text)) {
@@ -91,35 +92,34 @@ func (s *sheet) drawHead(text string, size float64) {
 	s.y += 3
 }
 
-// drawParagraph sets body text, each newline a paragraph whose first line is set
-// in by two characters.
+// drawParagraph draws body text. Each newline starts a paragraph, whose first line is indented by two characters.
 func (s *sheet) drawParagraph(text string) {
 	s.drawLines(left, s.newMeasure(s.size(), textWidth, 2*s.size()), text, s.lead())
 }
 
-// drawPlain sets body text that is not set in, such as the address of a letter.
+// drawPlain draws body text without an indent, such as the address of a letter.
 func (s *sheet) drawPlain(text string) {
 	s.drawLines(left, s.newMeasure(s.size(), textWidth, 0), text, s.lead())
 }
 
-// writeInSize sets text in a size of its own, not set in.
+// writeInSize draws text in the given font size, without an indent.
 func (s *sheet) writeInSize(size float64, text string) {
 	s.drawLines(left, s.newMeasure(size, textWidth, 0), text, size*leadOfSize)
 }
 
-// sizedHeight is what such a text takes.
+// sizedHeight returns the height of text when drawn by writeInSize.
 func (s *sheet) sizedHeight(size float64, text string) float64 {
 	return size * leadOfSize * float64(len(s.newMeasure(size, textWidth, 0).wrapText(s.printableText(text))))
 }
 
-const leadOfSize = 1.55 // from line to line
+const leadOfSize = 1.55 // line height as a multiple of the font size
 
-// drawNote sets small print.
+// drawNote draws text in small print.
 func (s *sheet) drawNote(text string) {
 	s.drawLines(left, s.newMeasure(smallSize, textWidth, 0), text, smallLead+1.5)
 }
 
-// drawListing sets labels in small print, none of them torn.
+// drawListing draws a list of labels in small print, without splitting a label across lines.
 func (s *sheet) drawListing(labels []string) {
 	m := s.newMeasure(smallSize, textWidth, 2*smallSize)
 	m.separator = '、'
@@ -127,8 +127,8 @@ func (s *sheet) drawListing(labels []string) {
 	s.y += smallLead / 2
 }
 
-// drawLines sets text in even lines from x on. The type size is read from the
-// measure: a Chinese character is as wide as its size.
+// drawLines draws justified lines of text starting at x. The font size is taken from m: a Chinese character is as wide
+// as its font size.
 func (s *sheet) drawLines(x float64, m measure, text string, lead float64) {
 	size := m.of('一')
 	starts := true
@@ -144,8 +144,8 @@ func (s *sheet) drawLines(x float64, m measure, text string, lead float64) {
 	}
 }
 
-// letterSpacing is what must be added after each character for a line to reach the
-// right margin; a line that is far too short stays as it is.
+// letterSpacing returns the space to add after each character so that a line reaches the right margin. It returns 0 for
+// a line that is far too short.
 func letterSpacing(m measure, l line, indent float64) float64 {
 	gaps := len([]rune(l.text)) - 1
 	lacking := m.width - indent - m.textLength(l.text)
@@ -155,11 +155,10 @@ func letterSpacing(m measure, l line, indent float64) float64 {
 	return lacking / float64(gaps)
 }
 
-// A fact is a name and what there is to say, set as 「name：value」. One
-// without a value is left out.
+// A fact is a labelled value, printed as 「name：value」. A fact with an empty value is left out.
 type fact struct{ name, value string }
 
-// drawFacts sets names in a column of their own and values beside them.
+// drawFacts draws labelled values in two columns: the names on the left and the values beside them.
 func (s *sheet) drawFacts(width float64, facts ...fact) { s.drawFactsAt(left, width, facts...) }
 
 func (s *sheet) drawFactsAt(x, width float64, facts ...fact) {
@@ -176,13 +175,13 @@ func (s *sheet) drawFactsAt(x, width float64, facts ...fact) {
 			continue
 		}
 		lines := len(m.wrapText(s.printableText(f.value)))
-		s.needHeight(bodyLead * float64(min(lines, 3))) // a short one is not torn
+		s.needHeight(bodyLead * float64(min(lines, 3))) // Keep a short value on one page.
 		s.placeLine(x, bodyLead, s.printableText(f.name)+"：", textStyle{size: bodySize}, true)
 		s.drawLines(x+column, m, f.value, bodyLead)
 	}
 }
 
-// drawVerdict sets the result in a frame across the page.
+// drawVerdict draws a prominent text, such as a vote's outcome, in a frame across the page.
 func (s *sheet) drawVerdict(text string) {
 	const size, lead = 16.0, 26.0
 	m := s.newMeasure(size, textWidth-24, 0)
@@ -197,5 +196,5 @@ func (s *sheet) drawVerdict(text string) {
 	s.y += height + 8
 }
 
-// joinLabels joins labels as a Chinese sentence does.
+// joinLabels joins labels with the Chinese enumeration comma (、).
 func joinLabels(labels []string) string { return strings.Join(labels, "、") }

@@ -2,11 +2,12 @@ package document
 
 import "regexp"
 
-// The font has one weight, and gopdf cannot set a text rendering mode. So bold text is drawn in a shade of its own,
-// which embolden turns into black with a stroked outline. Only writeInParts does that.
+// Settings for simulated bold text. The font has one weight, and gopdf cannot set a text rendering mode. So bold text
+// is drawn in a reserved shade of grey, which embolden turns into black with a stroked outline. Only writeInParts calls
+// embolden.
 const (
 	bold       = 1
-	boldStroke = 0.032 // of the type size
+	boldStroke = 0.032 // outline width as a fraction of the font size
 )
 
 var boldText = regexp.MustCompile(`0\.004 0\.004 0\.004 rg\n(\[<[0-9A-F]*>\] TJ)`)

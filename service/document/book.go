@@ -15,10 +15,9 @@ import (
 	"gongdi/model/quantity"
 )
 
-// SafeText guards a text for a cell of a workbook or a CSV file. One that
-// Excel or WPS could take for a formula, also after leading blanks and in
-// full-width signs, gets an apostrophe in front, which both show as text.
-// Every text that came from outside passes through it.
+// SafeText escapes a text for a cell of a workbook or a CSV file. If Excel or WPS could take the text for a formula,
+// also after leading blanks or with full-width signs, it is prefixed with an apostrophe, so that both show it as text.
+// All text from outside passes through SafeText.
 func SafeText(text string) string {
 	start := strings.TrimLeft(text, " \u3000\u00a0")
 	if start != "" && strings.ContainsRune("=+-@\t\r\n＝＋－＠", []rune(start)[0]) {
@@ -27,17 +26,17 @@ func SafeText(text string) string {
 	return text
 }
 
-// What a cell may hold beside a text, an int64, a quantity.Date and a time.Time.
+// The types that a worksheet cell may hold besides string, int64, quantity.Date and time.Time.
 type (
-	squareMetres quantity.Area // shown with two decimals
-	hundredths   int64         // shown with two decimals
-	proportion   [2]int64      // part and base; a percentage rounded down
-	yuan         quantity.Fen  // shown with two decimals
+	squareMetres quantity.Area // an area, shown with two decimals
+	hundredths   int64         // a number in units of 0.01, shown with two decimals
+	proportion   [2]int64      // numerator and denominator, shown as a percentage rounded down
+	yuan         quantity.Fen  // an amount in fen, shown in yuan with two decimals
 )
 
-// A book is a workbook under way, written row by row so that long lists take
-// little memory. Each printed page and the file's properties say from when its
-// data are and who made it. The first failure is kept and given by finish.
+// A book is an Excel workbook being written, row by row so that long lists take little memory. The page footer and the
+// file's properties state the time of the data and the author. The first error is stored and returned when the book is
+// finished.
 type book struct {
 	file   *excelize.File
 	footer string
@@ -45,7 +44,7 @@ type book struct {
 	err    error
 }
 
-// How a day and an instant are shown; the cell keeps what Excel computes with.
+// Excel number formats for dates and times. The cell itself stores a value that Excel can calculate with.
 const (
 	dayFormat     = `yyyy"年"m"月"d"日"`
 	instantFormat = dayFormat + " hh:mm"
@@ -73,10 +72,10 @@ func newBook(from model.Provenance) *book {
 	return b
 }
 
-// pageFooter names the sheet at the left of each printed page, numbers it, and says
-// at the right from when its data are and who made it.
+// pageFooter returns the Excel footer code for printed pages: the worksheet's name on the left, the page number in the
+// centre, and the time of the data and the author on the right.
 func pageFooter(from model.Provenance) string {
-	const most = 100 // characters of a maker; all of a footer has at most 255
+	const most = 100 // characters of the author's name; Excel allows 255 for the whole footer
 	by := []rune(from.By)
 	words := provenanceText(model.Provenance{At: from.At, By: string(by[:min(len(by), most)])})
 	return "&L&A&C第&P页/共&N页&R" + strings.ReplaceAll(words, "&", "&&")
@@ -99,28 +98,28 @@ func (b *book) keepError(err error) {
 	}
 }
 
-// A tab is a sheet of a book under way.
+// A bookSheet is a worksheet that is being written.
 type bookSheet struct {
 	book   *book
 	stream *excelize.StreamWriter
-	widths []float64 // of the columns, in characters
+	widths []float64 // column widths, in characters
 	row    int
 }
 
-// A field is the head of a tab's column and its width in characters.
+// A field is a worksheet column's heading and its width in characters.
 type field struct {
 	head  string
 	width float64
 }
 
-// newSheet begins a sheet: head frozen and repeated on each printed page, as many
-// pages long as it needs. The tab before must be finished.
+// newSheet starts a worksheet whose header row is frozen and repeated on each printed page. The previous worksheet must
+// be finished first.
 func (b *book) newSheet(name string, fields ...field) *bookSheet {
 	return b.newGroupedSheet(name, nil, fields...)
 }
 
-// newGroupedSheet begins a sheet whose columns have, where groups names one for each, a
-// row of groups above their heads.
+// newGroupedSheet starts a worksheet. If groups is not empty, it holds a group name for each column, written in a row
+// above the column headings.
 func (b *book) newGroupedSheet(name string, groups []string, fields ...field) *bookSheet {
 	rows := 1
 	if len(groups) > 0 {
@@ -140,7 +139,7 @@ func (b *book) newGroupedSheet(name string, groups []string, fields ...field) *b
 	return t
 }
 
-// beginSheet begins an empty sheet whose first rows are frozen and repeated on each printed page.
+// beginSheet starts an empty worksheet whose first headRows rows are frozen and repeated on each printed page.
 func (b *book) beginSheet(name string, headRows int, widths []float64) *bookSheet {
 	t := &bookSheet{book: b, widths: widths}
 	if b.err != nil {
@@ -162,7 +161,7 @@ func (b *book) beginSheet(name string, headRows int, widths []float64) *bookShee
 	return t
 }
 
-// writeGroups writes the names of groups, each over all its columns.
+// writeGroups writes the row of column-group names, merging the cells of adjacent columns that have the same name.
 func (t *bookSheet) writeGroups(names []string) {
 	if len(names) == 0 {
 		return
@@ -182,16 +181,17 @@ func (t *bookSheet) writeGroups(names []string) {
 		}
 		from = to + 1
 	}
-	t.setRow(cells, 2) // a name spans its columns, so the first one's width says nothing
+	// Fixed height: a name spans several columns, so the first column's width cannot be used to measure it.
+	t.setRow(cells, 2)
 }
 
-// cellName names a cell of the first row by its column from 0.
+// cellName returns the Excel name, such as "B1", of the first-row cell in the zero-based column.
 func cellName(column int) string {
 	name, _ := excelize.CoordinatesToCellName(column+1, 1) //nolint:errcheck // of a column that is there
 	return name
 }
 
-// addSheet adds a sheet, or names the one that every new file begins with.
+// addSheet adds a worksheet, or renames the default "Sheet1" that every new file starts with.
 func (b *book) addSheet(name string) error {
 	if list := b.file.GetSheetList(); len(list) == 1 && list[0] == "Sheet1" {
 		return b.file.SetSheetName("Sheet1", name)
@@ -200,15 +200,15 @@ func (b *book) addSheet(name string) error {
 	return err
 }
 
-// The widths, in characters, that are read with ease on paper across.
+// The largest total column widths, in characters, that print legibly on landscape A4 and A3.
 const (
 	widthOfA4    = 200.0
 	widthOfA3    = 290.0
-	labelColumns = 3 // columns that say what a row is of, repeated on each page
+	labelColumns = 3 // leading columns that identify a row, repeated on each printed page
 )
 
-// setLayout prepares a sheet for printing: A4 across, a wide one A3, and one that
-// is wider yet several of A3 beside each other, with its first columns on each.
+// setLayout sets a worksheet's print layout: landscape A4, or A3 if the worksheet is wide. A still wider worksheet
+// spans several A3 pages, with its first columns repeated on each.
 func (b *book) setLayout(name string, heads int, widths []float64) error {
 	whole := 0.0
 	for _, w := range widths {
@@ -233,7 +233,7 @@ func (b *book) setLayout(name string, heads int, widths []float64) error {
 	)
 }
 
-// addRow writes a row of texts, whole numbers, areas, shares and days.
+// addRow writes a worksheet row of texts, integers, areas, percentages and dates.
 func (t *bookSheet) addRow(values ...any) {
 	cells := make([]any, len(values))
 	for i, v := range values {
@@ -242,9 +242,8 @@ func (t *bookSheet) addRow(values ...any) {
 	t.writeRow(cells)
 }
 
-// writeRow sets a row as high as its texts are when they are wrapped: not every
-// program measures them itself when it opens a file. One that is higher than
-// Excel allows goes on in rows below, each column being one cell over them all.
+// writeRow writes a row with the height that its wrapped texts need, because not every program computes the height when
+// it opens a file. A row taller than Excel allows is spread over several rows, merged column by column.
 func (t *bookSheet) writeRow(cells []any) {
 	if t.book.err != nil {
 		return
@@ -274,7 +273,7 @@ func (t *bookSheet) setRow(cells []any, lines int) {
 		excelize.RowOpts{Height: float64(lines)*lineOfRow + 4}))
 }
 
-// emptyCells look like those given and hold nothing.
+// emptyCells returns cells with the same styles as the given ones but no values.
 func emptyCells(cells []any) []any {
 	out := make([]any, len(cells))
 	for i, c := range cells {
@@ -284,19 +283,20 @@ func emptyCells(cells []any) []any {
 }
 
 const (
-	lineOfRow  = 15.0 // points
-	linesOfRow = 27   // of a row, which Excel allows 409 points
+	lineOfRow  = 15.0 // height of one text line, in points
+	linesOfRow = 27   // most text lines in a row; Excel limits a row to 409 points
 )
 
-// linesIn is how many lines a text takes in a column of so many characters.
+// linesIn returns the number of lines that text takes in a column that is width characters wide.
 func linesIn(text string, width float64) int {
-	if float64(len(text)) < width-1 && !strings.Contains(text, "\n") { // no character is wider than its bytes are many
+	if float64(len(text)) < width-1 && !strings.Contains(text, "\n") { // No character is wider than its length in bytes.
 		return 1
 	}
 	return len(inColumn(width).wrapText(text))
 }
 
-// inColumn measures in digits, of which a Chinese character is a good two wide.
+// inColumn returns a text measure for a worksheet column. Its unit is the width of a digit; a Chinese character counts
+// as 2.1.
 func inColumn(width float64) measure {
 	return measure{width: max(width-1, 3), of: func(r rune) float64 {
 		if inWord(r) || r == ' ' {
@@ -306,8 +306,8 @@ func inColumn(width float64) measure {
 	}}
 }
 
-// writeAcrossColumns writes a text under a name over all further columns, on as many rows
-// as it needs.
+// writeAcrossColumns writes name in the first column and text merged across all other columns, on as many rows as the
+// text needs.
 func (t *bookSheet) writeAcrossColumns(name, text string) {
 	if t.book.err != nil {
 		return
@@ -325,7 +325,7 @@ func (t *bookSheet) writeAcrossColumns(name, text string) {
 		switch {
 		case l.ends:
 			rows[len(rows)-1] += "\n"
-		case inWord([]rune(l.text)[len([]rune(l.text))-1]): // the blank at which it broke
+		case inWord([]rune(l.text)[len([]rune(l.text))-1]): // Restore the space at which the line was broken.
 			rows[len(rows)-1] += " "
 		}
 	}
@@ -347,9 +347,8 @@ func (t *bookSheet) writeAcrossColumns(name, text string) {
 	}
 }
 
-// newCell gives a value its form. Excel knows only binary floating point; the
-// quotient of two whole numbers is the double nearest to the decimal number,
-// so that 80.05 is stored and shown as 80.05.
+// newCell returns a cell with the value and the style for its type. Excel stores only binary floating point; the
+// quotient of two integers is the double nearest to the decimal number, so 80.05 is stored and shown as 80.05.
 func (b *book) newCell(value any) excelize.Cell {
 	switch v := value.(type) {
 	case squareMetres:
@@ -379,8 +378,7 @@ func (b *book) newCell(value any) excelize.Cell {
 	}
 }
 
-// instantCell is a day or an instant as a sheet keeps it, in Shanghai's hours; an
-// empty cell for none.
+// instantCell returns a date or time cell in Shanghai time, or an empty cell for the zero time.
 func (b *book) instantCell(style int, at time.Time) excelize.Cell {
 	if at.IsZero() {
 		return excelize.Cell{StyleID: b.styles.text, Value: ""}
@@ -388,21 +386,22 @@ func (b *book) instantCell(style int, at time.Time) excelize.Cell {
 	return excelize.Cell{StyleID: style, Value: at.In(quantity.Shanghai)}
 }
 
-// writeFacts writes from when the data are and who made the paper, a row each.
+// writeFacts writes two rows: the time of the data and the author of the document.
 func (t *bookSheet) writeFacts(from model.Provenance) {
 	for _, f := range provenanceFacts(from) {
 		t.addRow(f.name, f.value)
 	}
 }
 
-// finishSheet finishes a sheet.
+// finishSheet flushes the worksheet's rows into the workbook.
 func (t *bookSheet) finishSheet() {
 	if t.book.err == nil {
 		t.book.keepError(t.stream.Flush())
 	}
 }
 
-// writeFile writes the file and gives back what the book held.
+// writeFile writes the workbook to w and releases its resources. It returns the first error met while building the
+// workbook.
 func (b *book) writeFile(w io.Writer) error {
 	if b.err == nil {
 		_, b.err = b.file.WriteTo(w)

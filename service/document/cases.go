@@ -8,18 +8,20 @@ import (
 	"gongdi/model/quantity"
 )
 
-// CaseFigures are the statistics of one part of the cases (诉求件统计).
+// CaseFigures holds the statistics of one group of cases (诉求件统计).
 type CaseFigures struct {
-	Label                                              string
-	Received, InTime, Late, Open, Unanswered           int64 // the last four make the first
-	Merged, Due                                        int64 // of those received; Due is the base of InTime's rate
+	Label                                    string
+	Received, InTime, Late, Open, Unanswered int64 // Received is the sum of the other four.
+	// Both count among the received cases; Due is the denominator of the on-time rate.
+	Merged, Due                                        int64
 	Returned, Reopened                                 int64
 	CalledBack, Settled                                int64
 	Satisfied, Rated /* the base */, Median, Ninetieth int64
-	Answered                                           int64 // the base of Median and Ninetieth
+	// number of answered cases, over which Median and Ninetieth are computed
+	Answered int64
 }
 
-// CaseFiguresNote says how the figures of cases are counted, on every paper that has them.
+// CaseFiguresNote explains how case statistics are counted. It is printed on every document that shows them.
 const CaseFiguresNote = "受理为按期办结、逾期（含逾期未办结）、在办未到期、不予受理之和。按期办结率以按期办结与逾期之和为基数。" +
 	"并案的各计一件，是否按期和主办部门随所并入的一件；重办的按重办后的期限计。尚未派单、已退回和不予受理的计在街道；退回和重办计在退回和原答复的部门，合计中一件只计一次。" +
 	"满意为四星以上，基数为评价数。比例向下保留两位小数。"
@@ -32,7 +34,7 @@ func (f CaseFigures) daysCell(days int64) any {
 	return days
 }
 
-// CaseProposals say how often clerks changed a proposed category.
+// CaseProposals counts how often clerks changed the category that the system suggested for a case.
 type CaseProposals struct {
 	Proposed, Close, Changed int64
 	Changes                  []CategoryChange
@@ -55,8 +57,8 @@ func writeProposals(b *book, p CaseProposals) {
 	t.finishSheet()
 }
 
-// CaseStatistics writes the statistics of cases as .xlsx, a part to a row and
-// the whole last; shares are rounded down, each with its base.
+// CaseStatistics writes case statistics as .xlsx, one group per row and the total last. Percentages are rounded down,
+// and each is shown with its denominator.
 func CaseStatistics(w io.Writer, part string, rows []CaseFigures, proposals CaseProposals,
 	from model.Provenance) error {
 	b := newBook(from)
@@ -75,19 +77,19 @@ func CaseStatistics(w io.Writer, part string, rows []CaseFigures, proposals Case
 	return b.writeFile(w)
 }
 
-// MediationAgreement is what neighbours agreed to (人民调解协议书).
+// MediationAgreement holds the data of an agreement that neighbours reached in mediation (人民调解协议书).
 type MediationAgreement struct {
 	Number, Place string
-	Committee     string        // 人民调解委员会, whose seal it bears
+	Committee     string        // the mediation committee (人民调解委员会) that stamps the agreement
 	HeldOn, DueOn quantity.Date // DueOn may be empty
-	Present       []string      // with the part that each took
+	Present       []string      // the attendees, each with their role
 	Facts, Terms  string
 }
 
-// WriteMediation writes the agreement to be signed: A4.
+// WriteMediation writes a mediation agreement for signing, as an A4 PDF.
 //
-// Law: 人民调解法 art. 29: parties, facts, the dispute, the agreement, how and by
-// when it is kept; art. 31: it binds; art. 33: 30 days for the court's confirmation.
+// Law: 人民调解法 art. 29: parties, facts, the dispute, the agreement, how and by when it is kept; art. 31: it binds; art.
+// 33: 30 days for the court's confirmation.
 func WriteMediation(w io.Writer, m MediationAgreement) error {
 	s, err := newSheet("人民调解协议书")
 	if err != nil {
@@ -114,18 +116,18 @@ func WriteMediation(w io.Writer, m MediationAgreement) error {
 	return s.writeFile(w)
 }
 
-// CaseLine is a case as it is handed to the 12345 centre and kept as a list.
+// CaseLine is one case's row in the exported case list, which is handed to the 12345 hotline centre or archived.
 type CaseLine struct {
 	Ticket, Number, Kind, Words, Category, Estate, Place, Department, Status string
-	// AnsweredAt zero until it is answered
+	// AnsweredAt is zero until the case is answered.
 	FiledAt, AnsweredAt time.Time
-	// an instant, or its words while it is provisional
+	// DueAt is the deadline: a time.Time, or a text while the deadline is provisional.
 	DueAt                   any
 	Answer, Rating, Overdue string
 }
 
-// CaseList writes cases as .xlsx, in the order and the selection of the list on
-// the screen; the heads are those that an import knows.
+// CaseList writes cases as .xlsx, with the same filter and order as the list on screen. The column headings are the
+// ones that the case import recognises.
 func CaseList(w io.Writer, rows []CaseLine, from model.Provenance) error {
 	b := newBook(from)
 	t := b.newSheet("诉求件", field{"工单编号", 20}, field{"诉求编号", 12}, field{"诉求类型", 10}, field{"诉求内容", 50}, field{"分类", 16},

@@ -12,21 +12,20 @@ import (
 
 var errTooTall = errors.New("names that do not fit on a page")
 
-// closingHeight is what three signatures and a seal take with the section of
-// text before them, so that they never stand on a page without text.
+// closingHeight is the height, in points, reserved for three signatures, an official stamp and the section of text
+// before them, so that they never appear on a page without text.
 const closingHeight = 400.0
 
-// What two signatures beside a seal take, and one signature.
+// Heights in points: of two signature lines beside an official stamp, and of one signature line.
 const (
 	signedAndSealedHeight = 145.0
 	signatureLead         = 30.0
 )
 
-// sealHeight is what a seal takes under an issuer's name of one line.
+// sealHeight is the height, in points, of the area for an official stamp (盖章处) with a one-line issuer name.
 const sealHeight = 119 + bodyLead/2
 
-// drawSignatures sets a row for each signatory: office and names, and a line to
-// sign on. Without names the line stands alone.
+// drawSignatures draws a row for each signatory: the role, the names if any, and a line to sign on.
 func (s *sheet) drawSignatures(signatories ...fact) {
 	const lead, line = signatureLead, 170.0
 	s.needClosing(min(lead*float64(len(signatories)), closingHeight))
@@ -47,7 +46,8 @@ func (s *sheet) drawSignatures(signatories ...fact) {
 	}
 }
 
-// requireHeight is needClosing for what cannot be divided: more than a page is refused.
+// requireHeight is like needClosing, for a block that cannot be split. It records errTooTall if the block does not fit
+// on a page.
 func (s *sheet) requireHeight(height float64) {
 	s.needClosing(height)
 	if s.heightLeft() < height {
@@ -55,8 +55,8 @@ func (s *sheet) requireHeight(height float64) {
 	}
 }
 
-// drawSealPlace sets the name of whoever issues the document and the day at the lower
-// right, over a place for a seal of 42 mm (盖章处).
+// drawSealPlace draws the issuer's name and the date at the lower right, over a circle for a 42 mm official stamp
+// (盖章处).
 func (s *sheet) drawSealPlace(issuer, day string) {
 	const side = 119.0
 	m := s.newMeasure(bodySize, textWidth*0.6, 0)
@@ -84,26 +84,25 @@ func (s *sheet) drawSealPlace(issuer, day string) {
 	s.y += h
 }
 
-// sealedHeight is what last words take with a seal.
+// sealedHeight returns the height of a closing note plus the area for the official stamp.
 func (s *sheet) sealedHeight(words string) float64 { return s.noteHeight(words) + sealHeight }
 
-// endingSealed sets the last words of a paper, the seal with them.
+// endingSealed draws a document's closing note and the area for the official stamp on the same page.
 func (s *sheet) endingSealed(words, issuer, day string) {
 	s.drawLastNotes(sealHeight, words)
 	s.drawSealPlace(issuer, day)
 }
 
-// An ending is what a paper closes with: small print, then who signs, and the
-// unit with its day and room for its seal where there is one. It stands on the
-// page of what was written before it.
+// An ending is the closing block of a document: small print, signature lines and, if sealed is set, the issuer and date
+// with room for an official stamp. It stays on the same page as the preceding text.
 type ending struct {
 	words   []string
-	offices []string // 经办人, 复核人
+	offices []string // roles of the signatories, such as 经办人 and 复核人
 	from    model.Provenance
 	sealed  bool
 }
 
-// endingHeight is what an ending takes.
+// endingHeight returns the height of a document's closing block.
 func (s *sheet) endingHeight(e ending) float64 {
 	h := bodyLead / 2
 	for _, w := range e.words {
@@ -115,7 +114,7 @@ func (s *sheet) endingHeight(e ending) float64 {
 	return h + signatureLead*float64(len(e.offices))
 }
 
-// tableAndEnd sets a table with what a paper closes with under its last rows.
+// tableAndEnd draws a table, and the document's closing block on the same page as the table's last rows.
 func (s *sheet) tableAndEnd(t table, e ending) {
 	t.below = s.endingHeight(e)
 	s.drawTable(t)
@@ -135,8 +134,8 @@ func (s *sheet) end(e ending) {
 	}
 }
 
-// signedAndSealed sets lines to sign on beside the seal, so that a short paper
-// stays on one page.
+// signedAndSealed draws signature lines beside the area for the official stamp, so that a short document stays on one
+// page.
 func (s *sheet) signedAndSealed(issuer, day string, offices ...string) {
 	s.requireHeight(signedAndSealedHeight)
 	y := s.y + bodyLead
@@ -156,12 +155,11 @@ func (s *sheet) drawCentred(centre, y float64, text string, k textStyle) {
 	s.drawLine(centre-s.newMeasure(k.size, 0, 0).textLength(text)/2, y, bodyLead, text, k)
 }
 
-// A square draws something into a square of a page.
+// A square is a function that draws an image, such as a QR code, into a square area of the page.
 type square func(x, y, side float64)
 
-// drawBesideCode sets a code at the right margin with a caption under it, and the text
-// that body sets, which gets the width that remains, to its left. Both begin on
-// the same page. Without a code the text has the whole width.
+// drawBesideCode draws a QR code with a caption at the right margin, and calls body to draw text in the remaining width
+// on the left. Both start on the same page. If draw is nil, the text gets the full width.
 func (s *sheet) drawBesideCode(draw square, caption string, body func(width float64)) {
 	const side = 92.0
 	if draw == nil {
@@ -173,13 +171,13 @@ func (s *sheet) drawBesideCode(draw square, caption string, body func(width floa
 	s.drawCentred(right-side/2, s.y+side+1, s.printableText(caption), textStyle{size: smallSize})
 	page, end := s.pages, s.y+side+2*smallLead
 	body(textWidth - side - 18)
-	s.flushLines() // they stay beside the code
+	s.flushLines() // The lines must stay beside the code.
 	if s.pages == page {
 		s.y = max(s.y, end)
 	}
 }
 
-// newPictureSquare draws a code that is given as a picture; nil for none.
+// newPictureSquare returns a function that draws the given image of a QR code, or nil if the image is empty.
 func (s *sheet) newPictureSquare(of []byte) square {
 	if len(of) == 0 {
 		return nil
@@ -199,7 +197,7 @@ func (s *sheet) newPictureSquare(of []byte) square {
 	}
 }
 
-// largeCode places a code in the middle, to be scanned from two steps away.
+// largeCode draws the image of a QR code centred on the page, to be scanned from two steps away.
 func (s *sheet) largeCode(of []byte, side float64) {
 	if draw := s.newPictureSquare(of); draw != nil {
 		s.needHeight(side)
@@ -208,12 +206,12 @@ func (s *sheet) largeCode(of []byte, side float64) {
 	}
 }
 
-// newQRSquare draws a text as a code.
+// newQRSquare returns a function that draws text as a QR code.
 func (s *sheet) newQRSquare(text string) square {
 	return func(x, y, side float64) { s.drawCode(text, x, y, side) }
 }
 
-// drawCode draws a QR code in squares, sharp at any size of print.
+// drawCode draws text as a QR code made of vector rectangles, so that it is sharp at any print size.
 func (s *sheet) drawCode(text string, x, y, side float64) {
 	if s.isTrial {
 		return

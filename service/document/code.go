@@ -6,9 +6,8 @@ import (
 	"github.com/skip2/go-qrcode"
 )
 
-// QR draws a code that a phone reads, as a square PNG of so many pixels with
-// its quiet zone. It bears the loss of 15 % of its area. A text that no code
-// can hold (beyond some 2,300 bytes) is an error.
+// QR encodes text as a QR code and returns a square PNG, pixels wide including the quiet zone. The code tolerates the
+// loss of 15 % of its area. QR returns an error if the text is too long (over about 2,300 bytes).
 func QR(text string, pixels int) ([]byte, error) {
 	png, err := qrcode.Encode(text, qrcode.Medium, pixels)
 	if err != nil {
@@ -17,7 +16,7 @@ func QR(text string, pixels int) ([]byte, error) {
 	return png, nil
 }
 
-// qrModules are the dark squares of a code, row by row, without a quiet zone.
+// qrModules returns the modules of the QR code for text, row by row, true for dark, without a quiet zone.
 func qrModules(text string) ([][]bool, error) {
 	code, err := qrcode.New(text, qrcode.Medium)
 	if err != nil {

@@ -32,7 +32,7 @@ var docxParts = template.Must(template.New("").Funcs(template.FuncMap{
 	},
 }).Parse(docxSource))
 
-// A docxParagraph has its measures in points.
+// A docxParagraph is a paragraph of a Word document. Size and Indent are in points.
 type docxParagraph struct {
 	Text            string
 	Align           string
@@ -40,7 +40,7 @@ type docxParagraph struct {
 	IsBold, IsRuled bool
 }
 
-// A docxBlock is a paragraph or, with rows, a table.
+// A docxBlock is a paragraph of a Word document or, if Rows is set, a table.
 type docxBlock struct {
 	docxParagraph
 	Widths  []float64
@@ -52,17 +52,18 @@ type docxFile struct {
 	Header          docxParagraph
 	Blocks          []docxBlock
 	Contact, Issuer []docxParagraph
-	CodeName        string // of the picture's part; empty for none
+	CodeName        string // file name of the QR code image in the archive; empty if none
 }
 
-// WriteNoticeDocx writes a notice for Word or WPS, with the words and about the layout of its PDF.
+// WriteNoticeDocx writes a notice as a .docx file for Word or WPS, with the same text as its PDF and roughly the same
+// layout.
 func WriteNoticeDocx(out io.Writer, p PosterText) error {
 	s, err := newSheet("")
 	if err != nil {
 		return err
 	}
 	w := newNoticeSheet(p)
-	s.zoom = max(w.findSize(s)*0.92, smallestOnWall) / bodySize // other fonts break lines elsewhere
+	s.zoom = max(w.findSize(s)*0.92, smallestOnWall) / bodySize // Leave slack: other fonts break lines differently.
 	file := w.newDocx(s)
 	parts := map[string][]byte{}
 	if len(w.code) > 0 {

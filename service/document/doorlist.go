@@ -9,7 +9,7 @@ import (
 	"gongdi/model/quantity"
 )
 
-// ListedDoor is one entry of the list of doors (参与情况表).
+// ListedDoor is one home's entry in the published list of which homes took part in a vote (参与情况表).
 type ListedDoor struct {
 	Building, Unit, Room string
 	Floor                int
@@ -21,14 +21,15 @@ const (
 	doorListNotice = "结果公告附参与情况表，按门牌公布是否交票及方式（手机、纸票、代理），供各户核对，不公布姓名、面积和选择。" +
 		"参与者的选择全部相同时，可以由此推知各户的选择。"
 
-	doorSize      = 16.0 // of an entry's type
+	doorSize      = 16.0 // font size of an entry
 	doorTextSize  = 14.0
 	doorRowHeight = 28.0
-	doorGap       = 18.0 // between two stairwells side by side
-	doorShade     = 226  // darker than the head of a table
+	doorGap       = 18.0 // gap between two stairwell tables side by side
+	doorShade     = 226  // grey level; darker than a table header
 )
 
-// doorListWords are what the list of a poll says otherwise than that of an owners' vote.
+// doorListWords holds the phrases of the participation list (参与情况表) that differ between a willingness poll and an
+// owners' vote.
 type doorListWords struct{ sealed, absent, paper, doubt string }
 
 func (r *Result) doorListWords() doorListWords {
@@ -42,7 +43,8 @@ func (r *Result) describeDoor(door ListedDoor) string {
 	return map[Participation]string{Online: "手机", OnPaper: r.doorListWords().paper, ByProxy: "代理"}[door.TookPart]
 }
 
-// privacyText returns a ballot's line on personal data. It stays one line, so that the list changes no layout.
+// privacyText returns a ballot's privacy notice: withoutList, or a text that mentions the participation list (参与情况表) if
+// one is published. That text is also one line, so the layout does not change.
 func (p Papers) privacyText(withoutList string) string {
 	if p.DoorList {
 		return "个人信息仅用于本次" + p.procedureName() + "。结果按门牌公布是否交票及方式，不公布选择。"
@@ -57,7 +59,8 @@ func (r *Result) doorListText() string {
 	return "各户请核对参与情况表。"
 }
 
-// WriteDoorList writes the list of doors on A4, each building from a new page.
+// WriteDoorList writes the list of which homes took part in a vote (参与情况表) as an A4 PDF. Each building starts a new
+// page.
 func WriteDoorList(w io.Writer, r Result) error {
 	s, err := newSheet(r.Estate + doorListName)
 	if err != nil {
@@ -93,7 +96,7 @@ func (a *announcement) drawDoorList() {
 	}
 }
 
-// groupDoors groups doors by a key, in the order in which the keys first appear.
+// groupDoors groups homes by a key, in the order in which the keys first appear.
 func groupDoors(list []ListedDoor, keyOf func(ListedDoor) string) (groups [][]ListedDoor) {
 	positions := map[string]int{}
 	for _, door := range list {
@@ -107,7 +110,8 @@ func groupDoors(list []ListedDoor, keyOf func(ListedDoor) string) (groups [][]Li
 	return groups
 }
 
-// arrangeDoors returns a stairwell's rows, the top floor first. A floor with more doors than columns takes several.
+// arrangeDoors arranges a stairwell's homes in rows, top floor first. A floor with more homes than columns takes
+// several rows.
 func arrangeDoors(stairwell []ListedDoor, columns int) (rows [][]ListedDoor) {
 	floors := groupDoors(stairwell, func(d ListedDoor) string { return fmt.Sprint(d.Floor) })
 	slices.SortFunc(floors, func(a, b []ListedDoor) int { return b[0].Floor - a[0].Floor })
@@ -117,7 +121,8 @@ func arrangeDoors(stairwell []ListedDoor, columns int) (rows [][]ListedDoor) {
 	return rows
 }
 
-// drawStairwells sets a table for each stairwell, two abreast where no floor has more than two doors.
+// drawStairwells draws a table of homes for each stairwell, two tables side by side if no floor has more than two
+// homes.
 func (a *announcement) drawStairwells(building []ListedDoor) {
 	stairwells := groupDoors(building, func(d ListedDoor) string { return d.Unit })
 	columns := 2
@@ -129,7 +134,7 @@ func (a *announcement) drawStairwells(building []ListedDoor) {
 	}
 }
 
-// drawAbreast sets stairwells side by side, and repeats their names on each page.
+// drawAbreast draws the tables of several stairwells side by side, and repeats their names on each page.
 func (a *announcement) drawAbreast(stairwells [][]ListedDoor, columns int) {
 	step := (textWidth + doorGap) / float64(len(stairwells))
 	cell := (step - doorGap) / float64(columns)
@@ -164,14 +169,14 @@ func (a *announcement) drawAbreast(stairwells [][]ListedDoor, columns int) {
 	}
 }
 
-// roomShare is the part of an entry's width that its room takes.
+// roomShare is the fraction of a participation-list cell's width that is used for the room number.
 const roomShare = 0.56
 
 func (s *sheet) wrapRoom(door ListedDoor, width float64) []line {
 	return s.newMeasure(doorSize, width*roomShare-4, 0).wrapText(s.printableText(door.Room))
 }
 
-// measureDoors returns the height of a row of entries of one width.
+// measureDoors returns the height of a row of the participation list whose cells have the given width.
 func (s *sheet) measureDoors(row []ListedDoor, width float64) float64 {
 	lines := 1
 	for _, door := range row {
@@ -202,7 +207,8 @@ func (r *Result) countTakingPart(list []ListedDoor) (homes int) {
 	return homes
 }
 
-// drawDoorListEnd sets the totals, how to object, and the seal.
+// drawDoorListEnd draws the end of a building's participation list: the totals, how to object, and the area for the
+// official stamp.
 func (a *announcement) drawDoorListEnd(building []ListedDoor) {
 	const besideCode = 124.0 // the height of the code with its caption
 	r := a.r

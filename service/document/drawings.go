@@ -9,7 +9,7 @@ import (
 	_ "image/png" // drawings are stored as JPEG or PNG
 )
 
-// drawDrawings gives each picture a page, under the title of the paper that it belongs to.
+// drawDrawings draws each picture on its own page, under the title of the document that it belongs to.
 func (s *sheet) drawDrawings(title string, pictures [][]byte) {
 	for i, picture := range pictures {
 		s.zoom = 1
@@ -25,7 +25,8 @@ func (s *sheet) drawDrawings(title string, pictures [][]byte) {
 	}
 }
 
-// convertToJPEG lays a picture that is no JPEG on white, because gopdf cannot embed every PNG.
+// convertToJPEG converts a picture to JPEG on a white background, because gopdf cannot embed every PNG. A JPEG is
+// returned unchanged.
 func convertToJPEG(picture []byte) ([]byte, error) {
 	if _, format, err := image.DecodeConfig(bytes.NewReader(picture)); err != nil || format == "jpeg" {
 		return picture, err

@@ -7,7 +7,7 @@ import (
 	"gongdi/model/quantity"
 )
 
-// A line of the figures: what was counted and of what its share is taken.
+// A countedLine is one row of a result's table of figures: a count, and the base of its percentage.
 type countedLine struct {
 	name   string
 	figure Figure
@@ -15,7 +15,7 @@ type countedLine struct {
 	of     shareBase
 }
 
-// shareBase says what a share is taken of.
+// shareBase identifies the denominator of a percentage: none, the voter roll, or the participants.
 type shareBase int
 
 const (
@@ -26,7 +26,7 @@ const (
 
 var baseWords = map[shareBase]string{ofNothing: "—", ofRoll: "名册", ofParticipants: "参与"}
 
-// countedLines are the figures in the order in which they are announced.
+// countedLines returns the rows of a result's figures in the order in which they are announced.
 func (r *Result) countedLines() []countedLine {
 	agree, oppose := "同意", "不同意"
 	if r.Selection != nil {
@@ -42,7 +42,7 @@ func (r *Result) countedLines() []countedLine {
 	}
 }
 
-// figureTable is the table of the whole: heads, areas, and shares with their base.
+// figureTable returns the table of a vote's totals: voters, areas, and percentages with their base.
 func (r *Result) figureTable() table {
 	if r.isSurvey() {
 		return r.surveyFigures()
@@ -72,7 +72,8 @@ func (r *Result) surveyFigures() table {
 	return t
 }
 
-// A comparison is one of the four (in a survey two) that the rule makes.
+// A comparison is one check of a count against a threshold of the voting rule. An owners' vote has four and a
+// willingness poll two.
 type comparison struct {
 	name, needed, reached string
 	met                   bool
@@ -93,7 +94,7 @@ func (r *Result) compareWithRule() []comparison {
 		compareHeads("参与人数", "人", "名册", r.Quorum, [2]Figure{r.Roll, r.Participating}),
 		compareAreas("参与面积", "名册", r.Quorum, [2]Figure{r.Roll, r.Participating}),
 	}
-	if r.Selection != nil { // each option is compared by itself
+	if r.Selection != nil { // Each option is compared separately.
 		return quorum
 	}
 	return append(quorum,
@@ -102,7 +103,8 @@ func (r *Result) compareWithRule() []comparison {
 	)
 }
 
-// compareHeads compares numbers: pair is the base and what was reached.
+// compareHeads returns the comparison of a number of voters with requirement q. pair holds the base and the figure
+// reached.
 func compareHeads(name, unit, of string, q Requirement, pair [2]Figure) comparison {
 	needed := "—"
 	if base := pair[0].Heads; base > 0 {
@@ -111,7 +113,8 @@ func compareHeads(name, unit, of string, q Requirement, pair [2]Figure) comparis
 	return comparison{name, needed, numberText(pair[1].Heads) + unit, q.HeadsMet}
 }
 
-// compareAreas compares areas, to 0.01 m².
+// compareAreas returns the comparison of an area with requirement q, to 0.01 m². pair holds the base and the figure
+// reached.
 func compareAreas(name, of string, q Requirement, pair [2]Figure) comparison {
 	needed := "—"
 	if base := pair[0].Area; base > 0 {
@@ -128,7 +131,7 @@ func metText(ok bool) string {
 	return "未达到"
 }
 
-// requirementTable is the table 「应达到 … 实际 … 达到/未达到」.
+// requirementTable returns the table that compares each required threshold with the actual count (应达到, 实际, 达到/未达到).
 func (r *Result) requirementTable() table {
 	t := table{columns: []column{{"比较项目", 3, centred}, {"应达到", 8, centred}, {"实际", 4, centred}, {"结论", 2, centred}}}
 	for _, c := range r.compareWithRule() {
@@ -137,8 +140,8 @@ func (r *Result) requirementTable() table {
 	return t
 }
 
-// partTable is the participation of buildings, units or channels; the columns of the roll are there
-// if any part has one. It has no choices: the area of one that few made would name their homes.
+// partTable returns the table of participation by building, stairwell or channel. It has columns for the voter roll if
+// any row has roll figures. It omits choices, because the area behind a rare choice could identify the homes.
 func (r *Result) partTable(head string, parts []Part) table {
 	rolled := false
 	for _, p := range parts {
@@ -163,7 +166,7 @@ func (r *Result) partTable(head string, parts []Part) table {
 	return t
 }
 
-// figureText prints heads and, in an owners' vote, the area under them.
+// figureText formats the number of voters and, in an owners' vote, their area on a second line.
 func (r *Result) figureText(f Figure) string {
 	if r.isSurvey() {
 		return numberText(f.Heads)

@@ -10,25 +10,25 @@ import (
 	"gongdi/model/quantity"
 )
 
-// Filing is what an elected owners' committee hands in (业主委员会备案材料).
+// Filing holds the data of the documents that an elected owners' committee files with the authorities (业主委员会备案材料).
 type Filing struct {
 	Estate, Committee, Office, County string
 	SetUpOn, TermEndsOn, DueOn        quantity.Date
 	PrintedOn                         quantity.Date
-	Steps                             []NamedText // of the founding, with their days
+	Steps                             []NamedText // the steps of founding the committee, with their dates
 	Meetings                          []FilingMeeting
 	RuleTexts                         []NamedText
-	Place, Minutes                    string // of the committee's first meeting
+	Place, Minutes                    string // place and minutes of the committee's first meeting
 	FirstMembers                      []FilingMember
-	Members                           []FilingMember // today's, alternates among them
-	Annulment                         string         // of the election, if any
+	Members                           []FilingMember // the current members, including alternates
+	Annulment                         string         // describes the annulment of the election, if any
 	Remarks                           []string
 }
 
-// NamedText is a text under its name.
+// NamedText is a text with its label or title.
 type NamedText struct{ Name, Text string }
 
-// FilingMeeting is one sealed vote of the owners.
+// FilingMeeting is one sealed (封存) owners' vote, as reported in a committee's filing documents.
 type FilingMeeting struct {
 	Title, Convener                          string
 	PublishedAt, OpensAt, ClosesAt, SealedAt time.Time
@@ -38,22 +38,22 @@ type FilingMeeting struct {
 	Questions                                []FilingQuestion
 }
 
-// FilingQuestion is one question with its count.
+// FilingQuestion is one question of an owners' vote with its count, as reported in a committee's filing documents.
 type FilingQuestion struct {
 	Title, Outcome string
-	Heads          int64 // of those who took part
+	Heads          int64 // number of voters who took part
 	Area           quantity.Area
 	Lines          []FilingLine
 }
 
-// FilingLine is the count of one answer, option or candidate.
+// FilingLine is the vote count of one answer, option or candidate in a committee's filing documents.
 type FilingLine struct {
 	Label, Standing string
 	Heads           int64
 	Area            quantity.Area
 }
 
-// FilingMember is a member or an alternate.
+// FilingMember is a member or an alternate member (候补委员) of an owners' committee.
 type FilingMember struct {
 	Name, Office, Home string
 	Alternate          bool
@@ -67,7 +67,8 @@ const (
 	filingMembers  = "业主委员会委员名单"
 )
 
-// WriteFiling writes the papers, each from a new page and with page numbers of its own.
+// WriteFiling writes an owners' committee's filing documents (备案材料) as one PDF. Each document starts a new page and has
+// its own page numbers.
 func WriteFiling(w io.Writer, f *Filing) error {
 	s, err := newSheet(f.Committee + "备案材料")
 	if err != nil {
@@ -100,7 +101,7 @@ func WriteFiling(w io.Writer, f *Filing) error {
 	return s.writeFile(w)
 }
 
-// beginPaper starts one of several papers in a file.
+// beginPaper starts one of several documents in a PDF file, on a new page, and draws its title.
 func (s *sheet) beginPaper(estate, name string) {
 	if s.y > top {
 		s.newPage()
@@ -140,7 +141,7 @@ func (s *sheet) drawFilingForm(f *Filing) {
 	s.endFiling(f, "", f.Committee, "主任", "经办人")
 }
 
-// groupByOffice lists the names under each office; members come sorted by office.
+// groupByOffice lists the members' names by position (职务). members must be sorted by position.
 func groupByOffice(members []FilingMember) (facts []fact) {
 	for _, m := range members {
 		if last := len(facts) - 1; last >= 0 && facts[last].name == m.Office {
@@ -177,7 +178,7 @@ func (s *sheet) drawFilingMeeting(m *FilingMeeting) {
 
 func (s *sheet) drawFirstMeeting(f *Filing) {
 	var decisions []string
-	for _, office := range groupByOffice(f.FirstMembers)[:2] { // there is a director and a deputy
+	for _, office := range groupByOffice(f.FirstMembers)[:2] { // A committee always has a director and a deputy.
 		decisions = append(decisions, office.value+"为"+office.name)
 	}
 	s.drawFacts(textWidth, fact{"时间", dayText(f.SetUpOn)}, fact{"地点", f.Place})
@@ -196,14 +197,16 @@ func (s *sheet) drawFirstMeeting(f *Filing) {
 	s.drawSignatures(members...)
 }
 
-// PreparersNotice is the posted list of a preparatory group (筹备组成员名单公示).
+// PreparersNotice holds the data of the public notice that lists the members of an owners' assembly's preparatory group
+// (筹备组成员名单公示).
 type PreparersNotice struct {
 	Estate, Office, Telephone string
 	FormedOn                  quantity.Date
-	Preparers                 []NamedText // whom each stands for, and the name
+	// for each member, whom the member represents (Name) and the member's name (Text)
+	Preparers []NamedText
 }
 
-// WritePreparers writes the notice.
+// WritePreparers writes the public notice of a preparatory group's members (筹备组成员名单公示) as a PDF.
 func WritePreparers(w io.Writer, n PreparersNotice) error {
 	s, err := newSheet(n.Estate + "业主大会筹备组成员名单公示")
 	if err != nil {

@@ -7,7 +7,7 @@ import (
 	"sort"
 )
 
-// size and lead are those of running text at the sheet's zoom.
+// size returns the font size of body text at the current zoom.
 func (s *sheet) size() float64 { return bodySize * s.zoom }
 func (s *sheet) lead() float64 {
 	if s.isTight {
@@ -16,8 +16,8 @@ func (s *sheet) lead() float64 {
 	return bodyLead * s.zoom
 }
 
-// findZoom returns the largest zoom, in half points of running text from least to most, at which draw takes no more
-// than so many pages, from here on. It returns 0 if none does, and draws nothing.
+// findZoom returns the largest zoom at which draw, starting at the current height, fits on the given number of pages.
+// It tries body font sizes from least to most in half points. It returns 0 if none fits, and draws nothing on s.
 func (s *sheet) findZoom(least, most float64, pages int, draw func(trial *sheet)) float64 {
 	zoomOf := func(step int) float64 { return (least + float64(step)/2) / bodySize }
 	overflows := func(step int) bool {
@@ -41,13 +41,14 @@ func (s *sheet) findZoom(least, most float64, pages int, draw func(trial *sheet)
 	return zoomOf(sort.Search(int(2*(most-least)), func(step int) bool { return overflows(step + 1) }))
 }
 
-// A ballotFit is how a ballot is set to fill its pages.
+// A ballotFit is the zoom and line spacing with which a ballot fills its pages.
 type ballotFit struct {
-	zoom    float64 // 0 if none fits
+	zoom    float64 // 0 if no zoom fits
 	isTight bool
 }
 
-// fillBallot draws the rest of a ballot, as large as its one or two pages allow. A questionnaire keeps its size.
+// fillBallot draws the body of a ballot, as large as fits on one or two pages. A ballot with a questionnaire is not
+// enlarged.
 func (s *sheet) fillBallot(p Papers, v *PaperVoter, draw func(*sheet)) {
 	key := fmt.Sprint(s.y, v.Notes, len(s.missing))
 	if _, isKnown := s.fitted[key]; !isKnown && !p.IsCompact && !p.hasQuestionnaire() {
@@ -60,7 +61,8 @@ func (s *sheet) fillBallot(p Papers, v *PaperVoter, draw func(*sheet)) {
 	s.isTight = false
 }
 
-// fitBallot sets a scheme tightly, and a little smaller, before it takes a second page.
+// fitBallot finds the largest zoom at which a ballot fits on one page, or else on two. For a renewal scheme it tries
+// tight spacing and a slightly smaller font before allowing a second page.
 func (s *sheet) fitBallot(p Papers, draw func(*sheet)) ballotFit {
 	const smallest, largest = 10.5, 20.0
 	zoom := s.findZoom(bodySize, largest, 1, draw)

@@ -1,6 +1,6 @@
-// Package document makes the papers of the office: A4 PDFs with Chinese text,
-// workbooks for Excel, and QR codes. Each paper has an input struct of its own
-// and decides nothing: what it prints was decided by whoever fills the struct.
+// Package document generates the office's documents: A4 PDFs with Chinese text, Excel workbooks, and QR codes. Each
+// document has its own input struct. The package makes no business decisions: it prints the data that the caller puts
+// in the struct.
 package document
 
 import (
@@ -23,19 +23,18 @@ var compressedFont []byte
 
 const family = "NotoSansSC"
 
-// substitute is printed in place of a character that the font lacks; every
-// sheet that had to use it says so on its last page.
+// substitute is printed in place of a character that the font lacks. A document that uses it says so in a note on its
+// last page.
 const substitute = '〓'
 
-// boxes are drawn with lines, because the font lacks them: empty, ticked,
-// crossed.
+// boxes are the empty, ticked and crossed check-box characters. They are drawn with lines, because the font lacks them.
 const boxes = "☐☑☒"
 
-// A typeface is the font as all sheets share it. Nothing changes it
-// afterwards, so that sheets may be made side by side.
+// A typeface is the parsed font, shared by all PDFs. It is never modified after loading, so PDFs can be generated
+// concurrently.
 type typeface struct {
-	container gopdf.FontContainer // what sheets draw with
-	measure   gopdf.SubsetFontObj // what they measure with
+	container gopdf.FontContainer // used to draw text
+	measure   gopdf.SubsetFontObj // used to measure text
 }
 
 var loadedFace struct {
@@ -52,7 +51,7 @@ func loadFace() (_ *typeface, err error) {
 	return loadedFace.face, err
 }
 
-// ReleaseFont frees the 16 MB of the font until the next PDF is made.
+// ReleaseFont frees the font's 16 MB of memory until the next PDF is made.
 func ReleaseFont() {
 	loadedFace.Lock()
 	defer loadedFace.Unlock()
@@ -89,7 +88,7 @@ func (f *typeface) hasGlyph(r rune) bool {
 	return err == nil && glyph != 0
 }
 
-// glyphWidth is in thousandths of the type size.
+// glyphWidth returns a character's width in thousandths of the font size.
 func (f *typeface) glyphWidth(r rune) int {
 	if strings.ContainsRune(boxes, r) {
 		return 1000
@@ -101,9 +100,9 @@ func (f *typeface) glyphWidth(r rune) int {
 	return int(f.measure.GlyphIndexToPdfWidth(glyph))
 }
 
-// Missing tells which characters of a text the embedded font cannot print,
-// each once, in the order of the text. They are printed as 〓 with a note on
-// the last page that names them; ask beforehand where a name must be right.
+// Missing returns the characters of text that the embedded font cannot print, each once, in order of appearance. They
+// would be printed as 〓, with a note on the last page that lists them. Call Missing beforehand where a name must be
+// printed correctly.
 func Missing(text string) ([]rune, error) {
 	if !strings.ContainsFunc(text, isUncommon) {
 		return nil, nil
@@ -116,14 +115,14 @@ func Missing(text string) ([]rune, error) {
 	return missing, nil
 }
 
-// isUncommon reports whether the font must be asked about a character. It has all others, so
-// that an ordinary text is checked without loading it.
+// isUncommon reports whether a character has to be looked up in the font. The font is known to contain all other
+// characters, so ordinary text is checked without loading it.
 func isUncommon(r rune) bool {
 	return r > '~' && (r < '一' || r > '龥') && !strings.ContainsRune("，。、；：？！（）《》“”‘’—…·　", r)
 }
 
-// MissingWarning returns the office's warning about characters of a text that cannot be printed,
-// or "" when all can. The subject says where they stand: 正文, 产权人姓名.
+// MissingWarning returns a warning for staff about the characters of text that cannot be printed, or "" if all can.
+// subject names the field that contains them, such as 正文 or 产权人姓名.
 func MissingWarning(subject, text string) (string, error) {
 	const mostNamed = 20
 	missing, err := Missing(text)
@@ -138,8 +137,8 @@ func MissingWarning(subject, text string) (string, error) {
 		len(missing), joinLabels(names)), nil
 }
 
-// replaceUnprintable gives the text as it can be printed, and the characters it had to
-// replace. Ornaments and invisible marks go.
+// replaceUnprintable returns text with each character that the font lacks replaced by 〓, and the list of those
+// characters. Decorative symbols and invisible marks are removed or simplified instead.
 func (f *typeface) replaceUnprintable(text string) (string, []rune) {
 	var out strings.Builder
 	var missing []rune

@@ -8,21 +8,19 @@ import (
 	"gongdi/model/rule/opinion"
 )
 
-// PaperForm is the questionnaire that stands on a paper beside a motion's
-// choice (一户一表).
+// PaperForm is a questionnaire that is printed on the same paper as a motion's ballot (一户一表).
 type PaperForm struct {
 	Title, Intro string
 	Questions    []opinion.Question
 }
 
 const (
-	lineOfBlanks = 37 // characters of a line
+	lineOfBlanks = 37 // number of underscores in a full-width answer line
 	dontKnow     = "☐ 不清楚"
 	fillIn       = "＿＿＿＿＿＿＿＿"
 )
 
-// drawForm sets a questionnaire with boxes to tick, no question torn from its
-// first boxes.
+// drawForm draws a questionnaire with tick boxes, keeping each question on the same page as its first boxes.
 func (s *sheet) drawForm(f PaperForm) {
 	s.skipHeight(6)
 	s.needHeight(bodyLead * 5)
@@ -33,8 +31,8 @@ func (s *sheet) drawForm(f PaperForm) {
 	s.drawQuestions(f.Questions, false)
 }
 
-// drawQuestions sets numbered questions; with skips, a conditional one also says where the others go on.
-// Ballot papers go without, because scans of those already printed are read by their layout.
+// drawQuestions draws numbered survey questions. If skips is true, a conditional question also says which question to
+// skip to. Ballots omit that hint, because scans of ballots already printed are read by their layout.
 func (s *sheet) drawQuestions(all []opinion.Question, skips bool) {
 	section, numbers := "", opinion.Numbers(all)
 	for i, n := 0, 1; i < len(all); n++ {
@@ -85,10 +83,11 @@ func listMatrixHeads(q *opinion.Question) (heads []string) {
 	return heads
 }
 
-// tableStart is room for the head and the first rows of a matrix.
+// tableStart is the height reserved for the header and first rows of a matrix question's table.
 const tableStart = 8 * smallLead
 
-// drawQuestion sets the first question of a block; a second one is the line after one of its options.
+// drawQuestion draws the first question of block. A second question in block is drawn as a fill-in line after the
+// option that it depends on.
 func (s *sheet) drawQuestion(label string, block []opinion.Question) {
 	q := &block[0]
 	s.needHeight(s.plainHeight(label) + bodyLead)
@@ -126,7 +125,7 @@ func boxedOptions(mark string, block []opinion.Question) (out []string) {
 	return append(out, dontKnow)
 }
 
-// skipText says where somebody goes on who does not meet the condition of question i.
+// skipText returns the hint that tells respondents who do not meet the condition of question i where to continue.
 func skipText(all []opinion.Question, i int) string {
 	next := opinion.SkipTarget(all, i)
 	if next == len(all) {
@@ -136,7 +135,7 @@ func skipText(all []opinion.Question, i int) string {
 	return "，否则跳到第 " + number + " 题"
 }
 
-// questionHint says how a question is to be filled in, and by whom.
+// questionHint returns the printed hint on who should answer question i, and how.
 func questionHint(all []opinion.Question, i int, skips bool) string {
 	q := &all[i]
 	var hints []string
@@ -181,7 +180,7 @@ func limitText(q *opinion.Question) (text string) {
 	return text
 }
 
-// drawChoices sets boxes in lines, none of them torn from its words.
+// drawChoices draws labelled tick boxes in lines, never separating a box from its label.
 func (s *sheet) drawChoices(texts []string) {
 	const gap = 2 * bodySize
 	m, x := s.newMeasure(s.size(), textWidth, 0), left+bodySize
@@ -192,7 +191,7 @@ func (s *sheet) drawChoices(texts []string) {
 		if begun && x+width > left+textWidth {
 			s.y, x, begun = s.y+s.lead(), left+bodySize, false
 		}
-		if width > textWidth-bodySize { // longer than a line: by itself
+		if width > textWidth-bodySize { // A choice longer than a line gets its own lines.
 			m.width = textWidth - bodySize
 			s.drawLines(left+bodySize, m, text, s.lead())
 			continue

@@ -13,36 +13,36 @@ func provenanceText(p model.Provenance) string {
 	return "数据截至" + instantText(p.At) + "；制表：" + p.By + "。"
 }
 
-// provenanceFacts are the same, one to a line.
+// provenanceFacts returns the time of the data and the author as two labelled values.
 func provenanceFacts(p model.Provenance) []fact {
 	return []fact{{"数据截至", instantText(p.At)}, {"制表", p.By}}
 }
 
-// PledgeLine is what a pledge takes from one source, as a list has it (认缴清单).
+// PledgeLine is one row of the pledge list (认缴清单): the part of a pledge that comes from one source of money.
 type PledgeLine struct {
-	Number                int    // of the pledge; its parts stand together
-	Contributor, Owners   string // owners masked; none of another contributor
+	Number                int    // the pledge's number; the rows of one pledge are adjacent
+	Contributor, Owners   string // Owners holds masked names, and is empty for a contributor that is not a home.
 	Source, Status, Notes string
-	Pledged, Received     quantity.Fen // received less what went back
-	Counts                bool         // the pledge stands, and adds to the sum
+	Pledged, Received     quantity.Fen // Received is net of refunds.
+	Counts                bool         // the pledge is valid and counts towards the total
 	Unpriced              bool         // labour or goods without a price
 	On                    quantity.Date
 }
 
-// SourceTotal is what one source comes to.
+// SourceTotal holds the totals for one source of money (资金来源).
 type SourceTotal struct {
 	Source                     string
-	Pledged, In, Refunded, Out quantity.Fen // pledged by pledges that stand
+	Pledged, In, Refunded, Out quantity.Fen // Pledged counts only valid pledges.
 }
 
 func (t SourceTotal) balanceLeft() quantity.Fen { return t.In - t.Refunded - t.Out }
 
-// PledgeList are the pledges to one purpose.
+// PledgeList holds the data for printing the pledges towards one purpose (认缴清单).
 type PledgeList struct {
 	Purpose     string
-	Lift        bool // a lift's pledges hang on its agreement and its vote
+	Lift        bool // the pledges are for a lift, and so depend on its agreement and its vote
 	Lines       []PledgeLine
-	Collections []string // a sentence on each
+	Collections []string // one sentence about each fundraising collection (筹资)
 	Sources     []SourceTotal
 	From        model.Provenance
 }
@@ -54,7 +54,7 @@ func sumSources(of []SourceTotal) (t SourceTotal) {
 	return t
 }
 
-// WritePledges writes the list of pledges: A4.
+// WritePledges writes the pledge list (认缴清单) as an A4 PDF.
 func WritePledges(w io.Writer, l PledgeList) error {
 	s, err := newSheet(l.Purpose + "认缴清单")
 	if err != nil {
@@ -122,7 +122,7 @@ func PledgeBook(w io.Writer, l PledgeList) error {
 	return b.writeFile(w)
 }
 
-// pledgeWords say what a pledge binds to.
+// pledgeWords returns the printed sentence on when a pledge is binding, which differs for a lift.
 func pledgeWords(lift bool) string {
 	if lift {
 		return lapseWords
@@ -137,7 +137,7 @@ func yesNo(yes bool) string {
 	return "否"
 }
 
-// sourceTable sets what each source comes to, with the sum.
+// sourceTable returns the table of totals by source of money, with a sum row. pledged adds the column of valid pledges.
 func sourceTable(of []SourceTotal, pledged bool) table {
 	t := table{columns: []column{{"资金来源", 3, centred}, {"有效认缴（元）", 3, flushRight}, {"收入（元）", 3, flushRight},
 		{"退还（元）", 3, flushRight}, {"支出（元）", 3, flushRight}, {"结余（元）", 3, flushRight}}}
@@ -174,7 +174,7 @@ func bySource(b *book, of []SourceTotal, pledged bool) {
 	t.finishSheet()
 }
 
-// writeAboutSheet says on a sheet of its own what a workbook is, from when and by whom.
+// writeAboutSheet adds a worksheet (说明) with the workbook's title, the time of its data, its author and the notes.
 func writeAboutSheet(b *book, name string, from model.Provenance, notes ...string) {
 	t := b.newSheet("说明", field{"项目", 16}, field{"内容", 80})
 	t.addRow("名称", name)
@@ -185,14 +185,14 @@ func writeAboutSheet(b *book, name string, from model.Provenance, notes ...strin
 	t.finishSheet()
 }
 
-// LedgerEntry is a voucher as the ledger lists it (收支台账).
+// LedgerEntry is one voucher's row in the ledger of income and expenses (收支台账).
 type LedgerEntry struct {
 	On                         quantity.Date
-	Purpose                    string // where a ledger has several
+	Purpose                    string // what the money is for; shown when a ledger covers several purposes
 	Kind, Source, Who, Note    string
 	Reference                  string
-	In, Refunded, Out          quantity.Fen // of a correction below 0: it takes back what it reverses
-	Ground                     string       // why the law allows it
+	In, Refunded, Out          quantity.Fen // negative for a reversal (冲销), which cancels the original entry
+	Ground                     string       // the legal basis of the entry
 	EnteredBy, CheckedBy, Mark string
 }
 
@@ -200,17 +200,17 @@ func (t *SourceTotal) addEntry(e *LedgerEntry) {
 	t.In, t.Refunded, t.Out = t.In+e.In, t.Refunded+e.Refunded, t.Out+e.Out
 }
 
-// LedgerList is a ledger in the order in which it was booked.
+// LedgerList holds the data for printing a ledger of income and expenses (收支台账), with its entries in booking order.
 type LedgerList struct {
 	Purpose     string
-	Several     bool // of several purposes
+	Several     bool // the ledger covers several purposes
 	Entries     []LedgerEntry
-	Collections []string // a sentence on each
+	Collections []string // one sentence about each fundraising collection (筹资)
 	Sources     []SourceTotal
 	From        model.Provenance
 }
 
-// WriteLedger writes a ledger: A4.
+// WriteLedger writes a ledger of income and expenses (收支台账) as an A4 PDF.
 func WriteLedger(w io.Writer, l LedgerList) error {
 	s, err := newSheet(l.Purpose + "收支台账")
 	if err != nil {
@@ -291,38 +291,38 @@ func LedgerBook(w io.Writer, l LedgerList) error {
 	return b.writeFile(w)
 }
 
-// Certificate says what one contributor has pledged and paid (出资证明).
+// Certificate holds the data of a certificate of one contributor's pledges and payments (出资证明).
 type Certificate struct {
 	Number          string
-	Owners          []string // who paid; none where only the home is known
-	Home            string   // empty for one without a home
+	Owners          []string // the payers' names; empty if only the home is known
+	Home            string   // empty for a contributor without a home
 	Purpose, Scheme string
-	Lift            bool          // a lift's pledges hang on its agreement and its vote
-	Share           *quantity.Fen // of the home after subsidy; nil where there is none
+	Lift            bool          // the pledges are for a lift, and so depend on its agreement and its vote
+	Share           *quantity.Fen // the home's cost share after subsidy; nil if it has none
 	Parts           []CertifiedPart
 	Vouchers        []CertifiedVoucher
-	RefundDue       quantity.Fen // of pledges that are withdrawn or have lapsed
-	PaidByOthers    quantity.Fen // for the same home, such as by former owners
-	Issuer          string       // 社区居民委员会, 街道办事处
+	RefundDue       quantity.Fen // refund owed for withdrawn or lapsed pledges
+	PaidByOthers    quantity.Fen // paid for the same home by other payers, such as former owners
+	Issuer          string       // the issuing office: 社区居民委员会 or 街道办事处
 	On              quantity.Date
 	From            model.Provenance
 }
 
-// CertifiedPart is what was pledged and paid from one source.
+// CertifiedPart holds the amounts pledged, paid and refunded for one source of money on a contribution certificate.
 type CertifiedPart struct {
 	Source            string
 	Pledged, In, Back quantity.Fen
 	HousingFund       bool
 }
 
-// CertifiedVoucher is money that came in or went back.
+// CertifiedVoucher is one payment or refund listed on a contribution certificate.
 type CertifiedVoucher struct {
 	On                      quantity.Date
 	Kind, Source, Reference string
 	Fen                     quantity.Fen
 }
 
-// WriteCertificates writes certificates of contribution, each on pages of its own: A4.
+// WriteCertificates writes contribution certificates (出资证明) as an A4 PDF. Each certificate starts a new page.
 //
 // Law: 住房公积金管理条例 art. 24 (withdrawal by owners); 金府办〔2021〕140号 二(四).
 func WriteCertificates(w io.Writer, all []Certificate) error {

@@ -6,23 +6,22 @@ import (
 	"gongdi/model"
 )
 
-// Grid is a sheet of rows under a head, of what a report's cells may be.
+// Grid is one worksheet: column headings and rows. Its cells take the same types as a report's cells.
 type Grid struct {
 	Name  string
 	Heads []GridHead
 	Rows  [][]any
 }
 
-// GridHead is a column's name and its width in characters. Neighbours of one
-// group stand under its name.
+// GridHead is a worksheet column's heading and its width in characters. Adjacent columns with the same Group share a
+// group heading above them.
 type GridHead struct {
 	Group string
 	Name  string
 	Width float64
 }
 
-// WriteGrids writes sheets as .xlsx; texts that a sheet could take for a formula are
-// guarded.
+// WriteGrids writes the grids as the worksheets of an .xlsx file. Texts that could be taken for a formula are escaped.
 func WriteGrids(w io.Writer, from model.Provenance, grids ...Grid) error {
 	b := newBook(from)
 	for _, g := range grids {

@@ -12,28 +12,29 @@ import (
 	"gongdi/model/quantity"
 )
 
-// Handover gives a case to departments on paper (交办单). Empty values are left out.
+// Handover holds the data of the printed form that assigns a case to departments (交办单). Empty values are not printed.
 type Handover struct {
 	HandoverReport
-	Merged                []HandoverReport // the cases that are merged into it
+	Merged                []HandoverReport // the cases that were merged into this one (并案)
 	Category, Due, Danger string
 	Instruction           string
 	Lead, Clause          string
-	Recipients            []string // each gets a paper of its own
+	Recipients            []string // the receiving departments; each gets its own copy
 	Issuer, Telephone     string
 	AssignedOn            quantity.Date
 }
 
-// HandoverReport is one reporter's part of a Handover.
+// HandoverReport is one resident's report on a case assignment form (交办单).
 type HandoverReport struct {
 	Number, Place, Filed string
 	Contact, Text        string
 	Additions            []string
 	Photos               [][]byte // JPEG
-	OtherFiles           int      // recordings and documents, which cannot be printed
+	OtherFiles           int      // number of recordings and documents, which cannot be printed
 }
 
-// WriteHandover writes for each recipient the case, its photos and a reply slip: A4.
+// WriteHandover writes a case assignment form (交办单) as an A4 PDF. Each recipient gets the case, its photos and a reply
+// slip.
 func WriteHandover(w io.Writer, h Handover) error {
 	s, err := newSheet("诉求交办单 " + h.Number)
 	if err != nil {
@@ -92,7 +93,7 @@ func (s *sheet) drawReportedWords(r HandoverReport) {
 	}
 }
 
-// drawPhotos sets JPEG pictures two abreast, each in its own proportions.
+// drawPhotos draws JPEG photos two to a row, preserving their aspect ratios.
 func (s *sheet) drawPhotos(title string, photos [][]byte) {
 	const gap, height = 12.0, 190.0
 	const width = (textWidth - gap) / 2
@@ -128,7 +129,8 @@ func (s *sheet) drawPhoto(photo []byte, x, width, height float64) error {
 	return s.pdf.ImageByHolder(holder, x+(width-box.W)/2, s.y+(height-box.H)/2, &box)
 }
 
-// drawReplySlip sets the slip on a page of its own, which goes back without the resident's words or number.
+// drawReplySlip draws the department's reply slip (办理回执) on its own page, so that it can be returned without the
+// resident's text or telephone number.
 func (s *sheet) drawReplySlip(h Handover, recipient string) {
 	const room = 260.0
 	s.beginPage()

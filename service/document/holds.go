@@ -5,24 +5,24 @@ import (
 	"time"
 )
 
-// HoldCause is why a vote was on hold.
+// HoldCause is the reason why sealing a vote's result was put on hold (暂缓封存).
 type HoldCause string
 
-// The causes of a hold.
+// The reasons for putting a seal on hold: a restore from backup, a service outage, or a failed integrity check.
 const (
 	Restored       HoldCause = "restored"
 	Outage         HoldCause = "outage"
 	EvidenceBroken HoldCause = "evidence_broken"
 )
 
-// A Hold kept a vote from being sealed (暂缓封存) until the street decided.
+// A Hold is an incident that blocked the sealing of a vote (暂缓封存) until the street office made a decision.
 type Hold struct {
 	Cause       HoldCause
 	From, Until time.Time
 	Decisions   []Decision
 }
 
-// A Decision is what the street did about a hold or a ballot.
+// A Decision is the street office's ruling on a blocked seal (暂缓封存) or on a ballot.
 type Decision struct {
 	At               time.Time
 	What, Reason, By string
@@ -48,7 +48,7 @@ func (h Hold) causeText() string {
 	return from + "发现有记录未通过校验，可能在数据库中被直接改动过。"
 }
 
-// incidentFacts say what disturbed the vote and what was decided, one to a row.
+// incidentFacts returns the incidents that affected the vote and the decisions taken on them, one per row.
 func (r *Result) incidentFacts() (facts []fact) {
 	for _, h := range r.Holds {
 		facts = append(facts, fact{"暂缓封存", r.nameOwnPaper(h.causeText())})

@@ -10,16 +10,16 @@ import (
 	"strconv"
 )
 
-// A joinedPDF writes the files of several sheets as one PDF, each as soon as it is made. gopdf
-// holds every drawing instruction until it writes, so a long document is made in parts. It reads
-// only what gopdf writes: one cross-reference table, the catalogue first, the page tree second.
+// A joinedPDF concatenates several PDF files into one, writing each as soon as it is added. gopdf holds every drawing
+// instruction in memory until it writes, so a long document is generated in parts. joinedPDF can parse only gopdf's
+// output: one cross-reference table, the catalogue first, the page tree second.
 type joinedPDF struct {
 	w       io.Writer
 	written int
-	offsets []int  // of the objects, from number 1
+	offsets []int  // byte offsets of the PDF objects, starting with object 1
 	trees   []byte // references to the parts' page trees
 	pages   int
-	info    []byte // the first part's properties, as they stand in its trailer
+	info    []byte // the first part's document properties, copied from its trailer
 	zip     *zlib.Writer
 	err     error
 }
@@ -32,8 +32,8 @@ var (
 	infoEntry       = regexp.MustCompile(`(?s)/Info <<.*?>>\n`)
 )
 
-// writeInParts writes many papers as one PDF, and holds at most partSize of them in memory. draw draws the papers
-// [from, to) on a new sheet. Each part is followed by the PDF comment "%papers DONE/TOTAL".
+// writeInParts writes many documents as one PDF, and holds at most partSize of them in memory. draw draws the documents
+// [from, to) into a new part. Each part is followed by the PDF comment "%papers DONE/TOTAL".
 func writeInParts(w io.Writer, name string, total, partSize int, draw func(s *sheet, from, to int)) error {
 	file := newJoinedPDF(w)
 	var part bytes.Buffer
@@ -57,7 +57,8 @@ func writeInParts(w io.Writer, name string, total, partSize int, draw func(s *sh
 }
 
 func newJoinedPDF(w io.Writer) *joinedPDF {
-	j := &joinedPDF{w: w, offsets: make([]int, 2)} // catalogue and root of the page tree come last
+	// Objects 1 and 2, the catalogue and the root of the page tree, are written last.
+	j := &joinedPDF{w: w, offsets: make([]int, 2)}
 	j.zip = zlib.NewWriter(nil)
 	j.write([]byte("%PDF-1.7\n%\xe2\xe3\xcf\xd3\n"))
 	return j
@@ -130,7 +131,7 @@ func (j *joinedPDF) compressPage(object []byte) ([]byte, error) {
 	return fmt.Appendf(nil, format, head[1], compressed.Len(), compressed.Bytes()), nil
 }
 
-// atoi reads digits that a pattern has matched.
+// atoi converts digits matched by a regular expression to an int.
 func atoi(digits []byte) int {
 	n, _ := strconv.Atoi(string(digits))
 	return n

@@ -2,21 +2,21 @@ package document
 
 import "slices"
 
-// A flowLine is a line of running text that has its place, and is drawn as soon as anything else is. Until then a
-// signature block that needs a new page can take it along.
+// A flowLine is a line of body text that has been positioned but not yet drawn. It is drawn as soon as anything else
+// is. Until then, a signature block that needs a new page can move the line to that page.
 type flowLine struct {
 	x, y, height float64
 	text         string
 	style        textStyle
-	starts       bool // its paragraph
+	starts       bool // the line is the first of its paragraph
 }
 
-// placeLine sets a line of running text at the present height.
+// placeLine queues a line of body text at the current height; flushLines draws it.
 func (s *sheet) placeLine(x, height float64, text string, k textStyle, starts bool) {
 	s.lastLines = append(s.lastLines, flowLine{x: x, y: s.y, height: height, text: text, style: k, starts: starts})
 }
 
-// flushLines draws the lines that were only placed.
+// flushLines draws the lines that placeLine has queued.
 func (s *sheet) flushLines() {
 	lines := s.lastLines
 	s.lastLines = nil
@@ -25,7 +25,8 @@ func (s *sheet) flushLines() {
 	}
 }
 
-// needClosing is needHeight for signatures and seals. They never begin a page: the last paragraph moves with them.
+// needClosing starts a new page if a signature or stamp block of the given height does not fit. It moves the last
+// paragraph to the new page too, so that the block does not begin a page.
 func (s *sheet) needClosing(height float64) {
 	if s.heightLeft() >= height {
 		return
@@ -47,7 +48,7 @@ func (s *sheet) needClosing(height float64) {
 	s.y = end + shift
 }
 
-// drawLastNotes sets the small print before a signature block of the given height, on the block's page.
+// drawLastNotes draws the small print before a signature block of the given height, on the same page as the block.
 func (s *sheet) drawLastNotes(block float64, notes ...string) {
 	for _, note := range notes {
 		block += s.noteHeight(note)

@@ -1,11 +1,12 @@
 package document
 
-// BallotLayout says where things stand on one voter's ballot, in points from the top left of an A4 page.
+// BallotLayout gives the positions of the QR code and the areas to fill in on one voter's paper ballot, in points from
+// the top left of an A4 page.
 type BallotLayout struct {
 	Pages []BallotPage `json:"pages"`
 }
 
-// BallotPage is one page of a ballot. Its QR code places it on a scan.
+// BallotPage is the layout of one page of a paper ballot. The position of its QR code is used to align a scan.
 type BallotPage struct {
 	CodeX    float64      `json:"code_x" doc:"the centre of the QR code"`
 	CodeY    float64      `json:"code_y"`
@@ -13,14 +14,14 @@ type BallotPage struct {
 	Bands    []BallotBand `json:"bands"`
 }
 
-// BallotBand is a strip across a page.
+// BallotBand is a named horizontal strip of a ballot page that contains a question, an answer or the signature.
 type BallotBand struct {
 	Name   string  `json:"name" doc:"signature, question:INDEX from 0, or answer:CODE of the questionnaire"`
 	Top    float64 `json:"top"`
 	Bottom float64 `json:"bottom"`
 }
 
-// MeasureBallot lays out the first voter's ballot as BallotPapers does, and writes no file.
+// MeasureBallot returns the layout that BallotPapers gives the first voter's ballot, without writing a file.
 func MeasureBallot(p Papers) (BallotLayout, error) {
 	s, err := newSheet("")
 	if err != nil {
@@ -38,7 +39,8 @@ func (l *BallotLayout) pageAt(number int) *BallotPage {
 	return &l.Pages[number-1]
 }
 
-// measureBand begins a band, and returns the function that ends it. It has a part on each page that it touches.
+// measureBand starts recording a named horizontal strip in the ballot's layout, and returns the function that ends it.
+// The strip is recorded on each page that it spans.
 func (s *sheet) measureBand(name string) (end func()) {
 	first, from := s.pages, s.y
 	return func() {
@@ -63,13 +65,13 @@ func (s *sheet) measureCode(x, y, side, module float64) {
 	}
 }
 
-// PageCount is the length of the file that BallotPapers writes.
+// PageCount is the number of pages in the PDF that BallotPapers writes.
 type PageCount struct {
 	Pages      int  `json:"pages" doc:"of the PDF, with its lists; the sheets of a one-sided print"`
 	IsHalfPage bool `json:"half_page" doc:"each paper is half a page, two to a sheet"`
 }
 
-// CountPages lays out papers as BallotPapers does, and writes no file.
+// CountPages returns the number of pages that BallotPapers would write, without writing a file.
 func CountPages(p Papers) (PageCount, error) {
 	var pages, halves int
 	fitted := map[string]ballotFit{}

@@ -10,38 +10,38 @@ import (
 	"gongdi/model/quantity"
 )
 
-// LiftPaper is one version of a variant of a lift, as it is printed. It names
-// homes and no persons.
+// LiftPaper holds the data for printing one version of a lift plan (加装电梯方案). It names homes but no persons.
 type LiftPaper struct {
-	Unit, Title                        string
-	SignedTitle                        string        // the title in what is signed; empty unless it was corrected
-	CorrectedOn                        quantity.Date // the title
+	Unit, Title string
+	// the title in the signed text; empty unless the title was corrected later
+	SignedTitle                        string
+	CorrectedOn                        quantity.Date // the day on which the title was corrected
 	Works                              model.LiftWorks
 	Version                            int
 	Edition                            model.ClauseEdition
 	Digest                             string
 	WrittenAt                          time.Time
 	VoteEnded                          string
-	Joining                            string // what a version that only lets homes join keeps
-	Outside                            string // what was voted or signed without Gongdi
+	Joining                            string // for a version that only adds homes, the sentence on what remains valid
+	Outside                            string // the sentence on votes or signatures that took place outside Gongdi (线下登记)
 	Withdrawn                          bool
 	Items                              []LiftItem
 	Cost, Compensation, Subsidy, Other quantity.Fen
 	ToShare                            quantity.Fen
 	YearlyUnknown                      bool
 	Sharing                            string
-	FloorParts                         string   // what each floor bears, where that is computed first
-	Clauses                            []string // added by the office
+	FloorParts                         string   // the sentence on each floor's share, if costs are first divided by floor
+	Clauses                            []string // supplementary clauses added by the office
 	Homes                              []LiftHome
 }
 
-// LiftItem is one line of the cost.
+// LiftItem is one line of a lift's cost estimate.
 type LiftItem struct {
 	Name string
 	Fen  quantity.Fen
 }
 
-// LiftHome is one home of the stairwell.
+// LiftHome is one home's row in a printed lift plan: its cost share and its signature.
 type LiftHome struct {
 	Label                     string
 	Floor                     *int
@@ -50,18 +50,19 @@ type LiftHome struct {
 	Weight                    string
 	Fen, Yearly, Compensation quantity.Fen
 	Occupied, Organisation    bool
-	SignedOn                  quantity.Date // empty until it is signed
-	SignedVersion             int           // an earlier one whose signature is kept; else 0
+	SignedOn                  quantity.Date // empty until the home has signed
+	SignedVersion             int           // the earlier version whose signature is still valid; otherwise 0
 	OnPhone                   bool
 }
 
-// lapseWords are printed on every paper that somebody signs or pledges on.
+// lapseWords says when a lift pledge takes effect and when it lapses. It is printed on every lift document on which
+// somebody signs or pledges.
 const lapseWords = "认缴是意向，签署本版协议后生效；表决未通过、方案变更或条件未满足即自动失效。"
 
-// LiftAgreement writes the agreement on who pays what (费用分摊协议).
+// LiftAgreement writes a lift's cost-sharing agreement (费用分摊协议) as a PDF.
 //
-// Law: what it contains follows 济南市既有住宅增设电梯规定 arts 10, 15–18; it binds
-// by signature only, Civil Code art. 283 makes nobody a debtor of a lift.
+// Law: its content follows 济南市既有住宅增设电梯规定 arts 10, 15–18. It binds only those who sign; Civil Code art. 283 obliges
+// nobody to pay for a lift.
 func LiftAgreement(w io.Writer, p LiftPaper) error {
 	s, err := p.newPage(agreementName)
 	if err != nil {
@@ -97,7 +98,7 @@ func (p LiftPaper) drawTerms(s surface) {
 	for i, words := range p.Clauses {
 		s.drawParagraph(fmt.Sprintf("%d. %s", i+1, words))
 	}
-	s.needHeight(bodyLead * 12) // nobody signs under nothing
+	s.needHeight(bodyLead * 12) // Keep the signatures on the same page as some text.
 	s.drawHeading("签署和生效")
 	s.drawParagraph(lapseWords)
 	if p.Joining != "" {
@@ -107,10 +108,10 @@ func (p LiftPaper) drawTerms(s surface) {
 	s.end(ending{words: []string{p.fingerprint()}, offices: []string{"受委托的建设单位（实施主体）", "见证（居民委员会）"}})
 }
 
-// fingerprint tells the version that is signed.
+// fingerprint returns the printed line with the digest that identifies this version of the plan.
 func (p LiftPaper) fingerprint() string { return "本版指纹：" + p.Digest }
 
-// variantFacts are which variant it is and what is built.
+// variantFacts returns the labelled values that identify the lift plan and describe the works.
 func (p LiftPaper) variantFacts() []fact {
 	title := fmt.Sprintf("%s（第 %d 版，%s编制）", p.Title, p.Version, dayText(quantity.DateOf(p.WrittenAt)))
 	out := []fact{{"单元", p.Unit}, {"方案", title}}
@@ -126,7 +127,7 @@ func (p LiftPaper) variantFacts() []fact {
 	return out
 }
 
-// costTable is how the amount that is shared comes about.
+// costTable returns the table that derives the amount to be shared from the cost items.
 func (p LiftPaper) costTable() table {
 	t := table{columns: []column{{"项目", 5, flushLeft}, {"金额（元）", 3, flushRight}}}
 	for _, item := range p.Items {
@@ -138,7 +139,8 @@ func (p LiftPaper) costTable() table {
 	return t
 }
 
-// sums lead from the cost to what is shared; what there is none of is left out.
+// sums returns the rows from the total cost to the amount to be shared: compensation, subsidy and other funds. Zero
+// amounts are left out.
 func (p LiftPaper) sums() []LiftItem {
 	return slices.DeleteFunc([]LiftItem{
 		{"造价合计", p.Cost}, {"加：低层住户补偿", p.Compensation}, {"减：财政补贴（使用登记后拨付，以主管部门核定为准）", p.Subsidy}, {"减：其他资金",
@@ -207,7 +209,7 @@ func floorText(floor *int) string {
 	return fmt.Sprint(*floor)
 }
 
-// LiftShares writes what each home pays under a version (分摊表): A4.
+// LiftShares writes the table of each home's cost share under one version of a lift plan (分摊表), as an A4 PDF.
 func LiftShares(w io.Writer, p LiftPaper, from model.Provenance) error {
 	s, err := p.newPage("加装电梯费用分摊表")
 	if err != nil {
@@ -228,7 +230,7 @@ func LiftShares(w io.Writer, p LiftPaper, from model.Provenance) error {
 	return s.writeFile(w)
 }
 
-// LiftSharesBook writes what each home pays under a version as .xlsx.
+// LiftSharesBook writes the table of each home's cost share under one version of a lift plan, as .xlsx.
 func LiftSharesBook(w io.Writer, p LiftPaper, from model.Provenance) error {
 	b := newBook(from)
 	t := b.newSheet("费用分摊表", field{"房屋", 24}, field{"楼层", 8}, field{"面积（㎡）", 12}, field{"参加", 8}, field{"权重", 14},
@@ -262,7 +264,7 @@ func LiftSharesBook(w io.Writer, p LiftPaper, from model.Provenance) error {
 	return b.writeFile(w)
 }
 
-// LiftCompensation writes who is compensated by how much (补偿清单).
+// LiftCompensation writes the list of homes that are compensated for a lift, with the amounts (补偿清单), as a PDF.
 func LiftCompensation(w io.Writer, p LiftPaper) error {
 	s, err := p.newPage("加装电梯补偿协议（补偿清单）")
 	if err != nil {
@@ -296,8 +298,8 @@ func LiftCompensation(w io.Writer, p LiftPaper) error {
 	return s.writeFile(w)
 }
 
-// LiftSignatures writes the sheet that homes sign on (签字表). Who has signed on
-// the phone stands as such.
+// LiftSignatures writes the signature sheet of a lift's cost-sharing agreement (签字表) as a PDF. Homes that have already
+// signed, on the phone or on paper, are marked as signed.
 func LiftSignatures(w io.Writer, p LiftPaper) error {
 	s, err := p.newPage("加装电梯费用分摊协议签字表")
 	if err != nil {

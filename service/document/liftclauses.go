@@ -6,8 +6,8 @@ import (
 	"gongdi/model"
 )
 
-// The standard clauses of a lift's agreement. People have signed these words, so they never change: other words are
-// another model.ClauseEdition, and its plain lines go into liftsummary.go.
+// firstClauses are the standard clauses of a lift's cost-sharing agreement. People have signed this text, so it must
+// never change. New wording needs a new model.ClauseEdition, and a matching plain-language summary in liftsummary.go.
 var firstClauses = []string{
 	"电梯由出资各户按出资比例共有；房屋转让的，份额随房屋一并转让，受让人承继本协议。",
 	"出资各户委托实施主体办理设计、报建、施工、安装告知、监督检验、验收和使用登记，款项存入共管账户，收支向各户公开。",
@@ -17,7 +17,8 @@ var firstClauses = []string{
 	"因本协议发生争议的，先协商，或者由居民委员会、街道调解；不成的，向人民法院起诉。",
 }
 
-// overrunClause says what a settlement does; see docs/use/lift-settlement.md.
+// overrunClause is the agreement's clause on how the final settlement handles cost overruns, missing subsidy and
+// surpluses; see docs/use/lift-settlement.md.
 const overrunClause = "方案列有财政补贴的，补贴在电梯使用登记后才拨付，金额以主管部门核定为准。" +
 	"实际费用超出概算，或者补贴没有拨付、没有拨足的，差额经结算按各户出资比例分摊；" +
 	"超过本户签署金额的部分，须经本户另行同意，同意以前不算欠款。" +
@@ -25,7 +26,7 @@ const overrunClause = "方案列有财政补贴的，补贴在电梯使用登记
 
 func (p LiftPaper) hasOverrunClause() bool { return p.Edition >= model.OverrunEdition }
 
-// agreementClauses returns the standard clauses in the version's edition.
+// agreementClauses returns the agreement's standard clauses, in the clause edition of this plan version.
 func (p LiftPaper) agreementClauses() []string {
 	clauses := slices.Clone(firstClauses)
 	if p.hasOverrunClause() {

@@ -1,13 +1,13 @@
 package document
 
-// PlainLine is one point of an agreement in everyday words.
+// PlainLine is one point of a lift's cost-sharing agreement, summarised in everyday language.
 type PlainLine struct {
 	Topic string `json:"topic" doc:"what the line is about" example:"卖房"`
 	Text  string `json:"text" doc:"plain text, which may have line breaks" example:"份额和协议都跟着房子走"`
 }
 
-// SummarizeAgreement returns what LiftAgreement means for one home, beside its share. It says nothing that this
-// version's text does not say, and leaves out the added clauses.
+// SummarizeAgreement returns a plain-language summary of what a lift's cost-sharing agreement means for one home, apart
+// from its cost share. It states nothing beyond this version's text, and leaves out the supplementary clauses.
 func SummarizeAgreement(p LiftPaper, h LiftHome) []PlainLine {
 	var lines []PlainLine
 	if h.Occupied {

@@ -7,13 +7,13 @@ import (
 	"gongdi/model/quantity"
 )
 
-// Head is the head of a list's column and its width in characters.
+// Head is the heading of a worksheet column and its width in characters.
 type Head struct {
 	Name  string
 	Width float64
 }
 
-// Metres is an area for a cell of a list; text where it is unknown.
+// Metres converts an area to a cell value for WriteList. It returns an empty cell if the area is nil or zero.
 func Metres(a *quantity.Area) any {
 	if a == nil || *a == 0 {
 		return ""
@@ -21,7 +21,7 @@ func Metres(a *quantity.Area) any {
 	return squareMetres(*a)
 }
 
-// Yuan is money for a cell of a list; nothing for none.
+// Yuan converts an amount of money to a cell value for WriteList. It returns an empty cell for zero.
 func Yuan(f quantity.Fen) any {
 	if f == 0 {
 		return ""
@@ -29,8 +29,8 @@ func Yuan(f quantity.Fen) any {
 	return yuan(f)
 }
 
-// WriteList writes one list as .xlsx, row by row, so that a long one takes little
-// memory: of texts, whole numbers, days, Metres and Yuan.
+// WriteList writes one list as .xlsx, row by row, so that a long list takes little memory. Cells may be texts,
+// integers, dates, or values from Metres and Yuan.
 func WriteList(w io.Writer, name string, from model.Provenance, heads []Head,
 	rows func(add func(cells ...any)) error) error {
 	b := newBook(from)

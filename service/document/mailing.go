@@ -5,22 +5,22 @@ import (
 	"strings"
 )
 
-// A Mailing turns ballot papers into letters: each paper follows an address sheet.
+// A Mailing holds the data for sending paper ballots by post. Each ballot is printed after an address page.
 type Mailing struct {
-	ReturnTo    string      // address and addressee of the answer
-	Preamble    string      // an assembly's own text, before its questions
-	To          []Addressee // one for each of the papers' voters
+	ReturnTo    string      // the address and recipient to which the ballot is returned
+	Preamble    string      // an assembly's introductory text, printed before its questions
+	To          []Addressee // one addressee for each entry of Papers.Voters
 	Unaddressed []string    // the homes of each absent voter who has no postal address
 }
 
-// Addressee is whom a letter goes to.
+// Addressee is the recipient of a ballot sent by post.
 type Addressee struct {
-	Number        int // the voter's place on the roll
+	Number        int // the voter's position on the voter roll (表决名册)
 	Name, Address string
 }
 
-// drawLetter sets one address sheet and its paper; before the first, the office's list. Each takes an even number
-// of pages, so that no sheet of a two-sided print belongs to two letters.
+// drawLetter draws the address page and the ballot of voter i, and before the first letter the office's mailing list.
+// Each takes an even number of pages, so that in double-sided printing no sheet of paper belongs to two letters.
 func (s *sheet) drawLetter(p Papers, i int) {
 	if i == 0 {
 		s.drawMailingList(p)
@@ -34,7 +34,8 @@ func (s *sheet) drawLetter(p Papers, i int) {
 	s.padToEvenPages()
 }
 
-// drawFullText sets what drawQuestionBallot leaves to the posted notice, which an absent owner does not see.
+// drawFullText draws the full text of the motions for a mailed ballot. drawQuestionBallot omits that text because it is
+// on the posted notice, which an absent owner does not see.
 func (s *sheet) drawFullText(p Papers) {
 	s.beginPage()
 	s.beginSection("议题全文　" + p.Title)
@@ -85,7 +86,8 @@ func (s *sheet) drawMailingList(p Papers) {
 	s.noteMissing()
 }
 
-// drawAddressSheet keeps the top third of its page, which a folded letter shows, for the address.
+// drawAddressSheet draws a mailed ballot's cover page. The top third, which shows when the letter is folded, is
+// reserved for the address.
 func (s *sheet) drawAddressSheet(p Papers, i int) {
 	v, to, name := &p.Voters[i], p.Mailing.To[i], p.ballotName()
 	s.beginPage()
@@ -116,5 +118,5 @@ func (s *sheet) drawAddressSheet(p Papers, i int) {
 	s.noteMissing()
 }
 
-// letterSize is that of the covering letter.
+// letterSize is the font size of a mailed ballot's covering letter, in points.
 const letterSize = 14.0

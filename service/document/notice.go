@@ -10,20 +10,20 @@ import (
 	"gongdi/model/quantity"
 )
 
-// NoticeText is what a printed notice says beyond a poster.
+// NoticeText holds the fields that a printed notice (公告) has in addition to those of PosterText.
 type NoticeText struct {
-	Body        string // see ParseText
-	Reference   string // 文号
-	Remark      string // under the title
+	Body        string // the notice's text, in the markup that ParseText reads
+	Reference   string // official document number (文号)
+	Remark      string // printed under the title
 	Attachments int
-	Drawings    int      // of a lift
-	Pictures    [][]byte // those of them that are JPEG or PNG; the PDF gives each a page
+	Drawings    int      // number of lift drawings
+	Pictures    [][]byte // the drawings that are JPEG or PNG; each gets its own page in the PDF
 	IssuedOn    quantity.Date
-	From, Until *time.Time // of works, an outage or a meeting
-	Period      []string   // how long a publicity period runs
-	Objections  []string   // where to object while it does
-	Draft       bool       // every page says so
-	Result      *Result    // of a result's notice, which is printed as the result's sheet instead
+	From, Until *time.Time // start and end of the announced works, outage or meeting
+	Period      []string   // lines that state the publicity period (公示)
+	Objections  []string   // lines that say how to object during the publicity period
+	Draft       bool       // mark every page as a draft
+	Result      *Result    // set for a notice of a vote's result, which is printed as the result announcement instead
 }
 
 // salutation matches a first line such as 各位居民：, which is not indented.
@@ -68,11 +68,11 @@ func newNoticeSheet(p PosterText) *wallSheet {
 	return w
 }
 
-// labelledLine is a line such as 停气时间：….
+// labelledLine matches a line of the form "label：value", such as 停气时间：….
 var labelledLine = regexp.MustCompile(`^\s*([^：:，。]{1,12})[：:]\s*(.+?)[。；\s]*$`)
 
-// SplitLabel returns a line's short label and what follows it. Both are empty for any other line, and for one such as
-// 原定时间：…, which tells what no longer holds.
+// SplitLabel splits a line of the form "label：value" into its short label and its value. Both are empty for any other
+// line, and for a label starting with 原 (as in 原定时间), whose value is out of date.
 func SplitLabel(line string) (label, value string) {
 	found := labelledLine.FindStringSubmatch(line)
 	if found == nil || strings.HasPrefix(found[1], "原") {
@@ -81,7 +81,8 @@ func SplitLabel(line string) (label, value string) {
 	return found[1], found[2]
 }
 
-// isPrintedAnyway reports whether a line says exactly what the banner or the foot says.
+// isPrintedAnyway reports whether a line of the notice's text only repeats the place, time or telephone number that the
+// banner or the footer prints.
 func (p PosterText) isPrintedAnyway(b wallBlock) bool {
 	n := p.Notice
 	values := []string{p.Telephone}
@@ -97,7 +98,7 @@ func (p PosterText) isPrintedAnyway(b wallBlock) bool {
 	return value != "" && slices.Contains(values, value)
 }
 
-// addText appends a typed text with its headings and tables.
+// addText parses a notice's text and appends its paragraphs, headings and tables.
 func (w *wallSheet) addText(text string) {
 	for _, b := range ParseText(text) {
 		switch {
@@ -111,7 +112,7 @@ func (w *wallSheet) addText(text string) {
 	}
 }
 
-// describeHappening words a period in two lines, as people say it.
+// describeHappening formats an event's start and end as two lines of colloquial Chinese.
 func describeHappening(from time.Time, until *time.Time) []string {
 	switch {
 	case until == nil:

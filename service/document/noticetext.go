@@ -5,15 +5,15 @@ import (
 	"strings"
 )
 
-// MaxTableColumns is the widest table of a notice that a phone and an A4 page can show.
-// The lines of a wider one stay plain text.
+// MaxTableColumns is the most columns that a table in a notice can have and still fit a phone and an A4 page. A wider
+// table is shown as plain text.
 const MaxTableColumns = 12
 
 // A Block is one part of a notice's text: a heading, a table or a paragraph.
 type Block struct {
-	Heading int        // its level from 1 to 6; 0 for a table or a paragraph
-	Text    string     // of a heading or a paragraph, with its line breaks
-	Rows    [][]string // of a table, see HasHead; a row may have fewer cells than another
+	Heading int        // heading level from 1 to 6; 0 for a table or a paragraph
+	Text    string     // text of a heading or a paragraph, including its line breaks
+	Rows    [][]string // a table's cells (see HasHead); rows may differ in length
 	// WideTable marks a paragraph that holds the lines of a table with too many columns.
 	WideTable bool
 }
@@ -24,9 +24,9 @@ var (
 	lineEnds    = strings.NewReplacer("\r\n", "\n", "\r", "\n", "\u2028", "\n", "\u2029", "\n")
 )
 
-// ParseText splits a notice's text into blocks. Only two things are markup: "# " at the start of
-// a line, and a pipe table with a rule under its head. Every other character is text, so that
-// 3*2*100 and 1~3栋 reach the reader as typed. The page and the PDF are both made from the result.
+// ParseText splits a notice's text into blocks. There are only two kinds of markup: "# " at the start of a line, and a
+// pipe table with a separator line under its header. Every other character is text, so that 3*2*100 and 1~3栋 reach the
+// reader as typed. The page and the PDF are both rendered from the result.
 func ParseText(text string) []Block {
 	lines := strings.Split(lineEnds.Replace(text), "\n")
 	var blocks []Block
@@ -64,7 +64,8 @@ func ParseText(text string) []Block {
 	return blocks
 }
 
-// tableAt returns the table that lines begin with, without its rule, and its widest row's cell count.
+// tableAt returns the rows of the pipe table at the start of lines, without its separator line, and the cell count of
+// its widest row.
 func tableAt(lines []string) (rows [][]string, width int) {
 	if len(lines) < 2 || !strings.Contains(lines[0], "|") || !strings.Contains(lines[1], "|") {
 		return nil, 0

@@ -5,17 +5,18 @@ import (
 	"unicode"
 )
 
-// standIns are printed for signs that mean something and that the font lacks.
+// standIns maps meaningful symbols that the font lacks to the plain characters printed in their place.
 var standIns = map[string]string{
 	"✅✔✓🗸🗹": "√", "❌❎✖✘✗✕🚫⛔🚭🚷🚳🚱🚯📵": "×", "❗❕‼": "！", "❓❔": "？",
 	"➡➔➜➝➞➤➢": "→", "⬅": "←", "⬆": "↑", "⬇": "↓", "➕": "+", "➖": "-", "➗": "÷", "🔟": "10", "⭕": "○",
 }
 
-// wordBullets are the private codes with which Word's symbol fonts begin list items. No phone shows them.
+// wordBullets replaces the private-use characters that Word's symbol fonts use as list bullets, which phones cannot
+// display, with standard ones.
 var wordBullets = strings.NewReplacer("\uf06c", "●", "\uf0b7", "●", "\uf0d8", "●", "\uf06e", "■", "\uf0a7", "■",
 	"\uf075", "◆", "\uf076", "◆", "\uf0b2", "◇", "\uf0a8", "□", "\uf0fc", "√")
 
-// pictographs are the blocks of emoji and dingbats, without those that hold letters or numbers.
+// pictographs are the Unicode ranges of emoji and dingbats, excluding those that contain letters or numbers.
 var pictographs = &unicode.RangeTable{
 	R16: []unicode.Range16{
 		{Lo: 0x20E3, Hi: 0x20E3, Stride: 1}, {Lo: 0x231A, Hi: 0x231B, Stride: 1}, {Lo: 0x23E9, Hi: 0x23FF, Stride: 1},
@@ -24,8 +25,8 @@ var pictographs = &unicode.RangeTable{
 	R32: []unicode.Range32{{Lo: 0x1F1E6, Hi: 0x1F1FF, Stride: 1}, {Lo: 0x1F300, Hi: 0x1FAFF, Stride: 1}},
 }
 
-// replaceOrnament returns what is printed for a sign that the font lacks: a plain one of the same meaning, or nothing
-// for an ornament or an invisible mark. It reports false for any other character.
+// replaceOrnament returns the replacement for a symbol that the font lacks: a plain character with the same meaning, or
+// "" for a decoration or an invisible mark. isOrnament is false for any other character.
 func replaceOrnament(r rune) (plain string, isOrnament bool) {
 	for signs, standIn := range standIns {
 		if strings.ContainsRune(signs, r) {
@@ -35,13 +36,14 @@ func replaceOrnament(r rune) (plain string, isOrnament bool) {
 	if bullet := wordBullets.Replace(string(r)); bullet != string(r) {
 		return bullet, true
 	}
-	if r >= '❶' && r <= '➓' { // three series from one to ten
+	if r >= '❶' && r <= '➓' { // three series of circled numbers from 1 to 10
 		return string('①' + (r-'❶')%10), true
 	}
 	return "", unicode.In(r, pictographs, unicode.Cc, unicode.Cf, unicode.Variation_Selector)
 }
 
-// withoutOrnaments is replaceUnprintable for a document that the reader's own fonts show: rare characters stay.
+// withoutOrnaments removes or simplifies decorative symbols like replaceUnprintable, but leaves rare characters in
+// place. It is for documents that are displayed in the reader's own fonts.
 func (f *typeface) withoutOrnaments(text string) string {
 	var out strings.Builder
 	for _, r := range text {

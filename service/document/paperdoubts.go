@@ -6,28 +6,30 @@ import (
 	"gongdi/model/quantity"
 )
 
-// StaffEntries says how far a vote or poll rests on what staff entered.
+// StaffEntries counts how much of a vote's or poll's result depends on paper ballots entered by staff.
 type StaffEntries struct {
-	Counted, Unscanned int // papers that count, without accepted answers
-	Replaced           int // answers from phones in whose place staff put a paper, or nothing
-	AllDenied          int // so far, whatever came of it
+	// counted paper ballots, excluding phone answers accepted by a clerk, and how many of them have no scan
+	Counted, Unscanned int
+	Replaced           int // phone answers that staff replaced with a paper ballot or retracted
+	AllDenied          int // number of ballots that owners have denied so far, whatever the ruling
 }
 
-// PaperDoubts says how far a vote's papers can be checked, and what came of doubts about them.
+// PaperDoubts summarises how verifiable a vote's paper ballots are, and how doubts about them (待核实) were resolved.
 type PaperDoubts struct {
 	StaffEntries
-	Denied, Struck int // by the seal
+	Denied, Struck int // paper ballots denied by owners, and those ruled invalid, up to the seal (封存)
 	StruckLater    int
-	Accepted       int64  // answers from phones that count because a clerk accepted them
-	ByInvolved     int    // let stand by two people, for want of an impartial one
-	PhoneAnswers   string // what became of waiting answers; empty without any
-	LateNumbers    int    // phone ballots that rest on a number which staff entered after the publication
-	LeftOut        string // what a poll had not counted when it was sealed; empty for nothing
+	Accepted       int64  // phone answers that count because a clerk accepted them
+	ByInvolved     int    // doubted ballots upheld jointly by two staff members, because no impartial one was available
+	PhoneAnswers   string // a sentence on the phone answers that awaited a clerk's check; empty if there were none
+	LateNumbers    int    // phone ballots verified with a telephone number that staff entered after the vote was published
+	LeftOut        string // a sentence on the answers that a poll had not counted at its seal (封存); empty if none
 	Challenges     []string
-	LastStruckOn   quantity.Date // of those struck later
+	LastStruckOn   quantity.Date // the latest day on which a ballot was ruled invalid after the seal (封存)
 }
 
-// describeStaffPapers says how much of a result rests on what staff entered.
+// describeStaffPapers returns a sentence on how many counted ballots staff entered, and how many were unscanned,
+// replaced or denied.
 func (r *Result) describeStaffPapers() string {
 	p := r.Doubts
 	entered := "计入的票中，%d份由工作人员按表决票录入"
@@ -38,7 +40,8 @@ func (r *Result) describeStaffPapers() string {
 		p.Counted, p.Unscanned, p.Replaced, p.AllDenied)
 }
 
-// DescribeLateNumbers words PaperDoubts.LateNumbers. It is empty for none: earlier releases did not record them.
+// DescribeLateNumbers returns the printed sentence for PaperDoubts.LateNumbers. It returns "" for zero, because earlier
+// releases did not record this count.
 func DescribeLateNumbers(ballots int) string {
 	if ballots == 0 {
 		return ""

@@ -5,7 +5,8 @@ import (
 	"strings"
 )
 
-// A procedure is how papers name an owners' vote or a poll, and how a clerk's title may name it.
+// A procedure holds the name that documents use for an owners' vote or a willingness poll, and the patterns that find
+// such a name in a clerk's title.
 type procedure struct {
 	name             string
 	ending, anywhere *regexp.Regexp
@@ -23,7 +24,8 @@ var (
 	titleStart  = regexp.MustCompile(`^(关于)+`)
 )
 
-// splitTitle returns a title without a paper's name at its end, and apart from it a remark such as （第二次）.
+// splitTitle splits a title into its stem, without a trailing document name such as 公告, and a trailing remark such as
+// （第二次）.
 func splitTitle(title string) (stem, remark string) {
 	title = titleLabel.ReplaceAllString(strings.TrimSpace(title), "")
 	title = titleStart.ReplaceAllString(title, "关于")
@@ -34,8 +36,8 @@ func splitTitle(title string) (stem, remark string) {
 	return titleEnding.ReplaceAllString(stem, ""), title[len(stem):]
 }
 
-// paperName returns the two parts of the name of a paper, such as 结果公告: its subject and its kind.
-// What the title says already is not said again.
+// paperName returns the title of a document about a motion in two parts: its subject, and its kind, such as 表决结果公告.
+// Words that the motion's title already contains are not repeated.
 func (r *Result) paperName(paper string) (about, what string) {
 	p := ownersVote
 	if r.isSurvey() {

@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// listMarker is what stands before the tab of a list item or of a labelled line: 1.  （二）  ●  时间：
+// listMarker matches the text before the tab of a list item or a labelled line, such as 1. （二） ● 时间：
 var listMarker = regexp.MustCompile(`^(?:[(（]?(?:\d{1,2}(?:\.\d{1,2})*|[一二三四五六七八九十]+|[A-Za-z])[.．、)）]?|` +
 	`第.{1,3}[条章节步]|[^\p{L}\p{Nd}]+|.*[：:])$`)
 
@@ -33,7 +33,7 @@ func TidyText(text string) string {
 	return strings.Join(out, "\n")
 }
 
-// tabbedRowsAt returns the cells of the table that lines begin with.
+// tabbedRowsAt returns the cells of the tab-separated table at the start of lines.
 func tabbedRowsAt(lines []string) (rows [][]string) {
 	for _, line := range lines {
 		cells := strings.Split(line, "\t")
@@ -54,7 +54,8 @@ func tabbedRowsAt(lines []string) (rows [][]string) {
 	return rows
 }
 
-// formatPipeTable leaves out the columns that are empty in every row. It does not pad a short row.
+// formatPipeTable formats rows as the lines of a pipe table. It leaves out columns that are empty in every row, and
+// does not pad short rows.
 func formatPipeTable(rows [][]string) (lines []string) {
 	isUsed := map[int]bool{}
 	for _, row := range rows {

@@ -1,10 +1,10 @@
 package document
 
-// phoneCodeSide is the size in points of the code that a resident scans.
+// phoneCodeSide is the side length, in points, of the QR code that a resident scans.
 const phoneCodeSide = 104.0
 
-// drawPhoneCode sets the code that opens the vote on a phone between its two captions, and returns where they end.
-// Without a code it leaves that room empty.
+// drawPhoneCode draws the QR code that opens the vote on a phone, with a caption above and below, and returns the y
+// position where they end. Without a QR code it leaves that space empty.
 func (s *sheet) drawPhoneCode(p Papers, x, y float64, invitation string) (end float64) {
 	if draw := s.newPictureSquare(p.PhoneCode); draw != nil {
 		centre := x + phoneCodeSide/2
@@ -15,9 +15,9 @@ func (s *sheet) drawPhoneCode(p Papers, x, y float64, invitation string) (end fl
 	return y + phoneCodeSide + 2*bodyLead
 }
 
-// drawBetweenCodes sets a ballot's facts between the clerk's small code and the resident's large one, which stand far
-// apart so that a camera sees only one. The layout is the same with and without the large code. The console looks for
-// the home and the owner level with the small one.
+// drawBetweenCodes draws a ballot's voter details between the clerk's small QR code and the resident's large one. The
+// codes are far apart so that a camera sees only one. The layout is the same with and without the large code. On a
+// scan, the console expects the home and the owner at the height of the small code.
 func (s *sheet) drawBetweenCodes(p Papers, v *PaperVoter, from, to float64, drawFacts func(x, width float64)) {
 	const side, numberWidth, gap = 56.0, 76.0, 8.0
 	const clerkColumn = numberWidth + gap
@@ -29,7 +29,7 @@ func (s *sheet) drawBetweenCodes(p Papers, v *PaperVoter, from, to float64, draw
 	page := s.pages
 	end := s.drawPhoneCode(p, to-phoneCodeSide, s.y-bodyLead, "也可以用手机投票")
 	drawFacts(from+clerkColumn, to-from-clerkColumn-phoneCodeSide-gap)
-	s.flushLines() // they stay beside the codes
+	s.flushLines() // The lines must stay beside the codes.
 	if s.pages == page {
 		s.y = max(s.y, end)
 	}

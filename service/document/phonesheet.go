@@ -6,7 +6,7 @@ import (
 	"gongdi/model"
 )
 
-// PhoneSheet is the sheet on which staff write owners' mobile numbers at their doors (上门登记电话).
+// PhoneSheet holds the data of the form on which staff collect owners' mobile numbers door to door (上门登记电话).
 type PhoneSheet struct {
 	Estate     string
 	Stairwells []PhoneStairwell
@@ -19,10 +19,11 @@ type PhoneStairwell struct {
 	Lines []PhoneLine
 }
 
-// PhoneLine is one owner, or a home that is dealt with at the office. Instead then stands in the room for the number.
+// PhoneLine is one owner's row on the form for collecting mobile numbers. For a home that must be handled at the
+// office, Instead is printed in the space for the number.
 type PhoneLine struct{ Door, Name, ListedEnd, Instead string }
 
-// WritePhoneSheet writes the sheet: A4, each stairwell on pages of its own.
+// WritePhoneSheet writes the form for collecting owners' mobile numbers as an A4 PDF. Each stairwell starts a new page.
 func WritePhoneSheet(w io.Writer, p PhoneSheet) error {
 	const title = "上门登记电话"
 	s, err := newSheet(p.Estate + title)
@@ -42,7 +43,7 @@ func WritePhoneSheet(w io.Writer, p PhoneSheet) error {
 }
 
 func (p PhoneStairwell) toTable() table {
-	const roomToWrite = "\n" // two lines
+	const roomToWrite = "\n" // makes the row two lines high
 	t := table{columns: []column{
 		{"门牌", 13, flushLeft}, {"名册上的姓名", 13, flushLeft}, {"已有号码尾号", 10, centred}, {"手机号", 26, centred},
 	}}

@@ -5,8 +5,9 @@ import (
 	"strings"
 )
 
-// Chinese has no spaces, so a title's lines end only where a word is known to begin or to end.
-// What stands between two such places, a name for example, stays whole.
+// Patterns of words before which (leadingWords) or after which (closingWords) a title's line may break. Chinese has no
+// spaces, so lines break only at these known word boundaries. Text between two boundaries, such as a name, is not
+// split.
 const (
 	leadingWords = `关于|是否|不?同意|愿意|意愿征询|意愿|意见|征询|征求|调查|问卷|表决|投票|结果|公告|公示|通知|附件|情况|说明|取消|撤销|` +
 		`老旧小区|本小区|业主委员会|业主大会|业委会|居民委员会|居委会|办事处|办公室|委员|业主|居民|住户|职工|代表|候选人|筹备|会议|议事|议题|` +
@@ -22,7 +23,7 @@ const (
 
 var knownWord = regexp.MustCompile(`(` + leadingWords + `|[（《“【])|(?:` + closingWords + `|[，。、；：？！）》”】 　])+`)
 
-// splitPhrases cuts one paragraph at the places where a line of a title may end.
+// splitPhrases splits one paragraph at the positions where a line of a title may break.
 func splitPhrases(text string) (phrases []string) {
 	from := 0
 	for _, found := range knownWord.FindAllStringSubmatchIndex(text, -1) {
@@ -39,7 +40,8 @@ func splitPhrases(text string) (phrases []string) {
 	return append(phrases, text[from:])
 }
 
-// widestPhrase returns the length of the longest part of a text that no line should end in.
+// widestPhrase returns the width of the widest phrase in text, a phrase being a part that should not be split across
+// lines.
 func (m measure) widestPhrase(text string) (widest float64) {
 	for paragraph := range strings.SplitSeq(text, "\n") {
 		for _, phrase := range splitPhrases(paragraph) {
@@ -49,7 +51,8 @@ func (m measure) widestPhrase(text string) (widest float64) {
 	return widest
 }
 
-// wrapPhrases is wrapText for a title. It tears only a phrase that is longer than a line.
+// wrapPhrases wraps a title like wrapText, but breaks lines between phrases. It splits a phrase only if the phrase is
+// longer than a line.
 func (m measure) wrapPhrases(text string) (lines []line) {
 	for paragraph := range strings.SplitSeq(text, "\n") {
 		if m.textLength(paragraph) <= m.width {

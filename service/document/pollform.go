@@ -5,27 +5,27 @@ import (
 	"strings"
 )
 
-// The form of a poll, in points.
+// Layout of a willingness poll's paper form (征询表), in points.
 const (
 	halfPage      = pageHeight / 2
-	formMargin    = 24.0 // above and below a half page
+	formMargin    = 24.0 // margin at the top and bottom of a half page
 	clerkCodeSide = 46.0
 	formLead      = 1.4
 )
 
-// A pollForm is one home's paper in a willingness poll (征询表).
+// A pollForm holds the state for drawing one home's paper form in a willingness poll (征询表).
 type pollForm struct {
 	*sheet
 	p        Papers
 	v        *PaperVoter
 	x, width float64
 	textSize float64
-	isHalf   bool // it takes half a page, and so begins no other
+	isHalf   bool // the form takes half a page, so it never starts a new page
 }
 
 func (p Papers) hasPollForms() bool { return p.isSurvey() && !p.IsFullLength }
 
-// drawPollForm sets a form on the next half page, or on pages of its own if it needs more.
+// drawPollForm draws a willingness poll's form on the next half page, or on its own pages if it needs more room.
 func (s *sheet) drawPollForm(p Papers, v *PaperVoter) {
 	f := &pollForm{sheet: s, p: p, v: v, x: pollLeft, width: pollWidth, isHalf: true}
 	if !f.fitHalf() {
@@ -51,7 +51,7 @@ func (s *sheet) drawPollForm(p Papers, v *PaperVoter) {
 	s.missing = nil
 }
 
-// fitHalf chooses the largest text that keeps the form on half a page, and reports whether there is one.
+// fitHalf selects the largest font size at which the form fits on half a page, and reports whether any size fits.
 func (f *pollForm) fitHalf() bool {
 	if f.p.hasQuestionnaire() {
 		return false
@@ -64,7 +64,7 @@ func (f *pollForm) fitHalf() bool {
 	return false
 }
 
-// measure returns the height of a part, and draws nothing.
+// measure returns the height that draw would use, without drawing anything.
 func (f *pollForm) measure(draw func()) float64 {
 	before := *f
 	from := f.y
@@ -97,7 +97,7 @@ func (f *pollForm) drawOnPages() {
 	f.y = pageHeight
 }
 
-// write sets a text from the left margin, in a column of the given width.
+// write draws text at the left margin, wrapped to the given width.
 func (f *pollForm) write(width float64, k textStyle, text string) {
 	if text == "" {
 		return
@@ -111,7 +111,8 @@ func (f *pollForm) write(width float64, k textStyle, text string) {
 	}
 }
 
-// drawHead names the poll and the home, beside the small code by which a clerk finds them.
+// drawHead draws the form's header: the poll's title, the home, and the small QR code that a clerk scans to identify
+// both.
 func (f *pollForm) drawHead() {
 	const numberSize, numberWidth = 9.0, 96.0
 	from := f.y
@@ -129,7 +130,7 @@ func (f *pollForm) drawHead() {
 	f.y += 8
 }
 
-// formTitle is the poll's name with its estate, as in 邮电局宿舍改造意愿征询表.
+// formTitle returns the title of a poll's paper form, including the estate, such as 邮电局宿舍改造意愿征询表.
 func (p Papers) formTitle() string {
 	if len(p.Motions) > 1 {
 		return p.Estate + "意愿征询表"
@@ -142,7 +143,7 @@ func (p Papers) formTitle() string {
 	return subject + "意愿征询表" + remark
 }
 
-// drawQuestions sets what is asked, beside the code that opens the poll on a phone.
+// drawQuestions draws the poll's questions, beside the QR code that opens the poll on a phone.
 func (f *pollForm) drawQuestions() {
 	width := f.width
 	page := f.pages
@@ -176,7 +177,7 @@ func (f *pollForm) drawQuestion(index int, width float64) {
 	endBand := f.measureBand(fmt.Sprintf("question:%d", index))
 	f.write(width, questionStyle, question)
 	f.write(width, textStyle{size: f.textSize}, text)
-	if !f.isHalf { // nobody ticks a box without its question, or signs without the boxes
+	if !f.isHalf { // Keep the question, the tick boxes and the signature on one page.
 		f.keepTogether(f.measure(func() { f.drawBoxes(m, width) }) + f.measure(f.drawFoot) + bodyLead)
 	}
 	if f.pages > page {
@@ -197,7 +198,7 @@ func (f *pollForm) drawBoxes(m PaperMotion, width float64) {
 	}
 }
 
-// drawFoot sets the one signature, and where and when the form is handed in.
+// drawFoot draws the bottom of a poll's form: the signature line, and where and when to hand the form in.
 func (f *pollForm) drawFoot() {
 	endBand := f.measureBand("signature")
 	f.y += 12

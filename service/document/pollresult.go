@@ -7,7 +7,8 @@ import (
 	"gongdi/model"
 )
 
-// A pollResult is the posted sheet of a poll's result: the verdict in large type, and its proof in the foot.
+// A pollResult draws the wall poster of a willingness poll's result: the outcome in large type, and the verification
+// details in the footer.
 type pollResult struct{ *pollSheet }
 
 func (s *sheet) drawPollResult(r *Result) {
@@ -17,7 +18,7 @@ func (s *sheet) drawPollResult(r *Result) {
 	s.copies = []subdocument{{first: 1, footer: func(int, int) {}}}
 }
 
-// draw sets the page and returns the height that is left.
+// draw draws the poster of a poll's result, and returns the height left on the page.
 func (p pollResult) draw() float64 {
 	r := p.r
 	p.drawName(30, 44, "结果")
@@ -38,7 +39,8 @@ func (p pollResult) draw() float64 {
 	return pollBottom - p.y
 }
 
-// drawFigures sets participation by its ways, and beside it agreement by its choices.
+// drawFigures draws the participation rate by answering channel and, beside it, the approval rate with the count of
+// each choice.
 func (p pollResult) drawFigures() {
 	r := p.r
 	homes := func(name string, count int64) fact { return fact{name, fmt.Sprintf("%d户", count)} }
@@ -67,7 +69,8 @@ func (p pollResult) drawFigures() {
 	p.drawStroke(1.5, pageWidth/2, frameTop, pageWidth/2, p.y)
 }
 
-// drawShare sets half of the frame: a share with its base and what the rule asks, above its parts.
+// drawShare draws one half of the poster's table of figures: a percentage, its base and the required threshold, above
+// its breakdown.
 func (p pollResult) drawShare(x float64, name string, part, base int64, needed Ratio, parts []fact) {
 	const padding, width = 12.0, pollWidth/2 - 24
 	x += padding
@@ -93,7 +96,8 @@ func (p pollResult) drawShare(x float64, name string, part, base int64, needed R
 	p.y += padding / 2
 }
 
-// drawSender sets the code and the telephone on the left, and the place for the seal on the right.
+// drawSender draws the QR code and the telephone number on the left, and the issuer with the place for the official
+// stamp on the right.
 func (p pollResult) drawSender() {
 	const codeSide, sealWidth = 84.0, 210.0
 	r := p.r
@@ -119,7 +123,8 @@ func (p pollResult) drawSender() {
 	p.y = max(p.y, end)
 }
 
-// drawProof sets the foot. It tells the extensions and the papers, because a poll's annex is seldom printed.
+// drawProof draws the poster's footer with the verification details. It includes deadline extensions and staff-entered
+// forms, because a poll's annex is seldom printed.
 func (p pollResult) drawProof() {
 	const longestHistory = 1000 // characters
 	r := p.r
@@ -141,8 +146,9 @@ func (p pollResult) drawProof() {
 	p.drawFoot(text)
 }
 
-// paperCountText compares the receipt log with what counts. The signed figures do not show that an extension
-// admits the papers which were typed before it.
+// paperCountText returns the text that compares the papers in the receipt log (收票登记) with the papers counted. It
+// explains, where that applies, that an extension admits papers entered before it, which the signed figures do not
+// show.
 func (r *Result) paperCountText() string {
 	text := r.nameOwnPaper(r.Papers.countText())
 	if r.isSurvey() && len(r.Period.Extensions) > 0 && r.Papers.TypedLate > r.Papers.LateCounting {
@@ -154,7 +160,8 @@ func (r *Result) paperCountText() string {
 	return text
 }
 
-// nameOwnPaper calls the paper of a poll 征询表, in a sentence that is shared with owners' votes.
+// nameOwnPaper adapts a sentence written for owners' votes to a willingness poll, whose paper is called 征询表. For an
+// owners' vote it returns text unchanged.
 func (r *Result) nameOwnPaper(text string) string {
 	if r.isSurvey() {
 		return model.PollWords.Replace(text)

@@ -11,26 +11,28 @@ import (
 	"gongdi/model/quantity"
 )
 
-// NoMoney is true of every poll, and so stands wherever residents are asked one.
+// NoMoney tells residents that a willingness poll (意愿征询) collects no money and is no promise to pay. It is shown
+// wherever residents are asked to answer a poll.
 const NoMoney = "这次只问意愿，不收钱，也不算答应出钱。"
 
-// The page of a poll's wall sheet, in points. Its margins are narrower than a letter's.
+// Page layout of a willingness poll's wall poster, in points. Its margins are narrower than those of other documents.
 const (
 	pollLeft, pollWidth = 42.0, pageWidth - 84.0
 	pollTop, pollBottom = 36.0, pageHeight - 28.0
 	pollPrintSize       = 9.0
 )
 
-// A pollSheet is the notice of a willingness poll, to be read from a metre away.
+// A pollSheet draws the wall poster that announces a willingness poll (意愿征询), legible from a metre away.
 type pollSheet struct {
 	*sheet
 	r       *Result
-	details string  // what stands under the question
-	scale   float64 // of the large type; a longer text takes its room
-	gap     float64 // between the parts
+	details string  // the text printed under the question
+	scale   float64 // scale of the large type; reduced to make room for a longer text
+	gap     float64 // vertical space between the sections
 }
 
-// writePollSheet writes one page. A text that is too long for it, or has a table, follows on pages of its own.
+// writePollSheet writes the one-page poster that announces a willingness poll. If the poll's text is too long or
+// contains a table, it follows on extra pages.
 func writePollSheet(out io.Writer, r *Result) error {
 	about, what := r.paperName("公告")
 	return writeInParts(out, about+what, 1, 1, func(s *sheet, _, _ int) {
@@ -74,7 +76,7 @@ func (r *Result) describeItems() string {
 	return "想改哪些，可以多选：" + joinLabels(labels) + "。"
 }
 
-// fit chooses the largest type that keeps the sheet on its page, and reports whether there is one.
+// fit selects the largest scale at which draw fits on one page, and reports whether any scale fits.
 func (p *pollSheet) fit(draw func() float64) bool {
 	const gaps, leastGap = 7, 5.0
 	p.isTrial = true
@@ -90,7 +92,7 @@ func (p *pollSheet) fit(draw func() float64) bool {
 	return false
 }
 
-// draw sets the page and returns the height that is left.
+// draw draws the poster that announces a poll, and returns the height left on the page.
 func (p *pollSheet) draw() float64 {
 	r := p.r
 	p.drawName(39, 69, "")
@@ -109,7 +111,8 @@ func (p *pollSheet) draw() float64 {
 	return pollBottom - p.y
 }
 
-// drawName begins the page with the place and the paper's name, and says first where the poll does not stand.
+// drawName draws the top of a poll's poster: the place, the document's title, and a warning if the result is annulled,
+// replaced or challenged.
 func (p *pollSheet) drawName(placeSize, nameSize float64, paper string) {
 	r := p.r
 	if r.Draft {
@@ -124,7 +127,7 @@ func (p *pollSheet) drawName(placeSize, nameSize float64, paper string) {
 	}
 }
 
-// pollHeadline is the poll's name without its place, which has a line to itself.
+// pollHeadline returns the headline of a poll's poster without the place name, which is printed on its own line.
 func (r *Result) pollHeadline(paper string) string {
 	published := *r
 	published.Draft = false
@@ -139,7 +142,8 @@ func (p *pollSheet) drawAcross(size float64, shade uint8, text string) {
 	p.drawColumn(pollLeft, pollWidth, textStyle{size: size, shade: shade}, text)
 }
 
-// drawColumn centres a text in a column. It shrinks to stay on one line, and wraps only below two thirds of its size.
+// drawColumn draws text centred in a column. The font shrinks to keep the text on one line; the text wraps only if that
+// would need less than two thirds of the font size.
 func (p *pollSheet) drawColumn(x, width float64, k textStyle, text string) {
 	const lead, mostLines = 1.3, 3
 	if text = p.printableText(strings.Join(strings.Fields(text), " ")); text == "" {
@@ -156,7 +160,7 @@ func (p *pollSheet) drawColumn(x, width float64, k textStyle, text string) {
 	}
 }
 
-// drawDetails centres a few words, and sets a longer text flush left.
+// drawDetails draws the text under the poll's question: centred if it is short, left-aligned otherwise.
 func (p *pollSheet) drawDetails() {
 	size := max(21*p.scale*p.scale, smallestOnWall)
 	text := strings.TrimSpace(p.printableText(strings.ReplaceAll(p.details, NoMoney+"\n", "")))
@@ -190,7 +194,8 @@ func (s *sheet) drawStroke(thickness, fromX, fromY, toX, toY float64) {
 	}
 }
 
-// describeStart names the first close of an extended poll, or a start that is later than the notice.
+// describeStart returns the line printed above a poll's deadline: the original deadline if the poll was extended, or
+// the start time if it is later than the publication. Otherwise it returns "".
 func (p Period) describeStart() string {
 	switch {
 	case len(p.Extensions) > 0:
@@ -201,9 +206,10 @@ func (p Period) describeStart() string {
 	return ""
 }
 
-// sayMoment words an instant as people say it. The day under the notice has the year, unless the poll leaves that year.
+// sayMoment formats a time in colloquial Chinese. It omits the year of publication, which the notice's date shows,
+// unless the poll closes in another year.
 func (p Period) sayMoment(t time.Time) string {
-	text := sayDay(t) + " " + strings.Replace(sayClock(t), "晚上6", "下午6", 1) // offices close in the afternoon
+	text := sayDay(t) + " " + strings.Replace(sayClock(t), "晚上6", "下午6", 1) // An office's closing time is 下午6点, not 晚上6点.
 	if t.Equal(quantity.DateOf(t).Start()) && !t.Equal(p.Opens) {
 		text = sayDay(t.Add(-time.Hour)) + " 晚上12点"
 	}
@@ -214,7 +220,8 @@ func (p Period) sayMoment(t time.Time) string {
 	return strings.TrimPrefix(text, fmt.Sprint(year, "年"))
 }
 
-// drawWays sets the two ways to answer side by side, or the paper alone where there is no code.
+// drawWays draws the two ways to answer a poll, by phone and on paper, side by side. Without a QR code it draws only
+// the paper way.
 func (p *pollSheet) drawWays() {
 	const padding = 8.0
 	r := p.r
@@ -257,7 +264,8 @@ func (p *pollSheet) drawWays() {
 
 var mobileNumber = regexp.MustCompile(`^(1\d\d)(\d{4})(\d{4})$`)
 
-// drawSender sets the telephone on the left, and the convener and the day on the right, where the seal goes.
+// drawSender draws the telephone number on the left, and the convener and the date on the right, where the official
+// stamp goes.
 func (p *pollSheet) drawSender() {
 	const width = pollWidth/2 - 10
 	from := p.y
@@ -290,7 +298,7 @@ func (p *pollSheet) drawSmallPrint() {
 	p.drawFoot(text)
 }
 
-// drawFoot sets small print and the fingerprints under a hairline.
+// drawFoot draws the poster's footer under a thin line: the small print and the verification digests (指纹).
 func (p *pollSheet) drawFoot(text string) {
 	lines := append([]string{p.printableText(text)}, p.r.fingerprints()...)
 	if len(p.missing) > 0 {

@@ -6,20 +6,20 @@ import (
 	"strings"
 )
 
-// PosterText is what a poster says (公告).
+// PosterText holds the content of a poster or printed notice (公告).
 type PosterText struct {
 	Sort, Title, Where string
 	Issuer, Telephone  string
-	Lines              []string    // of a vote or a survey
-	Code               []byte      // a picture; none where there is no mini-program
-	CodeToCome         bool        // its place is marked
+	Lines              []string    // body text of the poster of a vote or a survey
+	Code               []byte      // image of the QR code; empty if there is no mini-program
+	CodeToCome         bool        // the QR code is not available yet; a placeholder is drawn
 	Notice             *NoticeText // nil for the poster of a vote or a survey
 }
 
-const posterSize = 15.0 // of the words of a poster
+const posterSize = 15.0 // font size of a poster's text
 
-// WritePoster writes a sheet for a stairwell: what it is about, by when, and a code
-// that is scanned from two steps away. A4, one page; a notice is printed in full.
+// WritePoster writes a one-page A4 poster for a stairwell, with the subject, the deadline, and a QR code that can be
+// scanned from two steps away. A notice is printed in full.
 func WritePoster(out io.Writer, p PosterText) error {
 	if p.Notice != nil && p.Notice.Result != nil {
 		return WriteResult(out, *p.Notice.Result, WallOnly)
@@ -40,8 +40,8 @@ func WritePoster(out io.Writer, p PosterText) error {
 	return w.writePDF(out)
 }
 
-// DoorCard writes a card with a large code for a door or a notice board, or
-// with its words alone where there is no code: A4.
+// DoorCard writes an A4 card with a large QR code, for a door or a notice board. If code is empty, only the text is
+// printed.
 func DoorCard(w io.Writer, label string, words []string, code []byte) error {
 	s, err := newSheet(label)
 	if err != nil {
@@ -49,7 +49,7 @@ func DoorCard(w io.Writer, label string, words []string, code []byte) error {
 	}
 	s.drawTitle(label)
 	s.skipHeight(bodyLead)
-	if len(code) == 0 { // the words are all there is
+	if len(code) == 0 { // No QR code: print the text larger.
 		s.inMiddle(22, bodyLead*2.4, words...)
 		return s.writeFile(w)
 	}
@@ -59,7 +59,7 @@ func DoorCard(w io.Writer, label string, words []string, code []byte) error {
 	return s.writeFile(w)
 }
 
-// inMiddle sets texts one under the other in the middle of the page.
+// inMiddle draws the texts one below the other, each centred horizontally.
 func (s *sheet) inMiddle(size, lead float64, texts ...string) {
 	for _, text := range texts {
 		for _, l := range balanceLines(s.newMeasure(size, textWidth, 0), s.printableText(text)) {

@@ -10,29 +10,32 @@ import (
 	"gongdi/model/quantity"
 )
 
-// ProjectPaper is a project as its acceptance and handover are written of.
+// ProjectPaper holds a renewal project's data for its acceptance (验收) and handover (移交接管) documents.
 type ProjectPaper struct {
-	ZoneMoney string // a sentence on what its zone shares; empty for nothing
+	ZoneMoney string // a sentence on the budget shared by the project's zone (片区); empty if none
 
 	Number, Name, Estate, Community, Address string
-	Office, County                           string // the street's office, the county
-	Policy                                   string // as it is cited
-	Issuer                                   string // who reports the acceptance
+	Office, County                           string // names of the street office and the county
+	Policy                                   string // the policy document, as cited in the report
+	Issuer                                   string // the body that issues the acceptance report
 	Buildings, Units, Households             int
 	Area                                     quantity.Area
-	WithoutArea                              int64 // homes that Area lacks
+	WithoutArea                              int64 // number of homes whose area is unknown and so missing from Area
 	Works                                    []ProjectWork
 	Money                                    []ProjectMoney
 	Total                                    quantity.Fen
-	Paid                                     *quantity.BasisPoints // of Total; nil if nobody entered it
-	Party, Contractor, Supervisor, Designer  string
-	Started, Finished, Accepted, HandedOver  quantity.Date
-	Qualified                                bool
-	Opinion, Receiver                        string
-	Review                                   string        // the residents' part, without names; empty if unknown
-	Waterproofing, Equipment                 quantity.Date // last days of warranty
-	OpenProblems                             int
-	// numbers of the estate's other projects, of which what was received is not told apart
+	// share of Total that has been paid; nil if nobody entered it
+	Paid                                    *quantity.BasisPoints
+	Party, Contractor, Supervisor, Designer string
+	Started, Finished, Accepted, HandedOver quantity.Date
+	Qualified                               bool
+	Opinion, Receiver                       string
+	// how residents took part in the acceptance, without names; empty if unknown
+	Review                   string
+	Waterproofing, Equipment quantity.Date // last days of the two warranties
+	OpenProblems             int
+	// SharedWith lists the numbers of the estate's other projects. Money received is totalled for the estate, not by
+	// project.
 	SharedWith  []string
 	Papers      []string
 	CountyWords []CountyWord
@@ -40,27 +43,28 @@ type ProjectPaper struct {
 	From        model.Provenance
 }
 
-// CountyWord is why the county let a step pass, and what the step lacked.
+// CountyWord is the county's waiver (放行) of a project step's conditions, with its reason and the conditions that were
+// unmet.
 type CountyWord struct {
 	Step, Reason string
 	On           quantity.Date
 	Lacked       []string
 }
 
-// ProjectWork is a line of work.
+// ProjectWork is one work item of a project, with its planned and completed quantities.
 type ProjectWork struct {
 	Class, Item   string
-	Planned, Done quantity.Amount // of one unit
+	Planned, Done quantity.Amount // both in the same unit
 }
 
-// ProjectMoney is what a group of sources gives.
+// ProjectMoney holds a project's planned and received amounts from one group of funding sources.
 type ProjectMoney struct {
 	Name              string
 	Planned, Received quantity.Fen
-	IsBooked          bool // the ledger of money has an entry of it
+	IsBooked          bool // whether the funds ledger (资金台账) has an entry for these sources
 }
 
-// NotGiven stands on papers for a figure that nobody has entered.
+// NotGiven is printed in documents in place of a figure that nobody has entered.
 const NotGiven = "未填"
 
 func quantityText(a quantity.Amount) string {
@@ -70,13 +74,13 @@ func quantityText(a quantity.Amount) string {
 	return a.String()
 }
 
-// moneyColumn adds up the sums of a column, of which some may not be known.
+// moneyColumn totals a table column of amounts, some of which may be unknown.
 type moneyColumn struct {
 	sum            quantity.Fen
 	known, lacking int
 }
 
-// add counts a sum, and returns its cell.
+// add adds an amount to the column's total, and returns the text for its cell.
 func (c *moneyColumn) add(fen quantity.Fen, isKnown bool) string {
 	if !isKnown {
 		c.lacking++
@@ -97,7 +101,8 @@ func (c *moneyColumn) totalText() string {
 	return c.sum.String()
 }
 
-// AcceptanceReport writes the report on an acceptance to 县政府办公室: A4.
+// AcceptanceReport writes the report of a project's final inspection (验收) to the county government office (县政府办公室), as
+// an A4 PDF.
 //
 // Law: 金府办〔2021〕140号 三(四): 「验收合格后，向县人民政府办公室上报验收情况」.
 func AcceptanceReport(w io.Writer, p ProjectPaper) error {
@@ -130,8 +135,8 @@ func AcceptanceReport(w io.Writer, p ProjectPaper) error {
 	return s.writeFile(w)
 }
 
-// WriteReviewSheet writes what the residents' representatives sign: A4. It is no part of the report, which goes to
-// the county.
+// WriteReviewSheet writes the form on which residents' representatives sign their opinion of the finished works
+// (居民代表验收意见表), as an A4 PDF. It is not part of the acceptance report that goes to the county.
 func WriteReviewSheet(w io.Writer, p ProjectPaper, names []string, opinion string) error {
 	const title = "居民代表验收意见表"
 	s, err := newSheet(p.Name + title)
@@ -152,7 +157,8 @@ func WriteReviewSheet(w io.Writer, p ProjectPaper, names []string, opinion strin
 	return s.writeFile(w)
 }
 
-// HandoverRecord writes what the street takes over: A4, to be signed.
+// HandoverRecord writes the record of the street office taking over a finished project (移交接管记录), as an A4 PDF for
+// signing.
 //
 // Law: 金府办〔2021〕140号 三(四): 「验收完成的小区应及时交付鼓场街道办事处接管，以便建立长效管理机制」.
 func HandoverRecord(w io.Writer, p ProjectPaper) error {

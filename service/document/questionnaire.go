@@ -7,14 +7,14 @@ import (
 	"gongdi/model"
 )
 
-// QuestionnaireColumn is the head of a column and its width in characters.
+// QuestionnaireColumn is the heading of a column in a questionnaire workbook, and its width in characters.
 type QuestionnaireColumn struct {
 	Head  string
 	Width float64
 }
 
-// WriteQuestionnaire writes a questionnaire as a workbook that somebody edits and
-// gives back: a sheet of rows under the columns' heads, and one of notes.
+// WriteQuestionnaire writes a questionnaire as a workbook that can be edited and imported again. One worksheet holds
+// the rows under the column headings, and another the instructions.
 func WriteQuestionnaire(w io.Writer, columns []QuestionnaireColumn, rows [][]string, notes []string,
 	from model.Provenance) error {
 	b := newBook(from)
@@ -39,7 +39,7 @@ func WriteQuestionnaire(w io.Writer, columns []QuestionnaireColumn, rows [][]str
 	return b.writeFile(w)
 }
 
-// PlainText is what a cell held before SafeText guarded it.
+// PlainText reverses SafeText: it returns a cell's text without the apostrophe that SafeText added.
 func PlainText(cell string) string {
 	if text, guarded := strings.CutPrefix(cell, "'"); guarded && SafeText(text) == cell {
 		return text

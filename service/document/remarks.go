@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// annotatedHomes are homes of which something must be said, and what it did to the
+// annotatedHomes is a group of homes that a result announcement must mention, with the reason and its effect on the
 // count.
 type annotatedHomes struct {
 	what, effect string
@@ -32,12 +32,11 @@ func (r *Result) toExplain() []annotatedHomes {
 	return out
 }
 
-// drawRemarks lists what may be asked about: ballots that did not count and homes
-// whose data are incomplete.
+// drawRemarks draws the remarks on a result, such as ballots that did not count and homes whose data are incomplete.
 func (a *announcement) drawRemarks() {
 	r := a.r
 	homes := r.toExplain()
-	invalid := len(r.InvalidReasons) > 0 && !r.isAssembly() // there they stand with each question
+	invalid := len(r.InvalidReasons) > 0 && !r.isAssembly() // An assembly lists invalid ballots with each question.
 	if invalid || len(homes)+len(r.Proofs)+len(r.Bases) > 0 {
 		a.drawHeading("需要说明的情况")
 	}
@@ -59,7 +58,8 @@ func (a *announcement) drawRemarks() {
 	}
 }
 
-// homeUnit is 套 in an owners' vote, which must tell homes from heads.
+// homeUnit returns the measure word for homes: 户 in a willingness poll, and 套 in an owners' vote, which must
+// distinguish homes from voters.
 func (r *Result) homeUnit() string {
 	if r.isSurvey() {
 		return "户"
@@ -69,13 +69,14 @@ func (r *Result) homeUnit() string {
 
 func (a *announcement) writeAnnotatedHomes(e annotatedHomes) {
 	a.drawPlain(fmt.Sprintf("%s：共%d%s%s。", e.what, len(e.homes), a.r.homeUnit(), e.effect))
-	if !a.r.isSurvey() || int64(len(e.homes)) != a.r.Roll.Heads { // all homes of an estate without a list need no naming
+	// Omit the list if it would name every home, as in an estate without an owners' list.
+	if !a.r.isSurvey() || int64(len(e.homes)) != a.r.Roll.Heads {
 		a.drawListing(e.homes)
 	}
 }
 
-// drawCorrections tells how the roll was changed after it was published, and
-// whether that made a difference.
+// drawCorrections draws the corrections made to the voter roll after its publication (名册更正), and whether they changed
+// the outcome.
 func (a *announcement) drawCorrections() {
 	if len(a.r.Corrections) == 0 {
 		return
@@ -89,7 +90,8 @@ func (a *announcement) drawCorrections() {
 	a.drawPlain("更正的影响：" + a.r.correctionEffect() + "每次更正由一人提出、另一人确认，更正前后的名册均在证据包中。")
 }
 
-// correctionEffect compares the outcome with that under the roll as it was published.
+// correctionEffect returns a sentence that compares the outcome with the outcome under the voter roll as first
+// published.
 func (r *Result) correctionEffect() string {
 	var effects strings.Builder
 	for i := range r.Questions {
@@ -106,7 +108,7 @@ func (r *Result) correctionEffect() string {
 	return "按发布时的名册计算，结论相同。"
 }
 
-// drawReceiptLog lists the papers as they came in.
+// drawReceiptLog draws the log of paper ballots received (收票登记).
 func (a *announcement) drawReceiptLog() {
 	if len(a.r.Intake) == 0 {
 		if p := a.r.Papers; p != nil && p.Counted+p.TypedLate > 0 {
@@ -136,7 +138,7 @@ func (a *announcement) drawReceiptLog() {
 	a.drawPlain(fmt.Sprintf("合计收到 %d 份。", total))
 }
 
-// drawChecking says how a result is checked, with the fingerprints that go with it.
+// drawChecking draws the section that explains how to verify a result, with the digests (指纹) needed for that.
 func (a *announcement) drawChecking() {
 	prints := a.r.fingerprints()
 	if len(prints) == 0 {
@@ -151,7 +153,8 @@ func (a *announcement) drawChecking() {
 	a.notes(prints)
 }
 
-// fingerprintFacts are what a roll, a result and the office's key are told by, as far as they exist.
+// fingerprintFacts returns the labelled digests of the voter roll, the ballot hash chain and the office's signing key,
+// leaving out empty ones.
 func (r *Result) fingerprintFacts() []fact {
 	all := []fact{{"名册指纹", r.RollDigest}, {"证据链末值", r.ChainHead}, {"签章公钥指纹", r.KeyDigest}}
 	return slices.DeleteFunc(all, func(f fact) bool { return f.value == "" })
@@ -164,11 +167,11 @@ func (r *Result) fingerprints() (lines []string) {
 	return lines
 }
 
-// drawRights says what the result is in law.
+// drawRights draws the legal notice: the owners' right to challenge a decision in court, or that a willingness poll is
+// no legal decision.
 //
-// Law: Civil Code art. 280 para. 2; judicial interpretation on differentiated
-// ownership (法释〔2009〕7号, as amended by 法释〔2020〕17号) art. 12,
-// 「知道或者应当知道…之日起一年内」.
+// Law: Civil Code art. 280 para. 2; judicial interpretation on differentiated ownership (法释〔2009〕7号, as amended by
+// 法释〔2020〕17号) art. 12, 「知道或者应当知道…之日起一年内」.
 func (a *announcement) drawRights() {
 	a.needHeight(closingHeight)
 	if a.r.isSurvey() {

@@ -6,12 +6,12 @@ import (
 	"gongdi/model"
 )
 
-// Reminder is a door that is still to be reminded of something. Names are
-// masked; it never says what anybody answered. A vote's has no Estate: it has only one.
+// Reminder is one row of the list of households that still need a reminder. Names are masked, and no answers are
+// included. Estate is empty for a vote, which covers only one estate.
 type Reminder struct{ Estate, Building, Unit, Homes, Who string }
 
-// WriteReminders writes the doors to remind as .xlsx, in walking order, with room
-// to tick them off: for whoever looks after a building (楼栋长).
+// WriteReminders writes the households to remind as .xlsx, in door-to-door order, with a column for ticking them off.
+// The list is for building wardens (楼栋长).
 func WriteReminders(w io.Writer, rows []Reminder, from model.Provenance) error {
 	b := newBook(from)
 	fields := []field{{"楼栋", 12}, {"单元", 12}, {"房屋", 40}, {"产权人", 24}, {"已提醒", 10}, {"备注", 30}}

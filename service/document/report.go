@@ -9,17 +9,17 @@ import (
 	"gongdi/model/quantity"
 )
 
-// Report is a paper of figures that goes upward: parts with tables, and bars
-// beside them, with the day of its data and who made it.
+// Report is a statistical report for higher offices: sections with tables and bar charts, the time of its data, and its
+// author.
 type Report struct {
 	Title, Scope string
 	Parts        []ReportPart
 	From         model.Provenance
 }
 
-// ReportPart is a table with what has to be said of it. A cell is a text, an
-// int64, a quantity.Area in square metres, a quantity.Fen in yuan, a quantity.Amount
-// of a unit that stands beside it, or a Share.
+// ReportPart is one section of a report: a table with a note and an optional bar chart. A cell is a text, an int64, a
+// quantity.Area in square metres, a quantity.Fen in yuan, a quantity.Amount whose unit is in a neighbouring cell, or a
+// Share.
 type ReportPart struct {
 	Title, Note string
 	Heads       []WorkHead
@@ -27,17 +27,17 @@ type ReportPart struct {
 	Bars        []ReportBar
 }
 
-// Share is a part of a base; it is shown in per cent, rounded down.
+// Share is the fraction Part/Base. It is shown as a percentage, rounded down.
 type Share struct{ Part, Base int64 }
 
-// ReportBar is a line of a chart: so much of a base.
+// ReportBar is one bar of a report's chart: a label and a fraction.
 type ReportBar struct {
 	Label string
 	Share
-	Money bool // part and base are fen, and the line shows only their ratio: the table has the sums
+	Money bool // Part and Base are in fen; the bar shows only their ratio, because the table has the amounts
 }
 
-// ReportPDF writes a report: A4.
+// ReportPDF writes a statistical report as an A4 PDF.
 func ReportPDF(w io.Writer, r Report) error {
 	s, err := newSheet(r.Scope + r.Title)
 	if err != nil {
@@ -80,7 +80,7 @@ func ReportPDF(w io.Writer, r Report) error {
 	return s.writeFile(w)
 }
 
-// filled are the parts in which there is something.
+// filled returns the report's sections that have at least one row.
 func (r Report) filled() []ReportPart {
 	return slices.DeleteFunc(slices.Clone(r.Parts), func(p ReportPart) bool { return len(p.Rows) == 0 })
 }
@@ -114,7 +114,7 @@ func printedValue(cell any) string {
 	}
 }
 
-// ReportBook writes the same report as .xlsx, a part to a sheet.
+// ReportBook writes a statistical report as .xlsx, with one worksheet for each section.
 func ReportBook(w io.Writer, r Report) error {
 	b := newBook(r.From)
 	b.addReport(r)
@@ -137,7 +137,7 @@ func (b *book) addReport(r Report) {
 	for _, p := range r.filled() {
 		fields := make([]field, 0, len(p.Heads))
 		for i, h := range p.Heads {
-			width := 16.0 // of a day
+			width := 16.0 // wide enough for a date
 			if i == 0 {
 				width = 28
 			}
@@ -151,7 +151,7 @@ func (b *book) addReport(r Report) {
 	}
 }
 
-// addFigures writes a row of a report.
+// addFigures writes a worksheet row of report cells.
 func (t *bookSheet) addFigures(row []any) {
 	cells := make([]any, 0, len(row))
 	for _, cell := range row {

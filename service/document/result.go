@@ -7,31 +7,31 @@ import (
 	"gongdi/model/quantity"
 )
 
-// Kind says under which rule a motion was put, and so how it is announced.
+// Kind is the voting rule under which a motion is decided. It determines how the result is announced.
 type Kind string
 
-// The kinds, by the codes of the API.
+// The kinds of motion. The values are the API's codes.
 const (
 	Special     Kind = "special"     // 特别事项, Civil Code art. 278 para. 1 items 6 to 8
 	Ordinary    Kind = "ordinary"    // 一般事项, the other items
-	Willingness Kind = "willingness" // 意愿征询, no decision of the owners
+	Willingness Kind = "willingness" // 意愿征询, a willingness poll; not a legal decision of the owners
 )
 
-// Outcome is the verdict that people are shown.
+// Outcome is the announced outcome of a vote (表决结论).
 type Outcome string
 
-// The outcomes, by the codes of the API.
+// The outcomes of a vote. The values are the API's codes.
 const (
 	Passed        Outcome = "passed"
 	NotPassed     Outcome = "not_passed"
-	Undetermined  Outcome = "undetermined"   // the law can be read both ways, and it matters
-	PartlyElected Outcome = "partly_elected" // some seats of an election stay open
+	Undetermined  Outcome = "undetermined"   // 待定: the outcome depends on a point on which the law can be read both ways
+	PartlyElected Outcome = "partly_elected" // some seats of an election remain vacant
 )
 
-// Participation is how a voter took part. It never says what was chosen.
+// Participation is the channel through which a voter took part. It never reveals the voter's choice.
 type Participation string
 
-// The ways of taking part, by the codes of the API.
+// The channels through which a voter can take part. The values are the API's codes.
 const (
 	Absent   Participation = "none"
 	Online   Participation = "online"
@@ -40,166 +40,171 @@ const (
 	Accepted Participation = "accepted" // an answer from a phone that a clerk accepted
 )
 
-// A Figure is a number of owners (in a willingness survey: of households) and
-// the area of their exclusive parts.
+// A Figure is a number of owners (of households in a willingness poll) and the total area of their private units
+// (专有部分).
 type Figure struct {
 	Heads int64
 	Area  quantity.Area
 }
 
-// A Requirement is one stage of the rule, as the tally decided it. Of a
-// willingness survey only the heads are printed. Whether it was met is taken
-// from the tally, never judged here.
+// A Requirement is one threshold of the voting rule, quorum or approval, and whether it was met by number of voters and
+// by area. Those flags come from the tally and are never computed here. For a willingness poll only the number of
+// voters is printed.
 type Requirement struct {
 	Ratio             Ratio
 	HeadsMet, AreaMet bool
 }
 
-// A Part is the tally of a building, a unit or a channel. A channel has no
-// roll of its own and leaves it zero.
+// A Part is the vote count of one building, stairwell or voting channel. Roll is zero for a channel, which has no voter
+// roll of its own.
 type Part struct {
 	Label                                                string
 	Roll, Participating, Agree, Oppose, Abstain, Invalid Figure
-	// Withheld keeps the figures of a small group off what is posted.
+	// Withheld hides the figures of a small group in the posted announcement.
 	Withheld bool
 }
 
-// An Item is a wished content of the renovation (改造内容) and how many of
-// those taking part ticked it.
+// An Item is a kind of renovation work that voters could tick as wanted (改造内容), and the number of participants who
+// ticked it.
 type Item struct {
 	Label string
 	Heads int64
 }
 
-// An InvalidReason is a reason for which ballots did not count, in Chinese,
-// and how many there were.
+// An InvalidReason is a reason, in Chinese, why ballots were invalid, with the number and area of those ballots.
 type InvalidReason struct {
 	Label string
 	Figure
 }
 
-// An Extension moved the close, for a reason.
+// An Extension is a postponement of the voting deadline (截止延期), with its reason.
 type Extension struct {
 	From, To time.Time
 	Reason   string
 }
 
-// A Period is when a motion ran. Instants that are zero are not printed.
+// A Period holds a motion's dates, from its publication to its seal (封存) or cancellation. Zero times are not printed.
 type Period struct {
 	Published, Opens, Closes time.Time
-	CountUntil               time.Time // until when paper was counted (计票截止)
+	CountUntil               time.Time // deadline for counting paper ballots (计票截止)
 	Sealed                   time.Time
-	EarlyReason              string // why it was sealed before its close (提前截止); empty if it was not
+	EarlyReason              string // why the vote was sealed before its deadline (提前截止); empty if it was not
 	Extensions               []Extension
-	Cancelled                time.Time // zero unless it was cancelled
+	Cancelled                time.Time // zero unless the vote was cancelled
 	CancelReason             string
 }
 
-// A Result is what the announcement (结果公告) and the workbook say about a
-// sealed motion. Texts are printed as they are; labels of homes carry no names.
+// A Result holds the data that the announcement (结果公告) and the workbook print about a sealed motion. Texts are printed
+// unchanged; labels of homes contain no personal names.
 type Result struct {
 	Kind     Kind
-	Subject  string // the item of art. 278, in Chinese; empty in a survey
+	Subject  string // the applicable item of Civil Code art. 278, in Chinese; empty in a willingness poll
 	Title    string
-	Question string // in one sentence, as on the ballot
-	Summary  string // a few lines above the text
-	Text     string // the question, whole
+	Question string // the question in one sentence, as on the ballot
+	Summary  string // a few lines printed above Text
+	Text     string // the motion's full text
 	Estate   string
-	Scope    string // in words: 春晖小区2栋1单元
-	Convener string // 召集人
-	Citation string // the rule's source, in Chinese
+	Scope    string // the area covered by the vote, such as 春晖小区2栋1单元
+	Convener string // the body that called the vote (召集人)
+	Citation string // the legal source of the voting rule, in Chinese
 	Period   Period
 
-	Caveat, CaveatText string // why the decision does not stand: in a word, and in sentences
-	IsSuspended        bool   // it may stand again
+	// why the decision is not in force (annulled, replaced or challenged), as a short label and as sentences
+	Caveat, CaveatText string
+	IsSuspended        bool // the decision is only suspended, and may come into force again
 
-	Draft bool // a notice that is only a preview
+	Draft bool // the notice is only a preview
 
-	Publicity []string // of a result that is printed as its notice: the period, and how to object
+	Publicity []string // for a result printed as a notice: lines on the publicity period and how to object
 
-	Selection *Selection // nil for yes or no
-	Questions []Result   // of an assembly
+	Selection *Selection // the options or candidates; nil for a yes-or-no motion
+	Questions []Result   // the result of each question, if this is an assembly
 
 	Outcome            Outcome
 	UndeterminedReason string
 
 	Roll, Participating, Agree, Oppose, Abstain, Invalid Figure
 
-	Quorum      Requirement // of the roll
-	Approval    Requirement // of those taking part
-	AgreeOfRoll bool        // a survey whose agreement is asked of the whole roll
+	Quorum   Requirement // required participation, as a fraction of the voter roll
+	Approval Requirement // required approval, as a fraction of the participants
+	// in a willingness poll: approval is measured against the whole voter roll, not the participants
+	AgreeOfRoll bool
 
 	Items                      []Item
 	Buildings, Units, Channels []Part
 	InvalidReasons             []InvalidReason
 
-	Incomplete  []string // homes on the roll whose owner or area is incomplete
-	Retired     []string // homes that were retired before the roll was drawn
-	Conflicts   []string // homes whose paper differs from the phone, unconfirmed
-	Unconfirmed []string // homes whose paper nobody confirmed; not counted
-	Unlogged    []string // homes whose paper was typed after the close, without its line of the receipt log
-	Contested   []string // homes whose co-owners' dispute was not settled; invalid
-	Retracted   []string // homes to which a paper of others was entered and taken back
+	Incomplete  []string // homes on the voter roll whose owner or area data are incomplete
+	Retired     []string // homes that were deregistered (注销) before the voter roll was frozen
+	Conflicts   []string // homes whose paper ballot differs from their phone ballot, without the voter's confirmation
+	Unconfirmed []string // homes whose paper ballot nobody confirmed; not counted
+	// homes whose paper ballot was entered after the deadline, without an entry in the receipt log (收票登记)
+	Unlogged  []string
+	Contested []string // homes whose co-owners' dispute was not settled; their ballots are invalid
+	Retracted []string // homes whose paper ballot was retracted, because it was entered by mistake or ruled invalid
 
-	Corrections []Correction // of the published roll, in their order
-	Uncorrected Outcome      // what the roll as published would have come to
+	Corrections []Correction // corrections of the published voter roll, in order
+	Uncorrected Outcome      // the outcome under the voter roll as first published
 
-	Intake []PaperReceipt // papers as they came in
-	Papers *PaperCount    // what became of them; nil for results sealed before it was counted
+	Intake []PaperReceipt // the log of paper ballots received (收票登记)
+	// how many paper ballots were received and counted; nil for results sealed before this was recorded
+	Papers *PaperCount
 
-	Service *ServiceCounts // nil for results sealed before service was recorded
+	Service *ServiceCounts // ballot delivery counts (送达); nil for results sealed before delivery was recorded
 
-	Proofs  []string // how the identity of those taking part was proven, a phrase each
-	Bases   []string // who voted in an owner's place, a phrase each
-	Silence string   // the reading under the estate's own rule on silence; empty without one
+	Proofs  []string // how the participants' identity was verified, one phrase per method
+	Bases   []string // phrases on who voted in an owner's place, by legal basis
+	Silence string   // text on the outcome if non-voters follow the majority (从多数); empty if the estate has no such rule
 
-	Holds                  []Hold
-	Voidings               []Decision // of ballots that were cast without a right
-	Doubts                 PaperDoubts
-	VoidedMissing          *Figure // who has not voted since their ballot was voided; nil where none was
-	AuthenticatedAtUpgrade int64   // ballot versions that got their MAC at the upgrade
+	Holds    []Hold
+	Voidings []Decision // decisions that voided ballots cast without the right to vote
+	Doubts   PaperDoubts
+	// voters who did not vote again after their ballot was voided; nil if no ballot was voided
+	VoidedMissing          *Figure
+	AuthenticatedAtUpgrade int64 // number of ballot versions that received their MAC only during a system upgrade
 
 	// Altered says that the stored rows differ from the signed result, so that only signed figures are printed.
 	Altered bool
 
-	RollDigest string // SM3 of the frozen roll, hexadecimal
-	ChainHead  string // last link of the chain of ballot versions
+	RollDigest string // SM3 digest of the frozen voter roll, in hexadecimal
+	ChainHead  string // last hash in the chain of ballot versions
 	KeyDigest  string // fingerprint of the key that signs receipts and results
-	Code       []byte // a picture of the code that leads to the motion; none where there is no mini-program
+	Code       []byte // image of the QR code that opens the motion; empty if there is no mini-program
 
-	BallotBox, Telephone string // where papers are put, whom to ask; may be empty
-	Address, Hours       string // of the community's office, where that takes the papers; may be empty
+	BallotBox, Telephone string // where the ballot box is, and the number for enquiries; may be empty
+	// address and opening hours of the community office, if it accepts the papers; may be empty
+	Address, Hours string
 
-	DoorList  bool         // the result comes with the list of doors
-	Doors     []ListedDoor // in the order of the roll; none before the seal, or if Altered
-	DoorsCode []byte       // the picture that opens the list on a phone; may be empty
+	DoorList  bool         // the result is published with the list of which homes took part (参与情况表)
+	Doors     []ListedDoor // the participation list, in voter roll order; empty before the seal, or if Altered
+	DoorsCode []byte       // image of the QR code that opens the participation list on a phone; may be empty
 
-	Tellers, Supervisors []string      // 计票人, 监票人
-	Signed               quantity.Date // the day under the convener's name
+	Tellers, Supervisors []string      // vote counters (计票人) and scrutineers (监票人)
+	Signed               quantity.Date // the date printed under the convener's name
 }
 
-// A Correction changed the published roll, for a reason (名册更正).
+// A Correction is a change to the published voter roll (名册更正), with its reason.
 type Correction struct {
 	At      time.Time
 	Reason  string
 	Changes []string // a phrase for each home
-	Digest  string   // the fingerprint from then on
+	Digest  string   // the voter roll's digest after this correction
 }
 
-// A PaperReceipt is papers that came in together (收票登记): counted when they were
-// taken, apart from what was typed of them later.
+// A PaperReceipt is one entry of the receipt log (收票登记): a batch of paper ballots that came in together. They are
+// counted on arrival, independently of their later data entry.
 type PaperReceipt struct {
 	At         time.Time
 	Way, Place string
 	Sheets     int
 	Collectors []string
-	Struck     string // why this line was a slip and does not count; empty for a sound one
+	Struck     string // why this entry was voided as a mistake; empty for a valid entry
 }
 
-// A PaperCount compares the receipt log with what counts.
+// A PaperCount compares the number of paper ballots in the receipt log (收票登记) with the number counted.
 type PaperCount struct {
-	Logged, Counted         int64 // sheets received; papers that stand
-	TypedLate, LateCounting int64 // entered after the close; those of them that stand
+	Logged, Counted         int64 // paper ballots received according to the log, and paper ballots counted
+	TypedLate, LateCounting int64 // paper ballots entered after the deadline, and how many of those are counted
 }
 
 func (p PaperCount) countText() string {
@@ -210,11 +215,11 @@ func (p PaperCount) countText() string {
 	return text + fmt.Sprintf("截止后录入的纸质票%d份，其中有截止前的收票登记而计入的%d份。", p.TypedLate, p.LateCounting)
 }
 
-// A VoterRow is a voter on the roll as the workbook lists it: masked, and with
-// participation only.
+// A VoterRow is one voter's row in the result workbook, with masked names and the channel of participation but no
+// choice.
 type VoterRow struct {
 	Building, Unit string
-	Labels         []string // the homes
+	Labels         []string // labels of the voter's homes
 	OwnersMasked   string
 	Area           quantity.Area
 	Participation  Participation

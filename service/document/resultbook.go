@@ -7,10 +7,10 @@ import (
 	"gongdi/model"
 )
 
-// ResultWorkbook writes a sealed result as .xlsx: 结果 and, of 分楼栋, 分单元, 渠道,
-// 改造内容, 需说明的房屋, 收票登记, those that there is something in; and 名册 with the
-// voters given: who took part and how, never what anyone chose. Areas are numbers
-// in square metres, shares are rounded down. 送达情况 comes last, so that no sheet changes its place.
+// ResultWorkbook writes a sealed result as .xlsx. It contains the worksheet 结果; the worksheets 分楼栋, 分单元, 渠道, 改造内容,
+// 需说明的房屋 and 收票登记 if they have data; and 名册, which lists the given voters and how they took part, never their choices.
+// Areas are numbers in square metres, and percentages are rounded down. 送达情况 comes last, so that the other worksheets
+// keep their positions.
 func ResultWorkbook(w io.Writer, r Result, voters []VoterRow, from model.Provenance) error {
 	b := newBook(from)
 	if r.isAssembly() {
@@ -31,7 +31,8 @@ func ResultWorkbook(w io.Writer, r Result, voters []VoterRow, from model.Provena
 	return b.writeFile(w)
 }
 
-// writeResult lists the figures, the comparisons and what describes the motion.
+// writeResult writes a worksheet with a motion's vote counts, their comparison with the thresholds, and the motion's
+// details.
 func (b *book) writeResult(name string, r *Result, from model.Provenance) {
 	t := b.newSheet(name, field{"项目", 22}, field{"人数（户数）", 44}, field{"占比", 14}, field{"面积（㎡）", 18}, field{"面积占比", 14},
 		field{"占比的基数", 14})
@@ -64,7 +65,7 @@ func (b *book) writeResult(name string, r *Result, from model.Provenance) {
 	t.finishSheet()
 }
 
-// motionFacts describe the motion, one to a row.
+// motionFacts returns the labelled values that describe the motion in the result workbook, one per row.
 func (r *Result) motionFacts() []fact {
 	facts := []fact{
 		{"结论", r.outcomeText()}, {"待定的原因", r.UndeterminedReason},
@@ -91,7 +92,7 @@ func (r *Result) motionFacts() []fact {
 		fact{"事项全文", r.Text})
 }
 
-// writeParts lists buildings, units or channels.
+// writeParts writes a worksheet with the vote counts by building, stairwell or channel.
 func (b *book) writeParts(name, head string, r *Result, parts []Part) {
 	if len(parts) == 0 {
 		return
@@ -137,7 +138,7 @@ func (b *book) writeItems(r *Result) {
 	t.finishSheet()
 }
 
-// writeHomes lists those that the announcement must mention.
+// writeHomes writes a worksheet of the homes that the result announcement must mention (需说明的房屋).
 func (b *book) writeHomes(r *Result) {
 	var rows [][2]string
 	for _, f := range r.toExplain() {
@@ -155,7 +156,8 @@ func (b *book) writeHomes(r *Result) {
 	t.finishSheet()
 }
 
-// writeReceiptLog lists the papers as they came in; a line struck as a slip says why.
+// writeReceiptLog writes a worksheet with the log of paper ballots received (收票登记), including the reason for each
+// voided entry.
 func (b *book) writeReceiptLog(r *Result) {
 	if len(r.Intake) == 0 {
 		return

@@ -9,11 +9,11 @@ import (
 	"gongdi/model/quantity"
 )
 
-// Scheme is one version of a renovation scheme, as it is printed.
+// Scheme holds the data for printing one version of a renewal scheme (改造方案).
 type Scheme struct {
 	Place, Title              string
-	PublishedTitle            string        // the title in what was published; empty unless it was corrected
-	CorrectedOn               quantity.Date // last
+	PublishedTitle            string        // the title as it was published; empty unless the title was corrected later
+	CorrectedOn               quantity.Date // the day of the latest title correction
 	Version                   int
 	WrittenAt                 time.Time
 	PublishedAt               *time.Time
@@ -24,33 +24,33 @@ type Scheme struct {
 	Classes                   []SchemeClass
 	Estimate, Funds           quantity.Fen
 	Money                     []SchemeMoney
-	ResidentsPart             string // in words, with the average for a home; empty for none
+	ResidentsPart             string // a sentence on the residents' contribution, with the average per home; empty if none
 	Drawings                  []string
 	Warning, Digest, Reason   string
-	Issuer                    string // in whose name it goes out
-	PartsBy                   string // the clause that names the six parts of the contents; may be empty
+	Issuer                    string // the body in whose name the scheme is issued
+	PartsBy                   string // citation of the policy clause that defines the six groups of works; may be empty
 }
 
-// SchemeClass is a class with its contents.
+// SchemeClass is one class of works in a renewal scheme (基础类, 完善类 or 提升类), with its work items.
 type SchemeClass struct {
 	Name  string
 	Lines []SchemeLine
 }
 
-// SchemeLine is one content.
+// SchemeLine is one work item (改造内容) of a renewal scheme.
 type SchemeLine struct {
 	Name, State, Quantity, Note string
 	Planned                     bool
 	Estimate                    quantity.Fen
 }
 
-// SchemeMoney is what one source gives, for one content or for all.
+// SchemeMoney is the amount that one funding source contributes, to one work item or to the whole scheme.
 type SchemeMoney struct {
 	Source, For, Note string
 	Amount            quantity.Fen
 }
 
-// Put lays a content to its class, in the order in which classes come.
+// Put appends a work item to the named class. A new class is added at the end.
 func (p *Scheme) Put(class string, l SchemeLine) {
 	at := slices.IndexFunc(p.Classes, func(c SchemeClass) bool { return c.Name == class })
 	if at < 0 {
@@ -60,8 +60,8 @@ func (p *Scheme) Put(class string, l SchemeLine) {
 	p.Classes[at].Lines = append(p.Classes[at].Lines, l)
 }
 
-// WriteScheme writes a scheme with its contents by class, its money and its
-// drawings (改造方案).
+// WriteScheme writes a renewal scheme (改造方案) as a PDF, with its work items by class, its funding and its list of
+// drawings.
 func WriteScheme(w io.Writer, p Scheme) error {
 	s, err := newSheet(p.Place + "改造方案")
 	if err != nil {
@@ -141,7 +141,7 @@ const notEstimated = "未估算"
 
 func lacksEstimate(l SchemeLine) bool { return l.Planned && l.Estimate == 0 }
 
-// estimateText writes a sum; incomplete says that a part of it is unknown.
+// estimateText formats an estimated amount. If incomplete is true, part of the amount is unknown, and the text says so.
 func estimateText(sum quantity.Fen, incomplete bool) string {
 	switch {
 	case !incomplete:
@@ -180,7 +180,8 @@ func (s *sheet) drawContents(p Scheme) {
 	s.drawNote(note + "分类按国办发〔2020〕23号。")
 }
 
-// drawMoney sets what a scheme costs and who gives it, with room below for the end.
+// drawMoney draws a scheme's estimated cost and its funding sources. below is the height to reserve under the table for
+// the closing block.
 func (s *sheet) drawMoney(p Scheme, below float64) {
 	gap := p.Estimate - p.Funds
 	incomplete := slices.ContainsFunc(p.Classes, func(c SchemeClass) bool {

@@ -9,23 +9,24 @@ import (
 	"gongdi/model/quantity"
 )
 
-// A Selection is what a motion offers in place of yes and no: one of several options, or
+// A Selection holds the choices of a motion that is not a yes-or-no question: options of which one is chosen, or
 // candidates for seats.
 type Selection struct {
 	Election          bool
-	Options           []Option // in the order of the ballot
+	Options           []Option // in ballot order
 	Seats, Alternates int
-	BySumOfShares     bool // ranked by share of heads plus share of area, not by heads and then area
+	BySumOfShares     bool // rank by share of voters plus share of area, instead of by voters and then by area
 	TiesByLot         bool
-	Lot               *Lot // nil unless one was drawn
+	Lot               *Lot // the drawing of lots that broke a tie; nil if there was none
 
-	ElectedUncorrected []string // who the roll as published would have elected, where it was corrected
+	// who would have been elected under the voter roll as first published; set if the roll was corrected
+	ElectedUncorrected []string
 }
 
-// Standing is what became of an option.
+// Standing is the result for one option or candidate: elected, alternate, tied or not elected.
 type Standing string
 
-// The standings, by the codes of the API.
+// The results for an option or candidate. The values are the API's codes.
 const (
 	Elected    Standing = "elected"
 	Alternate  Standing = "alternate"
@@ -33,19 +34,20 @@ const (
 	NotElected Standing = "not_elected"
 )
 
-// An Option is a candidate or a proposal. Votes, Standing and Rank are known after the seal.
+// An Option is a candidate or a proposal on a ballot. Votes, Standing and Rank are set only after the result is sealed
+// (封存).
 type Option struct {
 	Label, Detail string
-	Financing     string // the part of Detail that stands on the ballot too
-	Building      string // of a candidate; may be empty
+	Financing     string // the part of Detail that is also printed on the ballot
+	Building      string // the candidate's building; may be empty
 	Withdrawn     bool
-	Withdrawal    Decision // when and why; zero in a notice
+	Withdrawal    Decision // when and why the option was withdrawn; zero in the notice of a vote
 	Votes         Figure
 	Standing      Standing
-	Rank          int // its place in the count's order
+	Rank          int // position in the ranking by votes
 }
 
-// A Lot decided a tie after the seal (抽签).
+// A Lot is a drawing of lots (抽签) that broke a tie after the result was sealed.
 type Lot struct {
 	On        quantity.Date
 	Winners   []string
@@ -80,12 +82,12 @@ func (c *Selection) standingText(o Option) string {
 	return "未当选"
 }
 
-// ranked returns the options in the count's order.
+// ranked returns the options sorted by their rank in the count.
 func (c *Selection) ranked() []Option {
 	return slices.SortedStableFunc(slices.Values(c.Options), func(a, b Option) int { return cmp.Compare(a.Rank, b.Rank) })
 }
 
-// labels returns the names of the options of a standing, in the count's order.
+// labels returns the names of the options that have the given result, in rank order.
 func (c *Selection) labels(standing Standing) (names []string) {
 	for _, o := range c.ranked() {
 		if o.Standing == standing {
@@ -95,7 +97,7 @@ func (c *Selection) labels(standing Standing) (names []string) {
 	return names
 }
 
-// ruleText states how the options are ticked, ranked and seated.
+// ruleText returns the printed rule on how many options may be ticked, how they are ranked and how seats are filled.
 func (c *Selection) ruleText(approval Ratio) string {
 	majority := fmt.Sprintf("得票人数和面积均应占参与表决的%s", approval)
 	if !c.Election {
@@ -123,7 +125,8 @@ func (c *Selection) seatsText() string {
 	return text
 }
 
-// outcomeText is the verdict of a motion, after its caveat.
+// outcomeText returns a motion's outcome as printed. If the decision is annulled, replaced or challenged, that label
+// comes first.
 func (r *Result) outcomeText() string {
 	if r.Caveat != "" {
 		return r.Caveat + "（原为" + r.signedOutcomeText() + "）"
@@ -131,7 +134,8 @@ func (r *Result) outcomeText() string {
 	return r.signedOutcomeText()
 }
 
-// signedOutcomeText is the verdict as it was counted, with its winner or its seats.
+// signedOutcomeText returns a motion's outcome as it was counted, with the winning option or the number of seats
+// filled.
 func (r *Result) signedOutcomeText() string {
 	c := r.Selection
 	if c == nil || r.Outcome == Undetermined {
@@ -151,7 +155,7 @@ func (r *Result) signedOutcomeText() string {
 	return fmt.Sprintf("当选%d名", len(elected))
 }
 
-// explainSelection says who was elected, or why nobody was.
+// explainSelection returns the sentences that say who was elected, or why nobody was.
 func (r *Result) explainSelection() string {
 	c := r.Selection
 	if !c.Election && r.Outcome == Passed {
@@ -172,7 +176,7 @@ func (r *Result) explainSelection() string {
 	return text.String()
 }
 
-// thresholdText says how many votes an option needs.
+// thresholdText returns the sentence that says how many votes an option needs.
 func (r *Result) thresholdText() string {
 	ratio, base := r.Approval.Ratio, r.Participating
 	if base.Heads == 0 {
@@ -182,7 +186,8 @@ func (r *Result) thresholdText() string {
 		formatArea(quantity.Area(ratio.leastNumber(int64(base.Area)))))
 }
 
-// optionStanding is an option's standing; none is announced where the outcome is undetermined.
+// optionStanding returns the printed result of one option. It is 待定 while the outcome is undetermined or suspended,
+// unless the option was withdrawn.
 func (r *Result) optionStanding(o Option) string {
 	if (r.Outcome == Undetermined || r.IsSuspended) && !o.Withdrawn {
 		return "待定"
@@ -190,7 +195,8 @@ func (r *Result) optionStanding(o Option) string {
 	return r.Selection.standingText(o)
 }
 
-// voteTable lists each option with its heads, area, both shares of those taking part, and standing.
+// voteTable returns the table of each option's votes by voters and by area, both also as percentages of the
+// participants, and its result.
 func (r *Result) voteTable() table {
 	t := table{columns: []column{
 		{r.Selection.noun(), 6, flushLeft}, {"人数（人）", 3, centred}, {"人数占比", 3, centred},
@@ -213,7 +219,7 @@ func (c *Selection) lotText() string {
 		dayText(c.Lot.On), joinLabels(c.Lot.Winners), joinLabels(c.Lot.Witnesses))
 }
 
-// drawVotes sets the votes of each option.
+// drawVotes draws the votes for each option.
 func (s *sheet) drawVotes(r *Result) {
 	if text := r.thresholdText(); text != "" {
 		s.needHeight(bodyLead * 4)
@@ -230,7 +236,7 @@ func (s *sheet) drawVotes(r *Result) {
 	}
 }
 
-// drawOptions lists what can be chosen, each with what is said of it.
+// drawOptions draws the table of a motion's options or candidates with their descriptions.
 func (s *sheet) drawOptions(c *Selection) {
 	if c == nil {
 		return
@@ -251,7 +257,7 @@ func (c *Selection) optionTable() table {
 	return t.filled()
 }
 
-// writeVotes lists the options of all motions that have some.
+// writeVotes writes a worksheet with the votes for each option, for all motions that have options.
 func (b *book) writeVotes(motions []Result) {
 	if !slices.ContainsFunc(motions, func(r Result) bool { return r.Selection != nil }) {
 		return

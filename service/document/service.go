@@ -10,16 +10,16 @@ import (
 	"gongdi/model/quantity"
 )
 
-// ServiceCounts counts the voters of a roll by whether they were given the ballot (送达).
+// ServiceCounts counts the voters of a vote by whether the ballot was delivered to them (送达).
 type ServiceCounts struct {
 	Served, Announced, Unserved Figure
-	Ways                        []Item // of the served
-	RecordedLate                int64  // served in time, recorded after the close
-	Digest                      string // of the signed table; empty where none is signed
-	Broken                      bool   // the stored record is not the signed one, so that there are no counts
+	Ways                        []Item // the served voters, by delivery method
+	RecordedLate                int64  // voters who were served in time, but recorded only after the deadline
+	Digest                      string // digest of the signed delivery record; empty if none is signed
+	Broken                      bool   // the stored delivery record differs from the signed one, so the counts are omitted
 }
 
-// ServiceList is the service of each voter (送达情况表).
+// ServiceList holds the data for printing whether and how the ballot was delivered to each voter (送达情况表).
 type ServiceList struct {
 	ServiceCounts
 	Kind         Kind
@@ -29,12 +29,12 @@ type ServiceList struct {
 	From         model.Provenance
 }
 
-// ServiceRow is one voter's service, in words.
+// ServiceRow is the ballot delivery status (送达) of one voter, as display text.
 type ServiceRow struct {
 	Homes, Notes             []string
 	OwnersMasked, State, Way string
 	Area                     quantity.Area
-	At                       *time.Time // nil where a ballot shows the service
+	At                       *time.Time // time of delivery; nil if the voter's ballot is the proof of delivery
 }
 
 const serviceNote = "电话和短信提醒不算送达。送达和公告不改变计票，也不视为参与或者同意。"
@@ -92,7 +92,8 @@ func (a *announcement) drawService() {
 	}
 }
 
-// describeStanding returns the mark after the list's name, and the sentence that says what the list rests on.
+// describeStanding returns the suffix for the delivery list's title, such as （暂定）, and the sentence that says which
+// records the list is based on.
 func (l *ServiceList) describeStanding() (mark, basis string) {
 	switch {
 	case l.Digest != "":
@@ -105,7 +106,8 @@ func (l *ServiceList) describeStanding() (mark, basis string) {
 	return "（暂定）", "结果尚未封存，送达情况仍会变动，以封存后的为准。"
 }
 
-// WriteServiceList writes the 送达情况表 on A4. Unless it is the signed one, the foot of every page says so.
+// WriteServiceList writes the ballot delivery list (送达情况表) as an A4 PDF. If the list is not the signed record, every
+// page's footer says so.
 func WriteServiceList(w io.Writer, l ServiceList) error {
 	mark, basis := l.describeStanding()
 	name := "送达情况表" + mark

@@ -15,25 +15,25 @@ import (
 type Settlement struct {
 	Unit, Reason, Issuer string
 	Number               int
-	Version              int // of the agreement; 0 if none came into force
+	Version              int // version of the agreement; 0 if none came into force
 	InEffect             bool
 	IsSuspended          bool // the lift's vote is challenged
 	settle.Result
 	Unpaid                  quantity.Fen
-	Returned                quantity.Fen // to the givers of outside money
+	Returned                quantity.Fen // unused outside money, such as subsidy, returned to its providers
 	Homes                   []SettledHome
 	ComputedBy, ConfirmedBy string
 	ComputedAt              time.Time
 	ConfirmedAt             *time.Time
 }
 
-// SettledHome is a line of it.
+// SettledHome is one home's row in a lift's final account (结算表).
 type SettledHome struct {
 	Label             string
 	Share, Part, Paid quantity.Fen
 }
 
-// WriteSettlement writes a settlement for the stairwell: one page of A4 for up to 36 homes.
+// WriteSettlement writes a lift's final account (结算表) as an A4 PDF for the stairwell. Up to 36 homes fit on one page.
 func WriteSettlement(w io.Writer, t *Settlement) error {
 	s, err := newSheet(t.Unit + "加装电梯结算表")
 	if err != nil {
@@ -117,8 +117,8 @@ func (t *Settlement) explain() string {
 	return text + "退款原路退回；账上的钱不够时，各户按同一比例先退。本结算不改变表决和协议。"
 }
 
-// drawFittedTable sets one line a row, in the largest type that leaves the given height of the page free.
-// A table that would be too small to read goes on over pages.
+// drawFittedTable draws a table with one line per row, in the largest font that leaves the height below free on the
+// page. If that font would be too small to read, the table is drawn normally across pages.
 func (s *sheet) drawFittedTable(t table, below float64) {
 	const lowestRow, tallestRow = 9.5, 24.0
 	height := min((s.heightLeft()-below-underTable)/float64(len(t.rows)+1), tallestRow)

@@ -10,7 +10,7 @@ import (
 	"github.com/signintech/gopdf"
 )
 
-// The page, in points: A4 with the margins of an office letter.
+// Page layout in points: A4 with the margins of an official letter.
 const (
 	pageWidth, pageHeight = 595.0, 842.0
 	left, right           = 72.0, pageWidth - 72.0
@@ -21,49 +21,47 @@ const (
 	smallSize, smallLead = 9.5, 14.0
 )
 
-// A sheet is a document under way: text flows from top to bottom and onto new
-// pages. The first failure is kept and given by writeFile, so that the calls
-// between read like the paper itself.
+// A sheet is a PDF document being drawn: text flows from top to bottom and onto new pages. The first error is stored
+// and returned by writeFile, so that the drawing calls need no error checks.
 type sheet struct {
 	pdf     *gopdf.GoPdf
 	face    *typeface
-	running string // at the foot of each page, before the page number
+	running string // the document's name, printed in each page's footer before the page number
 	copies  []subdocument
 	y       float64
 	pages   int
-	section int // of the last heading, and its last part
+	section int // number of the last section heading; part is that of the last subheading
 	part    int
 	missing []rune
 	err     error
-	// continued draws the head of each further page of the present subdocument; nil for none.
+	// continued draws the header of each continuation page of the current subdocument; it may be nil.
 	continued func()
 	layout    *BallotLayout // nil unless a ballot is being measured
-	lastLines []flowLine    // of this page, placed and not yet drawn
+	lastLines []flowLine    // lines of the current page that are positioned but not yet drawn
 
-	zoom      float64              // by which running text and tables are enlarged
-	isTight   bool                 // the lines of a ballot stand closer, to keep it on one page
-	isFitting bool                 // the trial of findZoom
-	halves    int                  // forms that took half a page
-	isTrial   bool                 // it only finds out whether something fits, and draws no text
-	fitted    map[string]ballotFit // of ballots that are laid out alike
+	zoom      float64              // factor by which body text and tables are enlarged
+	isTight   bool                 // use tighter line spacing, to keep a ballot on one page
+	isFitting bool                 // this is a trial layout run by findZoom
+	halves    int                  // number of poll forms that took half a page
+	isTrial   bool                 // only measure whether the content fits; draw no text
+	fitted    map[string]ballotFit // cache of the zoom found for ballots with the same layout
 }
 
-// subdocument is a document of its own among several in one file, such as one
-// voter's paper: its pages carry its name and are numbered by themselves, so
-// that loose ones find together again.
+// subdocument is one of several documents in a PDF file, such as one voter's ballot. Its pages carry its name and have
+// their own page numbers, so that loose pages can be put together again.
 type subdocument struct {
 	name   string
 	first  int
-	footer func(page, pages int) // draws the foot of its pages; nil for the usual one
+	footer func(page, pages int) // draws the footer of its pages; nil for the default footer
 }
 
-// beginSection begins one at the present page, which must be empty.
+// beginSection starts a subdocument, with its own footer name and page numbers, at the current page, which must be
+// empty.
 func (s *sheet) beginSection(name string) {
 	s.copies = append(s.copies, subdocument{name: s.printableText(name), first: s.pages})
 }
 
-// newSheet begins a document. Its name stands in the foot of each page and in
-// the file's properties.
+// newSheet starts an A4 PDF document. name is printed in each page's footer and stored in the file's properties.
 func newSheet(name string) (*sheet, error) {
 	return newSheetOfSize(name, gopdf.Rect{W: pageWidth, H: pageHeight})
 }
@@ -87,7 +85,7 @@ func newSheetOfSize(name string, size gopdf.Rect) (*sheet, error) {
 	return s, nil
 }
 
-// replaceUnprintable replaces what the file's properties cannot hold.
+// replaceUnprintable replaces characters beyond U+FFFF, which the PDF's properties cannot hold, with 〓.
 func replaceUnprintable(text string) string {
 	return strings.Map(func(r rune) rune {
 		if r > 0xFFFF {
@@ -107,14 +105,15 @@ func (s *sheet) newPage() {
 	}
 }
 
-// needHeight begins a new page unless so much height is left on this one.
+// needHeight starts a new page if less than height is left on the current one.
 func (s *sheet) needHeight(height float64) {
 	if s.heightLeft() < height {
 		s.newPage()
 	}
 }
 
-// keepTogether is needHeight for what fits on a page; what is longer begins where it is.
+// keepTogether starts a new page if a block of the given height does not fit on the current one. It does nothing for a
+// block taller than a whole page.
 func (s *sheet) keepTogether(height float64) {
 	if height <= bottom-top {
 		s.needHeight(height)
@@ -123,14 +122,15 @@ func (s *sheet) keepTogether(height float64) {
 
 func (s *sheet) heightLeft() float64 { return bottom - s.y }
 
-// skipHeight leaves white space, but none at the top of a page.
+// skipHeight adds vertical space, except at the top of a page.
 func (s *sheet) skipHeight(height float64) {
 	if s.y > top {
 		s.y += height
 	}
 }
 
-// printableText prepares a text for printing and remembers what it had to replace.
+// printableText returns text with unprintable characters replaced, and records those characters for the note on missing
+// characters.
 func (s *sheet) printableText(text string) string {
 	clean, missing := s.face.replaceUnprintable(text)
 	for _, r := range missing {
@@ -146,14 +146,14 @@ func (s *sheet) newMeasure(size, width, indent float64) measure {
 	return measure{width: width, indent: indent, of: of}
 }
 
-// textStyle is how a piece of text is set: size, distance added after each
-// character, and shade from 0, black, to 255.
+// textStyle is the style of drawn text: the font size, the extra space after each character, and the grey level from 0
+// (black) to 255.
 type textStyle struct {
 	size, spacing float64
 	shade         uint8
 }
 
-// drawLine sets one line whose box of the given height begins at x, y.
+// drawLine draws one line of text, vertically centred in a box of the given height whose top left corner is x, y.
 func (s *sheet) drawLine(x, y, height float64, text string, k textStyle) {
 	if s.isTrial {
 		return
@@ -191,7 +191,7 @@ func (s *sheet) drawText(x, baseline float64, text string, k textStyle) {
 	s.keepError(s.pdf.Text(text))
 }
 
-// drawBox draws ☐, ☑ or ☒ where the character would stand.
+// drawBox draws ☐, ☑ or ☒ with lines, at the position of the character.
 func (s *sheet) drawBox(x, baseline, size float64, r rune) {
 	side := size * 0.78
 	x, y := x+size*0.11, baseline-side+size*0.02
@@ -230,8 +230,7 @@ func (s *sheet) keepError(err error) {
 	}
 }
 
-// writeFile notes the characters that could not be printed, numbers the pages
-// and writes the file.
+// writeFile adds the note on unprintable characters and the page footers, and writes the PDF to w.
 func (s *sheet) writeFile(w io.Writer) error {
 	s.noteMissing()
 	s.flushLines()
@@ -252,7 +251,7 @@ func (s *sheet) writeFile(w io.Writer) error {
 	return nil
 }
 
-// noteMissing names the characters that could not be printed since the last such note.
+// noteMissing draws a note that lists the characters that could not be printed since the last such note.
 func (s *sheet) noteMissing() {
 	if len(s.missing) > 0 {
 		s.skipHeight(bodyLead / 2)
@@ -269,7 +268,7 @@ func missingNote(missing []rune) string {
 	return "注：字库中没有的字以〓代替，各字的统一码依次为" + strings.Join(points, "、") + "。"
 }
 
-// drawFooter prints 第x页/共y页 and, above a hairline, the running name, shortened.
+// drawFooter draws a page's footer under a thin line: the document's name, shortened if necessary, and 第x页/共y页.
 func (s *sheet) drawFooter(page int) {
 	k := textStyle{size: 8.5, shade: 90}
 	m := s.newMeasure(k.size, 0, 0)
@@ -291,7 +290,7 @@ func (s *sheet) drawFooter(page int) {
 	s.drawLine(left, y+3, smallLead, string(name), k)
 }
 
-// partOf returns the subdocument that a page is of, and its last page.
+// partOf returns the subdocument that contains page, and that subdocument's last page.
 func (s *sheet) partOf(page int) (part subdocument, last int) {
 	part = subdocument{name: s.running, first: 1}
 	for _, c := range s.copies {

@@ -9,23 +9,25 @@ import (
 	"gongdi/model/rule/opinion"
 )
 
-// The type size of a short form's questions, in points.
+// The range of font sizes for the questions of a one-page questionnaire, in points.
 const smallestOnForm, largestOnForm = 16.0, 20.0
 
-// A shortForm is a questionnaire on one page, in large type, with the margins of a poll's sheet.
+// A shortForm draws a questionnaire on one page, in large type, with the margins of a poll's poster.
 type shortForm struct {
 	pollSheet
 	BlankForm
 }
 
-// needsLongForm reports whether a question is more than a remark or the row of a narrow matrix, asked of everybody.
+// needsLongForm reports whether a question rules out the one-page questionnaire layout. That layout allows only
+// free-text questions and rows of a narrow matrix, with no display condition, sensitive data or section.
 func needsLongForm(q opinion.Question) bool {
 	isRow := q.Matrix != "" && q.Type != opinion.Scale && len(q.Choices()) <= len(opinion.Grades)
 	isPlain := isRow || q.Type == opinion.Text
 	return !isPlain || q.ShowIf != nil || q.Sensitive || q.Section != ""
 }
 
-// drawShortForm reports whether the questionnaire is a short form. It draws nothing if it is not.
+// drawShortForm draws the questionnaire in the one-page layout and returns true. If that layout does not suit the
+// questionnaire, it draws nothing and returns false.
 func (s *sheet) drawShortForm(blank BlankForm) bool {
 	if slices.ContainsFunc(blank.Questions, needsLongForm) {
 		return false
@@ -81,7 +83,7 @@ func (f *shortForm) drawPage() {
 	f.drawReturn()
 }
 
-// write sets a text flush left.
+// write draws left-aligned text, wrapped to the given width.
 func (f *shortForm) write(width, size float64, shade uint8, text string) {
 	if text = strings.TrimSpace(text); text == "" {
 		return
@@ -93,7 +95,8 @@ func (f *shortForm) write(width, size float64, shade uint8, text string) {
 	}
 }
 
-// drawBlock sets a remark's lines, or a matrix whose columns bear the digits that the clerk types.
+// drawBlock draws a free-text question with its answer lines, or a matrix question whose columns show the digits that
+// the clerk types.
 func (f *shortForm) drawBlock(block []opinion.Question) {
 	q := &block[0]
 	if q.Type == opinion.Text {
@@ -115,7 +118,7 @@ func (f *shortForm) drawBlock(block []opinion.Question) {
 	}
 }
 
-// drawCells sets one row of a matrix; size is that of the cells after its label.
+// drawCells draws one row of a matrix question. size is the font size of the cells after the label.
 func (f *shortForm) drawCells(label string, texts []string, size float64) {
 	const labelWidth, padding, lead = 156.0, 5.0, 1.25
 	width := (pollWidth - labelWidth) / float64(len(texts))
@@ -138,7 +141,7 @@ func (f *shortForm) drawCells(label string, texts []string, size float64) {
 	for i, lines := range cells {
 		x := pollLeft + labelWidth + float64(i)*width
 		f.drawFrame(x, f.y, width, height, 0.8)
-		for j, l := range lines { // the last lines stand level
+		for j, l := range lines { // Align the cells at their last lines.
 			y := f.y + (height+cellHeight)/2 - float64(len(lines)-j)*size*lead
 			f.drawLine(x+(width-m.textLength(l.text))/2, y, size*lead, l.text, textStyle{size: size, shade: bold})
 		}
@@ -146,7 +149,8 @@ func (f *shortForm) drawCells(label string, texts []string, size float64) {
 	f.y += height
 }
 
-// drawReturn says who reads the form and, beside the code, when and where to hand it in.
+// drawReturn draws the end of the questionnaire: who reads the answers and, beside the QR code, when and where to hand
+// it in.
 func (f *shortForm) drawReturn() {
 	const side = 92.0
 	v := f.Survey

@@ -7,29 +7,30 @@ import (
 	"gongdi/model/quantity"
 )
 
-// Slips are the payment slips of a collection (交款通知单).
+// Slips holds the data for printing the payment slips (交款通知单) of one fundraising collection.
 type Slips struct {
 	Title, Scope, Basis   string
 	DueOn                 quantity.Date
-	Holder, Bank, Account string // empty until the office has named an account
-	Address, Telephone    string // of the office that takes cash; may be empty
+	Holder, Bank, Account string // the bank account to pay into; empty until the office has entered one
+	Address, Telephone    string // address and telephone of the office that accepts cash; may be empty
 	Homes                 []Slip
 	From                  model.Provenance
 }
 
-// Slip is what one home is asked for.
+// Slip is one home's payment slip (交款通知单): the amount requested and the amount paid.
 type Slip struct {
 	Home, Code  string
 	Area        *quantity.Area
 	Asked, Paid quantity.Fen
-	Arriving    quantity.Fen // the part of Paid that awaits its check
-	Corrected   bool         // the amount does not follow from the basis
+	Arriving    quantity.Fen // the part of Paid that still awaits verification
+	Corrected   bool         // the amount was set individually, not computed from the collection's basis
 }
 
-// slipsInPart is how many slips are held in memory. Each part embeds its own subset of the font.
+// slipsInPart is how many payment slips are held in memory before they are written out. Each part embeds its own subset
+// of the font.
 const slipsInPart = 200
 
-// WriteSlips writes one page for each home: A4.
+// WriteSlips writes the payment slips (交款通知单) as an A4 PDF, one page for each home.
 func WriteSlips(w io.Writer, all *Slips) error {
 	const name = "交款通知单"
 	var missing []rune

@@ -10,13 +10,12 @@ import (
 	"gongdi/model/quantity"
 )
 
-// PublicityStatement is what is said about a publicity period that is over
-// (公示情况说明). It names no objector.
+// PublicityStatement holds the data of the report on a finished publicity period (公示情况说明). It names no objector.
 type PublicityStatement struct {
 	Title, Audience                  string
 	Days                             int
 	BeginsOn, EndsOn                 quantity.Date
-	Provisional                      bool // a notice of holidays may still move EndsOn
+	Provisional                      bool // a future official holiday announcement may still move EndsOn
 	Versions                         []PublicVersion
 	Postings                         []PublicPosting
 	Homes, Read, Confirmed, InPerson int64
@@ -26,14 +25,14 @@ type PublicityStatement struct {
 	From                             model.Provenance
 }
 
-// PublicVersion is a version of what was publicised.
+// PublicVersion is one version of a notice during its publicity period (公示).
 type PublicVersion struct {
 	Number   int
 	BeginsOn quantity.Date
 	Reason   string
 }
 
-// PublicPosting is where a sheet hung, and how many pictures show it.
+// PublicPosting records where and when a notice was posted on site (现场张贴), and how many photos show it.
 type PublicPosting struct {
 	On       quantity.Date
 	Place    string
@@ -41,21 +40,21 @@ type PublicPosting struct {
 	Pictures int
 }
 
-// PublicObjection is an objection and what became of it.
+// PublicObjection is an objection (异议) filed during a publicity period, with its outcome.
 type PublicObjection struct {
 	At                    time.Time
 	Text, Status, Outcome string
 }
 
-// ConcernCount counts the cases in which owners objected to a lift other than formally, by how they stand.
+// ConcernCount counts, by status, the cases in which owners objected to a lift outside the formal objection procedure.
 type ConcernCount struct{ Answered, Unanswered, Refused int }
 
-// PublicSuggestion is a suggestion and its answer.
+// PublicSuggestion is a suggestion (意见建议) made during a publicity period, with the office's answer.
 type PublicSuggestion struct {
 	Text, Status, Answer string
 }
 
-// WriteStatement writes what came of a publicity period: A4, to be filed.
+// WriteStatement writes the report on a finished publicity period (公示情况说明) as an A4 PDF for the archive.
 func WriteStatement(w io.Writer, p PublicityStatement) error {
 	p.Title = strings.TrimSuffix(strings.TrimSuffix(p.Title, "公示"), "的")
 	s, err := newSheet(p.Title + "公示情况说明")

@@ -11,30 +11,31 @@ import (
 	"gongdi/model/quantity"
 )
 
-// SurveyReport are the figures of a survey as they are printed.
+// SurveyReport holds a survey's statistics for printing.
 type SurveyReport struct {
 	Title, Audience, Period, Unit, Rule string // Rule says how 满意率 and 满意度得分 were computed
 	Base, Responses                     int64
 	Rate                                string
-	Few                                 bool           // fewer than five took part in an anonymous survey
-	PhoneAnswers                        string         // what became of waiting answers; empty without any
-	Estates                             string         // of a community or street
-	Entered                             string         // says how many answers staff entered
-	Consent                             *SurveyConsent // nil without a consent question
-	Questions                           []SurveyQuestion
-	Earlier                             *SurveyRound // nil for none
-	From                                model.Provenance
+	Few                                 bool // the survey is anonymous and has fewer than five responses
+	// a sentence on the phone answers that awaited a clerk's check; empty if there were none
+	PhoneAnswers string
+	Estates      string         // the estates surveyed, for a survey of a community or street
+	Entered      string         // a sentence on how many responses staff entered
+	Consent      *SurveyConsent // nil if the survey has no consent question
+	Questions    []SurveyQuestion
+	Earlier      *SurveyRound // the earlier round to compare with; nil if none
+	From         model.Provenance
 }
 
-// SurveyRound is an earlier round of a survey, and what changed since.
+// SurveyRound is an earlier round of a survey, with the changes in its figures since then.
 type SurveyRound struct {
 	Title, Period, Rate, Rule string // Rule says what is not compared and why
 	Base, Responses           int64
-	Few                       bool // too few in one of the two
+	Few                       bool // one of the two rounds has too few responses to be compared
 	Changes                   []SurveyChange
 }
 
-// SurveyChange is a figure of two rounds; of rates and shares the change is in
+// SurveyChange compares one figure between two rounds of a survey. For rates and percentages, the change is in
 // percentage points.
 type SurveyChange struct {
 	Code, Label, Name  string
@@ -43,18 +44,18 @@ type SurveyChange struct {
 	Change             int64 // in hundredths
 }
 
-// SurveyQuestion are the figures of one question.
+// SurveyQuestion holds the statistics of one survey question.
 type SurveyQuestion struct {
 	Code, Type, Label       string
-	Matrix, Row             string // of a matrix row: the stem, and the label without it
-	Inline                  bool   // the line after an option of the question before
+	Matrix, Row             string // for a matrix row: the matrix's question, and the row's own label
+	Inline                  bool   // the question is a fill-in line after an option of the previous question
 	Valid, Unknown, Missing int64
 	Options                 []SurveyOption
-	Marks                   []SurveyMark // 满意率, mean and the like
-	Condition               string       // when it was shown; empty for always
+	Marks                   []SurveyMark // summary figures, such as the satisfaction rate (满意率) and the mean
+	Condition               string       // the condition under which the question was shown; empty if always
 
-	IsGraded         bool // a satisfaction question; its marks are rate and score
-	HasUnknownOption bool // 不清楚 is among its options
+	IsGraded         bool // a satisfaction question; Marks holds the satisfaction rate and score
+	HasUnknownOption bool // 不清楚 is one of the question's options
 }
 
 // SurveyOption is how often an option was chosen; Share is in 0.01 per cent.
@@ -64,10 +65,10 @@ type SurveyOption struct {
 	shareOnly   bool
 }
 
-// SurveyMark is a figure of a question as a whole.
+// SurveyMark is a summary figure of a survey question, such as its mean or satisfaction rate.
 type SurveyMark struct{ Name, Value string }
 
-// CodedAnswers are answers in codes, a response to a row.
+// CodedAnswers is a table of a survey's answers as codes, one response per row.
 type CodedAnswers struct {
 	Head []string
 	Rows [][]string
@@ -77,7 +78,7 @@ func shareText(hundredths int64) string {
 	return fmt.Sprintf("%d.%02d%%", hundredths/100, hundredths%100)
 }
 
-// SurveyBook writes figures, coded answers and the code book as .xlsx.
+// SurveyBook writes a survey's statistics, its coded answers and the code book as .xlsx.
 func SurveyBook(w io.Writer, r SurveyReport, c CodedAnswers) error {
 	b := newBook(r.From)
 	t := b.newSheet("统计结果", field{"题号", 12}, field{"题目", 40}, field{"选项或指标", 30}, field{"数量", 10}, field{"占有效回答", 14},
@@ -131,8 +132,8 @@ func SurveyBook(w io.Writer, r SurveyReport, c CodedAnswers) error {
 	return b.writeFile(w)
 }
 
-// CodedCSV writes coded answers as a CSV that Excel opens rightly: with a byte
-// order mark, and nothing that it takes for a formula.
+// CodedCSV writes a survey's coded answers as a CSV file that Excel opens correctly: with a byte order mark, and with
+// formula-like cells escaped.
 func CodedCSV(w io.Writer, c CodedAnswers) error {
 	if _, err := io.WriteString(w, "\ufeff"); err != nil {
 		return fmt.Errorf("write a CSV: %w", err)
@@ -152,7 +153,7 @@ func CodedCSV(w io.Writer, c CodedAnswers) error {
 	return out.Error()
 }
 
-// guardNegative leaves negative numbers what they are.
+// guardNegative escapes a cell like SafeText, but leaves negative numbers unchanged.
 func guardNegative(cell string) string {
 	if len(cell) > 1 && cell[0] == '-' && digitsOnly(cell[1:]) {
 		return cell
@@ -169,7 +170,8 @@ func digitsOnly(text string) bool {
 	return true
 }
 
-// SurveyPDF writes the figures as a report, satisfaction in a table and the rest with bars: A4.
+// SurveyPDF writes a survey's statistics as an A4 PDF report: satisfaction questions in a table, and the others with
+// bar charts.
 func SurveyPDF(w io.Writer, r SurveyReport) error {
 	subject := strings.TrimSuffix(strings.TrimSuffix(r.Title, "表"), "问卷")
 	s, err := newSheet(subject + "结果报告")
@@ -222,7 +224,8 @@ func SurveyPDF(w io.Writer, r SurveyReport) error {
 	return s.writeFile(w)
 }
 
-// drawMatrixFigures sets a matrix as a table of counts, and one of each row's base and figures.
+// drawMatrixFigures draws the statistics of a matrix question as two tables: the counts, and each row's number of valid
+// answers and summary figures.
 func (s *sheet) drawMatrixFigures(rows []SurveyQuestion, below float64) {
 	counts := table{columns: []column{{"项目", 2.4, flushLeft}}}
 	for _, o := range rows[0].Options {
@@ -230,7 +233,7 @@ func (s *sheet) drawMatrixFigures(rows []SurveyQuestion, below float64) {
 	}
 	figures := table{below: below, columns: []column{{"项目", 2.4, flushLeft}, {"有效", 0.7, centred},
 		{"不清楚", 0.7, centred}, {"未作答", 0.7, centred}, {"指标", 3.3, flushLeft}}}
-	const mostWithShares = 7 // columns wide enough for 100.00%
+	const mostWithShares = 7 // the most columns that are still wide enough for 100.00%
 	for _, q := range rows {
 		cells, marks := []string{q.Row}, []string{}
 		for _, o := range q.Options {
@@ -253,9 +256,8 @@ func (s *sheet) drawMatrixFigures(rows []SurveyQuestion, below float64) {
 	s.drawTable(figures.filled())
 }
 
-// answersTo sets the figures of a question. One that fits on a page stands on
-// one; of a longer one the last bar stands with the figures of the whole, and
-// with what must stand below.
+// answersTo draws the statistics of one survey question, on a single page if they fit. Otherwise the last bar stays on
+// the same page as the summary figures and the following block, whose height is below.
 func (s *sheet) answersTo(q SurveyQuestion, below float64) {
 	if q.Valid == 0 {
 		const none = "没有有效回答。"
@@ -291,7 +293,7 @@ func (s *sheet) answersTo(q SurveyQuestion, below float64) {
 	}
 }
 
-// drawRound sets figures beside those of the round before.
+// drawRound draws a table that compares the survey's figures with those of the previous round.
 func (s *sheet) drawRound(now SurveyReport, e *SurveyRound) {
 	s.needHeight(8 * bodyLead)
 	s.drawHeading("与上一轮比较")
@@ -342,7 +344,7 @@ func (e *SurveyRound) writeSheet(b *book, now SurveyReport) {
 
 const barName, barFigures = 150.0, 92.0
 
-// barLines is the label of a bar as it stands beside it.
+// barLines returns a bar's label, wrapped to the space beside the bar.
 func (s *sheet) barLines(o SurveyOption) []line {
 	return s.newMeasure(smallSize, barName-6, 0).wrapText(s.printableText(o.Label))
 }
@@ -358,7 +360,7 @@ func (s *sheet) barsHeight(options []SurveyOption) (whole float64) {
 	return whole
 }
 
-// drawBars draw a chart, on one page if it fits on one.
+// drawBars draws a bar chart, on a single page if it fits.
 func (s *sheet) drawBars(options []SurveyOption) {
 	s.keepTogether(s.barsHeight(options))
 	for _, o := range options {
@@ -366,7 +368,7 @@ func (s *sheet) drawBars(options []SurveyOption) {
 	}
 }
 
-// drawBar draws how often an option was chosen.
+// drawBar draws one labelled bar that shows how often an option was chosen.
 func (s *sheet) drawBar(o SurveyOption) {
 	height := s.barHeight(o)
 	s.needHeight(height)

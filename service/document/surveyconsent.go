@@ -4,18 +4,20 @@ import "fmt"
 
 // SurveyConsent is the result of a survey's consent question (改造意愿).
 type SurveyConsent struct {
-	Places []SurveyConsentPlace // the whole audience, then its estates
+	Places []SurveyConsentPlace // the survey's whole audience first, then each of its estates
 	Notes  []string
 }
 
-// SurveyConsentPlace counts the homes of one place. Verdict is empty where the count decides nothing.
+// SurveyConsentPlace holds the counts of a survey's consent question for one place. Verdict is empty if the count
+// decides nothing.
 type SurveyConsentPlace struct {
 	Label, Verdict              string
 	Homes, Participating, Agree int64
 	IsHidden                    bool
 }
 
-// consentShare is rounded down, so that a share below two thirds never reads as reaching it.
+// consentShare formats part/whole as a percentage. It rounds down, so that a share below two thirds never appears to
+// reach two thirds.
 func consentShare(part, whole int64) string {
 	if whole == 0 {
 		return "—"
@@ -36,7 +38,7 @@ func (s *sheet) drawSurveyConsent(c *SurveyConsent) {
 		t.rows = append(t.rows, append(row, p.Verdict))
 	}
 	s.needHeight(bodyLead + tableStart)
-	s.drawPlain("改造意愿（比例只舍不入）：") // the numbered headings are the questions
+	s.drawPlain("改造意愿（比例只舍不入）：") // Not a heading: numbered headings are reserved for the questions.
 	s.drawTable(t.filled())
 	for _, note := range c.Notes {
 		s.drawNote(note)

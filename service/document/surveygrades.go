@@ -5,7 +5,7 @@ import (
 	"slices"
 )
 
-// breakGrade breaks a grade's words for a narrow column: 非常 stands above 不满意.
+// breakGrade splits a satisfaction grade's label into two lines for a narrow column, such as 非常 above 不满意.
 func breakGrade(label string) string {
 	if runes := []rune(label); len(runes) == 4 || len(runes) == 5 {
 		return string(runes[:2]) + "\n" + string(runes[2:])
@@ -13,7 +13,7 @@ func breakGrade(label string) string {
 	return label
 }
 
-// drawGrades sets the satisfaction questions as one table. A question with other grades begins another.
+// drawGrades draws the satisfaction questions as one table. A question with different grades starts a new table.
 func (s *sheet) drawGrades(questions []SurveyQuestion, below float64) {
 	if len(questions) == 0 {
 		return

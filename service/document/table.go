@@ -2,31 +2,30 @@ package document
 
 import "slices"
 
-// Where the text of a column stands.
+// The text alignments of a table column.
 const (
 	centred = iota
 	flushLeft
-	flushRight // figures, one under the other
+	flushRight // for numbers, so that their digits line up
 )
 
-// A column of a table: its head, its width in relation to the others', and
-// where its text stands.
+// A column describes a PDF table's column: its heading, its relative width, and its text alignment.
 type column struct {
 	head  string
 	share float64
 	stand int
 }
 
-// A table wraps its cells, repeats its head on each page, leaves its last row,
-// often the sum, no page to itself, and tears a row only if the row is longer
-// than a page. Its last rows share their page with what must stand below it.
+// A table is a table to draw in a PDF. Its cells wrap and its header repeats on each page. A row is split only if it is
+// taller than a page. The last row, often the total, is never alone on a page, and the last rows share their page with
+// the block that follows.
 type table struct {
 	columns []column
 	rows    [][]string
-	below   float64 // the height of that
+	below   float64 // height of the following block, which must share a page with the last rows
 }
 
-// filled is a table without the columns in which no row says anything.
+// filled returns the table without the columns that are empty in every row.
 func (t table) filled() table {
 	out := table{below: t.below, rows: make([][]string, len(t.rows))}
 	for i, c := range t.columns {
@@ -46,7 +45,7 @@ const cellPad = 3.5
 func (s *sheet) cellSize() float64 { return smallSize * s.zoom }
 func (s *sheet) cellLead() float64 { return smallLead * s.zoom }
 
-// drawTable sets a grid across the page.
+// drawTable draws a table across the full text width.
 func (s *sheet) drawTable(t table) {
 	if len(t.rows) == 0 {
 		return
@@ -73,8 +72,8 @@ func (s *sheet) drawTable(t table) {
 	s.y += underTable
 }
 
-// measureShortTable returns the room of a table of up to two rows with what is below it. They are its last rows, which
-// never leave their head alone. It is 0 for a longer table.
+// measureShortTable returns the height of a table of up to two rows, including the block that must follow it, so that
+// its header is never left alone on a page. It returns 0 for a longer table.
 func (s *sheet) measureShortTable(t table) float64 {
 	if len(t.rows) > 2 {
 		return 0
@@ -135,8 +134,8 @@ func (s *sheet) rowHeight(cells [][]line) float64 {
 	return float64(mostLines(cells))*s.cellLead() + 2*cellPad
 }
 
-// drawRow sets a row, on a new page under the head if it does not fit on this
-// one, and in pieces if it fits on none.
+// drawRow draws a table row. If the row does not fit, it moves to a new page under a repeated header; a row taller than
+// a page is split.
 func (s *sheet) drawRow(t table, widths []float64, head, cells [][]line) {
 	page := bottom - top - s.rowHeight(head)
 	for {
@@ -155,7 +154,7 @@ func (s *sheet) drawRow(t table, widths []float64, head, cells [][]line) {
 	}
 }
 
-// splitLines takes the first n lines of each cell; there is no rest if that is all.
+// splitLines splits each cell after its first n lines. rest is nil if no cell has more lines.
 func splitLines(cells [][]line, n int) (part, rest [][]line) {
 	if mostLines(cells) <= n {
 		return cells, nil
@@ -170,7 +169,7 @@ func splitLines(cells [][]line, n int) (part, rest [][]line) {
 
 // drawGridRow draws the cells of a row and moves below it.
 func (s *sheet) drawGridRow(t table, widths []float64, cells [][]line, head bool) {
-	if cells == nil { // a table without a head
+	if cells == nil { // the table has no header
 		return
 	}
 	h := s.rowHeight(cells)

@@ -13,11 +13,10 @@ var (
 	beyond    = regexp.MustCompile(`<([0-9A-F]{5,6})>`)
 )
 
-// mendTextLayer corrects what is copied or searched for beyond U+FFFF. gopdf
-// writes such a character as five digits where the format wants a pair of
-// UTF-16 units, and 𬬭 is read as another character. The table keeps its
-// length, so that nothing in the file moves: the room comes from line ends
-// that mean nothing. Were there not enough of them, the table stays as it was.
+// mendTextLayer repairs the PDF's ToUnicode table, so that characters beyond U+FFFF can be copied and searched. gopdf
+// writes such a character as five hex digits where the format requires a UTF-16 surrogate pair, so 𬬭 is read as another
+// character. The table's length is preserved, so that no offset in the file changes: the room comes from removing
+// redundant line breaks. If there are too few, the table is left unchanged.
 func mendTextLayer(pdf []byte) []byte {
 	at := toUnicode.FindIndex(pdf)
 	if at == nil || !beyond.Match(pdf[at[0]:at[1]]) {

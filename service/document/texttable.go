@@ -6,16 +6,16 @@ import (
 	"strings"
 )
 
-// tableScale is the type size of a typed table, in relation to that of the text around it.
+// tableScale is the font size of a table in a notice's text, relative to the surrounding text.
 const tableScale = 0.9
 
-// cellMargins is the width of a column beyond its words, in points. It has some room for the fonts of Word.
+// cellMargins is the width of a table column beyond its text, in points. It includes some slack for Word's fonts.
 const cellMargins = 2*cellPad + 2
 
 var startsWithFigure = regexp.MustCompile(`^[-−¥￥]?\d`)
 
-// HasHead reports whether the first row of a typed table names its columns. It does not if it has figures, or if
-// the table may be a form, with labels and values in turn. The phone's hasHead follows the same rule.
+// HasHead reports whether the first row of a table in a notice's text is a header. It is not if it contains numbers, or
+// if the table may be a form with alternating labels and values. The resident client's hasHead follows the same rule.
 func HasHead(rows [][]string) bool {
 	if len(rows) < 2 || slices.ContainsFunc(rows[0], startsWithFigure.MatchString) {
 		return false
@@ -30,13 +30,13 @@ func HasHead(rows [][]string) bool {
 	return len(rows[0])%2 == 1
 }
 
-// A textColumn is a column of a typed table. Its widths are in characters.
+// A textColumn is a column of a table in a notice's text. Its minimum and preferred widths are in characters.
 type textColumn struct {
 	index         int
 	least, wanted float64
 }
 
-// A textTable is a typed table, or those of its columns that fit across the page.
+// A textTable is a table from a notice's text, or the subset of its columns that fits across the page.
 type textTable struct {
 	columns []column
 	rows    [][]string
@@ -58,7 +58,7 @@ func (s *sheet) measureColumns(rows [][]string) (columns []textColumn) {
 	return columns
 }
 
-// leastCellWidth returns the width at which a cell tears no number or date, and its sentences are still readable.
+// leastCellWidth returns the smallest cell width at which no number or date is split and sentences remain readable.
 func (m measure) leastCellWidth(cell string) float64 {
 	const shortWords, shortFigure, sentence, longestNumber = 4.0, 7.0, 8.0, 12.0
 	length := m.textLength(cell)
@@ -79,7 +79,7 @@ func (m measure) leastCellWidth(cell string) float64 {
 	return least
 }
 
-// largestSize returns the largest type size at which some columns fit across the page.
+// largestSize returns the largest font size at which the given columns fit across the page.
 func largestSize(columns []textColumn) float64 {
 	characters := 0.0
 	for _, c := range columns {
@@ -88,8 +88,8 @@ func largestSize(columns []textColumn) float64 {
 	return (textWidth - cellMargins*float64(len(columns))) / characters
 }
 
-// largestTextBeside returns the largest size of running text at which a table stays whole. A table that would need
-// the smallest print is cut into parts instead.
+// largestTextBeside returns the largest body font size at which a table still fits across the page. If the table would
+// need a font below smallestOnWall, it returns bodySize, and the table is split into parts instead.
 func (s *sheet) largestTextBeside(rows [][]string) float64 {
 	if size := largestSize(s.measureColumns(rows)) / tableScale; size >= smallestOnWall {
 		return size
@@ -97,8 +97,8 @@ func (s *sheet) largestTextBeside(rows [][]string) float64 {
 	return bodySize
 }
 
-// layOutTable returns a typed table at the sheet's zoom. Columns that do not fit follow in further parts, each of
-// which begins with the first column again.
+// layOutTable lays out a table from a notice's text at the current zoom. Columns that do not fit go into further parts,
+// each of which repeats the first column.
 func (s *sheet) layOutTable(rows [][]string) (parts []textTable) {
 	size := s.size() * tableScale
 	columns := s.measureColumns(rows)
@@ -113,7 +113,8 @@ func (s *sheet) layOutTable(rows [][]string) (parts []textTable) {
 	return append(parts, newTextTable(rows, part, size))
 }
 
-// newTextTable gives each column its least width, and shares the rest among those that want more.
+// newTextTable builds a table in which each column gets its minimum width, and the remaining width is shared among the
+// columns that need more.
 func newTextTable(rows [][]string, columns []textColumn, size float64) textTable {
 	const longText = 10.0 // characters
 	spare := textWidth
@@ -157,7 +158,7 @@ func (s *sheet) drawTextTable(rows [][]string) {
 func (s *sheet) drawTablePart(part textTable, hasHead bool) {
 	t := table{columns: part.columns, rows: part.rows[1:]}
 	widths := t.columnWidths()
-	// A head that is too tall to repeat on every page is set as a row.
+	// A header that is too tall to repeat on every page is drawn as an ordinary row.
 	if !hasHead || mostLines(s.wrapCells(widths, part.rows[0])) > 5 {
 		for _, row := range part.rows {
 			s.drawRow(t, widths, nil, s.wrapCells(widths, row))

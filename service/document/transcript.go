@@ -2,7 +2,7 @@ package document
 
 import "strings"
 
-// surface is what a paper is drawn on: a sheet for the PDF, or a transcript for the phone.
+// surface is the output that a document is drawn on: a sheet for a PDF, or a transcript for display on the phone.
 type surface interface {
 	drawTitle(parts ...string)
 	drawVerdict(text string)
@@ -19,7 +19,7 @@ type surface interface {
 	signedAndSealed(issuer, day string, offices ...string)
 }
 
-// TextBlock is one piece of a paper, in reading order.
+// TextBlock is one block of a document's text, such as a heading, paragraph or table, for display on the phone.
 type TextBlock struct {
 	Style   string     `json:"style" doc:"title, warning, heading, paragraph, note or table"`
 	Text    string     `json:"text,omitempty" doc:"plain text; a table has none"`
@@ -28,13 +28,13 @@ type TextBlock struct {
 	IsTerm  bool       `json:"is_term,omitempty" doc:"it belongs to an agreement's terms, which follow the sums"`
 }
 
-// transcript collects a paper's words. It leaves out the places to sign and to seal.
+// transcript collects a document's text as blocks. It leaves out the signature lines and the area for the stamp.
 type transcript struct {
 	blocks  []TextBlock
 	section int64
 }
 
-// TranscribeAgreement returns the words of LiftAgreement.
+// TranscribeAgreement returns the text of the lift agreement that LiftAgreement prints, as blocks.
 func TranscribeAgreement(p LiftPaper) []TextBlock {
 	var t transcript
 	p.drawHead(&t, agreementName)
@@ -47,7 +47,7 @@ func TranscribeAgreement(p LiftPaper) []TextBlock {
 	return t.blocks
 }
 
-// TranscribeCertificates returns the words of WriteCertificates.
+// TranscribeCertificates returns the text of the contribution certificates that WriteCertificates prints, as blocks.
 func TranscribeCertificates(all []Certificate) []TextBlock {
 	var t transcript
 	for i := range all {

@@ -11,10 +11,9 @@ import (
 	"gongdi/model/quantity"
 )
 
-// VoteNotice writes the notice by which a motion is announced before it is
-// voted on (表决公告): A4, to be posted at the doors, with the ballot box, the
-// telephone and, where there is a mini-program, its code. Of the result it takes
-// what is known when the roll is frozen.
+// VoteNotice writes the notice that announces a motion before voting (表决公告), as an A4 PDF for posting at the doors. It
+// shows the ballot box, the telephone number and, if there is a mini-program, its QR code. It uses the fields of r that
+// are known when the voter roll is frozen.
 //
 // Law: 物业管理条例 art. 14; Civil Code art. 278.
 func VoteNotice(out io.Writer, r Result) error {
@@ -40,7 +39,8 @@ func VoteNotice(out io.Writer, r Result) error {
 	return w.writePDF(out)
 }
 
-// newWallSheet begins a notice about a motion, under the name that it has in an owners' vote or in a survey.
+// newWallSheet starts a posted notice about a motion. The document name, paper, is adapted to an owners' vote or a
+// willingness poll.
 func (r *Result) newWallSheet(paper string, issued time.Time) *wallSheet {
 	about, what := r.paperName(paper)
 	w := &wallSheet{title: about + what, telephone: r.Telephone, issuer: r.Convener, day: dayText(quantity.DateOf(issued))}
@@ -56,7 +56,7 @@ func (r *Result) newWallSheet(paper string, issued time.Time) *wallSheet {
 	return w
 }
 
-// newCancelNotice tells at the doors that a motion was cancelled, and why (表决取消公告).
+// newCancelNotice builds the posted notice that says that a motion was cancelled, and why (表决取消公告).
 func (r *Result) newCancelNotice() *wallSheet {
 	w := r.newWallSheet("取消公告", r.Period.Cancelled)
 	what := "表决"
@@ -70,7 +70,8 @@ func (r *Result) newCancelNotice() *wallSheet {
 	return w
 }
 
-// quotedLaw is the wording of an article. A notice only names the article; the result's annex quotes it.
+// quotedLaw matches the quoted wording of an article of law in a citation. A notice only names the article; the
+// result's annex quotes it.
 var quotedLaw = regexp.MustCompile(`：“[^”]{12,}”`)
 
 // addAgenda appends each question with its options and its rule.
@@ -113,7 +114,8 @@ func (r *Result) listWaysToVote() (ways []string) {
 		"弃权计入参与；未投票的不计入参与，也不视为同意。")
 }
 
-// describeCounting words the rules that few voters need.
+// describeCounting returns a vote notice's small print on special cases of counting, such as conflicting ballots,
+// proxies and co-owners.
 func (r *Result) describeCounting() (text string) {
 	if !r.Period.CountUntil.IsZero() {
 		text = "计票截止于" + instantText(r.Period.CountUntil) + "，按时收到的纸质票可以在此之前录入。"
@@ -128,7 +130,7 @@ func (r *Result) describeCounting() (text string) {
 		"共有的房屋由一名共有人投票即可；其他共有人有异议的，请在截止以前提出。"
 }
 
-// describeRoll says who may vote, and how the list of them is put right.
+// describeRoll returns a vote notice's text on the size of the voter roll (表决名册) and how to have it corrected.
 func (r *Result) describeRoll() string {
 	text := fmt.Sprintf("名册共%d人，专有部分面积合计%s。", r.Roll.Heads, formatArea(r.Roll.Area))
 	text += "对名册、面积或者产权人有异议的，请在截止以前向召集人提出，更正须经两人办理并在结果公告中写明。" +
@@ -143,8 +145,8 @@ func (r *Result) describeRoll() string {
 	return text + joinLabels(r.Incomplete) + "。"
 }
 
-// AuthorisationForm writes a power of attorney to be filled in and signed: A4,
-// one page, with all that the law demands.
+// AuthorisationForm writes a blank proxy authorisation (授权委托书) as a one-page A4 PDF, with all the fields that the law
+// requires.
 //
 // Law: Civil Code art. 165.
 func AuthorisationForm(w io.Writer, r Result) error {

@@ -7,40 +7,43 @@ import (
 	"strings"
 )
 
-// A wallLayout is how large and how fully the result for the wall is set. The annex has whatever it leaves out.
+// A wallLayout sets the font size and the level of detail of a result's wall poster. Anything left out is in the annex.
 type wallLayout struct {
-	size    float64 // of the figures, in points
-	longest int     // characters of a title or name
+	size    float64 // font size of the figures, in points
+	longest int     // maximum length of a title or name, in characters
 	rows    wallRows
 }
 
-// wallRows says which rows of figures are printed.
+// wallRows selects which rows of figures a result's wall poster prints.
 type wallRows int
 
 const (
 	allRows      wallRows = iota
 	decidingRows          // participation, and the three choices or every option
-	winningRows           // participation, and agreement or those elected
+	winningRows           // participation, and the votes in favour or the elected options
 	noOptionRows
 )
 
-// wallLayouts are tried in order. The last fits the longest result that the API accepts.
+// wallLayouts are the layouts of a result's wall poster, tried in order until one fits. The last fits the longest
+// result that the API accepts.
 var wallLayouts = []wallLayout{
 	{14, 100, allRows},
 	{13, 100, allRows}, {12, 100, allRows}, {10.5, 100, allRows}, {10.5, 100, decidingRows}, {9.5, 100, decidingRows},
 	{9, 100, decidingRows}, {12, 100, winningRows}, {9.5, 60, winningRows}, {9.5, 40, noOptionRows}, {9, 14, noOptionRows},
 }
 
-// mostOnOnePage is how many questions of an assembly must fit on one page; more may take two.
+// mostOnOnePage is the number of an assembly's questions up to which the result poster must fit on one page; with more
+// it may take two.
 const mostOnOnePage = 4
 
-// A wall is the page of an owners' vote's result that is posted: verdict, figures and seal.
+// A wall draws the posted page of an owners' vote's result: the outcome, the figures and the area for the official
+// stamp.
 type wall struct {
 	*announcement
 	wallLayout
 }
 
-// newWall sets a result in the first layout that fits.
+// newWall draws a result's wall poster in the first of wallLayouts that fits.
 func newWall(r *Result) (*announcement, error) {
 	pages := 1
 	if len(r.Questions) > mostOnOnePage {
@@ -89,7 +92,8 @@ func (w wall) drawPage() {
 	w.noteMissing()
 }
 
-// drawAsked sets a single motion's question as the ballot put it, which is never longer than it is printed here.
+// drawAsked draws a single motion's question as worded on the ballot. The length limit used here never truncates such a
+// question.
 func (w wall) drawAsked(q *Result) {
 	const mostInQuestion = 100
 	if asked := cmp.Or(q.Question, q.Text); asked != "" {
@@ -97,7 +101,8 @@ func (w wall) drawAsked(q *Result) {
 	}
 }
 
-// drawQuestionHead sets the heading of an assembly's question, and what was asked beside it or else under it.
+// drawQuestionHead draws the heading of an assembly's question, with the question's wording beside it or, if there is
+// no room, under it.
 func (w wall) drawQuestionHead(heading string, q *Result) {
 	size := w.size + 2.5
 	y := w.y
@@ -116,7 +121,7 @@ func (w wall) drawQuestionHead(heading string, q *Result) {
 	w.drawLine(x, y, size*leadOfSize, asked, textStyle{size: w.size})
 }
 
-// shorten returns a text as one paragraph of at most so many characters.
+// shorten collapses text into one paragraph and truncates it, with an ellipsis, to the length most, in characters.
 func shorten(text string, most int) string {
 	runes := []rune(strings.Join(strings.Fields(text), " "))
 	if len(runes) > most {
@@ -166,7 +171,7 @@ func (w wall) openingText() string {
 	return text
 }
 
-// requirementText states the rule's two ratios.
+// requirementText returns the phrase that states the voting rule's quorum and approval ratios.
 func (r *Result) requirementText() string {
 	agreeing := "同意"
 	if r.Selection != nil {
@@ -248,7 +253,8 @@ func (w wall) drawCounted(l countedLine, verdict string) {
 		percentText(int64(l.figure.Area), int64(l.base.Area)), verdict)
 }
 
-// drawFigureRow sets a name, and beside its first line five cells flush right.
+// drawFigureRow draws one row of the result poster's figures: a name, and five right-aligned cells beside its first
+// line.
 func (w wall) drawFigureRow(name string, cells ...string) {
 	const nameWidth = 145
 	ends := [...]float64{185, 247, 330, 390, textWidth}
@@ -263,7 +269,8 @@ func (w wall) drawFigureRow(name string, cells ...string) {
 	}
 }
 
-// listPeculiarities names what a reader must know of how the result came about. The annex explains each.
+// listPeculiarities returns short notes on the unusual events of a vote, such as an extension or voided ballots. The
+// annex explains each.
 func (r *Result) listPeculiarities() (notes []string) {
 	hasLot := func(q Result) bool { return q.Selection.lotText() != "" }
 	for _, p := range []struct {
@@ -299,7 +306,8 @@ func (w wall) footText() string {
 	return text
 }
 
-// shortFingerprints is one line with the first 80 bits of each fingerprint, which tie the posted page to the annex.
+// shortFingerprints returns one line with the first 80 bits of each verification digest (指纹), which link the posted
+// page to the annex.
 func (r *Result) shortFingerprints() string {
 	const digits = 20
 	var lines []string
@@ -309,7 +317,8 @@ func (r *Result) shortFingerprints() string {
 	return strings.Join(lines, " ")
 }
 
-// drawFoot sets the small print, and under it the code, the lines to sign on and the seal side by side.
+// drawFoot draws the result poster's small print and, side by side under it, the QR code, the signature lines and the
+// area for the stamp.
 func (w wall) drawFoot() {
 	const codeSide, issuerWidth, printSize = 76.0, 216.0, 7.0
 	prints := w.r.shortFingerprints()

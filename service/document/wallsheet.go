@@ -7,19 +7,19 @@ import (
 	"strings"
 )
 
-// A wallSheet is the content of a paper for a notice board, from which its PDF and its .docx are made.
+// A wallSheet is the content of a document for a notice board, from which both its PDF and its .docx are generated.
 type wallSheet struct {
 	title     string
 	subtitles []string
-	banner    []string // place and time, between two rules
+	banner    []string // place and time, printed between two horizontal lines
 	blocks    []wallBlock
-	drawings  [][]byte // JPEG or PNG, on pages of their own
+	drawings  [][]byte // JPEG or PNG images, each on its own page
 	isDraft   bool
 
-	code        []byte // a picture; none where there is no mini-program
-	codeToCome  bool   // its place is marked
-	isPoster    bool   // the code is large, to be scanned from two steps away
-	caption     string // what the code is for
+	code        []byte // image of the QR code; empty if there is no mini-program
+	codeToCome  bool   // the QR code is not available yet; a placeholder is drawn
+	isPoster    bool   // draw the QR code large, to be scanned from two steps away
+	caption     string // the QR code's caption
 	telephone   string
 	issuer, day string
 }
@@ -44,7 +44,7 @@ type wallBlock struct {
 
 const draftMark = "草稿，尚未发布，请勿张贴或转发"
 
-// add appends each line of some texts as a paragraph. The style's indent replaces a typed one.
+// add appends each line of texts as a paragraph. The style's indent replaces any typed indent.
 func (w *wallSheet) add(style blockStyle, texts ...string) {
 	for line := range strings.SplitSeq(lineEnds.Replace(strings.Join(texts, "\n")), "\n") {
 		if line = strings.TrimSpace(line); line != "" {
@@ -53,7 +53,7 @@ func (w *wallSheet) add(style blockStyle, texts ...string) {
 	}
 }
 
-// addFacts appends a paragraph for each fact that has a value.
+// addFacts appends a "name：value" paragraph for each fact whose value is not empty.
 func (w *wallSheet) addFacts(facts ...fact) {
 	for _, f := range facts {
 		if f.value != "" {
@@ -62,7 +62,7 @@ func (w *wallSheet) addFacts(facts ...fact) {
 	}
 }
 
-// listContact returns the lines beside the code.
+// listContact returns the lines printed beside a notice's QR code: its caption and the telephone number.
 func (w *wallSheet) listContact() (lines []string) {
 	switch {
 	case w.codeToCome:
@@ -76,18 +76,18 @@ func (w *wallSheet) listContact() (lines []string) {
 	return lines
 }
 
-// The type of a wall sheet, in points.
+// Font and QR code sizes of a posted notice, in points.
 const (
 	smallestOnWall  = 10.5
 	largestOnWall   = 28.0
-	overPagesOnWall = 14.0 // of a text that takes several pages anyway
-	wallLead        = 1.5  // of the type size
+	overPagesOnWall = 14.0 // font size for a text that takes several pages anyway
+	wallLead        = 1.5  // line height as a multiple of the font size
 	wallCodeSide    = 92.0
 	posterCodeSide  = 240.0
 )
 
-// findSize returns the largest size of running text that keeps the sheet on one page, and its tables in nearly
-// that size.
+// findSize returns the largest body font size at which the notice fits on one page and its tables fit across the page
+// in nearly that size.
 func (w *wallSheet) findSize(s *sheet) float64 {
 	largest := largestOnWall
 	for _, b := range w.blocks {
@@ -110,8 +110,8 @@ func (w *wallSheet) writePDF(out io.Writer) error {
 }
 
 func (w *wallSheet) draw(s *sheet) {
-	const titleRise = 16 // into the margin
-	if w.isDraft {       // in the margin, so that the draft is laid out as the print
+	const titleRise = 16 // moves the title up into the margin
+	if w.isDraft {       // The draft mark goes in the margin, so that a draft has the same layout as the final print.
 		s.continued = func() { s.drawCentred(pageWidth/2, 24, draftMark, textStyle{size: 18, shade: 90}) }
 		s.continued()
 	}
@@ -145,7 +145,7 @@ func (w *wallSheet) bannerSize(s *sheet) float64 {
 	return s.sizeForOneLine(min(s.size()*1.2, 24), min(s.size()*2, 40), w.banner...)
 }
 
-// sizeForOneLine returns the size at which the longest of some texts fills a line, within bounds.
+// sizeForOneLine returns the font size at which the longest of texts fills one line, clamped between least and most.
 func (s *sheet) sizeForOneLine(least, most float64, texts ...string) float64 {
 	longest := 1.0
 	for _, text := range texts {
@@ -200,8 +200,8 @@ func (s *sheet) drawWallBlock(b wallBlock) {
 	}
 }
 
-// drawFoot sets the code and the telephone on the left, and the issuer and the day on the right, where the seal goes.
-// On a single page they stand at its lower edge.
+// drawFoot draws the QR code and the telephone number on the left, and the issuer and the date on the right, where the
+// official stamp goes. On a one-page notice they are at the bottom of the page.
 func (w *wallSheet) drawFoot(s *sheet) {
 	const contactWidth, issuerWidth, gap = 140.0, 200.0, 8.0
 	k := textStyle{size: max(bodySize, min(s.size(), 15))}

@@ -7,53 +7,55 @@ import (
 	"gongdi/model/quantity"
 )
 
-// Weekly is a table for the weekly meeting (进展表) or for the county. The print and the workbook show the same cells.
+// Weekly is a progress table for the weekly meeting (进展表) or for the county. The PDF and the workbook show the same
+// cells.
 type Weekly struct {
 	Title     string
-	Sheet     string // its name in a workbook
-	IsSealed  bool   // printed in portrait and larger, with room for the seal below
+	Sheet     string // name of the worksheet in a workbook
+	IsSealed  bool   // print in portrait and larger type, with room for an official stamp below
 	From      model.Provenance
 	Telephone string        // may be empty
-	Counts    []WeeklyCount // the first is the whole; may be empty
+	Counts    []WeeklyCount // summary figures above the table; the first is the total; may be empty
 	Heads     []WeeklyHead
-	Printed   int            // how many of the columns are printed; only the workbook has the others
-	Rows      [][]WeeklyCell // one cell for each head
+	Printed   int            // number of leading columns printed in the PDF; the others are only in the workbook
+	Rows      [][]WeeklyCell // each row has one cell for each entry of Heads
 	Totals    []WeeklyCell
 	Footnote  string   // explains the Marked cells
-	Notes     []string // below the table
+	Notes     []string // printed below the table
 }
 
-// WeeklyCount is a figure above the table, such as 通过 4 个.
+// WeeklyCount is a summary figure above the weekly progress table, such as 通过 4 个.
 type WeeklyCount struct {
 	Label string
 	Value any // an int64 or a Share
 	Unit  string
 }
 
-// WeeklyHead is the head of a column. Neighbours with the same group stand under its name.
+// WeeklyHead is a column heading of the weekly progress table. Adjacent columns with the same Group share a group
+// heading.
 type WeeklyHead struct {
 	Group, Name string
-	Base        string // of a rate
-	IsText      bool   // its cells are set flush left
+	Base        string // for a rate, the text that names its denominator
+	IsText      bool   // the column's cells are left-aligned
 }
 
-// WeeklyCell is a value, as a ReportPart has them, above a line of small print. The workbook leaves that line out
-// below a number.
+// WeeklyCell is a cell of the weekly progress table: a value of any type that ReportPart allows, above a line of small
+// print. The workbook omits the small print under a number.
 type WeeklyCell struct {
 	Value  any
 	Below  string
-	Covers int // how many of the next cells it hides
+	Covers int // number of following cells that this cell spans and hides
 	Look   WeeklyLook
 }
 
-// WeeklyLook is how a cell stands out.
+// WeeklyLook is the emphasis style of a cell in the weekly progress table.
 type WeeklyLook int
 
-// The looks besides the plain one.
+// The emphasis styles of a cell in the weekly progress table. The zero value is plain.
 const (
 	Strong   WeeklyLook = iota + 1
 	Inverted            // white on black
-	Marked              // its small print refers to the footnote
+	Marked              // the cell's small print refers to the footnote
 )
 
 func (c WeeklyCell) text() string {
@@ -67,7 +69,7 @@ func (h WeeklyHead) asCell() WeeklyCell {
 	return WeeklyCell{Value: h.Name, Below: h.Base, Look: Strong}
 }
 
-// countGroup returns how many columns the group has that begins at a column; 0 if none begins there.
+// countGroup returns the number of columns in the column group that starts at column, or 0 if no group starts there.
 func (t *Weekly) countGroup(column int) int {
 	group := t.Heads[column].Group
 	if group == "" || column > 0 && t.Heads[column-1].Group == group {
@@ -80,8 +82,8 @@ func (t *Weekly) countGroup(column int) int {
 	return n
 }
 
-// measureColumns returns the width at which no cell of a column wraps. small is the size of small print, as a part of
-// that of the measure.
+// measureColumns returns, for each column, the width at which none of its cells wraps. small is the font size of small
+// print as a fraction of m's font size.
 func (t *Weekly) measureColumns(m measure, small float64) []float64 {
 	widths := make([]float64, len(t.Heads))
 	widen := func(column int, c WeeklyCell) {

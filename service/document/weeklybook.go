@@ -9,7 +9,8 @@ import (
 	"github.com/xuri/excelize/v2"
 )
 
-// weeklyHeadRows are the title, the unit with the date, the counts and the two rows of the head.
+// weeklyHeadRows is the number of header rows in the weekly progress worksheet: the title, the reporting office with
+// the date, the summary figures, and two rows of column headings.
 const weeklyHeadRows = 5
 
 // weeklySheet writes a weekly table into a workbook.
@@ -18,7 +19,8 @@ type weeklySheet struct {
 	table *Weekly
 }
 
-// WeeklyBook writes a weekly table as the first sheet of an .xlsx. The grids follow it, and then a report's sheets.
+// WeeklyBook writes a weekly progress table as the first worksheet of an .xlsx file, followed by the grids and the
+// worksheets of the details report.
 func WeeklyBook(w io.Writer, table *Weekly, grids []Grid, details Report) error {
 	b := newBook(table.From)
 	widths := table.measureColumns(inColumn(0), 1)
@@ -54,7 +56,7 @@ func (s weeklySheet) write() {
 	s.finishSheet()
 }
 
-// merge joins the cells of some columns, counted from 0, in the last rows that were written.
+// merge merges a block of cells: columns columns starting at the zero-based column, in the last rows rows written.
 func (s weeklySheet) merge(column, columns, rows int) {
 	from, errFrom := excelize.CoordinatesToCellName(column+1, s.row-rows+1)
 	to, errTo := excelize.CoordinatesToCellName(column+columns, s.row)
@@ -86,7 +88,8 @@ func (s weeklySheet) newHead(text string) excelize.Cell {
 	return excelize.Cell{StyleID: s.book.styles.head, Value: strings.TrimSpace(text)}
 }
 
-// writeHeads names every column in the lower row, also where it is merged with the upper one.
+// writeHeads writes the two rows of column headings. The lower row holds every column's name, even where it is merged
+// with the upper row.
 func (s weeklySheet) writeHeads() {
 	var upper, lower []any
 	for _, h := range s.table.Heads {

@@ -13,27 +13,27 @@ import (
 	"gongdi/model/quantity"
 )
 
-// The page, in points.
+// Page layout of the weekly progress table, in points.
 const (
 	wideMargin              = 30.0
 	weeklySize, weeklySmall = 9.5, 8.0
-	weeklyLeading           = 1.22 // of the type size
+	weeklyLeading           = 1.22 // line height as a multiple of the font size
 	weeklyPad               = 3.0
-	weeklyRow               = 27.0 // twelve fit on the first page
+	weeklyRow               = 27.0 // minimum row height; twelve rows fit on the first page
 	weeklyShade             = 236
 )
 
-// weeklyPage draws one table.
+// weeklyPage holds the state for drawing one weekly progress table in a PDF.
 type weeklyPage struct {
 	*sheet
 	table         *Weekly
-	width, bottom float64   // of the room for the table
-	widths        []float64 // of the printed columns
-	hasMark       bool      // on the present page
+	width, bottom float64   // width and lower edge of the area for the table
+	widths        []float64 // widths of the printed columns
+	hasMark       bool      // the current page has a cell that refers to the footnote
 }
 
-// WeeklyPDF prints tables on A4, each from a new page. Every page repeats the title, the date and the
-// head, and has the footnote if one of its rows is marked.
+// WeeklyPDF writes weekly progress tables as an A4 PDF, each starting on a new page. Every page repeats the title, the
+// date and the column headings, and shows the footnote if one of its cells is marked.
 func WeeklyPDF(w io.Writer, tables ...*Weekly) error {
 	first := tables[0]
 	size := gopdf.Rect{W: pageHeight, H: pageWidth}
@@ -97,7 +97,7 @@ func sumWidths(widths []float64) (sum float64) {
 	return sum
 }
 
-// drawSpread sets texts across the page, with equal gaps between them.
+// drawSpread draws texts across the page, with equal gaps between them.
 func (p *weeklyPage) drawSpread(y float64, texts ...string) {
 	m := p.newMeasure(smallSize, 0, 0)
 	gap := (p.width - m.textLength(strings.Join(texts, ""))) / float64(len(texts)-1)
@@ -115,7 +115,7 @@ func (p *weeklyPage) draw() {
 	for i, row := range p.table.Rows {
 		height := max(p.measureRow(row), weeklyRow)
 		needed := height
-		if i == len(p.table.Rows)-1 { // the totals never stand alone
+		if i == len(p.table.Rows)-1 { // Keep the totals on the same page as the last row.
 			needed += p.measureEnding()
 		}
 		if p.y+needed > p.bottom {
@@ -185,7 +185,7 @@ func (p *weeklyPage) drawHeads() {
 	p.y += upper + weeklyRow
 }
 
-// cellLine is a line of a cell in its type.
+// cellLine is one line of a table cell, with its text style.
 type cellLine struct {
 	text  string
 	style textStyle
@@ -233,7 +233,7 @@ type cellBox struct {
 	isShaded, isLeft    bool
 }
 
-// drawCells draws a row with the height and the shade of a box.
+// drawCells draws a table row, using the height and shading given in box.
 func (p *weeklyPage) drawCells(row []WeeklyCell, box cellBox) {
 	box.x = wideMargin
 	box.y = p.y
@@ -266,7 +266,8 @@ func (p *weeklyPage) drawCell(box cellBox, c WeeklyCell) {
 	}
 }
 
-// drawFootnote ends a page that has a mark. The line fits between the table's room and the foot.
+// drawFootnote draws the footnote if the current page has a marked cell. The line fits between the table's area and the
+// page footer.
 func (p *weeklyPage) drawFootnote() {
 	if p.hasMark {
 		p.drawLine(wideMargin, p.y+4, smallLead, p.table.Footnote, textStyle{size: weeklySize})
@@ -275,7 +276,7 @@ func (p *weeklyPage) drawFootnote() {
 	p.hasMark = false
 }
 
-// drawEnding sets the notes, the characters that the font lacks, and the place for the seal.
+// drawEnding draws the table's notes, the list of characters that the font lacks, and the area for the official stamp.
 func (p *weeklyPage) drawEnding() {
 	text := p.printableText(strings.Join(p.table.Notes, "\n"))
 	if len(p.missing) > 0 {
@@ -302,7 +303,8 @@ func (p *weeklyPage) wrapNotes(text string) []line {
 	return p.newMeasure(weeklySize, p.width, 0).wrapText(text)
 }
 
-// measureEnding returns the room that the last row needs below it, so that no seal stands on a page without figures.
+// measureEnding returns the height needed below the last row for the totals and the stamp, so that the stamp is never
+// on a page without figures.
 func (p *weeklyPage) measureEnding() float64 {
 	height := p.measureRow(p.table.Totals)
 	if p.table.IsSealed {

@@ -11,14 +11,14 @@ import (
 	"gongdi/model/rule/vote"
 )
 
-// A Ratio is the share that a rule asks for. Strict means more than it
-// (过半数); otherwise the share itself is enough (以上, Civil Code art. 1259).
+// A Ratio is the fraction that a voting rule requires. If Strict is set, the fraction must be exceeded (过半数); otherwise
+// reaching it is enough (以上, Civil Code art. 1259).
 type Ratio struct {
 	Num, Den int64
 	Strict   bool
 }
 
-// String gives the words of the law: 三分之二以上, 过半数, 超过四分之三.
+// String returns the ratio in legal wording, such as 三分之二以上, 过半数 or 超过四分之三.
 func (r Ratio) String() string {
 	words := chineseNumeral(r.Den) + "分之" + chineseNumeral(r.Num)
 	switch {
@@ -38,7 +38,7 @@ func (r Ratio) String() string {
 	return words + "以上"
 }
 
-// leastNumber is the smallest whole number of which the ratio holds.
+// leastNumber returns the smallest whole number out of base that meets the ratio.
 func (r Ratio) leastNumber(base int64) int64 {
 	if r.Den < 1 {
 		return 0
@@ -48,7 +48,7 @@ func (r Ratio) leastNumber(base int64) int64 {
 
 var digits = []string{"", "一", "二", "三", "四", "五", "六", "七", "八", "九"}
 
-// chineseNumeral writes 1 to 99 in Chinese, and anything else in figures.
+// chineseNumeral returns n in Chinese numerals if it is from 1 to 99, and in digits otherwise.
 func chineseNumeral(n int64) string {
 	switch {
 	case n < 1 || n > 99:
@@ -61,8 +61,8 @@ func chineseNumeral(n int64) string {
 	return digits[n/10] + "十" + digits[n%10]
 }
 
-// basisPoints is a share in hundredths of a percent, rounded down; without a
-// base there is none.
+// basisPoints returns part/base in hundredths of a per cent, rounded down. It returns false if base is not positive or
+// part is negative.
 func basisPoints(part, base int64) (int64, bool) {
 	if base <= 0 || part < 0 {
 		return 0, false
@@ -70,8 +70,8 @@ func basisPoints(part, base int64) (int64, bool) {
 	return int64(quantity.ShareOf(part, base)), true
 }
 
-// percentText prints a share with two decimals, rounded down, so that what falls
-// short of a share never looks as if it reached it.
+// percentText formats part/base as a percentage with two decimals. It rounds down, so that a figure just below a
+// threshold never appears to reach it.
 func percentText(part, base int64) string {
 	n, ok := basisPoints(part, base)
 	if !ok {
@@ -80,13 +80,13 @@ func percentText(part, base int64) string {
 	return fmt.Sprintf("%d.%02d%%", n/100, n%100)
 }
 
-// formatArea is an area as a sentence has it.
+// formatArea formats an area with its unit, ㎡, for use in a sentence.
 func formatArea(a quantity.Area) string { return a.Grouped() + " ㎡" }
 
-// unknownArea stands for the area of homes that add up to 0 ㎡.
+// unknownArea is printed instead of the area when homes add up to 0 ㎡.
 const unknownArea = "不明"
 
-// formatHomeArea is formatArea for the area of at least one home.
+// formatHomeArea formats the area of one or more homes. An area of 0 is shown as unknown (不明).
 func formatHomeArea(a quantity.Area) string {
 	if a == 0 {
 		return unknownArea
@@ -94,7 +94,8 @@ func formatHomeArea(a quantity.Area) string {
 	return formatArea(a)
 }
 
-// AreaCell returns the area of so many homes for a cell of a report.
+// AreaCell returns the report cell for the total area of some homes: the area, or 不明 if there are homes but their area
+// is 0.
 func AreaCell(homes int64, a quantity.Area) any {
 	if homes > 0 && a == 0 {
 		return unknownArea
@@ -102,7 +103,7 @@ func AreaCell(homes int64, a quantity.Area) any {
 	return a
 }
 
-// instantText prints a moment as people in Shanghai read it; none for the zero.
+// instantText formats a time in Chinese, in Shanghai time. It returns "" for the zero time.
 func instantText(t time.Time) string {
 	if t.IsZero() {
 		return ""
@@ -110,15 +111,15 @@ func instantText(t time.Time) string {
 	return quantity.InstantWords(t)
 }
 
-// dayText prints a day in Chinese; no day leaves a place to write it.
+// dayText formats a date in Chinese. For an empty date it returns blanks to fill in by hand.
 func dayText(d quantity.Date) string {
 	return orElse(d.Words(), "　　年　　月　　日")
 }
 
-// dayInCell is a day in a narrow column, the year on a line of its own.
+// dayInCell formats a date for a narrow column, with the year on its own line.
 func dayInCell(d quantity.Date) string { return strings.Replace(dayText(d), "年", "年\n", 1) }
 
-// Words gives the way of taking part in Chinese.
+// Words returns the Chinese label of the participation channel.
 func (p Participation) Words() string {
 	switch p {
 	case Online:
@@ -136,8 +137,8 @@ func (p Participation) Words() string {
 
 func (r *Result) isSurvey() bool { return r.Kind == Willingness }
 
-// explainOutcome says in words what the verdict rests on: of a motion that failed, each
-// requirement that was not met.
+// explainOutcome returns the sentence that explains a vote's outcome. For a failed motion it lists each requirement
+// that was not met.
 func (r *Result) explainOutcome() string {
 	switch {
 	case r.IsSuspended:
@@ -162,7 +163,7 @@ func (r *Result) explainOutcome() string {
 	return "未通过的原因：" + strings.Join(lacking, "；") + "。"
 }
 
-// verdictText is the result in words.
+// verdictText returns the headline of a vote's outcome, such as 表决结果：通过.
 func (r *Result) verdictText() string {
 	name := "表决结果"
 	if r.isSurvey() {
@@ -184,7 +185,8 @@ func (o Outcome) outcomeText() string {
 	}
 }
 
-// procedureText names the kind and, for owners, the item of the law.
+// procedureText returns the Chinese name of the kind of motion: a special or ordinary owners' decision, or a
+// willingness poll.
 func (r *Result) procedureText() string {
 	switch r.Kind {
 	case Special:
@@ -196,7 +198,7 @@ func (r *Result) procedureText() string {
 	}
 }
 
-// ruleText says in words what had to be reached.
+// ruleText returns the sentence that states the quorum and approval that a motion needs.
 func (r *Result) ruleText() string {
 	if r.isSurvey() {
 		return fmt.Sprintf("参与户数应达到全体户数的%s；同意户数应达到%s户数的%s。", r.Quorum.Ratio, r.agreeBase(), r.Approval.Ratio)
@@ -208,7 +210,7 @@ func (r *Result) ruleText() string {
 		r.Quorum.Ratio, r.Approval.Ratio)
 }
 
-// ruleFacts name the kind of a motion and state how it is counted.
+// ruleFacts returns the labelled values that name the kind of motion and state its counting rule.
 func (r *Result) ruleFacts() []fact {
 	facts := []fact{{"事项类别", r.procedureText()}, {"法定事项", r.Subject}}
 	if r.Selection != nil {

@@ -6,29 +6,28 @@ import (
 	"gongdi/model"
 )
 
-// Worklist is what waits in an estate, building by building, to be taken along
-// (今日待办清单). Names are masked, and nothing says what anybody chose.
+// Worklist is the printed list of today's tasks in an estate, by building, for staff to take on their rounds (今日待办清单).
+// Names are masked, and no voter's choice is included.
 type Worklist struct {
 	Estate    string
 	Buildings []WorkPlace
 	From      model.Provenance
 }
 
-// WorkPlace is a building with what waits there.
+// WorkPlace is one building of a Worklist, with its pending tasks.
 type WorkPlace struct {
 	Label string
 	Parts []WorkPart
 }
 
-// WorkPart is one kind of work, a line to each thing to do.
+// WorkPart is a table of the pending tasks of one kind, one row per task.
 type WorkPart struct {
 	Title string
 	Heads []WorkHead
 	Rows  [][]string
 }
 
-// WorkHead is the head of a column: its name, its width in relation to the
-// others', and whether its text is centred.
+// WorkHead describes a table column: its heading, its relative width, and whether its text is centred.
 type WorkHead struct {
 	Name    string
 	Share   float64
@@ -37,7 +36,7 @@ type WorkHead struct {
 
 const keptApart = "本清单含住户信息，仅供入户和办理时使用，用后交回，不得拍照外传。"
 
-// WriteWorklist writes a work list: A4, each building on pages of its own.
+// WriteWorklist writes the list of today's tasks (今日待办清单) as an A4 PDF. Each building starts a new page.
 func WriteWorklist(w io.Writer, l Worklist) error {
 	s, err := newSheet(l.Estate + "今日待办清单")
 	if err != nil {
@@ -74,7 +73,7 @@ func (p WorkPart) toTable() table {
 	return t
 }
 
-// drawProvenance sets as of when a paper's figures are and who made it.
+// drawProvenance draws a note with the time of the document's data and its author.
 func (s *sheet) drawProvenance(from model.Provenance) {
 	s.drawNote(provenanceText(from))
 	s.skipHeight(smallLead / 2)

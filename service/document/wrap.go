@@ -9,23 +9,22 @@ const (
 	neverLast  = "（《「『【〈〔［｛“‘([{<￥¥$№"
 )
 
-// A line is a piece of text that fits its measure. Ends marks the last line
-// of a paragraph, which is not stretched.
+// A line is one line of wrapped text. ends marks the last line of a paragraph, which is not justified.
 type line struct {
 	text string
 	ends bool
 }
 
-// A measure is the space for a text: the width of a line and by how much the
-// first is shorter, in points. With a separator, lines end only after it.
+// A measure holds the parameters for wrapping text: the line width and the first line's indent, in points, and the
+// function that returns a character's width. If separator is set, lines break only after it.
 type measure struct {
 	width, indent float64
 	separator     rune
 	of            func(rune) float64
 }
 
-// wrapText breaks a text into lines; each newline begins a paragraph. A word or
-// number is torn only if it is longer than a line.
+// wrapText breaks text into lines; each newline starts a paragraph. A word or number is split only if it is longer than
+// a line.
 func (m measure) wrapText(text string) []line {
 	var lines []line
 	for paragraph := range strings.SplitSeq(text, "\n") {
@@ -45,11 +44,12 @@ func (m measure) wrapText(text string) []line {
 	return lines
 }
 
-// fitCharacters is how many characters go into a line of this width, at least one.
+// fitCharacters returns how many characters of text go on a line of the given width, at least one.
 func (m measure) fitCharacters(text []rune, width float64) int {
 	used, stop := 0.0, 0
 	for i, r := range text {
-		afterBox := i > 1 && text[i-1] == ' ' && strings.ContainsRune(boxes, text[i-2]) // its label follows
+		// Never break between a tick box and its label.
+		afterBox := i > 1 && text[i-1] == ' ' && strings.ContainsRune(boxes, text[i-2])
 		if i > 0 && !afterBox && m.mayBreak(text[i-1], r) {
 			stop = i
 		}

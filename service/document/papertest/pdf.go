@@ -1,5 +1,4 @@
-// Package papertest reads the office's papers back, for tests of what people
-// are given to read.
+// Package papertest parses generated PDFs and workbooks, so that tests can check the text that people will read.
 package papertest
 
 import (
@@ -13,8 +12,7 @@ import (
 	"unicode/utf16"
 )
 
-// A Text is a piece of text as it stands on a page, in points from the lower
-// left.
+// A Text is a piece of text on a PDF page, with its position in points from the lower left corner.
 type Text struct {
 	X, Y, Size, Spacing float64
 	Text                string
@@ -27,7 +25,7 @@ var (
 	shown      = regexp.MustCompile(`BT\n(\S+) (\S+) TD\n/F1 (\S+) Tf (\S+) Tc\n[^\[]*\[<([0-9A-F]*)>\] TJ`)
 )
 
-// Pages takes a PDF apart again: the texts of each page in order.
+// Pages parses a generated PDF and returns the texts of each page, in order.
 func Pages(t *testing.T, pdf []byte) [][]Text {
 	t.Helper()
 	if !bytes.HasPrefix(pdf, []byte("%PDF-")) || !bytes.HasSuffix(pdf, []byte("%%EOF\n")) {
@@ -47,7 +45,7 @@ func Pages(t *testing.T, pdf []byte) [][]Text {
 	return pages
 }
 
-// Contents are the drawing instructions of each page.
+// Contents returns the decompressed drawing instructions of each page of a PDF.
 func Contents(t *testing.T, pdf []byte) (pages [][]byte) {
 	t.Helper()
 	for _, m := range flate.FindAllSubmatch(pdf, -1) {

@@ -13,7 +13,7 @@ import (
 	"github.com/xuri/excelize/v2"
 )
 
-// unfit is what no sentence of an office has.
+// unfit holds patterns that must not appear in an official document, keyed by their description.
 var unfit = map[string]*regexp.Regexp{
 	"a date as programs write it":     regexp.MustCompile(`\d{4}-\d{2}-\d{2}`),
 	"quotation marks of other places": regexp.MustCompile(`[「」『』]`),
@@ -23,14 +23,14 @@ var unfit = map[string]*regexp.Regexp{
 	"a digest by its method's name":   regexp.MustCompile(`SHA|SM3`),
 }
 
-// fingerprint is a digest, which has lines of its own.
+// fingerprint matches a hexadecimal digest, which must be printed on its own line and not inside a sentence.
 var fingerprint = regexp.MustCompile(`\b[0-9a-f]{32,}\b`)
 
-// serial is the number of a printed ballot. It is random, and so may spell anything.
+// serial matches the code of a printed ballot. The code is random, so it could match a forbidden pattern by chance.
 var serial = regexp.MustCompile(`\b[0-9A-Z]{4}(-[0-9A-Z]{4}){2,}\b`)
 
-// CheckWords fails where a text of a paper has what an office would not post:
-// words doubled, or signs that only programs use.
+// CheckWords fails the test if a document's texts contain wording unfit for an official notice: doubled words, or
+// notation that only programs use.
 func CheckWords(t *testing.T, paper string, texts []string) {
 	t.Helper()
 	for _, text := range texts {
@@ -49,8 +49,8 @@ func CheckWords(t *testing.T, paper string, texts []string) {
 	}
 }
 
-// doubled finds two or more Chinese characters that follow upon themselves:
-// 关于关于, 表决的表决, 结果：结果.
+// doubled returns the first sequence of two or more Chinese characters that is immediately repeated, as in 关于关于, 表决的表决
+// or 结果：结果. It returns "" if there is none.
 func doubled(text string) string {
 	runes := []rune(text)
 	for from := range runes {
@@ -67,9 +67,8 @@ func doubled(text string) string {
 	return ""
 }
 
-// CheckPDF fails where a paper says what an office would not post, where a page
-// has nothing but signatures and a seal, and where a table's head stands at its
-// end without a row.
+// CheckPDF fails the test if a PDF fails CheckWords, if a page has nothing but signatures and a stamp, or if a page
+// ends with a table header that has no row under it.
 func CheckPDF(t *testing.T, paper string, pdf []byte) {
 	t.Helper()
 	CheckWords(t, paper, Paragraphs(t, pdf))
@@ -97,19 +96,20 @@ func CheckPDF(t *testing.T, paper string, pdf []byte) {
 	}
 }
 
-// headShade is the ground of a table's head, with the height of its lower edge.
+// headShade matches the shaded background of a table header in a page's drawing instructions, and captures the y
+// position of its lower edge.
 var headShade = regexp.MustCompile(`0\.925\d* \S+ \S+ rg\nq\n\S+ (\S+) \S+ \S+ re f`)
 
-// Paragraphs are the texts of a PDF: lines that stand under each other in the
-// same type are joined, so that a sentence is whole.
+// Paragraphs returns the texts of a PDF, joining consecutive lines of the same font size so that sentences are whole.
 func Paragraphs(t *testing.T, pdf []byte) (all []string) {
 	t.Helper()
 	for _, page := range Pages(t, pdf) {
 		var last Text
 		for _, p := range page {
 			under := last.Size == p.Size && last.Y > p.Y && last.Y-p.Y < 2.2*p.Size
-			aligned := p.Size >= 18 || p.X <= last.X+1 && last.X-p.X < 2.1*p.Size // titles are centred, paragraphs set in
-			if last = p; under && aligned && p.Size > 10 {                        // of a table the cells are apart
+			aligned := p.Size >= 18 || p.X <= last.X+1 && last.X-p.X < 2.1*p.Size // titles are centred, paragraphs are indented
+			// Table cells, which use a smaller font, are not joined.
+			if last = p; under && aligned && p.Size > 10 {
 				all[len(all)-1] += p.Text
 				continue
 			}
@@ -119,12 +119,11 @@ func Paragraphs(t *testing.T, pdf []byte) (all []string) {
 	return all
 }
 
-// codeHeads stand over what is coded for statistics, as is all of 编码数据, and
-// over the names of files.
+// codeHeads are the headings of worksheet columns that hold statistical codes or file names. Cells skips those columns,
+// and the whole worksheet 编码数据.
 var codeHeads = []string{"文件", "题号", "选项编码", "编码", "显示条件：题号", "显示条件：答案"}
 
-// Cells are the texts of a workbook as they are shown, and its sheets' names;
-// codes are none.
+// Cells returns the displayed texts of a workbook's cells and its worksheet names, leaving out statistical codes.
 func Cells(t *testing.T, file []byte) (all []string) {
 	t.Helper()
 	f, err := excelize.OpenReader(bytes.NewReader(file))
@@ -139,7 +138,7 @@ func Cells(t *testing.T, file []byte) (all []string) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		coded := map[int]bool{} // columns
+		coded := map[int]bool{} // indexes of the columns to skip
 		for _, row := range rows {
 			for i, cell := range row {
 				if coded[i] = coded[i] || slices.Contains(codeHeads, cell); !coded[i] {
