@@ -20,7 +20,7 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// What is refused of an acceptance.
+// Errors about a project's final inspection (验收).
 var (
 	ErrNotAccepted  = fault.New(fault.Conflict, "project_not_accepted", "尚未登记验收")
 	ErrWorksNotDone = fault.New(fault.Conflict, "works_not_done", "改造内容尚未完成，不能登记为验收合格；确需验收的，由县级写明理由，让“施工”先行通过")
@@ -28,18 +28,18 @@ var (
 	ErrAcceptanceConfirmed = fault.New(fault.Conflict, "acceptance_confirmed", "验收和移交已经确认完成，验收登记请由街道或社区修改")
 )
 
-// Acceptance is what an acceptance came to, and what followed it.
+// Acceptance is the input for recording a project's final inspection (验收), and the report and handover that follow it.
 type Acceptance struct {
 	On         quantity.Date
 	Result     model.AcceptanceResult
 	Opinion    string
-	ReportedOn quantity.Date // to 县政府办公室
-	HandedOn   quantity.Date // to the street
+	ReportedOn quantity.Date // the day of the report to the county government office (县政府办公室)
+	HandedOn   quantity.Date // the day of the handover to the street office
 	Receiver   string
-	Review     *NewReview // nil leaves the stored one
+	Review     *NewReview // the residents' representatives' review; nil leaves the stored one unchanged
 }
 
-// checkDays refuses what is said to have been done in the future, or before the acceptance.
+// checkDays rejects an inspection, report or handover date that is in the future or before the inspection.
 func (a *Acceptance) checkDays(today quantity.Date) error {
 	for at, day := range map[string]quantity.Date{"on": a.On, "reported_on": a.ReportedOn, "handed_over_on": a.HandedOn} {
 		if day > today || day != "" && day < a.On {
@@ -66,8 +66,8 @@ func (a *Acceptance) saveDays(tx *gorm.DB, projectID string, today quantity.Date
 	return saveDates(tx, projectID, dates)
 }
 
-// Accept notes the acceptance (验收), the report to the county's government
-// office, and the handover to the street, as far as they have come.
+// Accept records a project's final inspection (验收) and, if they have happened, the report to the county government
+// office and the handover to the street.
 func (s *Service) Accept(ctx context.Context, caller model.Caller, p *model.Project, a Acceptance) (*View, error) {
 	today := quantity.DateOf(s.Now())
 	if err := a.checkDays(today); err != nil {
@@ -106,7 +106,8 @@ WHERE id = ?`,
 	})
 }
 
-// notifyOfAcceptance tells the street and the community when a department enters a new day or result.
+// notifyOfAcceptance notifies the street and the community when a department enters a new date or result of the final
+// inspection (验收).
 func (s *Service) notifyOfAcceptance(tx *gorm.DB, caller model.Caller, before *View, a Acceptance) error {
 	if caller.Role != model.RoleDepartment || before.Result == a.Result && before.Dates[model.Accepted].Actual == a.On {
 		return nil
@@ -120,8 +121,8 @@ func (s *Service) notifyOfAcceptance(tx *gorm.DB, caller model.Caller, before *V
 	return messages.NotifyCommunity(tx, before.AreaCode, n, s.Now())
 }
 
-// refuseUnfinished refuses to call works good that are not done, unless the
-// county let the project pass.
+// refuseUnfinished returns ErrWorksNotDone if a passed inspection (验收合格) is entered although the works are not done,
+// unless the county has waived the construction step's conditions.
 func refuseUnfinished(v *View, result model.AcceptanceResult) error {
 	if result != model.Qualified {
 		return nil
@@ -138,7 +139,8 @@ func refuseUnfinished(v *View, result model.AcceptanceResult) error {
 	return refused
 }
 
-// listUndoneWorks returns the lines of work of which nothing is done: those with a planned quantity, and the others.
+// listUndoneWorks returns the names of the work items with no progress, split into those with and without a planned
+// quantity.
 func (v *View) listUndoneWorks() (planned, unplanned []string) {
 	for _, w := range v.Works {
 		switch {
@@ -152,7 +154,7 @@ func (v *View) listUndoneWorks() (planned, unplanned []string) {
 	return planned, unplanned
 }
 
-// PrintAcceptance writes the report on the acceptance to 县政府办公室, A4.
+// PrintAcceptance writes the final inspection report (验收情况的报告) for the county government office, as an A4 PDF.
 func (s *Service) PrintAcceptance(ctx context.Context, caller model.Caller, v *View, w io.Writer) error {
 	paper, err := s.newProjectPaper(ctx, caller, v)
 	if err != nil {
@@ -161,7 +163,7 @@ func (s *Service) PrintAcceptance(ctx context.Context, caller model.Caller, v *V
 	return document.AcceptanceReport(w, paper)
 }
 
-// PrintHandover writes the record of the handover to the street, A4.
+// PrintHandover writes the record of the project's handover to the street office, as an A4 PDF.
 func (s *Service) PrintHandover(ctx context.Context, caller model.Caller, v *View, w io.Writer) error {
 	paper, err := s.newProjectPaper(ctx, caller, v)
 	if err != nil {
@@ -170,7 +172,8 @@ func (s *Service) PrintHandover(ctx context.Context, caller model.Caller, v *Vie
 	return document.HandoverRecord(w, paper)
 }
 
-// Accepted reports whether there is an acceptance to write of.
+// Accepted reports whether a final inspection (验收) has been recorded, with a date and a result, whether or not it
+// passed.
 func (v *View) Accepted() bool {
 	return v.Dates[model.Accepted].Actual != "" && v.Result != model.NotAccepted
 }

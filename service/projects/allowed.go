@@ -12,8 +12,8 @@ import (
 	"gongdi/service/support/identity"
 )
 
-// Allowed names what the caller may do with a project now, given its stages:
-// complete and pass are of the step that it is at.
+// Allowed returns the names of the actions that the caller may currently perform on a project. The actions "complete"
+// and "pass" refer to the project's current step.
 func (s *Service) Allowed(ctx context.Context, caller model.Caller, v *View, stages []Stage) ([]string, error) {
 	named := func() error { return refuseUnnamed(s.DB.Read(ctx), caller, v.ID) }
 	running := func() error { return refuseStopped(&v.Project) }
@@ -46,7 +46,7 @@ func (s *Service) Allowed(ctx context.Context, caller model.Caller, v *View, sta
 	return identity.Allowed(caller, steps...)
 }
 
-// refuseHistory keeps a project on which anything was noted.
+// refuseHistory returns ErrHasHistory if anything has been recorded on the project, which then cannot be withdrawn.
 func refuseHistory(tx *gorm.DB, projectID string) error {
 	var noted int
 	if err := tx.Raw(historyOf, projectID).Scan(&noted).Error; err != nil {
@@ -58,7 +58,8 @@ func refuseHistory(tx *gorm.DB, projectID string) error {
 	return nil
 }
 
-// refuseConfirmed keeps a department from changing an acceptance whose step is complete: the warranty runs from it.
+// refuseConfirmed returns ErrAcceptanceConfirmed if a department tries to change the final inspection (验收) after that
+// step is complete, because the warranty runs from its date.
 func refuseConfirmed(caller model.Caller, v *View) error {
 	if caller.Role == model.RoleDepartment && v.IsCompleted(project.Acceptance) {
 		return ErrAcceptanceConfirmed
@@ -66,7 +67,7 @@ func refuseConfirmed(caller model.Caller, v *View) error {
 	return nil
 }
 
-// refuseUnaccepted refuses papers of an acceptance that there is not.
+// refuseUnaccepted returns ErrNotAccepted if no final inspection (验收) has been recorded for the project.
 func refuseUnaccepted(v *View) error {
 	if !v.Accepted() {
 		return ErrNotAccepted

@@ -17,18 +17,19 @@ import (
 // one assembly take effect.
 var ManagementSubjects = []model.Subject{"dismiss_manager", "hire_manager", "management_mode"}
 
-// Chosen is what the owners have last decided about the management.
+// Chosen is the owners' latest decision on how their estate is managed.
 type Chosen struct {
 	Mode     model.ManagementMode
-	Hired    bool               // a company is hired, not only the mode chosen
-	Company  string             // empty after a yes/no vote, whose papers name it
-	Source   model.RecordSource // vote where an option has won
+	Hired    bool               // the vote hired a company, rather than only choosing the management mode
+	Company  string             // the hired company; empty after a yes/no vote, where only the vote's documents name it
+	Source   model.RecordSource // model.SourceVote if an option won the vote
 	MotionID string
-	VoteID   string // the assembly, or the motion itself
+	VoteID   string // ID of the assembly, or of the motion if it stands alone
 	SealedAt time.Time
 }
 
-// applyVotes finds what the owners have chosen, and whether they have dismissed the company on record.
+// applyVotes works out from the votes which management the owners have chosen, and whether they have dismissed the
+// recorded property company.
 func (k *Management) applyVotes(votes []voting.Decided, records outside.Records) {
 	if !slices.ContainsFunc(votes, outranksHire) {
 		k.hire = records.Find(way.ManagerRecord)
@@ -46,7 +47,7 @@ func (k *Management) applyVotes(votes []voting.Decided, records outside.Records)
 		}
 		return slices.Index(ManagementSubjects, a.Motion.Subject) - slices.Index(ManagementSubjects, b.Motion.Subject)
 	})
-	var recorded *Chosen // what the record cites, once that vote is reached
+	var recorded *Chosen // the choice that the management record cites, once the loop reaches that vote
 	for i := range votes {
 		d := &votes[i]
 		if d.Motion.Subject == "dismiss_manager" {
@@ -63,8 +64,9 @@ func (k *Management) applyVotes(votes []voting.Decided, records outside.Records)
 	}
 }
 
-// applyDismissal ends the company that was on record when the dismissal was sealed or, with none on record, the
-// hire. A company that was hired after the dismissal was published is not the one that it means.
+// applyDismissal applies a vote to dismiss the property company. It ends the company that was on record when the vote
+// was sealed or, if none was, cancels the owners' earlier hiring decision. A company hired after the dismissal vote was
+// published is not affected.
 func (k *Management) applyDismissal(d *voting.Decided, recorded *Chosen) {
 	isMeant := func(c *Chosen) bool { return c == nil || !d.Motion.PublishedAt.Before(c.SealedAt) }
 	m := k.Management
@@ -81,7 +83,8 @@ func (k *Management) applyDismissal(d *voting.Decided, recorded *Chosen) {
 	}
 }
 
-// newChosen reads a vote that passed; nil where it names neither a company nor a mode.
+// newChosen returns the management decision of a vote that passed, or nil if the vote names neither a company nor a
+// management mode.
 func newChosen(d *voting.Decided) *Chosen {
 	c := &Chosen{Mode: model.CompanyManaged, Source: model.SourceVote, MotionID: d.Motion.ID,
 		VoteID: d.Motion.VoteID(), SealedAt: d.SealedAt}
@@ -101,19 +104,20 @@ func newChosen(d *voting.Decided) *Chosen {
 	return c
 }
 
-// onlyDismisses reports whether a title speaks of dismissing and of no hiring. Such votes were held under the
-// subject hire_manager before dismissal had its own; they hire nobody.
+// onlyDismisses reports whether a vote's title mentions dismissal (解聘) but no hiring. Such votes were stored under the
+// subject hire_manager before dismissal had its own subject; they hire nobody.
 func onlyDismisses(title string) bool {
 	return strings.Contains(title, "解聘") && !strings.Contains(strings.ReplaceAll(title, "解聘", ""), "聘")
 }
 
-// isRecorded reports whether the record was written after the owners' choice.
+// isRecorded reports whether the estate's management record cites the owners' latest choice or was updated after it.
 func (k *Management) isRecorded() bool {
 	m := k.Management
 	return m != nil && (m.MotionID == k.Chosen.MotionID || m.UpdatedAt.After(k.Chosen.SealedAt))
 }
 
-// IsPending reports whether an option has won that the record does not show yet.
+// IsPending reports whether the owners have voted for a management option that the estate's management record does not
+// show yet.
 func (k *Management) IsPending() bool {
 	c, m := k.Chosen, k.Management
 	if c == nil || c.Source != model.SourceVote || k.isRecorded() {
@@ -122,7 +126,8 @@ func (k *Management) IsPending() bool {
 	return m == nil || m.Mode != c.Mode || c.Hired && (m.Company != c.Company || k.DismissedOn != "")
 }
 
-// isBound reports whether the mode must be the one that won: until the time on record for it has run out.
+// isBound reports whether the recorded management mode must match the one that the owners voted for. That holds until
+// the recorded term of that choice has ended.
 func (k *Management) isBound(today quantity.Date) bool {
 	c, m := k.Chosen, k.Management
 	if c == nil || c.Source != model.SourceVote {
@@ -131,7 +136,7 @@ func (k *Management) isBound(today quantity.Date) bool {
 	return !k.isRecorded() || m.MotionID == c.MotionID && (m.EndsOn == "" || m.EndsOn >= today)
 }
 
-// Task returns what the office has to do after a vote on the management; empty for nothing.
+// Task returns the text of the office's to-do after a vote on the estate's management, or "" if there is nothing to do.
 func (k *Management) Task() string {
 	switch {
 	case k.IsPending() && k.Chosen.Mode == model.CompanyManaged && !k.Chosen.Hired:

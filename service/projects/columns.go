@@ -16,24 +16,24 @@ import (
 	"gongdi/service/surveys"
 )
 
-// column is one of the ledger's in Excel: how it is called, what it shows, and
-// how a cell of it is read. One that is computed is not read.
+// column describes a column of the project ledger (项目台账) in Excel: its heading and alternative headings, how a cell is
+// exported, and how it is imported. read is nil for a computed column.
 type column struct {
 	head  string
 	also  []string
 	width float64
 	show  func(v *View) any
-	read  func(r *rowImport, text string) string // of a cell that says something; returns what is wrong
+	read  func(r *rowImport, text string) string // imports a non-empty cell; returns an error message, or ""
 }
 
-// rowImport is a row under way: the entry that it changes and what the register
-// and the ledger had.
+// rowImport holds the state for importing one Excel row: the entry being changed, and the estate's figures according to
+// the registry and as currently shown in the project ledger.
 type rowImport struct {
 	entry    *Entry
 	register Register
 	stands   Register
-	cell     workbook.Cell    // at hand
-	unit     workbook.Unit    // of its column
+	cell     workbook.Cell    // the cell being read
+	unit     workbook.Unit    // the unit of the cell's column
 	doubt    workbook.Finding // the code and message of a warning about the cell
 	parties  map[string]string
 }
@@ -53,15 +53,15 @@ const (
 	totalHead    = "总投资(元)"
 )
 
-// section is a group of columns under one name.
+// section is a group of project ledger columns under one heading.
 type section struct {
 	name    string
 	columns []column
 }
 
-// sections are the ledger's columns in their order.
+// sections lists the columns of the project ledger (项目台账) in order.
 //
-// Choice: names that other offices use; the county has published no form.
+// Choice: the names are those that other offices use; the county has published no form.
 var sections = slices.Concat([]section{{"基本情况", []column{
 	{numberHead, []string{"编号", "项目编码", "项目代码"}, 14, func(v *View) any { return v.Number },
 		func(*rowImport, string) string { return "" }},
@@ -126,10 +126,10 @@ var columns = func() (all []column) {
 	return all
 }()
 
-// isMoney reports whether a column holds amounts.
+// isMoney reports whether a column holds amounts of money.
 func (c column) isMoney() bool { return strings.HasSuffix(c.head, "(元)") }
 
-// measure is what the numbers of a column measure; 0 for words and days.
+// measure returns the kind of quantity that a column holds, or 0 for text and dates.
 func (c column) measure() workbook.Measure {
 	switch {
 	case c.isMoney():
@@ -144,7 +144,7 @@ func (c column) measure() workbook.Measure {
 	return 0
 }
 
-// isNothing reports whether a cell of the column says nothing. 无 is an answer to 有无维修资金.
+// isNothing reports whether a cell counts as empty in this column. In the column 有无维修资金, 无 is a real answer.
 func (c column) isNothing(cell workbook.Cell) bool {
 	return cell.IsNothing() && (c.head != "有无维修资金" || cell.Text != "无") ||
 		c.measure() != 0 && cell.Text == document.NotGiven
@@ -155,8 +155,8 @@ var (
 	resultWords = map[model.AcceptanceResult]string{model.Qualified: "合格", model.ToRectify: "整改后复验"}
 )
 
-// consentColumns are what residents said, of sealed votes and surveys that are
-// over: while a vote runs there is only that it does.
+// consentColumns are the project ledger's columns for the results of sealed votes and closed surveys. For a running
+// vote they show only that it is running.
 var consentColumns = slices.Concat(
 	[]column{
 		{"入户调查户数", nil, 10,
@@ -173,7 +173,8 @@ var consentColumns = slices.Concat(
 	},
 )
 
-// rateBaseColumn comes last, so that the columns of released ledgers keep their places.
+// rateBaseColumn is the project ledger's column that explains the satisfaction rate's basis. It comes last, so that the
+// columns of earlier releases keep their positions.
 var rateBaseColumn = rateColumn("满意率口径", 30, func(r *Rate) any {
 	return cmp.Or(r.DescribeLack(), strings.TrimSuffix(SumRates(r).Describe()+"，"+r.DescribeSource(), "，"))
 })
@@ -200,7 +201,8 @@ func rateCell(r *Rate) any {
 	return quantity.Fen(*percent)
 }
 
-// residentsSaid shows something of what residents said, where that was asked for.
+// residentsSaid returns the cell that show derives from the project's vote and survey results, or "" if those were not
+// loaded.
 func (v *View) residentsSaid(show func(*Consents) any) any {
 	if v.Consents == nil {
 		return ""
@@ -242,7 +244,7 @@ func agreementColumns(name, unit string, of func(*Consents) project.Consent) []c
 	}
 }
 
-// passedGates are the gates that the county let pass, with why.
+// passedGates returns the steps whose conditions the county waived (放行), each with the reason, as one text.
 func passedGates(v *View) string {
 	var out []string
 	for _, d := range v.Steps {
@@ -279,8 +281,8 @@ func (r *rowImport) readWhole(what string, set func(int)) string {
 	return ""
 }
 
-// countColumn is a number that the register has, too: what agrees with it, or with
-// what stands, stays.
+// countColumn returns a column for a count that the registry also has, such as buildings. An imported value becomes an
+// override only if it differs from both the registry's value and the value currently shown.
 func countColumn(head string, of func(*Register) *int, override func(*Entry) **int, also ...string) column {
 	return column{head, also, 8, func(v *View) any { r := v.EffectiveRegister(); return int64(*of(&r)) },
 		func(r *rowImport, _ string) string {
@@ -288,7 +290,8 @@ func countColumn(head string, of func(*Register) *int, override func(*Entry) **i
 		}}
 }
 
-// setOverride sets an override to what a cell says.
+// setOverride updates an override of a registry value from an imported cell, said. The override is unchanged if said
+// equals the current value (stands), and cleared if it equals the registry's value.
 func setOverride[T comparable](said, register, stands T, override **T) {
 	switch said {
 	case stands:
@@ -379,8 +382,8 @@ func plannedColumns() (out []column) {
 	return out
 }
 
-// zoneColumns are the zone's name and the money that it shares, which groupZones reads for all its rows together.
-// Each head is that of the project's own column, after 片区.
+// zoneColumns returns the columns for the zone's name (片区) and its shared budget, which groupZones reads for all the
+// zone's rows together. Each heading is that of the project's own column, prefixed with 片区.
 func zoneColumns() []column {
 	read := func(r *rowImport, _ string) string {
 		if r.entry.Zone == "" {
@@ -408,10 +411,11 @@ func showPaid(paid *int, unknown string) any {
 	return quantity.Fen(*paid)
 }
 
-// isShared reports whether a column holds money of the zone.
+// isShared reports whether a column holds an amount of the zone's shared budget (片区).
 func (c column) isShared() bool { return c.isMoney() && strings.HasPrefix(c.head, zoneHead) }
 
-// receivedColumns are the ledger of money's own, and with whom they are shared.
+// receivedColumns returns the read-only columns for the money received according to the funds ledger, and for the other
+// projects that share those amounts.
 func receivedColumns() (out []column) {
 	for _, g := range model.MoneyGroups {
 		out = append(out, column{g.Name + "到位(元)", nil, 14, func(v *View) any { return v.showReceived(g.Group) }, nil})
@@ -419,7 +423,8 @@ func receivedColumns() (out []column) {
 	return append(out, column{"到位资金共用项目", nil, 16, func(v *View) any { return strings.Join(v.SharedWith, "、") }, nil})
 }
 
-// showReceived is no figure where the ledger of money has no entry of a group.
+// showReceived returns the cell for the money received from a group of sources. If the funds ledger has no entry for
+// the group, it returns 未填 where money was planned, and "" otherwise.
 func (v *View) showReceived(group model.MoneyGroup) any {
 	if received, isBooked := v.Received[group]; isBooked {
 		return received
@@ -440,7 +445,8 @@ func dateSections() (out []section) {
 						return r.refuseDay(strings.HasSuffix(head, "计划") && vagueDay.MatchString(r.cell.Text))
 					}
 					d := r.entry.Dates[m.Milestone]
-					if !monthOnly || !strings.HasPrefix(string(*of(&d)), day[:len("2026-03")]) { // a stored day says more
+					// A stored day in the same month is more precise, so keep it.
+					if !monthOnly || !strings.HasPrefix(string(*of(&d)), day[:len("2026-03")]) {
 						r.setDay(of(&d), day, monthOnly)
 					}
 					r.entry.Dates[m.Milestone] = d
@@ -458,10 +464,11 @@ func dateSections() (out []section) {
 	return out
 }
 
-// vagueDay is a plan without its day: 2027, 2027年底, 三季度.
+// vagueDay matches a planned date without a day, such as 2027, 2027年底 or 三季度.
 var vagueDay = regexp.MustCompile(`^\d{4}$|^[^日号]*\p{Han}[^日号]*$`)
 
-// refuseDay returns what is wrong with a cell that is no day. One that may be vague, such as 2027年底, only warns.
+// refuseDay returns the error message for a cell that is not a valid date. If mayBeVague is set, as for 2027年底, it only
+// records a warning and returns "".
 func (r *rowImport) refuseDay(mayBeVague bool) string {
 	if !mayBeVague {
 		return "日期应为 2021-03-05 这样的格式"

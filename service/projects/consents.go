@@ -21,22 +21,26 @@ import (
 	"gongdi/service/voting"
 )
 
-// Consents are what an estate's residents said.
+// Consents holds the results of an estate's votes and surveys on its renewal: willingness, scheme approval and
+// satisfaction.
 type Consents struct {
-	Willing, Scheme         project.Consent
-	WillingVote, SchemeVote voting.VoteState      // of the whole estate, whether or not the consent rests on them
-	Survey                  *surveys.EstateSurvey // the latest closed one with a consent question
-	Satisfaction            *Rate                 // nil for none
+	Willing, Scheme project.Consent
+	// the latest estate-wide votes, whether or not Willing and Scheme are based on them
+	WillingVote, SchemeVote voting.VoteState
+	Survey                  *surveys.EstateSurvey // the latest closed survey with a consent question
+	Satisfaction            *Rate                 // the satisfaction rate; nil if there is none
 
-	WillingSurvey *model.Survey   // the one that Willing comes from, if any
-	Running       []*model.Motion // the votes that Willing and Scheme wait for
-	Sealed        []*model.Motion // the votes, or questions, on which they rest
+	WillingSurvey *model.Survey   // the survey that Willing is based on, if any
+	Running       []*model.Motion // the running votes whose results Willing and Scheme await
+	Sealed        []*model.Motion // the sealed votes, or assembly questions, on which Willing and Scheme are based
 
-	// Asking is a survey on willingness that runs or had too few answers, where nothing else stands. No gate reads it.
+	// Asking is a willingness survey that is running or had too few answers. It is set only if there is no other valid
+	// result, and no project step's conditions depend on it.
 	Asking *project.Consent
 }
 
-// ShownAsking returns Asking, unless the scheme's consent stands for the estate.
+// ShownAsking returns the unfinished willingness survey to display (Asking), or nil if the estate already has a result
+// on its scheme that has not been taken back.
 func (c *Consents) ShownAsking() *project.Consent {
 	if c.Scheme.Source != "" && !c.Scheme.IsTakenBack() {
 		return nil
@@ -44,8 +48,8 @@ func (c *Consents) ShownAsking() *project.Consent {
 	return c.Asking
 }
 
-// Shown returns the consent that stands for the estate: the scheme's, else the willingness. A record that was taken
-// back hides nothing.
+// Shown returns the result to display for the estate: that of the scheme vote if there is one, otherwise that on
+// willingness. A scheme record that was taken back does not hide a willingness result.
 func (c *Consents) Shown() project.Consent {
 	if c.Scheme.Source == "" || c.Scheme.IsTakenBack() && c.Willing.Source != "" {
 		return c.Willing
@@ -53,7 +57,7 @@ func (c *Consents) Shown() project.Consent {
 	return c.Scheme
 }
 
-// ConsentsOf reads what residents said of an estate.
+// ConsentsOf returns the results of an estate's votes and surveys on its renewal.
 func (s *Service) ConsentsOf(ctx context.Context, estateID string) (Consents, error) {
 	all, err := s.consentsOf(ctx, []string{estateID})
 	if err != nil {
@@ -62,7 +66,7 @@ func (s *Service) ConsentsOf(ctx context.Context, estateID string) (Consents, er
 	return *all[estateID], nil
 }
 
-// consentsOf reads what residents said of several estates.
+// consentsOf returns the results of the renewal votes and surveys of several estates, keyed by estate ID.
 func (s *Service) consentsOf(ctx context.Context, estateIDs []string) (map[string]*Consents, error) {
 	rates, err := s.ReadRates(ctx, estateIDs, s.Now())
 	if err != nil {
@@ -86,7 +90,8 @@ func (s *Service) consentsOf(ctx context.Context, estateIDs []string) (map[strin
 	return out, s.AddEntered(ctx, rates)
 }
 
-// readConsents reads only the votes and the surveys.
+// readConsents loads only the data that findConsents needs for the estates: their votes, surveys and outside records
+// (线下登记).
 func (s *Service) readConsents(tx *gorm.DB, estateIDs []string) (*records, error) {
 	r := &records{now: s.Now()}
 	return r, s.addConsents(tx, r, estateIDs)
@@ -110,7 +115,8 @@ func (s *Service) addConsents(tx *gorm.DB, r *records, estateIDs []string) (err 
 	return r.addBuildings(tx, estateIDs, isAskedByBuilding)
 }
 
-// addBuildings reads the buildings of the estates that need them and do not have them yet.
+// addBuildings loads the residential buildings of each estate for which needs returns true, unless they are already
+// loaded.
 func (r *records) addBuildings(tx *gorm.DB, estateIDs []string, needs func(estateID string) bool) error {
 	ids := slices.DeleteFunc(slices.Clone(estateIDs), func(id string) bool { return r.buildings[id] != nil || !needs(id) })
 	if len(ids) == 0 {
@@ -126,7 +132,8 @@ func (r *records) addBuildings(tx *gorm.DB, estateIDs []string, needs func(estat
 	return err
 }
 
-// renewalSubjects are those on which a building's willingness vote is about the renewal. One about its lift is not.
+// renewalSubjects are the subjects for which a building's willingness poll counts as being about the renewal. A poll
+// about a lift does not count.
 var renewalSubjects = []model.Subject{"", "other", "alteration", schemeSubject}
 
 func isOnWillingness(m *model.Motion) bool {
@@ -178,7 +185,8 @@ func (r *records) findConsents(estateID string) (Consents, error) {
 	return c, nil
 }
 
-// findTooFew returns the latest closed survey if nothing stands on willingness: then too few have answered it.
+// findTooFew returns the latest closed consent survey, marked as having too few answers, if the estate has no result on
+// willingness. Otherwise it returns nil.
 func (c *Consents) findTooFew() *project.Consent {
 	if c.Willing.Source != "" || c.Survey == nil {
 		return nil
@@ -190,7 +198,8 @@ func (c *Consents) findTooFew() *project.Consent {
 	return &project.Consent{Matter: project.OnWillingness, Source: project.FromSurvey, Result: result}
 }
 
-// findAsking returns the running survey that may bring an estate its first result; nil for none.
+// findAsking returns the running consent survey of an estate that has no valid result on willingness yet, or nil if
+// there is none.
 func (r *records) findAsking(estateID string, willing project.Consent) *project.Consent {
 	if willing.Source != "" && !willing.IsVoid() && !willing.IsTakenBack() {
 		return nil
@@ -252,7 +261,7 @@ func newPlaceVotes(votes *voting.EstateVotes, matter project.Matter) (project.Pl
 	if matter != project.OnWillingness {
 		return place, nil
 	}
-	for _, subject := range renewalSubjects { // a no about the renewal counts, whatever subject the clerk chose
+	for _, subject := range renewalSubjects { // A rejection of the renewal counts, whichever subject the clerk chose.
 		other, err := votes.Latest(func(m *model.Motion) bool { return isSealed(m) && m.Subject == subject })
 		if err != nil {
 			return place, err
@@ -268,7 +277,7 @@ func newPlaceVotes(votes *voting.EstateVotes, matter project.Matter) (project.Pl
 	return place, nil
 }
 
-// NewVoteResult returns what a published or sealed vote has come to.
+// NewVoteResult converts a vote's state to a project.Result. The outcome is pending until the vote is sealed (封存).
 func NewVoteResult(v voting.VoteState) project.Result {
 	m := v.Motion
 	if m.Stage != model.StageSealed {
@@ -315,7 +324,8 @@ func newSurveyResult(e *surveys.EstateSurvey) project.Result {
 	return r
 }
 
-// listVotes returns the votes of an estate or a building with their steps; countedID is the one that counts.
+// listVotes returns the votes of an estate or a building on one matter, for the progress display. countedID identifies
+// the vote whose result counts.
 func (r *records) listVotes(of *voting.EstateVotes, matter project.Matter, countedID string) (project.Votes, error) {
 	var votes project.Votes
 	for _, m := range of.Motions {
@@ -344,7 +354,8 @@ func (r *records) listBuildingVotes(of *voting.EstateVotes, matter project.Matte
 	return r.listVotes(of, matter, counted.MotionID)
 }
 
-// addSurveys adds the surveys that have steps, and what the gates read of the closed ones.
+// addSurveys adds to an estate's progress the surveys that have next steps of their own, and the figures of closed
+// surveys that the project steps' conditions check.
 func (r *records) addSurveys(p *project.Progress, c *Consents) {
 	if e := c.Survey; e != nil {
 		p.Asked = e.Homes
@@ -361,7 +372,7 @@ func (r *records) addSurveys(p *project.Progress, c *Consents) {
 			IsShared: v.AudienceType != model.ToEstate, PublishedOn: dayOf(v.PublishedAt)}
 		poll.Survey = way.Survey{ID: v.ID, Title: v.Title, ClosesOn: quantity.DateOf(v.ClosesAt.Add(-time.Millisecond)),
 			Ticks: v.Ticks, ByStreet: v.AudienceType == model.ToStreet, HasAnswers: e.Answered > 0}
-		if v.MotionID != "" || poll.IsDraft && poll.IsShared { // its steps are those of its vote, or of its author
+		if v.MotionID != "" || poll.IsDraft && poll.IsShared { // Its next steps belong to its vote, or to the draft's author.
 			continue
 		}
 		if e.Rated != nil {

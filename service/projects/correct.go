@@ -11,7 +11,8 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// ProblemRecord opens a problem for correction; one that was closed by mistake can be reopened.
+// ProblemRecord returns a project's problem (整改问题) as a record for correction (更正). A problem closed by mistake can be
+// reopened.
 func (s *Service) ProblemRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
 	q, err := store.One[model.ProjectProblem](db, "problem "+id, "SELECT * FROM project_problems WHERE id = ?", id)
 	if err != nil {
@@ -29,7 +30,7 @@ func (s *Service) ProblemRecord(db *gorm.DB, caller model.Caller, id string) (*c
 	return r, s.placeUnderProject(db, caller, r, q.ProjectID, "整改问题")
 }
 
-// paperKinds are the kinds of paper in the office's words.
+// paperKinds lists the kinds of project document with their Chinese labels.
 var paperKinds = []corrections.Choice{
 	{Value: string(model.ApprovalPaper), Label: "批复"},
 	{Value: string(model.BudgetReview), Label: "预算评审"},
@@ -49,7 +50,8 @@ func namePaperKind(kind model.PaperKind) string {
 	return string(kind)
 }
 
-// PaperRecord opens the entry of a paper for correction. A named department corrects only its own.
+// PaperRecord returns a project document's entry as a record for correction (更正). A participating department (参与部门) may
+// correct only its own documents.
 func (s *Service) PaperRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
 	paper, err := store.One[model.ProjectPaper](db, "paper "+id, "SELECT * FROM project_papers WHERE id = ?", id)
 	if err != nil {
@@ -77,7 +79,8 @@ func (s *Service) PaperRecord(db *gorm.DB, caller model.Caller, id string) (*cor
 	return r, refuseUnnamed(db, caller, paper.ProjectID)
 }
 
-// ReportRecord opens a progress report. A department corrects only its own.
+// ReportRecord returns a progress report as a record for correction (更正). A department may correct only its own
+// reports.
 func (s *Service) ReportRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
 	report, err := store.One[model.ProjectReport](db, "report "+id, "SELECT * FROM project_reports WHERE id = ?", id)
 	if err != nil {
@@ -105,14 +108,15 @@ func (s *Service) ReportRecord(db *gorm.DB, caller model.Caller, id string) (*co
 	return r, s.placeUnderProject(db, caller, r, report.ProjectID, "进度记录")
 }
 
-// readLatestReport returns the report of the latest day, or an empty one.
+// readLatestReport returns the project's progress report with the latest date, or an empty report if there is none.
 func readLatestReport(db *gorm.DB, projectID string) (r model.ProjectReport, err error) {
 	const query = "SELECT * FROM project_reports WHERE project_id = ? ORDER BY on_date DESC, made_at DESC, id DESC LIMIT 1"
 	err = db.Raw(query, projectID).Scan(&r).Error
 	return r, wrapError(err, "read the latest report on project "+projectID)
 }
 
-// updateProgress lets the ledger follow the latest report, unless an import has replaced the former one's figures.
+// updateProgress sets the project's progress figures to those of its latest report. It leaves them unchanged if they no
+// longer match the former latest report, because an import has replaced them.
 func (s *Service) updateProgress(tx *gorm.DB, former model.ProjectReport) error {
 	latest, err := readLatestReport(tx, former.ProjectID)
 	if err != nil {
@@ -132,7 +136,8 @@ WHERE id = ? AND works_done = ? AND paid = ?`
 	return s.followPaid(tx, before)
 }
 
-// placeUnderProject authorizes a record by its project, and lets it be withdrawn.
+// placeUnderProject checks that the caller may access the project that a correction record belongs to. It also makes
+// the record withdrawable, and sets it to notify the project's departments of a change.
 func (s *Service) placeUnderProject(db *gorm.DB, caller model.Caller, r *corrections.Record, id, what string) error {
 	p, err := readProjectFor(db, caller, id)
 	if err != nil {
@@ -140,7 +145,7 @@ func (s *Service) placeUnderProject(db *gorm.DB, caller model.Caller, r *correct
 	}
 	r.Audited, r.Note = p, r.Note+"已完成的项目步骤不变。有实施单位账号的，可在“我的消息”里看到。"
 	announce := func(text string) error {
-		if _, isPaper := r.Row.(*model.ProjectPaper); !isPaper { // papers are filed after a stop too
+		if _, isPaper := r.Row.(*model.ProjectPaper); !isPaper { // Documents can be filed even after a project has stopped.
 			if _, err := s.lockProject(db, id); err != nil {
 				return err
 			}

@@ -13,8 +13,8 @@ import (
 	"gongdi/service/support/corrections"
 )
 
-// EstateRecord opens the papers of an estate's findings, management and residents' bodies.
-// Their own forms correct the texts, but can only add papers.
+// EstateRecord returns a record for correcting (更正) the files attached to an estate's eligibility findings, management
+// and residents' bodies. The forms for those items can correct the texts, but can only add files.
 func (s *Service) EstateRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
 	e, err := readEstate(db, id)
 	if err != nil {

@@ -14,8 +14,8 @@ import (
 	"gongdi/service/support/figurelog"
 )
 
-// ProjectRecord opens a project's last completed step, which can be reopened.
-// One that the county let pass is the county's to reopen.
+// ProjectRecord returns a project's last completed step as a record for correction (更正), so that the step can be
+// reopened. Only the county may reopen a step whose conditions it waived.
 func (s *Service) ProjectRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
 	p, err := readProjectFor(db, caller, id)
 	if err != nil {
@@ -74,7 +74,8 @@ const lastAcceptance = `SELECT COALESCE(MAX(d.actual), '') FROM projects p
 JOIN project_steps t ON t.project_id = p.id AND t.step = 'acceptance'
 JOIN project_dates d ON d.project_id = p.id AND d.milestone = 'accepted' WHERE p.estate_id = ?`
 
-// revertAcceptanceDay replaces the day that a project gave its estate with that of another accepted project, or none.
+// revertAcceptanceDay resets the estate's acceptance date (验收) if it came from this project: to the latest date of
+// another accepted project, or to none.
 func revertAcceptanceDay(tx *gorm.DB, p *model.Project) error {
 	e, err := readEstate(tx, p.EstateID)
 	if err != nil {

@@ -13,7 +13,8 @@ import (
 const projectsPastStep = `SELECT p.id, p.name FROM projects p JOIN project_steps s ON s.project_id = p.id
 WHERE p.estate_id = ? AND s.step = ? AND s.done_at >= ? ORDER BY p.id`
 
-// ReviewDecision leaves the street a task for the management, or for each completed step, that rests on an ended vote.
+// ReviewDecision adds review tasks for the street when a vote's decision is no longer in force: one for the estate's
+// management, or one for each project with a completed step based on that vote.
 func ReviewDecision(r *endings.Run, m *model.Motion) error {
 	step := project.Design
 	switch {
@@ -29,7 +30,7 @@ func ReviewDecision(r *endings.Run, m *model.Motion) error {
 	return reviewSteps(r, step, m.SealedAt)
 }
 
-// reviewSteps leaves a task for each project of the run's estate that has completed a step since an instant.
+// reviewSteps adds a review task for each project of r's estate that completed the given step at or after since.
 func reviewSteps(r *endings.Run, step project.Step, since *time.Time) error {
 	var rows []struct{ ID, Name string }
 	if err := r.Tx.Raw(projectsPastStep, r.EstateID, step, since).Scan(&rows).Error; err != nil {

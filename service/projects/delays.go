@@ -10,11 +10,11 @@ import (
 	"gongdi/model/rule/project"
 )
 
-// worksMilestones are the milestones whose planned days make works late, in their order.
+// worksMilestones lists, in order, the milestones whose missed planned dates count as delays of the works.
 var worksMilestones = []struct {
 	milestone model.Milestone
 	name      string
-	step      project.Step // that covers it
+	step      project.Step // the project step that includes the milestone
 }{
 	{model.Started, "开工", project.Construction},
 	{model.Finished, "完工", project.Construction},
@@ -22,8 +22,8 @@ var worksMilestones = []struct {
 	{model.HandedOver, "移交", project.Acceptance},
 }
 
-// ListDelays returns what is late in a project's works: planned days that have passed, and overdue problems.
-// A milestone is not late once a later one has been reached, or its step is complete.
+// ListDelays returns the delays of a project's works: planned dates that have passed, and overdue problems. A milestone
+// is not late once a later one has been reached, or its step is complete.
 func (v *View) ListDelays(today quantity.Date) []project.Gap {
 	if v.StoppedOn != "" {
 		return nil

@@ -17,15 +17,15 @@ import (
 
 var errNotNamed = fault.New(fault.Forbidden, fault.ErrForbidden.Code, "街道尚未把本单位指定为这个项目的参与部门，不能登记材料和验收")
 
-// Department is a department that the street has named for a project (参与部门).
+// Department is a department that the street has assigned to a project (参与部门).
 type Department struct {
 	Code    string `json:"code" example:"housing"`
 	Name    string `json:"name"`
 	Retired bool   `json:"retired,omitempty" doc:"its accounts can no longer act"`
 }
 
-// VisibleTo is the condition that a department is the party of the project p, or is named for it.
-// It is true for every other role.
+// VisibleTo returns the SQL condition for the projects, aliased p, that the caller may see. A department sees those
+// that it carries out (代建单位) or is assigned to (参与部门). For every other role the condition is true.
 func VisibleTo(caller model.Caller) clause.Expr {
 	switch {
 	case caller.Role != model.RoleDepartment:
@@ -37,7 +37,7 @@ func VisibleTo(caller model.Caller) clause.Expr {
 		caller.Department, caller.Department)
 }
 
-// FindToRecord returns a project whose papers and acceptance the caller may enter.
+// FindToRecord returns a project after checking that the caller may enter its documents and its final inspection (验收).
 func (s *Service) FindToRecord(ctx context.Context, caller model.Caller, id string) (*model.Project, error) {
 	p, err := s.FindForStaff(ctx, caller, id)
 	if err != nil {
@@ -46,7 +46,8 @@ func (s *Service) FindToRecord(ctx context.Context, caller model.Caller, id stri
 	return p, refuseUnnamed(s.DB.Read(ctx), caller, id)
 }
 
-// rightToRecord names the right in the audit log, where the office's papers and acceptances keep their released action.
+// rightToRecord returns the right to write in the audit log when a project's documents or final inspection are entered.
+// For office staff it is KeepProjects, so that the audit action stays as in earlier releases.
 func rightToRecord(caller model.Caller) model.Right {
 	if caller.May(model.KeepProjects) {
 		return model.KeepProjects
@@ -54,7 +55,8 @@ func rightToRecord(caller model.Caller) model.Right {
 	return model.RecordProjects
 }
 
-// refuseUnnamed refuses a department that is not named for a project, even if it is the project's party.
+// refuseUnnamed returns an error if the caller is a department that is not assigned to the project (参与部门), even if it
+// carries the project out (代建单位).
 func refuseUnnamed(db *gorm.DB, caller model.Caller, projectID string) error {
 	if caller.Role != model.RoleDepartment {
 		return nil
@@ -72,7 +74,7 @@ func readDepartmentCodes(db *gorm.DB, projectID string) ([]string, error) {
 	return codes, wrapError(err, "read the departments of project "+projectID)
 }
 
-// HasDepartment reports whether a department is named for the project.
+// HasDepartment reports whether a department is assigned to the project (参与部门).
 func (v *View) HasDepartment(code string) bool {
 	return slices.ContainsFunc(v.Departments, func(d Department) bool { return d.Code == code })
 }
@@ -88,7 +90,8 @@ func (v *View) listActiveDepartments() []string {
 	return names
 }
 
-// SetDepartments replaces the departments of a project, also of a stopped one, and notifies those that come or go.
+// SetDepartments replaces the departments assigned to a project (参与部门), even a stopped one, and notifies the
+// departments that are added or removed.
 //
 // Law: 金府办〔2021〕140号 三(三) and (四) give construction and acceptance to 住建局 and 建投.
 func (s *Service) SetDepartments(ctx context.Context, caller model.Caller, id string, codes []string) (*View, error) {
@@ -145,7 +148,8 @@ func (s *Service) addDepartments(tx *gorm.DB, p *model.Project, codes []string) 
 		Text: "街道已指定本单位参与" + p.Name + "，可以上传进度和材料、登记验收。"}, s.Now())
 }
 
-// removeDepartment sends a message without a link, because the department may no longer see the project.
+// removeDepartment removes a department from a project and notifies it. The message has no link, because the department
+// may no longer be able to see the project.
 func (s *Service) removeDepartment(tx *gorm.DB, p *model.Project, code string) error {
 	err := tx.Exec("DELETE FROM project_departments WHERE project_id = ? AND department = ?", p.ID, code).Error
 	if err != nil {
@@ -156,7 +160,8 @@ func (s *Service) removeDepartment(tx *gorm.DB, p *model.Project, code string) e
 		Text: "本单位不再是" + p.Name + "的参与部门，不用再登记材料和验收。"}, s.Now())
 }
 
-// listDesks returns the codes of a project's named departments and of its party.
+// listDesks returns the codes of the departments assigned to a project (参与部门) and of the one that carries it out
+// (代建单位).
 func listDesks(tx *gorm.DB, p *model.Project) ([]string, error) {
 	codes, err := readDepartmentCodes(tx, p.ID)
 	if p.Party != "" {

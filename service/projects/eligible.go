@@ -22,20 +22,19 @@ import (
 	"gongdi/service/support/figurelog"
 )
 
-// Candidate is an estate with what the policy says of it.
+// Candidate is an estate with its eligibility for renewal under the policy (改造对象).
 type Candidate struct {
 	ID, Name, AreaCode, Community string
 	BuiltYear                     *int
 	Homes                         int64
-	Cases                         int64 // of the past year that count
+	Cases                         int64 // number of the past year's cases that count as evidence of strong complaints
 	Project                       string
-	BuiltUntil                    int             `gorm:"-"` // the last eligible year
+	BuiltUntil                    int             `gorm:"-"` // the latest year of construction that is eligible
 	Verdict                       project.Verdict `gorm:"-"`
 	Points                        []Evidence      `gorm:"-"`
 }
 
-// Missing are the points that do not speak for the estate, or that nobody has
-// looked at.
+// Missing returns the eligibility conditions that the estate does not meet, or that nobody has checked.
 func (c *Candidate) Missing() []Evidence {
 	return slices.DeleteFunc(slices.Clone(c.Points), func(e Evidence) bool { return e.Met() })
 }
@@ -51,10 +50,10 @@ func (c *Candidate) ListObstacles() []project.Gap {
 	return obstacles
 }
 
-// Evidence is the judgement of one aspect with what somebody found.
+// Evidence is the evaluation of one eligibility condition, with the finding that staff recorded for it (排查记录).
 type Evidence struct {
 	project.Point
-	Found *model.EstateFinding // nil when it was not looked at
+	Found *model.EstateFinding // nil if nobody has checked the condition
 	Files []string
 }
 
@@ -65,15 +64,17 @@ COALESCE((SELECT MAX(r.number) FROM projects r WHERE r.estate_id = e.id AND r.st
 FROM estates e LEFT JOIN areas a ON a.code = e.area_code AND a.type = 'community' WHERE e.id IN ?`
 	findings = "SELECT * FROM estate_findings WHERE estate_id IN ?"
 
-	// The brief queries read only what the verdict depends on. Cases can turn it only where other points were answered,
-	// and the one on complaints not with yes.
+	// briefCandidates and briefFindings read only the data that the eligibility verdict depends on. Cases are counted only
+	// if the estate has findings and the finding on strong complaints is not "yes"; otherwise they cannot change the
+	// verdict.
 	briefCandidates = `SELECT e.id, e.built_year, CASE (SELECT MAX(f.aspect = '` + string(project.StrongComplaints) +
 		`' AND f.answer = 'yes') FROM estate_findings f WHERE f.estate_id = e.id)
 WHEN 0 THEN ` + complaints.SupportingCases + ` ELSE 0 END AS cases FROM estates e WHERE e.id IN ?`
 	briefFindings = "SELECT estate_id, aspect, answer, found_at FROM estate_findings WHERE estate_id IN ?"
 )
 
-// judgeEstates judges estates by their ids, in no order. It does not count their homes.
+// judgeEstates evaluates the renewal eligibility of the given estates, and returns them in no particular order. It does
+// not count their homes.
 func (s *Service) judgeEstates(tx *gorm.DB, ids ...string) ([]Candidate, error) {
 	return s.judgeBy(tx, candidates, findings, ids)
 }
@@ -123,13 +124,13 @@ func (s *Service) weighCandidate(c *Candidate, profile county.Profile, found map
 	}
 }
 
-// leastStrong is how many cases are 群众反映强烈 where no setting says.
+// leastStrong is the default number of cases that counts as strong complaints from residents (群众反映强烈).
 const leastStrong = 3
 
 func (s *Service) strongSupport() int { return cmp.Or(s.StrongCases, leastStrong) }
 
-// Candidates judges some estates, and gives them in the order in which they are named. Homes is
-// left to the caller.
+// Candidates evaluates the renewal eligibility of the given estates, and returns them in the order of ids. The caller
+// must fill in Homes.
 func (s *Service) Candidates(ctx context.Context, ids []string) ([]Candidate, error) {
 	if len(ids) == 0 {
 		return nil, nil
@@ -139,13 +140,13 @@ func (s *Service) Candidates(ctx context.Context, ids []string) ([]Candidate, er
 	return rows, err
 }
 
-// Rank is where an estate stands among the candidates.
+// Rank is the sort key of an estate in the list of renewal candidates.
 type Rank struct {
 	Verdict project.Verdict
-	Missing int // points
+	Missing int // number of eligibility conditions that are unmet or unchecked
 }
 
-// Compare puts first the estates that nothing is missing for.
+// Compare orders estates by eligibility verdict, eligible first, and then by the number of missing conditions.
 func (r Rank) Compare(o Rank) int {
 	if r.Verdict == o.Verdict {
 		return r.Missing - o.Missing
@@ -153,8 +154,9 @@ func (r Rank) Compare(o Rank) int {
 	return slices.Index(verdicts, r.Verdict) - slices.Index(verdicts, o.Verdict)
 }
 
-// RankOf judges an estate, and says when time alone may change that: once too few of its
-// cases are of the past year. The instant is zero for never, the rank for an estate that is gone.
+// RankOf returns an estate's eligibility rank, and the time at which the rank may change by itself because too few of
+// its cases then fall within the past year. until is zero if that never happens; rank is zero if the estate does not
+// exist.
 func (s *Service) RankOf(ctx context.Context, estateID string) (rank Rank, until time.Time, err error) {
 	db := s.DB.Read(ctx)
 	judged, err := s.judgeEstates(db, estateID)
@@ -170,7 +172,7 @@ func (s *Service) RankOf(ctx context.Context, estateID string) (rank Rank, until
 
 var verdicts = []project.Verdict{project.Eligible, project.Incomplete, project.NotEligible, project.Excluded}
 
-// EligibilityOf judges one estate, with the papers of each finding.
+// EligibilityOf evaluates one estate's eligibility for renewal, and includes the files of each finding.
 func (s *Service) EligibilityOf(ctx context.Context, estateID string) (*Candidate, error) {
 	return s.readCandidate(s.DB.Read(ctx), estateID)
 }
@@ -203,12 +205,14 @@ func (s *Service) readCandidate(tx *gorm.DB, estateID string) (*Candidate, error
 	return c, nil
 }
 
-// FindingPapers is what the pictures and papers of a finding belong to.
+// FindingPapers returns the owner key under which the photos and documents of an eligibility finding (排查记录) are
+// attached.
 func FindingPapers(estateID string, aspect project.Aspect) model.About {
 	return model.About{Type: "estate_finding", ID: estateID + "/" + string(aspect)}
 }
 
-// NewFinding is what staff found of an aspect. Unknown takes a finding back.
+// NewFinding is the input for staff's finding on one eligibility condition (排查记录). The answer Unknown deletes the
+// finding.
 type NewFinding struct {
 	Aspect project.Aspect
 	Answer project.Answer
@@ -216,7 +220,7 @@ type NewFinding struct {
 	Files  []string
 }
 
-// RecordFindings enters what was found of an estate; what is not named stays.
+// RecordFindings stores staff's findings on an estate's eligibility (排查记录). Findings on other conditions are unchanged.
 func (s *Service) RecordFindings(ctx context.Context, caller model.Caller, e *model.Estate,
 	found []NewFinding) (*Candidate, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*Candidate, error) {

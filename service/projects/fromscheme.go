@@ -13,21 +13,20 @@ import (
 	"gongdi/service/schemes"
 )
 
-// classOf is the class of a work by that of the catalogue of schemes; a class
-// that a province added counts as 完善类.
+// classOf maps a class code of the scheme catalogue to the class of a project's work item. A class added by a province
+// is not listed, and counts as 完善类.
 var classOf = map[string]model.WorkClass{"basic": model.ClassBasic, "improving": model.ClassComplete,
 	"enhancing": model.ClassUpgrade}
 
-// plannedSources is where money that a scheme has found stands in the ledger.
+// plannedSources maps a scheme's group of funding sources to the source under which the project ledger lists it.
 //
-// Choice: money of the treasury stands as the county's, which applies for it,
-// until somebody enters its level.
+// Choice: money of the treasury is listed as the county's, which applies for it, until somebody enters its level.
 var plannedSources = map[model.MoneyGroup]model.InvestedSource{
 	model.FromTreasury: model.OfCounty, model.FromResidents: model.OfResidents, model.FromUnit: model.OfUnit,
 	model.FromPipes: model.OfPipelines, model.FromSociety: model.OfSociety,
 }
 
-// Why a ledger is not filled from the schemes.
+// Errors from filling a project's ledger entry from the approved schemes.
 var (
 	ErrLedgerFilled = fault.New(fault.Conflict, "ledger_filled", "台账已有改造内容或资金，请在“修改台账”中调整")
 	ErrNoApproved   = fault.New(fault.Conflict, "no_approved_scheme", "这个小区还没有业主表决通过的改造方案")
@@ -60,9 +59,8 @@ func (s *Service) FillLedger(ctx context.Context, caller model.Caller, p *model.
 
 func (e *Entry) hasWorksOrMoney() bool { return len(e.Works) > 0 || len(e.Money) > 0 || e.Total > 0 }
 
-// fillFromSchemes takes works, money and the planned days of a project from
-// the schemes that the owners' votes passed, of the estate, its buildings and
-// its stairwells. What is entered with the project comes before them.
+// fillFromSchemes copies works, money and planned dates into a project entry from the approved schemes of the estate,
+// its buildings and its stairwells. It does nothing if the entry already has works or money.
 func (s *Service) fillFromSchemes(ctx context.Context, tx *gorm.DB, e *Entry) error {
 	if e.hasWorksOrMoney() {
 		return nil
@@ -107,7 +105,8 @@ func (s *Service) fillFromSchemes(ctx context.Context, tx *gorm.DB, e *Entry) er
 	return nil
 }
 
-// sharesMoney reports whether a project's zone has a budget, in which the schemes' money would count twice.
+// sharesMoney reports whether a project's zone (片区) has a shared budget. If so, copying the schemes' money would count
+// it twice.
 func sharesMoney(tx *gorm.DB, e *Entry) (bool, error) {
 	if e.Shared != nil || e.Zone == "" {
 		return e.Shared != nil && !e.Shared.isEmpty(), nil

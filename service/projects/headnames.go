@@ -13,7 +13,7 @@ const (
 	sourceEnd   = `(财政|预算内|专项|补助|补贴|配套|奖补|出资|自筹|投资|投入|资金|金额)+$`
 )
 
-// headPatterns are the ways in which offices put a heading together, each with the column that it means.
+// headPatterns maps a project ledger column to a pattern of the headings that offices use for it.
 var headPatterns = map[string]*regexp.Regexp{
 	estateHead: regexp.MustCompile(`^(计划|改造|涉及|项目|老旧)*(小区|院落|楼院)(名称?)?$`),
 	yearHead:   regexp.MustCompile(`^(计划|改造|实施|项目|申报|立项|列入|纳入|所属)*(年度|年份|批次)+$|^(计划)?改造时间$`),
@@ -36,14 +36,14 @@ var headPatterns = map[string]*regexp.Regexp{
 var (
 	headSynonyms = strings.NewReplacer("预计完成时", "计划完工时", "计划完成时", "计划完工时", "实际完成时", "实际完工时",
 		"预计", "计划", "拟", "计划", "竣工验收", "验收", "竣工", "完工", "年月", "时间", "月份", "时间", "所在", "所属", "付款", "支付")
-	// spentWords mark amounts that came in or went out: they are not what was planned.
+	// spentWords matches headings of amounts received or spent, which must not be imported as planned amounts.
 	spentWords  = regexp.MustCompile(`到位|到账|支付|完成|下达|拨付|支出|结算|决算|实际|累计|使用情况|已`)
 	plannedHead = regexp.MustCompile(`(^|／|\(|（)(计划|预计|拟)`)
-	// ownersHead is a heading of an owners' list, which names estates too.
+	// ownersHead matches the headings of an owners' list (业主名册), which also has a column of estate names.
 	ownersHead = regexp.MustCompile(`房号|室号|产权人|业主姓名`)
 )
 
-// columnByName returns the column that goes by a name; -1 for none.
+// columnByName returns the index in columns of the project ledger column that a heading names, or -1 if there is none.
 func columnByName(name string) int {
 	name = headSynonyms.Replace(name)
 	if i, known := columnsByName[name]; known {
@@ -57,8 +57,9 @@ func columnByName(name string) int {
 	return -1
 }
 
-// newHeading finds the column of a name under its group, and minds their brackets: 投资（已完成）, 开工时间（计划）.
-// A bare 竣工时间 is the works' only where all headings speak of their start too; else it may be the buildings'.
+// newHeading matches a heading, under its group heading, to a project ledger column. It considers bracketed remarks, as
+// in 投资（已完成） and 开工时间（计划）. A bare 竣工时间 means the end of the works only if some heading also mentions their start (开工);
+// otherwise it may mean when the buildings were completed.
 func newHeading(at int, group, name, all string) columnHeading {
 	label := strings.Trim(strings.Join(slices.Compact([]string{group, name}), "／"), "／")
 	h := columnHeading{at: at, label: label, column: columnOf(normalizeHead(group), normalizeHead(name))}

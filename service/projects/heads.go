@@ -8,23 +8,25 @@ import (
 	"gongdi/model/rule/roster"
 )
 
-// columnHeading is where a column stands in a sheet (from 0), what the sheet calls it, and the unit
-// that the names and lines over it give.
+// columnHeading is a column heading found in an imported worksheet: its zero-based position, its text, and the unit
+// taken from the headings and the lines above them.
 type columnHeading struct {
 	at    int
 	label string
 	unit  workbook.Unit
 
-	column int // its place in columns; -1 for none
-	rank   int // of two headings of one column, the plainer has the higher rank
+	column int // index in columns; -1 if the heading is not recognised
+	rank   int // of two headings that match the same column, the more exact one has the higher rank
 }
 
-// mayCountRows reports whether the heading of the numbers says no more than 编号.
+// mayCountRows reports whether a heading says only 编号, without 项目, so that the column may hold row numbers instead of
+// project numbers.
 func (h columnHeading) mayCountRows() bool {
 	return strings.Contains(h.label, "编号") && !strings.Contains(h.label, "项目")
 }
 
-// normalizeHead is how a head is compared; a unit alone is no name.
+// normalizeHead returns a heading in the form used for matching. It returns "" for a heading that is blank or only a
+// unit.
 func normalizeHead(head string) string {
 	if workbook.IsUnit(head) || roster.IsBlank(head) {
 		return ""
@@ -33,7 +35,8 @@ func normalizeHead(head string) string {
 	return strings.TrimSuffix(name, "%")
 }
 
-// unitOf returns the unit of a column: the nearest of its name, its group and the lines above.
+// unitOf returns a column's unit, taken from its heading, or else its group heading, or else the lines above the
+// header.
 func unitOf(m workbook.Measure, name, group string, above []string) workbook.Unit {
 	return workbook.UnitOf(name, m).Or(workbook.UnitOf(group, m)).Or(workbook.UnitAbove(above, m))
 }
@@ -46,7 +49,7 @@ var (
 	paidColumn   = columnNamed(paidHead)
 )
 
-// amountColumns hold a project's own money, area and counts.
+// amountColumns are the indexes of the importable columns that hold a project's own money, area and counts.
 var amountColumns = func() (places []int) {
 	for i, c := range columns {
 		if m := c.measure(); c.read != nil && !c.isShared() && m != 0 && m != workbook.Percent {
@@ -62,7 +65,7 @@ func columnNamed(head string) int {
 
 var columnsByName = func() map[string]int {
 	out := map[string]int{}
-	for i, c := range slices.Backward(columns) { // the first with a name has it
+	for i, c := range slices.Backward(columns) { // If two columns share a name, the first one wins.
 		for _, name := range append([]string{normalizeHead(c.head)}, c.also...) {
 			out[name] = i
 		}
@@ -70,8 +73,8 @@ var columnsByName = func() map[string]int {
 	return out
 }()
 
-// columnOf is the column that a name stands for under the name of its group
-// (开工 over 计划, 资金来源 over 中央); -1 for none.
+// columnOf returns the index of the project ledger column that a heading means under its group heading (计划 under 开工, 中央
+// under 资金来源), or -1 if there is none.
 func columnOf(group, name string) int {
 	if name == "" {
 		name, group = group, ""
@@ -88,7 +91,7 @@ func columnOf(group, name string) int {
 	case slices.Contains([]string{"名称", "合计", "小计", "总计"}, name):
 		names = append(names, group)
 	case strings.Contains(group, "资金") || strings.Contains(group, "投资"):
-		names = slices.Insert(names, 4, name+"资金") // 原产权单位 is a name elsewhere
+		names = slices.Insert(names, 4, name+"资金") // Try this first: 原产权单位 alone names another column.
 	}
 	for _, one := range names {
 		if i := columnByName(one); i >= 0 {
@@ -102,22 +105,22 @@ func columnOf(group, name string) int {
 	return -1
 }
 
-// ledgerReader goes through a workbook: above the names of each sheet, between
-// two rows of names, and through the projects or works below.
+// ledgerReader parses an imported project ledger workbook row by row. In each worksheet it reads the title lines, then
+// one or two header rows, then the rows of projects or work items.
 type ledgerReader struct {
 	out   *ledgerSheet
-	found bool // a ledger, in any sheet
+	found bool // a project ledger header was found in some worksheet
 
 	sheet  string
-	said   []string        // the lines above the names
-	fields int             // of the line of names in a text file
-	last   []workbook.Cell // what counted in the row before, for marks that repeat it
-	above  []string        // the row before, or the names, with merged ranges spread
-	row    int             // its number
-	before int             // of out.odd, where this sheet's begin
+	said   []string        // the lines above the header
+	fields int             // number of fields in the header line of a text file
+	last   []workbook.Cell // the resolved cells of the previous row, for ditto marks (同上)
+	above  []string        // the previous row, or the header row, with merged ranges expanded
+	row    int             // the row number of above
+	before int             // index in out.odd at which this worksheet's warnings begin
 	heads  map[int]columnHeading
-	year   int  // of the title or the section above the next row; 0 for none
-	second bool // whether the names have a second row
+	year   int  // year in the title or section heading above the next row; 0 if none
+	second bool // whether the header has a second row
 	works  map[string]int
 }
 
@@ -136,7 +139,7 @@ func (r *ledgerReader) takeRow(sheet string, row workbook.Row, wide []workbook.C
 		r.second, r.fields = true, max(r.fields, row.Fields)
 		r.readHeader(row.Number, r.above, cellWords(row.Cells), cellWords(wide))
 	case columnByName(normalizeHead(textAt(cellWords(row.Cells), r.heads[estateColumn].at))) == estateColumn:
-		r.second = false // the names again, as on each printed page
+		r.second = false // The header is repeated, as on each printed page.
 		r.before = len(r.out.odd)
 		r.considerHeader(row.Number, cellWords(row.Cells), cellWords(wide))
 	default:
@@ -153,8 +156,8 @@ func cellWords(cells []workbook.Cell) []string {
 	return out
 }
 
-// considerHeader takes a row for names if it can be: under those of the row before,
-// unless that is a title.
+// considerHeader tries to read a row as the header, using the previous row as group headings unless that row is a
+// title.
 func (r *ledgerReader) considerHeader(row int, cells, spread []string) {
 	if r.works = worksHead(cells); r.works != nil {
 		return
@@ -170,8 +173,8 @@ func (r *ledgerReader) considerHeader(row int, cells, spread []string) {
 	r.above, r.row = spread, row
 }
 
-// isSecond reports whether the row below the names goes on with them: it names
-// no project, and at least one column.
+// isSecond reports whether the row below the header is a second header row: it names no project, and at least one
+// column.
 func (r *ledgerReader) isSecond(cells []string) bool {
 	for _, i := range []int{numberColumn, estateColumn} {
 		h, there := r.heads[i]
@@ -195,7 +198,8 @@ func textAt(cells []string, at int) string {
 	return ""
 }
 
-// readHeader finds the columns of a row of names under their groups, and reports whether they are a ledger's.
+// readHeader matches a row of headings, under their group headings, to columns, and reports whether they form a project
+// ledger's header.
 func (r *ledgerReader) readHeader(row int, groups, cells, spread []string) bool {
 	all := strings.Join(slices.Concat(groups, spread), " ")
 	if !strings.ContainsAny(all, "区院") {
@@ -206,7 +210,7 @@ func (r *ledgerReader) readHeader(row int, groups, cells, spread []string) bool 
 	for at := range max(len(groups), len(spread)) {
 		over, text := textAt(groups, at), textAt(spread, at)
 		if at > 0 && textAt(cells, at) == "" && text == textAt(spread, at-1) && over == textAt(groups, at-1) {
-			continue // the same merged range
+			continue // still in the same merged range
 		}
 		h := newHeading(at, over, text, all)
 		if h.column >= 0 && columns[h.column].measure() != 0 {
@@ -230,7 +234,7 @@ func (r *ledgerReader) readHeader(row int, groups, cells, spread []string) bool 
 	return true
 }
 
-// isLedger reports whether some columns name estates, and projects by their number, year or total.
+// isLedger reports whether the columns found identify an estate, and a project by its number, year or total investment.
 func (r *ledgerReader) isLedger(found map[int]columnHeading, labels string) bool {
 	has := func(i int) bool { _, there := found[i]; return there }
 	hasProjects := has(yearColumn) || has(totalColumn) || r.year != 0 && len(found) > 1
@@ -252,7 +256,7 @@ func findHeadingDoubt(h columnHeading, found map[int]columnHeading) (code, messa
 	return "", ""
 }
 
-// cellShows reports whether a cell says what the ledger shows there.
+// cellShows reports whether an imported cell has the same value as the project ledger shows.
 func cellShows(c workbook.Cell, value any) bool {
 	if text, isText := value.(string); isText {
 		return cellText(c.Words()) == text

@@ -12,11 +12,11 @@ import (
 	"gongdi/service/support/corrections"
 )
 
-// ManagementWords name the modes of management.
+// ManagementWords maps each mode of estate management to its Chinese label.
 var ManagementWords = map[model.ManagementMode]string{model.SelfManaged: "居民自治管理", model.CompanyManaged: "业主选聘物业公司",
 	model.CommunityManaged: "社区托管", model.EmployerManaged: "原产权单位管理"}
 
-// lockView locks a project and reads it as it is before a save.
+// lockView locks a project and returns its state before a change.
 func (s *Service) lockView(tx *gorm.DB, id string) (*View, error) {
 	if _, err := s.lockProject(tx, id); err != nil {
 		return nil, err
@@ -24,7 +24,8 @@ func (s *Service) lockView(tx *gorm.DB, id string) (*View, error) {
 	return s.readView(tx, id)
 }
 
-// recordOverwrite adds what a save replaced to the project's history, and returns the saved project.
+// recordOverwrite writes the values that a save replaced to the project's change history, and returns the saved
+// project.
 func (s *Service) recordOverwrite(tx *gorm.DB, caller model.Caller, before *View, form string) (*View, error) {
 	after, err := s.readView(tx, before.ID)
 	if err != nil {
@@ -34,14 +35,14 @@ func (s *Service) recordOverwrite(tx *gorm.DB, caller model.Caller, before *View
 		Reason: form, Before: snapshotProject(before, after), After: snapshotProject(after, before)})
 }
 
-// snapshotProject leaves out the works that the other version has too.
+// snapshotProject returns a project's field values for the change history. Work items that other also has are left out.
 func snapshotProject(v, other *View) (values corrections.Snapshot) {
 	for _, c := range columns {
 		switch {
 		case c.read == nil:
 		case c.head == paidHead && v.FindPaid() != nil:
 			values.AddKnown(c.head, c.head, c.show(v))
-		case c.isMoney() && !c.isShared() && v.Total != 0: // beside a total, a source of 0 is a statement
+		case c.isMoney() && !c.isShared() && v.Total != 0: // If there is a total, a source of 0 is a real value.
 			values.AddKnown(c.head, c.head, c.show(v))
 		default:
 			values.Add(c.head, c.head, c.show(v))

@@ -14,11 +14,12 @@ import (
 
 var rowNumber = regexp.MustCompile(`^\d{1,3}$`)
 
-// identifyRows finds each row's estate and stored project: by its number, or without one by its year.
+// identifyRows finds each imported row's estate and stored project. A project is matched by its number or, without one,
+// by its year.
 func (l *loader) identifyRows() {
-	isNumbered := map[string]bool{} // by sheet
+	isNumbered := map[string]bool{} // by worksheet
 	for _, r := range l.rows {
-		r.number = r.cellText(numberHead) // for the label of a finding
+		r.number = r.cellText(numberHead) // used as the label of an error or warning
 		r.place, r.fault = l.findEstate(r)
 		r.number = l.readNumber(r)
 		isNumbered[r.sheet] = isNumbered[r.sheet] || r.number != "" && !r.heads[numberColumn].mayCountRows()
@@ -41,8 +42,8 @@ func (l *loader) identifyRows() {
 	}
 }
 
-// readNumber returns a row's number as the ledger has it, also if the row writes it in full-width digits. It is empty
-// where 编号 only counts the rows.
+// readNumber returns a row's project number in its stored form, even if the row uses full-width digits. It returns ""
+// if the 编号 column only numbers the rows.
 func (l *loader) readNumber(r *ledgerRow) string {
 	number := r.cellText(numberHead)
 	if l.known[number] == nil && l.known[roster.Compact(number)] != nil {
@@ -81,7 +82,8 @@ func (r *ledgerRow) checkNumber(isRequired bool) *workbook.Finding {
 	return nil
 }
 
-// identifyByYear finds the project of a row's estate and year, a running one before a stopped one.
+// identifyByYear matches an imported row to the stored project of its estate and year, preferring a running project to
+// a stopped one, and returns the year.
 func (l *loader) identifyByYear(r *ledgerRow) (year int) {
 	year = readBatchYear(r.cells[yearColumn])
 	if text := r.cellText(yearHead); text == "" || batchAlone.MatchString(text) {
@@ -98,7 +100,8 @@ func (l *loader) identifyByYear(r *ledgerRow) (year int) {
 	return year
 }
 
-// assumeYear returns the year of the title above a row, and says so; 0 if there is none.
+// assumeYear returns the year in the title above an imported row, and adds a warning that it was assumed. It returns 0
+// if there is no such year.
 func (l *loader) assumeYear(r *ledgerRow) int {
 	if r.titleYear != 0 {
 		l.warnOnce(r, yearHead, "year_assumed", fmt.Sprintf("从这一行起，没有写年度的按标题录入为 %d 年", r.titleYear))
@@ -106,7 +109,8 @@ func (l *loader) assumeYear(r *ledgerRow) int {
 	return r.titleYear
 }
 
-// findEstate finds the estate of a row. Another wording of a name counts only if no second estate comes near it.
+// findEstate finds the estate that an imported row names. A differently worded name is accepted only if no second
+// estate has a similar name.
 func (l *loader) findEstate(r *ledgerRow) (site, *workbook.Finding) {
 	typed := r.cellText(estateHead)
 	found := l.places[typed]
@@ -141,7 +145,7 @@ func isSameWording(a, b address.Name) bool {
 	return min(a.Compare(b), b.Compare(a)) != address.OtherName
 }
 
-// listSimilar returns the estates that a search for a name finds, and those whose name it contains.
+// listSimilar returns the estates that a search for the typed name finds, and those whose name the typed name contains.
 func (l *loader) listSimilar(typed string) (similar []site) {
 	name := address.ParseName(typed)
 	for _, p := range l.sites {

@@ -6,7 +6,7 @@ import (
 	"slices"
 )
 
-// ImportedProject is what an import does to one project.
+// ImportedProject describes the changes that a ledger import makes to one project.
 type ImportedProject struct {
 	Sheet   string          `json:"sheet"`
 	Row     int             `json:"row"`

@@ -22,7 +22,7 @@ import (
 	"gongdi/service/support/figurelog"
 )
 
-// What is refused of the ledger's entries.
+// Errors from creating, changing or withdrawing a project.
 var (
 	ErrHasHistory    = fault.New(fault.Conflict, "project_has_history", "这个项目已有进度、问题、资料、施工安排、验收或者已完成的步骤，不能撤销；不再实施的，请终止项目")
 	ErrProjectExists = fault.New(fault.Conflict, "project_exists", "项目编号已经使用，或者这个小区在同一批次已有项目")
@@ -30,19 +30,18 @@ var (
 
 const personField vault.Field = "project.person"
 
-// Entry is what the ledger holds of a project; the responsible person is
-// readable here.
+// Entry is a project's data in the project ledger (项目台账). ResponsiblePerson is in plain text here, not encrypted.
 type Entry struct {
 	model.Project
 	Works []model.ProjectWork
 	Money map[model.InvestedSource]quantity.Fen
 	Dates map[model.Milestone]model.ProjectDate
 
-	Shared *Budget // of its zone; nil leaves that as it is
+	Shared *Budget // the shared budget of the project's zone (片区); nil leaves it unchanged
 }
 
-// Create opens a project for an estate (立项). Without a number it gets the next
-// one of its batch, without works and money those of the approved schemes.
+// Create opens a project for an estate (立项). A project without a number gets the next number of its batch year. A
+// project without works and money gets them from the approved schemes.
 func (s *Service) Create(ctx context.Context, caller model.Caller, e Entry) (*View, error) {
 	e.Origin = model.ProjectEntered
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*View, error) {
@@ -116,7 +115,7 @@ func (s *Service) sealPerson(person string) string {
 
 func nextNumber(tx *gorm.DB, year int) (string, error) {
 	prefix := fmt.Sprint(year, "-")
-	var numbers []string // an office's own, such as 2027-1-01, may come before the last
+	var numbers []string // An office's own numbers, such as 2027-1-01, also match, so read more than the highest one.
 	err := tx.Raw("SELECT number FROM projects WHERE number LIKE ? AND number <= ? ORDER BY number DESC LIMIT 500",
 		prefix+"____", prefix+"9999").Scan(&numbers).Error
 	if err != nil {
@@ -131,7 +130,7 @@ func nextNumber(tx *gorm.DB, year int) (string, error) {
 	return fmt.Sprintf("%d-%04d", year, n+1), nil
 }
 
-// Replace sets what the ledger holds of a project. Its estate stays.
+// Replace overwrites a project's ledger entry. The project's estate cannot be changed.
 func (s *Service) Replace(ctx context.Context, caller model.Caller, p *model.Project, e Entry) (*View, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*View, error) {
 		if err := s.replaceProject(ctx, tx, caller, p, &e, "change"); err != nil {
@@ -211,8 +210,8 @@ WHERE a.project_id = p.id)
 + (SELECT COUNT(*) FROM project_days d WHERE d.project_id = p.id) + (CASE WHEN p.result = '' THEN 0 ELSE 1 END)
 FROM projects p WHERE p.id = ?`
 
-// Withdraw takes a project that was made by mistake out of the ledger, for a
-// reason that the log keeps. One on which anything was noted stays.
+// Withdraw deletes a project that was created by mistake, and writes the reason to the audit log. It returns
+// ErrHasHistory if anything has been recorded on the project.
 func (s *Service) Withdraw(ctx context.Context, caller model.Caller, p *model.Project, reason string) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		held, err := s.lockProject(tx, p.ID)
@@ -247,7 +246,7 @@ func (s *Service) Withdraw(ctx context.Context, caller model.Caller, p *model.Pr
 	})
 }
 
-// lockProject keeps others from a project while it is changed. A stopped one is refused.
+// lockProject locks a project's row and returns the project. It returns ErrStopped if the project has been stopped.
 func (s *Service) lockProject(tx *gorm.DB, id string) (*model.Project, error) {
 	p, err := store.HoldOne[model.Project](s.DB, tx, "project", "projects", id)
 	if err != nil {
@@ -262,8 +261,8 @@ func projectOf(tx *gorm.DB, query, id string) (*model.Project, error) {
 	return store.One[model.Project](tx, "project "+id, query, id)
 }
 
-// FindForStaff is a project that a member of staff may see: in their area, and for a
-// department only when it carries the project out or is named for it.
+// FindForStaff returns a project that the caller may see, or fault.ErrNotFound. The project must be in the caller's
+// area, and a department must carry it out or be assigned to it.
 func (s *Service) FindForStaff(ctx context.Context, caller model.Caller, id string) (*model.Project, error) {
 	return readProjectFor(s.DB.Read(ctx), caller, id)
 }
@@ -282,10 +281,10 @@ func readProjectFor(db *gorm.DB, caller model.Caller, id string) (*model.Project
 
 const (
 	firstBatch = 1990
-	mostYears  = 10 // ahead
+	mostYears  = 10 // how many years ahead a batch year may be
 )
 
-// checkEntry refuses what cannot be; texts and numbers within their limits come so.
+// checkEntry validates a project entry. It assumes that text lengths and number ranges have already been checked.
 func (s *Service) checkEntry(tx *gorm.DB, e *Entry) error {
 	year := s.Now().In(quantity.Shanghai).Year()
 	overrides := e.BuiltYear != nil || e.Buildings != nil || e.Units != nil || e.Households != nil || e.Area != nil
@@ -346,7 +345,7 @@ func checkDates(dates map[model.Milestone]model.ProjectDate, today quantity.Date
 	return nil
 }
 
-// saveParts writes the lines of a project anew.
+// saveParts replaces a project's stored work items, planned money and dates.
 func saveParts(tx *gorm.DB, e *Entry) error {
 	for _, table := range []string{"project_works", "project_money"} {
 		if err := tx.Exec("DELETE FROM "+table+" WHERE project_id = ?", e.ID).Error; err != nil {
@@ -396,7 +395,7 @@ func saveDates(tx *gorm.DB, projectID string, dates map[model.Milestone]model.Pr
 	return nil
 }
 
-// Milestone is what is said of a milestone: of a day that is nil, nothing.
+// Milestone is the input for changing a project milestone's planned and actual dates. A nil date is left unchanged.
 type Milestone struct{ Planned, Actual *quantity.Date }
 
 func (m Milestone) dateOf(d model.ProjectDate) model.ProjectDate {
@@ -409,9 +408,8 @@ func (m Milestone) dateOf(d model.ProjectDate) model.ProjectDate {
 	return d
 }
 
-// Date sets when milestones were planned and came, those that are named. Whoever
-// carries a project out does not say when it was accepted or handed over, and
-// does not move a plan that stands: it is assessed by it.
+// Date sets the planned and actual dates of the given project milestones. A department may not set the dates of
+// acceptance or handover, and may not change an existing planned date, because it is assessed against that date.
 func (s *Service) Date(ctx context.Context, caller model.Caller, p *model.Project,
 	dates map[model.Milestone]Milestone) (*View, error) {
 	for m := range dates {
@@ -451,8 +449,8 @@ func (s *Service) Date(ctx context.Context, caller model.Caller, p *model.Projec
 	})
 }
 
-// updateEstate marks the estate's figures as out of date. Once the acceptance was completed, it keeps the estate's day
-// of acceptance that of its project.
+// updateEstate marks the cached figures of the project's estate as out of date. If the project's acceptance step is
+// complete, it also copies the acceptance date to the estate.
 func (s *Service) updateEstate(tx *gorm.DB, p *model.Project) error {
 	if err := figurelog.Record(tx, figurelog.Estate, p.EstateID); err != nil {
 		return err

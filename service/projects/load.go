@@ -24,7 +24,7 @@ import (
 	"gongdi/service/support/county"
 )
 
-// What is refused of a ledger in Excel as a whole.
+// Errors that reject a whole project ledger file.
 var (
 	ErrNoLedger   = fault.New(fault.Invalid, "ledger_no_header", "没有找到表头：应有“小区”一列，以及“年度”或“项目编号”")
 	ErrLedgerLong = fault.New(fault.TooLarge, "ledger_too_long", "台账太长：一次最多 2000 个项目，请按批次分开")
@@ -36,7 +36,7 @@ const (
 	ledgerTab = "项目台账"
 )
 
-// ImportResult is what came of an existing ledger.
+// ImportResult is the result of importing a project ledger file.
 type ImportResult struct {
 	Rows      int                `json:"rows"`
 	Created   int                `json:"created"`
@@ -47,10 +47,10 @@ type ImportResult struct {
 	Items     []ImportedProject  `json:"items" doc:"the projects that are created or changed"`
 }
 
-// ImportLedger reads an existing ledger from a table: columns in any order under a head
-// that is found, one project to a row, named by its number, or else by its estate and year. Only the cells
-// that say something change it; a row that is as the ledger has it changes
-// nothing. Faulty rows are named and left out, the others kept.
+// ImportLedger imports a project ledger (项目台账) from a spreadsheet. It finds the header itself and accepts the columns
+// in any order. Each row is one project, identified by its number or else by its estate and year. Empty cells change
+// nothing, and neither does a row that equals the stored project. Invalid rows are reported and skipped; the others are
+// stored.
 func (s *Service) ImportLedger(ctx context.Context, caller model.Caller, src io.ReaderAt, size int64,
 	dry bool) (*ImportResult, error) {
 	sheet, err := readLedger(ctx, src, size)
@@ -87,22 +87,22 @@ func (s *Service) ImportLedger(ctx context.Context, caller model.Caller, src io.
 	return out, err
 }
 
-// errDry undoes what a dry run has written.
+// errDry rolls back the transaction of a dry run.
 var errDry = errors.New("a dry run")
 
-// loader takes the rows of one file.
+// loader holds the state for importing the rows of one project ledger file.
 type loader struct {
 	*Service
 	tx       *gorm.DB
 	caller   model.Caller
 	sheet    *ledgerSheet
-	rows     []*ledgerRow        // a copy of the sheet's, because the transaction may run again
-	known    map[string][]*View  // by number
-	ofEstate map[string][]*View  // by the estate's id
-	zones    map[string]zone     // the stored ones, by name
-	estates  map[string][]string // that the file names, by number
+	rows     []*ledgerRow        // a copy of the file's rows, because the transaction may be retried
+	known    map[string][]*View  // stored projects by project number
+	ofEstate map[string][]*View  // stored projects by estate ID
+	zones    map[string]zone     // stored zones (片区) by name
+	estates  map[string][]string // the estates that the file names, by project number
 	sites    []site
-	places   map[string][]site // the same by name
+	places   map[string][]site // the entries of sites, by estate name
 	parties  map[string]string
 	out      *ImportResult
 }
@@ -118,7 +118,8 @@ const sites = `SELECT e.id, e.name, e.built_year, COALESCE(a.name, '') AS commun
 FROM ` + registry.EstatesByName + ` e
 LEFT JOIN areas a ON a.code = e.area_code AND a.type = 'community' WHERE e.area_code BETWEEN ? ORDER BY e.name`
 
-// saidIn reads what residents of a file's projects said, if it has such columns.
+// saidIn loads the vote and survey results for the estates of an imported file's projects, if the file has columns for
+// such results.
 func (s *Service) saidIn(ctx context.Context, caller model.Caller, sheet *ledgerSheet) (map[string]*Consents, error) {
 	var numbers []string
 	for _, r := range sheet.rows {
@@ -192,8 +193,9 @@ func (s *Service) newLoader(tx *gorm.DB, caller model.Caller, sheet *ledgerSheet
 	return l, nil
 }
 
-// listInOrder returns the rows, first those that put a stored project into a zone: others can then share its number.
-// Rows without a number come last, so that they are given none that the file has.
+// listInOrder returns the rows in import order. Rows that move a stored project into a zone come first, so that other
+// rows can then share its number. Rows without a number come last, so that they are not assigned a number that the file
+// uses.
 func (l *loader) listInOrder() []*ledgerRow {
 	var first, rest, last []*ledgerRow
 	for _, r := range l.rows {
@@ -213,7 +215,7 @@ func (l *loader) addWarning(r *ledgerRow, column, code, message string) {
 	l.out.Warnings = append(l.out.Warnings, r.newFinding(column, code, message))
 }
 
-// warnOnce adds a warning unless the row's sheet has it for that column.
+// warnOnce adds a warning, unless the row's worksheet already has the same warning for that column.
 func (l *loader) warnOnce(r *ledgerRow, column, code, message string) {
 	isSame := func(f workbook.Finding) bool { return f.Sheet == r.sheet && f.Column == column && f.Message == message }
 	if !slices.ContainsFunc(l.out.Warnings, isSame) {
@@ -239,7 +241,8 @@ func (l *loader) loadRow(ctx context.Context, r *ledgerRow) error {
 	return nil
 }
 
-// readEntry reads a row over what the ledger has.
+// readEntry builds a project entry by applying an imported row to the stored project, if any. It reports whether the
+// row is valid.
 func (l *loader) readEntry(r *ledgerRow) (*Entry, bool) {
 	old := r.old
 	e := &Entry{Project: model.Project{EstateID: r.place.ID}, Money: map[model.InvestedSource]quantity.Fen{},
@@ -280,10 +283,10 @@ func (l *loader) readEntry(r *ledgerRow) (*Entry, bool) {
 	return e, sound
 }
 
-// notYet is what stands in place of a day or a figure that is not known yet: 待定, 未开工, 施工中.
+// notYet matches texts written in place of a date or a figure that is not known yet: 待定, 未开工, 施工中.
 var notYet = regexp.MustCompile(`^(尚?未|暂未|待|在建|正在)|中$`)
 
-// readCell reads a cell into the entry, and reports whether the row can be kept.
+// readCell imports one cell into the entry, and reports whether the row is still valid.
 func (l *loader) readCell(r *ledgerRow, i int, reads *rowImport) bool {
 	c := columns[i]
 	text := cellText(r.cells[i].Words())
@@ -333,7 +336,7 @@ func (l *loader) saveEntry(ctx context.Context, r *ledgerRow, e *Entry, old *Vie
 	return nil
 }
 
-// columnAt names the column that holds what a refusal is about.
+// columnAt returns the heading of the project ledger column that corresponds to a validation error's field location.
 func columnAt(location string) string {
 	for _, m := range model.Milestones {
 		if location == "body.dates."+string(m.Milestone)+".actual" {
@@ -345,7 +348,7 @@ func columnAt(location string) string {
 	return cmp.Or(heads[location], numberHead)
 }
 
-// copyEntry is an entry that can be changed without changing the one it is of.
+// copyEntry returns a copy of e that can be modified without affecting e.
 func copyEntry(e *Entry) Entry {
 	out := *e
 	out.Money, out.Dates = map[model.InvestedSource]quantity.Fen{}, map[model.Milestone]model.ProjectDate{}
@@ -360,7 +363,7 @@ func copyEntry(e *Entry) Entry {
 	return out
 }
 
-// sameEntry reports whether two entries say the same, however they were written.
+// sameEntry reports whether two project entries hold the same data, ignoring zero amounts, empty dates and row keys.
 func sameEntry(a, b *Entry) bool {
 	return reflect.DeepEqual(plainOf(a), plainOf(b))
 }

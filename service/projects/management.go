@@ -20,7 +20,7 @@ import (
 	"gongdi/service/voting"
 )
 
-// What is refused of an estate's long-term management.
+// Errors from setting an estate's long-term management (长效管理).
 var (
 	ErrNotHired = fault.New(fault.Conflict, "manager_not_hired",
 		"选聘物业公司须先经业主表决通过（民法典第二百七十八条第一款第四项）；以前在线下表决过的，请先办理线下登记")
@@ -28,33 +28,35 @@ var (
 	ErrNotChosen   = fault.New(fault.Conflict, "manager_not_chosen", "登记的内容与业主表决的结果不一致")
 )
 
-// ManagementPapers is what the papers of a management belong to: the contract,
-// the budget.
+// ManagementPapers returns the owner key under which the files of an estate's management, such as the contract and the
+// budget, are attached.
 func ManagementPapers(estateID string) model.About {
 	return model.About{Type: "estate_management", ID: estateID}
 }
 
-// Management is how an estate is kept: nil while nothing is settled.
+// Management describes an estate's long-term management (长效管理). Its field Management is nil until a mode has been
+// recorded.
 type Management struct {
 	Management  *model.EstateManagement
-	DismissedOn quantity.Date // the seal of the vote that dismissed the company on record
+	DismissedOn quantity.Date // the day on which the vote that dismissed the recorded company was sealed (封存)
 	DismissalID string
-	VoteEnded   model.Ended // of the vote that the record cites
+	VoteEnded   model.Ended // whether and how the vote that the record cites has lost its force
 	VoteCaveat  model.Caveat
 	Chosen      *Chosen
 	Files       []string
 	Bodies      []Body
 
-	hire *outside.Record // of a vote on the manager, unless one held here outranks it
+	hire *outside.Record // outside record (线下登记) of a vote to hire a company, unless a vote held in Gongdi supersedes it
 }
 
-// Body is a residents' body with its papers.
+// Body is a residents' body (an owners' committee or a self-management group) with the IDs of its attached files.
 type Body struct {
 	model.ResidentBody
 	Files []string
 }
 
-// ReadManagement reads how an estate is kept.
+// ReadManagement returns an estate's long-term management (长效管理), with the owners' related decisions and the residents'
+// bodies.
 func (s *Service) ReadManagement(ctx context.Context, estateID string) (*Management, error) {
 	return s.readManagement(s.DB.Read(ctx), estateID)
 }
@@ -94,9 +96,9 @@ func (s *Service) readManagement(tx *gorm.DB, estateID string) (*Management, err
 	return k, nil
 }
 
-// SetManagement says how an estate is kept from now on. Residents who keep it
-// themselves have a body on record; a company needs the owners' vote. No mode needs a fee. Where the
-// owners chose among options, the mode and the company are those that won.
+// SetManagement records an estate's long-term management (长效管理). Self-management requires a registered residents' body,
+// and a property company requires the owners' vote. A fee is never required. If the owners chose among options, the
+// mode and the company must be those that won.
 //
 // Law: 金府办〔2021〕140号 二(五); Civil Code art. 278 (4).
 func (s *Service) SetManagement(ctx context.Context, caller model.Caller, e *model.Estate, m model.EstateManagement,
@@ -116,7 +118,8 @@ func (s *Service) SetManagement(ctx context.Context, caller model.Caller, e *mod
 		if err := k.citeChoice(&m, quantity.DateOf(s.Now())); err != nil {
 			return nil, err
 		}
-		clocked := tx.Session(&gorm.Session{NowFunc: s.Now}) // updated_at is compared with the seals of votes
+		// Use the service's clock, because updated_at is compared with the times at which votes were sealed.
+		clocked := tx.Session(&gorm.Session{NowFunc: s.Now})
 		if err := clocked.Clauses(clause.OnConflict{UpdateAll: true}).Create(&m).Error; err != nil {
 			return nil, fmt.Errorf("settle how estate %s is kept: %w", e.ID, err)
 		}
@@ -135,7 +138,7 @@ func (s *Service) SetManagement(ctx context.Context, caller model.Caller, e *mod
 	})
 }
 
-// citeChoice checks a new record against what the owners have chosen, and has it cite their vote.
+// citeChoice validates a new management record against the owners' decision, and links the record to their vote.
 func (k *Management) citeChoice(m *model.EstateManagement, today quantity.Date) error {
 	c := k.Chosen
 	m.MotionID, m.Source = "", model.SourcePapers
@@ -173,7 +176,7 @@ func (k *Management) hasStandingBody(today quantity.Date) bool {
 	return slices.ContainsFunc(k.Bodies, func(b Body) bool { return b.StandsOn(today) })
 }
 
-// whyUnsettled says why the long-term management is not settled; nothing when it is.
+// whyUnsettled returns the reason why an estate's long-term management (长效管理) is not settled, or "" if it is.
 func (k *Management) whyUnsettled(today quantity.Date) string {
 	switch m := k.Management; {
 	case m == nil:

@@ -20,7 +20,8 @@ import (
 var recordsOn = map[project.Matter]way.RecordKind{project.OnWillingness: way.WillingnessRecord,
 	project.OnScheme: way.SchemeRecord}
 
-// addRecord adds an estate's outside record to the sources of a consent, with what was said against it here.
+// addRecord adds an estate's outside record (线下登记) to the sources of its consent, and notes whether votes or surveys
+// held in Gongdi showed opposition.
 func (r *records) addRecord(s *project.Sources, estateID string) error {
 	record := r.outside[estateID].Find(recordsOn[s.Matter])
 	if record == nil {
@@ -50,7 +51,7 @@ func (r *records) addRecord(s *project.Sources, estateID string) error {
 var recordApprovals = map[string]vote.Fraction{vote.DefaultWillingness.Code: vote.DefaultWillingness.Approval,
 	vote.Ordinary.Code: vote.Ordinary.Approval, vote.Special.Code: vote.Special.Approval}
 
-// NewRecordResult returns what a confirmed outside record of a vote came to.
+// NewRecordResult converts a confirmed record of a vote held outside Gongdi (线下登记) to a project.Result.
 func NewRecordResult(record *outside.Record) project.Result {
 	result := project.Result{ID: record.ID, Outcome: project.NotPassed, EndedAt: record.EndedAt(),
 		HasQuorum: record.HasQuorum, Roll: record.Roll.Heads, Participating: record.Participating.Heads,
@@ -71,7 +72,8 @@ func NewRecordResult(record *outside.Record) project.Result {
 	return result
 }
 
-// addOutside adds what outside records supply beside consent. A publicity held here, and its objections, stay.
+// addOutside adds to an estate's progress the dates from its outside records (线下登记), and a publicity period held
+// outside Gongdi. A publicity period held in Gongdi, and its objections, take precedence.
 func (r *records) addOutside(p *project.Progress) {
 	all := r.outside[p.EstateID]
 	beganOn := func(kind way.RecordKind) quantity.Date {
@@ -93,7 +95,7 @@ func (r *records) addOutside(p *project.Progress) {
 	}
 }
 
-// outranksHire reports whether a vote held here takes the place of an outside record that a manager was hired.
+// outranksHire reports whether a vote held in Gongdi supersedes an outside record (线下登记) of hiring a property company.
 func outranksHire(d voting.Decided) bool {
 	switch {
 	case d.Motion.Stage != model.StageSealed:
@@ -107,7 +109,8 @@ func outranksHire(d voting.Decided) bool {
 	return d.Motion.Subject == "dismiss_manager" || chosen != nil && (chosen.Hired || chosen.Mode != model.CompanyManaged)
 }
 
-// citeRecord has a company's management rest on the outside record of its hire.
+// citeRecord links a management record to the outside record (线下登记) of the vote that hired its company. It returns an
+// error if that record is missing, has an open objection, or names another company.
 func (k *Management) citeRecord(m *model.EstateManagement) error {
 	switch {
 	case !k.hire.SaysYes():
@@ -121,7 +124,8 @@ func (k *Management) citeRecord(m *model.EstateManagement) error {
 	return nil
 }
 
-// whyRecordFails says why the outside record on which the management rests does not hold; else it is empty.
+// whyRecordFails returns the reason why the outside record (线下登记) that the estate's management is based on is no longer
+// valid, or "" if there is no such problem.
 func (k *Management) whyRecordFails() string {
 	switch {
 	case k.Management == nil || k.Management.OutsideRecordID == "":
@@ -138,8 +142,9 @@ var stepsOfRecords = map[way.RecordKind]project.Step{way.WillingnessRecord: proj
 	way.SchemeRecord: project.Design, way.PublicityRecord: project.Design, way.ManagerRecord: project.Evaluation,
 	way.SatisfactionRecord: project.Evaluation}
 
-// FollowRecord says so if an estate's new record does not count. When one is taken back, the street reviews what was
-// done on it, as after an annulment.
+// FollowRecord applies the consequences of confirming or withdrawing an estate's outside record (线下登记). It warns if a
+// new record is superseded by another source. For a withdrawn record it adds tasks for the street to review the work
+// based on it, as after an annulment.
 func (s *Service) FollowRecord(r *endings.Run, record *outside.Record) error {
 	switch {
 	case record.ScopeType != model.ScopeEstate:
@@ -162,7 +167,8 @@ func (s *Service) warnIfOutranked(r *endings.Run, record *outside.Record) error 
 	return err
 }
 
-// IsOutranked reports whether an estate's record counts for nothing, because another source has its place.
+// IsOutranked reports whether an estate's outside record (线下登记) has no effect because another vote, survey or record
+// supersedes it.
 func (s *Service) IsOutranked(tx *gorm.DB, record *outside.Record) (bool, error) {
 	switch record.Kind {
 	case way.ManagerRecord:

@@ -14,7 +14,8 @@ import (
 	"gongdi/service/voting"
 )
 
-// readSchemes reads the estates' schemes, how they were shown, and the collections that they call for.
+// readSchemes loads the estates' renewal schemes, their publicity notices (公示), and the fundraising collections that
+// the schemes require.
 func (r *records) readSchemes(tx *gorm.DB, estateIDs []string) error {
 	versions, err := schemes.ListEstateVersions(tx, estateIDs)
 	if err != nil {
@@ -37,7 +38,8 @@ func (r *records) readSchemes(tx *gorm.DB, estateIDs []string) error {
 	return err
 }
 
-// readBuildingNotices reads how schemes were shown in the estates whose buildings were read.
+// readBuildingNotices loads the publicity notices (公示) of building-level schemes, for the estates whose buildings have
+// been loaded.
 func (r *records) readBuildingNotices(tx *gorm.DB) (err error) {
 	var placeIDs, schemeIDs []string
 	for estateID, buildings := range r.buildings {
@@ -56,7 +58,7 @@ func (r *records) readBuildingNotices(tx *gorm.DB) (err error) {
 	return err
 }
 
-// listPosted returns the notices among which those on a version are.
+// listPosted returns the loaded scheme notices for a scheme version's scope: those of buildings or those of estates.
 func (r *records) listPosted(v *schemes.EstateVersion) notices.SchemeNotices {
 	if v.ScopeType == model.ScopeBuilding {
 		return r.postedByBuilding
@@ -69,8 +71,8 @@ func (r *records) hasBuildingScheme(estateID string) bool {
 		func(v schemes.EstateVersion) bool { return v.ScopeType == model.ScopeBuilding })
 }
 
-// addSchemes adds the scheme of the estate and those of its buildings. An estate whose scheme is on paper has the vote
-// on the subject, and what was shown to the whole estate.
+// addSchemes adds the schemes of the estate and of its buildings to its progress. For an estate whose scheme exists
+// only on paper, it uses the vote on the subject and the notices published to the whole estate.
 func (r *records) addSchemes(p *project.Progress) error {
 	votes := r.votes[p.EstateID]
 	p.HasUnitSchemes = slices.ContainsFunc(r.versions[p.EstateID],
@@ -104,7 +106,8 @@ func (r *records) newBuilding(p *project.Progress, row model.Building) (project.
 		return b, err
 	}
 	shown := r.postedByBuilding.ShownTo(row.ID, func(model.Matter) bool { return true })
-	if shown.LastDay == "" && shown.Unsettled == 0 { // a notice to the estate counts, unless it is another building's
+	// A notice to the whole estate counts, unless it is about another building's scheme.
+	if shown.LastDay == "" && shown.Unsettled == 0 {
 		shown = r.posted.ShownTo(p.EstateID, func(about model.Matter) bool {
 			return about.Type != model.SchemeMatter("", 0).Type || about.ID == p.Plan.ID
 		})
@@ -113,8 +116,9 @@ func (r *records) newBuilding(p *project.Progress, row model.Building) (project.
 	return b, err
 }
 
-// readPlan returns the scheme of an estate or a building, and the publicity of its passed version, or else shown.
-// It adds that version's residents' part to the estate's shares.
+// readPlan returns the scheme of an estate or a building, and the publicity period (公示) of its approved version, or
+// shown if there is none. It also adds that version's residents' contribution to p.Shares, if no collection asks for it
+// yet.
 func (r *records) readPlan(p *project.Progress, scopeID string, votes *voting.EstateVotes,
 	shown notices.Publicity) (project.Plan, project.Publicity, error) {
 	own := slices.DeleteFunc(slices.Clone(r.versions[p.EstateID]),
@@ -135,7 +139,7 @@ func (r *records) readPlan(p *project.Progress, scopeID string, votes *voting.Es
 		ObjectedToID: shown.ObjectedToID}, err
 }
 
-// newPlan describes a scheme from its versions, the highest first.
+// newPlan builds a scheme's summary from its versions, which must be sorted newest first.
 func (r *records) newPlan(versions []schemes.EstateVersion, votes *voting.EstateVotes) project.Plan {
 	present := versions[0]
 	shown := r.posted.ShownAsPresent(present.EstateID, present.Matter())

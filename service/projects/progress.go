@@ -19,14 +19,15 @@ import (
 	"gongdi/service/surveys"
 )
 
-// EstateWay is where an estate stands, with the project that this follows and its votes as the gates read them.
+// EstateWay is an estate's renewal stage and next step (进展), with the project that they refer to and the vote results
+// that the steps' conditions use.
 type EstateWay struct {
 	project.Way
-	Project  *View    // nil for none; without the estate's size and money
-	Consents Consents // without the rate of satisfaction
+	Project  *View    // nil if the estate has no project; loaded without the estate's size and money received
+	Consents Consents // loaded without the satisfaction rate
 	Verdict  project.Verdict
 
-	Poll             *RunningPoll // nil for none
+	Poll             *RunningPoll // the running willingness poll; nil if none
 	IsResultUnposted bool
 
 	Survey *surveys.EstateSurvey // see surveys.FindLatestRound
@@ -38,8 +39,8 @@ type RunningPoll struct {
 	Turnout way.Turnout
 }
 
-// FindWays returns the stage and the next step of each estate. The number of statements does not depend on that of
-// the estates.
+// FindWays returns the stage and the next step of each estate, keyed by estate ID. The number of SQL statements does
+// not depend on the number of estates.
 func (s *Service) FindWays(ctx context.Context, estateIDs []string) (map[string]EstateWay, error) {
 	ways := make(map[string]EstateWay, len(estateIDs))
 	if len(estateIDs) == 0 {
@@ -77,7 +78,8 @@ func (r *records) findPoll(estateID string) *RunningPoll {
 	return nil
 }
 
-// readRecords reads the votes beside the rest, because for a street each takes half of the time.
+// readRecords loads the data that determine the estates' progress, and their projects. The votes are loaded
+// concurrently with the rest, because for a street each half takes about the same time.
 func (s *Service) readRecords(ctx context.Context, estateIDs []string) (*records, []View, error) {
 	r := &records{now: s.Now()}
 	var views []View
@@ -94,7 +96,8 @@ func (s *Service) readRecords(ctx context.Context, estateIDs []string) (*records
 	return r, views, r.readDependents(s.DB.Read(ctx), estateIDs)
 }
 
-// compareToFollow puts a running project above a finished or stopped one, and then the newer above the older.
+// compareToFollow orders an estate's projects to choose the one that its progress follows: a running project ranks
+// above a finished or stopped one, and then a newer above an older.
 func compareToFollow(a, b *View) int {
 	rank := func(v *View) int {
 		if v.StoppedOn == "" && !v.IsCompleted(project.Evaluation) {
@@ -105,7 +108,7 @@ func compareToFollow(a, b *View) int {
 	return cmp.Or(rank(a)-rank(b), a.BatchYear-b.BatchYear, a.CreatedAt.Compare(b.CreatedAt), cmp.Compare(a.ID, b.ID))
 }
 
-// readProgress gathers what the gates of a project are judged by.
+// readProgress loads the facts against which the conditions of a project's steps are checked.
 func (s *Service) readProgress(tx *gorm.DB, v *View) (project.Progress, error) {
 	estateIDs := []string{v.EstateID}
 	records, err := s.readConsents(tx, estateIDs)
@@ -122,7 +125,8 @@ func (s *Service) readProgress(tx *gorm.DB, v *View) (project.Progress, error) {
 	return progress, err
 }
 
-// entryMark says that something was entered on a project: a paper of a kind, or anything else.
+// entryMark records that something was entered on a project: a document of the given kind or, if Kind is empty, a
+// report, problem or work day.
 type entryMark struct {
 	ProjectID string
 	Kind      model.PaperKind
@@ -148,7 +152,7 @@ func readEntryMarks(tx *gorm.DB, views []View) (map[string][]entryMark, error) {
 	return store.GroupBy(marks, func(m *entryMark) string { return m.ProjectID }), nil
 }
 
-// newLedgerProgress returns what a project's own rows say.
+// newLedgerProgress returns the part of a project's progress that comes from the project's own rows.
 func newLedgerProgress(v *View, marks []entryMark) project.Progress {
 	hasPaper := func(kind model.PaperKind) bool { return slices.Contains(marks, entryMark{v.ID, kind}) }
 	p := project.Progress{
@@ -181,8 +185,8 @@ func newLedgerProgress(v *View, marks []entryMark) project.Progress {
 
 var givenNumber = regexp.MustCompile(`^\d{4}-\d{4}$`)
 
-// isImported reports whether a project came from an existing ledger. One without a stored origin counts as imported
-// if it has a number that nextNumber does not give, or a batch or a milestone from before it was entered.
+// isImported reports whether a project was imported from an existing ledger. A project without a stored origin counts
+// as imported if its number is not in nextNumber's format, or if its batch year or a milestone predates its creation.
 func (v *View) isImported() bool {
 	if v.Origin != "" {
 		return v.Origin == model.ProjectImported

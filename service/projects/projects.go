@@ -1,7 +1,6 @@
-// Package projects leads estates through the policy's five steps: which are
-// eligible, the project ledger, the gates between the steps, and how an estate
-// is kept afterwards. What a gate needs to know of votes, notices, surveys and
-// money it asks below.
+// Package projects manages estates' renewal through the policy's five steps: eligibility, the project ledger (项目台账),
+// the conditions for completing each step, and long-term management afterwards. It gets the facts about votes, notices,
+// surveys and money that those conditions need from the lower-level packages.
 package projects
 
 import (
@@ -20,18 +19,18 @@ import (
 	"gongdi/service/voting"
 )
 
-// Service holds what projects depend on.
+// Service implements the operations on renewal projects, and holds their dependencies.
 type Service struct {
 	DB      *store.DB
 	Vault   *vault.Vault
 	Audit   *audit.Log
 	Surveys *surveys.Service
-	Key     *evidence.Key // that results are checked against
+	Key     *evidence.Key // the key that verifies signed vote results
 	store.Clock
 	Corrections *corrections.Service
-	// BuiltUntil is the last eligible year of completion, unless the county's profile sets one.
+	// BuiltUntil is the latest construction year that makes an estate eligible, unless the county's profile sets another.
 	BuiltUntil int
-	// StrongCases is how many cases of a year are 群众反映强烈.
+	// StrongCases is the number of cases within a year that counts as strong complaints from residents (群众反映强烈).
 	StrongCases int
 
 	opened voting.OpenedResults
@@ -43,7 +42,7 @@ func readEstate(tx *gorm.DB, id string) (*model.Estate, error) {
 	return store.One[model.Estate](tx, "estate "+id, estateByID, id)
 }
 
-// EstateOf is an estate in the caller's area; a department has none.
+// EstateOf returns an estate, or fault.ErrNotFound if it is outside the caller's area.
 func (s *Service) EstateOf(ctx context.Context, caller model.Caller, id string) (*model.Estate, error) {
 	e, err := readEstate(s.DB.Read(ctx), id)
 	if err == nil && !caller.Covers(e.AreaCode) {

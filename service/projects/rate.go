@@ -18,21 +18,21 @@ import (
 	"gongdi/service/surveys"
 )
 
-// Rate is an estate's satisfaction rate (满意率), from a survey or else from an outside record.
+// Rate is an estate's satisfaction rate (满意率), from a survey or from a record of a survey held outside Gongdi (线下登记).
 type Rate struct {
-	surveys.EstateSurvey // Survey and Rated are nil for a record
+	surveys.EstateSurvey // Survey and Rated are nil if the rate comes from an outside record.
 	Record               *outside.Record
 	EndedOn              quantity.Date
-	ByStaff              surveys.EnteredCount // set by AddEntered
-	hasSmallerRound      bool                 // a later source of its rank had too few answers to replace it
+	ByStaff              surveys.EnteredCount // how many responses staff entered; set by AddEntered
+	hasSmallerRound      bool                 // a later source of equal rank had too few answers to replace this one
 }
 
 func (r *Rate) followsAcceptance(acceptedOn quantity.Date) bool {
 	return acceptedOn != "" && r.EndedOn >= acceptedOn
 }
 
-// rank is higher for the source that comes first. A survey without an overall question comes after every source on
-// the renewal, whenever it ended.
+// rank returns the priority of a satisfaction rate's source; the higher wins. A survey without an overall satisfaction
+// question ranks below every source that rates the renewal as a whole, whenever it ended.
 func (r *Rate) rank(acceptedOn quantity.Date) int {
 	const noRate, other, otherAfter, record, overall, recordAfter, overallAfter = 0, 1, 2, 3, 4, 5, 6
 	isAfter := r.followsAcceptance(acceptedOn)
@@ -53,8 +53,8 @@ func (r *Rate) rank(acceptedOn quantity.Date) int {
 	return other
 }
 
-// findRate chooses an estate's rate among what had ended by a day; nil for none. Of equal rank the later counts,
-// unless it has fewer than half the answers of the one that counted before.
+// findRate chooses an estate's satisfaction rate among the sources that had ended by the day by, or returns nil if
+// there is none. Of two sources of equal rank the later wins, unless it has fewer than half the answers of the earlier.
 func (r *records) findRate(estateID string, acceptedOn, by quantity.Date) *Rate {
 	var counted *Rate
 	for _, next := range slices.Backward(r.listRates(estateID)) {
@@ -71,7 +71,8 @@ func (r *records) findRate(estateID string, acceptedOn, by quantity.Date) *Rate 
 	return counted
 }
 
-// listRates returns an estate's closed surveys and then its confirmed records, each the latest first.
+// listRates returns the satisfaction rates from an estate's closed surveys and then from its confirmed outside records,
+// each group latest first.
 func (r *records) listRates(estateID string) (rates []*Rate) {
 	for _, e := range r.surveys[estateID] {
 		if e.Rated != nil && r.isOver(&e) {
@@ -88,7 +89,8 @@ func (r *records) listRates(estateID string) (rates []*Rate) {
 	return rates
 }
 
-// isEvaluated reports whether an estate's rate opens the gate of a project that was accepted on a day.
+// isEvaluated reports whether an estate has a satisfaction rate that meets the evaluation step's condition, for a
+// project accepted on acceptedOn.
 func (r *records) isEvaluated(estateID string, acceptedOn quantity.Date) bool {
 	rate := r.findRate(estateID, acceptedOn, quantity.DateOf(r.now))
 	return rate != nil && rate.Answered > 0 && rate.followsAcceptance(acceptedOn) && !rate.Record.IsObjected()
@@ -97,7 +99,8 @@ func (r *records) isEvaluated(estateID string, acceptedOn quantity.Date) bool {
 const acceptances = `SELECT e.id, e.accepted_on, d.actual FROM estates e LEFT JOIN projects p ON p.estate_id = e.id
 LEFT JOIN project_dates d ON d.project_id = p.id AND d.milestone = ? WHERE e.id IN ? ORDER BY d.actual`
 
-// readAcceptances returns for each estate the latest acceptance of its projects, or else the day in the registry.
+// readAcceptances returns each estate's latest project acceptance date (验收), or else the acceptance date in the
+// registry.
 func readAcceptances(db *gorm.DB, estateIDs []string) (map[string]quantity.Date, error) {
 	var rows []struct {
 		ID                 string
@@ -113,8 +116,8 @@ func readAcceptances(db *gorm.DB, estateIDs []string) (map[string]quantity.Date,
 	return days, nil
 }
 
-// ReadRates returns the rates of estates as they stood at the end of an instant's day, without the estates that
-// have no source. Up to mostRows estates, it sends a fixed number of statements.
+// ReadRates returns the estates' satisfaction rates as of the end of at's day, keyed by estate ID. Estates without a
+// source are left out. For up to mostRows estates it runs a fixed number of SQL statements.
 func (s *Service) ReadRates(ctx context.Context, estateIDs []string, at time.Time) (map[string]*Rate, error) {
 	return s.readRates(s.DB.Read(ctx), estateIDs, at)
 }
@@ -142,7 +145,8 @@ func (s *Service) readRates(db *gorm.DB, estateIDs []string, at time.Time) (map[
 	return rates, nil
 }
 
-// AddEntered adds to the rates of estates how many answers staff entered, which every paper says.
+// AddEntered fills in, for each satisfaction rate, how many responses staff entered. Every printed document states that
+// number.
 func (s *Service) AddEntered(ctx context.Context, rates map[string]*Rate) error {
 	var ids []string
 	for _, r := range rates {
@@ -159,10 +163,12 @@ func (s *Service) AddEntered(ctx context.Context, rates map[string]*Rate) error 
 	return err
 }
 
-// IsNamed reports whether the rate is from a named survey, the only source that knows who entered its answers.
+// IsNamed reports whether the rate comes from a non-anonymous survey, the only source that records who entered its
+// responses.
 func (r *Rate) IsNamed() bool { return r.Survey != nil && !r.Survey.Anonymous }
 
-// HasAnswers reports whether a rate, which may be nil, rests on any answer, shown or not.
+// HasAnswers reports whether a satisfaction rate is based on at least one answer, even if it is hidden for anonymity. r
+// may be nil.
 func (r *Rate) HasAnswers() bool {
 	if r == nil {
 		return false
@@ -170,7 +176,7 @@ func (r *Rate) HasAnswers() bool {
 	return r.Answered > 0 || r.IsHidden
 }
 
-// DescribeLack says why a rate, which may be nil, has no figure; it is empty if it has one.
+// DescribeLack returns the reason why a satisfaction rate has no figure to show, or "" if it has one. r may be nil.
 func (r *Rate) DescribeLack() string {
 	switch {
 	case r == nil:
@@ -185,7 +191,8 @@ func (r *Rate) DescribeLack() string {
 	return ""
 }
 
-// DescribeRound says why the latest round does not count; it is empty if it does.
+// DescribeRound returns a note that the latest survey round was not used because it had too few answers, or "" if that
+// does not apply.
 func (r *Rate) DescribeRound() string {
 	if !r.hasSmallerRound {
 		return ""
@@ -193,7 +200,8 @@ func (r *Rate) DescribeRound() string {
 	return "最近一轮作答不到" + r.EndedOn.Words() + "那一轮的一半，未予采用"
 }
 
-// DescribeSource says what a reader must know of the source; it is empty for the latest overall question.
+// DescribeSource returns a note on where a satisfaction rate comes from. It returns "" in the normal case: the overall
+// satisfaction question of the latest survey.
 func (r *Rate) DescribeSource() string {
 	return strings.Trim(r.describeKind()+"；"+r.DescribeRound(), "；")
 }

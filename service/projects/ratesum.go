@@ -7,17 +7,20 @@ import (
 	"gongdi/model/rule/opinion"
 )
 
-// RateSum adds up the answers of estates by one formula. An estate's own figure is the sum of itself alone.
+// RateSum is the sum of several estates' satisfaction answers, from which one rate is computed by a single formula. A
+// single estate's rate is computed as a RateSum of that estate alone.
 type RateSum struct {
 	opinion.GradeCount
-	Homes, Answered         int64
-	Entered, Accepted       int64 // in the named surveys
-	Estates, Records, Named int   // how many rates were added, and how many of them are of each source
+	Homes, Answered   int64
+	Entered, Accepted int64 // responses that staff entered or accepted, in non-anonymous surveys
+	// number of rates added, and how many of them come from outside records and from non-anonymous surveys
+	Estates, Records, Named int
 
 	countingFairly, ofPersons int
 }
 
-// SumRates adds up the rates that have a figure. What anonymity hides is in no sum, so no difference reveals it.
+// SumRates adds up the satisfaction rates that have a figure. Rates hidden for anonymity are in no sum, so they cannot
+// be derived by subtraction.
 func SumRates(rates ...*Rate) RateSum {
 	var s RateSum
 	for _, r := range rates {
@@ -53,7 +56,7 @@ func SumRates(rates ...*Rate) RateSum {
 // CountsFairly reports whether 基本满意 counts as satisfied: only if every source is a survey that counts it.
 func (s RateSum) CountsFairly() bool { return s.Estates > 0 && s.countingFairly == s.Estates }
 
-// Numerator returns how many of Valid are satisfied by the sum's formula.
+// Numerator returns how many of the valid answers count as satisfied. It includes 基本满意 only if CountsFairly is true.
 func (s RateSum) Numerator() int64 {
 	if s.CountsFairly() {
 		return s.Satisfied + s.Fairly
@@ -61,7 +64,8 @@ func (s RateSum) Numerator() int64 {
 	return s.Satisfied
 }
 
-// Percent returns the rate, rounded half up as in a survey's own figures; nil without a valid answer.
+// Percent returns the satisfaction rate, rounded half up as in a survey's own figures, or nil if there is no valid
+// answer.
 func (s RateSum) Percent() *opinion.Hundredths {
 	if s.Valid == 0 {
 		return nil
@@ -69,7 +73,7 @@ func (s RateSum) Percent() *opinion.Hundredths {
 	return new(opinion.Percent(s.Numerator(), s.Valid))
 }
 
-// Unit returns what the answers are counted in.
+// Unit returns the measure word for the answers: 份 if any survey counts persons, otherwise 户.
 func (s RateSum) Unit() string {
 	if s.ofPersons > 0 {
 		return "份"
@@ -77,12 +81,12 @@ func (s RateSum) Unit() string {
 	return "户"
 }
 
-// DescribeBase words a part of the valid answers, such as 16/20户.
+// DescribeBase formats part as a fraction of the valid answers, such as 16/20户.
 func (s RateSum) DescribeBase(part int64) string {
 	return fmt.Sprintf("%d/%d%s", part, s.Valid, s.Unit())
 }
 
-// DescribeFormula says whether 基本满意 counts.
+// DescribeFormula returns the phrase that says whether 基本满意 counts as satisfied.
 func (s RateSum) DescribeFormula() string {
 	switch {
 	case s.Records == s.Estates:
@@ -93,7 +97,8 @@ func (s RateSum) DescribeFormula() string {
 	return "不含基本满意"
 }
 
-// Describe words the base, the formula and what staff entered, for a paper.
+// Describe returns the printed note on a satisfaction rate: its base, its formula, and how many responses staff
+// entered.
 func (s RateSum) Describe() string {
 	words := s.DescribeBase(s.Numerator()) + "，" + s.DescribeFormula()
 	if s.Named > 0 {

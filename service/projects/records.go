@@ -21,26 +21,29 @@ import (
 	"gongdi/service/voting"
 )
 
-// records are what the gates and the way read of some estates, by estate.
+// records holds the data loaded for some estates to check their project steps' conditions and to find their stages. The
+// maps are keyed by estate ID unless noted.
 type records struct {
-	now              time.Time
-	candidates       map[string][]Candidate
-	votes            map[string]*voting.EstateVotes
-	surveys          map[string][]surveys.EstateSurvey
-	versions         map[string][]schemes.EstateVersion
-	managements      map[string][]model.EstateManagement
-	bodies           map[string][]model.ResidentBody
-	buildings        map[string][]model.Building // with dwellings, where one has a vote or a scheme
+	now         time.Time
+	candidates  map[string][]Candidate
+	votes       map[string]*voting.EstateVotes
+	surveys     map[string][]surveys.EstateSurvey
+	versions    map[string][]schemes.EstateVersion
+	managements map[string][]model.EstateManagement
+	bodies      map[string][]model.ResidentBody
+	// residential buildings, loaded only if a building has its own vote or scheme
+	buildings        map[string][]model.Building
 	collections      map[string]dues.EstateCollections
 	outside          map[string]outside.Records
-	marks            map[string][]entryMark // by project
+	marks            map[string][]entryMark // by project ID
 	posted           notices.SchemeNotices
 	postedByBuilding notices.SchemeNotices
 	results          []notices.ResultNotice
-	turnouts         map[string]way.Turnout // by running poll
+	turnouts         map[string]way.Turnout // by the ID of a running poll
 }
 
-// readDependents reads what follows from addConsents and addOfficeRecords together.
+// readDependents loads the data that depend on the results of both addConsents and addOfficeRecords: buildings, their
+// notices, poll turnouts and result notices.
 func (r *records) readDependents(tx *gorm.DB, estateIDs []string) (err error) {
 	if err := r.addBuildings(tx, estateIDs, r.hasBuildingScheme); err != nil {
 		return err
@@ -67,7 +70,8 @@ func (r *records) readDependents(tx *gorm.DB, estateIDs []string) (err error) {
 	return err
 }
 
-// addOfficeRecords reads findings, schemes and management. It touches nothing that addConsents does.
+// addOfficeRecords loads the estates' eligibility findings, schemes and management. It shares no fields with
+// addConsents, so the two can run concurrently.
 func (s *Service) addOfficeRecords(tx *gorm.DB, r *records, estateIDs []string, views []View) error {
 	judged, err := s.judgeBy(tx, briefCandidates, briefFindings, estateIDs)
 	if err != nil {
@@ -77,7 +81,7 @@ func (s *Service) addOfficeRecords(tx *gorm.DB, r *records, estateIDs []string, 
 	if err := r.readSchemes(tx, estateIDs); err != nil {
 		return err
 	}
-	if len(views) == 0 { // the rest is read by a project's gates only
+	if len(views) == 0 { // The rest is needed only for the conditions of a project's steps.
 		return nil
 	}
 	if r.marks, err = readEntryMarks(tx, views); err != nil {
@@ -97,7 +101,7 @@ func (r *records) readManagements(tx *gorm.DB, estateIDs []string) error {
 	return err
 }
 
-// newProgress puts together what is known of an estate and of one of its projects, which may be nil.
+// newProgress builds the progress and the vote results of an estate and of its project v, which may be nil.
 func (r *records) newProgress(estateID string, v *View) (project.Progress, Consents, error) {
 	var p project.Progress
 	if v != nil {

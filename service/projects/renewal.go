@@ -22,14 +22,14 @@ LEFT JOIN project_steps t ON t.project_id = p.id AND t.step = 'acceptance'
 LEFT JOIN project_dates a ON a.project_id = p.id AND a.milestone = 'accepted'
 LEFT JOIN project_dates h ON h.project_id = p.id AND h.milestone = 'handed_over' WHERE p.estate_id = ?`
 
-// RenewalOf is what an estate comes to in 应改造户数累计完成率, by what was found of
-// it and by what its projects have reached. An acceptance that the
-// county let pass without a day has that of its step.
+// RenewalOf returns an estate's status for the cumulative completion rate (应改造户数累计完成率), from its eligibility verdict,
+// found, and the progress of its projects. If the county waived an acceptance that has no date, the date of that step's
+// completion is used.
 func (s *Service) RenewalOf(ctx context.Context, estateID string, found project.Verdict) (project.Renewal, error) {
 	r := project.Renewal{Verdict: found}
 	var rows []struct {
 		Result                   model.AcceptanceResult
-		Lacked                   []project.Gap `gorm:"serializer:json"` // at the survey step
+		Lacked                   []project.Gap `gorm:"serializer:json"` // the conditions that were unmet at the survey step
 		IsSurveyed               bool
 		ConfirmedAt              *time.Time
 		AcceptedOn, HandedOverOn quantity.Date
@@ -52,8 +52,8 @@ func (s *Service) RenewalOf(ctx context.Context, estateID string, found project.
 	return r, nil
 }
 
-// Criteria name the settings that estates are judged by: what was judged by
-// others is out of date.
+// Criteria returns a key made of the settings that decide estates' eligibility. A verdict computed under a different
+// key is out of date.
 func (s *Service) Criteria(db *gorm.DB) (string, error) {
 	profile, err := county.ReadProfile(db)
 	return fmt.Sprintf("%d/%d", profile.LastYear(s.BuiltUntil), s.strongSupport()), err

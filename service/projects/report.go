@@ -14,20 +14,21 @@ import (
 	"gongdi/service/registry"
 )
 
-// ErrProblemClosed says that a problem was closed before.
+// ErrProblemClosed is returned when a problem is already closed (销号).
 var ErrProblemClosed = fault.New(fault.Conflict, "problem_closed", "这个问题已经销号")
 
-// ErrPaperConfidential refuses a paper that names residents to departments and the county.
+// ErrPaperConfidential is returned when a department or the county requests a project document that names residents.
 var ErrPaperConfidential = fault.New(fault.Forbidden, "paper_confidential", "这份材料有居民姓名，只有街道和社区可以查看")
 
-// ReportPictures is what the pictures of a day's report belong to.
+// ReportPictures returns the owner key under which a progress report's photos are attached.
 func ReportPictures(id string) model.About { return model.About{Type: "project_report", ID: id} }
 
-// PaperPages is what the pages of a paper belong to.
+// PaperPages returns the owner key under which a project document's files are attached.
 func PaperPages(id string) model.About { return model.About{Type: "project_paper", ID: id} }
 
-// Report notes how far works have come on a day, with pictures; the latest
-// day's stands in the ledger. A share paid of 0 without PaidGiven leaves the ledger's as it is.
+// Report stores a project's progress report for one day, with its photos. The report with the latest date sets the
+// progress in the project ledger. If Paid is 0 and PaidGiven is false, the project's current payment progress is
+// retained.
 func (s *Service) Report(ctx context.Context, caller model.Caller, p *model.Project, r model.ProjectReport,
 	pictures []string) (*model.ProjectReport, error) {
 	if r.OnDate > quantity.DateOf(s.Now()) {
@@ -62,13 +63,13 @@ AND NOT EXISTS (SELECT 1 FROM project_reports r WHERE r.project_id = projects.id
 	})
 }
 
-// Reported is a report with its pictures.
+// Reported is a project's progress report with the IDs of its photos.
 type Reported struct {
 	model.ProjectReport
 	Files []string `gorm:"-"`
 }
 
-// Reports lists the reports on a project, the latest day first.
+// Reports returns a page of a project's progress reports, latest date first, and their total number.
 func (s *Service) Reports(ctx context.Context, projectID string, offset, limit int) ([]Reported, int64, error) {
 	db := s.DB.Read(ctx)
 	rows, total, err := store.Page[Reported](db, store.List{
@@ -97,7 +98,7 @@ func wrapError(err error, doing string) error {
 	return fmt.Errorf("%s: %w", doing, err)
 }
 
-// requirePart refuses with not found what is no part of a project.
+// requirePart runs a COUNT query for a record of a project, and returns fault.ErrNotFound if the count is 0.
 func (s *Service) requirePart(ctx context.Context, query string, args ...any) error {
 	var n int
 	if err := s.DB.Read(ctx).Raw(query, args...).Scan(&n).Error; err != nil {
@@ -109,17 +110,18 @@ func (s *Service) requirePart(ctx context.Context, query string, args ...any) er
 	return nil
 }
 
-// HasReport refuses with not found a report that is not on the project.
+// HasReport returns fault.ErrNotFound unless the progress report belongs to the project.
 func (s *Service) HasReport(ctx context.Context, projectID, id string) error {
 	return s.requirePart(ctx, "SELECT COUNT(*) FROM project_reports WHERE project_id = ? AND id = ?", projectID, id)
 }
 
-// HasProblem refuses with not found a problem that is not the project's.
+// HasProblem returns fault.ErrNotFound unless the problem belongs to the project.
 func (s *Service) HasProblem(ctx context.Context, projectID, id string) error {
 	return s.requirePart(ctx, "SELECT COUNT(*) FROM project_problems WHERE project_id = ? AND id = ?", projectID, id)
 }
 
-// CheckPaper refuses a paper that is not the project's, or is hidden from the caller.
+// CheckPaper returns an error if the document does not belong to the project, and ErrPaperConfidential if the caller
+// may not see it.
 func (s *Service) CheckPaper(ctx context.Context, caller model.Caller, projectID, id string) error {
 	const query = "SELECT * FROM project_papers WHERE project_id = ? AND id = ?"
 	paper, err := store.One[model.ProjectPaper](s.DB.Read(ctx), "paper "+id, query, projectID, id)
@@ -129,7 +131,7 @@ func (s *Service) CheckPaper(ctx context.Context, caller model.Caller, projectID
 	return err
 }
 
-// Raise notes something to be put right, by whom and by when.
+// Raise records a problem of a project that must be rectified (整改问题), with who is responsible and the deadline.
 func (s *Service) Raise(ctx context.Context, caller model.Caller, p *model.Project,
 	q model.ProjectProblem) (*model.ProjectProblem, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*model.ProjectProblem, error) {
@@ -144,7 +146,7 @@ func (s *Service) Raise(ctx context.Context, caller model.Caller, p *model.Proje
 	})
 }
 
-// Solve closes a problem (销号), with what was done about it.
+// Solve closes a project's problem (销号), and records in words how it was rectified.
 func (s *Service) Solve(ctx context.Context, caller model.Caller, p *model.Project, id,
 	words string) (*model.ProjectProblem, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*model.ProjectProblem, error) {
@@ -167,7 +169,7 @@ func (s *Service) Solve(ctx context.Context, caller model.Caller, p *model.Proje
 	})
 }
 
-// Problems lists what is to be put right: open ones first, by deadline.
+// Problems returns a page of a project's problems (整改问题), open ones first and then by deadline, and their total number.
 func (s *Service) Problems(ctx context.Context, projectID string, offset,
 	limit int) ([]model.ProjectProblem, int64, error) {
 	return store.Page[model.ProjectProblem](s.DB.Read(ctx), store.List{
@@ -176,7 +178,7 @@ func (s *Service) Problems(ctx context.Context, projectID string, offset,
 	}, offset, limit)
 }
 
-// FilePaper adds a paper with its pages.
+// FilePaper adds a document to a project, and attaches its files.
 func (s *Service) FilePaper(ctx context.Context, caller model.Caller, p *model.Project, paper model.ProjectPaper,
 	pages []string) (*model.ProjectPaper, error) {
 	if paper.OnDate > quantity.DateOf(s.Now()) {
@@ -198,7 +200,8 @@ func (s *Service) FilePaper(ctx context.Context, caller model.Caller, p *model.P
 	})
 }
 
-// setDefaultReaders assumes that the representatives of an acceptance have signed its report.
+// setDefaultReaders sets who may read a project document, if that was not specified. An acceptance report is restricted
+// to the office if residents' representatives took part, because they are assumed to have signed it.
 func setDefaultReaders(tx *gorm.DB, paper *model.ProjectPaper) error {
 	if paper.Readers != "" {
 		return nil
@@ -215,14 +218,14 @@ func setDefaultReaders(tx *gorm.DB, paper *model.ProjectPaper) error {
 	return nil
 }
 
-// Paper is a paper with its pages.
+// Paper is a project document with the IDs of its files.
 type Paper struct {
 	model.ProjectPaper
 	Files []string `gorm:"-"`
 }
 
-// Papers lists the papers of a project as they came. One that is hidden from the caller has no pages, and its kind
-// for a title.
+// Papers lists a project's documents in date order. A document that is hidden from the caller is returned without
+// files, and with its kind as its title.
 func (s *Service) Papers(ctx context.Context, caller model.Caller, projectID string) ([]Paper, error) {
 	db := s.DB.Read(ctx)
 	var rows []Paper
@@ -245,7 +248,7 @@ func (s *Service) Papers(ctx context.Context, caller model.Caller, projectID str
 	return rows, err
 }
 
-// placeDay finds the building of a stairwell, and refuses what lies elsewhere.
+// placeDay checks that a work day's stairwell or building is in the estate, and fills in the building of a stairwell.
 func placeDay(tx *gorm.DB, estateID string, d *model.ProjectDay) error {
 	query, id, at := "", "", ""
 	switch {
@@ -267,7 +270,7 @@ func placeDay(tx *gorm.DB, estateID string, d *model.ProjectDay) error {
 	return nil
 }
 
-// Day is what is worked where on a day.
+// Day is a scheduled day of construction work (施工安排), with the label of its place.
 type Day struct {
 	model.ProjectDay
 	Place string
@@ -288,27 +291,28 @@ WHERE b.resident_id = ?
 ORDER BY d.on_date, b.sort_key, u.sort_key, d.id LIMIT 200`
 )
 
-// Days lists what is worked from today on.
+// Days lists a project's scheduled work days (施工安排) from today on.
 func (s *Service) Days(ctx context.Context, projectID string) ([]Day, error) {
 	var rows []Day
 	err := s.DB.Read(ctx).Raw(daysOf, projectID, quantity.DateOf(s.Now())).Scan(&rows).Error
 	return rows, wrapError(err, "list the days of project "+projectID)
 }
 
-// Site is what residents see of the works in their estate.
+// Site is the residents' view of the renewal works in their estate.
 type Site struct {
-	View    *View // nil while there is no project
-	Days    []Day // from today on, of the own stairwells and the whole estate
+	View    *View // nil if the estate has no project
+	Days    []Day // work days from today on, for the resident's own stairwells and buildings and the whole estate
 	Reports []Reported
-	Review  *ReviewResult // nil if unknown
+	Review  *ReviewResult // the residents' representatives' review of the acceptance; nil if not recorded
 }
 
-// shownFirst puts a project that is under way before the stopped and the accepted ones.
+// shownFirst is an ORDER BY clause that puts running projects before stopped and accepted ones.
 const shownFirst = " ORDER BY (stopped_on <> '' OR result = 'qualified'), batch_year DESC, id DESC"
 
 const latestOf = "SELECT id FROM projects WHERE estate_id = ?" + shownFirst + " LIMIT 1"
 
-// SiteOf shows a resident the works of an estate.
+// SiteOf returns a resident's view of an estate's renewal works: the project, its coming work days and its latest
+// reports.
 func (s *Service) SiteOf(ctx context.Context, caller model.Caller, estateID string) (*Site, error) {
 	db := s.DB.Read(ctx)
 	site := &Site{}
@@ -338,7 +342,8 @@ func (s *Service) SiteOf(ctx context.Context, caller model.Caller, estateID stri
 	return site, err
 }
 
-// PictureOf is the report that a picture of works in an estate belongs to.
+// PictureOf returns the owner key of the progress report that a photo is attached to. It returns fault.ErrNotFound
+// unless that report belongs to a project of the estate.
 func (s *Service) PictureOf(ctx context.Context, estateID, fileID string) (model.About, error) {
 	db := s.DB.Read(ctx)
 	about, err := files.AboutOf(db, fileID)

@@ -8,8 +8,8 @@ import (
 	"gongdi/model/quantity"
 )
 
-// WorksDoneIn returns of each estate's latest project the progress and the day of
-// its stop. An estate without a project has no entry.
+// WorksDoneIn returns the progress and the stop date of each estate's current project, keyed by estate ID. An estate
+// without a project has no entry.
 func (s *Service) WorksDoneIn(ctx context.Context, estateIDs []string) (map[string]*model.Project, error) {
 	var rows []model.Project
 	err := s.DB.Read(ctx).Raw("SELECT estate_id, works_done, stopped_on FROM projects WHERE estate_id IN ?"+shownFirst,
@@ -21,8 +21,8 @@ func (s *Service) WorksDoneIn(ctx context.Context, estateIDs []string) (map[stri
 	return done, wrapError(err, "read the progress of estates")
 }
 
-// DaysFor lists the work from today on at a resident's stairwells in an estate,
-// at their buildings, and in the whole estate.
+// DaysFor lists the scheduled work days (施工安排), from today on, that affect a resident: those at the resident's
+// stairwells or buildings, or in the whole estate.
 func (s *Service) DaysFor(ctx context.Context, caller model.Caller, estateID string) ([]Day, error) {
 	var days []Day
 	err := s.DB.Read(ctx).Raw(daysNear, estateID, quantity.DateOf(s.Now()), s.Now(), caller.ID).Scan(&days).Error

@@ -20,13 +20,14 @@ import (
 	"gongdi/service/support/corrections"
 )
 
-// What is refused of the residents' part in an acceptance.
+// Errors about the residents' representatives (居民代表) at a project's final inspection.
 var (
 	ErrReviewByOffice    = fault.New(fault.Forbidden, "representatives_by_office", "居民代表及其意见由街道或社区登记")
 	ErrNoRepresentatives = fault.New(fault.Conflict, "no_representatives", "没有登记参加验收的居民代表，或者姓名已过保存期限")
 )
 
-// EraseRepresentatives erases their names and words. Their number and verdict stay.
+// EraseRepresentatives erases the names and the written opinion of the residents' representatives at a final
+// inspection. Their number and overall verdict are retained.
 var EraseRepresentatives = store.EmptyColumns("resident_reviews", "names", "opinion").By("project_id")
 
 const (
@@ -36,14 +37,16 @@ const (
 	longestRepresentative = 50 // characters
 )
 
-// NewReview is what the office enters of the residents' representatives at an acceptance.
+// NewReview is the input for recording the residents' representatives at a project's final inspection (验收), and their
+// opinion.
 type NewReview struct {
 	Names   []string            `json:"names" maxItems:"30" doc:"empty if none took part"`
 	Verdict model.ReviewVerdict `json:"verdict,omitempty" enum:"@review_verdict" doc:"required with names"`
 	Opinion string              `json:"opinion,omitempty" maxLength:"1000"`
 }
 
-// ReviewResult is what everybody who sees a project reads of the residents' part in its acceptance.
+// ReviewResult is the public summary of how residents' representatives took part in a project's final inspection (验收).
+// Everybody who can see the project may read it.
 type ReviewResult struct {
 	On      quantity.Date       `json:"on" format:"date" doc:"the day of that acceptance; a repeated acceptance does not move it"`
 	Count   int                 `json:"count" doc:"of representatives; 0 if none took part"`
@@ -51,7 +54,8 @@ type ReviewResult struct {
 	Summary string              `json:"summary" example:"3位居民代表参加了2026年9月1日的验收，总体意见：满意"`
 }
 
-// Review adds what only the street and the community read.
+// Review is a ReviewResult plus the representatives' names and written opinion, which only the street and the community
+// may read.
 type Review struct {
 	ReviewResult
 	Names   []string `json:"names,omitempty" doc:"for street and community, until the retention period ends"`
@@ -67,7 +71,7 @@ func newReviewResult(row model.ResidentReview) ReviewResult {
 	return ReviewResult{On: row.OnDate, Count: row.Headcount, Verdict: row.Verdict, Summary: summary}
 }
 
-// validate repeats no name in its errors.
+// validate checks the representatives' names and verdict. Its errors never include a name.
 func (r *NewReview) validate() error {
 	switch {
 	case r.Names == nil:
@@ -87,7 +91,8 @@ func (r *NewReview) validate() error {
 	return nil
 }
 
-// saveReview replaces the review if the acceptance has one. The history, which departments read, gets no names.
+// saveReview stores or replaces the residents' review, if a includes one. Names are left out of the change history,
+// because departments can read it.
 func (s *Service) saveReview(tx *gorm.DB, caller model.Caller, projectID string, a Acceptance) error {
 	if a.Review == nil {
 		return nil
@@ -127,7 +132,8 @@ func (s *Service) saveReview(tx *gorm.DB, caller model.Caller, projectID string,
 	return s.Corrections.RecordOverwrite(tx, caller, change)
 }
 
-// ReadReview returns the residents' part in a project's acceptance as the caller may read it; nil if it is unknown.
+// ReadReview returns the residents' representatives' review of a project's final inspection, with their names only if
+// the caller may see them. It returns nil if no review is recorded.
 func (s *Service) ReadReview(ctx context.Context, caller model.Caller, v *View) (*Review, error) {
 	if v.Result == model.NotAccepted {
 		return nil, nil
@@ -154,7 +160,8 @@ func (s *Service) readReview(db *gorm.DB, caller model.Caller, projectID string)
 	return review, wrapError(err, "decrypt the representatives' opinion of project "+projectID)
 }
 
-// PrintReview writes the sheet that the representatives sign, A4, and logs that.
+// PrintReview writes the opinion form that the residents' representatives sign, as an A4 PDF, and records the printing
+// in the audit log.
 func (s *Service) PrintReview(ctx context.Context, caller model.Caller, v *View, w io.Writer) error {
 	review, err := s.ReadReview(ctx, caller, v)
 	if err != nil {

@@ -8,7 +8,8 @@ import (
 	"gongdi/model/rule/vote"
 )
 
-// ReadSchemeConsent returns an estate's consent to its scheme, and the passed votes of its single buildings.
+// ReadSchemeConsent returns whether an estate's owners have approved its renewal scheme, and the scheme votes that
+// passed in its individual buildings.
 func (s *Service) ReadSchemeConsent(tx *gorm.DB, estateID string) (project.Consent, []*model.Motion, error) {
 	all, err := s.readConsents(tx, []string{estateID})
 	if err != nil {

@@ -20,12 +20,12 @@ import (
 	"gongdi/service/support/identity"
 )
 
-// ledgerSheet is what was found in a file.
+// ledgerSheet holds the parsed content of an imported project ledger file.
 type ledgerSheet struct {
 	rows   []ledgerRow
-	works  map[string][]workLine // by the project's number
-	odd    []workbook.Finding    // what was not read, or as what
-	faults []workbook.Finding    // of lines of work
+	works  map[string][]workLine // work items by project number
+	odd    []workbook.Finding    // warnings about content that was skipped or interpreted
+	faults []workbook.Finding    // errors in the rows of work items
 }
 
 type workLine struct {
@@ -36,26 +36,26 @@ type workLine struct {
 type ledgerRow struct {
 	sheet string
 	row   int
-	cells map[int]workbook.Cell // by the place in columns; only those that say something
-	wrong map[int]string        // what is wrong with a cell before it is read, for the person
+	cells map[int]workbook.Cell // the non-empty cells, by index in columns
+	wrong map[int]string        // error messages for cells that cannot be read at all, by index in columns
 	heads map[int]columnHeading
 
 	overflows bool  // a line of text with more fields than the header
-	merged    []int // the amounts whose cell is merged with that of the project above
+	merged    []int // the amount columns whose cell is merged with that of the project above
 
-	isPaidMerged bool // likewise its 支付进度
-	titleYear    int  // 0 for none
+	isPaidMerged bool // the 支付进度 cell is merged with that of the project above
+	titleYear    int  // the year in the title above the row; 0 if none
 
-	// These are set by identifyRows.
-	number string // empty if the file has none
+	// The following fields are set by identifyRows.
+	number string // the project number; empty if the file has none
 	place  site
-	old    *View             // nil for a new project
-	fault  *workbook.Finding // why the row is left out
+	old    *View             // the stored project; nil for a new one
+	fault  *workbook.Finding // the error for which the row is skipped
 
-	// These are set by groupZones.
-	isGrouped bool        // the file itself puts it into its zone
-	zone      *zoneImport // nil if the file puts the project in none
-	shared    []int       // the columns whose money is the zone's and not the project's
+	// The following fields are set by groupZones.
+	isGrouped bool        // the file itself assigns the project to its zone (片区)
+	zone      *zoneImport // nil if the file assigns the project to no zone
+	shared    []int       // the columns whose amounts belong to the zone rather than the project
 }
 
 func (r *ledgerRow) cellText(head string) string { return cellText(r.cells[columnNamed(head)].Words()) }
@@ -69,8 +69,8 @@ func readLedger(ctx context.Context, src io.ReaderAt, size int64) (*ledgerSheet,
 	return r.out, err
 }
 
-// resolveCells returns what counts in each cell of a row: the cell above for 同上 and 〃, and the
-// content of a merged range that comes down, unless that is an amount, which counts once.
+// resolveCells returns the effective value of each cell in a row. A ditto mark (同上, 〃) takes the value above it, and a
+// cell merged from above takes the merged value, unless that is an amount, which counts only once.
 func (r *ledgerReader) resolveCells(row workbook.Row, wide []workbook.Cell, amounts []int) []workbook.Cell {
 	cells := make([]workbook.Cell, len(wide))
 	copy(cells, row.Cells)
@@ -88,7 +88,7 @@ func (r *ledgerReader) resolveCells(row workbook.Row, wide []workbook.Cell, amou
 	return cells
 }
 
-// listAmountPlaces returns where money, areas and counts stand in the sheet.
+// listAmountPlaces returns the positions of the worksheet's columns that hold money, areas or counts.
 func (r *ledgerReader) listAmountPlaces() (amounts []int) {
 	for i, h := range r.heads {
 		if m := columns[i].measure(); m != 0 && m != workbook.Percent {
@@ -104,8 +104,8 @@ var (
 	sectionTitle = regexp.MustCompile(`20[1-9]\d年`)
 )
 
-// readProject keeps a row in which a project is written. A row without number and
-// estate, as of sums and signatures, is none.
+// readProject parses a worksheet row and adds it to the imported rows. It skips rows that are not projects, such as
+// totals and signatures.
 func (r *ledgerReader) readProject(row workbook.Row, wide []workbook.Cell) error {
 	amounts := r.listAmountPlaces()
 	cells := r.resolveCells(row, wide, amounts)
@@ -132,8 +132,8 @@ func (r *ledgerReader) readProject(row workbook.Row, wide []workbook.Cell) error
 	return nil
 }
 
-// skipRow reports whether a row is no project: a sum, a footnote, the rest of a merged row, or a section's title,
-// whose year it notes.
+// skipRow reports whether a row is not a project: a total, a footnote, the continuation of a merged row, or a section
+// title. For a section title it records the year.
 func (r *ledgerReader) skipRow(row workbook.Row, p *ledgerRow) bool {
 	number := roster.Fold(p.cellText(numberHead))
 	estate := roster.Fold(p.cellText(estateHead))
@@ -158,7 +158,7 @@ func (r *ledgerReader) skipRow(row workbook.Row, p *ledgerRow) bool {
 	return true
 }
 
-// isContinued reports whether a row goes on with the project above it, in merged cells.
+// isContinued reports whether a row continues the project above it through merged cells.
 func (r *ledgerReader) isContinued(row workbook.Row, p *ledgerRow) bool {
 	if len(r.out.rows) == 0 {
 		return false
@@ -171,7 +171,8 @@ func (r *ledgerReader) isContinued(row workbook.Row, p *ledgerRow) bool {
 	return row.MergedFromAbove(r.heads[numberColumn].at) && (estate == "" || estate == last.cellText(estateHead))
 }
 
-// whatIsWrong says why a cell cannot be read in any way; empty if it may be.
+// whatIsWrong returns the error message for a cell that cannot be read at all, such as a formula error, or "" if the
+// cell may be readable.
 func whatIsWrong(column int, c workbook.Cell) string {
 	switch {
 	case c.Kind == workbook.Fault:
@@ -186,7 +187,8 @@ func whatIsWrong(column int, c workbook.Cell) string {
 	return ""
 }
 
-// newFinding names the cell of a column of the ledger, and quotes it unless it is a person's name.
+// newFinding returns an import error or warning about the row's cell in the column head. It quotes the cell's value
+// unless that is a person's name.
 func (r *ledgerRow) newFinding(head, code, message string) workbook.Finding {
 	f := workbook.Finding{Sheet: r.sheet, Row: r.row, Column: head, Heading: head, Code: code, Message: message,
 		Label: store.FitColumn(cmp.Or(r.number, r.cellText(estateHead)), 32)}
@@ -203,13 +205,14 @@ func (r *ledgerRow) newFault(head, code, message string) *workbook.Finding {
 	return new(r.newFinding(head, code, message))
 }
 
-// headFinding names a cell by the heading that the sheet gives its column.
+// headFinding returns an import error or warning about a cell, labelled with the worksheet's own heading for its
+// column.
 func headFinding(sheet string, row, at int, heading, code, message string) workbook.Finding {
 	return workbook.Finding{Sheet: sheet, Row: row, Column: heading, Cell: workbook.CellName(at, row), Heading: heading,
 		Code: code, Message: message}
 }
 
-// cellText is a text as it was before it was guarded for a sheet.
+// cellText trims a cell's text and removes the apostrophe that document.SafeText adds on export.
 func cellText(text string) string {
 	text = strings.TrimSpace(text)
 	if inner, guarded := strings.CutPrefix(text, "'"); guarded && document.SafeText(inner) == text {
@@ -240,7 +243,7 @@ func worksHead(cells []string) map[string]int {
 	return found
 }
 
-// readWork adds a line of works to its project.
+// readWork parses a row of the work items worksheet and adds it under its project number.
 func (r *ledgerReader) readWork(row workbook.Row, wide []workbook.Cell) {
 	amounts := []int{r.works["数量"], r.works["完成"]}
 	cells := r.resolveCells(row, wide, amounts)
@@ -274,8 +277,8 @@ func (r *ledgerReader) readWork(row workbook.Row, wide []workbook.Cell) {
 	r.out.faults = append(r.out.faults, headFinding(r.sheet, row.Number, r.works[at], at, "work_unreadable", wrong))
 }
 
-// Export writes the ledger as .xlsx in the shape that Load reads; that it was
-// written is logged.
+// Export writes the project ledger as .xlsx, in the format that ImportLedger reads, and records the export in the audit
+// log.
 func (s *Service) Export(ctx context.Context, caller model.Caller, f Filter, w io.Writer) error {
 	views, total, err := s.List(ctx, caller, f, 0, mostRows)
 	if err != nil {
@@ -335,7 +338,8 @@ func showQuantity(a quantity.Amount) any {
 	return a
 }
 
-// listCells returns a project's row. A zone's money stands in its first row only, so that a column's sum has it once.
+// listCells returns the cells of a project's exported row. A zone's shared money appears only in the zone's first row,
+// so that a column's sum counts it once.
 func listCells(v *View, isFirstOfZone bool) []any {
 	row := make([]any, len(columns))
 	for i, c := range columns {

@@ -8,16 +8,17 @@ import (
 	"gongdi/model/rule/project"
 )
 
-// StepStageNames name each step by the stages that it closes, which is how the console shows it.
+// StepStageNames maps each project step to the name that the console shows, which lists the stages that the step
+// completes.
 var StepStageNames = map[project.Step]string{project.Survey: "摸底和意愿", project.Design: "方案和表决",
 	project.Construction: "施工", project.Acceptance: "验收", project.Evaluation: "评估"}
 
-// stepOfStage is the step that closes each stage in which a project runs.
+// stepOfStage maps each stage of a running project to the step that completes it.
 var stepOfStage = map[project.Stage]project.Step{project.StageScheme: project.Design, project.StageVote: project.Design,
 	project.StageWorks: project.Construction, project.StageAcceptance: project.Acceptance,
 	project.StageEvaluation: project.Evaluation}
 
-// Completion is a step that the caller may complete once it awaits nothing.
+// Completion is a project step that the caller may complete once its unmet conditions, Awaits, are resolved.
 type Completion struct {
 	ProjectID string       `json:"project_id" doc:"empty for a project that is not opened yet"`
 	Step      project.Step `json:"step" enum:"@project_step"`
@@ -25,11 +26,11 @@ type Completion struct {
 	Awaits    []string     `json:"awaits" doc:"the codes of its gaps; the form that closes them all offers to complete it"`
 }
 
-// Standing is where one project stands, whether or not its estate's way follows it.
+// Standing is the stage and next step of one project, even if the estate's own progress follows another project.
 type Standing struct {
 	project.Way
-	Step       project.Step // that closes its stage; empty when it has ended
-	Completion *Completion  // nil if the caller is offered none
+	Step       project.Step // the step that completes the current stage; empty if the project has ended
+	Completion *Completion  // the step that the caller is offered to complete; nil if none
 }
 
 // FindStanding returns a project's stage, its next step, and the step that the caller is offered to complete.
@@ -51,8 +52,8 @@ func (s *Service) FindStanding(ctx context.Context, caller model.Caller, v *View
 	return standing, nil
 }
 
-// FindOpeningCompletion returns the step that the caller may complete as soon as a project of the estate is opened;
-// nil if the estate lacks something for it.
+// FindOpeningCompletion returns the step that the caller could complete immediately after opening a project for the
+// estate, or nil if the estate does not meet that step's conditions.
 func (s *Service) FindOpeningCompletion(ctx context.Context, caller model.Caller,
 	estateID string) (*Completion, error) {
 	unopened := &View{Entry: Entry{Project: model.Project{EstateID: estateID}}}

@@ -15,15 +15,15 @@ import (
 	"gongdi/service/support/access"
 )
 
-// Heading is one of the national releases' figures of works (住建月报).
+// Heading is one category of works in the national statistics (住建月报), such as pipes or lifts.
 type Heading struct {
 	Label, Unit string
-	words       []string // any of them in the item's name
-	units       []string // the units in which it is counted
+	words       []string // a work item matches if its name contains any of these
+	units       []string // the units that a matching work item may have
 }
 
-// Headings are the figures of works in the order of the releases. Pipes may be
-// entered in metres; they are counted in kilometres.
+// Headings lists the categories of works in the order of the national statistics. Pipes may be entered in metres, but
+// are counted in kilometres.
 var Headings = []Heading{
 	{"改造管线", "公里", []string{"管线", "管网", "管道", "线路", "架空线"}, []string{"公里", "千米", "km", metres}},
 	{"加装电梯", "部", []string{"电梯"}, []string{"部", "台"}},
@@ -35,25 +35,29 @@ var Headings = []Heading{
 
 const metres = "米"
 
-// Statistics are what the ledger of an area says up to a day.
+// Statistics holds the totals of an area's project ledger up to a given day.
 type Statistics struct {
 	Started, StartedInMonth int64
 	Stopped, StoppedInMonth int64
-	Invested                quantity.Fen // 完成投资: what is paid of the projects' totals, as the ledger stands
-	Done                    []int64      // by heading, in hundredths of its unit, as the ledger stands
-	Unmeasured              []int        // by heading, the lines of finished works that have no quantity done
-	Zones                   []SharedZone // Invested lacks those whose share is unknown, or that reach beyond the area
-	Unbudgeted, Unpaid      int          // begun projects that Invested lacks, for want of a total or of a share paid
+	Invested                quantity.Fen // 完成投资: the paid part of the projects' total investment, from the current ledger
+	// quantity completed for each of Headings, in hundredths of its unit, from the current ledger
+	Done []int64
+	// for each of Headings, the work items of finished projects that have no completed quantity
+	Unmeasured []int
+	// zones with a shared budget; Invested omits those whose paid share is unknown or that extend beyond the area
+	Zones []SharedZone
+	// started projects that Invested omits, because they have no total or no paid share respectively
+	Unbudgeted, Unpaid int
 }
 
-// hasBegun and lacksPaid are conditions on a project p. View.lacksPaid says the same.
+// hasBegun and lacksPaid are SQL conditions on a project aliased p. lacksPaid matches View.lacksPaid.
 const (
 	hasBegun = `(p.paid > 0 OR p.works_done > 0 OR EXISTS (SELECT 1 FROM project_dates b WHERE b.project_id = p.id
 AND b.actual <> '' AND b.milestone IN ('started', 'finished', 'accepted')))`
 	lacksPaid = "(p.paid = 0 AND NOT p.paid_given AND " + hasBegun + ")"
 )
 
-// lacksPaid reports whether a project has begun, and nobody has entered its share paid.
+// lacksPaid reports whether a project has started but nobody has entered its payment progress (支付进度).
 func (v *View) lacksPaid() bool {
 	day := cmp.Or(v.Dates[model.Started].Actual, v.Dates[model.Finished].Actual, v.Dates[model.Accepted].Actual)
 	isBegun := v.WorksDone > 0 || day != ""
@@ -76,8 +80,8 @@ AND d.milestone IN ('finished', 'accepted'))) AS unmeasured
 FROM project_works w JOIN projects p ON p.id = w.project_id WHERE p.area_code BETWEEN @area GROUP BY w.item, w.unit`
 )
 
-// StatisticsOf counts the starts of an area until a day, those since the first
-// of its month apart, and adds up the works done under each heading.
+// StatisticsOf returns an area's project statistics: the projects started and stopped up to last, those since first
+// (the start of the month) separately, the investment paid, and the works completed in each category.
 func (s *Service) StatisticsOf(ctx context.Context, areaCode string, first, last quantity.Date) (Statistics, error) {
 	out := Statistics{Done: make([]int64, len(Headings)), Unmeasured: make([]int, len(Headings))}
 	db, values := s.DB.Read(ctx), map[string]any{"area": access.Area(areaCode), "first": first, "last": last,
@@ -136,7 +140,7 @@ func (s *Statistics) addWorks(db *gorm.DB, values map[string]any) error {
 	if err := db.Raw(worksIn, values).Scan(&works).Error; err != nil {
 		return err
 	}
-	short := make([]int64, len(Headings)) // metres, put together before they are rounded down
+	short := make([]int64, len(Headings)) // metres, summed before they are converted to kilometres and rounded down
 	for _, w := range works {
 		i := headingOf(w.Item, w.Unit)
 		if i < 0 {
@@ -155,9 +159,9 @@ func (s *Statistics) addWorks(db *gorm.DB, values map[string]any) error {
 	return nil
 }
 
-// headingOf is the first heading that a line of works belongs under; -1 for none.
+// headingOf returns the index of the first entry of Headings that a work item matches, or -1 if there is none.
 func headingOf(item, unit string) int {
-	if strings.Contains(item, "座椅电梯") { // a stairlift is no lift in the statistics
+	if strings.Contains(item, "座椅电梯") { // A stairlift does not count as a lift in the statistics.
 		return -1
 	}
 	for i, h := range Headings {

@@ -17,23 +17,23 @@ import (
 	"gongdi/service/support/figurelog"
 )
 
-// What is refused of a step.
+// Errors from completing a project step.
 var (
 	ErrGate         = fault.New(fault.Conflict, "gate_not_met", "这一步需要的条件还不齐")
 	ErrStepDone     = fault.New(fault.Conflict, "step_done", "这一步已经完成")
 	ErrPassByCounty = fault.New(fault.Forbidden, "gate_passed_by_county", "只有县级可以在条件不齐时放行")
 )
 
-// Stage is a step of a project: how it was completed, and what it needs.
+// Stage is the status of one project step: how it was completed, and which conditions are unmet.
 type Stage struct {
 	Step     project.Step
-	Row      *model.ProjectStep // nil until it is completed
-	Missing  []project.Gap      // now, also of a step that was completed
-	Optional []project.Gap      // what it lacks besides, and can be completed without
-	Links    map[string]string  // where each gap is closed, by its code
+	Row      *model.ProjectStep // nil until the step is completed
+	Missing  []project.Gap      // the conditions that are currently unmet, even for a completed step
+	Optional []project.Gap      // missing items that do not block the step's completion
+	Links    map[string]string  // link to the page on which each gap is resolved, by gap code
 }
 
-// Stages are the five steps in their order.
+// Stages returns the status of a project's five steps, in order.
 func (s *Service) Stages(ctx context.Context, v *View) ([]Stage, error) {
 	facts, err := s.readProgress(s.DB.Read(ctx), v)
 	if err != nil {
@@ -54,10 +54,10 @@ func (s *Service) Stages(ctx context.Context, v *View) ([]Stage, error) {
 	return out, nil
 }
 
-// schemeSubject is what votes on a scheme are called.
+// schemeSubject is the subject code of votes on a renewal scheme.
 const schemeSubject model.Subject = "scheme"
 
-// HasStep refuses, with not found, a step that there is not.
+// HasStep returns fault.ErrNotFound if step is not one of the project steps.
 func HasStep(step project.Step) error {
 	if !slices.Contains(project.Steps, step) {
 		return fault.ErrNotFound
@@ -65,8 +65,8 @@ func HasStep(step project.Step) error {
 	return nil
 }
 
-// Complete closes a step. What it lacks is refused by name, unless the county
-// lets it pass with a reason, which stays with the project.
+// Complete marks a project step as completed. If conditions are unmet, it returns ErrGate with their list, unless the
+// county waives them (放行) with passReason, which is stored with the step.
 func (s *Service) Complete(ctx context.Context, caller model.Caller, p *model.Project, step project.Step,
 	passReason string) (*View, error) {
 	if passReason != "" {
@@ -114,7 +114,7 @@ func (s *Service) Complete(ctx context.Context, caller model.Caller, p *model.Pr
 	})
 }
 
-// rereadProject reads a project anew.
+// rereadProject reloads v from the database.
 func (s *Service) rereadProject(tx *gorm.DB, v *View) error {
 	now, err := s.readView(tx, v.ID)
 	if err == nil {
@@ -123,7 +123,7 @@ func (s *Service) rereadProject(tx *gorm.DB, v *View) error {
 	return err
 }
 
-// refusePass keeps everybody but the county from letting a gate pass.
+// refusePass returns ErrPassByCounty unless the caller is the county, which alone may waive a step's conditions (放行).
 func refusePass(caller model.Caller) error {
 	if caller.Role != model.RoleCounty {
 		return ErrPassByCounty
@@ -131,8 +131,7 @@ func refusePass(caller model.Caller) error {
 	return nil
 }
 
-// acceptEstate gives the estate its project's day of acceptance, from which
-// warranty runs.
+// acceptEstate copies a project's acceptance date (验收) to its estate. The warranty runs from that date.
 func acceptEstate(tx *gorm.DB, p *model.Project) error {
 	dates, err := datesOf(tx, p.ID)
 	if err != nil || dates[model.Accepted].Actual == "" {

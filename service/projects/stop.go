@@ -15,16 +15,17 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// Stopped is the kind of ending that stops a project (终止).
+// Stopped is the kind of change event (变更登记) that terminates a project (终止).
 const Stopped = "project_stopped"
 
-// StopCauses are told to residents; the clerk's reason is not.
+// StopCauses maps the causes for terminating a project to the texts shown to residents. The clerk's own reason is not
+// shown to them.
 var StopCauses = map[string]string{
 	"residents": "居民不同意继续改造", "funds": "资金没有落实", "planning": "规划调整或者纳入征收",
 	"contract": "施工合同解除", "annulled": "业主的决定被撤销",
 }
 
-// What is refused around stopping a project.
+// Errors from terminating or resuming a project, or from changing a terminated one.
 var (
 	ErrStopped   = fault.New(fault.Conflict, "project_stopped", "这个项目已经终止，不能再办理")
 	ErrAccepted  = fault.New(fault.Conflict, "project_accepted", "这个项目已经验收，不能终止")
@@ -45,7 +46,7 @@ func (v *View) checkStoppable() error {
 	return refuseStopped(&v.Project)
 }
 
-// StatusWords is the step that a project is at, or that it was stopped.
+// StatusWords returns the Chinese label of a project's current step, or of its termination with the date.
 func (v *View) StatusWords() string {
 	if v.StoppedOn != "" {
 		return "已终止（" + v.StoppedOn.Words() + "）"
@@ -53,7 +54,7 @@ func (v *View) StatusWords() string {
 	return project.StepNames[v.CurrentStep()]
 }
 
-// PrepareStop holds a project and checks that it can be stopped on the ending's day.
+// PrepareStop locks a project and checks that it can be terminated on the date given in r.
 func (s *Service) PrepareStop(r *endings.Run) error {
 	if _, err := s.lockProject(r.Tx, r.SubjectID); err != nil {
 		return err
@@ -71,12 +72,12 @@ func (s *Service) PrepareStop(r *endings.Run) error {
 	return v.checkStoppable()
 }
 
-// PrepareResume holds a project whose stop is taken back.
+// PrepareResume locks a project whose termination is being reverted.
 func (s *Service) PrepareResume(r *endings.Run) error {
 	return s.DB.HoldRows(r.Tx, "projects", "id = ?", r.SubjectID)
 }
 
-// StopConsequences are what follows from stopping a project.
+// StopConsequences returns the effects of terminating a project, with the functions that apply and revert them.
 func (s *Service) StopConsequences() []endings.Consequence {
 	return []endings.Consequence{
 		{Tables: "projects", Apply: stopProject, Revert: resumeProject},
@@ -103,7 +104,8 @@ func resumeProject(r *endings.Run) error {
 	return wrapError(err, "resume project "+r.SubjectID)
 }
 
-// notifyOfComingDays calls off the announced work days, or announces them again. Their rows stay, unlisted.
+// notifyOfComingDays notifies residents that a terminated project's coming work days are cancelled, or are on again if
+// the termination is reverted. The rows are not deleted; lists just omit them.
 func (s *Service) notifyOfComingDays(r *endings.Run) error {
 	var days []model.ProjectDay
 	err := r.Tx.Raw("SELECT * FROM project_days WHERE project_id = ? AND on_date >= ? ORDER BY on_date, id",
@@ -171,7 +173,7 @@ func notifyOfStop(r *endings.Run) error {
 	return messages.NotifyCommunity(r.Tx, p.AreaCode, n, r.Now)
 }
 
-// MayStop reports whether the caller can stop the project now.
+// MayStop reports whether the caller can currently terminate the project.
 func (v *View) MayStop(caller model.Caller) bool {
 	return caller.May(model.KeepProjects) && v.checkStoppable() == nil
 }

@@ -21,30 +21,31 @@ import (
 	"gongdi/service/support/county"
 )
 
-// View is a project as the ledger shows it.
+// View is a project with all the related data that the project ledger (项目台账) shows.
 type View struct {
 	Entry
 	Estate, Community, PartyName string
 	Departments                  []Department
 	Register                     Register
-	Received                     map[model.MoneyGroup]quantity.Fen // for the estate
-	// numbers of the estate's other projects, to which it may belong, too
+	// money received for the whole estate, by group of sources
+	Received map[model.MoneyGroup]quantity.Fen
+	// SharedWith lists the numbers of the estate's other projects, to which the money in Received may also belong.
 	SharedWith                 []string
-	Consents                   *Consents // of workbooks only
+	Consents                   *Consents // vote and survey results; loaded only for Excel export and import
 	Steps                      []model.ProjectStep
 	OpenProblems, LateProblems int
 
 	zone zone
 }
 
-// Register is what the register knows of an estate.
+// Register holds an estate's construction year and size according to the registry (房屋档案).
 type Register struct {
 	BuiltYear *int
 	registry.EstateSize
 }
 
-// EffectiveRegister is what the ledger says of an estate: the register, but for what was
-// set otherwise.
+// EffectiveRegister returns the estate's figures as the project ledger shows them: the registry's values, with the
+// project's overrides applied.
 func (v *View) EffectiveRegister() Register {
 	r := v.Register
 	if v.BuiltYear != nil {
@@ -67,7 +68,7 @@ func (v *View) IsCompleted(step project.Step) bool {
 	return slices.ContainsFunc(v.Steps, func(d model.ProjectStep) bool { return d.Step == step })
 }
 
-// CurrentStep is the step that a project is at; none when all are completed.
+// CurrentStep returns a project's first uncompleted step, or "" if all steps are completed.
 func (v *View) CurrentStep() project.Step {
 	for _, step := range project.Steps {
 		if !v.IsCompleted(step) {
@@ -77,7 +78,7 @@ func (v *View) CurrentStep() project.Step {
 	return ""
 }
 
-// Planned is what is planned of a group of sources.
+// Planned returns the project's planned money from one group of funding sources.
 func (v *View) Planned(group model.MoneyGroup) quantity.Fen {
 	sum := quantity.Fen(0)
 	for _, source := range model.InvestedSources {
@@ -88,7 +89,7 @@ func (v *View) Planned(group model.MoneyGroup) quantity.Fen {
 	return sum
 }
 
-// Filter narrows the ledger; empty members take all.
+// Filter selects projects from the project ledger. An empty field matches all projects.
 type Filter struct {
 	BatchYear int
 	EstateID  string
@@ -106,7 +107,8 @@ AND q.due_on < ? AND p.stopped_on = '') AS late_problems
 FROM projects p JOIN estates e ON e.id = p.estate_id WHERE `
 )
 
-// List lists the ledger of a member of staff: of their area, a department's own.
+// List returns a page of the projects in the caller's area, and their total number. A department sees only its own
+// projects.
 func (s *Service) List(ctx context.Context, caller model.Caller, f Filter, offset, limit int) ([]View, int64, error) {
 	where, args := access.WhereArea("p.area_code", caller.AreaCode)
 	narrow := func(condition string, values ...any) { where, args = where+" AND "+condition, append(args, values...) }
@@ -122,7 +124,8 @@ func (s *Service) List(ctx context.Context, caller model.Caller, f Filter, offse
 		narrow("p.stopped_on = ''")
 	}
 	db := s.DB.Read(ctx)
-	var all []*listedProject // a county has a few thousand: one pass counts them and finds the page
+	// A county has only a few thousand projects, so one query both counts them and finds the page.
+	var all []*listedProject
 	err := store.RunQueries(db, store.Query{
 		SQL: "SELECT p.id, p.estate_id FROM projects p WHERE " + where + ledgerOrder, Args: args,
 		NextRow: store.AppendTo(&all, func(p *listedProject) []any { return []any{&p.ID, &p.EstateID} }),
@@ -143,8 +146,8 @@ func (s *Service) List(ctx context.Context, caller model.Caller, f Filter, offse
 
 type listedProject struct{ ID, EstateID string }
 
-// keepAtStep keeps the projects that have completed the step before one, and not that one. As
-// two subqueries of the list this takes MariaDB three times as long.
+// keepAtStep filters all to the projects that are at step: they have completed the previous step but not this one.
+// Doing this with two subqueries in the list query takes MariaDB three times as long.
 func keepAtStep(db *gorm.DB, all []*listedProject, step project.Step) ([]*listedProject, error) {
 	completed := func(step project.Step, ids *[]string) store.Query {
 		return store.Query{
@@ -162,7 +165,8 @@ func keepAtStep(db *gorm.DB, all []*listedProject, step project.Step) ([]*listed
 	}), err
 }
 
-// loadPage is loadProjects outside a transaction, where its two halves can be read at the same time.
+// loadPage loads projects like loadProjects, but reads the projects and their estates' data concurrently. It must be
+// called outside a transaction.
 func (s *Service) loadPage(db *gorm.DB, ids, estates []string) ([]View, error) {
 	var facts estateFacts
 	var group errgroup.Group
@@ -175,7 +179,7 @@ func (s *Service) loadPage(db *gorm.DB, ids, estates []string) ([]View, error) {
 	return views, nil
 }
 
-// Read is one project.
+// Read returns one project with its related data, or fault.ErrNotFound.
 func (s *Service) Read(ctx context.Context, id string) (*View, error) {
 	return s.readView(s.DB.Read(ctx), id)
 }
@@ -198,7 +202,7 @@ type shownRow struct {
 	OpenProblems, LateProblems int
 }
 
-// loadProjects reads projects with all that belongs to them, some hundred at a time.
+// loadProjects loads the projects that match where, with all their related data, which is read in batches of 500.
 func (s *Service) loadProjects(tx *gorm.DB, where string, args ...any) ([]View, error) {
 	views, err := s.readProjects(tx, where, args...)
 	if err != nil {
@@ -218,7 +222,7 @@ func (s *Service) loadProjects(tx *gorm.DB, where string, args ...any) ([]View, 
 	return views, nil
 }
 
-// readProjects reads projects with their own parts, but without estateFacts.
+// readProjects loads projects with their own child rows, but without the estate data in estateFacts.
 func (s *Service) readProjects(tx *gorm.DB, where string, args ...any) ([]View, error) {
 	var rows []shownRow
 	err := tx.Raw(projectsWithRegister+where+ledgerOrder,
@@ -253,8 +257,8 @@ func (s *Service) readProjects(tx *gorm.DB, where string, args ...any) ([]View, 
 	return views, addZones(tx, views)
 }
 
-// estateFacts are of projects' estates the sizes, what has come in for them, and all their
-// projects: the ledger of money knows estates.
+// estateFacts holds, for some estates, their sizes, the money received, and the numbers of all their projects. The
+// funds ledger records money by estate, not by project.
 type estateFacts struct {
 	sizes    map[string]registry.EstateSize
 	received map[string]map[model.Source]quantity.Fen
@@ -297,7 +301,7 @@ func loadParts(tx *gorm.DB, views []View, directory *county.Directory) error {
 	}
 	var works []model.ProjectWork
 	var money []model.ProjectMoney
-	var dates []*model.ProjectDate // these two are a dozen rows a project
+	var dates []*model.ProjectDate // Dates and steps are about a dozen rows per project.
 	var steps []*model.ProjectStep
 	var departments []*model.ProjectDepartment
 	ofProjects, args := store.WhereIn("project_id", ids)

@@ -15,10 +15,10 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// mostDays is how far ahead works of a day are announced.
+// mostDays is how many days ahead a work day (施工安排) can be scheduled.
 const mostDays = 60
 
-// dayChange is what happened to a work day, as its message says it.
+// dayChange is the kind of change to a scheduled work day. Its value is the wording used in the message to residents.
 type dayChange string
 
 const (
@@ -39,9 +39,9 @@ JOIN properties p ON p.id = b.property_id AND ` + registry.Living + `
 WHERE p.estate_id = ? AND ? IN ('', p.building_id) AND ? IN ('', p.unit_id) ORDER BY b.resident_id`
 )
 
-// Announce says what is worked on a day, in a stairwell, a building or all of the
-// estate, and notifies everybody who lives there. It replaces an entry of the same
-// day and place; the same text again changes nothing and notifies nobody.
+// Announce schedules the construction work of one day (施工安排) for a stairwell, a building or the whole estate, and
+// notifies everybody who lives there. It replaces an entry for the same day and place; repeating the same text changes
+// nothing and notifies nobody.
 func (s *Service) Announce(ctx context.Context, caller model.Caller, p *model.Project,
 	day model.ProjectDay) (*model.ProjectDay, error) {
 	if today := quantity.DateOf(s.Now()); day.OnDate < today || day.OnDate > today.AddDays(mostDays) {
@@ -58,7 +58,7 @@ func (s *Service) Announce(ctx context.Context, caller model.Caller, p *model.Pr
 			if before[0].Words == d.Words {
 				return &before[0], nil
 			}
-			d.ID, change = before[0].ID, dayChanged // the inbox shows one message for an id, the newest
+			d.ID, change = before[0].ID, dayChanged // Reuse the ID: the inbox shows only the newest message for an ID.
 		}
 		for _, old := range before {
 			if err := tx.Exec(deleteDay, old.ID).Error; err != nil {
@@ -75,7 +75,8 @@ func (s *Service) Announce(ctx context.Context, caller model.Caller, p *model.Pr
 	})
 }
 
-// findSameDay locks the project, validates the place of d, and returns what d replaces.
+// findSameDay locks the project, validates the place of d, and returns the stored work days with the same date and
+// place, which d replaces.
 func (s *Service) findSameDay(tx *gorm.DB, d *model.ProjectDay) ([]model.ProjectDay, error) {
 	if _, err := s.lockProject(tx, d.ProjectID); err != nil {
 		return nil, err
@@ -88,14 +89,14 @@ func (s *Service) findSameDay(tx *gorm.DB, d *model.ProjectDay) ([]model.Project
 	return days, wrapError(err, "find the work day to replace")
 }
 
-// HasDay refuses, with not found, a work day that is past or not the project's.
+// HasDay returns a not-found error if the work day is in the past or does not belong to the project.
 func (s *Service) HasDay(ctx context.Context, projectID, id string) error {
 	_, err := store.One[model.ProjectDay](s.DB.Read(ctx), "work day "+id, comingDay, id, projectID,
 		quantity.DateOf(s.Now()))
 	return err
 }
 
-// CancelDay removes a work day and notifies everybody who lives there.
+// CancelDay deletes a scheduled work day (施工安排) and notifies everybody who lives at its place.
 func (s *Service) CancelDay(ctx context.Context, caller model.Caller, p *model.Project, id string) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		d, err := store.One[model.ProjectDay](tx, "work day "+id, s.DB.Locked(comingDay), id, p.ID,
@@ -123,7 +124,7 @@ func (s *Service) notifyOfDay(tx *gorm.DB, d *model.ProjectDay, change dayChange
 	if err := tx.Raw(dayResidents, s.Now(), d.EstateID, d.BuildingID, d.UnitID).Scan(&residents).Error; err != nil {
 		return fmt.Errorf("find the residents of work day %s: %w", d.ID, err)
 	}
-	words := strings.Join(strings.Fields(d.Words), " ") // the inbox lists first lines
+	words := strings.Join(strings.Fields(d.Words), " ") // Join the lines: the inbox lists only a message's first line.
 	if change == dayCancelled {
 		words = "原来的安排（" + words + "）不做了"
 	}

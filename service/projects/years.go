@@ -14,16 +14,17 @@ var (
 	asDigits = strings.NewReplacer("〇", "0", "零", "0", "○", "0", "一", "1", "二", "2", "三", "3", "四", "4", "五", "5",
 		"六", "6", "七", "7", "八", "8", "九", "9")
 	yearForm = regexp.MustCompile(`((?:19|20)\d\d)年|\b((?:19|20)\d\d)\b`)
-	// shortYear is 27年, or the end of 2026-27.
+	// shortYear matches a two-digit year, as in 27年 or at the end of 2026-27.
 	shortYear = regexp.MustCompile(`(^|\d{4}年?[-~至到/、])([1-3]\d)(年|$)`)
-	// noBatchYear is what looks like a year in a title and is not the ledger's: a date, a citation, a limit, a figure.
+	// noBatchYear matches text in a title that looks like a year but is not the batch year: a date, a citation, a cut-off
+	// or a quantity.
 	noBatchYear = regexp.MustCompile(`(日期|时间|截至|截止):?\d{4}|\d{4}(年[\d十]+月|[-/.]\d\d?\b|\)\d+号|年[底末以之前后]|[户万元平栋人])`)
 	batchAlone  = regexp.MustCompile(`^第?[0-9一二三四五六七八九十](\d?批次?)?$`)
 )
 
 func foldYears(text string) string { return asDigits.Replace(roster.Fold(text)) }
 
-// findYears returns the different years in a folded text.
+// findYears returns the distinct years in a text that foldYears has normalised.
 func findYears(text string) (years []int) {
 	for _, m := range yearForm.FindAllStringSubmatch(text, -1) {
 		if year, err := strconv.Atoi(m[1] + m[2]); err == nil && !slices.Contains(years, year) {
@@ -33,12 +34,12 @@ func findYears(text string) (years []int) {
 	return years
 }
 
-// findTitleYears returns the batch years that some lines name.
+// findTitleYears returns the batch years that the given title lines mention.
 func findTitleYears(lines ...string) []int {
 	return findYears(noBatchYear.ReplaceAllString(foldYears(strings.Join(lines, ";")), ";"))
 }
 
-// findSheetYear returns the one year on which a sheet's name and its titles agree; 0 if there is none.
+// findSheetYear returns the single batch year on which a worksheet's name and its titles agree, or 0 if there is none.
 func findSheetYear(name string, titles []string) int {
 	years := findTitleYears(titles...)
 	ofName := findTitleYears(name)
@@ -57,7 +58,7 @@ func soleYear(years []int) int {
 	return years[0]
 }
 
-// readExactYear reads a cell that is a year, a month or a day; 0 for anything else.
+// readExactYear returns the year of a cell that holds a year, a month or a date, or 0 for anything else.
 func readExactYear(cell workbook.Cell) int {
 	if day, _, sound := cell.Day(); sound && len(cell.Text) > len("2026") && !strings.HasSuffix(cell.Text, "年") {
 		cell = workbook.Cell{Kind: workbook.Text, Text: day[:4]}
@@ -69,7 +70,7 @@ func readExactYear(cell workbook.Cell) int {
 	return year
 }
 
-// readBatchYear reads 2027, 2027年第一批 or 二〇二七年度; 0 if the cell names no year, or several.
+// readBatchYear returns the year in a cell such as 2027, 2027年第一批 or 二〇二七年度, or 0 if the cell names no year or several.
 func readBatchYear(cell workbook.Cell) int {
 	if year := readExactYear(cell); year != 0 {
 		return year

@@ -11,18 +11,20 @@ import (
 	"gongdi/model/quantity"
 )
 
-// zoneImport is what a file says of a zone.
+// zoneImport holds the data that an imported ledger file gives for one zone (片区).
 type zoneImport struct {
 	name   string
 	stored zone
 	rows   []*ledgerRow
-	groups [][]*ledgerRow          // the same rows, as listGroups has them
-	sums   map[string]quantity.Fen // that its projects share, by the head of the project's own column
-	paid   *int                    // its share paid; nil if the file gives none
+	groups [][]*ledgerRow // the same rows, grouped as by listGroups
+	// the amounts that the zone's projects share, keyed by the heading of the project's own column
+	sums map[string]quantity.Fen
+	paid *int // the zone's payment progress; nil if the file gives none
 
-	isComplete bool // the file has all its stored projects
-	isWhole    bool // and none of them has a total of its own and is in the zone only by a clerk's hand
-	isSplit    bool // the file ends its shared budget
+	isComplete bool // the file contains all the zone's stored projects
+	// isComplete, and no project with its own stored total is in the zone only because a clerk put it there
+	isWhole bool
+	isSplit bool // the file ends the zone's shared budget
 }
 
 func (z *zoneImport) hasColumn(head string) bool {
@@ -30,7 +32,7 @@ func (z *zoneImport) hasColumn(head string) bool {
 	return there
 }
 
-// getMember returns the row's stored project if that is in the row's zone already.
+// getMember returns the row's stored project if that project already belongs to the row's zone, otherwise nil.
 func (r *ledgerRow) getMember() *View {
 	if r.old == nil || r.old.Zone != r.zone.name {
 		return nil
@@ -40,12 +42,14 @@ func (r *ledgerRow) getMember() *View {
 
 func (r *ledgerRow) hasStoredTotal() bool { return r.old != nil && r.old.Total > 0 }
 
-// hasOnlyZoneMoney reports whether the row's stored project has no budget but its zone's.
+// hasOnlyZoneMoney reports whether the row's stored project has no budget of its own and relies on its zone's shared
+// budget.
 func (r *ledgerRow) hasOnlyZoneMoney() bool {
 	return r.getMember() != nil && !r.hasStoredTotal() && r.zone.stored.shared.Total > 0
 }
 
-// groupZones finds the rows that belong together, and takes out of them what is not one estate's.
+// groupZones assigns the imported rows to zones (片区), and moves the amounts that several estates share from the rows to
+// their zone.
 func (l *loader) groupZones() {
 	zones := map[string]*zoneImport{}
 	var inOrder []*zoneImport
@@ -88,8 +92,8 @@ func (z *zoneImport) checkCoverage() {
 	z.isWhole = z.isWhole && z.isComplete
 }
 
-// listGroups returns the rows in groups: those with one number, and those under one merged sum. A row that repeats a
-// project is in no group.
+// listGroups groups the imported rows that have the same project number or share a merged amount cell. A row that
+// repeats a project is in no group.
 func (l *loader) listGroups() (groups [][]*ledgerRow) {
 	byNumber := map[string]int{}
 	previous := -1
@@ -112,8 +116,8 @@ func (l *loader) listGroups() (groups [][]*ledgerRow) {
 	return groups
 }
 
-// nameZone returns the zone that the file or the ledger has for a group. Several rows without one get their
-// project's name, their number or their first estate's name, and a single row none.
+// nameZone returns the zone name that the file or the stored ledger has for a group of rows. If there is none, a group
+// of several rows is named after its project name, its number or its first estate, and a single row gets "".
 func (l *loader) nameZone(group []*ledgerRow, taken map[string]*zoneImport) string {
 	var given, stored, ofNumber string
 	first := group[0]
@@ -147,7 +151,7 @@ func (l *loader) nameZone(group []*ledgerRow, taken map[string]*zoneImport) stri
 	return name
 }
 
-// readZoneColumns reads the columns in which an exported ledger has a zone's money.
+// readZoneColumns reads a row's zone budget columns, which a file exported by Gongdi has.
 func (l *loader) readZoneColumns(r *ledgerRow) {
 	for i, c := range columns {
 		if !c.isShared() {
@@ -167,7 +171,7 @@ func (l *loader) readZoneColumns(r *ledgerRow) {
 	}
 }
 
-// toBudget returns what the zone shares after the import.
+// toBudget returns the zone's shared budget as it will be after the import.
 func (z *zoneImport) toBudget() *Budget {
 	b := z.stored.shared.clone()
 	if z.isSplit {
@@ -185,8 +189,8 @@ func (z *zoneImport) toBudget() *Budget {
 	return &b
 }
 
-// finishZones settles the zones' shares paid after the last row, so that the order of the rows makes no difference.
-// A share that the file gives is not outdated by the same file's rows.
+// finishZones finalises the zones' payment progress after the last row, so that the order of the rows makes no
+// difference. A zone's value given in the file is not marked as outdated by that file's own rows.
 func (l *loader) finishZones() error {
 	var given []string
 	for _, r := range l.rows {
@@ -209,7 +213,8 @@ func (l *loader) finishZones() error {
 	return l.adoptAgreedPaid(l.tx, slices.Collect(maps.Keys(l.zones))...)
 }
 
-// applyZone puts an entry into its row's zone, with the money that the file says the zone shares.
+// applyZone assigns a project entry to the row's zone, sets the zone's shared budget from the file, and removes the
+// shared amounts from the project's own money.
 func (r *ledgerRow) applyZone(e *Entry) {
 	if r.zone == nil {
 		return
@@ -226,7 +231,8 @@ func (r *ledgerRow) applyZone(e *Entry) {
 	}
 }
 
-// findWorks returns the lines of works of a row. Where estates share a number, only lines that name the estate are its.
+// findWorks returns the work items for an imported row. If several estates share a project number, it returns only the
+// items that name the row's estate.
 func (l *loader) findWorks(r *ledgerRow) (works []model.ProjectWork) {
 	number := r.number
 	estates := l.estates[number]

@@ -15,8 +15,8 @@ import (
 	"gongdi/service/support/access"
 )
 
-// findAgreed returns the share paid on which a zone's projects agree. Stopped projects count only if all are stopped.
-// It is nil if they differ, or if one that has begun has no share.
+// findAgreed returns the payment progress (支付进度) that all projects of a zone have in common. Stopped projects count
+// only if all are stopped. It returns nil if the values differ, or if a started project has none.
 func (z zone) findAgreed() *int {
 	counted := slices.DeleteFunc(slices.Clone(z.members), func(m zoneMember) bool { return m.StoppedOn != "" })
 	if len(counted) == 0 {
@@ -29,8 +29,8 @@ func (z zone) findAgreed() *int {
 	return &counted[0].Paid
 }
 
-// findPaid returns the share paid of a zone's budget: the one that was given, unless it is outdated and the projects
-// agree on another. It is nil if none is known.
+// findPaid returns the payment progress of a zone's budget: the value that was entered, or the projects' common value
+// if none was entered or the entered one is outdated. It returns nil if neither is known.
 func (z zone) findPaid() *int {
 	if z.isOutdated {
 		return cmp.Or(z.findAgreed(), z.shared.Paid)
@@ -38,10 +38,11 @@ func (z zone) findPaid() *int {
 	return cmp.Or(z.shared.Paid, z.findAgreed())
 }
 
-// isStale reports whether findPaid is a share that was given before the projects' shares changed.
+// isStale reports whether a zone's entered payment progress predates a change in its projects' progress, and the
+// projects have no common value to replace it.
 func (z zone) isStale() bool { return z.isOutdated && z.findAgreed() == nil }
 
-// storeZonePaid stores a zone's share paid as today's; nil takes it back.
+// storeZonePaid stores a zone's payment progress with today's date; nil clears it.
 func (s *Service) storeZonePaid(tx *gorm.DB, key zoneKey, paid *int) error {
 	const update = `UPDATE zone_budgets SET paid = ?, paid_on = ?, paid_outdated = FALSE
 WHERE zone = ? AND street_code = ?`
@@ -49,15 +50,15 @@ WHERE zone = ? AND street_code = ?`
 	return wrapError(err, "store the share paid of a zone")
 }
 
-// outdateZonePaid notes that the share of a project has changed since its zone's was given.
-// adoptAgreedPaid must follow.
+// outdateZonePaid marks the entered payment progress of a project's zone as outdated, because the project's own
+// progress has changed. The caller must call adoptAgreedPaid afterwards.
 func outdateZonePaid(tx *gorm.DB, p *model.Project) error {
 	const update = "UPDATE zone_budgets SET paid_outdated = TRUE WHERE zone = ? AND street_code = ? AND paid IS NOT NULL"
 	return wrapError(tx.Exec(update, p.Zone, p.StreetCode).Error, "outdate the share paid of a zone")
 }
 
-// adoptAgreedPaid replaces the outdated shares of some zones by those on which their projects agree, so that the
-// next difference does not bring the old ones back.
+// adoptAgreedPaid replaces the outdated payment progress of the named zones with their projects' common value, so that
+// the old value does not reappear when the projects next differ.
 func (s *Service) adoptAgreedPaid(tx *gorm.DB, names ...string) error {
 	zones, err := readZones(tx, names)
 	if err != nil {
@@ -74,7 +75,8 @@ func (s *Service) adoptAgreedPaid(tx *gorm.DB, names ...string) error {
 	return nil
 }
 
-// followPaid lets a zone's share follow a progress report. It takes the project as it was before.
+// followPaid updates the payment progress of a project's zone after a progress report. before is the project as it was
+// before the report.
 func (s *Service) followPaid(tx *gorm.DB, before *model.Project) error {
 	after, err := projectOf(tx, projectByID, before.ID)
 	if err != nil || after.Zone == "" {
@@ -88,12 +90,12 @@ func (s *Service) followPaid(tx *gorm.DB, before *model.Project) error {
 	return s.adoptAgreedPaid(tx, after.Zone)
 }
 
-// ZonePaid is the share paid (支付进度) of a zone's shared budget.
+// ZonePaid is the payment progress (支付进度) of a zone's shared budget.
 type ZonePaid struct {
 	Share   *int // in hundredths of a percent; nil if unknown
 	IsGiven bool
-	IsStale bool          // a project's share has changed since
-	On      quantity.Date // when it was given; may be empty
+	IsStale bool          // a project's payment progress has changed since the zone's value was entered
+	On      quantity.Date // the day on which the value was entered; may be empty
 }
 
 func (z zone) describePaid() ZonePaid {
@@ -105,21 +107,22 @@ func (z zone) describePaid() ZonePaid {
 	return paid
 }
 
-// DescribeStale says of what day a stale share is.
+// DescribeStale returns the sentence that says when a zone's outdated payment progress was entered, and that its
+// estates' progress has changed since.
 func (p ZonePaid) DescribeStale() string {
 	return fmt.Sprintf("支付进度 %s 是%s的数，此后各小区的付款进度有变动", quantity.BasisPoints(*p.Share), cmp.Or(p.On.Words(), "以前"))
 }
 
-// FindZonePaid returns the share paid of the budget of the project's zone.
+// FindZonePaid returns the payment progress (支付进度) of the shared budget of the project's zone.
 func (v *View) FindZonePaid() ZonePaid { return v.zone.describePaid() }
 
-// MaySetZonePaid reports whether a caller may give that share.
+// MaySetZonePaid reports whether the caller may set the payment progress of the project's zone (片区).
 func (v *View) MaySetZonePaid(caller model.Caller) bool {
 	return caller.May(model.KeepProjects) && v.zone.liesWithin(caller.AreaCode)
 }
 
-// SetZonePaid gives the share paid of the budget of a project's zone; nil takes it back. The project may be stopped,
-// since a zone's bills outlast its works.
+// SetZonePaid sets the payment progress (支付进度) of the shared budget of a project's zone; nil clears it. The project may
+// be a stopped one, since a zone's payments continue after its works.
 func (s *Service) SetZonePaid(ctx context.Context, caller model.Caller, id string, paid *int) (*View, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*View, error) {
 		if _, err := store.HoldOne[model.Project](s.DB, tx, "project", "projects", id); err != nil {
@@ -144,14 +147,14 @@ func (s *Service) SetZonePaid(ctx context.Context, caller model.Caller, id strin
 	})
 }
 
-// SharedZone is a zone with a shared budget, as an area sees it.
+// SharedZone is a zone (片区) with a shared budget, as listed for one area.
 type SharedZone struct {
 	Name      string
-	ProjectID string // of one of its projects
-	Estate    string // of that project
+	ProjectID string // ID of one of the zone's projects
+	Estate    string // the estate of that project
 	Total     quantity.Fen
 	Paid      ZonePaid
-	IsWithin  bool // all its projects lie in the area
+	IsWithin  bool // all the zone's projects lie in the area
 }
 
 // ListSharedZones lists the zones with a shared budget that have a project in an area.

@@ -16,14 +16,14 @@ import (
 
 var errZoneOfOthers = fault.New(fault.Forbidden, "zone_of_others", "这个片区还有其他社区的小区，共用的投资请由街道修改")
 
-// Budget is a total with its sources.
+// Budget is a total investment with its breakdown by funding source.
 type Budget struct {
 	Total quantity.Fen
 	Money map[model.InvestedSource]quantity.Fen
-	Paid  *int // the share paid that was given, in hundredths of a percent; saving nil leaves it as it is
+	Paid  *int // the payment progress that was entered, in hundredths of a per cent; when saving, nil leaves it unchanged
 }
 
-// getSum returns the sum for the head of a project's own column.
+// getSum returns the budget's amount for the project ledger column with the given heading: the total or one source.
 func (b Budget) getSum(head string) quantity.Fen {
 	if head == totalHead {
 		return b.Total
@@ -36,7 +36,7 @@ func (b Budget) getSum(head string) quantity.Fen {
 	return 0
 }
 
-// clone returns a copy without sources of 0.
+// clone returns a copy of the budget, leaving out the sources whose amount is 0.
 func (b Budget) clone() Budget {
 	money := map[model.InvestedSource]quantity.Fen{}
 	for source, fen := range b.Money {
@@ -58,19 +58,19 @@ func (b Budget) isEmpty() bool { return b.Total == 0 && b.sumSources() == 0 }
 
 type zoneKey struct{ StreetCode, Zone string }
 
-// zone (片区) is the projects of a street that share a name, with the money that they share.
+// A zone (片区) is the group of a street's projects that have the same zone name, with their shared budget.
 type zone struct {
 	shared  Budget
 	members []zoneMember
 
-	paidOn     quantity.Date // of shared.Paid
+	paidOn     quantity.Date // the day on which shared.Paid was entered
 	isOutdated bool
 }
 
 type zoneMember struct {
 	StreetCode, Zone, AreaCode string
 	ID, Estate, StoppedOn      string
-	Total, BySource            quantity.Fen // its own
+	Total, BySource            quantity.Fen // the project's own total and the sum of its own sources
 	Paid                       int
 	LacksPaid                  bool
 }
@@ -80,7 +80,7 @@ p.total, p.paid, ` + lacksPaid + ` AS lacks_paid,
 (SELECT COALESCE(SUM(m.planned), 0) FROM project_money m WHERE m.project_id = p.id) AS by_source
 FROM projects p JOIN estates e ON e.id = p.estate_id WHERE p.zone IN ? ORDER BY p.stopped_on, p.id`
 
-// readZones reads the zones of some names, in every street.
+// readZones loads the zones with the given names, from all streets.
 func readZones(tx *gorm.DB, names []string) (map[zoneKey]zone, error) {
 	zones := map[zoneKey]zone{}
 	names = slices.DeleteFunc(slices.Compact(slices.Sorted(slices.Values(names))), func(n string) bool { return n == "" })
@@ -126,11 +126,12 @@ func addZones(tx *gorm.DB, views []View) error {
 	return err
 }
 
-// CountZoneProjects returns how many projects share the zone's name, this one included; 0 without a zone.
+// CountZoneProjects returns the number of projects in this project's zone (片区), including itself, or 0 if it has no
+// zone.
 func (v *View) CountZoneProjects() int { return len(v.zone.members) }
 
-// sumBudget returns the total and the sum of the sources that the design gate compares. Where a zone shares money,
-// they are those of the whole zone.
+// sumBudget returns the total investment and the sum of its sources, which the design step's conditions compare. If the
+// project's zone has a shared budget, both cover the whole zone.
 func (v *View) sumBudget() (total, bySource quantity.Fen) {
 	if v.zone.shared.isEmpty() {
 		return v.Total, Budget{Money: v.Money}.sumSources()
@@ -144,7 +145,7 @@ func (v *View) sumBudget() (total, bySource quantity.Fen) {
 	return total, bySource
 }
 
-// DescribeShared says in a sentence what the project's zone shares; it is empty for nothing.
+// DescribeShared returns a sentence on the shared budget of the project's zone (片区), or "" if there is none.
 func (v *View) DescribeShared() string {
 	if v.zone.shared.Total == 0 {
 		return ""
@@ -152,7 +153,8 @@ func (v *View) DescribeShared() string {
 	return fmt.Sprintf("“%s”的 %d 个小区共用投资 %s 元，没有分到各小区。", v.Zone, len(v.zone.members), v.zone.shared.Total)
 }
 
-// claimNumber refuses a number that a project outside the row's zone has, and sets the row's slot.
+// claimNumber checks that a project's number is free in its street, or is shared with a project of the same zone, and
+// sets NumberSlot. Otherwise it returns ErrProjectExists.
 func claimNumber(tx *gorm.DB, row *model.Project) error {
 	var zones []string
 	err := tx.Raw("SELECT zone FROM projects WHERE number = ? AND street_code = ? AND id <> ?", row.Number,
@@ -171,7 +173,7 @@ func claimNumber(tx *gorm.DB, row *model.Project) error {
 	return nil
 }
 
-// saveShared stores the budget of a project's zone, if one is given and differs.
+// saveShared stores the shared budget of a project's zone, if one is given and it differs from the stored one.
 func (s *Service) saveShared(tx *gorm.DB, caller model.Caller, row *model.Project, given *Budget) error {
 	if given == nil || row.Zone == "" {
 		return nil
@@ -204,7 +206,7 @@ func (s *Service) saveShared(tx *gorm.DB, caller model.Caller, row *model.Projec
 	return nil
 }
 
-// dropEmptyZone deletes the budget of the zone that a project has left, if no other is in it.
+// dropEmptyZone deletes the budget of the zone that a project has left, if no project remains in that zone.
 func dropEmptyZone(tx *gorm.DB, left *model.Project) error {
 	const drop = `DELETE FROM zone_budgets WHERE zone = @zone AND street_code = @street
 AND NOT EXISTS (SELECT 1 FROM projects WHERE zone = @zone AND street_code = @street)`

@@ -9,8 +9,9 @@ import (
 	"gongdi/model/rule/project"
 )
 
-// shareAmounts takes out of a zone's rows the amounts that are not one estate's. Only a file with the whole zone
-// changes what the zone shares already; any other is read against the stored sums.
+// shareAmounts moves the amounts that several estates share from a zone's imported rows to the zone. Only a file that
+// contains the whole zone can change the zone's existing shared amounts; any other file is compared with the stored
+// amounts.
 func (l *loader) shareAmounts(z *zoneImport) {
 	isExported := z.hasColumn(zoneHead + totalHead)
 	if !z.isWhole && !isExported {
@@ -33,7 +34,8 @@ func (l *loader) shareAmounts(z *zoneImport) {
 	}
 }
 
-// listBlocks returns the sets of rows that may have a sum in common: all, or else those with one number.
+// listBlocks returns the sets of a zone's rows that may share an amount: either all the rows, or the groups with the
+// same project number.
 func (z *zoneImport) listBlocks() [][]*ledgerRow {
 	blocks := slices.DeleteFunc(slices.Clone(z.groups), func(group []*ledgerRow) bool {
 		isStored := slices.ContainsFunc(group, func(r *ledgerRow) bool { return r.getMember() != nil })
@@ -46,13 +48,13 @@ func (z *zoneImport) listBlocks() [][]*ledgerRow {
 	return blocks
 }
 
-// hasOneAmount reports whether the rows write at most one amount in a column, and merge no cells there.
+// hasOneAmount reports whether the rows contain at most one distinct amount in column i, and no merged cells there.
 func hasOneAmount(rows []*ledgerRow, i int) bool {
 	isMerged := slices.ContainsFunc(rows, func(r *ledgerRow) bool { return slices.Contains(r.merged, i) })
 	return !isMerged && len(listAmounts(rows, i)) <= 1
 }
 
-// listAmounts returns the different amounts above 0 in a column.
+// listAmounts returns the distinct amounts above 0 in column i of the rows.
 func listAmounts(rows []*ledgerRow, i int) (amounts []int64) {
 	for _, r := range rows {
 		if n, _ := r.readAmount(i); n > 0 && !slices.Contains(amounts, n) {
@@ -62,7 +64,8 @@ func listAmounts(rows []*ledgerRow, i int) (amounts []int64) {
 	return amounts
 }
 
-// shareRepeated shares each amount that is written once or alike in all rows, if the total is written that way too.
+// shareRepeated treats as shared each amount that the rows give only once or all alike, provided that the total
+// investment is written that way too.
 func (l *loader) shareRepeated(rows []*ledgerRow) {
 	hasTotal := len(listAmounts(rows, totalColumn)) > 0
 	if !hasOneAmount(rows, totalColumn) || !hasTotal && slices.ContainsFunc(rows, (*ledgerRow).hasStoredTotal) {
@@ -90,8 +93,8 @@ func (l *loader) shareMerged(rows []*ledgerRow) {
 	}
 }
 
-// shareAmount gives the one sum of some rows to the zone. A count or an area is left out, since the register has each
-// estate's own.
+// shareAmount moves the rows' common amount in column i to their zone. A count or an area is dropped instead, because
+// the registry has each estate's own value.
 func (l *loader) shareAmount(rows []*ledgerRow, i int) {
 	at := slices.IndexFunc(rows, func(r *ledgerRow) bool { n, _ := r.readAmount(i); return n > 0 })
 	if at < 0 {
@@ -114,7 +117,8 @@ func (l *loader) shareAmount(rows []*ledgerRow, i int) {
 	}
 }
 
-// giveToZone takes a cell out of a row, unless readEntry has to name what is wrong with it.
+// giveToZone marks column i of a row as shared by its zone, and removes the cell. An invalid cell is left in place, so
+// that readEntry reports it.
 func (r *ledgerRow) giveToZone(i int) {
 	if _, isSound := r.readAmount(i); isSound {
 		delete(r.cells, i)
@@ -122,7 +126,8 @@ func (r *ledgerRow) giveToZone(i int) {
 	r.shared = append(r.shared, i)
 }
 
-// splitOrKeep ends a zone's shared budget if the file gives each project that relied on it a total of its own.
+// splitOrKeep ends a zone's shared budget if the file gives every project that relied on it a total of its own.
+// Otherwise it retains the stored amounts.
 func (l *loader) splitOrKeep(z *zoneImport) {
 	relying := slices.DeleteFunc(slices.Clone(z.rows), func(r *ledgerRow) bool { return !r.hasOnlyZoneMoney() })
 	z.isSplit = len(relying) > 0 && !slices.ContainsFunc(relying, func(r *ledgerRow) bool {
@@ -137,7 +142,8 @@ func (l *loader) splitOrKeep(z *zoneImport) {
 		fmt.Sprintf("各小区的投资不同，分别录入；“%s”原来共用的 %s 元不再计入", z.name, z.stored.shared.Total))
 }
 
-// keepStoredSums takes out the cells that repeat a stored sum of the zone, or that may be a new value of it.
+// keepStoredSums removes from a zone's imported rows the cells that repeat a stored shared amount, or that might be a
+// new value for one, and adds a warning for each.
 func (l *loader) keepStoredSums(z *zoneImport) {
 	for _, r := range z.rows {
 		for _, i := range amountColumns {
@@ -157,7 +163,8 @@ func (l *loader) keepStoredSums(z *zoneImport) {
 	}
 }
 
-// warnOfEqualTotal names a total that stays an estate's own although its zone has the same sum elsewhere.
+// warnOfEqualTotal adds a warning if a row's total is imported as the estate's own although the same amount appears
+// elsewhere in its zone.
 func (l *loader) warnOfEqualTotal(r *ledgerRow) {
 	n, _ := r.readAmount(totalColumn)
 	inFile := func(other *ledgerRow) bool { m, _ := other.readAmount(totalColumn); return other != r && m == n }
@@ -170,10 +177,11 @@ func (l *loader) warnOfEqualTotal(r *ledgerRow) {
 	}
 }
 
-// readZonePaid takes the zone's share paid from a file that has all its rows and writes the share once.
+// readZonePaid imports a zone's payment progress, if the file contains all the zone's projects and gives that value
+// only once.
 func (l *loader) readZonePaid(z *zoneImport) {
 	i := paidColumn
-	if z.hasColumn(zonePaidHead) || z.hasColumn("当前步骤") { // an export, which leaves a project's 0 empty
+	if z.hasColumn(zonePaidHead) || z.hasColumn("当前步骤") { // The file is a Gongdi export, which leaves a project's 0 empty.
 		i = columnNamed(zonePaidHead)
 	}
 	written := slices.DeleteFunc(slices.Clone(z.rows), func(r *ledgerRow) bool {
@@ -203,7 +211,8 @@ func (l *loader) readZonePaid(z *zoneImport) {
 	}
 }
 
-// readAmount reads a cell in hundredths of its measure; isSound is false if there is none, or it cannot be read.
+// readAmount returns the number in column i of a row, in hundredths of its unit. isSound is false if the cell is empty
+// or invalid.
 func (r *ledgerRow) readAmount(i int) (n int64, isSound bool) {
 	cell, isSaid := r.cells[i]
 	if !isSaid || r.wrong[i] != "" || r.overflows {
@@ -217,7 +226,7 @@ func (r *ledgerRow) readAmount(i int) (n int64, isSound bool) {
 	return n, true
 }
 
-// toHundredths converts an amount that a column shows.
+// toHundredths converts a column's displayed amount, area or count to hundredths of its unit.
 func toHundredths(shown any) int64 {
 	switch v := shown.(type) {
 	case quantity.Fen:
