@@ -17,7 +17,8 @@ import (
 	"gongdi/service/waiting/answercount"
 )
 
-// Agreement is an estate's consent as its gates read it. What is hidden or does not apply is null.
+// Agreement is the API view of whether an estate's residents have consented, as used by the project steps' conditions.
+// A field that is hidden or does not apply is null.
 type Agreement struct {
 	Matter  project.Matter   `json:"matter" enum:"willingness,scheme,lift"`
 	Source  project.Source   `json:"source" enum:"vote,buildings,survey,outside"`
@@ -42,7 +43,8 @@ type Agreement struct {
 	Words           string `json:"words" example:"同意 68/81 户" doc:"the figures in words"`
 }
 
-// NewAgreement describes a consent; it returns nil when nobody was asked. Turnouts are those of running votes.
+// NewAgreement converts a consent to its API view, or returns nil if the residents were not asked. turnouts holds the
+// turnout of running votes, by motion ID.
 func NewAgreement(c project.Consent, turnouts map[string]vote.Count) *Agreement {
 	if c.Source == "" {
 		return nil
@@ -80,7 +82,8 @@ func NewAgreement(c project.Consent, turnouts map[string]vote.Count) *Agreement 
 	return a
 }
 
-// ReadAgreements describes an estate's willingness, and the consent that stands for it on the board.
+// ReadAgreements returns the API views of an estate's result on willingness, and of the result that the progress board
+// (进展表) shows for it.
 func (s *Service) ReadAgreements(ctx context.Context, c *projects.Consents) (willing, shown *Agreement, err error) {
 	var turnouts map[string]vote.Count
 	if len(c.Running) > 0 {
@@ -89,7 +92,8 @@ func (s *Service) ReadAgreements(ctx context.Context, c *projects.Consents) (wil
 	return NewAgreement(c.Willing, turnouts), NewAgreement(c.Shown(), turnouts), err
 }
 
-// readAgreementPart prints an estate's consent on both matters, with the rates of the weekly table.
+// readAgreementPart returns the report section on an estate's consent to the renewal and to its scheme, with the same
+// rates as the weekly table.
 func (s *Service) readAgreementPart(ctx context.Context, said *projects.Consents) (document.ReportPart, error) {
 	part := document.ReportPart{Title: "全小区的结论",
 		Heads: []document.WorkHead{{Name: "事项", Share: 5}, {Name: "依据和结果", Share: 8}, {Name: "同意情况", Share: 8},
@@ -122,7 +126,8 @@ func (s *Service) readAgreementPart(ctx context.Context, said *projects.Consents
 
 const deniedAnswers = "SELECT COUNT(DISTINCT response_id) FROM complaints WHERE estate_id = ? AND survey_id = ?"
 
-// describeSurvey says how far an estate's willingness from a survey can be relied on; it is empty for other sources.
+// describeSurvey returns a note on the reliability of an estate's willingness result if it comes from a survey, or ""
+// for other sources.
 func (s *Service) describeSurvey(ctx context.Context, estateID string, said *projects.Consents) (string, error) {
 	c := said.Willing
 	switch {
@@ -151,7 +156,8 @@ func (s *Service) describeSurvey(ctx context.Context, estateID string, said *pro
 	return words + phoned, err
 }
 
-// describePhoneAnswers says what became of the waiting answers of a poll or survey; it is empty without any.
+// describePhoneAnswers returns a sentence on the phone answers of a poll or survey that needed a clerk's check, or ""
+// if there were none.
 func (s *Service) describePhoneAnswers(ctx context.Context, title string, f answercount.Filter) (string, error) {
 	counts, err := answercount.Count(s.DB.Read(ctx), f, s.Now())
 	if err != nil || counts.Describe() == "" {
@@ -160,7 +166,8 @@ func (s *Service) describePhoneAnswers(ctx context.Context, title string, f answ
 	return "“" + title + "”中，" + counts.Describe(), nil
 }
 
-// readEntriesPart says how far each of an estate's votes and polls rests on what staff entered.
+// readEntriesPart returns the report section that shows, for each of an estate's votes and polls, how many ballots
+// staff entered or replaced and how many owners denied.
 func (s *Service) readEntriesPart(ctx context.Context, votes []*figures) (document.ReportPart, error) {
 	part := document.ReportPart{Title: "工作人员录入的情况", Heads: workHeads("事项", "工作人员录入", "改录或撤回手机作答", "业主否认"),
 		Note: "单位为份。录入为计入的纸面回答，不含社区核对的手机作答；否认含已经核实的。"}
@@ -178,7 +185,8 @@ const cancelledVotes = `SELECT m.title, m.cancelled_at, m.cancel_reason, m.roll_
 (SELECT COUNT(DISTINCT b.voter_id) FROM ballots b WHERE b.motion_id = m.id) AS voters
 FROM motions m WHERE m.estate_id = ? AND +m.stage = 'cancelled' ORDER BY m.cancelled_at, m.id`
 
-// readCancelledPart names the votes that were cancelled with ballots in them, so that none vanishes before its count.
+// readCancelledPart returns the report section that lists the votes cancelled after ballots had been cast, so that no
+// vote can be dropped unnoticed before its count.
 func (s *Service) readCancelledPart(ctx context.Context, estateID string) (document.ReportPart, error) {
 	part := document.ReportPart{Title: "收到票以后取消的", Note: "取消的表决和意愿征询不计票，不作为依据。",
 		Heads: []document.WorkHead{{Name: "事项", Share: 4}, {Name: "名册", Share: 1}, {Name: "已交票", Share: 1.2},

@@ -22,12 +22,12 @@ import (
 	"gongdi/service/support/identity"
 )
 
-// AuditTrail is the audit log as the auditor reads it: each line with the name of its object.
+// AuditTrail reads the audit log for auditors, adding the name of each entry's object.
 type AuditTrail struct {
 	DB       *store.DB
 	Log      *audit.Log
 	Identity *identity.Service
-	// Verbs are audit.Verbs with those that end in the code of a step.
+	// Verbs maps audit verbs to their Chinese labels: audit.Verbs, plus the verbs that end in a step's code.
 	Verbs map[string]string
 }
 
@@ -36,8 +36,8 @@ const (
 	joinHome = " x JOIN properties p ON p.id = x.property_id JOIN estates e ON e.id = p.estate_id"
 )
 
-// objectNames select id and name for the types of object that have one. A name is a title, a
-// number, an address or a username, never a resident's name.
+// objectNames maps an audit object type to the SQL that selects its objects' id and name. A name is a title, a number,
+// an address or a username, never a resident's name.
 var objectNames = map[string]string{
 	"area":           "SELECT code AS id, name FROM areas",
 	"binding":        "SELECT x.id," + homeName + "bindings" + joinHome,
@@ -62,19 +62,20 @@ var objectNames = map[string]string{
 	"survey":         "SELECT id, title AS name FROM surveys",
 }
 
-// AuditLine is a line with the name of its object; that is empty where it has none, or is gone.
+// AuditLine is an audit log entry with the name of its object. ObjectName is empty if the object has no name or no
+// longer exists.
 type AuditLine struct {
 	audit.Line
 	ObjectName string
 }
 
-// AuditFilter is audit.Filter, and a part of an object's name.
+// AuditFilter extends audit.Filter with a substring search on the object's name.
 type AuditFilter struct {
 	audit.Filter
 	ObjectName string
 }
 
-// List returns a page of the auditor's lines, the newest first, and their total.
+// List returns a page of the audit log entries that the auditor may see, newest first, and their total number.
 func (t *AuditTrail) List(ctx context.Context, auditor model.Caller, f AuditFilter) ([]AuditLine, int64, error) {
 	if name := strings.TrimSpace(f.ObjectName); name != "" {
 		queries := slices.Compact(slices.Sorted(maps.Values(objectNames)))
@@ -117,14 +118,14 @@ func (t *AuditTrail) readNames(ctx context.Context, kind string, ids []string) (
 	return names, nil
 }
 
-// AuditActor is an account that has lines in the log.
+// AuditActor is a staff account that has entries in the audit log.
 type AuditActor struct {
 	ID       string `json:"id"`
 	Username string `json:"username"`
 	Name     string `json:"name"`
 }
 
-// ListActors returns the accounts that have lines in the auditor's area.
+// ListActors returns the staff accounts that have audit log entries in the auditor's area.
 func (t *AuditTrail) ListActors(ctx context.Context, auditor model.Caller) ([]AuditActor, error) {
 	var actors []AuditActor
 	err := t.DB.Read(ctx).Raw(`SELECT s.id, s.username FROM staff s WHERE EXISTS (SELECT 1 FROM audit_log a
@@ -154,7 +155,8 @@ var auditHeads = []document.Head{
 	{Name: "结果", Width: 10}, {Name: "校验", Width: 12}, {Name: "操作人编号", Width: 28}, {Name: "对象编号", Width: 28},
 }
 
-// Export writes the lines that match as a workbook, and logs that. It refuses more than 50,000.
+// Export writes the matching audit log entries as a workbook, and records the export in the audit log. It returns an
+// error if more than 50,000 entries match.
 func (t *AuditTrail) Export(ctx context.Context, auditor model.Caller, f AuditFilter, w io.Writer) error {
 	f.Offset, f.Limit = 0, 1
 	_, total, err := t.List(ctx, auditor, f)

@@ -17,7 +17,7 @@ import (
 	"gongdi/service/voting"
 )
 
-// BoardFilter selects rows of the board (进展表). A Limit of 0 is all of them.
+// BoardFilter selects rows of the progress board (进展表). A Limit of 0 returns all rows.
 type BoardFilter struct {
 	Area          model.Area
 	Stage, Zone   string
@@ -26,19 +26,20 @@ type BoardFilter struct {
 	Offset, Limit int
 }
 
-// Board is a page of an area's estates or lifts, those that need attention first. It names no person and no home.
+// Board is a page of the progress board (进展表) of an area's estates or lifts, with the rows that need attention first.
+// It names no person and no home.
 type Board struct {
 	AsOf           time.Time
 	Rows           []*BoardRow
-	Total          int            // in the filter's stage and state of consent
-	Stages         map[string]int // of all rows, whatever the filter's stage
+	Total          int            // number of rows that match the filter's stage and consent state
+	Stages         map[string]int // number of rows in each stage, ignoring the filter's stage
 	Estates, Lifts int
-	Parts          []model.Area  // the streets or communities directly below the reader's own area
-	Zones          []string      // of the area's estates
-	Summary        *BoardSummary // nil for lifts
+	Parts          []model.Area  // the streets or communities directly below the caller's own area
+	Zones          []string      // the zones (片区) of the area's estates
+	Summary        *BoardSummary // nil on the board of lifts
 }
 
-// BoardRow is an estate, or a stairwell's lift.
+// BoardRow is one row of the progress board (进展表): an estate, or a stairwell's lift.
 type BoardRow struct {
 	EstateID   string `json:"estate_id"`
 	UnitID     string `json:"unit_id,omitempty" doc:"of a lift"`
@@ -87,17 +88,17 @@ type BoardRow struct {
 
 	stageWords string
 	vote       voting.VoteState
-	shown      project.Consent  // as the gates read it
+	shown      project.Consent  // the consent as the project steps' conditions use it
 	asking     *project.Consent // see projects.Consents
-	reported   project.Consent  // asking or else shown, with its turnout
-	running    []*model.Motion  // the votes that its consents wait for
-	sealed     []*model.Motion  // those on which they rest
+	reported   project.Consent  // the consent to display: asking if set, otherwise shown, with its turnout
+	running    []*model.Motion  // the running votes whose results the row's consents await
+	sealed     []*model.Motion  // the sealed votes on which the row's consents are based
 }
 
-// doubtedWords name the attention that DoubtedID needs.
+// doubtedWords is the warning for a board row with a DoubtedID: replaced or denied ballots could change the outcome.
 const doubtedWords = "改录或被否认的票足以改变结论"
 
-// BoardStep is a next step without its explanation, which may name homes.
+// BoardStep is a row's next step on the progress board. It omits the step's explanation, which may name homes.
 type BoardStep struct {
 	Code     string        `json:"code"`
 	Title    string        `json:"title"`
@@ -146,7 +147,7 @@ func (r *BoardRow) hasOverdue() bool {
 	return hasLateCases || isStepLate || r.LateProblems > 0 || len(r.OverdueCollections) > 0
 }
 
-// findShortVote returns the row's running vote that lacks its quorum; nil for none.
+// findShortVote returns the row's running vote that has not reached its quorum, or nil if there is none.
 func (r *BoardRow) findShortVote() *BoardConsent {
 	if r.Bar != nil && r.Bar.running != nil && r.Bar.running.AtRisk {
 		return r.Bar.running
@@ -162,7 +163,7 @@ func (r *BoardRow) isAtRisk() bool { return r.findShortVote() != nil }
 var endedStages = []string{string(project.StageDone), string(project.StageStopped), string(project.StageNotEligible),
 	string(lift.GivenUp)}
 
-// rankAttention is lowest for what needs attention most.
+// rankAttention returns a board row's sort rank. The rows that need attention most have the lowest rank.
 func (r *BoardRow) rankAttention() int {
 	switch {
 	case r.DangerCases > 0:
@@ -181,14 +182,14 @@ func (r *BoardRow) rankAttention() int {
 	return 4
 }
 
-// compareAttention orders rows by their rank, and then the longest in its stage first.
+// compareAttention orders board rows by attention rank, and then puts first the row that has been in its stage longest.
 func compareAttention(a, b *BoardRow) int {
 	unknown := new(quantity.Date("9999-12-31"))
 	return cmp.Or(a.rankAttention()-b.rankAttention(), cmp.Compare(*cmp.Or(a.Since, unknown), *cmp.Or(b.Since, unknown)),
 		cmp.Compare(a.Name, b.Name), cmp.Compare(a.EstateID, b.EstateID), cmp.Compare(a.UnitID, b.UnitID))
 }
 
-// selectPage counts the rows by stage, and keeps the filter's page.
+// selectPage counts the rows by stage, then filters and sorts them, and stores the requested page in b.
 func (b *Board) selectPage(rows []*BoardRow, f BoardFilter) {
 	for _, row := range rows {
 		b.Stages[row.Stage]++
@@ -211,7 +212,8 @@ const (
 		isOnBoard
 )
 
-// beginBoard returns a board without rows, and for each of the area's estates a row that says only where it lies.
+// beginBoard returns an empty board, and a row for each of the area's estates with only its ID, name and location
+// filled in.
 func (s *Service) beginBoard(ctx context.Context, caller model.Caller, area string) (*Board, []*BoardRow, error) {
 	db := s.DB.Read(ctx)
 	var estates []Estate

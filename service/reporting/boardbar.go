@@ -13,8 +13,8 @@ import (
 	"gongdi/model/rule/way"
 )
 
-// ConsentBar is a row's consent as the board and its print show it, from whichever source. Every figure is by heads,
-// and has the source's own roll as its base.
+// ConsentBar is the residents' consent in a board row, as the progress board and its printout show it, from any source.
+// All figures count voters, not area, and their base is the source's own roll.
 type ConsentBar struct {
 	Label         string               `json:"label" example:"业主表决" doc:"the source, or the building of a part"`
 	Source        project.Source       `json:"source,omitempty" enum:"@consent_source"`
@@ -28,7 +28,7 @@ type ConsentBar struct {
 	Agree         *int64               `json:"agree,omitempty"`
 	Quorum        quantity.BasisPoints `json:"quorum_bp,omitempty" doc:"of a running vote"`
 
-	running *BoardConsent // nil unless it is a running vote
+	running *BoardConsent // nil unless the source is a running vote
 }
 
 var sourceLabels = map[project.Source]string{project.FromVote: "业主表决", project.FromBuildings: "各栋",
@@ -44,7 +44,7 @@ func newBar(label string, r project.Result) *ConsentBar {
 	return bar
 }
 
-// setBar describes the consent that stands for a row.
+// setBar fills in a board row's consent state and its consent bars.
 func (s *Service) setBar(row *BoardRow, turnouts map[string]vote.Count) {
 	c := addTurnout(*cmp.Or(row.asking, &row.shown), row.running, turnouts)
 	row.reported = c
@@ -82,7 +82,7 @@ func (s *Service) setBar(row *BoardRow, turnouts map[string]vote.Count) {
 	row.Bar = bar
 }
 
-// describeRefusal says in a few words why a consent has not passed. It is empty for any other outcome.
+// describeRefusal returns a short reason why a consent did not pass, or "" for any other outcome.
 func describeRefusal(c project.Consent) string {
 	approval := vote.Fraction(c.Approval)
 	switch {
@@ -99,7 +99,7 @@ func describeRefusal(c project.Consent) string {
 	case c.RollArea > 0 && approval.IsMissedBy(int64(c.AgreeArea), int64(c.ParticipatingArea)):
 		return "同意面积" + describeMiss(approval)
 	}
-	return "未获通过" // by a share of the whole roll, or as a record's papers say
+	return "未获通过" // failed against the whole roll, or according to an outside record's documents
 }
 
 func describeMiss(f vote.Fraction) string {
@@ -112,7 +112,8 @@ func describeMiss(f vote.Fraction) string {
 	return fmt.Sprintf("未超过%d/%d", f.Num, f.Den)
 }
 
-// describeCount returns what a bar by heads does not show, each share with its base.
+// describeCount returns the details that a consent bar cannot show, such as the percentages by area, each with its
+// base.
 func describeCount(c project.Consent) string {
 	var parts []string
 	if c.HasCount() {

@@ -13,7 +13,8 @@ import (
 	"gongdi/service/voting/count"
 )
 
-// BoardConsent is one vote's figures, never a sum. Before the seal it holds nothing about choices.
+// BoardConsent holds the figures of a single vote for the progress board, never a sum of votes. Before the vote is
+// sealed (封存) it contains nothing about voters' choices.
 type BoardConsent struct {
 	MotionID string           `json:"motion_id" doc:"in an assembly, the question's"`
 	Kind     model.MotionKind `json:"kind" enum:"@motion_kind"`
@@ -32,7 +33,8 @@ type BoardConsent struct {
 	Lines []string `json:"lines" doc:"the figures in words; the first is the headline"`
 }
 
-// addConsents describes each row's vote: a sealed one by its signed result, a running one by its turnout.
+// addConsents fills in each board row's vote figures: from the signed result for a sealed vote, and from the turnout
+// for a running one.
 func (s *Service) addConsents(ctx context.Context, rows []*BoardRow) error {
 	var running []*model.Motion
 	for _, row := range rows {
@@ -60,7 +62,8 @@ func (s *Service) addConsents(ctx context.Context, rows []*BoardRow) error {
 	return nil
 }
 
-// isShownByVote reports whether a row's consent is that of its one vote, if it has any.
+// isShownByVote reports whether a board row's consent comes from its single vote, or the row has no consent from
+// another source.
 func (r *BoardRow) isShownByVote() bool {
 	return r.Agreement == nil || r.Consent != nil && r.Agreement.MotionID == r.Consent.MotionID
 }
@@ -95,7 +98,7 @@ func (c *BoardConsent) holdWords() string {
 	return "暂缓封存"
 }
 
-// stateWords says how far the vote is, or how it ended.
+// stateWords returns the Chinese label of a vote's status or outcome.
 func (c *BoardConsent) stateWords() string {
 	switch {
 	case c.Outcome != nil:

@@ -12,7 +12,8 @@ import (
 	"gongdi/service/document"
 )
 
-// liftGridHeads keep their names and their order, because programs read the sheet.
+// liftGridHeads are the columns of the lift progress worksheet. Their names and order must not change, because other
+// programs read the worksheet.
 var liftGridHeads = []document.GridHead{
 	{Name: "序号", Width: 8}, {Name: "社区", Width: 11}, {Name: "单元", Width: 19}, {Name: "户数", Width: 10},
 	{Name: "阶段", Width: 9}, {Name: "本阶段天数", Width: 9}, {Name: "事项", Width: 7}, {Name: "来源", Width: 11},
@@ -20,7 +21,7 @@ var liftGridHeads = []document.GridHead{
 	{Name: "出资率", Width: 11}, {Name: "待办事项", Width: 19}, {Name: "办理单位", Width: 19}, {Name: "截止日期", Width: 19},
 }
 
-// newLiftGrid returns the workbook's sheet 电梯进展表, with one fact in each cell. What is not known stays empty.
+// newLiftGrid returns the lift progress worksheet (电梯进展表), with one value in each cell. Unknown values are left empty.
 func newLiftGrid(title string, rows []*BoardRow, now time.Time) document.Grid {
 	grid := document.Grid{Name: "电梯进展表", Heads: slices.Clone(liftGridHeads)}
 	for i := range grid.Heads {

@@ -9,7 +9,7 @@ import (
 	"gongdi/service/projects"
 )
 
-// BoardPoll is an estate's willingness poll, with what the board can do for it.
+// BoardPoll is an estate's running willingness poll, with the actions that the progress board offers for it.
 type BoardPoll struct {
 	MotionID     string       `json:"motion_id"`
 	Status       model.Status `json:"status" enum:"@motion_status"`
@@ -21,7 +21,8 @@ type BoardPoll struct {
 	Actions      []string     `json:"actions" enum:"post,extend,close,withdraw,resume" doc:"what the reader may do for several estates at once"`
 }
 
-// isPoll is an SQL condition on a motion m: it is a poll that the board acts on.
+// isPoll is an SQL condition that a motion aliased m is an estate-wide willingness poll on the renewal, which the
+// progress board can act on.
 const isPoll = "(m.kind = 'willingness' AND m.scope_type = 'estate' AND m.other_matter = 0)"
 
 func (s *Service) newBoardPoll(caller model.Caller, p *projects.RunningPoll) *BoardPoll {
@@ -33,8 +34,8 @@ func (s *Service) newBoardPoll(caller model.Caller, p *projects.RunningPoll) *Bo
 		Actions: s.listPollActions(caller, p)}
 }
 
-// listPollActions is narrower than what the poll's own page allows. An early close, a cancellation with ballots and
-// any hold but an outage's need a look at the one poll.
+// listPollActions returns the bulk actions that the board offers for a poll. They are fewer than on the poll's own
+// page: closing early, cancelling after ballots were cast, and any hold not caused by an outage must be handled there.
 func (s *Service) listPollActions(caller model.Caller, p *projects.RunningPoll) []string {
 	actions := []string{}
 	if !caller.Role.May(model.ConductMotions) || isHeldGravely(p) {
@@ -61,7 +62,7 @@ func (s *Service) listPollActions(caller model.Caller, p *projects.RunningPoll) 
 	return actions
 }
 
-// isHeldGravely reports whether a poll is on hold for another reason than an outage.
+// isHeldGravely reports whether a poll's seal is on hold (暂缓封存) for a reason other than an outage.
 func isHeldGravely(p *projects.RunningPoll) bool {
 	return p.HoldReason != "" && p.HoldReason != model.HoldOutage
 }

@@ -14,8 +14,8 @@ import (
 	"gongdi/service/document"
 )
 
-// WriteBoard writes the estates and lifts of an area, or of one zone in it, as the table for the weekly meeting. The
-// workbook has further sheets with every figure.
+// WriteBoard writes the progress of the estates and lifts of an area, or of one zone in it, as the table for the weekly
+// meeting (进展表). The workbook has additional worksheets with all the figures.
 func (s *Service) WriteBoard(ctx context.Context, caller model.Caller, f BoardFilter, form Form, w io.Writer) error {
 	estates, err := s.ReadEstateBoard(ctx, caller, f)
 	if err != nil {
@@ -109,7 +109,8 @@ func (r *BoardRow) listDelays() (warnings []string) {
 	return warnings
 }
 
-// newBoardSheet has one figure to a cell, so that a clerk can sort by it. What is not known stays empty.
+// newBoardSheet returns the detailed worksheet of board rows. It has one figure per cell, so that a clerk can sort by
+// any of them. Unknown values are left empty.
 func newBoardSheet(title string, rows []*BoardRow, changes *week) document.ReportPart {
 	part := document.ReportPart{Title: title, Heads: workHeads("名称", "街道", "社区", "户数", "阶段", "阶段开始", "工程进度",
 		"居民意见", "参与率（人数）", "参与率（面积）", "同意率（人数）", "同意率（面积）", "还差（户）", "还差（㎡）",

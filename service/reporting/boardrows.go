@@ -17,11 +17,12 @@ import (
 	"gongdi/service/registry"
 )
 
-// waysAtOnce keeps a large county's statements within SQLite's limit on arguments.
+// waysAtOnce is the number of estates whose progress is loaded in one batch. It keeps a large county's queries within
+// SQLite's limit on arguments.
 const waysAtOnce = 2000
 
-// ReadEstateBoard returns the board of an area's estates. Up to waysAtOnce, the number of statements does not
-// grow with theirs.
+// ReadEstateBoard returns the progress board (进展表) of an area's estates. For up to waysAtOnce estates it runs a fixed
+// number of SQL statements.
 func (s *Service) ReadEstateBoard(ctx context.Context, caller model.Caller, f BoardFilter) (*Board, error) {
 	board, rows, err := s.beginBoard(ctx, caller, f.Area.Code)
 	if err != nil {
@@ -95,7 +96,8 @@ func (s *Service) addEstateWays(ctx context.Context, caller model.Caller, rows [
 	return nil
 }
 
-// addDoubted marks the estates whose verdict hangs on replaced ballots or denied papers, until their way has ended.
+// addDoubted marks the estates whose vote's outcome could be changed by ballots that staff replaced or owners denied.
+// Estates whose renewal has ended are skipped.
 func (s *Service) addDoubted(ctx context.Context, rows []*BoardRow) error {
 	var sealed []*model.Motion
 	for _, row := range rows {
@@ -232,7 +234,8 @@ func (r *BoardRow) setLiftConsent(state lifts.VotedState) {
 	}
 }
 
-// sumUnsigned adds up the shares that an agreement still lacks, so that the first home's payment is not 100 %.
+// sumUnsigned returns the total cost share of the homes that have not yet signed a lift's agreement. It is added to the
+// amount asked, so that the first home's payment does not show as 100 %.
 func (w *LiftWay) sumUnsigned() quantity.Fen {
 	if w.State.Binding() != nil || w.Facts.Money.SettledOn != "" {
 		return 0

@@ -9,7 +9,8 @@ import (
 	"gongdi/service/registry"
 )
 
-// BoardSummary is the figures above the board of estates. They follow its area and zone, but not its other filters.
+// BoardSummary holds the totals shown above the progress board of estates. They respect the board's area and zone
+// filters, but not its other filters.
 type BoardSummary struct {
 	Estates         int   `json:"estates"`
 	Communities     int   `json:"communities"`
@@ -28,7 +29,8 @@ type BoardSummary struct {
 	Doubted   int `json:"doubted" doc:"has a doubted_motion_id"`
 }
 
-// selectZone lists the zones of some rows, and returns the rows of one; for an empty name, all.
+// selectZone stores the rows' zone names in b.Zones, and returns the rows of the given zone, or all rows if zone is
+// empty.
 func (b *Board) selectZone(rows []*BoardRow, zone string) []*BoardRow {
 	for _, row := range rows {
 		if row.Zone != "" && !slices.Contains(b.Zones, row.Zone) {
@@ -44,7 +46,7 @@ const reachAndVotes = `SELECT (SELECT COUNT(DISTINCT x.property_id) FROM ` + reg
 COALESCE(SUM(kind = 'willingness'), 0) AS wishes, COALESCE(SUM(kind <> 'willingness'), 0) AS votes
 FROM motions WHERE estate_id IN @ids AND +stage = 'published' AND opens_at <= @now AND closes_at > @now`
 
-// addSummary counts the homes of all rows, and adds the rows up.
+// addSummary loads the number of homes of every row, and computes the board's summary totals.
 func (s *Service) addSummary(ctx context.Context, board *Board, rows []*BoardRow) error {
 	sum := &BoardSummary{Estates: len(rows), Consents: map[project.ConsentState]int{}}
 	for _, state := range project.ConsentStates {

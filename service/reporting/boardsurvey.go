@@ -18,7 +18,8 @@ type BoardSurvey struct {
 	CanPost  bool               `json:"can_post" doc:"it runs in this estate alone, and the reader may yet tick post_notice"`
 }
 
-// isBoardSurvey is an SQL condition on a survey s: the board acts on it.
+// isBoardSurvey is an SQL condition that a survey aliased s is one that the progress board can act on: for a whole
+// estate, not attached to a vote, and with an overall satisfaction question.
 const isBoardSurvey = `(s.audience_type = 'estate' AND s.motion_id = '' AND s.questions LIKE '%"overall":true%')`
 
 func (s *Service) newBoardSurvey(caller model.Caller, e *surveys.EstateSurvey) *BoardSurvey {
@@ -31,7 +32,8 @@ func (s *Service) newBoardSurvey(caller model.Caller, e *surveys.EstateSurvey) *
 		CanPost: status != model.SurveyClosed && awaitsPosting(v) && caller.Role.May(model.WriteSurveys)}
 }
 
-// awaitsPosting leaves out a survey of several estates, because its one tick stands for all of them.
+// awaitsPosting reports whether a single estate's survey has not yet been ticked as posted on site. It is false for a
+// survey of several estates, whose one tick covers them all.
 func awaitsPosting(v *model.Survey) bool {
 	return v.AudienceType == model.ToEstate && !v.Ticks.Has(way.PostNotice)
 }

@@ -13,7 +13,8 @@ import (
 	"gongdi/service/voting/count"
 )
 
-// week is what was recorded in an area since an instant. What has only a day counts from that instant's day on.
+// week holds an area's activity since the time from, for the weekly table. Events that have only a date count from that
+// time's date on.
 type week struct {
 	from time.Time
 	sums map[string][]weekSum // by the id of the estate, lift plan, vote or project
@@ -74,7 +75,7 @@ var weekVouchers = []struct {
 	words string
 }{{model.Receipt, "到账"}, {model.Refund, "退还"}, {model.Expense, "支出"}, {model.Reversal, "冲销"}}
 
-// listChanges says what changed in a row.
+// listChanges returns short phrases on what changed in a board row during the week.
 func (w *week) listChanges(row *BoardRow) []string {
 	var changes []string
 	if row.Since != nil && *row.Since >= quantity.DateOf(w.from) {

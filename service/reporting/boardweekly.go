@@ -18,7 +18,8 @@ const (
 	rateColumns = 4
 )
 
-// countHeads end the workbook's rows. The print has these counts in small type below the rates.
+// countHeads are the last columns of the weekly table's worksheet. The PDF shows these counts in small type below the
+// rates instead.
 var countHeads = []document.WeeklyHead{{Name: "应参与户数"}, {Name: "参与户数"}, {Name: "同意户数"}}
 
 func listWeeklyHeads(place, unit string) []document.WeeklyHead {
@@ -31,7 +32,7 @@ func listWeeklyHeads(place, unit string) []document.WeeklyHead {
 	}
 }
 
-// sortByPlace returns rows by community and name, so that their order is no ranking.
+// sortByPlace returns the rows sorted by street, community and name, so that their order does not imply a ranking.
 func sortByPlace(rows []*BoardRow) []*BoardRow {
 	return slices.SortedStableFunc(slices.Values(rows), func(a, b *BoardRow) int {
 		return cmp.Or(cmp.Compare(a.Street, b.Street), cmp.Compare(a.Community, b.Community), cmp.Compare(a.Name, b.Name))
@@ -116,7 +117,8 @@ func (r *BoardRow) listRateCells() []document.WeeklyCell {
 		newRateCells(c, rates.participatingArea, rates.agreeArea, false))
 }
 
-// newRateCells returns the cells of participation and agreement by one measure.
+// newRateCells returns the weekly table's cells for the participation rate and the approval rate, either by voters or
+// by area.
 func newRateCells(c project.Consent, participating, agree document.Share, isByHeads bool) []document.WeeklyCell {
 	cells := []document.WeeklyCell{{Value: notKnown}, {Value: notKnown}}
 	for i, rate := range []document.Share{participating, agree} {
@@ -149,7 +151,8 @@ func (r *BoardRow) listCountCells() []document.WeeklyCell {
 var resultLooks = map[project.ConsentState]document.WeeklyLook{project.StatePassed: document.Strong,
 	project.StateNotPassed: document.Inverted}
 
-// newResultCell says how a row is counted, and below that why, unless it is plain.
+// newResultCell returns the weekly table's cell with a row's consent state and, where that needs explaining, the detail
+// below it.
 func (r *BoardRow) newResultCell() document.WeeklyCell {
 	words := project.ConsentStateWords[r.ConsentState]
 	cell := document.WeeklyCell{Value: words, Look: resultLooks[r.ConsentState]}
@@ -165,7 +168,7 @@ func (r *BoardRow) newResultCell() document.WeeklyCell {
 	return cell
 }
 
-// listAttention names everything for which the board counts a row under 需要关注.
+// listAttention returns all the reasons why a board row needs attention (需要关注).
 func (r *BoardRow) listAttention() []string {
 	var causes []string
 	if r.DangerCases > 0 {
@@ -190,7 +193,8 @@ func (r *BoardRow) listAttention() []string {
 	return append(causes, r.listDelays()...)
 }
 
-// newNextCell leaves the year out of a date where it is that of the table.
+// newNextCell returns the weekly table's cell for a row's next step. The due date omits the year if it is the current
+// one.
 func (r *BoardRow) newNextCell(today quantity.Date) document.WeeklyCell {
 	if r.Next == nil {
 		return document.WeeklyCell{Value: notKnown}

@@ -17,7 +17,7 @@ import (
 	"gongdi/service/support/figurelog"
 )
 
-// figureCache is the table of figures in memory, up to a version.
+// figureCache is an in-memory copy of the figures table, loaded up to version.
 type figureCache struct {
 	mu        sync.Mutex
 	version   int64
@@ -25,13 +25,15 @@ type figureCache struct {
 	byStreet  figuresByStreet
 }
 
-// snapshot is the stored figures, with their summaries made, and the instant up to which they hold every change.
+// snapshot holds the stored overview figures with their summaries computed, and the time up to which they include every
+// change.
 type snapshot struct {
 	streets figuresByStreet
 	asOf    time.Time
 }
 
-// readStored brings the cache up to date. It gives all figures, and those of some subjects.
+// readStored updates the cache from the database. It returns all figures by street, and the figures of the given
+// subjects.
 func (c *figureCache) readStored(db *gorm.DB,
 	subjects []figurelog.Subject) (figuresByStreet, map[figurelog.Subject]*figures, error) {
 	c.mu.Lock()
@@ -46,7 +48,7 @@ func (c *figureCache) readStored(db *gorm.DB,
 	return c.byStreet, asked, nil
 }
 
-// figuresOf gives empty figures for a subject that has none.
+// figuresOf returns a subject's cached figures, or empty figures if it has none.
 func (c *figureCache) figuresOf(subject figurelog.Subject) *figures {
 	return cmp.Or(c.bySubject[subject], &figures{subject: subject})
 }
@@ -77,14 +79,15 @@ func (c *figureCache) loadNewer(db *gorm.DB) error {
 	return nil
 }
 
-// figuresByStreet holds figures by the code of their street. Readers share it, so it is never
-// changed: a copy keeps the streets that a change does not touch, with their summaries.
+// figuresByStreet holds the overview figures by street code. Readers share it, so it is never modified: an update makes
+// a copy that reuses the unaffected streets and their summaries.
 type figuresByStreet map[string]*streetFigures
 
-// streetCode is the county's own code for what lies in no street.
+// streetCode returns the code of the street that the figures belong to, or the county's code if they belong to no
+// street.
 func (f *figures) streetCode() string { return cmp.Or(model.StreetOf(f.Area), f.Area) }
 
-// withReplaced is a copy without the older figures and with the newer ones.
+// withReplaced returns a copy of streets in which the older figures are removed and the newer ones added.
 func (streets figuresByStreet) withReplaced(older, newer []*figures) figuresByStreet {
 	gone, touched := map[*figures]bool{}, map[string][]*figures{}
 	for _, f := range older {
@@ -94,7 +97,7 @@ func (streets figuresByStreet) withReplaced(older, newer []*figures) figuresBySt
 		code := f.streetCode()
 		touched[code] = append(touched[code], f)
 	}
-	delete(touched, "") // what does not count
+	delete(touched, "") // Figures without an area are not counted.
 	replaced := figuresByStreet{}
 	maps.Copy(replaced, streets)
 	for code, all := range touched {
@@ -106,7 +109,7 @@ func (streets figuresByStreet) withReplaced(older, newer []*figures) figuresBySt
 	return replaced
 }
 
-// withinArea leaves out what lies outside a county, street or community.
+// withinArea returns only the figures that lie within a county, street or community.
 func (streets figuresByStreet) withinArea(area string) figuresByStreet {
 	within := figuresByStreet{}
 	for code, street := range streets {
@@ -127,8 +130,8 @@ func (streets figuresByStreet) countEstates() (n int) {
 	return n
 }
 
-// validUntil is when the first figure expires, or latest if none does before. It is zero
-// when an estate was judged by other criteria.
+// validUntil returns the earliest expiry of any figures, or latest if none expires before then. It returns the zero
+// time if an estate's eligibility was evaluated with other criteria.
 func (streets figuresByStreet) validUntil(latest time.Time, criteria string) time.Time {
 	for _, s := range streets {
 		if s.hasOtherCriteria(criteria) {
@@ -144,10 +147,10 @@ func (streets figuresByStreet) validUntil(latest time.Time, criteria string) tim
 type streetFigures struct {
 	all           []*figures
 	estates       int
-	expires       time.Time // the first of them; zero if none does
-	criteria      []string  // that its estates were judged by
+	expires       time.Time // the earliest expiry among all; zero if none expires
+	criteria      []string  // the distinct eligibility criteria with which the street's estates were evaluated
 	summary       atomic.Pointer[summary]
-	sortedEstates func() []*figures // sorted when first asked for
+	sortedEstates func() []*figures // returns the estates' figures, sorted on the first call
 }
 
 func newStreetFigures(all []*figures) *streetFigures {

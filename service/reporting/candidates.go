@@ -13,9 +13,9 @@ import (
 	"gongdi/service/support/figurelog"
 )
 
-// Candidates lists the estates of the caller's area with what is missing for each: first
-// those that nothing is missing for. An empty verdict takes all. The order comes from the
-// estates' figures, so that only the page's own estates are judged.
+// Candidates returns a page of the estates in the caller's area with their renewal eligibility, the fully eligible
+// first, and their total number. An empty verdict, only, matches all. The order comes from the stored figures, so only
+// the estates on the page are evaluated.
 func (s *Service) Candidates(ctx context.Context, caller model.Caller, only project.Verdict, offset,
 	limit int) ([]projects.Candidate, int64, error) {
 	streets, err := s.readStreets(ctx, caller.AreaCode, figurelog.Estate)
@@ -49,7 +49,7 @@ func (s *Service) Candidates(ctx context.Context, caller model.Caller, only proj
 	return rows, int64(total), err
 }
 
-// sortEstates gives the figures of estates, by community and name.
+// sortEstates returns the figures that belong to estates, sorted by community and name.
 func sortEstates(all []*figures) []*figures {
 	estates := slices.DeleteFunc(slices.Clone(all), func(f *figures) bool { return f.Estate == nil })
 	slices.SortFunc(estates, func(a, b *figures) int {

@@ -18,7 +18,7 @@ type ChecklistOwner struct {
 	Survey *model.Survey
 }
 
-// Ticks returns its stored ticks.
+// Ticks returns the checklist items that staff have ticked for the vote or survey.
 func (o ChecklistOwner) Ticks() way.Ticks {
 	if o.Motion != nil {
 		return o.Motion.Ticks
@@ -26,7 +26,7 @@ func (o ChecklistOwner) Ticks() way.Ticks {
 	return o.Survey.Ticks
 }
 
-// FindChecklistOwner returns the vote, assembly or survey of an id in the caller's area.
+// FindChecklistOwner returns the vote, assembly or survey with the given ID, which must be in the caller's area.
 func (s *Service) FindChecklistOwner(ctx context.Context, caller model.Caller, id string) (ChecklistOwner, error) {
 	m, err := s.Voting.FindForStaff(ctx, caller, id)
 	if !errors.Is(err, fault.ErrNotFound) {
@@ -36,7 +36,8 @@ func (s *Service) FindChecklistOwner(ctx context.Context, caller model.Caller, i
 	return ChecklistOwner{Survey: v}, err
 }
 
-// ReadChecklist returns the lines of a vote or survey. A draft has none, nor has a survey that a vote carries.
+// ReadChecklist returns the staff's checklist for a vote or survey. A draft has no checklist, nor has a survey that is
+// attached to a vote.
 func (s *Service) ReadChecklist(ctx context.Context, caller model.Caller, o ChecklistOwner) (way.Checklist, error) {
 	if o.Motion != nil {
 		return s.readVoteChecklist(ctx, o.Motion)
@@ -78,7 +79,7 @@ func (s *Service) readVoteChecklist(ctx context.Context, m *model.Motion) (way.C
 	return work.Checklist(), nil
 }
 
-// ListSealWarnings returns all that the seal of a running vote would warn of.
+// ListSealWarnings returns all the warnings that sealing (封存) a running vote would raise.
 func (s *Service) ListSealWarnings(ctx context.Context, m *model.Motion) (voting.SealCheck, error) {
 	var check voting.SealCheck
 	var err error

@@ -22,8 +22,9 @@ var committeeWork = []Job{
 	{Code: taskManager, Label: "物业管理表决结果待处理"},
 }
 
-// estatesToCheck are those in which a committee or a manager may need the office: their signed results are
-// read one by one, so the others are left out here. A vote is brought up for a year after its seal.
+// estatesToCheck selects the estates whose owners' committee or property management may need the office's action. It
+// narrows the list because their signed results are then read one by one. A vote is considered for a year after its
+// seal (封存).
 const estatesToCheck = `SELECT e.* FROM estates e WHERE e.retired_at IS NULL
 AND e.area_code BETWEEN @area AND e.id IN (
 SELECT estate_id FROM (SELECT estate_id FROM foundings WHERE stage = 'open'
@@ -38,7 +39,8 @@ UNION SELECT estate_id FROM motions WHERE area_code BETWEEN @area AND +stage = '
 AND sealed_at > @since
 AND scope_type = 'estate' AND (subject IN @subjects OR method = 'assembly')) x) ORDER BY e.name, e.id`
 
-// addCommitteeWork adds the tasks and deadlines of foundings, committees and managers.
+// addCommitteeWork adds to today's tasks the tasks and deadlines for founding and running owners' committees, and for
+// property management.
 func (s *Service) addCommitteeWork(ctx context.Context, caller model.Caller, t *Today) error {
 	if !caller.Role.May(model.SettleKeeping) {
 		return nil
@@ -46,7 +48,7 @@ func (s *Service) addCommitteeWork(ctx context.Context, caller model.Caller, t *
 	var estates []model.Estate
 	err := s.DB.Read(ctx).Raw(estatesToCheck, map[string]any{
 		"area": access.Area(caller.AreaCode), "since": s.Now().AddDate(-1, 0, 0), "today": quantity.DateOf(s.Now()),
-		"ending":   quantity.DateOf(s.Now().AddDate(0, 16, 0)), // beyond the longest notice that can be set
+		"ending":   quantity.DateOf(s.Now().AddDate(0, 16, 0)), // longer than the longest configurable advance notice
 		"subjects": append([]model.Subject{"committee"}, projects.ManagementSubjects...),
 	}).Scan(&estates).Error
 	if err != nil {

@@ -24,7 +24,7 @@ import (
 	"gongdi/service/voting/count"
 )
 
-// computeFigures gives the figures of some subjects, in their order.
+// computeFigures computes the overview figures of the given subjects, and returns them in the same order.
 func (s *Service) computeFigures(ctx context.Context, subjects []figurelog.Subject) ([]*figures, error) {
 	motions := map[string]*figures{}
 	for some := range slices.Chunk(figurelog.ByKind(subjects)[figurelog.Motion], subjectsAtOnce) {
@@ -53,16 +53,18 @@ func (s *Service) computeFigures(ctx context.Context, subjects []figurelog.Subje
 	return all, nil
 }
 
-// motionFigures say whom a motion reached, who took part and, once it is sealed, how it
-// ended. Before that nothing says what anybody chose.
+// motionFigures holds a motion's overview figures: the voters reached, the participation and, once it is sealed, the
+// outcome. Before the seal (封存) they contain nothing about voters' choices.
 type motionFigures struct {
 	Funnel
 	Stage                         model.Stage
 	OpensAt, CountUntil, SealedAt time.Time
 	Hold                          model.HoldReason `json:",omitempty"`
-	Question                      string           // the same of motions that put the same subject to the same homes
-	Missing                       int64            // in 0.01 % of the roll: for the quorum, and once sealed to pass
-	Turnout                       []Day            // by the day of the version that counts
+	// key that is equal for motions on the same subject put to the same homes
+	Question string
+	// shortfall in 0.01 % of the roll: to the quorum or, once sealed, to passing
+	Missing int64
+	Turnout []Day // participation by the day on which the counted ballot version was cast
 }
 
 func (m *motionFigures) funnelAt(now time.Time) Funnel {
@@ -75,8 +77,8 @@ func (m *motionFigures) funnelAt(now time.Time) Funnel {
 const (
 	tookPart = "v.choice IN ('agree', 'oppose', 'abstain')"
 
-	// Whoever was given the ballot, opened it on the phone, was met at the door
-	// or left with the form was reached, and so was whoever took part.
+	// reachedVoters selects the voters who count as reached: those who took part, were given the ballot, opened it on the
+	// phone, were met at the door, or were left the form.
 	reachedVoters = `SELECT v.motion_id, v.area, b.cast_at FROM roll_voters v
 LEFT JOIN ballots b ON ` + tookPart + ` AND b.motion_id = v.motion_id AND b.voter_id = v.id
 AND b.version = v.current_version
@@ -86,10 +88,10 @@ AND ` + count.Received + `)
 OR EXISTS (SELECT 1 FROM door_visits x WHERE x.motion_id = v.motion_id AND x.voter_id = v.id
 AND x.result IN ('met', 'left_form', 'refused')))`
 	countedMotions = `SELECT m.*, (SELECT e.name FROM estates e WHERE e.id = m.estate_id) AS estate FROM motions m
-WHERE m.id IN ? AND +m.stage IN ('published', 'sealed')` // the plus keeps SQLite from an index of stages
+WHERE m.id IN ? AND +m.stage IN ('published', 'sealed')` // The unary plus stops SQLite from using the index on stage.
 )
 
-// computeMotions adds to a map the figures of those of some motions that are published or sealed.
+// computeMotions computes the figures of the given motions that are published or sealed, and adds them to byID.
 func (s *Service) computeMotions(ctx context.Context, ids []string, byID map[string]*figures) error {
 	db := s.DB.Read(ctx)
 	var motions []struct {
@@ -122,7 +124,8 @@ func (s *Service) computeMotions(ctx context.Context, ids []string, byID map[str
 	return nil
 }
 
-// questionKey is equal for motions of which the later takes the earlier's place.
+// questionKey returns a key that is equal for motions of which the later supersedes the earlier: those with the same
+// scope, kind and subject.
 func questionKey(m *model.Motion) string {
 	if m.OtherMatter {
 		return m.ID
@@ -130,7 +133,7 @@ func questionKey(m *model.Motion) string {
 	return fmt.Sprintf("%s/%s/%s", m.ScopeID, m.Kind, m.Subject)
 }
 
-// voterCounts are those whom a motion reached and who took part, the latter also by day.
+// voterCounts counts a motion's voters who were reached and who took part, the latter also by day.
 type voterCounts struct {
 	reached, part vote.Count
 	days          map[quantity.Date]vote.Count
@@ -163,8 +166,8 @@ func countVoters(db *gorm.DB, motionIDs []string) (map[string]*voterCounts, erro
 	return counts, rows.Err()
 }
 
-// judgeShortfall says what is missing: for the quorum, which participation alone
-// decides, and only after the seal who agreed and what is missing to pass.
+// judgeShortfall fills in a motion's shortfall to the quorum, which depends only on participation. Only for a sealed
+// motion does it add the votes in favour and the shortfall to passing.
 func (s *Service) judgeShortfall(ctx context.Context, m *model.Motion, f *motionFigures) error {
 	if m.SealedAt == nil {
 		short := m.Rule().Decide(vote.Totals{Roll: f.Roll, Abstain: f.Part}).Shortfall
@@ -173,7 +176,8 @@ func (s *Service) judgeShortfall(ctx context.Context, m *model.Motion, f *motion
 		return nil
 	}
 	t, err := s.Voting.SignedTally(ctx, m.ID)
-	if errors.Is(err, voting.ErrResultBroken) { // it decides nothing, and does not stop the other figures
+	// A broken result counts as undetermined, and does not block the other figures.
+	if errors.Is(err, voting.ErrResultBroken) {
 		f.SealedAt, f.Outcome, f.Part = *m.SealedAt, string(vote.Undetermined), vote.Count{}
 		return nil
 	}
@@ -184,12 +188,12 @@ func (s *Service) judgeShortfall(ctx context.Context, m *model.Motion, f *motion
 	f.SealedAt, f.Outcome, f.Roll = t.AsOf, string(t.Result.Outcome), t.Totals.Roll
 	f.Part, f.Agree = t.Totals.Participating(), new(leastAgreement(t))
 	f.Quorum = vote.Count{Heads: short.QuorumHeads, Area: short.QuorumArea}
-	for _, q := range slices.Backward(m.Motions()) { // an assembly stands for its first question that is still open
+	for _, q := range slices.Backward(m.Motions()) { // An assembly is keyed by its first question that did not pass.
 		if own := t.Find(q.ID); own != nil && own.Result.Outcome != vote.Passed {
 			f.Question = questionKey(q)
 		}
 	}
-	if !m.IsPlain() { // what is missing to pass differs by option or by question
+	if !m.IsPlain() { // The shortfall to passing differs by option or by question.
 		f.Missing = distanceToQuorum(short.QuorumHeads, short.QuorumArea, f.Roll)
 		return nil
 	}
@@ -198,8 +202,8 @@ func (s *Service) judgeShortfall(ctx context.Context, m *model.Motion, f *motion
 	return nil
 }
 
-// leastAgreement is who agreed or chose an option. An assembly takes part once, and so agrees once: as on the
-// question with the fewest heads, which overstates none.
+// leastAgreement returns the voters who agreed or chose an option. An assembly's participation is counted once, so its
+// approval is too: that of the question with the fewest votes in favour, which overstates no question.
 func leastAgreement(t *count.Tally) vote.Count {
 	return slices.MinFunc(t.Counted(), func(a, b *count.Tally) int {
 		x, y := a.Totals.Agree, b.Totals.Agree
@@ -207,8 +211,8 @@ func leastAgreement(t *count.Tally) vote.Count {
 	}).Totals.Agree
 }
 
-// distanceToQuorum is the larger of two needs in 0.01 % of the roll, rounded up: for the
-// order of a list, never for a verdict.
+// distanceToQuorum returns the larger of the shortfalls in voters and in area, in 0.01 % of the roll, rounded up. It is
+// used only to sort a list, never to decide an outcome.
 func distanceToQuorum(heads int64, area quantity.Area, roll vote.Count) int64 {
 	return max(partOf(heads, roll.Heads), partOf(int64(area), int64(roll.Area)))
 }
@@ -223,7 +227,8 @@ func partOf(part, whole int64) int64 {
 const nextDeadline = `SELECT due_at FROM complaints WHERE area_code = ? AND due_at >= ? AND status IN ('submitted',
 'accepted', 'assigned', 'returned', 'taken', 'in_progress', 'extension_asked', 'reopened') ORDER BY due_at LIMIT 1`
 
-// computeCases asks the complaints' own statistics of one area. They hold until a case is late.
+// computeCases computes one area's case figures from the complaints service's statistics. They expire when the next
+// case becomes overdue.
 func (s *Service) computeCases(ctx context.Context, area string) (*figures, error) {
 	f := &figures{Area: area}
 	if err := s.DB.Read(ctx).Raw(nextDeadline, area, s.Now()).Scan(&f.Expires).Error; err != nil {
@@ -234,12 +239,12 @@ func (s *Service) computeCases(ctx context.Context, area string) (*figures, erro
 	if err != nil {
 		return nil, err
 	}
-	due := rows[len(rows)-1].HostDueAt // the host may lie in another area
+	due := rows[len(rows)-1].HostDueAt // The case that another was merged into may lie in another area.
 	isSooner := !due.IsZero() && due.Before(f.Expires)
 	if f.Expires.IsZero() || isSooner {
 		f.Expires = due
 	}
-	for _, r := range rows[:len(rows)-1] { // the last is the whole
+	for _, r := range rows[:len(rows)-1] { // The last row is the total.
 		f.Cases = append(f.Cases, Cases{
 			Department: r.Part, Label: r.Label, Received: r.Received, InTime: r.InTime, Late: r.Late, Pending: r.Open,
 			Returned: r.Returned, Reopened: r.Reopened, Rated: r.Rated, Satisfied: r.Satisfied,
@@ -251,8 +256,8 @@ func (s *Service) computeCases(ctx context.Context, area string) (*figures, erro
 const areaOfMoney = `SELECT area_code FROM pledges WHERE purpose_type = ? AND purpose_id = ?
 UNION SELECT area_code FROM ledger_lines WHERE purpose_type = ? AND purpose_id = ?`
 
-// computePurpose asks the funds what is pledged to a purpose by pledges that
-// stand, and what came in and went out.
+// computePurpose computes the money figures of an estate or a lift: the valid pledges, and the money received and paid
+// out.
 func (s *Service) computePurpose(ctx context.Context, id string) (*figures, error) {
 	kind, rest, _ := strings.Cut(id, ":")
 	of, f := model.Purpose{Type: model.PurposeType(kind), ID: rest}, &figures{}
@@ -280,15 +285,15 @@ func (s *Service) computePurpose(ctx context.Context, id string) (*figures, erro
 	return f, nil
 }
 
-// estateFigures count an estate's homes. Whether they should be renewed, and since when
-// they were, is by rule/project.
+// estateFigures holds an estate's overview figures: its size, its eligibility rank, and whether it is due for renewal
+// or has been renewed, as decided by package rule/project.
 type estateFigures struct {
 	Name string
 	projects.Rank
 	registry.EstateSize
-	Due       bool          // 应改造
-	RenewedOn quantity.Date // empty until then
-	Criteria  string        // the settings that it was judged by
+	Due       bool          // the estate is due for renewal (应改造)
+	RenewedOn quantity.Date // empty until the estate has been renewed
+	Criteria  string        // key of the settings with which its eligibility was evaluated
 }
 
 func (s *Service) computeEstate(ctx context.Context, id string) (*figures, error) {
@@ -300,7 +305,8 @@ func (s *Service) computeEstate(ctx context.Context, id string) (*figures, error
 	if row.RetiredAt != nil {
 		return &figures{}, nil
 	}
-	criteria, err := s.Projects.Criteria(db) // before it is judged, so that a change meanwhile shows
+	// Read before the evaluation, so that a concurrent change of settings is detected.
+	criteria, err := s.Projects.Criteria(db)
 	if err != nil {
 		return nil, err
 	}

@@ -22,8 +22,8 @@ WHERE d.area_code = a.code AND d.day = ?) ORDER BY a.code LIMIT 200`
 	daysOf = "SELECT * FROM overview_days WHERE area_code = ? AND day >= ? AND day <= ? ORDER BY day LIMIT 400"
 )
 
-// KeepDay keeps, once a day and for every area, what its figures were when the
-// day before ended. Every replica may do it: the first to keep an area's day has kept it.
+// KeepDay stores, once a day, a snapshot of every area's overview figures for the previous day. Any replica may run it;
+// the first snapshot stored for an area and day wins.
 func (s *Service) KeepDay(ctx context.Context) error {
 	day := quantity.DateOf(s.Now()).AddDays(-1)
 	s.daily.Lock()
@@ -59,13 +59,13 @@ func (s *Service) saveDay(ctx context.Context, area string, day quantity.Date) e
 	return s.KeepSums(ctx, area, day, new(sumFigures(all, s.Now())))
 }
 
-// storedDay is the JSON of a day's row.
+// storedDay is the JSON content of a daily snapshot's row in overview_days.
 type storedDay struct {
 	Sums
-	AllAgreement bool // false in rows of 0.1.0, whose agreement leaves out assemblies and votes with options
+	AllAgreement bool // false in rows written by 0.1.0, whose approval counts leave out assemblies and votes with options
 }
 
-// KeepSums keeps the figures of an area for a day that has none yet.
+// KeepSums stores the snapshot of an area's figures for a day, unless one is already stored.
 func (s *Service) KeepSums(ctx context.Context, area string, day quantity.Date, sums *Sums) error {
 	text, err := json.Marshal(storedDay{Sums: *sums, AllAgreement: true})
 	if err != nil {
@@ -81,13 +81,13 @@ func (s *Service) KeepSums(ctx context.Context, area string, day quantity.Date, 
 	return nil
 }
 
-// DayFigures are the figures of an area as they were at the end of a day.
+// DayFigures is the snapshot of an area's overview figures at the end of a day.
 type DayFigures struct {
 	Day quantity.Date
 	Sums
 }
 
-// Days reads the figures of an area, day by day, a year at most.
+// Days returns an area's daily snapshots of the overview figures between two dates, at most 400 days.
 func (s *Service) Days(ctx context.Context, area string, from, until quantity.Date) ([]DayFigures, error) {
 	var rows []model.OverviewDay
 	if err := s.DB.Read(ctx).Raw(daysOf, area, from, until).Scan(&rows).Error; err != nil {
@@ -112,8 +112,9 @@ func (s *Service) Days(ctx context.Context, area string, from, until quantity.Da
 	return out, nil
 }
 
-// addOmittedAgreement adds the assemblies and votes with options that were sealed by an instant: they have no
-// ToPass. An estate may have moved here since, so the sum is capped at those who took part.
+// addOmittedAgreement adds the votes in favour that old snapshots omit: those of the assemblies and votes with options
+// (which have no ToPass) sealed by at. An estate may have moved into the area since, so the sum is capped at the number
+// who took part.
 func (s *Stage) addOmittedAgreement(all []*figures, at time.Time) {
 	for _, f := range all {
 		if m := f.Motion; m != nil && m.Agree != nil && m.ToPass == nil && !m.SealedAt.After(at) {

@@ -11,7 +11,8 @@ import (
 
 var doubtWork = Job{Code: "doubts", Label: "待核实的投票和签字", List: api + "/doubts?status=open"}
 
-// addDoubts puts the doubts that the reader may decide first in the day's work, estate by estate.
+// addDoubts adds the doubted ballots and signatures (待核实) that the user may rule on, by estate, at the top of today's
+// tasks.
 func (s *Service) addDoubts(ctx context.Context, r *reader, t *Today) error {
 	if len(r.doubts) == 0 {
 		return nil

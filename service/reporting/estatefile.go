@@ -17,7 +17,7 @@ import (
 	"gongdi/service/projects"
 )
 
-// writeDated writes a report with the day of its data and its author.
+// writeDated returns a function that builds a report, adds the time of its data and its author, and writes it.
 func (s *Service) writeDated(ctx context.Context, caller model.Caller, write func(io.Writer, document.Report) error,
 	report func() (document.Report, error)) func(io.Writer) error {
 	return func(w io.Writer) error {
@@ -32,14 +32,15 @@ func (s *Service) writeDated(ctx context.Context, caller model.Caller, write fun
 	}
 }
 
-// list is a table of an estate, from a query of texts.
+// list defines a table in an estate's archive (一小区一档): its file name, title, SQL query and columns. The query's values
+// are read as text.
 type list struct {
 	file, title, query string
 	columns            []listColumn
 }
 
-// listColumn is the head of a column, and what the texts of the query stand
-// for; nil for themselves.
+// listColumn is a column's heading and the function that converts the query's text to a cell value. If cell is nil, the
+// text is used unchanged.
 type listColumn struct {
 	head string
 	cell func(text string) any
@@ -54,7 +55,7 @@ func dayOf(text string) any { return quantity.Date(text) }
 func numberOf(text string) int64 {
 	n, err := strconv.ParseInt(text, 10, 64)
 	if err != nil {
-		return 0 // a count and a sum are whole numbers
+		return 0 // Not expected: counts and sums are integers.
 	}
 	return n
 }
@@ -83,9 +84,10 @@ ORDER BY l.created_at, l.id`,
 		[]listColumn{{"单元", nil}, {"方案", nil}, {"版本", countOf}, {"状态", labelLookup(stageWords)}}}
 )
 
-// papersOf are the papers that the program writes for an estate's file.
+// papersOf returns the generated documents of an estate's archive (一小区一档).
 func (s *Service) papersOf(ctx context.Context, caller model.Caller, at *Estate) ([]paper, error) {
-	consent := sync.OnceValues(func() (document.Report, error) { return s.consentReport(ctx, at) }) // one for both forms
+	// computed once for both the PDF and the workbook
+	consent := sync.OnceValues(func() (document.Report, error) { return s.consentReport(ctx, at) })
 	money := func() (document.Report, error) { return s.moneyOf(ctx, at) }
 	all := []paper{
 		s.listOf(ctx, caller, at, homesList),
@@ -119,11 +121,11 @@ func (s *Service) listOf(ctx context.Context, caller model.Caller, at *Estate, l
 		})}
 }
 
-// mostWorks is how many projects of an estate are in its file.
+// mostWorks is the maximum number of projects in an estate's archive (一小区一档).
 const mostWorks = 100
 
-// worksOf are the projects of an estate as the ledger has them, and what was
-// written of those that are accepted.
+// worksOf returns the project documents of an estate's archive: the project ledger, and the acceptance report and
+// handover record of each project that has been inspected.
 func (s *Service) worksOf(ctx context.Context, caller model.Caller, at *Estate) ([]paper, error) {
 	f := projects.Filter{EstateID: at.ID}
 	views, _, err := s.Projects.List(ctx, caller, f, 0, mostWorks)
@@ -148,12 +150,11 @@ func (s *Service) worksOf(ctx context.Context, caller model.Caller, at *Estate) 
 	return out, nil
 }
 
-// mostSchemes is how many schemes of an estate are in its file.
+// mostSchemes is the maximum number of renewal schemes in an estate's archive (一小区一档).
 const mostSchemes = 500
 
-// schemesOf are the schemes of an estate, of its buildings and of its
-// stairwells: each in its present version and, where that is another, in the
-// one that the owners' vote passed.
+// schemesOf returns the scheme documents of an estate's archive, for the estate, its buildings and its stairwells. Each
+// scheme is included in its current version and, if that differs, in the version that the owners approved.
 func (s *Service) schemesOf(ctx context.Context, caller model.Caller, at *Estate) ([]paper, error) {
 	rows, _, err := s.Schemes.ListOfEstate(ctx, caller, at.ID, 0, mostSchemes)
 	if err != nil {
@@ -192,8 +193,8 @@ func (s *Service) schemesOf(ctx context.Context, caller model.Caller, at *Estate
 	return out, nil
 }
 
-// surveysOf are the reports on an estate's surveys that are over; of an
-// anonymous one to which few came it has no figures.
+// surveysOf returns the reports on an estate's finished surveys, for its archive. The report on an anonymous survey
+// with too few responses has no figures.
 func (s *Service) surveysOf(ctx context.Context, caller model.Caller, at *Estate) ([]paper, error) {
 	over, err := s.Surveys.EndedWithin(ctx, at.ID)
 	if err != nil {
@@ -228,7 +229,7 @@ func (s *Service) resultsOf(ctx context.Context, caller model.Caller, at *Estate
 	return out, nil
 }
 
-// fileName leaves out what a name of a file cannot have.
+// fileName converts a title to a file name: it replaces forbidden characters with _ and truncates to 40 characters.
 func fileName(title string) string {
 	clean := strings.Map(func(r rune) rune {
 		if strings.ContainsRune(`/\:*?"<>|`, r) || r < ' ' {

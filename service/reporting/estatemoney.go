@@ -10,14 +10,14 @@ import (
 	"gongdi/service/schemes"
 )
 
-// EstateMoney is what an estate's renewal is planned to cost, and what its residents have paid.
+// EstateMoney holds the planned cost of an estate's renewal, and the money that its residents have paid.
 type EstateMoney struct {
 	Planned   *PlannedMoney   `json:"planned_money,omitempty" doc:"left out until a published scheme names money"`
 	Collected *CollectedMoney `json:"collected,omitempty" doc:"left out while no collection asks for anything"`
 	Gifts     quantity.Fen    `json:"gifts_fen,omitempty" doc:"paid on households' offers, less refunds; no part of collected"`
 }
 
-// PlannedMoney adds up an estate's published schemes. None of it need have arrived.
+// PlannedMoney is the total funding planned in an estate's published schemes, whether or not it has been received.
 type PlannedMoney struct {
 	Total   quantity.Fen    `json:"total_fen"`
 	Sources []PlannedSource `json:"sources" doc:"the largest first"`
@@ -31,7 +31,8 @@ type PlannedSource struct {
 	IsResidents bool         `json:"from_residents" doc:"the homes pay it themselves"`
 }
 
-// CollectedMoney adds up an estate's open and closed collections, as the board does.
+// CollectedMoney is the total of an estate's open and closed fundraising collections (筹资), computed as on the progress
+// board.
 type CollectedMoney struct {
 	Asked   quantity.Fen         `json:"asked_fen"`
 	Counted quantity.Fen         `json:"counted_fen" doc:"each home's payments up to its amount"`

@@ -10,13 +10,13 @@ import (
 	"gongdi/service/funds"
 )
 
-// MostOfEstate is how many votes, notices and cases an estate's page lists.
+// MostOfEstate is the maximum number of votes, of notices and of cases that an estate's page lists.
 const MostOfEstate = 200
 
-// EstateAffairs is what goes on in an estate.
+// EstateAffairs holds the votes, notices, lifts and money shown on an estate's page.
 type EstateAffairs struct {
-	Motions []model.Motion // those under way first, then the newest
-	Notices []model.Notice // to the estate or a part of it, the newest first
+	Motions []model.Motion // running votes first, then the newest
+	Notices []model.Notice // notices to the estate or a part of it, newest first
 	Lifts   []EstateLift
 	Money   []EstateLedger
 }
@@ -84,7 +84,7 @@ func (s *Service) ReadAffairs(ctx context.Context, at *Estate) (*EstateAffairs, 
 	return &a, s.Voting.MarkNoticeTitles(ctx, a.Notices)
 }
 
-// setNextOfLifts gives each stairwell the next step of its leading variant.
+// setNextOfLifts sets each stairwell's next step to that of its leading lift plan.
 func (s *Service) setNextOfLifts(ctx context.Context, at *Estate, lifts []EstateLift) error {
 	if len(lifts) == 0 {
 		return nil
@@ -99,7 +99,7 @@ func (s *Service) setNextOfLifts(ctx context.Context, at *Estate, lifts []Estate
 	return err
 }
 
-// sumLedgers returns the estate's ledger and those of its lifts, where something is booked.
+// sumLedgers returns the money totals of the estate and of its lifts, leaving out those with nothing booked.
 func (s *Service) sumLedgers(ctx context.Context, at *Estate, lifts []EstateLedger) (booked []EstateLedger, _ error) {
 	totals, err := s.Funds.Totals(ctx, funds.Filter{Area: at.AreaCode, EstateID: at.ID}, funds.ByPurpose)
 	if err != nil {

@@ -18,7 +18,7 @@ const (
 JOIN notice_versions v ON v.notice_id = n.id
 WHERE n.stage <> 'draft' AND ` + toEstate + ` ORDER BY n.published_at, n.id, v.version`
 
-	// toEstate are notices n to an estate, its buildings and its stairwells.
+	// toEstate is an SQL condition that a notice aliased n is addressed to the estate, its buildings or its stairwells.
 	toEstate = `(n.audience_id = @estate AND n.audience_type = 'estate' OR n.audience_type = 'building'
 AND n.audience_id IN (SELECT b.id FROM buildings b WHERE b.estate_id = @estate)
 OR n.audience_type = 'unit' AND n.audience_id IN (SELECT u.id FROM units u WHERE u.estate_id = @estate))`
@@ -32,8 +32,8 @@ OR n.audience_type = 'unit' AND n.audience_id IN (SELECT u.id FROM units u WHERE
 `
 )
 
-// textsOf are the notices of an estate in their words, version by version, as
-// pages that any browser shows and prints.
+// textsOf returns every published version of an estate's notices for its archive, as HTML pages that any browser can
+// show and print.
 func (s *Service) textsOf(ctx context.Context, _ model.Caller, at *Estate) ([]paper, error) {
 	var rows []struct {
 		model.NoticeVersion
@@ -58,8 +58,7 @@ func (s *Service) textsOf(ctx context.Context, _ model.Caller, at *Estate) ([]pa
 	return out, nil
 }
 
-// agreementsOf are the cost agreements of an estate's lifts, each in the version
-// that holds now.
+// agreementsOf returns the current version of each cost-sharing agreement of an estate's lifts, for its archive.
 func (s *Service) agreementsOf(ctx context.Context, _ model.Caller, at *Estate) ([]paper, error) {
 	var plans []model.LiftPlan
 	if err := s.DB.Read(ctx).Raw("SELECT * FROM lift_plans WHERE estate_id = ? ORDER BY created_at, id",
@@ -89,7 +88,8 @@ func (s *Service) agreementsOf(ctx context.Context, _ model.Caller, at *Estate) 
 	return out, nil
 }
 
-// statementsOf are what came of an estate's publicity periods (公示情况). One that runs or was withdrawn has none.
+// statementsOf returns the reports on an estate's publicity periods (公示情况), for its archive. A period that is still
+// running or was withdrawn is marked as left out.
 func (s *Service) statementsOf(ctx context.Context, caller model.Caller, at *Estate) (out []paper, _ error) {
 	const query = "SELECT * FROM notices n WHERE n.stage <> 'draft' AND " + toEstate + " ORDER BY n.published_at, n.id"
 	var rows []*model.Notice
@@ -112,10 +112,10 @@ func (s *Service) statementsOf(ctx context.Context, caller model.Caller, at *Est
 	return out, nil
 }
 
-// mostEntries is how many entries of an estate's ledger its file can hold; more are refused.
+// mostEntries is the maximum number of funds ledger entries in an estate's archive (一小区一档); more cause an error.
 const mostEntries = 100_000
 
-// ledgerOf is every booked entry of an estate and its lifts.
+// ledgerOf returns the archive document that lists every booked ledger entry of an estate and its lifts.
 func (s *Service) ledgerOf(ctx context.Context, caller model.Caller, at *Estate) paper {
 	return paper{name: "06-资金台账/收支明细.xlsx", says: "收支台账", write: func(w io.Writer) error {
 		list, err := s.Funds.LedgerPaper(ctx, caller, funds.Filter{Area: at.AreaCode, EstateID: at.ID}, nil, mostEntries)
@@ -127,7 +127,8 @@ func (s *Service) ledgerOf(ctx context.Context, caller model.Caller, at *Estate)
 	}}
 }
 
-// outsideRecordsOf lists what was done without Gongdi, if anything was.
+// outsideRecordsOf returns the archive document that lists an estate's procedures held outside Gongdi (线下登记), or
+// nothing if there are none.
 func (s *Service) outsideRecordsOf(ctx context.Context, caller model.Caller, at *Estate) ([]paper, error) {
 	all, err := s.ListOutsideRecords(ctx, at.ID)
 	part := newOutsidePart(all)

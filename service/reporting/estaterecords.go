@@ -11,7 +11,8 @@ import (
 	"gongdi/service/registry"
 )
 
-// EstateRecords are an estate's schemes, surveys and projects, and how its residents are reached.
+// EstateRecords holds the schemes, surveys and projects shown on an estate's page, and counts of how its residents can
+// be reached.
 type EstateRecords struct {
 	Schemes   []EstateScheme  `json:"schemes" doc:"of the estate, its buildings and its stairwells; without withdrawn ones"`
 	Surveys   []EstateSurvey  `json:"surveys" doc:"of the estate or a part of it, without those that a vote carries"`
@@ -20,7 +21,7 @@ type EstateRecords struct {
 	Residents EstateResidents `json:"residents"`
 }
 
-// EstateScheme is a scheme in its present version.
+// EstateScheme is a renewal scheme (改造方案) in its current version, as listed on an estate's page.
 type EstateScheme struct {
 	ID          string          `json:"id"`
 	ScopeType   model.ScopeType `json:"scope_type" enum:"estate,building,unit"`
@@ -29,7 +30,7 @@ type EstateScheme struct {
 	PublishedAt *time.Time      `json:"published_at,omitempty"`
 }
 
-// EstateSurvey is a survey with its end.
+// EstateSurvey is a survey with its end time, as listed on an estate's page.
 type EstateSurvey struct {
 	ID      string    `json:"id"`
 	Title   string    `json:"title"`
@@ -38,7 +39,7 @@ type EstateSurvey struct {
 	EndsAt  time.Time `json:"ends_at"`
 }
 
-// EstateProject is a project with the day on which it was entered.
+// EstateProject is a renewal project with its creation time, as listed on an estate's page.
 type EstateProject struct {
 	ID        string        `json:"id"`
 	Name      string        `json:"name"`
@@ -56,7 +57,7 @@ type EstateStep struct {
 	LetPass   bool         `json:"passed_by_county"`
 }
 
-// EstateResidents counts an estate's homes by how their people are reached.
+// EstateResidents counts an estate's homes by how their residents can be reached.
 type EstateResidents struct {
 	Bound       int64 `json:"bound" doc:"homes to which a phone is bound"`
 	Pending     int64 `json:"pending" doc:"people whose request to bind waits for staff"`

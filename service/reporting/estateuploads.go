@@ -21,7 +21,8 @@ type uploadRow struct {
 	Label, WhyNot, AreaCode string
 }
 
-// uploadsOf returns each upload about an estate's renewal once. Of one that is left out, it gives only the kind.
+// uploadsOf returns the uploaded files about an estate's renewal, each once, for its archive. For a file that is
+// withheld, it returns only the kind and the reason.
 func (s *Service) uploadsOf(ctx context.Context, caller model.Caller, at *Estate,
 	isForAuditor bool) (out []paper, _ error) {
 	inFolder := map[string]int{}
@@ -63,7 +64,7 @@ CROSS JOIN files f ON f.about_type = @about AND f.about_id = r.owner ORDER BY +f
 		return nil, fmt.Errorf("find the %s uploads of estate %s: %w", kind.about, at.ID, err)
 	}
 	for _, f := range rows {
-		if last := len(once) - 1; last >= 0 && once[last].ID == f.ID { // one sheet holds several ballots
+		if last := len(once) - 1; last >= 0 && once[last].ID == f.ID { // One scanned sheet can belong to several ballots.
 			once[last].WhyNot = cmp.Or(once[last].WhyNot, f.WhyNot)
 		} else {
 			once = append(once, f)
@@ -72,7 +73,8 @@ CROSS JOIN files f ON f.about_type = @about AND f.about_id = r.owner ORDER BY +f
 	return once, nil
 }
 
-// namePart names the lift's step or the finding's aspect with which a record's id ends, if it does.
+// namePart returns the Chinese name of the lift step or eligibility condition whose code ends a record's ID, or "" if
+// there is none.
 func namePart(recordID string) string {
 	_, code, _ := strings.Cut(recordID, "/")
 	for _, step := range model.Steps {
@@ -90,7 +92,7 @@ func namePart(recordID string) string {
 
 var leadingDay = regexp.MustCompile(`^\d{4}-\d\d-\d\d`)
 
-// wordDays writes the day with which a label begins as people do.
+// wordDays rewrites an ISO date at the start of a label in Chinese form.
 func wordDays(label string) string {
 	return leadingDay.ReplaceAllStringFunc(label, func(day string) string {
 		return cmp.Or(quantity.Date(day).Words(), day)

@@ -21,12 +21,13 @@ import (
 	"gongdi/service/jobs"
 )
 
-// Offer registers an estate's whole file as an export.
+// Offer registers the export of an estate's archive (一小区一档) with the jobs service.
 func (s *Service) Offer(to *jobs.Service) {
 	to.Register("estate_file", jobs.Kind{Right: model.ExportDossier, Check: s.checkEstateFile, Make: s.estateFile})
 }
 
-// withoutPersonal is the option that leaves out personalFolder.
+// withoutPersonal is the export option that leaves personalFolder, with residents' individual opinions, out of an
+// estate's archive.
 const withoutPersonal = "without_personal"
 
 func (s *Service) checkEstateFile(ctx context.Context, j jobs.Job) error {
@@ -40,16 +41,18 @@ func (s *Service) checkEstateFile(ctx context.Context, j jobs.Job) error {
 	return jobs.Unseen(err)
 }
 
-// A paper is one file of an estate's archive: an upload, or one that is written when its turn comes.
+// A paper is one file of an estate's archive (一小区一档): an upload, or a document that is generated while the archive is
+// written.
 type paper struct {
 	name, says string
-	on         quantity.Date // today unless given
+	on         quantity.Date // the file's date; today if empty
 	write      func(io.Writer) error
 	upload     *model.File
-	whyNot     string // it is left out
+	whyNot     string // the reason why the file is left out; empty if it is included
 }
 
-// estateFile makes an estate's whole file (一小区一档), and logs that. Names are masked or not in it, except on uploads.
+// estateFile generates an estate's archive (一小区一档) as a zip file, and records that in the audit log. Personal names are
+// masked or omitted, except inside uploaded files.
 func (s *Service) estateFile(ctx context.Context, j jobs.Job, progress func(done, total int64)) (*jobs.Result, error) {
 	at, err := s.Estate(ctx, j.Caller, j.Params.ID)
 	if err != nil {
@@ -75,13 +78,13 @@ func (s *Service) estateFile(ctx context.Context, j jobs.Job, progress func(done
 		s.recordExport(ctx, j.Caller, model.ExportDossier, "zip", at.AreaCode, at.ID)
 }
 
-// An archive is a zip file under way, with its index.
+// An archive is a zip file being written, with the rows of its index.
 type archive struct {
 	*zip.Writer
 	filed, leftOut [][]any
 }
 
-// leaveOut counts a paper in the index, in one row with those like it.
+// leaveOut records an omitted file in the index, in one row with the others of the same kind and reason.
 func (a *archive) leaveOut(p paper) {
 	for _, row := range a.leftOut {
 		if count, isCount := row[1].(int64); isCount && row[0] == p.says && row[2] == p.whyNot {
@@ -107,7 +110,7 @@ func (a *archive) listIndex() []document.ReportPart {
 	}}
 }
 
-// writeArchive writes paper after paper, and the index last.
+// writeArchive writes the files of an estate's archive into a zip file one by one, and the index last.
 func (s *Service) writeArchive(ctx context.Context, caller model.Caller, at *Estate, papers []paper, w io.Writer,
 	progress func(done, total int64)) error {
 	a := &archive{Writer: zip.NewWriter(w)}

@@ -18,11 +18,11 @@ import (
 	"gongdi/service/support/figurelog"
 )
 
-// figures are those of one motion, one estate, the cases of one area, or one purpose of
-// money. They are stored as JSON, follow the log of package changes, and are never changed in place.
+// figures holds the overview figures of one subject: a motion, an estate, an area's cases, or the money of an estate or
+// lift. They are stored as JSON, recomputed from the change log in package figurelog, and never modified in place.
 type figures struct {
-	Area    string         // empty when the subject does not count, or is gone
-	Expires time.Time      `json:",omitzero"` // when time alone changes them
+	Area    string         // area code; empty if the subject is not counted or no longer exists
+	Expires time.Time      `json:",omitzero"` // when the figures become outdated by the passage of time alone
 	Motion  *motionFigures `json:",omitempty"`
 	Estate  *estateFigures `json:",omitempty"`
 	Cases   []Cases        `json:",omitempty"` // by department
@@ -47,11 +47,11 @@ func subjectsOf(all []*figures) []figurelog.Subject {
 
 var allKinds = []figurelog.Kind{figurelog.Motion, figurelog.Estate, figurelog.Cases, figurelog.Purpose}
 
-// findFigures gives the stored figures, and those of an area and of some kinds that are out
-// of date. A subject without figures may lie in any area.
+// findFigures returns all stored figures, and those of the given area and kinds that are out of date. A subject without
+// stored figures may lie in any area, so it is always included.
 func (s *Service) findFigures(db *gorm.DB, area string, kinds []figurelog.Kind) (stored figuresByStreet,
 	stale []*figures, err error) {
-	// The log first: what leaves it meanwhile is in the table afterwards.
+	// Read the change log first: an entry removed from it meanwhile is then found in the figures table.
 	changed, err := figurelog.ListSubjects(db, kinds...)
 	if err != nil {
 		return nil, nil, err
@@ -85,8 +85,8 @@ func (s *Service) findFigures(db *gorm.DB, area string, kinds []figurelog.Kind) 
 const plansOfMotions = `SELECT DISTINCT 'purpose' AS kind, CONCAT('lift:', plan_id) AS id FROM lift_plan_versions
 WHERE motion_id IN ?`
 
-// withLiftPlans adds the money of lift plans whose votes are among the subjects: pledges
-// lapse when the vote fails.
+// withLiftPlans adds to subjects the money figures of the lift plans whose votes are among them, because pledges lapse
+// when the vote fails.
 func withLiftPlans(db *gorm.DB, subjects []figurelog.Subject) ([]figurelog.Subject, error) {
 	var motions []string
 	for _, subject := range subjects {
@@ -105,7 +105,8 @@ func withLiftPlans(db *gorm.DB, subjects []figurelog.Subject) ([]figurelog.Subje
 	return subjects, nil
 }
 
-// readStreets gives all figures of an area, those of some kinds as the rows are now. It writes nothing.
+// readStreets returns all figures of an area by street, recomputing the outdated ones of the given kinds. It does not
+// write to the database.
 func (s *Service) readStreets(ctx context.Context, area string, kinds ...figurelog.Kind) (figuresByStreet, error) {
 	stored, stale, err := s.findFigures(s.DB.Read(ctx), area, kinds)
 	if err != nil {
@@ -118,12 +119,12 @@ func (s *Service) readStreets(ctx context.Context, area string, kinds ...figurel
 	return stored.withReplaced(stale, fresh).withinArea(area), nil
 }
 
-// In an area of more than manyEstates, hundreds of subjects may have changed at any moment, and
-// thousands after a corrected calendar: to compute them would take each reader up to half a
-// minute. Its overview shows the snapshot that CatchUp leaves every two seconds.
+// manyEstates is the number of estates above which an area's overview is served from the snapshot that CatchUp takes
+// every two seconds. In such an area hundreds of subjects may have changed at any moment, and thousands after a
+// calendar correction; computing them would take each request up to half a minute.
 const manyEstates = 2000
 
-// readRecentStreets gives all figures of an area, and the instant up to which they hold every change.
+// readRecentStreets returns all figures of an area, and the time up to which they include every change.
 func (s *Service) readRecentStreets(ctx context.Context, area string) (_ figuresByStreet, asOf time.Time, _ error) {
 	if recent := s.recent.Load(); recent != nil {
 		streets := recent.streets.withinArea(area)
@@ -143,7 +144,7 @@ func (s *Service) readRecentStreets(ctx context.Context, area string) (_ figures
 
 func (s *Service) takeSnapshot(ctx context.Context) error {
 	now, db := s.Now(), s.DB.Read(ctx)
-	delay, err := figurelog.AgeOfOldest(db, allKinds...) // the log first, as in findFigures
+	delay, err := figurelog.AgeOfOldest(db, allKinds...) // Read the change log first, as in findFigures.
 	if err != nil {
 		return err
 	}
@@ -158,7 +159,7 @@ func (s *Service) takeSnapshot(ctx context.Context) error {
 	return nil
 }
 
-// readFigures is readStreets as one list, in no order.
+// readFigures returns all up-to-date figures of an area as one unordered list.
 func (s *Service) readFigures(ctx context.Context, area string) (all []*figures, err error) {
 	streets, err := s.readStreets(ctx, area, allKinds...)
 	for _, street := range streets {
@@ -167,11 +168,11 @@ func (s *Service) readFigures(ctx context.Context, area string) (all []*figures,
 	return all, err
 }
 
-// subjectsAtOnce is how many subjects one transaction stores.
+// subjectsAtOnce is the number of subjects whose figures are stored in one transaction.
 const subjectsAtOnce = 50
 
-// CatchUp stores the figures that are out of date, so that readers have few to compute.
-// Every replica may call it; one that comes second leaves the work to the first.
+// CatchUp recomputes and stores the overview figures that are out of date, so that requests have few left to compute.
+// Every replica may call it; a replica that loses the race leaves the work to the other.
 func (s *Service) CatchUp(ctx context.Context) error {
 	stored, stale, err := s.findFigures(s.DB.Read(ctx), "", allKinds)
 	if err != nil {
@@ -181,7 +182,7 @@ func (s *Service) CatchUp(ctx context.Context) error {
 		s.recent.Store(nil)
 		return s.storeInParts(ctx, subjectsOf(stale))
 	}
-	if s.recent.Load() == nil { // a server may start with minutes of work
+	if s.recent.Load() == nil { // Take a snapshot first: after a start there may be minutes of work.
 		err = s.takeSnapshot(ctx)
 	}
 	return errors.Join(err, s.storeInParts(ctx, subjectsOf(stale)), s.takeSnapshot(ctx))
@@ -193,7 +194,7 @@ func (s *Service) storeInParts(ctx context.Context, subjects []figurelog.Subject
 		if errors.Is(err, figurelog.ErrTaken) {
 			break
 		}
-		if err != nil { // one that cannot be computed holds up no other
+		if err != nil { // Retry one by one, so that a failing subject does not block the others.
 			for one := range slices.Chunk(some, 1) {
 				failure = cmp.Or(failure, s.storeFigures(ctx, one))
 			}
@@ -209,7 +210,7 @@ UNION SELECT 'purpose', CONCAT(purpose_type, ':', purpose_id) FROM pledges
 UNION SELECT 'purpose', CONCAT(purpose_type, ':', purpose_id) FROM ledger_lines
 UNION SELECT kind, subject_id FROM figures`
 
-// Rebuild computes every figure anew, for rows that were written past the services.
+// Rebuild recomputes all overview figures. It is needed when rows were written without going through the services.
 func (s *Service) Rebuild(ctx context.Context) error {
 	var subjects []figurelog.Subject
 	if err := s.DB.Read(ctx).Raw(allSubjects).Scan(&subjects).Error; err != nil {
@@ -227,8 +228,8 @@ func (s *Service) Rebuild(ctx context.Context) error {
 	return nil
 }
 
-// storeFigures computes figures and stores them under the next version, or fails with
-// figurelog.ErrTaken when that version was given out meanwhile.
+// storeFigures computes the subjects' figures and stores them under the next version. It returns figurelog.ErrTaken if
+// another writer took that version meanwhile.
 func (s *Service) storeFigures(ctx context.Context, subjects []figurelog.Subject) error {
 	db := s.DB.Read(ctx)
 	var version int64

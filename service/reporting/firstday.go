@@ -9,8 +9,8 @@ import (
 	"gongdi/service/support/access"
 )
 
-// FirstDay says how far an office has come from its empty registry to its first vote or survey.
-// The console's practice estate does not count.
+// FirstDay is an office's onboarding progress, from an empty registry to its first vote or survey. The console's trial
+// estate (练习小区) does not count.
 type FirstDay struct {
 	EstateID   string `json:"estate_id" doc:"the estate to go on with; empty while the caller's area has none"`
 	Estate     string `json:"estate" doc:"its name"`
@@ -27,7 +27,8 @@ type firstDayEstate struct {
 	Surveyed bool
 }
 
-// TrialEstate is the name under which the console imports its made-up list (clients/office/src/registry/practice.ts).
+// TrialEstate is the name of the made-up estate that the console imports for training
+// (clients/office/src/registry/practice.ts).
 const TrialEstate = "练习小区"
 
 const (
@@ -43,7 +44,7 @@ OR EXISTS (SELECT 1 FROM projects p JOIN estates e ON e.id = p.estate_id
 WHERE p.area_code BETWEEN @area AND e.name <> @trial)`
 )
 
-// ReadFirstDay returns the first day's progress in the caller's area.
+// ReadFirstDay returns the onboarding progress of the caller's area.
 func (s *Service) ReadFirstDay(ctx context.Context, caller model.Caller) (FirstDay, error) {
 	var day FirstDay
 	street := model.StreetOf(caller.AreaCode)

@@ -11,7 +11,7 @@ import (
 	"gongdi/service/support/access"
 )
 
-// searchHomes finds homes by their doors, with or without the estate's name.
+// searchHomes finds homes by their address (door number), with or without the estate's name.
 func (s *Service) searchHomes(ctx context.Context, caller model.Caller, q Query) ([]Hit, error) {
 	where, args := access.WhereArea("e.area_code", caller.AreaCode)
 	if q.EstateID != "" {

@@ -12,13 +12,13 @@ import (
 	"gongdi/service/registry/binding"
 )
 
-// HomeScreen says where a resident lives, and which parts of the phone's home screen may have content.
-// It grants nothing: a true flag only means that the part's own query has to run.
+// HomeScreen lists where a resident lives, and which sections of the phone's home screen may have content. It
+// authorizes nothing: a true flag only means that the section's own query has to run.
 type HomeScreen struct {
-	Estates   []string // of the verified homes, in the order of the bindings
+	Estates   []string // IDs of the estates of the resident's verified homes, in the order of the bindings
 	Units     []string
-	Audiences []string // of notices
-	Walls     []string // the audiences of the homes whose requests have not been passed
+	Audiences []string // the notice audiences that the resident belongs to
+	Walls     []string // the notice audiences of the homes whose binding is not verified
 
 	IsAgent, IsFormerOwner, IsScrutineer bool
 	HasUnseenEntries, HasDoubts          bool
@@ -30,15 +30,16 @@ type HomeScreen struct {
 	HasOutsideRecords, HasObjections, HasPostedNotices     bool
 }
 
-// probe finds out whether some rows exist. Its condition may be wider than that of the part, but never narrower.
+// A probe is an EXISTS check of whether a home screen section may have content. Its condition may be wider than the
+// section's own query, but never narrower.
 type probe struct {
 	found *bool
 	from  string
 	args  []any
 }
 
-// PlanHomeScreen finds the empty parts of a resident's home screen in one statement. It takes the result of
-// BindingsOf.
+// PlanHomeScreen finds out, with one SQL statement, which sections of a resident's home screen are empty. ties is the
+// result of BindingsOf.
 func (s *Service) PlanHomeScreen(ctx context.Context, residentID string, ties []binding.Bound) (*HomeScreen, error) {
 	screen := &HomeScreen{}
 	var homes []string
@@ -85,7 +86,7 @@ func (h *HomeScreen) addHome(tie binding.Bound) {
 	}
 }
 
-// probeAccount covers what a resident can have without a home.
+// probeAccount returns the checks for the home screen sections that do not require a verified home.
 func (h *HomeScreen) probeAccount(residentID string) []probe {
 	resident := []any{residentID}
 	return []probe{

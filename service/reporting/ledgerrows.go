@@ -11,8 +11,8 @@ import (
 	"gongdi/service/projects"
 )
 
-// ledgerRows are the monthly report's cumulative figures from the project ledger, with a note on what they lack.
-// A figure is never 0 while a part of it is unknown.
+// ledgerRows holds the monthly report's cumulative figures from the project ledger, with a note on missing data. A
+// figure is never shown as 0 while part of it is unknown.
 type ledgerRows struct {
 	rows [][]any
 	note string
@@ -38,7 +38,8 @@ func newLedgerRows(ledger *projects.Statistics) *ledgerRows {
 	return l
 }
 
-// newUnknownRows returns the rows of a month that is too long ago for today's figures.
+// newUnknownRows returns the cumulative rows with a dash for every figure, for a month too far in the past for the
+// current ledger to apply.
 func newUnknownRows() *ledgerRows {
 	l := &ledgerRows{}
 	l.add("完成投资", "元", "—")
@@ -84,7 +85,8 @@ func (l *ledgerRows) addInvested(ledger *projects.Statistics) {
 
 var builtStages = []lift.Stage{lift.Acceptance, lift.Settling, lift.Done}
 
-// countBuiltLifts counts the stairwells whose own lift is built. The project ledger does not know them.
+// countBuiltLifts counts the stairwells that have finished building a lift of their own. These lifts are not in the
+// project ledger.
 func (s *Service) countBuiltLifts(ctx context.Context, area string) (built int, _ error) {
 	ways, err := s.ListLiftWays(ctx, LiftFilter{Area: area})
 	for i := range ways {
@@ -95,7 +97,8 @@ func (s *Service) countBuiltLifts(ctx context.Context, area string) (built int, 
 	return built, err
 }
 
-// describeZone says why 完成投资 lacks a zone, or that its share is stale. It is empty otherwise.
+// describeZone returns a note on why a zone is missing from the investment completed (完成投资), or that its payment
+// progress is outdated. Otherwise it returns "".
 func describeZone(z projects.SharedZone) string {
 	var why string
 	switch {

@@ -18,7 +18,7 @@ import (
 	"gongdi/service/voting"
 )
 
-// liftRecords is what is stored about some lifts beside their agreements and money.
+// liftRecords holds the stored steps, publicity notices and pending requests of some lift plans.
 type liftRecords struct {
 	steps                  []model.LiftStep
 	publicities            []model.Notice
@@ -37,7 +37,7 @@ ORDER BY about_version, ends_on, created_at, id`
 JOIN lift_plans p ON p.id = w.plan_id AND p.version = w.version WHERE w.plan_id IN ?`
 )
 
-// beginLiftFacts returns what a variant's vote and signatures say.
+// beginLiftFacts returns the facts about a lift plan that come from its vote and signatures.
 func (s *Service) beginLiftFacts(db *gorm.DB, state lifts.VotedState, hasGoneAhead bool) (*lift.Facts, error) {
 	f := newLiftFacts(state.State)
 	f.Today = quantity.DateOf(s.Now())
@@ -57,7 +57,7 @@ func (s *Service) setLiftVote(f *lift.Facts, state lifts.VotedState, results []n
 	}
 }
 
-// completeLiftFacts adds money, notices, steps and concerns to the facts of some variants.
+// completeLiftFacts adds money, notices, official steps and owners' concerns to the facts of the given lift plans.
 func (s *Service) completeLiftFacts(db *gorm.DB, ways []LiftWay) error {
 	var motionIDs []string
 	states := make([]lifts.VotedState, len(ways))
@@ -94,8 +94,8 @@ func (s *Service) completeLiftFacts(db *gorm.DB, ways []LiftWay) error {
 	return s.addLiftRecords(db, ids, byID)
 }
 
-// addConcerns gives each unanswered concern to its variant, and to the one that leads: an owner objects to the lift,
-// whichever variant is built.
+// addConcerns adds each unanswered owner's concern to its own lift plan and to the stairwell's leading plan, because an
+// owner objects to the lift whichever plan is built.
 func addConcerns(db *gorm.DB, ids []string, ways map[string]*LiftWay) error {
 	concerns, err := complaints.ListConcerns(db, ids)
 	for _, c := range concerns {
@@ -167,7 +167,7 @@ func addOutsideFacts(f *lift.Facts, state *lifts.State) {
 
 var beforeRoom = regexp.MustCompile(`^.*(单元|栋)`)
 
-// roomOf shortens a home's label for a sentence about its stairwell.
+// roomOf shortens a home's label to its room number, for use in a sentence about its stairwell.
 func roomOf(label string) string { return cmp.Or(beforeRoom.ReplaceAllString(label, ""), label) }
 
 func (s *Service) addLiftRecords(db *gorm.DB, ids []string, ways map[string]*LiftWay) error {
@@ -203,7 +203,8 @@ func (s *Service) addLiftRecords(db *gorm.DB, ids []string, ways map[string]*Lif
 	return err
 }
 
-// addPublicity lets a notice replace those before it, if it counts for the plan's present version.
+// addPublicity records a notice as a lift plan's publicity period (公示) or its draft, replacing any earlier one, if the
+// notice applies to the plan's current version.
 func addPublicity(p *lift.Publicity, plan *lifts.Plan, n *model.Notice) {
 	switch {
 	case !plan.Continues(n.AboutVersion):

@@ -16,34 +16,36 @@ import (
 	"gongdi/service/support/access"
 )
 
-// LiftVariant is a variant with what the votes and signatures of its stairwell say of it. Its way builds on that.
+// LiftVariant is one of a stairwell's lift plans, with the state of its vote and signatures. LiftWay is derived from
+// it.
 type LiftVariant struct {
 	lifts.VotedState
-	IsLeading        bool // it stands for its stairwell
-	AwaitsSignatures bool // on the phone
+	IsLeading        bool // this is the plan that represents its stairwell
+	AwaitsSignatures bool // the plan awaits signatures on the phone
 	IsBeforeVote     bool
-	Advance          quantity.Fen // as of its way; only ListOpenLifts sets it
+	Advance          quantity.Fen // see LiftWay.Advance; set only by ListOpenLifts
 
 	facts      *lift.Facts
 	earlySpent quantity.Fen
 }
 
-// LiftWay is a variant of a stairwell's lift with its stage and next step.
+// LiftWay is one of a stairwell's lift plans, with its stage and next step (进展).
 type LiftWay struct {
 	PlanID, UnitID, EstateID string
-	Unit                     string // with its estate
-	LeadingID                string // the variant that stands for the stairwell
+	Unit                     string // the stairwell's label, including its estate
+	LeadingID                string // ID of the plan that represents the stairwell
 	lift.Way
 
 	State lifts.VotedState
 	Facts *lift.Facts
-	// Concerns are the unanswered ones: the variant's own, and for the leading one those of the whole stairwell.
+	// Concerns are the owners' unanswered concerns about this plan or, for the leading plan, about any plan of the
+	// stairwell.
 	Concerns []model.LiftConcern
-	// Variants are the open ones of the stairwell, the oldest first. Only ReadLiftWay sets them.
+	// Variants are the stairwell's open lift plans, oldest first. Only ReadLiftWay sets them.
 	Variants []lifts.VotedState
 }
 
-// Advance returns what has been spent while the lift is paid for and not begun, and else 0.
+// Advance returns the money spent on a lift that has been paid for although no works are recorded, otherwise 0.
 func (w *LiftWay) Advance() quantity.Fen {
 	if !w.PaidWithoutWorks {
 		return 0
@@ -54,12 +56,12 @@ func (w *LiftWay) Advance() quantity.Fen {
 // LiftFilter selects the lifts of an area, or of one estate in it.
 type LiftFilter struct {
 	Area, EstateID string
-	Unfinished     bool // leaves out stairwells that evidently have no task
+	Unfinished     bool // leave out the stairwells that clearly have no task left
 }
 
-// finishedStairwells have a balanced lift that awaits no official step, no money on another variant, and no concern
-// that may lack its answer.
-// A settled lift is not asked for steps if one before the works is missing; see lift.FindWay.
+// finishedStairwells selects the stairwells that need no more work: the lift's account is balanced, no official step is
+// pending, no other plan has money, and no owner's concern is unanswered. Steps are not required of a settled lift if a
+// step before the works is missing; see lift.FindWay.
 var finishedStairwells = `SELECT f.unit_id FROM lift_plans f
 JOIN lift_plan_versions v ON v.plan_id = f.id AND v.version = f.version
 WHERE f.area_code BETWEEN @area AND ` + funds.IsBalanced("f.id") + `
@@ -74,15 +76,16 @@ WHERE o.unit_id = f.unit_id AND x.answered_at IS NULL AND x.status <> 'refused')
 
 const doneSteps = "FROM lift_steps t WHERE t.plan_id = f.id AND t.done_on <> '' AND t.step"
 
-// liftPlansWhere adds to a plan whether it has gone ahead, and what it has spent if it may not be built.
+// liftPlansWhere is the start of a query for lift plans. It adds whether each plan has gone ahead (works or a
+// settlement are recorded), and the money spent on a plan that has no recorded works.
 var liftPlansWhere = "SELECT p.*, (" + lifts.WorksRecorded + ` OR EXISTS (SELECT 1 FROM lift_settlements s
 WHERE s.plan_id = p.id AND s.stage = 'confirmed')) AS has_gone_ahead,
 CASE WHEN ` + lifts.WorksRecorded + " OR " + funds.IsBalanced("p.id") + ` THEN 0 ELSE (SELECT COALESCE(SUM(x.amount), 0)
 FROM vouchers x WHERE x.purpose_type = 'lift' AND x.purpose_id = p.id AND x.kind = 'expense' AND x.stage = 'booked')
 END AS early_spent FROM lift_plans p WHERE `
 
-// ListLiftWays returns each stairwell's leading variant, and any other whose money is still open, the oldest first.
-// The number of statements does not grow with the number of lifts.
+// ListLiftWays returns the stage and next step of each stairwell's leading lift plan, and of any other plan whose money
+// is not settled, oldest first. The number of SQL statements does not grow with the number of lifts.
 func (s *Service) ListLiftWays(ctx context.Context, f LiftFilter) ([]LiftWay, error) {
 	where := "@estate IN ('', estate_id) AND area_code BETWEEN @area"
 	if f.Unfinished {
@@ -93,7 +96,7 @@ func (s *Service) ListLiftWays(ctx context.Context, f LiftFilter) ([]LiftWay, er
 	return slices.DeleteFunc(ways, func(w LiftWay) bool { return w.PlanID != w.LeadingID && !w.IsAboutMoney() }), err
 }
 
-// ReadLiftWay returns the way of one variant.
+// ReadLiftWay returns the stage and next step of one lift plan.
 func (s *Service) ReadLiftWay(ctx context.Context, p *model.LiftPlan) (*LiftWay, error) {
 	ways, err := s.readLiftWays(s.DB.Read(ctx), "unit_id = ?", p.UnitID)
 	if err != nil {
@@ -111,12 +114,13 @@ func (s *Service) ReadLiftWay(ctx context.Context, p *model.LiftPlan) (*LiftWay,
 	return &ways[i], nil
 }
 
-// ListOpenLifts returns the open variants of some stairwells, the oldest first.
+// ListOpenLifts returns the open lift plans of the given stairwells, oldest first.
 func (s *Service) ListOpenLifts(ctx context.Context, unitIDs []string) ([]LiftVariant, error) {
 	db := s.DB.Read(ctx)
 	variants, err := s.readLifts(db, "unit_id IN ? AND stage = 'open'", unitIDs)
 	isHalfSpent := func(v LiftVariant) bool { return lift.IsHalfSpent(v.earlySpent, v.facts.Cost) }
-	if err != nil || !slices.ContainsFunc(variants, isHalfSpent) { // only then are the whole ways worth reading
+	// The full progress is loaded only if some plan has spent half its cost.
+	if err != nil || !slices.ContainsFunc(variants, isHalfSpent) {
 		return variants, err
 	}
 	ways, err := s.findLiftWays(db, variants)
@@ -126,7 +130,8 @@ func (s *Service) ListOpenLifts(ctx context.Context, unitIDs []string) ([]LiftVa
 	return variants, err
 }
 
-// readLifts returns the variants that meet a condition, the oldest first. It must select whole stairwells.
+// readLifts returns the lift plans that match an SQL condition, oldest first. The condition must select whole
+// stairwells.
 func (s *Service) readLifts(db *gorm.DB, where string, arg any) ([]LiftVariant, error) {
 	var rows []struct {
 		model.LiftPlan
@@ -171,7 +176,7 @@ func (s *Service) readLiftWays(db *gorm.DB, where string, arg any) ([]LiftWay, e
 	return s.findLiftWays(db, variants)
 }
 
-// findLiftWays returns the ways of what readLifts returned, in the same order.
+// findLiftWays returns the stage and next step of each lift plan returned by readLifts, in the same order.
 func (s *Service) findLiftWays(db *gorm.DB, variants []LiftVariant) ([]LiftWay, error) {
 	leadingIDs := map[string]string{}
 	for _, v := range variants {
@@ -194,7 +199,7 @@ func (s *Service) findLiftWays(db *gorm.DB, variants []LiftVariant) ([]LiftWay, 
 	return ways, nil
 }
 
-// findLeadingVariants returns the variant that stands for each stairwell, by the stairwell's id.
+// findLeadingVariants returns the lift plan that represents each stairwell, keyed by the stairwell's ID.
 func findLeadingVariants(facts []*lift.Facts) map[string]*lift.Facts {
 	leading := map[string]*lift.Facts{}
 	for _, f := range facts {

@@ -12,13 +12,14 @@ import (
 	"gongdi/service/support/access"
 )
 
-// NextStep is a step in the work of the day.
+// NextStep is the next step of an estate or a lift, as listed in today's tasks (今日待办).
 type NextStep way.Step
 
 var nextStepWork = Job{Code: "next_steps", Label: "小区改造的下一步", List: api + "/estates"}
 var liftStepWork = Job{Code: "lift_steps", Label: "加装电梯的下一步", List: api + "/lift-plans"}
 
-// estatesUnderWay leaves out the estates on which nothing was entered, and those whose projects have all ended.
+// estatesUnderWay selects the estates whose renewal is in progress. It leaves out those with no records at all, and
+// those whose projects have all ended.
 const estatesUnderWay = `SELECT e.id, e.name FROM estates e WHERE e.area_code BETWEEN @area AND e.retired_at IS NULL
 AND (EXISTS (SELECT 1 FROM projects p WHERE p.estate_id = e.id AND p.stopped_on = ''
   AND NOT EXISTS (SELECT 1 FROM project_steps t WHERE t.project_id = p.id AND t.step = 'evaluation'))
@@ -32,7 +33,7 @@ OR NOT EXISTS (SELECT 1 FROM projects p WHERE p.estate_id = e.id)
     AND v.audience_type IN ('community', 'street') AND v.published_at IS NOT NULL)))
 ORDER BY e.name, e.id`
 
-// addNextSteps adds a line for each estate whose next step the caller can do now.
+// addNextSteps adds to today's tasks each estate whose next step the caller can do now.
 func (s *Service) addNextSteps(ctx context.Context, caller model.Caller, t *Today) error {
 	if !caller.Role.May(model.ReadRegistry) {
 		return nil
@@ -67,7 +68,8 @@ func (s *Service) addNextSteps(ctx context.Context, caller model.Caller, t *Toda
 	return nil
 }
 
-// isOnBoardStep reports whether the board can do an estate's next step for several estates at once.
+// isOnBoardStep reports whether an estate's next step can be done from the progress board (进展表), for several estates at
+// once.
 func isOnBoardStep(w *projects.EstateWay) bool {
 	if w.Poll != nil && w.Poll.ID == w.Next.TargetID {
 		return !isHeldGravely(w.Poll)
@@ -85,7 +87,8 @@ WHERE d.department = ? AND p.area_code BETWEEN ?
 AND NOT EXISTS (SELECT 1 FROM project_steps t WHERE t.project_id = p.id AND t.step = 'acceptance')
 ORDER BY p.estate_id`
 
-// addDepartmentSteps adds a line for each project whose next step the caller's department is named for.
+// addDepartmentSteps adds to today's tasks each project that the caller's department is assigned to and whose next step
+// is for the departments.
 func (s *Service) addDepartmentSteps(ctx context.Context, caller model.Caller, t *Today) error {
 	if caller.Role != model.RoleDepartment {
 		return nil
@@ -111,7 +114,7 @@ func (s *Service) addDepartmentSteps(ctx context.Context, caller model.Caller, t
 	return nil
 }
 
-// addLiftSteps adds a line for each lift whose next step the caller can do now.
+// addLiftSteps adds to today's tasks each lift whose next step the caller can do now.
 func (s *Service) addLiftSteps(ctx context.Context, caller model.Caller, t *Today) error {
 	if !caller.Role.May(model.PlanLifts) {
 		return nil

@@ -12,7 +12,8 @@ const offersWaiting = `SELECT e.id AS estate_id, e.name AS estate, COUNT(*) AS c
 CROSS JOIN estates e ON e.id = p.estate_id WHERE p.area_code BETWEEN @area AND ` + funds.IsWaitingOffer + `
 GROUP BY e.id, e.name ORDER BY e.name, e.id`
 
-// addWaitingOffers counts for the rows of an area's board the offers that wait for a clerk.
+// addWaitingOffers sets on each board row the number of households' voluntary offers (自愿出资出力) that await a clerk's
+// confirmation.
 func (s *Service) addWaitingOffers(ctx context.Context, area string, rows []*BoardRow) error {
 	var places []Waiting
 	err := s.DB.Read(ctx).Raw(offersWaiting, map[string]any{"area": access.Area(area)}).Scan(&places).Error

@@ -10,10 +10,11 @@ import (
 	"gongdi/service/outside"
 )
 
-// ListOutsideRecords returns the outside records of an estate and its stairwells, each weighed by WeighRecord.
+// ListOutsideRecords returns the records of procedures held outside Gongdi (线下登记) for an estate and its stairwells,
+// with IsOutranked set on each.
 func (s *Service) ListOutsideRecords(ctx context.Context, estateID string) (outside.Records, error) {
 	all, err := outside.ListInEstate(s.DB.Read(ctx), estateID)
-	for i := range all { // a handful
+	for i := range all { // There are only a few, so each is checked separately.
 		if err := s.WeighRecord(ctx, &all[i]); err != nil {
 			return nil, err
 		}
@@ -21,7 +22,8 @@ func (s *Service) ListOutsideRecords(ctx context.Context, estateID string) (outs
 	return all, err
 }
 
-// WeighRecord sets whether a confirmed record is outranked.
+// WeighRecord sets IsOutranked on a confirmed outside record (线下登记): whether another vote, survey or record supersedes
+// it.
 func (s *Service) WeighRecord(ctx context.Context, record *outside.Record) (err error) {
 	if record.Status != model.EndingEffective {
 		return nil
@@ -37,7 +39,7 @@ func (s *Service) WeighRecord(ctx context.Context, record *outside.Record) (err 
 	return err
 }
 
-// newOutsidePart prints the records that were confirmed.
+// newOutsidePart returns the report section that lists the confirmed outside records (线下登记).
 func newOutsidePart(all outside.Records) document.ReportPart {
 	part := document.ReportPart{Title: way.OutsideMark, Heads: []document.WorkHead{{Name: "事项", Share: 3},
 		{Name: "登记的内容", Share: 7}, {Name: "结论", Share: 2}}}

@@ -16,15 +16,15 @@ import (
 	"gongdi/service/support/county"
 )
 
-// Overview is the first page's figures of an area. They name no person, and
-// nothing in them says what anybody chose before the seal.
+// Overview holds the figures of an area's overview page (总览). They name no person, and reveal no voter's choice before
+// the result is sealed.
 type Overview struct {
 	Area model.Area
 	AsOf time.Time
 	Sums
-	Streets      []Street // of a county, by their codes
-	Funnels      []Funnel // the nearest to the close, then the latest sealed
-	Estates      []Funnel // what they have not reached yet: open in them now, or else decided last
+	Streets      []Street // for a county, its streets in code order
+	Funnels      []Funnel // open motions, closing soonest first, then sealed ones, latest first
+	Estates      []Funnel // motions that estates have not passed yet: those open now, or else the latest failed result
 	Turnout      []Day
 	Satisfaction []Satisfaction
 }
@@ -35,25 +35,24 @@ type Street struct {
 	Sums
 }
 
-// Sums are the figures of an area that a daily snapshot keeps.
+// Sums holds the totals of an area's overview, which are also stored in the daily snapshot.
 type Sums struct {
-	Open   Stage // motions that are before the voters, or counted
+	Open   Stage // motions that are open for voting or being counted
 	Sealed Stage
-	Cases  []Cases // by department, the whole last
-	Money  []Money // by source, the whole last
+	Cases  []Cases // by department, with the total last
+	Money  []Money // by source, with the total last
 	Done   Progress
 }
 
-// Stage adds up the motions of one stage.
+// Stage holds the totals of all motions in one stage: open or sealed.
 type Stage struct {
 	Motions             int64
 	Roll, Reached, Part vote.Count
-	Agree               *vote.Count // nil before the seal
+	Agree               *vote.Count // nil for motions that are not sealed
 	Passed              int64
 }
 
-// Funnel is how far one motion has come: from the roll to those it reached,
-// who took part, and who agreed.
+// Funnel holds one motion's figures (漏斗): the voters on its roll, and how many were reached, took part and agreed.
 type Funnel struct {
 	MotionID, Title, EstateID, Estate, ScopeLabel string
 	Kind                                          model.MotionKind
@@ -64,26 +63,26 @@ type Funnel struct {
 	Ended                                         model.Ended  `json:",omitempty"`
 	Caveat                                        model.Caveat `json:",omitempty"`
 	Outcome                                       string
-	Quorum                                        vote.Count  // missing for it
-	ToPass                                        *vote.Count // missing, nil before the seal
+	Quorum                                        vote.Count  // shortfall to the quorum
+	ToPass                                        *vote.Count // shortfall to passing; nil before the seal (封存)
 }
 
-// Day is how many took part on one day.
+// Day is the number and area of the voters who took part on one day.
 type Day struct {
 	Day quantity.Date
 	vote.Count
 }
 
-// Cases are the complaints' own statistics of one department.
+// Cases holds one department's case statistics (诉求件), as computed by the complaints service.
 type Cases struct {
 	Department, Label                                                     string
 	Received, InTime, Late, Pending, Returned, Reopened, Rated, Satisfied int64
 }
 
-// Money is what one source comes to.
+// Money holds the totals for one source of money.
 type Money struct {
 	Source                    model.Source
-	Pledged, Paid             quantity.Fen // by pledges that stand, and of that
+	Pledged, Paid             quantity.Fen // the total of valid pledges, and the part of it that is paid
 	Received, Refunded, Spent quantity.Fen
 }
 
@@ -92,14 +91,15 @@ func (m *Money) addMoney(o Money) {
 	m.Received, m.Refunded, m.Spent = m.Received+o.Received, m.Refunded+o.Refunded, m.Spent+o.Spent
 }
 
-// Progress is 应改造户数累计完成率: the households of estates that should be renewed,
-// and of those that were, by rule/project's Renewal.
+// Progress holds the figures for the cumulative completion rate (应改造户数累计完成率): the estates and households that are due
+// for renewal, and those renewed, as defined by Renewal in rule/project.
 type Progress struct {
 	Estates, DoneEstates       int64
 	Households, DoneHouseholds int64
 }
 
-// Area is a part of the division that lies in the caller's, or not found.
+// Area returns the administrative area with the given code, or the caller's own if code is empty. It returns
+// fault.ErrNotFound if the area is outside the caller's.
 func (s *Service) Area(ctx context.Context, caller model.Caller, code string) (model.Area, error) {
 	if code == "" {
 		code = caller.AreaCode
@@ -114,8 +114,8 @@ func (s *Service) Area(ctx context.Context, caller model.Caller, code string) (m
 	return rows[0], nil
 }
 
-// Overview is the first page of an area: as of now, or in a very large area as of some
-// seconds ago (AsOf). Reading it writes nothing.
+// Overview returns the figures of an area's overview page (总览). They are current or, for a very large area, a few
+// seconds old (see AsOf). It does not write to the database.
 func (s *Service) Overview(ctx context.Context, area model.Area) (*Overview, error) {
 	streets, asOf, err := s.readRecentStreets(ctx, area.Code)
 	if err != nil {
@@ -139,7 +139,7 @@ func (s *Service) Overview(ctx context.Context, area model.Area) (*Overview, err
 	return o, err
 }
 
-// sumStreets gives the streets of a county with their figures; other areas have none.
+// sumStreets returns the streets of a county with their totals, or nil for any other kind of area.
 func (s *Service) sumStreets(ctx context.Context, area model.Area, all figuresByStreet,
 	now time.Time) ([]Street, error) {
 	if area.Type != model.County {
@@ -158,10 +158,11 @@ func (s *Service) sumStreets(ctx context.Context, area model.Area, all figuresBy
 	return streets, nil
 }
 
-// summary is what a page shows of some figures. Those of streets add up to a county's.
+// summary holds the totals and the motion lists that the overview shows for a set of figures. The streets' summaries
+// add up to the county's.
 type summary struct {
-	from, until             time.Time // it holds until the day ends or a motion opens
-	sums                    Sums      // without the totals
+	from, until             time.Time // the period of validity, which ends at midnight or when a motion opens
+	sums                    Sums      // without the total rows
 	open, sealed, notPassed []*motionFigures
 	turnout                 map[quantity.Date]vote.Count
 }
@@ -229,7 +230,7 @@ func (s *Sums) addCasesAndMoney(cases []Cases, money []Money) {
 	}
 }
 
-// withTotals is a copy with departments and sources in their order, and the whole of each last.
+// withTotals returns a copy with the departments and money sources sorted, each list followed by its total.
 func (s *Sums) withTotals() Sums {
 	sums, allCases, allMoney := *s, Cases{Label: "合计"}, Money{}
 	for _, c := range s.Cases {
@@ -301,17 +302,17 @@ func (c *Cases) addCases(o Cases) {
 		c.Satisfied+o.Satisfied
 }
 
-// mostShown is how many motions a page names; the sums are of all.
+// mostShown is the maximum number of motions in each list of the overview. The totals still cover all motions.
 const mostShown = 50
 
-// The orders of a page's lists.
+// closesSooner, sealedLater and missesLess are the sort orders of the overview's lists of motions.
 func closesSooner(a, b *motionFigures) int { return a.ClosesAt.Compare(b.ClosesAt) }
 func sealedLater(a, b *motionFigures) int  { return b.SealedAt.Compare(a.SealedAt) }
 func missesLess(a, b *motionFigures) int {
 	return cmp.Or(cmp.Compare(a.Missing, b.Missing), closesSooner(b, a))
 }
 
-// firstMotions gives the motions that come first in an order, without sorting all.
+// firstMotions returns the first mostShown motions in the given order, without sorting them all.
 func firstMotions(motions []*motionFigures, order func(a, b *motionFigures) int) []*motionFigures {
 	compare := func(a, b *motionFigures) int { return cmp.Or(order(a, b), cmp.Compare(a.MotionID, b.MotionID)) }
 	var first []*motionFigures
@@ -332,8 +333,8 @@ func funnelsAt(motions []*motionFigures, now time.Time) []Funnel {
 	return funnels
 }
 
-// notYetPassed gives what estates have not reached: the motions that are open, and of an
-// estate without one the latest result of each question, unless it has passed.
+// notYetPassed returns the motions that estates have not passed yet: all open motions and, for an estate without one,
+// the latest result of each question unless it passed.
 func notYetPassed(open, sealed []*motionFigures) []*motionFigures {
 	voting := make(map[string]bool, len(open))
 	for _, m := range open {
@@ -357,7 +358,7 @@ func notYetPassed(open, sealed []*motionFigures) []*motionFigures {
 	return out
 }
 
-// daysShown is how far back a page shows the turnout.
+// daysShown is the number of past days for which the overview shows the turnout.
 const daysShown = 30
 
 func sumTurnout(all []*figures, today quantity.Date) map[quantity.Date]vote.Count {

@@ -22,19 +22,19 @@ import (
 	"gongdi/service/waiting/answercount"
 )
 
-// Form is what a report is written as.
+// Form is the file format of a report.
 type Form string
 
-// The forms.
+// The file formats of a report.
 const (
 	AsPDF  Form = "pdf"
 	AsBook Form = "xlsx"
 )
 
-// Month is a month of the calendar, "2026-11".
+// Month is a calendar month in the form "2026-11".
 type Month string
 
-// ReadMonth reads a month; the present one where none is given.
+// ReadMonth parses a month such as "2026-11". It returns the current month if text is empty.
 func (s *Service) ReadMonth(text string) (Month, error) {
 	if text == "" {
 		return Month(quantity.DateOf(s.Now())[:7]), nil
@@ -76,7 +76,7 @@ func workHeads(names ...string) []document.WorkHead {
 	return out
 }
 
-// recordReport notes that a report leaves, and returns its day and author.
+// recordReport records a report's export in the audit log, and returns the time and author to print on it.
 func (s *Service) recordReport(ctx context.Context, caller model.Caller, verb, area, about string,
 	form Form) (model.Provenance, error) {
 	from, err := s.newProvenance(ctx, caller)
@@ -86,7 +86,8 @@ func (s *Service) recordReport(ctx context.Context, caller model.Caller, verb, a
 	return from, s.recordExport(ctx, caller, model.ExportReports, verb+"_"+string(form), area, about)
 }
 
-// writeReport gives a report its day and author, notes that it left, and writes it.
+// writeReport sets a report's time and author, records the export in the audit log, and writes the report in the given
+// format.
 func (s *Service) writeReport(ctx context.Context, caller model.Caller, verb, area, about string, r document.Report,
 	form Form, w io.Writer) error {
 	var err error
@@ -104,10 +105,10 @@ type stockRow struct {
 	Estates, Buildings, Households                       int64
 	Area                                                 quantity.Area
 	DoneEstates, DoneHouseholds, MonthEstates, MonthDone int64
-	WithoutArea                                          int64 // homes
+	WithoutArea                                          int64 // number of homes whose area is unknown
 }
 
-// countStock adds up the estates that should be renewed, by community.
+// countStock returns, by community, the totals of the estates that are due for renewal (应改造) and of those completed.
 func (s *Service) countStock(ctx context.Context, area string, all []*figures, month Month) (rows []stockRow, _ error) {
 	byArea, first, last := map[string]stockRow{}, month.firstDay(), month.lastDay()
 	for _, f := range all {
@@ -138,10 +139,9 @@ func (s *Service) countStock(ctx context.Context, area string, all []*figures, m
 	return rows, nil
 }
 
-// Monthly writes the monthly statistics of an area under the headings of the
-// national releases (住建月报). Works are as the project ledger stands: it keeps
-// no months of them, and the reports of a day say how far a project has come as
-// a whole (形象进度), in per cent, so that no month's kilometres follow from them.
+// Monthly writes an area's monthly statistics under the headings of the national statistics (住建月报). Quantities of works
+// are the project ledger's current totals. Monthly quantities are not available: the ledger stores none, and progress
+// reports give only a project's overall percentage (形象进度).
 func (s *Service) Monthly(ctx context.Context, caller model.Caller, area model.Area, month Month, form Form,
 	w io.Writer) error {
 	present, err := s.readFigures(ctx, area.Code)
@@ -187,7 +187,7 @@ func (s *Service) Monthly(ctx context.Context, caller model.Caller, area model.A
 			Parts: []document.ReportPart{stock, index, money}}, form, w)
 }
 
-// monthlyIndex is the table of the month's and the cumulative figures.
+// monthlyIndex returns the monthly report's table of indicators (统计指标), with the month's and the cumulative figures.
 func (s *Service) monthlyIndex(ctx context.Context, area model.Area, month Month, all stockRow,
 	present []*figures) (document.ReportPart, error) {
 	index := document.ReportPart{Title: "统计指标", Heads: workHeads("指标", "单位", "本月", "累计")}
@@ -199,7 +199,8 @@ func (s *Service) monthlyIndex(ctx context.Context, area model.Area, month Month
 		return index, err
 	}
 	index.Rows = append(index.Rows, []any{"开工项目", "个", ledger.StartedInMonth, ledger.Started})
-	// The ledger tells of today. A report is made in its month or the next; a later one leaves it out.
+	// The ledger has only current totals. They are used for a report made in its month or the next, and left out of a
+	// later one.
 	cumulative := newLedgerRows(&ledger)
 	if !s.Now().Before(month.firstDay().Start().AddDate(0, 2, 0)) {
 		cumulative = newUnknownRows()
@@ -239,8 +240,9 @@ func monthlyMoney(bySource []Money) document.ReportPart {
 	return part
 }
 
-// addCollections adds the share paid of the estates' collections, as the board has it. A home that pays without a
-// pledge has pledged just that much, so the sources' rates do not show what is still owed.
+// addCollections adds to the monthly report the share paid (出资率) of the estates' fundraising collections, computed as
+// on the progress board. A home that pays without a pledge counts as having pledged exactly that amount, so the rates
+// by source do not show what is still owed.
 func (s *Service) addCollections(ctx context.Context, part *document.ReportPart, all []*figures) error {
 	var ids []string
 	for _, f := range all {
@@ -267,8 +269,8 @@ func (s *Service) addCollections(ctx context.Context, part *document.ReportPart,
 	return nil
 }
 
-// Bulletin writes how each department handled the cases filed in a month, by
-// the complaints' own statistics (部门通报).
+// Bulletin writes the report on how each department handled the cases filed in a month (部门通报), from the complaints
+// service's statistics.
 func (s *Service) Bulletin(ctx context.Context, caller model.Caller, area model.Area, month Month, form Form,
 	w io.Writer) error {
 	everywhere := caller
@@ -280,7 +282,7 @@ func (s *Service) Bulletin(ctx context.Context, caller model.Caller, area model.
 	}
 	part := document.ReportPart{Title: "诉求办理", Heads: workHeads("主办部门", "受理", "按期办结", "逾期", "在办未到期", "不予受理", "退单",
 		"重办", "满意", "评价数", "满意率", "按期办结率")}
-	for i := 1; i < len(part.Heads)-2; i++ { // the counts leave room for 100.00%
+	for i := 1; i < len(part.Heads)-2; i++ { // Narrow the count columns, to leave room for 100.00% in the rate columns.
 		part.Heads[i].Share = 6.5
 	}
 	for i := range rows {
@@ -306,8 +308,8 @@ func (s *Service) Bulletin(ctx context.Context, caller model.Caller, area model.
 		document.Report{Title: month.monthText() + "诉求办理情况通报", Scope: area.Name, Parts: []document.ReportPart{part}}, form, w)
 }
 
-// Consent writes where consent stands in an estate, motion by motion
-// (意愿与表决汇总). Who agreed is in it after the seal alone.
+// Consent writes the summary of an estate's polls and votes, motion by motion (意愿与表决汇总). Votes in favour are included
+// only for sealed motions.
 func (s *Service) Consent(ctx context.Context, caller model.Caller, at *Estate, form Form, w io.Writer) error {
 	report, err := s.consentReport(ctx, at)
 	if err != nil {
@@ -317,13 +319,13 @@ func (s *Service) Consent(ctx context.Context, caller model.Caller, at *Estate, 
 }
 
 var (
-	// MotionKindWords are the kinds of motion in the office's words.
+	// MotionKindWords maps each kind of motion to its Chinese label.
 	MotionKindWords = map[model.MotionKind]string{model.Special: "业主表决（四分之三）", model.Ordinary: "业主表决（过半数）",
 		model.Willingness: "意愿征询"}
-	// MotionStatusWords are the statuses of a motion in the office's words.
+	// MotionStatusWords maps each status of a motion to its Chinese label.
 	MotionStatusWords = map[model.Status]string{model.StatusDraft: "草稿", model.StatusCancelled: "已取消",
 		model.StatusScheduled: "未开始", model.StatusOpen: "进行中", model.StatusCounting: "计票中", model.StatusClosed: "已结束"}
-	// OutcomeWords are the outcomes of a motion in the office's words.
+	// OutcomeWords maps each outcome of a motion to its Chinese label.
 	OutcomeWords = map[string]string{string(vote.Passed): "通过", string(vote.NotPassed): "未通过",
 		string(vote.Undetermined): "待定", string(vote.PartlyElected): "部分当选",
 		string(vote.PartlyPassed): "部分通过"}
@@ -359,7 +361,7 @@ func (s *Service) consentReport(ctx context.Context, at *Estate) (document.Repor
 		if result == "" {
 			result = "—"
 		}
-		if f.Outcome != "" && f.Agree == nil { // its signed result fails its check, so nothing is known of its count
+		if f.Outcome != "" && f.Agree == nil { // The signed result failed verification, so its count is unknown.
 			people.Rows = append(people.Rows, []any{f.Title, MotionKindWords[f.Kind], MotionStatusWords[f.Status],
 				f.Roll.Heads, f.Reached.Heads, "—", "—", "—", "—", result})
 			continue

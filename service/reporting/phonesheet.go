@@ -17,7 +17,7 @@ import (
 	"gongdi/service/support/audit"
 )
 
-// ErrNobodyToAsk refuses a sheet for the doors that would be empty.
+// ErrNobodyToAsk is returned when the form for collecting owners' mobile numbers would list no home.
 var ErrNobodyToAsk = fault.New(fault.Invalid, "nobody_to_ask", "这个范围里没有要登记电话的住户：没有这栋楼、这个单元，或者每户都已有产权人绑定")
 
 const homesWithoutBoundOwner = `SELECT p.id, p.label, p.unit_id, CONCAT(g.label, u.label) AS stairwell
@@ -30,8 +30,9 @@ ORDER BY p.sort_key, p.id`
 
 type unboundHome struct{ ID, Label, UnitID, Stairwell string }
 
-// PrintPhoneSheet writes the sheet for the homes of an estate that have no bound owner, and logs that. A building and a
-// stairwell, each given by label or id, narrow it. It shows nothing of applicants.
+// PrintPhoneSheet writes the form for collecting mobile numbers (上门登记电话) for an estate's homes that have no bound
+// owner, and records that in the audit log. building and unit, each a label or an ID, optionally narrow it. The form
+// shows nothing about people who have applied to bind.
 func (s *Service) PrintPhoneSheet(ctx context.Context, caller model.Caller, at *Estate, building, unit string,
 	w io.Writer) (err error) {
 	db := s.DB.Read(ctx)
@@ -83,7 +84,8 @@ func (s *Service) listPhoneLines(db *gorm.DB, homes []unboundHome) (stairwells [
 	return stairwells, nil
 }
 
-// newPhoneLines gives each living owner a line, unless the home's number cannot be typed.
+// newPhoneLines returns one form row for each living owner of a home. A home with no living owner, or owned by an
+// organisation, gets a single row that refers to the community office.
 func newPhoneLines(door string, owners []registry.Person) (lines []document.PhoneLine) {
 	if len(owners) == 0 {
 		return []document.PhoneLine{{Door: door, Instead: "名册上没有在世的产权人，请到社区办理"}}

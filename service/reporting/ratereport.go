@@ -18,8 +18,8 @@ import (
 	"gongdi/service/waiting/answercount"
 )
 
-// WriteRates writes the satisfaction rates of some estates of an area, with their total, as a page for the county.
-// Without estateIDs it takes all whose residents have answered.
+// WriteRates writes the satisfaction rates of some estates of an area, with their total, as a report for the county. If
+// estateIDs is empty, it includes all estates whose residents have answered.
 func (s *Service) WriteRates(ctx context.Context, caller model.Caller, area model.Area, estateIDs []string, form Form,
 	w io.Writer) error {
 	var estates []Estate
@@ -64,10 +64,11 @@ func (s *Service) WriteRates(ctx context.Context, caller model.Caller, area mode
 	return document.WeeklyPDF(w, table)
 }
 
-// describeUnchecked returns a note on the waiting answers that can still change some rates; nil for none.
+// describeUnchecked returns a note on the phone answers that await a clerk's check and could still change the
+// satisfaction rates, or nil if there are none.
 func (s *Service) describeUnchecked(ctx context.Context, estates []Estate,
 	rates map[string]*projects.Rate) ([]string, error) {
-	surveyOf := map[string]string{} // by estate
+	surveyOf := map[string]string{} // survey ID by estate ID
 	for id, r := range rates {
 		if r.IsNamed() {
 			surveyOf[id] = r.Survey.ID
@@ -95,7 +96,8 @@ func (s *Service) describeUnchecked(ctx context.Context, estates []Estate,
 	return []string{"尚有手机作答未核对，没有计入，核对后数字会变：" + strings.Join(parts, "、") + "。"}, nil
 }
 
-// The page prints each base below its rate; the workbook has the last three columns instead.
+// rateHeads are the columns of the satisfaction table. The PDF prints each base below its rate; the workbook has the
+// last three columns instead.
 var rateHeads = []document.WeeklyHead{{Name: "小区", IsText: true}, {Name: "总户数"}, {Name: "作答\n户数"},
 	{Name: "其中工作\n人员录入"}, {Name: "满意率", Base: "不含基本满意"}, {Name: "满意率", Base: "含基本满意"},
 	{Name: "不满意\n户数"}, {Name: "有效回答"}, {Name: "满意"}, {Name: "基本满意"}}
@@ -145,7 +147,8 @@ func newRateTable(estates []Estate, rates map[string]*projects.Rate) *document.W
 	return table
 }
 
-// newRateRow adds up some rates. A cell covers the sources that know its figure, and is empty if none does.
+// newRateRow returns a satisfaction table row with the sum of the given rates. Each cell sums only the sources that
+// have its figure, and is empty if none has.
 func newRateRow(name document.WeeklyCell, rates ...*projects.Rate) []document.WeeklyCell {
 	all := projects.SumRates(rates...)
 	isRecord := func(r *projects.Rate) bool { return r.Record != nil }
@@ -208,7 +211,7 @@ func listSumNotes(sum projects.RateSum) []string {
 	return notes
 }
 
-// describeEnds says when the sources of one or more rates ended.
+// describeEnds returns the note that gives the date, or the range of dates, on which the rates' surveys ended.
 func describeEnds(rates []*projects.Rate) string {
 	first := rates[0].EndedOn
 	last := first

@@ -8,13 +8,13 @@ import (
 	"gongdi/service/document"
 )
 
-// consentRates are the rates of one vote, survey or record, as every report prints them. Participation is a share of
-// the roll, and agreement one of the participants. A rate that is not known has a base of 0.
+// consentRates holds the rates of one vote, survey or outside record, as every report prints them. Participation is a
+// share of the voter roll, and approval a share of the participants. An unknown rate has a base of 0.
 type consentRates struct {
 	participating, agree, participatingArea, agreeArea document.Share
 }
 
-// findRates returns the rates of a consent. One that is running must have its turnout, see addTurnout.
+// findRates returns a consent's participation and approval rates. For a running vote, call addTurnout first.
 func findRates(c project.Consent) consentRates {
 	var r consentRates
 	if c.HasCount() || c.Outcome == project.Pending {
@@ -32,7 +32,7 @@ func toBasisPoints(rate document.Share) *quantity.BasisPoints {
 	return quantity.FindShare(rate.Part, rate.Base)
 }
 
-// addTurnout returns a consent with its turnout so far, if it is one of the running votes.
+// addTurnout returns c with its current turnout filled in if it is one of the running votes, and unchanged otherwise.
 func addTurnout(c project.Consent, running []*model.Motion, turnouts map[string]vote.Count) project.Consent {
 	for _, m := range running {
 		if m.ID != c.ID {

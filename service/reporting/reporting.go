@@ -1,6 +1,6 @@
-// Package reporting is what the office reads of everything: what waits for a
-// clerk today, the figures of an area, the papers that go upward, an estate's
-// whole file. It reads what others keep and writes figures of its own only.
+// Package reporting provides the office's views across all subjects: a clerk's tasks for today, an area's overview
+// figures, the reports for higher offices, and an estate's archive (一小区一档). It reads other packages' data, and writes
+// only its own figures.
 package reporting
 
 import (
@@ -32,7 +32,7 @@ import (
 	"gongdi/service/voting"
 )
 
-// Service holds what reporting depends on.
+// Service implements the reports and overviews, and holds their dependencies.
 type Service struct {
 	DB         *store.DB
 	Vault      *vault.Vault
@@ -52,18 +52,19 @@ type Service struct {
 	store.Clock
 
 	cache  figureCache
-	recent atomic.Pointer[snapshot] // only where there are manyEstates
+	recent atomic.Pointer[snapshot] // the latest snapshot; set only if there are more than manyEstates estates
 	daily  sync.Mutex
-	kept   quantity.Date // the last day that is kept of every area
+	kept   quantity.Date // the last day whose snapshot is stored for every area
 }
 
-// Estate is an estate with where it lies.
+// Estate identifies an estate and the area and community that it lies in.
 type Estate struct{ ID, Name, AreaCode, Community string }
 
 const placeByID = `SELECT e.id, e.name, e.area_code, COALESCE(a.name, '') AS community FROM estates e
 LEFT JOIN areas a ON a.code = e.area_code AND a.type = 'community' WHERE e.id = ?`
 
-// Estate is an estate of the caller's area, or not found.
+// Estate returns the estate with the given ID, or fault.ErrNotFound if it does not exist or is outside the caller's
+// area.
 func (s *Service) Estate(ctx context.Context, caller model.Caller, id string) (*Estate, error) {
 	var rows []Estate
 	if err := s.DB.Read(ctx).Raw(placeByID, id).Scan(&rows).Error; err != nil {
@@ -75,12 +76,12 @@ func (s *Service) Estate(ctx context.Context, caller model.Caller, id string) (*
 	return &rows[0], nil
 }
 
-// newProvenance is when and by whom a paper is made, as it is printed on it.
+// newProvenance returns the current time and the caller's name, as printed on a generated document.
 func (s *Service) newProvenance(ctx context.Context, caller model.Caller) (model.Provenance, error) {
 	return identity.Maker(s.DB.Read(ctx), s.Vault, caller.ID, s.Now())
 }
 
-// recordExport notes a paper that left, before it does.
+// recordExport records a document's export in the audit log, before the document is sent.
 func (s *Service) recordExport(ctx context.Context, caller model.Caller, right model.Right, verb, area,
 	objectID string) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {

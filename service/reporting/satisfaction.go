@@ -12,16 +12,16 @@ import (
 	"gongdi/service/surveys"
 )
 
-// Satisfaction are the surveys' own figures of one round.
+// Satisfaction holds the results of one round of a satisfaction survey, for the overview.
 type Satisfaction struct {
 	SurveyID, Title, Audience string
-	Round                     int // 1 for the first; one more than the survey that it follows
+	Round                     int // 1 for a first survey; otherwise one more than the round of the survey that it follows
 	Results                   *surveys.Results
-	Questions                 []opinion.Figure // those of satisfaction alone
-	Rated                     string           // the code of the question that surveys.FindRated finds; empty for none
+	Questions                 []opinion.Figure // only the satisfaction questions
+	Rated                     string           // code of the question that surveys.FindRated selects; empty if none
 }
 
-// roundsShown is how many rounds a page shows, the latest first.
+// roundsShown is the number of satisfaction surveys that the overview shows, latest first.
 const roundsShown = 6
 
 const satisfactionSurveys = `SELECT * FROM surveys WHERE area_code BETWEEN ? AND stage = 'published'
@@ -60,10 +60,11 @@ func (s *Service) listSatisfaction(ctx context.Context, area string) ([]Satisfac
 	return out, nil
 }
 
-// mostRounds ends the walk along surveys that follow one another.
+// mostRounds limits how far back a chain of follow-up surveys is traced.
 const mostRounds = 20
 
-// countRounds gives the round of each survey. It goes back from all of them at once, a round a query.
+// countRounds returns each survey's round number. It traces all the chains of earlier surveys together, with one query
+// per round.
 func (s *Service) countRounds(ctx context.Context, all []*model.Survey) ([]int, error) {
 	rounds, earlier := slices.Repeat([]int{1}, len(all)), make([]string, len(all))
 	for i, v := range all {

@@ -15,10 +15,10 @@ import (
 	"gongdi/service/support/access"
 )
 
-// ErrShort asks for more of a word.
+// ErrShort is returned when a search text has fewer than two characters.
 var ErrShort = fault.New(fault.Invalid, "search_too_short", "请至少输入两个字")
 
-// Hit is one thing that was found.
+// Hit is one search result.
 type Hit struct {
 	Kind     string `json:"kind" enum:"estate,home,person,motion,case,scheme,project"`
 	ID       string `json:"id" doc:"of a person their home's"`
@@ -28,21 +28,22 @@ type Hit struct {
 	Certain  bool   `json:"certain,omitempty" doc:"q names this home and no other, so it may be chosen without asking"`
 }
 
-// SearchKinds are what can be looked for, in the order in which it is shown.
+// SearchKinds lists the kinds of object that can be searched for, in display order.
 var SearchKinds = []string{"estate", "home", "person", "motion", "case", "scheme", "project"}
 
-// rights are what a member of staff needs to be shown a kind. The grid reads no
-// lists of homes or motions but those of its own buildings.
+// rights maps each search kind to the right that staff need to see its results. Grid workers (网格员) see only the homes
+// and motions of their own buildings.
 var rights = map[string]model.Right{
 	"estate": model.ReadMotions, "home": model.ReadVoters, "person": model.RevealPerson, "motion": model.ReadMotions,
 	"case":   model.ReadComplaints,
 	"scheme": model.ReadSchemes, "project": model.ReadProjects,
 }
 
-// withoutSpaces is a text without its spaces, as what is looked for is.
+// withoutSpaces is an SQL template that removes the spaces from a text, as they are removed from the search text.
 const withoutSpaces = "REPLACE(REPLACE(%s, ' ', ''), '　', '')"
 
-// Each takes the area and the word; that of projects also twice a department.
+// Search queries for schemes and projects. Each takes the area and the search text; that for projects also takes the
+// condition projects.VisibleTo.
 var (
 	schemesByWord = `SELECT 'scheme' AS kind, s.id, v.title AS label, s.scope_label AS detail, s.estate_id FROM schemes s
 JOIN scheme_versions v ON v.scheme_id = s.id AND v.version = s.version WHERE s.area_code BETWEEN ? AND INSTR(` +
@@ -53,17 +54,18 @@ WHERE p.area_code BETWEEN ? AND INSTR(` + fmt.Sprintf(withoutSpaces, "CONCAT(p.n
 		", ?) > 0 AND ? ORDER BY p.batch_year DESC, p.number"
 )
 
-// Query is what is looked for.
+// Query is a search request.
 type Query struct {
 	Words         string
-	Kind          string // one of SearchKinds; without one the first few of each that the caller may see
-	EstateID      string // narrows homes to an estate
-	Offset, Limit int    // of one kind
+	Kind          string // one of SearchKinds; if empty, the first few results of each kind that the caller may see
+	EstateID      string // restricts a search for homes to one estate
+	Offset, Limit int    // paging; used only if Kind is set
 
-	typed string // Words with its spaces
+	typed string // Words as typed, with its spaces
 }
 
-// Search finds what the caller may see by a few words. More says that there is another page.
+// Search returns the objects that match the query and that the caller may see. more reports whether there are further
+// results.
 func (s *Service) Search(ctx context.Context, caller model.Caller, q Query) (hits []Hit, more bool, _ error) {
 	q.typed = q.Words
 	if q.Words = strings.Join(strings.Fields(q.Words), ""); len([]rune(q.Words)) < 2 {
@@ -77,7 +79,7 @@ func (s *Service) Search(ctx context.Context, caller model.Caller, q Query) (hit
 		return nil, false, fault.ErrForbidden
 	}
 	shown := q.Limit
-	q.Limit++ // one more tells whether there is another page
+	q.Limit++ // Fetch one extra result to find out whether there is another page.
 	for _, kind := range kinds {
 		q.Kind = kind
 		found, err := s.searchKind(ctx, caller, q)
@@ -89,11 +91,11 @@ func (s *Service) Search(ctx context.Context, caller model.Caller, q Query) (hit
 	return hits, more, nil
 }
 
-// hitsOfEachKind is how many hits of each kind are shown together.
+// hitsOfEachKind is the number of results of each kind shown when all kinds are searched.
 const hitsOfEachKind = 5
 
-// mostPeople bounds a search for people, which has no pages: who finds more
-// than that is to look in the estate.
+// mostPeople is the maximum number of results of a search for people. A user who finds more should search within the
+// estate.
 const mostPeople = 50
 
 func (s *Service) searchKind(ctx context.Context, caller model.Caller, q Query) ([]Hit, error) {
@@ -146,7 +148,7 @@ func (s *Service) searchMotions(ctx context.Context, caller model.Caller, q Quer
 	grid := access.GridEstate(caller, "estate_id")
 	return s.readHits(ctx, q, "SELECT 'motion' AS kind, id, title AS label, scope_label AS detail, estate_id FROM motions"+
 		s.DB.ForceIndex("motions_of_area")+" WHERE "+where+" AND ? AND INSTR("+fmt.Sprintf(withoutSpaces, "title")+
-		", ?) > 0 ORDER BY id DESC", append(args, grid, q.Words)...) // ids grow with time
+		", ?) > 0 ORDER BY id DESC", append(args, grid, q.Words)...) // IDs increase with time, so this is newest first.
 }
 
 func (s *Service) searchPeople(ctx context.Context, caller model.Caller, q Query) ([]Hit, error) {

@@ -12,7 +12,7 @@ import (
 	"gongdi/service/support/access"
 )
 
-// Deadline is something that begins, ends or is due in the next days (近期期限).
+// Deadline is an event that begins, ends or is due in the coming days (近期期限).
 type Deadline struct {
 	Type   string    `json:"type" enum:"motion,notice,meeting,survey,project,committee"`
 	ID     string    `json:"id"`
@@ -24,11 +24,11 @@ type Deadline struct {
 	BoardEstateID string `json:"board_estate_id,omitempty" doc:"the estate, where this is its willingness poll, its satisfaction survey or the notice of a result"`
 }
 
-// soonDays is how far ahead the first screen looks.
+// soonDays is the number of days ahead for which the staff's home page lists deadlines.
 const soonDays = 7
 
-// deadlineQuery gives the deadlines of one kind: by instant, or by day, which
-// lasts until 23:59:59.
+// deadlineQuery is the query for one kind of deadline, with the right needed to see it. The query returns either a time
+// or a day; a day's deadline is 23:59:59.
 type deadlineQuery struct {
 	kind, event string
 	right       model.Right
@@ -74,7 +74,7 @@ var deadlines = []deadlineQuery{
 	{"project", "problem_due", model.ReadProjects, problemsSoon},
 }
 
-// upcomingDeadlines lists what begins, ends or is due in the next days, the nearest first.
+// upcomingDeadlines lists the events that begin, end or are due in the coming days, soonest first.
 func (s *Service) upcomingDeadlines(ctx context.Context, caller model.Caller) ([]Deadline, error) {
 	now := s.Now()
 	today := quantity.DateOf(now)
@@ -98,7 +98,7 @@ func (s *Service) upcomingDeadlines(ctx context.Context, caller model.Caller) ([
 			return nil, fmt.Errorf("find what is due soon, %s %s: %w", d.kind, d.event, err)
 		}
 		for _, r := range rows {
-			at := r.Day.AddDays(1).Start().Add(-time.Second) // still that day, as people read it
+			at := r.Day.AddDays(1).Start().Add(-time.Second) // 23:59:59, so that the deadline is displayed on its own day
 			if r.At != nil {
 				at = *r.At
 			}

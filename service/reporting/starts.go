@@ -9,7 +9,8 @@ import (
 	"gongdi/service/support/access"
 )
 
-// A project that was stopped before it started has left the plan.
+// plannedProjects selects an area's planned projects. A project that was stopped before it started no longer counts as
+// planned.
 const plannedProjects = `SELECT p.estate_id, p.batch_year, p.households, d.actual AS started_on
 FROM projects p LEFT JOIN project_dates d ON d.project_id = p.id AND d.milestone = ?
 WHERE p.area_code BETWEEN ? AND (p.stopped_on = '' OR p.stopped_on > ? OR d.actual <> '')`
@@ -17,14 +18,15 @@ WHERE p.area_code BETWEEN ? AND (p.stopped_on = '' OR p.stopped_on > ? OR d.actu
 type plannedProject struct {
 	EstateID   string
 	BatchYear  int
-	Households *int64 // nil where the ledger follows the register
+	Households *int64 // nil if the project uses the registry's number
 	StartedOn  quantity.Date
 }
 
-// coverage is how many households some projects cover, by estate.
+// coverage is the number of households that some projects cover, by estate ID.
 type coverage map[string]int64
 
-// addProject adds up the phases of an estate, which together cover it at most once.
+// addProject adds a project's households to its estate's count. Several phases of one estate are summed, but together
+// count the estate at most once.
 func (c coverage) addProject(p plannedProject, registered int64) {
 	own, before := registered, c[p.EstateID]
 	if p.Households != nil {

@@ -19,7 +19,7 @@ import (
 	"gongdi/service/waiting/answercount"
 )
 
-// Job is one kind of work that waits for a clerk (今日待办).
+// Job is one kind of task in a clerk's list for today (今日待办), with its counts by place.
 type Job struct {
 	Code    string    `json:"code" enum:"@todo"`
 	Label   string    `json:"label"`
@@ -29,8 +29,8 @@ type Job struct {
 	Places  []Waiting `json:"places"`
 }
 
-// Waiting is how much of a job waits in one place. A job of no building, such
-// as a power of attorney, waits in its estate, and one of no estate in none.
+// Waiting is the number of pending tasks of one kind in one place. A task that belongs to no building, such as a proxy
+// authorisation, has only an estate; a task that belongs to no estate has no place.
 type Waiting struct {
 	MotionID string `json:"motion_id,omitempty"`
 	Title    string `json:"title,omitempty"`
@@ -56,16 +56,16 @@ type Waiting struct {
 
 const api = "/api/v1/staff"
 
-// workKind is a job with the right that its list needs and the query that
-// counts it, place by place, the nearest first.
+// workKind defines a kind of task: its code and label, the endpoint that lists it, the right that the endpoint needs,
+// and the SQL that counts the tasks by place.
 type workKind struct {
 	code, label, list string
 	right             model.Right
 	count             string
 }
 
-// Here and in the other queries of the day's work, +stage keeps SQLite from reading a whole county's
-// motions by their stage rather than one area's.
+// The queries that count today's tasks. Here and in the other such queries, +stage stops SQLite from using the stage
+// index, which would read a whole county's motions rather than one area's.
 const (
 	atHome = `FROM %s x CROSS JOIN properties p ON p.id = x.property_id JOIN buildings b ON b.id = p.building_id
 JOIN estates e ON e.id = p.estate_id
@@ -129,7 +129,7 @@ AND (` + motion.BoxUnopened + ` OR ` + motion.SheetsUnentered + ` > 0) ORDER BY 
 	answersWaiting = `SELECT e.id AS estate_id, e.name AS estate, COUNT(*) AS count, COUNT(m.postponed_from) AS overdue
 FROM ` + answercount.Tables +
 		" WHERE e.area_code BETWEEN @area AND " + answercount.IsWaiting + " GROUP BY e.id, e.name ORDER BY e.name, e.id"
-	// Every danger_at is at most now; the range lets its index find the few homes.
+	// danger_at is never in the future; the range condition lets its index find the few matching homes.
 	surveyDangers = `SELECT v.id AS survey_id, v.title, e.id AS estate_id, e.name AS estate, COUNT(*) AS count,
 SUM(CASE WHEN h.danger_at < @midnight THEN 1 ELSE 0 END) AS overdue,
 CONCAT('` + api + `/surveys/', v.id, '/remarks') AS list
@@ -180,7 +180,7 @@ WHERE g.purpose_type = 'lift' AND g.purpose_id = l.id AND g.needs_settlement = 1
 FROM notice_revisions x JOIN notices n ON n.id = x.notice_id
 WHERE n.area_code BETWEEN @area AND n.stage = 'published' AND (n.ends_on = '' OR n.ends_on >= @today)
 AND x.proposed_by NOT IN @own ORDER BY n.audience_label, n.id`
-	// A draft has no period yet. Saying so lets the index on (ends_provisional, stage) find the few drafts.
+	// A draft has no publicity period yet. Stating that lets the index on (ends_provisional, stage) find the few drafts.
 	draftsUnderReview = `SELECT n.id AS notice_id, n.title, n.audience_label AS estate, 1 AS count FROM notices n
 WHERE n.ends_provisional = 0 AND n.stage = 'draft' AND n.kind IN @reviewed AND n.area_code BETWEEN @area AND %s
 ORDER BY n.audience_label, n.id`
@@ -248,7 +248,7 @@ var (
 	contentWork  = Job{Code: "content_checks", Label: "住户内容待审核", List: api + "/content-checks"}
 )
 
-// JobWords are all kinds of work in the office's words.
+// JobWords returns the Chinese label of every kind of task, keyed by its code.
 func JobWords() map[string]string {
 	words := map[string]string{}
 	for _, j := range []Job{doorWork, paperWork, conflictWork, contentWork, unservedWork, nextStepWork, liftStepWork,
@@ -267,18 +267,18 @@ func JobWords() map[string]string {
 	return words
 }
 
-// Today is what waits for the caller today, as far as their role and area go,
-// and what comes due in the next days.
+// Today holds the caller's tasks for today (今日待办), limited to their role and area, and the deadlines of the coming
+// days.
 type Today struct {
 	Jobs   []Job
 	Total  int64                   // of all jobs
 	Danger []complaints.ListedCase // open cases with a danger, the first due first
 	Soon   []Deadline
 
-	Unchecked []complaints.ListedCase // the first cases of the job cases_unchecked
+	Unchecked []complaints.ListedCase // the first cases of the task list cases_unchecked
 }
 
-// Todo reads what the first screen of a member of staff shows.
+// Todo returns the tasks and deadlines shown on a staff member's home page (今日待办).
 func (s *Service) Todo(ctx context.Context, caller model.Caller) (*Today, error) {
 	r, err := s.newReader(ctx, caller)
 	if err != nil {
@@ -378,7 +378,7 @@ func (s *Service) listJobs(ctx context.Context, caller model.Caller, values map[
 	return slices.DeleteFunc(jobs, func(j Job) bool { return j.Count == 0 }), nil
 }
 
-// sumPlaces adds a job up from its places, and leads each to its own list.
+// sumPlaces returns the job with its counts summed from its places, and with each motion's own list URL filled in.
 func (j Job) sumPlaces() Job {
 	for i := range j.Places {
 		p := &j.Places[i]
@@ -393,10 +393,10 @@ func (j Job) sumPlaces() Job {
 	return j
 }
 
-// A motion's doors, building by building: those to visit while it is open, and
-// papers to check and conflicts to settle until it is sealed. Of the grid only
-// its own buildings. Voters are grouped before titles and names are joined: a short key sorts faster.
-// The outer joins keep MariaDB from beginning with all estates of the county.
+// doorsWaiting counts, by motion and building, the voters to visit while the motion is open, and the paper ballots to
+// check and the conflicts to settle until it is sealed. A grid worker gets only their own buildings. Voters are grouped
+// before titles and names are joined, because a short key sorts faster. The outer joins stop MariaDB from starting with
+// all estates of the county.
 const doorsWaiting = `SELECT m.id AS motion_id, m.title, m.estate_id, e.name AS estate, d.building,
 CASE WHEN m.closes_at > @now THEN d.doors ELSE 0 END AS doors, d.papers, d.conflicts,
 m.kind = 'willingness' AS is_poll

@@ -15,38 +15,39 @@ import (
 	"gongdi/service/waiting/answercount"
 )
 
-// SQL conditions that keep from a reader the checks which are not hers to do. Their parameters are those
-// of newParameters.
+// SQL conditions that hide from a user the checks that the user may not perform, such as checking their own entries.
+// Their parameters come from newParameters.
 const (
-	// On a voter v of roll_voters.
+	// Conditions on a row v of roll_voters.
 	ownPaper = `EXISTS (SELECT 1 FROM ballots o WHERE o.motion_id = v.motion_id AND o.voter_id = v.id
 AND o.version = v.unconfirmed AND o.staff_id IN @own)`
 	paperToCheck     = "(" + motion.AwaitsCheck + " AND NOT " + ownPaper + ")"
 	conflictToSettle = `(v.open_conflict > 0 AND NOT EXISTS (SELECT 1 FROM ballots o WHERE o.motion_id = v.motion_id
 AND o.voter_id = v.id AND o.version = v.open_conflict AND o.staff_id IN @own))`
 
-	// On a row x of endings.
+	// A condition on a row x of endings.
 	endingToConfirm = `x.requested_by NOT IN @own AND x.kind IN @kinds AND x.subject_id NOT IN @barred
 AND (x.kind <> '` + outside.KindRecorded + `' OR @role = 'street'
   OR x.requested_by IN (SELECT id FROM staff WHERE role = 'street'))`
 )
 
-// linkedAccounts are those that identity.OtherThan takes for the same person.
+// linkedAccounts selects the staff accounts that identity.OtherThan treats as the same person: those linked to the same
+// WeChat user.
 const linkedAccounts = `SELECT e.staff_id FROM staff_wechat c
 JOIN staff_wechat e ON e.app_id = c.app_id AND e.open_id = c.open_id WHERE c.staff_id = ?`
 
-// barredProposals are the doubts whose proposed decision the reader may not confirm: it is her own, or neither of the
-// two is from the street.
+// barredProposals selects the doubts (待核实) whose proposed decision the user may not confirm: the user proposed it, or
+// neither the user nor the proposer is from the street office.
 const barredProposals = `SELECT x.subject_id FROM endings x LEFT JOIN staff a ON a.id = x.requested_by
 WHERE x.area_code BETWEEN @area AND x.kind = '` + doubts.KindDecided + `' AND x.status = 'proposed'
 AND (x.requested_by IN @own OR @role <> 'street' AND a.role <> 'street')`
 
-// reader is whom the day's work is listed for.
+// reader is the staff user for whom today's tasks are listed.
 type reader struct {
 	model.Caller
-	own    []string        // her accounts
-	barred []string        // the open doubts that she may not decide
-	doubts []*doubts.Doubt // the other open ones
+	own    []string        // IDs of all accounts that belong to this user
+	barred []string        // IDs of the open doubts (待核实) that the user may not decide
+	doubts []*doubts.Doubt // the open doubts that the user may decide
 }
 
 func (s *Service) newReader(ctx context.Context, caller model.Caller) (*reader, error) {
@@ -58,7 +59,7 @@ func (s *Service) newReader(ctx context.Context, caller model.Caller) (*reader, 
 	return r, nil
 }
 
-// newParameters returns the named parameters of the queries of the day's work.
+// newParameters returns the named parameters for the queries that count today's tasks.
 func (s *Service) newParameters(r *reader) map[string]any {
 	var kinds []string
 	for _, event := range s.Doubts.Endings.Events {
@@ -76,7 +77,8 @@ func (s *Service) newParameters(r *reader) map[string]any {
 	return values
 }
 
-// sortDoubts tells the open doubts that the reader may decide from those that are barred to her.
+// sortDoubts splits the area's open doubts (待核实) into those that the user may decide and those that the user may not,
+// and stores both in r.
 func (s *Service) sortDoubts(ctx context.Context, r *reader) error {
 	if !r.Role.May(model.CheckPaper) {
 		return nil

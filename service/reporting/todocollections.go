@@ -2,7 +2,7 @@ package reporting
 
 import "gongdi/service/funds/dues"
 
-// The work that waits on collections.
+// The queries that count pending tasks of fundraising collections (筹资).
 const (
 	collectionPlace = "SELECT c.id AS collection_id, c.title, e.id AS estate_id, e.name AS estate, "
 	eachCollection  = collectionPlace + `1 AS count FROM collections c JOIN estates e ON e.id = c.estate_id
@@ -27,7 +27,8 @@ FROM collections c JOIN estates e ON e.id = c.estate_id
 WHERE c.area_code BETWEEN @area AND ` + dues.IsOverdue + " ORDER BY c.due_on, c.id"
 )
 
-// paymentsSaidPaid counts 我交了 by the page on which its receipt is entered: a collection's, a lift's or an estate's.
+// paymentsSaidPaid counts the pledges that residents have marked as paid (我交了), grouped by the page on which the
+// receipt is entered: a collection's, a lift's or an estate's.
 const paymentsSaidPaid = `SELECT g.collection_id, COALESCE(l.id, '') AS lift_plan_id,
 COALESCE(l.unit_id, '') AS unit_id, COALESCE(c.title, l.unit_label, '') AS title, e.id AS estate_id, e.name AS estate,
 COUNT(*) AS count

@@ -19,13 +19,13 @@ import (
 	"gongdi/service/voting/doors"
 )
 
-// worklist gathers what waits in an estate, building by building.
+// worklist collects an estate's pending tasks by building, for printing.
 type worklist struct {
-	only   string // the building, empty for all
+	only   string // the only building to include; empty for all
 	places []document.WorkPlace
 }
 
-// findPart is the list of one kind of work in a building, made when it is first asked for.
+// findPart returns the table for one kind of task in a building, and creates it on first use.
 func (l *worklist) findPart(building, title string, heads []document.WorkHead) *document.WorkPart {
 	if l.only != "" && building != l.only {
 		return &document.WorkPart{}
@@ -58,8 +58,8 @@ var (
 		{Name: "状态", Share: 9}, {Name: "办结期限", Share: 12}, {Name: "备注", Share: 14}}
 )
 
-// TodoSheet prints what waits for the caller in an estate or one building of
-// it, in walking order: A4, each building apart.
+// TodoSheet writes the caller's pending tasks in an estate, or in one of its buildings, as an A4 PDF. The tasks are in
+// door-to-door order, and each building starts a new page.
 func (s *Service) TodoSheet(ctx context.Context, caller model.Caller, at *Estate, building string, w io.Writer) error {
 	list := &worklist{only: building}
 	for _, gather := range []func(context.Context, model.Caller, *Estate, *worklist) error{s.doorsTo, s.homesTo,
@@ -118,11 +118,11 @@ func (s *Service) doorsTo(ctx context.Context, caller model.Caller, at *Estate, 
 	return nil
 }
 
-// doorKind is one kind of work at the doors of a vote.
+// doorKind is one kind of door-to-door task for a vote, such as visiting voters or checking paper ballots.
 type doorKind struct {
 	of        doors.Participation
 	title     string
-	condition string // under which the screen counts a voter v
+	condition string // the SQL condition on a voter v that the on-screen task list uses
 	asked     bool
 }
 
@@ -165,14 +165,14 @@ func homesOf(d doors.Door) string {
 	return strings.Join(labels, "、")
 }
 
-// VisitWords are the results of a visit in the office's words.
+// VisitWords maps each result of a home visit to its Chinese label.
 var VisitWords = map[model.VisitResult]string{
 	model.NobodyHome: "没人在家", model.LeftForm: "留了表决票", model.Refused: "不愿参加", model.MovedAway: "已经搬走",
 	model.MetOwner: "见到人了",
 }
 
-// doorWords say what is known of a door: a paper that waits, else the latest
-// visit, else whether the ballot was delivered.
+// doorWords returns a home's status text for the printed task list: a pending paper ballot, or else the latest visit,
+// or else whether the ballot was delivered.
 func doorWords(of doors.Participation, r doors.Record) string {
 	switch {
 	case of == doors.Waiting:
@@ -189,7 +189,7 @@ func doorWords(of doors.Participation, r doors.Record) string {
 	}
 }
 
-// A visit to a home is asked for by what waits there.
+// homeWork lists the kinds of pending task that call for a visit to a home, with the query for each.
 var homeWork = []struct {
 	title, says string
 	right       model.Right

@@ -7,8 +7,8 @@ import (
 	"gongdi/service/support/figurelog"
 )
 
-// ReadFunnels returns, by id, the figures of those of some motions that are published or sealed. It reads the
-// stored figures, and computes only those that have changed since.
+// ReadFunnels returns the participation figures (漏斗) of the given motions that are published or sealed, keyed by motion
+// ID. It reads the stored figures, and recomputes only those that have changed since.
 func (s *Service) ReadFunnels(ctx context.Context, motions []model.Motion) (map[string]*Funnel, error) {
 	var subjects []figurelog.Subject
 	for i := range motions {
@@ -17,7 +17,7 @@ func (s *Service) ReadFunnels(ctx context.Context, motions []model.Motion) (map[
 		}
 	}
 	db := s.DB.Read(ctx)
-	changed, err := figurelog.List(db, subjects...) // the log first, as in findFigures
+	changed, err := figurelog.List(db, subjects...) // Read the change log first, as in findFigures.
 	if err != nil {
 		return nil, err
 	}

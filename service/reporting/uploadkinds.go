@@ -7,19 +7,19 @@ import (
 	"gongdi/service/voting"
 )
 
-// An uploadKind says where the uploads of one type of record go in an estate's file.
+// An uploadKind defines where the uploaded files of one type of record go in an estate's archive (一小区一档).
 type uploadKind struct {
-	about  string // the type that the uploads belong to
+	about  string // the type of record that the files are attached to
 	folder string
 	says   string
-	right  model.Right // that opens one of them singly
-	// records selects the estate's records as owner and label. It may add why_not, to withhold a record's uploads, and
-	// area_code, where that can be wider than the estate's.
+	right  model.Right // the right needed to open one of these files directly
+	// records is the SQL that selects the estate's records, with the columns owner and label. It may add why_not, to
+	// withhold a record's files, and area_code, if the record's area can be wider than the estate's.
 	records string
 }
 
 const (
-	// personalFolder holds what shows the opinion or the documents of a single home.
+	// personalFolder is the archive folder for files that reveal an individual home's opinion or documents.
 	personalFolder = "90-居民个人意见/"
 	outsideFolder  = "12-线下登记（未经本系统计票）"
 
@@ -38,7 +38,7 @@ AS label, e.area_code, CASE WHEN e.status IN ('effective', 'reverted') THEN '' E
 FROM endings e LEFT JOIN outside_records o ON o.id = e.id WHERE e.estate_id = @estate AND `
 )
 
-// whyWithheld words the values of why_not.
+// whyWithheld maps each value of why_not to the Chinese reason shown in the archive's index.
 var whyWithheld = map[string]string{
 	"unsealed": "表决尚未封存或已取消，各户的选择保密", "draft": "尚未发布的草稿", "unconfirmed": "尚未复核或未予通过",
 }
@@ -73,7 +73,7 @@ FROM lift_signatures x JOIN properties p ON p.id = x.property_id` + ofLifts},
 WHERE p.estate_id = @estate`},
 	{"voucher", "06-资金台账/凭证", "收支凭证扫描件", model.ReadFunds,
 		"SELECT id AS owner, CONCAT(on_date, ' ', reference) AS label FROM vouchers WHERE estate_id = @estate"},
-	// Some of them name residents, so all take the right that those need.
+	// Some project documents name residents, so all of them require the right to see personal data.
 	{"project_paper", "08-项目材料", "项目材料", model.RevealPerson,
 		"SELECT x.id AS owner, CONCAT(x.on_date, ' ', x.title) AS label FROM project_papers x" + ofProjects},
 	{"project_report", "08-项目材料/施工照片", "施工进度照片", model.ReadProjects,
@@ -113,7 +113,8 @@ WHERE p.estate_id = @estate`},
 JOIN survey_responses x ON x.property_id = p.id JOIN surveys v ON v.id = x.survey_id WHERE p.estate_id = @estate`},
 }
 
-// excludedUploads are in no estate's file, and its index says why.
+// excludedUploads lists the kinds of upload that are never included in an estate's archive, with the reason that its
+// index gives.
 var excludedUploads = []struct{ abouts, says, why string }{
 	{"complaint complaint_step", "投诉的照片、录音和办理材料", "按件保管，投诉人的身份须保密"},
 	{"binding representation", "房产证照片，监护、继承等资格证明", "核对身份用的个人证件"},

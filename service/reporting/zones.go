@@ -8,7 +8,8 @@ import (
 
 var zoneWork = Job{Code: "zone_payments", Label: "片区支付进度待填写", List: api + "/projects"}
 
-// addZonePayments adds a line for each zone whose share paid is unknown or stale, and which the caller may give.
+// addZonePayments adds to today's tasks each zone (片区) whose payment progress is unknown or outdated, and which the
+// caller may update.
 func (s *Service) addZonePayments(ctx context.Context, caller model.Caller, t *Today) error {
 	if !caller.Role.May(model.KeepProjects) {
 		return nil
