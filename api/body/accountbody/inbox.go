@@ -10,14 +10,14 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// InboxBody is a page of somebody's messages, for residents and for the office.
+// InboxBody is one page of the inbox messages of a resident or a member of staff.
 type InboxBody struct {
 	Items  []MessageBody `json:"items"`
 	Total  int64         `json:"total"`
 	Unread int64         `json:"unread"`
 }
 
-// MessageBody is one message.
+// MessageBody is one inbox message.
 type MessageBody struct {
 	ID     string       `json:"id"`
 	Kind   string       `json:"kind" doc:"of notification: new ones may come, and say what they want in their text"`
@@ -30,16 +30,16 @@ type MessageBody struct {
 	TargetID string `json:"target_id,omitempty" doc:"of the step in a resident's GET /me/home that it asks for"`
 }
 
-// MessageAbout is what a message is about.
+// MessageAbout identifies the object that a message refers to, such as a motion or a notice.
 type MessageAbout struct {
 	Type string `json:"type" doc:"motion, notice, complaint, …: new ones may come"`
 	ID   string `json:"id"`
 }
 
-// Inbox answers everybody who reads messages.
+// Inbox holds the inbox handlers that residents and staff share.
 type Inbox struct{ Messages *messages.Service }
 
-// List shows the caller's messages, the newest first.
+// List returns a page of the caller's messages, newest first.
 func (i Inbox) List(ctx context.Context, in *struct{ api.Page }) (*api.Body[InboxBody], error) {
 	inbox, err := i.Messages.InboxOf(ctx, api.Caller(ctx), in.Offset(), in.PageSize)
 	if err != nil {
@@ -55,19 +55,19 @@ func (i Inbox) List(ctx context.Context, in *struct{ api.Page }) (*api.Body[Inbo
 	return api.Answer(body), nil
 }
 
-// Own finds a message in the caller's inbox.
+// Own checks that the message in the path is in the caller's inbox.
 func (i Inbox) Own(ctx context.Context, caller model.Caller, param api.Params) error {
 	return i.Messages.CheckOwn(ctx, caller, param("id"))
 }
 
-// Read notes that a message was read.
+// Read marks one of the caller's messages as read.
 func (i Inbox) Read(ctx context.Context, in *struct {
 	ID string `path:"id"`
 }) (*api.Nothing, error) {
 	return nil, i.Messages.Read(ctx, api.Caller(ctx), in.ID)
 }
 
-// ReadAll notes that all messages were read.
+// ReadAll marks all of the caller's messages as read.
 func (i Inbox) ReadAll(ctx context.Context, _ *struct{}) (*api.Nothing, error) {
 	return nil, i.Messages.ReadAll(ctx, api.Caller(ctx))
 }

@@ -9,11 +9,10 @@ import (
 	"gongdi/service/support/identity"
 )
 
-// SessionDesk shows residents and staff alike where they are logged in, and
-// logs them out.
+// SessionDesk holds the handlers with which residents and staff list and end their sessions.
 type SessionDesk struct{ Identity *identity.Service }
 
-// SessionBody is one log-in.
+// SessionBody is one log-in session.
 type SessionBody struct {
 	ID        string    `json:"id"`
 	Device    string    `json:"device"`
@@ -23,12 +22,12 @@ type SessionBody struct {
 	ExpiresAt time.Time `json:"expires_at"`
 }
 
-// Leave ends the log-in that asks.
+// Leave logs out the caller's current session.
 func (d SessionDesk) Leave(ctx context.Context, _ *struct{}) (*api.Nothing, error) {
 	return nil, d.Identity.Leave(ctx, api.Caller(ctx))
 }
 
-// List is where the caller is logged in.
+// List returns the caller's sessions.
 func (d SessionDesk) List(ctx context.Context, _ *struct{}) (*api.Body[api.List[SessionBody]], error) {
 	caller := api.Caller(ctx)
 	sessions, err := d.Identity.Sessions(ctx, caller)
@@ -43,14 +42,14 @@ func (d SessionDesk) List(ctx context.Context, _ *struct{}) (*api.Body[api.List[
 	})), nil
 }
 
-// Revoke ends one of the caller's log-ins.
+// Revoke ends one of the caller's sessions.
 func (d SessionDesk) Revoke(ctx context.Context, in *struct {
 	ID string `path:"id"`
 }) (*api.Nothing, error) {
 	return nil, d.Identity.Revoke(ctx, api.Caller(ctx), in.ID)
 }
 
-// RevokeAll ends all of them, the one that asks too.
+// RevokeAll ends all of the caller's sessions, including the current one.
 func (d SessionDesk) RevokeAll(ctx context.Context, _ *struct{}) (*api.Nothing, error) {
 	return nil, d.Identity.RevokeAll(ctx, api.Caller(ctx))
 }

@@ -15,28 +15,29 @@ import (
 	"gongdi/service/support/access"
 )
 
-// DepartmentBody names who handles something.
+// DepartmentBody is the code and name of a department that handles cases.
 type DepartmentBody struct {
 	Code string `json:"code"`
 	Name string `json:"name"`
 }
 
-// StreetBody is a street that takes cases.
+// StreetBody is the code and name of a street office (街道) that accepts cases.
 type StreetBody struct {
 	Code string `json:"code"`
 	Name string `json:"name"`
 }
 
-// Street shows a street.
+// Street converts a street's area record to its response body.
 func Street(a model.Area) StreetBody { return StreetBody{Code: a.Code, Name: a.Name} }
 
-// NumberBody is whom to call in a danger.
+// NumberBody is an emergency telephone number to call in a danger (险情).
 type NumberBody struct {
 	Number string `json:"number"`
 	Label  string `json:"label"`
 }
 
-// CategoryBody is what can be reported, who handles it, and why.
+// CategoryBody is a category of case (诉求件), with its responsible departments, the duty clause behind them and its time
+// limits.
 type CategoryBody struct {
 	Code          string           `json:"code"`
 	Label         string           `json:"label"`
@@ -49,7 +50,7 @@ type CategoryBody struct {
 	Closes        int              `json:"closes_minutes" doc:"after midnight; later reports count from the next day; 0 for never"`
 }
 
-// Category shows a category.
+// Category converts a case category and its departments to the response body.
 func Category(r complaints.RoutedCategory) CategoryBody {
 	body := CategoryBody{
 		Code: r.Category.Code, Label: r.Category.Label, Department: DepartmentBody{r.Department.Code, r.Department.Name},
@@ -62,7 +63,7 @@ func Category(r complaints.RoutedCategory) CategoryBody {
 	return body
 }
 
-// CaseBody is a case in a list, for its resident and for the office.
+// CaseBody is the summary of a case (诉求件), as residents and staff see it in lists.
 type CaseBody struct {
 	ID          string          `json:"id"`
 	Number      string          `json:"number" doc:"to be said on the phone"`
@@ -103,7 +104,7 @@ type CaseBody struct {
 	Unchecked *UncheckedReports `json:"unchecked,omitempty" doc:"of an open case, until a clerk has said whether it is a danger"`
 }
 
-// Case shows a case at an instant.
+// Case converts a case to its response body. now determines whether the case is overdue.
 func Case(c *model.Complaint, estate string, now time.Time) CaseBody {
 	body := CaseBody{
 		ID: c.ID, Number: c.Number, Kind: c.Kind, Category: c.CategoryCode, CategoryBy: c.CategoryBy,
@@ -131,7 +132,8 @@ func Case(c *model.Complaint, estate string, now time.Time) CaseBody {
 	return body
 }
 
-// ListedCase shows a row of a list, with what it is recognised by.
+// ListedCase returns a function that converts a row of a case list to its response body, including the category label
+// and the gist.
 func ListedCase(now time.Time) func(complaints.ListedCase) CaseBody {
 	return func(l complaints.ListedCase) CaseBody {
 		body := Case(&l.Complaint, l.Estate, now)
@@ -141,7 +143,7 @@ func ListedCase(now time.Time) func(complaints.ListedCase) CaseBody {
 	}
 }
 
-// FiledBody is a case that was taken.
+// FiledBody is the response to filing a case: the case, with any emergency numbers and follow-up question.
 type FiledBody struct {
 	CaseBody
 	Numbers []NumberBody `json:"emergency_numbers" doc:"to be called at once, in a danger; also after a report without words"`
@@ -149,14 +151,14 @@ type FiledBody struct {
 	Question *DangerQuestion `json:"danger_question,omitempty" doc:"to ask once the numbers are shown"`
 }
 
-// FiledCase shows a case that was taken.
+// FiledCase converts a newly filed case to its response body.
 func FiledCase(f complaints.Filed, now time.Time) FiledBody {
 	body := Case(&f.Case, f.Estate, now)
 	body.CategoryIs = f.CategoryName
 	return FiledBody{CaseBody: body, Numbers: Numbers(f.Numbers), Question: newQuestion(f.Question)}
 }
 
-// Numbers shows whom to call.
+// Numbers converts emergency telephone numbers to their response bodies.
 func Numbers(rows []model.EmergencyNumber) []NumberBody {
 	out := make([]NumberBody, 0, len(rows))
 	for _, n := range rows {
@@ -171,15 +173,14 @@ type CaseFile struct {
 	MediaType string `json:"media_type" enum:"@media_type"`
 }
 
-// CasePaper asks for a picture or the voice note of a case.
+// CasePaper is the request for a picture or the voice note of a case.
 type CasePaper struct {
 	ID     string `path:"id"`
 	FileID string `path:"file_id"`
 	api.Sized
 }
 
-// Show reads a picture or the voice note of a case, as
-// far as the caller may see it.
+// Show returns the requested picture or voice note of a case, if the caller may see it.
 func (p CasePaper) Show(ctx context.Context, of *model.Complaint, c *complaints.Service,
 	f *files.Service) (*api.File, error) {
 	about, err := c.FileAbout(ctx, api.Caller(ctx), of, p.FileID)
@@ -189,9 +190,9 @@ func (p CasePaper) Show(ctx context.Context, of *model.Complaint, c *complaints.
 	return p.Sized.Show(ctx, f, about, p.FileID)
 }
 
-// AllowStep judges before the body is read whether a case allows a step. What may
-// repeat a step that was taken is left to the handler: it answers as the first time,
-// or refuses likewise.
+// AllowStep returns a route check that verifies, before the body is read, that the case allows the step. A request with
+// an Idempotency-Key may be the retry of a step already taken, so it is passed to the handler, which replays the first
+// response or returns the same error.
 func AllowStep(c *complaints.Service, step complaint.Step) func(context.Context, model.Caller, api.Params) error {
 	return func(ctx context.Context, caller model.Caller, param api.Params) error {
 		err := c.CheckStep(ctx, caller, param("id"), step)
@@ -203,7 +204,7 @@ func AllowStep(c *complaints.Service, step complaint.Step) func(context.Context,
 	}
 }
 
-// CaseStep is a step of a case.
+// CaseStep is one entry in the handling history of a case.
 type CaseStep struct {
 	ID         string          `json:"id"`
 	Step       complaint.Step  `json:"step" enum:"@complaint_step"`
@@ -223,14 +224,14 @@ type CaseStep struct {
 	WithdrawnAt *time.Time     `json:"withdrawn_at,omitempty" doc:"of an answer that was taken back; residents no longer get the step"`
 }
 
-// RelatedCase is the other case of a merge or a split.
+// RelatedCase is a case that is linked to the current one by a merge or a split.
 type RelatedCase struct {
 	ID       string `json:"id"`
 	Number   string `json:"number"`
 	Relation string `json:"relation" enum:"@case_relation"`
 }
 
-// OpenedCase is a case with what its reader may see of it.
+// OpenedCase is the detail view of a case, limited to the data that the caller may see.
 type OpenedCase struct {
 	CaseBody
 	Text       string           `json:"text"`
@@ -259,13 +260,13 @@ type OpenedCase struct {
 	Summary  string `json:"summary,omitempty" doc:"the line that a clerk wrote for a wordless case"`
 }
 
-// OfficeTelephone is the street's number, or without one the community's.
+// OfficeTelephone is the telephone number of the street office or, if it has none, of the community.
 type OfficeTelephone struct {
 	Office string `json:"office" enum:"street,community"`
 	Number string `json:"number"`
 }
 
-// NewOfficeTelephone shows whom to call; nil stays nil.
+// NewOfficeTelephone converts an office's telephone number to its response body. It returns nil for nil.
 func NewOfficeTelephone(t *complaints.OfficeTelephone) *OfficeTelephone {
 	switch {
 	case t == nil:
@@ -276,7 +277,7 @@ func NewOfficeTelephone(t *complaints.OfficeTelephone) *OfficeTelephone {
 	return &OfficeTelephone{Office: "community", Number: t.Number}
 }
 
-// CaseProgress is how the case stands into which another was merged.
+// CaseProgress is the status of the case that this one was merged into (并案).
 type CaseProgress struct {
 	Status      complaint.State `json:"status" enum:"@complaint_status"`
 	Department  DepartmentBody  `json:"department"`
@@ -286,7 +287,7 @@ type CaseProgress struct {
 	Danger      model.Danger    `json:"danger,omitempty" enum:"@danger"`
 }
 
-// Opened shows a case that its reader opened.
+// Opened converts the details of a case to the response body.
 func Opened(o complaints.OpenedCase, now time.Time) OpenedCase {
 	body := OpenedCase{
 		CaseBody: Case(&o.Complaint, o.Estate, now), Text: o.Said, Place: o.Where, Allowed: StepNames(o.Allowed),
@@ -299,7 +300,7 @@ func Opened(o complaints.OpenedCase, now time.Time) OpenedCase {
 	body.Wordless = o.Wordless
 	body.Summary = o.SummarySaid
 	body.Gist = o.Gist
-	if o.AwaitsCheck() { // also of a merged case
+	if o.AwaitsCheck() { // Unlike in a list, this includes merged cases.
 		body.Unchecked = newUncheckedReports(o.Unchecked)
 	}
 	if host := o.Host; host != nil {
@@ -335,7 +336,7 @@ func Opened(o complaints.OpenedCase, now time.Time) OpenedCase {
 	return body
 }
 
-// StepNames shows steps by their names.
+// StepNames returns the codes of the case steps as strings.
 func StepNames(steps []complaint.Step) []string {
 	out := make([]string, 0, len(steps))
 	for _, s := range steps {

@@ -2,7 +2,7 @@ package casebody
 
 import "gongdi/service/complaints"
 
-// DangerQuestion asks a reporter about the danger that they have sent.
+// DangerQuestion is a follow-up question to the resident about the danger (险情) that they reported.
 type DangerQuestion struct {
 	Text    string         `json:"text"`
 	Hint    string         `json:"hint"`

@@ -7,7 +7,8 @@ import (
 	"gongdi/model/quantity"
 )
 
-// UncheckedReports are the recordings and photos of a case that came without words.
+// UncheckedReports summarises the recordings and photos of a case that came without text (待听, 待看), which a clerk must
+// check for danger.
 type UncheckedReports struct {
 	Kind  model.UncheckedKind `json:"kind" enum:"@unchecked_kind" doc:"voice if there is a recording among them"`
 	Count int                 `json:"count" doc:"reports and additions, also of merged cases"`

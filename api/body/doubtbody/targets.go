@@ -1,4 +1,5 @@
-// Package doubtbody holds what the denials on the phone and at the counter share.
+// Package doubtbody holds the path types and the resource loader that the resident and staff endpoints for denials (否认)
+// share.
 package doubtbody
 
 import (
@@ -10,19 +11,20 @@ import (
 	"gongdi/service/doubts"
 )
 
-// BallotPath names a voter's ballot; in an assembly, by the assembly's id.
+// BallotPath holds the path parameters that identify a voter's ballot. In an assembly, ID is the assembly's ID.
 type BallotPath struct {
 	ID      string `path:"id"`
 	VoterID string `path:"voter_id"`
 }
 
-// AgreementPath names what a home signed on a lift plan.
+// AgreementPath holds the path parameters that identify a home's signature on a lift plan.
 type AgreementPath struct {
 	ID         string `path:"id"`
 	PropertyID string `path:"property_id"`
 }
 
-// OnTarget loads what a route's path names: a ballot, an agreement, a home, or one of its entries.
+// OnTarget returns the route with a loader for the target in its path: a ballot, a lift agreement, a home, or one of a
+// home's entries. A POST route gets the status 201.
 func OnTarget(s *doubts.Service, r api.Route) api.RouteOn[*doubts.Target] {
 	if r.Method == http.MethodPost {
 		r.Status = http.StatusCreated

@@ -6,7 +6,7 @@ import (
 	"gongdi/service/funds"
 )
 
-// BillBody is all that a resident needs to pay a pledge.
+// BillBody holds the details that a resident needs to pay a pledge (认缴).
 type BillBody struct {
 	PledgeID   string          `json:"pledge_id"`
 	Purpose    PurposeBody     `json:"purpose"`
@@ -25,7 +25,7 @@ type BillBody struct {
 	IsReadOnly       bool `json:"read_only,omitempty" doc:"one is a relative of the owner who owes it"`
 }
 
-// NewBillBody shows the bill of the resident who reads a pledge; nil if there is none.
+// NewBillBody returns the payment details of a pledge for the resident who views it, or nil if there is no bill.
 func NewBillBody(p *funds.Pledged) *BillBody {
 	state := p.BillState()
 	if state == "" {
@@ -37,7 +37,7 @@ func NewBillBody(p *funds.Pledged) *BillBody {
 		RemitCode: funds.RemitCode(p.ID), SaidPaidOn: p.SaidPaidOn, IsTopUp: p.Standing.Settled != nil,
 		IsReadOnly: p.IsReadByRelative(),
 	}
-	if !bill.IsTopUp { // the due date of the shares is not that of a later balance
+	if !bill.IsTopUp { // The due date of the shares does not apply to a settlement's top-up.
 		bill.PayBy = p.DueOn
 	}
 	for _, part := range p.Parts {

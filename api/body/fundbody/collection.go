@@ -12,14 +12,14 @@ import (
 	"gongdi/service/funds/dues"
 )
 
-// CollectionScope is whose homes a collection asks.
+// CollectionScope identifies the estate or part of it whose homes a collection (筹资) asks to pay.
 type CollectionScope struct {
 	Type  model.ScopeType `json:"type" enum:"@scope"`
 	ID    string          `json:"id" minLength:"1" maxLength:"64"`
 	Label string          `json:"label,omitempty" readOnly:"true"`
 }
 
-// CollectionTerms are what the office decides of a collection.
+// CollectionTerms holds the settings of a collection (筹资) that staff enter.
 type CollectionTerms struct {
 	Scope           CollectionScope `json:"scope"`
 	Title           string          `json:"title" minLength:"1" maxLength:"100"`
@@ -31,7 +31,7 @@ type CollectionTerms struct {
 	WholeYuan       bool            `json:"whole_yuan,omitempty" doc:"each home is asked for whole yuan; a total or an amount per home must have no fen"`
 }
 
-// CollectionHead is what office and residents both see of a collection.
+// CollectionHead holds the fields of a collection (筹资) that both staff and residents see.
 type CollectionHead struct {
 	ID string `json:"id"`
 	CollectionTerms
@@ -45,7 +45,7 @@ type CollectionHead struct {
 	ByVote     bool                  `json:"paused_by_vote,omitempty" doc:"the scheme's vote is annulled or challenged, or its outside record no longer counts; else the project was stopped"`
 }
 
-// NewCollectionHead shows a collection without its figures.
+// NewCollectionHead converts a collection to its response body, without the payment totals.
 func NewCollectionHead(v *collection.View) CollectionHead {
 	return CollectionHead{
 		ID: v.ID, EstateID: v.EstateID, Status: v.Stage, BasisWords: v.DescribeBasis(), PayTo: AccountOf(v.PayTo),
@@ -57,7 +57,7 @@ func NewCollectionHead(v *collection.View) CollectionHead {
 	}
 }
 
-// CollectionProgress is the share paid (出资率).
+// CollectionProgress is the payment progress of a collection: its totals and the share paid (出资率).
 type CollectionProgress struct {
 	Asked      quantity.Fen `json:"asked_fen"`
 	Received   quantity.Fen `json:"received_fen" doc:"booked, less what went back before the end"`
@@ -68,13 +68,13 @@ type CollectionProgress struct {
 	TargetMet  bool         `json:"target_met" doc:"without a target, when everything is paid"`
 }
 
-// NewCollectionProgress shows a share paid against its target.
+// NewCollectionProgress converts a collection's payment progress to its response body. target is in basis points.
 func NewCollectionProgress(p collect.Progress, target int) CollectionProgress {
 	return CollectionProgress{Asked: p.Asked, Received: p.Received, Counted: p.Counted, Share: p.Share(),
 		HomesAsked: p.HomesAsked, HomesPaid: p.HomesPaid, TargetMet: p.Meets(target)}
 }
 
-// CollectionBody is a collection with its figures, for the office.
+// CollectionBody is a collection (筹资) with its payment and refund totals, for staff.
 type CollectionBody struct {
 	CollectionHead
 	CollectionProgress
@@ -84,13 +84,13 @@ type CollectionBody struct {
 	IsOverdue bool         `json:"overdue,omitempty" doc:"it is running, not paused, past its date, and has not met its target"`
 }
 
-// NewCollectionBody shows a collection to the office.
+// NewCollectionBody converts a collection to its response body for staff.
 func NewCollectionBody(v *collection.View) CollectionBody {
 	return CollectionBody{NewCollectionHead(v), NewCollectionProgress(v.Progress, v.Target), v.Left, v.RefundDue,
 		v.Claim, v.IsOverdue}
 }
 
-// AskedHomeBody is what a home is asked for and has paid.
+// AskedHomeBody is one home's line in a collection: the amounts requested, paid and refundable.
 type AskedHomeBody struct {
 	PropertyID string         `json:"property_id"`
 	Label      string         `json:"label"`
@@ -119,7 +119,7 @@ type AskedHomeBody struct {
 	MayPayLate bool       `json:"may_pay_late,omitempty" doc:"the collection has ended, and still takes the payment that the home said it made"`
 }
 
-// NewAskedHomeBody shows a home of a collection.
+// NewAskedHomeBody converts one home of a collection to its response body.
 func NewAskedHomeBody(h *dues.AskedHome) AskedHomeBody {
 	body := AskedHomeBody{
 		PropertyID: h.PropertyID, Label: h.Label, Area: h.Area, Standard: h.Standard, Asked: h.Asked, Exempt: h.IsExempt(),

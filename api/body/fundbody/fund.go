@@ -9,24 +9,25 @@ import (
 	"gongdi/service/funds"
 )
 
-// PurposeBody is what money is for.
+// PurposeBody identifies the purpose of money: a lift plan or an estate.
 type PurposeBody struct {
 	Type model.PurposeType `json:"type" enum:"@purpose"`
 	ID   string            `json:"id" minLength:"1" maxLength:"64" doc:"of the variant, or of the estate"`
 }
 
-// Purpose reads it.
+// Purpose converts the body to a model.Purpose.
 func (b PurposeBody) Purpose() model.Purpose {
 	return model.Purpose{Type: b.Type, ID: b.ID}
 }
 
-// SourceBody is what a pledge takes from one source.
+// SourceBody is the amount that a pledge takes from one funding source.
 type SourceBody struct {
 	Source string       `json:"source" enum:"@source,housing_fund,labour"`
 	Amount quantity.Fen `json:"amount_fen" minimum:"1" maximum:"1000000000000"`
 }
 
-// SourceOf reads a source; housing_fund is hpf, labour is in_kind.
+// SourceOf converts an API source code to a model.Source. It accepts housing_fund as an alias of hpf, and labour of
+// in_kind.
 func SourceOf(word string) model.Source {
 	switch word {
 	case "housing_fund":
@@ -37,7 +38,7 @@ func SourceOf(word string) model.Source {
 	return model.Source(word)
 }
 
-// Parts reads what a pledge takes from which source.
+// Parts converts a request's amounts by funding source to the parts of a pledge.
 func Parts(in []SourceBody) []model.PledgePart {
 	out := make([]model.PledgePart, 0, len(in))
 	for _, b := range in {
@@ -46,13 +47,13 @@ func Parts(in []SourceBody) []model.PledgePart {
 	return out
 }
 
-// OnlyIfBody is under which condition somebody pledges.
+// OnlyIfBody holds the conditions of a conditional pledge.
 type OnlyIfBody struct {
 	Most  *quantity.Fen `json:"max_fen,omitempty" minimum:"0" maximum:"1000000000000" doc:"the own share is at most so much"`
 	Homes *int          `json:"min_homes,omitempty" minimum:"1" maximum:"10000" doc:"at least so many homes pay"`
 }
 
-// PledgeBody is a pledge with where it stands.
+// PledgeBody is a pledge (认缴) with its status and payment totals.
 type PledgeBody struct {
 	ID          string             `json:"id"`
 	Status      funds.Status       `json:"status" enum:"@pledge_status"`
@@ -95,14 +96,14 @@ type PledgeBody struct {
 	Bill       *BillBody     `json:"bill,omitempty" doc:"for the resident who is to pay it"`
 }
 
-// AccountBody is into which account households pay.
+// AccountBody is the bank account into which households pay.
 type AccountBody struct {
 	Holder string `json:"holder" minLength:"2" maxLength:"100"`
 	Bank   string `json:"bank" minLength:"2" maxLength:"100"`
 	Number string `json:"number" pattern:"^[0-9][0-9 -]{6,38}[0-9]$"`
 }
 
-// AccountOf shows the account that the office has named; nil before.
+// AccountOf converts a payment account to its response body. It returns nil if staff have not set one.
 func AccountOf(a model.PayAccount) *AccountBody {
 	if a.AccountNumber == "" {
 		return nil
@@ -110,7 +111,7 @@ func AccountOf(a model.PayAccount) *AccountBody {
 	return &AccountBody{Holder: a.Holder, Bank: a.Bank, Number: a.AccountNumber}
 }
 
-// ContributorBody is who contributes.
+// ContributorBody identifies the home or other contributor that makes a pledge.
 type ContributorBody struct {
 	Type       model.Contributor `json:"type" enum:"@contributor"`
 	PropertyID string            `json:"property_id,omitempty" maxLength:"64"`
@@ -118,7 +119,7 @@ type ContributorBody struct {
 	Name       string            `json:"name,omitempty" maxLength:"100"`
 }
 
-// PartBody is what a pledge takes from one source, and what came in of it.
+// PartBody is the amount pledged from one funding source, and how much of it was received.
 type PartBody struct {
 	Source    model.Source `json:"source" enum:"@source"`
 	Amount    quantity.Fen `json:"amount_fen"`
@@ -126,7 +127,7 @@ type PartBody struct {
 	RefundDue quantity.Fen `json:"refund_due_fen,omitempty" doc:"of a lift: what goes back to this source now"`
 }
 
-// Pledge shows a pledge.
+// Pledge converts a pledge to its response body.
 func Pledge(p *funds.Pledged) PledgeBody {
 	st := p.Standing
 	b := PledgeBody{
@@ -144,7 +145,7 @@ func Pledge(p *funds.Pledged) PledgeBody {
 		Arriving: p.Arriving, SaidPaidOn: p.SaidPaidOn, Bill: NewBillBody(p),
 	}
 	b.CollectionID, b.CollectionTitle = p.CollectionID, p.CollectionTitle
-	if p.IsUnpriced() { // there is nothing to pay
+	if p.IsUnpriced() { // An offer without a price has nothing to pay.
 		b.DueOn = ""
 		b.PayTo = nil
 	}
@@ -161,7 +162,7 @@ func Pledge(p *funds.Pledged) PledgeBody {
 	return b
 }
 
-// Pledges shows a page of pledges.
+// Pledges converts a page of pledges to a list response, or returns err if it is not nil.
 func Pledges(rows []funds.Pledged, total int64, err error) (*api.Body[api.List[PledgeBody]], error) {
 	if err != nil {
 		return nil, err
@@ -169,7 +170,7 @@ func Pledges(rows []funds.Pledged, total int64, err error) (*api.Body[api.List[P
 	return api.Answer(api.ListOf(rows, total, func(p funds.Pledged) PledgeBody { return Pledge(&p) })), nil
 }
 
-// PledgeOr shows a pledge that a service gave.
+// PledgeOr converts a service's pledge to a response, or returns err if it is not nil.
 func PledgeOr(p *funds.Pledged, err error) (*api.Body[PledgeBody], error) {
 	if err != nil {
 		return nil, err
@@ -177,7 +178,7 @@ func PledgeOr(p *funds.Pledged, err error) (*api.Body[PledgeBody], error) {
 	return api.Answer(Pledge(p)), nil
 }
 
-// OverviewBody is what is pledged and what came in, side by side.
+// OverviewBody holds the totals pledged, received, refunded and spent for an estate or lift.
 type OverviewBody struct {
 	Pledged  quantity.Fen            `json:"pledged_fen" doc:"by pledges that stand"`
 	Pledges  int                     `json:"pledges"`
@@ -192,7 +193,7 @@ type OverviewBody struct {
 	Published *PublishedLedger  `json:"published,omitempty" doc:"for residents: the ledger as last published"`
 }
 
-// SourceTotalBody is what one source comes to.
+// SourceTotalBody holds the income, refunds and expenses of one funding source.
 type SourceTotalBody struct {
 	Source   model.Source `json:"source" enum:"@source"`
 	In       quantity.Fen `json:"in_fen"`
@@ -206,7 +207,7 @@ type PublishedLedger struct {
 	At       time.Time `json:"at"`
 }
 
-// Overview shows a purpose's figures.
+// Overview converts the money totals of an estate or lift to their response body.
 func Overview(o *funds.Overview) OverviewBody {
 	b := OverviewBody{Pledged: o.Pledged, Pledges: o.Pledges, Balances: Balances(o.Sources),
 		HouseholdSums: o.Households}
@@ -218,7 +219,7 @@ func Overview(o *funds.Overview) OverviewBody {
 	return b
 }
 
-// Balances is what is left by source.
+// Balances returns the remaining balance of each funding source.
 func Balances(totals []funds.Total) map[string]quantity.Fen {
 	out := map[string]quantity.Fen{}
 	for _, t := range totals {

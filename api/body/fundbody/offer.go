@@ -8,19 +8,20 @@ import (
 	"gongdi/service/funds"
 )
 
-// OfferedSourceBody is a SourceBody that may lack a price.
+// OfferedSourceBody is a SourceBody whose amount may be 0, for labour or goods without a price.
 type OfferedSourceBody struct {
 	Source string       `json:"source" enum:"@source,housing_fund,labour"`
 	Amount quantity.Fen `json:"amount_fen" minimum:"0" maximum:"1000000000000" doc:"0 only for labour or goods with a note"`
 }
 
-// OfferBody describes a pledge to an estate's works.
+// OfferBody holds the note and kind of a voluntary pledge to an estate's works (自愿出资出力).
 type OfferBody struct {
 	Note  string          `json:"note,omitempty" maxLength:"200" doc:"read by the office and by who wrote it"`
 	Offer model.OfferKind `json:"offer,omitempty" enum:"@offer" doc:"what in_kind is; one kind does not replace the other"`
 }
 
-// ApplyTo sets the parts, kind and text of a draft that has its purpose. The source labour says its own kind.
+// ApplyTo sets the parts, offer kind and note of a pledge draft, whose Purpose must already be set. In a pledge to an
+// estate, the source "labour" implies the kind labour if none is given.
 func (b OfferBody) ApplyTo(d *funds.Draft, sources ...OfferedSourceBody) {
 	d.Note = strings.TrimSpace(b.Note)
 	d.Offer = b.Offer

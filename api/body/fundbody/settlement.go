@@ -7,7 +7,7 @@ import (
 	"gongdi/service/funds"
 )
 
-// BurdenBody is how a settlement comes from the cost to what the homes bear.
+// BurdenBody holds the totals of a lift's settlement (结算), from the cost down to the amount that the homes bear.
 type BurdenBody struct {
 	Reason      string                `json:"reason"`
 	Spent       quantity.Fen          `json:"spent_fen"`
@@ -25,7 +25,7 @@ type BurdenBody struct {
 	ConfirmedAt *time.Time            `json:"confirmed_at,omitempty"`
 }
 
-// Burden shows the totals of a settlement.
+// Burden converts the totals of a settlement to their response body.
 func Burden(s *funds.Settlement) BurdenBody {
 	r := s.Result
 	return BurdenBody{
@@ -35,7 +35,7 @@ func Burden(s *funds.Settlement) BurdenBody {
 	}
 }
 
-// SettledLineBody is what a settlement means for one party.
+// SettledLineBody is one party's line in a lift's settlement (结算): its share, payments and balance.
 type SettledLineBody struct {
 	Share      quantity.Fen  `json:"share_fen" doc:"as signed"`
 	Part       quantity.Fen  `json:"part_fen"`
@@ -47,7 +47,7 @@ type SettledLineBody struct {
 	IsPaused   bool          `json:"paused,omitempty" doc:"the balance is not asked for: the settlement is outdated, the lift is suspended, or the home has to sign again"`
 }
 
-// SettledLine shows a party's line.
+// SettledLine converts one party's line of a settlement to its response body.
 func SettledLine(l *funds.SettledLine) SettledLineBody {
 	b := SettledLineBody{Share: l.Share, Part: l.Part, Paid: l.Paid, Balance: l.Balance(), Requested: l.Requested(),
 		IsPaused: l.IsPaused}
@@ -60,7 +60,7 @@ func SettledLine(l *funds.SettledLine) SettledLineBody {
 	return b
 }
 
-// OwnSettlementBody is the confirmed settlement, as one home reads it.
+// OwnSettlementBody is a lift's confirmed settlement (结算) with the line of one home.
 type OwnSettlementBody struct {
 	ID string `json:"id"`
 	BurdenBody
@@ -74,7 +74,8 @@ func ownSettlement(s *funds.Settlement, l *funds.SettledLine) *OwnSettlementBody
 	return &OwnSettlementBody{ID: s.ID, BurdenBody: Burden(s), SettledLineBody: SettledLine(l)}
 }
 
-// TopUpBody names the part that a home accepts or declines, as it has read it.
+// TopUpBody is the request to accept or decline a top-up (补交). It repeats the settlement and the home's part that the
+// owner saw.
 type TopUpBody struct {
 	SettlementID string       `json:"settlement_id" minLength:"1" maxLength:"64"`
 	Part         quantity.Fen `json:"part_fen" minimum:"1" maximum:"1000000000000"`

@@ -8,7 +8,7 @@ import (
 	"gongdi/service/funds"
 )
 
-// LiftAnswerBody is whether a home's owners would pay its share in a variant's present version.
+// LiftAnswerBody is a home's answer on whether it would pay its share under the current version of a lift plan.
 type LiftAnswerBody struct {
 	WillPay    model.WillPay `json:"will_pay" enum:"yes,no" example:"yes" doc:"a yes is the home's pledge"`
 	Most       *quantity.Fen `json:"max_fen,omitempty" example:"3000000" doc:"only if the share is at most so much"`
@@ -18,7 +18,8 @@ type LiftAnswerBody struct {
 	YesNotedAt *time.Time    `json:"pledge_noted_at,omitempty" doc:"when a clerk entered or last changed the yes; absent if an owner answered herself"`
 }
 
-// NewLiftAnswer returns nil for a home that has not answered.
+// NewLiftAnswer converts a home's answer on a lift plan to its response body. It returns nil if the home has not
+// answered.
 func NewLiftAnswer(a funds.LiftAnswer) *LiftAnswerBody {
 	if a.WillPay == "" {
 		return nil

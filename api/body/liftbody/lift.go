@@ -17,7 +17,7 @@ import (
 	"gongdi/service/voting"
 )
 
-// LiftTermsBody is all that a variant says.
+// LiftTermsBody holds the terms of a lift plan (加装电梯方案): cost, subsidy, cost sharing, works and clauses.
 type LiftTermsBody struct {
 	Title        string              `json:"title" minLength:"1" maxLength:"100"`
 	Cost         quantity.Fen        `json:"cost_fen" minimum:"0" maximum:"1000000000000"`
@@ -33,7 +33,7 @@ type LiftTermsBody struct {
 	DrawingIDs   []string            `json:"drawing_ids,omitempty" maxItems:"9" doc:"uploaded pictures or PDFs; a change is a new version. Left out of a revision they stay, and [] removes them"`
 }
 
-// LiftWorksBody is what is built.
+// LiftWorksBody describes the lift to be built: its location, size, drawings and supplier.
 type LiftWorksBody struct {
 	Place    string `json:"place,omitempty" maxLength:"200" doc:"where the lift stands"`
 	Size     string `json:"size,omitempty" maxLength:"200" doc:"of shaft and car, stops"`
@@ -41,13 +41,13 @@ type LiftWorksBody struct {
 	Supplier string `json:"supplier,omitempty" maxLength:"200"`
 }
 
-// LiftItemBody is one line of the cost.
+// LiftItemBody is one line item of a lift's cost.
 type LiftItemBody struct {
 	Name string       `json:"name" minLength:"1" maxLength:"100"`
 	Fen  quantity.Fen `json:"amount_fen" minimum:"0" maximum:"1000000000000"`
 }
 
-// LiftSubsidyBody is how a subsidy is computed.
+// LiftSubsidyBody is the rule by which a lift's subsidy (补贴) is calculated.
 type LiftSubsidyBody struct {
 	Mode        share.Grant   `json:"mode" enum:"@lift_grant"`
 	Amount      *quantity.Fen `json:"amount_fen,omitempty" minimum:"0" maximum:"1000000000000" doc:"of a fixed one, for each lift"`
@@ -56,14 +56,14 @@ type LiftSubsidyBody struct {
 	LeastFloors int           `json:"least_floors,omitempty" minimum:"0" maximum:"200" doc:"floors that the stairwell must have"`
 }
 
-// LiftSharingBody is how a cost is divided.
+// LiftSharingBody is the rule by which a lift's cost is divided among the homes.
 type LiftSharingBody struct {
 	Mode         share.Mode       `json:"mode" enum:"@share_mode"`
 	Coefficients map[string]int64 `json:"coefficients,omitempty" doc:"hundredths, by the floor above the entrance"`
 	Percents     map[string]int64 `json:"percent_bp,omitempty" doc:"each floor's part of the whole in basis points, 10000 together, shared equally by the homes that join on it"`
 }
 
-// LiftHouseholdBody is what holds for one home.
+// LiftHouseholdBody holds the settings of a lift plan that apply to one home.
 type LiftHouseholdBody struct {
 	PropertyID   string       `json:"property_id" minLength:"1" maxLength:"64"`
 	Joins        *bool        `json:"joins,omitempty" doc:"true unless given"`
@@ -73,16 +73,16 @@ type LiftHouseholdBody struct {
 	Occupied     bool         `json:"occupied,omitempty" doc:"its own part is occupied: it must consent for itself"`
 }
 
-// LiftRunningBody is the yearly cost.
+// LiftRunningBody is a lift's yearly running cost and how it is shared.
 type LiftRunningBody struct {
 	Yearly  quantity.Fen     `json:"yearly_fen" minimum:"0" maximum:"1000000000000"`
 	Sharing *LiftSharingBody `json:"sharing,omitempty" doc:"as the cost of the lift unless given"`
 }
 
-// Most of a coefficient, in hundredths.
+// mostCoefficient is the largest floor coefficient (楼层系数), in hundredths.
 const mostCoefficient = 100_000
 
-// Terms reads what a variant says.
+// Terms validates the body and converts it to the terms of a lift plan.
 func (b *LiftTermsBody) Terms() (model.LiftTerms, error) {
 	t := model.LiftTerms{Bill: share.Bill{Cost: b.Cost, Compensation: b.Compensation,
 		Other: b.Other}, DrawingIDs: b.DrawingIDs}
@@ -151,7 +151,8 @@ func (b *LiftSubsidyBody) toSubsidy() (share.Subsidy, error) {
 	return s, nil
 }
 
-// Sharing reads how a cost is divided; at is its place in the body.
+// Sharing validates the body and converts it to a cost-sharing rule. at is the body's location in the request, for
+// error messages.
 func (b *LiftSharingBody) Sharing(at string) (share.Sharing, error) {
 	s := share.Sharing{Mode: b.Mode}
 	var err error
@@ -187,7 +188,7 @@ func clipKey(key string) string {
 	return key
 }
 
-// LiftPlanBody is a variant as it is shown.
+// LiftPlanBody is one version of a lift plan (加装电梯方案), with its terms and each home's share.
 type LiftPlanBody struct {
 	ID       string          `json:"id,omitempty" doc:"none of a preview"`
 	EstateID string          `json:"estate_id"`
@@ -213,19 +214,21 @@ type LiftPlanBody struct {
 	Revision    *LiftRevisionBody `json:"revision,omitempty" doc:"for the office: a new version that waits for another person, since this one is signed, voted on or paid for"`
 }
 
-// LiftWarningBody names a home's own term that changes nothing.
+// LiftWarningBody warns that a lift plan's setting for one home has no effect.
 type LiftWarningBody struct {
 	Code       string `json:"code" doc:"fixed_ignored, coefficient_ignored"`
 	Message    string `json:"message"`
 	PropertyID string `json:"property_id"`
 }
 
-// LiftWarnings shows which of a variant's present or proposed terms do not apply.
+// LiftWarnings returns a warning for each per-home setting in t, a lift plan's current or proposed terms, that has no
+// effect.
 func LiftWarnings(p *lifts.Plan, t *model.LiftTerms) []LiftWarningBody {
 	return api.AllOf(p.WarnOfTerms(t), func(w lifts.TermWarning) LiftWarningBody { return LiftWarningBody(w) }).Items
 }
 
-// LiftRevisionBody is a proposed version, and what it would undo.
+// LiftRevisionBody is a proposed new version of a lift plan (待审核的修改), with the signatures, vote and payments that it
+// would affect.
 type LiftRevisionBody struct {
 	LiftTermsBody
 	Reason     string         `json:"reason"`
@@ -241,7 +244,8 @@ type LiftRevisionBody struct {
 	Outdated bool             `json:"outdated,omitempty" doc:"it was proposed as a joining and can no longer be confirmed"`
 }
 
-// LiftJoiningBody is what a proposed joining comes to.
+// LiftJoiningBody is the effect of a proposal that homes join a lift later (后加入): the new shares, and whether consent
+// is needed.
 type LiftJoiningBody struct {
 	NeedsConsent bool            `json:"needs_consent" doc:"the price does not follow from the signed version: all who pay must sign"`
 	Judgment     string          `json:"judgment,omitempty" doc:"that sets the price in place of their consent"`
@@ -255,7 +259,7 @@ func liftJoining(p *lifts.Plan) *LiftJoiningBody {
 	return &LiftJoiningBody{NeedsConsent: p.NeedsConsent(), Judgment: p.As.Joining.Judgment, Shares: LiftPlan(p).Shares}
 }
 
-// LiftRevision shows a proposed version; nil for none.
+// LiftRevision converts a proposed version of a lift plan to its response body. It returns nil if r is nil.
 func LiftRevision(r *model.LiftRevision, on lifts.Impact) *LiftRevisionBody {
 	if r == nil {
 		return nil
@@ -268,7 +272,7 @@ func LiftRevision(r *model.LiftRevision, on lifts.Impact) *LiftRevisionBody {
 	}
 }
 
-// LiftShareBody is one home's share.
+// LiftShareBody is one home's share of a lift's cost (分摊额).
 type LiftShareBody struct {
 	PropertyID   string         `json:"property_id"`
 	Label        string         `json:"label"`
@@ -282,7 +286,7 @@ type LiftShareBody struct {
 	Occupied     bool           `json:"occupied"`
 }
 
-// LiftPlan shows a variant.
+// LiftPlan converts a lift plan to its response body.
 func LiftPlan(p *lifts.Plan) LiftPlanBody {
 	b := LiftPlanBody{
 		ID: p.Plan.ID, UnitID: p.Plan.UnitID, Unit: p.Plan.UnitLabel, Version: p.As.Version, Status: p.Plan.Stage,
@@ -297,7 +301,7 @@ func LiftPlan(p *lifts.Plan) LiftPlanBody {
 	return b
 }
 
-// LiftShare shows one home's share.
+// LiftShare converts one home's share of a lift's cost to its response body.
 func LiftShare(s model.LiftShare) LiftShareBody {
 	floor := 0
 	if s.Floor != nil {
@@ -352,7 +356,7 @@ func subsidyOf(s share.Subsidy) *LiftSubsidyBody {
 	return b
 }
 
-// SharingOf shows how a cost is divided.
+// SharingOf converts a cost-sharing rule to its response body.
 func SharingOf(s share.Sharing) LiftSharingBody {
 	words := func(in map[int]int64) map[string]int64 {
 		out := map[string]int64{}
@@ -364,14 +368,16 @@ func SharingOf(s share.Sharing) LiftSharingBody {
 	return LiftSharingBody{Mode: s.Mode, Coefficients: words(s.Coefficients), Percents: words(s.Percents)}
 }
 
-// LiftCountsBody is how many households said what.
+// LiftCountsBody counts the households' non-binding opinions on a lift (意愿摸底) by stance, willingness to pay and
+// concern.
 type LiftCountsBody struct {
 	Stance   map[string]int `json:"stance"`
 	WillPay  map[string]int `json:"will_pay"`
 	Concerns map[string]int `json:"concerns"`
 }
 
-// LiftCounts shows the counts, each stance and concern with its number.
+// LiftCounts converts the counts of opinions on a lift to their response body. Every code is present, even with a count
+// of 0.
 func LiftCounts(in *lifts.Intents) LiftCountsBody {
 	b := LiftCountsBody{Stance: map[string]int{}, WillPay: map[string]int{}, Concerns: map[string]int{}}
 	for _, s := range []model.Stance{model.StanceWant, model.StanceNeutral, model.StanceAgainst} {
@@ -386,7 +392,7 @@ func LiftCounts(in *lifts.Intents) LiftCountsBody {
 	return b
 }
 
-// LiftIntentBody is what one household said.
+// LiftIntentBody is one household's non-binding opinion on a lift (意愿摸底).
 type LiftIntentBody struct {
 	PropertyID string        `json:"property_id"`
 	Label      string        `json:"label"`
@@ -398,7 +404,7 @@ type LiftIntentBody struct {
 	At         time.Time     `json:"at"`
 }
 
-// LiftIntent shows what one household said.
+// LiftIntent converts one household's opinion on a lift to its response body.
 func LiftIntent(s lifts.Said) LiftIntentBody {
 	b := LiftIntentBody{
 		PropertyID: s.PropertyID, Label: s.Label, Floor: s.Floor, Stance: s.Stance, WillPay: s.WillPay,

@@ -9,7 +9,7 @@ import (
 	"gongdi/service/voting"
 )
 
-// LiftSignatureBody is a declaration of one home on one version.
+// LiftSignatureBody is one home's signature on, or refusal of, the agreement or consent of one version of a lift plan.
 type LiftSignatureBody struct {
 	ID         string           `json:"id"`
 	PropertyID string           `json:"property_id"`
@@ -26,13 +26,13 @@ type LiftSignatureBody struct {
 	Warnings []voting.OpenMatter `json:"warnings,omitempty" doc:"on entering a paper that nobody could have signed"`
 }
 
-// LiftReceiptBody is the office's signed receipt of a declaration.
+// LiftReceiptBody is the office's signed receipt (回执) for a home's signature on a lift plan.
 type LiftReceiptBody struct {
 	Text      string `json:"text" doc:"what is signed"`
 	Signature string `json:"signature" doc:"SM2 with SM3, DER in base64"`
 }
 
-// LiftSignature shows a declaration.
+// LiftSignature converts a home's signature on a lift plan to its response body, including the receipt.
 func LiftSignature(s *model.LiftSignature) LiftSignatureBody {
 	b := LiftSignatureBody{
 		ID: s.ID, PropertyID: s.PropertyID, Version: s.Version, Accept: s.Accept, Status: "signed", Channel: s.Channel,
@@ -50,7 +50,7 @@ func LiftSignature(s *model.LiftSignature) LiftSignatureBody {
 	return b
 }
 
-// LiftStateBody is how far the agreement on a version has come.
+// LiftStateBody is the signing progress of the cost-sharing agreement (费用分摊协议) of one version of a lift plan.
 type LiftStateBody struct {
 	Version   int            `json:"version"`
 	Verdict   voting.Verdict `json:"verdict" enum:"@verdict" doc:"of the owners' vote on this version"`
@@ -70,7 +70,7 @@ type LiftStateBody struct {
 	Homes []LiftHomeStateBody `json:"homes"`
 }
 
-// LiftHomeStateBody is where one home stands.
+// LiftHomeStateBody is one home's share of a lift and the status of its signature and consent.
 type LiftHomeStateBody struct {
 	LiftShareBody
 	Signed    bool               `json:"signed"`
@@ -82,7 +82,7 @@ type LiftHomeStateBody struct {
 	Lapsed    *LiftSignatureBody `json:"lapsed,omitempty" doc:"the latest declaration on the agreement that a lapse has ended"`
 }
 
-// LiftState shows how far an agreement has come.
+// LiftState converts the signing progress of a lift agreement to its response body.
 func LiftState(s *lifts.State) LiftStateBody {
 	b := LiftStateBody{
 		Version: s.Plan.As.Version, Verdict: s.Verdict, Formed: s.Formed(), Waiting: s.Waiting, Signed: s.CountSigned(),
@@ -117,6 +117,6 @@ func signatureOf(s *model.LiftSignature) *LiftSignatureBody {
 		return nil
 	}
 	b := LiftSignature(s)
-	b.Receipt = nil // it is whose it is
+	b.Receipt = nil // Only the signer may see the receipt.
 	return &b
 }

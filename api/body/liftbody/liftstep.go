@@ -7,7 +7,7 @@ import (
 	"gongdi/service/lifts"
 )
 
-// LiftStepBody is an official step of a lift.
+// LiftStepBody is one step of the official procedure for installing a lift, with its status and conditions.
 type LiftStepBody struct {
 	Step       model.Step      `json:"step" enum:"@lift_step"`
 	Name       string          `json:"name"`
@@ -22,13 +22,13 @@ type LiftStepBody struct {
 	Files      []string        `json:"file_ids"`
 }
 
-// LiftUnmetBody is a gate that is not met.
+// LiftUnmetBody is an unmet condition (关口) of a lift's step, with the reason.
 type LiftUnmetBody struct {
 	Gate model.Gate `json:"gate" enum:"@lift_gate"`
 	Why  string     `json:"why"`
 }
 
-// LiftSteps shows the steps of a variant.
+// LiftSteps converts the official steps of a lift plan to a list response, or returns err if it is not nil.
 func LiftSteps(all []lifts.StepProgress, err error) (*api.Body[api.List[LiftStepBody]], error) {
 	if err != nil {
 		return nil, err

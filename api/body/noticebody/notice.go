@@ -43,13 +43,13 @@ type NoticeBody struct {
 	Warnings []NoticeWarning `json:"warnings,omitempty" doc:"about its text; for staff, not in lists"`
 }
 
-// NoticeWarning says that something of a notice will not reach its reader as it was meant.
+// NoticeWarning warns the author of a problem in a notice's text or dates, such as a character that cannot be printed.
 type NoticeWarning struct {
 	Code    string `json:"code" doc:"glyph_missing, relative_date, table_too_wide, id_number, time_past, time_differs, repeats_title, repeats_issuer, repeats_date"`
 	Message string `json:"message"`
 }
 
-// NoticeWarnings checks a notice's text and time for its writer.
+// NoticeWarnings checks a notice's text and dates and returns the warnings for its author.
 func NoticeWarnings(n *model.Notice, now time.Time) ([]NoticeWarning, error) {
 	found, err := notices.CheckText(n.Title+"\n"+n.Reference, n.Body)
 	found = append(found, notices.CheckTime(n, now)...)
@@ -61,21 +61,21 @@ func NoticeWarnings(n *model.Notice, now time.Time) ([]NoticeWarning, error) {
 	return out, err
 }
 
-// AudienceBody is whom a notice is for.
+// AudienceBody identifies the audience (范围) of a notice, meeting or survey.
 type AudienceBody struct {
 	Type  model.AudienceType `json:"type" enum:"@audience"`
 	ID    string             `json:"id" minLength:"1" maxLength:"64"`
 	Label string             `json:"label,omitempty"`
 }
 
-// AboutBody is what a notice is about.
+// AboutBody identifies the object that a notice refers to, such as a motion or a scheme.
 type AboutBody struct {
 	Type    string `json:"type" minLength:"1" maxLength:"24" doc:"motion, scheme, lift_plan, …: new ones may come"`
 	ID      string `json:"id" minLength:"1" maxLength:"64"`
 	Version int    `json:"version,omitempty" minimum:"0"`
 }
 
-// Notice shows a notice at an instant.
+// Notice converts a notice to its response body, with its status at now.
 func Notice(n *model.Notice, now time.Time) NoticeBody {
 	body := NoticeBody{
 		ID: n.ID, Kind: n.Kind, Title: n.Title, Body: n.Body, HTML: n.HTML, Status: n.StatusAt(now),
@@ -95,7 +95,7 @@ func Notice(n *model.Notice, now time.Time) NoticeBody {
 	return body
 }
 
-// VersionBody is a notice as it read from one material edit to the next.
+// VersionBody is one published version of a notice. Each material edit creates a new version.
 type VersionBody struct {
 	Version   int           `json:"version"`
 	Title     string        `json:"title"`
@@ -111,7 +111,7 @@ type VersionBody struct {
 	EndsOn    quantity.Date `json:"ends_on,omitempty" format:"date"`
 }
 
-// Versions shows a notice's versions.
+// Versions converts a notice's versions to their response bodies.
 func Versions(of []model.NoticeVersion) []VersionBody {
 	out := make([]VersionBody, 0, len(of))
 	for _, v := range of {
@@ -124,7 +124,7 @@ func Versions(of []model.NoticeVersion) []VersionBody {
 	return out
 }
 
-// ObjectionBody is an objection with its dated steps.
+// ObjectionBody is an objection (异议) to a notice, with its handling history.
 type ObjectionBody struct {
 	ID      string                `json:"id"`
 	Label   string                `json:"label,omitempty" doc:"the home"`
@@ -140,7 +140,7 @@ type ObjectionBody struct {
 	At      time.Time             `json:"at"`
 }
 
-// StepBody is one step of an objection.
+// StepBody is one entry in the handling history of an objection.
 type StepBody struct {
 	ID     string                `json:"id"`
 	Status model.ObjectionStatus `json:"status" enum:"@objection_status"`
@@ -150,7 +150,7 @@ type StepBody struct {
 	CorrectedAt *time.Time `json:"corrected_at,omitempty"`
 }
 
-// SuggestionBody is a suggestion and what became of it.
+// SuggestionBody is a resident's suggestion (意见建议) with its status and the office's answer.
 type SuggestionBody struct {
 	ID         string                 `json:"id"`
 	Text       string                 `json:"text"`
@@ -164,7 +164,7 @@ type SuggestionBody struct {
 	CorrectedAt *time.Time `json:"corrected_at,omitempty"`
 }
 
-// Objection shows an objection.
+// Objection converts an objection to its response body.
 func Objection(o notices.Objected) ObjectionBody {
 	body := ObjectionBody{
 		ID: o.ID, Label: o.Label, From: o.From, Text: o.Said, Status: o.Status, DueOn: o.DueOn,
@@ -178,7 +178,7 @@ func Objection(o notices.Objected) ObjectionBody {
 	return body
 }
 
-// Suggestion shows a suggestion to somebody.
+// Suggestion returns a function that converts a suggestion to its response body and marks the caller's own.
 func Suggestion(caller model.Caller) func(notices.Suggested) SuggestionBody {
 	return func(g notices.Suggested) SuggestionBody {
 		return SuggestionBody{
@@ -189,7 +189,7 @@ func Suggestion(caller model.Caller) func(notices.Suggested) SuggestionBody {
 	}
 }
 
-// AnswerWithNotice answers with a notice as it stands at now, with its warnings.
+// AnswerWithNotice returns the response for a notice, with its status at now and the warnings for its author.
 func AnswerWithNotice(n *model.Notice, now time.Time) (*api.Body[NoticeBody], error) {
 	warnings, err := NoticeWarnings(n, now)
 	if err != nil {

@@ -1,4 +1,4 @@
-// Package outsidebody holds an outside record as staff and residents read it.
+// Package outsidebody holds the response body of an outside record (线下登记), for staff and residents.
 package outsidebody
 
 import (
@@ -9,7 +9,8 @@ import (
 	"gongdi/service/outside"
 )
 
-// OutsideRecordBody is what was done without Gongdi. It has no scans and names no staff.
+// OutsideRecordBody is the record of a vote, survey or publicity period that was held without Gongdi (线下登记). It
+// includes no scans and no staff names.
 type OutsideRecordBody struct {
 	ID         string             `json:"id" doc:"also of its ending"`
 	Kind       way.RecordKind     `json:"kind" enum:"@outside_kind"`
@@ -25,17 +26,17 @@ type OutsideRecordBody struct {
 	LiftPlanID string             `json:"lift_plan_id,omitempty"`
 }
 
-// New shapes a record for the API.
+// New converts an outside record (线下登记) to its response body.
 func New(r outside.Record) OutsideRecordBody {
 	return OutsideRecordBody{ID: r.ID, Kind: r.Kind, Title: r.Title(), Place: r.Place, Mark: way.OutsideMark,
 		Status: r.Status, Outcome: r.DescribeOutcome(), Counts: r.OpensGates() && !r.IsOutranked, Facts: r.ListFacts(),
 		Rule: r.DescribeRule(), EndedOn: r.EndedOn, LiftPlanID: r.PlanID}
 }
 
-// List shapes records for staff.
+// List converts all the outside records to response bodies, for staff.
 func List(all outside.Records) []OutsideRecordBody { return api.AllOf(all, New).Items }
 
-// ListConfirmed shapes the records that residents may see.
+// ListConfirmed returns the response bodies of the outside records that were confirmed, which residents may see.
 func ListConfirmed(all outside.Records) []OutsideRecordBody {
 	return List(all.Where((*outside.Record).WasConfirmed))
 }

@@ -10,7 +10,7 @@ import (
 	"gongdi/service/projects"
 )
 
-// WorkBody is one line of work; quantities are in hundredths of the unit.
+// WorkBody is one work item of a renewal project. Quantities are in hundredths of the unit.
 type WorkBody struct {
 	Class    model.WorkClass `json:"class" enum:"@work_class"`
 	Item     string          `json:"item" minLength:"1" maxLength:"100"`
@@ -19,7 +19,7 @@ type WorkBody struct {
 	Done     int64           `json:"done_hundredths,omitempty" minimum:"0" maximum:"100000000000"`
 }
 
-// Works shapes the lines of work of a project.
+// Works converts a project's work items to their response bodies.
 func Works(of []model.ProjectWork) []WorkBody {
 	out := make([]WorkBody, 0, len(of))
 	for _, w := range of {
@@ -28,13 +28,13 @@ func Works(of []model.ProjectWork) []WorkBody {
 	return out
 }
 
-// MilestoneBody is when a milestone was planned, and when it came.
+// MilestoneBody holds the planned and actual dates of a project milestone.
 type MilestoneBody struct {
 	Planned quantity.Date `json:"planned,omitempty" format:"date"`
 	Actual  quantity.Date `json:"actual,omitempty" format:"date"`
 }
 
-// Dates shapes the milestones of a project.
+// Dates converts a project's milestone dates to response bodies, keyed by milestone.
 func Dates(of map[model.Milestone]model.ProjectDate) map[string]MilestoneBody {
 	out := map[string]MilestoneBody{}
 	for m, d := range of {
@@ -43,7 +43,7 @@ func Dates(of map[model.Milestone]model.ProjectDate) map[string]MilestoneBody {
 	return out
 }
 
-// Warranty shapes the warranty of a project; nothing before its acceptance.
+// Warranty returns a project's warranty periods, or nil until the project has passed acceptance (验收).
 func Warranty(v *projects.View) *project.Warranty {
 	w := project.WarrantyFrom(v.Dates[model.Accepted].Actual)
 	if w.Equipment == "" || v.Result != model.Qualified {
@@ -52,7 +52,7 @@ func Warranty(v *projects.View) *project.Warranty {
 	return &w
 }
 
-// DayBody is what is worked on a day.
+// DayBody describes the construction work at one place on one day.
 type DayBody struct {
 	ID         string        `json:"id"`
 	On         quantity.Date `json:"on" format:"date"`
@@ -62,12 +62,12 @@ type DayBody struct {
 	Text       string        `json:"text"`
 }
 
-// WorksDay shapes the works of a day.
+// WorksDay converts one day's construction work to its response body.
 func WorksDay(d projects.Day) DayBody {
 	return DayBody{d.ID, d.OnDate, d.BuildingID, d.UnitID, d.Place, d.Words}
 }
 
-// ReportBody is how far works had come on a day.
+// ReportBody is a progress report on a project's construction work.
 type ReportBody struct {
 	ID        string        `json:"id"`
 	On        quantity.Date `json:"on" format:"date"`
@@ -80,7 +80,7 @@ type ReportBody struct {
 	CorrectedAt *time.Time `json:"corrected_at,omitempty"`
 }
 
-// WorksReport shapes a report for residents.
+// WorksReport converts a progress report to its response body for residents, without the payment progress.
 func WorksReport(r projects.Reported) ReportBody {
 	return ReportBody{ID: r.ID, On: r.OnDate, WorksDone: r.WorksDone, Text: r.Words, Party: r.Department,
 		Files: r.Files, CorrectedAt: r.CorrectedAt}

@@ -17,14 +17,14 @@ import (
 	"gongdi/service/voting"
 )
 
-// SchemeScopeBody is what a scheme is for.
+// SchemeScopeBody identifies the estate, building or stairwell that a renewal scheme (改造方案) covers.
 type SchemeScopeBody struct {
 	Type  model.ScopeType `json:"type" enum:"@scope"`
 	ID    string          `json:"id" minLength:"1" maxLength:"64"`
 	Label string          `json:"label,omitempty"`
 }
 
-// SchemeText is what a version says in words and days.
+// SchemeText holds the text fields and dates of a scheme version.
 type SchemeText struct {
 	Title    string        `json:"title" minLength:"1" maxLength:"100"`
 	Coverage string        `json:"coverage,omitempty" maxLength:"2000" doc:"改造范围"`
@@ -34,7 +34,7 @@ type SchemeText struct {
 	EndsOn   quantity.Date `json:"ends_on,omitempty" format:"date"`
 }
 
-// SchemeFundBody is money that is meant for a scheme.
+// SchemeFundBody is an amount from one funding source that is planned for a scheme.
 type SchemeFundBody struct {
 	Source  model.Source       `json:"source" enum:"@source"`
 	Content string             `json:"content,omitempty" maxLength:"32" doc:"the planned content that it is for; for the whole when left out"`
@@ -49,7 +49,7 @@ type SchemeDrawingBody struct {
 	Title  string `json:"title" minLength:"1" maxLength:"100"`
 }
 
-// SchemeLineBody is one content of a version.
+// SchemeLineBody is one kind of work (改造内容) in a scheme version, with its quantity and estimate.
 type SchemeLineBody struct {
 	Code      string       `json:"code"`
 	Name      string       `json:"name"`
@@ -63,7 +63,7 @@ type SchemeLineBody struct {
 	Note      string       `json:"note,omitempty"`
 }
 
-// SchemeBody is a scheme in a version.
+// SchemeBody is one version of a renewal scheme (改造方案).
 type SchemeBody struct {
 	ID        string            `json:"id"`
 	EstateID  string            `json:"estate_id"`
@@ -96,7 +96,8 @@ type SchemeBody struct {
 	Publicity *SchemePublicityBody `json:"publicity,omitempty" doc:"of this version, where staff read one scheme"`
 }
 
-// SchemePublicityBody is how far a version was shown to residents.
+// SchemePublicityBody is the status of a scheme version's publicity period (公示), with the title and text for a new
+// notice.
 type SchemePublicityBody struct {
 	NoticeID string        `json:"notice_id,omitempty" doc:"of the latest period"`
 	EndsOn   quantity.Date `json:"ends_on,omitempty" format:"date" doc:"its last day"`
@@ -107,7 +108,8 @@ type SchemePublicityBody struct {
 	NeedsReview bool   `json:"needs_review,omitempty" doc:"a second person must review such a notice first"`
 }
 
-// SchemeResidentsPart is what the homes of a scheme's scope would pay themselves, in cash or from their housing fund.
+// SchemeResidentsPart is the amount that the homes in a scheme's scope would pay themselves, in cash or from their
+// housing fund.
 type SchemeResidentsPart struct {
 	Amount  quantity.Fen `json:"amount_fen"`
 	Homes   int          `json:"homes" doc:"in the scope when the version was published"`
@@ -115,7 +117,7 @@ type SchemeResidentsPart struct {
 	Words   string       `json:"words" doc:"as notices and ballots state it"`
 }
 
-// SchemeWarningBody is what may be objected to in a scheme.
+// SchemeWarningBody warns that a scheme funds comfort work while safety or underground work is still unresolved.
 type SchemeWarningBody struct {
 	Code    string           `json:"code" enum:"comfort_before_safety"`
 	Message string           `json:"message"`
@@ -123,15 +125,15 @@ type SchemeWarningBody struct {
 	Open    []SchemeOpenBody `json:"open" doc:"safety and what lies underground, not settled"`
 }
 
-// SchemeOpenBody is a content that comes first and is not settled.
+// SchemeOpenBody is an item of safety or underground work that has priority and that the scheme leaves unresolved.
 type SchemeOpenBody struct {
 	Code  string       `json:"code"`
 	Name  string       `json:"name"`
 	Cause scheme.Cause `json:"cause" enum:"@scheme_cause"`
 }
 
-// SchemeOf shows a version with what is computed of it; latest is the newest
-// one that the reader may see.
+// SchemeOf returns the response for a scheme version, with its vote verdict, approved version and warning. latest is
+// the number of the newest version that the caller may see.
 func SchemeOf(ctx context.Context, s *schemes.Service, v *schemes.Version, latest int) (*api.Body[SchemeBody], error) {
 	facts := SchemeFacts{Latest: latest}
 	var err error
@@ -153,7 +155,8 @@ type SchemeVersions struct {
 	From int    `query:"from" minimum:"0" maximum:"100000" doc:"the version before unless given"`
 }
 
-// Compare reads both versions as the reader may see them.
+// Compare loads the two scheme versions with read and returns their differences. It returns fault.ErrNotFound unless N
+// is a number of at least 2.
 func (in SchemeVersions) Compare(ctx context.Context, row *model.Scheme,
 	read func(context.Context, *model.Scheme, int) (*schemes.Version, error)) (*api.Body[SchemeDiffBody], error) {
 	to, err := strconv.Atoi(in.N)
@@ -174,14 +177,14 @@ func (in SchemeVersions) Compare(ctx context.Context, row *model.Scheme,
 	return api.Answer(SchemeDiff(schemes.Compare(before, after))), nil
 }
 
-// SchemeFacts is what is computed of a version beside what it says.
+// SchemeFacts holds the derived data that the response for a scheme version needs.
 type SchemeFacts struct {
 	Latest, Approved int
 	Verdict          voting.Verdict
 	Warning          *schemes.Warning
 }
 
-// Scheme shows a scheme in a version.
+// Scheme converts a scheme version and its derived data to the response body.
 func Scheme(v *schemes.Version, f SchemeFacts) SchemeBody {
 	b := SchemeBody{
 		ID: v.Scheme.ID, EstateID: v.Scheme.EstateID, Scope: schemeScope(&v.Scheme), Status: v.Scheme.Stage,
@@ -255,7 +258,7 @@ type SchemeListBody struct {
 	Verdict   voting.Verdict    `json:"verdict" enum:"@verdict" doc:"of the owners' vote on this version"`
 }
 
-// SchemeListed shows a scheme in a list.
+// SchemeListed converts a row of a scheme list to its response body.
 func SchemeListed(l schemes.ListedScheme) SchemeListBody {
 	return SchemeListBody{
 		ID: l.Scheme.ID, EstateID: l.Scheme.EstateID, Scope: schemeScope(&l.Scheme), Status: l.Scheme.Stage,
@@ -265,7 +268,7 @@ func SchemeListed(l schemes.ListedScheme) SchemeListBody {
 	}
 }
 
-// SchemeVersionBody is one version in the list of all.
+// SchemeVersionBody is one entry in a scheme's version history.
 type SchemeVersionBody struct {
 	Version   int          `json:"version"`
 	Title     string       `json:"title"`
@@ -277,7 +280,7 @@ type SchemeVersionBody struct {
 	Digest    string       `json:"digest,omitempty"`
 }
 
-// SchemeVersion shows one version in the list of all.
+// SchemeVersion converts a scheme version to an entry of the version history.
 func SchemeVersion(v model.SchemeVersion) SchemeVersionBody {
 	return SchemeVersionBody{
 		Version: v.Version, Title: v.Title, Reason: v.Reason, Published: v.PublishedAt, MotionID: v.MotionID,
@@ -285,7 +288,7 @@ func SchemeVersion(v model.SchemeVersion) SchemeVersionBody {
 	}
 }
 
-// SchemeDiffBody is how two versions differ.
+// SchemeDiffBody holds the differences between two versions of a scheme.
 type SchemeDiffBody struct {
 	From     int                    `json:"from"`
 	To       int                    `json:"to"`
@@ -302,14 +305,14 @@ type SchemeDiffBody struct {
 	FundsAfter     quantity.Fen `json:"funds_after_fen"`
 }
 
-// SchemeTextChange is one field on which two versions differ.
+// SchemeTextChange is a text or date field that differs between two scheme versions.
 type SchemeTextChange struct {
 	Field  string `json:"field" enum:"@scheme_field"`
 	Before string `json:"before"`
 	After  string `json:"after"`
 }
 
-// SchemeLineChangeBody is one content on which two versions differ.
+// SchemeLineChangeBody is a kind of work (改造内容) that was added, removed or changed between two scheme versions.
 type SchemeLineChangeBody struct {
 	Code   string                    `json:"code"`
 	Change string                    `json:"change" enum:"@change"`
@@ -317,7 +320,7 @@ type SchemeLineChangeBody struct {
 	After  api.Maybe[SchemeLineBody] `json:"after"`
 }
 
-// SchemeFundChangeBody is money that two versions have in different amounts.
+// SchemeFundChangeBody is a funding amount that differs between two scheme versions.
 type SchemeFundChangeBody struct {
 	Source  model.Source `json:"source" enum:"@source"`
 	Content string       `json:"content,omitempty"`
@@ -325,7 +328,7 @@ type SchemeFundChangeBody struct {
 	After   quantity.Fen `json:"after_fen"`
 }
 
-// SchemeDiff shows how two versions differ.
+// SchemeDiff converts the differences between two scheme versions to their response body.
 func SchemeDiff(d schemes.Difference) SchemeDiffBody {
 	b := SchemeDiffBody{
 		From: d.From.As.Version, To: d.To.As.Version, Reason: d.To.As.Reason,
@@ -364,7 +367,7 @@ func SchemeDiff(d schemes.Difference) SchemeDiffBody {
 	return b
 }
 
-// drawingsBeside are the drawings of one version that another has not.
+// drawingsBeside returns the drawings that are in the first scheme version but not in the other.
 func drawingsBeside(of, other *schemes.Version) []SchemeDrawingBody {
 	there, out := map[string]bool{}, []SchemeDrawingBody{}
 	for _, d := range other.As.Drawings {
@@ -378,7 +381,8 @@ func drawingsBeside(of, other *schemes.Version) []SchemeDrawingBody {
 	return out
 }
 
-// SchemeSuggestionBody is a suggestion on a scheme, and where it went.
+// SchemeSuggestionBody is a suggestion on a scheme, with the version that it was made on and the version that adopted
+// it.
 type SchemeSuggestionBody struct {
 	noticebody.SuggestionBody
 	NoticeID  string `json:"notice_id" doc:"on which it was made, and is answered"`
@@ -386,7 +390,7 @@ type SchemeSuggestionBody struct {
 	AdoptedIn int    `json:"adopted_in_version,omitempty" doc:"the first version published after it was adopted"`
 }
 
-// SchemeSuggestion shows a suggestion on a scheme to somebody.
+// SchemeSuggestion returns a function that converts a suggestion on a scheme to its response body for the caller.
 func SchemeSuggestion(caller model.Caller) func(schemes.SuggestionOnScheme) SchemeSuggestionBody {
 	return func(g schemes.SuggestionOnScheme) SchemeSuggestionBody {
 		return SchemeSuggestionBody{SuggestionBody: noticebody.Suggestion(caller)(g.Suggested), NoticeID: g.NoticeID,
@@ -395,7 +399,7 @@ func SchemeSuggestion(caller model.Caller) func(schemes.SuggestionOnScheme) Sche
 	}
 }
 
-// SchemeDraftBody is what a version is written from.
+// SchemeDraftBody is the request body with the content of a scheme version.
 type SchemeDraftBody struct {
 	SchemeText
 	Contents []SchemeEntryBody   `json:"contents,omitempty" maxItems:"200"`
@@ -403,7 +407,7 @@ type SchemeDraftBody struct {
 	Drawings []SchemeDrawingBody `json:"drawings,omitempty" maxItems:"50" doc:"of one's uploads, or of the version before"`
 }
 
-// SchemeEntryBody is one content to write.
+// SchemeEntryBody is one kind of work (改造内容) in a request that writes a scheme version.
 type SchemeEntryBody struct {
 	Code     string       `json:"code" minLength:"1" maxLength:"32" doc:"of the catalogue"`
 	State    scheme.State `json:"state,omitempty" enum:"@scheme_state" doc:"planned unless given: in these works, needed but put off, or sound as it is"`
@@ -412,7 +416,7 @@ type SchemeEntryBody struct {
 	Note     string       `json:"note,omitempty" maxLength:"500"`
 }
 
-// Draft reads what a version is written from.
+// Draft converts the request body to a schemes.Draft, with the given reason for the new version.
 func (b *SchemeDraftBody) Draft(reason string) schemes.Draft {
 	d := schemes.Draft{
 		Title: b.Title, Coverage: b.Coverage, Focus: b.Focus, Measures: b.Measures, StartsOn: b.StartsOn,
@@ -438,7 +442,8 @@ func (b *SchemeDraftBody) Draft(reason string) schemes.Draft {
 	return d
 }
 
-// SchemeWishBody is a content that a scheme might have, and what speaks for it.
+// SchemeWishBody is a kind of work proposed for a scheme, with the survey wishes and the number of complaints that
+// support it.
 type SchemeWishBody struct {
 	Code        string `json:"code"`
 	Name        string `json:"name"`
@@ -453,7 +458,7 @@ type SchemeWishBody struct {
 	Cases int64                   `json:"cases" doc:"complaints of its categories"`
 }
 
-// SchemeWish shows a content that a scheme might have.
+// SchemeWish converts a kind of work proposed for a scheme to its response body.
 func SchemeWish(p schemes.Proposal) SchemeWishBody {
 	return SchemeWishBody{
 		Code: p.Code, Name: p.Name, Part: p.Part, Class: p.ClassCode, ClassName: p.ClassName, Unit: p.Unit,

@@ -29,7 +29,7 @@ type SurveyConsentBody struct {
 	Estates []PlaceConsentBody `json:"estates" doc:"of a community's or a street's survey"`
 }
 
-// NewSurveyConsent shows the result of a consent question; nil for none.
+// NewSurveyConsent converts the result of a survey's consent question to its response body. It returns nil for nil.
 func NewSurveyConsent(c *surveys.ConsentResults) *SurveyConsentBody {
 	if c == nil {
 		return nil
@@ -54,13 +54,13 @@ func newPlaceConsent(p surveys.PlaceConsent) PlaceConsentBody {
 	return body
 }
 
-// SurveyWarning is something that the office should know of a survey; it blocks nothing.
+// SurveyWarning is a non-blocking warning to staff about a survey.
 type SurveyWarning struct {
 	Code    string `json:"code" example:"anonymous_consent"`
 	Message string `json:"message"`
 }
 
-// ListWarnings warns of a consent question whose yes will not count.
+// ListWarnings returns a warning if the survey has a consent question but its answers cannot count as consent.
 func ListWarnings(v *model.Survey, questions []opinion.Question) []SurveyWarning {
 	if v.CanGiveConsent() || !slices.ContainsFunc(questions, func(q opinion.Question) bool { return q.Consent }) {
 		return nil

@@ -12,8 +12,7 @@ import (
 	"gongdi/service/waiting/answercount"
 )
 
-// QuestionsOf shows a questionnaire, with the options that every question of
-// its type has.
+// QuestionsOf returns a copy of a survey's questions in which each satisfaction question has its options filled in.
 func QuestionsOf(questions []opinion.Question) []opinion.Question {
 	shown := slices.Clone(questions)
 	for i := range shown {
@@ -47,7 +46,7 @@ type SurveyBody struct {
 	GradeConflicts []string   `json:"grade_conflicts,omitempty" doc:"for the office: labels that contradict the grades that they are counted as"`
 }
 
-// Survey shows a survey at an instant.
+// Survey converts a survey to its response body, with its status at now.
 func Survey(v *model.Survey, now time.Time) SurveyBody {
 	var closedAt *time.Time
 	if v.EndsAt().Before(v.ClosesAt) {
@@ -70,22 +69,23 @@ type OpenedSurvey struct {
 	Warnings  []SurveyWarning    `json:"warnings,omitempty" doc:"for the office"`
 }
 
-// WaitingCounts is what the office's page of one poll or survey shows of waiting answers.
+// WaitingCounts counts, for staff, the phone answers to a poll or survey, including those that staff must still accept
+// or refuse.
 type WaitingCounts struct {
 	WaitingAnswers int64                    `json:"waiting_answers,omitempty" doc:"for the office to accept or refuse; not in lists"`
 	PhoneAnswers   answercount.PhoneAnswers `json:"phone_answers,omitzero" doc:"for the office; not in lists"`
 }
 
-// NewWaitingCounts shapes the counts.
+// NewWaitingCounts converts the counts of phone answers to their response body.
 func NewWaitingCounts(a answercount.PhoneAnswers) WaitingCounts { return WaitingCounts{a.Waiting, a} }
 
-// WholeSurvey shows a survey with its questions.
+// WholeSurvey converts a survey with its questions to the response body.
 func WholeSurvey(v *model.Survey, now time.Time) (OpenedSurvey, error) {
 	questions, err := surveys.Questions(v)
 	return OpenedSurvey{SurveyBody: Survey(v, now), Questions: QuestionsOf(questions)}, err
 }
 
-// Questionnaire is what a motion asks beside its choice (一户一表).
+// Questionnaire is the survey that is answered together with a motion's ballot (一户一表).
 type Questionnaire struct {
 	ID        string             `json:"id"`
 	Title     string             `json:"title"`
@@ -93,7 +93,7 @@ type Questionnaire struct {
 	Questions []opinion.Question `json:"questions"`
 }
 
-// QuestionnaireOf shows what a motion asks beside its choice; nil for nothing.
+// QuestionnaireOf converts the survey attached to a motion to its response body. It returns nil if v is nil.
 func QuestionnaireOf(v *model.Survey) (*Questionnaire, error) {
 	if v == nil {
 		return nil, nil
@@ -102,18 +102,18 @@ func QuestionnaireOf(v *model.Survey) (*Questionnaire, error) {
 	return &Questionnaire{ID: v.ID, Title: v.Title, Intro: v.Intro, Questions: QuestionsOf(questions)}, err
 }
 
-// FilledIn is what is sent beside a choice.
+// FilledIn holds the questionnaire answers and sensitive-data consents that a request sends with a ballot.
 type FilledIn struct {
 	Answers opinion.Answers `json:"answers,omitempty" doc:"to the questionnaire that the motion carries: kept with the choice or not at all"`
 	Ticked  []string        `json:"sensitive_consents,omitempty" maxItems:"100" doc:"codes of sensitive questions whose answering was agreed to, each by a tick of its own"`
 }
 
-// Filled reads it.
+// Filled converts the answers and consents to a surveys.FilledForm.
 func (f FilledIn) Filled() surveys.FilledForm {
 	return surveys.FilledForm{Answers: f.Answers, Ticked: f.Ticked}
 }
 
-// ResponseReceipt is what became of an answer.
+// ResponseReceipt describes a home's stored response to a survey (答卷).
 type ResponseReceipt struct {
 	SurveyID   string              `json:"survey_id"`
 	PropertyID string              `json:"property_id"`
@@ -126,7 +126,7 @@ type ResponseReceipt struct {
 	Answers    opinion.Answers     `json:"answers,omitempty" doc:"not of an anonymous survey"`
 }
 
-// Receipt shows what became of an answer.
+// Receipt converts a stored survey response to its receipt body. It omits the answers of an anonymous survey.
 func Receipt(v *model.Survey, r *surveys.Receipt, answers opinion.Answers) ResponseReceipt {
 	body := ResponseReceipt{
 		SurveyID: v.ID, PropertyID: r.PropertyID, Anonymous: r.Anonymous, Visit: r.Visit,

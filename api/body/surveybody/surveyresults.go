@@ -7,7 +7,7 @@ import (
 	"gongdi/service/surveys"
 )
 
-// FigureBody is what is computed of one question.
+// FigureBody holds the statistics of one survey question.
 type FigureBody struct {
 	Code     string                        `json:"code"`
 	Type     opinion.Type                  `json:"type" enum:"@question_type"`
@@ -45,7 +45,7 @@ func newSatisfiedBody(count, valid int64) *SatisfiedBody {
 	return &SatisfiedBody{Count: count, Rate: opinion.Percent(count, valid)}
 }
 
-// Figures shows what was computed.
+// Figures converts the statistics of a survey's questions to their response bodies.
 func Figures(figures []opinion.Figure) []FigureBody {
 	out := make([]FigureBody, 0, len(figures))
 	for _, f := range figures {
@@ -71,7 +71,7 @@ func Figures(figures []opinion.Figure) []FigureBody {
 	return out
 }
 
-// SliceBody are the figures of a part of the audience.
+// SliceBody holds a survey's statistics for one subgroup of its audience, such as a building.
 type SliceBody struct {
 	Key        string              `json:"key"`
 	Label      string              `json:"label"`
@@ -82,7 +82,7 @@ type SliceBody struct {
 	Questions  []FigureBody        `json:"questions"`
 }
 
-// ResultsBody are the figures of a survey.
+// ResultsBody holds the statistics of a survey.
 type ResultsBody struct {
 	Base         int64              `json:"base" doc:"homes of the audience"`
 	Responses    int64              `json:"responses"`
@@ -101,7 +101,7 @@ type ResultsBody struct {
 	Consent      *SurveyConsentBody `json:"consent,omitempty" doc:"of a survey with a consent question; for the office"`
 }
 
-// SurveyResults shows the figures of a survey.
+// SurveyResults converts a survey's statistics to their response body.
 func SurveyResults(r *surveys.Results, by surveys.Slicing) ResultsBody {
 	body := ResultsBody{
 		Base: r.Base, Responses: r.Responses, Rate: r.Rate, Counted: r.Counted, Suppressed: r.Hidden,
@@ -131,7 +131,7 @@ func SurveyResults(r *surveys.Results, by surveys.Slicing) ResultsBody {
 	return body
 }
 
-// ChangeBody is what became of a question between two rounds.
+// ChangeBody compares the statistics of one question between two rounds of a survey.
 type ChangeBody struct {
 	Code        string                  `json:"code"`
 	Type        opinion.Type            `json:"type" enum:"@question_type"`
@@ -144,7 +144,7 @@ type ChangeBody struct {
 	Shares      map[string]opinion.Pair `json:"shares,omitempty"`
 }
 
-// ComparedBody sets a survey beside an earlier round of it.
+// ComparedBody compares a survey with its earlier round.
 type ComparedBody struct {
 	SurveyID     string             `json:"survey_id"`
 	Title        string             `json:"title"`
@@ -158,7 +158,7 @@ type ComparedBody struct {
 	Questions    []ChangeBody       `json:"questions" doc:"those that both rounds have, by code, type and scale"`
 }
 
-// Compared shows two rounds side by side; nothing where there is one.
+// Compared converts the comparison of two survey rounds to its response body. It returns nil for nil.
 func Compared(c *surveys.Comparison) *ComparedBody {
 	if c == nil {
 		return nil
@@ -185,7 +185,7 @@ func Compared(c *surveys.Comparison) *ComparedBody {
 	return body
 }
 
-// WishPartBody are the wishes of a part of the audience.
+// WishPartBody ranks the renewal work that a survey's audience, or one subgroup of it, asked for.
 type WishPartBody struct {
 	Key        string              `json:"key,omitempty"`
 	Label      string              `json:"label"`
@@ -196,7 +196,7 @@ type WishPartBody struct {
 	Wishes     []opinion.Wish      `json:"wishes" doc:"the most wanted first; what nobody named is left out"`
 }
 
-// WishesBody are the wishes of a survey.
+// WishesBody ranks the renewal work that a survey's respondents asked for, in total and by subgroup.
 type WishesBody struct {
 	Whole     WishPartBody    `json:"whole"`
 	By        surveys.Slicing `json:"by,omitempty" enum:"estate,building,unit"`
@@ -204,7 +204,7 @@ type WishesBody struct {
 	Parts     []WishPartBody  `json:"parts,omitempty"`
 }
 
-// SurveyWishes shows the wishes of a survey.
+// SurveyWishes converts the ranking of renewal work wanted in a survey to its response body.
 func SurveyWishes(w *surveys.Wishes, by surveys.Slicing) WishesBody {
 	body := WishesBody{Whole: wishPart(w.Whole), By: by, PartsKept: w.Kept}
 	for _, part := range w.Parts {

@@ -15,7 +15,7 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// ContestTerms say how a motion is decided.
+// ContestTerms holds a motion's voting method, seats and tie-break rule, and its links to earlier motions.
 type ContestTerms struct {
 	Method     vote.Method   `json:"method" enum:"@method"`
 	Seats      int           `json:"seats" doc:"how many options may be ticked; 0 without options"`
@@ -29,7 +29,7 @@ type ContestTerms struct {
 	DecisionEnd
 }
 
-// Contest is a motion's terms and options as everybody may read them.
+// Contest is the public view of a motion's voting method and options.
 type Contest struct {
 	ContestTerms
 	Options []MotionOption `json:"options" doc:"in printed order"`
@@ -44,7 +44,7 @@ type MotionOption struct {
 	Withdrawn bool   `json:"withdrawn"`
 }
 
-// TermsOf shapes a motion's terms.
+// TermsOf returns a motion's voting method, seats and related settings as a response body.
 func TermsOf(m *model.Motion) ContestTerms {
 	c := m.Contest
 	return ContestTerms{Method: cmp.Or(m.Method, vote.YesNo), Seats: c.Seats, Alternates: c.Alternates, Order: c.Order,
@@ -60,7 +60,7 @@ func contestOf(m *model.Motion) Contest {
 	return c
 }
 
-// QuestionText is what one motion of an assembly asks.
+// QuestionText holds the wording and the decision rule of one motion of an assembly (业主大会).
 type QuestionText struct {
 	ID       string           `json:"id"`
 	Kind     model.MotionKind `json:"kind" enum:"special,ordinary"`
@@ -73,7 +73,7 @@ type QuestionText struct {
 	Rule     Rule             `json:"rule"`
 }
 
-// TextOf shapes what a question asks.
+// TextOf returns a motion's wording and decision rule as a response body.
 func TextOf(q *model.Motion) QuestionText {
 	return QuestionText{ID: q.ID, Kind: q.Kind, Subject: q.Subject, Title: q.Title, Text: q.Text, Question: q.Question,
 		Summary: q.Summary, Version: q.VersionDigest, Rule: RuleOf(q.Rule())}
@@ -86,7 +86,7 @@ type AssemblyQuestion struct {
 	Outcome vote.Outcome `json:"outcome,omitempty" enum:"@outcome" doc:"where the assembly has one"`
 }
 
-// Agenda is what a ballot asks beyond yes or no: options, or an assembly's questions.
+// Agenda holds the parts of a ballot beyond yes or no: a motion's options, or an assembly's questions.
 type Agenda struct {
 	Contest
 	Motions       []AssemblyQuestion `json:"motions,omitempty" doc:"of an assembly, in printed order"`
@@ -94,7 +94,7 @@ type Agenda struct {
 	AssemblyTitle string             `json:"assembly_title,omitempty"`
 }
 
-// AgendaOf shapes what a motion asks.
+// AgendaOf returns a motion's options or an assembly's questions as a response body.
 func AgendaOf(m *model.Motion) Agenda {
 	a := Agenda{Contest: contestOf(m), AssemblyID: m.AssemblyID, AssemblyTitle: m.AssemblyTitle}
 	if m.IsAssembly() {
@@ -115,7 +115,7 @@ func (a *Agenda) AddOutcomes(t *count.Tally) {
 	}
 }
 
-// Mark is what a ballot says on one question of an assembly.
+// Mark is a ballot's answer to one question of an assembly (所选).
 type Mark struct {
 	MotionID string      `json:"motion_id" minLength:"1" maxLength:"64"`
 	Choice   vote.Choice `json:"choice" enum:"@choice" doc:"invalid only on paper"`
@@ -124,13 +124,14 @@ type Mark struct {
 	Reason model.InvalidReason `json:"invalid_reason,omitempty" enum:"@paper_fault" doc:"all but spoiled void the paper"`
 }
 
-// Marked is what a ballot says beside its choice.
+// Marked holds a ballot's selected options or, in an assembly, its answer to each question.
 type Marked struct {
 	Options []string `json:"options,omitempty" maxItems:"60" doc:"the chosen of a motion with options, with agree"`
 	Marks   []Mark   `json:"marks,omitempty" maxItems:"12" doc:"of an assembly; choice then only tells an invalid ballot"`
 }
 
-// MarkedOf shapes the stored marks of a ballot in a motion or assembly.
+// MarkedOf converts a ballot's stored marks to the selected options of a single motion, or to the answers to an
+// assembly's questions.
 func MarkedOf(motionID string, marks []vote.Mark) (out Marked) {
 	for _, m := range marks {
 		if m.MotionID == motionID {
@@ -145,7 +146,8 @@ func MarkedOf(motionID string, marks []vote.Mark) (out Marked) {
 	return out
 }
 
-// ReadMarks returns the marks that were sent, nil if none were, and a reason among them that voids the whole paper.
+// ReadMarks validates and converts the ballot marks of a request; marks is nil if sent is nil. voiding is the first
+// invalid reason among them that voids the whole paper ballot.
 func ReadMarks(sent []Mark) (marks []vote.Mark, voiding model.InvalidReason, _ error) {
 	if sent != nil {
 		marks = make([]vote.Mark, len(sent))
@@ -162,7 +164,7 @@ func ReadMarks(sent []Mark) (marks []vote.Mark, voiding model.InvalidReason, _ e
 	return marks, voiding, nil
 }
 
-// OptionTally is who ticked an option, and what became of it by the literal reading.
+// OptionTally holds the votes for one option or candidate, with its rank and result under the literal count.
 type OptionTally struct {
 	Code  string `json:"code"`
 	Label string `json:"label"`
@@ -174,14 +176,15 @@ type OptionTally struct {
 	Rate      Rate                `json:"rate" doc:"of those taking part"`
 }
 
-// DrawnLot is a lot that ended a tie.
+// DrawnLot records a drawing of lots (抽签) that broke a tie.
 type DrawnLot struct {
 	Drawn     []string      `json:"drawn" minItems:"1" maxItems:"30" doc:"codes of the options that get the open seats"`
 	DrawnOn   quantity.Date `json:"drawn_on" format:"date"`
 	Witnesses []string      `json:"witnesses" minItems:"2" maxItems:"10" doc:"their names"`
 }
 
-// addOptions adds the options, and takes out what only yes or no gives a meaning.
+// addOptions adds the options' results to the tally of a motion with options or an assembly, and clears the fields that
+// only make sense for a yes/no vote.
 func (out *Tally) addOptions(t *count.Tally) {
 	if t.Method != vote.Assembly && !t.Method.HasOptions() {
 		return
@@ -210,13 +213,14 @@ func (out *Tally) addOptions(t *count.Tally) {
 	}
 }
 
-// AssemblyTally is who handed in an assembly's ballot, and the count of each question.
+// AssemblyTally holds the participation in an assembly and the tally of each of its questions.
 type AssemblyTally struct {
 	Tally
 	Motions []Tally `json:"motions"`
 }
 
-// AssemblyTallyOf shapes an assembly's tally for the office or for residents.
+// AssemblyTallyOf converts an assembly's tally to its response body. With forResidents it hides the breakdowns that
+// could reveal a voter's choice.
 func AssemblyTallyOf(t *count.Tally, forResidents bool) AssemblyTally {
 	shape := func(t *count.Tally) Tally {
 		shaped := TallyOf(t.MotionID, t)

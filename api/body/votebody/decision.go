@@ -8,7 +8,8 @@ import (
 	"gongdi/model/quantity"
 )
 
-// DecisionEnd says whether a sealed decision still stands. The outcome beside it stays as it was signed.
+// DecisionEnd says whether a sealed (封存) decision is still valid, or was annulled, replaced or challenged. The signed
+// outcome itself never changes.
 type DecisionEnd struct {
 	Annulled   api.Maybe[Annulment] `json:"annulled" doc:"null until confirmed; of an assembly only if annulled as a whole"`
 	ReplacedBy string               `json:"replaced_by,omitempty" doc:"the motion that passed in its place"`
@@ -18,7 +19,7 @@ type DecisionEnd struct {
 	CaveatText string               `json:"caveat_text,omitempty"`
 }
 
-// Annulment is the signed record that gongdi verify --annulment checks.
+// Annulment is the signed record that a decision was annulled (撤销). `gongdi verify --annulment` checks it.
 type Annulment struct {
 	Format     string        `json:"format"`
 	MotionID   string        `json:"motion_id" doc:"the motion, question or whole assembly"`
@@ -30,7 +31,7 @@ type Annulment struct {
 	Signature  string        `json:"signature"`
 }
 
-// endOf says whether a motion's decision stands; the motion may be nil.
+// endOf returns whether a motion's decision was annulled, replaced or challenged. m may be nil.
 func endOf(m *model.Motion) (end DecisionEnd) {
 	if m == nil {
 		return end
@@ -48,7 +49,7 @@ func endOf(m *model.Motion) (end DecisionEnd) {
 	return end
 }
 
-// SealedMotion names a sealed motion or question.
+// SealedMotion identifies a motion or assembly question whose result is sealed (封存).
 type SealedMotion struct {
 	ID       string           `json:"id"`
 	Title    string           `json:"title"`
@@ -56,7 +57,7 @@ type SealedMotion struct {
 	SealedAt time.Time        `json:"sealed_at"`
 }
 
-// SealedMotionOf returns nil for nil.
+// SealedMotionOf converts a sealed motion to its short response body. It returns nil for nil.
 func SealedMotionOf(m *model.Motion) *SealedMotion {
 	if m == nil {
 		return nil

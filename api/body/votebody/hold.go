@@ -7,14 +7,14 @@ import (
 	"gongdi/model"
 )
 
-// Hold says why a vote is not sealed until the street decides.
+// Hold is the reason why sealing a vote is on hold (暂缓封存) until the street office decides.
 type Hold struct {
 	Reason model.HoldReason `json:"reason" enum:"@hold_reason"`
 	From   time.Time        `json:"from" doc:"the backup's instant, the outage's start, or when the mismatch was found"`
 	Until  time.Time        `json:"until" doc:"the restore, the outage's end, or when the mismatch was found"`
 }
 
-// HoldOf is null for a motion that is not on hold.
+// HoldOf returns the reason why sealing the motion is on hold (暂缓封存), or JSON null if it is not on hold.
 func HoldOf(m *model.Motion) api.Maybe[Hold] {
 	h := m.Hold()
 	if h == nil {
@@ -23,7 +23,7 @@ func HoldOf(m *model.Motion) api.Maybe[Hold] {
 	return api.Some(NewHold(*h))
 }
 
-// NewHold shapes a hold.
+// NewHold converts a hold on sealing (暂缓封存) to its response body.
 func NewHold(h model.Hold) Hold {
 	return Hold{Reason: h.Reason, From: api.Time(h.From), Until: api.Time(h.Until)}
 }

@@ -12,8 +12,8 @@ import (
 	"gongdi/service/voting/ballot"
 )
 
-// WaitingPaper is an entry that waits for its second check, for whoever
-// compares it with the scan.
+// WaitingPaper is an entered paper ballot that awaits its second check, as shown to the checker who compares it with
+// the scan.
 type WaitingPaper struct {
 	VoterID       string              `json:"voter_id"`
 	Building      string              `json:"building"`
@@ -35,7 +35,7 @@ type WaitingPaper struct {
 	Answers opinion.Answers `json:"answers,omitempty" doc:"to the questionnaire"`
 }
 
-// Reading is what a second checker reads on a paper.
+// Reading is the content of a paper ballot as the second checker reads it.
 type Reading struct {
 	Choice vote.Choice `json:"choice" enum:"@choice"`
 	Items  []string    `json:"items,omitempty" maxItems:"50"`
@@ -43,7 +43,7 @@ type Reading struct {
 	surveybody.FilledIn
 }
 
-// Of returns the reading of a voter's paper.
+// Of converts the checker's reading to a ballot.Reading for the given motion and voter.
 func (r Reading) Of(motionID, voterID string) (ballot.Reading, error) {
 	marks, voiding, err := ReadMarks(r.Marks)
 	if voiding != model.InvalidNone {
@@ -53,13 +53,13 @@ func (r Reading) Of(motionID, voterID string) (ballot.Reading, error) {
 		Marks: marks, Form: r.Filled()}, err
 }
 
-// Home is a home by what it is called.
+// Home is a home's ID and display label.
 type Home struct {
 	ID    string `json:"id"`
 	Label string `json:"label"`
 }
 
-// WaitingPaperOf shapes an entry.
+// WaitingPaperOf converts a paper ballot that awaits its second check to its response body.
 func WaitingPaperOf(p ballot.WaitingPaper) WaitingPaper {
 	out := WaitingPaper{
 		VoterID: p.VoterID, Building: p.Building, Unit: p.Unit, Channel: p.Channel,
@@ -76,12 +76,12 @@ func WaitingPaperOf(p ballot.WaitingPaper) WaitingPaper {
 	return out
 }
 
-// Confirmations names the papers of a batch.
+// Confirmations lists the voters whose paper ballots are confirmed in one batch.
 type Confirmations struct {
 	VoterIDs []string `json:"voter_ids" minItems:"1" maxItems:"200" uniqueItems:"true"`
 }
 
-// Checked is what became of one entry of a batch.
+// Checked is the result of confirming one paper ballot of a batch.
 type Checked struct {
 	VoterID  string        `json:"voter_id"`
 	Standing vote.Standing `json:"standing,omitempty" enum:"counted,unconfirmed,conflict,invalid"`
@@ -89,7 +89,7 @@ type Checked struct {
 	Detail   string        `json:"detail,omitempty"`
 }
 
-// CheckedOf shapes the answer to a batch.
+// CheckedOf converts the results of a batch confirmation of paper ballots to a list response.
 func CheckedOf(rows []ballot.BatchResult) api.List[Checked] {
 	return api.AllOf(rows, func(c ballot.BatchResult) Checked {
 		out := Checked{VoterID: c.VoterID, Standing: c.Standing}

@@ -6,18 +6,19 @@ import (
 	"gongdi/service/voting/count"
 )
 
-// Rate is a count's share of its base, as the papers print it. A measure whose base is empty is left out.
+// Rate is a share by voters and by area, in basis points, as printed documents show it. A share whose denominator is
+// zero is omitted.
 type Rate struct {
 	Heads *quantity.BasisPoints `json:"heads_bp,omitempty"`
 	Area  *quantity.BasisPoints `json:"area_bp,omitempty"`
 }
 
-// RateOf returns a count's share of a base.
+// RateOf returns part as a share of base, by voters and by area.
 func RateOf(part, base vote.Count) Rate {
 	return Rate{Heads: quantity.FindShare(part.Heads, base.Heads), Area: quantity.FindShare(part.Area, base.Area)}
 }
 
-// Rates are those of a tally. What the tally keeps back is left out.
+// Rates holds the participation and choice rates of a tally. Rates that the tally does not yet disclose are omitted.
 type Rates struct {
 	Participating Rate `json:"participating" doc:"of the roll"`
 	Invalid       Rate `json:"invalid,omitzero" doc:"of the roll"`
@@ -27,18 +28,21 @@ type Rates struct {
 	Abstain       Rate `json:"abstain,omitzero"`
 }
 
-// Threshold is the line that a rule draws through a base as it stands. Areas are 0 where only heads count.
+// Threshold holds the voters and area that a decision rule requires at the current count, and how many are lacking.
+// Areas are 0 if the rule counts only voters.
 type Threshold struct {
 	Least   Count `json:"least" doc:"that reaches it"`
 	Lacking Count `json:"lacking"`
 }
 
-// QuorumOf returns the threshold of participation.
+// QuorumOf returns the participation that the rule requires and how much is lacking, or nil if the rule has no quorum
+// or the voter roll is empty.
 func QuorumOf(r vote.Rule, participating, roll vote.Count) *Threshold {
 	return newThreshold(r, r.Quorum, participating, roll)
 }
 
-// newThreshold is nil for an empty base.
+// newThreshold returns the count needed to reach the fraction f of base, and how much part lacks. It returns nil if f
+// is not valid or base is empty.
 func newThreshold(r vote.Rule, f vote.Fraction, part, base vote.Count) *Threshold {
 	if !f.Valid() || base.Heads == 0 {
 		return nil

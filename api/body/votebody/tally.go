@@ -18,8 +18,8 @@ import (
 	"gongdi/service/waiting/answercount"
 )
 
-// Tally is a count as residents and the office are shown it alike. What the
-// motion keeps to itself until the seal is null.
+// Tally is the vote count (计票) of a motion, for both residents and staff. Counts that are secret until the result is
+// sealed (封存) are null before then.
 type Tally struct {
 	MotionID      string               `json:"motion_id"`
 	Status        model.Status         `json:"status" enum:"scheduled,open,counting,closed,cancelled"`
@@ -64,13 +64,13 @@ type Tally struct {
 	DecisionEnd
 }
 
-// Cancelled is when and why a motion was cancelled.
+// Cancelled holds the time and reason of a motion's cancellation.
 type Cancelled struct {
 	At     time.Time `json:"at"`
 	Reason string    `json:"reason"`
 }
 
-// CancelledAt is nil for a motion that was not cancelled.
+// CancelledAt returns the time and reason of a motion's cancellation, or nil if at is nil.
 func CancelledAt(at *time.Time, reason string) *Cancelled {
 	if at == nil {
 		return nil
@@ -78,7 +78,7 @@ func CancelledAt(at *time.Time, reason string) *Cancelled {
 	return &Cancelled{At: api.Time(*at), Reason: reason}
 }
 
-// Papers is how many papers came in by the receipt log, and what became of them.
+// Papers counts the paper ballots in the receipt log (收票登记), those counted and those entered after the close.
 type Papers struct {
 	Logged    int64 `json:"logged" doc:"sheets in the receipt log"`
 	Counted   int64 `json:"counted" doc:"papers that stand, invalid ones too"`
@@ -86,24 +86,24 @@ type Papers struct {
 	LateCount int64 `json:"counted_of_after_close" doc:"of those typed after the close, how many stand"`
 }
 
-// ProofTally is who took part by how their identity was proven, withheld as
-// PartTally is.
+// ProofTally is the participation of the voters who proved their identity in one way. Small groups are withheld from
+// residents, as in PartTally.
 type ProofTally struct {
 	Proof         model.Proof      `json:"proof" enum:"@proof"`
 	Withheld      bool             `json:"withheld,omitempty"`
 	Participating api.Maybe[Count] `json:"participating"`
 }
 
-// Readings are the three ways in which the same papers could be read. The
-// literal one decides; it is undetermined where counting disputable papers as
-// taking part would turn it.
+// Readings holds three ways of counting the same ballots: literally, with disputable ballots, and by the silence rule
+// (从多数). The literal count decides; the outcome is undetermined if counting the disputable ballots as participation
+// would reverse it.
 type Readings struct {
 	Literal    bool               `json:"literal"`
 	Disputable Count              `json:"disputable" doc:"invalid papers of entitled owners, and open disputes"`
 	Silence    api.Maybe[Silence] `json:"silence" doc:"where the estate has a rule of its own; information only"`
 }
 
-// Silence is the reading in which the silent follow the majority.
+// Silence is the result under the silence rule (从多数), by which non-voters follow the majority.
 type Silence struct {
 	Rule      string `json:"rule"`
 	Clause    string `json:"clause"`
@@ -127,13 +127,13 @@ func readingsOf(t *count.Tally) Readings {
 	return out
 }
 
-// Count is heads and area.
+// Count is a number of voters (户) and their floor area.
 type Count struct {
 	Heads int64         `json:"heads"`
 	Area  quantity.Area `json:"area_m2"`
 }
 
-// Rule is what decides: ratios as [numerator, denominator].
+// Rule is the decision rule of a motion. Its quorum and approval ratios are [numerator, denominator].
 type Rule struct {
 	Code     string    `json:"code" enum:"@motion_kind"`
 	Quorum   [2]int64  `json:"quorum"`
@@ -143,8 +143,8 @@ type Rule struct {
 	Citation string    `json:"citation"`
 }
 
-// Shortfall is what is still missing. Only the quorum's part can be known from
-// who took part; the others are null while choices are kept back.
+// Shortfall holds the voters and area that a motion still lacks to pass. Only the quorum fields follow from
+// participation alone; the others are null while the choices are secret.
 type Shortfall struct {
 	QuorumHeads   int64          `json:"quorum_heads"`
 	QuorumArea    quantity.Area  `json:"quorum_area_m2"`
@@ -155,8 +155,8 @@ type Shortfall struct {
 	Reachable     *bool          `json:"reachable" nullable:"true"`
 }
 
-// PartTally is the count of one building or unit. For residents the choices are null,
-// and so is a participation of fewer than five: withheld.
+// PartTally is the vote count of one building or stairwell. For residents the choices are null, and a participation of
+// fewer than five is withheld too.
 type PartTally struct {
 	Building      string           `json:"building"`
 	Unit          string           `json:"unit,omitempty"`
@@ -169,7 +169,8 @@ type PartTally struct {
 	Invalid       api.Maybe[Count] `json:"invalid"`
 }
 
-// ChannelTally is the count of one way of casting, withheld as PartTally is.
+// ChannelTally is the vote count of one channel: online, paper or proxy. Residents see only its participation, and not
+// that of a small group.
 type ChannelTally struct {
 	Channel       vote.Channel     `json:"channel" enum:"online,paper,proxy"`
 	Withheld      bool             `json:"withheld,omitempty"`
@@ -180,23 +181,23 @@ type ChannelTally struct {
 	Invalid       api.Maybe[Count] `json:"invalid"`
 }
 
-// ReasonTally is how many papers were invalid for one reason.
+// ReasonTally counts the paper ballots that were invalid for one reason.
 type ReasonTally struct {
 	Reason model.InvalidReason `json:"reason"`
 	Count
 }
 
-// ItemTally is how many voters ticked an item.
+// ItemTally counts the voters who ticked one item on the ballot.
 type ItemTally struct {
 	Code  string `json:"code"`
 	Label string `json:"label"`
 	Heads int64  `json:"heads"`
 }
 
-// CountOf shapes a count.
+// CountOf converts a count of voters and area to its response body.
 func CountOf(c vote.Count) Count { return Count(c) }
 
-// RuleOf shapes a rule.
+// RuleOf converts a decision rule to its response body.
 func RuleOf(r vote.Rule) Rule {
 	return Rule{
 		Code: r.Code, Quorum: [2]int64{r.Quorum.Num, r.Quorum.Den}, Approval: [2]int64{r.Approval.Num, r.Approval.Den},
@@ -204,7 +205,7 @@ func RuleOf(r vote.Rule) Rule {
 	}
 }
 
-// TallyOf shapes a tally, without what may not be shown yet.
+// TallyOf converts a tally to its response body, without the counts that are still secret.
 func TallyOf(motionID string, t *count.Tally) Tally {
 	out := Tally{
 		Doubts: t.Doubts, PhoneAnswers: t.PhoneAnswers,
@@ -276,8 +277,8 @@ func partsOf(parts []count.Part) []PartTally {
 	return out
 }
 
-// hideFromResidents leaves of buildings, units and channels only the participation, and not that of small
-// groups: the area of a choice that few made would name their homes.
+// hideFromResidents removes the choices from the breakdowns by building, stairwell and channel, and also the
+// participation of small groups: the area behind a choice that few voters made would identify their homes.
 func (out *Tally) hideFromResidents(t *count.Tally) {
 	buildings, units := t.Withheld()
 	for i, small := range buildings {
@@ -308,9 +309,10 @@ func (p *PartTally) hideChoices(small bool) {
 	*p = shown
 }
 
-// TallyPages writes each tally once, for as long as the service keeps it.
+// TallyPages caches the encoded JSON and ETag of each tally, so that a tally is encoded only once while the service
+// caches it.
 type TallyPages struct {
-	// ForResidents withholds the choices of parts, and the participation of small ones.
+	// ForResidents hides the choices in the breakdowns, and the participation of small groups.
 	ForResidents bool
 
 	pages cache.Cache[*count.Tally, tallyPage]
@@ -321,7 +323,7 @@ type tallyPage struct {
 	body []byte
 }
 
-// TallyAnswer is a tally as it is sent, or nothing but a 304.
+// TallyAnswer is the HTTP response with an encoded tally, or an empty 304 response.
 type TallyAnswer struct {
 	Status       int
 	ETag         string `header:"ETag"`
@@ -330,10 +332,10 @@ type TallyAnswer struct {
 	Body         []byte
 }
 
-// BodyType makes it an api.EncodedAnswer.
+// BodyType returns the type Tally, for the OpenAPI description. It implements api.EncodedAnswer.
 func (TallyAnswer) BodyType() reflect.Type { return reflect.TypeFor[Tally]() }
 
-// Answer gives a tally's page; unchanged when the caller has it already.
+// Answer returns the response with the encoded tally, or a 304 if known, the client's ETag, is still current.
 func (p *TallyPages) Answer(motionID string, t *count.Tally, known string) (*TallyAnswer, error) {
 	page, err := p.renderTally(motionID, t)
 	if err != nil {
@@ -360,7 +362,7 @@ func (p *TallyPages) renderTally(motionID string, t *count.Tally) (tallyPage, er
 	if err != nil {
 		return tallyPage{}, fmt.Errorf("write tally: %w", err)
 	}
-	shaped.AsOf = time.Time{} // a later look at the same count is the same page
+	shaped.AsOf = time.Time{} // Leave the time out of the ETag, so that an unchanged count keeps its ETag.
 	same, err := json.Marshal(shaped)
 	if err != nil {
 		return tallyPage{}, fmt.Errorf("write tally: %w", err)

@@ -34,8 +34,8 @@ func NewChecklist(lines way.Checklist, ticks way.Ticks) []ChecklistLineBody {
 
 var stepsWithChecklist = []string{way.CollectBallots, way.CountAndSeal, way.CollectAnswers}
 
-// ReadNextStep shapes the step of one estate or lift for the caller; it is null when nothing is to be done. The step
-// of a running vote or survey gets its checklist, and leads to what is left on it.
+// ReadNextStep returns the next step (下一步) of an estate or lift for the caller, or JSON null if there is nothing to do.
+// The step of a running vote or survey includes its checklist and points to the work that remains on it.
 func ReadNextStep(ctx context.Context, s *reporting.Service, step *way.Step) (api.Maybe[NextStepBody], error) {
 	if step == nil {
 		return api.Maybe[NextStepBody]{}, nil
@@ -46,7 +46,7 @@ func ReadNextStep(ctx context.Context, s *reporting.Service, step *way.Step) (ap
 		return next, nil
 	}
 	owner, err := s.FindChecklistOwner(ctx, caller, step.TargetID)
-	if errors.Is(err, fault.ErrNotFound) { // the street's survey, seen by a community
+	if errors.Is(err, fault.ErrNotFound) { // A community cannot open the street's survey.
 		return next, nil
 	}
 	if err != nil {

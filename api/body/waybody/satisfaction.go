@@ -5,7 +5,8 @@ import (
 	"gongdi/service/projects"
 )
 
-// StaffEstateSatisfaction is an estate's satisfaction rate with its base and its source. Its name is published.
+// StaffEstateSatisfaction is an estate's satisfaction rate (满意率) with its counts and its source. The type's name is a
+// published OpenAPI schema name.
 type StaffEstateSatisfaction struct {
 	SurveyID  string          `json:"survey_id" doc:"empty for an outside record"`
 	RecordID  string          `json:"outside_record_id,omitempty"`
@@ -20,7 +21,7 @@ type StaffEstateSatisfaction struct {
 	Lack      string          `json:"lack,omitempty" example:"为保护匿名不公布"`
 }
 
-// NewEstateSatisfaction shows a rate; nil for none.
+// NewEstateSatisfaction converts an estate's satisfaction rate to its response body. It returns nil for nil.
 func NewEstateSatisfaction(r *projects.Rate) *StaffEstateSatisfaction {
 	if r == nil {
 		return nil

@@ -1,4 +1,4 @@
-// Package waybody holds the next step as estates and lifts answer with it.
+// Package waybody holds the bodies that describe the progress of estates and lifts, such as the next step (下一步).
 package waybody
 
 import "gongdi/model/rule/way"
