@@ -10,26 +10,27 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// EndingPath is embedded by the input of a route that records an ending.
+// EndingPath holds the path and query parameters of a route that records an ending (变更登记), such as a sale or a death.
+// The route's input embeds it.
 type EndingPath struct {
 	ID     string `path:"id"`
 	DryRun bool   `query:"dry_run" doc:"show the consequences and store nothing"`
 }
 
-// EndingFields is, or is embedded by, the body of such a route.
+// EndingFields holds the request body fields that all endings (变更登记) share: reason, date and files.
 type EndingFields struct {
 	Reason  string        `json:"reason" minLength:"1" maxLength:"500"`
 	On      quantity.Date `json:"on,omitempty" format:"date" doc:"the day it happened; today if left out"`
 	FileIDs []string      `json:"file_ids,omitempty" maxItems:"20"`
 }
 
-// ToRequest returns the request for an ending; input may be nil.
+// ToRequest converts the fields to a request that records an ending (变更登记) of the given kind. input may be nil.
 func (f EndingFields) ToRequest(kind, subjectID, cause string, input any) endings.Request {
 	return endings.Request{Kind: kind, SubjectID: subjectID, Cause: cause, On: f.On, Reason: f.Reason,
 		FileIDs: f.FileIDs, Input: input}
 }
 
-// Confirmation is a second person's request.
+// Confirmation is the request by which a second member of staff (复核人) confirms a proposed ending (变更登记).
 type Confirmation struct {
 	EndingPath
 	Body *struct {
@@ -45,7 +46,8 @@ func (c *Confirmation) Reason() string {
 	return c.Body.Reason
 }
 
-// ConfirmEnding returns the handler that confirms the ending proposed for the subject in the path.
+// ConfirmEnding returns the handler that confirms the proposed ending (变更登记) of the given kind for the object in the
+// path.
 func ConfirmEnding(s *endings.Service,
 	kind string) func(context.Context, *Confirmation) (*api.Body[EndingBody], error) {
 	return func(ctx context.Context, in *Confirmation) (*api.Body[EndingBody], error) {
@@ -53,7 +55,7 @@ func ConfirmEnding(s *endings.Service,
 	}
 }
 
-// EndingBody is an ending with its history.
+// EndingBody is a recorded change (变更登记), such as a sale, death or annulment, with its history.
 type EndingBody struct {
 	ID           string             `json:"id"`
 	Kind         string             `json:"kind" doc:"such as binding_end or death; more may be added"`
@@ -88,7 +90,7 @@ type endingTask struct {
 	Link string `json:"link" doc:"a path in the console"`
 }
 
-// NewEndingBody shapes an ending for the API.
+// NewEndingBody converts an ending (变更登记) to its response body.
 func NewEndingBody(v endings.View) EndingBody {
 	body := EndingBody{ID: v.ID, Kind: v.Kind, Title: v.Title, SubjectID: v.SubjectID, Label: v.Label,
 		PageType: v.PageType, PageID: v.PageID, Cause: v.Cause, CauseWords: v.CauseWords, On: v.HappenedOn,
@@ -102,7 +104,7 @@ func NewEndingBody(v endings.View) EndingBody {
 	return body
 }
 
-// AnswerWithEnding answers with an ending or passes its error on.
+// AnswerWithEnding converts an ending (变更登记) to a response, or returns err if it is not nil.
 func AnswerWithEnding(v *endings.View, err error) (*api.Body[EndingBody], error) {
 	if err != nil {
 		return nil, err

@@ -1,5 +1,5 @@
-// Package staff holds what the office's routes share. The routes themselves are
-// in its subpackages, one for each subject, and stay inside the caller's area.
+// Package staff holds the helpers and bodies that the staff routes share. The routes themselves are in its subpackages,
+// one for each subject, and are limited to the caller's area.
 package staff
 
 import (
@@ -14,35 +14,35 @@ import (
 	"gongdi/service/registry"
 )
 
-// NewRoute declares a route below /api/v1/staff.
+// NewRoute returns a staff route below /api/v1/staff that requires the given right.
 func NewRoute(method, path, tag, name string, right model.Right) api.Route {
 	return api.Route{Method: method, Path: "/api/v1/staff" + path, Tag: tag, Name: name, Audience: api.Staff, Right: right}
 }
 
-// GetRoute declares a GET route.
+// GetRoute returns a staff GET route.
 func GetRoute(path, tag, name string, right model.Right) api.Route {
 	return NewRoute(http.MethodGet, path, tag, name, right)
 }
 
-// PostRoute declares a POST route.
+// PostRoute returns a staff POST route.
 func PostRoute(path, tag, name string, right model.Right) api.Route {
 	return NewRoute(http.MethodPost, path, tag, name, right)
 }
 
-// DeleteRoute declares a DELETE route that answers 204.
+// DeleteRoute returns a staff DELETE route whose success status is 204.
 func DeleteRoute(path, tag, name string, right model.Right) api.Route {
 	r := NewRoute(http.MethodDelete, path, tag, name, right)
 	r.Status = http.StatusNoContent
 	return r
 }
 
-// WithStatusNoContent makes a route answer 204.
+// WithStatusNoContent returns the route with the success status 204.
 func WithStatusNoContent(r api.Route) api.Route {
 	r.Status = http.StatusNoContent
 	return r
 }
 
-// WithStatusCreated makes a route answer 201.
+// WithStatusCreated returns the route with the success status 201.
 func WithStatusCreated(r api.Route) api.Route {
 	r.Status = http.StatusCreated
 	return r
@@ -62,15 +62,15 @@ type ReasonBody struct {
 	}
 }
 
-// DoorQuery narrows a list to the homes that a typed door fits.
+// DoorQuery is the query parameter that filters a list by a home's door number, such as 1-1-101.
 type DoorQuery struct {
 	Q string `query:"q" maxLength:"64" doc:"a door in any spelling, such as 1-1-101 or 1号楼1单元101, or a part of one; the best fits come first"`
 }
 
-// Door returns the typed door, or "" for none.
+// Door returns the trimmed door number from the query, or "" if there is none.
 func (q DoorQuery) Door() string { return strings.TrimSpace(q.Q) }
 
-// SpreadDoors narrows doors to a building or a unit.
+// SpreadDoors holds the query parameters that limit a list of homes to one building or stairwell.
 type SpreadDoors struct {
 	Building string `query:"building" maxLength:"64"`
 	Unit     string `query:"unit" maxLength:"64"`
@@ -84,7 +84,7 @@ func MaybeDay(at, text string) (quantity.Date, error) {
 	return DayIn(at, text)
 }
 
-// DayIn reads a day of a body or query.
+// DayIn parses a date from a request's body or query. at is the field's location, for the validation error.
 func DayIn(at, text string) (quantity.Date, error) {
 	day, err := quantity.ParseDate(text)
 	if err != nil || day < "1970-01-01" || day > "9998-12-31" {
@@ -93,10 +93,10 @@ func DayIn(at, text string) (quantity.Date, error) {
 	return day, nil
 }
 
-// IgnoreProgress is the progress of a file that is made while somebody waits for it.
+// IgnoreProgress is a progress callback that does nothing, for exports that are generated within the request.
 func IgnoreProgress(_, _ int64) {}
 
-// OnEstate puts a route under an estate of the caller's area.
+// OnEstate returns the route with a check that the estate in the path is in the caller's area.
 func OnEstate(estates *registry.Service, r api.Route) api.Route {
 	r.Check = func(ctx context.Context, caller model.Caller, param api.Params) error {
 		return estates.HasEstate(ctx, caller, param("id"))
@@ -104,8 +104,8 @@ func OnEstate(estates *registry.Service, r api.Route) api.Route {
 	return r
 }
 
-// NoticesTag groups the routes of notices.
+// NoticesTag is the OpenAPI tag of the notice routes.
 const NoticesTag = "公告公示"
 
-// SurveysTag groups the routes of surveys.
+// SurveysTag is the OpenAPI tag of the survey routes.
 const SurveysTag = "问卷"

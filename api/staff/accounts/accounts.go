@@ -56,7 +56,7 @@ func (h *handlers) registerAccounts(a *api.API) {
 	api.Handle(a, call, h.setContact)
 }
 
-// onAccount puts a route under an account of the caller's area.
+// onAccount returns the route with a loader for the staff account in the path, which must be in the caller's area.
 func (h *handlers) onAccount(r api.Route) api.RouteOn[identity.Account] {
 	return api.On(r, api.ByID(h.Identity.AccountWithin))
 }
@@ -91,7 +91,8 @@ func (h *handlers) showAccount(ctx context.Context, account identity.Account,
 	return api.Answer(account), nil
 }
 
-// editedAccount is an account as it is stored after the request, so unchanged after a dry run.
+// editedAccount is the response to editing an account: the account as stored afterwards (unchanged after a dry run) and
+// the record of the change.
 type editedAccount struct {
 	identity.Account
 	Ending staff.EndingBody `json:"ending"`

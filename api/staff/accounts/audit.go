@@ -41,7 +41,7 @@ func (h *handlers) registerAuditLog(a *api.API) {
 	api.Handle(a, route("/audit/integrity", "check the whole log for deleted, changed and reordered lines"), h.verifyAudit)
 }
 
-// AuditQuery narrows the audit log.
+// AuditQuery holds the query parameters that filter the audit log.
 type AuditQuery struct {
 	ActorID    string             `query:"actor_id" maxLength:"26"`
 	Action     string             `query:"action" maxLength:"64" doc:"with all that begins with it"`

@@ -68,7 +68,7 @@ func answerWithArea(area model.Area, err error) (*api.Body[areaBody], error) {
 	return api.Answer(newAreaBodies([]identity.Division{{Area: area}})[0]), nil
 }
 
-// CountyProfile is what the county sets for all its streets.
+// CountyProfile holds the settings that the county makes for all its streets.
 type CountyProfile struct {
 	PolicyTitle  string `json:"policy_title" maxLength:"100" doc:"of the document that papers cite"`
 	PolicyNumber string `json:"policy_number" maxLength:"50" doc:"发文字号; may be empty"`

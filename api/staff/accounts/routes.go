@@ -1,4 +1,4 @@
-// Package accounts serves the office's routes for sessions, accounts, uploads, data requests and the audit log.
+// Package accounts serves the staff routes for sessions, accounts, uploads, data requests and the audit log.
 package accounts
 
 import (

@@ -10,7 +10,7 @@ import (
 	"gongdi/service/support/identity"
 )
 
-// Services are those that the routes of this package use.
+// Services holds the services that the routes of this package use.
 type Services struct {
 	Audit      *audit.Log
 	AuditTrail *reporting.AuditTrail

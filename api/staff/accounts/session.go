@@ -18,7 +18,7 @@ type enteredBody struct {
 	Staff     memberBody `json:"staff"`
 }
 
-// memberBody is an account as its own holder sees it.
+// memberBody is the caller's own staff account, with its rights and log-in requirements.
 type memberBody struct {
 	ID         string     `json:"id"`
 	Username   string     `json:"username"`
@@ -66,7 +66,8 @@ func (h *handlers) registerSessions(a *api.API) {
 		desk.RevokeAll)
 }
 
-// beforePasswordChange lets a route be used before a first password is changed.
+// beforePasswordChange returns the route with Renewing set, so that staff who must still change their password can use
+// it.
 func beforePasswordChange(r api.Route) api.Route {
 	r.Renewing = true
 	return r
@@ -126,7 +127,7 @@ func (h *handlers) showMe(ctx context.Context, _ *struct{}) (*api.Body[memberBod
 	if err != nil {
 		return nil, err
 	}
-	account.MustChange = api.Caller(ctx).MustChange // a password that expires does not interrupt a session
+	account.MustChange = api.Caller(ctx).MustChange // A password that expires does not interrupt the current session.
 	return api.Answer(h.newMemberBody(account)), nil
 }
 

@@ -1,4 +1,4 @@
-// Package committees serves the office's routes for owners' committees and their founding.
+// Package committees serves the staff routes for owners' committees (业主委员会) and their founding.
 package committees
 
 import (
@@ -50,7 +50,8 @@ func Register(a *api.API, s Services) {
 		"set the street's rules on committees: deadlines, terms and sizes", model.SetCommitteeRules)), h.setRules)
 }
 
-// onEstate declares a route below an estate of the caller's area, and below the body or election in its path.
+// onEstate returns a route below /estates/{id} that loads the estate, which must be in the caller's area. It also
+// checks that any committee or election in the path belongs to that estate.
 func (h *handlers) onEstate(method, path, name string) api.RouteOn[*model.Estate] {
 	r := staff.NewRoute(method, "/estates/{id}"+path, tag, name, model.SettleKeeping)
 	return api.On(r, func(ctx context.Context, caller model.Caller, param api.Params) (*model.Estate, error) {
@@ -65,12 +66,12 @@ func (h *handlers) onEstate(method, path, name string) api.RouteOn[*model.Estate
 	})
 }
 
-// EstatePath names an estate.
+// EstatePath is the path parameter that identifies an estate (小区).
 type EstatePath struct {
 	ID string `path:"id"`
 }
 
-// BodyPath names a residents' body.
+// BodyPath holds the path parameters that identify an estate's owners' committee or self-management group.
 type BodyPath struct {
 	EstatePath
 	BodyID string `path:"body_id"`
@@ -78,7 +79,7 @@ type BodyPath struct {
 
 type page = api.Body[committees.CommitteePage]
 
-// answerWithPage answers with the page as it is after a change, or passes the change's error on.
+// answerWithPage returns the estate's committee page after a change, or err if the change failed.
 func (h *handlers) answerWithPage(ctx context.Context, e *model.Estate, err error) (*page, error) {
 	if err != nil {
 		return nil, err

@@ -6,7 +6,7 @@ import (
 	"gongdi/service/projects"
 )
 
-// Services are those that the routes of this package use.
+// Services holds the services that the routes of this package use.
 type Services struct {
 	Committees *committees.Service
 	Files      *files.Service

@@ -12,7 +12,8 @@ import (
 	"gongdi/service/complaints"
 )
 
-// registerActions declares what is done with a case beside the steps of its table.
+// registerActions declares the actions on a case that are not steps of its state machine, such as messages, transfer
+// and split.
 func (h *handlers) registerActions(a *api.API) {
 	const tag = "诉求"
 	action := func(name, summary string, right model.Right, status int) api.RouteOn[*model.Complaint] {

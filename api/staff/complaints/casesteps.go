@@ -45,8 +45,8 @@ func (h *handlers) caseSteps(a *api.API) {
 		h.assignAll)
 }
 
-// actBody is what comes with a step. Nothing in it is judged before the state
-// of the case is.
+// actBody is the request body of every workflow step on a case. Its fields are validated only after the case's state
+// has been checked.
 type actBody struct {
 	_          struct{}             `additionalProperties:"true"`
 	Text       string               `json:"text,omitempty" doc:"what is said with the step; needed, at most 2,000 characters"`

@@ -31,12 +31,12 @@ func (h *handlers) registerComplaints(a *api.API) {
 		"reveal a case's text and contact unmasked; logged with the purpose", model.RevealCase)), h.revealCase)
 }
 
-// onComplaint puts a route under a case that the caller may see.
+// onComplaint returns the route with a loader for the case in the path, which the caller must be allowed to see.
 func (h *handlers) onComplaint(r api.Route) api.RouteOn[*model.Complaint] {
 	return api.On(r, api.ByID(h.Complaints.FindForStaff))
 }
 
-// CasePath names a case.
+// CasePath is the path parameter that identifies a case (诉求件).
 type CasePath struct {
 	ID string `path:"id"`
 }
@@ -72,7 +72,7 @@ type openedCase struct {
 	ContractorText string                      `json:"contractor_text,omitempty" doc:"the case without the reporter's name, number and door"`
 }
 
-// mergedReport is what the reporter of a merged case said.
+// mergedReport is the original report of a case that was merged into another (并案).
 type mergedReport struct {
 	ID       string              `json:"id"`
 	Number   string              `json:"number"`
@@ -157,7 +157,7 @@ func (h *handlers) fileComplaint(ctx context.Context, in *struct {
 	return api.Answer(casebody.FiledCase(filed, h.Complaints.Now())), nil
 }
 
-// CaseFilter is how lists and statistics are narrowed.
+// CaseFilter holds the query parameters that filter case lists and statistics.
 type CaseFilter struct {
 	Status     complaint.State `query:"status" enum:"@complaint_status"`
 	Department string          `query:"department" maxLength:"32"`

@@ -13,7 +13,7 @@ import (
 	"gongdi/model"
 )
 
-// largestTickets is the largest file of tickets: some 5,000 rows.
+// largestTickets is the size limit, in bytes, of an uploaded file of 12345 hotline tickets: about 5,000 rows.
 const largestTickets = 8 << 20
 
 func (h *handlers) registerHotline(a *api.API) {

@@ -1,4 +1,4 @@
-// Package complaints serves the office's routes for cases, their routing and hotline tickets.
+// Package complaints serves the staff routes for cases (诉求件), their routing and hotline tickets.
 package complaints
 
 import (

@@ -57,7 +57,8 @@ type mediationWithCase struct {
 	m complaints.Session
 }
 
-// onMediation puts a route under a mediation of a case that the caller may see.
+// onMediation returns the route with a loader for the mediation in the path and its case, which the caller must be
+// allowed to see.
 func (h *handlers) onMediation(r api.Route) api.RouteOn[mediationWithCase] {
 	return api.On(r, func(ctx context.Context, caller model.Caller, param api.Params) (mediationWithCase, error) {
 		c, err := h.Complaints.FindForStaff(ctx, caller, param("id"))
@@ -118,7 +119,7 @@ func (h *handlers) setDepartment(ctx context.Context, in *struct {
 func (h *handlers) retireDepartment(ctx context.Context, in *struct {
 	Code string `path:"code"`
 }) (*api.Nothing, error) {
-	defer h.Identity.ForgetCachedSessions() // the department's accounts can no longer act
+	defer h.Identity.ForgetCachedSessions() // The department's accounts lose their access.
 	return nil, h.Complaints.RetireDepartment(ctx, api.Caller(ctx), in.Code)
 }
 
@@ -174,7 +175,7 @@ type caseFiguresList struct {
 	Whole complaints.Figures   `json:"whole"`
 }
 
-// FiguresQuery is which figures are asked for.
+// FiguresQuery holds the query parameters of case statistics: the filter and the grouping.
 type FiguresQuery struct {
 	CaseFilter
 	By string `query:"by" enum:"@statistics_by" default:"category"`

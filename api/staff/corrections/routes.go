@@ -1,4 +1,4 @@
-// Package corrections serves the routes that correct a typed record and show its history.
+// Package corrections serves the routes that correct a record that staff entered (更正) and return its history.
 package corrections
 
 import (
@@ -13,7 +13,7 @@ import (
 	"gongdi/service/support/corrections"
 )
 
-// Register declares the same routes for each kind of record.
+// Register declares the correction and history routes for each kind of correctable record.
 func Register(a *api.API, s Services) {
 	add := func(path, table string, right model.Right, open corrections.Opener) handlers {
 		h := handlers{s, corrections.Kind{Table: table, Right: right, Open: open}}
@@ -68,7 +68,7 @@ type handlers struct {
 	kind corrections.Kind
 }
 
-// RecordPath names a record.
+// RecordPath is the path parameter that identifies the record to correct.
 type RecordPath struct {
 	ID string `path:"id"`
 }
@@ -99,7 +99,7 @@ type withdrawnRecords struct {
 	History []recordCorrection `json:"history" doc:"the latest first"`
 }
 
-// FilePath names a file.
+// FilePath is the path parameter that identifies a file.
 type FilePath struct {
 	FileID string `path:"file_id"`
 }

@@ -12,7 +12,7 @@ import (
 	"gongdi/service/voting"
 )
 
-// Services are those that the routes of this package use.
+// Services holds the services that the routes of this package use.
 type Services struct {
 	Assessment  *assessment.Service
 	Complaints  *complaints.Service

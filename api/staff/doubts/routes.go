@@ -1,4 +1,5 @@
-// Package doubts serves the office's list of doubts, their decisions, and denials at the counter.
+// Package doubts serves the staff routes for doubts (待核实), which are acts that may not be the owner's: their list,
+// their decisions, and owners' denials at the counter.
 package doubts
 
 import (
@@ -13,7 +14,7 @@ import (
 	"gongdi/service/voting"
 )
 
-// Services are those that the routes of this package use.
+// Services holds the services that the routes of this package use.
 type Services struct {
 	Doubts *doubts.Service
 	Files  *files.Service

@@ -1,4 +1,5 @@
-// Package endings serves the routes that all endings share: history, confirmation, reversal and tasks.
+// Package endings serves the routes that all endings (变更登记), such as sales and deaths, share: history, confirmation,
+// reversal and tasks.
 package endings
 
 import (

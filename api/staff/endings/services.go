@@ -5,7 +5,7 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// Services are those that the routes of this package use.
+// Services holds the services that the routes of this package use.
 type Services struct {
 	Endings *endings.Service
 	Files   *files.Service

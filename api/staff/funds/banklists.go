@@ -16,7 +16,7 @@ import (
 	"gongdi/service/funds/bank"
 )
 
-// largestBankList is the largest file of a bank: some 5,000 rows.
+// largestBankList is the size limit, in bytes, of an uploaded bank statement (银行流水): about 5,000 rows.
 const largestBankList = 8 << 20
 
 func (h *handlers) bankLists(a *api.API) {

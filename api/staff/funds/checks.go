@@ -10,7 +10,8 @@ import (
 	"gongdi/service/funds"
 )
 
-// describeVouchers adds what the second person needs: the sum asked, twins, warnings, and whether the caller may book.
+// describeVouchers adds to each voucher body the data that the second checker needs: the amount requested, possible
+// duplicates, warnings, and whether the caller may book it.
 func (h *handlers) describeVouchers(ctx context.Context, bodies []voucherBody, vouchers []model.Voucher) error {
 	ids := make([]string, len(vouchers))
 	for i := range vouchers {
@@ -45,7 +46,8 @@ func (h *handlers) describeVouchers(ctx context.Context, bodies []voucherBody, v
 	return err
 }
 
-// checkVoucher books a voucher. Its own fields never change, but it can get a warning after the caller has read it.
+// checkVoucher books a voucher (凭证). It returns funds.ErrVoucherChanged if the voucher has warnings that differ from
+// those that the caller read; the voucher's own fields never change.
 func (h *handlers) checkVoucher(ctx context.Context, v *model.Voucher, in *struct {
 	PledgePath
 	Version string `query:"version" pattern:"^[0-9a-f]{8}$" doc:"as read; a voucher with other warnings by now is refused"`

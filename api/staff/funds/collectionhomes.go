@@ -31,7 +31,7 @@ func (h *handlers) registerCollectionHomes(a *api.API) {
 	api.HandleOn(a, receive, h.receiveForHome)
 }
 
-// AskedHomesQuery narrows the homes of a collection.
+// AskedHomesQuery holds the parameters that filter the homes of a collection (筹资).
 type AskedHomesQuery struct {
 	PledgePath
 	staff.DoorQuery
@@ -39,7 +39,8 @@ type AskedHomesQuery struct {
 	PropertyID string `query:"property_id" maxLength:"64"`
 }
 
-// viewHomes also returns the home that a typed door names for certain.
+// viewHomes returns a collection with its homes filtered by the query. certain is the ID of the home that the query's
+// door number identifies unambiguously, if there is one.
 func (h *handlers) viewHomes(ctx context.Context, c *model.Collection,
 	q *AskedHomesQuery) (v *collection.View, certain string, err error) {
 	v, err = h.Collections.ViewCollection(ctx, c)
@@ -131,7 +132,7 @@ func (h *handlers) reviewAreas(ctx context.Context, c *model.Collection, in *str
 		h.Collections.ReviewAreas(ctx, api.Caller(ctx), c, in.Body.Homes, recompute, in.Body.Reason))
 }
 
-// EntryRequest lets a request embed entryRequest: only exported fields are read.
+// EntryRequest is an exported alias of entryRequest, for embedding in a request: huma reads only exported fields.
 type EntryRequest = entryRequest
 
 func (h *handlers) receiveForHome(ctx context.Context, c *model.Collection, in *struct {

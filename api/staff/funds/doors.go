@@ -31,7 +31,7 @@ func answerWithPledges(rows []funds.Pledged, total int64, err error) (*api.Body[
 	return api.Answer(api.ListOf(rows, total, newListedPledge)), err
 }
 
-// listPledgesAtDoor lists the pledges of the homes that a typed door fits, the best fit first.
+// listPledgesAtDoor returns a page of the pledges of the homes that match a door number, best match first.
 func (h *handlers) listPledgesAtDoor(ctx context.Context, of *funds.Purpose, door string,
 	page api.Page) (*api.Body[api.List[listedPledge]], error) {
 	all, _, err := h.Funds.PledgesTo(ctx, of.Purpose, 0, math.MaxInt32)

@@ -11,8 +11,7 @@ import (
 	"gongdi/service/funds"
 )
 
-// fundPapers are what leaves of pledges and ledgers: to be printed, or as a
-// workbook.
+// fundPapers declares the routes that export certificates, pledges and ledgers as PDF files or workbooks.
 func (h *handlers) fundPapers(a *api.API) {
 	api.HandleOn(a, h.onPledge(staff.GetRoute("/pledges/{id}/certificate.pdf", fundsTag,
 		"what a contributor has pledged and paid, with owners' names, A4; logged", model.PrintPapers)), h.writeCertificate)
@@ -32,7 +31,7 @@ func (h *handlers) fundPapers(a *api.API) {
 		h.ledgerBook)
 }
 
-// answerWithFile answers with what was gathered, written as a document.
+// answerWithFile renders the data with write and returns it as a file download, or returns err if it is not nil.
 func answerWithFile[T any](mediaType, name string, write func(io.Writer, T) error, of T, err error) (*api.File, error) {
 	if err != nil {
 		return nil, err

@@ -83,7 +83,7 @@ func (b *pledgeRequest) toDraft() (funds.Draft, error) {
 	case !household && d.Name == "":
 		d.Name = funds.ContributorWords[d.Contributor]
 	case household:
-		d.Name, d.Giver = "", model.Payer(b.Giver) // whose home it is, the register knows
+		d.Name, d.Giver = "", model.Payer(b.Giver) // The registry supplies the name of a home's owner.
 	}
 	return d, nil
 }
@@ -101,7 +101,7 @@ func (h *handlers) enterPledge(ctx context.Context,
 	return fundbody.PledgeOr(h.Funds.Enter(ctx, api.Caller(ctx), p, d))
 }
 
-// PurposeQuery names a purpose in a query.
+// PurposeQuery holds the query parameters that identify the lift plan or estate that money is for.
 type PurposeQuery struct {
 	Type model.PurposeType `query:"purpose_type" required:"true" enum:"@purpose"`
 	ID   string            `query:"purpose_id" required:"true" minLength:"1" maxLength:"64"`
@@ -134,7 +134,7 @@ func (h *handlers) listPledges(ctx context.Context, in *struct {
 	return answerWithPledges(h.Funds.PledgesTo(ctx, p.Purpose, in.Offset(), in.PageSize))
 }
 
-// PledgePath names a pledge.
+// PledgePath is the path parameter {id}. It identifies a pledge, and is also used for other objects, such as vouchers.
 type PledgePath struct {
 	ID string `path:"id"`
 }

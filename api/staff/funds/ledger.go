@@ -268,7 +268,7 @@ func ledgerItemOf(b funds.LedgerEntry) ledgerItem {
 	}
 }
 
-// LedgerQuery narrows the ledger.
+// LedgerQuery holds the optional query parameters that limit the ledger to a lift plan or estate.
 type LedgerQuery struct {
 	Type model.PurposeType `query:"purpose_type" enum:"@purpose"`
 	ID   string            `query:"purpose_id" maxLength:"64"`
@@ -278,7 +278,8 @@ func (q LedgerQuery) toFilter(ctx context.Context) funds.Filter {
 	return funds.Filter{Area: api.Caller(ctx).AreaCode, Purpose: model.Purpose{Type: q.Type, ID: q.ID}}
 }
 
-// filterInArea refuses a purpose outside the caller's area.
+// filterInArea returns the ledger filter for the query. It returns an error if the requested lift plan or estate is
+// outside the caller's area.
 func (h *handlers) filterInArea(ctx context.Context, q LedgerQuery) (funds.Filter, error) {
 	f := q.toFilter(ctx)
 	if q.Type == "" || q.ID == "" {

@@ -40,7 +40,7 @@ func (h *handlers) changePayer(kind string) func(context.Context, *payerRequest)
 	}
 }
 
-// addPayers names the payers in the bodies of vouchers.
+// addPayers adds the payers' names to the voucher bodies.
 func (h *handlers) addPayers(ctx context.Context, bodies []voucherBody, vouchers []model.Voucher) error {
 	names, err := h.Funds.NamePayers(ctx, vouchers)
 	for i := range bodies {

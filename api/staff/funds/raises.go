@@ -64,7 +64,7 @@ type RaiseBody struct {
 	Checker    *api.StaffName     `json:"checked_staff,omitempty"`
 }
 
-// RaiseOf converts a payment for a response.
+// RaiseOf converts a payment into a home's maintenance fund (续筹) to its response body.
 func RaiseOf(r model.FundRaise) RaiseBody {
 	return RaiseBody{
 		ID: r.ID, Status: r.Stage, PropertyID: r.PropertyID, MotionID: r.MotionID, Amount: r.Amount,

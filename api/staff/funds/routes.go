@@ -1,4 +1,4 @@
-// Package funds serves the office's routes for pledges, vouchers, ledgers and bank lists.
+// Package funds serves the staff routes for pledges, vouchers, ledgers and bank statements.
 package funds
 
 import (

@@ -11,7 +11,7 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// Services are those that the routes of this package use.
+// Services holds the services that the routes of this package use.
 type Services struct {
 	Bank        *bank.Service
 	Collections *collection.Service

@@ -47,7 +47,7 @@ func (h *handlers) registerSettlements(a *api.API) {
 		model.ReadFunds)), h.showTopUpFile)
 }
 
-// SettlementPath names a settlement of a lift.
+// SettlementPath holds the path parameters that identify a lift plan's settlement (结算).
 type SettlementPath struct {
 	ID           string `path:"id"`
 	SettlementID string `path:"settlement_id"`

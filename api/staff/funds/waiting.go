@@ -9,7 +9,8 @@ import (
 	"gongdi/service/funds"
 )
 
-// voucherDetails is what the second person compares with the paper, beside amount and date.
+// voucherDetails holds the voucher data, besides amount and date, that the second checker compares with the paper
+// receipt.
 type voucherDetails struct {
 	Purpose      fundbody.PurposeBody      `json:"purpose"`
 	PurposeLabel string                    `json:"purpose_label"`

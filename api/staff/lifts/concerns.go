@@ -7,7 +7,7 @@ import (
 	"gongdi/service/reporting"
 )
 
-// concernBody is an owner's 有意见 that waits for its first answer.
+// concernBody is an owner's informal objection to a lift plan (有意见) that awaits its first answer.
 type concernBody struct {
 	CaseID  string        `json:"case_id" doc:"the case to answer; after a merge, the remaining one"`
 	Home    string        `json:"home" doc:"the label of the owner's home" example:"1栋1单元102"`

@@ -13,7 +13,7 @@ import (
 	"gongdi/service/reporting"
 )
 
-// liftHomeBody is a row of the console's table of homes.
+// liftHomeBody is one home's row on the console's lift page, with its answers and payments.
 type liftHomeBody struct {
 	lifts.Door
 	lift.HomeMoney
@@ -31,7 +31,7 @@ type liftHomeBody struct {
 var answersOfStances = map[model.Stance]string{
 	model.StanceWant: "willing", model.StanceAgainst: "unwilling", model.StanceNeutral: "neutral"}
 
-// listHomes returns a stairwell's homes, each with whether it wants a lift.
+// listHomes returns a stairwell's homes, each with its owners' opinion on installing a lift.
 func (h *handlers) listHomes(ctx context.Context, unitID string, intents *lifts.Intents) ([]liftHomeBody, error) {
 	doors, err := h.Lifts.ListDoors(ctx, unitID)
 	homes := make([]liftHomeBody, len(doors))
@@ -48,7 +48,8 @@ func (h *handlers) listHomes(ctx context.Context, unitID string, intents *lifts.
 	return homes, err
 }
 
-// listHomesOfPlan adds each home's money. A home that has a share answers whether it would pay that.
+// listHomesOfPlan returns a stairwell's homes with their payments under a lift plan. For a home that has a share,
+// Answer says whether it would pay that share.
 func (h *handlers) listHomesOfPlan(ctx context.Context, w *reporting.LiftWay) ([]liftHomeBody, error) {
 	intents, err := h.Lifts.IntentsOf(ctx, w.UnitID)
 	if err != nil {

@@ -16,8 +16,8 @@ import (
 	"gongdi/service/registry"
 )
 
-// registerLiftPage declares a whole screen in one response, put together from the
-// lists that can also be read one by one.
+// registerLiftPage declares the route that returns all data of a lift plan's page in one response. Its lists can also
+// be read separately.
 func (h *handlers) registerLiftPage(a *api.API) {
 	api.HandleOn(a, h.onLift(staff.GetRoute("/lift-plans/{id}/page", "加装电梯",
 		"a lift plan with its steps, signatures and neighbours' hearings", model.ReadLifts)), h.liftPage)
@@ -86,7 +86,7 @@ func (h *handlers) liftPage(ctx context.Context, p *model.LiftPlan, in *LiftPath
 		Plan: plan.Body, Agreement: liftbody.LiftState(own), Steps: steps.Body, Hearings: hearings.Body,
 		Variants: api.List[OfficeLiftBody]{Total: int64(len(w.Variants))}, Changes: map[string][]registry.OutdatedHome{},
 	}
-	for _, v := range w.Variants { // a handful
+	for _, v := range w.Variants { // There are only a few.
 		if body.Changes[v.Plan.Plan.ID], err = h.Lifts.CompareWithRegistry(ctx, v.Plan); err != nil {
 			return nil, err
 		}
@@ -99,7 +99,7 @@ func (h *handlers) liftPage(ctx context.Context, p *model.LiftPlan, in *LiftPath
 		body.Variants.Items = append(body.Variants.Items, variant.Body)
 		body.Signed = append(body.Signed, liftbody.LiftState(v.State))
 	}
-	// It is not among the variants once it is withdrawn.
+	// A withdrawn plan is not among the variants, so add this one explicitly.
 	if err := h.addPapersAndVotes(ctx, &body, append([]lifts.VotedState{w.State}, w.Variants...)); err != nil {
 		return nil, err
 	}

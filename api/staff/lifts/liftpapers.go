@@ -14,7 +14,7 @@ import (
 	"gongdi/service/lifts"
 )
 
-// liftPapers are what homes sign of a variant, and what is printed to sign.
+// liftPapers declares the routes that enter, confirm and print a lift plan's agreements, consents and tables of shares.
 func (h *handlers) liftPapers(a *api.API) {
 	const tag = "加装电梯"
 	api.HandleOn(a, h.onLift(staff.GetRoute("/lift-plans/{id}/agreement", tag, "who has signed this version",
@@ -83,7 +83,8 @@ func (h *handlers) liftPapers(a *api.API) {
 	}
 }
 
-// onLiftHome puts a route under a home that a variant knows.
+// onLiftHome returns the route with a loader for the lift plan in the path. It also checks that the plan includes the
+// home in the path.
 func (h *handlers) onLiftHome(r api.Route) api.RouteOn[*model.LiftPlan] {
 	return api.On(r, func(ctx context.Context, caller model.Caller, param api.Params) (*model.LiftPlan, error) {
 		p, err := h.Lifts.PlanOf(ctx, caller, param("id"))
@@ -94,7 +95,7 @@ func (h *handlers) onLiftHome(r api.Route) api.RouteOn[*model.LiftPlan] {
 	})
 }
 
-// LiftHomePath names a home of a variant.
+// LiftHomePath holds the path parameters that identify a lift plan and one of its homes.
 type LiftHomePath struct {
 	ID         string `path:"id"`
 	PropertyID string `path:"property_id"`

@@ -67,12 +67,12 @@ func (h *handlers) registerLifts(a *api.API) {
 	h.registerPresets(a)
 }
 
-// onLift puts a route under a variant in the caller's area.
+// onLift returns the route with a loader for the lift plan in the path, which must be in the caller's area.
 func (h *handlers) onLift(r api.Route) api.RouteOn[*model.LiftPlan] {
 	return api.On(r, api.ByID(h.Lifts.PlanOf))
 }
 
-// LiftPath names a variant.
+// LiftPath is the path parameter that identifies a lift plan.
 type LiftPath struct {
 	ID string `path:"id"`
 }
@@ -162,13 +162,13 @@ func (h *handlers) showDrawing(ctx context.Context, in *struct {
 	return api.ShowFile(h.Files.Content(ctx, lifts.DrawingsOf(in.ID), in.FileID))
 }
 
-// OfficeLiftBody is a variant as the office works on it.
+// OfficeLiftBody is a lift plan for staff, with the actions that the caller may take on it.
 type OfficeLiftBody struct {
 	liftbody.LiftPlanBody
 	Allowed []string `json:"allowed" enum:"edit,withdraw,hear,note_step,tie_motion,confirm_revision,drop_revision,enter_signature,confirm_signature" doc:"what the caller may do with it now"`
 }
 
-// officeLift shows a variant with what is proposed for it, and what may be done.
+// officeLift returns the staff response for a lift plan, with any proposed revision and the caller's allowed actions.
 func (h *handlers) officeLift(ctx context.Context, p *lifts.Plan) (*api.Body[OfficeLiftBody], error) {
 	present, err := h.Lifts.StateOf(ctx, &p.Plan, 0)
 	if err != nil {

@@ -10,7 +10,7 @@ import (
 	"gongdi/model"
 )
 
-// registerPresets are tables of coefficients to begin from.
+// registerPresets declares the routes for presets, the tables of floor coefficients that a lift plan can start from.
 func (h *handlers) registerPresets(a *api.API) {
 	const tag = "加装电梯"
 	api.Handle(a, staff.GetRoute("/lift-presets", tag, "list the preset tables of floor coefficients, with their sources",

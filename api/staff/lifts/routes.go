@@ -1,4 +1,4 @@
-// Package lifts serves the office's routes for lift plans, their steps and papers.
+// Package lifts serves the staff routes for lift plans, their official steps and their documents.
 package lifts
 
 import (

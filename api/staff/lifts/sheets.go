@@ -24,7 +24,7 @@ func (h *handlers) registerSheets(a *api.API) {
 		"return a wrongly entered sheet before it is confirmed", model.SignLifts)), h.returnSheet)
 }
 
-// LiftSheetPath names a signed paper of a variant.
+// LiftSheetPath holds the path parameters that identify a signed paper agreement or consent of a lift plan.
 type LiftSheetPath struct {
 	LiftPath
 	SheetID string `path:"sheet_id" doc:"of a paper entered for one home, its signature's id"`
@@ -37,7 +37,7 @@ type liftSheetHome struct {
 	SignedOn   quantity.Date `json:"signed_on" format:"date"`
 }
 
-// LiftSheetEntry is what a clerk enters of a signed paper.
+// LiftSheetEntry holds the data that a clerk enters from a signed paper agreement or consent of a lift plan.
 type LiftSheetEntry struct {
 	Kind    model.LiftPaper `json:"kind" enum:"@lift_paper"`
 	Version int             `json:"agreement_version" minimum:"1" maximum:"100000"`

@@ -31,7 +31,7 @@ func (h *handlers) registerCalendar(a *api.API) {
 		"import the State Council's holiday notice from pasted text; in effect at once", model.EditCalendar), h.pasteHolidays)
 }
 
-// PeriodQuery asks when a period ends.
+// PeriodQuery holds the start date and the length in days of a period whose last day is requested.
 type PeriodQuery struct {
 	From string `query:"from" required:"true" format:"date"`
 	Days int    `query:"days" required:"true" minimum:"1" maximum:"366"`

@@ -23,7 +23,7 @@ func (h *handlers) registerDoorCodes(a *api.API) {
 		model.PrintPapers)), h.doorCard)
 }
 
-// CodePath names what a code leads to.
+// CodePath holds the path parameters that identify the object that a QR code leads to.
 type CodePath struct {
 	Type string `path:"type" enum:"estate,building,unit,motion,survey,meeting,notice"`
 	ID   string `path:"id"`

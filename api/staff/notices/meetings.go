@@ -37,12 +37,12 @@ func (h *handlers) registerMeetings(a *api.API) {
 	api.Handle(a, write, h.writeMinutes)
 }
 
-// onMeeting puts a route under a meeting of the caller's area.
+// onMeeting returns the route with a loader for the meeting in the path, which must be in the caller's area.
 func (h *handlers) onMeeting(r api.Route) api.RouteOn[*model.Meeting] {
 	return api.On(r, api.ByID(h.Notices.MeetingOf))
 }
 
-// MeetingPath names a meeting.
+// MeetingPath is the path parameter that identifies a meeting.
 type MeetingPath struct {
 	ID string `path:"id"`
 }

@@ -85,7 +85,7 @@ func (h *handlers) writeNotice(ctx context.Context,
 	return h.answerWithNotice(h.Notices.Write(ctx, api.Caller(ctx), draft))
 }
 
-// NoticePath names a notice.
+// NoticePath is the path parameter that identifies a notice.
 type NoticePath struct {
 	ID string `path:"id"`
 }
@@ -183,7 +183,8 @@ func (h *handlers) showNotice(ctx context.Context, n *model.Notice, in *NoticePa
 	return api.Answer(body), err
 }
 
-// withHistory adds the versions, posted sheets, and an edit that waits.
+// withHistory adds a notice's versions, its on-site postings (现场张贴) and any revision that awaits review to the response
+// body.
 func (h *handlers) withHistory(ctx context.Context, n *model.Notice, to *officeNotice) error {
 	versions, err := h.Notices.Versions(ctx, n.ID)
 	if err != nil {

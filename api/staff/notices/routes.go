@@ -1,4 +1,4 @@
-// Package notices serves the office's routes for notices, objections, meetings and messages.
+// Package notices serves the staff routes for notices, objections, meetings and messages.
 package notices
 
 import (
@@ -24,8 +24,8 @@ func Register(a *api.API, s Services) {
 	h.registerDoorCodes(a)
 }
 
-// onNotice puts a route under a notice of the caller's area; to read, also
-// under one of the street that reaches it.
+// onNotice returns the route with a loader for the notice in the path, which must be in the caller's area. A route with
+// the right ReadNotices also accepts a street's notice that reaches that area.
 func (h *handlers) onNotice(r api.Route) api.RouteOn[*model.Notice] {
 	return api.On(r, func(ctx context.Context, caller model.Caller, param api.Params) (*model.Notice, error) {
 		if r.Right == model.ReadNotices {
@@ -35,7 +35,7 @@ func (h *handlers) onNotice(r api.Route) api.RouteOn[*model.Notice] {
 	})
 }
 
-// answerWithNotice answers with a notice or passes its error on.
+// answerWithNotice converts a notice to a response, or returns err if it is not nil.
 func (h *handlers) answerWithNotice(n *model.Notice, err error) (*api.Body[noticebody.NoticeBody], error) {
 	if err != nil {
 		return nil, err

@@ -63,7 +63,7 @@ func (h *handlers) listChecks(ctx context.Context, in *struct {
 	})), nil
 }
 
-// CheckPath names a check.
+// CheckPath is the path parameter that identifies a content moderation check (内容审核).
 type CheckPath struct {
 	ID string `path:"id"`
 }

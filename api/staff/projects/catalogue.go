@@ -30,7 +30,7 @@ type schemeClassBody struct {
 	SchemeClassFields
 }
 
-// SchemeClassFields are what the office says of a class of works.
+// SchemeClassFields holds the editable fields of a class of works, such as 基础类, in the scheme catalogue.
 type SchemeClassFields struct {
 	Name      string `json:"name" minLength:"1" maxLength:"20"`
 	Position  int    `json:"position" minimum:"0" maximum:"1000000"`
@@ -43,7 +43,7 @@ type schemeContentBody struct {
 	SchemeContentFields
 }
 
-// SchemeContentFields are what the office says of one content of the catalogue.
+// SchemeContentFields holds the editable fields of one kind of work (改造内容) in the scheme catalogue.
 type SchemeContentFields struct {
 	Part        int    `json:"part" minimum:"1" maximum:"6" doc:"of the policy's six contents"`
 	Class       string `json:"class" minLength:"1" maxLength:"32"`
@@ -56,7 +56,8 @@ type SchemeContentFields struct {
 	Retired     bool   `json:"retired,omitempty" doc:"no longer offered; versions that name it keep it"`
 }
 
-// CataloguePath names a class or a content, which may be new.
+// CataloguePath is the path parameter with the code of a class or kind of work in the scheme catalogue. The code may be
+// new.
 type CataloguePath struct {
 	Code string `path:"code" pattern:"^[a-z][a-z0-9_]{0,31}$"`
 }

@@ -32,7 +32,8 @@ func (h *handlers) registerManagements(a *api.API) {
 		"a file of a residents' body", model.ReadManagements)), h.bodyFile)
 }
 
-// onBody puts a route under a body of residents of the caller's area.
+// onBody returns the route with a loader for the estate in the path, which must be in the caller's area. It also checks
+// that the committee or residents' group in the path belongs to that estate.
 func (h *handlers) onBody(r api.Route) api.RouteOn[*model.Estate] {
 	return api.On(r, func(ctx context.Context, caller model.Caller, param api.Params) (*model.Estate, error) {
 		e, err := h.Projects.EstateOf(ctx, caller, param("id"))
@@ -43,7 +44,7 @@ func (h *handlers) onBody(r api.Route) api.RouteOn[*model.Estate] {
 	})
 }
 
-// ManagementTerms say how an estate is kept.
+// ManagementTerms holds the mode, fees, services and period of an estate's long-term management (长效管理).
 type ManagementTerms struct {
 	Mode          model.ManagementMode `json:"mode" enum:"@management"`
 	FromResidents quantity.Fen         `json:"from_residents_fen,omitempty" minimum:"0" maximum:"1000000000000" doc:"居民缴费, a year"`

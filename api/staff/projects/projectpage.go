@@ -9,14 +9,14 @@ import (
 	"gongdi/model"
 )
 
-// registerProjectPage declares a whole screen in one response, put together from the
-// lists that can also be read one by one.
+// registerProjectPage declares the route that returns all data of a project's page in one response. Its lists can also
+// be read separately.
 func (h *handlers) registerProjectPage(a *api.API) {
 	api.Handle(a, h.onProject(staff.GetRoute("/projects/{id}/page", projectTag,
 		"a project with its problems, reports, papers and the works of the next days", model.ReadProjects)), h.projectPage)
 }
 
-// firstRows is how much of a long list a page begins with.
+// firstRows selects the first rows of each long list on a project's page.
 var firstRows = api.Page{Page: 1, PageSize: 20}
 
 type projectPageBody struct {

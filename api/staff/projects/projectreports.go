@@ -41,7 +41,8 @@ func (h *handlers) projectReports(a *api.API) {
 		"cancel a work day and tell its residents", model.ReportProjects), "day_id", h.Projects.HasDay), h.cancelDay)
 }
 
-// onProjectPart puts a route under a part of a project that the caller may see.
+// onProjectPart returns the route with a loader for the project in the path, which the caller must be allowed to see.
+// has checks that the item in the path parameter name belongs to that project.
 func (h *handlers) onProjectPart(r api.Route, name string, has func(ctx context.Context, projectID,
 	id string) error) api.RouteOn[*model.Project] {
 	return api.On(r, func(ctx context.Context, caller model.Caller, param api.Params) (*model.Project, error) {

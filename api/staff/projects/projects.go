@@ -70,17 +70,18 @@ func (h *handlers) registerProjects(a *api.API) {
 	h.registerFinished(a)
 }
 
-// ProjectPath names a project.
+// ProjectPath is the path parameter {id}. It identifies a renewal project or, on the management routes, an estate.
 type ProjectPath struct {
 	ID string `path:"id"`
 }
 
-// onProject puts a route under a project that the caller may see.
+// onProject returns the route with a loader for the project in the path, which the caller must be allowed to see.
 func (h *handlers) onProject(r api.Route) api.RouteOn[*model.Project] {
 	return api.On(r, api.ByID(h.Projects.FindForStaff))
 }
 
-// onProjectToRecord puts a route under a project whose papers and acceptance the caller may enter.
+// onProjectToRecord returns the route with a loader for the project in the path, whose documents and acceptance (验收)
+// the caller must be allowed to enter.
 func (h *handlers) onProjectToRecord(r api.Route) api.RouteOn[*model.Project] {
 	return api.On(r, api.ByID(h.Projects.FindToRecord))
 }
@@ -93,7 +94,7 @@ func (h *handlers) projectStep(ctx context.Context, caller model.Caller, param a
 	return p, projects.HasStep(project.Step(param("step")))
 }
 
-// ProjectTerms is what the ledger holds of a project.
+// ProjectTerms holds the editable fields of a project in the project ledger (项目台账).
 type ProjectTerms struct {
 	Number            string                               `json:"number,omitempty" maxLength:"32" doc:"the next of its batch unless given"`
 	BatchYear         int                                  `json:"batch_year" minimum:"1990" maximum:"2100"`
@@ -130,13 +131,14 @@ type ProjectTerms struct {
 	ZoneBudget *zoneBudget `json:"zone_budget,omitempty" doc:"as it is unless given"`
 }
 
-// zoneBudget is the money that the projects of a zone share. It is in no project's own total.
+// zoneBudget is the budget that the projects of a zone (片区) share. It is not included in any project's own total.
 type zoneBudget struct {
 	Total quantity.Fen            `json:"total_fen" minimum:"0" maximum:"1000000000000"`
 	Money map[string]quantity.Fen `json:"money_fen,omitempty"`
 }
 
-// toEntry reads a request over a project as it is, or over a new one.
+// toEntry converts the request to a project ledger entry. p is the existing project, or a new one; it supplies the
+// zone, progress and site telephone if the request omits them.
 func (b *ProjectTerms) toEntry(p model.Project) (projects.Entry, error) {
 	e := projects.Entry{Project: model.Project{
 		EstateID: p.EstateID, Number: b.Number, BatchYear: b.BatchYear, Name: b.Name, Address: b.Address,
@@ -371,7 +373,8 @@ func listOverrides(v *projects.View) []string {
 	return out
 }
 
-// answerWithProject answers with a project, its steps and what residents said.
+// answerWithProject returns the response for a project, with its steps, the residents' consent and review, and the
+// caller's allowed actions. It returns err if that is not nil.
 func (h *handlers) answerWithProject(ctx context.Context, v *projects.View, err error) (*api.Body[projectBody], error) {
 	if err != nil {
 		return nil, err
@@ -457,7 +460,7 @@ func (h *handlers) stopProject(ctx context.Context, in *struct {
 	return staff.AnswerWithEnding(h.Endings.Submit(ctx, api.Caller(ctx), request, in.DryRun))
 }
 
-// LedgerFilter narrows the project ledger.
+// LedgerFilter holds the query parameters that filter the project ledger (项目台账).
 type LedgerFilter struct {
 	BatchYear int          `query:"batch_year" minimum:"0" maximum:"9999"`
 	EstateID  string       `query:"estate_id" maxLength:"64"`
@@ -514,7 +517,8 @@ type milestoneEntry struct {
 	Actual  *string `json:"actual,omitempty" maxLength:"10" doc:"a day, or empty for none; stays when left out"`
 }
 
-// readOptionalDate reads a day where something is said of it.
+// readOptionalDate parses an optional date field. It returns nil if the field is absent, and an empty date if the field
+// is "".
 func readOptionalDate(at string, text *string) (*quantity.Date, error) {
 	if text == nil {
 		return nil, nil //nolint:nilnil // nothing is said

@@ -11,7 +11,7 @@ import (
 	"gongdi/service/projects"
 )
 
-// largestLedger is the largest file of a project ledger.
+// largestLedger is the size limit, in bytes, of an uploaded project ledger (项目台账).
 const largestLedger = 8 << 20
 
 func (h *handlers) projectSheets(a *api.API) {

@@ -13,7 +13,7 @@ import (
 	"gongdi/service/projects"
 )
 
-// projectWay is the estate's way as one project's facts give it.
+// projectWay is an estate's stage and next step (进展), as derived from one of its projects.
 type projectWay struct {
 	Stage     project.Stage                   `json:"stage" enum:"@estate_stage"`
 	Since     quantity.Date                   `json:"since,omitempty" format:"date" doc:"the day on which the stage began"`
@@ -23,7 +23,7 @@ type projectWay struct {
 	Lacking   []project.Stage                 `json:"lacking_stages" enum:"@estate_stage" doc:"earlier ones with a gap"`
 }
 
-// addStanding adds a project's way, and the step that the caller is offered to complete.
+// addStanding adds a project's stage, delays and next step to the body, and the step that the caller may complete.
 func (h *handlers) addStanding(ctx context.Context, b *projectBody, v *projects.View) error {
 	caller := api.Caller(ctx)
 	standing, err := h.Projects.FindStanding(ctx, caller, v)
@@ -49,12 +49,13 @@ func (h *handlers) addStanding(ctx context.Context, b *projectBody, v *projects.
 	return nil
 }
 
-// newOutsidersStep shapes a step for the roles that read no estate: the county and the departments.
+// newOutsidersStep returns a project's next step for the roles that may not read estates: the county and the
+// departments.
 func newOutsidersStep(step *way.Step, caller model.Caller, v *projects.View) api.Maybe[waybody.NextStepBody] {
 	if step == nil {
 		return api.Maybe[waybody.NextStepBody]{}
 	}
-	if !strings.HasPrefix(step.Link, "/projects/") { // only its name: the rest tells of votes and surveys
+	if !strings.HasPrefix(step.Link, "/projects/") { // Leave out the details, which would reveal votes and surveys.
 		return api.Some(waybody.NextStepBody{Step: way.Step{Code: step.Code, Title: step.Title, Role: step.Role,
 			Waiting: step.Waiting, DueOn: step.DueOn}})
 	}

@@ -1,4 +1,4 @@
-// Package projects serves the office's routes for schemes, projects and estate management.
+// Package projects serves the staff routes for schemes, projects and estate management.
 package projects
 
 import (

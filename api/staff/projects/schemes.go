@@ -65,12 +65,12 @@ func (h *handlers) registerSchemes(a *api.API) {
 	h.registerCatalogue(a)
 }
 
-// onScheme puts a route under a scheme of the caller's area.
+// onScheme returns the route with a loader for the scheme in the path, which must be in the caller's area.
 func (h *handlers) onScheme(r api.Route) api.RouteOn[*model.Scheme] {
 	return api.On(r, api.ByID(h.Schemes.FindForStaff))
 }
 
-// SchemePath names a scheme.
+// SchemePath is the path parameter that identifies a renewal scheme (改造方案).
 type SchemePath struct {
 	ID string `path:"id"`
 }

@@ -13,7 +13,7 @@ import (
 	"gongdi/service/voting"
 )
 
-// Services are those that the routes of this package use.
+// Services holds the services that the routes of this package use.
 type Services struct {
 	Collections *collection.Service
 	Committees  *committees.Service

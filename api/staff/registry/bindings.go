@@ -13,7 +13,7 @@ import (
 	"gongdi/service/registry/binding"
 )
 
-// TieBody is a binding as the community decides it.
+// TieBody is a resident's binding to a home (绑定), as the staff who approve it see it.
 type TieBody struct {
 	ID         string              `json:"id"`
 	PropertyID string              `json:"property_id"`
@@ -67,7 +67,7 @@ func (h *handlers) registerBindings(a *api.API) {
 	h.registerWaitingAnswers(a, tag)
 }
 
-// onCase puts a route under a binding to a home of the caller's area.
+// onCase returns the route with a check that the binding in the path is to a home in the caller's area.
 func (h *handlers) onCase(r api.Route) api.Route {
 	r.Check = func(ctx context.Context, caller model.Caller, param api.Params) error {
 		return h.Bindings.HasCase(ctx, caller, param("id"))

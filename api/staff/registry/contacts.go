@@ -11,7 +11,7 @@ import (
 	"gongdi/service/registry"
 )
 
-// maskedContact says how a living owner can be reached.
+// maskedContact holds the masked name, address and telephone numbers of a living owner.
 type maskedContact struct {
 	OwnerID string         `json:"owner_id"`
 	Name    string         `json:"name_masked"`

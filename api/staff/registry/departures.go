@@ -11,7 +11,8 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// registerDepartures declares ending a binding, a death, and striking what was done without a right.
+// registerDepartures declares the routes that end a binding, record an owner's death, and invalidate ballots and
+// signatures made without a right.
 func (h *handlers) registerDepartures(a *api.API) {
 	const tag = "绑定审核"
 	api.Handle(a, h.onCase(staff.PostRoute("/bindings/{id}/end", tag,

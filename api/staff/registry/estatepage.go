@@ -16,7 +16,7 @@ import (
 	"gongdi/service/reporting"
 )
 
-// estatePage is an estate with what goes on in it.
+// estatePage is the response for an estate's page: the estate with its votes, lifts, money, notices and cases.
 type estatePage struct {
 	Estate         estateBody                      `json:"estate"`
 	Motions        []staffvoting.MotionBody        `json:"motions" doc:"those under way first, then the newest; at most 200"`

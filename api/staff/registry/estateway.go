@@ -10,7 +10,7 @@ import (
 	"gongdi/service/reporting"
 )
 
-// estateWay is where an estate stands, and what comes next.
+// estateWay is an estate's renewal stage and next step (进展), with what is still lacking.
 type estateWay struct {
 	Stage     project.Stage                   `json:"stage" enum:"@estate_stage"`
 	Since     *quantity.Date                  `json:"since" format:"date" nullable:"true" doc:"the day on which the stage began"`

@@ -11,7 +11,7 @@ import (
 	"gongdi/service/registry/importing"
 )
 
-// registerHomeChanges declares adding a home, removing one, and a change of ownership.
+// registerHomeChanges declares the routes that add a home, remove a home and record a change of ownership.
 func (h *handlers) registerHomeChanges(a *api.API) {
 	const tag = "房屋档案"
 	api.Handle(a, staff.OnEstate(h.Registry, staff.WithStatusCreated(staff.PostRoute("/estates/{id}/properties", tag,
@@ -79,8 +79,8 @@ func (h *handlers) transferHome(ctx context.Context, in *struct {
 	return h.answerWithNewOwners(ctx, in.ID, consequences)
 }
 
-// answerWithNewOwners answers with a home, the votes under way that still belong to its former owners, and
-// the bindings that rest on a former phone number.
+// answerWithNewOwners returns the response for a home after a change of owners. It lists the running votes that stay
+// with the former owners, and the bindings that were verified by a former phone number.
 func (h *handlers) answerWithNewOwners(ctx context.Context, id string,
 	consequences []string) (*api.Body[sheetBody], error) {
 	body, err := answerWithSheet(h.Registry.Home(ctx, api.Caller(ctx), id))

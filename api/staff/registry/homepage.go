@@ -19,8 +19,8 @@ import (
 	"gongdi/service/voting/doors"
 )
 
-// homePage is all that is known of a home, for whoever stands at the counter or
-// calls. People are masked; votes say who took part, never what was chosen.
+// homePage holds all data on a home, for staff who serve a resident at the counter or on the telephone. Personal data
+// is masked; votes show participation, never the choice.
 type homePage struct {
 	Home     sheetBody                `json:"home"`
 	Bindings []boundBody              `json:"bindings" doc:"who is tied to it on the phone"`
@@ -56,7 +56,7 @@ type pastBinding struct {
 	Former      bool   `json:"former_owner"`
 }
 
-// mostBound is how many bindings of a home are read, past ones included.
+// mostBound is the maximum number of a home's bindings that are loaded, past ones included.
 const mostBound = 1000
 
 func (h *handlers) listBoundTo(ctx context.Context, propertyID string) ([]binding.Case, error) {
@@ -142,7 +142,7 @@ func (h *handlers) showPage(ctx context.Context, in *HomePath) (*api.Body[homePa
 	return api.Answer(body), nil
 }
 
-// mostRevealed is how many cases of a home are revealed, the newest.
+// mostRevealed is the maximum number of a home's cases that a reveal request returns, newest first.
 const mostRevealed = 200
 
 func (h *handlers) revealHomeCases(ctx context.Context, in *staff.ReasonBody) (*api.Body[api.List[casebody.CaseBody]],

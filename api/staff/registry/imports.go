@@ -18,7 +18,7 @@ import (
 	"gongdi/service/registry/roster"
 )
 
-// largestList is the largest file of a list: some 200,000 homes.
+// largestList is the size limit, in bytes, of an uploaded owners' list (业主名册): about 200,000 homes.
 const largestList = 20 << 20
 
 type reportBody struct {
@@ -41,7 +41,7 @@ type reportBody struct {
 	Verified   int                       `json:"requests_verified,omitempty" doc:"pending requests that the list's numbers verified; none in a dry run"`
 }
 
-// importBody is one import in the list of them.
+// importBody is one entry in the history of owners' list imports.
 type importBody struct {
 	ID         string            `json:"id"`
 	StaffID    string            `json:"staff_id"`
@@ -90,7 +90,8 @@ func (h *handlers) registerImports(a *api.API) {
 	api.HandleOn(a, show, h.showImport)
 }
 
-// ListUpload is a list with what the caller says of its sheets and columns.
+// ListUpload is an uploaded owners' list (业主名册), with the caller's mapping of its columns to fields and its sheets to
+// estates.
 type ListUpload struct {
 	api.Upload
 	Columns string `query:"columns" maxLength:"2000" doc:"what columns are, by their letters, as JSON: {\"I\":\"area\"}"`
@@ -155,7 +156,8 @@ func (h *handlers) previewOutline(ctx context.Context,
 	return api.Answer(reportOf(report)), nil
 }
 
-// newImportedBody answers with a list that was stored, and the votes that it leaves as they are.
+// newImportedBody returns the report of an applied import, with the running votes that stay with the homes' former
+// owners.
 func (h *handlers) newImportedBody(ctx context.Context, report importing.Report) (reportBody, error) {
 	body := reportOf(report)
 	votes, err := h.Voting.Roll.StayingAfterImport(ctx, report.ID)
@@ -165,7 +167,7 @@ func (h *handlers) newImportedBody(ctx context.Context, report importing.Report)
 	return body, err
 }
 
-// withReport puts the report beside a refusal that has one.
+// withReport attaches the import report to err if err is one of importing.Reported. It returns other errors unchanged.
 func withReport(err error, report importing.Report) error {
 	for _, refusal := range importing.Reported {
 		if errors.Is(err, refusal) {

@@ -10,7 +10,8 @@ import (
 	"gongdi/service/registry"
 )
 
-// registerOwnerPhones declares the sheet on which staff collect owners' numbers, and typing it.
+// registerOwnerPhones declares the routes that print the form for collecting owners' mobile numbers and store those
+// numbers.
 func (h *handlers) registerOwnerPhones(a *api.API) {
 	const tag = "房屋档案"
 	api.Handle(a, staff.OnEstate(h.Registry, staff.GetRoute("/estates/{id}/phone-sheet.pdf", tag,

@@ -14,7 +14,7 @@ import (
 	"gongdi/service/registry/binding"
 )
 
-// HomeFacts is what every view of a home holds.
+// HomeFacts holds the fields that every staff view of a home shares.
 type HomeFacts struct {
 	ID         string           `json:"id"`
 	EstateID   string           `json:"estate_id"`
@@ -36,7 +36,7 @@ type HomeFacts struct {
 	RetiredAt  *time.Time       `json:"retired_at,omitempty"`
 }
 
-// HomeBody is a home as the office lists it.
+// HomeBody is a home in the staff's list of homes, with its masked owners and its bindings.
 type HomeBody struct {
 	HomeFacts
 	Owners      []string           `json:"owners_masked"`
@@ -46,7 +46,7 @@ type HomeBody struct {
 	Hints       []roster.HintKind  `json:"note_hints,omitempty" enum:"@remark_hint" doc:"what the remark mentions and nobody has recorded"`
 }
 
-// sheetBody is a home with its owners, masked.
+// sheetBody is the detail view of a home, with its owners' personal data masked.
 type sheetBody struct {
 	HomeFacts
 	LabelPrinted      string           `json:"label_printed" doc:"as the list has it"`
@@ -66,7 +66,7 @@ type stayingVote struct {
 	Title string `json:"title"`
 }
 
-// HomePath names a home.
+// HomePath is the path parameter that identifies a home.
 type HomePath struct {
 	ID string `path:"id"`
 }
@@ -94,7 +94,7 @@ func (h *handlers) registerProperties(a *api.API) {
 		model.RevealPerson)), h.revealBuilding)
 }
 
-// onHome puts a route under a home of the caller's area.
+// onHome returns the route with a check that the home in the path is in the caller's area.
 func (h *handlers) onHome(r api.Route) api.Route {
 	r.Check = func(ctx context.Context, caller model.Caller, param api.Params) error {
 		return h.Registry.HasProperty(ctx, caller, param("id"))

@@ -1,4 +1,4 @@
-// Package registry serves the office's routes for estates, homes, owners, their lists and bindings.
+// Package registry serves the staff routes for estates, homes, owners, owners' lists and bindings.
 package registry
 
 import (

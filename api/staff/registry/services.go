@@ -16,7 +16,7 @@ import (
 	"gongdi/service/waiting"
 )
 
-// Services are those that the routes of this package use.
+// Services holds the services that the routes of this package use.
 type Services struct {
 	Bindings        *binding.Service
 	Collections     *collection.Service

@@ -76,12 +76,12 @@ func (h *handlers) onPeriod(r api.Route) api.RouteOn[assess.Period] {
 	})
 }
 
-// PeriodPath names a period.
+// PeriodPath is the path parameter that identifies an assessment period (考核): a month or a quarter.
 type PeriodPath struct {
 	Period string `path:"period" doc:"2026-11, 2026-Q4"`
 }
 
-// assessedUnit names a community or a department.
+// assessedUnit identifies a community or a department that is assessed (考核).
 type assessedUnit struct {
 	Kind assess.Kind `json:"kind" enum:"@assessed"`
 	Code string      `json:"code" minLength:"1" maxLength:"32"`

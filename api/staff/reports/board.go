@@ -34,7 +34,7 @@ func (h *handlers) registerBoard(a *api.API) {
 	}
 }
 
-// ZoneQuery narrows the board.
+// ZoneQuery holds the query parameters that limit the progress board (进展表) to an area and a zone (片区).
 type ZoneQuery struct {
 	AreaQuery
 	Zone string `query:"zone" maxLength:"100" doc:"片区"`

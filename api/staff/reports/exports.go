@@ -88,7 +88,7 @@ func (h *handlers) listExports(ctx context.Context, in *struct{ api.Page }) (*ap
 	return api.Answer(api.ListOf(rows, total, newExportBody)), nil
 }
 
-// ExportPath names an export.
+// ExportPath is the path parameter that identifies an export job.
 type ExportPath struct {
 	ID string `path:"id"`
 }

@@ -15,7 +15,7 @@ import (
 	"gongdi/service/reporting"
 )
 
-// registerOverview is the first page: the figures of an area.
+// registerOverview declares the routes of the overview (总览): an area's current and daily statistics.
 func (h *handlers) registerOverview(a *api.API) {
 	const tag = "总览与报表"
 	api.Handle(a, staff.GetRoute("/overview", tag, "the current figures of an area", model.ReadOverview),
@@ -25,7 +25,7 @@ func (h *handlers) registerOverview(a *api.API) {
 		h.listDays)
 }
 
-// AreaQuery names a part of the division; one's own when left out.
+// AreaQuery is the query parameter that selects a county, street or community. The default is the caller's own area.
 type AreaQuery struct {
 	Area string `query:"area" maxLength:"12" doc:"the code of a county, street or community; one's own when left out"`
 }
@@ -47,7 +47,7 @@ type overviewArea struct {
 	Type model.AreaType `json:"type" enum:"@area_type"`
 }
 
-// streetBody is a street of the county, for a table of them.
+// streetBody is one street's row of statistics in a county's overview.
 type streetBody struct {
 	Area   overviewArea `json:"area"`
 	Open   stageBody    `json:"open"`
@@ -57,7 +57,7 @@ type streetBody struct {
 	Done   doneBody     `json:"renovation"`
 }
 
-// SumsBody are the figures of an area that are kept day by day.
+// SumsBody holds the statistics of an area that are stored for each day: votes, cases, money and completed renewals.
 type SumsBody struct {
 	Open   stageBody   `json:"open"`
 	Sealed stageBody   `json:"sealed"`
@@ -118,7 +118,7 @@ type moneyBody struct {
 	Sources []sourceBody `json:"sources"`
 }
 
-// MoneySums are what an area or a source comes to.
+// MoneySums holds the totals pledged, paid, received, refunded and spent for an area or a funding source.
 type MoneySums struct {
 	Pledged  quantity.Fen `json:"pledged_fen" doc:"by pledges that stand"`
 	Paid     quantity.Fen `json:"paid_fen" doc:"of what is pledged, and so never above it"`
@@ -242,7 +242,7 @@ func sumsOf(s *reporting.Sums) SumsBody {
 		})
 	}
 	for _, m := range s.Money {
-		if m.Source == "" { // the whole
+		if m.Source == "" { // The total of all sources.
 			body.Money.MoneySums = moneySums(m)
 			continue
 		}
@@ -287,7 +287,7 @@ func (h *handlers) listDays(ctx context.Context, in *struct {
 	})), nil
 }
 
-// readDay reads a day of the calendar where one is given.
+// readDay parses text as a date and stores it in *into. It leaves *into unchanged if text is empty.
 func readDay(text, location string, into *quantity.Date) error {
 	if text == "" {
 		return nil

@@ -11,7 +11,8 @@ import (
 	"gongdi/service/reporting"
 )
 
-// registerReports are the papers that go upward, each as a workbook and as A4.
+// registerReports declares the routes of the statistical reports for higher offices, each as a workbook and as an A4
+// PDF.
 func (h *handlers) registerReports(a *api.API) {
 	const tag = "总览与报表"
 	for _, form := range []reporting.Form{reporting.AsPDF, reporting.AsBook} {
@@ -42,7 +43,7 @@ func (h *handlers) registerReports(a *api.API) {
 	}
 }
 
-// EstatePath names an estate.
+// EstatePath is the path parameter that identifies an estate (小区).
 type EstatePath struct {
 	ID string `path:"id"`
 }

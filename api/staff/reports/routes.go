@@ -1,4 +1,4 @@
-// Package reports serves the office's routes for the overview, search, reports, exports and assessment.
+// Package reports serves the staff routes for the overview, search, reports, exports and assessment.
 package reports
 
 import (

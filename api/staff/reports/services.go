@@ -8,7 +8,7 @@ import (
 	"gongdi/service/reporting"
 )
 
-// Services are those that the routes of this package use.
+// Services holds the services that the routes of this package use.
 type Services struct {
 	Assessment *assessment.Service
 	Files      *files.Service

@@ -109,7 +109,8 @@ func (h *handlers) visitPicture(ctx context.Context, in *struct {
 	return in.Show(ctx, h.Files, assessment.VisitPictures(in.ID), in.FileID)
 }
 
-// PromiseFilter narrows visits and decisions.
+// PromiseFilter holds the query parameters that filter supervision visits (督查) and joint meeting decisions by unit, due
+// date and completion.
 type PromiseFilter struct {
 	Unit    string `query:"unit" maxLength:"32" doc:"a community's or department's code"`
 	From    string `query:"from" maxLength:"10" doc:"to be done from this day on"`
@@ -258,7 +259,7 @@ func (h *handlers) listJointMeetings(ctx context.Context,
 	return api.Answer(api.ListOf(rows, total, jointMeetingOf)), nil
 }
 
-// JointPath names a joint meeting.
+// JointPath is the path parameter that identifies a joint meeting (联席会议).
 type JointPath struct {
 	ID string `path:"id"`
 }

@@ -12,7 +12,7 @@ import (
 	"gongdi/service/reporting"
 )
 
-// registerTodo is what waits for whoever asks, and the same to take along.
+// registerTodo declares the routes of the caller's tasks for today (今日待办), as JSON and as a printable list.
 func (h *handlers) registerTodo(a *api.API) {
 	const tag = "今日待办"
 	api.Handle(a, staff.GetRoute("/todo", tag, "list the caller's tasks for today, by place", model.ReadTodo),

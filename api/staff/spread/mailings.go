@@ -9,8 +9,8 @@ import (
 	"gongdi/service/voting"
 )
 
-// mailingsBody counts whom automatic messages reached. A count is absent where there are no such messages, or
-// where they are older than the retention period and so erased.
+// mailingsBody counts the recipients that automatic messages reached. A count is absent if there are no such messages,
+// or if they were erased after the retention period.
 type mailingsBody struct {
 	All     *messages.Split `json:"all,omitempty" doc:"of a vote its notice and reminders together, by voter"`
 	Pending *messages.Split `json:"pending,omitempty" doc:"of an open vote: those of all who have not taken part"`
@@ -26,7 +26,8 @@ func (h *handlers) splitMotionMessages(ctx context.Context, m *model.Motion,
 	return h.splitMailings(ctx, mailings)
 }
 
-// splitOneMessage returns the handler for a thing that has one message.
+// splitOneMessage returns the handler that counts how the single automatic message of a notice or survey reached its
+// recipients.
 func splitOneMessage[T any](h *handlers, read func(context.Context, model.Caller, T) (*messages.Mailing, error),
 ) func(context.Context, T, *Path) (*api.Body[mailingsBody], error) {
 	return func(ctx context.Context, thing T, _ *Path) (*api.Body[mailingsBody], error) {

@@ -1,4 +1,5 @@
-// Package spread serves the office's routes that spread word of a vote, notice or survey: posters and reminders.
+// Package spread serves the staff routes that publicise a vote, notice or survey: posters, chat texts and reminder
+// lists.
 package spread
 
 import (
@@ -16,8 +17,8 @@ import (
 	"gongdi/service/voting/doors"
 )
 
-// spread helps to spread word of a thing whose routes lie under a path: what
-// it says, and who has still to be reminded.
+// spread configures the publicity routes for one kind of object (vote, notice or survey): their path and right, the
+// poster text, and the homes that still need a reminder.
 type spread[T any] struct {
 	path, tag string
 	right     model.Right
@@ -74,7 +75,8 @@ func Register(a *api.API, s Services) {
 	})
 }
 
-// registerSpread puts the endpoints under a thing.
+// registerSpread declares the chat text, poster, reminder and message routes below the path of a vote, notice or
+// survey.
 func registerSpread[T any](h *handlers, a *api.API, s spread[T]) {
 	api.HandleOn(a, s.under(staff.GetRoute(s.path+"/kit", s.tag,
 		"a ready-made text with its link, for the stairwell's chat group", s.right)), s.makeKit(h.Codes))
@@ -88,7 +90,7 @@ func registerSpread[T any](h *handlers, a *api.API, s spread[T]) {
 		"count households by how the messages about it reached them", s.right)), s.messages)
 }
 
-// Path names what word is spread of.
+// Path is the path parameter that identifies the vote, notice or survey to publicise.
 type Path struct {
 	ID string `path:"id"`
 }

@@ -12,7 +12,7 @@ import (
 	"gongdi/service/surveys"
 )
 
-// largestQuestionnaire bounds the workbook of a questionnaire.
+// largestQuestionnaire is the size limit, in bytes, of an uploaded questionnaire workbook.
 const largestQuestionnaire = 2 << 20
 
 func (h *handlers) registerQuestionnaires(a *api.API) {

@@ -1,4 +1,4 @@
-// Package surveys serves the office's routes for surveys and questionnaires.
+// Package surveys serves the staff routes for surveys and questionnaires.
 package surveys
 
 import (
@@ -18,8 +18,8 @@ func Register(a *api.API, s Services) {
 	h.registerStart(a)
 }
 
-// onSurvey puts a route under a survey of the caller's area; to read it and to
-// take it to the doors, also under one that reaches their area.
+// onSurvey returns the route with a loader for the survey in the path, which must be in the caller's area. Routes that
+// read a survey or enter answers also accept a survey whose audience reaches that area.
 func (h *handlers) onSurvey(r api.Route) api.RouteOn[*model.Survey] {
 	return api.On(r, func(ctx context.Context, caller model.Caller, param api.Params) (*model.Survey, error) {
 		if r.Right == model.ReadSurveys || r.Right == model.EnterSurveys {

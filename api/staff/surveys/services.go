@@ -9,7 +9,7 @@ import (
 	"gongdi/service/voting"
 )
 
-// Services are those that the routes of this package use.
+// Services holds the services that the routes of this package use.
 type Services struct {
 	Complaints *complaints.Service
 	Files      *files.Service

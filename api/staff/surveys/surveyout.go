@@ -59,7 +59,7 @@ func (h *handlers) surveyWishes(ctx context.Context, survey *model.Survey, in *s
 	return api.Answer(surveybody.SurveyWishes(w, by)), nil
 }
 
-// ComparedPath names a survey and an earlier round of it.
+// ComparedPath holds the parameters that identify a survey and the earlier round to compare it with.
 type ComparedPath struct {
 	SurveyPath
 	Compare string `query:"compare" maxLength:"26" doc:"an earlier survey to be set beside; the round before, unless given"`

@@ -135,7 +135,7 @@ func (h *handlers) listSurveys(ctx context.Context,
 	return api.AnswerPage(bodies, total, nil)
 }
 
-// SurveyPath names a survey.
+// SurveyPath is the path parameter that identifies a survey.
 type SurveyPath struct {
 	ID string `path:"id"`
 }
@@ -232,7 +232,7 @@ type responseBody struct {
 	Scans []string `json:"scan_file_ids"`
 }
 
-// ResponsePath names what a home answered.
+// ResponsePath holds the path parameters that identify one home's response to a survey.
 type ResponsePath struct {
 	SurveyPath
 	PropertyID string `path:"property_id"`

@@ -1,4 +1,4 @@
-// Package system serves the first start, the status page and backups.
+// Package system serves the routes for the first-start setup, the status page and backups.
 package system
 
 import (

@@ -15,8 +15,8 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// registerAssemblies declares an assembly's own calls. Every call on a motion's roll, doors, papers and
-// result also takes an assembly's id, and then acts on the whole ballot.
+// registerAssemblies declares the routes specific to an assembly (业主大会). Every motion route for the voter roll, visits,
+// paper ballots and result also accepts an assembly's ID, and then acts on the whole ballot.
 func (h *handlers) registerAssemblies(a *api.API) {
 	const tag, one = "业主大会", "/assemblies/{id}"
 	get := func(path, name string, right model.Right) api.RouteOn[*model.Motion] {
@@ -50,7 +50,8 @@ func (h *handlers) registerAssemblies(a *api.API) {
 	api.Handle(a, enter, h.enterAssemblyPaper)
 }
 
-// largestAssembly is room for twelve full texts with their options, in bytes.
+// largestAssembly is the body limit of an assembly draft, in bytes: enough for twelve full motion texts with their
+// options.
 const largestAssembly = 1 << 20
 
 func (h *handlers) findAssembly(ctx context.Context, caller model.Caller, param api.Params) (*model.Motion, error) {

@@ -121,7 +121,7 @@ type standingBody struct {
 	ballot.PaperWaits
 }
 
-// VoterPath names a voter on a motion's roll.
+// VoterPath holds the path parameters that identify a voter on a motion's voter roll (表决名册).
 type VoterPath struct {
 	MotionPath
 	VoterID string `path:"voter_id"`
@@ -161,7 +161,8 @@ func (h *handlers) warnOnEntry(ctx context.Context, p ballot.Paper) ([]ballot.Pr
 	return warnings, err
 }
 
-// addMarks adds ticks and answers to a paper. A missing signature or authority on one answer voids them all.
+// addMarks copies the selected options and per-question answers to a paper ballot. An invalid reason on one answer,
+// such as a missing signature or authority, voids the whole ballot; only "spoiled" does not.
 func addMarks(p *ballot.Paper, sent votebody.Marked) error {
 	marks, voiding, err := votebody.ReadMarks(sent.Marks)
 	if p.Options, p.Marks = sent.Options, marks; voiding != model.InvalidNone {

@@ -11,7 +11,8 @@ import (
 	"gongdi/service/voting/reach"
 )
 
-// registerCalls declares who can be reached, and the call list. That needs the right to see numbers one by one.
+// registerCalls declares the routes that list which voters can be reached, and those of the telephone call list (电话提醒).
+// The call list needs the right to reveal personal data.
 func (h *handlers) registerCalls(a *api.API) {
 	const tag, right = "入户与纸质票", model.RevealPerson
 	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/reach", tag,

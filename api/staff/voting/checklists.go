@@ -13,7 +13,7 @@ import (
 	"gongdi/service/support/ticks"
 )
 
-// registerChecklists declares the checklists of votes and of surveys, which the same roles conduct.
+// registerChecklists declares the checklist routes for both votes and surveys, because the same roles conduct them.
 func (h *handlers) registerChecklists(a *api.API) {
 	const tag = "表决管理"
 	owner := api.ByID(h.Reporting.FindChecklistOwner)
@@ -31,7 +31,7 @@ func (h *handlers) registerChecklists(a *api.API) {
 	api.Handle(a, h.onVoter(scans), h.addScans)
 }
 
-// ChecklistPath names the vote, assembly or survey of a checklist.
+// ChecklistPath is the path parameter that identifies the vote, assembly or survey of a checklist.
 type ChecklistPath struct {
 	ID string `path:"id" doc:"of the vote, assembly or survey"`
 }

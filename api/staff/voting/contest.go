@@ -13,7 +13,8 @@ import (
 	"gongdi/service/voting/count"
 )
 
-// registerContests declares what is done for one question with options.
+// registerContests declares the routes for a motion with options: withdrawing an option, recording a drawing of lots,
+// and drafting a run-off.
 func (h *handlers) registerContests(a *api.API) {
 	const tag = "表决管理"
 	api.HandleOn(a, h.onQuestion(staff.PostRoute("/motions/{id}/withdrawals", tag,
@@ -27,12 +28,12 @@ func (h *handlers) registerContests(a *api.API) {
 	api.HandleOn(a, runOff, h.draftRunOff)
 }
 
-// onQuestion is OnMotion for a route that also serves one question of an assembly.
+// onQuestion is like onMotion, but the motion in the path may also be one question of an assembly.
 func (h *handlers) onQuestion(r api.Route) api.RouteOn[*model.Motion] {
 	return api.On(r, api.ByID(h.Voting.FindAnyForStaff))
 }
 
-// ContestDraft is how a draft is to be decided.
+// ContestDraft holds the request fields that set a draft motion's voting method, options, seats and tie-break rule.
 type ContestDraft struct {
 	Method     vote.Method   `json:"method,omitempty" enum:"yes_no,choose_one,election"`
 	Options    []optionBody  `json:"options,omitempty" maxItems:"60"`
@@ -77,7 +78,7 @@ func (b ContestDraft) toContest() model.Contest {
 	return c
 }
 
-// ContestBody is a motion's terms and options as the office sees them.
+// ContestBody holds a motion's voting method and options, as staff see them.
 type ContestBody struct {
 	votebody.ContestTerms
 	Options []optionBody      `json:"options" doc:"in printed order"`

@@ -28,7 +28,8 @@ func (h *handlers) registerCorrections(a *api.API) {
 		"a file attached to a roll correction", model.ConductMotions)), h.correctionPaper)
 }
 
-// onCorrection puts a route under a correction of a motion that the caller may see.
+// onCorrection returns the route with a loader for the motion in the path, which the caller must be allowed to see. It
+// also checks that the voter roll correction in the path belongs to that motion.
 func (h *handlers) onCorrection(r api.Route) api.RouteOn[*model.Motion] {
 	return api.On(r, func(ctx context.Context, caller model.Caller, param api.Params) (*model.Motion, error) {
 		m, err := h.Voting.FindForStaff(ctx, caller, param("id"))
@@ -112,7 +113,7 @@ func (h *handlers) listCorrections(ctx context.Context,
 	return api.Answer(api.AllOf(rows, correctionOf)), nil
 }
 
-// CorrectionPath names a correction of a motion's roll.
+// CorrectionPath holds the path parameters that identify a correction of a motion's voter roll (表决名册).
 type CorrectionPath struct {
 	MotionPath
 	CorrectionID string `path:"correction_id"`

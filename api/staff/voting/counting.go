@@ -12,7 +12,7 @@ import (
 	"gongdi/service/voting/ballot"
 )
 
-// registerCounting declares the routes for working through a pile of papers.
+// registerCounting declares the routes that help staff to enter and check a batch of paper ballots.
 func (h *handlers) registerCounting(a *api.API) {
 	const tag = "入户与纸质票"
 	api.Handle(a, h.onMotion(staff.GetRoute("/motions/{id}/entries", tag,
@@ -50,7 +50,7 @@ func (h *handlers) showLayout(ctx context.Context, found foundSheet, _ *struct {
 	return api.Answer(layout), nil
 }
 
-// findWaits returns why a paper that was just entered does not count yet.
+// findWaits returns the reasons why a paper ballot that was just entered does not count yet.
 func (h *handlers) findWaits(ctx context.Context, p ballot.Paper, s vote.Standing) (ballot.PaperWaits, error) {
 	if s != vote.Unconfirmed {
 		return ballot.PaperWaits{}, nil

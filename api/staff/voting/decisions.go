@@ -11,7 +11,8 @@ import (
 	"gongdi/service/voting"
 )
 
-// registerDecisions declares how a sealed decision is annulled, replaced or asked again.
+// registerDecisions declares the routes that annul a sealed decision, put it to the vote again, or list the decisions
+// that a vote may replace.
 func (h *handlers) registerDecisions(a *api.API) {
 	const tag = "结果与证据"
 	api.HandleOn(a, h.onQuestion(staff.PostRoute("/motions/{id}/annul", tag,

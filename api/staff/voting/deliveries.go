@@ -109,7 +109,7 @@ func (h *handlers) recordDeliveries(ctx context.Context, m *model.Motion, in *st
 	return api.Answer(deliveriesRecordedBody{Recorded: added, Repeated: len(all) - added}), nil
 }
 
-// DeliveryPath names a voter's delivery.
+// DeliveryPath holds the path parameters that identify one delivery of a ballot to a voter (送达).
 type DeliveryPath struct {
 	VoterPath
 	DeliveryID string `path:"delivery_id"`

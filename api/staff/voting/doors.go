@@ -11,8 +11,8 @@ import (
 	"gongdi/service/voting/doors"
 )
 
-// registerDoors are what is known of a voter's door beside the vote: visits and
-// deliveries, and who of the grid looks after which building.
+// registerDoors declares the routes for door-to-door work: visits, ballot deliveries, and the assignment of buildings
+// to grid workers (网格员).
 func (h *handlers) registerDoors(a *api.API) {
 	const tag = "入户与纸质票"
 	visit := staff.PostRoute("/motions/{id}/voters/{voter_id}/visits", tag, "record the outcome of a visit",

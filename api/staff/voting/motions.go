@@ -23,8 +23,8 @@ import (
 	"gongdi/service/waiting/answercount"
 )
 
-// MotionBody is a motion as the office sees it. It is exported, as are the
-// others that are embedded, because the description leaves out what is not.
+// MotionBody is a motion (表决事项) as staff see it. Like the other embedded bodies it is exported, because the OpenAPI
+// description omits unexported embedded types.
 type MotionBody struct {
 	ID          string                   `json:"id"`
 	Status      model.Status             `json:"status" enum:"@motion_status"`
@@ -154,7 +154,7 @@ type draftBody struct {
 	Unfinished bool `json:"unfinished,omitempty" doc:"store it though options are still too few"`
 }
 
-// MotionPath names a motion.
+// MotionPath is the path parameter that identifies a motion (表决事项) or an assembly.
 type MotionPath struct {
 	ID string `path:"id"`
 }
@@ -275,7 +275,8 @@ func (h *handlers) showMotion(ctx context.Context, m *model.Motion, _ *MotionPat
 	return api.Answer(body), nil
 }
 
-// readUncounted returns nil unless the motion is a poll that has closed and is not sealed.
+// readUncounted returns the totals of the paper ballots and answers that do not count yet in a willingness poll that
+// has closed and is not sealed. It returns nil for any other motion.
 func (h *handlers) readUncounted(ctx context.Context, m *model.Motion) (*uncountedBody, error) {
 	if m.OwnersVote() || m.Stage != model.StagePublished || h.Voting.Now().Before(m.ClosesAt) {
 		return nil, nil
@@ -288,7 +289,8 @@ func (h *handlers) readUncounted(ctx context.Context, m *model.Motion) (*uncount
 	return body, err
 }
 
-// allowReopening offers the extension if the motion is among the closed polls that lack their quorum.
+// allowReopening adds "extend" to the allowed actions if the motion is in reopenable, the IDs of closed polls that lack
+// their quorum.
 func (b *MotionBody) allowReopening(reopenable []string) {
 	if slices.Contains(reopenable, b.ID) {
 		b.Allowed = append(b.Allowed, "extend")
@@ -379,7 +381,8 @@ type publishedBody struct {
 	Warnings []motion.Remark `json:"warnings"`
 }
 
-// CountingQuery asks for the end of counting that the console proposes.
+// CountingQuery is the query parameter that requests the proposed counting deadline, which is calculated in working
+// days.
 type CountingQuery struct {
 	InWorkingDays bool `query:"count_working_days" doc:"count for at least ten working days after a poll's close, three after an owners' vote's, and the setting's days"`
 }
@@ -519,7 +522,8 @@ func (h *handlers) setSilence(ctx context.Context, in *struct {
 	return api.Answer(NewMotionBody(ctx, h.Voting, m)), nil
 }
 
-// onVoter puts a route under a voter on the roll of a motion that the caller may see.
+// onVoter returns the route with a loader for the motion in the path, which the caller must be allowed to see. It also
+// checks the caller's access to the voter in the path.
 func (h *handlers) onVoter(r api.Route) api.RouteOn[*model.Motion] {
 	return api.On(r, func(ctx context.Context, caller model.Caller, param api.Params) (*model.Motion, error) {
 		m, err := h.Voting.FindForStaff(ctx, caller, param("id"))

@@ -15,8 +15,8 @@ import (
 	"gongdi/service/voting/doors"
 )
 
-// registerPapers are the log of papers that came in, their second check, and conflicts
-// that are settled in person.
+// registerPapers declares the routes for paper ballots: the receipt log (收票登记), the second check, scrutineers, and
+// conflicts that are settled in person.
 func (h *handlers) registerPapers(a *api.API) {
 	const tag = "入户与纸质票"
 	api.Handle(a, h.onVoter(staff.PostRoute("/motions/{id}/ballots/{voter_id}/conflict", tag,
@@ -139,7 +139,7 @@ type receiptBody struct {
 	Collectors []string  `json:"collectors"`
 	ReceivedAt time.Time `json:"received_at"`
 	NotedAt    time.Time `json:"noted_at"`
-	// Struck says why the line is a slip that does not count.
+	// Struck is the reason why this receipt log entry was struck out as a mistake and does not count.
 	Struck string `json:"struck,omitempty"`
 	Room   int    `json:"room,omitempty" doc:"in the list: how many more papers entered after the close it can carry"`
 

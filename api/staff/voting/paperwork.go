@@ -15,8 +15,8 @@ import (
 	"gongdi/service/voting/doors"
 )
 
-// registerPaperwork declares what helps with papers: the check before printing, a paper found by
-// its door, and a second checker's differing reading.
+// registerPaperwork declares the auxiliary routes for paper ballots: the check before printing, finding a ballot by
+// voter or receipt number, and a second checker's differing reading.
 func (h *handlers) registerPaperwork(a *api.API) {
 	const tag = "入户与纸质票"
 	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/print-check", tag,

@@ -24,7 +24,8 @@ func (h *handlers) rollChecks(a *api.API) {
 		"a picture attached to a reported error", model.DraftMotions)), h.reportPicture)
 }
 
-// onReport puts a route under a report on a motion that the caller may see.
+// onReport returns the route with a loader for the motion in the path, which the caller must be allowed to see. It also
+// checks that the owner's voter roll report in the path belongs to that motion.
 func (h *handlers) onReport(r api.Route) api.RouteOn[*model.Motion] {
 	return api.On(r, func(ctx context.Context, caller model.Caller, param api.Params) (*model.Motion, error) {
 		m, err := h.Voting.FindForStaff(ctx, caller, param("id"))
@@ -73,7 +74,7 @@ func (h *handlers) listReports(ctx context.Context, in *MotionPath) (*api.Body[a
 	})), nil
 }
 
-// ReportPath names a report on a motion's roll.
+// ReportPath holds the path parameters that identify an owner's report of an error in a motion's voter roll.
 type ReportPath struct {
 	MotionPath
 	ReportID string `path:"report_id"`

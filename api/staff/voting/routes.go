@@ -1,4 +1,4 @@
-// Package voting serves the office's routes for motions, ballots, rolls and results.
+// Package voting serves the staff routes for motions, ballots, voter rolls and results.
 package voting
 
 import (
@@ -40,7 +40,7 @@ func Register(a *api.API, s Services) {
 	h.registerSMS(a)
 }
 
-// onMotion puts a route under a motion that the caller may see.
+// onMotion returns the route with a loader for the motion in the path, which the caller must be allowed to see.
 func (h *handlers) onMotion(r api.Route) api.RouteOn[*model.Motion] {
 	return api.On(r, api.ByID(h.Voting.FindForStaff))
 }

@@ -16,7 +16,7 @@ import (
 	"gongdi/service/voting/doors"
 )
 
-// registerService declares the service of ballots (送达).
+// registerService declares the routes for the legal service (送达) of ballots to voters.
 func (h *handlers) registerService(a *api.API) {
 	const tag = "入户与纸质票"
 	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/service", tag,
@@ -111,14 +111,14 @@ type voterServiceBody struct {
 	HomeToVerify   string            `json:"home_to_verify,omitempty" doc:"id of a home with a pending to_answer request; until the close of a vote that needs verified homes"`
 }
 
-// ServiceFilter narrows a list of voters.
+// ServiceFilter holds the query parameters that filter voters by ballot delivery status (送达), building and door number.
 type ServiceFilter struct {
 	State    vote.ServiceState `query:"state" enum:"@service_state"`
 	Building string            `query:"building" maxLength:"64"`
 	staff.DoorQuery
 }
 
-// filterVoters narrows rows that each belong to a voter.
+// filterVoters returns the rows whose voter matches the filter. voterOf returns a row's voter.
 func filterVoters[T any](ctx context.Context, s *doors.Service, m *model.Motion, f ServiceFilter, rows []T,
 	voterOf func(T) *doors.VoterService) ([]T, error) {
 	rows = slices.DeleteFunc(rows, func(row T) bool {

@@ -11,7 +11,8 @@ import (
 	"gongdi/service/voting/doors"
 )
 
-// registerServicePapers declares the printed papers of service. The 未送达公告 is printed as a notice.
+// registerServicePapers declares the routes for the printed documents of ballot delivery (送达): letters and the table of
+// service. The 未送达公告 is printed as an ordinary notice.
 func (h *handlers) registerServicePapers(a *api.API) {
 	const tag = "入户与纸质票"
 	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/mailing", tag,

@@ -10,7 +10,7 @@ import (
 	"gongdi/service/voting/texting"
 )
 
-// Services are those that the routes of this package use.
+// Services holds the services that the routes of this package use.
 type Services struct {
 	Doubts    *doubts.Service
 	Endings   *endings.Service

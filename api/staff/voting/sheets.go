@@ -23,7 +23,8 @@ import (
 	"gongdi/service/waiting/answercount"
 )
 
-// registerSheets are the printed papers: made for a stairwell, and entered by their codes.
+// registerSheets declares the routes that print paper ballots and related forms, and that look up and enter a paper
+// ballot by its code.
 func (h *handlers) registerSheets(a *api.API) {
 	const tag = "入户与纸质票"
 	api.Handle(a, staff.PostRoute("/sheets/print", tag,

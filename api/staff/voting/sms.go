@@ -36,7 +36,7 @@ func (h *handlers) registerSMS(a *api.API) {
 	step("/cancel", "cancel the unsent messages of an SMS batch", h.Texting.Cancel)
 }
 
-// SMSRunPath names one SMS run of a motion.
+// SMSRunPath holds the path parameters that identify one batch of SMS messages for a motion.
 type SMSRunPath struct {
 	MotionPath
 	RunID string `path:"run_id"`

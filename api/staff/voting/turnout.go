@@ -11,7 +11,8 @@ import (
 	"gongdi/service/voting"
 )
 
-// listedTallyBody is a motion's turnout and outcome in a list. It has no choices before the seal.
+// listedTallyBody is a motion's turnout and outcome in a list. It includes no vote choices until the result is sealed
+// (封存).
 type listedTallyBody struct {
 	Participating votebody.Count  `json:"participating"`
 	Missing       votebody.Count  `json:"missing_for_quorum"`
