@@ -82,7 +82,7 @@ func (h *handlers) lookUpCode(ctx context.Context, in *struct {
 	return api.Answer(body), nil
 }
 
-// addRunning adds what concerns everybody at a place.
+// addRunning adds the open motions, running notices, outages and lift plans of a place to body.
 func (h *handlers) addRunning(ctx context.Context, at *registry.Place, body *codeBody) error {
 	if len(at.Scopes()) == 0 {
 		return nil

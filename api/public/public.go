@@ -1,5 +1,4 @@
-// Package public is what whoever scans the code on the door may read, without
-// a log-in.
+// Package public holds the endpoints that need no log-in, such as the pages behind a QR code on a door.
 package public
 
 import (
@@ -25,8 +24,7 @@ type handlers struct {
 	handleEvent func(ctx context.Context, e wechat.Event) error
 }
 
-// Register declares all public routes. HandleEvent takes what the platform
-// pushes.
+// Register declares all public routes. handleEvent receives the events that WeChat pushes.
 func Register(a *api.API, s Services, handleEvent func(ctx context.Context, e wechat.Event) error) {
 	h := &handlers{s, handleEvent}
 	api.Handle(a, getRoute("/privacy", "公开",
@@ -91,7 +89,8 @@ type scopeBody struct {
 	Label string          `json:"label"`
 }
 
-// howToBind says how to take part: on paper alone without mini-program or official account.
+// howToBind returns the instructions for taking part: by mini-program, in WeChat's browser, or only on paper if there
+// is neither a mini-program nor an official account.
 func (h *handlers) howToBind() string {
 	if h.Codes.OnPaper {
 		return "请到社区领取纸质表决票，填好签名后交回社区或投入票箱。"
@@ -170,8 +169,8 @@ type surveyPage struct {
 	Results  surveybody.ResultsBody `json:"results"`
 }
 
-// showSurvey shows the figures that the office has opened: never a word that
-// somebody wrote.
+// showSurvey returns the statistics of a survey whose results the office has made public. It never includes free-text
+// answers.
 func (h *handlers) showSurvey(ctx context.Context, in *struct {
 	ID string `path:"id"`
 }) (*api.Body[surveyPage], error) {

@@ -11,13 +11,13 @@ import (
 	"gongdi/internal/wechat"
 )
 
-// What is refused of pushes. Neither changes anything.
+// Errors for a WeChat push that is forged or unreadable. Such a push changes nothing.
 var (
 	ErrPushForged = fault.New(fault.Forbidden, "push_forged", "这不是平台刚刚发来的消息")
 	ErrPushTorn   = fault.New(fault.Invalid, "push_unreadable", "消息内容无法识别")
 )
 
-// largestPush is more than the platform ever sends.
+// largestPush is the body limit of a WeChat push, in bytes. WeChat's messages are always smaller.
 const largestPush = 64 << 10
 
 func (h *handlers) registerPushes(a *api.API) {
@@ -30,7 +30,7 @@ func (h *handlers) registerPushes(a *api.API) {
 		h.serveMedia)
 }
 
-// Signature is what the platform signs.
+// Signature holds the query parameters with which WeChat signs its requests.
 type Signature struct {
 	Signature string `query:"signature" maxLength:"64"`
 	Timestamp string `query:"timestamp" maxLength:"20"`

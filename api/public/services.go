@@ -14,7 +14,7 @@ import (
 	"gongdi/service/voting"
 )
 
-// Services are those that the routes of this package use.
+// Services holds the services that the public routes use.
 type Services struct {
 	Codes       *doorcode.Service
 	Desk        *wechat.PushReceiver

@@ -11,8 +11,8 @@ import (
 	"gongdi/service/voting/ballot"
 )
 
-// addDoubts marks the denied and struck ballots of some motions. Voting on the phone reads nothing for it: in an open
-// vote, a standing phone ballot is neither denied nor struck.
+// addDoubts marks the caller's ballots that the owner denied (否认) or staff struck (作废). It skips phone ballots in an
+// open vote, which cannot be either, so that voting on the phone needs no extra query.
 func (h *handlers) addDoubts(ctx context.Context, mine map[string][]ballot.OwnVoter, motions ...motionBody) error {
 	var voters []authority.RepresentedVoter
 	for _, m := range motions {
@@ -32,7 +32,7 @@ func (h *handlers) addDoubts(ctx context.Context, mine map[string][]ballot.OwnVo
 	return err
 }
 
-// noteDoubts puts on a vote's task that a ballot behind it is denied or struck.
+// noteDoubts adds a note to a vote's home-screen task if one of its ballots was denied (否认) or struck (作废).
 func (h *handlers) noteDoubts(ctx context.Context, mine map[string][]authority.RepresentedVoter, body *homeBody) error {
 	found, err := h.Doubts.FindOnBallots(ctx, slices.Concat(slices.Collect(maps.Values(mine))...))
 	note := func(tasks []taskBody, asked string) {

@@ -19,7 +19,8 @@ func (h *handlers) registerCollections(a *api.API, tag string) {
 		"pledge or decline what one's home is asked for"), own), h.promiseAmount)
 }
 
-// ownCollectionBody lacks the sum asked and the exact share, from which exemptions could be worked out.
+// ownCollectionBody is a collection (筹资) as a resident sees it. It omits the total requested and the exact share paid,
+// from which other homes' exemptions could be worked out.
 type ownCollectionBody struct {
 	fundbody.CollectionHead
 	Received quantity.Fen             `json:"received_fen" doc:"from all homes"`

@@ -191,7 +191,7 @@ func (h *handlers) likeComplaints(ctx context.Context, in *struct {
 	return api.AnswerAll(h.Complaints.Nearby(ctx, api.Caller(ctx), in.ID, in.Category, in.Building))
 }
 
-// ComplaintPath names a case.
+// ComplaintPath is the path parameter that identifies a case (诉求件).
 type ComplaintPath struct {
 	ID string `path:"id"`
 }

@@ -9,7 +9,7 @@ import (
 	"gongdi/service/system/practice"
 )
 
-// doorBody is a home with nothing about whose it is.
+// doorBody describes a home without any data about its owners.
 type doorBody struct {
 	ID       string    `json:"id"`
 	Label    string    `json:"label"`
@@ -48,7 +48,8 @@ func (h *handlers) listEstates(ctx context.Context, in *struct {
 	return api.Answer(body), err
 }
 
-// listDoorBody has the released schema name of api.List[doorBody], on which generated clients rely.
+// listDoorBody is a page of homes. Its name yields the same OpenAPI schema name as api.List[doorBody], which was
+// released and on which generated clients rely.
 type listDoorBody struct {
 	api.List[doorBody]
 	NoDocuments bool `json:"no_documents,omitempty" doc:"the estate's list has no document number, so id_last6 cannot match"`

@@ -14,7 +14,7 @@ type evidenceRequestBody struct {
 	Answer string               `json:"answer" doc:"of the street"`
 }
 
-// EvidencePath names a motion.
+// EvidencePath is the path parameter that identifies the motion whose evidence bundle (证据包) is requested.
 type EvidencePath struct {
 	ID string `path:"id"`
 }

@@ -110,7 +110,7 @@ type invitationBody struct {
 	ForOne     bool              `json:"for_one_phone" doc:"only who proves the number that it names may accept"`
 }
 
-// TokenPath names a grant by the token that its agent was sent.
+// TokenPath is the path parameter that identifies a proxy grant (委托) by the token sent to its agent.
 type TokenPath struct {
 	Token string `path:"token" maxLength:"128"`
 }
@@ -147,7 +147,9 @@ func (h *handlers) acceptGrant(ctx context.Context, in *struct {
 	}
 	g, err := h.Voting.Authority.AcceptGrant(ctx, caller, in.Token)
 	if err != nil {
-		return nil, cmp.Or(unproven, err) // a code works once; a repeated request has proven the number before
+		// A phone code works once, and a repeated request has already verified the number. So its error is reported only if
+		// accepting fails.
+		return nil, cmp.Or(unproven, err)
 	}
 	return api.Answer(h.shownGrant(caller, g)), nil
 }

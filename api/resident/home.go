@@ -20,7 +20,7 @@ import (
 	"gongdi/service/voting/roll"
 )
 
-// homeBody is all that the first screen shows, in one answer.
+// homeBody is the response with all the data of a resident's home screen.
 type homeBody struct {
 	Nickname    string       `json:"nickname"`
 	PhoneMasked string       `json:"phone_masked" doc:"empty when no phone is known"`
@@ -51,10 +51,10 @@ type homeBody struct {
 	Scrutinies  []authority.Scrutiny   `json:"scrutinies" doc:"motions whose papers one checks as a scrutineer"`
 	Site        system.Site            `json:"site"`
 
-	currentNoticeIDs []string // all, where Notices has the first
+	currentNoticeIDs []string // the IDs of all current notices; Notices holds only the first few
 }
 
-// placedHome is a tie to a home, with the lift plans before its stairwell.
+// placedHome is a resident's binding to a home, with the lift plans proposed for its stairwell.
 type placedHome struct {
 	TieBody
 	LiftPlans []planTitle `json:"lift_plans"`
@@ -62,7 +62,8 @@ type placedHome struct {
 	CameForRuns bool `json:"came_for_runs,omitempty" doc:"it is verified, and what came_for names is not over"`
 }
 
-// taskBody is something that runs, and what one may do about it.
+// taskBody is a running vote, notice, survey or case on the home screen, with the action that the resident is asked to
+// take.
 type taskBody struct {
 	Type     string     `json:"type" enum:"motion,notice,survey,complaint,roll_check"`
 	ID       string     `json:"id"`
@@ -74,7 +75,7 @@ type taskBody struct {
 	Urgent   bool       `json:"urgent,omitempty"`
 	EndsAt   *time.Time `json:"ends_at,omitempty"`
 
-	propertyID string // if exactly one home is asked
+	propertyID string // set if the task concerns exactly one home
 }
 
 type ownCases struct {
@@ -90,7 +91,7 @@ type recentCase struct {
 	FiledAt time.Time       `json:"filed_at"`
 }
 
-// Of long lists the first screen shows the beginning; the rest is a call away.
+// The most items of each list that the home screen shows. The rest is available from other endpoints.
 const (
 	mostTasks   = 20
 	mostAsked   = 5
@@ -170,7 +171,7 @@ func (h *handlers) readHome(ctx context.Context) (*homeBody, error) {
 	return &body, nil
 }
 
-// homeReader is the resident who opens the first screen, with what this request has read of their ties.
+// homeReader is the resident who opens the home screen, with the data already loaded about their homes.
 type homeReader struct {
 	caller model.Caller
 	*reporting.HomeScreen
@@ -196,11 +197,11 @@ func markRunningTargets(_ context.Context, _ homeReader, body *homeBody) error {
 	return nil
 }
 
-// doorListScene begins a came_for that names the list of doors of a sealed vote.
+// doorListScene is the prefix of a came_for value that refers to a sealed vote's list of participating homes.
 const doorListScene = "scene:p:"
 
-// hasRunningTarget reports whether a binding's came_for names a vote, survey or notice that still concerns the
-// resident. A list of doors does so while the home screen shows its vote's result.
+// hasRunningTarget reports whether a binding's came_for refers to a vote, survey or notice that still concerns the
+// resident. A vote's list of participating homes counts while the home screen shows that vote's result.
 func (b *homeBody) hasRunningTarget(cameFor string) bool {
 	id := cameFor[strings.LastIndex(cameFor, ":")+1:]
 	if strings.HasPrefix(cameFor, doorListScene) {
@@ -212,7 +213,8 @@ func (b *homeBody) hasRunningTarget(cameFor string) bool {
 		slices.Contains(b.currentNoticeIDs, id)
 }
 
-// compareUrgency puts what is urgent first, then what ends first, then what has no end.
+// compareUrgency orders tasks with the urgent ones first, then by earliest deadline; tasks without a deadline come
+// last.
 func compareUrgency(a, b taskBody) int {
 	switch {
 	case a.Urgent == b.Urgent:
@@ -235,7 +237,8 @@ func compareEnds(a, b *time.Time) int {
 	return 0
 }
 
-// addVoteTasks adds what runs, and while the count goes on what is still to be settled.
+// addVoteTasks adds the tasks of open votes to the home screen, and the ballot conflicts and disputes that can still be
+// settled during counting.
 func (h *handlers) addVoteTasks(ctx context.Context, r homeReader, motions []model.Motion,
 	body *homeBody) error {
 	mine, err := h.Voting.Authority.VotersFor(ctx, r.caller, motions)
@@ -288,7 +291,7 @@ func newVoteTask(m *model.Motion, do string, homes []model.RollProperty, end tim
 	return task
 }
 
-// readAskedHomes returns the homes of those voters who may still have something to do.
+// readAskedHomes returns, by voter ID, the homes of the voters whose ballot may still need an action.
 func (h *handlers) readAskedHomes(ctx context.Context,
 	mine map[string][]authority.RepresentedVoter) (map[string][]model.RollProperty, error) {
 	var asked []model.RollVoter
@@ -302,16 +305,16 @@ func (h *handlers) readAskedHomes(ctx context.Context,
 	return roll.HomesByVoter(h.Voting.DB.Read(ctx), asked)
 }
 
-// What a motion asks of somebody.
+// The actions that a motion can ask of a resident.
 const (
 	toVote           = "vote"
-	toHelp           = "help_vote" // in somebody else's place, who granted it
+	toHelp           = "help_vote" // vote as an agent under a proxy grant (委托)
 	toSettleConflict = "settle_conflict"
 	toSettleDispute  = "settle_dispute"
 )
 
-// askedOf is what a voter's ballot asks of somebody; nothing when it stands, or
-// when only an owner can settle it.
+// askedOf returns the action that a voter's ballot needs from the resident, such as toVote. It returns "" if there is
+// none, as when a valid ballot exists or only an owner can settle a dispute.
 func askedOf(v authority.RepresentedVoter, open bool) string {
 	isOwner := v.Relation == model.RelationOwner
 	switch {
@@ -351,7 +354,8 @@ func (h *handlers) addChecks(ctx context.Context, r homeReader, body *homeBody) 
 	return err
 }
 
-// addCases adds what one reported; what was answered waits for one's word on it.
+// addCases adds the resident's cases to the home screen, with a task for each case that awaits the resident's reply or
+// rating.
 func (h *handlers) addCases(ctx context.Context, r homeReader, body *homeBody) error {
 	cases, total, err := h.Complaints.ListMine(ctx, r.caller, 0, mostTasks)
 	body.Asked = ownCases{Total: total}

@@ -6,7 +6,8 @@ import (
 	"gongdi/model/quantity"
 )
 
-// addEntries asks about each entry by staff that the resident may deny and has not seen.
+// addEntries adds a next step for each entry that staff made on the resident's behalf, which the resident may deny (否认)
+// and has not seen.
 func (h *handlers) addEntries(ctx context.Context, r homeReader, body *homeBody) error {
 	entries, err := h.Doubts.ListUnseen(ctx, r.caller.ID)
 	for i, e := range entries {

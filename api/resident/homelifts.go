@@ -26,7 +26,8 @@ type planTitle struct {
 	Advance quantity.Fen `json:"advance_fen,omitempty" doc:"with paid_without_works: what the lift's account has paid out" example:"30000000"`
 }
 
-// addLiftPlans adds the variants before each home's stairwell, and what they ask of its owner.
+// addLiftPlans adds the lift plans of each home's stairwell to the home screen, with the next steps for the home's
+// owner.
 func (h *handlers) addLiftPlans(ctx context.Context, r homeReader, body *homeBody) error {
 	all, err := h.Reporting.ListOpenLifts(ctx, r.Units)
 	if err != nil {
@@ -66,8 +67,8 @@ func newPlanTitle(v reporting.LiftVariant, home *placedHome) planTitle {
 		NothingToSign:    v.IsLeading && (!maySign || own.Signed() || v.Formed() || v.AwaitsOldSheets())}
 }
 
-// listLiftSteps returns what a variant asks of a home's owner. The leading one asks for consent before its vote
-// too, since a no changes the plan.
+// listLiftSteps returns the steps that a lift plan asks of a home's owner: consent and signature. The stairwell's
+// leading plan asks for consent even before its vote, because a refusal changes the plan.
 func (h *handlers) listLiftSteps(ctx context.Context, v reporting.LiftVariant, home *placedHome) ([]nextStep, error) {
 	own := v.Home(home.PropertyID)
 	if home.Relation != model.RelationOwner || own == nil || v.HasEnded() || v.IsSuspended() {

@@ -10,7 +10,7 @@ import (
 	"gongdi/service/funds"
 )
 
-// paymentBody is a bill that has a due date and is asked for.
+// paymentBody is a bill that has a due date and whose payment is currently requested.
 type paymentBody struct {
 	fundbody.BillBody
 	DueOn quantity.Date `json:"due_on" format:"date"`
@@ -56,7 +56,8 @@ func (b *homeBody) addBill(p *funds.Pledged) {
 	}
 }
 
-// newPledgeStep returns what a pledge asks of its reader; nil for nothing.
+// newPledgeStep returns the next step that a pledge asks of the resident (answer a top-up, pay, or collect a refund),
+// or nil if there is none.
 func (b *homeBody) newPledgeStep(p *funds.Pledged, today quantity.Date) *nextStep {
 	step := &nextStep{PropertyID: p.PropertyID, TargetID: p.ID, Topic: "小区改造", Button: "看电梯的账"}
 	step.collectionID = p.CollectionID
@@ -80,7 +81,7 @@ func (b *homeBody) newPledgeStep(p *funds.Pledged, today quantity.Date) *nextSte
 	return step
 }
 
-// findTelephone returns the number of a home's community; "" if it has given none.
+// findTelephone returns the telephone number of a home's community, or "" if it has none.
 func (b *homeBody) findTelephone(propertyID string) string {
 	for i := range b.Homes {
 		if b.Homes[i].PropertyID == propertyID {
@@ -115,7 +116,7 @@ func (h *handlers) addCollections(ctx context.Context, r homeReader, body *homeB
 	body.Collections, err = h.Collections.ListOwnAmounts(ctx, r.caller)
 	today := quantity.DateOf(h.Funds.Now())
 	for _, c := range body.Collections {
-		if c.IsReadOnly { // only an owner answers
+		if c.IsReadOnly { // Only an owner can answer.
 			continue
 		}
 		if c.SaidPaidOn != "" && !model.IsResting(c.SaidPaidOn, today) {
@@ -123,11 +124,11 @@ func (h *handlers) addCollections(ctx context.Context, r homeReader, body *homeB
 			step.askToPay(&fundbody.BillBody{State: funds.BillNotFound}, today, body.findTelephone(c.PropertyID))
 			body.Next = append(body.Next, step)
 		}
-		// An amount that was only asked for is no debt, so it is no task after its day.
+		// A requested amount is not a debt, so it is no longer a task after the due date.
 		if c.Stage != model.CollectionOpen || c.Asked == 0 || c.Answered || c.Declined || c.Paused || c.DueOn < today {
 			continue
 		}
-		// The question leads in its first and its last week.
+		// The request has priority in its first and its last week.
 		isNew := quantity.DateOf(c.PublishedAt) > today.AddDays(-funds.DueSoon)
 		body.Next = append(body.Next, nextStep{Code: stepPledge, Title: "您家愿意出" + c.Asked.Words() + "吗？",
 			Topic: "小区筹资", Button: "去回话", TargetID: c.CollectionID, PropertyID: c.PropertyID, Amount: c.Asked,
@@ -136,7 +137,7 @@ func (h *handlers) addCollections(ctx context.Context, r homeReader, body *homeB
 	return err
 }
 
-// findEndOfDay returns a day's last second; nil for no day.
+// findEndOfDay returns the last second of a day, or nil if day is empty.
 func findEndOfDay(day quantity.Date) *time.Time {
 	if day == "" {
 		return nil

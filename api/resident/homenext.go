@@ -10,7 +10,7 @@ import (
 	"gongdi/service/doubts"
 )
 
-// nextStep is one thing that a resident is asked to do, in the words of the phone.
+// nextStep is one action that a resident is asked to take, with the texts that the phone displays.
 type nextStep struct {
 	Code       stepCode     `json:"code" example:"sign" doc:"later releases may add codes"`
 	Title      string       `json:"title" example:"投票通过了，请您家签出资协议"`
@@ -26,13 +26,13 @@ type nextStep struct {
 	Entry *doubts.OwnEntry `json:"entry,omitempty" doc:"of check_entry"`
 
 	isDanger     bool
-	canWait      bool   // money that is not due soon comes after all other steps
-	collectionID string // that a pledge answers
+	canWait      bool   // a payment that is not due soon; it sorts after all other steps
+	collectionID string // the collection (筹资) that the step's pledge belongs to
 }
 
 type stepCode string
 
-// The codes, each with what its target is.
+// The codes of a resident's next steps. The comment beside each says what the step's TargetID identifies.
 const (
 	stepReadUrgent     stepCode = "read_urgent"     // notice
 	stepCheckEntry     stepCode = "check_entry"     // entry
@@ -56,7 +56,7 @@ const (
 	stepCollectRefund  stepCode = "collect_refund"  // pledge
 )
 
-// stepTiers lists the codes, the most urgent first. Within a tier, what ends first comes first.
+// stepTiers groups the step codes by priority, the most urgent first. Within a tier, steps are ordered by deadline.
 var stepTiers = [][]stepCode{
 	{stepReadUrgent},
 	{stepCheckEntry},
@@ -74,7 +74,7 @@ func (s *nextStep) findTier() int {
 		return len(stepTiers)
 	}
 	code := s.Code
-	if s.isDanger { // it follows the entries, which are added first
+	if s.isDanger { // A danger ranks with the entries to check, and follows them because they are added first.
 		code = stepCheckEntry
 	}
 	return slices.IndexFunc(stepTiers, func(tier []stepCode) bool { return slices.Contains(tier, code) })
@@ -84,7 +84,8 @@ func compareSteps(a, b nextStep) int {
 	return cmp.Or(cmp.Compare(a.findTier(), b.findTier()), compareEnds(a.EndsAt, b.EndsAt))
 }
 
-// taskSteps has the step for each kind of task. One without a title takes the task's.
+// taskSteps maps each task action (taskBody.Do) to the template of its next step. A template without a title uses the
+// task's question or title.
 var taskSteps = map[string]nextStep{
 	toVote:           {Code: stepVote, Topic: "您家还没有投票", Button: "去投票"},
 	toHelp:           {Code: stepHelpVote, Topic: "帮忙投票", Button: "去帮忙投票"},

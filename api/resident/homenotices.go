@@ -11,7 +11,7 @@ import (
 
 const mostCurrentNotices = 200
 
-// currentNotices are the notices that still apply.
+// currentNotices holds the number of notices that still apply, and the first few for the home screen.
 type currentNotices struct {
 	Total int64           `json:"total" doc:"as GET /notices?period=current counts them"`
 	Items []currentNotice `json:"items" doc:"the first of those that are neither waiting nor running"`
@@ -27,7 +27,8 @@ type currentNotice struct {
 	Until *time.Time `json:"until,omitempty"`
 }
 
-// addNotices adds the current notices: publicity periods and unread urgent ones as tasks, the others by title.
+// addNotices adds the current notices to the home screen: publicity periods and unread urgent notices as tasks, the
+// others by title.
 func (h *handlers) addNotices(ctx context.Context, r homeReader, body *homeBody) error {
 	all, total, err := h.Notices.ListCurrent(ctx, r.Audiences, mostCurrentNotices)
 	if err != nil {
@@ -67,7 +68,8 @@ func (h *handlers) addNotices(ctx context.Context, r homeReader, body *homeBody)
 	return nil
 }
 
-// addPostedNotices adds the public titles of the notices that reach the resident only as an applicant.
+// addPostedNotices adds the public titles of the current notices for homes whose binding the resident has requested but
+// staff have not approved.
 func (h *handlers) addPostedNotices(ctx context.Context, r homeReader, body *homeBody) error {
 	posted, _, err := h.Notices.ListCurrent(ctx, r.Walls, mostCurrentNotices)
 	if err != nil {

@@ -13,7 +13,8 @@ import (
 	"gongdi/service/outside"
 )
 
-// renewalBody says that an estate has a project, a published scheme or an outside record.
+// renewalBody is the home-screen summary of an estate that has a renewal project, a published scheme or an outside
+// record (线下登记).
 type renewalBody struct {
 	EstateID  string                `json:"estate_id"`
 	WorksDone *int                  `json:"works_done_bp,omitempty" doc:"hundredths of a percent; absent without a project"`
@@ -31,7 +32,7 @@ type disruptionBody struct {
 	Until    *time.Time              `json:"until,omitempty"`
 }
 
-// addRenewals adds the renewal of each estate in which the caller has a verified home.
+// addRenewals adds to the home screen the renewal summary of each estate in which the caller has a verified home.
 func (h *handlers) addRenewals(ctx context.Context, r homeReader, body *homeBody) error {
 	progress, err := h.Projects.WorksDoneIn(ctx, r.Estates)
 	if err != nil {
@@ -62,7 +63,7 @@ func (h *handlers) addRenewals(ctx context.Context, r homeReader, body *homeBody
 	return nil
 }
 
-// nearDays lists today's and tomorrow's work that concerns the caller.
+// nearDays returns today's and tomorrow's construction work that concerns the caller.
 func (h *handlers) nearDays(ctx context.Context, caller model.Caller, estateID string) ([]projectbody.DayBody, error) {
 	all, err := h.Projects.DaysFor(ctx, caller, estateID)
 	tomorrow := quantity.DateOf(h.Projects.Now()).AddDays(1)

@@ -10,10 +10,11 @@ import (
 	"gongdi/model/rule/vote"
 )
 
-// resultShownFor is how long a sealed or cancelled vote stays on the first screen.
+// resultShownFor is how long a sealed or cancelled vote stays on the home screen.
 const resultShownFor = 7 * 24 * time.Hour
 
-// upcomingVote is published and not yet open. It is no task: clients take every motion among those for open.
+// upcomingVote is a published vote that has not opened yet. It is not listed as a task, because clients treat every
+// motion among the tasks as open.
 type upcomingVote struct {
 	ID       string    `json:"id"`
 	Title    string    `json:"title"`
@@ -21,7 +22,7 @@ type upcomingVote struct {
 	OpensAt  time.Time `json:"opens_at"`
 }
 
-// finishedVote was sealed or cancelled.
+// finishedVote is a recently sealed or cancelled vote on the home screen.
 type finishedVote struct {
 	ID        string       `json:"id"`
 	Title     string       `json:"title"`
@@ -32,7 +33,7 @@ type finishedVote struct {
 	Caveat    model.Caveat `json:"caveat,omitempty" enum:"@caveat"`
 }
 
-// addMotions adds the votes that are to come, that run, and that have just ended.
+// addMotions adds the upcoming, running and recently ended votes to the home screen.
 func (h *handlers) addMotions(ctx context.Context, r homeReader, body *homeBody) error {
 	now := h.Voting.Now()
 	motions, err := h.listCurrentMotions(ctx, r, now.Add(-resultShownFor))
@@ -73,7 +74,7 @@ func (h *handlers) addVoteCard(ctx context.Context, m *model.Motion, now time.Ti
 		body.Upcoming = append(body.Upcoming, upcomingVote{m.ID, shown.Title, shown.Question, m.OpensAt})
 		return nil
 	}
-	at := cmp.Or(m.CancelledAt, m.SealedAt) // nil in the moment before the seal
+	at := cmp.Or(m.CancelledAt, m.SealedAt) // nil in the moment before the result is sealed
 	if at == nil || len(body.Results) == mostTasks {
 		return nil
 	}

@@ -12,7 +12,8 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// unreadMessage lets the phone recognise a message whose page it has shown.
+// unreadMessage identifies an unread inbox message and its subject, so that the phone can tell when it has shown that
+// subject's page.
 type unreadMessage struct {
 	ID       string                   `json:"id"`
 	Kind     string                   `json:"kind" doc:"of notification: new ones may come"`
@@ -21,23 +22,25 @@ type unreadMessage struct {
 	At       time.Time                `json:"at"`
 }
 
-// dutySteps make the newest message about their thing ask for an act, whatever it says. The other steps only
-// invite reading, or their messages record the answer themselves.
+// dutySteps are the steps that flag the newest inbox message about their target as needing action, whatever its kind.
+// The other steps only invite reading, or their messages record the answer themselves.
 var dutySteps = []stepCode{
 	stepVote, stepHelpVote, stepSettleConflict, stepSettleDispute, stepConsent, stepSign, stepAnswerTopUp, stepPledge,
 	stepPay, stepAnswerBinding, stepAnswerShare,
 }
 
-// requestKinds say nothing but that a duty waits, so they count as read once it is done or over.
+// requestKinds are the kinds of message that only remind the resident of a pending action. They count as read once the
+// action is done or no longer possible.
 var requestKinds = []string{
 	"motion_" + string(model.RemindOpened), "motion_" + string(model.RemindClosing48),
 	"motion_" + string(model.RemindClosing4), "lift_sign", "lift_consent", "pledge_due",
 }
 
-// newsWithRequest ask for a duty too, but stay unread without it, because they also tell of somebody else's act.
+// newsWithRequest are the kinds of message that request an action and also report what somebody else did. They stay
+// unread even when no action is pending.
 var newsWithRequest = []string{"ballot_conflict", "ballot_voided", registry.MessageRequested}
 
-// findDuty returns the open step that a message asks for; nil for none.
+// findDuty returns the pending step that an inbox message asks for, or nil if there is none.
 func findDuty(steps []nextStep, kind, aboutID string) *nextStep {
 	if aboutID == "" || messages.StandsAlone(kind) {
 		return nil
@@ -51,7 +54,8 @@ func findDuty(steps []nextStep, kind, aboutID string) *nextStep {
 	return nil
 }
 
-// addUnread adds the messages that are neither read nor done. It needs all next steps.
+// addUnread adds the unread messages to the home screen, except reminders whose action is no longer pending. body.Next
+// must be complete.
 func (h *handlers) addUnread(ctx context.Context, r homeReader, body *homeBody) error {
 	unread, err := h.Messages.ListUnread(ctx, r.caller)
 	if err != nil {
@@ -71,8 +75,8 @@ func (h *handlers) addUnread(ctx context.Context, r homeReader, body *homeBody) 
 	return nil
 }
 
-// listInbox derives from the home screen's next steps which messages still ask for something. A duty may have been
-// done on paper or by a co-owner, and it may have come back.
+// listInbox returns a page of the inbox, and derives from the home screen's next steps which messages still need
+// action. An action may have been done on paper or by a co-owner, or may be pending again.
 func (h *handlers) listInbox(ctx context.Context, in *struct{ api.Page }) (*api.Body[accountbody.InboxBody], error) {
 	inbox, err := accountbody.Inbox{Messages: h.Messages}.List(ctx, in)
 	if err != nil || inbox.Body.Total == 0 {

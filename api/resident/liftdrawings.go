@@ -17,8 +17,8 @@ func (h *handlers) registerLiftDrawings(a *api.API, tag string) {
 	api.Handle(a, show, h.showLiftDrawing)
 }
 
-// maySeeLiftDrawing admits the stairwell's residents, and whoever sees a vote or a publicity on a version with
-// the drawing.
+// maySeeLiftDrawing authorizes access to a lift plan's drawing: for the stairwell's residents, and for anybody who may
+// see a vote or a publicity notice on a plan version with that drawing.
 func (h *handlers) maySeeLiftDrawing(ctx context.Context, caller model.Caller, param api.Params) error {
 	versions, err := h.Lifts.ListVersionsWithDrawing(ctx, param("id"), param("file_id"))
 	if err != nil {

@@ -9,7 +9,7 @@ import (
 	"gongdi/service/notices"
 )
 
-// publicisedLift is what the publicity of a lift plan shows beside its text.
+// publicisedLift holds the lift plan data that a publicity notice (公示) shows in addition to its text.
 type publicisedLift struct {
 	PlanID     string   `json:"plan_id" doc:"the plan, whose route serves the drawings"`
 	DrawingIDs []string `json:"drawing_ids" doc:"of the publicised version"`
@@ -17,7 +17,8 @@ type publicisedLift struct {
 	Reminder   string   `json:"reminder,omitempty" doc:"for an owner who has raised a concern, and may now object formally" example:"您对装电梯提过意见，那还不算正式异议。"`
 }
 
-// readPublicisedLift returns nil for a notice that publicises no lift.
+// readPublicisedLift returns the drawings and the caller's right to object for the lift plan that a notice publicises,
+// or nil if it publicises none.
 func (h *handlers) readPublicisedLift(ctx context.Context, n *model.Notice) (*publicisedLift, error) {
 	version, err := h.Lifts.FindPublicisedVersion(ctx, n)
 	if version == nil {
@@ -39,7 +40,8 @@ func (h *handlers) readPublicisedLift(ctx context.Context, n *model.Notice) (*pu
 	return body, err
 }
 
-// listObjectable returns the publicities during which the caller's 有意见 on a plan is a formal objection.
+// listObjectable returns a lift plan's running publicity notices (公示) to which the caller may file a formal objection,
+// as opposed to a mere concern (有意见).
 func (h *handlers) listObjectable(ctx context.Context, planID string) (bodies []noticebody.NoticeBody, _ error) {
 	all, err := h.Notices.ListLiftPublicities(ctx, api.Caller(ctx).ID, planID)
 	for _, p := range all {

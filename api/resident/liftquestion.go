@@ -10,8 +10,8 @@ import (
 	"gongdi/service/reporting"
 )
 
-// readShareQuestion returns what a home has said of its share in a variant that has not been put to the vote, and
-// whether the caller may answer. Only the owners of a paying home are asked.
+// readShareQuestion returns a home's answer on paying its share under a lift plan that has not been put to the vote,
+// and whether the caller may answer. Only the owners of a paying home are asked.
 func (h *handlers) readShareQuestion(ctx context.Context, state *lifts.State, propertyID string,
 	relation model.Relation) (answer funds.LiftAnswer, mayAnswer bool, _ error) {
 	own := state.Plan.Share(propertyID)
@@ -27,8 +27,8 @@ func (h *handlers) readShareQuestion(ctx context.Context, state *lifts.State, pr
 	return answer, mayAnswer, err
 }
 
-// listShareQuestion asks a home about one variant at a time, until it pledges or signs for one, or the
-// stairwell votes.
+// listShareQuestion returns at most one step, which asks whether the home would pay its share of a lift plan. It
+// returns none once the home has pledged or signed for any plan, or the stairwell has reached the vote.
 func (h *handlers) listShareQuestion(ctx context.Context, variants []reporting.LiftVariant,
 	home *placedHome) (steps []nextStep, _ error) {
 	for _, v := range variants {

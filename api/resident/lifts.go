@@ -119,7 +119,7 @@ func (h *handlers) unitIntents(ctx context.Context, unitID string,
 	return api.Answer(body), nil
 }
 
-// UnitPath names a stairwell.
+// UnitPath is the path parameter that identifies a stairwell (单元).
 type UnitPath struct {
 	UnitID string `path:"unit_id"`
 }
@@ -179,7 +179,7 @@ func (h *handlers) liftPlans(ctx context.Context, ties []registry.BoundHome,
 	return api.Answer(api.AllOf(plans, func(p lifts.Plan) liftbody.LiftPlanBody { return newPlanBody(&p, ties) })), nil
 }
 
-// LiftPath names a variant.
+// LiftPath is the path parameter {id}, which usually identifies a lift plan.
 type LiftPath struct {
 	ID string `path:"id"`
 }
@@ -216,7 +216,7 @@ func (h *handlers) transcribeAgreement(ctx context.Context, plan *lifts.SeenPlan
 	return api.Answer(agreementTextBody{Version: state.Plan.As.Version, Blocks: h.Lifts.TranscribeAgreement(state)}), nil
 }
 
-// VariantBody is what a home has under one variant.
+// VariantBody holds one home's share and related amounts under one of its stairwell's lift plans.
 type VariantBody struct {
 	PlanID      string           `json:"plan_id"`
 	Title       string           `json:"title"`
@@ -383,7 +383,8 @@ func (h *handlers) addOtherHomes(ctx context.Context, unitID string, body *mySha
 	return err
 }
 
-// couldCover says what the home's account of the maintenance fund could cover.
+// couldCover sets, for each lift plan in body, how much of the share the home's maintenance fund (维修资金) balance could
+// cover. It does so only for owners.
 func (h *handlers) couldCover(ctx context.Context, tie *registry.BoundHome, body *myShareBody) error {
 	if tie.Relation != model.RelationOwner {
 		return nil
@@ -403,7 +404,8 @@ func (h *handlers) couldCover(ctx context.Context, tie *registry.BoundHome, body
 	return nil
 }
 
-// homeUnder is the caller's home that a question about a variant means.
+// homeUnder returns the caller's home with the given ID in a lift plan's stairwell, or the caller's first home there if
+// propertyID is empty.
 func (h *handlers) homeUnder(ctx context.Context, p *lifts.SeenPlan, propertyID string) (*registry.BoundHome, error) {
 	if propertyID != "" {
 		return h.Lifts.TieTo(ctx, api.Caller(ctx), p.UnitID, propertyID)

@@ -10,7 +10,8 @@ import (
 	"gongdi/service/reporting"
 )
 
-// liftStageBody is the office's stage of a lift, in the words of the phone. It names no home.
+// liftStageBody is a lift's stage, the same that staff see, with the texts that the phone displays. It identifies no
+// home.
 type liftStageBody struct {
 	Stage    lift.Stage `json:"stage" enum:"@lift_stage"`
 	Name     string     `json:"name" example:"签字"`

@@ -11,14 +11,15 @@ import (
 	"gongdi/service/registry"
 )
 
-// A tenant reads what is built and how far it has come, but not what any home pays or what its owner has answered.
+// A tenant may see what is built and its progress, but not what any home pays or what its owner has answered.
 
-// isOnlyTenant reports whether a resident rents all of some homes.
+// isOnlyTenant reports whether the resident is a tenant in every one of the given homes.
 func isOnlyTenant(ties []registry.BoundHome) bool {
 	return !slices.ContainsFunc(ties, func(t registry.BoundHome) bool { return t.Relation != model.RelationTenant })
 }
 
-// newPlanBody shows a variant to a resident of its stairwell.
+// newPlanBody converts a lift plan to its response body for a resident of its stairwell. It hides shares, per-home
+// settings and clauses from tenants.
 func newPlanBody(p *lifts.Plan, ties []registry.BoundHome) liftbody.LiftPlanBody {
 	body := liftbody.LiftPlan(p)
 	if isOnlyTenant(ties) {
@@ -31,7 +32,8 @@ func newPlanBody(p *lifts.Plan, ties []registry.BoundHome) liftbody.LiftPlanBody
 	return body
 }
 
-// onAgreement guards the agreement, which lists every home's share and signature.
+// onAgreement returns the route with a lift plan loader that rejects tenants, because the agreement lists every home's
+// share and signature.
 func (h *handlers) onAgreement(r api.Route) api.RouteOn[*lifts.SeenPlan] {
 	return api.On(r, func(ctx context.Context, caller model.Caller, param api.Params) (*lifts.SeenPlan, error) {
 		seen, err := h.Lifts.SeesPlan(ctx, caller, param("id"))

@@ -43,7 +43,7 @@ type committeeBody struct {
 	People     []committeeMemberBody `json:"people" doc:"who has not left, by office"`
 }
 
-// committeeMemberBody shows a member's building, never the door.
+// committeeMemberBody is a committee member as residents see them: with the building, but never the door number.
 type committeeMemberBody struct {
 	Name     string             `json:"name"`
 	Office   model.MemberOffice `json:"office" enum:"@member_office"`

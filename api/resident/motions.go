@@ -87,8 +87,8 @@ type ballotBody struct {
 	Accepted   bool              `json:"accepted,omitempty" doc:"that paper is a waiting answer which staff accepted"`
 	AgentPhone string            `json:"agent_phone_masked,omitempty" doc:"of who cast under a grant; to owners, of a motion by itself"`
 	Answers    opinion.Answers   `json:"answers,omitempty" doc:"to the questionnaire, if they are one's own"`
-	// Conflict says that a paper differs from the ballot on the phone, which
-	// stands until an owner casts again.
+	// Conflict is true if a paper ballot differs from the phone ballot. The phone ballot remains valid until an owner
+	// votes again.
 	Conflict bool         `json:"conflict,omitempty"`
 	Paper    *paperBody   `json:"paper,omitempty" doc:"what the paper says that differs; to owners, of a motion by itself"`
 	Disputed bool         `json:"disputed,omitempty" doc:"co-owners have not settled what stands; until they do it does not count"`
@@ -256,8 +256,7 @@ func (h *handlers) showMotion(ctx context.Context, m *model.Motion, _ *struct {
 	return api.Answer(body), h.addDoubts(ctx, mine, body)
 }
 
-// addQuestionnaire adds what a motion asks beside its choice, and what one
-// answered.
+// addQuestionnaire adds the survey attached to a motion, and the caller's own answers, to body.
 func (h *handlers) addQuestionnaire(ctx context.Context, motionID string, body *motionBody) error {
 	v, err := h.Voting.FindQuestionnaire(ctx, motionID)
 	if v == nil || err != nil {
@@ -362,7 +361,8 @@ func newBallotBody(caller model.Caller, v ballot.OwnVoter) ballotBody {
 	return body
 }
 
-// castBy says whose hand a ballot is, so that an owner who did not cast it sees who did.
+// castBy returns who cast a ballot: "paper", "self", or the other person's relation to the home. It lets an owner see
+// who voted for the home.
 func castBy(caller model.Caller, b *ballot.Cast) string {
 	switch b.ResidentID {
 	case "":

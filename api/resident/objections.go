@@ -8,7 +8,7 @@ import (
 	"gongdi/model"
 )
 
-// ownObjection is an objection to a publicity, listed beside one's cases.
+// ownObjection is the resident's own objection (异议) to a publicity notice, listed beside their cases.
 type ownObjection struct {
 	ID       string                `json:"id"`
 	NoticeID string                `json:"notice_id" doc:"the publicity, which shows the answer"`
@@ -28,7 +28,7 @@ func (h *handlers) listOwnObjections(ctx context.Context) (bodies []ownObjection
 	return bodies, err
 }
 
-// addObjections counts one's objections among what one has reported.
+// addObjections adds the resident's objections (异议) to the home screen's counts of reported cases.
 func (h *handlers) addObjections(ctx context.Context, _ homeReader, body *homeBody) error {
 	all, err := h.listOwnObjections(ctx)
 	for _, o := range all {

@@ -13,8 +13,8 @@ import (
 	"gongdi/service/voting/ballot"
 )
 
-// registerPapers are what residents say about signed papers: an owner about the own
-// that differs from the phone, a scrutineer about those that wait for a check.
+// registerPapers declares the resident routes for paper ballots: an owner settles a conflict between paper and phone,
+// and a scrutineer (监票人) checks the entered papers.
 func (h *handlers) registerPapers(a *api.API) {
 	const tag = "表决"
 	settle := api.On(newRoute(http.MethodPost, "/motions/{id}/ballots/{voter_id}/conflict", tag,

@@ -8,7 +8,8 @@ import (
 	"gongdi/service/system/phonecheck"
 )
 
-// registerSamples declares the files of the self-check. They need a log-in, so that signed links are tried too.
+// registerSamples declares the routes of the sample files for the phone's self-check. They need a log-in, so that the
+// check also tests signed links.
 func registerSamples(a *api.API) {
 	serve := func(name, mediaType string, read func() ([]byte, error)) {
 		api.Handle(a, getRoute("/phone-check/"+name, "文件", "a sample for the self-check"),

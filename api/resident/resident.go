@@ -1,5 +1,4 @@
-// Package resident is the API of the mini-program: what one person may see and
-// do about their own homes.
+// Package resident is the API of the mini-program: the endpoints with which residents view and act on their own homes.
 package resident
 
 import (

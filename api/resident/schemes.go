@@ -38,7 +38,7 @@ func (h *handlers) listSchemes(ctx context.Context, in *struct {
 	return api.Answer(api.ListOf(rows, total, schemebody.SchemeListed)), nil
 }
 
-// SchemePath names a scheme.
+// SchemePath is the path parameter that identifies a renewal scheme (改造方案).
 type SchemePath struct {
 	ID string `path:"id"`
 }

@@ -25,7 +25,7 @@ import (
 	"gongdi/service/waiting"
 )
 
-// Services are those that the routes of this package use.
+// Services holds the services that the resident routes use.
 type Services struct {
 	Bindings    *binding.Service
 	Collections *collection.Service

@@ -45,7 +45,7 @@ type surveyForResident struct {
 	Responses []surveys.GivenAnswers `json:"my_responses"`
 }
 
-// SurveyPath names a survey.
+// SurveyPath is the path parameter that identifies a survey.
 type SurveyPath struct {
 	ID string `path:"id"`
 }
