@@ -9,12 +9,12 @@ import (
 	"gongdi/internal/accesslog"
 )
 
-// SetAccessLog has every request written to a log from now on; nil for none.
+// SetAccessLog sets the log to which every later request is written. A nil log turns access logging off.
 func (a *API) SetAccessLog(log *accesslog.Log) { a.accessLog.Store(log) }
 
 type entryInContext struct{}
 
-// NoteAccount names the account of a request in the access log.
+// NoteAccount adds the account ID to the current request's access log entry.
 func NoteAccount(ctx context.Context, id string) {
 	if entry, logged := ctx.Value(entryInContext{}).(*accesslog.Entry); logged {
 		entry.AccountID = id
@@ -27,7 +27,7 @@ func (a *API) logAccess(c *gin.Context) {
 		return
 	}
 	entry := &accesslog.Entry{Address: c.ClientIP(), Method: c.Request.Method, Route: cmp.Or(c.FullPath(), "none")}
-	entry.Method = entry.Method[:min(len(entry.Method), 10)] // anybody's text
+	entry.Method = entry.Method[:min(len(entry.Method), 10)] // Truncate it: the client can send any text as the method.
 	c.Request = c.Request.WithContext(context.WithValue(c.Request.Context(), entryInContext{}, entry))
 	c.Next()
 	entry.Status, entry.RequestID = c.Writer.Status(), c.Writer.Header().Get("X-Request-Id")

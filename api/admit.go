@@ -26,7 +26,7 @@ import (
 
 type callerInContext struct{}
 
-// Caller is whoever the request comes from; the zero value on a public route.
+// Caller returns the authenticated caller of the request, or the zero value on a public route.
 func Caller(ctx context.Context) model.Caller {
 	caller, _ := ctx.Value(callerInContext{}).(model.Caller)
 	return caller
@@ -34,18 +34,18 @@ func Caller(ctx context.Context) model.Caller {
 
 type namedInContext struct{}
 
-// MayRepeat reports whether a request carries an Idempotency-Key: the state that it
-// meets may be its own work, and the answer to it lost.
+// MayRepeat reports whether the request carries an Idempotency-Key. Such a request may be a retry after a lost
+// response, so the state that it finds may be the result of its own first attempt.
 func MayRepeat(ctx context.Context) bool {
 	named, _ := ctx.Value(namedInContext{}).(bool)
 	return named
 }
 
-// detachedTimeout ends a request that its client cannot cancel.
+// detachedTimeout is the time limit of a request that continues after its client disconnects (Route.Detached).
 const detachedTimeout = time.Minute
 
-// authorize judges the network, the token, the right, and the right on the thing, in that
-// order and before anything of the body is read.
+// authorize returns the middleware that checks the client's network, the token, the caller's right and the right on the
+// resource, in that order and before the request body is read.
 func (a *API) authorize(r Route) func(huma.Context, func(huma.Context)) {
 	draft := draftKindOf(r)
 	return func(hc huma.Context, next func(huma.Context)) {
@@ -90,8 +90,8 @@ func (a *API) authorize(r Route) func(huma.Context, func(huma.Context)) {
 
 type checkInContext struct{}
 
-// refuseBody answers a request whose body does not reach its handler. Where the handler
-// would have judged the right (Route.HandlerChecks), a refusal of that comes first.
+// refuseBody returns the error response for a request whose body is rejected before the handler runs. If the handler
+// would have checked the caller's right (Route.HandlerChecks), that check runs here and its error takes precedence.
 func refuseBody(ctx context.Context, err error) *Problem {
 	if check, pending := ctx.Value(checkInContext{}).(func() error); pending {
 		err = cmp.Or(check(), err)
@@ -127,7 +127,7 @@ func checkRight(r Route, caller model.Caller) error {
 	return nil
 }
 
-// recordRefusal keeps in the audit log what staff were not allowed to do.
+// recordRefusal writes an audit log entry if a staff request failed with a forbidden or not-found error.
 func (a *API) recordRefusal(ctx context.Context, r Route, err error) {
 	caller := Caller(ctx)
 	var refusal *fault.Error
@@ -139,8 +139,8 @@ func (a *API) recordRefusal(ctx context.Context, r Route, err error) {
 	}
 }
 
-// readBody reads the whole body within its limit, so that nothing after it can
-// fail halfway, and notes the idempotency key that came with it.
+// readBody returns the middleware that reads the whole request body, up to the route's limit, so that no later step can
+// fail halfway through it. It also puts the request's idempotency key into the context.
 func (a *API) readBody(r Route) func(huma.Context, func(huma.Context)) {
 	return func(hc huma.Context, next func(huma.Context)) {
 		c := humagin.Unwrap(hc)
@@ -156,7 +156,7 @@ func (a *API) readBody(r Route) func(huma.Context, func(huma.Context)) {
 		sent := c.Request.Body
 		c.Request.Body = http.MaxBytesReader(c.Writer, sent, r.MaxBody)
 		if strings.HasPrefix(c.ContentType(), "multipart/") {
-			// Kept in memory, as the limit allows: no part of an upload goes into a temporary file.
+			// The upload stays in memory, which the size limit allows: no part of it is written to a temporary file.
 			if err := c.Request.ParseMultipartForm(r.MaxBody); err != nil {
 				discardBody(c.Request, sent, r.MaxBody)
 				writeProblem(c, refuseBody(hc.Context(), bodyFault(err)))
@@ -189,15 +189,15 @@ func (a *API) readBody(r Route) func(huma.Context, func(huma.Context)) {
 
 func senderOf(ctx context.Context) string { return cmp.Or(Caller(ctx).ID, capacity.AddressOf(ctx)) }
 
-// discardBody lets the sender of a refused body come to an end, up to twice what
-// the route takes: whoever is cut off while sending reads no answer.
+// discardBody reads and discards a rejected request body, up to twice the route's limit. A client that is cut off while
+// sending would not read the error response.
 func discardBody(r *http.Request, sent io.Reader, most int64) {
-	if r.Header.Get("Expect") == "" { // else it is not sent before it is asked for
+	if r.Header.Get("Expect") == "" { // With an Expect header, the client sends no body until the server asks for it.
 		_, _ = io.CopyN(io.Discard, sent, 2*most) //nolint:errcheck // the answer is the same
 	}
 }
 
-// bodySize is how large a body will be at most.
+// bodySize returns an upper bound of the request body's size in bytes: its Content-Length, capped at most.
 func bodySize(r *http.Request, most int64) int64 {
 	if r.ContentLength < 0 {
 		return most

@@ -9,14 +9,14 @@ import (
 	"time"
 )
 
-// StaffName says which member of staff did something. A handler gives the id;
-// the name is added before the answer is sent, with one query for all in it.
+// StaffName identifies a member of staff in a response. The handler sets only the ID; all names of a response are
+// filled in with one query before it is sent.
 type StaffName struct {
 	ID   string `json:"id"`
 	Name string `json:"name"`
 }
 
-// StaffOf names who did something that may not have been done yet.
+// StaffOf returns a StaffName for the staff ID, or nil if the ID is empty.
 func StaffOf(id string) *StaffName {
 	if id == "" {
 		return nil
@@ -24,8 +24,8 @@ func StaffOf(id string) *StaffName {
 	return &StaffName{ID: id}
 }
 
-// finishAnswer does for every answer what no handler need think of: instants are in the
-// office's zone, a list without members is [], and members of staff have their names.
+// finishAnswer post-processes every response: it converts times to the office's time zone, turns nil lists into [] and
+// fills in staff names.
 func (a *API) finishAnswer(ctx context.Context, out any) error {
 	var unnamed []*StaffName
 	finishValue(reflect.ValueOf(out), &unnamed)
@@ -46,7 +46,8 @@ func (a *API) finishAnswer(ctx context.Context, out any) error {
 	return nil
 }
 
-// Finished gives a value that a problem carries the zone and the empty lists of an answer.
+// Finished prepares a value for use in an error response: as in a normal response, times are converted to the office's
+// time zone and nil lists become [].
 func Finished[T any](value T) T {
 	finishValue(reflect.ValueOf(&value), new([]*StaffName))
 	return value
@@ -58,7 +59,7 @@ func finishValue(v reflect.Value, unnamed *[]*StaffName) {
 		if v.IsNil() {
 			return
 		}
-		if v.Type().Elem() == instant { // it may point into a row that others read
+		if v.Type().Elem() == instant { // Replace the pointer: it may point into a row that other requests read.
 			v.Set(reflect.ValueOf(new(Time(*v.Interface().(*time.Time)))))
 			return
 		}
@@ -100,10 +101,11 @@ type answerField struct {
 	alwaysList bool
 }
 
-// answerFields caches fieldsToFinish: to read a struct's tags costs more than to encode it.
+// answerFields caches the results of fieldsToFinish by type, because reading a struct's tags costs more than encoding
+// the struct.
 var answerFields sync.Map
 
-// fieldsToFinish are the fields of a struct that may hold a list, an instant or a name.
+// fieldsToFinish returns the exported fields of a struct type that may contain a list, a time or a StaffName.
 func fieldsToFinish(t reflect.Type) []answerField {
 	if known, ok := answerFields.Load(t); ok {
 		return known.([]answerField)

@@ -13,9 +13,9 @@ import (
 	"gongdi/api/reference"
 )
 
-// Catalog is what huma derives from the routes' Go types: their description, and the code that decodes
-// requests and encodes answers. It is slow to build and holds no handler, so APIs with the same routes
-// share one: a process that starts many servers, as tests do, builds it once.
+// Catalog holds the OpenAPI description, request decoders and response encoders that huma derives from the routes' Go
+// types. It is slow to build and holds no handler, so APIs with the same routes share one: a process that starts many
+// servers, as tests do, builds it once.
 type Catalog struct {
 	huma       huma.API
 	operations operations
@@ -27,7 +27,7 @@ type Catalog struct {
 	complete  bool
 }
 
-// NewCatalog makes an empty catalog. The first API that declares its routes fills it.
+// NewCatalog returns an empty OpenAPI catalog. The first API that declares its routes fills it.
 func NewCatalog(version string) *Catalog {
 	configureHuma()
 	c := &Catalog{operations: operations{}}
@@ -37,9 +37,9 @@ func NewCatalog(version string) *Catalog {
 	return c
 }
 
-// DeclareRoutes runs declare, which calls Handle for every route, and completes the description with
-// the closed lists that its enums name and the Chinese reference. Requests read the description without
-// a lock, so nothing may change it afterwards.
+// DeclareRoutes runs declare, which calls Handle for every route. It then completes the OpenAPI description with the
+// enum codes in lists and with the Chinese reference. Requests read the description without a lock, so nothing may
+// change it afterwards.
 func (a *API) DeclareRoutes(declare func(), lists map[string][]string) error {
 	a.catalog.declaring.Lock()
 	defer a.catalog.declaring.Unlock()
@@ -78,7 +78,8 @@ type callInContext struct{}
 
 var ginPath = strings.NewReplacer("{", ":", "}", "")
 
-// mount routes a call's requests through the API's checks to the catalog's operation.
+// mount adds the route to the router. Its requests pass authorization and body reading, and then reach the catalog's
+// operation.
 func (c *call) mount() {
 	o, known := c.api.catalog.operations[c.id]
 	if !known {
@@ -92,7 +93,8 @@ func (c *call) mount() {
 	})
 }
 
-// runHandler is the handler of every operation in a catalog. It calls that of the API which took the request.
+// runHandler is the handler of every operation in a catalog. It calls the route's handler in the API that received the
+// request.
 func runHandler[In, Out any](ctx context.Context, in *In) (*Out, error) {
 	c := ctx.Value(callInContext{}).(*call)
 	if err := c.checkInput(ctx, in); err != nil {

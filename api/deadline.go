@@ -8,13 +8,14 @@ import (
 	"time"
 )
 
-// The server's timeouts start again whenever uploadStep bytes of an upload have arrived, for longestUpload at most.
+// The server's read and write timeouts restart after every uploadStep bytes of an upload, until the upload has lasted
+// longestUpload.
 const (
 	uploadStep    = 32 << 10
 	longestUpload = 10 * time.Minute
 )
 
-// movingBody keeps a slow upload from being cut off while it makes progress.
+// movingBody is a request body that extends the connection's deadlines while a slow upload makes progress.
 type movingBody struct {
 	io.ReadCloser
 	server     *http.Server

@@ -1,11 +1,9 @@
-// Package api turns requests into calls of the services and answers into
-// JSON. A request's way is the same for every route:
+// Package api turns HTTP requests into service calls and their results into JSON. Every request passes the same stages:
 //
-//	request id → limit → token → right → thing → body → handler
+//	request id → rate limit → token → right → resource → body → handler
 //
-// Each route is declared once, with Handle, and says who may use it; the
-// declaration is also what the OpenAPI document and the test over all routes
-// are made from. What differs between residents, the office and the public
-// stands in the packages resident, staff and public: their bodies are
-// their own, so that what is masked for one cannot slip through from another.
+// Each route is declared once, with Handle, and states who may use it. The OpenAPI document and the test over all
+// routes are generated from these declarations. The routes for residents, staff and the public are in the packages
+// resident, staff and public. Each has its own body types, so that data masked for one audience cannot leak through the
+// types of another.
 package api

@@ -21,7 +21,7 @@ func newOpenAPIConfig(version string) huma.Config {
 	config := huma.DefaultConfig("Gongdi 共缔", version)
 	config.CreateHooks = nil // no $schema members in bodies
 	config.OpenAPIPath, config.DocsPath, config.SchemasPath = "", "", ""
-	huma.DefaultArrayNullable = false // a list without members is [], never null
+	huma.DefaultArrayNullable = false // an empty list is [], never null
 	config.Components.Schemas = huma.NewMapRegistry("#/components/schemas/", nameSchema)
 	config.Components.Schemas.RegisterTypeAlias(reflect.TypeFor[evidence.Area](), reflect.TypeFor[Area]())
 	config.Components.Schemas.RegisterTypeAlias(reflect.TypeFor[quantity.Area](), reflect.TypeFor[Area]())
@@ -65,7 +65,8 @@ var registryPart = regexp.MustCompile(`\b(importing|binding|representation)\.`)
 // staffSubject matches a subpackage of api/staff.
 var staffSubject = regexp.MustCompile(`gongdi/api/staff/\w+`)
 
-// nameSchema tells apart bodies of one name in two packages.
+// nameSchema returns the OpenAPI schema name of a type. It adds the package name as a prefix, to distinguish types of
+// the same name in different packages.
 func nameSchema(t reflect.Type, hint string) string {
 	name := huma.DefaultSchemaNamer(t, hint)
 	if pkg := bodyPackages.FindStringSubmatch(registryPart.ReplaceAllString(spellType(t), "registry.")); pkg != nil {
@@ -74,8 +75,8 @@ func nameSchema(t reflect.Type, hint string) string {
 	return name
 }
 
-// spellType is t.String with every subpackage of api/staff spelled "staff", so that
-// published schema names do not depend on the subject's folder.
+// spellType returns t.String with every subpackage of api/staff spelled "staff", so that published schema names do not
+// depend on the subject's folder.
 func spellType(t reflect.Type) string {
 	switch {
 	case staffSubject.MatchString(t.PkgPath()):
@@ -94,14 +95,14 @@ func spellType(t reflect.Type) string {
 	return t.String()
 }
 
-// Description returns the strict description, in which a response has no fields but the described ones.
+// Description returns the strict OpenAPI description, in which a response may have only the described fields.
 func (a *API) Description() *huma.OpenAPI { return a.catalog.huma.OpenAPI() }
 
-// EncodedAnswer is an answer whose body is JSON already. It names the type that was encoded.
+// EncodedAnswer is a response whose body is already encoded as JSON. BodyType returns the Go type that was encoded.
 type EncodedAnswer interface{ BodyType() reflect.Type }
 
-// describeResponses describes what a route gives, where its Go type does not say it: a
-// tally that is written once, a document, and every problem in one place.
+// describeResponses returns the OpenAPI responses that huma cannot derive from the route's output type: pre-encoded
+// JSON such as a tally, file downloads, and the shared error response.
 func (a *API) describeResponses(r Route, out reflect.Type) map[string]*huma.Response {
 	all := map[string]*huma.Response{"default": {Ref: "#/components/responses/Problem"}}
 	status := strconv.Itoa(cmp.Or(r.Status, http.StatusOK))
@@ -122,8 +123,8 @@ var mediaTypes = map[string]string{
 	".xlsx": "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
 }
 
-// problemSchema describes a problem with the further members that clients act
-// on; a refusal may carry others.
+// problemSchema returns the OpenAPI schema of an error response, including the extension members that clients use. An
+// error may carry further members.
 func problemSchema(r huma.Registry) *huma.Schema {
 	ref := r.Schema(reflect.TypeFor[Problem](), true, "")
 	s := r.SchemaFromRef(ref.Ref)
@@ -145,8 +146,8 @@ func problemSchema(r huma.Registry) *huma.Schema {
 // sharedParameters are the parameters of many routes, each described once.
 var sharedParameters = []string{"id", "file_id", "voter_id", "property_id", "page", "page_size", "size"}
 
-// shareParameters puts a reference where a route has one of the shared
-// parameters as all others have it.
+// shareParameters replaces a route's OpenAPI parameters with references to the shared components, if they are in
+// sharedParameters and have the same description and location.
 func (a *API) shareParameters(r Route) {
 	doc := a.Description()
 	item := doc.Paths[r.Path]
@@ -156,7 +157,7 @@ func (a *API) shareParameters(r Route) {
 	}[r.Method]
 	for i, p := range operation.Parameters {
 		if p.Schema != nil && p.Schema.Description == p.Description {
-			p.Schema.Description = "" // once is enough
+			p.Schema.Description = "" // The parameter already has this description.
 		}
 		if !slices.Contains(sharedParameters, p.Name) {
 			continue
@@ -171,7 +172,8 @@ func (a *API) shareParameters(r Route) {
 	}
 }
 
-// answerSchema describes opinion.Value, which takes whatever is sent; the question judges it.
+// answerSchema provides the OpenAPI schema of opinion.Value, a survey answer. The schema accepts any JSON value, which
+// is later validated against its question.
 type answerSchema string
 
 func (answerSchema) Schema(huma.Registry) *huma.Schema {
@@ -179,7 +181,7 @@ func (answerSchema) Schema(huma.Registry) *huma.Schema {
 		`number and scale a number, yesno true or false, text a string; "unknown" for every type but text`}
 }
 
-// decimalSchema describes opinion.Decimal.
+// decimalSchema provides the OpenAPI schema of opinion.Decimal.
 type decimalSchema int64
 
 func (decimalSchema) Schema(huma.Registry) *huma.Schema {

@@ -12,10 +12,11 @@ import (
 	"gongdi/internal/fault"
 )
 
-// unknownCodeMessage is what a person reads of a value outside an enum. Programs read ProblemField.Allowed.
+// unknownCodeMessage is the message shown to users for a value outside an enum. Programs read ProblemField.Allowed.
 const unknownCodeMessage = "请从给出的选项中选择"
 
-// newUnknownCodeField takes an enum's values as fmt prints them. Null and the empty string are no codes.
+// newUnknownCodeField returns the field error for a value outside an enum. values are the enum's values as fmt prints
+// them; null and the empty string are left out of the allowed codes.
 func newUnknownCodeField(location string, values []string) ProblemField {
 	codes := slices.DeleteFunc(values, func(value string) bool { return value == "" || value == "<nil>" })
 	return ProblemField{Location: location, Message: unknownCodeMessage, Allowed: codes}
@@ -23,7 +24,7 @@ func newUnknownCodeField(location string, values []string) ProblemField {
 
 type pathCodesInContext struct{}
 
-// noteUnknownPathCodes stores for explainPathCodes which path parameters are outside their enums.
+// noteUnknownPathCodes records in the context which path parameters are outside their enums, for explainPathCodes.
 func noteUnknownPathCodes(hc huma.Context) huma.Context {
 	var unknown []ProblemField
 	for _, p := range hc.Operation().Parameters {
@@ -39,7 +40,7 @@ func noteUnknownPathCodes(hc huma.Context) huma.Context {
 	return huma.WithValue(hc, pathCodesInContext{}, unknown)
 }
 
-// explainPathCodes adds the allowed codes to the 404 that an unknown code in a path is answered with.
+// explainPathCodes adds the allowed codes to a 404 response if the request's path contains an unknown enum code.
 func explainPathCodes(ctx context.Context, p *Problem) *Problem {
 	if unknown, ok := ctx.Value(pathCodesInContext{}).([]ProblemField); ok && p.Status == http.StatusNotFound {
 		p.Errors = append(p.Errors, unknown...)
@@ -47,9 +48,8 @@ func explainPathCodes(ctx context.Context, p *Problem) *Problem {
 	return p
 }
 
-// fillEnums puts the codes of a closed list where a field names it: the tag
-// enum:"@choice" stands for all codes of the list choice. It is called once, when
-// all routes are there.
+// fillEnums expands references to code lists in the OpenAPI description: the tag enum:"@choice" stands for all codes of
+// the list "choice". It is called once, after all routes are declared.
 func (a *API) fillEnums(lists map[string][]string) error {
 	f := enumFiller{lists: lists}
 	doc := a.Description()
@@ -80,8 +80,8 @@ type enumFiller struct {
 	unknown []string
 }
 
-// fillParameter describes which words a path may have, and has none refused for
-// them: what a path names and is not there is 404.
+// fillParameter expands the enum of a parameter. A path parameter's enum is documented but not validated, because an
+// unknown value in a path must result in 404.
 func (f *enumFiller) fillParameter(p *huma.Param) {
 	if p.In == "path" && p.Schema != nil && len(p.Schema.Enum) > 0 {
 		described := *p.Schema
@@ -120,7 +120,7 @@ func (f *enumFiller) fillSchema(s *huma.Schema) {
 		}
 	}
 	if s.Nullable && len(codes) > 0 && !slices.Contains(codes, nil) {
-		codes, named = append(codes, nil), true // what may be null is one of these too
+		codes, named = append(codes, nil), true // The enum of a nullable field must include null.
 	}
 	if named {
 		s.Enum = codes

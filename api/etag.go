@@ -12,20 +12,20 @@ import (
 	"gongdi/service/support/drafts"
 )
 
-// draftKinds are the drafts by their path below /api/v1/staff.
+// draftKinds maps the first path segment below /api/v1/staff to the kind of draft that it serves.
 var draftKinds = map[string]drafts.Kind{
 	"motions": drafts.Vote, "assemblies": drafts.Vote, "notices": drafts.Notice, "surveys": drafts.Survey,
 	"schemes": drafts.Scheme, "lift-plans": drafts.LiftPlan, "collections": drafts.Collection,
 }
 
-// draftRoutes are the routes below such a path that create, read, save, publish or approve a draft.
-// The service of a write must use store.Do or store.Perform, once.
+// draftRoutes are the routes, relative to a path in draftKinds, that create, read, save, publish or approve a draft.
+// The service method behind a write must call store.Do or store.Perform exactly once.
 var draftRoutes = []string{
 	"POST ", "GET {id}", "GET {id}/page", "PUT {id}", "DELETE {id}", "PUT {id}/files", "PUT {id}/silence-rule",
 	"POST {id}/questionnaire", "POST {id}/publish", "POST {id}/review", "POST {id}/revise", "POST {id}/revision/confirm",
 }
 
-// draftKindOf returns nil for a route that has no ETag.
+// draftKindOf returns the kind of draft that a route serves, or nil if the route has no ETag.
 func draftKindOf(r Route) drafts.Kind {
 	name, below, _ := strings.Cut(strings.TrimPrefix(r.Path, "/api/v1/staff/"), "/")
 	if !slices.Contains(draftRoutes, r.Method+" "+below) {
@@ -34,7 +34,7 @@ func draftKindOf(r Route) drafts.Kind {
 	return draftKinds[name]
 }
 
-// draftRequest is a request on a draft's route.
+// draftRequest holds the version state (If-Match and ETag) of a request that reads or writes a draft.
 type draftRequest struct {
 	*store.Conditional
 	setHeader func(name, value string)
@@ -42,7 +42,8 @@ type draftRequest struct {
 
 type draftInContext struct{}
 
-// beginDraftRequest reads the version for a GET, before anything else is loaded, and notes a write's If-Match.
+// beginDraftRequest stores the request's If-Match versions in the context. For a GET it reads the draft's current
+// version, before anything else is loaded.
 func (a *API) beginDraftRequest(ctx context.Context, kind drafts.Kind, hc huma.Context) (context.Context, error) {
 	request := draftRequest{a.drafts.Expect(kind, hc.Param("id"), parseIfMatch(hc.Header("If-Match"))), hc.SetHeader}
 	var err error
@@ -65,7 +66,8 @@ func parseIfMatch(header string) []string {
 	return versions
 }
 
-// applyIfMatch returns the context for a handler, whose transaction then checks the draft's version.
+// applyIfMatch returns the handler's context. For a write to a draft, that context makes the transaction check the
+// draft's version against If-Match.
 func (c *call) applyIfMatch(ctx context.Context) context.Context {
 	if request, ok := ctx.Value(draftInContext{}).(draftRequest); ok && c.route.Method != http.MethodGet {
 		return store.WithConditional(ctx, request.Conditional)
@@ -79,7 +81,7 @@ func (c *call) setETag(ctx context.Context) {
 	}
 }
 
-// describeIfMatch returns the header parameter of a write on a stored draft.
+// describeIfMatch returns the OpenAPI If-Match parameter if the route writes to a stored draft, and otherwise nil.
 func describeIfMatch(r Route) []*huma.Param {
 	if draftKindOf(r) == nil || r.Method == http.MethodGet || !strings.Contains(r.Path, "{id}") {
 		return nil
@@ -87,7 +89,7 @@ func describeIfMatch(r Route) []*huma.Param {
 	return []*huma.Param{{Ref: "#/components/parameters/IfMatch"}}
 }
 
-// addETagComponents describes the two headers once for all routes.
+// addETagComponents adds the If-Match and ETag headers to the shared OpenAPI components.
 func addETagComponents(c *huma.Components) {
 	c.Parameters["IfMatch"] = &huma.Param{
 		Name: "If-Match", In: "header", Schema: &huma.Schema{Type: huma.TypeString},

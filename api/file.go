@@ -18,22 +18,22 @@ import (
 	"gongdi/model"
 )
 
-// Uploaded is a file that was taken.
+// Uploaded is the response to a successful file upload.
 type Uploaded struct {
 	ID        string `json:"id"`
 	MediaType string `json:"media_type" enum:"@media_type"`
 	Size      int64  `json:"size" doc:"bytes that were kept"`
 }
 
-// UploadedOf shapes an upload.
+// UploadedOf converts a stored file to the upload response.
 func UploadedOf(f *model.File) Uploaded {
 	return Uploaded{ID: f.ID, MediaType: f.MediaType, Size: f.Size}
 }
 
-// LargestUpload bounds the body of an upload: the file and the form around it.
+// LargestUpload is the largest request body of an upload, in bytes: the file plus its multipart form.
 const LargestUpload = 20<<20 + 64<<10
 
-// Reader is the file that was sent, to be read once.
+// Reader returns a reader for the uploaded file, which can be read once.
 func (u *Upload) Reader() (io.Reader, error) {
 	content, size, _, err := u.Content()
 	if err != nil {
@@ -42,7 +42,7 @@ func (u *Upload) Reader() (io.Reader, error) {
 	return io.NewSectionReader(content, 0, size), nil
 }
 
-// Sized lets a picture be asked for as a small one.
+// Sized is the query parameter that requests a picture as a thumbnail.
 type Sized struct {
 	Size string `query:"size" enum:"thumb" doc:"a picture as a small JPEG"`
 }
@@ -111,8 +111,7 @@ type UploadForm struct {
 	File huma.FormFile `form:"file" contentType:"application/octet-stream" doc:"the file; needed"`
 }
 
-// Content is the file that was sent: what it holds, how long it is, and the
-// name that the sender gives it.
+// Content returns the uploaded file's content, its size in bytes and the file name that the client sent.
 func (u *Upload) Content() (content io.ReaderAt, size int64, name string, err error) {
 	file := u.RawBody.Data().File
 	if !file.IsSet {

@@ -10,18 +10,18 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 )
 
-// Hundredths are points or per cent in a body: a JSON number with at most two
-// decimals, kept as an integer of 0.01.
+// Hundredths is a score or percentage in a request or response body: a JSON number with at most two decimals, stored as
+// an integer in units of 0.01.
 type Hundredths int64
 
 var hundredths = regexp.MustCompile(`^(-?)([0-9]{1,9})(?:\.([0-9]{1,2}))?$`)
 
 var errHundredths = errors.New("应为最多两位小数的数字")
 
-// MarshalJSON writes what is needed of two decimals.
+// MarshalJSON writes the number with up to two decimals, without trailing zeros.
 func (h Hundredths) MarshalJSON() ([]byte, error) { return opinion.Hundredths(h).MarshalJSON() }
 
-// UnmarshalJSON reads exactly.
+// UnmarshalJSON parses a number with at most two decimals, without floating-point rounding.
 func (h *Hundredths) UnmarshalJSON(b []byte) error {
 	found := hundredths.FindStringSubmatch(string(b))
 	if found == nil {
@@ -38,7 +38,7 @@ func (h *Hundredths) UnmarshalJSON(b []byte) error {
 	return nil
 }
 
-// Schema describes it.
+// Schema returns the OpenAPI schema of Hundredths.
 func (Hundredths) Schema(huma.Registry) *huma.Schema {
 	return &huma.Schema{Type: huma.TypeNumber, Description: "at most two decimals", Examples: []any{92.5}}
 }

@@ -9,9 +9,8 @@ import (
 	"gongdi/internal/fault"
 )
 
-// The years of instants that are taken. What lies outside no deed of an office
-// has, some databases cannot keep, and RFC 3339 in Shanghai's time could not
-// write it again: one such row would spoil every list that holds it.
+// The range of years accepted in a request's times. No real record lies outside it, some databases cannot store such a
+// time, and it may not be writable as RFC 3339 in Shanghai time: one such row would break every list that contains it.
 const (
 	firstYear = 1900
 	lastYear  = 2199
@@ -19,7 +18,7 @@ const (
 
 var instant = reflect.TypeFor[time.Time]()
 
-// holdsType reports whether values of a type stand somewhere in another.
+// holdsType reports whether type t is the wanted type or contains it at any depth.
 func holdsType(t, wanted reflect.Type, seen map[reflect.Type]bool) bool {
 	if t == wanted {
 		return true
@@ -41,7 +40,8 @@ func holdsType(t, wanted reflect.Type, seen map[reflect.Type]bool) bool {
 	return false
 }
 
-// rejectYearsOutOfRange refuses instants outside the years that are taken, each by its place.
+// rejectYearsOutOfRange returns a validation error that lists every time field of the input whose year is outside
+// firstYear to lastYear.
 func rejectYearsOutOfRange(in any) error {
 	refusal := fault.ErrInvalid
 	findStrayInstants(reflect.ValueOf(in), "", func(location string) {
@@ -78,7 +78,7 @@ func findStrayInstants(v reflect.Value, at string, found func(location string)) 
 	}
 }
 
-// leftOut reports whether an instant that need not be there is not.
+// leftOut reports whether the field is an optional time that the request omitted.
 func leftOut(f reflect.StructField, v reflect.Value) bool {
 	if f.Type != instant || !v.IsZero() {
 		return false

@@ -18,16 +18,17 @@ import (
 	"golang.org/x/time/rate"
 )
 
-// Limiter decides how long a caller must wait; zero is not at all.
+// Limiter is a request rate limiter. CountRequest returns how long the caller must wait, or zero if the request is
+// allowed.
 type Limiter interface {
 	CountRequest(ctx context.Context, key string) time.Duration
 }
 
-// burst lets an evening's queue behind one router through before the steady
-// rate holds.
+// burst is the burst size as a multiple of the rate per second. It lets an evening peak of residents behind one router
+// through before the steady rate applies.
 const burst = 4
 
-// limiters are one for each caller.
+// limiters holds one token-bucket rate limiter for each caller.
 type limiters struct {
 	perSecond, burst int
 	mu               sync.Mutex
@@ -35,10 +36,10 @@ type limiters struct {
 	swept            time.Time
 }
 
-// sweepEvery bounds what is remembered of callers who have left.
+// sweepEvery is the interval at which the rate limiters of idle callers are deleted.
 const sweepEvery = time.Minute
 
-// limiterOf is called by whoever holds mu.
+// limiterOf returns the rate limiter for key, and creates it if necessary. l.mu must be held.
 func (l *limiters) limiterOf(key string, now time.Time) *rate.Limiter {
 	if now.Sub(l.swept) > sweepEvery {
 		for k, limiter := range l.of {
@@ -59,7 +60,7 @@ func (l *limiters) limiterOf(key string, now time.Time) *rate.Limiter {
 	return limiter
 }
 
-// waitTurn waits until a caller may have n more, or is gone.
+// waitTurn blocks until the limiter for key allows n more tokens, gone is closed, or longestWait has passed.
 func (l *limiters) waitTurn(gone <-chan struct{}, key string, n int) {
 	now := time.Now()
 	l.mu.Lock()
@@ -75,25 +76,25 @@ func (l *limiters) waitTurn(gone <-chan struct{}, key string, n int) {
 	}
 }
 
-// longestWait bounds what a caller waits because of earlier requests that were given up.
+// longestWait caps the delay of a throttled caller, which earlier, abandoned requests could otherwise lengthen.
 const longestWait = 5 * time.Second
 
-// A refusal costs work too, that of a made-up session a query. Whoever goes on asking
-// above the limit is therefore answered no faster than this.
+// Rejecting a request costs work too, and a database query if its token is made up. A client that keeps sending above
+// the rate limit therefore gets its rejections no faster than this.
 const (
-	refusalPace  = 100 // a second
+	refusalPace  = 100 // rejections per second
 	refusalBurst = 200
 )
 
-// LocalLimits count within one process.
+// LocalLimits is a Limiter that counts requests in the memory of one process.
 type LocalLimits struct{ callers limiters }
 
-// NewLocalLimits allows so many requests a second to each caller.
+// NewLocalLimits returns an in-process limiter that allows each caller perSecond requests a second.
 func NewLocalLimits(perSecond int) *LocalLimits {
 	return &LocalLimits{limiters{perSecond: perSecond, burst: perSecond * burst}}
 }
 
-// CountRequest counts one request.
+// CountRequest counts one request for key and returns how long the caller must wait, or zero if the request is allowed.
 func (l *LocalLimits) CountRequest(_ context.Context, key string) time.Duration {
 	now := time.Now()
 	l.callers.mu.Lock()
@@ -106,15 +107,15 @@ func (l *LocalLimits) CountRequest(_ context.Context, key string) time.Duration 
 	return wait
 }
 
-// Of large requests each person's bytes are read at most so fast: what one sends
-// is judged, sealed and written beside the others' work. A photo goes at once.
+// Limits on how fast each sender's large request bodies are read, because validating, encrypting and writing an upload
+// competes with other requests. The burst lets one photo through without delay.
 const (
 	bodyPace  = 4 << 20 // bytes a second
 	bodyBurst = 4 << 20
 	bodyPiece = 64 << 10
 )
 
-// pacedBody reads no faster than its sender may send.
+// pacedBody is a request body whose reading is throttled to the sender's byte rate limit.
 type pacedBody struct {
 	io.ReadCloser
 	gone   <-chan struct{}
@@ -128,14 +129,14 @@ func (b *pacedBody) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// SharedLimits count over all replicas, in Redis. While it does not answer each
-// process counts for itself: a vote never waits for a counter.
+// SharedLimits is a Limiter that counts requests across all replicas, in Redis. While Redis does not respond, each
+// process counts locally, so that voting never waits for the rate limiter.
 type SharedLimits struct {
 	pool      *redis.Pool
 	perSecond int
-	patience  time.Duration // how long an answer is waited for
+	patience  time.Duration // the timeout of a Redis request
 	local     *LocalLimits
-	absent    atomic.Int64 // until when Redis is not asked, in nanoseconds
+	absent    atomic.Int64 // the Unix time in nanoseconds until which Redis is skipped after a failure
 }
 
 const (
@@ -147,8 +148,8 @@ var sharedLimitsDown = promauto.NewGauge(prometheus.GaugeOpts{
 	Name: "gongdi_shared_limits_down", Help: "1 while Redis does not answer and each replica limits requests for itself.",
 })
 
-// NewSharedLimits allows so many requests a second to each caller, counted at
-// redis://host:port/db.
+// NewSharedLimits returns a limiter that allows each caller perSecond requests a second, counted in the Redis server at
+// address (redis://host:port/db).
 func NewSharedLimits(address string, perSecond int) *SharedLimits {
 	s := &SharedLimits{perSecond: perSecond, patience: redisPatience, local: NewLocalLimits(perSecond)}
 	dial := func(ctx context.Context) (redis.Conn, error) {
@@ -162,7 +163,8 @@ func NewSharedLimits(address string, perSecond int) *SharedLimits {
 // Close ends the connections to Redis.
 func (s *SharedLimits) Close() error { return s.pool.Close() }
 
-// CountRequest counts one request.
+// CountRequest counts one request for key and returns how long the caller must wait, or zero if the request is allowed.
+// It falls back to local counting if Redis fails.
 func (s *SharedLimits) CountRequest(ctx context.Context, key string) time.Duration {
 	now := time.Now()
 	if now.UnixNano() < s.absent.Load() {
@@ -180,8 +182,8 @@ func (s *SharedLimits) CountRequest(ctx context.Context, key string) time.Durati
 	return wait
 }
 
-// countRequest is a bucket that leaks steadily (GCRA): it answers for how many
-// microseconds the caller must wait.
+// countRequest is a Redis script that implements a leaky bucket (GCRA). It returns how many microseconds the caller
+// must wait.
 var countRequest = redis.NewScript(1, `redis.replicate_commands()
 local t = redis.call("TIME")
 local now = t[1] * 1000000 + t[2]
@@ -199,13 +201,13 @@ func (s *SharedLimits) countInRedis(ctx context.Context, key string) (time.Durat
 	if err != nil {
 		return 0, err
 	}
-	defer func() { _ = c.Close() }() // gives it back
+	defer func() { _ = c.Close() }() // Return the connection to the pool.
 	wait, err := redis.Int64(countRequest.DoContext(ctx, c, key, s.perSecond, s.perSecond*burst))
 	return time.Duration(wait) * time.Microsecond, err
 }
 
-// addressOf is whom requests without a session are counted as: an address or,
-// of IPv6, the network that one household is given.
+// addressOf returns the rate-limit key of a request without a session: the client's IP address or, for IPv6, its /64
+// network, which is what one household gets.
 func addressOf(c *gin.Context) string {
 	ip, err := netip.ParseAddr(c.ClientIP())
 	if err != nil {

@@ -14,33 +14,32 @@ import (
 	"gongdi/internal/vault"
 )
 
-// A page shows a picture, and prints a document, by its address alone: neither
-// sends a token. So a session makes an address that opens one file for some
-// minutes. What its holder may see is judged when it is opened, and ends with
-// the session.
+// Settings of file links. A page displays a picture or prints a document by its URL alone, without sending a token. A
+// session can therefore create a URL that opens one file for a few minutes. The holder's access is checked when the URL
+// is opened, and ends with the session.
 const (
 	linkLife              = 5 * time.Minute
 	linkField vault.Field = "api.link"
 	linkParam             = "key"
 )
 
-// AllowEmbedding lets a page of another origin show a file, as WeChat's <image> and <audio> do. No cookie opens
-// a file, so such a page gets only what its address already proves a right to.
+// AllowEmbedding sets the header that lets a page of another origin display a file, as WeChat's <image> and <audio> do.
+// This is safe because cookies never authorize a file: the page can load only files that the URL itself authorizes.
 func AllowEmbedding(h http.Header) { h.Set("Cross-Origin-Resource-Policy", "cross-origin") }
 
-// LinkedFile is the address of a file, to be opened without a token.
+// LinkedFile pairs a file's API path with a short-lived URL that opens the file without a token.
 type LinkedFile struct {
 	Path string `json:"path" doc:"as it was asked for"`
 	URL  string `json:"url"`
 }
 
-// FileLinks is what a screen gets for the files that it shows.
+// FileLinks is the response with the short-lived URLs of the requested files, and their expiry time.
 type FileLinks struct {
 	Items     []LinkedFile `json:"items"`
 	ExpiresAt time.Time    `json:"expires_at"`
 }
 
-// LinkRequest asks for addresses of files.
+// LinkRequest is the request for short-lived URLs that open files without a token.
 type LinkRequest struct {
 	Authorization string `header:"Authorization" hidden:"true"`
 	Body          struct {
@@ -48,7 +47,7 @@ type LinkRequest struct {
 	}
 }
 
-// Links answers both audiences.
+// Links returns a short-lived URL for each requested file path. It serves both residents and staff.
 func (a *API) Links(_ context.Context, in *LinkRequest) (*Body[FileLinks], error) {
 	_, token, _ := strings.Cut(in.Authorization, " ")
 	until := a.now().Add(linkLife)
@@ -67,8 +66,8 @@ func (a *API) Links(_ context.Context, in *LinkRequest) (*Body[FileLinks], error
 	return Answer(out), nil
 }
 
-// tokenOf is the token that a request comes with: in its header or, for a file,
-// sealed in its address.
+// tokenOf returns the request's session token, from the Authorization header or, on a file route, from the encrypted
+// key in the URL. It returns "" if there is none or the link is invalid or expired.
 func (a *API) tokenOf(r Route, hc huma.Context) string {
 	scheme, token, _ := strings.Cut(hc.Header("Authorization"), " ")
 	if strings.EqualFold(scheme, "Bearer") {

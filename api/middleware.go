@@ -41,10 +41,10 @@ var (
 	})
 )
 
-// NoteFreeStorage shows in the metrics how many bytes can still be written.
+// NoteFreeStorage sets the metric of free disk space, in bytes.
 func NoteFreeStorage(free uint64) { freeStorage.Set(float64(free)) }
 
-// NoteAlarm shows in the metrics whether the cause of an alarm lasts.
+// NoteAlarm sets the alarm metric (告警) of a cause to 1 while the cause is active, and to 0 otherwise.
 func NoteAlarm(cause string, active bool) {
 	var value float64
 	if active {
@@ -53,8 +53,8 @@ func NoteAlarm(cause string, active bool) {
 	alarms.WithLabelValues(cause).Set(value)
 }
 
-// traceRequest names the request, logs its route and outcome, and counts it. It never
-// logs a path's words, a query, a header or a body.
+// traceRequest assigns the request an ID, logs its route and status, and records its metrics. It never logs path
+// parameters, the query, headers or the body.
 func traceRequest(c *gin.Context) {
 	start := time.Now()
 	id := store.NewID()
@@ -72,7 +72,7 @@ func traceRequest(c *gin.Context) {
 	status := c.Writer.Status()
 	requests.WithLabelValues(c.Request.Method, route, strconv.Itoa(status)).Observe(took.Seconds())
 	level := slog.LevelDebug
-	if status == http.StatusServiceUnavailable { // refused for a while; no fault of the program
+	if status == http.StatusServiceUnavailable { // Temporarily unavailable, which is not a bug.
 		level = slog.LevelWarn
 	} else if status >= http.StatusInternalServerError {
 		level = slog.LevelError
@@ -108,7 +108,8 @@ func setSecurityHeaders(c *gin.Context) {
 	c.Next()
 }
 
-// rejectInvalidUTF8 turns away addresses that are no text, before a database sees them.
+// rejectInvalidUTF8 rejects a request whose path or query values contain invalid UTF-8 or a NUL byte, before they reach
+// the database.
 func rejectInvalidUTF8(c *gin.Context) {
 	query, err := c.Request.URL.Query(), error(nil)
 	for _, values := range query {
@@ -127,9 +128,8 @@ func rejectInvalidUTF8(c *gin.Context) {
 
 func wellFormed(s string) bool { return utf8.ValidString(s) && !strings.ContainsRune(s, 0) }
 
-// limitRequests bounds how many requests of one address are under way, and how many a
-// session sends in a second. A header that is nobody's session counts for its
-// address, as no header does.
+// limitRequests limits the concurrent requests of each client address and the requests per second of each session. A
+// request with a missing or invalid token is counted against its address.
 func (a *API) limitRequests(c *gin.Context) {
 	address := addressOf(c)
 	ctx := capacity.WithAddress(c.Request.Context(), address)
@@ -142,7 +142,7 @@ func (a *API) limitRequests(c *gin.Context) {
 		return
 	}
 	if err := a.serveWithinLimits(c, address); err != nil {
-		a.refusals.waitTurn(ctx.Done(), address, 1) // without a place among those under way
+		a.refusals.waitTurn(ctx.Done(), address, 1) // The request holds no concurrency slot while it waits.
 		writeProblem(c, problemOf(ctx, err))
 	}
 }
@@ -166,7 +166,7 @@ func (a *API) serveWithinLimits(c *gin.Context, address string) error {
 	return nil
 }
 
-// writeProblem ends a request with a problem, where huma has no part in it.
+// writeProblem aborts the request and writes an error response directly, for code that runs outside huma.
 func writeProblem(c *gin.Context, p *Problem) {
 	for name, values := range p.GetHeaders() {
 		c.Writer.Header()[name] = values
@@ -182,5 +182,5 @@ func writeProblem(c *gin.Context, p *Problem) {
 	c.Data(p.Status, p.ContentType(""), body)
 }
 
-// WriteFault ends a request with a refusal, for pages that are not calls.
+// WriteFault aborts the request and writes the error as a problem response, for Gin handlers that are not API routes.
 func WriteFault(c *gin.Context, refusal *fault.Error) { writeProblem(c, newProblem(refusal)) }

@@ -15,8 +15,9 @@ import (
 	"gongdi/service/support/identity"
 )
 
-// admitCaller identifies the caller and, on a staff route, checks the network first. A log-in from
-// outside goes on with a marked context, because only its service learns whose it is.
+// admitCaller identifies the caller. On a staff route it also checks the client's network, and that error takes
+// precedence. A log-in from outside the allowed networks proceeds with a marked context, because only the log-in
+// service finds out which account it is for.
 func (a *API) admitCaller(r Route, hc huma.Context) (context.Context, model.Caller, error) {
 	ctx := hc.Context()
 	caller, err := a.identifyCaller(ctx, r, a.tokenOf(r, hc))

@@ -4,9 +4,9 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 )
 
-// acceptNullLists lets requests send null for a list, as Go and Java clients do for an empty
-// one. A required list that must not be empty stays refused, and no list of a response
-// becomes nullable. It is called once, when all routes are there.
+// acceptNullLists lets requests send null for a list, as Go and Java clients do for an empty one. Null is still
+// rejected for a required list that must not be empty, and no list in a response becomes nullable. It is called once,
+// after all routes are declared.
 func (a *API) acceptNullLists() {
 	doc := a.Description()
 	inRequests, inResponses := map[*huma.Schema]bool{}, map[*huma.Schema]bool{}
@@ -32,7 +32,8 @@ func (a *API) acceptNullLists() {
 	}
 }
 
-// batches are lists of things to do, for which null asks for nothing.
+// batches names the list fields of batch requests. They accept null, as an empty batch, even if they are required and
+// have a minimum length.
 var batches = map[string]bool{"findings": true, "ids": true, "rows": true, "voter_ids": true}
 
 func allowNullLists(object *huma.Schema) {
@@ -48,7 +49,7 @@ func allowNullLists(object *huma.Schema) {
 	}
 }
 
-// collectSchemas adds a schema and all that it refers to.
+// collectSchemas adds s and every schema that it references to the set into.
 func (a *API) collectSchemas(s *huma.Schema, into map[*huma.Schema]bool) {
 	if s == nil || into[s] {
 		return

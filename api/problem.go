@@ -25,7 +25,7 @@ import (
 	"gongdi/model/quantity"
 )
 
-// Problem is an RFC 9457 answer. Detail is for the person, Code for programs.
+// Problem is an RFC 9457 error response. Detail is the message for the user, and Code is for programs.
 type Problem struct { //nolint:errname // the standard calls it a problem
 	Type       string         `json:"type" doc:"about:blank: the code says what it is"`
 	Title      string         `json:"title"`
@@ -37,7 +37,7 @@ type Problem struct { //nolint:errname // the standard calls it a problem
 	retryAfter time.Duration
 }
 
-// ProblemField is one wrong place in what was sent.
+// ProblemField describes one invalid field of a request.
 type ProblemField struct {
 	Location string   `json:"location"`
 	Message  string   `json:"message"`
@@ -57,7 +57,7 @@ var statuses = map[fault.Kind]int{
 	fault.Unavailable:     http.StatusServiceUnavailable,
 }
 
-// What the API itself refuses with.
+// Errors that the API layer itself returns.
 var (
 	ErrUnreadable       = fault.New(fault.Unreadable, "bad_request", "请求无法识别")
 	ErrTooLarge         = fault.New(fault.TooLarge, "too_large", "提交的内容太大")
@@ -72,7 +72,7 @@ var (
 	errWrongContentType = fault.New(fault.Unreadable, "content_type_unsupported", "请求内容的格式不支持")
 )
 
-// StatusOf returns the HTTP status that a fault is answered with.
+// StatusOf returns the HTTP status code for a fault.
 func StatusOf(e *fault.Error) int {
 	if e.Is(errMethod) {
 		return http.StatusMethodNotAllowed
@@ -80,7 +80,7 @@ func StatusOf(e *fault.Error) int {
 	return cmp.Or(statuses[e.Kind], http.StatusInternalServerError)
 }
 
-// newProblem answers with a fault, and counts what is refused only for now.
+// newProblem converts a fault to an error response. It counts temporary refusals (429 and 503) in the metrics.
 func newProblem(e *fault.Error) *Problem {
 	if e.Kind == fault.TooMany || e.Kind == fault.Unavailable {
 		refusedForNow.WithLabelValues(e.Code).Inc()
@@ -99,8 +99,8 @@ func newProblem(e *fault.Error) *Problem {
 	return p
 }
 
-// problemOf turns any error into an answer. What is not a fault is logged and
-// shown as nothing more than that something failed.
+// problemOf converts any error to an error response. An error that is not a fault is logged, and the client gets only a
+// generic message.
 func problemOf(ctx context.Context, err error) *Problem {
 	var p *Problem
 	var f *fault.Error
@@ -112,7 +112,7 @@ func problemOf(ctx context.Context, err error) *Problem {
 			logCause(ctx, f, err)
 		}
 		return p
-	case errors.Is(err, context.Canceled): // the client has left
+	case errors.Is(err, context.Canceled): // The client has disconnected.
 		slog.InfoContext(ctx, "request cancelled", "error", err)
 		return newProblem(errTimeout)
 	case errors.Is(err, context.DeadlineExceeded):
@@ -126,8 +126,8 @@ func problemOf(ctx context.Context, err error) *Problem {
 	return newProblem(errInternal)
 }
 
-// logCause logs why a fault is answered with a 5xx: as an error where it wraps a cause, such
-// as a bucket's refusal, and as a warning where the code says all, as under overload.
+// logCause logs a fault that results in a 5xx response. The level is error if the fault wraps a cause, such as a
+// failure of object storage, and warning if there is only the code, as under overload.
 func logCause(ctx context.Context, f *fault.Error, err error) {
 	level := slog.LevelError
 	if err.Error() == f.Code {
@@ -136,16 +136,17 @@ func logCause(ctx context.Context, f *fault.Error, err error) {
 	slog.Log(ctx, level, "request failed", "code", f.Code, "error", err)
 }
 
-// Error gives the code, for logs.
+// Error returns the problem's code, for logs.
 func (p *Problem) Error() string { return p.Code }
 
-// GetStatus is asked for by huma.
+// GetStatus returns the HTTP status code. It implements huma.StatusError.
 func (p *Problem) GetStatus() int { return p.Status }
 
-// ContentType is asked for by huma.
+// ContentType returns the media type that huma uses for the error response.
 func (p *Problem) ContentType(string) string { return "application/problem+json" }
 
-// GetHeaders says when to try again, in whole seconds and never too early.
+// GetHeaders returns the headers of the error response: WWW-Authenticate for a 401, or Retry-After, rounded up to whole
+// seconds, if the client should try again later.
 func (p *Problem) GetHeaders() http.Header {
 	h := http.Header{}
 	switch {
@@ -159,7 +160,7 @@ func (p *Problem) GetHeaders() http.Header {
 	return h
 }
 
-// MarshalJSON puts the further members beside the standard ones.
+// MarshalJSON encodes the problem with its extension members beside the standard ones.
 func (p *Problem) MarshalJSON() ([]byte, error) {
 	members := map[string]any{
 		"type": p.Type, "title": p.Title, "status": p.Status, "detail": p.Detail, "code": p.Code,
@@ -171,8 +172,8 @@ func (p *Problem) MarshalJSON() ([]byte, error) {
 	return json.Marshal(members)
 }
 
-// configureHuma replaces what huma says about errors of its own: in English, with the
-// rejected value, or with the text of an unknown error.
+// configureHuma replaces huma's error constructors and messages, once. The defaults are in English, and echo rejected
+// values and the text of unknown errors.
 var configureHuma = sync.OnceFunc(func() {
 	huma.NewError = func(status int, _ string, errs ...error) huma.StatusError {
 		return validationProblem(status, errs)
@@ -186,10 +187,10 @@ var configureHuma = sync.OnceFunc(func() {
 	speakChinese()
 })
 
-// missingPrefix begins what is said of a field that was left out; its name follows.
+// missingPrefix starts the validation message for a missing field; the field's name follows it.
 const missingPrefix = "缺少 "
 
-// parameterWords are said of what stands in the address, by how huma begins to.
+// parameterWords maps the beginnings of huma's English messages about invalid request parameters to Chinese messages.
 var parameterWords = []struct{ begins, words string }{
 	{"required ", "请填写这一项"}, {"invalid integer", "应为整数"}, {"invalid float", "应为数字"}, {"invalid boolean",
 		"应为是或否"}, {"invalid date", "应为日期和时间"},
@@ -198,11 +199,12 @@ var parameterWords = []struct{ begins, words string }{
 
 var limitNumber = regexp.MustCompile(`[0-9.]+(e\+[0-9]+)?`)
 
-// hundredthsOf are the fields that count in hundredths, by a part of their names, with the
-// unit in which people read them.
+// hundredthsOf identifies, by a part of their names, the fields whose values are in hundredths, and lists the unit in
+// which each is displayed.
 var hundredthsOf = []struct{ part, unit string }{{"_fen", " 元"}, {"_hundredths", ""}, {"coefficient", ""}, {"_bp", "%"}}
 
-// limitInWords writes the number of a limit with all of its digits, in the unit of people.
+// limitInWords formats the number of a validation limit for users: without an exponent, and in the field's display
+// unit, such as yuan for fen.
 func limitInWords(location, number string) string {
 	n, err := strconv.ParseFloat(number, 64)
 	if err != nil {
@@ -216,8 +218,8 @@ func limitInWords(location, number string) string {
 	return strconv.FormatFloat(n, 'f', -1, 64)
 }
 
-// fieldInChinese takes the place of what huma and the decoder say in English. A
-// missing field is named by its location.
+// fieldInChinese converts a validation message from huma or the JSON decoder to a field error in Chinese. The name of a
+// missing field is appended to the location.
 func fieldInChinese(location, message string) ProblemField {
 	if name, is := strings.CutPrefix(message, missingPrefix); is {
 		return ProblemField{Location: location + "." + name, Message: "请填写这一项"}
@@ -226,7 +228,7 @@ func fieldInChinese(location, message string) ProblemField {
 		return newUnknownCodeField(location, strings.Split(list, ", "))
 	}
 	if strings.ContainsFunc(message, func(r rune) bool { return unicode.Is(unicode.Han, r) }) {
-		if strings.HasPrefix(message, "不能") { // 不能大于, 不能小于
+		if strings.HasPrefix(message, "不能") { // A minimum or maximum: 不能大于, 不能小于.
 			message = limitNumber.ReplaceAllStringFunc(message, func(n string) string { return limitInWords(location, n) })
 		}
 		return ProblemField{Location: location, Message: message}

@@ -32,7 +32,7 @@ type componentID struct{ kind, name string }
 
 var componentRef = regexp.MustCompile(`"\$ref":"#/components/(\w+)/([^"]+)"`)
 
-// publish encodes the description for clients, with or without the office's operations.
+// publish encodes the OpenAPI description for clients, with or without the staff operations.
 func publish(doc *huma.OpenAPI, withStaff bool) ([]byte, error) {
 	text, err := json.Marshal(doc)
 	if err != nil {
@@ -74,7 +74,8 @@ func (d *publishedDescription) openResponses() error {
 	return nil
 }
 
-// removeStaffOperations also removes the components that no other operation uses.
+// removeStaffOperations removes the staff operations from the description, and the components that no remaining
+// operation uses.
 func (d *publishedDescription) removeStaffOperations() {
 	d.Tasks = slices.DeleteFunc(d.Tasks, func(task jsonObject) bool { return string(task["audience"]) == `"staff"` })
 	used := map[componentID]bool{{"securitySchemes", "bearer"}: true}
@@ -108,8 +109,8 @@ var (
 	lineBreak  = regexp.MustCompile(`\n *`)
 )
 
-// Document is the OpenAPI 3.1 description of all routes. It is indented, except for
-// lists of strings and objects of one member.
+// Document returns the OpenAPI 3.1 description of all routes as indented JSON. Lists of strings and objects with one
+// member stay on one line.
 func (a *API) Document() ([]byte, error) {
 	var text bytes.Buffer
 	compact, err := a.catalog.document()

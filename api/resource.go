@@ -6,13 +6,13 @@ import (
 	"gongdi/model"
 )
 
-// Params gives the values in a request's path by their names.
+// Params returns the value of a path parameter by its name.
 type Params func(name string) string
 
-// Loader finds the resource that a path names, as far as the caller has a right to it.
+// Loader loads the resource that a request's path identifies, if the caller may access it.
 type Loader[T any] func(ctx context.Context, caller model.Caller, param Params) (T, error)
 
-// ByID loads a resource that the path names by {id}.
+// ByID returns a Loader that calls find with the path parameter {id}.
 func ByID[T any](find func(ctx context.Context, caller model.Caller, id string) (T, error)) Loader[T] {
 	return func(ctx context.Context, caller model.Caller, param Params) (T, error) {
 		return find(ctx, caller, param("id"))
@@ -22,7 +22,7 @@ func ByID[T any](find func(ctx context.Context, caller model.Caller, id string) 
 // RouteOn is a route that loads a resource of type T before the body is read. On makes one.
 type RouteOn[T any] struct{ Route }
 
-// On gives a route its resource.
+// On returns the route with a loader for the resource in its path.
 func On[T any](r Route, load Loader[T]) RouteOn[T] {
 	r.load = func(ctx context.Context, caller model.Caller, param Params) (any, error) {
 		return load(ctx, caller, param)
@@ -37,8 +37,8 @@ func (r Route) baseRoute() Route { return r }
 
 type resourceInContext struct{}
 
-// HandleOn is Handle for a handler that takes the route's resource. One that takes
-// another type than the route loads does not compile.
+// HandleOn is Handle for a handler that takes the route's loaded resource. A handler that takes a different type than
+// the route loads does not compile.
 func HandleOn[T, In, Out any](a *API, r RouteOn[T], handler func(context.Context, T, *In) (*Out, error)) {
 	Handle(a, r.Route, func(ctx context.Context, in *In) (*Out, error) {
 		return handler(ctx, ctx.Value(resourceInContext{}).(T), in)

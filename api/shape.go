@@ -13,20 +13,20 @@ import (
 	"gongdi/model/quantity"
 )
 
-// Area is an area that a client sends: a JSON number of square metres with at most two
-// decimals. Answers carry quantity.Area.
+// Area is a floor area in a request: a JSON number of square metres with at most two decimals. Responses use
+// quantity.Area.
 type Area quantity.Area
 
-// MarshalJSON writes two decimals.
+// MarshalJSON writes the area in square metres with two decimals.
 func (a Area) MarshalJSON() ([]byte, error) { return quantity.Area(a).MarshalJSON() }
 
-// areaProblems say to a person why a number is no area.
+// areaProblems maps the errors of parsing an area to Chinese messages for the user.
 var areaProblems = map[error]error{
 	quantity.ErrAreaFraction: errors.New("面积最多两位小数"), quantity.ErrAreaRange: errors.New("面积太大"),
 	quantity.ErrAreaSyntax: errors.New("面积应为数字"),
 }
 
-// UnmarshalJSON reads exactly, and no more than a home can have.
+// UnmarshalJSON parses square metres without floating-point rounding. It rejects an area that is too large for a home.
 func (a *Area) UnmarshalJSON(b []byte) error {
 	v, err := quantity.ParseArea(string(b))
 	if err == nil {
@@ -35,18 +35,18 @@ func (a *Area) UnmarshalJSON(b []byte) error {
 	return areaProblems[err]
 }
 
-// Schema describes it.
+// Schema returns the OpenAPI schema of Area.
 func (Area) Schema(huma.Registry) *huma.Schema {
 	return &huma.Schema{Type: huma.TypeNumber, Description: "square metres, at most two decimals", Examples: []any{86.52}}
 }
 
-// Degree is an angle on a map as a JSON number.
+// Degree is a latitude or longitude as a JSON number.
 type Degree quantity.Degree
 
-// MarshalJSON writes six decimals.
+// MarshalJSON writes the degrees with six decimals.
 func (d Degree) MarshalJSON() ([]byte, error) { return []byte(quantity.Degree(d).String()), nil }
 
-// UnmarshalJSON reads to a millionth.
+// UnmarshalJSON parses degrees to a precision of six decimals.
 func (d *Degree) UnmarshalJSON(b []byte) error {
 	v, err := quantity.ParseDegree(string(b))
 	if err == nil {
@@ -55,45 +55,45 @@ func (d *Degree) UnmarshalJSON(b []byte) error {
 	return err
 }
 
-// Schema describes it.
+// Schema returns the OpenAPI schema of Degree.
 func (Degree) Schema(huma.Registry) *huma.Schema {
 	return &huma.Schema{Type: huma.TypeNumber,
 		Description: "degrees in GCJ-02, as WeChat's maps use them; six decimals count", Examples: []any{106.223456}}
 }
 
-// Maybe is an object that may be null: it is there, and says nothing yet.
+// Maybe is a nullable JSON object: the field is always present, and is null if Value is nil.
 type Maybe[T any] struct{ Value *T }
 
-// Some is an object that is there.
+// Some returns a Maybe that contains value.
 func Some[T any](value T) Maybe[T] { return Maybe[T]{&value} }
 
 // MarshalJSON writes the object or null.
 func (m Maybe[T]) MarshalJSON() ([]byte, error) { return json.Marshal(m.Value) }
 
-// Schema describes it.
+// Schema returns the OpenAPI schema of Maybe: T or null.
 func (Maybe[T]) Schema(r huma.Registry) *huma.Schema {
 	return &huma.Schema{OneOf: []*huma.Schema{r.Schema(reflect.TypeFor[T](), true, ""), {Type: "null", Enum: []any{nil}}}}
 }
 
-// Time gives an instant as it is sent out: in the office's zone.
+// Time returns t as responses carry it: in the Asia/Shanghai time zone, truncated to milliseconds.
 func Time(t time.Time) time.Time { return t.In(quantity.Shanghai).Truncate(time.Millisecond) }
 
-// Page is what a list is asked for.
+// Page holds the pagination query parameters of a list request.
 type Page struct {
 	Page     int `query:"page" default:"1" minimum:"1" maximum:"1000000" doc:"which page, from 1"`
 	PageSize int `query:"page_size" default:"50" minimum:"1" maximum:"200" doc:"how many to a page"`
 }
 
-// Offset is how many come before the page.
+// Offset returns the number of items before the requested page.
 func (p Page) Offset() int { return (p.Page - 1) * p.PageSize }
 
-// List is how a list is answered: a page of it, and how many there are.
+// List is the response body of a list: one page of items and the total count.
 type List[T any] struct {
 	Items []T   `json:"items"`
 	Total int64 `json:"total"`
 }
 
-// ListOf shapes rows into a list; no rows are an empty one.
+// ListOf converts each row with shape and returns the results as a List. Items is never nil.
 func ListOf[Row, T any](rows []Row, total int64, shape func(Row) T) List[T] {
 	list := List[T]{Items: make([]T, 0, len(rows)), Total: total}
 	for _, row := range rows {
@@ -102,31 +102,31 @@ func ListOf[Row, T any](rows []Row, total int64, shape func(Row) T) List[T] {
 	return list
 }
 
-// AllOf shapes rows that are all there are.
+// AllOf is ListOf for an unpaginated list: the total is the number of rows.
 func AllOf[Row, T any](rows []Row, shape func(Row) T) List[T] {
 	return ListOf(rows, int64(len(rows)), shape)
 }
 
-// AnswerPage answers with a page of a service's views, as they are.
+// AnswerPage wraps one page of a service's results in a list response, without converting them, and passes err through.
 func AnswerPage[T any](rows []T, total int64, err error) (*Body[List[T]], error) {
 	return Answer(List[T]{rows, total}), err
 }
 
-// AnswerAll is AnswerPage for views that are all there are.
+// AnswerAll is AnswerPage for an unpaginated list: the total is the number of rows.
 func AnswerAll[T any](rows []T, err error) (*Body[List[T]], error) {
 	return AnswerPage(rows, int64(len(rows)), err)
 }
 
-// Body wraps what a handler answers with.
+// Body wraps a handler's response body, as huma requires.
 type Body[T any] struct{ Body T }
 
 // Answer wraps a value for a handler to return.
 func Answer[T any](value T) *Body[T] { return &Body[T]{Body: value} }
 
-// Nothing is the answer of a call that has none.
+// Nothing is the output type of an endpoint that has no response body.
 type Nothing struct{}
 
-// Save answers with a document that write makes.
+// Save returns a file download whose content write produces in memory.
 func Save(mediaType, name string, write func(w io.Writer) error) (*File, error) {
 	var content bytes.Buffer
 	if err := write(&content); err != nil {

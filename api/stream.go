@@ -13,14 +13,13 @@ import (
 	"github.com/danielgtaylor/huma/v2/adapters/humagin"
 )
 
-// Stream is a document to save that is sent while it is made.
+// Stream is a file download that is sent while it is being generated.
 type Stream struct {
 	Body func(huma.Context)
 }
 
-// SaveStream answers with a long document without holding it in memory. Whatever can be refused
-// must have been refused before: when write fails, the connection is cut, so that no client
-// takes half a file for a whole one.
+// SaveStream returns a download that streams a long document without holding it in memory. Validate the request
+// beforehand: if write fails, the connection is cut, so that no client mistakes a partial file for a complete one.
 func SaveStream(mediaType, name string, write func(w io.Writer) error) *Stream {
 	return newStream(map[string]string{
 		"Content-Type":        mediaType,
@@ -56,13 +55,14 @@ func newStream(headers map[string]string, write func(w io.Writer) error) *Stream
 	}}
 }
 
-// flushingWriter sends at once, and keeps a long download from being cut off while it makes progress.
+// flushingWriter flushes every write, and extends the write deadline so that a long download is not cut off while it
+// makes progress.
 type flushingWriter struct {
 	to interface {
 		http.ResponseWriter
 		http.Flusher
 	}
-	patience time.Duration // for each piece; 0 for no limit
+	patience time.Duration // the write timeout for each chunk; 0 for no limit
 }
 
 func (f flushingWriter) Write(b []byte) (sent int, _ error) {

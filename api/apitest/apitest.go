@@ -1,5 +1,5 @@
-// Package apitest runs the whole server for tests: the real router over a real
-// database, with the stand-in for the platform and a clock that tests turn.
+// Package apitest runs the whole server for tests: the real router over a real database, with a fake WeChat server and
+// a clock that tests can advance.
 package apitest
 
 import (
@@ -35,50 +35,50 @@ import (
 	"gongdi/service/system"
 )
 
-// Street is the area that every test server knows.
+// Street is the area code of the street (街道) that every test server is seeded with.
 const Street = "520523001"
 
-// Password of every account that Staff makes.
+// Password is the password of every account that App.Staff creates.
 const Password = "Gu-Chang-2026!" //nolint:gosec // of accounts that live as long as a test
 
-// AESKey of every test server's pushes.
+// AESKey is the key that encrypts WeChat's push messages to every test server.
 const AESKey = "MDEyMzQ1Njc4OWFiY2RlZjAxMjM0NTY3ODlhYmNkZWY"
 
-// App is a running server and what surrounds it.
+// App is a running test server with its HTTP client, fake WeChat and SMS services, and clock.
 type App struct {
 	*server.Server
 	T      testing.TB
 	URL    string
-	Client *http.Client // nil for the default one
+	Client *http.Client // nil means http.DefaultClient
 	Wechat *standin.Platform
 	Texts  *smsstandin.Provider
-	// KeyFile opens what is sealed in the server's database.
+	// KeyFile is the path of the key file that decrypts the encrypted data in the server's database.
 	KeyFile     string
 	FilesFolder string
 	Vault       *vault.Vault
-	clock       atomic.Int64 // nanoseconds ahead of the real one
+	clock       atomic.Int64 // offset from the real clock, in nanoseconds
 }
 
-// Each starts a server on every engine that is there.
+// Each runs test with a new server on each available database engine.
 func Each(t *testing.T, test func(t *testing.T, h *App)) {
 	t.Helper()
 	dbtest.Each(t, func(t *testing.T, db *store.DB) { test(t, Open(t, db, nil)) })
 }
 
-// SQLite starts a server on the embedded engine alone.
+// SQLite starts a test server on SQLite only.
 func SQLite(t testing.TB) *App { return Open(t, dbtest.SQLite(t), nil) }
 
-// Start is where the clock of a test server begins, so that a test sees the same days whenever it runs:
-// a Monday morning with no holiday for eleven weeks.
+// Start is the time at which a test server's clock begins, so that a test sees the same days whenever it runs: a Monday
+// morning with no holiday for eleven weeks.
 var Start = time.Date(2026, time.October, 12, 10, 0, 0, 0, time.FixedZone("+08", 8*60*60))
 
-// Open starts a server on a database, with the limits that are given. Its clock runs from Start.
+// Open starts a test server on db with the given rate limiter. Its clock runs from Start.
 func Open(t testing.TB, db *store.DB, limits api.Limiter) *App {
 	t.Helper()
 	return openAt(t, db, limits, time.Until(Start))
 }
 
-// OpenAtPresent starts a server on the real clock, for a database that a process of the program serves too.
+// OpenAtPresent starts a test server on the real clock, for a database that it shares with a real server process.
 func OpenAtPresent(t testing.TB, db *store.DB) *App {
 	t.Helper()
 	return openAt(t, db, nil, 0)
@@ -121,12 +121,13 @@ func openAt(t testing.TB, db *store.DB, limits api.Limiter, ahead time.Duration)
 	h.Server, err = server.New(context.Background(), options)
 	Check(t, err)
 	h.AddSystem(options, system.Host{})
-	h.Identity.Cost = identity.Cost{MemoryKiB: 64, Passes: 1, Lanes: 1} // tests hash often
+	// Cheap parameters, because tests hash many passwords.
+	h.Identity.Cost = identity.Cost{MemoryKiB: 64, Passes: 1, Lanes: 1}
 	Check(t, h.Identity.SeedAreas(context.Background(),
 		identity.NamedArea{Code: "520523", Name: "金沙县"}, identity.NamedArea{Code: Street, Name: "鼓场街道"}))
 	web := httptest.NewServer(h.API.Handler())
 	t.Cleanup(web.Close)
-	h.Client = web.Client() // a parallel test's end closes the default client's connections
+	h.Client = web.Client() // Do not use the default client: the end of a parallel test closes its connections.
 	h.URL, h.Safety.Public = web.URL, web.URL
 	Check(t, h.Wechat.PushTo(context.Background(), h.URL+"/api/v1/public/wechat/push"))
 	if observed {
@@ -144,10 +145,10 @@ func Observe(t *testing.T, observe func(*App)) {
 	t.Cleanup(func() { observers.Delete(t.Name()) })
 }
 
-// Now is the server's clock.
+// Now returns the current time on the test server's clock.
 func (h *App) Now() time.Time { return time.Now().Add(time.Duration(h.clock.Load())) }
 
-// Wait turns the clock forward.
+// Wait advances the test server's clock by d, without sleeping.
 func (h *App) Wait(d time.Duration) { h.clock.Add(int64(d)) }
 
 // Check ends the test on an error.
@@ -158,13 +159,13 @@ func Check(t testing.TB, err error) {
 	}
 }
 
-// Staff makes an account and logs it in.
+// Staff creates a staff account with the role and area, logs it in and returns its token.
 func (h *App) Staff(role model.Role, area string) (token string) {
 	h.T.Helper()
 	return h.createAndLogIn(identity.NewStaff{Role: role, AreaCode: area, Name: "测试"})
 }
 
-// Department makes an account of a department, by its code, and logs it in.
+// Department creates an account for the department with the given code, logs it in and returns its token.
 func (h *App) Department(code, area string) (token string) {
 	h.T.Helper()
 	return h.createAndLogIn(identity.NewStaff{Role: model.RoleDepartment, AreaCode: area, Department: code})
@@ -181,7 +182,7 @@ func (h *App) createAndLogIn(account identity.NewStaff) (token string) {
 	return answer.Text("token")
 }
 
-// Resident logs an openid in.
+// Resident logs in the resident with the given WeChat openid and returns the token.
 func (h *App) Resident(openID string) (token string) {
 	h.T.Helper()
 	answer := h.Post("", "/api/v1/auth/wechat", map[string]any{"code": h.Wechat.LoginCode(openID)})
@@ -189,19 +190,19 @@ func (h *App) Resident(openID string) (token string) {
 	return answer.Text("token")
 }
 
-// Answer is what came back.
+// Answer is an HTTP response that a test received, with its decoded JSON body.
 type Answer struct {
 	T      testing.TB
 	Status int
 	Header http.Header
 	Raw    []byte
-	Body   map[string]any // of a JSON object
-	List   []any          // of a JSON array
+	Body   map[string]any // set if the response is a JSON object
+	List   []any          // set if the response is a JSON array
 
-	isExpected bool // the test has named the status
+	isExpected bool // the test has asserted the status with Want or Code
 }
 
-// Do sends a request; a body that is no reader is sent as JSON.
+// Do sends a request and returns the response. A reader or string body is sent unchanged; any other is encoded as JSON.
 func (h *App) Do(method, token, path string, body any, header ...string) Answer {
 	h.T.Helper()
 	var content io.Reader
@@ -243,19 +244,19 @@ func (h *App) Do(method, token, path string, body any, header ...string) Answer 
 	return answer
 }
 
-// Get reads.
+// Get sends a GET request and returns the response.
 func (h *App) Get(token, path string) Answer {
 	h.T.Helper()
 	return h.Do(http.MethodGet, token, path, nil)
 }
 
-// Post writes.
+// Post sends a POST request and returns the response.
 func (h *App) Post(token, path string, body any) Answer {
 	h.T.Helper()
 	return h.Do(http.MethodPost, token, path, body)
 }
 
-// Put writes in place.
+// Put sends a PUT request and returns the response.
 func (h *App) Put(token, path string, body any) Answer {
 	h.T.Helper()
 	return h.Do(http.MethodPut, token, path, body)
@@ -274,7 +275,7 @@ func (h *App) Upload(token, path, name string, content []byte) Answer {
 	return h.Do(http.MethodPost, token, path, &form, "Content-Type", w.FormDataContentType())
 }
 
-// Want ends the test on another status.
+// Want ends the test unless the response has the given HTTP status.
 func (a Answer) Want(status int) Answer {
 	a.T.Helper()
 	if a.Status != status {
@@ -284,7 +285,7 @@ func (a Answer) Want(status int) Answer {
 	return a
 }
 
-// Code ends the test unless it is this problem.
+// Code ends the test unless the response has the given HTTP status and error code.
 func (a Answer) Code(status int, code string) Answer {
 	a.T.Helper()
 	a = a.Want(status)
@@ -305,8 +306,8 @@ func (a Answer) Has(texts ...string) Answer {
 	return a
 }
 
-// Lacks fails the test if the answer contains any of the texts. An error lacks nearly everything, so it fails too,
-// unless the answer comes from Want or Code.
+// Lacks fails the test if the response contains any of the texts. An error response would pass that check trivially, so
+// it also fails the test, unless its status was asserted with Want or Code.
 func (a Answer) Lacks(texts ...string) Answer {
 	a.T.Helper()
 	if a.Status >= http.StatusBadRequest && !a.isExpected {
@@ -320,7 +321,7 @@ func (a Answer) Lacks(texts ...string) Answer {
 	return a
 }
 
-// At finds a value by its path: names of members, numbers of items.
+// At returns the value at a path in the JSON body. A string in the path selects a member, and an int a list item.
 func (a Answer) At(path ...any) any {
 	a.T.Helper()
 	var value any = a.Body
@@ -343,7 +344,7 @@ func (a Answer) At(path ...any) any {
 	return value
 }
 
-// Text is At for a string.
+// Text returns the string at a path in the JSON body. It ends the test if the value is not a string.
 func (a Answer) Text(path ...any) string {
 	a.T.Helper()
 	text, ok := a.At(path...).(string)
@@ -353,7 +354,7 @@ func (a Answer) Text(path ...any) string {
 	return text
 }
 
-// Number is At for a number.
+// Number returns the number at a path in the JSON body. It ends the test if the value is not a number.
 func (a Answer) Number(path ...any) float64 {
 	a.T.Helper()
 	number, ok := a.At(path...).(float64)
@@ -363,7 +364,7 @@ func (a Answer) Number(path ...any) float64 {
 	return number
 }
 
-// Items is At for a list.
+// Items returns the list at a path in the JSON body. It ends the test if the value is not a list.
 func (a Answer) Items(path ...any) []any {
 	a.T.Helper()
 	items, ok := a.At(path...).([]any)

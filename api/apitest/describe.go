@@ -15,8 +15,8 @@ import (
 	"gongdi/api/reference"
 )
 
-// holdAgainstDescription fails the test when an answer is not what the API's
-// description says of it, so that generated clients can rely on every field.
+// holdAgainstDescription fails the test if a response does not match the OpenAPI description, so that generated clients
+// can rely on every field.
 func (h *App) holdAgainstDescription(request *http.Request, response *http.Response, raw []byte) {
 	h.T.Helper()
 	mediaType, _, _ := strings.Cut(response.Header.Get("Content-Type"), ";")
@@ -51,13 +51,14 @@ func (h *App) holdAgainstDescription(request *http.Request, response *http.Respo
 	found := &huma.ValidateResult{}
 	huma.Validate(doc.Components.Schemas, content.Schema, huma.NewPathBuffer([]byte{}, 0), huma.ModeReadFromServer, value,
 		found)
-	if len(found.Errors) > 0 { // the first one says it; of a list each member would
+	if len(found.Errors) > 0 { // Report only the first error: a list would repeat it for each item.
 		h.T.Errorf("%s %s: %d is not as described, in %d places: %v", request.Method, operation.Path, response.StatusCode,
 			len(found.Errors), found.Errors[0])
 	}
 }
 
-// checkErrorIsListed fails the test when the reference leaves out a code that a resident's operation answers with.
+// checkErrorIsListed fails the test if a resident operation returns an error code that the API reference does not list
+// for it.
 func (h *App) checkErrorIsListed(operationID, code string) {
 	h.T.Helper()
 	texts, err := reference.Load()
@@ -71,8 +72,8 @@ func (h *App) checkErrorIsListed(operationID, code string) {
 	}
 }
 
-// operationOf finds the call that answers an address; one without placeholders
-// goes before one with.
+// operationOf returns the OpenAPI operation that matches the method and path, or nil. Of several matches, the one with
+// the fewest path parameters wins.
 func operationOf(doc *huma.OpenAPI, method, path string) *huma.Operation {
 	var best *huma.Operation
 	parts := strings.Split(path, "/")
@@ -87,7 +88,7 @@ func operationOf(doc *huma.OpenAPI, method, path string) *huma.Operation {
 // index holds a description's operations by their method and number of path segments.
 type index map[shape][]candidate
 
-var indexes sync.Map // by description
+var indexes sync.Map // caches the index of each OpenAPI description
 
 func indexOf(doc *huma.OpenAPI) index {
 	if known, ok := indexes.Load(doc); ok {
@@ -126,7 +127,7 @@ var instantInUTC = regexp.MustCompile(`"(\w+_)?(at|as_of|until)":"\d{4}-\d\d-\d\
 
 var ciphertext = regexp.MustCompile(`1:k\w+:[A-Za-z0-9+/]{39}`)
 
-// FindOperation returns the operation that answers a request; nil if there is none.
+// FindOperation returns the OpenAPI operation that matches a request, or nil if there is none.
 func (h *App) FindOperation(request *http.Request) *huma.Operation {
 	return operationOf(h.API.Description(), request.Method, request.URL.Path)
 }

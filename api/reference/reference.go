@@ -1,5 +1,5 @@
-// Package reference adds the Chinese reference to the OpenAPI description that the routes generate: tasks, summaries,
-// field descriptions, examples and error codes. It changes nothing that a request is validated by.
+// Package reference adds the Chinese API reference to the OpenAPI description that the routes generate: tasks,
+// summaries, field descriptions, examples and error codes. It does not affect request validation.
 package reference
 
 import (
@@ -29,13 +29,13 @@ type Texts struct {
 	Tasks        []Task
 	StaffTasks   []Task `yaml:"staff_tasks"`
 	Parameters   map[string]string
-	Fields       map[string]string            // by name, wherever a listed schema has no text of its own
-	Schemas      map[string]map[string]string // by schema and field
+	Fields       map[string]string            // descriptions by field name; the fallback for the schemas in Schemas
+	Schemas      map[string]map[string]string // descriptions by schema name and field name
 	Examples     map[string]Example           // by operation id
 	errorRows    []string                     // the lines of the table of error codes
 }
 
-// Task is a group of operations, in the order of their use.
+// Task is a group of operations in the API reference, in the order in which a client uses them.
 type Task struct {
 	Name, Description string
 	Operations        []Operation
@@ -44,10 +44,10 @@ type Task struct {
 // Operation is what the reference says of a route.
 type Operation struct {
 	ID, Summary string
-	Errors      []string // codes beside the common ones
+	Errors      []string // error codes in addition to the common ones
 }
 
-// Example is a request's body, if it has one, and the answer to it.
+// Example is an example request body, if the operation has one, and its response.
 type Example struct{ Request, Response json.RawMessage }
 
 // Load parses the embedded texts, once.
@@ -111,7 +111,7 @@ func IndexOperations(doc *huma.OpenAPI) map[string]*huma.Operation {
 	return index
 }
 
-// prepend puts a Chinese paragraph before the English one of the source.
+// prepend inserts text, a Chinese paragraph, before the existing English description.
 func prepend(description *string, text string) {
 	*description = strings.TrimSpace(strings.TrimSpace(text) + "\n\n" + *description)
 }

@@ -14,7 +14,7 @@ import (
 
 const atTheCounter = "不方便用手机的，可到社区办理。"
 
-// note is a page for a resident outside the client, with at most one button.
+// note is a plain HTML page shown to a resident outside the client, with at most one button.
 type note struct {
 	Head         string
 	Lines        []string
@@ -38,8 +38,8 @@ func writeNote(c *gin.Context, status int, n note) {
 	}
 }
 
-// serveDoorPage answers a plain code. With an official account it leads into the browser build,
-// also once there is a mini-program, so that printed codes stay valid.
+// serveDoorPage serves the URL in a plain QR code. If there is a WeChat official account, it redirects to the browser
+// client, even once there is a mini-program, so that printed codes stay valid.
 func (s *Server) serveDoorPage(c *gin.Context) {
 	p, err := s.Codes.Resolve(c.Request.Context(), c.Param("scene"))
 	switch {

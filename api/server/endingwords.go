@@ -8,7 +8,7 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// endingWords are of what ends or is corrected.
+// endingWords returns the code lists and Chinese labels for endings (变更登记), doubts and corrections.
 func endingWords() map[string]WordList {
 	return map[string]WordList{
 		"binding_cause":  sortWords(events.BindingCauses, "not_the_person", "phone_changed"),

@@ -6,8 +6,8 @@ import (
 	"strings"
 )
 
-// checkHooks returns an error that names the hooks that are not wired. A service calls another that it cannot
-// import through a hook, without a check for nil.
+// checkHooks returns an error that names the hooks that are not wired. A service uses a hook to call another service
+// that it cannot import, and does not check the hook for nil.
 func (s *Server) checkHooks() error {
 	var missing []string
 	for name, isWired := range map[string]bool{

@@ -35,7 +35,7 @@ var (
 	notInAnchor  = regexp.MustCompile(`[^\p{L}\p{N} _-]`)
 )
 
-// anchors names headings as GitHub does; goldmark's own names drop Chinese characters.
+// anchors generates heading IDs as GitHub does; goldmark's own IDs drop Chinese characters.
 type anchors struct{}
 
 func (anchors) Generate(heading []byte, _ ast.NodeKind) []byte {

@@ -21,16 +21,16 @@ import (
 	"gongdi/model"
 )
 
-// pagePolicy lets a client's pages load from this address and nowhere else; blob: is what
-// somebody has just recorded or photographed.
+// pagePolicy is the Content-Security-Policy of the web pages: they may load only from this origin. blob: is allowed for
+// recordings and photos that the user has just made.
 const pagePolicy = "default-src 'self'; connect-src 'self' blob:; img-src 'self' data: blob:; media-src 'self' " +
 	"blob:; " +
 	"frame-src 'self' blob:; worker-src 'self' blob:; style-src 'self' 'unsafe-inline'; font-src 'self' data:; " +
 	"object-src 'none'; base-uri 'none'; form-action 'self'; frame-ancestors 'self'"
 
-// servePages answers the console under /office/ and, with an official account, the residents'
-// pages under /phone/. Before a stand-in for WeChat it answers those without one too, and the
-// stand-in's own orders under /_standin/, so that a browser has one address for all three.
+// servePages serves the staff console under /office/ and, if there is a WeChat official account, the residents' pages
+// under /phone/. In development with a fake WeChat server it serves the residents' pages without an account too, and
+// proxies the fake's control endpoints under /_standin/, so that a browser uses one origin for all three.
 func servePages(engine *gin.Engine, settings config.Settings) error {
 	engine.GET("/", func(c *gin.Context) {
 		if settings.Web.AppID != "" && strings.Contains(c.Request.UserAgent(), "MicroMessenger") {
@@ -62,8 +62,8 @@ func servePages(engine *gin.Engine, settings config.Settings) error {
 // oauthMark tells the residents' client to log in through the official account.
 const oauthMark = `<meta name="gongdi-login" content="oauth">`
 
-// serveClient answers the built files of one client below a path. An address
-// without a file is one of the client's own pages: the index answers it, with a mark in its head.
+// serveClient serves the built files of one web client under the path at. A URL that matches no file is one of the
+// client's own pages and gets index.html, with mark inserted into its head.
 func serveClient(engine *gin.Engine, at, folder, mark string) error {
 	files, err := fs.Sub(clients.Built, folder)
 	if err != nil {
@@ -81,13 +81,13 @@ func serveClient(engine *gin.Engine, at, folder, mark string) error {
 		case err != nil && (hashed || path.Ext(name) != ""):
 			api.WriteFault(c, fault.ErrNotFound)
 			return
-		case err == nil && hashed: // the name changes with the content
+		case err == nil && hashed: // The file name contains a hash of the content.
 			c.Header("Cache-Control", "public, max-age=31536000, immutable")
 		default:
 			c.Header("Cache-Control", "no-cache")
 		}
 		c.Header("Content-Security-Policy", pagePolicy)
-		if strings.HasPrefix(name, "assets/pdfWorker-") { // its JPEG 2000 decoder is WebAssembly
+		if strings.HasPrefix(name, "assets/pdfWorker-") { // The PDF worker's JPEG 2000 decoder is WebAssembly.
 			c.Header("Content-Security-Policy", pagePolicy+"; script-src 'self' 'wasm-unsafe-eval'")
 		}
 		c.Header("X-Frame-Options", "SAMEORIGIN")
@@ -106,12 +106,12 @@ func serveClient(engine *gin.Engine, at, folder, mark string) error {
 	return nil
 }
 
-// passToStandin hands a request on, from this machine only: the stand-in sees
-// the server as its caller and could not tell.
+// passToStandin returns a handler that proxies requests to the fake WeChat server, from loopback addresses only. The
+// fake sees this server as its client, so it cannot check the address itself.
 func passToStandin(standin *url.URL) gin.HandlerFunc {
 	proxy := &httputil.ReverseProxy{Rewrite: func(r *httputil.ProxyRequest) {
 		r.SetURL(standin)
-		r.Out.Host = r.In.Host // by which it knows other sites' pages
+		r.Out.Host = r.In.Host // The fake uses the Host header to detect requests from other sites' pages.
 	}}
 	return func(c *gin.Context) {
 		host, _, err := net.SplitHostPort(c.Request.RemoteAddr)
@@ -130,14 +130,14 @@ type DemoAccount struct {
 	Password string     `json:"password"`
 }
 
-// DemoTrial is where 试一试 leads: a poll, and an owner who has yet to answer it.
+// DemoTrial is the target of the demo's 试一试 (try it) button: a poll, and an owner who has not answered it yet.
 type DemoTrial struct {
 	OpenID   string `json:"openid"`
 	MotionID string `json:"motion_id"`
 }
 
-// ShowLogins tells both clients whom one can be at a click: staff, and the
-// openid of a resident. Only the demo calls it; elsewhere the address is unknown.
+// ShowLogins adds the route /_demo/logins, which gives both clients the demo's staff accounts and resident openid for
+// one-click log-in. Only the demo calls it; otherwise the route does not exist.
 func (s *Server) ShowLogins(staff []DemoAccount, resident string, trial DemoTrial) {
 	s.API.Engine().GET("/_demo/logins", func(c *gin.Context) {
 		c.JSON(http.StatusOK, gin.H{"staff": staff, "resident": gin.H{"openid": resident}, "trial": trial})

@@ -13,7 +13,7 @@ var loadScrubber = sync.OnceValues(func() (*phonecheck.Scrubber, error) {
 	return phonecheck.NewScrubber(clients.Built, "resident/dist/assets/*.js")
 })
 
-// addPhoneChecks adds the self-check for the clients that the settings provide.
+// addPhoneChecks creates the phone self-check service for the resident clients that the settings enable.
 func (s *Server) addPhoneChecks(o Options, key *evidence.Key) error {
 	var served []phonecheck.Client
 	if o.Settings.Wechat.AppID != "" {

@@ -24,7 +24,7 @@ import (
 	"gongdi/api/staff/voting"
 )
 
-// catalog describes the routes for every server of this process.
+// catalog returns the OpenAPI catalog that all servers of this process share.
 var catalog = sync.OnceValue(func() *api.Catalog { return api.NewCatalog(Version) })
 
 // registerRoutes declares all routes, and hands each API package the services that it uses.

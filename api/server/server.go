@@ -70,23 +70,23 @@ import (
 	"gongdi/service/waiting"
 )
 
-// Version is what this program calls itself.
+// Version is the release version of this program.
 const Version = "0.7.0"
 
-// Options are what a server stands on.
+// Options holds the settings and external dependencies of a server.
 type Options struct {
 	Settings config.Settings
 	DB       *store.DB
 	Vault    *vault.Vault
 	Platform Platform
-	OAuth    identity.OAuth // of the official account, where the settings name one
-	Limits   api.Limiter    // nil for none
+	OAuth    identity.OAuth // the OAuth client of the WeChat official account, if one is configured
+	Limits   api.Limiter    // nil turns rate limiting off
 	Files    files.Storage
 	SMS      provider.Client
 	Now      func() time.Time
 }
 
-// Platform is the mini-program platform, as far as the product calls it.
+// Platform is the part of WeChat's mini-program API that the services use.
 type Platform interface {
 	identity.Platform
 	messages.Notifier
@@ -96,7 +96,7 @@ type Platform interface {
 	system.TemplateLister
 }
 
-// Server answers requests, and carries the services for whoever works without one.
+// Server holds the HTTP API and all services. Commands and jobs use the services directly, without a request.
 type Server struct {
 	Services
 	API  *api.API
@@ -105,8 +105,8 @@ type Server struct {
 	now  func() time.Time
 }
 
-// New wires a server. The database has been migrated and knows its areas. Each
-// group of services is made from those before it.
+// New creates a server with all its services and routes. The database must already be migrated and contain its areas.
+// Each group of services is built from the groups before it.
 func New(ctx context.Context, o Options) (*Server, error) {
 	if err := o.DB.UseVault(o.Vault); err != nil {
 		return nil, err
@@ -126,7 +126,7 @@ func New(ctx context.Context, o Options) (*Server, error) {
 	s.Endings = &endings.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Clock: o.Now, OtherThan: identity.OtherThan}
 	s.Corrections = &corrections.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Clock: o.Now}
 	s.SMS = &sms.Service{DB: o.DB, Vault: o.Vault, Clock: o.Now, Client: o.SMS, AnyHour: o.Settings.SMSAnyHour}
-	s.System = &system.Service{} // the routes hold it; AddSystem fills it in
+	s.System = &system.Service{} // The routes keep this pointer; AddSystem fills it in.
 	s.addRegister(o)
 	s.addVoting(o, key)
 	if err := s.addNotices(o); err != nil {
@@ -175,7 +175,7 @@ func New(ctx context.Context, o Options) (*Server, error) {
 	return s, servePages(s.API.Engine(), o.Settings)
 }
 
-// addRegister adds accounts, files, and the register of homes and their owners.
+// addRegister creates the services for accounts, files, and the registry of homes and owners.
 func (s *Server) addRegister(o Options) {
 	s.County = &county.Service{DB: o.DB, Audit: s.Audit, BuiltUntil: o.Settings.BuiltUntil}
 	if o.Settings.IsFixed(settings.County) {
@@ -208,7 +208,7 @@ func (s *Server) addRegister(o Options) {
 	s.Representations = &representation.Service{Service: s.Bindings}
 }
 
-// addVoting adds surveys, motions, and the codes that lead to them.
+// addVoting creates the services for surveys, motions, and the QR codes that lead to them.
 func (s *Server) addVoting(o Options, key *evidence.Key) {
 	s.Surveys = &surveys.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Clock: o.Now}
 	s.Voting = voting.New(&motion.Base{
@@ -237,7 +237,7 @@ func (s *Server) addVoting(o Options, key *evidence.Key) {
 	s.Codes.InBrowser = !o.Settings.MiniProgramReleased() && o.Settings.Web.AppID != "" && o.Settings.PublicURL != ""
 	s.Codes.OnPaper = !o.Settings.MiniProgramReleased() && !s.Codes.InBrowser
 	if o.Settings.Wechat.BaseURL != "" {
-		s.Codes.Account += "@standin" // its codes open nothing in WeChat
+		s.Codes.Account += "@standin" // The fake server's QR codes do not work in WeChat.
 	}
 	s.Surveys.Codes = s.Codes
 	if !s.Codes.OnPaper {
@@ -246,7 +246,7 @@ func (s *Server) addVoting(o Options, key *evidence.Key) {
 	}
 }
 
-// addNotices adds notices, and the checks of what residents write.
+// addNotices creates the services for notices and content moderation (内容审核).
 func (s *Server) addNotices(o Options) error {
 	s.Safety = &safety.Service{
 		DB: o.DB, Vault: o.Vault, Audit: s.Audit, Files: s.Files, Judge: o.Platform, AppID: o.Settings.Wechat.AppID,
@@ -267,7 +267,7 @@ func (s *Server) addNotices(o Options) error {
 	return nil
 }
 
-// addCases adds complaints, and the calendar by which their days and those of notices run.
+// addCases creates the complaint service and the working-day calendar for the deadlines of cases and notices.
 func (s *Server) addCases(o Options) {
 	s.Complaints = &complaints.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Files: s.Files, Clock: o.Now,
 		Robot: robot.Robot{Webhook: o.Settings.AlarmWebhook, Secret: o.Settings.AlarmSecret}}
@@ -277,7 +277,7 @@ func (s *Server) addCases(o Options) {
 		s.Complaints.Recompute}}
 }
 
-// addRenewal adds lifts, the money, projects and schemes.
+// addRenewal creates the services for lifts, funds, projects and schemes.
 func (s *Server) addRenewal(o Options, key *evidence.Key) {
 	s.Outside = &outside.Service{DB: o.DB, Endings: s.Endings, Registry: s.Registry, Clock: o.Now}
 	s.Lifts = &lifts.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Key: key, Clock: o.Now,
@@ -308,8 +308,8 @@ func (s *Server) addRenewal(o Options, key *evidence.Key) {
 	}
 }
 
-// addReporting adds what reads the whole: scores, figures, long lists, and what is
-// kept about a person.
+// addReporting creates the services that read across subjects: assessment, reporting, exports, the audit trail and
+// personal data.
 func (s *Server) addReporting(o Options) {
 	s.Assessment = &assessment.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Complaints: s.Complaints,
 		Projects: s.Projects, Clock: o.Now}
@@ -336,7 +336,8 @@ func (s *Server) addDoubts(o Options) {
 	s.Voting.OutcomeHooks = append(s.Voting.OutcomeHooks, s.Doubts.FollowCancellation)
 }
 
-// addEvents lists what can end, now that the services with its consequences exist.
+// addEvents registers the kinds of ending (变更登记), such as a sale or a death. It runs after the services that apply
+// their consequences are created.
 func (s *Server) addEvents() {
 	s.Endings.Events = (&events.Services{
 		Bindings: s.Bindings, Collections: s.Collections, Endings: s.Endings, Funds: s.Funds, Identity: s.Identity,
@@ -345,8 +346,8 @@ func (s *Server) addEvents() {
 	}).List()
 }
 
-// newMessageService reads which kinds of notification the mini-program's account has a template
-// for, and when no phone rings.
+// newMessageService creates the message service from the settings: the WeChat notification templates and the quiet
+// hours.
 func newMessageService(o Options) (*messages.Service, error) {
 	w := o.Settings.Wechat
 	templates, err := readTemplates(o.Settings)
@@ -361,7 +362,8 @@ func newMessageService(o Options) (*messages.Service, error) {
 		Quiet: quiet}, nil
 }
 
-// readTemplates returns the template that was chosen in the console, or else those of the environment.
+// readTemplates returns the WeChat notification templates by kind: the one chosen in the console, or else those from
+// the environment.
 func readTemplates(s config.Settings) (map[string]messages.Template, error) {
 	if s.ChosenTemplate() == "" {
 		return messages.ReadTemplates(s.Wechat.Templates, s.Wechat.BaseURL != "")
@@ -388,7 +390,7 @@ func (s *Server) serveReady(c *gin.Context) {
 		api.WriteFault(c, cmp.Or(store.FaultOf(err), store.ErrAbsent))
 		return
 	}
-	if s.keys.Refresh() != nil { // the job that reads the keys logs why
+	if s.keys.Refresh() != nil { // The job that reloads the keys logs the cause.
 		api.WriteFault(c, errNotReady)
 		return
 	}
@@ -409,7 +411,7 @@ func (s *Server) serveReady(c *gin.Context) {
 // storageFull is the free space, in bytes, below which a write may fail.
 const storageFull = 16 << 20
 
-// freeStorage measures the fullest disk that is written to, and shows it in the metrics.
+// freeStorage returns the free bytes on the fuller of the database's and the uploads' disks, and updates the metric.
 func (s *Server) freeStorage() (uint64, error) {
 	database, err := s.DB.Free()
 	if err != nil {
@@ -424,10 +426,9 @@ func (s *Server) freeStorage() (uint64, error) {
 	return free, nil
 }
 
-// RunClockJobs does what falls due by the clock, until ctx ends: it seals motions whose
-// counting is over, forgets what has expired, empties the outbox, moderates content and
-// reads the keys. Each kind of work has a turn of its own, so that none waits for another:
-// a long calculation delays no seal and no reminder. Every replica may do it.
+// RunClockJobs runs the periodic background jobs until ctx ends: among others, it seals motions whose counting is over,
+// deletes expired data, sends the outbox, moderates content and reloads the keys. Each job has its own goroutine, so a
+// long calculation delays no seal and no reminder. Every replica may run it.
 func (s *Server) RunClockJobs(ctx context.Context) {
 	var beside sync.WaitGroup
 	defer beside.Wait()
@@ -445,10 +446,10 @@ func (s *Server) RunClockJobs(ctx context.Context) {
 	beside.Go(func() { s.watchWrites(ctx) })
 	beside.Go(func() { s.checkpointAudit(ctx) })
 	beside.Go(func() { s.finishDataUpgrades(ctx) })
-	beside.Go(func() { // whoever changes the key waits twice this long
+	beside.Go(func() { // A key change waits twice this interval.
 		runEvery(ctx, 5*time.Second, jobsByName{"read the keys": func(context.Context) error { return s.keys.Refresh() }})
 	})
-	beside.Go(func() { // whoever reads figures has what came since to count
+	beside.Go(func() { // A request for figures itself counts the changes since the last run.
 		runEvery(ctx, 2*time.Second, jobsByName{
 			"count surveys": s.Surveys.CatchUp, "store figures": s.Reporting.CatchUp,
 		})
@@ -482,7 +483,7 @@ func (s *Server) RunClockJobs(ctx context.Context) {
 	})
 }
 
-// checkpointAudit numbers new audit lines every second, and once more when ctx has ended.
+// checkpointAudit numbers new audit log entries every second, and once more when ctx has ended.
 func (s *Server) checkpointAudit(ctx context.Context) {
 	runEvery(ctx, time.Second, jobsByName{"number audit lines": s.Audit.Checkpoint})
 	last, cancel := audit.WithoutCancel(ctx)
@@ -492,11 +493,11 @@ func (s *Server) checkpointAudit(ctx context.Context) {
 	}
 }
 
-// jobsByName are kinds of work by their names.
+// jobsByName maps the names of background jobs to their functions.
 type jobsByName map[string]func(context.Context) error
 
-// runEvery does each kind of work at once and then every so often, beside the
-// others, until ctx ends. One that fails or panics is tried again at its next turn.
+// runEvery runs each job immediately and then at the given interval, concurrently, until ctx ends. A job that fails or
+// panics runs again at its next interval.
 func runEvery(ctx context.Context, every time.Duration, of jobsByName) {
 	var beside sync.WaitGroup
 	defer beside.Wait()
@@ -519,8 +520,8 @@ func runEvery(ctx context.Context, every time.Duration, of jobsByName) {
 	}
 }
 
-// handleEvent takes what the platform tells; what concerns nobody here is let pass, so
-// that it is not told again.
+// handleEvent dispatches an event that WeChat pushed. It ignores irrelevant events without an error, so that WeChat
+// does not send them again.
 func (s *Server) handleEvent(ctx context.Context, e wechat.Event) error {
 	if e.Name == wechat.MediaChecked {
 		return s.Safety.HandleVerdict(ctx, e)
@@ -536,14 +537,16 @@ func (s *Server) handleEvent(ctx context.Context, e wechat.Event) error {
 	return s.Messages.HandleEvent(ctx, told)
 }
 
-// answersKept is how long a phone may repeat a request.
+// answersKept is how long idempotency keys and their responses are stored, and so how long a client may retry a
+// request.
 const answersKept = 48 * time.Hour
 
 func (s *Server) forgetAnswers(ctx context.Context) error {
 	return store.ForgetKeys(ctx, s.DB, s.now().Add(-answersKept))
 }
 
-// NotReady answers for a process that is alive and has no application yet.
+// NotReady returns the handler for a process that is still starting: /healthz succeeds, and every other request gets a
+// 503.
 func NotReady() http.Handler {
 	gin.SetMode(gin.ReleaseMode)
 	engine := gin.New()

@@ -42,7 +42,7 @@ import (
 	"gongdi/service/waiting"
 )
 
-// Services are all that calls are answered from, each made once by New.
+// Services holds all services of the application. New creates each of them once.
 type Services struct {
 	Assessment      *assessment.Service
 	Audit           *audit.Log

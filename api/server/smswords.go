@@ -5,7 +5,7 @@ import (
 	"gongdi/service/voting/texting"
 )
 
-// smsWords avoid 送达, which means legal service.
+// smsWords returns the code lists and Chinese labels for SMS. The labels avoid 送达, which means legal service.
 func smsWords() map[string]WordList {
 	return map[string]WordList{
 		"sms_kind":   sortWords(texting.KindWords),

@@ -15,7 +15,7 @@ import (
 	"gongdi/service/system"
 )
 
-// commit is set by the linker in a build that has no repository to ask.
+// commit is the Git commit hash. The linker sets it in a build that has no Git repository.
 var commit string
 
 // Build returns the version and the commit of this program.
@@ -34,8 +34,8 @@ func Build() string {
 	return Version + " (" + revision[:min(len(revision), 7)] + ")"
 }
 
-// AddSystem adds the first start, the status and backups, which need the process that serves.
-// It is called before the first request.
+// AddSystem sets up the system service for first start, status and backups, which depends on the serving process. Call
+// it before the first request.
 func (s *Server) AddSystem(o Options, host system.Host) {
 	s.API.SetAccessLog(host.AccessLog)
 	access, secret := o.Settings.BackupCopyKeys()
@@ -62,7 +62,7 @@ func (s *Server) RunBackups(ctx context.Context) {
 	runEvery(ctx, 3*time.Second, jobsByName{"back up": s.System.Backups.RunDue})
 }
 
-// watchSystem raises alarms and shows their causes in the metrics, until ctx ends.
+// watchSystem periodically raises system alarms (告警) and updates their metrics, until ctx ends.
 func (s *Server) watchSystem(ctx context.Context) {
 	watch := s.System.NewWatch()
 	runEvery(ctx, 30*time.Second, jobsByName{"raise alarms": func(ctx context.Context) error {
@@ -74,7 +74,7 @@ func (s *Server) watchSystem(ctx context.Context) {
 	}})
 }
 
-// watchWrites raises the alarm of a database that takes no writes, until ctx ends.
+// watchWrites periodically probes the database and raises an alarm if it accepts no writes, until ctx ends.
 func (s *Server) watchWrites(ctx context.Context) {
 	watch := s.System.NewWriteWatch()
 	runEvery(ctx, 10*time.Second, jobsByName{"probe the database": func(ctx context.Context) error {

@@ -1,6 +1,7 @@
 package server
 
-// waitingWords are of waiting answers.
+// waitingWords returns the code lists and Chinese labels for answers from unverified residents, which wait for staff to
+// accept them.
 func waitingWords() map[string]WordList {
 	return map[string]WordList{
 		"answer_state": listOf([]word[string]{{"waiting", "待核对"}, {"accepted", "已计入"}, {"not_counted", "没有计入"}}),

@@ -15,24 +15,26 @@ import (
 	"gongdi/service/support/identity"
 )
 
-// The prefix keeps other sites below the same domain, such as gov.cn, from setting these cookies.
+// The cookies of the web log-in. The __Host- prefix keeps other sites below the same domain, such as gov.cn, from
+// setting them.
 const (
 	ticketCookie = "__Host-gongdi-login"
 	tokenCookie  = "__Host-gongdi-token" //nolint:gosec // a name
-	// tokenHandover is the time in seconds that the page has to load and take its token.
+	// tokenHandover is the token cookie's lifetime in seconds: the time for the page to load and read its token.
 	tokenHandover = 300
 )
 
-// webLogin logs residents in through the official account.
+// webLogin logs residents in through the WeChat official account (公众号), with OAuth.
 type webLogin struct {
 	identity *identity.Service
 	public   string
-	trial    bool // on the local network, over plain HTTP
+	trial    bool // a trial installation on the local network, over plain HTTP
 }
 
 func (s *Server) serveWebLogin(settings config.Settings) {
 	engine := s.API.Engine()
-	if file := settings.Web.VerifyFile; config.IsVerifyFile(file) { // WeChat fetches it before it accepts the domain
+	// WeChat fetches this file before it accepts the domain.
+	if file := settings.Web.VerifyFile; config.IsVerifyFile(file) {
 		content := strings.TrimSuffix(strings.TrimPrefix(file, "MP_verify_"), ".txt")
 		engine.GET("/"+file, func(c *gin.Context) { c.String(http.StatusOK, content) })
 	}
@@ -81,11 +83,12 @@ func (l webLogin) finish(c *gin.Context) {
 		return
 	}
 	api.NoteAccount(c.Request.Context(), pass.Session.SubjectID)
-	l.setCookie(c, tokenCookie, pass.Token, tokenHandover) // never in an address, which people share
+	l.setCookie(c, tokenCookie, pass.Token, tokenHandover) // Never put the token in a URL, because people share URLs.
 	c.Redirect(http.StatusSeeOther, "/phone/#"+page)
 }
 
-// nameCookie drops the prefix in a trial: browsers accept it only over HTTPS.
+// nameCookie returns the cookie name to use. A trial installation drops the __Host- prefix, which browsers accept only
+// over HTTPS.
 func (l webLogin) nameCookie(name string) string {
 	if l.trial {
 		return strings.TrimPrefix(name, "__Host-")
@@ -93,7 +96,8 @@ func (l webLogin) nameCookie(name string) string {
 	return name
 }
 
-// setCookie sets a cookie that comes back with WeChat's redirect. The page may read only its token.
+// setCookie sets a log-in cookie that the browser also sends after WeChat's redirect. Only the token cookie is readable
+// by scripts.
 func (l webLogin) setCookie(c *gin.Context, name, value string, seconds int) {
 	http.SetCookie(c.Writer, &http.Cookie{ //nolint:gosec // see above
 		Name: l.nameCookie(name), Value: value, Path: "/", MaxAge: seconds, Secure: !l.trial,

@@ -42,13 +42,13 @@ import (
 	"gongdi/service/voting/reach"
 )
 
-// A Word is a code of the API with the office's word for it.
+// A Word is an API enum code with its Chinese label.
 type Word struct{ Code, Text string }
 
-// A WordList holds all codes of one kind, in the order in which they are offered.
+// A WordList holds all codes and labels of one enum, in display order.
 type WordList []Word
 
-// Codes are a list's codes without the words.
+// Codes returns the list's codes without their labels.
 func (l WordList) Codes() []string {
 	codes := make([]string, 0, len(l))
 	for _, w := range l {
@@ -57,7 +57,7 @@ func (l WordList) Codes() []string {
 	return codes
 }
 
-// MarshalJSON writes {"code":"word"} in the list's order.
+// MarshalJSON writes the list as a JSON object that maps codes to labels, in the list's order.
 func (l WordList) MarshalJSON() ([]byte, error) {
 	var out bytes.Buffer
 	e := json.NewEncoder(&out)
@@ -84,12 +84,13 @@ type word[K ~string] struct {
 	text string
 }
 
-// listOf lists words in the order in which they are offered.
+// listOf converts typed codes and their labels to a WordList, in the given order.
 func listOf[K ~string](words []word[K]) WordList {
 	return wordsOfRows(words, func(w word[K]) (string, string) { return string(w.code), w.text })
 }
 
-// sortWords lists a service's own table by its codes, but for those that come first.
+// sortWords converts a map of labels to a WordList: the codes in first, then the others sorted by code. The map's empty
+// code is left out.
 func sortWords[K ~string](words map[K]string, first ...K) WordList {
 	codes := append(first, slices.DeleteFunc(slices.Sorted(maps.Keys(words)), func(code K) bool {
 		return code == "" || slices.Contains(first, code)
@@ -106,10 +107,9 @@ func wordsOfRows[Row any](rows []Row, wordOf func(Row) (code, text string)) Word
 	return out
 }
 
-// Words gives every closed list of the API, from the tables that papers and
-// messages are written with, so that a screen says the same as the paper beside
-// it. The description has its enums from here: the tag enum:"@choice" stands for
-// all codes of the list choice. clients/words.json is made from it.
+// Words returns every enum of the API with its Chinese labels, by name. It uses the same tables as printed documents
+// and messages, so that screen and paper agree. The OpenAPI description takes its enums from here: the tag
+// enum:"@choice" stands for all codes of the list "choice". clients/words.json is generated from it.
 func Words() map[string]WordList {
 	all := map[string]WordList{}
 	for _, part := range []func() map[string]WordList{homeWords, votingWords, contestWords, noticeWords,
@@ -120,7 +120,7 @@ func Words() map[string]WordList {
 	return all
 }
 
-// homeWords are of homes, their owners and who is bound to them.
+// homeWords returns the code lists and Chinese labels for homes, owners and bindings.
 func homeWords() map[string]WordList {
 	return map[string]WordList{
 		"binding_list": sortWords(binding.ListWords),
@@ -181,7 +181,7 @@ func homeWords() map[string]WordList {
 	}
 }
 
-// votingWords are of motions, ballots and papers.
+// votingWords returns the code lists and Chinese labels for motions and ballots, including paper ballots.
 func votingWords() map[string]WordList {
 	return map[string]WordList{
 		"agree_base":     listOf([]word[vote.Base]{{vote.Participants, "参与者"}, {vote.Roll, "全体"}}),
@@ -273,7 +273,7 @@ func votingWords() map[string]WordList {
 	}
 }
 
-// contestWords are of motions with options, and of assemblies.
+// contestWords returns the code lists and Chinese labels for motions with options and for assemblies.
 func contestWords() map[string]WordList {
 	return map[string]WordList{
 		"method": listOf([]word[vote.Method]{
@@ -296,7 +296,7 @@ func contestWords() map[string]WordList {
 	}
 }
 
-// noticeWords are of notices, meetings and surveys.
+// noticeWords returns the code lists and Chinese labels for notices, meetings and surveys.
 func noticeWords() map[string]WordList {
 	return map[string]WordList{
 		"audience": listOf([]word[model.AudienceType]{
@@ -345,7 +345,7 @@ func noticeWords() map[string]WordList {
 	}
 }
 
-// caseWords are of complaints, and of what residents write.
+// caseWords returns the code lists and Chinese labels for complaints and content moderation.
 func caseWords() map[string]WordList {
 	return map[string]WordList{
 		"alert": listOf([]word[model.AlertKind]{
@@ -406,7 +406,7 @@ func caseWords() map[string]WordList {
 	}
 }
 
-// moneyWords are of pledges, the ledger and bank lists.
+// moneyWords returns the code lists and Chinese labels for pledges, the ledger and bank statements.
 func moneyWords() map[string]WordList {
 	return map[string]WordList{
 		"lift_end": sortWords(model.LiftEndWords),
@@ -466,7 +466,7 @@ func moneyWords() map[string]WordList {
 	}
 }
 
-// worksWords are of lifts, schemes and renewal projects.
+// worksWords returns the code lists and Chinese labels for lifts, schemes and renewal projects.
 func worksWords() map[string]WordList {
 	var invested, groups, milestones WordList
 	for _, s := range model.InvestedSources {
@@ -555,7 +555,7 @@ func worksWords() map[string]WordList {
 	}
 }
 
-// officeWords are of accounts, the work of the day and exports.
+// officeWords returns the code lists and Chinese labels for accounts, daily tasks and exports.
 func officeWords() map[string]WordList {
 	return map[string]WordList{
 		"act": listOf([]word[string]{
@@ -622,8 +622,8 @@ func officeWords() map[string]WordList {
 	}
 }
 
-// auditVerbs are what the audit log says was done, with each step and status that an
-// action may end in.
+// auditVerbs returns the Chinese label of every audit log action, including the actions whose code ends in a step or a
+// status.
 func auditVerbs() map[string]string {
 	verbs := maps.Clone(audit.Verbs)
 	extend := func(prefix string, words WordList) {
@@ -643,7 +643,7 @@ func auditVerbs() map[string]string {
 	return verbs
 }
 
-// indicatorWords are what communities and departments are measured by.
+// indicatorWords returns the codes and labels of the assessment indicators (考核) for communities and departments.
 func indicatorWords() WordList {
 	words := map[string]string{}
 	for _, kind := range assess.Kinds {
