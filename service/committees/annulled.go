@@ -16,8 +16,9 @@ AND (ended_on = '' OR ended_on > @today) AND (motion_id = @motion
 OR id IN (SELECT body_id FROM body_members WHERE estate_id = @estate AND motion_id = @motion AND left_on = ''))
 ORDER BY id`
 
-// ReviewElection adds a task for the street office for each residents' body that has not ended and that was formed by,
-// or has members from, the annulled election m.
+// ReviewElection is called when the election m is annulled (撤销). For each residents' body (such as an owners'
+// committee) that m formed or that has sitting members from m, it adds a task that asks the street office whether to
+// hold a new election. Bodies that have been dissolved are skipped.
 func ReviewElection(r *endings.Run, m *model.Motion) error {
 	var names []string
 	args := map[string]any{"estate": m.EstateID, "motion": m.ID, "today": quantity.DateOf(r.Now)}
@@ -33,8 +34,8 @@ func ReviewElection(r *endings.Run, m *model.Motion) error {
 	return nil
 }
 
-// readAnnulments loads the annulments of the elections behind the bodies and members into r.annulments, and marks the
-// members whose election was annulled.
+// readAnnulments loads into r.annulments the annulments (撤销) of the elections that chose the bodies and members, and
+// sets annulled on each member whose election was annulled.
 func (r *records) readAnnulments(tx *gorm.DB) error {
 	elections := map[string]*model.Annulment{}
 	for i := range r.bodies {

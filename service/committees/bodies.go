@@ -88,8 +88,8 @@ type Amendment struct {
 	Reason                 string
 }
 
-// AmendBody records a residents' body's term of office, its filing date (备案), further files and further members. The
-// filing completes the body's founding (筹建).
+// AmendBody updates a residents' body, such as an owners' committee: the end of its term of office, its filing date
+// (备案), and further files and members. Recording the filing date also closes the committee's founding procedure (筹建).
 func (s *Service) AmendBody(ctx context.Context, caller model.Caller, e *model.Estate, id string, a Amendment) error {
 	return s.change(ctx, caller, e, "amend_body", a.Reason, func(tx *gorm.DB, r *records) error {
 		b, err := r.findOpenBody(id)
@@ -131,8 +131,8 @@ func (r *records) findOpenBody(id string) (*model.ResidentBody, error) {
 	return b, err
 }
 
-// EndBody records the day on which a residents' body ends. Until that day the body stays in office, and the day can be
-// changed.
+// EndBody records the day on which a residents' body, such as an owners' committee, is dissolved (终止). Until that day
+// the body stays in office, and the day can be changed.
 func (s *Service) EndBody(ctx context.Context, caller model.Caller, e *model.Estate, id string, on quantity.Date,
 	reason string) error {
 	return s.change(ctx, caller, e, "end_body", reason, func(tx *gorm.DB, r *records) error {

@@ -49,8 +49,8 @@ func (r *records) sortElections() {
 	}
 }
 
-// addUnusedRound adds an election whose winners are not yet recorded as members to r.own or r.next, or ignores it,
-// depending on its purpose.
+// addUnusedRound handles an election whose winners are not yet recorded as members. Depending on its purpose, it counts
+// for the committee in office (r.own), for the next committee (r.next), or for neither.
 func (r *records) addUnusedRound(e *voting.Decided, round committee.Round, standing *model.ResidentBody) {
 	purpose, pending := e.Motion.Contest.Purpose, r.countPendingSeats()
 	switch {
@@ -72,8 +72,8 @@ func (r *records) addUnusedRound(e *voting.Decided, round committee.Round, stand
 	}
 }
 
-// isRunOffOf reports whether e is a run-off (再次投票) of one of the slate's elections, directly or through run-offs that
-// elected nobody.
+// isRunOffOf reports whether e is a run-off (再次投票) of one of the elections in slate, directly or through a chain of
+// earlier run-offs with the same purpose.
 func (r *records) isRunOffOf(e *voting.Decided, slate committee.Slate) bool {
 	purpose := e.Motion.Contest.Purpose
 	for range r.elections {
@@ -95,8 +95,8 @@ func (r *records) countPendingSeats() int {
 	return max(r.next.OpenSeats(), r.rules.LeastMembers-len(r.next.Members))
 }
 
-// isHistory reports whether an election no longer matters: it was sealed (封存) before a committee was entered from paper
-// documents instead, or before the office abandoned the founding.
+// isHistory reports whether a finished election is obsolete. That is so if, after its result was sealed (封存), the
+// office entered a committee from paper documents or abandoned the founding procedure (筹建).
 func (r *records) isHistory(e *voting.Decided) bool {
 	if e.Motion.Stage != model.StageSealed {
 		return false
@@ -136,8 +136,8 @@ func newCandidate(round committee.Round, o count.Option) committee.Candidate {
 		PropertyID: o.PropertyID, Heads: o.Count.Heads, Area: o.Count.Area, SealedOn: round.SealedOn}
 }
 
-// newcomers holds the people whom by-elections or drawing lots (抽签) chose for the committee in office, and who are not
-// yet recorded in that role.
+// newcomers holds the people who won a place on the committee in office, by a by-election or by drawing lots (抽签), but
+// are not yet recorded as its members or alternates.
 type newcomers struct {
 	members, alternates []committee.Candidate
 	unseated            []committee.Candidate // winners for whom no seat is vacant
@@ -168,8 +168,8 @@ func (r *records) listNewcomers() (n newcomers) {
 	return n
 }
 
-// isListed reports whether a candidate has a current member row that satisfies matches, or had a row and has left since
-// the candidate's election.
+// isListed reports whether the candidate is already in the member list: either as a current member for whom matches
+// returns true, or as a member who has left since this election.
 func isListed(listed []*member, c committee.Candidate, matches func(*member) bool) bool {
 	return slices.ContainsFunc(listed, func(m *member) bool {
 		left := m.LeftOn != "" && (m.MotionID == c.MotionID || m.LeftOn > c.SealedOn)

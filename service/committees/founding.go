@@ -154,8 +154,9 @@ func (r *records) progressOf(f *model.Founding) committee.Progress {
 	return p
 }
 
-// findMeeting returns the election that opens a founding's owners' meeting: the one that elected the first members, or
-// else the latest election of a whole committee that was not yet sealed when the founding was opened.
+// findMeeting returns the election that counts as the owners' meeting in the founding (筹建) f. That is the election that
+// chose the new committee's first members. If nobody is elected yet, it is the latest election for a new committee,
+// ignoring those that were annulled or were finished before f was opened.
 func (r *records) findMeeting(f *model.Founding) (found *voting.Decided) {
 	for i := range r.elections {
 		e := &r.elections[i]
@@ -171,7 +172,7 @@ func (r *records) findMeeting(f *model.Founding) (found *voting.Decided) {
 	return found
 }
 
-// closeFoundingOf closes the open founding with the given stage, if that founding produced the body b.
+// closeFoundingOf closes the open founding procedure (筹建) with the given stage, if that procedure produced the body b.
 func (s *Service) closeFoundingOf(tx *gorm.DB, r *records, b *model.ResidentBody, stage model.FoundingStage) error {
 	f := r.openFounding()
 	if f == nil || f.BodyID != b.ID {

@@ -279,8 +279,8 @@ func startAfterPredecessors(added, listed []*member, vacancies int) {
 	}
 }
 
-// orderAlternates sets the positions of existing and added alternates (候补) as the elections rank them; the loser of a
-// tie comes first. It stores only the existing alternates.
+// orderAlternates sets the positions of the existing (listed) and added alternates (候补) to their order in
+// slate.Alternates. It saves only the existing ones.
 func (s *Service) orderAlternates(tx *gorm.DB, slate committee.Slate, listed, added []*member) error {
 	all := slices.Concat(listed, added)
 	positions := rankCandidates(nextPosition(all), slate.Alternates)

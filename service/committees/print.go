@@ -162,8 +162,8 @@ func (s *Service) addMeetings(tx *gorm.DB, r *records, b *model.ResidentBody, fi
 	return addRuleTexts(tx, rules, filing)
 }
 
-// listAdoptedRules returns the passed votes on the rules of procedure and the covenant, since the estate's
-// previous committee was formed.
+// listAdoptedRules returns the passed votes on the owners' rules of procedure (议事规则) and management covenant (管理规约),
+// since the estate's previous committee was formed.
 func (s *Service) listAdoptedRules(tx *gorm.DB, r *records, b *model.ResidentBody) ([]voting.Decided, error) {
 	rules, err := voting.ListDecided(tx, s.Key, r.estate.ID, "rules")
 	previous := findFirst(r.bodies, func(o *model.ResidentBody) bool {

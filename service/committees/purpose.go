@@ -15,11 +15,13 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// ErrPurposeFixed is returned when an election's purpose cannot be corrected, because it was published or a committee
-// was formed from the election.
+// ErrPurposeFixed is returned when an election's purpose (such as a new committee or a by-election) cannot be
+// corrected: the purpose was stated when the election was published, or a committee was formed from the election.
 var ErrPurposeFixed = fault.New(fault.Conflict, "purpose_fixed", "只有发布时未注明用途、且未据以成立业主委员会的选举，才能在封存后更正用途")
 
-// GuessPurposes implements assembly.Committees.
+// GuessPurposes returns the inferred purpose (such as a new committee or a by-election) of each finished committee
+// election that states none, by motion ID. It covers the estate of the given motion, and implements
+// assembly.Committees.
 func (s *Service) GuessPurposes(tx *gorm.DB, of *model.Motion) (map[string]committee.Purpose, error) {
 	r, err := s.readRecords(tx, &model.Estate{ID: of.EstateID, AreaCode: of.AreaCode})
 	if err != nil {
@@ -28,7 +30,8 @@ func (s *Service) GuessPurposes(tx *gorm.DB, of *model.Motion) (map[string]commi
 	return r.guesses, nil
 }
 
-// CountOpenSeats implements assembly.Committees.
+// CountOpenSeats returns how many owners' committee seats are still to be filled in the estate of the given motion. It
+// counts for a committee that is being elected, or else for the one in office. It implements assembly.Committees.
 func (s *Service) CountOpenSeats(tx *gorm.DB, of *model.Motion) (int, error) {
 	r, err := s.readRecords(tx, &model.Estate{ID: of.EstateID, AreaCode: of.AreaCode})
 	if err != nil {
@@ -70,8 +73,8 @@ type PurposeCorrection struct {
 	Reason  string            `json:"reason" minLength:"1" maxLength:"400"`
 }
 
-// CorrectPurpose replaces an election's guessed purpose. Members who were recorded from that election are marked as
-// entered in error.
+// CorrectPurpose replaces the purpose (such as a new committee or a by-election) that the system guessed for a
+// committee election. Members who were recorded from that election are removed from office as entered in error.
 func (s *Service) CorrectPurpose(ctx context.Context, caller model.Caller, e *model.Estate, motionID string,
 	c PurposeCorrection) error {
 	reason := "改为" + committee.PurposeWords[c.Purpose] + "（" + motionID + "）：" + c.Reason
@@ -97,8 +100,8 @@ func (s *Service) CorrectPurpose(ctx context.Context, caller model.Caller, e *mo
 	})
 }
 
-// savePurpose stores an election's corrected purpose. It renews the vote's MAC only if the MAC was valid before,
-// because a new MAC would otherwise hide tampering.
+// savePurpose stores an election's corrected purpose. It recomputes the vote's message authentication code (MAC) only
+// if the old one was valid, because a new MAC would otherwise hide tampering.
 func (s *Service) savePurpose(tx *gorm.DB, election *model.Motion, purpose committee.Purpose) error {
 	m, err := store.HoldOne[model.Motion](s.DB, tx, "motion", "motions", election.VoteID())
 	if err != nil {

@@ -16,7 +16,7 @@ const (
 	TaskTerm     = "committee_terms"
 )
 
-// CommitteeTask is something that the office has to do about a committee.
+// CommitteeTask is an item on the office's to-do list about an owners' committee (业主委员会).
 type CommitteeTask struct {
 	Code    string        `json:"code" enum:"@todo"`
 	Text    string        `json:"text"`
@@ -62,7 +62,8 @@ func (p *CommitteePage) listBodyTasks(today quantity.Date) (tasks []CommitteeTas
 	return tasks
 }
 
-// listFoundingTasks returns a task for the next step of an open committee founding, with the nearest firm deadline.
+// listFoundingTasks returns at most one to-do task: the next step in founding a committee (筹建), or a later step if only
+// that has a fixed deadline.
 func (p *CommitteePage) listFoundingTasks() []CommitteeTask {
 	f := p.Founding
 	if p.Elected != nil && p.Elected.Lacking == 0 {

@@ -115,7 +115,7 @@ type MemberView struct {
 	MayMoveUp bool               `json:"may_move_up" doc:"the next alternate, while a seat is empty"`
 }
 
-// Offices lists the committee posts in the order in which members are displayed.
+// Offices lists the posts (职务) on an owners' committee, in the order in which members are displayed.
 var Offices = []model.MemberOffice{model.OfficeDirector, model.OfficeDeputy, model.OfficeMember, model.OfficeAlternate}
 
 // OfficeWords maps each committee post (职务) to its Chinese label.
@@ -157,7 +157,8 @@ func (s *Service) ReadPage(ctx context.Context, e *model.Estate) (*CommitteePage
 	return page, nil
 }
 
-// ListPublicBodies returns the committees and groups that are shown to residents, which are those that have not ended.
+// ListPublicBodies returns an estate's owners' committees and residents' groups as shown to residents, without those
+// that have been dissolved.
 func (s *Service) ListPublicBodies(ctx context.Context, estateID string) ([]BodyView, error) {
 	tx := s.DB.Read(ctx)
 	r, err := s.readMembers(tx, &model.Estate{ID: estateID})
@@ -265,8 +266,8 @@ func (r *records) voteIDOf(motionID string) string {
 	return motionID
 }
 
-// findShownFounding returns the committee founding to display: the open one, an unsaved one implied by an election, or
-// the founding of the committee in office.
+// findShownFounding returns the founding procedure (筹建) to display, or nil. In order of preference it is the open one,
+// an unsaved placeholder if an election for a new committee exists, or that of the committee in office.
 func (s *Service) findShownFounding(r *records) *model.Founding {
 	if f := r.openFounding(); f != nil {
 		return f

@@ -45,8 +45,8 @@ type Service struct {
 	Now       func() time.Time
 }
 
-// target is the object that a QR code opens: its area, its label and, where the scene value (场景值) does not use the
-// object's ID, the value used instead.
+// target is the object that a QR code opens. Scene is set only if the code's scene value (场景值) carries something other
+// than the object's ID, such as a meeting's sign-in code.
 type target struct {
 	AreaCode, Label, Scene string
 	ID                     string // set where the scene value does not contain the ID
@@ -179,7 +179,8 @@ func (s *Service) OfMotion(ctx context.Context, m *model.Motion) ([]byte, error)
 	return s.drawForPaper(ctx, "motion", m.ID, m.Title)
 }
 
-// OfDoorList returns the QR code image for a sealed vote's list of participating homes, or nil when WeChat fails.
+// OfDoorList returns the image of the QR code that opens a finished vote's list of participating homes, or nil when
+// WeChat fails.
 func (s *Service) OfDoorList(ctx context.Context, m *model.Motion) ([]byte, error) {
 	return s.drawForPaper(ctx, "participation", m.ID, m.Title)
 }

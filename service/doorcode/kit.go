@@ -72,8 +72,8 @@ func (s *Service) KitOf(ctx context.Context, w DoorText) (GroupText, error) {
 	return k, nil
 }
 
-// linesOf returns the lines that state the deadline and how to take part. While residents cannot use the phone, the
-// lines describe only the paper procedure.
+// linesOf returns the lines of a poster or chat message that state the deadline and how to take part. If s.OnPaper is
+// set, they describe only the paper procedure.
 func (s *Service) linesOf(ctx context.Context, w DoorText) ([]string, error) {
 	if !s.OnPaper || len(w.How) == 0 {
 		return slices.Concat(w.Lines, w.How), nil

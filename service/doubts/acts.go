@@ -18,8 +18,7 @@ import (
 )
 
 // actQueries maps each table that stores owners' acts (ballots, signatures, pledges, top-ups) to the query that reads
-// them for @homes. A test requires, for each table with a resident's ID, either an entry here or a reason why the table
-// holds no act.
+// them for @homes. A test checks that each table with a resident's ID is either listed here or explicitly exempted.
 var actQueries = map[string]string{
 	"ballots": `SELECT 'ballot' AS kind, b.id, m.estate_id, p.property_id, p.label, m.title, b.motion_id, b.voter_id,
 b.signed_on AS day, b.cast_at AS at, b.resident_id, b.grant_id, g.principal_id, b.staff_id AS entered_by,
@@ -48,8 +47,9 @@ JOIN lift_plan_versions v ON v.plan_id = g.plan_id AND v.version = g.version
 JOIN lift_shares x ON x.plan_id = g.plan_id AND x.version = g.version AND x.property_id = g.property_id
 WHERE p.id IN @homes AND g.ending_id = '' AND g.lapsed_by = ''`,
 
-	// The pledge for a lift share follows from its signature and is not a separate act. Payments and checks also change
-	// updated_at. On a withdrawn plan, striking the signature leaves that pledge unchanged.
+	// A pledge that results from signing a lift agreement is not a separate act, so isOwnAct leaves it out. That also
+	// holds on a withdrawn plan, where invalidating the signature leaves the pledge unchanged. updated_at dates the act
+	// only if is_as_updated, because payments and checks also change it.
 	"pledges": `SELECT 'pledge' AS kind, g.id, ` + ofPledge + `, g.resident_id, g.created_at AS at, g.updated_at,
 g.promised_at, g.stage = '` + string(model.PledgeMade) + `' AND g.collection_id = '' AS is_as_updated,
 CASE g.resident_id WHEN '' THEN g.created_by ELSE '' END AS entered_by, g.gift = 0 AS needs_owner, 1 AS counts,
@@ -88,8 +88,9 @@ type actRow struct {
 	PromisedAt   *time.Time
 }
 
-// listActs returns the ballots, signatures, pledges and top-ups of the given homes, oldest first; with a motionID, only
-// that motion's ballots. It omits acts that were taken back, and the ballots of decisions that are no longer in force.
+// listActs returns the ballots, lift signatures, pledges and extra payments (补交) of the given homes, oldest first; with
+// a motionID, only that motion's ballots. It omits acts that were withdrawn, and the ballots of votes whose decision is
+// no longer in force.
 func listActs(db *gorm.DB, homes []string, motionID string) ([]model.Act, error) {
 	tables := slices.Sorted(maps.Keys(actQueries))
 	if motionID != "" {
@@ -129,8 +130,8 @@ func (r *actRow) toAct() model.Act {
 	return act
 }
 
-// listCandidacies returns the candidacies in the given estates' unsealed elections. After the seal (封存), the committee
-// page tracks those people.
+// listCandidacies returns the candidacies in the given estates' elections whose results are not yet sealed (封存).
+// Afterwards, package committees tracks the elected people.
 func listCandidacies(db *gorm.DB, estateIDs []string) ([]model.Act, error) {
 	var votes []model.Motion
 	if err := db.Raw(runningContests, estateIDs).Scan(&votes).Error; err != nil {
@@ -166,7 +167,7 @@ func listPapers(a *model.Act) []model.About {
 	return []model.About{lifts.FilesOf(cmp.Or(a.SheetID, a.PaperID))}
 }
 
-// Label returns the labels of the homes that the doubt (待核实) concerns, joined with "、".
+// Label returns the labels of the homes that the disputed act (存疑事项) concerns, joined with "、".
 func (d *Doubt) Label() string {
 	labels := make([]string, len(d.Acts))
 	for i := range d.Acts {

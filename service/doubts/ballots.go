@@ -11,7 +11,8 @@ import (
 	"gongdi/service/voting/authority"
 )
 
-// BallotDoubt shows an owner that the home's ballot has been denied (否认) or struck as invalid (作废).
+// BallotDoubt tells an owner that the home's ballot is disputed: an owner said that it is not theirs (否认), or staff
+// ruled it invalid (作废).
 type BallotDoubt struct {
 	Status  model.DoubtStatus `json:"status" enum:"@doubt_status"`
 	Note    string            `json:"note" example:"这张票核实过了，不算数"`
@@ -21,8 +22,9 @@ type BallotDoubt struct {
 var denialNotes = map[model.DoubtStatus]string{model.DoubtOpen: "您家说没签这张票，等街道核实",
 	model.DoubtStruck: "这张票核实过了，不算数", model.DoubtStands: "这张票核实过了，仍然算数", model.DoubtUnneeded: unneededNote}
 
-// FindOnBallots returns, by voter ID, the latest denial (否认) or invalidation (作废) of a ballot that no later ballot has
-// superseded. It covers only voters that the resident represents as an owner.
+// FindOnBallots returns, by voter ID, the latest dispute about each voter's ballot: an owner's statement that it is not
+// theirs (否认), or a ruling that it is invalid (作废). It skips disputes about a ballot that has since been replaced, and
+// voters whose Relation is not owner.
 func (s *Service) FindOnBallots(ctx context.Context,
 	voters []authority.RepresentedVoter) (map[string]*BallotDoubt, error) {
 	owned := map[string]*model.RollVoter{}
@@ -61,7 +63,7 @@ func (s *Service) FindOnBallots(ctx context.Context,
 	return found, nil
 }
 
-// isOvertaken reports whether the voter's current ballot is a different one from the ballots that the doubt concerns.
+// isOvertaken reports whether the voter v now has a different ballot from the disputed ones in d.
 func isOvertaken(db *gorm.DB, d *Doubt, v *model.RollVoter) (bool, error) {
 	if v.Choice == "" {
 		return false, nil

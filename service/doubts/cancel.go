@@ -12,9 +12,9 @@ import (
 
 const unneededNote = "投票取消了，这一项不算数，不用再核实"
 
-// FollowCancellation implements voting.OutcomeHook. When a vote is cancelled, it closes the open denials (否认) of its
-// ballots, notifies the owners, and drops the decisions that await a second person. Other doubts are computed, and
-// disappear by themselves.
+// FollowCancellation cleans up the disputed ballots (存疑事项) of the vote m if m was cancelled. It discards rulings that
+// still await a second clerk's confirmation. It closes owners' open statements that a ballot is not theirs (否认) and
+// notifies those owners. Other open disputes are not stored, so they need no closing. It implements voting.OutcomeHook.
 func (s *Service) FollowCancellation(tx *gorm.DB, m *model.Motion) error {
 	if m.Stage != model.StageCancelled {
 		return nil

@@ -17,10 +17,11 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// KindDecided is the kind of ending (变更登记) that records the decision on a doubt. The ending's cause is the outcome.
+// KindDecided is the kind of change record (变更登记) that stores the ruling on a disputed act (存疑事项). The record's Cause
+// holds the outcome.
 const KindDecided = "doubt_decided"
 
-// Errors returned when a decision on a doubt is rejected.
+// Errors returned when a ruling on a disputed act (存疑事项) is rejected.
 var (
 	ErrNotOpen      = fault.New(fault.Conflict, "doubt_not_open", "这一项已经核实，或者不再存疑，请刷新后查看")
 	ErrOwnDenial    = fault.New(fault.Forbidden, "own_denial", "不能核实自己登记的否认，请由其他工作人员办理")
@@ -28,14 +29,16 @@ var (
 	ErrNotImpartial = fault.New(fault.Forbidden, "doubt_needs_impartial", "认定有效须由没有参与录入、核对的街道工作人员办理")
 )
 
-// Decision is a clerk's ruling on a doubted act (待核实): the outcome, the reason and any supporting files.
+// Decision is a clerk's ruling on whether a disputed act (存疑事项), such as a ballot, is valid: the outcome, the reason
+// and any supporting files.
 type Decision struct {
 	Outcome model.DoubtStatus
 	Reason  string
 	FileIDs []string
 }
 
-// Decide records a decision on a doubt, or confirms the same decision if a colleague has already proposed it.
+// Decide records a clerk's ruling on whether a disputed act (存疑事项) is valid. If a colleague has already proposed the
+// same outcome, it confirms that proposal; if a different one, it returns endings.ErrWaiting.
 func (s *Service) Decide(ctx context.Context, caller model.Caller, d *Doubt, in Decision,
 	dryRun bool) (*endings.View, error) {
 	if err := s.sealIfOver(ctx, d); err != nil {
@@ -61,7 +64,8 @@ type decisionInput struct {
 
 const byInvolvedKey = "by_involved"
 
-// NewEvent returns the endings.Event definition for deciding a doubt.
+// NewEvent returns the definition of the change record (变更登记) that stores the ruling on a disputed act (存疑事项), for
+// registration with package endings.
 func (s *Service) NewEvent() endings.Event {
 	return endings.Event{
 		Kind: KindDecided, Title: "核实存疑事项", Right: model.CheckPaper,
@@ -72,8 +76,8 @@ func (s *Service) NewEvent() endings.Event {
 	}
 }
 
-// lockDoubt locks the home and the vote of the doubt that r decides, and returns the doubt, read again under those
-// locks, and the vote.
+// lockDoubt takes database locks on the home and the vote of the disputed act that r rules on. It returns the dispute,
+// read again under those locks, and the vote, if any.
 func (s *Service) lockDoubt(r *endings.Run) (*Doubt, *model.Motion, error) {
 	find := func() (*Doubt, error) {
 		all, err := s.Find(r.Tx, Filter{EstateID: estateOf(r.SubjectID)})
@@ -123,8 +127,8 @@ func (s *Service) prepareDecision(r *endings.Run) error {
 	return checkOneOfStreet(r)
 }
 
-// checkOneOfStreet returns ErrNeedsStreet unless the requester or the caller is street office staff. The caller must be
-// the second person (复核人).
+// checkOneOfStreet returns ErrNeedsStreet unless the clerk who requested the ruling, or the clerk who now confirms it
+// (r.Caller), works for the street office.
 func checkOneOfStreet(r *endings.Run) error {
 	street, err := listStreetAccounts(r.Tx, r.AreaCode)
 	if err == nil && r.Caller.Role != model.RoleStreet && !slices.Contains(street, r.RequestedBy) {
@@ -143,8 +147,9 @@ AND unconfirmed_by = ''`
 	return ids, nil
 }
 
-// needsSecondToStrike reports whether invalidating the doubted act needs a second person (复核人). It is false only for a
-// denied paper ballot that a clerk could retract alone, or that no longer counts.
+// needsSecondToStrike reports whether a second clerk (复核人) must confirm the ruling that a disputed act is invalid. The
+// only exception is a paper ballot that its owner has denied, in a vote that is not yet sealed (封存). One clerk is then
+// enough if the ballot no longer counts, or if that clerk could retract it alone.
 func (s *Service) needsSecondToStrike(r *endings.Run, d *Doubt, m *model.Motion) (bool, error) {
 	if d.Cause != model.DoubtDenied || d.Latest().Kind != model.ActBallot || m.Stage == model.StageSealed {
 		return true, nil
@@ -157,8 +162,8 @@ func (s *Service) needsSecondToStrike(r *endings.Run, d *Doubt, m *model.Motion)
 	return plan.MustVoid || len(plan.Retract) > 0 && needsOther, err
 }
 
-// prepareStanding validates a decision that a doubted act remains valid. A street office account that had no part in
-// the act must decide; if there is none, two people decide.
+// prepareStanding validates a ruling that a disputed act remains valid. The ruling must come from a street office
+// account that did not enter or check the act. If there is no such account, two clerks must agree.
 func prepareStanding(r *endings.Run, d *Doubt) error {
 	struck, err := readStored(r.Tx, "estate_id = ? AND status = 'struck'", d.EstateID)
 	if err != nil {
@@ -189,8 +194,8 @@ func prepareStanding(r *endings.Run, d *Doubt) error {
 	return r.Save(byInvolvedKey, r.NeedsSecond)
 }
 
-// needsScan reports whether a scan must be uploaded before the doubted act can be ruled valid. The scan of an earlier
-// paper is not enough.
+// needsScan reports whether a scan must be uploaded before the disputed act can be ruled valid: staff entered the
+// latest act from a paper, and that paper has no scan.
 func (d *Doubt) needsScan(db *gorm.DB) (bool, error) {
 	scans, err := listScans(db, listPapers(d.Latest()))
 	return d.Latest().EnteredBy != "" && len(scans) == 0, err
@@ -242,7 +247,8 @@ func (s *Service) applyDecision(r *endings.Run) error {
 	return s.settleDoubt(r, d, model.DoubtStatus(r.Cause))
 }
 
-// settleDoubt stores the outcome of a doubt, invalidates the acts if the outcome requires it, and notifies the owners.
+// settleDoubt stores the ruling on a disputed act (存疑事项) and, if the outcome is invalid, invalidates the acts. It
+// notifies the owners if one of them had denied the act, or if it is invalidated.
 func (s *Service) settleDoubt(r *endings.Run, d *Doubt, outcome model.DoubtStatus) error {
 	d.Status = outcome
 	d.EndingID = r.ID
@@ -276,7 +282,7 @@ func (s *Service) settleDoubt(r *endings.Run, d *Doubt, outcome model.DoubtStatu
 	return nil
 }
 
-// closeEarlierTasks closes the task that releases up to 0.2.0 stored for a doubted ballot or signature.
+// closeEarlierTasks closes the to-do task that versions up to 0.2.0 stored for a disputed ballot or signature.
 func closeEarlierTasks(r *endings.Run, d *Doubt) error {
 	if d.MotionID != "" {
 		return endings.CloseTasksAt(r, d.raisedBy, "/motions/"+d.MotionID)
@@ -301,9 +307,9 @@ func (s *Service) notifyOwners(r *endings.Run, d *Doubt, headline, detail string
 	return messages.Send(r.Tx, owners, told, r.Now)
 }
 
-// prepareRevert validates the reversal of a decision on a doubt. It rejects the reversal if the vote was cancelled, if
-// the doubt was decided again, or if the decision invalidated a pledge or top-up, or invalidated a ballot or candidacy
-// before the seal (封存). A second person must confirm.
+// prepareRevert validates undoing the ruling on a disputed act (存疑事项); a second clerk must confirm. It refuses if the
+// vote was cancelled or a newer ruling exists. It also refuses if the ruling invalidated a pledge or extra payment
+// (补交), or invalidated a ballot or candidacy before the result was sealed (封存).
 func (s *Service) prepareRevert(r *endings.Run) error {
 	d, m, err := s.lockDoubt(r)
 	if err != nil {
@@ -323,7 +329,8 @@ func (s *Service) prepareRevert(r *endings.Run) error {
 	return checkOneOfStreet(r)
 }
 
-// reopenDoubts reopens the doubts that the ending r decided, and restores the lift signatures that it invalidated.
+// reopenDoubts undoes the change record (变更登记) r: it reopens the disputed acts (存疑事项) that r ruled on, and restores the
+// lift signatures that r invalidated.
 func (s *Service) reopenDoubts(r *endings.Run) error {
 	if err := s.Funds.Lifts.RestoreSignatures(r); err != nil {
 		return err

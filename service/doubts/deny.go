@@ -18,15 +18,15 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// Errors returned when an owner's denial (否认) is rejected.
+// Errors returned when an owner's statement that an act is not theirs (否认) is rejected.
 var (
 	ErrNothingToDeny = fault.New(fault.Conflict, "nothing_to_deny", "没有工作人员代为录入、仍然有效的记录")
 	ErrDenialDecided = fault.New(fault.Conflict, "denial_decided", "这一项已经核实过了；还有疑问请找街道")
 	ErrNotOwnerThen  = fault.New(fault.Forbidden, "not_owner_then", "只有当时的产权人或其继承人可以否认")
 )
 
-// Target identifies the act that an owner denies: by entry ID, as a voter's ballot, or as a home's signature on a lift
-// plan.
+// Target identifies the act that an owner says is not theirs (否认): by the ID of the staff-entered record, as a voter's
+// ballot, or as a home's signature on a lift plan.
 type Target struct {
 	EntryID            string
 	MotionID, VoterID  string
@@ -35,8 +35,8 @@ type Target struct {
 	entry              *Doubt // set when a resident identified the entry by its ID
 }
 
-// findIn returns the entry of all that the target identifies, or nil. It prefers undecided entries, and a lift's cost
-// agreement to the own-part consent (占用专有部分同意书).
+// findIn returns the element of the slice that t identifies, or nil. It prefers acts that have no ruling yet, and a
+// signature on a lift's cost agreement to a consent to occupy private space (占用专有部分同意书).
 func (t *Target) findIn(all []*Doubt) *Doubt {
 	if t.EntryID != "" {
 		return pick(all, t.EntryID)
@@ -62,8 +62,9 @@ const (
 	homeOfPlan  = "p.id IN (SELECT property_id FROM lift_shares WHERE plan_id = @plan AND property_id = @home)"
 )
 
-// Locate returns the target of a denial with its homes filled in. It returns a not-found error if the homes are outside
-// a clerk's area, or if a resident was never verified as their owner.
+// Locate finds the homes of the act that an owner says is not theirs (否认), and returns t with them filled in. It
+// returns a not-found error if the caller is a clerk and the homes are outside their area, or is a resident who was
+// never verified as an owner of them.
 func (s *Service) Locate(ctx context.Context, caller model.Caller, t Target) (*Target, error) {
 	db := s.DB.Read(ctx)
 	where := "p.id = @home"
@@ -118,14 +119,15 @@ func (s *Service) checkBound(db *gorm.DB, residentID string, homes []string) err
 // clerk records the denial at the counter.
 type Denial struct{ Name, Words string }
 
-// DoubtState is the response to a denial or a decision: the doubt's ID and status.
+// DoubtState is the ID and status of a disputed act (存疑事项). It is the API response after an owner denies an act or a
+// clerk rules on it.
 type DoubtState struct {
 	ID     string            `json:"id"`
 	Status model.DoubtStatus `json:"status" enum:"@doubt_status"`
 }
 
-// Deny records an owner's denial (否认) of an act; the act itself is unchanged. While the denial is open, denying again
-// returns the same denial.
+// Deny records an owner's statement that a staff-entered act, such as a paper ballot, is not theirs (否认). The act stays
+// in effect until a clerk rules on it. Until then, repeating the call returns the same record.
 func (s *Service) Deny(ctx context.Context, caller model.Caller, t *Target, in Denial) (DoubtState, error) {
 	_, first, err := s.findDeniable(s.DB.Read(ctx), caller, t, in.Name)
 	if err != nil {
@@ -134,7 +136,8 @@ func (s *Service) Deny(ctx context.Context, caller model.Caller, t *Target, in D
 	if err := s.sealIfOver(ctx, first); err != nil {
 		return DoubtState{}, err
 	}
-	defer s.Voting.Tallies.Drop(first.MotionID) // A sealed tally includes the number of doubts.
+	// The cached tally of a sealed vote includes the number of disputed ballots.
+	defer s.Voting.Tallies.Drop(first.MotionID)
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (DoubtState, error) {
 		if _, err := s.lockMatter(tx, first); err != nil {
 			return DoubtState{}, err
@@ -150,8 +153,8 @@ func (s *Service) Deny(ctx context.Context, caller model.Caller, t *Target, in D
 	})
 }
 
-// sealIfOver seals the doubt's vote (封存), or puts the seal on hold, if its time is up. This must happen before a denial
-// or decision on its ballots is recorded.
+// sealIfOver finalises (封存) the vote of the disputed ballot if its deadline has passed, unless something suspends the
+// sealing. It must run before a denial of, or a ruling on, one of that vote's ballots is recorded.
 func (s *Service) sealIfOver(ctx context.Context, d *Doubt) error {
 	if d.MotionID == "" {
 		return nil
@@ -164,8 +167,8 @@ func (s *Service) sealIfOver(ctx context.Context, d *Doubt) error {
 	return err
 }
 
-// lockMatter locks a doubt's home and its vote, if any, and returns the vote. Sealing locks the vote too, so a denial
-// happens either before or after the seal, even on a cluster.
+// lockMatter takes database locks on the home and the vote, if any, of a disputed act, and returns the vote. Sealing a
+// result (封存) locks the vote too, so the two cannot overlap, even on a cluster.
 func (s *Service) lockMatter(tx *gorm.DB, d *Doubt) (*model.Motion, error) {
 	if err := s.Registry.HoldHome(tx, d.Latest().PropertyID); err != nil || d.MotionID == "" {
 		return nil, err

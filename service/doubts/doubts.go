@@ -1,6 +1,6 @@
-// Package doubts manages doubts (待核实): ballots, signatures, pledges and other acts that may not be the owner's. Either
-// an owner denies the act, or its author was not entitled to act on that day. A doubt changes nothing by itself; the
-// decision on it is recorded as an ending (变更登记).
+// Package doubts manages disputed acts (存疑事项), called doubts in code: ballots, signatures, pledges and other acts that
+// may not be the owner's. Either an owner denies the act, or its author was not entitled to act on that day. The act
+// stays in effect until a clerk rules on it; the ruling is stored as a change record (变更登记) of package endings.
 package doubts
 
 import (
@@ -28,7 +28,7 @@ import (
 	"gongdi/service/voting/authority"
 )
 
-// Service finds and decides doubts (待核实), which are acts that may not be the owner's.
+// Service finds disputed acts (存疑事项), such as ballots that may not be the owner's, and records clerks' rulings on them.
 type Service struct {
 	DB       *store.DB
 	Vault    *vault.Vault
@@ -46,23 +46,23 @@ const (
 	answerField vault.Field = "doubt.answer"
 )
 
-// Filter selects doubts (待核实). An empty field matches every doubt.
+// Filter selects disputed acts (存疑事项). An empty field matches everything.
 type Filter struct {
 	Area, EstateID                        string
 	PropertyID, MotionID, VoterID, PlanID string
 	Status                                model.DoubtStatus
 }
 
-// Doubt (待核实) is an act that may not be the owner's. It is either stored, or derived from an ending (变更登记) such as a
-// sale or a death.
+// Doubt is a disputed act (存疑事项): a ballot, signature or the like that may not be the owner's. It is either stored, or
+// computed from a change record (变更登记) such as a sale or a death.
 type Doubt struct {
 	model.Doubt
-	raisedBy string // the ID of the ending from which the doubt is derived
+	raisedBy string // ID of the change record (变更登记), such as a sale, that put the act in doubt
 	group    string // grouping key, equal for all acts that this doubt can cover
 }
 
-// keyOf returns a key that identifies an act uniquely. A top-up (补交) keeps its key when a new settlement carries it
-// over.
+// keyOf returns a key that identifies an act uniquely. An agreed extra payment for a lift (补交) keeps its key when it is
+// copied to a new final account (结算).
 func keyOf(a *model.Act) string {
 	id := a.ID
 	if a.Kind == model.ActTopUp {
@@ -71,14 +71,15 @@ func keyOf(a *model.Act) string {
 	return strings.Join([]string{matterOf(a), id, a.ResidentID, string(a.Day)}, " ")
 }
 
-// matterOf returns a grouping key that is equal for all acts that one doubt can cover.
+// matterOf returns the key that groups acts into one dispute: the same kind of act, on the same vote, plan or pledge,
+// by the same voter or home.
 func matterOf(a *model.Act) string {
 	return strings.Join([]string{string(a.Kind), a.MotionID, a.QuestionID, a.OwnerID, a.PlanID, a.PledgeID,
 		cmp.Or(a.VoterID, a.PropertyID)}, " ")
 }
 
-// gather adds act to the doubt in all that has the same subject and reason. If there is none, it appends a new doubt
-// copied from like.
+// gather adds act to the dispute in the slice that has the same subject and reason. If there is none, it appends a new
+// dispute, using the argument like as its template.
 func gather(all []*Doubt, like Doubt, act model.Act) []*Doubt {
 	like.group += like.Why + matterOf(&act)
 	i := slices.IndexFunc(all, func(d *Doubt) bool { return d.group == like.group })
@@ -128,7 +129,8 @@ func (f Filter) listEstates(db *gorm.DB) ([]string, error) {
 	return ids, nil
 }
 
-// Find returns the stored and derived doubts that match the filter, open ones first and then oldest first.
+// Find returns the disputed acts (存疑事项) that match the filter, both stored and computed ones. They are sorted by
+// status, open ones first, and then oldest first.
 func (s *Service) Find(db *gorm.DB, f Filter) ([]*Doubt, error) {
 	estateIDs, err := f.listEstates(db)
 	if err != nil {
@@ -168,7 +170,8 @@ func pick(all []*Doubt, id string) *Doubt {
 	return nil
 }
 
-// FindForStaff returns the doubt with the given ID, or a not-found error if it is not in the caller's area.
+// FindForStaff returns the disputed act (存疑事项) with the given ID, or a not-found error if it is not in the caller's
+// area.
 func (s *Service) FindForStaff(ctx context.Context, caller model.Caller, id string) (*Doubt, error) {
 	all, err := s.Find(s.DB.Read(ctx), Filter{Area: caller.AreaCode, EstateID: estateOf(id)})
 	if d := pick(all, id); d != nil {
@@ -208,8 +211,8 @@ func (s *Service) readTitles(db *gorm.DB, estateIDs []string) (registry.Titles, 
 	return titles, nil
 }
 
-// deriveDoubts computes the open doubts about whether an act's author was entitled to act. It skips acts that are
-// already decided.
+// deriveDoubts computes the open disputes (存疑事项) about acts whose author may not have been entitled to act, for example
+// after a sale or a death. It skips acts that already have a ruling.
 func (s *Service) deriveDoubts(db *gorm.DB, estateIDs []string, f Filter, stored []*Doubt) ([]*Doubt, error) {
 	titles, err := s.readTitles(db, estateIDs)
 	if err != nil || len(titles) == 0 {
@@ -244,8 +247,8 @@ func (s *Service) deriveDoubts(db *gorm.DB, estateIDs []string, f Filter, stored
 	return all, nil
 }
 
-// listDecidedActs returns the set of decided acts. An invalidated act is listed by its key; an act ruled valid is
-// listed by its key followed by the reason for which it was doubted.
+// listDecidedActs returns the set of disputed acts that have a ruling. The key of an invalidated act is keyOf(act). The
+// key of an act ruled valid is keyOf(act) plus the reason for the dispute.
 func listDecidedActs(stored []*Doubt) map[string]bool {
 	decided := map[string]bool{}
 	for _, d := range stored {
@@ -270,16 +273,16 @@ func listHomes(acts []model.Act) []string {
 	return slices.Compact(homes)
 }
 
-// flawWords maps each defect in an act to its Chinese description. The text is stored with a decision and identifies
-// which doubt was decided, so changing a text reopens the doubts that were ruled valid under it.
+// flawWords maps each reason for disputing an act to its Chinese description. The text is stored with the ruling and is
+// part of the dispute's key, so changing a text reopens the disputes that were ruled valid under it.
 var flawWords = map[title.Flaw]string{
 	title.Impostor: "提交的账号不是本人的", title.Dead: "提交时产权人已经去世", title.Sold: "提交人当时已不是产权人",
 	title.NobodyLeft: "签于产权人去世之后，且没有登记继承人", title.NotYetBought: "提交人当时还不是产权人",
 	title.SaleReverted: "提交人取得房屋的登记已撤回",
 }
 
-// checkAct checks an act against the home's ownership history. It returns a new open doubt without acts, or nil if the
-// act raises no doubt.
+// checkAct checks an act against the home's ownership history. If its author may not have been entitled to act, it
+// returns a new open Doubt with Acts still empty; otherwise nil.
 func checkAct(h *title.History, a *model.Act) *Doubt {
 	found := h.Check(newTitleAct(a))
 	if a.Kind == model.ActCandidacy {

@@ -17,8 +17,8 @@ type entries struct {
 	titles registry.Titles
 }
 
-// homesOfSameVoters selects @homes and all other homes of the same voters, because the owner of any one home is
-// responsible for that voter's ballot.
+// homesOfSameVoters selects @homes and the other homes that share a ballot with them on a vote's roll (表决名册). The owner
+// of any one of these homes is responsible for that ballot.
 const homesOfSameVoters = `SELECT id, estate_id FROM properties WHERE id IN @homes
 UNION SELECT h.id, h.estate_id FROM roll_properties p CROSS JOIN roll_properties o ON o.voter_id = p.voter_id
 CROSS JOIN properties h ON h.id = o.property_id WHERE p.property_id IN @homes`
@@ -60,7 +60,8 @@ func (s *Service) readEntries(db *gorm.DB, own []string) (*entries, error) {
 	return &entries{all: all, titles: titles}, nil
 }
 
-// joinDenials returns the staff-entered acts that can still be denied, together with the stored denials.
+// joinDenials returns the staff-entered acts that an owner can still deny as not theirs (否认), together with the denials
+// already stored.
 func joinDenials(acts []model.Act, stored []*Doubt, titles registry.Titles) []*Doubt {
 	decided := listDecidedActs(stored)
 	var all []*Doubt
@@ -85,8 +86,8 @@ func joinDenials(acts []model.Act, stored []*Doubt, titles registry.Titles) []*D
 
 const whyDenied = "业主否认是本人所签"
 
-// listDeniers returns the accounts that may deny d: the owners of the home at the time of d's latest act, and their
-// heirs.
+// listDeniers returns the IDs of the resident accounts that may say that the act d is not theirs (否认): the home's
+// owners at the time of d's latest act, and their heirs.
 func (e *entries) listDeniers(d *Doubt) []string {
 	var accounts []string
 	for i := range d.Acts {

@@ -11,8 +11,8 @@ import (
 	"gongdi/service/waiting/answercount"
 )
 
-// OwnEntry is a staff-entered act as shown to the residents who may deny it. Unlike staff, they see the recorded
-// choice.
+// OwnEntry is an act that staff entered in an owner's name, such as a paper ballot, as shown to that owner for
+// checking. Unlike staff, the owner sees the recorded choice.
 type OwnEntry struct {
 	EnteredAct
 	Recorded
@@ -21,13 +21,13 @@ type OwnEntry struct {
 	Unseen    bool      `json:"unseen,omitempty" doc:"the home screen asks about it"`
 }
 
-// DoubtedProbe is an SQL fragment to follow FROM. It takes a resident's ID and selects the stored doubts about the
-// homes that the resident has owned.
+// DoubtedProbe is an SQL fragment to follow FROM. It takes a resident's ID and selects the stored disputed acts (存疑事项)
+// of the homes that the resident has owned.
 const DoubtedProbe = "bindings t CROSS JOIN doubts d ON d.estate_id = t.estate_id WHERE " + ofOwnerTies +
 	" AND INSTR(d.acts, t.property_id) > 0"
 
-// ListOwn returns all acts that staff entered in a resident's name, latest first. It omits the resident's own phone
-// answers that a clerk accepted, unless they were denied.
+// ListOwn returns the acts, such as paper ballots, that staff entered in a resident's name, latest first. It omits
+// answers that the resident submitted by phone and a clerk merely accepted, unless an owner has denied them (否认).
 func (s *Service) ListOwn(ctx context.Context, residentID string) ([]OwnEntry, error) {
 	unseen, err := readUnseen(s.DB.Read(ctx), residentID)
 	if err != nil {
@@ -41,9 +41,9 @@ func (s *Service) ListOwn(ctx context.Context, residentID string) ([]OwnEntry, e
 	return s.showOwn(s.DB.Read(ctx), residentID, unseen, isWanted)
 }
 
-// ListUnseen returns the staff-entered acts of a resident that nobody has denied and that the resident has not marked
-// as seen. An act entered before the upgrade that added this list is included only while its vote, lift or payment is
-// still under way.
+// ListUnseen returns the acts, such as paper ballots, that staff entered in a resident's name and that the resident has
+// not yet marked as seen. It omits acts that an owner has denied (否认). Acts listed in earlier_entries, which predate
+// this feature, are included only while their vote, lift or payment is still under way.
 func (s *Service) ListUnseen(ctx context.Context, residentID string) ([]OwnEntry, error) {
 	unseen, err := readUnseen(s.DB.Read(ctx), residentID)
 	if err != nil || len(unseen.keys) == 0 {
@@ -52,7 +52,8 @@ func (s *Service) ListUnseen(ctx context.Context, residentID string) ([]OwnEntry
 	return s.showOwn(s.DB.Read(ctx), residentID, unseen, unseen.has)
 }
 
-// ListDenied returns the acts that staff entered in a resident's name and that were denied (否认).
+// ListDenied returns the acts, such as paper ballots, that staff entered in a resident's name and that an owner then
+// said were not theirs (否认).
 func (s *Service) ListDenied(ctx context.Context, residentID string) ([]OwnEntry, error) {
 	var doubted int
 	if err := s.DB.Read(ctx).Raw("SELECT COUNT(*) FROM "+DoubtedProbe, residentID).Scan(&doubted).Error; err != nil {

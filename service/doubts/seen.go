@@ -21,8 +21,9 @@ type enteredRows struct {
 	from, where string
 	id          string // the act's key, as seenKeyOf returns it
 	amount      string // set if the amount can change under the same ID
-	isCurrent   string // condition: the act is not replaced or ended, and is not the resident's own accepted answer
-	runs        string // condition: the vote, lift or payment is still under way
+	// SQL condition: the act is still in effect, and is not an answer that the resident submitted by phone
+	isCurrent string
+	runs      string // condition: the vote, lift or payment is still under way
 }
 
 const (
@@ -105,8 +106,8 @@ func buildUnseenQueries() (probe, keys string) {
 	return probe, strings.Join(parts, "\nUNION ALL ")
 }
 
-// seenKeyOf returns the key under which an act is marked as seen. The key stays the same when a pledge is paid, or when
-// a new settlement carries a top-up over.
+// seenKeyOf returns the key under which a resident marks an act as seen. The key stays the same when a pledge is paid,
+// or when an agreed extra payment (补交) is copied to a lift's new final account.
 func seenKeyOf(a *model.Act) string {
 	switch a.Kind {
 	case model.ActTopUp:
@@ -146,8 +147,9 @@ func (u unseenSet) has(d *Doubt) bool {
 	}
 }
 
-// MarkSeen records that a resident has acknowledged a staff-entered act (是我交的); the resident can still deny it later.
-// shown is the amount that was displayed. If the amount has changed since, MarkSeen returns a not-found error.
+// MarkSeen records that a resident has acknowledged an act that staff entered in their name (是我交的); the resident can
+// still deny it later. The argument shown is the amount that the resident saw. If the amount has changed since,
+// MarkSeen returns a not-found error.
 func (s *Service) MarkSeen(ctx context.Context, residentID string, t *Target, shown quantity.Fen) error {
 	if t.entry.Latest().Amount != shown {
 		return fault.ErrNotFound

@@ -10,7 +10,7 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// Errors related to striking (作废) ballots and signatures.
+// Errors related to ruling ballots and signatures invalid (作废).
 var (
 	ErrNothingToStrike = fault.New(fault.Conflict, "nothing_to_strike",
 		"没有可以作废的表决票或签署：可能本户已经重新投票，或者表决已经结束")
@@ -22,7 +22,7 @@ func (s *Service) newConsequence(apply func(*endings.Run) error) endings.Consequ
 		Revert: s.reopenDoubts}
 }
 
-// strikeActs invalidates (作废) a doubt's acts by calling the package that owns them.
+// strikeActs invalidates (作废) the disputed acts in d by calling the package that owns them.
 func (s *Service) strikeActs(r *endings.Run, d *Doubt) error {
 	a := d.Latest()
 	switch a.Kind {
@@ -63,8 +63,8 @@ func (s *Service) weighStruck(r *endings.Run, motionID string) error {
 	return s.Voting.WeighStruck(r, motionID, ballotIDs)
 }
 
-// checkTask returns ErrChallenged while the vote's result is challenged, so that one person cannot close the task to
-// annul the decision.
+// checkTask returns ErrChallenged if ballots invalidated after the count would change the vote's outcome and nobody has
+// ruled on that yet. This stops one clerk from simply closing the to-do task that asks whether to annul the decision.
 func (s *Service) checkTask(r *endings.Run) error {
 	_, m, err := s.lockDoubt(r)
 	if err == nil && m != nil && m.IsChallenged() {
@@ -78,11 +78,12 @@ func (s *Service) listRaisedBy(r *endings.Run, endingID string) ([]*Doubt, error
 	return slices.DeleteFunc(all, func(d *Doubt) bool { return d.raisedBy != endingID }), err
 }
 
-// DescribeRaised returns a consequence that lists for the clerk the doubts raised by a sale, a death or an impostor, or
-// by reverting one. It stores nothing, and must run after the other consequences.
+// DescribeRaised returns a step for a change record (变更登记) such as a sale, a death or an impostor's unbinding. The step
+// tells the clerk which ballots, signatures and other acts become disputed (存疑事项) through that change or its reversal.
+// It must run after the other steps.
 func (s *Service) DescribeRaised() endings.Consequence {
 	describe := func(r *endings.Run) error {
-		if r.Cause == registry.CauseImport { // An import displays no descriptions and records hundreds of endings.
+		if r.Cause == registry.CauseImport { // An import displays no descriptions and creates hundreds of change records.
 			return nil
 		}
 		if err := s.Endings.Flush(r); err != nil {
@@ -102,9 +103,9 @@ func (d *Doubt) describe() string {
 	return "“" + a.Title + "”中" + d.Label() + "的" + model.ActWords[a.Kind] + "存疑（" + d.Why + "）"
 }
 
-// NewStrikeEvent returns the event that invalidates (作废), in one step, the ballots in unsealed votes and the signatures
-// made with the account of a dead owner or an impostor. The event's subject is the ending (变更登记) that recorded the
-// death or the impostor.
+// NewStrikeEvent defines the change record (变更登记) that invalidates (作废), in one step, what was submitted with the
+// account of a dead owner or an impostor. It covers signatures, and ballots in votes that are not yet closed. Its
+// subject is the earlier change record that registered the death or the impostor.
 func (s *Service) NewStrikeEvent() endings.Event {
 	return endings.Event{
 		Kind: registry.KindStrike, Title: "作废投票和签署", Right: model.ReviewEndings, ReadRight: model.DecideBindings,

@@ -11,9 +11,9 @@ import (
 	"gongdi/model"
 )
 
-// ReopenCounted reopens the denials of paper ballots that were invalidated before the seal (封存) but that an earlier
-// release counted again. It changes no ballot: the street office invalidates the paper once more, which after the seal
-// can challenge the result.
+// ReopenCounted repairs data from an earlier release, which could count a paper ballot again after an owner had denied
+// it and staff had ruled it invalid. It reopens those disputes (存疑事项) and changes no ballot. The street office must
+// invalidate the paper once more, which can put an already sealed result (封存) in question.
 func (s *Service) ReopenCounted(ctx context.Context) error {
 	const struckBeforeSeal = `cause = 'denied' AND status = 'struck' AND EXISTS (SELECT 1 FROM motions m
 WHERE m.id = doubts.motion_id AND (m.sealed_at IS NULL OR m.sealed_at >= doubts.decided_at))`

@@ -20,8 +20,8 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// EnteredAct is a ballot, signature, pledge or other act, with the status of any doubt about it, in the form that an
-// owner may see.
+// EnteredAct is a ballot, signature, pledge or other act, with the status of any dispute about it (存疑事项). It holds only
+// what an owner may see.
 type EnteredAct struct {
 	ID         string        `json:"id"`
 	Act        model.ActKind `json:"act" enum:"@doubted_act"`
@@ -46,7 +46,7 @@ type EnteredAct struct {
 	MotionOpen bool              `json:"motion_open,omitempty" doc:"its vote still takes ballots from phones"`
 }
 
-// DoubtView is a doubted act (待核实) as shown to staff.
+// DoubtView is a disputed act (存疑事项), such as a ballot that may not be the owner's, as shown to staff.
 type DoubtView struct {
 	EnteredAct
 	Cause    model.DoubtCause `json:"cause" enum:"@doubt_cause"`
@@ -63,8 +63,9 @@ type DoubtView struct {
 	NeedsScan bool                `json:"needs_scan,omitempty" doc:"stands requires file_ids"`
 }
 
-// listShownPapers returns the objects to which the scans of a doubt's acts and of its decision are attached. With
-// toOwner, it omits papers that list other homes, and includes the decision's scans only if the act was ruled valid.
+// listShownPapers returns the attachment references of the scans for a disputed act and for the ruling on it. If
+// toOwner is true, it omits papers that list other homes, and includes the ruling's scans only if the act was ruled
+// valid.
 func (d *Doubt) listShownPapers(toOwner bool) []model.About {
 	var papers []model.About
 	for i := range d.Acts {
@@ -113,7 +114,7 @@ func (s *Service) ListEntered(ctx context.Context, t *Target) ([]EnteredAct, err
 	return shown, nil
 }
 
-// List returns a page of the doubted acts (待核实) in the caller's area, and their total number.
+// List returns a page of the disputed acts (存疑事项) in the caller's area, and their total number.
 func (s *Service) List(ctx context.Context, caller model.Caller, f Filter, offset,
 	limit int) ([]DoubtView, int64, error) {
 	f.Area = caller.AreaCode
@@ -131,8 +132,8 @@ func (s *Service) List(ctx context.Context, caller model.Caller, f Filter, offse
 	return views, int64(len(all)), nil
 }
 
-// addProposal returns the decision on an open doubt that awaits its second person (复核人), or nil, and sets d.EndingID to
-// its ID.
+// addProposal returns the proposed ruling on an open dispute that still awaits a second clerk's confirmation (复核), or
+// nil. It sets d.EndingID to the proposal's ID.
 func (s *Service) addProposal(ctx context.Context, d *Doubt) (*endings.Run, error) {
 	waiting, err := endings.FindProposal(s.DB.Read(ctx), KindDecided, d.ID)
 	if errors.Is(err, endings.ErrNotWaiting) || d.Status != model.DoubtOpen {
@@ -216,7 +217,8 @@ func (s *Service) FindOwnScan(ctx context.Context, residentID, entryID, fileID s
 	return model.About{}, cmp.Or[error](err, fault.ErrNotFound)
 }
 
-// OpenScan returns the object to which a scan of a doubted act is attached, and records in the audit log who opened it.
+// OpenScan returns the object to which a scan of a disputed act (存疑事项) is attached, and records in the audit log who
+// opened it.
 func (s *Service) OpenScan(ctx context.Context, caller model.Caller, d *Doubt, fileID string) (model.About, error) {
 	if _, err := s.addProposal(ctx, d); err != nil {
 		return model.About{}, err
@@ -228,8 +230,8 @@ func (s *Service) OpenScan(ctx context.Context, caller model.Caller, d *Doubt, f
 	return about, s.auditScan(ctx, caller, d)
 }
 
-// AuditIfDenied records in the audit log that a scan was opened from another page, if an owner has denied (否认) the
-// scanned paper.
+// AuditIfDenied records in the audit log that the caller opened the scan of a paper, but only if an owner has said that
+// the paper is not theirs (否认).
 func (s *Service) AuditIfDenied(ctx context.Context, caller model.Caller, f Filter, paper model.About) error {
 	estateIDs, err := f.listEstates(s.DB.Read(ctx))
 	if err != nil {

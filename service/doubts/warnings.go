@@ -12,7 +12,8 @@ import (
 	"gongdi/service/voting/count"
 )
 
-// CheckSeal returns the warnings about open doubts to show before a vote is sealed (封存).
+// CheckSeal returns warnings about a vote's disputed ballots and candidacies (存疑事项) that have no ruling yet. They are
+// shown before the result is sealed (封存).
 func (s *Service) CheckSeal(ctx context.Context, m *model.Motion) ([]voting.OpenMatter, error) {
 	open, err := s.Find(s.DB.Read(ctx), Filter{MotionID: m.VoteID(), Status: model.DoubtOpen})
 	if err != nil {
@@ -47,8 +48,8 @@ func (s *Service) CheckSeal(ctx context.Context, m *model.Motion) ([]voting.Open
 	return warnings, nil
 }
 
-// CheckEntry returns a warning for each entered paper, of a voter or on a lift plan's signature sheet, for which nobody
-// was entitled to sign on its date.
+// CheckEntry returns a warning for each staff-entered paper that matches f and whose signer was not entitled to sign on
+// its date, for example after a sale or a death. A non-empty sheetID limits the check to that paper.
 func (s *Service) CheckEntry(ctx context.Context, f Filter, sheetID string) ([]voting.OpenMatter, error) {
 	f.Status = model.DoubtOpen
 	open, err := s.Find(s.DB.Read(ctx), f)
@@ -63,8 +64,8 @@ func (s *Service) CheckEntry(ctx context.Context, f Filter, sheetID string) ([]v
 	return warnings, err
 }
 
-// Summarize returns the counts of a sealed vote's open doubts and of the ballots invalidated after the seal (封存). It
-// returns nil if there are none or the vote is not sealed.
+// Summarize counts, for a vote whose result is sealed (封存), the disputes (存疑事项) that have no ruling yet and the ballots
+// invalidated after sealing. It returns nil if there are none or the vote is not sealed.
 func (s *Service) Summarize(ctx context.Context, m *model.Motion) (*count.ResultDoubts, error) {
 	if m.SealedAt == nil {
 		return nil, nil
@@ -92,8 +93,8 @@ func (s *Service) Summarize(ctx context.Context, m *model.Motion) (*count.Result
 	return sum, nil
 }
 
-// ListDoubtedActs returns the latest act (a ballot, signature, pledge or the like) of each open doubt (待核实) in an
-// estate.
+// ListDoubtedActs returns the latest act (a ballot, signature, pledge or the like) of each dispute (存疑事项) in an estate
+// that has no ruling yet.
 func (s *Service) ListDoubtedActs(db *gorm.DB, estateID string) ([]*model.Act, error) {
 	open, err := s.Find(db, Filter{EstateID: estateID, Status: model.DoubtOpen})
 	acts := make([]*model.Act, len(open))

@@ -14,7 +14,8 @@ import (
 )
 
 func (s *Services) decisionEvents() []endings.Event {
-	// Project gates and funds call voting.DecisionOf each time, so only completed work needs a consequence.
+	// Projects and funds call voting.DecisionOf whenever they need a decision, so only work that is already completed
+	// needs a review here.
 	reviews := []endings.Consequence{
 		voting.ReviewAdopted("project_steps estate_managements", projects.ReviewDecision),
 		voting.ReviewAdopted("scheme_versions", schemes.ReviewDecision),

@@ -67,8 +67,8 @@ func (s *Services) estateEvents() []endings.Event {
 	}}
 }
 
-// labelConsequences returns the consequences that refresh copied place names in records that are not yet published or
-// signed.
+// labelConsequences returns the steps that, after a place is renamed or moved, refresh the copies of its name in
+// records that are not yet published or signed.
 func (s *Services) labelConsequences() []endings.Consequence {
 	return []endings.Consequence{voting.RefreshLabels, notices.RefreshLabels, surveys.RefreshLabels,
 		schemes.RefreshLabels, lifts.RefreshLabels}

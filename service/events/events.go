@@ -1,5 +1,5 @@
-// Package events defines the kinds of registered change (变更登记), such as a sale, a death or an annulment, each with its
-// list of consequences. Package endings runs them.
+// Package events defines the kinds of change record (变更登记), such as a sale, a death or an annulment. Each kind lists
+// the steps (endings.Consequence) that update the affected tables. Package endings runs them.
 package events
 
 import (
@@ -19,7 +19,7 @@ import (
 	"gongdi/service/waiting"
 )
 
-// Services holds the services that own the tables which the events change.
+// Services holds the services whose tables are updated when a change record (变更登记), such as a sale, takes effect.
 type Services struct {
 	Bindings    *binding.Service
 	Collections *collection.Service
@@ -35,7 +35,7 @@ type Services struct {
 	Waiting     *waiting.Service
 }
 
-// List returns the definitions of all kinds of registered change (变更登记).
+// List returns the definitions of all kinds of change record (变更登记), such as a sale, a death or an annulment.
 func (s *Services) List() []endings.Event {
 	return slices.Concat(s.peopleEvents(), s.accountEvents(), s.placeEvents(), s.estateEvents(), s.decisionEvents(),
 		s.projectEvents(), s.payerEvents(), s.outsideEvents())

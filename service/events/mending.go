@@ -8,8 +8,9 @@ import (
 	"gongdi/service/voting"
 )
 
-// mendingEvent returns the event that verifies a resident's identity and corrects the owners' list (核对身份并更正名册). It has
-// no revert: to undo it, correct the list or revert its sale, and end the binding.
+// mendingEvent defines the change record (变更登记) that verifies a resident's identity and corrects the owners' list
+// (核对身份并更正名册). It cannot be reverted as a whole. To undo it, staff correct the list again or revert the resulting
+// change of owners, and unbind the account.
 func (s *Services) mendingEvent() endings.Event {
 	return endings.Event{
 		Kind: binding.KindMending, Title: "核对身份并更正名册", Right: model.EditRegistry,
@@ -19,7 +20,7 @@ func (s *Services) mendingEvent() endings.Event {
 			{Tables: "roll_properties", Apply: chooseCorrections},
 			{Tables: "bindings owners property_changes", Apply: s.Bindings.ApplyMending},
 			{Tables: "roll_properties", Apply: s.followCoOwner},
-			// A co-owner's waiting answer can count as her own only after the voter roll is corrected.
+			// A co-owner's answer from before verification can count as her own only after the voter roll is corrected.
 			{Tables: "waiting_answers", Apply: func(r *endings.Run) error {
 				return s.Registry.RequestChanged(r.Tx, r.SubjectID)
 			}},

@@ -6,8 +6,8 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// payerEvents returns the events that change the payer of a pledge or a voucher. They have no revert: a mistake is
-// corrected by recording another change.
+// payerEvents defines the change records (变更登记) that change the payer of a pledge or a voucher. They cannot be
+// reverted: a mistake is corrected by recording another change.
 func (s *Services) payerEvents() []endings.Event {
 	return []endings.Event{{
 		Kind: funds.KindPledgePayer, Title: "变更出资人", Right: model.KeepFunds, Prepare: s.Funds.PreparePayerChange,

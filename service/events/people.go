@@ -32,8 +32,8 @@ func (s *Services) peopleEvents() []endings.Event {
 
 const peopleColumns = "property_id owner_id binding_id"
 
-// unaffectedByPeople returns the tables that are unaffected whenever a person leaves a home, keyed by the reason,
-// merged with an event's own entries in more.
+// unaffectedByPeople lists the tables that need no update when an owner dies, sells or is unbound from a home. Each key
+// is the reason and each value a list of table names. The entries of the argument are merged in.
 func unaffectedByPeople(more map[string]string) map[string]string {
 	all := map[string]string{
 		"it belongs to the home, whoever owns it": `lift_shares collection_homes survey_homes maintenance_balances fund_raises

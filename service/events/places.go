@@ -16,7 +16,7 @@ import (
 	"gongdi/service/voting/roll"
 )
 
-// The kinds of event that retire (注销) or renumber a place.
+// The kinds of change record (变更登记) that retire (注销) or renumber a home, stairwell, building or estate.
 const (
 	RetireHome       = "retire_home"
 	RetireEstate     = "retire_estate"
@@ -132,8 +132,8 @@ func (s *Services) newRenumbering(p places.Service, kind, title string, level mo
 	}
 }
 
-// newHomeRenumbering returns the event that changes a home's door number. A move to another stairwell needs two people,
-// and is rejected if the home has signed a lift agreement.
+// newHomeRenumbering defines the change record (变更登记) for a home's new door number. A move to another stairwell needs a
+// second clerk's confirmation, and is rejected if the home has signed a lift agreement.
 func (s *Services) newHomeRenumbering(p places.Service) endings.Event {
 	e := s.newRenumbering(p, RenumberHome, "更改门牌", model.PlaceHome, lifts.DescribeOutdatedPlans())
 	checkMove := func(r *endings.Run) error {

@@ -9,8 +9,9 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// RevokeExports is the consequence of moving an estate that discards its former community's exports, any of which may
-// contain the estate's data. A queued export is left alone, because it is authorized when it runs.
+// RevokeExports is a step that runs when an estate moves to another community. It expires the former community's
+// running and finished exports, because they may contain the estate's data. A queued export is left alone, because it
+// is authorized when it runs.
 var RevokeExports = registry.FollowEstate("jobs", func(r *endings.Run, m registry.Relocation) error {
 	if model.Within(m.To.AreaCode, m.From.AreaCode) {
 		return nil

@@ -17,7 +17,8 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// KindRecorded is the kind of ending (变更登记) that creates an offline record (线下登记).
+// KindRecorded is the kind of change record (变更登记) that registers a vote, survey or publicity period held outside this
+// system (线下登记).
 const KindRecorded = "outside_record"
 
 // Errors returned when an offline record (线下登记) is rejected or cannot be relied on.
@@ -35,8 +36,8 @@ type Service struct {
 	store.Clock
 }
 
-// Enter validates an offline record (线下登记) and stores it for a second person to confirm. It also returns a warning if
-// the record's totals differ from the registry of homes.
+// Enter validates the record of a vote, survey or publicity period held offline (线下登记), and stores it for a second
+// clerk to confirm. It also returns a warning if the record's totals differ from the registry of homes.
 func (s *Service) Enter(ctx context.Context, caller model.Caller, e Entry, dryRun bool) (*endings.View, string, error) {
 	place, err := s.findPlace(ctx, caller, e.ScopeType, e.ScopeID)
 	if errors.Is(err, fault.ErrNotFound) {
@@ -124,8 +125,8 @@ func insert(r *endings.Run, row model.OutsideRecord) error {
 	return nil
 }
 
-// RequireTwo makes an offline record or its reversal wait for a second person (复核人). It returns ErrNeedsStreet if
-// neither person is street office staff.
+// RequireTwo makes an offline record (线下登记), or its reversal, wait for a second clerk's confirmation (复核). At the
+// confirmation it returns ErrNeedsStreet if neither clerk works for the street office.
 func RequireTwo(r *endings.Run) error {
 	r.NeedsSecond = true
 	if r.RequestedBy == "" {
@@ -134,7 +135,8 @@ func RequireTwo(r *endings.Run) error {
 	return CheckOneOfStreet(r.Tx, r.Caller, r.RequestedBy)
 }
 
-// CheckOneOfStreet returns ErrNeedsStreet unless the first or the second person is street office staff.
+// CheckOneOfStreet returns ErrNeedsStreet unless the clerk who made a request (firstID) or the clerk who confirms it
+// (second) works for the street office.
 func CheckOneOfStreet(db *gorm.DB, second model.Caller, firstID string) error {
 	var first model.Role
 	if err := db.Raw("SELECT role FROM staff WHERE id = ?", firstID).Scan(&first).Error; err != nil {
@@ -146,8 +148,8 @@ func CheckOneOfStreet(db *gorm.DB, second model.Caller, firstID string) error {
 	return nil
 }
 
-// Follow returns a consequence that calls follow with the offline record when the record is confirmed, and again when
-// it is reverted.
+// Follow wraps the given callback as a step of a change record (变更登记). The callback receives the offline record (线下登记)
+// when that is confirmed, and again when it is reverted.
 func Follow(tables string, follow func(*endings.Run, *Record) error) endings.Consequence {
 	run := func(r *endings.Run) error {
 		record, err := Read(r.Tx, r.ID)

@@ -25,8 +25,8 @@ var (
 const ownersAtPlace = "SELECT DISTINCT b.resident_id FROM " + registry.ActiveBindings +
 	" b WHERE b.relation = 'owner' AND b.property_id IN ? ORDER BY 1"
 
-// NotifyOwners notifies the owners with a bound account in an offline record's estate or stairwell that the record was
-// made or withdrawn.
+// NotifyOwners tells the owners in an offline record's (线下登记) estate or stairwell that the record was made or
+// withdrawn. It reaches only owners with a verified account.
 func NotifyOwners(r *endings.Run, record *Record) error {
 	var owners []string
 	err := r.Tx.Raw(ownersAtPlace, r.Now, registry.HomesAt(record.EstateID, record.ScopeID)).Scan(&owners).Error
@@ -50,7 +50,7 @@ type ResidentRecord struct {
 	*Record
 	// a home that the resident owns in the estate, preferably in the record's stairwell; nil if none
 	Home   *registry.BoundHome
-	CaseID string // the case of the resident's objection; empty if none
+	CaseID string // ID of the complaint (诉求件) in which the resident objected to the record; empty if none
 }
 
 // ReadForResident returns an offline record (线下登记) for a resident. It returns a not-found error if the record was never

@@ -1,6 +1,7 @@
 // Package outside stores offline records (线下登记): votes, surveys and publicity periods that an office held without
-// Gongdi, with their actual dates, totals and scans. Each record is an ending (变更登记), which provides a preview,
-// confirmation by a second person and reversal. Higher-level packages decide what effect a record has.
+// Gongdi, with their actual dates, totals and scans. Each is stored as a change record (变更登记) of package endings, which
+// provides a preview, confirmation by a second clerk and reversal. Higher-level packages decide what effect a record
+// has.
 package outside
 
 import (
@@ -90,8 +91,8 @@ func (all Records) Where(matches func(*Record) bool) Records {
 	return slices.DeleteFunc(slices.Clone(all), func(r Record) bool { return !matches(&r) })
 }
 
-// Find returns the latest confirmed record of a kind, or else the latest passed record of that kind that was withdrawn,
-// or nil.
+// Find returns the latest offline record (线下登记) of the given kind that is in effect. Failing that, it returns the
+// latest withdrawn one whose outcome was "passed", or nil.
 func (all Records) Find(kind way.RecordKind) *Record {
 	var withdrawn *Record
 	for i := range all {
@@ -106,8 +107,8 @@ func (all Records) Find(kind way.RecordKind) *Record {
 	return withdrawn
 }
 
-// FindOpen returns the outstanding work on the records: the kinds that await confirmation, and an unanswered objection
-// to a passed record.
+// FindOpen returns what staff still have to do about the offline records (线下登记): the kinds of record that await
+// confirmation, and one unanswered objection to a vote or survey that passed.
 func (all Records) FindOpen() way.OpenRecords {
 	var open way.OpenRecords
 	for i := range all {
@@ -128,15 +129,15 @@ func (r *Record) WasConfirmed() bool { return r.ConfirmedAt != nil }
 // IsWithdrawn reports whether the record was withdrawn (撤回), which takes two people.
 func (r *Record) IsWithdrawn() bool { return r.Status == model.EndingReverted }
 
-// SaysYes reports whether a record, which may be nil, is confirmed and has passed.
+// SaysYes reports whether an offline record (线下登记) is confirmed and its outcome is "passed". r may be nil.
 func (r *Record) SaysYes() bool { return r != nil && r.Status == model.EndingEffective && r.IsPassed }
 
-// IsObjected reports whether a record, which may be nil, is confirmed, has passed and has an unanswered objection from
-// an owner.
+// IsObjected reports whether an offline record (线下登记) is confirmed, its outcome is "passed", and an owner's objection
+// to it is unanswered. r may be nil.
 func (r *Record) IsObjected() bool { return r.SaysYes() && r.ObjectionID != "" }
 
-// OpensGates reports whether further steps may rely on a record, which may be nil: it is confirmed, has passed and has
-// no unanswered objection.
+// OpensGates reports whether later project steps may rely on an offline record (线下登记): it is confirmed, its outcome is
+// "passed", and it has no unanswered objection. r may be nil.
 func (r *Record) OpensGates() bool { return r.SaysYes() && r.ObjectionID == "" }
 
 // EndedAt returns the latest instant at which the recorded vote, survey or publicity period can have ended.

@@ -13,9 +13,9 @@ import (
 	"gongdi/service/registry/binding"
 )
 
-// homeKinds lists the data that the office records about a home rather than an account. A row is shown to those who
-// owned the home home_id at the instant owned_at, so that buyer and seller cannot read each other's data. If that
-// instant is unknown, the row is shown to those who have owned the home from owned_since until now.
+// homeKinds lists the personal data that is stored per home rather than per account. Each query returns home_id and
+// owned_at. A resident gets a row only if they owned that home at that instant, so that buyer and seller cannot read
+// each other's data. If owned_at is null, they must have owned it both at owned_since and now.
 var homeKinds = []dataKind{
 	{"exemptions", `SELECT p.id AS home_id, h.reason_at AS owned_at, c.created_at AS owned_since, p.label AS home,
 c.title, h.asked, h.reason, h.reason_at AS at FROM properties p JOIN collections c ON c.estate_id = p.estate_id
@@ -45,8 +45,8 @@ r.stage AS booking, r.on_date FROM properties p JOIN fund_raises r ON r.property
 WHERE p.id IN @homes AND r.reverses = '' ORDER BY r.id`, map[string]vault.Field{"note": "fund_raise.note"}},
 }
 
-// ownerTies selects the owner records that the resident @id is verified as, or was until a sale. owner_id is empty
-// where a clerk verified the resident as an owner without saying which one.
+// ownerTies selects the home and owner IDs for which the resident @id is verified as the owner, or was until a sale.
+// owner_id is empty if a clerk verified the resident as an owner without saying which one.
 const ownerTies = `SELECT b.property_id, b.owner_id FROM ` + registry.ActiveBindingsNow + ` b
 WHERE b.resident_id = @id AND b.relation = 'owner'
 UNION SELECT property_id, owner_id FROM former_owners WHERE resident_id = @id AND ending_id = '' AND owner_id <> ''
@@ -116,8 +116,9 @@ var endedBindings = dataKind{name: "ended_bindings", query: `SELECT e.name AS es
 b.ending_id, b.decided_at AS at FROM bindings b JOIN properties p ON p.id = b.property_id
 JOIN estates e ON e.id = b.estate_id WHERE b.resident_id = @id AND b.status = 'ended' ORDER BY b.id`}
 
-// copyEndedBindings adds the resident's ended bindings (绑定) to out, with the office's reasons. A reason is omitted if
-// it concerns somebody else: the owner whom an impostor claimed to be, or an owner who died or sold.
+// copyEndedBindings adds to out the resident's former links to homes (绑定), with the office's reasons for ending them. A
+// reason is omitted if it concerns somebody else: the owner whom an impostor claimed to be, or an owner who died or
+// sold.
 func (s *Service) copyEndedBindings(ctx context.Context, residentID string, out Copy) error {
 	rows, err := s.readKind(ctx, endedBindings, map[string]any{"id": residentID})
 	if err != nil {

@@ -78,7 +78,8 @@ func hasNoRecords(resident string) string {
 	return condition
 }
 
-// isNoPayer is an SQL condition that no contribution certificate (出资证明) takes its payer's name from the binding.
+// isNoPayer is an SQL condition on bindings: the resident is not the payer of a pledge or payment for the home. A
+// contribution certificate (出资证明) takes its payer's name from the binding.
 const isNoPayer = ` AND NOT EXISTS (SELECT 1 FROM pledges g LEFT JOIN vouchers v ON v.pledge_id = g.id
 WHERE g.property_id = bindings.property_id
 AND (INSTR(g.payer, bindings.resident_id) > 0 OR INSTR(v.payer, bindings.resident_id) > 0))`
@@ -86,23 +87,23 @@ AND (INSTR(g.payer, bindings.resident_id) > 0 OR INSTR(v.payer, bindings.residen
 // titlePhotoDays is how many days the photos of a binding request (绑定申请) are stored after its decision or withdrawal.
 const titlePhotoDays = 30
 
-// expiredTitlePhotos erases the expired photos of binding requests. It retains a photo that was added after the binding
-// was sent back for verification.
+// expiredTitlePhotos erases the expired photos, such as title deeds, of requests to link an account to a home (绑定申请).
+// It retains a photo that was added after the request was sent back for verification.
 var expiredTitlePhotos = expiry{files.EraseFile, `about_type = 'binding' AND NOT EXISTS (SELECT 1 FROM bindings b
 WHERE b.id = files.about_id AND (b.status = 'pending' OR b.decided_at > @before)
 AND (b.answered_at IS NULL OR b.answered_at > @before OR b.answered_at < files.created_at))`}
 
-// lapsedAnswerDays is how many days after the result the content of a phone answer is stored, if the answer was waiting
-// for verification and nobody decided it.
+// lapsedAnswerDays is how many days the content of an unverified resident's answer is stored after the vote or survey
+// ends, if no clerk accepted or refused the answer.
 const lapsedAnswerDays = 30
 
 var lapsedAnswers = expiry{waiting.EraseContent, `state = 'lapsed' AND content <> '' AND (decided_at <= @before
 OR motion_id IN (SELECT id FROM motions WHERE COALESCE(sealed_at, cancelled_at) <= @before)
 OR ` + oldSurveys + ")"}
 
-// expired lists the erasures that run about once an hour, in this order. Data older than @before has expired. Names and
-// phone numbers of ended bindings and grants are erased unless a legal record depends on them. The files of erased rows
-// are unlinked, and later deleted as unused.
+// expired lists the erasures that run about once an hour, in this order. Data older than @before has expired. The names
+// and verified phone numbers of ended bindings (绑定) and proxy grants are erased unless a legal record depends on them;
+// a binding's contact phone is erased regardless. The files of erased rows are unlinked, and later deleted as unused.
 var expired = []expiry{
 	{messages.EraseMessages, "at < @before"},
 	{messages.EraseConsentEntries, "at < @before"},

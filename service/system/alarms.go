@@ -81,9 +81,9 @@ func (s *Service) NewWatch() *Watch {
 	return &Watch{Service: s, failures: map[Cause]int{}, sentAt: map[Cause]time.Time{}}
 }
 
-// RaiseAlarms checks the system and returns the active alarms' texts by cause, even when it also returns an error. Each
-// cause is sent to the administrators' inboxes and the group chat robot once in 24 hours, by the replica that finds it
-// first.
+// RaiseAlarms checks the system and returns the active alarms' texts by cause, even when it also returns an error. The
+// replica that first finds an alarm sends it to the administrators' inboxes and the group chat robot. An alarm is
+// repeated every 24 hours, or sooner for some backup alarms whose text changes.
 func (w *Watch) RaiseAlarms(ctx context.Context) (active map[Cause]string, err error) {
 	active = map[Cause]string{}
 	for _, c := range w.runChecks(ctx, true) {
@@ -132,7 +132,8 @@ func (w *Watch) raiseAlarm(ctx context.Context, a alarm) error {
 }
 
 // storeAlarmOnce stores an alarm and notifies the administrators, unless an alarm with the same cause was stored at or
-// after since.
+// after the given time. A cause in sentOnChange is also stored again when its text changes. The daily report goes to no
+// inbox.
 func (s *Service) storeAlarmOnce(ctx context.Context, a alarm, since time.Time) error {
 	ctx, cancel := context.WithTimeout(ctx, 20*time.Second) // On a full disk MySQL waits instead of failing.
 	defer cancel()

@@ -41,8 +41,8 @@ type WechatChoice struct {
 	PublicURL string `json:"public_url,omitempty" maxLength:"200" doc:"https://HOST"`
 }
 
-// CheckFolder validates and test-writes a backup folder, and returns its disk space and ownership. at is the input
-// field to which errors point.
+// CheckFolder validates and test-writes a backup folder, and returns its disk space and ownership. The argument at
+// names the input field for validation errors.
 func (s *Service) CheckFolder(ctx context.Context, at, path string) (backup.Folder, error) {
 	switch path = filepath.Clean(strings.TrimSpace(path)); {
 	case s.Backups.Folder == "":

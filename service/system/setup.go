@@ -72,8 +72,9 @@ func (s *Service) FixedArea() (a AreaChoice) {
 	return a
 }
 
-// CheckSetup validates the setup steps that are given, without storing anything. If a backup folder is given, it
-// returns the folder's description.
+// CheckSetup validates the input of first-time setup without storing anything. Without in.Area it checks only the setup
+// code; with it, also the other steps that are given. If it checks a backup folder, it returns that folder's
+// description.
 func (s *Service) CheckSetup(ctx context.Context, in Setup) (folder backup.Folder, _ error) {
 	code, err := s.SetupCode(ctx)
 	switch {

@@ -18,7 +18,8 @@ func describeRefusal(err error) string {
 	return text
 }
 
-// explainRefusal returns the error general, with a detail that explains WeChat's errcode if that code is known.
+// explainRefusal returns the given general error. If WeChat's errcode in err is a known one, the result's detail
+// explains it.
 func explainRefusal(err error, account string, general *fault.Error) *fault.Error {
 	code := wechat.Code(err)
 	if wechat.Explain(code) == "" {

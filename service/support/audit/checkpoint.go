@@ -52,9 +52,9 @@ type logEnd struct {
 	number int64
 }
 
-// findEnd returns the highest sequence number that the checkpoint or the anchor confirms. If lines are numbered but the
-// checkpoint is missing or forged, the end of the log may have been deleted too; findEnd then skips one number, which
-// remains as a visible gap.
+// findEnd returns the audit log's expected last sequence number, from the checkpoint row or from its copy outside the
+// database, whichever is higher. If lines are numbered but the checkpoint is missing or forged, the end of the log may
+// have been deleted too. findEnd then skips one number, which remains as a visible gap.
 func (l *Log) findEnd(db *gorm.DB) (logEnd, error) {
 	// Read the anchor first, because it is written after the checkpoint.
 	end := logEnd{number: l.readAnchor(db.Statement.Context)}

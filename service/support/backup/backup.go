@@ -35,8 +35,8 @@ type Start struct {
 	Version int64     `json:"schema"`
 }
 
-// opening is a backup's first archive entry. It includes the settings, because an earlier release would reject a
-// separate entry when restoring the backup made before an upgrade.
+// opening is a backup's first archive entry. The settings are part of it, not an entry of their own, because older
+// releases reject unknown entries and must be able to restore a pre-upgrade backup.
 type opening struct {
 	Start
 	Settings map[string]string `json:"settings,omitempty"`

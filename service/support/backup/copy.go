@@ -192,8 +192,8 @@ func (c *copier) ensureRoom(ctx context.Context, b Stored, mayDisplace bool) err
 	return err
 }
 
-// copyBlob copies a blob that is missing or damaged at the destination, unless the source is damaged too. A blob whose
-// key is not in this database, as after a restore, is compared by size only.
+// copyBlob copies an upload's encrypted copy (blob) if it is missing or damaged at the destination, unless the source
+// is damaged too. If this database lacks the blob's key, as after a restore, only the sizes are compared.
 func (c *copier) copyBlob(ctx context.Context, b blob) error {
 	name, hasKey := b.name(), c.keys[b.Key] != ""
 	if c.to.objects[name] == b.Size {

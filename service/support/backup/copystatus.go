@@ -25,8 +25,8 @@ type CopyStatus struct {
 	Warning string
 }
 
-// ReadCopyStatus returns the status of the secondary backup location (备份副本). It does not list a bucket's blobs; that
-// happens only when a backup is copied.
+// ReadCopyStatus returns the status of the secondary backup location (备份副本). For a bucket it does not check the
+// backed-up uploads; that happens only when a backup is copied.
 func (s *Service) ReadCopyStatus(ctx context.Context) (st CopyStatus, _ error) {
 	last, err := readLast(s.DB.Read(ctx), "copy_place = ? AND copy_state <> ?", shortDigest(s.Copy), model.CopyRunning)
 	if err != nil {

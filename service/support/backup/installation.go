@@ -29,9 +29,9 @@ type RestorePoint struct {
 	At   time.Time `json:"at"`
 }
 
-// installation identifies a database between two restores. Its id is a digest of the signing key or, after a restore,
-// of that restore's audit line. Replicas therefore share the id, a test restore gets a new one, and a database of an
-// earlier release has one before it is migrated.
+// installation identifies one deployment of the database; each restore starts a new one. Its id is a digest of the
+// signing key or, after a restore, of that restore's audit line. So replicas share the id, a test restore gets a new
+// one, and an old database has one even before it is migrated.
 type installation struct {
 	id        string
 	ancestors []string                // the installations that this one was restored from, oldest first

@@ -64,8 +64,8 @@ type Ownership struct {
 	mark mark
 }
 
-// readOwnership returns who owns a backup location and the backups in it, without writing anything. known is a cache of
-// backup headers, and may be nil.
+// readOwnership returns which installation owns a backup location and the backups in it, without writing anything. The
+// argument known is a cache of backup headers, and may be nil.
 func (n *installation) readOwnership(ctx context.Context, in files.Objects,
 	known map[recordedFile]header) (o Ownership, _ error) {
 	all, err := listWithHeaders(ctx, in, known)

@@ -28,8 +28,9 @@ import (
 // passphrase, so it stays valid when they change.
 const PoolFolder = "gongdi-uploads"
 
-// poolKeySetting is the name prefix of the settings that store pool keys; the ID of the data key then in use and the
-// pool key's tag follow. Each data key gets a new pool key, so that old keys cannot decrypt later uploads.
+// poolKeySetting is the name prefix of the settings that store the keys which encrypt uploads in incremental backups
+// (pool keys). The rest of the name is the data key's ID and the pool key's tag. Each data key gets a new pool key, so
+// that old keys cannot decrypt later uploads.
 const poolKeySetting = "backup.pool_key."
 
 // errBlobDamaged is returned when a blob cannot be decrypted or holds a different upload.

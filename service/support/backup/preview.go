@@ -89,8 +89,9 @@ func (p *Preview) addRows(table string, content []byte) error {
 	return nil
 }
 
-// ListNewest returns the name of each installation's newest backup in a folder or bucket: the owning installation's
-// first, then newest first. Backups of earlier releases are distinguished by their passphrase's key.
+// ListNewest returns the name of each installation's newest backup in a folder or bucket. That of the installation
+// which owns the location comes first, and the rest follow newest first. Backups of earlier releases name no
+// installation, so they are grouped by their encryption key.
 func ListNewest(ctx context.Context, in files.Objects) (names []string, _ error) {
 	all, err := listWithHeaders(ctx, in, nil)
 	if err != nil {
@@ -116,7 +117,8 @@ func ListNewest(ctx context.Context, in files.Objects) (names []string, _ error)
 	return names, nil
 }
 
-// isContinued reports whether an earlier release wrote a later backup with the same key, as after a downgrade.
+// isContinued reports whether the list holds a backup newer than b that has the same key but was written by an earlier
+// release, as after a downgrade.
 func isContinued(b Stored, all []Stored) bool {
 	return slices.ContainsFunc(all, func(later Stored) bool {
 		return later.writer == "" && later.key == b.key && later.At.After(b.At)

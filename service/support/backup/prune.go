@@ -54,8 +54,9 @@ func selectExpired(times []time.Time) []time.Time {
 	return expired
 }
 
-// selectRemovable returns the backups that may be removed, newest first. It excludes the newest backup, backups dated
-// in the future, and the last backup with a good copy of something that the newest has lost.
+// selectRemovable returns the backups that may be removed, newest first. It excludes the newest backup and backups
+// dated in the future. If the newest backup lacks a file or record, the last backup with a good copy of it is excluded
+// too.
 func (p *place) selectRemovable(now time.Time) []Stored {
 	past := slices.DeleteFunc(slices.Clone(p.backups), func(b Stored) bool { return b.At.After(now) })
 	if len(past) == 0 {
@@ -87,9 +88,9 @@ func (p *place) hasBlobsOf(b Stored) bool {
 	return !slices.ContainsFunc(b.Blobs, func(one blob) bool { return p.objects[one.name()] != one.Size })
 }
 
-// planRemoval returns the objects to delete in order to remove the backups in going, backup files first, and their
-// total size in bytes. They include this installation's pool objects that neither a remaining backup nor wanted
-// references.
+// planRemoval returns the names and the total size in bytes of the objects to delete in order to remove the given
+// backups. The backup files come first. They are followed by this installation's pooled uploads and indexes that no
+// remaining backup uses and that are not in the argument wanted.
 func (p *place) planRemoval(going []Stored, wanted []blob) (names []string, size uint64) {
 	for _, b := range going {
 		names = append(names, b.Name)
@@ -162,7 +163,8 @@ func (s *Service) prune(ctx context.Context, storage files.Storage) error {
 	return s.pruneSubfolder(ctx, p)
 }
 
-// removeExpired removes the expired backups among some. The retention rules are evaluated over all.
+// removeExpired removes those backups in the first list that have expired. The daily, weekly and monthly retention
+// rules are evaluated over the second list.
 func (p *place) removeExpired(ctx context.Context, some, all []Stored, now time.Time) error {
 	var times []time.Time
 	for _, b := range all {
@@ -209,9 +211,10 @@ func (s *Service) pruneFolder(ctx context.Context, path string) error {
 	return errors.Join(s.prune(ctx, folder), folder.Close())
 }
 
-// makeRoom frees need bytes by removing as few of the oldest backups as possible, and removes none if that would not be
-// enough. The wanted blobs are retained. Hourly backups are removed first and are not counted in removed. With
-// forHourly, only hourly backups are removed, and need is doubled to leave room for the nightly backup.
+// makeRoom removes as few old backups as possible until the disk has the given number of bytes free, and removes none
+// if that cannot be reached. It keeps the pooled uploads in the argument wanted. Hourly backups are removed first and
+// are not included in the returned count. If forHourly is true, only hourly backups are removed, and twice the space is
+// required, to leave room for the nightly backup.
 func (s *Service) makeRoom(ctx context.Context, p *place, need uint64, wanted []blob,
 	forHourly bool) (removed int, fits bool, _ error) {
 	if forHourly {

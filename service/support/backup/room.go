@@ -123,8 +123,8 @@ func (s Source) Sizes(ctx context.Context) (database, uploads uint64, err error)
 	return database, uploads, nil
 }
 
-// withRoom runs work that writes into a folder, and cancels it with ErrNoRoom when free space falls to the disk's
-// reserve. It does not start the work if the uploads, which do not compress, cannot fit.
+// withRoom runs work, which writes into a folder, and cancels it with ErrNoRoom when free space falls to the disk's
+// reserve. The argument uploads is a size in bytes; if that cannot fit, the work does not start.
 func (s Source) withRoom(ctx context.Context, path string, uploads uint64, work func(context.Context) error) error {
 	folder, err := s.MeasureFolder(path)
 	if err != nil {

@@ -171,8 +171,8 @@ func Reseal(ctx context.Context, db *store.DB, folder files.Storage, keys *vault
 
 const batch = 200
 
-// eachSealedText passes a column's encrypted values to work in batches, in key order. It skips values that match the
-// LIKE pattern except.
+// eachSealedText passes a column's encrypted values to the callback in batches, in key order. It skips values that
+// match the given LIKE pattern.
 func (c Column) eachSealedText(ctx context.Context, db *store.DB, except string, work func([]sealedText) error) error {
 	return c.eachText(ctx, db, "1:%", except, func(found []sealedText) error {
 		if c.mayHoldPlainText() {

@@ -157,7 +157,8 @@ func (s *Service) IsDamageNew(ctx context.Context, b model.Backup) (bool, error)
 	return earlier.Problem != incomplete || earlier.Damaged != b.Damaged, err
 }
 
-// FindFirstWithDamage returns the first of the consecutive verified backups that reported the same problem as b.
+// FindFirstWithDamage returns the backup that first reported the problem and the damaged items that b reports, going
+// back through consecutive verified backups.
 func (s *Service) FindFirstWithDamage(ctx context.Context, b model.Backup) (first model.Backup, _ error) {
 	before, err := readLast(s.DB.Read(ctx), "state = 'verified' AND number < ? AND (problem <> ? OR damaged <> ?)",
 		b.Number, b.Problem, b.Damaged)

@@ -29,8 +29,8 @@ var (
 	ErrDatabaseBehind = errors.New("the database holds less than the backup: restore into a new one")
 )
 
-// Recovered is the result of Recover: the surviving database's counts of votes and ballots, and the uploads restored or
-// lost.
+// Recovered is the result of restoring keys and uploads for a database that outlived its server: that database's counts
+// of votes and ballots, and the uploads restored or lost.
 type Recovered struct {
 	Votes, Ballots int64
 	Uploads        int // number of uploads restored
@@ -215,7 +215,8 @@ func (r *recovery) placeKey(ctx context.Context) error {
 	return vault.Place(r.to.KeyFile, r.keys)
 }
 
-// RecordRecovery writes the audit line for a Recover. Unlike a restore, it does not change the installation's ID.
+// RecordRecovery writes the audit line saying that keys and uploads were restored from the named backup for an existing
+// database. Unlike a full restore, this does not change the installation's ID.
 func (s *Service) RecordRecovery(ctx context.Context, name string, r Recovered) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		return s.recordForStreet(ctx, tx, audit.Entry{Actor: console, Right: model.ManageSystem, Verb: "restore_files",

@@ -113,8 +113,8 @@ func (s *Service) requestIfSetUp(ctx context.Context, caller model.Caller) error
 	return err
 }
 
-// MarkRestored marks as restored the backup attempt that was running at the restore point. This is needed because an
-// automatic backup contains its own row, still marked as running.
+// MarkRestored sets the state "restored" on the backup history row that was running when the restored backup was made.
+// An automatic backup contains its own row, which would otherwise appear to be still running.
 func (s *Service) MarkRestored(ctx context.Context, from RestorePoint) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		return tx.Exec("UPDATE backups SET state = ?, path = ? WHERE state = ? AND alive_at > ?", model.BackupRestored,
@@ -122,8 +122,8 @@ func (s *Service) MarkRestored(ctx context.Context, from RestorePoint) error {
 	})
 }
 
-// ResumeAfterRestore requests a restored installation's first backup. It first expires the backups and copies that the
-// restored or surviving database shows as running, so that they do not block it.
+// ResumeAfterRestore requests the first backup after a restore. It first expires any backup or copy that the database
+// still shows as running, because that would block the new one.
 func (s *Service) ResumeAfterRestore(ctx context.Context) error {
 	err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		err := tx.Exec("UPDATE backups SET alive_at = ? WHERE state = ?", s.now().Add(-deadAfter), model.BackupRunning).Error

@@ -1,8 +1,9 @@
 package corrections
 
 // RegistryAnswer returns a correctable Record for the office's answer to a resident who reported an error in the
-// registry. status is either changed or unchanged. notify receives the text of the corrected answer. The caller sets
-// Row and Audited.
+// registry of homes and owners. The arguments changed and unchanged are the two values that *status can take once
+// answered: registry corrected, or left as it was. notify receives the text of the corrected answer. The caller must
+// set the result's Row and Audited.
 func RegistryAnswer[T ~string](status *T, changed, unchanged T, answer *string, notify func(string) error) *Record {
 	outcome := OneOf("outcome", "结果", status,
 		Choice{Value: string(changed), Label: "已更正"}, Choice{Value: string(unchanged), Label: "经核对未作更改"})

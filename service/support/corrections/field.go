@@ -147,8 +147,8 @@ func Percent(name, label string, to *int) Field {
 		}}
 }
 
-// Reopening returns the field "state" for an item that was marked as done, perhaps by mistake. Changing the field calls
-// reopen.
+// Reopening returns the correctable field "state" for an item that was marked as done, perhaps by mistake. Setting the
+// field to "open" calls the callback.
 func Reopening(reopen func()) Field {
 	state := "done"
 	f := OneOf("state", "完成情况", &state,

@@ -59,7 +59,8 @@ func (s *Service) History(ctx context.Context, caller model.Caller, r *Record) (
 	return slices.DeleteFunc(entries, func(e Entry) bool { return hidden[e.recordID] }), nil
 }
 
-// HistoryIn returns the history of the withdrawn records whose parent is the given area or one of its sub-areas.
+// HistoryIn returns the correction history of the withdrawn (deleted) records that belonged directly to the given area
+// or one of its sub-areas, latest first.
 func (s *Service) HistoryIn(ctx context.Context, areaCode string) ([]Entry, error) {
 	return s.listEntries(ctx, "parent_id BETWEEN ? AND parent_id IN (SELECT code FROM areas)", access.Area(areaCode))
 }

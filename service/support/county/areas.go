@@ -21,8 +21,8 @@ func SetAreaName(tx *gorm.DB, code, name string) error {
 	return tx.Exec("UPDATE areas SET name = ? WHERE code = ?", name, code).Error
 }
 
-// Contact holds the contact details of an area's office. An empty string clears the stored value, and nil leaves it
-// unchanged.
+// Contact holds the contact details of an area's office. An empty string clears the stored value. A nil Address or
+// Hours leaves it unchanged.
 type Contact struct {
 	Telephone      string
 	Address, Hours *string

@@ -74,8 +74,8 @@ func (d Division) Operator() string {
 	return d.County.Name
 }
 
-// ScopeOf returns the code of the street whose own settings the caller changes. It returns "" if the caller changes the
-// county's settings, as an account of the county or of the only street does.
+// ScopeOf returns which settings the caller edits: a street's code for that street's own settings, or "" for the
+// county's. It is "" for a county account, and for every account unless several streets share the installation.
 func (d Division) ScopeOf(caller model.Caller) string {
 	if !d.IsShared() {
 		return ""
@@ -83,8 +83,8 @@ func (d Division) ScopeOf(caller model.Caller) string {
 	return model.StreetOf(caller.AreaCode)
 }
 
-// ReadScope returns the code of the street whose own settings the caller changes, or "" for the county's settings. It
-// reads the Division and calls ScopeOf.
+// ReadScope returns which settings the caller edits: a street's code for that street's own settings, or "" for the
+// county's. It is "" for a county account, and for every account unless several streets share the installation.
 func ReadScope(db *gorm.DB, caller model.Caller) (string, error) {
 	d, err := ReadDivision(db)
 	return d.ScopeOf(caller), err
@@ -93,7 +93,8 @@ func ReadScope(db *gorm.DB, caller model.Caller) (string, error) {
 const estatesOfResident = `SELECT * FROM estates WHERE id IN
 (SELECT b.estate_id FROM bindings b WHERE b.resident_id = ? AND b.status IN ('pending', 'verified')) ORDER BY id`
 
-// ListResidentEstates returns the estates of a resident's homes, also where the binding is pending.
+// ListResidentEstates returns the estates in which a resident's account is linked to a home (绑定), whether the link is
+// verified or still pending.
 func ListResidentEstates(db *gorm.DB, residentID string) (estates []model.Estate, _ error) {
 	if err := db.Raw(estatesOfResident, residentID).Scan(&estates).Error; err != nil {
 		return nil, fmt.Errorf("find a resident's estates: %w", err)

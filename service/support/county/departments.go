@@ -125,8 +125,8 @@ func (d *Directory) NameOf(area, code string) string {
 	return d.localize(row, area).Name
 }
 
-// CodesByName returns a map to each department's code, from every name that it has had in the area and from the code
-// itself.
+// CodesByName returns a lookup table for department codes. Its keys are each department's present and former names in
+// the area, and the code itself.
 func (d *Directory) CodesByName(area string) map[string]string {
 	codes := map[string]string{}
 	for _, row := range d.rows {
@@ -142,7 +142,7 @@ func SaveDepartment(tx *gorm.DB, row model.Department) error {
 	return store.ReplaceFrom(tx, &row, row.Code, row.ValidFrom)
 }
 
-// RetireDepartment ends a department on the day before from.
+// RetireDepartment takes a department out of use from the given date; its last valid day is the day before.
 func RetireDepartment(tx *gorm.DB, code string, from quantity.Date) error {
 	return tx.Exec("UPDATE departments SET valid_until = ? WHERE code = ? AND valid_until = ''", from.AddDays(-1),
 		code).Error

@@ -68,8 +68,8 @@ func (k Setting[T]) Overlay(db *gorm.DB, area string, rows []T, codeOf func(T) s
 	return rows, nil
 }
 
-// Write stores a value as the caller's street's own. If the caller changes the county's settings, it calls shared
-// instead.
+// Write stores a setting value for the caller's street. If the caller edits the county's settings rather than a
+// street's, it calls the callback shared instead.
 func (k Setting[T]) Write(tx *gorm.DB, caller model.Caller, code string, value T, shared func() error) error {
 	street, err := ReadScope(tx, caller)
 	if err != nil {

@@ -69,8 +69,8 @@ func (s *Service) checkVersion(tx *gorm.DB, kind Kind, id string, versions []str
 	return err
 }
 
-// resolveID returns the assembly's ID if id is one of an assembly's motions, which share its version. It returns any
-// other id unchanged.
+// resolveID maps the ID of a motion of an owners' assembly (业主大会) to the assembly's ID, because the two share one draft
+// version. It returns any other id unchanged.
 func (k Kind) resolveID(db *gorm.DB, id string) (string, error) {
 	if k[0].table != Vote[0].table {
 		return id, nil

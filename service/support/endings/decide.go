@@ -13,15 +13,15 @@ import (
 	"gongdi/model"
 )
 
-// Errors returned when an ending cannot be confirmed, declined or reverted.
+// Errors returned when a change record (变更登记) cannot be confirmed, declined or reverted.
 var (
 	ErrOwnEnding     = fault.New(fault.Forbidden, "own_ending", "不能复核自己提交的变更，请由另一名工作人员复核")
 	ErrNotWaiting    = fault.New(fault.Conflict, "ending_not_waiting", "没有待办的事项，可能已经有人办理，请刷新后查看")
 	ErrNotRevertible = fault.New(fault.Conflict, "ending_not_revertible", "这项变更尚未生效、已经撤回，或者只能重新登记来更正")
 )
 
-// FindProposal returns the ending (变更登记) of the given kind and subject that awaits confirmation by a second person, or
-// ErrNotWaiting.
+// FindProposal returns the change record (变更登记) of the given kind and subject that awaits confirmation by a second
+// clerk, or ErrNotWaiting.
 func FindProposal(db *gorm.DB, kind, subjectID string) (*model.Ending, error) {
 	row, err := store.One[model.Ending](db, "a proposed ending",
 		"SELECT * FROM endings WHERE subject_id = ? AND kind = ? AND status = 'proposed'", subjectID, kind)
@@ -31,7 +31,7 @@ func FindProposal(db *gorm.DB, kind, subjectID string) (*model.Ending, error) {
 	return row, err
 }
 
-// change locks an ending, checks that the caller may decide on it, and runs fn in the same transaction.
+// change locks a change record (变更登记), checks that the caller may decide on it, and runs fn in the same transaction.
 func (s *Service) change(ctx context.Context, caller model.Caller, id string, dryRun bool,
 	fn func(*Run) (*View, error)) (*View, error) {
 	return s.Transact(ctx, dryRun, func(ctx context.Context, tx *gorm.DB) (*View, error) {
@@ -55,7 +55,8 @@ func (s *Service) hold(ctx context.Context, tx *gorm.DB, caller model.Caller, id
 	return s.Open(ctx, tx, caller, id)
 }
 
-// ConfirmSubject confirms the proposed ending (变更登记) of the given kind and subject, as Confirm does.
+// ConfirmSubject finds the change record (变更登记) of the given kind and subject that awaits a second clerk's approval,
+// then approves and applies it.
 func (s *Service) ConfirmSubject(ctx context.Context, caller model.Caller, kind, subjectID, reason string,
 	dryRun bool) (*View, error) {
 	row, err := FindProposal(s.DB.Read(ctx), kind, subjectID)
@@ -65,8 +66,8 @@ func (s *Service) ConfirmSubject(ctx context.Context, caller model.Caller, kind,
 	return s.Confirm(ctx, caller, row.ID, reason, dryRun)
 }
 
-// Confirm records the second person's (复核人) approval of an ending or of its reversal, and carries it out. The request
-// is validated again.
+// Confirm records a second clerk's approval (复核) of a change record (变更登记) or of its reversal, and carries it out. The
+// request is validated again.
 func (s *Service) Confirm(ctx context.Context, caller model.Caller, id, reason string, dryRun bool,
 	fileIDs ...string) (*View, error) {
 	return s.change(ctx, caller, id, dryRun, func(r *Run) (*View, error) {
@@ -99,8 +100,8 @@ func (s *Service) Confirm(ctx context.Context, caller model.Caller, id, reason s
 	})
 }
 
-// Decline rejects an ending or reversal that awaits a second person. The requester may also use it to cancel the
-// request.
+// Decline rejects a change record (变更登记), or its reversal, that awaits a second clerk's confirmation. The requester may
+// also use it to cancel the request.
 func (s *Service) Decline(ctx context.Context, caller model.Caller, id, reason string) (*View, error) {
 	reason, err := checkReason(reason)
 	if err != nil {
@@ -121,13 +122,14 @@ func (s *Service) Decline(ctx context.Context, caller model.Caller, id, reason s
 	})
 }
 
-// Revert undoes an ending (变更登记) that was made by mistake. If that needs a second person, it stores a request for the
-// reversal.
+// Revert undoes a change record (变更登记, such as a sale) that was made by mistake. If a second clerk must confirm that,
+// it only stores the request.
 func (s *Service) Revert(ctx context.Context, caller model.Caller, id, reason string, dryRun bool) (*View, error) {
 	return s.change(ctx, caller, id, dryRun, func(r *Run) (*View, error) { return s.requestRevert(r, reason) })
 }
 
-// RevertIn undoes an ending as Revert does, but within the given transaction. The caller must already be authorized.
+// RevertIn undoes a change record (变更登记), or stores the request if a second clerk must confirm, within the given
+// transaction. The caller must already be authorized.
 func (s *Service) RevertIn(ctx context.Context, tx *gorm.DB, caller model.Caller, id, reason string) (*View, error) {
 	r, err := s.hold(ctx, tx, caller, id)
 	if err != nil {
@@ -171,11 +173,12 @@ func (r *Run) revert() error {
 
 const closeTasks = "UPDATE ending_tasks SET done_at = ? WHERE ending_id = ? AND done_at IS NULL"
 
-// CloseTasks closes all open follow-up tasks of an ending (变更登记).
+// CloseTasks marks as done all open follow-up tasks that the change record (变更登记) with the given ID put on the street
+// office's to-do list.
 func CloseTasks(r *Run, endingID string) error { return CloseTasksAt(r, endingID, "") }
 
-// CloseTasksAt closes an ending's open follow-up tasks that link to the given console page, because r has resolved
-// them. An empty link matches every task.
+// CloseTasksAt marks as done the open to-do tasks that the change record (变更登记) endingID created, but only those whose
+// link equals the given console path. An empty link matches every task. r supplies the transaction and the time.
 func CloseTasksAt(r *Run, endingID, link string) error {
 	if err := r.Tx.Exec(closeTasks+" AND ? IN ('', link)", r.Now, endingID, link).Error; err != nil {
 		return fmt.Errorf("close the tasks of ending %s: %w", endingID, err)
@@ -183,7 +186,8 @@ func CloseTasksAt(r *Run, endingID, link string) error {
 	return nil
 }
 
-// CompleteTask closes an ending's follow-up task, and records how the street office resolved it.
+// CompleteTask marks as done one follow-up task that a change record (变更登记) put on the to-do list, and records how the
+// street office resolved it.
 func (s *Service) CompleteTask(ctx context.Context, caller model.Caller, id, taskID, reason string) (*View, error) {
 	reason, err := checkReason(reason)
 	if err != nil {

@@ -1,6 +1,6 @@
-// Package endings stores registered changes (变更登记), called endings, such as a sale, a death or an annulment, and runs
-// their consequences in the same transaction. It provides the preview, confirmation by a second person, the history and
-// the reversal. Package events defines the kinds of ending.
+// Package endings stores change records (变更登记), called endings in code, such as a sale, a death or an annulment. It
+// updates the affected tables in the same transaction. It provides the preview, confirmation by a second clerk, the
+// history and the reversal. Package events defines the kinds of change record.
 package endings
 
 import (
@@ -15,19 +15,20 @@ import (
 	"gongdi/model"
 )
 
-// Event defines one kind of ending (变更登记): its permissions, validation and consequences.
+// Event defines one kind of change record (变更登记), such as a sale: its permissions, its validation and the steps that
+// update the affected tables.
 type Event struct {
 	Kind   string            // at most 32 characters
 	Title  string            // the Chinese name shown to staff
 	Causes map[string]string // Chinese labels of the possible causes, by code; a request may omit the cause
-	// Right is the permission needed to record, confirm and revert the ending. ReadRight, if set, is enough to see it.
+	// Right is the permission needed to record, confirm and revert the change. ReadRight, if set, is enough to see it.
 	Right, ReadRight model.Right
 	// Prepare locks the subject's row, validates the request and calls Run.Locate. It runs again at confirmation.
 	Prepare func(*Run) error
 	// PrepareRevert locks the subject's row and rejects a reversal that later changes have made impossible. If it is nil,
-	// the ending cannot be reverted, and is corrected by recording another one.
+	// the change cannot be reverted, and is corrected by recording another one.
 	PrepareRevert func(*Run) error
-	// CheckTask, if set, returns an error when the ending's follow-up tasks may not be closed by hand.
+	// CheckTask, if set, returns an error when the change record's follow-up tasks may not be closed by hand.
 	CheckTask func(*Run) error
 	// Consequences are applied in this order, and also reverted in this order.
 	Consequences []Consequence
@@ -37,22 +38,23 @@ type Event struct {
 	Unaffected map[string]string
 }
 
-// Consequence is the effect of an ending (变更登记) on some tables. The package that owns those tables declares it.
+// Consequence is one step of a change record (变更登记, such as a sale): it updates some tables when the change is applied
+// or reverted. The package that owns those tables declares it.
 type Consequence struct {
 	Tables        string           // separated by spaces
 	Apply, Revert func(*Run) error // either may be nil
 }
 
-// Run is the state of an ending (变更登记) while it is being applied or reverted. Its row already has the new status when
-// the consequences run.
+// Run is the state of a change record (变更登记, such as a sale) while it is being applied or reverted. Its row already has
+// the new status when the Consequence steps run.
 type Run struct {
 	model.Ending
 	Ctx    context.Context
 	Tx     *gorm.DB
 	Caller model.Caller
 	Now    time.Time
-	Reason string // the reason for the ending, or for its reversal
-	// NeedsSecond is set by Prepare or PrepareRevert to require confirmation by a second person. An ending that two people
+	Reason string // the reason for the change, or for its reversal
+	// NeedsSecond is set by Prepare or PrepareRevert to require confirmation by a second clerk. A change that two clerks
 	// decided always needs two to revert it.
 	NeedsSecond bool
 
@@ -61,13 +63,13 @@ type Run struct {
 	sentences []string
 }
 
-// content is the encrypted part of an ending's row: its history and saved values.
+// content is the encrypted part of a change record's (变更登记) row: its history and saved values.
 type content struct {
 	Steps  []Step                     `json:"steps"`
 	Values map[string]json.RawMessage `json:"values"`
 }
 
-// Step is one entry in the history of an ending (变更登记).
+// Step is one entry in the history of a change record (变更登记).
 type Step struct {
 	Action       string    `json:"action"`
 	StaffID      string    `json:"staff_id"`
@@ -76,31 +78,32 @@ type Step struct {
 	Consequences []string  `json:"consequences"`
 }
 
-// Actions maps the actions in an ending's history to their Chinese labels.
+// Actions maps the actions in the history of a change record (变更登记) to their Chinese labels.
 var Actions = map[string]string{
 	"propose": "提交复核", "record": "登记", "confirm": "复核通过", "decline": "不予通过", "cancel": "取消申请",
 	"propose_revert": "申请撤回", "revert": "撤回", "complete_task": "办结后续事项",
 }
 
-// Locate sets the object on whose page the ending is listed, its area and estate, and the label of the ending's
-// subject.
+// Locate sets where the change record (变更登记) belongs: the object on whose console page it is listed, that object's
+// area, and the estate. label is the display name of what is changed.
 func (r *Run) Locate(page model.Object, estateID, label string) {
 	r.PageType, r.PageID, r.AreaCode = page.Type, page.ID, page.AreaCode
 	r.EstateID, r.Label = estateID, store.FitColumn(label, 300)
 }
 
-// Describe adds a Chinese sentence about a consequence. The sentence appears in both the preview and the history, so
-// write it without tense, and mask any names in it.
+// Describe adds a Chinese sentence that tells the clerk about one effect of the change record (变更登记). The sentence
+// appears in both the preview and the history, so write it without tense, and mask any names in it.
 func (r *Run) Describe(format string, args ...any) {
 	r.sentences = append(r.sentences, fmt.Sprintf(format, args...))
 }
 
 const inputKey = "input"
 
-// ReadInput decodes the Input of the ending's Request into the given value.
+// ReadInput decodes into the given value the Request.Input with which the change record (变更登记) was submitted.
 func (r *Run) ReadInput(into any) error { return r.Load(inputKey, into) }
 
-// Save stores a value, encrypted, for later consequences and for the reversal. Its JSON is a stored format.
+// Save keeps a value with the change record (变更登记), so that later steps and a reversal can Load it. The value is stored
+// as encrypted JSON, so its JSON form must stay compatible.
 func (r *Run) Save(key string, value any) (err error) {
 	if r.content.Values[key], err = json.Marshal(value); err != nil {
 		return fmt.Errorf("store %s of ending %s: %w", key, r.ID, err)
@@ -118,8 +121,8 @@ func (r *Run) Load(key string, into any) error {
 	return nil
 }
 
-// AddTask adds a follow-up task to the street office's list; link is a path in the console. The text must not name a
-// resident. Reverting the ending closes its open tasks.
+// AddTask adds a follow-up task for the change record (变更登记) to the street office's to-do list; link is a path in the
+// console. The text must not name a resident. Reverting the change closes its open tasks.
 func (r *Run) AddTask(text, link string) error {
 	r.Describe("交街道处理：%s", text)
 	task := model.EndingTask{ID: store.NewID(), EndingID: r.ID, Text: store.FitColumn(text, 500), Link: link}
@@ -129,18 +132,19 @@ func (r *Run) AddTask(text, link string) error {
 	return nil
 }
 
-// Effective is an SQL subquery that other packages use in place of a table. It selects the endings (变更登记) that are in
-// effect.
+// Effective is an SQL subquery that other packages use in place of a table. It selects the change records (变更登记) that
+// are in effect.
 const Effective = "(SELECT * FROM endings WHERE status = 'effective')"
 
-// IsProposed returns an SQL condition that an ending of the given kind awaits its second person. subject is the column
-// that holds the subject's ID.
+// IsProposed returns an SQL condition that a change record (变更登记) of the given kind awaits a second clerk's
+// confirmation. subject is the column that holds the ID of the changed object.
 func IsProposed(kind, subject string) string {
 	return "EXISTS (SELECT 1 FROM endings w WHERE w.subject_id = " + subject + " AND w.kind = '" + kind +
 		"' AND w.status = 'proposed')"
 }
 
-// MoveEstate moves all endings of the estate, including r itself, to another community.
+// MoveEstate sets the area code of all change records (变更登记) of r's estate, including r itself, when the estate moves
+// to another community.
 func (r *Run) MoveEstate(areaCode string) error {
 	r.AreaCode = areaCode
 	if err := r.Tx.Exec("UPDATE endings SET area_code = ? WHERE estate_id = ?", areaCode, r.EstateID).Error; err != nil {

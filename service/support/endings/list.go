@@ -17,7 +17,7 @@ import (
 	"gongdi/service/support/access"
 )
 
-// View is an ending (变更登记) as shown to a clerk, with its history and allowed actions.
+// View is a change record (变更登记) as shown to a clerk, with its history and allowed actions.
 type View struct {
 	model.Ending
 	Title, CauseWords string
@@ -29,7 +29,7 @@ type View struct {
 	Tasks             []model.EndingTask // the open tasks; set in lists only
 }
 
-// Open loads and decrypts an ending (变更登记) without authorizing the caller.
+// Open loads and decrypts a change record (变更登记) without authorizing the caller.
 func (s *Service) Open(ctx context.Context, db *gorm.DB, caller model.Caller, id string) (*Run, error) {
 	row, err := store.One[model.Ending](db, "ending "+id, "SELECT * FROM endings WHERE id = ?", id)
 	if err != nil {
@@ -39,7 +39,8 @@ func (s *Service) Open(ctx context.Context, db *gorm.DB, caller model.Caller, id
 	return r, s.decrypt(r)
 }
 
-// ListApplied returns the decrypted endings of the given estates and kinds that are or were in effect, oldest first.
+// ListApplied returns the decrypted change records (变更登记) of the given estates and kinds that are or were in effect,
+// oldest first.
 func (s *Service) ListApplied(db *gorm.DB, estateIDs []string, kinds ...string) ([]*Run, error) {
 	const query = `SELECT * FROM endings WHERE estate_id IN ? AND kind IN ? AND effective_at IS NOT NULL
 ORDER BY effective_at, id`
@@ -57,7 +58,7 @@ ORDER BY effective_at, id`
 	return runs, nil
 }
 
-// RevertedOn returns the day on which the ending was reverted, or "" if it was not.
+// RevertedOn returns the day on which the change record (变更登记) was reverted, or "" if it was not.
 func (r *Run) RevertedOn() quantity.Date {
 	if r.Status != model.EndingReverted {
 		return ""
@@ -65,7 +66,7 @@ func (r *Run) RevertedOn() quantity.Date {
 	return quantity.DateOf(r.RevertedAt())
 }
 
-// RevertedAt returns the time at which a reverted ending was reverted.
+// RevertedAt returns the time at which a reverted change record (变更登记) was reverted.
 func (r *Run) RevertedAt() time.Time {
 	for _, step := range slices.Backward(r.content.Steps) {
 		if step.Action == "revert" || step.Action == "confirm" && step.At.After(*r.EffectiveAt) {
@@ -83,7 +84,7 @@ func (s *Service) decrypt(r *Run) error {
 	if err != nil {
 		return fmt.Errorf("decrypt ending %s: %w", r.ID, err)
 	}
-	if len(r.content.Steps) > 0 { // Otherwise the ending is still being recorded.
+	if len(r.content.Steps) > 0 { // Otherwise the change is still being recorded.
 		r.Reason = r.content.Steps[0].Reason
 	}
 	r.event, err = s.findEvent(r.Kind)
@@ -96,7 +97,7 @@ func (e *Event) isReadableBy(caller model.Caller) bool {
 
 func (r *Run) isVisible() bool { return r.Caller.Covers(r.AreaCode) && r.event.isReadableBy(r.Caller) }
 
-// CheckVisible returns a not-found error if the caller may not see the ending.
+// CheckVisible returns a not-found error if the caller may not see the change record (变更登记).
 func (s *Service) CheckVisible(ctx context.Context, caller model.Caller, id string) error {
 	r, err := s.Open(ctx, s.DB.Read(ctx), caller, id)
 	if err == nil && !r.isVisible() {
@@ -121,14 +122,14 @@ func (r *Run) view() *View {
 	return v
 }
 
-// Filter selects the endings (变更登记) that List returns.
+// Filter selects the change records (变更登记) that List returns.
 type Filter struct {
 	PageIDs       []string
-	Open          bool // only endings that await a second person or have open tasks
+	Open          bool // only records that await a second clerk's confirmation or have open tasks
 	Offset, Limit int
 }
 
-// List returns a page of the endings (变更登记) that the caller may see, latest first.
+// List returns a page of the change records (变更登记) that the caller may see, latest first.
 func (s *Service) List(ctx context.Context, caller model.Caller, f Filter) ([]View, int64, error) {
 	var kinds []string
 	for i := range s.Events {

@@ -27,7 +27,7 @@ var ErrWaiting = fault.New(fault.Conflict, "ending_waiting", "这项变更已经
 
 const contentField vault.Field = "ending.content"
 
-// Service records, confirms and reverts endings (变更登记), such as sales, deaths and annulments.
+// Service stores, confirms and reverts change records (变更登记), such as sales, deaths and annulments.
 type Service struct {
 	DB    *store.DB
 	Vault *vault.Vault
@@ -41,7 +41,7 @@ type Service struct {
 	AfterCommit func()
 }
 
-// Request is the input for recording an ending (变更登记).
+// Request is the input for a new change record (变更登记), such as a sale or a death.
 type Request struct {
 	Kind, SubjectID string
 	Cause           string
@@ -49,7 +49,8 @@ type Request struct {
 	Reason          string
 	FileIDs         []string
 	Input           any // extra input for this kind of event; see Run.ReadInput
-	// ProposedBy is the ID of the proposer when the caller is already the second person, as when an heir is approved.
+	// ProposedBy is the ID of the clerk who proposed the change elsewhere. If it is set to somebody else, the caller
+	// counts as the confirming second clerk, as when an heir is approved.
 	ProposedBy string
 }
 
@@ -57,9 +58,9 @@ type dryRunInContext struct{}
 
 var errRollBack = errors.New("roll back the dry run")
 
-// Transact runs the transaction of a request that records endings. A dry run applies them, even those that need a
-// second person, and then rolls back, so the preview comes from the same code as the real change. Pass fn's context to
-// Record.
+// Transact runs fn in the transaction of a request that stores change records (变更登记). A dry run applies the changes,
+// even those that need a second clerk's confirmation, and then rolls back, so the preview comes from the same code as
+// the real change. Pass fn's context to Record.
 func (s *Service) Transact(ctx context.Context, dryRun bool,
 	fn func(context.Context, *gorm.DB) (*View, error)) (view *View, err error) {
 	if !dryRun {
@@ -76,8 +77,8 @@ func (s *Service) Transact(ctx context.Context, dryRun bool,
 	return nil, err
 }
 
-// commit runs fn in a transaction and then clears caches. It stores only the ending's ID with the idempotency key,
-// because reasons are personal data.
+// commit runs fn in a transaction and then clears caches. It stores only the change record's ID with the idempotency
+// key, because reasons are personal data.
 func (s *Service) commit(ctx context.Context, fn func(context.Context, *gorm.DB) (*View, error)) (*View, error) {
 	var view *View
 	id, err := store.Do(ctx, s.DB, func(tx *gorm.DB) (_ string, err error) {
@@ -99,7 +100,7 @@ func (s *Service) commit(ctx context.Context, fn func(context.Context, *gorm.DB)
 	return r.view(), nil
 }
 
-// Submit authorizes a clerk's request for an ending (变更登记) and records it in a transaction of its own.
+// Submit authorizes a clerk's request for a change record (变更登记) and stores it in a transaction of its own.
 func (s *Service) Submit(ctx context.Context, caller model.Caller, q Request, dryRun bool) (*View, error) {
 	event, err := s.findEvent(q.Kind)
 	if err != nil {
@@ -113,7 +114,8 @@ func (s *Service) Submit(ctx context.Context, caller model.Caller, q Request, dr
 	})
 }
 
-// Record stores an ending (变更登记) in the caller's transaction and applies it, unless it needs a second person.
+// Record stores a change record (变更登记) in the caller's transaction and applies it, unless a second clerk must confirm
+// it first.
 func (s *Service) Record(ctx context.Context, tx *gorm.DB, caller model.Caller, q Request) (*View, error) {
 	r, err := s.newRun(ctx, tx, caller, q)
 	if err != nil {
@@ -148,8 +150,8 @@ func (s *Service) Record(ctx context.Context, tx *gorm.DB, caller model.Caller, 
 	return s.saveStep(r, "record", r.Reason)
 }
 
-// supersedeProposal cancels a pending request for the same kind and subject if r takes effect immediately. If r would
-// wait too, it returns ErrWaiting.
+// supersedeProposal handles an earlier change record (变更登记) of the same kind and subject that still awaits a second
+// clerk. It cancels that record if r takes effect immediately, and returns ErrWaiting if r needs confirmation too.
 func (s *Service) supersedeProposal(r *Run, q Request) error {
 	waiting, err := FindProposal(r.Tx, q.Kind, q.SubjectID)
 	if errors.Is(err, ErrNotWaiting) {
@@ -164,7 +166,8 @@ func (s *Service) supersedeProposal(r *Run, q Request) error {
 	return s.dropWaiting(r.Ctx, r.Tx, r.Caller, waiting.ID, "同一事项已另行登记")
 }
 
-// DropProposal cancels the ending of the given kind and subject that awaits a second person, if there is one.
+// DropProposal cancels the change record (变更登记) of the given kind and subject that awaits a second clerk's
+// confirmation, if there is one.
 func (s *Service) DropProposal(tx *gorm.DB, caller model.Caller, kind, subjectID, reason string) error {
 	waiting, err := FindProposal(tx, kind, subjectID)
 	if errors.Is(err, ErrNotWaiting) {
@@ -263,8 +266,8 @@ func (r *Run) update() error {
 	return nil
 }
 
-// saveStep adds an entry to the ending's history and to the audit log. The audit entry omits the reason, which may name
-// a person.
+// saveStep adds an entry to the history of a change record (变更登记) and to the audit log. The audit entry omits the
+// reason, which may name a person.
 func (s *Service) saveStep(r *Run, action, reason string) (*View, error) {
 	r.content.Steps = append(r.content.Steps,
 		Step{Action: action, StaffID: r.Caller.ID, At: r.Now, Reason: reason, Consequences: r.sentences})
@@ -275,7 +278,9 @@ func (s *Service) saveStep(r *Run, action, reason string) (*View, error) {
 		r.event.Title+"："+r.Label)
 }
 
-// Flush writes the values that r has saved so far to the database, for a consequence that reads the stored endings.
+// Flush writes the change record (变更登记) r to its database row now, including the values passed to r.Save so far. Those
+// are normally written only after all steps have run, so a step that queries the stored change records must call Flush
+// first.
 func (s *Service) Flush(r *Run) error {
 	text, err := json.Marshal(r.content)
 	if err != nil {
@@ -285,5 +290,5 @@ func (s *Service) Flush(r *Run) error {
 	return r.update()
 }
 
-// Papers returns the reference under which the files of an ending (变更登记) are attached.
+// Papers returns the reference under which the files of a change record (变更登记) are attached.
 func Papers(id string) model.About { return model.About{Type: "ending", ID: id} }

@@ -16,14 +16,14 @@ var (
 	ErrOtherAdminNeeded = fault.New(fault.Conflict, "other_admin_needed", "要由另一位管理员确认")
 )
 
-// readsPeople reports whether a role can see personal data, or can create accounts that do. Such an account needs a
-// second administrator, because one alone could create and use it.
+// readsPeople reports whether a role can see personal data, or can create accounts that do. A second administrator must
+// confirm such an account, because otherwise one administrator could create it and use it alone.
 func readsPeople(role model.Role) bool {
 	return role.May(model.RevealPerson) || role.May(model.RevealCase) || role.May(model.ManageAccounts)
 }
 
-// awaitsConfirmation returns the value for a created or reset account's UnconfirmedBy: the ID of the administrator by,
-// who may not confirm it, or "" if no confirmation is needed.
+// awaitsConfirmation returns the UnconfirmedBy value for an account with the given role that an administrator creates
+// or resets. That is this administrator's ID if a different one must confirm the account, and otherwise "".
 func (s *Service) awaitsConfirmation(by model.Caller, role model.Role) string {
 	if !s.SecondAdmin || by.Kind == Console.Kind || !readsPeople(role) {
 		return ""

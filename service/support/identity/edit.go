@@ -12,7 +12,7 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// AccountEdited is the kind of ending (变更登记) that changes a staff account's name, role or area.
+// AccountEdited is the kind of change record (变更登记) that changes a staff account's name, role or area.
 const AccountEdited = "account_edit"
 
 // ErrEditedSince is returned when an account edit cannot be reverted because the account was edited again.
@@ -30,7 +30,7 @@ func (e AccountEdit) keepsPostOf(a model.Staff) bool {
 	return e.Role == a.Role && e.AreaCode == a.AreaCode && e.Department == a.Department
 }
 
-// editRecord holds an account's fields before and after an edit, as stored in the ending (变更登记).
+// editRecord holds an account's fields before and after an edit, as stored in the change record (变更登记).
 type editRecord struct {
 	Before AccountEdit `json:"before"`
 	After  AccountEdit `json:"after"`
@@ -117,7 +117,8 @@ func checkEdit(r *endings.Run, account model.Staff, to AccountEdit) error {
 	return checkPost(r.Tx, model.Staff{Role: to.Role, AreaCode: to.AreaCode, Department: to.Department})
 }
 
-// EditAccount returns the consequence that applies or reverts an account edit, and ends the account's sessions.
+// EditAccount returns the step of a change record (变更登记) that applies or reverts the edit of a staff account, and logs
+// that account out everywhere.
 func (s *Service) EditAccount() endings.Consequence {
 	return endings.Consequence{Tables: "staff sessions", Apply: s.writeEdit, Revert: s.writeEdit}
 }

@@ -50,8 +50,8 @@ func (s *Service) EnterStaff(ctx context.Context, shown Credentials, device stri
 	return pass, account, err
 }
 
-// checkPassword verifies a password against the account's hash. A wrong password is counted towards the lockout, and
-// refusal is returned.
+// checkPassword verifies a password against the account's hash. For a wrong password it counts a failure towards the
+// lockout and returns the error passed as refusal.
 func (s *Service) checkPassword(ctx context.Context, c claim, password string, refusal *fault.Error) error {
 	if err := s.refuseLocked(s.DB.Read(ctx), c.subject); err != nil {
 		return s.recordRefusal(ctx, c, err)

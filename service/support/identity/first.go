@@ -49,8 +49,8 @@ func CheckFirstAccounts(accounts []NewStaff) error {
 }
 
 // CreateFirstAccounts creates the county, street and initial accounts in a database that has no accounts. All but
-// administrators must change their passwords. The transaction starts by calling first and ends by calling last, which
-// may change the county's initial settings.
+// administrators must change their passwords. The two callbacks run at the start and at the end of the transaction; the
+// second may change the county's initial settings.
 func (s *Service) CreateFirstAccounts(ctx context.Context, county, street NamedArea, accounts []NewStaff,
 	first, last func(tx *gorm.DB) error) error {
 	if err := CheckFirstAccounts(accounts); err != nil {

@@ -86,9 +86,9 @@ func (s *Service) refuseLocked(tx *gorm.DB, subject string) error {
 	return nil
 }
 
-// countWrongPassword records a wrong password and returns refusal, or ErrAccountLocked if the account is already locked
-// out. The count is exact under concurrent attempts, because it locks the account's row. It completes even if the
-// request is cancelled, so disconnecting does not avoid the count.
+// countWrongPassword records a wrong password and returns the given error, or ErrAccountLocked if the account is
+// already locked out. The count is exact under concurrent attempts, because it locks the account's row. It completes
+// even if the request is cancelled, so disconnecting does not avoid the count.
 func (s *Service) countWrongPassword(ctx context.Context, c claim, refusal *fault.Error) error {
 	ctx, cancel := audit.WithoutCancel(ctx)
 	defer cancel()

@@ -60,8 +60,8 @@ func (s *Service) ResetPassword(ctx context.Context, by model.Caller, id, passwo
 	})
 }
 
-// setPassword stores a new password hash and ends all sessions except keep. It also unlinks WeChat login, because
-// somebody who knew the old password may have linked their own WeChat.
+// setPassword stores a new password hash and ends the account's sessions, except the one whose ID is passed as keep. It
+// also unlinks WeChat login, because somebody who knew the old password may have linked their own WeChat.
 func (s *Service) setPassword(tx *gorm.DB, account model.Staff, hash string, mustChange bool, keep string) error {
 	former := append([]string{account.PasswordHash}, account.FormerPasswords...)
 	account.FormerPasswords = former[:min(len(former), formerPasswords)]

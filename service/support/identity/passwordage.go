@@ -14,7 +14,7 @@ var ErrPasswordReused = fault.New(fault.Invalid, "password_reused", "新密码�
 // formerPasswords is how many earlier password hashes are stored in addition to the current one, making five in all.
 const formerPasswords = 4
 
-// isExpired reports whether a password set at setAt has expired by the time at.
+// isExpired reports whether a password that was set at the first given time has expired by the second.
 func (s *Service) isExpired(setAt, at time.Time) bool {
 	return s.PasswordDays > 0 && !at.Before(setAt.AddDate(0, 0, s.PasswordDays))
 }

@@ -166,9 +166,9 @@ AND c.open_id = e.open_id
 WHERE e.staff_id = ? AND c.resident_id = ?`
 )
 
-// OtherThan returns refusal if the caller is the same person as the holder of the account staffID: the account itself,
-// another account ever linked to the same WeChat, or the resident with that WeChat. This stops one person with two
-// accounts from passing a two-person check.
+// OtherThan enforces a two-person check. It returns the given error if the caller is the same person as the holder of
+// the account staffID. That covers the account itself, another staff account ever linked to the same WeChat, and the
+// resident with that WeChat.
 func OtherThan(tx *gorm.DB, caller model.Caller, staffID string, refusal *fault.Error) error {
 	query := linkedAsResident
 	if caller.Kind == model.StaffSession {

@@ -179,8 +179,8 @@ func (s *Service) MayAdoptCounty(ctx context.Context, by model.Caller) (bool, er
 	return MayAdoptCounty(s.DB.Read(ctx), by)
 }
 
-// AdoptCounty moves the caller's own account up to the county, so that it can add streets. It
-// returns ErrCountyAdmin unless MayAdoptCounty.
+// AdoptCounty makes the caller a county administrator, so that they can add streets. It returns ErrCountyAdmin unless
+// the caller administers the only street and the county has no administrator yet.
 func (s *Service) AdoptCounty(ctx context.Context, by model.Caller) error {
 	defer s.recent.Clear()
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {

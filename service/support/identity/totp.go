@@ -169,8 +169,8 @@ func (s *Service) checkSecondFactor(tx *gorm.DB, account model.Staff, code strin
 	return used.RowsAffected == 1, used.Error
 }
 
-// stepOf returns the TOTP time step that code matches, or 0 if it matches none that is later than after. sealed is the
-// encrypted secret.
+// stepOf returns the TOTP time step that code matches, or 0 if none does. Steps up to and including the argument after
+// are rejected as already used. sealed is the encrypted secret.
 func (s *Service) stepOf(sealed, code string, after int64) (int64, error) {
 	secret, err := s.Vault.Reveal(totpSecret, sealed)
 	if err != nil {

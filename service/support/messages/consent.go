@@ -30,9 +30,9 @@ AND at BETWEEN ? AND ? ORDER BY at LIMIT 1`
 
 type consentKey struct{ resident, template string }
 
-// useConsents deducts one subscription consent (订阅授权) for each push. It returns the pushes to send, and the IDs of
-// those without a consent. If no balance is stored for a resident and template, the push is tried once, because the
-// report of a consent may have been lost; WeChat's refusal then sets the balance.
+// useConsents deducts one subscription consent (订阅授权) for each push that needs one. It returns the pushes to send, and
+// the IDs of those without a consent. If no balance is stored for a resident and template, the push is normally tried
+// anyway, because the report of a consent may have been lost; WeChat's refusal then sets the balance.
 func (s *Service) useConsents(tx *gorm.DB, letters []pushMessage,
 	now time.Time) (mine []pushMessage, without []string, err error) {
 	if len(letters) == 0 {

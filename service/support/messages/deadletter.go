@@ -49,13 +49,14 @@ func narrowTo(db *gorm.DB, caller model.Caller, where string, args ...any) (stri
 	return where + " AND SUBSTR(" + areaOfMessage + ", 1, 9) = ?", append(args, d.Streets[0].Code, street), nil
 }
 
-// ProgressOf counts the messages about one object by push state, excluding those to residents whose binding is pending.
-// With a zero About it counts all messages of the last week.
+// ProgressOf counts inbox messages by the state of their WeChat push. It counts the messages about one object, except
+// those sent to residents who are not yet verified. With a zero About it counts the last week's messages instead.
 func (s *Service) ProgressOf(ctx context.Context, about model.About) (Progress, error) {
 	return s.ProgressFor(ctx, model.Caller{}, about)
 }
 
-// ProgressFor counts messages by push state, as ProgressOf does, within the caller's street.
+// ProgressFor counts inbox messages by the state of their WeChat push, within the caller's street. It counts the
+// messages about one object or, with a zero About, those of the last week.
 func (s *Service) ProgressFor(ctx context.Context, caller model.Caller, about model.About) (Progress, error) {
 	where, args := "at > ?", []any{s.Now().AddDate(0, 0, -7)}
 	index := "resident_tidings_age" // Otherwise the query planner would scan all messages in state order.

@@ -18,7 +18,8 @@ const (
 	DeclineNoted     = "decline_noted"
 )
 
-// DenialAdvice is the closing sentence of a message about a staff-entered act that the owner can deny on the phone.
+// DenialAdvice is the closing sentence of a message about a paper that staff entered in an owner's name. It tells the
+// owner which button to tap if they did not sign it.
 const DenialAdvice = "不是您签的，请点“不是我签的”。"
 
 // standaloneKinds lists the kinds of message that report an entry made in a resident's name, or answer the resident.

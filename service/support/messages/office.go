@@ -17,8 +17,8 @@ JOIN wechat_accounts w ON w.app_id = l.app_id AND w.open_id = l.open_id
 WHERE l.staff_id = a.id AND l.unlinked_at IS NULL), '') AS resident_id
 FROM staff a WHERE a.disabled_at IS NULL AND `
 
-// deskAccounts selects the active staff accounts that act for @departments in @area. Street and community accounts are
-// included when their own handler code is among @departments.
+// deskAccounts selects the active staff accounts that cover @area and belong to one of @departments. Street and
+// community accounts are included if @departments contains the code @street or @community respectively.
 const deskAccounts = activeAccounts + `SUBSTR(@area, 1, LENGTH(a.area_code)) = a.area_code
 AND (a.role = 'department' AND a.department IN @departments OR a.role = 'street' AND @street IN @departments
 OR a.role = 'community' AND @community IN @departments)
@@ -27,9 +27,9 @@ ORDER BY a.id`
 // communityAccounts selects the active staff accounts of the community @area.
 const communityAccounts = activeAccounts + `a.role = 'community' AND a.area_code = @area ORDER BY a.id`
 
-// NotifyDesks sends a notification to every account of the given departments that covers an area, inside the
-// transaction of the change that it reports. The street office is named by its own department code. Staff who have
-// linked WeChat and allow it also get a push, which never names a resident.
+// NotifyDesks sends a notification to the active staff accounts that belong to one of the given departments and cover
+// the area. Use model.StreetDepartment as the street office's code. Call it inside the transaction of the change that
+// it reports. Staff who have linked WeChat and allow it also get a push, so the push text must not name a resident.
 func NotifyDesks(tx *gorm.DB, departments []string, area string, notification Notification, at time.Time) error {
 	if len(departments) == 0 {
 		return nil
@@ -56,8 +56,8 @@ AND SUBSTR(?, 1, LENGTH(area_code)) = area_code`
 	return has, nil
 }
 
-// ListStaffedDesks returns the handler codes of the departments and the community that have an active account for an
-// area, and always the street office's code.
+// ListStaffedDesks returns the codes of the units that can handle a case in an area: the departments and the community
+// that have an active staff account there, and always the street office.
 func ListStaffedDesks(db *gorm.DB, area string) ([]string, error) {
 	var codes []string
 	if err := db.Raw(StaffedDepartments, area).Scan(&codes).Error; err != nil {

@@ -65,8 +65,8 @@ func (q Quiet) Holds(t time.Time) bool {
 	return hour >= q.From || hour < q.To
 }
 
-// ReadQuiet parses the setting GONGDI_WECHAT_QUIET_HOURS: "22-8" or "none". An empty setting means 22-8, or none if
-// beforeStandIn says that WeChat is simulated.
+// ReadQuiet parses the setting GONGDI_WECHAT_QUIET_HOURS: two hours from 0 to 23, such as "22-8", or "none". An empty
+// setting means 22-8, or no quiet hours if the argument beforeStandIn is true (WeChat is simulated).
 func ReadQuiet(text string, beforeStandIn bool) (Quiet, error) {
 	switch {
 	case text == "none", text == "" && beforeStandIn:

@@ -6,9 +6,8 @@ import (
 	"gongdi/model"
 )
 
-// addSubject adds a resident's message's kind and subject to the inbox page's address, so that the inbox can forward to
-// the subject's own page. A mini-program that ignores the parameters shows its inbox. Any other page is returned
-// unchanged.
+// addSubject appends a message's kind and subject ID to the URL of the inbox page, so that the mini-program can forward
+// to the subject's own page. Other pages, and messages to staff, are left unchanged.
 func addSubject(page string, m *model.InboxMessage) string {
 	if page != pageOfInbox || m.StaffID != "" {
 		return page

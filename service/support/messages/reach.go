@@ -23,9 +23,9 @@ var VoteReminders = []string{"motion_opened", "motion_closing_48h", "motion_clos
 // noticeKinds lists the kinds of message that announce something to a whole audience and need no answer.
 var noticeKinds = []string{"notice", "work_day", KindVoteNotice}
 
-// reservedConsents returns how many push consents (订阅授权) a message must leave unused. A notice that is not urgent never
-// uses the last consent of a template shared with other kinds, because a reminder to vote or a promised answer will
-// need it.
+// reservedConsents returns how many of the reader's push consents (订阅授权) a message must leave unused: 0 or 1. An
+// announcement that is not urgent may not use the last consent of a template shared with other kinds of message. That
+// one is kept for a reminder to vote or the answer to a request.
 func (s *Service) reservedConsents(m *model.InboxMessage) int {
 	own, _ := s.templateOf(m.Kind)
 	if m.PushUrgent || own.LongTerm || !slices.Contains(noticeKinds, baseKind(m.Kind)) {
@@ -166,9 +166,9 @@ func readMailing(db *gorm.DB, m Mailing) (all []model.InboxMessage, _ error) {
 	return all, nil
 }
 
-// NoneReached returns an SQL condition that a resident has received messages about the given objects since a time, but
-// has read none and had none pushed through WeChat. All arguments but aboutType are SQL expressions; aboutIDs is a list
-// of them.
+// NoneReached returns an SQL condition that messages did not reach a resident: messages about the given objects were
+// sent since the given time, but none was read or pushed through WeChat. aboutType is a plain value. The other
+// arguments are SQL expressions, and aboutIDs is a comma-separated list of them.
 func NoneReached(resident, aboutType, aboutIDs, since string) string {
 	return fmt.Sprintf(`(SELECT MAX(t.read_at IS NOT NULL OR t.push_state = '%s') FROM resident_tidings t
 WHERE t.resident_id = %s AND t.about_type = '%s' AND t.about_id IN (%s) AND t.at >= %s) = 0`,

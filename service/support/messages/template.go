@@ -40,7 +40,7 @@ const anyKind = "*"
 var standIn string
 
 // ReadTemplates parses the setting GONGDI_WECHAT_TEMPLATES. An empty setting means no templates, or the built-in ones
-// if beforeStandIn says that WeChat is simulated.
+// if the argument beforeStandIn is true (WeChat is simulated).
 func ReadTemplates(text string, beforeStandIn bool) (map[string]Template, error) {
 	if text == "" && beforeStandIn {
 		text = standIn
@@ -84,7 +84,7 @@ func (t Template) pageOf(m *model.InboxMessage) string {
 		return pageOfEntries
 	}
 	isForApplicant := strings.HasPrefix(m.Kind, wallPrefix) // The template's page may need a verified home.
-	// The decision on an act that nobody denied is explained in the inbox.
+	// The inbox message explains the ruling on a disputed act that no owner denied.
 	if t.Page == "" || isForApplicant || m.Kind == "doubt_decided" {
 		return pageOfInbox
 	}

@@ -6,8 +6,9 @@ import (
 	"gongdi/model/rule/roster"
 )
 
-// wallPrefix is the prefix of the kind of a message to a resident whose binding request (绑定申请) is pending. Delivery
-// statistics never count such kinds, even after the resident is verified.
+// wallPrefix is prepended to a message's kind when the recipient's request to link their account to a home (绑定申请) is
+// still pending. The delivery statistics of a vote or notice leave such messages out, even after the resident is
+// verified.
 const wallPrefix = "wall_"
 
 // ForApplicants returns a copy of the notification for residents whose binding request (绑定申请) is pending. The copy does
@@ -19,5 +20,6 @@ func (n Notification) ForApplicants() Notification {
 	return n
 }
 
-// baseKind returns a message kind without the prefix for applicants. The result selects the template and push consents.
+// baseKind returns a message kind without the prefix that marks a message to an unverified resident. The result selects
+// the template and push consents.
 func baseKind(kind string) string { return strings.TrimPrefix(kind, wallPrefix) }

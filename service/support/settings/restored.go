@@ -51,7 +51,8 @@ func FindRestored(stored map[string]string) map[string]string {
 	return values
 }
 
-// ReplaceRestored deletes the settings saved from restored backups, and stores remain in their place.
+// ReplaceRestored deletes the server settings that were saved from restored backups, and stores the given map, if it is
+// not empty, in their place.
 func ReplaceRestored(tx *gorm.DB, keys *vault.Vault, remain map[string]string) error {
 	if err := tx.Exec("DELETE FROM settings WHERE name LIKE ?", restoredPrefix+"%").Error; err != nil {
 		return fmt.Errorf("forget the settings of the backup: %w", err)

@@ -25,8 +25,8 @@ type batch struct {
 	claimedAt time.Time
 }
 
-// claimBatch claims a run's next messages for sending, or else finishes, stops or postpones the run. The returned batch
-// may be empty.
+// claimBatch claims the next messages of an SMS batch (Run) for one request to the provider. If none can be sent now,
+// it finishes, cancels, stops or postpones the Run, and the result is empty.
 func (s *Service) claimBatch(tx *gorm.DB, runID string) (b batch, _ error) {
 	run, err := s.holdRun(tx, runID)
 	now := s.Now()
@@ -78,8 +78,8 @@ func (s *Service) claimBatch(tx *gorm.DB, runID string) (b batch, _ error) {
 	return b, s.saveRun(tx, run, retryPause)
 }
 
-// findSendable returns the run's messages that may be sent now, or the cause for which they must wait. It returns
-// neither if the queue is empty.
+// findSendable returns the messages of an SMS batch that may be sent now, or the cause for which they must wait. It
+// returns neither if the queue is empty.
 func (s *Service) findSendable(tx *gorm.DB, run *Run, limit int, now time.Time) ([]Message, Cause, error) {
 	queue, err := queryMessages(tx, "run_id = ? AND state = ? ORDER BY send_after LIMIT ?", run.ID, Queued, batchSize)
 	switch {

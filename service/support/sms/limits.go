@@ -33,7 +33,7 @@ type smsDay struct {
 	Sent   int
 }
 
-// CountSentOn returns how many SMS count against a street's daily limit on the day that contains at.
+// CountSentOn returns how many SMS count against a street's daily limit on the day of the given time.
 func CountSentOn(db *gorm.DB, street string, at time.Time) (sent int, _ error) {
 	err := db.Raw("SELECT sent FROM sms_days WHERE street = ? AND day = ?", street, quantity.DateOf(at)).Scan(&sent).Error
 	if err != nil {

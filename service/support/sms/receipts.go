@@ -114,9 +114,9 @@ func (s *Service) updateAwaited(ctx context.Context, m Message, set string, valu
 	return updated, err
 }
 
-// matchReceipt returns a message's delivery receipt among the receipts for its phone number, or the zero value. Without
-// a serial number or label, a receipt matches only if it is the only one in the time window that cannot belong to
-// another message to that number.
+// matchReceipt returns a message's delivery receipt among the receipts for its phone number, or the zero value. It
+// matches by serial number or batch label. If those are missing it matches by time, but only when exactly one receipt
+// in the time window cannot belong to another message to that number.
 func matchReceipt(m Message, others []Message, receipts []provider.Receipt) provider.Receipt {
 	var candidates []provider.Receipt
 	for _, r := range receipts {

@@ -88,7 +88,8 @@ func (s *Service) holdRun(tx *gorm.DB, id string) (*Run, error) {
 	return store.HoldOne[Run](s.DB, tx, "SMS run", "sms_runs", id)
 }
 
-// saveRun stores an SMS batch's state. Unless the batch has ended, the worker processes it again after pause.
+// saveRun stores an SMS batch's state. Unless the batch is done or cancelled, the worker processes it again after the
+// given delay.
 func (s *Service) saveRun(tx *gorm.DB, run *Run, pause time.Duration) error {
 	dueAt := s.Now().Add(pause)
 	if run.DueAt = &dueAt; run.State == Done || run.State == Cancelled {
@@ -136,8 +137,8 @@ func (s *Service) notifyWithReason(tx *gorm.DB, run *Run, headline, reason strin
 }
 
 // CancelRestored cancels the unfinished SMS batches of a restored backup. Messages queued at backup time may have been
-// sent since, so they become Unknown, and their receipts are searched for around the time when they were due. It uses
-// only s.DB and s.Clock.
+// sent since, so they become Unknown, and their receipts are searched for around the time when they were due. The
+// Service needs only DB and Clock set.
 func (s *Service) CancelRestored(tx *gorm.DB, backedUpAt time.Time) error {
 	runs, err := queryRuns(tx, "due_at IS NOT NULL")
 	if err != nil {

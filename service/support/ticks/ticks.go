@@ -38,8 +38,9 @@ func PhotosOf(id string) model.About { return model.About{Type: "checklist_posti
 // byClerk lists the checklist items that a clerk can tick by hand. The others are derived from stored data.
 var byClerk = []way.LineCode{way.PostNotice, way.PrintPapers, way.TellGroup, way.EnterPapers, way.TellOwners}
 
-// Apply returns the checklist's ticks as JSON after a change, and attaches the change's photos. The item for posting
-// the notice retains its first date when photos are added, and loses its photos when it is unticked.
+// Apply ticks or unticks one item of a vote's or survey's checklist, and returns all ticks as JSON for the caller to
+// store. It attaches the change's photos. The item "post the notice" keeps its first date when it is ticked again, and
+// loses its photos when it is unticked.
 func Apply(tx *gorm.DB, caller model.Caller, id string, stored way.Ticks, c Change, now time.Time) (string, error) {
 	if !slices.Contains(byClerk, c.Code) {
 		return "", fault.UnknownCode("path.code", "清单上没有可以手工打勾的这一项", byClerk)

@@ -82,8 +82,8 @@ func (s *Service) ReadRound(ctx context.Context) (r Round, _ error) {
 	return r, nil
 }
 
-// Start opens a new practice estate with a new vote. It replaces any open one and reuses its ID digits, so that
-// instructions already submitted to WeChat still work.
+// Start opens a new practice estate (体验小区) with a new vote, for WeChat's reviewers. It replaces any open one and reuses
+// the six ID-number digits that reviewers must enter, so that instructions already submitted to WeChat still work.
 func (s *Service) Start(ctx context.Context, caller model.Caller) error {
 	r, err := s.ReadRound(ctx)
 	if err != nil {
@@ -128,8 +128,8 @@ func (s *Service) saveRound(ctx context.Context, caller model.Caller, r Round, v
 	return s.UnbindEnded(ctx)
 }
 
-// UnbindEnded ends reviewers' bindings to practice estates that are closed. Their phones then show the first screen
-// again.
+// UnbindEnded unlinks WeChat reviewers' accounts from homes in practice estates (体验小区) that have closed. Their phones
+// then show the first screen again.
 func (s *Service) UnbindEnded(ctx context.Context) error {
 	bindings, err := registry.ListPracticeBindings(s.DB.Read(ctx))
 	if err != nil || len(bindings) == 0 {
