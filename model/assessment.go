@@ -7,8 +7,8 @@ import (
 	"gongdi/model/rule/assess"
 )
 
-// Assessed identifies the unit that is assessed (考核对象) or is responsible for a decision: a community by its area code,
-// or a department by its department code.
+// Assessed identifies a community (by area code) or a department (by department code) that is scored in an assessment
+// (考核对象), or is responsible for a task from an inspection or a joint meeting.
 type Assessed struct {
 	UnitKind assess.Kind
 	UnitCode string
@@ -24,8 +24,8 @@ type AssessmentWeight struct {
 	Weight     int64
 }
 
-// Assessment is the frozen score table of one period (考核通报). Its figures never change: a correction is a new version
-// with a reason.
+// Assessment is the frozen score table of the communities and departments for one month or quarter (考核通报). Its scores
+// never change: a correction is a new version with a reason.
 type Assessment struct {
 	ID       string `gorm:"primaryKey"`
 	Period   string // "2026-11", "2026-Q4"
@@ -47,7 +47,8 @@ type AssessmentStanding struct {
 	Measured     int64 // total weight of the indicators that have data
 }
 
-// AssessmentMark is a unit's score on one indicator, with the counts behind it, or a manual adjustment of its score.
+// AssessmentMark is one line of a community's or department's assessment (考核): its score on one indicator, with the
+// counts behind it, or a manual adjustment.
 type AssessmentMark struct {
 	AssessmentID string `gorm:"primaryKey"`
 	UnitPosition int    `gorm:"primaryKey"`
@@ -73,8 +74,8 @@ func (m *AssessmentMark) Percent() assess.Hundredths {
 	return share.Percent()
 }
 
-// AssessmentItem is a manual bonus or deduction in an assessment, with its reason. A struck (作废) item stays on record
-// but no longer counts.
+// AssessmentItem is a manual bonus or deduction in an assessment (考核), with its reason. An invalidated (作废) item stays
+// on record but no longer counts.
 type AssessmentItem struct {
 	ID           string `gorm:"primaryKey"`
 	Period       string
@@ -89,8 +90,8 @@ type AssessmentItem struct {
 	StruckReason string
 }
 
-// AssessmentObjection is a unit's objection to its assessment score, with the answer. A unit may object once per
-// period.
+// AssessmentObjection is a community's or department's objection to its assessment score (考核), with the answer. Each
+// may object once per period.
 type AssessmentObjection struct {
 	ID         string `gorm:"primaryKey"`
 	Period     string

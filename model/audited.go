@@ -9,7 +9,7 @@ type Audited interface{ AuditObject() Object }
 // AuditObject implements Audited.
 func (o Object) AuditObject() Object { return o }
 
-// In returns the audit log Object for this reference in the given area.
+// In returns the audit log Object for the record that a identifies, in the given area.
 func (a About) In(areaCode string) Object { return Object{a.Type, a.ID, areaCode} }
 
 // AuditObject implements Audited.

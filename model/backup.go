@@ -14,9 +14,9 @@ type Backup struct {
 	Problem   string // error code of a failed backup
 	Damaged   string // the first file or text that Problem refers to
 	Displaced int    // number of older backups deleted early to free space
-	CopyPlace string // digest of the address where the second copy is stored
+	CopyPlace string // digest of the address of the backup's second copy
 	CopyState CopyState
-	CopyAfter *time.Time // no replica starts the second copy before this time
+	CopyAfter *time.Time // no server starts the second copy before this time
 }
 
 // CopyState is the progress of a backup's second copy. It is empty before copying begins.
@@ -52,7 +52,7 @@ const (
 	BackupVerified   BackupState = "verified"
 	BackupUnverified BackupState = "unverified" // written with --no-verify
 	BackupFailed     BackupState = "failed"
-	// this database was restored from the backup, so the backup's end is not recorded
+	// this database was restored from the backup, which was taken before its own result was stored
 	BackupRestored BackupState = "restored"
 )
 

@@ -7,8 +7,8 @@ import (
 	"gongdi/model/rule/vote"
 )
 
-// RollVoter is one voter on a motion's frozen roll (表决名册上的一户). Its vote fields are derived from the voter's ballot
-// versions, and stored here so that a tally is a single sum.
+// RollVoter is one voter on a motion's frozen voter roll (表决名册上的一户). Its ballot fields are derived from the voter's
+// ballot versions, and stored here so that votes can be counted with a single sum.
 type RollVoter struct {
 	MotionID       string `gorm:"primaryKey"`
 	ID             string `gorm:"primaryKey"`
@@ -71,7 +71,8 @@ type Ballot struct {
 	Word          vote.EntryKind
 	SheetID       string // the printed ballot paper that was entered
 	ReceiptID     string // receipt log entry (收票登记) of a paper ballot entered after voting closed
-	// receipt log entry of a paper ballot entered before the close; it uses up one logged sheet, but is optional
+	// optional receipt log entry (收票登记) of a paper ballot entered before voting closed; the ballot counts against that
+	// entry's number of papers
 	EarlyReceiptID string
 	Unlogged       bool   // entered after the close without a receipt log entry, so it does not count
 	GrantID        string // the grant (委托) under which an agent cast the ballot
@@ -98,7 +99,8 @@ func (b *Ballot) SignedBy() Relation {
 // InvalidReason says why a paper ballot is invalid (无效票).
 type InvalidReason string
 
-// The reasons for an invalid ballot. Among the paper ballots, only a spoiled one comes from an entitled owner.
+// The reasons for an invalid ballot (无效票). InvalidSpoiled means that an entitled owner filled in the paper unclearly
+// (填写不清).
 const (
 	InvalidNone        InvalidReason = ""
 	InvalidSpoiled     InvalidReason = "spoiled"
@@ -117,12 +119,12 @@ var InvalidReasons = []InvalidReason{InvalidSpoiled, InvalidUnsigned, InvalidNot
 // Enterable lists the reasons that staff may choose when they enter an invalid paper ballot.
 var Enterable = InvalidReasons[:len(InvalidReasons)-1]
 
-// Disputable reports whether a ballot that is invalid for this reason comes from an entitled owner, and so could
-// arguably count as participation.
+// Disputable reports whether a ballot that is invalid for this reason could arguably count as participation. That is so
+// for an entitled owner's unclear ballot, and for one that co-owners dispute.
 func (r InvalidReason) Disputable() bool { return r == InvalidSpoiled || r == InvalidDisputed }
 
-// Result is a vote's final, signed result (封存结果). Tally and PublicKey are copies for outside readers, which this
-// program never trusts.
+// Result is a vote's final, signed result (封存结果). Tally and PublicKey are convenience copies for other readers of the
+// database; this program does not rely on them.
 type Result struct {
 	MotionID   string `gorm:"primaryKey"`
 	SealedAt   time.Time

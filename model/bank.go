@@ -10,7 +10,7 @@ import (
 type BankList struct {
 	ID        string `gorm:"primaryKey"`
 	AreaCode  string
-	Findings  string // positions and codes of the findings, without cell contents
+	Findings  string // positions and codes of the problems found in the file, without cell contents
 	CreatedBy string
 	CreatedAt time.Time
 }
@@ -56,7 +56,8 @@ type BankReceipt struct {
 	MovementID string
 }
 
-// TwinAnswer is a clerk's answer to whether two similar records are the same payment.
+// TwinAnswer is a clerk's answer to whether an income voucher and a similar voucher or bank movement are the same
+// payment.
 type TwinAnswer struct {
 	SubjectID string `gorm:"primaryKey"` // a receipt or a bank movement
 	TwinID    string `gorm:"primaryKey"` // a receipt

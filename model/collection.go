@@ -29,10 +29,10 @@ type Collection struct {
 	CreatedAt       time.Time
 	PublishedAt     *time.Time
 	EndedAt         *time.Time
-	// space-separated IDs of the project terminations, and of the motions (prefixed by PauseByVote), that pause it
+	// space-separated IDs of what pauses the collection: project terminations, and votes (prefixed by PauseByVote)
 	PausedBy string
-	// OverpaymentsFirst is false if the collection ended under the earlier rule, which shared overpayments like any
-	// payment.
+	// OverpaymentsFirst is true if a surplus is refunded to homes that overpaid before the rest is shared out. It is set
+	// when the collection ends, and is false for one that ended under the earlier rule.
 	OverpaymentsFirst bool
 }
 
@@ -47,8 +47,8 @@ func (c *Collection) Unit() quantity.Fen {
 // IsPaused reports whether nobody is asked to pay until the office has decided how the collection goes on.
 func (c *Collection) IsPaused() bool { return c.PausedBy != "" }
 
-// PauseByVote is the prefix in Collection.PausedBy for the ID of an annulled or challenged motion, or of the record of
-// a vote held offline.
+// PauseByVote is the prefix of an ID in Collection.PausedBy when a vote pauses the collection. The ID is that of a
+// motion whose decision is not in force, or of the record of an offline vote (线下登记).
 const PauseByVote = "vote:"
 
 // IsPausedByVote reports whether the collection is paused because the vote on its scheme is not in force.
@@ -82,12 +82,12 @@ type CollectionHome struct {
 	CheckedArea  *quantity.Area // a corrected area that the office has checked the amount against; 0 if unknown
 	Asked        quantity.Fen
 	Reason       string     // reason for an exemption or a correction; encrypted
-	ReasonAt     *time.Time // when Reason was written, which identifies the owner it concerns; nil in older rows
+	ReasonAt     *time.Time // when Reason was written, to tell which owner it is about after a sale; nil in older rows
 	DeclinedBy   string     // the resident who declined for the home (这次不出)
 }
 
-// CollectionOutlay is the part of a voucher that is paid from a collection's money: an expense, or a refund of the
-// final surplus. It counts while its voucher is entered or booked.
+// CollectionOutlay is the part of a voucher (凭证) that is paid from a collection's money (筹资): an expense, or a refund
+// of the final surplus. It counts while its voucher awaits checking or is booked.
 type CollectionOutlay struct {
 	CollectionID string `gorm:"primaryKey"`
 	VoucherID    string `gorm:"primaryKey"`

@@ -21,18 +21,19 @@ type Department struct {
 	ContactPhone string // stored encrypted
 }
 
-// StreetDepartment is the department code of the street office, which oversees every case and handles those that no
-// other department does.
+// StreetDepartment is the department code of the street office. The street oversees every case (诉求), and handles those
+// for which no department is responsible.
 const StreetDepartment = "street"
 
-// CommunityPrefix is the prefix of the handler code of a community that handles a case. No department's code has a
-// colon.
+// CommunityPrefix begins the code that is stored in place of a department code when a community handles a case (诉求). No
+// real department code has a colon.
 const CommunityPrefix = "community:"
 
-// CommunityHandler returns the code under which the community of an area handles cases.
+// CommunityHandler returns the code that is stored in place of a department code when the community with this area code
+// handles a case (诉求).
 func CommunityHandler(area string) string { return CommunityPrefix + area }
 
-// IsCommunityHandler reports whether a handler's code is that of a community.
+// IsCommunityHandler reports whether the code of a case's handling department stands for a community.
 func IsCommunityHandler(code string) bool { return strings.HasPrefix(code, CommunityPrefix) }
 
 // Category is a case category, with its responsible department and deadlines. Each row is valid for a date range.
@@ -49,9 +50,11 @@ type Category struct {
 	ResolveDays    int
 	ComplexDays    int
 	ExtensionDays  int // the most days that an extension may add
-	Closes         int // daily cut-off in minutes after midnight, after which the next working day counts; 0 for none
-	WarrantyYears  int // years after the estate's acceptance in which the builder handles the case; 0 for none
-	Sort           int
+	// daily cut-off in minutes after midnight; a later case counts as received on the next working day; 0 for none
+	Closes int
+	// years after the estate's final acceptance in which the construction agent (代建) handles the case; 0 for none
+	WarrantyYears int
+	Sort          int
 }
 
 // TableName returns "complaint_categories", to distinguish the table from other kinds of category.
@@ -85,7 +88,7 @@ const (
 	ByHotline     CaseChannel = "hotline_12345"
 )
 
-// Danger is a kind of emergency (险情). A case with a danger is due in two hours.
+// Danger is a kind of emergency (险情), such as a gas leak. A case with a danger must be handled within DangerDue.
 type Danger string
 
 // The kinds of danger.
@@ -126,7 +129,7 @@ type Complaint struct {
 	Clause         string
 	Status         complaint.State
 	Danger         Danger
-	Warranty       bool // the case falls in the warranty period, so the builder handles it
+	Warranty       bool // the case falls in the warranty period, so the construction agent (代建) handles it
 
 	FiledAt       time.Time
 	AcceptDueAt   time.Time
@@ -141,7 +144,7 @@ type Complaint struct {
 	AskedDays     int // days of extension requested
 	Closes        int
 	Promise       string
-	DueFrom       time.Time // start of the handling period: the filing, or the reopening
+	DueFrom       time.Time // start of the current time limit, such as the filing or a reopening
 
 	Extended    bool // an extension was requested in this round
 	Returns     int
@@ -160,13 +163,14 @@ type Complaint struct {
 	Ticket      string // the 12345 hotline's ticket number
 	Alerts      int    // number of alerts raised for the current deadline
 	NextAt      *time.Time
-	FiledMonth  string // "2026-03", in the office's zone
+	FiledMonth  string // "2026-03", in Shanghai time
 	DaysTaken   int    // calendar days from the filing to the latest answer
 	UpdatedAt   time.Time
 
-	DangerAt     *time.Time // when the danger was raised; nil if at DueFrom
-	DangerDueAt  *time.Time // the deadline set by marking a danger or by merging, until an extension is granted
-	MergedDueAt  *time.Time // the earlier deadline of a case that was merged into this one
+	DangerAt    *time.Time // when the danger was raised; nil if at DueFrom
+	DangerDueAt *time.Time // the deadline set by marking a danger or by merging cases; nil after an extension
+	// the earlier deadline taken over from a case that was merged into this one; an extension moves it
+	MergedDueAt  *time.Time
 	RobotAfter   *time.Time // when to notify the group chat robot of the danger; nil once accepted or sent
 	RobotProblem string     // why the last attempt to notify the robot failed
 
@@ -178,9 +182,10 @@ type Complaint struct {
 	LastMessageBy   string // staff or resident; empty once the case is closed
 	SplitFrom       string // the case from which this one was split
 
-	AboutCommunity  bool   // the resident says the case is about the community office, which then does not answer it
-	DangerAsked     bool   // the reporter has yet to answer the question about the danger
-	DangerLowerable bool   // only the reporter's text raised the danger, and nobody has accepted or confirmed it
+	AboutCommunity bool // the resident says the case is about the community office, which then does not answer it
+	DangerAsked    bool // the reporter has yet to answer the question about the danger
+	// the danger was detected only from the reporter's text, so the reporter's answer may still remove it
+	DangerLowerable bool
 	RatedDepartment string // the department that gave the rated answer; empty means the lead department
 
 	LiftPlanID      string // the lift plan to which an owner objects with this case
@@ -188,7 +193,8 @@ type Complaint struct {
 	SurveyID        string // the survey in which an owner denies what staff entered
 	ResponseID      string // the survey response that the owner denies
 
-	HasConcernTerm bool       // the deadline for lift concerns applies, whatever the category; false up to 0.4.0
+	// the time limit for objections to a lift plan applies, whatever the category; false up to 0.4.0
+	HasConcernTerm bool
 	VoteClosesAt   *time.Time // closing time of the lift vote that was running when the case was filed
 
 	Unchecked Unchecked `gorm:"embedded;embeddedPrefix:unchecked_"`
@@ -316,7 +322,7 @@ const (
 	StepMessage complaint.Step = "message" // a message between the reporting resident and the office
 	StepSplit   complaint.Step = "split"
 
-	// a proposed answer to an objection, the first of the two answers required
+	// a proposed answer to an owner's objection to an offline record (线下登记), which a second person must repeat
 	StepProposeAnswer complaint.Step = "propose-answer"
 
 	StepSummarize complaint.Step = "summarize" // a clerk summarises a report without text
@@ -324,7 +330,7 @@ const (
 	StepUnreached complaint.Step = "unreached" // the office has given up phoning the reporter
 )
 
-// Steps by which the street corrects a mistake. They return a case to an earlier state.
+// Steps by which the street corrects a mistake in handling a case.
 const (
 	StepTransfer       complaint.Step = "transfer" // transfers the case to another street
 	StepUnmerge        complaint.Step = "unmerge"

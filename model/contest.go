@@ -7,8 +7,8 @@ import (
 	"gongdi/model/rule/vote"
 )
 
-// Contest holds the options of a motion and the rules for winning. It is stored as JSON, and the motion's MAC covers
-// that text, so a new field must be omitted when it is zero.
+// Contest holds the options or candidates of a motion, and the rules for winning. It is stored as JSON, and the
+// motion's MAC covers that text, so a new field must be omitted when it is zero.
 type Contest struct {
 	Options    []Option      `json:"options,omitempty"` // in printed order
 	Seats      int           `json:"seats,omitempty"`   // 1 if a single option is chosen
@@ -58,8 +58,8 @@ func (o Option) FullDetail() string {
 	return strings.TrimSpace(o.Financing + "\n" + o.Detail)
 }
 
-// OptionRef refers to the scheme, lift plan, company or management mode behind an option, so that the vote's
-// consequences can be applied to the winner.
+// OptionRef refers to the scheme, lift plan, company or management mode that a ballot option stands for, so that the
+// winning option can be put into effect.
 type OptionRef struct {
 	Type    RefType `json:"type"`
 	ID      string  `json:"id,omitempty"`
@@ -78,7 +78,7 @@ const (
 	RefMode     RefType = "mode"
 )
 
-// Question is one motion of an assembly (议题). It is stored as JSON in the assembly's row, like Contest.
+// Question is one motion (议题) of an owners' assembly (业主大会). It is stored as JSON in the assembly's row.
 type Question struct {
 	ID            string      `json:"id"`
 	Kind          MotionKind  `json:"kind"`
@@ -92,7 +92,7 @@ type Question struct {
 	Contest       Contest     `json:"contest,omitzero"`
 }
 
-// AssemblyMotion maps the ID of an assembly's question to the assembly.
+// AssemblyMotion maps the ID of one motion (议题) of an owners' assembly (业主大会) to the ID of that assembly.
 type AssemblyMotion struct {
 	ID         string `gorm:"primaryKey"`
 	AssemblyID string
@@ -120,7 +120,8 @@ func (m *Motion) HasOptions() bool { return m.Method.HasOptions() }
 // IsPlain reports whether the motion is a single yes-or-no question, without options or assembly questions.
 func (m *Motion) IsPlain() bool { return !m.IsAssembly() && !m.HasOptions() }
 
-// VoteID returns the id under which the motion's roll, ballots and result are stored.
+// VoteID returns the ID under which the motion's voter roll, ballots and result are stored: that of its owners'
+// assembly (业主大会) if it belongs to one, otherwise its own.
 func (m *Motion) VoteID() string {
 	if m.AssemblyID != "" {
 		return m.AssemblyID
@@ -128,8 +129,9 @@ func (m *Motion) VoteID() string {
 	return m.ID
 }
 
-// Motions returns the motions to be counted: an assembly's questions, each with the assembly's scope, dates and stage,
-// or else the motion itself. The questions are copies, so changing them has no effect on the assembly.
+// Motions returns the motions to be counted. For an owners' assembly (业主大会) these are its motions (议题), each with the
+// assembly's scope, dates and stage; otherwise it is m alone. An assembly's motions are shallow copies, so setting
+// their fields does not change m.
 func (m *Motion) Motions() []*Motion {
 	if !m.IsAssembly() {
 		return []*Motion{m}

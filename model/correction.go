@@ -6,8 +6,8 @@ import (
 	"gongdi/model/quantity"
 )
 
-// RollCorrection updates homes on a published voter roll to match the corrected registry (名册更正). One person proposes it
-// and another applies it. Corrections are append-only.
+// RollCorrection changes homes on a published voter roll to match the corrected registry (名册更正). One person proposes it
+// and another applies it.
 type RollCorrection struct {
 	ID           string `gorm:"primaryKey"`
 	MotionID     string

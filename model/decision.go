@@ -7,15 +7,17 @@ import (
 	"gongdi/model/quantity"
 )
 
-// DecisionEnds holds the annulments, replacements and challenges of a sealed vote's decisions. It is stored as JSON in
-// the vote's row, outside its MAC and its signed result.
+// DecisionEnds records what happened to a vote's decisions after the result was signed: annulment (撤销), replacement by
+// a later vote, or invalidated ballots that put the outcome in doubt. It is stored as JSON in the vote's row, outside
+// its MAC and its signed result.
 type DecisionEnds struct {
 	Annulments   []Annulment   `json:"annulments,omitempty"`
 	Replacements []Replacement `json:"replacements,omitempty"`
 	Challenges   []Challenge   `json:"challenges,omitempty"`
 }
 
-// Annulment is the signed, public record that a motion, a whole assembly or one of its questions was annulled (撤销).
+// Annulment is the signed, public record that a court or an authority annulled (撤销) a motion, a whole owners' assembly
+// or one motion of an assembly.
 //
 // Law: Civil Code art. 280 para. 2 for a court; 物业管理条例 art. 19 para. 2 for the housing bureau and the street,
 // 「应当责令限期改正或者撤销其决定，并通告全体业主」.
@@ -38,7 +40,8 @@ func (a *Annulment) Describe() string {
 	return fmt.Sprintf("%s于%s撤销，文书：%s", Annullers[a.By], a.On.Words(), a.Document)
 }
 
-// Replacement records that a decision was replaced by a later vote, which named that decision on its ballot and passed.
+// Replacement records that a later vote passed and replaced an earlier decision. The later vote's ballot paper named
+// the decision that it would replace.
 type Replacement struct {
 	MotionID string        `json:"motion_id"`
 	ByID     string        `json:"by_id"`
@@ -47,11 +50,12 @@ type Replacement struct {
 	EndingID string        `json:"ending_id"`
 }
 
-// Ended is the reason why a vote's decision has ended. Caveat is broader: it also covers a decision that is only
-// suspended.
+// Ended says why a vote's decision is permanently out of force: it was annulled (撤销) or replaced by a later vote.
+// Caveat is broader, and also covers a suspended decision.
 type Ended string
 
-// The reasons why a decision has ended. Only an assembly can be partly ended.
+// The reasons why a vote's decision is no longer in force. PartlyEnded is for an owners' assembly (业主大会) in which
+// individual motions were annulled or replaced.
 const (
 	Annulled    Ended = "annulled"
 	Replaced    Ended = "replaced"
@@ -74,7 +78,7 @@ func (m *Motion) Annulment() *Annulment {
 	return nil
 }
 
-// Replacement returns the first record that a later vote replaced the motion's decision, or nil.
+// Replacement returns the first record of a later vote replacing the motion's decision, or nil if there is none.
 func (m *Motion) Replacement() *Replacement {
 	for _, r := range m.Ends.Replacements {
 		if r.MotionID == m.ID {
@@ -84,7 +88,8 @@ func (m *Motion) Replacement() *Replacement {
 	return nil
 }
 
-// Ended returns why the motion's decision is no longer in force, or "" if it was neither annulled nor replaced.
+// Ended returns Annulled or Replaced if the motion's decision was annulled (撤销) or replaced by a later vote. It returns
+// PartlyEnded for an owners' assembly in which that happened to individual motions, and otherwise "".
 func (m *Motion) Ended() Ended {
 	switch {
 	case m.Annulment() != nil:
@@ -97,8 +102,8 @@ func (m *Motion) Ended() Ended {
 	return ""
 }
 
-// EndedText returns a Chinese sentence that says why the decision ended. For a partly ended assembly it returns one
-// line per ended question.
+// EndedText returns a Chinese sentence that says how the motion's decision was annulled or replaced, or "" if it was
+// neither. For an owners' assembly with individually affected motions, it returns one line for each.
 func (m *Motion) EndedText() string {
 	switch m.Ended() {
 	case Annulled:

@@ -29,8 +29,8 @@ const (
 	MetOwner   VisitResult = "met"
 )
 
-// Delivery records that the ballot was delivered to a voter (送达). It is the basis for the silence rule (从多数), and the
-// evidence when a voter claims not to have been informed.
+// Delivery records that the ballot was delivered to a voter (送达). It is the basis for an estate's rule that non-voters
+// follow the majority (从多数), and the evidence when a voter claims not to have been informed.
 type Delivery struct {
 	ID       string `gorm:"primaryKey"`
 	MotionID string

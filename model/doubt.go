@@ -7,15 +7,16 @@ import (
 	"gongdi/model/quantity"
 )
 
-// Doubt records that an act, such as a ballot or signature, may not have been made by the owner (待核实). Only denials and
-// decided doubts are stored; the others are derived on each read from the recorded sales, deaths and impostors.
+// Doubt records that an act, such as a ballot or signature, may not have been made by the owner (待核实). A row is stored
+// only when an owner denies the act or staff decide on it. Other doubts are derived on each read from the recorded
+// sales, deaths and impostors.
 type Doubt struct {
 	ID       string `gorm:"primaryKey"`
 	EstateID string
 	MotionID string // for a ballot or candidacy: the whole vote, never one question of an assembly
 	Cause    DoubtCause
 	Status   DoubtStatus
-	Acts     []Act  `gorm:"serializer:json"` // acts of one kind on one matter, oldest first
+	Acts     []Act  `gorm:"serializer:json"` // acts of one kind on the same vote, plan or pledge, oldest first
 	Why      string // contains no names, so it may be printed in a result
 	RaisedAt time.Time
 
@@ -24,13 +25,13 @@ type Doubt struct {
 	Name       string // the person who came to the counter; encrypted
 	Words      string // encrypted
 
-	EndingID   string // the Ending that records the decision
+	EndingID   string // the change record (变更登记) of the decision
 	Answer     string // reason for the decision, shown to the owner; encrypted
 	ByInvolved bool   // decided by involved staff, because every street account had entered or checked the act
 	DecidedAt  *time.Time
 }
 
-// Latest returns the doubt's most recent act, which represents all of its acts.
+// Latest returns the most recent of the disputed acts, such as ballots or signatures. It stands for all of them.
 func (d *Doubt) Latest() *Act { return &d.Acts[len(d.Acts)-1] }
 
 // ListActIDs returns the IDs of the acts, such as ballots or signatures, that are in doubt.
@@ -60,7 +61,7 @@ const (
 	DoubtOpen     DoubtStatus = "open"
 	DoubtStruck   DoubtStatus = "struck"
 	DoubtStands   DoubtStatus = "stands"
-	DoubtUnneeded DoubtStatus = "unneeded" // the vote was cancelled before the doubt was decided
+	DoubtUnneeded DoubtStatus = "unneeded" // the vote was cancelled before staff decided on the act
 )
 
 // ActKind is the kind of act made in a home's name, such as a ballot, signature or pledge.
@@ -101,8 +102,9 @@ type Act struct {
 	EnteredBy, CheckedBy string // the staff who entered and checked an act on paper
 	OwnerID              string // the candidate, for a candidacy
 	PaperID, SheetID     string // the records to which the paper's scans are attached
-	IsAccepted           bool   `json:",omitempty"` // a pending answer that a clerk accepted, so there is no paper
-	SharesPaper          bool   // other homes signed on the same paper
+	// an unverified resident's phone answer that a clerk accepted, so there is no paper
+	IsAccepted  bool `json:",omitempty"`
+	SharesPaper bool // other homes signed on the same paper
 
 	NeedsOwner  bool       // only an owner may make this act, unlike a gift or a tenant's answer
 	Counts      bool       // the act counts or is waiting to count; false for a replaced or invalid ballot
@@ -119,19 +121,20 @@ type SeenEntry struct {
 	At         time.Time
 }
 
-// Challenge records that ballots invalidated after the seal (封存) would change the outcome. Until two people uphold the
-// decision, it cannot be used to complete a step or to spend funds.
+// Challenge records that ballots invalidated after the result was sealed (封存) would change the outcome. Until two
+// members of staff uphold (维持) the decision, it cannot be used to complete a project's or lift's step or to spend
+// funds.
 type Challenge struct {
 	MotionID string `json:"motion_id"`
-	// the Ending that invalidated the ballots and holds the street's task
+	// the change record (变更登记) that invalidated the ballots; the street's follow-up task belongs to it
 	EndingID     string        `json:"ending_id"`
 	OfRejection  bool          `json:"of_rejection,omitempty"` // the signed outcome is not_passed
 	UpheldOn     quantity.Date `json:"upheld_on,omitempty"`
 	UpheldReason string        `json:"upheld_reason,omitempty"` // shown to the public
 }
 
-// IsChallenged reports whether the motion, or a question of its assembly, has a challenge that the street must still
-// decide by annulling or upholding the decision.
+// IsChallenged reports whether ballots invalidated after sealing (封存) would change the outcome, and the street has yet
+// to annul or uphold the decision. For an owners' assembly, one such motion is enough.
 func (m *Motion) IsChallenged() bool { return slices.ContainsFunc(m.Ends.Challenges, m.isUndecided) }
 
 func (m *Motion) isUndecided(c Challenge) bool {
@@ -139,8 +142,9 @@ func (m *Motion) isUndecided(c Challenge) bool {
 	return q != nil && c.UpheldOn == "" && q.Ended() == ""
 }
 
-// DescribeChallenges returns a public Chinese description of each challenge and its status. It skips decisions that
-// have ended.
+// DescribeChallenges returns a public Chinese sentence for each case in which ballots invalidated after sealing (封存)
+// would change an outcome. Each says whether the street has upheld the decision. Annulled and replaced decisions are
+// skipped.
 func (m *Motion) DescribeChallenges() []string {
 	var lines []string
 	for _, c := range m.Ends.Challenges {

@@ -6,8 +6,8 @@ import (
 	"gongdi/model/quantity"
 )
 
-// Ending records that something ended or was corrected (变更登记), such as an ended binding, an owner's death, a
-// renumbering or an annulled decision.
+// Ending is a change record (变更登记): it records an event such as the removal of a resident's binding to a home, an
+// owner's death, a renumbering or the annulment of a decision.
 type Ending struct {
 	ID        string `gorm:"primaryKey"`
 	Kind      string
@@ -34,7 +34,7 @@ func (e *Ending) AuditObject() Object { return Object{e.PageType, e.PageID, e.Ar
 // EndingStatus says whether a registered change (变更登记) is in effect.
 type EndingStatus string
 
-// The statuses of an Ending. It stays effective while its reversal waits for a second person.
+// The statuses of a change record (变更登记). A record stays effective while a request to revert it awaits a second person.
 const (
 	EndingProposed  EndingStatus = "proposed"
 	EndingEffective EndingStatus = "effective"

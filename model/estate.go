@@ -46,25 +46,27 @@ type Property struct {
 	SortKey       string // building, unit, floor, room as numbers
 	Floor         *int   // the floor number as printed
 	FloorPrinted  string
-	FloorPhysical *int           // counted from the entrance; hillside blocks have floors below it (吊层)
-	Use           Use            `gorm:"column:property_use"`
-	UsePrinted    string         // the imported list's text for a common room, or roster.OtherUsePrinted
+	FloorPhysical *int // counted from the entrance; hillside blocks have floors below it (吊层)
+	Use           Use  `gorm:"column:property_use"`
+	// the imported list's words for a common room, or roster.OtherUsePrinted for UseOther; otherwise empty
+	UsePrinted    string
 	Area          *quantity.Area // nil while the area is unknown
 	AreaSource    AreaSource
 	Certificate   string // title certificate number (不动产权证号); encrypted
 	Tenure        Tenure
 	TenurePrinted string
 	Occupancy     Occupancy
-	Incomplete    string // the import finding that makes the record incomplete; empty if complete
+	Incomplete    string // code of the import problem that makes the record incomplete; empty if complete
 	Note          string // stored encrypted
 	SparePhones   string // phone numbers in the imported list beyond one per owner; encrypted
 	ImportID      string // the last import that changed the property
 	FirstImport   string // the import that created the property
-	ListDigest    string // digest of its row in the last imported list; importing the same row again changes nothing
-	Version       int
-	CreatedAt     time.Time
-	UpdatedAt     time.Time
-	RetiredAt     *time.Time // when it was retired (注销); it is then left out of new voter rolls, audiences and statistics
+	// digest of its row in the last imported list, or a marker for a placeholder home; the same row changes nothing again
+	ListDigest string
+	Version    int
+	CreatedAt  time.Time
+	UpdatedAt  time.Time
+	RetiredAt  *time.Time // when it was retired (注销); it is then left out of new voter rolls, audiences and statistics
 }
 
 // FormerLabel is the earlier name of an estate, building, stairwell or home that was renumbered, renamed or moved.
@@ -91,7 +93,7 @@ const (
 	PlaceHome     PlaceType = "home"
 )
 
-// RollOmission is a retired (注销) home that a vote lists as left out of its voter roll.
+// RollOmission is a deregistered (注销) home that is listed as left out of a vote's voter roll.
 type RollOmission struct {
 	MotionID   string `gorm:"primaryKey"`
 	PropertyID string `gorm:"primaryKey"`

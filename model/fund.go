@@ -46,7 +46,7 @@ type Pledge struct {
 	Ground      FiscalGround
 	Stage       PledgeStage
 	Lapse       string // why the pledge lapsed (失效); empty until a lapse is stored
-	LapsedBy    string // the ID of the Ending that made the pledge lapse, or else of its plan
+	LapsedBy    string // ID of the change record (变更登记) that made the pledge lapse, or else of its lift plan
 	RemindedOn  quantity.Date
 	CreatedBy   string // the member of staff who entered the pledge; empty if made on the phone
 	CreatedAt   time.Time
@@ -56,15 +56,15 @@ type Pledge struct {
 	Promised     quantity.Fen // the amount promised to the collection; 0 if the home paid without promising
 	PromisedAt   *time.Time   // time of the latest promise to the collection; nil in rows of earlier releases
 
-	SaidPaidOn quantity.Date // the day a resident reported having paid (我交了); moved to the next receipt
+	SaidPaidOn quantity.Date // the day a resident reported having paid (我交了); the next income voucher takes it over
 }
 
 // SaidPaidDays is the number of days for which a resident's report of payment (我交了) suspends payment requests and stays
 // on the office's task list.
 const SaidPaidDays = 14
 
-// IsResting reports whether payment requests are suspended today, because a resident reported having paid less than
-// SaidPaidDays ago.
+// IsResting reports whether requests for payment are suspended today, because a resident's report of having paid (我交了)
+// is less than SaidPaidDays old.
 func IsResting(saidPaidOn, today quantity.Date) bool {
 	return saidPaidOn > today.AddDays(-SaidPaidDays)
 }

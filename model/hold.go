@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// HoldReason says why the sealing of a vote is on hold (暂缓封存).
+// HoldReason says why a vote's result may not be finalised yet (暂缓封存).
 type HoldReason string
 
 // The reasons for putting a vote on hold.
@@ -13,11 +13,13 @@ const (
 	HoldRestored       HoldReason = "restored"        // the database was restored from a backup
 	HoldOutage         HoldReason = "outage"          // no server accepted ballots near the end of voting
 	HoldEvidenceBroken HoldReason = "evidence_broken" // a record failed authentication
-	HoldDenialOpen     HoldReason = "denial_open"     // counting ended while an owner's denial was undecided
+	// counting ended before staff decided on an owner's denial of a ballot (否认)
+	HoldDenialOpen HoldReason = "denial_open"
 )
 
-// Hold prevents a vote from being sealed until the street decides (暂缓封存). From and Until are the times of the backup
-// and the restore, or the start and end of the outage; for broken evidence both are the time of its discovery.
+// Hold suspends the sealing of a vote's result (暂缓封存). From and Until are the times of the backup and the restore, or
+// the start and end of the outage. After a failed integrity check both are the time of its discovery, and for an
+// owner's denial of a ballot both are the end of counting.
 type Hold struct {
 	Reason      HoldReason
 	From, Until time.Time
@@ -39,7 +41,8 @@ func ParseHold(detail string) (Hold, bool) {
 	return Hold{Reason: HoldReason(parts[0]), From: from, Until: until}, errFrom == nil && errUntil == nil
 }
 
-// The events of a hold (暂缓封存). A hold ends with EventResumed, EventExtended or EventClosed.
+// The events for suspending the sealing of a vote (暂缓封存), resuming it and voiding ballots. EventExtended and
+// EventClosed also end a suspension. A suspension for an owner's denial of a ballot records no event.
 const (
 	EventHeld    MotionEventKind = "held"
 	EventResumed MotionEventKind = "resumed"
@@ -47,7 +50,7 @@ const (
 	EventVoided MotionEventKind = "voided"
 )
 
-// Hold returns the motion's current hold (暂缓封存), or nil.
+// Hold returns why and for which period the sealing of the vote's result is suspended (暂缓封存), or nil if it is not.
 func (m *Motion) Hold() *Hold {
 	if m.HoldReason == "" || m.HoldFrom == nil || m.HoldUntil == nil {
 		return nil
@@ -55,7 +58,7 @@ func (m *Motion) Hold() *Hold {
 	return &Hold{Reason: m.HoldReason, From: *m.HoldFrom, Until: *m.HoldUntil}
 }
 
-// SetHold puts the motion on hold (暂缓封存), or clears the hold if h is nil.
+// SetHold suspends the sealing of the vote's result (暂缓封存), or lifts the suspension if h is nil.
 func (m *Motion) SetHold(h *Hold) {
 	m.HoldReason, m.HoldFrom, m.HoldUntil = "", nil, nil
 	if h != nil {

@@ -19,8 +19,9 @@ type LiftIntent struct {
 	WillPay    WillPay
 	MaxFen     *quantity.Fen // the most that the household would pay; nil if not stated
 	Concerns   []Concern     `gorm:"serializer:json"`
-	EndingID   string        // the Ending by which the author lost the home; if set, the intent no longer counts
-	At         time.Time
+	// the change record (变更登记) by which the author lost the home; if set, the opinion no longer counts
+	EndingID string
+	At       time.Time
 
 	Declined map[string]int `gorm:"serializer:json"` // for each plan ID, the version whose share the owner declined to pay
 }
@@ -105,7 +106,7 @@ type LiftPlanVersion struct {
 	ToShare   quantity.Fen
 	Edition   ClauseEdition
 	Digest    string // digest of the terms, shares and edition; this is what owners sign
-	MotionID  string // the special-majority motion on this version (step A)
+	MotionID  string // the owners' special-majority vote on this version
 	Reason    string // why this version replaced the previous one
 	CreatedBy string
 	CreatedAt time.Time
@@ -132,11 +133,12 @@ const (
 	NewestEdition                = OverrunEdition
 )
 
-// LiftJoining describes what a plan version inherits from earlier ones when its only change is that homes join later
-// (后加入). It is zero for any other version.
+// LiftJoining describes what a version of a lift plan inherits from earlier versions, when its only change is that
+// further homes join the lift (后加入). It is zero for any other version.
 type LiftJoining struct {
-	Keeps      []int    // the earlier versions that this one continues, oldest first
-	SignedFrom int      // the oldest version whose signatures count; this version if the price needs consent
+	Keeps []int // the earlier versions that this one continues, oldest first
+	// the oldest version whose signatures still count; this version if the joiners' price needs new signatures
+	SignedFrom int
 	Joiners    []string // the homes that joined since the oldest continued version
 	Judgment   string   // the court document that sets the price in place of consent
 }
@@ -159,7 +161,7 @@ type LiftRevision struct {
 	Terms       LiftTerms `gorm:"serializer:json"`
 	Reason      string
 	Judgment    string
-	OnlyJoining bool // proposed as a change that preserves the vote; rejected once that is no longer true
+	OnlyJoining bool // proposed as only adding homes (后加入), which keeps the vote valid; rejected if that is no longer so
 	ProposedBy  string
 	ProposedAt  time.Time
 }
@@ -223,8 +225,8 @@ type LiftShare struct {
 	Occupied     bool
 }
 
-// LiftSignature is one home's declaration on one version of a lift plan: it signs the cost agreement, consents to the
-// occupation of its exclusive part, or withdraws either. A valid row is never deleted; the latest counts.
+// LiftSignature is one home's declaration on one version of a lift plan. The home signs the cost agreement, consents to
+// the lift occupying part of its property (专有部分), or withdraws either. A valid row is never deleted; the latest counts.
 type LiftSignature struct {
 	ID          string `gorm:"primaryKey"`
 	PlanID      string
@@ -242,15 +244,15 @@ type LiftSignature struct {
 	IsOutside   bool   // signed on the owners' own paper agreement, which predates this version's text
 	EnteredBy   string // the member of staff who entered a paper signature
 	SheetID     string // shared by the homes on one paper; empty for a paper entered for one home
-	EndingID    string // the Ending that invalidated (作废) the signature
+	EndingID    string // the change record (变更登记) that invalidated the signature
 	LapsedBy    string // like Pledge.LapsedBy; if set, the signature no longer counts
 	ConfirmedBy string // the second person, who checked the paper
 	ConfirmedAt *time.Time
 	At          time.Time
 }
 
-// Stands reports whether the declaration is confirmed: one made on the phone is at once, one on paper after a second
-// person has checked it.
+// Stands reports whether the signature is confirmed: it was made on the phone, or a second person has checked the
+// paper. It does not check whether the signature was later invalidated or has lapsed.
 func (s *LiftSignature) Stands() bool { return s.Channel == LiftByPhone || s.ConfirmedBy != "" }
 
 // Sheet returns the ID of the paper that the declaration is on: SheetID, or else the declaration's own ID.

@@ -2,7 +2,7 @@ package model
 
 import "time"
 
-// LiftConcern is the status of a case in which an owner objects to a lift plan outside its publicity period (有意见).
+// LiftConcern is the status of a case (诉求) in which an owner objects to a lift plan outside its publicity period (公示).
 type LiftConcern struct {
 	CaseID, PlanID, ResidentID string
 	Words, Place               string // encrypted

@@ -49,19 +49,19 @@ type Motion struct {
 	PublishedAt *time.Time
 	SealedAt    *time.Time
 	ClosedEarly bool       // 提前截止: sealed before closes_at
-	PausedUntil *time.Time // no ballots are accepted until then, so that an early close sees a final set of ballots
+	PausedUntil *time.Time // no ballots are accepted until then, while the office closes voting early
 
 	// The next two fields apply to willingness polls. The MAC and the signed result cover neither.
 	PostponedFrom *time.Time // the end of counting before the result was first postponed automatically
-	// what was still uncounted at the seal; nil if nothing, or if it was not stored
+	// what was still uncounted when the result was sealed; nil if nothing, or if it was not stored
 	LeftUncounted *way.Uncounted `gorm:"serializer:json"`
 
 	CancelledAt  *time.Time
 	CancelReason string
 
 	Ends DecisionEnds `gorm:"column:decision_ends;serializer:json"`
-	// OtherMatter marks a willingness poll on another subject, which neither supersedes another poll nor counts for a
-	// project.
+	// OtherMatter marks a willingness poll (意愿征询) that is not about consent to the renewal. It neither supersedes another
+	// poll nor counts for a project.
 	OtherMatter bool
 	// DoorList is true if the result shows which homes took part, and how (参与情况表).
 	DoorList bool
@@ -74,20 +74,20 @@ type Motion struct {
 	CheckUntil  *time.Time // end of the period in which owners check the draft's voter roll (名册核对期)
 	Silence     *Silence   `gorm:"serializer:json"` // the estate's rule that non-voters follow the majority (从多数)
 
-	// BeforeLog marks an old vote in which paper ballots were entered after the close, before that required an entry in
-	// the receipt log (收票登记).
+	// BeforeLog marks an old vote in which paper ballots were entered after voting closed. At that time such ballots
+	// needed no entry in the receipt log (收票登记).
 	BeforeLog bool
 
 	VersionDigest string // SM3 of the scheme or lift plan version that is decided; empty for none
 	// SchemeWording is the digest of the summary and the text as they were drafted from a scheme; empty if they were not.
 	SchemeWording string
 
-	// HoldReason and the next two fields store the current hold (暂缓封存), if any; see Hold.
+	// HoldReason and the next two fields are set while sealing is suspended (暂缓封存); see Hold.
 	HoldReason          HoldReason
 	HoldFrom, HoldUntil *time.Time
 
 	MAC             string // authenticates a published motion and its history
-	UpgradedBallots int64  // number of ballot versions that got their MAC during the upgrade
+	UpgradedBallots int64  // number of ballot versions that predate ballot MACs and were given one during an upgrade
 
 	RollDigest     string
 	RollHeads      int64
@@ -202,8 +202,8 @@ const (
 )
 
 // StatusAt returns the motion's status at the given time, so that a late background job cannot admit or exclude a
-// ballot. The motion is open from OpensAt inclusive to ClosesAt exclusive, then counting until CountUntil exclusive, or
-// for as long as it is on hold.
+// ballot. A published motion is open from OpensAt inclusive to ClosesAt exclusive. It is then counting until CountUntil
+// exclusive, or for as long as sealing is suspended (暂缓封存). It is also counting before PausedUntil.
 func (m *Motion) StatusAt(now time.Time) Status {
 	switch {
 	case m.Stage == StageDraft:
@@ -225,7 +225,7 @@ func (m *Motion) StatusAt(now time.Time) Status {
 // remain uncounted.
 const mostPostponedWeeks = 8
 
-// CountDue returns the end of counting, ignoring automatic postponements.
+// CountDue returns the deadline for counting ballots as it was before any automatic postponement.
 func (m *Motion) CountDue() time.Time {
 	if m.PostponedFrom != nil {
 		return *m.PostponedFrom

@@ -22,7 +22,8 @@ type Notice struct {
 	AudienceID    string
 	AudienceLabel string
 	Buildings     string // space-separated IDs of the estate's buildings that the notice is for; empty for all
-	// HearsID is a building or estate outside the audience whose homes may also open the notice; empty for none.
+	// HearsID is the surrounding building or estate, whose homes may open the notice although they are not its audience;
+	// empty for none.
 	HearsID         string
 	PictureID       string // the file shown as the main picture; empty for none
 	Files           FileList
@@ -122,8 +123,8 @@ func (n *Notice) StatusAt(now time.Time) NoticeStatus {
 // ListBuildings returns the buildings that a notice to an estate is limited to.
 func (n *Notice) ListBuildings() []string { return strings.Fields(n.Buildings) }
 
-// HappeningEnd returns when the announced works, outage or meeting ends. It returns nil if no end is given, or if the
-// end is in the same minute as the start and so says nothing about the duration.
+// HappeningEnd returns when the announced works, outage or meeting ends. It returns nil if the start or the end is
+// missing, or if the end is not in a later minute than the start.
 func (n *Notice) HappeningEnd() *time.Time {
 	if n.HappensFrom == nil || n.HappensUntil == nil {
 		return nil

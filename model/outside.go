@@ -9,7 +9,7 @@ import (
 )
 
 // OutsideRecord records a vote, survey or publicity period held without Gongdi (线下登记). Its numbers never change. The
-// Ending with the same ID holds its status, the two staff who made it, and its scans.
+// change record (Ending) with the same ID holds its status, the two staff who made it, and its scans.
 type OutsideRecord struct {
 	ID          string `gorm:"primaryKey"`
 	Kind        way.RecordKind
@@ -27,7 +27,8 @@ type OutsideRecord struct {
 	Participating vote.Count `gorm:"embedded;embeddedPrefix:participating_"`
 	Agree         vote.Count `gorm:"embedded;embeddedPrefix:agree_"`
 
-	// RuleCode is the rule applied to the totals; HasQuorum and IsPassed are its result. Without a rule, IsPassed is true.
+	// RuleCode is the rule applied to the totals, and HasQuorum and IsPassed are its result. IsPassed is false if the
+	// papers say that the vote failed, and true for a record that is not a vote.
 	RuleCode            string
 	HasQuorum, IsPassed bool
 

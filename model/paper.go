@@ -13,7 +13,7 @@ type Sheet struct {
 	PrintedAt time.Time
 
 	IsEnlarged bool // printed enlarged to fill the page; scans are read with the layout that was printed
-	IsShort    bool // a half-page poll form, or a one-page ballot on a scheme
+	IsShort    bool // printed with the compact layout: half a page for a poll form, one page for a ballot on a scheme
 
 	HasSmallCode bool // on an owners' vote, the clerk's code is printed small and the resident's code large
 }
@@ -37,7 +37,7 @@ type PaperReceipt struct {
 	ReceivedAt time.Time
 	StaffID    string
 	At         time.Time
-	OfAnswers  bool // the entry covers accepted answers instead of papers; Way is then meaningless
+	OfAnswers  bool // the entry covers phone answers that a clerk accepted, not papers; Way is then meaningless
 	// StruckAt is when the entry was invalidated (作废). It stays in the log but no longer counts.
 	StruckAt     *time.Time
 	StruckBy     string
@@ -72,8 +72,8 @@ type Dispute struct {
 	EndedAt    *time.Time
 }
 
-// DisputeStatus is the status of a co-owner's dispute. If a dispute is still open at the seal (封存), the ballot is
-// treated as an entitled owner's spoiled ballot.
+// DisputeStatus is the status of a co-owner's objection to their home's ballot (共有人异议). If it is still open when the
+// result is sealed (封存), the ballot is treated like an entitled owner's unclear ballot.
 type DisputeStatus string
 
 // The states of a co-owner's dispute.
@@ -94,8 +94,8 @@ const (
 	ByShares    Settlement = "shares"
 )
 
-// RollReport is a bound owner's report of an error in their home's data, made while the voter roll is open for checking
-// (名册核对).
+// RollReport is a verified owner's report of an error in their home's data, made while the voter roll is open for
+// checking (名册核对).
 type RollReport struct {
 	ID         string `gorm:"primaryKey"`
 	MotionID   string

@@ -6,8 +6,8 @@ import (
 	"gongdi/model/rule/vote"
 )
 
-// PaperReading is a second checker's reading of a paper ballot that differs from the first entry (复核不一致). It never
-// counts as a ballot, and it is open while that entry still awaits confirmation.
+// PaperReading records that a second person read a paper ballot differently from the person who entered it (复核不一致). It
+// never counts as a ballot, and is unresolved while the first entry awaits confirmation.
 type PaperReading struct {
 	ID        string `gorm:"primaryKey"`
 	MotionID  string

@@ -5,9 +5,9 @@ import (
 	"strings"
 )
 
-// Payer identifies the people of one home who pledge or pay (交款人), as sorted, comma-separated IDs. Each is the ID of a
-// present or former owner, of a resident who is not on the owners' list, or of the pledge that holds the giver's name.
-// Payer is empty for contributors other than households, and in rows older than the column.
+// Payer identifies the people of one home who pledge or pay (交款人), as sorted, comma-separated IDs. Each ID is that of a
+// present or former owner, a resident who is not on the owners' list, or a pledge that stores the giver's name. Payer
+// is empty for contributors other than households, and in old rows.
 type Payer string
 
 // UnknownPayer represents the home itself when no person can be identified as the payer.
@@ -39,7 +39,7 @@ func (p Payer) Overlaps(other Payer) bool { return slices.ContainsFunc(p.IDs(), 
 // collection. A gift stays with its giver when the home is sold.
 func (p *Pledge) IsGift() bool { return p.Gift }
 
-// SellerAccount links the former owner of a home with pledges to the resident account that was bound as that owner.
+// SellerAccount remembers which resident account belonged to a former owner of a home that has pledges (认缴).
 type SellerAccount struct {
 	PropertyID string `gorm:"primaryKey"`
 	OwnerID    string `gorm:"primaryKey"`

@@ -35,11 +35,11 @@ type Binding struct {
 
 	RepresentationID string     // the representation (代表资格) under which a non-owner is bound as an owner
 	UntilAt          *time.Time // when the representation ends
-	EndingID         string     // the Ending by which the office ended the binding
+	EndingID         string     // the change record (变更登记) by which the office ended the binding
 	SourceID         string     // the owner's binding to another home, from which this one inherited its proof
 
 	ContactPhone   string // encrypted; typed by the applicant for the clerk to call, so it proves nothing
-	CameFor        string // the action that the applicant was attempting when asked to bind
+	CameFor        string // the action that the applicant was attempting when asked to verify their home
 	ToAnswer       bool   // the applicant came to answer a poll or survey, and has not asked to be verified
 	DigitsCompared bool   // the last six characters of a document were compared with the list; they are not stored
 	DigitsOwnerID  string // the owner whose document number ends with those characters, whatever the name
@@ -90,19 +90,19 @@ const (
 // Proof is the method by which a person's identity was verified.
 type Proof string
 
-// The methods of identity proof, weakest first.
+// The methods of identity proof. The first four are in order of strength, weakest first; the others are not ranked.
 const (
 	ProofNone        Proof = ""
 	ProofRosterPhone Proof = "roster_phone" // name and the phone number in the owners' list
 	ProofDocument    Proof = "document"     // name and the last six characters of the document number
 	ProofInPerson    Proof = "in_person"    // verified in person by the community
 	ProofPaper       Proof = "paper"        // a signed paper
-	ProofAccepted    Proof = "accepted"     // a pending answer that a clerk accepted
+	ProofAccepted    Proof = "accepted"     // an unverified resident's phone answer that a clerk accepted
 	ProofByOwner     Proof = "by_owner"     // a tenant or relative whom an owner confirmed
 )
 
-// Rank returns the strength of the proof, from 0 for none to 3 for in person. It returns -1 for the proofs outside that
-// order: a signed paper, an accepted answer and an owner's confirmation.
+// Rank returns the strength of the proof of identity, from 0 for none to 3 for in person. It returns -1 for ProofPaper,
+// ProofAccepted and ProofByOwner, which are not ranked.
 func (p Proof) Rank() int {
 	return slices.Index([]Proof{ProofNone, ProofRosterPhone, ProofDocument, ProofInPerson}, p)
 }
@@ -142,22 +142,24 @@ type InboxMessage struct {
 	ReadAt     *time.Time
 
 	// The Push fields form the outbox: they track the WeChat push (订阅消息) of this message.
-	PushState   string // status of the push
-	PushTries   int
-	PushAfter   *time.Time // earliest time to send; while being sent, when the worker's lease expires
-	PushUntil   *time.Time // the push is useless after this time; nil means one day
-	PushFields  string     // the push's content as JSON, keyed by meaning: text, title, closes, …
-	PushClaim   string     // claim of the worker that is sending the push
-	PushUrgent  bool       // the push may use the resident's last push permission, although it is a notice
-	PushGranted bool       // the push has used up one push permission (订阅授权)
-	PushCode    int64      // WeChat's errcode
-	PushMsgid   string     // WeChat's message ID
+	PushState  string // status of the push
+	PushTries  int
+	PushAfter  *time.Time // earliest time to send; while being sent, when the worker's lease expires
+	PushUntil  *time.Time // the push is useless after this time; nil means one day
+	PushFields string     // the push's content as JSON, keyed by meaning: text, title, closes, …
+	PushClaim  string     // claim of the worker that is sending the push
+	// the push may use the resident's last push permission, which a notice otherwise leaves for other messages
+	PushUrgent  bool
+	PushGranted bool   // the push has used up one push permission (订阅授权)
+	PushCode    int64  // WeChat's errcode
+	PushMsgid   string // WeChat's message ID
 }
 
 // TableName returns the table name for GORM. The name dates from when only residents had an inbox.
 func (InboxMessage) TableName() string { return "resident_tidings" }
 
-// Failure is one failed attempt, either at a password or at binding to a home.
+// Failure is one failed attempt to authenticate as a staff account, such as a wrong password. Too many of them lock the
+// account.
 type Failure struct {
 	ID      string `gorm:"primaryKey"`
 	Subject string
@@ -173,7 +175,7 @@ type TemplateConsent struct {
 	UpdatedAt  time.Time
 }
 
-// ConsentEntry is one change to a resident's balance of push permissions (订阅授权). Entries are append-only.
+// ConsentEntry is one change to a resident's balance of permissions for WeChat subscribe messages (订阅授权).
 type ConsentEntry struct {
 	ID         string `gorm:"primaryKey"`
 	ResidentID string
@@ -182,7 +184,7 @@ type ConsentEntry struct {
 	Reason     ConsentReason
 	Source     ConsentSource
 	SourceRef  string // the source's own ID for the report, so that each is recorded once
-	PairedID   string // the other report of the same tap, which is the one that was counted
+	PairedID   string // the other report of the same tap, by the phone or by WeChat; only the first of the two is counted
 	At         time.Time
 }
 
@@ -201,7 +203,8 @@ const (
 // ConsentSource is the origin of a change in push permissions.
 type ConsentSource string
 
-// The sources of a change in push permissions. A resident's tap is reported both by the phone and by WeChat.
+// The sources of a change in push permissions (订阅授权). When a resident grants one, both the mini program and WeChat
+// report it.
 const (
 	ConsentByPhone    ConsentSource = "phone"
 	ConsentByPlatform ConsentSource = "platform"

@@ -21,13 +21,14 @@ type EstateFinding struct {
 // Project is an entry of the project ledger (项目台账): the renewal of one estate in one batch year. Values that the
 // registry already has for the estate are nil here, unless they are overridden with a reason.
 type Project struct {
-	ID                string `gorm:"primaryKey"`
-	Number            string // 项目编号
-	BatchYear         int    // 批次
-	EstateID          string
-	AreaCode          string
-	StreetCode        string // the street within which Number is unique, or shared by one zone
-	Zone              string // the zone (片区) shared with projects of other estates; empty for none
+	ID        string `gorm:"primaryKey"`
+	Number    string // 项目编号
+	BatchYear int    // 批次
+	EstateID  string
+	AreaCode  string
+	// the street within which Number is unique, except that projects of one renewal zone may share it
+	StreetCode        string
+	Zone              string // the renewal zone (片区) shared with projects of other estates; empty for none
 	NumberSlot        string // the estate's ID if Number is shared, so that the unique index allows the row
 	Name              string
 	Address           string
@@ -60,7 +61,7 @@ type Project struct {
 	ReportedOn        quantity.Date // the day the project was reported to 县政府办公室
 	Receiver          string        // the person who took over the project for the street
 	StoppedOn         quantity.Date // the day the project was terminated (终止); empty while it runs
-	StopID            string        // the Ending that terminated the project
+	StopID            string        // the change record (变更登记) that terminated the project
 	Origin            ProjectOrigin // empty for projects stored before 0.3.0
 	CreatedBy         string
 	CreatedAt         time.Time
@@ -76,7 +77,8 @@ func (p *Project) FindPaid() *int {
 	return &p.Paid
 }
 
-// ZoneBudget is the joint budget of the projects in a zone (片区). It is counted once, and never split among them.
+// ZoneBudget is the joint budget of the projects in a renewal zone (片区). It is counted once, and never split among
+// them.
 type ZoneBudget struct {
 	StreetCode string `gorm:"primaryKey"`
 	Zone       string `gorm:"primaryKey"`
@@ -97,7 +99,7 @@ const (
 	ProjectImported ProjectOrigin = "imported"
 )
 
-// ProjectDepartment is a department that the street has named for a project (参与部门).
+// ProjectDepartment is a department that the street has assigned to take part in a project (参与部门).
 type ProjectDepartment struct {
 	ProjectID  string `gorm:"primaryKey"`
 	Department string `gorm:"primaryKey"`
@@ -225,8 +227,8 @@ const (
 	OfSociety   InvestedSource = "society"
 )
 
-// InvestedSources lists the sources of investment in order, each with its Chinese label and its group in the money
-// ledger. The ledger treats all treasury money (财政) as one group.
+// InvestedSources lists the sources of project investment in order, each with its Chinese label and its group in the
+// ledger of money (收支台账). That ledger treats all treasury money (财政) as one group.
 var InvestedSources = []struct {
 	Source InvestedSource
 	Name   string

@@ -43,8 +43,8 @@ const (
 	EditCalendar   Right = "calendar.edit" // edit a year's holidays
 	CheckContent   Right = "content.check" // moderate residents' content that others will see
 
-	HandleEndings  Right = "endings.handle" // register changes (变更登记); each kind also needs its own right
-	ReviewEndings  Right = "endings.review" // resolve the follow-up tasks of a registered change
+	HandleEndings  Right = "endings.handle" // enter change records (变更登记); each kind also needs its own right
+	ReviewEndings  Right = "endings.review" // resolve the follow-up tasks of a change record (变更登记)
 	AnnulDecisions Right = "motions.annul"
 	MoveEstates    Right = "registry.move"
 
@@ -72,7 +72,7 @@ const (
 	// set weights, adjust scores, freeze tables, answer objections, record visits and meetings
 	ConductAssessments Right = "assessments.conduct"
 	ObjectAssessments  Right = "assessments.object"
-	FollowDecisions    Right = "decisions.follow" // mark one's own assigned decisions as done
+	FollowDecisions    Right = "decisions.follow" // mark joint meetings' decisions that are assigned to oneself as done
 
 	ReadSurveys      Right = "surveys.read"
 	WriteSurveys     Right = "surveys.write"   // draft, publish and close surveys, and publish their results
@@ -87,11 +87,12 @@ const (
 
 	JudgeEstates   Right = "estates.judge"   // enter findings on an estate's eligibility
 	ReadCandidates Right = "candidates.read" // see which estates are eligible for renewal, and why
-	// read projects; a department sees those that it carries out or is named for
-	ReadProjects    Right = "projects.read"
-	KeepProjects    Right = "projects.keep"     // edit the entries of the project ledger
-	AssignProjects  Right = "projects.assign"   // name a project's departments
-	RecordProjects  Right = "projects.record"   // enter documents and acceptance; a department only where it is named
+	// read projects; a department sees those that it carries out or is assigned to
+	ReadProjects   Right = "projects.read"
+	KeepProjects   Right = "projects.keep"   // edit the entries of the project ledger
+	AssignProjects Right = "projects.assign" // assign departments to a project
+	// enter documents and the final acceptance; a department only for projects that it is assigned to
+	RecordProjects  Right = "projects.record"
 	ReportProjects  Right = "projects.report"   // report progress, photos, problems and daily works
 	CompleteSteps   Right = "projects.complete" // complete one of a project's five steps
 	ImportProjects  Right = "projects.import"   // import an existing project ledger from Excel
@@ -207,12 +208,12 @@ var rights = map[Right][]Role{
 	Search:        {RoleStreet, RoleCommunity, RoleGrid, RoleDepartment, RoleCounty},
 }
 
-// sharedRights are the permissions that affect every street of an installation. An account of one street among several
-// has none of them.
+// sharedRights are the permissions that affect every street of an installation. If several streets share the
+// installation, an account that belongs to one of them has none of these.
 var sharedRights = []Right{ManageCounty, ReadSystem, ManageSystem, EditCalendar}
 
-// May reports whether the caller's role has the permission. Installation-wide permissions are denied to an account of
-// one street among several.
+// May reports whether the caller's role has the permission. If several streets share the installation, an account that
+// belongs to one of them is denied the permissions that affect them all.
 func (c Caller) May(right Right) bool {
 	return c.Role.May(right) && (!c.AmongStreets || !slices.Contains(sharedRights, right))
 }

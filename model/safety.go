@@ -55,7 +55,7 @@ const (
 	CauseDown      SafetyCause = "down"       // WeChat does not respond
 	CauseNoVerdict SafetyCause = "no_verdict" // no verdict arrived within half an hour
 	CauseNotJudged SafetyCause = "not_judged" // WeChat does not check this content
-	CauseOffice    SafetyCause = "office"     // a member of staff entered the content
+	CauseOffice    SafetyCause = "office"     // passed without a check, because a member of staff entered the content
 )
 
 // PlatformEvent records an event received from WeChat, so that it is not processed twice. For a moderation verdict it

@@ -18,8 +18,8 @@ type LiftSettlement struct {
 	GivenUp     bool    // the plan was withdrawn
 	Bookings    int     // number of bookings in the ledger when the settlement was computed
 	LiftEnd     LiftEnd // why the lift had ended, if it had, when the settlement was computed
-	LapsedBy    string  // the annulment, or else the plan, by which the lift has since ended or resumed
-	Struck      bool    // a signature or top-up has since been invalidated or restored
+	LapsedBy    string  // ID of the annulment, or else of the plan, that has since stopped or resumed the lift project
+	Struck      bool    // a signature or an agreement to pay more (同意补缴) has since been invalidated or restored
 	// the settlement was out of date at the last review; recomputed when the lift's account is loaded
 	Outdated    bool
 	Basis       settle.Account `gorm:"serializer:json"`
@@ -87,11 +87,12 @@ type LiftWithdrawal struct {
 	RequestedAt time.Time
 }
 
-// Transfer (划转) moves spending from one source to another. It is stored as a pair of
-// corrections that reverse no voucher, so that it counts as neither income nor a new expense.
+// Transfer (划转) moves spending from one source of money to another. It is stored as a pair of Reversal vouchers whose
+// Reverses is empty, so that it counts as neither income nor a new expense.
 const Transfer VoucherKind = "transfer"
 
-// ShownKind returns the voucher's kind for display: Transfer for a correction that reverses no voucher, otherwise Kind.
+// ShownKind returns the voucher's kind for display: Transfer (划转) for a Reversal whose Reverses is empty, otherwise
+// Kind.
 func (v *Voucher) ShownKind() VoucherKind {
 	if v.Kind == Reversal && v.Reverses == "" {
 		return Transfer

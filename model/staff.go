@@ -16,7 +16,7 @@ type Staff struct {
 	DisabledAt   *time.Time
 	CreatedAt    time.Time
 	// UnconfirmedBy is the administrator who created or reset the account, until a second administrator confirms that. It
-	// is empty when the account may be used.
+	// is empty if no confirmation is pending.
 	UnconfirmedBy string
 	FormerAreas   []FormerArea `gorm:"serializer:json"` // the account's earlier areas, oldest first
 	// FormerPasswords are the hashes of the passwords before the present one, the newest first.

@@ -35,7 +35,8 @@ type Survey struct {
 	CreatedAt     time.Time
 	UpdatedAt     time.Time
 
-	AnonymousYesCounts bool // the survey ended under a release that accepted an anonymous yes as consent
+	// the survey ended under an old release, which counted anonymous answers as consent to the renewal
+	AnonymousYesCounts bool
 
 	Reached string     // the last resident notified of the survey so far
 	Told    int        // number of residents notified
@@ -96,8 +97,8 @@ func (s *Survey) EndsAt() time.Time {
 	return s.ClosesAt
 }
 
-// CanGiveConsent reports whether a yes in this survey can satisfy a step's condition of consent. Anonymous answers
-// normally cannot, because nobody can verify or deny them.
+// CanGiveConsent reports whether the survey's answers can count as residents' consent to the renewal (改造意愿). Anonymous
+// answers cannot, because nobody can verify or deny them, unless AnonymousYesCounts is set.
 func (s *Survey) CanGiveConsent() bool { return !s.Anonymous || s.AnonymousYesCounts }
 
 // SurveyHome is a home in a survey's audience as of publication, with the result of visits to it.
@@ -161,13 +162,13 @@ type SurveyRemark struct {
 // Those of a survey that is not anonymous can be computed anew from its
 // responses, and are when the rows are gone.
 type SurveyTally struct {
-	ID       string `gorm:"primaryKey"` // the survey's ID and the part: all, or a slicing dimension and its key
+	ID       string `gorm:"primaryKey"` // made of the survey's ID and the group: "all", or a grouping and its key
 	SurveyID string
-	State    string // tally state of package rule/opinion; encrypted, because a slice may be one household
+	State    string // tally state of package rule/opinion; encrypted, because a group may be one household
 }
 
-// SurveyForm holds a household's answers to the questionnaire that is submitted together with its ballot (一户一表). It is
-// immutable: later answers make a new row, and the valid ballot says which row counts.
+// SurveyForm holds a household's answers to the questionnaire that is submitted together with its ballot (一户一表). Later
+// answers make a new row, and the valid ballot says which row counts.
 type SurveyForm struct {
 	ID         string `gorm:"primaryKey"`
 	SurveyID   string
@@ -204,7 +205,8 @@ type SurveyParticipant struct {
 	PartyID  string `gorm:"primaryKey"`
 }
 
-// SurveyAnswer is one response to an anonymous survey. Its ID is random, and is drawn again whenever others answer.
+// SurveyAnswer is one response to an anonymous survey. Its ID is random, and is replaced as further responses arrive,
+// so that the IDs do not reveal who answered when.
 type SurveyAnswer struct {
 	ID       int64 `gorm:"primaryKey;autoIncrement:false"`
 	SurveyID string

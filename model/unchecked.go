@@ -6,7 +6,8 @@ import (
 	"gongdi/model/quantity"
 )
 
-// UncheckedKind is the kind of attachment, voice or photos, that a clerk must open to assess a report without text.
+// UncheckedKind is the kind of attachment, voice or photos, that a clerk must open to assess a case (诉求) reported
+// without text.
 type UncheckedKind string
 
 // The kinds of unchecked attachment. A case with both is UncheckedVoice.
@@ -15,8 +16,8 @@ const (
 	UncheckedPhotos UncheckedKind = "photos" // 待看
 )
 
-// Unchecked summarises a case's reports and additions that have no text and that no clerk has yet checked for a danger
-// (险情). It includes those of the cases merged into it.
+// Unchecked counts the voice or photo reports of a case (诉求) that have no text, and that no clerk has yet checked for a
+// danger (险情). It includes those of the cases merged into it.
 type Unchecked struct {
 	Kind  UncheckedKind
 	Since *time.Time // when the first such report arrived

@@ -7,10 +7,12 @@ import (
 	"gongdi/model/rule/vote"
 )
 
-// Caveat says why the signed outcome of a vote is not in force today. It is empty while the outcome is in force.
+// Caveat says why the signed outcome of a vote is not in force today: it was annulled or replaced, or ballots
+// invalidated afterwards would change it. It is empty while the outcome is in force.
 type Caveat string
 
-// The caveats in addition to the values of Ended. Only an assembly can be partly challenged.
+// The values of Caveat in addition to those of Ended. Challenged means that ballots invalidated after sealing (封存)
+// would change the outcome. PartlyChallenged means that for a motion of an owners' assembly (业主大会).
 const (
 	Challenged       Caveat = "challenged"
 	PartlyChallenged Caveat = "partly_challenged"
@@ -28,7 +30,8 @@ func (c Caveat) Words() string { return CaveatWords[c] }
 // Caveat returns why a sealed (封存) decision is not in force, or "" if it is. Every page, document, message and payment
 // request that uses a signed outcome must also call this, directly or through Verdict; test/architecture checks that.
 //
-// Choice: a challenged rejection stays a rejection, because neither annulling nor upholding it adopts anything.
+// Choice: a rejected motion stays rejected even if ballots invalidated later would change the outcome, because neither
+// annulling nor upholding the rejection adopts anything.
 func (m *Motion) Caveat() Caveat {
 	isSuspended := func(c Challenge) bool { return m.isUndecided(c) && !c.OfRejection }
 	switch {
@@ -40,7 +43,8 @@ func (m *Motion) Caveat() Caveat {
 	return Challenged
 }
 
-// Verdict returns the vote's effective outcome today: the signed outcome, or else undetermined, annulled or replaced.
+// Verdict returns the vote's effective outcome today. That is the signed outcome, unless the decision was annulled or
+// replaced. It is vote.Undetermined while ballots invalidated after sealing (封存) suspend the decision.
 func (m *Motion) Verdict(signed vote.Outcome) vote.Outcome {
 	switch caveat := m.Caveat(); caveat {
 	case Challenged, PartlyChallenged:
@@ -51,8 +55,8 @@ func (m *Motion) Verdict(signed vote.Outcome) vote.Outcome {
 	return signed
 }
 
-// CaveatText returns the Chinese warning shown before a result that is challenged, annulled or replaced: one line, or
-// one for each affected question.
+// CaveatText returns the Chinese warning shown before a result that is suspended, annulled or replaced, or "" if there
+// is none. For an owners' assembly with individually affected motions, it returns one line for each.
 func (m *Motion) CaveatText() string {
 	switch m.Caveat() {
 	case Challenged:

@@ -3,7 +3,7 @@ package model
 import "time"
 
 // WaitingAnswer is an unverified resident's answer to a poll or survey, which counts once a clerk accepts it
-// (手机作答，社区核对). It belongs to the resident's account and the home, not to one binding request.
+// (手机作答，社区核对). It belongs to the resident's account and the home, not to one request to be bound to that home (绑定).
 type WaitingAnswer struct {
 	ID                 string `gorm:"primaryKey"`
 	MotionID, SurveyID string // exactly one of the two is set
@@ -21,7 +21,8 @@ type WaitingAnswer struct {
 	Relation    Relation
 	Name, Phone string // encrypted
 	NameMatched bool
-	WasFlagged  *bool // the answer was flagged, so not pre-selected for the clerk; nil if that was not stored
+	// the clerk saw a warning, so the answer was not pre-selected for acceptance; nil if that was not stored
+	WasFlagged *bool
 
 	// HomeHadAnswered is true if a clerk refused the answer when the home already had one. Such a refusal does not count
 	// against the account.
@@ -44,11 +45,13 @@ const (
 // AcceptedWords is the label, on screens and documents, for phone answers that a clerk accepted.
 const AcceptedWords = "手机作答，社区核对"
 
-// LateAnswerDays is the number of days after a survey closes in which its waiting answers can still be accepted.
+// LateAnswerDays is the number of days after a survey closes in which a clerk can still accept unverified residents'
+// answers.
 const LateAnswerDays = 30
 
-// TakesWaitingAnswers reports whether residents may answer the poll before they are verified. That requires DoorList,
-// because the list of participating homes lets an owner see that somebody has answered in their name.
+// TakesWaitingAnswers reports whether unverified residents may answer the motion, subject to a clerk's acceptance. It
+// must be a willingness poll (意愿征询) that needs neither proof of identity nor a second check of papers. It must also
+// publish which homes took part (DoorList), so that an owner can see if somebody answered in their name.
 func (m *Motion) TakesWaitingAnswers() bool {
 	return m.Kind == Willingness && m.DemandProof == ProofNone && m.PaperCheck != PaperDouble && m.DoorList
 }

@@ -78,7 +78,8 @@ func (b *Bundle) lookUp(r Receipt, report *ReceiptReport) {
 	}
 }
 
-// keepsPromise reports whether a ballot line, and an area that its voter had on the roll, match the receipt.
+// keepsPromise reports whether a ballot line matches the voter's receipt (回执), and whether the receipt's area is one
+// that the voter had on the roll.
 func (b *Bundle) keepsPromise(r Receipt, l BallotLine) bool {
 	onRoll := slices.Contains(b.areasOverTime()[r.Ref], r.Area)
 	return onRoll && r.Heads == 1 && l.Digest() == r.Digest && l.Area == r.Area &&

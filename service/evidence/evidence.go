@@ -16,7 +16,7 @@ const (
 	bundleFormat = "gongdi-evidence/1"
 	resultFormat = "gongdi-result/3"
 	secondFormat = "gongdi-result/2" // without a Merkle root, with choices by channel
-	// sealed before results included the question and the receipt log; stays valid for ever
+	// signed before results included the question and the receipt log; stays valid for ever
 	firstFormat   = "gongdi-result/1"
 	receiptFormat = "gongdi-receipt/1"
 	ballotFormat  = "gongdi-ballot/1"

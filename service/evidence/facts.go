@@ -34,13 +34,13 @@ type Motion struct {
 
 	// The following fields exist since gongdi-result/3; each is omitted if it does not apply.
 	Voided []Voiding `json:"voided,omitempty"`
-	// AuthenticatedAtUpgrade is the number of ballot versions that got their MAC during an upgrade, rather than when they
-	// were cast.
+	// AuthenticatedAtUpgrade is the number of ballot versions that predate ballot MACs and were given one during an
+	// upgrade.
 	AuthenticatedAtUpgrade int64 `json:"authenticated_at_upgrade,omitempty"`
-	// BeforeLog marks an old vote in which paper ballots were entered after the close, before that required an entry in
-	// the receipt log (收票登记).
+	// BeforeLog marks an old vote in which paper ballots were entered after voting closed. At that time such ballots
+	// needed no entry in the receipt log (收票登记).
 	BeforeLog bool `json:"before_receipt_log,omitempty"`
-	// Questions are the questions of an assembly, or the motion itself if it has options.
+	// Questions are the motions of an owners' assembly (业主大会), or the motion itself if it has options.
 	Questions []Question `json:"questions,omitempty"`
 }
 

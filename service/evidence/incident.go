@@ -8,8 +8,8 @@ import (
 	"gongdi/model"
 )
 
-// Voiding is the street's decision to void ballots that failed authentication (作废).
-// The versions that these voters had until then are not in the bundle.
+// Voiding is the street's decision to void some voters' ballots (作废), for example because they failed their MAC check.
+// The ballot versions that these voters had until then are not in the evidence bundle.
 type Voiding struct {
 	At     time.Time `json:"at"`
 	Reason string    `json:"reason"`
@@ -45,7 +45,7 @@ func countMissing(m Motion, roll []RollLine, lines []BallotLine) *Count {
 	return missing
 }
 
-// wasReopenedAfter reports whether at lies between a close of voting and the extension that reopened it.
+// wasReopenedAfter reports whether the given time lies between a close of voting and the extension that reopened it.
 func (m Motion) wasReopenedAfter(at time.Time) bool {
 	return slices.ContainsFunc(m.Events, func(e Event) bool {
 		if e.Kind != string(model.EventExtended) {
@@ -57,7 +57,8 @@ func (m Motion) wasReopenedAfter(at time.Time) bool {
 	})
 }
 
-// remarkOnIncidents adds remarks on holds (暂缓封存), voided ballots, and ballots stored before MACs were introduced.
+// remarkOnIncidents adds remarks on suspensions of sealing (暂缓封存), voided ballots, and ballots stored before MACs were
+// introduced.
 func (c *check) remarkOnIncidents() {
 	m := c.sealed.Motion
 	for _, e := range m.Events {

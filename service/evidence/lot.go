@@ -52,8 +52,8 @@ func (l Lot) inCanonicalForm() Lot {
 	return l
 }
 
-// SeatingAfter returns a question's result after the drawing of lots l. It reports false if l does not break a tie in
-// this result.
+// SeatingAfter returns the election result after the drawing of lots l (抽签). It reports false if l does not break a tie
+// in this signed result.
 func (s Sealed) SeatingAfter(l Lot) (vote.Seating, bool) {
 	i := slices.IndexFunc(s.Motion.Questions, func(q Question) bool { return q.ID == l.MotionID })
 	if i < 0 || s.Motion.Questions[i].Tie != vote.ByLot {

@@ -12,7 +12,8 @@ import (
 // optionsFeature is listed in the "requires" of a result whose ballots have answers on options or assembly questions.
 const optionsFeature = "options"
 
-// Question is a motion with options, or one question of an assembly, as frozen at publication.
+// Question is an election or another motion with options, or one motion of an owners' assembly (业主大会), as frozen at
+// publication.
 type Question struct {
 	ID            string        `json:"id"`
 	Title         string        `json:"title"`
@@ -104,7 +105,8 @@ func questionOf(m *model.Motion) Question {
 // IsAssembly reports whether the motion is an assembly (业主大会) with several questions on one ballot.
 func (m Motion) IsAssembly() bool { return len(m.Questions) > 0 && m.Questions[0].ID != m.ID }
 
-// Asked reports whether a stored motion, question or assembly has the options and questions that were signed.
+// Asked reports whether a stored motion has the same options, and for an owners' assembly (业主大会) the same motions, as
+// the signed result. The argument may also be a single motion of an assembly.
 func (m Motion) Asked(stored *model.Motion) bool {
 	if stored.AssemblyID == "" {
 		return reflect.DeepEqual(m.Questions, questionsOf(stored))
@@ -202,8 +204,8 @@ func countQuestion(q Question, t Tally, ballots []countedBallot) QuestionResult 
 	return r
 }
 
-// verdictOf returns a motion's overall result: its rule applied to the tally, the result of its options, or for an
-// assembly the summary of its questions.
+// verdictOf returns a motion's overall result. For a yes-or-no motion it applies the rule to the tally; for a motion
+// with options it takes that count's result; for an owners' assembly (业主大会) it summarises its motions.
 func verdictOf(m Motion, rule vote.Rule, t Tally, questions []QuestionResult) vote.Result {
 	var verdicts []vote.Result
 	for _, q := range questions {
@@ -218,7 +220,8 @@ func verdictOf(m Motion, rule vote.Rule, t Tally, questions []QuestionResult) vo
 	return rule.Decide(t.Totals())
 }
 
-// addQuestions adds the count of each question, and the verdict, to a result that has its tally.
+// addQuestions adds the overall outcome to a result whose tally is set, and a separate count for an election or for
+// each motion of an owners' assembly (业主大会).
 func (s *Sealed) addQuestions(rule vote.Rule, roll []RollLine, corrections []Correction, lines []BallotLine) {
 	s.Questions = countQuestions(s.Motion, roll, lines)
 	s.Result = resultOf(verdictOf(s.Motion, rule, s.Tally, s.Questions))

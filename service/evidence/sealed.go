@@ -29,8 +29,8 @@ type Sealed struct {
 	Questions []QuestionResult `json:"questions,omitempty"`
 }
 
-// Annex is additional data that the announcement prints beside the count. It is signed, but cannot be recomputed from a
-// bundle.
+// Annex is additional signed data that the announcement of a vote's result prints beside the count. It cannot be
+// recomputed from an evidence bundle.
 type Annex struct {
 	// Places is the PlacesDigest of the buildings and stairwells by which the result is broken down.
 	Places  string       `json:"places_sm3"`

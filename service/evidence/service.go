@@ -54,7 +54,7 @@ func (p *PublicKey) OpenService(text []byte, result string) *ServiceRecord {
 	return nil
 }
 
-// Covers reports whether a table of voters is the signed one.
+// Covers reports whether the given table of voters is the one whose digest this ballot delivery record (送达记录) holds.
 func (r *ServiceRecord) Covers(table []byte) bool { return r.Table == digestOf(table) }
 
 func serviceText(s ServiceRecord) []byte {

@@ -94,9 +94,9 @@ func plausibleWord(v Version) bool {
 	return false
 }
 
-// checkWindow verifies that a ballot version was recorded in the allowed period. Phone ballots and co-owners' disputes
-// are allowed from OpensAt inclusive to ClosesAt exclusive; papers, checks, settlements and an owner's decision on a
-// conflict from publication until counting ends; nothing after the seal.
+// checkWindow verifies that a ballot version was recorded in the allowed period, and not after sealing (封存). Phone
+// ballots and co-owners' disputes are allowed from OpensAt inclusive to ClosesAt exclusive. Papers, second checks and
+// other decisions on a ballot are allowed from publication until counting ends.
 func (c *check) checkWindow(l *BallotLine, where string) {
 	m := c.sealed.Motion
 	from, to := m.PublishedAt, m.CountUntil

@@ -126,8 +126,8 @@ func (v Version) Digest() string {
 }
 
 // Entry converts the ballot version to a vote.Entry for replay. A confirmation with the relation "owner" is the owner's
-// decision on a conflict, made on the phone or in person; any other is the second check of a paper. A proxy ballot
-// counts as a phone ballot if it has no signing date.
+// decision on a paper that conflicts with their phone ballot; any other is a second person's check of a paper. A proxy
+// ballot counts as a phone ballot if it has no signing date.
 func (v Version) Entry() vote.Entry {
 	return vote.Entry{
 		Phone:            v.Channel == vote.Online || v.Channel == vote.Proxy && v.SignedOn == "",

@@ -13,7 +13,8 @@ type Hundredths int64
 // Full is the maximum assessment score: 100 points.
 const Full Hundredths = 100_00
 
-// A Share is the ratio Num ÷ Den counted for an indicator. If Den is 0 there is no data, which is neither good nor bad.
+// A Share is the ratio Num ÷ Den counted for an assessment indicator (考核指标). If Den is 0 there is no data, which is
+// neither good nor bad.
 type Share struct{ Num, Den int64 }
 
 // Known reports whether the share has data, that is, a positive denominator.
@@ -86,8 +87,8 @@ func Ranks(results []*Result) []int {
 // ErrWeights is returned for weights that do not match the indicators, are out of range or do not sum to 100.
 var ErrWeights = errors.New("weights of every indicator, 0 to 100, that sum to 100")
 
-// Sound validates the weights for a kind of unit: one for each indicator, each from 0 to 100, summing to 100. Otherwise
-// it returns ErrWeights.
+// Sound validates the indicator weights for assessing communities or departments: one for each indicator, each from 0
+// to 100, summing to 100. Otherwise it returns ErrWeights.
 func Sound(kind Kind, weights map[string]int64) error {
 	of, sum := Of(kind), int64(0)
 	for _, i := range of {

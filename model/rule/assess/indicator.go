@@ -1,6 +1,6 @@
 package assess
 
-// Kind is the type of an assessed unit: community or department.
+// Kind says whether a community or a department is assessed (考核对象).
 type Kind string
 
 // The kinds of assessed unit.
@@ -12,8 +12,8 @@ const (
 // Kinds lists the kinds of assessed unit.
 var Kinds = []Kind{Community, Department}
 
-// An Indicator is one ratio on which units are assessed (考核指标). Num and Den are the Chinese labels of its numerator and
-// denominator.
+// An Indicator is one ratio on which communities or departments are assessed (考核指标). Num and Den are the Chinese labels
+// of its numerator and denominator.
 type Indicator struct {
 	Code     string
 	Label    string
@@ -56,7 +56,7 @@ var kinds = map[Kind][]string{
 	Department: {CasesInTime, CasesFirstTime, CasesSatisfied, CasesKept, Progress, DecisionsDone, FaultsMended},
 }
 
-// Of returns the indicators for a kind of unit, in display order.
+// Of returns the assessment indicators (考核指标) for communities or for departments, in display order.
 func Of(kind Kind) []Indicator {
 	out := make([]Indicator, 0, len(kinds[kind]))
 	for _, code := range kinds[kind] {

@@ -28,7 +28,7 @@ func (c Candidate) IsSamePerson(other Candidate) bool {
 	return c.Name == other.Name
 }
 
-// Round is one election with a final (sealed, 封存) result, with its candidates in rank order.
+// Round is one election of committee members whose result is sealed (封存), with its candidates in rank order.
 type Round struct {
 	MotionID                  string
 	SealedOn                  quantity.Date
@@ -43,8 +43,8 @@ type Slate struct {
 	Members, Alternates []Candidate
 }
 
-// Add returns the slate extended by a further round. Candidates who lose a tie-breaking round become the first
-// alternates.
+// Add returns the list of winners extended by a further round of the election. Tied candidates who lose that round
+// become the first alternates (候补), if the previous round elected alternates and this one filled its seats.
 func (s Slate) Add(r Round) Slate {
 	next := Slate{Rounds: append(slices.Clone(s.Rounds), r), Members: appendNew(s.Members, r.Elected)}
 	var losers []Candidate
@@ -74,13 +74,14 @@ func (s Slate) OpenSeats() int {
 	return max(0, s.Rounds[0].Seats-len(s.Members))
 }
 
-// IsContinuedBy reports whether the round fills seats of this slate, rather than electing a whole new committee.
+// IsContinuedBy reports whether election round r adds members to the winners so far, rather than electing a whole new
+// committee.
 func (s Slate) IsContinuedBy(r Round, rules Rules) bool {
 	return len(s.Rounds) > 0 && (r.Seats < rules.LeastMembers || len(s.Members) > 0 && r.Seats <= s.OpenSeats())
 }
 
-// ReachedOn returns the sealing day of the election with which the slate reached the given number of members, or "" if
-// it has fewer.
+// ReachedOn returns the day on which the winners reached the given number of members: the day that election's result
+// was sealed (封存). It returns "" if there are fewer.
 func (s Slate) ReachedOn(members int) quantity.Date {
 	if len(s.Members) < members {
 		return ""

@@ -47,8 +47,8 @@ var gramWeights = sync.OnceValue(func() map[gram]int {
 	return weights
 })
 
-// scoreDanger returns the classifier's score for a part of the text: positive if it resembles a report of a danger, and
-// negative otherwise.
+// scoreDanger returns the classifier's score for a part of the text. A higher score means that it reads more like a
+// report of a danger (险情).
 func (l *passage) scoreDanger(part place) int {
 	if l.scores == nil {
 		l.scores = l.sumWeights()

@@ -104,7 +104,8 @@ type Facts struct {
 	Reopened   int
 	AnsweredAt time.Time // time of the latest answer
 
-	IsOnlyAnswered bool // the case objects to the office's own record, so it cannot be refused, assigned or merged
+	// the case is an objection to an offline record (线下登记), so it cannot be refused, assigned or merged
+	IsOnlyAnswered bool
 }
 
 // Next returns the state after taking the step at the given time, and whether the step is allowed.
@@ -151,7 +152,7 @@ func (s State) Open() bool {
 		s)
 }
 
-// HasAnswer reports whether an answer closed the case.
+// HasAnswer reports whether a case in this state has been answered and not reopened since.
 func (s State) HasAnswer() bool {
 	return slices.Contains([]State{Answered, NotRated, Rated, CalledBack, Archived}, s)
 }

@@ -22,14 +22,14 @@ func (m mention) context() place {
 	return place{max(0, m.state.start-contextReach), min(len(m.text), m.state.end+contextReach)}
 }
 
-// readsLikeDanger reports whether the classifier finds a danger in the text around the mention. It is false for a short
-// text, which has too few words.
+// readsLikeDanger reports whether the classifier finds a danger (险情) in the text around the keyword. It is false for a
+// short text, which has too few words.
 func (m mention) readsLikeDanger() bool {
 	return len(m.text) > shortText && m.scoreDanger(m.context()) >= dangerScore
 }
 
-// isBackground reports whether the mentioned danger is quoted, past or hypothetical, within calm text on another
-// matter.
+// isBackground reports whether the mentioned danger is only quoted, past or hypothetical, in a long text that the
+// classifier does not find alarming.
 func (m mention) isBackground() bool {
 	clause := place{m.before.start, m.after.end}
 	if len(m.text) <= shortText || m.holds("@witnessed", clause) || m.holds("@pressing", m.context()) {

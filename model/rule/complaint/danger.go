@@ -49,8 +49,9 @@ func FindDangers(text string, day quantity.Date) []string {
 	return kinds
 }
 
-// findDangers returns the highest-weighted term of each kind of danger in the text, by descending weight, with an
-// injury last. A term that names only an object counts only if nothing else explains why the text reads like a danger.
+// findDangers returns the highest-weighted keyword rule that matches for each kind of danger (险情), by descending
+// weight, with an injury last. A weak rule, which names an object but no dangerous condition, counts only if no other
+// rule matched.
 func (l *passage) findDangers() (found []danger) {
 	r := l.findWords(dangers())
 	for _, t := range r.rankTerms() {
@@ -67,7 +68,7 @@ func (l *passage) findDangers() (found []danger) {
 	return found
 }
 
-// rankTerms returns the terms whose required words all occur in the text, by descending weight.
+// rankTerms returns the keyword rules whose required words all occur in the text, by descending weight.
 func (r *reading) rankTerms() (terms []*term) {
 	for i := range r.terms {
 		if t := &r.terms[i]; r.mayHold(t) {
@@ -78,7 +79,8 @@ func (r *reading) rankTerms() (terms []*term) {
 	return terms
 }
 
-// findPresent returns the word positions of the term's first mention that describes a current, local danger, or nil.
+// findPresent returns the word positions of the first match of keyword rule t that describes a danger here and now, or
+// nil.
 func (r *reading) findPresent(t *term) []place {
 	for _, state := range r.found[t.needs[len(t.needs)-1]] {
 		places := r.findThing(t, state)
@@ -101,8 +103,8 @@ func (m mention) isPresent() bool {
 		!m.isBackground()
 }
 
-// findThing finds the object that a danger keyword (state) describes, and returns the positions of both. The object is
-// in the keyword's clause; a clause without an object refers to the last one named: 燃气管老化了，已经裂开.
+// findThing finds the object that the danger keyword at the span state describes, and returns the positions of both. If
+// the keyword's clause names no object, an earlier clause may: 燃气管老化了，已经裂开.
 func (r *reading) findThing(t *term, state place) []place {
 	clause := r.clause[state.start]
 	if r.excludes(t, clause) {
@@ -159,7 +161,7 @@ func (m mention) isStated() bool {
 	return !risk && !past
 }
 
-// isDenied reports whether the last negation in the span before negates the word that follows that span.
+// isDenied reports whether the last negation word in the given span negates the word that follows the span.
 func (r *reading) isDenied(before place) bool {
 	for _, no := range slices.Backward(r.within(r.lists["@not"], before)) {
 		if no.end <= before.end {
@@ -169,8 +171,8 @@ func (r *reading) isDenied(before place) bool {
 	return false
 }
 
-// isOver reports whether the text goes on to say that the danger at state was fixed, and does not say that it came
-// back.
+// isOver reports whether the text after the danger keyword at the given span says that the danger was fixed, and does
+// not say that it came back.
 func (r *reading) isOver(state place) bool {
 	mended := r.within(r.lists["@mended"], place{state.end, state.end + subjectReach})
 	return slices.ContainsFunc(mended, func(p place) bool {
@@ -180,8 +182,9 @@ func (r *reading) isOver(state place) bool {
 	})
 }
 
-// putDangerFirst attaches the danger to the likeliest category that can resolve it, and moves that match to the front.
-// The danger's code lists its kind and those categories, the default first: falling,daily_repair,quality.
+// putDangerFirst moves the likeliest category that can resolve danger d to the front of the suggested categories, and
+// marks it with the danger. The danger's code lists its kind and those categories, the default first:
+// falling,daily_repair,quality.
 func putDangerFirst(matches []Match, d danger) []Match {
 	names := strings.Split(d.code, ",")
 	first := Match{Category: names[1], Danger: names[0], Reason: d.reason}

@@ -102,7 +102,8 @@ func (m mention) isToldAsEvent() bool {
 	return !m.is("@hurt") || m.holds("@person", near) || m.holds("@body", near)
 }
 
-// isOldHarm reports whether the injury is dated in the past, or the text goes on to its aftermath.
+// isOldHarm reports whether the mentioned injury is not recent: it is dated in the past, or the text goes on to
+// describe its aftermath.
 func (m mention) isOldHarm() bool {
 	if m.isDatedEarlier() {
 		return true

@@ -7,8 +7,9 @@ import (
 	"strings"
 )
 
-// Distances for dismissing a mention of a danger. A missed danger is worse than a false alarm, so each rule here
-// dismisses one mention, never the whole text, and any word that returns to the here and now cancels the rule.
+// Distances, in characters, for deciding that a mentioned danger is not current. A missed danger is worse than a false
+// alarm. So each rule here dismisses one mention, never the whole text, and a word that refers to the here and now
+// cancels the rule.
 
 const (
 	// frameReach is how many characters before a danger keyword are searched for another time or place.
@@ -48,8 +49,8 @@ func (r *reading) findLast(group string, part place) (place, bool) {
 	return place{}, false
 }
 
-// follows reports whether the danger keyword comes after a word of group within part, with no word of the group ending
-// between them.
+// follows reports whether part contains a word of the keyword list named by group, and no word of the list named by
+// ending lies between that word and the danger keyword.
 func (m mention) follows(group, ending string, part place) bool {
 	word, found := m.findLast(group, part)
 	return found && !m.holds(ending, place{word.end, m.state.start + 1})
@@ -216,7 +217,8 @@ func (m mention) isFigurative() bool {
 		m.holds("@nuisance", m.lead())
 }
 
-// isBelonging reports whether the object at thing is part of a car or similar belonging, and not of the building.
+// isBelonging reports whether the object named at the given span is part of a car or similar possession, and not of the
+// building.
 func (r *reading) isBelonging(thing place) bool {
 	sentence := r.sentence[thing.start]
 	return r.holds("@movable", thing) && !r.holds("@overhead", sentence) &&

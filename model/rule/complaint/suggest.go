@@ -47,9 +47,9 @@ var cuesFile string
 
 var cues = loadLexicon(cuesFile, false)
 
-// Suggest returns the categories that a complaint's text suggests, the likeliest first. A match with a danger comes
-// before all others. A text with only weak keywords gets no category. The date written decides which years count as
-// long past.
+// Suggest returns the categories that a complaint's text suggests, the likeliest first. A match with a danger (险情)
+// comes before all others. A long text with only weak keywords gets no category. The argument written is the day of
+// writing, which decides whether a date in the text is past.
 func Suggest(words string, written quantity.Date) []Match {
 	l := readLetter(words, written)
 	matches := l.rankCategories()
@@ -93,8 +93,8 @@ func (l *passage) rankCategories() []Match {
 	return out
 }
 
-// judgeScores returns nil if the best match is too weak. Otherwise it returns the matches, and marks those that are
-// close to the best.
+// judgeScores returns nil if the text is long and its best category match is too weak. Otherwise it returns the
+// matches, with Close set on those that score nearly as high as the best.
 func (l *passage) judgeScores(out []Match) []Match {
 	if len(out) > 0 && len(l.text) > shortText && out[0].score < leastScore+min(len(l.text), longText) {
 		return nil
@@ -136,7 +136,7 @@ func (f foundTerm) length() (n int) {
 	return n
 }
 
-// findTerm returns the occurrence of the term with the highest weight.
+// findTerm returns the highest-weighted match of keyword rule t in the text.
 func (r *reading) findTerm(t *term, emphasis []int) (best foundTerm) {
 	for _, first := range r.found[t.needs[0]] {
 		weight := t.weight * emphasis[first.start]
@@ -170,8 +170,8 @@ func isChance(places []place) bool {
 	})
 }
 
-// findNearby returns first and one word from each list, all within part, near first and not overlapping. It returns nil
-// if a list has no such word.
+// findNearby returns the span first together with one word from each of the word lists. The words must lie within part,
+// near first, and must not overlap. It returns nil if a list has no such word.
 func (r *reading) findNearby(lists []int, first, part place) []place {
 	part = place{max(part.start, first.start-maxWordGap-2), min(part.end, first.end+maxWordGap+1)}
 	found := append(make([]place, 0, 4), first)
@@ -186,9 +186,9 @@ func (r *reading) findNearby(lists []int, first, part place) []place {
 	return slices.Clone(found)
 }
 
-// weighCategory scores a category from its matched terms: the heaviest counts in full, the next half, the next a
-// quarter and so on, so that many weak words do not equal a strong one. A term whose words all overlap heavier terms
-// adds nothing.
+// weighCategory scores a category from its matched keyword rules. The heaviest counts in full, the next half, the next
+// a quarter and so on, so that many weak words do not equal a strong one. A match whose words all overlap heavier
+// matches adds nothing.
 func (l *passage) weighCategory(category string, said []foundTerm) Match {
 	slices.SortStableFunc(said, func(a, b foundTerm) int { return cmp.Or(b.weight-a.weight, b.length()-a.length()) })
 	m := Match{Category: category, Reason: l.quote(said[0].places)}

@@ -47,8 +47,8 @@ func readPassage(words string) *passage {
 	return l
 }
 
-// textAt returns the text of a span. It returns "" if the span ends before it starts, as the rest of a clause does
-// after a word that contains a space.
+// textAt returns the text of a span, or "" if the span ends before it starts. That can happen when a keyword contains a
+// space, because a space ends a clause.
 func (l *passage) textAt(p place) string { return string(l.text[p.start:max(p.start, p.end)]) }
 
 // quote returns the words at the given spans in text order, joined by 、.
@@ -166,13 +166,13 @@ func (r *reading) holds(group string, part place) bool {
 	return len(r.within(r.lists[group], part)) > 0
 }
 
-// mayHold reports whether the text has a word from each list that the term requires.
+// mayHold reports whether the text has a word from each word list that keyword rule t requires.
 func (r *reading) mayHold(t *term) bool {
 	absent := func(list int) bool { return len(r.found[list]) == 0 }
 	return !slices.ContainsFunc(t.needs, absent) && !slices.ContainsFunc(t.topics, absent)
 }
 
-// excludes reports whether a part of the text has a word that rules the term out.
+// excludes reports whether a part of the text has a word that cancels keyword rule t.
 func (r *reading) excludes(t *term, part place) bool {
 	return slices.ContainsFunc(t.without, func(list int) bool { return len(r.within(list, part)) > 0 })
 }

@@ -131,8 +131,8 @@ func (m mention) hasPersonAsObject() bool {
 	})
 }
 
-// findSubject finds the last person, animal or object before the injury keyword that is neither its agent nor its
-// place.
+// findSubject finds the grammatical subject of the injury keyword: the last person, animal or object before it that is
+// neither the cause nor the place.
 func (m mention) findSubject() (place, bool) {
 	words := m.within(m.lists["@subject"], place{m.state.start - subjectReach, m.state.start})
 	for _, word := range slices.Backward(words) {
@@ -165,8 +165,8 @@ func (m mention) isCircumstance(word place) bool {
 	return found && governs.MatchString(m.textAt(place{verb.end, word.start}))
 }
 
-// leadsToState reports whether the text between from and the injury keyword introduces no new subject that is missing
-// from the keyword lists.
+// leadsToState reports whether the subject that ends at position from is still the subject of the injury keyword. It is
+// false if the text between them seems to name something else, such as a possession.
 func (m mention) leadsToState(from int) bool {
 	between := place{from, m.state.start}
 	part, found := m.findLast("@body", between)
@@ -192,7 +192,7 @@ func (m mention) leadsToState(from int) bool {
 	return adverbs.MatchString(m.textAt(between))
 }
 
-// isSuffered reports whether the subject receives the blow, rather than deals it.
+// isSuffered reports whether the subject of a verb such as 打 or 撞 is the one who is hit, rather than the one who hits.
 func (m mention) isSuffered(subject place) bool {
 	if next := m.state.end; m.text[next] == '了' && m.holds("@object", place{next + 1, next + 2}) {
 		return false

@@ -23,10 +23,10 @@ type Facts struct {
 	Publicity Publicity
 	Steps     []OfficialStep // all official steps, in order
 	Money     Money
-	Concerns  []Concern // unanswered objections, earliest deadline first
+	Concerns  []Concern // owners' unanswered objections outside the publicity period, earliest deadline first
 
 	HasGoneAhead  bool // construction is recorded, or a settlement is confirmed
-	IsEnteredLate bool // the lift has gone ahead, although neither an agreement nor an offline vote was ever entered
+	IsEnteredLate bool // HasGoneAhead is true, although neither an agreement nor an offline vote was ever entered
 
 	Withdrawal, Revision, Signatures Check
 
@@ -51,7 +51,7 @@ type Publicity struct {
 	ObjectedNoticeID  string // a notice that has a blocking objection
 }
 
-// Concern is a case in which an owner objects outside the publicity period (有意见).
+// Concern is a case (诉求) in which an owner objects to a lift plan outside its publicity period (公示).
 type Concern struct {
 	CaseID      string
 	DueOn       quantity.Date
@@ -91,7 +91,7 @@ type Money struct {
 	Homes map[string]HomeMoney // by property id
 }
 
-// HomeMoney is one home's part in a lift's account.
+// HomeMoney is what one home has paid, owes and is due back for a lift.
 type HomeMoney struct {
 	Part  *quantity.Fen `json:"part_fen,omitempty" doc:"what it bears by the settlement in effect" example:"5100000"`
 	Paid  quantity.Fen  `json:"paid_fen" doc:"booked, less refunds" example:"2000000"`
@@ -142,7 +142,8 @@ func earliest(days ...quantity.Date) quantity.Date {
 	return first
 }
 
-// IsBeforeVote reports whether no vote on the lift plan is published, and the lift has not gone ahead without one.
+// IsBeforeVote reports whether the lift plan still awaits its vote: no vote is published, and neither construction nor
+// a confirmed settlement (结算) is recorded.
 func (f *Facts) IsBeforeVote() bool {
 	return (f.Vote.State == way.NoVote || f.Vote.State == way.Draft) && !f.HasGoneAhead
 }
@@ -151,15 +152,16 @@ func (f *Facts) isPublicityOver() bool {
 	return f.Publicity.EndsOn != "" && f.Publicity.EndsOn < f.Today
 }
 
-// isSettled reports whether a settlement has closed the cost: money was spent, and no bill is open.
+// isSettled reports whether the lift has a settlement (结算) in effect, with money spent and no unpaid bills.
 func (f *Facts) isSettled() bool {
 	return f.Money.SettledOn != "" && f.Money.Spent > 0 && f.Money.UnpaidBills == 0
 }
 
-// ProvesWorks reports whether a settlement shows that the lift is built.
+// ProvesWorks reports whether the lift's settlement (结算) shows that it is built: money was spent, and at most a quarter
+// of the bills is unpaid.
 //
-// Choice: bills of up to a quarter may be unpaid, such as a retention or an overrun. A settlement that leaves more
-// unpaid only asks the homes for money.
+// Choice: that quarter allows for a retention (质保金) or an overrun. A settlement that leaves more unpaid only asks the
+// homes for money.
 func (m *Money) ProvesWorks() bool {
 	return m.SettledOn != "" && m.Spent > 0 && m.Spent >= 3*m.UnpaidBills
 }

@@ -16,8 +16,9 @@ const mostRooms = 12
 var hasOwnJob = []string{"check_withdrawal", "check_revision", "check_signatures", "check_account", "check_vouchers",
 	"check_settlement", "settle_again", "end_hold", way.CheckRecord, way.AnswerRecord}
 
-// IsTask reports whether the next step needs an entry in the task list (今日待办). A step that only waits needs none,
-// unless the lift is paid for and construction has not begun.
+// IsTask reports whether the lift's next step needs an entry in the task list (今日待办). A step that the list already
+// shows separately needs none. Nor does one that only waits, unless half of the cost is spent with no construction
+// recorded.
 func (w *Way) IsTask() bool {
 	return w.Next != nil && (!w.Next.Waiting || w.PaidWithoutWorks) && !slices.Contains(hasOwnJob, w.Next.Code)
 }
@@ -57,8 +58,8 @@ func (f *Facts) offerRecord(kind way.RecordKind, step *way.Step) *way.Step {
 	return f.Records.Offer(step, kind, f.pageLink(way.CheckRecord))
 }
 
-// findCheck returns the step for the first entry that awaits a second person's check, with the staff who entered it.
-// All later steps depend on that check.
+// findCheck returns the next step for the first entry that awaits a second person's check (复核), with the staff who
+// entered it, or nil. Such a check comes before any other next step.
 func (f *Facts) findCheck() (*way.Step, Check) {
 	const detail = "须由登记人以外的同事复核。"
 	const button = "去复核"
@@ -93,8 +94,9 @@ func (f *Facts) findNext() *way.Step {
 		f.nextOfPublicity(), f.nextOfPayment(), f.nextOfficialStep(), f.settle(), f.collectBalances(), f.payBills())
 }
 
-// putConcernsFirst returns the step that replaces next while an owner's objection awaits its first answer. Only
-// second-person checks and refunds take priority. The title names no home, because the progress board (进展表) shows it.
+// putConcernsFirst returns the step of answering an owner's objection to the lift plan while one is unanswered, and
+// otherwise the argument next. Checking an offline record and paying refunds take priority. The title names no home,
+// because the progress board (进展表) shows it.
 func (f *Facts) putConcernsFirst(next *way.Step) *way.Step {
 	switch {
 	case len(f.Concerns) == 0, next != nil && next.Code == way.CheckRecord:
@@ -198,8 +200,8 @@ func (f *Facts) nextOfPublicity() *way.Step {
 		f.at("/notices/new?lift="+f.PlanID, "post_publicity", "公示方案", "现行版本尚未公示。", "起草方案公示"))
 }
 
-// nextOfPayment returns the step of collecting the signed shares. It returns nil once they are paid, or the office has
-// gone on without them.
+// nextOfPayment returns the next step for collecting the homes' signed shares of a lift. It returns nil once they are
+// paid, or once the approvals, construction or a settlement (结算) have begun.
 func (f *Facts) nextOfPayment() *way.Step {
 	m := &f.Money
 	if m.Owed == 0 || m.SettledOn != "" || f.startedOn("assessment") != "" || f.isBuilding() {
@@ -251,8 +253,8 @@ func (f *Facts) nextOfficialStep() *way.Step {
 	return step
 }
 
-// settle returns the step towards the first settlement of a built lift. It returns nil if the lift is settled, or the
-// office books no money for it.
+// settle returns the next step towards a lift's first settlement (结算). It returns nil if the lift has one, or was
+// registered for use (使用登记) with no money ever booked.
 func (f *Facts) settle() *way.Step {
 	switch m := &f.Money; {
 	case m.SettledOn != "" || !m.IsBooked && f.doneOn("registration") != "":

@@ -86,9 +86,10 @@ func FindWay(f *Facts) Way {
 
 func rank(stage Stage) int { return slices.Index(Stages, stage) }
 
-// Leads reports whether plan a takes precedence over plan b as the plan that represents their stairwell. First comes
-// the plan in force, then one whose vote has passed or is running, then one that has gone ahead, then one that was
-// voted on. It does not read Publicity, Steps or Money.
+// Leads reports whether lift plan a should represent its stairwell rather than plan b. Plans rank by their vote:
+// passed, running, draft, any other. Below those come a plan displaced by another in force, and a withdrawn plan. Ties
+// go to a plan with construction or a settlement, then an agreement in force, then any vote. It does not read
+// Publicity, Steps or Money.
 func Leads(a, b *Facts) bool {
 	return cmp.Or(cmp.Compare(a.standing(), b.standing()), cmp.Compare(a.progress(), b.progress())) > 0
 }

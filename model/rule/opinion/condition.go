@@ -80,7 +80,7 @@ func SayCondition(questions []Question, i int) string {
 	return "第 " + Numbers(questions)[parent] + " 题答" + strings.Join(said, "或")
 }
 
-// SkipTarget returns the next question that can be shown to somebody who does not meet the
+// SkipTarget returns the index of the next question that can be shown to somebody who does not meet the display
 // condition of question i, or len(questions) if there is none.
 func SkipTarget(questions []Question, i int) int {
 	parents, next := parentsOf(questions), i+1

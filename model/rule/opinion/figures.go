@@ -79,7 +79,8 @@ type sum struct {
 	at                                map[string]int
 }
 
-// NewTally returns an empty tally for the questions. fairly says whether the middle grade (基本满意) counts as satisfied.
+// NewTally returns an empty tally for the survey questions. If the argument fairly is true, the middle grade (基本满意)
+// counts as satisfied.
 func NewTally(questions []Question, fairly bool) *Tally {
 	t := &Tally{questions: questions, fairly: fairly, sums: make([]sum, len(questions)), parents: parentsOf(questions),
 		shown: make([]bool, len(questions))}
@@ -216,7 +217,8 @@ func gradeIndex(code string) int {
 	return slices.IndexFunc(Grades, func(g Option) bool { return g.Code == code })
 }
 
-// Satisfied returns the number of satisfied answers to a satisfaction question. If fairly is set, it includes 基本满意.
+// Satisfied returns the number of satisfied answers to a satisfaction question. If the argument fairly is true, it
+// includes 基本满意.
 func (f *Figure) Satisfied(fairly bool) (n int64) {
 	for _, c := range f.Counts {
 		if isSatisfied(c.Code, fairly) {

@@ -25,8 +25,8 @@ const (
 
 func wholeLabel(pattern string) *regexp.Regexp { return regexp.MustCompile(`^(?:` + pattern + `)$`) }
 
-// wordings are the patterns of satisfaction labels, best first. Each lists its usual grade, then the grade that it gets
-// when a neighbouring label takes the usual one: beside 不太满意, 不满意 is the worst grade.
+// wordings are the patterns of satisfaction labels, best first. Each lists its usual grade, and possibly a second grade
+// for when another option has taken the usual one. For example, beside 不太满意, 不满意 is the worst grade.
 var wordings = []struct {
 	pattern *regexp.Regexp
 	grades  []int
@@ -111,8 +111,9 @@ func ReadGrades(options []Option) ([]string, error) {
 	return codes, nil
 }
 
-// fitGrades assigns a distinct grade, no better than from, to each of the sorted wordings; it returns nil if they do
-// not fit. It prefers the usual grades, and then the changes that leave the satisfaction rate (满意率) unchanged.
+// fitGrades assigns a distinct satisfaction grade to each label in ranks, which holds sorted indexes into wordings. No
+// grade is better than the argument from. It returns nil if that is impossible. It prefers the usual grades, and then
+// changes that leave the satisfaction rate (满意率) unchanged.
 func fitGrades(ranks []int, from int) (best []int, leastCost int) {
 	if len(ranks) == 0 {
 		return []int{}, 0
@@ -188,7 +189,8 @@ func (q *Question) GradeConflict() string {
 	return strings.Join(conflicts, "，")
 }
 
-// GradeConflicts lists the GradeConflict of each question that has one, under its printed number.
+// GradeConflicts returns a Chinese message, with the question's printed number, for each satisfaction question whose
+// option labels contradict the grades that they count as.
 func GradeConflicts(questions []Question) (conflicts []string) {
 	for i, number := range Numbers(questions) {
 		if conflict := questions[i].GradeConflict(); conflict != "" {
@@ -198,8 +200,9 @@ func GradeConflicts(questions []Question) (conflicts []string) {
 	return conflicts
 }
 
-// RepairGrades regrades the questions that have a GradeConflict; use it only on a questionnaire that nobody has
-// answered. Display conditions keep their meaning. A question whose labels cannot be graded is left unchanged.
+// RepairGrades recodes the satisfaction questions whose option labels contradict the grades that they count as. Use it
+// only on a questionnaire that nobody has answered. Display conditions keep their meaning. A question whose labels
+// cannot be graded is left unchanged.
 func RepairGrades(questions []Question) {
 	recoded := map[string]map[string]string{}
 	for i := range questions {

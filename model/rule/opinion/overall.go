@@ -23,8 +23,9 @@ func FindSatisfaction(questions []Question) int {
 	return slices.IndexFunc(questions, func(q Question) bool { return q.Type == Satisfaction })
 }
 
-// AsksConsent reports whether a questionnaire asks for consent to the renewal, even if the answers do not count: an
-// anonymous copy of the built-in template has the question's text without the Consent flag.
+// AsksConsent reports whether a questionnaire asks for consent to the renewal, even if the answers do not count. It
+// also matches the built-in template's question by its text, because an anonymous copy of the template lacks the
+// Consent flag.
 func AsksConsent(questions []Question) bool {
 	return slices.ContainsFunc(questions, func(q Question) bool { return q.Consent || q.Label == templateConsentLabel })
 }
@@ -44,8 +45,8 @@ var (
 	renewalItself = regexp.MustCompile(`改造(?:工作|工程|项目|效果)?的?(?:[总整]体(?:上|效果|情况)?)?(?:是否|满意|评价|感|$)`)
 )
 
-// MarkOverall marks the question that asks about the renewal as a whole, unless one is marked already, and reports
-// whether it did. It skips a question whose Overall is explicitly false.
+// MarkOverall sets Overall on the satisfaction question that best asks about the renewal as a whole, and reports
+// whether it did. It does nothing if a question is flagged already, and skips one whose Overall is explicitly false.
 func MarkOverall(title string, questions []Question) bool {
 	if FindOverall(questions) >= 0 {
 		return false

@@ -38,8 +38,8 @@ func (t *Tally) Merge(o *Tally) {
 	}
 }
 
-// Save returns the tally in its storage format: space-separated integers in the order of the questionnaire, which is
-// frozen.
+// Save returns the tally in its storage format: space-separated integers in the order of the questions. That order
+// cannot change once a survey is published.
 func (t *Tally) Save() string {
 	b := strconv.AppendInt(make([]byte, 0, 256), t.N, 10)
 	add := func(numbers ...int64) {

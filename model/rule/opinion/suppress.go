@@ -2,13 +2,14 @@ package opinion
 
 import "slices"
 
-// FewestShown is the minimum number of respondents for showing one slice of an anonymous survey's results.
+// FewestShown is the minimum number of respondents for showing the results of one group, such as a building, in an
+// anonymous survey.
 const FewestShown = 5
 
-// Hidden returns which slices of an anonymous survey's results must be hidden, given their sizes. It hides each slice
-// smaller than FewestShown, and the next smallest too if the hidden ones could be derived by subtraction from the
-// total. rest is the number of respondents in no slice; together with the hidden slices they number either 0 or at
-// least FewestShown.
+// Hidden returns which groups of an anonymous survey's results must be hidden, given their sizes; rest is the number of
+// respondents in no group. It hides each group smaller than FewestShown. It also hides the next smallest while the
+// hidden groups and rest total more than 0 but fewer than FewestShown, because their answers could be derived by
+// subtraction.
 func Hidden(sizes []int64, rest int64) []bool {
 	hidden := make([]bool, len(sizes))
 	order := make([]int, len(sizes))

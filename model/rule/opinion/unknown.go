@@ -8,8 +8,9 @@ import (
 
 var dontKnow = regexp.MustCompile(`不清楚|不知道|说不清`)
 
-// MarkUnknownOptions lets a question's own "don't know" (不清楚) option replace the built-in answer Unknown; use it only
-// on a questionnaire that nobody has answered. That option is counted like any other: beside 很清楚, it is an opinion.
+// MarkUnknownOptions finds each choice question's own "don't know" (不清楚) option and stores it in UnknownOption, so that
+// it replaces the built-in answer Unknown. Use it only on a questionnaire that nobody has answered. The option is
+// counted like any other, because next to 很清楚 it is a real opinion.
 func MarkUnknownOptions(questions []Question) {
 	recoded := map[string]map[string]string{}
 	for i := range questions {

@@ -24,8 +24,8 @@ type Publicity struct {
 	NoticeID, ObjectedToID string
 }
 
-// SumPublicities combines the publicity periods of all buildings. Until is the latest end, or empty unless every
-// building has a period; objections are summed.
+// SumPublicities combines the publicity periods (公示) of all buildings. Until is the latest end, or empty unless every
+// building has a period. Objections are summed, counting a notice that several buildings share once.
 func SumPublicities(buildings []Building) Publicity {
 	var all Publicity
 	var counted []string // buildings can share the estate's notice
@@ -63,13 +63,14 @@ func (p *Progress) HasSchemesByBuilding() bool {
 		p.Plan.ID == "" && slices.ContainsFunc(p.Buildings, func(b Building) bool { return b.hasBegunScheme() })
 }
 
-// narrowTo returns the progress of one building, which takes the same steps as a whole estate.
+// narrowTo returns a Progress for building b alone, so that its next step can be computed like a whole estate's.
 func (p *Progress) narrowTo(b *Building) *Progress {
 	return &Progress{EstateID: p.EstateID, building: b, Willingness: b.Willingness, SchemeVotes: b.SchemeVotes,
 		Plan: b.Plan, Facts: Facts{Today: p.Today, Shown: b.Shown}}
 }
 
-// nextOfBuildings returns the first building's step that somebody can act on, or else the first that is waiting.
+// nextOfBuildings calls find for each building, and returns the first next step that somebody can act on, or else the
+// first that only waits.
 func (p *Progress) nextOfBuildings(find func(*Progress) *way.Step) *way.Step {
 	var waiting *way.Step
 	for i := range p.Buildings {
@@ -119,7 +120,7 @@ func (p *Progress) nextOfBuildingWishes() *way.Step {
 	return p.nextOfBuildings(func(one *Progress) *way.Step { return one.Willingness.current().Next() })
 }
 
-// askBuildings returns the step of polling the first building whose willingness poll has not passed.
+// askBuildings returns the next step for holding a willingness poll (意愿征询) in the first building where none has passed.
 func (p *Progress) askBuildings() *way.Step {
 	return p.nextOfBuildings(func(one *Progress) *way.Step {
 		switch vote := one.Willingness.current(); vote.State {

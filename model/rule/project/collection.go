@@ -18,8 +18,8 @@ type Share struct {
 	IsPassedOver bool
 }
 
-// OwesCollection reports whether a residents' contribution is neither being collected nor deferred. No step's
-// completion depends on it.
+// OwesCollection reports whether a passed scheme includes a residents' contribution for which the office has neither
+// started nor deferred a collection (筹资). This never blocks a project step.
 func (p *Progress) OwesCollection() bool { return p.nextOfShares() != nil }
 
 func (p *Progress) nextOfShares() *way.Step {
@@ -44,8 +44,8 @@ func (p *Progress) openCollection(s Share) *way.Step {
 	return step
 }
 
-// listUncollected returns the residents' contributions that were deferred, or that are still uncollected outside the
-// vote stage.
+// listUncollected returns, as missing items (还缺), the residents' contributions for which no collection (筹资) has
+// started. In the vote stage it lists only the deferred ones, and for a terminated project none.
 func (p *Progress) listUncollected(stage Stage) []Lack {
 	var lacking []Lack
 	for _, s := range p.Shares {

@@ -40,9 +40,10 @@ const (
 	Undetermined Outcome = "undetermined"
 	Annulled     Outcome = "annulled"
 	Replaced     Outcome = "replaced"
-	Hidden       Outcome = "hidden"      // the result is hidden to protect a survey's anonymity
-	NotCounted   Outcome = "not_counted" // an anonymous survey's yes, which nobody can verify or deny
-	TooFew       Outcome = "too_few"     // too few answered a survey; shown in reports, but not a source of consent
+	Hidden       Outcome = "hidden" // the result is hidden to protect a survey's anonymity
+	// an anonymous survey passed, but does not count because nobody can verify or deny its answers
+	NotCounted Outcome = "not_counted"
+	TooFew     Outcome = "too_few" // too few answered a survey; shown in reports, but not a source of consent
 )
 
 // Approval is the fraction that must agree. It converts to and from vote.Fraction.
@@ -70,44 +71,47 @@ func (r Result) IsInconclusive() bool {
 	return r.Outcome == NotPassed && !r.HasQuorum && !r.IsChallenged && !r.IsOpposed
 }
 
-// IsVoid reports whether the result does not count because the survey was anonymous.
+// IsVoid reports whether the result does not count as residents' consent because it comes from an anonymous survey.
 func (r Result) IsVoid() bool { return r.Outcome == Hidden || r.Outcome == NotCounted }
 
-// PlaceVotes are the votes of an estate or a building on one matter. A Result without an ID means none.
+// PlaceVotes are the votes of an estate or a building on one subject: willingness to renew, or the scheme. A Result
+// without an ID means none.
 type PlaceVotes struct {
 	Label   string // the building's label
 	Sealed  Result // the finished vote whose result counts
 	Running Result
 }
 
-// Sources holds all votes, surveys and offline records of an estate on one matter, without drafts and cancelled votes.
+// Sources holds an estate's votes, surveys and offline records (线下登记) on one subject: willingness to renew, or the
+// scheme. Drafts and cancelled votes are left out.
 type Sources struct {
 	Matter    Matter
 	Estate    PlaceVotes
 	Buildings []PlaceVotes // every building with dwellings, whether or not it voted
 	Surveys   []Result     // closed surveys with a consent question, latest first
-	Outside   Result       // the latest offline record; undetermined while an objection to its yes is open
+	Outside   Result       // the latest offline record; one that passed is undetermined while an objection to it is open
 	IsOpposed bool         // over a third of the homes said no in a vote or survey in this system, or a result is hidden
 }
 
-// IsOverAThird reports whether so many homes said no that two thirds of all cannot have agreed.
+// IsOverAThird reports whether more than a third of the homes oppose, so that two thirds of all homes cannot have
+// agreed.
 func IsOverAThird(oppose, homes int64) bool { return 3*oppose > homes }
 
-// Consent is the overall answer of an estate's residents on a matter, with its source. Source is empty if they were not
-// asked.
+// Consent is the overall answer of an estate's residents on willingness to renew or on the scheme, with the source of
+// that answer. Source is empty if they were not asked.
 type Consent struct {
 	Matter Matter
 	Source Source
 	Result // for FromBuildings, only the outcome and its time: the counts are never added up
 
 	Buildings, BuildingsPassed int
-	Named                      []string // the buildings that prevent a yes
+	Named                      []string // labels of the buildings whose votes keep the estate's outcome from being Passed
 	ByBuilding                 []PlaceVotes
 }
 
-// FindConsent returns the estate's consent from the highest-priority source that exists, whether it says yes or no. A
-// running vote makes the consent pending, unless a yes is in force. Step conditions, next steps, the progress board and
-// reports all use this function.
+// FindConsent returns the residents' overall answer for the estate, taken from the vote, survey or offline record with
+// the highest priority, whether it passed or not. Unless that source has passed, a running vote can make the answer
+// pending. Step conditions, next steps, the progress board (进展表) and reports all use this function.
 func (s *Sources) FindConsent() Consent {
 	standing := s.findStanding()
 	isOutranked := standing.Source == FromVote && !standing.yields()
@@ -146,8 +150,9 @@ func (s *Sources) findStanding() Consent {
 	return fallback
 }
 
-// yields reports whether a finished source gives way to every other source, earlier or later. If all of them yield, the
-// latest is shown, and a reverted offline record comes last.
+// yields reports whether this finished vote, survey or offline record is too inconclusive to take priority over any
+// other, earlier or later. Examples are a willingness poll without a quorum, an anonymous survey and a reverted record.
+// If every source is like that, the latest is shown, and a reverted offline record comes last.
 func (c Consent) yields() bool {
 	switch c.Source {
 	case FromVote:
@@ -161,8 +166,8 @@ func (c Consent) yields() bool {
 	}
 }
 
-// isRefusedLater reports whether a later no has overridden a yes. This applies only to willingness, not to owners'
-// decisions.
+// isRefusedLater reports whether a passed willingness poll, survey or record is overridden by a later one that had a
+// quorum and failed. It is always false for the owners' decision on a scheme.
 func (s *Sources) isRefusedLater(yes Consent, said []Consent) bool {
 	return s.Matter == OnWillingness &&
 		slices.ContainsFunc(said, func(c Consent) bool { return c.isRefusal() && c.EndedAt.After(yes.EndedAt) })
@@ -172,8 +177,8 @@ func (s *Sources) newConsent(source Source, r Result) Consent {
 	return Consent{Matter: s.Matter, Source: source, Result: r}
 }
 
-// findSurvey returns the consent from the latest survey that two thirds answered. A survey that is void through
-// anonymity is used only if there is no other.
+// findSurvey returns the consent according to the latest survey that at least two thirds of the homes answered. An
+// anonymous survey whose result does not count is used only if there is no other.
 func (s *Sources) findSurvey() Consent {
 	var void Result
 	for _, r := range s.Surveys {
@@ -188,8 +193,8 @@ func (s *Sources) findSurvey() Consent {
 	return s.newConsent(FromSurvey, void)
 }
 
-// findOutside returns the consent from the offline record. It ignores a yes that contradicts the answers counted in
-// this system.
+// findOutside returns the consent according to the offline record (线下登记). If the answers counted in this system show
+// too much opposition (IsOpposed), it ignores the record, unless that also failed.
 func (s *Sources) findOutside() Consent {
 	if s.IsOpposed && s.Outside.Outcome != NotPassed {
 		return Consent{}
@@ -200,8 +205,8 @@ func (s *Sources) findOutside() Consent {
 // buildingOutcomes is in order of precedence: the first outcome that any building has becomes the estate's.
 var buildingOutcomes = []Outcome{NotPassed, Annulled, Replaced, Undetermined, Pending, Passed}
 
-// sumBuildings combines the buildings' votes: no as soon as one building has refused, and yes when all have passed.
-// With isRunning the result is pending, whatever the earlier votes said.
+// sumBuildings combines the buildings' votes into the estate's consent: it fails if one building has refused, and
+// passes when all have passed. If isRunning is true, the result is pending whatever the earlier votes said.
 func (s *Sources) sumBuildings(isRunning bool) Consent {
 	c := Consent{Matter: s.Matter, Source: FromBuildings, Buildings: len(s.Buildings), ByBuilding: s.Buildings}
 	if !isRunning && !slices.ContainsFunc(s.Buildings, func(b PlaceVotes) bool { return b.Sealed.ID != "" }) {
@@ -241,8 +246,8 @@ func (s *Sources) sumBuildings(isRunning bool) Consent {
 	return c
 }
 
-// RestsOn reports whether the consent's yes or no comes from the given sealed vote, alone or as one of the buildings'
-// votes.
+// RestsOn reports whether the given vote, finished as passed or not passed, is the source of the estate's consent or
+// one of the buildings' votes behind it.
 func (c Consent) RestsOn(motionID string) bool {
 	isThis := func(r Result) bool {
 		return r.ID == motionID && slices.Contains([]Outcome{Passed, NotPassed}, r.Outcome)
@@ -250,12 +255,14 @@ func (c Consent) RestsOn(motionID string) bool {
 	return isThis(c.Result) || slices.ContainsFunc(c.ByBuilding, func(b PlaceVotes) bool { return isThis(b.Sealed) })
 }
 
-// AdmitsBuildings reports whether votes in the individual buildings could still produce a yes for the estate.
+// AdmitsBuildings reports whether votes in the individual buildings could still give the estate's consent. It is false
+// if a vote of the whole estate takes priority over them.
 func (c Consent) AdmitsBuildings() bool {
 	return c.Source != FromVote || c.yields()
 }
 
-// AdmitsSurvey reports whether a new survey could still produce a yes for the estate.
+// AdmitsSurvey reports whether a new survey could still give the estate's consent to the renewal. It is false if a vote
+// of the estate, or the votes of its buildings, take priority.
 func (c Consent) AdmitsSurvey() bool {
 	return c.AdmitsBuildings() && (c.Source != FromBuildings || c.Outcome == Pending)
 }

@@ -21,10 +21,10 @@ var ConsentStates = []ConsentState{StatePassed, StateNotPassed, StateRunning, St
 var ConsentStateWords = map[ConsentState]string{StatePassed: "通过", StateNotPassed: "未通过", StateRunning: "进行中",
 	StateNotAsked: "尚无结论"}
 
-// State returns the category under which the progress board counts the consent.
+// State returns the category under which the progress board (进展表) counts the consent.
 //
-// Choice: a disputed result counts as running. A result that was annulled, replaced, reverted or voided by anonymity is
-// neither a yes nor a no, nor is a survey that too few answered: such an estate has no conclusion.
+// Choice: an undetermined result counts as running. An estate has no conclusion (尚无结论) if its result was annulled,
+// replaced or reverted, or comes from an anonymous survey that does not count or a survey that too few answered.
 func (c Consent) State() ConsentState {
 	switch c.Outcome {
 	case Passed:

@@ -7,7 +7,7 @@ import (
 	"gongdi/model/quantity"
 )
 
-// Step is one of the five steps of the policy (实施步骤).
+// Step is one of the five steps of a renewal project (实施步骤), as the policy defines them.
 //
 // Law: 金府办〔2021〕140号 三.
 type Step string

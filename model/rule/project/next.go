@@ -46,7 +46,7 @@ func (p *Progress) nextOfGaps(step Step) *way.Step {
 }
 
 func (p *Progress) nextOfGate(step Step) *way.Step {
-	if step == Survey && p.isRuledOut() { // the county has no list of tasks, so the street must ask it
+	if step == Survey && p.isRuledOut() { // county accounts have no task list, so the street must ask the county
 		return &way.Step{Code: codeAskCounty, Title: "报请县级决定是否改造", Detail: p.ExplainRuledOut() + "。排查有误的，请更正摸底表。",
 			Role: way.Street, TargetID: p.Project.ID, Button: "查看项目", Link: p.projectLink("")}
 	}
@@ -76,9 +76,10 @@ func (p *Progress) hasApprovedPlan() bool {
 	return p.Plan.IsApproved || slices.ContainsFunc(p.Buildings, func(b Building) bool { return b.Plan.IsApproved })
 }
 
-// nextOfWorks returns the next step during construction, acceptance and evaluation. A project whose design step was
-// completed in this system goes through the steps in order, unless it was handed over before construction was
-// confirmed. For any other project the skipped earlier steps come last, and never as work to be done again.
+// nextOfWorks returns the next step of a project that has reached construction, acceptance or evaluation; the argument
+// gate is the project step for that stage. Unconfirmed project steps are normally taken in order. If the survey or
+// design step was skipped, or the works were handed over before construction was confirmed, the current step's unmet
+// conditions come first. Skipped steps are then presented as records to complete, not as work to redo.
 func (p *Progress) nextOfWorks(gate Step) *way.Step {
 	open := gate
 	for before, has := open.Before(); has && !p.Done[before]; before, has = open.Before() {
@@ -159,8 +160,8 @@ func (p *Progress) newWishLink() string {
 	return "/motions/new?" + p.placeQuery() + "&kind=willingness"
 }
 
-// postWishes returns the remaining step of the polls behind the estate's willingness, such as posting the result, or
-// nil.
+// postWishes returns what remains to be done for the willingness polls (意愿征询) on which the estate's consent is based,
+// such as posting the result, or nil.
 func (p *Progress) postWishes() *way.Step {
 	if p.Willing.Source == FromBuildings {
 		return p.nextOfBuildingWishes()
@@ -312,7 +313,7 @@ var ledgerSteps = map[string]struct{ title, button, form string }{
 	"handover":          {"移交街道", "登记移交", "handover"},
 }
 
-// departmentGaps are the codes of the unmet conditions that a project's named departments (参与部门) can resolve.
+// departmentGaps are the codes of the unmet conditions that the departments assigned to a project (参与部门) can resolve.
 var departmentGaps = []string{"budget_review", "tender", "started", "finished", "works_done", "problems", "accepted",
 	"qualified", "acceptance_report", "reported", "handover"}
 

@@ -5,8 +5,7 @@ import "gongdi/model/quantity"
 // Renewal holds the facts about an estate and its projects that the cumulative completion rate (应改造户数累计完成率) needs.
 type Renewal struct {
 	Verdict Verdict // today's eligibility verdict
-	// Entered says that a project's survey step was completed with the estate
-	// found eligible.
+	// Entered is true if the estate was found eligible when a project's survey step (摸底调查) was completed.
 	Entered bool
 	// Accepted is the date of the first acceptance that was followed by a handover, or whose step was completed; empty for
 	// none.
@@ -25,11 +24,13 @@ func IsHandedOver(acceptedOn, handedOverOn quantity.Date, isRejected bool) bool 
 // Law: 金府办〔2021〕140号 一(三), 「全力提高城镇老旧小区应改造户数累计完成率」; 二(一) defines which estates are due, and 三(四) when one is done,
 // 「验收合格后…验收完成的小区应及时交付鼓场街道办事处接管」.
 //
-// Choice: the policy defines neither number. An estate found ineligible or excluded does not count. Unknown facts
-// remove no estate, so that an unfinished survey never improves the rate; an unchecked estate can be ruled out only by
-// its year of construction. The rate is cumulative (累计): an estate found eligible when its project began stays counted
-// when the cases that supported it grow old, and stays done whatever is found later; it drops out only if it is
-// excluded before it is renewed. A step that the county waived despite a verdict makes no estate eligible.
+// Choice: the policy defines neither number, so these rules apply.
+//   - An estate found ineligible or excluded does not count, even if the county waived the conditions of its survey
+//     step.
+//   - An estate with unchecked criteria counts, so that an unfinished survey never improves the rate. Only its year of
+//     construction can rule out an unchecked estate.
+//   - The rate is cumulative (累计). An estate found eligible when its project began stays counted, even when the
+//     complaints that supported this grow old. It drops out only if it is excluded before it is renewed.
 func (r Renewal) Counts() (due bool, done quantity.Date) {
 	switch {
 	case r.Entered && r.Accepted != "":

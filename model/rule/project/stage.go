@@ -53,7 +53,7 @@ type Progress struct {
 	building *Building // set when narrowed to one building; see narrowTo
 }
 
-// Votes are the votes of the whole estate, or of one building, on one matter.
+// Votes are the votes of the whole estate, or of one building, on one subject: willingness to renew, or the scheme.
 type Votes struct {
 	All     []way.Vote // the newest first
 	Counted way.Vote   // the vote on which the consent is based
@@ -160,7 +160,8 @@ func (p *Progress) findStage() (Stage, quantity.Date) {
 	return StageNotStarted, ""
 }
 
-// isDormant reports whether the estate has only an imported project that nobody has worked on.
+// isDormant reports whether the estate's project was imported and nobody has worked on it since. In the scheme and vote
+// stages, the estate's own findings, polls and schemes also count as work.
 func (p *Progress) isDormant(stage Stage) bool {
 	if !p.Project.IsImported || p.Project.IsWorkedOn {
 		return false
@@ -246,8 +247,8 @@ func earliest(days ...quantity.Date) quantity.Date {
 	return first
 }
 
-// gateOf maps each stage to the project step that it leads to. Stages that are not listed, before these, lead to the
-// survey step.
+// gateOf maps each stage of an estate's renewal to the project step that is to be completed next. The earlier stages
+// are not listed, and lead to the survey step.
 var gateOf = map[Stage]Step{StageScheme: Design, StageVote: Design, StageWorks: Construction,
 	StageAcceptance: Acceptance, StageEvaluation: Evaluation}
 
@@ -263,7 +264,8 @@ func (p *Progress) newLack(gate Step, g Gap, next *way.Step) Lack {
 	if step.Code == way.CollectAnswers { // the conditions ignore a survey until it has ended
 		g.Message = "问卷调查到" + step.DueOn.Words() + "为止，尚未结束"
 	}
-	if g.Code == GapEligibility && (next == nil || next.Code != codeAskCounty) { // that step already has the explanation
+	// the next step of asking the county already gives this explanation
+	if g.Code == GapEligibility && (next == nil || next.Code != codeAskCounty) {
 		g.Message = cmp.Or(p.ExplainRuledOut(), g.Message)
 	}
 	stage := cmp.Or(stageOfGap[g.Code], lastStageOf[gate])
@@ -320,8 +322,9 @@ func (p *Progress) listOptional(stage Stage) []Lack {
 	return lacking
 }
 
-// listStanding returns the conditions that an earlier step still lacks. For a step that was completed with nothing
-// missing, that can only be a consent that has been lost since.
+// listStanding returns the conditions of an earlier project step that are still unmet, or a reminder to confirm the
+// step if it lacks nothing else. For a step that was completed without a waiver (放行), it returns only a residents'
+// consent that is no longer valid.
 func (p *Progress) listStanding(step Step) []Gap {
 	missing := p.ownGaps(step)
 	switch {

@@ -25,5 +25,6 @@ func FindCommonRoom(text string) string {
 	return commonRoom.FindString(strings.ReplaceAll(Fold(text), "非人防", ""))
 }
 
-// OtherUsePrinted is stored as the printed use of a home with OtherUse that was checked and is not a common room.
+// OtherUsePrinted is stored as the imported use text of a home whose use is OtherUse. It marks that the home was
+// checked and is not a common room (公共用房).
 const OtherUsePrinted = "其他"

@@ -108,8 +108,8 @@ func JudgeDocument(kind DocumentKind, number, name string, today quantity.Date) 
 	return ownerKindOf(kind, name), kind, kind != ""
 }
 
-// ownerKindOf returns Person for a specific personal document. Otherwise it guesses from the name, because an
-// organisation may have an old code of another kind.
+// ownerKindOf returns Person for a specific personal document. For an empty or other kind it guesses from the name: a
+// person may hold any document, but an organisation may also have an old code of another kind.
 func ownerKindOf(kind DocumentKind, name string) Kind {
 	if kind == "" || kind == OtherDocument {
 		return NameKind(name)
@@ -117,8 +117,8 @@ func ownerKindOf(kind DocumentKind, name string) Kind {
 	return Person
 }
 
-// residentDocument returns whether a GB 11643 number belongs to a residence permit or an identity card. Permits begin
-// with 81 to 83 (Hong Kong, Macao, Taiwan) or 9 (foreigners).
+// residentDocument returns the kind of document that a GB 11643 number belongs to: a residence permit or an identity
+// card. Permits begin with 81 to 83 (Hong Kong, Macao, Taiwan) or 9 (foreigners).
 func residentDocument(number string) DocumentKind {
 	if number[0] == '9' || number[0] == '8' && strings.Contains("123", number[1:2]) {
 		return ResidencePermit
@@ -166,8 +166,8 @@ func DocumentKey(kind DocumentKind, number, name string) string {
 	return string(kind) + ":" + core
 }
 
-// DocumentEnd returns the last length letters and digits of a document number, ignoring a permit's renewal count. It
-// returns all of a shorter number, and "" for one with fewer than four.
+// DocumentEnd returns the trailing letters and digits of a document number, as many as the argument length. It ignores
+// a travel permit's renewal count. It returns all of a shorter number, and "" for one with fewer than four.
 func DocumentEnd(kind DocumentKind, number string, length int) string {
 	_, core, ok := strings.Cut(DocumentKey(kind, number, ""), ":")
 	if !ok {

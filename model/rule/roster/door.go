@@ -62,7 +62,7 @@ type Door struct {
 	AfterFloor string // the room that follows a named or hyphenated floor: 302 of 3楼302
 }
 
-// ReadDoor reads a room that Room has normalised.
+// ReadDoor parses a room number, already normalised by Room, into its floor and its door on that floor.
 func ReadDoor(room string) Door {
 	if IsDoorOfFloor(room) {
 		return Door{Name: ShortenDoor(room)}

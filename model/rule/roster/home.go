@@ -20,8 +20,8 @@ var (
 	// beforeUnit matches 2楼, 2号, 2- and 综合楼, which name a building only when a stairwell follows.
 	beforeUnit = regexp.MustCompile(`^(?:(` + number + `)[-楼号 ]|(\p{Han}{1,3}楼))(` + UnitNumber + `单元[0-9].*)$`)
 	unitLabel  = regexp.MustCompile(`^[-/,、]?第?(` + UnitNumber + `(?:号?单元|门洞))(.*)$`)
-	// gateAndRoom and buildingAndGate match 2门, which names a stairwell only before a room with its floor, or at the end
-	// of a building's cell.
+	// gateAndRoom and buildingAndGate match a stairwell written as 2门. That means a stairwell only if a room number with a
+	// floor follows, or at the end of a building's cell.
 	gateAndRoom     = regexp.MustCompile(`^(` + UnitNumber + `号?[门梯])[-,、/]?(.+)$`)
 	buildingAndGate = regexp.MustCompile(`([栋幢座楼#]` + number + `)号?[门梯]$`)
 	unitAndRoom     = regexp.MustCompile(`^([0-9]{1,2}|[A-Z])[-/_.# ](.+)$`)
@@ -38,12 +38,12 @@ var (
 	twoParts     = regexp.MustCompile(`^([A-Z]?[0-9]+|[A-Z])-([0-9]{3,}[0-9A-Z]*[甲乙丙丁]?)$`)
 )
 
-// Place parses a home's address from its building, stairwell and room cells. A cell may hold more than its own part:
-// 1栋1单元101, 1-1-101 or 2-301 in the room cell, 1栋2单元 in the building cell. A part's own cell takes precedence over a
-// value found in another cell.
+// Place parses a home's address from the building, stairwell and room cells of an owners' list. A cell may hold more
+// than its own part: 1栋1单元101, 1-1-101 or 2-301 in the room cell, 1栋2单元 in the building cell. A part's own cell takes
+// precedence over a value found in another cell.
 //
-// Choice: of two numbers in the room cell the first is the stairwell if the building is known, else the building, and
-// only if the second has three digits; 3-1 alone is a room (third floor, first door).
+// Choice: in a room cell such as 2-301, the first number is the stairwell if the building is known, and otherwise the
+// building. This needs at least three digits in the second number: 3-1 is a room (third floor, first door).
 func Place(building, unit, room string) Home {
 	var h Home
 	h.Building, h.Unit = splitBuilding(building, unit)
@@ -70,8 +70,8 @@ func Place(building, unit, room string) Home {
 	return h
 }
 
-// Continue returns h completed with the numbers that follow a building or a stairwell in one text, such as the 1-3-2 of
-// 2栋1-3-2.
+// Continue returns address h with its remaining parts parsed from the argument rest, the text that follows a building
+// or stairwell. For 2栋1-3-2, h holds 2栋 and rest is 1-3-2.
 func (h Home) Continue(rest string) Home {
 	if m := unitAndRoom.FindStringSubmatch(rest); m != nil && h.Building != "" && h.Unit == "" {
 		room := asHyphens.Replace(m[2])

@@ -11,7 +11,8 @@ var (
 )
 
 // MaskNumbersIn masks the resident ID numbers in a public text, including those written in groups. Only the first six
-// digits (the county) stay visible: with the last six and the name, a stranger could bind to the home.
+// digits (the county) stay visible, because a stranger could pass owner verification (绑定) with the name and the last
+// six.
 func MaskNumbersIn(text string) string {
 	const labelLength = 12
 	const beforeDatedCodes = "2009-12-31" // a number with a later date may be a project code

@@ -72,8 +72,8 @@ func normalizeOrdinal(text string, words []string, word string) string {
 	return numeralsToDigits(m[1]) + ReadNumeral(m[2]) + word
 }
 
-// isNormalLabel reports whether a label is already normalised: digits without a leading zero, followed by word. Most
-// labels are.
+// isNormalLabel reports whether a label is already normalised, as most are: digits without a leading zero, followed by
+// the given suffix, such as 栋.
 func isNormalLabel(text, word string) bool {
 	digits, ok := strings.CutSuffix(text, word)
 	return ok && len(digits) <= 10 && allDigits(digits) && digits[0] != '0'

@@ -5,8 +5,8 @@ import "strings"
 var compoundSurnames = strings.Fields("欧阳 太史 端木 上官 司马 东方 独孤 南宫 万俟 闻人 夏侯 诸葛 尉迟 公羊 赫连 澹台 皇甫 宗政 濮阳 公冶 太叔 申屠 公孙 慕容 仲孙 钟离 " +
 	"长孙 宇文 司徒 鲜于 司空 令狐 百里 呼延 东郭 南门 羊舌 微生 左丘 西门 第五")
 
-// MaskName masks a name: 张*, 张*三, 欧阳**. An organisation's name keeps its first and last two characters, which show its
-// place and its type.
+// MaskName masks a name: 张*, 张*三, 欧阳**. An organisation's name of five or more characters keeps its first two and last
+// two, which show its place and its type.
 func MaskName(kind Kind, name string) string {
 	name = StandardText(name)
 	r := []rune(name)

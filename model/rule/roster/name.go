@@ -33,7 +33,8 @@ var (
 	plainAside   = regexp.MustCompile(`^(?:户主|业主|产权人|房主|权利人|共有人?|本人|代表|男|女|夫|妻|丈夫|妻子|配偶|父|母|父亲|母亲|子|儿子|女儿|长子|次子|长女|` +
 		`已故|故|去世|已去世|死亡|单独所有|共同共有|按份共有|汉族|电话|联系电话|手机|身份证号?码?|[-0-9Xx./%:：]*)*$`)
 	namesWithoutSeparator = regexp.MustCompile(`^\p{Han}{5}\p{Han}*$`)
-	// roleLabel and otherPeople find people other than owners in the same cell: 业主：张三 联系人：李四.
+	// roleLabel matches a role label after a space, for an owner or anybody else: 业主：张三 联系人：李四. otherPeople matches an
+	// entry for somebody who is not an owner.
 	roleLabel     = regexp.MustCompile(`[\s　]+((?:` + OwnerWords + `|户主|现住|联系人|代理人|原业主|前业主)[:：])`)
 	otherPeople   = regexp.MustCompile(`^(?:现住|联系人|代理人|代办人?|(?:原|前)(?:业主|房主|产权人))(?:[:：]|\p{Han}{2,4}$)`)
 	tenantsNumber = regexp.MustCompile(`((?:` + occupantNouns + `)[:：])\s*([0-9])`)
@@ -43,8 +44,9 @@ var (
 		`(?:家[中里]?|[屋房室][里内中]|长期|常年|经常|敲门|上门)(?:[无没]有?人|不在|在外)|(?:查无|缺失|[男是否有]|同上)$)`)
 )
 
-// ReadNames parses the owners' names in one cell. It removes the notes beside a name, in brackets or not: （户主）, 等3人, a
-// door number, a telephone number. count, if positive, is how many document numbers are listed for these owners.
+// ReadNames parses the owners' names in one cell of an owners' list. It removes the notes beside a name, in brackets or
+// not: （户主）, 等3人, a door number, a telephone number. The argument count, if positive, is how many document numbers are
+// listed for these owners.
 func ReadNames(text string, count int) OwnerNames {
 	if isPlainName(text) {
 		return OwnerNames{Names: []string{text}}

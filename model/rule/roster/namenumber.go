@@ -32,8 +32,8 @@ var (
 	onlySerial   = regexp.MustCompile(`^ ?[(（]?(?:[0-9]{1,2}|[` + ordinals + circled + `]+)[.．:：)）]*$`)
 	startsSerial = regexp.MustCompile(`^\s*(?:[(（]?[0-9]|[` + circled + `])`)
 	wordSerial   = regexp.MustCompile(`[` + ordinals + `]+[、.．)）\t]`)
-	// ownsNextNumber and ownsLastNumber match words that an adjacent number belongs to, as in 金园小区2栋, 业主101, 同101, 3栋业主,
-	// 第3小学, 等3人 and 50%.
+	// ownsNextNumber and ownsLastNumber match the words before and after a number that make it part of a phrase, as in
+	// 金园小区2栋, 业主101, 同101, 3栋业主, 第3小学, 等3人 and 50%.
 	ownsNextNumber = regexp.MustCompile(`(?:小区|家属院|宿舍|花园|公司|^同|` + roleWords + `)$`)
 	ownsLastNumber = regexp.MustCompile(`^(?:[%％年月日岁人户位]|[A-Za-z])|` + roleWords + `|` +
 		`(?:公司|中心|热线|[小中大]学|银行|委会|[局厂院所社站处部店馆校队])$`)

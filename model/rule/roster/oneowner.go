@@ -2,8 +2,8 @@ package roster
 
 import "slices"
 
-// Holding is one owner's ownership of one home, with the name and document as comparison keys. An empty key means
-// unknown.
+// Holding is one owner's ownership of one home, with the owner's name and document number as comparison keys. An empty
+// key means unknown.
 type Holding struct {
 	Home, Label, Name, NameMasked, Document string
 }
@@ -15,12 +15,12 @@ type Namesake struct {
 	NameMasked string `json:"name_masked"`
 }
 
-// Namesakes are the holdings that share one owner name.
+// Namesakes are the ownerships of homes that are listed under the same owner name.
 type Namesakes []Holding
 
 // ProbablyOneOwner finds the owner names that appear on several homes and lack a document number on at least one. Only
-// the number merges homes into one voter (judicial interpretation of 2020, art. 9), so a clerk has to check these. The
-// holdings keep their order.
+// a document number merges an owner's homes into one voter (judicial interpretation of 2020, art. 9), so a clerk has to
+// check these. The input order is preserved.
 func ProbablyOneOwner(holdings []Holding) (found []Namesakes) {
 	groups := make(map[string]Namesakes, len(holdings))
 	for _, h := range holdings {

@@ -13,8 +13,8 @@ func HasLostCharacter(name string) bool { return strings.ContainsAny(name, lostM
 func IsPartialName(name string) bool { return strings.ContainsAny(name, "*"+lostMarks) }
 
 // FitsPartialName reports whether name could be the full form of a partly masked or garbled name. Both must come from
-// NameKey. Trailing question marks may also match nothing: they can be a clerk's doubt, and earlier releases dropped
-// them.
+// NameKey. Trailing question marks may also match nothing, because a clerk may have added them to show uncertainty, and
+// earlier releases dropped them.
 func FitsPartialName(partial, name string) bool {
 	if !IsPartialName(partial) || strings.Trim(partial, "*"+lostMarks) == "" || strings.Contains(name, "*") {
 		return false

@@ -14,9 +14,9 @@ var (
 	country    = regexp.MustCompile(`^(?:\+|00)86|^86(1[3-9][0-9]{9})$`)
 )
 
-// CleanPhone normalises a telephone number to digits, and reports whether it is valid: a mainland mobile number with or
-// without +86, or a landline with or without its area code, perhaps with an extension. An invalid number is returned as
-// written.
+// CleanPhone normalises a telephone number to digits, and reports whether it is valid. It accepts a mainland mobile
+// number with or without +86, a landline with or without its area code, and a 400 or 800 number. The last two may have
+// an extension, kept after a hyphen. An invalid number is only tidied by Clean.
 func CleanPhone(text string) (string, bool) {
 	if IsMobile(text) {
 		return text, true

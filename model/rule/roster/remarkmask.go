@@ -8,7 +8,8 @@ import (
 	"unicode/utf8"
 )
 
-// OwnerCellLead is the prefix under which a remark stores the copy of an owners' cell that held more than names.
+// OwnerCellLead is the prefix for the text of an owners' cell (产权人) that an import copies into the home's remark,
+// because the cell held more than names.
 const OwnerCellLead = "产权人栏："
 
 var personsName = regexp.MustCompile(`^[\p{Han}\p{Co}` + lostMarks + `]{2,4}$|^\p{Han}+(?:·\p{Han}+)+$`)

@@ -6,7 +6,7 @@ import (
 	"unicode"
 )
 
-// The patterns below match the outline of a remark; see outlineRemark.
+// The patterns below match a remark as simplified by outlineRemark.
 const (
 	yearPattern  = `(?:19|20)\d\d`
 	monthPattern = `(?:1[0-2]|0?[1-9])`

@@ -84,7 +84,8 @@ func Documents(text string) []string {
 	return numbers
 }
 
-// Phones splits the telephone numbers in one cell (联系电话) and normalises each. sound is false if any of them is invalid.
+// Phones splits the telephone numbers in one cell (联系电话) and normalises each. The boolean result is false if any of
+// them is invalid.
 func Phones(text string) (phones []string, sound bool) {
 	sound = true
 	for _, part := range splitEntries(text) {

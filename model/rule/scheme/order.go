@@ -41,13 +41,12 @@ type Warning struct {
 	Open  []Open
 }
 
-// Order returns a warning if the scheme funds comfort works while safety or underground works are unresolved, and nil
-// otherwise. beside holds related schemes, such as the estate's for one of its buildings; works that they resolve count
-// as resolved.
+// Order returns a warning if the scheme funds comfort works (提升类) while safety or underground works are unresolved, and
+// nil otherwise. The argument own is the scheme's budget. Works also count as resolved if a related scheme in the
+// argument beside resolves them, such as the estate's scheme for one of its buildings.
 //
-// Law: 金府办〔2021〕140号 一(二)2, 「按照“先地下，后地上”、“先民生再提升，先功能后景观”、
-// “先解决房屋安全，后考虑功能提升”的要求」. This is only a warning: the order is a principle of the policy, and a scheme may have its
-// reasons.
+// Law: 金府办〔2021〕140号 一(二)2, 「按照“先地下，后地上”、“先民生再提升，先功能后景观”、“先解决房屋安全，后考虑功能提升”的要求」. This is only a warning: the order is a
+// principle of the policy, and a scheme may have its reasons.
 func Order(catalogue []Content, own Budget, beside ...Budget) *Warning {
 	w := &Warning{}
 	for _, c := range catalogue {
@@ -73,8 +72,8 @@ func Order(catalogue []Content, own Budget, beside ...Budget) *Warning {
 	return w
 }
 
-// whyOpenInAll returns why a kind of work is unresolved in all of the budgets, or "" if one resolves it. The first
-// budget that lists the work provides the cause.
+// whyOpenInAll returns why a kind of work is neither funded nor found unnecessary in any of the budgets, or "" if it is
+// in one. The first budget that lists the work provides the cause.
 func whyOpenInAll(code string, in []Budget) Cause {
 	cause := Unsaid
 	for _, b := range in {

@@ -34,8 +34,8 @@ type Change struct {
 	Before, After *Line
 }
 
-// Diff returns the differences between two versions of a scheme: first the changed and added lines in the order of
-// after, then the removed ones. Each version must list a kind of work at most once.
+// Diff returns the differences between two versions of a scheme: first the changed and added lines in the order of the
+// newer version, then the removed ones. Each version must list a kind of work at most once.
 func Diff(before, after []Line) []Change {
 	var out []Change
 	for i := range after {

@@ -8,9 +8,9 @@ import (
 // Claim is a right to a refund: the amount still owed, and the amount already refunded.
 type Claim struct{ Open, Refunded quantity.Fen }
 
-// Payable returns the amount that can be refunded now on each claim. If too little is available, all claims reach the
-// same fraction of their total, so the order of refunds changes nobody's total. A claim that has already received more
-// than that fraction gets nothing.
+// Payable returns the amount that can be refunded now on each claim. If too little is available, every claim is paid up
+// to the same fraction of its total, counting earlier refunds, so the order of refunds changes nobody's total. A claim
+// that has already received more than that fraction gets nothing.
 func Payable(claims []Claim, available quantity.Fen) ([]quantity.Fen, error) {
 	quotas := make([]quota, len(claims))
 	amount := max(available, 0)
@@ -30,8 +30,8 @@ func Payable(claims []Claim, available quantity.Fen) ([]quantity.Fen, error) {
 // quota is one party's weight in an apportionment, with the lower and upper bounds of its part.
 type quota struct{ weight, least, most quantity.Fen }
 
-// apportionWithin divides by largest remainder. A part outside its bounds is fixed at the bound,
-// and the others share the rest. The parts add up to the amount if the bounds allow it.
+// apportionWithin divides an amount in proportion to the weights, by the largest remainder method. A part outside its
+// limits is fixed at the limit, and the others share the rest. The parts add up to the amount if the limits allow it.
 func apportionWithin(amount quantity.Fen, quotas []quota) ([]quantity.Fen, error) {
 	parts, weights, free := make([]quantity.Fen, len(quotas)), make([]int64, len(quotas)), len(quotas)
 	fix := func(i int, part quantity.Fen) {

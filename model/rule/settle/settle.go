@@ -1,6 +1,7 @@
 // Package settle computes a lift's final account (结算) and the refunds that an account can pay.
 //
-// Choice: no Guizhou rule covers a surplus, an overrun, a late subsidy or giving up; see decision 16.
+// Choice: no Guizhou rule covers a surplus, an overrun, a late subsidy or an abandoned lift; see
+// docs/adr/0016-lifts-and-money.md.
 package settle
 
 import (
@@ -17,11 +18,12 @@ type Account struct {
 	Parties []Party                 `json:"parties"`
 }
 
-// Party is a home that shares the cost, or a contributor of outside money such as a subsidy.
+// Party is a participant in a lift's settlement (结算): a home that shares the cost, or another contributor (Outside),
+// such as the provider of a subsidy.
 type Party struct {
 	ID      string `json:"id"`
 	Outside bool   `json:"outside,omitempty"`
-	// recalled outside money, which counts only as far as it was spent
+	// the money is to be returned, so it counts only as far as it was spent
 	Recalled bool                    `json:"recalled,omitempty"`
 	Share    quantity.Fen            `json:"share,omitempty"`    // the share as signed
 	Paid     quantity.Fen            `json:"paid"`               // net of refunds; includes labour and goods
@@ -45,9 +47,10 @@ type Result struct {
 	Parts     []quantity.Fen `json:"parts"` // in the order of the parties
 }
 
-// Settle divides the cost, less outside money, in proportion to the signed shares. Without an agreement in force it
-// divides in proportion to the payments, and nobody owes more than they paid. Labour and goods count both as paid and
-// as cost; they are never refunded, so no part is less than their value.
+// Settle computes a lift's settlement (结算). It deducts subsidies and other third-party money from the cost, and divides
+// the rest among the homes in proportion to their signed shares. Without an agreement in force it divides in proportion
+// to the payments, and nobody owes more than they paid. Labour and goods count both as paid and as cost; they are never
+// refunded, so no party's part is less than their value.
 func Settle(a Account) (Result, error) {
 	var r Result
 	for _, fen := range a.Spent {
@@ -81,7 +84,8 @@ func Settle(a Account) (Result, error) {
 	return r, err
 }
 
-// countOutsideMoney returns how much of each outside contributor's money goes towards the cost. The rest is refunded.
+// countOutsideMoney returns how much of each third-party contribution, such as a subsidy, goes towards a lift's cost.
+// The rest is refunded.
 func countOutsideMoney(a Account, spent quantity.Fen) ([]quantity.Fen, error) {
 	used, quotas := make([]quantity.Fen, len(a.Parties)), make([]quota, len(a.Parties))
 	for source, fen := range a.Spent { // the payers of one source share the amount spent from it

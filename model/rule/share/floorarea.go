@@ -10,8 +10,8 @@ import (
 // wholeWeight is the sum of the FloorThenArea weights before they are rounded down.
 const wholeWeight = 1_000_000_000_000
 
-// divideByFloorThenArea is Divide for FloorThenArea. It apportions by exact fractions, whose
-// common denominator does not fit into the weights of Apportion.
+// divideByFloorThenArea divides the amount among the floors by coefficient, and within each floor by area. It uses
+// exact fractions, because their common denominator would overflow the integer weights of Apportion.
 func (s Sharing) divideByFloorThenArea(amount quantity.Fen, homes []Home) ([]Share, error) {
 	fractions, err := s.fractionsByFloorThenArea(homes)
 	if err != nil {

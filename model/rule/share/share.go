@@ -64,8 +64,8 @@ type Share struct {
 	Fen    quantity.Fen
 }
 
-// Divide returns every home's share of the amount, sorted by Before. Homes that do not pay get 0. The shares sum to the
-// amount.
+// Divide returns every home's share of the amount (分摊额), sorted by building, stairwell, floor and room. Homes that do
+// not pay get 0. The shares sum to the amount.
 func Divide(amount quantity.Fen, by Sharing, homes []Home) ([]Share, error) {
 	if amount < 0 {
 		return nil, ErrNegative

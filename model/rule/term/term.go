@@ -100,10 +100,10 @@ type Deadline struct {
 	Provisional bool // the period reaches into a year whose holiday schedule is not known yet
 }
 
-// Deadline returns the last second of the n-th working day after from.
+// Deadline returns the last second of the n-th working day after the day on which a submission made at the given time
+// counts as received.
 //
-// Law: Civil Code art. 201 para. 1, 「开始的当日不计入，自下一日开始计算」; art. 203
-// para. 2, 「期间的最后一日的截止时间为二十四时；有业务时间的，停止业务活动的时间为截止时间」.
+// Law: Civil Code art. 201 para. 1, 「开始的当日不计入，自下一日开始计算」; art. 203 para. 2, 「期间的最后一日的截止时间为二十四时；有业务时间的，停止业务活动的时间为截止时间」.
 // Choice: the end of the day, which a resident understands; offices also answer on the phone after closing time.
 func (c Calendar) Deadline(from time.Time, n int, r Receipt) Deadline {
 	day, provisional := c.receiptDay(from, r)

@@ -9,7 +9,8 @@ import (
 	"gongdi/model/quantity"
 )
 
-// History is the ownership history of one home: its owners, sales, deaths, impostors and bindings.
+// History is the ownership history of one home: its owners, sales and deaths, the resident accounts bound to it (绑定),
+// and those removed as impostors.
 type History struct {
 	Owners    []string // the current owners, including deceased ones
 	Sales     []Sale   // oldest first
@@ -19,7 +20,7 @@ type History struct {
 	Testators []string // the owners who have an approved heir; "" if the heir named no owner
 }
 
-// Entry identifies the record of a sale, death or removal, with the time of recording.
+// Entry identifies the record of a sale, a death or the removal of accounts from a home, with the time of recording.
 type Entry struct {
 	ID string
 	At time.Time
@@ -42,7 +43,8 @@ type Removal struct {
 	Accounts []string
 }
 
-// Death is an owner's death, with the accounts and the powers of attorney that it ended.
+// Death is an owner's death, with the resident accounts that it unbound from the home and the proxy grants (委托) that it
+// ended.
 type Death struct {
 	Removal
 	On             quantity.Date
@@ -60,7 +62,7 @@ type Binding struct {
 	IsBarred bool   // the office has since removed the account from the home
 }
 
-// Holds reports whether the account is still bound, or lost the home only by selling it.
+// Holds reports whether the account is still bound to the home (绑定), or was unbound only because the home was sold.
 func (t Binding) Holds() bool { return t.IsActive || t.SoldBy != "" && !t.IsBarred }
 
 // Act describes who did something for the home, such as voting or signing, and when.
@@ -76,7 +78,8 @@ type Act struct {
 	RollOwners  []string
 }
 
-// decisiveMoment returns the day and time at which the act's author had to own the home.
+// decisiveMoment returns the day and time at which the person who acted had to own the home. For a ballot, that is when
+// the vote was published.
 func (a Act) decisiveMoment() (quantity.Date, time.Time) {
 	if a.PublishedAt != nil {
 		return quantity.DateOf(*a.PublishedAt), *a.PublishedAt
@@ -103,11 +106,12 @@ type Finding struct {
 	Entry
 }
 
-// Check returns why the author of an act was not entitled to act on that day, or nil if nothing suggests that.
+// Check returns why the person who voted, signed or otherwise acted for the home was not entitled to on that day, or
+// nil if nothing suggests that.
 //
 // Law: Civil Code art. 13 (capacity ends with death), art. 209 (a sale takes effect when it is registered) and art. 230
 // (an heir owns from the death on).
-// Choice: on the day of a sale or a death itself, both sides could act.
+// Choice: on the day of a sale, both seller and buyer could act; an act on the day of a death is accepted too.
 func (h *History) Check(a Act) *Finding {
 	for _, r := range h.Impostors {
 		if r.covers(a) {
@@ -128,14 +132,14 @@ func (h *History) Check(a Act) *Finding {
 	return h.checkAccount(a)
 }
 
-// covers reports whether the act was made by a removed account before the removal. Later acts are excluded, because the
-// office verified the account again.
+// covers reports whether the act, such as a ballot, was made by one of the removed accounts before its removal from the
+// home. Later acts are excluded, because the office must have verified the account again.
 func (r Removal) covers(a Act) bool {
 	return !a.At.After(r.At) && (slices.Contains(r.Accounts, a.Account) || slices.Contains(r.Accounts, a.Agent))
 }
 
-// checkPaper checks an act on paper. It reports a flaw only if no owner could have signed, because a paper record names
-// no signer.
+// checkPaper checks whether an act on paper, such as a ballot, can have come from an owner. A paper record names no
+// signer, so it returns a finding only if every owner had died and none has an approved heir.
 func (h *History) checkPaper(a Act) *Finding {
 	if slices.Contains(h.Testators, "") {
 		return nil
@@ -173,7 +177,8 @@ func (h *History) listOwnersOn(day quantity.Date) []string {
 	return owners
 }
 
-// checkAccount checks an act made by an account. It reports a flaw if each of the account's bindings has one.
+// checkAccount checks whether the resident account behind an act, such as a ballot, was entitled to it. If the account
+// has bindings to the home (绑定), one that was entitled is enough.
 func (h *History) checkAccount(a Act) *Finding {
 	var last *Finding
 	for _, binding := range h.Bindings {
@@ -240,8 +245,9 @@ func (h *History) CheckCandidate(owner string) *Finding {
 	return nil
 }
 
-// Owned reports whether a binding belongs to an owner at the time of an act, or to such an owner's heir. On the day of
-// a sale the order of recording decides, so that neither side can read the other's paper.
+// Owned reports whether a resident's binding to the home (绑定) is that of an owner at the time of an act, such as a
+// ballot, or of such an owner's heir. On the day of a sale the order of recording decides, so that seller and buyer
+// cannot read each other's papers.
 func (h *History) Owned(binding Binding, a Act) bool {
 	for _, s := range h.Sales {
 		isEarlier := s.precedes(a)
@@ -274,7 +280,8 @@ func (s Sale) precedes(a Act) bool {
 	return s.On < day || s.On == day && !s.At.After(at)
 }
 
-// FindSaleBefore returns the id of the last sale before an act; empty for none.
+// FindSaleBefore returns the ID of the home's last sale before an act, such as a ballot, or "" if there is none.
+// Reverted sales are ignored.
 func (h *History) FindSaleBefore(a Act) string {
 	for _, s := range slices.Backward(h.Sales) {
 		if s.RevertedOn == "" && s.precedes(a) {
@@ -284,8 +291,8 @@ func (h *History) FindSaleBefore(a Act) string {
 	return ""
 }
 
-// MayFindFlaw reports whether Check can return a finding for any act. A sale alone affects only accounts that were
-// bound.
+// MayFindFlaw reports whether Check could find any act for this home unauthorised. That needs a death, an impostor, a
+// bound account (绑定) or a reverted sale; an ordinary sale alone is not enough.
 func (h *History) MayFindFlaw() bool {
 	isReverted := func(s Sale) bool { return s.RevertedOn != "" }
 	return len(h.Deaths)+len(h.Impostors)+len(h.Bindings) > 0 || slices.ContainsFunc(h.Sales, isReverted)

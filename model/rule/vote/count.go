@@ -31,8 +31,8 @@ func (c Count) Sub(o Count) Count { return Count{Heads: c.Heads - o.Heads, Area:
 type Totals struct {
 	Roll, Agree, Oppose, Abstain, Invalid Count
 
-	// Disputable is the part of Invalid that could arguably count as participation: an entitled owner's spoiled paper
-	// ballot, or an unsettled dispute among co-owners.
+	// Disputable is the part of Invalid that could arguably count as participation: an entitled owner's unclear paper
+	// ballot (填写不清), or an unsettled dispute among co-owners.
 	Disputable Count
 
 	// Voided counts the voters whose ballots were voided (作废), so that their choice is unknown.

@@ -10,8 +10,8 @@ import (
 // Outcome is the published result of a vote, such as passed or not passed.
 type Outcome string
 
-// The outcomes of a vote. Undetermined (待定) means that the result depends on whether disputable ballots count as
-// participation, which the office may not decide.
+// The outcomes of a vote. Undetermined (待定) means that the result depends on something that the office may not decide:
+// whether certain invalid ballots count as participation, or how voided ballots (作废) were cast.
 const (
 	Passed       Outcome = "passed"
 	NotPassed    Outcome = "not_passed"
@@ -25,8 +25,8 @@ type Shortfall struct {
 	QuorumHeads int64
 	QuorumArea  quantity.Area
 
-	// ApprovalHeads and ApprovalArea are the further agreement needed, from voters who have not taken part, for approval
-	// at the present count. If approval must be unanimous and somebody has dissented, they hold that dissent instead.
+	// ApprovalHeads and ApprovalArea are how many more must agree, among voters who have not taken part, for the majority
+	// to be reached. If approval must be unanimous and somebody has not agreed, they hold the count of those who did not.
 	ApprovalHeads int64
 	ApprovalArea  quantity.Area
 
@@ -47,8 +47,8 @@ type Result struct {
 }
 
 // Decide evaluates a vote's totals under the rule. Without participants no threshold is met. The Outcome is
-// Undetermined if the result would change by counting every disputable ballot as an abstention, or through the unknown
-// choices of voided ballots. Nothing passes under a rule that is not Valid.
+// Undetermined if the result would change by counting the ballots in Totals.Disputable as abstentions, or through the
+// unknown choices of voided ballots (作废). Nothing passes under a rule that is not Valid.
 func (r Rule) Decide(t Totals) Result {
 	if !r.Valid() {
 		return Result{Outcome: NotPassed}
@@ -65,8 +65,9 @@ func (r Rule) Decide(t Totals) Result {
 	return res
 }
 
-// couldTurn reports whether another reading of the disputable and voided ballots changes the result. For voided ballots
-// it is enough to test the two extremes: all agreed, or all opposed.
+// couldTurn reports whether the result would change if the arguably valid ballots (Totals.Disputable) counted as
+// abstentions, or if the voided ones counted. For voided ballots it is enough to test the two extremes: all agreed, or
+// all opposed.
 func (r Rule) couldTurn(t Totals, passed bool) bool {
 	argued := t
 	argued.Abstain = t.Abstain.Add(t.Disputable)
@@ -82,7 +83,7 @@ func (r Rule) couldTurn(t Totals, passed bool) bool {
 	return false
 }
 
-// judgeTotals evaluates one reading of the ballots, without setting Outcome. It makes the four comparisons of art. 278
+// judgeTotals evaluates the given totals without setting Outcome. It makes the four comparisons of Civil Code art. 278
 // para. 2: quorum and approval, each by voters and by area.
 func (r Rule) judgeTotals(t Totals) Result {
 	p := t.Participating()
@@ -149,8 +150,8 @@ func (f Fraction) reachedBy(part, whole int64) bool {
 // IsMissedBy reports whether a part of a whole falls short of a valid fraction.
 func (f Fraction) IsMissedBy(part, whole int64) bool { return f.Valid() && !f.reachedBy(part, whole) }
 
-// A Threshold is the minimum count that reaches a fraction of the current base, and how much a count lacks of that.
-// Unlike a Shortfall's approval, it does not assume that more voters take part. Areas are 0 if only voters count.
+// A Threshold is the minimum number of voters and area that reach a required fraction, and how much is still lacking.
+// Unlike the approval in a Shortfall, it assumes that the denominator stays as it is. Areas are 0 if only voters count.
 type Threshold struct{ Least, Lacking Count }
 
 // FindThreshold returns the minimum count that reaches fraction f of base, and how much part lacks of it.
@@ -174,9 +175,9 @@ func (f Fraction) missingFor(part, whole int64) int64 {
 	return max(1, leastPart(whole, f.Num, f.Den, f.Strict)) - part
 }
 
-// missingAgreement returns the smallest amount to add to both agree and taking so that agree reaches the fraction of
-// taking. The dissent stays fixed, so agreement must reach Num for every Den−Num of it. If unanimity is required and
-// somebody dissents, it returns the dissent and false.
+// missingAgreement returns how many more must take part and agree for agreement to reach fraction f of the
+// participants, given the current agreement and participation. If unanimity is required and somebody has not agreed, it
+// returns the count of those and false.
 func (f Fraction) missingAgreement(agree, taking int64) (int64, bool) {
 	dissent := taking - agree
 	switch {

@@ -35,14 +35,14 @@ const (
 	NotElected OptionStanding = "not_elected"
 )
 
-// Further outcomes: of an election that filled some seats, and of an assembly that passed some questions.
+// Further outcomes: an election filled only some seats, or an owners' assembly (业主大会) passed only some of its motions.
 const (
 	PartlyElected Outcome = "partly_elected"
 	PartlyPassed  Outcome = "partly_passed"
 )
 
-// Seats holds the published terms of a question with options: the number of seats and alternates, and the ranking
-// method. ChooseOne has one seat and no alternate.
+// Seats holds the published terms of an election or another motion with options: the number of seats and alternates
+// (候补), and the ranking method. A ChooseOne motion has one seat and no alternate.
 type Seats struct {
 	Seats, Alternates int
 	Order             Order
@@ -62,9 +62,8 @@ type Place struct {
 	Standing OptionStanding
 }
 
-// A Seating is the result of an election or another question with options. Places, in the order of the options given,
-// and OpenSeats follow the literal reading, which ignores invalid ballots. Only the quorum fields of the Shortfall are
-// set.
+// A Seating is the result of an election or another motion with options. Places is in the order of the options given.
+// Places and OpenSeats do not count invalid ballots as participation. Only the quorum fields of the Shortfall are set.
 type Seating struct {
 	Result
 	Places    []Place
@@ -85,9 +84,9 @@ func (r Rule) Elect(terms Seats, t Totals, options []Option) Seating {
 	return s
 }
 
-// couldReseat reports whether another reading of the disputable and voided ballots changes who is elected. For voided
-// ballots the extremes are enough: all ticked nobody, or all ticked only one option, which helps it most against every
-// other.
+// couldReseat reports whether different candidates would be elected if the arguably valid ballots (Totals.Disputable)
+// or the voided ones counted. For voided ballots it is enough to test the extremes: all ticked nobody, or all ticked
+// the same single option.
 func (r Rule) couldReseat(terms Seats, t Totals, options []Option, elected []string) bool {
 	differs := func(t Totals, options []Option) bool {
 		return !slices.Equal(r.seat(terms, t, options).With(Elected), elected)
@@ -115,7 +114,7 @@ func (r Rule) couldReseat(terms Seats, t Totals, options []Option, elected []str
 	return false
 }
 
-// seat assigns the seats for one reading of the ballots.
+// seat assigns the seats for the given totals, without considering disputable or voided ballots.
 func (r Rule) seat(terms Seats, t Totals, options []Option) Seating {
 	s := Seating{Result: r.Attendance(t), Places: rankOptions(terms.Order, t.Roll, options), OpenSeats: terms.Seats}
 	taking := t.Participating()
@@ -189,7 +188,7 @@ func sumOfShares(c, roll Count) *big.Int {
 	return heads.Add(heads, new(big.Int).Mul(big.NewInt(int64(c.Area)), big.NewInt(roll.Heads)))
 }
 
-// With returns the codes of the options with the given standing, in the order of Places.
+// With returns the codes of the options that have the given result, such as Elected, in the order of Places.
 func (s Seating) With(standing OptionStanding) (codes []string) {
 	for _, p := range s.Places {
 		if p.Standing == standing {
@@ -200,8 +199,8 @@ func (s Seating) With(standing OptionStanding) (codes []string) {
 }
 
 // AfterLot returns the result after drawing lots (抽签): the drawn options take the open seats, and the other tied
-// options become alternates if the terms have any. It reports false unless the number of tied options drawn equals the
-// open seats.
+// options become alternates (候补) if the terms have any. It reports false if the result is undetermined, no seat is
+// open, or the drawn options are not tied ones that exactly fill the open seats.
 func (s Seating) AfterLot(terms Seats, drawn []string) (Seating, bool) {
 	s.Places = slices.Clone(s.Places)
 	wanted := s.OpenSeats
@@ -221,12 +220,12 @@ func (s Seating) AfterLot(terms Seats, drawn []string) (Seating, bool) {
 	return s, fits
 }
 
-// RunOff returns the options and terms of the run-off (再次投票) for a question with open seats. It returns no options if
-// no run-off can follow.
+// RunOff returns the options and terms of the run-off vote (再次投票) for a motion with unfilled seats. It returns no
+// options if no run-off can follow.
 //
-// A single choice without a winner goes to the top two options, with all that tie for second place. An election goes to
-// the tied candidates, or else to all without a seat. A question that is undetermined, or that missed its quorum, is
-// repeated in full.
+// For a single choice without a winner, the run-off has the top two options and all that tie for second place. For an
+// election it has the tied candidates, or else all who were not elected. If the result is undetermined or missed its
+// quorum, the vote is repeated with all options that are not withdrawn.
 func (s Seating) RunOff(method Method, terms Seats) ([]string, Seats) {
 	standing := slices.DeleteFunc(slices.Clone(s.Places), func(p Place) bool { return p.Withdrawn })
 	tied := s.With(Tied)
@@ -264,8 +263,8 @@ func firstTwo(places []Place) []Place {
 	return slices.DeleteFunc(places, func(p Place) bool { return p.Rank > second })
 }
 
-// Summarise combines the results of an assembly's questions into one, for lists and messages. The summary has no legal
-// effect.
+// Summarise combines the results of the motions of an owners' assembly (业主大会) into one, for lists and messages. The
+// summary has no legal effect.
 func Summarise(attendance Result, questions []Result) Result {
 	r, some := attendance, false
 	r.Passed = len(questions) > 0

@@ -21,17 +21,18 @@ const (
 // HasOptions reports whether voters choose among options under this method.
 func (m Method) HasOptions() bool { return m == ChooseOne || m == Election }
 
-// A Mark is a ballot's answer to one question. With options, Agree lists the chosen ones and Oppose means none of them
-// (都不同意). Invalid marks a spoiled question on an otherwise valid paper.
+// A Mark is a ballot's answer to one motion. If the motion has options, the choice Agree comes with the chosen options,
+// and Oppose means none of them (都不同意). Invalid means that this answer is unclear on an otherwise valid paper.
 type Mark struct {
 	MotionID string   `json:"motion_id"`
 	Choice   Choice   `json:"choice"`
 	Options  []string `json:"options,omitempty"` // in printed order
 }
 
-// MarkOn returns a ballot's answer to one question: its mark for that question, or else the ballot's overall choice.
+// MarkOn returns a ballot's answer to one of its motions: the entry of marks for that motion, or else the ballot's
+// overall choice.
 //
-// Choice: a question left blank on a signed paper is an abstention, and an invalid paper is invalid on every question
+// Choice: a motion left blank on a signed paper is an abstention, and an invalid paper is invalid on every motion
 // (docs/adr/0032-assemblies.md).
 func MarkOn(motionID string, choice Choice, marks []Mark) Mark {
 	if choice != Invalid {
@@ -44,7 +45,8 @@ func MarkOn(motionID string, choice Choice, marks []Mark) Mark {
 	return Mark{MotionID: motionID, Choice: choice}
 }
 
-// KeyOf returns a text that is equal for ballots with the same marks, whatever the order of the ticks.
+// KeyOf returns a comparison key that is equal for ballots with the same answers, whatever the order in which options
+// were ticked.
 func KeyOf(marks []Mark) string {
 	var key strings.Builder
 	for _, m := range marks {

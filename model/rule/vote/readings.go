@@ -1,13 +1,12 @@
 package vote
 
-// FollowMajority returns the totals under an estate's silence rule (从多数): non-voters who received the ballot are added
-// to the side that leads in both voters and area. If neither side leads in both, it returns the totals unchanged and
-// false. Abstention is not a side.
+// FollowMajority returns the totals under an estate's rule that non-voters follow the majority (从多数). The argument
+// silent counts the non-voters who received the ballot. They are added to Agree or Oppose, whichever leads in both
+// voters and area. If neither does, it returns the totals unchanged and false.
 //
-// This is shown beside the result and never decides it, because art. 278 counts actual participation.
+// This is shown beside the result and never decides it, because Civil Code art. 278 counts actual participation.
 //
-// Law: 《业主大会和业主委员会指导规则》 (建房〔2009〕274号) art. 26, 「未参与表决的业主，其投票权数
-// 是否可以计入已表决的多数票，由管理规约或者业主大会议事规则规定」.
+// Law: 《业主大会和业主委员会指导规则》 (建房〔2009〕274号) art. 26, 「未参与表决的业主，其投票权数是否可以计入已表决的多数票，由管理规约或者业主大会议事规则规定」.
 // Choice: docs/adr/0009-silence.md.
 func FollowMajority(t Totals, silent Count) (Totals, bool) {
 	more := func(a, b Count) bool { return a.Heads > b.Heads && a.Area > b.Area }
@@ -26,9 +25,9 @@ func FollowMajority(t Totals, silent Count) (Totals, bool) {
 // residents. With fewer, neighbours could infer each other's choice.
 const LeastShown = 5
 
-// Shown returns which breakdowns of a vote may be shown beside its total: those with at least LeastShown participants.
-// A hidden one could be derived by subtraction, so the smallest of the others are hidden too, until several are hidden
-// that together have enough participants.
+// Shown returns which subtotals of a vote, such as those of buildings, may be shown beside its total. A subtotal needs
+// at least LeastShown participants. A hidden one that has ballots could be derived by subtraction, so the smallest of
+// the others are hidden too, until at least two are hidden and together have enough participants.
 func Shown(parts []Totals) []bool {
 	shown := make([]bool, len(parts))
 	hidden, together := 0, int64(0)

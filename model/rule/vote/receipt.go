@@ -12,9 +12,10 @@ type ReceiptLine struct {
 	Struck     bool      // the entry was invalidated (作废)
 }
 
-// Carries reports whether the log entry proves that a paper ballot entered after the close arrived in time. The papers
-// must have been received before closes, and either logged by then or collected by at least two people. others is the
-// number of ballots that already rely on the entry.
+// Carries reports whether this receipt log entry (收票登记) proves that a paper ballot entered after voting closed had
+// arrived in time. The papers must have been received before the close, and either logged by then or collected by at
+// least two people. The entry must be valid, and must list more papers than the number that already rely on it (the
+// argument others).
 func (l ReceiptLine) Carries(closes time.Time, others int) bool {
 	noted := l.NotedAt.Before(closes) || l.Collectors >= 2
 	return !l.Struck && noted && l.ReceivedAt.Before(closes) && others < l.Sheets

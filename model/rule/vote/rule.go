@@ -58,11 +58,10 @@ const (
 		"（法释〔2009〕7号，法释〔2020〕17号修正）第八条（面积）、第九条（人数）。"
 )
 
-// Special decides items (6) to (8): raising maintenance funds, altering or
-// rebuilding (lifts among it), other use of common parts.
+// Special is the rule for items (6) to (8) of Civil Code art. 278: raising maintenance funds, altering or rebuilding
+// (including lifts), and changing the use of common parts.
 //
-// Law: Civil Code art. 278 para. 2, 「参与表决专有部分面积四分之三以上的业主且参与
-// 表决人数四分之三以上的业主同意」.
+// Law: Civil Code art. 278 para. 2, 「参与表决专有部分面积四分之三以上的业主且参与表决人数四分之三以上的业主同意」.
 var Special = Rule{
 	Code:     "special",
 	Quorum:   Fraction{Num: 2, Den: 3},
@@ -73,10 +72,9 @@ var Special = Rule{
 		citeInclusive + citeMeasure,
 }
 
-// Ordinary decides the other items of art. 278, (1) to (5) and (9).
+// Ordinary is the simple-majority rule for items (1) to (5) and (9) of Civil Code art. 278.
 //
-// Law: Civil Code art. 278 para. 2, 「参与表决专有部分面积过半数的业主且参与表决人数
-// 过半数的业主同意」.
+// Law: Civil Code art. 278 para. 2, 「参与表决专有部分面积过半数的业主且参与表决人数过半数的业主同意」.
 var Ordinary = Rule{
 	Code:     "ordinary",
 	Quorum:   Fraction{Num: 2, Den: 3},
@@ -111,8 +109,9 @@ func Willingness(quorum, approval Fraction, base Base) Rule {
 // CivilCodeFrom is the first day of the Civil Code (art. 1260).
 const CivilCodeFrom quantity.Date = "2021-01-01"
 
-// PropertyLaw is the rule for checking an owners' vote that ended before CivilCodeFrom, and whose papers say that it
-// passed. That law had no separate quorum, so the quorum here is only the one implied by the majority.
+// PropertyLaw is the rule of the former Property Law (物权法). It is used to check the offline record of an owners' vote
+// that ended before the Civil Code took effect. That law had no separate quorum, so the quorum here is only the one
+// implied by the majority.
 //
 // Law: 物权法 art. 76 para. 2, 「专有部分占建筑物总面积过半数的业主且占总人数过半数的业主同意」.
 // Choice: that law required two thirds for 改建、重建. Whether a matter fell under those is not decided again years later.

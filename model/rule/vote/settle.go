@@ -63,10 +63,13 @@ type Entry struct {
 	// no effect until it is entered with one.
 	Unlogged bool
 
-	// Confirms, if positive, is the earlier version that this entry decides on; the entry is then not a ballot, and
-	// Channel and Choice are unused. It is the owner's decision on a conflict if ConfirmedByOwner is set, otherwise the
-	// second check of an unconfirmed paper. For Withdraw and Settle it is the dispute that ends, for Retract the retracted
-	// paper, and for Strike the paper that loses its receipt log entry.
+	// Confirms, if positive, is the earlier version that this entry acts on:
+	//   - for Kind Ballot, the paper that the owner confirms (ConfirmedByOwner) or a second person has checked; Channel
+	//     and Choice are then unused;
+	//   - for Keep, the conflicting paper;
+	//   - for Withdraw and Settle, the co-owners' dispute;
+	//   - for Retract, the retracted paper;
+	//   - for Strike, the paper that loses its receipt log entry (收票登记).
 	Confirms         int
 	ConfirmedByOwner bool
 }
@@ -107,8 +110,8 @@ func (l Ledger) Current() Entry { return l.current }
 // Entry.
 func (l Ledger) OpenConflict() Entry { return l.conflicting }
 
-// Unconfirmed returns the paper ballot that awaits its second check, or else its receipt log entry, or the zero Entry.
-// At the seal (封存), such a paper is listed but not counted.
+// Unconfirmed returns the paper ballot that awaits a second person's check, or else the one that awaits an entry in the
+// receipt log (收票登记), or the zero Entry. When the result is sealed (封存), such a paper is listed but not counted.
 func (l Ledger) Unconfirmed() Entry {
 	if l.waiting.Version == 0 {
 		return l.unlogged
@@ -116,8 +119,8 @@ func (l Ledger) Unconfirmed() Entry {
 	return l.waiting
 }
 
-// Unlogged returns the paper ballot that awaits its receipt log entry, or the zero Entry. Its Double is cleared once a
-// second person has checked it.
+// Unlogged returns the paper ballot that was entered after voting closed and still lacks an entry in the receipt log
+// (收票登记), or the zero Entry. Its Double is cleared once a second person has checked it.
 func (l Ledger) Unlogged() Entry { return l.unlogged }
 
 // OpenDispute returns the co-owner's unsettled dispute, or the zero Entry.
@@ -145,13 +148,13 @@ func Replay(entries []Entry) Ledger {
 	return l
 }
 
-// Apply adds the next version and returns its status; for a confirmation, the new status of the confirmed version. An
-// entry that confirms nothing pending, or arrives during or after a co-owners' dispute, is Rejected and changes
-// nothing. A retraction that takes effect is Counted.
+// Apply adds the next version of the voter's ballot and returns its status; for a confirmation, the new status of the
+// confirmed version. A confirmation of nothing pending is Rejected and has no effect. So is a new ballot while a
+// co-owners' dispute is open or after it was settled. A retraction (录错撤回) that takes effect is Counted.
 //
 // Choice: a phone ballot has an exact time and its owner's login, whereas a clerk can date a paper. So a paper never
-// replaces a phone ballot by itself, while a phone ballot always replaces a paper and ends an open conflict. A later
-// paper replaces an earlier one, even one that awaits its check.
+// replaces a phone ballot by itself, while a phone ballot replaces a paper and ends an open conflict. A later paper
+// replaces an earlier one, even one that awaits its check.
 func (l *Ledger) Apply(e Entry) Standing {
 	switch e.Kind {
 	case Retract:
@@ -193,7 +196,8 @@ func (l *Ledger) applyEntry(e Entry) Standing {
 	return l.judgePaper(e)
 }
 
-// strikePaper rebuilds the ledger as if a paper ballot had been entered without its receipt log entry.
+// strikePaper recomputes the ballot's state as if a paper ballot had been entered without its entry in the receipt log
+// (收票登记).
 func (l *Ledger) strikePaper(e Entry) Standing {
 	entries := l.history.listEntries()
 	i := slices.IndexFunc(entries, func(h Entry) bool {
@@ -210,8 +214,8 @@ func (l *Ledger) strikePaper(e Entry) Standing {
 	return Unconfirmed
 }
 
-// retractPaper rebuilds the ledger as if a paper ballot, and every decision on it, had never been entered. The ballot
-// that it replaced, if any, counts again.
+// retractPaper recomputes the ballot's state as if a paper ballot, and every decision on it, had never been entered
+// (录错撤回). The ballot that it replaced, if any, counts again.
 //
 // Choice: a paper entered for the wrong voter is not that voter's ballot, not even an invalid one; so it is retracted
 // and not replaced.

@@ -59,11 +59,11 @@ type VoteWork struct {
 	Logged   int             // number of papers in the receipt log
 	Entered  int             // number of voters whose paper ballot is entered
 
-	Warnings []ChecklistWarning // the warnings that sealing would raise, with code, message and homes
+	Warnings []ChecklistWarning // the warnings that sealing the result (封存) would raise, with code, message and homes
 }
 
-// Checklist returns the checklist of a running vote. For a vote that has ended, it returns only the preparations that
-// were ticked.
+// Checklist returns the office's checklist (办理清单) for a running vote. For a vote that has ended, it returns only the
+// ticked preparation items, such as posting the notice.
 func (w VoteWork) Checklist() Checklist {
 	page := "/motions/" + w.ID
 	if w.IsPoll {
@@ -193,8 +193,8 @@ type SurveyWork struct {
 	Left                int      // homes that have neither answered nor refused
 }
 
-// Checklist returns the checklist of a running survey. For a survey that has ended, it returns only the preparations
-// that were ticked.
+// Checklist returns the office's checklist (办理清单) for a running survey. For a survey that has ended, it returns only
+// the ticked preparation items, such as posting the notice.
 func (w SurveyWork) Checklist() Checklist {
 	page := "/surveys/" + w.ID
 	list := listPreparations(page, surveyPreparations, w.Ticks, w.Photos, !w.HasEnded)
@@ -253,8 +253,9 @@ func (c Checklist) markCurrent() {
 	}
 }
 
-// Lead updates the text and link of the next step to point at the checklist's current item, or at sealing if none is
-// left. It does not change step.Waiting.
+// Lead rewrites the text and link of a vote's or survey's next step from the checklist. A step that only waits is
+// pointed at the current item, if that has missing work or a warning. An owners' vote that is being counted is pointed
+// at sealing (封存) once no item is left. It does not change step.Waiting.
 func (c Checklist) Lead(step *Step) {
 	i := slices.IndexFunc(c, func(line ChecklistLine) bool { return line.Current })
 	switch {

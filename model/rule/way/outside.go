@@ -29,7 +29,8 @@ func (k RecordKind) IsOwnersVote() bool {
 	return k == SchemeRecord || k == LiftRecord || k == ManagerRecord
 }
 
-// Codes of the next steps for offline records. The task list (今日待办) shows both under other tasks.
+// Codes of the next steps for offline records (线下登记): confirming one, and answering an objection to one. The task list
+// (今日待办) already shows both as tasks of their own.
 const (
 	CheckRecord  = "check_record"
 	AnswerRecord = "answer_record"
@@ -51,9 +52,9 @@ func (o OpenRecords) AnswerObjection() *Step {
 		TargetID: o.ObjectionID, Button: "去答复", Link: "/complaints/" + o.ObjectionID}
 }
 
-// Offer marks the step as replaceable by an offline record of the given kind, and returns it; an empty kind leaves the
-// step unchanged. If a record awaits an answer or a second person's check, it returns that step instead. checkLink is
-// the page where records are confirmed.
+// Offer returns the next step with a note that an offline record (线下登记) of the given kind can replace it; an empty kind
+// leaves the step unchanged. If an objection to a record is open, or a record of that kind awaits a second person's
+// check, it returns the step for that instead. checkLink is the page where records are confirmed.
 func (o OpenRecords) Offer(step *Step, kind RecordKind, checkLink string) *Step {
 	switch {
 	case kind == "":

@@ -21,8 +21,8 @@ var pollPreparations = []preparation{
 	{PostNotice, "张贴公告", "打印公告，贴到各单元门口", "张贴公告", "补登照片"},
 }
 
-// wordForPoll adapts a vote's next step to a willingness poll, whose steps are posting, entering forms and the result.
-// The step's code is unchanged.
+// wordForPoll rewrites the text and link of a vote's next step for a willingness poll (意愿征询). The step's code is
+// unchanged.
 func (v Vote) wordForPoll(step *Step) {
 	step.IsPoll = true
 	name := "“" + v.Title + "”"
@@ -86,7 +86,8 @@ func (v Vote) wordForClosedPoll(step *Step) {
 	step.IsPostponed = v.IsPostponed
 }
 
-// pollChecklist returns a poll's checklist: post_notice, enter_papers and, while there are doubts, resolve_doubts.
+// pollChecklist returns the checklist of a willingness poll (意愿征询): post_notice, enter_papers and, if there are
+// warnings to resolve, resolve_doubts.
 func (w VoteWork) pollChecklist(page string) Checklist {
 	list := listPreparations(page, pollPreparations, w.Ticks, w.Photos, w.State == Open && !w.Turnout.HasBallots)
 	if !w.IsRunning() {

@@ -70,7 +70,8 @@ var surveyPreparations = []preparation{
 
 func linkToLine(page string, code LineCode) string { return page + "?do=" + string(code) }
 
-// leadToPreparation turns a waiting step into the task of the first preparation that is not ticked, if there is one.
+// leadToPreparation replaces the step's text and link with those of the first unticked preparation, such as posting the
+// notice, and clears Waiting. It does nothing if all are ticked.
 func (s *Step) leadToPreparation(name string, preparations []preparation, ticks Ticks) {
 	for _, p := range preparations {
 		if !ticks.Has(p.code) {
@@ -95,8 +96,8 @@ type Survey struct {
 	HasAnswers bool // existing answers show that the notice was already posted
 }
 
-// Next returns the survey's next step, collect_answers. As in a poll, the step is marked as waiting once the notice is
-// posted.
+// Next returns the survey's next step, collect_answers. It asks to post the notice until that is ticked or answers have
+// arrived; after that it is marked as waiting.
 func (v Survey) Next() *Step {
 	name := "“" + v.Title + "”"
 	step := &Step{Code: CollectAnswers, Title: "录入问卷", Detail: name + "已发布。收回的问卷，请按门牌录入。",

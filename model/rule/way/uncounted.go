@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// Uncounted counts the forms and answers that a willingness poll's result would leave out. Automatic sealing, its
-// warnings, the next step and the poll's page all use it. Its JSON is stored when the poll is sealed (封存).
+// Uncounted counts the paper forms and phone answers that the result of a willingness poll (意愿征询) would leave out if it
+// were produced now. Its JSON is a stored format.
 type Uncounted struct {
 	Typed     int64 `json:"typed" doc:"forms that lack their line of the receipt log or their second check"`
 	Declared  int64 `json:"declared" doc:"forms of the receipt log that are not typed"`
@@ -15,7 +15,8 @@ type Uncounted struct {
 	Answers   int64 `json:"answers" doc:"waiting answers of homes that have no other answer"`
 }
 
-// Postpones reports whether the uncounted answers postpone the poll's automatic result.
+// Postpones reports whether there are uncounted forms or answers, so that the poll's result is not yet produced
+// automatically.
 func (u Uncounted) Postpones() bool { return u.Printed || u.Typed+u.Declared+u.Answers > 0 }
 
 // NeedsTyping reports whether paper forms should be entered before the result is produced.

@@ -15,8 +15,8 @@ type ChecklistWarning struct {
 	Link    string   `json:"link" doc:"the console's address where it is mended"`
 }
 
-// remedy says under which checklist item a warning appears, and where it is fixed. A link without a leading slash is
-// relative to the vote's page.
+// remedy says under which checklist item a warning about sealing a vote (封存) appears, and on which page it is fixed. A
+// link without a leading slash is relative to the vote's page.
 type remedy struct {
 	line         LineCode
 	button, link string
