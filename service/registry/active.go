@@ -36,9 +36,9 @@ FROM bindings b /*! FORCE INDEX (bindings_resident) */ WHERE ` + ActiveBinding +
 // list, and when staff entered that number. It includes ended bindings, so it must not be used to grant rights.
 const NumberProofs = "(SELECT property_id, resident_id, phone_entered_at AS entered_at FROM bindings)"
 
-// IsUnlisted returns the SQL condition that a clerk has verified the binding with the given alias as an owner's,
-// although it is linked to no owner on the owners' list. It need not check the expiry: only a representative's binding
-// expires, and those are excluded.
+// IsUnlisted returns the SQL condition that a clerk has verified a resident as a home's owner in person, without
+// linking the binding (绑定) to anybody on the owners' list. Representatives' bindings are excluded; as only those
+// expire, the condition need not check the expiry.
 func IsUnlisted(alias string) string {
 	return fmt.Sprintf(`%[1]s.proof = 'in_person' AND %[1]s.owner_id = '' AND %[1]s.relation = 'owner'
 AND %[1]s.status = 'verified' AND %[1]s.representation_id = ''`, alias)
@@ -132,9 +132,10 @@ func CountPending(db *gorm.DB, estateID string) (n int64, err error) {
 	return n, nil
 }
 
-// Ties returns an SQL subquery of the residents linked to homes: those with an active binding, and former owners
-// (former is 1), who may still be on a voter roll (表决名册). The condition, on b.property_id or b.resident_id, filters
-// both groups. The arguments are the condition's values, the current time, and the condition's values again.
+// Ties returns an SQL subquery that links residents to homes. It has a row for each active binding (绑定), and a row with
+// former = 1 for each former owner's account, as a seller may still be on a voter roll (表决名册). The argument condition,
+// on b.property_id or b.resident_id, filters both groups. The query's arguments are the condition's values, the current
+// time, and the condition's values again.
 func Ties(condition string) string {
 	return "(" + presentTies + condition + " AND " + ActiveBinding + " UNION ALL " + formerTies + " AND " + condition + ")"
 }
@@ -162,8 +163,9 @@ func HasFormerOwner(property string) string {
 // IsFormerOwner is the SQL condition that a resident is a former owner of some home. Its argument is the resident's id.
 const IsFormerOwner = "EXISTS (SELECT 1 FROM former_owners f WHERE f.resident_id = ?)"
 
-// SoldBefore returns the SQL condition, on a row t of Ties, that one of the owners in the given column of ids had
-// already sold the home when the resident's link to it began. An inheritance does not count as a sale.
+// SoldBefore returns the SQL condition that a home had already been sold when a resident's link to it began. The link
+// is a row of the subquery Ties, aliased t. The argument owners names a column of owner ids; the seller must be one of
+// these owners or an heir of one. An inheritance does not count as a sale.
 func SoldBefore(owners string) string {
 	return `EXISTS (SELECT 1 FROM former_owners f WHERE f.property_id = t.property_id AND f.lost_at <= t.since
 AND f.heir_ids = '' AND ` + OwnerOrHeir("f", owners) + ")"
@@ -177,8 +179,8 @@ WHERE h.property_id = %[1]s.property_id AND INSTR(%[2]s, h.owner_id) > 0 AND INS
 		row, owners)
 }
 
-// LostOwner returns the SQL condition that a home has a former owner whose id is in the column before but not in the
-// column after.
+// LostOwner returns the SQL condition that a home has a former owner who is in an earlier list of owner ids but not in
+// a later one. The arguments name the columns with the home's id, the earlier list and the later list.
 func LostOwner(property, before, after string) string {
 	return "EXISTS (SELECT 1 FROM former_owners f WHERE f.property_id = " + property +
 		" AND INSTR(" + before + ", f.owner_id) > 0 AND INSTR(" + after + ", f.owner_id) = 0)"

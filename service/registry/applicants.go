@@ -10,11 +10,12 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// WallNews is a notification for residents whose binding request is still pending. Anybody can apply for any home, so
-// its text must be public information and must not depend on what the home has done.
+// WallNews is a notification of public news, such as could be posted on a wall, for residents whose request to be
+// linked to a home (绑定申请) is still pending. Anybody can apply for any home, so the text must not depend on what that
+// household has done.
 type WallNews struct {
 	messages.Notification
-	Homes      clause.Expr // SQL condition on homes p of estates e that selects the homes concerned
+	Homes      clause.Expr // SQL condition that selects the homes concerned; p is properties and e is estates
 	OwnersOnly bool        // among verified residents, only owners get a separate message on this subject
 }
 

@@ -55,8 +55,8 @@ func FindAudience(ctx context.Context, db *store.DB, caller model.Caller, kind m
 // HomesJoined is the SQL FROM clause that joins homes p to their estates e.
 const HomesJoined = "FROM properties p JOIN estates e ON e.id = p.estate_id "
 
-// InAudience holds, for each audience type, the SQL condition that selects the audience's non-retired homes p of
-// estates e. Each condition takes the audience's id.
+// InAudience holds, for each type of audience (范围, such as an estate or building), the SQL condition that selects its
+// non-retired homes. The aliases are p for properties and e for estates. Each condition takes the audience's id.
 var InAudience = map[model.AudienceType]string{
 	model.ToStreet:    "e.area_code IN (SELECT code FROM areas WHERE ? IN (code, parent)) AND " + Living,
 	model.ToCommunity: "e.area_code = ? AND " + Living,
@@ -65,8 +65,9 @@ var InAudience = map[model.AudienceType]string{
 	model.ToUnit:      "p.unit_id = ? AND " + Living,
 }
 
-// LookedAfter returns the SQL condition that selects the homes p of estates e for which the caller is responsible:
-// those in the caller's area and, for a grid worker (网格员), in the assigned buildings.
+// LookedAfter returns the SQL condition that selects the homes for which the caller is responsible: those in the
+// caller's area and, for a grid worker (网格员), in the assigned buildings. The aliases are p for properties and e for
+// estates.
 func LookedAfter(caller model.Caller) clause.Expr {
 	return gorm.Expr("(e.area_code BETWEEN ?) AND ?", access.Area(caller.AreaCode),
 		access.GridBuilding(caller, "p.building_id"))

@@ -54,7 +54,8 @@ func (s *Service) Correct(ctx context.Context, caller model.Caller, id string, c
 	return s.Home(ctx, caller, id)
 }
 
-// PreviewCorrection returns the consequences of a correction and stores nothing.
+// PreviewCorrection returns sentences that tell the clerk what a correction of a home's record would cause. It stores
+// nothing.
 func (s *Service) PreviewCorrection(ctx context.Context, caller model.Caller, id string,
 	c Correction) ([]string, error) {
 	return s.runCorrection(ctx, caller, id, c, true)
@@ -81,7 +82,8 @@ func (s *Service) runCorrection(ctx context.Context, caller model.Caller, id str
 	})
 }
 
-// changeHome stores a clerk's revision of one home and returns its consequences.
+// changeHome runs revise and stores the resulting change to one home, unless dryRun is set. It returns sentences that
+// describe the side effects to the clerk.
 func (s *Service) changeHome(ctx context.Context, caller model.Caller, dryRun bool,
 	revise func(*gorm.DB) (*Revision, error)) (sentences []string, err error) {
 	_, err = s.Endings.Transact(ctx, dryRun, func(ctx context.Context, tx *gorm.DB) (*endings.View, error) {
@@ -101,8 +103,8 @@ func (s *Service) changeHome(ctx context.Context, caller model.Caller, dryRun bo
 	return sentences, err
 }
 
-// StoreChange stores a revision of a home whose row is locked, writes the audit entry, and returns sentences that
-// describe the consequences.
+// StoreChange stores a change to a home, whose row the caller has locked, and writes the audit entry. It returns
+// sentences that describe the side effects to the clerk. It does nothing if no field has changed.
 func (s *Service) StoreChange(ctx context.Context, tx *gorm.DB, caller model.Caller, r *Revision) ([]string, error) {
 	if len(ChangedFields(r.Before, r.After)) == 0 {
 		return nil, nil
@@ -165,7 +167,7 @@ func (c *Correction) checkCorrection() error {
 	return c.CheckValues()
 }
 
-// CheckValues validates the values that a correction names.
+// CheckValues validates the area, area source, use and list of owners in a correction, where they are set.
 func (c *Correction) CheckValues() error {
 	switch {
 	case c.Area != nil && *c.Area <= 0:

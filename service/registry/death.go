@@ -49,7 +49,7 @@ func (s *Service) DeathsOf(ctx context.Context, propertyID string) (map[string]q
 	return ReadDeaths(s.DB.Read(ctx), []string{propertyID})
 }
 
-// ListDeadAt returns the ids of the given present or former owners whose death had been recorded by the time at.
+// ListDeadAt returns the ids of those given owners, present or former, whose death had been recorded by the given time.
 func ListDeadAt(db *gorm.DB, owners []model.Owner, at time.Time) (dead []string, _ error) {
 	ids := make([]string, len(owners))
 	for i := range owners {
@@ -156,8 +156,8 @@ func (s *Service) PrepareDeath(r *endings.Run) error {
 	return d.SaveTo(r)
 }
 
-// findDeceased returns the owner whose death is being recorded: a present owner of the home, or else a former owner,
-// whose resident accounts it then adds to the departure.
+// findDeceased returns the owner whose death is being recorded: a present owner of the home, or else a former one. For
+// a former owner it also adds that person's resident accounts to d.
 func (s *Service) findDeceased(r *endings.Run, d *Departure, present []model.Owner) (*model.Owner, error) {
 	at := slices.IndexFunc(present, func(o model.Owner) bool { return o.ID == r.SubjectID })
 	switch dead, err := ReadDeaths(r.Tx, d.Homes); {
@@ -183,9 +183,9 @@ func (s *Service) findDeceased(r *endings.Run, d *Departure, present []model.Own
 	return new(s.sealOwner(former.person, r.PageID, 0)), d.addTiesOfFormer(r.Tx, former)
 }
 
-// addTiesOfDeceased adds the deceased's bindings and guardians at one home to the departure. If a co-owner survives, an
-// owner's binding that is linked to no owner row may be the survivor's, so it is sent back for verification instead of
-// being ended.
+// addTiesOfDeceased adds to d the bindings (绑定) and guardianships that a dead owner had at one home. If a co-owner
+// survives, an owner's binding that is linked to no owner row may be the survivor's, so it is to be verified again
+// instead of being ended.
 func (d *Departure) addTiesOfDeceased(tx *gorm.DB, home string) error {
 	living, err := ReadLivingOwners(tx, home)
 	if err != nil {
@@ -247,8 +247,8 @@ WHERE property_id IN ? AND owner_id IN ? AND basis = 'heir' AND status = 'active
 	return RefuseStruck(r)
 }
 
-// MarkDeceased is the step of a death event that marks the owner's rows as deceased. The rows remain until the heirs
-// are registered.
+// MarkDeceased is the step in recording a death (去世登记) that inserts the person's owner ids into the deaths table;
+// reverting deletes them again. The owner rows remain until the heirs are registered.
 var MarkDeceased = endings.Consequence{
 	Tables: "deaths",
 	Apply:  WithDeparture(markDeceased),

@@ -13,7 +13,7 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// The kinds of ending (变更登记, a recorded change event) that concern people.
+// The kinds of change record (变更登记) that concern people.
 const (
 	KindBindingEnd = "binding_end"
 	KindDeath      = "death"
@@ -25,8 +25,9 @@ const (
 // on it. why is the message shown.
 func RefuseRevert(why string) error { return fault.New(fault.Conflict, "ending_built_on", why) }
 
-// Departure records which people lose which homes through an ended binding, a death or a sale. The event's Prepare step
-// computes it and stores it with the event (变更登记); the consequences in all packages read it.
+// Departure records which people lose their rights to which homes through a death, a sale or the end of a binding (绑定).
+// It is computed when the change record (变更登记) is prepared and is stored with it. The steps that carry out the change,
+// in this and other packages, read it.
 type Departure struct {
 	Homes    []string `json:"homes"`
 	Owners   []string `json:"owners,omitempty"`   // ids of the owners who died or sold
@@ -60,7 +61,8 @@ type PastBinding struct {
 	Ends bool `json:"ends,omitempty"`
 }
 
-// AddBinding adds a binding to the departure. If ends is true the binding is to end; otherwise it must be verified
+// AddBinding adds a resident's binding (绑定) to those that the death, sale or other change affects. If the argument ends
+// is true, the binding is to be ended and the account is added to d.Accounts; otherwise the binding is to be verified
 // again.
 func (d *Departure) AddBinding(b *model.Binding, ends bool) {
 	d.Bindings = append(d.Bindings, PastBinding{
@@ -72,7 +74,7 @@ func (d *Departure) AddBinding(b *model.Binding, ends bool) {
 	}
 }
 
-// listOwnedHomes returns the departure's homes, except the one that the deceased had already ceased to own.
+// listOwnedHomes returns d.Homes, without the first home if the deceased had already ceased to own it.
 func (d *Departure) listOwnedHomes() []string {
 	if d.HadLeft {
 		return d.Homes[1:]
@@ -87,10 +89,11 @@ func (d *Departure) IsDoubted(at time.Time) bool {
 
 const departureKey = "departure"
 
-// SaveTo stores the departure in the data of its change event (变更登记).
+// SaveTo stores d in the data of the change record (变更登记) that is being processed, for its later steps to read.
 func (d *Departure) SaveTo(r *endings.Run) error { return r.Save(departureKey, d) }
 
-// WithDeparture wraps fn as a step of a change event. The step loads the event's stored Departure and passes it to fn.
+// WithDeparture wraps fn as a step of a change record (变更登记, such as a sale or death). The step loads the record's
+// stored Departure, which says who loses which homes, and passes it to fn.
 func WithDeparture(fn func(*endings.Run, *Departure) error) func(*endings.Run) error {
 	return func(r *endings.Run) error {
 		var d Departure
@@ -111,8 +114,8 @@ func (s *Service) LocateAtHome(r *endings.Run, p *model.Property) error {
 	return nil
 }
 
-// RefuseStruck returns an error if ballots or signatures are still invalidated (作废) because of the change event, which
-// therefore cannot be reverted.
+// RefuseStruck returns a conflict error if ballots or signatures were invalidated (作废) because of this change record
+// (变更登记). The record cannot be reverted until that invalidation has been reverted.
 func RefuseStruck(r *endings.Run) error {
 	var n int
 	err := r.Tx.Raw("SELECT COUNT(*) FROM "+endings.Effective+" e WHERE e.subject_id = ? AND e.kind = ?", r.ID,
@@ -123,8 +126,8 @@ func RefuseStruck(r *endings.Run) error {
 	return nil
 }
 
-// EndedByOffice is the SQL condition, on a row o with resident_id and property_id, that staff have ended that
-// resident's binding to that home and no later binding has been verified.
+// EndedByOffice is the SQL condition that staff have ended a resident's binding (绑定) to a home, and that no later
+// binding between the two has been verified. It reads resident_id and property_id from a row aliased o.
 const EndedByOffice = `EXISTS (SELECT 1 FROM bindings x WHERE x.resident_id = o.resident_id
 AND x.property_id = o.property_id AND x.ending_id <> '' AND NOT EXISTS (SELECT 1 FROM bindings n
 WHERE n.resident_id = x.resident_id AND n.property_id = x.property_id AND n.id > x.id AND n.proof <> ''))`

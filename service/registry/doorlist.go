@@ -49,7 +49,8 @@ type DoorFilter struct {
 	Page
 }
 
-// DoorList describes the SQL query for those homes of a notice or survey for which a member of staff is responsible.
+// DoorList describes the SQL query for a door-to-door work list: the homes covered by a notice or survey, limited to
+// those for which the calling member of staff is responsible.
 type DoorList struct {
 	Of       string // the name of the list, for error messages
 	Caller   model.Caller
@@ -70,8 +71,8 @@ type DoorList struct {
 // doorOrder sorts the homes of several estates in the order of a door-to-door visit.
 const doorOrder = " ORDER BY e.name, e.id, p.sort_key, p.id"
 
-// WhereEstates returns the SQL condition, with its arguments, that selects the estates e in which the list can have
-// homes.
+// WhereEstates returns an SQL condition on estates (alias e) and its arguments. It selects the estates in l.AreaCode,
+// or those in the caller's area if the caller does not cover all of l.AreaCode.
 func (l DoorList) WhereEstates() (string, []any) {
 	area := l.AreaCode
 	if !l.Caller.Covers(area) {

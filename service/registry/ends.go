@@ -19,9 +19,9 @@ name_index = ?
 WHERE id = ? AND phone_end_index IS NULL AND phone = ? AND document = ?`
 )
 
-// KeyEnds fills in, in batches, the missing HMAC columns by which owners' names and the last digits of their phone and
-// ID numbers are searched. It returns nil only when no owner is left; several replicas may run it at once. An owner
-// that cannot be decrypted does not block the others.
+// KeyEnds backfills, in batches, the HMAC columns by which owners are searched by name or by the last digits of a phone
+// or ID number. It returns nil only when no owner lacks them. An owner that cannot be decrypted causes an error but
+// does not block the others. Several replicas may run it at once.
 func (s *Service) KeyEnds(ctx context.Context) (failed error) {
 	for after := ""; ; {
 		var owners []model.Owner
@@ -74,10 +74,11 @@ func (s *Service) recomputeKeys(o model.Owner) ownerIndexes {
 	return ownerIndexes{owner: s.sealOwner(p, o.PropertyID, o.Position)}
 }
 
-// Operations that erase the personal data of ended bindings and representations.
+// Operations that erase the personal data in bindings (绑定) and representations (代表资格).
 var (
 	EraseBindingContact = store.EmptyColumns("bindings", "name", "phone", "reason")
-	EraseBindingDetails = store.EmptyColumns("bindings", "contact_phone", "came_for") // no record depends on these columns
+	// erased even if the resident has voted or signed
+	EraseBindingDetails = store.EmptyColumns("bindings", "contact_phone", "came_for")
 	EraseRepresentative = store.EmptyColumns("representations", "name", "phone", "phone_index", "words", "reason")
 )
 

@@ -69,9 +69,9 @@ const refreshLabels = `UPDATE %[1]s SET %[2]s = SUBSTR(COALESCE(
 (SELECT CONCAT(e.name, b.label, u.label) FROM units u JOIN buildings b ON b.id = u.building_id
 JOIN estates e ON e.id = u.estate_id WHERE u.id = %[1]s.%[3]s)), 1, 200) WHERE %[4]s AND %[3]s IN ` + PlacesOfEstate
 
-// RefreshLabels returns a step of a change event that copies the current names of an estate and its buildings and
-// stairwells into the table's column label. It updates the rows that meet where and whose column place holds the id of
-// such a place.
+// RefreshLabels returns a step of a change record (变更登记) that updates a table's copies of the names of an estate and
+// its buildings and stairwells. The argument label names the column with the copied name, and place the column with the
+// place's id. Only rows that meet the SQL condition where are updated.
 func RefreshLabels(table, label, place, where string) endings.Consequence {
 	statement := fmt.Sprintf(refreshLabels, table, label, place, where)
 	refresh := func(r *endings.Run) error {

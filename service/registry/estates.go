@@ -124,8 +124,8 @@ func (s *Service) Buildings(ctx context.Context, estateID string, p Page) ([]Bui
 	}, p.Offset, p.Limit)
 }
 
-// Units returns a page of an estate's stairwells in sort order, and their total number. Homes without a stairwell, such
-// as street-level shops, are not covered.
+// Units returns a page of an estate's stairwells (单元) in sort order, and their total number. It omits the unnamed
+// placeholder stairwells that hold street-level shops and the like.
 func (s *Service) Units(ctx context.Context, estateID string, p Page) ([]Unit, int64, error) {
 	return store.Page[Unit](s.DB.Read(ctx), store.List{
 		Of: "the units of estate " + estateID, Columns: unitColumns, From: unitsFrom, Order: "b.sort_key, u.sort_key, u.id",
@@ -146,8 +146,7 @@ COUNT(*) - COUNT(p.area) AS without_area, SUM(CASE WHEN ` + Dwelling + ` THEN 1 
 SUM(CASE WHEN p.incomplete <> '' THEN 1 ELSE 0 END) AS incomplete
 FROM properties p WHERE p.estate_id IN ? AND ` + Living + ` GROUP BY p.estate_id`
 
-// SumHomes returns the counts and total floor area of the homes of the given estates, keyed by estate id. It needs one
-// pass over an index.
+// SumHomes returns the counts and total floor area of the non-retired homes of the given estates, keyed by estate id.
 func SumHomes(db *gorm.DB, estateIDs []string) (map[string]HomeSums, error) {
 	var rows []HomeSums
 	if err := db.Raw(sumsOfHomes, estateIDs).Scan(&rows).Error; err != nil {

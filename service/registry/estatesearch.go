@@ -38,8 +38,8 @@ func readEstateNames(db *gorm.DB, from string, args ...any) ([]namedEstate, erro
 	return estates, nil
 }
 
-// PageOfEstates returns a page of a list of estates e and the total count. The list's columns may refer to the estate's
-// community a. A non-empty name filters the list and puts the best matches first.
+// PageOfEstates returns a page of the estates that the query l selects, and the total count. In l.Columns, the alias e
+// is the estate and a is its community. A non-empty name filters the list and puts the best matches first.
 func PageOfEstates[T any](db *gorm.DB, l store.List, name string, p Page) ([]T, int64, error) {
 	l.Of = "estates"
 	l.ByID = estatesNamed + "e.id"

@@ -86,8 +86,8 @@ func (sale *homeSale) readDeaths(db *gorm.DB) (map[string]quantity.Date, error) 
 	return queryDeaths(db, "SELECT * FROM deaths WHERE owner_id IN ?", sale.Sellers)
 }
 
-// findFormerOwner returns the former owner of the home whose death the event records, or nil if the deceased is not a
-// former owner.
+// findFormerOwner looks up the person whose death is being recorded among the home's former owners. It returns nil if
+// the person is not one of them.
 func (s *Service) findFormerOwner(r *endings.Run) (*FormerOwner, error) {
 	all, err := s.listFormerOwners(r.Tx, r.EstateID, r.PageID)
 	if err != nil {
@@ -100,8 +100,8 @@ func (s *Service) findFormerOwner(r *endings.Run) (*FormerOwner, error) {
 	return &all[at], nil
 }
 
-// addTiesOfFormer adds to the departure the accounts that were bound as the former owner o until the transfer, except
-// those that have since been verified for the home again.
+// addTiesOfFormer adds to d the resident accounts that were bound to a home as its former owner o until the transfer.
+// It skips accounts that have since been verified for the home again.
 func (d *Departure) addTiesOfFormer(tx *gorm.DB, o *FormerOwner) error {
 	var sold Departure
 	if err := o.ending.Load(departureKey, &sold); err != nil {
@@ -130,8 +130,9 @@ func (d *Departure) addTiesOfFormer(tx *gorm.DB, o *FormerOwner) error {
 
 const removeHeirs = "UPDATE former_owners SET heir_ids = REPLACE(heir_ids, ?, '') WHERE property_id = ?"
 
-// FollowLateDeath returns the step that handles a death recorded after the home's transfer: it records the heirs on the
-// transfer as if the death had been entered first. It runs after MarkDeceased.
+// FollowLateDeath returns the step for a death that is recorded after the home was already transferred (过户). If the
+// transfer can have been an inheritance, the step stores the new owners as the heirs, as if the death had been entered
+// first. It must run after MarkDeceased.
 func (s *Service) FollowLateDeath() endings.Consequence {
 	follow := WithDeparture(s.followLateDeath)
 	return endings.Consequence{Tables: "former_owners", Apply: follow, Revert: follow}
@@ -161,7 +162,8 @@ func (s *Service) followLateDeath(r *endings.Run, d *Departure) error {
 	return endings.CloseTasksAt(r, o.ending.ID, linkToFormerOwners(o.sale.PropertyID))
 }
 
-// canBequeath reports whether a death that was recorded after a transfer can have been its cause.
+// canBequeath reports whether a transfer of a home can be the result of a death that was recorded later: the transfer
+// was entered as an inheritance, or is dated on or after the day of death.
 func canBequeath(transfer *endings.Run, diedOn quantity.Date) bool {
 	return transfer.Cause == CauseInheritance || diedOn <= transfer.HappenedOn
 }

@@ -75,8 +75,9 @@ var (
 	numberFaults = []roster.Code{roster.IDNumberInvalid, roster.OwnerIDMismatch}
 )
 
-// AssessCompleteness sets h.Incomplete to the code of the first remaining defect, checking area, owners and ID numbers
-// in the importer's order. If told, the codes reported earlier, has a code for that defect, that code is used.
+// AssessCompleteness sets h.Incomplete to the code of the home's first defect: no area, no owner, or an invalid ID
+// number, in that order. It clears the field if there is none. The argument told lists error codes reported earlier;
+// one that describes the defect is preferred to the default code.
 func (h *HomeState) AssessCompleteness(told ...string) {
 	unsound := slices.ContainsFunc(h.Owners, func(p Person) bool { return p.Document != "" && !p.Sound })
 	switch {

@@ -37,12 +37,12 @@ type FoundHome struct {
 	sortKey     string
 }
 
-// estatesAtOnce is the number of estates searched by one query. Batching lets a full page of results narrow or end the
-// search early.
+// estatesAtOnce is the number of estates that one query of a home search covers. Once the result limit is reached,
+// later batches need only look for better matches.
 const estatesAtOnce = 32
 
-// The queries for current, former and frozen labels. Each takes the estate ids or the motion id, the condition on the
-// label's words (clues), and the condition on homes.
+// The queries that search homes by their current labels, former labels, and the labels frozen in a voter roll (表决名册).
+// Each takes the estate ids or the motion id, a condition on the label's text, and a condition on homes.
 const (
 	foundColumns  = "SELECT p.id, p.estate_id, p.label, p.sort_key, p.floor, "
 	presentLabels = foundColumns + `(SELECT label FROM buildings WHERE id = p.building_id),

@@ -21,7 +21,7 @@ import (
 // the registry.
 type Household struct {
 	Members  []Member
-	Accounts []Account   // all bindings to the home, the oldest first
+	Accounts []Account   // all bindings (绑定) to the home, the oldest first
 	periods  []ownership // the periods of ownership, the current one first
 	replaced []ownership // the owners before each change, the latest first; includes reverted sales
 }
@@ -42,8 +42,8 @@ type Account struct {
 	Barred bool
 }
 
-// MemberID returns the id of the owner whom the binding matched, or else the resident's id. For a representative it
-// returns the resident's id, not the owner's.
+// MemberID returns the id of the owner to whom the binding (绑定) was matched. For a tenant, relative, representative or
+// unmatched owner it returns the resident's id.
 func (a *Account) MemberID() string {
 	if a.Relation != model.RelationOwner || a.RepresentationID != "" {
 		return a.ResidentID
@@ -190,9 +190,9 @@ func (h *Household) Member(id string) *Member {
 	return nil
 }
 
-// AccountOf returns a resident's latest verified binding to the home, preferring an active owner's binding. A sale
-// clears a binding's proof, so if no binding has a proof the first one is returned. It returns nil if the resident has
-// never had a binding to the home.
+// AccountOf returns the most relevant of a resident's bindings (绑定) to the home, or nil if there is none. In order of
+// preference: an active owner's binding, the latest active one, the latest that has a proof of identity, or the oldest.
+// The last case arises after a sale, which clears the proof.
 func (h *Household) AccountOf(residentID string) (found *Account) {
 	for i := range h.Accounts {
 		switch a := &h.Accounts[i]; {
@@ -209,9 +209,9 @@ func (h *Household) AccountOf(residentID string) (found *Account) {
 // Owners returns the ids of the home's current owners, including deceased ones.
 func (h *Household) Owners() []string { return h.periods[0].owners }
 
-// OwnersOn returns the ids of the home's living owners on the given day, for a record with the given entry time and id.
-// On the day of a sale, the order of entry decides. It returns nil (unknown) if a sale was entered after the record but
-// dated before the record's day.
+// OwnersOn returns the ids of the home's living owners on the given day, in order to attribute a record dated that day.
+// The arguments entered and id are that record's entry time and id; on the day of a sale, whichever was entered first
+// counts as earlier. It returns nil (unknown) if a sale was entered after the record but dated before that day.
 func (h *Household) OwnersOn(day quantity.Date, entered time.Time, id string) []string {
 	for _, p := range h.periods {
 		switch later := cmp.Or(p.change.At.Compare(entered), cmp.Compare(p.change.ID, id)) > 0; {
@@ -235,8 +235,9 @@ func (h *Household) OwnersListedAt(at time.Time) []string {
 	return nil
 }
 
-// IsNewOwnerSince reports whether the resident was not an owner of the home at the given time and one of the owners of
-// that time has since left. After a reverted sale, this is true of the seller for the time between sale and revert.
+// IsNewOwnerSince reports whether the home has passed to the resident since the given time: the resident is not known
+// to have been an owner then, and one of the owners of that time has since left. A seller whose sale was reverted
+// counts as new for a time between the sale and the revert.
 func (h *Household) IsNewOwnerSince(residentID string, at time.Time) bool {
 	then := h.Owners()
 	for _, p := range h.replaced {

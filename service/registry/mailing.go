@@ -15,7 +15,8 @@ const homesWithResidents = "SELECT p.id, COALESCE(b.resident_id, '') AS resident
 	"LEFT JOIN bindings b ON b.property_id = p.id AND " + ActiveBinding + " WHERE ? AND ? ORDER BY p.id"
 
 // ListAddressees returns the households to which a message about the object aboutID was addressed, limited to those for
-// which the caller is responsible. homes is an SQL condition on homes p of estates e.
+// which the caller is responsible. The argument homes is the SQL condition that selects them, with the aliases p
+// (properties) and e (estates).
 func ListAddressees(db *gorm.DB, caller model.Caller, aboutID string, homes clause.Expr,
 	now time.Time) (all []messages.Household, _ error) {
 	var rows []struct{ ID, ResidentID string }

@@ -17,8 +17,9 @@ const (
 UNION SELECT phone_index FROM sms_refusals WHERE at > @since`
 )
 
-// FindChangedNumbers returns the ids of those homes, out of at most BatchSize, in which since the given time a phone
-// number was changed (even if it was changed back) or was flagged as wrong or "no SMS" and still is.
+// FindChangedNumbers returns the ids of the homes whose phone numbers have changed since the given time; an id may be
+// repeated. A number that was changed back counts, as does a new "wrong number" or "no SMS" flag that is still set. It
+// takes at most BatchSize homes.
 func FindChangedNumbers(db *gorm.DB, v *vault.Vault, propertyIDs []string, since time.Time) ([]string, error) {
 	changed, err := findMarkedHomes(db, v, propertyIDs, since)
 	if err != nil {

@@ -39,8 +39,9 @@ func (p Person) differsInBoth(was Person) bool {
 		p.Document != was.Document && !p.sameDocument(was)
 }
 
-// separateNewOwners treats an edited owner as a different person if both name and ID number were overwritten, either in
-// this edit or since a binding was verified against that owner.
+// separateNewOwners detects edits that typed a different person over an existing owner, and gives that person a new
+// owner id. This is the case if both name and ID number were replaced, either in this edit or since a resident was
+// verified as that owner.
 func (s *Service) separateNewOwners(tx *gorm.DB, revisions []*Revision) error {
 	var homes []string
 	edited := map[string][]Person{} // by owner id: the earlier records to compare with
@@ -68,8 +69,8 @@ func (s *Service) separateNewOwners(tx *gorm.DB, revisions []*Revision) error {
 	return nil
 }
 
-// addVerifiedEntries adds to edited each edited owner's record as it was when a binding was verified, read from the
-// homes' change history.
+// addVerifiedEntries reads from the homes' history what each edited owner's record looked like when a resident was
+// verified as that owner. It appends these records to the map edited, which is keyed by owner id.
 func (s *Service) addVerifiedEntries(tx *gorm.DB, revisions []*Revision, homes []string,
 	edited map[string][]Person) error {
 	bound, err := readBindings(tx, "b.property_id IN ? AND b.relation = 'owner' AND "+ActiveBinding, homes, s.Now())

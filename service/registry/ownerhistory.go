@@ -10,7 +10,7 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// OwnerHistory is the changes of one home's owners, the oldest first.
+// OwnerHistory lists the changes of one home's owners, the oldest first.
 type OwnerHistory []ownerChange
 
 type ownerChange struct{ before, after HomeState }
@@ -46,8 +46,9 @@ func (h OwnerHistory) hasOwnerLeft(matches func(ownerChange) bool) bool {
 	return first >= 0 && len(RemovedOwners(h[first].before, h[len(h)-1].after)) > 0
 }
 
-// hasOwnerLeftSince reports whether an owner has left since a hint appeared in the home's remark, so that the hint
-// concerns a former owner. An import may add the hint 已过户 in the same change as the buyer.
+// hasOwnerLeftSince reports whether an owner has left since a keyword (hint) such as 已过户 appeared in the home's remark;
+// if so, the keyword concerns a former owner. A keyword about a sale also counts if the same change added both it and
+// the buyer.
 func (h OwnerHistory) hasOwnerLeftSince(hint rule.Hint) bool {
 	hasHint := func(state HomeState) bool { return slices.Contains(rule.FindHints(state.Note), hint) }
 	return h.hasOwnerLeft(func(c ownerChange) bool {
@@ -55,7 +56,8 @@ func (h OwnerHistory) hasOwnerLeftSince(hint rule.Hint) bool {
 	})
 }
 
-// IsSellersPhone reports whether phone was already a spare number of the home under an owner who has since left.
+// IsSellersPhone reports whether phone may belong to a seller: it was already one of the home's extra phone numbers
+// under an owner who has since left.
 func (h OwnerHistory) IsSellersPhone(phone string) bool {
 	return h.hasOwnerLeft(func(c ownerChange) bool { return slices.Contains(c.before.SparePhones, phone) })
 }

@@ -44,15 +44,15 @@ type NumberOutcome struct {
 	Warnings []NumberWarning `json:"warnings"`
 }
 
-// NumberWarning is a warning about a phone number that was stored despite the doubt.
+// NumberWarning warns the clerk of a possible problem with an owner's phone number, which was stored nevertheless.
 type NumberWarning struct {
 	Code    string `json:"code" doc:"number_of_other, number_of_applicant, number_marked_wrong or bound_by_old_number"`
 	Message string `json:"message"`
 }
 
-// TypeOwnerPhone stores an owner's mobile number without asking for a reason, and verifies the pending binding requests
-// that the number proves. Repeating the request stores nothing. It returns ErrNoPersonListed, ErrOwnerBound or
-// ErrPhoneListed if the clerk must check the home first.
+// TypeOwnerPhone stores an owner's mobile number collected on a door-to-door visit (上门登记电话), and approves the pending
+// binding requests that the number confirms. No reason is required, and a repeated request leaves the number unchanged.
+// It returns ErrNoPersonListed, ErrOwnerBound or ErrPhoneListed if the clerk must check the home first.
 func (s *Service) TypeOwnerPhone(ctx context.Context, caller model.Caller, propertyID string,
 	t TypedNumber) (NumberOutcome, error) {
 	t.Phone, _ = rule.CleanPhone(t.Phone)
@@ -127,8 +127,9 @@ func (s *Service) chooseNumber(tx *gorm.DB, caller model.Caller, r *Revision, at
 	return t.Phone, nil
 }
 
-// findNumberBeforeOwnEntries returns the phone number that an owner had before the caller's latest consecutive changes
-// to the home within ownEntryPeriod. It returns the current number if somebody else or an import changed the home last.
+// findNumberBeforeOwnEntries returns the phone number that an owner had before the calling clerk's own recent edits. It
+// goes back through the home's history for at most ownEntryPeriod, and stops at the first change made by somebody else
+// or by an import.
 func (s *Service) findNumberBeforeOwnEntries(tx *gorm.DB, caller model.Caller, propertyID string,
 	owner Person) (string, error) {
 	const query = "SELECT * FROM property_changes WHERE property_id = ? AND at > ? ORDER BY version DESC"

@@ -134,8 +134,8 @@ func (s *Service) openOwner(o model.Owner) (p Person, err error) {
 	return p, err
 }
 
-// setIdentity normalises the ID number and derives Kind, DocumentKind and Sound from the number, the name and the
-// stated document type told, which may be empty.
+// setIdentity normalises the ID number and derives Kind, DocumentKind and Sound from the number and the name. The
+// argument told is the document type that the user stated, or empty.
 func (p *Person) setIdentity(told rule.DocumentKind, today quantity.Date) {
 	p.Document, p.FromOldNumber = rule.ExpandOldNumber(told, p.Document, p.Name)
 	kind, from, sound := rule.JudgeDocument(told, p.Document, p.Name, today)
@@ -147,8 +147,8 @@ func (p Person) sameDocument(before Person) bool {
 	return p.Sound && before.Sound && p.DocumentKey() == before.DocumentKey()
 }
 
-// isSamePerson reports whether p and before are the same person. If both have a valid ID number of the same type, the
-// numbers decide, so different numbers mean different people. Otherwise the names decide.
+// isSamePerson reports whether two owner records describe the same person. If both have a valid ID number of the same
+// type, the numbers decide. Otherwise the names decide.
 func (p Person) isSamePerson(before Person) bool {
 	if p.Sound && before.Sound && p.DocumentKind == before.DocumentKind {
 		return p.sameDocument(before)
@@ -157,9 +157,9 @@ func (p Person) isSamePerson(before Person) bool {
 	return now == then || rule.FitsPartialName(now, then) || rule.FitsPartialName(then, now)
 }
 
-// MatchPeople sets the id of each owner in now to the id of the same person in before, because bindings and frozen
-// voter rolls refer to that id. Matches by ID number take priority. It returns the previous record for each index of
-// now, or nil for a new owner.
+// MatchPeople matches a home's new list of owners (the argument now) against the previous list, by ID number first and
+// then by name. A matched owner is given the previous id, because bindings and frozen voter rolls refer to it. The
+// result holds the previous record of each owner in the new list, or nil for a newcomer.
 func MatchPeople(now, before []Person) []*Person {
 	found, taken := make([]*Person, len(now)), make([]bool, len(before))
 	match := func(same func(p, b Person) bool) {

@@ -62,8 +62,8 @@ func ReadPracticeClaim(db *gorm.DB, residentID, propertyID string, now time.Time
 	return c, nil
 }
 
-// FindLeastBoundHome returns the id of the estate's home with the fewest bindings, past or present. In a tie, the home
-// preferred wins.
+// FindLeastBoundHome returns the id of the estate's home with the fewest residents' bindings (绑定), past or present. In
+// a tie, the home whose id is the argument preferred wins.
 func FindLeastBoundHome(db *gorm.DB, estateID, preferred string) (id string, _ error) {
 	const query = `SELECT p.id FROM properties p WHERE p.estate_id = ?
 ORDER BY (SELECT COUNT(*) FROM bindings b WHERE b.property_id = p.id), p.id <> ?, p.sort_key LIMIT 1`

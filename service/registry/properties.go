@@ -48,8 +48,9 @@ JOIN estates e ON e.id = p.estate_id WHERE `
 	walkingOrder    = "p.estate_id, p.sort_key, p.id"
 )
 
-// buildFrom returns the FROM and WHERE clauses for the homes of some estates, which are given as a placeholder or
-// as a column. A building or unit is looked up first, so that only its own homes are read.
+// buildFrom returns the FROM and WHERE clauses, with their arguments, for the homes that match the filter. The argument
+// estates is an SQL placeholder or column with the estate ids. A building or stairwell is looked up first, so that only
+// its own homes are read.
 func (h Homes) buildFrom(db *store.DB, estates string, ofEstates ...any) (string, []any) {
 	buildings, units := rule.BuildingSpellings(h.Building), rule.UnitSpellings(h.Unit)
 	rooms, index := rule.RoomSpellings(h.Room), ""
@@ -206,8 +207,8 @@ type Listed struct {
 const maskedOwners = "SELECT property_id, name_masked, address <> '' AND " + isAlive + " AS has_address, " +
 	HasWrongNumber + " AND " + isAlive + " AS wrong FROM owners o WHERE property_id IN ? ORDER BY property_id, position"
 
-// Listing returns a page of the homes in the caller's area with their owners' masked names, ordered as by HomesOf, and
-// the total count. A page holds at most 500 homes.
+// Listing returns a page of the homes in the caller's area with their owners' masked names, and the total count. The
+// homes are in door-to-door order, or best match first if h.Door is set.
 func (s *Service) Listing(ctx context.Context, caller model.Caller, h Homes) ([]Listed, int64, error) {
 	rows, total, err := s.HomesOf(ctx, caller, h)
 	if err != nil || len(rows) == 0 {

@@ -31,7 +31,7 @@ type Service struct {
 	Endings  *endings.Service
 	store.Clock
 	Corrections *corrections.Service
-	// Voted reports whether any of the homes is on the voter roll of a vote published at or after since.
+	// Voted reports whether any of the homes is on the voter roll of a vote published at or after the given time.
 	Voted func(tx *gorm.DB, properties []string, since time.Time) (bool, error)
 	// OwnerBound is a hook that runs in the transaction that verifies an owner's binding.
 	OwnerBound func(tx *gorm.DB, b *model.Binding) error

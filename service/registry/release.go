@@ -31,8 +31,8 @@ func OwnersEver(tx *gorm.DB, homes []string) ([]model.Owner, error) {
 	return slices.Concat(now, before), nil
 }
 
-// ForgetFormerNames erases the names of former owners that were retained for the paper ballots of a finished vote,
-// unless another vote in progress includes the home.
+// ForgetFormerNames erases the stored names of the former owners of the homes on a finished vote's roll (表决名册). The
+// names were retained to handle paper ballots, so a home that is in another vote in progress is skipped.
 func ForgetFormerNames(tx *gorm.DB, motionID string) error {
 	if err := tx.Exec(forgetNames, motionID, motionID).Error; err != nil {
 		return fmt.Errorf("forget the former owners of motion %s: %w", motionID, err)

@@ -53,8 +53,9 @@ type Relocation struct {
 	To   EstatePlace `json:"to"`
 }
 
-// FollowEstate wraps follow as a step of an estate's rename or move. Reverting the step calls follow again with From
-// and To swapped.
+// FollowEstate turns the function follow into a step of the change record (变更登记) that renames an estate or moves it to
+// another community. Reverting the step calls the function again with From and To swapped. The argument tables names
+// the tables that it writes.
 func FollowEstate(tables string, follow func(*endings.Run, Relocation) error) endings.Consequence {
 	run := func(r *endings.Run) error {
 		var m Relocation
@@ -184,8 +185,8 @@ func (m Relocation) ReadAreas(db *gorm.DB) (from, to *model.Area, err error) {
 const freeRetiredName = `UPDATE estates SET name = CONCAT(name, '（旧档', SUBSTR(id, 23), '）')
 WHERE area_code = ? AND name = ? AND retired_at IS NOT NULL`
 
-// RelocateEstate is the step that stores an estate's new name and area code. It also records the former ones, by which
-// the estate can still be found.
+// RelocateEstate is the step of an estate's rename or move that stores the new name and area code. It also records the
+// former ones, by which the estate can still be found.
 var RelocateEstate = FollowEstate("estates former_labels", func(r *endings.Run, m Relocation) error {
 	freed := r.Tx.Exec(freeRetiredName, m.To.AreaCode, m.To.Name)
 	if freed.Error != nil {

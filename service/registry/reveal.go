@@ -37,7 +37,7 @@ type Revealed struct {
 	OtherPhones []string        `json:"other_phones,omitempty" doc:"the list's further numbers, without those of sellers"`
 }
 
-// RevealedOwner is an owner with unmasked personal data. Only Reveal creates one.
+// RevealedOwner is an owner with unmasked personal data, as Reveal returns it.
 type RevealedOwner struct {
 	ID           string            `json:"id"`
 	Kind         model.OwnerKind   `json:"kind" enum:"@owner_kind"`

@@ -44,9 +44,9 @@ func newHomeSale(r *Revision) homeSale {
 		Buyers: RemovedOwners(r.After, r.Before), Whole: len(sellers) == len(r.Before.Owners)}
 }
 
-// ChangeOwners stores the owners of up to BatchSize revised homes of one estate, whose rows must be locked. If owners
-// are replaced, it records one sale event and returns the sentences that describe its consequences. It may rewrite a
-// revision's Entry, so store the Entry afterwards.
+// ChangeOwners stores the owners of up to BatchSize revised homes of one estate, whose rows must be locked. If an owner
+// is removed or a home is transferred, it creates one change record (变更登记) of kind KindSale and returns sentences that
+// describe the effects. It may rewrite a revision's Entry, so store the Entry afterwards.
 func (s *Service) ChangeOwners(ctx context.Context, tx *gorm.DB, caller model.Caller,
 	revisions []*Revision) ([]string, error) {
 	if err := s.separateNewOwners(tx, revisions); err != nil {
@@ -80,8 +80,8 @@ func (s *Service) ChangeOwners(ctx context.Context, tx *gorm.DB, caller model.Ca
 	return view.Consequences, nil
 }
 
-// PrepareSale is the first step of a sale event: it finds the residents who are bound through the sellers. The caller
-// of ChangeOwners has already locked the homes.
+// PrepareSale is the first step in recording a change of owners (过户). It finds the residents whose link to the home
+// depends on the sellers, and saves them for the later steps. The caller of ChangeOwners has already locked the homes.
 func (s *Service) PrepareSale(r *endings.Run) error {
 	var sales []homeSale
 	if err := r.ReadInput(&sales); err != nil {
@@ -105,8 +105,9 @@ func (s *Service) PrepareSale(r *endings.Run) error {
 	return d.SaveTo(r)
 }
 
-// findTiesOfSellers returns the bindings and representations that a sale affects: those of the sellers, owners'
-// bindings linked to no owner row, and family bindings if all owners are replaced. A tenant's binding is not affected.
+// findTiesOfSellers returns the bindings (绑定) and representations that a sale affects: those of the sellers, owners'
+// bindings linked to no owner row, and family members' bindings if all owners are replaced. A tenant's binding is not
+// affected.
 //
 // Law: Civil Code art. 725, a lease outlasts a change of ownership.
 func (s *Service) findTiesOfSellers(tx *gorm.DB, sales []homeSale) (*Departure, error) {

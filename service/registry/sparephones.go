@@ -27,7 +27,8 @@ func decryptSparePhones(v *vault.Vault, encrypted string) ([]string, error) {
 	return strings.Fields(text), nil
 }
 
-// RemarkWithPhones appends entries of a phone column to a remark.
+// RemarkWithPhones returns a home's remark (备注) with the given entries from an imported list's phone column appended,
+// after the label 其他电话.
 func RemarkWithPhones(remark string, entries []string) string {
 	if len(entries) == 0 {
 		return remark
@@ -35,8 +36,9 @@ func RemarkWithPhones(remark string, entries []string) string {
 	return strings.TrimPrefix(remark+"；"+sparePhonesLead+strings.Join(entries, "、"), "；")
 }
 
-// TakeSparePhones adds the valid phone numbers among entries to h.SparePhones. If entries is empty, it takes those that
-// the remark lists after 其他电话. An entry that is more than a number stays in the remark, so that nothing is lost.
+// TakeSparePhones adds the valid phone numbers among entries to the home's extra numbers (h.SparePhones). If entries is
+// empty, it takes those that the remark lists after 其他电话. An entry that is invalid or has a label such as 儿子： is kept
+// in the remark, so that nothing is lost.
 func (h *HomeState) TakeSparePhones(entries []string) {
 	remark := h.Note
 	if at := strings.LastIndex(remark, sparePhonesLead); at >= 0 && len(entries) == 0 {

@@ -26,8 +26,9 @@ func (t Titles) Of(home string) *title.History {
 	return t[home]
 }
 
-// AddEnding adds a change event (a sale, a death or the unbinding of an impostor) to the homes' ownership histories.
-// grants are the powers of attorney (委托) that the event ended. Add sales last, in the order in which they were entered.
+// AddEnding adds a change record (变更登记: a sale, a death or the unbinding of an impostor) to the homes' ownership
+// histories. The argument grants lists the voting proxies (委托) that the change ended. Add sales last, in the order in
+// which they were entered.
 func (t Titles) AddEnding(r *endings.Run, d *Departure, grants []string) error {
 	if r.Kind == KindSale {
 		return t.addSales(r, d)
@@ -76,9 +77,9 @@ func (t Titles) addSales(r *endings.Run, d *Departure) error {
 	return nil
 }
 
-// ListUnsettled returns the ids of the homes in which a ballot, signature or similar act can be in doubt (待核实): those
-// with a death, an impostor, an inheritance, or a reverted or late-entered sale. A sale entered on its own date raises
-// no doubt.
+// ListUnsettled returns the ids of the homes for which a ballot or signature may need to be verified (待核实): those with
+// a death, an impostor, an inheritance, or a reverted or late-entered sale. A sale entered on the day it happened does
+// not count.
 func (t Titles) ListUnsettled() []string {
 	isUnsettling := func(s title.Sale) bool {
 		return s.RevertedOn != "" || s.On < quantity.DateOf(s.At) || s.BuyersAreHeirs
@@ -124,8 +125,9 @@ func (s *Service) CompleteTitles(db *gorm.DB, t Titles, homes []string) error {
 	return nil
 }
 
-// addBindings rebuilds h.Bindings from the home's owner bindings: it keeps the entries added by sales that belong to
-// one of them, and adds each binding that has a proof.
+// addBindings rebuilds the list of owners' accounts (h.Bindings) in a home's ownership history from the given binding
+// rows. For each row it keeps the entries that sales have added, and adds a further entry if the row has a proof of
+// identity.
 func (s *Service) addBindings(h *title.History, bindings []model.Binding) {
 	sold := h.Bindings
 	h.Bindings = nil

@@ -24,9 +24,9 @@ type Transfer struct {
 	Version     *int
 }
 
-// TransferHome records a home's transfer (过户) to new owners and returns sentences that describe the consequences.
-// Unlike a correction, it never treats a buyer as the seller because of a similar name, and it keeps none of the
-// seller's data: phone, address, share, certificate and tenure.
+// TransferHome records a home's transfer (过户) to new owners and returns sentences that describe the effects. With
+// dryRun it stores nothing. Unlike a correction, it never treats a buyer as the seller because of a similar name, and
+// it keeps none of the seller's data: phone, address, share, certificate and tenure.
 func (s *Service) TransferHome(ctx context.Context, caller model.Caller, id string, t Transfer,
 	dryRun bool) (consequences []string, err error) {
 	return s.changeHome(ctx, caller, dryRun, func(tx *gorm.DB) (*Revision, error) {

@@ -65,8 +65,9 @@ WHERE resident_id = ? AND property_id = ? AND status = 'pending' AND id > ?`
 
 var whyRepresentationEnded = map[string]string{KindBindingEnd: "绑定已解除", KindDeath: "产权人去世", KindSale: "产权人有变动"}
 
-// EndBindings returns the step of a change event that ends the bindings and representations in its Departure, or sends
-// the bindings back for verification, and notifies the residents.
+// EndBindings returns the step of a death, sale or unbinding that deals with the affected accounts. It ends their
+// representations (代表资格), ends their bindings (绑定) or sends them back for verification, and notifies the residents.
+// Reverting the step restores them.
 func (s *Service) EndBindings() endings.Consequence {
 	return endings.Consequence{
 		Tables: "bindings representations waiting_answers",
@@ -160,8 +161,8 @@ func (d *Departure) listBindings(ends bool) (ids []string) {
 	return ids
 }
 
-// reopenBindings ends a departure's representations, and sends its bindings that are not to end back for verification.
-// It returns those bindings.
+// reopenBindings ends the representations (代表资格) listed in d. It sets the bindings in d that must be verified again
+// back to pending, notifies their residents, and returns those bindings.
 func (s *Service) reopenBindings(tx *gorm.DB, d *Departure, kind string) ([]labelledBinding, error) {
 	if err := tx.Exec(endRepresentations, s.Now(), whyRepresentationEnded[kind], d.Representations).Error; err != nil {
 		return nil, fmt.Errorf("end representations: %w", err)
@@ -181,8 +182,8 @@ func (s *Service) reopenBindings(tx *gorm.DB, d *Departure, kind string) ([]labe
 	return rows, messages.SendAll(tx, told)
 }
 
-// RestoreReopened restores the bindings and representations affected by an old import that predates change events
-// (变更登记). reopened is the JSON that the import stored.
+// RestoreReopened restores the bindings (绑定) and representations that an import had reset or ended. It serves only old
+// imports, which listed them in JSON instead of a change record (变更登记); the argument reopened is that JSON.
 func (s *Service) RestoreReopened(tx *gorm.DB, reopened string) error {
 	if reopened == "" {
 		return nil
@@ -195,8 +196,8 @@ func (s *Service) RestoreReopened(tx *gorm.DB, reopened string) error {
 	return err
 }
 
-// restoreBindings restores a departure's representations and bindings, and returns the number of bindings that are
-// verified or pending again.
+// restoreBindings restores the representations and bindings (绑定) listed in d when a death, sale or unbinding is
+// reverted. It returns the number of bindings that are verified or pending again.
 func (s *Service) restoreBindings(tx *gorm.DB, d *Departure, endingID string) (n int, _ error) {
 	if err := tx.Exec(representAgain, d.Representations).Error; err != nil {
 		return 0, fmt.Errorf("restore representations: %w", err)
@@ -248,8 +249,8 @@ func (s *Service) restoreBinding(tx *gorm.DB, past PastBinding, endingID string)
 	return true, messages.Send(tx, []string{b.ResidentID}, told, s.Now())
 }
 
-// EndFormerSay is the step of a change event that ends the right of the departing accounts to vote, as former owners,
-// in votes published before they sold.
+// EndFormerSay is the step of a death or unbinding that takes a seller's voting rights from the affected accounts.
+// Without it, a seller could still vote in the votes published before the sale.
 var EndFormerSay = endings.Consequence{
 	Tables: "former_owners",
 	Apply: WithDeparture(func(r *endings.Run, d *Departure) error {
@@ -271,8 +272,8 @@ AND (property_id IN ? OR resident_id IN ? AND property_id IN ?)`, r.ID, d.Accoun
 	}),
 }
 
-// NotifyOwners returns the step of a change event that notifies the remaining owners of the affected homes. applied and
-// reverted are the message formats for the event and its revert; each takes the home's label.
+// NotifyOwners returns the step of a change record (变更登记) that notifies the remaining owners of the affected homes. The
+// two arguments are the message formats for the change and for its revert; each takes the home's label.
 func NotifyOwners(applied, reverted string) endings.Consequence {
 	notify := func(text string) func(*endings.Run) error {
 		return WithDeparture(func(r *endings.Run, d *Departure) error {

@@ -20,8 +20,9 @@ func (s *Service) FindNamesake(owners []model.Owner, name string) string {
 	return found[0].ID
 }
 
-// linkUnlisted links bindings that staff verified without a matching owner row to the revised homes' owners of the same
-// name. It runs before a sale's consequences, which would otherwise mistake such a buyer for the seller.
+// linkUnlisted finds residents whom staff verified as owners although they were not on the owners' list, and links each
+// to the revised home's owner of the same name. It runs before a sale is processed, which would otherwise mistake such
+// a buyer for the seller.
 func (s *Service) linkUnlisted(tx *gorm.DB, revisions []*Revision) error {
 	var homes []string
 	owners := map[string][]model.Owner{}
@@ -49,8 +50,8 @@ func (s *Service) linkUnlisted(tx *gorm.DB, revisions []*Revision) error {
 	return nil
 }
 
-// PlanOwners validates a correction of a home's owners, or a transfer if t.On is set, and stores nothing.
-// The revision's owners are in the order of t.Owners.
+// PlanOwners validates a correction of a home's owners, or a transfer (过户) if t.On is set, and returns the revised home
+// without storing it. The revision's owners are in the order of t.Owners.
 func (s *Service) PlanOwners(tx *gorm.DB, propertyID string, t Transfer) (*Revision, error) {
 	if t.On != "" {
 		return s.planTransfer(tx, propertyID, t)

@@ -21,9 +21,9 @@ AND NOT EXISTS (SELECT 1 FROM owners o WHERE o.property_id = p.id AND o.document
 AND NOT EXISTS (SELECT 1 FROM bindings b WHERE b.property_id = p.id AND ` + ActiveBinding + `
 AND (b.relation = 'owner' OR NOT ?))`
 
-// CountUnverifiable counts the homes whose residents only a clerk can verify: no living owner has a mobile or ID number
-// on the owners' list, and nobody is bound yet. With ownersOnly, the binding of a tenant or relative is ignored. homes
-// is an SQL condition on homes p of estates e.
+// CountUnverifiable counts the homes whose residents only a clerk can verify: no living owner has a usable mobile or ID
+// number on the owners' list, and nobody is bound yet. With ownersOnly, the binding of a tenant or relative is ignored.
+// The argument homes is an SQL condition with the aliases p (properties) and e (estates).
 func CountUnverifiable(db *gorm.DB, v *vault.Vault, homes clause.Expr, ownersOnly bool, now time.Time) (int64, error) {
 	var rows []struct{ ID, Phone string }
 	if err := db.Raw(phonesOfUnproven, homes, now, ownersOnly).Scan(&rows).Error; err != nil {
@@ -44,8 +44,9 @@ func CountUnverifiable(db *gorm.DB, v *vault.Vault, homes clause.Expr, ownersOnl
 	return int64(len(all) - len(withMobile)), nil
 }
 
-// CountOwnersOffline counts the homes of an audience whose owners cannot vote, sign or pledge by phone until staff
-// collect a number or verify them. It leaves out parking spaces and storage rooms.
+// CountOwnersOffline counts the homes of an audience (范围, such as an estate) whose owners cannot use the mini-program
+// to vote, sign or pledge until staff collect a phone number or verify them. It leaves out parking spaces, storage
+// rooms and common parts.
 func (s *Service) CountOwnersOffline(ctx context.Context, kind model.AudienceType, id string) (int64, error) {
 	homes := gorm.Expr(NotAccessory+" AND "+InAudience[kind], id)
 	return CountUnverifiable(s.DB.Read(ctx), s.Vault, homes, true, s.Now())

@@ -26,8 +26,9 @@ var (
 // answers count too.
 const mostHomes = 3
 
-// Answer stores or changes the caller's answer to a poll or survey while the caller's binding request is pending. The
-// result never depends on the owners' list or on what the home has already answered.
+// Answer stores or changes the caller's answer to a poll (意愿征询) or survey while the caller's request to be linked to
+// the home (绑定申请) is still pending. A clerk decides later whether it counts. The result never depends on the owners'
+// list or on what the home has already answered.
 func (s *Service) Answer(ctx context.Context, caller model.Caller, bindingID string, subject Subject,
 	c Content) (OwnAnswer, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (none OwnAnswer, _ error) {
@@ -116,8 +117,9 @@ func (s *Service) storeAnswer(tx *gorm.DB, b *model.Binding, subject Subject, c 
 	return nil
 }
 
-// isFinal reports whether an existing answer prevents the binding request from answering again. After a rejection, a
-// new request may answer, because the applicant may have mistyped her name.
+// isFinal reports whether an applicant's earlier answer prevents another answer under the given binding request. An
+// accepted answer always does. A rejected, withdrawn or lapsed one does only under the same request, because the
+// applicant may have mistyped her name and applied again.
 func isFinal(a *model.WaitingAnswer, bindingID string) bool {
 	wasRefused := a.State != model.AnswerWaiting && a.BindingID == bindingID
 	return a.State == model.AnswerAccepted || wasRefused

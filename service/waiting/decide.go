@@ -25,8 +25,8 @@ type Decisions struct {
 
 const mostDecisions = 500
 
-// Decided is the state of an unverified resident's answer after a decision, whether this clerk or somebody else made
-// it.
+// Decided is the outcome of one unverified resident's answer after a clerk has asked to accept or reject it. If the
+// answer had already been decided, it reports that earlier outcome.
 type Decided struct {
 	ID      string  `json:"id"`
 	Outcome outcome `json:"outcome" enum:"accepted,refused,home_has_answered,too_late,gone"`
@@ -78,8 +78,8 @@ func (s *Service) Decide(ctx context.Context, caller model.Caller, d Decisions) 
 	return slices.DeleteFunc(decided, func(d Decided) bool { return d.ID == "" }), nil
 }
 
-// runDueSeal seals (封存) or postpones a poll whose counting period has just ended, so that a decision does not depend on
-// when the background job runs.
+// runDueSeal seals (封存) a poll whose counting period has just ended, or postpones the sealing, as the background job
+// would. Whether a clerk can still accept answers then does not depend on when that job runs.
 func (s *Service) runDueSeal(ctx context.Context, subject Subject) error {
 	if subject.MotionID == "" {
 		return nil
@@ -160,8 +160,8 @@ func (s *Service) decideSubject(ctx context.Context, tx *gorm.DB, caller model.C
 	return answers, s.accept(ctx, tx, caller, q, accepted)
 }
 
-// lockSubject locks a poll or survey and returns it. It also locks the answers' homes or voters, because on Galera only
-// that prevents another node from storing answers for them.
+// lockSubject locks a poll or survey and returns it. It also locks the homes or voters of the given answers, because on
+// a Galera cluster only that prevents another node from storing answers for them.
 func (s *Service) lockSubject(tx *gorm.DB, subject Subject, ids []string) (q Question, err error) {
 	answers, err := s.readAnswers(tx, "w.id IN @key", ids)
 	if err != nil {

@@ -18,8 +18,9 @@ import (
 	"gongdi/service/waiting/answercount"
 )
 
-// FollowRequest updates the undecided answers of a binding request to match the request's new state. It runs in the
-// transaction that replaces, decides or ends that request.
+// FollowRequest deals with an unverified resident's undecided answers when her binding request (绑定申请) is replaced,
+// decided or ended. If she is now verified, they are submitted as her own where the poll or survey allows it. If the
+// request was rejected or ended, they are rejected or withdrawn. It runs in the transaction that changes the request.
 func (s *Service) FollowRequest(tx *gorm.DB, bindingID string) error {
 	const query = `SELECT w.id FROM bindings b CROSS JOIN waiting_answers w ON w.resident_id = b.resident_id
 AND w.property_id = b.property_id WHERE b.id = ? AND w.state = 'waiting'`
@@ -78,7 +79,9 @@ func isRefusal(err error) bool {
 	return errors.As(err, &refusal) && refusal.Kind != fault.Unavailable
 }
 
-// findEnd returns the final state that an answer reaches without a clerk's decision, or "" if it is still waiting.
+// findEnd returns the final state that an unverified resident's answer reaches without a clerk deciding it: lapsed if
+// it is too late or the home has left the voter roll, refused or withdrawn if the binding request was. Otherwise it
+// returns "".
 func findEnd(a *answer, c *binding.Claimant) model.AnswerState {
 	hasLeftRoll := a.MotionID != "" && a.VoterID == ""
 	switch {
@@ -103,9 +106,9 @@ func (s *Service) submitAsOwn(tx *gorm.DB, a *answer) error {
 	return s.Surveys.RespondIn(tx, a.ResidentID, a.SurveyID, c.toForm(a.PropertyID))
 }
 
-// FollowEntry notifies the author of an accepted answer that staff have overwritten or retracted it, or that it counts
-// again. It runs in the transaction of that change. entryID is the id of the ballot or survey response created from the
-// answer.
+// FollowEntry notifies an unverified resident whose answer a clerk had accepted that staff have since overwritten or
+// retracted it or, if counts is true, that it counts again. It runs in the transaction of that change. entryID is the
+// id of the ballot or survey response created from the answer.
 func (s *Service) FollowEntry(tx *gorm.DB, entryID string, counts bool) error {
 	answers, err := s.readAnswers(tx, "w.entry_id = @key AND w.resident_id <> ''", entryID)
 	if err != nil || len(answers) == 0 {
@@ -120,7 +123,8 @@ func (s *Service) FollowEntry(tx *gorm.DB, entryID string, counts bool) error {
 	return s.notifyAuthor(tx, answers[0], counts)
 }
 
-// WithdrawAll ends the undecided answers of an account that has just been closed, together with its binding requests.
+// WithdrawAll withdraws the answers to polls and surveys that a resident gave while unverified and that still await a
+// clerk. It is called when the resident closes the account, after the account's binding requests have been ended.
 func (s *Service) WithdrawAll(tx *gorm.DB, residentID string) error {
 	var ids []string
 	if err := tx.Raw("SELECT id FROM waiting_answers WHERE resident_id = ?", residentID).Scan(&ids).Error; err != nil {
@@ -129,8 +133,9 @@ func (s *Service) WithdrawAll(tx *gorm.DB, residentID string) error {
 	return s.followAll(tx, ids)
 }
 
-// ReviewImpostor creates a task for the street to review each accepted answer of an account that has been found to be
-// an impostor's.
+// ReviewImpostor is a step in unbinding an account that proved to be an impostor's. If clerks had accepted poll or
+// survey answers that the account gave for these homes while unverified, it creates a task to check each with the
+// owner.
 func (s *Service) ReviewImpostor(r *endings.Run, d *registry.Departure) error {
 	if r.Cause != binding.CauseNotThePerson {
 		return nil
@@ -170,8 +175,9 @@ AND NOT EXISTS (SELECT 1 FROM waiting_answers w WHERE w.resident_id = b.resident
 AND (w.answered_at > @since OR w.state = 'waiting')) LIMIT 500`
 )
 
-// EndOverdue ends the undecided answers that can no longer be accepted. It also ends the binding requests that were
-// made only to answer (to_answer) and have had no answer for a year.
+// EndOverdue closes unverified residents' undecided answers that a clerk can no longer accept, as lapsed, rejected or
+// withdrawn. It also ends the pending binding requests that were made only to answer a poll or survey and have had no
+// answer for a year. One call handles at most 500 of each.
 func (s *Service) EndOverdue(ctx context.Context) error {
 	var answers, requests []string
 	db := s.DB.Read(ctx)

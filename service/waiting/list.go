@@ -115,7 +115,8 @@ func (s *Service) newRow(a *answer, c *binding.Claimant) (row Row, err error) {
 	return row, nil
 }
 
-// listReasons returns the reasons why an answer is not preselected for acceptance, the most serious first.
+// listReasons returns the reasons why a clerk should check an unverified resident's answer before accepting it, the
+// most serious first. An answer without any is preselected for acceptance.
 func listReasons(a *answer, c *binding.Claimant) (reasons []Reason) {
 	add := func(applies bool, r Reason) {
 		if applies {

@@ -14,8 +14,8 @@ import (
 	"gongdi/service/registry/binding"
 )
 
-// Outlook tells an applicant which matters at her home require verification, and how she can be verified. It reveals
-// nothing about the home's owners or what they have done.
+// Outlook tells an applicant with a pending binding request (绑定申请) which votes, lift plans and collections at her home
+// require verification, and how she can be verified. It reveals nothing about the home's owners or what they have done.
 type Outlook struct {
 	Concerns        []Concern `json:"concerns,omitempty" doc:"of a pending request: votes first, then lifts, then collections"`
 	NumberCanVerify bool      `json:"number_can_verify,omitempty" doc:"the request is verified when the list gets the number that WeChat confirmed for her"`
@@ -45,8 +45,8 @@ CROSS JOIN collection_homes h ON h.collection_id = c.id AND h.property_id = g.id
 WHERE c.stage = 'open' AND h.asked > 0 AND g.id = `
 )
 
-// NeedsVerifying is the SQL condition that a binding x is not a tenant's and that a vote, lift plan or collection is in
-// progress for its home. It takes @now.
+// NeedsVerifying is the SQL condition that a binding request (alias x) is not a tenant's and that an owners' vote, lift
+// plan or collection of money is in progress for its home. It takes @now.
 const NeedsVerifying = "x.relation <> 'tenant' AND (EXISTS (SELECT 1 FROM " + votesOfHome +
 	"x.property_id) OR EXISTS (SELECT 1 FROM " + liftsOfHome +
 	"x.property_id) OR EXISTS (SELECT 1 FROM " + collectionsOfHome + "x.property_id))"
@@ -61,8 +61,8 @@ UNION ALL SELECT 2, 'lift', l.id, v.title, l.created_at, NULL, '' FROM ` + lifts
 UNION ALL SELECT 3, 'collection', c.id, c.title, c.published_at, NULL, c.due_on FROM ` + collectionsOfHome + `@home
 ) k ON 1 = 1 WHERE x.id = @id ORDER BY k.place, k.closes_at, k.due_on, k.id`
 
-// readOutlook returns what a pending binding request needs verification for, and how it can be verified. It uses a
-// single query, because every screen that an applicant sees needs it.
+// readOutlook returns the votes, lift plans and collections for which an applicant needs to be verified, and how she
+// can be verified. It uses a single query, because every screen that an applicant sees needs it.
 func (s *Service) readOutlook(db *gorm.DB, b binding.Bound) (o Outlook, _ error) {
 	var rows []struct {
 		Concern

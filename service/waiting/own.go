@@ -34,8 +34,8 @@ const (
 	shownDays = 30
 )
 
-// Participation holds, for one of a resident's bindings, the polls and surveys answered or answerable before
-// verification, and the matters that require verification.
+// Participation describes what a resident can take part in at one home before being verified: the polls and surveys
+// answered or still open, and the votes, lift plans and collections that require verification.
 type Participation struct {
 	VerifyFor  string      `json:"verify_for,omitempty" enum:"vote,lift,collection" doc:"what needs a to_answer request to be verified now"`
 	Unanswered []OwnAnswer `json:"unanswered,omitempty" doc:"the open polls and surveys that a pending request can answer"`
@@ -43,8 +43,9 @@ type Participation struct {
 	Outlook
 }
 
-// ReadParticipation returns the polls and surveys that a resident has answered or can answer under one binding before
-// verification. It runs no query for a verified binding without such answers.
+// ReadParticipation returns the polls and surveys that a resident has answered, or can answer, for the home of binding
+// b (绑定) while unverified. For a pending request it adds what requires verification. It runs no query for a verified
+// binding without such answers.
 func (s *Service) ReadParticipation(ctx context.Context, residentID string, b binding.Bound) (Participation, error) {
 	db := s.DB.Read(ctx)
 	answers, err := s.readLatest(db, residentID, b)
@@ -73,8 +74,8 @@ func (s *Service) ReadParticipation(ctx context.Context, residentID string, b bi
 	return p, nil
 }
 
-// readLatest returns the answers to display for a binding: those given under it, and those for the same home that were
-// accepted under an earlier request.
+// readLatest returns the answers that a resident gave while unverified, for display with one binding (绑定): those given
+// under it, and those for the same home that were accepted under an earlier request.
 func (s *Service) readLatest(db *gorm.DB, residentID string, b binding.Bound) ([]*answer, error) {
 	if !b.HasAnswers {
 		return nil, nil

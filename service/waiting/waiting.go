@@ -138,8 +138,9 @@ func (s *Service) decryptContent(a *answer) (c Content, _ error) {
 	return c, nil
 }
 
-// ReadForms returns the content of a survey's undecided answers, keyed by home id, so that any danger (险情) reported in
-// them can be shown.
+// ReadForms returns the content of the unverified residents' answers to a survey that nobody has accepted or rejected,
+// keyed by home id. It includes lapsed answers. The content is read so that any danger (险情) reported in it can be
+// shown.
 func (s *Service) ReadForms(db *gorm.DB, surveyID string) (map[string][]surveys.WaitingForm, error) {
 	rows, err := s.readAnswers(db, "w.survey_id = @key AND w.content <> ''", surveyID)
 	if err != nil {
@@ -164,7 +165,8 @@ func saveAnswer(tx *gorm.DB, row *model.WaitingAnswer) error {
 	return nil
 }
 
-// settle stores the final state of a locked answer, and notifies the resident unless she withdrew it.
+// settle stores the final state of an unverified resident's answer, whose row is locked, and notifies her unless she
+// withdrew it. It erases the answer's content unless the answer has lapsed.
 func (s *Service) settle(tx *gorm.DB, a *answer, state model.AnswerState) error {
 	a.State = state
 	a.DecidedAt = new(s.Now())

@@ -25,8 +25,9 @@ func (c Clue) holdsFor(label string) bool {
 	return !slices.ContainsFunc(strings.Fields(string(c)), isMissing)
 }
 
-// findClues returns the words that a label must contain to match the text, however the text is split; the last and
-// rarest word comes first. A last word such as 302 adds alternative clues for labels such as 3-2 and 3楼2.
+// findClues returns sets of words for preselecting the home labels that may match a typed door number. A label must
+// contain all words of one set; the last word typed, usually the rarest, comes first. A room such as 302 adds sets for
+// the spellings 3-2 and 3楼2.
 func findClues(text string) []Clue {
 	isOptional := func(r rune) bool { return strings.ContainsRune(separators+counters+"第门洞梯房户边侧套", r) }
 	var words []string
@@ -53,8 +54,8 @@ func findClues(text string) []Clue {
 	return clues
 }
 
-// Clues returns sets of words for preselecting homes: the label of every home that matches better than above contains
-// all words of at least one set.
+// Clues returns sets of words with which the database can preselect homes. If a home's match level is higher than the
+// argument above, its label contains all words of at least one set.
 func (m Matcher) Clues(above Fit) []Clue {
 	q := m.query
 	if above == Exact || above >= Around && placeEnd.MatchString(string(q.text)) {
@@ -77,8 +78,8 @@ func (m Matcher) Clues(above Fit) []Clue {
 	return slices.Compact(clues)
 }
 
-// LastNumbers returns the numbers in which a room may end if its home matches the query better than Around. It returns
-// nil if they are unknown.
+// LastNumbers returns the numbers in which a home's label may end if it matches the typed room, not merely the building
+// or floor. For 3-2 these are 2 and 302. It returns nil if the typed text does not end in a number.
 func (q *Query) LastNumbers() []string {
 	m := numberEnd.FindStringSubmatch(string(q.text))
 	if m == nil {

@@ -47,7 +47,8 @@ type start struct {
 	limit Fit
 }
 
-// In returns a Matcher for the estate that has the given current and former names.
+// In returns a Matcher that compares the typed door number with the homes of one estate, given that estate's current
+// and former names.
 func (q *Query) In(names ...string) Matcher {
 	m := Matcher{query: q}
 	if q.clues[0][0] != "" || slices.ContainsFunc(q.text, isNumber) {
@@ -111,7 +112,8 @@ func (m Matcher) Compare(h Home) Fit {
 	return best
 }
 
-// compareBuilding returns how well the typed text from position at matches a home's building, stairwell and room.
+// compareBuilding returns how well the typed text, from the given position on, matches a home's building, stairwell and
+// room.
 func (q *Query) compareBuilding(at int, h Home) Fit {
 	best := q.compareUnit(at, h, false)
 	if h.Building == "" {
@@ -146,7 +148,7 @@ func (q *Query) compareUnit(at int, h Home, followsBuilding bool) Fit {
 	return best
 }
 
-// followsWord reports whether the character before position at is Chinese, as at the end of 栋 or 单元.
+// followsWord reports whether the character before the given position is Chinese, as at the end of 栋 or 单元.
 func (q *Query) followsWord(at int) bool { return isChinese(q.text[at-1]) }
 
 func (q *Query) compareRoom(at int, h Home, isPlaced bool) Fit {

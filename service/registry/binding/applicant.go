@@ -24,8 +24,8 @@ type applicant struct {
 
 func (a *applicant) matches(ownerID string) bool { return slices.Contains(a.matched, ownerID) }
 
-// proofOf returns the kind of proof on which the applicant's binding rests. If the clerk saw only a photo, the proof is
-// just the ID digits or phone number that matched.
+// proofOf returns the kind of proof to store when a clerk verifies the applicant. This is model.ProofInPerson, unless
+// the clerk saw only a photo; then the proof is the ID digits or phone number that matched the owners' list.
 func (a *applicant) proofOf(seen Seen, ownerID string) model.Proof {
 	switch {
 	case seen != SeenInPhoto || a.Proof == model.ProofInPerson:

@@ -44,10 +44,10 @@ type claim struct {
 // numbers that short.
 var lastSix = regexp.MustCompile(`^[0-9A-Z]{5,6}$`)
 
-// Bind binds a resident to a home (绑定). An owner is verified at once if the name matches together with either the last
-// six characters of the ID number or the listed phone number. Every other request is left pending for the community.
-// The response never reveals which part did not match. It returns ErrTooManyTries or identity.ErrPrivacyNotAccepted
-// where these apply.
+// Bind links a resident's account to a home (绑定). An owner is verified at once if the name matches the owners' list
+// together with the last six characters of the ID number or the phone number. A request without a name can be verified
+// by the listed phone number alone. Other requests are left pending, and the response never reveals which part did not
+// match. It returns ErrTooManyTries or identity.ErrPrivacyNotAccepted where these apply.
 func (s *Service) Bind(ctx context.Context, caller model.Caller, r BindRequest) (Bound, error) {
 	if err := r.normalizeRequest(); err != nil {
 		return Bound{}, err
@@ -194,8 +194,9 @@ func (s *Service) storeConsentAndPhone(ctx context.Context, tx *gorm.DB, c claim
 
 const endTies = "UPDATE bindings SET status = 'ended', decided_at = ? WHERE id IN ?"
 
-// ReplaceBinding stores a new binding and ends the resident's pending request for the home. If the new binding is
-// verified, it also ends the resident's earlier verified bindings to the home. standing holds those existing bindings.
+// ReplaceBinding stores a resident's new binding (绑定) to a home and ends the earlier pending request, if any. If the
+// new binding is verified, it also ends the earlier verified ones. The argument standing holds the resident's pending
+// and verified bindings to that home.
 func (s *Service) ReplaceBinding(tx *gorm.DB, b *model.Binding, standing []model.Binding) error {
 	var ended []string
 	for _, old := range standing {

@@ -50,7 +50,7 @@ func (s *Service) BindOtherHomes(ctx context.Context, caller model.Caller, prope
 }
 
 // pickOwnedHomes returns all of an account's bindings and, once each, the requested homes. It returns a field error if
-// a requested home is not listed under the account's owner.
+// a requested home does not belong to the owner whom the account is verified as.
 func (s *Service) pickOwnedHomes(tx *gorm.DB, residentID string, ids []string) ([]model.Binding, []ownedHome, error) {
 	all, err := readAccountBindings(tx, residentID)
 	if err != nil {

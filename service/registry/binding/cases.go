@@ -12,8 +12,9 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// Case is a binding request as displayed to the community staff who decide it. Name is the name that the resident
-// entered, unmasked, because a clerk compares it with the ID document. Data from the owners' list stays masked.
+// Case is a binding request (绑定申请) as displayed to the community staff who decide it. Name is the name that the
+// resident entered, unmasked, because a clerk compares it with the ID document. Data from the owners' list stays
+// masked.
 type Case struct {
 	Bound
 	Name        string
@@ -23,8 +24,8 @@ type Case struct {
 	OnOldPhone bool // the binding was verified by a phone number that is no longer listed for that owner
 }
 
-// Standing holds the flags that show how change events (变更登记) have affected a binding's account at its home, and which
-// are still possible.
+// Standing holds the flags that staff see beside a binding (绑定): whether it can be ended, and what else they should
+// know about the account at that home.
 type Standing struct {
 	Endable      bool
 	Former       bool // the account may still vote, as a seller, in votes published before the sale
@@ -47,7 +48,8 @@ type caseRow struct {
 	Standing
 	Name, Phone, OwnerID string
 	DigitsOwnerID        string
-	SourcePhone          string // HMAC of the owner's listed phone number at the home whose proof this binding reused
+	// HMAC of the owner's listed phone number, if this binding reused the proof given for another home
+	SourcePhone string
 }
 
 var (

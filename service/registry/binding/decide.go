@@ -47,8 +47,8 @@ func (s *Service) Reject(ctx context.Context, caller model.Caller, id, reason st
 		})
 }
 
-// decideBinding locks a pending binding, lets fn decide it, and stores the decision. It locks the home before the
-// binding, as all code does.
+// decideBinding locks a pending binding request, lets fn decide it, and stores the decision. It locks the home before
+// the binding, to keep the usual lock order.
 func (s *Service) decideBinding(ctx context.Context, caller model.Caller, id, grounds string,
 	fn func(*gorm.DB, *model.Binding, *model.Property) (messages.Notification, error)) (Bound, error) {
 	if err := s.HasCase(ctx, caller, id); err != nil {
@@ -77,8 +77,8 @@ func (s *Service) decideBinding(ctx context.Context, caller model.Caller, id, gr
 	})
 }
 
-// storeDecision stores a decided binding, sends the notification told to its resident, and records grounds in the audit
-// log.
+// storeDecision stores a verified or rejected binding request, sends the given notification to the applicant, and
+// writes the decision and its grounds to the audit log.
 func (s *Service) storeDecision(ctx context.Context, tx *gorm.DB, caller model.Caller, b *model.Binding,
 	told messages.Notification, grounds string) error {
 	if b.Status == model.BindingVerified {

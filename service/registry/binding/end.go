@@ -27,15 +27,15 @@ const (
 	// votes.
 	hasFormerSay = `EXISTS (SELECT 1 FROM former_owners f WHERE f.property_id = b.property_id
 AND f.resident_id = b.resident_id AND f.ending_id = '')`
-	// isEndable is the SQL condition that staff can end binding b. It includes a binding that the resident ended by moving
-	// out, so that moving out does not protect the account's earlier acts.
+	// isEndable is the SQL condition that staff can end the binding aliased b. It includes a binding that the resident
+	// ended by moving out, so that staff can still question that account's earlier ballots and signatures.
 	isEndable = "b.ending_id = '' AND (b.status IN ('pending', 'verified') OR b.proof <> '' OR " + hasFormerSay + ")"
 
 	livingOwnersKey = "living_owners"
 )
 
-// PrepareEnd is the first step of ending a binding: it collects all of the account's bindings and representations at
-// the home. An impostor also loses the other homes that were bound with the same proof.
+// PrepareEnd is the first step when staff unbind an account from a home (解除绑定): it collects the account's bindings and
+// representations there. An impostor also loses the other homes that were bound with the same proof of identity.
 func (s *Service) PrepareEnd(r *endings.Run) error {
 	b, home, err := s.holdCase(r.Tx, r.SubjectID)
 	if err != nil {
@@ -64,8 +64,8 @@ func (s *Service) PrepareEnd(r *endings.Run) error {
 	return errors.Join(errName, errOwners, s.LocateAtHome(r, home), r.Save(livingOwnersKey, owners), d.SaveTo(r))
 }
 
-// addEndable adds to the departure the account's bindings to the departure's homes. It returns ErrBindingEnded if
-// neither the binding subject nor a binding to another of those homes can still be ended.
+// addEndable adds to d the account's bindings to d.Homes that staff can still end. It returns ErrBindingEnded if these
+// include neither the binding passed as subject nor a binding to another home.
 func addEndable(r *endings.Run, d *registry.Departure, subject *model.Binding) error {
 	var rows []struct {
 		model.Binding
@@ -99,8 +99,8 @@ func listLivingOwners(tx *gorm.DB, propertyIDs []string) (ids []string, _ error)
 	return ids, err
 }
 
-// PrepareEndRevert checks that the ending of a binding can be reverted. It returns an error if, for example, an owner
-// has since sold or died, because that might have ended the binding too.
+// PrepareEndRevert checks that an unbinding by staff (解除绑定) can be reverted. It returns an error if, for example, an
+// owner has since sold or died, because that might have ended the binding too.
 func (s *Service) PrepareEndRevert(r *endings.Run, d *registry.Departure) error {
 	if err := s.DB.HoldRows(r.Tx, "properties", "id IN ?", d.Homes); err != nil {
 		return err
@@ -119,8 +119,8 @@ func (s *Service) PrepareEndRevert(r *endings.Run, d *registry.Departure) error 
 	return registry.RefuseStruck(r)
 }
 
-// PointOutRemaining is the step that tells the clerk what is unaffected by ending a binding: earlier ballots and
-// signatures, and the account's other homes in the estate.
+// PointOutRemaining is the step of an unbinding (解除绑定) that tells the clerk what is unaffected: the account's other
+// homes in the estate and, unless it is an impostor's, its earlier ballots and signatures.
 var PointOutRemaining = endings.Consequence{
 	Apply: registry.WithDeparture(func(r *endings.Run, d *registry.Departure) error {
 		if d.Doubt == "" {

@@ -39,9 +39,9 @@ type HouseholdRequest struct {
 }
 
 const (
-	// ownerCanAnswer is the SQL condition that an owner may decide the binding request r for the home p. It excludes an
-	// applicant whom staff once removed, and an applicant who is bound as an owner, because confirming the request would
-	// end that binding.
+	// ownerCanAnswer is the SQL condition that an owner may decide a tenant's or relative's pending binding request (alias
+	// r) for a home (alias p). It excludes an applicant whom staff once unbound from the home. It also excludes one who is
+	// bound there as an owner, because confirming the request would end that binding.
 	ownerCanAnswer = `(r.status = 'pending' AND r.relation IN ('tenant', 'family') AND ` + registry.Living + `
 AND NOT EXISTS (SELECT 1 FROM bindings x WHERE x.resident_id = r.resident_id AND x.property_id = r.property_id
 AND x.ending_id <> '') AND NOT EXISTS (SELECT 1 FROM ` + registry.ActiveBindingsNow + ` o

@@ -10,8 +10,8 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// listLinkedHomes returns the given home, followed by the homes that the account has ever bound with the same proof.
-// All these bindings identify the account as the same owner, so it is an impostor in all of them or in none.
+// listLinkedHomes returns the given home, followed by the homes that the account has ever bound with the same proof of
+// identity. All these bindings identify the account as the same owner, so it is an impostor in all of them or in none.
 func listLinkedHomes(tx *gorm.DB, residentID, propertyID string) ([]string, error) {
 	var links []struct{ Added, Source string }
 	err := tx.Raw(`SELECT b.property_id AS added, f.property_id AS source FROM bindings b

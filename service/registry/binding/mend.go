@@ -26,8 +26,9 @@ const (
 
 var errOwnersChanged = fault.New(fault.Conflict, "property_changed", "提交之后，这一户的产权人又有变动；请选“不予通过”，再重新核对")
 
-// PrepareMending validates a clerk's correction of the owners' list for an applicant, and decides whether a second
-// clerk must confirm it. isBusy reports whether a vote or a lift is in progress at the home.
+// PrepareMending validates a clerk's correction of the owners' list for an applicant who is missing from it, and
+// decides whether a second clerk must confirm it. The callback isBusy reports whether a vote or a lift project is in
+// progress at the home.
 func (s *Service) PrepareMending(r *endings.Run, isBusy func(*endings.Run) (bool, error)) error {
 	plan, err := s.planMending(r)
 	if err != nil {

@@ -151,7 +151,9 @@ func (p *mendingPlan) keepsName() bool {
 	return p.OwnerID != "" && registry.NameKey(p.revision.Before.Owners[p.position].Name) == registry.NameKey(p.Name)
 }
 
-// isEvident reports whether the correction is so clear that it never needs a second clerk's confirmation.
+// isEvident reports whether a correction of the owners' list needs no second clerk. That is so for a misspelt or
+// missing name if the list names no owner, the applicant's ID digits or phone number matched, or the name is in fact
+// already listed.
 func (p *mendingPlan) isEvident() bool {
 	a := p.applicant
 	isListedAlready := p.keepsName() && registry.NameKey(p.Name) == registry.NameKey(a.name)

@@ -92,8 +92,9 @@ func readAccountBindings(db *gorm.DB, residentID string) ([]model.Binding, error
 	return all, nil
 }
 
-// findOwnedHomes returns the homes of every owner as whom the account is verified, each with the binding that has the
-// strongest proof. It skips a representative's binding, because a representative is not the owner.
+// findOwnedHomes takes an account's bindings and, for each listed owner that the account is verified as, returns that
+// owner's homes in the same estate. Each home comes with the binding that has the strongest proof. A representative's
+// binding is skipped, because a representative is not the owner.
 func (s *Service) findOwnedHomes(db *gorm.DB, all []model.Binding) ([]ownedHome, error) {
 	sources := slices.DeleteFunc(slices.Clone(all), func(b model.Binding) bool {
 		return !b.ActiveAt(s.Now()) || b.Relation != model.RelationOwner || b.OwnerID == "" || b.RepresentationID != ""

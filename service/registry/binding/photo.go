@@ -40,8 +40,9 @@ func attachPhotos(tx *gorm.DB, residentID string, to model.About, ids []string) 
 	return files.Attach(tx, model.Caller{Kind: model.ResidentSession, ID: residentID}, to, ids, "body.file_ids")
 }
 
-// takePhotos detaches the photos of a resident's pending requests and returns the ids to attach next: named, or the
-// detached ones if named is nil. Photos left unattached are later deleted like any unused upload.
+// takePhotos detaches the photos from a resident's pending binding requests and returns the file ids for the new
+// request. These are the ids in the argument named or, if that is nil, the detached ones. Photos left unattached are
+// later deleted like any unused upload.
 func takePhotos(tx *gorm.DB, residentID string, from []model.Binding, named []string) ([]string, error) {
 	var detached []string
 	for _, b := range from {

@@ -17,18 +17,20 @@ const (
 	requestsAsOwner = `SELECT id, resident_id FROM bindings WHERE resident_id IN ? AND +status = 'pending'
 AND +relation = 'owner' ORDER BY property_id, id`
 
-	// StaysWithClerk is the SQL condition that a pending binding request x cannot be verified automatically by a listed
-	// phone number, because the account was rejected, unbound or sent back for verification at this home. The resident
-	// already knows this reason. A rejection's reason remains even if the resident removes that request.
+	// StaysWithClerk is the SQL condition that a pending binding request (alias x) cannot be verified automatically by a
+	// listed phone number, because the account was once rejected, unbound or sent back for verification at this home. It
+	// reveals nothing that the resident does not already know. A rejection counts even if the resident has removed that
+	// request.
 	StaysWithClerk = `EXISTS (SELECT 1 FROM bindings y WHERE y.resident_id = x.resident_id
 AND y.property_id = x.property_id AND (y.was_reopened = 1 OR y.reason <> '' OR y.ending_id <> ''))`
 
 	groundsListedNumber = "微信确认的号码与名册上新登记的相符"
 )
 
-// MatchAgain rechecks the pending owner requests of accounts whose WeChat-confirmed number is in phones, and verifies
-// those that the owners' list now proves. It returns the ids of their homes. A mismatch changes nothing and is not a
-// failed attempt. Call it after storing all changes to the list.
+// MatchAgain rechecks pending binding requests (绑定申请) after phone numbers on the owners' list have changed. It takes
+// the requests to bind as owner from accounts whose WeChat-confirmed number is in phones, verifies those that now
+// match, and returns the ids of their homes. A mismatch changes nothing and is not a failed attempt. Call it after
+// storing all changes to the list.
 func (s *Service) MatchAgain(ctx context.Context, tx *gorm.DB, caller model.Caller,
 	phones []string) (homes []string, _ error) {
 	for some := range slices.Chunk(phones, registry.BatchSize) {
@@ -79,10 +81,10 @@ func (s *Service) verifyByNumber(ctx context.Context, tx *gorm.DB, caller model.
 	return home.ID, s.storeDecision(ctx, tx, caller, b, told, groundsListedNumber)
 }
 
-// findProvenOwner returns the owner whom a WeChat-confirmed phone number proves the applicant to be. It returns nil
-// wherever Bind would leave the request to a clerk. It also returns nil if the account was rejected or sent back for
-// verification at this home, or if the number is listed under another name too: the applicant is not present for this
-// check, so nobody would notice a mistake.
+// findProvenOwner returns the owner whom a WeChat-confirmed phone number proves the applicant to be, or nil wherever
+// Bind would leave the request to a clerk. It is stricter than Bind, because the applicant is not present to notice a
+// mistake. It also returns nil if the account was rejected or sent back for verification at this home, or if the number
+// is listed under another name too.
 func (s *Service) findProvenOwner(tx *gorm.DB, b *model.Binding, phone string) (_ *model.Owner, err error) {
 	c := claim{BindRequest: BindRequest{PropertyID: b.PropertyID, Relation: b.Relation}, residentID: b.ResidentID,
 		phone: phone}

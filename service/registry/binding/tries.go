@@ -19,7 +19,7 @@ import (
 var ErrTooManyTries = fault.New(fault.TooMany, "too_many_tries", "今天核对不符的次数太多，请明天再试，或者到社区办理")
 
 // Limits on failed binding attempts (核对不符), in which the ID digits or phone number do not match an owner. Ten in a day
-// by one resident block that resident until the next day in Shanghai. Ten in a day at one home only pause automatic
+// by one resident block that resident until the next day, Shanghai time. Ten in a day at one home only pause automatic
 // matching there, so that other people's guesses do not lock out those who live there.
 //
 // A neighbour can narrow the last six characters of an ID number down to a few dozen possibilities. So thirty failed

@@ -13,7 +13,7 @@ import (
 
 // differences collects the largest changes that an import would make in one estate. They are summarised for the clerk,
 // and used to detect a list that belongs to another estate. As in a voter roll, parking spaces and storage rooms are
-// left out of that comparison.
+// left out of that detection.
 type differences struct {
 	owned     int      // number of stored homes whose owners are known
 	replaced  int      // number of owned homes whose owners the list replaces entirely
@@ -74,7 +74,8 @@ const (
 	fewestStanding         = 3
 )
 
-// whyStrange returns a finding if the imported list does not seem to belong to the estate, and nil otherwise.
+// whyStrange returns a finding for the import's report if the list does not seem to belong to the estate: it replaces
+// most owners, nearly doubles the homes, or seems to duplicate generated homes. Otherwise it returns nil.
 func (d *differences) whyStrange(estate string) *workbook.Finding {
 	var why []string
 	if d.replaced >= fewestReplaced && d.replaced*replacedDen > d.owned*replacedNum {

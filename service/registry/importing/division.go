@@ -175,9 +175,9 @@ func (d *division) findSite(l *line) (*listedEstate, error) {
 	return s, nil
 }
 
-// findStored returns the known estate that an imported row names, or nil. A current name takes priority over a former
-// one. A row without a community matches the only non-retired estate of that name. An estate stored without a community
-// also matches a row that gives one.
+// findStored returns the known estate that an imported row names, or nil; code is the area code of the row's community.
+// A current name takes priority over a former one. A row without a community matches the only non-retired estate of
+// that name. An estate stored without a community also matches a row that gives one.
 func (d *division) findStored(l *line, code string) *listedEstate {
 	var named []*listedEstate
 	for _, s := range d.sites {
@@ -208,9 +208,9 @@ func (d *division) findStored(l *line, code string) *listedEstate {
 	return nil
 }
 
-// findFormer returns the estate that has had the given name and community code, not necessarily at the same time, or
-// nil. With streetWide, it also accepts the only estate that has had the name, if either the row or the estate has no
-// community.
+// findFormer looks up an estate that was renamed or moved. It returns the one that has had the given name and community
+// code, not necessarily at the same time, or nil. With streetWide, the name alone is enough if it is unique and either
+// the imported row or the estate has no community.
 func (d *division) findFormer(name, code string, streetWide bool) *listedEstate {
 	hadName, hadArea := map[string]bool{}, map[string]bool{}
 	for _, f := range d.former {

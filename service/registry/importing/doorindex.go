@@ -132,8 +132,9 @@ func (x *doorIndex) findCandidates(l *openLine) (found []*candidate) {
 	return found
 }
 
-// findRespelt returns the index of the candidate at the row's floor and door, or -1 if there is none or the match is
-// ambiguous: 1楼1号 could mean either 101 or 1-1.
+// findRespelt returns the index of the candidate home with the same stairwell, floor and door as an imported row,
+// however the room is spelt. It returns -1 if there is none or the match is ambiguous: 1楼1号 could mean either 101 or
+// 1-1.
 func (l *openLine) findRespelt(candidates []*candidate) int {
 	at := slices.IndexFunc(candidates, l.isAt)
 	isRival := func(c *candidate) bool { return l.isAt(c) && !c.home.Retired && c.Room != candidates[at].Room }

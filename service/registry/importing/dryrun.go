@@ -89,8 +89,9 @@ func (s *Service) saveDryRun(
 	return report, nil
 }
 
-// pinSheets adds the estate that a dry run proposed for each worksheet to the caller's choices, so that an estate
-// created in the meantime cannot change the assignment.
+// pinSheets returns the caller's choice of estate for each worksheet (answers), completed with the estates that the dry
+// run showed. An estate created before the dry run is applied then cannot change the assignment. It returns nil if
+// answers is nil.
 func pinSheets(answers map[string]string, shown []roster.SheetEstate) map[string]string {
 	if answers == nil {
 		return nil

@@ -127,8 +127,9 @@ func (e *entry) newHolding(site *listedEstate, place rule.Home, state registry.H
 	return h
 }
 
-// collectPastHoldings collects the earlier owners and areas of hand-edited homes that the list lacks. This detects a
-// duplicate in a list that has a home's new number but still names its seller.
+// collectPastHoldings collects the earlier owners and floor areas of hand-edited homes that the imported list lacks,
+// for duplicate detection. A row that gives a home a new number but still names its seller is then recognised as a
+// duplicate.
 func (s *siteEntry) collectPastHoldings() error {
 	var ids []string
 	for id, h := range s.stock.byID {
@@ -212,16 +213,17 @@ func (e *entry) readHoldings(d *division) (holdings []*holding, _ error) {
 	return holdings, rows.Err()
 }
 
-// isCandidate reports whether a stored home may be reported as duplicated at this level. It excludes a building or
-// stairwell that the list also has under its stored label. A single home is excluded if it belongs to a developer, who
-// owns many alike, or to another community, whose owners the caller may not see.
+// isCandidate reports whether an imported place may be reported as a duplicate of this stored home, at the given level
+// (such as building or home). It excludes a place that the list also has under its stored label. At the level of single
+// homes, it also excludes those of a developer, who owns many alike, and of another community, whose owners the caller
+// may not see.
 func (e *entry) isCandidate(level duplicateLevel, h *holding) bool {
 	return !h.paired && !e.matched[level.id(h)] &&
 		(level.placeType != "property" || !h.developer && e.caller.Covers(h.site.estate.AreaCode))
 }
 
-// reportLevel reports as a duplicate each imported place in which more than half of the homes equal those of one stored
-// place.
+// reportLevel warns of probable duplicates at one level, such as buildings. It reports each imported place in which
+// more than half of the homes have the same owners and floor area as those of one stored place.
 func (e *entry) reportLevel(d *division, level duplicateLevel, added, stored []*holding) {
 	listedPlace := func(h *holding) string { return h.site.estate.ID + level.label(h) }
 	sizes, candidates := map[string]int{}, map[string][]*holding{}

@@ -90,8 +90,8 @@ func (e *entry) enterSite(site *listedEstate) error {
 	return figurelog.Record(e.tx, figurelog.Estate, site.estate.ID)
 }
 
-// countUnchanged counts the homes that an identical row imported before and that nobody has edited since, and returns
-// the other matches.
+// countUnchanged counts as unchanged each matched home whose imported row is the same as last time and that nobody has
+// edited since. It returns the other matches, which must be compared in detail.
 func (s *siteEntry) countUnchanged(known []match) (differing []match) {
 	for _, m := range known {
 		h := m.stored

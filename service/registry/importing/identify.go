@@ -115,9 +115,9 @@ func (n *identification) claim(l *openLine, h *storedHome) {
 	n.claimed[h] = true
 }
 
-// rejectMiscarried rejects a row that inherited its building or stairwell from the row above, if its owner has the same
-// door number in another stairwell: the row that named the right stairwell was probably deleted. It reports whether it
-// rejected the row.
+// rejectMiscarried catches an imported row whose blank building or stairwell was wrongly filled in from the row above,
+// probably because a row was deleted. It rejects such a row if its owner is stored with the same door number in another
+// stairwell, and reports whether it did.
 func (n *identification) rejectMiscarried(l *openLine) bool {
 	if !l.carried || len(l.home.Owners) == 0 || l.home.Owners[0].Kind == model.OwnerOrganisation {
 		return false
@@ -169,9 +169,9 @@ func (l *openLine) isAt(c *candidate) bool {
 	return l.at.sharesStairwell(c.address) && registry.EqualValues(l.at.floor, c.floor)
 }
 
-// matchByOwner matches a row to the only candidate home that shares an owner with it, and reports whether it did. One
-// person may own 西户 on two floors, so a home on another floor matches only if its doors are numbered through the whole
-// stairwell or a clerk has corrected it.
+// matchByOwner matches an imported row to the only candidate home that shares an owner with it, and reports whether it
+// did. One person may own 西户 on two floors, so a home on another floor matches only if a clerk has edited it or the
+// row's room name has no floor in it.
 func (n *identification) matchByOwner(l *openLine) bool {
 	owned := slices.DeleteFunc(n.unclaimed(l.candidates), func(c *candidate) bool {
 		elsewhere := floorsDiffer(l.at.floor, c.floor) && !l.at.bare && !c.home.Edited
@@ -206,7 +206,8 @@ func (n *identification) matchOnlyCandidate(l *openLine) bool {
 	return true
 }
 
-// assume matches a row to a home although the addresses do not fully agree, and adds a warning if they visibly differ.
+// assume matches an imported row to a stored home although the addresses do not fully agree, and adds a warning if they
+// visibly differ.
 func (n *identification) assume(l *openLine, h *storedHome) {
 	n.claim(l, h)
 	if h.ListDigest != l.digest && !h.isOutlined() && (h.place() != l.place || floorsDiffer(h.Floor, l.home.Floor)) {

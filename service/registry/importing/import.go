@@ -61,8 +61,8 @@ const importAttempts = 4
 // belong to another estate, and ErrRosterHasErrors if rows are faulty and AcceptValid is not set. A dry run puts these
 // problems into its report instead.
 //
-// Importing the same list again changes nothing, and stored homes that the list lacks are kept. Frozen voter rolls are
-// copies and do not change.
+// Importing the same list again changes nothing, and stored homes that the list lacks are normally kept. Frozen voter
+// rolls are copies and do not change.
 func (s *Service) ImportRoster(ctx context.Context, caller model.Caller, src io.ReaderAt, size int64,
 	o ImportOptions) (Report, error) {
 	if err := s.placeList(ctx, caller, &o); err != nil {

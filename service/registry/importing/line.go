@@ -34,7 +34,7 @@ type line struct {
 	home              registry.HomeState
 	nonOwners         []registry.Person // tenants and relatives, who are not stored
 	hasNotes          bool              // the owners' name cell contained more than names
-	digestedNote      string            // the remark including the spare phone numbers, the form that stored digests cover
+	digestedNote      string            // the remark with the extra phone numbers appended, as used to compute digest
 	digest            string            // HMAC of all the data in the row
 }
 
@@ -105,8 +105,8 @@ func (s *Service) digestLines(lines []*line) error {
 	return nil
 }
 
-// digestLine sets l.digest to the HMAC of the row's data. It omits the document type "identity card", because the
-// digests of already stored lists do not include it.
+// digestLine sets l.digest to the HMAC of an imported row's data, by which a later import recognises an unchanged row.
+// It omits the document type "identity card", because the digests of already stored lists do not include it.
 func (s *Service) digestLine(l *line) error {
 	said := l.home
 	said.Note = l.digestedNote
@@ -197,8 +197,8 @@ func (l *line) addRemark(what, text string) {
 
 func (l *line) homeKey() string { return rule.Key(l.place.Building, l.place.Unit, l.place.Room) }
 
-// usePrinted returns the description of the home's use that the check before a vote needs: the words that suggest a
-// common room, a marker for "other use", or "".
+// usePrinted returns what the imported row says about the home's use, for the checks before a vote is published. This
+// is the text that suggests a common room, else rule.OtherUsePrinted if the use is "other", else "".
 func (l *line) usePrinted() string {
 	if l.commonRoom == "" && l.home.Use == model.UseOther {
 		return rule.OtherUsePrinted

@@ -9,8 +9,9 @@ import (
 	"gongdi/service/registry"
 )
 
-// A value that a clerk entered by hand is not overwritten by an imported cell that repeats an older value. Such values
-// are found in the home's change history, so corrections stored by earlier releases count too.
+// A value that a clerk entered by hand is not overwritten by an imported cell that repeats an older value. Nor is it
+// overwritten by a file that was first imported before the clerk's edit. Such values are found in the home's change
+// history, so corrections stored by earlier releases count too.
 
 // pastChange is a decrypted entry of a home's history.
 type pastChange struct {
@@ -20,7 +21,7 @@ type pastChange struct {
 	afterFile     bool // the change was made after this same file was first imported
 }
 
-// history is the changes of one home, the oldest first.
+// history lists the changes of one home, the oldest first.
 type history []pastChange
 
 const changesOfHomes = "SELECT * FROM property_changes WHERE property_id IN ? ORDER BY property_id, version"
@@ -46,7 +47,8 @@ func (e *entry) readHistories(ids []string) (map[string]history, error) {
 	return histories, nil
 }
 
-// findBereaved returns the homes of which a present or former owner is recorded as dead.
+// findBereaved returns the set of those homes in the given histories that have a present or former owner recorded as
+// dead.
 func (e *entry) findBereaved(past map[string]history) (map[string]bool, error) {
 	homeOf, bereaved := map[string]string{}, map[string]bool{}
 	for id, h := range past {
@@ -88,7 +90,8 @@ func (e *entry) readEdits(ids []string) (map[string]history, error) {
 // sameValue reports whether two states of a home agree in one value.
 type sameValue func(a, b registry.HomeState) bool
 
-// untilEdit returns the history up to the last manual change of the value that same compares, or nil if there was none.
+// untilEdit returns a home's history up to and including a clerk's last manual change of one value, or nil if there was
+// none. The function same tells whether two states agree in that value.
 func (h history) untilEdit(same sameValue) history {
 	for i, c := range slices.Backward(h) {
 		if c.manual && !same(c.before, c.after) {
@@ -98,8 +101,9 @@ func (h history) untilEdit(same sameValue) history {
 	return nil
 }
 
-// supersedes reports whether the last change in h is newer than an imported cell's value, so that the cell is outdated.
-// agrees reports whether a state of the home has the cell's value.
+// supersedes reports whether an imported cell is outdated by the last change in h. The cell must differ from the value
+// after that change, and either repeat an earlier value or come from a file first imported before the change. The
+// function agrees tells whether a state of the home has the cell's value.
 func (h history) supersedes(agrees func(registry.HomeState) bool) bool {
 	if len(h) == 0 || agrees(h[len(h)-1].after) {
 		return false
@@ -107,8 +111,8 @@ func (h history) supersedes(agrees func(registry.HomeState) bool) bool {
 	return h[len(h)-1].afterFile || slices.ContainsFunc(h, func(c pastChange) bool { return agrees(c.before) })
 }
 
-// dropOutdated returns the imported state said, with the stored value in place of each imported value that a clerk has
-// since replaced.
+// dropOutdated protects a clerk's edits from an outdated list. It returns the imported state of a home (the argument
+// said), with the stored value in place of each imported value that a clerk has since replaced.
 func (h history) dropOutdated(stored, said registry.HomeState) registry.HomeState {
 	if len(h) == 0 {
 		return said
@@ -157,8 +161,10 @@ func (h history) dropOutdated(stored, said registry.HomeState) registry.HomeStat
 	return said
 }
 
-// namesFormerOwners reports whether an imported row lists the owners as they were before a clerk last changed them, or
-// names a person who had left by then. corrected holds the listed owners with their corrections applied.
+// namesFormerOwners reports whether an imported row's owners are outdated by a clerk's last change of the owners or by
+// a recorded death. They must differ from the owners after that change. In addition, the row must repeat an earlier set
+// of owners, name somebody who had left, or come from a file first imported before the change. The argument corrected
+// is the row's owners with the clerk's corrections applied.
 func (h history) namesFormerOwners(listed, corrected []registry.Person) bool {
 	if !h[len(h)-1].death {
 		h = h.untilEdit(func(a, b registry.HomeState) bool { return registry.EqualOwners(a.Owners, b.Owners) })
@@ -211,8 +217,10 @@ func (h history) dropOutdatedDetails(stored, listed []registry.Person) []registr
 	return owners
 }
 
-// isOutdatedDetail reports whether an imported owner's detail, selected by value, is one that a clerk has since
-// replaced. It compares with all earlier owners, so a seller's phone number next to the buyer's name is outdated too.
+// isOutdatedDetail reports whether a detail of an imported owner, such as the phone number, is one that a clerk has
+// since replaced. The function value extracts the detail. It is compared with all earlier owners, so a seller's number
+// next to the buyer's name is outdated too. If the file was first imported before the clerk's edit, any differing value
+// is outdated.
 func (h history) isOutdatedDetail(ownerID string, listed registry.Person, value func(registry.Person) string) bool {
 	h = h.untilEdit(func(a, b registry.HomeState) bool {
 		was, is := findOwner(a.Owners, ownerID), findOwner(b.Owners, ownerID)

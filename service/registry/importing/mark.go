@@ -10,8 +10,8 @@ import (
 	"gongdi/service/registry/roster"
 )
 
-// Mark writes to w a copy of an owners' list with its errors and warnings marked. It stores nothing, and reports only
-// problems visible in the file itself.
+// Mark writes to w a copy of an owners' list (业主名册) spreadsheet with its errors and warnings highlighted. It stores
+// nothing, and reports only problems visible in the file itself.
 func (s *Service) Mark(ctx context.Context, caller model.Caller, src io.ReaderAt, size int64, o ImportOptions,
 	w io.Writer) error {
 	if err := s.placeList(ctx, caller, &o); err != nil {

@@ -25,9 +25,9 @@ type formerPlaces struct {
 func buildingKey(p rule.Home) string { return rule.Building(p.Building) }
 func unitKey(p rule.Home) string     { return rule.Key(p.Building, p.Unit, "") }
 
-// readFormerPlaces loads the former labels of the estate's places. It ignores the former label of a building or
-// stairwell if another one now has that label, or if the list also uses the current label; the former label then means
-// a new place.
+// readFormerPlaces loads the former labels of the estate's buildings, stairwells and homes. It ignores the former label
+// of a building or stairwell if another one now has that label. It also ignores it if the imported list uses the
+// current label too, because the former label then means a new place.
 func (s *siteEntry) readFormerPlaces() (formerPlaces, error) {
 	former := formerPlaces{homes: map[string][]*storedHome{}, blocks: map[string]rule.Home{},
 		places: map[*storedHome][]rule.Home{}}
@@ -127,8 +127,8 @@ func (s *siteEntry) matchLines() (known []match, fresh []*line, _ error) {
 	return s.matchRelabelled(relabelled, known, fresh, added)
 }
 
-// matchRelabelled adds the imported rows that use a home's former label to the matched rows (known) or the new ones
-// (fresh), and returns both.
+// matchRelabelled handles the imported rows that use a home's former label. It adds each to the matched rows (the
+// argument known) or to the rows for new homes (the argument fresh), or skips it as a repeat. It returns both lists.
 func (s *siteEntry) matchRelabelled(relabelled, known []match, fresh []*line,
 	added map[string]bool) ([]match, []*line, error) {
 	for _, m := range relabelled {

@@ -7,8 +7,9 @@ import (
 	"gongdi/service/registry"
 )
 
-// mergeHome returns the state of a stored home after applying the imported state said. Imported values replace stored
-// ones. Stored values remain where the row is empty, or where it is faulty and staff have already completed the home.
+// mergeHome returns the state of a stored home after an imported row (the argument said) is applied to it. Imported
+// values replace stored ones, but empty cells do not. A row with an invalid ID number does not replace the owners of a
+// complete record.
 func mergeHome(before, said registry.HomeState) registry.HomeState {
 	after := said
 	if after.Area == nil {

@@ -8,8 +8,9 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// reportNamesakes warns if the same owner's name will appear on several homes of the estate and the list contains one
-// of them. These homes count as separate voters until each has the owner's ID number.
+// reportNamesakes warns if several homes of the estate will have an owner of the same name, not all with an ID number,
+// and the imported list contains one of them. These homes count as separate voters until each has the owner's ID
+// number.
 func (s *siteEntry) reportNamesakes(known []match, fresh []*line) {
 	groups := rule.ProbablyOneOwner(s.count.listHoldings())
 	if len(groups) == 0 || s.outlined > 0 {

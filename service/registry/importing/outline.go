@@ -51,9 +51,9 @@ func (p *paper) acceptOutline(homes int) error {
 	return nil
 }
 
-// reportUnmatchedDoors warns if new homes probably duplicate, under other labels, homes that were generated from an
-// outline and will remain. That is the case if their building has generated homes that the list lacks or, for a new
-// building, if the list lacks a whole generated building.
+// reportUnmatchedDoors warns if an import's new homes probably duplicate, under other labels, homes that were generated
+// from an outline of the buildings (按楼栋建立). A new home is suspect if its building has generated homes that the list
+// lacks. A home in a new building is suspect if the list lacks a whole generated building.
 func (s *siteEntry) reportUnmatchedDoors(fresh []*line) {
 	if s.outlined > 0 {
 		return
@@ -77,8 +77,9 @@ func (s *siteEntry) reportUnmatchedDoors(fresh []*line) {
 	}
 }
 
-// findOutlinedLeft returns, keyed by building id, the first home generated from an outline that the imported list
-// lacks. The empty key holds such a home from a building that no list has ever included.
+// findOutlinedLeft finds the homes that were generated from an outline of the buildings (按楼栋建立) and that the imported
+// list lacks. It returns the first of each building, keyed by building id. The empty key holds one from a building that
+// no list has ever included.
 func (st *storedEstate) findOutlinedLeft() map[string]*storedHome {
 	left := map[string]*storedHome{}
 	listed := map[string]bool{}
@@ -102,8 +103,9 @@ func (st *storedEstate) findOutlinedLeft() map[string]*storedHome {
 	return left
 }
 
-// dropsFirstOwners reports whether an imported list omits an owner whom a clerk added to a home that was first imported
-// without owners and area, and whose owners no import has changed since. Such an omission is no evidence of a sale.
+// dropsFirstOwners reports whether an import would remove an owner from a home whose owners were all entered by hand.
+// Such a home was created without owners or floor area, and no import has changed its owners since. The owner's absence
+// from the list is then no evidence of a sale.
 func (h history) dropsFirstOwners(stored, merged []registry.Person) bool {
 	first := h[0].before
 	if len(first.Owners) > 0 || first.Incomplete != string(roster.AreaMissing) {

@@ -19,9 +19,9 @@ import (
 
 var chinese = regexp.MustCompile(`\p{Han}`)
 
-// placeList resolves o.Estate, the id or name of the estate for rows that name none. An unknown name creates an estate,
-// placed as for a list without a community. Every estate name contains a Chinese character, so any other text is
-// treated as an id.
+// placeList resolves o.Estate, the id or name of the estate for imported rows that name none, and updates o. An unknown
+// name is accepted, and the import later creates that estate. Every estate name contains a Chinese character, so any
+// other text must be a known id.
 func (s *Service) placeList(ctx context.Context, caller model.Caller, o *ImportOptions) error {
 	var estates []model.Estate
 	if err := s.DB.Read(ctx).Raw(estatesIn, access.Area(caller.AreaCode)).Scan(&estates).Error; err != nil {

@@ -12,8 +12,8 @@ import (
 	"gongdi/service/registry"
 )
 
-// HomeChange is the effect of an import on one home. A home can be reported as both updated and kept, for different
-// values.
+// HomeChange is the effect of an import on one home. A home can be reported twice: as updated, and as kept if a value
+// entered by hand was not overwritten.
 type HomeChange struct {
 	Kind         string       `json:"kind" enum:"created,updated,missing,kept,removed" doc:"kept: a value set by hand stays, unless overruled; removed: an outlined home"`
 	PropertyID   string       `json:"property_id,omitempty" doc:"of a home that was stored before"`
@@ -39,12 +39,12 @@ type Difference struct {
 	Codes  string `json:"codes,omitempty" enum:"area_source,use,tenure" doc:"the field whose codes the values are"`
 }
 
-// homesListed is the maximum number of new, of changed and of missing homes that an import report lists individually.
-// The counts include all homes.
+// homesListed is the maximum number of homes that an import report lists individually for each kind of change, such as
+// new, changed or missing. The report's counts include all homes.
 const homesListed = 2000
 
-// listHome adds a home's change to the import report, up to the limit homesListed. Homes whose manual values were kept
-// are always listed, because the clerk can overrule each.
+// listHome adds a home's change to the import report, up to the limit homesListed. A home whose hand-entered values
+// were kept is always listed, because the clerk can choose to overwrite them.
 func (s *siteEntry) listHome(kind, id, label string, stored, listed registry.HomeState) {
 	if s.listed[kind]++; kind == HomeKept || s.listed[kind] <= homesListed {
 		s.homes = append(s.homes, HomeChange{Kind: kind, PropertyID: id, Label: label,
@@ -70,8 +70,8 @@ func (e *entry) warn(l *line, code, message string) {
 	})
 }
 
-// reportUpdated counts a changed home and lists it in the report, with the bindings that were verified by a phone
-// number that the import removes.
+// reportUpdated counts a changed home and lists it in the import report. It adds a warning for each resident who was
+// verified by a phone number that the import removes.
 func (s *siteEntry) reportUpdated(r *registry.Revision) error {
 	s.changes.Updated++
 	s.told.noteChange(r)

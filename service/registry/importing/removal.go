@@ -73,7 +73,8 @@ func (r removal) deletePlaces(table string, ids []string, columns ...string) err
 	return nil
 }
 
-// deleteEmpty deletes those of the given places that no row of the table inner refers to by column.
+// deleteEmpty deletes those of the given places that have no children, such as stairwells without homes. The argument
+// inner names the children's table, and column names their foreign key.
 func (r removal) deleteEmpty(table, column, inner string, ids []string) error {
 	slices.Sort(ids)
 	for some := range slices.Chunk(slices.Compact(ids), registry.BatchSize) {
@@ -89,8 +90,9 @@ func (r removal) deleteEmpty(table, column, inner string, ids []string) error {
 	return nil
 }
 
-// deleteHomes deletes the homes whose column equals value, their rows in the tables named by with, and the stairwells
-// and buildings left empty. It returns the ids of their estates.
+// deleteHomes deletes the homes that have the given value in the given column, and the stairwells and buildings left
+// empty. It also deletes the homes' rows in the tables named by the last arguments. It returns the ids of their
+// estates.
 func (r removal) deleteHomes(column, value string, with ...string) (estates []string, _ error) {
 	from := " FROM properties WHERE " + column + " = ?"
 	var rows []struct{ ID, UnitID, BuildingID, EstateID string }

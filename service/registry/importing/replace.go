@@ -27,8 +27,9 @@ type removedRows struct {
 
 func isDwelling(use model.Use) bool { return !use.Accessory() && !isBusiness(use) }
 
-// findReplaced returns the homes generated from an outline that the import should delete: those that the list lacks and
-// nothing refers to, in buildings where the list has at least as many dwellings as the registry.
+// findReplaced returns the placeholder homes, generated from an outline of the buildings, that an import should delete.
+// These are the unedited dwellings that the list lacks and that no other record refers to. A building is skipped if the
+// list has fewer dwellings for it than the registry.
 func (s *siteEntry) findReplaced(fresh []*line) ([]*storedHome, error) {
 	if s.outlined > 0 || len(s.stock.byID) == 0 {
 		return nil, nil

@@ -195,7 +195,8 @@ func (r *reversal) restoreBatch(changed []model.RosterImportHome) error {
 	return nil
 }
 
-// reverseHome returns the revision that restores a home to before, an encrypted state from its history.
+// reverseHome returns the revision that restores a home's earlier state. The argument before is that state, encrypted
+// as in the home's history.
 func (r *reversal) reverseHome(p model.Property, owners []model.Owner, before string) (*registry.Revision, error) {
 	now, err := r.OpenHome(p, owners)
 	if err != nil {

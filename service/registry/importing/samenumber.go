@@ -61,9 +61,9 @@ func (l *line) isApart() bool {
 	return strings.HasPrefix(l.place.Room, storageWord) || strings.HasPrefix(l.place.Room, parkingWord)
 }
 
-// keepAccessoryApart returns the row with the prefix 储藏室 or 车位 added if it is a cellar or parking space whose number
-// belongs to a stored property of another use. A row without a use counts as such a space if it has the stored space's
-// area and not the flat's.
+// keepAccessoryApart prefixes 储藏室 or 车位 to the room of an imported cellar or parking space whose number belongs to a
+// stored property of another use, and returns the row. A row that gives no use counts as a cellar or parking space if
+// its area equals that of the stored space and not that of the flat.
 func (s *siteEntry) keepAccessoryApart(l *line) *line {
 	if l.isApart() || l.home.Use != model.UseUnknown && !mayShareNumber(l.home.Use) {
 		return l
@@ -92,8 +92,9 @@ func (l *line) hasAreaOf(h *storedHome) bool {
 	return h.Area != nil && registry.EqualValues(h.Area, l.home.Area)
 }
 
-// dropOtherSpaces removes the flats from the candidates of a row for a cellar or parking space, and vice versa. A home
-// with the row's number remains if it has the row's area, or had the row's use and area before a correction.
+// dropOtherSpaces filters the stored homes that an imported row may refer to, so that a flat is not matched with a
+// cellar or parking space. A home of the other kind remains if it has the row's number and floor area, or had the row's
+// use and area before a clerk corrected it.
 func (s *siteEntry) dropOtherSpaces(l *openLine, candidates []*candidate) ([]*candidate, error) {
 	var same, corrected []*candidate
 	for _, c := range candidates {

@@ -69,8 +69,8 @@ func (s *siteEntry) updateHomes(lines []match) error {
 	return s.saveRevisions(revisions)
 }
 
-// compareLine merges an imported row into its stored home and returns the revision. A row that only words the stored
-// data differently leaves the home unchanged.
+// compareLine merges an imported row into its stored home in memory and returns the revision. If no value changes, the
+// revision has no history entry.
 func (s *siteEntry) compareLine(l match, p model.Property, owners []model.Owner,
 	past history, sellers registry.OwnerHistory) (*registry.Revision, error) {
 	before, err := s.OpenHome(p, owners)

@@ -1,5 +1,5 @@
 // Package places retires (注销) homes and estates, and renumbers homes, stairwells and buildings. A place keeps its id.
-// Package events adds the consequences for votes, lifts and money.
+// Package events adds the effects on votes, lifts and money.
 package places
 
 import (
@@ -19,8 +19,8 @@ var tables = map[model.PlaceType]string{
 	model.PlaceHome: "properties", model.PlaceUnit: "units", model.PlaceBuilding: "buildings",
 }
 
-// holdEstate locks the street's row, as an import does, then the estate and the homes of the change event's subject. It
-// returns the estate.
+// holdEstate locks the street's row, as an import does, then the estate and the homes of the place being retired or
+// renumbered. It returns the estate.
 func (s Service) holdEstate(r *endings.Run, level model.PlaceType) (*model.Estate, error) {
 	id := "?"
 	if level != model.PlaceEstate {
@@ -53,8 +53,8 @@ const boundToHomes = `SELECT b.id, b.resident_id, CONCAT(e.name, p.label) AS lab
 JOIN properties p ON p.id = b.property_id JOIN estates e ON e.id = p.estate_id
 WHERE b.property_id IN ? AND (b.status = 'pending' OR ` + registry.ActiveBinding + ") AND " + registry.Living
 
-// notifyResidents notifies the residents with an active or pending binding to a non-retired home in the change event's
-// subject. The format takes the home's address.
+// notifyResidents notifies the residents of the place being retired or renumbered: those with an active or pending
+// binding (绑定) to a non-retired home in it. The format takes the home's address.
 func notifyResidents(r *endings.Run, format string) error {
 	var bound []struct{ ID, ResidentID, Label string }
 	if err := r.Tx.Raw(boundToHomes, registry.HomesAt(r.EstateID, r.SubjectID), r.Now).Scan(&bound).Error; err != nil {

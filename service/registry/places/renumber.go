@@ -244,8 +244,8 @@ func (l *layout) describeMoves(r *endings.Run, moves []move) {
 	}
 }
 
-// ReadLabelChange returns the renumbered place's label before and after the running step. For a revert, the two are
-// swapped.
+// ReadLabelChange returns the old and new label of the home, stairwell or building that a change record (变更登记)
+// renumbers. If the record is being reverted, the two are swapped.
 func ReadLabelChange(r *endings.Run) (before, after string, _ error) {
 	var moves []move
 	if err := r.Load(movesKey, &moves); err != nil {

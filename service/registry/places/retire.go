@@ -49,7 +49,7 @@ func (s Service) PrepareEstateRetirement(r *endings.Run) error {
 	return nil
 }
 
-// PrepareEstateRestoration locks a retired estate and its homes before its retirement is reverted.
+// PrepareEstateRestoration locks a retired (注销) estate and its homes before its retirement is reverted.
 func (s Service) PrepareEstateRestoration(r *endings.Run) error {
 	_, err := s.holdEstate(r, model.PlaceEstate)
 	return err

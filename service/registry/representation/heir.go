@@ -13,8 +13,9 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// followDeath records the owner's death when an heir's representation is approved, and rejects a guardian for an owner
-// who has died. No death is recorded if the heir does not name one of several owners.
+// followDeath runs when a representation (代表资格) is approved. For an heir it records the owner's death, unless it is
+// already recorded or it is unclear which of several owners died. For a guardian it returns registry.ErrOwnerDeceased
+// if the owner has died.
 func (s *Service) followDeath(ctx context.Context, tx *gorm.DB, caller model.Caller, r *model.Representation) error {
 	if err := registry.CheckLiving(s.DB, tx, r.PropertyID); err != nil {
 		return err

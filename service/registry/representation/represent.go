@@ -153,8 +153,8 @@ func (s *Service) HasRepresentation(ctx context.Context, caller model.Caller, id
 	return s.RequireInArea(ctx, caller, "SELECT id, area_code FROM representations WHERE id = ?", id)
 }
 
-// DecideRepresentation approves or rejects a representation that another member of staff entered. An approved
-// representative with a phone number is bound to the home with an owner's rights.
+// DecideRepresentation approves or rejects a representation (代表资格, a person's right to act for an owner) that another
+// member of staff entered. An approved representative with a phone number is bound to the home with an owner's rights.
 func (s *Service) DecideRepresentation(ctx context.Context, caller model.Caller, id string, approve bool,
 	reason string) (Representative, error) {
 	return s.changeRepresentation(ctx, caller, id, func(tx *gorm.DB, r *model.Representation) (string, error) {
@@ -178,7 +178,8 @@ func (s *Service) DecideRepresentation(ctx context.Context, caller model.Caller,
 	})
 }
 
-// EndRepresentation ends an active representation and records the reason. Ballots already cast remain valid.
+// EndRepresentation ends an active representation (代表资格, a person's right to act for an owner) and records the reason.
+// Ballots already cast remain valid.
 func (s *Service) EndRepresentation(ctx context.Context, caller model.Caller, id,
 	reason string) (Representative, error) {
 	return s.changeRepresentation(ctx, caller, id, func(tx *gorm.DB, r *model.Representation) (string, error) {
@@ -275,8 +276,8 @@ AND representation_id IN ?`, now, ids).Error
 	return nil
 }
 
-// EndExpired marks expired representations and their bindings as ended. They grant no rights from the moment they
-// expire, however late this job runs.
+// EndExpired sets the status of expired representations (代表资格) and of their bindings to ended. They grant no rights
+// from the moment they expire, however late this job runs.
 func (s *Service) EndExpired(ctx context.Context) error {
 	now := s.Now()
 	const over = "SELECT id FROM representations WHERE status = 'active' AND until_at <= ?"

@@ -64,7 +64,7 @@ func (t *tableReader) useOf(r *record) rule.Use {
 	return t.use
 }
 
-// accessoryUse returns use if it is parking or storage, and "" otherwise.
+// accessoryUse returns its argument if that is parking or storage, and "" otherwise.
 func accessoryUse(use rule.Use) rule.Use {
 	if use == rule.Parking || use == rule.Storage {
 		return use
@@ -72,8 +72,9 @@ func accessoryUse(use rule.Use) rule.Use {
 	return ""
 }
 
-// isAnotherSpace reports whether two rows with the same number are different spaces, such as a flat and its cellar or
-// parking space. Their uses must differ in that way; if one row gives no use, their areas must differ too.
+// isAnotherSpace reports whether two rows with the same room number are different spaces, such as a flat and its
+// cellar. At least one must be a cellar or parking space, and the other must not have the same use. If one row gives no
+// use, their floor areas must differ too.
 func isAnotherSpace(use, otherUse rule.Use, areaText, otherAreaText string) bool {
 	if accessoryUse(use) == accessoryUse(otherUse) {
 		return false
@@ -86,8 +87,8 @@ func isAnotherSpace(use, otherUse rule.Use, areaText, otherAreaText string) bool
 	return err == nil && otherErr == nil && a != b
 }
 
-// secondKey returns the key for a row whose number is already taken by another space: the normal key plus the row's
-// accessory use.
+// secondKey returns the lookup key for a row whose room number is already taken by another space, such as a flat's
+// cellar: the normal key plus the row's use, if that is parking or storage.
 func secondKey(row *Row) homeKey {
 	key := keyOf(row)
 	key.key += "/" + string(accessoryUse(row.Use))

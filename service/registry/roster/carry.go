@@ -14,8 +14,8 @@ var saysUnit = regexp.MustCompile(`单元|[0-9a-zA-Z]-[0-9]{3}`)
 // carriedPlace holds the address parts that a row inherits from the rows above, because people write a building once
 // and leave the cells below it empty.
 //
-// Choice: estate and community are always inherited. A building or stairwell is inherited only in tables that never
-// repeat it from one row to the next, where an empty cell must mean «as above». A stairwell is inherited only within
+// Choice: estate and community are always inherited. A building or stairwell is inherited only in tables that have not
+// repeated it from one row to the next, where an empty cell must mean "as above". A stairwell is inherited only within
 // its building, and not by shops, garages and the like, which often have none. A parking space inherits no building.
 // Floors, owners and areas are never inherited.
 type carriedPlace struct {

@@ -79,8 +79,8 @@ func (l *layout) choosePostal() {
 	slices.SortStableFunc(l.postal, func(a, b postalColumn) int { return a.rank - b.rank })
 }
 
-// releaseResidence stops using a residence (现住址) column as the home's address if estate, building and room are all
-// known without it.
+// releaseResidence stops treating the column of the owner's current residence (现住址) as the home's own address, if
+// estate, building and room are all known without it.
 func (t *tableReader) releaseResidence() {
 	isPostal := slices.ContainsFunc(t.postal, func(c postalColumn) bool { return c.index == t.at[address] })
 	if isPostal && (t.origin != nowhere || t.at[estate] >= 0) && t.at[building] >= 0 && t.at[room] >= 0 &&

@@ -30,7 +30,8 @@ const (
 	NamePartlyStruck  Code = "name_partly_struck"
 )
 
-// Error codes for a whole sheet. In a brief report, each replaces the errors of all the sheet's rows.
+// Error codes for a whole sheet that lacks a required column. With Options.Brief, each replaces the corresponding error
+// of the sheet's rows.
 const (
 	RoomColumnMissing  Code = "room_column_missing"
 	AreaColumnMissing  Code = "area_column_missing"
@@ -145,8 +146,8 @@ var messages = map[Code]string{
 	AddressUnclear:         "不像一个能收到信的完整地址，没有录入；房屋照常导入",
 }
 
-// LeavesOut reports whether a row with this error names no home of its own, so
-// that it cannot even be stored as incomplete.
+// LeavesOut reports whether a row with this error is excluded from the import altogether, because it names no home or
+// repeats one. Rows with other errors can be stored as incomplete.
 func (c Code) LeavesOut() bool { return c == RoomMissing || c == DuplicateProperty }
 
 var warnings = []Code{

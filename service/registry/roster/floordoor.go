@@ -65,8 +65,9 @@ func (t *tableReader) findNumbering() (found numbering) {
 	return found
 }
 
-// addFloor prefixes the floor to a door number that may recur on other floors. Numbers that run through a whole
-// stairwell (1 to 12), and those of shops and the like, get no prefix.
+// addFloor prefixes the floor to a door number that may recur on other floors. A plain number gets no prefix if the
+// doors seem to be numbered through the whole stairwell (1 to 12), or if the row is a shop or the like and the numbers
+// do not recur.
 func (t *tableReader) addFloor(row *Row, r *record) {
 	if !rule.IsDoorOfFloor(row.Room) {
 		return

@@ -117,7 +117,8 @@ func (t *tableReader) dropFormer(r *record) {
 	}
 }
 
-// doubtLine adds an error for a row whose owners may be former ones, and removes the owners from the row.
+// doubtLine adds an error for a row whose owners may be former ones, unless it already has one, and removes the owners
+// from the row.
 func (t *tableReader) doubtLine(r *record, code Code, column int, value string) {
 	if r.doubt == nil {
 		f := t.newFinding(code, r.number, column, value)
@@ -157,8 +158,8 @@ func (t *tableReader) withoutStruck(r *record, o ownerColumns) ownerColumns {
 	return left
 }
 
-// joinsAsFormer reports whether r is a former owner's row that continues the home h above it, and is to be skipped. It
-// adds an error for a row without a status that continues a former owner's row.
+// joinsAsFormer reports whether row r names a former owner of the home h just above it, and is to be skipped. If r has
+// no status cell and follows a former owner's row, its own status is unknown, so an error is added.
 func (t *tableReader) joinsAsFormer(r *record, h *listedHome) bool {
 	if !r.empty && !t.sharesRoom(r, h) {
 		return false

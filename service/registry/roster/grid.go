@@ -95,8 +95,8 @@ func (g *grid) cellOverColumns(row, column int) string {
 	return ""
 }
 
-// filledColumns returns the indexes of the row's non-empty cells, from first up to but not including last. It ignores
-// merged ranges.
+// filledColumns returns the indexes of the row's non-empty cells, from column first up to but not including column
+// last. It ignores merged ranges.
 func (g *grid) filledColumns(row, first, last int) []int {
 	last = min(last, len(g.rows[row].Cells))
 	columns := make([]int, 0, max(0, last-first))
@@ -117,8 +117,8 @@ func (g *grid) rowWidth(row int) int {
 	return n
 }
 
-// countOfDays matches a spreadsheet's serial number for a date, which is what 1-1 becomes in an ordinary cell. A label
-// (楼栋, 单元, 楼层, 房号) is never such a number.
+// countOfDays matches a spreadsheet's serial number for a date, which is what 1-1 becomes in an ordinary cell. A
+// building, stairwell or floor is never such a number; a room rarely is.
 var countOfDays = regexp.MustCompile(`^(3[6-9]|4[0-9]|5[0-4])[0-9]{3}(\.[0-9]+)?$`)
 
 // writtenDate matches a date that a spreadsheet program has written as text.

@@ -75,8 +75,8 @@ func (t *tableReader) readRows() error {
 	return t.releaseHomes()
 }
 
-// readStrange handles a single-cell row that is not understood. If such rows have named estates before, it is taken as
-// another estate's name; either way a warning is added.
+// readStrange handles a row with a single cell that is not understood, and adds a warning. If earlier section headings
+// have named estates, a short text is taken as the next estate's name.
 func (t *tableReader) readStrange(row int) {
 	number := t.grid.rows[row].Number
 	name := rule.PlaceName(rowText(t.grid, row, t.grid.filledColumns(row, 0, maxColumns)))
@@ -155,7 +155,7 @@ func (t *tableReader) joinsEarlierHome(h *listedHome) bool {
 func (t *tableReader) listsPeople() bool { return t.at[share] >= 0 || t.at[role] >= 0 }
 
 // joinsHomeAbove merges a row into the home above it, and reports whether it did. It does so if the row has no address
-// and only names another owner, or if both share a room in a merged cell.
+// and only names further people or a certificate, or if both share a room in a merged cell.
 func (t *tableReader) joinsHomeAbove(r *record) bool {
 	if len(t.homes) == 0 {
 		return false
@@ -230,7 +230,7 @@ func (h *listedHome) addOwners(r record) {
 	}
 }
 
-// namesCoOwner reports whether a second row for the same home should be merged instead of being reported as a
+// namesCoOwner reports whether a second row for the same home should be merged into it instead of being reported as a
 // duplicate. That is so if it names other people and a share (共有情况, 份额) is given, or if a role column (身份) says who
 // owns the home.
 func (h *listedHome) namesCoOwner(second *listedHome) bool {

@@ -58,8 +58,8 @@ func (t *tableReader) ownersByNumber(r *record) {
 // numberKey normalises a reference number, so that 0001 in one sheet matches 1 in another.
 func numberKey(number string) string { return rule.WithoutZeros(rule.Fold(number)) }
 
-// readPartial reads the tables without owners and those without areas, and
-// joins their homes.
+// readPartial reads the spreadsheet tables that lack an owner column or an area column, merges their rows for the same
+// home, and validates the homes.
 func (r *reader) readPartial() error {
 	for _, t := range r.partial {
 		t.collects = true

@@ -157,8 +157,8 @@ func ownerPrecedence(w personRole) int {
 	return slices.Index([]personRole{holder, proprietor, anyone, customer, household, coHolder, somebody}, w)
 }
 
-// mayBeSeveral reports whether the role explicitly means an owner, so that each of several columns with this role names
-// one.
+// mayBeSeveral reports whether a column heading with this role explicitly means an owner, such as 产权人 or 共有人. Several
+// such columns in one table may then each name an owner.
 func (w personRole) mayBeSeveral() bool { return w == holder || w == proprietor || w == coHolder }
 
 // chooseOwners selects the columns with the owners' names, ID numbers and phone numbers. Columns about anybody else are
@@ -241,9 +241,9 @@ func (l *layout) assignToNeighbour(persons []column, strange []int) bool {
 	return len(beside) > 0
 }
 
-// nameBeside returns the index in persons of the name column to which column i belongs, or -1. Within an unbroken run
-// of columns about people, that is the preceding name, or the following one if the run ends with a name but does not
-// begin with one. Otherwise it is the last preceding name, or else the first name of all.
+// nameBeside finds the name column to which the ID or phone column persons[i] belongs, and returns its index in
+// persons, or -1. Among adjacent columns about people, it takes the preceding name, or the following one if the table
+// puts names last. If no name is adjacent, it takes an earlier name column or else the first.
 func (l *layout) nameBeside(persons []column, i int) int {
 	isName := func(n int) bool { return persons[n].field == owner }
 	start, end := i, i
@@ -288,8 +288,8 @@ func (l *layout) areAdjacent(left, right column) bool {
 	})
 }
 
-// behindStrange reports whether an unknown column precedes the column at index at, with no name column between them, as
-// in 管家, 身份证号.
+// behindStrange reports whether a column with an unknown heading precedes the given column, with no name column between
+// them, as in 管家, 身份证号. The argument strange holds the indexes of the unknown columns.
 func behindStrange(persons []column, strange []int, at int) bool {
 	return slices.ContainsFunc(strange, func(s int) bool {
 		return s < at && !slices.ContainsFunc(persons, func(p column) bool {

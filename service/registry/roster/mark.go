@@ -13,8 +13,8 @@ import (
 	"gongdi/internal/workbook"
 )
 
-// findingsHeading is the heading of the column that Mark adds. The importer ignores this column, so a corrected copy
-// can be imported as it is.
+// findingsHeading is the heading of the column of messages that Mark adds to a copy of the list. The importer ignores
+// this column, so a corrected copy can be imported as it is.
 const findingsHeading = "导入问题"
 
 const (
@@ -30,9 +30,9 @@ const openPassword = "VelvetSweatshop"
 // default limit, excelize writes sheets to temporary files.
 const maxUnpacked = 192 << 20
 
-// Mark writes a copy of the workbook in which the cells with findings are coloured, red for errors and yellow for
-// warnings, and a column 导入问题 holds the messages. Nothing else is changed. It returns ErrUnreadable if the file cannot
-// be read.
+// Mark writes to w a copy of an owners' list workbook with the cells of the findings coloured, red for errors and
+// yellow for warnings. An added column 导入问题 holds the messages. A list in another format is converted to .xlsx. It
+// returns ErrUnreadable if the file cannot be read.
 func Mark(ctx context.Context, src io.ReaderAt, size int64, findings []Finding, w io.Writer) (err error) {
 	margins, err := marginsOf(ctx, src, size, findings)
 	if err != nil {
@@ -66,7 +66,8 @@ func Mark(ctx context.Context, src io.ReaderAt, size int64, findings []Finding, 
 	return nil
 }
 
-// recoverUnreadable runs do and turns a panic, which some damaged files cause in excelize, into ErrUnreadable.
+// recoverUnreadable calls the given function and turns a panic, which some damaged files cause in excelize, into
+// ErrUnreadable.
 func recoverUnreadable(do func() error) (err error) {
 	defer func() {
 		if recover() != nil {

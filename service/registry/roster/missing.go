@@ -13,8 +13,9 @@ var requiredColumns = []struct {
 	{owner, OwnerMissing, OwnerColumnMissing},
 }
 
-// reportMissingColumns reports each required column that the table lacks, once for each sheet, and returns whether that
-// explains the home's error. It also reports another error of the row that the missing area would hide.
+// reportMissingColumns adds one error for each required column that the table lacks, once for each sheet. It returns
+// true if a missing column is the cause of the home's own error, which then need not be reported. If the missing area
+// would hide another error of the row, it adds that error too.
 func (t *tableReader) reportMissingColumns(h *listedHome, owners *owners) bool {
 	found := h.row.Finding
 	if found == nil || found.Column != "" || t.isJoined {

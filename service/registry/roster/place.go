@@ -112,7 +112,7 @@ func beforeSection(said string, stored []string) (place, bool) {
 	return estateIn(m[1], stored)
 }
 
-// An origin says how surely the estate of a sheet is known.
+// An origin says where the name of a sheet's estate came from, and so how reliable it is.
 type origin int
 
 const (

@@ -118,11 +118,12 @@ type toldOnce struct {
 	code  Code
 }
 
-// Read parses an owners' list and calls hand for each row that holds a home, valid or not. An error from hand stops the
-// parsing and is returned. Hidden sheets are skipped, and so are sheets without a header if another sheet has one.
+// Read parses an owners' list (业主名册) and calls the callback hand for each row that holds a home, valid or not. An error
+// from the callback stops the parsing and is returned. Hidden sheets are skipped, and so are sheets without a header if
+// another sheet has one.
 //
 // Read returns ErrUnreadable, ErrNoHeader or ErrTooLarge for an unusable file. With ErrEstateUnknown it also returns
-// the report, and hand has been called for the homes without an estate.
+// the report, and the callback has been called for the homes without an estate too.
 func Read(ctx context.Context, src io.ReaderAt, size int64, options Options,
 	hand func(Row) error) (report Report, err error) {
 	book, err := workbook.Open(ctx, src, size)
@@ -338,7 +339,8 @@ func (t *tableReader) judgeKind(name estateName) {
 	}
 }
 
-// judgePlace adds a warning if a home's estate was only inferred, and an error that rejects the list if it has none.
+// judgePlace adds a warning if a home's estate was only inferred from the sheet's or file's name. If the home has no
+// estate, it adds an error that rejects the list.
 func (t *tableReader) judgePlace(h *listedHome) {
 	t.noteSheet(h)
 	switch {

@@ -25,7 +25,8 @@ type Figures struct {
 
 type estateName struct{ community, estate string }
 
-// countRow adds a validated row to the report's counts, and adds its error unless reported is true.
+// countRow adds a validated row to the report's counts. It also adds the row's error, unless the argument reported says
+// that this was already done.
 func (r *reader) countRow(row *Row, reported bool) {
 	r.report.Rows++
 	if row.Finding != nil && !reported {

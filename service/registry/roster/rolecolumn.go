@@ -69,8 +69,8 @@ func (c *column) hasRoleHeading() bool {
 
 func (c *roleColumn) isOfStranger() bool { return c.other != nil && c.other.who == somebody }
 
-// findSubject returns the name column that a role column describes: the one that it follows or shares an upper heading
-// with. It returns nil for the first owner's column.
+// findSubject returns the name column that a role column (such as 身份) describes: the one that it follows or shares an
+// upper heading with. It returns nil if that is the first owner's column, or if there is none.
 func (l *layout) findSubject(c column, names []column) *column {
 	group := c.upperHeading()
 	var subject *column
@@ -91,8 +91,9 @@ func (c *column) upperHeading() string {
 	return c.heading[:max(0, strings.LastIndexByte(c.heading, ' '))]
 }
 
-// canDescribe reports whether a role column can describe the people in a preceding name column. No list calls its grid
-// worker (网格员) a tenant, gives the 住户类型 of a contact person, or states the relation of the 户主 to himself.
+// canDescribe reports whether a role column, such as 住户类型, can describe the people in a preceding name column. For
+// example, it cannot if that column names staff such as a grid worker (网格员), or if it names the 户主 and the role column
+// is 与户主关系.
 func (l *layout) canDescribe(c, name column) bool {
 	door := max(l.at[room], l.at[address])
 	switch to := relatedTo.FindStringSubmatch(c.word); {

@@ -76,9 +76,10 @@ func (r *reader) guessEstates(sheets []string) error {
 	return nil
 }
 
-// placeSheet returns the default location for a sheet's homes like placeOfSheet, but also uses the caller's choice for
-// the sheet, or else the estate guessed from its name. A title or Options.Estate takes priority over a guess, and so
-// does the file's name unless several sheets have estate names.
+// placeSheet returns the default community, estate and building for a worksheet's homes, and where the estate's name
+// came from. The caller's choice in Options.Sheets has priority. Otherwise the result of placeOfSheet stands, unless it
+// found no estate, or only inferred one in a workbook where several sheets have estate names. Then the estate guessed
+// from the sheet's name is used.
 func (r *reader) placeSheet(above []string, sheet string) (place, origin) {
 	p, from := placeOfSheet(above, sheet, r.options)
 	guess := r.guesses[sheet]
@@ -134,8 +135,8 @@ func compareNames(a, b string) (isNear, isSame bool) {
 	return max(there, back) != reading.OtherName, min(there, back) != reading.OtherName
 }
 
-// noteSheet adds to the report, once for each sheet, the sheet from which a home takes its estate or which leaves it
-// without one.
+// noteSheet records in the report which estate is assumed for the home's worksheet, or that there is none. It does so
+// once for each sheet, and only if the home's row does not name an estate itself.
 func (t *tableReader) noteSheet(h *listedHome) {
 	if h.people != nil && t.place.estate == "" && h.row.Estate != "" {
 		t = h.people.table

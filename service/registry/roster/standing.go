@@ -136,9 +136,10 @@ func (t *tableReader) applyRoles(r *record) {
 	r.owners = nil
 }
 
-// concernsOwners reports whether a role cell applies to the row's owners. A role column that follows another name
-// column applies only if it says "tenant" of a co-owner or of the 户主 named again, because a co-owner (共有人) may well be
-// the owner's wife.
+// concernsOwners reports whether a role cell (such as 身份) applies to the row's owners as a whole. A role column next to
+// the first owner's name always does. One next to another name column normally applies only if it says "tenant", and
+// only of a co-owner or of the first owner named again. "Relative" does not count there, because a co-owner (共有人) may
+// well be the owner's wife.
 func (t *tableReader) concernsOwners(r *record, c roleColumn, said standing) bool {
 	if c.other == nil {
 		return true
@@ -151,8 +152,8 @@ func (t *tableReader) concernsOwners(r *record, c roleColumn, said standing) boo
 	return said == tenant && isNamedAgain
 }
 
-// dropRentingHead removes from the owners a tenant whom his family members' rows repeat as their head of household
-// (户主).
+// dropRentingHead removes a tenant from the home's owners. Such a tenant is taken for an owner when the rows of family
+// members repeat the name as their head of household (户主).
 func (h *listedHome) dropRentingHead() {
 	if h.rentingHead != "" {
 		h.owners = slices.DeleteFunc(h.owners, func(o ownerCells) bool { return o.names == h.rentingHead })

@@ -70,8 +70,9 @@ func tablesOf(g *grid, choice func(column int) (field, bool)) []table {
 	return tables
 }
 
-// markTotals gives the worst rank to area columns that hold the totals of a building or stairwell although their
-// heading does not say so, such as 建筑面积 next to 房屋面积. Columns that the caller chose are not changed.
+// markTotals finds area columns that hold the totals of a building or stairwell although their heading does not say so,
+// such as 建筑面积 next to 房屋面积. It makes them the last choice for the home's floor area. Columns that the caller chose are
+// not changed.
 func (t *table) markTotals(g *grid) {
 	isArea := func(c column) bool { return c.field == area && c.kind.isHomes() }
 	for i, c := range t.columns {
@@ -85,9 +86,9 @@ func (t *table) markTotals(g *grid) {
 // largeHome is an area that few homes of an old estate reach, in 0.01 m².
 const largeHome quantity.Area = 300_00
 
-// isTotalOf reports whether the column totals holds totals of the column parts in most of the first 1000 rows. A total
-// is the exact sum of several rows, or is larger than a large home and at least twice the part. An empty cell continues
-// the total above it.
+// isTotalOf reports whether, in most of the first 1000 rows, one area column (the argument totals) holds totals of
+// another (the argument parts). A total is the exact sum of several rows, or exceeds 300 m² and is at least twice the
+// part. An empty cell continues the total above it.
 func (t *table) isTotalOf(g *grid, totals, parts int) bool {
 	var total, sum quantity.Area
 	rows, summed, fitting := 0, 0, 0
@@ -385,7 +386,7 @@ func hasWord(columns []column, word string) bool {
 	return word != "" && slices.ContainsFunc(columns, func(c column) bool { return c.word == word })
 }
 
-// countRepeated returns the number of distinct headings of columns that occur again in behind.
+// countRepeated returns the number of distinct headings that occur in both lists of columns.
 func countRepeated(columns, behind []column) int {
 	words := map[string]bool{}
 	for _, c := range behind {

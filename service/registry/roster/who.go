@@ -114,7 +114,7 @@ func personMeaning(group, last, aside string) (meaning, bool) {
 	return meaning{field: owner, who: besideOthers(w, aside)}, true
 }
 
-// withoutTold removes the phone and ID parts from a combined heading, so that 业主/联系电话 becomes 业主.
+// withoutTold removes the phone and ID parts from a combined column heading, so that 业主/联系电话 becomes 业主.
 func withoutTold(word string) string {
 	var names []string
 	parts := strings.Split(headingSeparators.ReplaceAllString(word, "/"), "/")

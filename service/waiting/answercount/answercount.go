@@ -20,16 +20,18 @@ const (
 	Tables = `waiting_answers w CROSS JOIN properties p ON p.id = w.property_id CROSS JOIN estates e ON e.id = p.estate_id
 LEFT JOIN motions m ON m.id = w.motion_id LEFT JOIN surveys q ON q.id = w.survey_id`
 
-	// IsInTime is the SQL condition that a clerk can still accept answers into the poll or survey of answer w. For a poll
-	// that is until it is sealed (封存), because the end of counting may be postponed automatically. It needs Tables and
+	// IsInTime is the SQL condition that it is not too late for a clerk to accept an unverified resident's answer (alias
+	// w). For a poll, that is until it is sealed (封存), because the end of counting may be postponed automatically. For a
+	// survey, it is until the results are published or model.LateAnswerDays after closing. Use it with Tables and
 	// Parameters.
 	IsInTime = `(CASE WHEN w.motion_id <> '' THEN m.stage = 'published'
 ELSE q.results_open = 0 AND q.closes_at > @late AND (q.closed_at IS NULL OR q.closed_at > @late) END)`
-	// IsWaiting is the SQL condition that answer w is undecided and a clerk can still decide it. It needs Tables and
-	// Parameters.
+	// IsWaiting is the SQL condition that an unverified resident's answer (alias w) is undecided and a clerk can still
+	// decide it. Use it with Tables and Parameters.
 	IsWaiting = "(w.state = 'waiting' AND " + IsInTime + ")"
 
-	// IsOverridden is the SQL condition that answer w was accepted and staff have since retracted or overwritten it.
+	// IsOverridden is the SQL condition that an unverified resident's answer (alias w) was accepted, and that staff have
+	// since retracted or overwritten the resulting ballot or survey response.
 	IsOverridden = `(w.state = 'accepted' AND NOT EXISTS (` + itsResponse + `) AND NOT EXISTS (` + itsBallot + `
 AND NOT EXISTS (` + laterVersions + `c.confirms = b.version AND c.word = 'retract' AND c.standing = 'counted')
 AND NOT EXISTS (` + laterVersions + `c.staff_id <> '' AND c.word = ''
@@ -53,10 +55,11 @@ AND c.version > b.version AND `
 
 // SQL fragments on a poll (意愿征询).
 const (
-	// VoterHasAnswer is the SQL condition that the voter rv already has a ballot that counts, is disputed or awaits
-	// confirmation.
+	// VoterHasAnswer is the SQL condition that a voter on a poll's roll (roll_voters, alias rv) already has a ballot that
+	// counts, is disputed or awaits confirmation.
 	VoterHasAnswer = "(rv.choice NOT IN ('', 'invalid') OR rv.invalid_reason = 'disputed' OR rv.unconfirmed > 0)"
-	// CouldCount is an SQL subquery for the number of undecided answers to the poll m that a clerk could accept.
+	// CouldCount is an SQL subquery that counts the unverified residents' undecided answers to a poll (motions, alias m),
+	// for voters who have no ballot yet.
 	CouldCount = "(SELECT COUNT(*) " + waitingOfVoters + "w.motion_id = m.id AND NOT " + VoterHasAnswer + ")"
 
 	waitingOfVoters = `FROM waiting_answers w CROSS JOIN roll_properties rp ON rp.motion_id = w.motion_id
@@ -64,7 +67,8 @@ AND rp.property_id = w.property_id CROSS JOIN roll_voters rv ON rv.motion_id = r
 WHERE w.state = 'waiting' AND `
 )
 
-// WaitsFor reports whether a voter of a motion has an undecided answer from an unverified resident.
+// WaitsFor reports whether an unverified resident has answered a poll for the given voter's home, and the answer still
+// awaits a clerk's decision.
 func WaitsFor(db *gorm.DB, m *model.Motion, voterID string) (waits bool, _ error) {
 	if !m.TakesWaitingAnswers() {
 		return false, nil
@@ -76,8 +80,8 @@ func WaitsFor(db *gorm.DB, m *model.Motion, voterID string) (waits bool, _ error
 	return waits, nil
 }
 
-// ListEntriesOf returns the ids of the ballots and survey responses that were created from a resident's accepted
-// answers.
+// ListEntriesOf returns the ids of the ballots and survey responses that were created when clerks accepted answers that
+// the resident gave while unverified.
 func ListEntriesOf(db *gorm.DB, residentID string) (ids []string, _ error) {
 	const query = "SELECT entry_id FROM waiting_answers WHERE resident_id = ? AND +entry_id <> ''"
 	if err := db.Raw(query, residentID).Scan(&ids).Error; err != nil {
@@ -86,7 +90,8 @@ func ListEntriesOf(db *gorm.DB, residentID string) (ids []string, _ error) {
 	return ids, nil
 }
 
-// IsAuthor reports whether a ballot or survey response was created from the resident's accepted answer.
+// IsAuthor reports whether the ballot or survey response entryID was created from an answer that the resident gave
+// while unverified and that a clerk accepted.
 func IsAuthor(db *gorm.DB, residentID, entryID string) (bool, error) {
 	ids, err := ListEntriesOf(db, residentID)
 	return slices.Contains(ids, entryID), err
@@ -149,7 +154,8 @@ func CountInPoll(db *gorm.DB, m *model.Motion, now time.Time) (PhoneAnswers, err
 	return Count(db, Filter{MotionID: m.ID}, now)
 }
 
-// EstateCount is the number of undecided answers to a survey from one estate that a clerk can still decide.
+// EstateCount is the number of unverified residents' answers to one survey, from one estate, that still await a clerk's
+// decision.
 type EstateCount struct {
 	SurveyID, EstateID string
 	Waiting            int64
@@ -158,8 +164,8 @@ type EstateCount struct {
 const waitingByEstate = "SELECT w.survey_id, e.id AS estate_id, COUNT(*) AS waiting FROM " + Tables +
 	" WHERE w.survey_id IN @ids AND " + IsWaiting + " GROUP BY w.survey_id, e.id"
 
-// CountByEstate returns, for each of the given surveys and each estate, the number of answers that a clerk can still
-// decide. Zero counts are omitted.
+// CountByEstate returns, for each of the given surveys and each estate, the number of unverified residents' answers
+// that still await a clerk's decision. Zero counts are omitted.
 func CountByEstate(db *gorm.DB, surveyIDs []string, now time.Time) (counts []EstateCount, _ error) {
 	values := Parameters(now)
 	values["ids"] = surveyIDs
