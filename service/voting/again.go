@@ -21,9 +21,9 @@ var ErrAskOnPlan = fault.New(fault.Conflict, "ask_on_plan", "这次表决针对�
 const sealedOfScope = `SELECT * FROM motions WHERE estate_id = ? AND scope_id = ? AND +stage = 'sealed'
 ORDER BY sealed_at DESC, id DESC`
 
-// countingWish returns the willingness poll (意愿征询) that is in force for the scope and subject of the given motion: the
-// latest sealed poll that is not annulled and either reached its quorum or was opposed by over a third of the homes. It
-// returns nil if there is none, or if the motion is an owners' vote or is marked OtherMatter.
+// countingWish returns the willingness poll (意愿征询) that is in force for the scope and subject of the given motion; see
+// pickCountingWish for the rule. It returns nil if there is none, or if the motion is an owners' vote or has
+// OtherMatter set.
 func countingWish(tx *gorm.DB, key *evidence.Key, of *model.Motion) (*model.Motion, error) {
 	if of.OwnersVote() || of.OtherMatter {
 		return nil, nil
@@ -40,8 +40,9 @@ func isSameWish(m, of *model.Motion) bool {
 	return !m.OwnersVote() && !m.OtherMatter && m.Subject == of.Subject
 }
 
-// pickCountingWish returns the first of the sealed polls that is conclusive and not annulled, or whose result fails
-// verification. motions must be ordered by seal time, latest first. See countingWish.
+// pickCountingWish returns the willingness poll (意愿征询) that is in force among sealed polls, which must be ordered
+// latest first. That is the first poll that is not annulled and either reached its quorum or was opposed by over a
+// third of the homes. A poll whose signed result fails verification also qualifies.
 func pickCountingWish(motions []*model.Motion, decide func(*model.Motion) (Decision, error)) (*model.Motion, error) {
 	for _, m := range motions {
 		d, err := decide(m)
@@ -71,8 +72,9 @@ func (s *Service) FindSuperseding(ctx context.Context, m *model.Motion) (*model.
 	return later, nil
 }
 
-// AskAgain creates a new draft from a sealed motion, assembly or question, with new dates and copies of its attachments
-// and questionnaire. Each new question replaces the old one if the old decision is still in force.
+// AskAgain creates a draft that repeats a sealed vote (重新表决), with new dates and copies of its attachments and
+// questionnaire. If the old decision can still be replaced, the draft is set to replace it on passing. It returns
+// ErrAskOnPlan for a vote on a scheme or lift plan.
 func (s *Service) AskAgain(ctx context.Context, caller model.Caller, of *model.Motion) (*model.Motion, error) {
 	if err := s.sealFirst(ctx, of); err != nil {
 		return nil, err
@@ -111,8 +113,9 @@ func (s *Service) AskAgain(ctx context.Context, caller model.Caller, of *model.M
 	})
 }
 
-// redraft returns DraftOf(of), with Replaces set only to decisions that can still be replaced. If itself is true, the
-// motion's own decision is preferred to the decision that the motion replaced.
+// redraft copies a motion into a Draft and chooses the earlier decision that the draft will replace if it passes
+// (Draft.Replaces). That is the decision that the motion itself was to replace or, preferably, the motion's own
+// decision if the argument itself is true. A decision that can no longer be replaced is skipped.
 func (s *Service) redraft(db *gorm.DB, of *model.Motion, itself bool) (Draft, error) {
 	d := DraftOf(of)
 	for i, q := range of.Motions() {

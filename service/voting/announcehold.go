@@ -61,8 +61,8 @@ func (s *Service) addIncidents(db *gorm.DB, sealed evidence.Sealed, r *document.
 	return nil
 }
 
-// decidedBy returns the name of the staff member behind a signed event. The signed text has no name, so it is looked up
-// in the stored events; it is empty if that row is missing.
+// decidedBy returns the name of the staff member who caused the motion event of the given kind and time. The signed
+// result contains no names, so the event is looked up in the stored rows. The name is empty if no row matches.
 func (s *Service) decidedBy(db *gorm.DB, stored []model.MotionEvent, kind model.MotionEventKind,
 	at time.Time) (string, error) {
 	for _, e := range stored {

@@ -55,8 +55,8 @@ func addQuestions(r *document.Result, m *model.Motion) {
 	}
 }
 
-// addCounts adds the tally of a motion, or of an assembly and each of its questions, to r. Call it last, because the
-// questions copy the shared fields of r.
+// addCounts adds the tally of a motion, or of an owners' assembly and each of its questions, to r. Call it last,
+// because each question's entry starts as a copy of r.
 func addCounts(r *document.Result, m *model.Motion, t *count.Tally, events []evidence.Event) {
 	addQuestions(r, m)
 	addTally(r, m, t)

@@ -47,7 +47,8 @@ func (s *Service) PrepareAnnulment(r *endings.Run) error {
 	return nil
 }
 
-// StoreAnnulment returns the consequence that signs the annulment record and stores it beside the vote's result.
+// StoreAnnulment returns the handler that runs when an annulment (撤销) takes effect: it signs the annulment record and
+// stores it on the motion. Reverting the annulment removes the record.
 func (s *Service) StoreAnnulment() endings.Consequence {
 	return endings.Consequence{Tables: "motions", Apply: s.addAnnulment, Revert: func(r *endings.Run) error {
 		if err := r.AddTask("已经张贴、公示撤销公告的，请撤下并告知业主", "/motions/"+r.PageID); err != nil {

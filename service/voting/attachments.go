@@ -37,8 +37,9 @@ func (s *Service) SetAttachments(ctx context.Context, caller model.Caller, id st
 	return err
 }
 
-// ListWithAttachments returns the ids of a published vote and its questions that have attachments. The result is cached
-// for a day, because attachments are frozen at publication and every ballot page needs it.
+// ListWithAttachments reports which parts of a published vote have attachments: it returns their ids, which may be the
+// motion's own or those of its assembly questions. The result is cached for a day, because attachments are frozen at
+// publication and every ballot page needs it.
 func (s *Service) ListWithAttachments(ctx context.Context, m *model.Motion) ([]string, error) {
 	ids, ticket, cached := s.withAttachments.Get(m.ID, s.Now())
 	if cached {
@@ -66,8 +67,8 @@ func attachable(m *model.Motion) []string {
 	return ids
 }
 
-// duplicateAttachments copies a motion's attachment files for a copy of the motion. It returns the new file ids,
-// grouped in the order of attachable.
+// duplicateAttachments copies a motion's attachment files for a copy of the motion. It returns the new file ids: one
+// list for the motion, then one for each assembly question.
 func (s *Service) duplicateAttachments(ctx context.Context, caller model.Caller, of *model.Motion) ([][]string, error) {
 	var all [][]string
 	for _, id := range attachable(of) {

@@ -98,7 +98,8 @@ func (s *Service) lockAndCheck(tx *gorm.DB, m *model.Motion) (*records, Mismatch
 }
 
 // VoidBallots voids (作废) the ballots that fail the integrity check: those of voterIDs, or all of them if voterIDs is
-// empty. The reason is printed in the result. The owners are notified and may vote again. The vote stays on hold.
+// empty. The reason is printed in the result. The owners are notified and may vote again while voting is open. Sealing
+// stays suspended (暂缓封存).
 //
 // It returns ErrNotHeld, ErrHoldByStreet or ErrNothingToVoid, or ErrEvidenceBroken if the motion or its voter roll was
 // altered.
@@ -190,9 +191,9 @@ func voidingsOf(voided []model.VoidedBallot) (out []evidence.Voiding) {
 
 const motionsWithoutMAC = "SELECT id FROM motions WHERE stage = 'published' AND mac = '' ORDER BY id"
 
-// Upgrade adds MACs to the unsealed votes of a database that predates MACs. It runs once. Completion is recorded inside
-// the encrypted signing key, where nobody without the data key can undo it, so that afterwards a missing MAC fails the
-// integrity check. An interrupted upgrade continues at the next start.
+// Upgrade adds MACs to the published, unsealed votes of a database that predates MACs. It runs once. Completion is
+// recorded inside the encrypted signing key, where nobody without the data key can undo it. From then on, a missing MAC
+// fails the integrity check. An interrupted upgrade continues at the next start.
 func (s *Service) Upgrade(ctx context.Context) error {
 	if done, err := evidence.IsUpgraded(s.DB.Read(ctx), s.Vault); err != nil || done {
 		return err

@@ -13,12 +13,12 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// CaveatHook is called when the caveat (annulled, replaced or challenged) of a motion or assembly question has changed.
-// before is the previous caveat.
+// CaveatHook is called when the decision of a motion or assembly question becomes, or stops being, annulled, replaced
+// or challenged (see model.Caveat). The last argument is the previous state.
 type CaveatHook func(r *endings.Run, d Decided, before model.Caveat) error
 
-// saveEnds applies change to a locked vote's annulments, replacements and challenges, saves the vote and runs the
-// caveat hooks. It returns the questions whose caveat changed.
+// saveEnds lets the callback edit a locked vote's annulments, replacements and challenges, saves the vote and runs the
+// CaveatHooks. It returns the motions or assembly questions whose Motion.Caveat changed.
 func (s *Service) saveEnds(r *endings.Run, m *model.Motion, change func(*model.DecisionEnds)) ([]*model.Motion, error) {
 	before := map[string]model.Caveat{}
 	for _, q := range m.Motions() {
@@ -53,8 +53,9 @@ func ListWithCaveats(tx *gorm.DB, estateID string) ([]*model.Motion, error) {
 		"SELECT * FROM motions WHERE estate_id = ? AND "+hasEnds+" ORDER BY id", estateID)
 }
 
-// BackfillCaveats sets OfRejection on challenges stored by earlier releases, and refreshes the stored statistics of all
-// votes with an annulled, replaced or challenged decision.
+// BackfillCaveats migrates votes with an annulled, replaced or challenged decision that earlier releases stored. It
+// fills in Challenge.OfRejection (whether the signed outcome was "not passed") and saves each vote again, which
+// refreshes its stored statistics.
 func (s *Service) BackfillCaveats(ctx context.Context) error {
 	var ids []string
 	if err := s.DB.Read(ctx).Raw("SELECT id FROM motions WHERE " + hasEnds).Scan(&ids).Error; err != nil {
@@ -78,7 +79,8 @@ func (s *Service) BackfillCaveats(ctx context.Context) error {
 	return nil
 }
 
-// markRejections sets Challenge.OfRejection from a vote's signed result.
+// markRejections sets OfRejection on each challenge, to record whether the signed outcome of the challenged motion was
+// "not passed".
 func (s *Service) markRejections(tx *gorm.DB, m *model.Motion, challenges []model.Challenge) error {
 	decided, err := decideAll(tx, s.Key, m.Motions())
 	for i, c := range challenges {

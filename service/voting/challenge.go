@@ -11,15 +11,18 @@ import (
 	"gongdi/service/voting/count"
 )
 
-// KindUpheld is the kind of ending (变更登记) by which the street office upholds a challenged decision (维持决定).
+// KindUpheld is the kind of change record (变更登记) by which the street office upholds a decision (维持决定) although ballots
+// ruled invalid after sealing would change its outcome.
 const KindUpheld = "decision_upheld"
 
-// ErrNotChallenged is returned on an attempt to uphold a decision that is not challenged.
+// ErrNotChallenged is returned on an attempt to uphold (维持) a decision that is not challenged. A decision is challenged
+// when ballots ruled invalid after sealing would change its outcome.
 var ErrNotChallenged = fault.New(fault.Conflict, "motion_not_challenged", "这项决定没有待处理的疑问，请刷新后查看")
 
-// WeighStruck marks as challenged exactly those decisions of a sealed vote whose outcome would change without the
-// ballots struck as invalid (作废). ballotIDs lists all struck ballots. Striking a further ballot challenges an upheld
-// decision again.
+// WeighStruck recounts a sealed vote without the ballots that were ruled invalid (作废) after sealing; ballotIDs must
+// list all of them. The decisions whose outcome would change become the vote's challenged decisions, and staff get a
+// task to annul or uphold them. This replaces earlier challenges, so a decision that was already upheld can be
+// challenged again.
 func (s *Service) WeighStruck(r *endings.Run, motionID string, ballotIDs []string) error {
 	m, err := s.LockMotion(r.Tx, motionID)
 	if err != nil {
@@ -67,8 +70,9 @@ func closeChallengeTasks(r *endings.Run, m *model.Motion) error {
 	return nil
 }
 
-// FollowChallenges returns the consequence that closes the staff task for a challenge once the decision is no longer
-// challenged, and creates the task again if that change is reverted.
+// FollowChallenges returns a handler for change records (变更登记) that affect a decision challenged by invalid ballots. It
+// closes the staff task "annul or uphold the decision" once no challenge remains, and creates the task again if the
+// change is reverted.
 func (s *Service) FollowChallenges() endings.Consequence {
 	follow := func(r *endings.Run) error {
 		m, err := s.LockMotion(r.Tx, r.PageID)
@@ -85,8 +89,9 @@ func (s *Service) FollowChallenges() endings.Consequence {
 	return endings.Consequence{Tables: "doubts", Apply: follow, Revert: follow}
 }
 
-// NewUpholdEvent returns the event by which two staff members of the street office uphold (维持) a vote's challenged
-// decisions. A wrong upholding is corrected by annulling the decision.
+// NewUpholdEvent defines the change record (变更登记) by which two staff members of the street office uphold (维持) a
+// decision although ballots ruled invalid after sealing would change its outcome. A mistake is corrected by annulling
+// the decision.
 func (s *Service) NewUpholdEvent() endings.Event {
 	return endings.Event{
 		Kind: KindUpheld, Title: "维持决定", Right: model.AnnulDecisions, ReadRight: model.ConductMotions,

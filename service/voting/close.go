@@ -108,8 +108,8 @@ func (s *Service) pauseVotes(ctx context.Context, caller model.Caller, id, reaso
 const motionsDue = `SELECT id FROM motions WHERE stage = ? AND count_until <= ? AND hold_reason = ''
 ORDER BY count_until LIMIT 100`
 
-// SealDue seals the motions whose counting period has ended, and updates the heartbeat used to detect outages. It is
-// safe to run concurrently. A motion that cannot be sealed does not block the others.
+// SealDue seals (封存) up to 100 motions whose counting period has ended, and updates the heartbeat used to detect
+// outages. It is safe to run concurrently. A motion that cannot be sealed does not block the others.
 func (s *Service) SealDue(ctx context.Context) error {
 	if err := s.DetectOutage(ctx); err != nil {
 		return err
@@ -172,8 +172,8 @@ func (s *Service) sealIfDue(ctx context.Context, id string) (*model.Motion, erro
 	return m, err
 }
 
-// SealIfOver seals a motion (封存) if that is due, and returns the updated motion, which may be on hold instead of
-// sealed.
+// SealIfOver seals a motion (封存) if its counting period has ended, and returns the updated motion. The motion may still
+// be unsealed, because sealing can be suspended (暂缓封存) or postponed.
 func (s *Service) SealIfOver(ctx context.Context, m *model.Motion) (*model.Motion, error) {
 	if m.Stage != model.StagePublished || m.StatusAt(s.Now()) != model.StatusClosed {
 		return m, nil

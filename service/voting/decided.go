@@ -99,8 +99,9 @@ func ReadDecided(tx *gorm.DB, key *evidence.Key, voteID string) (*model.Motion, 
 	return m, questions, err
 }
 
-// Adopted returns the winning option that is to be carried out, or nil. If other options refer to a scheme, lift plan,
-// company or management mode, a winner that refers to nothing (维持现状) is not adopted.
+// Adopted returns the winning option of a passed choose-one motion, or nil if there is nothing to carry out. An option
+// can refer to a scheme, lift plan, company or management mode. If some options do and the winner does not, the winner
+// means "keep things as they are" (维持现状) and the result is nil.
 func (d Decision) Adopted() *count.Option {
 	winner := d.Winner()
 	if winner == nil || d.Outcome != vote.Passed ||
@@ -110,9 +111,10 @@ func (d Decision) Adopted() *count.Option {
 	return winner
 }
 
-// OutcomeFor returns the motion's outcome for the scheme, plan or other object that depends on it. A motion with
-// options counts as passed only if the winning option refers to ref; if ref is nil, any adopted option suffices. A
-// challenge makes the outcome undetermined for the winner only; the other options remain not passed.
+// OutcomeFor returns the motion's outcome from the point of view of one scheme or lift plan, identified by ref. A
+// motion with options counts as passed only if its winning option refers to ref; if ref is nil, any adopted option
+// suffices. While invalid ballots put a passed result in doubt, the outcome is undetermined for the winner and not
+// passed for the other options.
 func (d Decision) OutcomeFor(ref *model.OptionRef) vote.Outcome {
 	if ref != nil && d.isSuspended() && !d.IsSuspendedFor(ref) {
 		return vote.NotPassed
@@ -132,16 +134,17 @@ func (d Decision) isSuspended() bool {
 	return d.Outcome == vote.Undetermined && d.signed == vote.Passed
 }
 
-// IsSuspendedFor reports whether the owners adopted the object that ref refers to, and the decision is not in force
-// only because it is challenged.
+// IsSuspendedFor reports whether the owners adopted the scheme or plan identified by ref, but the decision is suspended
+// because ballots ruled invalid after sealing would change its outcome.
 func (d Decision) IsSuspendedFor(ref *model.OptionRef) bool {
 	upheld := d
 	upheld.Outcome = d.signed
 	return d.isSuspended() && upheld.OutcomeFor(ref) == vote.Passed
 }
 
-// LinkOption is called when a motion is published, to record that the motion decides on the version that ref refers to.
-// at is the location in the draft to report in a validation error.
+// LinkOption is called at publication for a ballot option that refers to a version of a scheme or lift plan (ref). It
+// records that the motion decides on that version. The last argument is the request field to name in a validation
+// error.
 type LinkOption func(tx *gorm.DB, m *model.Motion, ref *model.OptionRef, at string) error
 
 // linkOptions links a draft to the schemes and lift plans that its options refer to. Votes on the maintenance fund are

@@ -35,9 +35,10 @@ type Decision struct {
 	signed vote.Outcome // The outcome as signed, ignoring any annulment, replacement or challenge.
 }
 
-// DecisionOf returns a motion's decision. The outcome is undetermined if the signed result was altered, if it differs
-// from the stored motion in kind, subject, scope or options, or if the decision is challenged. An annulled or replaced
-// decision keeps its counts, but elects and adopts nothing.
+// DecisionOf returns a motion's decision from its signed result. The outcome is undetermined (待定) if the signed result
+// was altered, or differs from the stored motion in kind, subject, scope or options. It is also undetermined while the
+// decision is challenged by ballots ruled invalid after sealing. An annulled or replaced decision keeps its counts, but
+// elects and adopts nothing.
 func DecisionOf(tx *gorm.DB, key *evidence.Key, m *model.Motion) (Decision, error) {
 	return decideBy(key, m, func() (*signedResult, error) { return readResult(tx, key, m.VoteID()) })
 }

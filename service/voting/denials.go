@@ -26,8 +26,9 @@ func hasOpenDenial(tx *gorm.DB, m *model.Motion) (bool, error) {
 	return open > 0 && m.OwnersVote(), nil
 }
 
-// holdForDenials puts a vote that is due for sealing on hold because of undecided denials (否认), and sends
-// notifications. Unlike other holds, it records no motion event, because events are part of the signed result.
+// holdForDenials suspends the sealing (暂缓封存) of a vote because owners' denials of ballots (否认) are still undecided, and
+// sends notifications. Unlike other suspensions, it records no motion event, because events are part of the signed
+// result.
 func (s *Service) holdForDenials(tx *gorm.DB, m *model.Motion) error {
 	m.UpdatedAt = s.Now()
 	m.SetHold(&model.Hold{Reason: model.HoldDenialOpen, From: m.CountUntil, Until: m.CountUntil})
@@ -42,8 +43,8 @@ func (s *Service) holdForDenials(tx *gorm.DB, m *model.Motion) error {
 	return s.notifyOfHold(tx, m, model.HoldDenialOpen)
 }
 
-// EndDenialHold lifts a vote's hold (暂缓封存) once its last open denial (否认) has been decided, so that the vote can be
-// sealed. It does nothing if motionID is empty.
+// EndDenialHold lets a vote be sealed again after sealing was suspended (暂缓封存) because owners denied having cast
+// ballots (否认). It does nothing while a denial is still undecided, or if motionID is empty.
 func (s *Service) EndDenialHold(r *endings.Run, motionID string) error {
 	if motionID == "" {
 		return nil

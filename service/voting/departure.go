@@ -28,8 +28,8 @@ func findRunningVotes(r *endings.Run, d *registry.Departure) (votes []model.Moti
 	return votes, nil
 }
 
-// RequireSecondDuringVote requires confirmation by a second staff member if the change affects an owner whose home is
-// on the voter roll of a running owners' vote.
+// RequireSecondDuringVote sets r.NeedsSecond, so that a second staff member must confirm, if the person who leaves a
+// home is its owner and the home is on the voter roll of a running owners' vote.
 func RequireSecondDuringVote(r *endings.Run, d *registry.Departure) error {
 	votes, err := findRunningVotes(r, d)
 	r.NeedsSecond = d.AsOwner && slices.ContainsFunc(votes, func(m model.Motion) bool { return m.OwnersVote() })
@@ -57,8 +57,9 @@ func (s *Service) ProposeCoOwner(r *endings.Run, propertyID string) error {
 	return nil
 }
 
-// FollowSale returns the consequence that proposes a voter roll correction for each running vote that was published
-// after the day of a sale. In a vote published on or before that day, the seller remains the voter.
+// FollowSale returns the handler that runs when the sale of a home is registered. It proposes a voter roll correction
+// for each running vote that was published after the day of the sale. In a vote published on or before that day, the
+// seller remains the voter.
 func (s *Service) FollowSale() endings.Consequence {
 	return endings.Consequence{Tables: "roll_properties", Apply: registry.WithDeparture(s.followSale),
 		Revert: registry.WithDeparture(s.followSaleRevert)}
@@ -110,17 +111,17 @@ func (s *Service) followSaleRevert(r *endings.Run, d *registry.Departure) error 
 
 type proposerInContext struct{}
 
-// ApplyCorrectionsAtOnce makes an ending (变更登记) that needs or has a second person's confirmation apply its voter roll
-// corrections immediately instead of only proposing them. This also covers the endings that it records in turn. The
-// preview of a proposal shows the same effect.
+// ApplyCorrectionsAtOnce makes a change record (变更登记, such as a sale) apply its voter roll corrections immediately
+// instead of only proposing them, provided that a second staff member has confirmed the record or must do so. The
+// setting is stored in r.Ctx, so it also covers further records that this one creates. A preview shows the same effect.
 func ApplyCorrectionsAtOnce(r *endings.Run) {
 	if r.ConfirmedBy != "" || r.NeedsSecond {
 		r.Ctx = context.WithValue(r.Ctx, proposerInContext{}, r.ProposedBy)
 	}
 }
 
-// proposeOwners proposes a voter roll correction for the homes, or applies it (see ApplyCorrectionsAtOnce). reason is
-// stored with the correction; finding is the start of the message shown to the clerk.
+// proposeOwners proposes a voter roll correction for the homes, or applies it (see ApplyCorrectionsAtOnce). The
+// argument reason is stored with the correction, and the argument finding begins the message shown to the clerk.
 func (s *Service) proposeOwners(r *endings.Run, motionID string, homes []string, reason, finding string) error {
 	m, err := s.LockMotion(r.Tx, motionID)
 	if err != nil {

@@ -18,14 +18,16 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// The kinds of ending (变更登记) for a decision. Only KindAnnulled is entered by staff.
+// The kinds of change record (变更登记) that annul, replace or restore a vote's decision. Only KindAnnulled is entered by
+// staff.
 const (
 	KindAnnulled = "decision_annulled"
 	KindReplaced = "decision_replaced"
 	KindRestored = "decision_restored" // The vote that replaced the decision was annulled.
 )
 
-// HoldDecision locks the row of the vote that an ending (变更登记) concerns, and links the ending to that vote's page.
+// HoldDecision locks the database row of the vote whose decision a change record (变更登记, such as an annulment) concerns,
+// and links the record to that vote's page.
 func (s *Service) HoldDecision(r *endings.Run) error {
 	_, err := s.holdDecision(r)
 	return err
@@ -59,8 +61,8 @@ func (s *Service) lockQuestion(tx *gorm.DB, id string) (*model.Motion, error) {
 
 const adoptedKey = "adopted"
 
-// changeEnds applies change to the annulments and replacements of the run's vote, and notifies the residents if the
-// status of the decision changed.
+// changeEnds lets the callback edit the annulments and replacements of the vote that r concerns, and saves the vote. It
+// notifies the residents if the decision thereby becomes, or stops being, annulled or replaced.
 func (s *Service) changeEnds(r *endings.Run, change func(*model.DecisionEnds)) error {
 	m, err := s.lockQuestion(r.Tx, r.SubjectID)
 	if err != nil {
@@ -84,8 +86,8 @@ func (s *Service) changeEnds(r *endings.Run, change func(*model.DecisionEnds)) e
 	return s.announceStanding(r, whole, m)
 }
 
-// saveAdopted saves in the run the ids of the questions that may have been acted on (those neither rejected nor
-// annulled). It is called before the decisions are annulled or replaced.
+// saveAdopted stores in r, for ReviewAdopted, the ids of the motion or its assembly questions that staff may already
+// have acted on: those neither rejected nor annulled. Call it before annulling or replacing the decisions.
 func (s *Service) saveAdopted(r *endings.Run, m *model.Motion) error {
 	var ids []string
 	for _, q := range m.Motions() {
@@ -100,8 +102,9 @@ func (s *Service) saveAdopted(r *endings.Run, m *model.Motion) error {
 	return r.Save(adoptedKey, ids)
 }
 
-// ReviewAdopted returns a consequence that calls review for each annulled or replaced decision that may have been acted
-// on, so that another package can find the actions based on it.
+// ReviewAdopted returns a handler that runs when a decision is annulled or replaced. It calls review for each affected
+// motion or assembly question that was neither rejected nor already annulled, so that another package can find what was
+// done on the basis of that decision.
 func ReviewAdopted(tables string, review func(*endings.Run, *model.Motion) error) endings.Consequence {
 	return endings.Consequence{Tables: tables, Apply: func(r *endings.Run) error {
 		var ids []string
@@ -146,8 +149,8 @@ func (s *Service) announceStanding(r *endings.Run, whole, m *model.Motion) error
 	return s.notifyOfStanding(r, whole, n)
 }
 
-// notifyOfStanding sends n to the residents who are notified of a vote's result: the voters, and owners who have bought
-// a home since.
+// notifyOfStanding sends n, a message that a decision's validity has changed, to the residents who receive the vote's
+// result: the voters, and owners who have bought a home since.
 func (s *Service) notifyOfStanding(r *endings.Run, whole *model.Motion, n messages.Notification) error {
 	for last, told := "", 0; ; {
 		residents, err := s.Authority.ResidentsToNotify(r.Tx, whole, model.RemindResult, false, last, toldAtOnce)
@@ -234,8 +237,8 @@ func (s *Service) checkAnnulments(db *gorm.DB, m *model.Motion) error {
 	return nil
 }
 
-// addCaveats returns the tally marked with the motion's annulments, replacements and challenges. It changes a copy,
-// because the signed tally is shared.
+// addCaveats returns the tally with the motion attached, so that it shows whether the decision is annulled, replaced or
+// challenged. It changes a copy, because the signed tally is shared.
 func addCaveats(signed *count.Tally, m *model.Motion) *count.Tally {
 	if m == nil || m.Caveat() == "" {
 		return signed

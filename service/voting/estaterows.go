@@ -8,8 +8,8 @@ import (
 	"gongdi/service/support/figurelog"
 )
 
-// RowsOfEstate lists the tables whose rows follow an estate that moves to another community. No MAC, digest or
-// signature covers their area code, so none needs recomputing.
+// RowsOfEstate lists this package's tables whose area code must be updated when an estate moves to another community.
+// No MAC, digest or signature covers that code, so none needs recomputing.
 var RowsOfEstate = []registry.EstateRows{
 	{Table: "motions", Words: "表决", Figures: figurelog.Motion, Subject: "id"},
 	{Table: "grants", Words: "委托"},
@@ -25,8 +25,8 @@ const changeConvener = `UPDATE motions SET convener = @to, updated_at = @now,
 ballot_box = CASE WHEN ballot_box = CONCAT(@from, '办公室') THEN CONCAT(@to, '办公室') ELSE ballot_box END
 WHERE estate_id = @estate AND stage = 'draft' AND convener = @from`
 
-// ChangeConvener makes the new community the convener of a moved estate's drafts that the former community was to
-// convene.
+// ChangeConvener runs when an estate moves to another community. In the estate's draft votes, it replaces the former
+// community with the new one as convener (召集人).
 var ChangeConvener = registry.FollowEstate("motions", func(r *endings.Run, m registry.Relocation) error {
 	from, to, err := m.ReadAreas(r.Tx)
 	if err != nil {

@@ -110,8 +110,9 @@ func isUnderWayOrSealed(m *model.Motion) bool {
 	return m.Stage == model.StagePublished || m.Stage == model.StageSealed
 }
 
-// Latest returns the latest matching vote that passed or, if none passed, the latest one that is published or sealed.
-// In place of a sealed willingness poll, it uses the poll that is in force for that subject (see countingWish).
+// Latest returns the newest published or sealed vote that satisfies matches, preferring one that passed. If that vote
+// is a sealed willingness poll (意愿征询), the poll that is in force on the same subject is used instead (see
+// pickCountingWish). It returns the zero value if no vote matches.
 func (v *EstateVotes) Latest(matches func(*model.Motion) bool) (VoteState, error) {
 	var latest VoteState
 	for _, m := range v.Motions {

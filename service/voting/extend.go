@@ -17,10 +17,10 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// Extend postpones the close of voting, and with it the end of counting (延期). It is allowed until voting closes. If the
-// vote is on hold, only the street office may extend it, also after the close, and this lifts the hold. A willingness
-// poll that closed without its quorum can be extended until it is sealed. If inWorkingDays is true, counting ends at
-// the time that ProposeCountUntil returns for the new close.
+// Extend postpones the close of voting, and with it the end of counting (延期). It is allowed until voting closes. If
+// sealing is suspended (暂缓封存), only the street office may extend, also after the close, and this ends the suspension. A
+// willingness poll that closed without its quorum can be extended until it is sealed. If inWorkingDays is true,
+// counting ends at the time that ProposeCountUntil returns for the new close.
 func (s *Service) Extend(ctx context.Context, caller model.Caller, id string, closesAt time.Time,
 	reason string, inWorkingDays bool) (*model.Motion, error) {
 	closesAt = store.Millisecond(closesAt)
@@ -59,8 +59,9 @@ func (s *Service) Extend(ctx context.Context, caller model.Caller, id string, cl
 	})
 }
 
-// followExtension runs after an extension. It counts a poll's paper forms that are no longer late, and notifies the
-// residents.
+// followExtension runs after a vote's closing time was postponed. In a willingness poll, it counts the paper forms that
+// are no longer late and, once the poll has opened, notifies the homes that have not answered. If sealing was suspended
+// (wasHeld), it notifies all voters.
 func (s *Service) followExtension(tx *gorm.DB, m *model.Motion, wasHeld bool, reason string) error {
 	if !m.OwnersVote() {
 		if err := s.Ballots.AdmitUnlogged(tx, m); err != nil {
@@ -96,8 +97,7 @@ func (s *Service) mayExtend(tx *gorm.DB, caller model.Caller, m *model.Motion, c
 	return nil
 }
 
-// Cancel ends a published motion without a result (撤销). Everybody on its voter roll is notified, as they are when
-// voting opens.
+// Cancel ends a published motion without a result (撤销). SendReminders later notifies the residents.
 func (s *Service) Cancel(ctx context.Context, caller model.Caller, id, reason string) (*model.Motion, error) {
 	return s.ForceChange(ctx, id, func(tx *gorm.DB, m *model.Motion) error {
 		return s.cancelMotion(ctx, tx, caller, m, reason)

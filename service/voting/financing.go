@@ -20,8 +20,9 @@ const (
 	longestText    = 5000
 )
 
-// StateFinancing appends the statement of who would pay for a scheme to the summary and text of a draft motion or draft
-// assembly question, or replaces the outdated statement with it. A published vote is left unchanged.
+// StateFinancing appends a statement of who would pay for a scheme (the argument financing) to the summary and text of
+// a draft motion or draft assembly question. If they contain the previous statement (the argument outdated), that is
+// replaced instead. A published vote is left unchanged.
 func (s *Service) StateFinancing(tx *gorm.DB, motionID, financing, outdated string) error {
 	of, err := motion.Read(tx, motionID)
 	if err != nil || of.Stage != model.StageDraft {

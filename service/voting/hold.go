@@ -41,9 +41,9 @@ var holdMessages = map[model.HoldReason][2]string{
 	model.HoldDenialOpen:     {"有纸质票需要核实，结果晚些再出", "您不用做什么。核实完就出结果。"},
 }
 
-// placeHold puts a published motion on hold (暂缓封存) and notifies its voters. It does nothing if the motion has ended or
-// already had this hold. Every hold is recorded as an event and printed in the result; the motion itself shows only the
-// most serious one.
+// placeHold suspends the sealing of a published motion (暂缓封存), records an event that is printed in the result, and
+// notifies the voters. It skips this if the motion has ended or the hold is redundant (see hadHold). The motion itself
+// shows the latest hold, except that a hold for a restored backup is replaced only by another restore.
 func (s *Service) placeHold(ctx context.Context, id string, hold model.Hold) (*model.Motion, error) {
 	hold.From, hold.Until = store.Millisecond(hold.From), store.Millisecond(hold.Until)
 	return s.ForceChange(ctx, id, func(tx *gorm.DB, m *model.Motion) error {
@@ -73,8 +73,9 @@ func (s *Service) notifyOfHold(tx *gorm.DB, m *model.Motion, reason model.HoldRe
 		PushText: words[0], Text: words[0] + "：" + m.Title + "\n" + words[1]})
 }
 
-// hadHold reports whether a hold would be redundant: another replica has already recorded the same outage or restore,
-// or an integrity check failed for a vote that is already on hold, which sealing would detect again anyway.
+// hadHold reports whether a new suspension of sealing (暂缓封存) would be redundant. An outage or restore is redundant if
+// another replica has already recorded it. A failed integrity check is redundant if the vote is already suspended,
+// because sealing would detect it again.
 func hadHold(tx *gorm.DB, m *model.Motion, hold model.Hold) (bool, error) {
 	if hold.Reason == model.HoldEvidenceBroken {
 		return m.HoldReason != "", nil
@@ -107,8 +108,8 @@ func (s *Service) notifyResidents(tx *gorm.DB, m *model.Motion, n messages.Notif
 	}
 }
 
-// holdIfBroken returns the error from a failed seal. If that error is ErrEvidenceBroken, it first puts the motion on
-// hold.
+// holdIfBroken returns the given error from an attempt to seal. If that error is ErrEvidenceBroken, it first suspends
+// the sealing of the motion (暂缓封存).
 func (s *Service) holdIfBroken(ctx context.Context, id string, failure error) error {
 	if !errors.Is(failure, motion.ErrEvidenceBroken) {
 		return failure
@@ -123,8 +124,9 @@ func (s *Service) holdIfBroken(ctx context.Context, id string, failure error) er
 	return failure
 }
 
-// mayDecideHold returns an error unless the motion is on hold, the caller is the street office and a reason is given. A
-// hold for an open denial cannot be decided this way.
+// mayDecideHold checks that the caller may decide how to continue a vote whose sealing is suspended (暂缓封存): the caller
+// must be the street office and give a reason. It returns ErrNotHeld if the vote is not suspended, and ErrDenialOpen if
+// it waits for an owner's denial of a ballot (否认) to be decided.
 func mayDecideHold(caller model.Caller, m *model.Motion, reason string) error {
 	switch {
 	case m.HoldReason == "":
@@ -157,8 +159,9 @@ func (s *Service) endHold(tx *gorm.DB, m *model.Motion) error {
 	return err
 }
 
-// Resume lifts a vote's hold and continues with the original dates (按原定时间继续). If counting is over, the result is sealed
-// next. It returns ErrNotHeld if the vote is not on hold, and ErrHoldByStreet unless the caller is the street office.
+// Resume ends the suspension of a vote's sealing (暂缓封存) and continues with the original dates (按原定时间继续). If counting is
+// over, the vote is then due to be sealed. It returns ErrNotHeld if the vote is not suspended, and ErrHoldByStreet
+// unless the caller is the street office.
 func (s *Service) Resume(ctx context.Context, caller model.Caller, id, reason string) (*model.Motion, error) {
 	if err := s.DetectOutage(ctx); err != nil {
 		return nil, err
@@ -178,8 +181,8 @@ func (s *Service) Resume(ctx context.Context, caller model.Caller, id, reason st
 	})
 }
 
-// notifyOfDecision notifies the voters of how a hold ended. While voting is open, it uses the same kind of message as
-// the opening of the vote, with a WeChat push.
+// notifyOfDecision tells the voters how the street office decided to continue a vote whose sealing was suspended
+// (暂缓封存). While voting is open, it uses the same kind of message as the opening of the vote, with a WeChat push.
 func (s *Service) notifyOfDecision(tx *gorm.DB, m *model.Motion, decision, reason string) error {
 	n := newReminder(m, model.RemindOpened)
 	n.PushText = decision + "，请看您家的票在不在"
@@ -193,7 +196,7 @@ func (s *Service) notifyOfDecision(tx *gorm.DB, m *model.Motion, decision, reaso
 
 // HoldReport contains the information that the street office needs to decide on a vote that is on hold (暂缓封存).
 type HoldReport struct {
-	Holds    []model.Hold // All holds that the motion has had, oldest first.
+	Holds    []model.Hold // The holds recorded in the motion's events, oldest first.
 	Mismatch Mismatch
 	Voided   int // The number of voters whose ballots have been voided so far.
 }
@@ -228,12 +231,12 @@ func (s *Service) ReportHold(ctx context.Context, id string) (report HoldReport,
 	return report, err
 }
 
-// holdable is the SQL condition for votes that can be put on hold: published ones outside the practice estate, for
-// which a street office can decide.
+// holdable is the SQL condition for votes whose sealing can be suspended (暂缓封存): published votes outside the practice
+// estate (体验小区), which has no street office to decide on them.
 const holdable = "stage = 'published' AND area_code NOT" + access.InPractice
 
-// HoldRestored puts every published, unsealed vote on hold after the database was restored from a backup made at
-// backedUpAt. It returns those votes.
+// HoldRestored suspends the sealing (暂缓封存) of the published, unsealed votes after the database was restored from a
+// backup made at backedUpAt, and returns those votes. The practice estate (体验小区) is skipped.
 func (s *Service) HoldRestored(ctx context.Context, backedUpAt time.Time) ([]*model.Motion, error) {
 	const unsealed = "SELECT id FROM motions WHERE " + holdable + " ORDER BY closes_at, id"
 	var ids []string
@@ -253,7 +256,8 @@ func (s *Service) HoldRestored(ctx context.Context, backedUpAt time.Time) ([]*mo
 	return held, s.storeHeartbeat(ctx, hold.Until)
 }
 
-// CountHolds returns how many votes are on hold, by reason.
+// CountHolds returns the number of votes whose sealing is suspended (暂缓封存), by reason. The practice estate (体验小区) is
+// not counted.
 func CountHolds(db *gorm.DB) (map[model.HoldReason]int, error) {
 	var reasons []model.HoldReason
 	err := db.Raw("SELECT hold_reason FROM motions WHERE hold_reason > '' AND " + holdable).Scan(&reasons).Error

@@ -16,7 +16,8 @@ type Mailings struct {
 	Result  *messages.Mailing // The message about the result or the cancellation.
 }
 
-// ReadMailings returns the mailings of a motion.
+// ReadMailings returns a vote's automatic messages (notice, reminders and result) with the households that should
+// receive them. It returns the zero value for a draft.
 func (s *Service) ReadMailings(ctx context.Context, m *model.Motion) (out Mailings, _ error) {
 	if m.Stage == model.StageDraft {
 		return out, nil

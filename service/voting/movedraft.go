@@ -8,13 +8,13 @@ import (
 	"gongdi/service/voting/assembly"
 )
 
-// Unlink detaches scheme or lift plan versions from a draft that no longer asks their owners about them. It reports
-// whether it detached any.
+// Unlink is a hook that runs when a draft motion is edited. It removes the links from scheme or lift plan versions that
+// the draft no longer puts to their owners, and reports whether it removed any.
 type Unlink func(tx *gorm.DB, m *model.Motion) (bool, error)
 
-// followDraft updates the data that depends on a draft being edited. The questionnaire follows the draft. If the draft
-// moves to another estate, it loses the voter roll check, the rule that non-voters follow the majority, and the link to
-// the vote that it was a run-off of.
+// followDraft updates related data after a draft was edited: its links to schemes or lift plans, and its questionnaire.
+// If the draft moves to another estate, it also loses its public check of the voter roll, the rule that non-voters
+// follow the majority (从多数), and its link to an earlier round.
 func (s *Service) followDraft(tx *gorm.DB, caller model.Caller, before, m *model.Motion) error {
 	if err := s.unlinkVersions(tx, m); err != nil {
 		return err

@@ -47,9 +47,9 @@ func (s *Service) storeHeartbeat(ctx context.Context, at time.Time) error {
 	return nil
 }
 
-// StartHeartbeat checks for an outage and starts the heartbeat; a server calls it before serving requests. If the
-// database has no heartbeat yet, votes that have been due for longer than longestGap are put on hold for an outage,
-// because a running server would have sealed them.
+// StartHeartbeat checks for an outage and stores the heartbeat, the time at which a server last ran. A server calls it
+// before serving requests. If the database has no heartbeat yet, it suspends the sealing (暂缓封存) of votes that are
+// overdue by more than longestGap, because a running server would have sealed them.
 func (s *Service) StartHeartbeat(ctx context.Context) error {
 	seen, err := s.readHeartbeat(ctx)
 	if err != nil {
@@ -74,15 +74,18 @@ func (s *Service) StartHeartbeat(ctx context.Context) error {
 	return s.storeHeartbeat(ctx, now)
 }
 
-// touchedByOutage selects the votes affected by an outage. A closed poll is affected only on its last day of counting.
+// touchedByOutage selects the votes affected by an outage. A willingness poll that had already closed is affected only
+// on its last day of counting.
 const touchedByOutage = "SELECT id FROM motions WHERE " + holdable + ` AND count_until > @from
 AND opens_at < @until AND closes_at < @soon
 AND (kind <> 'willingness' OR closes_at > @from OR count_until < @soon) ORDER BY id`
 
-// DetectOutage updates the heartbeat, which records that a server is accepting ballots. If none did for more than
-// longestGap, or the clock jumped forward by that much, it first puts on hold the votes whose last hours or counting
-// period overlap the gap; for a poll, only the last day of counting matters. Call it before ending a vote. It does
-// nothing on a database on which no server has started.
+// DetectOutage updates the heartbeat, which records that a server is accepting ballots. If the last heartbeat is older
+// than longestGap, it first suspends the sealing (暂缓封存) of the votes whose last hours of voting or counting period
+// overlap the gap. A forward jump of the clock has the same effect. For a willingness poll that had closed, only the
+// last day of counting matters.
+//
+// Call it before ending a vote. It does nothing on a database on which no server has started.
 func (s *Service) DetectOutage(request context.Context) error {
 	ctx, cancel := apartFrom(request)
 	defer cancel()
@@ -127,8 +130,9 @@ func (s *Service) advanceHeartbeat(ctx context.Context, seen, now time.Time) err
 	return nil
 }
 
-// apartFrom returns a context detached from the request, for storing a hold that the request discovered. The hold is
-// then stored even if the client disconnects, and its transaction does not use the request's idempotency key.
+// apartFrom returns a context with a five-minute timeout that keeps only the request's audit details. It is for side
+// effects such as suspending or sealing a vote: they complete even if the client disconnects, and do not use the
+// request's idempotency key.
 func apartFrom(request context.Context) (context.Context, context.CancelFunc) {
 	return context.WithTimeout(audit.WithRequest(context.Background(), audit.RequestOf(request)), 5*time.Minute)
 }

@@ -14,7 +14,8 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// VoteState is the status of an estate's or lift's vote on one matter. The zero value means that there was no vote.
+// VoteState is the stage and outcome of the vote that an estate or a lift depends on. The zero value means that there
+// was no vote.
 type VoteState struct {
 	MotionID  string
 	Motion    *model.Motion
@@ -24,9 +25,10 @@ type VoteState struct {
 	QuorumMet bool
 }
 
-// NewVoteState returns a motion's signed status for the scheme or plan that ref refers to. If the motion has options,
-// only the votes for one option count as agreeing: the best-ranked option that refers to ref (or to anything, if ref is
-// nil), or else the first option.
+// NewVoteState returns a motion's stage and signed outcome from the point of view of the scheme or lift plan identified
+// by ref. If the motion has options, Totals.Agree holds the votes for one option, and the votes for the others count as
+// opposing. That option is the best-ranked one that refers to ref (to any object, if ref is nil), or failing that the
+// first one.
 func NewVoteState(m *model.Motion, d Decision, ref *model.OptionRef) VoteState {
 	if len(d.Options) > 0 {
 		i := slices.IndexFunc(d.Options, func(o count.Option) bool {
@@ -118,8 +120,8 @@ AND m.estate_id = p.estate_id AND (m.scope_type = 'estate' OR m.scope_type = 'bu
 AND m.scope_id = p.building_id OR m.scope_type = 'unit' AND m.scope_id = p.unit_id)
 ORDER BY m.sealed_at DESC, m.id DESC`
 
-// PassedFor returns the id of the most recently sealed motion of the given kind and subject that covers the home, has
-// passed and satisfies accepts. It returns "" if there is none.
+// PassedFor returns the id of the most recently sealed motion of the given kind and subject that covers the home and
+// has passed. Motions for which the callback returns false are skipped. It returns "" if there is none.
 func PassedFor(tx *gorm.DB, key *evidence.Key, propertyID string, kind model.MotionKind, subject model.Subject,
 	accepts func(Decided) bool) (string, error) {
 	motions, err := readQuestions(tx, func(m *model.Motion) bool { return m.Kind == kind && m.Subject == subject },

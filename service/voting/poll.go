@@ -123,8 +123,9 @@ func (s *Service) checkLatePapers(ctx context.Context, m *model.Motion) ([]OpenM
 var guardsOfOwnersVotes = []string{"unserved", "receipt_log_empty", "papers_above_log", "papers_without_scan",
 	"owners_not_told"}
 
-// ForPoll returns the warnings before sealing that apply to a willingness poll. A poll is not legally binding, so it
-// keeps only the warnings that cause the clerk no extra work.
+// ForPoll reduces the warnings before sealing (封存) to those that apply to a willingness poll (意愿征询), and rewords them
+// for a poll. A poll is not legally binding, so the warnings in guardsOfOwnersVotes are dropped, and so is the warning
+// about spoiled papers unless c.Decides is true.
 func (c SealCheck) ForPoll() SealCheck {
 	kept := SealCheck{Decides: c.Decides}
 	for _, matter := range c.Matters {

@@ -60,7 +60,8 @@ func CountUncounted(db *gorm.DB, m *model.Motion) (way.Uncounted, error) {
 	return all[m.ID], err
 }
 
-// postponeResult extends a poll's counting period by a week, instead of sealing the poll automatically.
+// postponeResult delays the automatic sealing of a willingness poll that still has uncounted answers, and notifies
+// staff. The end of counting moves in steps of a week, but not beyond m.LatestSeal.
 func (s *Service) postponeResult(ctx context.Context, tx *gorm.DB, m *model.Motion, u way.Uncounted) error {
 	m.UpdatedAt = s.Now()
 	m.PostponedFrom = new(m.CountDue())

@@ -13,7 +13,8 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// WriteQuestionnaire creates a draft questionnaire, attached to a motion if d names one.
+// WriteQuestionnaire creates a draft questionnaire. If d.MotionID is set, the questionnaire is attached to that
+// willingness poll (意愿征询).
 func (s *Service) WriteQuestionnaire(ctx context.Context, caller model.Caller, d surveys.Draft) (*model.Survey, error) {
 	if err := s.checkQuestionnaire(ctx, caller, "", &d); err != nil {
 		return nil, err

@@ -188,8 +188,9 @@ func (s *Service) notifyNextResidents(ctx context.Context, r model.MotionReminde
 	return more, err
 }
 
-// notifyApplicants forwards a reminder to the residents who have applied to bind a home on the voter roll. They do not
-// get the reminders before the close, which would reveal whether a home has voted.
+// notifyApplicants forwards a message about a vote to the residents whose application to bind (绑定) a home on the voter
+// roll is pending. They do not get the "your home has not voted" reminders, which would reveal whether the home has
+// voted.
 func notifyApplicants(tx *gorm.DB, m *model.Motion, r model.MotionReminder, n messages.Notification,
 	now time.Time) error {
 	isPublic := r.Kind == model.RemindOpened || r.Kind == model.RemindResult

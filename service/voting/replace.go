@@ -17,8 +17,8 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// findReplaced returns the decision with the given id that draft m is to replace, or a Chinese explanation of why it
-// cannot be replaced.
+// findReplaced loads the earlier decision with the given id, which draft m is to replace if it passes. If that decision
+// cannot be replaced, it returns nil and a Chinese explanation in whyNot.
 func (s *Service) findReplaced(db *gorm.DB, m *model.Motion, id string) (old *model.Motion, whyNot string, _ error) {
 	old, err := motion.Read(db, id)
 	switch {
@@ -95,8 +95,8 @@ func freezeReplaces(m *model.Motion) {
 	}
 }
 
-// ListReplaceable returns the passed decisions still in force for exactly one scope that a new vote could replace,
-// newest first.
+// ListReplaceable returns the owners' decisions that a new vote could replace, newest first: those of the given estate,
+// building or stairwell (scopeID) that passed and are still in force. Elections are left out.
 func (s *Service) ListReplaceable(ctx context.Context, caller model.Caller, scopeID,
 	estateID string) ([]Decided, error) {
 	db := s.DB.Read(ctx)
@@ -110,8 +110,9 @@ func (s *Service) ListReplaceable(ctx context.Context, caller model.Caller, scop
 	return slices.DeleteFunc(all, func(d Decided) bool { return d.OutcomeFor(nil) != vote.Passed }), err
 }
 
-// settleReplaced marks the decisions that a sealed vote replaces as replaced, or restores them if the vote is annulled.
-// It returns the endings (变更登记) that it recorded.
+// settleReplaced handles a sealed vote that was drafted to replace earlier decisions. If the vote passed, it records
+// those decisions as replaced; if it is annulled, it restores them. It returns the change records (变更登记) that it
+// created.
 func (s *Service) settleReplaced(ctx context.Context, tx *gorm.DB, m *model.Motion) ([]*endings.View, error) {
 	var recorded []*endings.View
 	for _, q := range m.Motions() {
@@ -134,8 +135,8 @@ func (s *Service) settleReplaced(ctx context.Context, tx *gorm.DB, m *model.Moti
 	return recorded, nil
 }
 
-// planReplacement returns the request that marks the decision which q replaces as replaced or restored. The request's
-// Kind is empty if nothing needs to change.
+// planReplacement returns the change record (变更登记) to create for the earlier decision that q was drafted to replace:
+// KindReplaced if q passed, or KindRestored if q was annulled. The request's Kind is empty if nothing needs to change.
 func (s *Service) planReplacement(tx *gorm.DB, q *model.Motion) (request endings.Request, _ error) {
 	d, err := DecisionOf(tx, s.Key, q)
 	if err != nil {
@@ -158,8 +159,8 @@ func (s *Service) planReplacement(tx *gorm.DB, q *model.Motion) (request endings
 	return request, nil
 }
 
-// SettleReplaced returns the consequence that restores the decisions which an annulled vote had replaced, and replaces
-// them again if the annulment is reverted.
+// SettleReplaced returns a handler that runs when a vote is annulled. It restores the earlier decisions that the vote
+// had replaced, and replaces them again if the annulment is reverted.
 func (s *Service) SettleReplaced() endings.Consequence {
 	settle := func(r *endings.Run) error {
 		m, err := motion.Read(r.Tx, r.SubjectID)
@@ -175,7 +176,8 @@ func (s *Service) SettleReplaced() endings.Consequence {
 	return endings.Consequence{Tables: "motions", Apply: settle, Revert: settle}
 }
 
-// AddReplacement returns the consequence that marks a decision as replaced by a later vote.
+// AddReplacement returns the handler for a KindReplaced change record (变更登记): it stores on a motion that a later vote
+// has replaced its decision.
 func (s *Service) AddReplacement() endings.Consequence {
 	return endings.Consequence{Tables: "motions", Apply: func(r *endings.Run) error {
 		var record model.Replacement
@@ -187,8 +189,8 @@ func (s *Service) AddReplacement() endings.Consequence {
 	}}
 }
 
-// RemoveReplacement returns the consequence that restores a replaced decision and closes the staff tasks created by its
-// replacement.
+// RemoveReplacement returns the handler for a KindRestored change record (变更登记): it removes the note that a later vote
+// replaced a decision, and closes the staff tasks that the replacement created.
 func (s *Service) RemoveReplacement() endings.Consequence {
 	return endings.Consequence{Tables: "motions", Apply: func(r *endings.Run) error {
 		var record model.Replacement

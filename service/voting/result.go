@@ -42,8 +42,8 @@ func readResult(tx *gorm.DB, key *evidence.Key, motionID string) (*signedResult,
 	return openResult(tx, key, motionID, row, (*evidence.PublicKey).OpenResult)
 }
 
-// openResult verifies a stored result row with open, which is PublicKey.OpenResult or a cached version of it. Every
-// read of a sealed result goes through openResult.
+// openResult verifies the signature of a stored result row and loads its drawings of lots (抽签). The last argument is
+// PublicKey.OpenResult or a cached version of it. It returns ErrResultBroken if a signature is invalid.
 func openResult(tx *gorm.DB, key *evidence.Key, motionID string, row model.Result,
 	open func(key *evidence.PublicKey, motionID, text, signature string) (evidence.Sealed, error)) (*signedResult, error) {
 	sealed, err := open(key.Public(), motionID, row.SealedText, row.Signature)

@@ -164,7 +164,7 @@ func (r *signedResult) readLots(tx *gorm.DB, key *evidence.Key) error {
 	return nil
 }
 
-// nameWitnesses adds the witnesses' names to the lots of a tally.
+// nameWitnesses decrypts the names of the witnesses to each drawing of lots (抽签), and adds them to the tally.
 func (s *Service) nameWitnesses(r *signedResult, t *count.Tally) (err error) {
 	for _, q := range t.Counted() {
 		if q.Lot != nil && err == nil {
@@ -177,9 +177,9 @@ func (s *Service) nameWitnesses(r *signedResult, t *count.Tally) (err error) {
 const motionsWithOptions = `SELECT * FROM motions WHERE estate_id = ? AND stage <> 'cancelled'
 AND method IN ('choose_one', 'election')`
 
-// DraftRunOff creates the draft of a run-off (再次投票) for a sealed question that has no winner or has open seats. The
-// run-off is a new vote with its own notice, voter roll and quorum. If one already exists, it is returned. DraftRunOff
-// returns ErrNoRunOff if the question needs no run-off.
+// DraftRunOff creates the draft of a run-off (再次投票) for a sealed election or choose-one motion that has no winner or
+// has unfilled seats. The run-off is a new vote with its own notice, voter roll and quorum. If one already exists, it
+// is returned. DraftRunOff returns ErrNoRunOff if no run-off is needed.
 func (s *Service) DraftRunOff(ctx context.Context, caller model.Caller, of *model.Motion) (*model.Motion, error) {
 	if err := s.sealFirst(ctx, of); err != nil {
 		return nil, err

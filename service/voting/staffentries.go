@@ -104,8 +104,9 @@ func (c *sealedReplacements) load(db *gorm.DB, voteIDs []string) (map[string][]r
 	return all, nil
 }
 
-// ListTurnedByStaff returns the ids of the sealed motions or questions whose outcome would differ if the phone ballots
-// that staff replaced were counted, and the papers that owners deny were not. Denials that were found untrue are
+// ListTurnedByStaff finds the sealed motions or assembly questions whose outcome depends on ballots that staff entered,
+// and returns their ids. It recounts each vote with two changes: a phone ballot that staff replaced with a paper counts
+// again, and a ballot that its owner denies having cast (否认) does not count. Denials that were found untrue are
 // ignored.
 func (s *Service) ListTurnedByStaff(db *gorm.DB, motions []*model.Motion) (turned []string, _ error) {
 	var voteIDs []string
@@ -133,8 +134,8 @@ func (s *Service) ListTurnedByStaff(db *gorm.DB, motions []*model.Motion) (turne
 	return turned, nil
 }
 
-// listTurnedIn does the work of ListTurnedByStaff for one vote. It returns nothing for a vote without replaced ballots
-// or open denials; WeighStruck handles ballots that are already struck.
+// listTurnedIn does the work of ListTurnedByStaff for one vote. It returns nothing if no phone ballot was replaced and
+// no denial (否认) is undecided; WeighStruck handles ballots that were already ruled invalid.
 func listTurnedIn(db *gorm.DB, voteID string, replaced []replacement, denials []model.Doubt) ([]string, error) {
 	isOpen := func(d model.Doubt) bool { return d.Status == model.DoubtOpen }
 	if len(replaced) == 0 && !slices.ContainsFunc(denials, isOpen) {

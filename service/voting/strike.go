@@ -13,9 +13,9 @@ import (
 // unentitledDetail is the event detail for a ballot that was voided because the person who cast it was not entitled to.
 const unentitledDetail = "1 unentitled"
 
-// StrikeBallot invalidates (作废) the given versions of a voter's ballot in a locked, unsealed vote. Paper ballots are
-// retracted where the ballot history allows it; otherwise the whole ballot is voided. The reason may be printed in the
-// result, so it must not name anybody.
+// StrikeBallot invalidates (作废) the given versions of a voter's ballot in a locked, unsealed vote. Where possible it
+// only retracts the paper ballots among them (录错撤回), so that the owner's own ballot still counts. Otherwise it voids
+// all versions of the voter's ballot. The reason may be printed in the result, so it must not name anybody.
 func (s *Service) StrikeBallot(r *endings.Run, m *model.Motion, voterID string, ballotIDs []string,
 	reason string) error {
 	voter, err := roll.LockVoter(s.DB, r.Tx, m.ID, voterID)
@@ -74,7 +74,9 @@ func (s *Service) voidStanding(r *endings.Run, m *model.Motion, voter *model.Rol
 	return s.notifyOfVoiding(r.Tx, m, voided)
 }
 
-// StrikeCandidate withdraws a candidate from an unsealed election.
+// StrikeCandidate withdraws a candidate from an unsealed election after the candidacy a was ruled invalid (作废). The
+// candidate's votes are still published, but the candidate cannot be elected. An election that has ended is left
+// unchanged.
 func (s *Service) StrikeCandidate(r *endings.Run, a *model.Act, reason string) error {
 	m, err := s.LockMotion(r.Tx, a.MotionID)
 	if err != nil {

@@ -15,7 +15,8 @@ import (
 	"gongdi/service/voting/texting"
 )
 
-// checkTelling returns warnings about homes with a paper ballot that their owners may not know of. Papers entered
+// checkTelling returns warnings before sealing about homes for which staff entered a paper ballot: one for homes whose
+// owners no message or SMS has told, and one for homes whose phone numbers changed after publication. Papers entered
 // before the office's spot check (抽查) count as known to their owners.
 func (s *Service) checkTelling(db *gorm.DB, m *model.Motion, homes []model.RollProperty,
 	papers []ballot.StaffPaper) ([]OpenMatter, error) {

@@ -12,8 +12,8 @@ import (
 	"gongdi/service/notices"
 )
 
-// NewWayVote returns the facts from which a vote's next step is determined. outcome comes from OutcomeOf or
-// Decision.OutcomeFor. results may also contain the result notices of other votes, which are ignored.
+// NewWayVote returns the facts about a vote from which package way determines the next step for staff (下一步). The
+// outcome comes from OutcomeOf or Decision.OutcomeFor. Notices in results that announce other votes are ignored.
 func NewWayVote(m *model.Motion, outcome vote.Outcome, results []notices.ResultNotice, now time.Time) way.Vote {
 	v := way.Vote{
 		ID: m.VoteID(), Title: m.Title, IsAssembly: m.IsAssembly() || m.AssemblyID != "", State: wayState(m, outcome, now),

@@ -29,8 +29,8 @@ func (s *Service) digestWording(tx *gorm.DB, motionID string) (string, error) {
 	return evidence.WordingDigest(texts), nil
 }
 
-// differsFromAnnex reports whether the stored rows that are printed alongside a result's counts differ from the digests
-// in its signed annex.
+// differsFromAnnex reports whether the stored scrutineers, voter roll corrections or voters' locations differ from
+// their digests in the signed result. It is false for an old result without those digests.
 func (s *Service) differsFromAnnex(db *gorm.DB, signed *signedResult, stored *records) (bool, error) {
 	if signed.Annex == nil {
 		return false, nil

@@ -27,7 +27,8 @@ type Service struct {
 	Committees Committees
 }
 
-// FillContest checks and completes a motion's method, options and seats. An unfinished draft may lack options.
+// FillContest validates a motion's voting method, options and number of seats, and fills in their defaults. If
+// unfinished is true, too few options are allowed.
 func (s *Service) FillContest(db *gorm.DB, m *model.Motion, hasItems, unfinished bool) error {
 	c := &m.Contest
 	if err := fillPurpose(m); err != nil {
@@ -151,8 +152,8 @@ func (s *Service) linkCandidate(db *gorm.DB, m *model.Motion, o *model.Option) e
 	return nil
 }
 
-// resolveRef validates the object that an option refers to, and pins a scheme or lift plan to one version by its
-// digest.
+// resolveRef validates the scheme, lift plan, company or management mode that a ballot option refers to. For a scheme
+// or lift plan, it stores the digest of the version in the option, so that the vote is on that exact version.
 func (s *Service) resolveRef(db *gorm.DB, m *model.Motion, o *model.Option) (err error) {
 	if o.Ref == nil || o.Ref.Digest != "" {
 		return nil

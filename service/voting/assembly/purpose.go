@@ -19,8 +19,8 @@ type Committees interface {
 	CountOpenSeats(tx *gorm.DB, of *model.Motion) (int, error)
 }
 
-// fillPurpose validates the purpose of a draft election and sets the subject from it. An inferred purpose is cleared,
-// so that a copy does not inherit it.
+// fillPurpose validates the purpose of a draft election (选举用途, such as a by-election) and sets the motion's subject
+// from it. A purpose that the program had inferred is cleared, so that a copy does not inherit it.
 func fillPurpose(m *model.Motion) error {
 	c := &m.Contest
 	switch {
@@ -36,7 +36,8 @@ func fillPurpose(m *model.Motion) error {
 	return nil
 }
 
-// LacksPurpose reports whether a vote has an election for the estate's committee without a purpose.
+// LacksPurpose reports whether a vote contains an election of the estate's owners' committee whose purpose (选举用途, such
+// as a by-election) is not recorded.
 func LacksPurpose(m *model.Motion) bool {
 	for _, q := range m.Motions() {
 		if q.Method == vote.Election && q.Subject == "committee" && q.ScopeType == model.ScopeEstate &&
@@ -47,8 +48,8 @@ func LacksPurpose(m *model.Motion) bool {
 	return false
 }
 
-// StoreGuessedPurposes infers and stores the missing election purposes of a locked, sealed vote. The caller must
-// recompute the vote's MAC.
+// StoreGuessedPurposes infers and stores the missing purposes (选举用途, such as a by-election) of the committee elections
+// in a locked, sealed vote. The caller must recompute the vote's MAC.
 func (s *Service) StoreGuessedPurposes(tx *gorm.DB, m *model.Motion) error {
 	if !LacksPurpose(m) {
 		return nil
@@ -63,7 +64,8 @@ func (s *Service) StoreGuessedPurposes(tx *gorm.DB, m *model.Motion) error {
 	return motion.Save(tx, m)
 }
 
-// SetGuessedPurpose sets the purpose of a vote, or of one of its questions. It ignores any other id.
+// SetGuessedPurpose stores an election's inferred purpose (选举用途) on m, or on its assembly question with the given id,
+// and sets PurposeGuessed. It does nothing if id is neither m's nor a question's.
 func SetGuessedPurpose(m *model.Motion, id string, purpose committee.Purpose) {
 	if q := QuestionIn(m, id); q != nil {
 		q.Contest.Purpose, q.Contest.PurposeGuessed = purpose, true

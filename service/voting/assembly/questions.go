@@ -33,8 +33,9 @@ func CheckBallotSize(m *model.Motion) error {
 	return nil
 }
 
-// StoreQuestions updates the question rows of a draft assembly. New questions get ids, remaining ones keep their
-// version digest and run-off link, and those only in before are deleted with their attachments.
+// StoreQuestions saves the list of motions (议题) of a draft owners' assembly; the last argument is the previous list.
+// New questions get ids, and removed ones are deleted with their attachments. The others keep their links to a scheme
+// or plan version and to an earlier round.
 func StoreQuestions(tx *gorm.DB, m *model.Motion, before []model.Question) error {
 	dropped := slices.Clone(before)
 	for i := range m.Questions {

@@ -13,8 +13,8 @@ import (
 )
 
 // grantsForVoter selects an agent's proxy grants (委托) for a voter: those that are active now, apply to the motion and
-// cover all of the voter's homes. A paper grant covers a home only while its owners at the time of the grant are on the
-// voter roll.
+// cover all of the voter's homes. A paper grant stops covering a home if one of the owners it had when the grant was
+// made is missing from the voter roll.
 var grantsForVoter = `SELECT g.id, g.principal_id FROM grants g
 WHERE g.agent_id = ? AND g.status = 'active' AND g.from_at <= ? AND g.until_at > ? AND g.motion_id IN ('', ?)
 AND EXISTS (SELECT 1 FROM roll_properties p WHERE p.motion_id = ? AND p.voter_id = ?)

@@ -20,7 +20,8 @@ OR t.relation = 'owner' AND t.former = 0 AND m.stage <> 'published')
 UNION SELECT m.id FROM grants g CROSS JOIN motions m ON m.estate_id = g.estate_id
 WHERE g.agent_id = ? AND m.id IN ? AND m.stage <> 'published' AND ` + helpedIn
 
-// ListCurrent returns the motions of the caller's estates that have not ended, or ended after endedAfter.
+// ListCurrent returns up to 100 motions that the resident may see and that are still running, or were sealed or
+// cancelled after endedAfter.
 func (s *Service) ListCurrent(ctx context.Context, caller model.Caller, endedAfter time.Time) ([]model.Motion, error) {
 	return s.listCurrent(ctx, motionsOfResident, s.valuesOfOwnMotions(caller.ID), endedAfter)
 }
@@ -44,8 +45,9 @@ func (s *Service) listCurrent(ctx context.Context, from string, args []any,
 	return motions, nil
 }
 
-// FilterConcerning returns those of the motions about which the caller is notified, by the same rule as
-// ResidentsToNotify.
+// FilterConcerning keeps only the motions that concern the resident: those in which the resident may vote through a
+// home binding, and finished ones in which the resident is a current owner or was an agent. It matches the rule of
+// ResidentsToNotify, and modifies the given slice.
 func (s *Service) FilterConcerning(ctx context.Context, caller model.Caller,
 	motions []model.Motion) ([]model.Motion, error) {
 	if len(motions) == 0 {

@@ -12,7 +12,7 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// EndedGrant records the state of a proxy grant (委托) before an ending (变更登记), such as a sale or death, revoked it.
+// EndedGrant records the state of a proxy grant (委托) before a change record (变更登记, such as a sale or death) revoked it.
 type EndedGrant struct {
 	ID      string            `json:"id"`
 	Status  model.GrantStatus `json:"status"`
@@ -21,14 +21,16 @@ type EndedGrant struct {
 
 const endedGrantsKey = "grants"
 
-// ReadEndedGrants returns the proxy grants that an ending (变更登记) has revoked.
+// ReadEndedGrants returns the proxy grants (委托) that were revoked by the change record that r processes (变更登记, such as
+// a sale or death).
 func ReadEndedGrants(r *endings.Run) (grants []EndedGrant, err error) {
 	err = r.Load(endedGrantsKey, &grants)
 	return grants, err
 }
 
-// EndGrants returns the consequence that revokes the proxy grants (委托) for the homes which the departing accounts gave
-// or hold, and the grants of a deceased person.
+// EndGrants returns the handler that revokes proxy grants (委托) when a person leaves a home, for example by a sale or
+// death. It revokes the grants for that home which the person gave or holds as agent, and the grants of a deceased
+// person. Reverting the change restores the grants where possible.
 //
 // Law: Civil Code art. 173, an agency ends with the death of the agent or the principal.
 func (s *Service) EndGrants() endings.Consequence {
@@ -69,7 +71,8 @@ func (s *Service) endGrants(r *endings.Run, d *registry.Departure) error {
 	return r.Save(endedGrantsKey, ended)
 }
 
-// isOfNoSurvivor reports whether a power of attorney was signed by none of the living owners.
+// isOfNoSurvivor reports whether the name that signed a paper power of attorney matches none of the living owners of
+// the homes.
 func (s *Service) isOfNoSurvivor(r *endings.Run, d *registry.Departure, g *model.Grant) (bool, error) {
 	name, errName := s.Vault.Reveal(grantName, g.PrincipalName)
 	living, err := registry.ReadLivingOwners(r.Tx, d.Homes...)

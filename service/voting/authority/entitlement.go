@@ -88,8 +88,8 @@ var (
 		" AS owner_then FROM roll_properties p JOIN " + registry.Ties(homesOfOne) +
 		" t ON t.property_id = p.property_id WHERE p.voter_id = ?"
 
-	// bindingsOfVoters is a cheaper form of tiesOfVoter. It is complete for homes that have lost no owner, and marks the
-	// other homes as former.
+	// bindingsOfVoters is a cheaper form of tiesOfVoter. It is complete only for homes that have never changed owner; rows
+	// of other homes have Former set.
 	bindingsOfVoters = `SELECT p.motion_id, p.voter_id, IFNULL(b.resident_id, ''), IFNULL(b.relation, ''),
 IFNULL(b.proof, ''), IFNULL(b.representation_id, ''), f.property_id IS NOT NULL,
 IFNULL(` + ownerOfUnsold + `, 0)
@@ -100,8 +100,8 @@ FROM roll_properties p /*! FORCE INDEX (roll_properties_voter) */` +
 // Bindings lists the residents bound to the homes of some voters.
 type Bindings []*voterBinding
 
-// QueryBindings returns the query that reads the voters' bindings into into. It runs for every ballot, so it uses the
-// cheap query, which is incomplete for homes that have changed owner.
+// QueryBindings returns a query that appends to *into the residents' bindings (绑定) to the voters' homes. It runs for
+// every ballot, so it uses the cheap SQL, which is incomplete for homes that have changed owner.
 func (s *Service) QueryBindings(into *Bindings, voterIDs ...string) store.Query {
 	where, args := store.WhereIn("p.voter_id", voterIDs)
 	return store.Query{
@@ -127,8 +127,8 @@ func (all Bindings) ofVoter(voterID string) (ties []voterBinding, complete bool)
 	return ties, true
 }
 
-// AsOwner is the fast path of MayCast, without further queries, for an owner of homes that have not changed owner. For
-// everybody else ok is false, and MayCast must decide.
+// AsOwner returns a resident's entitlement to vote as an owner, from bindings that are already loaded. It is the fast
+// path of MayCast for homes that have not changed owner. In any other case ok is false, and MayCast must decide.
 func (all Bindings) AsOwner(residentID, motionID, voterID string) (e Entitlement, ok bool) {
 	ties, complete := all.ofVoter(voterID)
 	e = entitlementByTies(ties, residentID, motionID)
@@ -151,9 +151,9 @@ func (s *Service) readTies(db *gorm.DB, voterID string) ([]voterBinding, error) 
 
 const homesOfOne = "b.property_id IN (SELECT property_id FROM roll_properties WHERE voter_id = ?)"
 
-// ownerThen is the SQL condition that binding t belongs to an owner whom roll home p had at publication, or to that
-// owner's heir. If the owner was unknown then, today's owner qualifies. A binding without owner_id stands for the
-// person who owned the home when the binding was made.
+// ownerThen is the SQL condition that binding t belongs to a person who owned home p when the voter roll was published,
+// or to that person's heir. If the owner was unknown then, today's owner qualifies. A binding without owner_id stands
+// for the person who owned the home when the binding was made.
 var ownerThen = "(t.relation = 'owner' AND (t.former = 0 AND (p.owner_ids = '' OR t.owner_id = '' AND NOT " +
 	registry.SoldBefore("p.owner_ids") + `)
 OR t.owner_id <> '' AND ` + registry.OwnerOrHeir("t", "p.owner_ids") + "))"
@@ -168,8 +168,9 @@ func (t voterBinding) givesSay() bool {
 	return t.OwnerThen || t.Relation != model.RelationOwner && t.Kind == model.Willingness
 }
 
-// MayCast returns the caller's entitlement to vote for a voter. It returns ErrNotYourBallot if there is none, and
-// fault.ErrNotFound if the motion or voter does not exist.
+// MayCast returns the caller's entitlement to vote for a voter. It returns ErrBoughtLater to an owner who bought the
+// home after publication, ErrNotYourBallot to anybody else without one, and fault.ErrNotFound if the motion or voter
+// does not exist.
 func (s *Service) MayCast(ctx context.Context, caller model.Caller, motionID, voterID string) (Entitlement, error) {
 	return s.MayCastIn(s.DB.Read(ctx), caller.ID, motionID, voterID)
 }
@@ -293,9 +294,10 @@ AND (? = 0 OR v.choice = '' AND (v.unconfirmed = 0 OR ` + motion.CameLate + `)) 
 UNION SELECT g.agent_id FROM motions m CROSS JOIN grants g ON g.estate_id = m.estate_id
 WHERE m.id = ? AND ? = 'result' AND g.agent_id > ? AND ` + helpedIn + " ORDER BY 1 LIMIT ?"
 
-// ResidentsToNotify returns the next page of resident ids to notify about a motion: at most most ids, after the id
-// last. They are the residents who may vote; for the result, also the current owners and the agents who held a grant.
-// If silent is true, homes that have taken part are skipped.
+// ResidentsToNotify returns one page of the ids of the residents to notify about a motion; the last two arguments are
+// the final id of the previous page and the page size. These are the residents who may vote through a home binding. For
+// a message about the result, they also include the current owners and the agents who held a proxy grant. If silent is
+// true, homes that have taken part are skipped.
 func (s *Service) ResidentsToNotify(tx *gorm.DB, m *model.Motion, kind model.ReminderKind, silent bool, last string,
 	most int) ([]string, error) {
 	var residents []string
@@ -311,8 +313,8 @@ var boundOwners = "SELECT DISTINCT t.resident_id FROM roll_properties p JOIN " +
 	` t ON t.property_id = p.property_id
 WHERE p.motion_id = ? AND p.voter_id = ? AND ` + ownerThen
 
-// OwnersBound returns the ids of the residents bound as the owners that a voter's homes had when the voter roll was
-// published.
+// OwnersBound returns the ids of the resident accounts of a voter's owners: those who owned the homes when the voter
+// roll was published, or their heirs.
 func OwnersBound(tx *gorm.DB, motionID, voterID string, now time.Time) ([]string, error) {
 	var ids []string
 	if err := tx.Raw(boundOwners, voterID, now, voterID, motionID, voterID).Scan(&ids).Error; err != nil {

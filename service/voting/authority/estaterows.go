@@ -14,8 +14,9 @@ import (
 const barredOnlyBefore = `SELECT * FROM barred_agents WHERE area_code = ? AND LENGTH(area_code) > 9
 AND phone_index NOT IN (SELECT phone_index FROM barred_agents WHERE area_code = ?) ORDER BY id`
 
-// CarryBars returns the consequence that copies the former community's list of barred agents to the new community when
-// an estate moves, so that they stay barred. It must run after the estate's grants have moved.
+// CarryBars returns the handler that runs when an estate moves to another community. It copies the former community's
+// list of people who may not act as voting agents to the new one, and revokes the proxy grants (委托) held by people on
+// the new list. It must run after the estate's grants have moved.
 func (s *Service) CarryBars() endings.Consequence {
 	return registry.FollowEstate("barred_agents grants", func(r *endings.Run, m registry.Relocation) error {
 		change := copyBars
@@ -60,8 +61,8 @@ func copyBars(r *endings.Run, m registry.Relocation) error {
 	return r.Save("bars", ids)
 }
 
-// dropCopiedBars deletes the barred-agent records that copyBars created, unless another estate that was moved there
-// later may depend on them.
+// dropCopiedBars deletes the barred-agent records that copyBars created, when an estate's move is reverted. It keeps
+// them if another estate was moved to the same community later, because that estate may depend on them.
 func dropCopiedBars(r *endings.Run, m registry.Relocation) error {
 	var ids []string
 	if err := r.Load("bars", &ids); err != nil {

@@ -101,7 +101,8 @@ func (s *Service) RequestEvidence(ctx context.Context, caller model.Caller, m *m
 	})
 }
 
-// ListEvidenceRequests returns a page of a motion's requests with their reasons decrypted, the open ones first.
+// ListEvidenceRequests returns a page of owners' requests for a motion's evidence bundle (证据包), with their reasons
+// decrypted. Unanswered requests come first.
 func (s *Service) ListEvidenceRequests(ctx context.Context, motionID string,
 	offset, limit int) ([]model.EvidenceRequest, int64, error) {
 	rows, total, err := store.Page[model.EvidenceRequest](s.DB.Read(ctx), store.List{
@@ -114,7 +115,8 @@ func (s *Service) ListEvidenceRequests(ctx context.Context, motionID string,
 	return rows, total, err
 }
 
-// AnswerEvidenceRequest grants or refuses an open request and tells the owner. A refusal needs its reason.
+// AnswerEvidenceRequest grants or refuses an owner's request for the evidence bundle (证据包), and notifies the owner. A
+// refusal needs a reason in answer. It returns ErrEvidenceAnswered if the request was already answered.
 func (s *Service) AnswerEvidenceRequest(ctx context.Context, caller model.Caller, m *model.Motion, id string,
 	status model.EvidenceStatus, answer string) error {
 	answer = strings.TrimSpace(answer)

@@ -58,8 +58,8 @@ type GrantDetails struct {
 	Used  bool
 }
 
-// CreateGrant creates a proxy grant (委托) that lets another verified person vote for one of the caller's voters. The
-// agent accepts it with the token. An agent cannot pass a grant on.
+// CreateGrant creates a proxy grant (委托) that lets another verified person vote for the caller's homes (o.VoterID). The
+// agent accepts it with the returned token. An agent cannot pass a grant on.
 //
 // Law: Civil Code arts 165, 169.
 func (s *Service) CreateGrant(ctx context.Context, caller model.Caller, o GrantRequest) (GrantDetails, error) {
@@ -255,8 +255,8 @@ func (s *Service) mayBeAgent(tx *gorm.DB, agentID string, g *model.Grant, now ti
 	return s.fewPrincipals(tx, agentID, g, now)
 }
 
-// fewPrincipals returns ErrTooManyPrincipals if g would take the agent over the limit of principals. A principal with
-// several grants counts once.
+// fewPrincipals returns ErrTooManyPrincipals if accepting g would make the agent represent more owners (委托人) than the
+// limit allows. An owner with several grants counts once.
 func (s *Service) fewPrincipals(tx *gorm.DB, agentID string, g *model.Grant, now time.Time) error {
 	var running []string
 	var one string
@@ -273,8 +273,9 @@ func (s *Service) fewPrincipals(tx *gorm.DB, agentID string, g *model.Grant, now
 	return nil
 }
 
-// RevokeGrant revokes a proxy grant. The agent may do so at any time; the principal may not revoke a grant for one
-// motion once it has been used. Ballots already cast under the grant remain valid.
+// RevokeGrant revokes a proxy grant (委托) and notifies the other party. The agent may do so at any time. The owner gets
+// ErrGrantUsed if the grant is for a single motion and the agent has already voted. Ballots already cast under the
+// grant remain valid.
 func (s *Service) RevokeGrant(ctx context.Context, caller model.Caller, id string) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		g, err := readGrant(tx, s.DB.Locked(grantByID), id)

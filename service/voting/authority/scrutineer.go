@@ -129,8 +129,8 @@ func (s *Service) NamesOfScrutineers(ctx context.Context, motionID string) ([]st
 	return names, nil
 }
 
-// DescribeScrutineers returns the data behind NamesOfScrutineers, one text per scrutineer, for the digest in the signed
-// result. Each text includes the resident's id, so that a name cannot be found by hashing guessed names.
+// DescribeScrutineers returns one text for each scrutineer (监票人) that NamesOfScrutineers lists, as input for a digest
+// in the signed result. Each text includes the resident's id, so that a name cannot be found by hashing guessed names.
 func (s *Service) DescribeScrutineers(db *gorm.DB, motionID string) (texts []string, _ error) {
 	acting, err := s.listScrutineers(db, actingScrutineers, motionID)
 	for _, n := range acting {

@@ -24,7 +24,8 @@ FROM scrutineers s JOIN motions m ON m.id = s.motion_id
 WHERE s.resident_id = ? AND s.dismissed_at IS NULL AND m.stage = ? AND (m.count_until > ? OR m.hold_reason <> '')
 ORDER BY m.count_until, m.id`
 
-// ScrutiniesOf lists the motions whose papers the caller may check.
+// ScrutiniesOf returns the running motions in which the caller is a scrutineer (监票人), each with the number of paper
+// ballots that await checking.
 func (s *Service) ScrutiniesOf(ctx context.Context, caller model.Caller) ([]Scrutiny, error) {
 	var rows []Scrutiny
 	if err := s.DB.Read(ctx).Raw(scrutiniesOfResident, caller.ID, model.StagePublished, s.Now()).

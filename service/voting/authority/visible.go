@@ -117,7 +117,8 @@ type RepresentedVoter struct {
 	Relation model.Relation
 }
 
-// VotersFor returns the voters that the caller may vote for in each of the motions, keyed by motion id.
+// VotersFor returns, by motion id, the entries of the voter roll (业主户) for which the caller may vote in each of the
+// motions.
 func (s *Service) VotersFor(ctx context.Context, caller model.Caller,
 	motions []model.Motion) (map[string][]RepresentedVoter, error) {
 	kinds, ids := map[string]model.MotionKind{}, make([]string, 0, len(motions))

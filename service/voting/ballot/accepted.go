@@ -15,12 +15,12 @@ import (
 	"gongdi/service/voting/roll"
 )
 
-// ErrReceiptOfAnswers is returned on an attempt to strike a receipt log entry (收票登记) that was created automatically for
-// accepted phone answers.
+// ErrReceiptOfAnswers is returned on an attempt to strike out (作废) a receipt log entry (收票登记) that the server created
+// when a clerk accepted unverified residents' phone answers.
 var ErrReceiptOfAnswers = fault.New(fault.Conflict, "receipt_of_answers", "这条登记属于手机作答，不能作废；计入有误的，请撤回那一户")
 
-// ValidateVote returns the error that Cast would return for a poll vote because of its time or content. It does not
-// check who casts the vote, or the voter's earlier ballots.
+// ValidateVote checks an answer to a willingness poll without storing it: the poll must be open, and the ticked items
+// and questionnaire answers valid. It does not check who answers, or the voter's earlier ballots.
 func (s *Service) ValidateVote(tx *gorm.DB, v Vote) error {
 	m, _, err := s.lockVoterIfOpen(tx, v.MotionID, v.VoterID)
 	if err != nil {
@@ -60,8 +60,8 @@ type AcceptedAnswer struct {
 	surveys.Acceptance
 }
 
-// EnterAccepted stores accepted phone answers as paper ballots with the proof "accepted". The caller must have locked
-// the poll and checked that these voters have no ballot.
+// EnterAccepted stores unverified residents' phone answers that a clerk has accepted, as paper ballots with
+// model.ProofAccepted. The caller must have locked the poll and checked that these voters have no ballot.
 func (s *Service) EnterAccepted(tx *gorm.DB, poll *model.Motion, answers []AcceptedAnswer) error {
 	m := &lockedMotion{Motion: *poll, now: s.Now()}
 	if err := takesPaper(poll, m.now); err != nil {
@@ -127,8 +127,8 @@ func (s *Service) enterAnswer(tx *gorm.DB, m *lockedMotion, a AcceptedAnswer, li
 	return s.notifyOfEntry(tx, &m.Motion, versions, &told)
 }
 
-// followAccepted calls AcceptedChanged for each accepted phone answer among a voter's versions that stops counting, or
-// counts again, when the counted version changes from before to after.
+// followAccepted runs when a voter's counted ballot version changes; the last two arguments are the old and the new
+// version number. If either version is a phone answer that a clerk accepted, it calls AcceptedChanged for that version.
 func (s *Service) followAccepted(tx *gorm.DB, versions []model.Ballot, before, after int) error {
 	for _, b := range versions {
 		hasChanged := (b.Version == before) != (b.Version == after)

@@ -12,8 +12,9 @@ import (
 
 const votersAwaitingReceipt = "SELECT v.* FROM roll_voters v WHERE v.motion_id = ? AND " + motion.AwaitsReceipt
 
-// AdmitUnlogged re-enters the paper ballots that await a receipt log entry (收票登记), after an extension has made them
-// timely. Each keeps its clerk, dates, scans and second check. The caller must have locked the motion.
+// AdmitUnlogged runs after a vote was extended. Paper ballots entered after the old close were waiting for a receipt
+// log entry (收票登记) that they no longer need, so it stores a new version of each without that requirement. Each keeps
+// its clerk, dates, scans and second check. The caller must have locked the motion.
 func (s *Service) AdmitUnlogged(tx *gorm.DB, m *model.Motion) error {
 	var voters []model.RollVoter
 	if err := tx.Raw(votersAwaitingReceipt, m.ID).Scan(&voters).Error; err != nil {

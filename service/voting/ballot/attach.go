@@ -21,11 +21,11 @@ var (
 	ErrReceiptUnwitnessed = fault.New(fault.Conflict, "receipt_unwitnessed", "截止后补记的收票登记须有两名经手人，请作废后重新登记")
 )
 
-// AttachPapers assigns a receipt log entry (收票登记) to paper ballots that were entered without one, with the same effect
-// as re-entering each with that entry. Each paper keeps its clerk, scans and second check.
+// AttachPapers assigns a receipt log entry (收票登记) to the voters' paper ballots that were entered after the close
+// without one, so that they can count. Each paper keeps its clerk, scans and second check.
 //
-// It attaches none if the entry is struck, lacks its second collector or has too few sheets left, so that the order of
-// the list never decides which papers count. Other errors are reported for each paper.
+// It attaches none if the entry is struck out, lacks a required second collector or covers too few papers, so that the
+// order of the list never decides which papers count. Other errors are reported for each paper.
 func (s *Service) AttachPapers(ctx context.Context, caller model.Caller, motionID, receiptID string,
 	voterIDs []string) ([]BatchResult, error) {
 	return motion.ChangeVotes(ctx, s.Base, motionID, func(tx *gorm.DB) ([]BatchResult, error) {

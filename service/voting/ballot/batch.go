@@ -13,10 +13,9 @@ import (
 	"gongdi/service/voting/authority"
 )
 
-// castBatch stores concurrent ballots with one SQL statement per table. It handles the common cases, with the same
-// checks and rules as castOne: an owner's first ballot, or a change to a phone ballot. It returns nil for, and so
-// leaves to castOne, any request that is rejected or repeated, is not an owner's, involves a questionnaire, a paper
-// ballot or a dispute, or whose row is locked.
+// castBatch stores concurrent ballots with one SQL statement per table, using the same checks as castOne. It handles
+// only the common cases: an owner's first ballot, or a change to a phone ballot. For any other request, including one
+// that is invalid, repeated or whose row is locked, the result is nil and castOne must handle it.
 func (s *Service) castBatch(tx *gorm.DB, requests []castRequest) ([]*savedCast, error) {
 	locked, err := s.lockBatch(tx, requests)
 	if err != nil {

@@ -69,10 +69,10 @@ type Cast struct {
 	IsAccepted bool           // True if the ballot is an unverified phone answer that a clerk accepted.
 }
 
-// Cast stores a new version of a voter's ballot. Earlier versions are kept and the latest counts; repeating the same
-// vote creates no new version. It authorizes the caller in its own transaction and returns the errors of
-// authority.MayCast. It also returns ErrNotOpen outside the voting period, and ErrOwnerHasAnswered if a tenant or
-// relative votes after an owner. castOne has the logic; castBatch does the same for many ballots at once.
+// Cast stores a vote from a resident's phone as a new version of the voter's ballot, and returns it with its receipt.
+// Earlier versions are kept and the latest counts; repeating the same vote creates no new version. It checks the
+// caller's right to vote and returns the errors of authority.MayCast. It also returns ErrNotOpen outside the voting
+// period, and ErrOwnerHasAnswered if a tenant, relative or agent votes after an owner.
 func (s *Service) Cast(ctx context.Context, caller model.Caller, v Vote) (Cast, error) {
 	if max(len(v.MotionID), len(v.VoterID)) > store.IDLength { // The ids go into queries shared with other requests.
 		return Cast{}, fault.ErrNotFound
@@ -186,8 +186,9 @@ func (m *lockedMotion) checkPhoneBallot(r castRequest, row *model.RollVoter, led
 	return nil
 }
 
-// AnsweredByOwner reports whether the voter's counted ballot was cast by or for an owner, and so cannot be changed by a
-// resident with the given relation.
+// AnsweredByOwner reports whether a resident with the given relation to the home is barred from changing the voter's
+// counted ballot, because it was cast by or for an owner. An owner is never barred, and an agent may replace an agent's
+// ballot.
 func AnsweredByOwner(row *model.RollVoter, as model.Relation) bool {
 	stands := row.Choice != "" && row.Choice != vote.Invalid
 	replacesProxy := as == model.RelationAgent && row.Channel == vote.Proxy
@@ -236,9 +237,9 @@ func queryMotions(into *[]*lockedMotion, lock func(query string) string, motionI
 		})}
 }
 
-// lockVoterIfOpen locks the motion (shared, so that closing it waits) and then the voter's row (exclusive); all code
-// locks in this order. It returns an error unless voting is open. The time is read after both locks, so a request that
-// waited past the close is too late.
+// lockVoterIfOpen locks the motion (shared, so that closing it waits) and then the voter's row (exclusive); keep this
+// order to avoid deadlocks. It returns an error unless voting is open. The time is read after both locks, so a request
+// that waited past the close is too late.
 func (s *Service) lockVoterIfOpen(tx *gorm.DB, motionID, voterID string) (*lockedMotion, *model.RollVoter, error) {
 	m, row, err := s.lockVoter(tx, motionID, voterID)
 	if err != nil {

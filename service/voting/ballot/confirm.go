@@ -149,7 +149,8 @@ func (s *Service) ToCheck(ctx context.Context, motionID string, offset, limit in
 	return s.listWaiting(ctx, motionID, "unconfirmed > 0", offset, limit)
 }
 
-// ListUnchecked is like ToCheck, but omits the paper ballots that lack only their receipt log entry.
+// ListUnchecked returns a page of a motion's paper ballots that await their second check (复核). Unlike ToCheck, it omits
+// those that lack only their receipt log entry (收票登记).
 func (s *Service) ListUnchecked(ctx context.Context, motionID string, offset, limit int) ([]WaitingPaper, int64,
 	error) {
 	return s.listWaiting(ctx, motionID, motion.AwaitsCheck, offset, limit)

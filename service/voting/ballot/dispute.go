@@ -136,8 +136,9 @@ type Agreement struct {
 	Scans    []string
 }
 
-// SettleDispute ends a dispute by recording the co-owners' agreement, or the decision of the holders of at least two
-// thirds of the shares. If the motion requires a second check of paper ballots, the new ballot waits for it.
+// SettleDispute ends a dispute between co-owners about their ballot (共有人异议). It records as the new ballot their
+// agreement, or the decision of the holders of at least two thirds of the shares. If the motion requires a second check
+// of paper ballots, the new ballot waits for it.
 //
 // Law: Civil Code art. 301.
 func (s *Service) SettleDispute(ctx context.Context, caller model.Caller, a Agreement) (vote.Standing, error) {
@@ -226,7 +227,7 @@ type Disagreement struct {
 	Properties []model.RollProperty
 }
 
-// DisputesOf lists a motion's disputes, the oldest first.
+// DisputesOf lists the disputes between co-owners about their ballots (共有人异议) in a motion, the oldest first.
 func (s *Service) DisputesOf(ctx context.Context, motionID string) ([]Disagreement, error) {
 	db := s.DB.Read(ctx)
 	var rows []model.Dispute

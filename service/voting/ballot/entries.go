@@ -49,7 +49,8 @@ type AcceptedMark struct {
 	OwnAcceptance bool `json:"own_acceptance,omitempty" doc:"the caller did, and so cannot take it back"`
 }
 
-// MarkAccepted returns whether a ballot is an accepted phone answer, and whether the caller accepted it.
+// MarkAccepted returns two flags: whether a ballot is an unverified resident's phone answer that a clerk accepted, and
+// whether the caller is that clerk.
 func MarkAccepted(b *model.Ballot, caller model.Caller) AcceptedMark {
 	isAccepted := b.Proof == model.ProofAccepted
 	return AcceptedMark{Accepted: isAccepted, OwnAcceptance: isAccepted && b.StaffID == caller.ID}

@@ -35,8 +35,8 @@ const (
 status = CASE WHEN status = 'open' THEN 'withdrawn' ELSE status END WHERE motion_id = ? AND voter_id = ?`
 )
 
-// AuthenticateAll sets the MAC of every stored ballot version of a locked motion, without verifying its origin, and
-// returns the number of versions. Only the one-time upgrade may call it.
+// AuthenticateAll computes and stores the MAC of every ballot version of a locked motion, and returns the number of
+// versions. It trusts the stored rows, so only the one-time migration (voting.Service.Upgrade) may call it.
 func (s *Service) AuthenticateAll(tx *gorm.DB, motionID string) (int64, error) {
 	var versions []model.Ballot
 	if err := tx.Raw("SELECT * FROM ballots WHERE motion_id = ?", motionID).Scan(&versions).Error; err != nil {
@@ -52,8 +52,8 @@ func (s *Service) AuthenticateAll(tx *gorm.DB, motionID string) (int64, error) {
 }
 
 // Void moves all versions of a voter's ballot to voided_ballots (作废), so that they no longer count and the voter can
-// vote again. The caller must have locked the motion. Earlier versions are voided too, so that corrupting a later
-// version cannot make an earlier one count again.
+// vote again. If onRoll is true, it also resets the voter's row. The caller must have locked the motion. Earlier
+// versions are voided too, so that corrupting a later version cannot make an earlier one count again.
 func (s *Service) Void(tx *gorm.DB, voided model.VoidedBallot, onRoll bool) error {
 	motionID, voterID := voided.MotionID, voided.VoterID
 	versions, err := readBallots(tx, motionID, voterID)

@@ -36,8 +36,9 @@ func (s *Service) loadForm(tx *gorm.DB, m *lockedMotion) (err error) {
 	return err
 }
 
-// checkMarks validates a ballot's content and returns it in its stored form. An assembly's ballot has one mark per
-// question, in order, and its own choice is "abstain"; it is invalid if every question is spoiled.
+// checkMarks validates a ballot's content and returns it in its stored form. For an owners' assembly, that is one
+// answer (vote.Mark) per question, in order, and the placeholder choice "abstain" for the ballot as a whole. The choice
+// is "invalid" instead if every answer is spoiled.
 func (m *lockedMotion) checkMarks(in marking) (vote.Choice, []vote.Mark, error) {
 	switch {
 	case m.IsAssembly() && in.choice == vote.Invalid:

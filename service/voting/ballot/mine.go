@@ -24,8 +24,8 @@ type OwnVoter struct {
 	OwnDispute bool
 }
 
-// MineIn returns the voters that the caller may vote for, with their counted ballots, keyed by motion id. It queries
-// all motions together, so that a list costs no more than a single motion.
+// MineIn returns, by motion id, the entries of the voter roll (业主户) for which the caller may vote, with their counted
+// ballots. It queries all motions together.
 func (s *Service) MineIn(ctx context.Context, caller model.Caller,
 	motions []model.Motion) (map[string][]OwnVoter, error) {
 	represented, err := s.Authority.VotersFor(ctx, caller, motions)
@@ -120,7 +120,8 @@ func (s *Service) readStandingBallots(ctx context.Context, voters []model.RollVo
 }
 
 // standingBallot returns the counted ballot b if the caller may see it, and otherwise nil. Owners always may; other
-// residents only if they cast it. An accepted phone answer that the caller wrote is shown as the caller's own.
+// residents only if they cast it. If b is a phone answer that the caller sent while unverified and a clerk accepted, it
+// is shown as the caller's own.
 func (s *Service) standingBallot(ctx context.Context, caller model.Caller, v *OwnVoter,
 	b *model.Ballot) (*Cast, error) {
 	if b == nil || v.Relation != model.RelationOwner && b.ResidentID != caller.ID {

@@ -11,8 +11,9 @@ import (
 	"gongdi/service/voting/roll"
 )
 
-// hasPhoneBallot reports whether any of the versions was cast on a phone. Entering a paper over a phone ballot shows
-// the clerk whether the two agree, so the voter is always notified of it, and a retraction is logged for the auditor.
+// hasPhoneBallot reports whether any of the versions was cast on a phone. This matters for secrecy: a clerk who enters
+// a paper for such a voter learns whether it agrees with the phone ballot. The owners are therefore told of the entry,
+// and its retraction is audited.
 
 func hasPhoneBallot(versions []model.Ballot) bool {
 	return slices.ContainsFunc(versions, func(b model.Ballot) bool { return entryOf(&b).Phone && b.Confirms == 0 })

@@ -22,9 +22,9 @@ COUNT(CASE WHEN p.choice = 'invalid' THEN 1 END) AS invalid
 FROM motions m JOIN roll_voters v ON v.motion_id = m.id JOIN ballots p ON p.motion_id = m.id AND p.voter_id = v.id
 WHERE m.id = ? AND p.staff_id = ? AND p.version = ` + motion.LatestPaper
 
-// SumOwnPapers counts, by choice, the voters whose latest paper ballot the caller entered. Accepted phone answers are
-// left out, because the clerk never saw their choice. It returns nil unless the motion is a yes/no poll that has
-// closed.
+// SumOwnPapers counts, by choice, the voters whose latest paper ballot the caller entered. Phone answers that the clerk
+// merely accepted are left out, because the clerk never saw their choice. It returns nil unless the motion is a yes/no
+// willingness poll that has closed.
 func (s *Service) SumOwnPapers(ctx context.Context, caller model.Caller, m *model.Motion) (*OwnTotals, error) {
 	if m.OwnersVote() || !m.IsPlain() || s.Now().Before(m.ClosesAt) {
 		return nil, nil

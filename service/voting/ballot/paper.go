@@ -121,8 +121,9 @@ func (s *Service) enterPaper(ctx context.Context, tx *gorm.DB, caller model.Call
 	return b.Standing, err
 }
 
-// continueEntry carries over to b the data of an earlier entry of the same paper ballot: its scans, its sheet, and the
-// second person's check or differing reading.
+// continueEntry is used when a paper ballot is entered again, for example to add its receipt log entry (收票登记). It
+// carries over to the new version b the earlier version's scans, printed sheet and second check (复核), including any
+// checker's differing reading.
 func continueEntry(tx *gorm.DB, b, last *model.Ballot, unlogged vote.Entry) error {
 	b.DoubleCheck = unlogged.Double
 	if b.SheetID == "" {
@@ -172,7 +173,8 @@ func takesPaper(m *model.Motion, now time.Time) error {
 }
 
 // checkPaper validates a paper ballot's fields and dates. It must be signed between the day of publication and the
-// closing day, and received before the close.
+// closing day. Unless it is entered as invalid for lateness, its time of receipt, if given, must be between publication
+// and the close.
 func (m *lockedMotion) checkPaper(p Paper) error {
 	switch {
 	case (p.Choice == vote.Invalid) != (p.InvalidReason != model.InvalidNone):

@@ -29,11 +29,11 @@ type Reading struct {
 
 const dropReading = "DELETE FROM paper_readings WHERE motion_id = ? AND voter_id = ? AND version = ? AND read_by = ?"
 
-// RecordReading records that a checker reads a pending paper ballot differently from how it was entered (复核不一致). The
-// paper stays pending, and the reading appears in the work list of the clerk who entered it. A checker's later reading
-// of the same entry replaces the earlier one.
+// RecordReading records that the second checker reads a pending paper ballot differently from how it was entered
+// (复核不一致). The paper stays pending, and the difference appears in the work list of the clerk who entered it. A
+// checker's later reading of the same paper replaces the earlier one.
 //
-// It returns ErrNothingWaiting or ErrOwnEntry, or a validation error if the reading equals the entry.
+// It returns ErrNothingWaiting or ErrOwnEntry, or a validation error if the reading equals what was entered.
 func (s *Service) RecordReading(ctx context.Context, caller model.Caller, r Reading) error {
 	_, err := motion.ChangeVotes(ctx, s.Base, r.MotionID, func(tx *gorm.DB) (bool, error) {
 		m, row, err := s.holdForPaper(tx, r.MotionID, r.VoterID)
@@ -60,7 +60,8 @@ func (s *Service) RecordReading(ctx context.Context, caller model.Caller, r Read
 	return err
 }
 
-// compareReading converts a checker's reading to its stored form. It returns an error if the reading equals the entry.
+// compareReading validates what the second checker read on a paper ballot, and converts it to its stored form. It
+// returns an error if that equals what the clerk entered.
 func (s *Service) compareReading(tx *gorm.DB, m *lockedMotion, row *model.RollVoter, entry *model.Ballot,
 	r Reading) (_ *model.PaperReading, err error) {
 	read := &model.PaperReading{ID: store.NewID(), MotionID: r.MotionID, VoterID: r.VoterID, Version: entry.Version,
@@ -83,7 +84,8 @@ func (s *Service) compareReading(tx *gorm.DB, m *lockedMotion, row *model.RollVo
 	return read, nil
 }
 
-// waitingEntry returns the entry of a voter that waits for the caller's check.
+// waitingEntry returns the voter's paper ballot that awaits its second check (复核). It returns ErrNothingWaiting if
+// there is none, and ErrOwnEntry if the caller may not check it.
 func waitingEntry(tx *gorm.DB, caller model.Caller, m *lockedMotion, row *model.RollVoter) (*model.Ballot, error) {
 	if row.Unconfirmed == 0 {
 		return nil, ErrNothingWaiting
@@ -109,8 +111,9 @@ const openReadings = `SELECT r.* FROM paper_readings r
 JOIN roll_voters v ON v.motion_id = r.motion_id AND v.id = r.voter_id AND v.unconfirmed = r.version
 WHERE r.motion_id = ? ORDER BY v.position, r.id`
 
-// ListReadings returns the differing readings (复核不一致) of paper ballots that are still pending, in door-to-door order. A
-// caller who may check papers gets all of them; anybody else only those of their own entries.
+// ListReadings returns the pending paper ballots that a second checker read differently from how they were entered
+// (复核不一致), in door-to-door order. A caller who may check papers gets all of them; anybody else only the papers they
+// entered.
 func (s *Service) ListReadings(ctx context.Context, caller model.Caller, motionID string) ([]OpenReading, error) {
 	db := s.DB.Read(ctx)
 	var rows []model.PaperReading

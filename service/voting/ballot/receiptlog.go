@@ -71,9 +71,9 @@ func (s *Service) LogReceipt(ctx context.Context, caller model.Caller, in NewRec
 // ErrReceiptStruck is returned when a receipt log entry has already been struck out (作废).
 var ErrReceiptStruck = fault.New(fault.Conflict, "receipt_struck", "这条收票登记已经作废")
 
-// StrikeReceipt strikes out a wrong receipt log entry (作废), with a reason. The entry no longer counts in the totals,
-// but stays on record and is printed; staff log the correct data as a new entry. Papers entered after the close that
-// relied on it become pending until they get another entry.
+// StrikeReceipt strikes out (作废) a wrong entry of the receipt log (收票登记), with a reason. The entry no longer counts in
+// the totals, but stays on record and is printed; staff log the correct data as a new entry. Paper ballots that were
+// entered after the close and linked to it stop counting until they are linked to another entry.
 func (s *Service) StrikeReceipt(ctx context.Context, caller model.Caller, motionID, id,
 	reason string) (*LoggedReceipt, error) {
 	var line LoggedReceipt
@@ -182,8 +182,8 @@ func (s *Service) OpenNames(field vault.Field, sealed string) ([]string, error) 
 const (
 	receiptOfMotion = "SELECT * FROM paper_receipts WHERE motion_id = ? AND id = ?"
 
-	// restingOn selects the voters whose paper ballot uses one of the sheets of a receipt log entry. A retracted paper
-	// frees its sheet; a replaced one does not.
+	// restingOn selects the voters whose paper ballots are linked to a receipt log entry (收票登记), each of which uses up one
+	// of the papers that the entry covers. A retracted paper frees its place; a replaced one does not.
 	restingOn = `SELECT DISTINCT b.voter_id FROM ballots b WHERE b.motion_id = ?
 AND ? IN (b.receipt_id, b.early_receipt_id) AND NOT EXISTS (
 SELECT 1 FROM ballots r WHERE r.motion_id = b.motion_id AND r.voter_id = b.voter_id AND r.confirms = b.version
@@ -191,8 +191,8 @@ AND r.word IN ('retract', 'strike') AND r.standing IN ('counted', 'unconfirmed')
 )
 
 // attachToReceipt links a paper ballot to the given receipt log entry (收票登记), and takes its time of receipt from that
-// entry. After the close, a paper without a valid entry with a free sheet is marked Unlogged: it is listed but does not
-// count. Papers linked to the entry before the close also use up its sheets.
+// entry. An entry covers a fixed number of papers, including those linked before the close. After the close, a paper
+// without a valid entry that still has room gets Unlogged set: it is listed but does not count.
 func (s *Service) attachToReceipt(tx *gorm.DB, m *lockedMotion, b *model.Ballot, receiptID string) error {
 	late := !m.now.Before(m.ClosesAt)
 	b.Unlogged = late

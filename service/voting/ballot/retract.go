@@ -18,12 +18,12 @@ import (
 var ErrNothingToRetract = fault.New(fault.Conflict, "nothing_to_retract", "没有可以撤回的录入")
 
 // RetractPaper retracts, with a reason, a paper ballot that was entered for the wrong voter (录错撤回). The ballot that it
-// replaced counts again, unless that one was struck as invalid. If there are several papers, a pending one is retracted
+// replaced counts again, unless that one was ruled invalid. If the voter has several papers, a pending one is retracted
 // first, then one that conflicts with the phone ballot. If the motion requires a second check, the clerk who entered
 // the paper may not retract it.
 //
-// It returns ErrNothingToRetract, ErrOwnEntry, ErrBallotDisputed or ErrBallotSettled, or ErrNotOpen after counting has
-// ended.
+// Its errors include ErrNothingToRetract, ErrOwnEntry, ErrBallotDisputed, ErrBallotSettled, and ErrNotOpen after
+// counting has ended.
 func (s *Service) RetractPaper(ctx context.Context, caller model.Caller, motionID, voterID,
 	reason string) (*model.RollVoter, error) {
 	return motion.ChangeVotes(ctx, s.Base, motionID, func(tx *gorm.DB) (*model.RollVoter, error) {

@@ -12,8 +12,8 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// ErrRevivesStruck is returned when removing a paper ballot would make an earlier ballot count again that was struck as
-// invalid (作废) and cannot be retracted.
+// ErrRevivesStruck is returned when removing a paper ballot would make an earlier ballot count again, although that
+// ballot was ruled invalid (作废).
 var ErrRevivesStruck = fault.New(fault.Conflict, "revives_struck_ballot",
 	"这样会让本户已经作废的票重新计入；请把现在这张票改录为无效票，或者登记业主否认后作废")
 
@@ -21,11 +21,12 @@ var ErrRevivesStruck = fault.New(fault.Conflict, "revives_struck_ballot",
 // versions already do not count.
 type StrikePlan struct {
 	Retract  []int // The paper ballot versions to retract, in this order.
-	MustVoid bool  // True if a struck version cannot be retracted, so the whole ballot must be voided.
+	MustVoid bool  // True if a version that was ruled invalid cannot be retracted, so the whole ballot must be voided.
 }
 
-// PlanStrike returns the steps needed to remove the given versions of a voter's ballot from the count. The plan also
-// covers versions that were struck earlier and would otherwise count in their place. It changes nothing.
+// PlanStrike works out how to remove from the count the given versions of a voter's ballot, which were ruled invalid
+// (作废). The plan also covers versions that were ruled invalid earlier and would otherwise count in their place. It
+// changes nothing.
 func (s *Service) PlanStrike(tx *gorm.DB, motionID, voterID string, ballotIDs []string) (StrikePlan, error) {
 	var plan StrikePlan
 	versions, err := readBallots(tx, motionID, voterID)
@@ -60,8 +61,8 @@ func (s *Service) PlanStrike(tx *gorm.DB, motionID, voterID string, ballotIDs []
 	return plan, nil
 }
 
-// listStruckEarlier returns the numbers of a voter's ballot versions that were struck as invalid when a doubt (待核实) was
-// decided. A paper entered after that decision is a new one, even if its content is the same.
+// listStruckEarlier returns the numbers of a voter's ballot versions that staff have already ruled invalid (作废) because
+// they may not be the owner's. A paper entered after such a ruling is not included, even if its content is the same.
 func (s *Service) listStruckEarlier(tx *gorm.DB, motionID string, versions []model.Ballot) ([]int, error) {
 	const query = "SELECT acts, decided_at FROM doubts WHERE motion_id = ? AND status = 'struck'"
 	var doubts []model.Doubt
@@ -82,8 +83,9 @@ func (s *Service) listStruckEarlier(tx *gorm.DB, motionID string, versions []mod
 	return all, nil
 }
 
-// retractRevived retracts struck paper ballots that would count again because a later paper was removed. vote.Ledger
-// does not allow retracting them earlier, and its rules are part of the signed evidence.
+// retractRevived runs after a paper ballot was removed. If an earlier paper that was ruled invalid (作废) would now count
+// again, it retracts that paper too, or returns ErrRevivesStruck if it cannot. This cannot be done sooner, because
+// vote.Ledger forbids it and its rules are part of the signed evidence.
 func (s *Service) retractRevived(tx *gorm.DB, staffID string, row *model.RollVoter) error {
 	plan, err := s.PlanStrike(tx, row.MotionID, row.ID, nil)
 	if err != nil {
@@ -95,7 +97,8 @@ func (s *Service) retractRevived(tx *gorm.DB, staffID string, row *model.RollVot
 	return s.RetractStruck(tx, staffID, row, plan, "这张票先前已经查实作废")
 }
 
-// listStruckVersions returns the named versions and other entries of the same papers, the latest first.
+// listStruckVersions returns the version numbers of the ballots with the given ids, and of any other versions that
+// record the same paper ballot, the latest first.
 func (s *Service) listStruckVersions(versions []model.Ballot, ballotIDs []string) ([]int, error) {
 	named := slices.DeleteFunc(slices.Clone(versions), func(b model.Ballot) bool {
 		return !slices.Contains(ballotIDs, b.ID)
@@ -115,8 +118,8 @@ func (s *Service) listStruckVersions(versions []model.Ballot, ballotIDs []string
 	return struck, nil
 }
 
-// RetractStruck retracts the paper ballots listed in a plan. The caller must have locked the motion and the voter, and
-// must notify the owners.
+// RetractStruck retracts (录错撤回) the paper ballot versions in plan.Retract, which PlanStrike computed, so that they no
+// longer count. The caller must have locked the motion and the voter, and must notify the owners.
 func (s *Service) RetractStruck(tx *gorm.DB, staffID string, row *model.RollVoter, plan StrikePlan,
 	reason string) error {
 	versions, err := readBallots(tx, row.MotionID, row.ID)

@@ -80,8 +80,8 @@ func (s *Service) insertVersions(tx *gorm.DB, versions ...newVersion) error {
 	return figurelog.Record(tx, figurelog.Motion, motions...)
 }
 
-// newDecisionOn returns a new ballot version that refers to version b and copies its content, as the basis of a
-// confirmation, retraction or similar decision.
+// newDecisionOn returns a new ballot version that copies the content of version b and refers to it. The caller
+// completes it to record an action on b, such as its second check (复核) or its retraction.
 func newDecisionOn(b *model.Ballot, row *model.RollVoter, now time.Time) model.Ballot {
 	return model.Ballot{
 		MotionID: b.MotionID, VoterID: b.VoterID, Version: row.Version + 1, ID: store.NewID(),

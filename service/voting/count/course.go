@@ -18,8 +18,8 @@ type Day struct {
 	Participating vote.Count
 }
 
-// JoinFirstBallot is the SQL join that adds to each participating voter (alias v) the first valid ballot that was not
-// retracted (alias b).
+// JoinFirstBallot is the SQL join that adds to each participating voter (alias v) the voter's first valid ballot
+// version that was not retracted (alias b).
 const JoinFirstBallot = `
 JOIN ballots b ON b.motion_id = v.motion_id AND b.voter_id = v.id AND b.version = COALESCE(
 (SELECT MIN(f.version) FROM ballots f WHERE f.motion_id = v.motion_id AND f.voter_id = v.id

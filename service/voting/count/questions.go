@@ -30,7 +30,8 @@ type Lot struct {
 	Witnesses []string
 }
 
-// NextStep is the action that can fill the open seats of a sealed question.
+// NextStep is how the unfilled seats of a sealed election or choose-one motion can be filled: by drawing lots or by a
+// run-off vote.
 type NextStep string
 
 // The next steps: drawing lots (抽签) or a run-off vote (再次投票).
@@ -39,7 +40,8 @@ const (
 	HoldRunOff NextStep = "run_off"
 )
 
-// Counted returns the tallies of an assembly's questions or, for a single motion, the tally itself.
+// Counted returns the tallies that carry an outcome: one for each motion of an owners' assembly (业主大会) or, for a single
+// motion, t itself.
 func (t *Tally) Counted() []*Tally {
 	if t.Method == vote.Assembly {
 		return t.Motions
@@ -47,7 +49,8 @@ func (t *Tally) Counted() []*Tally {
 	return []*Tally{t}
 }
 
-// Find returns the tally itself or one of its questions by the motion's id; nil for none.
+// Find returns the tally of the motion with the given id: t itself or, for an owners' assembly (业主大会), one of
+// t.Motions. It returns nil if there is none.
 func (t *Tally) Find(motionID string) *Tally {
 	for _, one := range append([]*Tally{t}, t.Motions...) {
 		if one.MotionID == motionID {
@@ -138,8 +141,9 @@ func onQuestion(voters []Voter, motionID string) []Voter {
 	return out
 }
 
-// markedVoters selects a motion's voters with the marks of their counted ballots. While choices are hidden, it omits
-// the marks of phone ballots: only a paper ballot can spoil a question and so change who takes part in it.
+// markedVoters selects a motion's voters with the answers (marks) on their counted ballots. While choices are hidden,
+// it omits the answers of phone ballots. Those of paper ballots are still needed for the turnout, because only a paper
+// can have a spoiled answer.
 const markedVoters = `SELECT v.building, v.unit, v.channel, v.choice, v.invalid_reason, v.area, v.unconfirmed,
 v.open_conflict, IFNULL(b.proof, ''), b.marks, IFNULL(b.id, '')
 FROM roll_voters v LEFT JOIN ballots b ON (? OR v.channel <> 'online')
@@ -163,8 +167,8 @@ func readMarkedVoters(tx *gorm.DB, motionID string, withChoices bool) ([]Voter, 
 	return voters, nil
 }
 
-// countMarks computes the tally of a running assembly, or a running motion with options, from its voters. unknown
-// counts the voters whose choice is treated as undecided.
+// countMarks computes the tally of an owners' assembly, or of a motion with options, from its voters. The last argument
+// counts the voters whose choice is not known; if they could change the outcome, it is undetermined.
 func (t *Tally) countMarks(m *model.Motion, voters []Voter, unknown vote.Count) {
 	empty := *t
 	sum := t.addParts(voters)

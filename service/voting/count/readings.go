@@ -38,9 +38,9 @@ type SilentReading struct {
 	Passed  bool
 }
 
-// Received is the SQL condition on deliveries (alias d) that the ballot is known to have arrived, which neither a
-// letter nor a public announcement proves. Only such deliveries count for the majority-following rule (从多数) and for the
-// statistics of voters reached.
+// Received is the SQL condition on deliveries (alias d) that the ballot is known to have reached the voter. It excludes
+// withdrawn deliveries, letters and public announcements. It is used for the rule that non-voters follow the majority
+// (从多数) and for the statistics of voters reached.
 const Received = "d.way NOT IN ('letter', 'announced') AND d.withdrawn_at IS NULL"
 
 // silentVoters counts the voters without a ballot who provably received one before the close: it was opened on the

@@ -36,7 +36,8 @@ func newSigned(id string, rule vote.Rule, tally evidence.Tally, result evidence.
 	return t
 }
 
-// AddAnnex adds to the tally the counts of representatives and the result under the majority-following rule (从多数).
+// AddAnnex adds to the tally the extra data of a signed result: the number of voters represented by a guardian, heir or
+// the like, and the result under the rule that non-voters follow the majority (从多数).
 func (t *Tally) AddAnnex(a *evidence.Annex) {
 	for _, b := range a.Bases {
 		t.Bases = append(t.Bases, Basis(b))
@@ -46,8 +47,9 @@ func (t *Tally) AddAnnex(a *evidence.Annex) {
 	}
 }
 
-// ReadAnnex reads the data that is signed in a result besides its counts: the digest of the voters' locations, the
-// counts of representatives, and the non-voters under the majority-following rule.
+// ReadAnnex reads the data that is signed in a result besides its counts: a digest of the voters' buildings and
+// stairwells, the number of voters represented by a guardian, heir or the like, and the non-voters to whom the rule of
+// following the majority (从多数) applies.
 func ReadAnnex(tx *gorm.DB, m *model.Motion, voters []model.RollVoter) (*evidence.Annex, error) {
 	bases, err := countBases(tx, m)
 	if err != nil {

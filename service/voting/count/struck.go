@@ -9,9 +9,9 @@ import (
 	"gongdi/model/rule/vote"
 )
 
-// ListTurned returns the ids of the motion, or of its questions, whose outcome or winners would change in a recount.
-// The recount leaves out the ballot versions in ballotIDs, and replaces each version whose id is a key of restored with
-// the ballot stored under that key.
+// ListTurned recounts a vote with some ballots changed, and returns the ids of the motion, or of its assembly
+// questions, whose outcome or winners would differ. The recount leaves out the ballot versions in ballotIDs. The map
+// replaces counted ballots: its key is the id of a counted version, and its value the ballot to count instead.
 func ListTurned(db *gorm.DB, m *model.Motion, ballotIDs []string, restored map[string]model.Ballot) ([]string, error) {
 	voters, err := readMarkedVoters(db, m.ID, true)
 	if err != nil {
@@ -42,8 +42,8 @@ func ListTurned(db *gorm.DB, m *model.Motion, ballotIDs []string, restored map[s
 	return turned, nil
 }
 
-// ResultDoubts summarises, for a result's page, the ballots whose authorship is in doubt (待核实) or that were struck as
-// invalid. It names no home.
+// ResultDoubts summarises, for a result's page, the ballots that may not be the owners' own: those still to be verified
+// (待核实) and those ruled invalid (作废). It names no home.
 type ResultDoubts struct {
 	Open       int      `json:"open"`
 	Struck     int      `json:"struck" doc:"after the seal; the signed count still has them"`

@@ -54,8 +54,8 @@ type Tally struct {
 	Altered bool `json:",omitempty"`
 	// Ended is set to the motion if one of its decisions is annulled, replaced or challenged.
 	Ended *model.Motion `json:"-"`
-	// Doubts is set for a sealed vote with acts that are in doubt (待核实) or were struck as invalid. It is never set for an
-	// assembly's question.
+	// Doubts is set for a sealed vote with ballots or candidacies that may not be the owners' own (待核实), or were ruled
+	// invalid. It is not set for an assembly's question.
 	Doubts *ResultDoubts `json:"-"`
 	// PhoneAnswers counts the answers from unverified phones; set only for a sealed poll.
 	PhoneAnswers answercount.PhoneAnswers `json:"-"`
@@ -255,9 +255,9 @@ func countItems(tx *gorm.DB, m *model.Motion) ([]Item, error) {
 	return counts, nil
 }
 
-// Withheld reports for each building and stairwell of the tally whether its counts are hidden from residents: small
-// groups, and groups that would reveal them by subtraction. Buildings are checked against the total and stairwells
-// against their building; the stairwells of a hidden building are hidden too.
+// Withheld reports for each building and stairwell of the tally whether its counts are hidden from residents to protect
+// ballot secrecy. Small groups are hidden, and so are groups that would reveal them by subtraction. Buildings are
+// checked against the total and stairwells against their building; the stairwells of a hidden building are hidden too.
 func (t *Tally) Withheld() (buildings, units []bool) {
 	buildings, units = partsToHide(totalsOf(t.Buildings)), make([]bool, len(t.Units))
 	hidden := map[string]bool{}

@@ -59,8 +59,8 @@ func readAnnouncements(db *gorm.DB, motionID string) (all []Announcement, _ erro
 	return all, nil
 }
 
-// readShownNotices returns a vote's notices of undelivered ballots (未送达公告) that have been published, including
-// withdrawn ones, keyed by id.
+// readShownNotices returns a vote's notices of undelivered ballots (未送达公告) that have been published, including ones
+// withdrawn since, keyed by id.
 func (s *Service) readShownNotices(db *gorm.DB, motionID string) (map[string]*model.Notice, error) {
 	rows, err := notices.ListOfUnserved(db, motionID)
 	shown := map[string]*model.Notice{}

@@ -39,8 +39,8 @@ type NewDelivery struct {
 }
 
 // RecordDelivery records that a voter was given the ballot (送达). A repeated request returns the first record. The
-// caller must have checked HasDoor. For model.Announced it returns the voter's entry in a published 未送达公告, or
-// ErrNotAnnounced.
+// caller must have checked HasDoor. If n.Way is model.Announced it stores nothing: it returns the voter's entry in a
+// published notice of undelivered ballots (未送达公告), or ErrNotAnnounced.
 func (s *Service) RecordDelivery(ctx context.Context, caller model.Caller, m *model.Motion,
 	n NewDelivery) (*Delivery, error) {
 	return s.changeDelivery(ctx, m, func(tx *gorm.DB, m *model.Motion) (*model.Delivery, error) {

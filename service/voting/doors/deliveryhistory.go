@@ -67,8 +67,9 @@ func (s *Service) FindDeliveryFiles(ctx context.Context, motionID, voterID, id s
 	return filesOfDelivery(id), err
 }
 
-// ListDeliveries returns a voter's ballot deliveries, including withdrawn ones. An entry in a 未送达公告 takes its times of
-// delivery and withdrawal from that notice.
+// ListDeliveries returns the records of delivering the ballot to a voter (送达), including withdrawn ones. Being listed
+// in a published notice of undelivered ballots (未送达公告) also appears as a record, with the notice's times of publication
+// and withdrawal.
 func (s *Service) ListDeliveries(ctx context.Context, motionID, voterID string) (all []*Delivery, _ error) {
 	db := s.DB.Read(ctx)
 	rows, err := readDeliveries(db, motionID, voterID)

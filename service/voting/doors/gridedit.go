@@ -16,8 +16,8 @@ FROM staff_buildings s JOIN staff a ON a.id = s.staff_id JOIN buildings b ON b.i
 JOIN estates e ON e.id = b.estate_id WHERE s.staff_id = ? ORDER BY e.name, b.sort_key`
 )
 
-// RefitGrid unassigns the buildings that no longer match an edited staff account's role and area. Reverting the edit
-// restores those that match again.
+// RefitGrid runs when a staff account's role or area is edited. It unassigns the buildings that the account may no
+// longer look after as a grid worker (网格员). Reverting the edit restores those that are allowed again.
 var RefitGrid = endings.Consequence{
 	Tables: "staff_buildings",
 	Apply: func(r *endings.Run) error {

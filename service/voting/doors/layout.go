@@ -8,9 +8,10 @@ import (
 	"gongdi/service/document"
 )
 
-// MeasureSheet returns the positions of the questions and the signature on a printed ballot sheet. The layout is empty
-// for a sheet with several motions, because their printed order is not stored, and for a scheme's ballot printed by
-// release 0.6.0, which omitted sentences of the summary without recording which. The console then shows the whole scan.
+// MeasureSheet returns the positions of the questions and the signature on a printed paper ballot, so that the console
+// can crop its scan. The layout is empty if the positions cannot be reconstructed: for a paper with several motions,
+// whose printed order is not stored, and for a scheme's ballot printed by release 0.6.0. The console then shows the
+// whole scan.
 func (s *Service) MeasureSheet(ctx context.Context, sheet *model.Sheet,
 	lines []SheetLine) (layout document.BallotLayout, _ error) {
 	if len(lines) != 1 {

@@ -236,7 +236,7 @@ func (s *Service) CountLeft(ctx context.Context, caller model.Caller, m *model.M
 	return rows, nil
 }
 
-// OfficeWork counts the pending staff tasks of a running motion.
+// OfficeWork counts what awaits staff in a running motion, such as paper ballots to check, conflicts and disputes.
 type OfficeWork struct {
 	Bindings, Papers, Conflicts, Disputes, Corrections, Unlogged, Unentered int64
 	BoxUnopened                                                             bool
@@ -252,7 +252,8 @@ const officeWork = `SELECT
 (SELECT COUNT(*) FROM disputes WHERE motion_id = @motion AND status = 'open') AS disputes,
 (SELECT COUNT(*) FROM roll_corrections WHERE motion_id = @motion) AS corrections`
 
-// CountOfficeWork is like OfficeWorkOn, but leaves the Bindings and Unserved fields zero.
+// CountOfficeWork counts what awaits staff in a motion, such as paper ballots to check. Unlike OfficeWorkOn, it leaves
+// the Bindings and Unserved fields zero.
 func CountOfficeWork(db *gorm.DB, motionID string) (w OfficeWork, _ error) {
 	if err := db.Raw(officeWork, map[string]any{"motion": motionID}).Scan(&w).Error; err != nil {
 		return w, fmt.Errorf("count what motion %s waits for: %w", motionID, err)

@@ -90,7 +90,8 @@ type LetterPrinting struct {
 }
 
 // PrepareLetters is like PreparePapers, for ballots that are sent by post. It writes an audit log entry for each
-// address that it reveals; the caller must have the right model.RevealPerson. Printing does not count as delivery (送达).
+// address that it reveals; the caller must have the model.RevealPerson permission. Printing does not count as delivery
+// (送达).
 func (s *Service) PrepareLetters(ctx context.Context, caller model.Caller, m *model.Motion,
 	p LetterPrinting) (papers document.Papers, _ error) {
 	switch p.Purpose, p.ReturnTo = strings.TrimSpace(p.Purpose), strings.TrimSpace(p.ReturnTo); {

@@ -19,8 +19,9 @@ import (
 const alreadyOpened = `SELECT voter_id, opened_as FROM deliveries WHERE motion_id = ? AND voter_id IN ?
 AND way = 'opened' AND withdrawn_at IS NULL`
 
-// RecordOpened records that a resident has opened a motion on the phone, once for each voter that the resident may vote
-// for and each role. Only an owner's opening counts as delivery of the ballot (送达).
+// RecordOpened records that a resident has opened a published motion on the phone, for each of the given voters. It
+// stores one record per voter and role (owner, tenant and so on). Only an owner's opening counts as delivery of the
+// ballot (送达).
 func (s *Service) RecordOpened(ctx context.Context, m *model.Motion, mine []ballot.OwnVoter) error {
 	if len(mine) == 0 || m.Stage != model.StagePublished {
 		return nil
@@ -65,9 +66,9 @@ WHERE p.property_id IN ? AND m.stage = 'published' AND d.opened_as = 'owner' AND
 AND motion_id IN (SELECT id FROM motions WHERE stage = 'published')`
 )
 
-// DoubtOpenings is the consequence that stops counting a phone's opening of a running vote as ballot delivery (送达), if
-// an impostor or somebody with a dead owner's phone may have opened it. A real owner who opens the vote again counts as
-// having received the ballot.
+// DoubtOpenings is a handler for change records (变更登记) which show that an owner's account may have been used by
+// somebody else, such as an impostor or a user of a dead owner's phone. In running votes, opening the vote on that
+// phone then no longer counts as delivery of the ballot (送达). It counts again when a real owner opens the vote.
 var DoubtOpenings = endings.Consequence{
 	Tables: "deliveries",
 	Apply: registry.WithDeparture(func(r *endings.Run, d *registry.Departure) error {

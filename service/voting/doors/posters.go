@@ -57,8 +57,8 @@ func (s *Service) DoorText(m *model.Motion) (doorcode.DoorText, error) {
 	return w, nil
 }
 
-// ToRemind returns the voters who have not answered a running motion, in door-to-door order and limited to those that
-// the caller may see. It returns none once voting has closed.
+// ToRemind returns a page of the voters who have not yet voted in a running motion, in door-to-door order and limited
+// to the buildings that the caller may see. It returns none once voting has closed.
 func (s *Service) ToRemind(ctx context.Context, caller model.Caller, m *model.Motion,
 	d Query) ([]document.Reminder, int64, error) {
 	if status := m.StatusAt(s.Now()); status != model.StatusScheduled && status != model.StatusOpen {

@@ -49,7 +49,8 @@ type VoterService struct {
 	OwnersMasked   string   `json:"-"`
 	Homes          []string `json:"-"`
 	TrackingNumber string   `json:"-"`
-	// The voter's first home with a pending binding request that was made only in order to answer.
+	// The voter's first home for which an unverified resident has applied for a binding (绑定) in order to answer. Staff
+	// should verify that resident when they visit.
 	HomeToVerify string `json:"-"`
 }
 
@@ -85,7 +86,8 @@ func summarizeService(voters []*VoterService) ServiceSummary {
 	return sum
 }
 
-// ServiceStates is like ServiceTable, but omits homes, names and tracking numbers.
+// ServiceStates returns the ballot delivery status (送达) of the voters that the caller may see. Unlike ServiceTable, it
+// omits homes, names and tracking numbers.
 func (s *Service) ServiceStates(ctx context.Context, caller model.Caller, m *model.Motion) (*ServiceTable, error) {
 	if m.Stage == model.StageDraft {
 		return nil, motion.ErrNotPublished

@@ -16,8 +16,8 @@ import (
 var ErrServiceBroken = fault.New(fault.Conflict, "evidence_broken",
 	"数据库中的送达记录与封存时签署的不符，不能显示。请联系街道，以已下载的送达记录为准")
 
-// SealService stores and signs a vote's record of ballot delivery (送达记录). It runs in the transaction that signs the
-// result; result is that signed text.
+// SealService stores and signs a vote's record of ballot delivery (送达记录). Call it in the transaction that signs the
+// vote's result, and pass the signed text of that result as the last argument.
 func (s *Service) SealService(tx *gorm.DB, m *model.Motion, result string) error {
 	voters, err := s.decideService(tx, m, rollForService)
 	if err != nil {

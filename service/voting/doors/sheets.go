@@ -193,7 +193,7 @@ func homesKey(homes []model.RollProperty) string {
 	return strings.Join(ids, ",")
 }
 
-// drawSheets stores a sheet with a new code for each voter, and returns the data to print.
+// drawSheets stores a record of a printed paper ballot, with a new code, for each voter. It returns the data to print.
 func (s *Service) drawSheets(tx *gorm.DB, caller model.Caller, motions []*model.Motion,
 	voters []*sheetVoter) (document.Papers, error) {
 	out, err := s.papersFor(tx, motions, voters)

@@ -14,7 +14,8 @@ import (
 	"gongdi/model/rule/vote"
 )
 
-// ErrPartOfAssembly is returned when an action on a single question must be done for its assembly as a whole.
+// ErrPartOfAssembly is returned when a request addresses one motion of an owners' assembly (业主大会), but the action
+// applies only to the assembly as a whole.
 var ErrPartOfAssembly = fault.New(fault.Conflict, "part_of_assembly", "业主大会的各项议题须一并办理、一并提交")
 
 // FindVersion completes an option that refers to an estate's scheme or lift plan: it sets the version number (0 selects
@@ -22,7 +23,8 @@ var ErrPartOfAssembly = fault.New(fault.Conflict, "part_of_assembly", "业主大
 // is no such version.
 type FindVersion func(db *gorm.DB, estateID string, o *model.Option) error
 
-// AssemblyOf returns the id of a question's assembly, or fault.ErrNotFound if the id is not that of a question.
+// AssemblyOf returns the id of the owners' assembly (业主大会) to which a motion (议题) belongs, or fault.ErrNotFound if it
+// belongs to none.
 func AssemblyOf(tx *gorm.DB, questionID string) (string, error) {
 	var id string
 	if err := tx.Raw("SELECT assembly_id FROM assembly_motions WHERE id = ?", questionID).Scan(&id).Error; err != nil {
@@ -34,8 +36,9 @@ func AssemblyOf(tx *gorm.DB, questionID string) (string, error) {
 	return id, nil
 }
 
-// OrQuestion looks up a motion with find. If none is found and id is that of an assembly's question, it looks up the
-// assembly with find and returns that question.
+// OrQuestion looks up a motion with the callback. The motions of an owners' assembly (业主大会的议题) have no row of their
+// own, so if nothing is found and id is such a motion, it looks up the assembly with the callback and returns the
+// motion from it.
 func OrQuestion(tx *gorm.DB, id string, find func(id string) (*model.Motion, error)) (*model.Motion, error) {
 	m, err := find(id)
 	if !errors.Is(err, fault.ErrNotFound) {
@@ -54,8 +57,8 @@ func OrQuestion(tx *gorm.DB, id string, find func(id string) (*model.Motion, err
 	return m, nil
 }
 
-// FindForStaff is like FindAnyForStaff, but only for a motion or assembly with a voter roll of its own. For an
-// assembly's question it returns ErrPartOfAssembly.
+// FindForStaff is like FindAnyForStaff, but rejects a motion that is part of an owners' assembly (业主大会) with
+// ErrPartOfAssembly. The assembly itself is accepted.
 func (s *Base) FindForStaff(ctx context.Context, caller model.Caller, id string) (*model.Motion, error) {
 	m, err := s.FindAnyForStaff(ctx, caller, id)
 	if err == nil && m.AssemblyID != "" {
@@ -89,8 +92,8 @@ func (s *Base) FormOf(tx *gorm.DB, id string) ([]vote.Question, error) {
 	return form, nil
 }
 
-// Relocate returns a copy of a validation error in which from is replaced by to in each field location. Other errors
-// are returned unchanged.
+// Relocate returns a copy of a validation error with its field paths rewritten: the first occurrence of the string from
+// is replaced by the string to, for example "body." by "body.motions[0].". Other errors are returned unchanged.
 func Relocate(err error, from, to string) error {
 	refused, ok := errors.AsType[*fault.Error](err)
 	if !ok || len(refused.Fields) == 0 {

@@ -18,10 +18,10 @@ type VotedLift struct {
 	Outdated bool // True if the plan has since been changed, withdrawn or linked to another vote.
 }
 
-// FindLifts returns the lift plans of one question.
+// FindLifts returns the lift plans on which one motion, or one motion of an owners' assembly, decides.
 type FindLifts func(db *gorm.DB, question *model.Motion) ([]VotedLift, error)
 
-// ListLifts returns the lift plans of all of a vote's questions.
+// ListLifts returns the lift plans on which a vote decides. For an owners' assembly (业主大会) it covers all its motions.
 func (s *Base) ListLifts(db *gorm.DB, m *model.Motion) (all []VotedLift, _ error) {
 	for _, q := range m.Motions() {
 		if q.Subject != "lift" {

@@ -15,8 +15,8 @@ import (
 	"gongdi/model"
 )
 
-// ErrDenialOpen is returned on an attempt to seal a vote while an owner's denial of a ballot (否认) is undecided, or to
-// decide on the hold that this causes.
+// ErrDenialOpen is returned on an attempt to seal, resume or extend a vote while it is blocked by an owner's undecided
+// denial of having cast a ballot (否认).
 var ErrDenialOpen = fault.New(fault.Conflict, "denial_open", "有业主否认代录的票，请先在“待核实”中作出结论")
 
 // ErrEvidenceBroken is returned when a vote's stored records fail the integrity check, and so may have been altered
@@ -154,8 +154,8 @@ func KeepAuthentic(tx *gorm.DB, v *vault.Vault, m *model.Motion, change func() e
 	return Authenticate(tx, v, m.ID)
 }
 
-// ForceChange is like ChangeMotion, but also works on a motion that fails its MAC check, which must still be possible
-// to put on hold or cancel. Such a motion gets no new MAC.
+// ForceChange is like ChangeMotion, but also works on a motion that fails its MAC check, because staff must still be
+// able to suspend or cancel it. Such a motion gets no new MAC.
 func (s *Base) ForceChange(ctx context.Context, id string,
 	fn func(tx *gorm.DB, m *model.Motion) error) (*model.Motion, error) {
 	return s.changeLocked(ctx, id, func(tx *gorm.DB, m *model.Motion) error {

@@ -16,10 +16,11 @@ AND s.confirms = b.version AND `
 	// LacksReceipt is the SQL condition that a voter's pending paper ballot was entered after the close, and has no
 	// receipt log entry (收票登记) or has lost it.
 	LacksReceipt = "(" + waitingPaper + unlogged + "))"
-	// AwaitsReceipt is the SQL condition LacksReceipt without the paper ballots entered as late, which never get a receipt
-	// log entry.
+	// AwaitsReceipt is the SQL condition that a voter's pending paper ballot still needs a receipt log entry (收票登记).
+	// Unlike LacksReceipt, it excludes papers entered as handed in late, which never get one.
 	AwaitsReceipt = "(" + waitingPaper + unlogged + " AND b.invalid_reason <> 'late'))"
-	// CameLate is the SQL condition that a voter's pending paper ballot was entered as late, and so without its choice.
+	// CameLate is the SQL condition that a voter's pending paper ballot was entered as handed in after the close. Such a
+	// paper is stored without its choice.
 	CameLate = "(" + waitingPaper + "b.invalid_reason = 'late'))"
 	// AwaitsCheck is the SQL condition that a voter's pending paper ballot still needs its second check (复核).
 	AwaitsCheck = "(" + waitingPaper + "b.double_check = 1 AND NOT EXISTS (" + decisionOnIt +
@@ -36,19 +37,20 @@ AND b.invalid_reason <> 'late' AND b.proof <> 'accepted' AND NOT EXISTS (` + dec
 	// VotersPrinted is the SQL expression for the number of voters who have a printed paper ballot.
 	VotersPrinted = `(SELECT COUNT(*) FROM roll_voters v WHERE v.motion_id = m.id
 AND EXISTS (SELECT 1 FROM sheet_ballots p WHERE p.motion_id = v.motion_id AND p.voter_id = v.id))`
-	// SheetsLogged is the SQL expression for the number of sheets in the receipt log (收票登记).
+	// SheetsLogged is the SQL expression for the number of paper ballots that the receipt log (收票登记) records as received.
 	SheetsLogged = "(SELECT COALESCE(SUM(r.sheets), 0) " + receiptsKept + ")"
 	// VotersEntered is the SQL expression for the number of voters whose paper ballot has been entered.
 	VotersEntered = "(SELECT COUNT(DISTINCT b.voter_id) " + papersEntered + ")"
-	// SheetsUnentered is the SQL expression for the sheets in the receipt log minus the voters whose paper ballot has been
-	// entered. It may be negative. A poll needs no log before its close, so papers entered by then do not offset sheets
-	// logged later.
+	// SheetsUnentered is the SQL expression for the number of paper ballots that are in the receipt log (收票登记) but not yet
+	// entered: papers logged minus voters entered. It may be negative. A willingness poll needs no log before its close,
+	// so for a poll the difference since the close is used if it is larger.
 	SheetsUnentered = "(CASE WHEN m.kind = 'willingness' AND " + unenteredSinceClose + " > " + unenteredInAll +
 		" THEN " + unenteredSinceClose + " ELSE " + unenteredInAll + " END)"
 	unenteredInAll      = "(" + SheetsLogged + " - " + VotersEntered + ")"
 	unenteredSinceClose = "((SELECT COALESCE(SUM(r.sheets), 0) " + receiptsKept + " AND r.at >= m.closes_at) - " +
 		"(SELECT COUNT(DISTINCT b.voter_id) " + papersEntered + " AND b.cast_at >= m.closes_at))"
-	// PapersExpected is the SQL condition that paper ballots were printed, and staff have not ticked that none came back.
+	// PapersExpected is the SQL condition that a motion's paper ballots were printed, and staff have not ticked the
+	// checklist item for entering them (which also confirms that none came back).
 	PapersExpected = `(EXISTS (SELECT 1 FROM sheet_ballots p WHERE p.motion_id = m.id)
 AND COALESCE(m.ticks, '') NOT LIKE '%"` + string(way.EnterPapers) + `"%')`
 	// LatestPaper is the SQL expression for the version number of the last paper ballot entered for voter v and not

@@ -5,7 +5,8 @@ import (
 	"gongdi/service/evidence"
 )
 
-// DigestWording returns the digest of a summary and its text, for model.Motion.SchemeWording.
+// DigestWording returns the digest of a motion's summary and full text. It is stored in model.Motion.SchemeWording, to
+// detect later whether text generated from a scheme was edited.
 func DigestWording(summary, text string) string {
 	return evidence.DigestText(summary + "\x00" + text)
 }

@@ -96,7 +96,8 @@ func (s *Service) readPhones(db *gorm.DB, m *model.Motion,
 	return owners, nil
 }
 
-// revealNames decrypts the name of the chosen entry, and those of all entries with its number.
+// revealNames decrypts the owner's name for the chosen entry of the call list, and for all other entries with the same
+// phone number.
 func (s *Service) revealNames(q *queue, chosen *entry) error {
 	for i := range q.entries {
 		e := &q.entries[i]

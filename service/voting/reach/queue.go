@@ -105,9 +105,9 @@ func (q *queue) addVoter(v *Voter) {
 	}
 }
 
-// findLastCall returns the latest call whose outcome applies to a voter's phone number, or nil. A conversation applies
-// to all co-owners, an unanswered call only to its own number. Wrong-number outcomes are ignored: the registry's mark
-// handles them, and can be cleared there.
+// findLastCall returns the latest call whose outcome applies to a voter's phone number, or nil. A conversation with one
+// owner applies to all co-owners' numbers, an unanswered call only to the number dialled. "Wrong number" outcomes are
+// ignored here, because they are stored in the registry, where staff can clear them.
 func (q *queue) findLastCall(v *Voter, phone string) *model.PhoneCall {
 	last := -1
 	for _, contact := range v.Contacts {
@@ -145,7 +145,8 @@ func (q *queue) isOpen(e entry) bool {
 		!e.lastAt().After(q.open.At)
 }
 
-// pickNext returns the entry to call; with early, also one that is not yet due.
+// pickNext returns the next phone number to call. A number that is not yet due again is returned only if the argument
+// early is true, or it is already on the clerk's screen.
 func (q *queue) pickNext(early bool) (_ entry, found bool) {
 	if len(q.entries) == 0 {
 		return entry{}, false
@@ -154,8 +155,8 @@ func (q *queue) pickNext(early bool) (_ entry, found bool) {
 	return next, early || q.isDue(next) || q.isOpen(next)
 }
 
-// compareEntries orders the call list: the open call first, then requested call-backs, then numbers never called, then
-// those called longest ago.
+// compareEntries orders the call list: the call on the clerk's screen first, then numbers that are due. Among those,
+// requested call-backs come first, then numbers never called, then those called longest ago.
 func (q *queue) compareEntries(a, b entry) int {
 	prefer := func(is func(entry) bool) int {
 		switch {

@@ -33,8 +33,8 @@ func checkCallable(m *model.Motion, now time.Time) error {
 	}
 }
 
-// StartSession starts a call session, recording the purpose for which the caller will see a vote's phone numbers. It
-// replaces the caller's earlier session.
+// StartSession starts a session of reminder calls (电话提醒), recording the purpose for which the caller will see a vote's
+// phone numbers. It replaces the caller's earlier session for this vote.
 func (s *Service) StartSession(ctx context.Context, caller model.Caller, m *model.Motion, purpose string) error {
 	if purpose = strings.TrimSpace(purpose); purpose == "" {
 		return fault.InvalidField("body.purpose", "请填写用途")

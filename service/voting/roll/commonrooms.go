@@ -9,7 +9,8 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// CommonRoom is a home on a draft's roll that may be a common room, which has no vote.
+// CommonRoom is a home on a draft's voter roll that may be a shared facility (公共用房), such as a switch room, and so
+// would have no vote.
 type CommonRoom struct {
 	PropertyID string    `json:"property_id"`
 	Label      string    `json:"label"`
@@ -31,7 +32,8 @@ func findCommonRooms(homes []rollHome) (rooms []CommonRoom) {
 
 const commonRoomsNamed = 5
 
-// WarnOfCommonRooms returns a warning with the number of possible common rooms on the voter roll, naming the first few.
+// WarnOfCommonRooms returns a warning about the homes on the voter roll that may be shared facilities (公共用房), with
+// their number and the first few labels. It returns nil if there are none.
 func (r *Roll) WarnOfCommonRooms() []motion.Remark {
 	if len(r.CommonRooms) == 0 {
 		return nil

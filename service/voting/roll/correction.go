@@ -102,8 +102,9 @@ func (s *Service) ApplyCorrection(ctx context.Context, caller model.Caller, moti
 	return err
 }
 
-// ApplyAgreed applies a newly proposed correction on behalf of two people: the proposer, and the caller who confirmed
-// the proposer's request. The caller must have locked the motion and checked that these are different people.
+// ApplyAgreed applies a newly proposed voter roll correction (名册更正) at once, because two staff members have already
+// agreed on it: proposerID proposed the underlying change, and the caller confirmed it. The caller must have locked the
+// motion and checked that these are different people.
 func (s *Service) ApplyAgreed(ctx context.Context, tx *gorm.DB, caller model.Caller, m *model.Motion,
 	c *model.RollCorrection, proposerID string) error {
 	c.ProposedBy = proposerID

@@ -167,7 +167,7 @@ func (p *correctionPlan) placeOf(propertyID string) int {
 	return 0
 }
 
-// nameVoters assigns ids to the new voters that the plan creates, and returns those ids.
+// nameVoters replaces the placeholder ids of the voters that the plan creates with real ids, and returns those ids.
 func (p *correctionPlan) nameVoters() []string {
 	ids, made := map[string]string{}, []string(nil)
 	for i := range p.changes {

@@ -83,7 +83,8 @@ AND (count_until > ? OR hold_reason <> '') AND id IN (
   JOIN roll_properties p ON p.property_id = h.property_id WHERE h.import_id = ? AND h.changed = 1)
 ORDER BY closes_at, id`
 
-// StayingAfterImport is like StayingWith, for all homes whose owners an import of the owners' list changed.
+// StayingAfterImport returns the running votes whose voter roll includes a home whose owners were changed by the given
+// import of the owners' list (业主名册). In these votes, the owners at the time of publication keep the right to vote.
 func (s *Service) StayingAfterImport(ctx context.Context, importID string) ([]model.Motion, error) {
 	var rows []model.Motion
 	if err := s.DB.Read(ctx).Raw(votesThatStayAfterImport, s.Now(), importID).Scan(&rows).Error; err != nil {

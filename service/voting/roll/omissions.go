@@ -10,8 +10,9 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// retiredHomes selects the retired homes (注销) that a result must mention. A home is selected until a sealed result of
-// the same scope has mentioned it; a willingness poll's result does not count for an owners' vote.
+// retiredHomes selects the homes taken out of use (注销) that a vote's result must list as left off the voter roll. A
+// home is selected until a sealed result of the same scope has listed it; a willingness poll's result does not count
+// for an owners' vote.
 const retiredHomes = `SELECT p.id, p.label, p.property_use FROM properties p
 WHERE p.estate_id = ? AND %s = ? AND p.retired_at IS NOT NULL AND NOT EXISTS (
 SELECT 1 FROM motions m JOIN roll_omissions o ON o.motion_id = m.id
@@ -55,8 +56,8 @@ const homesOffRoll = `SELECT p.label, p.property_use FROM properties p
 WHERE p.estate_id = ? AND %s = ? AND p.retired_at IS NULL AND p.created_at <= ? AND NOT EXISTS (
 SELECT 1 FROM roll_properties h WHERE h.motion_id = ? AND h.property_id = p.id) ORDER BY p.sort_key, p.id`
 
-// ListRestoredHomes returns the labels of the homes that a published roll left out and would now include:
-// they were restored, or their use was changed.
+// ListRestoredHomes returns the labels of the homes that a published voter roll left out but would now include, because
+// their deregistration (注销) was reverted or their use was changed.
 func ListRestoredHomes(db *gorm.DB, m *model.Motion) (labels []string, _ error) {
 	var homes []model.Property
 	query := fmt.Sprintf(homesOffRoll, scopeColumn[m.ScopeType])

@@ -16,8 +16,9 @@ UNION ALL SELECT id, label FROM units WHERE estate_id = @estate) x
 WHERE m.estate_id = @estate AND m.stage <> 'draft'
 AND NOT EXISTS (SELECT 1 FROM roll_labels l WHERE l.motion_id = m.id)`
 
-// FreezeLabels returns the consequence that records which building and stairwell each label on a published voter roll
-// refers to, because grid workers' access to homes is by label. It must run before a label changes.
+// FreezeLabels returns a handler that must run before a building or stairwell is renumbered. It records which building
+// or stairwell each label on the estate's published voter rolls means, because the rolls keep the old labels and grid
+// workers' access to homes is checked by label.
 func (s *Service) FreezeLabels() endings.Consequence {
 	freeze := func(r *endings.Run) error {
 		if err := s.DB.HoldRows(r.Tx, "motions", "estate_id = ? AND stage = 'draft'", r.EstateID); err != nil {
@@ -52,8 +53,9 @@ func describeRunningVotes(condition, format string) func(*endings.Run) error {
 	}
 }
 
-// DescribeRetirement returns the consequence that tells the clerk which running votes keep a retired home on their
-// voter roll, or lack a restored one.
+// DescribeRetirement returns a handler that runs when homes are taken out of use (注销). It changes nothing, but tells
+// the clerk which running votes still have those homes on their voter roll. On revert, it tells which running votes
+// lack them.
 func DescribeRetirement() endings.Consequence {
 	return endings.Consequence{
 		Tables: "motions roll_properties",
@@ -62,8 +64,8 @@ func DescribeRetirement() endings.Consequence {
 	}
 }
 
-// DescribeRenumbering returns the consequence that tells the clerk which running votes keep the door numbers that they
-// were published with.
+// DescribeRenumbering returns a handler that runs when homes are renumbered. It changes nothing, but tells the clerk
+// which running votes keep the door numbers that they were published with.
 func DescribeRenumbering() endings.Consequence {
 	describe := describeRunningVotes(hasHomes, "正在进行的表决“%s”照常，其名册、上门名单和纸质票沿用发布时的门牌")
 	return endings.Consequence{Tables: "roll_properties roll_voters", Apply: describe, Revert: describe}

@@ -41,8 +41,8 @@ func newRedrawing(standing []model.RollProperty, fresh *Roll, named []string) *r
 	return d
 }
 
-// redrawHomes returns the change for each of the named homes, in their order. Homes that already match the registry
-// produce no change.
+// redrawHomes updates the homes with the given ids from the current registry, and returns the change for each, in the
+// same order. Homes that already match the registry produce no change.
 func (d *redrawing) redrawHomes(named []string) ([]model.HomeChange, error) {
 	var changes []model.HomeChange
 	for i, id := range named {
@@ -92,12 +92,15 @@ func kindsOf(was, is model.RollProperty, on bool) []model.ChangeKind {
 	return kinds
 }
 
-// voterFor returns the id of the voter that a home belongs to after a correction. If the registry groups the home with
-// homes that are correctly on the roll, it joins their voter. Otherwise it keeps its voter, unless all its owners have
-// changed or it is no longer grouped with that voter's other homes (ignoring those sold since); then it gets a
-// placeholder id for a new voter.
+// voterFor returns the id of the voter that a home belongs to after a correction. Its arguments are the home's roll
+// entries before and after, and whether it was on the roll.
+//   - If the registry groups the home with homes that are correct on the roll, it joins their voter.
+//   - Otherwise it gets a placeholder id for a new voter if it is being added, all its owners have changed, or it is no
+//     longer grouped with its voter's other unsold homes.
+//   - In the remaining cases it keeps its voter.
 //
-// Choice: a ballot of before stands while an owner of before is still one; an owner unknown so far does not undo it.
+// Choice: a ballot cast before the correction still counts while one of the earlier owners is still an owner; adding an
+// owner who was unknown does not cancel it.
 func (d *redrawing) voterFor(was, is model.RollProperty, on bool) string {
 	for _, id := range d.mates[is.VoterID] {
 		mate, there := d.standing[id]
@@ -116,7 +119,7 @@ func (d *redrawing) voterFor(was, is model.RollProperty, on bool) string {
 }
 
 // isSplitFromVoter reports whether a home's voter has another home whose owners are unchanged since the voter roll was
-// frozen. voterFor calls it when the registry no longer groups the home with such homes.
+// frozen. If the registry no longer groups the two, that other home keeps the voter and this one needs a new voter.
 func (d *redrawing) isSplitFromVoter(home model.RollProperty) bool {
 	for id, p := range d.standing {
 		if p.VoterID == home.VoterID && id != home.PropertyID && p.OwnerIDs == d.fresh[id].OwnerIDs {

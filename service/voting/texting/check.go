@@ -14,11 +14,12 @@ import (
 	"gongdi/service/voting/reach"
 )
 
-// smsVoter links an SMS in a run to a voter that it is for. In a lift plan's run, VoterID is the id of a home.
+// smsVoter links one message of an SMS batch (sms.Run) to a voter that it is for. In a lift plan's batch, VoterID is
+// the id of a home.
 type smsVoter struct{ RunID, MessageID, VoterID string }
 
-// checkBeforeSending checks an SMS run against the current vote and settings, because hours or days may have passed
-// since it was confirmed. It returns whether to cancel the run, wait, or skip some messages.
+// checkBeforeSending checks an SMS batch against the current vote and settings, because hours or days may have passed
+// since it was confirmed. It returns whether to cancel the batch, wait, or skip some messages.
 func (s *Service) checkBeforeSending(tx *gorm.DB, run *sms.Run, due []sms.Message) (v sms.Verdict, _ error) {
 	if Kind(run.Kind) == Entered {
 		return s.checkEntered(tx, run, due)

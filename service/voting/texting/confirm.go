@@ -15,8 +15,9 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// Confirm queues the SMS run whose preview had the given digest, and returns the run's id. It queues nothing and
-// returns an error if the text or recipients have changed since, or another run was confirmed.
+// Confirm queues the SMS batch (群发) whose preview had the given digest, and returns the batch's id. It queues nothing
+// and returns an error if the text or recipients have changed since the preview, or another batch was confirmed for the
+// vote.
 //
 // Locking the motion blocks ballots, so the voter roll is read before the transaction and the lock is taken last. A
 // recipient who votes in between is skipped by checkBeforeSending, like one who votes later.
@@ -62,7 +63,7 @@ func (s *Service) remakePlan(db *gorm.DB, motionID string, d Draft, digest strin
 	return &p, nil
 }
 
-// insertRun stores a plan's run with its messages and their voters, and returns its id.
+// insertRun queues a planned SMS batch, links each message to its voters, and returns the batch's id.
 func (s *Service) insertRun(tx *gorm.DB, caller model.Caller, p *plan) (string, error) {
 	run := p.run
 	run.CreatedBy = caller.ID
@@ -79,8 +80,8 @@ func (s *Service) insertRun(tx *gorm.DB, caller model.Caller, p *plan) (string, 
 	return run.ID, store.InsertAll(tx, links)
 }
 
-// recheckPlan returns an error if the settings, the locked motion or its other SMS runs have changed since the inserted
-// plan was made.
+// recheckPlan runs after the SMS batch planned in p was inserted and the motion locked. It returns an error if the text
+// would now differ, another batch was added in the meantime, or sending is no longer possible.
 func (s *Service) recheckPlan(tx *gorm.DB, m *model.Motion, d Draft, p *plan) error {
 	c, err := s.readSettingsFor(tx, m, d.Kind)
 	if err != nil {

@@ -20,8 +20,8 @@ import (
 // Owners who have not bound their home get an SMS when staff enter a paper for it. Each vote and each lift plan has one
 // automatic run with the same id, so a number is notified only once. The run's Stamp is the estate's name.
 
-// enteredLife is how long an automatic SMS run stays valid for sending after its latest message was queued. It lasts
-// beyond the seal.
+// enteredLife is how long the automatic SMS about entered papers (录入告知) may wait to be sent, counted from the latest
+// message queued for the same vote or lift plan. Sealing the vote does not shorten it.
 const enteredLife = 30 * 24 * time.Hour
 
 func (s *Service) queueForBallot(tx *gorm.DB, motionID, voterID string) error {
@@ -37,7 +37,9 @@ func (s *Service) queueForBallot(tx *gorm.DB, motionID, voterID string) error {
 	return s.queueEntered(tx, &c.Settings, run, m.EstateID, voterID)
 }
 
-// QueueForLiftPaper queues the SMS about a lift signature or consent that staff entered for a home.
+// QueueForLiftPaper queues an SMS that tells a home's owners that staff have entered their paper signature or consent
+// for a lift plan (录入告知). Only owners who have not bound the home (绑定) get it. It does nothing if this kind of SMS is
+// disabled.
 func (s *Service) QueueForLiftPaper(tx *gorm.DB, plan *model.LiftPlan, propertyID string) error {
 	c, err := s.readSettings(tx)
 	if err != nil || !c.sendsEntered() {
@@ -74,8 +76,8 @@ func (s *Service) queueEntered(tx *gorm.DB, c *Settings, run sms.Run, estateID, 
 	return nil
 }
 
-// wordEntered sets an automatic run's text from the current template. An estate name that does not fit a variable is
-// replaced by "小区", because no clerk is there to shorten it.
+// wordEntered sets the text of an automatic SMS batch about entered papers (录入告知) from the current template. An estate
+// name that does not fit a variable is replaced by "小区", because no clerk is there to shorten it.
 func (c *Settings) wordEntered(tx *gorm.DB, run *sms.Run) error {
 	values := fieldValues{place: run.Stamp, matter: "加装电梯签字"}
 	if run.MotionID != "" {
@@ -120,8 +122,8 @@ func (s *Service) listUnboundNumbers(tx *gorm.DB, run *sms.Run, voterID string) 
 	return numbers, nil
 }
 
-// readContacts returns the current contacts for ids, which are voter ids in a vote's run and home ids in a lift plan's
-// run.
+// readContacts returns the owners' current contacts for ids. These are voter ids if the SMS batch belongs to a vote,
+// and home ids if it belongs to a lift plan.
 func (s *Service) readContacts(tx *gorm.DB, run *sms.Run, ids []string) (contacts []reach.Contact, _ error) {
 	if run.MotionID == "" {
 		homes, err := registry.ReadContacts(tx, s.Vault, ids)
@@ -143,8 +145,8 @@ func (s *Service) readContacts(tx *gorm.DB, run *sms.Run, ids []string) (contact
 	return contacts, err
 }
 
-// checkEntered implements checkBeforeSending for an automatic run. It rewrites the text if the template has changed.
-// The run continues even if the vote is closed or on hold.
+// checkEntered implements checkBeforeSending for the automatic SMS about entered papers (录入告知). It rewrites the text if
+// the template has changed. Sending continues even if the vote is closed or its sealing is suspended.
 func (s *Service) checkEntered(tx *gorm.DB, run *sms.Run, due []sms.Message) (v sms.Verdict, _ error) {
 	c, err := s.readSettings(tx)
 	if err != nil || !c.enabled {

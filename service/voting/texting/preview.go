@@ -24,7 +24,8 @@ var (
 	errNotSendable = fault.New(fault.Conflict, "sms_not_sendable", "短信无法发送")
 )
 
-// Draft holds a clerk's choices for an SMS run: its kind and the values of the template's variables.
+// Draft holds a clerk's choices for an SMS batch (群发) to a vote's owners: its kind and the values of the template's
+// variables.
 type Draft struct {
 	Kind   Kind    `json:"kind" enum:"@sms_kind"`
 	Place  *string `json:"place,omitempty" maxLength:"200" doc:"for {小区}; by default the vote's scope"`
@@ -39,7 +40,7 @@ type Field struct {
 	Problem string `json:"problem"`
 }
 
-// Preview shows the text, recipients and schedule of an SMS run before it is confirmed.
+// Preview shows the text, recipients and schedule of an SMS batch (群发) before it is confirmed.
 type Preview struct {
 	Fields     []Field     `json:"fields"`
 	Text       string      `json:"text" doc:"as a phone shows it"`

@@ -16,14 +16,14 @@ import (
 	"gongdi/service/support/sms"
 )
 
-// Status lists a vote's SMS runs, newest first, and the kinds of SMS that can be sent now.
+// Status lists a vote's SMS batches (群发), newest first, and the kinds of SMS that can be sent now.
 type Status struct {
 	Enabled bool
 	Kinds   []Kind
 	Runs    []sms.Run
 }
 
-// ReadStatus returns the state of a vote's SMS.
+// ReadStatus returns whether SMS is enabled, the SMS batches (群发) of a vote, and the kinds of SMS that can be sent now.
 func (s *Service) ReadStatus(ctx context.Context, m *model.Motion) (Status, error) {
 	c, err := s.readSettings(s.DB.Read(ctx))
 	if err != nil {
@@ -43,7 +43,8 @@ type Message struct {
 	SentAt *time.Time `json:"sent_at"`
 }
 
-// ListMessages returns a page of an SMS run's messages. A non-empty state filters them.
+// ListMessages returns a page of the messages of one SMS batch (群发), with their delivery status. A non-empty state
+// filters them.
 func (s *Service) ListMessages(ctx context.Context, m *model.Motion, runID string, state sms.State,
 	offset, limit int) (page []Message, total int64, _ error) {
 	db := s.DB.Read(ctx)
@@ -95,12 +96,13 @@ func sortByDoor(db *gorm.DB, m *model.Motion, runID string, messages []sms.Messa
 	return nil
 }
 
-// Stop pauses an SMS run.
+// Stop pauses the sending of an SMS batch (群发). It returns fault.ErrForbidden for the automatic messages about entered
+// papers.
 func (s *Service) Stop(ctx context.Context, caller model.Caller, m *model.Motion, runID string) error {
 	return s.changeRun(ctx, caller, m, runID, "pause_sms", s.sender.Stop)
 }
 
-// Resume continues a run that a clerk or the provider has stopped.
+// Resume continues sending an SMS batch (群发) that a clerk or the provider has stopped.
 func (s *Service) Resume(ctx context.Context, caller model.Caller, m *model.Motion, runID string) error {
 	return s.changeRun(ctx, caller, m, runID, "resume_sms", func(tx *gorm.DB, id string) error {
 		c, err := s.readSettings(tx)
@@ -114,7 +116,7 @@ func (s *Service) Resume(ctx context.Context, caller model.Caller, m *model.Moti
 	})
 }
 
-// Cancel ends an SMS run. A new run may then be sent to the numbers that it had not reached.
+// Cancel abandons an SMS batch (群发). A new batch may then be sent to the numbers that it had not reached.
 func (s *Service) Cancel(ctx context.Context, caller model.Caller, m *model.Motion, runID string) error {
 	return s.changeRun(ctx, caller, m, runID, "cancel_sms", s.sender.Cancel)
 }

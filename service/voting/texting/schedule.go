@@ -10,14 +10,14 @@ import (
 	"gongdi/service/support/sms"
 )
 
-// Schedule estimates when an SMS run will be sent, assuming that the street's already queued messages go first.
+// Schedule estimates when an SMS batch (群发) will be sent, assuming that the street's already queued messages go first.
 type Schedule struct {
 	Days       []ScheduleDay `json:"days"`
 	TooLate    int           `json:"too_late" doc:"messages that cannot go before the vote closes"`
 	DailyLimit int           `json:"daily_limit"`
 }
 
-// ScheduleDay is the part of an SMS run that is sent on one day.
+// ScheduleDay is the part of an SMS batch (群发) that is sent on one day.
 type ScheduleDay struct {
 	From     *time.Time `json:"from" doc:"null for at once"`
 	Messages int        `json:"messages"`

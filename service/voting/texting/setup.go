@@ -79,8 +79,9 @@ func (s *Service) SaveSettings(ctx context.Context, caller model.Caller, given S
 	})
 }
 
-// SendTests sends each configured template once to phone. The attempt is logged first, and invalidates an earlier test.
-// The third template goes to otherPhone if that is given, because by default a number receives only two messages a day.
+// SendTests sends a test SMS for each configured template to the given phone number. The attempt is logged first, and
+// invalidates an earlier test. The template about entered papers (录入告知) goes to otherPhone if that is given, because by
+// default a number receives only two messages a day.
 func (s *Service) SendTests(ctx context.Context, caller model.Caller, phone, otherPhone string) error {
 	c, err := s.readSettings(s.DB.Read(ctx))
 	if err != nil {
@@ -130,7 +131,7 @@ func (s *Service) Enable(ctx context.Context, caller model.Caller) error {
 	})
 }
 
-// Disable switches SMS off until a new test. Unfinished runs stop.
+// Disable switches SMS off; it can be enabled again only after a new test. Unfinished batches stop.
 func (s *Service) Disable(ctx context.Context, caller model.Caller) error {
 	return s.changeSetup(ctx, caller, "disable_sms", func(storedSettings) (map[string]string, error) {
 		return map[string]string{testedSetting: "", enabledSetting: ""}, nil

@@ -9,7 +9,7 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// Service manages the SMS settings, and previews, confirms and reports on a vote's SMS runs.
+// Service manages the SMS settings, and previews, confirms and reports on a vote's SMS batches (群发).
 type Service struct {
 	*motion.Base
 	sender *sms.Service

@@ -126,8 +126,8 @@ func (b *Meeting) Try(who model.Caller, v ballot.Vote) (ballot.Cast, error) {
 	return b.Ballots.Cast(b.Ctx, who, v)
 }
 
-// StillGranted runs the check of a proxy grant that a ballot gets after it has been authorized and has waited for a
-// lock.
+// StillGranted calls authority.Service.StillGranted in a transaction, to check that an agent's proxy grant (委托) is
+// still valid.
 func (b *Meeting) StillGranted(who model.Caller, e authority.Entitlement) error {
 	return store.Tx(b.Ctx, b.DB, func(tx *gorm.DB) error {
 		return b.Authority.StillGranted(tx, who.ID, e.GrantID, b.Now())

@@ -52,7 +52,7 @@ func (b *Meeting) InsertBallot(at, from string) {
 WHERE motion_id = ? AND id = ?`, v.Choice, b.Motion.ID, row.ID)
 }
 
-// WantHold asserts that the motion is unsealed and on hold for the given reason.
+// WantHold asserts that the motion is unsealed, and that its sealing is suspended (暂缓封存) for the given reason.
 func (b *Meeting) WantHold(reason model.HoldReason) {
 	b.T.Helper()
 	m := b.Reread()

@@ -45,8 +45,8 @@ func (b *Meeting) Correct(places ...string) roll.OpenCorrection {
 	return c
 }
 
-// ProvenAs exports and verifies the evidence bundle, and asserts the outcome that the voter roll as published would
-// have had.
+// ProvenAs exports and verifies the evidence bundle. It asserts that the bundle states the given outcome for the voter
+// roll as first published, before its corrections.
 func (b *Meeting) ProvenAs(uncorrected vote.Outcome) {
 	b.T.Helper()
 	var zip bytes.Buffer
