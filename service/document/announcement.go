@@ -110,7 +110,8 @@ func (a *announcement) drawTop(about, what string) {
 	}
 }
 
-// describeEffect returns the phrase that says whether a decision with a caveat is suspended or no longer in force.
+// describeEffect returns the Chinese phrase for a decision that has been annulled, replaced or challenged. It says that
+// the decision is either suspended or no longer in force.
 func (r *Result) describeEffect() string {
 	if r.IsSuspended {
 		return "该决定暂不作为办理和用款的依据"
@@ -179,7 +180,7 @@ func (a *announcement) drawMotion() {
 	a.grounds()
 }
 
-// question draws the full text that was put to the vote.
+// question draws the full text that was put to the vote, if the result has one.
 func (a *announcement) question() {
 	if a.r.Text != "" {
 		a.drawPlain("全文：")

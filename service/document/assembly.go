@@ -6,12 +6,13 @@ import (
 	"gongdi/model"
 )
 
-// isAssembly reports whether r is the result of an owners' assembly (业主大会). For an assembly, r holds the data that the
-// questions share, and each of Result.Questions holds its own wording, rule and figures.
+// isAssembly reports whether r is the result of an owners' assembly (业主大会), which votes on several motions (议题) at
+// once. r then holds the data common to them, and Result.Questions holds each motion's wording, rule and counts.
 
 func (r *Result) isAssembly() bool { return len(r.Questions) > 0 }
 
-// hasSelection reports whether the motion, or a question of the assembly, has options.
+// hasSelection reports whether the motion, or any motion of an owners' assembly (业主大会), offers candidates or options to
+// choose from.
 func (r *Result) hasSelection() bool {
 	for i := range r.Questions {
 		if r.Questions[i].Selection != nil {
@@ -23,7 +24,8 @@ func (r *Result) hasSelection() bool {
 
 func questionNumber(i int) string { return "议题" + chineseNumeral(int64(i+1)) }
 
-// drawWording draws the full text of an assembly's question and the rule by which its votes are counted.
+// drawWording draws the full text of one motion (议题) of an owners' assembly, and the rule by which its votes are
+// counted.
 func (a *announcement) drawWording(q *Result) {
 	a.drawFacts(textWidth, append(q.ruleFacts(), fact{"全文", blankLines.ReplaceAllString(q.Text, "\n")})...)
 	if q.Citation != "" {
@@ -31,7 +33,7 @@ func (a *announcement) drawWording(q *Result) {
 	}
 }
 
-// drawOutcomes draws the outcomes of all of an assembly's questions in one table, before their detailed counts.
+// drawOutcomes draws one table with the outcome of each motion (议题) of an owners' assembly (业主大会).
 func (a *announcement) drawOutcomes() {
 	t := table{columns: []column{
 		{"序号", 1, centred}, {"议题", 5, flushLeft}, {"参与（人）", 2, centred}, {"参与面积（㎡）", 3, centred},
@@ -55,7 +57,7 @@ func (a *announcement) drawOutcomes() {
 	}
 }
 
-// drawCounts draws the vote count of each question of an assembly.
+// drawCounts draws the vote count of each motion (议题) of an owners' assembly (业主大会).
 func (a *announcement) drawCounts() {
 	a.drawHeading("各议题的计票")
 	a.drawNote(percentNote)
@@ -71,7 +73,8 @@ func (a *announcement) drawCounts() {
 	}
 }
 
-// writeQuestions writes the outcomes of an assembly on one worksheet, then a worksheet for each question.
+// writeQuestions writes the outcomes of an owners' assembly (业主大会) on one worksheet, then a worksheet for each of its
+// motions (议题).
 func (b *book) writeQuestions(r *Result, from model.Provenance) {
 	t := b.newSheet("结果", field{"序号", 16}, field{"议题", 40}, field{"参与人数", 12}, field{"参与面积（㎡）", 18},
 		field{"结果", 40})

@@ -52,8 +52,8 @@ func (s *sheet) drawQuestionBallot(p Papers, v *PaperVoter) {
 	s.fillBallot(p, v, func(on *sheet) { questionBallot{on, p, v}.drawAgenda(freshPage) })
 }
 
-// drawAgenda draws a ballot's questions and its signature area. freshPage is the height available for questions on an
-// empty page.
+// drawAgenda draws a ballot paper's motions, each with its tick boxes, and the signature area. freshPage is the height
+// available for motions on an empty page.
 func (b questionBallot) drawAgenda(freshPage float64) {
 	s := b.sheet
 	p := b.papers

@@ -10,8 +10,8 @@ import (
 	"gongdi/model/quantity"
 )
 
-// Assessment holds the finalised scores of communities and departments for one period (考核通报). Scores and points are in
-// 0.01 point, percentages in 0.01 per cent.
+// Assessment holds the finalised performance scores of communities and departments for one period (考核通报). Scores and
+// points are in 0.01 point, percentages in 0.01 per cent.
 type Assessment struct {
 	Period, Issuer, Reason string
 	Author                 string
@@ -134,8 +134,9 @@ func placesTable(units []AssessedUnit) table {
 	return t
 }
 
-// marksTable returns a table of either the communities or the departments against their numbered indicators, and labels
-// that explain the numbers. A unit without data is left out.
+// marksTable returns the table of assessment (考核) results for either the communities or the departments: a row for each
+// that has data, and a numbered column for each indicator. The returned labels are footnotes, such as what each number
+// stands for.
 func marksTable(a Assessment, community bool) (t table, labels []string) {
 	for _, u := range a.Units {
 		if u.Community != community || !u.hasData() {

@@ -177,9 +177,9 @@ func (s *sheet) drawContinuation(v *PaperVoter) {
 	s.y += 6
 }
 
-// explanation returns the text printed above a motion's question: the summary and the full text, without repeating each
-// other or the question. Lines found in both, such as the amount that a home would pay, are returned in atBoxes and
-// printed at the tick boxes, on the page that is signed.
+// explanation splits a motion's summary and full text into two passages for the ballot paper, removing repetition. The
+// result above is printed under the heading. The result atBoxes holds lines found in both texts, such as the amount
+// that a home would pay; it is printed beside the tick boxes, on the page that is signed.
 func (m PaperMotion) explanation() (above, atBoxes string) {
 	question, summary := strings.TrimSpace(m.Question), strings.TrimSpace(m.Summary)
 	text := "\n" + strings.TrimSpace(blankLines.ReplaceAllString(lineEnds.Replace(m.Text), "\n")) + "\n"

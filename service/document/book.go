@@ -15,9 +15,9 @@ import (
 	"gongdi/model/quantity"
 )
 
-// SafeText escapes a text for a cell of a workbook or a CSV file. If Excel or WPS could take the text for a formula,
-// also after leading blanks or with full-width signs, it is prefixed with an apostrophe, so that both show it as text.
-// All text from outside passes through SafeText.
+// SafeText escapes a text for a cell of a workbook or a CSV file, to prevent formula injection. It prefixes an
+// apostrophe if Excel or WPS could take the text for a formula, even after leading blanks or with full-width signs.
+// Pass all text from outside through it.
 func SafeText(text string) string {
 	start := strings.TrimLeft(text, " \u3000\u00a0")
 	if start != "" && strings.ContainsRune("=+-@\t\r\n＝＋－＠", []rune(start)[0]) {

@@ -8,11 +8,11 @@ import (
 	"gongdi/model/quantity"
 )
 
-// CaseFigures holds the statistics of one group of cases (诉求件统计).
+// CaseFigures holds the statistics of one group of cases (诉求件), which are residents' complaints and requests.
 type CaseFigures struct {
 	Label                                    string
 	Received, InTime, Late, Open, Unanswered int64 // Received is the sum of the other four.
-	// Both count among the received cases; Due is the denominator of the on-time rate.
+	// Merged and Due are subsets of Received. Due is the denominator of the on-time rate.
 	Merged, Due                                        int64
 	Returned, Reopened                                 int64
 	CalledBack, Settled                                int64
@@ -26,7 +26,7 @@ const CaseFiguresNote = "受理为按期办结、逾期（含逾期未办结）�
 	"并案的各计一件，是否按期和主办部门随所并入的一件；重办的按重办后的期限计。尚未派单、已退回和不予受理的计在街道；退回和重办计在退回和原答复的部门，合计中一件只计一次。" +
 	"满意为四星以上，基数为评价数。比例向下保留两位小数。"
 
-// daysCell returns a number of days until the answer, or a dash where no case was answered.
+// daysCell returns days as a worksheet cell, or a dash if the group has no answered case (诉求件).
 func (f CaseFigures) daysCell(days int64) any {
 	if f.Answered == 0 {
 		return "—"

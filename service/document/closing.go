@@ -46,8 +46,8 @@ func (s *sheet) drawSignatures(signatories ...fact) {
 	}
 }
 
-// requireHeight is like needClosing, for a block that cannot be split. It records errTooTall if the block does not fit
-// on a page.
+// requireHeight makes room for a signature or stamp block that cannot be split, starting a new page if needed. It
+// records errTooTall if the block still does not fit.
 func (s *sheet) requireHeight(height float64) {
 	s.needClosing(height)
 	if s.heightLeft() < height {

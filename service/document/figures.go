@@ -7,7 +7,7 @@ import (
 	"gongdi/model/quantity"
 )
 
-// A countedLine is one row of a result's table of figures: a count, and the base of its percentage.
+// A countedLine is one row of the table of a vote's totals: a count, and the denominator of its percentage.
 type countedLine struct {
 	name   string
 	figure Figure
@@ -26,7 +26,8 @@ const (
 
 var baseWords = map[shareBase]string{ofNothing: "—", ofRoll: "名册", ofParticipants: "参与"}
 
-// countedLines returns the rows of a result's figures in the order in which they are announced.
+// countedLines returns a vote's totals in printed order: on the voter roll, took part, agreed, opposed, abstained and
+// invalid.
 func (r *Result) countedLines() []countedLine {
 	agree, oppose := "同意", "不同意"
 	if r.Selection != nil {
@@ -72,8 +73,7 @@ func (r *Result) surveyFigures() table {
 	return t
 }
 
-// A comparison is one check of a count against a threshold of the voting rule. An owners' vote has four and a
-// willingness poll two.
+// A comparison is one check of a vote count against a threshold of the voting rule, as printed in the result.
 type comparison struct {
 	name, needed, reached string
 	met                   bool
@@ -103,8 +103,8 @@ func (r *Result) compareWithRule() []comparison {
 	)
 }
 
-// compareHeads returns the comparison of a number of voters with requirement q. pair holds the base and the figure
-// reached.
+// compareHeads returns the printed comparison of a number of voters with the threshold q. pair holds the total that the
+// threshold refers to, then the actual count.
 func compareHeads(name, unit, of string, q Requirement, pair [2]Figure) comparison {
 	needed := "—"
 	if base := pair[0].Heads; base > 0 {
@@ -113,8 +113,8 @@ func compareHeads(name, unit, of string, q Requirement, pair [2]Figure) comparis
 	return comparison{name, needed, numberText(pair[1].Heads) + unit, q.HeadsMet}
 }
 
-// compareAreas returns the comparison of an area with requirement q, to 0.01 m². pair holds the base and the figure
-// reached.
+// compareAreas returns the printed comparison of an area with the threshold q, to 0.01 m². pair holds the total that
+// the threshold refers to, then the actual count.
 func compareAreas(name, of string, q Requirement, pair [2]Figure) comparison {
 	needed := "—"
 	if base := pair[0].Area; base > 0 {
@@ -140,8 +140,9 @@ func (r *Result) requirementTable() table {
 	return t
 }
 
-// partTable returns the table of participation by building, stairwell or channel. It has columns for the voter roll if
-// any row has roll figures. It omits choices, because the area behind a rare choice could identify the homes.
+// partTable returns the table of a vote's turnout by building, stairwell or channel. It adds columns for the voter roll
+// and the turnout rate if any row has voters on the roll. It does not show how people voted, because the area behind a
+// rare choice could identify the homes.
 func (r *Result) partTable(head string, parts []Part) table {
 	rolled := false
 	for _, p := range parts {

@@ -38,7 +38,8 @@ type FilingMeeting struct {
 	Questions                                []FilingQuestion
 }
 
-// FilingQuestion is one question of an owners' vote with its count, as reported in a committee's filing documents.
+// FilingQuestion is one motion (议题) of an owners' vote with its vote count, as reported in a committee's filing
+// documents (备案材料).
 type FilingQuestion struct {
 	Title, Outcome string
 	Heads          int64 // number of voters who took part

@@ -16,8 +16,9 @@ func (s *sheet) lead() float64 {
 	return bodyLead * s.zoom
 }
 
-// findZoom returns the largest zoom at which draw, starting at the current height, fits on the given number of pages.
-// It tries body font sizes from least to most in half points. It returns 0 if none fits, and draws nothing on s.
+// findZoom returns the largest scale factor at which the output of draw, starting at the current height, fits on the
+// given number of pages. The arguments least and most bound the body font size, which is tried in half points. It
+// returns 0 if no size fits, and draws nothing on s.
 func (s *sheet) findZoom(least, most float64, pages int, draw func(trial *sheet)) float64 {
 	zoomOf := func(step int) float64 { return (least + float64(step)/2) / bodySize }
 	overflows := func(step int) bool {
@@ -47,8 +48,8 @@ type ballotFit struct {
 	isTight bool
 }
 
-// fillBallot draws the body of a ballot, as large as fits on one or two pages. A ballot with a questionnaire is not
-// enlarged.
+// fillBallot draws the body of a ballot, as large as fits on one or two pages. It is not enlarged if p has a
+// questionnaire or IsCompact is set.
 func (s *sheet) fillBallot(p Papers, v *PaperVoter, draw func(*sheet)) {
 	key := fmt.Sprint(s.y, v.Notes, len(s.missing))
 	if _, isKnown := s.fitted[key]; !isKnown && !p.IsCompact && !p.hasQuestionnaire() {

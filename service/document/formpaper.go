@@ -32,7 +32,8 @@ func (s *sheet) drawForm(f PaperForm) {
 }
 
 // drawQuestions draws numbered survey questions. If skips is true, a conditional question also says which question to
-// skip to. Ballots omit that hint, because scans of ballots already printed are read by their layout.
+// skip to. Ballots omit that hint: adding it would change their layout, by which scans of ballots already printed are
+// read.
 func (s *sheet) drawQuestions(all []opinion.Question, skips bool) {
 	section, numbers := "", opinion.Numbers(all)
 	for i, n := 0, 1; i < len(all); n++ {
@@ -86,8 +87,8 @@ func listMatrixHeads(q *opinion.Question) (heads []string) {
 // tableStart is the height reserved for the header and first rows of a matrix question's table.
 const tableStart = 8 * smallLead
 
-// drawQuestion draws the first question of block. A second question in block is drawn as a fill-in line after the
-// option that it depends on.
+// drawQuestion draws the survey question block[0]. If block has a second question, it is a follow-up to one option, and
+// is drawn as a fill-in line after that option.
 func (s *sheet) drawQuestion(label string, block []opinion.Question) {
 	q := &block[0]
 	s.needHeight(s.plainHeight(label) + bodyLead)

@@ -98,7 +98,7 @@ const unpriced = "不折价"
 
 const pledgeNote = "有效认缴不含已撤回、失效、退还的认缴；净到账为到账减退还。"
 
-// PledgeBook writes the list of pledges as .xlsx.
+// PledgeBook writes the list of residents' and others' pledges of money (认缴清单) as .xlsx.
 func PledgeBook(w io.Writer, l PledgeList) error {
 	b := newBook(l.From)
 	t := b.newSheet("认缴清单", field{"序号", 8}, field{"出资人", 30}, field{"产权人", 16}, field{"资金来源", 14}, field{"认缴（元）", 16},
@@ -137,7 +137,8 @@ func yesNo(yes bool) string {
 	return "否"
 }
 
-// sourceTable returns the table of totals by source of money, with a sum row. pledged adds the column of valid pledges.
+// sourceTable returns the table of totals by source of money (资金来源), with a sum row. If the argument pledged is true,
+// it adds a column for valid pledges (有效认缴).
 func sourceTable(of []SourceTotal, pledged bool) table {
 	t := table{columns: []column{{"资金来源", 3, centred}, {"有效认缴（元）", 3, flushRight}, {"收入（元）", 3, flushRight},
 		{"退还（元）", 3, flushRight}, {"支出（元）", 3, flushRight}, {"结余（元）", 3, flushRight}}}
@@ -270,7 +271,7 @@ func (e *LedgerEntry) describeEntry(several bool) string {
 	return text
 }
 
-// LedgerBook writes a ledger as .xlsx.
+// LedgerBook writes a ledger of income and expenses (收支台账) as .xlsx.
 func LedgerBook(w io.Writer, l LedgerList) error {
 	b := newBook(l.From)
 	t := b.newSheet("收支台账", field{"序号", 6}, field{"日期", 16}, field{"项目", 30}, field{"类别", 8}, field{"资金来源", 14},

@@ -8,7 +8,8 @@ import (
 // HoldCause is the reason why sealing a vote's result was put on hold (暂缓封存).
 type HoldCause string
 
-// The reasons for putting a seal on hold: a restore from backup, a service outage, or a failed integrity check.
+// The reasons for delaying the sealing of a vote's result (暂缓封存): a restore from backup, a service outage, or a failed
+// integrity check.
 const (
 	Restored       HoldCause = "restored"
 	Outage         HoldCause = "outage"
@@ -22,7 +23,8 @@ type Hold struct {
 	Decisions   []Decision
 }
 
-// A Decision is the street office's ruling on a blocked seal (暂缓封存) or on a ballot.
+// A Decision is a ruling by the street office, as printed in a vote's result. It either resolves an incident that
+// blocked sealing the result (暂缓封存) or voids a ballot.
 type Decision struct {
 	At               time.Time
 	What, Reason, By string

@@ -71,7 +71,8 @@ func (j *joinedPDF) write(b []byte) {
 	}
 }
 
-// addPart appends the pages of a file, then a comment line that a reader of the stream may watch for.
+// addPart appends the pages of a PDF file, followed by comment as a PDF comment line, which lets a client follow the
+// progress.
 func (j *joinedPDF) addPart(file []byte, pages int, comment string) error {
 	table := bytes.LastIndex(file, []byte("\nxref\n")) + 1
 	if table == 0 {

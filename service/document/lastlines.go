@@ -2,8 +2,8 @@ package document
 
 import "slices"
 
-// A flowLine is a line of body text that has been positioned but not yet drawn. It is drawn as soon as anything else
-// is. Until then, a signature block that needs a new page can move the line to that page.
+// A flowLine is a line of body text that has a position but is not yet drawn. Drawing is delayed so that a signature
+// block that needs a new page can take the last lines with it.
 type flowLine struct {
 	x, y, height float64
 	text         string
@@ -57,8 +57,9 @@ func (s *sheet) drawLastNotes(block float64, notes ...string) {
 	s.notes(notes)
 }
 
-// findCarried returns the index of the first line that moves with a signature block: the small print and at least two
-// lines of body text, from the start of their paragraph unless that is long, and the heading right above them.
+// findCarried returns the index of the first line that moves to a new page together with a signature block. The
+// trailing small print moves, and about two to six lines of body text, preferably from the start of a paragraph. A
+// heading right above them moves too.
 func findCarried(lines []flowLine) int {
 	const least, most = 2, 6
 	first := len(lines)

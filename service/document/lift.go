@@ -55,8 +55,7 @@ type LiftHome struct {
 	OnPhone                   bool
 }
 
-// lapseWords says when a lift pledge takes effect and when it lapses. It is printed on every lift document on which
-// somebody signs or pledges.
+// lapseWords is the sentence, printed on lift documents, that says when a pledge (认缴) takes effect and when it lapses.
 const lapseWords = "认缴是意向，签署本版协议后生效；表决未通过、方案变更或条件未满足即自动失效。"
 
 // LiftAgreement writes a lift's cost-sharing agreement (费用分摊协议) as a PDF.

@@ -19,8 +19,9 @@ type Addressee struct {
 	Name, Address string
 }
 
-// drawLetter draws the address page and the ballot of voter i, and before the first letter the office's mailing list.
-// Each takes an even number of pages, so that in double-sided printing no sheet of paper belongs to two letters.
+// drawLetter draws the letter to voter i for a vote by post: the address page and the ballot. The office's mailing list
+// is drawn before the first letter. Blank pages are added so that, in double-sided printing, no sheet of paper belongs
+// to two letters.
 func (s *sheet) drawLetter(p Papers, i int) {
 	if i == 0 {
 		s.drawMailingList(p)

@@ -14,18 +14,20 @@ type StaffEntries struct {
 	AllDenied          int // number of ballots that owners have denied so far, whatever the ruling
 }
 
-// PaperDoubts summarises how verifiable a vote's paper ballots are, and how doubts about them (待核实) were resolved.
+// PaperDoubts holds the counts on the reliability of a vote's ballots that are printed with its result, such as how
+// many paper ballots owners denied casting (否认) and how many were ruled invalid.
 type PaperDoubts struct {
 	StaffEntries
 	Denied, Struck int // paper ballots denied by owners, and those ruled invalid, up to the seal (封存)
 	StruckLater    int
-	Accepted       int64  // phone answers that count because a clerk accepted them
-	ByInvolved     int    // doubted ballots upheld jointly by two staff members, because no impartial one was available
-	PhoneAnswers   string // a sentence on the phone answers that awaited a clerk's check; empty if there were none
-	LateNumbers    int    // phone ballots verified with a telephone number that staff entered after the vote was published
-	LeftOut        string // a sentence on the answers that a poll had not counted at its seal (封存); empty if none
-	Challenges     []string
-	LastStruckOn   quantity.Date // the latest day on which a ballot was ruled invalid after the seal (封存)
+	Accepted       int64 // phone answers that count because a clerk accepted them
+	// disputed ballots ruled valid jointly by two staff members, because no uninvolved one was available
+	ByInvolved   int
+	PhoneAnswers string // a sentence on the phone answers that awaited a clerk's check; empty if there were none
+	LateNumbers  int    // phone ballots verified with a telephone number that staff entered after the vote was published
+	LeftOut      string // a sentence on the answers that a poll had not counted at its seal (封存); empty if none
+	Challenges   []string
+	LastStruckOn quantity.Date // the latest day on which a ballot was ruled invalid after the seal (封存)
 }
 
 // describeStaffPapers returns a sentence on how many counted ballots staff entered, and how many were unscanned,
@@ -40,7 +42,8 @@ func (r *Result) describeStaffPapers() string {
 		p.Counted, p.Unscanned, p.Replaced, p.AllDenied)
 }
 
-// DescribeLateNumbers returns the printed sentence for PaperDoubts.LateNumbers. It returns "" for zero, because earlier
+// DescribeLateNumbers returns a sentence for a vote's result. It says how many phone ballots came from owners verified
+// by a telephone number that staff entered after the vote was published. It returns "" for zero, because earlier
 // releases did not record this count.
 func DescribeLateNumbers(ballots int) string {
 	if ballots == 0 {

@@ -65,7 +65,7 @@ func (r *Result) paperName(paper string) (about, what string) {
 	return about, what
 }
 
-// ballotTitle returns the name of the ballot of an assembly or of a motion with options.
+// ballotTitle returns the title printed on the ballot paper of an owners' assembly (业主大会) or of a motion with options.
 func (p Papers) ballotTitle() string {
 	stem, remark := splitTitle(p.Title)
 	name := ownersVote.ending.ReplaceAllString(stem, "")

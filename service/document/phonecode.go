@@ -16,8 +16,8 @@ func (s *sheet) drawPhoneCode(p Papers, x, y float64, invitation string) (end fl
 }
 
 // drawBetweenCodes draws a ballot's voter details between the clerk's small QR code and the resident's large one. The
-// codes are far apart so that a camera sees only one. The layout is the same with and without the large code. On a
-// scan, the console expects the home and the owner at the height of the small code.
+// codes are far apart so that a camera sees only one. The layout is the same with and without the large code. The home
+// and the owner must stay level with the small code, where the console looks for them on a scan.
 func (s *sheet) drawBetweenCodes(p Papers, v *PaperVoter, from, to float64, drawFacts func(x, width float64)) {
 	const side, numberWidth, gap = 56.0, 76.0, 8.0
 	const clerkColumn = numberWidth + gap

@@ -111,8 +111,8 @@ func (f *pollForm) write(width float64, k textStyle, text string) {
 	}
 }
 
-// drawHead draws the form's header: the poll's title, the home, and the small QR code that a clerk scans to identify
-// both.
+// drawHead draws the header of a willingness poll's paper form (征询表): the title, the home, and the small QR code by
+// which a clerk identifies the form.
 func (f *pollForm) drawHead() {
 	const numberSize, numberWidth = 9.0, 96.0
 	from := f.y

@@ -39,8 +39,8 @@ func (p pollResult) draw() float64 {
 	return pollBottom - p.y
 }
 
-// drawFigures draws the participation rate by answering channel and, beside it, the approval rate with the count of
-// each choice.
+// drawFigures draws the table on a poll's result poster. The left half has the participation rate and the counts by
+// channel; the right half has the approval rate and the count of each choice.
 func (p pollResult) drawFigures() {
 	r := p.r
 	homes := func(name string, count int64) fact { return fact{name, fmt.Sprintf("%d户", count)} }
@@ -69,8 +69,8 @@ func (p pollResult) drawFigures() {
 	p.drawStroke(1.5, pageWidth/2, frameTop, pageWidth/2, p.y)
 }
 
-// drawShare draws one half of the poster's table of figures: a percentage, its base and the required threshold, above
-// its breakdown.
+// drawShare draws one half of the table on a poll's result poster: the percentage part/base, the required threshold,
+// and a breakdown below them.
 func (p pollResult) drawShare(x float64, name string, part, base int64, needed Ratio, parts []fact) {
 	const padding, width = 12.0, pollWidth/2 - 24
 	x += padding
@@ -123,8 +123,8 @@ func (p pollResult) drawSender() {
 	p.y = max(p.y, end)
 }
 
-// drawProof draws the poster's footer with the verification details. It includes deadline extensions and staff-entered
-// forms, because a poll's annex is seldom printed.
+// drawProof draws the footer of a poll's result poster, with the details for verifying the result. It also mentions
+// deadline extensions and forms entered by staff, because a poll's annex (附件) is seldom printed.
 func (p pollResult) drawProof() {
 	const longestHistory = 1000 // characters
 	r := p.r
@@ -146,9 +146,9 @@ func (p pollResult) drawProof() {
 	p.drawFoot(text)
 }
 
-// paperCountText returns the text that compares the papers in the receipt log (收票登记) with the papers counted. It
-// explains, where that applies, that an extension admits papers entered before it, which the signed figures do not
-// show.
+// paperCountText returns the text that compares the number of paper ballots logged as received (收票登记) with the number
+// counted. Where it applies, it adds that papers entered late also count if the poll was extended afterwards, because
+// the signed figures do not show this.
 func (r *Result) paperCountText() string {
 	text := r.nameOwnPaper(r.Papers.countText())
 	if r.isSurvey() && len(r.Period.Extensions) > 0 && r.Papers.TypedLate > r.Papers.LateCounting {
@@ -160,8 +160,8 @@ func (r *Result) paperCountText() string {
 	return text
 }
 
-// nameOwnPaper adapts a sentence written for owners' votes to a willingness poll, whose paper is called 征询表. For an
-// owners' vote it returns text unchanged.
+// nameOwnPaper rewords a Chinese sentence about an owners' vote for a willingness poll (意愿征询), whose ballot paper is
+// called 征询表. If r is an owners' vote it returns text unchanged.
 func (r *Result) nameOwnPaper(text string) string {
 	if r.isSurvey() {
 		return model.PollWords.Replace(text)

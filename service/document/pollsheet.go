@@ -206,7 +206,7 @@ func (p Period) describeStart() string {
 	return ""
 }
 
-// sayMoment formats a time in colloquial Chinese. It omits the year of publication, which the notice's date shows,
+// sayMoment formats a time in colloquial Chinese. It omits the year if it is the year in which the poll was published,
 // unless the poll closes in another year.
 func (p Period) sayMoment(t time.Time) string {
 	text := sayDay(t) + " " + strings.Replace(sayClock(t), "晚上6", "下午6", 1) // An office's closing time is 下午6点, not 晚上6点.
@@ -220,8 +220,8 @@ func (p Period) sayMoment(t time.Time) string {
 	return strings.TrimPrefix(text, fmt.Sprint(year, "年"))
 }
 
-// drawWays draws the two ways to answer a poll, by phone and on paper, side by side. Without a QR code it draws only
-// the paper way.
+// drawWays draws, side by side on a poll's poster, the instructions for answering by phone and on paper. Without a QR
+// code it draws only those for paper.
 func (p *pollSheet) drawWays() {
 	const padding = 8.0
 	r := p.r

@@ -43,8 +43,8 @@ type ProjectPaper struct {
 	From        model.Provenance
 }
 
-// CountyWord is the county's waiver (放行) of a project step's conditions, with its reason and the conditions that were
-// unmet.
+// CountyWord is the county's permission (放行) to complete a step of a renewal project although its conditions are not
+// met. It holds the reason and the unmet conditions.
 type CountyWord struct {
 	Step, Reason string
 	On           quantity.Date

@@ -6,8 +6,8 @@ import (
 	"strings"
 )
 
-// annotatedHomes is a group of homes that a result announcement must mention, with the reason and its effect on the
-// count.
+// annotatedHomes is a group of homes that a vote's result announcement must mention, with the reason and its effect on
+// the count.
 type annotatedHomes struct {
 	what, effect string
 	homes        []string
@@ -90,8 +90,8 @@ func (a *announcement) drawCorrections() {
 	a.drawPlain("更正的影响：" + a.r.correctionEffect() + "每次更正由一人提出、另一人确认，更正前后的名册均在证据包中。")
 }
 
-// correctionEffect returns a sentence that compares the outcome with the outcome under the voter roll as first
-// published.
+// correctionEffect returns a sentence on what a vote's outcome would have been without the corrections to its voter
+// roll (名册更正).
 func (r *Result) correctionEffect() string {
 	var effects strings.Builder
 	for i := range r.Questions {

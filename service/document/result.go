@@ -48,7 +48,7 @@ type Figure struct {
 }
 
 // A Requirement is one threshold of the voting rule, quorum or approval, and whether it was met by number of voters and
-// by area. Those flags come from the tally and are never computed here. For a willingness poll only the number of
+// by area. Those flags come from the vote count and are never computed here. For a willingness poll only the number of
 // voters is printed.
 type Requirement struct {
 	Ratio             Ratio
@@ -94,8 +94,8 @@ type Period struct {
 	CancelReason             string
 }
 
-// A Result holds the data that the announcement (结果公告) and the workbook print about a sealed motion. Texts are printed
-// unchanged; labels of homes contain no personal names.
+// A Result holds the data that the announcement (结果公告) and the workbook print about a vote whose result is final (封存).
+// The notice that announces a vote uses it too. Labels of homes contain no personal names.
 type Result struct {
 	Kind     Kind
 	Subject  string // the applicable item of Civil Code art. 278, in Chinese; empty in a willingness poll
@@ -118,7 +118,7 @@ type Result struct {
 	Publicity []string // for a result printed as a notice: lines on the publicity period and how to object
 
 	Selection *Selection // the options or candidates; nil for a yes-or-no motion
-	Questions []Result   // the result of each question, if this is an assembly
+	Questions []Result   // the result of each motion (议题), if this is an owners' assembly (业主大会)
 
 	Outcome            Outcome
 	UndeterminedReason string

@@ -7,10 +7,10 @@ import (
 	"gongdi/model"
 )
 
-// ResultWorkbook writes a sealed result as .xlsx. It contains the worksheet 结果; the worksheets 分楼栋, 分单元, 渠道, 改造内容,
-// 需说明的房屋 and 收票登记 if they have data; and 名册, which lists the given voters and how they took part, never their choices.
-// Areas are numbers in square metres, and percentages are rounded down. 送达情况 comes last, so that the other worksheets
-// keep their positions.
+// ResultWorkbook writes a vote's final result as .xlsx. It has the worksheet 结果, breakdowns such as 分楼栋 and 渠道 where
+// there are data, and 名册, which lists the given voters and how they took part, but not their choices. Areas are numbers
+// in square metres, and percentages are rounded down. The optional worksheet 送达情况 comes last, so that the others keep
+// their positions.
 func ResultWorkbook(w io.Writer, r Result, voters []VoterRow, from model.Provenance) error {
 	b := newBook(from)
 	if r.isAssembly() {

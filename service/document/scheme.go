@@ -50,7 +50,8 @@ type SchemeMoney struct {
 	Amount            quantity.Fen
 }
 
-// Put appends a work item to the named class. A new class is added at the end.
+// Put appends a work item to a class of works (such as 基础类) of the renewal scheme. A class that the scheme does not
+// have yet is added at the end.
 func (p *Scheme) Put(class string, l SchemeLine) {
 	at := slices.IndexFunc(p.Classes, func(c SchemeClass) bool { return c.Name == class })
 	if at < 0 {

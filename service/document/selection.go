@@ -9,8 +9,8 @@ import (
 	"gongdi/model/quantity"
 )
 
-// A Selection holds the choices of a motion that is not a yes-or-no question: options of which one is chosen, or
-// candidates for seats.
+// A Selection holds the choices of a motion that is not a yes-or-no question: either options of which one is chosen, or
+// the candidates in an election.
 type Selection struct {
 	Election          bool
 	Options           []Option // in ballot order
@@ -134,8 +134,8 @@ func (r *Result) outcomeText() string {
 	return r.signedOutcomeText()
 }
 
-// signedOutcomeText returns a motion's outcome as it was counted, with the winning option or the number of seats
-// filled.
+// signedOutcomeText returns a motion's outcome as it was counted, ignoring any later annulment or challenge. It names
+// the winning option or the number of seats filled.
 func (r *Result) signedOutcomeText() string {
 	c := r.Selection
 	if c == nil || r.Outcome == Undetermined {
@@ -186,8 +186,8 @@ func (r *Result) thresholdText() string {
 		formatArea(quantity.Area(ratio.leastNumber(int64(base.Area)))))
 }
 
-// optionStanding returns the printed result of one option. It is 待定 while the outcome is undetermined or suspended,
-// unless the option was withdrawn.
+// optionStanding returns the printed result of one option or candidate, such as 当选. It is 待定 while the vote's outcome
+// is undetermined or suspended, unless the option was withdrawn.
 func (r *Result) optionStanding(o Option) string {
 	if (r.Outcome == Undetermined || r.IsSuspended) && !o.Withdrawn {
 		return "待定"

@@ -92,8 +92,8 @@ func (a *announcement) drawService() {
 	}
 }
 
-// describeStanding returns the suffix for the delivery list's title, such as （暂定）, and the sentence that says which
-// records the list is based on.
+// describeStanding says whether a ballot delivery list (送达情况表) is the signed, final record. mark is a suffix for its
+// title, such as （暂定）, or empty for the signed record. basis is a sentence on which records the list is based on.
 func (l *ServiceList) describeStanding() (mark, basis string) {
 	switch {
 	case l.Digest != "":

@@ -17,7 +17,7 @@ type Settlement struct {
 	Number               int
 	Version              int // version of the agreement; 0 if none came into force
 	InEffect             bool
-	IsSuspended          bool // the lift's vote is challenged
+	IsSuspended          bool // ballots of the lift's vote were ruled invalid after sealing, so its outcome is in question
 	settle.Result
 	Unpaid                  quantity.Fen
 	Returned                quantity.Fen // unused outside money, such as subsidy, returned to its providers
@@ -117,8 +117,8 @@ func (t *Settlement) explain() string {
 	return text + "退款原路退回；账上的钱不够时，各户按同一比例先退。本结算不改变表决和协议。"
 }
 
-// drawFittedTable draws a table with one line per row, in the largest font that leaves the height below free on the
-// page. If that font would be too small to read, the table is drawn normally across pages.
+// drawFittedTable draws a table with one line per row, shrinking the rows to fit the page. The argument below is the
+// height to leave free under it. If the text would be too small to read, the table is drawn normally across pages.
 func (s *sheet) drawFittedTable(t table, below float64) {
 	const lowestRow, tallestRow = 9.5, 24.0
 	height := min((s.heightLeft()-below-underTable)/float64(len(t.rows)+1), tallestRow)

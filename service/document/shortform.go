@@ -18,8 +18,8 @@ type shortForm struct {
 	BlankForm
 }
 
-// needsLongForm reports whether a question rules out the one-page questionnaire layout. That layout allows only
-// free-text questions and rows of a narrow matrix, with no display condition, sensitive data or section.
+// needsLongForm reports whether a survey question rules out the one-page questionnaire layout. That layout allows only
+// free-text questions and matrix rows with few choices, and none with a display condition, sensitive data or a section.
 func needsLongForm(q opinion.Question) bool {
 	isRow := q.Matrix != "" && q.Type != opinion.Scale && len(q.Choices()) <= len(opinion.Grades)
 	isPlain := isRow || q.Type == opinion.Text
@@ -95,8 +95,8 @@ func (f *shortForm) write(width, size float64, shade uint8, text string) {
 	}
 }
 
-// drawBlock draws a free-text question with its answer lines, or a matrix question whose columns show the digits that
-// the clerk types.
+// drawBlock draws a free-text question with its answer lines, or a matrix question. Each matrix column shows the digit
+// that a clerk types to enter that answer.
 func (f *shortForm) drawBlock(block []opinion.Question) {
 	q := &block[0]
 	if q.Type == opinion.Text {

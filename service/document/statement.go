@@ -46,7 +46,8 @@ type PublicObjection struct {
 	Text, Status, Outcome string
 }
 
-// ConcernCount counts, by status, the cases in which owners objected to a lift outside the formal objection procedure.
+// ConcernCount counts, by status, owners' objections to a lift (有意见) that were handled as complaints (诉求件), not as
+// formal objections in a publicity period (公示).
 type ConcernCount struct{ Answered, Unanswered, Refused int }
 
 // PublicSuggestion is a suggestion (意见建议) made during a publicity period, with the office's answer.

@@ -224,8 +224,8 @@ func SurveyPDF(w io.Writer, r SurveyReport) error {
 	return s.writeFile(w)
 }
 
-// drawMatrixFigures draws the statistics of a matrix question as two tables: the counts, and each row's number of valid
-// answers and summary figures.
+// drawMatrixFigures draws the statistics of a survey's matrix question as two tables: the count of each option, and
+// each row's number of valid answers with summary figures such as the mean.
 func (s *sheet) drawMatrixFigures(rows []SurveyQuestion, below float64) {
 	counts := table{columns: []column{{"项目", 2.4, flushLeft}}}
 	for _, o := range rows[0].Options {
@@ -256,8 +256,8 @@ func (s *sheet) drawMatrixFigures(rows []SurveyQuestion, below float64) {
 	s.drawTable(figures.filled())
 }
 
-// answersTo draws the statistics of one survey question, on a single page if they fit. Otherwise the last bar stays on
-// the same page as the summary figures and the following block, whose height is below.
+// answersTo draws the statistics of one survey question as a bar chart, on a single page if they fit. The argument
+// below is the height of the following block, which is kept on the same page as the last bar.
 func (s *sheet) answersTo(q SurveyQuestion, below float64) {
 	if q.Valid == 0 {
 		const none = "没有有效回答。"

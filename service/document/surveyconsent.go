@@ -8,8 +8,8 @@ type SurveyConsent struct {
 	Notes  []string
 }
 
-// SurveyConsentPlace holds the counts of a survey's consent question for one place. Verdict is empty if the count
-// decides nothing.
+// SurveyConsentPlace holds, for one place, the counts of a survey's question on whether residents agree to the renewal
+// (改造意愿). Verdict is empty if the counts decide nothing.
 type SurveyConsentPlace struct {
 	Label, Verdict              string
 	Homes, Participating, Agree int64

@@ -5,7 +5,8 @@ import (
 	"slices"
 )
 
-// breakGrade splits a satisfaction grade's label into two lines for a narrow column, such as 非常 above 不满意.
+// breakGrade splits a satisfaction grade's label of four or five characters into two lines for a narrow column, such as
+// 非常 above 不满意. Other labels are returned unchanged.
 func breakGrade(label string) string {
 	if runes := []rune(label); len(runes) == 4 || len(runes) == 5 {
 		return string(runes[:2]) + "\n" + string(runes[2:])

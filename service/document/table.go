@@ -17,8 +17,8 @@ type column struct {
 }
 
 // A table is a table to draw in a PDF. Its cells wrap and its header repeats on each page. A row is split only if it is
-// taller than a page. The last row, often the total, is never alone on a page, and the last rows share their page with
-// the block that follows.
+// taller than a page. Where they fit, the last two rows and the block that follows stay on one page, so that a total is
+// not left alone.
 type table struct {
 	columns []column
 	rows    [][]string

@@ -88,8 +88,8 @@ func largestSize(columns []textColumn) float64 {
 	return (textWidth - cellMargins*float64(len(columns))) / characters
 }
 
-// largestTextBeside returns the largest body font size at which a table still fits across the page. If the table would
-// need a font below smallestOnWall, it returns bodySize, and the table is split into parts instead.
+// largestTextBeside returns the largest font size of a notice's text at which the given table in it still fits across
+// the page. If that size is below smallestOnWall, it returns bodySize, and the table is split by columns instead.
 func (s *sheet) largestTextBeside(rows [][]string) float64 {
 	if size := largestSize(s.measureColumns(rows)) / tableScale; size >= smallestOnWall {
 		return size

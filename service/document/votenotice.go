@@ -74,7 +74,8 @@ func (r *Result) newCancelNotice() *wallSheet {
 // result's annex quotes it.
 var quotedLaw = regexp.MustCompile(`：“[^”]{12,}”`)
 
-// addAgenda appends each question with its options and its rule.
+// addAgenda appends to a vote's notice the text, options and counting rule of the motion, or of each motion of an
+// owners' assembly (业主大会).
 func (r *Result) addAgenda(w *wallSheet) {
 	w.addText(cmp.Or(r.Text, r.Question))
 	if r.isAssembly() {

@@ -32,8 +32,8 @@ var wallLayouts = []wallLayout{
 	{9, 100, decidingRows}, {12, 100, winningRows}, {9.5, 60, winningRows}, {9.5, 40, noOptionRows}, {9, 14, noOptionRows},
 }
 
-// mostOnOnePage is the number of an assembly's questions up to which the result poster must fit on one page; with more
-// it may take two.
+// mostOnOnePage is the largest number of motions (议题) for which the result poster of an owners' assembly must fit on
+// one page. With more it may take two.
 const mostOnOnePage = 4
 
 // A wall draws the posted page of an owners' vote's result: the outcome, the figures and the area for the official
@@ -92,8 +92,7 @@ func (w wall) drawPage() {
 	w.noteMissing()
 }
 
-// drawAsked draws a single motion's question as worded on the ballot. The length limit used here never truncates such a
-// question.
+// drawAsked draws a motion's question as worded on the ballot, or else its text, cut to 100 characters.
 func (w wall) drawAsked(q *Result) {
 	const mostInQuestion = 100
 	if asked := cmp.Or(q.Question, q.Text); asked != "" {
@@ -101,8 +100,8 @@ func (w wall) drawAsked(q *Result) {
 	}
 }
 
-// drawQuestionHead draws the heading of an assembly's question, with the question's wording beside it or, if there is
-// no room, under it.
+// drawQuestionHead draws the heading of one motion (议题) on the result poster of an owners' assembly. The motion's
+// question goes beside it or, if there is no room, under it.
 func (w wall) drawQuestionHead(heading string, q *Result) {
 	size := w.size + 2.5
 	y := w.y
@@ -121,7 +120,8 @@ func (w wall) drawQuestionHead(heading string, q *Result) {
 	w.drawLine(x, y, size*leadOfSize, asked, textStyle{size: w.size})
 }
 
-// shorten collapses text into one paragraph and truncates it, with an ellipsis, to the length most, in characters.
+// shorten collapses the white space in text and truncates it with an ellipsis. The argument most is the maximum length
+// in characters.
 func shorten(text string, most int) string {
 	runes := []rune(strings.Join(strings.Fields(text), " "))
 	if len(runes) > most {

@@ -62,7 +62,8 @@ func (w *wallSheet) addFacts(facts ...fact) {
 	}
 }
 
-// listContact returns the lines printed beside a notice's QR code: its caption and the telephone number.
+// listContact returns the contact lines at the foot of a posted notice: the caption of the small QR code, if it has
+// one, and the telephone number.
 func (w *wallSheet) listContact() (lines []string) {
 	switch {
 	case w.codeToCome:
@@ -86,8 +87,8 @@ const (
 	posterCodeSide  = 240.0
 )
 
-// findSize returns the largest body font size at which the notice fits on one page and its tables fit across the page
-// in nearly that size.
+// findSize returns the largest body font size at which the notice fits on one page and its tables fit across the page.
+// If no size fits on one page, it returns at most overPagesOnWall.
 func (w *wallSheet) findSize(s *sheet) float64 {
 	largest := largestOnWall
 	for _, b := range w.blocks {
@@ -145,7 +146,8 @@ func (w *wallSheet) bannerSize(s *sheet) float64 {
 	return s.sizeForOneLine(min(s.size()*1.2, 24), min(s.size()*2, 40), w.banner...)
 }
 
-// sizeForOneLine returns the font size at which the longest of texts fills one line, clamped between least and most.
+// sizeForOneLine returns the font size at which the longest of texts fills one line. The arguments least and most are
+// its lower and upper bounds.
 func (s *sheet) sizeForOneLine(least, most float64, texts ...string) float64 {
 	longest := 1.0
 	for _, text := range texts {

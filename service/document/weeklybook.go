@@ -19,8 +19,8 @@ type weeklySheet struct {
 	table *Weekly
 }
 
-// WeeklyBook writes a weekly progress table as the first worksheet of an .xlsx file, followed by the grids and the
-// worksheets of the details report.
+// WeeklyBook writes an .xlsx file whose first worksheet is the weekly progress table (进展表). One worksheet for each of
+// grids follows, then those of the report passed as details.
 func WeeklyBook(w io.Writer, table *Weekly, grids []Grid, details Report) error {
 	b := newBook(table.From)
 	widths := table.measureColumns(inColumn(0), 1)
@@ -56,7 +56,8 @@ func (s weeklySheet) write() {
 	s.finishSheet()
 }
 
-// merge merges a block of cells: columns columns starting at the zero-based column, in the last rows rows written.
+// merge merges a block of cells that starts at the zero-based column and ends in the last row written. The arguments
+// columns and rows are its width and height.
 func (s weeklySheet) merge(column, columns, rows int) {
 	from, errFrom := excelize.CoordinatesToCellName(column+1, s.row-rows+1)
 	to, errTo := excelize.CoordinatesToCellName(column+columns, s.row)

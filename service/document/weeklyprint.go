@@ -32,8 +32,8 @@ type weeklyPage struct {
 	hasMark       bool      // the current page has a cell that refers to the footnote
 }
 
-// WeeklyPDF writes weekly progress tables as an A4 PDF, each starting on a new page. Every page repeats the title, the
-// date and the column headings, and shows the footnote if one of its cells is marked.
+// WeeklyPDF writes weekly progress tables (进展表) as an A4 PDF, each starting on a new page. A continuation page repeats
+// the title, the date and the column headings. The footnote is printed on each page with a cell that refers to it.
 func WeeklyPDF(w io.Writer, tables ...*Weekly) error {
 	first := tables[0]
 	size := gopdf.Rect{W: pageHeight, H: pageWidth}
@@ -266,8 +266,7 @@ func (p *weeklyPage) drawCell(box cellBox, c WeeklyCell) {
 	}
 }
 
-// drawFootnote draws the footnote if the current page has a marked cell. The line fits between the table's area and the
-// page footer.
+// drawFootnote draws the table's footnote if a cell on the current page refers to it.
 func (p *weeklyPage) drawFootnote() {
 	if p.hasMark {
 		p.drawLine(wideMargin, p.y+4, smallLead, p.table.Footnote, textStyle{size: weeklySize})

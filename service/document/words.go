@@ -38,7 +38,7 @@ func (r Ratio) String() string {
 	return words + "以上"
 }
 
-// leastNumber returns the smallest whole number out of base that meets the ratio.
+// leastNumber returns the smallest whole number n for which n/base meets the ratio.
 func (r Ratio) leastNumber(base int64) int64 {
 	if r.Den < 1 {
 		return 0

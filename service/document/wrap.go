@@ -15,8 +15,8 @@ type line struct {
 	ends bool
 }
 
-// A measure holds the parameters for wrapping text: the line width and the first line's indent, in points, and the
-// function that returns a character's width. If separator is set, lines break only after it.
+// A measure holds the parameters for wrapping text: the line width, the first line's indent, and the function that
+// returns a character's width. If separator is set, lines break after it where possible.
 type measure struct {
 	width, indent float64
 	separator     rune
@@ -44,7 +44,8 @@ func (m measure) wrapText(text string) []line {
 	return lines
 }
 
-// fitCharacters returns how many characters of text go on a line of the given width, at least one.
+// fitCharacters returns how many characters of text go on a line of the given width. It returns at least one unless
+// text is empty.
 func (m measure) fitCharacters(text []rune, width float64) int {
 	used, stop := 0.0, 0
 	for i, r := range text {

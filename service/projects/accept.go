@@ -49,7 +49,7 @@ func (a *Acceptance) checkDays(today quantity.Date) error {
 	return nil
 }
 
-// saveDays stores the days of acceptance and handover as milestones.
+// saveDays stores the dates of the final inspection (验收) and the handover (移交) as the project's actual milestone dates.
 func (a *Acceptance) saveDays(tx *gorm.DB, projectID string, today quantity.Date) error {
 	dates, err := datesOf(tx, projectID)
 	if err != nil {
@@ -154,7 +154,8 @@ func (v *View) listUndoneWorks() (planned, unplanned []string) {
 	return planned, unplanned
 }
 
-// PrintAcceptance writes the final inspection report (验收情况的报告) for the county government office, as an A4 PDF.
+// PrintAcceptance writes the final inspection report (验收情况的报告) for the county government office, as an A4 PDF. It
+// returns ErrNotAccepted if no inspection has been recorded.
 func (s *Service) PrintAcceptance(ctx context.Context, caller model.Caller, v *View, w io.Writer) error {
 	paper, err := s.newProjectPaper(ctx, caller, v)
 	if err != nil {

@@ -12,8 +12,8 @@ import (
 	"gongdi/service/support/identity"
 )
 
-// Allowed returns the names of the actions that the caller may currently perform on a project. The actions "complete"
-// and "pass" refer to the project's current step.
+// Allowed returns the names of the actions that the caller may currently perform on a renewal project. "complete"
+// completes the project's current step. "pass" lets the county complete it although its conditions are not met (放行).
 func (s *Service) Allowed(ctx context.Context, caller model.Caller, v *View, stages []Stage) ([]string, error) {
 	named := func() error { return refuseUnnamed(s.DB.Read(ctx), caller, v.ID) }
 	running := func() error { return refuseStopped(&v.Project) }
@@ -46,7 +46,8 @@ func (s *Service) Allowed(ctx context.Context, caller model.Caller, v *View, sta
 	return identity.Allowed(caller, steps...)
 }
 
-// refuseHistory returns ErrHasHistory if anything has been recorded on the project, which then cannot be withdrawn.
+// refuseHistory returns ErrHasHistory if the project has records, such as completed steps or progress reports, that
+// prevent its withdrawal.
 func refuseHistory(tx *gorm.DB, projectID string) error {
 	var noted int
 	if err := tx.Raw(historyOf, projectID).Scan(&noted).Error; err != nil {

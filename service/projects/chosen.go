@@ -13,8 +13,8 @@ import (
 	"gongdi/service/voting"
 )
 
-// ManagementSubjects are the subjects of votes on who manages an estate, in the order in which the questions of
-// one assembly take effect.
+// ManagementSubjects are the subjects of owners' votes on who manages an estate. If one owners' assembly (业主大会) decides
+// several of them, they take effect in this order.
 var ManagementSubjects = []model.Subject{"dismiss_manager", "hire_manager", "management_mode"}
 
 // Chosen is the owners' latest decision on how their estate is managed.
@@ -28,8 +28,8 @@ type Chosen struct {
 	SealedAt time.Time
 }
 
-// applyVotes works out from the votes which management the owners have chosen, and whether they have dismissed the
-// recorded property company.
+// applyVotes works out from the owners' votes which property management (物业管理) they have chosen for the estate, and
+// whether they have dismissed the recorded company.
 func (k *Management) applyVotes(votes []voting.Decided, records outside.Records) {
 	if !slices.ContainsFunc(votes, outranksHire) {
 		k.hire = records.Find(way.ManagerRecord)
@@ -64,9 +64,10 @@ func (k *Management) applyVotes(votes []voting.Decided, records outside.Records)
 	}
 }
 
-// applyDismissal applies a vote to dismiss the property company. It ends the company that was on record when the vote
-// was sealed or, if none was, cancels the owners' earlier hiring decision. A company hired after the dismissal vote was
-// published is not affected.
+// applyDismissal applies an owners' vote to dismiss the property company (解聘). If the estate's management record names
+// a company and has not changed since the vote, that company is marked as dismissed. If no company is in office
+// according to the record, the owners' earlier hiring decision is dropped instead. A company hired by a vote that was
+// sealed after the dismissal vote was published is not affected.
 func (k *Management) applyDismissal(d *voting.Decided, recorded *Chosen) {
 	isMeant := func(c *Chosen) bool { return c == nil || !d.Motion.PublishedAt.Before(c.SealedAt) }
 	m := k.Management
@@ -110,14 +111,15 @@ func onlyDismisses(title string) bool {
 	return strings.Contains(title, "解聘") && !strings.Contains(strings.ReplaceAll(title, "解聘", ""), "聘")
 }
 
-// isRecorded reports whether the estate's management record cites the owners' latest choice or was updated after it.
+// isRecorded reports whether staff have dealt with the owners' latest vote on property management: the estate's
+// management record cites that vote, or was updated after it.
 func (k *Management) isRecorded() bool {
 	m := k.Management
 	return m != nil && (m.MotionID == k.Chosen.MotionID || m.UpdatedAt.After(k.Chosen.SealedAt))
 }
 
-// IsPending reports whether the owners have voted for a management option that the estate's management record does not
-// show yet.
+// IsPending reports whether the owners have voted for a property management mode or company that staff have not yet
+// entered in the estate's management record.
 func (k *Management) IsPending() bool {
 	c, m := k.Chosen, k.Management
 	if c == nil || c.Source != model.SourceVote || k.isRecorded() {
@@ -126,8 +128,8 @@ func (k *Management) IsPending() bool {
 	return m == nil || m.Mode != c.Mode || c.Hired && (m.Company != c.Company || k.DismissedOn != "")
 }
 
-// isBound reports whether the recorded management mode must match the one that the owners voted for. That holds until
-// the recorded term of that choice has ended.
+// isBound reports whether staff may record only the management mode (管理方式) that the owners voted for. That holds until
+// the recorded term of that choice ends, or until a later record that does not cite the vote is saved.
 func (k *Management) isBound(today quantity.Date) bool {
 	c, m := k.Chosen, k.Management
 	if c == nil || c.Source != model.SourceVote {

@@ -26,8 +26,8 @@ type column struct {
 	read  func(r *rowImport, text string) string // imports a non-empty cell; returns an error message, or ""
 }
 
-// rowImport holds the state for importing one Excel row: the entry being changed, and the estate's figures according to
-// the registry and as currently shown in the project ledger.
+// rowImport holds the state for importing one Excel row of the project ledger (项目台账). register has the estate's counts
+// and area from the registry of homes; stands has them as the ledger currently shows them.
 type rowImport struct {
 	entry    *Entry
 	register Register
@@ -155,7 +155,7 @@ var (
 	resultWords = map[model.AcceptanceResult]string{model.Qualified: "合格", model.ToRectify: "整改后复验"}
 )
 
-// consentColumns are the project ledger's columns for the results of sealed votes and closed surveys. For a running
+// consentColumns are the project ledger's (项目台账) columns for the results of residents' votes and surveys. For a running
 // vote they show only that it is running.
 var consentColumns = slices.Concat(
 	[]column{
@@ -201,8 +201,8 @@ func rateCell(r *Rate) any {
 	return quantity.Fen(*percent)
 }
 
-// residentsSaid returns the cell that show derives from the project's vote and survey results, or "" if those were not
-// loaded.
+// residentsSaid calls show with the project's vote and survey results, and returns its value as a cell. It returns ""
+// if those results were not loaded.
 func (v *View) residentsSaid(show func(*Consents) any) any {
 	if v.Consents == nil {
 		return ""
@@ -281,8 +281,9 @@ func (r *rowImport) readWhole(what string, set func(int)) string {
 	return ""
 }
 
-// countColumn returns a column for a count that the registry also has, such as buildings. An imported value becomes an
-// override only if it differs from both the registry's value and the value currently shown.
+// countColumn returns a project ledger column for a count, such as buildings, that the registry of homes also provides.
+// An imported value is stored as an override only if it differs from both the registry's value and the value currently
+// shown.
 func countColumn(head string, of func(*Register) *int, override func(*Entry) **int, also ...string) column {
 	return column{head, also, 8, func(v *View) any { r := v.EffectiveRegister(); return int64(*of(&r)) },
 		func(r *rowImport, _ string) string {
@@ -290,8 +291,9 @@ func countColumn(head string, of func(*Register) *int, override func(*Entry) **i
 		}}
 }
 
-// setOverride updates an override of a registry value from an imported cell, said. The override is unchanged if said
-// equals the current value (stands), and cleared if it equals the registry's value.
+// setOverride decides whether an imported value (said) overrides the value from the registry of homes (register). If it
+// equals the value currently shown (stands), nothing changes. Otherwise the override is cleared if it equals the
+// registry's value, and set if it does not.
 func setOverride[T comparable](said, register, stands T, override **T) {
 	switch said {
 	case stands:
@@ -382,8 +384,8 @@ func plannedColumns() (out []column) {
 	return out
 }
 
-// zoneColumns returns the columns for the zone's name (片区) and its shared budget, which groupZones reads for all the
-// zone's rows together. Each heading is that of the project's own column, prefixed with 片区.
+// zoneColumns returns the project ledger's columns for a renewal zone (片区): its name and the budget that its projects
+// share. On import the amounts are only validated here; groupZones reads them for all the zone's rows together.
 func zoneColumns() []column {
 	read := func(r *rowImport, _ string) string {
 		if r.entry.Zone == "" {
@@ -411,11 +413,11 @@ func showPaid(paid *int, unknown string) any {
 	return quantity.Fen(*paid)
 }
 
-// isShared reports whether a column holds an amount of the zone's shared budget (片区).
+// isShared reports whether a column holds an amount of the budget shared by the projects of a renewal zone (片区).
 func (c column) isShared() bool { return c.isMoney() && strings.HasPrefix(c.head, zoneHead) }
 
-// receivedColumns returns the read-only columns for the money received according to the funds ledger, and for the other
-// projects that share those amounts.
+// receivedColumns returns the project ledger's export-only columns for the money received (到位资金). The amounts are
+// totals for the estate, so a last column names the other projects that share them.
 func receivedColumns() (out []column) {
 	for _, g := range model.MoneyGroups {
 		out = append(out, column{g.Name + "到位(元)", nil, 14, func(v *View) any { return v.showReceived(g.Group) }, nil})

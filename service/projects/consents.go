@@ -39,8 +39,9 @@ type Consents struct {
 	Asking *project.Consent
 }
 
-// ShownAsking returns the unfinished willingness survey to display (Asking), or nil if the estate already has a result
-// on its scheme that has not been taken back.
+// ShownAsking returns the running or inconclusive survey on residents' willingness to renew (Asking), for display. It
+// returns nil if the estate already has a result on its renewal scheme (改造方案). A withdrawn record of an offline vote
+// (线下登记) does not count as such a result.
 func (c *Consents) ShownAsking() *project.Consent {
 	if c.Scheme.Source != "" && !c.Scheme.IsTakenBack() {
 		return nil
@@ -48,8 +49,9 @@ func (c *Consents) ShownAsking() *project.Consent {
 	return c.Asking
 }
 
-// Shown returns the result to display for the estate: that of the scheme vote if there is one, otherwise that on
-// willingness. A scheme record that was taken back does not hide a willingness result.
+// Shown returns the result to display for an estate: that of the vote on its renewal scheme (改造方案) if there is one,
+// otherwise that on residents' willingness to renew (改造意愿). A willingness result is also preferred to a withdrawn
+// record of an offline scheme vote (线下登记).
 func (c *Consents) Shown() project.Consent {
 	if c.Scheme.Source == "" || c.Scheme.IsTakenBack() && c.Willing.Source != "" {
 		return c.Willing
@@ -90,8 +92,8 @@ func (s *Service) consentsOf(ctx context.Context, estateIDs []string) (map[strin
 	return out, s.AddEntered(ctx, rates)
 }
 
-// readConsents loads only the data that findConsents needs for the estates: their votes, surveys and outside records
-// (线下登记).
+// readConsents loads the votes, surveys and records of votes held without Gongdi (线下登记) that findConsents needs for the
+// estates.
 func (s *Service) readConsents(tx *gorm.DB, estateIDs []string) (*records, error) {
 	r := &records{now: s.Now()}
 	return r, s.addConsents(tx, r, estateIDs)
@@ -185,8 +187,9 @@ func (r *records) findConsents(estateID string) (Consents, error) {
 	return c, nil
 }
 
-// findTooFew returns the latest closed consent survey, marked as having too few answers, if the estate has no result on
-// willingness. Otherwise it returns nil.
+// findTooFew returns the result of the latest closed survey on residents' willingness to renew (改造意愿), with the outcome
+// TooFew, or Hidden if its counts are hidden. It returns nil if there is no such survey, or if the estate already has a
+// willingness result.
 func (c *Consents) findTooFew() *project.Consent {
 	if c.Willing.Source != "" || c.Survey == nil {
 		return nil
@@ -198,8 +201,8 @@ func (c *Consents) findTooFew() *project.Consent {
 	return &project.Consent{Matter: project.OnWillingness, Source: project.FromSurvey, Result: result}
 }
 
-// findAsking returns the running consent survey of an estate that has no valid result on willingness yet, or nil if
-// there is none.
+// findAsking returns the running survey on residents' willingness to renew (改造意愿), as a pending result. It returns nil
+// if none is running, or if the argument willing is already a valid result.
 func (r *records) findAsking(estateID string, willing project.Consent) *project.Consent {
 	if willing.Source != "" && !willing.IsVoid() && !willing.IsTakenBack() {
 		return nil
@@ -324,8 +327,8 @@ func newSurveyResult(e *surveys.EstateSurvey) project.Result {
 	return r
 }
 
-// listVotes returns the votes of an estate or a building on one matter, for the progress display. countedID identifies
-// the vote whose result counts.
+// listVotes returns an estate's or a building's votes on one topic, willingness to renew or the renewal scheme, for the
+// progress display. countedID identifies the vote whose result counts.
 func (r *records) listVotes(of *voting.EstateVotes, matter project.Matter, countedID string) (project.Votes, error) {
 	var votes project.Votes
 	for _, m := range of.Motions {
@@ -354,8 +357,8 @@ func (r *records) listBuildingVotes(of *voting.EstateVotes, matter project.Matte
 	return r.listVotes(of, matter, counted.MotionID)
 }
 
-// addSurveys adds to an estate's progress the surveys that have next steps of their own, and the figures of closed
-// surveys that the project steps' conditions check.
+// addSurveys adds survey data to an estate's progress: the response counts that a project step's conditions check, and
+// the willingness and satisfaction surveys from which next steps are derived.
 func (r *records) addSurveys(p *project.Progress, c *Consents) {
 	if e := c.Survey; e != nil {
 		p.Asked = e.Homes

@@ -11,8 +11,8 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// ProblemRecord returns a project's problem (整改问题) as a record for correction (更正). A problem closed by mistake can be
-// reopened.
+// ProblemRecord returns a problem to be rectified in a project (整改问题) as a record that staff can correct (更正). A
+// problem closed by mistake can be reopened.
 func (s *Service) ProblemRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
 	q, err := store.One[model.ProjectProblem](db, "problem "+id, "SELECT * FROM project_problems WHERE id = ?", id)
 	if err != nil {
@@ -115,8 +115,9 @@ func readLatestReport(db *gorm.DB, projectID string) (r model.ProjectReport, err
 	return r, wrapError(err, "read the latest report on project "+projectID)
 }
 
-// updateProgress sets the project's progress figures to those of its latest report. It leaves them unchanged if they no
-// longer match the former latest report, because an import has replaced them.
+// updateProgress sets a project's progress and payment percentages to those of its latest progress report, after a
+// report was corrected. former is the report that was the latest before. If the project's percentages differ from that
+// report's, as after an import, they are left unchanged.
 func (s *Service) updateProgress(tx *gorm.DB, former model.ProjectReport) error {
 	latest, err := readLatestReport(tx, former.ProjectID)
 	if err != nil {
@@ -136,8 +137,9 @@ WHERE id = ? AND works_done = ? AND paid = ?`
 	return s.followPaid(tx, before)
 }
 
-// placeUnderProject checks that the caller may access the project that a correction record belongs to. It also makes
-// the record withdrawable, and sets it to notify the project's departments of a change.
+// placeUnderProject completes the correction record (更正) of an item of a project, such as a report or a document, after
+// checking that the caller may access the project. The item can then be withdrawn, and the project's departments are
+// notified of a change.
 func (s *Service) placeUnderProject(db *gorm.DB, caller model.Caller, r *corrections.Record, id, what string) error {
 	p, err := readProjectFor(db, caller, id)
 	if err != nil {

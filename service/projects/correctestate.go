@@ -13,8 +13,9 @@ import (
 	"gongdi/service/support/corrections"
 )
 
-// EstateRecord returns a record for correcting (更正) the files attached to an estate's eligibility findings, management
-// and residents' bodies. The forms for those items can correct the texts, but can only add files.
+// EstateRecord returns a record through which staff correct (更正) the files attached to an estate's eligibility findings
+// (排查记录), management record and owners' committees. It is needed because the ordinary forms for those items can add
+// files but not remove them.
 func (s *Service) EstateRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
 	e, err := readEstate(db, id)
 	if err != nil {

@@ -46,8 +46,8 @@ func (s *Service) FindToRecord(ctx context.Context, caller model.Caller, id stri
 	return p, refuseUnnamed(s.DB.Read(ctx), caller, id)
 }
 
-// rightToRecord returns the right to write in the audit log when a project's documents or final inspection are entered.
-// For office staff it is KeepProjects, so that the audit action stays as in earlier releases.
+// rightToRecord returns the permission under which entering a project's documents or final inspection (验收) is written
+// to the audit log. For office staff it is KeepProjects, so that the audit action stays as in earlier releases.
 func rightToRecord(caller model.Caller) model.Right {
 	if caller.May(model.KeepProjects) {
 		return model.KeepProjects

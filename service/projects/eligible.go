@@ -39,7 +39,7 @@ func (c *Candidate) Missing() []Evidence {
 	return slices.DeleteFunc(slices.Clone(c.Points), func(e Evidence) bool { return e.Met() })
 }
 
-// ListObstacles returns the answers that make the estate not eligible or excluded.
+// ListObstacles returns a message for each eligibility condition that rules the estate out of renewal (改造对象).
 func (c *Candidate) ListObstacles() []project.Gap {
 	var obstacles []project.Gap
 	for _, p := range c.Points {
@@ -64,9 +64,9 @@ COALESCE((SELECT MAX(r.number) FROM projects r WHERE r.estate_id = e.id AND r.st
 FROM estates e LEFT JOIN areas a ON a.code = e.area_code AND a.type = 'community' WHERE e.id IN ?`
 	findings = "SELECT * FROM estate_findings WHERE estate_id IN ?"
 
-	// briefCandidates and briefFindings read only the data that the eligibility verdict depends on. Cases are counted only
-	// if the estate has findings and the finding on strong complaints is not "yes"; otherwise they cannot change the
-	// verdict.
+	// briefCandidates and briefFindings are queries that read only what the verdict on an estate's eligibility for renewal
+	// depends on. To save time, complaints are counted only where they can change the verdict: the estate has findings
+	// (排查记录), and none of them already confirms strong complaints.
 	briefCandidates = `SELECT e.id, e.built_year, CASE (SELECT MAX(f.aspect = '` + string(project.StrongComplaints) +
 		`' AND f.answer = 'yes') FROM estate_findings f WHERE f.estate_id = e.id)
 WHEN 0 THEN ` + complaints.SupportingCases + ` ELSE 0 END AS cases FROM estates e WHERE e.id IN ?`
@@ -154,9 +154,9 @@ func (r Rank) Compare(o Rank) int {
 	return slices.Index(verdicts, r.Verdict) - slices.Index(verdicts, o.Verdict)
 }
 
-// RankOf returns an estate's eligibility rank, and the time at which the rank may change by itself because too few of
-// its cases then fall within the past year. until is zero if that never happens; rank is zero if the estate does not
-// exist.
+// RankOf returns an estate's sort key in the list of renewal candidates (改造对象), which is zero if the estate does not
+// exist. The key depends on the number of complaints in the past year, so it can change as they age. until is the time
+// when that may happen, or zero if it cannot.
 func (s *Service) RankOf(ctx context.Context, estateID string) (rank Rank, until time.Time, err error) {
 	db := s.DB.Read(ctx)
 	judged, err := s.judgeEstates(db, estateID)
@@ -205,8 +205,7 @@ func (s *Service) readCandidate(tx *gorm.DB, estateID string) (*Candidate, error
 	return c, nil
 }
 
-// FindingPapers returns the owner key under which the photos and documents of an eligibility finding (排查记录) are
-// attached.
+// FindingPapers returns the key under which the photos and documents of an eligibility finding (排查记录) are attached.
 func FindingPapers(estateID string, aspect project.Aspect) model.About {
 	return model.About{Type: "estate_finding", ID: estateID + "/" + string(aspect)}
 }

@@ -13,14 +13,16 @@ import (
 	"gongdi/service/schemes"
 )
 
-// classOf maps a class code of the scheme catalogue to the class of a project's work item. A class added by a province
-// is not listed, and counts as 完善类.
+// classOf maps the class of a work in a renewal scheme's catalogue (基础类, 完善类, 提升类) to the class of a project's work
+// item. A class added by a province is not listed, and counts as 完善类.
 var classOf = map[string]model.WorkClass{"basic": model.ClassBasic, "improving": model.ClassComplete,
 	"enhancing": model.ClassUpgrade}
 
-// plannedSources maps a scheme's group of funding sources to the source under which the project ledger lists it.
+// plannedSources maps a renewal scheme's group of funding sources to the source under which the project ledger (项目台账)
+// lists it.
 //
-// Choice: money of the treasury is listed as the county's, which applies for it, until somebody enters its level.
+// Choice: government money is listed as the county's, which applies for it, until somebody enters the level of
+// government that pays.
 var plannedSources = map[model.MoneyGroup]model.InvestedSource{
 	model.FromTreasury: model.OfCounty, model.FromResidents: model.OfResidents, model.FromUnit: model.OfUnit,
 	model.FromPipes: model.OfPipelines, model.FromSociety: model.OfSociety,
@@ -32,8 +34,9 @@ var (
 	ErrNoApproved   = fault.New(fault.Conflict, "no_approved_scheme", "这个小区还没有业主表决通过的改造方案")
 )
 
-// FillLedger copies works, money and planned days from the approved schemes into a project that has no works and
-// no money.
+// FillLedger copies works, money and planned dates from the estate's approved renewal schemes (改造方案) into a project's
+// ledger entry (项目台账). It returns ErrLedgerFilled if the entry already has works or money, and ErrNoApproved if there
+// is nothing to copy.
 func (s *Service) FillLedger(ctx context.Context, caller model.Caller, p *model.Project) (*View, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*View, error) {
 		held, err := s.lockView(tx, p.ID)
@@ -59,8 +62,9 @@ func (s *Service) FillLedger(ctx context.Context, caller model.Caller, p *model.
 
 func (e *Entry) hasWorksOrMoney() bool { return len(e.Works) > 0 || len(e.Money) > 0 || e.Total > 0 }
 
-// fillFromSchemes copies works, money and planned dates into a project entry from the approved schemes of the estate,
-// its buildings and its stairwells. It does nothing if the entry already has works or money.
+// fillFromSchemes copies works, money and planned dates into a project entry from the approved renewal schemes (改造方案)
+// of the estate, its buildings and its stairwells. It does nothing if the entry already has works or money. It copies
+// no money if the project shares the budget of a renewal zone (片区).
 func (s *Service) fillFromSchemes(ctx context.Context, tx *gorm.DB, e *Entry) error {
 	if e.hasWorksOrMoney() {
 		return nil
@@ -105,8 +109,8 @@ func (s *Service) fillFromSchemes(ctx context.Context, tx *gorm.DB, e *Entry) er
 	return nil
 }
 
-// sharesMoney reports whether a project's zone (片区) has a shared budget. If so, copying the schemes' money would count
-// it twice.
+// sharesMoney reports whether a project belongs to a renewal zone (片区) whose projects share a budget. Such a project
+// must not also get the money of its estate's renewal schemes, which would count twice.
 func sharesMoney(tx *gorm.DB, e *Entry) (bool, error) {
 	if e.Shared != nil || e.Zone == "" {
 		return e.Shared != nil && !e.Shared.isEmpty(), nil

@@ -57,9 +57,9 @@ func columnByName(name string) int {
 	return -1
 }
 
-// newHeading matches a heading, under its group heading, to a project ledger column. It considers bracketed remarks, as
-// in 投资（已完成） and 开工时间（计划）. A bare 竣工时间 means the end of the works only if some heading also mentions their start (开工);
-// otherwise it may mean when the buildings were completed.
+// newHeading matches a heading of an imported worksheet, under its group heading, to a project ledger column. It
+// considers bracketed remarks, as in 投资（已完成） and 开工时间（计划）. The argument all is the text of the whole header. Unless it
+// mentions 开工, a bare 竣工时间 is ignored, because it may mean when the buildings were built.
 func newHeading(at int, group, name, all string) columnHeading {
 	label := strings.Trim(strings.Join(slices.Compact([]string{group, name}), "／"), "／")
 	h := columnHeading{at: at, label: label, column: columnOf(normalizeHead(group), normalizeHead(name))}

@@ -49,7 +49,8 @@ var (
 	paidColumn   = columnNamed(paidHead)
 )
 
-// amountColumns are the indexes of the importable columns that hold a project's own money, area and counts.
+// amountColumns are the indexes of the importable project ledger columns that hold money, an area or a count, apart
+// from the shared budget of a renewal zone (片区).
 var amountColumns = func() (places []int) {
 	for i, c := range columns {
 		if m := c.measure(); c.read != nil && !c.isShared() && m != 0 && m != workbook.Percent {
@@ -173,8 +174,8 @@ func (r *ledgerReader) considerHeader(row int, cells, spread []string) {
 	r.above, r.row = spread, row
 }
 
-// isSecond reports whether the row below the header is a second header row: it names no project, and at least one
-// column.
+// isSecond reports whether the row below the header of an imported worksheet is a second header row. That is so if it
+// holds no project number or estate name, and at least one known column heading.
 func (r *ledgerReader) isSecond(cells []string) bool {
 	for _, i := range []int{numberColumn, estateColumn} {
 		h, there := r.heads[i]
@@ -234,7 +235,9 @@ func (r *ledgerReader) readHeader(row int, groups, cells, spread []string) bool 
 	return true
 }
 
-// isLedger reports whether the columns found identify an estate, and a project by its number, year or total investment.
+// isLedger reports whether the columns found in an imported worksheet are enough for a project ledger (项目台账): one for
+// the estate, and a project number, year or total investment. It guards against mistaking an owners' list (业主名册) for
+// one.
 func (r *ledgerReader) isLedger(found map[int]columnHeading, labels string) bool {
 	has := func(i int) bool { _, there := found[i]; return there }
 	hasProjects := has(yearColumn) || has(totalColumn) || r.year != 0 && len(found) > 1

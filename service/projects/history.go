@@ -25,7 +25,7 @@ func (s *Service) lockView(tx *gorm.DB, id string) (*View, error) {
 }
 
 // recordOverwrite writes the values that a save replaced to the project's change history, and returns the saved
-// project.
+// project. form names the form that was saved, and is stored as the reason.
 func (s *Service) recordOverwrite(tx *gorm.DB, caller model.Caller, before *View, form string) (*View, error) {
 	after, err := s.readView(tx, before.ID)
 	if err != nil {
@@ -35,7 +35,8 @@ func (s *Service) recordOverwrite(tx *gorm.DB, caller model.Caller, before *View
 		Reason: form, Before: snapshotProject(before, after), After: snapshotProject(after, before)})
 }
 
-// snapshotProject returns a project's field values for the change history. Work items that other also has are left out.
+// snapshotProject returns the field values of the project v for the change history. The argument other is the same
+// project before or after the change; work items that are equal in both are left out.
 func snapshotProject(v, other *View) (values corrections.Snapshot) {
 	for _, c := range columns {
 		switch {

@@ -109,8 +109,8 @@ func (l *loader) assumeYear(r *ledgerRow) int {
 	return r.titleYear
 }
 
-// findEstate finds the estate that an imported row names. A differently worded name is accepted only if no second
-// estate has a similar name.
+// findEstate finds the estate that an imported row names, using the row's community to tell namesakes apart. A
+// differently worded name is accepted, with a warning, only if no second estate in question has a similar name.
 func (l *loader) findEstate(r *ledgerRow) (site, *workbook.Finding) {
 	typed := r.cellText(estateHead)
 	found := l.places[typed]
@@ -145,7 +145,7 @@ func isSameWording(a, b address.Name) bool {
 	return min(a.Compare(b), b.Compare(a)) != address.OtherName
 }
 
-// listSimilar returns the estates that a search for the typed name finds, and those whose name the typed name contains.
+// listSimilar returns the estates whose name resembles the name typed in an imported row.
 func (l *loader) listSimilar(typed string) (similar []site) {
 	name := address.ParseName(typed)
 	for _, p := range l.sites {

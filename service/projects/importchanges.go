@@ -6,7 +6,7 @@ import (
 	"slices"
 )
 
-// ImportedProject describes the changes that a ledger import makes to one project.
+// ImportedProject describes the changes that an import of the project ledger (项目台账) makes to one project.
 type ImportedProject struct {
 	Sheet   string          `json:"sheet"`
 	Row     int             `json:"row"`
@@ -16,7 +16,8 @@ type ImportedProject struct {
 	Changes []ImportedValue `json:"changes"`
 }
 
-// ImportedValue is a value that an import sets, as the exported ledger shows it.
+// ImportedValue is one value that an import of the project ledger (项目台账) changes: the column heading, and the old and
+// new values as text.
 type ImportedValue struct {
 	Heading string `json:"heading"`
 	Before  string `json:"before" doc:"empty where there was none"`

@@ -211,7 +211,7 @@ WHERE a.project_id = p.id)
 FROM projects p WHERE p.id = ?`
 
 // Withdraw deletes a project that was created by mistake, and writes the reason to the audit log. It returns
-// ErrHasHistory if anything has been recorded on the project.
+// ErrHasHistory if the project has a completed step, progress report, problem, document, work day or inspection result.
 func (s *Service) Withdraw(ctx context.Context, caller model.Caller, p *model.Project, reason string) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		held, err := s.lockProject(tx, p.ID)
@@ -408,8 +408,9 @@ func (m Milestone) dateOf(d model.ProjectDate) model.ProjectDate {
 	return d
 }
 
-// Date sets the planned and actual dates of the given project milestones. A department may not set the dates of
-// acceptance or handover, and may not change an existing planned date, because it is assessed against that date.
+// Date sets the planned and actual dates of the given project milestones. A caller from a department may not set the
+// dates of final inspection (验收) or handover. Nor may such a caller change an existing planned date, because the
+// department's performance is assessed against it.
 func (s *Service) Date(ctx context.Context, caller model.Caller, p *model.Project,
 	dates map[model.Milestone]Milestone) (*View, error) {
 	for m := range dates {

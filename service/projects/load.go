@@ -50,7 +50,7 @@ type ImportResult struct {
 // ImportLedger imports a project ledger (项目台账) from a spreadsheet. It finds the header itself and accepts the columns
 // in any order. Each row is one project, identified by its number or else by its estate and year. Empty cells change
 // nothing, and neither does a row that equals the stored project. Invalid rows are reported and skipped; the others are
-// stored.
+// stored, unless dry is set.
 func (s *Service) ImportLedger(ctx context.Context, caller model.Caller, src io.ReaderAt, size int64,
 	dry bool) (*ImportResult, error) {
 	sheet, err := readLedger(ctx, src, size)
@@ -118,8 +118,8 @@ const sites = `SELECT e.id, e.name, e.built_year, COALESCE(a.name, '') AS commun
 FROM ` + registry.EstatesByName + ` e
 LEFT JOIN areas a ON a.code = e.area_code AND a.type = 'community' WHERE e.area_code BETWEEN ? ORDER BY e.name`
 
-// saidIn loads the vote and survey results for the estates of an imported file's projects, if the file has columns for
-// such results.
+// saidIn loads the vote and survey results for the estates of an imported file's numbered projects, keyed by estate ID.
+// It loads none unless the file has columns for such results.
 func (s *Service) saidIn(ctx context.Context, caller model.Caller, sheet *ledgerSheet) (map[string]*Consents, error) {
 	var numbers []string
 	for _, r := range sheet.rows {
@@ -193,9 +193,9 @@ func (s *Service) newLoader(tx *gorm.DB, caller model.Caller, sheet *ledgerSheet
 	return l, nil
 }
 
-// listInOrder returns the rows in import order. Rows that move a stored project into a zone come first, so that other
-// rows can then share its number. Rows without a number come last, so that they are not assigned a number that the file
-// uses.
+// listInOrder returns the rows of a project ledger file in the order in which to import them. Rows that move a stored
+// project into a renewal zone (片区) come first, because only projects of one zone may share a number. Rows without a
+// number come last, so that they are not assigned a number that the file uses.
 func (l *loader) listInOrder() []*ledgerRow {
 	var first, rest, last []*ledgerRow
 	for _, r := range l.rows {
@@ -348,7 +348,7 @@ func columnAt(location string) string {
 	return cmp.Or(heads[location], numberHead)
 }
 
-// copyEntry returns a copy of e that can be modified without affecting e.
+// copyEntry returns a copy of e with its own money, dates, work items and shared budget.
 func copyEntry(e *Entry) Entry {
 	out := *e
 	out.Money, out.Dates = map[model.InvestedSource]quantity.Fen{}, map[model.Milestone]model.ProjectDate{}

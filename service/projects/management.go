@@ -28,8 +28,8 @@ var (
 	ErrNotChosen   = fault.New(fault.Conflict, "manager_not_chosen", "登记的内容与业主表决的结果不一致")
 )
 
-// ManagementPapers returns the owner key under which the files of an estate's management, such as the contract and the
-// budget, are attached.
+// ManagementPapers returns the key under which the files on an estate's property management (长效管理), such as the
+// contract and the budget, are attached.
 func ManagementPapers(estateID string) model.About {
 	return model.About{Type: "estate_management", ID: estateID}
 }
@@ -138,7 +138,8 @@ func (s *Service) SetManagement(ctx context.Context, caller model.Caller, e *mod
 	})
 }
 
-// citeChoice validates a new management record against the owners' decision, and links the record to their vote.
+// citeChoice checks a new record of an estate's property management (长效管理) against what the owners voted for. Where
+// their vote supports the record, it stores that vote's ID in m.
 func (k *Management) citeChoice(m *model.EstateManagement, today quantity.Date) error {
 	c := k.Chosen
 	m.MotionID, m.Source = "", model.SourcePapers

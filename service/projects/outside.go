@@ -20,8 +20,9 @@ import (
 var recordsOn = map[project.Matter]way.RecordKind{project.OnWillingness: way.WillingnessRecord,
 	project.OnScheme: way.SchemeRecord}
 
-// addRecord adds an estate's outside record (线下登记) to the sources of its consent, and notes whether votes or surveys
-// held in Gongdi showed opposition.
+// addRecord adds an estate's record of an offline vote (线下登记), if any, to the sources from which its residents' consent
+// is determined. It also sets s.IsOpposed if a vote or survey held in Gongdi showed over a third against, or has
+// unreadable counts.
 func (r *records) addRecord(s *project.Sources, estateID string) error {
 	record := r.outside[estateID].Find(recordsOn[s.Matter])
 	if record == nil {
@@ -72,8 +73,8 @@ func NewRecordResult(record *outside.Record) project.Result {
 	return result
 }
 
-// addOutside adds to an estate's progress the dates from its outside records (线下登记), and a publicity period held
-// outside Gongdi. A publicity period held in Gongdi, and its objections, take precedence.
+// addOutside adds to an estate's progress the dates of votes and publicity periods (公示) that were held offline (线下登记).
+// An offline publicity period counts only where none was held in Gongdi.
 func (r *records) addOutside(p *project.Progress) {
 	all := r.outside[p.EstateID]
 	beganOn := func(kind way.RecordKind) quantity.Date {
@@ -95,7 +96,8 @@ func (r *records) addOutside(p *project.Progress) {
 	}
 }
 
-// outranksHire reports whether a vote held in Gongdi supersedes an outside record (线下登记) of hiring a property company.
+// outranksHire reports whether a vote held in Gongdi supersedes the record of an offline vote (线下登记) that hired a
+// property company.
 func outranksHire(d voting.Decided) bool {
 	switch {
 	case d.Motion.Stage != model.StageSealed:
@@ -109,8 +111,9 @@ func outranksHire(d voting.Decided) bool {
 	return d.Motion.Subject == "dismiss_manager" || chosen != nil && (chosen.Hired || chosen.Mode != model.CompanyManaged)
 }
 
-// citeRecord links a management record to the outside record (线下登记) of the vote that hired its company. It returns an
-// error if that record is missing, has an open objection, or names another company.
+// citeRecord links an estate's property management record to the record of the offline vote (线下登记) that hired its
+// company. It returns an error if there is no such passed vote, or if it has an open objection or names another
+// company.
 func (k *Management) citeRecord(m *model.EstateManagement) error {
 	switch {
 	case !k.hire.SaysYes():
@@ -124,8 +127,8 @@ func (k *Management) citeRecord(m *model.EstateManagement) error {
 	return nil
 }
 
-// whyRecordFails returns the reason why the outside record (线下登记) that the estate's management is based on is no longer
-// valid, or "" if there is no such problem.
+// whyRecordFails checks the record of the offline vote (线下登记) on which an estate's property management is based. It
+// returns a message if that record has been withdrawn, superseded or objected to, and "" otherwise.
 func (k *Management) whyRecordFails() string {
 	switch {
 	case k.Management == nil || k.Management.OutsideRecordID == "":
@@ -142,9 +145,9 @@ var stepsOfRecords = map[way.RecordKind]project.Step{way.WillingnessRecord: proj
 	way.SchemeRecord: project.Design, way.PublicityRecord: project.Design, way.ManagerRecord: project.Evaluation,
 	way.SatisfactionRecord: project.Evaluation}
 
-// FollowRecord applies the consequences of confirming or withdrawing an estate's outside record (线下登记). It warns if a
-// new record is superseded by another source. For a withdrawn record it adds tasks for the street to review the work
-// based on it, as after an annulment.
+// FollowRecord reacts to the confirmation or withdrawal of an estate's record of an offline vote, survey or publicity
+// period (线下登记). For a confirmed record it adds a warning if another source supersedes it. For a withdrawn record that
+// had passed, it adds tasks for the street to review the work based on it.
 func (s *Service) FollowRecord(r *endings.Run, record *outside.Record) error {
 	switch {
 	case record.ScopeType != model.ScopeEstate:
@@ -167,8 +170,8 @@ func (s *Service) warnIfOutranked(r *endings.Run, record *outside.Record) error 
 	return err
 }
 
-// IsOutranked reports whether an estate's outside record (线下登记) has no effect because another vote, survey or record
-// supersedes it.
+// IsOutranked reports whether an estate's record of an offline vote or survey (线下登记) has no effect because another
+// vote, survey or record supersedes it.
 func (s *Service) IsOutranked(tx *gorm.DB, record *outside.Record) (bool, error) {
 	switch record.Kind {
 	case way.ManagerRecord:

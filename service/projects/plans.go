@@ -58,7 +58,8 @@ func (r *records) readBuildingNotices(tx *gorm.DB) (err error) {
 	return err
 }
 
-// listPosted returns the loaded scheme notices for a scheme version's scope: those of buildings or those of estates.
+// listPosted returns the loaded publicity notices (公示) on renewal schemes: those of buildings if v is a building's
+// scheme, otherwise those of estates.
 func (r *records) listPosted(v *schemes.EstateVersion) notices.SchemeNotices {
 	if v.ScopeType == model.ScopeBuilding {
 		return r.postedByBuilding
@@ -71,8 +72,9 @@ func (r *records) hasBuildingScheme(estateID string) bool {
 		func(v schemes.EstateVersion) bool { return v.ScopeType == model.ScopeBuilding })
 }
 
-// addSchemes adds the schemes of the estate and of its buildings to its progress. For an estate whose scheme exists
-// only on paper, it uses the vote on the subject and the notices published to the whole estate.
+// addSchemes adds the renewal schemes (改造方案) of an estate and of its buildings to the estate's progress, with their
+// publicity periods (公示). If the scheme exists only on paper, the publicity notices published to the whole estate are
+// used.
 func (r *records) addSchemes(p *project.Progress) error {
 	votes := r.votes[p.EstateID]
 	p.HasUnitSchemes = slices.ContainsFunc(r.versions[p.EstateID],
@@ -116,9 +118,9 @@ func (r *records) newBuilding(p *project.Progress, row model.Building) (project.
 	return b, err
 }
 
-// readPlan returns the scheme of an estate or a building, and the publicity period (公示) of its approved version, or
-// shown if there is none. It also adds that version's residents' contribution to p.Shares, if no collection asks for it
-// yet.
+// readPlan returns the renewal scheme (改造方案) of an estate or a building, and the publicity period (公示) of its approved
+// version. Without such a period it returns the one in the argument shown. If residents must contribute to the approved
+// version and no fundraising (筹资) has asked them yet, it adds their contribution to p.Shares.
 func (r *records) readPlan(p *project.Progress, scopeID string, votes *voting.EstateVotes,
 	shown notices.Publicity) (project.Plan, project.Publicity, error) {
 	own := slices.DeleteFunc(slices.Clone(r.versions[p.EstateID]),

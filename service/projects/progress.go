@@ -19,8 +19,8 @@ import (
 	"gongdi/service/surveys"
 )
 
-// EstateWay is an estate's renewal stage and next step (进展), with the project that they refer to and the vote results
-// that the steps' conditions use.
+// EstateWay is an estate's renewal stage and next step (进展), together with the project and the vote results from which
+// they were derived.
 type EstateWay struct {
 	project.Way
 	Project  *View    // nil if the estate has no project; loaded without the estate's size and money received
@@ -39,8 +39,8 @@ type RunningPoll struct {
 	Turnout way.Turnout
 }
 
-// FindWays returns the stage and the next step of each estate, keyed by estate ID. The number of SQL statements does
-// not depend on the number of estates.
+// FindWays returns the renewal stage and the next step (进展) of each estate, keyed by estate ID. It loads the estates
+// together, not with a query for each.
 func (s *Service) FindWays(ctx context.Context, estateIDs []string) (map[string]EstateWay, error) {
 	ways := make(map[string]EstateWay, len(estateIDs))
 	if len(estateIDs) == 0 {
@@ -78,8 +78,8 @@ func (r *records) findPoll(estateID string) *RunningPoll {
 	return nil
 }
 
-// readRecords loads the data that determine the estates' progress, and their projects. The votes are loaded
-// concurrently with the rest, because for a street each half takes about the same time.
+// readRecords loads the data that determine the estates' renewal progress, and their projects. The votes are loaded
+// concurrently with the rest, because both take about the same time.
 func (s *Service) readRecords(ctx context.Context, estateIDs []string) (*records, []View, error) {
 	r := &records{now: s.Now()}
 	var views []View
@@ -96,8 +96,8 @@ func (s *Service) readRecords(ctx context.Context, estateIDs []string) (*records
 	return r, views, r.readDependents(s.DB.Read(ctx), estateIDs)
 }
 
-// compareToFollow orders an estate's projects to choose the one that its progress follows: a running project ranks
-// above a finished or stopped one, and then a newer above an older.
+// compareToFollow compares two projects of an estate, to choose the one whose progress is shown for the estate. A
+// running project ranks above a finished or stopped one, and then a newer above an older.
 func compareToFollow(a, b *View) int {
 	rank := func(v *View) int {
 		if v.StoppedOn == "" && !v.IsCompleted(project.Evaluation) {
@@ -185,8 +185,9 @@ func newLedgerProgress(v *View, marks []entryMark) project.Progress {
 
 var givenNumber = regexp.MustCompile(`^\d{4}-\d{4}$`)
 
-// isImported reports whether a project was imported from an existing ledger. A project without a stored origin counts
-// as imported if its number is not in nextNumber's format, or if its batch year or a milestone predates its creation.
+// isImported reports whether a project was imported from an existing project ledger (项目台账). If its origin is not
+// stored, it counts as imported when its number is not like 2027-0001, or when its batch year or an actual milestone
+// date predates its creation.
 func (v *View) isImported() bool {
 	if v.Origin != "" {
 		return v.Origin == model.ProjectImported

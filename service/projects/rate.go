@@ -31,8 +31,9 @@ func (r *Rate) followsAcceptance(acceptedOn quantity.Date) bool {
 	return acceptedOn != "" && r.EndedOn >= acceptedOn
 }
 
-// rank returns the priority of a satisfaction rate's source; the higher wins. A survey without an overall satisfaction
-// question ranks below every source that rates the renewal as a whole, whenever it ended.
+// rank returns the priority of a source of an estate's satisfaction rate (满意率); the higher wins. Surveys with an
+// overall satisfaction question and offline records (线下登记) rank above other surveys. Within each group, a source that
+// ended on or after the final inspection (acceptedOn) ranks higher.
 func (r *Rate) rank(acceptedOn quantity.Date) int {
 	const noRate, other, otherAfter, record, overall, recordAfter, overallAfter = 0, 1, 2, 3, 4, 5, 6
 	isAfter := r.followsAcceptance(acceptedOn)
@@ -53,8 +54,9 @@ func (r *Rate) rank(acceptedOn quantity.Date) int {
 	return other
 }
 
-// findRate chooses an estate's satisfaction rate among the sources that had ended by the day by, or returns nil if
-// there is none. Of two sources of equal rank the later wins, unless it has fewer than half the answers of the earlier.
+// findRate chooses an estate's satisfaction rate (满意率) among its surveys and offline records, or returns nil if there
+// is none. Sources that ended after the date in the argument by are ignored. The highest rank wins. Of two sources of
+// equal rank the later wins, unless it has fewer than half the answers of the earlier.
 func (r *records) findRate(estateID string, acceptedOn, by quantity.Date) *Rate {
 	var counted *Rate
 	for _, next := range slices.Backward(r.listRates(estateID)) {
@@ -71,8 +73,8 @@ func (r *records) findRate(estateID string, acceptedOn, by quantity.Date) *Rate 
 	return counted
 }
 
-// listRates returns the satisfaction rates from an estate's closed surveys and then from its confirmed outside records,
-// each group latest first.
+// listRates returns the satisfaction rates from an estate's closed surveys and then from its confirmed records of
+// offline surveys (线下登记), each group latest first.
 func (r *records) listRates(estateID string) (rates []*Rate) {
 	for _, e := range r.surveys[estateID] {
 		if e.Rated != nil && r.isOver(&e) {
@@ -89,8 +91,9 @@ func (r *records) listRates(estateID string) (rates []*Rate) {
 	return rates
 }
 
-// isEvaluated reports whether an estate has a satisfaction rate that meets the evaluation step's condition, for a
-// project accepted on acceptedOn.
+// isEvaluated reports whether an estate has a satisfaction rate (满意率) that allows a project's evaluation step to be
+// completed. The survey must have answers, have ended on or after the final inspection (acceptedOn), and have no open
+// objection.
 func (r *records) isEvaluated(estateID string, acceptedOn quantity.Date) bool {
 	rate := r.findRate(estateID, acceptedOn, quantity.DateOf(r.now))
 	return rate != nil && rate.Answered > 0 && rate.followsAcceptance(acceptedOn) && !rate.Record.IsObjected()
@@ -99,8 +102,8 @@ func (r *records) isEvaluated(estateID string, acceptedOn quantity.Date) bool {
 const acceptances = `SELECT e.id, e.accepted_on, d.actual FROM estates e LEFT JOIN projects p ON p.estate_id = e.id
 LEFT JOIN project_dates d ON d.project_id = p.id AND d.milestone = ? WHERE e.id IN ? ORDER BY d.actual`
 
-// readAcceptances returns each estate's latest project acceptance date (验收), or else the acceptance date in the
-// registry.
+// readAcceptances returns, for each estate, the latest date of a project's final inspection (验收), or else the
+// inspection date stored on the estate itself.
 func readAcceptances(db *gorm.DB, estateIDs []string) (map[string]quantity.Date, error) {
 	var rows []struct {
 		ID                 string
@@ -116,8 +119,9 @@ func readAcceptances(db *gorm.DB, estateIDs []string) (map[string]quantity.Date,
 	return days, nil
 }
 
-// ReadRates returns the estates' satisfaction rates as of the end of at's day, keyed by estate ID. Estates without a
-// source are left out. For up to mostRows estates it runs a fixed number of SQL statements.
+// ReadRates returns the estates' satisfaction rates (满意率), keyed by estate ID. It ignores surveys that ended on a later
+// day than the argument at. Estates without a survey are left out. For up to mostRows estates it runs a fixed number of
+// SQL statements.
 func (s *Service) ReadRates(ctx context.Context, estateIDs []string, at time.Time) (map[string]*Rate, error) {
 	return s.readRates(s.DB.Read(ctx), estateIDs, at)
 }
@@ -145,8 +149,8 @@ func (s *Service) readRates(db *gorm.DB, estateIDs []string, at time.Time) (map[
 	return rates, nil
 }
 
-// AddEntered fills in, for each satisfaction rate, how many responses staff entered. Every printed document states that
-// number.
+// AddEntered fills in how many responses staff entered (ByStaff), for each satisfaction rate that comes from a
+// non-anonymous survey. Printed documents state that number.
 func (s *Service) AddEntered(ctx context.Context, rates map[string]*Rate) error {
 	var ids []string
 	for _, r := range rates {
@@ -200,8 +204,8 @@ func (r *Rate) DescribeRound() string {
 	return "最近一轮作答不到" + r.EndedOn.Words() + "那一轮的一半，未予采用"
 }
 
-// DescribeSource returns a note on where a satisfaction rate comes from. It returns "" in the normal case: the overall
-// satisfaction question of the latest survey.
+// DescribeSource returns a note on where a satisfaction rate comes from, such as an offline record (线下登记). It returns
+// "" in the normal case: a survey's overall satisfaction question.
 func (r *Rate) DescribeSource() string {
 	return strings.Trim(r.describeKind()+"；"+r.DescribeRound(), "；")
 }

@@ -53,7 +53,8 @@ func SumRates(rates ...*Rate) RateSum {
 	return s
 }
 
-// CountsFairly reports whether 基本满意 counts as satisfied: only if every source is a survey that counts it.
+// CountsFairly reports whether the answer 基本满意 (fairly satisfied) counts as satisfied in the sum. It does only if every
+// rate in the sum comes from a survey that counts it so.
 func (s RateSum) CountsFairly() bool { return s.Estates > 0 && s.countingFairly == s.Estates }
 
 // Numerator returns how many of the valid answers count as satisfied. It includes 基本满意 only if CountsFairly is true.
@@ -86,7 +87,8 @@ func (s RateSum) DescribeBase(part int64) string {
 	return fmt.Sprintf("%d/%d%s", part, s.Valid, s.Unit())
 }
 
-// DescribeFormula returns the phrase that says whether 基本满意 counts as satisfied.
+// DescribeFormula returns the phrase that says how the satisfaction rate was computed: with or without 基本满意, or from
+// recorded totals if all rates come from offline surveys (线下登记).
 func (s RateSum) DescribeFormula() string {
 	switch {
 	case s.Records == s.Estates:

@@ -20,10 +20,10 @@ var ErrProblemClosed = fault.New(fault.Conflict, "problem_closed", "这个问题
 // ErrPaperConfidential is returned when a department or the county requests a project document that names residents.
 var ErrPaperConfidential = fault.New(fault.Forbidden, "paper_confidential", "这份材料有居民姓名，只有街道和社区可以查看")
 
-// ReportPictures returns the owner key under which a progress report's photos are attached.
+// ReportPictures returns the key under which a progress report's photos are attached.
 func ReportPictures(id string) model.About { return model.About{Type: "project_report", ID: id} }
 
-// PaperPages returns the owner key under which a project document's files are attached.
+// PaperPages returns the key under which a project document's files are attached.
 func PaperPages(id string) model.About { return model.About{Type: "project_paper", ID: id} }
 
 // Report stores a project's progress report for one day, with its photos. The report with the latest date sets the
@@ -146,7 +146,8 @@ func (s *Service) Raise(ctx context.Context, caller model.Caller, p *model.Proje
 	})
 }
 
-// Solve closes a project's problem (销号), and records in words how it was rectified.
+// Solve closes a problem that had to be rectified in a project (整改销号). The argument words describes how it was
+// rectified. It returns ErrProblemClosed if the problem is already closed.
 func (s *Service) Solve(ctx context.Context, caller model.Caller, p *model.Project, id,
 	words string) (*model.ProjectProblem, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*model.ProjectProblem, error) {
@@ -291,7 +292,7 @@ WHERE b.resident_id = ?
 ORDER BY d.on_date, b.sort_key, u.sort_key, d.id LIMIT 200`
 )
 
-// Days lists a project's scheduled work days (施工安排) from today on.
+// Days lists up to 1,000 of a project's scheduled work days (施工安排) from today on. A stopped project has none.
 func (s *Service) Days(ctx context.Context, projectID string) ([]Day, error) {
 	var rows []Day
 	err := s.DB.Read(ctx).Raw(daysOf, projectID, quantity.DateOf(s.Now())).Scan(&rows).Error
@@ -342,7 +343,7 @@ func (s *Service) SiteOf(ctx context.Context, caller model.Caller, estateID stri
 	return site, err
 }
 
-// PictureOf returns the owner key of the progress report that a photo is attached to. It returns fault.ErrNotFound
+// PictureOf returns the attachment key of the progress report that a photo is attached to. It returns fault.ErrNotFound
 // unless that report belongs to a project of the estate.
 func (s *Service) PictureOf(ctx context.Context, estateID, fileID string) (model.About, error) {
 	db := s.DB.Read(ctx)

@@ -91,8 +91,8 @@ func (r *NewReview) validate() error {
 	return nil
 }
 
-// saveReview stores or replaces the residents' review, if a includes one. Names are left out of the change history,
-// because departments can read it.
+// saveReview stores or replaces the review by residents' representatives (居民代表) in a final inspection's input, if there
+// is one. Names are left out of the change history, because departments can read it.
 func (s *Service) saveReview(tx *gorm.DB, caller model.Caller, projectID string, a Acceptance) error {
 	if a.Review == nil {
 		return nil

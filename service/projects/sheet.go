@@ -187,8 +187,8 @@ func whatIsWrong(column int, c workbook.Cell) string {
 	return ""
 }
 
-// newFinding returns an import error or warning about the row's cell in the column head. It quotes the cell's value
-// unless that is a person's name.
+// newFinding returns an import error or warning about one cell of the row. The argument head is the heading of its
+// column. It quotes the cell's value, except in the column 责任人, which holds a person's name.
 func (r *ledgerRow) newFinding(head, code, message string) workbook.Finding {
 	f := workbook.Finding{Sheet: r.sheet, Row: r.row, Column: head, Heading: head, Code: code, Message: message,
 		Label: store.FitColumn(cmp.Or(r.number, r.cellText(estateHead)), 32)}
@@ -338,8 +338,8 @@ func showQuantity(a quantity.Amount) any {
 	return a
 }
 
-// listCells returns the cells of a project's exported row. A zone's shared money appears only in the zone's first row,
-// so that a column's sum counts it once.
+// listCells returns the cells of a project's row in the exported project ledger. The money shared by a renewal zone
+// (片区) appears only in the zone's first row, so that a column's sum counts it once.
 func listCells(v *View, isFirstOfZone bool) []any {
 	row := make([]any, len(columns))
 	for i, c := range columns {

@@ -8,17 +8,17 @@ import (
 	"gongdi/model/rule/project"
 )
 
-// StepStageNames maps each project step to the name that the console shows, which lists the stages that the step
-// completes.
+// StepStageNames maps each step of a renewal project to the Chinese name that the console shows for it.
 var StepStageNames = map[project.Step]string{project.Survey: "摸底和意愿", project.Design: "方案和表决",
 	project.Construction: "施工", project.Acceptance: "验收", project.Evaluation: "评估"}
 
-// stepOfStage maps each stage of a running project to the step that completes it.
+// stepOfStage maps each displayed stage (阶段) of a running project to the project step whose completion ends that stage.
 var stepOfStage = map[project.Stage]project.Step{project.StageScheme: project.Design, project.StageVote: project.Design,
 	project.StageWorks: project.Construction, project.StageAcceptance: project.Acceptance,
 	project.StageEvaluation: project.Evaluation}
 
-// Completion is a project step that the caller may complete once its unmet conditions, Awaits, are resolved.
+// Completion offers the caller a project step to complete. Awaits lists the codes of the step's conditions that must be
+// met first.
 type Completion struct {
 	ProjectID string       `json:"project_id" doc:"empty for a project that is not opened yet"`
 	Step      project.Step `json:"step" enum:"@project_step"`
@@ -26,7 +26,8 @@ type Completion struct {
 	Awaits    []string     `json:"awaits" doc:"the codes of its gaps; the form that closes them all offers to complete it"`
 }
 
-// Standing is the stage and next step of one project, even if the estate's own progress follows another project.
+// Standing is the current stage (阶段) and the next step (下一步) of one renewal project. It may differ from the estate's,
+// if the estate has several projects.
 type Standing struct {
 	project.Way
 	Step       project.Step // the step that completes the current stage; empty if the project has ended
@@ -52,8 +53,8 @@ func (s *Service) FindStanding(ctx context.Context, caller model.Caller, v *View
 	return standing, nil
 }
 
-// FindOpeningCompletion returns the step that the caller could complete immediately after opening a project for the
-// estate, or nil if the estate does not meet that step's conditions.
+// FindOpeningCompletion returns the first project step if the caller could complete it immediately after creating a
+// project (立项) for the estate. It returns nil if the step's conditions are unmet, or the caller may not complete steps.
 func (s *Service) FindOpeningCompletion(ctx context.Context, caller model.Caller,
 	estateID string) (*Completion, error) {
 	unopened := &View{Entry: Entry{Project: model.Project{EstateID: estateID}}}

@@ -44,7 +44,8 @@ type Statistics struct {
 	Done []int64
 	// for each of Headings, the work items of finished projects that have no completed quantity
 	Unmeasured []int
-	// zones with a shared budget; Invested omits those whose paid share is unknown or that extend beyond the area
+	// renewal zones (片区) with a shared budget; Invested omits those whose paid share is unknown or that extend beyond the
+	// area
 	Zones []SharedZone
 	// started projects that Invested omits, because they have no total or no paid share respectively
 	Unbudgeted, Unpaid int
@@ -80,8 +81,9 @@ AND d.milestone IN ('finished', 'accepted'))) AS unmeasured
 FROM project_works w JOIN projects p ON p.id = w.project_id WHERE p.area_code BETWEEN @area GROUP BY w.item, w.unit`
 )
 
-// StatisticsOf returns an area's project statistics: the projects started and stopped up to last, those since first
-// (the start of the month) separately, the investment paid, and the works completed in each category.
+// StatisticsOf returns an area's project statistics for the month between the dates first and last. Started and stopped
+// projects are counted both up to the month's end and within the month. The investment paid and the works completed are
+// the current totals.
 func (s *Service) StatisticsOf(ctx context.Context, areaCode string, first, last quantity.Date) (Statistics, error) {
 	out := Statistics{Done: make([]int64, len(Headings)), Unmeasured: make([]int, len(Headings))}
 	db, values := s.DB.Read(ctx), map[string]any{"area": access.Area(areaCode), "first": first, "last": last,

@@ -65,8 +65,8 @@ func HasStep(step project.Step) error {
 	return nil
 }
 
-// Complete marks a project step as completed. If conditions are unmet, it returns ErrGate with their list, unless the
-// county waives them (放行) with passReason, which is stored with the step.
+// Complete marks a project step as completed. If its conditions are unmet, it returns ErrGate with their list, unless
+// the county waives them (放行) by giving a passReason. It returns ErrStepDone if the step is already completed.
 func (s *Service) Complete(ctx context.Context, caller model.Caller, p *model.Project, step project.Step,
 	passReason string) (*View, error) {
 	if passReason != "" {

@@ -15,7 +15,7 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// Stopped is the kind of change event (变更登记) that terminates a project (终止).
+// Stopped is the kind of change record (变更登记) that terminates a renewal project (终止).
 const Stopped = "project_stopped"
 
 // StopCauses maps the causes for terminating a project to the texts shown to residents. The clerk's own reason is not

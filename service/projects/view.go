@@ -146,8 +146,8 @@ func (s *Service) List(ctx context.Context, caller model.Caller, f Filter, offse
 
 type listedProject struct{ ID, EstateID string }
 
-// keepAtStep filters all to the projects that are at step: they have completed the previous step but not this one.
-// Doing this with two subqueries in the list query takes MariaDB three times as long.
+// keepAtStep returns those of the given projects that have completed the previous step but not the given one. Doing
+// this with two subqueries in the list query takes MariaDB three times as long.
 func keepAtStep(db *gorm.DB, all []*listedProject, step project.Step) ([]*listedProject, error) {
 	completed := func(step project.Step, ids *[]string) store.Query {
 		return store.Query{

@@ -40,8 +40,8 @@ WHERE p.estate_id = ? AND ? IN ('', p.building_id) AND ? IN ('', p.unit_id) ORDE
 )
 
 // Announce schedules the construction work of one day (施工安排) for a stairwell, a building or the whole estate, and
-// notifies everybody who lives there. It replaces an entry for the same day and place; repeating the same text changes
-// nothing and notifies nobody.
+// notifies the residents whose accounts are bound to a home there. It replaces an entry for the same day and place;
+// repeating the same text changes nothing and notifies nobody.
 func (s *Service) Announce(ctx context.Context, caller model.Caller, p *model.Project,
 	day model.ProjectDay) (*model.ProjectDay, error) {
 	if today := quantity.DateOf(s.Now()); day.OnDate < today || day.OnDate > today.AddDays(mostDays) {
@@ -96,7 +96,8 @@ func (s *Service) HasDay(ctx context.Context, projectID, id string) error {
 	return err
 }
 
-// CancelDay deletes a scheduled work day (施工安排) and notifies everybody who lives at its place.
+// CancelDay deletes a scheduled work day (施工安排), today or later, and notifies the residents whose accounts are bound to
+// a home at its place.
 func (s *Service) CancelDay(ctx context.Context, caller model.Caller, p *model.Project, id string) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		d, err := store.One[model.ProjectDay](tx, "work day "+id, s.DB.Locked(comingDay), id, p.ID,
@@ -114,7 +115,8 @@ func (s *Service) CancelDay(ctx context.Context, caller model.Caller, p *model.P
 	})
 }
 
-// notifyOfDay sends one message to each owner, tenant and family member at the place of a work day.
+// notifyOfDay sends a message about a scheduled work day (施工安排) to the residents whose accounts are bound to a home at
+// its place.
 func (s *Service) notifyOfDay(tx *gorm.DB, d *model.ProjectDay, change dayChange) error {
 	var place string
 	if err := tx.Raw(dayPlace, d.BuildingID, d.UnitID, d.EstateID).Scan(&place).Error; err != nil {

@@ -39,7 +39,8 @@ func findTitleYears(lines ...string) []int {
 	return findYears(noBatchYear.ReplaceAllString(foldYears(strings.Join(lines, ";")), ";"))
 }
 
-// findSheetYear returns the single batch year on which a worksheet's name and its titles agree, or 0 if there is none.
+// findSheetYear returns the projects' batch year (批次年份) according to a worksheet's name and title lines. It returns 0
+// if they name no year, leave several possible, or contradict each other.
 func findSheetYear(name string, titles []string) int {
 	years := findTitleYears(titles...)
 	ofName := findTitleYears(name)

@@ -11,7 +11,8 @@ import (
 	"gongdi/model/quantity"
 )
 
-// zoneImport holds the data that an imported ledger file gives for one zone (片区).
+// zoneImport holds the data that an imported project ledger file gives for one renewal zone (片区), a group of projects
+// that may share a budget.
 type zoneImport struct {
 	name   string
 	stored zone
@@ -22,7 +23,7 @@ type zoneImport struct {
 	paid *int // the zone's payment progress; nil if the file gives none
 
 	isComplete bool // the file contains all the zone's stored projects
-	// isComplete, and no project with its own stored total is in the zone only because a clerk put it there
+	// isComplete, and every project with its own stored total is assigned to the zone by the file itself
 	isWhole bool
 	isSplit bool // the file ends the zone's shared budget
 }
@@ -32,7 +33,8 @@ func (z *zoneImport) hasColumn(head string) bool {
 	return there
 }
 
-// getMember returns the row's stored project if that project already belongs to the row's zone, otherwise nil.
+// getMember returns the stored project of an imported row if it already belongs to the row's renewal zone (片区),
+// otherwise nil.
 func (r *ledgerRow) getMember() *View {
 	if r.old == nil || r.old.Zone != r.zone.name {
 		return nil
@@ -42,14 +44,14 @@ func (r *ledgerRow) getMember() *View {
 
 func (r *ledgerRow) hasStoredTotal() bool { return r.old != nil && r.old.Total > 0 }
 
-// hasOnlyZoneMoney reports whether the row's stored project has no budget of its own and relies on its zone's shared
-// budget.
+// hasOnlyZoneMoney reports whether the stored project of an imported row has no total investment of its own, and relies
+// on the shared budget of its renewal zone (片区).
 func (r *ledgerRow) hasOnlyZoneMoney() bool {
 	return r.getMember() != nil && !r.hasStoredTotal() && r.zone.stored.shared.Total > 0
 }
 
-// groupZones assigns the imported rows to zones (片区), and moves the amounts that several estates share from the rows to
-// their zone.
+// groupZones assigns the imported rows to renewal zones (片区), and moves the amounts that several estates share from the
+// rows to their zone.
 func (l *loader) groupZones() {
 	zones := map[string]*zoneImport{}
 	var inOrder []*zoneImport
@@ -116,8 +118,9 @@ func (l *loader) listGroups() (groups [][]*ledgerRow) {
 	return groups
 }
 
-// nameZone returns the zone name that the file or the stored ledger has for a group of rows. If there is none, a group
-// of several rows is named after its project name, its number or its first estate, and a single row gets "".
+// nameZone returns the name of the renewal zone (片区) for a group of imported rows, taken from the file or the stored
+// projects. If there is none, a group of several rows is named after its project name, its number or its first estate,
+// and a single row gets "".
 func (l *loader) nameZone(group []*ledgerRow, taken map[string]*zoneImport) string {
 	var given, stored, ofNumber string
 	first := group[0]
@@ -151,7 +154,8 @@ func (l *loader) nameZone(group []*ledgerRow, taken map[string]*zoneImport) stri
 	return name
 }
 
-// readZoneColumns reads a row's zone budget columns, which a file exported by Gongdi has.
+// readZoneColumns reads an imported row's columns for the shared budget of its renewal zone (片区). Files exported by
+// Gongdi have such columns.
 func (l *loader) readZoneColumns(r *ledgerRow) {
 	for i, c := range columns {
 		if !c.isShared() {
@@ -171,7 +175,7 @@ func (l *loader) readZoneColumns(r *ledgerRow) {
 	}
 }
 
-// toBudget returns the zone's shared budget as it will be after the import.
+// toBudget returns the shared budget of the renewal zone (片区) as it will be after the import.
 func (z *zoneImport) toBudget() *Budget {
 	b := z.stored.shared.clone()
 	if z.isSplit {
@@ -189,8 +193,9 @@ func (z *zoneImport) toBudget() *Budget {
 	return &b
 }
 
-// finishZones finalises the zones' payment progress after the last row, so that the order of the rows makes no
-// difference. A zone's value given in the file is not marked as outdated by that file's own rows.
+// finishZones updates the payment progress (支付进度) of the renewal zones (片区) after the last row is imported, so that the
+// order of the rows makes no difference. A zone's value given in the file stands, even if the file also changed its
+// projects' own progress.
 func (l *loader) finishZones() error {
 	var given []string
 	for _, r := range l.rows {
@@ -213,8 +218,8 @@ func (l *loader) finishZones() error {
 	return l.adoptAgreedPaid(l.tx, slices.Collect(maps.Keys(l.zones))...)
 }
 
-// applyZone assigns a project entry to the row's zone, sets the zone's shared budget from the file, and removes the
-// shared amounts from the project's own money.
+// applyZone assigns a project entry to the imported row's renewal zone (片区), sets the zone's shared budget from the
+// file, and removes the shared amounts from the project's own money.
 func (r *ledgerRow) applyZone(e *Entry) {
 	if r.zone == nil {
 		return

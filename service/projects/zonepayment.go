@@ -15,8 +15,8 @@ import (
 	"gongdi/service/support/access"
 )
 
-// findAgreed returns the payment progress (支付进度) that all projects of a zone have in common. Stopped projects count
-// only if all are stopped. It returns nil if the values differ, or if a started project has none.
+// findAgreed returns the payment progress (支付进度) that all projects of a renewal zone (片区) have in common. Stopped
+// projects count only if all are stopped. It returns nil if the values differ, or if a started project has none.
 func (z zone) findAgreed() *int {
 	counted := slices.DeleteFunc(slices.Clone(z.members), func(m zoneMember) bool { return m.StoppedOn != "" })
 	if len(counted) == 0 {
@@ -29,8 +29,9 @@ func (z zone) findAgreed() *int {
 	return &counted[0].Paid
 }
 
-// findPaid returns the payment progress of a zone's budget: the value that was entered, or the projects' common value
-// if none was entered or the entered one is outdated. It returns nil if neither is known.
+// findPaid returns the payment progress (支付进度) of a renewal zone's (片区) shared budget, or nil if it is unknown. It
+// prefers the value entered for the zone. If there is none, or a project's own progress has changed since, it prefers
+// the value that all the projects have in common.
 func (z zone) findPaid() *int {
 	if z.isOutdated {
 		return cmp.Or(z.findAgreed(), z.shared.Paid)
@@ -38,11 +39,11 @@ func (z zone) findPaid() *int {
 	return cmp.Or(z.shared.Paid, z.findAgreed())
 }
 
-// isStale reports whether a zone's entered payment progress predates a change in its projects' progress, and the
-// projects have no common value to replace it.
+// isStale reports whether the payment progress entered for a renewal zone (片区) is out of date: a project's own progress
+// has changed since, and the projects have no common value to replace it.
 func (z zone) isStale() bool { return z.isOutdated && z.findAgreed() == nil }
 
-// storeZonePaid stores a zone's payment progress with today's date; nil clears it.
+// storeZonePaid stores the payment progress (支付进度) of a renewal zone (片区) with today's date; nil clears it.
 func (s *Service) storeZonePaid(tx *gorm.DB, key zoneKey, paid *int) error {
 	const update = `UPDATE zone_budgets SET paid = ?, paid_on = ?, paid_outdated = FALSE
 WHERE zone = ? AND street_code = ?`
@@ -50,15 +51,15 @@ WHERE zone = ? AND street_code = ?`
 	return wrapError(err, "store the share paid of a zone")
 }
 
-// outdateZonePaid marks the entered payment progress of a project's zone as outdated, because the project's own
-// progress has changed. The caller must call adoptAgreedPaid afterwards.
+// outdateZonePaid marks the payment progress entered for a project's renewal zone (片区) as outdated, because the
+// project's own progress has changed. The caller must call adoptAgreedPaid afterwards.
 func outdateZonePaid(tx *gorm.DB, p *model.Project) error {
 	const update = "UPDATE zone_budgets SET paid_outdated = TRUE WHERE zone = ? AND street_code = ? AND paid IS NOT NULL"
 	return wrapError(tx.Exec(update, p.Zone, p.StreetCode).Error, "outdate the share paid of a zone")
 }
 
-// adoptAgreedPaid replaces the outdated payment progress of the named zones with their projects' common value, so that
-// the old value does not reappear when the projects next differ.
+// adoptAgreedPaid replaces the outdated payment progress (支付进度) of the named renewal zones (片区), where all projects of
+// a zone have the same value. Otherwise the old value would reappear when the projects next differ.
 func (s *Service) adoptAgreedPaid(tx *gorm.DB, names ...string) error {
 	zones, err := readZones(tx, names)
 	if err != nil {
@@ -75,8 +76,9 @@ func (s *Service) adoptAgreedPaid(tx *gorm.DB, names ...string) error {
 	return nil
 }
 
-// followPaid updates the payment progress of a project's zone after a progress report. before is the project as it was
-// before the report.
+// followPaid marks the payment progress of a project's renewal zone (片区) as outdated if a progress report changed the
+// project's own. If the zone's projects now have the same value, that replaces an outdated one. The argument before is
+// the project before the report.
 func (s *Service) followPaid(tx *gorm.DB, before *model.Project) error {
 	after, err := projectOf(tx, projectByID, before.ID)
 	if err != nil || after.Zone == "" {
@@ -90,11 +92,12 @@ func (s *Service) followPaid(tx *gorm.DB, before *model.Project) error {
 	return s.adoptAgreedPaid(tx, after.Zone)
 }
 
-// ZonePaid is the payment progress (支付进度) of a zone's shared budget.
+// ZonePaid is the payment progress (支付进度) of the budget shared by the projects of a renewal zone (片区).
 type ZonePaid struct {
 	Share   *int // in hundredths of a percent; nil if unknown
 	IsGiven bool
-	IsStale bool          // a project's payment progress has changed since the zone's value was entered
+	// a project's payment progress has changed since the zone's value was entered, and the projects have no common value
+	IsStale bool
 	On      quantity.Date // the day on which the value was entered; may be empty
 }
 
@@ -107,13 +110,13 @@ func (z zone) describePaid() ZonePaid {
 	return paid
 }
 
-// DescribeStale returns the sentence that says when a zone's outdated payment progress was entered, and that its
-// estates' progress has changed since.
+// DescribeStale returns a warning that the payment progress entered for a renewal zone (片区) is out of date, with its
+// value and date. p.Share must not be nil.
 func (p ZonePaid) DescribeStale() string {
 	return fmt.Sprintf("支付进度 %s 是%s的数，此后各小区的付款进度有变动", quantity.BasisPoints(*p.Share), cmp.Or(p.On.Words(), "以前"))
 }
 
-// FindZonePaid returns the payment progress (支付进度) of the shared budget of the project's zone.
+// FindZonePaid returns the payment progress (支付进度) of the shared budget of the project's renewal zone (片区).
 func (v *View) FindZonePaid() ZonePaid { return v.zone.describePaid() }
 
 // MaySetZonePaid reports whether the caller may set the payment progress of the project's zone (片区).
@@ -121,8 +124,8 @@ func (v *View) MaySetZonePaid(caller model.Caller) bool {
 	return caller.May(model.KeepProjects) && v.zone.liesWithin(caller.AreaCode)
 }
 
-// SetZonePaid sets the payment progress (支付进度) of the shared budget of a project's zone; nil clears it. The project may
-// be a stopped one, since a zone's payments continue after its works.
+// SetZonePaid sets the payment progress (支付进度) of the shared budget of a project's renewal zone (片区); nil clears it.
+// The project may be a stopped one, since a zone's payments continue after its works.
 func (s *Service) SetZonePaid(ctx context.Context, caller model.Caller, id string, paid *int) (*View, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*View, error) {
 		if _, err := store.HoldOne[model.Project](s.DB, tx, "project", "projects", id); err != nil {

@@ -80,7 +80,7 @@ p.total, p.paid, ` + lacksPaid + ` AS lacks_paid,
 (SELECT COALESCE(SUM(m.planned), 0) FROM project_money m WHERE m.project_id = p.id) AS by_source
 FROM projects p JOIN estates e ON e.id = p.estate_id WHERE p.zone IN ? ORDER BY p.stopped_on, p.id`
 
-// readZones loads the zones with the given names, from all streets.
+// readZones loads the renewal zones (片区) with the given names, from all streets.
 func readZones(tx *gorm.DB, names []string) (map[zoneKey]zone, error) {
 	zones := map[zoneKey]zone{}
 	names = slices.DeleteFunc(slices.Compact(slices.Sorted(slices.Values(names))), func(n string) bool { return n == "" })
@@ -130,8 +130,8 @@ func addZones(tx *gorm.DB, views []View) error {
 // zone.
 func (v *View) CountZoneProjects() int { return len(v.zone.members) }
 
-// sumBudget returns the total investment and the sum of its sources, which the design step's conditions compare. If the
-// project's zone has a shared budget, both cover the whole zone.
+// sumBudget returns a project's total investment and the sum of its funding sources, which are compared before the
+// design step can be completed. If the project's renewal zone (片区) has a shared budget, both cover the whole zone.
 func (v *View) sumBudget() (total, bySource quantity.Fen) {
 	if v.zone.shared.isEmpty() {
 		return v.Total, Budget{Money: v.Money}.sumSources()
@@ -153,8 +153,8 @@ func (v *View) DescribeShared() string {
 	return fmt.Sprintf("“%s”的 %d 个小区共用投资 %s 元，没有分到各小区。", v.Zone, len(v.zone.members), v.zone.shared.Total)
 }
 
-// claimNumber checks that a project's number is free in its street, or is shared with a project of the same zone, and
-// sets NumberSlot. Otherwise it returns ErrProjectExists.
+// claimNumber returns ErrProjectExists if a project's number is already used in its street, unless by a project of the
+// same renewal zone (片区). It sets NumberSlot, which lets the unique index accept a shared number.
 func claimNumber(tx *gorm.DB, row *model.Project) error {
 	var zones []string
 	err := tx.Raw("SELECT zone FROM projects WHERE number = ? AND street_code = ? AND id <> ?", row.Number,
@@ -173,7 +173,8 @@ func claimNumber(tx *gorm.DB, row *model.Project) error {
 	return nil
 }
 
-// saveShared stores the shared budget of a project's zone, if one is given and it differs from the stored one.
+// saveShared stores the shared budget of a project's renewal zone (片区), if one is given and it differs from the stored
+// one. It refuses if the zone has projects outside the caller's area.
 func (s *Service) saveShared(tx *gorm.DB, caller model.Caller, row *model.Project, given *Budget) error {
 	if given == nil || row.Zone == "" {
 		return nil
@@ -206,7 +207,8 @@ func (s *Service) saveShared(tx *gorm.DB, caller model.Caller, row *model.Projec
 	return nil
 }
 
-// dropEmptyZone deletes the budget of the zone that a project has left, if no project remains in that zone.
+// dropEmptyZone deletes the budget of the renewal zone (片区) that a project has left, if no project remains in that
+// zone.
 func dropEmptyZone(tx *gorm.DB, left *model.Project) error {
 	const drop = `DELETE FROM zone_budgets WHERE zone = @zone AND street_code = @street
 AND NOT EXISTS (SELECT 1 FROM projects WHERE zone = @zone AND street_code = @street)`

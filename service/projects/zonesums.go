@@ -9,9 +9,9 @@ import (
 	"gongdi/model/rule/project"
 )
 
-// shareAmounts moves the amounts that several estates share from a zone's imported rows to the zone. Only a file that
-// contains the whole zone can change the zone's existing shared amounts; any other file is compared with the stored
-// amounts.
+// shareAmounts finds the amounts that several estates share in the imported rows of a renewal zone (片区), and moves them
+// from the rows to the zone. It relies on merged cells and repeated values. If the file covers only part of the zone,
+// its amounts are first compared with the stored shared amounts, so that none counts twice.
 func (l *loader) shareAmounts(z *zoneImport) {
 	isExported := z.hasColumn(zoneHead + totalHead)
 	if !z.isWhole && !isExported {
@@ -34,8 +34,8 @@ func (l *loader) shareAmounts(z *zoneImport) {
 	}
 }
 
-// listBlocks returns the sets of a zone's rows that may share an amount: either all the rows, or the groups with the
-// same project number.
+// listBlocks returns the sets of imported rows in a renewal zone (片区) that may share an amount: either all the rows, or
+// groups with the same project number or merged cells.
 func (z *zoneImport) listBlocks() [][]*ledgerRow {
 	blocks := slices.DeleteFunc(slices.Clone(z.groups), func(group []*ledgerRow) bool {
 		isStored := slices.ContainsFunc(group, func(r *ledgerRow) bool { return r.getMember() != nil })
@@ -64,8 +64,8 @@ func listAmounts(rows []*ledgerRow, i int) (amounts []int64) {
 	return amounts
 }
 
-// shareRepeated treats as shared each amount that the rows give only once or all alike, provided that the total
-// investment is written that way too.
+// shareRepeated finds the columns in which the imported rows give an amount only once, or all give the same. It treats
+// that amount as shared by their renewal zone (片区). It does nothing if the rows' total investments differ.
 func (l *loader) shareRepeated(rows []*ledgerRow) {
 	hasTotal := len(listAmounts(rows, totalColumn)) > 0
 	if !hasOneAmount(rows, totalColumn) || !hasTotal && slices.ContainsFunc(rows, (*ledgerRow).hasStoredTotal) {
@@ -93,8 +93,8 @@ func (l *loader) shareMerged(rows []*ledgerRow) {
 	}
 }
 
-// shareAmount moves the rows' common amount in column i to their zone. A count or an area is dropped instead, because
-// the registry has each estate's own value.
+// shareAmount moves the imported rows' common amount of money in column i to their renewal zone (片区). A count or an
+// area is dropped instead, because the registry of homes has each estate's own value.
 func (l *loader) shareAmount(rows []*ledgerRow, i int) {
 	at := slices.IndexFunc(rows, func(r *ledgerRow) bool { n, _ := r.readAmount(i); return n > 0 })
 	if at < 0 {
@@ -117,8 +117,8 @@ func (l *loader) shareAmount(rows []*ledgerRow, i int) {
 	}
 }
 
-// giveToZone marks column i of a row as shared by its zone, and removes the cell. An invalid cell is left in place, so
-// that readEntry reports it.
+// giveToZone marks column i of an imported row as shared by its renewal zone (片区), and removes the cell. An invalid
+// cell is left in place, so that readEntry reports it.
 func (r *ledgerRow) giveToZone(i int) {
 	if _, isSound := r.readAmount(i); isSound {
 		delete(r.cells, i)
@@ -126,8 +126,8 @@ func (r *ledgerRow) giveToZone(i int) {
 	r.shared = append(r.shared, i)
 }
 
-// splitOrKeep ends a zone's shared budget if the file gives every project that relied on it a total of its own.
-// Otherwise it retains the stored amounts.
+// splitOrKeep removes the shared budget of a renewal zone (片区) if the imported file gives every project that relied on
+// it a total of its own. Otherwise it retains the stored amounts.
 func (l *loader) splitOrKeep(z *zoneImport) {
 	relying := slices.DeleteFunc(slices.Clone(z.rows), func(r *ledgerRow) bool { return !r.hasOnlyZoneMoney() })
 	z.isSplit = len(relying) > 0 && !slices.ContainsFunc(relying, func(r *ledgerRow) bool {
@@ -142,8 +142,8 @@ func (l *loader) splitOrKeep(z *zoneImport) {
 		fmt.Sprintf("各小区的投资不同，分别录入；“%s”原来共用的 %s 元不再计入", z.name, z.stored.shared.Total))
 }
 
-// keepStoredSums removes from a zone's imported rows the cells that repeat a stored shared amount, or that might be a
-// new value for one, and adds a warning for each.
+// keepStoredSums protects the stored shared budget of a renewal zone (片区) during an import. It drops, with a warning,
+// each cell that repeats a shared amount, or that could be either the zone's amount or one estate's.
 func (l *loader) keepStoredSums(z *zoneImport) {
 	for _, r := range z.rows {
 		for _, i := range amountColumns {
@@ -163,8 +163,8 @@ func (l *loader) keepStoredSums(z *zoneImport) {
 	}
 }
 
-// warnOfEqualTotal adds a warning if a row's total is imported as the estate's own although the same amount appears
-// elsewhere in its zone.
+// warnOfEqualTotal adds a warning if a row's total investment is imported as the estate's own although the same amount
+// appears elsewhere in its renewal zone (片区).
 func (l *loader) warnOfEqualTotal(r *ledgerRow) {
 	n, _ := r.readAmount(totalColumn)
 	inFile := func(other *ledgerRow) bool { m, _ := other.readAmount(totalColumn); return other != r && m == n }
@@ -177,8 +177,8 @@ func (l *loader) warnOfEqualTotal(r *ledgerRow) {
 	}
 }
 
-// readZonePaid imports a zone's payment progress, if the file contains all the zone's projects and gives that value
-// only once.
+// readZonePaid imports the payment progress (支付进度) of a renewal zone (片区), if the file contains all the zone's projects
+// and gives a single value for the zone.
 func (l *loader) readZonePaid(z *zoneImport) {
 	i := paidColumn
 	if z.hasColumn(zonePaidHead) || z.hasColumn("当前步骤") { // The file is a Gongdi export, which leaves a project's 0 empty.

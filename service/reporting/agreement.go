@@ -17,8 +17,8 @@ import (
 	"gongdi/service/waiting/answercount"
 )
 
-// Agreement is the API view of whether an estate's residents have consented, as used by the project steps' conditions.
-// A field that is hidden or does not apply is null.
+// Agreement is the API view of whether an estate's residents have consented to its renewal, its renewal scheme or a
+// lift, with the source and the counts. A field that is hidden or does not apply is null or omitted.
 type Agreement struct {
 	Matter  project.Matter   `json:"matter" enum:"willingness,scheme,lift"`
 	Source  project.Source   `json:"source" enum:"vote,buildings,survey,outside"`
@@ -82,8 +82,9 @@ func NewAgreement(c project.Consent, turnouts map[string]vote.Count) *Agreement 
 	return a
 }
 
-// ReadAgreements returns the API views of an estate's result on willingness, and of the result that the progress board
-// (进展表) shows for it.
+// ReadAgreements returns two API views of an estate's consent. The first is on the residents' willingness to renew
+// (改造意愿). The second is what the progress board (进展表) shows: the vote on the renewal scheme if there is one, otherwise
+// the first.
 func (s *Service) ReadAgreements(ctx context.Context, c *projects.Consents) (willing, shown *Agreement, err error) {
 	var turnouts map[string]vote.Count
 	if len(c.Running) > 0 {
@@ -92,8 +93,8 @@ func (s *Service) ReadAgreements(ctx context.Context, c *projects.Consents) (wil
 	return NewAgreement(c.Willing, turnouts), NewAgreement(c.Shown(), turnouts), err
 }
 
-// readAgreementPart returns the report section on an estate's consent to the renewal and to its scheme, with the same
-// rates as the weekly table.
+// readAgreementPart returns the report section on whether an estate's residents consent to the renewal (改造意愿) and to
+// its scheme (改造方案), with the participation and approval rates.
 func (s *Service) readAgreementPart(ctx context.Context, said *projects.Consents) (document.ReportPart, error) {
 	part := document.ReportPart{Title: "全小区的结论",
 		Heads: []document.WorkHead{{Name: "事项", Share: 5}, {Name: "依据和结果", Share: 8}, {Name: "同意情况", Share: 8},
@@ -156,8 +157,8 @@ func (s *Service) describeSurvey(ctx context.Context, estateID string, said *pro
 	return words + phoned, err
 }
 
-// describePhoneAnswers returns a sentence on the phone answers of a poll or survey that needed a clerk's check, or ""
-// if there were none.
+// describePhoneAnswers returns a sentence on the answers to a poll or survey that unverified residents gave on their
+// phones, and that needed a clerk's check. It returns "" if there were none.
 func (s *Service) describePhoneAnswers(ctx context.Context, title string, f answercount.Filter) (string, error) {
 	counts, err := answercount.Count(s.DB.Read(ctx), f, s.Now())
 	if err != nil || counts.Describe() == "" {

@@ -95,7 +95,8 @@ type BoardRow struct {
 	sealed     []*model.Motion  // the sealed votes on which the row's consents are based
 }
 
-// doubtedWords is the warning for a board row with a DoubtedID: replaced or denied ballots could change the outcome.
+// doubtedWords is the progress board's warning that a vote's outcome could be changed by ballots that staff replaced or
+// owners denied casting.
 const doubtedWords = "改录或被否认的票足以改变结论"
 
 // BoardStep is a row's next step on the progress board. It omits the step's explanation, which may name homes.
@@ -147,7 +148,7 @@ func (r *BoardRow) hasOverdue() bool {
 	return hasLateCases || isStepLate || r.LateProblems > 0 || len(r.OverdueCollections) > 0
 }
 
-// findShortVote returns the row's running vote that has not reached its quorum, or nil if there is none.
+// findShortVote returns the running vote of a progress board (进展表) row if it has not reached its quorum, otherwise nil.
 func (r *BoardRow) findShortVote() *BoardConsent {
 	if r.Bar != nil && r.Bar.running != nil && r.Bar.running.AtRisk {
 		return r.Bar.running
@@ -163,7 +164,8 @@ func (r *BoardRow) isAtRisk() bool { return r.findShortVote() != nil }
 var endedStages = []string{string(project.StageDone), string(project.StageStopped), string(project.StageNotEligible),
 	string(lift.GivenUp)}
 
-// rankAttention returns a board row's sort rank. The rows that need attention most have the lowest rank.
+// rankAttention returns the sort rank of a row of the progress board (进展表). The rows that need attention most, such as
+// those with a dangerous complaint (险情), have the lowest rank.
 func (r *BoardRow) rankAttention() int {
 	switch {
 	case r.DangerCases > 0:
@@ -182,7 +184,8 @@ func (r *BoardRow) rankAttention() int {
 	return 4
 }
 
-// compareAttention orders board rows by attention rank, and then puts first the row that has been in its stage longest.
+// compareAttention orders rows of the progress board (进展表), the most urgent first. Among equally urgent rows, the one
+// that has been in its stage longest comes first.
 func compareAttention(a, b *BoardRow) int {
 	unknown := new(quantity.Date("9999-12-31"))
 	return cmp.Or(a.rankAttention()-b.rankAttention(), cmp.Compare(*cmp.Or(a.Since, unknown), *cmp.Or(b.Since, unknown)),
@@ -212,8 +215,8 @@ const (
 		isOnBoard
 )
 
-// beginBoard returns an empty board, and a row for each of the area's estates with only its ID, name and location
-// filled in.
+// beginBoard returns a progress board (进展表) without rows, and a row for each of the area's estates with only its ID,
+// name and location filled in.
 func (s *Service) beginBoard(ctx context.Context, caller model.Caller, area string) (*Board, []*BoardRow, error) {
 	db := s.DB.Read(ctx)
 	var estates []Estate

@@ -13,8 +13,8 @@ import (
 	"gongdi/model/rule/way"
 )
 
-// ConsentBar is the residents' consent in a board row, as the progress board and its printout show it, from any source.
-// All figures count voters, not area, and their base is the source's own roll.
+// ConsentBar is the bar that shows residents' consent in a row of the progress board (进展表), whether it comes from a
+// vote, a survey or an offline record. Its counts are of voters, not area, out of Roll.
 type ConsentBar struct {
 	Label         string               `json:"label" example:"业主表决" doc:"the source, or the building of a part"`
 	Source        project.Source       `json:"source,omitempty" enum:"@consent_source"`
@@ -44,7 +44,8 @@ func newBar(label string, r project.Result) *ConsentBar {
 	return bar
 }
 
-// setBar fills in a board row's consent state and its consent bars.
+// setBar fills in whether the residents have consented in a row of the progress board (进展表), and the bars that show the
+// counts for the estate and its buildings.
 func (s *Service) setBar(row *BoardRow, turnouts map[string]vote.Count) {
 	c := addTurnout(*cmp.Or(row.asking, &row.shown), row.running, turnouts)
 	row.reported = c
@@ -82,7 +83,8 @@ func (s *Service) setBar(row *BoardRow, turnouts map[string]vote.Count) {
 	row.Bar = bar
 }
 
-// describeRefusal returns a short reason why a consent did not pass, or "" for any other outcome.
+// describeRefusal returns a short reason why a vote or survey on residents' consent did not pass, such as 参与不足. It
+// returns "" for any other outcome.
 func describeRefusal(c project.Consent) string {
 	approval := vote.Fraction(c.Approval)
 	switch {
@@ -112,8 +114,8 @@ func describeMiss(f vote.Fraction) string {
 	return fmt.Sprintf("未超过%d/%d", f.Num, f.Den)
 }
 
-// describeCount returns the details that a consent bar cannot show, such as the percentages by area, each with its
-// base.
+// describeCount returns the detail text for a consent bar on the progress board (进展表), such as the number of
+// participants and the percentages by area.
 func describeCount(c project.Consent) string {
 	var parts []string
 	if c.HasCount() {

@@ -62,8 +62,8 @@ func (s *Service) addConsents(ctx context.Context, rows []*BoardRow) error {
 	return nil
 }
 
-// isShownByVote reports whether a board row's consent comes from its single vote, or the row has no consent from
-// another source.
+// isShownByVote reports whether a row of the progress board (进展表) should show its own vote's figures. It is false if
+// the row's consent comes from another source, such as a survey or an offline record (线下登记).
 func (r *BoardRow) isShownByVote() bool {
 	return r.Agreement == nil || r.Consent != nil && r.Agreement.MotionID == r.Consent.MotionID
 }

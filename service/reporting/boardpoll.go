@@ -21,8 +21,7 @@ type BoardPoll struct {
 	Actions      []string     `json:"actions" enum:"post,extend,close,withdraw,resume" doc:"what the reader may do for several estates at once"`
 }
 
-// isPoll is an SQL condition that a motion aliased m is an estate-wide willingness poll on the renewal, which the
-// progress board can act on.
+// isPoll is an SQL condition that a motion aliased m is an estate-wide willingness poll (意愿征询) on the renewal.
 const isPoll = "(m.kind = 'willingness' AND m.scope_type = 'estate' AND m.other_matter = 0)"
 
 func (s *Service) newBoardPoll(caller model.Caller, p *projects.RunningPoll) *BoardPoll {
@@ -34,8 +33,9 @@ func (s *Service) newBoardPoll(caller model.Caller, p *projects.RunningPoll) *Bo
 		Actions: s.listPollActions(caller, p)}
 }
 
-// listPollActions returns the bulk actions that the board offers for a poll. They are fewer than on the poll's own
-// page: closing early, cancelling after ballots were cast, and any hold not caused by an outage must be handled there.
+// listPollActions returns the bulk actions that the progress board (进展表) offers for a willingness poll. Some actions
+// are offered only on the poll's own page: closing early, cancelling after ballots were cast, and anything while
+// sealing is blocked (暂缓封存) for a reason other than an outage.
 func (s *Service) listPollActions(caller model.Caller, p *projects.RunningPoll) []string {
 	actions := []string{}
 	if !caller.Role.May(model.ConductMotions) || isHeldGravely(p) {
@@ -62,7 +62,8 @@ func (s *Service) listPollActions(caller model.Caller, p *projects.RunningPoll) 
 	return actions
 }
 
-// isHeldGravely reports whether a poll's seal is on hold (暂缓封存) for a reason other than an outage.
+// isHeldGravely reports whether the sealing of a poll's result is blocked (暂缓封存) for a reason other than a service
+// outage.
 func isHeldGravely(p *projects.RunningPoll) bool {
 	return p.HoldReason != "" && p.HoldReason != model.HoldOutage
 }

@@ -96,8 +96,8 @@ func (s *Service) addEstateWays(ctx context.Context, caller model.Caller, rows [
 	return nil
 }
 
-// addDoubted marks the estates whose vote's outcome could be changed by ballots that staff replaced or owners denied.
-// Estates whose renewal has ended are skipped.
+// addDoubted sets DoubtedID in the progress board's rows whose vote could have had another outcome but for ballots that
+// staff replaced or owners denied casting. Estates whose renewal has ended are skipped.
 func (s *Service) addDoubted(ctx context.Context, rows []*BoardRow) error {
 	var sealed []*model.Motion
 	for _, row := range rows {
@@ -234,8 +234,9 @@ func (r *BoardRow) setLiftConsent(state lifts.VotedState) {
 	}
 }
 
-// sumUnsigned returns the total cost share of the homes that have not yet signed a lift's agreement. It is added to the
-// amount asked, so that the first home's payment does not show as 100 %.
+// sumUnsigned returns the total cost share of the homes that have not yet signed a lift's agreement, or 0 once the
+// agreement is in force or the lift is settled. The progress board adds it to the amount asked, so that the first
+// home's payment does not show as 100 %.
 func (w *LiftWay) sumUnsigned() quantity.Fen {
 	if w.State.Binding() != nil || w.Facts.Money.SettledOn != "" {
 		return 0

@@ -9,8 +9,8 @@ import (
 	"gongdi/service/registry"
 )
 
-// BoardSummary holds the totals shown above the progress board of estates. They respect the board's area and zone
-// filters, but not its other filters.
+// BoardSummary holds the totals shown above the progress board (进展表) of estates. They follow the filters by area,
+// renewal zone (片区) and estate, but not those by stage and consent.
 type BoardSummary struct {
 	Estates         int   `json:"estates"`
 	Communities     int   `json:"communities"`
@@ -29,8 +29,8 @@ type BoardSummary struct {
 	Doubted   int `json:"doubted" doc:"has a doubted_motion_id"`
 }
 
-// selectZone stores the rows' zone names in b.Zones, and returns the rows of the given zone, or all rows if zone is
-// empty.
+// selectZone stores the names of the rows' renewal zones (片区) in b.Zones. It returns the rows of the given zone, or all
+// rows if zone is empty.
 func (b *Board) selectZone(rows []*BoardRow, zone string) []*BoardRow {
 	for _, row := range rows {
 		if row.Zone != "" && !slices.Contains(b.Zones, row.Zone) {

@@ -8,7 +8,7 @@ import (
 	"gongdi/service/surveys"
 )
 
-// BoardSurvey is the latest published survey on an estate's renewal.
+// BoardSurvey is the latest published satisfaction survey on an estate's renewal, as shown on the progress board (进展表).
 type BoardSurvey struct {
 	SurveyID string             `json:"survey_id"`
 	Title    string             `json:"title"`
@@ -32,8 +32,8 @@ func (s *Service) newBoardSurvey(caller model.Caller, e *surveys.EstateSurvey) *
 		CanPost: status != model.SurveyClosed && awaitsPosting(v) && caller.Role.May(model.WriteSurveys)}
 }
 
-// awaitsPosting reports whether a single estate's survey has not yet been ticked as posted on site. It is false for a
-// survey of several estates, whose one tick covers them all.
+// awaitsPosting reports whether v is a survey of one estate whose checklist item for posting its notice on site (张贴) is
+// not yet ticked. It is false for a survey of a community or street, because one tick would cover all its estates.
 func awaitsPosting(v *model.Survey) bool {
 	return v.AudienceType == model.ToEstate && !v.Ticks.Has(way.PostNotice)
 }

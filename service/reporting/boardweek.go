@@ -13,8 +13,8 @@ import (
 	"gongdi/service/voting/count"
 )
 
-// week holds an area's activity since the time from, for the weekly table. Events that have only a date count from that
-// time's date on.
+// week holds an area's activity in the last seven days, for the weekly progress table (进展表). The field from is the
+// start of that period; events that have only a date count from its date on.
 type week struct {
 	from time.Time
 	sums map[string][]weekSum // by the id of the estate, lift plan, vote or project
@@ -75,7 +75,8 @@ var weekVouchers = []struct {
 	words string
 }{{model.Receipt, "到账"}, {model.Refund, "退还"}, {model.Expense, "支出"}, {model.Reversal, "冲销"}}
 
-// listChanges returns short phrases on what changed in a board row during the week.
+// listChanges returns short phrases on what changed during the last seven days for the estate or lift in a row of the
+// progress board (进展表).
 func (w *week) listChanges(row *BoardRow) []string {
 	var changes []string
 	if row.Since != nil && *row.Since >= quantity.DateOf(w.from) {

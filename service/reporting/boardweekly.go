@@ -39,7 +39,8 @@ func sortByPlace(rows []*BoardRow) []*BoardRow {
 	})
 }
 
-// newWeeklyTable returns the weekly table of a board of estates or of lifts.
+// newWeeklyTable converts a progress board (进展表) of estates or lifts to the table that is printed for the weekly
+// meeting.
 func newWeeklyTable(title string, board *Board, area model.Area, from model.Provenance) *document.Weekly {
 	table := &document.Weekly{Title: title, Sheet: "进展表", From: from, Telephone: area.Telephone,
 		Footnote: "※ " + way.OutsideMark + "：该行的数字按纸质材料登记。"}
@@ -151,8 +152,8 @@ func (r *BoardRow) listCountCells() []document.WeeklyCell {
 var resultLooks = map[project.ConsentState]document.WeeklyLook{project.StatePassed: document.Strong,
 	project.StateNotPassed: document.Inverted}
 
-// newResultCell returns the weekly table's cell with a row's consent state and, where that needs explaining, the detail
-// below it.
+// newResultCell returns the weekly progress table's cell that says whether the residents have consented, with a detail
+// below it where needed.
 func (r *BoardRow) newResultCell() document.WeeklyCell {
 	words := project.ConsentStateWords[r.ConsentState]
 	cell := document.WeeklyCell{Value: words, Look: resultLooks[r.ConsentState]}
@@ -168,7 +169,8 @@ func (r *BoardRow) newResultCell() document.WeeklyCell {
 	return cell
 }
 
-// listAttention returns all the reasons why a board row needs attention (需要关注).
+// listAttention returns the reasons why an estate or lift on the progress board (进展表) needs attention (需要关注), such as
+// overdue complaints.
 func (r *BoardRow) listAttention() []string {
 	var causes []string
 	if r.DangerCases > 0 {

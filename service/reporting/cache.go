@@ -17,7 +17,8 @@ import (
 	"gongdi/service/support/figurelog"
 )
 
-// figureCache is an in-memory copy of the figures table, loaded up to version.
+// figureCache is an in-memory copy of the table figures, which holds the precomputed statistics of the overview (总览).
+// It contains the rows up to version.
 type figureCache struct {
 	mu        sync.Mutex
 	version   int64
@@ -25,15 +26,15 @@ type figureCache struct {
 	byStreet  figuresByStreet
 }
 
-// snapshot holds the stored overview figures with their summaries computed, and the time up to which they include every
-// change.
+// snapshot is a copy of the precomputed statistics of the overview (总览), by street. It includes every change up to
+// asOf.
 type snapshot struct {
 	streets figuresByStreet
 	asOf    time.Time
 }
 
-// readStored updates the cache from the database. It returns all figures by street, and the figures of the given
-// subjects.
+// readStored updates the cache of overview statistics (总览) from the database. It returns all of them by street, and
+// separately those of the given subjects, such as motions and estates.
 func (c *figureCache) readStored(db *gorm.DB,
 	subjects []figurelog.Subject) (figuresByStreet, map[figurelog.Subject]*figures, error) {
 	c.mu.Lock()
@@ -48,7 +49,8 @@ func (c *figureCache) readStored(db *gorm.DB,
 	return c.byStreet, asked, nil
 }
 
-// figuresOf returns a subject's cached figures, or empty figures if it has none.
+// figuresOf returns the cached overview statistics of a subject, such as a motion or an estate, or empty ones if it has
+// none.
 func (c *figureCache) figuresOf(subject figurelog.Subject) *figures {
 	return cmp.Or(c.bySubject[subject], &figures{subject: subject})
 }
@@ -79,15 +81,16 @@ func (c *figureCache) loadNewer(db *gorm.DB) error {
 	return nil
 }
 
-// figuresByStreet holds the overview figures by street code. Readers share it, so it is never modified: an update makes
-// a copy that reuses the unaffected streets and their summaries.
+// figuresByStreet holds the precomputed statistics of the overview (总览) by street code. Readers share it, so it is
+// never modified: an update makes a copy that reuses the unaffected streets and their summaries.
 type figuresByStreet map[string]*streetFigures
 
-// streetCode returns the code of the street that the figures belong to, or the county's code if they belong to no
-// street.
+// streetCode returns the code of the street that these statistics belong to, or their own area code if they belong to
+// no street.
 func (f *figures) streetCode() string { return cmp.Or(model.StreetOf(f.Area), f.Area) }
 
-// withReplaced returns a copy of streets in which the older figures are removed and the newer ones added.
+// withReplaced returns a copy of the overview statistics in which the entries in the argument older are replaced by
+// those in newer.
 func (streets figuresByStreet) withReplaced(older, newer []*figures) figuresByStreet {
 	gone, touched := map[*figures]bool{}, map[string][]*figures{}
 	for _, f := range older {
@@ -109,7 +112,7 @@ func (streets figuresByStreet) withReplaced(older, newer []*figures) figuresBySt
 	return replaced
 }
 
-// withinArea returns only the figures that lie within a county, street or community.
+// withinArea returns only the overview statistics that belong to the given county, street or community.
 func (streets figuresByStreet) withinArea(area string) figuresByStreet {
 	within := figuresByStreet{}
 	for code, street := range streets {
@@ -130,8 +133,8 @@ func (streets figuresByStreet) countEstates() (n int) {
 	return n
 }
 
-// validUntil returns the earliest expiry of any figures, or latest if none expires before then. It returns the zero
-// time if an estate's eligibility was evaluated with other criteria.
+// validUntil returns the earliest time at which any of the overview statistics expire, capped at the argument latest.
+// It returns the zero time if an estate's eligibility for renewal was evaluated with settings other than criteria.
 func (streets figuresByStreet) validUntil(latest time.Time, criteria string) time.Time {
 	for _, s := range streets {
 		if s.hasOtherCriteria(criteria) {

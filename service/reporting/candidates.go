@@ -13,9 +13,9 @@ import (
 	"gongdi/service/support/figurelog"
 )
 
-// Candidates returns a page of the estates in the caller's area with their renewal eligibility, the fully eligible
-// first, and their total number. An empty verdict, only, matches all. The order comes from the stored figures, so only
-// the estates on the page are evaluated.
+// Candidates returns a page of the estates in the caller's area with their eligibility for renewal (改造对象), the eligible
+// first, and their total number. If the argument only is not empty, it selects the estates with that verdict. The order
+// comes from the precomputed statistics, so that not every estate has to be evaluated.
 func (s *Service) Candidates(ctx context.Context, caller model.Caller, only project.Verdict, offset,
 	limit int) ([]projects.Candidate, int64, error) {
 	streets, err := s.readStreets(ctx, caller.AreaCode, figurelog.Estate)
@@ -49,7 +49,8 @@ func (s *Service) Candidates(ctx context.Context, caller model.Caller, only proj
 	return rows, int64(total), err
 }
 
-// sortEstates returns the figures that belong to estates, sorted by community and name.
+// sortEstates picks the entries about estates from a list of overview statistics, and returns them sorted by area code
+// and name.
 func sortEstates(all []*figures) []*figures {
 	estates := slices.DeleteFunc(slices.Clone(all), func(f *figures) bool { return f.Estate == nil })
 	slices.SortFunc(estates, func(a, b *figures) int {

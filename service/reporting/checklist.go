@@ -12,7 +12,7 @@ import (
 	"gongdi/service/voting"
 )
 
-// ChecklistOwner is the vote or the survey that a checklist belongs to.
+// ChecklistOwner is the vote or the survey that a checklist of staff's to-dos belongs to. One of its two fields is set.
 type ChecklistOwner struct {
 	Motion *model.Motion
 	Survey *model.Survey

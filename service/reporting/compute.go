@@ -24,7 +24,8 @@ import (
 	"gongdi/service/voting/count"
 )
 
-// computeFigures computes the overview figures of the given subjects, and returns them in the same order.
+// computeFigures computes the overview statistics (总览) of each subject: a motion, an estate, an area's complaints, or
+// the money of an estate or lift. It returns them in the order of subjects.
 func (s *Service) computeFigures(ctx context.Context, subjects []figurelog.Subject) ([]*figures, error) {
 	motions := map[string]*figures{}
 	for some := range slices.Chunk(figurelog.ByKind(subjects)[figurelog.Motion], subjectsAtOnce) {
@@ -91,7 +92,8 @@ AND x.result IN ('met', 'left_form', 'refused')))`
 WHERE m.id IN ? AND +m.stage IN ('published', 'sealed')` // The unary plus stops SQLite from using the index on stage.
 )
 
-// computeMotions computes the figures of the given motions that are published or sealed, and adds them to byID.
+// computeMotions computes the overview statistics (总览) of the given motions that are published or sealed, and adds them
+// to byID.
 func (s *Service) computeMotions(ctx context.Context, ids []string, byID map[string]*figures) error {
 	db := s.DB.Read(ctx)
 	var motions []struct {
@@ -166,8 +168,8 @@ func countVoters(db *gorm.DB, motionIDs []string) (map[string]*voterCounts, erro
 	return counts, rows.Err()
 }
 
-// judgeShortfall fills in a motion's shortfall to the quorum, which depends only on participation. Only for a sealed
-// motion does it add the votes in favour and the shortfall to passing.
+// judgeShortfall fills in how many voters and how much area a motion lacks for its quorum. For a sealed motion (封存) it
+// also adds the outcome, the votes in favour and, for a yes-or-no motion, what was lacking to pass.
 func (s *Service) judgeShortfall(ctx context.Context, m *model.Motion, f *motionFigures) error {
 	if m.SealedAt == nil {
 		short := m.Rule().Decide(vote.Totals{Roll: f.Roll, Abstain: f.Part}).Shortfall
@@ -202,8 +204,8 @@ func (s *Service) judgeShortfall(ctx context.Context, m *model.Motion, f *motion
 	return nil
 }
 
-// leastAgreement returns the voters who agreed or chose an option. An assembly's participation is counted once, so its
-// approval is too: that of the question with the fewest votes in favour, which overstates no question.
+// leastAgreement returns the voters who agreed or chose an option. For an owners' assembly (业主大会) with several motions,
+// it uses the motion with the fewest votes in favour, so that no motion's support is overstated.
 func leastAgreement(t *count.Tally) vote.Count {
 	return slices.MinFunc(t.Counted(), func(a, b *count.Tally) int {
 		x, y := a.Totals.Agree, b.Totals.Agree
@@ -227,7 +229,7 @@ func partOf(part, whole int64) int64 {
 const nextDeadline = `SELECT due_at FROM complaints WHERE area_code = ? AND due_at >= ? AND status IN ('submitted',
 'accepted', 'assigned', 'returned', 'taken', 'in_progress', 'extension_asked', 'reopened') ORDER BY due_at LIMIT 1`
 
-// computeCases computes one area's case figures from the complaints service's statistics. They expire when the next
+// computeCases computes the overview statistics of one area's cases (诉求件), by department. They expire when the next
 // case becomes overdue.
 func (s *Service) computeCases(ctx context.Context, area string) (*figures, error) {
 	f := &figures{Area: area}
@@ -256,8 +258,8 @@ func (s *Service) computeCases(ctx context.Context, area string) (*figures, erro
 const areaOfMoney = `SELECT area_code FROM pledges WHERE purpose_type = ? AND purpose_id = ?
 UNION SELECT area_code FROM ledger_lines WHERE purpose_type = ? AND purpose_id = ?`
 
-// computePurpose computes the money figures of an estate or a lift: the valid pledges, and the money received and paid
-// out.
+// computePurpose computes the overview statistics of the money of an estate or a lift: the valid pledges (认缴), and the
+// money received and paid out. id has the form "type:ID".
 func (s *Service) computePurpose(ctx context.Context, id string) (*figures, error) {
 	kind, rest, _ := strings.Cut(id, ":")
 	of, f := model.Purpose{Type: model.PurposeType(kind), ID: rest}, &figures{}

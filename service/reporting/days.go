@@ -22,8 +22,8 @@ WHERE d.area_code = a.code AND d.day = ?) ORDER BY a.code LIMIT 200`
 	daysOf = "SELECT * FROM overview_days WHERE area_code = ? AND day >= ? AND day <= ? ORDER BY day LIMIT 400"
 )
 
-// KeepDay stores, once a day, a snapshot of every area's overview figures for the previous day. Any replica may run it;
-// the first snapshot stored for an area and day wins.
+// KeepDay stores the current overview statistics (总览) of each area as its snapshot for the previous day, unless it
+// already has one. Any replica may run it; the first snapshot stored for an area and day wins.
 func (s *Service) KeepDay(ctx context.Context) error {
 	day := quantity.DateOf(s.Now()).AddDays(-1)
 	s.daily.Lock()
@@ -65,7 +65,7 @@ type storedDay struct {
 	AllAgreement bool // false in rows written by 0.1.0, whose approval counts leave out assemblies and votes with options
 }
 
-// KeepSums stores the snapshot of an area's figures for a day, unless one is already stored.
+// KeepSums stores sums as the snapshot of an area's overview statistics (总览) for a day, unless one is already stored.
 func (s *Service) KeepSums(ctx context.Context, area string, day quantity.Date, sums *Sums) error {
 	text, err := json.Marshal(storedDay{Sums: *sums, AllAgreement: true})
 	if err != nil {
@@ -87,7 +87,7 @@ type DayFigures struct {
 	Sums
 }
 
-// Days returns an area's daily snapshots of the overview figures between two dates, at most 400 days.
+// Days returns an area's daily snapshots of the overview statistics (总览) between two dates inclusive, at most 400.
 func (s *Service) Days(ctx context.Context, area string, from, until quantity.Date) ([]DayFigures, error) {
 	var rows []model.OverviewDay
 	if err := s.DB.Read(ctx).Raw(daysOf, area, from, until).Scan(&rows).Error; err != nil {
@@ -112,9 +112,9 @@ func (s *Service) Days(ctx context.Context, area string, from, until quantity.Da
 	return out, nil
 }
 
-// addOmittedAgreement adds the votes in favour that old snapshots omit: those of the assemblies and votes with options
-// (which have no ToPass) sealed by at. An estate may have moved into the area since, so the sum is capped at the number
-// who took part.
+// addOmittedAgreement repairs an old daily snapshot, whose votes in favour left out owners' assemblies (业主大会) and votes
+// with options. It adds those of such votes that were sealed by the given time. An estate may have moved into the area
+// since, so the sum is capped at the number who took part.
 func (s *Stage) addOmittedAgreement(all []*figures, at time.Time) {
 	for _, f := range all {
 		if m := f.Motion; m != nil && m.Agree != nil && m.ToPass == nil && !m.SealedAt.After(at) {

@@ -11,8 +11,8 @@ import (
 
 var doubtWork = Job{Code: "doubts", Label: "待核实的投票和签字", List: api + "/doubts?status=open"}
 
-// addDoubts adds the doubted ballots and signatures (待核实) that the user may rule on, by estate, at the top of today's
-// tasks.
+// addDoubts adds the disputed ballots and signatures (待核实) that the user may rule on at the top of today's tasks
+// (今日待办), counted by estate.
 func (s *Service) addDoubts(ctx context.Context, r *reader, t *Today) error {
 	if len(r.doubts) == 0 {
 		return nil

@@ -193,8 +193,8 @@ func (s *Service) schemesOf(ctx context.Context, caller model.Caller, at *Estate
 	return out, nil
 }
 
-// surveysOf returns the reports on an estate's finished surveys, for its archive. The report on an anonymous survey
-// with too few responses has no figures.
+// surveysOf returns the reports on an estate's finished surveys, for its archive (一小区一档). The report on an anonymous
+// survey with too few responses has no statistics.
 func (s *Service) surveysOf(ctx context.Context, caller model.Caller, at *Estate) ([]paper, error) {
 	over, err := s.Surveys.EndedWithin(ctx, at.ID)
 	if err != nil {

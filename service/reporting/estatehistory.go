@@ -14,8 +14,8 @@ UNION SELECT '改造项目' FROM projects WHERE estate_id = @id
 UNION SELECT '线下登记' FROM endings WHERE estate_id = @id AND kind = 'outside_record' AND status = 'effective'
 UNION SELECT '业主组织' FROM resident_bodies WHERE estate_id = @id ORDER BY 1`
 
-// ListEstateHistory returns the Chinese labels of the kinds of record that an estate has, such as votes, schemes and
-// projects.
+// ListEstateHistory returns the Chinese labels of the kinds of record that an estate has, such as votes, renewal
+// schemes and projects. Draft and cancelled votes do not count.
 func ListEstateHistory(db *gorm.DB, estateID string) (kinds []string, _ error) {
 	if err := db.Raw(estateHistory, map[string]any{"id": estateID}).Scan(&kinds).Error; err != nil {
 		return nil, fmt.Errorf("read the history of estate %s: %w", estateID, err)

@@ -31,8 +31,8 @@ type PlannedSource struct {
 	IsResidents bool         `json:"from_residents" doc:"the homes pay it themselves"`
 }
 
-// CollectedMoney is the total of an estate's open and closed fundraising collections (筹资), computed as on the progress
-// board.
+// CollectedMoney holds what an estate's open and closed fundraising collections (筹资) ask of its homes, and how much of
+// that has been paid.
 type CollectedMoney struct {
 	Asked   quantity.Fen         `json:"asked_fen"`
 	Counted quantity.Fen         `json:"counted_fen" doc:"each home's payments up to its amount"`

@@ -84,7 +84,8 @@ func (s *Service) ReadAffairs(ctx context.Context, at *Estate) (*EstateAffairs, 
 	return &a, s.Voting.MarkNoticeTitles(ctx, a.Notices)
 }
 
-// setNextOfLifts sets each stairwell's next step to that of its leading lift plan.
+// setNextOfLifts fills in the next step (下一步) of each stairwell's lift. A stairwell with rival lift plans is
+// represented by one of them.
 func (s *Service) setNextOfLifts(ctx context.Context, at *Estate, lifts []EstateLift) error {
 	if len(lifts) == 0 {
 		return nil

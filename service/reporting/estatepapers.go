@@ -88,8 +88,8 @@ func (s *Service) agreementsOf(ctx context.Context, _ model.Caller, at *Estate) 
 	return out, nil
 }
 
-// statementsOf returns the reports on an estate's publicity periods (公示情况), for its archive. A period that is still
-// running or was withdrawn is marked as left out.
+// statementsOf returns the reports on an estate's publicity periods (公示情况), for its archive (一小区一档). A period that is
+// still running or was withdrawn gets no report, only a reason for the archive's index.
 func (s *Service) statementsOf(ctx context.Context, caller model.Caller, at *Estate) (out []paper, _ error) {
 	const query = "SELECT * FROM notices n WHERE n.stage <> 'draft' AND " + toEstate + " ORDER BY n.published_at, n.id"
 	var rows []*model.Notice

@@ -21,8 +21,8 @@ type uploadRow struct {
 	Label, WhyNot, AreaCode string
 }
 
-// uploadsOf returns the uploaded files about an estate's renewal, each once, for its archive. For a file that is
-// withheld, it returns only the kind and the reason.
+// uploadsOf returns the uploaded files about an estate's renewal, for its archive (一小区一档). If isForAuditor is set,
+// files with residents' individual opinions are withheld. For a withheld file it returns only the kind and the reason.
 func (s *Service) uploadsOf(ctx context.Context, caller model.Caller, at *Estate,
 	isForAuditor bool) (out []paper, _ error) {
 	inFolder := map[string]int{}

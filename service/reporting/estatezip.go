@@ -84,7 +84,8 @@ type archive struct {
 	filed, leftOut [][]any
 }
 
-// leaveOut records an omitted file in the index, in one row with the others of the same kind and reason.
+// leaveOut records a file that is omitted from an estate's archive in the archive's index. Files of the same kind and
+// reason are counted in one row.
 func (a *archive) leaveOut(p paper) {
 	for _, row := range a.leftOut {
 		if count, isCount := row[1].(int64); isCount && row[0] == p.says && row[2] == p.whyNot {

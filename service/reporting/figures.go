@@ -18,8 +18,9 @@ import (
 	"gongdi/service/support/figurelog"
 )
 
-// figures holds the overview figures of one subject: a motion, an estate, an area's cases, or the money of an estate or
-// lift. They are stored as JSON, recomputed from the change log in package figurelog, and never modified in place.
+// figures holds the precomputed overview statistics (总览) of one subject: a motion, an estate, an area's complaints, or
+// the money of an estate or lift. They are stored as JSON, recomputed when package figurelog records a change, and
+// never modified in place.
 type figures struct {
 	Area    string         // area code; empty if the subject is not counted or no longer exists
 	Expires time.Time      `json:",omitzero"` // when the figures become outdated by the passage of time alone
@@ -47,8 +48,9 @@ func subjectsOf(all []*figures) []figurelog.Subject {
 
 var allKinds = []figurelog.Kind{figurelog.Motion, figurelog.Estate, figurelog.Cases, figurelog.Purpose}
 
-// findFigures returns all stored figures, and those of the given area and kinds that are out of date. A subject without
-// stored figures may lie in any area, so it is always included.
+// findFigures returns all stored overview statistics (总览), and the outdated ones of the given kinds that may belong to
+// the area. For a community, those of its whole street are included. So is a changed subject with nothing stored yet,
+// because its area is unknown.
 func (s *Service) findFigures(db *gorm.DB, area string, kinds []figurelog.Kind) (stored figuresByStreet,
 	stale []*figures, err error) {
 	// Read the change log first: an entry removed from it meanwhile is then found in the figures table.
@@ -85,8 +87,8 @@ func (s *Service) findFigures(db *gorm.DB, area string, kinds []figurelog.Kind) 
 const plansOfMotions = `SELECT DISTINCT 'purpose' AS kind, CONCAT('lift:', plan_id) AS id FROM lift_plan_versions
 WHERE motion_id IN ?`
 
-// withLiftPlans adds to subjects the money figures of the lift plans whose votes are among them, because pledges lapse
-// when the vote fails.
+// withLiftPlans extends a list of subjects whose overview statistics must be recomputed. For each vote on a lift plan
+// it adds that plan's money, because pledges (认缴) lapse when the vote fails.
 func withLiftPlans(db *gorm.DB, subjects []figurelog.Subject) ([]figurelog.Subject, error) {
 	var motions []string
 	for _, subject := range subjects {
@@ -105,8 +107,8 @@ func withLiftPlans(db *gorm.DB, subjects []figurelog.Subject) ([]figurelog.Subje
 	return subjects, nil
 }
 
-// readStreets returns all figures of an area by street, recomputing the outdated ones of the given kinds. It does not
-// write to the database.
+// readStreets returns an area's overview statistics (总览) by street, recomputing the outdated ones of the given kinds.
+// It does not write to the database.
 func (s *Service) readStreets(ctx context.Context, area string, kinds ...figurelog.Kind) (figuresByStreet, error) {
 	stored, stale, err := s.findFigures(s.DB.Read(ctx), area, kinds)
 	if err != nil {
@@ -119,12 +121,13 @@ func (s *Service) readStreets(ctx context.Context, area string, kinds ...figurel
 	return stored.withReplaced(stale, fresh).withinArea(area), nil
 }
 
-// manyEstates is the number of estates above which an area's overview is served from the snapshot that CatchUp takes
-// every two seconds. In such an area hundreds of subjects may have changed at any moment, and thousands after a
-// calendar correction; computing them would take each request up to half a minute.
+// manyEstates is the number of estates above which an area's overview (总览) is served from the snapshot that CatchUp
+// takes every two seconds. In such an area hundreds of statistics may be outdated at any moment, and thousands after a
+// correction of the working-day calendar. Recomputing them would take each request up to half a minute.
 const manyEstates = 2000
 
-// readRecentStreets returns all figures of an area, and the time up to which they include every change.
+// readRecentStreets returns an area's overview statistics (总览) by street, and the time up to which they include every
+// change. A very large area gets a recent snapshot instead of current values.
 func (s *Service) readRecentStreets(ctx context.Context, area string) (_ figuresByStreet, asOf time.Time, _ error) {
 	if recent := s.recent.Load(); recent != nil {
 		streets := recent.streets.withinArea(area)
@@ -159,7 +162,7 @@ func (s *Service) takeSnapshot(ctx context.Context) error {
 	return nil
 }
 
-// readFigures returns all up-to-date figures of an area as one unordered list.
+// readFigures returns an area's up-to-date overview statistics (总览) as one unordered list.
 func (s *Service) readFigures(ctx context.Context, area string) (all []*figures, err error) {
 	streets, err := s.readStreets(ctx, area, allKinds...)
 	for _, street := range streets {
@@ -168,7 +171,8 @@ func (s *Service) readFigures(ctx context.Context, area string) (all []*figures,
 	return all, err
 }
 
-// subjectsAtOnce is the number of subjects whose figures are stored in one transaction.
+// subjectsAtOnce is the batch size for computing and storing overview statistics (总览), in subjects such as motions and
+// estates.
 const subjectsAtOnce = 50
 
 // CatchUp recomputes and stores the overview figures that are out of date, so that requests have few left to compute.
@@ -228,8 +232,8 @@ func (s *Service) Rebuild(ctx context.Context) error {
 	return nil
 }
 
-// storeFigures computes the subjects' figures and stores them under the next version. It returns figurelog.ErrTaken if
-// another writer took that version meanwhile.
+// storeFigures computes the overview statistics (总览) of the given subjects, and stores them under the next version
+// number. It returns figurelog.ErrTaken if another writer took that version meanwhile.
 func (s *Service) storeFigures(ctx context.Context, subjects []figurelog.Subject) error {
 	db := s.DB.Read(ctx)
 	var version int64

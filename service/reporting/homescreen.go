@@ -13,7 +13,7 @@ import (
 )
 
 // HomeScreen lists where a resident lives, and which sections of the phone's home screen may have content. It
-// authorizes nothing: a true flag only means that the section's own query has to run.
+// authorises nothing: a true flag only means that the section's own query has to run.
 type HomeScreen struct {
 	Estates   []string // IDs of the estates of the resident's verified homes, in the order of the bindings
 	Units     []string
@@ -38,8 +38,8 @@ type probe struct {
 	args  []any
 }
 
-// PlanHomeScreen finds out, with one SQL statement, which sections of a resident's home screen are empty. ties is the
-// result of BindingsOf.
+// PlanHomeScreen finds out, with one SQL statement, which sections of a resident's home screen may have content. ties
+// are the resident's bindings to homes (绑定), as returned by BindingsOf.
 func (s *Service) PlanHomeScreen(ctx context.Context, residentID string, ties []binding.Bound) (*HomeScreen, error) {
 	screen := &HomeScreen{}
 	var homes []string

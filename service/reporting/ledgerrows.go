@@ -11,8 +11,8 @@ import (
 	"gongdi/service/projects"
 )
 
-// ledgerRows holds the monthly report's cumulative figures from the project ledger, with a note on missing data. A
-// figure is never shown as 0 while part of it is unknown.
+// ledgerRows holds the monthly report's cumulative figures from the project ledger (项目台账), with a note on missing data.
+// A figure is not shown as 0 while part of it is unknown.
 type ledgerRows struct {
 	rows [][]any
 	note string
@@ -38,8 +38,8 @@ func newLedgerRows(ledger *projects.Statistics) *ledgerRows {
 	return l
 }
 
-// newUnknownRows returns the cumulative rows with a dash for every figure, for a month too far in the past for the
-// current ledger to apply.
+// newUnknownRows returns the monthly report's rows for investment and completed works with a dash in place of each
+// figure. It is for past months, because the project ledger (项目台账) holds only current values.
 func newUnknownRows() *ledgerRows {
 	l := &ledgerRows{}
 	l.add("完成投资", "元", "—")
@@ -97,8 +97,8 @@ func (s *Service) countBuiltLifts(ctx context.Context, area string) (built int, 
 	return built, err
 }
 
-// describeZone returns a note on why a zone is missing from the investment completed (完成投资), or that its payment
-// progress is outdated. Otherwise it returns "".
+// describeZone returns a note for the monthly report on a renewal zone's (片区) shared budget: why it is missing from the
+// investment completed (完成投资), or that its payment progress is outdated. Otherwise it returns "".
 func describeZone(z projects.SharedZone) string {
 	var why string
 	switch {

@@ -37,7 +37,8 @@ ORDER BY about_version, ends_on, created_at, id`
 JOIN lift_plans p ON p.id = w.plan_id AND p.version = w.version WHERE w.plan_id IN ?`
 )
 
-// beginLiftFacts returns the facts about a lift plan that come from its vote and signatures.
+// beginLiftFacts returns the facts about a lift plan that come from its vote and signatures. hasGoneAhead says that
+// works or a confirmed settlement (结算) are recorded for it.
 func (s *Service) beginLiftFacts(db *gorm.DB, state lifts.VotedState, hasGoneAhead bool) (*lift.Facts, error) {
 	f := newLiftFacts(state.State)
 	f.Today = quantity.DateOf(s.Now())
@@ -57,7 +58,8 @@ func (s *Service) setLiftVote(f *lift.Facts, state lifts.VotedState, results []n
 	}
 }
 
-// completeLiftFacts adds money, notices, official steps and owners' concerns to the facts of the given lift plans.
+// completeLiftFacts adds money, notices, official procedures and owners' unanswered objections (有意见) to the facts from
+// which each lift plan's stage and next step are derived.
 func (s *Service) completeLiftFacts(db *gorm.DB, ways []LiftWay) error {
 	var motionIDs []string
 	states := make([]lifts.VotedState, len(ways))
@@ -94,8 +96,8 @@ func (s *Service) completeLiftFacts(db *gorm.DB, ways []LiftWay) error {
 	return s.addLiftRecords(db, ids, byID)
 }
 
-// addConcerns adds each unanswered owner's concern to its own lift plan and to the stairwell's leading plan, because an
-// owner objects to the lift whichever plan is built.
+// addConcerns adds owners' unanswered objections to a lift (有意见) to the plan that each was raised against. It also adds
+// each to the plan that represents the stairwell, because an owner objects to the lift whichever plan is built.
 func addConcerns(db *gorm.DB, ids []string, ways map[string]*LiftWay) error {
 	concerns, err := complaints.ListConcerns(db, ids)
 	for _, c := range concerns {

@@ -16,8 +16,7 @@ import (
 	"gongdi/service/support/access"
 )
 
-// LiftVariant is one of a stairwell's lift plans, with the state of its vote and signatures. LiftWay is derived from
-// it.
+// LiftVariant is one of a stairwell's lift plans (加装电梯方案), with the state of its vote and signatures.
 type LiftVariant struct {
 	lifts.VotedState
 	IsLeading        bool // this is the plan that represents its stairwell
@@ -38,14 +37,15 @@ type LiftWay struct {
 
 	State lifts.VotedState
 	Facts *lift.Facts
-	// Concerns are the owners' unanswered concerns about this plan or, for the leading plan, about any plan of the
-	// stairwell.
+	// Concerns are the owners' unanswered objections (有意见) to this plan. The plan that represents the stairwell also has
+	// those to its rival plans.
 	Concerns []model.LiftConcern
 	// Variants are the stairwell's open lift plans, oldest first. Only ReadLiftWay sets them.
 	Variants []lifts.VotedState
 }
 
-// Advance returns the money spent on a lift that has been paid for although no works are recorded, otherwise 0.
+// Advance returns the money spent on a lift if PaidWithoutWorks is set, that is, if half its cost is spent although no
+// works are recorded. Otherwise it returns 0.
 func (w *LiftWay) Advance() quantity.Fen {
 	if !w.PaidWithoutWorks {
 		return 0
@@ -59,9 +59,9 @@ type LiftFilter struct {
 	Unfinished     bool // leave out the stairwells that clearly have no task left
 }
 
-// finishedStairwells selects the stairwells that need no more work: the lift's account is balanced, no official step is
-// pending, no other plan has money, and no owner's concern is unanswered. Steps are not required of a settled lift if a
-// step before the works is missing; see lift.FindWay.
+// finishedStairwells selects the stairwells whose lift needs no more work from staff. Its account is balanced, its
+// official procedures are complete, no rival plan has money, and no owner's objection is unanswered. If the procedure
+// "notification" was never recorded, the later ones are not required; see lift.FindWay.
 var finishedStairwells = `SELECT f.unit_id FROM lift_plans f
 JOIN lift_plan_versions v ON v.plan_id = f.id AND v.version = f.version
 WHERE f.area_code BETWEEN @area AND ` + funds.IsBalanced("f.id") + `
@@ -76,16 +76,18 @@ WHERE o.unit_id = f.unit_id AND x.answered_at IS NULL AND x.status <> 'refused')
 
 const doneSteps = "FROM lift_steps t WHERE t.plan_id = f.id AND t.done_on <> '' AND t.step"
 
-// liftPlansWhere is the start of a query for lift plans. It adds whether each plan has gone ahead (works or a
-// settlement are recorded), and the money spent on a plan that has no recorded works.
+// liftPlansWhere is the start of a query for lift plans. Its column has_gone_ahead says whether works or a confirmed
+// settlement (结算) are recorded. early_spent is the money spent on a plan with no recorded works, unless its account is
+// balanced.
 var liftPlansWhere = "SELECT p.*, (" + lifts.WorksRecorded + ` OR EXISTS (SELECT 1 FROM lift_settlements s
 WHERE s.plan_id = p.id AND s.stage = 'confirmed')) AS has_gone_ahead,
 CASE WHEN ` + lifts.WorksRecorded + " OR " + funds.IsBalanced("p.id") + ` THEN 0 ELSE (SELECT COALESCE(SUM(x.amount), 0)
 FROM vouchers x WHERE x.purpose_type = 'lift' AND x.purpose_id = p.id AND x.kind = 'expense' AND x.stage = 'booked')
 END AS early_spent FROM lift_plans p WHERE `
 
-// ListLiftWays returns the stage and next step of each stairwell's leading lift plan, and of any other plan whose money
-// is not settled, oldest first. The number of SQL statements does not grow with the number of lifts.
+// ListLiftWays returns the stage and next step (进展) of lift plans, oldest first. For each stairwell it includes the
+// plan that represents it, and any rival plan whose money is still to be settled. The plans are loaded together, not
+// with queries for each.
 func (s *Service) ListLiftWays(ctx context.Context, f LiftFilter) ([]LiftWay, error) {
 	where := "@estate IN ('', estate_id) AND area_code BETWEEN @area"
 	if f.Unfinished {
@@ -130,8 +132,8 @@ func (s *Service) ListOpenLifts(ctx context.Context, unitIDs []string) ([]LiftVa
 	return variants, err
 }
 
-// readLifts returns the lift plans that match an SQL condition, oldest first. The condition must select whole
-// stairwells.
+// readLifts returns the lift plans that match an SQL condition, oldest first. The condition must not split a
+// stairwell's rival plans, because they are compared to find the one that represents it.
 func (s *Service) readLifts(db *gorm.DB, where string, arg any) ([]LiftVariant, error) {
 	var rows []struct {
 		model.LiftPlan

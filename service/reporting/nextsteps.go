@@ -18,8 +18,8 @@ type NextStep way.Step
 var nextStepWork = Job{Code: "next_steps", Label: "小区改造的下一步", List: api + "/estates"}
 var liftStepWork = Job{Code: "lift_steps", Label: "加装电梯的下一步", List: api + "/lift-plans"}
 
-// estatesUnderWay selects the estates whose renewal is in progress. It leaves out those with no records at all, and
-// those whose projects have all ended.
+// estatesUnderWay selects the estates whose renewal is in progress: those with a running project, and those without any
+// project that have an eligibility finding, vote, scheme or survey.
 const estatesUnderWay = `SELECT e.id, e.name FROM estates e WHERE e.area_code BETWEEN @area AND e.retired_at IS NULL
 AND (EXISTS (SELECT 1 FROM projects p WHERE p.estate_id = e.id AND p.stopped_on = ''
   AND NOT EXISTS (SELECT 1 FROM project_steps t WHERE t.project_id = p.id AND t.step = 'evaluation'))
@@ -87,8 +87,8 @@ WHERE d.department = ? AND p.area_code BETWEEN ?
 AND NOT EXISTS (SELECT 1 FROM project_steps t WHERE t.project_id = p.id AND t.step = 'acceptance')
 ORDER BY p.estate_id`
 
-// addDepartmentSteps adds to today's tasks each project that the caller's department is assigned to and whose next step
-// is for the departments.
+// addDepartmentSteps adds to today's tasks (今日待办) each project that the caller's department is assigned to (参与部门), if
+// the project's next step is one that departments do.
 func (s *Service) addDepartmentSteps(ctx context.Context, caller model.Caller, t *Today) error {
 	if caller.Role != model.RoleDepartment {
 		return nil

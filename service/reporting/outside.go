@@ -22,8 +22,8 @@ func (s *Service) ListOutsideRecords(ctx context.Context, estateID string) (outs
 	return all, err
 }
 
-// WeighRecord sets IsOutranked on a confirmed outside record (线下登记): whether another vote, survey or record supersedes
-// it.
+// WeighRecord sets IsOutranked on a confirmed record of an offline vote, survey or publicity period (线下登记). The flag
+// says that another vote, survey or record supersedes it.
 func (s *Service) WeighRecord(ctx context.Context, record *outside.Record) (err error) {
 	if record.Status != model.EndingEffective {
 		return nil
@@ -39,7 +39,7 @@ func (s *Service) WeighRecord(ctx context.Context, record *outside.Record) (err 
 	return err
 }
 
-// newOutsidePart returns the report section that lists the confirmed outside records (线下登记).
+// newOutsidePart returns the report section that lists the confirmed records of procedures held without Gongdi (线下登记).
 func newOutsidePart(all outside.Records) document.ReportPart {
 	part := document.ReportPart{Title: way.OutsideMark, Heads: []document.WorkHead{{Name: "事项", Share: 3},
 		{Name: "登记的内容", Share: 7}, {Name: "结论", Share: 2}}}

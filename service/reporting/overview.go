@@ -35,7 +35,8 @@ type Street struct {
 	Sums
 }
 
-// Sums holds the totals of an area's overview, which are also stored in the daily snapshot.
+// Sums holds the totals of an area's overview (总览): votes, cases, money and renewal progress. They are also stored in
+// the daily snapshot.
 type Sums struct {
 	Open   Stage // motions that are open for voting or being counted
 	Sealed Stage
@@ -44,7 +45,7 @@ type Sums struct {
 	Done   Progress
 }
 
-// Stage holds the totals of all motions in one stage: open or sealed.
+// Stage holds the overview's totals of either the running motions or the sealed ones (封存).
 type Stage struct {
 	Motions             int64
 	Roll, Reached, Part vote.Count
@@ -158,7 +159,7 @@ func (s *Service) sumStreets(ctx context.Context, area model.Area, all figuresBy
 	return streets, nil
 }
 
-// summary holds the totals and the motion lists that the overview shows for a set of figures. The streets' summaries
+// summary holds the totals and the lists of motions that the overview (总览) shows for one area. The streets' summaries
 // add up to the county's.
 type summary struct {
 	from, until             time.Time // the period of validity, which ends at midnight or when a motion opens
@@ -333,8 +334,8 @@ func funnelsAt(motions []*motionFigures, now time.Time) []Funnel {
 	return funnels
 }
 
-// notYetPassed returns the motions that estates have not passed yet: all open motions and, for an estate without one,
-// the latest result of each question unless it passed.
+// notYetPassed returns the motions that estates have not passed yet, for the overview. These are all open motions and,
+// in estates with none open, each sealed motion that did not pass and has had no later result on the same subject.
 func notYetPassed(open, sealed []*motionFigures) []*motionFigures {
 	voting := make(map[string]bool, len(open))
 	for _, m := range open {

@@ -108,7 +108,8 @@ type stockRow struct {
 	WithoutArea                                          int64 // number of homes whose area is unknown
 }
 
-// countStock returns, by community, the totals of the estates that are due for renewal (应改造) and of those completed.
+// countStock returns, for the monthly report, each community's totals of the estates that are due for renewal (应改造) and
+// of those completed.
 func (s *Service) countStock(ctx context.Context, area string, all []*figures, month Month) (rows []stockRow, _ error) {
 	byArea, first, last := map[string]stockRow{}, month.firstDay(), month.lastDay()
 	for _, f := range all {
@@ -240,9 +241,9 @@ func monthlyMoney(bySource []Money) document.ReportPart {
 	return part
 }
 
-// addCollections adds to the monthly report the share paid (出资率) of the estates' fundraising collections, computed as
-// on the progress board. A home that pays without a pledge counts as having pledged exactly that amount, so the rates
-// by source do not show what is still owed.
+// addCollections adds to the monthly report the share paid (出资率) of the estates' fundraising collections (筹资): the
+// amount paid divided by the amount asked. The report's rates by funding source cannot show this, because they are
+// based on pledges, and a home that pays without a pledge counts as having pledged exactly what it paid.
 func (s *Service) addCollections(ctx context.Context, part *document.ReportPart, all []*figures) error {
 	var ids []string
 	for _, f := range all {

@@ -64,8 +64,8 @@ func (s *Service) WriteRates(ctx context.Context, caller model.Caller, area mode
 	return document.WeeklyPDF(w, table)
 }
 
-// describeUnchecked returns a note on the phone answers that await a clerk's check and could still change the
-// satisfaction rates, or nil if there are none.
+// describeUnchecked returns a note on unverified residents' survey answers that await a clerk's check and could still
+// change the satisfaction rates. It returns nil if there are none.
 func (s *Service) describeUnchecked(ctx context.Context, estates []Estate,
 	rates map[string]*projects.Rate) ([]string, error) {
 	surveyOf := map[string]string{} // survey ID by estate ID
@@ -96,8 +96,8 @@ func (s *Service) describeUnchecked(ctx context.Context, estates []Estate,
 	return []string{"尚有手机作答未核对，没有计入，核对后数字会变：" + strings.Join(parts, "、") + "。"}, nil
 }
 
-// rateHeads are the columns of the satisfaction table. The PDF prints each base below its rate; the workbook has the
-// last three columns instead.
+// rateHeads are the columns of the table of satisfaction rates (满意度汇总表). The last three, which hold the counts behind
+// the rates, appear only in the workbook.
 var rateHeads = []document.WeeklyHead{{Name: "小区", IsText: true}, {Name: "总户数"}, {Name: "作答\n户数"},
 	{Name: "其中工作\n人员录入"}, {Name: "满意率", Base: "不含基本满意"}, {Name: "满意率", Base: "含基本满意"},
 	{Name: "不满意\n户数"}, {Name: "有效回答"}, {Name: "满意"}, {Name: "基本满意"}}
@@ -147,8 +147,9 @@ func newRateTable(estates []Estate, rates map[string]*projects.Rate) *document.W
 	return table
 }
 
-// newRateRow returns a satisfaction table row with the sum of the given rates. Each cell sums only the sources that
-// have its figure, and is empty if none has.
+// newRateRow returns a row of the table of satisfaction rates, with the sum of the given rates. Some sources lack some
+// counts: offline records (线下登记) have no grades. Each cell sums only the sources that have its count, and is empty if
+// none has.
 func newRateRow(name document.WeeklyCell, rates ...*projects.Rate) []document.WeeklyCell {
 	all := projects.SumRates(rates...)
 	isRecord := func(r *projects.Rate) bool { return r.Record != nil }

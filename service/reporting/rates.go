@@ -8,8 +8,9 @@ import (
 	"gongdi/service/document"
 )
 
-// consentRates holds the rates of one vote, survey or outside record, as every report prints them. Participation is a
-// share of the voter roll, and approval a share of the participants. An unknown rate has a base of 0.
+// consentRates holds the rates of one vote, survey or record of an offline vote (线下登记), as the reports print them.
+// Participation is a share of the voter roll, and approval a share of the participants. An unknown rate has a base of
+// 0.
 type consentRates struct {
 	participating, agree, participatingArea, agreeArea document.Share
 }
@@ -32,7 +33,8 @@ func toBasisPoints(rate document.Share) *quantity.BasisPoints {
 	return quantity.FindShare(rate.Part, rate.Base)
 }
 
-// addTurnout returns c with its current turnout filled in if it is one of the running votes, and unchanged otherwise.
+// addTurnout returns the consent c with its current turnout filled in if it comes from one of the running votes, and
+// unchanged otherwise.
 func addTurnout(c project.Consent, running []*model.Motion, turnouts map[string]vote.Count) project.Consent {
 	for _, m := range running {
 		if m.ID != c.ID {

@@ -275,7 +275,7 @@ type Today struct {
 	Danger []complaints.ListedCase // open cases with a danger, the first due first
 	Soon   []Deadline
 
-	Unchecked []complaints.ListedCase // the first cases of the task list cases_unchecked
+	Unchecked []complaints.ListedCase // the first reports without text (待听、待看) that a clerk must check for a danger
 }
 
 // Todo returns the tasks and deadlines shown on a staff member's home page (今日待办).
@@ -393,10 +393,10 @@ func (j Job) sumPlaces() Job {
 	return j
 }
 
-// doorsWaiting counts, by motion and building, the voters to visit while the motion is open, and the paper ballots to
-// check and the conflicts to settle until it is sealed. A grid worker gets only their own buildings. Voters are grouped
-// before titles and names are joined, because a short key sorts faster. The outer joins stop MariaDB from starting with
-// all estates of the county.
+// doorsWaiting counts, by running motion and building, the voters to visit, the paper ballots to check, and the
+// conflicts between paper and phone ballots to settle. A grid worker (网格员) gets only their own buildings. Voters are
+// grouped before titles and names are joined, because a short key sorts faster. The outer joins stop MariaDB from
+// starting with all estates of the county.
 const doorsWaiting = `SELECT m.id AS motion_id, m.title, m.estate_id, e.name AS estate, d.building,
 CASE WHEN m.closes_at > @now THEN d.doors ELSE 0 END AS doors, d.papers, d.conflicts,
 m.kind = 'willingness' AS is_poll

@@ -15,8 +15,8 @@ import (
 	"gongdi/service/waiting/answercount"
 )
 
-// SQL conditions that hide from a user the checks that the user may not perform, such as checking their own entries.
-// Their parameters come from newParameters.
+// SQL conditions that leave out of today's tasks (今日待办) the second-person reviews (复核) that the user may not do, such
+// as reviewing their own entries. Their parameters come from newParameters.
 const (
 	// Conditions on a row v of roll_voters.
 	ownPaper = `EXISTS (SELECT 1 FROM ballots o WHERE o.motion_id = v.motion_id AND o.voter_id = v.id
@@ -36,8 +36,8 @@ AND (x.kind <> '` + outside.KindRecorded + `' OR @role = 'street'
 const linkedAccounts = `SELECT e.staff_id FROM staff_wechat c
 JOIN staff_wechat e ON e.app_id = c.app_id AND e.open_id = c.open_id WHERE c.staff_id = ?`
 
-// barredProposals selects the doubts (待核实) whose proposed decision the user may not confirm: the user proposed it, or
-// neither the user nor the proposer is from the street office.
+// barredProposals selects the disputed ballots and signatures (待核实) whose proposed ruling the user may not confirm: the
+// user proposed it, or neither the user nor the proposer is from the street office.
 const barredProposals = `SELECT x.subject_id FROM endings x LEFT JOIN staff a ON a.id = x.requested_by
 WHERE x.area_code BETWEEN @area AND x.kind = '` + doubts.KindDecided + `' AND x.status = 'proposed'
 AND (x.requested_by IN @own OR @role <> 'street' AND a.role <> 'street')`
@@ -46,8 +46,8 @@ AND (x.requested_by IN @own OR @role <> 'street' AND a.role <> 'street')`
 type reader struct {
 	model.Caller
 	own    []string        // IDs of all accounts that belong to this user
-	barred []string        // IDs of the open doubts (待核实) that the user may not decide
-	doubts []*doubts.Doubt // the open doubts that the user may decide
+	barred []string        // IDs of the open disputed ballots and signatures (待核实) that the user may not rule on
+	doubts []*doubts.Doubt // the open disputed ballots and signatures (待核实) that the user may rule on
 }
 
 func (s *Service) newReader(ctx context.Context, caller model.Caller) (*reader, error) {
@@ -77,8 +77,8 @@ func (s *Service) newParameters(r *reader) map[string]any {
 	return values
 }
 
-// sortDoubts splits the area's open doubts (待核实) into those that the user may decide and those that the user may not,
-// and stores both in r.
+// sortDoubts splits the area's open disputed ballots and signatures (待核实) into those that the user may rule on and
+// those that the user may not, and stores both in r.
 func (s *Service) sortDoubts(ctx context.Context, r *reader) error {
 	if !r.Role.May(model.CheckPaper) {
 		return nil

@@ -7,8 +7,9 @@ import (
 	"gongdi/service/support/figurelog"
 )
 
-// ReadFunnels returns the participation figures (漏斗) of the given motions that are published or sealed, keyed by motion
-// ID. It reads the stored figures, and recomputes only those that have changed since.
+// ReadFunnels returns how many voters were reached, took part and agreed (漏斗) in each of the given motions that is
+// published or sealed, keyed by motion ID. It reads the precomputed statistics, and recomputes only those that are
+// missing or out of date.
 func (s *Service) ReadFunnels(ctx context.Context, motions []model.Motion) (map[string]*Funnel, error) {
 	var subjects []figurelog.Subject
 	for i := range motions {

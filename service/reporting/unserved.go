@@ -17,8 +17,8 @@ FROM motions m JOIN estates e ON e.id = m.estate_id
 WHERE m.area_code BETWEEN @area AND +m.stage = 'published' AND m.closes_at > @now AND m.closes_at <= @soon
 AND m.kind <> 'willingness' ORDER BY m.closes_at, m.id`
 
-// findUnservedJob returns one task for each owners' vote that closes soon while some voters have not received their
-// ballot (未送达).
+// findUnservedJob returns the entry of today's tasks that lists the owners' votes that close soon while some voters
+// have not received their ballot (未送达).
 func (s *Service) findUnservedJob(ctx context.Context, caller model.Caller) (Job, error) {
 	job, db := unservedWork, s.DB.Read(ctx)
 	if !caller.May(model.ConductMotions) {

@@ -38,7 +38,8 @@ AS label, e.area_code, CASE WHEN e.status IN ('effective', 'reverted') THEN '' E
 FROM endings e LEFT JOIN outside_records o ON o.id = e.id WHERE e.estate_id = @estate AND `
 )
 
-// whyWithheld maps each value of why_not to the Chinese reason shown in the archive's index.
+// whyWithheld maps the code for why an uploaded file is left out of an estate's archive (the SQL column why_not) to the
+// Chinese reason shown in the archive's index.
 var whyWithheld = map[string]string{
 	"unsealed": "表决尚未封存或已取消，各户的选择保密", "draft": "尚未发布的草稿", "unconfirmed": "尚未复核或未予通过",
 }
