@@ -10,8 +10,9 @@ import (
 	"gongdi/model/quantity"
 )
 
-// MostRoundedUp returns the largest cash receipt that can be entered for a home's lift share if the clerk confirms the
-// overpayment. It returns 0 for any other pledge. entered lists the pledge's receipts that await their second check.
+// MostRoundedUp returns the largest cash receipt that can be entered on a home's pledge of its lift share (分摊额),
+// including an overpayment of up to model.MostAboveShare that the clerk confirms. It returns 0 for any other pledge.
+// entered lists the pledge's receipts that await their second check (复核).
 func (p *Pledged) MostRoundedUp(entered []model.PledgePart) quantity.Fen {
 	var open quantity.Fen // negative if the home has overpaid
 	switch st := p.Standing; {

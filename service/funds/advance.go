@@ -10,8 +10,8 @@ import (
 	"gongdi/model/quantity"
 )
 
-// MayAdvance returns how much of a lift's pledge from the housing fund the home can still pay with its own money.
-// The fund usually repays an owner afterwards.
+// MayAdvance returns how much of a lift pledge's housing fund (公积金) part the home can still pay in cash instead. The
+// fund usually reimburses the owner afterwards.
 func (p *Pledged) MayAdvance() quantity.Fen {
 	if p.PurposeType != model.ForLift || p.Standing.Ended || p.Standing.Settled != nil {
 		return 0

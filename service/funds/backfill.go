@@ -22,9 +22,10 @@ import (
 const settledOrSpent = `SELECT plan_id FROM lift_settlements
 UNION SELECT purpose_id FROM vouchers WHERE purpose_type = 'lift' AND kind = 'expense'`
 
-// BackfillSettlements upgrades the lift settlements (结算) stored by earlier releases. It derives each settlement's basis
-// from the history of endings (变更登记), and stores which lifts need settling or are balanced. It books nothing and sends
-// no message.
+// BackfillSettlements upgrades the lift settlements (结算) stored by earlier releases. From past change records (变更登记),
+// such as annulled votes, it works out whether each lift had ended when it was settled, and whether the settlement has
+// since become outdated. It also stores which lifts need settling or are balanced. It books nothing and sends no
+// message.
 func (s *Service) BackfillSettlements(ctx context.Context, history *endings.Service) error {
 	var planIDs []string
 	if err := s.DB.Read(ctx).Raw(settledOrSpent).Scan(&planIDs).Error; err != nil {
@@ -61,7 +62,7 @@ func (s *Service) backfillPlan(tx *gorm.DB, history *endings.Service, planID str
 		case row.GivenUp:
 			row.LiftEnd = model.LiftEndWithdrawn
 		case !row.Basis.InForce && (end == model.LiftEndVoteLost || end == model.LiftEndOtherVariant):
-			row.LiftEnd = end // No ending records the date of these two outcomes, and without an agreement nobody owes anything.
+			row.LiftEnd = end // No change record (变更登记) dates these two outcomes, and without an agreement nobody owes anything.
 		}
 		err := tx.Exec("UPDATE lift_settlements SET lift_end = ?, lapsed_by = ?, struck = ? WHERE id = ?", row.LiftEnd,
 			row.LapsedBy, row.Struck, row.ID).Error
@@ -101,8 +102,8 @@ func listEndingsOfPlan(tx *gorm.DB, history *endings.Service, plan *model.LiftPl
 	return slices.DeleteFunc(all, func(e *endings.Run) bool { return !cited[e.ID] && !cited[e.SubjectID] }), nil
 }
 
-// replayEnding applies a past ending (变更登记), such as an annulled vote or a struck signature, to a lift plan's
-// settlements as if it were handled by the current code. rows must be sorted by number, and is changed in place.
+// replayEnding sets LiftEnd, LapsedBy or Struck on a lift plan's settlements to reflect a past change record (变更登记),
+// such as an annulled vote or a signature ruled invalid. rows must be sorted by number, and is changed in place.
 func replayEnding(e *endings.Run, rows []model.LiftSettlement) {
 	var standing *model.LiftSettlement
 	stands := e.Status == model.EndingEffective

@@ -16,7 +16,7 @@ const (
 	BillChecking BillState = "checking"  // receipts for the whole amount await their second check
 )
 
-// IsAsked reports whether the resident is asked to act.
+// IsAsked reports whether the resident is asked to pay: the bill is due, or a payment that they reported was not found.
 func (b BillState) IsAsked() bool { return b == BillDue || b == BillNotFound }
 
 // BillState returns the pledge's payment state for the resident who is viewing it, or "" if that resident has nothing
@@ -51,9 +51,9 @@ func (p *Pledged) MoneyToAsk() quantity.Fen { return max(p.MoneyToCome()-p.arriv
 // IsReadByRelative reports whether the resident who reads a pledge is a relative of the owner who owes it.
 func (p *Pledged) IsReadByRelative() bool { return p.Own != nil && p.Own.isRelative }
 
-// showBillToRelative returns the pledge p, marked as viewed by a relative, if the resident is a confirmed relative of
-// the home and p is the home's own debt. Otherwise it returns nil. Gifts and a seller's remaining debt are not debts of
-// the home.
+// showBillToRelative returns the pledge p, marked as viewed by a relative, if the resident is a verified family member
+// of the home and the home itself owes p. Otherwise it returns nil, as it does for a gift or for a debt that stayed
+// with a seller.
 func (h *household) showBillToRelative(residentID string, p *Pledged) *Pledged {
 	a := h.AccountOf(residentID)
 	isRelative := a != nil && a.Active && a.Relation == model.RelationFamily

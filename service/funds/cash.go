@@ -108,7 +108,8 @@ func numberVoucher(tx *gorm.DB, of *model.Pledge, kind model.VoucherKind) (strin
 	}
 }
 
-// rejectReplaced rejects the waiting voucher that a corrected entry replaces. The pledge's ledger must be locked.
+// rejectReplaced rejects the unbooked voucher with the given id, because a clerk is entering a corrected voucher in its
+// place. The pledge's ledger must be locked.
 func (s *Service) rejectReplaced(ctx context.Context, tx *gorm.DB, caller model.Caller, of *model.Pledge,
 	kind model.VoucherKind, id string) error {
 	var rows []*model.Voucher

@@ -171,8 +171,8 @@ func (h *household) mayReadName(caller model.Caller, m *registry.Member) bool {
 		len(own) == 1 && own[0].OwnerID == m.ID
 }
 
-// certificateNumber returns the number of a contribution certificate, which is the same on every print. Later payers of
-// a pledge get a suffix.
+// certificateNumber returns the number of a contribution certificate (出资证明), which is the same on every print. If a
+// pledge has several payers, such as a seller and a buyer, a suffix tells their certificates apart.
 func certificateNumber(c *contribution, h *household) string {
 	p := &c.pledge.Pledge
 	number := "CZ" + strings.ReplaceAll(string(quantity.DateOf(p.CreatedAt)), "-", "") + "-" +

@@ -36,8 +36,8 @@ func NewHomePledge(c *model.Collection, id, propertyID, label string) *Pledged {
 	}}
 }
 
-// storeHomePledge creates a home's pledge in a collection if none exists, and records which resident makes the promise.
-// The caller must call SetPromise afterwards.
+// storeHomePledge creates a home's pledge in a collection (筹资) if none exists. If the author is a resident, it stores
+// them on the pledge. The caller must call SetPromise afterwards.
 func (s *Service) storeHomePledge(tx *gorm.DB, p *Pledged, by author) error {
 	if err := registry.CheckLiving(s.DB, tx, p.PropertyID); err != nil {
 		return err
@@ -239,8 +239,8 @@ func (s *Service) followCollections(tx *gorm.DB, v *model.Voucher) error {
 	return dues.NotifyBooked(tx, c, h, v, s.Now())
 }
 
-// standCollected fills in the collection's title, and updates the status and refund due, for each pledge that belongs
-// to a collection (筹资).
+// standCollected completes, in place, the pledges that belong to a collection (筹资): it sets the collection's title,
+// whether payment is paused or the pledge has lapsed, and any refund due.
 func standCollected(tx *gorm.DB, all []Pledged) error {
 	var ids []string
 	for i := range all {

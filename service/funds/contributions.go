@@ -52,8 +52,8 @@ func splitPledge(p *Pledged, h *household, moved []model.Voucher) []*contributio
 	return append(all[1:], holder)
 }
 
-// isTakenOver reports whether the contribution's payer has neither promised nor paid anything, but only bought the
-// home. A signed share on which nobody has paid counts as the buyer's own.
+// isTakenOver reports whether the payer is a buyer who took the pledge over with the home, and has neither promised nor
+// paid anything. It returns false for a signed lift share on which nobody has paid, which counts as the buyer's own.
 func (c *contribution) isTakenOver(h *household) bool {
 	if h == nil || len(c.vouchers) > 0 || c.pledge.signed && c.pledge.Standing.Received == 0 {
 		return false

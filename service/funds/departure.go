@@ -8,8 +8,8 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// KeepPledges is the consequence of an owner's departure, such as a sale or death, that reports how many pledges of the
-// homes stay unchanged. It changes no data.
+// KeepPledges runs when an owner's sale, death or other departure is recorded (变更登记). It changes no data, and only adds
+// a line to the record's description saying how many of the homes' pledges stay unchanged.
 var KeepPledges = endings.Consequence{
 	Tables: "pledges",
 	Apply: registry.WithDeparture(func(r *endings.Run, d *registry.Departure) error {

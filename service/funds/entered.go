@@ -17,7 +17,7 @@ func DescribeEntry(p *model.Pledge, promise string) messages.Notification {
 		Text:     "社区登记了：您家" + promise + "\n" + p.Label + "。" + messages.DenialAdvice + "手机上不收钱。"}
 }
 
-// notifyOfPledge notifies a home's bound owners of a pledge that staff entered for the home.
+// notifyOfPledge tells a home's owners with verified accounts about a pledge that staff entered for the home.
 func (s *Service) notifyOfPledge(tx *gorm.DB, p *Pledged) error {
 	if p.PropertyID == "" {
 		return nil

@@ -47,8 +47,9 @@ func (p *Pledged) isEndedIntention() bool {
 	return isUnsigned && p.Standing.Ended && p.Standing.Received == 0 && p.Standing.Settlement == nil
 }
 
-// LapseIntentions returns the consequence that lapses the unsigned pledges of owners who sold or died, and restores
-// them when the event is reverted. It runs after the owners and their bindings have changed.
+// LapseIntentions returns a handler for change records (变更登记) of a sale or death. It makes the former owners' unsigned
+// lift pledges lapse (失效), and restores them if the record is reverted. It runs after the home's owners and their
+// account bindings have changed.
 func (s *Service) LapseIntentions() endings.Consequence {
 	review := registry.WithDeparture(func(r *endings.Run, d *registry.Departure) error {
 		lapsed, err := s.reviewIntentions(r.Tx, "property_id IN ?", d.Homes)
@@ -88,8 +89,8 @@ func (s *Service) BackfillIntentions(ctx context.Context) error {
 	return nil
 }
 
-// storePromisers fills in the payer of a lift plan's pledges that staff entered before payers were stored. A later sale
-// could not determine these owners, because a sale is added to the home's history only after its consequences have run.
+// storePromisers fills in the empty payer column of the pledges that staff entered for a lift plan in earlier releases.
+// This cannot wait until a sale, because a sale is added to the home's history only after its handlers have run.
 func (s *Service) storePromisers(tx *gorm.DB, planID string) error {
 	rows, err := findPledges(tx, "payer = '' AND resident_id = '' AND property_id <> '' AND gift = 0 AND "+pledgesOfPlan,
 		planID)

@@ -67,7 +67,7 @@ func purposeOf(tx *gorm.DB, of model.Purpose) (*Purpose, error) {
 }
 
 // PurposeOf returns a lift plan or estate as a Purpose. If it does not exist or lies outside the caller's area,
-// PurposeOf returns a validation error for the request field at.
+// PurposeOf returns a validation error for the request field whose path is the last argument.
 func (s *Service) PurposeOf(ctx context.Context, caller model.Caller, of model.Purpose, at string) (*Purpose, error) {
 	p, err := purposeOf(s.DB.Read(ctx), of)
 	if errors.Is(err, fault.ErrNotFound) || err == nil && !caller.Covers(p.AreaCode) {
@@ -76,8 +76,8 @@ func (s *Service) PurposeOf(ctx context.Context, caller model.Caller, of model.P
 	return p, err
 }
 
-// FindForResident returns a purpose that concerns the calling resident: a lift of their stairwell or the works of their
-// estate. It returns an error for any other purpose.
+// FindForResident returns the lift plan or estate renewal that the argument of identifies, if it concerns the calling
+// resident: a lift of their stairwell, or the works of their estate. Otherwise it returns an error.
 func (s *Service) FindForResident(ctx context.Context, caller model.Caller, of model.Purpose) (*Purpose, error) {
 	p, err := purposeOf(s.DB.Read(ctx), of)
 	if err != nil {
@@ -122,6 +122,7 @@ func (s *Service) LockLedger(tx *gorm.DB, of model.Purpose) error {
 	if err != nil || of.Type != model.ForLift {
 		return err
 	}
-	// Only a review after the change marks a lift as balanced again, so a change without one hides no task.
+	// Clear the lift's "balanced" mark. Only a review after the change sets it again, so a missed review cannot hide a
+	// task from staff.
 	return tx.Exec("UPDATE ledgers SET balanced_version = 0 WHERE purpose_type = 'lift' AND purpose_id = ?", of.ID).Error
 }

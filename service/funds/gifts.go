@@ -52,9 +52,9 @@ func (h *household) nameGiver(p *model.Pledge) error {
 	return h.checkPeople([]string{string(p.Payer)}, "body.giver_id")
 }
 
-// isApart reports whether the home's earlier pledge old is independent of the new pledge p, whatever their sources, so
-// that p cannot replace it. A gift replaces, and is replaced by, only a pledge of the same giver. A signed share does
-// not affect any gift.
+// isApart reports whether a home's new pledge p must leave its earlier pledge old in place instead of replacing it. If
+// either is a personal gift (捐资), replacing requires the same giver. Once the home has signed for its lift share, a
+// gift and a share do not replace each other.
 func (h *household) isApart(old *earlierPledge, p *model.Pledge, state *planState) bool {
 	switch {
 	case !old.IsGift() && !p.IsGift():

@@ -17,8 +17,8 @@ func (s *Service) lockPlanLedger(tx *gorm.DB, p *lifts.Plan) error {
 	return s.LockLedger(tx, liftOf(p.Plan.ID))
 }
 
-// StoreLapses implements lifts.Pledges. It stores the cause on each pledge that has lapsed under the plan's state, and
-// returns the number of new lapses.
+// StoreLapses implements lifts.Pledges. It finds the pledges that have lapsed (失效) in the lift plan's current state,
+// stores the cause on each, and returns how many newly lapsed. The last argument is stored in the column lapsed_by.
 func (s *Service) StoreLapses(tx *gorm.DB, state *lifts.State, by string) (lapsed int, _ error) {
 	if err := s.lockPlanLedger(tx, state.Plan); err != nil {
 		return 0, err
@@ -45,8 +45,9 @@ const restorePledges = "UPDATE pledges SET lapse = '', lapsed_by = '' WHERE " + 
 AND NOT EXISTS (SELECT 1 FROM vouchers v WHERE v.pledge_id = pledges.id AND v.kind = 'refund'
 AND v.stage IN ('entered', 'booked') AND v.entered_at >= ?)`
 
-// RestoreLapsed implements lifts.Pledges. It restores the pledges that lapsed because of the ending e, except those
-// refunded since, and returns the ids of the homes whose pledges stay lapsed.
+// RestoreLapsed implements lifts.Pledges. When the change record (变更登记) e is reverted, it restores the lift plan's
+// pledges that lapsed because of e, except those refunded since. It returns the ids of the homes whose share pledges
+// stay lapsed.
 func (s *Service) RestoreLapsed(tx *gorm.DB, p *lifts.Plan, e *model.Ending) (stayOut []string, _ error) {
 	if err := s.lockPlanLedger(tx, p); err != nil {
 		return nil, err
@@ -69,8 +70,9 @@ func (s *Service) RestoreLapsed(tx *gorm.DB, p *lifts.Plan, e *model.Ending) (st
 	return stayOut, nil
 }
 
-// resumeLapsed handles a new lift pledge by a contributor that is not a household. If the same contributor has a lapsed
-// pledge with payments, it assigns that pledge's id, and so its payments, to row and returns true.
+// resumeLapsed lets a new lift pledge by a contributor other than a household continue that contributor's lapsed
+// pledge. If it finds one whose payments fit the new parts, it gives row that pledge's id, and so its payments, and
+// returns true.
 func (s *Service) resumeLapsed(tx *gorm.DB, row *model.Pledge, parts []model.PledgePart) (resumed bool, _ error) {
 	if row.PurposeType != model.ForLift {
 		return false, nil
@@ -113,8 +115,8 @@ func (s *Service) CarryOver(tx *gorm.DB, p *lifts.Plan, homes []string) error {
 	return nil
 }
 
-// FollowShares implements lifts.Pledges. It sets each home's valid pledge to its share in p, and reports whether any
-// pledge changed.
+// FollowShares implements lifts.Pledges. It sets the amount of each home's valid pledge, gifts excepted, to the home's
+// share (分摊额) in the lift plan p. It reports whether any pledge changed.
 func (s *Service) FollowShares(tx *gorm.DB, p *lifts.Plan) (changed bool, _ error) {
 	if err := s.lockPlanLedger(tx, p); err != nil {
 		return false, err

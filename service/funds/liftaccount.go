@@ -87,7 +87,7 @@ func (s *Service) LockReceived(tx *gorm.DB, planID string) (quantity.Fen, error)
 	return s.ReceivedFor(tx, planID)
 }
 
-// newLiftAccount returns an account that holds only the agreed shares.
+// newLiftAccount returns a lift's account with the plan's state and agreed shares, but no pledges or vouchers yet.
 func (s *Service) newLiftAccount(tx *gorm.DB, state *planState) (*LiftAccount, error) {
 	agreed, err := s.Lifts.AgreedShares(tx, state.State)
 	return &LiftAccount{state: state, agreed: agreed, spent: map[string]quantity.Fen{}, held: fenBySource{}}, err
@@ -124,10 +124,12 @@ func (a *LiftAccount) SumHeld() quantity.Fen { return sumFen(a.held) }
 
 func (a *LiftAccount) planID() string { return a.state.Plan.Plan.ID }
 
-// End returns why the lift has ended; it is empty while the lift goes on.
+// End returns why the lift project has ended, such as a lost vote or a withdrawn plan. It is empty while the project
+// continues.
 func (a *LiftAccount) End() model.LiftEnd { return a.state.End() }
 
-// IsSuspended reports whether the lift waits for the street to annul or uphold its vote.
+// IsSuspended reports whether the lift project is suspended because its vote is challenged, until the street office
+// annuls (撤销) or upholds (维持) the decision.
 func (a *LiftAccount) IsSuspended() bool { return a.state.IsSuspended() }
 
 func (a *LiftAccount) findParty(id string) *party {

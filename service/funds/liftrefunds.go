@@ -62,9 +62,9 @@ func (a *LiftAccount) notePayable(lines []SettledLine) {
 	}
 }
 
-// claimWithoutSettlement sets each party's refund claim for a lift without a current settlement, and returns the money
-// available for refunds. Once the plan has ended, the claims are those that a settlement without unpaid bills would
-// produce. The unpaid bills of an outdated settlement stay reserved.
+// claimWithoutSettlement sets each payer's refund claim (应退) for a lift without a current settlement (结算), and returns
+// the money available for refunds. Once the plan has ended, a claim is limited to the payer's unspent money. The unpaid
+// bills of an outdated settlement stay reserved.
 func (a *LiftAccount) claimWithoutSettlement() (quantity.Fen, error) {
 	basis := a.toBasis(0)
 	for i := range basis.Parties {
@@ -185,9 +185,9 @@ func (s *Service) checkLiftRefund(tx *gorm.DB, v *model.Voucher) error {
 	return checkBalance(tx, v)
 }
 
-// checkRefund validates a refund from a lift's account and reports whether it is due. A refund that is not due is
-// allowed only outside any refund claim, such as for money paid into the wrong account; the pledge then stays valid.
-// entered is the sum of the pledge's refunds that await their second check.
+// checkRefund validates a refund from a lift's account and reports whether it is within the refund due on the pledge. A
+// larger refund of money received, such as a payment into the wrong account, is allowed unless the pledge's refunds are
+// capped; the pledge then stays valid. entered is the sum of the pledge's refunds that await their second check (复核).
 func (a *LiftAccount) checkRefund(v *model.Voucher, entered quantity.Fen) (isDue bool, _ error) {
 	st := a.FindPledge(v.PledgeID).Standing
 	most := max(st.RefundDue-entered, 0)

@@ -78,7 +78,7 @@ const noteOfHome = `FROM noted_declines
 WHERE property_id = ? AND subject_id = ? AND plan_version = ? AND ending_id = ''`
 
 // DropDeclineNote deletes a clerk's note that a home declines to pay. Call it when the home gives its own answer, so
-// that the note does not apply again if that answer ends.
+// that the note does not apply again if that answer is later withdrawn or lapses.
 func DropDeclineNote(tx *gorm.DB, propertyID, subjectID string, planVersion int) error {
 	if err := tx.Exec("DELETE "+noteOfHome, propertyID, subjectID, planVersion).Error; err != nil {
 		return fmt.Errorf("drop the noted decline of home %s: %w", propertyID, err)
@@ -86,8 +86,9 @@ func DropDeclineNote(tx *gorm.DB, propertyID, subjectID string, planVersion int)
 	return nil
 }
 
-// EndDeclineNotes is the consequence that ends clerks' notes that a home declines to pay when an owner sells or dies,
-// so that the home is asked again. A note does not record which owner declined.
+// EndDeclineNotes runs when an owner's sale or death is recorded (变更登记). It deactivates clerks' notes that the home
+// declines to pay, so that the home is asked again, and restores them if the record is reverted. Any owner's departure
+// has this effect, because a note does not say which owner declined.
 var EndDeclineNotes = endings.Consequence{
 	Tables: "noted_declines",
 	Apply: registry.WithDeparture(func(r *endings.Run, d *registry.Departure) error {

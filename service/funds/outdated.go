@@ -59,9 +59,9 @@ func (a *LiftAccount) findOutdated(today settle.Result) OutdatedBecause {
 	return ""
 }
 
-// applyOutdatedLine pauses a home's line of an outdated settlement, and sets its pledge back to the signed share. Until
-// the next settlement, an amount that a settlement took off that share does not become a debt again, and an amount paid
-// above the share is not refunded.
+// applyOutdatedLine stops asking a home for the amount in an outdated settlement (结算), and resets its pledge in memory
+// to the signed share. Until the next settlement, any reduction that the old one granted is kept, and any payment that
+// it asked for above the share is not refunded.
 func (a *LiftAccount) applyOutdatedLine(p *party, line *SettledLine) {
 	line.IsPaused = true
 	p.pledge.Standing.OutdatedLine = line
@@ -99,8 +99,9 @@ func (p *party) setPledged(fen quantity.Fen) {
 	p.pledge.setAmount(fen, p.Paid)
 }
 
-// lateBalance returns the amount that can still be booked under a settlement that is outdated only by later bookings,
-// because the home's bank transfer may already have been under way. The home is not asked to pay this amount.
+// lateBalance returns the amount that a home may still pay under a settlement (结算) that became outdated only through
+// later bookings, or 0 in other cases. The home is not asked for it, but a bank transfer that was already under way can
+// be booked.
 func (s PledgeState) lateBalance() quantity.Fen {
 	if s.OutdatedLine == nil || s.Settlement.Because != OutdatedByLedger {
 		return 0
@@ -163,9 +164,8 @@ func (a *LiftAccount) staysOut(p *Pledged) bool {
 	return !a.state.HasEnded() && (Lapse(p.Lapse) == LapseMotion || Lapse(p.Lapse) == LapseVariant)
 }
 
-// wasSettledBeforeJoining reports whether a later joiner both joined and dropped out after the confirmed settlement. If
-// the settlement included the joiner, the refunds out of the joiner's money were made before the settlement's top-ups
-// were accepted.
+// wasSettledBeforeJoining reports whether the confirmed settlement (结算) predates a home that joined the lift later
+// (后加入) and dropped out again, so that the settlement has no line for that home.
 func (a *LiftAccount) wasSettledBeforeJoining() bool {
 	isUnknown := func(p *party) bool {
 		isOnIt := slices.ContainsFunc(a.Confirmed.Homes, func(line SettledLine) bool { return line.ID == p.ID })
@@ -174,9 +174,9 @@ func (a *LiftAccount) wasSettledBeforeJoining() bool {
 	return a.Confirmed.PlanVersion <= a.agreed.Version && slices.ContainsFunc(a.parties, isUnknown)
 }
 
-// CarryTopUp returns the accepted top-up (补交) that carries over from the confirmed settlement to a line of the next
-// settlement, or nil if there is none. The accepted amount drops to the new part if that is lower, unless the lift has
-// ended: then it remains the most that the home has agreed to.
+// CarryTopUp returns the top-up (补交) that a home accepted under the confirmed settlement, adjusted for its line in the
+// next settlement, or nil if none carries over. While the lift project continues, the accepted amount is lowered to the
+// home's new part of the cost if that is less.
 func (a *LiftAccount) CarryTopUp(next *SettledLine) *model.TopUp {
 	p := a.FindPledge(next.PledgeID)
 	if p == nil || p.Standing.Line() == nil || p.Standing.Line().TopUp == nil {

@@ -27,15 +27,15 @@ WHERE l.account = 'assets' AND l.pledge_id IN (SELECT k.pledge_id FROM ledger_li
 GROUP BY l.pledge_id
 HAVING SUM(CASE WHEN l.kind = 'receipt' THEN l.debit - l.credit ELSE 0 END) > 0 AND SUM(l.debit) = SUM(l.credit)`
 
-	// whereNotLapsed is the condition under which a pledge to one variant has not lapsed.
+	// whereNotLapsed is the SQL condition that a pledge to a lift plan has not lapsed (失效).
 	whereNotLapsed = ` AND (p.plan_version = ? OR p.property_id = '') AND (p.least_homes IS NULL OR p.least_homes <= ?)
 AND p.lapse = '' AND (p.most IS NULL OR p.most >= COALESCE(
 (SELECT s.fen FROM lift_shares s WHERE s.plan_id = p.purpose_id AND s.version = p.plan_version
 AND s.property_id = p.property_id), 0))`
 )
 
-// standingCondition returns the SQL WHERE clause and arguments that select the valid pledges of a purpose, by the same
-// rules as the function standing. The clause is empty if no pledge to the purpose can be valid.
+// standingCondition returns the SQL WHERE clause and arguments that select the valid pledges to a lift or estate. It
+// applies the same rules as the Go function named standing. The clause is empty if no pledge can be valid.
 func (s *Service) standingCondition(db *gorm.DB, of model.Purpose) (where string, args []any, err error) {
 	if of.Type != model.ForLift {
 		return standingPledges, []any{of.Type, of.ID, of.Type, of.ID, []string{}}, nil

@@ -28,7 +28,7 @@ const (
 	MostPrinted = 10_000
 )
 
-// CheckRowCount returns ErrPaperTooLong if a document would have more than most rows.
+// CheckRowCount returns ErrPaperTooLong if a document's number of rows, total, exceeds the limit given as most.
 func CheckRowCount(total int64, most int) error {
 	if total > int64(most) {
 		return ErrPaperTooLong.Carrying("at_most", most)
@@ -88,7 +88,8 @@ func (s *Service) StaffNames(tx *gorm.DB) (map[string]string, error) {
 	return names, nil
 }
 
-// RecordExport writes an audit record that the caller exported a document about thing.
+// RecordExport writes an audit record that the caller exported a document. The argument thing identifies the document's
+// subject.
 func (s *Service) RecordExport(ctx context.Context, caller model.Caller, right model.Right, thing model.About,
 	area string) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
@@ -98,7 +99,7 @@ func (s *Service) RecordExport(ctx context.Context, caller model.Caller, right m
 }
 
 // PledgePaper returns the printable list of pledges to a lift or estate (认缴清单), with owners' names masked, and records
-// the export in the audit log. It returns ErrPaperTooLong if there are more than most pledges.
+// the export in the audit log. It returns ErrPaperTooLong if the number of pledges exceeds the argument most.
 func (s *Service) PledgePaper(ctx context.Context, caller model.Caller, p *Purpose,
 	most int) (document.PledgeList, error) {
 	list := document.PledgeList{Purpose: p.Label, Lift: p.Type == model.ForLift}

@@ -12,7 +12,7 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// The kinds of ending (变更登记) that change the payer of a pledge or voucher. Their input is a list of person ids.
+// The kinds of change record (变更登记) that change the payer of a pledge or voucher. Their input is a list of person ids.
 const (
 	KindPledgePayer  = "pledge_payer"
 	KindVoucherPayer = "voucher_payer"
@@ -29,8 +29,8 @@ type payerChange struct {
 	to      model.Payer
 }
 
-// holdPayerChange locks the ledger of the pledge or voucher that the ending is about, and returns the requested change
-// of payer.
+// holdPayerChange locks the ledger of the pledge or voucher that the change record (变更登记) r is about, and returns the
+// requested change of payer.
 func (s *Service) holdPayerChange(r *endings.Run) (c payerChange, err error) {
 	pledgeID := r.SubjectID
 	if r.Kind == KindVoucherPayer {
@@ -63,9 +63,9 @@ func (s *Service) holdPayerChange(r *endings.Run) (c payerChange, err error) {
 	return c, c.checkPeople(ids, payerField)
 }
 
-// PreparePayerChange validates a request to change the payer of a pledge or voucher. It rejects a request that changes
-// nothing, and one that assigns a home's share to anybody but former owners. Like a voucher, the change needs a second
-// person's confirmation.
+// PreparePayerChange validates a request to change the payer of a pledge or voucher, and marks it as needing a second
+// person's confirmation. It rejects a request that changes nothing. A home's share can be assigned only to former
+// owners, or to nobody, which leaves it with the current owners.
 func (s *Service) PreparePayerChange(r *endings.Run) error {
 	c, err := s.holdPayerChange(r)
 	if err != nil {

@@ -83,8 +83,8 @@ func (h *household) isPersonal(p *model.Pledge) bool {
 	return a != nil && a.Relation != model.RelationOwner
 }
 
-// promiserOf returns the people who made a pledge. If the row stores no payer, they are its author or the home's owners
-// at the time.
+// promiserOf returns the people who made a pledge. If the row stores no payer, they are derived from the author's
+// account or from the home's owners.
 func (h *household) promiserOf(p *model.Pledge) model.Payer {
 	if author := h.unlistedAuthor(p, p.UpdatedAt); author != "" && !h.isPersonal(p) {
 		return author
@@ -127,8 +127,7 @@ func (h *household) recordedPayerOf(p *model.Pledge, v *model.Voucher) model.Pay
 	return model.NewPayer(h.OwnersOn(v.OnDate, v.EnteredAt, v.ID)...)
 }
 
-// isAccountOf reports whether a resident's account belongs to, or represents, one of the people in who, who are payers
-// of the pledge p.
+// isAccountOf reports whether a resident's account belongs to, or acts for, one of the given payers of the pledge p.
 func (h *household) isAccountOf(residentID string, who model.Payer, p *model.Pledge) bool {
 	a := h.AccountOf(residentID)
 	switch {
@@ -148,8 +147,8 @@ func (h *household) isAccountOf(residentID string, who model.Payer, p *model.Ple
 	return gone.Overlaps(h.soldAs(a, p))
 }
 
-// soldAs returns the owners that a resident's account represented before the home was sold. If no sale recorded them,
-// they are derived from the account's binding or from its pledge.
+// soldAs returns the former owners for whom a resident's account stood before the home was sold. If no sale recorded
+// them, they are derived from the account's binding (绑定) or from the pledge p.
 func (h *household) soldAs(a *registry.Account, p *model.Pledge) model.Payer {
 	var ids []string
 	for _, s := range h.sellers {
@@ -199,8 +198,9 @@ func (h *household) listHolders(p *model.Pledge) (residents []string) {
 	return residents
 }
 
-// isAgreed reports whether the current holder of a pledge may be reminded to pay it. Nobody inherits a gift, and a
-// buyer takes over a signed share but not an unsigned pledge.
+// isAgreed reports whether the people now responsible for a pledge count as having agreed to it, and so may be reminded
+// to pay. It returns false for a gift whose givers have died, and for a seller's unsigned pledge after a sale. A buyer
+// does take over a signed or settled lift share.
 func (h *household) isAgreed(p *Pledged) bool {
 	promiser := h.promiserOf(&p.Pledge)
 	if h.isPersonal(&p.Pledge) {

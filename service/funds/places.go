@@ -14,8 +14,8 @@ import (
 var ErrMoneyStands = fault.New(fault.Conflict, "money_stands",
 	"名下还有未退还的到账款、待复核的凭证或维修资金余额，请先退还、复核或更正")
 
-// SQL for the money of an ending's subject, which is a home or an estate. For an estate, the money of contributors
-// other than households counts too.
+// SQL for the money of the home or estate that a change record (变更登记) is about. For an estate, the money of
+// contributors other than households counts too.
 const (
 	ofSubject     = "estate_id = @estate AND @subject IN (property_id, estate_id)"
 	standingMoney = `SELECT EXISTS (SELECT 1 FROM ledger_lines WHERE account = 'assets'
@@ -29,7 +29,8 @@ func subjectArgs(r *endings.Run) map[string]any {
 	return map[string]any{"estate": r.EstateID, "subject": r.SubjectID, "homes": registry.HomesAt(r.EstateID, r.SubjectID)}
 }
 
-// holdPledgesOfPlace locks every ledger in which the ending's home or estate has a pledge, and returns those pledges.
+// holdPledgesOfPlace returns the pledges of the home or estate that the change record (变更登记) r is about, and locks
+// their ledgers.
 func (s *Service) holdPledgesOfPlace(r *endings.Run) (pledges []model.Pledge, _ error) {
 	err := r.Tx.Raw("SELECT * FROM pledges WHERE "+ofSubject+" ORDER BY purpose_id", subjectArgs(r)).Scan(&pledges).Error
 	if err != nil {
@@ -46,8 +47,8 @@ func (s *Service) holdPledgesOfPlace(r *endings.Run) (pledges []model.Pledge, _ 
 	return pledges, nil
 }
 
-// CheckNoMoney returns ErrMoneyStands if the home or estate that an ending is about still has unrefunded payments,
-// unchecked vouchers or a maintenance fund balance.
+// CheckNoMoney returns ErrMoneyStands if the home or estate that the change record (变更登记) r is about still has
+// unrefunded payments, unchecked vouchers or a maintenance fund balance.
 func (s *Service) CheckNoMoney(r *endings.Run) error {
 	if _, err := s.holdPledgesOfPlace(r); err != nil {
 		return err
@@ -64,8 +65,8 @@ func (s *Service) CheckNoMoney(r *endings.Run) error {
 
 const withdrawnPledgesKey = "withdrawn_pledges"
 
-// WithdrawPledgesOfPlace returns the consequence that withdraws the unpaid pledges of a retired home or estate, and
-// restores them when the retirement is reverted.
+// WithdrawPledgesOfPlace returns a handler for the retirement (注销) of a home or estate. The handler withdraws its
+// pledges, and restores them if the retirement is reverted.
 func (s *Service) WithdrawPledgesOfPlace() endings.Consequence {
 	return endings.Consequence{Tables: "pledges", Apply: s.withdrawPledgesOfPlace, Revert: s.restorePledgesOfPlace}
 }
@@ -113,8 +114,8 @@ func setPledgeStages(r *endings.Run, stages map[string]model.PledgeStage, format
 const relabelPledges = `UPDATE pledges SET label = (SELECT p.label FROM properties p WHERE p.id = pledges.property_id)
 WHERE estate_id = @estate AND property_id IN @homes`
 
-// FollowHomeLabels returns the consequence that copies the homes' current labels to their pledges. Bank statements are
-// matched by these labels.
+// FollowHomeLabels returns a handler for change records (变更登记), such as a renumbering, that copies the homes' current
+// labels to their pledges. Bank statements are matched by these labels.
 func FollowHomeLabels() endings.Consequence {
 	follow := func(r *endings.Run) error {
 		if err := r.Tx.Exec(relabelPledges, subjectArgs(r)).Error; err != nil {

@@ -100,8 +100,8 @@ func (p *Purpose) checkVersion(version int) error {
 	return nil
 }
 
-// PledgeEstate stores a home's pledge towards its estate's works, replacing its earlier pledge from the same sources
-// and of the same kind.
+// PledgeEstate stores a resident's pledge (认缴) towards the estate's renewal works. It replaces what the same giver
+// pledged earlier from the same sources; labour and goods replace only an offer of the same kind.
 func (s *Service) PledgeEstate(ctx context.Context, caller model.Caller, t *registry.BoundHome,
 	d Draft) (*Pledged, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*Pledged, error) {
@@ -217,7 +217,7 @@ func (s *Service) newPledge(p *Purpose, d Draft, by author) model.Pledge {
 	return row
 }
 
-// joinParts adds up what was pledged twice from one source.
+// joinParts merges the parts that have the same source, adding up their amounts.
 func joinParts(parts []model.PledgePart) []model.PledgePart {
 	var out []model.PledgePart
 	for _, p := range parts {

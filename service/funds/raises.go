@@ -63,7 +63,7 @@ func (s *Service) Raise(ctx context.Context, caller model.Caller, propertyID str
 }
 
 // raiseMotion returns the id of the passed owners' vote that allows a home's maintenance fund to be refilled (续筹), or
-// ErrNoRaiseMotion. If only is not empty, just the motion with that id is accepted.
+// ErrNoRaiseMotion. A non-empty last argument is the id of the only motion to accept.
 func (s *Service) raiseMotion(tx *gorm.DB, propertyID, only string) (string, error) {
 	return s.passedMotion(tx, propertyID, model.Special, "fund_raise",
 		func(d voting.Decided) bool { return only == "" || d.Motion.ID == only }, ErrNoRaiseMotion)
@@ -118,8 +118,9 @@ func (s *Service) Raises(ctx context.Context, propertyID string, offset, limit i
 	}, offset, limit)
 }
 
-// CheckRaise books a maintenance fund entry that another person made: it adds a payment to the home's balance, or
-// subtracts it for a reversal. Both cases lock the account's row, so that nothing is added twice.
+// CheckRaise performs the second person's check (复核) of a payment into a home's maintenance fund (续筹), and books it. It
+// adds the amount to the home's balance, or subtracts it for a reversal. The entry's row is locked, so that it cannot
+// be booked twice.
 func (s *Service) CheckRaise(ctx context.Context, caller model.Caller, id string) (*model.FundRaise, error) {
 	return s.settleRaise(ctx, caller, id, "check", "", func(tx *gorm.DB, r *model.FundRaise) (*model.FundRaise, error) {
 		if r.Stage != model.VoucherEntered {

@@ -26,11 +26,11 @@ const DueSoon = 7
 // Reminded summarises who was notified to pay.
 type Reminded struct {
 	Pledges int            // the number of pledges for which a resident was notified
-	Homes   messages.Split // all homes that owe money, including those without a bound resident
+	Homes   messages.Split // all homes that were asked to pay, including those without a verified resident account
 }
 
-// Remind notifies the residents whose pledges are due within a week or overdue, and are not fully paid. Each pledge
-// gets at most one reminder a day.
+// Remind notifies the residents whose pledges are due within a week or overdue, and are not fully paid. It skips
+// pledges that were already reminded today, were recently reported as paid (我交了), or are disputed (待核实).
 func (s *Service) Remind(ctx context.Context, caller model.Caller, p *Purpose) (Reminded, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (Reminded, error) {
 		if err := s.LockLedger(tx, p.Purpose); err != nil {
@@ -54,8 +54,8 @@ func (s *Service) Remind(ctx context.Context, caller model.Caller, p *Purpose) (
 	})
 }
 
-// notifyWhoOwes notifies the residents who still owe money on the given pledges. The message starts with the reason
-// why, followed by the due date.
+// notifyWhoOwes notifies the residents who still owe money on the given pledges. The message starts with the text in
+// the argument why, followed by the due date.
 func (s *Service) notifyWhoOwes(tx *gorm.DB, p *Purpose, all []Pledged, why string) (Reminded, error) {
 	all, err := s.dropDoubted(tx, all)
 	if err != nil {
@@ -95,8 +95,8 @@ func (s *Service) notifyWhoOwes(tx *gorm.DB, p *Purpose, all []Pledged, why stri
 	return told, err
 }
 
-// NotifyDebtors implements lifts.Pledges. It notifies the residents who owe money for a lift plan of the reason why and
-// of the amount owed.
+// NotifyDebtors implements lifts.Pledges. It notifies the residents who owe money for a lift plan. The message consists
+// of the text in the argument why and the amount owed.
 func (s *Service) NotifyDebtors(tx *gorm.DB, planID, why string) error {
 	return s.notifyOfNewDebts(tx, why, pledgesOfPlan, planID)
 }
@@ -107,8 +107,8 @@ func (p *Pledged) isInDebt() bool {
 	return isBinding && p.MoneyToAsk() > 0
 }
 
-// notifyOfNewDebts notifies the residents who owe money on the pledges that match the SQL condition where. The message
-// states the reason why and the amount owed.
+// notifyOfNewDebts notifies the residents who owe money on the pledges that match an SQL condition. The message
+// consists of the text in the argument why and the amount owed.
 func (s *Service) notifyOfNewDebts(tx *gorm.DB, why, where string, args ...any) error {
 	rows, err := findPledges(tx, where, args...)
 	if err != nil {

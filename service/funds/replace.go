@@ -89,9 +89,9 @@ func amountFrom(parts []model.PledgePart, source model.Source) (sum quantity.Fen
 }
 
 // replacePledge withdraws or reduces the earlier pledges that a home's new pledge replaces, so that nothing is promised
-// twice: a home has one share in a lift, and a giver has one gift of each source and kind. If the new pledge continues
-// an earlier one, row takes over its id, and so its payments, and before is true. Only an owner may replace a pledge
-// that an owner made.
+// twice. A home has one share in a lift, and a giver has one gift of each source and kind. If the new pledge continues
+// an earlier one, row takes over that pledge's id and payments, and the result is true. Only an owner may replace a
+// valid pledge that an owner made.
 func (s *Service) replacePledge(tx *gorm.DB, row *model.Pledge, parts []model.PledgePart, state *planState,
 	by author) (before bool, err error) {
 	if row.PropertyID == "" {
@@ -150,8 +150,9 @@ func replacesPart(row *model.Pledge, parts []model.PledgePart, old model.PledgeP
 	return hasSource(parts, old.Source) && (old.Source != model.InKind || kind == row.Offer)
 }
 
-// goingOn returns the index of the earlier pledge that a new pledge continues, or -1 if there is none. It prefers a
-// pledge with payments, and skips pledges that are fully refunded or have a part that stays.
+// goingOn returns the index of the earlier pledge whose row a new pledge reuses, or -1 if there is none. It prefers a
+// pledge with payments. It skips fully refunded pledges, and those with a part that is not being replaced, as reported
+// by the function stays.
 func goingOn(all []earlierPledge, stays func(model.PledgePart) bool) int {
 	at := -1
 	for i := range all {
@@ -171,8 +172,8 @@ func (old *earlierPledge) sumPaid() (sum quantity.Fen) {
 	return sum
 }
 
-// checkRaised returns ErrMoneyCameIn unless the new parts cover the money paid on this pledge from each source and
-// exceed it in total. After a lapse, the total may equal the amount paid.
+// checkRaised returns ErrMoneyCameIn unless the new parts cover the money already paid on this pledge from each source,
+// and exceed it in total. If the pledge has lapsed (失效), the total may equal the amount paid.
 func (old *earlierPledge) checkRaised(parts []model.PledgePart) error {
 	pledged := quantity.Fen(0)
 	for _, p := range parts {

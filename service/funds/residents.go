@@ -22,7 +22,8 @@ type Use struct {
 const usesOfPurpose = `SELECT v.note, v.amount FROM ledger_lines l JOIN vouchers v ON v.id = l.voucher_id
 WHERE l.account = 'assets' AND l.purpose_type = ? AND l.purpose_id = ? AND v.kind = 'expense' AND v.stage = 'booked'`
 
-// UsesOf adds up the booked expenses of a purpose by their reason: the 200 largest, without payees.
+// UsesOf sums the booked expenses of a lift or estate by their stated reason (事由), and returns the 200 largest sums,
+// largest first. Payees are not included.
 func (s *Service) UsesOf(ctx context.Context, of model.Purpose) ([]Use, error) {
 	var expenses []model.Voucher
 	if err := s.DB.Read(ctx).Raw(usesOfPurpose, of.Type, of.ID).Scan(&expenses).Error; err != nil {
@@ -42,8 +43,8 @@ func (s *Service) UsesOf(ctx context.Context, of model.Purpose) ([]Use, error) {
 	return uses[:min(len(uses), mostEntries)], nil
 }
 
-// isPaidUp is the SQL condition that all of a lift's pledge is booked. It never holds once a home has joined the
-// lift, since losing that home raises the pledge again.
+// isPaidUp is the SQL condition that the lift pledge p is fully paid and booked. It is always false for a lift that a
+// home has joined later (后加入), because the other homes' shares rise again if that home drops out.
 var isPaidUp = `(p.purpose_type = 'lift' AND (SELECT COALESCE(SUM(t.amount), 0) FROM pledge_parts t
 WHERE t.pledge_id = p.id) <= (SELECT COALESCE(SUM(l.debit - l.credit), 0) FROM ledger_lines l
 WHERE l.pledge_id = p.id AND l.account = 'assets' AND l.kind IN ('receipt', 'refund'))
@@ -69,7 +70,8 @@ func (s *Service) ListOpenPledges(ctx context.Context, caller model.Caller) ([]P
 	return s.dropDoubted(s.DB.Read(ctx), open)
 }
 
-// AsksForTopUp reports whether the resident who reads a pledge has yet to accept or decline an extra amount.
+// AsksForTopUp reports whether the resident who is viewing the pledge has yet to accept or decline a top-up (补交), the
+// amount that the lift's settlement asks beyond the signed share.
 func (p *Pledged) AsksForTopUp() bool {
 	line := p.Standing.Settled
 	return line != nil && line.Requested() > 0 && line.Refusal == nil && !p.Own.Away && !p.Own.isRelative

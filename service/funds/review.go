@@ -59,8 +59,8 @@ func (s *Service) reviewLedger(tx *gorm.DB, of model.Purpose) error {
 	return s.ReviewSettlement(tx, state, of.ID)
 }
 
-// IsBalanced is the SQL condition that the lift plan with an id is in force and settled, and that nothing is left to
-// pay or to refund.
+// IsBalanced returns the SQL condition that a lift plan is in force and settled (结算), with nothing left to pay or
+// refund. planID is an SQL expression for the plan's id.
 func IsBalanced(planID string) string {
 	return `EXISTS (SELECT 1 FROM ledgers bl JOIN lift_plans bp ON bp.id = bl.purpose_id
 WHERE bl.purpose_type = 'lift' AND bl.purpose_id = ` + planID + " AND bl.balanced_version = bp.version)"
@@ -133,8 +133,8 @@ func (s *Service) NotifyOfBalance(tx *gorm.DB, a *LiftAccount, line *SettledLine
 	}, s.Now())
 }
 
-// restoreSettlement reinstates the settlement that an annulment had outdated, replacing any settlement confirmed since.
-// Top-ups accepted since the annulment do not carry over to the resumed lift.
+// restoreSettlement runs when the annulment of a lift's vote is reverted. It reinstates the settlement (结算) that the
+// annulment had outdated, replacing any confirmed since. Top-ups (补交) accepted since the annulment do not carry over.
 func (s *Service) restoreSettlement(tx *gorm.DB, planID string, annulment *model.Ending) error {
 	var ids []string
 	err := tx.Raw("SELECT id FROM lift_settlements WHERE plan_id = ? AND lapsed_by = ? ORDER BY number", planID,

@@ -19,8 +19,8 @@ WHERE o.id IN ? AND EXISTS (SELECT 1 FROM pledges p WHERE p.property_id = o.prop
 AND NOT EXISTS (SELECT 1 FROM seller_accounts a WHERE a.property_id = o.property_id AND a.owner_id = o.id
 AND a.resident_id = b.resident_id)`
 
-// RememberSellers is the consequence of a sale that records the sellers' accounts, so that they can still see their own
-// payments. It runs while they are still owners and bound.
+// RememberSellers runs when a sale is recorded (变更登记). It stores the sellers' resident accounts, so that they can still
+// see their own payments. It must run while they are still owners and their accounts are still bound to the home.
 var RememberSellers = endings.Consequence{
 	Tables: "seller_accounts",
 	Apply: registry.WithDeparture(func(r *endings.Run, d *registry.Departure) error {
@@ -38,9 +38,9 @@ func findPledges(tx *gorm.DB, where string, args ...any) (rows []model.Pledge, _
 	return rows, nil
 }
 
-// PassOnShares returns the consequence of a sale for the homes' pledges. It describes which amounts pass to the buyers,
-// notifies them of debts, and creates a task for the street where a voucher's payer may be wrong. It runs after the
-// owners have changed.
+// PassOnShares returns the handler that deals with a home's pledges when its sale is recorded (变更登记). It adds the
+// amounts that pass to the buyers to the record's description, and notifies the buyers of their debts. If a voucher's
+// payer may now be wrong, it creates a task for the street office. It runs after the owners have changed.
 func (s *Service) PassOnShares() endings.Consequence {
 	return endings.Consequence{Tables: "pledges vouchers", Apply: registry.WithDeparture(s.passOnShares),
 		Revert: registry.WithDeparture(returnShares)}
@@ -75,7 +75,8 @@ func (s *Service) passOnShares(r *endings.Run, d *registry.Departure) error {
 		"v.on_date > ? AND (v.payer = '' OR v.payer <> pledges.resident_id)", r.HappenedOn)
 }
 
-// NotifyNewOwner notifies a newly bound owner of the unpaid lift shares that they took over with the home.
+// NotifyNewOwner tells an owner whose account has just been bound to a home (绑定) about the unpaid lift shares that they
+// took over with it.
 func (s *Service) NotifyNewOwner(tx *gorm.DB, b *model.Binding) error {
 	rows, err := findPledges(tx, "property_id = ? AND +purpose_type = 'lift'", b.PropertyID)
 	if err != nil || len(rows) == 0 {
@@ -88,8 +89,8 @@ func (s *Service) NotifyNewOwner(tx *gorm.DB, b *model.Binding) error {
 	return s.notifyOfDebts(tx, all, b.ResidentID)
 }
 
-// notifyOfDebts notifies the residents who have taken over unpaid lift shares with a home. If only is not empty, just
-// that resident is notified.
+// notifyOfDebts notifies the residents who have taken over unpaid lift shares by buying a home. A non-empty last
+// argument is the id of the only resident to notify.
 func (s *Service) notifyOfDebts(tx *gorm.DB, all []Pledged, only string) error {
 	homes, err := s.readHouseholds(tx, pledgeRows(all))
 	if err != nil {

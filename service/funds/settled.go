@@ -42,7 +42,8 @@ type SettledLine struct {
 // (应退).
 func (l *SettledLine) Balance() quantity.Fen { return l.Part - l.Paid }
 
-// Requested returns the part of the balance that the home has not agreed to pay. It returns 0 while the line is paused.
+// Requested returns the top-up (补交) that the settlement asks for: the part of the home's balance that it has not yet
+// agreed to pay. It returns 0 if IsPaused is set.
 func (l *SettledLine) Requested() quantity.Fen {
 	if l.IsPaused {
 		return 0
@@ -53,8 +54,8 @@ func (l *SettledLine) Requested() quantity.Fen {
 // committed returns the home's settled part, as far as the home has agreed to it or paid it.
 func (l *SettledLine) committed() quantity.Fen { return min(l.Part, max(l.Agreed, l.Paid)) }
 
-// Owed returns the part of the balance that the home has agreed to and is reminded to pay. It returns 0 while the line
-// is paused.
+// Owed returns the part of the settlement balance that the home has agreed to pay and has not yet paid. It returns 0 if
+// IsPaused is set.
 func (l *SettledLine) Owed() quantity.Fen {
 	if l.IsPaused {
 		return 0
@@ -72,7 +73,8 @@ func (l *SettledLine) ListPapers() (ids []string) {
 	return ids
 }
 
-// Settle computes a settlement from the account; unpaid is the sum of the bills that are still open.
+// Settle computes a proposed settlement (结算) of the lift's account, without storing it. unpaid is the sum of the bills
+// still to be paid. It returns ErrNothingToSettle if there is nothing to divide.
 func (a *LiftAccount) Settle(unpaid quantity.Fen) (row model.LiftSettlement, err error) {
 	if a.Bookings == 0 && (unpaid == 0 || a.agreed == nil) {
 		return row, ErrNothingToSettle
@@ -88,9 +90,9 @@ func (a *LiftAccount) Settle(unpaid quantity.Fen) (row model.LiftSettlement, err
 	return row, err
 }
 
-// ProposeUnpaid returns the suggested amount of unpaid bills for a new settlement: the agreed cost and compensation
-// less the amount spent. Once a settlement exists or the lift has ended, it returns the confirmed settlement's
-// remaining unpaid bills, if any.
+// ProposeUnpaid returns the suggested amount of unpaid bills for a new settlement (结算). Normally that is the plan's
+// cost and compensation, less the money spent and the labour and goods given. If the lift project has ended, or was
+// already settled while it was running, it is whatever remains of the confirmed settlement's unpaid bills.
 func (a *LiftAccount) ProposeUnpaid() quantity.Fen {
 	if a.state.HasEnded() || a.Confirmed != nil && a.Confirmed.LiftEnd == "" {
 		return a.unpaidBills()
@@ -154,8 +156,8 @@ func (a *LiftAccount) readSettlement(tx *gorm.DB) error {
 	return a.applySettlement(row, accepted)
 }
 
-// applySettlement applies the confirmed settlement to the account's current payments. The settlement no longer applies
-// once all homes have signed for a different total.
+// applySettlement applies the confirmed settlement (结算) to the account's current payments, and determines whether it is
+// outdated. It applies nothing if the homes have since signed a plan version whose shares add up to a different total.
 func (a *LiftAccount) applySettlement(row model.LiftSettlement, answers []model.TopUp) (err error) {
 	isReshared := a.agreed != nil && a.agreed.Version != row.PlanVersion
 	if isReshared {

@@ -53,7 +53,7 @@ type PledgeState struct {
 	RefundDue quantity.Fen                  // the refund due on a withdrawn or lapsed pledge, or for an overpayment
 	LapsesIf  []Lapse
 	Because   Lapse // the reason, if the pledge has lapsed
-	Ended     bool  // withdrawn, lapsed or superseded: no more money may be received
+	Ended     bool  // withdrawn, lapsed or superseded: no more money may be received, except a settlement's balance
 	NotAsked  NotAsked
 
 	Refund LiftRefund
@@ -71,7 +71,8 @@ func (s PledgeState) Line() *SettledLine { return cmp.Or(s.Settled, s.OutdatedLi
 // pledge that has not ended becomes valid again when new money is received for it.
 func (s PledgeState) isOver() bool { return s.Ended || s.Status == StatusRefunded }
 
-// StillToCome returns the amount that may still be received on the pledge.
+// StillToCome returns the unpaid rest of the pledge: the home's balance in the settlement (结算) in effect, or else the
+// pledged amount less net payments. It is never negative. Without a settlement, it is 0 once the pledge has ended.
 func (s PledgeState) StillToCome() quantity.Fen {
 	if s.Settled != nil {
 		return max(s.Settled.Balance(), 0)
@@ -155,8 +156,8 @@ func lapsesIf(p *model.Pledge) []Lapse {
 	return out
 }
 
-// lapseOf returns the reason why a pledge has lapsed, or "" if it has not. StoreLapses stores the result before a
-// change of the plan can alter it.
+// lapseOf returns the reason why a lift pledge has lapsed (失效), or "" if it has not. A reason already stored on the
+// pledge takes precedence over the plan's current state.
 func lapseOf(p *model.Pledge, state *planState) Lapse {
 	switch {
 	case state == nil:
@@ -187,7 +188,7 @@ const atOnce = 500
 type sums struct {
 	in, back quantity.Fen
 	net      map[model.Source]quantity.Fen
-	// superseded: refunded in full, and another pledge of the home counts instead.
+	// the pledge was refunded in full, and another pledge of the home counts instead
 	superseded bool
 
 	arriving, arrivingInKind quantity.Fen // receipts that await their second check: all, and those for labour or goods

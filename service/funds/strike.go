@@ -13,7 +13,7 @@ import (
 )
 
 // StrikePledge withdraws a pledge that was ruled invalid (作废) because the home did not make it. Payments on the pledge
-// stay booked.
+// stay booked. A lift share that the home has since signed for is not withdrawn.
 func (s *Service) StrikePledge(r *endings.Run, pledgeID string) error {
 	row, err := readPledge(r.Tx, pledgeByID, pledgeID)
 	if err != nil {
@@ -53,7 +53,8 @@ func (s *Service) StrikePledge(r *endings.Run, pledgeID string) error {
 	return r.AddTask(row.Label+"作废的认缴已有款项到账，请核实交款人后退还", linkToLedger(row))
 }
 
-// StrikeTopUp revokes a home's acceptance of a top-up (补交), and its copies in later settlements.
+// StrikeTopUp revokes a home's acceptance of a top-up (补交) that was ruled invalid (作废), including its copies in later
+// settlements. It also marks the lift's settlements as outdated.
 func (s *Service) StrikeTopUp(r *endings.Run, a *model.Act) error {
 	const revoke = `UPDATE top_ups SET revoked_at = ? WHERE revoked_at IS NULL AND pledge_id = ? AND paper_id = ?
 AND resident_id = ? AND accepted_on = ?`
@@ -84,8 +85,8 @@ func (s *Service) OutdateSettlement(r *endings.Run, planID string) error {
 	return s.reviewLedger(r.Tx, liftOf(planID))
 }
 
-// dropDoubted returns the pledges without those that depend on an act, such as a signature, that is still being
-// verified (待核实).
+// dropDoubted returns the pledges without the disputed ones (待核实): those for which staff are still verifying whether
+// the owner really pledged or signed.
 func (s *Service) dropDoubted(tx *gorm.DB, pledges []Pledged) ([]Pledged, error) {
 	var acts []*model.Act
 	for estateID := range store.GroupBy(pledges, func(p *Pledged) string { return p.EstateID }) {

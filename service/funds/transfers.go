@@ -11,9 +11,9 @@ import (
 	"gongdi/model/quantity"
 )
 
-// prepareLiftBooking validates a lift's voucher again before it is booked, and transfers money from other sources to
-// the voucher's source if necessary. This applies to a refund that is due, and to the reversal of a receipt whose money
-// was transferred away.
+// prepareLiftBooking prepares a lift's refund or reversal for booking. It validates a refund again. For a refund that
+// is due, or the reversal of a receipt, it first transfers money from other sources if the voucher's own source holds
+// too little.
 func (s *Service) prepareLiftBooking(tx *gorm.DB, v *model.Voucher, checkedBy string) error {
 	if v.PurposeType != model.ForLift || v.PledgeID == "" || v.Kind == model.Receipt {
 		return nil
@@ -55,8 +55,8 @@ func (a *LiftAccount) sumRefundsDue() fenBySource {
 	return due
 }
 
-// BookSettlementTransfers reads a lift's account again after a settlement was confirmed, books the transfers
-// that its refunds need, and returns the new account. The ledger must be locked.
+// BookSettlementTransfers runs after a lift's settlement (结算) was confirmed. It reads the account again, books the
+// transfers between sources of money that the refunds need, and returns the new account. The ledger must be locked.
 func (s *Service) BookSettlementTransfers(tx *gorm.DB, before *LiftAccount,
 	computedBy, confirmedBy string) (*LiftAccount, error) {
 	a, err := s.readAccountIn(tx, before.state)
@@ -73,8 +73,9 @@ func (s *Service) BookSettlementTransfers(tx *gorm.DB, before *LiftAccount,
 	})
 }
 
-// transferFor books transfers between the sources of a lift's account until each source holds its amount in needed. It
-// first uses money that no refund needs. The transfers copy the purpose, the reference and both staff ids from paper.
+// transferFor books transfers between the sources of money in a lift's account, until each source holds the amount that
+// the argument needed gives for it. Money that no refund needs is used first. The transfers copy their purpose,
+// reference and staff ids from the voucher paper.
 func (s *Service) transferFor(tx *gorm.DB, a *LiftAccount, needed fenBySource, paper *model.Voucher) error {
 	due := a.sumRefundsDue()
 	maps.Copy(due, needed)
@@ -95,8 +96,8 @@ func (s *Service) transferFor(tx *gorm.DB, a *LiftAccount, needed fenBySource, p
 	return nil
 }
 
-// bookTransfer books a transfer of fen between two sources: the source from takes over spending that the source to has
-// advanced (归垫).
+// bookTransfer books a transfer between two sources of money (归垫). It moves spending of the given amount from the
+// receiving source (to) onto the giving source (from), which raises the balance of the receiving one.
 func (s *Service) bookTransfer(tx *gorm.DB, paper *model.Voucher, from, to model.Source, fen quantity.Fen) error {
 	now, sides := s.Now(), reverseSides(sidesOf(model.Expense, fen))
 	for _, source := range []model.Source{to, from} {
@@ -118,8 +119,9 @@ func (s *Service) bookTransfer(tx *gorm.DB, paper *model.Voucher, from, to model
 	return nil
 }
 
-// transferOutlays books the transfers for a refund that takes a collection's money from other sources. For the reversal
-// of such a refund, it books the opposite transfers.
+// transferOutlays books the transfers between sources of money that a refund from a collection (筹资) needs, if the
+// refund is partly paid from other sources than its own. For the reversal of such a refund, it books the opposite
+// transfers.
 func (s *Service) transferOutlays(tx *gorm.DB, v *model.Voucher, checkedBy string) error {
 	if v.PurposeType != model.ForEstate || v.PledgeID == "" || v.Kind == model.Receipt {
 		return nil

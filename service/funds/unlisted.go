@@ -33,8 +33,8 @@ func (h *household) readCorrected(tx *gorm.DB) error {
 	return nil
 }
 
-// unlistedAuthor returns the author of a pledge if the author is a bound owner who was missing from the owners' list at
-// the given time. Otherwise it returns "".
+// unlistedAuthor returns the resident who made a pledge, if they are a verified owner who was missing from the owners'
+// list (业主名册) at the given time. Otherwise it returns "".
 func (h *household) unlistedAuthor(p *model.Pledge, at time.Time) model.Payer {
 	for _, a := range h.UnlistedAt(at) {
 		if a.Active && a.ResidentID == p.ResidentID {
@@ -52,8 +52,9 @@ func (h *household) unlistedPayers(p *model.Pledge, v *model.Voucher) []*registr
 	return h.UnlistedAt(v.EnteredAt)
 }
 
-// payerOf returns the people who paid a receipt or received a refund. An owner who was missing from the owners' list is
-// the payer if that owner made the pledge, or once the list shows that this owner has replaced the recorded ones.
+// payerOf returns the people who paid a receipt or received a refund. That is normally the recorded payer. A verified
+// owner who was missing from the owners' list (业主名册) counts instead in two cases: that owner made the pledge, or the
+// list now shows that owner in place of the recorded ones.
 func (h *household) payerOf(p *model.Pledge, v *model.Voucher) model.Payer {
 	recorded := h.recordedPayerOf(p, v)
 	if a := h.AccountOf(string(recorded)); a != nil && !h.isPersonal(p) {
@@ -99,8 +100,9 @@ func (h *household) isPayerInDoubt(c *contribution) bool {
 	})
 }
 
-// KeepUnlistedPayers returns the consequence of a sale that stores the voucher payers derived from bindings, before the
-// sale resets those bindings.
+// KeepUnlistedPayers returns a handler that runs when a sale is recorded (变更登记). If an owner missing from the owners'
+// list (业主名册) paid a voucher, it stores that owner as the payer. Such a payer is known only from the account's binding
+// (绑定), which the sale resets.
 func (s *Service) KeepUnlistedPayers() endings.Consequence {
 	return endings.Consequence{Tables: "vouchers", Apply: registry.WithDeparture(s.storeUnlistedPayers)}
 }

@@ -41,8 +41,8 @@ type WaitingFilter struct {
 	WithToday    bool   `query:"with_today" doc:"then also the receipts and refunds that were checked today; the newest first"`
 }
 
-// Waiting returns one page of the vouchers in the caller's area that await their second check, oldest first, and their
-// total number. See WaitingFilter.WithToday for the alternative order.
+// Waiting returns one page of the vouchers in the caller's area that await their second check (复核), oldest first, and
+// their total number. With f.WithToday, it lists the newest first and appends the receipts and refunds checked today.
 func (s *Service) Waiting(ctx context.Context, caller model.Caller, f WaitingFilter,
 	offset, limit int) ([]WaitingVoucher, int64, error) {
 	db := s.DB.Read(ctx)
@@ -105,13 +105,14 @@ func (s *Service) NewMayCheck(ctx context.Context, caller model.Caller) func(ent
 	}
 }
 
-// WaitingRaise is a payment into a maintenance fund that waits for its check.
+// WaitingRaise is a payment into a home's maintenance fund (续筹) that awaits a second person's check (复核).
 type WaitingRaise struct {
 	model.FundRaise
 	Estate, Label string
 }
 
-// WaitingRaises lists the oldest payments into maintenance funds that wait for their check.
+// WaitingRaises returns the payments into maintenance funds (续筹) in the caller's area that await a second person's
+// check (复核), oldest first and up to the limit, and their total number.
 func (s *Service) WaitingRaises(ctx context.Context, caller model.Caller, limit int) ([]WaitingRaise, int64, error) {
 	return store.Page[WaitingRaise](s.DB.Read(ctx), store.List{
 		Of: "raised money", Columns: "r.*, e.name AS estate, p.label",

@@ -43,7 +43,8 @@ func (s *Service) PreviewExpense(ctx context.Context, caller model.Caller, p *Pu
 	return v, warnings, nil
 }
 
-// ListWarnings returns the warnings of an expense that waits for its check; other vouchers have none.
+// ListWarnings returns the warnings to show for an expense that awaits its second check (复核), such as that it uses
+// money owed as refunds. It returns none for other vouchers.
 func (s *Service) ListWarnings(ctx context.Context, v *model.Voucher) ([]ExpenseWarning, error) {
 	return s.listWarnings(s.DB.Read(ctx), v)
 }
@@ -89,8 +90,8 @@ func (a *LiftAccount) warnOfDecision(amount, others quantity.Fen) []ExpenseWarni
 	return warnOfRefunds(ended, taken)
 }
 
-// warnOfWorks returns a warning if the unchecked expenses (waiting) bring a lift's spending to half of its cost or
-// more, while no construction work is recorded. A lift that has ended gets a different warning.
+// warnOfWorks returns a warning if a lift's spending would reach half of its cost while no construction work is
+// recorded. The last argument is the sum of the expenses not yet booked. It returns none if the lift project has ended.
 func (a *LiftAccount) warnOfWorks(tx *gorm.DB, waiting quantity.Fen) ([]ExpenseWarning, error) {
 	money := lift.Money{Spent: sumFen(a.spent), UnpaidBills: a.unpaidBills()}
 	if a.Confirmed != nil {

@@ -188,9 +188,9 @@ func (s *State) Home(propertyID string) *HomeState {
 	return nil
 }
 
-// LinkMotion sets the motion that votes on the current version of a lift plan (step A). It must be a special motion of
-// the stairwell's owners with the subject lift. It returns ErrVoted if a vote has already passed the version or its
-// result is undetermined.
+// LinkMotion sets the owners' motion (表决事项) that votes on the current version of a lift plan. It must be a special
+// motion (特别事项) with the subject "lift" that asks the stairwell's owners. It returns ErrVoted if a vote has already
+// passed the version or its result is undetermined.
 func (s *Service) LinkMotion(ctx context.Context, caller model.Caller, planID, motionID string) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		held, err := s.lockPlan(tx, planID)
@@ -218,8 +218,8 @@ func (s *Service) LinkMotion(ctx context.Context, caller model.Caller, planID, m
 	})
 }
 
-// LinkOption links a motion that is being published to the lift plan that one of its options names, as the vote on that
-// plan.
+// LinkOption runs when a motion with several options is published and the option ref names a lift plan. It stores the
+// motion as the vote on that plan's current version. The last argument is the request path for validation errors.
 func (s *Service) LinkOption(tx *gorm.DB, m *model.Motion, ref *model.OptionRef, at string) error {
 	held, err := s.lockPlan(tx, ref.ID)
 	if err != nil {
@@ -235,7 +235,7 @@ func (s *Service) LinkOption(tx *gorm.DB, m *model.Motion, ref *model.OptionRef,
 }
 
 // linkVersion stores m as the motion that votes on the current version of a locked lift plan, and returns that version.
-// It returns a validation error for the field at if m is nil or not a suitable motion.
+// If m is nil or not a suitable motion, it returns a validation error for the request path in the last argument.
 func (s *Service) linkVersion(tx *gorm.DB, held *model.LiftPlan, m *model.Motion, at string) (*Plan, error) {
 	var building string
 	if err := tx.Raw("SELECT building_id FROM units WHERE id = ?", held.UnitID).Scan(&building).Error; err != nil {

@@ -25,9 +25,9 @@ type Agreed struct {
 	IsBackInForce bool
 }
 
-// AgreedShares returns the latest version of a lift plan that ever came into force, even if it has ended since, or nil
-// if none did. A version that adds later joiners counts only while their signatures are not ruled invalid. state must
-// be that of the current version.
+// AgreedShares returns the shares of the latest version of a lift plan whose cost agreement ever came into force (生效),
+// even if it has ended since. It returns nil if none did. A version that added a home later (后加入) is skipped if that
+// home's signature was ruled invalid. state must be that of the current version.
 func (s *Service) AgreedShares(tx *gorm.DB, state *State) (*Agreed, error) {
 	p := state.Plan
 	agreed := &Agreed{}

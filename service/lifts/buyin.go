@@ -63,8 +63,8 @@ func (s *Service) BuyIn(ctx context.Context, p *model.LiftPlan, n Newcomers) ([]
 	return out, err
 }
 
-// admit returns the current plan version with the newcomers added to its terms and shares, and the total that all homes
-// pay together. at is the request path used in validation errors.
+// admit returns a copy of the given lift plan version with the joining homes (后加入) added to its terms and shares, and
+// the total that all homes pay together. The last argument is the request path for validation errors.
 func (s *Service) admit(tx *gorm.DB, present *Plan, n Newcomers, at string) (*Plan, quantity.Fen, error) {
 	ids := slices.Compact(slices.Sorted(slices.Values(n.PropertyIDs)))
 	for _, id := range ids {
@@ -106,8 +106,8 @@ func (s *Service) admit(tx *gorm.DB, present *Plan, n Newcomers, at string) (*Pl
 	return &next, burden, err
 }
 
-// shareForPrice converts a price within the total burden to the same proportion of toShare: price × toShare ÷ burden,
-// rounded half up and at least 1 fen.
+// shareForPrice rescales a joining home's price from the settled total (burden) to the plan's total (toShare): price ×
+// toShare ÷ burden, rounded half up and at least 1 fen.
 func shareForPrice(price, toShare, burden quantity.Fen) quantity.Fen {
 	n := new(big.Int).Mul(big.NewInt(int64(price)), big.NewInt(int64(toShare)))
 	n.Add(n, big.NewInt(int64(burden/2)))

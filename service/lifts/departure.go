@@ -18,8 +18,9 @@ const (
 		" b WHERE b.property_id = lift_intents.property_id AND b.resident_id = lift_intents.resident_id)"
 )
 
-// HideIntents is the consequence of a departure, such as a sale, that removes the departed residents' opinions on a
-// lift (意愿摸底) from the counts and hides them from the next household. It runs after their bindings have ended.
+// HideIntents runs when a sale or other departure from a home is recorded (变更登记). It removes the departed residents'
+// opinions on a lift (意愿摸底) from the counts and hides them from the next household. It must run after their account
+// bindings have ended.
 var HideIntents = endings.Consequence{
 	Tables: "lift_intents",
 	Apply:  registry.WithDeparture(hideUnbound),
@@ -66,8 +67,8 @@ WHERE p.estate_id = ? AND `+where+" ORDER BY s.plan_id, s.property_id, s.at, s.i
 
 func isSamePlan(a, b titledSignature) bool { return a.PlanID == b.PlanID }
 
-// KeepSignatures is the consequence of a sale that lists the lift agreements whose signatures stay valid. It changes no
-// data.
+// KeepSignatures runs when a sale is recorded (变更登记). It changes no data, and only adds to the record's description the
+// lift plans on which the home's signatures stay valid.
 var KeepSignatures = endings.Consequence{
 	Tables: "lift_signatures",
 	Apply: registry.WithDeparture(func(r *endings.Run, d *registry.Departure) error {
@@ -92,7 +93,7 @@ func (s *Service) StrikeSignatures(r *endings.Run, ids []string) error {
 	return s.markSignatures(r, rows, r.ID, "作废")
 }
 
-// RestoreSignatures makes valid again the lift signatures that the ending r had ruled invalid (作废).
+// RestoreSignatures makes valid again the lift signatures that the change record (变更登记) r had ruled invalid (作废).
 func (s *Service) RestoreSignatures(r *endings.Run) error {
 	rows, err := findSignatures(r, "s.ending_id = ?", r.ID)
 	if err != nil {
@@ -101,8 +102,9 @@ func (s *Service) RestoreSignatures(r *endings.Run) error {
 	return s.markSignatures(r, rows, "", "恢复")
 }
 
-// markSignatures sets the ending id of the given signatures, which invalidates them or, if endingID is empty, restores
-// them, and notifies the owners. rows must be sorted by plan and home. deed is the Chinese verb used in messages.
+// markSignatures marks the given lift signatures as invalidated by the change record (变更登记) endingID or, if that is
+// empty, restores them. It updates the pledges and notifies the owners. rows must be sorted by plan and home. deed is
+// the Chinese verb used in messages.
 func (s *Service) markSignatures(r *endings.Run, rows []titledSignature, endingID, deed string) error {
 	var ids []string
 	for i, row := range rows {

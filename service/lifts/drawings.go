@@ -44,7 +44,8 @@ func reviseDrawings(tx *gorm.DB, caller model.Caller, p *model.LiftPlan, ids []s
 	return present.Terms.DrawingIDs, nil
 }
 
-// releaseDrawings detaches the drawings that are neither in a version nor proposed, so that they are removed.
+// releaseDrawings detaches a lift plan's drawing files so that they can be deleted, except those used by one of its
+// versions or listed in the last argument.
 func releaseDrawings(tx *gorm.DB, planID string, proposed []string) error {
 	versions, err := listAllVersions(tx, planID)
 	if err != nil {

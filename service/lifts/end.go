@@ -46,8 +46,8 @@ const citedByPlan = `SELECT motion_id FROM lift_plan_versions WHERE plan_id = @p
 UNION SELECT lapsed_by FROM lift_signatures WHERE plan_id = @plan
 UNION SELECT ending_id FROM lift_signatures WHERE plan_id = @plan`
 
-// ListCitedIDs returns the ids of a lift plan's votes, and of the endings (变更登记) that lapsed or invalidated its
-// signatures.
+// ListCitedIDs returns the ids that a lift plan's rows refer to: its motions, and the causes stored on its lapsed or
+// invalidated signatures, such as change records (变更登记). The list may contain an empty id.
 func ListCitedIDs(tx *gorm.DB, planID string) (ids []string, _ error) {
 	if err := tx.Raw(citedByPlan, map[string]any{"plan": planID}).Scan(&ids).Error; err != nil {
 		return nil, fmt.Errorf("list the votes and endings of lift plan %s: %w", planID, err)

@@ -23,7 +23,8 @@ type Door struct {
 	IsAccessory bool   `json:"accessory,omitempty" doc:"a parking space or a storeroom" example:"false"`
 }
 
-// ListMissingFloors proposes floors for a stairwell's homes, for a clerk to confirm. It stores nothing.
+// ListMissingFloors returns a stairwell's homes that have no floor in the registry, except parking spaces and
+// storerooms. Where it can, it proposes a floor from the room number for a clerk to confirm. It stores nothing.
 func (s *Service) ListMissingFloors(ctx context.Context, unitID string) ([]MissingFloor, error) {
 	homes, err := homesOf(s.DB.Read(ctx), unitID)
 	return proposeFloors(homes), err

@@ -151,8 +151,9 @@ func (s *Service) completedAt(tx *gorm.DB, state *State) (time.Time, error) {
 	return slices.MaxFunc(times, time.Time.Compare), err
 }
 
-// storeForce records that a plan version has come into force. For a version stored by an older release it also records
-// a negative answer, because a change to the plan can remove the data that the answer is derived from.
+// storeForce stores in came_into_force that a lift plan version's agreement has come into force (生效). If an older
+// release left that column unset, it also stores a negative result, because later changes to the plan can remove the
+// data from which it is derived.
 func (s *Service) storeForce(tx *gorm.DB, state *State) (err error) {
 	came := state.Binding() != nil
 	p := cmp.Or(state.Binding(), state).Plan

@@ -31,9 +31,9 @@ func (s *Service) RecordIntent(ctx context.Context, caller model.Caller, t *regi
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error { return s.StoreIntent(tx, caller, t, in) })
 }
 
-// StoreIntent stores a household's opinion on a lift in the caller's transaction. An intent that declines a share keeps
-// the owners' earlier stance and concerns. An owner's refusal that names no plan, as version 0.4.0 of the mini-program
-// sends it, declines all open plans.
+// StoreIntent stores a household's non-binding opinion on a lift (意愿摸底) in the caller's transaction. If the input
+// declines to pay for a plan, the owners' earlier stance and concerns are kept. An owner's refusal that names no plan,
+// as sent by version 0.4.0 of the mini-program, declines all open plans.
 func (s *Service) StoreIntent(tx *gorm.DB, caller model.Caller, t *registry.BoundHome, in model.LiftIntent) error {
 	in.UnitID, in.PropertyID, in.ResidentID, in.Relation, in.At = t.UnitID, t.PropertyID, caller.ID, t.Relation, s.Now()
 	var before model.LiftIntent
@@ -81,8 +81,8 @@ func readOpenVersions(db *gorm.DB, unitID string) (map[string]int, error) {
 	return versions, nil
 }
 
-// ListDecliners returns the ids of the homes whose owner has declined to pay the share in a plan version. A later
-// pledge overrides such a refusal.
+// ListDecliners returns the ids of the homes whose owner has declined to pay their share in a lift plan version. A home
+// is listed even if it has pledged since, which overrides the refusal.
 func ListDecliners(db *gorm.DB, p *Plan) (homes []string, _ error) {
 	var rows []model.LiftIntent
 	err := db.Raw("SELECT * FROM lift_intents i WHERE i.unit_id = ? AND "+isOwnersIntent, p.Plan.UnitID).Scan(&rows).Error

@@ -10,12 +10,12 @@ import (
 	"gongdi/model"
 )
 
-// IsJoining reports whether the plan version continues an earlier one to let homes join later (后加入), keeping its vote
-// and publicity period.
+// IsJoining reports whether the lift plan version was created to let more homes join later (后加入). Such a version keeps
+// the vote and publicity period (公示) of the earlier one.
 func (p *Plan) IsJoining() bool { return len(p.As.Joining.Keeps) > 0 }
 
-// WasJoined returns the SQL condition that any version of a lift plan is a later joining (see IsJoining). planID is an
-// SQL expression for the plan's id.
+// WasJoined returns the SQL condition that at least one version of a lift plan lets homes join later (后加入; see
+// IsJoining). planID is an SQL expression for the plan's id.
 func WasJoined(planID string) string {
 	return "EXISTS (SELECT 1 FROM lift_plan_versions j WHERE j.plan_id = " + planID +
 		` AND j.joining LIKE '%"Keeps":[%')`
@@ -24,7 +24,8 @@ func WasJoined(planID string) string {
 // NeedsConsent reports whether this version adds later joiners on terms that the existing paying homes must sign too.
 func (p *Plan) NeedsConsent() bool { return p.IsJoining() && p.As.Joining.SignedFrom == p.As.Version }
 
-// lineage returns the numbers of the versions that this version continues, oldest first, followed by its own number.
+// lineage returns the numbers of the earlier versions whose vote this lift plan version inherits because it only adds
+// homes (后加入), oldest first, followed by its own number.
 func (p *Plan) lineage() []int { return slices.Concat(p.As.Joining.Keeps, []int{p.As.Version}) }
 
 // counts reports whether a signature or consent applies to this plan version: it was made on this version, or on an
@@ -105,8 +106,8 @@ func findEarlier(tx *gorm.DB, state *State) error {
 	return nil
 }
 
-// PaysEarlier reports whether a home still pays under the earlier agreement, while a version that adds later joiners
-// lacks signatures.
+// PaysEarlier reports whether a home still pays its share under the earlier, fully signed lift agreement, because the
+// new version that adds homes (后加入) is not fully signed yet.
 func (s *State) PaysEarlier(propertyID string) bool {
 	return s.Earlier != nil && s.Earlier.Plan.shareOrNone(propertyID).Fen > 0
 }
@@ -124,8 +125,10 @@ func (s *State) SignsLast(propertyID string) bool {
 	})
 }
 
-// bases returns the numbers of the versions that a new revision can continue, newest first. While a later joining is
-// pending, they reach back to the version that all homes have signed, or else to the version that was voted on.
+// bases returns the numbers of the versions on which a revision that adds homes (后加入) can be based, newest first.
+// Normally that is just the current version. While an earlier joining lacks signatures, the list reaches back to the
+// last fully signed version, or else to the one that was voted on. It is empty if the vote failed or is no longer
+// valid.
 func (s *State) bases() []int {
 	p := s.Plan
 	oldest := 0
@@ -146,7 +149,7 @@ func (s *State) bases() []int {
 	return numbers
 }
 
-// composeNext computes, without storing it, the plan version that a draft would create after the current one.
+// composeNext computes, without storing it, the lift plan version that a draft would create after the current one.
 func (s *Service) composeNext(tx *gorm.DB, caller model.Caller, held *model.LiftPlan, d Draft) (*Plan, error) {
 	d.UnitID = held.UnitID
 	next, err := s.composePlan(tx, caller, d)
@@ -228,8 +231,8 @@ func (s *Service) carryOver(tx *gorm.DB, before *State, p *Plan) error {
 	return s.Pledges.CarryOver(tx, p, carried)
 }
 
-// followDeclaration updates a home's pledge to match its currently valid declarations, after a signature or consent has
-// changed.
+// followDeclaration updates a home's pledge, and which lift plan is in force, after the home's signature on the cost
+// agreement or its consent has changed.
 func (s *Service) followDeclaration(tx *gorm.DB, plan *model.LiftPlan, row *model.LiftSignature) error {
 	state, err := s.readState(tx, plan, 0)
 	if err != nil {
@@ -243,9 +246,10 @@ func (s *Service) followDeclaration(tx *gorm.DB, plan *model.LiftPlan, row *mode
 	return s.finishSigning(tx, state, row.Kind == model.LiftAgreement && state.Plan.hasJoiner(row.PropertyID))
 }
 
-// finishSigning lowers the pledges to the new shares once all homes have signed a version that adds later joiners, and
-// stores which version is in force. byJoiner is true if a joiner has just signed: signing again after an invalidation
-// lowers the shares although no stored pledge changes.
+// finishSigning stores which lift plan version is in force. If all homes have signed a version that adds homes (后加入),
+// it first lowers their pledges to the new shares, and notifies the stairwell if any changed. byJoiner is true if a
+// joining home has just signed; the stairwell is then notified in any case, because signing again after an invalidation
+// lowers the shares without changing a stored pledge.
 func (s *Service) finishSigning(tx *gorm.DB, state *State, byJoiner bool) error {
 	if p := state.Plan; p.IsJoining() && state.Formed() {
 		changed, err := s.Pledges.FollowShares(tx, p)

@@ -10,8 +10,9 @@ import (
 	"gongdi/model/rule/share"
 )
 
-// asJoining returns next as a version that continues base with later joiners (后加入). It returns nil unless next only
-// adds homes and raises no other home's share. homes lists the stairwell's homes in the registry.
+// asJoining returns the proposed version next, marked as a later joining (后加入) that builds on the version base. To
+// qualify, next must add homes or return to an earlier version, keep the works unchanged and raise no existing home's
+// share; otherwise the result is nil. homes lists the stairwell's homes in the registry.
 func asJoining(base, next *Plan, homes []home, judgment string) *Plan {
 	if worksOf(base.As.Terms) != worksOf(next.As.Terms) {
 		return nil
@@ -109,8 +110,8 @@ func newcomersOf(base, next *Plan) (ids []string) {
 	return ids
 }
 
-// priceFollows reports whether the newcomers' price, and its division among the other homes, follows from the terms of
-// base without any change to them.
+// priceFollows reports whether the joining homes' shares (后加入) in the version next, and the other homes' reductions,
+// result from the unchanged sharing terms of the version base.
 func priceFollows(base, next *Plan) bool {
 	was, is := base.As.Terms, next.As.Terms
 	for _, s := range next.Shares {
@@ -122,8 +123,8 @@ func priceFollows(base, next *Plan) bool {
 	return substanceOf(was) == substanceOf(is) && (was.Sharing.Mode != share.Fixed || sumsFollow(base, next))
 }
 
-// sumsFollow reports whether the fixed amounts in next follow from those in base. The amounts of the existing homes may
-// differ by one fen for rounding.
+// sumsFollow reports whether the fixed shares in the version next are those that adding the joining homes (后加入) to the
+// version base would give. An existing home's share may differ by one fen for rounding.
 func sumsFollow(base, next *Plan) bool {
 	want, err := joiningTerms(base, newcomersOf(base, next), 0)
 	return err == nil && !slices.ContainsFunc(next.Shares, func(s model.LiftShare) bool {
@@ -132,8 +133,8 @@ func sumsFollow(base, next *Plan) bool {
 	})
 }
 
-// joiningTerms returns the terms of base with more homes taking part. A price above 0 is each newcomer's share in
-// place of the one that follows from base, and turns all shares into fixed sums.
+// joiningTerms returns the terms of the lift plan version base with the joining homes (后加入) added. If price is above 0,
+// each joining home pays that amount instead of a computed share, and all shares become fixed amounts.
 func joiningTerms(base *Plan, newcomers []string, price quantity.Fen) (model.LiftTerms, error) {
 	t := base.As.Terms
 	t.Items, t.Households = base.As.Items(), slices.Clone(t.Households)

@@ -13,9 +13,10 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// reconcile locks a stairwell's lift plans, stores which plan is in force and which signatures and pledges have lapsed,
-// and requests missing signatures. It runs after every change to a vote or a signature, and also before it, because
-// older releases stored none of this. annulmentID is the annulment that is being recorded or reverted, if any.
+// reconcile locks a stairwell's lift plans, stores which plan is in force and which signatures and pledges have lapsed
+// (失效), and asks owners for missing signatures. Call it after changing a vote or a signature, and also before, because
+// older releases stored none of this. annulmentID is the id of the vote's annulment that is being recorded or reverted,
+// if any.
 func (s *Service) reconcile(tx *gorm.DB, unitID, annulmentID string) error {
 	if err := s.DB.HoldRows(tx, "lift_plans", "unit_id = ?", unitID); err != nil {
 		return err
@@ -77,7 +78,8 @@ func (s *Service) storeLapse(tx *gorm.DB, state *State, by string) error {
 		"。为它交过钱的，请找社区办退款。如果已经花了钱，各家分担多少，等社区算账。")
 }
 
-// eachVotedPlan calls fn for each open lift plan that a motion, or any question of an assembly, votes on.
+// eachVotedPlan calls fn for each open lift plan that the motion m votes on. If m is an owners' assembly (业主大会), it
+// covers all of its motions.
 func eachVotedPlan(tx *gorm.DB, m *model.Motion, fn func(votedPlan) error) error {
 	for _, q := range m.Motions() {
 		if q.Subject != "lift" {
@@ -106,8 +108,9 @@ func (s *Service) FollowOutcome(tx *gorm.DB, m *model.Motion) error {
 	return eachVotedPlan(tx, m, func(p votedPlan) error { return s.reconcileUnit(tx, p.UnitID) })
 }
 
-// FollowEnding returns the consequence that stores which lift signatures and pledges lapse when a vote's decision is
-// annulled or replaced. It runs both before and after the ending's own consequences.
+// FollowEnding returns a handler that runs when a vote's decision is recorded as annulled or replaced (变更登记), and when
+// that record is reverted. It stores which lift signatures and pledges have lapsed (失效). It runs both before and after
+// the record's other handlers.
 func (s *Service) FollowEnding() endings.Consequence {
 	follow := forVotedPlans(func(r *endings.Run, p votedPlan) error {
 		if err := figurelog.RecordPurpose(r.Tx, model.Purpose{Type: model.ForLift, ID: p.ID}); err != nil {
@@ -128,10 +131,10 @@ func forVotedPlans(fn func(*endings.Run, votedPlan) error) func(*endings.Run) er
 	}
 }
 
-// RestoreLapsed returns the consequence that restores the lapsed signatures and pledges when an annulment that was
-// recorded by mistake is reverted.
+// RestoreLapsed returns a handler that runs when a vote's annulment, recorded by mistake, is reverted. It restores the
+// lift signatures and pledges that had lapsed (失效).
 //
-// Choice: a home that has been refunded since stays out until it signs again, so that no refund becomes a debt.
+// Choice: a home that has been refunded since is not restored until it signs again, so that no refund becomes a debt.
 func (s *Service) RestoreLapsed() endings.Consequence {
 	return endings.Consequence{Tables: "lift_plan_versions", Revert: forVotedPlans(s.restoreLapsed)}
 }

@@ -53,22 +53,23 @@ type Pledges interface {
 	SettledBurden(tx *gorm.DB, planID string) (*quantity.Fen, error)
 	// EverReceivedFor returns the amount received for a lift plan, without deducting refunds.
 	EverReceivedFor(tx *gorm.DB, planID string) (quantity.Fen, error)
-	// StoreLapses stores the pledges that have lapsed under the plan's state, making the lapses final, and returns the
-	// number of new ones. by is the id of the plan or annulment that caused them.
+	// StoreLapses stores which pledges have lapsed (失效) in the plan's current state, and returns how many newly lapsed.
+	// The last argument is the id of the plan or annulment that caused the lapse.
 	StoreLapses(tx *gorm.DB, state *State, by string) (int, error)
-	// RestoreLapsed restores the pledges that lapsed because of the ending e, except those refunded since. It returns the
-	// ids of the homes whose pledges stay lapsed.
+	// RestoreLapsed restores the pledges that lapsed because of the change record (变更登记) e, except those refunded since.
+	// It returns the ids of the homes whose share pledges stay lapsed.
 	RestoreLapsed(tx *gorm.DB, p *Plan, e *model.Ending) ([]string, error)
 	// ReviewIntentions lapses the unsigned pledges of owners who have sold or died.
 	ReviewIntentions(tx *gorm.DB, planID string) error
-	// ReviewSettlement runs after a plan's state has changed. It stores whether the lift needs a settlement, and notifies
-	// the homes if their settlement has become outdated or valid again. by is as for StoreLapses.
+	// ReviewSettlement runs after a plan's state has changed. It stores whether the lift needs a settlement (结算), and
+	// notifies the homes if their settlement has become outdated or valid again. The last argument is the id of the plan
+	// or annulment that caused the change.
 	ReviewSettlement(tx *gorm.DB, state *State, by string) error
 	// OutdateSettlement marks a lift's settlements as outdated, because a signature or top-up that they depend on was
 	// ruled invalid or restored.
 	OutdateSettlement(r *endings.Run, planID string) error
-	// NotifyDebtors notifies the residents who owe money for a lift plan of the reason why their debt has changed, and of
-	// its amount.
+	// NotifyDebtors notifies the residents who owe money for a lift plan. The message consists of the text in the argument
+	// why and the amount owed.
 	NotifyDebtors(tx *gorm.DB, planID, why string) error
 	// CarryOver moves the valid pledges of the given homes to the new plan version p.
 	CarryOver(tx *gorm.DB, p *Plan, homes []string) error

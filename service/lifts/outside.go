@@ -38,9 +38,9 @@ func FindRecordedPlan(tx *gorm.DB, record *model.OutsideRecord) error {
 	return nil
 }
 
-// applyRecords uses an offline record (线下登记) as the owners' vote on a plan version; d is the vote in Gongdi that is
-// linked to the version. A sealed vote overrides the record. A running vote does too, unless the record shows that the
-// plan passed.
+// applyRecords sets a lift plan version's verdict from the record of a vote held offline (线下登记), if there is one. d is
+// the vote in Gongdi that is linked to the version. If d is sealed (封存), the record is ignored. If d is still running,
+// the record is used only if it shows that the plan passed.
 func (s *Service) applyRecords(tx *gorm.DB, state *State, d voting.Decided, ofUnit outside.Records) error {
 	p := state.Plan
 	state.Records = ofUnit.Where(func(r *outside.Record) bool {
@@ -76,9 +76,9 @@ func (s *Service) applyRecords(tx *gorm.DB, state *State, d voting.Decided, ofUn
 const motionsOfUnit = `SELECT DISTINCT v.motion_id FROM lift_plans p JOIN lift_plan_versions v ON v.plan_id = p.id
 WHERE p.unit_id = ? AND v.motion_id <> ''`
 
-// findOutranking returns the time when a vote on the stairwell's lift was first sealed in Gongdi, on any plan or
-// version, or zero if none was. A passed vote that is linked to no plan is ignored, because it contradicts no offline
-// record.
+// findOutranking returns the time from which a vote held in Gongdi overrides a stairwell's offline vote records (线下登记),
+// or zero if none does. That is when the first vote on any of its lift plans was sealed (封存). A passed vote that is
+// linked to no plan is ignored, because it contradicts no record.
 func (s *Service) findOutranking(tx *gorm.DB, p *model.LiftPlan) (first time.Time, _ error) {
 	var linked []string
 	if err := tx.Raw(motionsOfUnit, p.UnitID).Scan(&linked).Error; err != nil {
@@ -120,8 +120,8 @@ func (s *State) RecordedPublicity() *outside.Record {
 	return nil
 }
 
-// AwaitsOldSheets reports whether the vote was held offline and no signature is recorded yet. The homes may have signed
-// on paper long ago, so staff must act next and no home is asked to sign.
+// AwaitsOldSheets reports whether the owners voted on the lift offline (线下登记) and no home's signature is recorded yet.
+// The homes may have signed on paper long ago, so none is asked to sign before staff enter those papers.
 func (s *State) AwaitsOldSheets() bool {
 	return s.Record != nil && s.Earlier == nil && s.CountSigned() == 0
 }
@@ -189,8 +189,8 @@ func (s *Service) FollowRecord(r *endings.Run, record *outside.Record) error {
 	return nil
 }
 
-// reconcileUnit runs reconcile after a change that may also affect lift plans without a linked vote. It first marks the
-// overview figures of plans with offline records as changed.
+// reconcileUnit stores which of a stairwell's lift plans is in force and what has lapsed (see reconcile). It first
+// flags the plans that have offline records (线下登记), so that their overview (总览) statistics are recomputed.
 func (s *Service) reconcileUnit(tx *gorm.DB, unitID string) error {
 	records, err := outside.ListByScope(tx, unitID)
 	if err != nil {

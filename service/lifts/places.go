@@ -22,7 +22,8 @@ const openPlansOfPlace = `SELECT * FROM lift_plans l WHERE l.estate_id = @estate
 AND (l.unit_id IN (SELECT unit_id FROM properties WHERE id IN @homes ) OR EXISTS (SELECT 1 FROM lift_shares s
 WHERE s.plan_id = l.id AND s.version = l.version AND s.property_id IN @homes )) ORDER BY l.id`
 
-// readPlansOfPlace returns the open plans that concern the subject of an ending, a home or an estate.
+// readPlansOfPlace returns the open lift plans that concern the home or estate that the change record (变更登记) r is
+// about.
 func readPlansOfPlace(r *endings.Run) ([]*Plan, error) {
 	var rows []model.LiftPlan
 	args := map[string]any{"estate": r.EstateID, "homes": registry.HomesAt(r.EstateID, r.SubjectID)}
@@ -43,8 +44,9 @@ func isOfSubject(r *endings.Run, propertyID string) bool {
 	return r.SubjectID == r.EstateID || r.SubjectID == propertyID
 }
 
-// CheckNothingSigned returns ErrAgreementStands if the home that an ending is about, or any home of that estate, has
-// signed a lift cost agreement or has a paper signature awaiting its check.
+// CheckNothingSigned checks the home or estate that the change record (变更登记) r is about. It returns ErrAgreementStands
+// if that home, or any home of that estate, has signed the cost agreement of an open lift plan or has a paper signature
+// awaiting its check.
 func CheckNothingSigned(r *endings.Run) error {
 	plans, err := readPlansOfPlace(r)
 	if err != nil {
@@ -64,8 +66,9 @@ func CheckNothingSigned(r *endings.Run) error {
 	return nil
 }
 
-// DescribeOutdatedPlans returns the consequence that lists the open lift plans whose shares no longer match the changed
-// home or estate. It runs after the change.
+// DescribeOutdatedPlans returns a handler for change records (变更登记) about a home or estate. It adds a note to the
+// record's description for each open lift plan whose shares no longer match the registry, and changes no plan. It runs
+// after the change.
 func DescribeOutdatedPlans() endings.Consequence {
 	describe := func(r *endings.Run) error {
 		plans, err := readPlansOfPlace(r)

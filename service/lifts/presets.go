@@ -101,8 +101,9 @@ func writePreset(tx *gorm.DB, caller model.Caller, p model.LiftPreset, write fun
 	return ownPresets.Write(tx, caller, p.ID, p, write)
 }
 
-// SetPreset adds or changes a cost-sharing preset. A changed built-in preset becomes the street's own. A preset must
-// state its source.
+// SetPreset adds or changes a cost-sharing preset, a table of floor coefficients (楼层系数) from which a lift plan can
+// start. A changed built-in preset becomes the street's own. p.Source should say where the table comes from; SetPreset
+// does not check it.
 func (s *Service) SetPreset(ctx context.Context, caller model.Caller, p model.LiftPreset) (*model.LiftPreset, error) {
 	if err := checkPreset(p.Sharing); err != nil {
 		return nil, err

@@ -29,9 +29,9 @@ var (
 	ErrOwnRevision   = fault.New(fault.Forbidden, "own_revision", "不能复核自己提出的方案修改")
 )
 
-// Revise edits a lift plan. A changed title or cost item name is stored as a correction, and the version keeps its
-// signed content. A change to the shares or the works creates a new version. If the current version is signed, voted on
-// or paid for, the new version waits for a second person's confirmation.
+// Revise edits a lift plan. If only the title or the names of cost items change, that is stored as a correction, and
+// the version keeps its signed content. A change to the shares or the works creates a new version. If the current
+// version is signed, voted on or paid for, the new version waits for a second person's confirmation.
 func (s *Service) Revise(ctx context.Context, caller model.Caller, id string, d Draft) (*Plan, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*Plan, error) {
 		held, err := s.lockPlan(tx, id)
@@ -304,9 +304,9 @@ func (s *Service) composeProposed(tx *gorm.DB, caller model.Caller, p *model.Lif
 	return next, err
 }
 
-// ConfirmRevision makes the revision that another person proposed the lift plan's next version. seen is the proposal
-// time of the revision that the caller reviewed, or zero; if the revision has changed since, it returns
-// ErrOtherRevision.
+// ConfirmRevision makes the revision that another person proposed the lift plan's next version. The last argument is
+// the proposal time of the revision that the caller reviewed. If it is not zero and differs from the stored one,
+// ConfirmRevision returns ErrOtherRevision.
 func (s *Service) ConfirmRevision(ctx context.Context, caller model.Caller, id string, seen time.Time) (*Plan, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*Plan, error) {
 		held, err := s.lockPlan(tx, id)

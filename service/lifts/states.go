@@ -133,8 +133,8 @@ func (s *Service) markAllRivals(tx *gorm.DB, states []VotedState) error {
 	return nil
 }
 
-// Continues reports whether this plan version is the version with the given number, or continues it and keeps its vote
-// and publicity period.
+// Continues reports whether the vote and publicity period (公示) of the version with the given number apply to this lift
+// plan version. That is so for the same version, and for a later one that only adds homes (后加入).
 func (p *Plan) Continues(version int) bool {
 	return version >= p.lineage()[0] && version <= p.As.Version
 }

@@ -96,8 +96,8 @@ func (s *Service) StepsIn(tx *gorm.DB, state *State) ([]StepProgress, error) {
 	return out, nil
 }
 
-// lastDayOfPublicity returns the last day of the publicity period (公示) of a plan version, or of a version that it
-// continues. It returns "" if there is none.
+// lastDayOfPublicity returns the last day of the publicity period (公示) of a lift plan version, or of an earlier version
+// whose publicity it inherits. It returns "" if there is none.
 func lastDayOfPublicity(tx *gorm.DB, p *Plan) (day quantity.Date, err error) {
 	for version := p.As.Version; version >= p.lineage()[0] && day == "" && err == nil; version-- {
 		day, err = notices.LastDay(tx, model.Matter{Type: "lift_plan", ID: p.Plan.ID, Version: version})

@@ -8,7 +8,8 @@ import (
 	"gongdi/service/voting"
 )
 
-// ErrSuspended refuses a signature or an accepted top-up while a lift's vote is challenged.
+// ErrSuspended rejects a signature, or an answer to a top-up request (补交), while a lift project is suspended because
+// ballots ruled invalid could change its vote's outcome.
 var ErrSuspended = fault.New(fault.Conflict, "lift_suspended", "有票作废，装电梯的投票结果还定不下来；街道处理以前不能签字")
 
 // SuspendedText is the message that explains to staff why a lift project is suspended.
@@ -19,8 +20,9 @@ const (
 	suspendedAdvice = "有票查实作废，投票结果还定不下来，请等街道通知。签过的字、交过的钱都还记着。"
 )
 
-// IsSuspended reports whether a lift waits for the street to annul or uphold its vote. Meanwhile nobody is asked for
-// money and no signature is taken, but nothing lapses.
+// IsSuspended reports whether the lift project is suspended because ballots ruled invalid after the count would change
+// its vote's outcome. Until the street office annuls (撤销) or upholds (维持) the decision, nobody is asked to pay and
+// nobody can sign, but nothing lapses.
 func (s *State) IsSuspended() bool { return s.IsChallenged && !s.HasEnded() }
 
 func (s *State) refuseSigning() error {

@@ -71,7 +71,7 @@ func (s *Service) VerdictOn(ctx context.Context, v *Version) (voting.Verdict, er
 const votedVersions = `SELECT version, motion_id FROM scheme_versions WHERE scheme_id = ? AND motion_id <> ''
 ORDER BY version DESC`
 
-// decidedVersion returns the number of the latest version of a scheme whose owners' vote has the verdict as, or 0 if
+// decidedVersion returns the number of the latest version of a scheme whose owners' vote has the given verdict, or 0 if
 // there is none.
 func decidedVersion(tx *gorm.DB, key *evidence.Key, row *model.Scheme, as voting.Verdict) (int, error) {
 	var tied []struct {
@@ -90,7 +90,7 @@ func decidedVersion(tx *gorm.DB, key *evidence.Key, row *model.Scheme, as voting
 	return 0, nil
 }
 
-// requireNoVerdict returns the error refusal if the vote on any version of the scheme has the verdict as.
+// requireNoVerdict returns the given error if the owners' vote on any version of the scheme has the given verdict.
 func (s *Service) requireNoVerdict(tx *gorm.DB, row *model.Scheme, as voting.Verdict, refusal error) error {
 	number, err := decidedVersion(tx, s.Voting.Key, row, as)
 	if err == nil && number > 0 {

@@ -36,15 +36,16 @@ func ReviewDecision(r *endings.Run, m *model.Motion) error {
 	return nil
 }
 
-// ListChallenged returns an estate's votes on schemes that wait for the street to annul or uphold them.
+// ListChallenged returns an estate's challenged votes on renewal schemes: ballots ruled invalid after the count would
+// change their outcome, and the street office has yet to annul (撤销) or uphold (维持) them.
 func ListChallenged(tx *gorm.DB, estateID string) ([]*model.Motion, error) {
 	all, err := voting.ListWithCaveats(tx, estateID)
 	isOther := func(m *model.Motion) bool { return !IsOnScheme(m) || m.Caveat() != model.Challenged }
 	return slices.DeleteFunc(all, isOther), err
 }
 
-// Unlink implements voting.Unlink. It unlinks a motion from the schemes whose vote it no longer qualifies as, and
-// reports whether it unlinked any.
+// Unlink implements voting.Unlink. It detaches a motion from its renewal schemes if the motion's kind, subject or scope
+// no longer fits a vote on them. It reports whether it detached any.
 func Unlink(tx *gorm.DB, m *model.Motion) (released bool, _ error) {
 	rows, err := listVotedSchemes(tx, m.ID)
 	if err != nil {

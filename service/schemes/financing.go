@@ -18,8 +18,8 @@ import (
 	"gongdi/service/registry"
 )
 
-// ErrNothingToCollect means that a collection cannot be skipped, because the scheme has no passed version in which
-// residents pay.
+// ErrNothingToCollect means that a renewal scheme cannot be marked as "no collection for now" (暂不筹资), because it has no
+// passed version in which residents pay.
 var ErrNothingToCollect = fault.New(fault.Conflict, "scheme_nothing_to_collect", "这个方案尚未表决通过，或者不需要居民出资")
 
 // residentsSources lists the sources of money that each home pays itself, and that a collection asks for.

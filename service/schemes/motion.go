@@ -21,7 +21,8 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// ErrVoted means that the owners have already voted, or are voting, on this scheme version.
+// ErrVoted means that a scheme version cannot be put to a vote, because a vote on it is running, has passed or is
+// undetermined, or a later version has passed.
 var ErrVoted = fault.New(fault.Conflict, "scheme_voted", "这一版方案已经交付表决，需要重新表决的，请编制新版本")
 
 // LinkMotion sets the motion that votes on a scheme's current version. It must be an owners' motion with the subject
@@ -209,8 +210,8 @@ func (v *Version) publicityTitle() string {
 	return "关于" + store.FitColumn(subject, 95) + "的公示"
 }
 
-// joinWithin joins the texts works and money, truncating works so that the result fits into the given number of
-// characters.
+// joinWithin concatenates the description of a scheme's works and that of its funding. It truncates the first so that
+// the result fits into the given number of characters.
 func joinWithin(works, money string, characters int) string {
 	return store.FitColumn(works, characters-utf8.RuneCountInString(money)) + money
 }

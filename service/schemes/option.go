@@ -12,7 +12,8 @@ import (
 
 const schemeOnBallot = "SELECT * FROM schemes WHERE id = ? AND estate_id = ? AND stage = 'open'"
 
-// FindForOption implements motion.FindVersion for a published version of a scheme.
+// FindForOption implements motion.FindVersion for a ballot option that names a renewal scheme. It sets the option's
+// scheme version, digest and funding text. It returns fault.ErrNotFound if that version is not published.
 func FindForOption(db *gorm.DB, estateID string, o *model.Option) error {
 	row, err := store.One[model.Scheme](db, "scheme "+o.Ref.ID, schemeOnBallot, o.Ref.ID, estateID)
 	if err != nil {

@@ -10,8 +10,8 @@ import (
 	"gongdi/service/voting"
 )
 
-// LinkOption links a motion that is being published to the scheme version that one of its options names, as the vote on
-// that version.
+// LinkOption runs when a motion with several options is published and the option ref names a scheme version. It stores
+// the motion as the vote on that version. The last argument is the request path for validation errors.
 func (s *Service) LinkOption(tx *gorm.DB, m *model.Motion, ref *model.OptionRef, at string) error {
 	row, err := s.lockScheme(tx, ref.ID)
 	if err != nil {

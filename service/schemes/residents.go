@@ -19,7 +19,7 @@ func (s *Service) EstatesWithSchemes(ctx context.Context, estateIDs []string) ([
 	return found, nil
 }
 
-// VotedVersion names the version of a scheme that a motion decides.
+// VotedVersion identifies the version of a renewal scheme on which a motion (表决事项) votes.
 type VotedVersion struct {
 	ID       string `json:"id"`
 	Version  int    `json:"version"`

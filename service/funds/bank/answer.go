@@ -65,9 +65,9 @@ func (s *Service) AnswerTwins(ctx context.Context, caller model.Caller, in Answe
 	})
 }
 
-// answerForReceipt validates a clerk's answer about the receipt v, and rejects v if it is declared a duplicate. It
-// returns the ids of the receipt and bank transactions to store the answer for, so that the remaining receipt then
-// covers v's bank statement row.
+// answerForReceipt validates a clerk's decision on whether the receipt v duplicates other receipts, and rejects v if it
+// does. It returns the ids under which to store the decision: that of v and, if a single receipt takes its place, those
+// of the bank transactions matched to v.
 func (s *Service) answerForReceipt(tx *gorm.DB, caller model.Caller, in Answer, v model.Voucher) ([]string, error) {
 	all, err := s.readSimilar(tx, caller.AreaCode, []model.Voucher{v})
 	if err != nil {

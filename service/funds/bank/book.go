@@ -37,7 +37,7 @@ type Choice struct {
 type Part struct {
 	Field    string // the part's path in the request body, for error messages
 	PledgeID string
-	Amount   quantity.Fen // 0 means the row's whole open amount
+	Amount   quantity.Fen // 0 means all of the row's amount that no receipt covers yet
 	Source   model.Source // if empty, the pledge's only source or the source that the amount fills is used
 }
 
@@ -248,7 +248,8 @@ func (s *Service) enterRow(ctx context.Context, tx *gorm.DB, caller model.Caller
 	return nil
 }
 
-// enterMovement enters the open amount of a bank transaction as receipts, and returns their ids.
+// enterMovement enters the part of a bank transaction's amount that no receipt covers yet as new receipts, and returns
+// their ids.
 func (s *Service) enterMovement(ctx context.Context, tx *gorm.DB, caller model.Caller, c *choiceWithRow,
 	m *model.BankMovement) ([]string, error) {
 	if m.Direction != model.MoneyIn {
@@ -323,8 +324,8 @@ func (s *Service) enterPart(ctx context.Context, tx *gorm.DB, caller model.Calle
 	return v.ID, tx.Create(&model.BankReceipt{VoucherID: v.ID, MovementID: m.ID}).Error
 }
 
-// noteReceipt stores a receipt's id in the bank transaction's own database row. This write makes two clerks conflict
-// even on different Galera nodes.
+// noteReceipt stores a receipt's id in the bank transaction's own database row. If two clerks enter the same
+// transaction at once, this write makes one of them fail, even on different nodes of a Galera cluster.
 func noteReceipt(tx *gorm.DB, m *model.BankMovement, voucherID string) error {
 	if err := tx.Exec("UPDATE bank_movements SET voucher_id = ? WHERE id = ?", voucherID, m.ID).Error; err != nil {
 		return fmt.Errorf("note the receipt of bank movement %s: %w", m.ID, err)

@@ -36,8 +36,8 @@ func (d door) mayMean(h rule.Home) bool {
 	return d.fits(h) || d.withUnit.Unit != "" && d.withUnit == rule.Home{Unit: h.Unit, Room: h.Room}
 }
 
-// spellsOut reports whether a parsed address that fits the home h names its building, and names no zone or stairwell
-// that the home lacks.
+// spellsOut reports whether the parsed address is complete enough for the home h: it names the building, and no section
+// of the estate (期, 区) or stairwell that the home lacks. The caller has already checked that the address fits h.
 func (d door) spellsOut(h rule.Home) bool {
 	zone, building := rule.CutZone(d.Building)
 	homeZone, _ := rule.CutZone(h.Building)
@@ -146,7 +146,8 @@ func (t token) isBuilding() bool {
 
 func (r *doorReader) hasBegun() bool { return r.building+r.unit+r.floor != "" || len(r.bare) > 0 }
 
-// endsInSide reports whether a token is a side that ends an address, such as the 西 in 3楼西 or 1单元西户, but not in 1栋西门.
+// endsInSide reports whether a token is a compass direction or side that serves as the room and ends an address, such
+// as the 西 in 3楼西 or 1单元西户, but not in 1栋西门.
 func (r *doorReader) endsInSide(t token) bool {
 	isDoor := r.floor != "" || strings.Trim(t.value, sides) != ""
 	continues := r.hasBegun() && joinsNumbers.MatchString(t.before)
@@ -180,7 +181,8 @@ func (r *doorReader) readUnit(t token) {
 	r.unit = t.value + "单元"
 }
 
-// readNumber reads a room, or a number whose meaning depends on how many follow.
+// readNumber parses a token of an address as a room number, or keeps it as a bare number whose meaning depends on the
+// numbers after it, as in 2-1-301.
 func (r *doorReader) readNumber(t token, followsRoom bool) {
 	continues := r.hasBegun() && joinsNumbers.MatchString(t.before)
 	isListed := followsRoom && strings.ContainsAny(t.before, "、和与及跟+&")

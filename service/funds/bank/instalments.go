@@ -25,13 +25,14 @@ func addsUp(amounts []quantity.Fen, at int, sum quantity.Fen) bool {
 	return slices.Contains(reached, sum)
 }
 
-// canBePartOf reports whether a row can be one of several transfers that a clerk has typed as one receipt.
+// canBePartOf reports whether the statement row can be one of several transfers that a clerk entered by hand as the
+// single receipt p.
 func (r *Row) canBePartOf(p *payment, listings []listing) bool {
 	return r.isNear(p) && !p.isTransfer() && r.OpenAmount() <= p.restFor(listings)
 }
 
-// canBePartOf reports whether p, a receipt from a bank statement row, can be one of several transfers that a clerk has
-// typed as the single receipt whole.
+// canBePartOf reports whether p, a receipt for one bank transfer, can be one of several instalments that a clerk also
+// entered by hand as a single larger receipt, the argument whole.
 func (p *payment) canBePartOf(whole *payment) bool {
 	return p.Amount < whole.Amount && p.isOfHome(whole) && p.isTransfer() && !whole.isTransfer() &&
 		p.isNearReceipt(whole)
@@ -49,8 +50,8 @@ func (p *payment) listInstalments(all []*payment) (parts []*payment, amounts []q
 	return parts, amounts
 }
 
-// isPartOf reports whether the receipt p, together with other transfers of its home, adds up to the hand-typed receipt
-// whole.
+// isPartOf reports whether the receipt p, together with other bank transfers of the same home, adds up to a larger
+// receipt that a clerk entered by hand, the argument whole.
 func (p *payment) isPartOf(whole *payment, all []*payment) bool {
 	if !p.canBePartOf(whole) {
 		return false
@@ -59,8 +60,8 @@ func (p *payment) isPartOf(whole *payment, all []*payment) bool {
 	return addsUp(amounts, slices.Index(parts, p), whole.restFor(p.listings))
 }
 
-// pickRows returns the open statement rows that add up to the hand-typed receipt p, either with each other or with
-// transfers entered from earlier statements.
+// pickRows returns the statement rows, not yet entered, that may be instalments of the hand-entered receipt p. Their
+// amounts add up to p's, either among themselves or with transfers entered from earlier statements.
 func (p *payment) pickRows(rows []*Row, listings map[string][]listing, all []*payment) (picked []*Row) {
 	if len(rows) == 0 {
 		return nil

@@ -51,15 +51,16 @@ type Row struct {
 	Payer    string
 	Words    string
 	Receipts Receipts    // the receipts that cover the row
-	Proposed []Candidate // the pledges proposed for an open row
+	Proposed []Candidate // the pledges proposed for a row that is not fully entered
 	Parts    []Candidate // the pledges among which the row may be divided
-	Twins    []Twin      // receipts that may be the same payment
+	Twins    []Twin      // existing receipts that may be the same payment
 }
 
 // OpenAmount returns the part of the row's amount that can still be entered as a receipt.
 func (r *Row) OpenAmount() quantity.Fen { return r.Receipts.subtractFrom(&r.Movement) }
 
-// Open reports whether the row can still be entered.
+// Open reports whether the bank statement row is an incoming payment of which some amount can still be entered as a
+// receipt.
 func (r *Row) Open() bool { return r.OpenAmount() > 0 }
 
 // errDryBank rolls back the transaction of a dry run.
@@ -263,8 +264,8 @@ func (o *openPledges) proposeFor(r *Row) {
 
 const ownersNamed = "SELECT DISTINCT o.name_index, o.property_id FROM owners o WHERE o.name_index IN ?"
 
-// ownedBy returns, by name, the ids of the homes owned by the payers of open rows and by people named in their remarks.
-// Owners are looked up by the hash of the name.
+// ownedBy returns, by name, the ids of the homes that a person owns. It covers the payers of the statement rows not yet
+// entered, and the names in those rows' remarks. Owners are looked up by the hash of the name.
 func (s *Service) ownedBy(db *gorm.DB, rows []Row) (map[string][]string, error) {
 	spellings := map[string][]string{} // by name hash
 	isListed := map[string]bool{}

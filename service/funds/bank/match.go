@@ -233,9 +233,9 @@ func (p *openPledge) newCandidate(amount quantity.Fen, payer string, n *note, wh
 	return c
 }
 
-// sourceFor returns the source of the pledge that a payment fills: the part that it matches exactly, or else cash, or
-// "" if unclear. While the home may advance its housing fund (公积金) part, a payment that fits counts as cash unless the
-// housing fund itself is the payer.
+// sourceFor returns the source of money to which a bank payment on this pledge is assigned: the part that the amount
+// matches exactly, or else cash, or "" if unclear. If the home may pay its housing fund (公积金) part in cash instead, the
+// payment counts as cash, unless it is too large or comes from the housing fund itself.
 func (p *openPledge) sourceFor(amount quantity.Fen, payer string) model.Source {
 	mostCash := max(p.left[model.Cash]+p.left[model.HousingFund], p.mostRoundedUp)
 	if p.MayAdvance() > 0 && amount <= mostCash && !strings.Contains(payer, "公积金") {
@@ -273,8 +273,9 @@ func rankCandidates(of []Candidate) []Candidate {
 	return of
 }
 
-// proposeParts returns the candidates among which a row's amount may be divided: those of one estate that the row names
-// in the same way, if their unpaid amounts add up to the row's amount.
+// proposeParts returns the pledges among which one bank transfer may be divided, or nil. They belong to one estate, are
+// identified by remittance code, address or name, and their unpaid amounts add up exactly to the transfer's amount. It
+// returns nil if the best candidate is already highly certain.
 func proposeParts(ranked []Candidate, amount quantity.Fen) []Candidate {
 	if len(ranked) == 0 || ranked[0].Sure == SureHigh {
 		return nil

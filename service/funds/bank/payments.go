@@ -64,8 +64,8 @@ func (l listing) isDistinctFrom(listings []listing) bool {
 	})
 }
 
-// restFor returns how much of the receipt's amount could be the bank transaction of the given listings. The remainder
-// is already matched to other transactions.
+// restFor returns how much of the receipt's amount could still belong to one bank transaction, given by its occurrences
+// in imported statements. Amounts matched to provably different transactions are deducted.
 func (p *payment) restFor(listings []listing) quantity.Fen {
 	rest := p.Amount
 	isCounted := map[string]bool{}
@@ -196,8 +196,8 @@ func readAnswers(db *gorm.DB, subjectIDs []string) (answers, error) {
 	return groupRows(db, answersOfSubjects, subjectIDs, func(a *model.TwinAnswer) string { return a.SubjectID })
 }
 
-// saysOther reports whether a clerk has said that the receipt twinID is a different payment from any of the given
-// receipts or bank transactions.
+// saysOther reports whether a clerk has declared the receipt twinID to be a different payment from at least one of the
+// given receipts or bank transactions.
 func (all answers) saysOther(twinID string, subjectIDs ...string) bool {
 	return slices.ContainsFunc(subjectIDs, func(id string) bool {
 		return slices.ContainsFunc(all[id], func(a model.TwinAnswer) bool { return a.TwinID == twinID && !a.IsSame })

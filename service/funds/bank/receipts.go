@@ -117,9 +117,9 @@ func addReceipts(db *gorm.DB, rows []Row) error {
 	return nil
 }
 
-// pickReceipts returns the receipts that cover the bank transaction m. Another transaction with the same reference and
-// amount is the same transfer, unless its payer differs. If the reference is a batch number, a smaller hand-entered
-// receipt could be anybody's and does not count.
+// pickReceipts returns the receipts that cover the bank transaction m. namesakes lists the transactions with the same
+// bank reference; one with the same amount counts as the same transfer, unless its payer differs. If different
+// transfers share the reference, it is a batch number, and a smaller hand-entered receipt under it does not count.
 func pickReceipts(m *model.BankMovement, namesakes []model.BankMovement, ofLists map[string][]Receipt,
 	byHand []Receipt) Receipts {
 	found := slices.Clone(ofLists[m.ID])

@@ -117,7 +117,8 @@ func (e *bankEntry) readDay(today quantity.Date) {
 	}
 }
 
-// firstAmount returns the first amount other than zero in some columns, and its column.
+// firstAmount returns the first non-zero amount in the given columns of the row, and its column. If a cell cannot be
+// parsed, it excludes the row and returns false.
 func (e *bankEntry) firstAmount(columns []int) (amount quantity.Fen, column int, sound bool) {
 	for _, at := range columns {
 		amount, err := e.table.amountAt(e.record, at)

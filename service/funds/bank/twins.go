@@ -16,8 +16,8 @@ import (
 // TwinCaution is the warning shown with a bank statement row or a receipt that may duplicate an existing receipt.
 const TwinCaution = "可能与已登记的到账是同一笔"
 
-// ListTwins returns, by voucher id, the possible duplicates of the given receipts: receipts with the same amount and a
-// close date from the same home or payer, and a home's transfers that add up to one receipt.
+// ListTwins returns, by voucher id, the possible duplicates of the given receipts. A possible duplicate has the same
+// amount, a close date and the same home or payer. Several transfers of a home that add up to one receipt count too.
 func (s *Service) ListTwins(ctx context.Context, caller model.Caller, of []model.Voucher) (map[string][]Twin, error) {
 	receipts := slices.DeleteFunc(slices.Clone(of), func(v model.Voucher) bool { return v.Kind != model.Receipt })
 	twins := map[string][]Twin{}
@@ -118,7 +118,8 @@ func newPaidPledges(open *openPledges, all []*payment) *paidPledges {
 // listRelated returns the receipts of a row's payer, and of the homes that the row may be for.
 func (paid *paidPledges) listRelated(r *Row, payerIndex string) []*payment {
 	related := slices.Clone(paid.byPayer[payerIndex])
-	isPlaced := false // If the row is already placed, a door number alone does not match the same number in other estates.
+	// true if the row's home is known by remittance code or name; the same door number in another estate is then ignored
+	isPlaced := false
 	if len(r.Proposed) > 0 && r.Proposed[0].isNamed() {
 		best := &r.Proposed[0]
 		isPlaced = best.Sure == SureHigh && (slices.Contains(best.Reasons, WhyCode) || slices.Contains(best.Reasons, WhyName))
@@ -190,19 +191,22 @@ func (s *Service) addTwins(db *gorm.DB, area string, open *openPledges, rows []R
 	return nil
 }
 
-// isNear reports whether the row is open, and the receipt is dated close to it and does not already cover it.
+// isNear reports whether the statement row is not fully entered, and the receipt p is dated close to it and does not
+// already cover it.
 func (r *Row) isNear(p *payment) bool {
 	standsForIt := slices.ContainsFunc(r.Receipts, func(v Receipt) bool { return v.ID == p.ID })
 	return r.Open() && !standsForIt && p.isNear(r.Movement.OnDate)
 }
 
-// canHold reports whether the receipt could be all or part of the row's open amount.
+// canHold reports whether the existing receipt p could account for all or part of the statement row's amount that is
+// not yet entered.
 func (r *Row) canHold(p *payment, listings []listing) bool {
 	return r.isNear(p) && p.Amount <= r.OpenAmount() && p.restFor(listings) == p.Amount
 }
 
-// addTwinsWithin marks as possible duplicates the receipts that equal the row's open amount. It also marks all the
-// receipts, or all within a week of the row, if together they equal that amount, as with one transfer for two homes.
+// addTwinsWithin marks receipts as possible duplicates of a statement row. A receipt is marked if it equals the row's
+// amount not yet entered. Several are marked if together they equal that amount, as with one transfer for two homes; it
+// tries all the given receipts, and those within a week of the row.
 func (r *Row) addTwinsWithin(within []*payment, said answers) {
 	var sum, sumOfWeek quantity.Fen
 	isOfWeek := func(p *payment) bool { return isWithinAWeek(p.OnDate, r.Movement.OnDate) }

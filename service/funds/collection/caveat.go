@@ -14,8 +14,9 @@ import (
 	"gongdi/service/voting"
 )
 
-// FollowCaveat implements voting.CaveatHook. When the vote that adopted a renewal scheme is annulled or challenged, the
-// running collections within its scope are paused until a clerk decides or the decision is valid again.
+// FollowCaveat implements voting.CaveatHook. When the vote that adopted a renewal scheme (改造方案) is annulled or
+// challenged, it pauses the running collections (筹资) in the vote's scope. It lifts that pause when the decision is
+// valid again.
 func (s *Service) FollowCaveat(r *endings.Run, d voting.Decided, before model.Caveat) error {
 	m := d.Motion
 	if !schemes.IsOnScheme(m) {
@@ -36,8 +37,8 @@ func (s *Service) FollowCaveat(r *endings.Run, d voting.Decided, before model.Ca
 	return s.setPauses(r.Tx, r.Describe, within, model.PauseByVote+m.ID, !stands)
 }
 
-// pausesCollections reports whether losing this decision should pause collections. It is true for a vote on a scheme,
-// unless the vote rejected the scheme or was replaced.
+// pausesCollections reports whether collections (筹资) should be paused if this decision is annulled or challenged. That
+// is so for a vote on a renewal scheme, unless it rejected the scheme or a later vote replaced it.
 func pausesCollections(d voting.Decided) bool {
 	return schemes.IsOnScheme(d.Motion) && !d.WasRejected() && d.Motion.Replacement() == nil
 }
@@ -61,8 +62,9 @@ func (s *Service) lockWithin(tx *gorm.DB, m *model.Motion) ([]model.Collection, 
 	return within, nil
 }
 
-// saveOpened stores a collection that is being published or reopened. If its scheme's vote is challenged, the
-// collection starts paused. After an annulment it does not, because opening it is the clerk's decision to continue.
+// saveOpened stores a collection (筹资) that is being published or reopened. It starts paused if a vote on a renewal
+// scheme that covers it is challenged. An annulled vote causes no pause here, because by opening the collection the
+// clerk has decided to continue.
 func saveOpened(tx *gorm.DB, c *model.Collection) error {
 	challenged, err := schemes.ListChallenged(tx, c.EstateID)
 	if err != nil {

@@ -14,8 +14,9 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// DeclineAmount stores an owner's answer that the home pays nothing to a collection (这次不出), and withdraws the home's
-// pledge. The amount asked stays unchanged, so no share changes.
+// DeclineAmount stores an owner's answer that the home will pay nothing to a collection (这次不出), and withdraws the
+// home's pledge. The amounts asked of this home and of the others stay unchanged. It returns funds.ErrMoneyCameIn if
+// the home has already paid.
 func (s *Service) DeclineAmount(ctx context.Context, caller model.Caller, of *model.Collection,
 	propertyID string) error {
 	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
@@ -80,9 +81,10 @@ AND collection_id IN (SELECT id FROM collections WHERE estate_id = ?)
 AND NOT EXISTS (SELECT 1 FROM ` + registry.ActiveBindings + ` b WHERE b.resident_id = collection_homes.declined_by
 AND b.property_id = collection_homes.property_id AND b.relation = 'owner')`
 
-// EndDeclines returns the consequence that clears a home's refusal to pay if the person who declined is no longer bound
-// as its owner, so that the collection asks again. It runs after the bindings have changed and before HandOverAmounts.
-// It covers ended collections too, because they may be reopened.
+// EndDeclines returns a handler for change records (变更登记) such as a sale or death. It clears a home's refusal to pay a
+// collection (筹资) if the resident who refused is no longer its verified owner, so that the home is asked again. Ended
+// collections are included, because they may be reopened. It must run after the account bindings have changed and
+// before HandOverAmounts.
 func EndDeclines() endings.Consequence {
 	end := registry.WithDeparture(func(r *endings.Run, d *registry.Departure) error {
 		return r.Tx.Exec(endDeclines, d.Homes, r.EstateID, r.Now).Error

@@ -21,9 +21,9 @@ ORDER BY c.id, h.id`
 ON g.resident_id = b.resident_id AND g.property_id = b.property_id WHERE g.id = ? AND b.relation = 'owner'`
 )
 
-// HandOverAmounts returns the consequence of an owner's sale or death for running collections. The amount asked and the
-// payments stay with the home, but that owner's promise lapses, because nobody else agreed to it. It runs after the
-// owner's bindings have ended.
+// HandOverAmounts returns the handler that updates running collections (筹资) when an owner's sale or death is recorded
+// (变更登记). The amount asked and the payments stay with the home. That owner's promise to pay lapses, because nobody else
+// agreed to it. It must run after the owner's account bindings have ended.
 func (s *Service) HandOverAmounts() endings.Consequence {
 	return endings.Consequence{Tables: "collection_homes",
 		Apply: registry.WithDeparture(s.handOverAmounts), Revert: registry.WithDeparture(s.restorePromises)}
@@ -103,7 +103,8 @@ func (s *Service) restorePromises(r *endings.Run, d *registry.Departure) error {
 	})
 }
 
-// LeaveOutRetiredHomes returns the consequence that removes retired homes from the sums of running collections.
+// LeaveOutRetiredHomes returns a handler for the retirement (注销) of homes. It invalidates the cached totals of the
+// estate's collections (筹资), so that they are recomputed without those homes.
 func LeaveOutRetiredHomes() endings.Consequence {
 	outdate := func(r *endings.Run) error { return dues.OutdateSums(r.Tx, r.EstateID) }
 	return endings.Consequence{Tables: "collections collection_homes", Revert: outdate, Apply: func(r *endings.Run) error {

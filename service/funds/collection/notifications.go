@@ -13,8 +13,8 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// notifyAsked sends the owners of the given homes a message about the collection: the headline news, and what it means
-// for each of their homes.
+// notifyAsked sends the owners of the given homes a message about a collection (筹资). The argument news is the headline,
+// and the text says what each home now has to pay or gets back.
 func (s *Service) notifyAsked(tx *gorm.DB, c *model.Collection, homes []dues.AskedHome, news string) error {
 	due := c.DueOn.Words()
 	return dues.NotifyOwners(tx, c, homes, news, s.Now(), func(h *dues.AskedHome) string {
@@ -62,7 +62,8 @@ func describeOverpayment(h *dues.AskedHome) string {
 	return fmt.Sprintf("，多交的%s元应退给您家，请找社区办理", h.Claim)
 }
 
-// notifyUnpaid sends the message news to the owners of the homes that have yet to pay.
+// notifyUnpaid sends a message with the given headline to the owners of the homes that should be reminded to pay to a
+// collection (筹资).
 func (s *Service) notifyUnpaid(tx *gorm.DB, c *model.Collection, news string) error {
 	homes, _, err := dues.ListAskedHomes(tx, c)
 	if err != nil {

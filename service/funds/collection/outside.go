@@ -26,16 +26,16 @@ type SchemeConsentReader func(tx *gorm.DB, estateID string) (project.Consent, []
 // longer valid.
 const pauseByRecord = model.PauseByVote + "outside"
 
-// recordBacking divides an estate's running collections into those that the owners' consent to the scheme still covers
-// and those that it does not. It applies to estates whose scheme once passed in a vote held offline (线下登记).
+// recordBacking divides an estate's running collections (筹资) into those still covered by the owners' approval of the
+// renewal scheme, and the rest. It is used for estates whose scheme once passed in a vote held offline (线下登记).
 type recordBacking struct {
 	backed, unbacked []model.Collection
 	refusedAt        time.Time // when a vote rejected the scheme; zero otherwise
 }
 
-// lockBacking returns an estate's running collections, divided by whether a valid consent to the scheme covers them. It
-// locks the ledger and returns collections only if the estate has a confirmed offline record (线下登记) of a passed scheme
-// vote.
+// lockBacking returns an estate's running collections (筹资), divided by whether the owners' approval of the renewal
+// scheme still covers them, and locks the ledger. It does nothing unless the estate has a confirmed record of an
+// offline vote (线下登记) that passed the scheme.
 func (s *Service) lockBacking(tx *gorm.DB, estateID string) (b recordBacking, _ error) {
 	records, err := outside.ListByScope(tx, estateID)
 	saidYes := func(r outside.Record) bool { return r.Kind == way.SchemeRecord && r.IsPassed && r.WasConfirmed() }
@@ -80,8 +80,9 @@ func isCoveredByAny(tx *gorm.DB, votes []*model.Motion, c *model.Collection) (bo
 	return false, nil
 }
 
-// followBacking resumes the collections whose scheme has a valid consent again. It pauses the others only if isAgainst
-// is true, meaning that the event counts against the scheme, so that other events do not undo a clerk's decision to
+// followBacking pauses or resumes the collections (筹资) of an estate whose renewal scheme once passed in an offline vote
+// (线下登记). It resumes those that the owners' approval covers again. It pauses the others only if isAgainst is true,
+// meaning that the triggering event counts against the scheme. Other events thus do not undo a clerk's decision to
 // continue.
 func (s *Service) followBacking(tx *gorm.DB, describe describer, estateID string, isAgainst bool) error {
 	b, err := s.lockBacking(tx, estateID)

@@ -17,8 +17,8 @@ import (
 // ErrNotPaused refuses to continue a collection that is not paused.
 var ErrNotPaused = fault.New(fault.Conflict, "collection_not_paused", "这项筹资没有暂停")
 
-// PauseCollections returns the consequence that pauses the running collections of an estate whose renewal project is
-// stopped. Reverting the stop ends the pause, unless another cause remains.
+// PauseCollections returns a handler that runs when an estate's renewal project is recorded as stopped. It pauses the
+// estate's running collections (筹资). Reverting the stop ends the pause, unless another cause remains.
 func (s *Service) PauseCollections() endings.Consequence {
 	return endings.Consequence{Tables: "collections", Apply: s.followStop, Revert: s.followStop}
 }
@@ -51,7 +51,8 @@ type describer func(format string, args ...any)
 // describeNothing is the describer of an event that has no preview.
 func describeNothing(string, ...any) {}
 
-// setPauses adds a cause of pausing to each of the given collections if pauses is true, and otherwise removes it.
+// setPauses adds the given cause to the reasons for which each collection (筹资) is paused or, if the last argument is
+// false, removes it. A collection resumes when no reason is left.
 func (s *Service) setPauses(tx *gorm.DB, describe describer, all []model.Collection, cause string,
 	pauses bool) error {
 	for i := range all {

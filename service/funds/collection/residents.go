@@ -157,8 +157,8 @@ func (s *Service) ViewOwnCollection(ctx context.Context, own *OwnCollection) (*V
 	return &View{Summary: *summary, PayTo: account}, err
 }
 
-// PromiseAmount stores an owner's promise to pay the amount asked of the home. It returns ErrAmountChanged if read, the
-// amount that the owner saw, is no longer that amount.
+// PromiseAmount stores an owner's promise to pay the amount that a collection (筹资) asks of the home. The last argument
+// is the amount that the owner saw; if the amount asked has changed since, it returns ErrAmountChanged.
 func (s *Service) PromiseAmount(ctx context.Context, caller model.Caller, of *model.Collection, propertyID string,
 	read quantity.Fen) error {
 	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error {

@@ -91,8 +91,8 @@ func (a *Account) SumLeft() (sum quantity.Fen) {
 	return max(sum, 0)
 }
 
-// ReadAccount sums a collection's vouchers and computes the refunds due. If without is not empty, the voucher with that
-// id is left out.
+// ReadAccount sums the vouchers of a collection (筹资) and computes the refunds due. A non-empty last argument is the id
+// of a voucher to leave out.
 func ReadAccount(tx *gorm.DB, c *model.Collection, without string) (*Account, error) {
 	all, err := listPayments(tx, "h.collection_id = ? AND v.id <> ?", c.ID, without)
 	if err != nil {

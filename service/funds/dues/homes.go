@@ -154,7 +154,8 @@ func ReadAskedHome(tx *gorm.DB, collectionID, propertyID string) (*AskedHome, er
 	return h, err
 }
 
-// AskedPledge names the collection and the home that a pledge id is reserved for.
+// AskedPledge identifies the collection (筹资) and the home to which a pledge id belongs. The id is assigned when the
+// collection asks the home, so the pledge itself may not exist yet.
 type AskedPledge struct {
 	model.Collection
 	PledgeID, PropertyID string

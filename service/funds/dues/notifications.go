@@ -13,7 +13,8 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// NotifyOwners sends each owner one message for all their homes.
+// NotifyOwners sends the owners of the given homes a message about a collection (筹资). Each owner gets one message, with
+// the argument news as its headline and the text from the callback for each of their homes.
 func NotifyOwners(tx *gorm.DB, c *model.Collection, homes []AskedHome, news string, now time.Time,
 	describe func(*AskedHome) string) error {
 	lines := map[string][]string{}

@@ -13,7 +13,8 @@ import (
 	"gongdi/model/rule/share"
 )
 
-// ErrEarmarked refuses to pay out money that belongs to another collection, or is due to the homes.
+// ErrEarmarked means that too little money is available for a payment, because the rest is reserved for another
+// collection (筹资), for unchecked expenses or for refunds to homes.
 var ErrEarmarked = fault.New(fault.Conflict, "collection_money_short",
 	"可用的结余不足：各项筹资的钱分开计算，待复核的支出和应退给住户的余款不能再用")
 
@@ -41,8 +42,8 @@ UNION ALL SELECT o.collection_id, o.source, -o.amount` + countedOutlays + `
 ) moved GROUP BY collection_id, source ORDER BY 1, 2`
 )
 
-// listEarmarks returns an estate's balances by collection and source. It deducts the refunds and expenses in the given
-// stages, and ignores the voucher whose id is without.
+// listEarmarks returns an estate's balances by collection (筹资) and source of money. It deducts the refunds and expenses
+// in the given stages. The argument without is the id of a voucher to ignore, or empty.
 func listEarmarks(tx *gorm.DB, estateID, without string, stages ...model.VoucherStage) (rows []earmark, _ error) {
 	args := map[string]any{"estate": estateID, "without": without, "stages": stages}
 	if err := tx.Raw(earmarksOfEstate, args).Scan(&rows).Error; err != nil {
@@ -66,8 +67,9 @@ func ListPublished(tx *gorm.DB, purposeID string) (rows []model.Collection, _ er
 	return rows, nil
 }
 
-// ChargeCollections stores which collections pay for an expense that is being entered. Unless a collection is named, it
-// uses the estate's other money first, then the running collections in proportion to their balances.
+// ChargeCollections stores which collections (筹资) pay for an expense that is being entered. The last argument is the id
+// of the collection to charge. If it is empty, the estate's money outside collections is used first, then the running
+// collections in proportion to their balances. It returns ErrEarmarked if they hold too little.
 func ChargeCollections(tx *gorm.DB, v *model.Voucher, named string) error {
 	all, err := ListPublished(tx, v.PurposeID)
 	if err != nil {
@@ -104,7 +106,8 @@ func ChargeCollections(tx *gorm.DB, v *model.Voucher, named string) error {
 	return insertOutlays(tx, v, rest, from)
 }
 
-// TakenFromRefunds returns by how much a stored expense lowers what the collections that pay it can refund.
+// TakenFromRefunds returns the amount by which a stored expense reduces the refunds due to homes from the collections
+// (筹资) that pay for it.
 func TakenFromRefunds(tx *gorm.DB, v *model.Voucher) (taken quantity.Fen, _ error) {
 	var paying []*model.Collection
 	err := tx.Raw("SELECT c.* FROM collection_outlays o JOIN collections c ON c.id = o.collection_id "+
@@ -171,7 +174,8 @@ func (a *Account) ChargeRemainder(tx *gorm.DB, c *model.Collection, v *model.Vou
 	return insertOutlays(tx, v, v.Amount-own, others)
 }
 
-// CheckEarmarks refuses a booking that has overdrawn a collection, or used its money for something else.
+// CheckEarmarks returns ErrEarmarked if, after the voucher v was booked, any collection (筹资) of the estate, or its
+// money outside collections, has a negative balance in some source. Receipts and unbooked vouchers are not checked.
 func CheckEarmarks(tx *gorm.DB, v *model.Voucher) error {
 	if v.Kind == model.Receipt || v.Stage != model.VoucherBooked {
 		return nil

@@ -50,11 +50,12 @@ func ListEstateCollections(db *gorm.DB, estateIDs []string) (map[string]EstateCo
 	return byEstate, nil
 }
 
-// FindFor reports whether a published collection asks for the residents' part of the cost of a scheme version. If not,
-// it returns the id of a draft that would ask for it, if there is one.
+// FindFor reports whether a published collection (筹资) already asks the residents for their part of the cost of a
+// renewal scheme version. If not, it returns the id of a draft that would, if there is one.
 //
-// Choice: a collection that had ended or was due before the scheme was begun is for something else. Any other counts if
-// it covers the scheme's scope. Collections of parts of that scope count once they ask for the whole sum together.
+// Choice: a collection that ended or was due before the scheme was created is taken to be for something else. Any other
+// counts if it covers the scheme's scope. Collections for parts of that scope count once they together ask for the
+// whole sum.
 func (all EstateCollections) FindFor(v *schemes.EstateVersion) (published bool, draftID string) {
 	var inParts quantity.Fen
 	for _, c := range all {

@@ -13,8 +13,8 @@ import (
 	"gongdi/model/rule/collect"
 )
 
-// Sums caches the collection-wide figures that an owner's page needs: the totals and the division of refunds. An entry
-// is used only while its ledger's version is unchanged, so every replica sees a change at once. Writes never read this
+// Sums caches the totals and the refunds due of collections (筹资), which are shown on an owner's page. An entry is used
+// only while its ledger's version is unchanged, so every server replica sees a change at once. Writes never read this
 // cache.
 type Sums struct {
 	totals   cache.Cache[string, versioned[*total]]

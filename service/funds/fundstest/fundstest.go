@@ -11,7 +11,8 @@ import (
 	"gongdi/service/funds"
 )
 
-// ReceivedBySource returns the ledger's income for a purpose or an area; a zero value does not filter.
+// ReceivedBySource returns the booked receipts of a lift, estate or area, summed by source of money. An empty purpose
+// or area does not filter.
 func ReceivedBySource(t testing.TB, s *funds.Service, of model.Purpose, area string) map[model.Source]quantity.Fen {
 	t.Helper()
 	totals, err := s.Totals(t.Context(), funds.Filter{Purpose: of, Area: area}, funds.BySource)

@@ -28,7 +28,7 @@ var (
 	ErrSettled       = fault.New(fault.Conflict, "settlement_confirmed", "这份结算已经复核；如有错误，请重新结算")
 )
 
-// hasChangedSince reports whether the proposed settlement then is out of date, because the lift's account or state has
+// hasChangedSince reports whether a proposed settlement (结算) is out of date, because the lift's account or state has
 // changed since it was computed.
 func hasChangedSince(a *funds.LiftAccount, then *model.LiftSettlement) (bool, error) {
 	now, err := a.Settle(then.Basis.Unpaid)
@@ -119,7 +119,7 @@ func (s *Service) lockProposal(tx *gorm.DB, of *model.LiftSettlement) (*funds.Li
 	return a, nil
 }
 
-// DropSettlement discards a settlement that waits for its second person.
+// DropSettlement discards a proposed settlement (结算) that still awaits a second person's confirmation.
 func (s *Service) DropSettlement(ctx context.Context, caller model.Caller, of *model.LiftSettlement) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		a, err := s.lockProposal(tx, of)

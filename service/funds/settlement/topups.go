@@ -20,7 +20,8 @@ import (
 // ErrTopUpChanged means that the top-up request (补交) being answered has changed or ended since it was displayed.
 var ErrTopUpChanged = fault.New(fault.Conflict, "top_up_changed", "要补的钱有变动，请重新打开看一看")
 
-// ErrOutdated refuses an answer to a settlement that has to be computed again.
+// ErrOutdated rejects a home's answer to a top-up request (补交), because the lift's settlement is outdated and has to be
+// computed again.
 var ErrOutdated = fault.New(fault.Conflict, "settlement_outdated", "电梯的账要重新算，现在不用回话，请等新的结算")
 
 // Answer is a home's acceptance or refusal of a top-up (补交), with the settlement and the settled part that the home
@@ -36,8 +37,9 @@ type Answer struct {
 // TopUpFiles returns the reference under which the scans of a paper answer to a top-up request are stored.
 func TopUpFiles(paperID string) model.About { return model.About{Type: "top_up", ID: paperID} }
 
-// AnswerTopUp records an owner's answer to a top-up request (补交): accepting makes the amount above the signed share a
-// debt. A home that has declined can still accept. Only an owner can answer, and repeating an answer changes nothing.
+// AnswerTopUp records a resident's answer to a top-up request (补交): accepting makes the amount above the signed share a
+// debt. The caller must own the home, unless the share stayed with its sellers. A home that has declined can still
+// accept, and repeating an answer changes nothing.
 func (s *Service) AnswerTopUp(ctx context.Context, caller model.Caller, of *model.Pledge, in Answer) error {
 	switch tie, err := s.TieTo(ctx, caller, of.PropertyID); {
 	case of.KeptBy != "": // Only the sellers who kept the share can act on this pledge.
