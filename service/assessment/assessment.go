@@ -53,7 +53,7 @@ type Table struct {
 	Weights map[assess.Kind]map[string]int64
 }
 
-// Line is the row of one community or department in an assessment table, with the components of its score.
+// Line is the row of one community or department in a performance assessment (考核), with the components of its score.
 type Line struct {
 	model.AssessmentStanding
 	Marks     []model.AssessmentMark
@@ -200,7 +200,8 @@ func scoreUnit(u namedUnit, weights map[string]int64, facts facts, items []model
 	return l
 }
 
-// Result returns the row's indicator points, its manually entered points and the points it could have reached.
+// Result sums the assessment row's points from indicators and its manually entered points, and returns both with the
+// maximum that its measured indicators allow.
 func (l *Line) Result() assess.Result {
 	r := assess.Result{Measured: l.Measured}
 	for _, m := range l.Marks {

@@ -15,8 +15,8 @@ import (
 	"gongdi/service/support/identity"
 )
 
-// Bulletin writes a frozen assessment table to w as a circular (考核通报), with the ranks, the figures behind each score
-// and the manual items. It records the printing in the audit log.
+// Bulletin writes a frozen (定稿) assessment table to w as a circular (考核通报), with the counts behind each score. Ranks,
+// points and manual adjustments are included unless the county hides them. It records the printing in the audit log.
 func (s *Service) Bulletin(ctx context.Context, caller model.Caller, p assess.Period, version int, w io.Writer) error {
 	t, err := readFrozen(s.DB.Read(ctx), p, tableArea(caller), version)
 	if err != nil {

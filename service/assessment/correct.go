@@ -24,10 +24,12 @@ func readInArea[T any](db *gorm.DB, caller model.Caller, table, id string) (*T, 
 
 const withdrawalNote = "原内容留在本页的“撤销记录”中。"
 
-// WithdrawalArea returns the area whose withdrawn meetings, decisions and visits the caller may read.
+// WithdrawalArea returns the code of the area in which the caller may read the joint meetings, decisions and
+// supervision visits that were withdrawn (撤销) as mistakes.
 func WithdrawalArea(caller model.Caller) string { return tableArea(caller) }
 
-// MeetingRecord opens a joint meeting for correction.
+// MeetingRecord returns the fields of a joint meeting (联席会议) that staff can correct (更正). The meeting can be withdrawn
+// only if it has no decisions left.
 func (s *Service) MeetingRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
 	m, err := readInArea[model.JointMeeting](db, caller, "joint_meetings", id)
 	if err != nil {
@@ -59,7 +61,7 @@ func (s *Service) MeetingRecord(db *gorm.DB, caller model.Caller, id string) (*c
 	}, nil
 }
 
-// DecisionRecord opens a joint meeting's decision for correction.
+// DecisionRecord returns the fields of a joint meeting's decision (议定事项) that staff can correct (更正).
 func (s *Service) DecisionRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
 	d, err := readInArea[model.JointDecision](db, caller, "joint_decisions", id)
 	if err != nil {
@@ -88,7 +90,7 @@ func (s *Service) DecisionRecord(db *gorm.DB, caller model.Caller, id string) (*
 	return r, s.addUnitField(db, r, &d.Assessed, fmt.Sprintf("联席会议（%s）第%d项", m.HeldOn.Words(), d.Number))
 }
 
-// VisitRecord opens a supervision visit for correction.
+// VisitRecord returns the fields of a supervision visit (督查) that staff can correct (更正).
 func (s *Service) VisitRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
 	v, err := readInArea[model.SupervisionVisit](db, caller, "supervision_visits", id)
 	if err != nil {
@@ -116,7 +118,8 @@ func (s *Service) VisitRecord(db *gorm.DB, caller model.Caller, id string) (*cor
 	return r, s.addUnitField(db, r, &v.Assessed, "督查（"+v.HeldOn.Words()+"）")
 }
 
-// ObjectionRecord opens the answer to a unit's objection, for the office whose assessment it is.
+// ObjectionRecord returns the correctable fields of the reply to a community's or department's objection (异议) to its
+// assessment. Only the assessing office can correct the reply.
 func (s *Service) ObjectionRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
 	o, err := store.One[model.AssessmentObjection](db, "objection "+id,
 		"SELECT * FROM assessment_objections WHERE id = ? AND area_code = ?", id, tableArea(caller))
@@ -143,8 +146,8 @@ func (s *Service) ObjectionRecord(db *gorm.DB, caller model.Caller, id string) (
 	}, nil
 }
 
-// addUnitField lets the responsible unit be corrected, and notifies it and the former one of each correction.
-// It also lets the record be withdrawn, of which the unit is notified.
+// addUnitField adds the responsible community or department to the correctable fields of r, and allows r to be
+// withdrawn. That unit is notified of a correction or withdrawal; if the unit is replaced, so is the former one.
 func (s *Service) addUnitField(db *gorm.DB, r *corrections.Record, unit *model.Assessed, name string) error {
 	about, before, validate := r.Audited.AuditObject(), *unit, r.Apply
 	choices, err := s.listUnitChoices(db, about.AreaCode, before)

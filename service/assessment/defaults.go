@@ -22,14 +22,16 @@ var startingWeights = map[string]int64{
 	assess.FaultsMended:  10,
 }
 
-// dismissals records, by role, who has dismissed the Notice in a street or in the county.
+// dismissals records which roles, in a street or in the county, have dismissed the console's hint about assessment
+// settings (see Notice).
 const dismissals county.Setting[bool] = "assessment_notice"
 
-// everybody is the key in the dismissals setting that dismisses the Notice for all roles and streets.
+// everybody is the key in the dismissals setting that hides the hint about assessment settings (see Notice) for all
+// roles and streets.
 const everybody = "everybody"
 
-// InstallDefaults hides the ranks and leaves turnout unscored in a database that is being set up. Both are the
-// county's settings, so streets that are added later inherit them.
+// InstallDefaults applies the default assessment (考核) settings to a new database: ranks are hidden, and vote turnout
+// earns no points. Both are the county's settings, so streets that are added later inherit them.
 //
 // Choice: docs/adr/0017.
 func InstallDefaults(tx *gorm.DB) error {
@@ -46,7 +48,8 @@ func InstallDefaults(tx *gorm.DB) error {
 	return dismissals.Save(tx, "", everybody, true)
 }
 
-// Notice lists the assessment settings that differ from those of InstallDefaults and that the caller can change.
+// Notice is a hint to staff that an assessment (考核) setting differs from the default: ranks are shown, or vote turnout
+// earns points. It names only settings that the caller can change.
 type Notice struct {
 	RanksShown    bool `json:"ranks_shown" doc:"ranks and points are shown, and the caller can hide them"`
 	TurnoutScored bool `json:"turnout_scored" doc:"turnout earns points, and the caller can change the weights"`
@@ -78,8 +81,8 @@ func (s *Service) ReadNotice(ctx context.Context, caller model.Caller) (Notice, 
 	}, nil
 }
 
-// DismissNotice hides the Notice for the caller's role in the caller's street or county. It changes no assessment
-// setting.
+// DismissNotice hides the hint about assessment settings (see Notice) for the caller's role in the caller's street or
+// county. It changes none of those settings.
 func (s *Service) DismissNotice(ctx context.Context, caller model.Caller) error {
 	if notice, err := s.ReadNotice(ctx, caller); err != nil || notice == (Notice{}) {
 		return err

@@ -115,7 +115,7 @@ func (s *Service) countDeadlines(db *gorm.DB, f facts, p assess.Period, area str
 }
 
 // turnoutOfMotions counts, for each motion whose voting ended in the period, the voters on the roll, those who took
-// part and those who were reached. It reveals no voter's choice.
+// part, and those who were reached by a ballot, a delivery or a door visit. It reveals no voter's choice.
 const turnoutOfMotions = `SELECT m.area_code AS unit, m.id AS id, COUNT(*) AS den,
 SUM(CASE WHEN v.choice IN ('agree', 'oppose', 'abstain') THEN 1 ELSE 0 END) AS num,
 SUM(CASE WHEN v.choice <> '' OR EXISTS (SELECT 1 FROM deliveries d

@@ -108,7 +108,7 @@ func (s *Service) recordDecision(tx *gorm.DB, caller model.Caller, m *model.Join
 	return notifyUnit(tx, row.Assessed, m.AreaCode, notification, row.At)
 }
 
-// Decide adds a decision to a meeting.
+// Decide adds a decision (议定事项) to a joint meeting and notifies the responsible community or department.
 func (s *Service) Decide(ctx context.Context, caller model.Caller, m *Meeting, d Decision) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		// The lock gives concurrent decisions different numbers.
@@ -227,8 +227,8 @@ func (s *Service) DecisionOf(ctx context.Context, caller model.Caller, id string
 	return onlyRow(s.Decisions(ctx, caller, Filter{id: id, Limit: 1}))
 }
 
-// Fulfil marks a joint meeting's decision as done today and stores the description of the outcome. The caller is the
-// responsible unit or the assessing office.
+// Fulfil marks a joint meeting's decision as done today and stores the description of the outcome. It returns ErrDone
+// if the decision is already done.
 func (s *Service) Fulfil(ctx context.Context, caller model.Caller, d *Decision, words string) error {
 	const fulfil = "UPDATE joint_decisions SET done_on = ?, done_words = ?, done_by = ? WHERE id = ? AND done_on = ''"
 	return s.markDone(ctx, caller, "joint_decision", d.ID, d.AreaCode, fulfil, s.Vault.Seal(decisionDone, words))

@@ -19,9 +19,8 @@ import (
 const estatesOfArea = `SELECT id, name, area_code FROM estates WHERE area_code BETWEEN ? AND name <> ?
 ORDER BY name, id`
 
-// countSatisfaction adds to f, for each community, the combined satisfaction rates (满意率) that its estates had at the
-// end of the period. A rate counts only if its source ended in the period. A survey that supplies no estate's rate
-// counts in no period.
+// countSatisfaction adds to f, for each community, the combined satisfaction rate (满意率) of its estates as of the end of
+// the period. An estate counts only if the survey behind its rate ended in the period. Other surveys are ignored.
 func (s *Service) countSatisfaction(ctx context.Context, db *gorm.DB, f facts, p assess.Period, area string) error {
 	var estates []model.Estate
 	if err := db.Raw(estatesOfArea, access.Area(area), reporting.TrialEstate).Scan(&estates).Error; err != nil {

@@ -37,11 +37,11 @@ type Visit struct {
 	Files       []string `gorm:"-"`
 }
 
-// VisitPictures returns the owner reference to which a supervision visit's photos are attached. Anybody who may see the
-// visit may see the photos.
+// VisitPictures returns the key under which a supervision visit's photos are attached. Anybody who may see the visit
+// may see the photos.
 func VisitPictures(id string) model.About { return model.About{Type: "supervision_visit", ID: id} }
 
-// notifyUnit puts a notification into the inboxes of a unit's accounts.
+// notifyUnit puts a notification into the inboxes of the staff of an assessed community or department.
 func notifyUnit(tx *gorm.DB, unit model.Assessed, area string, notification messages.Notification, at time.Time) error {
 	if unit.UnitKind == assess.Community {
 		return messages.NotifyCommunity(tx, unit.UnitCode, notification, at)
@@ -93,7 +93,7 @@ type Filter struct {
 	id          string        // selects a single record
 	Unit        string        // code of the responsible community or department
 	From, Until quantity.Date // range of the due date
-	Open        bool          // only items that are not done
+	Open        bool          // only items that have a due date and are not done
 	Overdue     bool          // only items that are not done and past their due date
 	Offset      int
 	Limit       int
@@ -197,8 +197,8 @@ func onlyRow[T any](rows []T, _ int64, err error) (*T, error) {
 // ErrNothingToMend is returned when a supervision visit set no deadline for rectification (整改).
 var ErrNothingToMend = fault.New(fault.Conflict, "nothing_to_mend", "这次督查没有需要整改的问题")
 
-// Mend marks the findings of a supervision visit as rectified (整改) today and stores the description. The caller is the
-// inspected unit or the assessing office.
+// Mend marks the findings of a supervision visit as rectified (整改) today and stores the description. It returns
+// ErrNothingToMend if the visit set no deadline, and ErrDone if it is already marked.
 func (s *Service) Mend(ctx context.Context, caller model.Caller, v *Visit, words string) error {
 	const mend = "UPDATE supervision_visits SET done_on = ?, done_words = ?, done_by = ? WHERE id = ? AND done_on = ''"
 	if v.DueOn == "" {

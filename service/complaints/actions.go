@@ -17,7 +17,8 @@ type RelatedCase struct {
 	ID, Number, Relation string
 }
 
-// addActions fills in the actions that the caller may take on an opened case, and its related cases.
+// addActions adds to a case's detail view the actions that the caller may take and the cases linked to it by a merge or
+// split.
 func (s *Service) addActions(db *gorm.DB, caller model.Caller, o *OpenedCase, hasOtherStreets bool) (err error) {
 	c := &o.Complaint
 	if o.Related, err = s.listRelated(db, caller, c); err != nil {

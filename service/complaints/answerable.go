@@ -14,13 +14,13 @@ import (
 	"gongdi/service/support/figurelog"
 )
 
-// answerable is an SQL expression for the department that is responsible for case c in the statistics. A category only
-// proposes a lead department, so a case counts for the street until it is assigned, and again after it was returned
-// (退单).
+// answerable is an SQL expression for the department that is responsible for case c in the statistics. The case's
+// category only proposes a department. So the case counts for the street until it is assigned, and again after a
+// department has handed it back (退单).
 const answerable = "CASE WHEN c.status IN ('submitted', 'accepted', 'refused', 'returned') THEN '" +
 	model.StreetDepartment + "' ELSE c.department_code END"
 
-// host is a case into which another is merged.
+// host is a case into which another is merged (并案), with its responsible department and deadline.
 type host struct {
 	ID, MergedInto, Department string
 	Standing                   standing
@@ -60,8 +60,9 @@ func (s *Service) readHosts(db *gorm.DB, ids []string) (map[string]host, error) 
 	return hosts, err
 }
 
-// followHosts sets the deadline status and department of merged cases to those of the cases they were merged into. It
-// returns the earliest upcoming deadline among the latter, or the zero time.
+// followHosts gives each group of merged cases (并案) the deadline status of the case it was merged into and, when
+// grouping by department, that case's department. It returns the earliest upcoming deadline of those target cases, or
+// the zero time.
 func (s *Service) followHosts(db *gorm.DB, groups []caseGroup, by GroupBy) (nextDue time.Time, _ error) {
 	var ids []string
 	for _, g := range groups {
@@ -87,7 +88,7 @@ func (s *Service) followHosts(db *gorm.DB, groups []caseGroup, by GroupBy) (next
 	return nextDue, err
 }
 
-// recordMergedChange marks as changed the case statistics of other communities that have cases merged into c.
+// recordMergedChange invalidates the cached case statistics of other communities that have cases merged into c.
 func recordMergedChange(tx *gorm.DB, c *model.Complaint) error {
 	merged, err := listAllMerged(tx, c.ID)
 	if err != nil {
@@ -128,8 +129,8 @@ func (s *Service) CountAnswered(db *gorm.DB, area string, since time.Time) (map[
 	return counts, err
 }
 
-// handlingStep is a return (退单), answer or reopening of a case, with the statistics group (Part) in which the case is
-// counted.
+// handlingStep is one event in a case's history: a department handed it back (退单), it was answered, or it was reopened.
+// Part is the department under which the statistics count the case.
 type handlingStep struct {
 	CaseID, HostID, Part, Department string
 	Step                             complaint.Step

@@ -58,7 +58,7 @@ func (s *Service) fallDue(ctx context.Context, tx *gorm.DB, id string) error {
 	return err
 }
 
-// raiseAlerts raises the case's alerts (催办) that are due. Each kind is raised once per deadline.
+// raiseAlerts sends staff the alerts about a case's deadline (催办) that are due. Each kind is sent once per deadline.
 func (s *Service) raiseAlerts(tx *gorm.DB, c *model.Complaint, now time.Time) error {
 	cal, err := calendar.Load(tx, quantity.DateOf(c.DueFrom))
 	if err != nil {
@@ -88,7 +88,7 @@ func (s *Service) raiseAlerts(tx *gorm.DB, c *model.Complaint, now time.Time) er
 }
 
 // Recompute recalculates the deadlines of open cases after the working-day calendar was corrected. It preserves the
-// first promised deadline and records the reason in the case history.
+// first promised deadline. If a case's deadline moves, the reason is recorded in its history.
 func (s *Service) Recompute(_ context.Context, tx *gorm.DB, cal term.Calendar) error {
 	var rows []model.Complaint
 	if err := tx.Raw(s.DB.Locked("SELECT * FROM complaints WHERE status IN ? ORDER BY id"),
@@ -132,7 +132,7 @@ func (s *Service) Recompute(_ context.Context, tx *gorm.DB, cal term.Calendar) e
 // move, is labelled as such.
 func lastDay(t time.Time, provisional bool) string { return quantity.DateOf(t).Until(provisional) }
 
-// AlertedCase is an alert with the case that it is about.
+// AlertedCase is a deadline alert (催办) with the number, department and status of its case.
 type AlertedCase struct {
 	model.ComplaintAlert
 	Number, DepartmentName string

@@ -15,7 +15,7 @@ import (
 // ownCommunity is the department code that assigns a case to its own community, unless a real department has this code.
 const ownCommunity = "community"
 
-// isLedByCommunity reports whether a case is assigned to the community in which it lies.
+// isLedByCommunity reports whether the street has assigned a case to its community office (社区) instead of a department.
 func isLedByCommunity(c *model.Complaint) bool {
 	return c.Status.IsAssigned() && c.DepartmentCode == model.CommunityHandler(c.AreaCode)
 }
@@ -65,7 +65,8 @@ func findAssignableCommunity(db *gorm.DB, c *model.Complaint) (_ *model.Departme
 
 const aboutCommunityWords = "居民反映的是对社区的意见"
 
-// isAboutCommunity reports whether a case, or one that is merged into it, is about the community.
+// isAboutCommunity reports whether a case, or one that is merged into it, is a complaint against the community office
+// (社区).
 func isAboutCommunity(db *gorm.DB, c *model.Complaint) (bool, error) {
 	merged, err := listAllMerged(db, c.ID)
 	return slices.ContainsFunc(append(merged, *c), func(one model.Complaint) bool { return one.AboutCommunity }), err
@@ -92,8 +93,8 @@ func (d *runningStep) giveToCommunity() error {
 	return nil
 }
 
-// checkCommunityStep returns fault.ErrForbidden if community staff take a handler's step in a case that the street has
-// not assigned to the community.
+// checkCommunityStep returns fault.ErrForbidden if community staff try an action reserved for the case's handler
+// (承办单位), such as answering, when the case is not assigned to their community.
 func (d *runningStep) checkCommunityStep() error {
 	isHandling := d.caller.Role == model.RoleCommunity && rightOf[d.act.Step] == model.HandleCases
 	if isHandling && d.c.DepartmentCode != model.CommunityHandler(d.c.AreaCode) {
@@ -102,7 +103,8 @@ func (d *runningStep) checkCommunityStep() error {
 	return nil
 }
 
-// checkCommunityMerge rejects merging a complaint about the community into a case that a community handles.
+// checkCommunityMerge rejects merging a complaint against the community office into the target case host, if a
+// community office handles that case.
 func (d *runningStep) checkCommunityMerge(host *model.Complaint) error {
 	if !isLedByCommunity(host) {
 		return nil

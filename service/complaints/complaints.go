@@ -51,7 +51,7 @@ const (
 	residentPhone vault.Field = "resident.phone" // the same field name as in package identity
 )
 
-// wordsMost is the longest text of a case or a step, in characters.
+// wordsMost is the maximum length, in characters, of a case's text or of the text of a step in its history.
 const wordsMost = 2000
 
 // Filing is the input for filing a new case (诉求).
@@ -67,8 +67,8 @@ type Filing struct {
 	Voice    string   // file ID of a voice note, stored in addition to Words
 	Danger   model.Danger
 	NoDanger bool // the resident was asked and said that nobody is in danger now
-	// SharePhone lets departments see Phone, or the resident's own number if Phone is empty. Without it, departments do
-	// not learn who filed the case.
+	// SharePhone lets departments see Phone, or the resident's own number if Phone is empty. Without it, a resident's case
+	// is anonymous, unless it objects to a lift plan or an offline record, or denies a survey response.
 	SharePhone bool
 	// Name and Phone identify a reporter who telephoned or came in person. Anonymous hides both from departments.
 	Name, Phone string
@@ -81,7 +81,7 @@ type Filing struct {
 	LiftPlanID      string // the lift plan that is objected to; see FileLiftObjection
 	OutsideRecordID string // the offline record (线下登记) that is objected to; see FileRecordObjection
 
-	SurveyID, ResponseID string // the survey response that a resident denies; see FileAnswerDenial
+	SurveyID, ResponseID string // the survey response that a resident says is not theirs; see FileAnswerDenial
 
 	VoteClosesAt *time.Time // of the running vote on the lift; nil for none
 
@@ -97,7 +97,7 @@ type Filed struct {
 	CategoryName, Estate string // as in a list
 }
 
-// FileCase files a new case and routes it to the responsible department.
+// FileCase files a new case (诉求), sets its deadlines and proposes the responsible department from its category.
 func (s *Service) FileCase(ctx context.Context, caller model.Caller, f Filing) (Filed, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (Filed, error) {
 		filed, err := s.fileCase(ctx, tx, caller, f)
@@ -320,7 +320,7 @@ func (s *Service) attachFiles(tx *gorm.DB, caller model.Caller, about model.Abou
 const longestVoice = 60 * 320_000 / 8
 
 // onlySound validates and returns the files attached to a case or step. It rejects more than nine pictures, more than
-// one voice note, and a voice note that is not audio or is longer than a minute.
+// one voice note, and a voice note that is not audio or exceeds longestVoice bytes.
 func (s *Service) onlySound(tx *gorm.DB, about model.About, voice bool) ([]model.File, error) {
 	of, err := files.List(tx, about)
 	if err != nil {
@@ -340,10 +340,10 @@ func (s *Service) onlySound(tx *gorm.DB, about model.About, voice bool) ([]model
 	return of, nil
 }
 
-// FilesOf returns the owner reference to which a case's pictures and voice note are attached.
+// FilesOf returns the key under which a case's pictures and voice note are attached.
 func FilesOf(id string) model.About { return model.About{Type: "complaint", ID: id} }
 
-// StepPapers returns the owner reference to which the pictures of a case step are attached.
+// StepPapers returns the key under which the pictures of one step in a case's history are attached.
 func StepPapers(stepID string) model.About { return model.About{Type: "complaint_step", ID: stepID} }
 
 // numbersFor returns the emergency numbers to call in an area for a kind of danger.

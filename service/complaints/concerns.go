@@ -14,7 +14,8 @@ import (
 	"gongdi/service/registry"
 )
 
-// FileLiftObjection files an owner's concern (有意见) about the lift plan f.LiftPlanID as a case.
+// FileLiftObjection files, as a case, an owner's objection to the lift plan f.LiftPlanID that is raised outside its
+// publicity period (有意见).
 func (s *Service) FileLiftObjection(ctx context.Context, caller model.Caller, home *registry.BoundHome,
 	f Filing) (Filed, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (Filed, error) { return s.fileObjection(ctx, tx, caller, home, f) })
@@ -28,8 +29,8 @@ func findConcernDeadline(c *model.Complaint, cal term.Calendar) term.Deadline {
 	return cal.Deadline(due.At, c.ExtensionDays, term.Receipt{})
 }
 
-// ListConcerns returns the owners' concerns (有意见) about the given lift plans, ordered by deadline. A merged concern
-// takes its status from the case it was merged into, which costs one more SQL query.
+// ListConcerns returns the cases in which owners object to the given lift plans (有意见), ordered by deadline. A merged
+// case takes its status from the case it was merged into, which costs one more SQL query per merge.
 func ListConcerns(db *gorm.DB, planIDs []string) ([]model.LiftConcern, error) {
 	var rows []model.Complaint
 	err := db.Raw("SELECT * FROM complaints WHERE lift_plan_id IN ? ORDER BY filed_at, id", planIDs).Scan(&rows).Error
@@ -64,7 +65,8 @@ func newConcern(c, handled *model.Complaint) model.LiftConcern {
 	}
 }
 
-// RevealConcern returns a concern's text, with its numbers masked, and the label of the owner's home.
+// RevealConcern decrypts an owner's objection to a lift plan (有意见). It returns the text, with phone and ID numbers
+// masked, and the label of the owner's home.
 func (s *Service) RevealConcern(c model.LiftConcern) (text, home string, err error) {
 	if text, err = s.Vault.Reveal(caseWords, c.Words); err != nil {
 		return "", "", fmt.Errorf("read case %s: %w", c.CaseID, err)

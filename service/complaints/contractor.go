@@ -30,9 +30,9 @@ AND (p.result = 'to_rectify' OR NOT EXISTS (SELECT 1 FROM project_dates d WHERE 
 AND d.milestone IN ('accepted', 'handed_over'))) ORDER BY p.batch_year, p.id`
 
 // addContractors adds to an open case the contractors at work in its estate, and a text for forwarding the case to
-// them. Disputes, objections and complaints about the community are not forwarded.
+// them. Neighbours' disputes, objections and complaints against the community office are not forwarded.
 func (s *Service) addContractors(db *gorm.DB, caller model.Caller, o *OpenedCase) error {
-	// A guess can be wrong: a report of sand at a door reads like a dispute.
+	// A guessed category can be wrong: a report of sand dumped at a door reads like a neighbours' dispute.
 	isCategoryGuessed := o.Status == complaint.Submitted && o.CategoryBy != ""
 	isKnownPrivate := isPrivate(&o.Complaint) && !isCategoryGuessed
 	isPassedOn := o.Status.Open() && o.EstateID != "" && !isKnownPrivate && !o.AboutCommunity

@@ -169,9 +169,9 @@ func (d *runningStep) countRecentAdditions(history []model.ComplaintStep) (n int
 	return n
 }
 
-// notifyOfAddition notifies staff that the resident added to the report. It always notifies the street, and the
-// departments if the case is assigned. It also notifies the lead department or the community if that office had written
-// to the resident or the case is a danger.
+// notifyOfAddition notifies staff that the resident added to the report. The street is always notified. The departments
+// are notified if the case is assigned or the lead department had written to the resident, and the community if it had
+// written. A danger (险情) notifies all of them.
 func (d *runningStep) notifyOfAddition(history []model.ComplaintStep) error {
 	c := d.chain.handled()
 	hasAsked := func(office string) bool {
@@ -197,8 +197,8 @@ func (d *runningStep) notifyOfAddition(history []model.ComplaintStep) error {
 	return d.notifyOf(d.tx, c, to, messages.Notification{Kind: "case_message", Text: text, PushText: "一件诉求有补充"}, d.at)
 }
 
-// readAdditions returns the full texts that the resident added to a case. For a department, the numbers in an anonymous
-// case stay masked.
+// readAdditions returns the full texts that the resident added to a case. For a department, phone and ID numbers in an
+// anonymous case are masked.
 func (s *Service) readAdditions(db *gorm.DB, caller model.Caller, c *model.Complaint) (texts []string, _ error) {
 	history, err := readHistory(db, c.ID)
 	if err != nil {
@@ -220,8 +220,8 @@ func (s *Service) readAdditions(db *gorm.DB, caller model.Caller, c *model.Compl
 	return texts, nil
 }
 
-// listReportedFiles returns the owner references of the reporter's files: the case itself and each step that added to
-// the report.
+// listReportedFiles returns the keys under which the reporter's files are attached: that of the case, and that of each
+// later message or reopening.
 func listReportedFiles(c *model.Complaint, history []model.ComplaintStep) []model.About {
 	all := []model.About{FilesOf(c.ID)}
 	for _, step := range history {

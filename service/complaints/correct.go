@@ -28,7 +28,8 @@ func readCaseInArea(db *gorm.DB, caller model.Caller, id string) (*model.Complai
 	return c, registry.CheckArea(caller, c.AreaCode)
 }
 
-// CaseRecord opens a case for correction. If a resident filed the case, only its location can be changed.
+// CaseRecord returns the fields of a case that staff can correct (更正). The estate and place are always among them. The
+// text is included only if a clerk wrote it, and the contact details and photos only if a clerk filed the case.
 func (s *Service) CaseRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
 	c, err := readCaseInArea(db, caller, id)
 	if err != nil {
@@ -124,8 +125,8 @@ func (s *Service) markCorrectedDanger(tx *gorm.DB, c *model.Complaint, made corr
 	return d.markDanger(kind, "更正后的事项提到：", "")
 }
 
-// moveCase moves a case to the area of its new estate. If the case is not yet assigned, that estate's warranty decides
-// the lead department.
+// moveCase moves a case to the area of its new estate. If the case is not yet assigned, its lead department (主办) is
+// chosen again, since it depends on whether the estate's works are under warranty.
 func (s *Service) moveCase(tx *gorm.DB, caller model.Caller, c *model.Complaint) error {
 	estate, err := s.locateCase(tx, caller, c, c.EstateID, "")
 	if err != nil {
@@ -134,7 +135,8 @@ func (s *Service) moveCase(tx *gorm.DB, caller model.Caller, c *model.Complaint)
 	return followArea(tx, c, estate)
 }
 
-// followArea moves a case's alerts to its new area, and routes it there unless it is assigned.
+// followArea moves a case's deadline alerts to the case's new area. If the case was never assigned or answered, it also
+// chooses the lead department (主办) again.
 func followArea(tx *gorm.DB, c *model.Complaint, estate *model.Estate) error {
 	err := tx.Exec("UPDATE complaint_alerts SET area_code = ? WHERE complaint_id = ?", c.AreaCode, c.ID).Error
 	if err != nil {
@@ -164,8 +166,8 @@ func (s *Service) notifyOfficeOfCorrection(tx *gorm.DB, before, c *model.Complai
 	return messages.NotifyCommunity(tx, before.AreaCode, n, s.Now())
 }
 
-// MediationRecord opens a mediation (调解) for correction. An agreement that was followed up counts as signed, so only
-// the follow-up can then be changed.
+// MediationRecord returns the fields of a mediation (调解) that staff can correct (更正). Once staff have recorded a
+// follow-up visit (回访), the agreement counts as signed, and only that visit's result can be corrected.
 func (s *Service) MediationRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
 	m, err := store.One[model.Mediation](db, "mediation "+id, "SELECT * FROM mediations WHERE id = ?", id)
 	if err != nil {

@@ -16,7 +16,8 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// StepRecord opens the text and pictures of a case step for correction by the office that took the step.
+// StepRecord returns the fields of a step in a case's history that can be corrected (更正): its text and pictures. Only
+// the office that took or entered the step may correct it.
 func (s *Service) StepRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
 	step, err := store.One[model.ComplaintStep](db, "step "+id, "SELECT * FROM complaint_steps WHERE id = ?", id)
 	if err != nil {
@@ -56,7 +57,7 @@ func (s *Service) StepRecord(db *gorm.DB, caller model.Caller, id string) (*corr
 	if slices.Contains(stepsToResident, step.Step) {
 		r.Note += "用手机反映的居民可在“消息”里看到这一步更正过，其他诉求人请另行告知。"
 	}
-	// A refusal without text has been erased, together with its case.
+	// A refusal has no text only if its case's personal data was erased, and then it cannot be undone.
 	if step.Step == complaint.Refuse && step.Words != "" && caller.May(rightOf[step.Step]) {
 		ground, _, _ := strings.Cut(step.Detail, "。")
 		r.Withdrawal = &corrections.Withdrawal{Parent: c.ID,
@@ -111,7 +112,8 @@ func (s *Service) applyStepCorrection(tx *gorm.DB, c *model.Complaint, step *mod
 	return s.notifyReadersOfStep(tx, c, step.Step, "您反映的事，回话改了，请再看一遍")
 }
 
-// notifyReadersOfStep sends a message to the residents who are shown a step's text.
+// notifyReadersOfStep sends headline to the inbox of the resident who filed a case. If the given kind of step is shown
+// to residents who joined the case, they get it too.
 func (s *Service) notifyReadersOfStep(tx *gorm.DB, c *model.Complaint, step complaint.Step,
 	headline string) (err error) {
 	now := s.Now()

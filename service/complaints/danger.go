@@ -25,7 +25,8 @@ var DangerWords = map[model.Danger]string{
 
 var errNoDanger = fault.New(fault.Conflict, ErrStep.Code, "这件诉求现在不是险情，无需解除")
 
-// pickDanger returns first, or second if first is empty. The unspecific InjuryDanger also yields to a second danger.
+// pickDanger chooses between two kinds of danger (险情). It prefers first, unless first is empty, or is the unspecific
+// InjuryDanger while second is set.
 func pickDanger(first, second model.Danger) model.Danger {
 	if first == model.InjuryDanger {
 		return cmp.Or(second, first)
@@ -33,9 +34,9 @@ func pickDanger(first, second model.Danger) model.Danger {
 	return cmp.Or(first, second)
 }
 
-// decideDanger returns the confirmed or the merely suspected danger of a report. tapped is the danger that the resident
-// selected, read is the one detected in the text, and isDenied means the resident said that nobody is in danger. A
-// denial makes read only suspected, but never overrides tapped.
+// decideDanger returns the confirmed or the merely suspected danger (险情) of a report. The argument tapped is the kind
+// that the resident selected, and the argument read is the kind detected in the text. If the resident selected none and
+// said that nobody is in danger (isDenied), the detected kind is only suspected.
 func decideDanger(tapped, read model.Danger, isDenied bool) (danger, suspected model.Danger) {
 	if isDenied && tapped == model.NoDanger {
 		return model.NoDanger, read
@@ -117,7 +118,8 @@ func renewTerm(c *model.Complaint, at time.Time, cal term.Calendar) {
 	c.UpdatedAt = at
 }
 
-// saveDanger stores a case that setDanger changed, adds the step to its history and notifies the office.
+// saveDanger stores a case that was just marked as a danger (险情), records the marking in its history and notifies
+// staff.
 func (d *runningStep) saveDanger(c *model.Complaint, origin, words string) error {
 	if err := d.updateCase(d.tx, c); err != nil {
 		return err
@@ -147,7 +149,7 @@ func (d *runningStep) markDanger(kind model.Danger, origin, words string) error 
 	if err != nil {
 		return err
 	}
-	if d.c.DangerLowerable { // even a mark that changes nothing else confirms the danger
+	if d.c.DangerLowerable { // staff confirm the danger by marking it, so the resident can no longer withdraw it
 		d.c.DangerLowerable = false
 		if err := d.updateCase(d.tx, d.c); err != nil {
 			return err
@@ -163,8 +165,8 @@ func (d *runningStep) markDanger(kind model.Danger, origin, words string) error 
 	return d.saveDanger(d.c, origin, words)
 }
 
-// raiseReportedDanger marks the danger that a reporter adds to their case, on that case and on every case it was merged
-// into.
+// raiseReportedDanger marks a case as a danger (险情) after its reporter described one in a later message. It also marks
+// every case into which it was merged.
 func (d *runningStep) raiseReportedDanger(kind model.Danger) error {
 	if handled := d.chain.handled(); !isUrgent(handled) {
 		scheduleRobot(handled, d.at) // The case may be accepted already, but no staff member has seen this danger.
@@ -187,8 +189,8 @@ func (d *runningStep) raiseReportedDanger(kind model.Danger) error {
 	return nil
 }
 
-// setDangerOfStep applies a danger that was sent with a step or is stated in the reason for reopening, and reports
-// whether the case changed. It runs after the status transition.
+// setDangerOfStep marks the case as a danger (险情) if the request names one, or if the reason for reopening describes
+// one. It reports whether the case changed. Call it after the status transition.
 func (d *runningStep) setDangerOfStep() (changed bool, _ error) {
 	if d.act.Step == complaint.Reopen && d.c.Danger == model.NoDanger {
 		d.act.Danger = readDanger(d.act.Words, d.at)
@@ -206,8 +208,8 @@ func (d *runningStep) setDangerOfStep() (changed bool, _ error) {
 	return setDanger(d.c, d.act.Danger, d.at, d.cal), nil
 }
 
-// markNeighboursDanger marks the danger reported by a neighbour who joins the case. Each resident can do so once per
-// case, so that a repeated request does not restore a danger that the street has cleared.
+// markNeighboursDanger marks a case as a danger (险情) on the word of a neighbour who joins it (我也遇到). Each resident can
+// do so once per case, so that a repeated request does not restore a danger that the street has cleared.
 func (d *runningStep) markNeighboursDanger(kind model.Danger) error {
 	if kind == model.NoDanger {
 		return nil

@@ -14,9 +14,9 @@ import (
 	"gongdi/service/registry"
 )
 
-// FileAnswerDenial files a case in which an owner denies the consent answer that staff entered for her in a survey
-// (不是我答的). Only the street answers the case. The case text quotes the entered answer, because the owner can still
-// replace it. The denial changes no survey count.
+// FileAnswerDenial files a case in which an owner says that the consent to renewal (改造意愿) that staff entered for them
+// in a survey is not their answer (不是我答的). The community may not answer such a case. The case's text quotes the entered
+// answer, because the owner can still replace it. No survey count changes.
 func (s *Service) FileAnswerDenial(ctx context.Context, caller model.Caller, propertyID, entered string,
 	f Filing) (Filed, error) {
 	f.Words = strings.TrimSpace("工作人员在问卷里替我家填的改造意愿（" + entered + "）不是我答的。\n" + f.Words)
@@ -41,7 +41,8 @@ func (s *Service) FileAnswerDenial(ctx context.Context, caller model.Caller, pro
 	})
 }
 
-// FindAnswerDenial returns the id of the case in which a resident denies a survey's response; it is empty for none.
+// FindAnswerDenial returns the ID of the case in which a resident says that a survey response is not theirs (不是我答的), or
+// "" if there is none.
 func (s *Service) FindAnswerDenial(ctx context.Context, residentID, responseID string) (string, error) {
 	return findAnswerDenial(s.DB.Read(ctx), residentID, responseID)
 }

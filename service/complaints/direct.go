@@ -112,7 +112,8 @@ func (d *runningStep) findAnsweringOffice() (model.Department, error) {
 	return readCommunity(d.tx, d.c)
 }
 
-// releaseDirectAnswer routes a case by its category again, after its direct answer was withdrawn.
+// releaseDirectAnswer removes a case's handlers and proposes the lead department from its category again. It is used
+// when an answer that the street or community gave directly (直接答复) is withdrawn.
 func (d *runningStep) releaseDirectAnswer() error {
 	if err := d.tx.Exec("DELETE FROM complaint_handlers WHERE complaint_id = ?", d.c.ID).Error; err != nil {
 		return fmt.Errorf("end the parts of case %s: %w", d.c.ID, err)

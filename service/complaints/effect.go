@@ -15,7 +15,8 @@ import (
 	"gongdi/model/rule/term"
 )
 
-// applyStep applies the side effects of a step, other than the status transition.
+// applyStep applies the side effects of an action on a case, such as assigning or answering it, other than the change
+// of status.
 func (d *runningStep) applyStep() error {
 	c := d.c
 	switch d.act.Step {
@@ -112,7 +113,8 @@ func (d *runningStep) refuseCase() error {
 	return fault.ErrInvalid.At("body.reason", "不予受理须有法定理由："+strings.Join(lawful, "、"))
 }
 
-// advanceLead sets the state of the lead department's handler row.
+// advanceLead records in complaint_handlers how far the case's lead department (主办) has got, such as signed for or
+// answered.
 func (d *runningStep) advanceLead(to model.HandlerState) error {
 	err := d.tx.Exec("UPDATE complaint_handlers SET state = ?, at = ? WHERE complaint_id = ? AND lead_part = ?", to, d.at,
 		d.c.ID, true).Error
@@ -122,7 +124,8 @@ func (d *runningStep) advanceLead(to model.HandlerState) error {
 	return nil
 }
 
-// giveBack returns a case from its department to the street (退单), and records the clause on which the return is based.
+// giveBack hands a case back from its department to the street (退单), and records the clause on departmental duties that
+// justifies this.
 func (d *runningStep) giveBack() error {
 	c := d.c
 	c.Returns++
@@ -247,8 +250,8 @@ func (d *runningStep) reopenCase() error {
 	return d.dropRetiredHandlers()
 }
 
-// restartTerm starts a new time limit for a case at from, discarding the effects of extensions, danger marks and merges
-// on its deadline.
+// restartTerm starts a new time limit for a case at the given time, discarding the effects of extensions, danger marks
+// (险情) and merges on its deadline.
 func restartTerm(c *model.Complaint, from time.Time, cal term.Calendar) {
 	c.DueFrom = from
 	c.ExtensionDays = 0
@@ -258,8 +261,8 @@ func restartTerm(c *model.Complaint, from time.Time, cal term.Calendar) {
 	setDeadlines(c, cal)
 }
 
-// dropRetiredHandlers removes retired departments from a case's handlers, and the community if the case was reopened.
-// If the lead is removed, the street becomes the lead.
+// dropRetiredHandlers removes from a case's handlers the departments that are no longer in use. If the case was
+// reopened, it also removes a community that handled it. If the lead (主办) is removed, the street becomes the lead.
 func (d *runningStep) dropRetiredHandlers() error {
 	c := d.c
 	var helpers []string
@@ -283,8 +286,8 @@ func (d *runningStep) dropRetiredHandlers() error {
 	return d.insertHandlers(slices.DeleteFunc(helpers, isRetired))
 }
 
-// takeHelperStep validates and records a step of a co-handling department (协办). A co-handler takes and answers its part
-// separately; only the lead department changes the case's status.
+// takeHelperStep validates and records that a co-handling department (协办) signs for (签收) or answers its share of a
+// case. Only the lead department changes the case's status.
 func (d *runningStep) takeHelperStep() error {
 	if err := d.checkHelperStep(); err != nil {
 		return err
@@ -317,7 +320,8 @@ func (d *runningStep) saveHelperStep() error {
 	return d.markDanger(d.act.Danger, "", "")
 }
 
-// checkHelperStep rejects a step that the co-handler (协办) may not take in the current state of its part.
+// checkHelperStep rejects an action that a co-handling department (协办) may not take now. It must first sign for (签收)
+// the case and then answer, and the case must be open.
 func (d *runningStep) checkHelperStep() error {
 	allowed := map[model.HandlerState][]complaint.Step{model.PartAssigned: {complaint.Take},
 		model.PartTaken: {complaint.Answer}}[d.part.State]

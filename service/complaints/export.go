@@ -30,7 +30,7 @@ var KindWords = map[model.CaseKind]string{model.Complaining: "投诉", model.Hel
 	model.Suggesting: "建议"}
 
 // Export writes the filtered cases to w as .xlsx, with their 12345 hotline ticket numbers and latest answers. It masks
-// numbers in the texts, records the export in the audit log and calls progress after each case.
+// mobile and ID numbers in the texts, records the export in the audit log and calls progress after each case.
 func (s *Service) Export(ctx context.Context, caller model.Caller, f Filter, w io.Writer,
 	progress func(done, total int64)) error {
 	f.Offset, f.Limit = 0, mostExported

@@ -107,8 +107,8 @@ const (
 	overdue      standing = "overdue"
 )
 
-// standingOf is an SQL expression for the deadline status (standing) of case c. It is empty for a refused or merged
-// case. Its parameters come from standingArguments.
+// standingOf is an SQL expression for the deadline status of case c: open, overdue, in_time or late. It is empty for a
+// case that was refused or merged without ever being answered. Its parameters come from standingArguments.
 const standingOf = `CASE WHEN c.status IN ? THEN CASE WHEN c.due_at < ? THEN 'overdue' ELSE 'open' END
 WHEN c.answered_at > c.due_at THEN 'late' WHEN c.answered_at IS NOT NULL THEN 'in_time' ELSE '' END`
 
@@ -320,8 +320,9 @@ const SupportingCases = "(SELECT COUNT(*) FROM complaints c WHERE c.estate_id = 
 
 const supportsSince = "c.filed_at >= ? AND c.kind IN ('complaint', 'help') AND c.status NOT IN ('refused', 'merged')"
 
-// FindSupportingCase returns the filing time of the nth newest of an estate's SupportingCases, or the zero time if the
-// estate has fewer.
+// FindSupportingCase returns the filing time of an estate's nth newest complaint or request for help since the given
+// time, ignoring refused and merged cases. It returns the zero time if there are fewer. Such cases show a need for
+// renewal (群众反映强烈).
 func FindSupportingCase(db *gorm.DB, estateID string, since time.Time, nth int) (filed time.Time, _ error) {
 	const query = "SELECT c.filed_at FROM complaints c WHERE c.estate_id = ? AND " + supportsSince +
 		" ORDER BY c.filed_at DESC LIMIT 1 OFFSET ?"
@@ -334,7 +335,8 @@ func FindSupportingCase(db *gorm.DB, estateID string, since time.Time, nth int) 
 const casesByCategory = `SELECT category_code AS code, COUNT(*) AS n FROM complaints
 WHERE estate_id = ? AND filed_at >= ? AND status NOT IN ('refused', 'merged') GROUP BY category_code`
 
-// CountByCategory counts the cases of an estate since an instant, by category.
+// CountByCategory counts, by category code, the cases of an estate that were filed since the given time. Refused and
+// merged cases are left out.
 func CountByCategory(db *gorm.DB, estateID string, since time.Time) (map[string]int64, error) {
 	var rows []struct {
 		Code string

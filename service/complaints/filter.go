@@ -16,7 +16,7 @@ import (
 // Work names one of the office's work lists of cases, such as those overdue or due today.
 type Work string
 
-// The work lists.
+// The office's work lists of cases.
 const (
 	AllWork       Work = ""
 	WorkMine      Work = "mine" // Cases that wait for the caller: to accept, assign or decide, or to take and answer.
@@ -40,7 +40,7 @@ type Filter struct {
 	EstateID   string
 	PropertyID string // only cases reported by residents bound to this home
 	LiftPlanID string // objections to this plan
-	Named      bool   // only where the filer left a number to call
+	Named      bool   // only cases that are not anonymous
 	Area       string // exactly this area, none below it
 	Kind       model.CaseKind
 	Overdue    *bool
@@ -153,8 +153,8 @@ var handlersStates = []complaint.State{complaint.Assigned, complaint.Taken, comp
 
 const ledByCommunity = "REPLACE(c.department_code, '" + model.CommunityPrefix + "', '') = c.area_code"
 
-// matchCommunityWork restricts the query to the cases that a community can answer directly, was assigned, or must call
-// back (回访).
+// matchCommunityWork restricts the query to a community's own work: the cases that it can answer directly (直接答复), those
+// assigned to it, and those whose resident it must ask about the result (回访).
 func (q *caseQuery) matchCommunityWork() {
 	unassigned := []complaint.State{complaint.Submitted, complaint.Accepted}
 	over := []complaint.State{complaint.Rated, complaint.NotRated}

@@ -218,8 +218,8 @@ func (t *ticketImport) fileTicket(ctx context.Context, f Filing, r row,
 	return out, err
 }
 
-// compareCases finds the case whose text equals a ticket's text, with or without the ticket's title. It compares the
-// texts with numbers masked, as an export masks them.
+// compareCases finds the case whose text equals a hotline ticket's text, with or without the ticket's title. It masks
+// mobile and ID numbers before comparing, because exported files mask them.
 func (t *ticketImport) compareCases(cases []model.Complaint, words, withoutTitle string) (out ticketOutcome, _ error) {
 	plain := func(text string) string { return roster.Fold(maskNumbers(document.PlainText(text))) }
 	said := []string{plain(words), plain(withoutTitle)}
@@ -247,8 +247,9 @@ func (t *ticketImport) hideCaller(tx *gorm.DB, id string) error {
 	return t.updateCase(tx, c)
 }
 
-// insertTicket files a case and stores a unique key, so that only one import can file it. The key is the ticket number,
-// or its hash and a counter if earlier cases have that number.
+// insertTicket files a hotline ticket as a case and stores a unique key, so that concurrent imports cannot both file
+// it. The key is the ticket number. If the argument earlier counts cases that already have that number, the key is the
+// number's hash plus that count.
 func (t *ticketImport) insertTicket(ctx context.Context, tx *gorm.DB, f Filing, earlier int) (Filed, error) {
 	key := f.Ticket
 	if earlier > 0 {

@@ -39,8 +39,8 @@ var likelyColumns = []struct {
 	{"name", regexp.MustCompile(`用户|姓名|昵称|人$`)},
 }
 
-// nameColumns applies the clerk's column mapping, said, to the headings of a hotline file, and returns the meaning of
-// each mapped column.
+// nameColumns applies the clerk's column mapping (the argument said) to the headings of a 12345 hotline file, and
+// returns the meaning of each mapped column.
 func nameColumns(headings []workbook.FoundHeading, said string) (map[workbook.HeadedColumn]column, error) {
 	names, err := workbook.ParseColumnNames(said, slices.Sorted(maps.Keys(columnNames)))
 	if err != nil {

@@ -86,13 +86,14 @@ var kinds = map[string]model.CaseKind{
 // row is one data row of a 12345 hotline file.
 type row struct{ *workbook.Record[column] }
 
-// newFinding returns an error or warning about one cell of the row, with advice for the clerk. It never quotes a name,
-// place or case text, and it masks numbers, even in the wrong column.
+// newFinding returns an error or warning about one cell of the row, with advice for the clerk. It does not quote the
+// name, place, title and text columns, and it masks mobile and ID numbers in the others.
 func (r row) newFinding(what column, code, message string) workbook.Finding {
 	return r.findingAt(what, r.Column(what), code, message)
 }
 
-// findingAt is like newFinding, but for the column with index at, for a field that has several columns.
+// findingAt returns an error or warning about the row's cell at the given column index. Use it instead of newFinding
+// for a field that has several columns.
 func (r row) findingAt(what column, at int, code, message string) workbook.Finding {
 	f := workbook.Finding{Sheet: r.Sheet, Row: r.Number, Column: tickets.Headings[what][0],
 		Cell: workbook.CellName(at, r.Number), Heading: r.HeadingAt(at), Code: code, Message: message,
@@ -233,8 +234,9 @@ func deadlineIn(c workbook.Cell, from time.Time, cal term.Calendar) (due time.Ti
 	return due, sound
 }
 
-// latestDeadline returns the latest date that a deadline without a year can mean. The range covers the rest of the
-// call's year and at least six months, but at most eleven: on 1 January, 12月31日 is yesterday.
+// latestDeadline returns the latest date that a hotline deadline written without a year can mean, given the time of the
+// call. It lies 6 to 11 months after the call, and covers the rest of that year where possible. The cap of 11 makes
+// 12月31日 mean yesterday in a call on 1 January.
 func latestDeadline(call time.Time) time.Time {
 	monthsLeft := int(time.December-call.In(quantity.Shanghai).Month()) + 1
 	return call.AddDate(0, min(max(monthsLeft, 6), 11), 0)

@@ -48,8 +48,8 @@ AND +c.outside_record_id = '' AND c.survey_id = '' AND c.resident_id <> ?
 AND NOT EXISTS (SELECT 1 FROM complaint_joins m WHERE m.complaint_id = c.id AND m.resident_id = ?)
 ORDER BY c.filed_at DESC, c.id DESC LIMIT 20`
 
-// Nearby lists an estate's open cases that resemble the one a resident is about to file. It omits the cases that the
-// caller reported or joined, and disputes between neighbours, which are private.
+// Nearby lists up to 20 recent open cases of an estate that resemble the one a resident is about to file. It omits the
+// cases that the caller reported or joined, and private ones, such as disputes between neighbours.
 func (s *Service) Nearby(ctx context.Context, caller model.Caller, estateID, category,
 	building string) ([]NearbyCase, error) {
 	rows := []NearbyCase{}
@@ -84,8 +84,9 @@ AND category_code <> 'dispute' AND lift_plan_id = '' AND outside_record_id = '' 
 	return nil
 }
 
-// MeToo joins the caller to a neighbour's open case (我也遇到), so that the caller is notified of the answer. If danger is
-// set, the case is marked as a danger. It returns the number of residents who have joined.
+// MeToo records that the caller has the same problem as a neighbour's open case (我也遇到), so that the caller is notified
+// of the answer. If the argument danger is set, the case is marked as a danger (险情), once per resident. It returns the
+// number of residents who have joined the case.
 func (s *Service) MeToo(ctx context.Context, caller model.Caller, id string,
 	danger model.Danger) (joined int64, err error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (int64, error) {

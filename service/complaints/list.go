@@ -57,8 +57,8 @@ func (s *Service) describeRows(ctx context.Context, caller model.Caller, rows []
 	return nil
 }
 
-// List returns a page of the cases that the caller may see, and their total. Lists of pending work start with the most
-// overdue case, other lists with the newest. Work lists put dangers (险情) first.
+// List returns a page of the cases that the caller may see, and their total. Most work lists put dangers (险情) first and
+// then sort by deadline. An unfiltered list starts with the newest case.
 func (s *Service) List(ctx context.Context, caller model.Caller, f Filter) ([]ListedCase, int64, error) {
 	q := s.newListQuery(caller, f)
 	if err := s.matchWords(s.DB.Read(ctx), caller, q, f.Query); err != nil {

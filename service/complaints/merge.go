@@ -56,15 +56,15 @@ func listFollowers(tx *gorm.DB, c *model.Complaint) (residents []string, _ error
 	return residents, nil
 }
 
-// Prefixes of the Detail of a merge's steps. Unmerging recognises the steps by these prefixes, so they must be the same
-// in every release.
+// Prefixes of the Detail text of the history entries that a merge (并案) writes. Undoing a merge recognises the entries
+// by these prefixes, so they must be the same in every release.
 const (
 	absorbedPrefix     = "并入了编号 "
 	mergedDangerPrefix = "随并入的诉求："
 )
 
-// absorbInto passes the merged case's danger, and its deadline if that is earlier, to the remaining case other, and
-// notifies that case's handlers.
+// absorbInto updates the case that remains after a merge (并案), which is the argument other. That case inherits the
+// merged case's danger (险情), and its deadline if that is earlier. The departments assigned to it are notified.
 func (d *runningStep) absorbInto(other *model.Complaint) error {
 	due := other.DueAt
 	cal, err := calendar.Load(d.tx, quantity.DateOf(earlierOf(d.c.DueFrom, other.DueFrom)))
@@ -98,9 +98,9 @@ func (d *runningStep) absorbInto(other *model.Complaint) error {
 		Text: "诉求 " + other.Number + " " + step.Detail + "，请一并办理", PushText: "一件诉求并入了另一件"}, d.at)
 }
 
-// passOnTerm passes the danger and any earlier deadline of the merged case c to the remaining case other, and reports
-// whether other's danger changed. It also compares the deadlines without danger, since they apply again if the danger
-// is cleared.
+// passOnTerm copies the danger (险情) and any earlier deadline of the merged case c to the case that remains, which is
+// the argument other. It reports whether that case's danger changed. The two ordinary deadlines are compared too, since
+// they apply again if the danger is cleared.
 func passOnTerm(c model.Complaint, other *model.Complaint, at time.Time, cal term.Calendar) (marked bool) {
 	calm, calmOther := c, *other
 	for _, one := range []*model.Complaint{&calm, &calmOther} {
@@ -128,8 +128,8 @@ func passOnTerm(c model.Complaint, other *model.Complaint, at time.Time, cal ter
 	return marked
 }
 
-// moveMergedDeadline recomputes a provisional deadline that a case inherited in a merge. A deadline that was extended
-// since the merge is unchanged.
+// moveMergedDeadline recomputes a deadline that a case inherited in a merge (并案), if it was provisional because the
+// holidays were not yet announced. A deadline that was extended since the merge is unchanged.
 func moveMergedDeadline(tx *gorm.DB, c *model.Complaint, cal term.Calendar) error {
 	if c.MergedDueAt == nil {
 		return nil

@@ -76,8 +76,8 @@ func findOwnMerged(db *gorm.DB, residentID string) (map[string]string, error) {
 	return own, nil
 }
 
-// turnToOwnCase redirects a resident's step to their own case, if they addressed it to a case into which their own was
-// merged.
+// turnToOwnCase redirects a resident's action to their own case, if they addressed it to the case into which their own
+// was merged (并案).
 func (d *runningStep) turnToOwnCase(load func(*gorm.DB, string) (*model.Complaint, error)) error {
 	if d.joined == nil {
 		return nil
@@ -98,8 +98,8 @@ func (d *runningStep) isMergedReporter() bool {
 	return d.caller.Kind == model.ResidentSession && d.joined == nil && d.c.Status == complaint.Merged
 }
 
-// listMergedSteps returns the steps (rate, reopen) that the reporter of a merged case may take on the answer to the
-// case it was merged into.
+// listMergedSteps returns what the reporter of a merged case (并案) may do now: rate the answer, reopen their own case,
+// or both. The answer is that of the case into which theirs was merged.
 func listMergedSteps(db *gorm.DB, caller model.Caller, chain mergeChain, now time.Time) ([]complaint.Step, error) {
 	allowed := []complaint.Step{}
 	host := chain.handled()

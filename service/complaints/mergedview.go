@@ -26,8 +26,8 @@ func (s *Service) readMergedReports(db *gorm.DB, caller model.Caller, id string)
 	return reports, nil
 }
 
-// addProgress adds to a merged case, for its reporter, the steps of the case it was merged into and the feedback steps
-// that the reporter may take.
+// addProgress adds to the reporter's view of a merged case (并案) the history of the case it was merged into. It also
+// sets whether the reporter may rate or reopen.
 func (s *Service) addProgress(db *gorm.DB, caller model.Caller, o *OpenedCase, chain mergeChain) error {
 	steps, err := s.readHostSteps(db, caller, chain)
 	if err != nil {
@@ -39,8 +39,8 @@ func (s *Service) addProgress(db *gorm.DB, caller model.Caller, o *OpenedCase, c
 	return err
 }
 
-// readHostSteps returns the office's steps, since the merge, on the last case of a merge chain. They are redacted as
-// for a neighbour.
+// readHostSteps returns what the office has done since a merge (并案) on the case that remained, for showing to the
+// merged case's reporter. The steps are redacted, because that case may be somebody else's.
 func (s *Service) readHostSteps(db *gorm.DB, caller model.Caller, chain mergeChain) (shown []OpenedStep, _ error) {
 	host := chain.handled()
 	if len(chain) == 1 || isPrivate(host) && host.ResidentID != caller.ID {

@@ -15,8 +15,8 @@ import (
 )
 
 // visibleToNeighbour is the SQL condition, on complaints c and complaint_joins j, under which a resident who joined a
-// case may see it: the case is not a dispute, and the resident still lives in the estate or reported the same problem
-// in a merged case. Its parameter is the current time.
+// case (我也遇到) may see it. The case must not be a neighbours' dispute. The resident must still have a home in the
+// estate, or have reported the same problem in a merged case. Its parameter is the current time.
 const visibleToNeighbour = `c.category_code <> 'dispute' AND (EXISTS (SELECT 1 FROM ` + registry.ActiveBindings +
 	` b WHERE b.resident_id = j.resident_id AND b.estate_id = c.estate_id)
 OR EXISTS (SELECT 1 FROM complaints m WHERE m.resident_id = j.resident_id AND +m.status = 'merged'
@@ -82,7 +82,7 @@ func (d *runningStep) rateForOneself() error {
 	return d.insertStep(d.tx, d.caller, d.c, step, d.act.Words)
 }
 
-// rateJoined stores the caller's rating in the record of their joining somebody else's case.
+// rateJoined stores the caller's rating of somebody else's case that the caller joined (我也遇到), in complaint_joins.
 func (d *runningStep) rateJoined(c *model.Complaint) error {
 	const rate = `UPDATE complaint_joins SET stars = ?, resolved = ?, rating_words = ?, rated_at = ?
 WHERE complaint_id = ? AND resident_id = ?`
@@ -101,8 +101,8 @@ var stepsForNeighbours = []complaint.Step{complaint.Accept, complaint.Refuse, co
 // privateSteps are the case steps that are hidden entirely from neighbours who joined the case.
 var privateSteps = []complaint.Step{complaint.Rate, model.StepMessage, model.StepSplit}
 
-// forNeighbour redacts a step for a neighbour who joined the case. whose is the reporter's name, which is replaced with
-// 反映人 in the step's text.
+// forNeighbour redacts a step of a case's history for a neighbour who joined the case (我也遇到). The argument whose is the
+// reporter's name, which is replaced with 反映人 in the step's text.
 func forNeighbour(step *OpenedStep, whose string) {
 	if !slices.Contains(stepsForNeighbours, step.Step) {
 		step.Said, step.Files = "", []string{}

@@ -105,8 +105,8 @@ func (d *runningStep) notifyResident() error {
 	return messages.Send(d.tx, neighbours, notification, d.at)
 }
 
-// askMergedReporters sends the request for a rating to those neighbours whose own case was merged into this one, and
-// returns the remaining neighbours.
+// askMergedReporters sends the request for a rating to the residents whose own case was merged (并案) into this one. It
+// returns the list neighbours without those residents.
 func (d *runningStep) askMergedReporters(request messages.Notification, neighbours []string) ([]string, error) {
 	merged, err := listAllMerged(d.tx, d.c.ID)
 	if err != nil {
@@ -159,7 +159,8 @@ var officeNotifications = map[complaint.Step]struct {
 	model.StepSplit:           {"case_split", "已拆分", leadDesk | helperDesk},
 }
 
-// notifyDesks notifies the staff accounts that have to act on the running step.
+// notifyDesks notifies the staff who have to follow up the action just taken on a case, such as the department it was
+// assigned to.
 func (d *runningStep) notifyDesks() error {
 	return d.notifyOffice(d.tx, d.c, d.act.Step, d.step.Detail, d.at)
 }
@@ -181,7 +182,8 @@ func (s *Service) notifyOffice(tx *gorm.DB, c *model.Complaint, step complaint.S
 const helpersOf = `SELECT department_code FROM complaint_handlers WHERE complaint_id = ? AND lead_part = ?
 ORDER BY department_code`
 
-// notifyOf sends a notification about a case to the staff groups selected by to.
+// notifyOf sends a notification about a case to the selected staff groups: the lead department, the co-handlers, the
+// street or the community.
 func (s *Service) notifyOf(tx *gorm.DB, c *model.Complaint, to desks, notification messages.Notification,
 	at time.Time) error {
 	var codes []string
@@ -203,8 +205,9 @@ func (s *Service) notifyOf(tx *gorm.DB, c *model.Complaint, to desks, notificati
 	return messages.NotifyDesks(tx, codes, c.AreaCode, notification, at)
 }
 
-// alertTexts defines the text and recipients of each deadline alert (催办). Alerts escalate: to the lead department the
-// day before, to it and its liaison once overdue, then to the street, then to both for the joint meeting.
+// alertTexts defines the text and recipients of each deadline alert (催办). The alerts escalate: the lead department is
+// warned shortly before the deadline and again after it, then the street is told, and finally both learn that the case
+// is listed for the joint meeting (联席会议).
 var alertTexts = map[model.AlertKind]struct {
 	text, pushText string
 	to             desks

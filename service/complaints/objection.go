@@ -19,8 +19,9 @@ import (
 
 var errObjectedBefore = fault.New(fault.Conflict, "objected_before", "您已经提过意见，可以在“我反映的”里看答复、补充")
 
-// FileRecordObjection files, as a case, an owner's objection to the offline record (线下登记) f.OutsideRecordID. An owner
-// can object only once, and can then add to that case or reopen it.
+// FileRecordObjection files, as a case, an owner's objection to the record f.OutsideRecordID of a vote, survey or
+// publicity period held outside Gongdi (线下登记). An owner can object only once, and can then add to that case or reopen
+// it.
 func (s *Service) FileRecordObjection(ctx context.Context, caller model.Caller, f Filing) (Filed, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (Filed, error) {
 		if err := outside.Hold(s.DB, tx, f.OutsideRecordID); err != nil {
@@ -57,9 +58,9 @@ func (s *Service) fileObjection(ctx context.Context, tx *gorm.DB, caller model.C
 
 var errOwnAnswer = fault.New(fault.Conflict, "second_person_needed", "您的答复已记下，须由另一名工作人员答复后才发给居民")
 
-// answerObjection answers an objection to an offline record (线下登记). A street account that did not make the record can
-// answer alone. Anybody else's answer is stored as a draft until a second person also answers; one of the two must be
-// from the street.
+// answerObjection answers an owner's objection to the record of a vote or survey held outside Gongdi (线下登记). A street
+// clerk who neither entered nor confirmed the record can answer alone. Anybody else's answer is stored as a draft until
+// a second person also answers; one of the two must be from the street.
 func (d *runningStep) answerObjection() error {
 	if !isFreeToAnswer(d.caller, d.c) {
 		return d.refuseState()
@@ -92,7 +93,8 @@ func (d *runningStep) answerObjection() error {
 	return d.answerDirectly()
 }
 
-// isIndependent reports whether the caller is from the street, and did not make the record that the case is about.
+// isIndependent reports whether the caller is street staff and neither entered nor confirmed the offline record (线下登记)
+// to which the case objects.
 func (d *runningStep) isIndependent() (bool, error) {
 	record, err := outside.Read(d.tx, d.c.OutsideRecordID)
 	if err != nil {

@@ -65,12 +65,12 @@ func listPaperHandlers(db *gorm.DB, c *model.Complaint) (handlers []PaperHandler
 	return handlers, nil
 }
 
-// leadsSteps are the steps that the street enters on behalf of a lead department without an account. Contacting the
-// resident is not among them: the street does that in its own name.
+// leadsSteps are the actions on a case that the street enters on behalf of a lead department (主办) without an account.
+// Contacting the resident is not among them: the street does that in its own name.
 var leadsSteps = []complaint.Step{complaint.Take, complaint.Return, complaint.Extend, complaint.Answer}
 
-// findAuthor attributes the running step to the lead department if the street enters it because that department has no
-// account.
+// findAuthor credits the current action on a case to the lead department (主办), if the street enters it because that
+// department has no account.
 func (d *runningStep) findAuthor() error {
 	if d.caller.Role != model.RoleStreet || d.act.InOwnName || !slices.Contains(leadsSteps, d.act.Step) {
 		return nil
@@ -82,8 +82,8 @@ func (d *runningStep) findAuthor() error {
 	return err
 }
 
-// RecordReply stores, in a department's name, the reply of a department that has no account. An empty department means
-// the lead. The reply is dated now, when the resident receives it.
+// RecordReply lets the street enter the answer to a case on behalf of a department that has no account. If the argument
+// department is empty, the lead department (主办) is meant. The answer is dated now.
 func (s *Service) RecordReply(ctx context.Context, caller model.Caller, id, department, text string,
 	fileIDs []string) (*model.Complaint, error) {
 	return s.changeCase(ctx, caller, id, func(d *runningStep) error {

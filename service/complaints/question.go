@@ -16,7 +16,8 @@ import (
 // DangerAnswer is a reporter's answer to the follow-up question about a reported danger (险情).
 type DangerAnswer string
 
-// The answers to a DangerQuestion. Only DangerPast can downgrade a danger; the others describe the present situation.
+// The reporter's answers to the question whether a danger (险情) still exists. Only DangerPast, which says that it is
+// over, can downgrade the danger.
 const (
 	DangerPresent DangerAnswer = "yes"
 	DangerUnsure  DangerAnswer = "unsure"
@@ -31,7 +32,7 @@ type DangerQuestion struct {
 	Answers []DangerOption
 }
 
-// DangerOption is one answer to a DangerQuestion.
+// DangerOption is one answer, with its label, to the question whether a reported danger (险情) still exists.
 type DangerOption struct {
 	Code  DangerAnswer
 	Label string
@@ -66,8 +67,9 @@ func findDangerQuestion(c *model.Complaint) *DangerQuestion {
 	return newDangerQuestion(c.Danger, c.DangerLowerable)
 }
 
-// mayBePast reports whether a resident may downgrade a danger detected in their text by saying that it is over. That
-// requires that they did not select the danger themselves, and that the text mentions no gas, fire or injury.
+// mayBePast reports whether a resident may downgrade a danger (险情) that was detected in their text by saying that it is
+// over. They may not if they selected a danger themselves (the argument tapped), or if the text mentions gas, fire or
+// injury.
 func mayBePast(tapped model.Danger, text string, written time.Time) bool {
 	isGrave := func(kind string) bool {
 		return slices.Contains([]model.Danger{model.GasDanger, model.FireDanger, model.InjuryDanger}, model.Danger(kind))
@@ -139,8 +141,8 @@ func (d *runningStep) lowerDanger() error {
 	return d.notifyOffice(d.tx, &alarmed, model.StepLiftDanger, step.Detail, d.at)
 }
 
-// proposeWithoutDanger proposes a case's category again while ignoring dangers, unless somebody chose the category by
-// hand.
+// proposeWithoutDanger proposes a case's category from its text again, ignoring the keywords for dangers (险情). It does
+// nothing if the category was chosen by hand at filing.
 func (d *runningStep) proposeWithoutDanger() error {
 	c := d.c
 	if c.ProposedCategory == "" {

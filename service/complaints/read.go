@@ -36,7 +36,7 @@ func (s *Service) FindOwn(ctx context.Context, caller model.Caller, id string) (
 type OpenedCase struct {
 	model.Complaint
 	Said, Where  string
-	Contact      string // the reporter's name, masked for readers who may not see it in full
+	Contact      string // the reporter's name, masked for staff
 	Phone        string // the reporter's phone number, masked
 	RatingSaid   string
 	Estate       string
@@ -74,8 +74,8 @@ type OpenedCase struct {
 	ContractorText string
 }
 
-// AwaitsCheck reports whether a clerk must still listen to or look at a report without text, to decide if it is a
-// danger (险情). For a merged case, this is done on the page of the case it was merged into.
+// AwaitsCheck reports whether a clerk must still listen to a recording or look at photos that came without text
+// (待听、待看), to decide if they show a danger (险情). For a merged case, the check is made on the case it was merged into.
 func (o *OpenedCase) AwaitsCheck() bool {
 	return o.Unchecked.Count > 0 && cmp.Or(o.Host, &o.Complaint).AwaitsCheck()
 }
@@ -102,7 +102,7 @@ func (step *OpenedStep) addFiles(all []model.File) {
 	}
 }
 
-// OpenedHandler is a department's handler row in a case, with the department's name.
+// OpenedHandler is a department that handles a case, as its lead (主办) or a co-handler (协办), with the department's name.
 type OpenedHandler struct {
 	model.ComplaintHandler
 	Name string
@@ -156,7 +156,7 @@ func (s *Service) ReadCase(ctx context.Context, caller model.Caller, c *model.Co
 	return o, err
 }
 
-// restrictToNeighbour reduces an opened case to what a neighbour who joined it may see.
+// restrictToNeighbour reduces a case's detail view to what a neighbour who joined the case (我也遇到) may see.
 func (s *Service) restrictToNeighbour(db *gorm.DB, caller model.Caller, o *OpenedCase) error {
 	joined, err := joinOf(db, &o.Complaint, caller, s.Now())
 	if err != nil {
@@ -223,8 +223,9 @@ func (s *Service) readSteps(db *gorm.DB, caller model.Caller, id string) ([]Open
 	return out, nil
 }
 
-// FileAbout returns the owner reference of a case's file: the step to which it is attached, if the caller may see that,
-// or else the case itself. A neighbour gets fault.ErrNotFound instead of the case.
+// FileAbout returns the key under which one of a case's files is to be looked up. That is the key of the history step
+// that has the file, if the caller may see the step, and otherwise the key of the case. A neighbour who only joined the
+// case may not see the case's own files, and gets fault.ErrNotFound instead.
 func (s *Service) FileAbout(ctx context.Context, caller model.Caller, c *model.Complaint,
 	fileID string) (model.About, error) {
 	neighbour := caller.Kind == model.ResidentSession && c.ResidentID != caller.ID

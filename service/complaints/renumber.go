@@ -7,8 +7,8 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// FollowBuildingLabel returns the consequence that updates the building of an estate's cases when that building is
-// renumbered. The texts that residents wrote are unchanged.
+// FollowBuildingLabel returns the handler that runs when a building is renumbered, or the renumbering is undone. It
+// replaces the building's number in the estate's cases. The texts that residents wrote are unchanged.
 func FollowBuildingLabel() endings.Consequence {
 	follow := func(r *endings.Run) error {
 		before, after, err := places.ReadLabelChange(r)

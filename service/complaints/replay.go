@@ -10,8 +10,9 @@ import (
 	"gongdi/model/rule/term"
 )
 
-// replayTerm replays a case's history as if only the given merges had happened, and returns a copy with the resulting
-// danger and deadlines. Restoring a snapshot from before a merge would lose later decisions.
+// replayTerm computes the danger (险情) and deadlines that a case would have if only the given cases had been merged into
+// it, and returns them in a copy of the case. It replays the case's history, because restoring a snapshot from before a
+// merge would lose later decisions.
 func replayTerm(stored model.Complaint, history []model.ComplaintStep, merged []model.Complaint,
 	cal term.Calendar) *model.Complaint {
 	c := new(stored)
@@ -77,9 +78,9 @@ func readMarkedDanger(mark model.ComplaintStep) model.Danger {
 	return model.InjuryDanger
 }
 
-// dropBorrowedTerm removes from c the danger and deadline that came from an undone merge, and reports whether c
-// changed. with and without are replays of the case with and without that merge. It adds nothing that c lacks, because
-// merges in release 0.1.0 passed nothing on.
+// dropBorrowedTerm removes from case c the danger (险情) and deadline that it inherited in a merge that is being undone,
+// and reports whether c changed. The other two arguments are c as replayTerm computes it with and without that merge.
+// If c has no danger or inherited deadline, none is added, because merges in release 0.1.0 passed nothing on.
 func dropBorrowedTerm(c, with, without *model.Complaint) (changed bool) {
 	if c.MergedDueAt != nil && (without.MergedDueAt == nil || !isSameInstant(with.MergedDueAt, without.MergedDueAt)) {
 		c.MergedDueAt = without.MergedDueAt

@@ -79,8 +79,8 @@ type RevealedCase struct {
 	Merged []Revealed `json:"merged,omitempty"`
 }
 
-// RevealHome lists all cases reported by the residents bound to a home, including those filed without contact details.
-// It records the caller and the required purpose in the audit log.
+// RevealHome lists, up to limit, the cases in the caller's area that the residents bound to a home reported, including
+// anonymous ones. It records the caller and the required purpose in the audit log.
 func (s *Service) RevealHome(ctx context.Context, caller model.Caller, propertyID, purpose string,
 	limit int) (cases []ListedCase, total int64, err error) {
 	if strings.TrimSpace(purpose) == "" {

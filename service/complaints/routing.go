@@ -64,8 +64,8 @@ func routingOn(db *gorm.DB, area string, day quantity.Date) (*routing, error) {
 	return r, err
 }
 
-// routingFor returns today's categories and departments for the area in which the caller would file a case, and that
-// area's code. See findPlace.
+// routingFor returns today's case categories and departments for the area in which the caller would file a case with
+// the given estate or street. It also returns that area's code.
 func (s *Service) routingFor(db *gorm.DB, caller model.Caller,
 	estateID, street string) (_ *routing, area string, _ error) {
 	area, _, err := findPlace(db, caller, estateID, street)
@@ -206,10 +206,12 @@ func (r *routing) followCategory(c *model.Complaint, estate *model.Estate) error
 	return nil
 }
 
-// setCategory sets a case's category, with the lead department, the clause on its duty and the time limit in days. A
-// case under warranty goes to the construction agent (代建).
+// setCategory sets a case's category, its lead department (主办), the policy clause that makes that department
+// responsible, and its time limit in days. If the estate's works are under warranty, the construction agent (代建) is the
+// lead.
 //
-// Law: 建设工程质量管理条例 art. 40, waterproofing five years, equipment two, from the acceptance.
+// Law: 建设工程质量管理条例 art. 40: the warranty lasts five years for waterproofing and two for equipment, counted from the
+// acceptance (验收).
 func (r *routing) setCategory(c *model.Complaint, category model.Category, estate *model.Estate) {
 	d := r.leadOf(category)
 	c.CategoryCode, c.Clause, c.Warranty = category.Code, r.findClause(category), false
@@ -222,8 +224,8 @@ func (r *routing) setCategory(c *model.Complaint, category model.Category, estat
 	c.ResolveDays, c.Closes = category.ResolveDays, category.Closes
 }
 
-// underWarranty reports whether a day lies within the warranty of a category,
-// the anniversary included.
+// underWarranty reports whether a day lies within the warranty period for a category of case. The period starts with
+// the acceptance of the works (验收) and includes the last anniversary.
 func underWarranty(c model.Category, acceptedOn, day quantity.Date) bool {
 	if acceptedOn == "" || c.WarrantyYears == 0 || day < acceptedOn {
 		return false

@@ -23,16 +23,17 @@ func scheduleNextCheck(c *model.Complaint, cal term.Calendar) {
 	c.NextAt = next
 }
 
-// Working days after the deadline until an overdue case is escalated to the street, and to the joint meeting's list.
+// Working days after the deadline until an overdue case is escalated to the street, and until it is listed for the
+// joint meeting (联席会议).
 //
-// Choice: one and three; the policy names the joint meeting (五(五)) and no term.
+// Choice: one and three. The policy (五(五)) names the joint meeting but sets no time limit.
 const (
 	streetAfter = 1
 	jointAfter  = 3
 )
 
-// alertAt returns when the next deadline alert (催办) of a case is due. For a danger (险情) the intervals are counted in
-// hours, so the first alert does not come a day ahead.
+// alertAt returns when the next deadline alert (催办) of a case is due. A danger (险情) has a two-hour limit, so its alerts
+// follow at shorter intervals.
 func alertAt(c *model.Complaint, cal term.Calendar) time.Time {
 	danger := isUrgent(c)
 	switch model.AlertKinds[c.Alerts] {

@@ -78,8 +78,9 @@ func (s *Service) SetDepartment(ctx context.Context, caller model.Caller, d Depa
 	})
 }
 
-// findStoredCode returns the code under which the department that the caller wants to change is stored; each street's
-// office has its own. It returns an error if the caller may not change that department.
+// findStoredCode returns the database code of the department that the caller wants to change. It differs from the given
+// code for the street office, since each street has its own. It returns an error if the caller may not change that
+// department.
 func findStoredCode(d *county.Directory, caller model.Caller, code string) (string, error) {
 	street := model.StreetOf(caller.AreaCode)
 	switch isOffice := code == model.StreetDepartment; {

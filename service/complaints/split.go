@@ -97,8 +97,9 @@ func (d *runningStep) newSecondCase(categoryCode string) (*model.Complaint, erro
 	return c, nil
 }
 
-// markSplitDanger marks any danger stated in the text of a split-off case. A danger that the first case already has
-// gains no time from the split, and one that the resident denied stays only suspected.
+// markSplitDanger marks a case that was split off (拆分) from the case first as a danger (险情), if its text describes one.
+// If the original is already urgent, the new case's deadline is no later than the original's. A danger that the
+// resident had denied stays only suspected.
 func (d *runningStep) markSplitDanger(first *model.Complaint) error {
 	c := d.c
 	kind := readDanger(d.act.Words, d.at)

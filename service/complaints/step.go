@@ -28,8 +28,8 @@ import (
 // its message names the office that last acted.
 var ErrStep = fault.New(fault.Conflict, "step_not_allowed", "这件事现在不能进行这一步")
 
-// StepRequest is the input for one workflow step on a case. Each field's comment names the steps that use it. All
-// fields except Step and Words are optional.
+// StepRequest is the input for one workflow step on a case, such as assigning, answering or rating it. Most fields
+// apply only to the steps that their comments name.
 type StepRequest struct {
 	Step       complaint.Step
 	Words      string
@@ -41,8 +41,9 @@ type StepRequest struct {
 	Complex    bool         // for assign: use the category's longer time limit for complex cases
 	Reason     string       // for refuse: code of a lawful reason; if empty, it is derived from Words
 	// for return: the clause on who is responsible; defaults to the department's own duties
-	Clause    string
-	Days      *int                 // for extend and decide-extension: working days; defaults to the maximum
+	Clause string
+	// for extend and decide-extension: working days; defaults to the most allowed or requested
+	Days      *int
 	Granted   *bool                // for decide-extension: whether the extension is granted; defaults to true
 	Result    model.CallBackResult // for call-back: the result; defaults to resolved
 	Into      string               // for merge: the ID or number of the case to merge into
@@ -162,8 +163,8 @@ func (s *Service) beginStep(ctx context.Context, tx *gorm.DB, caller model.Calle
 	return d, err
 }
 
-// changeCase locks a case that the caller may access and runs change on it in a transaction. It returns d.c as change
-// left it.
+// changeCase locks a case that the caller may access, runs the function change on it in a transaction, and returns the
+// changed case.
 func (s *Service) changeCase(ctx context.Context, caller model.Caller, id string,
 	change func(d *runningStep) error) (*model.Complaint, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*model.Complaint, error) {
@@ -176,7 +177,8 @@ func (s *Service) changeCase(ctx context.Context, caller model.Caller, id string
 	})
 }
 
-// changeOpenCase is like changeCase, but rejects a case that no longer awaits an answer.
+// changeOpenCase locks a case that the caller may access and runs the function change on it in a transaction. It
+// returns ErrStep if the case no longer awaits an answer.
 func (s *Service) changeOpenCase(ctx context.Context, caller model.Caller, id string,
 	change func(*runningStep) error) (*model.Complaint, error) {
 	return s.changeCase(ctx, caller, id, func(d *runningStep) error {
@@ -206,7 +208,8 @@ func (d *runningStep) prepareStep(act StepRequest) (err error) {
 	return err
 }
 
-// takeLeadStep takes a step that moves the case itself to the status to.
+// takeLeadStep performs and stores a workflow step that gives the case a new status, unlike the step of a co-handler
+// (协办).
 func (d *runningStep) takeLeadStep(to complaint.State) error {
 	if err := d.prepareStep(d.act); err != nil {
 		return err
@@ -217,8 +220,8 @@ func (d *runningStep) takeLeadStep(to complaint.State) error {
 	return d.finishStep(to)
 }
 
-// finishStep applies and stores an allowed step, moves the case to the status to, and marks any danger sent with the
-// step.
+// finishStep applies and stores a workflow step that was found to be allowed, and gives the case its new status. It
+// also marks any danger (险情) that was sent with the step.
 func (d *runningStep) finishStep(to complaint.State) error {
 	isClosing := d.c.Status.Open() && !to.Open() && to != complaint.Merged
 	d.c.Status = to
@@ -254,7 +257,7 @@ func (d *runningStep) finishStep(to complaint.State) error {
 	return nil
 }
 
-// saveSideStep stores the case with a step in the caller's own name that does not change its status.
+// saveSideStep stores the case and adds a step to its history in the caller's own name. The case's status is unchanged.
 func (d *runningStep) saveSideStep(step complaint.Step, words string) error {
 	d.c.UpdatedAt = d.at
 	d.author = ""
@@ -263,8 +266,8 @@ func (d *runningStep) saveSideStep(step complaint.Step, words string) error {
 	return d.saveStep()
 }
 
-// CheckStep rejects a step that the case's status does not allow, so that this can be reported before the request body
-// is read. TakeStep checks again under the row lock.
+// CheckStep rejects a workflow step that the case's status does not allow, so that this can be reported before the
+// request body is read. TakeStep checks again under the row lock.
 func (s *Service) CheckStep(ctx context.Context, caller model.Caller, id string, step complaint.Step) error {
 	db := s.DB.Read(ctx)
 	c, err := readCase(db, id)
@@ -307,8 +310,8 @@ func needsNoWords(step complaint.Step) bool {
 	return step == complaint.Rate || step == complaint.Archive
 }
 
-// checkOwnCase returns fault.ErrNotFound unless the caller may access the case. It also loads the handler row of the
-// caller's department. Staff who can open a case can open those that are merged into it.
+// checkOwnCase returns fault.ErrNotFound unless the caller may access the case. It also loads the caller's row in
+// complaint_handlers or complaint_joins, if any. Staff who can open a case can open those that are merged into it.
 //
 // Choice: a department may access a case from the moment that the case is routed to it or it becomes a handler, until
 // the case is routed to another (docs/adr/0018).

@@ -21,8 +21,9 @@ const summaryMark = "（工作人员记录）"
 
 var errHasWords = fault.New(fault.Conflict, ErrStep.Code, "这件诉求有居民自己的文字，不需要代记")
 
-// Summarize stores or replaces a clerk's one-line summary of a report without text. Earlier summaries remain in the
-// history. If only the new summary states a danger, the case is marked as one.
+// Summarize stores or replaces a clerk's one-line summary of a report that has only a recording or photos. Earlier
+// summaries remain in the history. If the new summary describes a danger (险情) that the former did not, an open case is
+// marked as a danger.
 func (s *Service) Summarize(ctx context.Context, caller model.Caller, id, line string) (*model.Complaint, error) {
 	line = strings.Join(strings.Fields(line), " ")
 	if err := checkWords(line); err != nil {

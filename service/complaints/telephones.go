@@ -11,8 +11,8 @@ import (
 	"gongdi/service/support/identity"
 )
 
-// listNumbersToCall returns the emergency numbers of a danger. Without one, a case with unchecked reports has those
-// for a fire, followed by the further ones for gas, such as the gas company's.
+// listNumbersToCall returns the emergency numbers for a kind of danger (险情) in an area. If no danger is known but the
+// report has recordings or photos that no clerk has checked, it returns the numbers for fire and then those for gas.
 func listNumbersToCall(db *gorm.DB, area string, danger model.Danger,
 	isUnchecked bool) ([]model.EmergencyNumber, error) {
 	if danger != model.NoDanger || !isUnchecked {

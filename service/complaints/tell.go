@@ -27,7 +27,8 @@ type UntoldReporter struct {
 	Door    string `json:"door,omitempty" doc:"where to visit her, if there is no number to ring"`
 }
 
-// awaitCalls marks the reporters of a closing case, and of the cases merged into it, as not yet told of the outcome.
+// awaitCalls records that staff must telephone the reporter of a case that is being closed, and the reporters of the
+// cases merged into it. It skips those who cannot be called, and the case's own reporter if already told.
 func (d *runningStep) awaitCalls() error {
 	merged, err := listAllMerged(d.tx, d.c.ID)
 	if err != nil {

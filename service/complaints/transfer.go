@@ -55,8 +55,8 @@ func (d *runningStep) checkTransfer(street model.Area) error {
 	return fault.InvalidField("body.street_code", street.Name+"还没有街道账号，转过去无人受理。请先电话告知，并请管理员开通账号")
 }
 
-// leaveStreet notifies the staff and neighbours who lose access to a case that is being transferred, and deletes its
-// handler and join rows.
+// leaveStreet prepares the transfer of a case to another street. It notifies the old street's staff, the handling
+// departments and the neighbours who joined the case, and removes those departments and neighbours from it.
 func (d *runningStep) leaveStreet(to model.Area) error {
 	c := d.c
 	parts, err := readParts(d.tx, c.ID)

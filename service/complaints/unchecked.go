@@ -39,8 +39,8 @@ const (
 var generatedText = regexp.MustCompile(strings.Join(
 	[]string{voiceOnlyText, pictureOnlyText, lateFilesText, latePhotosText, lateVoiceText, "（留的电话号码有误：.*）"}, "|"))
 
-// newUnchecked returns a count of one unchecked report (待听, 待看) if a resident sent or announced files without any text
-// of their own. Otherwise it returns the zero value.
+// newUnchecked returns a count of one report that a clerk must listen to or look at (待听、待看), if the resident wrote no
+// text and sent files or said that files will follow. Otherwise it returns the zero value.
 func newUnchecked(text string, attached []model.File, at time.Time) model.Unchecked {
 	if hasOwnWords(text) || len(attached) == 0 && !strings.Contains(text, lateFilesText) {
 		return model.Unchecked{}
@@ -62,8 +62,8 @@ func isWordless(text string) bool { return text != "" && !hasOwnWords(text) }
 
 func isRecording(f model.File) bool { return strings.HasPrefix(f.MediaType, "audio/") }
 
-// addUnchecked adds a resident's message without text to the unchecked reports of its case, and of the cases into which
-// that case is merged.
+// addUnchecked counts a resident's message that has only a recording or photos among those that a clerk must check
+// (待听、待看). It counts for the case, and for the cases into which that case is merged.
 func (d *runningStep) addUnchecked(addition model.Unchecked) error {
 	if addition.Count == 0 {
 		return nil
@@ -85,8 +85,9 @@ func storeUnchecked(tx *gorm.DB, c *model.Complaint) error {
 	return nil
 }
 
-// RuleOutDanger records that a case's unchecked recordings and photos show no danger. checkedCount is how many reports
-// the clerk has opened, or 0 for all; the call fails if more have arrived since. Repeating it changes nothing.
+// RuleOutDanger records that a clerk has checked a case's recordings and photos that came without text (待听、待看), and
+// found no danger (险情). checkedCount is how many such reports the clerk has opened, or 0 for all; the call fails if
+// more have arrived since. Repeating it changes nothing.
 func (s *Service) RuleOutDanger(ctx context.Context, caller model.Caller, id string, checkedCount int,
 	words string) (*model.Complaint, error) {
 	return s.changeOpenCase(ctx, caller, id, func(d *runningStep) error {
@@ -110,7 +111,8 @@ func (s *Service) RuleOutDanger(ctx context.Context, caller model.Caller, id str
 	})
 }
 
-// findRuleOutRefusal returns the reason why the caller may not rule out a danger in the case, or nil if the caller may.
+// findRuleOutRefusal returns the reason why the caller may not confirm that a case is no danger (确认不是险情), or nil if the
+// caller may.
 func findRuleOutRefusal(db *gorm.DB, caller model.Caller, c *model.Complaint) (*fault.Error, error) {
 	switch caller.Role {
 	case model.RoleStreet:
@@ -153,8 +155,8 @@ func (d *runningStep) clearUnchecked() error {
 	return nil
 }
 
-// dropLeftUnchecked recounts the unchecked reports (待听, 待看) of host after a case that was merged into it has been
-// separated again.
+// dropLeftUnchecked recounts the recordings and photos that a clerk must still check (待听、待看) in the given case, after a
+// case that was merged into it has been separated again.
 func (d *runningStep) dropLeftUnchecked(host *model.Complaint) error {
 	if host.Unchecked.Count == 0 {
 		return nil
@@ -162,7 +164,8 @@ func (d *runningStep) dropLeftUnchecked(host *model.Complaint) error {
 	return d.recountUnchecked(d.tx, host)
 }
 
-// recountUnchecked computes a case's unchecked reports from its history and its merged cases, and stores them.
+// recountUnchecked recounts and stores how many reports of a case, including the cases merged into it, a clerk must
+// still listen to or look at (待听、待看).
 func (s *Service) recountUnchecked(tx *gorm.DB, c *model.Complaint) error {
 	unchecked, err := s.readOwnUnchecked(tx, c)
 	if err != nil {
@@ -218,8 +221,8 @@ func (s *Service) readOwnUnchecked(db *gorm.DB, c *model.Complaint) (unchecked m
 	return unchecked, nil
 }
 
-// BackfillUnchecked fills in the counts of unchecked recordings and photos (待听, 待看) for the cases that an earlier
-// release left open.
+// BackfillUnchecked counts, for each open case, the recordings and photos without text that a clerk must still check
+// (待听、待看). Earlier releases did not store this count.
 func (s *Service) BackfillUnchecked(ctx context.Context) error {
 	var ids []string
 	const openCases = "SELECT id FROM complaints WHERE status IN ?"
@@ -234,8 +237,8 @@ func (s *Service) BackfillUnchecked(ctx context.Context) error {
 	return nil
 }
 
-// backfillCase recounts the unchecked reports of the cases merged into a case, the deepest first, and then those of the
-// case itself.
+// backfillCase recounts the recordings and photos that a clerk must still check (待听、待看) in a case. It first recounts
+// those of the cases merged into it, the deepest first.
 func (s *Service) backfillCase(tx *gorm.DB, id string) error {
 	c, err := s.lockCase(tx, id)
 	if err != nil {

@@ -15,8 +15,8 @@ import (
 )
 
 // UnmergeCase undoes a merge (撤销并案). The case resumes in its former status with its own deadline. The case it was
-// merged into, and any further case up the chain, loses the followers, the danger and the earlier deadline that came
-// with the merge.
+// merged into loses what the merge brought: the residents who follow it, the danger (险情) and the earlier deadline. The
+// same applies to any case into which that one was merged in turn.
 func (s *Service) UnmergeCase(ctx context.Context, caller model.Caller, id, reason string) (*model.Complaint, error) {
 	return s.changeCase(ctx, caller, id, func(d *runningStep) error {
 		c := d.c
@@ -60,8 +60,10 @@ func listMergedInto(db *gorm.DB, id string) (merged []model.Complaint, _ error) 
 	return merged, nil
 }
 
-// releaseHost updates, during an unmerge, the case into which changed was merged. changed is that case as it was before
-// the unmerge; the result is the updated case's former state.
+// releaseHost undoes the effects of a merge (并案) on the case changed.MergedInto, the merge's target. The target loses
+// the residents listed in leaving, and any danger (险情) or earlier deadline that it inherited. The argument changed is
+// the merged case as it was before the undoing. The result is the target as it was before this call, to be passed in
+// again if the target is itself merged.
 func (d *runningStep) releaseHost(changed model.Complaint, leaving []string) (former model.Complaint, _ error) {
 	host, err := d.lockCase(d.tx, changed.MergedInto)
 	if err != nil {
@@ -124,8 +126,9 @@ func (d *runningStep) saveHost(former, host *model.Complaint) error {
 	return d.notifyReadersOfStep(d.tx, host, complaint.Merge, "您反映的事，答复的日子改了")
 }
 
-// dropMergedJoins removes the leaving residents from the followers of host, unless they joined it themselves or follow
-// a case that remains merged into it.
+// dropMergedJoins stops the residents listed in leaving from following the case host, when the merge (并案) that added
+// them is undone. A resident stays who joined that case themselves (我也遇到), or who follows another case still merged
+// into it.
 func dropMergedJoins(tx *gorm.DB, host *model.Complaint, history []model.ComplaintStep, merged []model.Complaint,
 	leaving []string) error {
 	var staying []string
@@ -155,8 +158,8 @@ func dropMergedJoins(tx *gorm.DB, host *model.Complaint, history []model.Complai
 // mergeDuration is the longest time that a merge takes between writing its join rows and writing its history step.
 const mergeDuration = 2 * time.Second
 
-// cameByMerge reports whether a join row was created by a merge. A row without an origin is recognised by its
-// timestamp.
+// cameByMerge reports whether a resident was added to a case by a merge (并案) instead of joining it themselves. If the
+// row does not store its origin, its timestamp is compared with those of the merges.
 func cameByMerge(j model.ComplaintJoin, history []model.ComplaintStep) bool {
 	if j.Origin != "" {
 		return j.Origin == model.JoinedByMerge

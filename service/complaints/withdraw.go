@@ -12,8 +12,9 @@ import (
 
 var errErased = fault.New(fault.Conflict, ErrStep.Code, "这件诉求已过保存期限，内容已删除，不能恢复办理")
 
-// WithdrawAnswer retracts a wrong answer (撤回答复). The case awaits an answer again with the same deadline, as if none had
-// been given. The resident retains their rating and uses up no reopening.
+// WithdrawAnswer retracts the office's wrong answer to a case (撤回答复). The case awaits an answer again with the same
+// deadline, as if none had been given. The resident's rating remains, and this does not count as one of their limited
+// reopenings (重办).
 func (s *Service) WithdrawAnswer(ctx context.Context, caller model.Caller,
 	id, reason string) (*model.Complaint, error) {
 	return s.changeCase(ctx, caller, id, func(d *runningStep) error {
@@ -73,8 +74,8 @@ func (d *runningStep) strikeAnswer(answer *model.ComplaintStep, history []model.
 	return nil
 }
 
-// resumeCase returns a closed case to its last open status. Its time limit was not paused meanwhile, since the mistake
-// was the office's.
+// resumeCase returns a case to its last open status, after its answer was withdrawn or its merge undone. Its time limit
+// was not paused meanwhile, since the mistake was the office's.
 func (d *runningStep) resumeCase(step complaint.Step, reason string, history []model.ComplaintStep) error {
 	c := d.c
 	if c.Words == "" {

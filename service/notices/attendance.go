@@ -128,7 +128,7 @@ func (s *Service) NoteAttendance(ctx context.Context, caller model.Caller, m *mo
 	})
 }
 
-// AttendancePapers returns the owner reference to which the scans of a meeting's sign-in sheets are attached.
+// AttendancePapers returns the key under which the scans of a meeting's sign-in sheets are attached.
 func AttendancePapers(id string) model.About { return model.About{Type: "meeting", ID: id} }
 
 // Attended is an attendee of a meeting, with the decrypted name and the label of the home.

@@ -30,7 +30,8 @@ func readMeetingInArea(db *gorm.DB, caller model.Caller, id string) (*model.Meet
 	return m, registry.CheckArea(caller, m.AreaCode)
 }
 
-// MeetingRecord opens a meeting for correction. Until the meeting is over, its notice is updated to match.
+// MeetingRecord returns the fields of a residents' meeting that staff can correct (更正). Until the meeting is over, a
+// correction is also written into the notice that announces it.
 func (s *Service) MeetingRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
 	m, err := readMeetingInArea(db, caller, id)
 	if err != nil {
@@ -171,7 +172,8 @@ func (s *Service) followCall(tx *gorm.DB, n *model.Notice) error {
 	return nil
 }
 
-// AttendeeRecord opens for correction an attendee's name that staff copied from a paper sign-in sheet.
+// AttendeeRecord lets staff correct (更正) or withdraw an attendee's name that they copied from a meeting's paper sign-in
+// sheet. A sign-in by phone cannot be corrected.
 func (s *Service) AttendeeRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
 	a, err := store.One[model.Attendee](db, "attendee "+id, "SELECT * FROM meeting_attendees WHERE id = ?", id)
 	if err != nil {
@@ -190,8 +192,8 @@ func (s *Service) AttendeeRecord(db *gorm.DB, caller model.Caller, id string) (*
 	return r, nil
 }
 
-// PostingRecord opens a posting record (现场张贴) for correction by the person who made it, or by staff who may edit its
-// notice.
+// PostingRecord returns the correctable fields of the record that a notice was posted on site (现场张贴). The person who
+// made the record may correct it, and so may staff who can edit the notice.
 func (s *Service) PostingRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
 	p, err := store.One[model.Posting](db, "posting "+id, "SELECT * FROM notice_postings WHERE id = ?", id)
 	if err != nil {
@@ -222,8 +224,8 @@ const toldHomes = "SELECT p.id AS value, p.room AS label, CONCAT(e.name, b.label
 JOIN notice_reads r ON r.property_id = p.id WHERE r.notice_id = ? AND r.version = ? AND r.told_at IS NOT NULL AND ?
 ORDER BY r.told_at DESC, p.label, p.id`
 
-// NoticeRecord opens for correction a notice's "told in person" marks (当面告知) on the homes that the caller looks after,
-// the latest first.
+// NoticeRecord lets staff undo mistaken marks that a home was told of a notice in person (当面告知). It offers the marked
+// homes that the caller looks after, the latest first.
 func (s *Service) NoticeRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
 	n, err := readNotice(db, noticeByID, id)
 	if err != nil {

@@ -29,8 +29,8 @@ func readObjectionInArea(db *gorm.DB, caller model.Caller, id string) (*model.Ob
 	return o, n, registry.CheckArea(caller, n.AreaCode)
 }
 
-// ObjectionRecord opens for correction an objection (异议) that staff entered from paper. If withdrawn, the objection is
-// still listed in the publicity statement (公示情况说明).
+// ObjectionRecord returns the correctable fields of an objection (异议) that staff entered from paper. If staff withdraw
+// it as a mistake, it is still listed in the report on the publicity period (公示情况说明).
 func (s *Service) ObjectionRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
 	o, n, err := readObjectionInArea(db, caller, id)
 	if err != nil {
@@ -92,7 +92,8 @@ func (s *Service) recheckObjection(tx *gorm.DB, caller model.Caller, n *model.No
 	return s.checkObjection(tx, caller, o, n.AreaCode, words, papers[o.ID])
 }
 
-// ObjectionStepRecord opens the office's answer to an objection for correction. The latest step can also be withdrawn.
+// ObjectionStepRecord lets staff correct (更正) the text of one of the office's replies to an objection (异议). The latest
+// reply can also be withdrawn, which restores the objection's previous status.
 func (s *Service) ObjectionStepRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
 	step, err := store.One[model.ObjectionStep](db, "step "+id, "SELECT * FROM objection_steps WHERE id = ?", id)
 	if err != nil {
@@ -143,7 +144,8 @@ func (s *Service) revertObjection(tx *gorm.DB, step *model.ObjectionStep) error 
 	return nil
 }
 
-// SuggestionRecord opens the office's answer to a suggestion (意见建议) for correction.
+// SuggestionRecord lets staff correct (更正) the office's answer to a resident's suggestion (意见建议), including whether it
+// was adopted.
 func (s *Service) SuggestionRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
 	g, err := store.One[model.Suggestion](db, "suggestion "+id, "SELECT * FROM suggestions WHERE id = ?", id)
 	if err != nil {

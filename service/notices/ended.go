@@ -9,8 +9,8 @@ import (
 	"gongdi/model/quantity"
 )
 
-// LastDay returns the last day of the latest publicity period (公示) for one version of the matter that notices are
-// about, or "" if it was never publicised.
+// LastDay returns the last day of the latest publicity period (公示) of one version of a scheme, lift plan or the like.
+// It returns "" if that version has no published publicity notice.
 func LastDay(tx *gorm.DB, about model.Matter) (quantity.Date, error) {
 	var days []quantity.Date
 	err := tx.Raw(`SELECT ends_on FROM notices WHERE about_type = ? AND about_id = ? AND about_version = ?

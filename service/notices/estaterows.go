@@ -19,12 +19,12 @@ UNION ALL SELECT g.id FROM suggestions g JOIN notices n ON n.id = g.notice_id WH
 OR audience_id = @street AND g.resident_id IN
 (SELECT b.resident_id FROM ` + registry.ActiveBindingsNow + " b WHERE b.estate_id = @estate)"
 
-// RowsOfEstate lists this package's tables whose area_code is a copy of their estate's, and so must be updated when the
-// estate moves.
+// RowsOfEstate lists the rows whose area_code must be updated when their estate moves to another community: notices,
+// meetings, and the moderation checks (内容审核) of objections and suggestions.
 var RowsOfEstate = []registry.EstateRows{
 	{Table: "notices", Words: "公告", Where: toEstate},
 	{Table: "meetings", Words: "会议", Where: toEstate},
-	// This package set the area of these moderation rows when it submitted them.
+	// The table belongs to package safety, but this package set the area of these rows.
 	{Table: "safety_checks", Where: "about_id IN (SELECT id FROM (" + remarksOfEstate + ") remarks)"},
 }
 
@@ -37,8 +37,9 @@ AND (stage = 'published' AND (ends_on >= @today OR COALESCE(happens_until, happe
 OR EXISTS (SELECT 1 FROM objections o JOIN properties p ON p.id = o.property_id WHERE o.notice_id = n.id
 AND p.estate_id = @estate AND o.status NOT IN ('settled', 'withdrawn', 'unsettled'))) ORDER BY id`
 
-// LeaveCommunityNotices runs when an estate moves to another community. It adds a task for each unfinished notice of
-// the former community, because the estate's residents can no longer read it.
+// LeaveCommunityNotices runs when an estate moves to another community. The estate's residents can then no longer read
+// the notices addressed to the whole former community, so it adds a staff task for each of those that is still running
+// or has an open objection from the estate.
 var LeaveCommunityNotices = registry.FollowEstate("notices", func(r *endings.Run, m registry.Relocation) error {
 	var open []struct{ ID, Title string }
 	args := map[string]any{"area": m.From.AreaCode, "estate": r.EstateID, "now": r.Now, "today": quantity.DateOf(r.Now)}

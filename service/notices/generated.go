@@ -11,11 +11,12 @@ import (
 	"gongdi/model"
 )
 
-// aboutService is the AboutType of a vote's public notice of unserved voters (未送达公告). Its text lists the voters that it
-// covers, so nobody may edit it.
+// aboutService is the AboutType of the public notice that lists the voters who could not be given their ballot (未送达公告).
+// Its text is generated, so nobody may edit it.
 const aboutService = "motion_service"
 
-// ErrGenerated rejects writing or editing a notice of unserved voters (未送达公告) by hand.
+// ErrGenerated rejects writing or editing by hand the notice that lists the voters who could not be given their ballot
+// (未送达公告).
 var ErrGenerated = fault.New(fault.Conflict, "notice_generated", "未送达公告按送达记录生成，不能手工编写或修改。如有错误，请撤回后在表决页面重新发布")
 
 func refuseGenerated(n *model.Notice) error {
@@ -25,8 +26,8 @@ func refuseGenerated(n *model.Notice) error {
 	return nil
 }
 
-// AnnounceUnserved publishes a vote's notice of unserved voters (未送达公告) to the vote's scope. The notice stays a draft
-// if announcements require a review.
+// AnnounceUnserved publishes the notice that lists the voters who could not be given their ballot (未送达公告), addressed to
+// the estate, building or stairwell that votes. The notice stays a draft if announcements require a review.
 func (s *Service) AnnounceUnserved(ctx context.Context, tx *gorm.DB, caller model.Caller, m *model.Motion,
 	title, body string) (*model.Notice, error) {
 	n := &model.Notice{
@@ -38,7 +39,8 @@ func (s *Service) AnnounceUnserved(ctx context.Context, tx *gorm.DB, caller mode
 	return n, s.saveAndPublish(ctx, tx, caller, n, Draft{})
 }
 
-// ListOfUnserved returns a vote's notices of unserved voters (未送达公告) in every stage, the oldest first.
+// ListOfUnserved returns a vote's notices that list the voters who could not be given their ballot (未送达公告), the oldest
+// first. Drafts and withdrawn notices are included.
 func ListOfUnserved(db *gorm.DB, motionID string) (rows []model.Notice, _ error) {
 	const query = "SELECT * FROM notices WHERE about_type = ? AND about_id = ? ORDER BY created_at, id"
 	if err := db.Raw(query, aboutService, motionID).Scan(&rows).Error; err != nil {
@@ -47,8 +49,9 @@ func ListOfUnserved(db *gorm.DB, motionID string) (rows []model.Notice, _ error)
 	return rows, nil
 }
 
-// EndOfUnserved cleans up the notices of unserved voters (未送达公告) when a vote ends. It deletes drafts and withdraws
-// scheduled notices; if the vote was cancelled, it also withdraws published ones.
+// EndOfUnserved cleans up, when a vote ends, the notices that list the voters who could not be given their ballot
+// (未送达公告). It deletes drafts and withdraws scheduled notices; if the vote was cancelled, it also withdraws published
+// ones.
 func (s *Service) EndOfUnserved(tx *gorm.DB, m *model.Motion) error {
 	rows, err := ListOfUnserved(tx, m.ID)
 	for i := 0; err == nil && i < len(rows); i++ {

@@ -32,7 +32,8 @@ func (s *Service) Disruptions(ctx context.Context, audiences []string, before ti
 const latestAnnouncement = `SELECT * FROM notices WHERE about_type = ? AND about_id = ? AND kind = 'announcement'
 AND stage = 'published' AND published_at <= ? AND audience_id IN ? ORDER BY published_at DESC, id DESC LIMIT 1`
 
-// LatestAnnouncement returns the newest announcement about something that a resident can read, or nil.
+// LatestAnnouncement returns the newest published announcement on the given topic that is addressed to one of the
+// calling resident's homes, or nil.
 func (s *Service) LatestAnnouncement(ctx context.Context, caller model.Caller,
 	about model.About) (*model.Notice, error) {
 	db := s.DB.Read(ctx)

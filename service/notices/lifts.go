@@ -65,14 +65,15 @@ func (s *Service) listConcerns(db *gorm.DB, n *model.Notice) ([]model.LiftConcer
 	return s.ListConcerns(db, n)
 }
 
-// HasConcern reports whether a resident has raised a concern about the lift that a notice publicises.
+// HasConcern reports whether a resident has raised an informal objection (有意见), outside the publicity period, to the
+// lift that a notice publicises.
 func (s *Service) HasConcern(ctx context.Context, residentID string, n *model.Notice) (bool, error) {
 	concerns, err := s.listConcerns(s.DB.Read(ctx), n)
 	return slices.ContainsFunc(concerns, func(c model.LiftConcern) bool { return c.ResidentID == residentID }), err
 }
 
-// listConcernedOwners returns the IDs of the residents who have raised a concern (有意见) about a notice's lift and can
-// now object to it formally.
+// listConcernedOwners returns the IDs of the residents who objected informally (有意见) to the lift that a notice
+// publicises, and who can now file a formal objection (异议).
 func (s *Service) listConcernedOwners(tx *gorm.DB, n *model.Notice) (residents []string, _ error) {
 	concerns, err := s.listConcerns(tx, n)
 	if err != nil {
@@ -96,8 +97,9 @@ func DescribeRightToObject(n *model.Notice) string {
 	return "您对装电梯提过意见，那还不算正式异议。还是不同意的，现在可以正式提，" + n.EndsOn.Until(n.EndsProvisional) + "截止。"
 }
 
-// sendBatch notifies one batch of residents of a notice. Owners with a concern about the lift get a reminder of their
-// right to object instead, with the last batch. That reminder also reaches neighbours who are only consulted.
+// sendBatch sends the message about a notice to one batch of residents. Owners who objected informally (有意见) to the
+// notice's lift are skipped. With the last batch they get a reminder that they can now object formally, even if they
+// are neighbours outside the audience.
 func (s *Service) sendBatch(tx *gorm.DB, n *model.Notice, text string, residents []string, isLast bool) error {
 	concerned, err := s.listConcernedOwners(tx, n)
 	if err != nil {

@@ -29,7 +29,7 @@ type Service struct {
 	Reviewed []model.NoticeKind
 	// AnswerDays is the number of working days within which an objection must be answered. Zero means 5.
 	AnswerDays int
-	// ListConcerns returns the concerns about the lift that a notice publicises.
+	// ListConcerns returns the owners' informal objections (有意见) to the lift that a notice publicises.
 	ListConcerns func(db *gorm.DB, n *model.Notice) ([]model.LiftConcern, error)
 }
 
@@ -43,7 +43,7 @@ var (
 	ErrOver          = fault.New(fault.Conflict, "publicity_over", "公示期已经结束")
 )
 
-// FilesOf returns the owner reference to which a notice's files are attached.
+// FilesOf returns the key under which a notice's files are attached.
 func FilesOf(id string) model.About { return model.About{Type: "notice", ID: id} }
 
 const noticeByID = "SELECT * FROM notices WHERE id = ?"

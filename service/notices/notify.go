@@ -119,8 +119,9 @@ func (s *Service) deliverSome(ctx context.Context, id string) (more bool, err er
 	return more, err
 }
 
-// notifyApplicants sends residents who have only applied to bind a home the public news of a notice, as its QR code
-// shows it. The reason for a correction or withdrawal is not public, so it is left out.
+// notifyApplicants tells residents whose application to bind a home (绑定) is still pending that a notice was published,
+// corrected or withdrawn. They get only what is public through the notice's QR code, so the reason for a correction or
+// withdrawal is left out.
 func notifyApplicants(tx *gorm.DB, n *model.Notice, now time.Time) error {
 	text := formatFirstNews(n) + n.Title
 	switch {

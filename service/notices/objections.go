@@ -23,7 +23,7 @@ const (
 	stepWords      vault.Field = "objection_step.words"
 )
 
-// ObjectionPapers returns the owner reference to which an objection's files are attached.
+// ObjectionPapers returns the key under which an objection's files are attached.
 func ObjectionPapers(id string) model.About { return model.About{Type: "objection", ID: id} }
 
 func (s *Service) insertObjectionStep(tx *gorm.DB, o *model.Objection, staffID, words string) error {
@@ -124,15 +124,15 @@ const (
 		standingObjections + " AND about.about_id IN ? GROUP BY about.about_id"
 )
 
-// OpenObjections is the number of unresolved objections (异议) to one publicised matter, with the ID of one notice that
-// has such an objection.
+// OpenObjections is the number of unresolved objections (异议) to one publicised scheme, lift plan or the like, with the
+// ID of one notice that has such an objection.
 type OpenObjections struct {
 	AboutID, NoticeID string
 	Count             int
 }
 
-// ListOpenObjections counts unresolved objections as CountOpenObjections does, but for several matters and across all
-// their versions. Matters without any are omitted.
+// ListOpenObjections counts the unresolved objections (异议) to each of several publicised schemes, lift plans or the
+// like, across all their versions. It counts as CountOpenObjections does, and omits those without any.
 func ListOpenObjections(tx *gorm.DB, aboutType string, ids []string) ([]OpenObjections, error) {
 	var rows []OpenObjections
 	if err := tx.Raw(objectionsToMatters, aboutType, ids).Scan(&rows).Error; err != nil {
@@ -141,10 +141,10 @@ func ListOpenObjections(tx *gorm.DB, aboutType string, ids []string) ([]OpenObje
 	return rows, nil
 }
 
-// CountOpenObjections counts the unresolved written objections (异议) to one version of a publicised matter, or to all
-// its versions if the version is 0. An objection that could not be settled counts; a settled or withdrawn one does not.
-// An unanswered objection to a withdrawn notice with the same subject and audience counts too, so that republishing
-// cannot evade it.
+// CountOpenObjections counts the unresolved objections (异议) to one version of a publicised scheme, lift plan or the
+// like, or to all its versions if the version is 0. An objection that could not be settled counts; a settled or
+// withdrawn one does not. One that is still being handled also counts if it is to a withdrawn notice with the same
+// subject and audience, so that republishing cannot evade it.
 func CountOpenObjections(tx *gorm.DB, about model.Matter) (int, error) {
 	var n int
 	err := tx.Raw(objectionsToMatter, about.Type, about.ID, about.Version, about.Version).Scan(&n).Error

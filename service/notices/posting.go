@@ -66,15 +66,16 @@ func (s *Service) Postings(ctx context.Context, noticeID string) ([]Posted, erro
 	return out, err
 }
 
-// noticeOf maps each type of file owner to the query that returns the ID of its notice.
+// noticeOf maps each type of record to which files are attached to the query for the ID of that record's notice.
 var noticeOf = map[string]string{
 	"notice":         "SELECT id FROM notices WHERE id = ?",
 	"notice_posting": "SELECT notice_id FROM notice_postings WHERE id = ?",
 	"objection":      "SELECT notice_id FROM objections WHERE id = ?",
 }
 
-// FileAbout returns the owner reference of a file under a notice: the notice itself, a posting record or an objection.
-// Only staff who manage the notice may see an objection's files; others get fault.ErrNotFound.
+// FileAbout returns the key under which a file of a notice is attached: that of the notice itself, of a record of
+// posting it on site, or of an objection. Only staff who manage the notice may see an objection's files; others get
+// fault.ErrNotFound.
 func (s *Service) FileAbout(ctx context.Context, caller model.Caller, n *model.Notice,
 	fileID string) (model.About, error) {
 	db := s.DB.Read(ctx)

@@ -24,7 +24,8 @@ type SchemeNotice struct {
 	Unanswered         int // number of objections that the office is still handling
 }
 
-// About returns the matter that the notice is about, or the zero value if there is none.
+// About returns the type, ID and version of what the notice publicises, such as a scheme. It is the zero value if the
+// notice is linked to nothing.
 func (n *SchemeNotice) About() model.Matter {
 	return model.Matter{Type: n.AboutType, ID: n.AboutID, Version: n.AboutVersion}
 }
@@ -88,8 +89,9 @@ func (p *Publicity) addObjections(n *SchemeNotice, count int) {
 	}
 }
 
-// ShownTo summarises the publicity (公示) of schemes to an estate or building, including objections to withdrawn notices.
-// It considers only the notices whose matter satisfies matches.
+// ShownTo summarises the publicity periods (公示) of renewal schemes that were addressed to an estate or building,
+// including objections to withdrawn notices. It considers a notice only if the function matches accepts the scheme
+// version to which the notice is linked.
 func (l SchemeNotices) ShownTo(placeID string, matches func(about model.Matter) bool) Publicity {
 	var p Publicity
 	for i := range l {
@@ -102,13 +104,14 @@ func (l SchemeNotices) ShownTo(placeID string, matches func(about model.Matter) 
 	return p
 }
 
-// ShownAsPresent summarises the publicity (公示) of the current version of an estate's own scheme. A notice that names no
-// scheme counts for that version.
+// ShownAsPresent summarises the publicity periods (公示) of the given, current version of an estate's renewal scheme. A
+// notice on the subject that is not linked to any scheme counts for that version too.
 func (l SchemeNotices) ShownAsPresent(estateID string, version model.Matter) Publicity {
 	return l.ShownTo(estateID, func(about model.Matter) bool { return about == version || about.Type != version.Type })
 }
 
-// ShownOf summarises the publicity (公示) of one version of a scheme. It counts objections as CountOpenObjections does.
+// ShownOf summarises the publicity periods (公示) of one version of a renewal scheme. It also counts the objections still
+// being handled on withdrawn notices with the same subject and audience.
 func (l SchemeNotices) ShownOf(version model.Matter) Publicity {
 	var p Publicity
 	var own []*SchemeNotice

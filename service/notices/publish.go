@@ -14,8 +14,8 @@ import (
 	"gongdi/service/support/calendar"
 )
 
-// Publish publishes a draft notice to its audience, now or at the given time, and starts its publicity period.
-// Residents are notified in the background.
+// Publish publishes a draft notice to its audience, now or at the given time, and starts its publicity period (公示期) if
+// it has one. Residents are notified in the background.
 func (s *Service) Publish(ctx context.Context, caller model.Caller, id string, at *time.Time) (*model.Notice, error) {
 	return s.changeNotice(ctx, caller, id, "publish", "", func(tx *gorm.DB, n *model.Notice) error {
 		return s.publishNotice(tx, caller, n, at)
@@ -96,8 +96,8 @@ func beginPeriod(tx *gorm.DB, n *model.Notice, from time.Time) error {
 	return nil
 }
 
-// insertVersion stores a notice's current text as a new version, effective at from, and starts its publicity period
-// then.
+// insertVersion stores a notice's current text as a new version that takes effect at the given time. Any publicity
+// period starts again at that time.
 func insertVersion(tx *gorm.DB, n *model.Notice, caller model.Caller, reason string, from time.Time) error {
 	n.Version++
 	n.HTML = renderHTML(n.Body)

@@ -42,8 +42,8 @@ func (s *Service) ForResident(ctx context.Context, caller model.Caller, l Listin
 	return s.listNotices(ctx, noticesForHomes+filter, args, pinnedFirst, l)
 }
 
-// ListCurrent returns the first current notices of some audiences in the order of ForResident, without their
-// text, and how many there are.
+// ListCurrent returns up to limit notices that still apply to the given places, without their text, and their total
+// number. Pinned notices come first, then the newest.
 func (s *Service) ListCurrent(ctx context.Context, audiences []string, limit int) ([]model.Notice, int64, error) {
 	filter, args := Current.filter(s.Now())
 	args = append([]any{audiences, audiences, s.Now(), "", ""}, args...)

@@ -67,8 +67,9 @@ func readTerms(db *gorm.DB, area string) ([]Term, error) {
 	return out, err
 }
 
-// WarnOfShortPublicity adds a warning to the run if a publicity period held offline (线下登记) was shorter than the
-// street's current minimum.
+// WarnOfShortPublicity adds warnings to what staff see when they record a publicity period held outside Gongdi (线下登记).
+// It warns if the period was shorter than the street's current minimum, and reminds them that objections filed in
+// Gongdi must still be handled.
 func WarnOfShortPublicity(r *endings.Run, record *outside.Record) error {
 	if record.Kind != way.PublicityRecord || record.IsWithdrawn() {
 		return nil

@@ -29,7 +29,7 @@ WHERE ` + safety.NeverChecked("objection", "o.id") + ` AND o.id > ? ORDER BY o.i
 )
 
 // CheckEarlier submits to moderation (内容审核) the suggestions and objections that were stored before moderation existed.
-// Until then they are shown to nobody else. Every replica may run it.
+// Other residents cannot see them until they pass. Every replica may run it.
 func (s *Service) CheckEarlier(ctx context.Context) error {
 	for _, sort := range []struct {
 		query string

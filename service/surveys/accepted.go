@@ -14,11 +14,12 @@ import (
 	"gongdi/service/support/identity"
 )
 
-// ErrOwnAcceptance rejects a clerk's attempt to retract a survey answer that the same clerk accepted.
+// ErrOwnAcceptance is returned when a clerk tries to retract an unverified resident's survey answer that the same clerk
+// had checked and counted (核对计入). Another member of staff must do it.
 var ErrOwnAcceptance = fault.New(fault.Forbidden, "own_entry", "这份手机作答是您核对计入的，须由另一位工作人员撤回")
 
-// Acceptance describes a clerk's acceptance of a pending answer from an unverified resident: who accepted it, and who
-// gave it in which relation to the home.
+// Acceptance describes a clerk's decision to count (核对计入) a survey answer from a resident whose tie to the home is not
+// yet verified. It names the clerk, the resident and the resident's relation to the home.
 type Acceptance struct {
 	EntryID    string // ID for the new response or ballot
 	StaffID    string
@@ -27,7 +28,8 @@ type Acceptance struct {
 	AnsweredAt time.Time
 }
 
-// LockHomes locks a survey and then some of its homes.
+// LockHomes locks the row of a survey and then its rows for the given homes, until the transaction ends. It returns the
+// survey.
 func (s *Service) LockHomes(tx *gorm.DB, id string, homes []string) (*model.Survey, error) {
 	v, err := store.HoldOne[model.Survey](s.DB, tx, "survey", "surveys", id)
 	if err != nil {
@@ -55,8 +57,8 @@ func (s *Service) AdmitWaiting(tx *gorm.DB, v *model.Survey, residentID string, 
 	return s.noteDanger(tx, v, f.PropertyID, residentID, questions, answers)
 }
 
-// RespondIn is like Respond for a non-anonymous survey, but runs within the given transaction. If it rejects the form,
-// the home's earlier answer is unchanged.
+// RespondIn stores a resident's response to a non-anonymous survey within the given transaction. If it rejects the
+// form, the home's earlier response is unchanged.
 func (s *Service) RespondIn(tx *gorm.DB, residentID, surveyID string, f FilledForm) error {
 	v, err := readSurvey(tx, surveyByID, surveyID)
 	if err != nil {
@@ -72,8 +74,9 @@ func (s *Service) RespondIn(tx *gorm.DB, residentID, surveyID string, f FilledFo
 	return s.saveResponse(tx, v, row, f)
 }
 
-// EnterAccepted stores a pending answer that a clerk has accepted as its home's response. The caller must have locked
-// the survey, and checked that it is not too late and that the home has no response.
+// EnterAccepted stores an unverified resident's answer as the home's survey response, after a clerk has checked it
+// (核对计入). The caller must have locked the survey, and checked that it is not too late and that the home has no
+// response.
 func (s *Service) EnterAccepted(tx *gorm.DB, v *model.Survey, f FilledForm, a Acceptance) error {
 	h, err := store.One[model.SurveyHome](tx, "a home of survey "+v.ID,
 		"SELECT * FROM survey_homes WHERE survey_id = ? AND property_id = ?", v.ID, f.PropertyID)
@@ -88,8 +91,9 @@ func (s *Service) EnterAccepted(tx *gorm.DB, v *model.Survey, f FilledForm, a Ac
 	return s.saveResponse(tx, v, row, f)
 }
 
-// takeBack retracts the response that staff entered or accepted for a home. It leaves a verified resident's own answer
-// in place. After the survey closes, only late entries can be retracted.
+// takeBack deletes a home's survey response if staff entered it, or counted it for an unverified resident. A verified
+// resident's own response is left in place. After the survey closes, only responses entered after the close (补录) can be
+// deleted.
 func (s *Service) takeBack(ctx context.Context, tx *gorm.DB, caller model.Caller, v *model.Survey, home string,
 	isLate bool) error {
 	row, err := store.One[model.SurveyResponse](tx, "a response", s.DB.Locked(responseOfParty), v.ID, home)

@@ -14,8 +14,8 @@ import (
 	"gongdi/model/rule/opinion"
 )
 
-// EstateSurvey is a survey that asks a whole estate for its consent to renewal or its satisfaction, with that estate's
-// figures.
+// EstateSurvey is a survey that asks a whole estate for its consent to renewal (改造意愿) or its satisfaction, with that
+// estate's results.
 type EstateSurvey struct {
 	Survey      *model.Survey
 	Rated       *opinion.Question // the question that yields the satisfaction rate, or nil; see FindRated
@@ -26,14 +26,16 @@ type EstateSurvey struct {
 
 	// Consent and the following fields are set only once the survey is closed.
 	Consent *ConsentCount
-	// grade counts of the Rated question; zero if hidden or if its labels contradict its grades
+	// counts of the satisfaction levels chosen for Rated; zero if hidden, or if the options' labels contradict their
+	// levels
 	Grades        opinion.GradeCount
 	LacksValid    bool // the grades were counted, and none is valid
-	IsHidden      bool // anonymity hides answers that the estate gave, or may have given
+	IsHidden      bool // the estate's results are withheld to protect anonymity
 	GradeConflict string
 }
 
-// questionnaire is what ListByEstate derives from a survey's questions.
+// questionnaire says which of a survey's questions ask for consent to renewal and for satisfaction, and holds an empty
+// tally for the questions.
 type questionnaire struct {
 	consent, satisfaction int // indexes of questions, or -1
 	rated                 *opinion.Question
@@ -80,15 +82,16 @@ func isWide(v *model.Survey) bool {
 	return v.AudienceType == model.ToCommunity || v.AudienceType == model.ToStreet
 }
 
-// needsTallies reports whether checking a project's gate (关口) needs the closed survey's tallies as well as its row
-// counts. Only the tallies record the estates of persons who answered anonymously.
+// needsTallies reports whether checking the conditions of a project's step (关口) needs this closed survey's tallies, and
+// not only its number of responses. That is so if it has a consent question. It is also so for an anonymous survey of
+// persons in several estates, since only the tallies say which estate answered.
 func (a *askedSurvey) needsTallies() bool {
 	return a.consent >= 0 || isWide(a.Survey) && a.Anonymous && a.Unit != model.PerHousehold
 }
 
-// ListByEstate returns, by estate ID, the surveys of the estate, its community or its street that ask for consent or
-// satisfaction, including drafts, the latest ending first. It uses a fixed number of SQL queries and writes nothing. It
-// omits the satisfaction grades, which no project gate (关口) needs.
+// ListByEstate returns, by estate ID, the surveys that ask for consent to renewal or satisfaction in the estate, its
+// community or its street. Drafts are included, and the latest end comes first. It uses a fixed number of SQL queries
+// and writes nothing. For the satisfaction counts, use ListRated.
 func (s *Service) ListByEstate(tx *gorm.DB, estateIDs []string) (map[string][]EstateSurvey, error) {
 	asked, err := readAskedSurveys(tx, estateIDs)
 	if err != nil {
@@ -101,8 +104,8 @@ func (s *Service) ListByEstate(tx *gorm.DB, estateIDs []string) (map[string][]Es
 	return s.groupByEstate(tx, estateIDs, asked, closed)
 }
 
-// ListRated is like ListByEstate, but returns only the closed surveys that can yield a satisfaction rate (满意率), and
-// includes their grades.
+// ListRated returns, by estate ID, the closed surveys of the estate, its community or its street that can yield a
+// satisfaction rate (满意率). Each has the estate's counts of the satisfaction levels chosen.
 func (s *Service) ListRated(tx *gorm.DB, estateIDs []string) (map[string][]EstateSurvey, error) {
 	asked, err := readAskedSurveys(tx, estateIDs)
 	if err != nil {
@@ -115,8 +118,8 @@ func (s *Service) ListRated(tx *gorm.DB, estateIDs []string) (map[string][]Estat
 	return s.groupByEstate(tx, estateIDs, asked, asked)
 }
 
-// groupByEstate returns the surveys in asked as lists by estate ID. Those that are also in closed include their final
-// figures.
+// groupByEstate lists the given surveys under the ID of each requested estate that they cover. It reads final results
+// only for the surveys in the argument closed.
 func (s *Service) groupByEstate(tx *gorm.DB, estateIDs []string,
 	asked, closed []*askedSurvey) (map[string][]EstateSurvey, error) {
 	if err := addEstatesOfWide(tx, asked, estateIDs); err != nil {

@@ -13,8 +13,8 @@ import (
 type Comparison struct {
 	Earlier  *Results
 	SameRule bool // both surveys compute the satisfaction rate (满意率) by the same rule
-	// Hidden is true if either survey is anonymous and had fewer than five participants. Otherwise each round shows what
-	// it would show alone: two rounds share no answers, so subtraction reveals nothing more.
+	// Hidden is true if either survey is anonymous and had fewer than five participants. The comparison needs no further
+	// hiding, since two rounds share no answers.
 	Hidden  bool
 	Changes []opinion.Change
 }

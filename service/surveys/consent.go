@@ -43,9 +43,9 @@ func markedConsent(questions []opinion.Question) int {
 	return slices.IndexFunc(questions, func(q opinion.Question) bool { return q.Consent })
 }
 
-// countFinalConsent counts an estate's consent in a closed survey; answered is how many of its homes took part. The
-// figure f can miss answers, because a restart loses the location of a few anonymous ones. The count is then hidden,
-// unless the missing answers could not change the outcome.
+// countFinalConsent counts an estate's answers to the consent question (改造意愿) in a closed survey. The argument answered
+// is how many of its homes took part. The tally f can fall short of that, because a restart loses the estate of a few
+// anonymous answers. The count is then hidden, unless the missing answers could not change the outcome.
 func countFinalConsent(f opinion.Figure, homes, answered int64) ConsentCount {
 	participating, agree := f.CountConsent()
 	lacking := max(answered-participating-f.Missing, 0)
@@ -65,8 +65,9 @@ func countFinalConsent(f opinion.Figure, homes, answered int64) ConsentCount {
 	return ConsentCount{Participating: participating, Agree: agree, Oppose: oppose}
 }
 
-// ReadConsent returns the results of a survey's consent question, or nil if it has none. by is how r is sliced; if the
-// results by estate are needed and r lacks them, they are read.
+// ReadConsent returns the results of a survey's question on consent to renewal (改造意愿), or nil if it has none. The
+// argument by names the breakdown that r already has. A community's or street's survey needs the breakdown by estate,
+// which is read if r lacks it.
 func (s *Service) ReadConsent(ctx context.Context, r *Results, by Slicing) (*ConsentResults, error) {
 	v := r.Survey
 	questions, err := Questions(v)

@@ -12,8 +12,9 @@ import (
 
 var errNothingToDeny = fault.New(fault.Conflict, "nothing_to_deny", "工作人员没有替这一户填过改造意愿，或者业主已经自己改过了")
 
-// FindDeniable returns the consent answer that staff entered for a home that the caller owns, so that the owner can
-// deny it, even after the survey closed. propertyID may be empty if there is only one such answer.
+// FindDeniable returns the answer on consent to renewal (改造意愿) that staff entered for a home that the caller owns, so
+// that the owner can say it is not theirs (不是我答的). This works even after the survey closed. propertyID may be empty if
+// there is only one such answer.
 func (s *Service) FindDeniable(ctx context.Context, caller model.Caller, surveyID,
 	propertyID string) (GivenAnswers, error) {
 	v, err := s.FindForResident(ctx, caller, surveyID)
@@ -64,7 +65,8 @@ func (s *Service) CountEnteredConsents(ctx context.Context, v *model.Survey, est
 	return entered, nil
 }
 
-// EnteredCount counts an estate's responses to a non-anonymous survey that staff entered or accepted.
+// EnteredCount counts an estate's responses to a non-anonymous survey that staff typed in, or checked and counted for
+// an unverified resident (核对计入).
 type EnteredCount struct {
 	SurveyID, EstateID string
 	Entered, Accepted  int64 // Accepted is part of Entered
@@ -74,7 +76,8 @@ const enteredByEstate = `SELECT survey_id, estate_id, COUNT(*) AS entered,
 SUM(CASE WHEN channel = 'accepted' THEN 1 ELSE 0 END) AS accepted FROM survey_responses
 WHERE survey_id IN ? AND channel <> 'mini_program' GROUP BY survey_id, estate_id`
 
-// CountEntered counts, by survey and estate, the responses that staff entered or accepted. It omits counts of zero.
+// CountEntered counts, by survey and estate, the responses that staff typed in, or checked and counted for an
+// unverified resident (核对计入). It omits counts of zero.
 func (s *Service) CountEntered(ctx context.Context, surveyIDs []string) (counts []EnteredCount, _ error) {
 	if err := s.DB.Read(ctx).Raw(enteredByEstate, surveyIDs).Scan(&counts).Error; err != nil {
 		return nil, fmt.Errorf("count the responses that staff entered: %w", err)

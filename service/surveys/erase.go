@@ -31,8 +31,9 @@ LIMIT 500) AS due)`
 WHERE survey_id = ? AND released = 1 LIMIT 500) AS due)`
 )
 
-// Erase deletes the answers of surveys that ended before the given time, and the figures of subgroups with fewer than
-// five responses. The totals remain as the survey's published result, as does the record of which homes took part.
+// Erase deletes the answers of surveys that ended before the given time. It also deletes the tallies of subgroups with
+// fewer than five responses, except an estate's consent and satisfaction counts. The totals remain as the survey's
+// published result, as does the record of which homes took part.
 //
 // Law: PIPL art. 19, art. 47.
 func (s *Service) Erase(ctx context.Context, before time.Time) error {
@@ -130,8 +131,8 @@ var (
 	UnlinkParticipants = store.UnlinkColumn("survey_participants", "survey_id", "party_id")
 )
 
-// ForgetResident unlinks a departing resident from their survey responses and erases the encrypted answers, which then
-// drop out of the surveys' figures.
+// ForgetResident unlinks a resident who deletes their account from their survey responses. It also erases their
+// encrypted answers, which then drop out of the surveys' results.
 func ForgetResident(tx *gorm.DB, residentID string) error {
 	const encrypted = "SELECT survey_id FROM survey_responses WHERE resident_id = ? AND sealed <> ''"
 	var surveys []string

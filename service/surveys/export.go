@@ -229,7 +229,8 @@ func (s *Service) Export(ctx context.Context, caller model.Caller, v *model.Surv
 	}))
 }
 
-// eachWhole is like eachResponse, but always includes each response's encrypted answers, such as free text.
+// eachWhole calls fn for each response that counts in a survey, including the answers that are stored encrypted, such
+// as free text. For a non-anonymous survey, the string argument can add an SQL condition.
 func (s *Service) eachWhole(ctx context.Context, v *model.Survey, and string, fn func(reply)) error {
 	return s.eachResponse(s.DB.Read(ctx), v, []opinion.Question{{Sensitive: true}}, and, fn)
 }

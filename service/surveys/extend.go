@@ -14,8 +14,8 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// ErrEnded rejects extending a survey that has closed or is about to. If it were reopened, two sets of final figures
-// could differ by one person's answer.
+// ErrEnded rejects extending a survey that has closed or closes within a minute. Reopening it would give two final
+// results, whose difference could reveal one person's answer.
 var ErrEnded = fault.New(fault.Conflict, "survey_ended", "问卷已经结束或不到一分钟就截止，不能延长；结束后可以再发起一轮")
 
 // extensionMargin is how long before the close an extension is last accepted, so that it commits before any replica

@@ -29,8 +29,8 @@ func partOf(by Slicing, key string) string { return string(by) + "/" + key }
 // slicings are the dimensions by which survey responses are tallied.
 var slicings = []Slicing{ByEstate, ByBuilding, ByUnit, ByFloorGroup, ByRelation, ByChannel}
 
-// storedFigures holds a survey's precomputed tally, and the changes still to be added to it by part (the total or a
-// subgroup).
+// storedFigures holds a survey's stored tally of all responses, and the changes that are not yet stored. The changes
+// are keyed by the total or the subgroup, such as a building, to which they apply.
 type storedFigures struct {
 	survey    *model.Survey
 	questions []opinion.Question
@@ -61,8 +61,8 @@ func (k *storedFigures) tallyOf(part string) *opinion.Tally {
 	return t
 }
 
-// countReply applies do, which adds or removes a response, to the total and to every subgroup that the response belongs
-// to.
+// countReply calls the function do, which adds or removes a response, on the tally of all responses and on that of
+// every subgroup to which the response belongs.
 func (k *storedFigures) countReply(r reply, do func(*opinion.Tally, opinion.Answers)) {
 	do(k.tallyOf(whole), r.answers)
 	for _, by := range slicings {
@@ -86,8 +86,8 @@ func subjectOf(surveyID string) figurelog.Subject {
 	return figurelog.Subject{Kind: figurelog.Survey, ID: surveyID}
 }
 
-// recordResponse writes to the figures' change log that row replaces the response earlier. earlier has an empty ID if
-// there was none.
+// recordResponse logs that the response row replaces an earlier one, so that the survey's stored tallies can be updated
+// later. If there was no earlier response, the argument earlier has an empty ID.
 func (s *Service) recordResponse(tx *gorm.DB, row, earlier *model.SurveyResponse) error {
 	var deltas []delta
 	for _, r := range []*model.SurveyResponse{earlier, row} {
@@ -136,8 +136,8 @@ func (s *Service) countDelta(k *storedFigures, sealed string) error {
 	return nil
 }
 
-// readFigures reads the stored figures of some surveys, and counts the changes not yet stored in memory. db must be a
-// consistent snapshot (see ReadAtOnce).
+// readFigures reads the stored tallies of some surveys, and counts in memory the changes that are not yet stored. db
+// must be a consistent snapshot (see ReadAtOnce).
 func (s *Service) readFigures(db *gorm.DB, surveys ...*model.Survey) (all []*storedFigures, _ error) {
 	var ids []string
 	var subjects []figurelog.Subject
@@ -169,7 +169,8 @@ func (s *Service) readFigures(db *gorm.DB, surveys ...*model.Survey) (all []*sto
 	return all, nil
 }
 
-// countChanges counts the change log's entries into k, or recounts every response if the entries are not sufficient.
+// countChanges adds to k the responses that its stored tallies lack. For a non-anonymous survey it recounts all
+// responses if no tally is stored or a logged change asks for a recount.
 func (s *Service) countChanges(db *gorm.DB, k *storedFigures) error {
 	if k.survey.Anonymous {
 		return s.addHeldBack(db, k)
@@ -308,7 +309,8 @@ func (s *Service) talliesBy(db *gorm.DB, k *storedFigures, by Slicing) (map[stri
 	return out, nil
 }
 
-// addChanges adds to the stored tallies in kept the changes of those parts whose key starts with prefix.
+// addChanges merges the changes that are not yet stored into the given tallies, for the subgroups whose key starts with
+// prefix.
 func (k *storedFigures) addChanges(kept map[string]*opinion.Tally, prefix string) {
 	for part, change := range k.changes {
 		if !strings.HasPrefix(part, prefix) {
@@ -321,14 +323,14 @@ func (k *storedFigures) addChanges(kept map[string]*opinion.Tally, prefix string
 	}
 }
 
-// toCatchUp selects the surveys with the given IDs, and the anonymous surveys that have unreleased answers and are
-// either over or have enough of them to release. Anonymous surveys have no change log entries, because those would
-// reveal when each answer arrived.
+// toCatchUp selects the surveys whose stored tallies need updating. These are the surveys with the given IDs, and the
+// anonymous ones with answers not yet tallied: at least @fewest, or any once the survey is over. Anonymous surveys have
+// no change log entries, because those would reveal when each answer arrived.
 const toCatchUp = `SELECT s.* FROM surveys s WHERE s.id IN @ids OR s.anonymous = 1 AND s.stage = 'published'
 AND (SELECT COUNT(*) FROM survey_answers a WHERE a.survey_id = s.id AND a.released = 0)
 >= CASE WHEN s.closes_at <= @now OR s.closed_at IS NOT NULL THEN 1 ELSE @fewest END ORDER BY s.id`
 
-// CatchUp updates the stored survey figures that are out of date, so that readers have few answers left to count.
+// CatchUp brings the stored tallies of surveys up to date, so that a request for results has few answers left to count.
 func (s *Service) CatchUp(ctx context.Context) error {
 	changed, err := figurelog.ListSubjects(s.DB.Read(ctx), figurelog.Survey)
 	if err != nil {

@@ -22,7 +22,8 @@ func OfMotion(tx *gorm.DB, motionID string) (*model.Survey, error) {
 	return surveyOfMotion(tx, surveyByMotion, motionID)
 }
 
-// HoldOf is like OfMotion, but locks the survey's row until the transaction ends.
+// HoldOf returns the questionnaire that is attached to a motion's ballot (一户一表), or nil if there is none. It locks the
+// survey's row until the transaction ends.
 func (s *Service) HoldOf(tx *gorm.DB, motionID string) (*model.Survey, error) {
 	return surveyOfMotion(tx, s.DB.Locked(surveyByMotion), motionID)
 }
@@ -43,7 +44,8 @@ func (s *Service) Release(tx *gorm.DB, v *model.Survey) error {
 	return nil
 }
 
-// MotionTerms holds the scope, period and homes that a questionnaire inherits from the motion it is attached to.
+// MotionTerms holds the scope, period and homes that a questionnaire inherits from the vote with whose ballot it is
+// handed out (一户一表).
 type MotionTerms struct {
 	Scope, ScopeID, Label string
 	OpensAt, ClosesAt     time.Time
@@ -60,8 +62,9 @@ const (
 	countHomes    = "SELECT COUNT(*) FROM survey_homes WHERE survey_id = ?"
 )
 
-// FollowMotion synchronises a questionnaire with its motion: it is published with the motion, covers the homes on the
-// voter roll and has the same period. It deletes the responses of homes whose ballots no longer count.
+// FollowMotion synchronises a questionnaire with the vote with whose ballot it is handed out (一户一表). The questionnaire
+// is published with the vote, covers the homes on the voter roll and has the same period. The responses of homes whose
+// ballots no longer count are deleted.
 func (s *Service) FollowMotion(tx *gorm.DB, v *model.Survey, c MotionTerms) error {
 	now := s.Now()
 	v.AudienceType, v.AudienceID, v.AudienceLabel = model.AudienceType(c.Scope), c.ScopeID, c.Label
@@ -107,8 +110,9 @@ func (f FilledForm) Validate(v *model.Survey) ([]opinion.Question, opinion.Answe
 
 const formsOfHome = "SELECT * FROM survey_forms WHERE survey_id = ? AND property_id = ? ORDER BY laid_at DESC, id DESC"
 
-// SaveAnswers validates and stores a household's form as a whole, and returns its ID. Identical answers return the ID
-// of the existing form. The caller must have locked the household's ballot.
+// SaveAnswers validates and stores the questionnaire that a household filled in with its ballot (一户一表), and returns the
+// stored form's ID. If the household already has a form with identical answers, it returns that ID. The caller must
+// have locked the household's ballot.
 func (s *Service) SaveAnswers(tx *gorm.DB, v *model.Survey, f FilledForm) (string, error) {
 	questions, answers, err := f.Validate(v)
 	if err != nil {

@@ -10,7 +10,8 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// ReadMailing returns a survey's invitation message with the homes that it addressed, or nil if it has not been sent.
+// ReadMailing returns the households that a survey's invitation addressed, with the kind and start time of its
+// messages. It returns nil if the invitation has not been sent yet.
 func (s *Service) ReadMailing(ctx context.Context, caller model.Caller, v *model.Survey) (*messages.Mailing, error) {
 	if v.ToldAt == nil {
 		return nil, nil

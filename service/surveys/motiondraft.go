@@ -13,7 +13,8 @@ import (
 const followDraft = `UPDATE surveys SET area_code = ?, audience_type = ?, audience_id = ?, audience_label = ?,
 opens_at = ?, closes_at = ? WHERE motion_id = ?`
 
-// FollowDraft copies a draft motion's community, scope and period to its questionnaire, if it has one.
+// FollowDraft copies a draft motion's community, scope and period to the questionnaire that is handed out with its
+// ballot (一户一表), if it has one.
 func (s *Service) FollowDraft(tx *gorm.DB, m *model.Motion) error {
 	err := tx.Exec(followDraft, m.AreaCode, m.ScopeType, m.ScopeID, m.ScopeLabel, m.OpensAt, m.ClosesAt, m.ID).Error
 	if err != nil {

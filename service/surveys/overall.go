@@ -13,8 +13,8 @@ import (
 	"gongdi/model/rule/opinion"
 )
 
-// FindRated returns the index of the question that yields an estate's satisfaction rate (满意率), or -1. A survey that
-// asks for consent, or is attached to a motion, has none.
+// FindRated returns the index of the question that yields an estate's satisfaction rate (满意率), or -1. A survey has no
+// such question if it asks for consent to renewal (改造意愿) or is handed out with a ballot.
 func FindRated(v *model.Survey, questions []opinion.Question) int {
 	if v.MotionID != "" || opinion.AsksConsent(questions) {
 		return -1
@@ -46,8 +46,9 @@ OR EXISTS (SELECT 1 FROM survey_answers a WHERE a.survey_id = s.id)
 OR NOT EXISTS (SELECT 1 FROM survey_responses r WHERE r.survey_id = s.id)
 AND NOT EXISTS (SELECT 1 FROM survey_participants p WHERE p.survey_id = s.id)) ORDER BY s.id`
 
-// BackfillOverall marks the overall satisfaction question in surveys that earlier releases published. It skips erased
-// surveys, because their small estates retain only the figures of the first satisfaction question.
+// BackfillOverall marks the question on overall satisfaction (总体评价题) in surveys that earlier releases published. It
+// skips surveys whose answers were erased: for their small estates only the counts of the first satisfaction question
+// remain, so no other can be chosen.
 func (s *Service) BackfillOverall(ctx context.Context) error {
 	var ids []string
 	if err := s.DB.Read(ctx).Raw(surveysToMark).Scan(&ids).Error; err != nil {

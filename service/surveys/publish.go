@@ -121,7 +121,8 @@ ORDER BY b.resident_id LIMIT 500`
 	boundParty = "CASE s.unit WHEN 'person' THEN b.resident_id ELSE h.property_id END"
 )
 
-// Deliver sends the invitations of the surveys that have opened, in batches of 500 residents and once to each.
+// Deliver sends the pending invitations of open surveys to their residents, in batches of 500. It also deletes the
+// unfinished responses of surveys that have closed.
 func (s *Service) Deliver(ctx context.Context) error {
 	var ids []string
 	now := s.Now()

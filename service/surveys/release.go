@@ -22,8 +22,8 @@ type placedAnswer struct {
 }
 
 // pending holds in memory the anonymous answers that are not yet counted for their estate and building. Their location
-// is never stored: together with the record of who took part in a building, it would reveal a person's answers. A
-// restart loses only subgroup figures of fewer than five answers, never an answer.
+// is never stored: together with the record of who took part in a building, it would reveal a person's answers. After a
+// restart these answers count only in the survey's total.
 type pending struct {
 	mu, letting sync.Mutex
 	of          map[string][]placedAnswer // by survey ID
@@ -44,7 +44,8 @@ func (p *pending) copyAnswers(surveyID string) []placedAnswer {
 	return slices.Clone(p.of[surveyID])
 }
 
-// putBack replaces a survey's first n pending answers with left, in front of the answers that arrived since.
+// putBack removes a survey's first n anonymous answers from memory, and puts those that must still wait (the argument
+// left) in front of any that arrived since.
 func (p *pending) putBack(surveyID string, n int, left []placedAnswer) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -67,8 +68,9 @@ const (
 	releaseAnswers = "UPDATE survey_answers SET released = 1 WHERE survey_id = ? AND released = 0"
 )
 
-// releaseAnonymousAnswers adds held-back anonymous answers to a survey's figures. While the survey is open it adds at
-// least five at a time, so that two views of the figures never differ by a single answer.
+// releaseAnonymousAnswers adds the anonymous answers that are stored but not yet tallied to a survey's results. While
+// the survey is open it waits until there are at least five, so that two views of the results never differ by a single
+// answer.
 func (s *Service) releaseAnonymousAnswers(ctx context.Context, v *model.Survey) error {
 	s.pending.letting.Lock()
 	defer s.pending.letting.Unlock()
@@ -107,8 +109,8 @@ func (s *Service) releaseAnonymousAnswers(ctx context.Context, v *model.Survey) 
 	return err
 }
 
-// releaseAll adds the held-back anonymous answers to the survey's total and marks them as released. If no total is
-// stored, it also counts all answers released earlier.
+// releaseAll adds the anonymous answers that are not yet tallied to the survey's total, and sets their released flag.
+// If no total is stored, it also counts the answers that were released earlier.
 func (s *Service) releaseAll(tx *gorm.DB, k *storedFigures) error {
 	stored, err := s.readTallies(tx, k, []string{whole})
 	if err != nil {
@@ -123,8 +125,8 @@ func (s *Service) releaseAll(tx *gorm.DB, k *storedFigures) error {
 	return nil
 }
 
-// addHeldBack counts into k, for reading only, the anonymous answers of a closed survey that are still held back. While
-// a survey is open, only released answers are shown.
+// addHeldBack adds to k, in memory only, the anonymous answers that its stored tallies lack. While the survey is open
+// it leaves out the answers that are withheld until five have accumulated; after the close it counts all.
 func (s *Service) addHeldBack(db *gorm.DB, k *storedFigures) error {
 	there, over := k.whole != nil, k.survey.StatusAt(s.Now()) == model.SurveyClosed
 	if there && !over {
@@ -137,10 +139,10 @@ func (s *Service) addHeldBack(db *gorm.DB, k *storedFigures) error {
 	return err
 }
 
-// placeAnswers adds anonymous answers to their estate's figures and then to their building's, at least five at a time,
-// and returns those that must still wait. Once the survey is over, it adds fewer if the place then has at least five.
-// So the stored figures of a place always cover five or more answers, and every answer counted for a building is also
-// counted for its estate.
+// placeAnswers adds anonymous answers to the tally of their estate and then to that of their building, and returns
+// those that must still wait. It adds at least five to a place at a time. Once the survey is over, fewer suffice if the
+// place then has five in all. So a place's tally always covers five or more answers, and an answer counted for a
+// building is also counted for its estate.
 func (s *Service) placeAnswers(tx *gorm.DB, k *storedFigures, some []placedAnswer, over bool) ([]placedAnswer, error) {
 	for _, step := range []struct {
 		by   Slicing

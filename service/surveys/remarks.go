@@ -38,8 +38,8 @@ type Remark struct {
 	homeHasTask   bool
 }
 
-// Remarks is a page of a survey's remarks: dangers first, then dissatisfied responses, then the rest, each in
-// door-to-door order.
+// Remarks is a page of the survey responses that express dissatisfaction or have free text. Those that mention a danger
+// (险情) come first, then the dissatisfied, then the rest, each in door-to-door order.
 type Remarks struct {
 	Items        []Remark `json:"items"`
 	Total        int      `json:"total"`
@@ -50,7 +50,7 @@ type Remarks struct {
 	outcomes map[string]model.SurveyRemark // by digest
 }
 
-// WaitingForm is the content of a pending survey answer that awaits a clerk's decision.
+// WaitingForm is the content of a survey answer from an unverified resident, which a clerk must still accept or reject.
 type WaitingForm struct {
 	AuthorID   string
 	Answers    opinion.Answers

@@ -44,9 +44,9 @@ type Receipt struct {
 	At         *time.Time // when the response was given; nil for an anonymous survey
 }
 
-// Respond stores a resident's response to a survey. A household has one response: a later one replaces it, but a
-// tenant's never replaces an owner's. For an anonymous survey, only the fact of participation is stored with the
-// resident's identity.
+// Respond stores a resident's response to a survey. In a non-anonymous survey a later response replaces the earlier,
+// but only an owner can replace an owner's response for the household. An anonymous response cannot be replaced, and is
+// stored apart from the record of who took part.
 func (s *Service) Respond(ctx context.Context, caller model.Caller, v *model.Survey, r Reply) (*Receipt, error) {
 	return s.takeReply(ctx, v, r, func(tx *gorm.DB) (*model.SurveyResponse, error) {
 		return s.newOwnResponse(tx, v, caller, r.PropertyID)
@@ -323,14 +323,14 @@ func (s *Service) answersOf(row *model.SurveyResponse) (opinion.Answers, error) 
 	return answers, err
 }
 
-// outranks reports whether the earlier response blocks one from a respondent with the relation next: only an owner may
-// replace an owner's response for the household.
+// outranks reports whether an earlier survey response may not be replaced by a new respondent, whose relation to the
+// home is the argument next. Only an owner may replace an owner's response for the household.
 func outranks(earlier *model.SurveyResponse, next model.Relation) bool {
 	return earlier.Relation == model.RelationOwner && next != model.RelationOwner && earlier.PartyID == earlier.PropertyID
 }
 
-// isFinal reports whether staff may not overwrite a response: an owner gave it in the mini-program, or a clerk accepted
-// it.
+// isFinal reports whether staff may not overwrite a survey response. That is so if an owner gave it in the
+// mini-program, or if a clerk checked and counted it for an unverified resident (核对计入).
 func isFinal(r *model.SurveyResponse) bool {
 	isOwnersOwn := r.Channel == model.SurveyByPhone && r.Relation == model.RelationOwner
 	return isOwnersOwn || r.Channel == model.SurveyAccepted

@@ -39,7 +39,8 @@ type Results struct {
 	Rate      opinion.Hundredths
 	Channels  map[string]int64 // number of responses by channel; nil for an anonymous survey
 	Visits    map[string]int64 // number of homes by the outcome of the latest door visit
-	Hidden    bool             // the figures are withheld because fewer than five responses are counted
+	// the figures are withheld because fewer than five responses are counted; only if anonymous, or in public results
+	Hidden    bool
 	Questions []opinion.Figure
 	Slices    []Slice
 	Kept      bool // the survey supports the requested breakdown
@@ -84,8 +85,8 @@ func (r reply) sliceKey(by Slicing) string {
 	}
 }
 
-// Results returns a survey's current results, broken down by the given dimension: the stored figures plus later
-// changes. It writes nothing.
+// Results returns a survey's current results, broken down by the given dimension, such as building. It adds the latest
+// responses to the stored tallies in memory and writes nothing.
 func (s *Service) Results(ctx context.Context, v *model.Survey, by Slicing) (r *Results, err error) {
 	err = s.readAtOnce(ctx, v.Anonymous, func(db *gorm.DB) error {
 		read, err := s.readFigures(db, v)
@@ -100,8 +101,8 @@ func (s *Service) Results(ctx context.Context, v *model.Survey, by Slicing) (r *
 	return r, err
 }
 
-// WholeResults is like Results for several surveys, but returns only the totals, without channels, visits or
-// breakdowns.
+// WholeResults returns the current results of several surveys over all their responses, without breakdowns or the
+// counts by channel and door visit.
 func (s *Service) WholeResults(ctx context.Context, surveys []*model.Survey) ([]*Results, error) {
 	if len(surveys) == 0 {
 		return nil, nil
@@ -122,8 +123,8 @@ func (s *Service) WholeResults(ctx context.Context, surveys []*model.Survey) ([]
 	})
 }
 
-// readAtOnce runs read on a consistent database snapshot. If anonymous is set, it also blocks the release of anonymous
-// answers meanwhile.
+// readAtOnce runs the function read on a consistent database snapshot. If anonymous is set, this process meanwhile adds
+// no anonymous answers to the stored tallies.
 func (s *Service) readAtOnce(ctx context.Context, anonymous bool, read func(db *gorm.DB) error) error {
 	if anonymous {
 		s.pending.letting.Lock()
@@ -191,8 +192,8 @@ func (s *Service) countVisits(db *gorm.DB, v *model.Survey, r *Results) error {
 	return nil
 }
 
-// eachResponse calls fn for every response that counts in a survey. The SQL fragment and can add a condition for a
-// non-anonymous survey.
+// eachResponse calls fn for every response that counts in a survey. For a non-anonymous survey, the string argument can
+// add an SQL condition, and encrypted answers are included only if one of the given questions is sensitive.
 func (s *Service) eachResponse(db *gorm.DB, v *model.Survey, questions []opinion.Question, and string,
 	fn func(reply)) (err error) {
 	if v.Anonymous {
@@ -223,8 +224,8 @@ FROM survey_responses WHERE survey_id = ?`+and, v.ID).Rows()
 	return rows.Err()
 }
 
-// eachSheet calls fn for each anonymous answer of a survey. The flags select released answers, held-back (waiting)
-// answers, or both.
+// eachSheet calls fn for the stored answers of an anonymous survey. The flag released selects those already added to
+// the tallies, and the flag waiting those not yet added.
 func (s *Service) eachSheet(db *gorm.DB, surveyID string, released, waiting bool, fn func(reply)) (err error) {
 	rows, err := db.Raw(`SELECT content FROM survey_answers
 WHERE survey_id = ? AND (released = 1 AND ? OR released = 0 AND ?) ORDER BY id`,
@@ -368,8 +369,9 @@ func hideSmallSlices(out []Slice, by Slicing, kept map[string]*opinion.Tally, co
 	}
 }
 
-// hideAmong marks as hidden those member subgroups that could expose too few respondents. of is the enclosing total,
-// which may include responses that are in no subgroup.
+// hideAmong hides those subgroups of an anonymous survey whose results could expose a few respondents. It considers the
+// subgroups that the function member selects. The number passed is the responses of the place that encloses them, which
+// may exceed their sum.
 func hideAmong(out []Slice, of int64, member func(i int) bool) {
 	var sizes []int64
 	var places []int

@@ -13,7 +13,7 @@ import (
 	"gongdi/model/rule/opinion"
 )
 
-// FilesOf returns the owner reference to which the scans of a survey response are attached.
+// FilesOf returns the key under which the scans of a survey response are attached.
 func FilesOf(responseID string) model.About {
 	return model.About{Type: "survey_response", ID: responseID}
 }

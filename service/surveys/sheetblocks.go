@@ -9,8 +9,9 @@ import (
 
 // This file completes the cells that a clerk may leave empty in a questionnaire's workbook, or write in everyday words.
 
-// completeBlock fills the empty cells of a matrix row from the row above. It also attaches a fill-in blank that has no
-// display condition to the "other" option (其他) of the question above.
+// completeBlock completes an imported question q from the question above it. A row of a matrix question (矩阵题) inherits
+// the settings that it leaves empty. A fill-in blank without a display condition is shown when the option 其他 of the
+// question above is chosen.
 func completeBlock(q, above *opinion.Question) {
 	if q.Inline && q.ShowIf == nil {
 		for _, o := range above.Options {

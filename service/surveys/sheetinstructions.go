@@ -25,8 +25,8 @@ var (
 		`[(（](?:注明|说明|写明|自填|[\s　_＿]*)[)）]|[_＿]{2,}|(?:[:：_＿]|—{2,})$)`)
 )
 
-// readInstructions warns of skip instructions and blanks in the text of question i that no display condition or text
-// question implements.
+// readInstructions warns if the text of imported question i has a paper-style instruction that will have no effect: a
+// skip such as 跳至第5题 without a matching display condition, or a blank to write on without a text question.
 func (r *sheetReader) readInstructions(i int) {
 	const advice = "里的跳题说明不起作用：请给要跳过的每道题填写“显示条件”，否则人人都会被问到"
 	q := &r.questions[i]

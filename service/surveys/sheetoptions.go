@@ -113,8 +113,8 @@ func (r *sheetReader) readGrades(q *opinion.Question, p *questionPlace) {
 	}
 }
 
-// remarkOnGrade returns a warning that explains how a typed option is graded, if its author may not expect that grade.
-// Otherwise it returns "".
+// remarkOnGrade returns a warning that says which satisfaction level an imported option counts as, if its author may
+// not expect that level. Otherwise it returns "".
 func remarkOnGrade(written opinion.Option, graded []opinion.Option) string {
 	label := quoteCell(written.Label)
 	switch i := slices.IndexFunc(graded, func(o opinion.Option) bool { return o.Label == written.Label }); {

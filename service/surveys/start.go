@@ -12,15 +12,15 @@ import (
 	"gongdi/model"
 )
 
-// Errors returned by StartSatisfaction.
+// Errors that reject starting an estate's satisfaction survey.
 var (
 	ErrRunning = fault.New(fault.Conflict, "survey_running", "这个小区已有进行中的满意度调查，不重复发起")
 	ErrNoHomes = fault.New(fault.Conflict, "survey_without_homes", "这个小区的名册里没有住宅，请先导入名册")
 )
 
-// StartSatisfaction creates and publishes the short satisfaction survey for one estate. The survey is not anonymous, is
-// read by door number and opens at once. It returns ErrRunning if another such survey is running in that estate. A
-// failure leaves no draft.
+// StartSatisfaction creates and publishes the short satisfaction survey for one estate. It opens at once and is not
+// anonymous, and staff may read its answers by door number. It returns ErrRunning if a published survey of overall
+// satisfaction in that estate has not closed yet. A failure leaves no draft.
 func (s *Service) StartSatisfaction(ctx context.Context, caller model.Caller, estateID string, closesAt time.Time,
 	fairlyCounts bool) (*model.Survey, error) {
 	t, err := TemplateOf("satisfaction_short")
@@ -52,8 +52,8 @@ func (s *Service) StartSatisfaction(ctx context.Context, caller model.Caller, es
 	})
 }
 
-// checkNoneRuns returns ErrRunning if a satisfaction survey is running in the estate. It locks the estate, so that the
-// second of two concurrent starts sees the first.
+// checkNoneRuns returns ErrRunning if a published survey of overall satisfaction in the estate has not closed yet. It
+// locks the estate, so that the second of two concurrent starts sees the first.
 func (s *Service) checkNoneRuns(tx *gorm.DB, estateID string) error {
 	if err := s.DB.HoldRows(tx, "estates", "id = ?", estateID); err != nil {
 		return err
@@ -68,8 +68,8 @@ func (s *Service) checkNoneRuns(tx *gorm.DB, estateID string) error {
 	return nil
 }
 
-// FindLatestRound returns the published survey of overall satisfaction with an estate's renewal that ends last, or nil.
-// all is the estate's list from ListByEstate.
+// FindLatestRound returns, among an estate's published surveys of overall satisfaction with its renewal, the one that
+// ends last, or nil. Pass it the estate's list from ListByEstate.
 func FindLatestRound(all []EstateSurvey) *EstateSurvey {
 	for i := range all {
 		e := &all[i]

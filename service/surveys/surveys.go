@@ -28,7 +28,8 @@ type Service struct {
 	Audit *audit.Log
 	Codes *doorcode.Service
 	store.Clock
-	// AcceptedChanged is called when a response that a clerk had accepted is retracted.
+	// AcceptedChanged is called when staff retract a response that a clerk had checked and counted for an unverified
+	// resident (核对计入).
 	AcceptedChanged func(tx *gorm.DB, responseID string, counts bool) error
 	// ReadWaiting returns a survey's waiting answers by home.
 	ReadWaiting func(db *gorm.DB, surveyID string) (map[string][]WaitingForm, error)
@@ -78,8 +79,9 @@ func (s *Service) FindReadable(ctx context.Context, caller model.Caller, id stri
 	return v, err
 }
 
-// Questions parses and returns a survey's questions. It marks the consent question, even if that was stored without the
-// mark. A per-person survey has none, nor has a questionnaire attached to a motion, because the vote asks for consent.
+// Questions parses and returns a survey's questions. It sets the Consent flag of the question on consent to renewal
+// (改造意愿), even if that was stored without it. It clears the flag in a per-person survey, and in a questionnaire that is
+// handed out with a ballot, because there the vote asks for consent.
 func Questions(v *model.Survey) ([]opinion.Question, error) {
 	var questions []opinion.Question
 	if err := json.Unmarshal([]byte(v.Questions), &questions); err != nil {

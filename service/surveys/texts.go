@@ -20,8 +20,8 @@ type TextAnswer struct {
 	buildingID string
 }
 
-// Texts returns a page of a survey's free-text answers that contain the string holds, optionally for one question.
-// Residents never see these answers. Free text is stored encrypted, so every response that has any is decrypted.
+// Texts returns a page of a survey's free-text answers that contain a search string (the argument holds), optionally
+// for one question. Free text is stored encrypted, so every response that has any is decrypted.
 func (s *Service) Texts(ctx context.Context, v *model.Survey, question, holds string,
 	p registry.Page) ([]TextAnswer, int64, error) {
 	questions, err := Questions(v)
