@@ -39,7 +39,7 @@ type app struct {
 	given     config.Settings    // the settings from the environment and the settings file
 	effective config.Settings    // the given settings merged with those stored from the console
 	reloads   chan chan struct{} // requests to apply stored settings; each is closed when that is done
-	adjust    func()             // repeats the demo's changes on new services; may be nil
+	adjust    func()             // applies the demo's overrides again whenever the services are rebuilt; may be nil
 }
 
 // openApp opens the database, the data key and the file storage, and starts the services. If migrate is false, an older

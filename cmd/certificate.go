@@ -19,8 +19,8 @@ import (
 	"gongdi/service/system"
 )
 
-// certificate is the server's TLS key pair. It follows two files by their content, so it does not
-// matter how they are replaced. A bad pair never displaces the one in use.
+// certificate is the server's TLS key pair, loaded from two files. It detects a change by the files' content, so it
+// does not matter how they are replaced. An invalid pair does not replace a valid one.
 type certificate struct {
 	certFile, keyFile string
 	now               func() time.Time
@@ -32,8 +32,8 @@ type certificate struct {
 	logged  string     // the last reload's error, so that it is logged once
 }
 
-// openCertificate loads the first pair. An expired one is accepted with an error in the log:
-// seals, backups and alarms must go on until somebody renews it.
+// openCertificate loads the TLS key pair at startup. An expired certificate is accepted and logged as an error, because
+// background jobs (sealing votes, backups, alarms) must keep running until somebody renews it.
 func openCertificate(certFile, keyFile string, now func() time.Time) (*certificate, error) {
 	c := &certificate{certFile: certFile, keyFile: keyFile, now: now}
 	if err := c.loadFiles(); err != nil {

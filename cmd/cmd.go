@@ -1,5 +1,5 @@
-// Package cmd holds the commands. It wires the parts together and is the only
-// place that reads the clock.
+// Package cmd implements the commands of the gongdi program. It wires the parts together and supplies the clock that
+// the services use.
 package cmd
 
 import (

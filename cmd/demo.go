@@ -32,10 +32,10 @@ func (demoCommand) Help() string {
 	return "Example:\n  go run . demo\n\nEverything lies in a temporary folder and is gone when the demo ends."
 }
 
-// Run seeds a street and serves it until the context ends.
+// Run fills a temporary database with a made-up street (街道) and serves it until the context ends.
 //
-// Browser tests seed once and serve copies, through a folder that GONGDI_TEST_DEMO names. If it is empty, the demo
-// saves its street there and exits. Otherwise it serves the saved street.
+// Browser tests seed once and serve copies, through a folder that GONGDI_TEST_DEMO names. If that folder holds no saved
+// street, the demo saves its street there and exits. Otherwise it serves the saved street.
 func (c demoCommand) Run(s *environment) (err error) {
 	if err := startLog("error"); err != nil {
 		return err
@@ -118,7 +118,8 @@ func demoSettings(folder, platform string, rateLimit int) config.Settings {
 //nolint:gosec // of a platform that lives as long as the demo
 const demoAESKey = "MDEyMzQ1Njc4OWFiY2RlZjAxMjM0NTY3ODlhYmNkZWY"
 
-// playPlatform serves the stand-ins for WeChat and SMS beside the demo.
+// playPlatform starts local stand-ins for WeChat and the SMS provider. It returns the WeChat stand-in, their base URL
+// and a function that stops them.
 func playPlatform(s *environment) (*standin.Platform, string, func(), error) {
 	platform := standin.New(standin.Config{AppID: "wx-demo", Secret: "demo", Token: "demo", AESKey: demoAESKey,
 		Now: s.now})

@@ -24,9 +24,9 @@ const localDatabase = "data/gongdi.db"
 
 var errDeclined = errors.New("nothing was done")
 
-// findInstallation handles a command that has no settings on a machine with a packaged installation. A read-only
-// command uses the installation's settings, unless a local database exists. Any other command warns that it is not
-// using them, and on a terminal asks for confirmation.
+// findInstallation chooses the settings of a command that was given none, on a machine where Gongdi is installed from a
+// package. A read-only command uses the installation's settings, unless a local database exists. Otherwise the command
+// warns that it is not using them, and on a terminal asks for confirmation.
 func (s *environment) findInstallation() error {
 	if s.config != "" || os.Getenv("GONGDI_DATABASE") != "" || isMissing(s.installed.settingsFile) {
 		return nil

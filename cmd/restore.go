@@ -109,7 +109,8 @@ func (c restoreCommand) Run(s *environment) error {
 }
 
 // finish records the restore by calling record, resumes the backups and lists the settings that differ from the
-// backup's. A restore that is killed before this step counts as a rehearsal (演练).
+// backup's. A restore that is killed before this step counts as a rehearsal (演练), which leaves the old server's backups
+// alone.
 func (c restoreCommand) finish(s *environment, settings config.Settings, out *printer,
 	record func(*backup.Service) error) (err error) {
 	keys, err := vault.Open(settings.DataKeyFile, false)

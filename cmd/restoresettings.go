@@ -57,8 +57,8 @@ func (c restoreCommand) reportSettings(ctx context.Context, given config.Setting
 	return out.err
 }
 
-// forgetAgreedSettings drops the settings of a restored backup that this server has too, so that a later change
-// to one of them raises no warning. It logs the others.
+// forgetAgreedSettings compares the settings saved from a restored backup with this server's. It deletes the saved ones
+// that match, so that a later change to them raises no warning, and logs a warning for each of the others.
 func (h *app) forgetAgreedSettings(ctx context.Context) error {
 	stored, err := settings.Load(ctx, h.db, h.keys)
 	restored := settings.FindRestored(stored)

@@ -21,7 +21,7 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// refuseUnderServer returns store.ErrInUse while a server uses the database that the settings name.
+// refuseUnderServer returns store.ErrInUse if a running server is using the configured database.
 func refuseUnderServer(ctx context.Context, settings config.Settings) error {
 	db, err := openDatabase(ctx, settings)
 	if err != nil {
@@ -62,7 +62,8 @@ func upgradeVotesIfKeyed(s *environment, settings config.Settings, db *store.DB)
 	return err
 }
 
-// holdRestoredVotes finishes a restore and lists the votes that are on hold.
+// holdRestoredVotes finishes a restore and prints the votes whose sealing it suspended (暂缓封存), because ballots cast
+// after the backup may be missing.
 func holdRestoredVotes(s *environment, settings config.Settings, out *printer) (err error) {
 	keys, err := vault.Open(settings.DataKeyFile, false)
 	if err != nil {
@@ -90,10 +91,11 @@ func holdRestoredVotes(s *environment, settings config.Settings, out *printer) (
 	return out.err
 }
 
-// finishRestore completes a restore if the database has a restore mark: it puts unsealed votes on hold (暂缓封存), cancels
-// SMS runs and writes the audit entry. It returns the motions on hold.
-// The mark commits with the restored rows, and no request is served before this has run, so a killed process cannot
-// lose a hold.
+// finishRestore completes a restore, if the database is marked as just restored. It suspends the sealing of unsealed
+// votes (暂缓封存), cancels pending bulk SMS and writes the audit entry. It returns the suspended motions.
+//
+// The mark is committed with the restored rows, and no request is served before this has run, so a killed process
+// cannot skip the suspension.
 func finishRestore(ctx context.Context, votes *voting.Service, settings config.Settings) ([]*model.Motion, error) {
 	backedUpAt, err := store.ReadRestoreMark(ctx, votes.DB)
 	if err != nil || backedUpAt.IsZero() {

@@ -188,7 +188,7 @@ type rosterTemplateCommand struct {
 // Help shows an example.
 func (rosterTemplateCommand) Help() string { return "Example:\n  gongdi roster template 名册.xlsx" }
 
-// Run writes the template.
+// Run writes an empty owners' list (业主名册) for the office to fill in.
 func (c rosterTemplateCommand) Run(*environment) error {
 	file, err := os.OpenFile(c.File, os.O_CREATE|os.O_WRONLY|os.O_EXCL, 0o600)
 	if err != nil {

@@ -59,8 +59,8 @@ type rotation struct {
 	out    *printer
 }
 
-// The waits of a key rotation: takenUp until running servers have loaded the new key, and settled until the data that
-// they encrypted with the old key has been written.
+// The waits of a key rotation. takenUp gives running servers time to load the new key. settled gives them time to
+// finish writing data that they encrypted with the old key.
 var (
 	takenUp = 12 * time.Second
 	settled = writeTimeout + readTimeout

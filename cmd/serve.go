@@ -91,7 +91,7 @@ const (
 	memoryShare = 0.8
 )
 
-// webServer is the one server of a process. Connections wait until it is given a handler.
+// webServer is the process's main HTTP server. Connections wait until it is given a handler.
 type webServer struct {
 	http.Server
 	listener net.Listener
@@ -119,7 +119,8 @@ func (web *webServer) setHandler(handler http.Handler) {
 	}
 }
 
-// setServices hands requests to the application's current services, before their jobs start.
+// setServices routes requests to the application's current services, and lets these read the TLS certificate's status.
+// Call it before their background jobs start.
 func (web *webServer) setServices(h *app) {
 	if web.certificate != nil {
 		web.certificate.setHost(h.effective.PublicHost())

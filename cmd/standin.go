@@ -29,7 +29,7 @@ func (standinCommand) Help() string {
 
 var errNotLoopback = errors.New("the stand-in serves on a loopback address only")
 
-// Run serves until the context ends.
+// Run serves the stand-ins for WeChat and the SMS provider until the context ends.
 func (c standinCommand) Run(s *environment) error {
 	settings, err := config.Read(s.config) // the stand-in has no database
 	if err == nil {

@@ -25,7 +25,7 @@ func (verifyCommand) Help() string {
 		"agrees with itself."
 }
 
-// Run checks the bundle.
+// Run verifies a vote's evidence bundle (证据包) and prints the report. It returns an error if anything does not match.
 func (c verifyCommand) Run(s *environment) error {
 	v, err := c.verifyFiles()
 	switch {
@@ -42,8 +42,8 @@ func (c verifyCommand) Run(s *environment) error {
 	return err
 }
 
-// verification holds the results of checking an evidence bundle (证据包) and, optionally, a receipt, an annulment and a
-// record of service.
+// verification holds the results of checking an evidence bundle (证据包) and, optionally, a ballot receipt (回执), an
+// annulment record (撤销记录) and a record of ballot delivery (送达记录).
 type verification struct {
 	report    evidence.Report
 	receipt   *evidence.ReceiptReport

@@ -15,7 +15,7 @@ func printCount(out *printer, t evidence.Tally, agreeing, opposing string) {
 		opposing, t.Oppose.Heads, t.Oppose.Area, t.Abstain.Heads, t.Abstain.Area, t.Invalid.Heads, t.Invalid.Area)
 }
 
-// printQuestions prints the recount of each question, with its options and any drawing of lots (抽签).
+// printQuestions prints the recount of each question on the ballot, with its options and any drawing of lots (抽签).
 func printQuestions(out *printer, r evidence.Report) {
 	for i, counted := range r.Questions {
 		q := r.Sealed.Motion.Questions[i]

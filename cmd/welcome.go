@@ -8,7 +8,8 @@ import (
 	"gongdi/config"
 )
 
-// announceStart prints the setup link of a database without accounts, and warns an office without backups.
+// announceStart prints the link to the first-time setup if the database has no accounts. Otherwise it logs a warning if
+// no backup passphrase is set.
 func (h *app) announceStart(s *environment, listening net.Addr) error {
 	code, err := h.System.SetupCode(s)
 	if err != nil {
@@ -30,8 +31,8 @@ func (h *app) announceStart(s *environment, listening net.Addr) error {
 }
 
 // siteAddress returns the server's base URL for a browser: the public URL if it is set, and otherwise an address that
-// works on this machine. A server that listens on all interfaces behind a proxy, as in compose.yaml, publishes no port
-// of its own.
+// works on this machine. If the server listens on all interfaces behind a proxy, as in compose.yaml, it returns the
+// proxy's address, https://127.0.0.1.
 func siteAddress(settings config.Settings, listening net.Addr) string {
 	if settings.PublicURL != "" {
 		return strings.TrimSuffix(settings.PublicURL, "/")

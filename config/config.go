@@ -188,8 +188,8 @@ func Parse(file string) (Settings, error) {
 	return s, err
 }
 
-// parse reads the settings without validating them. In production it also reports, in unknown, each GONGDI_ variable
-// that is not a setting, because a misspelt name would leave a default in effect.
+// parse reads the settings without validating them. In production, the result unknown lists the GONGDI_ variables that
+// are not settings, except GONGDI_TEST_*, because a misspelt name would leave a default in effect.
 func parse(file string) (s Settings, unknown, err error) {
 	values := env.ToMap(os.Environ())
 	if file != "" {
@@ -257,8 +257,8 @@ func readFile(path string) (values map[string]string, repeated []string, _ error
 // ListRepeated returns the names that the settings' file sets more than once.
 func (s Settings) ListRepeated() []string { return s.repeated }
 
-// InspectFile records the names that a settings file sets more than once, for when systemd has loaded that file into
-// the environment. It ignores a file that cannot be read or that names another database.
+// InspectFile reads a settings file only to record the names that it sets more than once. It is for a file that systemd
+// has already loaded into the environment. It ignores a file that cannot be read or that names another database.
 func (s *Settings) InspectFile(path string) {
 	if values, repeated, err := readFile(path); err == nil && values["GONGDI_DATABASE"] == s.Database {
 		s.repeated = repeated
@@ -379,7 +379,7 @@ func isProxy(text string) bool {
 	return err == nil && (network.Addr().Is4() && network.Bits() >= 8 || network.Addr().Is6() && network.Bits() >= 32)
 }
 
-// isInside reports whether only this machine or its own network reaches an address.
+// isInside reports whether a listen address is localhost, a loopback address or a private one.
 func isInside(listen string) bool {
 	host, _, err := net.SplitHostPort(listen)
 	if err != nil || host == "localhost" {

@@ -41,8 +41,9 @@ func (s Settings) Compare(backup map[string]string) (differences []settings.Diff
 	return differences
 }
 
-// ListUnrestored returns the settings that differ from those of a restored backup, where nobody has accepted the
-// difference yet. Call it on the result of WithStored.
+// ListUnrestored returns the settings whose values differ from those in a restored backup, unless the difference has
+// been accepted. It leaves out the locations of the database, the uploads and the data key. Call it on the result of
+// WithStored.
 func (s Settings) ListUnrestored() []settings.Difference {
 	return slices.DeleteFunc(s.Compare(s.restored), func(d settings.Difference) bool {
 		return slices.Contains(locations, d.Name)
@@ -74,7 +75,7 @@ func (s Settings) FormatDifferences(backup map[string]string) string {
 	return strings.Join(lines, "\n") + "\n"
 }
 
-// quoteValue keeps systemd and compose from reading a value's characters as their syntax.
+// quoteValue quotes a setting's value where needed, so that systemd and Docker Compose read it literally.
 func quoteValue(value string) string {
 	switch {
 	case strings.Contains(value, "'"):

@@ -31,8 +31,8 @@ func (s Settings) Value(name string) string {
 }
 
 // IsFixed reports whether the environment or the settings file sets the named setting, which the console then cannot
-// change. Setting an AppID also fixes its secrets. In a Settings value that was built in code rather than read, every
-// setting is fixed.
+// change. Setting an AppID there also fixes the other settings with its prefix (GONGDI_WECHAT_ or GONGDI_WEB_). In a
+// Settings value that was built in code rather than read, every setting is fixed.
 func (s Settings) IsFixed(name string) bool {
 	if s.given == nil || strings.HasPrefix(name, "GONGDI_WECHAT_") && s.given["GONGDI_WECHAT_APPID"] != "" {
 		return true
@@ -62,11 +62,12 @@ func (s Settings) WithStored(stored map[string]string) Settings {
 // MiniProgramReleased reports whether there is a mini-program that residents can open.
 func (s Settings) MiniProgramReleased() bool { return s.Wechat.AppID != "" && !s.Wechat.unreleased }
 
-// TemplatesFixed reports whether GONGDI_WECHAT_TEMPLATES is set. An AppID does not fix the templates.
+// TemplatesFixed reports whether GONGDI_WECHAT_TEMPLATES is set, in which case the console cannot choose the WeChat
+// message template. Unlike IsFixed, it ignores whether the AppID is set.
 func (s Settings) TemplatesFixed() bool { return s.Wechat.Templates != "" }
 
-// ChosenTemplate returns the message template that was chosen in the browser. It is empty if the
-// templates are fixed, or if it was chosen for another AppID.
+// ChosenTemplate returns the WeChat message template (订阅消息) that was chosen in the console. It is empty if
+// GONGDI_WECHAT_TEMPLATES is set, or if the template was chosen for another AppID.
 func (s Settings) ChosenTemplate() string { return s.Wechat.chosenTemplate }
 
 // BackupFolder returns the backup folder: GONGDI_BACKUP_DIR, or by default "backups" beside a SQLite database or else
@@ -94,7 +95,7 @@ func (s Settings) dataFolder() string {
 	return filepath.Dir(s.DataKeyFile)
 }
 
-// HasRelativePath reports whether the working folder decides where the database, the uploads or the key are.
+// HasRelativePath reports whether the SQLite database, the uploads folder or the data key file has a relative path.
 func (s Settings) HasRelativePath() bool {
 	uploads, isFolder := strings.CutPrefix(s.Files, "file:")
 	return !filepath.IsAbs(s.dataFolder()) || !filepath.IsAbs(s.DataKeyFile) || isFolder && !filepath.IsAbs(uploads)

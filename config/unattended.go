@@ -10,7 +10,8 @@ import (
 // ServesTLS reports whether the server itself speaks HTTPS.
 func (s Settings) ServesTLS() bool { return s.TLSCert != "" || s.TLSACME != "" }
 
-// BackupCopyKeys returns the credentials of the second copy's bucket: its own, or else those of the files' bucket.
+// BackupCopyKeys returns the credentials of the bucket that holds the second copy of the backups. If none are set, it
+// returns those of the uploads' bucket.
 func (s Settings) BackupCopyKeys() (access, secret string) {
 	if s.BackupCopyAccessKey != "" {
 		return s.BackupCopyAccessKey, s.BackupCopySecretKey

@@ -41,7 +41,8 @@ func (s *Street) assemblyOpen(ctx context.Context) error {
 	return s.castMarks(ctx, m, "w.p.u.x.w..")
 }
 
-// publishAssembly publishes an estate's first assembly, before any other vote of the demo.
+// publishAssembly publishes an estate's first owners' assembly (业主大会). Its vote opens opensAgo days ago and closes
+// closesAgo days ago; a negative number means a day in the future.
 func (s *Street) publishAssembly(ctx context.Context, estate string, opensAgo, closesAgo int) (*model.Motion, error) {
 	s.clock.daysAgo(0)
 	today := quantity.DateOf(s.clock.Now())
@@ -131,7 +132,8 @@ func (s *Street) castMarks(ctx context.Context, m *model.Motion, pattern string)
 	return nil
 }
 
-// marksOf returns the n-th voter's answers. Most agree, and leave out the last two candidates.
+// marksOf returns the n-th voter's answers to the four motions of a demo assembly (业主大会). Most voters agree, and the
+// last two election candidates get the fewest votes.
 func marksOf(m *model.Motion, n int) []vote.Mark {
 	marks := make([]vote.Mark, len(m.Questions))
 	for i, q := range m.Questions {

@@ -63,7 +63,8 @@ var demoCases = []demoCase{
 	{"电梯困人了", "供电局家属院", "1栋1单元", 0.01, nil},
 }
 
-// fileCases files each of demoCases as a resident, and takes its steps.
+// fileCases files each of demoCases (诉求件) as a resident, and then plays its workflow steps, such as accepting,
+// assigning and answering.
 func (s *Street) fileCases(ctx context.Context) error {
 	people := slices.SortedFunc(maps.Values(s.phones), func(a, b resident) int { return cmp.Compare(a.openID, b.openID) })
 	var first string
@@ -96,8 +97,8 @@ var demoWords = map[complaint.Step]string{
 	complaint.Merge: "与前一件相同",
 }
 
-// takeStep takes one step of a case as the proper actor: the resident, the department or the street's clerk. For a
-// lapse it runs the deadline job instead.
+// takeStep performs one workflow step of a case (诉求件) as the resident, the department or the street's clerk, whichever
+// the step needs. For complaint.Lapse it runs the deadline job instead.
 func (s *Street) takeStep(ctx context.Context, resident model.Caller, c model.Complaint,
 	act complaints.StepRequest) error {
 	act.Words = demoWords[act.Step]

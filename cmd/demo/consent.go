@@ -15,8 +15,8 @@ import (
 	"gongdi/service/voting"
 )
 
-// askByVote records an estate as eligible, holds its willingness poll (意愿征询) ago days ago, and creates and returns its
-// project.
+// askByVote records an estate as eligible for renewal, holds its willingness poll (意愿征询), and creates and returns its
+// project. The poll opens the given number of days ago.
 func (s *Street) askByVote(ctx context.Context, estate string, ago float64) (*model.Project, error) {
 	s.clock.daysAgo(ago + 5)
 	if err := s.findEligible(ctx, estate); err != nil {
@@ -51,8 +51,8 @@ func (s *Street) askByBuildings(ctx context.Context, estate string) error {
 
 const pollWorks = "改造内容：屋面防水、雨污分流、楼道照明。"
 
-// askWillingness holds and seals a willingness poll (意愿征询) that opened ago days ago. The poll covers the estate named
-// place, unless the draft d names another scope.
+// askWillingness holds and seals a willingness poll (意愿征询) that opened the given number of days ago. The argument place
+// names the estate that the poll covers, unless the draft d sets another scope.
 func (s *Street) askWillingness(ctx context.Context, d voting.Draft, place string, ago float64) error {
 	s.clock.daysAgo(ago)
 	d.Kind = model.Willingness
@@ -86,8 +86,8 @@ func (s *Street) askBySurvey(ctx context.Context, estate string) error {
 	return s.doorToDoor(ctx, v, 9, 10)
 }
 
-// passScheme starts the publicity period (公示) of an estate's renewal scheme ago days ago, and seeds an owners' vote
-// that passes it.
+// passScheme starts the publicity period (公示) of an estate's renewal scheme the given number of days ago, and seeds an
+// owners' vote that passes it.
 func (s *Street) passScheme(ctx context.Context, estate string, ago float64) error {
 	s.clock.daysAgo(ago)
 	homes, err := s.countHomes(ctx, estate)

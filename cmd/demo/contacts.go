@@ -8,7 +8,8 @@ import (
 	"gongdi/service/registry"
 )
 
-// seedAbsentOwners makes a fifth of each estate's first homes let or empty, most of them with an address.
+// seedAbsentOwners marks every fifth home among each estate's first 60 as let or empty, and gives most of their owners
+// a postal address elsewhere.
 func (s *Street) seedAbsentOwners(ctx context.Context) error {
 	for _, estate := range s.estates {
 		homes, _, err := s.Registry.HomesOf(ctx, s.clerk, registry.Homes{EstateID: estate, Page: registry.Page{Limit: 60}})

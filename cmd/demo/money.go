@@ -75,8 +75,8 @@ func (s *Street) liftMoney(ctx context.Context) error {
 
 type enterVoucherFunc func(context.Context, model.Caller, *model.Pledge, funds.Entry) (*model.Voucher, error)
 
-// bookFor books a voucher (凭证) of the given amount for a pledge: the clerk enters it with enter, and the colleague
-// checks it.
+// bookFor books a money voucher (凭证) of the given amount against a pledge (认缴). The clerk creates it through the
+// function enter, and a colleague checks it.
 func (s *Street) bookFor(ctx context.Context, enter enterVoucherFunc, p *model.Pledge, fen quantity.Fen) error {
 	v, err := enter(ctx, s.clerk, p, funds.Entry{Amount: fen, OnDate: quantity.DateOf(s.clock.Now()),
 		Reference: "回单" + p.Label + strconv.FormatInt(int64(fen), 10)})

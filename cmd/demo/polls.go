@@ -22,8 +22,8 @@ const (
 	namesOnlyEstate = "茶厂宿舍"
 )
 
-// seedTrial seeds the open willingness poll that the demo's 试一试 (try it) button leads to. The poll has reached its
-// quorum, and the visitor has not answered yet.
+// seedTrial seeds the open willingness poll (意愿征询) that the demo's 试一试 (try it) button leads to. The poll has reached
+// its quorum, and the person trying the demo has not answered yet.
 func (s *Street) seedTrial(ctx context.Context) error {
 	m, homes, err := s.openPoll(ctx, trialEstate)
 	if err != nil {
@@ -47,8 +47,8 @@ func (s *Street) seedTrial(ctx context.Context) error {
 	return err
 }
 
-// seedWaitingAnswers seeds a poll in an estate whose owners' list has only names. Ten answers wait for their senders to
-// be verified, and three of them need a clerk's attention.
+// seedWaitingAnswers seeds a poll in an estate whose owners' list has only names. Ten unverified residents answer it,
+// and their answers do not count until they are verified. Three of the answers need a clerk's attention.
 func (s *Street) seedWaitingAnswers(ctx context.Context) error {
 	m, homes, err := s.openPoll(ctx, namesOnlyEstate)
 	if err != nil {
@@ -81,8 +81,8 @@ func (s *Street) seedWaitingAnswers(ctx context.Context) error {
 	return s.seedTypedNumbers(ctx, homes[10:])
 }
 
-// seedTypedNumbers enters the owners' phone numbers for some homes of the estate whose list has only names. The first
-// home's owner has already applied to bind it (绑定), and the number verifies her.
+// seedTypedNumbers enters the owners' phone numbers for the given homes, whose owners' list has only names. The first
+// home's owner has already applied to link her account to it (绑定), so entering her number verifies her.
 func (s *Street) seedTypedNumbers(ctx context.Context, homes []doors.Door) error {
 	listed := func(door doors.Door) smallOwner { return s.listed[namesOnlyEstate+door.Properties[0].Label] }
 	request := binding.BindRequest{Name: listed(homes[0]).name, Relation: model.RelationOwner}
@@ -117,7 +117,7 @@ func (s *Street) openPoll(ctx context.Context, estate string) (*model.Motion, []
 	return m, homes, err
 }
 
-// applyFor creates a resident account that applies to bind (绑定) a home of a small estate, with a phone number that
+// applyFor creates a resident account that applies to bind (绑定) a home in one of smallEstates, with a phone number that
 // WeChat confirms. It returns the account and the id of its binding.
 func (s *Street) applyFor(ctx context.Context, estate string, door doors.Door,
 	request binding.BindRequest) (r resident, _ string, _ error) {

@@ -38,7 +38,8 @@ func (s *Street) findEligible(ctx context.Context, estate string) error {
 	return err
 }
 
-// createProject creates an estate's renewal project with its works and budget, and completes its first step.
+// createProject creates an estate's renewal project with its works and budget, and completes its first step, the
+// survey.
 func (s *Street) createProject(ctx context.Context, estate string) (*model.Project, error) {
 	homes, err := s.countHomes(ctx, estate)
 	if err != nil {
@@ -145,7 +146,7 @@ func (s *Street) underConstruction(ctx context.Context) error {
 }
 
 // renewOnPaper seeds and returns the project of an estate whose votes were held on paper, outside Gongdi. The works
-// ended ago days ago and were then handed over.
+// ended the given number of days ago and were then handed over.
 func (s *Street) renewOnPaper(ctx context.Context, estate string, ago float64) (*model.Project, error) {
 	s.clock.daysAgo(ago + 250)
 	if err := s.findEligible(ctx, estate); err != nil {
@@ -215,7 +216,8 @@ func (s *Street) filePapers(ctx context.Context, p *model.Project, titles map[mo
 	return nil
 }
 
-// buildProject begins the project's works and finishes them ago days ago, with three quarters of the cost paid.
+// buildProject begins the project's works and finishes them the given number of days ago, with three quarters of the
+// cost paid.
 func (s *Street) buildProject(ctx context.Context, p *model.Project, ago float64) error {
 	if err := s.beginWorks(ctx, p, 240); err != nil {
 		return err

@@ -20,8 +20,8 @@ type savedStreet struct {
 	OpenIDs []string
 }
 
-// Save adds a year of history to the seeded street, and writes the file that LoadOrSeed reads into folder, which holds
-// the street's database.
+// Save adds a year of history to the seeded demo street, and writes its logins to the file that LoadOrSeed reads. The
+// folder must be the one that holds the street's database.
 func (s *Street) Save(ctx context.Context, folder string) error {
 	if err := s.fillYear(ctx); err != nil {
 		return err
@@ -40,7 +40,8 @@ func (s *Street) Save(ctx context.Context, folder string) error {
 	return os.WriteFile(filepath.Join(folder, savedFile), content, 0o600)
 }
 
-// LoadOrSeed loads the street that was saved in a folder, or seeds one if there is none.
+// LoadOrSeed loads the demo street that Save wrote to folder, or seeds a new one if there is none. It reports whether
+// it loaded one.
 func (s *Street) LoadOrSeed(ctx context.Context, folder string) (loaded bool, _ error) {
 	content, err := os.ReadFile(filepath.Join(folder, savedFile))
 	if errors.Is(err, os.ErrNotExist) {

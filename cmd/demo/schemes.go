@@ -93,7 +93,8 @@ func (s *Street) createSchemes(ctx context.Context) error {
 	return err
 }
 
-// publiciseBuilding publishes the scheme of a building in 供电局家属院, and begins its publicity.
+// publiciseBuilding publishes the renewal scheme of a building in the estate 供电局家属院, and starts its publicity period
+// (公示).
 func (s *Street) publiciseBuilding(ctx context.Context, label string) (*model.Scheme, error) {
 	const estate = "供电局家属院"
 	var building string

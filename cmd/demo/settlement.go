@@ -45,7 +45,7 @@ func (s *Street) liftSettled(ctx context.Context) error {
 	return nil
 }
 
-// agreeOnLift has the last stairwell of an estate vote on a plan and sign it.
+// agreeOnLift seeds a lift plan for an estate's last stairwell. The owners pass it by vote and sign its cost agreement.
 func (s *Street) agreeOnLift(ctx context.Context, estate string) (*lifts.Plan, error) {
 	s.clock.daysAgo(38.5)
 	var unit string
@@ -87,7 +87,8 @@ func (s *Street) putLift(ctx context.Context, unit string) (*lifts.Plan, *model.
 	return p, m, s.Lifts.LinkMotion(ctx, s.clerk, p.Plan.ID, m.ID)
 }
 
-// signLift has every paying home sign the lift's cost agreement, apart from the home whose id is except.
+// signLift has the paying homes sign the lift's cost agreement. The argument except is the id of a home that does not
+// sign, or "".
 func (s *Street) signLift(ctx context.Context, p *lifts.Plan, except string) error {
 	for _, own := range p.Shares {
 		if own.Fen == 0 || own.PropertyID == except {

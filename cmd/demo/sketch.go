@@ -12,8 +12,8 @@ import (
 	"gongdi/model/rule/project"
 )
 
-// uploadSketch stores a made-up picture of a house and a pipe, and returns its id.
-// The pipe is laid as far as done says, in hundredths of a percent.
+// uploadSketch stores a made-up picture of a house and a pipe, and returns its file id. The argument done is how much
+// of the pipe is drawn, in hundredths of a percent.
 func (s *Street) uploadSketch(ctx context.Context, done int) (string, error) {
 	const width, height, ground = 480, 270, 160
 	picture := image.NewRGBA(image.Rect(0, 0, width, height))

@@ -12,8 +12,8 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// smallEstates lists extra demo estates for the stages that no estate of the embedded owners' list is in. Each building
-// has one stairwell and two homes per floor.
+// smallEstates lists extra demo estates, which show the stages of renewal that the embedded owners' list does not. Each
+// building has one stairwell and two homes per floor.
 var smallEstates = []struct {
 	name, community              string
 	builtYear, buildings, floors int
@@ -62,7 +62,7 @@ func (s *Street) importSmallEstates(ctx context.Context) error {
 	return s.importList(ctx, list)
 }
 
-// seedStages advances each of smallEstates to its stage of renewal, meeting the conditions (关口) of every step.
+// seedStages advances each of smallEstates to its stage of renewal, by calling its advance function.
 func (s *Street) seedStages(ctx context.Context) error {
 	for _, e := range smallEstates {
 		if e.advance == nil {

@@ -58,7 +58,7 @@ func New(s *server.Server, platform *standin.Platform, clock *Clock) *Street {
 	return &Street{Server: s, platform: platform, clock: clock}
 }
 
-// Logins returns the staff accounts and the openid of an owner who has yet to vote.
+// Logins returns the demo's staff accounts, and the WeChat openid of an owner who has yet to vote.
 func (s *Street) Logins() ([]server.DemoAccount, string) { return s.logins, s.first }
 
 type resident struct {
@@ -300,8 +300,8 @@ func (s *Street) publiciseParking(ctx context.Context) error {
 	return s.Messages.Push(ctx)
 }
 
-// surveyClosing seeds a willingness poll that closes tomorrow, and reminds the voters who have not answered. WeChat
-// rejects one reminder, which leaves a dead letter for the office.
+// surveyClosing seeds a willingness poll (意愿征询) that closes in a day and a half, and reminds the voters who have not
+// answered. WeChat rejects one reminder, so that the office has an undelivered message to look at.
 func (s *Street) surveyClosing(ctx context.Context) error {
 	s.clock.daysAgo(12)
 	now := s.clock.Now()
@@ -330,7 +330,7 @@ func (s *Street) surveyClosing(ctx context.Context) error {
 	return s.Messages.Push(ctx)
 }
 
-// bindSilent binds (绑定) the owners of up to most homes that have not voted on the motion.
+// bindSilent gives accounts (绑定) to owners who have not voted on the motion. The argument most limits their number.
 func (s *Street) bindSilent(ctx context.Context, m *model.Motion, most int) error {
 	doors, _, err := s.Voting.Doors.List(ctx, doors.Query{MotionID: m.ID, Participation: doors.NotYet, Limit: most})
 	for _, door := range doors {

@@ -16,7 +16,7 @@ import (
 )
 
 // surveySatisfaction seeds a finished satisfaction survey of a renewed estate, with public results. The survey began
-// ago days ago.
+// the given number of days ago.
 func (s *Street) surveySatisfaction(ctx context.Context, estate string, ago float64) error {
 	s.clock.daysAgo(ago)
 	survey, err := s.publishSurvey(ctx, "satisfaction", estate, 14)
@@ -115,8 +115,8 @@ func (s *Street) answeredByMany(ctx context.Context, v *model.Survey) error {
 	})
 }
 
-// doorToDoor enters a survey's door-to-door visits. The fraction some/of of the homes answers, and at the others nobody
-// is at home.
+// doorToDoor enters a survey's door-to-door visits. The last two arguments give the fraction of homes that answer, such
+// as 9 in 10. At the other homes nobody is in.
 func (s *Street) doorToDoor(ctx context.Context, v *model.Survey, some, of int) error {
 	doors, _, err := s.Surveys.Doors(ctx, s.clerk, v, registry.DoorFilter{Page: registry.Page{Limit: 2000}})
 	if err != nil {

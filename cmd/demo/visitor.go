@@ -12,8 +12,8 @@ import (
 	"gongdi/service/voting/doors"
 )
 
-// bindVisitor binds the owner whose account the demo's visitor uses: an owner on an upper floor who has not voted on
-// the motion yet.
+// bindVisitor creates the resident account for the person trying the demo. It belongs to an owner on an upper floor who
+// has not voted on the motion yet.
 func (s *Street) bindVisitor(ctx context.Context, m *model.Motion) error {
 	silent, _, err := s.Voting.Doors.List(ctx, doors.Query{MotionID: m.ID, Participation: doors.NotYet, Limit: 1000})
 	if err != nil {
@@ -40,8 +40,8 @@ func (s *Street) bindVisitor(ctx context.Context, m *model.Motion) error {
 	return fmt.Errorf("no owner is left to vote on %s", m.Title)
 }
 
-// awaitVisitor seeds a lift that the home's stairwell has passed without this home's vote. The visitor's signature is
-// the only one missing from the cost agreement.
+// awaitVisitor seeds a lift plan that the home's stairwell has passed without this home's vote. The home belongs to the
+// person trying the demo, and only its signature is missing from the cost agreement.
 func (s *Street) awaitVisitor(ctx context.Context, home *model.Property) error {
 	s.clock.daysAgo(38.8)
 	p, m, err := s.putLift(ctx, home.UnitID)

@@ -1,4 +1,4 @@
-// Package accesslog writes one JSON line a request into a file a day, and deletes expired files.
+// Package accesslog writes one JSON line per request to a daily file, and deletes expired files.
 //
 // Law: 互联网政务应用安全管理规定 art. 20: access logs are kept for at least a year.
 package accesslog

@@ -13,7 +13,7 @@ const TTL = time.Second
 
 const (
 	minSweep   = 256    // entries at which expired ones are first removed
-	maxEntries = 20_000 // bounds the memory; beyond it the cache starts empty
+	maxEntries = 20_000 // bounds the memory; a sweep that leaves half of it empties the cache
 )
 
 // Cache maps keys to short-lived values. The zero value is empty and ready for use.
@@ -46,7 +46,8 @@ func (c *Cache[K, V]) Get(key K, now time.Time) (value V, ticket Ticket, ok bool
 	return value, Ticket{c.generation, now}, ok
 }
 
-// Put caches a value for TTL from the ticket's instant, or until the first of the deadlines after it.
+// Put caches a value for TTL, counted from the time of the Get that returned the ticket. The value expires earlier if
+// one of the deadlines falls within that time.
 func (c *Cache[K, V]) Put(key K, value V, ticket Ticket, deadlines ...time.Time) {
 	until := ticket.at.Add(TTL)
 	for _, deadline := range deadlines {

@@ -8,8 +8,9 @@ import (
 	"path/filepath"
 )
 
-// KeepOwner changes the owner of a file that root has just created to the owner of its folder, so that the service can
-// still use it. If root owns the folder, it uses the owner of the file to be replaced. A failure is only logged.
+// KeepOwner hands a file that root has just created to the owner of its folder, so that the service can still use it.
+// If root owns the folder, it takes the owner of the file named in replaces. It does nothing unless the process runs as
+// root, and a failure is only logged.
 func KeepOwner(made *os.File, replaces ...string) {
 	if os.Geteuid() != 0 {
 		return
@@ -26,7 +27,8 @@ func KeepOwner(made *os.File, replaces ...string) {
 	}
 }
 
-// MakeFolder makes a private folder and its missing parents, each with KeepOwner.
+// MakeFolder creates a folder and its missing parents with mode 0700. When run as root, it gives each new folder to the
+// owner of its parent (see KeepOwner).
 func MakeFolder(path string) error {
 	path = filepath.Clean(path)
 	parent := filepath.Dir(path)

@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-// Kind is the category of an Error. Only the API uses it, to choose the HTTP status.
+// Kind is the category of an Error. The API chooses the HTTP status by it.
 type Kind int
 
 // The kinds of error, in the order of their HTTP statuses.

@@ -45,8 +45,8 @@ type bucket struct {
 var hostStyleDomains = []string{".myqcloud.com", ".tencentcos.cn", ".myhuaweicloud.com", ".myhuaweicloud.eu",
 	".aliyuncs.com"}
 
-// chooseLookup returns whether requests put the bucket's name in the host or in the path. An empty style is chosen by
-// the storage provider's host name.
+// chooseLookup returns whether requests put the bucket's name in the host or in the path. If style is empty, the
+// storage provider's host name decides.
 func chooseLookup(style, host string) (minio.BucketLookupType, error) {
 	insists := slices.ContainsFunc(hostStyleDomains, func(d string) bool {
 		return strings.HasSuffix(strings.ToLower(host), d)

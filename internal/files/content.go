@@ -141,7 +141,7 @@ var audioTypes = map[string]string{
 }
 
 // hasOnlySound reports whether an MP4 file has audio tracks and no video tracks. Many phones and browsers give their
-// audio recordings a video type. A track's type is in the 12 bytes that follow the name of its handler box.
+// audio recordings a video type. A track's type is the last 4 of the 12 bytes that follow the name of its handler box.
 func hasOnlySound(content []byte) bool {
 	kinds := map[string]bool{}
 	for _, box := range bytes.Split(content, []byte("hdlr"))[1:] {

@@ -110,9 +110,9 @@ func (s *Service) readUpload(ctx context.Context, caller model.Caller, from io.R
 
 const filesByID = "SELECT * FROM files WHERE id IN ?"
 
-// Attach attaches the caller's own uploads to the record about, within the transaction that creates the record. Files
+// Attach attaches the caller's own uploads to the given record, within the transaction that creates the record. Files
 // already attached to that record stay, whoever uploaded them. It returns a field error at location for a file that
-// does not exist, is not the caller's, or is attached to another record.
+// does not exist, is not the caller's, is attached to another record, or is a Word or Excel file.
 func Attach(tx *gorm.DB, caller model.Caller, about model.About, ids []string, location string) error {
 	return attachUploads(tx, about, ids, location, func(f model.File) bool {
 		return canAttach(f, caller, about) && OfficeExtensions[f.MediaType] == ""
@@ -152,13 +152,13 @@ func canAttach(f model.File, caller model.Caller, about model.About) bool {
 	return f.OwnerKind == caller.Kind && f.OwnerID == caller.ID
 }
 
-// DetachBut detaches all files from the record about, except those in ids. Detached files are removed unless they are
-// attached again soon.
+// DetachBut detaches the given record's files, except those in ids. The clean-up of unattached uploads then removes
+// them, unless they are attached again first.
 func DetachBut(tx *gorm.DB, about model.About, ids []string) error {
 	return Move(tx, about, model.About{}, ids...)
 }
 
-// Move reattaches the files of the record from to the record to, except those whose ids are in stay.
+// Move transfers the attached files of one record to another record. The files whose ids are in stay are not moved.
 func Move(tx *gorm.DB, from, to model.About, stay ...string) error {
 	err := tx.Exec("UPDATE files SET about_type = ?, about_id = ? WHERE about_type = ? AND about_id = ? AND id NOT IN ?",
 		to.Type, to.ID, from.Type, from.ID, append([]string{""}, stay...)).Error
@@ -237,7 +237,7 @@ func IsPicture(db *gorm.DB, id string) (is bool, err error) {
 	return is, nil
 }
 
-// Content returns the row and the decrypted content of a file that is attached to the record about. The caller must
+// Content returns the row and the decrypted content of a file that is attached to the given record. The caller must
 // already have checked that the user may see that record.
 func (s *Service) Content(ctx context.Context, about model.About, id string) (*model.File, []byte, error) {
 	f, err := s.fileOf(ctx, about, id)
@@ -345,8 +345,8 @@ const (
 	discardedFiles = "SELECT id FROM files WHERE about_type = ? ORDER BY created_at LIMIT 200"
 )
 
-// RemoveUnused removes uploads that stayed unattached too long or were discarded. It deletes the content before the
-// row, so that an interrupted run can be continued from the remaining rows.
+// RemoveUnused removes up to 200 uploads that stayed unattached too long or were discarded. It deletes the content
+// before the row, so that an interrupted run can be continued from the remaining rows.
 func (s *Service) RemoveUnused(ctx context.Context) error {
 	before := s.Now().Add(-looseFor)
 	err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error { return tx.Exec(giveUpLoose, discarded, before).Error })

@@ -20,7 +20,8 @@ type markupChecker struct {
 	fields  bytes.Buffer // Word's field codes, one a line; a code may be split over several runs
 }
 
-// readPart unpacks and checks a part of a declared size.
+// readPart unpacks one XML part of a Word or Excel file and checks it for active content. The argument size is the
+// part's declared unpacked size.
 func (m *markupChecker) readPart(part io.Reader, size uint64) error {
 	if size > m.room {
 		return errOfficeLarge

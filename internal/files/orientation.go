@@ -48,7 +48,7 @@ func readTIFFOrientation(tiff []byte) int {
 	return 1
 }
 
-// turnUpright returns the picture rotated or mirrored according to the EXIF orientation held.
+// turnUpright returns the picture rotated or mirrored according to the given EXIF orientation, from 1 to 8.
 func turnUpright(i image.Image, held int) image.Image {
 	if held == 1 {
 		return i

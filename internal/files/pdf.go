@@ -67,8 +67,8 @@ func checkPDF(content []byte) error {
 	}
 }
 
-// compressionOf inspects an object stream's dictionary. packed reports whether the stream is compressed, and known
-// whether its encoding is supported here: none, or plain FlateDecode.
+// compressionOf inspects the dictionary of a PDF object stream. The first result reports whether the stream is
+// compressed. The second reports whether its encoding is supported here: none, or plain FlateDecode.
 func compressionOf(dictionary []string) (packed, known bool) {
 	filters := 0
 	for i, word := range dictionary {

@@ -9,7 +9,7 @@ import (
 	"gongdi/internal/fault"
 )
 
-// Options are the values that differ between the mini-programs of two counties.
+// Options are the values that differ between deployments of the mini-program, such as the AppID and the server's URL.
 type Options struct {
 	AppID string
 	URL   string // the server's base URL, without a path

@@ -1,6 +1,6 @@
 // Package sms is a client for Tencent Cloud SMS. It never repeats a request, because the provider has no idempotency
-// key. From the provider's responses it passes on only codes and a receipt's masked reason, because their texts may
-// quote a phone number or a key.
+// key. It passes on the provider's error codes but not its error texts, which may quote a phone number or a key. Phone
+// numbers in a delivery receipt's reason are masked.
 package sms
 
 import (
@@ -54,7 +54,7 @@ func NewLocal(baseURL string) (Client, error) {
 	return Client{u.Scheme, u.Host}, nil
 }
 
-// Request is one text to at most 200 mainland mobile numbers, each of 11 digits.
+// Request asks to send one SMS text to at most 200 mainland mobile numbers, each of 11 digits.
 type Request struct {
 	Numbers    []string
 	TemplateID string

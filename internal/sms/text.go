@@ -13,7 +13,8 @@ const (
 	MaxLength   = 500 // with the sign name and its brackets
 )
 
-// Render returns the text that a phone shows: 【sign name】 and the template with {1}, {2}, … filled in.
+// Render returns the SMS text that a phone shows: the sender's signature (短信签名) in 【】, and the template with {1}, {2},
+// … filled in.
 func Render(signName, template string, params []string) string {
 	var pairs []string
 	for i, value := range params {

@@ -145,7 +145,7 @@ type watchedConn struct {
 	plain   driver.Connector
 }
 
-// Read waits for the server's next bytes.
+// Read reads from the connection, and keeps waiting as long as the database server is answering.
 func (c *watchedConn) Read(p []byte) (int, error) {
 	for {
 		if err := c.SetReadDeadline(time.Now().Add(c.breaker.silence)); err != nil {
@@ -161,7 +161,7 @@ func (c *watchedConn) Read(p []byte) (int, error) {
 	}
 }
 
-// Write waits until the server has taken everything.
+// Write sends all of p, and keeps waiting as long as the database server is answering.
 func (c *watchedConn) Write(p []byte) (written int, err error) {
 	for {
 		if err := c.SetWriteDeadline(time.Now().Add(c.breaker.silence)); err != nil {

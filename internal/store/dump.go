@@ -98,7 +98,7 @@ func (s *Snapshot) Rows(ctx context.Context, table string, columns func([]string
 	return eachRow(rows, names, row)
 }
 
-// eachRow passes on each row with its values in the order of names.
+// eachRow calls row for each result row, with its values in the order of the given column names.
 func eachRow(rows *sql.Rows, names []string, row func([]any) error) error {
 	types, err := rows.ColumnTypes()
 	if err != nil {
@@ -240,7 +240,7 @@ func loadDatabase(ctx context.Context, db *DB, version int64, fill func(*Loading
 	return l.tx.Commit()
 }
 
-// inspectTable notes a table's columns. It returns ErrNotEmpty if the table has a row.
+// inspectTable records a table's column names. It returns ErrNotEmpty if the table has a row.
 func (l *Loading) inspectTable(ctx context.Context, table string) (err error) {
 	//nolint:gosec // the name is the schema's own, and quoted
 	rows, err := l.tx.QueryContext(ctx, "SELECT * FROM "+quoteName(table)+" LIMIT 1")

@@ -20,7 +20,7 @@ func init() { schema.RegisterSerializer("encrypted", encryptedText{}) }
 
 // UseVault sets the data key for idempotency keys, for Encrypt, and for string fields that are tagged
 // `gorm:"serializer:encrypted" vault:"binding.reason"`. Such a field is plain in memory and encrypted in its column.
-// The first call comes before the database is used concurrently.
+// The first call must come before the database is used concurrently.
 func (d *DB) UseVault(keys *vault.Vault) error {
 	for _, pool := range []*gorm.DB{d.write, d.read} {
 		plugin, registered := pool.Plugins[vaultPluginName].(*vaultPlugin)

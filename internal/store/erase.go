@@ -46,8 +46,9 @@ func (e Erasure) Erase(tx *gorm.DB, where string, args map[string]any) (int64, e
 	return done.RowsAffected, nil
 }
 
-// EraseSome erases the matching rows of up to most key values in its own transaction, and reports whether more may
-// remain. It finds the keys before the transaction, because that may take seconds and must not block writers.
+// EraseSome erases one batch of the matching rows in its own transaction, and reports whether more may remain. The
+// argument most limits the batch's ids (or other keys; see By). It finds them before the transaction, because that may
+// take seconds and must not block writers.
 func (e Erasure) EraseSome(ctx context.Context, db *DB, where string, args map[string]any,
 	most int) (more bool, _ error) {
 	var ids []string
@@ -72,14 +73,16 @@ func (e Erasure) EraseSome(ctx context.Context, db *DB, where string, args map[s
 // and is still counted, but cannot be traced to the person.
 type Unlinking struct{ table, scope, column string }
 
-// UnlinkColumn returns the Unlinking of a column that forms a unique key together with the column scope.
+// UnlinkColumn returns an Unlinking, which replaces the person's id in the given column with a random id. The argument
+// scope names the other column of the table's unique key.
 func UnlinkColumn(table, scope, column string) Unlinking { return Unlinking{table, scope, column} }
 
 // Table returns the name of the table that the Unlinking applies to.
 func (u Unlinking) Table() string { return u.table }
 
-// EraseSome unlinks up to most matching rows in its own transaction, and reports whether more may remain. The condition
-// must not match a row again once it is unlinked.
+// EraseSome replaces the person's id with a random id in one batch of matching rows, in its own transaction, and
+// reports whether more may remain. The argument most limits the batch. The condition must not match a row again
+// afterwards.
 func (u Unlinking) EraseSome(ctx context.Context, db *DB, where string, args map[string]any,
 	most int) (more bool, _ error) {
 	var rows []struct{ Scope, Person string }

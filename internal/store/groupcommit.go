@@ -98,7 +98,8 @@ func (t *groupCommit) joinShared(ctx context.Context, gone func() error,
 	return s, err
 }
 
-// leaveShared ends the open transaction, unless it is intact and another writer waits to join it.
+// leaveShared commits the shared transaction, or rolls it back if it is not intact. An intact transaction stays open if
+// another writer is waiting and maxWriters is not reached.
 func (t *groupCommit) leaveShared(intact bool) {
 	s := t.open
 	if !intact || t.waiting.Load() == 0 || s.writers >= maxWriters {

@@ -26,7 +26,7 @@ type txGuard struct {
 	ended      error // the error that later statements return until the rollback
 }
 
-// noteError records whether err has ended the transaction, and returns it.
+// noteError marks the transaction as ended if err may have rolled it back. It returns err unchanged.
 func (g *txGuard) noteError(err error) error {
 	//nolint:errorlint // database/sql compares these two signals by identity
 	if err == nil || err == io.EOF || err == driver.ErrSkip || !g.inTx || g.ended != nil {

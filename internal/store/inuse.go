@@ -49,8 +49,8 @@ func (d *DB) MarkInUse(ctx context.Context) (release func(), err error) {
 	return release, nil
 }
 
-// openInUseFile opens the file whose lock marks an SQLite database. Its name
-// begins with a dot, so that it stays when the database's files are deleted by a pattern.
+// openInUseFile opens the lock file that shows that a server is using a SQLite database. Its name begins with a dot, so
+// that it stays when the database's files are deleted by a pattern.
 func (d *DB) openInUseFile(mode string, waitMillis int) (*sql.DB, error) {
 	path := filepath.Join(filepath.Dir(d.path), "."+filepath.Base(d.path)+".serving")
 	if err := restrictToOwner(path); err != nil {
@@ -111,7 +111,7 @@ func sleepUnlessDone(ctx context.Context, d time.Duration) bool {
 	}
 }
 
-// CheckUnused returns ErrInUse while a server has marked this database.
+// CheckUnused returns ErrInUse if a running server is using this database (see MarkInUse).
 func (d *DB) CheckUnused(ctx context.Context) error {
 	if d.engine == engineMySQL {
 		var holder sql.NullInt64

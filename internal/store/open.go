@@ -30,8 +30,8 @@ import (
 // ErrAddress is returned when GONGDI_DATABASE is not a valid SQLite or MySQL address.
 var ErrAddress = errors.New("database address must be sqlite:PATH or mysql:DSN")
 
-// DB is an open database. Writes go through Tx; reads outside a transaction
-// go through Read and never wait for a writer.
+// DB is an open database. Writes go through Tx; reads outside a transaction go through Read and do not wait for a
+// writer's locks.
 type DB struct {
 	write, read *gorm.DB
 	engine      engine
@@ -299,8 +299,8 @@ func (d *DB) ReleaseCache(ctx context.Context) error {
 	return nil
 }
 
-// CountStatements returns how many statements were sent since Open, BEGIN and COMMIT included. A pipeline's packet
-// counts once, and so does a statement that is prepared for many rows.
+// CountStatements returns how many SQL statements were sent since Open, BEGIN and COMMIT included. Statements that are
+// sent together in one packet count as one, and so does a prepared statement that runs for many rows.
 func (d *DB) CountStatements() int64 { return d.sent.Load() }
 
 // Free returns the free bytes on the disk of a SQLite database. For a MySQL server, whose disk is unknown here, it

@@ -78,8 +78,8 @@ func (d *DB) ForceIndex(name string) string {
 	return " FORCE INDEX (" + name + ")"
 }
 
-// One returns the first row of a query, or fault.ErrNotFound if there is none. The argument of names the row in error
-// messages.
+// One returns the first row of a query, or fault.ErrNotFound if there is none. The second argument names the row in
+// error messages.
 func One[T any](db *gorm.DB, of, query string, args ...any) (*T, error) {
 	var row T
 	if err := db.Raw(query, args...).Take(&row).Error; err != nil {
@@ -88,7 +88,8 @@ func One[T any](db *gorm.DB, of, query string, args ...any) (*T, error) {
 	return &row, nil
 }
 
-// ReadNames maps the first of a query's two text columns to the second. Of equal keys the last row wins.
+// ReadNames runs a query of two text columns and returns a map from the first to the second. If a key repeats, the last
+// row wins.
 func ReadNames(db *gorm.DB, query string, args ...any) (map[string]string, error) {
 	rows, err := db.Raw(query, args...).Rows()
 	if err != nil {

@@ -43,7 +43,8 @@ func (c jsonColumn) Scan(column any) error {
 	return json.Unmarshal([]byte(text.String), c.value)
 }
 
-// RunQueries runs one or more queries in their order, in one round trip where db is a batch's transaction.
+// RunQueries runs one or more queries in order. In a pipelined MariaDB transaction (see BatchWriter) they take one
+// round trip.
 func RunQueries(db *gorm.DB, queries ...Query) error {
 	if p, pipelined := db.Statement.ConnPool.(*pipeline); pipelined {
 		for _, q := range queries[:len(queries)-1] {
@@ -59,7 +60,8 @@ func RunQueries(db *gorm.DB, queries ...Query) error {
 	return nil
 }
 
-// readResults sends the last query, behind those that are queued, and reads the results of all.
+// readResults sends the last of the queries together with any statements that a pipeline has queued, and scans the
+// result sets of all the queries.
 func readResults(db *gorm.DB, queries []Query) error {
 	last := queries[len(queries)-1]
 	rows, err := db.Statement.ConnPool.QueryContext(db.Statement.Context, last.SQL, last.Args...)

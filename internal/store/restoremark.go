@@ -16,7 +16,7 @@ const (
 )
 
 // MarkRestored stores a restore mark in the same transaction as the loaded rows. The mark says that the follow-up work
-// of a restore, such as putting votes on hold, is still to be done.
+// of a restore, such as suspending the sealing of votes (暂缓封存), is still to be done.
 func (l *Loading) MarkRestored(ctx context.Context, backedUpAt time.Time) error {
 	_, err := l.tx.ExecContext(ctx, "REPLACE INTO "+restoreTable+" VALUES (?)", backedUpAt.UnixMilli())
 	if err != nil {
@@ -25,7 +25,8 @@ func (l *Loading) MarkRestored(ctx context.Context, backedUpAt time.Time) error 
 	return nil
 }
 
-// ReadRestoreMark returns the instant that MarkRestored stored; zero when there is no mark.
+// ReadRestoreMark returns the time of the backup that was restored, if the follow-up work of that restore is still to
+// be done (see MarkRestored). Otherwise it returns the zero time.
 func ReadRestoreMark(ctx context.Context, db *DB) (time.Time, error) {
 	if exists, err := db.HasTable(ctx, restoreTable); err != nil || !exists {
 		return time.Time{}, err
@@ -40,7 +41,8 @@ func ReadRestoreMark(ctx context.Context, db *DB) (time.Time, error) {
 	return time.UnixMilli(marks[0]).UTC(), nil
 }
 
-// ClearRestoreMark removes the mark, and reports whether it was still there.
+// ClearRestoreMark removes the mark of an unfinished restore (see MarkRestored), and reports whether it was still
+// there.
 func ClearRestoreMark(tx *gorm.DB) (bool, error) {
 	cleared := tx.Exec("DELETE FROM " + restoreTable)
 	return cleared.RowsAffected > 0, cleared.Error

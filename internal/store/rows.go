@@ -20,9 +20,9 @@ const (
 	rowsPerPrepared = 10
 )
 
-// InsertRows adds rows to "table (column, …)" in the way that each engine is quickest: a
-// server gets many in one statement, SQLite one prepared statement many times. After an
-// error some of the rows may be in the transaction.
+// InsertRows bulk-inserts rows. The argument into has the form "table (column, …)". MySQL gets many rows in one
+// statement, and SQLite runs one prepared statement many times. After an error some of the rows may remain in the
+// transaction.
 func InsertRows(tx *gorm.DB, into string, rows [][]any) error {
 	if len(rows) == 0 {
 		return nil
@@ -76,8 +76,8 @@ type RowUpdate struct {
 	Values       []any // comparable, one for each column
 }
 
-// UpdateRows updates several rows, each with its own values; on MySQL it uses one statement. The table's key must be
-// (parent, id), and each id must be unique in the table.
+// UpdateRows updates several rows, each with its own values; on MySQL it uses one statement. The table's primary key
+// must consist of the column that the argument parent names and id. Each id must be unique in the table.
 func UpdateRows(tx *gorm.DB, table, parent string, columns []string, rows []RowUpdate) error {
 	if len(rows) == 0 {
 		return nil
@@ -192,8 +192,8 @@ func translateError(tx *gorm.DB, err error) error {
 	return err
 }
 
-// InsertNew inserts a row and reports whether it is new; a duplicate key is no error. The
-// affected rows of ON CONFLICT DO NOTHING cannot tell: MySQL counts the row that it found.
+// InsertNew inserts a row and reports whether it is new; a duplicate key is not an error. It does not use ON CONFLICT
+// DO NOTHING, because MySQL would count an existing row as affected.
 func InsertNew(tx *gorm.DB, row any) (bool, error) {
 	err := tx.Create(row).Error
 	if errors.Is(err, gorm.ErrDuplicatedKey) {
@@ -202,8 +202,9 @@ func InsertNew(tx *gorm.DB, row any) (bool, error) {
 	return err == nil, err
 }
 
-// ReplaceFrom stores the row that is valid for a code from a day on, in a table with the columns code, valid_from and
-// valid_until. The row before it ends on the day before; one that began on that day or later is deleted.
+// ReplaceFrom inserts a new version of the row with the given code, valid from the given day. The table must have the
+// columns code, valid_from and valid_until. The previous version ends on the day before, and versions that begin on
+// that day or later are deleted.
 func ReplaceFrom[T any](tx *gorm.DB, row *T, code string, from quantity.Date) error {
 	err := tx.Where("code = ? AND valid_from >= ?", code, from).Delete(new(T)).Error
 	if err == nil {

@@ -25,7 +25,8 @@ type Schema struct {
 	Compatible bool
 }
 
-// CheckServable returns ErrSchemaOlder or ErrSchemaNewer unless this program may serve the schema.
+// CheckServable returns nil if the database's schema version is the program's own, or a newer one that is declared
+// compatible. Otherwise it returns ErrSchemaOlder or ErrSchemaNewer.
 func (s Schema) CheckServable() error {
 	switch {
 	case s.Version < s.Known:
@@ -36,7 +37,8 @@ func (s Schema) CheckServable() error {
 	return s.CheckKnown()
 }
 
-// CheckKnown returns ErrSchemaNewer for any newer schema, compatible or not.
+// CheckKnown returns ErrSchemaNewer if the database's schema is newer than this program's, even if it is declared
+// compatible.
 func (s Schema) CheckKnown() error {
 	if s.Version > s.Known {
 		return fmt.Errorf("%w (schema %d, this program knows %d)", ErrSchemaNewer, s.Version, s.Known)
@@ -80,7 +82,8 @@ func ReadSchema(ctx context.Context, db *DB) (s Schema, err error) {
 	return s, nil
 }
 
-// Current reports whether this program may serve the database's schema.
+// Current reports whether this program can work with the database's schema version: it is the program's own, or a newer
+// one that is declared compatible.
 func Current(ctx context.Context, db *DB) (bool, error) {
 	s, err := ReadSchema(ctx, db)
 	return err == nil && s.CheckServable() == nil, err
@@ -99,8 +102,8 @@ func (d *DB) HasTable(ctx context.Context, name string) (bool, error) {
 	return n > 0, nil
 }
 
-// declareCompatibility stores which programs may serve this program's schema. It runs before
-// the first step, so that servers of a compatible version stay ready throughout.
+// declareCompatibility records in the database the oldest program version that can work with the new schema. It runs
+// before the first migration step, so that running servers of a compatible version stay ready throughout.
 func (d *DB) declareCompatibility(ctx context.Context, version int64) error {
 	oldest, err := migration.OldestProgram()
 	if err != nil {

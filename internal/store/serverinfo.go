@@ -71,7 +71,8 @@ func (d *DB) readVariables(ctx context.Context, queries ...string) (map[string]s
 	return values, nil
 }
 
-// WasCappedWithin reports whether the server has lately refused the main pool a connection because of a limit.
+// WasCappedWithin reports whether the MySQL server's connection limit rejected a connection of the main pool within the
+// given period.
 func (d *DB) WasCappedWithin(period time.Duration) bool {
 	return d.connector != nil && time.Since(time.UnixMilli(d.connector.cappedAt.Load())) < period
 }

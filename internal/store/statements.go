@@ -86,7 +86,8 @@ func (c *cachingConn) acquire(ctx context.Context, query string) (*cachedStmt, e
 	return &cachedStmt{stmt.(driverStmt), query}, nil
 }
 
-// release takes a statement back and passes on the error of its run. A statement that failed is closed.
+// release returns a statement to the cache after it has run, and passes on the error of that run. A statement that
+// failed is closed instead.
 func (c *cachingConn) release(stmt *cachedStmt, failure error) error {
 	if failure != nil || c.byText[stmt.text] != nil {
 		if err := stmt.Close(); err != nil {
@@ -113,7 +114,8 @@ func (c *cachingConn) remove(element *list.Element) *cachedStmt {
 	return stmt
 }
 
-// cachedRows release their statement when database/sql closes them, which it does once.
+// cachedRows are query rows that return their prepared statement to the cache when they are closed. database/sql closes
+// them only once.
 type cachedRows struct {
 	driverRows
 	conn *cachingConn

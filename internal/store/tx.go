@@ -66,7 +66,8 @@ func runUnderKey[T any](ctx context.Context, db *DB, key Key, fn func(tx *gorm.D
 }
 
 // repeatUnknown runs fn again after a commit whose outcome is unknown. If that commit did succeed, the idempotency key
-// prevents a second write. While the database is unavailable, it returns the error unknown.
+// prevents a second write. If the database is still failing, it returns the first commit's error, which is the last
+// argument.
 func repeatUnknown[T any](ctx context.Context, db *DB, key Key, fn func(tx *gorm.DB) (T, error),
 	unknown error) (T, error) {
 	out, err := runUnderKey(ctx, db, key, fn)
@@ -175,7 +176,7 @@ const (
 
 // HoldRows locks the matching rows until the transaction ends, on every node of a cluster. It increments their
 // lock_version, because a row lock is known to only one node, whereas a write conflicts on all of them. Use it for rows
-// that a transaction bases a decision on but does not change.
+// that a transaction bases a decision on but does not change. It does nothing on SQLite, which has a single writer.
 func (d *DB) HoldRows(tx *gorm.DB, table, where string, args ...any) error {
 	if d.engine == engineSQLite {
 		return nil
@@ -195,17 +196,19 @@ func HoldOne[T any](d *DB, tx *gorm.DB, thing, table, id string) (*T, error) {
 	return One[T](tx, thing+" "+id, "SELECT * FROM "+table+" WHERE id = ?", id)
 }
 
-// Locked returns the query with an exclusive row lock appended. Use it in a transaction that also writes the row;
-// otherwise see HoldRows.
+// Locked returns the query with an exclusive row lock appended, or unchanged on SQLite. Use it in a transaction that
+// also writes the row; otherwise see HoldRows.
 func (d *DB) Locked(query string) string { return d.withLock(query, forUpdate) }
 
-// Shared returns the query with a shared row lock appended, for use in a transaction.
+// Shared returns the query with a shared row lock appended, for use in a transaction. On SQLite the query is unchanged.
 func (d *DB) Shared(query string) string { return d.withLock(query, forShare) }
 
-// LockedIfFree returns the query with an exclusive row lock that skips rows locked by others (SKIP LOCKED).
+// LockedIfFree returns the query with an exclusive row lock that skips rows locked by others (SKIP LOCKED). On SQLite
+// the query is unchanged.
 func (d *DB) LockedIfFree(query string) string { return d.withLock(query, forUpdate+skipLocked) }
 
-// SharedIfFree returns the query with a shared row lock that skips the rows it would have to wait for (SKIP LOCKED).
+// SharedIfFree returns the query with a shared row lock that skips the rows it would have to wait for (SKIP LOCKED). On
+// SQLite the query is unchanged.
 func (d *DB) SharedIfFree(query string) string { return d.withLock(query, d.shareIfFree) }
 
 // skipsLockedRows reports whether the database engine supports LockedIfFree and SharedIfFree.

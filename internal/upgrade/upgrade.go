@@ -1,7 +1,7 @@
 // Package upgrade runs one-off changes of stored data that SQL cannot make, and records which have finished.
 //
-// The record is an ordinary table. A backup holds it as of the same instant as the data, so a restored database runs
-// exactly the steps that its data lacks.
+// Finished steps are recorded in an ordinary table, which backups include. So a restored database runs the steps that
+// its data still lacks.
 package upgrade
 
 import (
@@ -37,7 +37,8 @@ type List struct {
 	Steps []Step
 }
 
-// RunAtStart runs the unfinished steps that serving depends on. It stops at the first error.
+// RunAtStart runs the unfinished data upgrades that must finish before the server serves requests. It stops at the
+// first error.
 func (l List) RunAtStart(ctx context.Context) error {
 	steps, err := l.listUnfinished(ctx, false)
 	if err != nil {

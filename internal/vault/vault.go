@@ -62,7 +62,8 @@ func newRing() *ring {
 // Current returns the name of the key that is used for encrypting.
 func (v *Vault) Current() string { return v.keys.Load().current }
 
-// IsRelated reports whether two vaults hold the keys of one installation, before or after a rotation.
+// IsRelated reports whether two vaults belong to the same installation. It compares their look-up keys, which a key
+// rotation does not change.
 func (v *Vault) IsRelated(other *Vault) bool {
 	return hmac.Equal(v.keys.Load().index, other.keys.Load().index)
 }

@@ -31,8 +31,9 @@ func (c *Client) noteOutcome(api string, err error) {
 	}
 }
 
-// LastRefusal returns an error with which WeChat refused the account within the last hour, at an
-// endpoint that has not worked since; else nil. A cached token hides these from CheckConnection.
+// LastRefusal returns an error with which WeChat rejected this account within the last hour, such as a wrong secret or
+// an exhausted quota, or nil. An error is forgotten once its endpoint succeeds again. CheckConnection can miss such
+// errors, because it accepts a cached token.
 func (c *Client) LastRefusal() (refusal error) {
 	for _, value := range c.refusals.Range {
 		if r, ok := value.(accountRefusal); ok && c.tokens.now().Sub(r.at) < time.Hour && codeOf(r.err) > codeOf(refusal) {

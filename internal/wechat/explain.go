@@ -38,7 +38,8 @@ var noteCodes = map[int64]string{
 // unknown code.
 func Explain(code int64) string { return cmp.Or(accountCodes[code], noteCodes[code]) }
 
-// RefusedAddress returns this server's address as WeChat sees it, if that is why a call failed.
+// RefusedAddress returns this server's IP address as WeChat sees it, if err says that the address is not on WeChat's
+// allowlist. Otherwise it returns "".
 func RefusedAddress(err error) string {
 	if f, is := errors.AsType[*failure](err); is {
 		return f.address

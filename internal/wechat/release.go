@@ -7,7 +7,7 @@ import (
 	"github.com/silenceper/wechat/v2/util"
 )
 
-// ErrNotReleased says that no released version of the mini-program has the page.
+// ErrNotReleased is returned when the requested page is not in the mini-program's released version.
 var ErrNotReleased = errors.New("wechat: the page is not released")
 
 // CheckReleased returns ErrNotReleased unless page is in the mini-program's released version. It requests a

@@ -13,8 +13,8 @@ const linkAddress = platform + "/wxa/generate_urllink?access_token="
 // linkDays is the longest lifetime, in days, that WeChat allows for a URL Link.
 const linkDays = 30
 
-// URLLink makes a link (URL Link) that opens a page of the mini-program from a
-// chat, a message or a web page; it lives 30 days.
+// URLLink returns a WeChat URL Link, which opens a page of the mini-program from a chat, an SMS or a web page. The link
+// is valid for 30 days.
 func (c *Client) URLLink(ctx context.Context, page, query string) (link string, err error) {
 	ask := struct {
 		Path     string `json:"path"`

@@ -23,8 +23,8 @@ var (
 	ErrUnavailable      = fault.New(fault.Unavailable, "wechat_unavailable", "微信服务暂时没有响应，请稍后再试")
 )
 
-// The WeChat errcodes that the user can act on, mapped to user-facing errors. Any other code is a matter for the
-// office.
+// The WeChat errcodes that the user can act on, mapped to user-facing errors. Any other code is logged and shown as
+// ErrUnavailable.
 var (
 	loginRefusals = map[int64]*fault.Error{40029: ErrCodeInvalid, 40163: ErrCodeInvalid, 40226: ErrUserBlocked}
 	phoneRefusals = map[int64]*fault.Error{40029: ErrPhoneCodeInvalid, 40163: ErrPhoneCodeInvalid}

@@ -59,8 +59,9 @@ func openCSV(file *textFile) ([]table, error) {
 	return []table{{name: defaultSheetName, rows: rows}}, nil
 }
 
-// paddedWidth detects a CSV file whose lines end with a separator, as some programs write them. It returns the most
-// common field count of the first lines if all lines of that count end so, and otherwise 0.
+// paddedWidth detects a CSV file whose lines end with a trailing separator, as some programs write them. It finds the
+// most common number of fields among the first lines. It returns that number if all those lines have a blank last
+// field, and otherwise 0.
 func paddedWidth(file *textFile, separator rune) (int, error) {
 	sample, err := io.ReadAll(io.LimitReader(file.newReader(), maxSample))
 	if err != nil {
@@ -91,9 +92,9 @@ const OverflowMessage = "这一行的列数比表头多，内容可能已经错�
 
 var restOfNumber = regexp.MustCompile(`^[0-9]{1,2}$|^[0-9]{3}(?:\.[0-9]+)?$`)
 
-// Overflows reports whether a line of a text file has more fields than its header, so that its cells may be under the
-// wrong headings. A separator at the end of every line does not count as a field, unless a number in one of
-// numberColumns seems to continue in the next column.
+// Overflows reports whether a CSV line has more fields than its header, so that its cells may be under the wrong
+// headings. A trailing separator that most lines share is ignored, unless a number in one of numberColumns seems to
+// have been split at its comma, as in 1,285.5.
 func (r Row) Overflows(headerFields int, numberColumns ...int) bool {
 	if headerFields == 0 || r.Fields <= headerFields {
 		return false

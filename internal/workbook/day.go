@@ -10,8 +10,9 @@ import (
 
 var monthForm = regexp.MustCompile(`^((?:19|20)[0-9]{2})(?:[-/.年]([0-9]{1,2})(?:月份?)?|([0-9]{2}))$`)
 
-// Day parses the cell as a date between 1950 and 2119, and returns it in the form 2026-03-05. A month without a day
-// (2026年3月, 2026.03) yields its first day, with monthOnly true. sound is false if the cell holds no such date.
+// Day parses the cell as a date, and returns it in the form 2026-03-05. A full date must lie between 1950 and 2119. A
+// month without a day (2026年3月, 2026.03) yields its first day, with monthOnly true. The last result is false if the
+// cell holds no such date.
 func (c Cell) Day() (day string, monthOnly, sound bool) {
 	if m := monthForm.FindStringSubmatch(rule.Fold(c.Text)); m != nil && c.Kind != Date {
 		month := parseNumber(m[2] + m[3])
@@ -30,8 +31,8 @@ func (c Cell) Day() (day string, monthOnly, sound bool) {
 	return at.Format(time.DateOnly), false, true
 }
 
-// Clock parses the cell as a time of day without a date, such as 10:05, 下午3点 or an Excel time value. sound is false if
-// the cell holds no such time.
+// Clock parses the cell as a time of day without a date, such as 10:05, 下午3点 or an Excel time value. The second result
+// is false if the cell holds no such time.
 func (c Cell) Clock() (sinceMidnight time.Duration, sound bool) {
 	const day = "36526" // 2000-01-01 as an Excel date serial number
 	text := rule.Fold(c.Text)

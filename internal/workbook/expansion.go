@@ -2,8 +2,9 @@ package workbook
 
 import "strings"
 
-// expansion holds the limits on how far an .xlsx may unpack. They grow with the file's size, so that a small file
-// cannot cost seconds. Any file may have a million rows that hold only formats.
+// expansion holds the limits on the unpacked size of an .xlsx, as a guard against zip bombs. They grow with the file's
+// size, so that a small file cannot take seconds to read. They always leave room for a million empty rows that only
+// carry formatting.
 type expansion struct {
 	sheetBytes, sheetTags int    // the limits for all sheets together
 	otherBytes            uint64 // the limit for each part that is not a sheet

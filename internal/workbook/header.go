@@ -52,7 +52,8 @@ func (l *List[F]) newReader(sheet string) *listReader[F] {
 // maxLinesAbove is how many lines above a table are remembered.
 const maxLinesAbove = 40
 
-// guessed is the rank of a column whose field List.Guess has chosen. It ranks after all others.
+// guessed is the rank of a column whose field was chosen by List.Guess. If several columns map to one field, such a
+// column is the least preferred.
 const guessed = math.MaxInt
 
 func textsOf(cells []Cell) []string {
@@ -155,8 +156,8 @@ func (r *listReader[F]) columnNamed(text string) namedColumn[F] {
 	return named
 }
 
-// columnAt returns the field of the column at index: the one that the uploader assigned in List.Named, or else the one
-// that its heading text maps to.
+// columnAt returns the field of the column at index. A field that the uploader assigned in List.Named takes precedence
+// over the one that the heading text maps to.
 func (r *listReader[F]) columnAt(index int, text string) namedColumn[F] {
 	if field, named := r.list.Named[HeadedColumn{r.sheet, index, text}]; named {
 		return namedColumn[F]{field: field, rank: -1, known: true}

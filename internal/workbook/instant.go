@@ -16,9 +16,9 @@ var (
 		`pm)?(\d{1,2})(?:[:时点](\d{1,2})?)?(?:[:分](\d{1,2}))?(?:\.\d+)?秒?分?(am|pm)?(z|[-+]\d\d:?\d\d)?$`)
 )
 
-// Instant parses the cell as a date and time, in zone unless the text names another zone. It accepts an Excel date, and
-// text with dashes, dots, slashes, 年月日, T, 上午 and 下午. Without a time of day, at is the start of the day and day is
-// true. sound is false if the cell holds no date.
+// Instant parses the cell as a date and time, in the given time zone unless the text names another. It accepts an Excel
+// date, and text with dashes, dots, slashes, 年月日, T, 上午 and 下午. Without a time of day, it returns the start of the day,
+// and the second result is true. The last result is false if the cell holds no date.
 func (c Cell) Instant(zone *time.Location) (at time.Time, day, sound bool) {
 	fields := strings.Fields(c.Text)
 	for i, field := range fields {
@@ -61,7 +61,7 @@ func (c Cell) Instant(zone *time.Location) (at time.Time, day, sound bool) {
 	return time.Date(year, time.Month(month), date, hour, minute, second, 0, zoneNamed(clock[6], zone)), false, true
 }
 
-// zoneNamed parses a time zone written as z, +08:00 or +0800. For an empty name it returns zone.
+// zoneNamed parses a time zone written as z, +08:00 or +0800. For an empty name it returns the given default zone.
 func zoneNamed(name string, zone *time.Location) *time.Location {
 	name = strings.ReplaceAll(name, ":", "")
 	if name == "" {
@@ -77,8 +77,8 @@ func zoneNamed(name string, zone *time.Location) *time.Location {
 	return time.FixedZone("", offset)
 }
 
-// parseSerial parses an Excel date serial number, the days since 1899-12-30. day reports that it has no time of day,
-// and sound that it is valid.
+// parseSerial parses an Excel date serial number, the days since 1899-12-30. The second result reports that it has no
+// time of day, and the third that it is valid.
 func parseSerial(text string, zone *time.Location) (at time.Time, day, sound bool) {
 	const last = 2_958_465 // the year 9999
 	days, err := strconv.ParseFloat(text, 64)

@@ -84,8 +84,8 @@ var (
 // maxHeading is the maximum length of a column heading, in bytes.
 const maxHeading = 200
 
-// Heading normalises a column heading for comparison. name is the heading without spaces, stars, bracketed text (必填, a
-// unit) and a trailing unit, in uniform width and case. aside is the bracketed text.
+// Heading normalises a column heading for comparison. The first result is the heading without spaces, stars, bracketed
+// text and a trailing unit, in uniform width and case. The second is the bracketed text, such as a unit.
 func Heading(text string) (name, aside string) {
 	if len(text) > maxHeading {
 		return "", ""

@@ -32,7 +32,8 @@ var (
 
 // Hundredths parses the cell as a number in hundredths of its measure: fen, 0.01 m² or basis points. A unit in the cell
 // (12.5万元, 85%) or in its format takes precedence over the column's. Brackets mean a negative number. It returns
-// ErrUnit, ErrComma, or ErrNumber for anything else that is not a whole number of hundredths.
+// ErrUnit for an unknown unit, ErrComma for a misplaced comma, and ErrNumber for any other invalid value, including one
+// with too many decimals.
 func (c Cell) Hundredths(m Measure, column Unit) (int64, error) {
 	value, own, err := c.parseNumber(m)
 	if err != nil {
@@ -108,7 +109,8 @@ func (c Cell) unitOfFormat(m Measure) Unit {
 	return parseUnit(multiplier, m)
 }
 
-// Whole reads a whole number that is not negative: 12, 12栋, 1,200 户.
+// Whole parses the cell as a whole number from 0 to 1,000,000, such as 12, 12栋 or 1,200 户. The argument is the unit
+// that the column states. Its errors are those of Hundredths.
 func (c Cell) Whole(column Unit) (int, error) {
 	n, err := c.Hundredths(Count, column)
 	if err == nil && (n < 0 || n%100 != 0 || n > 1_000_000_00) {
@@ -117,8 +119,8 @@ func (c Cell) Whole(column Unit) (int, error) {
 	return int(n / 100), err
 }
 
-// ExplainNumber returns the Chinese message for an error from Cell.Hundredths. For ErrNumber and any other error it
-// returns otherwise.
+// ExplainNumber returns the Chinese message for an error from Cell.Hundredths. It has its own messages for ErrComma and
+// ErrUnit, and returns the last argument for any other error.
 func ExplainNumber(err error, column Unit, otherwise string) string {
 	switch {
 	case errors.Is(err, ErrComma):

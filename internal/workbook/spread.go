@@ -6,9 +6,9 @@ import (
 	"io"
 )
 
-// Spread calls take for each row of all sheets, within the Small limits. wide is the same row with the content of each
-// merged range repeated in all its cells. It returns the errors of Open and Rows; an error from take stops it and is
-// returned.
+// Spread calls take for each non-empty row of all visible sheets, within the Small limits. The callback also gets the
+// row's cells with the content of each merged range repeated in all its cells. It returns the errors of Open and Rows;
+// an error from take stops it and is returned.
 func Spread(ctx context.Context, src io.ReaderAt, size int64,
 	take func(sheet string, row Row, wide []Cell) error) (err error) {
 	book, err := Open(ctx, src, size)
@@ -29,8 +29,8 @@ func Spread(ctx context.Context, src io.ReaderAt, size int64,
 	return nil
 }
 
-// MergedFromAbove reports whether a merged range from an earlier row extends into this row at the given column (from
-// 0).
+// MergedFromAbove reports whether a merged range from an earlier row extends into this row and has its first column at
+// the given index (from 0).
 func (r Row) MergedFromAbove(column int) bool {
 	for _, m := range r.Merges {
 		if m.Left == column+1 && m.Top < r.Number {

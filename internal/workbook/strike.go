@@ -28,7 +28,8 @@ func fontOf(struck bool) runFonts {
 	return plainFont
 }
 
-// runIn returns the font of a piece of text in markup, inside or outside an element that strikes it.
+// runIn returns the font flag for a piece of text in an HTML or XML cell: struckFont inside a strike-through element,
+// cellFont outside one, and 0 for blank text.
 func runIn(inStrike bool, text []byte) runFonts {
 	switch {
 	case len(bytes.TrimSpace(text)) == 0:

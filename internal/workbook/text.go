@@ -60,8 +60,8 @@ func decodeText(src io.ReaderAt, size int64) (*textFile, error) {
 	return t, err
 }
 
-// countCharacters counts the file's valid non-ASCII UTF-8 characters (fitting) and its invalid bytes (strange). It
-// returns ErrUnreadable if the file has control characters that show it is not text.
+// countCharacters returns the number of valid non-ASCII UTF-8 characters in the file, and the number of invalid bytes.
+// It returns ErrUnreadable if the file has control characters that show it is not text.
 func (t *textFile) countCharacters() (fitting, strange int, err error) {
 	src := io.NewSectionReader(t.src, 0, t.size)
 	buf := make([]byte, 64<<10)

@@ -26,8 +26,7 @@ type Unit struct {
 	Unknown string // the unit's text, if it is not understood
 }
 
-// Or returns u if it is stated, and otherwise further, the unit that is stated further away from the number, such as
-// the column's.
+// Or returns u if it states a unit, and otherwise the given fallback, such as the column's unit.
 func (u Unit) Or(further Unit) Unit {
 	if u.Written {
 		return u
@@ -55,7 +54,8 @@ var (
 	unitAtEnd = regexp.MustCompile(`(?:[十百千]?[万亿]|[百千])?(?:[美港欧日]?元|m2|平方米|平米)$|[十百千]?[万亿](?:平方?)?$`)
 )
 
-// parseUnit reads one word as a unit of a measure. A multiplier alone (万) fits any.
+// parseUnit parses one word, such as 万元, as a unit of the given measure. A multiplier alone (万) fits any measure except
+// Percent.
 func parseUnit(word string, m Measure) Unit {
 	word = currencyWords.Replace(word)
 	if word == "" {
@@ -128,8 +128,8 @@ func isOtherUnit(word, heading string) bool {
 		slices.Contains([]string{"吨", "斤", "公斤", "克", "千克"}, word)
 }
 
-// agree combines two units that are stated for the same numbers. If they differ, it returns an unknown unit whose text
-// is words.
+// agree combines two units that are stated for the same numbers. If they differ, it returns an unknown unit, with the
+// last argument as its text.
 func agree(a, b Unit, words string) Unit {
 	if a.Written && b.Written && a != b {
 		return Unit{Written: true, Unknown: rule.Clean(words, 30)}
@@ -140,7 +140,7 @@ func agree(a, b Unit, words string) Unit {
 var endsInDigit = regexp.MustCompile(`[0-9]$`)
 
 // UnitAbove returns the unit that the lines above a table state for a measure (单位：万元、万㎡). The last line that states one
-// wins. A foreign currency (币种：美元) yields an unknown unit.
+// wins, except that a known unit never replaces an unknown one. A foreign currency (币种：美元) yields an unknown unit.
 func UnitAbove(lines []string, m Measure) Unit {
 	var found Unit
 	for _, line := range lines {

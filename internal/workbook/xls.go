@@ -348,7 +348,8 @@ func addMerges(merges *mergedRanges, body []byte) error {
 	return nil
 }
 
-// readCells reads the cells of a record into their row.
+// readCells decodes the cells of the .xls record at the given stream offset, and stores them in cells from the given
+// column on.
 func (s *xlsSheet) readCells(at, column int, cells *[]Cell) error {
 	r, _ := s.book.recordAt(at)
 	b := fields{parts: [][]byte{r.body[4:]}}

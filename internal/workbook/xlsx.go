@@ -97,7 +97,7 @@ func (x *xlsx) readPart(name string, limit uint64, visit func(*xmlReader) error)
 	return x.readThrough(name, limit, func(r io.Reader) io.Reader { return r }, visit)
 }
 
-// readThrough is readPart with the part's bytes passed through a reader.
+// readThrough is like readPart, but first wraps the part's reader with the given function.
 func (x *xlsx) readThrough(name string, limit uint64, through func(io.Reader) io.Reader,
 	visit func(*xmlReader) error) error {
 	part := x.parts[strings.ToLower(name)]
@@ -195,7 +195,7 @@ func (r *textReader) visitTag(tags *xmlReader) {
 	}
 }
 
-// isOn reads the value of an element such as <strike/>, which is true unless it says otherwise.
+// isOn parses the val attribute of an on/off element such as <strike/>. Only "0" and "false" mean off.
 func isOn(value []byte) bool { return string(value) != "0" && string(value) != "false" }
 
 func (r *textReader) endText() (string, runFonts) {

@@ -193,8 +193,8 @@ func (x *xmlReader) checkText() bool {
 	return true
 }
 
-// findAhead returns the distance from the read position to the next occurrence of word, searching from the distance
-// from. It returns -1 if there is none.
+// findAhead returns the distance from the read position to the next occurrence of word, or -1 if there is none. The
+// first argument is the distance at which the search starts.
 func (x *xmlReader) findAhead(from int, word []byte) int {
 	for {
 		if i := bytes.Index(x.buf[x.at+from:], word); i >= 0 {

@@ -34,8 +34,8 @@ type Size struct {
 
 const communitiesOfStreet = 5
 
-// Fill generates the county, one estate per transaction, and returns its history. After each estate it calls made with
-// the number of estates so far. It stops early if ctx ends.
+// Fill generates the county, one estate per transaction, and returns its history. After each estate it calls the
+// callback made with the number of estates so far. It stops early if ctx ends.
 func Fill(ctx context.Context, db *store.DB, keys *motion.Base, size Size,
 	made func(estates int)) (*History, error) {
 	//nolint:gosec // rows for tests

@@ -16,7 +16,7 @@ import (
 const scope = 2000
 
 // addRenewal adds eligibility findings (排查记录) to six in ten estates. One of the six is to be demolished, and the others
-// are eligible unless they are too new. About half of the eligible ones get a project that was accepted and handed
+// are eligible unless they are too new. Three in five of the eligible ones get a project that was accepted and handed
 // over.
 func (b *builder) addRenewal(r *rows) {
 	lot := b.chance.IntN(10)

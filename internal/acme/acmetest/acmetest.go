@@ -34,7 +34,8 @@ type CA struct {
 	Unresolved atomic.Bool // if true, Domain does not resolve in the CA's DNS
 }
 
-// Start runs a CA that validates at the port of a loopback address, in place of 443. The test cannot be parallel.
+// Start runs a test CA. It validates the domain by connecting to the port of the given loopback address instead of 443.
+// The calling test cannot be parallel.
 func Start(t *testing.T, address string) *CA {
 	t.Setenv("PEBBLE_VA_NOSLEEP", "1")
 	t.Setenv("PEBBLE_VA_ALWAYS_VALID", "0")

@@ -5,7 +5,8 @@ import (
 	"net/http"
 )
 
-// Mount serves the API at POST / and its controls below /_sms/, and leaves all else to another handler.
+// Mount returns a handler that serves the SMS API at POST / and the stand-in's test controls under /_sms/. It passes
+// all other requests to the given handler.
 func (p *Provider) Mount(other http.Handler) http.Handler {
 	mux := http.NewServeMux()
 	mux.Handle("/", other)

@@ -92,10 +92,11 @@ func (p *Provider) SetPhone(number string, phone Phone) {
 // blocking.
 func (p *Provider) BlockAtCarriers(reason string) { p.withLock(func() { p.blocked = reason }) }
 
-// EnableLabels makes receipts carry SessionContext, which the real provider enables only on request.
+// EnableLabels makes delivery receipts return the label (SessionContext) of their request. The real provider enables
+// that only on request.
 func (p *Provider) EnableLabels() { p.withLock(func() { p.withLabels = true }) }
 
-// Fail queues faults, one for each request.
+// Fail queues failures to inject. Each later request with a valid signature consumes one.
 func (p *Provider) Fail(faults ...Fault) {
 	p.withLock(func() { p.faults = append(p.faults, faults...) })
 }

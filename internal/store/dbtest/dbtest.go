@@ -28,7 +28,8 @@ func Each(t *testing.T, test func(t *testing.T, db *store.DB)) {
 	EachAddress(t, func(t *testing.T, address string) { test(t, openDatabase(t, address)) })
 }
 
-// SkipUnlessLong skips a slow test unless GONGDI_TEST_LONG is set, or its name is a word of GONGDI_TEST_ALSO.
+// SkipUnlessLong skips a slow test unless GONGDI_TEST_LONG is set, or the test's name is in the space-separated list
+// GONGDI_TEST_ALSO.
 func SkipUnlessLong(t testing.TB) {
 	t.Helper()
 	named := slices.Contains(strings.Fields(os.Getenv("GONGDI_TEST_ALSO")), t.Name())
@@ -152,8 +153,8 @@ var sharedVault = sync.OnceValues(func() (*vault.Vault, error) {
 	return vault.Open(filepath.Join(dir, "data.key"), true)
 })
 
-// sharedFolder returns the folder that `go test` builds in and removes, through which
-// its packages share databases. It is empty for a test binary that runs by itself.
+// sharedFolder returns the temporary build folder of `go test`, through which the test packages of one run share
+// databases. It returns "" for a test binary that runs by itself.
 func sharedFolder() string {
 	work := filepath.Dir(filepath.Dir(os.Args[0]))
 	if !strings.HasPrefix(filepath.Base(work), "go-build") {

@@ -42,7 +42,8 @@ var poolOwner = sync.OnceValues(func() (int, string) {
 	return os.Getpid(), filepath.Join(os.TempDir(), prefix+store.NewID())
 })
 
-// takeDatabase lends a migrated, empty database of a server until the test ends.
+// takeDatabase returns the address of a migrated, empty MySQL database for the test. When the test ends, the database
+// is emptied and returned to the pool.
 func takeDatabase(t testing.TB, dsn string) string {
 	t.Helper()
 	cfg, err := mysqldriver.ParseDSN(dsn)
@@ -124,7 +125,7 @@ func dropAbandoned(t testing.TB, server *sql.DB) {
 	}
 }
 
-// emptyTables leaves only the rows that the migrations insert.
+// emptyTables deletes all rows of a test database, and then inserts the seed rows of the migrations again.
 func emptyTables(t testing.TB, cfg *mysqldriver.Config) {
 	t.Helper()
 	db := connectMySQL(t, cfg, cfg.DBName)

@@ -21,7 +21,7 @@ var pageText string
 
 var pageTemplate = template.Must(template.New("page").Parse(pageText))
 
-// screen is one user's phone on the status page, with the messages that it received, latest first.
+// screen is one user's entry on the stand-in's status page: the user's openid and the messages received, latest first.
 type screen struct {
 	OpenID, Seen string
 	Messages     []line
@@ -35,7 +35,7 @@ func (p *Platform) servePage(w http.ResponseWriter, _ *http.Request) {
 	_ = pageTemplate.Execute(w, p.recentScreens()) // fails only when the client has disconnected
 }
 
-// recentScreens returns the screens of the most recently seen users.
+// recentScreens returns the status page's entries for the most recently seen users.
 func (p *Platform) recentScreens() []screen {
 	p.mu.Lock()
 	defer p.mu.Unlock()

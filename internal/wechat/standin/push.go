@@ -165,7 +165,7 @@ func (p *Platform) askProduct(ctx context.Context, method, address string, body 
 	return string(said), err
 }
 
-// runLater calls do in the background after wait, unless the stand-in is closed first.
+// runLater calls the given function in the background after a delay, unless the stand-in is closed first.
 func (p *Platform) runLater(wait time.Duration, do func(context.Context)) {
 	p.background.Go(func() {
 		timer := time.NewTimer(wait)

@@ -152,7 +152,7 @@ func (p *Platform) checkPicture(r *http.Request, body []byte) (any, *refusal) {
 	return answer, nil
 }
 
-// delayedAnswer is a response that is written only after its function before has run.
+// delayedAnswer is a response that is written only after the callback in its field before has run.
 type delayedAnswer struct {
 	answer any
 	before func()

@@ -51,7 +51,8 @@ func (p *Platform) Unsubscribe(ctx context.Context, openID string, templates ...
 	})
 }
 
-// notifyOf applies change to a user's message permissions, and pushes an event about the change to the server.
+// notifyOf changes a user's permissions for subscribe messages through the given function, and pushes an event about it
+// to the server if a push URL is set.
 func (p *Platform) notifyOf(ctx context.Context, event, openID string, change func(*user) []map[string]any) error {
 	p.mu.Lock()
 	u := p.findUser(openID)
