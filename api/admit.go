@@ -197,7 +197,8 @@ func discardBody(r *http.Request, sent io.Reader, most int64) {
 	}
 }
 
-// bodySize returns an upper bound of the request body's size in bytes: its Content-Length, capped at most.
+// bodySize returns an upper bound of the request body's size in bytes. This is its Content-Length, or the argument most
+// if the length is larger or unknown.
 func bodySize(r *http.Request, most int64) int64 {
 	if r.ContentLength < 0 {
 		return most

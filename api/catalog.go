@@ -78,8 +78,8 @@ type callInContext struct{}
 
 var ginPath = strings.NewReplacer("{", ":", "}", "")
 
-// mount adds the route to the router. Its requests pass authorization and body reading, and then reach the catalog's
-// operation.
+// mount adds the route to the router. Its requests pass authorization and body reading before huma decodes them and
+// calls the handler.
 func (c *call) mount() {
 	o, known := c.api.catalog.operations[c.id]
 	if !known {
@@ -93,8 +93,8 @@ func (c *call) mount() {
 	})
 }
 
-// runHandler is the handler of every operation in a catalog. It calls the route's handler in the API that received the
-// request.
+// runHandler is the handler that is registered with huma for every route. Several API instances can share one Catalog,
+// so it takes the route's real handler from the request context and calls it.
 func runHandler[In, Out any](ctx context.Context, in *In) (*Out, error) {
 	c := ctx.Value(callInContext{}).(*call)
 	if err := c.checkInput(ctx, in); err != nil {

@@ -35,7 +35,7 @@ func extendWhileMoving(w http.ResponseWriter, r *http.Request) io.ReadCloser {
 func (b *movingBody) Read(p []byte) (int, error) {
 	n, err := b.ReadCloser.Read(p)
 	b.arrived += n
-	// Not at the body's end: a read deadline set then would cancel the handler.
+	// Do not extend the deadline at the end of the body: a read deadline set then would cancel the handler.
 	if now := time.Now(); err == nil && b.arrived >= uploadStep && now.Sub(b.began) < longestUpload {
 		b.arrived = 0
 		if err := errors.Join(b.connection.SetReadDeadline(now.Add(b.server.ReadTimeout)),

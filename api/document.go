@@ -75,8 +75,8 @@ func nameSchema(t reflect.Type, hint string) string {
 	return name
 }
 
-// spellType returns t.String with every subpackage of api/staff spelled "staff", so that published schema names do not
-// depend on the subject's folder.
+// spellType spells a type for nameSchema. Every subpackage of api/staff is written as "staff", so that published schema
+// names do not depend on which subpackage declares the type.
 func spellType(t reflect.Type) string {
 	switch {
 	case staffSubject.MatchString(t.PkgPath()):

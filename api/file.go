@@ -33,7 +33,7 @@ func UploadedOf(f *model.File) Uploaded {
 // LargestUpload is the largest request body of an upload, in bytes: the file plus its multipart form.
 const LargestUpload = 20<<20 + 64<<10
 
-// Reader returns a reader for the uploaded file, which can be read once.
+// Reader returns a reader of the uploaded file's content.
 func (u *Upload) Reader() (io.Reader, error) {
 	content, size, _, err := u.Content()
 	if err != nil {

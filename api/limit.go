@@ -60,7 +60,8 @@ func (l *limiters) limiterOf(key string, now time.Time) *rate.Limiter {
 	return limiter
 }
 
-// waitTurn blocks until the limiter for key allows n more tokens, gone is closed, or longestWait has passed.
+// waitTurn blocks until the limiter for key allows n more tokens, the channel gone is closed, or longestWait has
+// passed.
 func (l *limiters) waitTurn(gone <-chan struct{}, key string, n int) {
 	now := time.Now()
 	l.mu.Lock()

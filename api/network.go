@@ -15,9 +15,9 @@ import (
 	"gongdi/service/support/identity"
 )
 
-// admitCaller identifies the caller. On a staff route it also checks the client's network, and that error takes
-// precedence. A log-in from outside the allowed networks proceeds with a marked context, because only the log-in
-// service finds out which account it is for.
+// admitCaller identifies the caller. On a staff route it also checks that the client is in an allowed network, and that
+// error takes precedence. A log-in request from another network is not rejected here, because its account is not known
+// yet: the returned context carries a flag, and the log-in service decides.
 func (a *API) admitCaller(r Route, hc huma.Context) (context.Context, model.Caller, error) {
 	ctx := hc.Context()
 	caller, err := a.identifyCaller(ctx, r, a.tokenOf(r, hc))

@@ -49,7 +49,7 @@ func allowNullLists(object *huma.Schema) {
 	}
 }
 
-// collectSchemas adds s and every schema that it references to the set into.
+// collectSchemas adds s and every schema that it references to the given set.
 func (a *API) collectSchemas(s *huma.Schema, into map[*huma.Schema]bool) {
 	if s == nil || into[s] {
 		return

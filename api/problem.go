@@ -72,7 +72,7 @@ var (
 	errWrongContentType = fault.New(fault.Unreadable, "content_type_unsupported", "请求内容的格式不支持")
 )
 
-// StatusOf returns the HTTP status code for a fault.
+// StatusOf returns the HTTP status code for an application error.
 func StatusOf(e *fault.Error) int {
 	if e.Is(errMethod) {
 		return http.StatusMethodNotAllowed
@@ -80,7 +80,8 @@ func StatusOf(e *fault.Error) int {
 	return cmp.Or(statuses[e.Kind], http.StatusInternalServerError)
 }
 
-// newProblem converts a fault to an error response. It counts temporary refusals (429 and 503) in the metrics.
+// newProblem converts an application error to an error response. It counts temporary refusals (429 and 503) in the
+// metrics.
 func newProblem(e *fault.Error) *Problem {
 	if e.Kind == fault.TooMany || e.Kind == fault.Unavailable {
 		refusedForNow.WithLabelValues(e.Code).Inc()
@@ -99,8 +100,8 @@ func newProblem(e *fault.Error) *Problem {
 	return p
 }
 
-// problemOf converts any error to an error response. An error that is not a fault is logged, and the client gets only a
-// generic message.
+// problemOf converts any error to an error response. An error that is neither a *Problem nor a *fault.Error is logged,
+// and the client gets only a generic message.
 func problemOf(ctx context.Context, err error) *Problem {
 	var p *Problem
 	var f *fault.Error
@@ -126,7 +127,7 @@ func problemOf(ctx context.Context, err error) *Problem {
 	return newProblem(errInternal)
 }
 
-// logCause logs a fault that results in a 5xx response. The level is error if the fault wraps a cause, such as a
+// logCause logs an application error that results in a 5xx response. The level is error if it wraps a cause, such as a
 // failure of object storage, and warning if there is only the code, as under overload.
 func logCause(ctx context.Context, f *fault.Error, err error) {
 	level := slog.LevelError

@@ -65,7 +65,8 @@ func (d *publishedDescription) openResponses() error {
 			d.collectComponents(operation["responses"], used)
 		}
 	}
-	// The keyword is removed, not set to true, for which generators let a misspelt field pass their type check.
+	// Remove the keyword instead of setting it to true: with true, the types of generated clients accept misspelt field
+	// names.
 	closed := []byte(`"additionalProperties":false,`)
 	for id := range used {
 		components := d.Components[id.kind]

@@ -93,7 +93,7 @@ type List[T any] struct {
 	Total int64 `json:"total"`
 }
 
-// ListOf converts each row with shape and returns the results as a List. Items is never nil.
+// ListOf converts each row with the function shape and returns the results as a List. Items is never nil.
 func ListOf[Row, T any](rows []Row, total int64, shape func(Row) T) List[T] {
 	list := List[T]{Items: make([]T, 0, len(rows)), Total: total}
 	for _, row := range rows {
@@ -126,7 +126,7 @@ func Answer[T any](value T) *Body[T] { return &Body[T]{Body: value} }
 // Nothing is the output type of an endpoint that has no response body.
 type Nothing struct{}
 
-// Save returns a file download whose content write produces in memory.
+// Save returns a file download. It calls the function write to produce the content in memory.
 func Save(mediaType, name string, write func(w io.Writer) error) (*File, error) {
 	var content bytes.Buffer
 	if err := write(&content); err != nil {

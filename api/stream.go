@@ -19,7 +19,8 @@ type Stream struct {
 }
 
 // SaveStream returns a download that streams a long document without holding it in memory. Validate the request
-// beforehand: if write fails, the connection is cut, so that no client mistakes a partial file for a complete one.
+// beforehand: if the function write fails, the connection is cut, so that no client mistakes a partial file for a
+// complete one.
 func SaveStream(mediaType, name string, write func(w io.Writer) error) *Stream {
 	return newStream(map[string]string{
 		"Content-Type":        mediaType,

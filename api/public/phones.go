@@ -8,8 +8,8 @@ import (
 	"gongdi/service/system/phonecheck"
 )
 
-// registerPhones declares the routes by which a phone reports self-checks and script errors. Neither needs a log-in,
-// because the log-in may be what failed.
+// registerPhones declares the routes by which the app on a resident's phone reports its self-test (自检) and script
+// errors. Neither needs a log-in, because the log-in may be what failed.
 func (h *handlers) registerPhones(a *api.API) {
 	post := func(path, name string, status int) api.Route {
 		r := getRoute(path, "系统", name)

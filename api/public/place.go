@@ -82,7 +82,8 @@ func (h *handlers) lookUpCode(ctx context.Context, in *struct {
 	return api.Answer(body), nil
 }
 
-// addRunning adds the open motions, running notices, outages and lift plans of a place to body.
+// addRunning adds what is current at an estate, building or stairwell to the response for its QR code: open motions,
+// publicity notices, utility outages and lift plans.
 func (h *handlers) addRunning(ctx context.Context, at *registry.Place, body *codeBody) error {
 	if len(at.Scopes()) == 0 {
 		return nil

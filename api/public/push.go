@@ -11,7 +11,7 @@ import (
 	"gongdi/internal/wechat"
 )
 
-// Errors for a WeChat push that is forged or unreadable. Such a push changes nothing.
+// Errors for a callback message from WeChat (消息推送) that is forged or unreadable. Such a message changes nothing.
 var (
 	ErrPushForged = fault.New(fault.Forbidden, "push_forged", "这不是平台刚刚发来的消息")
 	ErrPushTorn   = fault.New(fault.Invalid, "push_unreadable", "消息内容无法识别")

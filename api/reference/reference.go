@@ -1,5 +1,5 @@
-// Package reference adds the Chinese API reference to the OpenAPI description that the routes generate: tasks,
-// summaries, field descriptions, examples and error codes. It does not affect request validation.
+// Package reference adds the Chinese API reference to the OpenAPI description that the routes generate: groups of
+// operations, summaries, field descriptions, examples and error codes. It does not affect request validation.
 package reference
 
 import (
@@ -62,8 +62,9 @@ var Load = sync.OnceValues(func() (*Texts, error) {
 	return t, errors.Join(err1, err2, err3, err4, err5, err6, json.Unmarshal(examples, &t.Examples))
 })
 
-// Apply writes the texts into a description. It fails if they name an operation, schema, field or error code that
-// does not exist. The tasks go into x-tasks, because generated clients name their classes after the tags.
+// Apply writes the Chinese reference texts into an OpenAPI description. It fails if they name an operation, schema,
+// field or error code that does not exist. The groups of operations (see Task) go into the extension x-tasks and not
+// into tags, because generated clients name their classes after the tags.
 func Apply(doc *huma.OpenAPI) error {
 	t, err := Load()
 	if err != nil {

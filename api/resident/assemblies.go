@@ -13,8 +13,8 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// registerAssemblies declares the resident routes of an assembly (业主大会). A ballot's proof, conflict and dispute use the
-// motion routes, with the assembly's ID.
+// registerAssemblies declares the resident routes of an owners' assembly (业主大会). To get the proof of a ballot, or to
+// settle a conflict or dispute over it, clients use the /motions routes with the assembly's ID.
 func (h *handlers) registerAssemblies(a *api.API) {
 	const tag = "业主大会"
 	show := getRoute("/assemblies/{id}", tag, "an assembly with its motions, and the ballots one may cast")

@@ -11,8 +11,9 @@ import (
 	"gongdi/service/voting/ballot"
 )
 
-// addDoubts marks the caller's ballots that the owner denied (否认) or staff struck (作废). It skips phone ballots in an
-// open vote, which cannot be either, so that voting on the phone needs no extra query.
+// addDoubts sets the Doubt field of the caller's ballots that the owner denied casting (否认) or that staff ruled invalid
+// (作废). Neither can apply to a phone ballot in an open vote, so those are skipped and voting on the phone needs no
+// extra query.
 func (h *handlers) addDoubts(ctx context.Context, mine map[string][]ballot.OwnVoter, motions ...motionBody) error {
 	var voters []authority.RepresentedVoter
 	for _, m := range motions {
@@ -32,7 +33,8 @@ func (h *handlers) addDoubts(ctx context.Context, mine map[string][]ballot.OwnVo
 	return err
 }
 
-// noteDoubts adds a note to a vote's home-screen task if one of its ballots was denied (否认) or struck (作废).
+// noteDoubts adds a note to a vote's home-screen task if the owner denied casting one of its ballots (否认) or staff
+// ruled it invalid (作废).
 func (h *handlers) noteDoubts(ctx context.Context, mine map[string][]authority.RepresentedVoter, body *homeBody) error {
 	found, err := h.Doubts.FindOnBallots(ctx, slices.Concat(slices.Collect(maps.Values(mine))...))
 	note := func(tasks []taskBody, asked string) {

@@ -29,7 +29,8 @@ func (h *handlers) registerBindings(a *api.API) {
 	h.registerWaitingAnswers(a, tag)
 }
 
-// describeBindings returns the caller's bindings with their waiting answers.
+// describeBindings converts the caller's bindings to homes (绑定) to response bodies. Each includes the poll and survey
+// answers that the resident gave before being verified.
 func (h *handlers) describeBindings(ctx context.Context, bindings ...binding.Bound) (_ []TieBody, err error) {
 	bodies := make([]TieBody, len(bindings))
 	for i, b := range bindings {

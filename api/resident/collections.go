@@ -19,8 +19,8 @@ func (h *handlers) registerCollections(a *api.API, tag string) {
 		"pledge or decline what one's home is asked for"), own), h.promiseAmount)
 }
 
-// ownCollectionBody is a collection (筹资) as a resident sees it. It omits the total requested and the exact share paid,
-// from which other homes' exemptions could be worked out.
+// ownCollectionBody is a fund-raising collection (筹资) as a resident sees it. It omits the total requested and the exact
+// percentage paid, from which a reader could work out that other homes are exempt.
 type ownCollectionBody struct {
 	fundbody.CollectionHead
 	Received quantity.Fen             `json:"received_fen" doc:"from all homes"`

@@ -197,11 +197,13 @@ func markRunningTargets(_ context.Context, _ homeReader, body *homeBody) error {
 	return nil
 }
 
-// doorListScene is the prefix of a came_for value that refers to a sealed vote's list of participating homes.
+// doorListScene is the prefix of a binding's came_for value (the page from which the resident came) when that page is a
+// sealed vote's list of participating homes.
 const doorListScene = "scene:p:"
 
-// hasRunningTarget reports whether a binding's came_for refers to a vote, survey or notice that still concerns the
-// resident. A vote's list of participating homes counts while the home screen shows that vote's result.
+// hasRunningTarget reports whether cameFor, the page from which a resident came to bind a home, is a vote, survey or
+// notice that still concerns the resident. A vote's list of participating homes qualifies while the home screen shows
+// that vote's result.
 func (b *homeBody) hasRunningTarget(cameFor string) bool {
 	id := cameFor[strings.LastIndex(cameFor, ":")+1:]
 	if strings.HasPrefix(cameFor, doorListScene) {
@@ -237,8 +239,8 @@ func compareEnds(a, b *time.Time) int {
 	return 0
 }
 
-// addVoteTasks adds the tasks of open votes to the home screen, and the ballot conflicts and disputes that can still be
-// settled during counting.
+// addVoteTasks adds the tasks of open votes to the home screen. It also adds a task for each conflict between a paper
+// and a phone ballot, and for each co-owners' dispute; these can still be settled during counting.
 func (h *handlers) addVoteTasks(ctx context.Context, r homeReader, motions []model.Motion,
 	body *homeBody) error {
 	mine, err := h.Voting.Authority.VotersFor(ctx, r.caller, motions)

@@ -6,8 +6,9 @@ import (
 	"gongdi/model/quantity"
 )
 
-// addEntries adds a next step for each entry that staff made on the resident's behalf, which the resident may deny (否认)
-// and has not seen.
+// addEntries adds a home-screen step for each ballot, signature or other act that staff entered in the resident's name
+// and that the resident has not seen. The step asks the resident to check it, so that they can deny it (否认) if it is
+// not theirs.
 func (h *handlers) addEntries(ctx context.Context, r homeReader, body *homeBody) error {
 	entries, err := h.Doubts.ListUnseen(ctx, r.caller.ID)
 	for i, e := range entries {

@@ -67,8 +67,9 @@ func newPlanTitle(v reporting.LiftVariant, home *placedHome) planTitle {
 		NothingToSign:    v.IsLeading && (!maySign || own.Signed() || v.Formed() || v.AwaitsOldSheets())}
 }
 
-// listLiftSteps returns the steps that a lift plan asks of a home's owner: consent and signature. The stairwell's
-// leading plan asks for consent even before its vote, because a refusal changes the plan.
+// listLiftSteps returns the home-screen steps that a lift plan asks of a home's owner: to consent to the lift's use of
+// their property, and to sign the cost-sharing agreement. Of a stairwell's rival plans, the main one (IsLeading) asks
+// for the consent even before its vote, because a refusal changes the plan.
 func (h *handlers) listLiftSteps(ctx context.Context, v reporting.LiftVariant, home *placedHome) ([]nextStep, error) {
 	own := v.Home(home.PropertyID)
 	if home.Relation != model.RelationOwner || own == nil || v.HasEnded() || v.IsSuspended() {

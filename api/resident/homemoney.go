@@ -56,8 +56,8 @@ func (b *homeBody) addBill(p *funds.Pledged) {
 	}
 }
 
-// newPledgeStep returns the next step that a pledge asks of the resident (answer a top-up, pay, or collect a refund),
-// or nil if there is none.
+// newPledgeStep returns the home-screen step that a pledge (认缴) asks of the resident, or nil if there is none. The step
+// is to accept or decline a top-up (补交), to pay, or to collect a refund.
 func (b *homeBody) newPledgeStep(p *funds.Pledged, today quantity.Date) *nextStep {
 	step := &nextStep{PropertyID: p.PropertyID, TargetID: p.ID, Topic: "小区改造", Button: "看电梯的账"}
 	step.collectionID = p.CollectionID

@@ -26,7 +26,7 @@ type nextStep struct {
 	Entry *doubts.OwnEntry `json:"entry,omitempty" doc:"of check_entry"`
 
 	isDanger     bool
-	canWait      bool   // a payment that is not due soon; it sorts after all other steps
+	canWait      bool   // a payment or a request to pledge that is not due soon; it sorts after all other steps
 	collectionID string // the collection (筹资) that the step's pledge belongs to
 }
 
@@ -74,7 +74,7 @@ func (s *nextStep) findTier() int {
 		return len(stepTiers)
 	}
 	code := s.Code
-	if s.isDanger { // A danger ranks with the entries to check, and follows them because they are added first.
+	if s.isDanger { // A danger (险情) has the priority of stepCheckEntry. It sorts after those steps, which are added first.
 		code = stepCheckEntry
 	}
 	return slices.IndexFunc(stepTiers, func(tier []stepCode) bool { return slices.Contains(tier, code) })

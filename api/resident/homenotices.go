@@ -27,8 +27,8 @@ type currentNotice struct {
 	Until *time.Time `json:"until,omitempty"`
 }
 
-// addNotices adds the current notices to the home screen: publicity periods and unread urgent notices as tasks, the
-// others by title.
+// addNotices adds the current notices to the home screen: publicity notices (公示) and unread urgent notices as tasks,
+// and the first few others by title.
 func (h *handlers) addNotices(ctx context.Context, r homeReader, body *homeBody) error {
 	all, total, err := h.Notices.ListCurrent(ctx, r.Audiences, mostCurrentNotices)
 	if err != nil {
@@ -68,8 +68,8 @@ func (h *handlers) addNotices(ctx context.Context, r homeReader, body *homeBody)
 	return nil
 }
 
-// addPostedNotices adds the public titles of the current notices for homes whose binding the resident has requested but
-// staff have not approved.
+// addPostedNotices adds to the home screen the titles of the current notices for homes whose binding (绑定) the resident
+// has requested but staff have not approved. ID numbers in the titles are masked.
 func (h *handlers) addPostedNotices(ctx context.Context, r homeReader, body *homeBody) error {
 	posted, _, err := h.Notices.ListCurrent(ctx, r.Walls, mostCurrentNotices)
 	if err != nil {

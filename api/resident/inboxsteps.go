@@ -12,8 +12,8 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// unreadMessage identifies an unread inbox message and its subject, so that the phone can tell when it has shown that
-// subject's page.
+// unreadMessage identifies an unread inbox message and the object that it is about, so that the client can tell when
+// the resident has opened that object's page.
 type unreadMessage struct {
 	ID       string                   `json:"id"`
 	Kind     string                   `json:"kind" doc:"of notification: new ones may come"`
@@ -22,8 +22,8 @@ type unreadMessage struct {
 	At       time.Time                `json:"at"`
 }
 
-// dutySteps are the steps that flag the newest inbox message about their target as needing action, whatever its kind.
-// The other steps only invite reading, or their messages record the answer themselves.
+// dutySteps are the home-screen steps that require an action from the resident. While one is pending, inbox messages
+// about the same object are shown as needing action (see findDuty).
 var dutySteps = []stepCode{
 	stepVote, stepHelpVote, stepSettleConflict, stepSettleDispute, stepConsent, stepSign, stepAnswerTopUp, stepPledge,
 	stepPay, stepAnswerBinding, stepAnswerShare,
@@ -40,7 +40,8 @@ var requestKinds = []string{
 // unread even when no action is pending.
 var newsWithRequest = []string{"ballot_conflict", "ballot_voided", registry.MessageRequested}
 
-// findDuty returns the pending step that an inbox message asks for, or nil if there is none.
+// findDuty returns the pending home-screen step that an inbox message asks the resident to take, or nil if there is
+// none.
 func findDuty(steps []nextStep, kind, aboutID string) *nextStep {
 	if aboutID == "" || messages.StandsAlone(kind) {
 		return nil
@@ -75,8 +76,9 @@ func (h *handlers) addUnread(ctx context.Context, r homeReader, body *homeBody) 
 	return nil
 }
 
-// listInbox returns a page of the inbox, and derives from the home screen's next steps which messages still need
-// action. An action may have been done on paper or by a co-owner, or may be pending again.
+// listInbox returns a page of the resident's inbox. It derives from the home screen's pending steps which messages
+// still need action, because an action may have been done on paper or by a co-owner, or may have become necessary
+// again.
 func (h *handlers) listInbox(ctx context.Context, in *struct{ api.Page }) (*api.Body[accountbody.InboxBody], error) {
 	inbox, err := accountbody.Inbox{Messages: h.Messages}.List(ctx, in)
 	if err != nil || inbox.Body.Total == 0 {

@@ -40,8 +40,8 @@ func (h *handlers) readPublicisedLift(ctx context.Context, n *model.Notice) (*pu
 	return body, err
 }
 
-// listObjectable returns a lift plan's running publicity notices (公示) to which the caller may file a formal objection,
-// as opposed to a mere concern (有意见).
+// listObjectable returns a lift plan's running publicity notices (公示) to which the caller may file a formal objection
+// (异议).
 func (h *handlers) listObjectable(ctx context.Context, planID string) (bodies []noticebody.NoticeBody, _ error) {
 	all, err := h.Notices.ListLiftPublicities(ctx, api.Caller(ctx).ID, planID)
 	for _, p := range all {

@@ -10,8 +10,8 @@ import (
 	"gongdi/service/reporting"
 )
 
-// liftStageBody is a lift's stage, the same that staff see, with the texts that the phone displays. It identifies no
-// home.
+// liftStageBody is the progress of a lift plan for residents: the same stage that staff see, with the texts that the
+// phone displays. It identifies no home.
 type liftStageBody struct {
 	Stage    lift.Stage `json:"stage" enum:"@lift_stage"`
 	Name     string     `json:"name" example:"签字"`

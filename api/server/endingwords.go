@@ -8,7 +8,8 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// endingWords returns the code lists and Chinese labels for endings (变更登记), doubts and corrections.
+// endingWords returns the code lists and Chinese labels for change records (变更登记, such as a sale or an annulment),
+// disputed acts (存疑事项) and related topics.
 func endingWords() map[string]WordList {
 	return map[string]WordList{
 		"binding_cause":  sortWords(events.BindingCauses, "not_the_person", "phone_changed"),

@@ -62,8 +62,9 @@ func servePages(engine *gin.Engine, settings config.Settings) error {
 // oauthMark tells the residents' client to log in through the official account.
 const oauthMark = `<meta name="gongdi-login" content="oauth">`
 
-// serveClient serves the built files of one web client under the path at. A URL that matches no file is one of the
-// client's own pages and gets index.html, with mark inserted into its head.
+// serveClient serves the built files of one web client under a URL path, given by the argument at. A URL without a file
+// extension that matches no file is one of the client's own pages. It gets index.html, with the HTML in mark inserted
+// into the <head>.
 func serveClient(engine *gin.Engine, at, folder, mark string) error {
 	files, err := fs.Sub(clients.Built, folder)
 	if err != nil {
@@ -130,7 +131,8 @@ type DemoAccount struct {
 	Password string     `json:"password"`
 }
 
-// DemoTrial is the target of the demo's 试一试 (try it) button: a poll, and an owner who has not answered it yet.
+// DemoTrial holds what the demo's 试一试 (try it) button opens: a poll (意愿征询), and the WeChat openid of an owner who has
+// not answered it yet.
 type DemoTrial struct {
 	OpenID   string `json:"openid"`
 	MotionID string `json:"motion_id"`

@@ -336,8 +336,8 @@ func (s *Server) addDoubts(o Options) {
 	s.Voting.OutcomeHooks = append(s.Voting.OutcomeHooks, s.Doubts.FollowCancellation)
 }
 
-// addEvents registers the kinds of ending (变更登记), such as a sale or a death. It runs after the services that apply
-// their consequences are created.
+// addEvents registers the kinds of change record (变更登记), such as a sale or a death. It must run after the services that
+// such a change affects have been created.
 func (s *Server) addEvents() {
 	s.Endings.Events = (&events.Services{
 		Bindings: s.Bindings, Collections: s.Collections, Endings: s.Endings, Funds: s.Funds, Identity: s.Identity,
@@ -426,9 +426,10 @@ func (s *Server) freeStorage() (uint64, error) {
 	return free, nil
 }
 
-// RunClockJobs runs the periodic background jobs until ctx ends: among others, it seals motions whose counting is over,
-// deletes expired data, sends the outbox, moderates content and reloads the keys. Each job has its own goroutine, so a
-// long calculation delays no seal and no reminder. Every replica may run it.
+// RunClockJobs runs the periodic background jobs until ctx ends. Among other things, they seal (封存) motions whose
+// counting period is over, delete expired data, send WeChat notifications and SMS, moderate content and reload the
+// encryption keys. Each job has its own goroutine, so a long calculation delays no seal and no reminder. Every replica
+// may run it.
 func (s *Server) RunClockJobs(ctx context.Context) {
 	var beside sync.WaitGroup
 	defer beside.Wait()
@@ -449,7 +450,7 @@ func (s *Server) RunClockJobs(ctx context.Context) {
 	beside.Go(func() { // A key change waits twice this interval.
 		runEvery(ctx, 5*time.Second, jobsByName{"read the keys": func(context.Context) error { return s.keys.Refresh() }})
 	})
-	beside.Go(func() { // A request for figures itself counts the changes since the last run.
+	beside.Go(func() { // A request for statistics counts the changes since the last run itself.
 		runEvery(ctx, 2*time.Second, jobsByName{
 			"count surveys": s.Surveys.CatchUp, "store figures": s.Reporting.CatchUp,
 		})
@@ -483,7 +484,7 @@ func (s *Server) RunClockJobs(ctx context.Context) {
 	})
 }
 
-// checkpointAudit numbers new audit log entries every second, and once more when ctx has ended.
+// checkpointAudit assigns sequence numbers to new audit log entries every second, and once more when ctx has ended.
 func (s *Server) checkpointAudit(ctx context.Context) {
 	runEvery(ctx, time.Second, jobsByName{"number audit lines": s.Audit.Checkpoint})
 	last, cancel := audit.WithoutCancel(ctx)

@@ -5,7 +5,8 @@ import (
 	"gongdi/service/voting/texting"
 )
 
-// smsWords returns the code lists and Chinese labels for SMS. The labels avoid 送达, which means legal service.
+// smsWords returns the code lists and Chinese labels for SMS. The labels avoid the word 送达, which in this project means
+// the legally effective delivery of a ballot.
 func smsWords() map[string]WordList {
 	return map[string]WordList{
 		"sms_kind":   sortWords(texting.KindWords),

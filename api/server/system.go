@@ -34,8 +34,8 @@ func Build() string {
 	return Version + " (" + revision[:min(len(revision), 7)] + ")"
 }
 
-// AddSystem sets up the system service for first start, status and backups, which depends on the serving process. Call
-// it before the first request.
+// AddSystem sets up the system service, which handles the first start, the status page and backups. It is separate from
+// New because it needs data about the serving process, given in host. Call it before the first request.
 func (s *Server) AddSystem(o Options, host system.Host) {
 	s.API.SetAccessLog(host.AccessLog)
 	access, secret := o.Settings.BackupCopyKeys()

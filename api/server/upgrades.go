@@ -11,8 +11,8 @@ import (
 // DataUpgrades lists the one-off changes of stored data. A new one goes at the end, with the next number.
 func (s *Server) DataUpgrades() upgrade.List {
 	return upgrade.List{DB: s.DB, Now: s.now, Steps: []upgrade.Step{
-		// This step records its completion inside the encrypted signing key. If a database row could skip it, anybody who can
-		// write to the database could postpone it, forge a vote, and have that vote authenticated later.
+		// This step records its completion inside the encrypted signing key, not in a database row. Otherwise anybody who can
+		// write to the database could postpone the step, forge a vote, and have the step authenticate that vote later.
 		{Number: 1, Name: "authenticate unsealed votes", Run: s.Voting.Upgrade, RecordsItself: true},
 		{Number: 2, Name: "guess the purposes of elections", Run: s.Voting.BackfillPurposes},
 		{Number: 3, Name: "moderate earlier texts", Run: s.Notices.CheckEarlier, Background: true},

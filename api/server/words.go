@@ -89,8 +89,8 @@ func listOf[K ~string](words []word[K]) WordList {
 	return wordsOfRows(words, func(w word[K]) (string, string) { return string(w.code), w.text })
 }
 
-// sortWords converts a map of labels to a WordList: the codes in first, then the others sorted by code. The map's empty
-// code is left out.
+// sortWords converts a map from codes to labels to a WordList. The codes given as further arguments come first, and the
+// others follow sorted by code. The map's empty code is left out.
 func sortWords[K ~string](words map[K]string, first ...K) WordList {
 	codes := append(first, slices.DeleteFunc(slices.Sorted(maps.Keys(words)), func(code K) bool {
 		return code == "" || slices.Contains(first, code)

@@ -10,27 +10,30 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// EndingPath holds the path and query parameters of a route that records an ending (变更登记), such as a sale or a death.
-// The route's input embeds it.
+// EndingPath holds the path and query parameters of a route that creates or acts on a change record (变更登记), such as a
+// sale or a death. The route's input embeds it.
 type EndingPath struct {
 	ID     string `path:"id"`
 	DryRun bool   `query:"dry_run" doc:"show the consequences and store nothing"`
 }
 
-// EndingFields holds the request body fields that all endings (变更登记) share: reason, date and files.
+// EndingFields holds the common request body fields of a change record (变更登记), such as a sale or a death: reason, date
+// and files.
 type EndingFields struct {
 	Reason  string        `json:"reason" minLength:"1" maxLength:"500"`
 	On      quantity.Date `json:"on,omitempty" format:"date" doc:"the day it happened; today if left out"`
 	FileIDs []string      `json:"file_ids,omitempty" maxItems:"20"`
 }
 
-// ToRequest converts the fields to a request that records an ending (变更登记) of the given kind. input may be nil.
+// ToRequest converts the fields to a request that creates a change record (变更登记) of the given kind. The argument input
+// holds the data specific to that kind, and may be nil.
 func (f EndingFields) ToRequest(kind, subjectID, cause string, input any) endings.Request {
 	return endings.Request{Kind: kind, SubjectID: subjectID, Cause: cause, On: f.On, Reason: f.Reason,
 		FileIDs: f.FileIDs, Input: input}
 }
 
-// Confirmation is the request by which a second member of staff (复核人) confirms a proposed ending (变更登记).
+// Confirmation is the request by which a second member of staff (复核人) confirms a proposed change record (变更登记), such as
+// a sale or a death.
 type Confirmation struct {
 	EndingPath
 	Body *struct {
@@ -38,7 +41,7 @@ type Confirmation struct {
 	}
 }
 
-// Reason returns the optional reason.
+// Reason returns the reason given in the request, or "" if there is none.
 func (c *Confirmation) Reason() string {
 	if c.Body == nil {
 		return ""
@@ -46,8 +49,8 @@ func (c *Confirmation) Reason() string {
 	return c.Body.Reason
 }
 
-// ConfirmEnding returns the handler that confirms the proposed ending (变更登记) of the given kind for the object in the
-// path.
+// ConfirmEnding returns the handler by which a second member of staff confirms the proposed change record (变更登记) of the
+// given kind for the object in the path.
 func ConfirmEnding(s *endings.Service,
 	kind string) func(context.Context, *Confirmation) (*api.Body[EndingBody], error) {
 	return func(ctx context.Context, in *Confirmation) (*api.Body[EndingBody], error) {
@@ -90,7 +93,7 @@ type endingTask struct {
 	Link string `json:"link" doc:"a path in the console"`
 }
 
-// NewEndingBody converts an ending (变更登记) to its response body.
+// NewEndingBody converts a change record (变更登记), such as a sale or a death, to its response body.
 func NewEndingBody(v endings.View) EndingBody {
 	body := EndingBody{ID: v.ID, Kind: v.Kind, Title: v.Title, SubjectID: v.SubjectID, Label: v.Label,
 		PageType: v.PageType, PageID: v.PageID, Cause: v.Cause, CauseWords: v.CauseWords, On: v.HappenedOn,
@@ -104,7 +107,7 @@ func NewEndingBody(v endings.View) EndingBody {
 	return body
 }
 
-// AnswerWithEnding converts an ending (变更登记) to a response, or returns err if it is not nil.
+// AnswerWithEnding converts a change record (变更登记) to a response, or returns err if it is not nil.
 func AnswerWithEnding(v *endings.View, err error) (*api.Body[EndingBody], error) {
 	if err != nil {
 		return nil, err

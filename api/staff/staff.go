@@ -1,5 +1,5 @@
 // Package staff holds the helpers and bodies that the staff routes share. The routes themselves are in its subpackages,
-// one for each subject, and are limited to the caller's area.
+// one for each subject.
 package staff
 
 import (
@@ -76,7 +76,7 @@ type SpreadDoors struct {
 	Unit     string `query:"unit" maxLength:"64"`
 }
 
-// MaybeDay parses a date that may be empty.
+// MaybeDay is like DayIn, but accepts an empty text and returns an empty date for it.
 func MaybeDay(at, text string) (quantity.Date, error) {
 	if text == "" {
 		return "", nil
@@ -84,7 +84,8 @@ func MaybeDay(at, text string) (quantity.Date, error) {
 	return DayIn(at, text)
 }
 
-// DayIn parses a date from a request's body or query. at is the field's location, for the validation error.
+// DayIn parses a date from a request's body or query. The argument at is the field's location, for the validation
+// error.
 func DayIn(at, text string) (quantity.Date, error) {
 	day, err := quantity.ParseDate(text)
 	if err != nil || day < "1970-01-01" || day > "9998-12-31" {

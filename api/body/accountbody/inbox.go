@@ -55,7 +55,7 @@ func (i Inbox) List(ctx context.Context, in *struct{ api.Page }) (*api.Body[Inbo
 	return api.Answer(body), nil
 }
 
-// Own checks that the message in the path is in the caller's inbox.
+// Own returns an error unless the message whose ID is in the request path is in the caller's inbox.
 func (i Inbox) Own(ctx context.Context, caller model.Caller, param api.Params) error {
 	return i.Messages.CheckOwn(ctx, caller, param("id"))
 }

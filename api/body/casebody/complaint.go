@@ -15,13 +15,13 @@ import (
 	"gongdi/service/support/access"
 )
 
-// DepartmentBody is the code and name of a department that handles cases.
+// DepartmentBody is the code and name of a department that handles cases (诉求件).
 type DepartmentBody struct {
 	Code string `json:"code"`
 	Name string `json:"name"`
 }
 
-// StreetBody is the code and name of a street office (街道) that accepts cases.
+// StreetBody is the code and name of a street office (街道) that accepts complaints and other cases (诉求件).
 type StreetBody struct {
 	Code string `json:"code"`
 	Name string `json:"name"`
@@ -36,8 +36,8 @@ type NumberBody struct {
 	Label  string `json:"label"`
 }
 
-// CategoryBody is a category of case (诉求件), with its responsible departments, the duty clause behind them and its time
-// limits.
+// CategoryBody is a category of case (诉求件), with the departments that handle it, the text of their official duties
+// (职责依据) and its time limits.
 type CategoryBody struct {
 	Code          string           `json:"code"`
 	Label         string           `json:"label"`
@@ -132,8 +132,8 @@ func Case(c *model.Complaint, estate string, now time.Time) CaseBody {
 	return body
 }
 
-// ListedCase returns a function that converts a row of a case list to its response body, including the category label
-// and the gist.
+// ListedCase returns a function that converts a row of a list of cases (诉求件) to its response body, including the
+// category label and a short excerpt.
 func ListedCase(now time.Time) func(complaints.ListedCase) CaseBody {
 	return func(l complaints.ListedCase) CaseBody {
 		body := Case(&l.Complaint, l.Estate, now)
@@ -143,7 +143,8 @@ func ListedCase(now time.Time) func(complaints.ListedCase) CaseBody {
 	}
 }
 
-// FiledBody is the response to filing a case: the case, with any emergency numbers and follow-up question.
+// FiledBody is the response to filing a case (诉求件): the case, any emergency telephone numbers, and any question that
+// asks the resident whether somebody is in danger.
 type FiledBody struct {
 	CaseBody
 	Numbers []NumberBody `json:"emergency_numbers" doc:"to be called at once, in a danger; also after a report without words"`
@@ -167,13 +168,13 @@ func Numbers(rows []model.EmergencyNumber) []NumberBody {
 	return out
 }
 
-// CaseFile is a picture or the voice note of a case.
+// CaseFile is a picture or the voice note of a case (诉求件).
 type CaseFile struct {
 	ID        string `json:"id"`
 	MediaType string `json:"media_type" enum:"@media_type"`
 }
 
-// CasePaper is the request for a picture or the voice note of a case.
+// CasePaper is the request for a picture or the voice note of a case (诉求件).
 type CasePaper struct {
 	ID     string `path:"id"`
 	FileID string `path:"file_id"`
@@ -190,9 +191,9 @@ func (p CasePaper) Show(ctx context.Context, of *model.Complaint, c *complaints.
 	return p.Sized.Show(ctx, f, about, p.FileID)
 }
 
-// AllowStep returns a route check that verifies, before the body is read, that the case allows the step. A request with
-// an Idempotency-Key may be the retry of a step already taken, so it is passed to the handler, which replays the first
-// response or returns the same error.
+// AllowStep returns a route check that verifies, before the body is read, that the state of a case (诉求件) allows the
+// given handling step. A request with an Idempotency-Key may be the retry of a step that was already taken. It is
+// therefore passed to the handler, which replays the first response or returns the same error.
 func AllowStep(c *complaints.Service, step complaint.Step) func(context.Context, model.Caller, api.Params) error {
 	return func(ctx context.Context, caller model.Caller, param api.Params) error {
 		err := c.CheckStep(ctx, caller, param("id"), step)
@@ -204,7 +205,7 @@ func AllowStep(c *complaints.Service, step complaint.Step) func(context.Context,
 	}
 }
 
-// CaseStep is one entry in the handling history of a case.
+// CaseStep is one entry in the handling history of a case (诉求件).
 type CaseStep struct {
 	ID         string          `json:"id"`
 	Step       complaint.Step  `json:"step" enum:"@complaint_step"`
@@ -277,7 +278,7 @@ func NewOfficeTelephone(t *complaints.OfficeTelephone) *OfficeTelephone {
 	return &OfficeTelephone{Office: "community", Number: t.Number}
 }
 
-// CaseProgress is the status of the case that this one was merged into (并案).
+// CaseProgress is the status of the main case into which a duplicate case (诉求件) was merged (并案).
 type CaseProgress struct {
 	Status      complaint.State `json:"status" enum:"@complaint_status"`
 	Department  DepartmentBody  `json:"department"`
@@ -336,7 +337,7 @@ func Opened(o complaints.OpenedCase, now time.Time) OpenedCase {
 	return body
 }
 
-// StepNames returns the codes of the case steps as strings.
+// StepNames returns the codes of a case's handling steps as strings.
 func StepNames(steps []complaint.Step) []string {
 	out := make([]string, 0, len(steps))
 	for _, s := range steps {

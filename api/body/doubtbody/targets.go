@@ -1,5 +1,5 @@
-// Package doubtbody holds the path types and the resource loader that the resident and staff endpoints for denials (否认)
-// share.
+// Package doubtbody holds the path types and the resource loader shared by the resident and staff endpoints for denials
+// (否认). A denial is an owner's statement that a ballot, signature or other act in their name is not theirs.
 package doubtbody
 
 import (
@@ -11,7 +11,8 @@ import (
 	"gongdi/service/doubts"
 )
 
-// BallotPath holds the path parameters that identify a voter's ballot. In an assembly, ID is the assembly's ID.
+// BallotPath holds the path parameters that identify a voter's ballot. ID is that of the motion or, in an owners'
+// assembly (业主大会), of the assembly.
 type BallotPath struct {
 	ID      string `path:"id"`
 	VoterID string `path:"voter_id"`
@@ -23,8 +24,8 @@ type AgreementPath struct {
 	PropertyID string `path:"property_id"`
 }
 
-// OnTarget returns the route with a loader for the target in its path: a ballot, a lift agreement, a home, or one of a
-// home's entries. A POST route gets the status 201.
+// OnTarget returns the route with a loader for the object that a denial (否认) concerns. The path identifies a ballot, a
+// home's signature on a lift plan, a home, or an act that staff entered for an owner. A POST route gets the status 201.
 func OnTarget(s *doubts.Service, r api.Route) api.RouteOn[*doubts.Target] {
 	if r.Method == http.MethodPost {
 		r.Status = http.StatusCreated

@@ -1,4 +1,5 @@
-// Package fundbody holds the bodies of pledges, collections and settlements that several API packages share.
+// Package fundbody holds the request and response bodies of pledges (认缴), fund-raising collections (筹资) and lift
+// settlements (结算) that several API packages share.
 package fundbody
 
 import (
@@ -45,7 +46,7 @@ type CollectionHead struct {
 	ByVote     bool                  `json:"paused_by_vote,omitempty" doc:"the scheme's vote is annulled or challenged, or its outside record no longer counts; else the project was stopped"`
 }
 
-// NewCollectionHead converts a collection to its response body, without the payment totals.
+// NewCollectionHead converts a fund-raising collection (筹资) to its response body, without the payment totals.
 func NewCollectionHead(v *collection.View) CollectionHead {
 	return CollectionHead{
 		ID: v.ID, EstateID: v.EstateID, Status: v.Stage, BasisWords: v.DescribeBasis(), PayTo: AccountOf(v.PayTo),
@@ -57,7 +58,7 @@ func NewCollectionHead(v *collection.View) CollectionHead {
 	}
 }
 
-// CollectionProgress is the payment progress of a collection: its totals and the share paid (出资率).
+// CollectionProgress is the payment progress of a fund-raising collection (筹资): its totals and the share paid (出资率).
 type CollectionProgress struct {
 	Asked      quantity.Fen `json:"asked_fen"`
 	Received   quantity.Fen `json:"received_fen" doc:"booked, less what went back before the end"`
@@ -68,7 +69,8 @@ type CollectionProgress struct {
 	TargetMet  bool         `json:"target_met" doc:"without a target, when everything is paid"`
 }
 
-// NewCollectionProgress converts a collection's payment progress to its response body. target is in basis points.
+// NewCollectionProgress converts the payment progress of a fund-raising collection (筹资) to its response body. The
+// argument target is the share to be reached, in basis points.
 func NewCollectionProgress(p collect.Progress, target int) CollectionProgress {
 	return CollectionProgress{Asked: p.Asked, Received: p.Received, Counted: p.Counted, Share: p.Share(),
 		HomesAsked: p.HomesAsked, HomesPaid: p.HomesPaid, TargetMet: p.Meets(target)}
@@ -84,13 +86,13 @@ type CollectionBody struct {
 	IsOverdue bool         `json:"overdue,omitempty" doc:"it is running, not paused, past its date, and has not met its target"`
 }
 
-// NewCollectionBody converts a collection to its response body for staff.
+// NewCollectionBody converts a fund-raising collection (筹资) to its response body for staff.
 func NewCollectionBody(v *collection.View) CollectionBody {
 	return CollectionBody{NewCollectionHead(v), NewCollectionProgress(v.Progress, v.Target), v.Left, v.RefundDue,
 		v.Claim, v.IsOverdue}
 }
 
-// AskedHomeBody is one home's line in a collection: the amounts requested, paid and refundable.
+// AskedHomeBody is one home's line in a fund-raising collection (筹资): the amounts requested, paid and refundable.
 type AskedHomeBody struct {
 	PropertyID string         `json:"property_id"`
 	Label      string         `json:"label"`
@@ -119,7 +121,7 @@ type AskedHomeBody struct {
 	MayPayLate bool       `json:"may_pay_late,omitempty" doc:"the collection has ended, and still takes the payment that the home said it made"`
 }
 
-// NewAskedHomeBody converts one home of a collection to its response body.
+// NewAskedHomeBody converts one home's line in a fund-raising collection (筹资) to its response body.
 func NewAskedHomeBody(h *dues.AskedHome) AskedHomeBody {
 	body := AskedHomeBody{
 		PropertyID: h.PropertyID, Label: h.Label, Area: h.Area, Standard: h.Standard, Asked: h.Asked, Exempt: h.IsExempt(),

@@ -9,7 +9,7 @@ import (
 	"gongdi/service/funds"
 )
 
-// PurposeBody identifies the purpose of money: a lift plan or an estate.
+// PurposeBody identifies what money is pledged or paid for: a lift plan or an estate.
 type PurposeBody struct {
 	Type model.PurposeType `json:"type" enum:"@purpose"`
 	ID   string            `json:"id" minLength:"1" maxLength:"64" doc:"of the variant, or of the estate"`
@@ -26,8 +26,8 @@ type SourceBody struct {
 	Amount quantity.Fen `json:"amount_fen" minimum:"1" maximum:"1000000000000"`
 }
 
-// SourceOf converts an API source code to a model.Source. It accepts housing_fund as an alias of hpf, and labour of
-// in_kind.
+// SourceOf converts a funding source's API code to a model.Source. It accepts "housing_fund" as an alias of "hpf", and
+// "labour" as an alias of "in_kind".
 func SourceOf(word string) model.Source {
 	switch word {
 	case "housing_fund":

@@ -20,8 +20,8 @@ type OfferBody struct {
 	Offer model.OfferKind `json:"offer,omitempty" enum:"@offer" doc:"what in_kind is; one kind does not replace the other"`
 }
 
-// ApplyTo sets the parts, offer kind and note of a pledge draft, whose Purpose must already be set. In a pledge to an
-// estate, the source "labour" implies the kind labour if none is given.
+// ApplyTo sets the amounts by funding source, the offer kind and the note of a pledge draft, whose Purpose must already
+// be set. If a pledge to an estate has the source "labour" and no offer kind, the kind becomes model.OfferLabour.
 func (b OfferBody) ApplyTo(d *funds.Draft, sources ...OfferedSourceBody) {
 	d.Note = strings.TrimSpace(b.Note)
 	d.Offer = b.Offer

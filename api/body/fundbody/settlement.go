@@ -7,7 +7,8 @@ import (
 	"gongdi/service/funds"
 )
 
-// BurdenBody holds the totals of a lift's settlement (结算), from the cost down to the amount that the homes bear.
+// BurdenBody holds the totals of a lift's final account (结算): the cost, the subsidies and gifts, and the remainder that
+// the homes must pay.
 type BurdenBody struct {
 	Reason      string                `json:"reason"`
 	Spent       quantity.Fen          `json:"spent_fen"`
@@ -25,7 +26,7 @@ type BurdenBody struct {
 	ConfirmedAt *time.Time            `json:"confirmed_at,omitempty"`
 }
 
-// Burden converts the totals of a settlement to their response body.
+// Burden converts the totals of a lift's final account (结算) to their response body.
 func Burden(s *funds.Settlement) BurdenBody {
 	r := s.Result
 	return BurdenBody{
@@ -47,7 +48,7 @@ type SettledLineBody struct {
 	IsPaused   bool          `json:"paused,omitempty" doc:"the balance is not asked for: the settlement is outdated, the lift is suspended, or the home has to sign again"`
 }
 
-// SettledLine converts one party's line of a settlement to its response body.
+// SettledLine converts one party's line of a lift's final account (结算) to its response body.
 func SettledLine(l *funds.SettledLine) SettledLineBody {
 	b := SettledLineBody{Share: l.Share, Part: l.Part, Paid: l.Paid, Balance: l.Balance(), Requested: l.Requested(),
 		IsPaused: l.IsPaused}
@@ -74,8 +75,8 @@ func ownSettlement(s *funds.Settlement, l *funds.SettledLine) *OwnSettlementBody
 	return &OwnSettlementBody{ID: s.ID, BurdenBody: Burden(s), SettledLineBody: SettledLine(l)}
 }
 
-// TopUpBody is the request to accept or decline a top-up (补交). It repeats the settlement and the home's part that the
-// owner saw.
+// TopUpBody is the request to accept or decline a top-up (补交), the amount that a lift's final account asks beyond a
+// home's signed share. It names the final account and the home's part of the cost, as the owner saw them.
 type TopUpBody struct {
 	SettlementID string       `json:"settlement_id" minLength:"1" maxLength:"64"`
 	Part         quantity.Fen `json:"part_fen" minimum:"1" maximum:"1000000000000"`

@@ -151,8 +151,8 @@ func (b *LiftSubsidyBody) toSubsidy() (share.Subsidy, error) {
 	return s, nil
 }
 
-// Sharing validates the body and converts it to a cost-sharing rule. at is the body's location in the request, for
-// error messages.
+// Sharing validates the body and converts it to a cost-sharing rule. The argument at is the body's location in the
+// request, for error messages.
 func (b *LiftSharingBody) Sharing(at string) (share.Sharing, error) {
 	s := share.Sharing{Mode: b.Mode}
 	var err error
@@ -221,8 +221,8 @@ type LiftWarningBody struct {
 	PropertyID string `json:"property_id"`
 }
 
-// LiftWarnings returns a warning for each per-home setting in t, a lift plan's current or proposed terms, that has no
-// effect.
+// LiftWarnings returns a warning for each per-home setting in the terms t that has no effect. The terms are the lift
+// plan's current or proposed ones.
 func LiftWarnings(p *lifts.Plan, t *model.LiftTerms) []LiftWarningBody {
 	return api.AllOf(p.WarnOfTerms(t), func(w lifts.TermWarning) LiftWarningBody { return LiftWarningBody(w) }).Items
 }

@@ -9,7 +9,8 @@ import (
 	"gongdi/service/voting"
 )
 
-// LiftSignatureBody is one home's signature on, or refusal of, the agreement or consent of one version of a lift plan.
+// LiftSignatureBody is one home's signature on, or refusal of, a document of one version of a lift plan. The document
+// is the cost-sharing agreement (费用分摊协议) or the consent to use the home's property (占用专有部分同意书).
 type LiftSignatureBody struct {
 	ID         string           `json:"id"`
 	PropertyID string           `json:"property_id"`
@@ -70,7 +71,8 @@ type LiftStateBody struct {
 	Homes []LiftHomeStateBody `json:"homes"`
 }
 
-// LiftHomeStateBody is one home's share of a lift and the status of its signature and consent.
+// LiftHomeStateBody is one home's share of a lift's cost, with the status of its signature on the cost-sharing
+// agreement and of its consent to the use of its property.
 type LiftHomeStateBody struct {
 	LiftShareBody
 	Signed    bool               `json:"signed"`

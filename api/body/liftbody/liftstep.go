@@ -22,7 +22,8 @@ type LiftStepBody struct {
 	Files      []string        `json:"file_ids"`
 }
 
-// LiftUnmetBody is an unmet condition (关口) of a lift's step, with the reason.
+// LiftUnmetBody is a condition for completing a step of a lift's official procedure that is not yet met, with the
+// reason.
 type LiftUnmetBody struct {
 	Gate model.Gate `json:"gate" enum:"@lift_gate"`
 	Why  string     `json:"why"`

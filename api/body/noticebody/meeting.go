@@ -22,7 +22,7 @@ type MeetingBody struct {
 	Reason   string              `json:"cancelled_reason,omitempty"`
 }
 
-// Meeting converts a meeting to its response body, with its status at now.
+// Meeting converts a meeting to its response body, with its status at the given time.
 func Meeting(m *model.Meeting, now time.Time) MeetingBody {
 	return MeetingBody{
 		ID: m.ID, Kind: m.Kind, Title: m.Title, Place: m.Place,

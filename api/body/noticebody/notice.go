@@ -75,7 +75,7 @@ type AboutBody struct {
 	Version int    `json:"version,omitempty" minimum:"0"`
 }
 
-// Notice converts a notice to its response body, with its status at now.
+// Notice converts a notice to its response body, with its status at the given time.
 func Notice(n *model.Notice, now time.Time) NoticeBody {
 	body := NoticeBody{
 		ID: n.ID, Kind: n.Kind, Title: n.Title, Body: n.Body, HTML: n.HTML, Status: n.StatusAt(now),
@@ -178,7 +178,8 @@ func Objection(o notices.Objected) ObjectionBody {
 	return body
 }
 
-// Suggestion returns a function that converts a suggestion to its response body and marks the caller's own.
+// Suggestion returns a function that converts a suggestion (意见建议) to its response body. It sets Mine if the caller
+// wrote the suggestion.
 func Suggestion(caller model.Caller) func(notices.Suggested) SuggestionBody {
 	return func(g notices.Suggested) SuggestionBody {
 		return SuggestionBody{
@@ -189,7 +190,8 @@ func Suggestion(caller model.Caller) func(notices.Suggested) SuggestionBody {
 	}
 }
 
-// AnswerWithNotice returns the response for a notice, with its status at now and the warnings for its author.
+// AnswerWithNotice returns the response for a notice, with its status at the given time and the warnings for its
+// author.
 func AnswerWithNotice(n *model.Notice, now time.Time) (*api.Body[NoticeBody], error) {
 	warnings, err := NoticeWarnings(n, now)
 	if err != nil {

@@ -1,4 +1,5 @@
-// Package outsidebody holds the response body of an outside record (线下登记), for staff and residents.
+// Package outsidebody holds the response body, for staff and residents, of an outside record (线下登记): a vote, survey or
+// publicity period that was held without Gongdi.
 package outsidebody
 
 import (
@@ -33,10 +34,12 @@ func New(r outside.Record) OutsideRecordBody {
 		Rule: r.DescribeRule(), EndedOn: r.EndedOn, LiftPlanID: r.PlanID}
 }
 
-// List converts all the outside records to response bodies, for staff.
+// List converts the records of votes, surveys and publicity periods held without Gongdi (线下登记) to response bodies, for
+// staff.
 func List(all outside.Records) []OutsideRecordBody { return api.AllOf(all, New).Items }
 
-// ListConfirmed returns the response bodies of the outside records that were confirmed, which residents may see.
+// ListConfirmed returns the response bodies of those outside records (线下登记) that staff have confirmed, which residents
+// may see.
 func ListConfirmed(all outside.Records) []OutsideRecordBody {
 	return List(all.Where((*outside.Record).WasConfirmed))
 }

@@ -117,7 +117,8 @@ type SchemeResidentsPart struct {
 	Words   string       `json:"words" doc:"as notices and ballots state it"`
 }
 
-// SchemeWarningBody warns that a scheme funds comfort work while safety or underground work is still unresolved.
+// SchemeWarningBody warns that a renewal scheme funds work that only adds comfort, while it leaves safety or
+// underground work unresolved.
 type SchemeWarningBody struct {
 	Code    string           `json:"code" enum:"comfort_before_safety"`
 	Message string           `json:"message"`
@@ -132,8 +133,8 @@ type SchemeOpenBody struct {
 	Cause scheme.Cause `json:"cause" enum:"@scheme_cause"`
 }
 
-// SchemeOf returns the response for a scheme version, with its vote verdict, approved version and warning. latest is
-// the number of the newest version that the caller may see.
+// SchemeOf returns the response for a version of a renewal scheme, with the result of the owners' vote, the approved
+// version and any warning. The argument latest is the number of the newest version that the caller may see.
 func SchemeOf(ctx context.Context, s *schemes.Service, v *schemes.Version, latest int) (*api.Body[SchemeBody], error) {
 	facts := SchemeFacts{Latest: latest}
 	var err error
@@ -155,8 +156,8 @@ type SchemeVersions struct {
 	From int    `query:"from" minimum:"0" maximum:"100000" doc:"the version before unless given"`
 }
 
-// Compare loads the two scheme versions with read and returns their differences. It returns fault.ErrNotFound unless N
-// is a number of at least 2.
+// Compare loads the two scheme versions with the given function and returns their differences. It returns
+// fault.ErrNotFound unless N is a number of at least 2.
 func (in SchemeVersions) Compare(ctx context.Context, row *model.Scheme,
 	read func(context.Context, *model.Scheme, int) (*schemes.Version, error)) (*api.Body[SchemeDiffBody], error) {
 	to, err := strconv.Atoi(in.N)
@@ -442,8 +443,8 @@ func (b *SchemeDraftBody) Draft(reason string) schemes.Draft {
 	return d
 }
 
-// SchemeWishBody is a kind of work proposed for a scheme, with the survey wishes and the number of complaints that
-// support it.
+// SchemeWishBody is a kind of work proposed for a renewal scheme, with the demand for it in a survey and the number of
+// related complaints.
 type SchemeWishBody struct {
 	Code        string `json:"code"`
 	Name        string `json:"name"`

@@ -9,7 +9,8 @@ import (
 	"gongdi/service/surveys"
 )
 
-// PlaceConsentBody counts the homes of a place by their answer to the consent question.
+// PlaceConsentBody counts the homes of an area or estate by their answer to a survey's consent question, which asks
+// whether they agree to the renewal (同意改造).
 type PlaceConsentBody struct {
 	EstateID      string                `json:"estate_id,omitempty" doc:"in the list of estates"`
 	Label         string                `json:"label"`
@@ -22,7 +23,8 @@ type PlaceConsentBody struct {
 	Verdict       string                `json:"verdict,omitempty" example:"同意改造" doc:"of a whole estate, once the survey is closed"`
 }
 
-// SurveyConsentBody is the result of a survey's consent question.
+// SurveyConsentBody is the result of a survey's consent question, which asks whether a household agrees to the renewal
+// (同意改造).
 type SurveyConsentBody struct {
 	PlaceConsentBody
 	ByStaff int64              `json:"by_staff" doc:"answers to the question that staff entered; 0 in an anonymous survey"`
@@ -60,7 +62,8 @@ type SurveyWarning struct {
 	Message string `json:"message"`
 }
 
-// ListWarnings returns a warning if the survey has a consent question but its answers cannot count as consent.
+// ListWarnings returns a warning if the survey asks households to consent to the renewal but its answers cannot count
+// as consent, as in an anonymous survey.
 func ListWarnings(v *model.Survey, questions []opinion.Question) []SurveyWarning {
 	if v.CanGiveConsent() || !slices.ContainsFunc(questions, func(q opinion.Question) bool { return q.Consent }) {
 		return nil

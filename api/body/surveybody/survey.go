@@ -46,7 +46,7 @@ type SurveyBody struct {
 	GradeConflicts []string   `json:"grade_conflicts,omitempty" doc:"for the office: labels that contradict the grades that they are counted as"`
 }
 
-// Survey converts a survey to its response body, with its status at now.
+// Survey converts a survey to its response body, with its status at the given time.
 func Survey(v *model.Survey, now time.Time) SurveyBody {
 	var closedAt *time.Time
 	if v.EndsAt().Before(v.ClosesAt) {
@@ -69,14 +69,14 @@ type OpenedSurvey struct {
 	Warnings  []SurveyWarning    `json:"warnings,omitempty" doc:"for the office"`
 }
 
-// WaitingCounts counts, for staff, the phone answers to a poll or survey, including those that staff must still accept
-// or refuse.
+// WaitingCounts counts, for staff, the answers that unverified residents sent by phone to a poll or survey: those that
+// still await a clerk's decision, and the totals accepted, refused and so on.
 type WaitingCounts struct {
 	WaitingAnswers int64                    `json:"waiting_answers,omitempty" doc:"for the office to accept or refuse; not in lists"`
 	PhoneAnswers   answercount.PhoneAnswers `json:"phone_answers,omitzero" doc:"for the office; not in lists"`
 }
 
-// NewWaitingCounts converts the counts of phone answers to their response body.
+// NewWaitingCounts converts the counts of unverified residents' answers to a poll or survey to their response body.
 func NewWaitingCounts(a answercount.PhoneAnswers) WaitingCounts { return WaitingCounts{a.Waiting, a} }
 
 // WholeSurvey converts a survey with its questions to the response body.

@@ -35,7 +35,8 @@ type FigureBody struct {
 	WithFairly    *SatisfiedBody `json:"with_fairly,omitempty" doc:"these and the middle grade"`
 }
 
-// SatisfiedBody counts the satisfied answers to a question by one formula.
+// SatisfiedBody is the number and percentage of satisfied answers to a survey question, counted either with or without
+// the middle grade (基本满意).
 type SatisfiedBody struct {
 	Count int64              `json:"count"`
 	Rate  opinion.Hundredths `json:"rate" doc:"in per cent of the valid"`

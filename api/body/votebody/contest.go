@@ -1,4 +1,5 @@
-// Package votebody holds the bodies of votes, papers and tallies that several API packages share.
+// Package votebody holds the request and response bodies of votes, paper ballots and tallies that several API packages
+// share.
 package votebody
 
 import (
@@ -79,14 +80,15 @@ func TextOf(q *model.Motion) QuestionText {
 		Summary: q.Summary, Version: q.VersionDigest, Rule: RuleOf(q.Rule())}
 }
 
-// AssemblyQuestion is one motion of an assembly as everybody may read it.
+// AssemblyQuestion is the public view of one motion of an owners' assembly (业主大会).
 type AssemblyQuestion struct {
 	QuestionText
 	Contest
 	Outcome vote.Outcome `json:"outcome,omitempty" enum:"@outcome" doc:"where the assembly has one"`
 }
 
-// Agenda holds the parts of a ballot beyond yes or no: a motion's options, or an assembly's questions.
+// Agenda holds what a ballot offers beyond yes or no: the options of a single motion, or the motions of an owners'
+// assembly (业主大会).
 type Agenda struct {
 	Contest
 	Motions       []AssemblyQuestion `json:"motions,omitempty" doc:"of an assembly, in printed order"`
@@ -94,7 +96,7 @@ type Agenda struct {
 	AssemblyTitle string             `json:"assembly_title,omitempty"`
 }
 
-// AgendaOf returns a motion's options or an assembly's questions as a response body.
+// AgendaOf returns, as a response body, the options of a single motion or the motions of an owners' assembly (业主大会).
 func AgendaOf(m *model.Motion) Agenda {
 	a := Agenda{Contest: contestOf(m), AssemblyID: m.AssemblyID, AssemblyTitle: m.AssemblyTitle}
 	if m.IsAssembly() {
@@ -106,7 +108,7 @@ func AgendaOf(m *model.Motion) Agenda {
 	return a
 }
 
-// AddOutcomes adds the outcome of each question of a sealed assembly.
+// AddOutcomes copies the outcome of each motion of an owners' assembly (业主大会) from the final tally into the agenda.
 func (a *Agenda) AddOutcomes(t *count.Tally) {
 	for i := range a.Motions {
 		if q := t.Find(a.Motions[i].ID); q != nil {
@@ -115,7 +117,7 @@ func (a *Agenda) AddOutcomes(t *count.Tally) {
 	}
 }
 
-// Mark is a ballot's answer to one question of an assembly (所选).
+// Mark is a voter's choice on one motion of an owners' assembly (业主大会).
 type Mark struct {
 	MotionID string      `json:"motion_id" minLength:"1" maxLength:"64"`
 	Choice   vote.Choice `json:"choice" enum:"@choice" doc:"invalid only on paper"`
@@ -124,14 +126,14 @@ type Mark struct {
 	Reason model.InvalidReason `json:"invalid_reason,omitempty" enum:"@paper_fault" doc:"all but spoiled void the paper"`
 }
 
-// Marked holds a ballot's selected options or, in an assembly, its answer to each question.
+// Marked holds the options selected on a ballot or, in an owners' assembly (业主大会), the voter's choice on each motion.
 type Marked struct {
 	Options []string `json:"options,omitempty" maxItems:"60" doc:"the chosen of a motion with options, with agree"`
 	Marks   []Mark   `json:"marks,omitempty" maxItems:"12" doc:"of an assembly; choice then only tells an invalid ballot"`
 }
 
-// MarkedOf converts a ballot's stored marks to the selected options of a single motion, or to the answers to an
-// assembly's questions.
+// MarkedOf converts the choices stored with a ballot to their body: the selected options of a single motion, or the
+// choice on each motion of an owners' assembly (业主大会).
 func MarkedOf(motionID string, marks []vote.Mark) (out Marked) {
 	for _, m := range marks {
 		if m.MotionID == motionID {
@@ -146,8 +148,9 @@ func MarkedOf(motionID string, marks []vote.Mark) (out Marked) {
 	return out
 }
 
-// ReadMarks validates and converts the ballot marks of a request; marks is nil if sent is nil. voiding is the first
-// invalid reason among them that voids the whole paper ballot.
+// ReadMarks validates and converts a request's choices on the motions of an owners' assembly (业主大会). The returned list
+// is nil for a nil list. The result voiding is the first invalidity reason that voids the whole paper ballot, which is
+// any reason but model.InvalidSpoiled.
 func ReadMarks(sent []Mark) (marks []vote.Mark, voiding model.InvalidReason, _ error) {
 	if sent != nil {
 		marks = make([]vote.Mark, len(sent))
@@ -164,7 +167,7 @@ func ReadMarks(sent []Mark) (marks []vote.Mark, voiding model.InvalidReason, _ e
 	return marks, voiding, nil
 }
 
-// OptionTally holds the votes for one option or candidate, with its rank and result under the literal count.
+// OptionTally holds the votes for one option or candidate, with its rank and its result, such as elected.
 type OptionTally struct {
 	Code  string `json:"code"`
 	Label string `json:"label"`
@@ -183,8 +186,8 @@ type DrawnLot struct {
 	Witnesses []string      `json:"witnesses" minItems:"2" maxItems:"10" doc:"their names"`
 }
 
-// addOptions adds the options' results to the tally of a motion with options or an assembly, and clears the fields that
-// only make sense for a yes/no vote.
+// addOptions completes the tally of a motion with options, or of an owners' assembly (业主大会). It adds the options'
+// results and clears the fields that do not apply, such as the approval shortfall.
 func (out *Tally) addOptions(t *count.Tally) {
 	if t.Method != vote.Assembly && !t.Method.HasOptions() {
 		return
@@ -213,14 +216,14 @@ func (out *Tally) addOptions(t *count.Tally) {
 	}
 }
 
-// AssemblyTally holds the participation in an assembly and the tally of each of its questions.
+// AssemblyTally holds the participation in an owners' assembly (业主大会) and the tally of each of its motions.
 type AssemblyTally struct {
 	Tally
 	Motions []Tally `json:"motions"`
 }
 
-// AssemblyTallyOf converts an assembly's tally to its response body. With forResidents it hides the breakdowns that
-// could reveal a voter's choice.
+// AssemblyTallyOf converts the tally of an owners' assembly (业主大会) to its response body. With forResidents it hides the
+// breakdowns that could reveal a voter's choice.
 func AssemblyTallyOf(t *count.Tally, forResidents bool) AssemblyTally {
 	shape := func(t *count.Tally) Tally {
 		shaped := TallyOf(t.MotionID, t)

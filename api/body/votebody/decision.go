@@ -8,8 +8,9 @@ import (
 	"gongdi/model/quantity"
 )
 
-// DecisionEnd says whether a sealed (封存) decision is still valid, or was annulled, replaced or challenged. The signed
-// outcome itself never changes.
+// DecisionEnd says whether a sealed (封存) decision is still valid. It may have been annulled, replaced by a later vote,
+// or challenged because ballots ruled invalid afterwards would change the outcome. The signed outcome itself never
+// changes.
 type DecisionEnd struct {
 	Annulled   api.Maybe[Annulment] `json:"annulled" doc:"null until confirmed; of an assembly only if annulled as a whole"`
 	ReplacedBy string               `json:"replaced_by,omitempty" doc:"the motion that passed in its place"`
@@ -49,7 +50,8 @@ func endOf(m *model.Motion) (end DecisionEnd) {
 	return end
 }
 
-// SealedMotion identifies a motion or assembly question whose result is sealed (封存).
+// SealedMotion identifies a motion whose result is sealed (封存), either a single motion or one of an owners' assembly
+// (业主大会).
 type SealedMotion struct {
 	ID       string           `json:"id"`
 	Title    string           `json:"title"`

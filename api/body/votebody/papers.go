@@ -12,8 +12,8 @@ import (
 	"gongdi/service/voting/ballot"
 )
 
-// WaitingPaper is an entered paper ballot that awaits its second check, as shown to the checker who compares it with
-// the scan.
+// WaitingPaper is a paper ballot that staff have entered and that awaits a second person's check (复核), as shown to the
+// checker who compares it with the scan.
 type WaitingPaper struct {
 	VoterID       string              `json:"voter_id"`
 	Building      string              `json:"building"`
@@ -43,7 +43,8 @@ type Reading struct {
 	surveybody.FilledIn
 }
 
-// Of converts the checker's reading to a ballot.Reading for the given motion and voter.
+// Of converts the content of a paper ballot, as the second checker read it, to a ballot.Reading for the given motion
+// and voter.
 func (r Reading) Of(motionID, voterID string) (ballot.Reading, error) {
 	marks, voiding, err := ReadMarks(r.Marks)
 	if voiding != model.InvalidNone {

@@ -41,8 +41,8 @@ func QuorumOf(r vote.Rule, participating, roll vote.Count) *Threshold {
 	return newThreshold(r, r.Quorum, participating, roll)
 }
 
-// newThreshold returns the count needed to reach the fraction f of base, and how much part lacks. It returns nil if f
-// is not valid or base is empty.
+// newThreshold returns the voters and area needed to reach the fraction f of base, and by how much the count part falls
+// short. It returns nil if f is not valid or base has no voters.
 func newThreshold(r vote.Rule, f vote.Fraction, part, base vote.Count) *Threshold {
 	if !f.Valid() || base.Heads == 0 {
 		return nil

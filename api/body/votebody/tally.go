@@ -78,7 +78,8 @@ func CancelledAt(at *time.Time, reason string) *Cancelled {
 	return &Cancelled{At: api.Time(*at), Reason: reason}
 }
 
-// Papers counts the paper ballots in the receipt log (收票登记), those counted and those entered after the close.
+// Papers counts a vote's paper ballots: those recorded in the receipt log (收票登记), those that were counted, and those
+// that staff entered after voting ended.
 type Papers struct {
 	Logged    int64 `json:"logged" doc:"sheets in the receipt log"`
 	Counted   int64 `json:"counted" doc:"papers that stand, invalid ones too"`
@@ -86,7 +87,7 @@ type Papers struct {
 	LateCount int64 `json:"counted_of_after_close" doc:"of those typed after the close, how many stand"`
 }
 
-// ProofTally is the participation of the voters who proved their identity in one way. Small groups are withheld from
+// ProofTally is the participation of the voters who proved their identity by one method. Small groups are withheld from
 // residents, as in PartTally.
 type ProofTally struct {
 	Proof         model.Proof      `json:"proof" enum:"@proof"`
@@ -94,9 +95,10 @@ type ProofTally struct {
 	Participating api.Maybe[Count] `json:"participating"`
 }
 
-// Readings holds three ways of counting the same ballots: literally, with disputable ballots, and by the silence rule
-// (从多数). The literal count decides; the outcome is undetermined if counting the disputable ballots as participation
-// would reverse it.
+// Readings compares three ways of counting the same ballots. The literal count decides. The second adds disputable
+// ballots, such as the invalid papers of entitled owners, to the participation; if that would reverse the result, the
+// outcome is undetermined (待定). The third, for information only, applies the rule that non-voters follow the majority
+// (从多数).
 type Readings struct {
 	Literal    bool               `json:"literal"`
 	Disputable Count              `json:"disputable" doc:"invalid papers of entitled owners, and open disputes"`
@@ -335,7 +337,8 @@ type TallyAnswer struct {
 // BodyType returns the type Tally, for the OpenAPI description. It implements api.EncodedAnswer.
 func (TallyAnswer) BodyType() reflect.Type { return reflect.TypeFor[Tally]() }
 
-// Answer returns the response with the encoded tally, or a 304 if known, the client's ETag, is still current.
+// Answer returns the response with the encoded tally. The argument known is the client's ETag; if it is still current,
+// the response is an empty 304.
 func (p *TallyPages) Answer(motionID string, t *count.Tally, known string) (*TallyAnswer, error) {
 	page, err := p.renderTally(motionID, t)
 	if err != nil {

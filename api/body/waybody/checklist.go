@@ -34,8 +34,9 @@ func NewChecklist(lines way.Checklist, ticks way.Ticks) []ChecklistLineBody {
 
 var stepsWithChecklist = []string{way.CollectBallots, way.CountAndSeal, way.CollectAnswers}
 
-// ReadNextStep returns the next step (下一步) of an estate or lift for the caller, or JSON null if there is nothing to do.
-// The step of a running vote or survey includes its checklist and points to the work that remains on it.
+// ReadNextStep returns the next step (下一步) in the progress of an estate or lift, as the caller sees it, or JSON null if
+// step is nil. If the step belongs to a running vote or survey, the response includes that vote's or survey's
+// checklist.
 func ReadNextStep(ctx context.Context, s *reporting.Service, step *way.Step) (api.Maybe[NextStepBody], error) {
 	if step == nil {
 		return api.Maybe[NextStepBody]{}, nil

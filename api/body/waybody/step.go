@@ -3,7 +3,8 @@ package waybody
 
 import "gongdi/model/rule/way"
 
-// NextStepBody is the next step as one member of staff sees it.
+// NextStepBody is the next step (下一步) in the progress of an estate or lift, with whether the member of staff who asks
+// may perform it.
 type NextStepBody struct {
 	way.Step
 	Allowed bool `json:"allowed" doc:"the caller can do it"`

@@ -157,7 +157,7 @@ func (h *handlers) fileComplaint(ctx context.Context, in *struct {
 	return api.Answer(casebody.FiledCase(filed, h.Complaints.Now())), nil
 }
 
-// CaseFilter holds the query parameters that filter case lists and statistics.
+// CaseFilter holds the query parameters that filter the lists and statistics of cases (诉求件).
 type CaseFilter struct {
 	Status     complaint.State `query:"status" enum:"@complaint_status"`
 	Department string          `query:"department" maxLength:"32"`

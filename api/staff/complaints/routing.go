@@ -175,7 +175,7 @@ type caseFiguresList struct {
 	Whole complaints.Figures   `json:"whole"`
 }
 
-// FiguresQuery holds the query parameters of case statistics: the filter and the grouping.
+// FiguresQuery holds the query parameters of the statistics of cases (诉求件): the filter and the grouping.
 type FiguresQuery struct {
 	CaseFilter
 	By string `query:"by" enum:"@statistics_by" default:"category"`

@@ -1,5 +1,5 @@
-// Package endings serves the routes that all endings (变更登记), such as sales and deaths, share: history, confirmation,
-// reversal and tasks.
+// Package endings serves the routes that all kinds of change record (变更登记), such as sales and deaths, share: history,
+// confirmation, reversal and follow-up tasks.
 package endings
 
 import (

@@ -10,8 +10,8 @@ import (
 	"gongdi/service/funds"
 )
 
-// describeVouchers adds to each voucher body the data that the second checker needs: the amount requested, possible
-// duplicates, warnings, and whether the caller may book it.
+// describeVouchers adds to the body of each money voucher (凭证) the data that the second checker needs: the amount
+// requested, possible duplicates, warnings, and whether the caller may book it.
 func (h *handlers) describeVouchers(ctx context.Context, bodies []voucherBody, vouchers []model.Voucher) error {
 	ids := make([]string, len(vouchers))
 	for i := range vouchers {
@@ -46,8 +46,9 @@ func (h *handlers) describeVouchers(ctx context.Context, bodies []voucherBody, v
 	return err
 }
 
-// checkVoucher books a voucher (凭证). It returns funds.ErrVoucherChanged if the voucher has warnings that differ from
-// those that the caller read; the voucher's own fields never change.
+// checkVoucher books a voucher (凭证) after the second check. If the request names the version of the warnings that the
+// caller read, and the voucher now has other warnings, it returns funds.ErrVoucherChanged. Only the warnings are
+// compared, because a voucher's own fields never change.
 func (h *handlers) checkVoucher(ctx context.Context, v *model.Voucher, in *struct {
 	PledgePath
 	Version string `query:"version" pattern:"^[0-9a-f]{8}$" doc:"as read; a voucher with other warnings by now is refused"`

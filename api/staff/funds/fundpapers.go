@@ -31,7 +31,8 @@ func (h *handlers) fundPapers(a *api.API) {
 		h.ledgerBook)
 }
 
-// answerWithFile renders the data with write and returns it as a file download, or returns err if it is not nil.
+// answerWithFile renders the data with the given function and returns it as a file download, or returns err if it is
+// not nil.
 func answerWithFile[T any](mediaType, name string, write func(io.Writer, T) error, of T, err error) (*api.File, error) {
 	if err != nil {
 		return nil, err

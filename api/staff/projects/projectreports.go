@@ -42,7 +42,8 @@ func (h *handlers) projectReports(a *api.API) {
 }
 
 // onProjectPart returns the route with a loader for the project in the path, which the caller must be allowed to see.
-// has checks that the item in the path parameter name belongs to that project.
+// The given function checks that an item, such as a report, belongs to that project; the argument name is the path
+// parameter that holds the item's ID.
 func (h *handlers) onProjectPart(r api.Route, name string, has func(ctx context.Context, projectID,
 	id string) error) api.RouteOn[*model.Project] {
 	return api.On(r, func(ctx context.Context, caller model.Caller, param api.Params) (*model.Project, error) {

@@ -131,14 +131,15 @@ type ProjectTerms struct {
 	ZoneBudget *zoneBudget `json:"zone_budget,omitempty" doc:"as it is unless given"`
 }
 
-// zoneBudget is the budget that the projects of a zone (片区) share. It is not included in any project's own total.
+// zoneBudget is the budget that the projects of a renewal zone (片区) share. It is not included in any project's own
+// total.
 type zoneBudget struct {
 	Total quantity.Fen            `json:"total_fen" minimum:"0" maximum:"1000000000000"`
 	Money map[string]quantity.Fen `json:"money_fen,omitempty"`
 }
 
-// toEntry converts the request to a project ledger entry. p is the existing project, or a new one; it supplies the
-// zone, progress and site telephone if the request omits them.
+// toEntry converts the request to an entry of the project ledger (项目台账). p is the existing project, or a new one. It
+// supplies the renewal zone (片区), progress and site telephone if the request omits them.
 func (b *ProjectTerms) toEntry(p model.Project) (projects.Entry, error) {
 	e := projects.Entry{Project: model.Project{
 		EstateID: p.EstateID, Number: b.Number, BatchYear: b.BatchYear, Name: b.Name, Address: b.Address,

@@ -23,7 +23,8 @@ type projectWay struct {
 	Lacking   []project.Stage                 `json:"lacking_stages" enum:"@estate_stage" doc:"earlier ones with a gap"`
 }
 
-// addStanding adds a project's stage, delays and next step to the body, and the step that the caller may complete.
+// addStanding adds a project's stage, delays and next step (下一步) to the body. It also adds the project step, if any,
+// that the caller may mark as completed.
 func (h *handlers) addStanding(ctx context.Context, b *projectBody, v *projects.View) error {
 	caller := api.Caller(ctx)
 	standing, err := h.Projects.FindStanding(ctx, caller, v)
@@ -49,8 +50,8 @@ func (h *handlers) addStanding(ctx context.Context, b *projectBody, v *projects.
 	return nil
 }
 
-// newOutsidersStep returns a project's next step for the roles that may not read estates: the county and the
-// departments.
+// newOutsidersStep returns a project's next step (下一步) for staff who may not read the registry of estates, such as the
+// county and the departments. A step outside the project's own pages is returned without its details.
 func newOutsidersStep(step *way.Step, caller model.Caller, v *projects.View) api.Maybe[waybody.NextStepBody] {
 	if step == nil {
 		return api.Maybe[waybody.NextStepBody]{}

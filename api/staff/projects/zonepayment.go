@@ -7,7 +7,7 @@ import (
 	"gongdi/model/quantity"
 )
 
-// zonePayment is the payment progress (支付进度) of the budget that a zone's projects share.
+// zonePayment is the payment progress (支付进度) of the budget that the projects of a renewal zone (片区) share.
 type zonePayment struct {
 	Paid   *int `json:"paid_bp" nullable:"true" example:"6000" doc:"hundredths of a percent; null while none is given and the zone's projects differ, or one that has begun has no share"`
 	Given  bool `json:"given" doc:"by a clerk or an import, or agreed in place of such a share; otherwise it is the share on which the projects agree"`

@@ -11,8 +11,8 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// registerDepartures declares the routes that end a binding, record an owner's death, and invalidate ballots and
-// signatures made without a right.
+// registerDepartures declares the routes that end a resident's binding to a home (绑定), record an owner's death, and
+// invalidate the ballots and signatures that such a change has put in doubt.
 func (h *handlers) registerDepartures(a *api.API) {
 	const tag = "绑定审核"
 	api.Handle(a, h.onCase(staff.PostRoute("/bindings/{id}/end", tag,

@@ -10,7 +10,8 @@ import (
 	"gongdi/service/reporting"
 )
 
-// estateWay is an estate's renewal stage and next step (进展), with what is still lacking.
+// estateWay is an estate's renewal stage and next step (进展), with the requirements of earlier stages that are still
+// unmet.
 type estateWay struct {
 	Stage     project.Stage                   `json:"stage" enum:"@estate_stage"`
 	Since     *quantity.Date                  `json:"since" format:"date" nullable:"true" doc:"the day on which the stage began"`

@@ -79,8 +79,9 @@ func (h *handlers) transferHome(ctx context.Context, in *struct {
 	return h.answerWithNewOwners(ctx, in.ID, consequences)
 }
 
-// answerWithNewOwners returns the response for a home after a change of owners. It lists the running votes that stay
-// with the former owners, and the bindings that were verified by a former phone number.
+// answerWithNewOwners returns the response for a home after a change of owners. It lists the running votes in which the
+// former owners keep the right to vote, and the bindings (绑定) that were verified by a phone number that is no longer on
+// the owners' list.
 func (h *handlers) answerWithNewOwners(ctx context.Context, id string,
 	consequences []string) (*api.Body[sheetBody], error) {
 	body, err := answerWithSheet(h.Registry.Home(ctx, api.Caller(ctx), id))

@@ -156,8 +156,8 @@ func (h *handlers) previewOutline(ctx context.Context,
 	return api.Answer(reportOf(report)), nil
 }
 
-// newImportedBody returns the report of an applied import, with the running votes that stay with the homes' former
-// owners.
+// newImportedBody returns the report of an applied import of an owners' list. It lists the running votes in which the
+// homes' former owners keep the right to vote.
 func (h *handlers) newImportedBody(ctx context.Context, report importing.Report) (reportBody, error) {
 	body := reportOf(report)
 	votes, err := h.Voting.Roll.StayingAfterImport(ctx, report.ID)
@@ -167,7 +167,8 @@ func (h *handlers) newImportedBody(ctx context.Context, report importing.Report)
 	return body, err
 }
 
-// withReport attaches the import report to err if err is one of importing.Reported. It returns other errors unchanged.
+// withReport attaches the import report to err if err is one of the errors in the list importing.Reported. It returns
+// other errors unchanged.
 func withReport(err error, report importing.Report) error {
 	for _, refusal := range importing.Reported {
 		if errors.Is(err, refusal) {

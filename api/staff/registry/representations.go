@@ -13,8 +13,8 @@ import (
 	"gongdi/service/voting/authority"
 )
 
-// registerRepresentations declares the routes for representatives who vote in an owner's place (代表资格), and for the list
-// of people who may not be an owner's agent.
+// registerRepresentations declares the routes for guardians, heirs and other representatives who vote in an owner's
+// place (代表资格), and for the list of people who may not act as an owner's proxy (代理人).
 func (h *handlers) registerRepresentations(a *api.API) {
 	const tag = "代表资格"
 	enter := staff.PostRoute("/representations", tag,

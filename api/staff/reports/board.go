@@ -34,7 +34,8 @@ func (h *handlers) registerBoard(a *api.API) {
 	}
 }
 
-// ZoneQuery holds the query parameters that limit the progress board (进展表) to an area and a zone (片区).
+// ZoneQuery holds the query parameters that limit the table of estates' progress (进展表) to an administrative area and a
+// renewal zone (片区).
 type ZoneQuery struct {
 	AreaQuery
 	Zone string `query:"zone" maxLength:"100" doc:"片区"`

@@ -287,7 +287,7 @@ func (h *handlers) listDays(ctx context.Context, in *struct {
 	})), nil
 }
 
-// readDay parses text as a date and stores it in *into. It leaves *into unchanged if text is empty.
+// readDay parses text as a date and stores it through the given pointer, which it leaves unchanged if text is empty.
 func readDay(text, location string, into *quantity.Date) error {
 	if text == "" {
 		return nil

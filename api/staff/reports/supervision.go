@@ -109,8 +109,8 @@ func (h *handlers) visitPicture(ctx context.Context, in *struct {
 	return in.Show(ctx, h.Files, assessment.VisitPictures(in.ID), in.FileID)
 }
 
-// PromiseFilter holds the query parameters that filter supervision visits (督查) and joint meeting decisions by unit, due
-// date and completion.
+// PromiseFilter holds the query parameters that filter supervision visits (督查) and the decisions of joint meetings
+// (联席会议) by responsible community or department, due date and completion.
 type PromiseFilter struct {
 	Unit    string `query:"unit" maxLength:"32" doc:"a community's or department's code"`
 	From    string `query:"from" maxLength:"10" doc:"to be done from this day on"`

@@ -9,8 +9,8 @@ import (
 	"gongdi/service/voting"
 )
 
-// mailingsBody counts the recipients that automatic messages reached. A count is absent if there are no such messages,
-// or if they were erased after the retention period.
+// mailingsBody counts the households by how the automatic messages about a vote, notice or survey reached them. A count
+// is absent if there are no such messages, or if they are older than the retention period.
 type mailingsBody struct {
 	All     *messages.Split `json:"all,omitempty" doc:"of a vote its notice and reminders together, by voter"`
 	Pending *messages.Split `json:"pending,omitempty" doc:"of an open vote: those of all who have not taken part"`

@@ -15,8 +15,8 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// registerAssemblies declares the routes specific to an assembly (业主大会). Every motion route for the voter roll, visits,
-// paper ballots and result also accepts an assembly's ID, and then acts on the whole ballot.
+// registerAssemblies declares the routes specific to an owners' assembly (业主大会), in which several motions share one
+// ballot. The /motions routes for the voter roll, visits, paper ballots and result also accept an assembly's ID.
 func (h *handlers) registerAssemblies(a *api.API) {
 	const tag, one = "业主大会", "/assemblies/{id}"
 	get := func(path, name string, right model.Right) api.RouteOn[*model.Motion] {
@@ -113,7 +113,7 @@ func (b *assemblyDraftBody) toDraft() voting.Draft {
 	return d
 }
 
-// questionBody is one motion of an assembly as the office sees it.
+// questionBody is one motion of an owners' assembly (业主大会) as staff see it.
 type questionBody struct {
 	votebody.QuestionText
 	ContestBody

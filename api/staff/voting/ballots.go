@@ -161,8 +161,9 @@ func (h *handlers) warnOnEntry(ctx context.Context, p ballot.Paper) ([]ballot.Pr
 	return warnings, err
 }
 
-// addMarks copies the selected options and per-question answers to a paper ballot. An invalid reason on one answer,
-// such as a missing signature or authority, voids the whole ballot; only "spoiled" does not.
+// addMarks copies the selected options, or the choice on each motion of an owners' assembly (业主大会), to a paper ballot.
+// If one choice is invalid for a reason such as a missing signature, the whole ballot becomes invalid. The reason
+// "spoiled" (填写不清) affects only that choice.
 func addMarks(p *ballot.Paper, sent votebody.Marked) error {
 	marks, voiding, err := votebody.ReadMarks(sent.Marks)
 	if p.Options, p.Marks = sent.Options, marks; voiding != model.InvalidNone {

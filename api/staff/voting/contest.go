@@ -28,7 +28,7 @@ func (h *handlers) registerContests(a *api.API) {
 	api.HandleOn(a, runOff, h.draftRunOff)
 }
 
-// onQuestion is like onMotion, but the motion in the path may also be one question of an assembly.
+// onQuestion is like onMotion, but the ID in the path may also be that of one motion within an owners' assembly (业主大会).
 func (h *handlers) onQuestion(r api.Route) api.RouteOn[*model.Motion] {
 	return api.On(r, api.ByID(h.Voting.FindAnyForStaff))
 }

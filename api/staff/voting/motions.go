@@ -23,7 +23,7 @@ import (
 	"gongdi/service/waiting/answercount"
 )
 
-// MotionBody is a motion (表决事项) as staff see it. Like the other embedded bodies it is exported, because the OpenAPI
+// MotionBody is a motion (表决事项) as staff see it. It is exported because other bodies embed it, and the OpenAPI
 // description omits unexported embedded types.
 type MotionBody struct {
 	ID          string                   `json:"id"`
@@ -275,8 +275,8 @@ func (h *handlers) showMotion(ctx context.Context, m *model.Motion, _ *MotionPat
 	return api.Answer(body), nil
 }
 
-// readUncounted returns the totals of the paper ballots and answers that do not count yet in a willingness poll that
-// has closed and is not sealed. It returns nil for any other motion.
+// readUncounted returns the totals of the paper ballots and unverified residents' answers that do not count yet in a
+// willingness poll (意愿征询) whose voting has ended and whose result is not sealed. It returns nil for any other motion.
 func (h *handlers) readUncounted(ctx context.Context, m *model.Motion) (*uncountedBody, error) {
 	if m.OwnersVote() || m.Stage != model.StagePublished || h.Voting.Now().Before(m.ClosesAt) {
 		return nil, nil
@@ -289,8 +289,8 @@ func (h *handlers) readUncounted(ctx context.Context, m *model.Motion) (*uncount
 	return body, err
 }
 
-// allowReopening adds "extend" to the allowed actions if the motion is in reopenable, the IDs of closed polls that lack
-// their quorum.
+// allowReopening adds "extend" to the allowed actions if the motion's ID is in the given list. The list holds the polls
+// (意愿征询) whose voting ended without a quorum.
 func (b *MotionBody) allowReopening(reopenable []string) {
 	if slices.Contains(reopenable, b.ID) {
 		b.Allowed = append(b.Allowed, "extend")
@@ -381,8 +381,8 @@ type publishedBody struct {
 	Warnings []motion.Remark `json:"warnings"`
 }
 
-// CountingQuery is the query parameter that requests the proposed counting deadline, which is calculated in working
-// days.
+// CountingQuery is the query parameter that asks for a vote's counting deadline to be calculated in working days after
+// the end of voting.
 type CountingQuery struct {
 	InWorkingDays bool `query:"count_working_days" doc:"count for at least ten working days after a poll's close, three after an owners' vote's, and the setting's days"`
 }

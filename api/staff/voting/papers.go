@@ -15,8 +15,8 @@ import (
 	"gongdi/service/voting/doors"
 )
 
-// registerPapers declares the routes for paper ballots: the receipt log (收票登记), the second check, scrutineers, and
-// conflicts that are settled in person.
+// registerPapers declares the routes for paper ballots: the receipt log (收票登记), the second check, scrutineers (监票人),
+// and settling in person a conflict between a paper and a phone ballot.
 func (h *handlers) registerPapers(a *api.API) {
 	const tag = "入户与纸质票"
 	api.Handle(a, h.onVoter(staff.PostRoute("/motions/{id}/ballots/{voter_id}/conflict", tag,

@@ -16,7 +16,7 @@ import (
 )
 
 // registerPaperwork declares the auxiliary routes for paper ballots: the check before printing, finding a ballot by
-// voter or receipt number, and a second checker's differing reading.
+// voter or receipt number, and recording that the second checker reads a paper differently from its entry (复核不一致).
 func (h *handlers) registerPaperwork(a *api.API) {
 	const tag = "入户与纸质票"
 	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/print-check", tag,

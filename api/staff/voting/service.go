@@ -16,7 +16,7 @@ import (
 	"gongdi/service/voting/doors"
 )
 
-// registerService declares the routes for the legal service (送达) of ballots to voters.
+// registerService declares the routes that record and report whether each voter was given the ballot (送达).
 func (h *handlers) registerService(a *api.API) {
 	const tag = "入户与纸质票"
 	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/service", tag,

@@ -11,8 +11,9 @@ import (
 	"gongdi/service/voting/doors"
 )
 
-// registerServicePapers declares the routes for the printed documents of ballot delivery (送达): letters and the table of
-// service. The 未送达公告 is printed as an ordinary notice.
+// registerServicePapers declares the routes for the printed documents of ballot delivery (送达): the letters to voters
+// who live elsewhere, and the table of how each voter was given the ballot. The public notice of voters who were not
+// reached (未送达公告) is printed as an ordinary notice.
 func (h *handlers) registerServicePapers(a *api.API) {
 	const tag = "入户与纸质票"
 	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/mailing", tag,
