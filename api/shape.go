@@ -142,7 +142,7 @@ func PlainText(text string) *File {
 	return &File{ContentType: "text/plain; charset=utf-8", Body: sendWhole([]byte(text))}
 }
 
-// File is a document to save.
+// File is a response that carries a picture or document.
 type File struct {
 	ContentType        string `header:"Content-Type"`
 	ContentDisposition string `header:"Content-Disposition"`

@@ -19,8 +19,8 @@ type Collection struct {
 	Title           string
 	Basis           collect.Basis
 	Amount          quantity.Fen // per home, per m² or in total
-	WithAccessories bool         // parking and storage are asked too
-	WholeYuan       bool         // no home is asked for fen
+	WithAccessories bool         // parking spaces and storage rooms are asked to pay too
+	WholeYuan       bool         // each home's amount is a whole number of yuan
 	DueOn           quantity.Date
 	Target          int // hundredths of a percent; 0 for none
 	Stage           CollectionStage
@@ -36,7 +36,7 @@ type Collection struct {
 	OverpaymentsFirst bool
 }
 
-// Unit returns the sum of which each home's amount is a multiple.
+// Unit returns the rounding unit of each home's amount: one yuan or one fen.
 func (c *Collection) Unit() quantity.Fen {
 	if c.WholeYuan {
 		return collect.OneYuan
@@ -44,7 +44,7 @@ func (c *Collection) Unit() quantity.Fen {
 	return 1
 }
 
-// IsPaused reports whether nobody is asked to pay until the office has decided how the collection goes on.
+// IsPaused reports whether the collection is paused. Nobody is asked to pay until the office decides how to continue.
 func (c *Collection) IsPaused() bool { return c.PausedBy != "" }
 
 // PauseByVote is the prefix of an ID in Collection.PausedBy when a vote pauses the collection. The ID is that of a

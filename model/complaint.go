@@ -199,12 +199,16 @@ type Complaint struct {
 
 	Unchecked Unchecked `gorm:"embedded;embeddedPrefix:unchecked_"`
 
-	Summary     string     // a clerk's line for a report without words; sealed
-	UntoldSince *time.Time // when it was answered or refused, until a clerk has rung the reporter
-	VisitHomeID string     // of a paper's remark: where the answer is passed on if there is no number (上门告知)
+	Summary string // a clerk's summary of a report without text; encrypted
+	// since when the reporter awaits a phone call about the answer or refusal; nil if no call is due
+	UntoldSince *time.Time
+	// VisitHomeID is set for a case made from a remark on a paper questionnaire. It is the home at which staff pass on the
+	// answer if there is no phone number (上门告知).
+	VisitHomeID string
 }
 
-// NeedsVisit reports whether the reporter can learn of the answer only at her door.
+// NeedsVisit reports whether staff must visit the reporter to pass on the answer, because the case has her home but no
+// phone number.
 func (c *Complaint) NeedsVisit() bool { return c.VisitHomeID != "" && c.ContactPhone == "" }
 
 // HasRating reports whether the reporter has rated an answer, perhaps an earlier one.

@@ -148,8 +148,9 @@ type SurveyResponse struct {
 	UpdatedAt  time.Time
 }
 
-// SurveyRemark is what became of the words that a home wrote in a survey (问卷留言). A row with neither outcome is a
-// danger whose task ended under 0.6.0, where reading it did that.
+// SurveyRemark stores the outcome of a remark that a home wrote in a survey (问卷留言): it became a case, or its danger was
+// ruled out. A row with neither outcome is a danger whose task ended under 0.6.0, where reading the remark ended the
+// task.
 type SurveyRemark struct {
 	ID          string `gorm:"primaryKey"` // an HMAC of the survey, the home and the words
 	SurveyID    string
@@ -158,9 +159,8 @@ type SurveyRemark struct {
 	NoDanger    bool // the street has ruled the danger out
 }
 
-// SurveyTally are the figures of a survey, or of a slice of it, kept ready.
-// Those of a survey that is not anonymous can be computed anew from its
-// responses, and are when the rows are gone.
+// SurveyTally caches the statistics of a survey, or of one group of its responses, such as a building's. For a survey
+// that is not anonymous, missing rows are recomputed from the responses.
 type SurveyTally struct {
 	ID       string `gorm:"primaryKey"` // made of the survey's ID and the group: "all", or a grouping and its key
 	SurveyID string

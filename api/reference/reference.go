@@ -41,7 +41,7 @@ type Task struct {
 	Operations        []Operation
 }
 
-// Operation is what the reference says of a route.
+// Operation holds the Chinese summary and the error codes of one route in the API reference.
 type Operation struct {
 	ID, Summary string
 	Errors      []string // error codes in addition to the common ones

@@ -59,7 +59,7 @@ func servePages(engine *gin.Engine, settings config.Settings) error {
 	return serveClient(engine, "/phone", "resident/dist", "")
 }
 
-// oauthMark tells the residents' client to log in through the official account.
+// oauthMark is the meta tag that makes the residents' client log in through the WeChat official account.
 const oauthMark = `<meta name="gongdi-login" content="oauth">`
 
 // serveClient serves the built files of one web client under a URL path, given by the argument at. A URL without a file

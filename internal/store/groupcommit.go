@@ -54,8 +54,8 @@ func Alone(ctx context.Context) context.Context {
 	return context.WithValue(ctx, aloneInContext{}, true)
 }
 
-// runAlone waits for the only writing connection, and runs fn without a savepoint. Like runShared, it finishes the
-// work even if the request is cancelled meanwhile.
+// runAlone waits for SQLite's only writing connection, and runs fn in a transaction of its own, without a savepoint.
+// Like runShared, it finishes the work even if the request is cancelled meanwhile.
 func (t *groupCommit) runAlone(ctx context.Context, fn func(tx *gorm.DB) error) error {
 	return t.write.WithContext(context.WithoutCancel(ctx)).Transaction(func(tx *gorm.DB) error {
 		if err := ctx.Err(); err != nil {

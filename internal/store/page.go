@@ -32,12 +32,12 @@ type List struct {
 // AllRows is the limit of a page that holds a whole list.
 const AllRows = math.MaxInt32
 
-// IDsAtOnce is how many ids one query takes. SQLite limits a statement's arguments, and MariaDB plans a list of a
+// IDsAtOnce is the most ids to pass to one query. SQLite limits a statement's arguments, and MariaDB plans a list of a
 // thousand as a join.
 const IDsAtOnce = 500
 
-// Page counts a list and reads up to limit rows of it from an offset on; there
-// is nothing to read beyond its end.
+// Page returns up to limit rows of a list, starting at offset, and the list's total number of rows. An offset beyond
+// the end returns no rows.
 func Page[T any](db *gorm.DB, l List, offset, limit int) (rows []T, total int64, err error) {
 	if err := db.Raw("SELECT COUNT(*) "+l.From, l.Args...).Scan(&total).Error; err != nil {
 		return nil, 0, fmt.Errorf("count %s: %w", l.Of, err)

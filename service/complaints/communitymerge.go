@@ -10,8 +10,8 @@ import (
 
 // A community merges cases of which it may answer both directly, and undoes its own merges. The street has no limits.
 
-// explainStreetMerge says why a community may not merge an open case, or merge another into it. It is empty if it may.
-// matchMergeable is the same rule for a list.
+// explainStreetMerge returns the reason why only the street office may merge (并案) an open case, or merge another into
+// it. It returns "" if a community may do so. matchMergeable is the same rule as a query.
 func explainStreetMerge(db *gorm.DB, caller model.Caller, c *model.Complaint) (string, error) {
 	switch {
 	case c.OutsideRecordID != "":
@@ -22,7 +22,8 @@ func explainStreetMerge(db *gorm.DB, caller model.Caller, c *model.Complaint) (s
 	return explainStreetOnly(db, c)
 }
 
-// checkMayMerge refuses a community's merge with one of its two cases.
+// checkMayMerge returns an error if the caller is a community that may not merge c. It is called for both cases of a
+// merge.
 func (d *runningStep) checkMayMerge(c *model.Complaint) error {
 	if d.caller.Role != model.RoleCommunity {
 		return nil
@@ -34,8 +35,8 @@ func (d *runningStep) checkMayMerge(c *model.Complaint) error {
 	return newForbidden("编号 " + c.Number + "：" + reason + "，请由街道合并")
 }
 
-// mayUnmerge reports whether the caller may take the first case of a chain out of its merge. A community may if it
-// made the merge, and can still answer the remaining case directly or has answered it.
+// mayUnmerge reports whether the caller may undo the merge of the chain's first case. A community may if it made the
+// merge, and if it can still answer the remaining case directly or has answered it.
 func (s *Service) mayUnmerge(db *gorm.DB, caller model.Caller, chain mergeChain) (bool, error) {
 	if caller.Role != model.RoleCommunity {
 		return caller.May(model.ConductCases), nil

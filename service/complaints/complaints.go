@@ -36,7 +36,7 @@ type Service struct {
 	Files *files.Service
 	Robot robot.Robot // group chat robot; its webhook is empty if none is configured
 	store.Clock
-	// DangerReported is called when a resident has filed a case in an estate whose words name a danger.
+	// DangerReported is a hook that runs when a resident has filed a case that reports or suggests a danger (险情).
 	DangerReported func(tx *gorm.DB, residentID, estateID string) error
 }
 
@@ -83,7 +83,7 @@ type Filing struct {
 
 	SurveyID, ResponseID string // the survey response that a resident says is not theirs; see FileAnswerDenial
 
-	VoteClosesAt *time.Time // of the running vote on the lift; nil for none
+	VoteClosesAt *time.Time // when the running vote on the lift closes; nil if there is none
 
 	remark *Remark // see FileRemark
 }
@@ -94,7 +94,7 @@ type Filed struct {
 	Numbers  []model.EmergencyNumber // set for a danger (险情), and for a report without text
 	Question *DangerQuestion
 
-	CategoryName, Estate string // as in a list
+	CategoryName, Estate string // display names, as in the list of cases
 }
 
 // FileCase files a new case (诉求), sets its deadlines and proposes the responsible department from its category.
@@ -194,7 +194,7 @@ func (s *Service) fileCase(ctx context.Context, tx *gorm.DB, caller model.Caller
 	return filed, s.Audit.RecordOn(ctx, tx, caller, model.FileComplaints, c, "file", "")
 }
 
-// newFiled returns a new case with the names of its category and its estate, which may be nil.
+// newFiled returns the result of filing case c, with the names of its category and estate. estate may be nil.
 func newFiled(c *model.Complaint, r *routing, estate *model.Estate) Filed {
 	category, _ := r.findCategory(c.CategoryCode) // routeCase has refused an unknown one
 	filed := Filed{Case: *c, CategoryName: category.Label}

@@ -29,7 +29,7 @@ const (
 	WorkUnchecked Work = "unchecked" // reports without text that staff must listen to or look at (待听、待看)
 	WorkUntold    Work = "untold"    // closed cases whose reporter must still be telephoned
 	WorkOpen      Work = "open"
-	WorkMergeable Work = "mergeable" // what the caller may merge
+	WorkMergeable Work = "mergeable" // open cases that the caller may merge
 )
 
 // Filter selects cases for a list or for statistics.

@@ -80,7 +80,8 @@ const (
 	dangerLast  = "c.danger <> '', c.due_at DESC, c.id DESC"
 )
 
-// communityPart orders a community's list: what it was given, what the street has yet to assign, and call-backs.
+// communityPart is the SQL sort key of a community's work list: first the cases assigned to it, then those that the
+// street office has yet to assign, then call-backs (回访).
 const communityPart = `CASE WHEN c.status IN ('rated', 'not_rated') THEN 2
 WHEN c.status IN ('submitted', 'accepted') THEN 1 ELSE 0 END`
 

@@ -15,10 +15,10 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// Remark is what a home wrote in a survey (问卷留言).
+// Remark is a free-text answer that a home wrote in a survey (问卷留言), as FileRemark needs it to create a case.
 type Remark struct {
 	EstateID, PropertyID string
-	Stairwell            string // with its building
+	Stairwell            string // the labels of the building and the stairwell
 	Words                string
 	WrittenAt            time.Time
 	AuthorID             string // the account that wrote it; empty for a paper
@@ -26,8 +26,9 @@ type Remark struct {
 	NoDanger             bool // the street has ruled out the danger that it names
 }
 
-// FileRemark makes a case of a remark and returns its id. Whoever wrote it on a phone is the reporter. Otherwise the
-// office rings the owner or visits the home. Departments learn only the stairwell.
+// FileRemark creates a case from a survey remark (转为反映) and returns its id. If the remark was written on a phone, its
+// author is the reporter. Otherwise staff pass on the answer by telephoning the owner or visiting the home. Departments
+// see only the stairwell.
 func (s *Service) FileRemark(ctx context.Context, tx *gorm.DB, caller model.Caller, r Remark) (_ string, err error) {
 	if hasLeft, err := identity.HasLeft(tx, r.AuthorID); err != nil {
 		return "", err
@@ -60,9 +61,10 @@ func (s *Service) FileRemark(ctx context.Context, tx *gorm.DB, caller model.Call
 		AboutType: "complaint", AboutID: c.ID, PushText: headline, Text: headline + "\n编号" + c.Number + "。"}, c.FiledAt)
 }
 
-// applyTo gives a new case the remark's author as its reporter, or else the home to visit.
+// applyTo sets the remark's author as the reporter of the new case c. For a paper questionnaire it sets the home to
+// visit instead.
 func (r *Remark) applyTo(c *model.Complaint) {
-	c.SuspectedDanger = model.NoDanger // only a resident's denial leaves a suspicion
+	c.SuspectedDanger = model.NoDanger // A danger stays suspected only when the resident herself denies it.
 	if r.AuthorID == "" {
 		c.VisitHomeID = r.PropertyID
 		return
@@ -71,7 +73,8 @@ func (r *Remark) applyTo(c *model.Complaint) {
 	c.FiledBy = "" // staff may not correct her words, or add a number
 }
 
-// findListedNumber returns the first living owner of a home who has a working number; empty strings for none.
+// findListedNumber returns the name and phone number of a home's first living owner whose number is not marked as
+// wrong. It returns empty strings if there is none.
 func (s *Service) findListedNumber(db *gorm.DB, propertyID string) (name, phone string, _ error) {
 	homes, err := registry.ReadContacts(db, s.Vault, []string{propertyID})
 	if err != nil {
@@ -85,8 +88,8 @@ func (s *Service) findListedNumber(db *gorm.DB, propertyID string) (name, phone 
 	return "", "", nil
 }
 
-// FindReports returns the ids of a resident's cases, filed in a home's estate since an instant, that repeat all of
-// some texts.
+// FindReports returns the ids of the cases that a resident has filed in a home's estate since the given time, and whose
+// text contains every one of texts.
 func (s *Service) FindReports(db *gorm.DB, residentID, propertyID string, texts []string,
 	since time.Time) (ids []string, _ error) {
 	const query = `SELECT id, words FROM complaints WHERE resident_id = ? AND +filed_at >= ?

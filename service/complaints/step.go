@@ -88,8 +88,9 @@ var rightOf = map[complaint.Step]model.Right{
 	model.StepSummarize: model.HandleCases, model.StepTell: model.CallBackCases, model.StepUnreached: model.CallBackCases,
 }
 
-// RightOf says what a member of staff needs for a step. A community may merge and unmerge some cases too;
-// the audit log has those steps under the street's right.
+// RightOf returns the right that a member of staff needs to request a case step. Merging and unmerging need only the
+// right to file cases, because a community may merge some; the audit log still records them under the street office's
+// right.
 func RightOf(step complaint.Step) model.Right {
 	if step == complaint.Merge || step == model.StepUnmerge {
 		return model.FileComplaints

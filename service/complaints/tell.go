@@ -12,13 +12,13 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// isUntold is the condition that somebody has to ring or visit the reporter of a case c: it has her number or her home,
-// and neither a clerk nor a message has told her of the answer or refusal.
+// isUntold is the SQL condition that staff must telephone or visit the reporter of case c: the case has her phone
+// number or home, and neither a clerk nor a message has informed her of the answer or refusal.
 var isUntold = "c.untold_since IS NOT NULL AND (c.contact_phone <> '' OR c.visit_home_id <> '') " +
 	"AND (c.resident_id = '' OR " +
 	messages.NoneReached("c.resident_id", "complaint", "c.id, c.merged_into", "c.untold_since") + ")"
 
-// UntoldReporter is somebody whom the office has to ring or visit.
+// UntoldReporter is a case's reporter whom staff must still telephone or visit to pass on the outcome.
 type UntoldReporter struct {
 	CaseID  string `json:"complaint_id" doc:"the reporter's own case"`
 	Number  string `json:"number"`
@@ -99,7 +99,8 @@ func (s *Service) RecordCall(ctx context.Context, caller model.Caller, id string
 const doorOfHome = "SELECT CONCAT(e.name, p.label) FROM properties p JOIN estates e ON e.id = p.estate_id " +
 	"WHERE p.id = ?"
 
-// listUntold returns those reporters of a case and of its merged cases whom the caller has to ring.
+// listUntold returns the reporters of a case and of its merged cases whom the caller must still telephone or visit with
+// the outcome.
 func (s *Service) listUntold(db *gorm.DB, caller model.Caller, o *OpenedCase) (untold []UntoldReporter, _ error) {
 	reports := append([]OpenedCase{*o}, o.Merged...)
 	for _, report := range reports {

@@ -17,8 +17,8 @@ type PlaceCount struct {
 	Count, Overdue             int64
 }
 
-// CountWork counts the cases of some work lists place by place, the place of a list's first case
-// first. A case that stands in several of the lists is counted in the first of them.
+// CountWork counts the cases in each of the given work lists by estate and building. Places are ordered by their most
+// urgent case. A case that is in several of the lists is counted only in the first.
 func (s *Service) CountWork(ctx context.Context, caller model.Caller, lists ...Work) (map[Work][]PlaceCount, error) {
 	db := s.DB.Read(ctx)
 	places := map[Work][]PlaceCount{}

@@ -41,9 +41,9 @@ func (u AssessedUnit) hasData() bool {
 
 // AssessedMark is a unit's score on one assessment indicator, with the numerator and denominator behind it.
 type AssessedMark struct {
-	Label, NumLabel, DenLabel, Note            string
-	Weight, Num, Den /* 0: no data */, Percent int64
-	Score                                      int64
+	Label, NumLabel, DenLabel, Note string
+	Weight, Num, Den, Percent       int64 // Den is 0 if there is no data
+	Score                           int64
 }
 
 // AssessedItem is a bonus or deduction (加减分) that staff entered by hand, with its reason.

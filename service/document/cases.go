@@ -13,10 +13,10 @@ type CaseFigures struct {
 	Label                                    string
 	Received, InTime, Late, Open, Unanswered int64 // Received is the sum of the other four.
 	// Merged and Due are subsets of Received. Due is the denominator of the on-time rate.
-	Merged, Due                                        int64
-	Returned, Reopened                                 int64
-	CalledBack, Settled                                int64
-	Satisfied, Rated /* the base */, Median, Ninetieth int64
+	Merged, Due                         int64
+	Returned, Reopened                  int64
+	CalledBack, Settled                 int64
+	Satisfied, Rated, Median, Ninetieth int64 // Rated is the base of Satisfied
 	// number of answered cases, over which Median and Ninetieth are computed
 	Answered int64
 }

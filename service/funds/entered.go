@@ -33,7 +33,8 @@ func (s *Service) notifyOfPledge(tx *gorm.DB, p *Pledged) error {
 	return registry.SendToOwners(tx, p.PropertyID, n, s.Now())
 }
 
-// notifyOfTakingBack tells the bound owners that a clerk has withdrawn the yes to a lift that a clerk had noted.
+// notifyOfTakingBack notifies a home's verified owners that a clerk has withdrawn the lift pledge that staff had
+// entered for the home.
 func (s *Service) notifyOfTakingBack(tx *gorm.DB, p *Pledged) error {
 	n := newNoteMessage(model.Object{Type: "lift_plan", ID: p.PurposeID},
 		fmt.Sprintf(noteTakenBack, p.Label, "装电梯愿意出"+p.sumParts().Words()))

@@ -24,16 +24,17 @@ type LiftAnswer struct {
 	By         string // the name of the co-owner who pledged, unless that is the viewer
 	IsFinal    bool   // the home has signed or paid
 
-	Note     *model.NotedDecline // if the answer is a no that a clerk has noted
-	NotedYes *model.Pledge       // if the answer is a pledge that a clerk has entered
+	Note     *model.NotedDecline // set if the answer is a refusal that a clerk has recorded
+	NotedYes *model.Pledge       // set if the answer is a pledge that a clerk has entered
 }
 
-// isNotedYes reports whether a clerk has entered a pledge as a home's yes to its share in a lift.
+// isNotedYes reports whether the pledge is a home's agreement to pay its share of a lift, entered by a clerk (代记愿意).
 func (p *Pledged) isNotedYes() bool {
 	return p.PurposeType == model.ForLift && p.PropertyID != "" && !p.IsGift() && p.CreatedBy != ""
 }
 
-// checkNotDeclined refuses a clerk's pledge of a home's share in a lift while the owner's own answer is no.
+// checkNotDeclined returns ErrHomeHasAnswered if a clerk enters a pledge of a home's lift share although the owner
+// herself has declined to pay.
 func (s *Service) checkNotDeclined(tx *gorm.DB, p *model.Pledge, parts []model.PledgePart, state *planState) error {
 	if state == nil || p.PropertyID == "" || isGift(p, parts, state) {
 		return nil

@@ -32,7 +32,8 @@ var (
 	}
 )
 
-// checkSourceLimits refuses what a source may not be used for, and more than a lift costs.
+// checkSourceLimits returns an error if a pledge uses a source of money that is not allowed for its purpose or exceeds
+// that source's limit, or if it is more than the lift costs.
 //
 // Law: 金府办〔2021〕140号 二(四); 《住宅专项维修资金管理办法》: each home's account is its own; 住房公积金 by owners, for a lift at most the own
 // share.
@@ -67,9 +68,10 @@ func (s *Service) checkSourceLimits(tx *gorm.DB, p *Pledged, state *planState, r
 	return s.checkWithinCost(tx, p, state)
 }
 
-// checkWithinCost refuses a pledge to a lift whose parts add up to more than the lift costs.
+// checkWithinCost returns ErrAboveCost if the parts of a lift pledge add up to more than the lift costs.
 //
-// Choice: a home's share, which may include compensation, and a cost that has overrun the plan can always be pledged.
+// Choice: the limit rises to the home's share, which may include compensation, and to the actual cost if that has
+// overrun the plan.
 func (s *Service) checkWithinCost(tx *gorm.DB, p *Pledged, state *planState) error {
 	if state == nil {
 		return nil

@@ -66,7 +66,8 @@ func (s *Service) StoreDeclineNote(ctx context.Context, tx *gorm.DB, caller mode
 	return s.Audit.RecordOn(ctx, tx, caller, model.KeepFunds, n.Subject, verb, label)
 }
 
-// noteTakenBack is the message about a note that was taken back, for the home's label and the noted answer.
+// noteTakenBack is the format of the message that a clerk has withdrawn an answer recorded for a home. Its arguments
+// are the home's label and that answer.
 const noteTakenBack = "社区撤回了替您家记的话\n%s。原来记的是：%s。现在不算数了。"
 
 func newNoteMessage(about model.Object, text string) messages.Notification {

@@ -91,7 +91,8 @@ func (s *Service) moderateNote(tx *gorm.DB, by model.Caller, p *Pledged) error {
 	return s.Safety.Submit(tx, by, safety.Item{About: AboutPledge(p.ID), AreaCode: p.AreaCode, Words: p.Note})
 }
 
-// notifyOfAnswer tells the giver that a clerk has confirmed or withdrawn an offer, or has withdrawn a noted yes.
+// notifyOfAnswer notifies the giver that a clerk has confirmed or withdrawn a voluntary offer. It also notifies a
+// home's owners when a lift pledge that staff entered for them is withdrawn.
 func (s *Service) notifyOfAnswer(tx *gorm.DB, p *Pledged, before model.PledgeStage) error {
 	switch {
 	case p.Stage == before:

@@ -66,7 +66,7 @@ func (p *Pledged) sumParts() (sum quantity.Fen) {
 	return sum
 }
 
-// author is who pledges: a resident, or a member of staff for somebody.
+// author identifies who makes a pledge: a resident, or a member of staff on somebody's behalf.
 type author struct {
 	resident, staff string
 	relation        model.Relation

@@ -22,7 +22,8 @@ func (s *Service) RegisterLists() {
 
 const sheetType = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 
-// page is how many rows are read at a time. Each page counts its list again, so one page holds a large estate.
+// page is the number of rows that an export reads at a time. Each read counts the whole list again, so a page is large
+// enough for a large estate.
 const page = 5000
 
 // newWorkbook returns a Result for an Excel workbook that write produces.

@@ -16,9 +16,9 @@ import (
 const newestUnstopped = `SELECT * FROM projects WHERE estate_id = ? AND stopped_on = ''
 ORDER BY batch_year DESC, created_at DESC, id DESC LIMIT 1`
 
-// RecordFinished enters an estate that was renewed before Gongdi came (早已完工), as an imported row with the days of
-// acceptance and handover would. The days go to the estate's project, unless work was recorded on it. Without a
-// project, one is created in the batch of the year of acceptance.
+// RecordFinished records an estate that was renewed before Gongdi was installed (早已完工), just as importing a ledger row
+// with these dates of acceptance and handover would. It sets the dates on the estate's project, and returns an error if
+// work is already recorded there. If there is no project, it creates one in the batch of the year of acceptance.
 func (s *Service) RecordFinished(ctx context.Context, caller model.Caller, estateID string,
 	acceptedOn, handedOverOn quantity.Date) (*View, error) {
 	year := acceptedOn.Start().In(quantity.Shanghai).Year()

@@ -133,8 +133,9 @@ func (l DoorList) selectColumns() string {
 		"JOIN units u ON u.id = p.unit_id " + l.Joins + " WHERE "
 }
 
-// SearchDoors returns a page of the homes of a list that a typed door fits, and all that were found. It searches only
-// the given estates. The list's Alias must have a unique key with property_id, and Tables must force no other index.
+// SearchDoors searches a list of homes for a typed door number, in the given estates only. It returns one page of the
+// matching rows, and all matches. The list's Alias must have a unique key with property_id, and its Tables must force
+// no other index.
 func SearchDoors[T any](ctx context.Context, db *store.DB, l DoorList, f DoorFilter,
 	estateIDs []string) ([]T, []FoundHome, error) {
 	inArea, ofArea := l.WhereEstates()

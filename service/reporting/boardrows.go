@@ -176,7 +176,8 @@ func (s *Service) addOverdueCollections(ctx context.Context, area string, rows [
 	return err
 }
 
-// ReadLiftBoard returns the board of an area's lifts: for each stairwell its leading variant.
+// ReadLiftBoard returns the progress board (进展表) of an area's lifts, with one row for each stairwell. A stairwell with
+// rival lift plans is represented by one of them.
 func (s *Service) ReadLiftBoard(ctx context.Context, caller model.Caller, f BoardFilter) (*Board, error) {
 	board, estates, err := s.beginBoard(ctx, caller, f.Area.Code)
 	if err != nil {

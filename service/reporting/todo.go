@@ -272,7 +272,7 @@ func JobWords() map[string]string {
 type Today struct {
 	Jobs   []Job
 	Total  int64                   // of all jobs
-	Danger []complaints.ListedCase // open cases with a danger, the first due first
+	Danger []complaints.ListedCase // open cases that report a danger (险情), earliest deadline first
 	Soon   []Deadline
 
 	Unchecked []complaints.ListedCase // the first reports without text (待听、待看) that a clerk must check for a danger
@@ -343,7 +343,8 @@ func sumOf(jobs []Job) (n int64) {
 	return n
 }
 
-// listJobs are all kinds of work that wait; what nobody has to do is left out.
+// listJobs returns the caller's pending work for the to-do list (今日待办), one Job for each kind. Kinds with nothing to do
+// are left out.
 func (s *Service) listJobs(ctx context.Context, caller model.Caller, values map[string]any) ([]Job, error) {
 	jobs, err := s.doorJobs(ctx, caller, values)
 	if err != nil {
@@ -457,7 +458,7 @@ var caseWork = []caseList{
 // listCaseWork returns the lists of cases that are the caller's work, the most urgent first. A case is a task only
 // in the first list that has it.
 func listCaseWork(caller model.Caller) []complaints.Work {
-	if caller.Role == model.RoleCommunity { // where others are late, a community can only look on
+	if caller.Role == model.RoleCommunity { // A community cannot act on cases for which others are late.
 		return []complaints.Work{complaints.WorkUnchecked, complaints.WorkUntold, complaints.WorkMine}
 	}
 	lists := []complaints.Work{complaints.WorkOverdue, complaints.WorkDueToday, complaints.WorkMine}
@@ -467,7 +468,7 @@ func listCaseWork(caller model.Caller) []complaints.Work {
 	return lists
 }
 
-// caseJobs returns the complaints' own work lists.
+// caseJobs returns the to-do items for complaints, one Job for each work list of cases.
 func (s *Service) caseJobs(ctx context.Context, caller model.Caller) (jobs []Job, _ error) {
 	if !caller.Role.May(model.ReadComplaints) {
 		return nil, nil

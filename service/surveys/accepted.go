@@ -45,7 +45,9 @@ func (s *Service) IsOpenToApplicants(ctx context.Context, id string) (bool, erro
 	return err == nil && v.TakesWaitingAnswers() && v.StatusAt(s.Now()) == model.SurveyOpen, err
 }
 
-// AdmitWaiting refuses a waiting answer as Respond would for its time or its content, and notes a danger in it.
+// AdmitWaiting validates an unverified resident's survey answer before it is stored for a clerk to check: the survey
+// must be open and the content valid. If staff read the survey by door number, it also flags the home when the answer
+// mentions a danger (险情).
 func (s *Service) AdmitWaiting(tx *gorm.DB, v *model.Survey, residentID string, f FilledForm) error {
 	if err := s.holdOpen(tx, v); err != nil {
 		return err

@@ -49,8 +49,8 @@ type doorAnswer struct {
 	DangerAt                *time.Time
 }
 
-// readDoorAnswers returns a survey's homes in walking order, once for each response or else once without one.
-// If home is not empty, it returns only that one.
+// readDoorAnswers returns a survey's homes in the order of their addresses: one row for each response, and one for a
+// home without any. If home is not empty, it returns only that home.
 func (s *Service) readDoorAnswers(db *gorm.DB, surveyID, home string) ([]doorAnswer, error) {
 	only := ""
 	if home != "" {

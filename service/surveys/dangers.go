@@ -23,8 +23,9 @@ func namesDanger(questions []opinion.Question, answers opinion.Answers, written 
 	})
 }
 
-// noteDanger makes a danger in a home's remarks a task of the office, unless these words are settled or their author
-// has reported them. The mark is the home's, so that the task outlasts an answer that is replaced or refused.
+// noteDanger creates a task for staff if a home's free-text answers mention a danger (险情). It does not if the same text
+// already has an outcome, or if its author has filed a case with it. The task is stored on the home, so that it
+// outlasts an answer that is replaced or refused.
 func (s *Service) noteDanger(tx *gorm.DB, v *model.Survey, home, authorID string, asked []opinion.Question,
 	answers opinion.Answers) error {
 	questions := listReadByDoor(asked)
@@ -46,11 +47,13 @@ func (s *Service) noteDanger(tx *gorm.DB, v *model.Survey, home, authorID string
 	return nil
 }
 
-// reportLead is how long before its remark a report can arrive: on a bad connection a phone sends the form later.
+// reportLead is how much earlier than a survey remark its author's case may arrive and still be linked to it. On a bad
+// connection a phone sends the survey form later.
 const reportLead = time.Hour
 
-// settleIfReported ties a remark of a locked home to the case in which its author has repeated it, unless that case
-// belongs to other words of the home. It reports whether the remark is settled, now or from before.
+// settleIfReported links a survey remark to a case in which its author has repeated the text, unless that case is
+// linked to another remark of the home. It reports whether the remark has an outcome, new or earlier. The caller must
+// have locked the home.
 func (s *Service) settleIfReported(tx *gorm.DB, surveyID string, r Remark, ofHome []Remark) (bool, error) {
 	outcomes, err := readOutcomes(tx, surveyID, r.PropertyID)
 	if err != nil {
@@ -74,14 +77,16 @@ func (s *Service) settleIfReported(tx *gorm.DB, surveyID string, r Remark, ofHom
 	return true, settleRemark(tx, surveyID, r, ofHome)
 }
 
-// ownHomesWithTask are the homes of an estate that have a task, and for which a resident has answered that survey.
+// ownHomesWithTask selects the survey homes in an estate that have an open danger task, and for which the given
+// resident has answered the survey.
 const ownHomesWithTask = `SELECT h.survey_id, h.property_id FROM (
 SELECT survey_id, property_id FROM survey_responses WHERE resident_id = @resident
 UNION SELECT survey_id, property_id FROM waiting_answers WHERE resident_id = @resident) a
 CROSS JOIN survey_homes h ON h.survey_id = a.survey_id AND h.property_id = a.property_id
 WHERE h.danger_at IS NOT NULL AND h.estate_id = @estate ORDER BY h.survey_id, h.property_id`
 
-// FollowReport ends the tasks for the dangers that a resident wrote in an estate's surveys and has now reported.
+// FollowReport runs after a resident has filed a case about a danger. If the case repeats a remark that she wrote in
+// one of the estate's surveys, it links the two and ends the remark's task.
 func (s *Service) FollowReport(tx *gorm.DB, residentID, estateID string) error {
 	var homes []model.SurveyHome
 	args := map[string]any{"resident": residentID, "estate": estateID}
@@ -108,8 +113,9 @@ func (s *Service) FollowReport(tx *gorm.DB, residentID, estateID string) error {
 	return nil
 }
 
-// BackfillDangers settles the dangers that their authors have reported, and those that are no task any more, so that
-// the same words raise none again. Up to 0.6.0, reading a danger ended its task.
+// BackfillDangers is a data upgrade for survey remarks that mention a danger. It stores an outcome for each that its
+// author has filed as a case, or whose task has already ended, so that the same text raises no task again. Up to 0.6.0,
+// reading the remark ended its task.
 func (s *Service) BackfillDangers(ctx context.Context) error {
 	var all []model.Survey
 	if err := s.DB.Read(ctx).Raw("SELECT * FROM surveys WHERE by_door = 1").Scan(&all).Error; err != nil {

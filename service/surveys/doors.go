@@ -75,7 +75,7 @@ func (s *Service) readDoors(ctx context.Context, caller model.Caller, v *model.S
 	}
 	l := registry.DoorList{
 		Of: "the doors of survey " + v.ID, Caller: caller,
-		AreaCode: caller.AreaCode, // a questionnaire follows its vote, also out of its own area
+		AreaCode: caller.AreaCode, // A questionnaire follows its vote, even outside the survey's own area.
 		Tables:   homes, Alias: "h",
 		JoinHomes: "CROSS JOIN properties p ON p.id = h.property_id", Where: "h.survey_id = ?", Args: []any{v.ID},
 		Columns: doorColumns + answerColumns(v), JoinArgs: []any{v.ID},

@@ -22,19 +22,19 @@ var (
 
 const remarkField vault.Field = "survey_remark.id"
 
-// digestRemark identifies a home's words without revealing them.
+// digestRemark returns an HMAC that identifies a home's remark in a survey without revealing its text.
 func (s *Service) digestRemark(surveyID, home string, words []string) string {
 	return s.Vault.Index(remarkField, surveyID+"/"+home+"/"+strings.Join(words, "\n"))
 }
 
-// RemarkDecision is what a clerk decides on a home's remark.
+// RemarkDecision is a clerk's decision on a home's survey remark: make it a case, or rule out its danger.
 type RemarkDecision struct {
 	Outcome string `json:"outcome" enum:"@survey_remark_outcome" doc:"only the street may say no_danger"`
 	Digest  string `json:"digest,omitempty" maxLength:"64" doc:"of the row that was read; without it, the home's latest danger, else its latest words"`
 }
 
-// DecideRemark makes a case of a home's remark through file (转为反映), or rules out its danger (不是险情). It returns
-// the id of the remark's case, if any. A repeat changes nothing.
+// DecideRemark turns a home's survey remark into a case (转为反映) by calling file, or records that it is no danger (不是险情).
+// It returns the id of the remark's case, if any. Repeating a decision changes nothing.
 func (s *Service) DecideRemark(ctx context.Context, caller model.Caller, v *model.Survey, home string, d RemarkDecision,
 	file func(*gorm.DB, Remark) (string, error)) (string, error) {
 	isCase := d.Outcome == "case"
@@ -76,7 +76,8 @@ func (s *Service) DecideRemark(ctx context.Context, caller model.Caller, v *mode
 	})
 }
 
-// lockRemarks locks a home of a survey. It returns the home's rows, erased dangers included, and its stored outcomes.
+// lockRemarks locks a home's row in a survey. It returns the home's remarks, including a danger whose text was erased,
+// and their stored outcomes by digest.
 func (s *Service) lockRemarks(tx *gorm.DB, v *model.Survey,
 	home string) ([]Remark, map[string]model.SurveyRemark, error) {
 	if err := s.lockHome(tx, v.ID, home); err != nil {
@@ -90,7 +91,8 @@ func (s *Service) lockHome(tx *gorm.DB, surveyID, home string) error {
 	return s.DB.HoldRows(tx, "survey_homes", "survey_id = ? AND property_id = ?", surveyID, home)
 }
 
-// pickRemark returns the row that a decision means. A case needs words, and only a danger can be ruled out.
+// pickRemark returns the remark that a clerk's decision refers to: the one with that digest or, without a digest, the
+// latest danger or else the latest text. Only a remark with text can become a case, and only a danger can be ruled out.
 func pickRemark(remarks []Remark, digest string, isCase bool) (picked Remark, isFound bool) {
 	for _, r := range remarks {
 		fits := r.Danger || r.IsTask
@@ -110,7 +112,8 @@ func pickRemark(remarks []Remark, digest string, isCase bool) (picked Remark, is
 	return picked, isFound
 }
 
-// readOutcomes returns by digest what became of a survey's remarks, or of one home's if home is not empty.
+// readOutcomes returns the stored outcomes of a survey's remarks by digest. If home is not empty, it returns only that
+// home's.
 func readOutcomes(db *gorm.DB, surveyID, home string) (map[string]model.SurveyRemark, error) {
 	const query = "SELECT * FROM survey_remarks WHERE survey_id = ? AND (? = '' OR property_id = ?)"
 	var rows []model.SurveyRemark
@@ -124,8 +127,8 @@ func readOutcomes(db *gorm.DB, surveyID, home string) (map[string]model.SurveyRe
 	return outcomes, nil
 }
 
-// settleRemark stores a remark's outcome. That ends the task of its locked home, unless the task is for another of the
-// home's remarks.
+// settleRemark stores a survey remark's outcome and ends the home's danger task, unless another remark of the home
+// still needs that task. The caller must have locked the home.
 func settleRemark(tx *gorm.DB, surveyID string, r Remark, ofHome []Remark) error {
 	if err := tx.Exec("DELETE FROM survey_remarks WHERE id = ?", r.Digest).Error; err != nil {
 		return fmt.Errorf("replace the outcome of a remark in survey %s: %w", surveyID, err)

@@ -57,7 +57,8 @@ type WaitingForm struct {
 	AnsweredAt time.Time
 }
 
-// ListRemarks returns a page of a survey's remarks and logs that.
+// ListRemarks returns a page of a survey's dissatisfied homes and free-text remarks, and records the reading in the
+// audit log.
 func (s *Service) ListRemarks(ctx context.Context, caller model.Caller, v *model.Survey,
 	p registry.Page) (list Remarks, err error) {
 	if !isReadByDoor(v) {
@@ -109,7 +110,8 @@ func (s *Service) readRemarks(db *gorm.DB, v *model.Survey, home string) (Remark
 	return list, nil
 }
 
-// readWritten returns a row for each response, each home without one, and each waiting answer that names a danger.
+// readWritten returns a Remark for each response to a survey, for each home without a response, and for each unverified
+// answer that mentions a danger.
 func (s *Service) readWritten(db *gorm.DB, surveyID, home string, questions []opinion.Question) ([]Remark, error) {
 	graded := findGraded(questions)
 	waiting, err := s.ReadWaiting(db, surveyID)
@@ -194,7 +196,8 @@ func sortRemarks(all []Remark) (list Remarks) {
 	return list
 }
 
-// listErasedDangers returns a row without words for each home that has a task, but no longer the words that raised it.
+// listErasedDangers returns a Remark without text for each home whose danger task is open although the text that raised
+// it was replaced or erased.
 func (s *Service) listErasedDangers(surveyID string, all []Remark) (erased []Remark) {
 	isListed := map[string]bool{}
 	for _, r := range all {

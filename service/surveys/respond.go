@@ -217,7 +217,7 @@ func (s *Service) saveResponse(tx *gorm.DB, v *model.Survey, row *model.SurveyRe
 	if err := s.fillAnswers(row, questions, answers); err != nil {
 		return err
 	}
-	// Two phones of a household come one after the other, and a close on another node meets this answer.
+	// The lock serialises answers from one household, and makes a close on another node conflict with this answer.
 	if err := s.lockHome(tx, v.ID, row.PropertyID); err != nil {
 		return err
 	}
@@ -242,7 +242,7 @@ func (s *Service) followResponse(tx *gorm.DB, v *model.Survey, questions []opini
 	if err := s.noteAnswered(tx, v.ID, row.ResidentID); err != nil {
 		return err
 	}
-	if row.Channel != model.SurveyAccepted { // its danger was noted when it began to wait
+	if row.Channel != model.SurveyAccepted { // An accepted answer's danger was flagged when it was submitted.
 		if err := s.noteDanger(tx, v, row.PropertyID, row.ResidentID, questions, answers); err != nil {
 			return err
 		}

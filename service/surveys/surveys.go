@@ -31,12 +31,14 @@ type Service struct {
 	// AcceptedChanged is called when staff retract a response that a clerk had checked and counted for an unverified
 	// resident (核对计入).
 	AcceptedChanged func(tx *gorm.DB, responseID string, counts bool) error
-	// ReadWaiting returns a survey's waiting answers by home.
+	// ReadWaiting is a hook that returns, by home id, the survey answers of unverified residents that await a clerk's
+	// check.
 	ReadWaiting func(db *gorm.DB, surveyID string) (map[string][]WaitingForm, error)
-	// FindReports returns the ids of a resident's cases, filed in a home's estate since an instant, that repeat texts.
+	// FindReports is a hook that returns the ids of the cases that a resident has filed in a home's estate since the given
+	// time, and that contain all of texts.
 	FindReports func(db *gorm.DB, residentID, propertyID string, texts []string, since time.Time) ([]string, error)
-	// pending holds, of anonymous answers, which estate and building they are
-	// from, until there are enough of them.
+	// pending holds in memory the estate and building of anonymous answers, until there are enough of them to count
+	// without exposing anybody.
 	pending pending
 }
 

@@ -49,7 +49,7 @@ func (s *Service) Answer(ctx context.Context, caller model.Caller, bindingID str
 		if err != nil {
 			return none, err
 		}
-		now := s.Now() // before the check, so that no answer is dated after the close
+		now := s.Now() // read before the check, so that no answer is dated after the closing time
 		if err := s.admit(tx, q, b, c); err != nil {
 			return none, err
 		}
@@ -63,7 +63,8 @@ func (s *Service) Answer(ctx context.Context, caller model.Caller, bindingID str
 	})
 }
 
-// admit checks that the poll or survey is open and would take the content. A close waits for the transaction.
+// admit checks that the poll or survey is open and that the content is valid for it. Closing the poll or survey waits
+// for this transaction.
 func (s *Service) admit(tx *gorm.DB, q Question, b *model.Binding, c Content) error {
 	hasChoice := c.Choice != "" || len(c.Items) > 0
 	switch {

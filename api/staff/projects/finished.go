@@ -16,7 +16,7 @@ func (h *handlers) registerFinished(a *api.API) {
 		model.KeepProjects)), h.recordFinished)
 }
 
-// finishedDays are the days of an estate that was renewed earlier (早已完工).
+// finishedDays holds the dates of acceptance and handover of an estate that was renewed earlier (早已完工).
 type finishedDays struct {
 	AcceptedOn   quantity.Date `json:"accepted_on" format:"date" doc:"its year is the batch of a new project"`
 	HandedOverOn quantity.Date `json:"handed_over_on" format:"date"`

@@ -28,15 +28,15 @@ const OneM2 = 100
 // OneYuan is a yuan in fen.
 const OneYuan quantity.Fen = 100
 
-// Why nothing can be asked.
+// Errors returned by Ask.
 var (
 	ErrAreaUnknown = errors.New("the area of a home is unknown")
 	ErrTooLarge    = errors.New("the amounts add up to more than can be booked")
 )
 
-// Ask returns the amount of each home, as a multiple of unit: a fen or a yuan. A total must be such a multiple too.
-// An unknown area is 0. Exempt homes are passed like any other, and set to nothing afterwards, so that nobody pays
-// more for them.
+// Ask returns the amount that a collection (筹资) asks of each home, as a multiple of unit: one fen or one yuan. A total
+// to be shared must be such a multiple too. An unknown area is passed as 0. Callers pass exempt homes like any other
+// and set them to 0 afterwards, so that nobody pays more for them.
 //
 // Choice: a price per m² is rounded half up; a total is shared by largest remainder.
 func Ask(basis Basis, amount, unit quantity.Fen, areas []quantity.Area) ([]quantity.Fen, error) {
@@ -72,7 +72,7 @@ func Ask(basis Basis, amount, unit quantity.Fen, areas []quantity.Area) ([]quant
 type Rate struct {
 	Amount quantity.Fen
 	Area   quantity.Area
-	Unit   quantity.Fen // to which a home's amount is rounded
+	Unit   quantity.Fen // the rounding unit of a home's amount
 }
 
 // Apply returns the amount for a corrected area at this rate, rounded half up. It reports false for an unknown area,

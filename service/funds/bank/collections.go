@@ -14,7 +14,7 @@ import (
 	"gongdi/service/funds/dues"
 )
 
-// payableCollections holds some collections by their ids.
+// payableCollections maps ids to the collections (筹资) that can still receive payments.
 type payableCollections map[string]*model.Collection
 
 func (c payableCollections) listIDs() []string { return slices.Sorted(maps.Keys(c)) }
@@ -34,7 +34,8 @@ AND (stage = 'open' OR id IN (SELECT collection_id FROM pledges WHERE said_paid_
 	return byID, nil
 }
 
-// addAskedHomes lets a bank list match the homes h of the collections that meet a condition, with or without a pledge.
+// addAskedHomes adds to the index the homes that the collections (筹资) ask to pay, so that bank transfers can be matched
+// to them with or without a pledge. where is an SQL condition on collection_homes h.
 func (o *openPledges) addAskedHomes(db *gorm.DB, collections payableCollections, where clause.Expr) error {
 	homes, err := dues.ListHomesWhere(db, where)
 	if err != nil {

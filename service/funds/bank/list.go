@@ -298,14 +298,14 @@ func (s *Service) ownedBy(db *gorm.DB, rows []Row) (map[string][]string, error) 
 	return out, nil
 }
 
-// selectPledges returns the query for the pledges of some estates outside collections. A settlement can leave a
-// balance on a withdrawn pledge.
+// selectPledges returns the query for the pledges in some estates that belong to no collection. It includes withdrawn
+// lift pledges, because a settlement (结算) can leave a balance on one.
 func (s *Service) selectPledges(columns string) string {
 	return "SELECT " + columns + " FROM pledges" + s.DB.ForceIndex("pledges_estate") + ` WHERE estate_id IN ?
 AND collection_id = '' AND (stage <> 'withdrawn' OR purpose_type = 'lift')`
 }
 
-// openIn finds the pledges and asked homes of an area for which money may still come in.
+// openIn returns an index of an area's pledges and collection homes that can still receive money.
 func (s *Service) openIn(db *gorm.DB, area string) (*openPledges, error) {
 	out, err := readEstates(db, area)
 	if err != nil {
@@ -329,7 +329,7 @@ func (s *Service) openIn(db *gorm.DB, area string) (*openPledges, error) {
 	return out, out.addAskedHomes(db, collections, gorm.Expr("h.collection_id IN ?", collections.listIDs()))
 }
 
-// readEstates returns an index that knows the estates of an area, and has no pledges yet.
+// readEstates returns a new pledge index that has the names of an area's estates and no pledges yet.
 func readEstates(db *gorm.DB, area string) (*openPledges, error) {
 	names, err := store.ReadNames(db, "SELECT id, name FROM estates WHERE area_code BETWEEN ?", access.Area(area))
 	if err != nil {
@@ -346,8 +346,8 @@ func readEstates(db *gorm.DB, area string) (*openPledges, error) {
 	return out, nil
 }
 
-// addOpenPledges indexes those of some pledges for which money may still come in. What waits for its check counts as
-// received.
+// addOpenPledges adds to the index those of the pledges that can still receive money. A receipt that awaits its second
+// check counts as received.
 func (s *Service) addOpenPledges(db *gorm.DB, to *openPledges, rows []model.Pledge) error {
 	all, err := s.ReadStandings(db, rows)
 	if err != nil {

@@ -69,11 +69,11 @@ type openPledges struct {
 	byFormerDoor                       map[string][]formerDoor
 
 	all         []*openPledge
-	estateNames map[string]string   // by id
-	foldedNames map[string]string   // likewise, folded like a note
-	estates     []string            // their folded names, the longest first
-	shortNames  map[string]string   // by folded name
-	homesOf     map[string][]string // the homes of the owners that payers and notes name
+	estateNames map[string]string   // by estate id
+	foldedNames map[string]string   // the normalised names, by estate id
+	estates     []string            // the estates' normalised names, longest first
+	shortNames  map[string]string   // the estates' short names, by normalised name
+	homesOf     map[string][]string // home ids by owner name, for the names found in payers and remarks
 }
 
 func newOpenPledges() *openPledges {

@@ -17,7 +17,8 @@ import (
 	"gongdi/service/registry/address"
 )
 
-// labelledPledge is a pledge or an asked home as a search compares it, before its money is read.
+// labelledPledge is a pledge, or a home in a collection, with only the fields that a search compares. Its payments are
+// read only if it matches.
 type labelledPledge struct {
 	id, estateID, label string
 	isAsked             bool // a home of a collection
@@ -28,8 +29,9 @@ CROSS JOIN properties p ON p.id = h.property_id WHERE h.collection_id IN ?`
 
 var possibleCode = regexp.MustCompile(`[0-9A-Z]{8}`)
 
-// SearchCandidates lists the pledges and asked homes of the caller's area that can take a transfer, the best fit
-// first. The words are a typed door, or are read like a transfer's note, with several doors or remittance codes.
+// SearchCandidates returns the pledges and collection homes in the caller's area that match a search text and can
+// receive a transfer, best match first. words is either a typed door number, or is parsed like a transfer's remark and
+// may hold several addresses or remittance codes.
 func (s *Service) SearchCandidates(ctx context.Context, caller model.Caller, words string) ([]Candidate, error) {
 	db := s.DB.Read(ctx)
 	open, err := readEstates(db, caller.AreaCode)
@@ -55,8 +57,9 @@ func (s *Service) SearchCandidates(ctx context.Context, caller model.Caller, wor
 	return open.rankCandidates(fits), nil
 }
 
-// selectEstates returns the ids of the estates in which a search looks. Words that begin with an estate's name mean
-// that estate or one whose name includes it, such as its 二期. A remittance code may belong to any estate.
+// selectEstates returns the ids of the estates to search for a typed text. If the text begins with an estate's name,
+// these are that estate and those whose names include it, such as its 二期. Otherwise, or if the text may contain a
+// remittance code, they are all estates.
 func (o *openPledges) selectEstates(words string) (ids []string) {
 	text := foldNote(words)
 	mayHaveCode := possibleCode.MatchString(strings.ReplaceAll(text, " ", ""))
@@ -90,7 +93,8 @@ func listLabels(query *gorm.DB) (all []labelledPledge, _ error) {
 	return all, rows.Err()
 }
 
-// findCodes returns the ids of the pledges whose remittance codes a folded text has, and the text without them.
+// findCodes returns the ids of the pledges whose remittance codes occur in a normalised text, and the text with those
+// codes blanked out.
 func findCodes(text string, all []labelledPledge) (isCoded map[string]bool, rest string) {
 	compact := strings.ReplaceAll(text, " ", "")
 	isCoded = map[string]bool{}
@@ -103,7 +107,7 @@ func findCodes(text string, all []labelledPledge) (isCoded map[string]bool, rest
 	return isCoded, text
 }
 
-// matchLabels returns the pledges that the words may mean, and how well each one's door fits, by its id.
+// matchLabels returns the pledges that match a search text and, by pledge id, how well each one's address matches.
 func (o *openPledges) matchLabels(words string, all []labelledPledge) ([]labelledPledge, map[string]address.Fit) {
 	text := foldNote(words)
 	isCoded, withoutCodes := findCodes(text, all)
@@ -134,7 +138,8 @@ func (o *openPledges) matchLabels(words string, all []labelledPledge) ([]labelle
 	return fitting, fits
 }
 
-// addFitting reads the money of some pledges and asked homes, and indexes those that can take more.
+// addFitting reads the payments of the pledges and collection homes that matched a search, and adds to the index those
+// that can receive more.
 func (s *Service) addFitting(db *gorm.DB, to *openPledges, collections payableCollections,
 	fitting []labelledPledge) error {
 	ids := map[bool][]string{} // by isAsked
@@ -151,7 +156,8 @@ func (s *Service) addFitting(db *gorm.DB, to *openPledges, collections payableCo
 	return to.addAskedHomes(db, collections, gorm.Expr("h.id IN ?", ids[true]))
 }
 
-// rankCandidates returns all indexed pledges, the best fit first, and equal ones by their addresses.
+// rankCandidates returns all indexed pledges as search results, best match first, and equal matches in the order of
+// their addresses.
 func (o *openPledges) rankCandidates(fits map[string]address.Fit) (found []Candidate) {
 	sortKeys := map[string]string{}
 	for _, p := range o.all {

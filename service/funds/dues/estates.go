@@ -15,7 +15,8 @@ type EstateSum struct {
 	Counted  quantity.Fen // the sum of each home's payments up to the amount asked, as in collect.Progress
 }
 
-// countedOfHomes adds up the payments of the homes h, each up to its amount.
+// countedOfHomes is the SQL sum of the booked payments of collection_homes h, each capped at the amount asked of the
+// home.
 const countedOfHomes = `COALESCE(SUM((SELECT CASE WHEN ` + netPayment + ` > h.asked THEN h.asked
 ELSE ` + netPayment + ` END FROM vouchers v WHERE v.pledge_id = h.id AND v.stage = 'booked')), 0)`
 

@@ -83,7 +83,7 @@ const (
 		`LEFT JOIN collection_homes h ON h.collection_id = ? AND h.property_id = p.id
 WHERE p.estate_id = ? AND ? IN (p.unit_id, p.building_id, p.estate_id) AND ` + registry.Living + `
 AND (? OR ` + registry.NotAccessory + `) ORDER BY p.sort_key, p.id`
-	// A home that is retired while the collection runs is asked no more.
+	// isStillAsked is the SQL condition that home p was not retired while collection c was running.
 	isStillAsked  = "(p.retired_at IS NULL OR p.retired_at > c.ended_at)"
 	allAskedHomes = "SELECT h.*, COALESCE(g.promised, 0) AS promised, COALESCE(g.kept_by, '') <> '' AS seller_keeps, " +
 		"n.noted_by, n.noted_at, c.ended_at IS NOT NULL AND NOT " + HasBegunRefunds + " AS awaits_refunds, " +
@@ -122,8 +122,8 @@ func ListAskedHomes(tx *gorm.DB, c *model.Collection) (homes []AskedHome, left q
 	return homes, account.SumLeft(), nil
 }
 
-// ListHomesWhere returns the asked homes h of any collections that meet a condition, with what they have paid. Their
-// claims depend on the other homes, and are left out.
+// ListHomesWhere returns the homes that collections (筹资) ask to pay, with their payments. where is an SQL condition on
+// collection_homes h. Refund claims are not computed, because they depend on the other homes.
 func ListHomesWhere(tx *gorm.DB, where clause.Expr) (homes []AskedHome, _ error) {
 	if err := tx.Raw(allAskedHomes+" AND ? ORDER BY c.id, p.sort_key, p.id", where).Scan(&homes).Error; err != nil {
 		return nil, fmt.Errorf("list the homes of collections: %w", err)
@@ -139,8 +139,8 @@ func ListHomesWhere(tx *gorm.DB, where clause.Expr) (homes []AskedHome, _ error)
 	return homes, nil
 }
 
-// ReadAskedHome returns one home of a published collection with its money, and its overpayment as its
-// claim. What can be refunded now depends on the other homes, and is left out.
+// ReadAskedHome returns one home of a published collection with its payments, and with its overpayment as its refund
+// claim. RefundDue is not computed, because it depends on the other homes.
 func ReadAskedHome(tx *gorm.DB, collectionID, propertyID string) (*AskedHome, error) {
 	h, err := store.One[AskedHome](tx, "home "+propertyID, askedHomes+" AND h.property_id = ?", collectionID, propertyID)
 	if err != nil {

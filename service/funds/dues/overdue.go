@@ -10,14 +10,16 @@ import (
 	"gongdi/service/support/access"
 )
 
-// IsOverdue is the condition that running collection c is past its date on the day @today, and below its target.
-// Without a target, everything must be paid. A paused collection asks nobody, and is a task of its own.
+// IsOverdue is the SQL condition that running collection c (筹资) is past its due date on the day @today, and below its
+// target. Without a target, everything must be paid. A paused collection is never overdue, because nobody is asked to
+// pay; it has a task of its own.
 const IsOverdue = `c.stage = 'open' AND c.paused_by = '' AND c.due_on < @today
 AND (SELECT ` + countedOfHomes + ` * 10000 - SUM(h.asked) * CASE c.target WHEN 0 THEN 10000 ELSE c.target END
 FROM collection_homes h JOIN properties p ON p.id = h.property_id
 WHERE h.collection_id = c.id AND ` + isStillAsked + ") < 0"
 
-// IsOverdueOn reports whether the collection meets the condition IsOverdue on a day.
+// IsOverdueOn reports whether the collection is running, past its due date and below its target on the given day. It is
+// the Go form of IsOverdue.
 func (v *Summary) IsOverdueOn(today quantity.Date) bool {
 	isAsking := v.Stage == model.CollectionOpen && !v.IsPaused() && v.Progress.Asked > 0
 	return isAsking && v.DueOn < today && !v.Progress.Meets(v.Target)

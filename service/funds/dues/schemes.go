@@ -21,14 +21,16 @@ type EstateCollection struct {
 	DueOn                 quantity.Date
 	EndedAt               *time.Time
 	WholeYuan             bool
-	Standard              quantity.Fen // of all homes, before exemptions
-	Homes                 int
+	// the sum of all homes' standard amounts, before exemptions; 0 for an estate-wide collection
+	Standard quantity.Fen
+	Homes    int
 }
 
 // EstateCollections lists the collections of one estate, newest first.
 type EstateCollections []EstateCollection
 
-// Only a collection of a part of the estate needs its sum.
+// collectionsOfEstates selects the collections of some estates. It computes sums only for collections that cover part
+// of an estate, because only those need them.
 const collectionsOfEstates = `SELECT c.id, c.estate_id, c.scope_id, c.stage, c.due_on, c.ended_at, c.whole_yuan,
 COALESCE((SELECT u.building_id FROM units u WHERE u.id = c.scope_id), '') AS building_id,
 CASE WHEN c.scope_id = c.estate_id THEN 0

@@ -12,14 +12,16 @@ const Digit = `[0-9零〇幺一二三四五六七八九]`
 var (
 	doorBySide = regexp.MustCompile(`[东南西北中左右]+户`)
 
-	// someNumber may be a door. The groups are the number and the word that follows it, if that settles it.
+	// someNumber matches a number that may be a door number. Group 1 is the number, and group 2 a following word that
+	// shows what it counts, such as 栋 or 元.
 	someNumber = regexp.MustCompile(`([0-9]+(?:[-—][0-9]+)*|` + Digit + `{3,4})` +
 		`(单元|号楼|[栋幢座米元块年月日天点个次盏根棵处多]|平方|公斤|[毫厘]米|分钟|小时|[楼层]|[室号房])?`)
 	endsInPlace = regexp.MustCompile(`(?:单元|[栋幢座楼层])\s*$`)
 )
 
-// RedactDoors replaces with mask whatever in a text may be a door, such as 301室, 西户 or a bare 1-2-301. Buildings,
-// stairwells and floors stay. Unlike FindMentions it needs no building, because hiding too much is the lesser harm.
+// RedactDoors replaces every possible door number in a text with mask, such as 301室, 西户 or 1-2-301. Buildings,
+// stairwells and floors stay. Unlike FindMentions it does not require a building before the number, because hiding too
+// much is the lesser harm.
 func RedactDoors(text, mask string) string {
 	text = doorBySide.ReplaceAllString(text, mask)
 	var out strings.Builder
@@ -33,7 +35,7 @@ func RedactDoors(text, mask string) string {
 	return out.String() + text[written:]
 }
 
-// isDoor decides by the text before a number, and by the word of someNumber after it.
+// isDoor reports whether a number in a text is a door number, given the text before it and the word after it.
 func isDoor(before, number, word string) bool {
 	length := utf8.RuneCountInString(number)
 	looksLikeDoor := length == 3 || length == 4 || strings.ContainsAny(number, "-—")
