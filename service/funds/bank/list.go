@@ -301,8 +301,8 @@ func (s *Service) ownedBy(db *gorm.DB, rows []Row) (map[string][]string, error) 
 // selectPledges returns the query for the pledges in some estates that belong to no collection. It includes withdrawn
 // lift pledges, because a settlement (结算) can leave a balance on one.
 func (s *Service) selectPledges(columns string) string {
-	return "SELECT " + columns + " FROM pledges" + s.DB.ForceIndex("pledges_estate") + ` WHERE estate_id IN ?
-AND collection_id = '' AND (stage <> 'withdrawn' OR purpose_type = 'lift')`
+	return "SELECT " + columns + " FROM pledges g" + s.DB.ForceIndex("pledges_estate") + ` WHERE estate_id IN ?
+AND g.collection_id = '' AND (stage <> 'withdrawn' OR purpose_type = 'lift')`
 }
 
 // openIn returns an index of an area's pledges and collection homes that can still receive money.
