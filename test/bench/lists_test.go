@@ -163,7 +163,7 @@ func (t *town) fillPath(b *testing.B, who reader, path string) string {
 
 // addressWholeStreet publishes a notice and a survey to the large street.
 // Three homes in five are bound, read and answer.
-func (t *town) addressWholeStreet(b *testing.B, clerk string) {
+func (t *town) addressWholeStreet(b *testing.B, clerk string) (notice, survey string) {
 	publish := func(kind string, body map[string]any) string {
 		body["title"], body["audience"] = "致全体居民", map[string]any{"type": "street", "id": largeStreet}
 		id := t.Post(clerk, "/api/v1/staff/"+kind, body).Want(http.StatusCreated).Text("id")
@@ -171,8 +171,8 @@ func (t *town) addressWholeStreet(b *testing.B, clerk string) {
 		return id
 	}
 	now := t.Now().UTC()
-	notice := publish("notices", map[string]any{"kind": "publicity", "body": "改造方案", "publicity_days": 7})
-	survey := publish("surveys", map[string]any{"unit": "household", "anonymous": false, "by_door": true, "opens_at": now,
+	notice = publish("notices", map[string]any{"kind": "publicity", "body": "改造方案", "publicity_days": 7})
+	survey = publish("surveys", map[string]any{"unit": "household", "anonymous": false, "by_door": true, "opens_at": now,
 		"closes_at": now.Add(24 * time.Hour), "questions": []any{map[string]any{"code": "y", "type": "yesno", "label": "是否满意"}}})
 	var homes []model.SurveyHome
 	apitest.Check(b, t.DB.Read(b.Context()).Where("survey_id = ?", survey).Find(&homes).Error)
@@ -197,6 +197,7 @@ func (t *town) addressWholeStreet(b *testing.B, clerk string) {
 	apitest.Check(b, store.Tx(b.Context(), t.DB, func(tx *gorm.DB) error {
 		return errors.Join(store.InsertAll(tx, bindings), store.InsertAll(tx, reads), store.InsertAll(tx, responses))
 	}))
+	return notice, survey
 }
 
 func (t *town) medianMilliseconds(b *testing.B, token, path string) float64 {

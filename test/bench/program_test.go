@@ -30,6 +30,7 @@ type program struct {
 	clerk        string
 	wechat       *standin.Platform
 	client       *http.Client
+	command      func(args ...string) *exec.Cmd
 }
 
 func buildProgram(b *testing.B) string {
@@ -47,8 +48,8 @@ func freeAddress(b *testing.B) string {
 	return listener.Addr().String()
 }
 
-// startProgram serves a database, with further settings as NAME=VALUE, and logs a new clerk in.
-func startProgram(b *testing.B, path, database string, settings ...string) *program {
+// newProgram prepares a program for a database, with further settings as NAME=VALUE.
+func newProgram(b *testing.B, path, database string, settings ...string) *program {
 	listen, folder := freeAddress(b), b.TempDir()
 	p := &program{b: b, url: "http://" + listen + "/api/v1", metrics: freeAddress(b),
 		wechat: standin.New(standin.Config{AppID: "wx-test", Secret: "secret", Now: time.Now}),
@@ -56,7 +57,7 @@ func startProgram(b *testing.B, path, database string, settings ...string) *prog
 	wechat := httptest.NewServer(p.wechat)
 	b.Cleanup(wechat.Close)
 	b.Cleanup(p.wechat.Close)
-	command := func(args ...string) *exec.Cmd {
+	p.command = func(args ...string) *exec.Cmd {
 		c := exec.Command(path, args...)
 		c.Dir, c.Stdin = folder, strings.NewReader(apitest.Password)
 		c.Env = []string{"GONGDI_DATABASE=" + database, "GONGDI_LISTEN=" + listen, "GONGDI_METRICS_LISTEN=" + p.metrics,
@@ -65,25 +66,39 @@ func startProgram(b *testing.B, path, database string, settings ...string) *prog
 		c.Env = append(c.Env, settings...)
 		return c
 	}
-	out, err := command("staff", "create", "--username", "clerk", "--role", "street", "--area", apitest.Street).CombinedOutput()
-	if err != nil {
-		b.Fatalf("%v: %s", err, out)
-	}
-	server := command("serve")
-	apitest.Check(b, server.Start())
-	b.Cleanup(func() {
+	return p
+}
+
+// serve starts the server, waits until it answers, and returns its process id.
+func (p *program) serve() int {
+	server := p.command("serve")
+	apitest.Check(p.b, server.Start())
+	p.b.Cleanup(func() {
 		p.client.CloseIdleConnections()
-		apitest.Check(b, server.Process.Signal(os.Interrupt))
-		apitest.Check(b, server.Wait())
+		apitest.Check(p.b, server.Process.Signal(os.Interrupt))
+		apitest.Check(p.b, server.Wait())
 	})
-	var session struct{ Token string }
-	for range 100 {
+	var err error
+	for range 600 {
 		time.Sleep(100 * time.Millisecond)
-		if err = p.call("POST /staff/session", "", object{"username": "clerk", "password": apitest.Password}, &session); err == nil {
+		if err = p.call("GET /public/privacy", "", nil, nil); err == nil {
 			break
 		}
 	}
-	apitest.Check(b, err)
+	apitest.Check(p.b, err)
+	return server.Process.Pid
+}
+
+// startProgram serves a database and logs a new clerk in.
+func startProgram(b *testing.B, path, database string, settings ...string) *program {
+	p := newProgram(b, path, database, settings...)
+	out, err := p.command("staff", "create", "--username", "clerk", "--role", "street", "--area", apitest.Street).CombinedOutput()
+	if err != nil {
+		b.Fatalf("%v: %s", err, out)
+	}
+	p.serve()
+	var session struct{ Token string }
+	apitest.Check(b, p.call("POST /staff/session", "", object{"username": "clerk", "password": apitest.Password}, &session))
 	p.clerk = session.Token
 	return p
 }
