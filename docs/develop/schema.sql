@@ -208,6 +208,7 @@ CREATE TABLE ballots (
   PRIMARY KEY (motion_id, voter_id, version)
 );
 CREATE INDEX ballots_grant ON ballots (grant_id);
+CREATE INDEX ballots_resident ON ballots (resident_id);
 
 CREATE TABLE bank_lists (
   id CHAR(26) NOT NULL PRIMARY KEY,
@@ -336,6 +337,7 @@ CREATE TABLE body_members (
   in_error INT NOT NULL DEFAULT 0
 );
 CREATE INDEX body_members_estate ON body_members (estate_id);
+CREATE INDEX body_members_owner ON body_members (owner_id);
 
 CREATE TABLE broadcasts (
   id CHAR(26) NOT NULL PRIMARY KEY,
@@ -691,6 +693,7 @@ CREATE TABLE disputes (
   ended_at DATETIME(3) NULL
 );
 CREATE INDEX disputes_motion ON disputes (motion_id, status);
+CREATE INDEX disputes_resident ON disputes (resident_id);
 CREATE INDEX disputes_voter ON disputes (voter_id);
 
 CREATE TABLE door_codes (
@@ -733,6 +736,7 @@ CREATE TABLE doubts (
 );
 CREATE INDEX doubts_estate ON doubts (estate_id);
 CREATE INDEX doubts_motion ON doubts (motion_id);
+CREATE INDEX doubts_resident ON doubts (resident_id);
 
 CREATE TABLE earlier_entries (
   act_id VARCHAR(64) NOT NULL PRIMARY KEY,
@@ -838,6 +842,7 @@ CREATE TABLE evidence_requests (
   at DATETIME(3) NOT NULL
 );
 CREATE UNIQUE INDEX evidence_requests_own ON evidence_requests (motion_id, resident_id);
+CREATE INDEX evidence_requests_resident ON evidence_requests (resident_id);
 
 CREATE TABLE failures (
   id CHAR(26) NOT NULL PRIMARY KEY,
@@ -1127,6 +1132,7 @@ CREATE TABLE lift_campaigns (
   started_at DATETIME(3) NOT NULL
 );
 CREATE INDEX lift_campaigns_area ON lift_campaigns (area_code, started_at);
+CREATE INDEX lift_campaigns_resident ON lift_campaigns (resident_id);
 CREATE UNIQUE INDEX lift_campaigns_unit ON lift_campaigns (unit_id);
 
 CREATE TABLE lift_hearings (
@@ -1140,6 +1146,7 @@ CREATE TABLE lift_hearings (
   at DATETIME(3) NOT NULL
 );
 CREATE INDEX lift_hearings_plan ON lift_hearings (plan_id, version);
+CREATE INDEX lift_hearings_property ON lift_hearings (property_id);
 
 CREATE TABLE lift_intents (
   unit_id CHAR(26) NOT NULL,
@@ -1287,6 +1294,7 @@ CREATE TABLE lift_signatures (
   is_outside BOOLEAN NOT NULL DEFAULT FALSE
 );
 CREATE INDEX lift_signatures_plan ON lift_signatures (plan_id, version, kind, property_id);
+CREATE INDEX lift_signatures_property ON lift_signatures (property_id);
 CREATE INDEX lift_signatures_resident ON lift_signatures (resident_id);
 
 CREATE TABLE lift_steps (
@@ -1347,6 +1355,7 @@ CREATE TABLE meeting_attendees (
   at DATETIME(3) NOT NULL
 );
 CREATE UNIQUE INDEX meeting_attendees_once ON meeting_attendees (meeting_id, attendee);
+CREATE INDEX meeting_attendees_resident ON meeting_attendees (resident_id);
 
 CREATE TABLE meetings (
   id CHAR(26) NOT NULL PRIMARY KEY,
@@ -1505,6 +1514,7 @@ CREATE TABLE notice_reads (
   told_by VARCHAR(26) NOT NULL,
   PRIMARY KEY (notice_id, property_id)
 );
+CREATE INDEX notice_reads_property ON notice_reads (property_id);
 
 CREATE TABLE notice_revisions (
   notice_id CHAR(26) NOT NULL PRIMARY KEY,
@@ -1802,6 +1812,7 @@ CREATE TABLE pledges (
   note VARCHAR(1400) NOT NULL DEFAULT ''
 );
 CREATE INDEX pledges_collection_area ON pledges (collection_id, area_code);
+CREATE INDEX pledges_estate ON pledges (estate_id, collection_id);
 CREATE INDEX pledges_property ON pledges (property_id);
 CREATE INDEX pledges_purpose ON pledges (purpose_type, purpose_id, created_at);
 CREATE INDEX pledges_resident ON pledges (resident_id);
@@ -2062,6 +2073,7 @@ CREATE TABLE representations (
 );
 CREATE INDEX representations_area ON representations (area_code, status);
 CREATE INDEX representations_property ON representations (property_id, status);
+CREATE INDEX representations_resident ON representations (resident_id);
 
 CREATE TABLE resident_bodies (
   id CHAR(26) NOT NULL PRIMARY KEY,
@@ -2208,6 +2220,7 @@ CREATE TABLE roll_reports (
   at DATETIME(3) NOT NULL
 );
 CREATE INDEX roll_reports_motion ON roll_reports (motion_id, status);
+CREATE INDEX roll_reports_resident ON roll_reports (resident_id);
 
 CREATE TABLE roll_voters (
   motion_id CHAR(26) NOT NULL,
@@ -2434,6 +2447,7 @@ CREATE TABLE seller_accounts (
   resident_id CHAR(26) NOT NULL,
   PRIMARY KEY (property_id, owner_id, resident_id)
 );
+CREATE INDEX seller_accounts_resident ON seller_accounts (resident_id);
 
 CREATE TABLE service_records (
   motion_id CHAR(26) NOT NULL PRIMARY KEY,
@@ -2520,6 +2534,7 @@ CREATE TABLE sms_refusals (
   at DATETIME(3) NOT NULL,
   resident_id VARCHAR(26) NOT NULL DEFAULT ''
 );
+CREATE INDEX sms_refusals_resident ON sms_refusals (resident_id);
 
 CREATE TABLE sms_runs (
   id CHAR(26) NOT NULL PRIMARY KEY,
@@ -2680,6 +2695,7 @@ CREATE TABLE survey_participants (
   party_id CHAR(26) NOT NULL,
   PRIMARY KEY (survey_id, party_id)
 );
+CREATE INDEX survey_participants_party ON survey_participants (party_id);
 
 CREATE TABLE survey_remarks (
   id VARCHAR(64) NOT NULL PRIMARY KEY,
@@ -2783,6 +2799,7 @@ CREATE TABLE top_ups (
   revoked_at DATETIME(3) NULL,
   declined INT NOT NULL DEFAULT 0
 );
+CREATE INDEX top_ups_resident ON top_ups (resident_id);
 CREATE INDEX top_ups_settlement ON top_ups (settlement_id);
 
 CREATE TABLE twin_answers (
