@@ -22,7 +22,7 @@ func TestADoorsAnswersAreFoundByItsHome(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := s.readDoorAnswers(db, "survey"); err != nil {
+	if _, err := s.readDoorAnswers(db, "survey", ""); err != nil {
 		t.Fatal(err)
 	}
 	const byHome = "SEARCH r USING INDEX survey_responses_property (property_id=?) LEFT-JOIN"
