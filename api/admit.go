@@ -32,12 +32,12 @@ func Caller(ctx context.Context) model.Caller {
 	return caller
 }
 
-type namedInContext struct{}
+type idempotentInContext struct{}
 
-// MayRepeat reports whether the request carries an Idempotency-Key. Such a request may be a retry after a lost
+// HasIdempotencyKey reports whether the request carries an Idempotency-Key. Such a request may be a retry after a lost
 // response, so the state that it finds may be the result of its own first attempt.
-func MayRepeat(ctx context.Context) bool {
-	named, _ := ctx.Value(namedInContext{}).(bool)
+func HasIdempotencyKey(ctx context.Context) bool {
+	named, _ := ctx.Value(idempotentInContext{}).(bool)
 	return named
 }
 
@@ -57,7 +57,7 @@ func (a *API) authorize(r Route) func(huma.Context, func(huma.Context)) {
 		hc = noteUnknownPathCodes(hc)
 		ctx, caller, err := a.admitCaller(r, hc)
 		ctx = context.WithValue(ctx, callerInContext{}, caller)
-		ctx = context.WithValue(ctx, namedInContext{}, hc.Header("Idempotency-Key") != "")
+		ctx = context.WithValue(ctx, idempotentInContext{}, hc.Header("Idempotency-Key") != "")
 		if c := humagin.Unwrap(hc); r.MaxBody > defaultBody {
 			c.Request.Body = &pacedBody{c.Request.Body, ctx.Done(), &a.pace, senderOf(ctx)}
 		}
@@ -119,9 +119,9 @@ func checkRight(r Route, caller model.Caller) error {
 		r.Audience == Staff && caller.Kind != model.StaffSession,
 		r.Audience == Staff && !caller.May(r.Right):
 		return fault.ErrForbidden
-	case caller.MustChange && !r.Renewing:
+	case caller.MustChange && !r.AllowedBeforePasswordChange:
 		return ErrPasswordChange
-	case caller.MustEnrol && !r.Renewing:
+	case caller.MustEnrol && !r.AllowedBeforePasswordChange:
 		return ErrTOTPEnrolment
 	}
 	return nil
@@ -135,7 +135,7 @@ func (a *API) recordRefusal(ctx context.Context, r Route, err error) {
 		return
 	}
 	if refusal.Kind == fault.Forbidden || refusal.Kind == fault.NotFound {
-		a.ledger.Refused(ctx, caller, string(r.Right), refusal)
+		a.ledger.RecordDenied(ctx, caller, string(r.Right), refusal)
 	}
 }
 
@@ -151,7 +151,7 @@ func (a *API) readBody(r Route) func(huma.Context, func(huma.Context)) {
 				return
 			}
 			defer done()
-			c.Request.Body = extendWhileMoving(c.Writer, c.Request)
+			c.Request.Body = extendDeadlinesOnProgress(c.Writer, c.Request)
 		}
 		sent := c.Request.Body
 		c.Request.Body = http.MaxBytesReader(c.Writer, sent, r.MaxBody)
@@ -181,7 +181,7 @@ func (a *API) readBody(r Route) func(huma.Context, func(huma.Context)) {
 			return
 		}
 		if key != nil {
-			hc = huma.WithContext(hc, store.WithKey(hc.Context(), *key))
+			hc = huma.WithContext(hc, store.WithIdempotencyKey(hc.Context(), *key))
 		}
 		next(hc)
 	}
@@ -219,7 +219,7 @@ func bodyFault(err error) error {
 
 const longestKey = 128
 
-func idempotencyKey(c *gin.Context, caller model.Caller, body []byte) (*store.Key, error) {
+func idempotencyKey(c *gin.Context, caller model.Caller, body []byte) (*store.IdempotencyKey, error) {
 	text := c.GetHeader("Idempotency-Key")
 	if text == "" || c.Request.Method == http.MethodGet || caller.ID == "" {
 		return nil, nil
@@ -231,7 +231,7 @@ func idempotencyKey(c *gin.Context, caller model.Caller, body []byte) (*store.Ke
 	h := sha256.New()
 	_, _ = io.WriteString(h, c.Request.Method+"\n"+c.Request.URL.RequestURI()+"\n")
 	_, _ = h.Write(body)
-	return &store.Key{
+	return &store.IdempotencyKey{
 		Scope: string(caller.Kind) + ":" + caller.ID, Key: text, Digest: hex.EncodeToString(h.Sum(nil)),
 	}, nil
 }

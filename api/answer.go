@@ -46,9 +46,9 @@ func (a *API) finishAnswer(ctx context.Context, out any) error {
 	return nil
 }
 
-// Finished prepares a value for use in an error response: as in a normal response, times are converted to the office's
-// time zone and nil lists become [].
-func Finished[T any](value T) T {
+// NormalizeValue prepares a value for use in an error response: as in a normal response, times are converted to the
+// office's time zone and nil lists become [].
+func NormalizeValue[T any](value T) T {
 	finishValue(reflect.ValueOf(&value), new([]*StaffName))
 	return value
 }

@@ -15,8 +15,8 @@ const (
 	longestUpload = 10 * time.Minute
 )
 
-// movingBody is a request body that extends the connection's deadlines while a slow upload makes progress.
-type movingBody struct {
+// deadlineExtendingBody is a request body that extends the connection's deadlines while a slow upload makes progress.
+type deadlineExtendingBody struct {
 	io.ReadCloser
 	server     *http.Server
 	connection *http.ResponseController
@@ -24,15 +24,16 @@ type movingBody struct {
 	arrived    int // bytes since the last extension
 }
 
-func extendWhileMoving(w http.ResponseWriter, r *http.Request) io.ReadCloser {
+func extendDeadlinesOnProgress(w http.ResponseWriter, r *http.Request) io.ReadCloser {
 	server, found := r.Context().Value(http.ServerContextKey).(*http.Server)
 	if !found || server.ReadTimeout == 0 || server.WriteTimeout == 0 {
 		return r.Body
 	}
-	return &movingBody{ReadCloser: r.Body, server: server, connection: http.NewResponseController(w), began: time.Now()}
+	return &deadlineExtendingBody{ReadCloser: r.Body, server: server, connection: http.NewResponseController(w),
+		began: time.Now()}
 }
 
-func (b *movingBody) Read(p []byte) (int, error) {
+func (b *deadlineExtendingBody) Read(p []byte) (int, error) {
 	n, err := b.ReadCloser.Read(p)
 	b.arrived += n
 	// Do not extend the deadline at the end of the body: a read deadline set then would cancel the handler.

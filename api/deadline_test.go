@@ -50,7 +50,7 @@ func TestAnUploadLastsWhileItMoves(t *testing.T) {
 			request.Header.Set("Accept-Encoding", "gzip")
 			engine, err := gin.New(), error(nil)
 			engine.POST("/", func(g *gin.Context) {
-				_, err = io.CopyN(io.Discard, extendWhileMoving(g.Writer, g.Request), int64(c.size))
+				_, err = io.CopyN(io.Discard, extendDeadlinesOnProgress(g.Writer, g.Request), int64(c.size))
 			})
 			gzhttp.GzipHandler(engine).ServeHTTP(line, request)
 			if (err == nil) != c.arrives {

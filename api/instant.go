@@ -71,15 +71,15 @@ func findStrayInstants(v reflect.Value, at string, found func(location string)) 
 		}
 	case reflect.Struct:
 		for i := range v.NumField() {
-			if f := v.Type().Field(i); f.IsExported() && !leftOut(f, v.Field(i)) {
-				findStrayInstants(v.Field(i), placeOf(f, at), found)
+			if f := v.Type().Field(i); f.IsExported() && !isOmittedTime(f, v.Field(i)) {
+				findStrayInstants(v.Field(i), fieldLocation(f, at), found)
 			}
 		}
 	}
 }
 
-// leftOut reports whether the field is an optional time that the request omitted.
-func leftOut(f reflect.StructField, v reflect.Value) bool {
+// isOmittedTime reports whether the field is an optional time that the request omitted.
+func isOmittedTime(f reflect.StructField, v reflect.Value) bool {
 	if f.Type != instant || !v.IsZero() {
 		return false
 	}
@@ -87,7 +87,7 @@ func leftOut(f reflect.StructField, v reflect.Value) bool {
 	return query || strings.Contains(f.Tag.Get("json"), ",omit")
 }
 
-func placeOf(f reflect.StructField, at string) string {
+func fieldLocation(f reflect.StructField, at string) string {
 	if name, query := f.Tag.Lookup("query"); query {
 		return "query." + name
 	}

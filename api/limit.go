@@ -135,14 +135,14 @@ func (b *pacedBody) Read(p []byte) (int, error) {
 type SharedLimits struct {
 	pool      *redis.Pool
 	perSecond int
-	patience  time.Duration // the timeout of a Redis request
+	timeout   time.Duration // the timeout of a Redis request
 	local     *LocalLimits
-	absent    atomic.Int64 // the Unix time in nanoseconds until which Redis is skipped after a failure
+	skipUntil atomic.Int64 // the Unix time in nanoseconds until which Redis is skipped after a failure
 }
 
 const (
-	redisPatience = 50 * time.Millisecond
-	redisPause    = 5 * time.Second
+	redisTimeout = 50 * time.Millisecond
+	redisPause   = 5 * time.Second
 )
 
 var sharedLimitsDown = promauto.NewGauge(prometheus.GaugeOpts{
@@ -152,10 +152,10 @@ var sharedLimitsDown = promauto.NewGauge(prometheus.GaugeOpts{
 // NewSharedLimits returns a limiter that allows each caller perSecond requests a second, counted in the Redis server at
 // address (redis://host:port/db).
 func NewSharedLimits(address string, perSecond int) *SharedLimits {
-	s := &SharedLimits{perSecond: perSecond, patience: redisPatience, local: NewLocalLimits(perSecond)}
+	s := &SharedLimits{perSecond: perSecond, timeout: redisTimeout, local: NewLocalLimits(perSecond)}
 	dial := func(ctx context.Context) (redis.Conn, error) {
 		return redis.DialURLContext(ctx, address,
-			redis.DialConnectTimeout(s.patience), redis.DialReadTimeout(s.patience), redis.DialWriteTimeout(s.patience))
+			redis.DialConnectTimeout(s.timeout), redis.DialReadTimeout(s.timeout), redis.DialWriteTimeout(s.timeout))
 	}
 	s.pool = &redis.Pool{MaxIdle: 16, IdleTimeout: time.Minute, DialContext: dial}
 	return s
@@ -168,13 +168,13 @@ func (s *SharedLimits) Close() error { return s.pool.Close() }
 // It falls back to local counting if Redis fails.
 func (s *SharedLimits) CountRequest(ctx context.Context, key string) time.Duration {
 	now := time.Now()
-	if now.UnixNano() < s.absent.Load() {
+	if now.UnixNano() < s.skipUntil.Load() {
 		return s.local.CountRequest(ctx, key)
 	}
 	digest := sha256.Sum256([]byte(key))
 	wait, err := s.countInRedis(ctx, "gongdi:limit:"+hex.EncodeToString(digest[:16]))
 	if err != nil {
-		s.absent.Store(now.Add(redisPause).UnixNano())
+		s.skipUntil.Store(now.Add(redisPause).UnixNano())
 		sharedLimitsDown.Set(1)
 		slog.WarnContext(ctx, "shared limits do not answer: each replica counts for itself", "error", err)
 		return s.local.CountRequest(ctx, key)
@@ -196,7 +196,7 @@ redis.call("SET", KEYS[1], string.format("%.0f", due), "PX", math.ceil((due - no
 return 0`)
 
 func (s *SharedLimits) countInRedis(ctx context.Context, key string) (time.Duration, error) {
-	ctx, cancel := context.WithTimeout(ctx, s.patience)
+	ctx, cancel := context.WithTimeout(ctx, s.timeout)
 	defer cancel()
 	c, err := s.pool.GetContext(ctx)
 	if err != nil {

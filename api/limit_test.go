@@ -37,7 +37,7 @@ func limitsAt(t *testing.T, address string, perSecond int) *SharedLimits {
 func TestReplicasCountTogether(t *testing.T) {
 	address := redisAddress(t)
 	one, other := limitsAt(t, address, 2), limitsAt(t, address, 2)
-	one.patience, other.patience = time.Minute, time.Minute // a machine may be busy
+	one.timeout, other.timeout = time.Minute, time.Minute // a machine may be busy
 	caller, refused := store.NewID(), false
 	for range 8 {
 		refused = one.CountRequest(context.Background(), caller) > 0 ||
@@ -49,7 +49,7 @@ func TestReplicasCountTogether(t *testing.T) {
 	if wait := one.CountRequest(context.Background(), store.NewID()); wait != 0 {
 		t.Errorf("another caller waits %v", wait)
 	}
-	if one.absent.Load() != 0 || other.absent.Load() != 0 {
+	if one.skipUntil.Load() != 0 || other.skipUntil.Load() != 0 {
 		t.Error("Redis did not answer")
 	}
 }
@@ -75,7 +75,7 @@ func TestNobodyWaitsForACounter(t *testing.T) {
 	}()
 	for _, address := range []string{"redis://127.0.0.1:1", "redis://" + hanging.Addr().String()} {
 		limits := limitsAt(t, address, 1)
-		limits.patience = time.Second // enough to connect on a busy machine
+		limits.timeout = time.Second // enough to connect on a busy machine
 		for i := range 8 {
 			if wait := limits.CountRequest(context.Background(), "caller"); (wait > 0) != (i >= burst) {
 				t.Errorf("%s, request %d: waits %v; each replica still counts for itself", address, i, wait)

@@ -56,7 +56,7 @@ func (a *API) Links(_ context.Context, in *LinkRequest) (*Body[FileLinks], error
 		if !strings.HasPrefix(path, "/api/v1/") || strings.ContainsAny(path, "#\n") {
 			return nil, fault.InvalidField("body.paths["+strconv.Itoa(i)+"]", "应为本接口的文件地址")
 		}
-		key := a.vault.Seal(linkField, strconv.FormatInt(until.Unix(), 10)+"\n"+path+"\n"+token)
+		key := a.vault.Encrypt(linkField, strconv.FormatInt(until.Unix(), 10)+"\n"+path+"\n"+token)
 		mark := "?"
 		if strings.Contains(path, "?") {
 			mark = "&"
@@ -77,7 +77,7 @@ func (a *API) tokenOf(r Route, hc huma.Context) string {
 	if !r.file || key == "" || a.vault == nil {
 		return ""
 	}
-	said, err := a.vault.Reveal(linkField, key)
+	said, err := a.vault.Decrypt(linkField, key)
 	parts := strings.SplitN(said, "\n", 3)
 	if err != nil || len(parts) != 3 {
 		return ""

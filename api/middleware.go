@@ -160,7 +160,7 @@ func (a *API) serveWithinLimits(c *gin.Context, address string) error {
 		}
 	}
 	if wait := a.limits.CountRequest(ctx, key); wait > 0 {
-		return ErrTooManyRequests.After(wait)
+		return ErrTooManyRequests.WithRetryAfter(wait)
 	}
 	c.Next()
 	return nil

@@ -185,7 +185,7 @@ var configureHuma = sync.OnceFunc(func() {
 		}
 		return refuseBody(hc.Context(), validationProblem(status, errs))
 	}
-	speakChinese()
+	setChineseMessages()
 })
 
 // missingPrefix starts the validation message for a missing field; the field's name follows it.
@@ -204,9 +204,9 @@ var limitNumber = regexp.MustCompile(`[0-9.]+(e\+[0-9]+)?`)
 // which each is displayed.
 var hundredthsOf = []struct{ part, unit string }{{"_fen", " 元"}, {"_hundredths", ""}, {"coefficient", ""}, {"_bp", "%"}}
 
-// limitInWords formats the number of a validation limit for users: without an exponent, and in the field's display
+// formatLimit formats the number of a validation limit for users: without an exponent, and in the field's display
 // unit, such as yuan for fen.
-func limitInWords(location, number string) string {
+func formatLimit(location, number string) string {
 	n, err := strconv.ParseFloat(number, 64)
 	if err != nil {
 		return number
@@ -230,7 +230,7 @@ func fieldInChinese(location, message string) ProblemField {
 	}
 	if strings.ContainsFunc(message, func(r rune) bool { return unicode.Is(unicode.Han, r) }) {
 		if strings.HasPrefix(message, "不能") { // A minimum or maximum: 不能大于, 不能小于.
-			message = limitNumber.ReplaceAllStringFunc(message, func(n string) string { return limitInWords(location, n) })
+			message = limitNumber.ReplaceAllStringFunc(message, func(n string) string { return formatLimit(location, n) })
 		}
 		return ProblemField{Location: location, Message: message}
 	}
@@ -271,7 +271,7 @@ func validationProblem(status int, errs []error) *Problem {
 	return p
 }
 
-func speakChinese() {
+func setChineseMessages() {
 	validation.MsgUnexpectedProperty = "没有这个字段"
 	validation.MsgExpectedRFC3339DateTime = "应为日期和时间，并写明时区"
 	validation.MsgExpectedRFC3339Date = "应为日期，如 2026-09-18"

@@ -126,8 +126,8 @@ func Answer[T any](value T) *Body[T] { return &Body[T]{Body: value} }
 // Nothing is the output type of an endpoint that has no response body.
 type Nothing struct{}
 
-// Save returns a file download. It calls the function write to produce the content in memory.
-func Save(mediaType, name string, write func(w io.Writer) error) (*File, error) {
+// NewDownload returns a file download. It calls the function write to produce the content in memory.
+func NewDownload(mediaType, name string, write func(w io.Writer) error) (*File, error) {
 	var content bytes.Buffer
 	if err := write(&content); err != nil {
 		return nil, err

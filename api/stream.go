@@ -18,18 +18,18 @@ type Stream struct {
 	Body func(huma.Context)
 }
 
-// SaveStream returns a download that streams a long document without holding it in memory. Validate the request
-// beforehand: if the function write fails, the connection is cut, so that no client mistakes a partial file for a
-// complete one.
-func SaveStream(mediaType, name string, write func(w io.Writer) error) *Stream {
+// NewStreamedDownload returns a download that streams a long document without holding it in memory. Validate the
+// request beforehand: if the function write fails, the connection is cut, so that no client mistakes a partial file for
+// a complete one.
+func NewStreamedDownload(mediaType, name string, write func(w io.Writer) error) *Stream {
 	return newStream(map[string]string{
 		"Content-Type":        mediaType,
 		"Content-Disposition": `attachment; filename="` + name + `"`,
 	}, write)
 }
 
-// SaveSized is SaveStream for a document of a known size, whose name may be Chinese.
-func SaveSized(mediaType, name string, size int64, write func(w io.Writer) error) *Stream {
+// NewSizedDownload is NewStreamedDownload for a document of a known size, whose name may be Chinese.
+func NewSizedDownload(mediaType, name string, size int64, write func(w io.Writer) error) *Stream {
 	return newStream(map[string]string{
 		"Content-Type":        mediaType,
 		"Content-Disposition": mime.FormatMediaType("attachment", map[string]string{"filename": name}),

@@ -27,14 +27,14 @@ import (
 // app holds an open, migrated database and the services that use it.
 type app struct {
 	*server.Server
-	db         *store.DB
-	newLimiter io.Closer // closes the rate limiter's Redis connection; nil without Redis
-	files      files.Storage
-	keys       *vault.Vault
-	limits     api.Limiter
-	now        func() time.Time
-	startedAt  time.Time
-	accessLog  *accesslog.Log // nil if the access log is off; only a server opens its file
+	db            *store.DB
+	limiterCloser io.Closer // closes the rate limiter's Redis connection; nil without Redis
+	files         files.Storage
+	keys          *vault.Vault
+	limits        api.Limiter
+	now           func() time.Time
+	startedAt     time.Time
+	accessLog     *accesslog.Log // nil if the access log is off; only a server opens its file
 
 	given     config.Settings    // the settings from the environment and the settings file
 	effective config.Settings    // the given settings merged with those stored from the console
@@ -192,11 +192,11 @@ func fileKeys(s config.Settings) files.Keys {
 }
 
 func (h *app) seedAreas(ctx context.Context, settings config.Settings) error {
-	countyCode, county, err := config.Division(settings.County, 6)
+	countyCode, county, err := config.ParseDivision(settings.County, 6)
 	if err != nil {
 		return err
 	}
-	streetCode, street, err := config.Division(settings.Area, 9)
+	streetCode, street, err := config.ParseDivision(settings.Area, 9)
 	if err != nil {
 		return err
 	}
@@ -215,14 +215,14 @@ func (h *app) openLimits(settings config.Settings) (api.Limiter, error) {
 		return nil, errors.New("GONGDI_REDIS must be redis://host:port/db")
 	}
 	shared := api.NewSharedLimits(settings.Redis, settings.RateLimit)
-	h.newLimiter = shared
+	h.limiterCloser = shared
 	return shared, nil
 }
 
 func (h *app) closeAll() error {
 	var err error
-	if h.newLimiter != nil {
-		err = h.newLimiter.Close()
+	if h.limiterCloser != nil {
+		err = h.limiterCloser.Close()
 	}
 	if h.accessLog != nil {
 		err = errors.Join(err, h.accessLog.Close())

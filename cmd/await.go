@@ -30,7 +30,7 @@ func (web *webServer) awaitDatabase(ctx context.Context, settings config.Setting
 			return nil
 		case kind == nil:
 			return err
-		case kind == store.ErrAbsent && strings.HasPrefix(settings.Database, "mysql:"):
+		case kind == store.ErrUnavailable && strings.HasPrefix(settings.Database, "mysql:"):
 			absent.RaiseIfDue(ctx, time.Now())
 		default:
 			unwritable.NoteFailure(ctx, time.Now(), err)

@@ -147,7 +147,7 @@ func (s *environment) settingsAndPassphrase(read settingsReader) (config.Setting
 	if err != nil {
 		return settings, "", fmt.Errorf("read the passphrase: %w", err)
 	}
-	if len([]rune(passphrase)) < backup.PassphraseLeast {
+	if len([]rune(passphrase)) < backup.MinPassphraseLength {
 		return settings, "", errNoPassphrase
 	}
 	return settings, passphrase, nil

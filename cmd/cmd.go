@@ -116,8 +116,8 @@ func Main(args []string) int {
 		installed: packaged}, args)
 }
 
-// errSaid marks a failure that the command has already printed, so that it is not printed again.
-var errSaid = errors.New("said")
+// errAlreadyPrinted marks a failure that the command has already printed, so that it is not printed again.
+var errAlreadyPrinted = errors.New("said")
 
 func newParser(c *commands, out io.Writer) (*kong.Kong, error) {
 	return kong.New(c,
@@ -144,7 +144,7 @@ func runCommand(s *environment, args []string) int {
 		s.config = c.Config
 		s.args = args
 		if err := k.Run(s); err != nil {
-			if !errors.Is(err, errSaid) {
+			if !errors.Is(err, errAlreadyPrinted) {
 				s.remark("gongdi: %v%s", err, translateRefusal(err))
 			}
 			return 1

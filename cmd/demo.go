@@ -48,7 +48,7 @@ func (c demoCommand) Run(s *environment) (err error) {
 		}
 		defer func() { err = errors.Join(err, os.RemoveAll(folder)) }() //nolint:gosec // the folder made above
 	}
-	platform, platformAddress, stop, err := playPlatform(s)
+	platform, platformAddress, stop, err := startStandins(s)
 	if err != nil {
 		return err
 	}
@@ -78,7 +78,7 @@ func (c demoCommand) Run(s *environment) (err error) {
 		return err
 	}
 	office := "http://" + listener.Addr().String()
-	platform.PushOnceThere(office + pushPath)
+	platform.PushToWhenReady(office + pushPath)
 	cost := h.Identity.Cost
 	h.adjust = func() {
 		h.Identity.Cost, h.Safety.Public = cost, office
@@ -118,9 +118,9 @@ func demoSettings(folder, platform string, rateLimit int) config.Settings {
 //nolint:gosec // of a platform that lives as long as the demo
 const demoAESKey = "MDEyMzQ1Njc4OWFiY2RlZjAxMjM0NTY3ODlhYmNkZWY"
 
-// playPlatform starts local stand-ins for WeChat and the SMS provider. It returns the WeChat stand-in, their base URL
+// startStandins starts local stand-ins for WeChat and the SMS provider. It returns the WeChat stand-in, their base URL
 // and a function that stops them.
-func playPlatform(s *environment) (*standin.Platform, string, func(), error) {
+func startStandins(s *environment) (*standin.Platform, string, func(), error) {
 	platform := standin.New(standin.Config{AppID: "wx-demo", Secret: "demo", Token: "demo", AESKey: demoAESKey,
 		Now: s.now})
 	listener, err := (&net.ListenConfig{}).Listen(s, "tcp", "127.0.0.1:0")

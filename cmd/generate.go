@@ -54,7 +54,7 @@ func (c generateCommand) Run(s *environment) (err error) {
 	}
 	// Compute the deadlines, alerts and statistics here. Otherwise a server would spend minutes on them at its start.
 	for _, step := range []func(context.Context) error{
-		h.Calendar.Seed, h.Complaints.HandleDue, h.Reporting.Rebuild, h.Surveys.CatchUp,
+		h.Calendar.Seed, h.Complaints.HandleDue, h.Reporting.Rebuild, h.Surveys.RefreshFigures,
 	} {
 		if err := step(s); err != nil {
 			return err

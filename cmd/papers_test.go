@@ -190,7 +190,7 @@ func (c *clerk) checkEstateFile(h *app, estate string) (papers int) {
 	c.Helper()
 	var job struct{ ID string }
 	c.read(http.MethodPost, ofStaff+"exports", map[string]string{"kind": "estate_file", "id": estate}, &job)
-	if err := h.Jobs.WorkOff(c.Context(), store.NewID()); err != nil {
+	if err := h.Jobs.RunQueued(c.Context(), store.NewID()); err != nil {
 		c.Fatal(err)
 	}
 	file := c.call(http.MethodGet, ofStaff+"exports/"+job.ID+"/file", nil).Body.Bytes()
@@ -267,7 +267,7 @@ func TestEveryPaperOfTheDemoCanBePosted(t *testing.T) {
 		t.Fatal(err)
 	}
 	env := &environment{Context: t.Context(), out: io.Discard, now: time.Now}
-	platform, address, stop, err := playPlatform(env)
+	platform, address, stop, err := startStandins(env)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -32,7 +32,7 @@ func storePlainReasons(t *testing.T, address string) (home string) {
 	apitest.Check(t, db.Read(t.Context()).Raw("SELECT MIN(id) FROM properties").Scan(&home).Error)
 	keys, err := vault.Open(os.Getenv("GONGDI_DATA_KEY_FILE"), false)
 	apitest.Check(t, err)
-	state := keys.Seal("property.state", "{}")
+	state := keys.Encrypt("property.state", "{}")
 	exec := func(query string, args ...any) {
 		apitest.Check(t, store.Tx(t.Context(), db, func(tx *gorm.DB) error { return tx.Exec(query, args...).Error }))
 	}
@@ -73,7 +73,7 @@ func TestPlainTextsOf020AreEncryptedWithoutRemainsAndSurviveAKeyRotation(t *test
 			keys, err := backup.OpenDataKey(t.Context(), h.db, os.Getenv("GONGDI_DATA_KEY_FILE"), false)
 			apitest.Check(t, err)
 			dbtest.EachText(t, h.db, func(column, text string) {
-				if vault.IsEncrypted(text) && vault.Sealed(text) != keys.Current() {
+				if vault.IsEncrypted(text) && vault.KeyNameOf(text) != keys.Current() {
 					t.Errorf("%s is still under the old key", column)
 				}
 			})

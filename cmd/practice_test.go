@@ -76,7 +76,7 @@ func (s *reviewedStreet) start(admin string, header ...string) (estate, home str
 func (s *reviewedStreet) runJobs() {
 	for _, job := range []func(context.Context) error{
 		s.Practice.UnbindEnded, s.Voting.SealDue, s.Voting.SendReminders, s.Voting.WarnOfUnserved, s.Complaints.HandleDue,
-		s.Safety.RunDue, s.Notices.Deliver, s.Messages.Push, s.Reporting.CatchUp, s.Reporting.KeepDay,
+		s.Safety.RunDue, s.Notices.Deliver, s.Messages.Push, s.Reporting.CatchUp, s.Reporting.SaveDailySnapshots,
 	} {
 		apitest.Check(s.T, job(s.T.Context()))
 	}

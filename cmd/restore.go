@@ -87,7 +87,7 @@ func (c restoreCommand) Run(s *environment) error {
 	}
 	sum, err := c.restoreBackup(s, passphrase, settings)
 	switch {
-	case errors.Is(err, store.ErrNotEmpty), errors.Is(err, vault.ErrOther):
+	case errors.Is(err, store.ErrNotEmpty), errors.Is(err, vault.ErrOtherKeyFile):
 		return fmt.Errorf("%w\nif a server was started here already, stop it and move its database, %s and its "+
 			"uploads away", err, settings.DataKeyFile)
 	case errors.Is(err, backup.ErrPoolIncomplete):

@@ -105,7 +105,7 @@ func finishRestore(ctx context.Context, votes *voting.Service, settings config.S
 	if err != nil {
 		return nil, err
 	}
-	county, _, err := config.Division(settings.County, 6)
+	county, _, err := config.ParseDivision(settings.County, 6)
 	if err != nil {
 		return nil, err
 	}

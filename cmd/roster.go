@@ -80,7 +80,7 @@ func (c rosterImportCommand) Run(s *environment) error {
 		Estate: c.Estate, Building: c.Building, Columns: columns, Replace: c.Replace, Reason: c.Reason,
 		Overrule: c.Overrule, Sheets: sheets,
 	})
-	refused := slices.ContainsFunc(importing.Reported, func(r *fault.Error) bool { return errors.Is(err, r) })
+	refused := slices.ContainsFunc(importing.ErrorsWithReport, func(r *fault.Error) bool { return errors.Is(err, r) })
 	if err != nil && !refused {
 		return errors.Join(explainRefusal(err), h.closeAll())
 	}

@@ -59,11 +59,11 @@ type rotation struct {
 	out    *printer
 }
 
-// The waits of a key rotation. takenUp gives running servers time to load the new key. settled gives them time to
+// The waits of a key rotation. keyReloadWait gives running servers time to load the new key. settled gives them time to
 // finish writing data that they encrypted with the old key.
 var (
-	takenUp = 12 * time.Second
-	settled = writeTimeout + readTimeout
+	keyReloadWait     = 12 * time.Second
+	pendingWritesWait = writeTimeout + readTimeout
 )
 
 func (r *rotation) rotateKey(ctx context.Context, c rotateCommand) error {
@@ -78,11 +78,11 @@ func (r *rotation) rotateKey(ctx context.Context, c rotateCommand) error {
 		}
 		r.out.printLine("现用密钥 %s，等待运行中的服务读取", r.keys.Current())
 	}
-	if err := r.resealAll(ctx, takenUp); err != nil || !c.Retire {
+	if err := r.reencryptAll(ctx, keyReloadWait); err != nil || !c.Retire {
 		return err
 	}
 	r.out.printLine("等待进行中的写入完成，再移除更早的密钥")
-	if err := r.resealAll(ctx, settled); err != nil {
+	if err := r.reencryptAll(ctx, pendingWritesWait); err != nil {
 		return err
 	}
 	if err := r.keys.Retire(); err != nil {
@@ -92,15 +92,15 @@ func (r *rotation) rotateKey(ctx context.Context, c rotateCommand) error {
 	return nil
 }
 
-// resealAll waits for the given duration, and then re-encrypts the stored data with the current key until a pass finds
-// nothing left.
-func (r *rotation) resealAll(ctx context.Context, after time.Duration) error {
+// reencryptAll waits for the given duration, and then re-encrypts the stored data with the current key until a pass
+// finds nothing left.
+func (r *rotation) reencryptAll(ctx context.Context, after time.Duration) error {
 	if !sleepFor(ctx, after) {
 		return ctx.Err()
 	}
 	for again := 1; again > 0; {
 		var err error
-		if again, err = backup.Reseal(ctx, r.db, r.folder, r.keys); err != nil {
+		if again, err = backup.Reencrypt(ctx, r.db, r.folder, r.keys); err != nil {
 			return err
 		}
 		r.out.printLine("用密钥 %s 重新封存 %d 处", r.keys.Current(), again)

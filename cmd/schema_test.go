@@ -14,7 +14,7 @@ import (
 )
 
 func TestANewerSchemaIsServedOnlyWhereItSaysSo(t *testing.T) {
-	known, err := store.Newest()
+	known, err := store.LatestSchemaVersion()
 	apitest.Check(t, err)
 	for engine, address := range dbtest.EmptyAddresses(t) {
 		t.Run(engine, func(t *testing.T) {
@@ -42,7 +42,7 @@ func TestANewerSchemaIsServedOnlyWhereItSaysSo(t *testing.T) {
 				if err == nil {
 					apitest.Check(t, h.closeAll())
 				}
-				ready, readyErr := store.Current(t.Context(), db)
+				ready, readyErr := store.IsSchemaServable(t.Context(), db)
 				if !errors.Is(err, c.want) || readyErr != nil || ready != (c.want == nil) {
 					t.Errorf("%s: %v; ready: %v, %v", c.name, err, ready, readyErr)
 				}

@@ -161,7 +161,7 @@ func TestASetupStartsWithRanksHiddenAndTurnoutUnscored(t *testing.T) {
 					weights[row.Indicator] = row.Weight
 				}
 			}
-			if assess.Sound(assess.Community, weights) != nil || weights[assess.Participation] != 0 {
+			if assess.ValidateWeights(assess.Community, weights) != nil || weights[assess.Participation] != 0 {
 				t.Errorf("the weights of %s: %v", street, weights)
 			}
 		}

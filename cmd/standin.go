@@ -51,7 +51,7 @@ func (c standinCommand) Run(s *environment) error {
 	platform := newStandin(settings, s)
 	defer platform.Close()
 	if office := cmp.Or(c.Push, settings.PublicURL); office != "" {
-		platform.PushOnceThere(strings.TrimSuffix(office, "/") + pushPath)
+		platform.PushToWhenReady(strings.TrimSuffix(office, "/") + pushPath)
 	}
 	handler := smsstandin.New(s.now).Mount(platform)
 	return serveUntil(s, &http.Server{Handler: handler, ReadHeaderTimeout: headerTimeout}, listener)

@@ -36,7 +36,7 @@ var defaultCountyWords = regexp.MustCompile(`.{0,30}(金沙|鼓场|金府办).{0
 func TestEveryRouteWithTwoStreetsOfAnotherCounty(t *testing.T) {
 	apitest.Check(t, startLog("error"))
 	env := &environment{Context: t.Context(), out: io.Discard, now: time.Now}
-	platform, address, stop, err := playPlatform(env)
+	platform, address, stop, err := startStandins(env)
 	apitest.Check(t, err)
 	defer stop()
 	defer func(code string) { demo.StreetCode = code }(demo.StreetCode)
@@ -120,7 +120,7 @@ func (c *crawler) exportEstate(token string) {
 	street := &clerk{T: c.T, api: c.app.API.Handler(), token: token}
 	estate := street.list(ofStaff + "estates?q=临江花园")[0]
 	street.read(http.MethodPost, ofStaff+"exports", map[string]string{"kind": "estate_file", "id": estate}, &job)
-	apitest.Check(c, c.app.Jobs.WorkOff(c.Context(), store.NewID()))
+	apitest.Check(c, c.app.Jobs.RunQueued(c.Context(), store.NewID()))
 }
 
 func (c *crawler) recordEnding(token string) {

@@ -37,7 +37,7 @@ func (c verifyCommand) Run(s *environment) error {
 		err = errors.Join(printReport(s, v.report), printReceipt(s, v), printAnnulment(s, v), printService(s, v))
 	}
 	if err == nil && !v.sound() {
-		return errSaid
+		return errAlreadyPrinted
 	}
 	return err
 }
@@ -53,7 +53,7 @@ type verification struct {
 }
 
 func (v *verification) sound() bool {
-	return v != nil && v.report.Sound() && (v.annulment == nil || v.annulment.Signed) &&
+	return v != nil && v.report.IsValid() && (v.annulment == nil || v.annulment.Signed) &&
 		(v.service == nil || v.service.Signed) &&
 		(v.receipt == nil || v.receipt.Presence == evidence.Present && v.receipt.Signed == nil)
 }
@@ -199,7 +199,7 @@ func printReport(s *environment, r evidence.Report) error {
 	for _, f := range r.Remarks {
 		out.printLine("说明 %s：%s（%s）", f.Where, f.Message, f.Code)
 	}
-	if r.Sound() {
+	if r.IsValid() {
 		out.printLine("全部相符")
 	}
 	return out.err

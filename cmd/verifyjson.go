@@ -69,7 +69,10 @@ func (out *verificationJSON) addVerification(v *verification) {
 	if out.OK, out.Status = v.sound(), "mismatch"; out.OK {
 		out.Status = "sound"
 	}
-	out.Format, out.MotionID, out.Key, out.Pinned = r.Sealed.Format, r.Sealed.Motion.ID, r.Sealed.Key.Fingerprint, r.Pinned
+	out.Format = r.Sealed.Format
+	out.MotionID = r.Sealed.Motion.ID
+	out.Key = r.Sealed.Key.Fingerprint
+	out.Pinned = r.HasTrustedKey
 	out.Outcome, out.Tally, out.Further = r.Result.Outcome, &r.Tally, r.Further
 	out.Findings, out.Remarks = append(out.Findings, r.Findings...), append(out.Remarks, r.Remarks...)
 	out.Questions, out.Lots, out.Annulment, out.Service = r.Questions, r.Lots, v.annulment, v.service

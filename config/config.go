@@ -273,7 +273,7 @@ func trimQuotes(value string) string {
 }
 
 func (s *Settings) checkSettings() error {
-	wrong := []error{s.checkReview()}
+	wrong := []error{s.checkAccessSettings()}
 	refuse := func(bad bool, text string) {
 		if bad {
 			wrong = append(wrong, errors.New(text))
@@ -293,10 +293,10 @@ func (s *Settings) checkSettings() error {
 	refuse(s.RetentionDays < 30, "GONGDI_RETENTION_DAYS must be at least 30")
 	refuse(s.CountingDays < 0 || s.CountingDays > 60, "GONGDI_VOTE_COUNTING_DAYS must be 0 to 60")
 	refuse(s.VersionsADay < 0 || s.VersionsADay > 100_000, "GONGDI_VOTE_VERSIONS_A_DAY must be 0 to 100000")
-	if _, _, err := Division(s.County, 6); err != nil {
+	if _, _, err := ParseDivision(s.County, 6); err != nil {
 		wrong = append(wrong, fmt.Errorf("GONGDI_COUNTY: %w", err))
 	}
-	if code, _, err := Division(s.Area, 9); err != nil {
+	if code, _, err := ParseDivision(s.Area, 9); err != nil {
 		wrong = append(wrong, fmt.Errorf("GONGDI_AREA: %w", err))
 	} else {
 		county, _, _ := strings.Cut(s.County, " ")
@@ -401,9 +401,9 @@ func isPublic(text string) bool {
 	return !ip.IsUnspecified() && !ip.IsLoopback() && !ip.IsPrivate() && !ip.IsLinkLocalUnicast()
 }
 
-// Division parses an administrative division such as "520523001 鼓场街道" into its code, which must have the given number
-// of digits, and its name.
-func Division(text string, digits int) (code, name string, err error) {
+// ParseDivision parses an administrative division such as "520523001 鼓场街道" into its code, which must have the given
+// number of digits, and its name.
+func ParseDivision(text string, digits int) (code, name string, err error) {
 	code, name, _ = strings.Cut(strings.TrimSpace(text), " ")
 	name = strings.TrimSpace(name)
 	bad := strings.IndexFunc(code, func(r rune) bool { return r < '0' || r > '9' }) >= 0

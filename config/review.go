@@ -54,8 +54,8 @@ func (s Settings) ParseStaffNetworks() ([]netip.Prefix, error) {
 	return networks, nil
 }
 
-// checkReview validates the official account, the staff networks, the access log and the passwords' age.
-func (s *Settings) checkReview() error {
+// checkAccessSettings validates the official account, the staff networks, the access log and the passwords' age.
+func (s *Settings) checkAccessSettings() error {
 	_, err := s.ParseStaffNetworks()
 	refuse := func(bad bool, text string) {
 		if bad {

@@ -55,8 +55,8 @@ func (a *Area) Office() string {
 	return a.Name + offices[a.Type]
 }
 
-// Within reports whether the area with this code is outer or lies inside outer.
-func Within(code, outer string) bool { return outer != "" && strings.HasPrefix(code, outer) }
+// IsWithinArea reports whether the area with this code is outer or lies inside outer.
+func IsWithinArea(code, outer string) bool { return outer != "" && strings.HasPrefix(code, outer) }
 
 // StreetOf returns the street code for a community or street code, and "" for a county code.
 func StreetOf(code string) string {

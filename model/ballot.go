@@ -116,8 +116,8 @@ const (
 var InvalidReasons = []InvalidReason{InvalidSpoiled, InvalidUnsigned, InvalidNotOwner, InvalidNoAuthority, InvalidLate,
 	InvalidForged, InvalidDisputed}
 
-// Enterable lists the reasons that staff may choose when they enter an invalid paper ballot.
-var Enterable = InvalidReasons[:len(InvalidReasons)-1]
+// EnterableInvalidReasons lists the reasons that staff may choose when they enter an invalid paper ballot.
+var EnterableInvalidReasons = InvalidReasons[:len(InvalidReasons)-1]
 
 // Disputable reports whether a ballot that is invalid for this reason could arguably count as participation. That is so
 // for an entitled owner's unclear ballot, and for one that co-owners dispute.

@@ -19,8 +19,8 @@ const (
 // HasEndedBy reports whether the residents' body ended on or before day.
 func (b *ResidentBody) HasEndedBy(day quantity.Date) bool { return b.EndedOn != "" && b.EndedOn <= day }
 
-// StandsOn reports whether, on day, the residents' body has not ended and its term has not expired.
-func (b *ResidentBody) StandsOn(day quantity.Date) bool {
+// IsActiveOn reports whether, on day, the residents' body has not ended and its term has not expired.
+func (b *ResidentBody) IsActiveOn(day quantity.Date) bool {
 	return !b.HasEndedBy(day) && (b.TermEndsOn == "" || b.TermEndsOn >= day)
 }
 

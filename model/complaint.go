@@ -97,7 +97,7 @@ const (
 	GasDanger      Danger = "gas"      // 燃气泄漏
 	ElectricDanger Danger = "electric" // 触电
 	FallingDanger  Danger = "falling"  // 高空坠物
-	LiftDanger     Danger = "lift"     // 电梯困人
+	TrappedInLift  Danger = "lift"     // 电梯困人
 	FireDanger     Danger = "fire"     // 火情
 	InjuryDanger   Danger = "injury"   // 有人可能受伤: any other risk of injury
 )
@@ -221,10 +221,10 @@ type CallBackResult string
 
 // The results of a call-back.
 const (
-	NotCalledBack CallBackResult = ""
-	CalledSettled CallBackResult = "resolved"
-	CalledNot     CallBackResult = "unresolved"
-	CalledNobody  CallBackResult = "unreached"
+	NotCalledBack    CallBackResult = ""
+	CalledSettled    CallBackResult = "resolved"
+	CalledUnresolved CallBackResult = "unresolved"
+	CalledUnreached  CallBackResult = "unreached"
 )
 
 // Facts returns the facts about the case that the state machine needs to decide which steps are allowed.
@@ -318,7 +318,7 @@ const (
 	StepAbsorbed   complaint.Step = "absorb" // another case was merged into this one
 
 	StepMarkDanger  complaint.Step = "mark-danger"
-	StepLiftDanger  complaint.Step = "lift-danger"
+	StepClearDanger complaint.Step = "lift-danger"
 	StepNotifyGroup complaint.Step = "notify-group" // the group chat robot was notified of a danger
 
 	StepRuleOutDanger complaint.Step = "rule-out-danger" // a clerk found no danger in a report without text

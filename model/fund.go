@@ -63,9 +63,9 @@ type Pledge struct {
 // on the office's task list.
 const SaidPaidDays = 14
 
-// IsResting reports whether requests for payment are suspended today, because a resident's report of having paid (我交了)
-// is less than SaidPaidDays old.
-func IsResting(saidPaidOn, today quantity.Date) bool {
+// IsPaymentRequestSuspended reports whether requests for payment are suspended today, because a resident's report of
+// having paid (我交了) is less than SaidPaidDays old.
+func IsPaymentRequestSuspended(saidPaidOn, today quantity.Date) bool {
 	return saidPaidOn > today.AddDays(-SaidPaidDays)
 }
 

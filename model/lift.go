@@ -251,9 +251,9 @@ type LiftSignature struct {
 	At          time.Time
 }
 
-// Stands reports whether the signature is confirmed: it was made on the phone, or a second person has checked the
+// IsConfirmed reports whether the signature is confirmed: it was made on the phone, or a second person has checked the
 // paper. It does not check whether the signature was later invalidated or has lapsed.
-func (s *LiftSignature) Stands() bool { return s.Channel == LiftByPhone || s.ConfirmedBy != "" }
+func (s *LiftSignature) IsConfirmed() bool { return s.Channel == LiftByPhone || s.ConfirmedBy != "" }
 
 // Sheet returns the ID of the paper that the declaration is on: SheetID, or else the declaration's own ID.
 func (s *LiftSignature) Sheet() string { return cmp.Or(s.SheetID, s.ID) }
@@ -298,9 +298,9 @@ type LiftPreset struct {
 	UpdatedAt time.Time
 }
 
-// Of returns the terms for one home. A home without its own entry gets the defaults: it joins on the terms of its
-// floor.
-func (t *LiftTerms) Of(propertyID string) LiftHousehold {
+// FindHousehold returns the terms for one home. A home without its own entry gets the defaults: it joins on the terms
+// of its floor.
+func (t *LiftTerms) FindHousehold(propertyID string) LiftHousehold {
 	for _, h := range t.Households {
 		if h.PropertyID == propertyID {
 			return h

@@ -259,8 +259,8 @@ func (m *Motion) Rule() vote.Rule {
 	}
 }
 
-// OwnersVote reports whether only owners may vote (Civil Code art. 278). It is false for a willingness poll.
-func (m *Motion) OwnersVote() bool { return m.Kind != Willingness }
+// IsOwnersVote reports whether only owners may vote (Civil Code art. 278). It is false for a willingness poll.
+func (m *Motion) IsOwnersVote() bool { return m.Kind != Willingness }
 
 // PollWords replaces the Chinese terms of an owners' vote with those of a willingness poll.
 var PollWords = strings.NewReplacer("纸质表决票", "征询表", "表决票", "征询表", "纸质票", "征询表", "封存", "出结果",
@@ -269,14 +269,14 @@ var PollWords = strings.NewReplacer("纸质表决票", "征询表", "表决票",
 // Reword adapts a built-in sentence to the terms of a willingness poll, and returns it unchanged for an owners' vote.
 // Do not use it on user input.
 func (m *Motion) Reword(sentence string) string {
-	if m.OwnersVote() {
+	if m.IsOwnersVote() {
 		return sentence
 	}
 	return PollWords.Replace(sentence)
 }
 
-// Takes reports whether properties with this use belong on the motion's voter roll.
-func (m *Motion) Takes(use Use) bool {
+// IncludesUse reports whether properties with this use belong on the motion's voter roll.
+func (m *Motion) IncludesUse(use Use) bool {
 	for _, u := range m.IncludeUses {
 		if u == use {
 			return true
@@ -311,9 +311,9 @@ const (
 	EventCorrected MotionEventKind = "corrected" // the published voter roll was corrected
 )
 
-// Asks reports whether the motion's scope is the given estate, building or stairwell. Pass "" for an ID that is not
+// HasScope reports whether the motion's scope is the given estate, building or stairwell. Pass "" for an ID that is not
 // known.
-func (m *Motion) Asks(estateID, buildingID, unitID string) bool {
+func (m *Motion) HasScope(estateID, buildingID, unitID string) bool {
 	switch m.ScopeType {
 	case ScopeEstate:
 		return m.ScopeID == estateID

@@ -138,8 +138,8 @@ func (n *Notice) HappeningEnd() *time.Time {
 // FileList is an ordered, space-separated list of file IDs.
 type FileList string
 
-// Files joins file IDs into a FileList.
-func Files(ids ...string) FileList { return FileList(strings.Join(ids, " ")) }
+// NewFileList joins file IDs into a FileList.
+func NewFileList(ids ...string) FileList { return FileList(strings.Join(ids, " ")) }
 
 // IDs returns the file IDs in the list.
 func (l FileList) IDs() []string { return append([]string{}, strings.Fields(string(l))...) }

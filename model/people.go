@@ -206,7 +206,7 @@ type ConsentSource string
 // The sources of a change in push permissions (订阅授权). When a resident grants one, both the mini program and WeChat
 // report it.
 const (
-	ConsentByPhone    ConsentSource = "phone"
-	ConsentByPlatform ConsentSource = "platform"
-	ConsentByOutbox   ConsentSource = "outbox"
+	ConsentByPhone  ConsentSource = "phone"
+	ConsentByWeChat ConsentSource = "platform"
+	ConsentByOutbox ConsentSource = "outbox"
 )

@@ -38,7 +38,7 @@ func (p Policy) CiteSection(section string) string {
 // no policy cites its county's initial policy.
 func (m *Motion) citePolicy(rule vote.Rule) vote.Rule {
 	policy := m.Policy
-	if policy == "" && m.AreaCode != "" && !Within(m.AreaCode, DefaultCounty) {
+	if policy == "" && m.AreaCode != "" && !IsWithinArea(m.AreaCode, DefaultCounty) {
 		policy = NationalPolicy.Cite()
 	}
 	if policy != "" && policy != DefaultPolicy.Cite() {

@@ -216,15 +216,15 @@ type InvestedSource string
 
 // The sources of project investment.
 const (
-	OfState     InvestedSource = "central"
-	OfProvince  InvestedSource = "province"
-	OfCity      InvestedSource = "city"
-	OfCounty    InvestedSource = "county"
-	OfBond      InvestedSource = "bond"
-	OfResidents InvestedSource = "residents"
-	OfUnit      InvestedSource = "unit"
-	OfPipelines InvestedSource = "pipelines"
-	OfSociety   InvestedSource = "society"
+	OfCentralGovernment InvestedSource = "central"
+	OfProvince          InvestedSource = "province"
+	OfCity              InvestedSource = "city"
+	OfCounty            InvestedSource = "county"
+	OfBond              InvestedSource = "bond"
+	OfResidents         InvestedSource = "residents"
+	OfUnit              InvestedSource = "unit"
+	OfPipelines         InvestedSource = "pipelines"
+	OfSociety           InvestedSource = "society"
 )
 
 // InvestedSources lists the sources of project investment in order, each with its Chinese label and its group in the
@@ -234,7 +234,8 @@ var InvestedSources = []struct {
 	Name   string
 	Group  MoneyGroup
 }{
-	{OfState, "中央", FromTreasury}, {OfProvince, "省级", FromTreasury}, {OfCity, "市级", FromTreasury}, {OfCounty, "县级",
+	{OfCentralGovernment, "中央", FromTreasury}, {OfProvince, "省级", FromTreasury}, {OfCity, "市级", FromTreasury},
+	{OfCounty, "县级",
 		FromTreasury}, {OfBond, "专项债", FromTreasury},
 	{OfResidents, "居民", FromResidents}, {OfUnit, "原产权单位", FromUnit}, {OfPipelines, "管线单位", FromPipes},
 	{OfSociety, "社会", FromSociety},
@@ -258,8 +259,8 @@ var MoneyGroups = []struct {
 	Name  string
 }{{FromTreasury, "财政"}, {FromResidents, "居民"}, {FromUnit, "原产权单位"}, {FromPipes, "管线单位"}, {FromSociety, "社会"}}
 
-// GroupOf returns the MoneyGroup of a source in the money ledger.
-func GroupOf(s Source) MoneyGroup {
+// MoneyGroupOf returns the MoneyGroup of a source in the money ledger.
+func MoneyGroupOf(s Source) MoneyGroup {
 	switch s {
 	case Fiscal:
 		return FromTreasury

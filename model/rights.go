@@ -37,7 +37,7 @@ const (
 	ManageSystem   Right = "system.manage"       // manage backups and WeChat settings
 	ReadBackupGap  Right = "backup_warning.read" // see only the warning that there is no recent backup
 	ReadCalendar   Right = "calendar.read"
-	TendMessages   Right = "messages.tend"
+	ManageMessages Right = "messages.tend"
 	WriteNotices   Right = "notices.write"
 	ReadNotices    Right = "notices.read"
 	EditCalendar   Right = "calendar.edit" // edit a year's holidays
@@ -65,7 +65,7 @@ const (
 	SignLifts       Right = "lifts.sign"    // enter and confirm signatures on paper
 	EditPresets     Right = "lifts.presets" // edit the preset tables of floor coefficients
 	ReadFunds       Right = "funds.read"    // read pledges, vouchers and the ledger
-	KeepFunds       Right = "funds.keep"    // enter pledges and vouchers
+	EnterFunds      Right = "funds.keep"    // enter pledges and vouchers
 	CheckFunds      Right = "funds.check"   // book vouchers that another person entered
 
 	ReadAssessments Right = "assessments.read" // read assessments; a community or department sees only its own score
@@ -85,20 +85,20 @@ const (
 	ExportReports Right = "reports.export" // export reports for higher offices; logged
 	ExportDossier Right = "dossier.export" // export an estate's whole file (一小区一档); logged
 
-	JudgeEstates   Right = "estates.judge"   // enter findings on an estate's eligibility
+	EnterFindings  Right = "estates.judge"   // enter findings on an estate's eligibility
 	ReadCandidates Right = "candidates.read" // see which estates are eligible for renewal, and why
 	// read projects; a department sees those that it carries out or is assigned to
 	ReadProjects   Right = "projects.read"
-	KeepProjects   Right = "projects.keep"   // edit the entries of the project ledger
+	EditProjects   Right = "projects.keep"   // edit the entries of the project ledger
 	AssignProjects Right = "projects.assign" // assign departments to a project
 	// enter documents and the final acceptance; a department only for projects that it is assigned to
-	RecordProjects  Right = "projects.record"
-	ReportProjects  Right = "projects.report"   // report progress, photos, problems and daily works
-	CompleteSteps   Right = "projects.complete" // complete one of a project's five steps
-	ImportProjects  Right = "projects.import"   // import an existing project ledger from Excel
-	ExportProjects  Right = "projects.export"   // export the project ledger to Excel
-	SettleKeeping   Right = "management.settle" // record an estate's long-term management
-	ReadManagements Right = "management.read"
+	RecordProjects   Right = "projects.record"
+	ReportProjects   Right = "projects.report"   // report progress, photos, problems and daily works
+	CompleteSteps    Right = "projects.complete" // complete one of a project's five steps
+	ImportProjects   Right = "projects.import"   // import an existing project ledger from Excel
+	ExportProjects   Right = "projects.export"   // export the project ledger to Excel
+	RecordManagement Right = "management.settle" // record an estate's long-term management
+	ReadManagements  Right = "management.read"
 
 	SetCommitteeRules Right = "management.set" // set a street's time limits and sizes for committees
 
@@ -140,7 +140,7 @@ var rights = map[Right][]Role{
 	ManageSystem:   {RoleAdmin},
 	ReadCalendar:   Roles,
 	EditCalendar:   {RoleStreet, RoleAdmin},
-	TendMessages:   {RoleStreet},
+	ManageMessages: {RoleStreet},
 	CheckContent:   {RoleStreet, RoleCommunity},
 	WriteNotices:   {RoleStreet, RoleCommunity},
 	ReadNotices:    {RoleStreet, RoleCommunity, RoleGrid},
@@ -167,7 +167,7 @@ var rights = map[Right][]Role{
 	SignLifts:       {RoleStreet, RoleCommunity},
 	EditPresets:     {RoleStreet},
 	ReadFunds:       {RoleStreet, RoleCommunity},
-	KeepFunds:       {RoleStreet, RoleCommunity},
+	EnterFunds:      {RoleStreet, RoleCommunity},
 	CheckFunds:      {RoleStreet, RoleCommunity},
 
 	ReadAssessments:    {RoleStreet, RoleCounty, RoleCommunity, RoleDepartment},
@@ -186,18 +186,18 @@ var rights = map[Right][]Role{
 	ExportReports: {RoleStreet, RoleCommunity, RoleCounty},
 	ExportDossier: {RoleStreet, RoleCommunity},
 
-	JudgeEstates:    {RoleStreet, RoleCommunity},
-	ReadCandidates:  {RoleStreet, RoleCommunity, RoleCounty},
-	ReadProjects:    {RoleStreet, RoleCommunity, RoleDepartment, RoleCounty},
-	KeepProjects:    {RoleStreet, RoleCommunity},
-	AssignProjects:  {RoleStreet},
-	RecordProjects:  {RoleStreet, RoleCommunity, RoleDepartment},
-	ReportProjects:  {RoleStreet, RoleCommunity, RoleDepartment},
-	CompleteSteps:   {RoleStreet, RoleCounty},
-	ImportProjects:  {RoleStreet},
-	ExportProjects:  {RoleStreet, RoleCommunity, RoleCounty},
-	SettleKeeping:   {RoleStreet, RoleCommunity},
-	ReadManagements: {RoleStreet, RoleCommunity, RoleCounty},
+	EnterFindings:    {RoleStreet, RoleCommunity},
+	ReadCandidates:   {RoleStreet, RoleCommunity, RoleCounty},
+	ReadProjects:     {RoleStreet, RoleCommunity, RoleDepartment, RoleCounty},
+	EditProjects:     {RoleStreet, RoleCommunity},
+	AssignProjects:   {RoleStreet},
+	RecordProjects:   {RoleStreet, RoleCommunity, RoleDepartment},
+	ReportProjects:   {RoleStreet, RoleCommunity, RoleDepartment},
+	CompleteSteps:    {RoleStreet, RoleCounty},
+	ImportProjects:   {RoleStreet},
+	ExportProjects:   {RoleStreet, RoleCommunity, RoleCounty},
+	RecordManagement: {RoleStreet, RoleCommunity},
+	ReadManagements:  {RoleStreet, RoleCommunity, RoleCounty},
 
 	SetCommitteeRules: {RoleStreet},
 
@@ -235,5 +235,5 @@ func (r Role) May(right Right) bool { return slices.Contains(rights[right], r) }
 
 // Covers reports whether the caller is a member of staff whose area contains the given area.
 func (c Caller) Covers(areaCode string) bool {
-	return c.Kind == StaffSession && Within(areaCode, c.AreaCode)
+	return c.Kind == StaffSession && IsWithinArea(areaCode, c.AreaCode)
 }

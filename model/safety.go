@@ -51,7 +51,7 @@ type SafetyCause string
 
 // The causes of manual or skipped moderation.
 const (
-	CausePlatform  SafetyCause = "platform"   // WeChat flagged the content
+	CauseFlagged   SafetyCause = "platform"   // WeChat flagged the content
 	CauseDown      SafetyCause = "down"       // WeChat does not respond
 	CauseNoVerdict SafetyCause = "no_verdict" // no verdict arrived within half an hour
 	CauseNotJudged SafetyCause = "not_judged" // WeChat does not check this content

@@ -233,7 +233,7 @@ func (h *App) Do(method, token, path string, body any, header ...string) Answer 
 	defer response.Body.Close()
 	raw, err := io.ReadAll(response.Body)
 	Check(h.T, err)
-	h.holdAgainstDescription(request, response, raw)
+	h.validateResponse(request, response, raw)
 	answer := Answer{T: h.T, Status: response.StatusCode, Header: response.Header, Raw: raw}
 	if strings.Contains(response.Header.Get("Content-Type"), "json") && len(raw) > 0 {
 		var value any

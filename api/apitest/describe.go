@@ -15,9 +15,9 @@ import (
 	"gongdi/api/reference"
 )
 
-// holdAgainstDescription fails the test if a response does not match the OpenAPI description, so that generated clients
+// validateResponse fails the test if a response does not match the OpenAPI description, so that generated clients
 // can rely on every field.
-func (h *App) holdAgainstDescription(request *http.Request, response *http.Response, raw []byte) {
+func (h *App) validateResponse(request *http.Request, response *http.Response, raw []byte) {
 	h.T.Helper()
 	mediaType, _, _ := strings.Cut(response.Header.Get("Content-Type"), ";")
 	if len(raw) == 0 || !strings.HasSuffix(mediaType, "json") {

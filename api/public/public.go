@@ -104,7 +104,7 @@ func (h *handlers) howToBind() string {
 func (h *handlers) showAssembly(ctx context.Context, in *struct {
 	ID string `path:"id"`
 }) (*api.Body[motionBody], error) {
-	if _, err := motion.OnlyAssembly(h.Voting.Published(ctx, in.ID)); err != nil {
+	if _, err := motion.OnlyAssembly(h.Voting.FindPublished(ctx, in.ID)); err != nil {
 		return nil, err
 	}
 	return h.showMotion(ctx, in)
@@ -113,7 +113,7 @@ func (h *handlers) showAssembly(ctx context.Context, in *struct {
 func (h *handlers) showMotion(ctx context.Context, in *struct {
 	ID string `path:"id"`
 }) (*api.Body[motionBody], error) {
-	m, err := h.Voting.Published(ctx, in.ID)
+	m, err := h.Voting.FindPublished(ctx, in.ID)
 	if err != nil {
 		return nil, err
 	}

@@ -13,8 +13,8 @@ import (
 
 // Errors for a callback message from WeChat (消息推送) that is forged or unreadable. Such a message changes nothing.
 var (
-	ErrPushForged = fault.New(fault.Forbidden, "push_forged", "这不是平台刚刚发来的消息")
-	ErrPushTorn   = fault.New(fault.Invalid, "push_unreadable", "消息内容无法识别")
+	ErrPushForged     = fault.New(fault.Forbidden, "push_forged", "这不是平台刚刚发来的消息")
+	ErrPushUnreadable = fault.New(fault.Invalid, "push_unreadable", "消息内容无法识别")
 )
 
 // largestPush is the body limit of a WeChat push, in bytes. WeChat's messages are always smaller.
@@ -51,7 +51,7 @@ func (h *handlers) echoPushTest(_ context.Context, in *struct {
 }) (*api.File, error) {
 	q := in.urlValues()
 	q.Set("echostr", in.Echo)
-	echo, err := h.Desk.Handshake(q)
+	echo, err := h.PushReceiver.Handshake(q)
 	if err != nil {
 		return nil, pushFault(err)
 	}
@@ -65,7 +65,7 @@ func (h *handlers) receivePush(ctx context.Context, in *struct {
 }) (*api.File, error) {
 	q := in.urlValues()
 	q.Set("msg_signature", in.MsgSignature)
-	event, err := h.Desk.Open(q, in.RawBody)
+	event, err := h.PushReceiver.Open(q, in.RawBody)
 	if err != nil {
 		return nil, pushFault(err)
 	}
@@ -79,8 +79,8 @@ func pushFault(err error) error {
 	switch {
 	case errors.Is(err, wechat.ErrForged):
 		return ErrPushForged
-	case errors.Is(err, wechat.ErrPushTorn):
-		return ErrPushTorn
+	case errors.Is(err, wechat.ErrPushMalformed):
+		return ErrPushUnreadable
 	}
 	return err
 }

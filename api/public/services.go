@@ -16,15 +16,15 @@ import (
 
 // Services holds the services that the public routes use.
 type Services struct {
-	Codes       *doorcode.Service
-	Desk        *wechat.PushReceiver
-	Identity    *identity.Service
-	Lifts       *lifts.Service
-	Notices     *notices.Service
-	PhoneChecks *phonecheck.Service
-	Registry    *registry.Service
-	Safety      *safety.Service
-	Surveys     *surveys.Service
-	System      *system.Service
-	Voting      *voting.Service
+	Codes        *doorcode.Service
+	PushReceiver *wechat.PushReceiver
+	Identity     *identity.Service
+	Lifts        *lifts.Service
+	Notices      *notices.Service
+	PhoneChecks  *phonecheck.Service
+	Registry     *registry.Service
+	Safety       *safety.Service
+	Surveys      *surveys.Service
+	System       *system.Service
+	Voting       *voting.Service
 }

@@ -57,12 +57,12 @@ func (h *handlers) castAssemblyBallot(ctx context.Context, in *struct {
 }) (*api.Body[submittedBody], error) {
 	marks, _, err := votebody.ReadMarks(append([]votebody.Mark{}, in.Body.Answers...))
 	if err != nil {
-		return nil, motion.Relocate(err, "body.marks", "body.answers")
+		return nil, motion.RelocateFieldErrors(err, "body.marks", "body.answers")
 	}
 	c, err := h.Voting.Ballots.Cast(ctx, api.Caller(ctx),
 		ballot.Vote{MotionID: in.ID, VoterID: in.VoterID, Marks: marks, Comment: in.Body.Comment})
 	if err != nil {
-		return nil, motion.Relocate(err, "body.marks", "body.answers")
+		return nil, motion.RelocateFieldErrors(err, "body.marks", "body.answers")
 	}
 	return api.Answer(submittedBody{VoterID: c.VoterID, CastAt: c.CastAt, Receipt: c.Receipt}), nil
 }

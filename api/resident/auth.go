@@ -36,23 +36,23 @@ type meBody struct {
 
 // TieBody is a resident's binding to a home (绑定), as that resident sees it. It is exported because it is embedded.
 type TieBody struct {
-	ID         string                 `json:"id"`
-	PropertyID string                 `json:"property_id"`
-	Label      string                 `json:"label"`
-	EstateID   string                 `json:"estate_id"`
-	Estate     string                 `json:"estate"`
-	BuildingID string                 `json:"building_id"`
-	Building   string                 `json:"building"`
-	UnitID     string                 `json:"unit_id" doc:"of its stairwell; empty where it has none"`
-	Unit       string                 `json:"unit"`
-	Community  string                 `json:"community"`
-	Telephone  string                 `json:"telephone" doc:"of the community; empty when it has given none"`
-	Relation   model.Relation         `json:"relation" enum:"owner,tenant,family"`
-	Status     model.BindingStatus    `json:"status" enum:"@binding_status"`
-	Reason     string                 `json:"reason,omitempty" doc:"of a rejection"`
-	CreatedAt  time.Time              `json:"created_at"`
-	DecidedAt  *time.Time             `json:"decided_at" nullable:"true"`
-	Pending    binding.PendingBecause `json:"pending_because,omitempty" enum:"@pending_because" doc:"of a request that was just made: nothing matched, or somebody has to look"`
+	ID         string                `json:"id"`
+	PropertyID string                `json:"property_id"`
+	Label      string                `json:"label"`
+	EstateID   string                `json:"estate_id"`
+	Estate     string                `json:"estate"`
+	BuildingID string                `json:"building_id"`
+	Building   string                `json:"building"`
+	UnitID     string                `json:"unit_id" doc:"of its stairwell; empty where it has none"`
+	Unit       string                `json:"unit"`
+	Community  string                `json:"community"`
+	Telephone  string                `json:"telephone" doc:"of the community; empty when it has given none"`
+	Relation   model.Relation        `json:"relation" enum:"owner,tenant,family"`
+	Status     model.BindingStatus   `json:"status" enum:"@binding_status"`
+	Reason     string                `json:"reason,omitempty" doc:"of a rejection"`
+	CreatedAt  time.Time             `json:"created_at"`
+	DecidedAt  *time.Time            `json:"decided_at" nullable:"true"`
+	Pending    binding.PendingReason `json:"pending_because,omitempty" enum:"@pending_because" doc:"of a request that was just made: nothing matched, or somebody has to look"`
 
 	InReview      bool     `json:"in_review,omitempty" doc:"a clerk has seen her; a second one has yet to confirm"`
 	NeedsName     bool     `json:"needs_name,omitempty" doc:"it is pending, and came with a phone alone"`
@@ -68,11 +68,11 @@ type TieBody struct {
 
 func (h *handlers) registerSessions(a *api.API) {
 	const tag = "登录"
-	desk := accountbody.SessionDesk{Identity: h.Identity}
+	desk := accountbody.SessionHandlers{Identity: h.Identity}
 	enter := newRoute(http.MethodPost, "/auth/wechat", tag, "log in with the code of wx.login")
 	enter.Audience = api.Anyone
 	api.Handle(a, enter, h.logIn)
-	api.Handle(a, deleteRoute("/auth/session", tag, "log out"), desk.Leave)
+	api.Handle(a, deleteRoute("/auth/session", tag, "log out"), desk.LogOut)
 	api.Handle(a, getRoute("/me", tag, "the caller's account"), h.showMe)
 	api.Handle(a, getRoute("/me/sessions", tag, "list the caller's sessions"), desk.List)
 	api.Handle(a, deleteRoute("/me/sessions/{id}", tag, "end one of the caller's sessions"), desk.Revoke)
@@ -91,7 +91,7 @@ func (h *handlers) logIn(ctx context.Context, in *struct {
 		Code string `json:"code" minLength:"1" maxLength:"200"`
 	}
 }) (*api.Body[enteredBody], error) {
-	pass, resident, err := h.Identity.EnterWechat(ctx, in.Body.Code, in.Device)
+	pass, resident, err := h.Identity.LogInResident(ctx, in.Body.Code, in.Device)
 	if err != nil {
 		return nil, err
 	}
@@ -127,7 +127,7 @@ func (h *handlers) showMe(ctx context.Context, _ *struct{}) (*api.Body[meBody], 
 
 func newPersonBody(r model.Resident) personBody { return personBody{ID: r.ID, Nickname: r.Nickname} }
 
-func newBindingBody(b binding.Bound) TieBody {
+func newBindingBody(b binding.BindingView) TieBody {
 	return TieBody{
 		ID: b.ID, PropertyID: b.PropertyID, Label: b.Label, EstateID: b.EstateID, Estate: b.Estate,
 		BuildingID: b.BuildingID, Building: b.Building, UnitID: b.UnitID, Unit: b.Unit, Community: b.Community,

@@ -40,7 +40,7 @@ func (h *handlers) noteDoubts(ctx context.Context, mine map[string][]authority.R
 	note := func(tasks []taskBody, asked string) {
 		for i := range tasks {
 			for _, v := range mine[tasks[i].ID] {
-				if d := found[v.Voter.ID]; d != nil && tasks[i].Do == toVote && askedOf(v, true) == asked {
+				if d := found[v.Voter.ID]; d != nil && tasks[i].Do == toVote && pendingBallotAction(v, true) == asked {
 					tasks[i].Note = d.Note
 				}
 			}

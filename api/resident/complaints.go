@@ -48,7 +48,7 @@ func (h *handlers) registerComplaints(a *api.API) {
 		"join a neighbour's case, and be notified of its answer")
 	join.Detached = true
 	join.Check = func(ctx context.Context, _ model.Caller, param api.Params) error {
-		return h.Complaints.HasNear(ctx, param("id"))
+		return h.Complaints.CheckJoinable(ctx, param("id"))
 	}
 	api.Handle(a, join, h.meToo)
 }
@@ -206,7 +206,7 @@ func (h *handlers) newOpenedCaseBody(ctx context.Context, c *model.Complaint) (*
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(casebody.Opened(o, h.Complaints.Now())), nil
+	return api.Answer(casebody.NewOpenedCase(o, h.Complaints.Now())), nil
 }
 
 func (h *handlers) complaintFile(ctx context.Context, c *model.Complaint, in *casebody.CasePaper) (*api.File, error) {
@@ -287,7 +287,7 @@ func (h *handlers) meToo(ctx context.Context, in *struct {
 	if in.Body == nil {
 		in.Body = &joiningBody{}
 	}
-	n, err := h.Complaints.MeToo(ctx, api.Caller(ctx), in.ID, in.Body.Danger)
+	n, err := h.Complaints.JoinCase(ctx, api.Caller(ctx), in.ID, in.Body.Danger)
 	if err != nil {
 		return nil, err
 	}

@@ -61,7 +61,7 @@ func (h *handlers) listProperties(ctx context.Context, in *struct {
 	Building string `query:"building" maxLength:"64" doc:"in any spelling: 1栋, 1号楼"`
 	Unit     string `query:"unit" maxLength:"64" doc:"in any spelling: 1单元, 一单元"`
 }) (*api.Body[listDoorBody], error) {
-	page, err := h.Registry.Doors(ctx, registry.Homes{
+	page, err := h.Registry.Doors(ctx, registry.HomeFilter{
 		EstateID: in.ID, Building: in.Building, Unit: in.Unit, Page: registry.Page{Offset: in.Offset(), Limit: in.PageSize},
 	})
 	if err != nil {

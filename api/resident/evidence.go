@@ -63,7 +63,7 @@ func (h *handlers) writeEvidence(ctx context.Context, motionID, reason string) (
 	if err := h.Voting.Authority.MayTakeEvidence(ctx, api.Caller(ctx), motionID); err != nil {
 		return nil, err
 	}
-	return api.Save("application/zip", "evidence-"+motionID+".zip", func(w io.Writer) error {
-		return h.Voting.Bundle(ctx, api.Caller(ctx), motionID, reason, w)
+	return api.NewDownload("application/zip", "evidence-"+motionID+".zip", func(w io.Writer) error {
+		return h.Voting.WriteEvidenceBundle(ctx, api.Caller(ctx), motionID, reason, w)
 	})
 }

@@ -66,7 +66,7 @@ func (h *handlers) pledgeLift(ctx context.Context, home *registry.BoundHome, in 
 	if only := in.Body.OnlyIf; only != nil {
 		d.Most, d.LeastHomes = only.Most, only.Homes
 	}
-	return fundbody.PledgeOr(h.Funds.PledgeLift(ctx, api.Caller(ctx), home.Relation, d))
+	return fundbody.AnswerWithPledge(h.Funds.PledgeLift(ctx, api.Caller(ctx), home.Relation, d))
 }
 
 func (h *handlers) pledgeEstate(ctx context.Context, in *struct {
@@ -78,7 +78,7 @@ func (h *handlers) pledgeEstate(ctx context.Context, in *struct {
 	}
 }) (*api.Body[fundbody.PledgeBody], error) {
 	caller := api.Caller(ctx)
-	tie, err := h.Funds.TieTo(ctx, caller, in.Body.PropertyID)
+	tie, err := h.Funds.FindBinding(ctx, caller, in.Body.PropertyID)
 	if err != nil {
 		return nil, err
 	}
@@ -90,7 +90,7 @@ func (h *handlers) pledgeEstate(ctx context.Context, in *struct {
 		PropertyID: tie.PropertyID,
 	}
 	in.Body.ApplyTo(&d, in.Body.Sources...)
-	return fundbody.PledgeOr(h.Funds.PledgeEstate(ctx, caller, tie, d))
+	return fundbody.AnswerWithPledge(h.Funds.PledgeEstate(ctx, caller, tie, d))
 }
 
 func (h *handlers) myPledges(ctx context.Context,
@@ -100,7 +100,7 @@ func (h *handlers) myPledges(ctx context.Context,
 
 func (h *handlers) withdrawPledge(ctx context.Context, pledge *model.Pledge,
 	_ *LiftPath) (*api.Body[fundbody.PledgeBody], error) {
-	return fundbody.PledgeOr(h.Funds.Withdraw(ctx, api.Caller(ctx), pledge))
+	return fundbody.AnswerWithPledge(h.Funds.Withdraw(ctx, api.Caller(ctx), pledge))
 }
 
 func (h *handlers) sayPaid(ctx context.Context, pledge *model.Pledge, in *struct {
@@ -109,7 +109,7 @@ func (h *handlers) sayPaid(ctx context.Context, pledge *model.Pledge, in *struct
 		IsPaid bool `json:"said_paid" doc:"true rests the asking for 14 days, in which the office looks for the money"`
 	}
 }) (*api.Body[fundbody.PledgeBody], error) {
-	return fundbody.PledgeOr(h.Funds.SayPaid(ctx, api.Caller(ctx), pledge, in.Body.IsPaid))
+	return fundbody.AnswerWithPledge(h.Funds.ReportPaid(ctx, api.Caller(ctx), pledge, in.Body.IsPaid))
 }
 
 func (h *handlers) acceptTopUp(ctx context.Context, pledge *model.Pledge, in *struct {
@@ -129,11 +129,11 @@ func (h *handlers) declineTopUp(ctx context.Context, pledge *model.Pledge, in *s
 }
 
 func (h *handlers) ownCertificate(ctx context.Context, pledge *model.Pledge, in *LiftPath) (*api.File, error) {
-	all, err := h.Funds.OwnCertificate(ctx, api.Caller(ctx), pledge)
+	all, err := h.Funds.BuildCertificates(ctx, api.Caller(ctx), pledge)
 	if err != nil {
 		return nil, err
 	}
-	return api.Save("application/pdf", "certificate-"+in.ID+".pdf",
+	return api.NewDownload("application/pdf", "certificate-"+in.ID+".pdf",
 		func(w io.Writer) error { return document.WriteCertificates(w, all) })
 }
 
@@ -143,7 +143,7 @@ type certificateTextBody struct {
 
 func (h *handlers) transcribeCertificate(ctx context.Context, pledge *model.Pledge,
 	_ *LiftPath) (*api.Body[certificateTextBody], error) {
-	all, err := h.Funds.OwnCertificate(ctx, api.Caller(ctx), pledge)
+	all, err := h.Funds.BuildCertificates(ctx, api.Caller(ctx), pledge)
 	if err != nil {
 		return nil, err
 	}

@@ -98,7 +98,7 @@ const (
 	mostNotices = 3
 )
 
-func (h *handlers) firstScreen(a *api.API) {
+func (h *handlers) registerHome(a *api.API) {
 	api.Handle(a, getRoute("/me/home", "首页",
 		"the home screen: the caller's homes, tasks, cases and unread count"), h.showHome)
 }
@@ -255,7 +255,7 @@ func (h *handlers) addVoteTasks(ctx context.Context, r homeReader, motions []mod
 		m := &motions[i]
 		open, homes := m.StatusAt(h.Voting.Now()) == model.StatusOpen, map[string][]model.RollProperty{}
 		for _, v := range mine[m.ID] {
-			do := askedOf(v, open)
+			do := pendingBallotAction(v, open)
 			if do == "" {
 				continue
 			}
@@ -299,7 +299,7 @@ func (h *handlers) readAskedHomes(ctx context.Context,
 	var asked []model.RollVoter
 	for _, voters := range mine {
 		for _, v := range voters {
-			if askedOf(v, true) != "" {
+			if pendingBallotAction(v, true) != "" {
 				asked = append(asked, v.Voter)
 			}
 		}
@@ -315,9 +315,9 @@ const (
 	toSettleDispute  = "settle_dispute"
 )
 
-// askedOf returns the action that a voter's ballot needs from the resident, such as toVote. It returns "" if there is
-// none, as when a valid ballot exists or only an owner can settle a dispute.
-func askedOf(v authority.RepresentedVoter, open bool) string {
+// pendingBallotAction returns the action that a voter's ballot needs from the resident, such as toVote. It returns ""
+// if there is none, as when a valid ballot exists or only an owner can settle a dispute.
+func pendingBallotAction(v authority.RepresentedVoter, open bool) string {
 	isOwner := v.Relation == model.RelationOwner
 	switch {
 	case v.Voter.InvalidReason == model.InvalidDisputed && isOwner:
@@ -335,7 +335,7 @@ func askedOf(v authority.RepresentedVoter, open bool) string {
 }
 
 func (h *handlers) addSurveys(ctx context.Context, r homeReader, body *homeBody) error {
-	surveys, err := h.Surveys.Waiting(ctx, r.caller)
+	surveys, err := h.Surveys.ListUnanswered(ctx, r.caller)
 	for _, v := range surveys {
 		body.Waiting = append(body.Waiting, taskBody{Type: "survey", ID: v.ID, Do: "answer", Title: v.Title,
 			EndsAt: &v.ClosesAt})

@@ -64,7 +64,7 @@ func newPlanTitle(v reporting.LiftVariant, home *placedHome) planTitle {
 		Advance:          v.Advance,
 		Displaced:        isVoted && v.Rival != nil,
 		AsksConsent:      maySign && own.OwesAnswer(model.LiftConsent),
-		NothingToSign:    v.IsLeading && (!maySign || own.Signed() || v.Formed() || v.AwaitsOldSheets())}
+		NothingToSign:    v.IsLeading && (!maySign || own.Signed() || v.Formed() || v.AwaitsPaperSignatures())}
 }
 
 // listLiftSteps returns the home-screen steps that a lift plan asks of a home's owner: to consent to the lift's use of
@@ -100,7 +100,7 @@ func (h *handlers) listLiftSteps(ctx context.Context, v reporting.LiftVariant, h
 }
 
 func newLiftStep(v reporting.LiftVariant, kind model.LiftPaper, propertyID string) nextStep {
-	step := nextStep{Code: stepSign, Title: v.SayRequest(kind, propertyID), PropertyID: propertyID,
+	step := nextStep{Code: stepSign, Title: v.RequestText(kind, propertyID), PropertyID: propertyID,
 		TargetID: v.Plan.Plan.ID, Topic: "加装电梯", Button: "去签字"}
 	if kind == model.LiftConsent {
 		step.Code = stepConsent

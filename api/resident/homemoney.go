@@ -39,7 +39,7 @@ func (h *handlers) addPayments(ctx context.Context, r homeReader, body *homeBody
 	return nil
 }
 
-func (b *homeBody) addBill(p *funds.Pledged) {
+func (b *homeBody) addBill(p *funds.PledgeView) {
 	bill := fundbody.NewBillBody(p)
 	if bill != nil && bill.State.IsAsked() && p.DueOn != "" {
 		b.Payments = append(b.Payments, paymentBody{BillBody: *bill, DueOn: p.DueOn})
@@ -58,7 +58,7 @@ func (b *homeBody) addBill(p *funds.Pledged) {
 
 // newPledgeStep returns the home-screen step that a pledge (认缴) asks of the resident, or nil if there is none. The step
 // is to accept or decline a top-up (补交), to pay, or to collect a refund.
-func (b *homeBody) newPledgeStep(p *funds.Pledged, today quantity.Date) *nextStep {
+func (b *homeBody) newPledgeStep(p *funds.PledgeView, today quantity.Date) *nextStep {
 	step := &nextStep{PropertyID: p.PropertyID, TargetID: p.ID, Topic: "小区改造", Button: "看电梯的账"}
 	step.collectionID = p.CollectionID
 	if p.PurposeType == model.ForLift {
@@ -119,7 +119,7 @@ func (h *handlers) addCollections(ctx context.Context, r homeReader, body *homeB
 		if c.IsReadOnly { // Only an owner can answer.
 			continue
 		}
-		if c.SaidPaidOn != "" && !model.IsResting(c.SaidPaidOn, today) {
+		if c.SaidPaidOn != "" && !model.IsPaymentRequestSuspended(c.SaidPaidOn, today) {
 			step := nextStep{Topic: "小区筹资", TargetID: c.PledgeID, PropertyID: c.PropertyID}
 			step.askToPay(&fundbody.BillBody{State: funds.BillNotFound}, today, body.findTelephone(c.PropertyID))
 			body.Next = append(body.Next, step)

@@ -41,7 +41,7 @@ func (h *handlers) addNotices(ctx context.Context, r homeReader, body *homeBody)
 			ids = append(ids, n.ID)
 		}
 	}
-	read, err := h.Notices.ReadAmong(ctx, r.caller, ids)
+	read, err := h.Notices.ListReadIDs(ctx, r.caller, ids)
 	if err != nil {
 		return err
 	}

@@ -16,11 +16,11 @@ func (h *handlers) registerInbox(a *api.API) {
 		"list the caller's messages, newest first, with only the latest on each subject"), h.listInbox)
 	all := newRoute(http.MethodPost, "/inbox/read", tag, "mark all messages as read")
 	all.Status = http.StatusNoContent
-	api.Handle(a, all, inbox.ReadAll)
+	api.Handle(a, all, inbox.MarkAllRead)
 	read := newRoute(http.MethodPost, "/inbox/{id}/read", tag, "mark a message as read")
 	read.Status = http.StatusNoContent
-	read.Check = inbox.Own
-	api.Handle(a, read, inbox.Read)
+	read.Check = inbox.CheckOwner
+	api.Handle(a, read, inbox.MarkRead)
 	api.Handle(a, getRoute("/me/subscriptions", tag, "which messages may be pushed to one's phone, and how many more"),
 		h.listConsents)
 	api.Handle(a, newRoute(http.MethodPost, "/me/subscriptions", tag,
@@ -37,7 +37,7 @@ func (h *handlers) allowMessages(ctx context.Context, in *struct {
 		Tap     string            `json:"tap,omitempty" maxLength:"40" doc:"the phone's own name of this tap: reported twice it counts once"`
 	}
 }) (*api.Body[api.List[messages.Consent]], error) {
-	if err := h.Messages.Allow(ctx, api.Caller(ctx).ID, in.Body.Tap, in.Body.Results); err != nil {
+	if err := h.Messages.RecordConsents(ctx, api.Caller(ctx).ID, in.Body.Tap, in.Body.Results); err != nil {
 		return nil, err
 	}
 	return h.listConsents(ctx, nil)

@@ -24,7 +24,7 @@ func (h *handlers) maySeeLiftDrawing(ctx context.Context, caller model.Caller, p
 	if err != nil {
 		return err
 	}
-	_, err = h.Lifts.SeesPlan(ctx, caller, param("id"))
+	_, err = h.Lifts.FindPlanForResident(ctx, caller, param("id"))
 	for i := range versions {
 		if errors.Is(err, fault.ErrNotFound) && versions[i].MotionID != "" {
 			err = h.Voting.Authority.MaySee(ctx, caller, versions[i].MotionID)

@@ -26,7 +26,7 @@ func (h *handlers) registerLifts(a *api.API) {
 	h.registerLiftDrawings(a, tag)
 	say := api.On(newRoute(http.MethodPut, "/units/{unit_id}/lift-intents/{property_id}", tag,
 		"say what one's household thinks of a lift; it binds nobody"), h.tieToUnitHome)
-	api.HandleOn(a, say, h.sayIntent)
+	api.HandleOn(a, say, h.recordIntent)
 	api.HandleOn(a, h.inUnit(getRoute("/units/{unit_id}/lift-intents", tag,
 		"the neighbours' intents as counts, once five have answered")), h.listLiftIntents)
 	api.HandleOn(a, h.inUnit(newRoute(http.MethodPost, "/units/{unit_id}/lift-campaigns", tag,
@@ -60,26 +60,26 @@ func (h *handlers) registerLifts(a *api.API) {
 
 func (h *handlers) inUnit(r api.Route) api.RouteOn[[]registry.BoundHome] {
 	return api.On(r, func(ctx context.Context, caller model.Caller, param api.Params) ([]registry.BoundHome, error) {
-		return h.Lifts.TiesTo(ctx, caller, param("unit_id"))
+		return h.Lifts.ListBindings(ctx, caller, param("unit_id"))
 	})
 }
 
 func (h *handlers) onLift(r api.Route) api.RouteOn[*lifts.SeenPlan] {
-	return api.On(r, api.ByID(h.Lifts.SeesPlan))
+	return api.On(r, api.ByID(h.Lifts.FindPlanForResident))
 }
 
 func (h *handlers) tieToUnitHome(ctx context.Context, caller model.Caller,
 	param api.Params) (*registry.BoundHome, error) {
-	return h.Lifts.TieTo(ctx, caller, param("unit_id"), param("property_id"))
+	return h.Lifts.FindBinding(ctx, caller, param("unit_id"), param("property_id"))
 }
 
 func (h *handlers) tieToPlanHome(ctx context.Context, caller model.Caller,
 	param api.Params) (*registry.BoundHome, error) {
-	p, err := h.Lifts.SeesPlan(ctx, caller, param("id"))
+	p, err := h.Lifts.FindPlanForResident(ctx, caller, param("id"))
 	if err != nil {
 		return nil, err
 	}
-	return h.Lifts.TieTo(ctx, caller, p.UnitID, param("property_id"))
+	return h.Lifts.FindBinding(ctx, caller, p.UnitID, param("property_id"))
 }
 
 type unitIntentsBody struct {
@@ -100,7 +100,7 @@ func (h *handlers) unitIntents(ctx context.Context, unitID string,
 	if err != nil {
 		return nil, err
 	}
-	body := unitIntentsBody{UnitID: unitID, Homes: in.Homes, Least: lifts.LeastAnswers, Shown: in.Shown()}
+	body := unitIntentsBody{UnitID: unitID, Homes: in.Homes, Least: lifts.MinAnswersShown, Shown: in.Shown()}
 	if in.Shown() {
 		body.Answers, body.Counts = &in.Answers, api.Some(liftbody.LiftCounts(in))
 	}
@@ -137,7 +137,7 @@ func (h *handlers) startCampaign(ctx context.Context, home []registry.BoundHome,
 	return h.unitIntents(ctx, in.UnitID, home)
 }
 
-func (h *handlers) sayIntent(ctx context.Context, tie *registry.BoundHome, in *struct {
+func (h *handlers) recordIntent(ctx context.Context, tie *registry.BoundHome, in *struct {
 	UnitPath
 	PropertyID string `path:"property_id"`
 	Body       struct {
@@ -198,7 +198,7 @@ func (h *handlers) readAgreement(ctx context.Context, plan *lifts.SeenPlan, _ *L
 	if err != nil {
 		return nil, err
 	}
-	return api.Save("application/pdf", "agreement.pdf",
+	return api.NewDownload("application/pdf", "agreement.pdf",
 		func(w io.Writer) error { return h.Lifts.PrintAgreement(state, w) })
 }
 
@@ -292,7 +292,7 @@ func (h *handlers) myShare(ctx context.Context, p *lifts.SeenPlan, in *struct {
 	LiftPath
 	PropertyID string `query:"property_id" maxLength:"64" doc:"one's first home in the stairwell unless given"`
 }) (*api.Body[myShareBody], error) {
-	tie, err := h.homeUnder(ctx, p, in.PropertyID)
+	tie, err := h.findOwnHome(ctx, p, in.PropertyID)
 	if err != nil {
 		return nil, err
 	}
@@ -310,7 +310,7 @@ func (h *handlers) myShare(ctx context.Context, p *lifts.SeenPlan, in *struct {
 	for _, m := range variants {
 		body.Variants = append(body.Variants, newVariantBody(m))
 	}
-	if err := h.couldCover(ctx, tie, &body); err != nil {
+	if err := h.addMaintenanceCover(ctx, tie, &body); err != nil {
 		return nil, err
 	}
 	body.Relation = tie.Relation
@@ -383,9 +383,9 @@ func (h *handlers) addOtherHomes(ctx context.Context, unitID string, body *mySha
 	return err
 }
 
-// couldCover sets, for each lift plan in body, how much of the share the home's maintenance fund (维修资金) balance could
-// cover. It does so only for owners.
-func (h *handlers) couldCover(ctx context.Context, tie *registry.BoundHome, body *myShareBody) error {
+// addMaintenanceCover sets, for each lift plan in body, how much of the share the home's maintenance fund (维修资金)
+// balance could cover. It does so only for owners.
+func (h *handlers) addMaintenanceCover(ctx context.Context, tie *registry.BoundHome, body *myShareBody) error {
 	if tie.Relation != model.RelationOwner {
 		return nil
 	}
@@ -404,11 +404,11 @@ func (h *handlers) couldCover(ctx context.Context, tie *registry.BoundHome, body
 	return nil
 }
 
-// homeUnder returns the caller's home with the given ID in a lift plan's stairwell, or the caller's first home there if
-// propertyID is empty.
-func (h *handlers) homeUnder(ctx context.Context, p *lifts.SeenPlan, propertyID string) (*registry.BoundHome, error) {
+// findOwnHome returns the caller's home with the given ID in a lift plan's stairwell, or the caller's first home there
+// if propertyID is empty.
+func (h *handlers) findOwnHome(ctx context.Context, p *lifts.SeenPlan, propertyID string) (*registry.BoundHome, error) {
 	if propertyID != "" {
-		return h.Lifts.TieTo(ctx, api.Caller(ctx), p.UnitID, propertyID)
+		return h.Lifts.FindBinding(ctx, api.Caller(ctx), p.UnitID, propertyID)
 	}
 	return &p.Ties[0], nil
 }

@@ -36,9 +36,9 @@ func newPlanBody(p *lifts.Plan, ties []registry.BoundHome) liftbody.LiftPlanBody
 // share and signature.
 func (h *handlers) onAgreement(r api.Route) api.RouteOn[*lifts.SeenPlan] {
 	return api.On(r, func(ctx context.Context, caller model.Caller, param api.Params) (*lifts.SeenPlan, error) {
-		seen, err := h.Lifts.SeesPlan(ctx, caller, param("id"))
+		seen, err := h.Lifts.FindPlanForResident(ctx, caller, param("id"))
 		if err == nil && isOnlyTenant(seen.Ties) {
-			return nil, lifts.ErrOwnersOnly.Saying("协议只有房主和家里人能看")
+			return nil, lifts.ErrOwnersOnly.WithDetail("协议只有房主和家里人能看")
 		}
 		return seen, err
 	})

@@ -14,7 +14,8 @@ import (
 func (h *handlers) registerMeetings(a *api.API) {
 	const tag = "会议"
 	api.Handle(a, getRoute("/meetings", tag, "meetings for one's own homes"), h.listMeetings)
-	show := api.On(getRoute("/meetings/{id}", tag, "a meeting, and whether one came"), api.ByID(h.Notices.SeesMeeting))
+	show := api.On(getRoute("/meetings/{id}", tag, "a meeting, and whether one came"),
+		api.ByID(h.Notices.FindMeetingForResident))
 	api.HandleOn(a, show, h.showMeeting)
 	api.Handle(a, newRoute(http.MethodPost, "/meetings/sign-in", tag, "sign in by the code that hangs in the room"),
 		h.signIn)
@@ -43,7 +44,7 @@ func (h *handlers) shownMeeting(ctx context.Context, m *model.Meeting) (*api.Bod
 	if body.Came, err = h.Notices.AttendanceCount(ctx, m.ID); err != nil {
 		return nil, err
 	}
-	at, err := h.Notices.CameTo(ctx, api.Caller(ctx).ID, m.ID)
+	at, err := h.Notices.FindSignInTime(ctx, api.Caller(ctx).ID, m.ID)
 	body.SignedIn = at
 	return api.Answer(body), err
 }

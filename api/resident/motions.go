@@ -156,7 +156,7 @@ func (h *handlers) checkMayCast(ctx context.Context, caller model.Caller, param 
 }
 
 func (h *handlers) onRoll(ctx context.Context, caller model.Caller, param api.Params) error {
-	return h.Voting.Authority.OnRoll(ctx, caller, param("id"))
+	return h.Voting.Authority.RequireOwnerOnRoll(ctx, caller, param("id"))
 }
 
 func (h *handlers) listMotions(ctx context.Context, in *struct {
@@ -170,7 +170,7 @@ func (h *handlers) listMotions(ctx context.Context, in *struct {
 	if err != nil {
 		return nil, err
 	}
-	mine, err := h.Voting.Ballots.MineIn(ctx, api.Caller(ctx), motions)
+	mine, err := h.Voting.Ballots.ListOwnVoters(ctx, api.Caller(ctx), motions)
 	if err != nil {
 		return nil, err
 	}
@@ -206,7 +206,7 @@ func (h *handlers) showMotion(ctx context.Context, m *model.Motion, _ *struct {
 	if err != nil {
 		return nil, err
 	}
-	mine, err := h.Voting.Ballots.MineIn(ctx, api.Caller(ctx), []model.Motion{*m})
+	mine, err := h.Voting.Ballots.ListOwnVoters(ctx, api.Caller(ctx), []model.Motion{*m})
 	if err != nil {
 		return nil, err
 	}
@@ -287,7 +287,7 @@ func (h *handlers) castBallot(ctx context.Context, in *struct {
 }) (*api.Body[castBody], error) {
 	c, err := h.Voting.Ballots.Cast(ctx, api.Caller(ctx), ballot.Vote{
 		MotionID: in.ID, VoterID: in.VoterID, Choice: in.Body.Choice, Items: in.Body.Items,
-		Comment: in.Body.Comment, Form: in.Body.Filled(), Options: in.Body.Options,
+		Comment: in.Body.Comment, Form: in.Body.ToForm(), Options: in.Body.Options,
 	})
 	if err != nil {
 		return nil, err
@@ -349,7 +349,7 @@ func newBallotBody(caller model.Caller, v ballot.OwnVoter) ballotBody {
 		body.Properties = append(body.Properties, propertyBody{ID: p.PropertyID, Label: p.Label})
 	}
 	if d := v.Dispute; d != nil {
-		body.Dispute = &openDispute{Own: v.OwnDispute, OpenedAt: d.OpenedAt, WayOut: ballot.WayOut(v.OwnDispute)}
+		body.Dispute = &openDispute{Own: v.OwnDispute, OpenedAt: d.OpenedAt, WayOut: ballot.ExplainDisputeEnd(v.OwnDispute)}
 	}
 	if v.Standing != nil {
 		at := v.Standing.CastAt

@@ -39,7 +39,7 @@ func (h *handlers) registerNotices(a *api.API) {
 	api.Handle(a, suggest, h.fileSuggestion)
 	withdraw := deleteRoute("/objections/{id}", tag, "withdraw one's objection")
 	withdraw.Check = func(ctx context.Context, caller model.Caller, param api.Params) error {
-		return h.Notices.HasObjection(ctx, "", caller.ID, param("id"))
+		return h.Notices.CheckObjectionExists(ctx, "", caller.ID, param("id"))
 	}
 	api.Handle(a, withdraw, h.withdrawObjection)
 }
@@ -104,7 +104,7 @@ func (h *handlers) showNotice(ctx context.Context, n *model.Notice, in *struct {
 	for _, o := range objections {
 		body.Objections = append(body.Objections, noticebody.Objection(o))
 	}
-	if slices.ContainsFunc(objections, func(o notices.Objected) bool { return o.Overdue }) {
+	if slices.ContainsFunc(objections, func(o notices.ObjectionView) bool { return o.Overdue }) {
 		telephone, err := h.Complaints.FindTelephone(ctx, n.AreaCode)
 		if err != nil {
 			return nil, err
@@ -132,13 +132,13 @@ func (h *handlers) noticeFile(ctx context.Context, in *struct {
 func (h *handlers) readNotice(ctx context.Context, in *struct {
 	ID string `path:"id"`
 }) (*api.Nothing, error) {
-	return nil, h.Notices.Read(ctx, api.Caller(ctx), in.ID, false)
+	return nil, h.Notices.MarkRead(ctx, api.Caller(ctx), in.ID, false)
 }
 
 func (h *handlers) confirmNotice(ctx context.Context, in *struct {
 	ID string `path:"id"`
 }) (*api.Nothing, error) {
-	return nil, h.Notices.Read(ctx, api.Caller(ctx), in.ID, true)
+	return nil, h.Notices.MarkRead(ctx, api.Caller(ctx), in.ID, true)
 }
 
 type saidBody struct {
@@ -155,7 +155,7 @@ func (h *handlers) fileObjection(ctx context.Context, in *struct {
 		Files []string `json:"file_ids,omitempty" maxItems:"9"`
 	}
 }) (*api.Body[saidBody], error) {
-	o, err := h.Notices.Object(ctx, api.Caller(ctx), in.ID, in.Body.Text, in.Body.Files)
+	o, err := h.Notices.FileObjection(ctx, api.Caller(ctx), in.ID, in.Body.Text, in.Body.Files)
 	if err != nil {
 		return nil, err
 	}

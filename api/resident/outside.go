@@ -21,7 +21,7 @@ func (h *handlers) showOutsideRecord(ctx context.Context, in *struct {
 	if err != nil {
 		return nil, err
 	}
-	if err := h.Reporting.WeighRecord(ctx, own.Record); err != nil {
+	if err := h.Reporting.MarkOutranked(ctx, own.Record); err != nil {
 		return nil, err
 	}
 	return api.Answer(ownOutsideRecord{OutsideRecordBody: outsidebody.New(*own.Record), CaseID: own.CaseID,

@@ -47,7 +47,7 @@ func (h *handlers) askCorrection(ctx context.Context, in *struct {
 
 func (h *handlers) leaveForGood(ctx context.Context, _ *struct{}) (*api.Nothing, error) {
 	caller := api.Caller(ctx)
-	if err := h.Privacy.Leave(ctx, caller.ID); err != nil {
+	if err := h.Privacy.CloseAccount(ctx, caller.ID); err != nil {
 		return nil, err
 	}
 	return nil, h.Identity.RevokeAll(ctx, caller)

@@ -40,7 +40,7 @@ func (h *handlers) recordReading(ctx context.Context, in *struct {
 	VoterID string `path:"voter_id"`
 	Body    votebody.Reading
 }) (*api.Nothing, error) {
-	reading, err := in.Body.Of(in.ID, in.VoterID)
+	reading, err := in.Body.ToBallotReading(in.ID, in.VoterID)
 	if err != nil {
 		return nil, err
 	}
@@ -48,17 +48,17 @@ func (h *handlers) recordReading(ctx context.Context, in *struct {
 }
 
 func (h *handlers) findScrutinised(ctx context.Context, caller model.Caller, param api.Params) error {
-	return h.Voting.Authority.Scrutinises(ctx, caller, param("id"))
+	return h.Voting.Authority.RequireScrutineer(ctx, caller, param("id"))
 }
 
 func (h *handlers) settleConflict(ctx context.Context, entitlement authority.Entitlement, in *struct {
 	ID      string `path:"id"`
 	VoterID string `path:"voter_id"`
 	Body    struct {
-		Stands ballot.Which `json:"stands" enum:"@channel"`
+		Stands ballot.ConflictChoice `json:"stands" enum:"@channel"`
 	}
 }) (*api.Body[standingBody], error) {
-	standing, err := h.Voting.Ballots.SettleOwn(ctx, api.Caller(ctx), entitlement, in.ID,
+	standing, err := h.Voting.Ballots.ResolveConflictOnPhone(ctx, api.Caller(ctx), entitlement, in.ID,
 		in.VoterID,
 		in.Body.Stands)
 	if err != nil {
@@ -76,7 +76,7 @@ func (h *handlers) papersToCheck(ctx context.Context, in *struct {
 	ID string `path:"id"`
 	api.Page
 }) (*api.Body[api.List[votebody.WaitingPaper]], error) {
-	papers, total, err := h.Voting.Ballots.ToCheck(ctx, in.ID, in.Offset(), in.PageSize)
+	papers, total, err := h.Voting.Ballots.ListPendingPapers(ctx, in.ID, in.Offset(), in.PageSize)
 	if err != nil {
 		return nil, err
 	}
@@ -89,7 +89,7 @@ func (h *handlers) showScan(ctx context.Context, in *struct {
 	FileID  string `path:"file_id"`
 	api.Sized
 }) (*api.File, error) {
-	about, err := h.Voting.Ballots.Scan(ctx, api.Caller(ctx), in.ID, in.VoterID, in.FileID)
+	about, err := h.Voting.Ballots.AuthorizeScan(ctx, api.Caller(ctx), in.ID, in.VoterID, in.FileID)
 	if err != nil {
 		return nil, err
 	}

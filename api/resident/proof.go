@@ -26,7 +26,7 @@ func (h *handlers) showProof(ctx context.Context, in *struct {
 	ID      string `path:"id"`
 	VoterID string `path:"voter_id"`
 }) (*api.Body[proofBody], error) {
-	p, err := h.Voting.PathOf(ctx, in.ID, in.VoterID)
+	p, err := h.Voting.FindBallotProof(ctx, in.ID, in.VoterID)
 	if err != nil {
 		return nil, err
 	}

@@ -19,7 +19,7 @@ type handlers struct {
 func Register(a *api.API, s Services) {
 	h := &handlers{Services: s, tallies: votebody.TallyPages{ForResidents: true}}
 	h.registerSessions(a)
-	h.firstScreen(a)
+	h.registerHome(a)
 	h.registerEstates(a)
 	h.registerBindings(a)
 	h.registerHousehold(a)

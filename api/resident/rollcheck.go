@@ -19,7 +19,7 @@ func (h *handlers) rollChecks(a *api.API) {
 		"report an error about one's home on a draft roll")
 	report.Status = http.StatusCreated
 	report.Check = func(ctx context.Context, caller model.Caller, param api.Params) error {
-		return h.Voting.Roll.UnderCheck(ctx, caller, param("id"))
+		return h.Voting.Roll.RequireOpenCheck(ctx, caller, param("id"))
 	}
 	api.Handle(a, report, h.reportRoll)
 }

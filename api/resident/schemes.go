@@ -31,7 +31,7 @@ func (h *handlers) listSchemes(ctx context.Context, in *struct {
 	api.Page
 	ID string `path:"id"`
 }) (*api.Body[api.List[schemebody.SchemeListBody]], error) {
-	rows, total, err := h.Schemes.ShownIn(ctx, in.ID, in.Offset(), in.PageSize)
+	rows, total, err := h.Schemes.ListPublished(ctx, in.ID, in.Offset(), in.PageSize)
 	if err != nil {
 		return nil, err
 	}
@@ -78,7 +78,7 @@ func (h *handlers) printScheme(ctx context.Context, row *model.Scheme, in *schem
 	if err != nil {
 		return nil, err
 	}
-	return api.Save("application/pdf", "scheme.pdf", func(w io.Writer) error { return h.Schemes.Print(ctx, v, w) })
+	return api.NewDownload("application/pdf", "scheme.pdf", func(w io.Writer) error { return h.Schemes.Print(ctx, v, w) })
 }
 
 func (h *handlers) schemeFile(ctx context.Context, in *struct {
@@ -86,7 +86,7 @@ func (h *handlers) schemeFile(ctx context.Context, in *struct {
 	FileID string `path:"file_id"`
 	api.Sized
 }) (*api.File, error) {
-	if err := h.Schemes.ShowsDrawing(ctx, in.ID, in.FileID); err != nil {
+	if err := h.Schemes.CheckDrawingPublished(ctx, in.ID, in.FileID); err != nil {
 		return nil, err
 	}
 	return in.Show(ctx, h.Files, schemes.FilesOf(in.ID), in.FileID)

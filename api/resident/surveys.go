@@ -24,7 +24,7 @@ func (h *handlers) registerSurveys(a *api.API) {
 		h.answerSurvey)
 	api.HandleOn(a, mine(getRoute("/surveys/{id}/draft", tag, "what one has filled in so far")), h.resumeSurvey)
 	api.HandleOn(a, mine(newRoute(http.MethodPut, "/surveys/{id}/draft", tag,
-		"save one's unfinished answers; an empty draft deletes them")), h.beginSurvey)
+		"save one's unfinished answers; an empty draft deletes them")), h.saveSurveyDraft)
 }
 
 func (h *handlers) listSurveys(ctx context.Context, in *struct {
@@ -56,7 +56,7 @@ func (h *handlers) showSurvey(ctx context.Context, v *model.Survey,
 	if err != nil {
 		return nil, err
 	}
-	given, err := h.Surveys.GivenBy(ctx, api.Caller(ctx), v)
+	given, err := h.Surveys.ListOwnResponses(ctx, api.Caller(ctx), v)
 	if err != nil {
 		return nil, err
 	}
@@ -106,7 +106,7 @@ func (h *handlers) resumeSurvey(ctx context.Context, v *model.Survey, _ *SurveyP
 	return api.Answer(draftOf(v, b)), nil
 }
 
-func (h *handlers) beginSurvey(ctx context.Context, v *model.Survey, in *struct {
+func (h *handlers) saveSurveyDraft(ctx context.Context, v *model.Survey, in *struct {
 	SurveyPath
 	Body struct {
 		Answers    opinion.Answers `json:"answers" doc:"what is filled in must be right, not whole"`

@@ -97,7 +97,7 @@ func (h *handlers) worksPicture(ctx context.Context, in *struct {
 	FileID string `path:"file_id"`
 	api.Sized
 }) (*api.File, error) {
-	about, err := h.Projects.PictureOf(ctx, in.ID, in.FileID)
+	about, err := h.Projects.FindReportOfPicture(ctx, in.ID, in.FileID)
 	if err != nil {
 		return nil, err
 	}

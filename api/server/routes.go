@@ -93,7 +93,7 @@ func (s *Server) registerRoutes() {
 		County: s.County, PhoneChecks: s.PhoneChecks, Practice: s.Practice, System: s.System, Texting: s.Texting,
 	})
 	public.Register(s.API, public.Services{
-		Codes: s.Codes, Desk: s.Desk, Identity: s.Identity, Lifts: s.Lifts, Notices: s.Notices,
+		Codes: s.Codes, PushReceiver: s.PushReceiver, Identity: s.Identity, Lifts: s.Lifts, Notices: s.Notices,
 		PhoneChecks: s.PhoneChecks, Registry: s.Registry, Safety: s.Safety, Surveys: s.Surveys, System: s.System,
 		Voting: s.Voting,
 	}, s.handleEvent)

@@ -92,7 +92,7 @@ type Platform interface {
 	messages.Notifier
 	doorcode.Platform
 	phonecheck.Platform
-	safety.Judge
+	safety.ContentChecker
 	system.TemplateLister
 }
 
@@ -123,11 +123,12 @@ func New(ctx context.Context, o Options) (*Server, error) {
 	if s.Messages, err = newMessageService(o); err != nil {
 		return nil, err
 	}
-	s.Endings = &endings.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Clock: o.Now, OtherThan: identity.OtherThan}
+	s.Endings = &endings.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Clock: o.Now,
+		OtherThan: identity.CheckDifferentPerson}
 	s.Corrections = &corrections.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Clock: o.Now}
 	s.SMS = &sms.Service{DB: o.DB, Vault: o.Vault, Clock: o.Now, Client: o.SMS, AnyHour: o.Settings.SMSAnyHour}
 	s.System = &system.Service{} // The routes keep this pointer; AddSystem fills it in.
-	s.addRegister(o)
+	s.addRegistry(o)
 	s.addVoting(o, key)
 	if err := s.addNotices(o); err != nil {
 		return nil, err
@@ -157,7 +158,7 @@ func New(ctx context.Context, o Options) (*Server, error) {
 		return nil, err
 	}
 	s.API, err = api.New(api.Options{
-		Sessions: s.Identity, Ledger: s.Audit, Limits: o.Limits, Drafts: &drafts.Service{DB: o.DB},
+		Sessions: s.Identity, RefusalLog: s.Audit, Limits: o.Limits, Drafts: &drafts.Service{DB: o.DB},
 		TrustedProxies: o.Settings.TrustedProxies, StaffNetworks: networks, Catalog: catalog(),
 		Vault: o.Vault, Now: o.Now,
 	})
@@ -175,8 +176,8 @@ func New(ctx context.Context, o Options) (*Server, error) {
 	return s, servePages(s.API.Engine(), o.Settings)
 }
 
-// addRegister creates the services for accounts, files, and the registry of homes and owners.
-func (s *Server) addRegister(o Options) {
+// addRegistry creates the services for accounts, files, and the registry of homes and owners.
+func (s *Server) addRegistry(o Options) {
 	s.County = &county.Service{DB: o.DB, Audit: s.Audit, BuiltUntil: o.Settings.BuiltUntil}
 	if o.Settings.IsFixed(settings.County) {
 		s.County.County = o.Settings.County
@@ -194,8 +195,8 @@ func (s *Server) addRegister(o Options) {
 	s.Identity.DataHandler = o.Settings.Site.DataHandler
 	s.Identity.Official = identity.OfficialAccount{OAuth: o.OAuth, AppID: o.Settings.Web.AppID,
 		WithUnionID: o.Settings.Web.UnionID || o.Settings.Wechat.AppID != ""}
-	s.Files = &files.Service{DB: o.DB, Vault: o.Vault, Place: o.Files, Clock: o.Now,
-		Drawing: &capacity.Queue{AtOnce: capacity.HalfTheCores(), Waiting: 100}}
+	s.Files = &files.Service{DB: o.DB, Vault: o.Vault, Storage: o.Files, Clock: o.Now,
+		ImageQueue: &capacity.Queue{AtOnce: capacity.HalfTheCores(), Waiting: 100}}
 	s.Registry = &registry.Service{
 		DB: o.DB, Vault: o.Vault, Audit: s.Audit, Identity: s.Identity, Files: s.Files, Clock: o.Now,
 		BuiltUntil:  o.Settings.BuiltUntil,
@@ -241,8 +242,8 @@ func (s *Server) addVoting(o Options, key *evidence.Key) {
 	}
 	s.Surveys.Codes = s.Codes
 	if !s.Codes.OnPaper {
-		s.Voting.Code = s.Codes.OfMotion
-		s.Voting.DoorListCode = s.Codes.OfDoorList
+		s.Voting.Code = s.Codes.MotionCodeImage
+		s.Voting.DoorListCode = s.Codes.DoorListCodeImage
 	}
 }
 
@@ -252,7 +253,7 @@ func (s *Server) addNotices(o Options) error {
 		DB: o.DB, Vault: o.Vault, Audit: s.Audit, Files: s.Files, Judge: o.Platform, AppID: o.Settings.Wechat.AppID,
 		Public: o.Settings.PublicURL, Clock: o.Now,
 	}
-	s.Desk = &wechat.PushReceiver{AppID: o.Settings.Wechat.AppID, Token: o.Settings.Wechat.Token,
+	s.PushReceiver = &wechat.PushReceiver{AppID: o.Settings.Wechat.AppID, Token: o.Settings.Wechat.Token,
 		AESKey: o.Settings.Wechat.AESKey, Now: o.Now}
 	s.Notices = &notices.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Safety: s.Safety, Clock: o.Now,
 		AnswerDays: o.Settings.ObjectionDays, ListConcerns: lifts.ListConcernsOf}
@@ -322,7 +323,7 @@ func (s *Server) addReporting(o Options) {
 		Identity: s.Identity, Registry: s.Registry, Voting: s.Voting, Complaints: s.Complaints, Surveys: s.Surveys,
 		Funds: s.Funds}
 	s.Jobs.RegisterLists()
-	s.Reporting.Offer(s.Jobs)
+	s.Reporting.RegisterExport(s.Jobs)
 	s.AuditTrail = &reporting.AuditTrail{DB: o.DB, Log: s.Audit, Identity: s.Identity, Verbs: auditVerbs()}
 	s.Privacy = &privacy.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Endings: s.Endings, Clock: o.Now,
 		Waiting: s.Waiting, Retention: time.Duration(o.Settings.RetentionDays) * 24 * time.Hour}
@@ -377,9 +378,9 @@ var errNotReady = fault.New(fault.Unavailable, "not_ready", "系统正在准备�
 func (s *Server) serveReady(c *gin.Context) {
 	ctx, cancel := context.WithTimeout(c.Request.Context(), 2*time.Second)
 	defer cancel()
-	switch current, err := store.Current(ctx, s.DB); {
+	switch current, err := store.IsSchemaServable(ctx, s.DB); {
 	case ctx.Err() != nil, store.FaultOf(err) != nil:
-		api.WriteFault(c, store.ErrAbsent)
+		api.WriteFault(c, store.ErrUnavailable)
 		return
 	case err != nil, !current:
 		slog.WarnContext(ctx, "this program cannot serve the database's schema", "error", err)
@@ -387,7 +388,7 @@ func (s *Server) serveReady(c *gin.Context) {
 		return
 	}
 	if err := s.DB.CheckWritable(ctx); err != nil {
-		api.WriteFault(c, cmp.Or(store.FaultOf(err), store.ErrAbsent))
+		api.WriteFault(c, cmp.Or(store.FaultOf(err), store.ErrUnavailable))
 		return
 	}
 	if s.keys.Refresh() != nil { // The job that reloads the keys logs the cause.
@@ -401,7 +402,7 @@ func (s *Server) serveReady(c *gin.Context) {
 		api.WriteFault(c, errNotReady)
 	case free < storageFull:
 		api.WriteFault(c, store.ErrFull)
-	case free < files.Reserve:
+	case free < files.MinFreeBytes:
 		c.JSON(http.StatusOK, gin.H{"status": "ready", "storage": "low"})
 	default:
 		c.JSON(http.StatusOK, gin.H{"status": "ready", "storage": "ok"})
@@ -417,7 +418,7 @@ func (s *Server) freeStorage() (uint64, error) {
 	if err != nil {
 		return 0, err
 	}
-	uploads, err := s.Files.Place.Free()
+	uploads, err := s.Files.Storage.Free()
 	if err != nil {
 		return 0, err
 	}
@@ -437,7 +438,7 @@ func (s *Server) RunClockJobs(ctx context.Context) {
 	beside.Go(func() {
 		runEvery(ctx, time.Second, jobsByName{
 			"push messages": s.Messages.Push,
-			"exports":       func(ctx context.Context) error { return s.Jobs.WorkOff(ctx, worker) },
+			"exports":       func(ctx context.Context) error { return s.Jobs.RunQueued(ctx, worker) },
 		})
 	})
 	beside.Go(func() {
@@ -452,7 +453,7 @@ func (s *Server) RunClockJobs(ctx context.Context) {
 	})
 	beside.Go(func() { // A request for statistics counts the changes since the last run itself.
 		runEvery(ctx, 2*time.Second, jobsByName{
-			"count surveys": s.Surveys.CatchUp, "store figures": s.Reporting.CatchUp,
+			"count surveys": s.Surveys.RefreshFigures, "store figures": s.Reporting.CatchUp,
 		})
 	})
 	runEvery(ctx, 10*time.Second, jobsByName{
@@ -467,13 +468,13 @@ func (s *Server) RunClockJobs(ctx context.Context) {
 		"tell audiences":  s.Notices.Deliver,
 		"tell of surveys": s.Surveys.Deliver,
 		"tend sessions":   s.Identity.MaintainSessions,
-		"forget answers":  s.forgetAnswers,
+		"forget answers":  s.deleteIdempotencyKeys,
 		"end waiting":     s.Waiting.EndOverdue,
 		"forget tries":    s.Bindings.ForgetTries,
 		"erase":           s.Privacy.Erase,
 		"SMS receipts":    s.SMS.PullReceipts,
 		"erase SMS":       s.SMS.EraseNumbers,
-		"keep the day":    s.Reporting.KeepDay,
+		"keep the day":    s.Reporting.SaveDailySnapshots,
 		"sweep uploads":   s.Files.RemoveUnused,
 		"forget dry runs": s.Imports.ForgetDryRuns,
 		"finish moves":    func(ctx context.Context) error { return s.Registry.FinishMoves(ctx, events.RowsOfEstate) },
@@ -538,12 +539,12 @@ func (s *Server) handleEvent(ctx context.Context, e wechat.Event) error {
 	return s.Messages.HandleEvent(ctx, told)
 }
 
-// answersKept is how long idempotency keys and their responses are stored, and so how long a client may retry a
+// idempotencyKeyLife is how long idempotency keys and their responses are stored, and so how long a client may retry a
 // request.
-const answersKept = 48 * time.Hour
+const idempotencyKeyLife = 48 * time.Hour
 
-func (s *Server) forgetAnswers(ctx context.Context) error {
-	return store.ForgetKeys(ctx, s.DB, s.now().Add(-answersKept))
+func (s *Server) deleteIdempotencyKeys(ctx context.Context) error {
+	return store.DeleteIdempotencyKeys(ctx, s.DB, s.now().Add(-idempotencyKeyLife))
 }
 
 // NotReady returns the handler for a process that is still starting: /healthz succeeds, and every other request gets a

@@ -53,7 +53,7 @@ type Services struct {
 	Complaints      *complaints.Service
 	Corrections     *corrections.Service
 	County          *county.Service
-	Desk            *wechat.PushReceiver
+	PushReceiver    *wechat.PushReceiver
 	Doubts          *doubts.Service
 	Endings         *endings.Service
 	Files           *files.Service

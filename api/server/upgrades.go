@@ -15,8 +15,8 @@ func (s *Server) DataUpgrades() upgrade.List {
 		// write to the database could postpone the step, forge a vote, and have the step authenticate that vote later.
 		{Number: 1, Name: "authenticate unsealed votes", Run: s.Voting.Upgrade, RecordsItself: true},
 		{Number: 2, Name: "guess the purposes of elections", Run: s.Voting.BackfillPurposes},
-		{Number: 3, Name: "moderate earlier texts", Run: s.Notices.CheckEarlier, Background: true},
-		{Number: 4, Name: "index owners for the search", Run: s.Registry.KeyEnds, Background: true},
+		{Number: 3, Name: "moderate earlier texts", Run: s.Notices.BackfillModeration, Background: true},
+		{Number: 4, Name: "index owners for the search", Run: s.Registry.BackfillSearchHashes, Background: true},
 		{Number: 5, Name: "find outdated settlements", Run: func(ctx context.Context) error {
 			return s.Funds.BackfillSettlements(ctx, s.Endings)
 		}},

@@ -155,7 +155,7 @@ func homeWords() map[string]WordList {
 		"owner_kind": listOf([]word[model.OwnerKind]{
 			{model.OwnerPerson, "个人"}, {model.OwnerOrganisation, "单位"}, {model.OwnerUnknown, "不明"},
 		}),
-		"pending_because": listOf([]word[binding.PendingBecause]{
+		"pending_because": listOf([]word[binding.PendingReason]{
 			{binding.NothingMatched, "与名册不符"}, {binding.MatchingPaused, "当日输错次数过多"},
 			{binding.ForCommunity, "由社区核实"},
 		}),
@@ -291,7 +291,7 @@ func contestWords() map[string]WordList {
 		"option_standing": listOf([]word[vote.OptionStanding]{
 			{vote.Elected, "当选"}, {vote.Alternate, "候补"}, {vote.Tied, "票数相同"}, {vote.NotElected, "未当选"},
 		}),
-		"paper_fault": wordsOfRows(model.Enterable,
+		"paper_fault": wordsOfRows(model.EnterableInvalidReasons,
 			func(r model.InvalidReason) (string, string) { return string(r), voting.InvalidWords[r] }),
 	}
 }
@@ -317,7 +317,7 @@ func noticeWords() map[string]WordList {
 		}),
 		"objection_status": sortWords(notices.ObjectionWords),
 		"said_status":      append(sortWords(notices.ObjectionWords), sortWords(notices.SuggestionWords)...),
-		"publicity_subject": wordsOfRows(notices.ShippedTerms, func(t notices.Term) (string, string) {
+		"publicity_subject": wordsOfRows(notices.DefaultTerms, func(t notices.Term) (string, string) {
 			return t.Subject,
 				t.Words
 		}),
@@ -353,7 +353,7 @@ func caseWords() map[string]WordList {
 			{model.AlertJoint, "提交联席会议"},
 		}),
 		"call_back": listOf([]word[model.CallBackResult]{
-			{model.CalledSettled, "已解决"}, {model.CalledNot, "未解决"}, {model.CalledNobody, "没有联系上"},
+			{model.CalledSettled, "已解决"}, {model.CalledUnresolved, "未解决"}, {model.CalledUnreached, "没有联系上"},
 		}),
 		"case_action": listOf([]word[string]{
 			{"message", "留言"}, {"transfer", "转交其他街道"}, {"split", "拆分"}, {"unmerge", "撤销并案"},
@@ -395,7 +395,7 @@ func caseWords() map[string]WordList {
 			{model.MediationAgreed, "达成协议"}, {model.MediationAdjourned, "择期再调解"}, {model.MediationFailed, "调解不成"},
 		}),
 		"review_cause": listOf([]word[model.SafetyCause]{
-			{model.CausePlatform, "平台建议人工审核"}, {model.CauseDown, "平台未响应"}, {model.CauseNoVerdict, "平台没有给出结论"},
+			{model.CauseFlagged, "平台建议人工审核"}, {model.CauseDown, "平台未响应"}, {model.CauseNoVerdict, "平台没有给出结论"},
 			{model.CauseNotJudged, "平台没有检查"}, {model.CauseOffice, "工作人员要求审核"},
 		}),
 		"statistics_by": listOf([]word[complaints.GroupBy]{
@@ -501,7 +501,7 @@ func worksWords() map[string]WordList {
 			{model.GatePublicity, "公示"}, {model.GateObjections, "异议"}, {model.GateBefore, "上一步"},
 		}),
 		"lift_stage": sortWords(lift.StageNames, lift.Stages...),
-		"lift_grant": listOf([]word[share.Grant]{
+		"lift_grant": listOf([]word[share.SubsidyMethod]{
 			{share.NoGrant, "没有补贴"}, {share.FixedGrant, "固定金额"}, {share.PercentGrant, "按造价的比例"},
 		}),
 		"lift_step":     wordsOfRows(model.Steps, func(s model.StepRule) (string, string) { return string(s.Code), s.Name }),
@@ -529,7 +529,7 @@ func worksWords() map[string]WordList {
 			{model.ReviewDissatisfied, model.ReviewVerdicts[model.ReviewDissatisfied]},
 		}),
 		"scheme_cause": listOf([]word[scheme.Cause]{
-			{scheme.Unsaid, "没有摸底"}, {scheme.IsDeferred, "暂缓"}, {scheme.WithoutMoney, "资金没有落实"},
+			{scheme.NotAssessed, "没有摸底"}, {scheme.IsDeferred, "暂缓"}, {scheme.WithoutMoney, "资金没有落实"},
 		}),
 		"scheme_field": listOf([]word[string]{
 			{"title", "标题"}, {"coverage", "改造范围"}, {"focus", "改造重点"}, {"measures", "推进措施"}, {"starts_on", "开工日期"},
@@ -647,7 +647,7 @@ func auditVerbs() map[string]string {
 func indicatorWords() WordList {
 	words := map[string]string{}
 	for _, kind := range assess.Kinds {
-		for _, i := range assess.Of(kind) {
+		for _, i := range assess.ListIndicators(kind) {
 			words[i.Code] = i.Label
 		}
 	}

@@ -70,23 +70,23 @@ type DoorQuery struct {
 // Door returns the trimmed door number from the query, or "" if there is none.
 func (q DoorQuery) Door() string { return strings.TrimSpace(q.Q) }
 
-// SpreadDoors holds the query parameters that limit a list of homes to one building or stairwell.
-type SpreadDoors struct {
+// BuildingUnitQuery holds the query parameters that limit a list of homes to one building or stairwell.
+type BuildingUnitQuery struct {
 	Building string `query:"building" maxLength:"64"`
 	Unit     string `query:"unit" maxLength:"64"`
 }
 
-// MaybeDay is like DayIn, but accepts an empty text and returns an empty date for it.
-func MaybeDay(at, text string) (quantity.Date, error) {
+// ParseOptionalDate is like ParseDate, but accepts an empty text and returns an empty date for it.
+func ParseOptionalDate(at, text string) (quantity.Date, error) {
 	if text == "" {
 		return "", nil
 	}
-	return DayIn(at, text)
+	return ParseDate(at, text)
 }
 
-// DayIn parses a date from a request's body or query. The argument at is the field's location, for the validation
+// ParseDate parses a date from a request's body or query. The argument at is the field's location, for the validation
 // error.
-func DayIn(at, text string) (quantity.Date, error) {
+func ParseDate(at, text string) (quantity.Date, error) {
 	day, err := quantity.ParseDate(text)
 	if err != nil || day < "1970-01-01" || day > "9998-12-31" {
 		return "", fault.ErrInvalid.At(at, "应为日期，如 2026-09-18")
@@ -100,7 +100,7 @@ func IgnoreProgress(_, _ int64) {}
 // OnEstate returns the route with a check that the estate in the path is in the caller's area.
 func OnEstate(estates *registry.Service, r api.Route) api.Route {
 	r.Check = func(ctx context.Context, caller model.Caller, param api.Params) error {
-		return estates.HasEstate(ctx, caller, param("id"))
+		return estates.CheckEstateInArea(ctx, caller, param("id"))
 	}
 	return r
 }

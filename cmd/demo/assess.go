@@ -18,7 +18,7 @@ func (s *Street) FreezeAssessment(ctx context.Context) error {
 		return err
 	}
 	community := model.Assessed{UnitKind: assess.Community, UnitCode: StreetCode + "001"}
-	_, err = s.Assessment.NoteVisit(ctx, s.clerk, model.SupervisionVisit{Assessed: community,
+	_, err = s.Assessment.RecordVisit(ctx, s.clerk, model.SupervisionVisit{Assessed: community,
 		HeldOn: month.From.AddDays(7), Place: "临江花园", DueOn: month.From.AddDays(17)}, "公示栏未及时更新", nil)
 	if err != nil {
 		return err
@@ -26,7 +26,7 @@ func (s *Street) FreezeAssessment(ctx context.Context) error {
 	if err := s.Assessment.Freeze(ctx, s.clerk, month, ""); err != nil {
 		return err
 	}
-	if err := s.Assessment.Object(ctx, s.water, month, "有一件诉求因抢修而延误，已事先报告"); err != nil {
+	if err := s.Assessment.FileObjection(ctx, s.water, month, "有一件诉求因抢修而延误，已事先报告"); err != nil {
 		return err
 	}
 	frozen, err := s.Assessment.Table(ctx, s.clerk, month, 0)

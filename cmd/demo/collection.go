@@ -52,7 +52,7 @@ func (s *Street) runCollection(ctx context.Context) error {
 
 func (s *Street) nameCollectionAccount(ctx context.Context, c *model.Collection) error {
 	p := &funds.Purpose{Purpose: c.Purpose(), EstateID: c.EstateID, AreaCode: c.AreaCode}
-	named, err := s.Funds.NamePayAccount(ctx, s.clerk, p, model.PayAccount{
+	named, err := s.Funds.ProposePayAccount(ctx, s.clerk, p, model.PayAccount{
 		Holder: "纺织厂宿舍改造共管户", Bank: "演示银行城关支行", AccountNumber: "6200 0000 0000 0002", DueOn: c.DueOn,
 	})
 	if err != nil {

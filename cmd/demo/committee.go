@@ -49,7 +49,7 @@ func (s *Street) foundCommittee(ctx context.Context) error {
 	}
 	s.clock.daysAgo(21)
 	on := quantity.DateOf(s.clock.Now())
-	return s.Committees.Form(ctx, s.clerk, e, committees.FirstMeeting{
+	return s.Committees.FormCommittee(ctx, s.clerk, e, committees.FirstMeeting{
 		On: on, Place: "社区党群服务中心", TermEndsOn: page.Rules.LatestTermEnd(on),
 		Director: page.Elected.People[0].Key, Deputies: []string{page.Elected.People[1].Key},
 	})

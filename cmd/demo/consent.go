@@ -94,14 +94,14 @@ func (s *Street) passScheme(ctx context.Context, estate string, ago float64) err
 	if err != nil {
 		return err
 	}
-	shown, err := s.showScheme(ctx, model.ScopeEstate, s.estates[estate], newUsualScheme(estate, homes.Heads))
+	shown, err := s.publishScheme(ctx, model.ScopeEstate, s.estates[estate], newUsualScheme(estate, homes.Heads))
 	if err != nil {
 		return err
 	}
 	if err := s.publiciseScheme(ctx, shown); err != nil {
 		return err
 	}
-	m, err := s.putScheme(ctx, shown)
+	m, err := s.publishSchemeVote(ctx, shown)
 	if err != nil {
 		return err
 	}

@@ -12,7 +12,8 @@ import (
 // a postal address elsewhere.
 func (s *Street) seedAbsentOwners(ctx context.Context) error {
 	for _, estate := range s.estates {
-		homes, _, err := s.Registry.HomesOf(ctx, s.clerk, registry.Homes{EstateID: estate, Page: registry.Page{Limit: 60}})
+		homes, _, err := s.Registry.HomesOf(ctx, s.clerk,
+			registry.HomeFilter{EstateID: estate, Page: registry.Page{Limit: 60}})
 		if err != nil {
 			return err
 		}

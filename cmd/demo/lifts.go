@@ -62,7 +62,7 @@ func (s *Street) liftIntents(ctx context.Context) error {
 		return err
 	}
 	for _, r := range s.phones {
-		ties, err := s.Lifts.TiesTo(ctx, r.caller, unit)
+		ties, err := s.Lifts.ListBindings(ctx, r.caller, unit)
 		if err != nil {
 			continue // the resident has no home in this stairwell
 		}
@@ -144,7 +144,7 @@ func (s *Street) liftSteps(ctx context.Context) error {
 
 func (s *Street) signHome(ctx context.Context, p *model.LiftPlan, d lifts.Declaration) error {
 	for _, r := range s.phones {
-		if tie, err := s.Lifts.TieTo(ctx, r.caller, p.UnitID, d.PropertyID); err == nil {
+		if tie, err := s.Lifts.FindBinding(ctx, r.caller, p.UnitID, d.PropertyID); err == nil {
 			_, err = s.Lifts.Sign(ctx, r.caller, p.ID, tie, d)
 			return err
 		}

@@ -46,9 +46,9 @@ func (s *Street) liftMoney(ctx context.Context) error {
 		}
 		to := states[n]
 		n++
-		var pledged *funds.Pledged
+		var pledged *funds.PledgeView
 		var err error
-		if at := slices.IndexFunc(signed, func(p funds.Pledged) bool { return p.PropertyID == own.PropertyID }); at >= 0 {
+		if at := slices.IndexFunc(signed, func(p funds.PledgeView) bool { return p.PropertyID == own.PropertyID }); at >= 0 {
 			pledged = &signed[at]
 		} else {
 			pledged, err = s.Funds.Enter(ctx, s.clerk, p, funds.Draft{

@@ -63,7 +63,7 @@ func (s *Street) fillYear(ctx context.Context) error {
 			}
 			day := today.AddDays(-ago)
 			if ago > 1 || area != StreetCode[:6] { // yesterday's county totals must include the other street too
-				if err := s.Reporting.KeepSums(ctx, area, day, history.On(area, day)); err != nil {
+				if err := s.Reporting.SaveSums(ctx, area, day, history.On(area, day)); err != nil {
 					return err
 				}
 			}

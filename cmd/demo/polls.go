@@ -92,7 +92,7 @@ func (s *Street) seedTypedNumbers(ctx context.Context, homes []doors.Door) error
 	s.clock.daysAgo(1)
 	for _, door := range homes {
 		typed := registry.TypedNumber{Phone: listed(door).phone}
-		if _, err := s.Registry.TypeOwnerPhone(ctx, s.clerk, door.Properties[0].PropertyID, typed); err != nil {
+		if _, err := s.Registry.EnterOwnerPhone(ctx, s.clerk, door.Properties[0].PropertyID, typed); err != nil {
 			return err
 		}
 	}
@@ -124,7 +124,7 @@ func (s *Street) applyFor(ctx context.Context, estate string, door doors.Door,
 	home := door.Properties[0]
 	r.openID = fmt.Sprintf("demo-answerer-%02d", len(s.answerers)+1)
 	s.answerers = append(s.answerers, r.openID)
-	_, person, err := s.Identity.EnterWechat(ctx, s.platform.LoginCode(r.openID), "演示手机")
+	_, person, err := s.Identity.LogInResident(ctx, s.platform.LoginCode(r.openID), "演示手机")
 	if err != nil {
 		return r, "", err
 	}

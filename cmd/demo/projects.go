@@ -58,7 +58,7 @@ func (s *Street) createProject(ctx context.Context, estate string) (*model.Proje
 			{Class: model.ClassBasic, Item: "屋面防水", Unit: "平方米", Quantity: homes.Heads * 25_00},
 			{Class: model.ClassComplete, Item: "停车位", Unit: "个", Quantity: homes.Heads / 2 * 100},
 		},
-		Money: map[model.InvestedSource]quantity.Fen{model.OfState: n * 12_000_00, model.OfCounty: n * 6_000_00,
+		Money: map[model.InvestedSource]quantity.Fen{model.OfCentralGovernment: n * 12_000_00, model.OfCounty: n * 6_000_00,
 			model.OfPipelines: n * 2_000_00},
 	})
 	if err != nil {
@@ -76,7 +76,8 @@ func (s *Street) createProject(ctx context.Context, estate string) (*model.Proje
 // list.
 func (s *Street) completeRegistry(ctx context.Context, estate string) error {
 	const reason = "房产档案"
-	_, err := s.Registry.DateEstate(ctx, s.clerk, s.estates[estate], registry.Dates{BuiltYear: new(1992), Reason: reason})
+	_, err := s.Registry.SetEstateDates(ctx, s.clerk, s.estates[estate],
+		registry.Dates{BuiltYear: new(1992), Reason: reason})
 	if err != nil {
 		return err
 	}
@@ -118,13 +119,13 @@ func (s *Street) underConstruction(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		if _, err := s.Projects.Report(ctx, s.clerk, p, r, []string{photo}); err != nil {
+		if _, err := s.Projects.AddReport(ctx, s.clerk, p, r, []string{photo}); err != nil {
 			return err
 		}
 	}
 	s.clock.daysAgo(0)
 	today := s.today()
-	_, err = s.Projects.Raise(ctx, s.clerk, p, model.ProjectProblem{Words: "2栋门前管沟未设围挡", Owner: "演示建筑公司",
+	_, err = s.Projects.RaiseProblem(ctx, s.clerk, p, model.ProjectProblem{Words: "2栋门前管沟未设围挡", Owner: "演示建筑公司",
 		DueOn: today.AddDays(2)})
 	if err != nil {
 		return err
@@ -138,7 +139,7 @@ func (s *Street) underConstruction(ctx context.Context) error {
 		{UnitID: unit, OnDate: today.AddDays(1), Words: "更换入户水管，九点至十二点停水"}, {OnDate: today.AddDays(1),
 			Words: "院内道路分段开挖，车辆请停到院外"},
 	} {
-		if _, err := s.Projects.Announce(ctx, s.clerk, p, d); err != nil {
+		if _, err := s.Projects.AnnounceWorkDay(ctx, s.clerk, p, d); err != nil {
 			return err
 		}
 	}
@@ -196,7 +197,7 @@ func (s *Street) beginWorks(ctx context.Context, p *model.Project, days int) err
 	}
 	s.clock.turnTo(s.clock.Now().AddDate(0, 0, 21))
 	today := s.today()
-	_, err := s.Projects.Date(ctx, s.clerk, p, map[model.Milestone]projects.Milestone{
+	_, err := s.Projects.SetDates(ctx, s.clerk, p, map[model.Milestone]projects.MilestoneChange{
 		model.SetUp: {Actual: new(quantity.DateOf(p.CreatedAt))}, model.Tendered: {Actual: new(today.AddDays(-7))},
 		model.Started: {Planned: new(today.AddDays(-2)), Actual: &today}, model.Finished: {Planned: new(today.AddDays(days))},
 	})
@@ -223,8 +224,8 @@ func (s *Street) buildProject(ctx context.Context, p *model.Project, ago float64
 		return err
 	}
 	s.clock.daysAgo(ago)
-	done, err := s.Projects.Date(ctx, s.clerk, p,
-		map[model.Milestone]projects.Milestone{model.Finished: {Actual: new(s.today())}})
+	done, err := s.Projects.SetDates(ctx, s.clerk, p,
+		map[model.Milestone]projects.MilestoneChange{model.Finished: {Actual: new(s.today())}})
 	if err != nil {
 		return err
 	}

@@ -81,7 +81,7 @@ func (s *Street) createSchemes(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	shown, err := s.showScheme(ctx, model.ScopeUnit, unit, unitScheme)
+	shown, err := s.publishScheme(ctx, model.ScopeUnit, unit, unitScheme)
 	if err != nil {
 		return err
 	}
@@ -106,7 +106,7 @@ func (s *Street) publiciseBuilding(ctx context.Context, label string) (*model.Sc
 	d := buildingScheme
 	d.title = estate + label + d.title
 	d.coverage = label + d.coverage
-	shown, err := s.showScheme(ctx, model.ScopeBuilding, building, d)
+	shown, err := s.publishScheme(ctx, model.ScopeBuilding, building, d)
 	if err != nil {
 		return nil, err
 	}
@@ -124,7 +124,7 @@ func (s *Street) buildingPassed(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	m, err := s.putScheme(ctx, shown)
+	m, err := s.publishSchemeVote(ctx, shown)
 	if err != nil {
 		return err
 	}
@@ -136,8 +136,8 @@ func (s *Street) buildingPassed(ctx context.Context) error {
 	return s.Voting.SealDue(ctx)
 }
 
-// showScheme creates a renewal scheme and publishes its first version.
-func (s *Street) showScheme(ctx context.Context, kind model.ScopeType, place string,
+// publishScheme creates a renewal scheme and publishes its first version.
+func (s *Street) publishScheme(ctx context.Context, kind model.ScopeType, place string,
 	d demoScheme) (*model.Scheme, error) {
 	draft := d.toDraft(quantity.DateOf(s.clock.Now()).AddDays(60), "")
 	if kind == model.ScopeEstate {
@@ -159,7 +159,7 @@ func (s *Street) showScheme(ctx context.Context, kind model.ScopeType, place str
 }
 
 func (s *Street) publiciseScheme(ctx context.Context, shown *model.Scheme) error {
-	n, err := s.Schemes.Announce(ctx, s.clerk, shown, 10)
+	n, err := s.Schemes.DraftPublicityNotice(ctx, s.clerk, shown, 10)
 	if err != nil {
 		return err
 	}
@@ -167,9 +167,9 @@ func (s *Street) publiciseScheme(ctx context.Context, shown *model.Scheme) error
 	return err
 }
 
-// putScheme publishes an owners' vote on the scheme's published version. The vote opens 16 days later, so that the
-// owners can read the scheme first.
-func (s *Street) putScheme(ctx context.Context, shown *model.Scheme) (*model.Motion, error) {
+// publishSchemeVote publishes an owners' vote on the scheme's published version. The vote opens 16 days later, so that
+// the owners can read the scheme first.
+func (s *Street) publishSchemeVote(ctx context.Context, shown *model.Scheme) (*model.Motion, error) {
 	now := s.clock.Now()
 	m, err := s.Schemes.DraftMotion(ctx, s.clerk, shown, schemes.Vote{Kind: model.Ordinary, OpensAt: now.AddDate(0, 0, 16),
 		ClosesAt: s.today().AddDays(30).Start().Add(closesAt), DoorList: true})

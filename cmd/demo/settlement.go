@@ -54,7 +54,7 @@ func (s *Street) agreeOnLift(ctx context.Context, estate string) (*lifts.Plan, e
 	if err != nil {
 		return nil, err
 	}
-	p, m, err := s.putLift(ctx, unit)
+	p, m, err := s.publishLiftVote(ctx, unit)
 	if err != nil {
 		return nil, err
 	}
@@ -65,8 +65,8 @@ func (s *Street) agreeOnLift(ctx context.Context, estate string) (*lifts.Plan, e
 	return p, s.signLift(ctx, p, "")
 }
 
-// putLift creates a lift plan for a stairwell, posts it for publicity (公示) and publishes the vote on it.
-func (s *Street) putLift(ctx context.Context, unit string) (*lifts.Plan, *model.Motion, error) {
+// publishLiftVote creates a lift plan for a stairwell, posts it for publicity (公示) and publishes the vote on it.
+func (s *Street) publishLiftVote(ctx context.Context, unit string) (*lifts.Plan, *model.Motion, error) {
 	sharing := share.Sharing{Mode: share.Coefficient,
 		Coefficients: map[int]int64{1: 0, 2: 50, 3: 100, 4: 110, 5: 120, 6: 130, 7: 140, 8: 150}}
 	p, err := s.Lifts.Create(ctx, s.clerk, lifts.Draft{UnitID: unit, Title: "按楼层分摊", Terms: demoTerms(sharing)})

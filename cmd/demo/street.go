@@ -77,7 +77,7 @@ func (s *Street) Seed(ctx context.Context) error {
 		s.importRoster, s.createStaff, s.seedAbsentOwners, s.importSmallEstates, s.seedWaitingAnswers, s.seedTrial,
 		s.prepareVotes, s.foundCommittee,
 		s.liftVariants, s.liftSettled, s.liftSealed, s.liftIntents, s.signHalf, s.liftSteps,
-		s.liftMoney, s.schemeOpen, s.createSchemes, s.liftScheduled, s.surveyWishes, s.publiciseParking, s.surveyClosing,
+		s.liftMoney, s.schemeOpen, s.createSchemes, s.liftScheduled, s.surveyWishes, s.publiciseParking, s.seedClosingPoll,
 		s.fileCases, s.createProjects, s.assemblySealed, s.assemblyOpen,
 		s.estateMoney, s.runCollection, s.seedStages, s.askToBind,
 	} {
@@ -170,7 +170,7 @@ func (s *Street) createStaff(ctx context.Context) error {
 
 // assignGrid assigns the first two buildings of the estate 临江花园 to a grid worker (网格员).
 func (s *Street) assignGrid(ctx context.Context, id string) error {
-	member, err := s.Voting.Doors.InGrid(ctx, s.clerk, id)
+	member, err := s.Voting.Doors.FindGridMember(ctx, s.clerk, id)
 	if err != nil {
 		return err
 	}
@@ -214,7 +214,7 @@ func (s *Street) liftSealed(ctx context.Context) error {
 // ballot conflicts with the ballot cast on the phone.
 func (s *Street) schemeOpen(ctx context.Context) error {
 	s.clock.daysAgo(40)
-	shown, err := s.showScheme(ctx, model.ScopeEstate, s.estates["临江花园"], estateScheme)
+	shown, err := s.publishScheme(ctx, model.ScopeEstate, s.estates["临江花园"], estateScheme)
 	if err != nil {
 		return err
 	}
@@ -222,7 +222,7 @@ func (s *Street) schemeOpen(ctx context.Context) error {
 		return err
 	}
 	s.clock.daysAgo(18)
-	m, err := s.putScheme(ctx, shown)
+	m, err := s.publishSchemeVote(ctx, shown)
 	if err != nil {
 		return err
 	}
@@ -263,7 +263,7 @@ func (s *Street) publiciseParking(ctx context.Context) error {
 		if r.openID != s.first {
 			continue
 		}
-		objection, err := s.Notices.Object(ctx, r.caller, n.ID, "停车位挡住了一楼的采光", nil)
+		objection, err := s.Notices.FileObjection(ctx, r.caller, n.ID, "停车位挡住了一楼的采光", nil)
 		if err != nil {
 			return err
 		}
@@ -284,7 +284,7 @@ func (s *Street) publiciseParking(ctx context.Context) error {
 	}
 	s.clock.daysAgo(1)
 	from := s.today().AddDays(4).Start().Add(15 * time.Hour)
-	m, err := s.Notices.CallMeeting(ctx, s.clerk, notices.Call{
+	m, err := s.Notices.CallMeeting(ctx, s.clerk, notices.MeetingRequest{
 		Kind: model.Mobilisation, Title: "临江花园改造动员会", Place: "社区党群服务中心二楼", Agenda: "1. 介绍改造方案\n2. 现场答疑",
 		AudienceType: model.ToEstate, AudienceID: s.estates["临江花园"], From: from, Until: from.Add(2 * time.Hour),
 	})
@@ -300,9 +300,9 @@ func (s *Street) publiciseParking(ctx context.Context) error {
 	return s.Messages.Push(ctx)
 }
 
-// surveyClosing seeds a willingness poll (意愿征询) that closes in a day and a half, and reminds the voters who have not
+// seedClosingPoll seeds a willingness poll (意愿征询) that closes in a day and a half, and reminds the voters who have not
 // answered. WeChat rejects one reminder, so that the office has an undelivered message to look at.
-func (s *Street) surveyClosing(ctx context.Context) error {
+func (s *Street) seedClosingPoll(ctx context.Context) error {
 	s.clock.daysAgo(12)
 	now := s.clock.Now()
 	m, err := s.publishMotion(ctx, "石岭小区", voting.Draft{
@@ -316,7 +316,7 @@ func (s *Street) surveyClosing(ctx context.Context) error {
 	if err := s.castBallots(ctx, m, 8, "aaoa....a......."); err != nil {
 		return err
 	}
-	if err := s.bindSilent(ctx, m, 6); err != nil {
+	if err := s.bindNonVoters(ctx, m, 6); err != nil {
 		return err
 	}
 	s.clock.daysAgo(0.1)
@@ -330,8 +330,8 @@ func (s *Street) surveyClosing(ctx context.Context) error {
 	return s.Messages.Push(ctx)
 }
 
-// bindSilent gives accounts (绑定) to owners who have not voted on the motion. The argument most limits their number.
-func (s *Street) bindSilent(ctx context.Context, m *model.Motion, most int) error {
+// bindNonVoters gives accounts (绑定) to owners who have not voted on the motion. The argument most limits their number.
+func (s *Street) bindNonVoters(ctx context.Context, m *model.Motion, most int) error {
 	doors, _, err := s.Voting.Doors.List(ctx, doors.Query{MotionID: m.ID, Participation: doors.NotYet, Limit: most})
 	for _, door := range doors {
 		if _, _, err := s.bindOwner(ctx, m, door); err != nil {
@@ -463,7 +463,7 @@ func (s *Street) bindOwner(ctx context.Context, m *model.Motion, door doors.Door
 	r, known := s.phones[owner.Document]
 	if !known {
 		r.openID = fmt.Sprintf("demo-resident-%03d", len(s.phones)+1)
-		_, person, err := s.Identity.EnterWechat(ctx, s.platform.LoginCode(r.openID), "演示手机")
+		_, person, err := s.Identity.LogInResident(ctx, s.platform.LoginCode(r.openID), "演示手机")
 		if err != nil {
 			return resident{}, false, err
 		}

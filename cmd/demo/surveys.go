@@ -28,7 +28,7 @@ func (s *Street) surveySatisfaction(ctx context.Context, estate string, ago floa
 		return err
 	}
 	s.clock.daysAgo(ago - 16)
-	_, err = s.Surveys.OpenResults(ctx, s.clerk, survey.ID, true)
+	_, err = s.Surveys.SetResultsPublic(ctx, s.clerk, survey.ID, true)
 	return err
 }
 
@@ -132,7 +132,7 @@ func (s *Street) doorToDoor(ctx context.Context, v *model.Survey, some, of int) 
 			reply = surveys.Reply{Visit: model.VisitAnswered, Relation: model.RelationOwner,
 				Answers: householdAnswers(questions, i)}
 		}
-		home, err := s.Surveys.HasDoor(ctx, s.clerk, v, d.PropertyID)
+		home, err := s.Surveys.FindHome(ctx, s.clerk, v, d.PropertyID)
 		if err != nil {
 			return err
 		}

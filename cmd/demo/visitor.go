@@ -44,7 +44,7 @@ func (s *Street) bindVisitor(ctx context.Context, m *model.Motion) error {
 // person trying the demo, and only its signature is missing from the cost agreement.
 func (s *Street) awaitVisitor(ctx context.Context, home *model.Property) error {
 	s.clock.daysAgo(38.8)
-	p, m, err := s.putLift(ctx, home.UnitID)
+	p, m, err := s.publishLiftVote(ctx, home.UnitID)
 	if err != nil {
 		return err
 	}
@@ -64,7 +64,7 @@ func (s *Street) awaitVisitor(ctx context.Context, home *model.Property) error {
 // askToBind seeds a binding request (绑定) for the office to decide, from a buyer who is not on the owners' list yet.
 func (s *Street) askToBind(ctx context.Context) error {
 	s.clock.daysAgo(0.5)
-	_, person, err := s.Identity.EnterWechat(ctx, s.platform.LoginCode("demo-applicant"), "演示手机")
+	_, person, err := s.Identity.LogInResident(ctx, s.platform.LoginCode("demo-applicant"), "演示手机")
 	if err != nil {
 		return err
 	}

@@ -13,7 +13,7 @@ import (
 )
 
 // ErrBusy is returned when the limit on concurrent work is reached, either for the requesting person or in total.
-var ErrBusy = fault.New(fault.Unavailable, "busy", "正在处理的内容太多，请稍候再试").After(5 * time.Second)
+var ErrBusy = fault.New(fault.Unavailable, "busy", "正在处理的内容太多，请稍候再试").WithRetryAfter(5 * time.Second)
 
 // HalfTheCores returns half the number of CPU cores, and at least 1. It is the limit on concurrent heavy jobs, so that
 // the rest of the server stays responsive.

@@ -69,8 +69,8 @@ func (e *Error) With(f Field) *Error {
 	return &c
 }
 
-// Because returns a copy of e that takes its message from cause, if cause is an Error.
-func (e *Error) Because(cause error) *Error {
+// WithDetailOf returns a copy of e that takes its message from cause, if cause is an Error.
+func (e *Error) WithDetailOf(cause error) *Error {
 	c := *e
 	var refused *Error
 	if errors.As(cause, &refused) {
@@ -79,22 +79,22 @@ func (e *Error) Because(cause error) *Error {
 	return &c
 }
 
-// Saying returns a copy of e with a more specific message for the user.
-func (e *Error) Saying(detail string) *Error {
+// WithDetail returns a copy of e with a more specific message for the user.
+func (e *Error) WithDetail(detail string) *Error {
 	c := *e
 	c.Detail = detail
 	return &c
 }
 
-// After returns a copy of e that tells the client how long to wait before it retries.
-func (e *Error) After(wait time.Duration) *Error {
+// WithRetryAfter returns a copy of e that tells the client how long to wait before it retries.
+func (e *Error) WithRetryAfter(wait time.Duration) *Error {
 	c := *e
 	c.RetryAfter = wait
 	return &c
 }
 
-// Carrying returns a copy of e that adds a named value to the API's error response.
-func (e *Error) Carrying(name string, value any) *Error {
+// WithExtra returns a copy of e that adds a named value to the API's error response.
+func (e *Error) WithExtra(name string, value any) *Error {
 	c := *e
 	c.Extra = maps.Clone(e.Extra)
 	if c.Extra == nil {

@@ -41,12 +41,12 @@ func TestAPictureIsJudgedByItsWorkBeforeItIsDecoded(t *testing.T) {
 		content []byte
 		refused *fault.Error
 	}{
-		"a quarter of a million scans": {scanned(t, 250_000), ErrPicture},
-		"one scan too many":            {scanned(t, mostScans), ErrPicture},
+		"a quarter of a million scans": {scanned(t, 250_000), ErrPictureTooLarge},
+		"one scan too many":            {scanned(t, mostScans), ErrPictureTooLarge},
 		"as many as programs write":    {scanned(t, mostScans-1), nil},
-		"a million segments":           {segmented(t, 1_000_000), ErrPicture},
+		"a million segments":           {segmented(t, 1_000_000), ErrPictureTooLarge},
 		"remarks of a camera":          {segmented(t, 300), nil},
-		"5,001 × 5,001, held whole":    {progressive(5001), ErrPicture},
+		"5,001 × 5,001, held whole":    {progressive(5001), ErrPictureTooLarge},
 		"12 megapixels, held whole":    {progressive(3400), nil},
 	} {
 		if err := checkScans(c.content); c.refused == nil && err != nil || c.refused != nil && !errors.Is(err, c.refused) {
@@ -56,7 +56,7 @@ func TestAPictureIsJudgedByItsWorkBeforeItIsDecoded(t *testing.T) {
 	if _, _, err := cleanContent(t.Context(), segmented(t, 300)); err != nil {
 		t.Errorf("a photo with remarks: %v", err)
 	}
-	if _, _, err := cleanContent(t.Context(), scanned(t, 250_000)); !errors.Is(err, ErrPicture) {
+	if _, _, err := cleanContent(t.Context(), scanned(t, 250_000)); !errors.Is(err, ErrPictureTooLarge) {
 		t.Errorf("sent: %v", err)
 	}
 }
@@ -96,22 +96,22 @@ func TestAPDFIsReadAsAReaderReadsIt(t *testing.T) {
 		refused *fault.Error
 	}{
 		"as office programs write it":     {objects(t, plain, harmless), nil},
-		"a script in a compressed stream": {objects(t, plain, script), ErrActive},
+		"a script in a compressed stream": {objects(t, plain, script), ErrPDFActiveContent},
 		"its name written with #": {[]byte(strings.Replace(pdf, "/Catalog",
-			"/Catalog/OpenAction<</S/J#61va#53cript>>", 1)), ErrActive},
+			"/Catalog/OpenAction<</S/J#61va#53cript>>", 1)), ErrPDFActiveContent},
 		"both": {objects(t, plain, strings.Replace(script, "/JavaScript", "/#4aavaScrip#74",
-			1)), ErrActive},
+			1)), ErrPDFActiveContent},
 		"the stream's own names with #": {objects(t, "<</N 1/Fi#72st 4/Filt#65r/Fl#61teDecode/Length 9>>", script),
-			ErrActive},
+			ErrPDFActiveContent},
 		"the filter in a list": {objects(t, "<</N 1/First 4/Filter[/FlateDecode]/Length 9>>", script),
-			ErrActive},
+			ErrPDFActiveContent},
 		"brackets in texts around it": {objects(t, `<</X(>>stream obj \()/Y<3E3E>/N 1/First 4/Filter/FlateDecode>>`,
-			script), ErrActive},
+			script), ErrPDFActiveContent},
 		"packed as no office program does": {objects(t, "<</N 1/First 4/Filter[/ASCIIHexDecode/FlateDecode]>>", harmless),
-			ErrActive},
-		"the filter named elsewhere": {objects(t, "<</N 1/First 4/Filter 7 0 R>>", harmless), ErrActive},
+			ErrPDFActiveContent},
+		"the filter named elsewhere": {objects(t, "<</N 1/First 4/Filter 7 0 R>>", harmless), ErrPDFActiveContent},
 		"filtered once more by its parameter": {objects(t, "<</N 1/First 4/Filter/FlateDecode/DecodeParms<</Predictor 12>>>>",
-			harmless), ErrActive},
+			harmless), ErrPDFActiveContent},
 		"a bomb": {objects(t, plain, strings.Repeat(" ", mostUnpacked)), ErrDamaged},
 		"a name that only begins so": {[]byte(strings.Replace(pdf, "/Catalog", "/Catalog/JavaScripts 1/Launcher 2",
 			1)), nil},

@@ -23,9 +23,9 @@ import (
 	"gongdi/model"
 )
 
-func openShelf(t *testing.T) (*filestest.Shelf, Storage) {
+func openShelf(t *testing.T) (*filestest.FakeBucket, Storage) {
 	t.Helper()
-	s := &filestest.Shelf{Objects: map[string][]byte{}}
+	s := &filestest.FakeBucket{Objects: map[string][]byte{}}
 	web := httptest.NewServer(s)
 	t.Cleanup(web.Close)
 	p, err := Open(t.Context(), "s3://uploads/street?region=cn&endpoint="+web.URL, Keys{"access", "secret"})
@@ -73,7 +73,7 @@ func TestAPlaceKeepsWhatItIsGiven(t *testing.T) {
 }
 
 func TestABucketThatIsNotThereStopsTheStart(t *testing.T) {
-	s := &filestest.Shelf{Objects: map[string][]byte{}}
+	s := &filestest.FakeBucket{Objects: map[string][]byte{}}
 	web := httptest.NewServer(s)
 	t.Cleanup(web.Close)
 	for name, c := range map[string]struct {
@@ -103,8 +103,8 @@ func service(t *testing.T, db *store.DB, p Storage, now *time.Time) *Service {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return &Service{DB: db, Vault: keys, Place: p, Clock: func() time.Time { return *now },
-		Drawing: &capacity.Queue{AtOnce: 2, Waiting: 9}}
+	return &Service{DB: db, Vault: keys, Storage: p, Clock: func() time.Time { return *now },
+		ImageQueue: &capacity.Queue{AtOnce: 2, Waiting: 9}}
 }
 
 // TestUploadsInABucketAreSealedSmallAndSwept goes through the life of uploads.
@@ -132,7 +132,7 @@ func TestUploadsInABucketAreSealedSmallAndSwept(t *testing.T) {
 		}
 		for name, content := range shelf.Objects {
 			if !strings.HasPrefix(name, "street/") || bytes.Contains(content, []byte("%PDF")) ||
-				vault.Sealed(string(content)) == "" {
+				vault.KeyNameOf(string(content)) == "" {
 				t.Errorf("%s is not sealed, or elsewhere", name)
 			}
 		}

@@ -12,8 +12,8 @@ import (
 )
 
 // openAtDomain leads every host name to a stand-in whose bucket answers only at oss.example.cn.
-func openAtDomain(t *testing.T, query string) (*filestest.Shelf, *bucket, error) {
-	shelf := &filestest.Shelf{Objects: map[string][]byte{}, Domain: "oss.example.cn"}
+func openAtDomain(t *testing.T, query string) (*filestest.FakeBucket, *bucket, error) {
+	shelf := &filestest.FakeBucket{Objects: map[string][]byte{}, Domain: "oss.example.cn"}
 	web := httptest.NewServer(shelf)
 	t.Cleanup(web.Close)
 	dial := func(ctx context.Context, network, _ string) (net.Conn, error) {

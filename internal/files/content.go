@@ -23,15 +23,15 @@ var (
 	ErrTooLarge    = fault.New(fault.TooLarge, "file_too_large", "文件超过 20 MB，请压缩后再上传")
 	ErrUnsupported = fault.New(fault.Invalid, "file_type_unsupported",
 		"只能上传 JPEG、PNG、WebP 图片、PDF 文件或 MP3、AAC、M4A、AMR、WAV、WebM、Ogg 录音")
-	ErrHEIC    = fault.New(fault.Invalid, "file_type_heic", "暂不支持 HEIC 照片，请在手机相机设置中改为“兼容性最佳”（JPEG）后再拍")
-	ErrDamaged = fault.New(fault.Invalid, "file_damaged", "文件已损坏，打不开，请重新拍摄或扫描")
-	ErrPicture = fault.New(fault.Invalid, "picture_too_large", "图片尺寸过大，请缩小后再上传")
-	ErrActive  = fault.New(fault.Invalid, "pdf_active", "PDF 文件中含有加密或可执行内容，请重新扫描")
+	ErrHEIC             = fault.New(fault.Invalid, "file_type_heic", "暂不支持 HEIC 照片，请在手机相机设置中改为“兼容性最佳”（JPEG）后再拍")
+	ErrDamaged          = fault.New(fault.Invalid, "file_damaged", "文件已损坏，打不开，请重新拍摄或扫描")
+	ErrPictureTooLarge  = fault.New(fault.Invalid, "picture_too_large", "图片尺寸过大，请缩小后再上传")
+	ErrPDFActiveContent = fault.New(fault.Invalid, "pdf_active", "PDF 文件中含有加密或可执行内容，请重新扫描")
 )
 
-// Limits and media types of uploads. Largest is the maximum size of an upload in bytes.
+// Limits and media types of uploads. MaxUploadSize is the maximum size of an upload in bytes.
 const (
-	Largest       = 20 << 20
+	MaxUploadSize = 20 << 20
 	maxSidePixels = 12_000     // the maximum width or height of a picture, in pixels
 	mostArea      = 50_000_000 // the maximum number of pixels in a picture
 	quality       = 88
@@ -42,7 +42,7 @@ const (
 	pdfMarker     = "%PDF-"
 
 	drawnWithin = 30 * time.Second
-	mostDrawn   = 2 * Largest // the maximum size of a re-encoded picture, in bytes
+	mostDrawn   = 2 * MaxUploadSize // the maximum size of a re-encoded picture, in bytes
 )
 
 // cleanContent validates an upload by its content, not its name, and returns its media type and the bytes to store. A
@@ -51,7 +51,7 @@ func cleanContent(ctx context.Context, content []byte) (mediaType string, kept [
 	switch {
 	case len(content) == 0:
 		return "", nil, ErrEmpty
-	case len(content) > Largest:
+	case len(content) > MaxUploadSize:
 		return "", nil, ErrTooLarge
 	}
 	found := mimetype.Detect(content)
@@ -92,42 +92,42 @@ func redrawPicture(ctx context.Context, content []byte, draw func(io.Writer, ima
 		return nil, ErrDamaged
 	}
 	if size.Width > maxSidePixels || size.Height > maxSidePixels || size.Width*size.Height > mostArea {
-		return nil, ErrPicture
+		return nil, ErrPictureTooLarge
 	}
 	limited, cancel := context.WithTimeout(ctx, drawnWithin)
 	defer cancel()
-	decoded, _, err := image.Decode(whileWanted{limited, bytes.NewReader(content), nil})
+	decoded, _, err := image.Decode(contextIO{limited, bytes.NewReader(content), nil})
 	var out bytes.Buffer
 	if err == nil {
-		err = draw(whileWanted{limited, nil, &out}, decoded)
+		err = draw(contextIO{limited, nil, &out}, decoded)
 	}
 	switch {
 	case ctx.Err() != nil:
 		return nil, fmt.Errorf("draw a picture: %w", ctx.Err())
 	case limited.Err() != nil, out.Len() > mostDrawn:
-		return nil, ErrPicture
+		return nil, ErrPictureTooLarge
 	case err != nil:
 		return nil, ErrDamaged
 	}
 	return out.Bytes(), nil
 }
 
-// whileWanted is a reader and writer that fails once its context has ended. It cancels image decoders and encoders,
+// contextIO is a reader and writer that fails once its context has ended. It cancels image decoders and encoders,
 // which take no context.
-type whileWanted struct {
+type contextIO struct {
 	ctx  context.Context
 	from io.Reader
 	to   io.Writer
 }
 
-func (w whileWanted) Read(p []byte) (int, error) {
+func (w contextIO) Read(p []byte) (int, error) {
 	if err := w.ctx.Err(); err != nil {
 		return 0, err
 	}
 	return w.from.Read(p)
 }
 
-func (w whileWanted) Write(p []byte) (int, error) {
+func (w contextIO) Write(p []byte) (int, error) {
 	if err := w.ctx.Err(); err != nil {
 		return 0, err
 	}

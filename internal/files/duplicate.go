@@ -22,7 +22,7 @@ func (s *Service) Duplicate(ctx context.Context, caller model.Caller, of model.A
 		if err := s.CheckRoom(); err != nil {
 			return nil, err
 		}
-		sealed, err := s.Place.Get(ctx, f.ID)
+		sealed, err := s.Storage.Get(ctx, f.ID)
 		if err != nil {
 			return nil, err
 		}
@@ -31,7 +31,7 @@ func (s *Service) Duplicate(ctx context.Context, caller model.Caller, of model.A
 		if err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error { return tx.Create(&again).Error }); err != nil {
 			return nil, fmt.Errorf("duplicate file %s: %w", f.ID, err)
 		}
-		if err := s.Place.Put(ctx, again.ID, sealed); err != nil {
+		if err := s.Storage.Put(ctx, again.ID, sealed); err != nil {
 			return nil, err
 		}
 		ids = append(ids, again.ID)

@@ -24,12 +24,12 @@ import (
 
 // Service stores and retrieves uploaded files.
 type Service struct {
-	DB    *store.DB
-	Vault *vault.Vault
-	Place Storage
+	DB      *store.DB
+	Vault   *vault.Vault
+	Storage Storage
 	store.Clock
-	// Drawing limits how many pictures are re-encoded at once, and thereby the memory used.
-	Drawing *capacity.Queue
+	// ImageQueue limits how many pictures are re-encoded at once, and thereby the memory used.
+	ImageQueue *capacity.Queue
 }
 
 const content vault.Field = "file.content"
@@ -72,24 +72,24 @@ func (s *Service) storeUpload(ctx context.Context, caller model.Caller, from io.
 		return nil, fmt.Errorf("keep an upload: %w", err)
 	}
 	if err := s.checkQuota(ctx, caller); err != nil { // check again: concurrent uploads see each other's rows here
-		return nil, errors.Join(err, s.giveUp(ctx, f.ID))
+		return nil, errors.Join(err, s.discardUpload(ctx, f.ID))
 	}
-	if err := s.Place.Put(ctx, f.ID, sealed); err != nil {
+	if err := s.Storage.Put(ctx, f.ID, sealed); err != nil {
 		return nil, err
 	}
 	return f, nil
 }
 
 // readUpload reads, validates and encrypts an upload, and returns its row and the encrypted content. It waits in the
-// Drawing queue, because each upload takes a core and several times its size in memory.
+// ImageQueue, because each upload takes a core and several times its size in memory.
 func (s *Service) readUpload(ctx context.Context, caller model.Caller, from io.Reader,
 	clean cleaner) (*model.File, []byte, error) {
-	leave, err := s.Drawing.Enter(ctx, caller.ID)
+	leave, err := s.ImageQueue.Enter(ctx, caller.ID)
 	if err != nil {
 		return nil, nil, err
 	}
 	defer leave()
-	sent, err := io.ReadAll(io.LimitReader(from, Largest+1))
+	sent, err := io.ReadAll(io.LimitReader(from, MaxUploadSize+1))
 	if err != nil {
 		return nil, nil, fmt.Errorf("read an upload: %w", err)
 	}
@@ -105,7 +105,7 @@ func (s *Service) readUpload(ctx context.Context, caller model.Caller, from io.R
 		ID: store.NewID(), OwnerKind: caller.Kind, OwnerID: caller.ID, MediaType: mediaType,
 		Size: int64(len(kept)), Digest: hex.EncodeToString(sum.Sum(nil)), CreatedAt: s.Now(),
 	}
-	return f, []byte(s.Vault.Seal(content, string(kept))), nil
+	return f, []byte(s.Vault.Encrypt(content, string(kept))), nil
 }
 
 const filesByID = "SELECT * FROM files WHERE id IN ?"
@@ -152,9 +152,9 @@ func canAttach(f model.File, caller model.Caller, about model.About) bool {
 	return f.OwnerKind == caller.Kind && f.OwnerID == caller.ID
 }
 
-// DetachBut detaches the given record's files, except those in ids. The clean-up of unattached uploads then removes
+// DetachExcept detaches the given record's files, except those in ids. The clean-up of unattached uploads then removes
 // them, unless they are attached again first.
-func DetachBut(tx *gorm.DB, about model.About, ids []string) error {
+func DetachExcept(tx *gorm.DB, about model.About, ids []string) error {
 	return Move(tx, about, model.About{}, ids...)
 }
 
@@ -280,14 +280,14 @@ func (s *Service) findFile(ctx context.Context, id, query string, args ...any) (
 var ErrLost = fault.New(fault.NotFound, "file_lost", "这个文件已丢失，请向提供文件的人索取")
 
 func (s *Service) readContent(ctx context.Context, id string) ([]byte, error) {
-	sealed, err := s.Place.Get(ctx, id)
+	sealed, err := s.Storage.Get(ctx, id)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, fmt.Errorf("%w: %w", ErrLost, err)
 	}
 	if err != nil {
 		return nil, err
 	}
-	kept, err := s.Vault.Reveal(content, string(sealed))
+	kept, err := s.Vault.Decrypt(content, string(sealed))
 	if err != nil {
 		return nil, fmt.Errorf("read file %s: %w", id, err)
 	}
@@ -358,7 +358,7 @@ func (s *Service) RemoveUnused(ctx context.Context) error {
 		return fmt.Errorf("find uploads to remove: %w", err)
 	}
 	for _, id := range ids {
-		if err := errors.Join(s.Place.Remove(ctx, thumbID(id)), s.Place.Remove(ctx, id)); err != nil {
+		if err := errors.Join(s.Storage.Remove(ctx, thumbID(id)), s.Storage.Remove(ctx, id)); err != nil {
 			return err
 		}
 		err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error { return tx.Exec("DELETE FROM files WHERE id = ?", id).Error })

@@ -48,15 +48,15 @@ func (f *Folder) Close() error { return f.root.Close() }
 func (f *Folder) Path() string { return f.root.Name() }
 
 // Free returns the free space of the folder's disk, in bytes.
-func (f *Folder) Free() (uint64, error) { return store.Free(f.root.Name()) }
+func (f *Folder) Free() (uint64, error) { return store.FreeDiskSpace(f.root.Name()) }
 
 // PathOf returns an upload's path relative to its folder or bucket.
 func PathOf(id string) string {
 	return path.Join(id[max(len(id)-2, 0):], id) // the end of an id is random; its beginning is a timestamp
 }
 
-// HalfSuffix is appended to a file's name while the file is being written.
-const HalfSuffix = ".half"
+// PartialSuffix is appended to a file's name while the file is being written.
+const PartialSuffix = ".half"
 
 // Put writes a file whole or not at all: it is on the disk when Put returns.
 func (f *Folder) Put(ctx context.Context, id string, content []byte) error {
@@ -67,7 +67,7 @@ func (f *Folder) Put(ctx context.Context, id string, content []byte) error {
 func (f *Folder) WriteObject(ctx context.Context, name string, content io.Reader, size int64) error {
 	f.writing.Lock()
 	defer f.writing.Unlock()
-	half := name + HalfSuffix
+	half := name + PartialSuffix
 	if err := f.root.Remove(half); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("write file %s: %w", name, err)
 	}

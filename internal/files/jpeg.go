@@ -9,8 +9,8 @@ const (
 	mostAreaProgressive = 25_000_000
 )
 
-// checkScans returns ErrPicture if a JPEG has too many scans or segments, or is progressive and too large. It counts
-// them as the decoder would meet them.
+// checkScans returns ErrPictureTooLarge if a JPEG has too many scans or segments, or is progressive and too large. It
+// counts them as the decoder would meet them.
 func checkScans(content []byte) error {
 	scans, segments := 0, 0
 	for at := 2; at+3 < len(content); {
@@ -30,12 +30,12 @@ func checkScans(content []byte) error {
 			scans++
 		}
 		if scans > mostScans || segments > mostSegments {
-			return ErrPicture
+			return ErrPictureTooLarge
 		}
 		if marker == 0xc2 && at+9 <= len(content) {
 			height, width := int(content[at+5])<<8|int(content[at+6]), int(content[at+7])<<8|int(content[at+8])
 			if width*height > mostAreaProgressive {
-				return ErrPicture
+				return ErrPictureTooLarge
 			}
 		}
 		at += 2 + int(content[at+2])<<8 + int(content[at+3])

@@ -13,11 +13,11 @@ import (
 	"gongdi/model"
 )
 
-// LargestMade is the maximum size, in bytes, of a file that the program generates, such as an export.
-const LargestMade = 128 << 20
+// MaxGeneratedSize is the maximum size, in bytes, of a file that the program generates, such as an export.
+const MaxGeneratedSize = 128 << 20
 
-// ErrMadeTooLarge is returned when a generated file exceeds LargestMade. It asks the user to export less.
-var ErrMadeTooLarge = fault.New(fault.TooLarge, "export_too_large", "导出的文件太大，请缩小范围")
+// ErrGeneratedTooLarge is returned when a generated file exceeds MaxGeneratedSize. It asks the user to export less.
+var ErrGeneratedTooLarge = fault.New(fault.TooLarge, "export_too_large", "导出的文件太大，请缩小范围")
 
 // NewFile is a file that the program makes for a member of staff.
 type NewFile struct {
@@ -30,8 +30,8 @@ type NewFile struct {
 // Store encrypts and stores a file that the program has generated, and attaches it to the record m.About at once.
 func (s *Service) Store(ctx context.Context, m NewFile) (*model.File, error) {
 	kept := m.Content
-	if len(kept) > LargestMade {
-		return nil, ErrMadeTooLarge
+	if len(kept) > MaxGeneratedSize {
+		return nil, ErrGeneratedTooLarge
 	}
 	sum := sm3.Sum(kept)
 	f := &model.File{
@@ -43,7 +43,7 @@ func (s *Service) Store(ctx context.Context, m NewFile) (*model.File, error) {
 	if err != nil {
 		return nil, fmt.Errorf("keep a file of %s %s: %w", m.About.Type, m.About.ID, err)
 	}
-	return f, s.Place.Put(ctx, f.ID, []byte(s.Vault.Seal(content, string(kept))))
+	return f, s.Storage.Put(ctx, f.ID, []byte(s.Vault.Encrypt(content, string(kept))))
 }
 
 // DiscardWhere marks for removal the files that are attached to records of aboutType and match an SQL condition.

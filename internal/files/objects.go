@@ -65,7 +65,7 @@ func (f *Folder) OpenObject(_ context.Context, name string) (io.ReadCloser, erro
 
 // RemoveObject implements Objects. It also removes what an interrupted write left.
 func (f *Folder) RemoveObject(_ context.Context, name string) error {
-	for _, one := range []string{name, name + HalfSuffix} {
+	for _, one := range []string{name, name + PartialSuffix} {
 		if err := f.root.Remove(one); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return fmt.Errorf("remove file %s: %w", name, err)
 		}

@@ -57,7 +57,7 @@ var (
 
 // cleanAttachment is like cleanContent, but also accepts .docx and .xlsx files without active content such as macros.
 func cleanAttachment(ctx context.Context, content []byte) (mediaType string, kept []byte, err error) {
-	if len(content) <= Largest && bytes.HasPrefix(content, []byte(zipMarker)) {
+	if len(content) <= MaxUploadSize && bytes.HasPrefix(content, []byte(zipMarker)) {
 		mediaType, err = checkOffice(content)
 		return mediaType, content, err
 	}

@@ -29,7 +29,7 @@ func checkPDF(content []byte) error {
 		return ErrDamaged
 	}
 	if holdsActive(content) {
-		return ErrActive
+		return ErrPDFActiveContent
 	}
 	// Limit the parsing work. If "obj" occurs without an object, the tokens after it may be read many times. In a valid
 	// file they are read at most twice.
@@ -47,21 +47,21 @@ func checkPDF(content []byte) error {
 			return ErrDamaged
 		}
 		if isStream && len(dictionary) == mostWords {
-			return ErrActive
+			return ErrPDFActiveContent
 		}
 		if !isStream || !slices.Contains(dictionary, "/First") {
 			continue
 		}
 		switch packed, known := compressionOf(dictionary); {
 		case !known:
-			return ErrActive // no normal PDF writer compresses objects this way
+			return ErrPDFActiveContent // no normal PDF writer compresses objects this way
 		case packed:
 			active, err := inflateStream(content[words.afterLine():], &unpacked)
 			if err != nil {
 				return err
 			}
 			if active {
-				return ErrActive
+				return ErrPDFActiveContent
 			}
 		}
 	}

@@ -14,8 +14,9 @@ import (
 
 // Errors that keep uploads from filling the disk.
 var (
-	ErrQuota  = fault.New(fault.TooMany, "upload_quota", "您最近上传的文件太多。请先提交已经上传的，或者两天后再传").After(time.Hour)
-	ErrNoRoom = fault.New(fault.Unavailable, "storage_low", "服务器空间不足，暂时不能上传文件或导出大文件；投票和其他操作不受影响").After(10 * time.Minute)
+	ErrQuota  = fault.New(fault.TooMany, "upload_quota", "您最近上传的文件太多。请先提交已经上传的，或者两天后再传").WithRetryAfter(time.Hour)
+	ErrNoRoom = fault.New(fault.Unavailable, "storage_low",
+		"服务器空间不足，暂时不能上传文件或导出大文件；投票和其他操作不受影响").WithRetryAfter(10 * time.Minute)
 )
 
 // Quotas on one user's uploads of the last two days: the number and bytes of unattached files, and for a resident the
@@ -26,8 +27,8 @@ const (
 	mostOfResident = 1 << 30
 )
 
-// Reserve is the free disk space, in bytes, below which uploads are rejected, so that ballots can still be stored.
-const Reserve = 1 << 30
+// MinFreeBytes is the free disk space, in bytes, below which uploads are rejected, so that ballots can still be stored.
+const MinFreeBytes = 1 << 30
 
 const sentLately = `SELECT COUNT(CASE WHEN about_type = '' THEN 1 END) AS loose_files,
 COALESCE(SUM(CASE WHEN about_type = '' THEN size ELSE 0 END), 0) AS loose,
@@ -46,20 +47,20 @@ func (s *Service) checkQuota(ctx context.Context, caller model.Caller) error {
 	return nil
 }
 
-// CheckRoom returns ErrNoRoom if the file storage has less than Reserve bytes free.
+// CheckRoom returns ErrNoRoom if the file storage has less than MinFreeBytes bytes free.
 func (s *Service) CheckRoom() error {
-	free, err := s.Place.Free()
+	free, err := s.Storage.Free()
 	if err != nil {
 		return fmt.Errorf("see how much room is left for files: %w", err)
 	}
-	if free < Reserve {
+	if free < MinFreeBytes {
 		return ErrNoRoom
 	}
 	return nil
 }
 
-// giveUp marks an upload as discarded, so that the next clean-up removes it.
-func (s *Service) giveUp(ctx context.Context, id string) error {
+// discardUpload marks an upload as discarded, so that the next clean-up removes it.
+func (s *Service) discardUpload(ctx context.Context, id string) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		return tx.Exec("UPDATE files SET about_type = ? WHERE id = ?", discarded, id).Error
 	})

@@ -69,7 +69,7 @@ func TestNobodyFillsTheDisk(t *testing.T) {
 				t.Errorf("%s: %v", name, err)
 			}
 		}
-		s.Place = roomy{folder, Reserve - 1}
+		s.Storage = roomy{folder, MinFreeBytes - 1}
 		if err := send(model.Caller{Kind: model.StaffSession, ID: store.NewID()}); !errors.Is(err, ErrNoRoom) {
 			t.Errorf("below the reserve: %v", err)
 		}

@@ -21,7 +21,7 @@ func TestTheBucketIsInTheHostNameWhereTheServiceInsists(t *testing.T) {
 		"files.example.cn":                         false,
 		"cos.ap-guangzhou.myqcloud.com&style=path": false,
 	} {
-		shelf := &filestest.Shelf{Objects: map[string][]byte{}, HostStyle: hostStyle}
+		shelf := &filestest.FakeBucket{Objects: map[string][]byte{}, HostStyle: hostStyle}
 		web := httptest.NewServer(shelf)
 		dial := func(ctx context.Context, network, _ string) (net.Conn, error) {
 			return (&net.Dialer{}).DialContext(ctx, network, web.Listener.Addr().String())

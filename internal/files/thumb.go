@@ -39,8 +39,8 @@ func (s *Service) Thumbnail(ctx context.Context, about model.About, id string) (
 	}
 	small := *f
 	small.MediaType = typeJPEG
-	if sealed, err := s.Place.Get(ctx, thumbID(id)); err == nil {
-		if kept, err := s.Vault.Reveal(content, string(sealed)); err == nil {
+	if sealed, err := s.Storage.Get(ctx, thumbID(id)); err == nil {
+		if kept, err := s.Vault.Decrypt(content, string(sealed)); err == nil {
 			return &small, []byte(kept), nil
 		}
 	} else if !errors.Is(err, fs.ErrNotExist) {
@@ -50,14 +50,14 @@ func (s *Service) Thumbnail(ctx context.Context, about model.About, id string) (
 	if err != nil {
 		return nil, nil, err
 	}
-	if err := s.Place.Put(ctx, thumbID(id), []byte(s.Vault.Seal(content, string(drawn)))); err != nil {
+	if err := s.Storage.Put(ctx, thumbID(id), []byte(s.Vault.Encrypt(content, string(drawn)))); err != nil {
 		slog.WarnContext(ctx, "a thumbnail is not kept", "file", id, "error", err)
 	}
 	return &small, drawn, nil
 }
 
 func (s *Service) drawThumbnail(ctx context.Context, f *model.File) ([]byte, error) {
-	leave, err := s.Drawing.Enter(ctx, f.OwnerID)
+	leave, err := s.ImageQueue.Enter(ctx, f.OwnerID)
 	if err != nil {
 		return nil, err
 	}
@@ -66,7 +66,7 @@ func (s *Service) drawThumbnail(ctx context.Context, f *model.File) ([]byte, err
 	if err != nil {
 		return nil, err
 	}
-	decoded, _, err := image.Decode(whileWanted{ctx, bytes.NewReader(whole), nil})
+	decoded, _, err := image.Decode(contextIO{ctx, bytes.NewReader(whole), nil})
 	if err != nil {
 		return nil, fmt.Errorf("read picture %s: %w", f.ID, err)
 	}

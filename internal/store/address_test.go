@@ -19,7 +19,7 @@ func TestAPathIsNotReadAsAURI(t *testing.T) {
 		db, err := Open(t.Context(), "sqlite:"+path)
 		must(err)
 		defer db.Close()
-		for _, lock := range []func(context.Context) (func(), error){db.holdFile, db.MarkInUse} {
+		for _, lock := range []func(context.Context) (func(), error){db.lockMigrationFile, db.MarkInUse} {
 			release, err := lock(t.Context())
 			must(err)
 			defer release()

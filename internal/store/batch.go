@@ -157,7 +157,7 @@ type BatchWriter[In, Out any] struct {
 
 type keyedInput[In any] struct {
 	in         In
-	key        Key
+	key        IdempotencyKey
 	repeatable bool
 }
 

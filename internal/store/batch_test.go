@@ -139,7 +139,7 @@ func TestABatchWhoseLastStatementFailsLeavesNothingBehind(t *testing.T) {
 			{"3", "k3", "in a batch"}, // on the same connection, whose BEGIN would commit what was left
 			{"3", "k4", "alone"},
 		} {
-			got, err := w.Do(store.WithKey(t.Context(), store.Key{Scope: "s", Key: c.key}), c.id)
+			got, err := w.Do(store.WithIdempotencyKey(t.Context(), store.IdempotencyKey{Scope: "s", Key: c.key}), c.id)
 			if err != nil || got != c.want {
 				t.Errorf("%+v: %s, %v", c, got, err)
 			}

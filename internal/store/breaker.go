@@ -27,7 +27,7 @@ type serverTimeouts struct {
 var defaultTimeouts = serverTimeouts{silence: 5 * time.Second, ask: 10 * time.Second, pause: 5 * time.Second}
 
 // errSilent is returned when the database server accepts connections but does not answer.
-var errSilent = fmt.Errorf("the database server does not answer: %w", ErrAbsent)
+var errSilent = fmt.Errorf("the database server does not answer: %w", ErrUnavailable)
 
 // breaker is a circuit breaker that stops waiting for a database server that does not answer, such as a suspended one.
 // As long as the server answers other connections, a statement may take any time.
@@ -71,7 +71,7 @@ func (b *breaker) Connect(ctx context.Context) (driver.Conn, error) {
 		return nil, errSilent
 	}
 	conn, err := b.Connector.Connect(ctx)
-	if FaultOf(err) == ErrCapped {
+	if FaultOf(err) == ErrConnectionLimit {
 		b.cappedAt.Store(time.Now().UnixMilli())
 	}
 	if answers, _ := b.lastAnswer(); err != nil && !answers {

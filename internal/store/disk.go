@@ -19,8 +19,8 @@ type Disk struct {
 // IsNearlyFull reports whether more than 85% of the disk is used.
 func (d Disk) IsNearlyFull() bool { return d.Free < d.Total/100*15 }
 
-// Free returns how many bytes can still be written to the disk that holds a path.
-func Free(path string) (uint64, error) {
+// FreeDiskSpace returns how many bytes can still be written to the disk that holds a path.
+func FreeDiskSpace(path string) (uint64, error) {
 	disk, err := ReadDisk(path)
 	return disk.Free, err
 }

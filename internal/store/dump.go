@@ -30,7 +30,7 @@ func TakeSnapshot(ctx context.Context, db *DB, now func() time.Time, read func(*
 		return fmt.Errorf("database pool: %w", err)
 	}
 	s := &Snapshot{engine: db.engine, At: now()}
-	if s.tx, err = pool.BeginTx(ctx, db.atOnce()); err != nil {
+	if s.tx, err = pool.BeginTx(ctx, db.snapshotOptions()); err != nil {
 		return fmt.Errorf("begin a snapshot: %w", err)
 	}
 	// The first query fixes the snapshot's instant for all later queries.
@@ -171,16 +171,16 @@ func quoteNames(names []string) string {
 // ErrNotEmpty is returned when the target database of a restore already holds data.
 var ErrNotEmpty = errors.New("the database is not empty: restore into a new one")
 
-// Loading inserts the rows of a restore into an empty database, in one transaction.
-type Loading struct {
+// Loader inserts the rows of a restore into an empty database, in one transaction.
+type Loader struct {
 	tx      *sql.Tx
 	columns map[string][]string // the sorted column names of each table
 }
 
 // Load restores a database: it creates the schema at the given version, calls fill to insert the rows, and then
 // migrates to the latest version. It returns ErrNotEmpty if the database already holds data.
-func Load(ctx context.Context, db *DB, version int64, fill func(*Loading) error) error {
-	release, err := db.holdFile(ctx)
+func Load(ctx context.Context, db *DB, version int64, fill func(*Loader) error) error {
+	release, err := db.lockMigrationFile(ctx)
 	if err != nil {
 		return err
 	}
@@ -198,7 +198,7 @@ func Load(ctx context.Context, db *DB, version int64, fill func(*Loading) error)
 	return db.migrateUp(ctx)
 }
 
-func loadDatabase(ctx context.Context, db *DB, version int64, fill func(*Loading) error) (err error) {
+func loadDatabase(ctx context.Context, db *DB, version int64, fill func(*Loader) error) (err error) {
 	pool, err := db.write.DB()
 	if err != nil {
 		return fmt.Errorf("database pool: %w", err)
@@ -206,7 +206,7 @@ func loadDatabase(ctx context.Context, db *DB, version int64, fill func(*Loading
 	if _, err := pool.ExecContext(ctx, createRestore); err != nil {
 		return fmt.Errorf("create table %s: %w", restoreTable, err)
 	}
-	l := &Loading{columns: map[string][]string{}}
+	l := &Loader{columns: map[string][]string{}}
 	if l.tx, err = pool.BeginTx(ctx, nil); err != nil {
 		return fmt.Errorf("begin to restore: %w", err)
 	}
@@ -241,7 +241,7 @@ func loadDatabase(ctx context.Context, db *DB, version int64, fill func(*Loading
 }
 
 // inspectTable records a table's column names. It returns ErrNotEmpty if the table has a row.
-func (l *Loading) inspectTable(ctx context.Context, table string) (err error) {
+func (l *Loader) inspectTable(ctx context.Context, table string) (err error) {
 	//nolint:gosec // the name is the schema's own, and quoted
 	rows, err := l.tx.QueryContext(ctx, "SELECT * FROM "+quoteName(table)+" LIMIT 1")
 	if err != nil {
@@ -258,13 +258,13 @@ func (l *Loading) inspectTable(ctx context.Context, table string) (err error) {
 }
 
 // HasTable reports whether the schema that is being filled has a table.
-func (l *Loading) HasTable(table string) bool { return l.columns[table] != nil }
+func (l *Loader) HasTable(table string) bool { return l.columns[table] != nil }
 
 // mostPlaceholders is the maximum number of placeholders in one statement. It is below every database engine's limit.
 const mostPlaceholders = 20_000
 
 // Insert inserts rows into a table. It returns an error if the table or its columns do not match the schema.
-func (l *Loading) Insert(ctx context.Context, table string, columns []string, rows [][]any) error {
+func (l *Loader) Insert(ctx context.Context, table string, columns []string, rows [][]any) error {
 	known, exists := l.columns[table]
 	if !exists {
 		return fmt.Errorf("the schema has no table %q", table)

@@ -41,7 +41,7 @@ func Encrypt(tx *gorm.DB, field vault.Field, plain string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	return keys.Seal(field, plain), nil
+	return keys.Encrypt(field, plain), nil
 }
 
 const vaultPluginName = "vault"
@@ -87,7 +87,7 @@ func (encryptedText) Value(ctx context.Context, field *schema.Field, _ reflect.V
 	if !ok {
 		return nil, errNoVault
 	}
-	return plugin.keys.Load().Seal(vault.Field(field.Tag.Get("vault")), plain), nil
+	return plugin.keys.Load().Encrypt(vault.Field(field.Tag.Get("vault")), plain), nil
 }
 
 // Scan decrypts a column into its field. It accepts plain text too, because earlier releases stored it, and SQL may set
@@ -103,7 +103,7 @@ func (encryptedText) Scan(ctx context.Context, field *schema.Field, row reflect.
 			return errNoVault
 		}
 		name := vault.Field(field.Tag.Get("vault"))
-		plain, err := plugin.keys.Load().Reveal(name, text.String)
+		plain, err := plugin.keys.Load().Decrypt(name, text.String)
 		if err != nil {
 			return fmt.Errorf("decrypt %s: %w", name, err)
 		}

@@ -19,20 +19,22 @@ import (
 
 // Errors shown to users when the database is unreachable, busy or full, or when a commit's outcome is unknown.
 var (
-	ErrAbsent = fault.New(fault.Unavailable, "database_unavailable",
-		"系统暂时连不上数据库，这次操作没有生效，请稍后重试").After(5 * time.Second)
-	ErrContended      = fault.New(fault.Unavailable, "busy", "同时办理的人太多，这次操作没有生效，请稍后重试").After(time.Second)
-	ErrFull           = fault.New(fault.Unavailable, "storage_full", "服务器磁盘已满，现在只能查看，这次操作没有生效。请联系街道办事处").After(time.Minute)
+	ErrUnavailable = fault.New(fault.Unavailable, "database_unavailable",
+		"系统暂时连不上数据库，这次操作没有生效，请稍后重试").WithRetryAfter(5 * time.Second)
+	ErrContended = fault.New(fault.Unavailable, "busy", "同时办理的人太多，这次操作没有生效，请稍后重试").WithRetryAfter(time.Second)
+	ErrFull      = fault.New(fault.Unavailable, "storage_full",
+		"服务器磁盘已满，现在只能查看，这次操作没有生效。请联系街道办事处").WithRetryAfter(time.Minute)
 	ErrOutcomeUnknown = fault.New(fault.Unavailable, "outcome_unknown",
-		"连接中断，不能确定这次操作是否生效。请刷新查看是否已生效").After(5 * time.Second)
+		"连接中断，不能确定这次操作是否生效。请刷新查看是否已生效").WithRetryAfter(5 * time.Second)
 )
 
-// Errors for a database that is read-only or at its connection limit. They share the code of ErrAbsent, so errors.Is
-// cannot tell them apart; compare the result of FaultOf instead.
+// Errors for a database that is read-only or at its connection limit. They share the code of ErrUnavailable, so
+// errors.Is cannot tell them apart; compare the result of FaultOf instead.
 var (
-	ErrReadOnly = fault.New(fault.Unavailable, ErrAbsent.Code,
-		"系统暂时不能保存，这次操作没有生效。请稍后重试，一直不行请联系街道办事处").After(5 * time.Second)
-	ErrCapped = fault.New(fault.Unavailable, ErrAbsent.Code, "系统繁忙，这次操作没有生效，请稍后重试").After(2 * time.Second)
+	ErrReadOnly = fault.New(fault.Unavailable, ErrUnavailable.Code,
+		"系统暂时不能保存，这次操作没有生效。请稍后重试，一直不行请联系街道办事处").WithRetryAfter(5 * time.Second)
+	ErrConnectionLimit = fault.New(fault.Unavailable, ErrUnavailable.Code,
+		"系统繁忙，这次操作没有生效，请稍后重试").WithRetryAfter(2 * time.Second)
 )
 
 // commitFault wraps a commit's error in ErrOutcomeUnknown if the connection broke after the commit was sent and before
@@ -93,12 +95,12 @@ func FaultOf(err error) *fault.Error {
 		case mysqlDiskFull, mysqlTableFull, mysqlHandlerError:
 			return ErrFull
 		case mysqlTooManyClients, mysqlUserConnections, mysqlAccountLimit:
-			return ErrCapped
+			return ErrConnectionLimit
 		case mysqlReadOnly, mysqlTableReadOnly, mysqlCommandDenied, mysqlSessionReadOnly, mysqlReadOnlyMode,
 			mysqlEngineReadOnly, mysqlRecoveryMode, mysqlSchemaReadOnly, mysqlAccountLocked, mariadbAccountLocked:
 			return ErrReadOnly
 		case mysqlShutdown, outsidePrimary, commitRefused:
-			return ErrAbsent
+			return ErrUnavailable
 		case mysqlLockTimeout, mysqlDeadlock, tidbWriteConflict, tidbRetryable, recordChanged:
 			return ErrContended
 		}
@@ -108,15 +110,15 @@ func FaultOf(err error) *fault.Error {
 		case sqlite3.SQLITE_FULL:
 			return ErrFull
 		case sqlite3.SQLITE_BUSY, sqlite3.SQLITE_LOCKED, sqlite3.SQLITE_IOERR, sqlite3.SQLITE_CANTOPEN:
-			return ErrAbsent
+			return ErrUnavailable
 		case sqlite3.SQLITE_READONLY:
 			return ErrReadOnly
 		}
 		return nil
 	case *net.OpError:
-		return ErrAbsent
+		return ErrUnavailable
 	case *fault.Error:
-		if e == ErrAbsent || e == ErrReadOnly {
+		if e == ErrUnavailable || e == ErrReadOnly {
 			return e
 		}
 		return nil
@@ -129,7 +131,7 @@ func FaultOf(err error) *fault.Error {
 		return nil
 	}
 	if err == mysqldriver.ErrInvalidConn || err == driver.ErrBadConn { //nolint:errorlint // as above
-		return ErrAbsent
+		return ErrUnavailable
 	}
 	return FaultOf(errors.Unwrap(err))
 }

@@ -111,7 +111,7 @@ func TestACommitWithoutAnAnswerIsNotCalledUndone(t *testing.T) {
 		t.Errorf("%v, %d rows", err, count())
 	}
 	between.swallow.Store(true)
-	repeatable := store.WithKey(t.Context(), store.Key{Scope: "s", Key: "k", Digest: "d"})
+	repeatable := store.WithIdempotencyKey(t.Context(), store.IdempotencyKey{Scope: "s", Key: "k", Digest: "d"})
 	first, err := store.Do(repeatable, db, insert)
 	if err != nil || count() != 2 {
 		t.Errorf("with a key the truth is known at once: %v, %d rows", err, count())
@@ -128,14 +128,14 @@ func TestACommitWithoutAnAnswerIsNotCalledUndone(t *testing.T) {
 		t.Errorf("in a batch: %v, %d rows", err, count())
 	}
 	between.swallow.Store(true)
-	repeatable = store.WithKey(t.Context(), store.Key{Scope: "s", Key: "other", Digest: "d"})
+	repeatable = store.WithIdempotencyKey(t.Context(), store.IdempotencyKey{Scope: "s", Key: "other", Digest: "d"})
 	if _, err := batches.Do(repeatable, 0); err != nil || count() != 4 {
 		t.Errorf("in a batch with a key: %v, %d rows", err, count())
 	}
 
 	_ = listener.Close() // the database is gone, with the connections that are idle
 	settings.Addr = "127.0.0.1:1"
-	if _, err := store.Open(t.Context(), "mysql:"+settings.FormatDSN()); store.FaultOf(err) != store.ErrAbsent {
+	if _, err := store.Open(t.Context(), "mysql:"+settings.FormatDSN()); store.FaultOf(err) != store.ErrUnavailable {
 		t.Errorf("nobody answers: %v", err)
 	}
 }
@@ -151,7 +151,7 @@ func TestNobodyWaitsForASilentDatabase(t *testing.T) {
 	store.SetSilence(t, 20*time.Millisecond)
 	settings := mysql.NewConfig()
 	settings.Net, settings.Addr = "tcp", listener.Addr().String()
-	if _, err := store.Open(t.Context(), "mysql:"+settings.FormatDSN()); store.FaultOf(err) != store.ErrAbsent {
+	if _, err := store.Open(t.Context(), "mysql:"+settings.FormatDSN()); store.FaultOf(err) != store.ErrUnavailable {
 		t.Errorf("from the start: %v", err)
 	}
 }
@@ -189,7 +189,7 @@ func TestAStatementMayTakeLongWhileTheDatabaseAnswers(t *testing.T) {
 	}
 	between.silent.Store(true)
 	for _, query := range []string{"SELECT 1", "SELECT 2"} {
-		if err := read(query); store.FaultOf(err) != store.ErrAbsent {
+		if err := read(query); store.FaultOf(err) != store.ErrUnavailable {
 			t.Errorf("a silent server, %s: %v", query, err)
 		}
 	}

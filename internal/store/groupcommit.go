@@ -104,7 +104,7 @@ func (t *groupCommit) leaveShared(intact bool) {
 	s := t.open
 	if !intact || t.waiting.Load() == 0 || s.writers >= maxWriters {
 		t.open = nil
-		s.finishMember(intact)
+		s.commitOrRollback(intact)
 	}
 }
 
@@ -145,7 +145,7 @@ func (s *sharedTx) runStatement(ctx context.Context, statement string) error {
 	return err
 }
 
-func (s *sharedTx) finishMember(intact bool) {
+func (s *sharedTx) commitOrRollback(intact bool) {
 	defer close(s.done)
 	if !intact {
 		s.err = errors.Join(errUndone, s.tx.Rollback().Error)

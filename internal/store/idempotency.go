@@ -16,27 +16,28 @@ import (
 // ErrKeyReused is returned when a request carries an idempotency key that a different request has used.
 var ErrKeyReused = fault.New(fault.Conflict, "idempotency_key_reused", "这个请求编号已经用于另一项操作，请返回重新提交")
 
-// Key identifies an idempotent request: the sender (Scope), the idempotency key that the client sent, and a digest of
-// the request.
-type Key struct {
+// IdempotencyKey identifies an idempotent request: the sender (Scope), the idempotency key that the client sent, and a
+// digest of the request.
+type IdempotencyKey struct {
 	Scope, Key, Digest string
 }
 
 type keyInContext struct{}
 
-// WithKey returns a context that carries an idempotency key, which makes the Do transactions under it safe to repeat.
-func WithKey(ctx context.Context, key Key) context.Context {
+// WithIdempotencyKey returns a context that carries an idempotency key, which makes the Do transactions under it safe
+// to repeat.
+func WithIdempotencyKey(ctx context.Context, key IdempotencyKey) context.Context {
 	return context.WithValue(ctx, keyInContext{}, key)
 }
 
-func keyOf(ctx context.Context) (Key, bool) {
-	key, ok := ctx.Value(keyInContext{}).(Key)
+func keyOf(ctx context.Context) (IdempotencyKey, bool) {
+	key, ok := ctx.Value(keyInContext{}).(IdempotencyKey)
 	return key, ok
 }
 
 // keyedOutcome is the result of an idempotent request, with its key.
 type keyedOutcome struct {
-	key     Key
+	key     IdempotencyKey
 	outcome any
 }
 
@@ -63,7 +64,7 @@ func saveOutcomes(tx *gorm.DB, outcomes ...keyedOutcome) error {
 			return fmt.Errorf("keep the answer of a repeatable request: %w", err)
 		}
 		digest := keys.Index(digestField, o.key.Digest)
-		rows[i] = []any{o.key.Scope, o.key.Key, digest, keys.Seal(answerField, string(answer)), now}
+		rows[i] = []any{o.key.Scope, o.key.Key, digest, keys.Encrypt(answerField, string(answer)), now}
 	}
 	return InsertRows(tx, "idempotency_keys (scope, idempotency_key, digest, answer, created_at)", rows)
 }
@@ -72,7 +73,7 @@ const recallKey = "SELECT digest, answer FROM idempotency_keys WHERE scope = ? A
 
 // recallOutcome returns the stored result of an earlier request with the same idempotency key. If there is none, it
 // returns out and failure unchanged. It returns ErrKeyReused if the earlier request was a different one.
-func recallOutcome[T any](ctx context.Context, db *DB, key Key, out T, failure error) (T, error) {
+func recallOutcome[T any](ctx context.Context, db *DB, key IdempotencyKey, out T, failure error) (T, error) {
 	keys, err := findVault(db.read)
 	if err != nil {
 		return out, err
@@ -98,9 +99,9 @@ func recallOutcome[T any](ctx context.Context, db *DB, key Key, out T, failure e
 	return first, nil
 }
 
-// ForgetKeys deletes the idempotency keys stored before the given time. A client that has not retried by then is not
-// expected to.
-func ForgetKeys(ctx context.Context, db *DB, before time.Time) error {
+// DeleteIdempotencyKeys deletes the idempotency keys stored before the given time. A client that has not retried by
+// then is not expected to.
+func DeleteIdempotencyKeys(ctx context.Context, db *DB, before time.Time) error {
 	return Tx(ctx, db, func(tx *gorm.DB) error {
 		return tx.Exec("DELETE FROM idempotency_keys WHERE created_at < ?", before.UTC()).Error
 	})

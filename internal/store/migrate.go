@@ -21,7 +21,7 @@ import (
 // Migrate brings the schema up to date. Several replicas may call it at once:
 // one does the work and the others wait for it. It returns ErrSchemaNewer for a schema that it does not know.
 func Migrate(ctx context.Context, db *DB) error {
-	release, err := db.holdFile(ctx)
+	release, err := db.lockMigrationFile(ctx)
 	if err != nil {
 		return err
 	}
@@ -50,8 +50,8 @@ func (d *DB) migrateUp(ctx context.Context) error {
 	return nil
 }
 
-// Newest returns the latest schema version that this program knows.
-func Newest() (int64, error) {
+// LatestSchemaVersion returns the latest schema version that this program knows.
+func LatestSchemaVersion() (int64, error) {
 	steps, err := migration.Steps()
 	if err != nil {
 		return 0, err
@@ -59,9 +59,9 @@ func Newest() (int64, error) {
 	return steps[len(steps)-1].Version, nil
 }
 
-// holdFile takes a lock that keeps other processes from migrating the same SQLite file. The lock is on a file beside
-// the database, and a crash releases it. On MySQL it does nothing.
-func (d *DB) holdFile(ctx context.Context) (release func(), err error) {
+// lockMigrationFile takes a lock that keeps other processes from migrating the same SQLite file. The lock is on a file
+// beside the database, and a crash releases it. On MySQL it does nothing.
+func (d *DB) lockMigrationFile(ctx context.Context) (release func(), err error) {
 	if d.engine != engineSQLite {
 		return func() {}, nil
 	}
@@ -94,7 +94,7 @@ func (d *DB) newMigrations() (*goose.Provider, error) {
 		migrations = append(migrations, goose.NewGoMigration(step.Version, &goose.GoFunc{
 			RunTx: func(ctx context.Context, tx *sql.Tx) error {
 				_, err := tx.ExecContext(ctx, statement)
-				return unlessDone(err)
+				return ignoreAlreadyApplied(err)
 			},
 		}, nil))
 	}
@@ -130,7 +130,7 @@ const (
 	alreadyDropped = 1091
 )
 
-func unlessDone(err error) error {
+func ignoreAlreadyApplied(err error) error {
 	var m *mysqldriver.MySQLError
 	if errors.As(err, &m) {
 		switch m.Number {

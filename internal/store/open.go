@@ -232,7 +232,7 @@ func openPool(ctx context.Context, pool *sql.DB, dialect gorm.Dialector) (*gorm.
 		Logger:                 logger.Discard, // an error is logged once, by the code that handles it
 	})
 	if err == nil {
-		err = connectSQLite(ctx, pool)
+		err = pingWithRetry(ctx, pool)
 	}
 	if err != nil {
 		return nil, errors.Join(fmt.Errorf("reach the database: %w", err), pool.Close())
@@ -240,9 +240,9 @@ func openPool(ctx context.Context, pool *sql.DB, dialect gorm.Dialector) (*gorm.
 	return db, nil
 }
 
-// connectSQLite pings the database, and retries while another process is switching a new SQLite file to WAL mode. The
+// pingWithRetry pings the database, and retries while another process is switching a new SQLite file to WAL mode. The
 // busy timeout does not cover that switch.
-func connectSQLite(ctx context.Context, pool *sql.DB) error {
+func pingWithRetry(ctx context.Context, pool *sql.DB) error {
 	for attempt := 0; ; attempt++ {
 		err := pool.PingContext(ctx)
 		if err == nil || !isRetryable(err) || attempt == attempts || backOff(ctx, attempt) != nil {
@@ -254,13 +254,13 @@ func connectSQLite(ctx context.Context, pool *sql.DB) error {
 // Read returns a GORM handle for queries outside a transaction.
 func (d *DB) Read(ctx context.Context) *gorm.DB { return d.read.WithContext(ctx) }
 
-// ReadAtOnce calls read in a read-only transaction, so that all its queries see the same snapshot.
-func (d *DB) ReadAtOnce(ctx context.Context, read func(db *gorm.DB) error) error {
-	return d.Read(ctx).Transaction(read, d.atOnce())
+// ReadSnapshot calls read in a read-only transaction, so that all its queries see the same snapshot.
+func (d *DB) ReadSnapshot(ctx context.Context, read func(db *gorm.DB) error) error {
+	return d.Read(ctx).Transaction(read, d.snapshotOptions())
 }
 
-// atOnce returns the options of a read-only transaction in which every query sees the same snapshot.
-func (d *DB) atOnce() *sql.TxOptions {
+// snapshotOptions returns the options of a read-only transaction in which every query sees the same snapshot.
+func (d *DB) snapshotOptions() *sql.TxOptions {
 	options := &sql.TxOptions{ReadOnly: true}
 	if d.engine == engineMySQL {
 		options.Isolation = sql.LevelRepeatableRead
@@ -309,7 +309,7 @@ func (d *DB) Free() (uint64, error) {
 	if d.engine != engineSQLite {
 		return math.MaxUint64, nil
 	}
-	return Free(filepath.Dir(d.path))
+	return FreeDiskSpace(filepath.Dir(d.path))
 }
 
 // Close ends all connections.

@@ -14,11 +14,12 @@ WHERE m.type = 'table' AND c.name = ? ORDER BY m.name`
 WHERE table_schema = DATABASE() AND column_name = ? ORDER BY table_name`
 )
 
-// Referring returns the name of a table in which the given column, such as "property_id", holds one of certain ids, or
-// "" if there is none. The argument ids is a subquery that selects them, and the map holds its named arguments. It
-// searches every table with that column apart from those in except, so tables from later migrations are covered
+// FindReferringTable returns the name of a table in which the given column, such as "property_id", holds one of certain
+// ids, or "" if there is none. The argument ids is a subquery that selects them, and the map holds its named arguments.
+// It searches every table with that column apart from those in except, so tables from later migrations are covered
 // automatically.
-func (d *DB) Referring(tx *gorm.DB, column, ids string, named map[string]any, except ...string) (string, error) {
+func (d *DB) FindReferringTable(tx *gorm.DB, column, ids string, named map[string]any,
+	except ...string) (string, error) {
 	tables, err := d.listTablesWith(tx, column, except)
 	if err != nil {
 		return "", err

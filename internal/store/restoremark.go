@@ -17,7 +17,7 @@ const (
 
 // MarkRestored stores a restore mark in the same transaction as the loaded rows. The mark says that the follow-up work
 // of a restore, such as suspending the sealing of votes (暂缓封存), is still to be done.
-func (l *Loading) MarkRestored(ctx context.Context, backedUpAt time.Time) error {
+func (l *Loader) MarkRestored(ctx context.Context, backedUpAt time.Time) error {
 	_, err := l.tx.ExecContext(ctx, "REPLACE INTO "+restoreTable+" VALUES (?)", backedUpAt.UnixMilli())
 	if err != nil {
 		return fmt.Errorf("mark the restore: %w", err)

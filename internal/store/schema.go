@@ -57,7 +57,7 @@ const (
 
 // ReadSchema reads the version of a database's schema.
 func ReadSchema(ctx context.Context, db *DB) (s Schema, err error) {
-	if s.Known, err = Newest(); err != nil {
+	if s.Known, err = LatestSchemaVersion(); err != nil {
 		return s, err
 	}
 	if migrated, err := db.HasTable(ctx, "goose_db_version"); err != nil || !migrated {
@@ -82,9 +82,9 @@ func ReadSchema(ctx context.Context, db *DB) (s Schema, err error) {
 	return s, nil
 }
 
-// Current reports whether this program can work with the database's schema version: it is the program's own, or a newer
-// one that is declared compatible.
-func Current(ctx context.Context, db *DB) (bool, error) {
+// IsSchemaServable reports whether this program can work with the database's schema version: it is the program's own,
+// or a newer one that is declared compatible.
+func IsSchemaServable(ctx context.Context, db *DB) (bool, error) {
 	s, err := ReadSchema(ctx, db)
 	return err == nil && s.CheckServable() == nil, err
 }

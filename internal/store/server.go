@@ -31,7 +31,7 @@ func (d *DB) CheckServer(ctx context.Context) error {
 	if err := d.Read(ctx).Raw("SELECT VERSION()").Row().Scan(&version); err != nil {
 		return fmt.Errorf("read the database server's version: %w", err)
 	}
-	results := map[string]error{"read-only transactions": d.ReadAtOnce(ctx, func(*gorm.DB) error { return nil })}
+	results := map[string]error{"read-only transactions": d.ReadSnapshot(ctx, func(*gorm.DB) error { return nil })}
 	for _, feature := range serverFeatures {
 		results[feature.name] = d.Read(ctx).Exec(feature.probe).Error
 	}

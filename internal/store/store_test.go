@@ -28,7 +28,7 @@ func TestReplicasMayMigrateAtOnce(t *testing.T) {
 			if err := store.Migrate(context.Background(), db); err != nil {
 				t.Error(err)
 			}
-			if ok, err := store.Current(context.Background(), db); !ok || err != nil {
+			if ok, err := store.IsSchemaServable(context.Background(), db); !ok || err != nil {
 				t.Errorf("after migrating the schema is current: %v %v", ok, err)
 			}
 		})
@@ -60,7 +60,7 @@ func TestAnInstantSurvivesToTheMillisecond(t *testing.T) {
 func TestARepeatedRequestIsAnsweredAsTheFirst(t *testing.T) {
 	dbtest.Each(t, func(t *testing.T, db *store.DB) {
 		write := func(digest string) (string, error) {
-			ctx := store.WithKey(context.Background(), store.Key{Scope: "resident", Key: "k1", Digest: digest})
+			ctx := store.WithIdempotencyKey(context.Background(), store.IdempotencyKey{Scope: "resident", Key: "k1", Digest: digest})
 			return store.Do(ctx, db, func(tx *gorm.DB) (string, error) {
 				id := store.NewID()
 				return id, tx.Exec("INSERT INTO failures (id, subject, at) VALUES (?, ?, ?)", id, "s", time.Now().UTC()).Error

@@ -51,7 +51,7 @@ func runRepeatable[T any](ctx context.Context, db *DB, fn func(tx *gorm.DB) (T, 
 
 // runUnderKey runs fn and commits its result together with the idempotency key. If that fails and the key already has a
 // stored result, it returns the stored one.
-func runUnderKey[T any](ctx context.Context, db *DB, key Key, fn func(tx *gorm.DB) (T, error)) (T, error) {
+func runUnderKey[T any](ctx context.Context, db *DB, key IdempotencyKey, fn func(tx *gorm.DB) (T, error)) (T, error) {
 	out, err := runWithRetry(ctx, db, func(tx *gorm.DB) (T, error) {
 		out, err := fn(tx)
 		if err == nil {
@@ -68,7 +68,7 @@ func runUnderKey[T any](ctx context.Context, db *DB, key Key, fn func(tx *gorm.D
 // repeatUnknown runs fn again after a commit whose outcome is unknown. If that commit did succeed, the idempotency key
 // prevents a second write. If the database is still failing, it returns the first commit's error, which is the last
 // argument.
-func repeatUnknown[T any](ctx context.Context, db *DB, key Key, fn func(tx *gorm.DB) (T, error),
+func repeatUnknown[T any](ctx context.Context, db *DB, key IdempotencyKey, fn func(tx *gorm.DB) (T, error),
 	unknown error) (T, error) {
 	out, err := runUnderKey(ctx, db, key, fn)
 	if FaultOf(err) != nil {
@@ -174,10 +174,10 @@ const (
 	skipLocked = " SKIP LOCKED"
 )
 
-// HoldRows locks the matching rows until the transaction ends, on every node of a cluster. It increments their
+// LockRows locks the matching rows until the transaction ends, on every node of a cluster. It increments their
 // lock_version, because a row lock is known to only one node, whereas a write conflicts on all of them. Use it for rows
 // that a transaction bases a decision on but does not change. It does nothing on SQLite, which has a single writer.
-func (d *DB) HoldRows(tx *gorm.DB, table, where string, args ...any) error {
+func (d *DB) LockRows(tx *gorm.DB, table, where string, args ...any) error {
 	if d.engine == engineSQLite {
 		return nil
 	}
@@ -187,17 +187,17 @@ func (d *DB) HoldRows(tx *gorm.DB, table, where string, args ...any) error {
 	return nil
 }
 
-// HoldOne locks a row by its id, as HoldRows does, and returns it. It returns fault.ErrNotFound if there is no such
+// LockOne locks a row by its id, as LockRows does, and returns it. It returns fault.ErrNotFound if there is no such
 // row. The argument thing names the row in error messages.
-func HoldOne[T any](d *DB, tx *gorm.DB, thing, table, id string) (*T, error) {
-	if err := d.HoldRows(tx, table, "id = ?", id); err != nil {
+func LockOne[T any](d *DB, tx *gorm.DB, thing, table, id string) (*T, error) {
+	if err := d.LockRows(tx, table, "id = ?", id); err != nil {
 		return nil, err
 	}
 	return One[T](tx, thing+" "+id, "SELECT * FROM "+table+" WHERE id = ?", id)
 }
 
 // Locked returns the query with an exclusive row lock appended, or unchanged on SQLite. Use it in a transaction that
-// also writes the row; otherwise see HoldRows.
+// also writes the row; otherwise see LockRows.
 func (d *DB) Locked(query string) string { return d.withLock(query, forUpdate) }
 
 // Shared returns the query with a shared row lock appended, for use in a transaction. On SQLite the query is unchanged.

@@ -95,7 +95,7 @@ func TestABackupOfAnOlderSchemaCanBeLoaded(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer db.Close()
-	if err := store.Load(t.Context(), db, 280_001, func(*store.Loading) error { return nil }); err != nil {
+	if err := store.Load(t.Context(), db, 280_001, func(*store.Loader) error { return nil }); err != nil {
 		t.Fatal(err)
 	}
 }

@@ -14,7 +14,7 @@ import (
 )
 
 // ErrWriteTimeout is returned when a probe write hangs, as it does when MySQL waits on a full disk.
-var ErrWriteTimeout = fmt.Errorf("a write does not finish: %w", ErrAbsent)
+var ErrWriteTimeout = fmt.Errorf("a write does not finish: %w", ErrUnavailable)
 
 const (
 	probeTimeout = 20 * time.Second
@@ -109,7 +109,7 @@ func (d *DB) CheckReady(ctx context.Context) error {
 	if err := d.Read(ctx).Transaction(func(*gorm.DB) error { return nil }); err != nil {
 		return err
 	}
-	current, err := Current(ctx, d)
+	current, err := IsSchemaServable(ctx, d)
 	if err != nil {
 		return err
 	}

@@ -92,14 +92,14 @@ func readFile(path string) (content []byte, info fs.FileInfo, err error) {
 	return content, info, err
 }
 
-// cipherFor returns the cipher of the named key, or ErrForeign. For an unknown name it first reloads the key file if
+// cipherFor returns the cipher of the named key, or ErrUnknownKey. For an unknown name it first reloads the key file if
 // that has changed, because the key may just have been added.
 func (v *Vault) cipherFor(name string) (cipher.AEAD, error) {
 	if gcm, ok := v.keys.Load().sealing[name]; ok {
 		return gcm, nil
 	}
 	if v.path == "" {
-		return nil, ErrForeign
+		return nil, ErrUnknownKey
 	}
 	v.mu.Lock()
 	defer v.mu.Unlock()
@@ -111,7 +111,7 @@ func (v *Vault) cipherFor(name string) (cipher.AEAD, error) {
 	if gcm, ok := v.keys.Load().sealing[name]; ok {
 		return gcm, nil
 	}
-	return nil, errors.Join(ErrForeign, err)
+	return nil, errors.Join(ErrUnknownKey, err)
 }
 
 // Rotate adds a new encryption key to the key file and encrypts with it from then on. Data encrypted with earlier keys
@@ -163,9 +163,9 @@ func MergeKeys(earlier, later []byte) []byte {
 	return joinLines(append(before, now...))
 }
 
-// Fits returns ErrOther if the key file at path lacks any key that content has. It returns nil if there is no file at
-// path.
-func Fits(path string, content []byte) error {
+// CheckKeyFile returns ErrOtherKeyFile if the key file at path lacks any key that content has. It returns nil if there
+// is no file at path.
+func CheckKeyFile(path string, content []byte) error {
 	if _, err := parseRing(bytes.NewReader(content)); err != nil {
 		return err
 	}
@@ -179,16 +179,16 @@ func Fits(path string, content []byte) error {
 	known := splitLines(there)
 	for _, line := range splitLines(content) {
 		if isKey(line) && !slices.Contains(known, line) {
-			return ErrOther
+			return ErrOtherKeyFile
 		}
 	}
 	return nil
 }
 
-// Place writes content as the key file at path, if there is none. An existing file is kept if it has all the keys of
-// content; otherwise Place returns ErrOther.
-func Place(path string, content []byte) error {
-	if err := Fits(path, content); err != nil {
+// InstallKeyFile writes content as the key file at path, if there is none. An existing file is kept if it has all the
+// keys of content; otherwise InstallKeyFile returns ErrOtherKeyFile.
+func InstallKeyFile(path string, content []byte) error {
+	if err := CheckKeyFile(path, content); err != nil {
 		return err
 	}
 	return createKeyFile(path, content)

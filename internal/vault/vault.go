@@ -25,11 +25,11 @@ import (
 
 // Errors for a missing, invalid or wrong key file, and for ciphertext that cannot be decrypted.
 var (
-	ErrNoKey   = errors.New("data key file is missing")
-	ErrBadKey  = errors.New("data key file cannot be read: expected lines of a name and 64 hexadecimal digits")
-	ErrForeign = errors.New("sealed with a key that is not in the key file")
-	ErrOther   = errors.New("there is another data key file: move it away first")
-	ErrTorn    = errors.New("sealed text is damaged")
+	ErrNoKey        = errors.New("data key file is missing")
+	ErrBadKey       = errors.New("data key file cannot be read: expected lines of a name and 64 hexadecimal digits")
+	ErrUnknownKey   = errors.New("sealed with a key that is not in the key file")
+	ErrOtherKeyFile = errors.New("there is another data key file: move it away first")
+	ErrDamaged      = errors.New("sealed text is damaged")
 )
 
 // Field names the kind of an encrypted value, such as "owner.name". A value encrypted as one field cannot be decrypted
@@ -68,8 +68,8 @@ func (v *Vault) IsRelated(other *Vault) bool {
 	return hmac.Equal(v.keys.Load().index, other.keys.Load().index)
 }
 
-// Sealed returns the name of the key with which text is encrypted, or "" if text is not encrypted.
-func Sealed(text string) (key string) {
+// KeyNameOf returns the name of the key with which text is encrypted, or "" if text is not encrypted.
+func KeyNameOf(text string) (key string) {
 	if parts := strings.SplitN(text, ":", 3); len(parts) == 3 && parts[0] == "1" {
 		return parts[1]
 	}
@@ -84,12 +84,12 @@ var encryptedStart = regexp.MustCompile(`^1:[^:\s]+:[A-Za-z0-9+/]{39}`)
 // column.
 func IsEncrypted(text string) bool { return encryptedStart.MatchString(text) }
 
-// RevealIfEncrypted decrypts a stored value if it is ciphertext, and returns it unchanged if it is plain text.
-func (v *Vault) RevealIfEncrypted(field Field, stored string) (string, error) {
+// DecryptIfEncrypted decrypts a stored value if it is ciphertext, and returns it unchanged if it is plain text.
+func (v *Vault) DecryptIfEncrypted(field Field, stored string) (string, error) {
 	if !IsEncrypted(stored) {
 		return stored, nil
 	}
-	return v.Reveal(field, stored)
+	return v.Decrypt(field, stored)
 }
 
 // newCipher returns the SM4-GCM cipher for a key of the key file. It derives the cipher's 128-bit key from that key, so
@@ -123,9 +123,9 @@ const pieceSize = 256 << 10
 // decrypted.
 var encoding = base64.RawStdEncoding.Strict()
 
-// Seal encrypts plain as a value of the given field. An empty string stays empty, so that absent values can still be
+// Encrypt encrypts plain as a value of the given field. An empty string stays empty, so that absent values can still be
 // told from present ones.
-func (v *Vault) Seal(field Field, plain string) string {
+func (v *Vault) Encrypt(field Field, plain string) string {
 	if plain == "" {
 		return ""
 	}
@@ -160,15 +160,15 @@ func pieceLabel(field Field, first []byte, piece, pieces int) []byte {
 	return fmt.Appendf(nil, "%s\x00%x\x00%d/%d", field, first, piece, pieces)
 }
 
-// Reveal decrypts a value that Seal encrypted for the same field. It returns ErrForeign for an unknown key and ErrTorn
-// for damaged ciphertext.
-func (v *Vault) Reveal(field Field, sealed string) (string, error) {
+// Decrypt decrypts a value that Encrypt encrypted for the same field. It returns ErrUnknownKey for an unknown key and
+// ErrDamaged for damaged ciphertext.
+func (v *Vault) Decrypt(field Field, sealed string) (string, error) {
 	if sealed == "" {
 		return "", nil
 	}
 	parts := strings.SplitN(sealed, ":", 3)
 	if len(parts) != 3 || parts[0] != "1" {
-		return "", ErrTorn
+		return "", ErrDamaged
 	}
 	gcm, err := v.cipherFor(parts[1])
 	if err != nil {
@@ -179,14 +179,14 @@ func (v *Vault) Reveal(field Field, sealed string) (string, error) {
 	for i, piece := range pieces {
 		b, err := encoding.DecodeString(piece)
 		if err != nil || len(b) < gcm.NonceSize() {
-			return "", ErrTorn
+			return "", ErrDamaged
 		}
 		if i == 0 {
 			first = b[:gcm.NonceSize()]
 		}
 		if plain, err = gcm.Open(plain, b[:gcm.NonceSize()], b[gcm.NonceSize():],
 			pieceLabel(field, first, i, len(pieces))); err != nil {
-			return "", ErrTorn
+			return "", ErrDamaged
 		}
 	}
 	return string(plain), nil

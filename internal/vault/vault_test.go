@@ -20,17 +20,17 @@ func open(t *testing.T) *Vault {
 
 func TestOnlyTheSameFieldAndKeyReveal(t *testing.T) {
 	v := open(t)
-	sealed := v.Seal("owner.name", "张三丰")
+	sealed := v.Encrypt("owner.name", "张三丰")
 	if strings.Contains(sealed, "张") {
 		t.Fatal("readable")
 	}
-	if got, err := v.Reveal("owner.name", sealed); got != "张三丰" || err != nil {
+	if got, err := v.Decrypt("owner.name", sealed); got != "张三丰" || err != nil {
 		t.Errorf("%q, %v", got, err)
 	}
-	if _, err := v.Reveal("owner.phone", sealed); !errors.Is(err, ErrTorn) {
+	if _, err := v.Decrypt("owner.phone", sealed); !errors.Is(err, ErrDamaged) {
 		t.Errorf("another field opened it: %v", err)
 	}
-	if _, err := open(t).Reveal("owner.name", sealed); !errors.Is(err, ErrTorn) {
+	if _, err := open(t).Decrypt("owner.name", sealed); !errors.Is(err, ErrDamaged) {
 		t.Errorf("another key opened it: %v", err)
 	}
 	for i := strings.LastIndex(sealed, ":") + 1; i < len(sealed); i++ {
@@ -38,11 +38,11 @@ func TestOnlyTheSameFieldAndKeyReveal(t *testing.T) {
 		if sealed[i] == 'A' {
 			other = "B"
 		}
-		if _, err := v.Reveal("owner.name", sealed[:i]+other+sealed[i+1:]); !errors.Is(err, ErrTorn) {
+		if _, err := v.Decrypt("owner.name", sealed[:i]+other+sealed[i+1:]); !errors.Is(err, ErrDamaged) {
 			t.Errorf("with its character %d changed it opened: %v", i, err)
 		}
 	}
-	if again := v.Seal("owner.name", "张三丰"); again == sealed {
+	if again := v.Encrypt("owner.name", "张三丰"); again == sealed {
 		t.Error("the same name looks the same twice")
 	}
 }
@@ -51,12 +51,12 @@ func TestOnlyTheSameFieldAndKeyReveal(t *testing.T) {
 func TestALongTextIsWholeOrTorn(t *testing.T) {
 	v := open(t)
 	long := strings.Repeat("0123456789abcdef", pieceSize/16*2) + "end"
-	sealed := v.Seal("file.content", long)
-	if got, err := v.Reveal("file.content", sealed); got != long || err != nil {
+	sealed := v.Encrypt("file.content", long)
+	if got, err := v.Decrypt("file.content", sealed); got != long || err != nil {
 		t.Fatalf("%d of %d bytes, %v", len(got), len(long), err)
 	}
 	head, body := sealed[:strings.LastIndex(sealed, ":")+1], strings.Split(sealed[strings.LastIndex(sealed, ":")+1:], ".")
-	other := strings.Split(v.Seal("file.content", long), ".")
+	other := strings.Split(v.Encrypt("file.content", long), ".")
 	if len(body) != 3 {
 		t.Fatalf("%d pieces", len(body))
 	}
@@ -64,7 +64,7 @@ func TestALongTextIsWholeOrTorn(t *testing.T) {
 		"without its end": body[:2], "the first alone": body[:1], "turned round": {body[1], body[0], body[2]},
 		"with another's": {body[0], other[1], body[2]},
 	} {
-		if _, err := v.Reveal("file.content", head+strings.Join(pieces, ".")); !errors.Is(err, ErrTorn) {
+		if _, err := v.Decrypt("file.content", head+strings.Join(pieces, ".")); !errors.Is(err, ErrDamaged) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
@@ -76,7 +76,7 @@ func TestLookUpIsByFieldAndKey(t *testing.T) {
 	if first != again || first == v.Index("b", "1") || first == open(t).Index("a", "1") {
 		t.Error("an index depends on text, field and key, and on nothing else")
 	}
-	if v.Index("a", "") != "" || v.Seal("a", "") != "" {
+	if v.Index("a", "") != "" || v.Encrypt("a", "") != "" {
 		t.Error("nothing stays nothing")
 	}
 }
@@ -115,7 +115,7 @@ func TestRotatedKeysStillReveal(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	sealed := v.Seal("a", "1")
+	sealed := v.Encrypt("a", "1")
 	old, err := os.ReadFile(path)
 	if err != nil {
 		t.Fatal(err)
@@ -127,10 +127,10 @@ func TestRotatedKeysStillReveal(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got, err := rotated.Reveal("a", sealed); got != "1" || err != nil {
+	if got, err := rotated.Decrypt("a", sealed); got != "1" || err != nil {
 		t.Errorf("%q, %v", got, err)
 	}
-	if !strings.HasPrefix(rotated.Seal("a", "1"), "1:k2:") {
+	if !strings.HasPrefix(rotated.Encrypt("a", "1"), "1:k2:") {
 		t.Error("the newest key seals")
 	}
 }
@@ -151,12 +151,12 @@ func TestAKeyThatIsAddedOrGoneIsNoticedAtOnce(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	early := one.Seal("a", "1")
+	early := one.Encrypt("a", "1")
 	for range 3 { // one right after the other
 		if err := other.Rotate(); err != nil {
 			t.Fatal(err)
 		}
-		if got, err := one.Reveal("a", other.Seal("a", "2")); got != "2" || err != nil {
+		if got, err := one.Decrypt("a", other.Encrypt("a", "2")); got != "2" || err != nil {
 			t.Errorf("%q, %v", got, err)
 		}
 	}
@@ -167,7 +167,7 @@ func TestAKeyThatIsAddedOrGoneIsNoticedAtOnce(t *testing.T) {
 		t.Fatal(err)
 	}
 	for name, v := range map[string]*Vault{"one": one, "other": other} {
-		if _, err := v.Reveal("a", early); !errors.Is(err, ErrForeign) {
+		if _, err := v.Decrypt("a", early); !errors.Is(err, ErrUnknownKey) {
 			t.Errorf("%s reads with a key that was retired: %v", name, err)
 		}
 	}
@@ -188,14 +188,14 @@ func TestKeysOfTwoMomentsTogetherRevealBoth(t *testing.T) {
 		}
 		return content
 	}
-	before, first := read(), v.Seal("a", "1")
+	before, first := read(), v.Encrypt("a", "1")
 	if err := errors.Join(v.Rotate(), v.Retire()); err != nil {
 		t.Fatal(err)
 	}
-	after, second := read(), v.Seal("a", "2")
+	after, second := read(), v.Encrypt("a", "2")
 	path := filepath.Join(t.TempDir(), "new", "data.key")
 	both := MergeKeys(before, after)
-	if err := Place(path, both); err != nil {
+	if err := InstallKeyFile(path, both); err != nil {
 		t.Fatal(err)
 	}
 	restored, err := Open(path, false)
@@ -203,20 +203,20 @@ func TestKeysOfTwoMomentsTogetherRevealBoth(t *testing.T) {
 		t.Fatal(err)
 	}
 	for want, sealed := range map[string]string{"1": first, "2": second} {
-		if got, err := restored.Reveal("a", sealed); got != want || err != nil {
+		if got, err := restored.Decrypt("a", sealed); got != want || err != nil {
 			t.Errorf("%q, %v", got, err)
 		}
 	}
 	if restored.Current() != v.Current() {
 		t.Errorf("%s seals, not %s", restored.Current(), v.Current())
 	}
-	if err := Place(path, before); err != nil {
+	if err := InstallKeyFile(path, before); err != nil {
 		t.Errorf("a file that holds more fits: %v", err)
 	}
-	if err := Place(v.path, both); !errors.Is(err, ErrOther) {
+	if err := InstallKeyFile(v.path, both); !errors.Is(err, ErrOtherKeyFile) {
 		t.Errorf("a file that holds less was taken: %v", err)
 	}
-	if err := Place(filepath.Join(t.TempDir(), "x"), []byte("hello")); !errors.Is(err, ErrBadKey) {
+	if err := InstallKeyFile(filepath.Join(t.TempDir(), "x"), []byte("hello")); !errors.Is(err, ErrBadKey) {
 		t.Errorf("what is no key file was placed: %v", err)
 	}
 }

@@ -16,7 +16,7 @@ import (
 )
 
 const (
-	platform        = "https://api.weixin.qq.com"
+	apiBaseURL      = "https://api.weixin.qq.com"
 	callTimeout     = 10 * time.Second       // the default timeout of one request, including retries
 	firstRetryPause = 200 * time.Millisecond // the default wait before the first retry; doubled for the second
 )

@@ -8,7 +8,7 @@ import (
 	"github.com/silenceper/wechat/v2/util"
 )
 
-const codeAddress = platform + "/wxa/getwxacodeunlimit?access_token="
+const codeAddress = apiBaseURL + "/wxa/getwxacodeunlimit?access_token="
 
 // MiniCode returns the picture and media type of a mini-program code (小程序码) that opens page with the given scene value.
 // If WeChat responds with anything but a picture, it returns ErrUnavailable.

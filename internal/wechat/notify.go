@@ -8,8 +8,8 @@ import (
 	"github.com/silenceper/wechat/v2/util"
 )
 
-// Note is a subscribe message (订阅消息) to one person.
-type Note struct {
+// SubscribeMessage is a subscribe message (订阅消息) to one person.
+type SubscribeMessage struct {
 	To       string // the recipient's openid
 	Template string
 	Page     string
@@ -20,18 +20,18 @@ type Note struct {
 var (
 	// ErrNoGrant means that the recipient has not permitted another subscribe message (订阅授权).
 	ErrNoGrant = errors.New("wechat: no grant is left for this template")
-	// ErrNoteWrong means that the message, its template or the openid is invalid or banned, so a retry would be rejected
-	// too.
-	ErrNoteWrong = errors.New("wechat: the note was refused")
-	// ErrUnsure means that the request was interrupted, so the message may or may not have been delivered.
-	ErrUnsure = errors.New("wechat: it is not known whether the note was delivered")
+	// ErrMessageRejected means that the message, its template or the openid is invalid or banned, so a retry would be
+	// rejected too.
+	ErrMessageRejected = errors.New("wechat: the note was refused")
+	// ErrOutcomeUnknown means that the request was interrupted, so the message may or may not have been delivered.
+	ErrOutcomeUnknown = errors.New("wechat: it is not known whether the note was delivered")
 )
 
-const sendAddress = platform + "/cgi-bin/message/subscribe/send?access_token="
+const sendAddress = apiBaseURL + "/cgi-bin/message/subscribe/send?access_token="
 
-// Notify sends a subscribe message (订阅消息) and returns WeChat's id for it. ErrNoGrant and ErrNoteWrong are permanent,
-// ErrUnsure means that the outcome is unknown, and ErrUnavailable means that nothing was sent.
-func (c *Client) Notify(ctx context.Context, n Note) (msgID string, err error) {
+// Notify sends a subscribe message (订阅消息) and returns WeChat's id for it. ErrNoGrant and ErrMessageRejected are
+// permanent, ErrOutcomeUnknown means that the outcome is unknown, and ErrUnavailable means that nothing was sent.
+func (c *Client) Notify(ctx context.Context, n SubscribeMessage) (msgID string, err error) {
 	type value struct {
 		Value string `json:"value"`
 	}
@@ -66,18 +66,18 @@ func (c *Client) Notify(ctx context.Context, n Note) (msgID string, err error) {
 		msgID = sent.ID.String()
 		return err
 	})
-	return msgID, judgeNote(err)
+	return msgID, classifySendError(err)
 }
 
-func judgeNote(err error) error {
+func classifySendError(err error) error {
 	switch code := codeOf(err); {
 	case code == 43101:
 		return ErrNoGrant
 	case noteCodes[code] != "":
-		return errors.Join(ErrNoteWrong, err)
+		return errors.Join(ErrMessageRejected, err)
 	case code == 0:
 		if isOutcomeUnknown(err) {
-			return errors.Join(ErrUnsure, err)
+			return errors.Join(ErrOutcomeUnknown, err)
 		}
 	}
 	if err != nil {

@@ -33,7 +33,7 @@ func (c *Client) AuthorizeURL(callback, state string, withUnionID bool) (string,
 		scope = "snsapi_userinfo"
 	}
 	address, err := c.oauth.GetRedirectURL(callback, scope, state)
-	if base := strings.TrimSuffix(c.route.base.String(), "/"); base != platform {
+	if base := strings.TrimSuffix(c.route.base.String(), "/"); base != apiBaseURL {
 		address = strings.Replace(address, authorizeHost, base, 1)
 	}
 	return address, err

@@ -20,8 +20,8 @@ import (
 var (
 	// ErrForged means that a push was not signed by WeChat, or that its timestamp is too old.
 	ErrForged = errors.New("wechat: a push that the platform did not just sign")
-	// ErrPushTorn means that a push has a valid signature, but its content cannot be parsed.
-	ErrPushTorn = errors.New("wechat: a push that cannot be read")
+	// ErrPushMalformed means that a push has a valid signature, but its content cannot be parsed.
+	ErrPushMalformed = errors.New("wechat: a push that cannot be read")
 )
 
 // freshFor is how far a push's timestamp may be from the current time. A push that is repeated within that time is
@@ -103,7 +103,7 @@ func readEvent(message []byte) (Event, error) {
 		} `json:"result"`
 	}
 	if err := json.Unmarshal(message, &m); err != nil {
-		return Event{}, ErrPushTorn
+		return Event{}, ErrPushMalformed
 	}
 	sum := sha256.Sum256(message)
 	e := Event{From: m.From, Key: hex.EncodeToString(sum[:])}
@@ -124,7 +124,7 @@ func readEvent(message []byte) (Event, error) {
 		return e, nil
 	}
 	if m.Trace == "" || len(m.Trace) > longestTrace {
-		return Event{}, ErrPushTorn
+		return Event{}, ErrPushMalformed
 	}
 	e.Trace = m.Trace
 	if failed := m.Errcode != "" && m.Errcode != "0"; !failed && m.Result.Suggest.isKnown() {

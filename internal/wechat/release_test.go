@@ -12,7 +12,7 @@ func TestMessagesOpenTheTrialVersionUntilTheRelease(t *testing.T) {
 		if err := platform.Subscribe(t.Context(), state, map[string]string{"t1": "accept"}); err != nil {
 			t.Fatal(err)
 		}
-		note := wechat.Note{To: state, Template: "t1", Data: map[string]string{"thing1": "表决"}}
+		note := wechat.SubscribeMessage{To: state, Template: "t1", Data: map[string]string{"thing1": "表决"}}
 		if _, err := dial(t, platform, wechat.Config{Trial: state == "trial"}).Notify(t.Context(), note); err != nil {
 			t.Fatal(err)
 		}

@@ -67,7 +67,7 @@ type route struct {
 
 func newRoute(address string, next http.RoundTripper) (*route, error) {
 	if address == "" {
-		address = platform
+		address = apiBaseURL
 	}
 	base, err := url.Parse(address)
 	if err != nil || base.Scheme != "http" && base.Scheme != "https" || base.Host == "" ||
@@ -94,7 +94,7 @@ type statusError int
 func (e statusError) Error() string { return fmt.Sprintf("HTTP status %d", int(e)) }
 
 func (l *route) RoundTrip(r *http.Request) (*http.Response, error) {
-	if r.URL.Scheme+"://"+r.URL.Host != platform {
+	if r.URL.Scheme+"://"+r.URL.Host != apiBaseURL {
 		return nil, errors.Join(errors.New("wechat: a call to another host"), closeBody(r))
 	}
 	out := r.Clone(r.Context())

@@ -27,12 +27,12 @@ type Verdict struct {
 	TraceID string
 }
 
-// ErrNoJudge means that WeChat will not moderate this content, even on a retry: the author has not opened the
+// ErrCannotModerate means that WeChat will not moderate this content, even on a retry: the author has not opened the
 // mini-program in the last two hours, or the content cannot be checked. A person must review it.
-var ErrNoJudge = errors.New("wechat: the platform does not judge this")
+var ErrCannotModerate = errors.New("wechat: the platform does not judge this")
 
-// noJudge is the set of errcodes after which retrying a moderation request is pointless.
-var noJudge = map[int64]bool{40003: true, 40066: true, 40129: true, 45002: true, 47001: true, 61010: true}
+// cannotModerateCodes is the set of errcodes after which retrying a moderation request is pointless.
+var cannotModerateCodes = map[int64]bool{40003: true, 40066: true, 40129: true, 45002: true, 47001: true, 61010: true}
 
 // forumScene is the scene value of WeChat's moderation API for users' posts.
 const forumScene = 3
@@ -41,7 +41,7 @@ const forumScene = 3
 const LongestText = 2500
 
 // CheckText submits a user's text to WeChat's content moderation (msg_sec_check, version 2) and returns the verdict.
-// ErrNoJudge is permanent; ErrUnavailable means that the text was not checked.
+// ErrCannotModerate is permanent; ErrUnavailable means that the text was not checked.
 func (c *Client) CheckText(ctx context.Context, openID, text string) (Verdict, error) {
 	var v Verdict
 	err := c.withToken(ctx, "check text", func(ctx context.Context) error {
@@ -56,7 +56,7 @@ func (c *Client) CheckText(ctx context.Context, openID, text string) (Verdict, e
 	if err == nil && !v.Suggest.isKnown() {
 		err = &failure{api: "check text", reason: "the answer holds no judgement"}
 	}
-	return v, judgeCheck(err)
+	return v, classifyModerationError(err)
 }
 
 const picture = 2
@@ -74,17 +74,17 @@ func (c *Client) CheckPicture(ctx context.Context, openID, address string) (trac
 	if err == nil && trace == "" {
 		err = &failure{api: "check picture", reason: "the answer holds no trace"}
 	}
-	return trace, judgeCheck(err)
+	return trace, classifyModerationError(err)
 }
 
 func (c *Client) newSecurity() *security.Security { return security.NewSecurity(c.auth.Context) }
 
-func judgeCheck(err error) error {
+func classifyModerationError(err error) error {
 	switch {
 	case err == nil:
 		return nil
-	case noJudge[codeOf(err)]:
-		return errors.Join(ErrNoJudge, err)
+	case cannotModerateCodes[codeOf(err)]:
+		return errors.Join(ErrCannotModerate, err)
 	}
 	return errors.Join(ErrUnavailable, err)
 }

@@ -54,23 +54,23 @@ func TestTextsAreJudgedAsTheyAre(t *testing.T) {
 			t.Errorf("the platform was sent %s", *posted)
 		}
 	}
-	if _, err := c.CheckText(context.Background(), "nobody", "字"); !errors.Is(err, wechat.ErrNoJudge) {
+	if _, err := c.CheckText(context.Background(), "nobody", "字"); !errors.Is(err, wechat.ErrCannotModerate) {
 		t.Errorf("somebody unknown: %v", err)
 	}
 	if err := p.Fail(standin.Fault{Path: "/wxa/msg_sec_check", Errcode: 45009}); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := c.CheckText(context.Background(), "li", "字"); !errors.Is(err, wechat.ErrUnavailable) ||
-		errors.Is(err, wechat.ErrNoJudge) {
+		errors.Is(err, wechat.ErrCannotModerate) {
 		t.Errorf("the quota is used up: %v", err)
 	}
 	if _, err := c.CheckText(context.Background(), "li", strings.Repeat("字", wechat.LongestText+1)); !errors.Is(err,
-		wechat.ErrNoJudge) {
+		wechat.ErrCannotModerate) {
 		t.Errorf("too long: %v", err)
 	}
 	p.RevokeTokens() // the platform's clock moved, its tokens are over
 	ahead = 3 * time.Hour
-	if _, err := c.CheckText(context.Background(), "li", "字"); !errors.Is(err, wechat.ErrNoJudge) {
+	if _, err := c.CheckText(context.Background(), "li", "字"); !errors.Is(err, wechat.ErrCannotModerate) {
 		t.Errorf("not seen for two hours: %v", err)
 	}
 }
@@ -82,13 +82,13 @@ func TestPicturesGetATrace(t *testing.T) {
 	if err != nil || trace == "" || p.Traces()[0] != trace {
 		t.Errorf("%s %v", trace, err)
 	}
-	if _, err := c.CheckPicture(context.Background(), "li", "file:///etc/passwd"); !errors.Is(err, wechat.ErrNoJudge) {
+	if _, err := c.CheckPicture(context.Background(), "li", "file:///etc/passwd"); !errors.Is(err, wechat.ErrCannotModerate) {
 		t.Errorf("%v", err)
 	}
-	if err := p.Verdict(context.Background(), trace, "pass", 100); err == nil {
+	if err := p.PushVerdict(context.Background(), trace, "pass", 100); err == nil {
 		t.Error("a verdict goes nowhere, and nobody says so")
 	}
-	if err := p.Verdict(context.Background(), "none", "pass", 100); err == nil {
+	if err := p.PushVerdict(context.Background(), "none", "pass", 100); err == nil {
 		t.Error("a verdict on nothing")
 	}
 }
@@ -99,7 +99,7 @@ func TestADeskReadsWhatThePlatformWrites(t *testing.T) {
 	_, p, _ := checking(t, time.Now)
 	desk := &wechat.PushReceiver{AppID: "wx", Token: "token", AESKey: aesKey, Now: time.Now}
 	open := func(event any) (wechat.Event, error) {
-		q, body, err := p.Sealed(event)
+		q, body, err := p.EncryptEvent(event)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -125,7 +125,7 @@ func TestADeskReadsWhatThePlatformWrites(t *testing.T) {
 		}
 	}
 	if _, err := open(map[string]any{"MsgType": "event", "Event": "wxa_media_check"}); !errors.Is(err,
-		wechat.ErrPushTorn) {
+		wechat.ErrPushMalformed) {
 		t.Errorf("no trace: %v", err)
 	}
 	if e, err := open(map[string]any{"MsgType": "text", "Event": "wxa_media_check", "Content": "你好"}); err != nil ||
@@ -149,7 +149,7 @@ func TestSubscriptionsAreReadEitherWay(t *testing.T) {
 	_, p, _ := checking(t, time.Now)
 	desk := &wechat.PushReceiver{AppID: "wx", Token: "token", AESKey: aesKey, Now: time.Now}
 	for _, number := range []any{43101, "43101"} {
-		q, body, err := p.Sealed(map[string]any{"FromUserName": "li", "CreateTime": "1620973045", "MsgType": "event",
+		q, body, err := p.EncryptEvent(map[string]any{"FromUserName": "li", "CreateTime": "1620973045", "MsgType": "event",
 			"Event": "subscribe_msg_sent_event",
 			"List":  map[string]any{"TemplateId": "a", "MsgID": "1864", "ErrorCode": number, "ErrorStatus": "x"}})
 		if err != nil {
@@ -161,11 +161,11 @@ func TestSubscriptionsAreReadEitherWay(t *testing.T) {
 			t.Errorf("%+v %v", e, err)
 		}
 	}
-	q, body, err := p.Sealed(map[string]any{"MsgType": "event", "Event": "subscribe_msg_sent_event", "List": "nothing"})
+	q, body, err := p.EncryptEvent(map[string]any{"MsgType": "event", "Event": "subscribe_msg_sent_event", "List": "nothing"})
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := desk.Open(q, body); !errors.Is(err, wechat.ErrPushTorn) {
+	if _, err := desk.Open(q, body); !errors.Is(err, wechat.ErrPushMalformed) {
 		t.Errorf("%v", err)
 	}
 }
@@ -175,7 +175,7 @@ func FuzzDesk(f *testing.F) {
 	f.Cleanup(p.Close)
 	for _, event := range []any{map[string]any{"Event": "wxa_media_check", "MsgType": "event", "trace_id": "t"}, "x", nil,
 		[]any{1}} {
-		q, body, err := p.Sealed(event)
+		q, body, err := p.EncryptEvent(event)
 		if err != nil {
 			f.Fatal(err)
 		}
@@ -188,7 +188,7 @@ func FuzzDesk(f *testing.F) {
 			return
 		}
 		e, err := desk.Open(q, body)
-		if err != nil && !errors.Is(err, wechat.ErrForged) && !errors.Is(err, wechat.ErrPushTorn) || err != nil &&
+		if err != nil && !errors.Is(err, wechat.ErrForged) && !errors.Is(err, wechat.ErrPushMalformed) || err != nil &&
 			e.Key != "" {
 			t.Errorf("%+v %v", e, err)
 		}

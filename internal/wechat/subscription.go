@@ -43,7 +43,7 @@ func (w textOrNumber) toNumber() int64 {
 func readSubscriptions(message []byte) ([]Subscription, error) {
 	var m struct{ List json.RawMessage }
 	if err := json.Unmarshal(message, &m); err != nil {
-		return nil, ErrPushTorn
+		return nil, ErrPushMalformed
 	}
 	list := bytes.TrimSpace(m.List)
 	if len(list) > 0 && list[0] == '{' {
@@ -56,7 +56,7 @@ func readSubscriptions(message []byte) ([]Subscription, error) {
 		ErrorCode  textOrNumber `json:"ErrorCode"`
 	}
 	if len(list) > 0 && json.Unmarshal(list, &rows) != nil {
-		return nil, ErrPushTorn
+		return nil, ErrPushMalformed
 	}
 	out := make([]Subscription, 0, len(rows))
 	for _, r := range rows {

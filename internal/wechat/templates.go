@@ -10,7 +10,7 @@ import (
 )
 
 const (
-	templatesAddress = platform + "/wxaapi/newtmpl/gettemplate?access_token="
+	templatesAddress = apiBaseURL + "/wxaapi/newtmpl/gettemplate?access_token="
 	longTermType     = 3 // WeChat's type number of a long-term template; a one-time template has 2
 )
 

@@ -30,7 +30,7 @@ func TestANoteMustHaveTheKeysOfItsTemplate(t *testing.T) {
 		data := map[string]string{"thing2": "停水", "thing5": "请储水", "enum_string1": "社区通知", "name7": "社区",
 			"time3": "15:01"}
 		change(data)
-		_, err := o.Notify(t.Context(), wechat.Note{To: openID, Template: "standin-community", Data: data})
+		_, err := o.Notify(t.Context(), wechat.SubscribeMessage{To: openID, Template: "standin-community", Data: data})
 		return err
 	}
 	for name, change := range map[string]func(map[string]string){
@@ -38,7 +38,7 @@ func TestANoteMustHaveTheKeysOfItsTemplate(t *testing.T) {
 		"another key":                   func(data map[string]string) { data["thing9"] = "多余" },
 		"a value beyond the enumerated": func(data map[string]string) { data["enum_string1"] = "别的" },
 	} {
-		if err := send(change); !errors.Is(err, wechat.ErrNoteWrong) || wechat.Code(err) != 47003 {
+		if err := send(change); !errors.Is(err, wechat.ErrMessageRejected) || wechat.Code(err) != 47003 {
 			t.Errorf("%s: %v", name, err)
 		}
 	}

@@ -8,7 +8,7 @@ import (
 	"github.com/silenceper/wechat/v2/util"
 )
 
-const linkAddress = platform + "/wxa/generate_urllink?access_token="
+const linkAddress = apiBaseURL + "/wxa/generate_urllink?access_token="
 
 // linkDays is the longest lifetime, in days, that WeChat allows for a URL Link.
 const linkDays = 30

@@ -64,7 +64,7 @@ func isAffordable(info *mscfb.File) bool {
 	}
 	if bytes.HasPrefix(head, []byte{4, 0, 4, 0}) { // this version has an XML header; the others always use 50,000 rounds
 		for tags := newXMLReader(bytes.NewReader(head[8:])); tags.nextToken(); {
-			if tags.kind == xmlOpen && (countOf(tags.attribute("spinCount")) > maxSpins ||
+			if tags.kind == xmlOpen && (parseCount(tags.attribute("spinCount")) > maxSpins ||
 				len(tags.attribute("spinCount")) > 7) {
 				return false
 			}

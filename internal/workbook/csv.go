@@ -51,7 +51,7 @@ func openCSV(file *textFile) ([]table, error) {
 					placeCell(&row.Cells, i, textCell(field))
 				}
 			}
-			if err := row.handOver(ctx, take); err != nil {
+			if err := row.emit(ctx, take); err != nil {
 				return err
 			}
 		}

@@ -31,9 +31,9 @@ func (c Cell) Day() (day string, monthOnly, sound bool) {
 	return at.Format(time.DateOnly), false, true
 }
 
-// Clock parses the cell as a time of day without a date, such as 10:05, 下午3点 or an Excel time value. The second result
-// is false if the cell holds no such time.
-func (c Cell) Clock() (sinceMidnight time.Duration, sound bool) {
+// TimeOfDay parses the cell as a time of day without a date, such as 10:05, 下午3点 or an Excel time value. The second
+// result is false if the cell holds no such time.
+func (c Cell) TimeOfDay() (sinceMidnight time.Duration, sound bool) {
 	const day = "36526" // 2000-01-01 as an Excel date serial number
 	text := rule.Fold(c.Text)
 	switch {

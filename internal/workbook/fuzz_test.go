@@ -164,7 +164,7 @@ func checkRows(t *testing.T, book *Book) {
 					t.Fatalf("%+v", c)
 				}
 				c.Typed()
-				c.Cut()
+				c.HasLostDigits()
 			}
 			for _, m := range r.Merges {
 				if m.Top < 1 || m.Left < 1 || m.Top > r.Number || m.Bottom < r.Number || m.Right < m.Left {

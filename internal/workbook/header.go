@@ -145,7 +145,7 @@ func (r *listReader[F]) columnNamed(text string) namedColumn[F] {
 	if seen {
 		return named
 	}
-	name, _ := Heading(text)
+	name, _ := NormalizeHeading(text)
 	if named = r.names[name]; !named.known && r.list.Guess != nil && len(name) <= 60 {
 		named.field, named.known = r.list.Guess(rule.Fold(text))
 		named.rank = guessed

@@ -33,7 +33,7 @@ func openHTML(file *textFile) ([]table, error) {
 		case html.StartTagToken:
 			if tag, _ := tags.TagName(); string(tag) == "table" {
 				rows := func(ctx context.Context, take func(Row) error) error {
-					p := &htmlPage{take: func(r Row) error { return r.handOver(ctx, take) }}
+					p := &htmlPage{take: func(r Row) error { return r.emit(ctx, take) }}
 					return p.readPage(file.newReader())
 				}
 				return []table{{name: name, rows: rows}}, nil

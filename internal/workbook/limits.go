@@ -17,7 +17,7 @@ type Limits struct {
 var (
 	// Large holds the limits that Open applies. They are enough for the owners' list of a whole street.
 	Large = Limits{Rows: 400_000, Cells: 3_000_000, Text: 64 << 20}
-	// Small holds the limits that List.Read and Spread apply.
+	// Small holds the limits that List.Read and ReadWithMerges apply.
 	Small = Limits{Rows: 30_000, Cells: 500_000, Text: 16 << 20}
 )
 
@@ -51,7 +51,7 @@ func (b *Book) chargeRow(sheet string, row Row) error {
 		text := row.Cells[i].Text
 		if len(text) > MaxCellLength && utf8.RuneCountInString(text) > MaxCellLength {
 			return tooLarge("工作表“%.31s”的单元格 %s%d 太长：一个单元格最多 %d 个字，请缩短后再上传",
-				sheet, Letters(i), row.Number, MaxCellLength)
+				sheet, ColumnLetters(i), row.Number, MaxCellLength)
 		}
 		b.used.Text += len(text)
 	}

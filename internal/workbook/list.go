@@ -84,9 +84,9 @@ var (
 // maxHeading is the maximum length of a column heading, in bytes.
 const maxHeading = 200
 
-// Heading normalises a column heading for comparison. The first result is the heading without spaces, stars, bracketed
-// text and a trailing unit, in uniform width and case. The second is the bracketed text, such as a unit.
-func Heading(text string) (name, aside string) {
+// NormalizeHeading normalises a column heading for comparison. The first result is the heading without spaces, stars,
+// bracketed text and a trailing unit, in uniform width and case. The second is the bracketed text, such as a unit.
+func NormalizeHeading(text string) (name, aside string) {
 	if len(text) > maxHeading {
 		return "", ""
 	}
@@ -198,14 +198,14 @@ func (r *Record[F]) Cell(field F) Cell { return r.At(r.Column(field)) }
 // value. A label such as 1-1 that Excel turned into a date is restored.
 func (r *Record[F]) Text(field F) string {
 	if c := r.Cell(field); !rule.IsBlank(c.Text) {
-		return c.Words()
+		return c.TypedText()
 	}
 	return ""
 }
 
-// Words returns the text that was typed into the cell, trimmed. A date whose typed form cannot be recovered is
+// TypedText returns the text that was typed into the cell, trimmed. A date whose typed form cannot be recovered is
 // formatted like 2026-01-31.
-func (c Cell) Words() string {
+func (c Cell) TypedText() string {
 	if typed, whole := c.Typed(); whole {
 		return strings.TrimSpace(typed)
 	}
@@ -215,8 +215,8 @@ func (c Cell) Words() string {
 	return strings.TrimSpace(c.Text)
 }
 
-// Place returns the spreadsheet address of the field's cell, such as B7, or "" if the list has no such column.
-func (r *Record[F]) Place(field F) string {
+// CellAddress returns the spreadsheet address of the field's cell, such as B7, or "" if the list has no such column.
+func (r *Record[F]) CellAddress(field F) string {
 	return CellName(r.Column(field), r.Number)
 }
 
@@ -274,10 +274,10 @@ func CellName(column, row int) string {
 	if column < 0 {
 		return ""
 	}
-	return Letters(column) + strconv.Itoa(row)
+	return ColumnLetters(column) + strconv.Itoa(row)
 }
 
-// Says reports whether any of the fields has a non-blank value in this row.
-func (r *Record[F]) Says(fields ...F) bool {
+// HasValue reports whether any of the fields has a non-blank value in this row.
+func (r *Record[F]) HasValue(fields ...F) bool {
 	return slices.ContainsFunc(fields, func(f F) bool { return r.Text(f) != "" })
 }

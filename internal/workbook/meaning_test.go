@@ -102,7 +102,7 @@ func TestDaysMonthsAndClocks(t *testing.T) {
 		t.Errorf("January or October is read as %s", got)
 	}
 	for _, c := range []Cell{textCell("15:00:00"), textCell("下午3点"), {Kind: Date, Text: "0.625"}} {
-		if got, sound := c.Clock(); !sound || got != 15*time.Hour {
+		if got, sound := c.TimeOfDay(); !sound || got != 15*time.Hour {
 			t.Errorf("%v: %v", c, got)
 		}
 	}

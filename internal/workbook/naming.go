@@ -97,6 +97,6 @@ func (r *listReader[F]) findLikelyHeader(ctx context.Context, book *Book) (*Head
 var dataForm = regexp.MustCompile(`\p{Nd}{3}|^\p{Nd}+$|-\p{Nd}|[,。]`)
 
 func isData(text string) bool {
-	name, _ := Heading(text)
+	name, _ := NormalizeHeading(text)
 	return len(text) > maxHeading || dataForm.MatchString(strings.Replace(name, "12345", "", 1))
 }

@@ -41,10 +41,10 @@ func (c Cell) Typed() (text string, ok bool) {
 			return c.Text, true
 		}
 		if m := monthAndDay.FindStringSubmatch(text); m != nil {
-			return monthDay(countOf([]byte(m[1])), countOf([]byte(m[2])))
+			return monthDay(parseCount([]byte(m[1])), parseCount([]byte(m[2])))
 		}
 		if m := dayAndMonth.FindStringSubmatch(text); m != nil && slices.Contains(months, m[2]) {
-			return monthDay(slices.Index(months, m[2])+1, countOf([]byte(m[1])))
+			return monthDay(slices.Index(months, m[2])+1, parseCount([]byte(m[1])))
 		}
 		return c.Text, !otherDate.MatchString(text)
 	default:
@@ -59,9 +59,9 @@ func monthDay(month, day int) (string, bool) {
 	return strconv.Itoa(month) + "-" + strconv.Itoa(day), true
 }
 
-// Cut reports whether the cell's number has lost digits. Spreadsheets keep 15 digits, so a longer number, such as an
-// 18-digit identity number, is never intact.
-func (c Cell) Cut() bool {
+// HasLostDigits reports whether the cell's number has lost digits. Spreadsheets keep 15 digits, so a longer number,
+// such as an 18-digit identity number, is never intact.
+func (c Cell) HasLostDigits() bool {
 	switch c.Kind {
 	case Number:
 		whole, _, _ := strings.Cut(strings.TrimLeft(c.Text, "-0"), ".")

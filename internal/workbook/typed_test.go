@@ -72,7 +72,7 @@ func TestANumberThatLostDigitsIsKnown(t *testing.T) {
 		{Text, "E+17", false},
 		{Empty, "", false},
 	} {
-		if got := (Cell{Kind: c.kind, Text: c.text}).Cut(); got != c.want {
+		if got := (Cell{Kind: c.kind, Text: c.text}).HasLostDigits(); got != c.want {
 			t.Errorf("%s: %v", c.text, got)
 		}
 	}
@@ -81,7 +81,7 @@ func TestANumberThatLostDigitsIsKnown(t *testing.T) {
 func TestColumnsAreNamedAsInASpreadsheet(t *testing.T) {
 	for column, want := range map[int]string{-1: "", 0: "A", 25: "Z", 26: "AA", 255: "IV", 701: "ZZ", 702: "AAA",
 		16383: "XFD"} {
-		if got := Letters(column); got != want {
+		if got := ColumnLetters(column); got != want {
 			t.Errorf("%d is %q, want %q", column, got, want)
 		}
 		if want != "" && columnOf([]byte(want+"12")) != column {

@@ -116,7 +116,7 @@ func UnitOf(heading string, m Measure) Unit {
 		} else if !u.Written && (m == Money || m == Area) && isOtherUnit(word, heading) {
 			u = Unit{Written: true, Unknown: word}
 		}
-		found = agree(found, u, heading)
+		found = combineUnits(found, u, heading)
 	}
 	return found
 }
@@ -128,9 +128,9 @@ func isOtherUnit(word, heading string) bool {
 		slices.Contains([]string{"吨", "斤", "公斤", "克", "千克"}, word)
 }
 
-// agree combines two units that are stated for the same numbers. If they differ, it returns an unknown unit, with the
-// last argument as its text.
-func agree(a, b Unit, words string) Unit {
+// combineUnits combines two units that are stated for the same numbers. If they differ, it returns an unknown unit,
+// with the last argument as its text.
+func combineUnits(a, b Unit, words string) Unit {
 	if a.Written && b.Written && a != b {
 		return Unit{Written: true, Unknown: rule.Clean(words, 30)}
 	}
@@ -167,7 +167,7 @@ func unitInLine(line string, m Measure) (found Unit) {
 		case multiplierAlone && m == Area && !strings.Contains(before, "面积"):
 		case multiplierAlone && m == Money && strings.Contains(before, "面积"):
 		default:
-			found = agree(found, u, word)
+			found = combineUnits(found, u, word)
 		}
 		before = word
 	}

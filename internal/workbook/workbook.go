@@ -86,8 +86,8 @@ type Row struct {
 	padded bool // most lines of the CSV file have this many fields, and end with a separator
 }
 
-// handOver passes the row to take unless it is empty. It also checks every 256 rows whether ctx has ended.
-func (r Row) handOver(ctx context.Context, take func(Row) error) error {
+// emit passes the row to take unless it is empty. It also checks every 256 rows whether ctx has ended.
+func (r Row) emit(ctx context.Context, take func(Row) error) error {
 	if r.Number%256 == 0 && ctx.Err() != nil {
 		return ctx.Err()
 	}
@@ -167,8 +167,9 @@ func (b *Book) Rows(ctx context.Context, sheet string, take func(Row) error) err
 	return nil
 }
 
-// Letters returns the spreadsheet letters of a column (from 0), such as A or AB. It returns "" for a negative column.
-func Letters(column int) string {
+// ColumnLetters returns the spreadsheet letters of a column (from 0), such as A or AB. It returns "" for a negative
+// column.
+func ColumnLetters(column int) string {
 	name := ""
 	for n := column + 1; n > 0; n = (n - 1) / 26 {
 		name = string(rune('A'+(n-1)%26)) + name

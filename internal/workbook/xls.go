@@ -293,7 +293,7 @@ func (s *xlsSheet) readRows(ctx context.Context, take func(Row) error) error {
 			}
 		}
 		row.Merges = merges.rangesAt(row.Number)
-		if err := row.handOver(ctx, take); err != nil {
+		if err := row.emit(ctx, take); err != nil {
 			return err
 		}
 	}

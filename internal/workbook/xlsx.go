@@ -237,15 +237,15 @@ func (x *xlsx) readStyles(name string) error {
 		case tags.name == "strike" && ofFonts:
 			struck[fonts-1] = isOn(tags.attribute("val"))
 		case tags.name == "numFmt":
-			custom[countOf(tags.attribute("numFmtId"))] = tags.attrText("formatCode")
+			custom[parseCount(tags.attribute("numFmtId"))] = tags.attrText("formatCode")
 		case tags.name == "xf" && ofCells:
-			id := countOf(tags.attribute("numFmtId"))
+			id := parseCount(tags.attribute("numFmtId"))
 			format, ok := known[id]
 			if !ok {
 				format = formatOf(id, custom[id])
 				known[id] = format
 			}
-			format.struck = struck[countOf(tags.attribute("fontId"))]
+			format.struck = struck[parseCount(tags.attribute("fontId"))]
 			if x.formats = append(x.formats, format); len(x.formats) > 1<<16 {
 				return ErrUnreadable // no program writes this many styles
 			}
@@ -288,8 +288,8 @@ func (x *xlsx) readSheets(main string, links []link) ([]table, error) {
 	return tables, err
 }
 
-// countOf parses a non-negative integer from an attribute's bytes. It returns 0 if they are empty or not a number.
-func countOf(raw []byte) int {
+// parseCount parses a non-negative integer from an attribute's bytes. It returns 0 if they are empty or not a number.
+func parseCount(raw []byte) int {
 	n := 0
 	for _, c := range raw {
 		if c < '0' || c > '9' || n > 1<<30 {

@@ -51,7 +51,7 @@ func readBook(t testing.TB, book *Book) (string, error) {
 				fmt.Fprintf(&b, " %s", written(c))
 			}
 			for _, m := range r.Merges {
-				fmt.Fprintf(&b, " %s%d:%s%d", Letters(m.Left-1), m.Top, Letters(m.Right-1), m.Bottom)
+				fmt.Fprintf(&b, " %s%d:%s%d", ColumnLetters(m.Left-1), m.Top, ColumnLetters(m.Right-1), m.Bottom)
 			}
 			b.WriteByte('\n')
 			return nil
@@ -93,7 +93,7 @@ func xlsxOf(t testing.TB, sheet string, formats ...string) []byte {
 	cells := `</numFmts><cellStyleXfs><xf numFmtId="14"/></cellStyleXfs><cellXfs><xf numFmtId="0"/>`
 	for i, f := range formats {
 		id := 176 + i
-		if builtin := countOf([]byte(f)); builtin > 0 {
+		if builtin := parseCount([]byte(f)); builtin > 0 {
 			id = builtin
 		} else {
 			styles += fmt.Sprintf(`<numFmt numFmtId="%d" formatCode="%s"/>`, id, strings.ReplaceAll(f, `"`, "&quot;"))
@@ -225,7 +225,7 @@ func BenchmarkRows(b *testing.B) {
 	for i := range 20_000 {
 		fmt.Fprintf(&homes, `<row r="%d" spans="1:14">`, i+1)
 		for c := range 14 {
-			fmt.Fprintf(&homes, `<c r="%s%d" s="1" t="s"><v>%d</v></c>`, Letters(c), i+1, c%3)
+			fmt.Fprintf(&homes, `<c r="%s%d" s="1" t="s"><v>%d</v></c>`, ColumnLetters(c), i+1, c%3)
 		}
 		homes.WriteString("</row>")
 	}

@@ -43,7 +43,7 @@ func (s *xlsxSheet) readRows(ctx context.Context, take func(Row) error) error {
 		default:
 			row := Row{Number: s.number, Cells: cells, Merges: s.merges.rangesAt(s.number)}
 			cells = nil
-			return row.handOver(ctx, take)
+			return row.emit(ctx, take)
 		}
 		return nil
 	})
@@ -52,7 +52,7 @@ func (s *xlsxSheet) readRows(ctx context.Context, take func(Row) error) error {
 func (s *xlsxSheet) beginRow(tags *xmlReader) error {
 	before := s.number
 	if s.number++; len(tags.attribute("r")) > 0 {
-		s.number = countOf(tags.attribute("r"))
+		s.number = parseCount(tags.attribute("r"))
 	}
 	if s.column = -1; s.number <= before {
 		return ErrUnreadable
@@ -82,7 +82,7 @@ func (s *xlsxSheet) visitTag(tags *xmlReader, cells *[]Cell) error {
 		if s.column <= before {
 			return ErrUnreadable
 		}
-		s.style, s.kind = countOf(tags.attribute("s")), cellKind(tags.attribute("t"))
+		s.style, s.kind = parseCount(tags.attribute("s")), cellKind(tags.attribute("t"))
 		s.value, s.formula = s.value[:0], false
 	case s.column >= maxColumns:
 		s.text.endText()
@@ -156,7 +156,7 @@ func (s *xlsxSheet) sharedText(format numberFormat) (Cell, error) {
 	if len(s.value) == 0 {
 		return Cell{}, nil
 	}
-	index := countOf(s.value)
+	index := parseCount(s.value)
 	if index >= len(s.book.texts) || index == 0 && string(s.value) != "0" {
 		return Cell{}, ErrUnreadable
 	}
@@ -177,5 +177,5 @@ func columnOf(ref []byte) int {
 
 // rowOf returns the row number of a cell reference such as AB12.
 func rowOf(ref string) int {
-	return countOf([]byte(strings.TrimLeft(ref, "ABCDEFGHIJKLMNOPQRSTUVWXYZ")))
+	return parseCount([]byte(strings.TrimLeft(ref, "ABCDEFGHIJKLMNOPQRSTUVWXYZ")))
 }

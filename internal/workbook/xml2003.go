@@ -90,7 +90,7 @@ func (s *xmlSheet) readRows(ctx context.Context, take func(Row) error) error {
 		}
 		whole := Row{Number: row.number, Cells: row.cells, Merges: row.merges.rangesAt(row.number)}
 		row.cells = nil
-		if err := whole.handOver(ctx, take); err != nil {
+		if err := whole.emit(ctx, take); err != nil {
 			return err
 		}
 	}
@@ -136,18 +136,18 @@ func (r *xmlRow) visitTag(tags *xmlReader) error {
 		}
 	case tags.name == "Row" && opens:
 		before := r.number
-		r.number, r.next = cmp.Or(countOf(tags.attribute("Index")), max(r.after, 1)), 0
+		r.number, r.next = cmp.Or(parseCount(tags.attribute("Index")), max(r.after, 1)), 0
 		if r.number <= before {
 			return ErrUnreadable
 		}
-		r.after = r.number + 1 + countOf(tags.attribute("Span"))
+		r.after = r.number + 1 + parseCount(tags.attribute("Span"))
 		r.above = r.merges.rangesAt(r.number)
 	case tags.name == "Cell" && opens:
-		r.column = cmp.Or(countOf(tags.attribute("Index")), r.next+1) - 1
+		r.column = cmp.Or(parseCount(tags.attribute("Index")), r.next+1) - 1
 		if r.column < r.next || coversColumn(r.above, r.column) { // Excel refuses these too
 			return ErrUnreadable
 		}
-		across, down := countOf(tags.attribute("MergeAcross")), countOf(tags.attribute("MergeDown"))
+		across, down := parseCount(tags.attribute("MergeAcross")), parseCount(tags.attribute("MergeDown"))
 		r.next = r.column + 1 + across
 		r.style, r.kind, r.text, r.runs = tags.attrText("StyleID"), "", r.text[:0], 0
 		if across+down > 0 {

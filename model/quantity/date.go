@@ -44,9 +44,9 @@ func (d Date) Words() string {
 	return d.Start().Format("2006年1月2日")
 }
 
-// Until formats the date as a deadline in Chinese. It appends （暂定） if provisional is set, that is, if a future holiday
-// schedule may still move the date.
-func (d Date) Until(provisional bool) string {
+// DeadlineWords formats the date as a deadline in Chinese. It appends （暂定） if provisional is set, that is, if a future
+// holiday schedule may still move the date.
+func (d Date) DeadlineWords(provisional bool) string {
 	if provisional {
 		return d.Words() + "（暂定）"
 	}

@@ -133,7 +133,7 @@ func (t *Table) hideRanks() {
 			l.Marks[j].Score, l.Marks[j].Weight = 0, 0
 		}
 	}
-	inOrder(t.Lines)
+	sortByRank(t.Lines)
 }
 
 func linesOf(lines []Line, unit model.Assessed) []Line {
@@ -178,12 +178,12 @@ func (s *Service) computeTable(ctx context.Context, db *gorm.DB, p assess.Period
 func scoreUnit(u namedUnit, weights map[string]int64, facts facts, items []model.AssessmentItem) Line {
 	l := Line{AssessmentStanding: model.AssessmentStanding{Assessed: u.Assessed, UnitName: u.Name}}
 	var scores []assess.Hundredths
-	for i, indicator := range assess.Of(u.UnitKind) {
+	for i, indicator := range assess.ListIndicators(u.UnitKind) {
 		f, weight := facts[indicator.Code][u.UnitCode], weights[indicator.Code]
 		m := model.AssessmentMark{
 			Position: i + 1, Indicator: indicator.Code, Label: indicator.Label, NumLabel: indicator.Num, DenLabel: indicator.Den,
 			Weight: weight, Num: f.Num, Den: f.Den, Score: f.Score(weight), Routes: f.routeText(),
-			Note: f.note, RoundsHalfUp: indicator.Code == assess.SurveyContent,
+			Note: f.note, RoundsHalfUp: indicator.Code == assess.SurveySatisfaction,
 		}
 		if f.Known() {
 			l.Measured += weight
@@ -233,7 +233,7 @@ func (t *Table) rankUnits() {
 	for i, place := range assess.Ranks(results) {
 		t.Lines[i].Place = place
 	}
-	inOrder(t.Lines)
+	sortByRank(t.Lines)
 }
 
 // namedUnit is an assessed community or department with the name it had on the period's last day.

@@ -54,7 +54,7 @@ func (s *Service) MeetingRecord(db *gorm.DB, caller model.Caller, id string) (*c
 			Apply: func(string) error {
 				_, left, err := s.listDecisions(db, "x.meeting_id = ?", []any{id}, 0, 1)
 				if left > 0 {
-					return corrections.Refuse(fmt.Sprintf("这次会议还有 %d 项议定事项，请先逐项撤销", left))
+					return corrections.NewFinalError(fmt.Sprintf("这次会议还有 %d 项议定事项，请先逐项撤销", left))
 				}
 				return err
 			}},

@@ -194,8 +194,8 @@ func (s *Service) countPromises(db *gorm.DB, f facts, p assess.Period, area stri
 	return nil
 }
 
-// inOrder sorts the rows by rank, with unranked rows last, and sets their positions.
-func inOrder(lines []Line) {
+// sortByRank sorts the rows by rank, with unranked rows last, and sets their positions.
+func sortByRank(lines []Line) {
 	last := func(place int) int {
 		if place == 0 {
 			return len(lines) + 1

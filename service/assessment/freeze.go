@@ -13,9 +13,9 @@ import (
 	"gongdi/model/rule/assess"
 )
 
-// errAgain is returned when a frozen assessment is frozen again without a reason, or was frozen concurrently by
-// somebody else.
-var errAgain = fault.ErrInvalid.At("body.reason", "这一期已经定稿，重新定稿须说明理由")
+// errRefreezeNeedsReason is returned when a frozen assessment is frozen again without a reason, or was frozen
+// concurrently by somebody else.
+var errRefreezeNeedsReason = fault.ErrInvalid.At("body.reason", "这一期已经定稿，重新定稿须说明理由")
 
 // Freeze stores the current assessment table of a period as final (定稿), with the counts behind every score. Freezing
 // again requires a reason and creates a new version; earlier versions are unchanged.
@@ -35,7 +35,7 @@ func (s *Service) Freeze(ctx context.Context, caller model.Caller, p assess.Peri
 			return fmt.Errorf("count the versions of %s: %w", p.Name, err)
 		}
 		if versions > 0 && reason == "" {
-			return errAgain
+			return errRefreezeNeedsReason
 		}
 		t.ID, t.Version, t.Reason, t.FrozenBy = store.NewID(), versions+1, reason, caller.ID
 		if err := t.insertTable(tx); err != nil {
@@ -45,7 +45,7 @@ func (s *Service) Freeze(ctx context.Context, caller model.Caller, p assess.Peri
 			model.Object{Type: "assessment", ID: t.ID, AreaCode: area}, "freeze", reason)
 	})
 	if errors.Is(err, gorm.ErrDuplicatedKey) {
-		return errAgain
+		return errRefreezeNeedsReason
 	}
 	return err
 }

@@ -64,7 +64,7 @@ func (s *Service) AddItem(ctx context.Context, caller model.Caller, p assess.Per
 		if err := s.requireUnitInArea(tx, area, item.Assessed, "body.unit.code"); err != nil {
 			return nil, err
 		}
-		if err := s.DB.HoldRows(tx, "areas", "code = ?", area); err != nil {
+		if err := s.DB.LockRows(tx, "areas", "code = ?", area); err != nil {
 			return nil, err
 		}
 		var rows []model.AssessmentItem

@@ -44,8 +44,9 @@ type Decision struct {
 	What, Outcome string
 }
 
-// Meet records a joint meeting (联席会议) with its decisions, notifies the responsible units and returns the meeting's ID.
-func (s *Service) Meet(ctx context.Context, caller model.Caller, m Meeting) (string, error) {
+// RecordMeeting records a joint meeting (联席会议) with its decisions, notifies the responsible units and returns the
+// meeting's ID.
+func (s *Service) RecordMeeting(ctx context.Context, caller model.Caller, m Meeting) (string, error) {
 	if m.HeldOn > s.today() {
 		return "", fault.ErrInvalid.At("body.held_on", "会议日期不能在将来")
 	}
@@ -56,8 +57,8 @@ func (s *Service) Meet(ctx context.Context, caller model.Caller, m Meeting) (str
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (string, error) {
 		row := m.JointMeeting
 		row.ID, row.AreaCode, row.StaffID, row.At = store.NewID(), tableArea(caller), caller.ID, s.Now()
-		row.Present, row.Minutes = s.Vault.Seal(meetingPresent, strings.Join(came, "\n")),
-			s.Vault.Seal(meetingMinutes, m.Said)
+		row.Present, row.Minutes = s.Vault.Encrypt(meetingPresent, strings.Join(came, "\n")),
+			s.Vault.Encrypt(meetingMinutes, m.Said)
 		if err := tx.Create(&row).Error; err != nil {
 			return "", fmt.Errorf("note a joint meeting: %w", err)
 		}
@@ -97,7 +98,7 @@ func (s *Service) recordDecision(tx *gorm.DB, caller model.Caller, m *model.Join
 	}
 	row.ID, row.MeetingID, row.Number, row.AreaCode, row.StaffID, row.At = store.NewID(), m.ID, number, m.AreaCode,
 		caller.ID, s.Now()
-	row.Words = s.Vault.Seal(decisionWords, d.What)
+	row.Words = s.Vault.Encrypt(decisionWords, d.What)
 	if err := tx.Create(&row).Error; err != nil {
 		return fmt.Errorf("note a decision: %w", err)
 	}
@@ -108,11 +109,11 @@ func (s *Service) recordDecision(tx *gorm.DB, caller model.Caller, m *model.Join
 	return notifyUnit(tx, row.Assessed, m.AreaCode, notification, row.At)
 }
 
-// Decide adds a decision (议定事项) to a joint meeting and notifies the responsible community or department.
-func (s *Service) Decide(ctx context.Context, caller model.Caller, m *Meeting, d Decision) error {
+// AddDecision adds a decision (议定事项) to a joint meeting and notifies the responsible community or department.
+func (s *Service) AddDecision(ctx context.Context, caller model.Caller, m *Meeting, d Decision) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		// The lock gives concurrent decisions different numbers.
-		if err := s.DB.HoldRows(tx, "joint_meetings", "id = ?", m.ID); err != nil {
+		if err := s.DB.LockRows(tx, "joint_meetings", "id = ?", m.ID); err != nil {
 			return err
 		}
 		var held model.JointMeeting
@@ -155,8 +156,8 @@ func (s *Service) Meetings(ctx context.Context, caller model.Caller, offset, lim
 }
 
 func (s *Service) openMeeting(row model.JointMeeting) (Meeting, error) {
-	came, errCame := s.Vault.Reveal(meetingPresent, row.Present)
-	said, errSaid := s.Vault.Reveal(meetingMinutes, row.Minutes)
+	came, errCame := s.Vault.Decrypt(meetingPresent, row.Present)
+	said, errSaid := s.Vault.Decrypt(meetingMinutes, row.Minutes)
 	if err := errors.Join(errCame, errSaid); err != nil {
 		return Meeting{}, fmt.Errorf("read meeting %s: %w", row.ID, err)
 	}
@@ -212,8 +213,8 @@ func (s *Service) listDecisions(db *gorm.DB, where string, args []any, offset, l
 	}
 	for i := range rows {
 		rows[i].UnitName = directory.NameOf(rows[i].AreaCode, rows[i].UnitName)
-		what, errWhat := s.Vault.Reveal(decisionWords, rows[i].Words)
-		outcome, errOutcome := s.Vault.Reveal(decisionDone, rows[i].DoneWords)
+		what, errWhat := s.Vault.Decrypt(decisionWords, rows[i].Words)
+		outcome, errOutcome := s.Vault.Decrypt(decisionDone, rows[i].DoneWords)
 		if err := errors.Join(errWhat, errOutcome); err != nil {
 			return nil, 0, fmt.Errorf("read a decision: %w", err)
 		}
@@ -227,9 +228,9 @@ func (s *Service) DecisionOf(ctx context.Context, caller model.Caller, id string
 	return onlyRow(s.Decisions(ctx, caller, Filter{id: id, Limit: 1}))
 }
 
-// Fulfil marks a joint meeting's decision as done today and stores the description of the outcome. It returns ErrDone
-// if the decision is already done.
-func (s *Service) Fulfil(ctx context.Context, caller model.Caller, d *Decision, words string) error {
+// CompleteDecision marks a joint meeting's decision as done today and stores the description of the outcome. It returns
+// ErrDone if the decision is already done.
+func (s *Service) CompleteDecision(ctx context.Context, caller model.Caller, d *Decision, words string) error {
 	const fulfil = "UPDATE joint_decisions SET done_on = ?, done_words = ?, done_by = ? WHERE id = ? AND done_on = ''"
-	return s.markDone(ctx, caller, "joint_decision", d.ID, d.AreaCode, fulfil, s.Vault.Seal(decisionDone, words))
+	return s.markDone(ctx, caller, "joint_decision", d.ID, d.AreaCode, fulfil, s.Vault.Encrypt(decisionDone, words))
 }

@@ -32,16 +32,16 @@ type Objection struct {
 	Said, Reply string
 }
 
-// Object files an objection of the caller's community or department to its own assessment. A unit may object once per
-// period, after the period has ended.
-func (s *Service) Object(ctx context.Context, caller model.Caller, p assess.Period, words string) error {
+// FileObjection files an objection of the caller's community or department to its own assessment. A unit may object
+// once per period, after the period has ended.
+func (s *Service) FileObjection(ctx context.Context, caller model.Caller, p assess.Period, words string) error {
 	if !p.Over(s.today()) {
 		return ErrRunning
 	}
 	unit, _ := ownUnit(caller)
 	area := tableArea(caller)
 	o := model.AssessmentObjection{
-		ID: store.NewID(), Period: p.Name, AreaCode: area, Assessed: unit, Words: s.Vault.Seal(objectionWords, words),
+		ID: store.NewID(), Period: p.Name, AreaCode: area, Assessed: unit, Words: s.Vault.Encrypt(objectionWords, words),
 		StaffID: caller.ID, At: s.Now(),
 	}
 	err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
@@ -86,8 +86,8 @@ func (s *Service) objectionsOf(db *gorm.DB, period, area string) ([]Objection, e
 	}
 	out := make([]Objection, 0, len(rows))
 	for _, r := range rows {
-		said, errSaid := s.Vault.Reveal(objectionWords, r.Words)
-		reply, errReply := s.Vault.Reveal(objectionAnswer, r.Answer)
+		said, errSaid := s.Vault.Decrypt(objectionWords, r.Words)
+		reply, errReply := s.Vault.Decrypt(objectionAnswer, r.Answer)
 		if err := errors.Join(errSaid, errReply); err != nil {
 			return nil, fmt.Errorf("read an objection of %s: %w", period, err)
 		}
@@ -121,7 +121,7 @@ WHERE id = ? AND answered_at IS NULL`
 		return fmt.Errorf("answer objection %s: %w", o.ID, err)
 	}
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		done := tx.Exec(answer, s.Vault.Seal(objectionAnswer, words), upheld, caller.ID, s.Now(), o.ID)
+		done := tx.Exec(answer, s.Vault.Encrypt(objectionAnswer, words), upheld, caller.ID, s.Now(), o.ID)
 		if done.Error != nil {
 			return fmt.Errorf("answer objection %s: %w", o.ID, done.Error)
 		}

@@ -38,9 +38,9 @@ func (s *Service) countSatisfaction(ctx context.Context, db *gorm.DB, f facts, p
 	if err := s.Projects.AddEntered(ctx, rates); err != nil {
 		return err
 	}
-	f[assess.SurveyContent] = map[string]fact{}
+	f[assess.SurveySatisfaction] = map[string]fact{}
 	for unit, own := range store.GroupBy(estates, func(e *model.Estate) string { return e.AreaCode }) {
-		f[assess.SurveyContent][unit] = newSatisfactionFact(own, rates)
+		f[assess.SurveySatisfaction][unit] = newSatisfactionFact(own, rates)
 	}
 	return nil
 }

@@ -49,9 +49,9 @@ func notifyUnit(tx *gorm.DB, unit model.Assessed, area string, notification mess
 	return messages.NotifyDesks(tx, []string{unit.UnitCode}, area, notification, at)
 }
 
-// NoteVisit records a supervision visit (督查) with its photos, and notifies the inspected unit of the visit and of any
+// RecordVisit records a supervision visit (督查) with its photos, and notifies the inspected unit of the visit and of any
 // deadline for rectification.
-func (s *Service) NoteVisit(ctx context.Context, caller model.Caller, v model.SupervisionVisit, found string,
+func (s *Service) RecordVisit(ctx context.Context, caller model.Caller, v model.SupervisionVisit, found string,
 	pictures []string) (*Visit, error) {
 	switch {
 	case v.HeldOn > s.today():
@@ -65,7 +65,7 @@ func (s *Service) NoteVisit(ctx context.Context, caller model.Caller, v model.Su
 			return nil, err
 		}
 		v.ID, v.AreaCode, v.StaffID, v.At = store.NewID(), area, caller.ID, s.Now()
-		v.Findings = s.Vault.Seal(visitFindings, found)
+		v.Findings = s.Vault.Encrypt(visitFindings, found)
 		if err := tx.Create(&v).Error; err != nil {
 			return nil, fmt.Errorf("note a visit: %w", err)
 		}
@@ -156,8 +156,8 @@ func (s *Service) Visits(ctx context.Context, caller model.Caller, n Filter) ([]
 	}
 	for i := range rows {
 		rows[i].UnitName = directory.NameOf(rows[i].AreaCode, rows[i].UnitName)
-		found, errFound := s.Vault.Reveal(visitFindings, rows[i].Findings)
-		said, errSaid := s.Vault.Reveal(visitDone, rows[i].DoneWords)
+		found, errFound := s.Vault.Decrypt(visitFindings, rows[i].Findings)
+		said, errSaid := s.Vault.Decrypt(visitDone, rows[i].DoneWords)
 		if err := errors.Join(errFound, errSaid); err != nil {
 			return nil, 0, fmt.Errorf("read a visit: %w", err)
 		}
@@ -194,17 +194,17 @@ func onlyRow[T any](rows []T, _ int64, err error) (*T, error) {
 	return &rows[0], nil
 }
 
-// ErrNothingToMend is returned when a supervision visit set no deadline for rectification (整改).
-var ErrNothingToMend = fault.New(fault.Conflict, "nothing_to_mend", "这次督查没有需要整改的问题")
+// ErrNothingToRectify is returned when a supervision visit set no deadline for rectification (整改).
+var ErrNothingToRectify = fault.New(fault.Conflict, "nothing_to_mend", "这次督查没有需要整改的问题")
 
-// Mend marks the findings of a supervision visit as rectified (整改) today and stores the description. It returns
-// ErrNothingToMend if the visit set no deadline, and ErrDone if it is already marked.
-func (s *Service) Mend(ctx context.Context, caller model.Caller, v *Visit, words string) error {
+// RecordRectification marks the findings of a supervision visit as rectified (整改) today and stores the description. It
+// returns ErrNothingToRectify if the visit set no deadline, and ErrDone if it is already marked.
+func (s *Service) RecordRectification(ctx context.Context, caller model.Caller, v *Visit, words string) error {
 	const mend = "UPDATE supervision_visits SET done_on = ?, done_words = ?, done_by = ? WHERE id = ? AND done_on = ''"
 	if v.DueOn == "" {
-		return ErrNothingToMend
+		return ErrNothingToRectify
 	}
-	return s.markDone(ctx, caller, "supervision_visit", v.ID, v.AreaCode, mend, s.Vault.Seal(visitDone, words))
+	return s.markDone(ctx, caller, "supervision_visit", v.ID, v.AreaCode, mend, s.Vault.Encrypt(visitDone, words))
 }
 
 func (s *Service) markDone(ctx context.Context, caller model.Caller, what, id, area, update, sealed string) error {

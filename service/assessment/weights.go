@@ -63,7 +63,7 @@ func weightsOn(db *gorm.DB, area string, kind assess.Kind, day quantity.Date) (m
 		return r.UnitKind != kind || r.ValidFrom > day || r.ValidUntil != "" && r.ValidUntil < day
 	})
 	out := map[string]int64{}
-	for _, i := range assess.Of(kind) {
+	for _, i := range assess.ListIndicators(kind) {
 		out[i.Code] = 0
 	}
 	for _, r := range rows {
@@ -83,16 +83,16 @@ func (s *Service) Weights(ctx context.Context, caller model.Caller) ([]model.Ass
 // unit knows in advance how it is assessed. The weights must cover every indicator and sum to 100.
 func (s *Service) SetWeights(ctx context.Context, caller model.Caller, kind assess.Kind, from quantity.Date,
 	weights map[string]int64) error {
-	if assess.Sound(kind, weights) != nil {
+	if assess.ValidateWeights(kind, weights) != nil {
 		return fault.UnknownCode("body.weights", "须包括该类单位的全部指标，每项0至100分，合计100分",
-			fault.CodesOf(assess.Of(kind), func(i assess.Indicator) string { return i.Code }))
+			fault.CodesOf(assess.ListIndicators(kind), func(i assess.Indicator) string { return i.Code }))
 	}
 	if from < s.today() {
 		return fault.ErrInvalid.At("body.from", "不能早于今天")
 	}
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		rows := make([]model.AssessmentWeight, 0, len(weights))
-		for _, i := range assess.Of(kind) {
+		for _, i := range assess.ListIndicators(kind) {
 			rows = append(rows, model.AssessmentWeight{UnitKind: kind, Indicator: i.Code, ValidFrom: from,
 				Weight: weights[i.Code]})
 		}

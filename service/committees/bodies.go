@@ -18,15 +18,15 @@ import (
 
 // Errors returned when a residents' body cannot be entered or changed.
 var (
-	ErrBodyEnded       = fault.New(fault.Conflict, "body_ended", "这个组织已经终止")
-	ErrCommitteeStands = fault.New(fault.Conflict, "committee_stands", "本小区已有在任的业主委员会，请先登记终止")
+	ErrBodyEnded         = fault.New(fault.Conflict, "body_ended", "这个组织已经终止")
+	ErrCommitteeInOffice = fault.New(fault.Conflict, "committee_stands", "本小区已有在任的业主委员会，请先登记终止")
 )
 
 // BodyPapers returns the reference under which the files of a residents' body are attached.
 func BodyPapers(id string) model.About { return model.About{Type: "resident_body", ID: id} }
 
-// HasBody returns a not-found error unless the residents' body belongs to the estate.
-func (s *Service) HasBody(ctx context.Context, estateID, id string) error {
+// CheckBody returns a not-found error unless the residents' body belongs to the estate.
+func (s *Service) CheckBody(ctx context.Context, estateID, id string) error {
 	_, err := store.One[model.ResidentBody](s.DB.Read(ctx), "body "+id,
 		"SELECT * FROM resident_bodies WHERE estate_id = ? AND id = ?", estateID, id)
 	return err
@@ -63,7 +63,7 @@ func (s *Service) EnterBody(ctx context.Context, caller model.Caller, e *model.E
 }
 
 // checkTerm validates a body's term of office. It rejects a term that ends before it starts and a committee's term that
-// is too long, and returns ErrCommitteeStands if two committees would be in office.
+// is too long, and returns ErrCommitteeInOffice if two committees would be in office.
 func (r *records) checkTerm(b *model.ResidentBody) error {
 	switch latest := r.rules.LatestTermEnd(b.SetUpOn); {
 	case b.TermEndsOn != "" && b.TermEndsOn < b.SetUpOn:
@@ -72,10 +72,11 @@ func (r *records) checkTerm(b *model.ResidentBody) error {
 		return fault.InvalidField("body.term_ends_on",
 			fmt.Sprintf("任期最长 %d 年，届满日不能晚于%s", r.rules.TermYears, latest.Words()))
 	}
-	if b.Kind == model.Committee && b.StandsOn(r.today) && slices.ContainsFunc(r.bodies, func(o model.ResidentBody) bool {
-		return o.ID != b.ID && o.Kind == model.Committee && o.StandsOn(r.today)
-	}) {
-		return ErrCommitteeStands
+	if b.Kind == model.Committee && b.IsActiveOn(r.today) &&
+		slices.ContainsFunc(r.bodies, func(o model.ResidentBody) bool {
+			return o.ID != b.ID && o.Kind == model.Committee && o.IsActiveOn(r.today)
+		}) {
+		return ErrCommitteeInOffice
 	}
 	return nil
 }

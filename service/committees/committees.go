@@ -45,7 +45,7 @@ func (s *Service) today() quantity.Date { return quantity.DateOf(s.Now()) }
 func (s *Service) change(ctx context.Context, caller model.Caller, e *model.Estate, verb, reason string,
 	edit func(tx *gorm.DB, r *records) error) error {
 	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
-		if err := s.DB.HoldRows(tx, "estates", "id = ?", e.ID); err != nil {
+		if err := s.DB.LockRows(tx, "estates", "id = ?", e.ID); err != nil {
 			return err
 		}
 		r, err := s.readRecords(tx, e)
@@ -68,7 +68,7 @@ func (s *Service) change(ctx context.Context, caller model.Caller, e *model.Esta
 		if err != nil {
 			return err
 		}
-		return s.Audit.RecordOn(ctx, tx, caller, model.SettleKeeping, e, verb, reason)
+		return s.Audit.RecordOn(ctx, tx, caller, model.RecordManagement, e, verb, reason)
 	})
 }
 

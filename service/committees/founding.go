@@ -71,7 +71,7 @@ func (s *Service) RecordStep(ctx context.Context, caller model.Caller, e *model.
 			if err != nil {
 				return err
 			}
-			f.Preparers = s.Vault.Seal(preparersField, text)
+			f.Preparers = s.Vault.Encrypt(preparersField, text)
 		}
 		return cmp.Or(saveRow(tx, f), files.Attach(tx, caller, FoundingPapers(f.ID), entry.Papers, "body.file_ids"))
 	})
@@ -114,7 +114,7 @@ func encodePreparers(given []Preparer) (string, error) {
 }
 
 func (s *Service) decodePreparers(f *model.Founding) (list []Preparer, err error) {
-	text, err := s.Vault.Reveal(preparersField, f.Preparers)
+	text, err := s.Vault.Decrypt(preparersField, f.Preparers)
 	if err == nil && text != "" {
 		err = json.Unmarshal([]byte(text), &list)
 	}
@@ -214,9 +214,9 @@ type FirstMeeting struct {
 // candidateKey returns the key that identifies a candidate: the election's ID and the option's code.
 func candidateKey(motionID, code string) string { return motionID + ":" + code }
 
-// Form creates an owners' committee from the members elected in the signed election results. It returns
+// FormCommittee creates an owners' committee from the members elected in the signed election results. It returns
 // ErrTooFewElected if they are fewer than the minimum.
-func (s *Service) Form(ctx context.Context, caller model.Caller, e *model.Estate, m FirstMeeting) error {
+func (s *Service) FormCommittee(ctx context.Context, caller model.Caller, e *model.Estate, m FirstMeeting) error {
 	return s.change(ctx, caller, e, "form_committee", "", func(tx *gorm.DB, r *records) error {
 		electedOn := r.next.ReachedOn(r.rules.LeastMembers)
 		if electedOn == "" {
@@ -247,21 +247,21 @@ func (s *Service) Form(ctx context.Context, caller model.Caller, e *model.Estate
 		}
 		f := s.ensureFounding(r)
 		f.ConvenedOn, f.ElectedOn = r.progressOf(f).OpensOn, electedOn
-		f.BodyID, f.Place, f.Minutes = b.ID, m.Place, s.Vault.Seal(minutesField, m.Minutes)
+		f.BodyID, f.Place, f.Minutes = b.ID, m.Place, s.Vault.Encrypt(minutesField, m.Minutes)
 		return cmp.Or(saveRow(tx, b), saveRow(tx, f), files.Attach(tx, caller, BodyPapers(b.ID), m.Papers, "body.file_ids"))
 	})
 }
 
-// endPredecessors ends the estate's earlier committees that have not ended yet. It returns ErrCommitteeStands if one is
-// still in office and m.Replace is false.
+// endPredecessors ends the estate's earlier committees that have not ended yet. It returns ErrCommitteeInOffice if one
+// is still in office and m.Replace is false.
 func (s *Service) endPredecessors(tx *gorm.DB, r *records, m FirstMeeting) error {
 	for i := range r.bodies {
 		b := &r.bodies[i]
 		if b.Kind != model.Committee || b.HasEndedBy(r.today) {
 			continue
 		}
-		if b.StandsOn(m.On) && !m.Replace {
-			return ErrCommitteeStands
+		if b.IsActiveOn(m.On) && !m.Replace {
+			return ErrCommitteeInOffice
 		}
 		if err := s.checkDay("body.on", m.On, b.SetUpOn, "上一届成立之日"); err != nil {
 			return err

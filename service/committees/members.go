@@ -154,7 +154,7 @@ WHERE p.estate_id = ? AND p.id IN ?`, estateID, ids).Scan(&rows).Error
 }
 
 func (s *Service) saveMember(tx *gorm.DB, m *member) error {
-	m.Name = s.Vault.Seal(nameField, m.name)
+	m.Name = s.Vault.Encrypt(nameField, m.name)
 	return saveRow(tx, &m.BodyMember)
 }
 

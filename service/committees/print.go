@@ -96,7 +96,7 @@ func (s *Service) PrintFiling(ctx context.Context, caller model.Caller, e *model
 		return err
 	}
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		return s.Audit.RecordOn(ctx, tx, caller, model.SettleKeeping, e, "print", "")
+		return s.Audit.RecordOn(ctx, tx, caller, model.RecordManagement, e, "print", "")
 	})
 }
 
@@ -133,7 +133,7 @@ func (s *Service) newFiling(tx *gorm.DB, r *records, f *model.Founding,
 			}
 		}
 	}
-	filing.Minutes, err = s.Vault.Reveal(minutesField, f.Minutes)
+	filing.Minutes, err = s.Vault.Decrypt(minutesField, f.Minutes)
 	return filing, err
 }
 

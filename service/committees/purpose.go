@@ -103,7 +103,7 @@ func (s *Service) CorrectPurpose(ctx context.Context, caller model.Caller, e *mo
 // savePurpose stores an election's corrected purpose. It recomputes the vote's message authentication code (MAC) only
 // if the old one was valid, because a new MAC would otherwise hide tampering.
 func (s *Service) savePurpose(tx *gorm.DB, election *model.Motion, purpose committee.Purpose) error {
-	m, err := store.HoldOne[model.Motion](s.DB, tx, "motion", "motions", election.VoteID())
+	m, err := store.LockOne[model.Motion](s.DB, tx, "motion", "motions", election.VoteID())
 	if err != nil {
 		return err
 	}
@@ -118,8 +118,8 @@ func (s *Service) savePurpose(tx *gorm.DB, election *model.Motion, purpose commi
 	return motion.Authenticate(tx, s.Vault, m.ID)
 }
 
-// HasElection returns a not-found error unless the motion belongs to the estate.
-func (s *Service) HasElection(ctx context.Context, estateID, id string) error {
+// CheckElection returns a not-found error unless the motion belongs to the estate.
+func (s *Service) CheckElection(ctx context.Context, estateID, id string) error {
 	m, err := motion.Read(s.DB.Read(ctx), id)
 	if err == nil && m.EstateID != estateID {
 		return fault.ErrNotFound

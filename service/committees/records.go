@@ -85,7 +85,7 @@ func (s *Service) readMembers(tx *gorm.DB, e *model.Estate) (r *records, err err
 	var rows []model.BodyMember
 	err = tx.Raw("SELECT * FROM body_members WHERE estate_id = ? ORDER BY position, id", e.ID).Scan(&rows).Error
 	for _, row := range rows {
-		name, errName := s.Vault.Reveal(nameField, row.Name)
+		name, errName := s.Vault.Decrypt(nameField, row.Name)
 		if err = errors.Join(err, errName); row.InError {
 			r.misplaced = append(r.misplaced, member{BodyMember: row, name: name})
 		} else {
@@ -115,7 +115,7 @@ func (r *records) latestCommittee() *model.ResidentBody {
 
 func (r *records) standingCommittee() *model.ResidentBody {
 	return findFirst(r.bodies, func(b *model.ResidentBody) bool {
-		return b.Kind == model.Committee && b.StandsOn(r.today)
+		return b.Kind == model.Committee && b.IsActiveOn(r.today)
 	})
 }
 

@@ -225,7 +225,7 @@ func (r *records) viewBodies(homes map[string]home) (views []BodyView) {
 
 func (r *records) viewBody(b *model.ResidentBody, homes map[string]home) BodyView {
 	v := BodyView{
-		ID: b.ID, Kind: b.Kind, Name: b.Name, Source: b.Source, Stands: b.StandsOn(r.today), Members: b.Members,
+		ID: b.ID, Kind: b.Kind, Name: b.Name, Source: b.Source, Stands: b.IsActiveOn(r.today), Members: b.Members,
 		Vacancies: r.countVacancies(b), SetUpOn: b.SetUpOn, TermEndsOn: b.TermEndsOn, RecordedOn: b.RecordedOn,
 		EndedOn: b.EndedOn, Ended: b.HasEndedBy(r.today), Seats: r.countSeats(b), VoteID: r.voteIDOf(b.MotionID),
 	}

@@ -19,7 +19,7 @@ type RelatedCase struct {
 
 // addActions adds to a case's detail view the actions that the caller may take and the cases linked to it by a merge or
 // split.
-func (s *Service) addActions(db *gorm.DB, caller model.Caller, o *OpenedCase, hasOtherStreets bool) (err error) {
+func (s *Service) addActions(db *gorm.DB, caller model.Caller, o *CaseView, hasOtherStreets bool) (err error) {
 	c := &o.Complaint
 	if o.Related, err = s.listRelated(db, caller, c); err != nil {
 		return err
@@ -48,13 +48,13 @@ func (s *Service) addActions(db *gorm.DB, caller model.Caller, o *OpenedCase, ha
 	return nil
 }
 
-func (o *OpenedCase) offer(action string, isPossible bool) {
+func (o *CaseView) offer(action string, isPossible bool) {
 	if isPossible {
 		o.Actions = append(o.Actions, action)
 	}
 }
 
-func (s *Service) addStaffActions(db *gorm.DB, caller model.Caller, o *OpenedCase, hasOtherStreets bool) (err error) {
+func (s *Service) addStaffActions(db *gorm.DB, caller model.Caller, o *CaseView, hasOtherStreets bool) (err error) {
 	c := &o.Complaint
 	if o.Merged, err = s.readMergedReports(db, caller, c.ID); err != nil {
 		return err

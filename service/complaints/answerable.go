@@ -14,10 +14,10 @@ import (
 	"gongdi/service/support/figurelog"
 )
 
-// answerable is an SQL expression for the department that is responsible for case c in the statistics. The case's
-// category only proposes a department. So the case counts for the street until it is assigned, and again after a
+// responsibleDepartment is an SQL expression for the department that is responsible for case c in the statistics. The
+// case's category only proposes a department. So the case counts for the street until it is assigned, and again after a
 // department has handed it back (退单).
-const answerable = "CASE WHEN c.status IN ('submitted', 'accepted', 'refused', 'returned') THEN '" +
+const responsibleDepartment = "CASE WHEN c.status IN ('submitted', 'accepted', 'refused', 'returned') THEN '" +
 	model.StreetDepartment + "' ELSE c.department_code END"
 
 // host is a case into which another is merged (并案), with its responsible department and deadline.
@@ -28,7 +28,7 @@ type host struct {
 	AnsweredAt                 *time.Time
 }
 
-const hostsByID = "SELECT c.id, c.merged_into, " + answerable + " AS department, " + standingOf +
+const hostsByID = "SELECT c.id, c.merged_into, " + responsibleDepartment + " AS department, " + standingOf +
 	" AS standing, c.due_at, c.answered_at FROM complaints c WHERE c.id IN ?"
 
 // readHosts maps each case ID to the case that the office handles for it: the case itself, or the last case in its
@@ -137,12 +137,14 @@ type handlingStep struct {
 }
 
 const handlingSteps = `SELECT x.id AS case_id, x.merged_into AS host_id, x.part, t.department_code AS department, t.step
-FROM (SELECT c.id, c.merged_into, ` + answerable + ` AS part %s) x CROSS JOIN complaint_steps t ON t.complaint_id = x.id
+FROM (SELECT c.id, c.merged_into, ` + responsibleDepartment + ` AS part %s) x
+CROSS JOIN complaint_steps t ON t.complaint_id = x.id
 WHERE t.step IN ('return', 'answer', 'reopen') ORDER BY x.id, t.number`
 
-// moveToAuthors corrects the statistics by department: it counts each return (退单) for the department that made it, and
-// each reopening for the department whose answer was rejected. The case may have been reassigned since.
-func (s *Service) moveToAuthors(db *gorm.DB, q *caseQuery, parts caseParts) error {
+// attributeReturnsAndReopenings corrects the statistics by department: it counts each return (退单) for the department
+// that made it, and each reopening for the department whose answer was rejected. The case may have been reassigned
+// since.
+func (s *Service) attributeReturnsAndReopenings(db *gorm.DB, q *caseQuery, parts caseParts) error {
 	q = q.narrow("c.returns + c.reopened > 0")
 	var steps []handlingStep
 	if err := db.Raw(fmt.Sprintf(handlingSteps, s.fromCases(q)), q.args...).Scan(&steps).Error; err != nil {

@@ -31,7 +31,7 @@ func (d *runningStep) assignCase() error {
 		c.ResolveDays = category.ComplexDays
 		setDeadlines(c, d.cal)
 	}
-	receipt := term.Receipt{Closes: c.Closes}
+	receipt := term.OfficeHours{Closes: c.Closes}
 	contact, back := d.cal.Deadline(d.at, category.ContactDays, receipt).At.UTC(),
 		d.cal.Deadline(d.at, 1, receipt).At.UTC()
 	c.AssignedAt, c.ContactDueAt, c.ReturnDueAt = &d.at, &contact, &back

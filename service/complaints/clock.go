@@ -130,7 +130,9 @@ func (s *Service) Recompute(_ context.Context, tx *gorm.DB, cal term.Calendar) e
 
 // lastDay formats the last day of a time limit for display. A provisional date, which the next holiday announcement may
 // move, is labelled as such.
-func lastDay(t time.Time, provisional bool) string { return quantity.DateOf(t).Until(provisional) }
+func lastDay(t time.Time, provisional bool) string {
+	return quantity.DateOf(t).DeadlineWords(provisional)
+}
 
 // AlertedCase is a deadline alert (催办) with the number, department and status of its case.
 type AlertedCase struct {

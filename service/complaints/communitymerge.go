@@ -73,7 +73,7 @@ func newForbidden(detail string) error {
 }
 
 // offerMerges adds the actions 合并同一件事 and 撤销并案 where the caller may take them.
-func (s *Service) offerMerges(db *gorm.DB, caller model.Caller, o *OpenedCase, chain mergeChain) error {
+func (s *Service) offerMerges(db *gorm.DB, caller model.Caller, o *CaseView, chain mergeChain) error {
 	c := &o.Complaint
 	if c.Status == complaint.Merged && c.Words != "" {
 		may, err := s.mayUnmerge(db, caller, chain)

@@ -125,8 +125,8 @@ func (s *Service) fileCase(ctx context.Context, tx *gorm.DB, caller model.Caller
 		now = f.At
 	}
 	c := &model.Complaint{
-		ID: store.NewID(), Kind: f.Kind, Channel: f.Channel, Words: s.Vault.Seal(caseWords, f.Words),
-		Place:    s.Vault.Seal(casePlace, f.Place),
+		ID: store.NewID(), Kind: f.Kind, Channel: f.Channel, Words: s.Vault.Encrypt(caseWords, f.Words),
+		Place:    s.Vault.Encrypt(casePlace, f.Place),
 		Building: buildingIn(f.Place), Status: complaint.Submitted, FiledAt: now, DueFrom: now, UpdatedAt: now,
 		Ticket: f.Ticket, AboutCommunity: f.AboutCommunity, LiftPlanID: f.LiftPlanID, OutsideRecordID: f.OutsideRecordID,
 		SurveyID: f.SurveyID, ResponseID: f.ResponseID, HasConcernTerm: f.LiftPlanID != "", VoteClosesAt: f.VoteClosesAt,
@@ -233,13 +233,13 @@ func (s *Service) setFiler(tx *gorm.DB, caller model.Caller, c *model.Complaint,
 		c.FiledBy = caller.ID
 		c.Anonymous = f.Anonymous
 	}
-	c.ContactName = s.Vault.Seal(contactName, f.Name)
+	c.ContactName = s.Vault.Encrypt(contactName, f.Name)
 	if f.Phone != "" {
 		phone, sound := roster.CleanPhone(f.Phone)
 		if !sound {
 			return fault.ErrInvalid.At("body.phone", "请填写正确的电话号码")
 		}
-		c.ContactPhone = s.Vault.Seal(contactPhone, phone)
+		c.ContactPhone = s.Vault.Encrypt(contactPhone, phone)
 		return nil
 	}
 	if !f.SharePhone {
@@ -249,11 +249,11 @@ func (s *Service) setFiler(tx *gorm.DB, caller model.Caller, c *model.Complaint,
 	if err != nil {
 		return err
 	}
-	phone, err := s.Vault.Reveal(residentPhone, resident.Phone)
+	phone, err := s.Vault.Decrypt(residentPhone, resident.Phone)
 	if err != nil {
 		return fmt.Errorf("read a resident's phone: %w", err)
 	}
-	c.ContactPhone = s.Vault.Seal(contactPhone, phone)
+	c.ContactPhone = s.Vault.Encrypt(contactPhone, phone)
 	return nil
 }
 
@@ -269,8 +269,8 @@ func buildingIn(place string) string {
 // setDeadlines sets the case's deadlines, counted from c.DueFrom. A deadline from the 12345 hotline is used unchanged
 // until an extension is granted. The deadline of a danger (险情) takes precedence over the hotline's.
 func setDeadlines(c *model.Complaint, cal term.Calendar) {
-	accept := cal.Deadline(c.DueFrom, 1, term.Receipt{Closes: c.Closes})
-	due := cal.Deadline(c.DueFrom, c.ResolveDays+c.ExtensionDays, term.Receipt{Closes: c.Closes})
+	accept := cal.Deadline(c.DueFrom, 1, term.OfficeHours{Closes: c.Closes})
+	due := cal.Deadline(c.DueFrom, c.ResolveDays+c.ExtensionDays, term.OfficeHours{Closes: c.Closes})
 	if c.HasConcernTerm {
 		due = findConcernDeadline(c, cal)
 	}
@@ -284,13 +284,13 @@ func setDeadlines(c *model.Complaint, cal term.Calendar) {
 		}
 		c.AcceptDueAt, c.Provisional = earlierOf(c.AcceptDueAt, c.DueAt), false
 		if !isUrgent(c) {
-			later := cal.Deadline(from, c.ExtensionDays, term.Receipt{})
+			later := cal.Deadline(from, c.ExtensionDays, term.OfficeHours{})
 			c.DueAt, c.Provisional = later.At.UTC(), later.Provisional
 		}
 	case c.CentreDueAt != nil && c.ExtensionDays == 0:
 		c.DueAt, c.Provisional = *c.CentreDueAt, false
 	case c.CentreDueAt != nil:
-		later := cal.Deadline(*c.CentreDueAt, c.ExtensionDays, term.Receipt{})
+		later := cal.Deadline(*c.CentreDueAt, c.ExtensionDays, term.OfficeHours{})
 		c.DueAt, c.Provisional = later.At.UTC(), later.Provisional
 	}
 	if c.MergedDueAt != nil && c.MergedDueAt.Before(c.DueAt) {
@@ -312,16 +312,16 @@ func (s *Service) attachFiles(tx *gorm.DB, caller model.Caller, about model.Abou
 			return nil, err
 		}
 	}
-	return s.onlySound(tx, about, f.Voice != "")
+	return s.validateAttachments(tx, about, f.Voice != "")
 }
 
 // longestVoice is the maximum size of a voice note in bytes: one minute at WeChat's best recording quality (320
 // kbit/s).
 const longestVoice = 60 * 320_000 / 8
 
-// onlySound validates and returns the files attached to a case or step. It rejects more than nine pictures, more than
-// one voice note, and a voice note that is not audio or exceeds longestVoice bytes.
-func (s *Service) onlySound(tx *gorm.DB, about model.About, voice bool) ([]model.File, error) {
+// validateAttachments validates and returns the files attached to a case or step. It rejects more than nine pictures,
+// more than one voice note, and a voice note that is not audio or exceeds longestVoice bytes.
+func (s *Service) validateAttachments(tx *gorm.DB, about model.About, voice bool) ([]model.File, error) {
 	of, err := files.List(tx, about)
 	if err != nil {
 		return nil, err
@@ -343,8 +343,8 @@ func (s *Service) onlySound(tx *gorm.DB, about model.About, voice bool) ([]model
 // FilesOf returns the key under which a case's pictures and voice note are attached.
 func FilesOf(id string) model.About { return model.About{Type: "complaint", ID: id} }
 
-// StepPapers returns the key under which the pictures of one step in a case's history are attached.
-func StepPapers(stepID string) model.About { return model.About{Type: "complaint_step", ID: stepID} }
+// FilesOfStep returns the key under which the pictures of one step in a case's history are attached.
+func FilesOfStep(stepID string) model.About { return model.About{Type: "complaint_step", ID: stepID} }
 
 // numbersFor returns the emergency numbers to call in an area for a kind of danger.
 func numbersFor(db *gorm.DB, area string, danger model.Danger) ([]model.EmergencyNumber, error) {

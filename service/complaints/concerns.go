@@ -22,11 +22,11 @@ func (s *Service) FileLiftObjection(ctx context.Context, caller model.Caller, ho
 }
 
 func findConcernDeadline(c *model.Complaint, cal term.Calendar) term.Deadline {
-	due := cal.ConcernDeadline(c.DueFrom, c.VoteClosesAt, term.Receipt{Closes: c.Closes})
+	due := cal.ConcernDeadline(c.DueFrom, c.VoteClosesAt, term.OfficeHours{Closes: c.Closes})
 	if c.ExtensionDays == 0 {
 		return due
 	}
-	return cal.Deadline(due.At, c.ExtensionDays, term.Receipt{})
+	return cal.Deadline(due.At, c.ExtensionDays, term.OfficeHours{})
 }
 
 // ListConcerns returns the cases in which owners object to the given lift plans (有意见), ordered by deadline. A merged
@@ -68,10 +68,10 @@ func newConcern(c, handled *model.Complaint) model.LiftConcern {
 // RevealConcern decrypts an owner's objection to a lift plan (有意见). It returns the text, with phone and ID numbers
 // masked, and the label of the owner's home.
 func (s *Service) RevealConcern(c model.LiftConcern) (text, home string, err error) {
-	if text, err = s.Vault.Reveal(caseWords, c.Words); err != nil {
+	if text, err = s.Vault.Decrypt(caseWords, c.Words); err != nil {
 		return "", "", fmt.Errorf("read case %s: %w", c.CaseID, err)
 	}
-	if home, err = s.Vault.Reveal(casePlace, c.Place); err != nil {
+	if home, err = s.Vault.Decrypt(casePlace, c.Place); err != nil {
 		return "", "", fmt.Errorf("read the place of case %s: %w", c.CaseID, err)
 	}
 	return maskNumbers(text), home, nil

@@ -31,7 +31,7 @@ AND d.milestone IN ('accepted', 'handed_over'))) ORDER BY p.batch_year, p.id`
 
 // addContractors adds to an open case the contractors at work in its estate, and a text for forwarding the case to
 // them. Neighbours' disputes, objections and complaints against the community office are not forwarded.
-func (s *Service) addContractors(db *gorm.DB, caller model.Caller, o *OpenedCase) error {
+func (s *Service) addContractors(db *gorm.DB, caller model.Caller, o *CaseView) error {
 	// A guessed category can be wrong: a report of sand dumped at a door reads like a neighbours' dispute.
 	isCategoryGuessed := o.Status == complaint.Submitted && o.CategoryBy != ""
 	isKnownPrivate := isPrivate(&o.Complaint) && !isCategoryGuessed
@@ -62,7 +62,7 @@ func (s *Service) addContractors(db *gorm.DB, caller model.Caller, o *OpenedCase
 // listReporterNames returns the contact name stored in a case, and the names that the reporting resident entered when
 // binding homes.
 func (s *Service) listReporterNames(db *gorm.DB, c *model.Complaint) ([]string, error) {
-	name, err := s.Vault.Reveal(contactName, c.ContactName)
+	name, err := s.Vault.Decrypt(contactName, c.ContactName)
 	if err != nil {
 		return nil, fmt.Errorf("read the contact of case %s: %w", c.ID, err)
 	}
@@ -75,7 +75,7 @@ func (s *Service) listReporterNames(db *gorm.DB, c *model.Complaint) ([]string, 
 		return nil, err
 	}
 	for _, encrypted := range given {
-		if name, err = s.Vault.Reveal(registry.BoundNameField, encrypted); err != nil {
+		if name, err = s.Vault.Decrypt(registry.BoundNameField, encrypted); err != nil {
 			return nil, fmt.Errorf("read the name of who reported case %s: %w", c.ID, err)
 		}
 		names = append(names, name)

@@ -46,7 +46,7 @@ func (s *Service) AddMessage(ctx context.Context, caller model.Caller, id string
 		}
 		words := m.Text
 		if m.Answer != "" {
-			if words, err = wordAnswer(d.c, m); err != nil {
+			if words, err = formatDangerAnswer(d.c, m); err != nil {
 				return err
 			}
 		}
@@ -69,7 +69,7 @@ func (d *runningStep) saveMessage() error {
 	if err := d.saveStep(); err != nil {
 		return err
 	}
-	attached, err := d.onlySound(d.tx, StepPapers(d.step.ID), false)
+	attached, err := d.validateAttachments(d.tx, FilesOfStep(d.step.ID), false)
 	if err != nil || d.caller.Kind != model.ResidentSession {
 		return err
 	}
@@ -82,7 +82,7 @@ func endConversation(tx *gorm.DB, c *model.Complaint) error {
 		return nil
 	}
 	c.LastMessageBy = ""
-	return messages.Answered(tx, c.ResidentID, "complaint", c.ID)
+	return messages.MarkAnswered(tx, c.ResidentID, "complaint", c.ID)
 }
 
 // endConversations clears the pending questions of a case that is being closed, and of the cases merged into it.
@@ -208,7 +208,7 @@ func (s *Service) readAdditions(db *gorm.DB, caller model.Caller, c *model.Compl
 		if !isAddition(step) || step.Words == "" {
 			continue
 		}
-		text, err := s.Vault.Reveal(stepWords, step.Words)
+		text, err := s.Vault.Decrypt(stepWords, step.Words)
 		if err != nil {
 			return nil, fmt.Errorf("read a message of case %s: %w", c.ID, err)
 		}
@@ -226,7 +226,7 @@ func listReportedFiles(c *model.Complaint, history []model.ComplaintStep) []mode
 	all := []model.About{FilesOf(c.ID)}
 	for _, step := range history {
 		if isAddition(step) {
-			all = append(all, StepPapers(step.ID))
+			all = append(all, FilesOfStep(step.ID))
 		}
 	}
 	return all

@@ -51,7 +51,7 @@ func (s *Service) StepRecord(db *gorm.DB, caller model.Caller, id string) (*corr
 		text = text.Masked(maskNumbers)
 	}
 	r := &corrections.Record{Row: step, Audited: c, Final: explainFinal(c), Note: "办理状态、时间和期限不变。",
-		Fields: []corrections.Field{text, corrections.Files("files", "照片", StepPapers(id)).Optional()},
+		Fields: []corrections.Field{text, corrections.Files("files", "照片", FilesOfStep(id)).Optional()},
 		Apply:  func(corrections.Correction) error { return s.applyStepCorrection(db, c, step) },
 	}
 	if slices.Contains(stepsToResident, step.Step) {
@@ -99,7 +99,7 @@ func (s *Service) withdrawRefusal(tx *gorm.DB, id string) error {
 
 // stepsToResident are the case steps whose text is shown to the resident in the mini-program.
 var stepsToResident = []complaint.Step{complaint.Contact, complaint.Answer, complaint.Extend,
-	complaint.DecideExtension, complaint.Refuse, model.StepLiftDanger, model.StepMessage, model.StepTransfer,
+	complaint.DecideExtension, complaint.Refuse, model.StepClearDanger, model.StepMessage, model.StepTransfer,
 	model.StepWithdrawAnswer}
 
 func (s *Service) applyStepCorrection(tx *gorm.DB, c *model.Complaint, step *model.ComplaintStep) error {

@@ -20,7 +20,7 @@ import (
 // DangerWords maps each kind of danger (险情) to its Chinese label for staff.
 var DangerWords = map[model.Danger]string{
 	model.GasDanger: "燃气泄漏", model.ElectricDanger: "触电", model.FallingDanger: "高空坠物",
-	model.LiftDanger: "电梯困人", model.FireDanger: "火情", model.InjuryDanger: "有人可能受伤",
+	model.TrappedInLift: "电梯困人", model.FireDanger: "火情", model.InjuryDanger: "有人可能受伤",
 }
 
 var errNoDanger = fault.New(fault.Conflict, ErrStep.Code, "这件诉求现在不是险情，无需解除")
@@ -228,9 +228,9 @@ func (d *runningStep) markNeighboursDanger(kind model.Danger) error {
 	return d.markDanger(pickDanger(d.c.Danger, kind), "也遇到的邻居反映：", "")
 }
 
-// LiftDanger clears a case's danger status (解除险情), restores its normal deadline and notifies the office and the
+// ClearDanger clears a case's danger status (解除险情), restores its normal deadline and notifies the office and the
 // residents.
-func (s *Service) LiftDanger(ctx context.Context, caller model.Caller, id, reason string) (*model.Complaint, error) {
+func (s *Service) ClearDanger(ctx context.Context, caller model.Caller, id, reason string) (*model.Complaint, error) {
 	return s.changeOpenCase(ctx, caller, id, func(d *runningStep) error {
 		c := d.c
 		if c.Danger == model.NoDanger {
@@ -250,8 +250,8 @@ func (s *Service) LiftDanger(ctx context.Context, caller model.Caller, id, reaso
 		clearDanger(c)
 		cancelRobot(c)
 		renewTerm(c, d.at, cal)
-		d.act = StepRequest{Step: model.StepLiftDanger, Words: reason}
-		d.step = model.ComplaintStep{Step: model.StepLiftDanger,
+		d.act = StepRequest{Step: model.StepClearDanger, Words: reason}
+		d.step = model.ComplaintStep{Step: model.StepClearDanger,
 			Detail: "不再按“" + was + "”办理，最迟" + lastDay(c.DueAt, c.Provisional) + "答复"}
 		return d.saveStep()
 	})

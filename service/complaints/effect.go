@@ -29,7 +29,7 @@ func (d *runningStep) applyStep() error {
 	case complaint.Take:
 		return d.advanceLead(model.PartTaken)
 	case complaint.Return:
-		return d.giveBack()
+		return d.returnToStreet()
 	case complaint.Contact:
 		if c.ContactedAt == nil {
 			c.ContactedAt = &d.at
@@ -124,9 +124,9 @@ func (d *runningStep) advanceLead(to model.HandlerState) error {
 	return nil
 }
 
-// giveBack hands a case back from its department to the street (退单), and records the clause on departmental duties that
-// justifies this.
-func (d *runningStep) giveBack() error {
+// returnToStreet hands a case back from its department to the street (退单), and records the clause on departmental
+// duties that justifies this.
+func (d *runningStep) returnToStreet() error {
 	c := d.c
 	c.Returns++
 	clause := d.act.Clause
@@ -193,7 +193,7 @@ func (d *runningStep) decideExtension() error {
 func extendTerm(c *model.Complaint, days int, cal term.Calendar) {
 	c.ExtensionDays, c.DangerDueAt = days, nil
 	if c.MergedDueAt != nil {
-		later := cal.Deadline(*c.MergedDueAt, days, term.Receipt{}).At.UTC()
+		later := cal.Deadline(*c.MergedDueAt, days, term.OfficeHours{}).At.UTC()
 		c.MergedDueAt = &later
 	}
 	setDeadlines(c, cal)
@@ -203,17 +203,17 @@ func (d *runningStep) callBack() error {
 	switch d.act.Result {
 	case model.NotCalledBack:
 		d.c.CallBack = model.CalledSettled
-	case model.CalledSettled, model.CalledNot, model.CalledNobody:
+	case model.CalledSettled, model.CalledUnresolved, model.CalledUnreached:
 		d.c.CallBack = d.act.Result
 	default:
 		return fault.UnknownCode("body.result", "请选择回访结果：已解决、未解决或者未联系上",
-			[]model.CallBackResult{model.CalledSettled, model.CalledNot, model.CalledNobody})
+			[]model.CallBackResult{model.CalledSettled, model.CalledUnresolved, model.CalledUnreached})
 	}
-	if d.c.CallBack != model.CalledNobody {
+	if d.c.CallBack != model.CalledUnreached {
 		d.c.UntoldSince = nil
 	}
-	d.step.Detail = map[model.CallBackResult]string{model.CalledSettled: "回访：已解决", model.CalledNot: "回访：未解决",
-		model.CalledNobody: "回访：未联系上"}[d.c.CallBack]
+	d.step.Detail = map[model.CallBackResult]string{model.CalledSettled: "回访：已解决", model.CalledUnresolved: "回访：未解决",
+		model.CalledUnreached: "回访：未联系上"}[d.c.CallBack]
 	return nil
 }
 

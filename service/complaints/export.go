@@ -92,8 +92,8 @@ func (s *Service) latestAnswers(db *gorm.DB, rows []ListedCase) (map[string]stri
 
 func (s *Service) newCaseLine(c *ListedCase, answer string) (document.CaseLine, error) {
 	words, summary, errWords := s.revealMatter(&c.Complaint)
-	place, errPlace := s.Vault.Reveal(casePlace, c.Place)
-	said, errSaid := s.Vault.Reveal(stepWords, answer)
+	place, errPlace := s.Vault.Decrypt(casePlace, c.Place)
+	said, errSaid := s.Vault.Decrypt(stepWords, answer)
 	line := document.CaseLine{
 		Ticket: c.Ticket, Number: c.Number, Kind: KindWords[c.Kind], Estate: c.Estate,
 		Words:      maskNumbers(describeMatter(words, summary)),

@@ -80,7 +80,7 @@ const estateLabels = "SELECT id, name AS text FROM estates WHERE id IN ?"
 var groupings = map[GroupBy]struct{ column, labels, word string }{
 	ByCategory: {"c.category_code",
 		"SELECT code AS id, label AS text FROM complaint_categories WHERE code IN ? ORDER BY valid_from", "分类"},
-	ByDepartment: {answerable, "", "主办部门"},
+	ByDepartment: {responsibleDepartment, "", "主办部门"},
 	ByEstate:     {"c.estate_id", estateLabels, "小区"},
 	ByCommunity:  {"c.area_code", "SELECT code AS id, name AS text FROM areas WHERE code IN ?", "社区"},
 	ByMonth:      {"c.filed_month", "", "月份"},
@@ -175,7 +175,7 @@ func (s *Service) Figures(ctx context.Context, caller model.Caller, f Filter, by
 		whole.addRatings(g)
 	}
 	if by == ByDepartment && whole.Returned+whole.Reopened > 0 {
-		if err := s.moveToAuthors(db, q, parts); err != nil {
+		if err := s.attributeReturnsAndReopenings(db, q, parts); err != nil {
 			return nil, err
 		}
 	}
@@ -288,8 +288,8 @@ func (f *caseCounts) finish() Figures {
 	return f.Figures
 }
 
-// FiguresSheet writes the case statistics to w as a spreadsheet, with the same figures as on the screen.
-func (s *Service) FiguresSheet(ctx context.Context, caller model.Caller, f Filter, by GroupBy, w io.Writer) error {
+// WriteStatistics writes the case statistics to w as a spreadsheet, with the same figures as on the screen.
+func (s *Service) WriteStatistics(ctx context.Context, caller model.Caller, f Filter, by GroupBy, w io.Writer) error {
 	rows, err := s.Figures(ctx, caller, f, by)
 	if err != nil {
 		return err
@@ -306,7 +306,7 @@ func (s *Service) FiguresSheet(ctx context.Context, caller model.Caller, f Filte
 	if err != nil {
 		return err
 	}
-	proposals := document.CaseProposals{Proposed: counted.Proposed, Close: counted.Close, Changed: counted.Changed}
+	proposals := document.CategorySuggestions{Proposed: counted.Proposed, Close: counted.Close, Changed: counted.Changed}
 	for _, c := range counted.Changes {
 		proposals.Changes = append(proposals.Changes,
 			document.CategoryChange{From: c.FromLabel, To: c.ToLabel, Count: c.Count})

@@ -43,7 +43,7 @@ func (s *Service) PrintHandover(ctx context.Context, caller model.Caller, c *mod
 	if err := s.addIssuer(s.DB.Read(ctx), caller, &h); err != nil {
 		return err
 	}
-	if h.HandoverReport, err = s.newHandoverReport(ctx, &o); err != nil {
+	if h.CaseAssignmentReport, err = s.newHandoverReport(ctx, &o); err != nil {
 		return err
 	}
 	for i := range o.Merged {
@@ -59,10 +59,10 @@ func (s *Service) PrintHandover(ctx context.Context, caller model.Caller, c *mod
 	if err != nil {
 		return err
 	}
-	return document.WriteHandover(w, h)
+	return document.WriteCaseAssignment(w, h)
 }
 
-func chooseRecipients(o *OpenedCase, department string) (names []string) {
+func chooseRecipients(o *CaseView, department string) (names []string) {
 	if department == "" && len(o.WithoutAccount) > 0 {
 		for _, handler := range o.WithoutAccount {
 			names = append(names, handler.Name)
@@ -77,8 +77,9 @@ func chooseRecipients(o *OpenedCase, department string) (names []string) {
 	return names
 }
 
-func newHandover(o *OpenedCase) document.Handover {
-	h := document.Handover{Category: o.CategoryName, Due: formatDeadline(&o.Complaint), Danger: DangerWords[o.Danger],
+func newHandover(o *CaseView) document.CaseAssignment {
+	h := document.CaseAssignment{Category: o.CategoryName, Due: formatDeadline(&o.Complaint),
+		Danger: DangerWords[o.Danger],
 		Clause: o.Clause}
 	if o.Danger == model.NoDanger && o.SuspectedDanger != model.NoDanger {
 		h.Danger = "疑似险情（" + DangerWords[o.SuspectedDanger] + "），诉求人称当时无人处于危险中"
@@ -99,8 +100,8 @@ func newHandover(o *OpenedCase) document.Handover {
 }
 
 // newHandoverReport returns one reporter's text, photos and contact details for the assignment form (交办单).
-func (s *Service) newHandoverReport(ctx context.Context, o *OpenedCase) (document.HandoverReport, error) {
-	h := document.HandoverReport{Number: o.Number, Place: strings.TrimSpace(o.Street + o.Estate + " " + o.Where),
+func (s *Service) newHandoverReport(ctx context.Context, o *CaseView) (document.CaseAssignmentReport, error) {
+	h := document.CaseAssignmentReport{Number: o.Number, Place: strings.TrimSpace(o.Street + o.Estate + " " + o.Where),
 		Filed: quantity.InstantWords(o.FiledAt), Text: describeMatter(o.Said, o.SummarySaid)}
 	for _, step := range o.Steps {
 		switch step.Step {
@@ -121,7 +122,7 @@ func (s *Service) newHandoverReport(ctx context.Context, o *OpenedCase) (documen
 	return h, err
 }
 
-func (s *Service) addIssuer(db *gorm.DB, caller model.Caller, h *document.Handover) (err error) {
+func (s *Service) addIssuer(db *gorm.DB, caller model.Caller, h *document.CaseAssignment) (err error) {
 	if h.Issuer, err = s.officeOf(db, caller); err != nil {
 		return err
 	}
@@ -133,12 +134,12 @@ func (s *Service) addIssuer(db *gorm.DB, caller model.Caller, h *document.Handov
 	return nil
 }
 
-func (s *Service) addContact(o *OpenedCase, h *document.HandoverReport) error {
+func (s *Service) addContact(o *CaseView, h *document.CaseAssignmentReport) error {
 	if o.Anonymous || o.ContactPhone == "" {
 		h.Contact = "未向承办单位留电话，请通过交办单位联系"
 		return nil
 	}
-	phone, err := s.Vault.Reveal(contactPhone, o.ContactPhone)
+	phone, err := s.Vault.Decrypt(contactPhone, o.ContactPhone)
 	if err != nil {
 		return fmt.Errorf("read the contact of case %s: %w", o.ID, err)
 	}
@@ -146,11 +147,11 @@ func (s *Service) addContact(o *OpenedCase, h *document.HandoverReport) error {
 	return nil
 }
 
-func (s *Service) addPhotos(ctx context.Context, o *OpenedCase, h *document.HandoverReport) error {
+func (s *Service) addPhotos(ctx context.Context, o *CaseView, h *document.CaseAssignmentReport) error {
 	all := []model.About{FilesOf(o.ID)}
 	for _, step := range o.Steps {
 		if step.Step == model.StepMessage || step.Step == complaint.Reopen || step.Step == complaint.Assign {
-			all = append(all, StepPapers(step.ID))
+			all = append(all, FilesOfStep(step.ID))
 		}
 	}
 	for _, about := range all {

@@ -34,8 +34,8 @@ var (
 
 const mostTickets = 5000
 
-// Tickets is the result of importing a file of 12345 hotline tickets (工单).
-type Tickets struct {
+// TicketImportResult is the result of importing a file of 12345 hotline tickets (工单).
+type TicketImportResult struct {
 	Rows     int
 	Filed    []TicketFiled
 	Known    int // number of tickets that were imported earlier and are not filed again
@@ -60,36 +60,36 @@ var errDry = errors.New("a dry run")
 // filed once, so a repeated or interrupted import adds only the missing tickets. A case's time limit runs from when the
 // hotline received the call. columns is the clerk's column mapping, in the format of workbook.ParseColumnNames.
 func (s *Service) ImportTickets(ctx context.Context, caller model.Caller, src io.ReaderAt, size int64,
-	columns string, dry bool) (Tickets, error) {
+	columns string, dry bool) (TicketImportResult, error) {
 	headings, err := tickets.FindHeadings(ctx, src, size)
 	if err != nil {
-		return Tickets{}, err
+		return TicketImportResult{}, err
 	}
 	named, err := nameColumns(headings, columns)
 	if err != nil {
-		return Tickets{}, err
+		return TicketImportResult{}, err
 	}
 	unknown := listUnknownColumns(headings)
 	rows, err := ticketRows(ctx, src, size, named)
 	if errors.Is(err, ErrNoTickets) && len(unknown) > 0 {
 		err = ErrNoTickets.At("query.columns", "如果只是列名不同，请选出哪一列是工单编号、哪一列是诉求内容").
-			Carrying("unknown_columns", unknown)
+			WithExtra("unknown_columns", unknown)
 	}
 	if err != nil {
-		return Tickets{}, err
+		return TicketImportResult{}, err
 	}
 	now := s.Now()
 	cal, err := calendar.Load(s.DB.Read(ctx), quantity.DateOf(now.AddDate(-1, 0, 0)))
 	if err != nil {
-		return Tickets{}, err
+		return TicketImportResult{}, err
 	}
 	estates, categories, err := s.estatesAndCategories(ctx, caller)
 	if err != nil {
-		return Tickets{}, err
+		return TicketImportResult{}, err
 	}
 	run := ticketImport{Service: s, caller: caller, dry: dry, now: now, cal: cal, estates: estates, categories: categories,
 		seen: map[[2]string]bool{},
-		out:  Tickets{Rows: len(rows), UnknownColumns: unknown, Warnings: listUnreadSheets(headings, rows)}}
+		out:  TicketImportResult{Rows: len(rows), UnknownColumns: unknown, Warnings: listUnreadSheets(headings, rows)}}
 	for _, r := range rows {
 		if err := run.importRow(ctx, r); err != nil {
 			return run.out, fmt.Errorf("file row %d: %w", r.Number, err)
@@ -108,7 +108,7 @@ type ticketImport struct {
 	estates    estateNames
 	categories map[string]string
 	seen       map[[2]string]bool // pairs of ticket number and sheet, and of ticket number and text, seen so far
-	out        Tickets
+	out        TicketImportResult
 }
 
 // readRow converts a spreadsheet row to a Filing, and returns it with the row's errors and warnings.
@@ -193,7 +193,7 @@ func (t *ticketImport) fileTicket(ctx context.Context, f Filing, r row,
 		taken := len(cases) // Counts all streets: the hotline may send one ticket to several.
 		cases = slices.DeleteFunc(cases, func(c model.Complaint) bool {
 			street := model.StreetOf(t.caller.AreaCode)
-			return street != "" && model.StreetOf(c.AreaCode) != "" && !model.Within(c.AreaCode, street)
+			return street != "" && model.StreetOf(c.AreaCode) != "" && !model.IsWithinArea(c.AreaCode, street)
 		})
 		if out, err = t.compareCases(cases, f.Words, r.Text(wordsColumn)); err != nil {
 			return err
@@ -204,7 +204,7 @@ func (t *ticketImport) fileTicket(ctx context.Context, f Filing, r row,
 		case out.same == nil && !closed:
 			// A ticket that comes back with nothing about confidentiality may be from the same caller.
 			f.Anonymous = f.Anonymous || len(cases) > 0 && cases[len(cases)-1].Anonymous &&
-				!r.Says(anonymousColumn, publicColumn)
+				!r.HasValue(anonymousColumn, publicColumn)
 			out.filed, err = t.insertTicket(ctx, tx, f, taken)
 		}
 		if err == nil && t.dry {
@@ -224,7 +224,7 @@ func (t *ticketImport) compareCases(cases []model.Complaint, words, withoutTitle
 	plain := func(text string) string { return roster.Fold(maskNumbers(document.PlainText(text))) }
 	said := []string{plain(words), plain(withoutTitle)}
 	for i := range cases {
-		stored, err := t.Vault.Reveal(caseWords, cases[i].Words)
+		stored, err := t.Vault.Decrypt(caseWords, cases[i].Words)
 		if err != nil {
 			return out, fmt.Errorf("read case %s: %w", cases[i].ID, err)
 		}
@@ -274,7 +274,7 @@ func ticketRows(ctx context.Context, src io.ReaderAt, size int64,
 	list.Named = named
 	headers, err := list.Read(ctx, src, size, func(r *workbook.Record[column]) error {
 		read := slices.DeleteFunc(slices.Collect(maps.Keys(r.Columns)), func(c column) bool { return c == ignoredColumn })
-		if !r.Says(read...) {
+		if !r.HasValue(read...) {
 			return nil
 		}
 		if len(rows) == mostTickets {

@@ -50,7 +50,7 @@ func nameColumns(headings []workbook.FoundHeading, said string) (map[workbook.He
 	unused := maps.Clone(names)
 	taken := map[[2]string]string{} // column letters by sheet and mapped name
 	for _, h := range headings {
-		letters := workbook.Letters(h.Index)
+		letters := workbook.ColumnLetters(h.Index)
 		name := cmp.Or(names[h.Sheet+"!"+letters], names[letters])
 		if name == "" {
 			continue
@@ -78,7 +78,7 @@ func listUnknownColumns(headings []workbook.FoundHeading) []workbook.Finding {
 		if h.Known {
 			continue
 		}
-		f := workbook.Finding{Sheet: h.Sheet, Row: h.Row, Column: workbook.Letters(h.Index),
+		f := workbook.Finding{Sheet: h.Sheet, Row: h.Row, Column: workbook.ColumnLetters(h.Index),
 			Cell: workbook.CellName(h.Index, h.Row), Heading: maskNumbers(h.Heading), Code: "column_unknown",
 			Message: "不认识这一列，说明它是什么内容后才会导入"}
 		for _, likely := range likelyColumns {

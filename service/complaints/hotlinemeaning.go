@@ -24,7 +24,7 @@ var ticketForms = []struct {
 }
 
 func guessTicketColumn(heading string) (column, bool) {
-	name, _ := workbook.Heading(heading)
+	name, _ := workbook.NormalizeHeading(heading)
 	for _, f := range ticketForms {
 		if f.form.MatchString(name) {
 			return f.column, true
@@ -46,9 +46,10 @@ var (
 		`匿名(?:举报|投诉|反映)|不愿意?(?:透露|公开)`)
 )
 
-// wishOf reports whether a cell asks for confidentiality, and whether the cell was understood. aboutPublic means that
-// the heading asks about publishing instead. A cell that is not understood counts as a request for confidentiality.
-func wishOf(c workbook.Cell, aboutPublic bool) (secret, understood bool) {
+// parseSecrecyCell reports whether a cell asks for confidentiality, and whether the cell was understood. aboutPublic
+// means that the heading asks about publishing instead. A cell that is not understood counts as a request for
+// confidentiality.
+func parseSecrecyCell(c workbook.Cell, aboutPublic bool) (secret, understood bool) {
 	text := roster.Fold(c.Text)
 	switch {
 	case c.Kind == workbook.Fault:
@@ -73,7 +74,7 @@ func wishOf(c workbook.Cell, aboutPublic bool) (secret, understood bool) {
 func (r row) readSecrecy() (secret bool, odd []workbook.Finding) {
 	for _, what := range []column{anonymousColumn, publicColumn} {
 		for _, at := range r.Columns[what] {
-			wish, understood := wishOf(r.Shown(at), what == publicColumn)
+			wish, understood := parseSecrecyCell(r.Shown(at), what == publicColumn)
 			if secret = secret || wish; !understood {
 				odd = append(odd, r.findingAt(what, at, "secrecy_assumed", "看不出来电人是否要求保密，已按保密处理"))
 			}
@@ -119,7 +120,7 @@ func (r row) readState() (closed, returned bool, at int) {
 	}
 	for _, at := range r.Unnamed() {
 		if text := r.Shown(at).Text; len(text) <= 12 && strings.HasPrefix(text, "已") && closedState.MatchString(text) &&
-			!r.Says(stateColumn) && strings.ContainsAny(text, "结关归") {
+			!r.HasValue(stateColumn) && strings.ContainsAny(text, "结关归") {
 			return true, false, at
 		}
 	}
@@ -131,14 +132,14 @@ func (r row) readState() (closed, returned bool, at int) {
 func (r row) instantOf(what column, limit time.Time) (at time.Time, dayOnly, sound bool) {
 	for _, i := range r.Columns[what] {
 		c := r.Shown(i)
-		if _, clock := c.Clock(); clock || c.IsNothing() {
+		if _, clock := c.TimeOfDay(); clock || c.IsNothing() {
 			continue
 		}
 		if at, dayOnly, sound = addYear(c, limit).Instant(quantity.Shanghai); !sound || !dayOnly {
 			return at, dayOnly, sound
 		}
 		for _, other := range r.Columns[what] {
-			if since, clock := r.Shown(other).Clock(); clock {
+			if since, clock := r.Shown(other).TimeOfDay(); clock {
 				return at.Add(since), false, true
 			}
 		}

@@ -98,7 +98,7 @@ func (r row) findingAt(what column, at int, code, message string) workbook.Findi
 	f := workbook.Finding{Sheet: r.Sheet, Row: r.Number, Column: tickets.Headings[what][0],
 		Cell: workbook.CellName(at, r.Number), Heading: r.HeadingAt(at), Code: code, Message: message,
 		Label: store.FitColumn(r.Text(ticketColumn), ticketMost)}
-	switch text := r.Shown(at).Words(); what {
+	switch text := r.Shown(at).TypedText(); what {
 	case phoneColumn:
 		f.Value = roster.MaskPhone(text)
 	case wordsColumn, titleColumn, nameColumn, placeColumn:
@@ -132,7 +132,7 @@ func (r row) toFiling(now time.Time, cal term.Calendar) (f Filing, wrong, odd []
 	if title := r.Text(titleColumn); title != "" && !strings.Contains(f.Words, title) {
 		f.Words = strings.TrimSpace(title + "\n" + f.Words)
 	}
-	if _, typed := r.Cell(ticketColumn).Typed(); r.Cell(ticketColumn).Cut() || !typed {
+	if _, typed := r.Cell(ticketColumn).Typed(); r.Cell(ticketColumn).HasLostDigits() || !typed {
 		f.Ticket = "" // The truncated number may be another ticket's.
 		wrong = append(wrong, r.newFinding(ticketColumn, "number_cut",
 			"工单编号被表格软件当成数字或日期保存，末尾几位已经丢失；请先把这一列设为“文本”格式，再照原工单重新填写"))
@@ -179,7 +179,7 @@ func (r row) readTimes(f *Filing, now time.Time, cal term.Calendar) (odd []workb
 			odd = append(odd, r.newFinding(timeColumn, "time_unreadable", "受理时间有误或者不在一年之内，期限从导入时起算"))
 		}
 	}
-	if r.Says(dueColumn) {
+	if r.HasValue(dueColumn) {
 		from := f.At
 		if from.IsZero() {
 			from = now

@@ -70,8 +70,8 @@ func (s *Service) Nearby(ctx context.Context, caller model.Caller, estateID, cat
 	return rows, nil
 }
 
-// HasNear returns fault.ErrNotFound unless the case exists and may be shown to other residents.
-func (s *Service) HasNear(ctx context.Context, id string) error {
+// CheckJoinable returns fault.ErrNotFound unless the case exists and may be shown to other residents.
+func (s *Service) CheckJoinable(ctx context.Context, id string) error {
 	var n int64
 	const shown = `SELECT COUNT(*) FROM complaints WHERE id = ? AND estate_id <> '' AND kind IN ('complaint', 'help')
 AND category_code <> 'dispute' AND lift_plan_id = '' AND outside_record_id = '' AND survey_id = ''`
@@ -84,10 +84,10 @@ AND category_code <> 'dispute' AND lift_plan_id = '' AND outside_record_id = '' 
 	return nil
 }
 
-// MeToo records that the caller has the same problem as a neighbour's open case (我也遇到), so that the caller is notified
-// of the answer. If the argument danger is set, the case is marked as a danger (险情), once per resident. It returns the
-// number of residents who have joined the case.
-func (s *Service) MeToo(ctx context.Context, caller model.Caller, id string,
+// JoinCase records that the caller has the same problem as a neighbour's open case (我也遇到), so that the caller is
+// notified of the answer. If the argument danger is set, the case is marked as a danger (险情), once per resident. It
+// returns the number of residents who have joined the case.
+func (s *Service) JoinCase(ctx context.Context, caller model.Caller, id string,
 	danger model.Danger) (joined int64, err error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (int64, error) {
 		c, err := s.lockCase(tx, id)

@@ -133,7 +133,7 @@ func (s *Service) ListMine(ctx context.Context, caller model.Caller, offset, lim
 			if l := &rows[i]; l.ID == joins[j].ComplaintID && l.ResidentID != caller.ID {
 				l.Joins, l.Gist = true, "我也遇到："+l.CategoryName+" "+l.Building
 				l.OwnCaseID = own[l.ID]
-				ownRating(&l.Complaint, &joins[j])
+				useNeighbourRating(&l.Complaint, &joins[j])
 			}
 		}
 	}

@@ -32,8 +32,8 @@ var (
 	ErrFollowedUp  = fault.New(fault.Conflict, "mediation_followed_up", "这次调解的履行情况已经回访")
 )
 
-// Session is one mediation session (调解) with its texts in plain form, as input or after decryption.
-type Session struct {
+// MediationSession is one mediation session (调解) with its texts in plain form, as input or after decryption.
+type MediationSession struct {
 	model.Mediation
 	Came         []string // the attendees and their roles
 	Said, Agreed string   // the facts of the dispute; the terms of the agreement
@@ -41,7 +41,8 @@ type Session struct {
 }
 
 // Mediate records a mediation session (调解) for the case with the given ID.
-func (s *Service) Mediate(ctx context.Context, caller model.Caller, id string, m Session) (Session, error) {
+func (s *Service) Mediate(ctx context.Context, caller model.Caller, id string,
+	m MediationSession) (MediationSession, error) {
 	switch {
 	case m.HeldOn > quantity.DateOf(s.Now()):
 		return m, fault.ErrInvalid.At("body.held_on", "调解日期不能在将来")
@@ -64,8 +65,8 @@ func (s *Service) Mediate(ctx context.Context, caller model.Caller, id string, m
 			return row, fmt.Errorf("count the mediations of case %s: %w", id, err)
 		}
 		row.ID, row.ComplaintID, row.Number, row.StaffID, row.At = store.NewID(), id, last+1, caller.ID, s.Now()
-		row.Present = s.Vault.Seal(mediationPresent, strings.Join(m.Came, "\n"))
-		row.Facts, row.Agreement = s.Vault.Seal(mediationFacts, m.Said), s.Vault.Seal(mediationAgreement, m.Agreed)
+		row.Present = s.Vault.Encrypt(mediationPresent, strings.Join(m.Came, "\n"))
+		row.Facts, row.Agreement = s.Vault.Encrypt(mediationFacts, m.Said), s.Vault.Encrypt(mediationAgreement, m.Agreed)
 		if err := tx.Create(&row).Error; err != nil {
 			return row, fmt.Errorf("note a mediation of case %s: %w", id, err)
 		}
@@ -75,20 +76,20 @@ func (s *Service) Mediate(ctx context.Context, caller model.Caller, id string, m
 	return m, err
 }
 
-// Sessions returns the mediation sessions (调解) of a case, decrypted, the earliest first.
-func (s *Service) Sessions(ctx context.Context, id string) ([]Session, error) {
+// ListMediations returns the mediation sessions (调解) of a case, decrypted, the earliest first.
+func (s *Service) ListMediations(ctx context.Context, id string) ([]MediationSession, error) {
 	var rows []model.Mediation
 	if err := s.DB.Read(ctx).Raw("SELECT * FROM mediations WHERE complaint_id = ? ORDER BY number",
 		id).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the mediations of case %s: %w", id, err)
 	}
-	out := make([]Session, 0, len(rows))
+	out := make([]MediationSession, 0, len(rows))
 	for _, row := range rows {
-		m := Session{Mediation: row}
-		came, errCame := s.Vault.Reveal(mediationPresent, row.Present)
-		facts, errFacts := s.Vault.Reveal(mediationFacts, row.Facts)
-		agreed, errAgreed := s.Vault.Reveal(mediationAgreement, row.Agreement)
-		followed, errFollowed := s.Vault.Reveal(mediationFollowUp, row.FollowUp)
+		m := MediationSession{Mediation: row}
+		came, errCame := s.Vault.Decrypt(mediationPresent, row.Present)
+		facts, errFacts := s.Vault.Decrypt(mediationFacts, row.Facts)
+		agreed, errAgreed := s.Vault.Decrypt(mediationAgreement, row.Agreement)
+		followed, errFollowed := s.Vault.Decrypt(mediationFollowUp, row.FollowUp)
 		if err := errors.Join(errCame, errFacts, errAgreed, errFollowed); err != nil {
 			return nil, fmt.Errorf("read a mediation of case %s: %w", id, err)
 		}
@@ -98,30 +99,30 @@ func (s *Service) Sessions(ctx context.Context, id string) ([]Session, error) {
 	return out, nil
 }
 
-// SessionOf returns one mediation session of a case, or fault.ErrNotFound.
-func (s *Service) SessionOf(ctx context.Context, id, mediationID string) (Session, error) {
-	all, err := s.Sessions(ctx, id)
+// FindMediation returns one mediation session of a case, or fault.ErrNotFound.
+func (s *Service) FindMediation(ctx context.Context, id, mediationID string) (MediationSession, error) {
+	all, err := s.ListMediations(ctx, id)
 	if err != nil {
-		return Session{}, err
+		return MediationSession{}, err
 	}
 	for _, m := range all {
 		if m.ID == mediationID {
 			return m, nil
 		}
 	}
-	return Session{}, fault.ErrNotFound
+	return MediationSession{}, fault.ErrNotFound
 }
 
 // FollowUp records whether a mediation agreement was honoured. It returns ErrNoAgreement if none was reached, and
 // ErrFollowedUp on a second follow-up.
-func (s *Service) FollowUp(ctx context.Context, caller model.Caller, c *model.Complaint, m Session, kept bool,
+func (s *Service) FollowUp(ctx context.Context, caller model.Caller, c *model.Complaint, m MediationSession, kept bool,
 	words string) error {
 	const update = "UPDATE mediations SET kept = ?, follow_up = ?, followed_at = ? WHERE id = ? AND followed_at IS NULL"
 	if m.Outcome != model.MediationAgreed {
 		return ErrNoAgreement
 	}
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		done := tx.Exec(update, kept, s.Vault.Seal(mediationFollowUp, words), s.Now(), m.ID)
+		done := tx.Exec(update, kept, s.Vault.Encrypt(mediationFollowUp, words), s.Now(), m.ID)
 		if done.Error != nil {
 			return fmt.Errorf("follow a mediation up: %w", done.Error)
 		}
@@ -132,9 +133,9 @@ func (s *Service) FollowUp(ctx context.Context, caller model.Caller, c *model.Co
 	})
 }
 
-// Agreement writes the mediation agreement (人民调解协议书) to w for signing. The printing is recorded in the audit log,
+// PrintAgreement writes the mediation agreement (人民调解协议书) to w for signing. The printing is recorded in the audit log,
 // because the document contains names.
-func (s *Service) Agreement(ctx context.Context, caller model.Caller, c *model.Complaint, m Session,
+func (s *Service) PrintAgreement(ctx context.Context, caller model.Caller, c *model.Complaint, m MediationSession,
 	w io.Writer) error {
 	if m.Outcome != model.MediationAgreed {
 		return ErrNoAgreement

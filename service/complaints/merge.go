@@ -156,7 +156,7 @@ func (d *runningStep) findMergeTarget() (*model.Complaint, error) {
 		return nil, fault.ErrInvalid.At("body.into", "请填写并入哪一件（编号）")
 	}
 	const target = "id = ? OR number = ?"
-	if err := d.DB.HoldRows(d.tx, "complaints", target, d.act.Into, d.act.Into); err != nil {
+	if err := d.DB.LockRows(d.tx, "complaints", target, d.act.Into, d.act.Into); err != nil {
 		return nil, err
 	}
 	var other model.Complaint

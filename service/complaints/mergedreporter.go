@@ -142,7 +142,7 @@ func (d *runningStep) takeMergedStep() error {
 		return err
 	}
 	host := d.chain.handled()
-	if err := messages.Answered(d.tx, d.caller.ID, "complaint", d.c.ID); err != nil {
+	if err := messages.MarkAnswered(d.tx, d.caller.ID, "complaint", d.c.ID); err != nil {
 		return err
 	}
 	if d.act.Step == complaint.Rate {

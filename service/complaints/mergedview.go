@@ -11,7 +11,7 @@ import (
 )
 
 // readMergedReports returns, for staff, the text, files and steps of every case that was merged into the given case.
-func (s *Service) readMergedReports(db *gorm.DB, caller model.Caller, id string) (reports []OpenedCase, _ error) {
+func (s *Service) readMergedReports(db *gorm.DB, caller model.Caller, id string) (reports []CaseView, _ error) {
 	merged, err := listAllMerged(db, id)
 	if err != nil {
 		return nil, err
@@ -28,20 +28,20 @@ func (s *Service) readMergedReports(db *gorm.DB, caller model.Caller, id string)
 
 // addProgress adds to the reporter's view of a merged case (并案) the history of the case it was merged into. It also
 // sets whether the reporter may rate or reopen.
-func (s *Service) addProgress(db *gorm.DB, caller model.Caller, o *OpenedCase, chain mergeChain) error {
+func (s *Service) addProgress(db *gorm.DB, caller model.Caller, o *CaseView, chain mergeChain) error {
 	steps, err := s.readHostSteps(db, caller, chain)
 	if err != nil {
 		return err
 	}
 	o.Steps = append(o.Steps, steps...)
-	slices.SortStableFunc(o.Steps, func(a, b OpenedStep) int { return a.At.Compare(b.At) })
+	slices.SortStableFunc(o.Steps, func(a, b StepView) int { return a.At.Compare(b.At) })
 	o.Allowed, err = listMergedSteps(db, caller, chain, s.Now())
 	return err
 }
 
 // readHostSteps returns what the office has done since a merge (并案) on the case that remained, for showing to the
 // merged case's reporter. The steps are redacted, because that case may be somebody else's.
-func (s *Service) readHostSteps(db *gorm.DB, caller model.Caller, chain mergeChain) (shown []OpenedStep, _ error) {
+func (s *Service) readHostSteps(db *gorm.DB, caller model.Caller, chain mergeChain) (shown []StepView, _ error) {
 	host := chain.handled()
 	if len(chain) == 1 || isPrivate(host) && host.ResidentID != caller.ID {
 		return nil, nil
@@ -55,13 +55,13 @@ func (s *Service) readHostSteps(db *gorm.DB, caller model.Caller, chain mergeCha
 	if err != nil {
 		return nil, err
 	}
-	reporter, err := s.Vault.Reveal(contactName, host.ContactName)
+	reporter, err := s.Vault.Decrypt(contactName, host.ContactName)
 	if err != nil {
 		return nil, fmt.Errorf("read case %s: %w", host.ID, err)
 	}
 	for _, step := range steps {
 		if slices.Contains(progressSteps, step.Step) && (merge == nil || !step.At.Before(merge.At)) {
-			forNeighbour(&step, reporter)
+			redactStepForNeighbour(&step, reporter)
 			shown = append(shown, step)
 		}
 	}
@@ -70,4 +70,4 @@ func (s *Service) readHostSteps(db *gorm.DB, caller model.Caller, chain mergeCha
 
 // progressSteps are the steps of a case that are shown to the reporters of the cases merged into it.
 var progressSteps = []complaint.Step{complaint.Accept, complaint.Refuse, complaint.Assign, complaint.Take,
-	complaint.Extend, complaint.DecideExtension, complaint.Answer, model.StepLiftDanger, model.StepWithdrawAnswer}
+	complaint.Extend, complaint.DecideExtension, complaint.Answer, model.StepClearDanger, model.StepWithdrawAnswer}

@@ -69,9 +69,9 @@ func (d *runningStep) mayRate() error {
 	return nil
 }
 
-// rateForOneself stores a neighbour's rating of the answer. It does not change the case's status, because the case
+// rateAsNeighbour stores a neighbour's rating of the answer. It does not change the case's status, because the case
 // belongs to its reporter.
-func (d *runningStep) rateForOneself() error {
+func (d *runningStep) rateAsNeighbour() error {
 	if err := d.mayRate(); err != nil {
 		return err
 	}
@@ -86,7 +86,7 @@ func (d *runningStep) rateForOneself() error {
 func (d *runningStep) rateJoined(c *model.Complaint) error {
 	const rate = `UPDATE complaint_joins SET stars = ?, resolved = ?, rating_words = ?, rated_at = ?
 WHERE complaint_id = ? AND resident_id = ?`
-	if err := d.tx.Exec(rate, d.act.Stars, d.act.Resolved, d.Vault.Seal(ratingWords, d.act.Words), d.at, c.ID,
+	if err := d.tx.Exec(rate, d.act.Stars, d.act.Resolved, d.Vault.Encrypt(ratingWords, d.act.Words), d.at, c.ID,
 		d.caller.ID).Error; err != nil {
 		return fmt.Errorf("rate case %s: %w", c.ID, err)
 	}
@@ -101,9 +101,9 @@ var stepsForNeighbours = []complaint.Step{complaint.Accept, complaint.Refuse, co
 // privateSteps are the case steps that are hidden entirely from neighbours who joined the case.
 var privateSteps = []complaint.Step{complaint.Rate, model.StepMessage, model.StepSplit}
 
-// forNeighbour redacts a step of a case's history for a neighbour who joined the case (我也遇到). The argument whose is the
-// reporter's name, which is replaced with 反映人 in the step's text.
-func forNeighbour(step *OpenedStep, whose string) {
+// redactStepForNeighbour redacts a step of a case's history for a neighbour who joined the case (我也遇到). The argument
+// whose is the reporter's name, which is replaced with 反映人 in the step's text.
+func redactStepForNeighbour(step *StepView, whose string) {
 	if !slices.Contains(stepsForNeighbours, step.Step) {
 		step.Said, step.Files = "", []string{}
 		step.Voice = ""
@@ -116,10 +116,10 @@ func forNeighbour(step *OpenedStep, whose string) {
 
 // openForNeighbour redacts a case for a neighbour who joined it. The building, the category, the steps, the answer and
 // the neighbour's own rating remain. The reporter's identity, text, pictures and voice note are removed.
-func (s *Service) openForNeighbour(o *OpenedCase, j *model.ComplaintJoin) (err error) {
-	o.Steps = slices.DeleteFunc(o.Steps, func(step OpenedStep) bool { return slices.Contains(privateSteps, step.Step) })
+func (s *Service) openForNeighbour(o *CaseView, j *model.ComplaintJoin) (err error) {
+	o.Steps = slices.DeleteFunc(o.Steps, func(step StepView) bool { return slices.Contains(privateSteps, step.Step) })
 	for i := range o.Steps {
-		forNeighbour(&o.Steps[i], o.Contact)
+		redactStepForNeighbour(&o.Steps[i], o.Contact)
 	}
 	o.Said, o.Where, o.Contact, o.Phone, o.Files = "", o.Estate+o.Building, "", "", nil
 	o.Wordless = false
@@ -130,14 +130,14 @@ func (s *Service) openForNeighbour(o *OpenedCase, j *model.ComplaintJoin) (err e
 		o.Allowed = append(o.Allowed, complaint.Rate)
 	}
 	o.Joins = true
-	ownRating(&o.Complaint, j)
-	o.RatingSaid, err = s.Vault.Reveal(ratingWords, j.RatingWords)
+	useNeighbourRating(&o.Complaint, j)
+	o.RatingSaid, err = s.Vault.Decrypt(ratingWords, j.RatingWords)
 	return err
 }
 
-// ownRating replaces the reporter's rating in c with that of a neighbour who joined the case, and clears the fields
-// about the reporter.
-func ownRating(c *model.Complaint, j *model.ComplaintJoin) {
+// useNeighbourRating replaces the reporter's rating in c with that of a neighbour who joined the case, and clears the
+// fields about the reporter.
+func useNeighbourRating(c *model.Complaint, j *model.ComplaintJoin) {
 	c.ResidentID, c.CategoryBy = "", ""
 	c.LastMessageBy = ""
 	c.SuspectedDanger = model.NoDanger

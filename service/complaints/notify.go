@@ -31,7 +31,7 @@ var StepWords = map[complaint.Step]string{
 	complaint.Merge:  "并案", model.StepFiled: "提交", model.StepCoTake: "协办签收", model.StepCoAnswer: "协办答复",
 	model.StepNote:       "督办意见",
 	model.StepRecomputed: "期限重新计算", model.StepJoined: "我也遇到", model.StepAbsorbed: "并入另一件",
-	model.StepMarkDanger: "标为险情", model.StepLiftDanger: "解除险情", model.StepNotifyGroup: "已通知工作群",
+	model.StepMarkDanger: "标为险情", model.StepClearDanger: "解除险情", model.StepNotifyGroup: "已通知工作群",
 	model.StepMessage: "留言", model.StepTransfer: "转交其他街道", model.StepUnmerge: "撤销并案",
 	model.StepWithdrawAnswer: "撤回答复", model.StepSplit: "拆分", model.StepProposeAnswer: "拟答复",
 	model.StepRuleOutDanger: "确认不是险情", model.StepSummarize: "记录事项", model.StepTell: "已告知本人",
@@ -57,7 +57,7 @@ func (d *runningStep) notifyResident() error {
 		headline = "没有受理，请看该找谁"
 	case d.act.Step == complaint.DecideExtension && c.ExtensionDays > 0:
 		headline = "要晚几天答复，请看哪天"
-	case d.act.Step == model.StepLiftDanger:
+	case d.act.Step == model.StepClearDanger:
 		headline = "不按急事办了，请看哪天答复"
 	case d.act.Step == complaint.Merge:
 		headline = "和别人的一起办，请看新编号"
@@ -151,7 +151,7 @@ var officeNotifications = map[complaint.Step]struct {
 	complaint.Reopen:          {"case_reopened", "诉求人要求重办", leadDesk | streetDesk},
 	model.StepCoAnswer:        {"case_co_answered", "协办部门已答复", leadDesk},
 	model.StepNote:            {"case_note", "有督办意见", leadDesk},
-	model.StepLiftDanger:      {"case_danger_lifted", "已解除险情", allDesks},
+	model.StepClearDanger:     {"case_danger_lifted", "已解除险情", allDesks},
 	model.StepAbsorbed:        {"case_due_earlier", "因并案期限提前", leadDesk | helperDesk},
 	model.StepTransfer:        {"case_transferred", "由其他街道转来，请受理", streetDesk},
 	model.StepUnmerge:         {"case_unmerged", "已撤销并案", leadDesk | helperDesk | streetDesk},

@@ -24,7 +24,7 @@ var errObjectedBefore = fault.New(fault.Conflict, "objected_before", "您已经�
 // it.
 func (s *Service) FileRecordObjection(ctx context.Context, caller model.Caller, f Filing) (Filed, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (Filed, error) {
-		if err := outside.Hold(s.DB, tx, f.OutsideRecordID); err != nil {
+		if err := outside.LockRecord(s.DB, tx, f.OutsideRecordID); err != nil {
 			return Filed{}, err
 		}
 		record, err := outside.ReadForResident(tx, caller.ID, f.OutsideRecordID, s.Now())
@@ -47,7 +47,7 @@ func (s *Service) FileRecordObjection(ctx context.Context, caller model.Caller, 
 // can contact the owner.
 func (s *Service) fileObjection(ctx context.Context, tx *gorm.DB, caller model.Caller, home *registry.BoundHome,
 	f Filing) (_ Filed, err error) {
-	if f.Name, err = s.Vault.Reveal(registry.BoundNameField, home.Name); err != nil {
+	if f.Name, err = s.Vault.Decrypt(registry.BoundNameField, home.Name); err != nil {
 		return Filed{}, fmt.Errorf("read the name of an objecting owner: %w", err)
 	}
 	f.Category = model.DisputeCategory
@@ -84,7 +84,7 @@ func (d *runningStep) answerObjection() error {
 		}
 		return d.saveStep()
 	}
-	if err := identity.OtherThan(d.tx, d.caller, first.ActorID, errOwnAnswer); err != nil {
+	if err := identity.CheckDifferentPerson(d.tx, d.caller, first.ActorID, errOwnAnswer); err != nil {
 		return err
 	}
 	if err := outside.CheckOneOfStreet(d.tx, d.caller, first.ActorID); err != nil {
@@ -101,7 +101,7 @@ func (d *runningStep) isIndependent() (bool, error) {
 		return false, err
 	}
 	for _, maker := range []string{record.ProposedBy, record.ConfirmedBy} {
-		switch err := identity.OtherThan(d.tx, d.caller, maker, errOwnAnswer); {
+		switch err := identity.CheckDifferentPerson(d.tx, d.caller, maker, errOwnAnswer); {
 		case errors.Is(err, errOwnAnswer):
 			return false, nil
 		case err != nil:

@@ -44,7 +44,7 @@ var dangerQuestions = map[model.Danger]struct{ text, hint, yes, no string }{
 	model.GasDanger:      {"现在还闻得到煤气味吗？", "安全了再答，不要回去闻", "闻得到", "闻不到"},
 	model.ElectricDanger: {"现在还漏电、冒火花吗？", "离远了再答，不要去试", "还有", "没看到"},
 	model.FallingDanger:  {"现在还有要掉、要倒的吗？", "离远了再答，不要走近看", "还有", "没看到"},
-	model.LiftDanger:     {"现在还有人困在电梯里吗？", "打完电话再答", "还有人", "没有人"},
+	model.TrappedInLift:  {"现在还有人困在电梯里吗？", "打完电话再答", "还有人", "没有人"},
 	model.FireDanger:     {"现在还看得到火或烟吗？", "安全了再答，不要回去看", "看得到", "看不到"},
 	model.InjuryDanger:   {"现在还有人等着救吗？", "打完电话再答", "还有人", "没有人"},
 }
@@ -85,9 +85,9 @@ func isUntouched(history []model.ComplaintStep) bool {
 	})
 }
 
-// wordAnswer returns the text of a message, preceded by the follow-up question about the danger and the resident's
-// answer.
-func wordAnswer(c *model.Complaint, m Message) (string, error) {
+// formatDangerAnswer returns the text of a message, preceded by the follow-up question about the danger and the
+// resident's answer.
+func formatDangerAnswer(c *model.Complaint, m Message) (string, error) {
 	kind := cmp.Or(c.Danger, c.SuspectedDanger)
 	if kind == model.NoDanger {
 		return "", errNotAsked
@@ -133,12 +133,12 @@ func (d *runningStep) lowerDanger() error {
 	if err := d.updateCase(d.tx, c); err != nil {
 		return err
 	}
-	step := &model.ComplaintStep{Step: model.StepLiftDanger, OpenToResident: true,
+	step := &model.ComplaintStep{Step: model.StepClearDanger, OpenToResident: true,
 		Detail: "反映人说是以前的事，改为疑似险情，最迟" + formatDeadline(c) + "答复"}
 	if err := d.insertStep(d.tx, d.caller, c, step, ""); err != nil {
 		return err
 	}
-	return d.notifyOffice(d.tx, &alarmed, model.StepLiftDanger, step.Detail, d.at)
+	return d.notifyOffice(d.tx, &alarmed, model.StepClearDanger, step.Detail, d.at)
 }
 
 // proposeWithoutDanger proposes a case's category from its text again, ignoring the keywords for dangers (险情). It does
@@ -148,7 +148,7 @@ func (d *runningStep) proposeWithoutDanger() error {
 	if c.ProposedCategory == "" {
 		return nil
 	}
-	words, err := d.Vault.Reveal(caseWords, c.Words)
+	words, err := d.Vault.Decrypt(caseWords, c.Words)
 	if err != nil {
 		return fmt.Errorf("read case %s: %w", c.ID, err)
 	}
@@ -162,9 +162,9 @@ func (d *runningStep) proposeWithoutDanger() error {
 
 // findDangerToCall returns the kind of danger whose emergency numbers a case shows. The numbers are still shown after
 // the reporter downgraded the danger.
-func findDangerToCall(o *OpenedCase) model.Danger {
-	wasLowered := slices.ContainsFunc(o.Steps, func(step OpenedStep) bool {
-		return step.Step == model.StepLiftDanger && step.ActorKind == string(model.ResidentSession)
+func findDangerToCall(o *CaseView) model.Danger {
+	wasLowered := slices.ContainsFunc(o.Steps, func(step StepView) bool {
+		return step.Step == model.StepClearDanger && step.ActorKind == string(model.ResidentSession)
 	})
 	if wasLowered {
 		return cmp.Or(o.Danger, o.SuspectedDanger)

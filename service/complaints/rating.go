@@ -17,7 +17,7 @@ func (d *runningStep) setRating(department string) {
 	c.Stars = d.act.Stars
 	c.Resolved = d.act.Resolved
 	c.RatedAt = &d.at
-	c.RatingWords = d.Vault.Seal(ratingWords, d.act.Words)
+	c.RatingWords = d.Vault.Encrypt(ratingWords, d.act.Words)
 	c.RatedDepartment = department
 }
 

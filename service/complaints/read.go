@@ -32,8 +32,8 @@ func (s *Service) FindOwn(ctx context.Context, caller model.Caller, id string) (
 	return s.FindForStaff(ctx, caller, id)
 }
 
-// OpenedCase is the detail view of a case: decrypted, and limited to what its reader may see.
-type OpenedCase struct {
+// CaseView is the detail view of a case: decrypted, and limited to what its reader may see.
+type CaseView struct {
 	model.Complaint
 	Said, Where  string
 	Contact      string // the reporter's name, masked for staff
@@ -42,8 +42,8 @@ type OpenedCase struct {
 	Estate       string
 	CategoryName string
 	Files        []model.File
-	Steps        []OpenedStep
-	Handlers     []OpenedHandler
+	Steps        []StepView
+	Handlers     []HandlerView
 	Numbers      []model.EmergencyNumber
 	Joined       int64
 	Joins        bool // this is a neighbour's case that the reader joined
@@ -57,7 +57,7 @@ type OpenedCase struct {
 	Question   *DangerQuestion   // for the reporter: the pending follow-up question about a danger
 	Host       *model.Complaint  // for a merged case: the case that the office works on instead
 	OwnCaseID  string            // for a neighbour's case: ID of the reader's own case that was merged into it
-	Merged     []OpenedCase      // for staff: the cases that were merged into this one
+	Merged     []CaseView        // for staff: the cases that were merged into this one
 	Community  *model.Department // for the street: the community to which the case can be assigned
 	StreetOnly string            // for a community: the reason why it may not answer the case directly
 
@@ -76,12 +76,12 @@ type OpenedCase struct {
 
 // AwaitsCheck reports whether a clerk must still listen to a recording or look at photos that came without text
 // (待听、待看), to decide if they show a danger (险情). For a merged case, the check is made on the case it was merged into.
-func (o *OpenedCase) AwaitsCheck() bool {
+func (o *CaseView) AwaitsCheck() bool {
 	return o.Unchecked.Count > 0 && cmp.Or(o.Host, &o.Complaint).AwaitsCheck()
 }
 
-// OpenedStep is a step in a case's history, with its text decrypted.
-type OpenedStep struct {
+// StepView is a step in a case's history, with its text decrypted.
+type StepView struct {
 	model.ComplaintStep
 	Said    string
 	Files   []string
@@ -90,7 +90,7 @@ type OpenedStep struct {
 }
 
 // addFiles adds to the step those files in all that are attached to it.
-func (step *OpenedStep) addFiles(all []model.File) {
+func (step *StepView) addFiles(all []model.File) {
 	for _, f := range all {
 		if f.AboutID != step.ID {
 			continue
@@ -102,15 +102,15 @@ func (step *OpenedStep) addFiles(all []model.File) {
 	}
 }
 
-// OpenedHandler is a department that handles a case, as its lead (主办) or a co-handler (协办), with the department's name.
-type OpenedHandler struct {
+// HandlerView is a department that handles a case, as its lead (主办) or a co-handler (协办), with the department's name.
+type HandlerView struct {
 	model.ComplaintHandler
 	Name string
 }
 
 // ReadCase returns the detail view of a case for the caller. The reporter sees the public steps, a neighbour who joined
 // sees less, and a department sees the case with personal data masked.
-func (s *Service) ReadCase(ctx context.Context, caller model.Caller, c *model.Complaint) (OpenedCase, error) {
+func (s *Service) ReadCase(ctx context.Context, caller model.Caller, c *model.Complaint) (CaseView, error) {
 	db := s.DB.Read(ctx)
 	o, err := s.readReport(db, caller, c)
 	if err != nil {
@@ -134,7 +134,7 @@ func (s *Service) ReadCase(ctx context.Context, caller model.Caller, c *model.Co
 		return o, fmt.Errorf("read what belongs to case %s: %w", c.ID, err)
 	}
 	for _, p := range parts {
-		o.Handlers = append(o.Handlers, OpenedHandler{ComplaintHandler: p,
+		o.Handlers = append(o.Handlers, HandlerView{ComplaintHandler: p,
 			Name: nameHandler(r.directory, c, p.DepartmentCode)})
 	}
 	street, _ := r.directory.FindStreet(c.AreaCode)
@@ -145,7 +145,7 @@ func (s *Service) ReadCase(ctx context.Context, caller model.Caller, c *model.Co
 		err = s.restrictToNeighbour(db, caller, &o)
 	}
 	if err != nil {
-		return OpenedCase{}, err
+		return CaseView{}, err
 	}
 	if o.Numbers, err = listNumbersToCall(db, c.AreaCode, danger, o.AwaitsCheck()); err != nil {
 		return o, err
@@ -157,7 +157,7 @@ func (s *Service) ReadCase(ctx context.Context, caller model.Caller, c *model.Co
 }
 
 // restrictToNeighbour reduces a case's detail view to what a neighbour who joined the case (我也遇到) may see.
-func (s *Service) restrictToNeighbour(db *gorm.DB, caller model.Caller, o *OpenedCase) error {
+func (s *Service) restrictToNeighbour(db *gorm.DB, caller model.Caller, o *CaseView) error {
 	joined, err := joinOf(db, &o.Complaint, caller, s.Now())
 	if err != nil {
 		return err
@@ -171,9 +171,9 @@ func (s *Service) restrictToNeighbour(db *gorm.DB, caller model.Caller, o *Opene
 }
 
 // readReport returns a case with its text, files and steps, masked for the reader.
-func (s *Service) readReport(db *gorm.DB, caller model.Caller, c *model.Complaint) (o OpenedCase, err error) {
+func (s *Service) readReport(db *gorm.DB, caller model.Caller, c *model.Complaint) (o CaseView, err error) {
 	o.Complaint = *c
-	if err := s.unsealCase(caller, &o); err != nil {
+	if err := s.decryptCase(caller, &o); err != nil {
 		return o, fmt.Errorf("read case %s: %w", c.ID, err)
 	}
 	if o.Files, err = files.List(db, FilesOf(c.ID)); err != nil {
@@ -187,7 +187,7 @@ func (s *Service) readReport(db *gorm.DB, caller model.Caller, c *model.Complain
 	return o, err
 }
 
-func (s *Service) readSteps(db *gorm.DB, caller model.Caller, id string) ([]OpenedStep, error) {
+func (s *Service) readSteps(db *gorm.DB, caller model.Caller, id string) ([]StepView, error) {
 	rows, err := readHistory(db, id)
 	if err != nil {
 		return nil, err
@@ -196,18 +196,18 @@ func (s *Service) readSteps(db *gorm.DB, caller model.Caller, id string) ([]Open
 	for i := range rows {
 		ids = append(ids, rows[i].ID)
 	}
-	papers, err := files.ListOf(db, StepPapers("").Type, ids)
+	papers, err := files.ListOf(db, FilesOfStep("").Type, ids)
 	if err != nil {
 		return nil, err
 	}
-	out := make([]OpenedStep, 0, len(rows))
+	out := make([]StepView, 0, len(rows))
 	for _, row := range rows {
 		if caller.Kind == model.ResidentSession && !row.OpenToResident {
 			continue
 		}
-		step := OpenedStep{ComplaintStep: row, Files: []string{}}
+		step := StepView{ComplaintStep: row, Files: []string{}}
 		if caller.Kind != model.ResidentSession || !slices.Contains(stepsWithoutText, row.Step) {
-			if step.Said, err = s.Vault.Reveal(stepWords, row.Words); err != nil {
+			if step.Said, err = s.Vault.Decrypt(stepWords, row.Words); err != nil {
 				return nil, fmt.Errorf("read a step of case %s: %w", id, err)
 			}
 			step.addFiles(papers)
@@ -246,10 +246,10 @@ func (s *Service) FileAbout(ctx context.Context, caller model.Caller, c *model.C
 	}
 	for _, step := range steps {
 		if neighbour {
-			forNeighbour(&step, "")
+			redactStepForNeighbour(&step, "")
 		}
 		if slices.Contains(step.Files, fileID) {
-			return StepPapers(step.ID), nil
+			return FilesOfStep(step.ID), nil
 		}
 	}
 	if neighbour {

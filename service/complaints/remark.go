@@ -99,7 +99,7 @@ AND +estate_id = (SELECT estate_id FROM properties WHERE id = ?) ORDER BY filed_
 		return nil, fmt.Errorf("list a resident's recent cases: %w", err)
 	}
 	for _, c := range cases {
-		words, err := s.Vault.Reveal(caseWords, c.Words)
+		words, err := s.Vault.Decrypt(caseWords, c.Words)
 		if err != nil {
 			return nil, fmt.Errorf("decrypt case %s: %w", c.ID, err)
 		}

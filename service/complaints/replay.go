@@ -38,7 +38,7 @@ func replayTerm(stored model.Complaint, history []model.ComplaintStep, merged []
 			passOnTerm(other, c, step.At, cal)
 		case step.Step == model.StepMarkDanger && !isMergedDanger(&step):
 			setDanger(c, readMarkedDanger(step), step.At, cal)
-		case step.Step == model.StepLiftDanger:
+		case step.Step == model.StepClearDanger:
 			clearDanger(c)
 			setDeadlines(c, cal)
 		case step.Step == complaint.DecideExtension && step.Detail != extensionRefused:
@@ -78,10 +78,10 @@ func readMarkedDanger(mark model.ComplaintStep) model.Danger {
 	return model.InjuryDanger
 }
 
-// dropBorrowedTerm removes from case c the danger (险情) and deadline that it inherited in a merge that is being undone,
-// and reports whether c changed. The other two arguments are c as replayTerm computes it with and without that merge.
-// If c has no danger or inherited deadline, none is added, because merges in release 0.1.0 passed nothing on.
-func dropBorrowedTerm(c, with, without *model.Complaint) (changed bool) {
+// dropMergedDeadline removes from case c the danger (险情) and deadline that it inherited in a merge that is being
+// undone, and reports whether c changed. The other two arguments are c as replayTerm computes it with and without that
+// merge. If c has no danger or inherited deadline, none is added, because merges in release 0.1.0 passed nothing on.
+func dropMergedDeadline(c, with, without *model.Complaint) (changed bool) {
 	if c.MergedDueAt != nil && (without.MergedDueAt == nil || !isSameInstant(with.MergedDueAt, without.MergedDueAt)) {
 		c.MergedDueAt = without.MergedDueAt
 		changed = true

@@ -16,14 +16,14 @@ import (
 	"gongdi/service/support/audit"
 )
 
-// unsealCase decrypts the texts and contact details of a case into o, masked for the caller.
-func (s *Service) unsealCase(caller model.Caller, o *OpenedCase) error {
+// decryptCase decrypts the texts and contact details of a case into o, masked for the caller.
+func (s *Service) decryptCase(caller model.Caller, o *CaseView) error {
 	var errs [5]error
 	o.Said, o.SummarySaid, errs[0] = s.revealMatter(&o.Complaint)
-	o.Where, errs[1] = s.Vault.Reveal(casePlace, o.Place)
-	o.Contact, errs[2] = s.Vault.Reveal(contactName, o.ContactName)
-	o.Phone, errs[3] = s.Vault.Reveal(contactPhone, o.ContactPhone)
-	o.RatingSaid, errs[4] = s.Vault.Reveal(ratingWords, o.RatingWords)
+	o.Where, errs[1] = s.Vault.Decrypt(casePlace, o.Place)
+	o.Contact, errs[2] = s.Vault.Decrypt(contactName, o.ContactName)
+	o.Phone, errs[3] = s.Vault.Decrypt(contactPhone, o.ContactPhone)
+	o.RatingSaid, errs[4] = s.Vault.Decrypt(ratingWords, o.RatingWords)
 	if err := errors.Join(errs[:]...); err != nil {
 		return err
 	}
@@ -128,10 +128,10 @@ func (s *Service) Reveal(ctx context.Context, caller model.Caller, c *model.Comp
 func (s *Service) revealReport(db *gorm.DB, caller model.Caller, c *model.Complaint) (out Revealed, err error) {
 	out.Number = c.Number
 	var errs [4]error
-	out.Said, errs[0] = s.Vault.Reveal(caseWords, c.Words)
-	out.Where, errs[1] = s.Vault.Reveal(casePlace, c.Place)
-	out.Contact, errs[2] = s.Vault.Reveal(contactName, c.ContactName)
-	out.Phone, errs[3] = s.Vault.Reveal(contactPhone, c.ContactPhone)
+	out.Said, errs[0] = s.Vault.Decrypt(caseWords, c.Words)
+	out.Where, errs[1] = s.Vault.Decrypt(casePlace, c.Place)
+	out.Contact, errs[2] = s.Vault.Decrypt(contactName, c.ContactName)
+	out.Phone, errs[3] = s.Vault.Decrypt(contactPhone, c.ContactPhone)
 	if err := errors.Join(errs[:]...); err != nil {
 		return out, fmt.Errorf("reveal case %s: %w", c.ID, err)
 	}

@@ -18,8 +18,8 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// builder is the code of the construction agent (代建), the department that handles cases under warranty.
-const builder = "construction_group"
+// constructionAgentCode is the code of the construction agent (代建), the department that handles cases under warranty.
+const constructionAgentCode = "construction_group"
 
 // routing holds the case categories and the departments that handle them on one day.
 type routing struct {
@@ -216,7 +216,7 @@ func (r *routing) setCategory(c *model.Complaint, category model.Category, estat
 	d := r.leadOf(category)
 	c.CategoryCode, c.Clause, c.Warranty = category.Code, r.findClause(category), false
 	if estate != nil && underWarranty(category, estate.AcceptedOn, r.day) {
-		if b, there := r.departments[builder]; there {
+		if b, there := r.departments[constructionAgentCode]; there {
 			d, c.Clause, c.Warranty = b, b.Clause, true
 		}
 	}

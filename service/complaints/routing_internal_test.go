@@ -28,7 +28,7 @@ func TestTheHeaviestWordSuggestsFirst(t *testing.T) {
 	}
 	p := r.suggestCategories("楼上邻居困在电梯里")
 	got := p.Categories
-	if len(got) != 2 || !strings.Contains(got[0].Word, "电梯") || p.Danger != model.LiftDanger ||
+	if len(got) != 2 || !strings.Contains(got[0].Word, "电梯") || p.Danger != model.TrappedInLift ||
 		got[1].Category.Code != "dispute" {
 		t.Fatalf("%+v", got)
 	}

@@ -48,12 +48,12 @@ func alertAt(c *model.Complaint, cal term.Calendar) time.Time {
 		if danger {
 			return c.DueAt.Add(time.Hour)
 		}
-		return cal.Deadline(c.DueAt, streetAfter, term.Receipt{}).At
+		return cal.Deadline(c.DueAt, streetAfter, term.OfficeHours{}).At
 	case model.AlertJoint:
 		if danger {
 			return c.DueAt.AddDate(0, 0, 1)
 		}
-		return cal.Deadline(c.DueAt, jointAfter, term.Receipt{}).At
+		return cal.Deadline(c.DueAt, jointAfter, term.OfficeHours{}).At
 	}
 	return c.DueAt
 }

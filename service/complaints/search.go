@@ -53,7 +53,7 @@ func (s *Service) matchWords(db *gorm.DB, caller model.Caller, q *caseQuery, que
 	street := access.Area(cmp.Or(model.StreetOf(caller.AreaCode), caller.AreaCode))
 	buildings := []string{joined}
 	if named := address.FindMentions(query); len(named) == 1 && named[0].Unit+named[0].Room == "" &&
-		address.Parse(query).In().Compare(named[0]) > address.Literal {
+		address.Parse(query).MatcherFor().Compare(named[0]) > address.Literal {
 		buildings = append(buildings, named[0].Building)
 	}
 	q.where(`(c.building IN ? OR INSTR(c.department_name, ?) > 0 OR ?
@@ -97,7 +97,7 @@ func matchMentions(query string) func(text string) bool {
 	if named := address.FindMentions(query); len(named) != 1 || named[0].Unit+named[0].Room == "" {
 		return func(string) bool { return false }
 	}
-	door := address.Parse(query).In()
+	door := address.Parse(query).MatcherFor()
 	fits := func(h address.Home) bool { return door.Compare(h) > address.Literal }
 	return func(text string) bool { return slices.ContainsFunc(address.FindMentions(text), fits) }
 }
@@ -115,13 +115,13 @@ func (s *Service) scanTexts(query *gorm.DB, field vault.Field, visit func(id, te
 		if err := rows.Scan(&id, &text, &place, &summary); err != nil {
 			return err
 		}
-		if text, err = s.Vault.Reveal(field, text); err != nil {
+		if text, err = s.Vault.Decrypt(field, text); err != nil {
 			return fmt.Errorf("case %s: %w", id, err)
 		}
-		if place, err = s.Vault.Reveal(casePlace, place); err != nil {
+		if place, err = s.Vault.Decrypt(casePlace, place); err != nil {
 			return fmt.Errorf("case %s: %w", id, err)
 		}
-		if summary, err = s.Vault.Reveal(caseSummary, summary); err != nil {
+		if summary, err = s.Vault.Decrypt(caseSummary, summary); err != nil {
 			return fmt.Errorf("case %s: %w", id, err)
 		}
 		visit(id, text+"。"+place+"。"+summary+"。")

@@ -61,8 +61,8 @@ func (s *Service) SetDepartment(ctx context.Context, caller model.Caller, d Depa
 		row.Name, row.Clause, row.ValidFrom, row.ValidUntil = d.Name, cmp.Or(d.Clause, row.Clause), today, ""
 		// A caller who cannot see the contact does not mean to erase it by leaving it empty.
 		if caller.Role.May(model.ReadComplaints) || d.Contact != "" || d.Phone != "" {
-			row.ContactName = s.Vault.Seal(departmentContact, d.Contact)
-			row.ContactPhone = s.Vault.Seal(departmentPhone, d.Phone)
+			row.ContactName = s.Vault.Encrypt(departmentContact, d.Contact)
+			row.ContactPhone = s.Vault.Encrypt(departmentPhone, d.Phone)
 		}
 		if err := county.SaveDepartment(tx, row); err != nil {
 			return fmt.Errorf("set department %s: %w", d.Code, err)
@@ -272,8 +272,8 @@ func (s *Service) Contacts(ctx context.Context, caller model.Caller) ([]KnownDep
 			out = append(out, KnownDepartment{Department: d, HasAccount: hasAccount})
 			continue
 		}
-		contact, errName := s.Vault.Reveal(departmentContact, d.ContactName)
-		phone, errPhone := s.Vault.Reveal(departmentPhone, d.ContactPhone)
+		contact, errName := s.Vault.Decrypt(departmentContact, d.ContactName)
+		phone, errPhone := s.Vault.Decrypt(departmentPhone, d.ContactPhone)
 		if err := errors.Join(errName, errPhone); err != nil {
 			return nil, fmt.Errorf("read the contact of department %s: %w", d.Code, err)
 		}

@@ -84,7 +84,7 @@ func (d *runningStep) newSecondCase(categoryCode string) (*model.Complaint, erro
 	first := d.c
 	c := &model.Complaint{
 		ID: store.NewID(), SplitFrom: first.ID, Status: complaint.Submitted, UpdatedAt: d.at,
-		Words: d.Vault.Seal(caseWords, d.act.Words), Kind: first.Kind, Channel: first.Channel,
+		Words: d.Vault.Encrypt(caseWords, d.act.Words), Kind: first.Kind, Channel: first.Channel,
 		AreaCode: first.AreaCode, EstateID: first.EstateID, Building: first.Building, Place: first.Place,
 		ResidentID: first.ResidentID, FiledBy: first.FiledBy, Anonymous: first.Anonymous,
 		ContactName: first.ContactName, ContactPhone: first.ContactPhone, AboutCommunity: first.AboutCommunity,

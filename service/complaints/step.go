@@ -81,7 +81,7 @@ var rightOf = map[complaint.Step]model.Right{
 	complaint.Take:    model.HandleCases, complaint.Return: model.HandleCases, complaint.Contact: model.HandleCases,
 	complaint.Extend: model.HandleCases, complaint.Answer: model.HandleCases, complaint.CallBack: model.CallBackCases,
 	model.StepCoTake: model.HandleCases, model.StepCoAnswer: model.HandleCases,
-	model.StepLiftDanger: model.ConductCases, model.StepTransfer: model.ConductCases,
+	model.StepClearDanger: model.ConductCases, model.StepTransfer: model.ConductCases,
 	model.StepUnmerge: model.ConductCases, model.StepWithdrawAnswer: model.ConductCases,
 	model.StepSplit: model.ConductCases, model.StepMessage: model.ReadComplaints,
 	model.StepProposeAnswer: model.HandleCases, model.StepRuleOutDanger: model.MarkDangers,
@@ -105,7 +105,7 @@ func (s *Service) TakeStep(ctx context.Context, caller model.Caller, id string,
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*model.Complaint, error) {
 		c, err := s.takeStep(ctx, tx, caller, id, act)
 		if err == nil && caller.Kind == model.ResidentSession {
-			err = messages.Answered(tx, caller.ID, "complaint", id)
+			err = messages.MarkAnswered(tx, caller.ID, "complaint", id)
 		}
 		return c, err
 	})
@@ -126,7 +126,7 @@ func (s *Service) takeStep(ctx context.Context, tx *gorm.DB, caller model.Caller
 	case d.part != nil && !d.part.LeadPart:
 		return c, d.takeHelperStep()
 	case d.joined != nil:
-		return c, d.rateForOneself()
+		return c, d.rateAsNeighbour()
 	case d.isMergedReporter():
 		return c, d.takeMergedStep()
 	case c.OutsideRecordID != "" && act.Step == complaint.Answer:
@@ -377,14 +377,14 @@ ORDER BY number DESC LIMIT 1`, d.c.ID, d.c.Status, model.StepMessage).Scan(&last
 	}
 	if len(allowed) == 0 {
 		e.Detail += "，没有可以进行的步骤"
-		return e.Carrying("allowed", allowed).Carrying("state", d.c.Status)
+		return e.WithExtra("allowed", allowed).WithExtra("state", d.c.Status)
 	}
 	names := make([]string, 0, len(allowed))
 	for _, step := range allowed {
 		names = append(names, StepWords[step])
 	}
 	e.Detail += "，可以进行的是：" + strings.Join(names, "、")
-	return e.Carrying("allowed", allowed).Carrying("state", d.c.Status)
+	return e.WithExtra("allowed", allowed).WithExtra("state", d.c.Status)
 }
 
 // saveStep stores the case and the running step, and notifies the residents and staff concerned.
@@ -398,7 +398,7 @@ func (d *runningStep) saveStep() error {
 	if err := d.insertStep(d.tx, d.caller, c, &d.step, d.act.Words); err != nil {
 		return err
 	}
-	if err := files.Attach(d.tx, d.caller, StepPapers(d.step.ID), d.act.Files, "body.file_ids"); err != nil {
+	if err := files.Attach(d.tx, d.caller, FilesOfStep(d.step.ID), d.act.Files, "body.file_ids"); err != nil {
 		return err
 	}
 	if err := d.notifyResident(); err != nil {
@@ -462,7 +462,7 @@ func (s *Service) appendStep(tx *gorm.DB, c *model.Complaint, step *model.Compla
 	step.ID = store.NewID()
 	step.ComplaintID = c.ID
 	step.Number = last + 1
-	step.Words = s.Vault.Seal(stepWords, words)
+	step.Words = s.Vault.Encrypt(stepWords, words)
 	if err := tx.Create(step).Error; err != nil {
 		return fmt.Errorf("note a step of case %s: %w", c.ID, err)
 	}
@@ -496,7 +496,7 @@ const caseByID = "SELECT * FROM complaints WHERE id = ?"
 
 // lockCase reads a case and locks its row until the transaction ends.
 func (s *Service) lockCase(tx *gorm.DB, id string) (*model.Complaint, error) {
-	return store.HoldOne[model.Complaint](s.DB, tx, "case", "complaints", id)
+	return store.LockOne[model.Complaint](s.DB, tx, "case", "complaints", id)
 }
 
 func readCase(tx *gorm.DB, id string) (*model.Complaint, error) {

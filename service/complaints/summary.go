@@ -44,7 +44,7 @@ func (s *Service) Summarize(ctx context.Context, caller model.Caller, id, line s
 		case line == former:
 			return nil
 		}
-		d.c.Summary = s.Vault.Seal(caseSummary, line)
+		d.c.Summary = s.Vault.Encrypt(caseSummary, line)
 		if err := d.saveSideStep(model.StepSummarize, line); err != nil {
 			return err
 		}
@@ -61,10 +61,10 @@ func (s *Service) Summarize(ctx context.Context, caller model.Caller, id, line s
 
 // revealMatter decrypts a case's text and the clerk's summary of it, which may be empty.
 func (s *Service) revealMatter(c *model.Complaint) (words, summary string, err error) {
-	if words, err = s.Vault.Reveal(caseWords, c.Words); err != nil {
+	if words, err = s.Vault.Decrypt(caseWords, c.Words); err != nil {
 		return "", "", fmt.Errorf("read case %s: %w", c.ID, err)
 	}
-	if summary, err = s.Vault.Reveal(caseSummary, c.Summary); err != nil {
+	if summary, err = s.Vault.Decrypt(caseSummary, c.Summary); err != nil {
 		return "", "", fmt.Errorf("read the summary of case %s: %w", c.ID, err)
 	}
 	return words, summary, nil

@@ -101,8 +101,8 @@ const doorOfHome = "SELECT CONCAT(e.name, p.label) FROM properties p JOIN estate
 
 // listUntold returns the reporters of a case and of its merged cases whom the caller must still telephone or visit with
 // the outcome.
-func (s *Service) listUntold(db *gorm.DB, caller model.Caller, o *OpenedCase) (untold []UntoldReporter, _ error) {
-	reports := append([]OpenedCase{*o}, o.Merged...)
+func (s *Service) listUntold(db *gorm.DB, caller model.Caller, o *CaseView) (untold []UntoldReporter, _ error) {
+	reports := append([]CaseView{*o}, o.Merged...)
 	for _, report := range reports {
 		if report.UntoldSince == nil || !caller.May(model.CallBackCases) {
 			continue
@@ -132,7 +132,7 @@ func (s *Service) listUntold(db *gorm.DB, caller model.Caller, o *OpenedCase) (u
 }
 
 // readOutcome returns the latest answer or refusal of a case, or of the one into which it is merged.
-func (s *Service) readOutcome(db *gorm.DB, caller model.Caller, o *OpenedCase) (_ string, err error) {
+func (s *Service) readOutcome(db *gorm.DB, caller model.Caller, o *CaseView) (_ string, err error) {
 	steps := o.Steps
 	if o.Host != nil {
 		if steps, err = s.readSteps(db, caller, o.Host.ID); err != nil {

@@ -39,7 +39,7 @@ func (s *Service) TransferCase(ctx context.Context, caller model.Caller, id, str
 }
 
 func (d *runningStep) checkTransfer(street model.Area) error {
-	if model.Within(d.c.AreaCode, street.Code) {
+	if model.IsWithinArea(d.c.AreaCode, street.Code) {
 		return fault.InvalidField("body.street_code", "这件诉求已经在"+street.Name+"，请选择另一个街道")
 	}
 	merged, err := listMergedInto(d.tx, d.c.ID)

@@ -197,15 +197,15 @@ func (s *Service) readOwnUnchecked(db *gorm.DB, c *model.Complaint) (unchecked m
 		var about model.About
 		isByResident := step.ActorKind == string(model.ResidentSession)
 		switch {
-		case !isByResident && (step.Step == model.StepRuleOutDanger || step.Step == model.StepLiftDanger):
+		case !isByResident && (step.Step == model.StepRuleOutDanger || step.Step == model.StepClearDanger):
 			unchecked = model.Unchecked{}
 			continue
 		case isByResident && step.Step == model.StepFiled:
 			about = FilesOf(c.ID)
-			text, err = s.Vault.Reveal(caseWords, c.Words)
+			text, err = s.Vault.Decrypt(caseWords, c.Words)
 		case isByResident && step.Step == model.StepMessage:
-			about = StepPapers(step.ID)
-			text, err = s.Vault.Reveal(stepWords, step.Words)
+			about = FilesOfStep(step.ID)
+			text, err = s.Vault.Decrypt(stepWords, step.Words)
 		default:
 			continue
 		}

@@ -94,7 +94,7 @@ func (d *runningStep) releaseHost(changed model.Complaint, leaving []string) (fo
 	if err != nil {
 		return former, err
 	}
-	if dropBorrowedTerm(host, replayTerm(former, history, before, cal), replayTerm(former, history, after, cal)) {
+	if dropMergedDeadline(host, replayTerm(former, history, before, cal), replayTerm(former, history, after, cal)) {
 		renewTerm(host, d.at, cal)
 	}
 	return former, d.saveHost(&former, host)

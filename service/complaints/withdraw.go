@@ -67,7 +67,7 @@ func (d *runningStep) strikeAnswer(answer *model.ComplaintStep, history []model.
 		return err
 	}
 	for _, asked := range append(merged, *c) {
-		if err := messages.Decided(d.tx, "complaint", asked.ID); err != nil {
+		if err := messages.MarkDecided(d.tx, "complaint", asked.ID); err != nil {
 			return err
 		}
 	}

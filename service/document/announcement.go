@@ -23,7 +23,7 @@ const resultName, annexName = "结果公告", "附件"
 // The page for the wall comes first, then the annex and any list of homes (door list), each with its own page numbers.
 // The same result always produces the same bytes.
 func WriteResult(w io.Writer, r Result, part ResultPart) error {
-	if r.isSurvey() && part != AnnexOnly {
+	if r.isPoll() && part != AnnexOnly {
 		about, what := r.paperName(resultName)
 		return writeInParts(w, about+what, 1, 1, func(s *sheet, _, _ int) {
 			s.drawPollResult(&r)
@@ -49,7 +49,7 @@ func (a *announcement) drawAfterWall(part ResultPart) {
 	if part != WallOnly {
 		about, what := a.r.paperName(resultName + annexName)
 		a.newPage()
-		a.beginSection(about + what)
+		a.beginSubdocument(about + what)
 		a.drawTop(about, what)
 		a.drawAnnex()
 	}
@@ -121,7 +121,7 @@ func (r *Result) describeEffect() string {
 
 func (a *announcement) drawOpening() {
 	r := a.r
-	if r.isSurvey() {
+	if r.isPoll() {
 		a.drawPlain(r.Scope + "全体居民：")
 		a.drawParagraph(fmt.Sprintf("%s在%s范围内按户开展了意愿征询，现已结束，结果公告如下。", r.Convener, r.Scope))
 		return
@@ -138,10 +138,10 @@ func (a *announcement) drawOutcome() {
 	a.drawVerdict(r.verdictText())
 	a.drawParagraph(r.explainOutcome())
 	if r.Altered {
-		a.drawParagraph(r.nameOwnPaper(alteredText))
+		a.drawParagraph(r.adaptToPoll(alteredText))
 	}
 	a.drawHeading("计票结果")
-	if r.isSurvey() {
+	if r.isPoll() {
 		a.drawFacts(textWidth,
 			fact{"参与率", fmt.Sprintf("%s（参与%d户，共%d户）", percentText(r.Participating.Heads, r.Roll.Heads), r.Participating.Heads,
 				r.Roll.Heads)},
@@ -169,26 +169,26 @@ func (s *sheet) drawFigures(r *Result) {
 func (a *announcement) drawMotion() {
 	r := a.r
 	scope, what := "表决范围", "表决事项"
-	if r.isSurvey() {
+	if r.isPoll() {
 		scope, what = "征询范围", "征询事项"
 	}
 	a.drawHeading(what)
 	names := []fact{{"事项名称", r.Title}, {scope, r.Scope}, {"召集人", r.Convener}}
 	a.drawFacts(textWidth, append(names, r.ruleFacts()...)...)
-	a.question()
+	a.drawFullQuestion()
 	a.drawOptions(r.Selection)
-	a.grounds()
+	a.drawCitation()
 }
 
-// question draws the full text that was put to the vote, if the result has one.
-func (a *announcement) question() {
+// drawFullQuestion draws the full text that was put to the vote, if the result has one.
+func (a *announcement) drawFullQuestion() {
 	if a.r.Text != "" {
 		a.drawPlain("全文：")
 		a.drawParagraph(blankLines.ReplaceAllString(a.r.Text, "\n"))
 	}
 }
 
-func (a *announcement) grounds() {
+func (a *announcement) drawCitation() {
 	if a.r.Citation != "" {
 		a.drawNote("依据：" + a.r.Citation)
 	}
@@ -223,7 +223,7 @@ func (a *announcement) drawItems() {
 	}
 	a.drawHeading("希望改造的内容")
 	t := table{columns: []column{{"序号", 1, centred}, {"改造内容", 6, flushLeft}, {"选择户数", 2, centred}, {"占参与户数", 2, centred}}}
-	if !a.r.isSurvey() {
+	if !a.r.isPoll() {
 		t.columns[2].head, t.columns[3].head = "选择人数", "占参与人数"
 	}
 	for i, item := range a.r.Items {
@@ -247,17 +247,17 @@ func (a *announcement) drawParts() {
 	}
 	for _, p := range []struct {
 		name, head string
-		parts      []Part
+		parts      []BreakdownRow
 		least      int
 	}{{"分楼栋", "楼栋", r.Buildings, 2}, {"分单元", "单元", r.Units, 2}, {"分渠道", "渠道", r.Channels, 1}} {
 		if len(p.parts) < p.least {
 			continue
 		}
-		withheld = withheld || slices.ContainsFunc(p.parts, func(p Part) bool { return p.Withheld })
-		if !slices.ContainsFunc(p.parts, func(p Part) bool { return !p.Withheld }) {
+		withheld = withheld || slices.ContainsFunc(p.parts, func(p BreakdownRow) bool { return p.Withheld })
+		if !slices.ContainsFunc(p.parts, func(p BreakdownRow) bool { return !p.Withheld }) {
 			continue // Every row is withheld.
 		}
-		if !begun && !r.isSurvey() {
+		if !begun && !r.isPoll() {
 			begin()
 			a.drawNote("各格上行为人数，下行为专有部分面积（㎡）。同一业主有几处房屋的，计在其第一处房屋所在的楼栋和单元。")
 		}

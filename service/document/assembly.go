@@ -92,11 +92,11 @@ func (b *book) writeQuestions(r *Result, from model.Provenance) {
 
 // partsOfAll returns the breakdown rows (buildings, stairwells or channels) that pick selects from a result. For an
 // assembly it returns the rows of every question, each labelled with the question's number.
-func (r *Result) partsOfAll(pick func(*Result) []Part) []Part {
+func (r *Result) partsOfAll(pick func(*Result) []BreakdownRow) []BreakdownRow {
 	if !r.isAssembly() {
 		return pick(r)
 	}
-	var all []Part
+	var all []BreakdownRow
 	for i := range r.Questions {
 		for _, p := range pick(&r.Questions[i]) {
 			p.Label = questionNumber(i) + "：" + p.Label

@@ -23,7 +23,7 @@ func companies() *Selection {
 
 func candidates() *Selection {
 	c := &Selection{Election: true, Seats: 5, Alternates: 2}
-	standings := []Standing{Elected, Elected, Elected, Elected, Tied, Tied, NotElected}
+	standings := []OptionResult{Elected, Elected, Elected, Elected, Tied, Tied, NotElected}
 	for i, name := range []string{"文启明", "田桂芳", "陈静宜", "谭永康", "吴承志", "周雅琴", "罗正国"} {
 		c.Options = append(c.Options, Option{
 			Label: name, Building: fmt.Sprintf("%d栋", i+1), Detail: "退休教师，热心公益。", Standing: standings[i], Rank: i,
@@ -87,7 +87,7 @@ func TestAssemblyBallot(t *testing.T) {
 		pages  int
 	}{"four-questions": {firstAssemblyPapers(), 1}, "twelve-questions": {long, 4}} {
 		var file bytes.Buffer
-		if err := BallotPapers(&file, c.papers); err != nil {
+		if err := WriteBallotPapers(&file, c.papers); err != nil {
 			t.Fatal(err)
 		}
 		keep(t, "assembly-ballot-"+name+".pdf", file.Bytes())
@@ -139,9 +139,9 @@ func TestPapersOfASelection(t *testing.T) {
 		wants []string
 	}{
 		"assembly-result":       {writeWholeResult, assembly, append(votes, "通过，澄溪物业服务有限公司当选", "特别说明")},
-		"assembly-notice":       {VoteNotice, assembly, append(rules, "每月每平方米0.8元", "仅得票最多的不当选")},
+		"assembly-notice":       {WriteVoteNotice, assembly, append(rules, "每月每平方米0.8元", "仅得票最多的不当选")},
 		"election-result":       {writeWholeResult, election, votes},
-		"election-notice":       {VoteNotice, election, rules},
+		"election-notice":       {WriteVoteNotice, election, rules},
 		"election-undetermined": {writeWholeResult, undetermined, []string{"表决结果：待定", "85.71%待定"}},
 		"election-lot":          {writeWholeResult, lot, []string{"经抽签，周雅琴当选", "见证人：王敏、赵刚", "19.04%已退出", "原因：迁居外地"}},
 	} {

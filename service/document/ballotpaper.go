@@ -106,10 +106,10 @@ func (v *PaperVoter) totalArea() string {
 // papersInPart is how many ballot papers are held in memory before they are written out.
 const papersInPart = 50
 
-// BallotPapers writes the paper ballots as an A4 PDF for single-sided printing. In an owners' vote, a signature list
-// (签名表) precedes each stairwell's ballots. The file is written in parts, each followed by the PDF comment "%papers
+// WriteBallotPapers writes the paper ballots as an A4 PDF for single-sided printing. In an owners' vote, a signature
+// list (签名表) precedes each stairwell's ballots. The file is written in parts, each followed by the PDF comment "%papers
 // DONE/TOTAL", from which a client shows the progress.
-func BallotPapers(w io.Writer, p Papers) error {
+func WriteBallotPapers(w io.Writer, p Papers) error {
 	return writeInParts(w, p.Estate+p.ballotName(), len(p.Voters), papersInPart, func(s *sheet, from, to int) {
 		s.drawPapers(p, from, to)
 	})
@@ -134,7 +134,7 @@ func (s *sheet) drawVoter(p Papers, i int) {
 	}
 	if !p.Specimen && (i == 0 || v.Building != p.Voters[i-1].Building || v.Unit != p.Voters[i-1].Unit) {
 		s.beginPage()
-		s.beginSection(p.Estate + v.Building + v.Unit + p.ballotName() + "签名表")
+		s.beginSubdocument(p.Estate + v.Building + v.Unit + p.ballotName() + "签名表")
 		s.signatureList(p, v.Building, v.Unit)
 		s.noteMissing()
 	}
@@ -151,7 +151,7 @@ func (s *sheet) drawPaper(p Papers, v *PaperVoter) {
 		s.drawQuestionBallot(p, v)
 		return
 	}
-	s.beginSection(p.Estate + p.ballotName() + "　" + v.Code)
+	s.beginSubdocument(p.Estate + p.ballotName() + "　" + v.Code)
 	s.continued = func() { s.drawContinuation(v) }
 	s.drawBallot(p, v)
 	s.continued = nil
@@ -210,21 +210,21 @@ func (m PaperMotion) explanation() (above, atBoxes string) {
 	return strings.TrimSpace(summary + text), strings.Join(shared, "\n")
 }
 
-func (p Papers) isSurvey() bool { return len(p.Motions) > 0 && p.Motions[0].Kind == Willingness }
+func (p Papers) isPoll() bool { return len(p.Motions) > 0 && p.Motions[0].Kind == Willingness }
 
 func (p Papers) hasQuestionnaire() bool {
 	return slices.ContainsFunc(p.Motions, func(m PaperMotion) bool { return m.Form != nil })
 }
 
 func (p Papers) ballotName() string {
-	if p.isSurvey() {
+	if p.isPoll() {
 		return "征询表"
 	}
 	return "表决票"
 }
 
 func (p Papers) procedureName() string {
-	if p.isSurvey() {
+	if p.isPoll() {
 		return "征询"
 	}
 	return "表决"
@@ -251,7 +251,7 @@ func (s *sheet) signatureList(p Papers, building, unit string) {
 			})
 		}
 	}
-	s.tableAndEnd(t, ending{words: []string{"本表随" + p.ballotName() + "一并保存，证明已经送达。经办人、见证人请在末页签名。"},
+	s.tableAndEnd(t, closingBlock{words: []string{"本表随" + p.ballotName() + "一并保存，证明已经送达。经办人、见证人请在末页签名。"},
 		offices: []string{"经办人", "见证人"}})
 }
 
@@ -278,8 +278,8 @@ func (m PaperMotion) boxedItems() []string {
 func (s *sheet) drawBallot(p Papers, v *PaperVoter) {
 	s.drawTitle(p.Estate, p.ballotName())
 	// Drawn in the gap under the title, so that MeasureBallot stays correct for ballots printed without this line.
-	if p.isSurvey() {
-		s.drawCentred(pageWidth/2, s.y-bodyLead-1, NoMoney, textStyle{size: 14, shade: bold})
+	if p.isPoll() {
+		s.drawCentred(pageWidth/2, s.y-bodyLead-1, NoMoneyNote, textStyle{size: 14, shade: bold})
 	}
 	drawFacts := func(x, width float64) {
 		s.drawFactsAt(x, width,
@@ -400,7 +400,7 @@ func (s *sheet) drawPlacesToSign(p Papers) {
 		},
 		rows: [][]string{{room, "", "", "\n年　　月　　日"}},
 	}
-	if p.isSurvey() {
+	if p.isPoll() {
 		places.columns[1].head, places.columns[2].head = "承租人或家庭成员签名", "与产权人的关系"
 		places.rows[0][2] = "☐ 承租人\n☐ 家庭成员"
 	}
@@ -432,7 +432,7 @@ func (p Papers) earliestClose() time.Time {
 
 func (p Papers) fillingInstructions() []string {
 	who := "请产权人本人签名并写明日期；共有的房屋由一人签名即可，一名产权人只计一票。"
-	if p.isSurvey() {
+	if p.isPoll() {
 		who = "每户填写一份，请签名并写明日期；产权人、承租人或家庭成员均可填写，产权人的意见优先。"
 	}
 	void := "未签名、多选、涂改不清、无授权代签、逾期交回的，按无效处理。"
@@ -440,7 +440,7 @@ func (p Papers) fillingInstructions() []string {
 		void += "与手机上提交的不一致的，以手机为准，直到本人确认。"
 	}
 	lines := []string{"填写说明：1. " + who, "2. " + void}
-	if !p.isSurvey() {
+	if !p.isPoll() {
 		lines = append(lines, "3. 委托他人签名的，须附授权委托书，写明代理人姓名、代理事项、权限和期限（《民法典》第一百六十五条）。")
 	}
 	box := "票箱"

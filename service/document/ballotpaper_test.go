@@ -53,7 +53,7 @@ func TestEachPaperShowsItsCodeOnEachPage(t *testing.T) {
 	p.Motions[1].Text = strings.Repeat("是否同意改造方案？", 80) // onto a second page
 	again := "（接上页）" + p.Motions[1].Title
 	var file bytes.Buffer
-	if err := BallotPapers(&file, p); err != nil {
+	if err := WriteBallotPapers(&file, p); err != nil {
 		t.Fatal(err)
 	}
 	keep(t, "ballots-long.pdf", file.Bytes())
@@ -86,7 +86,7 @@ func TestNobodySignsUnderNothing(t *testing.T) {
 	for n := 2; n < 80; n += 3 {
 		p := papers(1)
 		p.Motions[1].Text = strings.Repeat("是否同意改造方案？", n)
-		pages := pagesOf(t, func(w io.Writer) error { return BallotPapers(w, p) })
+		pages := pagesOf(t, func(w io.Writer) error { return WriteBallotPapers(w, p) })
 		if words, signing := pageWith(pages, "填写说明"), pageWith(pages, "监护人签名"); words != signing || words < 0 {
 			t.Errorf("after %d sentences the words stand on page %d, the places to sign on page %d", n, words+1, signing+1)
 		} else if !strings.Contains(pageText(pages[signing]), "只选一项") {
@@ -97,7 +97,7 @@ func TestNobodySignsUnderNothing(t *testing.T) {
 
 func TestBallotPapers(t *testing.T) {
 	var file bytes.Buffer
-	if err := BallotPapers(&file, papers(12)); err != nil {
+	if err := WriteBallotPapers(&file, papers(12)); err != nil {
 		t.Fatal(err)
 	}
 	keep(t, "ballots.pdf", file.Bytes())
@@ -115,7 +115,7 @@ func TestBallotPapers(t *testing.T) {
 func BenchmarkBallotPapersOfSixHundred(b *testing.B) {
 	p := papers(600)
 	for b.Loop() {
-		if err := BallotPapers(&bytes.Buffer{}, p); err != nil {
+		if err := WriteBallotPapers(&bytes.Buffer{}, p); err != nil {
 			b.Fatal(err)
 		}
 	}

@@ -24,9 +24,9 @@ const (
 	whoFilledIn       = "填写人：☐ 产权人　☐ 家里人　☐ 租户"
 )
 
-// BlankSurvey writes a blank questionnaire as an A4 PDF. Its fields and question numbers match the console's form for
-// entering paper responses.
-func BlankSurvey(w io.Writer, f BlankForm) error {
+// WriteBlankSurvey writes a blank questionnaire as an A4 PDF. Its fields and question numbers match the console's form
+// for entering paper responses.
+func WriteBlankSurvey(w io.Writer, f BlankForm) error {
 	return writeInParts(w, f.Survey.Title, 1, 1, func(s *sheet, _, _ int) {
 		if !s.drawShortForm(f) {
 			s.drawLongForm(f)

@@ -34,8 +34,8 @@ func (f CaseFigures) daysCell(days int64) any {
 	return days
 }
 
-// CaseProposals counts how often clerks changed the category that the system suggested for a case.
-type CaseProposals struct {
+// CategorySuggestions counts how often clerks changed the category that the system suggested for a case.
+type CategorySuggestions struct {
 	Proposed, Close, Changed int64
 	Changes                  []CategoryChange
 }
@@ -46,7 +46,7 @@ type CategoryChange struct {
 	Count    int64
 }
 
-func writeProposals(b *book, p CaseProposals) {
+func writeProposals(b *book, p CategorySuggestions) {
 	t := b.newSheet("分类调整", field{"系统推荐", 30}, field{"改为", 26}, field{"件数", 10}, field{"占有推荐的件数", 18})
 	for _, c := range p.Changes {
 		t.addRow(c.From, c.To, c.Count, proportion{c.Count, p.Proposed})
@@ -59,7 +59,7 @@ func writeProposals(b *book, p CaseProposals) {
 
 // CaseStatistics writes case statistics as .xlsx, one group per row and the total last. Percentages are rounded down,
 // and each is shown with its denominator.
-func CaseStatistics(w io.Writer, part string, rows []CaseFigures, proposals CaseProposals,
+func CaseStatistics(w io.Writer, part string, rows []CaseFigures, proposals CategorySuggestions,
 	from model.Provenance) error {
 	b := newBook(from)
 	t := b.newSheet("诉求件统计", field{part, 26}, field{"受理", 10}, field{"按期办结", 10}, field{"逾期", 10}, field{"在办未到期", 12},
@@ -112,7 +112,7 @@ func WriteMediation(w io.Writer, m MediationAgreement) error {
 	s.skipHeight(bodyLead)
 	s.needClosing(3*signatureLead + sealHeight)
 	s.drawSignatures(fact{"当事人", ""}, fact{"当事人", ""}, fact{"人民调解员", ""})
-	s.drawSealPlace(m.Committee, dayText(m.HeldOn))
+	s.drawStampPlace(m.Committee, dayText(m.HeldOn))
 	return s.writeFile(w)
 }
 

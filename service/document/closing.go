@@ -55,9 +55,9 @@ func (s *sheet) requireHeight(height float64) {
 	}
 }
 
-// drawSealPlace draws the issuer's name and the date at the lower right, over a circle for a 42 mm official stamp
+// drawStampPlace draws the issuer's name and the date at the lower right, over a circle for a 42 mm official stamp
 // (盖章处).
-func (s *sheet) drawSealPlace(issuer, day string) {
+func (s *sheet) drawStampPlace(issuer, day string) {
 	const side = 119.0
 	m := s.newMeasure(bodySize, textWidth*0.6, 0)
 	lines := m.wrapText(s.printableText(issuer))
@@ -90,12 +90,12 @@ func (s *sheet) sealedHeight(words string) float64 { return s.noteHeight(words) 
 // endingSealed draws a document's closing note and the area for the official stamp on the same page.
 func (s *sheet) endingSealed(words, issuer, day string) {
 	s.drawLastNotes(sealHeight, words)
-	s.drawSealPlace(issuer, day)
+	s.drawStampPlace(issuer, day)
 }
 
-// An ending is the closing block of a document: small print, signature lines and, if sealed is set, the issuer and date
-// with room for an official stamp. It stays on the same page as the preceding text.
-type ending struct {
+// An closingBlock is the closing block of a document: small print, signature lines and, if sealed is set, the issuer
+// and date with room for an official stamp. It stays on the same page as the preceding text.
+type closingBlock struct {
 	words   []string
 	offices []string // roles of the signatories, such as 经办人 and 复核人
 	from    model.Provenance
@@ -103,7 +103,7 @@ type ending struct {
 }
 
 // endingHeight returns the height of a document's closing block.
-func (s *sheet) endingHeight(e ending) float64 {
+func (s *sheet) endingHeight(e closingBlock) float64 {
 	h := bodyLead / 2
 	for _, w := range e.words {
 		h += s.noteHeight(w)
@@ -115,13 +115,13 @@ func (s *sheet) endingHeight(e ending) float64 {
 }
 
 // tableAndEnd draws a table, and the document's closing block on the same page as the table's last rows.
-func (s *sheet) tableAndEnd(t table, e ending) {
+func (s *sheet) tableAndEnd(t table, e closingBlock) {
 	t.below = s.endingHeight(e)
 	s.drawTable(t)
 	s.end(e)
 }
 
-func (s *sheet) end(e ending) {
+func (s *sheet) end(e closingBlock) {
 	s.needClosing(s.endingHeight(e))
 	s.notes(e.words)
 	if e.sealed {
@@ -139,7 +139,7 @@ func (s *sheet) end(e ending) {
 func (s *sheet) signedAndSealed(issuer, day string, offices ...string) {
 	s.requireHeight(signedAndSealedHeight)
 	y := s.y + bodyLead
-	s.drawSealPlace(issuer, day)
+	s.drawStampPlace(issuer, day)
 	m := s.newMeasure(bodySize, 0, 0)
 	for _, o := range offices {
 		o = s.printableText(o) + "："

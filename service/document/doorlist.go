@@ -33,7 +33,7 @@ const (
 type doorListWords struct{ sealed, absent, paper, doubt string }
 
 func (r *Result) doorListWords() doorListWords {
-	if r.isSurvey() {
+	if r.isPoll() {
 		return doorListWords{"出结果", "“—”是没有回答，或者回答没有计入。", "填表", "您家没有回答，这里却写着答了？"}
 	}
 	return doorListWords{"封存", "“—”是没有交票，或者票没有计入。", "纸票", "您家没有交票，这里却写着交了？"}
@@ -77,7 +77,7 @@ func (a *announcement) drawDoorList() {
 		name := a.r.Estate + " " + building[0].Building + " " + doorListName
 		a.noteMissing()
 		a.beginPage()
-		a.beginSection(name)
+		a.beginSubdocument(name)
 		a.drawTitle(name)
 		a.y -= bodyLead
 		a.writeInSize(bodySize, a.r.Title+"（"+dayText(quantity.DateOf(a.r.Period.Sealed))+words.sealed+"）")
@@ -213,7 +213,7 @@ func (a *announcement) drawDoorListEnd(building []ListedDoor) {
 	const besideCode = 124.0 // the height of the code with its caption
 	r := a.r
 	totals := fmt.Sprintf("本栋列入%[1]d%[3]s，已参与%[2]d%[3]s。", len(building), r.countTakingPart(building), r.homeUnit())
-	if r.isSurvey() {
+	if r.isPoll() {
 		totals += fmt.Sprintf("本次征询共有%d户参与。", r.Participating.Heads)
 	} else {
 		totals += fmt.Sprintf("本次表决共有%d套参与，属于%d位表决人；一人有几套的，人数只算一次。",
@@ -238,5 +238,5 @@ func (a *announcement) drawDoorListEnd(building []ListedDoor) {
 		a.drawLines(left, a.newMeasure(doorSize+2, width, 0), r.doorListWords().doubt, doorRowHeight)
 		a.drawLines(left, a.newMeasure(doorTextSize, width, 0), advice, doorTextSize*leadOfSize)
 	})
-	a.drawSealPlace(r.Convener, dayText(r.Signed))
+	a.drawStampPlace(r.Convener, dayText(r.Signed))
 }

@@ -45,7 +45,7 @@ func (r *Result) countedLines() []countedLine {
 
 // figureTable returns the table of a vote's totals: voters, areas, and percentages with their base.
 func (r *Result) figureTable() table {
-	if r.isSurvey() {
+	if r.isPoll() {
 		return r.surveyFigures()
 	}
 	t := table{columns: []column{
@@ -80,7 +80,7 @@ type comparison struct {
 }
 
 func (r *Result) compareWithRule() []comparison {
-	if r.isSurvey() {
+	if r.isPoll() {
 		base, of := r.Participating, "参与"
 		if r.AgreeOfRoll {
 			base, of = r.Roll, "全体"
@@ -143,7 +143,7 @@ func (r *Result) requirementTable() table {
 // partTable returns the table of a vote's turnout by building, stairwell or channel. It adds columns for the voter roll
 // and the turnout rate if any row has voters on the roll. It does not show how people voted, because the area behind a
 // rare choice could identify the homes.
-func (r *Result) partTable(head string, parts []Part) table {
+func (r *Result) partTable(head string, parts []BreakdownRow) table {
 	rolled := false
 	for _, p := range parts {
 		rolled = rolled || p.Roll.Heads > 0
@@ -169,15 +169,15 @@ func (r *Result) partTable(head string, parts []Part) table {
 
 // figureText formats the number of voters and, in an owners' vote, their area on a second line.
 func (r *Result) figureText(f Figure) string {
-	if r.isSurvey() {
+	if r.isPoll() {
 		return numberText(f.Heads)
 	}
 	return numberText(f.Heads) + "\n" + f.Area.Grouped()
 }
 
-func (r *Result) participationRate(p Part) string {
+func (r *Result) participationRate(p BreakdownRow) string {
 	rate := percentText(p.Participating.Heads, p.Roll.Heads)
-	if r.isSurvey() {
+	if r.isPoll() {
 		return rate
 	}
 	return rate + "\n" + percentText(int64(p.Participating.Area), int64(p.Roll.Area))
@@ -185,7 +185,7 @@ func (r *Result) participationRate(p Part) string {
 
 func (r *Result) invalidReasons() table {
 	t := table{columns: []column{{"无效的原因", 6, flushLeft}, {"人数（人）", 2, centred}, {"面积（㎡）", 3, centred}}}
-	if r.isSurvey() {
+	if r.isPoll() {
 		t.columns = []column{{"无效的原因", 6, flushLeft}, {"户数（户）", 2, centred}}
 	}
 	for _, reason := range r.InvalidReasons {

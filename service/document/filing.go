@@ -108,12 +108,12 @@ func (s *sheet) beginPaper(estate, name string) {
 		s.newPage()
 	}
 	s.section = 0
-	s.beginSection(estate + name)
+	s.beginSubdocument(estate + name)
 	s.drawTitle(estate, name)
 }
 
 func (s *sheet) endFiling(f *Filing, note, issuer string, signers ...string) {
-	s.end(ending{words: []string{note}, offices: signers, sealed: true,
+	s.end(closingBlock{words: []string{note}, offices: signers, sealed: true,
 		from: model.Provenance{Unit: issuer, At: f.PrintedOn.Start()}})
 }
 
@@ -173,7 +173,7 @@ func (s *sheet) drawFilingMeeting(m *FilingMeeting) {
 			t.rows = append(t.rows, []string{l.Label, numberText(l.Heads), percentText(l.Heads, q.Heads), l.Area.Grouped(),
 				percentText(int64(l.Area), int64(q.Area)), l.Standing})
 		}
-		s.drawTable(t.filled())
+		s.drawTable(t.withoutEmptyColumns())
 	}
 }
 
@@ -226,6 +226,6 @@ func WritePreparers(w io.Writer, n PreparersNotice) error {
 	s.keepTogether(sealHeight + 3*bodyLead)
 	s.drawParagraph("业主对名单有异议的，请向" + n.Office + "书面提出。")
 	s.drawFacts(textWidth, fact{"联系电话", n.Telephone})
-	s.drawSealPlace(n.Office, dayText(n.FormedOn))
+	s.drawStampPlace(n.Office, dayText(n.FormedOn))
 	return s.writeFile(w)
 }

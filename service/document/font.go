@@ -100,10 +100,10 @@ func (f *typeface) glyphWidth(r rune) int {
 	return int(f.measure.GlyphIndexToPdfWidth(glyph))
 }
 
-// Missing returns the characters of text that the embedded font cannot print, each once, in order of appearance. They
-// would be printed as 〓, with a note on the last page that lists them. Call Missing beforehand where a name must be
-// printed correctly.
-func Missing(text string) ([]rune, error) {
+// FindUnprintable returns the characters of text that the embedded font cannot print, each once, in order of
+// appearance. They would be printed as 〓, with a note on the last page that lists them. Call FindUnprintable beforehand
+// where a name must be printed correctly.
+func FindUnprintable(text string) ([]rune, error) {
 	if !strings.ContainsFunc(text, isUncommon) {
 		return nil, nil
 	}
@@ -125,7 +125,7 @@ func isUncommon(r rune) bool {
 // subject names the field that contains them, such as 正文 or 产权人姓名.
 func MissingWarning(subject, text string) (string, error) {
 	const mostNamed = 20
-	missing, err := Missing(text)
+	missing, err := FindUnprintable(text)
 	if len(missing) == 0 {
 		return "", err
 	}

@@ -141,7 +141,7 @@ func questionHint(all []opinion.Question, i int, skips bool) string {
 	q := &all[i]
 	var hints []string
 	if q.ShowIf != nil {
-		hints = append(hints, opinion.SayCondition(all, i)+"的填写")
+		hints = append(hints, opinion.FormatCondition(all, i)+"的填写")
 		if skips {
 			hints[0] += skipText(all, i)
 		}

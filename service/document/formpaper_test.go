@@ -32,7 +32,7 @@ func TestAFormIsPrintedWithEveryQuestion(t *testing.T) {
 	}
 	p.Motions[0].Form = form
 	var file bytes.Buffer
-	if err := BallotPapers(&file, p); err != nil {
+	if err := WriteBallotPapers(&file, p); err != nil {
 		t.Fatal(err)
 	}
 	keep(t, "form.pdf", file.Bytes())

@@ -64,7 +64,7 @@ func WritePledges(w io.Writer, l PledgeList) error {
 	for _, line := range l.Collections {
 		s.drawPlain(line)
 	}
-	closing := ending{words: []string{pledgeNote, pledgeWords(l.Lift), provenanceText(l.From)}}
+	closing := closingBlock{words: []string{pledgeNote, pledgeWords(l.Lift), provenanceText(l.From)}}
 	if len(l.Lines) == 0 {
 		s.drawPlain("暂无认缴。")
 		s.end(closing)
@@ -221,7 +221,7 @@ func WriteLedger(w io.Writer, l LedgerList) error {
 	for _, line := range l.Collections {
 		s.drawPlain(line)
 	}
-	closing := ending{words: []string{"按入账先后排列；冲销以负数另记一笔，抵销原凭证；原凭证注明“已冲销”，不抹去。", provenanceText(l.From)},
+	closing := closingBlock{words: []string{"按入账先后排列；冲销以负数另记一笔，抵销原凭证；原凭证注明“已冲销”，不抹去。", provenanceText(l.From)},
 		offices: []string{"制表", "复核"}}
 	if len(l.Entries) == 0 {
 		s.drawPlain("暂无收支。")
@@ -331,7 +331,7 @@ func WriteCertificates(w io.Writer, all []Certificate) error {
 	return writeInParts(w, name, len(all), papersInPart, func(s *sheet, from, to int) {
 		for i := from; i < to; i++ {
 			s.beginPage()
-			s.beginSection(name + "　" + all[i].Number)
+			s.beginSubdocument(name + "　" + all[i].Number)
 			drawCertificate(s, &all[i])
 			s.noteMissing()
 		}

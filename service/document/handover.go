@@ -12,10 +12,11 @@ import (
 	"gongdi/model/quantity"
 )
 
-// Handover holds the data of the printed form that assigns a case to departments (交办单). Empty values are not printed.
-type Handover struct {
-	HandoverReport
-	Merged                []HandoverReport // the cases that were merged into this one (并案)
+// CaseAssignment holds the data of the printed form that assigns a case to departments (交办单). Empty values are not
+// printed.
+type CaseAssignment struct {
+	CaseAssignmentReport
+	Merged                []CaseAssignmentReport // the cases that were merged into this one (并案)
 	Category, Due, Danger string
 	Instruction           string
 	Lead, Clause          string
@@ -24,8 +25,8 @@ type Handover struct {
 	AssignedOn            quantity.Date
 }
 
-// HandoverReport is one resident's report on a case assignment form (交办单).
-type HandoverReport struct {
+// CaseAssignmentReport is one resident's report on a case assignment form (交办单).
+type CaseAssignmentReport struct {
 	Number, Place, Filed string
 	Contact, Text        string
 	Additions            []string
@@ -33,9 +34,9 @@ type HandoverReport struct {
 	OtherFiles           int      // number of recordings and documents, which cannot be printed
 }
 
-// WriteHandover writes a case assignment form (交办单) as an A4 PDF. Each recipient gets the case, its photos and a reply
-// slip.
-func WriteHandover(w io.Writer, h Handover) error {
+// WriteCaseAssignment writes a case assignment form (交办单) as an A4 PDF. Each recipient gets the case, its photos and a
+// reply slip.
+func WriteCaseAssignment(w io.Writer, h CaseAssignment) error {
 	s, err := newSheet("诉求交办单 " + h.Number)
 	if err != nil {
 		return err
@@ -43,7 +44,7 @@ func WriteHandover(w io.Writer, h Handover) error {
 	for _, recipient := range h.Recipients {
 		s.beginPage()
 		s.section = 0
-		s.beginSection("诉求交办单 " + h.Number + " " + recipient)
+		s.beginSubdocument("诉求交办单 " + h.Number + " " + recipient)
 		s.drawHandover(h, recipient)
 		s.noteMissing()
 		s.drawPhotos("现场照片", h.Photos)
@@ -55,7 +56,7 @@ func WriteHandover(w io.Writer, h Handover) error {
 	return s.writeFile(w)
 }
 
-func (s *sheet) drawHandover(h Handover, recipient string) {
+func (s *sheet) drawHandover(h CaseAssignment, recipient string) {
 	part := recipient + "（主办）"
 	if recipient != h.Lead {
 		part = recipient + "（协办；" + h.Lead + "主办）"
@@ -65,7 +66,7 @@ func (s *sheet) drawHandover(h Handover, recipient string) {
 		fact{"险情", h.Danger}, fact{"地点", h.Place}, fact{"反映时间", h.Filed}, fact{"诉求人", h.Contact})
 	s.drawVerdict("办结期限：" + h.Due)
 	s.drawHeading("诉求内容")
-	s.drawReportedWords(h.HandoverReport)
+	s.drawReportedWords(h.CaseAssignmentReport)
 	for _, merged := range h.Merged {
 		s.drawHeading("并入的诉求 " + merged.Number)
 		s.drawFacts(textWidth, fact{"地点", merged.Place}, fact{"反映时间", merged.Filed}, fact{"诉求人", merged.Contact})
@@ -83,7 +84,7 @@ func (s *sheet) drawHandover(h Handover, recipient string) {
 	s.endingSealed(closing, h.Issuer, dayText(h.AssignedOn))
 }
 
-func (s *sheet) drawReportedWords(r HandoverReport) {
+func (s *sheet) drawReportedWords(r CaseAssignmentReport) {
 	s.drawPlain(r.Text)
 	for _, addition := range r.Additions {
 		s.drawPlain(addition)
@@ -131,7 +132,7 @@ func (s *sheet) drawPhoto(photo []byte, x, width, height float64) error {
 
 // drawReplySlip draws the department's reply slip (办理回执) on its own page, so that it can be returned without the
 // resident's text or telephone number.
-func (s *sheet) drawReplySlip(h Handover, recipient string) {
+func (s *sheet) drawReplySlip(h CaseAssignment, recipient string) {
 	const room = 260.0
 	s.beginPage()
 	s.drawTitle("办理回执")

@@ -53,7 +53,7 @@ func (h Hold) causeText() string {
 // incidentFacts returns the incidents that affected the vote and the decisions taken on them, one per row.
 func (r *Result) incidentFacts() (facts []fact) {
 	for _, h := range r.Holds {
-		facts = append(facts, fact{"暂缓封存", r.nameOwnPaper(h.causeText())})
+		facts = append(facts, fact{"暂缓封存", r.adaptToPoll(h.causeText())})
 		for _, d := range h.Decisions {
 			facts = append(facts, d.toFact())
 		}

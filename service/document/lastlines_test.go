@@ -11,7 +11,7 @@ func TestTheSealOfAVotesNoticeStandsUnderItsLastSection(t *testing.T) {
 	for lines := range 34 { // a page has 33, so the end falls on every height
 		r.Text = strings.Repeat("一行。\n", lines+1)
 		var file bytes.Buffer
-		if err := VoteNotice(&file, r); err != nil {
+		if err := WriteVoteNotice(&file, r); err != nil {
 			t.Fatal(err)
 		}
 		pages := read(t, file.Bytes())
@@ -25,11 +25,13 @@ func TestTheSealOfAVotesNoticeStandsUnderItsLastSection(t *testing.T) {
 
 func TestNoKindOfSignatureBlockBeginsAPage(t *testing.T) {
 	for name, end := range map[string]func(*sheet){
-		"seal":       func(s *sheet) { s.drawSealPlace("居委会", "日期") },
+		"seal":       func(s *sheet) { s.drawStampPlace("居委会", "日期") },
 		"signatures": func(s *sheet) { s.drawSignatures(fact{"甲方", ""}, fact{"乙方", ""}, fact{"见证人", ""}) },
 		"both":       func(s *sheet) { s.signedAndSealed("居委会", "日期", "经办人") },
 		"noted":      func(s *sheet) { s.endingSealed("小字", "居委会", "日期") },
-		"ending":     func(s *sheet) { s.end(ending{words: []string{"小字"}, offices: []string{"经办人", "复核人"}}) },
+		"ending": func(s *sheet) {
+			s.end(closingBlock{words: []string{"小字"}, offices: []string{"经办人", "复核人"}})
+		},
 	} {
 		for lines := 22; lines <= 30; lines++ {
 			s, err := newSheet("")

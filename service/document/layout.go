@@ -21,7 +21,7 @@ type BallotBand struct {
 	Bottom float64 `json:"bottom"`
 }
 
-// MeasureBallot returns the layout that BallotPapers gives the first voter's ballot, without writing a file.
+// MeasureBallot returns the layout that WriteBallotPapers gives the first voter's ballot, without writing a file.
 func MeasureBallot(p Papers) (BallotLayout, error) {
 	s, err := newSheet("")
 	if err != nil {
@@ -65,13 +65,13 @@ func (s *sheet) measureCode(x, y, side, module float64) {
 	}
 }
 
-// PageCount is the number of pages in the PDF that BallotPapers writes.
+// PageCount is the number of pages in the PDF that WriteBallotPapers writes.
 type PageCount struct {
 	Pages      int  `json:"pages" doc:"of the PDF, with its lists; the sheets of a one-sided print"`
 	IsHalfPage bool `json:"half_page" doc:"each paper is half a page, two to a sheet"`
 }
 
-// CountPages returns the number of pages that BallotPapers would write, without writing a file.
+// CountPages returns the number of pages that WriteBallotPapers would write, without writing a file.
 func CountPages(p Papers) (PageCount, error) {
 	var pages, halves int
 	fitted := map[string]ballotFit{}

@@ -58,11 +58,11 @@ type LiftHome struct {
 // lapseWords is the sentence, printed on lift documents, that says when a pledge (认缴) takes effect and when it lapses.
 const lapseWords = "认缴是意向，签署本版协议后生效；表决未通过、方案变更或条件未满足即自动失效。"
 
-// LiftAgreement writes a lift's cost-sharing agreement (费用分摊协议) as a PDF.
+// WriteLiftAgreement writes a lift's cost-sharing agreement (费用分摊协议) as a PDF.
 //
 // Law: its content follows 济南市既有住宅增设电梯规定 arts 10, 15–18. It binds only those who sign; Civil Code art. 283 obliges
 // nobody to pay for a lift.
-func LiftAgreement(w io.Writer, p LiftPaper) error {
+func WriteLiftAgreement(w io.Writer, p LiftPaper) error {
 	s, err := p.newPage(agreementName)
 	if err != nil {
 		return err
@@ -104,7 +104,7 @@ func (p LiftPaper) drawTerms(s surface) {
 		s.drawParagraph(p.Joining)
 	}
 	s.drawParagraph("本协议只约束签署本版的住户；方案有修改的，须重新签署。单位产权的房屋由产权单位书面签署并盖章。各户签署见签字表。")
-	s.end(ending{words: []string{p.fingerprint()}, offices: []string{"受委托的建设单位（实施主体）", "见证（居民委员会）"}})
+	s.end(closingBlock{words: []string{p.fingerprint()}, offices: []string{"受委托的建设单位（实施主体）", "见证（居民委员会）"}})
 }
 
 // fingerprint returns the printed line with the digest that identifies this version of the plan.
@@ -222,7 +222,7 @@ func LiftShares(w io.Writer, p LiftPaper, from model.Provenance) error {
 	if p.FloorParts != "" {
 		s.drawParagraph(p.FloorParts)
 	}
-	s.tableAndEnd(p.shareTable(), ending{
+	s.tableAndEnd(p.shareTable(), closingBlock{
 		words:   []string{"楼层为入口以上的自然楼层。各户出资合计等于由出资各户分摊的总额，尾差按最大余额法分到各户。", lapseWords, p.fingerprint(), provenanceText(from)},
 		offices: []string{"制表", "复核"},
 	})
@@ -293,7 +293,7 @@ func LiftCompensation(w io.Writer, p LiftPaper) error {
 	}
 	s.drawParagraph("补偿由各方协商确定，从所筹款项中支付，在施工前付清；领取补偿不影响以后按自始参加计算出资、加入使用。")
 	s.drawParagraph(lapseWords)
-	s.end(ending{offices: []string{"经办人", "见证（居民委员会）"}})
+	s.end(closingBlock{offices: []string{"经办人", "见证（居民委员会）"}})
 	return s.writeFile(w)
 }
 
@@ -335,6 +335,6 @@ func LiftSignatures(w io.Writer, p LiftPaper) error {
 		t.rows = append(t.rows, []string{h.Label, h.Fen.String(), sign, on})
 	}
 	t.rows = append(t.rows, []string{"合计", p.ToShare.String(), "", ""})
-	s.tableAndEnd(t, ending{words: []string{p.fingerprint()}, offices: []string{"收集人", "见证人"}})
+	s.tableAndEnd(t, closingBlock{words: []string{p.fingerprint()}, offices: []string{"收集人", "见证人"}})
 	return s.writeFile(w)
 }

@@ -39,7 +39,7 @@ func (s *sheet) drawLetter(p Papers, i int) {
 // on the posted notice, which an absent owner does not see.
 func (s *sheet) drawFullText(p Papers) {
 	s.beginPage()
-	s.beginSection("议题全文　" + p.Title)
+	s.beginSubdocument("议题全文　" + p.Title)
 	s.drawTitle(p.Title, "议题全文")
 	drawText := func(text string) {
 		if text = strings.TrimSpace(text); text != "" {
@@ -63,12 +63,12 @@ func (s *sheet) padToEvenPages() {
 	}
 	s.newPage()
 	s.copies = append(s.copies, subdocument{first: s.pages, footer: func(int, int) {}})
-	s.inMiddle(smallSize, bodyLead, "（本页空白）")
+	s.drawCentredLines(smallSize, bodyLead, "（本页空白）")
 }
 
 func (s *sheet) drawMailingList(p Papers) {
 	name := p.ballotName() + "寄送清单"
-	s.beginSection(p.Estate + name)
+	s.beginSubdocument(p.Estate + name)
 	s.drawTitle(p.Estate, name)
 	s.drawPlain(fmt.Sprintf("共%d封。本清单由经办人留存，不要寄出。序号为名册上的顺序。", len(p.Voters)))
 	if homes := p.Mailing.Unaddressed; len(homes) > 0 {
@@ -83,7 +83,7 @@ func (s *sheet) drawMailingList(p Papers) {
 		to := p.Mailing.To[i]
 		t.rows = append(t.rows, []string{fmt.Sprint(to.Number), joinLabels(v.homeLabels()), to.Name, v.Code, "\n"})
 	}
-	s.tableAndEnd(t, ending{words: []string{"打印不算送达。交寄后请登记挂号单号，邮局收据随本清单保存。"}, offices: []string{"经办人"}})
+	s.tableAndEnd(t, closingBlock{words: []string{"打印不算送达。交寄后请登记挂号单号，邮局收据随本清单保存。"}, offices: []string{"经办人"}})
 	s.noteMissing()
 }
 
@@ -92,7 +92,7 @@ func (s *sheet) drawMailingList(p Papers) {
 func (s *sheet) drawAddressSheet(p Papers, i int) {
 	v, to, name := &p.Voters[i], p.Mailing.To[i], p.ballotName()
 	s.beginPage()
-	s.beginSection(fmt.Sprintf("序号%d　%s", to.Number, joinLabels(v.homeLabels())))
+	s.beginSubdocument(fmt.Sprintf("序号%d　%s", to.Number, joinLabels(v.homeLabels())))
 	s.writeInSize(largeSize, to.Address+"\n"+to.Name+"　收")
 	s.y += bodyLead
 	s.drawNote(fmt.Sprintf("寄件人：%s\n无法投递请退回：%s\n序号%d", p.Convener, p.Mailing.ReturnTo, to.Number))

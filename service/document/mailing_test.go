@@ -21,7 +21,7 @@ func TestNoSheetOfATwoSidedPrintHasTwoLetters(t *testing.T) {
 			p.Mailing.To = append(p.Mailing.To, Addressee{Number: i + 1, Name: "测试甲", Address: fmt.Sprintf("外地路%d号", i)})
 		}
 		var file bytes.Buffer
-		if err := BallotPapers(&file, p); err != nil {
+		if err := WriteBallotPapers(&file, p); err != nil {
 			t.Fatal(err)
 		}
 		keep(t, "letters-"+name+".pdf", file.Bytes())
@@ -46,16 +46,16 @@ func TestNoSheetOfATwoSidedPrintHasTwoLetters(t *testing.T) {
 
 func TestEveryPageOfAnUnsignedServiceListSaysSo(t *testing.T) {
 	at := time.Date(2026, 12, 28, 17, 0, 0, 0, time.UTC)
-	for mark, l := range map[string]ServiceList{
+	for mark, l := range map[string]DeliveryList{
 		"（暂定）":    {},
 		"（未经签署）":  {Period: Period{Sealed: at}},
 		"（表决已取消）": {Period: Period{Cancelled: at}},
-		"":        {Period: Period{Sealed: at}, ServiceCounts: ServiceCounts{Digest: liftMotion().RollDigest}},
+		"":        {Period: Period{Sealed: at}, DeliveryCounts: DeliveryCounts{Digest: liftMotion().RollDigest}},
 	} {
 		l.Title, l.From = "改造方案", model.Provenance{At: at, By: "测试甲", Unit: "城北社区居民委员会"}
-		l.Rows = slices.Repeat([]ServiceRow{{Homes: []string{"1栋101"}, State: "已送达", Way: "挂号信", At: &at}}, 40)
+		l.Rows = slices.Repeat([]DeliveryRow{{Homes: []string{"1栋101"}, State: "已送达", Way: "挂号信", At: &at}}, 40)
 		var file bytes.Buffer
-		if err := WriteServiceList(&file, l); err != nil {
+		if err := WriteDeliveryList(&file, l); err != nil {
 			t.Fatal(err)
 		}
 		pages := read(t, file.Bytes())
@@ -87,7 +87,7 @@ func TestALetterHasTheFullTextOnce(t *testing.T) {
 			}
 		}
 		var file bytes.Buffer
-		if err := BallotPapers(&file, p); err != nil {
+		if err := WriteBallotPapers(&file, p); err != nil {
 			t.Fatal(err)
 		}
 		keep(t, "full-text-"+name+".pdf", file.Bytes())
@@ -103,7 +103,7 @@ func TestALetterHasTheFullTextOnce(t *testing.T) {
 func TestTheWorkbookEndsWithTheSignedService(t *testing.T) {
 	r := liftMotion()
 	_, before := workbook(t, r, nil)
-	for want, c := range map[string]ServiceCounts{
+	for want, c := range map[string]DeliveryCounts{
 		"[已送达 3 240.50] [已公告 2 160.00] [未送达 1 80.00] [送达方式：挂号信 3]": {
 			Served: Figure{3, 24050}, Announced: Figure{2, 16000}, Unserved: Figure{1, 8000}, Ways: []Item{{"挂号信", 3}}},
 		"面积（㎡）] [说明 送达记录与封存时签署的不符": {Broken: true},

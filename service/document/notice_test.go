@@ -67,7 +67,7 @@ func TestABallotAsksItsQuestionOnce(t *testing.T) {
 		p := papers(1)
 		m.Question, m.Summary = question, summary
 		p.Motions = []PaperMotion{m}
-		text := body(pagesOf(t, func(w io.Writer) error { return BallotPapers(w, p) }))
+		text := body(pagesOf(t, func(w io.Writer) error { return WriteBallotPapers(w, p) }))
 		if strings.Count(text, question) != 1 || strings.Count(text, summary) != 1 {
 			t.Errorf("of %q the paper says %s", m.Text, text)
 		}
@@ -89,7 +89,7 @@ func TestATickBoxStaysWithItsLabel(t *testing.T) {
 func TestPapersInPartsAreOneFile(t *testing.T) {
 	p := papers(papersInPart + 3)
 	var file bytes.Buffer
-	if err := BallotPapers(&file, p); err != nil {
+	if err := WriteBallotPapers(&file, p); err != nil {
 		t.Fatal(err)
 	}
 	keep(t, "ballots-parts.pdf", file.Bytes())

@@ -35,7 +35,7 @@ type PaperDoubts struct {
 func (r *Result) describeStaffPapers() string {
 	p := r.Doubts
 	entered := "计入的票中，%d份由工作人员按表决票录入"
-	if r.isSurvey() {
+	if r.isPoll() {
 		entered = "计入的回答中，%d份由工作人员按征询表录入"
 	}
 	return fmt.Sprintf(entered+"，其中%d份没有扫描件；手机作答被工作人员改录或撤回的%d份，录入后被业主否认的%d份。",
@@ -56,7 +56,7 @@ func (r *Result) listDoubts() []fact {
 	p := r.Doubts
 	var facts []fact
 	if p.Counted+p.Denied > 0 {
-		facts = append(facts, fact{r.nameOwnPaper("纸质票核实"), r.nameOwnPaper(fmt.Sprintf(
+		facts = append(facts, fact{r.adaptToPoll("纸质票核实"), r.adaptToPoll(fmt.Sprintf(
 			"截至封存，计入的%d张纸质票中有%d张录入时没有扫描件；业主否认%d张，其中查实作废%d张。",
 			p.Counted, p.Unscanned, p.Denied, p.Struck))})
 	}

@@ -40,7 +40,7 @@ func splitTitle(title string) (stem, remark string) {
 // Words that the motion's title already contains are not repeated.
 func (r *Result) paperName(paper string) (about, what string) {
 	p := ownersVote
-	if r.isSurvey() {
+	if r.isPoll() {
 		p = poll
 	}
 	stem, remark := splitTitle(r.Title)

@@ -89,7 +89,7 @@ func TestPapersOfLongTitlesAreFitToPost(t *testing.T) {
 		r := liftMotion()
 		r.Title = strings.ReplaceAll(spaced, " ", "")
 		var notice, result bytes.Buffer
-		if err := VoteNotice(&notice, r); err != nil {
+		if err := WriteVoteNotice(&notice, r); err != nil {
 			t.Fatal(err)
 		}
 		if err := WriteResult(&result, r, WallOnly); err != nil {

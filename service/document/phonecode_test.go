@@ -22,7 +22,7 @@ func TestThePhoneCodeMovesNothingOnABallot(t *testing.T) {
 				t.Fatal(err)
 			}
 			var file bytes.Buffer
-			if err := BallotPapers(&file, p); err != nil {
+			if err := WriteBallotPapers(&file, p); err != nil {
 				t.Fatal(err)
 			}
 			if n := bytes.Count(file.Bytes(), []byte("/Subtype /Image")); n != i {

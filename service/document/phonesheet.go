@@ -32,7 +32,7 @@ func WritePhoneSheet(w io.Writer, p PhoneSheet) error {
 	}
 	for _, stairwell := range p.Stairwells {
 		s.beginPage()
-		s.beginSection(p.Estate + stairwell.Label + title)
+		s.beginSubdocument(p.Estate + stairwell.Label + title)
 		s.drawTitle(p.Estate+stairwell.Label, title)
 		s.drawPlain("请房主本人报手机号，看一下身份证。要房主自己微信绑定的那个号码。")
 		s.drawNote("仅供工作人员使用，不要给其他住户看。用后交回，不得拍照外传。")

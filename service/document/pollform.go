@@ -23,7 +23,7 @@ type pollForm struct {
 	isHalf   bool // the form takes half a page, so it never starts a new page
 }
 
-func (p Papers) hasPollForms() bool { return p.isSurvey() && !p.IsFullLength }
+func (p Papers) hasPollForms() bool { return p.isPoll() && !p.IsFullLength }
 
 // drawPollForm draws a willingness poll's form on the next half page, or on its own pages if it needs more room.
 func (s *sheet) drawPollForm(p Papers, v *PaperVoter) {
@@ -85,7 +85,7 @@ func (f *pollForm) drawOnPages() {
 	f.textSize = 14
 	f.isHalf = false
 	f.beginPage()
-	f.beginSection(f.p.Estate + f.p.ballotName() + "　" + f.v.Code)
+	f.beginSubdocument(f.p.Estate + f.p.ballotName() + "　" + f.v.Code)
 	f.continued = f.drawHead
 	f.drawHead()
 	f.drawQuestions()
@@ -172,7 +172,7 @@ func (f *pollForm) drawQuestion(index int, width float64) {
 	}
 	above, below := m.explanation()
 	text := strings.Join([]string{above, below, f.v.Notes[index], m.Replaces}, "\n")
-	text = strings.TrimSpace(blankLines.ReplaceAllString(strings.ReplaceAll(text, NoMoney, ""), "\n"))
+	text = strings.TrimSpace(blankLines.ReplaceAllString(strings.ReplaceAll(text, NoMoneyNote, ""), "\n"))
 	page := f.pages
 	endBand := f.measureBand(fmt.Sprintf("question:%d", index))
 	f.write(width, questionStyle, question)
@@ -189,7 +189,7 @@ func (f *pollForm) drawQuestion(index int, width float64) {
 }
 
 func (f *pollForm) drawBoxes(m PaperMotion, width float64) {
-	f.write(width, textStyle{size: f.textSize, shade: bold}, NoMoney)
+	f.write(width, textStyle{size: f.textSize, shade: bold}, NoMoneyNote)
 	f.y += f.textSize - 8
 	f.write(width, textStyle{size: 23, shade: bold}, "☐ 同意　☐ 不同意　☐ 弃权")
 	f.write(width, textStyle{size: bodySize}, "只选一个，打√")

@@ -45,7 +45,7 @@ func joinTexts(pages ...[]placed) string {
 func printCounted(t *testing.T, name string, p Papers) ([][]placed, PageCount) {
 	t.Helper()
 	var file bytes.Buffer
-	if err := BallotPapers(&file, p); err != nil {
+	if err := WriteBallotPapers(&file, p); err != nil {
 		t.Fatal(err)
 	}
 	keep(t, name+".pdf", file.Bytes())
@@ -65,7 +65,7 @@ func TestAPollsFormIsHalfAPage(t *testing.T) {
 	for i, home := range []string{"1栋1单元101", "1栋1单元201"} {
 		isOther := func(p placed) bool { return (p.Y > halfPage) != (i == 0) }
 		text := joinTexts(slices.DeleteFunc(slices.Clone(pages[0]), isOther))
-		for _, once := range []string{"邮电局宿舍改造意愿征询表" + home, "您家同意改造本小区吗？", "屋面防水", NoMoney, "签名",
+		for _, once := range []string{"邮电局宿舍改造意愿征询表" + home, "您家同意改造本小区吗？", "屋面防水", NoMoneyNote, "签名",
 			"2027年1月15日星期五下午6点前交到临江社区居民委员会办公室（临江路18号）", "19900000100", "7K3M-Q9TX", "微信扫一扫"} {
 			if strings.Count(text, once) != 1 {
 				t.Errorf("%q does not stand once on %s", once, text)

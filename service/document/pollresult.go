@@ -129,7 +129,7 @@ func (p pollResult) drawProof() {
 	const longestHistory = 1000 // characters
 	r := p.r
 	if notes := r.listPeculiarities(); len(notes) > 0 {
-		p.drawSmall(bodySize, r.nameOwnPaper("特别说明："+strings.Join(notes, "；")+"。详见附件。"))
+		p.drawSmall(bodySize, r.adaptToPoll("特别说明："+strings.Join(notes, "；")+"。详见附件。"))
 	}
 	text := fmt.Sprintf("%s开始，%s截止，%s封存。", instantText(r.Period.Opens), instantText(r.Period.Closes),
 		instantText(r.Period.Sealed))
@@ -150,8 +150,8 @@ func (p pollResult) drawProof() {
 // counted. Where it applies, it adds that papers entered late also count if the poll was extended afterwards, because
 // the signed figures do not show this.
 func (r *Result) paperCountText() string {
-	text := r.nameOwnPaper(r.Papers.countText())
-	if r.isSurvey() && len(r.Period.Extensions) > 0 && r.Papers.TypedLate > r.Papers.LateCounting {
+	text := r.adaptToPoll(r.Papers.countText())
+	if r.isPoll() && len(r.Period.Extensions) > 0 && r.Papers.TypedLate > r.Papers.LateCounting {
 		text += "其余在延长之前录入的，随延长计入；未计入的另行列明。"
 	}
 	if r.Doubts.PhoneAnswers != "" {
@@ -160,10 +160,10 @@ func (r *Result) paperCountText() string {
 	return text
 }
 
-// nameOwnPaper rewords a Chinese sentence about an owners' vote for a willingness poll (意愿征询), whose ballot paper is
+// adaptToPoll rewords a Chinese sentence about an owners' vote for a willingness poll (意愿征询), whose ballot paper is
 // called 征询表. If r is an owners' vote it returns text unchanged.
-func (r *Result) nameOwnPaper(text string) string {
-	if r.isSurvey() {
+func (r *Result) adaptToPoll(text string) string {
+	if r.isPoll() {
 		return model.PollWords.Replace(text)
 	}
 	return text

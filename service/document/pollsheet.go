@@ -11,9 +11,9 @@ import (
 	"gongdi/model/quantity"
 )
 
-// NoMoney tells residents that a willingness poll (意愿征询) collects no money and is no promise to pay. It is shown
+// NoMoneyNote tells residents that a willingness poll (意愿征询) collects no money and is no promise to pay. It is shown
 // wherever residents are asked to answer a poll.
-const NoMoney = "这次只问意愿，不收钱，也不算答应出钱。"
+const NoMoneyNote = "这次只问意愿，不收钱，也不算答应出钱。"
 
 // Page layout of a willingness poll's wall poster, in points. Its margins are narrower than those of other documents.
 const (
@@ -55,7 +55,7 @@ func writePollSheet(out io.Writer, r *Result) error {
 			return
 		}
 		s.newPage()
-		s.beginSection(about + what + "附页")
+		s.beginSubdocument(about + what + "附页")
 		s.drawTitle(about, what+"附页")
 		var full wallSheet
 		full.addText(text)
@@ -98,7 +98,7 @@ func (p *pollSheet) draw() float64 {
 	p.drawName(39, 69, "")
 	p.drawAcross(43, bold, r.Question)
 	p.drawDetails()
-	p.drawAcross(21, bold, NoMoney)
+	p.drawAcross(21, bold, NoMoneyNote)
 	p.drawRuleAcross(3.5)
 	p.drawAcross(21, 0, r.Period.describeStart())
 	p.drawAcross(36, bold, r.Period.sayMoment(r.Period.Closes)+"截止")
@@ -163,7 +163,7 @@ func (p *pollSheet) drawColumn(x, width float64, k textStyle, text string) {
 // drawDetails draws the text under the poll's question: centred if it is short, left-aligned otherwise.
 func (p *pollSheet) drawDetails() {
 	size := max(21*p.scale*p.scale, smallestOnWall)
-	text := strings.TrimSpace(p.printableText(strings.ReplaceAll(p.details, NoMoney+"\n", "")))
+	text := strings.TrimSpace(p.printableText(strings.ReplaceAll(p.details, NoMoneyNote+"\n", "")))
 	m := p.newMeasure(size, pollWidth, 0)
 	lines := m.wrapText(text)
 	isShort := len(lines) <= 3

@@ -34,7 +34,7 @@ var pollVariants = map[string]struct {
 	wants  []string
 }{
 	"usual": {func(*Result) {}, 1, []string{
-		"邮电局宿舍改造意愿征询您家同意改造本小区吗？改造内容：屋面防水、雨污分流、楼道照明。" + NoMoney + "1月15日星期五下午6点截止",
+		"邮电局宿舍改造意愿征询您家同意改造本小区吗？改造内容：屋面防水、雨污分流、楼道照明。" + NoMoneyNote + "1月15日星期五下午6点截止",
 		"临江路18号", "19900000100", "2027年1月8日", "共24户", "三分之二以上的户参与，且其中三分之二以上同意", "是否参与及方式"}},
 	"long-name": {func(r *Result) {
 		r.Estate = "贵州省金沙县第二建筑工程公司职工家属院（含原水泥厂宿舍）"
@@ -85,7 +85,7 @@ func TestAPollsWallSheetIsOnePage(t *testing.T) {
 		r := usualPoll()
 		c.change(&r)
 		var file bytes.Buffer
-		if err := VoteNotice(&file, r); err != nil {
+		if err := WriteVoteNotice(&file, r); err != nil {
 			t.Fatal(err)
 		}
 		keep(t, "poll-"+name+".pdf", file.Bytes())
@@ -100,7 +100,7 @@ func TestAPollsWallSheetIsOnePage(t *testing.T) {
 		for _, p := range slices.Concat(pages...) {
 			all.WriteString(p.Text)
 		}
-		for _, want := range append(c.wants, NoMoney, r.RollDigest, r.KeyDigest) {
+		for _, want := range append(c.wants, NoMoneyNote, r.RollDigest, r.KeyDigest) {
 			if text := squeeze(all.String()); !strings.Contains(text, want) {
 				t.Errorf("%s lacks %q: %s", name, want, text)
 			}

@@ -80,14 +80,14 @@ func everyPaper(n int) map[string]func(io.Writer) error {
 		"result-undetermined.pdf": func(w io.Writer) error { return writeWholeResult(w, undetermined) },
 		"result-survey.pdf":       func(w io.Writer) error { return writeWholeResult(w, survey()) },
 		"result.xlsx":             func(w io.Writer) error { return ResultWorkbook(w, survey(), nil, from) },
-		"notice.pdf":              func(w io.Writer) error { return VoteNotice(w, failed) },
+		"notice.pdf":              func(w io.Writer) error { return WriteVoteNotice(w, failed) },
 		"authorisation.pdf":       func(w io.Writer) error { return AuthorisationForm(w, failed) },
-		"ballots.pdf":             func(w io.Writer) error { return BallotPapers(w, ballots) },
+		"ballots.pdf":             func(w io.Writer) error { return WriteBallotPapers(w, ballots) },
 		"poster.pdf": func(w io.Writer) error {
 			return WritePoster(w, PosterText{Sort: "业主表决", Title: failed.Title, Where: failed.Scope, Lines: []string{"请投票。"}})
 		},
 		"card.pdf":              func(w io.Writer) error { return DoorCard(w, failed.Scope, []string{"请投票。"}, nil) },
-		"lift-agreement.pdf":    func(w io.Writer) error { return LiftAgreement(w, lift) },
+		"lift-agreement.pdf":    func(w io.Writer) error { return WriteLiftAgreement(w, lift) },
 		"lift-shares.pdf":       func(w io.Writer) error { return LiftShares(w, lift, from) },
 		"lift-shares.xlsx":      func(w io.Writer) error { return LiftSharesBook(w, lift, from) },
 		"lift-compensation.pdf": func(w io.Writer) error { return LiftCompensation(w, lift) },
@@ -119,7 +119,7 @@ func everyPaper(n int) map[string]func(io.Writer) error {
 			return CaseList(w, []CaseLine{{Number: "266221670", Words: "漏水", FiledAt: at(1, 9), DueAt: at(3, 9)}}, from)
 		},
 		"statistics.xlsx": func(w io.Writer) error {
-			return CaseStatistics(w, "分类", []CaseFigures{{Label: "供水", Received: 1}}, CaseProposals{}, from)
+			return CaseStatistics(w, "分类", []CaseFigures{{Label: "供水", Received: 1}}, CategorySuggestions{}, from)
 		},
 	}
 }

@@ -50,17 +50,17 @@ func DoorCard(w io.Writer, label string, words []string, code []byte) error {
 	s.drawTitle(label)
 	s.skipHeight(bodyLead)
 	if len(code) == 0 { // No QR code: print the text larger.
-		s.inMiddle(22, bodyLead*2.4, words...)
+		s.drawCentredLines(22, bodyLead*2.4, words...)
 		return s.writeFile(w)
 	}
 	s.largeCode(code, 300)
 	s.skipHeight(bodyLead)
-	s.inMiddle(posterSize, bodyLead*1.5, words...)
+	s.drawCentredLines(posterSize, bodyLead*1.5, words...)
 	return s.writeFile(w)
 }
 
-// inMiddle draws the texts one below the other, each centred horizontally.
-func (s *sheet) inMiddle(size, lead float64, texts ...string) {
+// drawCentredLines draws the texts one below the other, each centred horizontally.
+func (s *sheet) drawCentredLines(size, lead float64, texts ...string) {
 	for _, text := range texts {
 		for _, l := range balanceLines(s.newMeasure(size, textWidth, 0), s.printableText(text)) {
 			s.needHeight(lead)

@@ -38,14 +38,14 @@ type ProjectPaper struct {
 	// project.
 	SharedWith  []string
 	Papers      []string
-	CountyWords []CountyWord
+	CountyWords []CountyWaiver
 	WrittenOn   quantity.Date
 	From        model.Provenance
 }
 
-// CountyWord is the county's permission (放行) to complete a step of a renewal project although its conditions are not
+// CountyWaiver is the county's permission (放行) to complete a step of a renewal project although its conditions are not
 // met. It holds the reason and the unmet conditions.
-type CountyWord struct {
+type CountyWaiver struct {
 	Step, Reason string
 	On           quantity.Date
 	Lacked       []string

@@ -43,7 +43,7 @@ func TestAnAcceptanceNamesItsUnitAndWhatTheCountyLetPass(t *testing.T) {
 		Name: "临江花园改造项目", Accepted: "2022-06-01", Qualified: true, WrittenOn: "2022-06-10", Office: "鼓场街道办事处", County: "金沙县",
 		Policy: model.DefaultPolicy.Cite(),
 		Issuer: "县住房和城乡建设局",
-		CountyWords: []CountyWord{{Step: "项目建设", On: "2022-05-20", Reason: "管网由水务局另行实施。",
+		CountyWords: []CountyWaiver{{Step: "项目建设", On: "2022-05-20", Reason: "管网由水务局另行实施。",
 			Lacked: []string{"台账中完成量为0的改造内容：给排水管网"}}},
 	}
 	for name, write := range map[string]func(io.Writer, ProjectPaper) error{"report": AcceptanceReport,

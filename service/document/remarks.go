@@ -21,7 +21,7 @@ func (r *Result) toExplain() []annotatedHomes {
 		{"纸质意见截止时未经复核的", "，该份意见不计票", r.Unconfirmed},
 		{"纸质意见在截止后录入、没有截止前的收票登记的", "，该份意见不计票", r.Unlogged},
 		{"共有人提出异议、截止时未解决的", "，按无效计", r.Contested},
-		{r.nameOwnPaper("纸质票因误录或查实作废而撤回的"), "，撤回的不计票", r.Retracted},
+		{r.adaptToPoll("纸质票因误录或查实作废而撤回的"), "，撤回的不计票", r.Retracted},
 	}
 	var out []annotatedHomes
 	for _, e := range all {
@@ -61,7 +61,7 @@ func (a *announcement) drawRemarks() {
 // homeUnit returns the measure word for homes: 户 in a willingness poll, and 套 in an owners' vote, which must
 // distinguish homes from voters.
 func (r *Result) homeUnit() string {
-	if r.isSurvey() {
+	if r.isPoll() {
 		return "户"
 	}
 	return "套"
@@ -70,7 +70,7 @@ func (r *Result) homeUnit() string {
 func (a *announcement) writeAnnotatedHomes(e annotatedHomes) {
 	a.drawPlain(fmt.Sprintf("%s：共%d%s%s。", e.what, len(e.homes), a.r.homeUnit(), e.effect))
 	// Omit the list if it would name every home, as in an estate without an owners' list.
-	if !a.r.isSurvey() || int64(len(e.homes)) != a.r.Roll.Heads {
+	if !a.r.isPoll() || int64(len(e.homes)) != a.r.Roll.Heads {
 		a.drawListing(e.homes)
 	}
 }
@@ -112,12 +112,12 @@ func (r *Result) correctionEffect() string {
 func (a *announcement) drawReceiptLog() {
 	if len(a.r.Intake) == 0 {
 		if p := a.r.Papers; p != nil && p.Counted+p.TypedLate > 0 {
-			a.drawHeading(a.r.nameOwnPaper("纸质票收票登记"))
+			a.drawHeading(a.r.adaptToPoll("纸质票收票登记"))
 			a.drawPlain(a.r.paperCountText())
 		}
 		return
 	}
-	a.drawHeading(a.r.nameOwnPaper("纸质票收票登记"))
+	a.drawHeading(a.r.adaptToPoll("纸质票收票登记"))
 	t := table{columns: []column{{"收到时间", 3, centred}, {"方式", 2, centred}, {"地点", 4, flushLeft}, {"份数", 1, centred},
 		{"经手人", 4, flushLeft}}}
 	total := 0
@@ -174,7 +174,7 @@ func (r *Result) fingerprints() (lines []string) {
 // 法释〔2020〕17号) art. 12, 「知道或者应当知道…之日起一年内」.
 func (a *announcement) drawRights() {
 	a.needHeight(closingHeight)
-	if a.r.isSurvey() {
+	if a.r.isPoll() {
 		a.drawHeading("本次征询的性质")
 		a.drawParagraph("本次征询用于了解居民的改造意愿，不是《中华人民共和国民法典》第二百七十八条规定的业主共同决定，不替代依法应当由业主共同决定事项的表决。")
 		return
@@ -191,5 +191,5 @@ func (a *announcement) drawClosing() {
 	a.skipHeight(bodyLead)
 	a.needClosing(3*signatureLead + sealHeight)
 	a.drawSignatures(fact{"计票人", joinLabels(a.r.Tellers)}, fact{"监票人", joinLabels(a.r.Supervisors)}, fact{"召集人代表", ""})
-	a.drawSealPlace(a.r.Convener, dayText(a.r.Signed))
+	a.drawStampPlace(a.r.Convener, dayText(a.r.Signed))
 }

@@ -44,7 +44,7 @@ func ReportPDF(w io.Writer, r Report) error {
 		return fmt.Errorf("write a report: %w", err)
 	}
 	s.drawTitle(r.Scope, r.Title)
-	parts := r.filled()
+	parts := r.nonEmptyParts()
 	for i, p := range parts {
 		t := table{}
 		if i == len(parts)-1 {
@@ -80,8 +80,8 @@ func ReportPDF(w io.Writer, r Report) error {
 	return s.writeFile(w)
 }
 
-// filled returns the report's sections that have at least one row.
-func (r Report) filled() []ReportPart {
+// nonEmptyParts returns the report's sections that have at least one row.
+func (r Report) nonEmptyParts() []ReportPart {
 	return slices.DeleteFunc(slices.Clone(r.Parts), func(p ReportPart) bool { return len(p.Rows) == 0 })
 }
 
@@ -134,7 +134,7 @@ func (b *book) addReport(r Report) {
 		}
 	}
 	about.finishSheet()
-	for _, p := range r.filled() {
+	for _, p := range r.nonEmptyParts() {
 		fields := make([]field, 0, len(p.Heads))
 		for i, h := range p.Heads {
 			width := 16.0 // wide enough for a date

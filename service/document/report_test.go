@@ -84,7 +84,7 @@ func TestAShareWithoutDataHasNoBar(t *testing.T) {
 func TestUnansweredCasesHaveNoMedian(t *testing.T) {
 	var out bytes.Buffer
 	rows := []CaseFigures{{Label: "供水", Received: 1}, {Label: "供电", Received: 1, Answered: 1}}
-	if err := CaseStatistics(&out, "分类", rows, CaseProposals{}, model.Provenance{At: at(3, 9)}); err != nil {
+	if err := CaseStatistics(&out, "分类", rows, CategorySuggestions{}, model.Provenance{At: at(3, 9)}); err != nil {
 		t.Fatal(err)
 	}
 	book, err := excelize.OpenReader(&out)

@@ -55,9 +55,9 @@ type Requirement struct {
 	HeadsMet, AreaMet bool
 }
 
-// A Part is the vote count of one building, stairwell or voting channel. Roll is zero for a channel, which has no voter
-// roll of its own.
-type Part struct {
+// A BreakdownRow is the vote count of one building, stairwell or voting channel. Roll is zero for a channel, which has
+// no voter roll of its own.
+type BreakdownRow struct {
 	Label                                                string
 	Roll, Participating, Agree, Oppose, Abstain, Invalid Figure
 	// Withheld hides the figures of a small group in the posted announcement.
@@ -131,7 +131,7 @@ type Result struct {
 	AgreeOfRoll bool
 
 	Items                      []Item
-	Buildings, Units, Channels []Part
+	Buildings, Units, Channels []BreakdownRow
 	InvalidReasons             []InvalidReason
 
 	Incomplete  []string // homes on the voter roll whose owner or area data are incomplete
@@ -150,7 +150,7 @@ type Result struct {
 	// how many paper ballots were received and counted; nil for results sealed before this was recorded
 	Papers *PaperCount
 
-	Service *ServiceCounts // ballot delivery counts (送达); nil for results sealed before delivery was recorded
+	Service *DeliveryCounts // ballot delivery counts (送达); nil for results sealed before delivery was recorded
 
 	Proofs  []string // how the participants' identity was verified, one phrase per method
 	Bases   []string // phrases on who voted in an owner's place, by legal basis

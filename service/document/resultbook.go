@@ -20,9 +20,9 @@ func ResultWorkbook(w io.Writer, r Result, voters []VoterRow, from model.Provena
 		b.writeResult("结果", &r, from)
 		b.writeVotes([]Result{r})
 	}
-	b.writeParts("分楼栋", "楼栋", &r, r.partsOfAll(func(q *Result) []Part { return q.Buildings }))
-	b.writeParts("分单元", "单元", &r, r.partsOfAll(func(q *Result) []Part { return q.Units }))
-	b.writeParts("渠道", "渠道", &r, r.partsOfAll(func(q *Result) []Part { return q.Channels }))
+	b.writeParts("分楼栋", "楼栋", &r, r.partsOfAll(func(q *Result) []BreakdownRow { return q.Buildings }))
+	b.writeParts("分单元", "单元", &r, r.partsOfAll(func(q *Result) []BreakdownRow { return q.Units }))
+	b.writeParts("渠道", "渠道", &r, r.partsOfAll(func(q *Result) []BreakdownRow { return q.Channels }))
 	b.writeItems(&r)
 	b.writeHomes(&r)
 	b.writeReceiptLog(&r)
@@ -43,7 +43,7 @@ func (b *book) writeResult(name string, r *Result, from model.Provenance) {
 		t.addRow(l.name, l.figure.Heads, proportion{l.figure.Heads, l.base.Heads},
 			areaInBook(l.figure.Heads, l.figure.Area), proportion{int64(l.figure.Area), int64(l.base.Area)}, baseWords[l.of])
 	}
-	if r.isSurvey() {
+	if r.isPoll() {
 		t.addRow("同意（占全体户数）", r.Agree.Heads, proportion{r.Agree.Heads, r.Roll.Heads},
 			areaInBook(r.Agree.Heads, r.Agree.Area), proportion{int64(r.Agree.Area), int64(r.Roll.Area)}, "名册")
 	}
@@ -85,7 +85,7 @@ func (r *Result) motionFacts() []fact {
 		facts = append(facts, fact{"特别说明", alteredText})
 	}
 	if r.Papers != nil {
-		facts = append(facts, fact{r.nameOwnPaper("纸质票"), r.paperCountText()})
+		facts = append(facts, fact{r.adaptToPoll("纸质票"), r.paperCountText()})
 	}
 	return append(facts, fact{"计票人", joinLabels(r.Tellers)}, fact{"监票人", joinLabels(r.Supervisors)},
 		fact{"名册指纹", r.RollDigest}, fact{"证据链末值", r.ChainHead}, fact{"签章公钥指纹", r.KeyDigest},
@@ -93,7 +93,7 @@ func (r *Result) motionFacts() []fact {
 }
 
 // writeParts writes a worksheet with the vote counts by building, stairwell or channel.
-func (b *book) writeParts(name, head string, r *Result, parts []Part) {
+func (b *book) writeParts(name, head string, r *Result, parts []BreakdownRow) {
 	if len(parts) == 0 {
 		return
 	}
@@ -103,7 +103,7 @@ func (b *book) writeParts(name, head string, r *Result, parts []Part) {
 		agree, oppose = "同意或作出选择", "不同意或都不同意"
 	}
 	heads := "人数"
-	if r.isSurvey() {
+	if r.isPoll() {
 		heads = "户数"
 	}
 	addCounts := func(names ...string) {
@@ -179,7 +179,7 @@ func (b *book) writeVoters(voters []VoterRow) {
 	t.finishSheet()
 }
 
-func (b *book) writeService(c *ServiceCounts, k Kind) {
+func (b *book) writeService(c *DeliveryCounts, k Kind) {
 	if c == nil {
 		return
 	}

@@ -14,8 +14,8 @@ func at(day, hour int) time.Time {
 
 func figure(heads int64) Figure { return Figure{heads, quantity.Area(heads * 8005)} }
 
-func part(label string, roll, agree, oppose, abstain, invalid int64) Part {
-	return Part{Label: label, Roll: figure(roll), Participating: figure(agree + oppose + abstain),
+func part(label string, roll, agree, oppose, abstain, invalid int64) BreakdownRow {
+	return BreakdownRow{Label: label, Roll: figure(roll), Participating: figure(agree + oppose + abstain),
 		Agree: figure(agree), Oppose: figure(oppose), Abstain: figure(abstain), Invalid: figure(invalid)}
 }
 
@@ -46,9 +46,9 @@ func liftMotion() Result {
 		Abstain: whole.Abstain, Invalid: whole.Invalid,
 		Quorum:    Requirement{Ratio{2, 3, false}, true, true},
 		Approval:  Requirement{Ratio{3, 4, false}, true, true},
-		Buildings: []Part{part("3栋", 24, 18, 2, 1, 1)},
-		Units:     []Part{part("3栋2单元", 24, 18, 2, 1, 1)},
-		Channels: []Part{part(Online.Words(), 0, 12, 1, 1, 0), part(OnPaper.Words(), 0, 5, 1, 0, 1),
+		Buildings: []BreakdownRow{part("3栋", 24, 18, 2, 1, 1)},
+		Units:     []BreakdownRow{part("3栋2单元", 24, 18, 2, 1, 1)},
+		Channels: []BreakdownRow{part(Online.Words(), 0, 12, 1, 1, 0), part(OnPaper.Words(), 0, 5, 1, 0, 1),
 			part(ByProxy.Words(), 0, 1, 0, 0, 0)},
 		InvalidReasons: []InvalidReason{{"未签名", figure(1)}},
 		Incomplete:     []string{"3栋2单元602"}, Conflicts: []string{"3栋2单元301"}, Unconfirmed: nil,
@@ -79,8 +79,8 @@ func survey() Result {
 	r.Period.Extensions, r.Incomplete, r.Conflicts = nil, nil, nil
 	r.Approval.Ratio = Ratio{2, 3, false}
 	r.Buildings, r.Units = nil, nil
-	r.Channels = []Part{part("线上", 0, 500, 30, 20, 9), part("纸质", 0, 211, 13, 10, 6)}
-	total := Part{}
+	r.Channels = []BreakdownRow{part("线上", 0, 500, 30, 20, 9), part("纸质", 0, 211, 13, 10, 6)}
+	total := BreakdownRow{}
 	for i := range int64(30) {
 		p := part(fmt.Sprintf("%d栋", i+1), 36, 20+i%9, i%4, i%3, i%2)
 		r.Buildings = append(r.Buildings, p)
@@ -98,9 +98,9 @@ func survey() Result {
 	return r
 }
 
-func sum(a, b Part) Part {
+func sum(a, b BreakdownRow) BreakdownRow {
 	add := func(x, y Figure) Figure { return Figure{x.Heads + y.Heads, x.Area + y.Area} }
-	return Part{"", add(a.Roll, b.Roll), add(a.Participating, b.Participating), add(a.Agree, b.Agree),
+	return BreakdownRow{"", add(a.Roll, b.Roll), add(a.Participating, b.Participating), add(a.Agree, b.Agree),
 		add(a.Oppose, b.Oppose), add(a.Abstain, b.Abstain), add(a.Invalid, b.Invalid), false}
 }
 

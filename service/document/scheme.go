@@ -50,9 +50,9 @@ type SchemeMoney struct {
 	Amount            quantity.Fen
 }
 
-// Put appends a work item to a class of works (such as 基础类) of the renewal scheme. A class that the scheme does not
+// AddLine appends a work item to a class of works (such as 基础类) of the renewal scheme. A class that the scheme does not
 // have yet is added at the end.
-func (p *Scheme) Put(class string, l SchemeLine) {
+func (p *Scheme) AddLine(class string, l SchemeLine) {
 	at := slices.IndexFunc(p.Classes, func(c SchemeClass) bool { return c.Name == class })
 	if at < 0 {
 		p.Classes = append(p.Classes, SchemeClass{Name: class})
@@ -172,7 +172,7 @@ func (s *sheet) drawContents(p Scheme) {
 			t.rows = append(t.rows, []string{l.Name, quantityWords, estimate, l.State, l.Note})
 		}
 		t.rows = append(t.rows, []string{"小计", "", estimateText(sum, slices.ContainsFunc(c.Lines, lacksEstimate)), "", ""})
-		s.drawTable(t.filled())
+		s.drawTable(t.withoutEmptyColumns())
 	}
 	note := "估算只计纳入本次改造的内容。"
 	if p.PartsBy != "" {
@@ -210,5 +210,5 @@ func (s *sheet) drawMoney(p Scheme, below float64) {
 		t.rows = append(t.rows, []string{m.Source, use, m.Amount.String(), m.Note})
 	}
 	t.below = below
-	s.drawTable(t.filled())
+	s.drawTable(t.withoutEmptyColumns())
 }

@@ -27,7 +27,7 @@ func schemePaper() Scheme {
 		{"完善类", SchemeLine{"停车位", "纳入本次改造", "20 个", "利用东侧空地", true, 300_000_00}},
 		{"提升类", SchemeLine{"助餐服务设施", "纳入本次改造", "1 处", "", true, 100_000_00}},
 	} {
-		p.Put(l.class, l.SchemeLine)
+		p.AddLine(l.class, l.SchemeLine)
 	}
 	for range 12 {
 		p.Drawings = append(p.Drawings, "总平面图（室外给排水、弱电及道路）")

@@ -23,15 +23,15 @@ type Selection struct {
 	ElectedUncorrected []string
 }
 
-// Standing is the result for one option or candidate: elected, alternate, tied or not elected.
-type Standing string
+// OptionResult is the result for one option or candidate: elected, alternate, tied or not elected.
+type OptionResult string
 
 // The results for an option or candidate. The values are the API's codes.
 const (
-	Elected    Standing = "elected"
-	Alternate  Standing = "alternate"
-	Tied       Standing = "tied"
-	NotElected Standing = "not_elected"
+	Elected    OptionResult = "elected"
+	Alternate  OptionResult = "alternate"
+	Tied       OptionResult = "tied"
+	NotElected OptionResult = "not_elected"
 )
 
 // An Option is a candidate or a proposal on a ballot. Votes, Standing and Rank are set only after the result is sealed
@@ -43,7 +43,7 @@ type Option struct {
 	Withdrawn     bool
 	Withdrawal    Decision // when and why the option was withdrawn; zero in the notice of a vote
 	Votes         Figure
-	Standing      Standing
+	Standing      OptionResult
 	Rank          int // position in the ranking by votes
 }
 
@@ -88,7 +88,7 @@ func (c *Selection) ranked() []Option {
 }
 
 // labels returns the names of the options that have the given result, in rank order.
-func (c *Selection) labels(standing Standing) (names []string) {
+func (c *Selection) labels(standing OptionResult) (names []string) {
 	for _, o := range c.ranked() {
 		if o.Standing == standing {
 			names = append(names, o.Label)
@@ -163,7 +163,7 @@ func (r *Result) explainSelection() string {
 	}
 	var text strings.Builder
 	for _, group := range []struct {
-		standing Standing
+		standing OptionResult
 		form     string
 	}{{Elected, "当选：%s。"}, {Alternate, "候补：%s。"}, {Tied, "%s票数相同，名额待定。"}} {
 		if names := c.labels(group.standing); len(names) > 0 {
@@ -254,7 +254,7 @@ func (c *Selection) optionTable() table {
 		}
 		t.rows = append(t.rows, []string{numberText(int64(i + 1)), name, o.Detail})
 	}
-	return t.filled()
+	return t.withoutEmptyColumns()
 }
 
 // writeVotes writes a worksheet with the votes for each option, for all motions that have options.

@@ -10,8 +10,8 @@ import (
 	"gongdi/model/quantity"
 )
 
-// ServiceCounts counts the voters of a vote by whether the ballot was delivered to them (送达).
-type ServiceCounts struct {
+// DeliveryCounts counts the voters of a vote by whether the ballot was delivered to them (送达).
+type DeliveryCounts struct {
 	Served, Announced, Unserved Figure
 	Ways                        []Item // the served voters, by delivery method
 	RecordedLate                int64  // voters who were served in time, but recorded only after the deadline
@@ -19,18 +19,18 @@ type ServiceCounts struct {
 	Broken                      bool   // the stored delivery record differs from the signed one, so the counts are omitted
 }
 
-// ServiceList holds the data for printing whether and how the ballot was delivered to each voter (送达情况表).
-type ServiceList struct {
-	ServiceCounts
+// DeliveryList holds the data for printing whether and how the ballot was delivered to each voter (送达情况表).
+type DeliveryList struct {
+	DeliveryCounts
 	Kind         Kind
 	Title, Scope string
 	Period       Period
-	Rows         []ServiceRow
+	Rows         []DeliveryRow
 	From         model.Provenance
 }
 
-// ServiceRow is the ballot delivery status (送达) of one voter, as display text.
-type ServiceRow struct {
+// DeliveryRow is the ballot delivery status (送达) of one voter, as display text.
+type DeliveryRow struct {
 	Homes, Notes             []string
 	OwnersMasked, State, Way string
 	Area                     quantity.Area
@@ -46,7 +46,7 @@ func (k Kind) voterUnit() string {
 	return "人"
 }
 
-func (c *ServiceCounts) summaryText(k Kind) string {
+func (c *DeliveryCounts) summaryText(k Kind) string {
 	if c.Broken {
 		return "送达记录与封存时签署的不符，不予列出。"
 	}
@@ -54,7 +54,7 @@ func (c *ServiceCounts) summaryText(k Kind) string {
 		c.Announced.Heads, c.Unserved.Heads)
 }
 
-func (s *sheet) drawServiceCounts(c *ServiceCounts, k Kind) {
+func (s *sheet) drawServiceCounts(c *DeliveryCounts, k Kind) {
 	if c.Broken {
 		s.drawPlain(c.summaryText(k))
 		return
@@ -94,7 +94,7 @@ func (a *announcement) drawService() {
 
 // describeStanding says whether a ballot delivery list (送达情况表) is the signed, final record. mark is a suffix for its
 // title, such as （暂定）, or empty for the signed record. basis is a sentence on which records the list is based on.
-func (l *ServiceList) describeStanding() (mark, basis string) {
+func (l *DeliveryList) describeStanding() (mark, basis string) {
 	switch {
 	case l.Digest != "":
 		return "", "送达状态、方式和日期取自" + instantText(l.Period.Sealed) + "封存时签署的送达记录。"
@@ -106,9 +106,9 @@ func (l *ServiceList) describeStanding() (mark, basis string) {
 	return "（暂定）", "结果尚未封存，送达情况仍会变动，以封存后的为准。"
 }
 
-// WriteServiceList writes the ballot delivery list (送达情况表) as an A4 PDF. If the list is not the signed record, every
+// WriteDeliveryList writes the ballot delivery list (送达情况表) as an A4 PDF. If the list is not the signed record, every
 // page's footer says so.
-func WriteServiceList(w io.Writer, l ServiceList) error {
+func WriteDeliveryList(w io.Writer, l DeliveryList) error {
 	mark, basis := l.describeStanding()
 	name := "送达情况表" + mark
 	s, err := newSheet(name + "　" + l.Title)
@@ -119,7 +119,7 @@ func WriteServiceList(w io.Writer, l ServiceList) error {
 	s.drawFacts(textWidth, fact{"事项名称", l.Title}, fact{"范围", l.Scope}, fact{"发布时间", instantText(l.Period.Published)},
 		fact{"截止时间", instantText(l.Period.Closes)}, fact{"说明", basis})
 	s.skipHeight(underTable)
-	s.drawServiceCounts(&l.ServiceCounts, l.Kind)
+	s.drawServiceCounts(&l.DeliveryCounts, l.Kind)
 	s.skipHeight(underTable)
 	t := table{columns: []column{
 		{"序号", 30, centred}, {"房屋", 80, flushLeft}, {"产权人", 56, flushLeft}, {"面积（㎡）", 56, flushRight},
@@ -137,7 +137,7 @@ func WriteServiceList(w io.Writer, l ServiceList) error {
 		t.rows = append(t.rows, []string{fmt.Sprint(i + 1), joinLabels(r.Homes), r.OwnersMasked, area, r.State,
 			day, strings.TrimSpace(r.Way + "\n" + strings.Join(r.Notes, "\n"))})
 	}
-	s.tableAndEnd(t, ending{words: []string{"本表存档备查，不得张贴。" + provenanceText(l.From)},
+	s.tableAndEnd(t, closingBlock{words: []string{"本表存档备查，不得张贴。" + provenanceText(l.From)},
 		offices: []string{"经办人", "复核人"}, from: l.From, sealed: true})
 	return s.writeFile(w)
 }

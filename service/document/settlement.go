@@ -74,7 +74,7 @@ func (t *Settlement) tabulateCost() table {
 			{"减：补贴等", 1, centred}, {"各户共担", 1, centred}},
 		rows: [][]string{{t.Spent.String(), amountOrBlank(t.InKind), t.Unpaid.String(), t.Outside.String(),
 			t.Burden.String()}},
-	}.filled()
+	}.withoutEmptyColumns()
 }
 
 func (t *Settlement) tabulateHomes() table {

@@ -55,9 +55,9 @@ type subdocument struct {
 	footer func(page, pages int) // draws the footer of its pages; nil for the default footer
 }
 
-// beginSection starts a subdocument, with its own footer name and page numbers, at the current page, which must be
+// beginSubdocument starts a subdocument, with its own footer name and page numbers, at the current page, which must be
 // empty.
-func (s *sheet) beginSection(name string) {
+func (s *sheet) beginSubdocument(name string) {
 	s.copies = append(s.copies, subdocument{name: s.printableText(name), first: s.pages})
 }
 

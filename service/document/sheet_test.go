@@ -56,7 +56,7 @@ func TestBoxesAreDrawnAmongText(t *testing.T) {
 	if got := body(pages); got != "同意反对弃权" {
 		t.Errorf("printed %q", got)
 	}
-	if missing, err := Missing("☑同意☐"); err != nil || len(missing) != 0 {
+	if missing, err := FindUnprintable("☑同意☐"); err != nil || len(missing) != 0 {
 		t.Errorf("boxes count as missing: %q, %v", missing, err)
 	}
 }
@@ -69,7 +69,7 @@ func TestMissingNamesWhatTheFontLacks(t *testing.T) {
 		"刘\ue863\u2ee9\ue000": "\ue000",
 		"\x00\x1b":            "",
 	} {
-		got, err := Missing(text)
+		got, err := FindUnprintable(text)
 		if err != nil || string(got) != want {
 			t.Errorf("of %q are missing %q, %v; want %q", text, string(got), err, want)
 		}
@@ -172,7 +172,7 @@ func FuzzASheetBearsAnyText(f *testing.F) {
 			s.drawFacts(textWidth, fact{"事项", text})
 			s.drawTable(table{columns: []column{{"甲", 1, centred}, {"乙", 9, flushLeft}}, rows: [][]string{{text, text}}})
 			s.drawSignatures(fact{"计票人", text})
-			s.drawSealPlace(text, "")
+			s.drawStampPlace(text, "")
 		})
 		keepsMargins(t, pages)
 	})

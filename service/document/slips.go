@@ -38,7 +38,7 @@ func WriteSlips(w io.Writer, all *Slips) error {
 		s.missing = missing
 		for _, home := range all.Homes[from:to] {
 			s.beginPage()
-			s.beginSection(name + "　" + home.Home)
+			s.beginSubdocument(name + "　" + home.Home)
 			s.drawTitle(all.Scope, name)
 			s.drawSlip(all, home)
 		}

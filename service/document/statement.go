@@ -66,7 +66,7 @@ func WriteStatement(w io.Writer, p PublicityStatement) error {
 	s.drawHeading("公示的时间和范围")
 	s.drawFacts(textWidth,
 		fact{"公示范围", p.Audience},
-		fact{"公示期", fmt.Sprintf("%s至%s，公示 %d 日（首日不计，末日为法定休假日的顺延）", dayText(p.BeginsOn), p.EndsOn.Until(p.Provisional),
+		fact{"公示期", fmt.Sprintf("%s至%s，公示 %d 日（首日不计，末日为法定休假日的顺延）", dayText(p.BeginsOn), p.EndsOn.DeadlineWords(p.Provisional),
 			p.Days)},
 		fact{"知晓情况", fmt.Sprintf("共 %d 户，已读 %d 户，确认 %d 户，当面告知 %d 户", p.Homes, p.Read, p.Confirmed, p.InPerson)})
 	if len(p.Versions) > 1 {
@@ -91,7 +91,8 @@ func WriteStatement(w io.Writer, p PublicityStatement) error {
 		s.drawTable(t)
 	}
 	s.drawConcerns(p.Concerns)
-	closing := ending{words: []string{provenanceText(p.From)}, offices: []string{"经办人", "负责人"}, from: p.From, sealed: true}
+	closing := closingBlock{words: []string{provenanceText(p.From)}, offices: []string{"经办人", "负责人"}, from: p.From,
+		sealed: true}
 	s.needHeight(s.endingHeight(closing) + 4*bodyLead)
 	s.drawHeading("意见建议及采纳情况")
 	if len(p.Suggestions) == 0 {

@@ -212,7 +212,7 @@ func SurveyPDF(w io.Writer, r SurveyReport) error {
 			s.keepTogether(s.noteHeight(note) + below)
 			s.drawNote(note)
 		default:
-			s.answersTo(q, below)
+			s.drawQuestionFigures(q, below)
 		}
 		rest = rest[n:]
 	}
@@ -253,12 +253,12 @@ func (s *sheet) drawMatrixFigures(rows []SurveyQuestion, below float64) {
 	s.needHeight(s.headingHeight(rows[0].Matrix) + tableStart)
 	s.drawHeading(rows[0].Matrix)
 	s.drawTable(counts)
-	s.drawTable(figures.filled())
+	s.drawTable(figures.withoutEmptyColumns())
 }
 
-// answersTo draws the statistics of one survey question as a bar chart, on a single page if they fit. The argument
-// below is the height of the following block, which is kept on the same page as the last bar.
-func (s *sheet) answersTo(q SurveyQuestion, below float64) {
+// drawQuestionFigures draws the statistics of one survey question as a bar chart, on a single page if they fit. The
+// argument below is the height of the following block, which is kept on the same page as the last bar.
+func (s *sheet) drawQuestionFigures(q SurveyQuestion, below float64) {
 	if q.Valid == 0 {
 		const none = "没有有效回答。"
 		s.keepTogether(s.headingHeight(q.Label) + s.noteHeight(none) + below)

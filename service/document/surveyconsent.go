@@ -39,7 +39,7 @@ func (s *sheet) drawSurveyConsent(c *SurveyConsent) {
 	}
 	s.needHeight(bodyLead + tableStart)
 	s.drawPlain("改造意愿（比例只舍不入）：") // Not a heading: numbered headings are reserved for the questions.
-	s.drawTable(t.filled())
+	s.drawTable(t.withoutEmptyColumns())
 	for _, note := range c.Notes {
 		s.drawNote(note)
 	}

@@ -25,8 +25,8 @@ type table struct {
 	below   float64 // height of the following block, which must share a page with the last rows
 }
 
-// filled returns the table without the columns that are empty in every row.
-func (t table) filled() table {
+// withoutEmptyColumns returns the table without the columns that are empty in every row.
+func (t table) withoutEmptyColumns() table {
 	out := table{below: t.below, rows: make([][]string, len(t.rows))}
 	for i, c := range t.columns {
 		if !slices.ContainsFunc(t.rows, func(row []string) bool { return row[i] != "" }) {

@@ -14,7 +14,7 @@ type surface interface {
 	drawTable(t table)
 	needHeight(height float64)
 	skipHeight(height float64)
-	end(e ending)
+	end(e closingBlock)
 	drawLastNotes(block float64, notes ...string)
 	signedAndSealed(issuer, day string, offices ...string)
 }
@@ -34,7 +34,7 @@ type transcript struct {
 	section int64
 }
 
-// TranscribeAgreement returns the text of the lift agreement that LiftAgreement prints, as blocks.
+// TranscribeAgreement returns the text of the lift agreement that WriteLiftAgreement prints, as blocks.
 func TranscribeAgreement(p LiftPaper) []TextBlock {
 	var t transcript
 	p.drawHead(&t, agreementName)
@@ -93,13 +93,13 @@ func (t *transcript) drawTable(of table) {
 	}
 }
 
-func (t *transcript) end(e ending) {
+func (t *transcript) end(e closingBlock) {
 	for _, words := range e.words {
 		t.drawNote(words)
 	}
 }
 
-func (t *transcript) drawLastNotes(_ float64, notes ...string) { t.end(ending{words: notes}) }
+func (t *transcript) drawLastNotes(_ float64, notes ...string) { t.end(closingBlock{words: notes}) }
 
 func (t *transcript) signedAndSealed(issuer, day string, _ ...string) {
 	t.drawPlain(issuer)

@@ -40,7 +40,7 @@ func TestTheAgreementAsTextIsItsPDF(t *testing.T) {
 			Fen: quantity.Fen(floor * 10_001), Occupied: floor == 0})
 	}
 	for _, p.Withdrawn = range []bool{false, true} {
-		wantSameWords(t, TranscribeAgreement(p), func(w io.Writer) error { return LiftAgreement(w, p) },
+		wantSameWords(t, TranscribeAgreement(p), func(w io.Writer) error { return WriteLiftAgreement(w, p) },
 			"受委托的建设单位（实施主体）：签名见证（居民委员会）：签名")
 	}
 }

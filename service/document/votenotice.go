@@ -11,16 +11,16 @@ import (
 	"gongdi/model/quantity"
 )
 
-// VoteNotice writes the notice that announces a motion before voting (表决公告), as an A4 PDF for posting at the doors. It
-// shows the ballot box, the telephone number and, if there is a mini-program, its QR code. It uses the fields of r that
-// are known when the voter roll is frozen.
+// WriteVoteNotice writes the notice that announces a motion before voting (表决公告), as an A4 PDF for posting at the
+// doors. It shows the ballot box, the telephone number and, if there is a mini-program, its QR code. It uses the fields
+// of r that are known when the voter roll is frozen.
 //
 // Law: 物业管理条例 art. 14; Civil Code art. 278.
-func VoteNotice(out io.Writer, r Result) error {
+func WriteVoteNotice(out io.Writer, r Result) error {
 	if !r.Period.Cancelled.IsZero() {
 		return r.newCancelNotice().writePDF(out)
 	}
-	if r.isSurvey() {
+	if r.isPoll() {
 		return writePollSheet(out, &r)
 	}
 	w := r.newWallSheet("公告", r.Period.Published)
@@ -48,7 +48,7 @@ func (r *Result) newWallSheet(paper string, issued time.Time) *wallSheet {
 		w.banner = []string{r.Caveat}
 		w.add(indented, r.CaveatText+r.describeEffect()+"，其原有内容列出备查。")
 	}
-	if r.isSurvey() {
+	if r.isPoll() {
 		w.add(flush, r.Scope+"全体居民：")
 	} else {
 		w.add(flush, r.Scope+"全体业主：")
@@ -60,7 +60,7 @@ func (r *Result) newWallSheet(paper string, issued time.Time) *wallSheet {
 func (r *Result) newCancelNotice() *wallSheet {
 	w := r.newWallSheet("取消公告", r.Period.Cancelled)
 	what := "表决"
-	if r.isSurvey() {
+	if r.isPoll() {
 		what = "意愿征询"
 	}
 	w.add(indented, fmt.Sprintf("%s在%s范围内组织的%s已于%s取消，没有结果，已经提交的意见不计票。", r.Convener, r.Scope, what, w.day))

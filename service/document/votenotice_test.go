@@ -22,7 +22,7 @@ func TestTheNoticeOfAVoteSaysWhatWhoAndHow(t *testing.T) {
 			"票箱：3栋2单元门厅", "咨询电话：0857-7230000", "微信扫一扫参加"}},
 	} {
 		var file bytes.Buffer
-		if err := VoteNotice(&file, c.result); err != nil {
+		if err := WriteVoteNotice(&file, c.result); err != nil {
 			t.Fatal(err)
 		}
 		keep(t, "notice-"+name+".pdf", file.Bytes())
@@ -56,7 +56,7 @@ func TestTheNoticeSaysWhatChangedSinceItWasPosted(t *testing.T) {
 		{cancelled, "取消原因：方案有变", "请各位业主在规定的时间内投票"},
 	} {
 		var file bytes.Buffer
-		if err := VoteNotice(&file, c.result); err != nil {
+		if err := WriteVoteNotice(&file, c.result); err != nil {
 			t.Fatal(err)
 		}
 		if text := body(read(t, file.Bytes())); !strings.Contains(text, c.want) || strings.Contains(text, c.none) {

@@ -344,5 +344,5 @@ func (w wall) drawFoot() {
 	for _, l := range w.newMeasure(bodySize, issuerWidth, 0).wrapText(name) {
 		issuer = append(issuer, l.text)
 	}
-	w.drawSealPlace(strings.Join(issuer, "\n"), dayText(w.r.Signed))
+	w.drawStampPlace(strings.Join(issuer, "\n"), dayText(w.r.Signed))
 }

@@ -47,7 +47,7 @@ func TestTheResultForTheWallKeepsToItsPages(t *testing.T) {
 		"longest-4":  {longest(4), 1, []string{"已被取代（原为当选59名，空缺1名）"}},
 		"longest-12": {longest(12), 2, []string{"十二、"}},
 	} {
-		c.of.Service = &ServiceCounts{Served: figure(17), Announced: figure(3), Unserved: figure(1)}
+		c.of.Service = &DeliveryCounts{Served: figure(17), Announced: figure(3), Unserved: figure(1)}
 		var file bytes.Buffer
 		if err := WriteResult(&file, c.of, WallOnly); err != nil {
 			t.Fatal(err)

@@ -90,7 +90,7 @@ func TestAVotesNoticeOfOrdinaryLengthIsOnePage(t *testing.T) {
 	r := liftMotion()
 	r.DoorList = true
 	r.Text = strings.Repeat("改造内容：更换排水管网400米，修缮屋面防水1300平方米。\n\n", 11)
-	if pages := pagesOf(t, func(w io.Writer) error { return VoteNotice(w, r) }); len(pages) != 1 {
+	if pages := pagesOf(t, func(w io.Writer) error { return WriteVoteNotice(w, r) }); len(pages) != 1 {
 		t.Errorf("%d pages", len(pages))
 	}
 }

@@ -290,7 +290,7 @@ func (p *weeklyPage) drawEnding() {
 		p.y += smallLead
 	}
 	if p.table.IsSealed {
-		p.drawSealPlace(p.table.From.Unit, dayText(quantity.DateOf(p.table.From.At)))
+		p.drawStampPlace(p.table.From.Unit, dayText(quantity.DateOf(p.table.From.At)))
 	}
 	p.missing = nil
 }

@@ -135,7 +135,7 @@ func (p Participation) Words() string {
 	}
 }
 
-func (r *Result) isSurvey() bool { return r.Kind == Willingness }
+func (r *Result) isPoll() bool { return r.Kind == Willingness }
 
 // explainOutcome returns the sentence that explains a vote's outcome. For a failed motion it lists each requirement
 // that was not met.
@@ -145,7 +145,7 @@ func (r *Result) explainOutcome() string {
 		return "所列票数是封存时的，含此后作废的票。"
 	case r.Selection != nil && r.Outcome != Undetermined && r.Quorum.HeadsMet && r.Quorum.AreaMet:
 		return r.explainSelection()
-	case r.Outcome == Passed && r.isSurvey():
+	case r.Outcome == Passed && r.isPoll():
 		return "参与户数和同意户数都达到了要求。"
 	case r.Outcome == Passed:
 		return "参与表决的和其中同意的，人数和专有部分面积都达到了法定要求。"
@@ -166,7 +166,7 @@ func (r *Result) explainOutcome() string {
 // verdictText returns the headline of a vote's outcome, such as 表决结果：通过.
 func (r *Result) verdictText() string {
 	name := "表决结果"
-	if r.isSurvey() {
+	if r.isPoll() {
 		name = "征询结果"
 	}
 	return name + "：" + r.outcomeText()
@@ -200,7 +200,7 @@ func (r *Result) procedureText() string {
 
 // ruleText returns the sentence that states the quorum and approval that a motion needs.
 func (r *Result) ruleText() string {
-	if r.isSurvey() {
+	if r.isPoll() {
 		return fmt.Sprintf("参与户数应达到全体户数的%s；同意户数应达到%s户数的%s。", r.Quorum.Ratio, r.agreeBase(), r.Approval.Ratio)
 	}
 	if r.Selection != nil {

@@ -34,7 +34,7 @@ type WorkHead struct {
 	Centred bool
 }
 
-const keptApart = "本清单含住户信息，仅供入户和办理时使用，用后交回，不得拍照外传。"
+const confidentialityNote = "本清单含住户信息，仅供入户和办理时使用，用后交回，不得拍照外传。"
 
 // WriteWorklist writes the list of today's tasks (今日待办清单) as an A4 PDF. Each building starts a new page.
 func WriteWorklist(w io.Writer, l Worklist) error {
@@ -49,9 +49,9 @@ func WriteWorklist(w io.Writer, l Worklist) error {
 	}
 	for _, b := range l.Buildings {
 		s.beginPage()
-		s.beginSection(l.Estate + b.Label + "今日待办清单")
+		s.beginSubdocument(l.Estate + b.Label + "今日待办清单")
 		s.drawTitle(l.Estate+b.Label, "今日待办清单")
-		s.drawNote(keptApart)
+		s.drawNote(confidentialityNote)
 		s.drawProvenance(l.From)
 		for _, p := range b.Parts {
 			s.drawHeading(p.Title)

@@ -173,21 +173,21 @@ func (s *Service) CodeFor(ctx context.Context, caller model.Caller, kind, id str
 	return s.drawCode(ctx, t.Label, kinds[kind].letter+":"+cmp.Or(t.Scene, id))
 }
 
-// OfMotion returns the image of a motion's QR code, or nil when WeChat fails. Printing a result or ballot without a
-// code is better than printing it late or with a code that does not work.
-func (s *Service) OfMotion(ctx context.Context, m *model.Motion) ([]byte, error) {
+// MotionCodeImage returns the image of a motion's QR code, or nil when WeChat fails. Printing a result or ballot
+// without a code is better than printing it late or with a code that does not work.
+func (s *Service) MotionCodeImage(ctx context.Context, m *model.Motion) ([]byte, error) {
 	return s.drawForPaper(ctx, "motion", m.ID, m.Title)
 }
 
-// OfDoorList returns the image of the QR code that opens a finished vote's list of participating homes, or nil when
-// WeChat fails.
-func (s *Service) OfDoorList(ctx context.Context, m *model.Motion) ([]byte, error) {
+// DoorListCodeImage returns the image of the QR code that opens a finished vote's list of participating homes, or nil
+// when WeChat fails.
+func (s *Service) DoorListCodeImage(ctx context.Context, m *model.Motion) ([]byte, error) {
 	return s.drawForPaper(ctx, "participation", m.ID, m.Title)
 }
 
-// OfSurvey returns the image of a survey's QR code. It returns nil for a draft, when residents answer only on paper,
-// and when WeChat fails.
-func (s *Service) OfSurvey(ctx context.Context, v *model.Survey) ([]byte, error) {
+// SurveyCodeImage returns the image of a survey's QR code. It returns nil for a draft, when residents answer only on
+// paper, and when WeChat fails.
+func (s *Service) SurveyCodeImage(ctx context.Context, v *model.Survey) ([]byte, error) {
 	if s.OnPaper || v.Stage == model.SurveyDraft {
 		return nil, nil
 	}
@@ -211,14 +211,14 @@ func (s *Service) pageAddress(scene string) string {
 
 const objectionsInvited = "公示期内可以提出书面异议和建议。"
 
-// Card writes an A4 card with an object's QR code and instructions, to be posted on a door.
-func (s *Service) Card(ctx context.Context, caller model.Caller, kind, id string, w io.Writer) error {
+// WriteCard writes an A4 card with an object's QR code and instructions, to be posted on a door.
+func (s *Service) WriteCard(ctx context.Context, caller model.Caller, kind, id string, w io.Writer) error {
 	t, err := s.findTarget(ctx, caller, kind, id)
 	if err != nil {
 		return err
 	}
 	if s.OnPaper {
-		lines, err := s.onPaper(ctx, kind, t)
+		lines, err := s.listPaperInstructions(ctx, kind, t)
 		if err != nil {
 			return err
 		}
@@ -245,8 +245,9 @@ func (s *Service) Card(ctx context.Context, caller model.Caller, kind, id string
 	return document.DoorCard(w, c.Label, words, c.Picture)
 }
 
-// onPaper returns the lines of text that explain how to take part without a phone, and which number to call.
-func (s *Service) onPaper(ctx context.Context, kind string, t target) ([]string, error) {
+// listPaperInstructions returns the lines of text that explain how to take part without a phone, and which number to
+// call.
+func (s *Service) listPaperInstructions(ctx context.Context, kind string, t target) ([]string, error) {
 	lines := []string{"查看公告公示、参加表决、提出意见，请到社区办理。"}
 	switch kind {
 	case "motion":

@@ -13,9 +13,9 @@ import (
 	"gongdi/service/support/county"
 )
 
-// DoorText is the content of a poster or chat group message about a vote, notice or survey. It contains no personal
-// data. The package that owns the object writes the text and authorizes the caller.
-type DoorText struct {
+// PosterContent is the content of a poster or chat group message about a vote, notice or survey. It contains no
+// personal data. The package that owns the object writes the text and authorizes the caller.
+type PosterContent struct {
 	Kind, ID string // the object that the QR code opens
 	Sort     string // category (表决, 公示, 问卷); empty if the title already states it
 	Title    string
@@ -31,13 +31,13 @@ type DoorText struct {
 // generates none and the office has no public URL.
 type GroupText struct{ Text, Link, Scene string }
 
-func (w DoorText) isDraft() bool { return w.Notice != nil && w.Notice.Draft }
+func (w PosterContent) isDraft() bool { return w.Notice != nil && w.Notice.Draft }
 
-func (w DoorText) toScene() string { return kinds[w.Kind].letter + ":" + w.ID }
+func (w PosterContent) toScene() string { return kinds[w.Kind].letter + ":" + w.ID }
 
-// KitOf returns the message for an owners' chat group. WeChat's link opens the mini-program and is valid for 30 days;
-// the office's own URL is the fallback.
-func (s *Service) KitOf(ctx context.Context, w DoorText) (GroupText, error) {
+// BuildGroupText returns the message for an owners' chat group. WeChat's link opens the mini-program and is valid for
+// 30 days; the office's own URL is the fallback.
+func (s *Service) BuildGroupText(ctx context.Context, w PosterContent) (GroupText, error) {
 	k := GroupText{Scene: w.toScene()}
 	lines, err := s.linesOf(ctx, w)
 	if err != nil {
@@ -74,7 +74,7 @@ func (s *Service) KitOf(ctx context.Context, w DoorText) (GroupText, error) {
 
 // linesOf returns the lines of a poster or chat message that state the deadline and how to take part. If s.OnPaper is
 // set, they describe only the paper procedure.
-func (s *Service) linesOf(ctx context.Context, w DoorText) ([]string, error) {
+func (s *Service) linesOf(ctx context.Context, w PosterContent) ([]string, error) {
 	if !s.OnPaper || len(w.How) == 0 {
 		return slices.Concat(w.Lines, w.How), nil
 	}
@@ -82,12 +82,12 @@ func (s *Service) linesOf(ctx context.Context, w DoorText) ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	how, err := s.onPaper(ctx, w.Kind, t)
+	how, err := s.listPaperInstructions(ctx, w.Kind, t)
 	return slices.Concat(w.Lines, how), err
 }
 
-// Poster writes an A4 poster with the given text and the QR code of its object.
-func (s *Service) Poster(ctx context.Context, w DoorText, out io.Writer) error {
+// WritePoster writes an A4 poster with the given text and the QR code of its object.
+func (s *Service) WritePoster(ctx context.Context, w PosterContent, out io.Writer) error {
 	p, err := s.PosterTextOf(ctx, w)
 	if err != nil {
 		return err
@@ -96,7 +96,7 @@ func (s *Service) Poster(ctx context.Context, w DoorText, out io.Writer) error {
 }
 
 // PosterTextOf returns the content of a poster: the given text with the issuer, telephone number and QR code added.
-func (s *Service) PosterTextOf(ctx context.Context, w DoorText) (p document.PosterText, _ error) {
+func (s *Service) PosterTextOf(ctx context.Context, w PosterContent) (p document.PosterText, _ error) {
 	area, err := county.ReadArea(s.DB.Read(ctx), w.AreaCode)
 	if err != nil {
 		return p, err

@@ -81,7 +81,7 @@ func (s *Service) NewEvent() endings.Event {
 func (s *Service) lockDoubt(r *endings.Run) (*Doubt, *model.Motion, error) {
 	find := func() (*Doubt, error) {
 		all, err := s.Find(r.Tx, Filter{EstateID: estateOf(r.SubjectID)})
-		if d := pick(all, r.SubjectID); d != nil || err != nil {
+		if d := findDoubtByID(all, r.SubjectID); d != nil || err != nil {
 			return d, err
 		}
 		return nil, ErrNotOpen
@@ -90,7 +90,7 @@ func (s *Service) lockDoubt(r *endings.Run) (*Doubt, *model.Motion, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	m, err := s.lockMatter(r.Tx, d)
+	m, err := s.lockHomeAndVote(r.Tx, d)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -112,12 +112,12 @@ func (s *Service) prepareDecision(r *endings.Run) error {
 	}
 	r.Locate(d.homeIn(estate), estate.ID, estate.Name+d.Label()+"的"+model.ActWords[d.Latest().Kind])
 	if d.RecordedBy != "" {
-		if err := identity.OtherThan(r.Tx, r.Caller, d.RecordedBy, ErrOwnDenial); err != nil {
+		if err := identity.CheckDifferentPerson(r.Tx, r.Caller, d.RecordedBy, ErrOwnDenial); err != nil {
 			return err
 		}
 	}
 	if r.Cause == string(model.DoubtStands) {
-		err = prepareStanding(r, d)
+		err = prepareRulingValid(r, d)
 	} else {
 		r.NeedsSecond, err = s.needsSecondToStrike(r, d, m)
 	}
@@ -162,9 +162,9 @@ func (s *Service) needsSecondToStrike(r *endings.Run, d *Doubt, m *model.Motion)
 	return plan.MustVoid || len(plan.Retract) > 0 && needsOther, err
 }
 
-// prepareStanding validates a ruling that a disputed act remains valid. The ruling must come from a street office
+// prepareRulingValid validates a ruling that a disputed act remains valid. The ruling must come from a street office
 // account that did not enter or check the act. If there is no such account, two clerks must agree.
-func prepareStanding(r *endings.Run, d *Doubt) error {
+func prepareRulingValid(r *endings.Run, d *Doubt) error {
 	struck, err := readStored(r.Tx, "estate_id = ? AND status = 'struck'", d.EstateID)
 	if err != nil {
 		return err
@@ -252,7 +252,7 @@ func (s *Service) applyDecision(r *endings.Run) error {
 func (s *Service) settleDoubt(r *endings.Run, d *Doubt, outcome model.DoubtStatus) error {
 	d.Status = outcome
 	d.EndingID = r.ID
-	d.Answer = s.Vault.Seal(answerField, r.Reason)
+	d.Answer = s.Vault.Encrypt(answerField, r.Reason)
 	d.DecidedAt = new(s.Now())
 	if err := r.Tx.Save(&d.Doubt).Error; err != nil {
 		return fmt.Errorf("store the decision on doubt %s: %w", d.ID, err)

@@ -39,7 +39,7 @@ type Target struct {
 // signature on a lift's cost agreement to a consent to occupy private space (占用专有部分同意书).
 func (t *Target) findIn(all []*Doubt) *Doubt {
 	if t.EntryID != "" {
-		return pick(all, t.EntryID)
+		return findDoubtByID(all, t.EntryID)
 	}
 	var decided *Doubt
 	for _, kind := range []model.ActKind{model.ActBallot, model.ActSignature, model.ActConsent} {
@@ -75,7 +75,7 @@ func (s *Service) Locate(ctx context.Context, caller model.Caller, t Target) (*T
 		where = homeOfPlan
 	case caller.Kind != model.StaffSession:
 		own, err := s.listOwn(db, caller.ID)
-		if d := pick(own, t.EntryID); d != nil {
+		if d := findDoubtByID(own, t.EntryID); d != nil {
 			t.homes = listHomes(d.Acts)
 			t.entry = d
 			return &t, nil
@@ -139,7 +139,7 @@ func (s *Service) Deny(ctx context.Context, caller model.Caller, t *Target, in D
 	// The cached tally of a sealed vote includes the number of disputed ballots.
 	defer s.Voting.Tallies.Drop(first.MotionID)
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (DoubtState, error) {
-		if _, err := s.lockMatter(tx, first); err != nil {
+		if _, err := s.lockHomeAndVote(tx, first); err != nil {
 			return DoubtState{}, err
 		}
 		e, d, err := s.findDeniable(tx, caller, t, in.Name)
@@ -167,10 +167,10 @@ func (s *Service) sealIfOver(ctx context.Context, d *Doubt) error {
 	return err
 }
 
-// lockMatter takes database locks on the home and the vote, if any, of a disputed act, and returns the vote. Sealing a
-// result (封存) locks the vote too, so the two cannot overlap, even on a cluster.
-func (s *Service) lockMatter(tx *gorm.DB, d *Doubt) (*model.Motion, error) {
-	if err := s.Registry.HoldHome(tx, d.Latest().PropertyID); err != nil || d.MotionID == "" {
+// lockHomeAndVote takes database locks on the home and the vote, if any, of a disputed act, and returns the vote.
+// Sealing a result (封存) locks the vote too, so the two cannot overlap, even on a cluster.
+func (s *Service) lockHomeAndVote(tx *gorm.DB, d *Doubt) (*model.Motion, error) {
+	if err := s.Registry.LockHome(tx, d.Latest().PropertyID); err != nil || d.MotionID == "" {
 		return nil, err
 	}
 	return s.Voting.LockMotion(tx, d.MotionID)
@@ -224,8 +224,8 @@ func (s *Service) storeDenial(ctx context.Context, tx *gorm.DB, caller model.Cal
 	owners []string) error {
 	d.Status = model.DoubtOpen
 	d.RaisedAt = s.Now()
-	d.Name = s.Vault.Seal(nameField, strings.TrimSpace(in.Name))
-	d.Words = s.Vault.Seal(wordsField, strings.TrimSpace(in.Words))
+	d.Name = s.Vault.Encrypt(nameField, strings.TrimSpace(in.Name))
+	d.Words = s.Vault.Encrypt(wordsField, strings.TrimSpace(in.Words))
 	if caller.Kind == model.StaffSession {
 		d.RecordedBy = caller.ID
 	} else {

@@ -68,20 +68,20 @@ func keyOf(a *model.Act) string {
 	if a.Kind == model.ActTopUp {
 		id = a.PaperID
 	}
-	return strings.Join([]string{matterOf(a), id, a.ResidentID, string(a.Day)}, " ")
+	return strings.Join([]string{groupKeyOf(a), id, a.ResidentID, string(a.Day)}, " ")
 }
 
-// matterOf returns the key that groups acts into one dispute: the same kind of act, on the same vote, plan or pledge,
+// groupKeyOf returns the key that groups acts into one dispute: the same kind of act, on the same vote, plan or pledge,
 // by the same voter or home.
-func matterOf(a *model.Act) string {
+func groupKeyOf(a *model.Act) string {
 	return strings.Join([]string{string(a.Kind), a.MotionID, a.QuestionID, a.OwnerID, a.PlanID, a.PledgeID,
 		cmp.Or(a.VoterID, a.PropertyID)}, " ")
 }
 
-// gather adds act to the dispute in the slice that has the same subject and reason. If there is none, it appends a new
-// dispute, using the argument like as its template.
-func gather(all []*Doubt, like Doubt, act model.Act) []*Doubt {
-	like.group += like.Why + matterOf(&act)
+// addActToDoubts adds act to the dispute in the slice that has the same subject and reason. If there is none, it
+// appends a new dispute, using the argument like as its template.
+func addActToDoubts(all []*Doubt, like Doubt, act model.Act) []*Doubt {
+	like.group += like.Why + groupKeyOf(&act)
 	i := slices.IndexFunc(all, func(d *Doubt) bool { return d.group == like.group })
 	if i < 0 {
 		i = len(all)
@@ -163,7 +163,7 @@ func readStored(db *gorm.DB, where string, args ...any) ([]*Doubt, error) {
 	return all, nil
 }
 
-func pick(all []*Doubt, id string) *Doubt {
+func findDoubtByID(all []*Doubt, id string) *Doubt {
 	if i := slices.IndexFunc(all, func(d *Doubt) bool { return d.ID == id }); i >= 0 {
 		return all[i]
 	}
@@ -174,7 +174,7 @@ func pick(all []*Doubt, id string) *Doubt {
 // area.
 func (s *Service) FindForStaff(ctx context.Context, caller model.Caller, id string) (*Doubt, error) {
 	all, err := s.Find(s.DB.Read(ctx), Filter{Area: caller.AreaCode, EstateID: estateOf(id)})
-	if d := pick(all, id); d != nil {
+	if d := findDoubtByID(all, id); d != nil {
 		return d, nil
 	}
 	return nil, cmp.Or[error](err, fault.ErrNotFound)
@@ -182,12 +182,12 @@ func (s *Service) FindForStaff(ctx context.Context, caller model.Caller, id stri
 
 // readTitles returns the ownership history of the given estates' homes: sales, deaths and accounts found to be
 // impostors.
-func (s *Service) readTitles(db *gorm.DB, estateIDs []string) (registry.Titles, error) {
+func (s *Service) readTitles(db *gorm.DB, estateIDs []string) (registry.OwnershipHistories, error) {
 	runs, err := s.Endings.ListApplied(db, estateIDs, registry.KindSale, registry.KindDeath, registry.KindBindingEnd)
 	if err != nil {
 		return nil, err
 	}
-	titles := registry.Titles{}
+	titles := registry.OwnershipHistories{}
 	add := registry.WithDeparture(func(r *endings.Run, d *registry.Departure) error {
 		ended, err := authority.ReadEndedGrants(r)
 		if err != nil {
@@ -241,7 +241,7 @@ func (s *Service) deriveDoubts(db *gorm.DB, estateIDs []string, f Filter, stored
 	for _, act := range acts {
 		d := checkAct(titles.Of(act.PropertyID), &act)
 		if d != nil && !decided[keyOf(&act)] && !decided[keyOf(&act)+d.Why] {
-			all = gather(all, *d, act)
+			all = addActToDoubts(all, *d, act)
 		}
 	}
 	return all, nil

@@ -14,7 +14,7 @@ import (
 // has denied has an empty status.
 type entries struct {
 	all    []*Doubt
-	titles registry.Titles
+	titles registry.OwnershipHistories
 }
 
 // homesOfSameVoters selects @homes and the other homes that share a ballot with them on a vote's roll (表决名册). The owner
@@ -62,7 +62,7 @@ func (s *Service) readEntries(db *gorm.DB, own []string) (*entries, error) {
 
 // joinDenials returns the staff-entered acts that an owner can still deny as not theirs (否认), together with the denials
 // already stored.
-func joinDenials(acts []model.Act, stored []*Doubt, titles registry.Titles) []*Doubt {
+func joinDenials(acts []model.Act, stored []*Doubt, titles registry.OwnershipHistories) []*Doubt {
 	decided := listDecidedActs(stored)
 	var all []*Doubt
 	for _, act := range acts {
@@ -73,9 +73,9 @@ func joinDenials(acts []model.Act, stored []*Doubt, titles registry.Titles) []*D
 		if act.Kind != model.ActBallot { // A seller's and a buyer's signatures are denied separately.
 			like.group = titles.Of(act.PropertyID).FindSaleBefore(newTitleAct(&act))
 		}
-		all = gather(all, like, act)
+		all = addActToDoubts(all, like, act)
 	}
-	all = slices.DeleteFunc(all, func(d *Doubt) bool { return pick(stored, d.ID) != nil })
+	all = slices.DeleteFunc(all, func(d *Doubt) bool { return findDoubtByID(stored, d.ID) != nil })
 	for _, d := range stored {
 		if d.Cause == model.DoubtDenied {
 			all = append(all, d)

@@ -78,7 +78,7 @@ func checkOrder(t *testing.T, h *apitest.App, motionID string, closed apitest.An
 	if len(open) != 1 {
 		t.Fatalf("%d denials are open, want 1", len(open))
 	}
-	m, err := h.Voting.Published(t.Context(), motionID)
+	m, err := h.Voting.FindPublished(t.Context(), motionID)
 	apitest.Check(t, err)
 	if m.SealedAt == nil {
 		closed.Code(409, "denial_open")

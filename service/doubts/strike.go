@@ -60,7 +60,7 @@ func (s *Service) weighStruck(r *endings.Run, motionID string) error {
 	for _, d := range struck {
 		ballotIDs = append(ballotIDs, d.ListActIDs()...)
 	}
-	return s.Voting.WeighStruck(r, motionID, ballotIDs)
+	return s.Voting.ChallengeAfterStrike(r, motionID, ballotIDs)
 }
 
 // checkTask returns ErrChallenged if ballots invalidated after the count would change the vote's outcome and nobody has
@@ -110,7 +110,7 @@ func (s *Service) NewStrikeEvent() endings.Event {
 	return endings.Event{
 		Kind: registry.KindStrike, Title: "作废投票和签署", Right: model.ReviewEndings, ReadRight: model.DecideBindings,
 		Prepare:       s.prepareStrikeOfAll,
-		PrepareRevert: func(r *endings.Run) error { return s.Registry.HoldHome(r.Tx, r.PageID) },
+		PrepareRevert: func(r *endings.Run) error { return s.Registry.LockHome(r.Tx, r.PageID) },
 		Consequences:  []endings.Consequence{s.newConsequence(s.strikeAll)},
 		Columns:       "binding_id",
 		Unaffected:    map[string]string{"ending the request left a task for each accepted one": "waiting_answers"},
@@ -124,7 +124,7 @@ func (s *Service) prepareStrikeOfAll(r *endings.Run) error {
 	}
 	r.Locate(cause.AuditObject(), cause.EstateID, cause.Label)
 	r.NeedsSecond = true
-	if err := s.Registry.HoldHome(r.Tx, r.PageID); err != nil {
+	if err := s.Registry.LockHome(r.Tx, r.PageID); err != nil {
 		return err
 	}
 	all, err := s.listStrikable(r)

@@ -87,7 +87,7 @@ func (s *Service) newEntry(db *gorm.DB, d *Doubt, papers []model.About) (Entered
 		MotionID: a.MotionID, VoterID: a.VoterID, PlanID: a.PlanID, Amount: a.Amount, SignedOn: a.Day,
 		SharesPaper: a.SharesPaper, Status: d.Status, RaisedAt: d.RaisedAt, DecidedAt: d.DecidedAt, ByInvolved: d.ByInvolved}
 	var err error
-	if e.Reason, err = s.Vault.Reveal(answerField, d.Answer); err != nil {
+	if e.Reason, err = s.Vault.Decrypt(answerField, d.Answer); err != nil {
 		return e, fmt.Errorf("decrypt doubt %s: %w", d.ID, err)
 	}
 	if e.Scans, err = listScans(db, papers); err != nil || a.MotionID == "" {
@@ -161,8 +161,8 @@ func (s *Service) newView(ctx context.Context, caller model.Caller, d *Doubt) (D
 	if v.EnteredAct, err = s.newEntry(db, d, d.listShownPapers(false)); err != nil {
 		return v, err
 	}
-	name, errName := s.Vault.Reveal(nameField, d.Name)
-	words, errWords := s.Vault.Reveal(wordsField, d.Words)
+	name, errName := s.Vault.Decrypt(nameField, d.Name)
+	words, errWords := s.Vault.Decrypt(wordsField, d.Words)
 	if err := errors.Join(errName, errWords); err != nil {
 		return v, fmt.Errorf("decrypt doubt %s: %w", d.ID, err)
 	}
@@ -211,7 +211,7 @@ func findScan(db *gorm.DB, papers []model.About, fileID string) (model.About, er
 // not-found error if the resident may not see the scan.
 func (s *Service) FindOwnScan(ctx context.Context, residentID, entryID, fileID string) (model.About, error) {
 	own, err := s.listOwn(s.DB.Read(ctx), residentID)
-	if d := pick(own, entryID); d != nil {
+	if d := findDoubtByID(own, entryID); d != nil {
 		return findScan(s.DB.Read(ctx), d.listShownPapers(true), fileID)
 	}
 	return model.About{}, cmp.Or[error](err, fault.ErrNotFound)

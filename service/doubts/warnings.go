@@ -20,7 +20,7 @@ func (s *Service) CheckSeal(ctx context.Context, m *model.Motion) ([]voting.Open
 		return nil, err
 	}
 	denied := voting.OpenMatter{Code: "denial_open", Message: "%d 户业主否认代录的票，尚未核实；封存后照常计入"}
-	if m.OwnersVote() {
+	if m.IsOwnersVote() {
 		denied.Message = "%d 户业主否认代录的票，核实以前不能封存"
 	}
 	ballots := voting.OpenMatter{Code: "doubt_open", Message: "%d 户的票可能不是有权的人所投，尚未核实；封存后照常计入"}

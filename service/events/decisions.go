@@ -27,7 +27,7 @@ func (s *Services) decisionEvents() []endings.Event {
 	annulled := s.newDecisionEvent(voting.KindAnnulled, "撤销决定", s.Voting.StoreAnnulment(), s.Voting.SettleReplaced())
 	annulled.Causes, annulled.Consequences = model.Annullers, append(annulled.Consequences, reviews...)
 	annulled.Consequences = append(annulled.Consequences, s.Lifts.RestoreLapsed())
-	annulled.Prepare, annulled.PrepareRevert = s.Voting.PrepareAnnulment, s.Voting.HoldDecision
+	annulled.Prepare, annulled.PrepareRevert = s.Voting.PrepareAnnulment, s.Voting.LockDecision
 
 	replaced := s.newDecisionEvent(voting.KindReplaced, "决定被取代", s.Voting.AddReplacement())
 	replaced.Consequences = append(replaced.Consequences, reviews...)
@@ -44,7 +44,7 @@ func (s *Services) newDecisionEvent(kind, title string, consequences ...endings.
 	lapses := []endings.Consequence{s.Lifts.FollowEnding()}
 	return endings.Event{
 		Kind: kind, Title: title, Right: model.AnnulDecisions, ReadRight: model.ConductMotions,
-		Prepare: s.Voting.HoldDecision, Consequences: slices.Concat(lapses, consequences, lapses),
+		Prepare: s.Voting.LockDecision, Consequences: slices.Concat(lapses, consequences, lapses),
 		Columns: "motion_id vote_id assembly_id",
 		Unaffected: map[string]string{
 			"the signed count and its evidence stay": `results motion_lots motion_events assembly_motions roll_voters

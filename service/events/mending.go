@@ -8,10 +8,10 @@ import (
 	"gongdi/service/voting"
 )
 
-// mendingEvent defines the change record (变更登记) that verifies a resident's identity and corrects the owners' list
-// (核对身份并更正名册). It cannot be reverted as a whole. To undo it, staff correct the list again or revert the resulting
+// verifyAndCorrectEvent defines the change record (变更登记) that verifies a resident's identity and corrects the owners'
+// list (核对身份并更正名册). It cannot be reverted as a whole. To undo it, staff correct the list again or revert the resulting
 // change of owners, and unbind the account.
-func (s *Services) mendingEvent() endings.Event {
+func (s *Services) verifyAndCorrectEvent() endings.Event {
 	return endings.Event{
 		Kind: binding.KindMending, Title: "核对身份并更正名册", Right: model.EditRegistry,
 		Causes:  binding.ListWords,
@@ -38,7 +38,7 @@ func hasVoteOrLift(r *endings.Run) (bool, error) {
 }
 
 func chooseCorrections(r *endings.Run) error {
-	var answer binding.Mending
+	var answer binding.ListCorrection
 	if err := r.ReadInput(&answer); err != nil {
 		return err
 	}

@@ -10,7 +10,7 @@ import (
 
 func (s *Services) outsideEvents() []endings.Event {
 	return []endings.Event{{
-		Kind: outside.KindRecorded, Title: "线下登记", Right: model.KeepProjects,
+		Kind: outside.KindRecorded, Title: "线下登记", Right: model.EditProjects,
 		Prepare: s.Outside.Prepare(lifts.FindRecordedPlan), PrepareRevert: outside.RequireTwo,
 		Consequences: []endings.Consequence{
 			outside.Follow("outside_records", outside.Explain),

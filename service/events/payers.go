@@ -10,11 +10,11 @@ import (
 // reverted: a mistake is corrected by recording another change.
 func (s *Services) payerEvents() []endings.Event {
 	return []endings.Event{{
-		Kind: funds.KindPledgePayer, Title: "变更出资人", Right: model.KeepFunds, Prepare: s.Funds.PreparePayerChange,
+		Kind: funds.KindPledgePayer, Title: "变更出资人", Right: model.EnterFunds, Prepare: s.Funds.PreparePayerChange,
 		Consequences: []endings.Consequence{{Tables: "pledges vouchers", Apply: s.Funds.ChangePledgePayer}},
 		Columns:      "kept_by",
 	}, {
-		Kind: funds.KindVoucherPayer, Title: "更正交款人", Right: model.KeepFunds, Prepare: s.Funds.PreparePayerChange,
+		Kind: funds.KindVoucherPayer, Title: "更正交款人", Right: model.EnterFunds, Prepare: s.Funds.PreparePayerChange,
 		Consequences: []endings.Consequence{{Tables: "vouchers", Apply: s.Funds.ChangeVoucherPayer}},
 		Columns:      "payer",
 		Unaffected:   map[string]string{"who owes stays the same": "pledges", "it is the bank's word": "bank_movements"},

@@ -27,7 +27,7 @@ var (
 
 func (s *Services) peopleEvents() []endings.Event {
 	return []endings.Event{s.bindingEndEvent(), s.deathEvent(), s.saleEvent(), s.Doubts.NewStrikeEvent(),
-		s.Doubts.NewEvent(), s.mendingEvent()}
+		s.Doubts.NewEvent(), s.verifyAndCorrectEvent()}
 }
 
 const peopleColumns = "property_id owner_id binding_id"
@@ -65,10 +65,10 @@ func (s *Services) bindingEndEvent() endings.Event {
 		Prepare:       duringVote(s.Bindings.PrepareEnd),
 		PrepareRevert: duringVote(registry.WithDeparture(s.Bindings.PrepareEndRevert)),
 		Consequences: []endings.Consequence{
-			s.Registry.EndBindings(), registry.EndFormerSay, s.Voting.Authority.EndGrants(), lifts.HideIntents,
+			s.Registry.EndBindings(), registry.EndFormerOwnerVoting, s.Voting.Authority.EndGrants(), lifts.HideIntents,
 			registry.NotifyOwners("社区不再把另一个人算作您家的人，您不受影响\n%s。有疑问请联系社区。",
 				"社区又把另一个人算作您家的人了\n%s。有疑问请联系社区。"),
-			binding.PointOutRemaining, registry.AllowSMSAgain, funds.KeepPledges, collection.EndDeclines(),
+			binding.PointOutRemaining, registry.AllowSMSAgain, funds.DescribeUnchangedPledges, collection.EndDeclines(),
 			doors.DoubtOpenings, s.Doubts.DescribeRaised(), {Apply: registry.WithDeparture(s.Waiting.ReviewImpostor)},
 		},
 		Columns: peopleColumns,
@@ -83,12 +83,12 @@ func (s *Services) deathEvent() endings.Event {
 		Kind: registry.KindDeath, Title: "登记去世", Right: model.EditRegistry,
 		Prepare: s.Registry.PrepareDeath, PrepareRevert: registry.WithDeparture(s.Registry.PrepareDeathRevert),
 		Consequences: []endings.Consequence{
-			registry.MarkDeceased, s.Registry.EndBindings(), registry.EndFormerSay, s.Voting.Authority.EndGrants(),
+			registry.MarkDeceased, s.Registry.EndBindings(), registry.EndFormerOwnerVoting, s.Voting.Authority.EndGrants(),
 			lifts.HideIntents, s.Registry.FollowLateDeath(),
 			registry.NotifyOwners("社区登记了您家一位产权人去世，您仍然可以替家里投票\n%s。登记有误请联系社区。",
 				"社区撤回了您家产权人的去世登记\n%s。有疑问请联系社区。"),
 			collection.EndDeclines(), funds.EndDeclineNotes, s.Collections.HandOverAmounts(),
-			s.Funds.LapseIntentions(), funds.KeepPledges,
+			s.Funds.LapseIntentions(), funds.DescribeUnchangedPledges,
 			doors.DoubtOpenings, s.Doubts.DescribeRaised(),
 		},
 		Columns: peopleColumns,
@@ -108,7 +108,7 @@ func (s *Services) saleEvent() endings.Event {
 			funds.RememberSellers, s.Registry.ReplaceOwners(), s.Registry.EndBindings(), lifts.HideIntents,
 			registry.NotifyOwners("名册上您家的共有人变了，您不用做什么\n%s。有疑问请联系社区。",
 				"名册上您家的共有人改回来了，您不用做什么\n%s。有疑问请联系社区。"),
-			s.Voting.FollowSale(), lifts.KeepSignatures,
+			s.Voting.FollowSale(), lifts.DescribeUnchangedSignatures,
 			collection.EndDeclines(), funds.EndDeclineNotes, s.Collections.HandOverAmounts(), s.Funds.PassOnShares(),
 			s.Funds.LapseIntentions(),
 			s.Doubts.DescribeRaised(),

@@ -100,7 +100,7 @@ func (s *Services) newEstateRetirement(p places.Service) endings.Event {
 func refuseMerger(r *endings.Run) error {
 	history, err := reporting.ListEstateHistory(r.Tx, r.EstateID)
 	if len(history) > 0 && r.Cause != causeDemolished {
-		return ErrEstateHasHistory.Carrying("history", history)
+		return ErrEstateHasHistory.WithExtra("history", history)
 	}
 	return err
 }

@@ -8,7 +8,7 @@ import (
 
 func (s *Services) projectEvents() []endings.Event {
 	return []endings.Event{{
-		Kind: projects.Stopped, Title: "终止项目", Causes: projects.StopCauses, Right: model.KeepProjects,
+		Kind: projects.Stopped, Title: "终止项目", Causes: projects.StopCauses, Right: model.EditProjects,
 		Prepare: s.Projects.PrepareStop, PrepareRevert: s.Projects.PrepareResume,
 		Consequences: append(s.Projects.StopConsequences(), s.Collections.PauseCollections()),
 		Columns:      "project_id",

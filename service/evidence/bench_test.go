@@ -32,7 +32,7 @@ func BenchmarkVerify(b *testing.B) {
 	bundle := s.bundle(b)
 	b.ReportAllocs()
 	for b.Loop() {
-		if report := verify(b, bundle, s.key.Public()); !report.Sound() {
+		if report := verify(b, bundle, s.key.Public()); !report.IsValid() {
 			b.Fatal(report.Findings[0])
 		}
 	}

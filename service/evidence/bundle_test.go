@@ -21,7 +21,7 @@ func TestABundleProvesWhatWasSealed(t *testing.T) {
 	s := newSample(t, 60, 1)
 	bundle := s.bundle(t)
 	report := verify(t, bundle, s.key.Public())
-	if !report.Sound() || len(report.Remarks) > 0 || !report.Pinned {
+	if !report.IsValid() || len(report.Remarks) > 0 || !report.HasTrustedKey {
 		t.Fatalf("%+v %+v", report.Findings, report.Remarks)
 	}
 	want := s.compose()
@@ -56,7 +56,7 @@ func TestTheSameContentsMakeTheSameBytes(t *testing.T) {
 func TestAVoteOfNobodyIsABundleToo(t *testing.T) {
 	s := newSample(t, 3, 3)
 	s.lines = nil
-	if report := verify(t, s.bundle(t), s.key.Public()); !report.Sound() || report.Result.Passed {
+	if report := verify(t, s.bundle(t), s.key.Public()); !report.IsValid() || report.Result.Passed {
 		t.Errorf("%+v", report)
 	}
 }
@@ -114,7 +114,7 @@ func TestAChangedByteIsNoticed(t *testing.T) {
 				if !slices.Contains(codes(report.Remarks), "explanation_differs") {
 					r.Fatal("an explanation that was rewritten is not remarked on")
 				}
-			} else if report.Sound() {
+			} else if report.IsValid() {
 				r.Fatalf("%s, byte %d", name, i)
 			}
 		})
@@ -272,7 +272,7 @@ func TestOnlyAKeyFromElsewhereTellsAForgery(t *testing.T) {
 	s.key = testKey(t)
 	forged := s.bundle(t)
 	alone := verify(t, forged, nil)
-	if !alone.Sound() || !slices.Contains(codes(alone.Remarks), "key_not_pinned") {
+	if !alone.IsValid() || !slices.Contains(codes(alone.Remarks), "key_not_pinned") {
 		t.Errorf("by itself a forgery agrees with itself, and the report says what that is worth: %+v", alone)
 	}
 	got := codes(verify(t, forged, office).Findings)
@@ -291,7 +291,7 @@ func TestWhatMayBeObjectedToIsRemarked(t *testing.T) {
 	l.ReceivedAt = &s.facts.ClosesAt
 	l.Recorded = l.Digest()
 	report := verify(t, s.bundle(t), s.key.Public())
-	if got := codes(report.Remarks); !report.Sound() || !slices.Equal(got, []string{"signed_outside", "received_late"}) {
+	if got := codes(report.Remarks); !report.IsValid() || !slices.Equal(got, []string{"signed_outside", "received_late"}) {
 		t.Errorf("%v, %+v", got, report.Findings)
 	}
 }

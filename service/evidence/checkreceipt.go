@@ -73,14 +73,14 @@ func (b *Bundle) lookUp(r Receipt, report *ReceiptReport) {
 	_, current := replayVersions(b.ballots, byVoter(b.ballots)[r.Ref])
 	report.Current = current == &b.ballots[i]
 	report.Presence = Altered
-	if b.keepsPromise(r, l) {
+	if b.matchesReceipt(r, l) {
 		report.Presence = Present
 	}
 }
 
-// keepsPromise reports whether a ballot line matches the voter's receipt (回执), and whether the receipt's area is one
+// matchesReceipt reports whether a ballot line matches the voter's receipt (回执), and whether the receipt's area is one
 // that the voter had on the roll.
-func (b *Bundle) keepsPromise(r Receipt, l BallotLine) bool {
+func (b *Bundle) matchesReceipt(r Receipt, l BallotLine) bool {
 	onRoll := slices.Contains(b.areasOverTime()[r.Ref], r.Area)
 	return onRoll && r.Heads == 1 && l.Digest() == r.Digest && l.Area == r.Area &&
 		l.CastAt.Equal(toMillisecond(r.CastAt)) && (r.Salt == "" || r.Salt == l.Salt)

@@ -65,9 +65,9 @@ func correctedOf(m Motion, rule vote.Rule, roll []RollLine, corrections []Correc
 	}
 }
 
-// walkBack undoes the corrections, latest first, and verifies each recorded fingerprint against the resulting voter
-// roll.
-func (c *check) walkBack() {
+// checkCorrections undoes the corrections, latest first, and verifies each recorded fingerprint against the resulting
+// voter roll.
+func (c *check) checkCorrections() {
 	roll, m := c.roll, c.sealed.Motion
 	for i, change := range slices.Backward(c.corrections) {
 		where := lineName(correctionsFile, c.correctionAt[i])

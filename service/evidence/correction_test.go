@@ -45,7 +45,7 @@ func corrected(t testing.TB) *sample {
 func TestACorrectedRollIsProvenBackToThePublishedOne(t *testing.T) {
 	s := corrected(t)
 	report := verify(t, s.bundle(t), s.key.Public())
-	if !report.Sound() {
+	if !report.IsValid() {
 		t.Fatalf("%+v", report.Findings)
 	}
 	c := report.Sealed.Corrected

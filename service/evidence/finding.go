@@ -14,21 +14,21 @@ type Finding struct {
 
 // Report is the result of verifying an evidence bundle.
 type Report struct {
-	Sealed   Sealed    // the result as stated in the bundle
-	Tally    Tally     // recounted from the voter roll and the ballots
-	Result   Result    // the recount evaluated under the rule
-	Pinned   bool      // verified with a trusted key from outside the bundle
-	Findings []Finding // the mismatches, at most maxFindings of them
-	Further  int       // number of mismatches beyond maxFindings
-	Remarks  []Finding // points that are consistent but open to objection, or cannot be verified
+	Sealed        Sealed    // the result as stated in the bundle
+	Tally         Tally     // recounted from the voter roll and the ballots
+	Result        Result    // the recount evaluated under the rule
+	HasTrustedKey bool      // verified with a trusted key from outside the bundle
+	Findings      []Finding // the mismatches, at most maxFindings of them
+	Further       int       // number of mismatches beyond maxFindings
+	Remarks       []Finding // points that are consistent but open to objection, or cannot be verified
 
 	Questions []QuestionResult // the recounted questions, in the order of Sealed.Motion.Questions
 	Lots      []Lot            // the drawings of lots that are signed and valid
 }
 
-// Sound reports whether verification found no mismatch. Without a trusted key this only means that the bundle is
+// IsValid reports whether verification found no mismatch. Without a trusted key this only means that the bundle is
 // self-consistent.
-func (r Report) Sound() bool { return len(r.Findings) == 0 }
+func (r Report) IsValid() bool { return len(r.Findings) == 0 }
 
 // maxFindings is the maximum number of findings, and of remarks, that a report lists individually.
 const maxFindings = 200

@@ -12,7 +12,7 @@ func FuzzVerify(f *testing.F) {
 	f.Add(unpack(f, whole).pack(f))
 	f.Fuzz(func(t *testing.T, bundle []byte) {
 		report, err := Verify(bytes.NewReader(bundle), int64(len(bundle)), nil)
-		if err == nil && report.Sound() && report.Sealed.Ballots.ChainHead == "" {
+		if err == nil && report.IsValid() && report.Sealed.Ballots.ChainHead == "" {
 			t.Error("sound, and nothing was sealed")
 		}
 	})
@@ -40,7 +40,7 @@ func FuzzFiles(f *testing.F) {
 			p.amend(t)
 		}
 		report := verify(t, p.pack(t), nil)
-		if name != explanationFile && report.Sound() && !bytes.Equal(content, whole.content[name]) {
+		if name != explanationFile && report.IsValid() && !bytes.Equal(content, whole.content[name]) {
 			t.Errorf("%s was replaced and nobody noticed", name)
 		}
 	})

@@ -40,7 +40,7 @@ func readKey(ctx context.Context, db *store.DB, v *vault.Vault) (*Key, error) {
 	if err != nil {
 		return nil, fmt.Errorf("read the signing key: %w", err)
 	}
-	text, err := v.Reveal(privateKey, row.PrivateKey)
+	text, err := v.Decrypt(privateKey, row.PrivateKey)
 	if err != nil {
 		return nil, fmt.Errorf("reveal the signing key: %w", err)
 	}
@@ -83,7 +83,7 @@ func insertNewKey(ctx context.Context, db *store.DB, v *vault.Vault) error {
 	if err != nil {
 		return err
 	}
-	sealed := v.Seal(privateKey, hex.EncodeToString(private.D.FillBytes(make([]byte, 32)))+upgradedMark)
+	sealed := v.Encrypt(privateKey, hex.EncodeToString(private.D.FillBytes(make([]byte, 32)))+upgradedMark)
 	return store.Tx(ctx, db, func(tx *gorm.DB) error {
 		return tx.Exec(insertKey, keyName, key.public.PEM(), sealed, toMillisecond(time.Now())).Error
 	})
@@ -98,7 +98,7 @@ func revealPrivateKey(db *gorm.DB, v *vault.Vault) (string, error) {
 	if err := db.Raw("SELECT private_key FROM signing_keys WHERE name = ?", keyName).Scan(&encrypted).Error; err != nil {
 		return "", fmt.Errorf("read the signing key: %w", err)
 	}
-	text, err := v.Reveal(privateKey, encrypted)
+	text, err := v.Decrypt(privateKey, encrypted)
 	if err != nil {
 		return "", fmt.Errorf("reveal the signing key: %w", err)
 	}
@@ -119,7 +119,7 @@ func MarkUpgraded(ctx context.Context, db *store.DB, v *vault.Vault) error {
 		if err != nil {
 			return err
 		}
-		marked := v.Seal(privateKey, strings.TrimSuffix(text, upgradedMark)+upgradedMark)
+		marked := v.Encrypt(privateKey, strings.TrimSuffix(text, upgradedMark)+upgradedMark)
 		return tx.Exec("UPDATE signing_keys SET private_key = ? WHERE name = ?", marked, keyName).Error
 	})
 }

@@ -36,7 +36,7 @@ func TestABundleFromEarlierStaysSound(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if report := verify(t, kept, key); !report.Sound() || report.Tally.Roll.Heads != 6 {
+		if report := verify(t, kept, key); !report.IsValid() || report.Tally.Roll.Heads != 6 {
 			t.Errorf("%s: %+v", bundle, report.Findings)
 		}
 	}

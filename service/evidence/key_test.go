@@ -60,7 +60,7 @@ func TestManyStartersShareOneKey(t *testing.T) {
 		if len(rows) != 1 || rows[0].PublicKey != keys[0].Public().PEM() || !strings.HasPrefix(rows[0].PrivateKey, "1:") {
 			t.Errorf("%d rows, or the private half is not sealed", len(rows))
 		}
-		if _, err := LoadKey(context.Background(), db, openVault(t)); !errors.Is(err, vault.ErrTorn) {
+		if _, err := LoadKey(context.Background(), db, openVault(t)); !errors.Is(err, vault.ErrDamaged) {
 			t.Errorf("another data key gave %v", err)
 		}
 	})
@@ -73,7 +73,7 @@ func TestADamagedKeyIsNotUsed(t *testing.T) {
 		t.Fatal(err)
 	}
 	for column, value := range map[string]string{"public_key": testKey(t).Public().PEM(),
-		"private_key": v.Seal(privateKey, "00")} {
+		"private_key": v.Encrypt(privateKey, "00")} {
 		err := store.Tx(context.Background(), db, func(tx *gorm.DB) error {
 			return tx.Exec("UPDATE signing_keys SET "+column+" = ?", value).Error
 		})

@@ -51,11 +51,11 @@ func papersOf(m Motion, roll []RollLine, lines []BallotLine, log []ReceiptLine) 
 		if stands {
 			p.Counted++
 		}
-		if stands && current.lateOf(m) {
+		if stands && current.isEnteredLate(m) {
 			p.LateCounting++
 		}
 		if slices.ContainsFunc(own, func(i int) bool {
-			return lines[i].lateOf(m) &&
+			return lines[i].isEnteredLate(m) &&
 				!takenBack(lines, own, lines[i].Version.Version)
 		}) {
 			p.TypedLate++
@@ -77,9 +77,9 @@ func (v Version) isPaper() bool {
 	return v.Word == vote.Ballot && v.Confirms == 0 && !v.Entry().Phone
 }
 
-// lateOf reports whether the version is a paper ballot entered after voting closed, even if an extension later reopened
-// voting.
-func (v Version) lateOf(m Motion) bool {
+// isEnteredLate reports whether the version is a paper ballot entered after voting closed, even if an extension later
+// reopened voting.
+func (v Version) isEnteredLate(m Motion) bool {
 	marked := v.Receipt != "" || v.Unlogged
 	return v.isPaper() && (!v.CastAt.Before(m.ClosesAt) || marked && m.wasReopenedAfter(v.CastAt))
 }
@@ -91,9 +91,9 @@ func takenBack(lines []BallotLine, own []int, version int) bool {
 	})
 }
 
-// latePapers verifies every paper ballot entered after the close: it must have a valid entry in the receipt log, or be
-// marked as not counting.
-func (c *check) latePapers() {
+// checkLatePapers verifies every paper ballot entered after the close: it must have a valid entry in the receipt log,
+// or be marked as not counting.
+func (c *check) checkLatePapers() {
 	if c.sealed.Format == firstFormat || c.sealed.Papers == nil {
 		return
 	}
@@ -105,7 +105,7 @@ func (c *check) latePapers() {
 	}
 	for i := range c.ballots {
 		l, where := &c.ballots[i], lineName(ballotsFile, c.ballotAt[i])
-		if l.lateOf(m) == (l.Receipt == "" && !l.Unlogged) || l.Receipt != "" && l.Unlogged {
+		if l.isEnteredLate(m) == (l.Receipt == "" && !l.Unlogged) || l.Receipt != "" && l.Unlogged {
 			c.found.addFinding("paper_not_logged", where, "%s是否在截止后录入，与收票登记的记载不符", voterOf(l))
 		}
 		if l.Receipt == "" || takenBack(c.ballots, voters[l.Ref], l.Version.Version) {
@@ -125,7 +125,7 @@ func (c *check) latePapers() {
 			resting[l.Receipt] = map[string]bool{}
 		}
 		delete(resting[l.Receipt], l.Ref)
-		if !rests.Carries(m.ClosesAt, len(resting[l.Receipt])) {
+		if !rests.ProvesTimely(m.ClosesAt, len(resting[l.Receipt])) {
 			c.found.addFinding("receipt_line_short", where, "%s所依据的收票登记不能证明这张票在截止前收到，或者份数已经用完", voterOf(l))
 		}
 		resting[l.Receipt][l.Ref] = true

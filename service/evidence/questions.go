@@ -105,9 +105,9 @@ func questionOf(m *model.Motion) Question {
 // IsAssembly reports whether the motion is an assembly (业主大会) with several questions on one ballot.
 func (m Motion) IsAssembly() bool { return len(m.Questions) > 0 && m.Questions[0].ID != m.ID }
 
-// Asked reports whether a stored motion has the same options, and for an owners' assembly (业主大会) the same motions, as
-// the signed result. The argument may also be a single motion of an assembly.
-func (m Motion) Asked(stored *model.Motion) bool {
+// MatchesQuestions reports whether a stored motion has the same options, and for an owners' assembly (业主大会) the same
+// motions, as the signed result. The argument may also be a single motion of an assembly.
+func (m Motion) MatchesQuestions(stored *model.Motion) bool {
 	if stored.AssemblyID == "" {
 		return reflect.DeepEqual(m.Questions, questionsOf(stored))
 	}
@@ -237,7 +237,7 @@ func (s *Sealed) addQuestions(rule vote.Rule, roll []RollLine, corrections []Cor
 	}
 	for i, first := range countQuestions(s.Motion, publishedRoll(roll, corrections), lines) {
 		s.Questions[i].Uncorrected = &Uncorrected{Outcome: first.Result.Outcome,
-			Elected: first.Seating(s.Motion.Questions[i]).With(vote.Elected)}
+			Elected: first.Seating(s.Motion.Questions[i]).ListCodes(vote.Elected)}
 	}
 }
 

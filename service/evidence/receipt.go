@@ -17,8 +17,8 @@ var (
 )
 
 // Receipt is the office's signed confirmation that it accepted one version of a ballot (回执), with its digest, weight
-// and time. It does not state the choice, but the salt lets somebody find the choice by brute force. The method Shown
-// removes the salt, for showing the receipt to others.
+// and time. It does not state the choice, but the salt lets somebody find the choice by brute force. The method
+// WithoutSalt removes the salt, for showing the receipt to others.
 type Receipt struct {
 	Format    string    `json:"format"`
 	MotionID  string    `json:"motion_id"`
@@ -88,8 +88,8 @@ func (r Receipt) signedText() []byte {
 	return t
 }
 
-// Shown returns the receipt without its salt, which could reveal the voter's choice.
-func (r Receipt) Shown() Receipt {
+// WithoutSalt returns the receipt without its salt, which could reveal the voter's choice.
+func (r Receipt) WithoutSalt() Receipt {
 	r.Salt = ""
 	return r
 }

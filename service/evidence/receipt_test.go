@@ -25,7 +25,7 @@ func TestAReceiptIsSignedAsItStands(t *testing.T) {
 	s := newSample(t, 10, 1)
 	r := receiptOf(t, s.key, s.lines[0].Version)
 	p := s.key.Public()
-	for _, sound := range []Receipt{r, r.Shown()} {
+	for _, sound := range []Receipt{r, r.WithoutSalt()} {
 		text, err := json.Marshal(sound)
 		if err != nil {
 			t.Fatal(err)
@@ -72,7 +72,7 @@ func TestAReceiptFindsWhatBecameOfTheBallot(t *testing.T) {
 		refusal error
 	}{
 		{name: "kept", tamper: func(*sample, *Receipt) {}, want: Present},
-		{name: "kept, the salt left out", tamper: func(_ *sample, r *Receipt) { *r = r.Shown() }, want: Present},
+		{name: "kept, the salt left out", tamper: func(_ *sample, r *Receipt) { *r = r.WithoutSalt() }, want: Present},
 		{name: "left out", tamper: func(s *sample, _ *Receipt) { s.lines = slices.Delete(s.lines, i, i+1) }, want: Absent},
 		{name: "another choice, recorded anew", tamper: func(s *sample, _ *Receipt) {
 			s.lines[i].Choice = "abstain"

@@ -94,7 +94,7 @@ func (s *sample) vote(draw *mathrand.Rand, voter RollLine) {
 			v.DoubleCheck = draw.IntN(2) == 0
 			if draw.IntN(4) == 0 {
 				v.Choice, v.Items = vote.Invalid, nil
-				v.InvalidReason = model.Enterable[draw.IntN(len(model.Enterable))]
+				v.InvalidReason = model.EnterableInvalidReasons[draw.IntN(len(model.EnterableInvalidReasons))]
 			}
 		}
 		if disputed, waiting := ledger.OpenConflict().Version, ledger.Unconfirmed().Version; max(disputed, waiting) > 0 &&

@@ -154,7 +154,7 @@ func Recount(items []Item, roll []RollLine, lines []BallotLine) Tally {
 
 func newTally(items []Item) Tally {
 	t := Tally{Items: []ItemTally{}}
-	for _, reason := range model.Enterable {
+	for _, reason := range model.EnterableInvalidReasons {
 		t.ByReason = append(t.ByReason, ReasonTally{Reason: reason})
 	}
 	for _, channel := range []vote.Channel{vote.Online, vote.Paper, vote.Proxy} {

@@ -28,16 +28,16 @@ func (b *Bundle) Verify(trusted *PublicKey) Report {
 	c := &check{Bundle: b, found: findings{list: slices.Clone(b.found.list), further: b.found.further}}
 	c.checkFiles()
 	c.checkSignature(trusted)
-	report := Report{Sealed: b.sealed, Pinned: trusted != nil}
+	report := Report{Sealed: b.sealed, HasTrustedKey: trusted != nil}
 	if b.legible {
 		c.checkMotion()
 		c.checkRule()
 		c.checkQuestions()
-		c.rollLines()
-		c.walkBack()
-		c.ballotLines()
+		c.checkRollLines()
+		c.checkCorrections()
+		c.checkBallotLines()
 		c.checkMarks()
-		c.latePapers()
+		c.checkLatePapers()
 		c.remarkOnIncidents()
 		counted := composeAs(b.sealed.Format, b.sealed.Motion, b.sealed.Rule.VoteRule(), b.roll, b.corrections,
 			b.ballots, b.sealed.receiptLog())
@@ -143,7 +143,7 @@ func (c *check) checkRule() {
 	}
 }
 
-func (c *check) rollLines() {
+func (c *check) checkRollLines() {
 	for i, l := range c.roll {
 		where := lineName(rollFile, c.rollAt[i])
 		switch {

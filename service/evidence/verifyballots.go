@@ -10,8 +10,8 @@ import (
 	"gongdi/model/rule/vote"
 )
 
-// ballotLines verifies every ballot line, and then each voter's sequence of versions.
-func (c *check) ballotLines() {
+// checkBallotLines verifies every ballot line, and then each voter's sequence of versions.
+func (c *check) checkBallotLines() {
 	areas := c.areasOverTime()
 	offered := map[string]bool{}
 	for _, item := range c.sealed.Motion.Items {
@@ -65,19 +65,20 @@ func isPlausible(v Version) bool {
 	known := v.Version > 0 && slices.Contains([]vote.Channel{vote.Online, vote.Paper, vote.Proxy}, v.Channel) &&
 		slices.Contains([]vote.Choice{vote.Agree, vote.Oppose, vote.Abstain, vote.Invalid}, v.Choice)
 	if v.Word != vote.Ballot {
-		return known && plausibleWord(v)
+		return known && isPlausibleDecision(v)
 	}
 	if v.Confirms != 0 {
 		return known && 0 < v.Confirms && v.Confirms < v.Version
 	}
 	if v.Choice == vote.Invalid {
-		return known && v.Channel != vote.Online && slices.Contains(model.Enterable, v.InvalidReason)
+		return known && v.Channel != vote.Online && slices.Contains(model.EnterableInvalidReasons, v.InvalidReason)
 	}
 	return known && v.InvalidReason == model.InvalidNone
 }
 
-// plausibleWord is isPlausible for a version that is a decision about another one, such as a dispute or a retraction.
-func plausibleWord(v Version) bool {
+// isPlausibleDecision is isPlausible for a version that is a decision about another one, such as a dispute or a
+// retraction.
+func isPlausibleDecision(v Version) bool {
 	earlier := 0 < v.Confirms && v.Confirms < v.Version
 	switch v.Word {
 	case vote.Dispute:

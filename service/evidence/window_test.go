@@ -55,7 +55,7 @@ func TestAClockThatWentBackIsRemarkedNotBlamed(t *testing.T) {
 	}
 	slices.SortFunc(s.lines, byTime)
 	report := verify(t, s.bundle(t), s.key.Public())
-	if !report.Sound() || !slices.Equal(codes(report.Remarks), []string{"time_backwards"}) {
+	if !report.IsValid() || !slices.Equal(codes(report.Remarks), []string{"time_backwards"}) {
 		t.Errorf("%v %v", report.Findings, report.Remarks)
 	}
 }

@@ -13,7 +13,7 @@ import (
 // MostRoundedUp returns the largest cash receipt that can be entered on a home's pledge of its lift share (分摊额),
 // including an overpayment of up to model.MostAboveShare that the clerk confirms. It returns 0 for any other pledge.
 // entered lists the pledge's receipts that await their second check (复核).
-func (p *Pledged) MostRoundedUp(entered []model.PledgePart) quantity.Fen {
+func (p *PledgeView) MostRoundedUp(entered []model.PledgePart) quantity.Fen {
 	var open quantity.Fen // negative if the home has overpaid
 	switch st := p.Standing; {
 	case p.PurposeType != model.ForLift || p.PropertyID == "" || p.IsGift():
@@ -41,7 +41,7 @@ func (s *Service) chooseReceiptCheck(e Entry) voucherCheck {
 
 // checkRoundedUp validates a receipt like checkReceivable, but lets a cash payment exceed a lift share by a limited
 // amount. It stores the excess in the voucher's AboveShare.
-func (s *Service) checkRoundedUp(tx *gorm.DB, p *Pledged, part model.PledgePart, v *model.Voucher) error {
+func (s *Service) checkRoundedUp(tx *gorm.DB, p *PledgeView, part model.PledgePart, v *model.Voucher) error {
 	refusal := s.checkReceivable(tx, p, part, v)
 	if !errors.Is(refusal, ErrAbovePledge) || v.Source != model.Cash {
 		return refusal
@@ -55,7 +55,7 @@ func (s *Service) checkRoundedUp(tx *gorm.DB, p *Pledged, part model.PledgePart,
 		return refusal
 	}
 	if v.Amount > most {
-		tooMuch := ErrAbovePledge.Carrying("at_most_fen", int64(most))
+		tooMuch := ErrAbovePledge.WithExtra("at_most_fen", int64(most))
 		tooMuch.Detail = fmt.Sprintf("每户合计最多比应出多收 %s 元，这一笔最多 %s 元", model.MostAboveShare, most)
 		return tooMuch
 	}

@@ -12,7 +12,7 @@ import (
 
 // MayAdvance returns how much of a lift pledge's housing fund (公积金) part the home can still pay in cash instead. The
 // fund usually reimburses the owner afterwards.
-func (p *Pledged) MayAdvance() quantity.Fen {
+func (p *PledgeView) MayAdvance() quantity.Fen {
 	if p.PurposeType != model.ForLift || p.Standing.Ended || p.Standing.Settled != nil {
 		return 0
 	}
@@ -21,7 +21,7 @@ func (p *Pledged) MayAdvance() quantity.Fen {
 
 // advanceHousingFund moves an amount from a pledge's housing fund (公积金) part to its cash part, as far as the cash
 // receipt v needs it, and stores the changed parts.
-func advanceHousingFund(tx *gorm.DB, p *Pledged, v *model.Voucher) error {
+func advanceHousingFund(tx *gorm.DB, p *PledgeView, v *model.Voucher) error {
 	if v.Kind != model.Receipt || v.Source != model.Cash || p.MayAdvance() == 0 {
 		return nil
 	}

@@ -21,13 +21,13 @@ func (b BillState) IsAsked() bool { return b == BillDue || b == BillNotFound }
 
 // BillState returns the pledge's payment state for the resident who is viewing it, or "" if that resident has nothing
 // to pay now.
-func (p *Pledged) BillState() BillState {
+func (p *PledgeView) BillState() BillState {
 	switch {
 	case p.Own == nil || !p.Own.isDebtor && !p.Own.isRelative || p.MoneyToCome() == 0:
 		return ""
 	case p.MoneyToAsk() == 0:
 		return BillChecking
-	case model.IsResting(p.SaidPaidOn, p.Own.today):
+	case model.IsPaymentRequestSuspended(p.SaidPaidOn, p.Own.today):
 		return BillSaidPaid
 	case p.SaidPaidOn != "":
 		return BillNotFound
@@ -40,21 +40,21 @@ func (p *Pledged) BillState() BillState {
 
 // isAcceptedGift reports whether the pledge is a gift to an estate that the office has confirmed or partly booked. Such
 // a gift can be paid without a due date or a payment account.
-func (p *Pledged) isAcceptedGift() bool {
+func (p *PledgeView) isAcceptedGift() bool {
 	isAccepted := p.Stage == model.PledgeConfirmed || p.Standing.Received > 0
 	return p.IsOffer() && p.IsGift() && isAccepted
 }
 
 // MoneyToAsk returns the money still to be paid on the pledge, less the receipts that await their second check.
-func (p *Pledged) MoneyToAsk() quantity.Fen { return max(p.MoneyToCome()-p.arrivingMoney, 0) }
+func (p *PledgeView) MoneyToAsk() quantity.Fen { return max(p.MoneyToCome()-p.arrivingMoney, 0) }
 
 // IsReadByRelative reports whether the resident who reads a pledge is a relative of the owner who owes it.
-func (p *Pledged) IsReadByRelative() bool { return p.Own != nil && p.Own.isRelative }
+func (p *PledgeView) IsReadByRelative() bool { return p.Own != nil && p.Own.isRelative }
 
 // showBillToRelative returns the pledge p, marked as viewed by a relative, if the resident is a verified family member
 // of the home and the home itself owes p. Otherwise it returns nil, as it does for a gift or for a debt that stayed
 // with a seller.
-func (h *household) showBillToRelative(residentID string, p *Pledged) *Pledged {
+func (h *household) showBillToRelative(residentID string, p *PledgeView) *PledgeView {
 	a := h.AccountOf(residentID)
 	isRelative := a != nil && a.Active && a.Relation == model.RelationFamily
 	if !isRelative || h.isPersonal(&p.Pledge) || p.KeptBy != "" || !h.isAgreed(p) {

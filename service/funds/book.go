@@ -88,11 +88,11 @@ func (s *Service) checkStillAllowed(tx *gorm.DB, v *model.Voucher, what []bookin
 	balance, err := s.fundBalance(tx, v.PropertyID)
 	switch {
 	case errors.Is(err, errNoBalance):
-		return ErrAboveBalance.Carrying("at_most_fen", 0)
+		return ErrAboveBalance.WithExtra("at_most_fen", 0)
 	case err != nil:
 		return err
 	case drawn > balance:
-		return ErrAboveBalance.Carrying("at_most_fen", int64(balance))
+		return ErrAboveBalance.WithExtra("at_most_fen", int64(balance))
 	}
 	if err := tx.Exec("UPDATE maintenance_balances SET balance = balance - ? WHERE property_id = ?", drawn,
 		v.PropertyID).Error; err != nil {

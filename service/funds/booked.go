@@ -34,7 +34,7 @@ func (s *Service) notifyOfBooking(tx *gorm.DB, v *model.Voucher) error {
 	if v.Source == model.InKind {
 		return nil
 	}
-	residents, err := s.ResidentsToTell(tx, rows)
+	residents, err := s.ListHolderResidents(tx, rows)
 	if err != nil {
 		return err
 	}

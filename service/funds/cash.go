@@ -60,7 +60,7 @@ func (s *Service) ReadReceivables(ctx context.Context, ids []string) (map[string
 	return found, nil
 }
 
-func newReceivable(p *Pledged, collected *dues.AskedPledge, entered []model.PledgePart) Receivable {
+func newReceivable(p *PledgeView, collected *dues.AskedPledge, entered []model.PledgePart) Receivable {
 	st := p.Standing
 	r := Receivable{Asked: st.Pledged, Open: max(st.StillToCome(), st.lateBalance())}
 	r.MostRoundedUp = p.MostRoundedUp(entered)
@@ -123,5 +123,5 @@ func (s *Service) rejectReplaced(ctx context.Context, tx *gorm.DB, caller model.
 	if err := s.RejectIn(tx, caller, rows[0]); err != nil {
 		return err
 	}
-	return s.Audit.RecordOn(ctx, tx, caller, model.KeepFunds, FilesOf(id).In(rows[0].AreaCode), "reject", "改正后重新登记")
+	return s.Audit.RecordOn(ctx, tx, caller, model.EnterFunds, FilesOf(id).In(rows[0].AreaCode), "reject", "改正后重新登记")
 }

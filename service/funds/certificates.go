@@ -34,22 +34,22 @@ const (
 // the payer has pledged and paid for the same home and purpose. The export is recorded in the audit log.
 func (s *Service) Certificate(ctx context.Context, caller model.Caller,
 	of *model.Pledge) ([]document.Certificate, error) {
-	out, err := s.OwnCertificate(ctx, caller, of)
+	out, err := s.BuildCertificates(ctx, caller, of)
 	if err != nil {
 		return nil, err
 	}
 	return out, s.RecordExport(ctx, caller, model.PrintPapers, AboutPledge(of.ID), of.AreaCode)
 }
 
-// OwnCertificate returns a pledge's contribution certificates (出资证明) like Certificate, but writes no audit record. A
+// BuildCertificates returns a pledge's contribution certificates (出资证明) like Certificate, but writes no audit record. A
 // resident gets only their own certificate, with the names of co-payers masked.
-func (s *Service) OwnCertificate(ctx context.Context, caller model.Caller,
+func (s *Service) BuildCertificates(ctx context.Context, caller model.Caller,
 	of *model.Pledge) ([]document.Certificate, error) {
 	from, args := pledgesOfOne, []any{of.ID}
 	if of.PropertyID != "" {
 		from, args = pledgesOfHome, []any{of.PurposeType, of.PurposeID, of.PropertyID}
 	}
-	rows, _, err := s.listPledges(ctx, from, args, 0, MostPrinted)
+	rows, _, err := s.listPledges(ctx, from, args, 0, MaxPrintedRows)
 	if err != nil {
 		return nil, err
 	}
@@ -64,9 +64,9 @@ func (s *Service) OwnCertificate(ctx context.Context, caller model.Caller,
 // records the export in the audit log.
 func (s *Service) CertificatesFor(ctx context.Context, caller model.Caller,
 	p *Purpose) ([]document.Certificate, error) {
-	rows, total, err := s.PledgesTo(ctx, p.Purpose, 0, MostRows)
+	rows, total, err := s.PledgesTo(ctx, p.Purpose, 0, MaxWorkbookRows)
 	if err == nil {
-		err = CheckRowCount(total, MostRows)
+		err = CheckRowCount(total, MaxWorkbookRows)
 	}
 	if err != nil {
 		return nil, err
@@ -84,7 +84,7 @@ func (s *Service) CertificatesFor(ctx context.Context, caller model.Caller,
 
 // makeCertificates builds one contribution certificate for each payer, in the order of their first pledges. If pledgeID
 // is not empty, it includes only the payers of that pledge.
-func (s *Service) makeCertificates(ctx context.Context, caller model.Caller, p *Purpose, rows []Pledged,
+func (s *Service) makeCertificates(ctx context.Context, caller model.Caller, p *Purpose, rows []PledgeView,
 	pledgeID string) ([]document.Certificate, error) {
 	db := s.DB.Read(ctx)
 	whole, state, err := s.certificateFrame(db, caller, p)
@@ -95,7 +95,7 @@ func (s *Service) makeCertificates(ctx context.Context, caller model.Caller, p *
 	if err != nil {
 		return nil, err
 	}
-	moved, err := movedFor(db, rows)
+	moved, err := readBookedVouchers(db, rows)
 	if err != nil {
 		return nil, err
 	}
@@ -107,7 +107,7 @@ func (s *Service) makeCertificates(ctx context.Context, caller model.Caller, p *
 		c, first := whole, group[0].pledge
 		h := homes[first.PropertyID]
 		c.Number, c.Home = certificateNumber(group[0], h), first.Label
-		c.Owners = []string{contributorName(first.Contributor, first.Called)}
+		c.Owners = []string{contributorName(first.Contributor, first.ContributorName)}
 		if h != nil {
 			c.Owners = h.listNames(group[0].payer, func(m *registry.Member) bool { return h.mayReadName(caller, m) })
 		}
@@ -188,14 +188,14 @@ func certificateNumber(c *contribution, h *household) string {
 const movedForPledges = `SELECT * FROM vouchers WHERE pledge_id IN ? AND stage = 'booked'
 AND kind IN ('receipt', 'refund') ORDER BY on_date, checked_at, id`
 
-// movedFor returns the booked receipts and refunds of the given pledges, by pledge id.
-func movedFor(db *gorm.DB, of []Pledged) (map[string][]model.Voucher, error) {
+// readBookedVouchers returns the booked receipts and refunds of the given pledges, by pledge id.
+func readBookedVouchers(db *gorm.DB, of []PledgeView) (map[string][]model.Voucher, error) {
 	ids := make([]string, 0, len(of))
 	for i := range of {
 		ids = append(ids, of[i].ID)
 	}
 	out := map[string][]model.Voucher{}
-	for some := range slices.Chunk(ids, atOnce) {
+	for some := range slices.Chunk(ids, maxIDsPerQuery) {
 		var rows []model.Voucher
 		if err := db.Raw(movedForPledges, some).Scan(&rows).Error; err != nil {
 			return nil, fmt.Errorf("read what came in for pledges: %w", err)

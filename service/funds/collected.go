@@ -29,8 +29,8 @@ var (
 // amounts paid plus the rest of the promise. So a home that promised nothing never has an outstanding amount.
 
 // NewHomePledge makes the pledge of a home in a collection, without storing it.
-func NewHomePledge(c *model.Collection, id, propertyID, label string) *Pledged {
-	return &Pledged{CollectionTitle: c.Title, Pledge: model.Pledge{
+func NewHomePledge(c *model.Collection, id, propertyID, label string) *PledgeView {
+	return &PledgeView{CollectionTitle: c.Title, Pledge: model.Pledge{
 		ID: id, PurposeType: model.ForEstate, PurposeID: c.EstateID, EstateID: c.EstateID, AreaCode: c.AreaCode,
 		CollectionID: c.ID, Contributor: model.Household, PropertyID: propertyID, Label: label, Stage: model.PledgeMade,
 	}}
@@ -38,8 +38,8 @@ func NewHomePledge(c *model.Collection, id, propertyID, label string) *Pledged {
 
 // storeHomePledge creates a home's pledge in a collection (筹资) if none exists. If the author is a resident, it stores
 // them on the pledge. The caller must call SetPromise afterwards.
-func (s *Service) storeHomePledge(tx *gorm.DB, p *Pledged, by author) error {
-	if err := registry.CheckLiving(s.DB, tx, p.PropertyID); err != nil {
+func (s *Service) storeHomePledge(tx *gorm.DB, p *PledgeView, by author) error {
+	if err := registry.CheckNotRetired(s.DB, tx, p.PropertyID); err != nil {
 		return err
 	}
 	stored, err := readPledge(tx, pledgeByID, p.ID)
@@ -129,14 +129,14 @@ func (s *Service) enterCollected(ctx context.Context, tx *gorm.DB, caller model.
 
 // admitPayment validates a home's payment to a collection, and creates the home's pledge if it has none. It writes
 // nothing until all checks have passed, because the import of a bank statement continues after a rejected row.
-func (s *Service) admitPayment(tx *gorm.DB, c *model.Collection, h *dues.AskedHome, p *Pledged,
+func (s *Service) admitPayment(tx *gorm.DB, c *model.Collection, h *dues.AskedHome, p *PledgeView,
 	v *model.Voucher) error {
 	if err := s.assignVoucher(tx, v, p, cmp.Or(v.Source, model.Cash)); err != nil {
 		return err
 	}
 	switch {
 	case h.AwaitsRefunds && !h.MayPayLate():
-		return ErrCollectionNotOpen.Saying("这项筹资已经结束。还有交款要登记的，请先点“恢复筹资”")
+		return ErrCollectionNotOpen.WithDetail("这项筹资已经结束。还有交款要登记的，请先点“恢复筹资”")
 	case c.Stage != model.CollectionOpen && !h.MayPayLate():
 		return ErrCollectionNotOpen
 	case !householdsSources[v.Source]:
@@ -156,7 +156,7 @@ func (s *Service) admitPayment(tx *gorm.DB, c *model.Collection, h *dues.AskedHo
 	return s.storeHomePledge(tx, p, author{staff: v.EnteredBy})
 }
 
-func (s *Service) admitRefund(tx *gorm.DB, c *model.Collection, p *Pledged, v *model.Voucher) error {
+func (s *Service) admitRefund(tx *gorm.DB, c *model.Collection, p *PledgeView, v *model.Voucher) error {
 	account, err := dues.ReadAccount(tx, c, "")
 	if err != nil {
 		return err
@@ -192,9 +192,9 @@ func checkCollectedRefund(a *dues.Account, c *model.Collection, v *model.Voucher
 	case v.Source == model.InKind:
 		return errLabourRefund
 	case v.Amount > own.Held():
-		return ErrAboveReceived.Carrying("at_most_fen", int64(max(own.RefundDue, 0)))
+		return ErrAboveReceived.WithExtra("at_most_fen", int64(max(own.RefundDue, 0)))
 	case v.Amount > own.RefundDue && (c.EndedAt != nil || a.SumLeft() < held):
-		return ErrAboveRemainder.Carrying("at_most_fen", int64(own.RefundDue))
+		return ErrAboveRemainder.WithExtra("at_most_fen", int64(own.RefundDue))
 	}
 	return nil
 }
@@ -239,9 +239,9 @@ func (s *Service) followCollections(tx *gorm.DB, v *model.Voucher) error {
 	return dues.NotifyBooked(tx, c, h, v, s.Now())
 }
 
-// standCollected completes, in place, the pledges that belong to a collection (筹资): it sets the collection's title,
+// applyCollections completes, in place, the pledges that belong to a collection (筹资): it sets the collection's title,
 // whether payment is paused or the pledge has lapsed, and any refund due.
-func standCollected(tx *gorm.DB, all []Pledged) error {
+func applyCollections(tx *gorm.DB, all []PledgeView) error {
 	var ids []string
 	for i := range all {
 		if all[i].CollectionID != "" {

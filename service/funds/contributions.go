@@ -11,7 +11,7 @@ import (
 
 // contribution is one payer's portion of one pledge: the amounts pledged and the vouchers.
 type contribution struct {
-	pledge   *Pledged
+	pledge   *PledgeView
 	payer    model.Payer
 	holds    bool // the payer is the pledge's holder, who owes the rest and gets any refund
 	pledged  map[model.Source]quantity.Fen
@@ -21,7 +21,7 @@ type contribution struct {
 
 // splitPledge divides a pledge among its payers, with the current holder last. Amounts paid by other payers count as
 // pledged by them, and the rest as pledged by the holder. h is nil if the contributor is not a household.
-func splitPledge(p *Pledged, h *household, moved []model.Voucher) []*contribution {
+func splitPledge(p *PledgeView, h *household, moved []model.Voucher) []*contribution {
 	holder := &contribution{pledge: p, holds: true, pledged: map[model.Source]quantity.Fen{}}
 	for _, part := range p.Parts {
 		if !p.Standing.isOver() {
@@ -72,7 +72,7 @@ func (c *contribution) isShownTo(caller model.Caller, h *household) bool {
 }
 
 // groupContributions returns the contributions that the caller may see, grouped by home and payer.
-func groupContributions(caller model.Caller, rows []Pledged, homes map[string]*household,
+func groupContributions(caller model.Caller, rows []PledgeView, homes map[string]*household,
 	moved map[string][]model.Voucher) (groups [][]*contribution) {
 	places := map[string]int{}
 	for i := range rows {

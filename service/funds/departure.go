@@ -8,9 +8,9 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// KeepPledges runs when an owner's sale, death or other departure is recorded (变更登记). It changes no data, and only adds
-// a line to the record's description saying how many of the homes' pledges stay unchanged.
-var KeepPledges = endings.Consequence{
+// DescribeUnchangedPledges runs when an owner's sale, death or other departure is recorded (变更登记). It changes no data,
+// and only adds a line to the record's description saying how many of the homes' pledges stay unchanged.
+var DescribeUnchangedPledges = endings.Consequence{
 	Tables: "pledges",
 	Apply: registry.WithDeparture(func(r *endings.Run, d *registry.Departure) error {
 		const unchanged = "property_id IN ? AND stage <> 'withdrawn' AND lapse <> ?"

@@ -23,7 +23,7 @@ func NarrowToDoor[T any](ctx context.Context, db *store.DB, estateID, door strin
 		return nil, "", err
 	}
 	byHome := store.GroupBy(rows, homeOf)
-	var fits []address.Fit
+	var fits []address.MatchLevel
 	for _, home := range found {
 		if own := byHome[home.ID]; own != nil {
 			fitting = append(fitting, own...)

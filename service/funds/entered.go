@@ -18,7 +18,7 @@ func DescribeEntry(p *model.Pledge, promise string) messages.Notification {
 }
 
 // notifyOfPledge tells a home's owners with verified accounts about a pledge that staff entered for the home.
-func (s *Service) notifyOfPledge(tx *gorm.DB, p *Pledged) error {
+func (s *Service) notifyOfPledge(tx *gorm.DB, p *PledgeView) error {
 	if p.PropertyID == "" {
 		return nil
 	}
@@ -35,7 +35,7 @@ func (s *Service) notifyOfPledge(tx *gorm.DB, p *Pledged) error {
 
 // notifyOfTakingBack notifies a home's verified owners that a clerk has withdrawn the lift pledge that staff had
 // entered for the home.
-func (s *Service) notifyOfTakingBack(tx *gorm.DB, p *Pledged) error {
+func (s *Service) notifyOfTakingBack(tx *gorm.DB, p *PledgeView) error {
 	n := newNoteMessage(model.Object{Type: "lift_plan", ID: p.PurposeID},
 		fmt.Sprintf(noteTakenBack, p.Label, "装电梯愿意出"+p.sumParts().Words()))
 	return registry.SendToOwners(tx, p.PropertyID, n, s.Now())

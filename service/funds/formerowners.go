@@ -42,7 +42,7 @@ func (h *household) isOfFormerOwner(p *model.Pledge) bool {
 
 // isEndedIntention reports whether a pledge ended without ever being signed or paid, so that it was only a statement of
 // intent. A pledge created by a signature has neither AsOwner nor CreatedBy set.
-func (p *Pledged) isEndedIntention() bool {
+func (p *PledgeView) isEndedIntention() bool {
 	isUnsigned := p.AsOwner || p.CreatedBy != "" || Lapse(p.Lapse) == LapseOwnerLeft
 	return isUnsigned && p.Standing.Ended && p.Standing.Received == 0 && p.Standing.Settlement == nil
 }

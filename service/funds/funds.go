@@ -84,7 +84,7 @@ func (s *Service) FindForResident(ctx context.Context, caller model.Caller, of m
 		return nil, err
 	}
 	if p.Type == model.ForLift {
-		_, err = s.Lifts.TiesTo(ctx, caller, p.UnitID)
+		_, err = s.Lifts.ListBindings(ctx, caller, p.UnitID)
 		return p, err
 	}
 	if lives, err := registry.LivesIn(s.DB.Read(ctx), caller.ID, p.EstateID, s.Now()); err != nil || !lives {
@@ -93,9 +93,10 @@ func (s *Service) FindForResident(ctx context.Context, caller model.Caller, of m
 	return p, nil
 }
 
-// TieTo returns the calling resident's binding (绑定) to a home, preferring a binding as owner. It returns a validation
-// error if the resident is not bound to the home.
-func (s *Service) TieTo(ctx context.Context, caller model.Caller, propertyID string) (*registry.BoundHome, error) {
+// FindBinding returns the calling resident's binding (绑定) to a home, preferring a binding as owner. It returns a
+// validation error if the resident is not bound to the home.
+func (s *Service) FindBinding(ctx context.Context, caller model.Caller,
+	propertyID string) (*registry.BoundHome, error) {
 	homes, err := registry.HomesBoundTo(s.DB.Read(ctx), caller.ID, s.Now())
 	if err != nil {
 		return nil, err
@@ -118,7 +119,7 @@ func (s *Service) LockLedger(tx *gorm.DB, of model.Purpose) error {
 	if err := figurelog.RecordPurpose(tx, of); err != nil {
 		return err
 	}
-	err := s.DB.HoldRows(tx, "ledgers", "purpose_type = ? AND purpose_id = ?", of.Type, of.ID)
+	err := s.DB.LockRows(tx, "ledgers", "purpose_type = ? AND purpose_id = ?", of.Type, of.ID)
 	if err != nil || of.Type != model.ForLift {
 		return err
 	}

@@ -385,7 +385,7 @@ func (h *history) agrees() {
 	if p := promised[model.Cash]; p.Pledged != pledged || p.Paid > p.Pledged {
 		h.Errorf("%+v is pledged in cash, computed %s", p, pledged)
 	}
-	odd, err := h.s.Unbalanced(ctx)
+	odd, err := h.s.ListUnbalancedVouchers(ctx)
 	h.must(err)
 	if len(odd) > 0 {
 		h.Errorf("vouchers that do not balance: %v", odd)
@@ -399,7 +399,7 @@ var amountOfExpense = regexp.MustCompile(`(?m)^\| \d{4}-\d\d-\d\d \| .* \| ([\d,
 func (h *history) noticeAgrees(want Total) {
 	at, err := h.s.PurposeOf(h.t.Context(), h.clerk, h.purpose(), "")
 	h.must(err)
-	text, err := h.s.accountOf(h.t.Context(), at)
+	text, err := h.s.composeAccountNotice(h.t.Context(), at)
 	h.must(err)
 	listed := quantity.Fen(0)
 	for _, row := range amountOfExpense.FindAllStringSubmatch(text, -1) {

@@ -81,7 +81,7 @@ func (s *Service) resumeLapsed(tx *gorm.DB, row *model.Pledge, parts []model.Ple
 	if err != nil {
 		return false, err
 	}
-	name, err := s.Vault.Reveal(PledgeName, row.Name)
+	name, err := s.Vault.Decrypt(PledgeName, row.Name)
 	if err != nil {
 		return false, fmt.Errorf("read who makes a pledge: %w", err)
 	}
@@ -90,7 +90,7 @@ func (s *Service) resumeLapsed(tx *gorm.DB, row *model.Pledge, parts []model.Ple
 		if old.Lapse == "" || old.Contributor != row.Contributor || old.sumPaid() == 0 || old.checkRaised(parts) != nil {
 			continue
 		}
-		oldName, err := s.Vault.Reveal(PledgeName, old.Name)
+		oldName, err := s.Vault.Decrypt(PledgeName, old.Name)
 		if err != nil {
 			return false, fmt.Errorf("read who made pledge %s: %w", old.ID, err)
 		}

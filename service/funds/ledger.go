@@ -72,10 +72,10 @@ func (s *Service) Ledger(ctx context.Context, f Filter, offset, limit int) ([]Le
 		return nil, 0, fmt.Errorf("list a ledger: %w", err)
 	}
 	for i := range rows {
-		if rows[i].CalledBy, err = s.Vault.Reveal(PledgeName, rows[i].CalledBy); err != nil {
+		if rows[i].CalledBy, err = s.Vault.Decrypt(PledgeName, rows[i].CalledBy); err != nil {
 			return nil, 0, fmt.Errorf("read who contributed: %w", err)
 		}
-		if rows[i].Payee, err = s.Vault.Reveal(voucherPayee, rows[i].Payee); err != nil {
+		if rows[i].Payee, err = s.Vault.Decrypt(voucherPayee, rows[i].Payee); err != nil {
 			return nil, 0, fmt.Errorf("read whom was paid: %w", err)
 		}
 	}
@@ -197,9 +197,9 @@ FROM ledger_lines l WHERE l.voucher_id = v.id)
 UNION SELECT l.voucher_id FROM ledger_lines l JOIN vouchers v ON v.id = l.voucher_id
 WHERE v.stage NOT IN ('booked', 'reversed')`
 
-// Unbalanced returns the ids of vouchers whose debits and credits differ, or whose ledger lines do not match their
-// stage. It returns none for a consistent ledger.
-func (s *Service) Unbalanced(ctx context.Context) ([]string, error) {
+// ListUnbalancedVouchers returns the ids of vouchers whose debits and credits differ, or whose ledger lines do not
+// match their stage. It returns none for a consistent ledger.
+func (s *Service) ListUnbalancedVouchers(ctx context.Context) ([]string, error) {
 	var ids []string
 	if err := s.DB.Read(ctx).Raw(unbalancedVouchers).Scan(&ids).Error; err != nil {
 		return nil, fmt.Errorf("prove the ledger: %w", err)

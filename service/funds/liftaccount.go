@@ -19,7 +19,7 @@ type fenBySource = map[model.Source]quantity.Fen
 type LiftAccount struct {
 	state     *planState
 	agreed    *lifts.Agreed // nil if no agreement ever came into force
-	pledges   []Pledged
+	pledges   []PledgeView
 	parties   []*party
 	spent     map[string]quantity.Fen // money spent, by source; excludes labour and goods
 	held      fenBySource             // money in the account, by source; excludes labour and goods
@@ -33,7 +33,7 @@ type LiftAccount struct {
 type party struct {
 	settle.Party
 	label    string
-	pledge   *Pledged // the pledge on which the party's payments are booked
+	pledge   *PledgeView // the pledge on which the party's payments are booked
 	holdings []holding
 	excess   quantity.Fen // the amount paid beyond the party's valid pledges
 	claim    quantity.Fen // the refund owed to the party; negative if it has paid too little
@@ -47,7 +47,7 @@ type party struct {
 
 // holding is the money that one pledge has paid from one source, less refunds.
 type holding struct {
-	pledge *Pledged
+	pledge *PledgeView
 	source model.Source
 	fen    quantity.Fen
 }
@@ -103,7 +103,7 @@ func (s *Service) readAccountIn(tx *gorm.DB, state *planState) (*LiftAccount, er
 	if err != nil {
 		return nil, fmt.Errorf("read the pledges to lift plan %s: %w", a.planID(), err)
 	}
-	if a.pledges, err = s.standEach(tx, rows, map[string]*planState{a.planID(): state}); err != nil {
+	if a.pledges, err = s.computeOwnStates(tx, rows, map[string]*planState{a.planID(): state}); err != nil {
 		return nil, err
 	}
 	if err := a.readBookings(tx, a.groupPledges()); err != nil {
@@ -140,8 +140,8 @@ func (a *LiftAccount) findParty(id string) *party {
 }
 
 // FindPledge returns a pledge of the account, or nil.
-func (a *LiftAccount) FindPledge(id string) *Pledged {
-	if i := slices.IndexFunc(a.pledges, func(p Pledged) bool { return p.ID == id }); i >= 0 {
+func (a *LiftAccount) FindPledge(id string) *PledgeView {
+	if i := slices.IndexFunc(a.pledges, func(p PledgeView) bool { return p.ID == id }); i >= 0 {
 		return &a.pledges[i]
 	}
 	return nil
@@ -155,7 +155,7 @@ func (a *LiftAccount) addParty(p settle.Party, label string) *party {
 
 // addGiver adds the contributor of a pledge to the account as an outside party, and returns that party. Its label names
 // no home and no person, because the settlement is posted in the stairwell.
-func (a *LiftAccount) addGiver(p *Pledged) *party {
+func (a *LiftAccount) addGiver(p *PledgeView) *party {
 	giver := a.addParty(settle.Party{ID: p.ID, Outside: true, Recalled: p.Standing.Ended}, ContributorWords[p.Contributor])
 	if giver.pledge = p; p.Contributor == model.Household {
 		giver.label = "住户捐资"
@@ -194,7 +194,7 @@ func (a *LiftAccount) groupPledges() map[string]*party {
 
 // rankPledge returns a pledge's priority among the pledges of one home. Further payments go to the pledge with the
 // highest rank.
-func rankPledge(p *Pledged) int {
+func rankPledge(p *PledgeView) int {
 	switch {
 	case !p.Standing.Ended:
 		return 3
@@ -206,7 +206,7 @@ func rankPledge(p *Pledged) int {
 	return 0
 }
 
-func (a *LiftAccount) addPayments(payer *party, p *Pledged) {
+func (a *LiftAccount) addPayments(payer *party, p *PledgeView) {
 	earlier := payer.excess
 	if payer.excess = 0; !p.Standing.Ended {
 		payer.excess = -p.Standing.Pledged
@@ -293,7 +293,7 @@ func (a *LiftAccount) toBasis(unpaid quantity.Fen) settle.Account {
 
 // applyLiftAccounts updates the parts and states of lift pledges according to their lift's settlement and to the
 // refunds that its account can pay.
-func (s *Service) applyLiftAccounts(tx *gorm.DB, all []Pledged, states map[string]*planState) error {
+func (s *Service) applyLiftAccounts(tx *gorm.DB, all []PledgeView, states map[string]*planState) error {
 	for planID, state := range states {
 		if state == nil {
 			continue
@@ -302,7 +302,7 @@ func (s *Service) applyLiftAccounts(tx *gorm.DB, all []Pledged, states map[strin
 		if err != nil {
 			return err
 		}
-		hasClaim := func(p Pledged) bool { return p.PurposeID == planID && p.Standing.RefundDue > 0 }
+		hasClaim := func(p PledgeView) bool { return p.PurposeID == planID && p.Standing.RefundDue > 0 }
 		if !settled && !state.Plan.IsJoining() && !slices.ContainsFunc(all, hasClaim) {
 			continue
 		}

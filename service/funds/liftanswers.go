@@ -29,7 +29,7 @@ type LiftAnswer struct {
 }
 
 // isNotedYes reports whether the pledge is a home's agreement to pay its share of a lift, entered by a clerk (代记愿意).
-func (p *Pledged) isNotedYes() bool {
+func (p *PledgeView) isNotedYes() bool {
 	return p.PurposeType == model.ForLift && p.PropertyID != "" && !p.IsGift() && p.CreatedBy != ""
 }
 
@@ -44,7 +44,7 @@ func (s *Service) checkNotDeclined(tx *gorm.DB, p *model.Pledge, parts []model.P
 		return err
 	}
 	if answer := answers[p.PropertyID]; answer.WillPay == model.WouldNotPay && !answer.IsFinal {
-		return ErrHomeHasAnswered.Saying("业主已经自己答复不愿意出，不能代记。改了主意的，请本人在手机上改，或者登记本户的签字")
+		return ErrHomeHasAnswered.WithDetail("业主已经自己答复不愿意出，不能代记。改了主意的，请本人在手机上改，或者登记本户的签字")
 	}
 	return nil
 }
@@ -93,7 +93,7 @@ func (s *Service) readOwnLiftAnswers(db *gorm.DB, reader model.Caller, state *li
 	if err != nil {
 		return nil, err
 	}
-	pledges, err := s.standEach(db, rows, map[string]*planState{state.Plan.Plan.ID: {state}})
+	pledges, err := s.computeOwnStates(db, rows, map[string]*planState{state.Plan.Plan.ID: {state}})
 	for i := range pledges {
 		p := &pledges[i]
 		h := households[p.PropertyID]

@@ -61,11 +61,11 @@ func (s *Service) SumLiftAccounts(tx *gorm.DB, states []lifts.VotedState) (map[s
 			return nil, fmt.Errorf("read the accounts of some lifts: %w", err)
 		}
 	}
-	standings, err := s.standEach(tx, r.pledges, byPlan)
+	standings, err := s.computeOwnStates(tx, r.pledges, byPlan)
 	if err != nil {
 		return nil, err
 	}
-	pledges := store.GroupBy(standings, func(p *Pledged) string { return p.PurposeID })
+	pledges := store.GroupBy(standings, func(p *PledgeView) string { return p.PurposeID })
 	vouchers := store.GroupBy(r.vouchers, func(v *model.Voucher) string { return v.PurposeID })
 	totals := store.GroupBy(r.totals, func(t *liftTotal) string { return t.PurposeID })
 	settlements := store.GroupBy(r.settlements, func(row *model.LiftSettlement) string { return row.PlanID })

@@ -193,9 +193,9 @@ func (a *LiftAccount) checkRefund(v *model.Voucher, entered quantity.Fen) (isDue
 	most := max(st.RefundDue-entered, 0)
 	switch {
 	case v.Amount > st.BySource[v.Source]:
-		return false, ErrAboveReceived.Carrying("at_most_fen", int64(max(st.BySource[v.Source], 0)))
+		return false, ErrAboveReceived.WithExtra("at_most_fen", int64(max(st.BySource[v.Source], 0)))
 	case v.Source == model.InKind && a.Confirmed != nil:
-		refusal := ErrAboveRefundDue.Carrying("at_most_fen", int64(0))
+		refusal := ErrAboveRefundDue.WithExtra("at_most_fen", int64(0))
 		refusal.Detail = "投工、捐物已计入结算的费用，不能退还"
 		return false, refusal
 	case v.Source == model.InKind:
@@ -203,11 +203,11 @@ func (a *LiftAccount) checkRefund(v *model.Voucher, entered quantity.Fen) (isDue
 	case v.Amount <= most || !st.Refund.capped:
 		return v.Amount <= most, nil
 	case v.Amount > sumFen(a.held):
-		return false, ErrAboveAssets.Carrying("at_most_fen", int64(most))
+		return false, ErrAboveAssets.WithExtra("at_most_fen", int64(most))
 	case a.isOutdated():
-		refusal := ErrAboveRefundDue.Carrying("at_most_fen", int64(most))
+		refusal := ErrAboveRefundDue.WithExtra("at_most_fen", int64(most))
 		refusal.Detail = "上次结算已经失效，不能再按它退款，它的待付账单仍须留足；请先重新结算"
 		return false, refusal
 	}
-	return false, ErrAboveRefundDue.Carrying("at_most_fen", int64(most))
+	return false, ErrAboveRefundDue.WithExtra("at_most_fen", int64(most))
 }

@@ -37,7 +37,7 @@ var (
 //
 // Law: 金府办〔2021〕140号 二(四); 《住宅专项维修资金管理办法》: each home's account is its own; 住房公积金 by owners, for a lift at most the own
 // share.
-func (s *Service) checkSourceLimits(tx *gorm.DB, p *Pledged, state *planState, relation model.Relation) error {
+func (s *Service) checkSourceLimits(tx *gorm.DB, p *PledgeView, state *planState, relation model.Relation) error {
 	for i, part := range p.Parts {
 		at := fmt.Sprintf("body.sources[%d].source", i)
 		switch owned := part.Source == model.HousingFund || part.Source == model.MaintenanceFund; {
@@ -72,7 +72,7 @@ func (s *Service) checkSourceLimits(tx *gorm.DB, p *Pledged, state *planState, r
 //
 // Choice: the limit rises to the home's share, which may include compensation, and to the actual cost if that has
 // overrun the plan.
-func (s *Service) checkWithinCost(tx *gorm.DB, p *Pledged, state *planState) error {
+func (s *Service) checkWithinCost(tx *gorm.DB, p *PledgeView, state *planState) error {
 	if state == nil {
 		return nil
 	}
@@ -86,14 +86,14 @@ func (s *Service) checkWithinCost(tx *gorm.DB, p *Pledged, state *planState) err
 	}
 	most = max(most, sumFen(a.spent)+a.unpaidBills())
 	if p.sumParts() > most {
-		return ErrAboveCost.Carrying("at_most_fen", int64(most))
+		return ErrAboveCost.WithExtra("at_most_fen", int64(most))
 	}
 	return nil
 }
 
 // checkWithinShare returns ErrAboveShare if a home pledges more housing fund (公积金) money than its share in a lift. An
 // estate renewal has no such share and is not checked.
-func checkWithinShare(tx *gorm.DB, p *Pledged, part model.PledgePart, state *planState) error {
+func checkWithinShare(tx *gorm.DB, p *PledgeView, part model.PledgePart, state *planState) error {
 	if p.PurposeType != model.ForLift {
 		return nil
 	}
@@ -102,7 +102,7 @@ func checkWithinShare(tx *gorm.DB, p *Pledged, part model.PledgePart, state *pla
 		return err
 	}
 	if share := state.shareOf(p.PropertyID); others+part.Amount > share {
-		return ErrAboveShare.Carrying("at_most_fen", int64(max(share-others, 0)))
+		return ErrAboveShare.WithExtra("at_most_fen", int64(max(share-others, 0)))
 	}
 	return nil
 }
@@ -112,7 +112,7 @@ WHERE p.property_id = ? AND t.source = ? AND p.stage <> 'withdrawn' AND p.id <> 
 
 // pledgedFrom returns the sum that the home of p has pledged from a source in its other pledges that match the SQL
 // condition where.
-func pledgedFrom(tx *gorm.DB, source model.Source, p *Pledged, where string, args ...any) (quantity.Fen, error) {
+func pledgedFrom(tx *gorm.DB, source model.Source, p *PledgeView, where string, args ...any) (quantity.Fen, error) {
 	var sum quantity.Fen
 	err := tx.Raw(pledgedBySource+where, append([]any{p.PropertyID, source, p.ID}, args...)...).Scan(&sum).Error
 	if err != nil {
@@ -135,15 +135,15 @@ func (s *Service) withinSubsidy(tx *gorm.DB, part model.PledgePart, state *planS
 	planned := state.Plan.As.Subsidy + state.Plan.As.Terms.Bill.Other
 	left := max(planned, sumFen(a.spent)+a.unpaidBills()) - promised[model.Fiscal].Pledged
 	if part.Amount > left {
-		return ErrAboveSubsidy.Carrying("at_most_fen", int64(max(left, 0)))
+		return ErrAboveSubsidy.WithExtra("at_most_fen", int64(max(left, 0)))
 	}
 	return nil
 }
 
-func (s *Service) withinBalance(tx *gorm.DB, p *Pledged, part model.PledgePart) error {
+func (s *Service) withinBalance(tx *gorm.DB, p *PledgeView, part model.PledgePart) error {
 	balance, err := s.fundBalance(tx, p.PropertyID)
 	if errors.Is(err, errNoBalance) {
-		refusal := ErrAboveBalance.Carrying("at_most_fen", int64(0))
+		refusal := ErrAboveBalance.WithExtra("at_most_fen", int64(0))
 		refusal.Detail = "本户的维修资金余额尚未登记，须先由社区登记余额，才能用维修资金出资"
 		return refusal
 	}
@@ -151,18 +151,19 @@ func (s *Service) withinBalance(tx *gorm.DB, p *Pledged, part model.PledgePart) 
 		return err
 	}
 	// The balance is debited when a receipt is booked, so it still includes the unpaid amounts of other pledges.
-	others, err := s.openOf(tx, p)
+	others, err := s.sumOpenFundDraws(tx, p)
 	if err != nil {
 		return err
 	}
 	if others+part.Amount > balance {
-		return ErrAboveBalance.Carrying("at_most_fen", int64(max(balance-others, 0)))
+		return ErrAboveBalance.WithExtra("at_most_fen", int64(max(balance-others, 0)))
 	}
 	return nil
 }
 
-// openOf returns the amount that the home's other valid pledges have yet to draw from its maintenance fund (维修资金).
-func (s *Service) openOf(tx *gorm.DB, p *Pledged) (quantity.Fen, error) {
+// sumOpenFundDraws returns the amount that the home's other valid pledges have yet to draw from its maintenance fund
+// (维修资金).
+func (s *Service) sumOpenFundDraws(tx *gorm.DB, p *PledgeView) (quantity.Fen, error) {
 	var rows []model.Pledge
 	err := tx.Raw(`SELECT p.* FROM pledges p JOIN pledge_parts t ON t.pledge_id = p.id
 WHERE p.property_id = ? AND t.source = 'maintenance_fund'
@@ -170,7 +171,7 @@ AND p.stage <> 'withdrawn' AND p.id <> ?`, p.PropertyID, p.ID).Scan(&rows).Error
 	if err != nil {
 		return 0, fmt.Errorf("find what home %s draws on: %w", p.PropertyID, err)
 	}
-	all, err := s.standAll(tx, rows, map[string]*planState{})
+	all, err := s.computeStates(tx, rows, map[string]*planState{})
 	open := quantity.Fen(0)
 	for _, other := range all {
 		for _, part := range other.Parts {
@@ -183,7 +184,7 @@ AND p.stage <> 'withdrawn' AND p.id <> ?`, p.PropertyID, p.ID).Scan(&rows).Error
 }
 
 func (s *Service) fundBalance(tx *gorm.DB, propertyID string) (quantity.Fen, error) {
-	if err := s.DB.HoldRows(tx, "maintenance_balances", "property_id = ?", propertyID); err != nil {
+	if err := s.DB.LockRows(tx, "maintenance_balances", "property_id = ?", propertyID); err != nil {
 		return 0, err
 	}
 	var rows []quantity.Fen
@@ -205,13 +206,13 @@ func (s *Service) RecordBalance(ctx context.Context, caller model.Caller, proper
 	}
 	b.PropertyID, b.UpdatedBy, b.UpdatedAt = propertyID, caller.ID, s.Now()
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		if err := registry.CheckLiving(s.DB, tx, propertyID); err != nil {
+		if err := registry.CheckNotRetired(s.DB, tx, propertyID); err != nil {
 			return err
 		}
 		if err := tx.Clauses(clause.OnConflict{UpdateAll: true}).Create(&b).Error; err != nil {
 			return fmt.Errorf("record the maintenance fund of home %s: %w", propertyID, err)
 		}
-		return s.Audit.RecordOn(ctx, tx, caller, model.KeepFunds,
+		return s.Audit.RecordOn(ctx, tx, caller, model.EnterFunds,
 			model.Object{Type: "property", ID: propertyID, AreaCode: areaCode}, "record_balance", "")
 	})
 }
@@ -246,7 +247,7 @@ func (s *Service) BalancesFor(ctx context.Context, p *Purpose, offset, limit int
 	return store.Page[HomeBalance](s.DB.Read(ctx), store.List{
 		Of: "maintenance funds", Columns: "p.id AS property_id, p.label, b.balance, b.as_of",
 		From: "FROM properties p LEFT JOIN maintenance_balances b ON b.property_id = p.id WHERE " + where +
-			" AND " + registry.Living,
+			" AND " + registry.NotRetired,
 		Order: "p.sort_key, p.id", Args: []any{id},
 	}, offset, limit)
 }

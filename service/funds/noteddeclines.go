@@ -63,7 +63,7 @@ func (s *Service) StoreDeclineNote(ctx context.Context, tx *gorm.DB, caller mode
 	if err != nil {
 		return err
 	}
-	return s.Audit.RecordOn(ctx, tx, caller, model.KeepFunds, n.Subject, verb, label)
+	return s.Audit.RecordOn(ctx, tx, caller, model.EnterFunds, n.Subject, verb, label)
 }
 
 // noteTakenBack is the format of the message that a clerk has withdrawn an answer recorded for a home. Its arguments

@@ -30,12 +30,12 @@ WHERE v.pledge_id = p.id AND v.kind = 'receipt' AND v.stage = 'booked')`
 var EraseNote = store.EmptyColumns("pledges", "note")
 
 // IsUnpriced reports whether a pledge is labour or goods without a price.
-func (p *Pledged) IsUnpriced() bool {
+func (p *PledgeView) IsUnpriced() bool {
 	return len(p.Parts) == 1 && p.Parts[0].Source == model.InKind && p.Parts[0].Amount == 0
 }
 
 // OfferedKind returns the kind of a pledge's labour or goods; empty if a later offer has replaced that part.
-func (p *Pledged) OfferedKind() model.OfferKind {
+func (p *PledgeView) OfferedKind() model.OfferKind {
 	if !hasSource(p.Parts, model.InKind) {
 		return ""
 	}
@@ -43,7 +43,7 @@ func (p *Pledged) OfferedKind() model.OfferKind {
 }
 
 // describeOffer returns a Chinese phrase for a household's voluntary offer, such as 出力 or 出500元.
-func (p *Pledged) describeOffer() string {
+func (p *PledgeView) describeOffer() string {
 	if len(p.Parts) == 1 && p.Parts[0].Source == model.InKind {
 		return p.Offer.DescribeInKind()
 	}
@@ -52,7 +52,7 @@ func (p *Pledged) describeOffer() string {
 
 // hideNoteFrom clears the pledge's note unless the given resident wrote it, or the pledge is a gift that staff entered
 // for its givers.
-func (p *Pledged) hideNoteFrom(residentID string) {
+func (p *PledgeView) hideNoteFrom(residentID string) {
 	if p.ResidentID != residentID && (p.ResidentID != "" || !p.IsGift()) {
 		p.Note = ""
 	}
@@ -84,7 +84,7 @@ func (d *Draft) validateOffer(of model.PurposeType) error {
 }
 
 // moderateNote queues the text of an estate's pledge for moderation, in place of the text that it replaces.
-func (s *Service) moderateNote(tx *gorm.DB, by model.Caller, p *Pledged) error {
+func (s *Service) moderateNote(tx *gorm.DB, by model.Caller, p *PledgeView) error {
 	if p.PurposeType != model.ForEstate {
 		return nil
 	}
@@ -93,7 +93,7 @@ func (s *Service) moderateNote(tx *gorm.DB, by model.Caller, p *Pledged) error {
 
 // notifyOfAnswer notifies the giver that a clerk has confirmed or withdrawn a voluntary offer. It also notifies a
 // home's owners when a lift pledge that staff entered for them is withdrawn.
-func (s *Service) notifyOfAnswer(tx *gorm.DB, p *Pledged, before model.PledgeStage) error {
+func (s *Service) notifyOfAnswer(tx *gorm.DB, p *PledgeView, before model.PledgeStage) error {
 	switch {
 	case p.Stage == before:
 		return nil
@@ -102,7 +102,7 @@ func (s *Service) notifyOfAnswer(tx *gorm.DB, p *Pledged, before model.PledgeSta
 	case !p.IsOffer():
 		return nil
 	}
-	givers, err := s.ResidentsToTell(tx, []model.Pledge{p.Pledge})
+	givers, err := s.ListHolderResidents(tx, []model.Pledge{p.Pledge})
 	if err != nil {
 		return err
 	}
@@ -121,7 +121,7 @@ func (s *Service) notifyOfAnswer(tx *gorm.DB, p *Pledged, before model.PledgeSta
 // ListOffers returns one page of the households' voluntary offers (自愿出资出力) in the caller's area that are not withdrawn,
 // and their total number. A non-empty estateID limits the list to that estate.
 func (s *Service) ListOffers(ctx context.Context, caller model.Caller, estateID string, offset,
-	limit int) ([]Pledged, int64, error) {
+	limit int) ([]PledgeView, int64, error) {
 	const from = "FROM pledges p WHERE " + isOffer + ` AND p.area_code BETWEEN ? AND p.stage <> 'withdrawn'
 AND ? IN ('', p.purpose_id)`
 	return s.listPledges(ctx, from, []any{access.Area(caller.AreaCode), estateID}, offset, limit)

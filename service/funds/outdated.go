@@ -141,7 +141,7 @@ func (a *LiftAccount) findAgreed(home settle.Party) quantity.Fen {
 
 // deductRefunds returns the agreed amount less the pledge's refunds. It does not lower the amount below the part that
 // is already paid.
-func (p *Pledged) deductRefunds(agreed, paid quantity.Fen) quantity.Fen {
+func (p *PledgeView) deductRefunds(agreed, paid quantity.Fen) quantity.Fen {
 	return max(agreed-p.Standing.Refunded, min(agreed, paid))
 }
 
@@ -160,7 +160,7 @@ func (a *LiftAccount) restoreShares() {
 
 // staysOut reports whether a home's pledge lapsed when the lift ended, and the lift has since resumed without the
 // home's signature.
-func (a *LiftAccount) staysOut(p *Pledged) bool {
+func (a *LiftAccount) staysOut(p *PledgeView) bool {
 	return !a.state.HasEnded() && (Lapse(p.Lapse) == LapseMotion || Lapse(p.Lapse) == LapseVariant)
 }
 

@@ -79,16 +79,16 @@ func (s *Service) standingSum(db *gorm.DB, of model.Purpose) (*Overview, error) 
 	return &o, nil
 }
 
-// Promised holds the amount pledged from one source, and the part of that amount that has been paid.
-type Promised struct{ Pledged, Paid quantity.Fen }
+// SourcePledgeSum holds the amount pledged from one source, and the part of that amount that has been paid.
+type SourcePledgeSum struct{ Pledged, Paid quantity.Fen }
 
 // PledgedTo returns the sums of the valid pledges to a lift or estate, by source. An overpayment on one pledge does not
 // count towards another.
-func (s *Service) PledgedTo(ctx context.Context, of model.Purpose) (map[model.Source]Promised, error) {
+func (s *Service) PledgedTo(ctx context.Context, of model.Purpose) (map[model.Source]SourcePledgeSum, error) {
 	return s.promisedTo(s.DB.Read(ctx), of)
 }
 
-func (s *Service) promisedTo(db *gorm.DB, of model.Purpose) (map[model.Source]Promised, error) {
+func (s *Service) promisedTo(db *gorm.DB, of model.Purpose) (map[model.Source]SourcePledgeSum, error) {
 	if a, err := s.readAdjustedAccount(db, of); err != nil {
 		return nil, err
 	} else if a != nil {
@@ -101,15 +101,15 @@ func (s *Service) promisedTo(db *gorm.DB, of model.Purpose) (map[model.Source]Pr
 	}
 	var rows []struct {
 		Source model.Source
-		Promised
+		SourcePledgeSum
 	}
 	if err := db.Raw(bySource+where, args...).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("add up the pledges to %s %s by source: %w", of.Type, of.ID, err)
 	}
-	out := map[model.Source]Promised{}
+	out := map[model.Source]SourcePledgeSum{}
 	for _, r := range rows {
 		sum := out[r.Source]
-		out[r.Source] = Promised{sum.Pledged + r.Pledged, sum.Paid + min(r.Paid, r.Pledged)}
+		out[r.Source] = SourcePledgeSum{sum.Pledged + r.Pledged, sum.Paid + min(r.Paid, r.Pledged)}
 	}
 	return out, nil
 }

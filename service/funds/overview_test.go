@@ -123,14 +123,14 @@ func TestTheSumOfPledgesIsThatOfEachThatStands(t *testing.T) {
 			t.Fatal(total, err)
 		}
 		var want Overview
-		bySource := map[model.Source]Promised{}
+		bySource := map[model.Source]SourcePledgeSum{}
 		refunded := 0
 		for _, p := range all {
 			if !p.Standing.isOver() {
 				want.Pledges, want.Pledged = want.Pledges+1, want.Pledged+p.Standing.Pledged
 				for _, part := range p.Parts {
 					sum := bySource[part.Source]
-					bySource[part.Source] = Promised{sum.Pledged + part.Amount, sum.Paid +
+					bySource[part.Source] = SourcePledgeSum{sum.Pledged + part.Amount, sum.Paid +
 						min(part.Amount, p.Standing.BySource[part.Source])}
 				}
 			}

@@ -32,14 +32,14 @@ const pledgesNearResident = "SELECT p.* FROM pledges p WHERE p.property_id IN ("
 
 // listOwn returns the pledges of a resident's current and former homes, reduced to the details that the resident may
 // see. rest is SQL that continues the query's WHERE condition and may add an ORDER BY.
-func (s *Service) listOwn(db *gorm.DB, residentID, rest string, args ...any) ([]Pledged, error) {
+func (s *Service) listOwn(db *gorm.DB, residentID, rest string, args ...any) ([]PledgeView, error) {
 	all, err := s.listWithRelatives(db, residentID, rest, args...)
-	return slices.DeleteFunc(all, func(p Pledged) bool { return p.Own.isRelative }), err
+	return slices.DeleteFunc(all, func(p PledgeView) bool { return p.Own.isRelative }), err
 }
 
 // listWithRelatives returns a resident's pledges like listOwn, plus the debts of the homes in which the resident is a
 // confirmed relative.
-func (s *Service) listWithRelatives(db *gorm.DB, residentID, rest string, args ...any) ([]Pledged, error) {
+func (s *Service) listWithRelatives(db *gorm.DB, residentID, rest string, args ...any) ([]PledgeView, error) {
 	var rows []model.Pledge
 	if err := db.Raw(pledgesNearResident+rest, append([]any{residentID}, args...)...).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("find a resident's pledges: %w", err)
@@ -51,12 +51,12 @@ func (s *Service) listWithRelatives(db *gorm.DB, residentID, rest string, args .
 	if err != nil {
 		return nil, err
 	}
-	all, err := s.standAll(db, rows, map[string]*planState{})
+	all, err := s.computeStates(db, rows, map[string]*planState{})
 	if err != nil {
 		return nil, err
 	}
-	moved, err := movedFor(db, all)
-	var out []Pledged
+	moved, err := readBookedVouchers(db, all)
+	var out []PledgeView
 	for _, p := range all {
 		if seen := homes[p.PropertyID].showTo(residentID, &p, moved[p.ID]); seen != nil {
 			seen.hideNoteFrom(residentID)
@@ -68,7 +68,7 @@ func (s *Service) listWithRelatives(db *gorm.DB, residentID, rest string, args .
 
 // showTo returns the pledge reduced to the details that the resident may see, or nil if the resident may see none.
 // moved lists the pledge's booked receipts and refunds.
-func (h *household) showTo(residentID string, p *Pledged, moved []model.Voucher) *Pledged {
+func (h *household) showTo(residentID string, p *PledgeView, moved []model.Voucher) *PledgeView {
 	if p.isEndedIntention() && h.isOfFormerOwner(&p.Pledge) {
 		return nil
 	}
@@ -99,15 +99,15 @@ func (h *household) showTo(residentID string, p *Pledged, moved []model.Voucher)
 }
 
 // bareCopy returns a copy of a pledge without its state, conditions, due date and payment account.
-func bareCopy(p *Pledged) *Pledged {
-	out := &Pledged{Pledge: p.Pledge, Parts: p.Parts}
+func bareCopy(p *PledgeView) *PledgeView {
+	out := &PledgeView{Pledge: p.Pledge, Parts: p.Parts}
 	out.DueOn, out.Most, out.LeastHomes = "", nil, nil
 	out.SaidPaidOn = ""
 	return out
 }
 
 // ownPayments returns a copy of the pledge whose parts and state are computed from the given vouchers only.
-func ownPayments(p *Pledged, vouchers []model.Voucher) *Pledged {
+func ownPayments(p *PledgeView, vouchers []model.Voucher) *PledgeView {
 	st := PledgeState{Status: StatusReceived, BySource: map[model.Source]quantity.Fen{}, Ended: true}
 	var parts []model.PledgePart
 	for _, v := range vouchers {
@@ -130,7 +130,7 @@ func ownPayments(p *Pledged, vouchers []model.Voucher) *Pledged {
 
 // PledgesOfResident lists a resident's gifts, the shares of their homes, and what they paid for homes since sold.
 func (s *Service) PledgesOfResident(ctx context.Context, caller model.Caller, offset,
-	limit int) ([]Pledged, int64, error) {
+	limit int) ([]PledgeView, int64, error) {
 	all, err := s.listOwn(s.DB.Read(ctx), caller.ID, " ORDER BY p.created_at, p.id")
 	page := all[min(offset, len(all)):]
 	return page[:min(limit, len(page))], int64(len(all)), err

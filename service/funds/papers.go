@@ -19,19 +19,20 @@ import (
 	"gongdi/service/support/identity"
 )
 
-// ErrPaperTooLong means that an export has too many rows for one file, so the user must narrow the selection.
-var ErrPaperTooLong = fault.New(fault.TooLarge, "paper_too_long", "内容太多，一个文件放不下：请按项目输出，或者改用表格文件")
+// ErrExportTooLarge means that an export has too many rows for one file, so the user must narrow the selection.
+var ErrExportTooLarge = fault.New(fault.TooLarge, "paper_too_long", "内容太多，一个文件放不下：请按项目输出，或者改用表格文件")
 
-// MostRows is the maximum number of rows in an exported workbook, and MostPrinted the maximum in a printed document.
+// MaxWorkbookRows is the maximum number of rows in an exported workbook, and MaxPrintedRows the maximum in a printed
+// document.
 const (
-	MostRows    = 50_000
-	MostPrinted = 10_000
+	MaxWorkbookRows = 50_000
+	MaxPrintedRows  = 10_000
 )
 
-// CheckRowCount returns ErrPaperTooLong if a document's number of rows, total, exceeds the limit given as most.
+// CheckRowCount returns ErrExportTooLarge if a document's number of rows, total, exceeds the limit given as most.
 func CheckRowCount(total int64, most int) error {
 	if total > int64(most) {
-		return ErrPaperTooLong.Carrying("at_most", most)
+		return ErrExportTooLarge.WithExtra("at_most", most)
 	}
 	return nil
 }
@@ -76,7 +77,7 @@ func (s *Service) StaffNames(tx *gorm.DB) (map[string]string, error) {
 	}
 	names := map[string]string{}
 	for _, r := range rows {
-		name, err := s.Vault.Reveal("staff.name", r.Name)
+		name, err := s.Vault.Decrypt("staff.name", r.Name)
 		if err != nil {
 			return nil, fmt.Errorf("read the name of account %s: %w", r.ID, err)
 		}
@@ -98,9 +99,9 @@ func (s *Service) RecordExport(ctx context.Context, caller model.Caller, right m
 	})
 }
 
-// PledgePaper returns the printable list of pledges to a lift or estate (认缴清单), with owners' names masked, and records
-// the export in the audit log. It returns ErrPaperTooLong if the number of pledges exceeds the argument most.
-func (s *Service) PledgePaper(ctx context.Context, caller model.Caller, p *Purpose,
+// BuildPledgeList returns the printable list of pledges to a lift or estate (认缴清单), with owners' names masked, and
+// records the export in the audit log. It returns ErrExportTooLarge if the number of pledges exceeds the argument most.
+func (s *Service) BuildPledgeList(ctx context.Context, caller model.Caller, p *Purpose,
 	most int) (document.PledgeList, error) {
 	list := document.PledgeList{Purpose: p.Label, Lift: p.Type == model.ForLift}
 	rows, total, err := s.PledgesTo(ctx, p.Purpose, 0, most)
@@ -135,8 +136,8 @@ func (s *Service) PledgePaper(ctx context.Context, caller model.Caller, p *Purpo
 		p.AreaCode)
 }
 
-func linesOf(number int, p *Pledged) []document.PledgeLine {
-	who, masked := contributorName(p.Contributor, p.Called), ""
+func linesOf(number int, p *PledgeView) []document.PledgeLine {
+	who, masked := contributorName(p.Contributor, p.ContributorName), ""
 	if p.Holder != nil {
 		who, masked = p.Label, p.Holder.Names
 	}
@@ -161,7 +162,7 @@ func contributorName(kind model.Contributor, name string) string {
 	return ContributorWords[kind]
 }
 
-func notesOn(p *Pledged) string {
+func notesOn(p *PledgeView) string {
 	var notes []string
 	if p.CollectionID != "" {
 		notes = append(notes, "筹资："+p.CollectionTitle)
@@ -214,9 +215,9 @@ func sourceTotals(pledged map[model.Source]quantity.Fen, came []Total) []documen
 	return out
 }
 
-// LedgerPaper returns the printable ledger (收支台账) in booking order, and records the export in the audit log. If p is
-// nil, the ledger covers the caller's whole area.
-func (s *Service) LedgerPaper(ctx context.Context, caller model.Caller, f Filter, p *Purpose,
+// BuildLedgerList returns the printable ledger (收支台账) in booking order, and records the export in the audit log. If p
+// is nil, the ledger covers the caller's whole area.
+func (s *Service) BuildLedgerList(ctx context.Context, caller model.Caller, f Filter, p *Purpose,
 	most int) (document.LedgerList, error) {
 	list := document.LedgerList{Several: p == nil}
 	rows, total, err := s.Ledger(ctx, f, 0, most)

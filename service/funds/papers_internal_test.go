@@ -7,10 +7,10 @@ import (
 
 // TestAPaperHasAnEnd refuses what no file can hold, and nothing smaller.
 func TestAPaperHasAnEnd(t *testing.T) {
-	if err := CheckRowCount(MostPrinted, MostPrinted); err != nil {
+	if err := CheckRowCount(MaxPrintedRows, MaxPrintedRows); err != nil {
 		t.Error(err)
 	}
-	if err := CheckRowCount(MostPrinted+1, MostPrinted); !errors.Is(err, ErrPaperTooLong) {
+	if err := CheckRowCount(MaxPrintedRows+1, MaxPrintedRows); !errors.Is(err, ErrExportTooLarge) {
 		t.Error(err)
 	}
 }

@@ -106,9 +106,9 @@ func (s *Service) FindWaitingAccount(ctx context.Context, caller model.Caller,
 	return row, err
 }
 
-// NamePayAccount enters the bank account into which households are to pay their pledges, and the due date. It replaces
-// any entry that still awaits its check, and takes effect once a second person has confirmed it.
-func (s *Service) NamePayAccount(ctx context.Context, caller model.Caller, p *Purpose,
+// ProposePayAccount enters the bank account into which households are to pay their pledges, and the due date. It
+// replaces any entry that still awaits its check, and takes effect once a second person has confirmed it.
+func (s *Service) ProposePayAccount(ctx context.Context, caller model.Caller, p *Purpose,
 	to model.PayAccount) (*model.PayAccountChange, error) {
 	if to.DueOn < quantity.DateOf(s.Now()) {
 		return nil, fault.InvalidField("body.due_on", "交款日期不能早于今天")
@@ -135,34 +135,34 @@ func (s *Service) NamePayAccount(ctx context.Context, caller model.Caller, p *Pu
 // ConfirmPayAccount records a second person's confirmation of the receiving bank account (收款账户) that they have
 // reviewed. Households then pay into this account, and those who owe money are notified.
 func (s *Service) ConfirmPayAccount(ctx context.Context, caller model.Caller,
-	read *model.PayAccountChange) (Reminded, error) {
-	return store.Do(ctx, s.DB, func(tx *gorm.DB) (Reminded, error) {
+	read *model.PayAccountChange) (ReminderResult, error) {
+	return store.Do(ctx, s.DB, func(tx *gorm.DB) (ReminderResult, error) {
 		p, err := purposeOf(tx, model.Purpose{Type: read.PurposeType, ID: read.PurposeID})
 		if err != nil {
-			return Reminded{}, err
+			return ReminderResult{}, err
 		}
 		if err := s.LockLedger(tx, p.Purpose); err != nil {
-			return Reminded{}, err
+			return ReminderResult{}, err
 		}
 		if err := s.refuseEnded(tx, p.Purpose); err != nil {
-			return Reminded{}, err
+			return ReminderResult{}, err
 		}
-		if err := identity.OtherThan(tx, caller, read.EnteredBy, ErrOwnPayAccount); err != nil {
-			return Reminded{}, err
+		if err := identity.CheckDifferentPerson(tx, caller, read.EnteredBy, ErrOwnPayAccount); err != nil {
+			return ReminderResult{}, err
 		}
 		if read.DueOn < quantity.DateOf(s.Now()) {
-			return Reminded{}, ErrDueDayPast
+			return ReminderResult{}, ErrDueDayPast
 		}
 		done := tx.Exec(forgetAccount+" AND id = ?", p.Type, p.ID, read.ID)
 		if done.Error != nil {
-			return Reminded{}, fmt.Errorf("confirm the account for %s %s: %w", p.Type, p.ID, done.Error)
+			return ReminderResult{}, fmt.Errorf("confirm the account for %s %s: %w", p.Type, p.ID, done.Error)
 		}
 		if done.RowsAffected == 0 {
-			return Reminded{}, ErrAccountChanged
+			return ReminderResult{}, ErrAccountChanged
 		}
 		told, err := s.payInto(tx, p, read.PayAccount)
 		if err != nil {
-			return Reminded{}, err
+			return ReminderResult{}, err
 		}
 		return told, s.recordAccount(ctx, tx, caller, "confirm_account", read)
 	})
@@ -183,29 +183,29 @@ func (s *Service) refuseEnded(tx *gorm.DB, of model.Purpose) error {
 func (s *Service) recordAccount(ctx context.Context, tx *gorm.DB, caller model.Caller, verb string,
 	a *model.PayAccountChange) error {
 	words := fmt.Sprintf("%s，%s，%s，%s前", a.Holder, a.Bank, a.AccountNumber, a.DueOn)
-	return s.Audit.RecordOn(ctx, tx, caller, model.KeepFunds,
+	return s.Audit.RecordOn(ctx, tx, caller, model.EnterFunds,
 		model.Object{Type: string(a.PurposeType), ID: a.PurposeID, AreaCode: a.AreaCode}, verb, words)
 }
 
 // payInto sets the bank account and due date for the pledges of a lift or estate, and notifies the residents who owe
 // money.
-func (s *Service) payInto(tx *gorm.DB, p *Purpose, to model.PayAccount) (Reminded, error) {
+func (s *Service) payInto(tx *gorm.DB, p *Purpose, to model.PayAccount) (ReminderResult, error) {
 	if err := tx.Exec(nameAccount, to.Holder, to.Bank, to.AccountNumber, to.DueOn, p.Type, p.ID).Error; err != nil {
-		return Reminded{}, fmt.Errorf("set the account for %s %s: %w", p.Type, p.ID, err)
+		return ReminderResult{}, fmt.Errorf("set the account for %s %s: %w", p.Type, p.ID, err)
 	}
 	if err := tx.Exec(dueFrom, to.DueOn, s.Now(), p.Type, p.ID).Error; err != nil {
-		return Reminded{}, fmt.Errorf("set when pledges to %s %s are due: %w", p.Type, p.ID, err)
+		return ReminderResult{}, fmt.Errorf("set when pledges to %s %s are due: %w", p.Type, p.ID, err)
 	}
 	var rows []model.Pledge
 	if err := tx.Raw(owedTo, p.Type, p.ID).Scan(&rows).Error; err != nil {
-		return Reminded{}, fmt.Errorf("find who pays to %s %s: %w", p.Type, p.ID, err)
+		return ReminderResult{}, fmt.Errorf("find who pays to %s %s: %w", p.Type, p.ID, err)
 	}
-	all, err := s.standAll(tx, rows, map[string]*planState{})
+	all, err := s.computeStates(tx, rows, map[string]*planState{})
 	if err != nil {
-		return Reminded{}, err
+		return ReminderResult{}, err
 	}
 	if err := dues.AnnounceAccount(tx, p.ID, s.Now()); err != nil {
-		return Reminded{}, err
+		return ReminderResult{}, err
 	}
 	return s.notifyWhoOwes(tx, p, all, "答应出的钱可以交了")
 }

@@ -29,9 +29,9 @@ type payerChange struct {
 	to      model.Payer
 }
 
-// holdPayerChange locks the ledger of the pledge or voucher that the change record (变更登记) r is about, and returns the
+// lockPayerChange locks the ledger of the pledge or voucher that the change record (变更登记) r is about, and returns the
 // requested change of payer.
-func (s *Service) holdPayerChange(r *endings.Run) (c payerChange, err error) {
+func (s *Service) lockPayerChange(r *endings.Run) (c payerChange, err error) {
 	pledgeID := r.SubjectID
 	if r.Kind == KindVoucherPayer {
 		if c.voucher, err = voucherOf(r.Tx, voucherByID, r.SubjectID); err != nil {
@@ -67,7 +67,7 @@ func (s *Service) holdPayerChange(r *endings.Run) (c payerChange, err error) {
 // person's confirmation. It rejects a request that changes nothing. A home's share can be assigned only to former
 // owners, or to nobody, which leaves it with the current owners.
 func (s *Service) PreparePayerChange(r *endings.Run) error {
-	c, err := s.holdPayerChange(r)
+	c, err := s.lockPayerChange(r)
 	if err != nil {
 		return err
 	}
@@ -98,7 +98,7 @@ func (h *household) describe(who model.Payer) string {
 
 // ChangeVoucherPayer corrects the person recorded as the payer of a receipt or as the recipient of a refund.
 func (s *Service) ChangeVoucherPayer(r *endings.Run) error {
-	c, err := s.holdPayerChange(r)
+	c, err := s.lockPayerChange(r)
 	if err != nil {
 		return err
 	}
@@ -114,7 +114,7 @@ func (s *Service) ChangeVoucherPayer(r *endings.Run) error {
 // ChangePledgePayer records who remains responsible for a share after a sale, or corrects who made a gift. It notifies
 // the previous and the new payers.
 func (s *Service) ChangePledgePayer(r *endings.Run) error {
-	c, err := s.holdPayerChange(r)
+	c, err := s.lockPayerChange(r)
 	if err != nil {
 		return err
 	}

@@ -23,7 +23,7 @@ func (h *household) newNames(who model.Payer) *PayerNames {
 }
 
 // nameHolders sets the Holder field of each household's pledge to the people who owe it and get its refunds.
-func (s *Service) nameHolders(db *gorm.DB, all []Pledged) error {
+func (s *Service) nameHolders(db *gorm.DB, all []PledgeView) error {
 	homes, err := s.readHouseholds(db, pledgeRows(all))
 	for i := range all {
 		p, h := &all[i], homes[all[i].PropertyID]

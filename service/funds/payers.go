@@ -33,7 +33,7 @@ func (s *Service) readHouseholds(tx *gorm.DB, pledges []model.Pledge) (map[strin
 	}
 	slices.Sort(homes)
 	out := map[string]*household{}
-	for some := range slices.Chunk(slices.Compact(homes), atOnce) {
+	for some := range slices.Chunk(slices.Compact(homes), maxIDsPerQuery) {
 		read, err := registry.ReadHouseholds(tx, s.Vault, some, s.Now())
 		if err != nil {
 			return nil, err
@@ -60,7 +60,7 @@ func (s *Service) readHousehold(tx *gorm.DB, propertyID string) (*household, err
 	return all[propertyID], err
 }
 
-func pledgeRows(all []Pledged) []model.Pledge {
+func pledgeRows(all []PledgeView) []model.Pledge {
 	rows := make([]model.Pledge, len(all))
 	for i := range all {
 		rows[i] = all[i].Pledge
@@ -201,7 +201,7 @@ func (h *household) listHolders(p *model.Pledge) (residents []string) {
 // isAgreed reports whether the people now responsible for a pledge count as having agreed to it, and so may be reminded
 // to pay. It returns false for a gift whose givers have died, and for a seller's unsigned pledge after a sale. A buyer
 // does take over a signed or settled lift share.
-func (h *household) isAgreed(p *Pledged) bool {
+func (h *household) isAgreed(p *PledgeView) bool {
 	promiser := h.promiserOf(&p.Pledge)
 	if h.isPersonal(&p.Pledge) {
 		return promiser == model.UnknownPayer || slices.ContainsFunc(promiser.IDs(), func(id string) bool {
@@ -213,8 +213,8 @@ func (h *household) isAgreed(p *Pledged) bool {
 		promiser == holder || promiser.Overlaps(holder) || h.isOwner(p.ResidentID)
 }
 
-// ResidentsToTell returns, by pledge id, the ids of the residents who owe the pledge and get its refunds.
-func (s *Service) ResidentsToTell(tx *gorm.DB, pledges []model.Pledge) (map[string][]string, error) {
+// ListHolderResidents returns, by pledge id, the ids of the residents who owe the pledge and get its refunds.
+func (s *Service) ListHolderResidents(tx *gorm.DB, pledges []model.Pledge) (map[string][]string, error) {
 	homes, err := s.readHouseholds(tx, pledges)
 	out := map[string][]string{}
 	for i := range pledges {
@@ -227,7 +227,7 @@ func (s *Service) ResidentsToTell(tx *gorm.DB, pledges []model.Pledge) (map[stri
 
 // residentsToRemind returns, by pledge id, the ids of the residents who owe the pledge. It leaves out pledges whose
 // holder never agreed to pay.
-func (s *Service) residentsToRemind(tx *gorm.DB, pledges []Pledged) (map[string][]string, error) {
+func (s *Service) residentsToRemind(tx *gorm.DB, pledges []PledgeView) (map[string][]string, error) {
 	homes, err := s.readHouseholds(tx, pledgeRows(pledges))
 	out := map[string][]string{}
 	for i := range pledges {

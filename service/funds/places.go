@@ -9,9 +9,9 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// ErrMoneyStands means that a home or estate cannot be retired (注销), because it still has unrefunded payments,
+// ErrMoneyOutstanding means that a home or estate cannot be retired (注销), because it still has unrefunded payments,
 // unchecked vouchers or a maintenance fund balance.
-var ErrMoneyStands = fault.New(fault.Conflict, "money_stands",
+var ErrMoneyOutstanding = fault.New(fault.Conflict, "money_stands",
 	"名下还有未退还的到账款、待复核的凭证或维修资金余额，请先退还、复核或更正")
 
 // SQL for the money of the home or estate that a change record (变更登记) is about. For an estate, the money of
@@ -29,9 +29,9 @@ func subjectArgs(r *endings.Run) map[string]any {
 	return map[string]any{"estate": r.EstateID, "subject": r.SubjectID, "homes": registry.HomesAt(r.EstateID, r.SubjectID)}
 }
 
-// holdPledgesOfPlace returns the pledges of the home or estate that the change record (变更登记) r is about, and locks
+// lockPledgesOfPlace returns the pledges of the home or estate that the change record (变更登记) r is about, and locks
 // their ledgers.
-func (s *Service) holdPledgesOfPlace(r *endings.Run) (pledges []model.Pledge, _ error) {
+func (s *Service) lockPledgesOfPlace(r *endings.Run) (pledges []model.Pledge, _ error) {
 	err := r.Tx.Raw("SELECT * FROM pledges WHERE "+ofSubject+" ORDER BY purpose_id", subjectArgs(r)).Scan(&pledges).Error
 	if err != nil {
 		return nil, fmt.Errorf("read the pledges of %s: %w", r.SubjectID, err)
@@ -47,10 +47,10 @@ func (s *Service) holdPledgesOfPlace(r *endings.Run) (pledges []model.Pledge, _ 
 	return pledges, nil
 }
 
-// CheckNoMoney returns ErrMoneyStands if the home or estate that the change record (变更登记) r is about still has
+// CheckNoMoney returns ErrMoneyOutstanding if the home or estate that the change record (变更登记) r is about still has
 // unrefunded payments, unchecked vouchers or a maintenance fund balance.
 func (s *Service) CheckNoMoney(r *endings.Run) error {
-	if _, err := s.holdPledgesOfPlace(r); err != nil {
+	if _, err := s.lockPledgesOfPlace(r); err != nil {
 		return err
 	}
 	var stands bool
@@ -58,7 +58,7 @@ func (s *Service) CheckNoMoney(r *endings.Run) error {
 		return fmt.Errorf("look for the money of %s: %w", r.SubjectID, err)
 	}
 	if stands {
-		return ErrMoneyStands
+		return ErrMoneyOutstanding
 	}
 	return nil
 }
@@ -72,7 +72,7 @@ func (s *Service) WithdrawPledgesOfPlace() endings.Consequence {
 }
 
 func (s *Service) withdrawPledgesOfPlace(r *endings.Run) error {
-	pledges, err := s.holdPledgesOfPlace(r)
+	pledges, err := s.lockPledgesOfPlace(r)
 	if err != nil {
 		return err
 	}
@@ -89,7 +89,7 @@ func (s *Service) withdrawPledgesOfPlace(r *endings.Run) error {
 }
 
 func (s *Service) restorePledgesOfPlace(r *endings.Run) error {
-	if _, err := s.holdPledgesOfPlace(r); err != nil {
+	if _, err := s.lockPledgesOfPlace(r); err != nil {
 		return err
 	}
 	var before map[string]model.PledgeStage

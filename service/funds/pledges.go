@@ -42,16 +42,16 @@ type Draft struct {
 	Note        string
 }
 
-// Pledged is a pledge (认缴) with its parts and its computed state.
-type Pledged struct {
+// PledgeView is a pledge (认缴) with its parts and its computed state.
+type PledgeView struct {
 	model.Pledge
-	Parts    []model.PledgePart
-	Standing PledgeState
-	Called   string // the decrypted name of a contributor that is not a household
-	PayTo    model.PayAccount
-	Holder   *PayerNames // for staff: the people who owe the pledge and get its refunds
-	Own      *OwnView    // set when a resident views the pledge
-	signed   bool        // the pledge is a lift share that the home has signed for
+	Parts           []model.PledgePart
+	Standing        PledgeState
+	ContributorName string // the decrypted name of a contributor that is not a household
+	PayTo           model.PayAccount
+	Holder          *PayerNames // for staff: the people who owe the pledge and get its refunds
+	Own             *OwnView    // set when a resident views the pledge
+	signed          bool        // the pledge is a lift share that the home has signed for
 
 	CollectionTitle string
 
@@ -59,7 +59,7 @@ type Pledged struct {
 	arrivingMoney quantity.Fen // Arriving without goods and labour
 }
 
-func (p *Pledged) sumParts() (sum quantity.Fen) {
+func (p *PledgeView) sumParts() (sum quantity.Fen) {
 	for _, part := range p.Parts {
 		sum += part.Amount
 	}
@@ -75,8 +75,8 @@ type author struct {
 // PledgeLift stores a home's pledge on the current version of a lift plan, replacing its earlier pledge. A pledge can
 // be replaced until the home has signed the cost agreement.
 func (s *Service) PledgeLift(ctx context.Context, caller model.Caller, relation model.Relation,
-	d Draft) (*Pledged, error) {
-	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*Pledged, error) {
+	d Draft) (*PledgeView, error) {
+	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*PledgeView, error) {
 		p, err := purposeOf(tx, d.Purpose)
 		if err != nil {
 			return nil, err
@@ -95,7 +95,7 @@ func (p *Purpose) checkVersion(version int) error {
 	case version < 1 || version > p.Version:
 		return fault.InvalidField("body.plan_version", "没有这个版本")
 	case version < p.Version:
-		return ErrVersionPast.Carrying("version", p.Version)
+		return ErrVersionPast.WithExtra("version", p.Version)
 	}
 	return nil
 }
@@ -103,8 +103,8 @@ func (p *Purpose) checkVersion(version int) error {
 // PledgeEstate stores a resident's pledge (认缴) towards the estate's renewal works. It replaces what the same giver
 // pledged earlier from the same sources; labour and goods replace only an offer of the same kind.
 func (s *Service) PledgeEstate(ctx context.Context, caller model.Caller, t *registry.BoundHome,
-	d Draft) (*Pledged, error) {
-	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*Pledged, error) {
+	d Draft) (*PledgeView, error) {
+	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*PledgeView, error) {
 		p, err := purposeOf(tx, d.Purpose)
 		if err != nil {
 			return nil, err
@@ -119,8 +119,8 @@ func (s *Service) PledgeEstate(ctx context.Context, caller model.Caller, t *regi
 
 // Enter stores a pledge that staff enter on a contributor's behalf, notifies the owners if it is a home's pledge, and
 // writes an audit record.
-func (s *Service) Enter(ctx context.Context, caller model.Caller, p *Purpose, d Draft) (*Pledged, error) {
-	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*Pledged, error) {
+func (s *Service) Enter(ctx context.Context, caller model.Caller, p *Purpose, d Draft) (*PledgeView, error) {
+	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*PledgeView, error) {
 		if d.Version != 0 {
 			if err := p.checkVersion(d.Version); err != nil {
 				return nil, err
@@ -136,14 +136,14 @@ func (s *Service) Enter(ctx context.Context, caller model.Caller, p *Purpose, d 
 		if err := s.notifyOfPledge(tx, out); err != nil {
 			return nil, err
 		}
-		return out, s.Audit.RecordOn(ctx, tx, caller, model.KeepFunds, AboutPledge(out.ID).In(out.AreaCode), "enter", "")
+		return out, s.Audit.RecordOn(ctx, tx, caller, model.EnterFunds, AboutPledge(out.ID).In(out.AreaCode), "enter", "")
 	})
 }
 
 // AboutPledge returns the reference to a pledge that is used in the audit log.
 func AboutPledge(id string) model.About { return model.About{Type: "pledge", ID: id} }
 
-func (s *Service) insertPledge(tx *gorm.DB, p *Purpose, d Draft, by author) (*Pledged, error) {
+func (s *Service) insertPledge(tx *gorm.DB, p *Purpose, d Draft, by author) (*PledgeView, error) {
 	if err := d.validateOffer(p.Type); err != nil {
 		return nil, err
 	}
@@ -162,7 +162,7 @@ func (s *Service) insertPledge(tx *gorm.DB, p *Purpose, d Draft, by author) (*Pl
 		return nil, err
 	}
 	if d.PropertyID != "" {
-		if err := registry.CheckLiving(s.DB, tx, d.PropertyID); err != nil {
+		if err := registry.CheckNotRetired(s.DB, tx, d.PropertyID); err != nil {
 			return nil, err
 		}
 	}
@@ -179,7 +179,7 @@ func (s *Service) insertPledge(tx *gorm.DB, p *Purpose, d Draft, by author) (*Pl
 	if err != nil {
 		return nil, err
 	}
-	out := &Pledged{Pledge: row, Parts: parts, Called: d.Name}
+	out := &PledgeView{Pledge: row, Parts: parts, ContributorName: d.Name}
 	if err := s.checkSourceLimits(tx, out, state, by.relation); err != nil {
 		return nil, err
 	}
@@ -195,7 +195,7 @@ func (s *Service) insertPledge(tx *gorm.DB, p *Purpose, d Draft, by author) (*Pl
 	if err != nil {
 		return nil, err
 	}
-	out.Standing = standingOf(&out.Pledge, out.Parts, state, got[out.ID])
+	out.Standing = computePledgeState(&out.Pledge, out.Parts, state, got[out.ID])
 	if out.Standing.Received > 0 { // a lapsed gift counts again
 		return out, s.reviewLedger(tx, p.Purpose)
 	}
@@ -212,7 +212,7 @@ func (s *Service) newPledge(p *Purpose, d Draft, by author) model.Pledge {
 		Stage: model.PledgeMade, CreatedBy: by.staff, CreatedAt: now, UpdatedAt: now,
 	}
 	if d.Name != "" {
-		row.Name = s.Vault.Seal(PledgeName, d.Name)
+		row.Name = s.Vault.Encrypt(PledgeName, d.Name)
 	}
 	return row
 }
@@ -231,7 +231,7 @@ func joinParts(parts []model.PledgePart) []model.PledgePart {
 	return out
 }
 
-func (s *Service) writePledge(tx *gorm.DB, p *Pledged, before bool) error {
+func (s *Service) writePledge(tx *gorm.DB, p *PledgeView, before bool) error {
 	if err := s.setPledgePayer(tx, &p.Pledge); err != nil {
 		return err
 	}
@@ -301,8 +301,8 @@ func (s *Service) PledgeOf(ctx context.Context, caller model.Caller, id string) 
 
 // Withdraw withdraws a pledge, which is allowed until the home has signed the cost agreement. Money already received
 // for a lift then becomes refundable; an estate's pledge that holds money returns ErrMoneyCameIn.
-func (s *Service) Withdraw(ctx context.Context, caller model.Caller, of *model.Pledge) (*Pledged, error) {
-	return s.changePledge(ctx, caller, of, "withdraw", func(p *Pledged, state *planState) error {
+func (s *Service) Withdraw(ctx context.Context, caller model.Caller, of *model.Pledge) (*PledgeView, error) {
+	return s.changePledge(ctx, caller, of, "withdraw", func(p *PledgeView, state *planState) error {
 		switch {
 		case p.Standing.isOver():
 			return ErrPledgeOver
@@ -320,8 +320,8 @@ func (s *Service) Withdraw(ctx context.Context, caller model.Caller, of *model.P
 // Confirm records that staff have confirmed a pledge with the person who made it, and sets its due date unless dueOn is
 // empty.
 func (s *Service) Confirm(ctx context.Context, caller model.Caller, of *model.Pledge,
-	dueOn quantity.Date) (*Pledged, error) {
-	return s.changePledge(ctx, caller, of, "confirm", func(p *Pledged, _ *planState) error {
+	dueOn quantity.Date) (*PledgeView, error) {
+	return s.changePledge(ctx, caller, of, "confirm", func(p *PledgeView, _ *planState) error {
 		switch {
 		case p.Standing.isOver():
 			return ErrPledgeOver
@@ -336,10 +336,10 @@ func (s *Service) Confirm(ctx context.Context, caller model.Caller, of *model.Pl
 	})
 }
 
-// Ground stores the policy ground (政策依据) on which the treasury may pay a pledge.
-func (s *Service) Ground(ctx context.Context, caller model.Caller, of *model.Pledge,
-	ground model.FiscalGround) (*Pledged, error) {
-	return s.changePledge(ctx, caller, of, "ground", func(p *Pledged, _ *planState) error {
+// SetFiscalGround stores the policy ground (政策依据) on which the treasury may pay a pledge.
+func (s *Service) SetFiscalGround(ctx context.Context, caller model.Caller, of *model.Pledge,
+	ground model.FiscalGround) (*PledgeView, error) {
+	return s.changePledge(ctx, caller, of, "ground", func(p *PledgeView, _ *planState) error {
 		if p.Standing.Ended {
 			return ErrPledgeOver
 		}
@@ -349,8 +349,8 @@ func (s *Service) Ground(ctx context.Context, caller model.Caller, of *model.Ple
 }
 
 func (s *Service) changePledge(ctx context.Context, caller model.Caller, of *model.Pledge, verb string,
-	change func(*Pledged, *planState) error) (*Pledged, error) {
-	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*Pledged, error) {
+	change func(*PledgeView, *planState) error) (*PledgeView, error) {
+	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*PledgeView, error) {
 		if err := s.LockLedger(tx, model.Purpose{Type: of.PurposeType, ID: of.PurposeID}); err != nil {
 			return nil, err
 		}
@@ -383,6 +383,6 @@ func (s *Service) changePledge(ctx context.Context, caller model.Caller, of *mod
 		if err := s.notifyOfAnswer(tx, p, stage); err != nil {
 			return nil, err
 		}
-		return p, s.Audit.RecordOn(ctx, tx, caller, model.KeepFunds, AboutPledge(p.ID).In(p.AreaCode), verb, "")
+		return p, s.Audit.RecordOn(ctx, tx, caller, model.EnterFunds, AboutPledge(p.ID).In(p.AreaCode), verb, "")
 	})
 }

@@ -17,7 +17,7 @@ import (
 // review, it is returned unpublished.
 func (s *Service) Publish(ctx context.Context, caller model.Caller, n *notices.Service,
 	p *Purpose) (*model.Notice, error) {
-	text, err := s.accountOf(ctx, p)
+	text, err := s.composeAccountNotice(ctx, p)
 	if err != nil {
 		return nil, err
 	}
@@ -44,7 +44,7 @@ func (s *Service) Publish(ctx context.Context, caller model.Caller, n *notices.S
 // shows only the totals by source.
 const mostEntries = 200
 
-func (s *Service) accountOf(ctx context.Context, p *Purpose) (string, error) {
+func (s *Service) composeAccountNotice(ctx context.Context, p *Purpose) (string, error) {
 	view, err := s.OverviewOf(ctx, p.Purpose)
 	if err != nil {
 		return "", err

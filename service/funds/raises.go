@@ -34,7 +34,7 @@ type RaiseEntry struct {
 func (s *Service) Raise(ctx context.Context, caller model.Caller, propertyID string,
 	e RaiseEntry) (*model.FundRaise, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*model.FundRaise, error) {
-		if err := registry.CheckLiving(s.DB, tx, propertyID); err != nil {
+		if err := registry.CheckNotRetired(s.DB, tx, propertyID); err != nil {
 			return nil, err
 		}
 		r := s.newRaise(caller, propertyID, e.Entry)
@@ -86,9 +86,9 @@ func (s *Service) saveRaise(ctx context.Context, tx *gorm.DB, caller model.Calle
 		return fmt.Errorf("keep money for home %s: %w", r.PropertyID, err)
 	}
 	if kept != r.ID {
-		return ErrKnownReceipt.Carrying("id", kept)
+		return ErrKnownReceipt.WithExtra("id", kept)
 	}
-	return s.Audit.RecordOn(ctx, tx, caller, model.KeepFunds, aboutRaise(r.ID).In(r.AreaCode), "enter", "")
+	return s.Audit.RecordOn(ctx, tx, caller, model.EnterFunds, aboutRaise(r.ID).In(r.AreaCode), "enter", "")
 }
 
 func aboutRaise(id string) model.About { return model.About{Type: "fund_raise", ID: id} }
@@ -122,24 +122,25 @@ func (s *Service) Raises(ctx context.Context, propertyID string, offset, limit i
 // adds the amount to the home's balance, or subtracts it for a reversal. The entry's row is locked, so that it cannot
 // be booked twice.
 func (s *Service) CheckRaise(ctx context.Context, caller model.Caller, id string) (*model.FundRaise, error) {
-	return s.settleRaise(ctx, caller, id, "check", "", func(tx *gorm.DB, r *model.FundRaise) (*model.FundRaise, error) {
-		if r.Stage != model.VoucherEntered {
-			return nil, ErrNotEntered.Carrying("state", string(r.Stage))
-		}
-		if err := identity.OtherThan(tx, caller, r.EnteredBy, ErrOwnVoucher); err != nil {
-			return nil, err
-		}
-		add := s.addToBalance
-		if r.Reverses != "" {
-			add = s.takeBack
-		} else if _, err := s.raiseMotion(tx, r.PropertyID, r.MotionID); err != nil {
-			return nil, err
-		}
-		if err := add(tx, caller, r); err != nil {
-			return nil, err
-		}
-		return r, s.decideRaise(tx, caller, r, model.VoucherBooked)
-	})
+	return s.decideRaiseInTx(ctx, caller, id, "check", "",
+		func(tx *gorm.DB, r *model.FundRaise) (*model.FundRaise, error) {
+			if r.Stage != model.VoucherEntered {
+				return nil, ErrNotEntered.WithExtra("state", string(r.Stage))
+			}
+			if err := identity.CheckDifferentPerson(tx, caller, r.EnteredBy, ErrOwnVoucher); err != nil {
+				return nil, err
+			}
+			add := s.addToBalance
+			if r.Reverses != "" {
+				add = s.takeBack
+			} else if _, err := s.raiseMotion(tx, r.PropertyID, r.MotionID); err != nil {
+				return nil, err
+			}
+			if err := add(tx, caller, r); err != nil {
+				return nil, err
+			}
+			return r, s.decideRaise(tx, caller, r, model.VoucherBooked)
+		})
 }
 
 // addToBalance adds the entry's amount to the home's maintenance fund balance. If no balance is recorded, it starts
@@ -170,7 +171,7 @@ func (s *Service) takeBack(tx *gorm.DB, caller model.Caller, r *model.FundRaise)
 		return err
 	}
 	if balance < r.Amount {
-		return ErrAboveBalance.Carrying("at_most_fen", int64(balance))
+		return ErrAboveBalance.WithExtra("at_most_fen", int64(balance))
 	}
 	back := *r
 	back.Amount = -r.Amount
@@ -186,10 +187,10 @@ func (s *Service) takeBack(tx *gorm.DB, caller model.Caller, r *model.FundRaise)
 
 // RejectRaise rejects an unchecked maintenance fund entry that does not match its paper voucher.
 func (s *Service) RejectRaise(ctx context.Context, caller model.Caller, id, reason string) (*model.FundRaise, error) {
-	return s.settleRaise(ctx, caller, id, "reject", reason,
+	return s.decideRaiseInTx(ctx, caller, id, "reject", reason,
 		func(tx *gorm.DB, r *model.FundRaise) (*model.FundRaise, error) {
 			if r.Stage != model.VoucherEntered {
-				return nil, ErrNotEntered.Carrying("state", string(r.Stage))
+				return nil, ErrNotEntered.WithExtra("state", string(r.Stage))
 			}
 			r.Slot = r.ID // The same paper voucher may be entered again.
 			return r, s.decideRaise(tx, caller, r, model.VoucherRejected)
@@ -199,7 +200,7 @@ func (s *Service) RejectRaise(ctx context.Context, caller model.Caller, id, reas
 // ReverseRaise enters the reversal (冲销) of a booked payment into a maintenance fund. A second person must check the
 // reversal.
 func (s *Service) ReverseRaise(ctx context.Context, caller model.Caller, id, reason string) (*model.FundRaise, error) {
-	return s.settleRaise(ctx, caller, id, "reverse", reason,
+	return s.decideRaiseInTx(ctx, caller, id, "reverse", reason,
 		func(tx *gorm.DB, r *model.FundRaise) (*model.FundRaise, error) {
 			if r.Stage != model.VoucherBooked || r.Reverses != "" {
 				return nil, ErrNotBooked
@@ -212,7 +213,7 @@ func (s *Service) ReverseRaise(ctx context.Context, caller model.Caller, id, rea
 		})
 }
 
-func (s *Service) settleRaise(ctx context.Context, caller model.Caller, id, verb, reason string,
+func (s *Service) decideRaiseInTx(ctx context.Context, caller model.Caller, id, verb, reason string,
 	decide func(*gorm.DB, *model.FundRaise) (*model.FundRaise, error)) (*model.FundRaise, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*model.FundRaise, error) {
 		r, err := raiseIn(tx, s.DB.Locked(raiseByID), id)
@@ -223,7 +224,7 @@ func (s *Service) settleRaise(ctx context.Context, caller model.Caller, id, verb
 		if err != nil {
 			return nil, err
 		}
-		return out, s.Audit.RecordOn(ctx, tx, caller, model.KeepFunds, aboutRaise(r.ID).In(r.AreaCode), verb, reason)
+		return out, s.Audit.RecordOn(ctx, tx, caller, model.EnterFunds, aboutRaise(r.ID).In(r.AreaCode), verb, reason)
 	})
 }
 

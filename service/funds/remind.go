@@ -23,53 +23,53 @@ AND p.reminded_on <> ? ORDER BY p.id`
 // DueSoon is the number of days before the due date from which a household is reminded to pay.
 const DueSoon = 7
 
-// Reminded summarises who was notified to pay.
-type Reminded struct {
+// ReminderResult summarises who was notified to pay.
+type ReminderResult struct {
 	Pledges int            // the number of pledges for which a resident was notified
 	Homes   messages.Split // all homes that were asked to pay, including those without a verified resident account
 }
 
 // Remind notifies the residents whose pledges are due within a week or overdue, and are not fully paid. It skips
 // pledges that were already reminded today, were recently reported as paid (我交了), or are disputed (待核实).
-func (s *Service) Remind(ctx context.Context, caller model.Caller, p *Purpose) (Reminded, error) {
-	return store.Do(ctx, s.DB, func(tx *gorm.DB) (Reminded, error) {
+func (s *Service) Remind(ctx context.Context, caller model.Caller, p *Purpose) (ReminderResult, error) {
+	return store.Do(ctx, s.DB, func(tx *gorm.DB) (ReminderResult, error) {
 		if err := s.LockLedger(tx, p.Purpose); err != nil {
-			return Reminded{}, err
+			return ReminderResult{}, err
 		}
 		today := quantity.DateOf(s.Now())
 		var rows []model.Pledge
 		if err := tx.Raw(duePledges, p.Type, p.ID, today.AddDays(DueSoon), today).Scan(&rows).Error; err != nil {
-			return Reminded{}, fmt.Errorf("find what is due to %s %s: %w", p.Type, p.ID, err)
+			return ReminderResult{}, fmt.Errorf("find what is due to %s %s: %w", p.Type, p.ID, err)
 		}
-		all, err := s.standAll(tx, rows, map[string]*planState{})
+		all, err := s.computeStates(tx, rows, map[string]*planState{})
 		if err != nil {
-			return Reminded{}, err
+			return ReminderResult{}, err
 		}
 		told, err := s.notifyWhoOwes(tx, p, all, "答应出的钱快到期了")
 		if err != nil {
-			return Reminded{}, err
+			return ReminderResult{}, err
 		}
-		return told, s.Audit.RecordOn(ctx, tx, caller, model.KeepFunds,
+		return told, s.Audit.RecordOn(ctx, tx, caller, model.EnterFunds,
 			model.Object{Type: string(p.Type), ID: p.ID, AreaCode: p.AreaCode}, "remind", "")
 	})
 }
 
 // notifyWhoOwes notifies the residents who still owe money on the given pledges. The message starts with the text in
 // the argument why, followed by the due date.
-func (s *Service) notifyWhoOwes(tx *gorm.DB, p *Purpose, all []Pledged, why string) (Reminded, error) {
+func (s *Service) notifyWhoOwes(tx *gorm.DB, p *Purpose, all []PledgeView, why string) (ReminderResult, error) {
 	all, err := s.dropDoubted(tx, all)
 	if err != nil {
-		return Reminded{}, err
+		return ReminderResult{}, err
 	}
 	debtors, err := s.residentsToRemind(tx, all)
 	if err != nil {
-		return Reminded{}, err
+		return ReminderResult{}, err
 	}
-	var told Reminded
+	var told ReminderResult
 	since, homes := s.Now(), map[string]messages.Household{}
 	for _, one := range all {
 		residents, agreed := debtors[one.ID]
-		isResting := model.IsResting(one.SaidPaidOn, quantity.DateOf(since))
+		isResting := model.IsPaymentRequestSuspended(one.SaidPaidOn, quantity.DateOf(since))
 		if one.MoneyToAsk() == 0 || isResting || !agreed {
 			continue
 		}
@@ -82,15 +82,15 @@ func (s *Service) notifyWhoOwes(tx *gorm.DB, p *Purpose, all []Pledged, why stri
 		notification := messages.Notification{Kind: "pledge_due", AboutType: "pledge", AboutID: one.ID,
 			Text: fmt.Sprintf("%s，请在%s以前存好\n%s。手机上不收钱，谁在手机上向您要都别给。", why, one.DueOn.Words(), p.Label), PushText: why}
 		if err := messages.Send(tx, residents, notification, s.Now()); err != nil {
-			return Reminded{}, err
+			return ReminderResult{}, err
 		}
 		if err := tx.Exec("UPDATE pledges SET reminded_on = ? WHERE id = ?", quantity.DateOf(s.Now()),
 			one.ID).Error; err != nil {
-			return Reminded{}, fmt.Errorf("note a reminder of pledge %s: %w", one.ID, err)
+			return ReminderResult{}, fmt.Errorf("note a reminder of pledge %s: %w", one.ID, err)
 		}
 		told.Pledges++
 	}
-	told.Homes, err = s.Messages.SplitMailing(tx,
+	told.Homes, err = s.Messages.CountByChannel(tx,
 		messages.Mailing{Kinds: []string{"pledge_due"}, Since: since, Households: slices.Collect(maps.Values(homes))})
 	return told, err
 }
@@ -102,7 +102,7 @@ func (s *Service) NotifyDebtors(tx *gorm.DB, planID, why string) error {
 }
 
 // isInDebt reports whether money is still owed on a pledge that is signed or has a due date.
-func (p *Pledged) isInDebt() bool {
+func (p *PledgeView) isInDebt() bool {
 	isBinding := p.signed || p.DueOn != ""
 	return isBinding && p.MoneyToAsk() > 0
 }
@@ -118,7 +118,7 @@ func (s *Service) notifyOfNewDebts(tx *gorm.DB, why, where string, args ...any) 
 	if err != nil {
 		return err
 	}
-	all = slices.DeleteFunc(all, func(p Pledged) bool { return !p.isInDebt() })
+	all = slices.DeleteFunc(all, func(p PledgeView) bool { return !p.isInDebt() })
 	if all, err = s.dropDoubted(tx, all); err != nil {
 		return err
 	}

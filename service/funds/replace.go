@@ -122,7 +122,7 @@ func (s *Service) replacePledge(tx *gorm.DB, row *model.Pledge, parts []model.Pl
 			return false, ErrOwnerHasPledged
 		}
 	}
-	goesOn := goingOn(all, stays)
+	goesOn := findContinuedPledge(all, stays)
 	for i := range all {
 		if i == goesOn {
 			err = all[i].checkRaised(parts)
@@ -150,10 +150,10 @@ func replacesPart(row *model.Pledge, parts []model.PledgePart, old model.PledgeP
 	return hasSource(parts, old.Source) && (old.Source != model.InKind || kind == row.Offer)
 }
 
-// goingOn returns the index of the earlier pledge whose row a new pledge reuses, or -1 if there is none. It prefers a
-// pledge with payments. It skips fully refunded pledges, and those with a part that is not being replaced, as reported
-// by the function stays.
-func goingOn(all []earlierPledge, stays func(model.PledgePart) bool) int {
+// findContinuedPledge returns the index of the earlier pledge whose row a new pledge reuses, or -1 if there is none. It
+// prefers a pledge with payments. It skips fully refunded pledges, and those with a part that is not being replaced, as
+// reported by the function stays.
+func findContinuedPledge(all []earlierPledge, stays func(model.PledgePart) bool) int {
 	at := -1
 	for i := range all {
 		old := &all[i]
@@ -253,7 +253,7 @@ func (s *Service) FollowSignature(tx *gorm.DB, p *lifts.Plan, signed *model.Lift
 	if err != nil {
 		return err
 	}
-	before := goingOn(all, func(model.PledgePart) bool { return false })
+	before := findContinuedPledge(all, func(model.PledgePart) bool { return false })
 	for i := range all {
 		if i != before || !signed.Accept {
 			if err := withdrawPledge(tx, all[i].ID, s.Now()); err != nil {
@@ -264,7 +264,7 @@ func (s *Service) FollowSignature(tx *gorm.DB, p *lifts.Plan, signed *model.Lift
 	if !signed.Accept {
 		return nil
 	}
-	out := &Pledged{Pledge: row}
+	out := &PledgeView{Pledge: row}
 	var old earlierPledge
 	if before >= 0 {
 		old = all[before]

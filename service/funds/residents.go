@@ -59,12 +59,12 @@ OR EXISTS (SELECT 1 FROM lift_settlements t WHERE t.plan_id = p.purpose_id)) ORD
 
 // ListOpenPledges returns a resident's pledges that have an amount to pay or an open settlement balance, sorted by due
 // date. A confirmed relative gets only the home's amounts to pay.
-func (s *Service) ListOpenPledges(ctx context.Context, caller model.Caller) ([]Pledged, error) {
+func (s *Service) ListOpenPledges(ctx context.Context, caller model.Caller) ([]PledgeView, error) {
 	all, err := s.listWithRelatives(s.DB.Read(ctx), caller.ID, " AND NOT "+IsBalanced("p.purpose_id")+dueOrSettled)
 	if err != nil {
 		return nil, err
 	}
-	open := slices.DeleteFunc(all, func(p Pledged) bool {
+	open := slices.DeleteFunc(all, func(p PledgeView) bool {
 		return p.BillState() == "" && (p.Own.isRelative || p.Standing.OpenBalance() == 0)
 	})
 	return s.dropDoubted(s.DB.Read(ctx), open)
@@ -72,7 +72,7 @@ func (s *Service) ListOpenPledges(ctx context.Context, caller model.Caller) ([]P
 
 // AsksForTopUp reports whether the resident who is viewing the pledge has yet to accept or decline a top-up (补交), the
 // amount that the lift's settlement asks beyond the signed share.
-func (p *Pledged) AsksForTopUp() bool {
+func (p *PledgeView) AsksForTopUp() bool {
 	line := p.Standing.Settled
 	return line != nil && line.Requested() > 0 && line.Refusal == nil && !p.Own.Away && !p.Own.isRelative
 }
@@ -105,7 +105,7 @@ func (s PledgeState) Owed() quantity.Fen {
 }
 
 // MoneyToCome returns the amount of money still to be paid on the pledge, excluding outstanding goods and labour.
-func (p *Pledged) MoneyToCome() quantity.Fen {
+func (p *PledgeView) MoneyToCome() quantity.Fen {
 	inKind := max(amountFrom(p.Parts, model.InKind)-p.Standing.BySource[model.InKind], 0)
 	return max(p.Standing.Owed()-inKind, 0)
 }

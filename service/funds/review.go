@@ -70,7 +70,7 @@ WHERE bl.purpose_type = 'lift' AND bl.purpose_id = ` + planID + " AND bl.balance
 // (see IsBalanced), and 0 otherwise.
 func (a *LiftAccount) findBalancedVersion() int {
 	isFinal := a.Confirmed != nil && !a.Confirmed.Outdated && !a.Confirmed.IsReshared && a.unpaidBills() == 0
-	isOpen := slices.ContainsFunc(a.pledges, func(p Pledged) bool {
+	isOpen := slices.ContainsFunc(a.pledges, func(p PledgeView) bool {
 		return p.Standing.RefundDue > 0 || p.Standing.OpenBalance() != 0 || p.PropertyID != "" && p.MoneyToCome() > 0
 	})
 	if !isFinal || isOpen || sumFen(a.spent) == 0 || a.Waiting > 0 || !a.state.InForce() || a.IsSuspended() {
@@ -123,7 +123,7 @@ func (s *Service) NotifyOfBalance(tx *gorm.DB, a *LiftAccount, line *SettledLine
 	if p == nil {
 		return nil
 	}
-	residents, err := s.ResidentsToTell(tx, []model.Pledge{p.Pledge})
+	residents, err := s.ListHolderResidents(tx, []model.Pledge{p.Pledge})
 	if err != nil {
 		return err
 	}

@@ -16,9 +16,10 @@ import (
 // ErrNothingToPay means that a resident reported a payment (我交了) for a pledge on which they owe no money.
 var ErrNothingToPay = fault.New(fault.Conflict, "nothing_to_pay", "这笔钱现在不用您交。已经交了的，请告诉社区")
 
-// SayPaid stores or clears a resident's report that a pledge is paid (我交了). It books nothing.
-func (s *Service) SayPaid(ctx context.Context, caller model.Caller, of *model.Pledge, isPaid bool) (*Pledged, error) {
-	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*Pledged, error) {
+// ReportPaid stores or clears a resident's report that a pledge is paid (我交了). It books nothing.
+func (s *Service) ReportPaid(ctx context.Context, caller model.Caller, of *model.Pledge,
+	isPaid bool) (*PledgeView, error) {
+	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*PledgeView, error) {
 		if isPaid || of.SaidPaidOn != "" {
 			if err := s.LockLedger(tx, model.Purpose{Type: of.PurposeType, ID: of.PurposeID}); err != nil {
 				return nil, err
@@ -42,7 +43,7 @@ func (s *Service) SayPaid(ctx context.Context, caller model.Caller, of *model.Pl
 		case p.MoneyToAsk() == 0: // A clerk has already entered the receipt.
 			const waiting = "pledge_id = ? AND kind = 'receipt' AND stage = 'entered'"
 			return p, tx.Exec(answerSaidPaid+waiting, today, p.ID).Error
-		case model.IsResting(p.SaidPaidOn, today): // The resident has already reported the payment.
+		case model.IsPaymentRequestSuspended(p.SaidPaidOn, today): // The resident has already reported the payment.
 			return p, nil
 		}
 		p.SaidPaidOn = today
@@ -114,9 +115,9 @@ func returnSaidPaid(tx *gorm.DB, decided *model.Voucher) error {
 		fallen.SaidPaidOn, fallen.PledgeID).Error
 }
 
-// endSellersWords clears the sellers' reports of payment (我交了) on a sold home's pledges, and adds a task to the sale
-// for staff to check each one. The buyer is then asked to pay as if nothing had been reported.
-func endSellersWords(r *endings.Run, pledges []model.Pledge) error {
+// clearSellersPaidReports clears the sellers' reports of payment (我交了) on a sold home's pledges, and adds a task to the
+// sale for staff to check each one. The buyer is then asked to pay as if nothing had been reported.
+func clearSellersPaidReports(r *endings.Run, pledges []model.Pledge) error {
 	for i := range pledges {
 		p := &pledges[i]
 		if p.IsGift() {

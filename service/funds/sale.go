@@ -51,12 +51,12 @@ func (s *Service) passOnShares(r *endings.Run, d *registry.Departure) error {
 	if err != nil || len(rows) == 0 || len(d.Owners) == 0 {
 		return err
 	}
-	all, err := s.standAll(r.Tx, rows, map[string]*planState{})
+	all, err := s.computeStates(r.Tx, rows, map[string]*planState{})
 	if err != nil {
 		return err
 	}
 	r.Describe("已到账的款项仍记在交款人名下，原产权人只能看到自己交的部分")
-	if slices.ContainsFunc(all, func(p Pledged) bool { return p.IsGift() && !p.Standing.isOver() }) {
+	if slices.ContainsFunc(all, func(p PledgeView) bool { return p.IsGift() && !p.Standing.isOver() }) {
 		r.Describe("个人自愿的出资仍归认缴人，不向新产权人催缴，新产权人也看不到")
 	}
 	for _, p := range all {
@@ -65,13 +65,13 @@ func (s *Service) passOnShares(r *endings.Run, d *registry.Departure) error {
 				p.Label, p.MoneyToCome())
 		}
 	}
-	if err := endSellersWords(r, rows); err != nil {
+	if err := clearSellersPaidReports(r, rows); err != nil {
 		return err
 	}
 	if err := s.notifyOfDebts(r.Tx, all, ""); err != nil { // a buyer may have been bound before the sale was recorded
 		return err
 	}
-	return doubtPayers(r, d, "过户日之后已有款项记在原产权人名下",
+	return addPayerCheckTasks(r, d, "过户日之后已有款项记在原产权人名下",
 		"v.on_date > ? AND (v.payer = '' OR v.payer <> pledges.resident_id)", r.HappenedOn)
 }
 
@@ -91,7 +91,7 @@ func (s *Service) NotifyNewOwner(tx *gorm.DB, b *model.Binding) error {
 
 // notifyOfDebts notifies the residents who have taken over unpaid lift shares by buying a home. A non-empty last
 // argument is the id of the only resident to notify.
-func (s *Service) notifyOfDebts(tx *gorm.DB, all []Pledged, only string) error {
+func (s *Service) notifyOfDebts(tx *gorm.DB, all []PledgeView, only string) error {
 	homes, err := s.readHouseholds(tx, pledgeRows(all))
 	if err != nil {
 		return err
@@ -139,13 +139,13 @@ func returnShares(r *endings.Run, d *registry.Departure) error {
 			return fmt.Errorf("return pledge %s: %w", p.ID, err)
 		}
 	}
-	return doubtPayers(r, d, "变更期间的款项仍记在当时的产权人名下", `v.entered_at >= ? AND NOT EXISTS (SELECT 1 FROM owners o
+	return addPayerCheckTasks(r, d, "变更期间的款项仍记在当时的产权人名下", `v.entered_at >= ? AND NOT EXISTS (SELECT 1 FROM owners o
 WHERE o.property_id = v.property_id AND INSTR(v.payer, o.id) > 0)`, r.EffectiveAt)
 }
 
-// doubtPayers adds a task to check the payer for each share pledge of the homes that has an entered or booked voucher
-// matching the SQL condition, in which the voucher's alias is v.
-func doubtPayers(r *endings.Run, d *registry.Departure, why, condition string, arg any) error {
+// addPayerCheckTasks adds a task to check the payer for each share pledge of the homes that has an entered or booked
+// voucher matching the SQL condition, in which the voucher's alias is v.
+func addPayerCheckTasks(r *endings.Run, d *registry.Departure, why, condition string, arg any) error {
 	rows, err := findPledges(r.Tx, `property_id IN ? AND gift = 0 AND EXISTS (SELECT 1 FROM vouchers v
 WHERE v.pledge_id = pledges.id AND v.stage IN ('entered', 'booked') AND v.kind <> 'reversal' AND `+condition+")",
 		d.Homes, arg)

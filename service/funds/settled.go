@@ -105,9 +105,9 @@ func (a *LiftAccount) ProposeUnpaid() quantity.Fen {
 	return max(unpaid, 0)
 }
 
-// Describe builds a Settlement from a stored row, with a line for each party and the amounts paid when the settlement
-// was computed.
-func (a *LiftAccount) Describe(row model.LiftSettlement) *Settlement {
+// BuildSettlement builds a Settlement from a stored row, with a line for each party and the amounts paid when the
+// settlement was computed.
+func (a *LiftAccount) BuildSettlement(row model.LiftSettlement) *Settlement {
 	out := &Settlement{LiftSettlement: row}
 	for i, then := range row.Basis.Parties {
 		line := SettledLine{Party: then, Part: row.Result.Parts[i], Agreed: a.findAgreed(then)}
@@ -168,7 +168,7 @@ func (a *LiftAccount) applySettlement(row model.LiftSettlement, answers []model.
 			return err
 		}
 	}
-	a.Confirmed = a.Describe(row)
+	a.Confirmed = a.BuildSettlement(row)
 	a.Confirmed.IsReshared = isReshared
 	for i := range a.Confirmed.Homes {
 		a.updateLine(&a.Confirmed.Homes[i], answers)
@@ -289,7 +289,7 @@ func (a *LiftAccount) applyToHome(line *SettledLine) {
 
 // applyLine attaches a settlement line to the pledge, and sets the pledged amount to the home's settled part, as far as
 // the home has agreed to it or paid it.
-func (p *Pledged) applyLine(line *SettledLine) {
+func (p *PledgeView) applyLine(line *SettledLine) {
 	st := &p.Standing
 	st.Settled, st.signedParts = line, p.Parts
 	if !st.Ended {
@@ -306,7 +306,7 @@ func (p *Pledged) applyLine(line *SettledLine) {
 
 // setAmount sets the amount of a valid pledge to fen in memory, divides it among the sources, and updates the status
 // from the amount paid.
-func (p *Pledged) setAmount(fen, paid quantity.Fen) {
+func (p *PledgeView) setAmount(fen, paid quantity.Fen) {
 	st := &p.Standing
 	st.Pledged = fen
 	before := earlierPledge{Parts: p.Parts, Money: st.BySource}
@@ -321,7 +321,7 @@ func (p *Pledged) setAmount(fen, paid quantity.Fen) {
 
 // RoomFor returns the amount that may still be received on the pledge from a source. A settlement's balance is paid in
 // cash, or from the unpaid rest of the sources that the home had pledged.
-func (p *Pledged) RoomFor(source model.Source) quantity.Fen {
+func (p *PledgeView) RoomFor(source model.Source) quantity.Fen {
 	switch st := &p.Standing; {
 	case st.lateBalance() > 0 && source == model.Cash:
 		return st.lateBalance()
@@ -335,7 +335,7 @@ func (p *Pledged) RoomFor(source model.Source) quantity.Fen {
 }
 
 // checkBalancePayment validates a receipt on a settled pledge, which may have lapsed.
-func (s *Service) checkBalancePayment(tx *gorm.DB, p *Pledged, v *model.Voucher) error {
+func (s *Service) checkBalancePayment(tx *gorm.DB, p *PledgeView, v *model.Voucher) error {
 	var entered []model.PledgePart
 	if err := tx.Raw(receiptsEntered, []string{p.ID}).Scan(&entered).Error; err != nil {
 		return fmt.Errorf("find the receipts entered for pledge %s: %w", p.ID, err)
@@ -345,7 +345,7 @@ func (s *Service) checkBalancePayment(tx *gorm.DB, p *Pledged, v *model.Voucher)
 		left -= e.Amount
 	}
 	if left = min(left, p.RoomFor(v.Source)-amountFrom(entered, v.Source)); v.Amount > left {
-		refusal := ErrAbovePledge.Carrying("at_most_fen", int64(max(left, 0)))
+		refusal := ErrAbovePledge.WithExtra("at_most_fen", int64(max(left, 0)))
 		refusal.Detail = "登记的金额超过结算后应补的金额"
 		return refusal
 	}
@@ -395,14 +395,14 @@ func (s *Service) SettledBurden(tx *gorm.DB, planID string) (*quantity.Fen, erro
 
 // sumPromised returns the pledged and paid sums of the account's valid pledges by source, and the number of those
 // pledges.
-func (a *LiftAccount) sumPromised() (sums map[model.Source]Promised, pledges int) {
-	sums = map[model.Source]Promised{}
+func (a *LiftAccount) sumPromised() (sums map[model.Source]SourcePledgeSum, pledges int) {
+	sums = map[model.Source]SourcePledgeSum{}
 	for i := range a.pledges {
 		if p := &a.pledges[i]; !p.Standing.isOver() {
 			pledges++
 			for _, part := range p.Parts {
 				sum := sums[part.Source]
-				sums[part.Source] = Promised{sum.Pledged + part.Amount,
+				sums[part.Source] = SourcePledgeSum{sum.Pledged + part.Amount,
 					sum.Paid + min(p.Standing.BySource[part.Source], part.Amount)}
 			}
 		}

@@ -181,8 +181,8 @@ func lapseOf(p *model.Pledge, state *planState) Lapse {
 	return ""
 }
 
-// atOnce is the maximum number of ids in one query, because database engines limit the number of parameters.
-const atOnce = 500
+// maxIDsPerQuery is the maximum number of ids in one query, because database engines limit the number of parameters.
+const maxIDsPerQuery = 500
 
 // sums holds the ledger totals of one pledge: received, refunded, and net by source.
 type sums struct {
@@ -194,9 +194,9 @@ type sums struct {
 	arriving, arrivingInKind quantity.Fen // receipts that await their second check: all, and those for labour or goods
 }
 
-// standingOf computes the state of a pledge. A share that a home has signed stays binding regardless of receipts and
-// refunds; on any other pledge, nothing is owed after a full refund.
-func standingOf(p *model.Pledge, parts []model.PledgePart, state *planState, got sums) PledgeState {
+// computePledgeState computes the state of a pledge. A share that a home has signed stays binding regardless of
+// receipts and refunds; on any other pledge, nothing is owed after a full refund.
+func computePledgeState(p *model.Pledge, parts []model.PledgePart, state *planState, got sums) PledgeState {
 	st := PledgeState{Received: got.in, Refunded: got.back, BySource: got.net, LapsesIf: lapsesIf(p)}
 	for _, part := range parts {
 		st.Pledged += part.Amount
@@ -241,7 +241,7 @@ func sumsOf(tx *gorm.DB, ids []string) (map[string]sums, error) {
 		Arriving quantity.Fen
 	}
 	out := map[string]sums{}
-	for some := range slices.Chunk(ids, atOnce) {
+	for some := range slices.Chunk(ids, maxIDsPerQuery) {
 		found := rows[:0:0]
 		if err := tx.Raw(sumsOfPledges, some, some).Scan(&found).Error; err != nil {
 			return nil, fmt.Errorf("add up what came in for pledges: %w", err)
@@ -268,7 +268,7 @@ func sumsOf(tx *gorm.DB, ids []string) (map[string]sums, error) {
 
 func partsOf(tx *gorm.DB, ids []string) (map[string][]model.PledgePart, error) {
 	out := map[string][]model.PledgePart{}
-	for some := range slices.Chunk(ids, atOnce) {
+	for some := range slices.Chunk(ids, maxIDsPerQuery) {
 		var rows []model.PledgePart
 		if err := tx.Raw("SELECT * FROM pledge_parts WHERE pledge_id IN ? ORDER BY pledge_id, source",
 			some).Scan(&rows).Error; err != nil {
@@ -281,12 +281,12 @@ func partsOf(tx *gorm.DB, ids []string) (map[string][]model.PledgePart, error) {
 	return out, nil
 }
 
-func (s *Service) readPledgeState(tx *gorm.DB, p *model.Pledge) (*Pledged, *planState, error) {
+func (s *Service) readPledgeState(tx *gorm.DB, p *model.Pledge) (*PledgeView, *planState, error) {
 	state, err := s.stateOf(tx, p)
 	if err != nil {
 		return nil, nil, err
 	}
-	out, err := s.standAll(tx, []model.Pledge{*p}, map[string]*planState{p.PurposeID: state})
+	out, err := s.computeStates(tx, []model.Pledge{*p}, map[string]*planState{p.PurposeID: state})
 	if err != nil {
 		return nil, nil, err
 	}
@@ -294,18 +294,18 @@ func (s *Service) readPledgeState(tx *gorm.DB, p *model.Pledge) (*Pledged, *plan
 }
 
 // ReadStandings returns the given pledges with their parts and computed states, in the same order.
-func (s *Service) ReadStandings(tx *gorm.DB, rows []model.Pledge) ([]Pledged, error) {
-	return s.standAll(tx, rows, map[string]*planState{})
+func (s *Service) ReadStandings(tx *gorm.DB, rows []model.Pledge) ([]PledgeView, error) {
+	return s.computeStates(tx, rows, map[string]*planState{})
 }
 
-// standAll returns the pledges with their computed states, taking collections, settlements and rival lift plans into
-// account. states caches the state of each lift plan, so that it is read only once.
-func (s *Service) standAll(tx *gorm.DB, rows []model.Pledge, states map[string]*planState) ([]Pledged, error) {
-	all, err := s.standEach(tx, rows, states)
+// computeStates returns the pledges with their computed states, taking collections, settlements and rival lift plans
+// into account. states caches the state of each lift plan, so that it is read only once.
+func (s *Service) computeStates(tx *gorm.DB, rows []model.Pledge, states map[string]*planState) ([]PledgeView, error) {
+	all, err := s.computeOwnStates(tx, rows, states)
 	if err != nil {
 		return nil, err
 	}
-	if err := standCollected(tx, all); err != nil {
+	if err := applyCollections(tx, all); err != nil {
 		return nil, err
 	}
 	if err := s.applyLiftAccounts(tx, all, states); err != nil {
@@ -314,9 +314,10 @@ func (s *Service) standAll(tx *gorm.DB, rows []model.Pledge, states map[string]*
 	return all, askForLatestPledge(tx, all)
 }
 
-// standEach returns the pledges with the state that each has on its own, without regard to the other entries in its
-// ledger.
-func (s *Service) standEach(tx *gorm.DB, rows []model.Pledge, states map[string]*planState) ([]Pledged, error) {
+// computeOwnStates returns the pledges with the state that each has on its own, without regard to the other entries in
+// its ledger.
+func (s *Service) computeOwnStates(tx *gorm.DB, rows []model.Pledge,
+	states map[string]*planState) ([]PledgeView, error) {
 	ids := make([]string, 0, len(rows))
 	for _, r := range rows {
 		ids = append(ids, r.ID)
@@ -333,7 +334,7 @@ func (s *Service) standEach(tx *gorm.DB, rows []model.Pledge, states map[string]
 	if err != nil {
 		return nil, err
 	}
-	out := make([]Pledged, 0, len(rows))
+	out := make([]PledgeView, 0, len(rows))
 	for i := range rows {
 		r := &rows[i]
 		if _, known := states[r.PurposeID]; !known {
@@ -341,11 +342,12 @@ func (s *Service) standEach(tx *gorm.DB, rows []model.Pledge, states map[string]
 				return nil, err
 			}
 		}
-		p := Pledged{Pledge: *r, Parts: parts[r.ID], Standing: standingOf(r, parts[r.ID], states[r.PurposeID], got[r.ID]),
-			PayTo: accounts[r.PurposeID], signed: states[r.PurposeID].binds(r)}
+		p := PledgeView{Pledge: *r, Parts: parts[r.ID],
+			Standing: computePledgeState(r, parts[r.ID], states[r.PurposeID], got[r.ID]),
+			PayTo:    accounts[r.PurposeID], signed: states[r.PurposeID].binds(r)}
 		p.Arriving = got[r.ID].arriving
 		p.arrivingMoney = p.Arriving - got[r.ID].arrivingInKind
-		if p.Called, err = s.Vault.Reveal(PledgeName, r.Name); err != nil {
+		if p.ContributorName, err = s.Vault.Decrypt(PledgeName, r.Name); err != nil {
 			return nil, fmt.Errorf("read who made pledge %s: %w", r.ID, err)
 		}
 		out = append(out, p)
@@ -354,7 +356,7 @@ func (s *Service) standEach(tx *gorm.DB, rows []model.Pledge, states map[string]
 }
 
 // ReadStanding returns a pledge with its parts, its computed state and the names of its holders.
-func (s *Service) ReadStanding(ctx context.Context, p *model.Pledge) (*Pledged, error) {
+func (s *Service) ReadStanding(ctx context.Context, p *model.Pledge) (*PledgeView, error) {
 	out, _, err := s.listPledges(ctx, pledgesOfOne, []any{p.ID}, 0, 1)
 	if err != nil {
 		return nil, err
@@ -365,32 +367,33 @@ func (s *Service) ReadStanding(ctx context.Context, p *model.Pledge) (*Pledged, 
 const pledgesTo = "FROM pledges p WHERE p.purpose_type = ? AND p.purpose_id = ?"
 
 // PledgesTo returns one page of the pledges to a lift or estate, oldest first, and their total number.
-func (s *Service) PledgesTo(ctx context.Context, of model.Purpose, offset, limit int) ([]Pledged, int64, error) {
+func (s *Service) PledgesTo(ctx context.Context, of model.Purpose, offset, limit int) ([]PledgeView, int64, error) {
 	return s.listPledges(ctx, pledgesTo, []any{of.Type, of.ID}, offset, limit)
 }
 
 // PledgesOfHome returns one page of a home's pledges, oldest first, and their total number.
-func (s *Service) PledgesOfHome(ctx context.Context, propertyID string, offset, limit int) ([]Pledged, int64, error) {
+func (s *Service) PledgesOfHome(ctx context.Context, propertyID string, offset,
+	limit int) ([]PledgeView, int64, error) {
 	return s.listPledges(ctx, "FROM pledges p WHERE p.property_id = ?", []any{propertyID}, offset, limit)
 }
 
 func (s *Service) listPledges(ctx context.Context, from string, args []any, offset,
-	limit int) ([]Pledged, int64, error) {
+	limit int) ([]PledgeView, int64, error) {
 	db := s.DB.Read(ctx)
 	rows, total, err := store.Page[model.Pledge](db, store.List{Of: "pledges", Columns: "p.*", From: from,
 		Order: "p.created_at, p.id", Args: args}, offset, limit)
 	if err != nil {
 		return nil, 0, err
 	}
-	out, err := s.standAll(db, rows, map[string]*planState{})
+	out, err := s.computeStates(db, rows, map[string]*planState{})
 	if err != nil {
 		return nil, 0, err
 	}
 	return out, total, s.nameHolders(db, out)
 }
 
-// Words holds the Chinese explanatory text that is printed on every pledge, by type of purpose.
-var Words = map[model.PurposeType]string{
+// PledgeNotices holds the Chinese explanatory text that is printed on every pledge, by type of purpose.
+var PledgeNotices = map[model.PurposeType]string{
 	model.ForLift:   "认缴是意向，签署本版协议后生效；表决未通过、方案变更或条件未满足即自动失效。",
 	model.ForEstate: "认缴是意向，到账以前可以撤回。",
 }

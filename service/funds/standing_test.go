@@ -59,7 +59,7 @@ func TestAPledgeLapsesExactlyWhenItsConditionFails(t *testing.T) {
 				state.Homes = append(state.Homes, lifts.HomeState{Share: model.LiftShare{PropertyID: string(rune('a' + i)),
 					Fen: share}})
 			}
-			got := standingOf(&p, []model.PledgePart{{Amount: 1}}, &planState{state}, sums{})
+			got := computePledgeState(&p, []model.PledgePart{{Amount: 1}}, &planState{state}, sums{})
 			if got.Because != c.want || (got.Status == StatusLapsed) != (c.want != "") {
 				t.Errorf("%s because %q, want %q", got.Status, got.Because, c.want)
 			}
@@ -67,13 +67,13 @@ func TestAPledgeLapsesExactlyWhenItsConditionFails(t *testing.T) {
 				t.Errorf("nobody was told that it lapses by %s", c.want)
 			}
 			p.Stage = model.PledgeWithdrawn
-			if got := standingOf(&p, nil, &planState{state}, sums{}); got.Status != StatusWithdrawn {
+			if got := computePledgeState(&p, nil, &planState{state}, sums{}); got.Status != StatusWithdrawn {
 				t.Errorf("what was taken back is %s", got.Status)
 			}
 		})
 	}
 	works := model.Pledge{PurposeType: model.ForEstate, Stage: model.PledgeMade}
-	if got := standingOf(&works, []model.PledgePart{{Amount: 1}}, nil, sums{}); got.Status != StatusPledged ||
+	if got := computePledgeState(&works, []model.PledgePart{{Amount: 1}}, nil, sums{}); got.Status != StatusPledged ||
 		len(got.LapsesIf) != 0 {
 		t.Errorf("an estate's works hang on nothing: %+v", got)
 	}

@@ -87,16 +87,16 @@ func (s *Service) OutdateSettlement(r *endings.Run, planID string) error {
 
 // dropDoubted returns the pledges without the disputed ones (待核实): those for which staff are still verifying whether
 // the owner really pledged or signed.
-func (s *Service) dropDoubted(tx *gorm.DB, pledges []Pledged) ([]Pledged, error) {
+func (s *Service) dropDoubted(tx *gorm.DB, pledges []PledgeView) ([]PledgeView, error) {
 	var acts []*model.Act
-	for estateID := range store.GroupBy(pledges, func(p *Pledged) string { return p.EstateID }) {
+	for estateID := range store.GroupBy(pledges, func(p *PledgeView) string { return p.EstateID }) {
 		ofEstate, err := s.ListDoubtedActs(tx, estateID)
 		if err != nil {
 			return nil, err
 		}
 		acts = append(acts, ofEstate...)
 	}
-	return slices.DeleteFunc(slices.Clone(pledges), func(p Pledged) bool {
+	return slices.DeleteFunc(slices.Clone(pledges), func(p PledgeView) bool {
 		return slices.ContainsFunc(acts, func(a *model.Act) bool {
 			isItsSignature := a.Kind == model.ActSignature && a.PlanID == p.PurposeID && a.PropertyID == p.PropertyID
 			return a.PledgeID == p.ID || isItsSignature && !p.IsGift()

@@ -26,7 +26,7 @@ func markSuperseded(tx *gorm.DB, byPledge map[string]sums) error {
 			refunded = append(refunded, id)
 		}
 	}
-	for some := range slices.Chunk(refunded, atOnce) {
+	for some := range slices.Chunk(refunded, maxIDsPerQuery) {
 		var ids []string
 		err := tx.Raw("SELECT p.id FROM pledges p WHERE p.id IN ? AND "+hasSuccessor, some).Scan(&ids).Error
 		if err != nil {

@@ -40,7 +40,7 @@ AND o.lapse = '' AND o.due_on <> '' AND (o.created_at > p.created_at OR o.create
 
 // askForLatestPledge marks an unsigned lift pledge as NotAskedOtherVariant if the home has a later pledge with a due
 // date on another lift plan. The home is then asked to pay only its latest pledge.
-func askForLatestPledge(tx *gorm.DB, all []Pledged) error {
+func askForLatestPledge(tx *gorm.DB, all []PledgeView) error {
 	var unsigned []string
 	for i := range all {
 		p := &all[i]
@@ -49,7 +49,7 @@ func askForLatestPledge(tx *gorm.DB, all []Pledged) error {
 			unsigned = append(unsigned, p.ID)
 		}
 	}
-	for some := range slices.Chunk(unsigned, atOnce) {
+	for some := range slices.Chunk(unsigned, maxIDsPerQuery) {
 		var ids []string
 		if err := tx.Raw(pledgedAgainSince, some).Scan(&ids).Error; err != nil {
 			return fmt.Errorf("find the pledges to other variants: %w", err)

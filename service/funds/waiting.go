@@ -41,9 +41,10 @@ type WaitingFilter struct {
 	WithToday    bool   `query:"with_today" doc:"then also the receipts and refunds that were checked today; the newest first"`
 }
 
-// Waiting returns one page of the vouchers in the caller's area that await their second check (复核), oldest first, and
-// their total number. With f.WithToday, it lists the newest first and appends the receipts and refunds checked today.
-func (s *Service) Waiting(ctx context.Context, caller model.Caller, f WaitingFilter,
+// ListUncheckedVouchers returns one page of the vouchers in the caller's area that await their second check (复核),
+// oldest first, and their total number. With f.WithToday, it lists the newest first and appends the receipts and
+// refunds checked today.
+func (s *Service) ListUncheckedVouchers(ctx context.Context, caller model.Caller, f WaitingFilter,
 	offset, limit int) ([]WaitingVoucher, int64, error) {
 	db := s.DB.Read(ctx)
 	list := store.List{
@@ -79,10 +80,10 @@ func (s *Service) Waiting(ctx context.Context, caller model.Caller, f WaitingFil
 	for i := range rows {
 		v := &rows[i]
 		v.FileIDs = scans[v.ID]
-		if v.Name, err = s.Vault.Reveal(PledgeName, v.Name); err != nil {
+		if v.Name, err = s.Vault.Decrypt(PledgeName, v.Name); err != nil {
 			return nil, 0, fmt.Errorf("read who contributed: %w", err)
 		}
-		if v.Payee, err = s.Vault.Reveal(voucherPayee, v.Payee); err != nil {
+		if v.Payee, err = s.Vault.Decrypt(voucherPayee, v.Payee); err != nil {
 			return nil, 0, fmt.Errorf("read who was paid: %w", err)
 		}
 	}
@@ -95,7 +96,7 @@ func (s *Service) NewMayCheck(ctx context.Context, caller model.Caller) func(ent
 	known := map[string]bool{}
 	return func(enteredBy string) (bool, error) {
 		if _, isKnown := known[enteredBy]; !isKnown {
-			err := identity.OtherThan(s.DB.Read(ctx), caller, enteredBy, ErrOwnVoucher)
+			err := identity.CheckDifferentPerson(s.DB.Read(ctx), caller, enteredBy, ErrOwnVoucher)
 			if err != nil && !errors.Is(err, ErrOwnVoucher) {
 				return false, err
 			}

@@ -38,7 +38,7 @@ func caseFilter(j Job) (complaints.Filter, error) {
 }
 
 func (s *Service) checkComplaints(ctx context.Context, j Job) error {
-	if err := j.Among("status", "department", "category", "kind", "from", "until", "q"); err != nil {
+	if err := j.CheckOptions("status", "department", "category", "kind", "from", "until", "q"); err != nil {
 		return err
 	}
 	f, err := caseFilter(j)
@@ -46,7 +46,7 @@ func (s *Service) checkComplaints(ctx context.Context, j Job) error {
 		return err
 	}
 	if j.Params.ID != "" {
-		if err := Unseen(s.Registry.HasEstate(ctx, j.Caller, j.Params.ID)); err != nil {
+		if err := NotFoundToInvalidID(s.Registry.CheckEstateInArea(ctx, j.Caller, j.Params.ID)); err != nil {
 			return err
 		}
 	}
@@ -69,11 +69,11 @@ func (s *Service) exportComplaints(ctx context.Context, j Job,
 }
 
 func (s *Service) checkSurvey(ctx context.Context, j Job) error {
-	if err := j.Among(); err != nil {
+	if err := j.CheckOptions(); err != nil {
 		return err
 	}
 	_, err := s.Surveys.FindForStaff(ctx, j.Caller, j.Params.ID)
-	return Unseen(err)
+	return NotFoundToInvalidID(err)
 }
 
 // exportSurvey returns a workbook with a survey's statistics, coded answers and code book.
@@ -88,7 +88,7 @@ func (s *Service) exportSurvey(ctx context.Context, j Job,
 		if err != nil {
 			return err
 		}
-		report, err := s.Surveys.Printed(ctx, j.Caller, r, nil)
+		report, err := s.Surveys.BuildReport(ctx, j.Caller, r, nil)
 		if err != nil {
 			return err
 		}
@@ -102,7 +102,7 @@ func purposeFilter(j Job) funds.Filter {
 }
 
 func (s *Service) checkLedger(ctx context.Context, j Job) error {
-	if err := j.Among("purpose_type"); err != nil {
+	if err := j.CheckOptions("purpose_type"); err != nil {
 		return err
 	}
 	f := purposeFilter(j)

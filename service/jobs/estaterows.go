@@ -13,7 +13,7 @@ import (
 // running and finished exports, because they may contain the estate's data. A queued export is left alone, because it
 // is authorized when it runs.
 var RevokeExports = registry.FollowEstate("jobs", func(r *endings.Run, m registry.Relocation) error {
-	if model.Within(m.To.AreaCode, m.From.AreaCode) {
+	if model.IsWithinArea(m.To.AreaCode, m.From.AreaCode) {
 		return nil
 	}
 	var ids []string

@@ -40,7 +40,7 @@ func replica(t testing.TB, db *store.DB, folder string) *office {
 	now := func() time.Time { return time.Now().Add(o.ahead) }
 	o.Service = &jobs.Service{
 		DB: db, Vault: keys, Audit: &audit.Log{DB: db, Vault: keys, Now: now}, Clock: now, Lease: 3 * time.Second,
-		Files: &files.Service{DB: db, Vault: keys, Place: place, Clock: now},
+		Files: &files.Service{DB: db, Vault: keys, Storage: place, Clock: now},
 	}
 	return o
 }
@@ -115,7 +115,7 @@ func TestAnExportIsMadeForWhoAskedAndGoesInTime(t *testing.T) {
 		refuses(t, err, fault.ErrNotFound)
 		_, err = o.File(t.Context(), me, o.stage(t, me, id))
 		refuses(t, err, jobs.ErrNotDone)
-		must(t, o.WorkOff(t.Context(), store.NewID()))
+		must(t, o.RunQueued(t.Context(), store.NewID()))
 		if got := o.content(t, me, id); got != "你好！" {
 			t.Errorf("%q", got)
 		}
@@ -134,7 +134,7 @@ func TestAnExportIsMadeForWhoAskedAndGoesInTime(t *testing.T) {
 		if row := o.stage(t, me, id); row.Stage != model.JobExpired || left != 0 {
 			t.Errorf("%s, %d files left", row.Stage, left)
 		}
-		refuses(t, o.Cancel(t.Context(), me, id), jobs.ErrOver)
+		refuses(t, o.Cancel(t.Context(), me, id), jobs.ErrAlreadyEnded)
 		o.ahead += 30 * 24 * time.Hour
 		must(t, o.Expire(t.Context()))
 		_, err = o.Find(t.Context(), me, id)
@@ -165,7 +165,7 @@ func TestWhatFailsIsTriedAgainAndThenSaysSo(t *testing.T) {
 		o.Register("refused", jobs.Kind{Right: model.ReadMotions, Make: func(context.Context, jobs.Job,
 			func(int64, int64)) (*jobs.Result, error) {
 			return &jobs.Result{Name: "a.txt", MediaType: "text/plain",
-				Write: func(w io.Writer) error { return fmt.Errorf("write: %w", files.ErrMadeTooLarge) }}, nil
+				Write: func(w io.Writer) error { return fmt.Errorf("write: %w", files.ErrGeneratedTooLarge) }}, nil
 		}})
 		o.Register("hello", says(""))
 		me := clerk(t, db)
@@ -174,7 +174,7 @@ func TestWhatFailsIsTriedAgainAndThenSaysSo(t *testing.T) {
 			return tx.Exec("UPDATE staff SET area_code = '520523001002' WHERE id <> ?", me.ID).Error
 		}))
 		for range 4 {
-			must(t, o.WorkOff(t.Context(), store.NewID()))
+			must(t, o.RunQueued(t.Context(), store.NewID()))
 		}
 		if row := o.stage(t, me, broken); row.Stage != model.JobFailed || row.Code != "export_failed" || tries != 3 {
 			t.Errorf("%s %s after %d tries", row.Stage, row.Code, tries)
@@ -191,7 +191,7 @@ func TestWhatFailsIsTriedAgainAndThenSaysSo(t *testing.T) {
 			o.ask(t, me, "hello", "")
 		}
 		_, err := o.Request(t.Context(), me, "hello", jobs.Params{})
-		refuses(t, err, jobs.ErrMany)
+		refuses(t, err, jobs.ErrTooManyExports)
 		_, err = o.Request(t.Context(), me, "nothing", jobs.Params{})
 		refuses(t, err, jobs.ErrKind)
 	})
@@ -210,7 +210,7 @@ func TestACancelledExportEndsAndAStopGivesItBack(t *testing.T) {
 			go func() {
 				defer close(ended)
 				for ctx.Err() == nil {
-					if err := o.WorkOff(ctx, "worker"); err != nil && ctx.Err() == nil {
+					if err := o.RunQueued(ctx, "worker"); err != nil && ctx.Err() == nil {
 						t.Error(err)
 					}
 				}
@@ -227,7 +227,7 @@ func TestACancelledExportEndsAndAStopGivesItBack(t *testing.T) {
 		if row := o.stage(t, me, id); row.Stage != model.JobCancelled {
 			t.Error(row.Stage)
 		}
-		must(t, next.WorkOff(t.Context(), store.NewID()))
+		must(t, next.RunQueued(t.Context(), store.NewID()))
 		if row := o.stage(t, me, second); row.Stage != model.JobRunning {
 			t.Errorf("one that is being made is taken away: %s", row.Stage)
 		}
@@ -236,7 +236,7 @@ func TestACancelledExportEndsAndAStopGivesItBack(t *testing.T) {
 		if row := o.stage(t, me, second); row.Stage != model.JobWaiting || row.Tries != 0 {
 			t.Errorf("%s, %d tries", row.Stage, row.Tries)
 		}
-		must(t, next.WorkOff(t.Context(), store.NewID()))
+		must(t, next.RunQueued(t.Context(), store.NewID()))
 		if got := next.content(t, me, second); got != "done" {
 			t.Errorf("%q", got)
 		}
@@ -270,7 +270,7 @@ func TestAKilledProcessLeavesItsExportToAnother(t *testing.T) {
 		must(t, victim.Process.Kill())
 		_ = victim.Wait() // it was killed
 		for o.stage(t, me, id).Stage != model.JobDone {
-			must(t, o.WorkOff(t.Context(), store.NewID()))
+			must(t, o.RunQueued(t.Context(), store.NewID()))
 			time.Sleep(20 * time.Millisecond)
 		}
 		if row := o.stage(t, me, id); row.Tries != 2 || o.content(t, me, id) != "done" {
@@ -284,5 +284,5 @@ func beKilled(t *testing.T, address, folder string) {
 	must(t, err)
 	o := replica(t, db, folder)
 	o.Register("slow", waits(make(chan struct{}, 1)))
-	must(t, o.WorkOff(t.Context(), store.NewID()))
+	must(t, o.RunQueued(t.Context(), store.NewID()))
 }

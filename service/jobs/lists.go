@@ -69,11 +69,11 @@ var ParticipationWords = map[doors.Participation]string{
 }
 
 func (s *Service) checkVoters(ctx context.Context, j Job) error {
-	if err := j.Among("status", "building", "unit"); err != nil {
+	if err := j.CheckOptions("status", "building", "unit"); err != nil {
 		return err
 	}
 	_, err := s.Voting.FindForStaff(ctx, j.Caller, j.Params.ID)
-	return Unseen(err)
+	return NotFoundToInvalidID(err)
 }
 
 // exportVoters returns a workbook of a motion's voters and how each took part. It never includes their choices.
@@ -108,10 +108,10 @@ func (s *Service) exportVoters(ctx context.Context, j Job,
 }
 
 func (s *Service) checkRoster(ctx context.Context, j Job) error {
-	if err := j.Among("building", "unit", "incomplete"); err != nil {
+	if err := j.CheckOptions("building", "unit", "incomplete"); err != nil {
 		return err
 	}
-	return Unseen(s.Registry.HasEstate(ctx, j.Caller, j.Params.ID))
+	return NotFoundToInvalidID(s.Registry.CheckEstateInArea(ctx, j.Caller, j.Params.ID))
 }
 
 // exportRoster returns a workbook of an estate's homes, with the owners' names masked.
@@ -120,8 +120,8 @@ func (s *Service) exportRoster(ctx context.Context, j Job,
 	heads := []document.Head{{Name: "小区", Width: 24}, {Name: "楼栋", Width: 12}, {Name: "单元", Width: 12},
 		{Name: "房号", Width: 12}, {Name: "用途", Width: 12}, {Name: "面积（㎡）", Width: 14}, {Name: "产权人", Width: 30},
 		{Name: "待补", Width: 20}, {Name: "居住情况", Width: 12}, {Name: "可邮寄", Width: 10}, {Name: "号码有误", Width: 12}}
-	read := func(offset int) ([]registry.Listed, int64, error) {
-		return s.Registry.Listing(ctx, j.Caller, registry.Homes{
+	read := func(offset int) ([]registry.ListedHome, int64, error) {
+		return s.Registry.Listing(ctx, j.Caller, registry.HomeFilter{
 			EstateID: j.Params.ID, Building: j.Params.Options["building"], Unit: j.Params.Options["unit"],
 			Incomplete: j.Params.Options["incomplete"],
 			Page:       registry.Page{Offset: offset, Limit: page},
@@ -130,7 +130,7 @@ func (s *Service) exportRoster(ctx context.Context, j Job,
 	yes := map[bool]string{true: "是"}
 	return newWorkbook("roster.xlsx", func(w io.Writer) error {
 		return s.writeList(ctx, j, w, "房屋名册", heads, func(add func(cells ...any)) error {
-			return readAllPages(ctx, progress, read, func(h registry.Listed) {
+			return readAllPages(ctx, progress, read, func(h registry.ListedHome) {
 				owners := ""
 				for i, o := range h.Owners {
 					if i > 0 {

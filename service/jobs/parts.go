@@ -56,7 +56,7 @@ func (s *Service) storeInParts(ctx context.Context, row *model.Job, r *Result) (
 	made := &madeFile{name: r.Name}
 	w := partWriter{store: func(part []byte) error {
 		if made.size >= largestExport {
-			return files.ErrMadeTooLarge
+			return files.ErrGeneratedTooLarge
 		}
 		about := aboutJob(row.ID)
 		if made.file != nil {

@@ -34,9 +34,9 @@ file_size = ?, ended_at = ?, expires_at = ?
 WHERE id = ? AND worker = ? AND stage = 'running'`
 )
 
-// WorkOff runs the queued exports, and those whose worker has died, one at a time. When ctx ends, it releases the
+// RunQueued runs the queued exports, and those whose worker has died, one at a time. When ctx ends, it releases the
 // running job for another replica or the next start. Any number of replicas may run it at once.
-func (s *Service) WorkOff(ctx context.Context, worker string) error {
+func (s *Service) RunQueued(ctx context.Context, worker string) error {
 	var ids []string
 	if err := s.DB.Read(ctx).Raw(dueJobs, s.Now()).Scan(&ids).Error; err != nil {
 		return fmt.Errorf("find exports to make: %w", err)
@@ -189,8 +189,8 @@ func (s *Service) renewLease(ctx context.Context, end context.CancelCauseFunc, i
 	}
 }
 
-// requestOf rebuilds the export request from a job row and the requester's current account. It returns ErrChanged if
-// the account was disabled or moved, or has lost the permission.
+// requestOf rebuilds the export request from a job row and the requester's current account. It returns
+// ErrAccountChanged if the account was disabled or moved, or has lost the permission.
 func (s *Service) requestOf(ctx context.Context, row *model.Job, k Kind) (Job, error) {
 	var now []model.Staff
 	if err := s.DB.Read(ctx).Raw("SELECT * FROM staff WHERE id = ? AND disabled_at IS NULL",
@@ -198,14 +198,14 @@ func (s *Service) requestOf(ctx context.Context, row *model.Job, k Kind) (Job, e
 		return Job{}, fmt.Errorf("find who asked for job %s: %w", row.ID, err)
 	}
 	if len(now) == 0 {
-		return Job{}, ErrChanged
+		return Job{}, ErrAccountChanged
 	}
 	caller := model.Caller{Kind: model.StaffSession, ID: now[0].ID, Role: now[0].Role, AreaCode: now[0].AreaCode,
 		Department: now[0].Department}
 	if !sameCaller(row, caller) || !caller.Role.May(k.Right) {
-		return Job{}, ErrChanged
+		return Job{}, ErrAccountChanged
 	}
-	text, err := s.Vault.Reveal(params, row.Params)
+	text, err := s.Vault.Decrypt(params, row.Params)
 	if err != nil {
 		return Job{}, fmt.Errorf("read what job %s exports: %w", row.ID, err)
 	}

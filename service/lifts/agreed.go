@@ -109,10 +109,10 @@ func newState(p *Plan, rows []model.LiftSignature) *State {
 		row := &rows[i]
 		h, there := at[row.PropertyID]
 		switch {
-		case !there, !p.counts(row), row.LapsedBy != "" && !row.Stands():
+		case !there, !p.counts(row), row.LapsedBy != "" && !row.IsConfirmed():
 		case row.LapsedBy != "":
 			h.Lapsed = row
-		case !row.Stands():
+		case !row.IsConfirmed():
 			h.Paper = row
 			h.unchecked = append(h.unchecked, row.Kind)
 			out.Waiting++
@@ -242,7 +242,7 @@ func (s *Service) linkVersion(tx *gorm.DB, held *model.LiftPlan, m *model.Motion
 		return nil, fmt.Errorf("find the building of unit %s: %w", held.UnitID, err)
 	}
 	if m == nil || m.Kind != model.Special || m.Subject != "lift" || m.Stage == model.StageCancelled ||
-		!m.Asks(held.EstateID, building, held.UnitID) {
+		!m.HasScope(held.EstateID, building, held.UnitID) {
 		return nil, fault.InvalidField(at, "应为本单元业主的加装电梯表决（特别事项）")
 	}
 	p, err := readVersion(tx, held, held.Version)
@@ -267,8 +267,8 @@ func (s *Service) linkVersion(tx *gorm.DB, held *model.LiftPlan, m *model.Motion
 // ErrVoted means that the owners have already voted on this version of the lift plan.
 var ErrVoted = fault.New(fault.Conflict, "plan_voted", "这一版方案已经表决，如需重新表决请先修改方案")
 
-// HasHome returns fault.ErrNotFound unless the current version of a lift plan includes the home.
-func (s *Service) HasHome(ctx context.Context, p *model.LiftPlan, propertyID string) error {
+// CheckHomeInPlan returns fault.ErrNotFound unless the current version of a lift plan includes the home.
+func (s *Service) CheckHomeInPlan(ctx context.Context, p *model.LiftPlan, propertyID string) error {
 	var n int
 	err := s.DB.Read(ctx).Raw("SELECT COUNT(*) FROM lift_shares WHERE plan_id = ? AND version = ? AND property_id = ?",
 		p.ID, p.Version, propertyID).Scan(&n).Error

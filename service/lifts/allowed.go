@@ -65,7 +65,7 @@ func revisionByAnother(tx *gorm.DB, caller model.Caller, planID string) (*model.
 	if err != nil {
 		return nil, err
 	}
-	return row, identity.OtherThan(tx, caller, row.ProposedBy, ErrOwnRevision)
+	return row, identity.CheckDifferentPerson(tx, caller, row.ProposedBy, ErrOwnRevision)
 }
 
 const whoEntered = `SELECT DISTINCT entered_by FROM lift_signatures
@@ -80,7 +80,7 @@ func refuseOwnPapers(tx *gorm.DB, caller model.Caller, p *Plan) error {
 	}
 	refusal := error(ErrNothingSigned)
 	for _, id := range staff { // There are only a few staff ids.
-		if refusal = identity.OtherThan(tx, caller, id, ErrOwnSignature); refusal == nil {
+		if refusal = identity.CheckDifferentPerson(tx, caller, id, ErrOwnSignature); refusal == nil {
 			return nil
 		}
 	}

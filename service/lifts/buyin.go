@@ -32,15 +32,16 @@ type Newcomers struct {
 	Judgment    string       // the court judgment that sets the price, if any
 }
 
-// Joined is the effect of a later joining (后加入) on one home: the amount that it pays, or the amount refunded to it.
-type Joined struct {
+// JoiningEffect is the effect of a later joining (后加入) on one home: the amount that it pays, or the amount refunded to
+// it.
+type JoiningEffect struct {
 	Share      model.LiftShare
 	Pays, Back quantity.Fen
 }
 
-// BuyIn computes what the homes that join a lift later (后加入) would pay, as if they had taken part from the start, and
-// what each other home would get back. After a settlement, it divides the homes' settled total.
-func (s *Service) BuyIn(ctx context.Context, p *model.LiftPlan, n Newcomers) ([]Joined, error) {
+// QuoteBuyIn computes what the homes that join a lift later (后加入) would pay, as if they had taken part from the start,
+// and what each other home would get back. After a settlement, it divides the homes' settled total.
+func (s *Service) QuoteBuyIn(ctx context.Context, p *model.LiftPlan, n Newcomers) ([]JoiningEffect, error) {
 	db := s.DB.Read(ctx)
 	present, err := readVersion(db, p, 0)
 	if err != nil {
@@ -55,10 +56,10 @@ func (s *Service) BuyIn(ctx context.Context, p *model.LiftPlan, n Newcomers) ([]
 		return nil, err
 	}
 	after, err := apportionBy(burden, next.Shares)
-	out := make([]Joined, 0, len(next.Shares))
+	out := make([]JoiningEffect, 0, len(next.Shares))
 	for _, own := range next.Shares {
 		more := after[own.PropertyID] - before[own.PropertyID]
-		out = append(out, Joined{Share: own, Pays: max(more, 0), Back: max(-more, 0)})
+		out = append(out, JoiningEffect{Share: own, Pays: max(more, 0), Back: max(-more, 0)})
 	}
 	return out, err
 }
@@ -114,7 +115,7 @@ func shareForPrice(price, toShare, burden quantity.Fen) quantity.Fen {
 	return max(quantity.Fen(n.Quo(n, big.NewInt(int64(burden))).Int64()), 1)
 }
 
-// Join proposes a revision of a lift plan that lets homes join later (后加入) at the price that BuyIn computes.
+// Join proposes a revision of a lift plan that lets homes join later (后加入) at the price that QuoteBuyIn computes.
 func (s *Service) Join(ctx context.Context, caller model.Caller, id string, n Newcomers) (*Plan, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*Plan, error) {
 		state, err := s.lockState(tx, id)

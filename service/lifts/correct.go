@@ -14,7 +14,7 @@ import (
 )
 
 const hearingHomes = `SELECT p.id AS value, p.label FROM properties p WHERE p.estate_id = ?
-AND (p.id = ? OR p.building_id = (SELECT building_id FROM units WHERE id = ?) AND ` + registry.Living + `)
+AND (p.id = ? OR p.building_id = (SELECT building_id FROM units WHERE id = ?) AND ` + registry.NotRetired + `)
 ORDER BY p.label, p.id`
 
 // HearingRecord returns the correctable fields (更正) of the record of a neighbour's opinion (征求意见).

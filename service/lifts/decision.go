@@ -52,7 +52,7 @@ func Unlink(tx *gorm.DB, m *model.Motion) (released bool, _ error) {
 		return false, err
 	}
 	for _, p := range plans {
-		if m.Kind == model.Special && m.Subject == "lift" && m.Asks(p.EstateID, p.BuildingID, p.UnitID) {
+		if m.Kind == model.Special && m.Subject == "lift" && m.HasScope(p.EstateID, p.BuildingID, p.UnitID) {
 			continue
 		}
 		err := tx.Exec("UPDATE lift_plan_versions SET motion_id = '' WHERE plan_id = ? AND motion_id = ?", p.ID, m.ID).Error

@@ -67,9 +67,9 @@ WHERE p.estate_id = ? AND `+where+" ORDER BY s.plan_id, s.property_id, s.at, s.i
 
 func isSamePlan(a, b titledSignature) bool { return a.PlanID == b.PlanID }
 
-// KeepSignatures runs when a sale is recorded (变更登记). It changes no data, and only adds to the record's description the
-// lift plans on which the home's signatures stay valid.
-var KeepSignatures = endings.Consequence{
+// DescribeUnchangedSignatures runs when a sale is recorded (变更登记). It changes no data, and only adds to the record's
+// description the lift plans on which the home's signatures stay valid.
+var DescribeUnchangedSignatures = endings.Consequence{
 	Tables: "lift_signatures",
 	Apply: registry.WithDeparture(func(r *endings.Run, d *registry.Departure) error {
 		rows, err := findSignatures(r,
@@ -161,7 +161,7 @@ func (s *Service) markOfHome(r *endings.Run, plan *model.LiftPlan, home string, 
 	if err != nil || plan.Stage != model.LiftOpen {
 		return err
 	}
-	if before.Formed() && !after.Formed() || before.Binding() != nil && after.Binding() == nil {
+	if before.Formed() && !after.Formed() || before.VersionInForce() != nil && after.VersionInForce() == nil {
 		if err := r.AddTask("电梯方案“"+after.Plan.As.Title+"”缺少本户的签署，请产权人补签，或者修改方案", linkToPlan(plan.ID)); err != nil {
 			return err
 		}

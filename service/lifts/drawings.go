@@ -55,7 +55,7 @@ func releaseDrawings(tx *gorm.DB, planID string, proposed []string) error {
 	for i := range versions {
 		used = append(used, versions[i].Terms.DrawingIDs...)
 	}
-	return files.DetachBut(tx, DrawingsOf(planID), used)
+	return files.DetachExcept(tx, DrawingsOf(planID), used)
 }
 
 // ListVersionsWithDrawing returns the versions of a lift plan that include the given drawing. It returns

@@ -17,9 +17,9 @@ import (
 var ErrOtherInForce = fault.New(fault.Conflict, "other_variant_in_force",
 	"本单元已有另一个方案生效，这个方案不能签字或者答应出钱；如要改用这个方案，须先由社区撤回已生效的方案")
 
-// Binding returns the state of the plan version that is in force: this version, or the earlier one while later joiners
-// are still signing. It returns nil if none is in force.
-func (s *State) Binding() *State {
+// VersionInForce returns the state of the plan version that is in force: this version, or the earlier one while later
+// joiners are still signing. It returns nil if none is in force.
+func (s *State) VersionInForce() *State {
 	switch {
 	case s.InForce():
 		return s
@@ -68,7 +68,7 @@ func (s *Service) readStates(tx *gorm.DB, query string, args ...any) ([]*State, 
 func (s *Service) markRivals(tx *gorm.DB, states []*State) error {
 	var first *State
 	for _, state := range states {
-		if state.Binding() == nil {
+		if state.VersionInForce() == nil {
 			continue
 		}
 		if first == nil {
@@ -94,7 +94,7 @@ func (s *Service) markRivals(tx *gorm.DB, states []*State) error {
 func (s *State) SignedOtherLast(propertyID string) bool {
 	var last *model.LiftSignature
 	for _, variant := range s.variants {
-		if variant.Binding() != nil {
+		if variant.VersionInForce() != nil {
 			return false
 		}
 		h := variant.Home(propertyID)
@@ -141,7 +141,7 @@ func (s *Service) breakTie(tx *gorm.DB, a, b *State) (*State, error) {
 func (s *Service) completedAt(tx *gorm.DB, state *State) (time.Time, error) {
 	passed, err := s.passedAt(tx, state.Plan)
 	times := []time.Time{passed}
-	for _, h := range state.Binding().Homes {
+	for _, h := range state.VersionInForce().Homes {
 		for _, row := range []*model.LiftSignature{h.Agreement, h.Consent} {
 			if row != nil {
 				times = append(times, *cmp.Or(row.ConfirmedAt, &row.At))
@@ -155,8 +155,8 @@ func (s *Service) completedAt(tx *gorm.DB, state *State) (time.Time, error) {
 // release left that column unset, it also stores a negative result, because later changes to the plan can remove the
 // data from which it is derived.
 func (s *Service) storeForce(tx *gorm.DB, state *State) (err error) {
-	came := state.Binding() != nil
-	p := cmp.Or(state.Binding(), state).Plan
+	came := state.VersionInForce() != nil
+	p := cmp.Or(state.VersionInForce(), state).Plan
 	if stored := p.As.CameIntoForce; stored != nil && (*stored || !came) {
 		return nil
 	}

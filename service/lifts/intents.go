@@ -18,12 +18,12 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// ErrOwnerHasSpoken means that a tenant or relative tried to replace the owner's answer.
-var ErrOwnerHasSpoken = fault.New(fault.Conflict, "owner_has_answered", "产权人已经作答，不能再由其他人更改")
+// ErrOwnerHasAnswered means that a tenant or relative tried to replace the owner's answer.
+var ErrOwnerHasAnswered = fault.New(fault.Conflict, "owner_has_answered", "产权人已经作答，不能再由其他人更改")
 
-// LeastAnswers is the minimum number of households that must have answered before neighbours see the counts. With
+// MinAnswersShown is the minimum number of households that must have answered before neighbours see the counts. With
 // fewer, individual answers could be inferred.
-const LeastAnswers = 5
+const MinAnswersShown = 5
 
 // RecordIntent stores a household's non-binding opinion on a lift (意愿摸底), replacing its earlier one.
 func (s *Service) RecordIntent(ctx context.Context, caller model.Caller, t *registry.BoundHome,
@@ -45,7 +45,7 @@ func (s *Service) StoreIntent(tx *gorm.DB, caller model.Caller, t *registry.Boun
 	declined := map[string]int{}
 	if before.Relation == model.RelationOwner && before.EndingID == "" {
 		if t.Relation != model.RelationOwner && before.ResidentID != caller.ID {
-			return ErrOwnerHasSpoken
+			return ErrOwnerHasAnswered
 		}
 		maps.Copy(declined, before.Declined)
 		if len(in.Declined) > 0 {
@@ -64,7 +64,7 @@ func (s *Service) StoreIntent(tx *gorm.DB, caller model.Caller, t *registry.Boun
 	if err := tx.Clauses(clause.OnConflict{UpdateAll: true}).Create(&in).Error; err != nil {
 		return fmt.Errorf("keep the intent of home %s: %w", t.PropertyID, err)
 	}
-	return messages.Answered(tx, caller.ID, "unit", t.UnitID)
+	return messages.MarkAnswered(tx, caller.ID, "unit", t.UnitID)
 }
 
 // readOpenVersions returns the current version number of each open lift plan of a stairwell, by plan id.
@@ -118,12 +118,12 @@ type Intents struct {
 	Concerns map[model.Concern]int
 	// Campaign is the stairwell's request for a lift (发起), or nil if none has been started.
 	Campaign *model.LiftCampaign
-	Said     []Said // the answer of each home whose owner answered
-	Others   []Said // the answers of tenants and relatives, which are not counted
+	Said     []HomeIntent // the answer of each home whose owner answered
+	Others   []HomeIntent // the answers of tenants and relatives, which are not counted
 }
 
-// Said is one home's opinion on a lift (意愿摸底), with the home's label and floor.
-type Said struct {
+// HomeIntent is one home's opinion on a lift (意愿摸底), with the home's label and floor.
+type HomeIntent struct {
 	model.LiftIntent
 	Label       string
 	Floor       *int
@@ -132,11 +132,11 @@ type Said struct {
 
 const (
 	dwellingsOfUnit = `SELECT COUNT(*) FROM properties p WHERE unit_id = ?
-AND ` + registry.NotAccessory + " AND " + registry.Living
+AND ` + registry.NotAccessory + " AND " + registry.NotRetired
 	// livingIntents is the SQL join of lift intents with their homes. It leaves out homes that were retired or have left
 	// the stairwell.
 	livingIntents = "lift_intents i JOIN properties p ON p.id = i.property_id AND p.unit_id = i.unit_id AND " +
-		registry.Living
+		registry.NotRetired
 	isOwnersIntent = "i.ending_id = '' AND i.relation = 'owner'"
 	intentsOfUnit  = `SELECT i.*, p.label, COALESCE(p.floor_physical, p.floor) AS floor,
 EXISTS (SELECT 1 FROM ` + registry.ActiveBindings + ` b WHERE b.property_id = i.property_id
@@ -148,7 +148,7 @@ WHERE i.unit_id = ? AND i.ending_id = '' ORDER BY p.sort_key, p.id`
 func (s *Service) IntentsOf(ctx context.Context, unitID string) (*Intents, error) {
 	db := s.DB.Read(ctx)
 	in := &Intents{Stances: map[model.Stance]int{}, WillPay: map[model.WillPay]int{}, Concerns: map[model.Concern]int{}}
-	var all []Said
+	var all []HomeIntent
 	err := errors.Join(db.Raw(dwellingsOfUnit, unitID).Scan(&in.Homes).Error,
 		db.Raw(intentsOfUnit, s.Now(), unitID).Scan(&all).Error)
 	if err != nil {
@@ -172,7 +172,7 @@ func (s *Service) IntentsOf(ctx context.Context, unitID string) (*Intents, error
 }
 
 // Shown reports whether enough households have answered for neighbours to see the counts.
-func (in *Intents) Shown() bool { return in.Answers >= LeastAnswers }
+func (in *Intents) Shown() bool { return in.Answers >= MinAnswersShown }
 
 const campaignOfUnit = "SELECT * FROM lift_campaigns WHERE unit_id = ?"
 
@@ -190,7 +190,7 @@ func readCampaign(tx *gorm.DB, unitID string) (*model.LiftCampaign, error) {
 // Start starts a stairwell's campaign for a lift (发起): its owners are asked for their opinions, and it appears in the
 // community's list. If a campaign already exists, Start returns it. Only an owner may call it.
 func (s *Service) Start(ctx context.Context, caller model.Caller, unitID string) (*model.LiftCampaign, error) {
-	ties, err := s.TiesTo(ctx, caller, unitID)
+	ties, err := s.ListBindings(ctx, caller, unitID)
 	if err != nil {
 		return nil, err
 	}
@@ -230,7 +230,7 @@ type Campaign struct {
 
 const campaignColumns = `c.*, CONCAT(e.name, b.label, u.label) AS unit_label,
 (SELECT COUNT(*) FROM properties p WHERE p.unit_id = c.unit_id AND ` + registry.NotAccessory + `
-AND ` + registry.Living + `) AS homes,
+AND ` + registry.NotRetired + `) AS homes,
 (SELECT COUNT(*) FROM ` + livingIntents + ` WHERE i.unit_id = c.unit_id AND ` + isOwnersIntent + `) AS answers,
 (SELECT COUNT(*) FROM ` + livingIntents + ` WHERE i.unit_id = c.unit_id AND ` + isOwnersIntent + `
 AND i.stance = 'want') AS want,

@@ -19,7 +19,7 @@ func asJoining(base, next *Plan, homes []home, judgment string) *Plan {
 	}
 	out := *next
 	var err error
-	if out.Shares, err = divideAsSigned(base, &next.As.Terms, homes); err != nil || takesAway(base, &out) {
+	if out.Shares, err = divideAsSigned(base, &next.As.Terms, homes); err != nil || worsensAnyHome(base, &out) {
 		return nil
 	}
 	newcomers, follows := newcomersOf(base, &out), priceFollows(base, &out)
@@ -84,9 +84,9 @@ func evenOut(base *Plan, t *model.LiftTerms, shares []model.LiftShare) {
 	}
 }
 
-// takesAway reports whether next drops a home that takes part in base, raises its share, or changes any home's
+// worsensAnyHome reports whether next drops a home that takes part in base, raises its share, or changes any home's
 // compensation or occupied property.
-func takesAway(base, next *Plan) bool {
+func worsensAnyHome(base, next *Plan) bool {
 	for _, s := range slices.Concat(base.Shares, next.Shares) {
 		was, is := base.shareOrNone(s.PropertyID), next.shareOrNone(s.PropertyID)
 		if was.Compensation != is.Compensation || was.Occupied != is.Occupied ||
@@ -115,7 +115,7 @@ func newcomersOf(base, next *Plan) (ids []string) {
 func priceFollows(base, next *Plan) bool {
 	was, is := base.As.Terms, next.As.Terms
 	for _, s := range next.Shares {
-		if !reflect.DeepEqual(was.Of(s.PropertyID).Coefficient, is.Of(s.PropertyID).Coefficient) {
+		if !reflect.DeepEqual(was.FindHousehold(s.PropertyID).Coefficient, is.FindHousehold(s.PropertyID).Coefficient) {
 			return false
 		}
 	}
@@ -128,7 +128,7 @@ func priceFollows(base, next *Plan) bool {
 func sumsFollow(base, next *Plan) bool {
 	want, err := joiningTerms(base, newcomersOf(base, next), 0)
 	return err == nil && !slices.ContainsFunc(next.Shares, func(s model.LiftShare) bool {
-		off := next.As.Terms.Of(s.PropertyID).Fixed - want.Of(s.PropertyID).Fixed
+		off := next.As.Terms.FindHousehold(s.PropertyID).Fixed - want.FindHousehold(s.PropertyID).Fixed
 		return off != 0 && (max(off, -off) > 1 || !base.shareOrNone(s.PropertyID).Joins)
 	})
 }

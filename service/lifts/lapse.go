@@ -18,7 +18,7 @@ import (
 // older releases stored none of this. annulmentID is the id of the vote's annulment that is being recorded or reverted,
 // if any.
 func (s *Service) reconcile(tx *gorm.DB, unitID, annulmentID string) error {
-	if err := s.DB.HoldRows(tx, "lift_plans", "unit_id = ?", unitID); err != nil {
+	if err := s.DB.LockRows(tx, "lift_plans", "unit_id = ?", unitID); err != nil {
 		return err
 	}
 	states, err := s.readStates(tx, openPlansOfUnit, unitID)

@@ -104,9 +104,9 @@ func (s *Service) UnitOf(ctx context.Context, caller model.Caller, id string) (*
 	return u, err
 }
 
-// TiesTo returns the homes in a stairwell to which the calling resident is bound. It returns fault.ErrNotFound if there
-// are none.
-func (s *Service) TiesTo(ctx context.Context, caller model.Caller, unitID string) ([]registry.BoundHome, error) {
+// ListBindings returns the homes in a stairwell to which the calling resident is bound. It returns fault.ErrNotFound if
+// there are none.
+func (s *Service) ListBindings(ctx context.Context, caller model.Caller, unitID string) ([]registry.BoundHome, error) {
 	homes, err := registry.HomesBoundTo(s.DB.Read(ctx), caller.ID, s.Now())
 	homes = slices.DeleteFunc(homes, func(h registry.BoundHome) bool { return h.UnitID != unitID })
 	if err == nil && len(homes) == 0 {
@@ -117,11 +117,11 @@ func (s *Service) TiesTo(ctx context.Context, caller model.Caller, unitID string
 
 const homeInUnit = "SELECT COUNT(*) FROM properties WHERE id = ? AND unit_id = ?"
 
-// TieTo returns the calling resident's binding to one home of their stairwell, preferring a binding as owner. It
+// FindBinding returns the calling resident's binding to one home of their stairwell, preferring a binding as owner. It
 // returns ErrNotYourHome for a neighbour's home, and fault.ErrNotFound for a home outside the stairwell.
-func (s *Service) TieTo(ctx context.Context, caller model.Caller, unitID,
+func (s *Service) FindBinding(ctx context.Context, caller model.Caller, unitID,
 	propertyID string) (*registry.BoundHome, error) {
-	ties, err := s.TiesTo(ctx, caller, unitID)
+	ties, err := s.ListBindings(ctx, caller, unitID)
 	if err != nil {
 		return nil, err
 	}
@@ -157,7 +157,7 @@ const homesOfUnit = `SELECT p.id, b.label AS building, u.label AS unit, p.room, 
 p.floor) AS floor,
 p.area, p.property_use, p.tenure
 FROM properties p JOIN units u ON u.id = p.unit_id JOIN buildings b ON b.id = p.building_id WHERE p.unit_id = ?
-AND ` + registry.Living + ` ORDER BY p.sort_key, p.id`
+AND ` + registry.NotRetired + ` ORDER BY p.sort_key, p.id`
 
 func homesOf(tx *gorm.DB, unitID string) ([]home, error) {
 	var rows []home

@@ -78,7 +78,7 @@ func ownShare(p *Plan, homes []home, t *registry.BoundHome) *OwnShare {
 
 // explainShare returns a Chinese sentence that explains how a home's share was computed.
 func explainShare(p *Plan, m *OwnShare) string {
-	t, own := p.As.Terms, p.As.Terms.Of(m.Share.PropertyID)
+	t, own := p.As.Terms, p.As.Terms.FindHousehold(m.Share.PropertyID)
 	switch {
 	case m.Share.Position == 0:
 		return "编制方案时还没有这一户"

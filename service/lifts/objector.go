@@ -106,7 +106,7 @@ func findPublicised(db *gorm.DB, n *model.Notice) (*model.LiftPlan, error) {
 		return nil, nil
 	case err != nil:
 		return nil, err
-	case !model.Within(p.AreaCode, n.AreaCode):
+	case !model.IsWithinArea(p.AreaCode, n.AreaCode):
 		return nil, nil
 	}
 	return p, nil

@@ -114,15 +114,15 @@ func (s *State) ListRecords() outside.Records {
 // RecordedPublicity returns the valid offline record (线下登记) of the plan version's publicity period (公示), or nil if
 // there is none.
 func (s *State) RecordedPublicity() *outside.Record {
-	if record := s.Records.Find(way.PublicityRecord); record.SaysYes() {
+	if record := s.Records.Find(way.PublicityRecord); record.IsConfirmedAndPassed() {
 		return record
 	}
 	return nil
 }
 
-// AwaitsOldSheets reports whether the owners voted on the lift offline (线下登记) and no home's signature is recorded yet.
-// The homes may have signed on paper long ago, so none is asked to sign before staff enter those papers.
-func (s *State) AwaitsOldSheets() bool {
+// AwaitsPaperSignatures reports whether the owners voted on the lift offline (线下登记) and no home's signature is recorded
+// yet. The homes may have signed on paper long ago, so none is asked to sign before staff enter those papers.
+func (s *State) AwaitsPaperSignatures() bool {
 	return s.Record != nil && s.Earlier == nil && s.CountSigned() == 0
 }
 
@@ -134,7 +134,7 @@ func (s *State) checkSigningDay(day, today quantity.Date) (isOutside bool, _ err
 		return false, fault.InvalidField("body.signed_on", "签署日期不能在将来")
 	case day >= quantity.DateOf(s.Plan.As.CreatedAt):
 		return false, nil
-	case !s.Record.SaysYes():
+	case !s.Record.IsConfirmedAndPassed():
 		return false, fault.InvalidField("body.signed_on", "签署日期应在这一版方案编制之后；以前在线下表决、签字的，请先办理线下登记")
 	case s.Record.IsObjected():
 		return false, outside.ErrObjected

@@ -13,9 +13,9 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// ErrAgreementStands means that a home cannot be removed from its stairwell, because it has a signed or unchecked lift
+// ErrAgreementSigned means that a home cannot be removed from its stairwell, because it has a signed or unchecked lift
 // agreement.
-var ErrAgreementStands = fault.New(fault.Conflict, "agreement_stands",
+var ErrAgreementSigned = fault.New(fault.Conflict, "agreement_stands",
 	"房屋还有已签署或待复核的加装电梯协议，请先修改或撤回那个方案")
 
 const openPlansOfPlace = `SELECT * FROM lift_plans l WHERE l.estate_id = @estate AND l.stage = 'open'
@@ -44,7 +44,7 @@ func isOfSubject(r *endings.Run, propertyID string) bool {
 	return r.SubjectID == r.EstateID || r.SubjectID == propertyID
 }
 
-// CheckNothingSigned checks the home or estate that the change record (变更登记) r is about. It returns ErrAgreementStands
+// CheckNothingSigned checks the home or estate that the change record (变更登记) r is about. It returns ErrAgreementSigned
 // if that home, or any home of that estate, has signed the cost agreement of an open lift plan or has a paper signature
 // awaiting its check.
 func CheckNothingSigned(r *endings.Run) error {
@@ -59,7 +59,7 @@ func CheckNothingSigned(r *endings.Run) error {
 		}
 		for _, h := range state.Homes {
 			if isOfSubject(r, h.Share.PropertyID) && (h.Signed() || h.Paper != nil) {
-				return ErrAgreementStands.Carrying("plan_id", p.Plan.ID)
+				return ErrAgreementSigned.WithExtra("plan_id", p.Plan.ID)
 			}
 		}
 	}

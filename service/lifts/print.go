@@ -19,7 +19,7 @@ import (
 // PrintAgreement writes the cost agreement (费用分摊协议) of a plan version to w as an A4 document for signing. It lists
 // homes but no personal names.
 func (s *Service) PrintAgreement(state *State, w io.Writer) error {
-	return document.LiftAgreement(w, newLiftPaper(state))
+	return document.WriteLiftAgreement(w, newLiftPaper(state))
 }
 
 // TranscribeAgreement returns the text of the printed cost agreement, for display on the phone.
@@ -38,7 +38,7 @@ func (s *Service) PrintSignatures(state *State, w io.Writer) error {
 }
 
 // PrintShares writes the table of each home's share (分摊表) to w as an A4 document; SharesBook writes it as .xlsx. The
-// caller must first record the export with SharesLeave.
+// caller must first record the export with RecordSharesExport.
 func (s *Service) PrintShares(state *State, from model.Provenance, w io.Writer) error {
 	return document.LiftShares(w, newLiftPaper(state), from)
 }
@@ -48,9 +48,9 @@ func (s *Service) SharesBook(state *State, from model.Provenance, w io.Writer) e
 	return document.LiftSharesBook(w, newLiftPaper(state), from)
 }
 
-// SharesLeave records the export of a plan's table of shares in the audit log, and returns the author and time to print
-// on it.
-func (s *Service) SharesLeave(ctx context.Context, caller model.Caller,
+// RecordSharesExport records the export of a plan's table of shares in the audit log, and returns the author and time
+// to print on it.
+func (s *Service) RecordSharesExport(ctx context.Context, caller model.Caller,
 	p *model.LiftPlan) (model.Provenance, error) {
 	from, err := identity.Maker(s.DB.Read(ctx), s.Vault, caller.ID, s.Now())
 	if err != nil {

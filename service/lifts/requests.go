@@ -51,9 +51,9 @@ func (s *State) CountSigned() (n int) {
 	return n
 }
 
-// SayRequest returns the Chinese text that asks a home for its signature or consent. The text is used in the home's
+// RequestText returns the Chinese text that asks a home for its signature or consent. The text is used in the home's
 // message and as its next step.
-func (s *State) SayRequest(kind model.LiftPaper, propertyID string) string {
+func (s *State) RequestText(kind model.LiftPaper, propertyID string) string {
 	switch {
 	case kind == model.LiftConsent:
 		return "电梯要占用您家的地方"
@@ -68,7 +68,8 @@ func (s *State) SayRequest(kind model.LiftPaper, propertyID string) string {
 // SignsByPhone reports whether a home's owners can sign on the phone: the home is not retired and is not owned by an
 // organisation.
 func SignsByPhone(db *gorm.DB, propertyID string) (can bool, _ error) {
-	const query = "SELECT EXISTS (SELECT 1 FROM properties p WHERE p.id = ? AND p.tenure <> ? AND " + registry.Living + ")"
+	const query = "SELECT EXISTS (SELECT 1 FROM properties p WHERE p.id = ? AND p.tenure <> ? AND " +
+		registry.NotRetired + ")"
 	if err := db.Raw(query, propertyID, model.TenureOrganisation).Scan(&can).Error; err != nil {
 		return false, fmt.Errorf("read the tenure of home %s: %w", propertyID, err)
 	}
@@ -90,7 +91,7 @@ func (s *Service) requestSignatures(tx *gorm.DB, state *State) error {
 	if err := tx.Raw(askedHomes, v.PlanID, v.Version).Scan(&asked).Error; err != nil {
 		return fmt.Errorf("find who was asked to sign lift plan %s: %w", v.PlanID, err)
 	}
-	isSigning := state.Verdict == voting.VerdictPassed && !state.HasEnded() && !state.AwaitsOldSheets()
+	isSigning := state.Verdict == voting.VerdictPassed && !state.HasEnded() && !state.AwaitsPaperSignatures()
 	for i := range state.Homes {
 		h := &state.Homes[i]
 		isAwaited := isSigning && (h.OwesAnswer(model.LiftAgreement) || h.OwesAnswer(model.LiftConsent))
@@ -120,10 +121,10 @@ func (s *Service) sendRequest(tx *gorm.DB, state *State, h *HomeState) error {
 		return err
 	}
 	n := messages.Notification{Kind: "lift_sign", PushText: "加装电梯的协议可以签了，请去签字",
-		Text: "去签字：" + state.SayRequest(model.LiftAgreement, home)}
+		Text: "去签字：" + state.RequestText(model.LiftAgreement, home)}
 	if !h.OwesAnswer(model.LiftAgreement) {
 		n = messages.Notification{Kind: "lift_consent", PushText: "加装电梯的事等您回话",
-			Text: state.SayRequest(model.LiftConsent, home)}
+			Text: state.RequestText(model.LiftConsent, home)}
 	}
 	n.AboutType = "lift_plan"
 	n.AboutID = state.Plan.Plan.ID

@@ -71,7 +71,7 @@ func (s *Service) revise(ctx context.Context, tx *gorm.DB, caller model.Caller, 
 	if same && slices.EqualFunc(next.Shares, present.Shares, sameShare) {
 		return present, nil
 	}
-	on, err := s.countTouched(tx, present)
+	on, err := s.computeImpact(tx, present)
 	if err != nil {
 		return nil, err
 	}
@@ -184,7 +184,7 @@ func (t Impact) Any() bool {
 	return t.Signatures > 0 || t.MotionID != "" || t.Verdict == voting.VerdictPassed || t.Received > 0
 }
 
-func (s *Service) countTouched(tx *gorm.DB, p *Plan) (t Impact, err error) {
+func (s *Service) computeImpact(tx *gorm.DB, p *Plan) (t Impact, err error) {
 	state, err := s.readState(tx, &p.Plan, p.As.Version)
 	if err != nil {
 		return t, err
@@ -258,7 +258,7 @@ func (s *Service) RevisionOf(ctx context.Context, caller model.Caller,
 	if err != nil {
 		return nil, Impact{}, err
 	}
-	touches, err := s.countTouched(db, present)
+	touches, err := s.computeImpact(db, present)
 	if err != nil {
 		return nil, Impact{}, err
 	}

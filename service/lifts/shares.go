@@ -92,7 +92,7 @@ func computeShares(t *model.LiftTerms, homes []home) (*ComputedShares, error) {
 		return nil, err
 	}
 	for i, s := range shares {
-		h, terms := byID(homes, s.Home.ID), t.Of(s.Home.ID)
+		h, terms := byID(homes, s.Home.ID), t.FindHousehold(s.Home.ID)
 		r.Shares = append(r.Shares, model.LiftShare{
 			PropertyID: h.ID, Position: i + 1, Label: h.Label, Floor: h.Floor, Area: h.Area, Tenure: h.Tenure,
 			Joins:  !s.Home.Out,

@@ -76,7 +76,7 @@ func (s *Service) ListWaitingSheets(ctx context.Context, caller model.Caller, pl
 	for _, id := range ids {
 		first := &bySheet[id][0].LiftSignature
 		p := byID[first.PlanID]
-		err := identity.OtherThan(db, caller, first.EnteredBy, ErrOwnSignature)
+		err := identity.CheckDifferentPerson(db, caller, first.EnteredBy, ErrOwnSignature)
 		if _, refused := errors.AsType[*fault.Error](err); err != nil && !refused {
 			return nil, err
 		}

@@ -69,7 +69,7 @@ func (s *Service) StepsIn(tx *gorm.DB, state *State) ([]StepProgress, error) {
 	if w.ends, err = lastDayOfPublicity(tx, w.state.Plan); err != nil {
 		return nil, err
 	}
-	if shown := w.state.RecordedPublicity(); w.ends == "" && shown.OpensGates() {
+	if shown := w.state.RecordedPublicity(); w.ends == "" && shown.CanBeReliedOn() {
 		w.ends = shown.EndedOn
 	}
 	if !s.ObjectionsPass {
@@ -235,8 +235,8 @@ func (s *Service) RecordStep(ctx context.Context, caller model.Caller, planID st
 	})
 }
 
-// HasStep returns fault.ErrNotFound if step is not one of the official steps of a lift project.
-func HasStep(step model.Step) error {
+// CheckStepExists returns fault.ErrNotFound if step is not one of the official steps of a lift project.
+func CheckStepExists(step model.Step) error {
 	if !slices.ContainsFunc(model.Steps, func(r model.StepRule) bool { return r.Code == step }) {
 		return fault.ErrNotFound
 	}

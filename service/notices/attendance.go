@@ -66,13 +66,13 @@ func (s *Service) SignIn(ctx context.Context, caller model.Caller, code string) 
 
 func (s *Service) recordAttendance(tx *gorm.DB, m *model.Meeting, residentID string, from registry.BoundHome,
 	now time.Time) error {
-	name, err := s.Vault.Reveal(bindingName, from.Name)
+	name, err := s.Vault.Decrypt(bindingName, from.Name)
 	if err != nil {
 		return fmt.Errorf("read who came to meeting %s: %w", m.ID, err)
 	}
 	row := model.Attendee{
 		ID: store.NewID(), MeetingID: m.ID, Attendee: residentID, ResidentID: residentID, PropertyID: from.PropertyID,
-		Name: s.Vault.Seal(attendeeName, name), At: now,
+		Name: s.Vault.Encrypt(attendeeName, name), At: now,
 	}
 	if err := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&row).Error; err != nil {
 		return fmt.Errorf("note who came to meeting %s: %w", m.ID, err)
@@ -114,7 +114,7 @@ func (s *Service) NoteAttendance(ctx context.Context, caller model.Caller, m *mo
 			}
 			id := store.NewID()
 			rows = append(rows, model.Attendee{
-				ID: id, MeetingID: m.ID, Attendee: id, PropertyID: line.PropertyID, Name: s.Vault.Seal(attendeeName, name),
+				ID: id, MeetingID: m.ID, Attendee: id, PropertyID: line.PropertyID, Name: s.Vault.Encrypt(attendeeName, name),
 				NotedBy: caller.ID, At: now,
 			})
 		}
@@ -131,15 +131,15 @@ func (s *Service) NoteAttendance(ctx context.Context, caller model.Caller, m *mo
 // AttendancePapers returns the key under which the scans of a meeting's sign-in sheets are attached.
 func AttendancePapers(id string) model.About { return model.About{Type: "meeting", ID: id} }
 
-// Attended is an attendee of a meeting, with the decrypted name and the label of the home.
-type Attended struct {
+// AttendeeView is an attendee of a meeting, with the decrypted name and the label of the home.
+type AttendeeView struct {
 	model.Attendee
 	Who, Label string
 }
 
 // AttendanceOf lists who came to a meeting, in the order in which they came.
-func (s *Service) AttendanceOf(ctx context.Context, meetingID string, l Listing) ([]Attended, int64, error) {
-	rows, total, err := store.Page[Attended](s.DB.Read(ctx), store.List{
+func (s *Service) AttendanceOf(ctx context.Context, meetingID string, l Listing) ([]AttendeeView, int64, error) {
+	rows, total, err := store.Page[AttendeeView](s.DB.Read(ctx), store.List{
 		Of: "who came to meeting " + meetingID, Columns: "a.*, COALESCE(p.label, '') AS label", Order: "a.at, a.id",
 		From: "FROM meeting_attendees a LEFT JOIN properties p ON p.id = a.property_id WHERE a.meeting_id = ?",
 		Args: []any{meetingID},
@@ -148,7 +148,7 @@ func (s *Service) AttendanceOf(ctx context.Context, meetingID string, l Listing)
 		return nil, 0, err
 	}
 	for i := range rows {
-		if rows[i].Who, err = s.Vault.Reveal(attendeeName, rows[i].Name); err != nil {
+		if rows[i].Who, err = s.Vault.Decrypt(attendeeName, rows[i].Name); err != nil {
 			return nil, 0, fmt.Errorf("read who came to meeting %s: %w", meetingID, err)
 		}
 	}
@@ -179,9 +179,9 @@ func (s *Service) MeetingsForResident(ctx context.Context, caller model.Caller,
 	return s.listMeetings(ctx, meetingsForHomes, []any{audiences, s.Now()}, l)
 }
 
-// SeesMeeting returns a meeting if one of the resident's homes is invited and its notice has been shown. Otherwise it
-// returns fault.ErrNotFound.
-func (s *Service) SeesMeeting(ctx context.Context, caller model.Caller, id string) (*model.Meeting, error) {
+// FindMeetingForResident returns a meeting if one of the resident's homes is invited and its notice has been shown.
+// Otherwise it returns fault.ErrNotFound.
+func (s *Service) FindMeetingForResident(ctx context.Context, caller model.Caller, id string) (*model.Meeting, error) {
 	m, err := readMeeting(s.DB.Read(ctx), meetingByID, id)
 	if err != nil {
 		return nil, err
@@ -200,8 +200,8 @@ func (s *Service) SeesMeeting(ctx context.Context, caller model.Caller, id strin
 	return m, nil
 }
 
-// CameTo returns when a resident signed in to a meeting, or nil if they did not.
-func (s *Service) CameTo(ctx context.Context, residentID, meetingID string) (*time.Time, error) {
+// FindSignInTime returns when a resident signed in to a meeting, or nil if they did not.
+func (s *Service) FindSignInTime(ctx context.Context, residentID, meetingID string) (*time.Time, error) {
 	var rows []model.Attendee
 	err := s.DB.Read(ctx).Raw("SELECT * FROM meeting_attendees WHERE meeting_id = ? AND attendee = ?", meetingID,
 		residentID).Scan(&rows).Error

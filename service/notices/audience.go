@@ -48,7 +48,7 @@ func (s *Service) DescribeAudience(ctx context.Context, caller model.Caller, kin
 	if a.Issuer, err = s.findIssuer(db, n); err != nil {
 		return a, err
 	}
-	err = db.Raw(countAudience, s.Now(), homesOf(n), registry.LookedAfter(caller)).Row().Scan(&a.Homes, &a.Bound)
+	err = db.Raw(countAudience, s.Now(), homesOf(n), registry.WhereResponsible(caller)).Row().Scan(&a.Homes, &a.Bound)
 	if err != nil {
 		return a, fmt.Errorf("count the homes of %s %s: %w", kind, id, err)
 	}

@@ -81,9 +81,9 @@ func (s *Service) withdrawMeeting(tx *gorm.DB, m *model.Meeting, reason string) 
 	case err != nil:
 		return fmt.Errorf("read what came of meeting %s: %w", m.ID, err)
 	case signedIn > 0:
-		return corrections.Refuse("已有居民用手机签到，这次会议不能撤销")
+		return corrections.NewFinalError("已有居民用手机签到，这次会议不能撤销")
 	case minutes > 0:
-		return corrections.Refuse("请先在公告公示中撤回这次会议的纪要")
+		return corrections.NewFinalError("请先在公告公示中撤回这次会议的纪要")
 	}
 	return s.markCancelled(tx, m, reason)
 }
@@ -235,7 +235,7 @@ func (s *Service) NoticeRecord(db *gorm.DB, caller model.Caller, id string) (*co
 		return nil, err
 	}
 	var told []corrections.Choice
-	if err := db.Raw(toldHomes, id, n.Version, registry.LookedAfter(caller)).Scan(&told).Error; err != nil {
+	if err := db.Raw(toldHomes, id, n.Version, registry.WhereResponsible(caller)).Scan(&told).Error; err != nil {
 		return nil, fmt.Errorf("list who was told of notice %s: %w", id, err)
 	}
 	var homes string

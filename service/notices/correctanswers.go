@@ -81,7 +81,7 @@ func (s *Service) redateObjection(tx *gorm.DB, n *model.Notice, o *model.Objecti
 
 // recheckObjection submits a corrected objection to moderation (内容审核) again, replacing the earlier copy.
 func (s *Service) recheckObjection(tx *gorm.DB, caller model.Caller, n *model.Notice, o *model.Objection) error {
-	words, err := s.Vault.Reveal(objectionWords, o.Words)
+	words, err := s.Vault.Decrypt(objectionWords, o.Words)
 	if err != nil {
 		return fmt.Errorf("read objection %s: %w", o.ID, err)
 	}
@@ -89,7 +89,7 @@ func (s *Service) recheckObjection(tx *gorm.DB, caller model.Caller, n *model.No
 	if err != nil {
 		return err
 	}
-	return s.checkObjection(tx, caller, o, n.AreaCode, words, papers[o.ID])
+	return s.moderateObjection(tx, caller, o, n.AreaCode, words, papers[o.ID])
 }
 
 // ObjectionStepRecord lets staff correct (更正) the text of one of the office's replies to an objection (异议). The latest
@@ -135,7 +135,7 @@ func (s *Service) revertObjection(tx *gorm.DB, step *model.ObjectionStep) error 
 		return fmt.Errorf("read the steps of objection %s: %w", step.ObjectionID, err)
 	}
 	if len(latest) < 2 || latest[0].ID != step.ID {
-		return corrections.Refuse("只能撤销这件异议的最后一步")
+		return corrections.NewFinalError("只能撤销这件异议的最后一步")
 	}
 	err := tx.Exec("UPDATE objections SET status = ? WHERE id = ?", latest[1].Status, step.ObjectionID).Error
 	if err != nil {

@@ -49,10 +49,10 @@ func ListOfUnserved(db *gorm.DB, motionID string) (rows []model.Notice, _ error)
 	return rows, nil
 }
 
-// EndOfUnserved cleans up, when a vote ends, the notices that list the voters who could not be given their ballot
+// CleanUpUnserved cleans up, when a vote ends, the notices that list the voters who could not be given their ballot
 // (未送达公告). It deletes drafts and withdraws scheduled notices; if the vote was cancelled, it also withdraws published
 // ones.
-func (s *Service) EndOfUnserved(tx *gorm.DB, m *model.Motion) error {
+func (s *Service) CleanUpUnserved(tx *gorm.DB, m *model.Motion) error {
 	rows, err := ListOfUnserved(tx, m.ID)
 	for i := 0; err == nil && i < len(rows); i++ {
 		n, reason := &rows[i], ""

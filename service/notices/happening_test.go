@@ -55,7 +55,7 @@ func TestWithoutPhonesOnlyAPublicityInvitesObjections(t *testing.T) {
 				d.PublicityDays = days
 			}))
 			c.must(err)
-			kit, err := codes.KitOf(t.Context(), text)
+			kit, err := codes.BuildGroupText(t.Context(), text)
 			c.must(err)
 			if strings.Contains(kit.Text, "公示期内可以提出书面异议") != (days > 0) {
 				t.Errorf("%s: %s", kind, kit.Text)

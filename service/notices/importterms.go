@@ -22,7 +22,7 @@ func (s *Service) ImportTerms(ctx context.Context, days map[string]int) error {
 		var stored int
 		err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 			err := tx.Exec("INSERT INTO publicity_terms (subject, least_days) VALUES (?, ?)", subject,
-				max(wanted, ShippedTerms[i].Lawful)).Error
+				max(wanted, DefaultTerms[i].Lawful)).Error
 			if err != nil && !errors.Is(err, gorm.ErrDuplicatedKey) {
 				return err
 			}

@@ -94,7 +94,7 @@ func (s *Service) listConcernedOwners(tx *gorm.DB, n *model.Notice) (residents [
 // DescribeRightToObject returns the text that reminds an owner that their concern (有意见) about a lift is not a formal
 // objection, and gives the deadline for one.
 func DescribeRightToObject(n *model.Notice) string {
-	return "您对装电梯提过意见，那还不算正式异议。还是不同意的，现在可以正式提，" + n.EndsOn.Until(n.EndsProvisional) + "截止。"
+	return "您对装电梯提过意见，那还不算正式异议。还是不同意的，现在可以正式提，" + n.EndsOn.DeadlineWords(n.EndsProvisional) + "截止。"
 }
 
 // sendBatch sends the message about a notice to one batch of residents. Owners who objected informally (有意见) to the

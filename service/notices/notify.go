@@ -130,7 +130,7 @@ func notifyApplicants(tx *gorm.DB, n *model.Notice, now time.Time) error {
 	case isCorrected(n):
 		text = KindWords[n.Kind] + "有更正：" + n.Title
 	}
-	news := registry.WallNews{Notification: newNotification(n, text), Homes: homesOf(n)}
+	news := registry.ApplicantNotification{Notification: newNotification(n, text), Homes: homesOf(n)}
 	return registry.SendToApplicants(tx, news, now)
 }
 

@@ -15,23 +15,23 @@ import (
 	"gongdi/service/support/access"
 )
 
-// Objected is an objection (异议) to a notice, with its texts decrypted, its attachments and its dated steps.
-type Objected struct {
+// ObjectionView is an objection (异议) to a notice, with its texts decrypted, its attachments and its dated steps.
+type ObjectionView struct {
 	model.Objection
 	Label, From, Said string
 	Papers            []string
-	Steps             []Stepped
+	Steps             []ObjectionStepView
 	Overdue           bool // past its deadline and unanswered; see IsUnansweredLate
 }
 
-// Stepped is one step in the handling of an objection, with its text decrypted.
-type Stepped struct {
+// ObjectionStepView is one step in the handling of an objection, with its text decrypted.
+type ObjectionStepView struct {
 	model.ObjectionStep
 	Said string
 }
 
 // ObjectionsTo lists the objections to a notice, the oldest first. If residentID is set, it lists only that resident's.
-func (s *Service) ObjectionsTo(ctx context.Context, noticeID, residentID string) ([]Objected, error) {
+func (s *Service) ObjectionsTo(ctx context.Context, noticeID, residentID string) ([]ObjectionView, error) {
 	db := s.DB.Read(ctx)
 	var rows []struct {
 		model.Objection
@@ -44,21 +44,21 @@ WHERE o.notice_id = ? AND (? = '' OR o.resident_id = ?) ORDER BY o.at, o.id`, no
 	if err != nil {
 		return nil, fmt.Errorf("list the objections to notice %s: %w", noticeID, err)
 	}
-	out, ids := make([]Objected, 0, len(rows)), make([]string, 0, len(rows))
+	out, ids := make([]ObjectionView, 0, len(rows)), make([]string, 0, len(rows))
 	for _, row := range rows {
-		said, errWords := s.Vault.Reveal(objectionWords, row.Words)
-		from, errName := s.Vault.Reveal(objectionName, row.Name)
+		said, errWords := s.Vault.Decrypt(objectionWords, row.Words)
+		from, errName := s.Vault.Decrypt(objectionName, row.Name)
 		if err := errors.Join(errWords, errName); err != nil {
 			return nil, fmt.Errorf("read objection %s: %w", row.ID, err)
 		}
-		out, ids = append(out, Objected{Objection: row.Objection, Label: row.Label, Said: said, From: from,
+		out, ids = append(out, ObjectionView{Objection: row.Objection, Label: row.Label, Said: said, From: from,
 			Papers: []string{}, Overdue: s.IsUnansweredLate(row.Objection)}), append(ids, row.ID)
 	}
 	return out, s.withSteps(db, out, ids)
 }
 
 // withSteps loads the steps and attachments of the given objections into them.
-func (s *Service) withSteps(db *gorm.DB, to []Objected, ids []string) error {
+func (s *Service) withSteps(db *gorm.DB, to []ObjectionView, ids []string) error {
 	if len(ids) == 0 {
 		return nil
 	}
@@ -76,12 +76,12 @@ func (s *Service) withSteps(db *gorm.DB, to []Objected, ids []string) error {
 		to[i].Papers = append(to[i].Papers, papers[to[i].ID]...)
 	}
 	for _, step := range steps {
-		words, err := s.Vault.Reveal(stepWords, step.Words)
+		words, err := s.Vault.Decrypt(stepWords, step.Words)
 		if err != nil {
 			return fmt.Errorf("read a step of objection %s: %w", step.ObjectionID, err)
 		}
 		of := &to[slices.Index(ids, step.ObjectionID)]
-		of.Steps = append(of.Steps, Stepped{ObjectionStep: step, Said: words})
+		of.Steps = append(of.Steps, ObjectionStepView{ObjectionStep: step, Said: words})
 	}
 	return nil
 }

@@ -33,7 +33,7 @@ func (s *Service) insertObjectionStep(tx *gorm.DB, o *model.Objection, staffID, 
 		return fmt.Errorf("count the steps of objection %s: %w", o.ID, err)
 	}
 	row := model.ObjectionStep{
-		ID: store.NewID(), ObjectionID: o.ID, Number: last + 1, Status: o.Status, Words: s.Vault.Seal(stepWords, words),
+		ID: store.NewID(), ObjectionID: o.ID, Number: last + 1, Status: o.Status, Words: s.Vault.Encrypt(stepWords, words),
 		StaffID: staffID, At: s.Now(),
 	}
 	if err := tx.Create(&row).Error; err != nil {
@@ -95,9 +95,9 @@ var ObjectionWords = map[model.ObjectionStatus]string{
 	model.ObjectionSettled:   "已解决", model.ObjectionWithdrawn: "已撤回", model.ObjectionUnsettled: "未能解决",
 }
 
-// HasObjection returns fault.ErrNotFound unless the objection exists and belongs to the given notice and resident. An
-// empty noticeID or residentID matches any.
-func (s *Service) HasObjection(ctx context.Context, noticeID, residentID, id string) error {
+// CheckObjectionExists returns fault.ErrNotFound unless the objection exists and belongs to the given notice and
+// resident. An empty noticeID or residentID matches any.
+func (s *Service) CheckObjectionExists(ctx context.Context, noticeID, residentID, id string) error {
 	var n int
 	err := s.DB.Read(ctx).Raw(
 		"SELECT COUNT(*) FROM objections WHERE id = ? AND (? = '' OR notice_id = ?) AND (? = '' OR resident_id = ?)",

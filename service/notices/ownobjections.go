@@ -24,7 +24,7 @@ func (s *Service) ListOwnObjections(ctx context.Context, residentID string) (own
 		return nil, fmt.Errorf("list a resident's objections: %w", err)
 	}
 	for i := range own {
-		if own[i].Said, err = s.Vault.Reveal(objectionWords, own[i].Words); err != nil {
+		if own[i].Said, err = s.Vault.Decrypt(objectionWords, own[i].Words); err != nil {
 			return nil, fmt.Errorf("read objection %s: %w", own[i].ID, err)
 		}
 	}

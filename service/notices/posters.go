@@ -14,28 +14,28 @@ import (
 )
 
 // DoorText returns the text of a notice's stairwell poster. It returns ErrNotPublished for a draft or withdrawn notice.
-func (s *Service) DoorText(ctx context.Context, n *model.Notice) (doorcode.DoorText, error) {
+func (s *Service) DoorText(ctx context.Context, n *model.Notice) (doorcode.PosterContent, error) {
 	if n.Stage != model.NoticePublished {
-		return doorcode.DoorText{}, ErrNotPublished
+		return doorcode.PosterContent{}, ErrNotPublished
 	}
 	return s.doorTextOf(ctx, n)
 }
 
 // PreviewText returns the poster text that a draft notice would have if it were published now. It returns ErrNotDraft
 // for any other notice.
-func (s *Service) PreviewText(ctx context.Context, draft *model.Notice) (doorcode.DoorText, error) {
+func (s *Service) PreviewText(ctx context.Context, draft *model.Notice) (doorcode.PosterContent, error) {
 	if err := refuseUnlessDraft(draft); err != nil {
-		return doorcode.DoorText{}, err
+		return doorcode.PosterContent{}, err
 	}
 	n := *draft
 	if err := beginPeriod(s.DB.Read(ctx), &n, s.Now()); err != nil {
-		return doorcode.DoorText{}, err
+		return doorcode.PosterContent{}, err
 	}
 	return s.doorTextOf(ctx, &n)
 }
 
-func (s *Service) doorTextOf(ctx context.Context, n *model.Notice) (w doorcode.DoorText, err error) {
-	w = doorcode.DoorText{Kind: "notice", ID: n.ID, Sort: KindWords[n.Kind], Title: n.Title, Where: n.AudienceLabel,
+func (s *Service) doorTextOf(ctx context.Context, n *model.Notice) (w doorcode.PosterContent, err error) {
+	w = doorcode.PosterContent{Kind: "notice", ID: n.ID, Sort: KindWords[n.Kind], Title: n.Title, Where: n.AudienceLabel,
 		AreaCode: n.AreaCode, How: []string{"请各户打开查看，看后点“知道了”。"}}
 	if n.Kind == model.OutageNotice { // The title says whether water or power is cut.
 		w.Sort = "通知"
@@ -66,7 +66,7 @@ func (s *Service) describePeriod(ctx context.Context, n *model.Notice, to *docum
 		to.Period = []string{"公示期已于" + n.EndsOn.Words() + "届满。"}
 		return nil
 	}
-	to.Period = []string{"公示期到" + n.EndsOn.Until(n.EndsProvisional) + "为止，含当日。"}
+	to.Period = []string{"公示期到" + n.EndsOn.DeadlineWords(n.EndsProvisional) + "为止，含当日。"}
 	if n.EndsProvisional {
 		to.Period[0] += "国务院办公厅公布该年节假日安排后，如有调整另行告知。"
 	}

@@ -14,8 +14,8 @@ import (
 	"gongdi/model/quantity"
 )
 
-// Posted is the record that a notice was posted on site (现场张贴), with its photos.
-type Posted struct {
+// PostingView is the record that a notice was posted on site (现场张贴), with its photos.
+type PostingView struct {
 	model.Posting
 	Pictures []string
 }
@@ -23,8 +23,9 @@ type Posted struct {
 func postingPictures(id string) model.About { return model.About{Type: "notice_posting", ID: id} }
 
 // RecordPosting records that a printed notice was posted on site (现场张贴), with photos as proof.
-func (s *Service) RecordPosting(ctx context.Context, caller model.Caller, n *model.Notice, p Posted) (Posted, error) {
-	return store.Do(ctx, s.DB, func(tx *gorm.DB) (Posted, error) {
+func (s *Service) RecordPosting(ctx context.Context, caller model.Caller, n *model.Notice,
+	p PostingView) (PostingView, error) {
+	return store.Do(ctx, s.DB, func(tx *gorm.DB) (PostingView, error) {
 		now := s.Now()
 		if err := refuseUnlessShown(n, now); err != nil {
 			return p, err
@@ -48,16 +49,16 @@ func (s *Service) RecordPosting(ctx context.Context, caller model.Caller, n *mod
 }
 
 // Postings returns the records of where a notice was posted on site (现场张贴), the earliest first.
-func (s *Service) Postings(ctx context.Context, noticeID string) ([]Posted, error) {
+func (s *Service) Postings(ctx context.Context, noticeID string) ([]PostingView, error) {
 	db := s.DB.Read(ctx)
 	var rows []model.Posting
 	if err := db.Raw("SELECT * FROM notice_postings WHERE notice_id = ? ORDER BY at, id",
 		noticeID).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("list the posted sheets of notice %s: %w", noticeID, err)
 	}
-	out, ids := make([]Posted, 0, len(rows)), make([]string, 0, len(rows))
+	out, ids := make([]PostingView, 0, len(rows)), make([]string, 0, len(rows))
 	for _, row := range rows {
-		out, ids = append(out, Posted{Posting: row, Pictures: []string{}}), append(ids, row.ID)
+		out, ids = append(out, PostingView{Posting: row, Pictures: []string{}}), append(ids, row.ID)
 	}
 	pictures, err := files.IDsOf(db, postingPictures("").Type, ids)
 	for i := range out {

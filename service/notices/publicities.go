@@ -89,10 +89,10 @@ func (p *Publicity) addObjections(n *SchemeNotice, count int) {
 	}
 }
 
-// ShownTo summarises the publicity periods (公示) of renewal schemes that were addressed to an estate or building,
-// including objections to withdrawn notices. It considers a notice only if the function matches accepts the scheme
-// version to which the notice is linked.
-func (l SchemeNotices) ShownTo(placeID string, matches func(about model.Matter) bool) Publicity {
+// PublicityForPlace summarises the publicity periods (公示) of renewal schemes that were addressed to an estate or
+// building, including objections to withdrawn notices. It considers a notice only if the function matches accepts the
+// scheme version to which the notice is linked.
+func (l SchemeNotices) PublicityForPlace(placeID string, matches func(about model.Matter) bool) Publicity {
 	var p Publicity
 	for i := range l {
 		n := &l[i]
@@ -104,15 +104,18 @@ func (l SchemeNotices) ShownTo(placeID string, matches func(about model.Matter) 
 	return p
 }
 
-// ShownAsPresent summarises the publicity periods (公示) of the given, current version of an estate's renewal scheme. A
-// notice on the subject that is not linked to any scheme counts for that version too.
-func (l SchemeNotices) ShownAsPresent(estateID string, version model.Matter) Publicity {
-	return l.ShownTo(estateID, func(about model.Matter) bool { return about == version || about.Type != version.Type })
+// PublicityOfCurrent summarises the publicity periods (公示) of the given, current version of an estate's renewal scheme.
+// A notice on the subject that is not linked to any scheme counts for that version too.
+func (l SchemeNotices) PublicityOfCurrent(estateID string, version model.Matter) Publicity {
+	return l.PublicityForPlace(estateID, func(about model.Matter) bool {
+		return about == version ||
+			about.Type != version.Type
+	})
 }
 
-// ShownOf summarises the publicity periods (公示) of one version of a renewal scheme. It also counts the objections still
-// being handled on withdrawn notices with the same subject and audience.
-func (l SchemeNotices) ShownOf(version model.Matter) Publicity {
+// PublicityOfVersion summarises the publicity periods (公示) of one version of a renewal scheme. It also counts the
+// objections still being handled on withdrawn notices with the same subject and audience.
+func (l SchemeNotices) PublicityOfVersion(version model.Matter) Publicity {
 	var p Publicity
 	var own []*SchemeNotice
 	for i := range l {

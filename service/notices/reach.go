@@ -23,7 +23,7 @@ func (s *Service) RecordToldInPerson(ctx context.Context, caller model.Caller, n
 		}
 		var there []string
 		query := "SELECT p.id " + registry.HomesJoined + "WHERE p.id IN ? AND ? AND ?"
-		if err := tx.Raw(query, propertyIDs, homesOf(n), registry.LookedAfter(caller)).Scan(&there).Error; err != nil {
+		if err := tx.Raw(query, propertyIDs, homesOf(n), registry.WhereResponsible(caller)).Scan(&there).Error; err != nil {
 			return fmt.Errorf("find homes: %w", err)
 		}
 		for i, id := range propertyIDs {

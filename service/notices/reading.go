@@ -90,9 +90,9 @@ func wasShown(n *model.Notice, now time.Time) bool {
 		(n.WithdrawnAt == nil || !n.WithdrawnAt.Before(*n.PublishedAt))
 }
 
-// Read records that the caller's households have read a notice and, if confirmed is set, acknowledged it. Only the
+// MarkRead records that the caller's households have read a notice and, if confirmed is set, acknowledged it. Only the
 // first time of each is stored for a version.
-func (s *Service) Read(ctx context.Context, caller model.Caller, id string, confirmed bool) error {
+func (s *Service) MarkRead(ctx context.Context, caller model.Caller, id string, confirmed bool) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		n, homes, err := s.noticeForResident(tx, caller, id)
 		if err != nil {
@@ -167,8 +167,8 @@ JOIN notices n ON n.id = r.notice_id AND n.version = r.version
 JOIN ` + registry.ActiveBindings + ` b ON b.property_id = r.property_id
 WHERE b.resident_id = ? AND r.read_at IS NOT NULL AND r.notice_id IN ?`
 
-// ReadAmong returns the IDs of those given notices whose current version one of the caller's households has read.
-func (s *Service) ReadAmong(ctx context.Context, caller model.Caller, ids []string) ([]string, error) {
+// ListReadIDs returns the IDs of those given notices whose current version one of the caller's households has read.
+func (s *Service) ListReadIDs(ctx context.Context, caller model.Caller, ids []string) ([]string, error) {
 	if len(ids) == 0 {
 		return nil, nil
 	}

@@ -95,7 +95,7 @@ func (s *Service) Revise(ctx context.Context, caller model.Caller, id string, d 
 			if err := files.AttachDocuments(tx, caller, FilesOf(n.ID), d.Files, "body.file_ids"); err != nil {
 				return err
 			}
-			r.Files = model.Files(d.Files...)
+			r.Files = model.NewFileList(d.Files...)
 		}
 		return s.submitRevision(tx, caller, n, r)
 	})

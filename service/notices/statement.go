@@ -14,9 +14,9 @@ import (
 // ErrRunning is returned when a publicity period (公示期) has not ended yet.
 var ErrRunning = fault.New(fault.Conflict, "publicity_running", "公示期尚未结束")
 
-// passedWords returns a resident's text for the publicly posted statement, or a placeholder if the text has not passed
-// moderation (内容审核).
-func passedWords(standing safety.ReviewStatus, words string) string {
+// moderatedText returns a resident's text for the publicly posted statement, or a placeholder if the text has not
+// passed moderation (内容审核).
+func moderatedText(standing safety.ReviewStatus, words string) string {
 	if standing.Shown() {
 		return words
 	}
@@ -75,12 +75,12 @@ func (s *Service) Statement(ctx context.Context, caller model.Caller, n *model.N
 	for _, o := range objections {
 		ids = append(ids, o.ID)
 	}
-	standings, err := safety.Standings(s.DB.Read(ctx), ObjectionPapers("").Type, ids)
+	standings, err := safety.ReadReviewStatuses(s.DB.Read(ctx), ObjectionPapers("").Type, ids)
 	if err != nil {
 		return err
 	}
 	for _, o := range objections {
-		line := document.PublicObjection{Text: passedWords(standings[o.ID], o.Said), Status: ObjectionWords[o.Status],
+		line := document.PublicObjection{Text: moderatedText(standings[o.ID], o.Said), Status: ObjectionWords[o.Status],
 			At: o.At}
 		if len(o.Steps) > 0 {
 			line.Outcome = o.Steps[len(o.Steps)-1].Said
@@ -88,7 +88,7 @@ func (s *Service) Statement(ctx context.Context, caller model.Caller, n *model.N
 		p.Objections = append(p.Objections, line)
 	}
 	for _, g := range suggestions {
-		p.Suggestions = append(p.Suggestions, document.PublicSuggestion{Text: passedWords(g.Standing, g.Said),
+		p.Suggestions = append(p.Suggestions, document.PublicSuggestion{Text: moderatedText(g.Standing, g.Said),
 			Status: SuggestionWords[g.Status], Answer: g.Answer})
 	}
 	return document.WriteStatement(w, p)

@@ -30,8 +30,8 @@ type Term struct {
 	Lawful   int    `json:"lawful_days" doc:"the fewest that can be set"`
 }
 
-// ShippedTerms are the default minimum publicity periods (公示期) by subject. A street can override them.
-var ShippedTerms = []Term{
+// DefaultTerms are the default minimum publicity periods (公示期) by subject. A street can override them.
+var DefaultTerms = []Term{
 	{"vote", "业主表决事项", 15, "《物业管理条例》第十四条：应当于会议召开15日以前通知全体业主", 15},
 	{"lift_scheme", "加装电梯方案", 10, "各地通行不少于10日（上海、杭州、广州），由街道设定", 1},
 	{"renovation_scheme", "改造方案", 7, "推荐值，由街道设定", 1},
@@ -52,9 +52,9 @@ func readTerms(db *gorm.DB, area string) ([]Term, error) {
 		LeastDays int
 	}
 	if err := db.Raw("SELECT subject, least_days FROM publicity_terms").Scan(&set).Error; err != nil {
-		return nil, fmt.Errorf("read the ShippedTerms of publicity: %w", err)
+		return nil, fmt.Errorf("read the default terms of publicity: %w", err)
 	}
-	out := slices.Clone(ShippedTerms)
+	out := slices.Clone(DefaultTerms)
 	for _, row := range set {
 		if i := indexOfTerm(row.Subject); i >= 0 {
 			out[i].Days = row.LeastDays
@@ -95,8 +95,8 @@ func (s *Service) SetTerm(ctx context.Context, caller model.Caller, subject stri
 	if i < 0 {
 		return fault.ErrNotFound
 	}
-	if days < ShippedTerms[i].Lawful {
-		return ErrPeriodShort.At("body.least_days", fmt.Sprintf("法规要求至少 %d 日", ShippedTerms[i].Lawful))
+	if days < DefaultTerms[i].Lawful {
+		return ErrPeriodShort.At("body.least_days", fmt.Sprintf("法规要求至少 %d 日", DefaultTerms[i].Lawful))
 	}
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		err := ownTerms.Write(tx, caller, subject, days, func() error {
@@ -112,7 +112,7 @@ func (s *Service) SetTerm(ctx context.Context, caller model.Caller, subject stri
 }
 
 func indexOfTerm(subject string) int {
-	return slices.IndexFunc(ShippedTerms, func(t Term) bool { return t.Subject == subject })
+	return slices.IndexFunc(DefaultTerms, func(t Term) bool { return t.Subject == subject })
 }
 
 const (

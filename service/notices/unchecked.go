@@ -28,9 +28,9 @@ JOIN objection_steps s ON s.objection_id = o.id AND s.number = 1
 WHERE ` + safety.NeverChecked("objection", "o.id") + ` AND o.id > ? ORDER BY o.id LIMIT 200`
 )
 
-// CheckEarlier submits to moderation (内容审核) the suggestions and objections that were stored before moderation existed.
-// Other residents cannot see them until they pass. Every replica may run it.
-func (s *Service) CheckEarlier(ctx context.Context) error {
+// BackfillModeration submits to moderation (内容审核) the suggestions and objections that were stored before moderation
+// existed. Other residents cannot see them until they pass. Every replica may run it.
+func (s *Service) BackfillModeration(ctx context.Context) error {
 	for _, sort := range []struct {
 		query string
 		field vault.Field
@@ -46,7 +46,7 @@ func (s *Service) CheckEarlier(ctx context.Context) error {
 				return fmt.Errorf("find what was never checked: %w", err)
 			}
 			for _, row := range rows {
-				words, err := s.Vault.Reveal(sort.field, row.Words)
+				words, err := s.Vault.Decrypt(sort.field, row.Words)
 				if err != nil {
 					return fmt.Errorf("read %s: %w", row.ID, err)
 				}

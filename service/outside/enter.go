@@ -82,7 +82,7 @@ func (s *Service) Prepare(findPlan PlanFinder) func(*endings.Run) error {
 		if err := r.ReadInput(&record); err != nil {
 			return err
 		}
-		estate, err := store.HoldOne[model.Estate](s.DB, r.Tx, "estate", "estates", record.EstateID)
+		estate, err := store.LockOne[model.Estate](s.DB, r.Tx, "estate", "estates", record.EstateID)
 		if err != nil {
 			return err
 		}

@@ -81,9 +81,9 @@ func Read(db *gorm.DB, id string) (*Record, error) {
 	return &rows[0], nil
 }
 
-// Hold locks an offline record's row until the transaction ends.
-func Hold(db *store.DB, tx *gorm.DB, id string) error {
-	return db.HoldRows(tx, "outside_records", "id = ?", id)
+// LockRecord locks an offline record's row until the transaction ends.
+func LockRecord(db *store.DB, tx *gorm.DB, id string) error {
+	return db.LockRows(tx, "outside_records", "id = ?", id)
 }
 
 // Where returns the records that match.
@@ -116,7 +116,7 @@ func (all Records) FindOpen() way.OpenRecords {
 		if r.Status == model.EndingProposed {
 			open.Unconfirmed = append(open.Unconfirmed, r.Kind)
 		}
-		if r.SaysYes() {
+		if r.IsConfirmedAndPassed() {
 			open.ObjectionID = cmp.Or(open.ObjectionID, r.ObjectionID)
 		}
 	}
@@ -129,16 +129,18 @@ func (r *Record) WasConfirmed() bool { return r.ConfirmedAt != nil }
 // IsWithdrawn reports whether the record was withdrawn (撤回), which takes two people.
 func (r *Record) IsWithdrawn() bool { return r.Status == model.EndingReverted }
 
-// SaysYes reports whether an offline record (线下登记) is confirmed and its outcome is "passed". r may be nil.
-func (r *Record) SaysYes() bool { return r != nil && r.Status == model.EndingEffective && r.IsPassed }
+// IsConfirmedAndPassed reports whether an offline record (线下登记) is confirmed and its outcome is "passed". r may be nil.
+func (r *Record) IsConfirmedAndPassed() bool {
+	return r != nil && r.Status == model.EndingEffective && r.IsPassed
+}
 
 // IsObjected reports whether an offline record (线下登记) is confirmed, its outcome is "passed", and an owner's objection
 // to it is unanswered. r may be nil.
-func (r *Record) IsObjected() bool { return r.SaysYes() && r.ObjectionID != "" }
+func (r *Record) IsObjected() bool { return r.IsConfirmedAndPassed() && r.ObjectionID != "" }
 
-// OpensGates reports whether later project steps may rely on an offline record (线下登记): it is confirmed, its outcome is
-// "passed", and it has no unanswered objection. r may be nil.
-func (r *Record) OpensGates() bool { return r.SaysYes() && r.ObjectionID == "" }
+// CanBeReliedOn reports whether later project steps may rely on an offline record (线下登记): it is confirmed, its outcome
+// is "passed", and it has no unanswered objection. r may be nil.
+func (r *Record) CanBeReliedOn() bool { return r.IsConfirmedAndPassed() && r.ObjectionID == "" }
 
 // EndedAt returns the latest instant at which the recorded vote, survey or publicity period can have ended.
 func (r *Record) EndedAt() time.Time {

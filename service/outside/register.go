@@ -15,7 +15,7 @@ import (
 const sizeOfPlace = `SELECT COUNT(*) AS homes, COALESCE(SUM(p.area), 0) AS area,
 COUNT(*) - COUNT(p.area) AS without_area,
 COALESCE(SUM(CASE WHEN ` + registry.Dwelling + ` THEN 1 ELSE 0 END), 0) AS dwellings
-FROM properties p WHERE p.estate_id = ? AND ? IN (p.estate_id, p.unit_id) AND ` + registry.Living
+FROM properties p WHERE p.estate_id = ? AND ? IN (p.estate_id, p.unit_id) AND ` + registry.NotRetired
 
 // Size holds the current number of homes and the floor area of an estate or stairwell, according to the registry.
 type Size struct {

@@ -70,9 +70,9 @@ func (s *Service) eraseBefore(ctx context.Context, e expiry, before time.Time) e
 	}
 }
 
-// ofLeaver lists, in order, the data erased when the resident @id closes their account. A name is retained if the
-// resident voted, signed, objected or pledged under it, because it is part of that record.
-var ofLeaver = []erasure{
+// erasedOnClosure lists, in order, the data erased when the resident @id closes their account. A name is retained if
+// the resident voted, signed, objected or pledged under it, because it is part of that record.
+var erasedOnClosure = []erasure{
 	{authority.EraseGrantNames, `(principal_id = @id OR agent_id = @id)
 AND NOT EXISTS (SELECT 1 FROM ballots b WHERE b.grant_id = grants.id)`},
 	{registry.EraseBindingContact, "resident_id = @id AND " + hasNoRecords("@id") + isNoPayer},
@@ -95,11 +95,11 @@ AND NOT EXISTS (SELECT 1 FROM ballots b WHERE b.grant_id = grants.id)`},
 AND NOT EXISTS (SELECT 1 FROM data_requests r WHERE r.id = files.about_id)`},
 }
 
-// Leave closes a resident's account (注销): it ends their bindings and proxy grants, erases their identifying data and
-// logs them out. Their ballots remain as legal records, with the name stored encrypted.
+// CloseAccount closes a resident's account (注销): it ends their bindings and proxy grants, erases their identifying data
+// and logs them out. Their ballots remain as legal records, with the name stored encrypted.
 //
 // Law: PIPL art. 47.
-func (s *Service) Leave(ctx context.Context, residentID string) error {
+func (s *Service) CloseAccount(ctx context.Context, residentID string) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		now := s.Now()
 		for _, end := range []func(*gorm.DB, string, time.Time) error{
@@ -112,7 +112,7 @@ func (s *Service) Leave(ctx context.Context, residentID string) error {
 		if err := s.Waiting.WithdrawAll(tx, residentID); err != nil {
 			return err
 		}
-		for _, e := range ofLeaver {
+		for _, e := range erasedOnClosure {
 			if _, err := e.Erase(tx, e.where, map[string]any{"id": residentID}); err != nil {
 				return err
 			}

@@ -269,7 +269,7 @@ func (s *Service) readKind(ctx context.Context, kind dataKind, args map[string]a
 		return nil, fmt.Errorf("copy %s of a resident: %w", kind.name, err)
 	}
 	for _, row := range rows {
-		if err := s.openFields(row, kind.sealed); err != nil {
+		if err := s.decryptFields(row, kind.sealed); err != nil {
 			return nil, fmt.Errorf("copy %s of a resident: %w", kind.name, err)
 		}
 	}
@@ -286,7 +286,7 @@ func (s *Service) hashOwnNumbers(ctx context.Context, residentID string) (hashes
 	return hashes, err
 }
 
-func (s *Service) openFields(row map[string]any, sealed map[string]vault.Field) error {
+func (s *Service) decryptFields(row map[string]any, sealed map[string]vault.Field) error {
 	for name, value := range row {
 		if text, ok := value.([]byte); ok {
 			row[name] = string(text)
@@ -300,7 +300,7 @@ func (s *Service) openFields(row map[string]any, sealed map[string]vault.Field) 
 		if !ok {
 			continue
 		}
-		plain, err := s.Vault.RevealIfEncrypted(sealed[name], text)
+		plain, err := s.Vault.DecryptIfEncrypted(sealed[name], text)
 		if err != nil {
 			return err
 		}

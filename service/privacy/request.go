@@ -43,7 +43,7 @@ func (s *Service) RequestCorrection(ctx context.Context, caller model.Caller, pr
 		}
 		r := model.DataRequest{
 			ID: store.NewID(), ResidentID: caller.ID, PropertyID: propertyID, AreaCode: areas[0],
-			Words: s.Vault.Seal(requestWords, words), Status: model.RequestOpen, At: s.Now(),
+			Words: s.Vault.Encrypt(requestWords, words), Status: model.RequestOpen, At: s.Now(),
 		}
 		if err := tx.Create(&r).Error; err != nil {
 			return "", fmt.Errorf("keep a request: %w", err)
@@ -57,8 +57,8 @@ func requestPapers(id string) model.About { return model.About{Type: "data_reque
 // PapersOf returns the reference under which the files of a data correction request are attached.
 func (s *Service) PapersOf(id string) model.About { return requestPapers(id) }
 
-// OpenRequest is a resident's data correction request, decrypted for staff.
-type OpenRequest struct {
+// DecryptedRequest is a resident's data correction request, decrypted for staff.
+type DecryptedRequest struct {
 	model.DataRequest
 	Label, Said string
 	Papers      []string `gorm:"-"`
@@ -69,9 +69,9 @@ WHERE r.area_code BETWEEN ? AND (? = '' OR r.status = ?)`
 
 // Requests returns a page of the data correction requests in the caller's area, oldest first.
 func (s *Service) Requests(ctx context.Context, caller model.Caller, status model.DataRequestStatus, offset,
-	limit int) ([]OpenRequest, int64, error) {
+	limit int) ([]DecryptedRequest, int64, error) {
 	db := s.DB.Read(ctx)
-	rows, total, err := store.Page[OpenRequest](db, store.List{
+	rows, total, err := store.Page[DecryptedRequest](db, store.List{
 		Of: "requests", Columns: "r.*, p.label", From: requestsFrom, Order: "r.at, r.id",
 		Args: []any{access.Area(caller.AreaCode), status, status},
 	}, offset, limit)
@@ -80,7 +80,7 @@ func (s *Service) Requests(ctx context.Context, caller model.Caller, status mode
 	}
 	for i := range rows {
 		r := &rows[i]
-		if r.Said, err = s.Vault.Reveal(requestWords, r.Words); err != nil {
+		if r.Said, err = s.Vault.Decrypt(requestWords, r.Words); err != nil {
 			return nil, 0, fmt.Errorf("read request %s: %w", r.ID, err)
 		}
 		r.Papers = []string{}
@@ -88,7 +88,7 @@ func (s *Service) Requests(ctx context.Context, caller model.Caller, status mode
 	return rows, total, addPapers(db, rows)
 }
 
-func addPapers(db *gorm.DB, asked []OpenRequest) error {
+func addPapers(db *gorm.DB, asked []DecryptedRequest) error {
 	ids := make([]string, len(asked))
 	for i := range asked {
 		ids[i] = asked[i].ID
@@ -100,8 +100,8 @@ func addPapers(db *gorm.DB, asked []OpenRequest) error {
 	return err
 }
 
-// HasRequest returns a not-found error unless the data correction request is in the caller's area.
-func (s *Service) HasRequest(ctx context.Context, caller model.Caller, id string) error {
+// CheckRequestVisible returns a not-found error unless the data correction request is in the caller's area.
+func (s *Service) CheckRequestVisible(ctx context.Context, caller model.Caller, id string) error {
 	var areas []string
 	if err := s.DB.Read(ctx).Raw("SELECT area_code FROM data_requests WHERE id = ?", id).Scan(&areas).Error; err != nil {
 		return fmt.Errorf("find request %s: %w", id, err)
@@ -119,7 +119,7 @@ func (s *Service) AnswerRequest(ctx context.Context, caller model.Caller, id str
 	const update = `UPDATE data_requests SET status = ?, answer = ?, answered_by = ?, answered_at = ?
 WHERE id = ? AND status = 'open'`
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		done := tx.Exec(update, status, s.Vault.Seal(requestAnswer, answer), caller.ID, s.Now(), id)
+		done := tx.Exec(update, status, s.Vault.Encrypt(requestAnswer, answer), caller.ID, s.Now(), id)
 		if done.Error != nil {
 			return fmt.Errorf("answer request %s: %w", id, done.Error)
 		}

@@ -56,7 +56,7 @@ func TestRecordsAreNeverErased(t *testing.T) {
 			t.Errorf("%s expires", e.Table())
 		}
 	}
-	for _, e := range ofLeaver {
+	for _, e := range erasedOnClosure {
 		if slices.Contains(records, e.Table()) && e.Erasure != funds.EraseNote {
 			t.Errorf("%s goes with who leaves", e.Table())
 		}

@@ -173,9 +173,9 @@ func (s *Service) PrintHandover(ctx context.Context, caller model.Caller, v *Vie
 	return document.HandoverRecord(w, paper)
 }
 
-// Accepted reports whether a final inspection (验收) has been recorded, with a date and a result, whether or not it
+// HasInspection reports whether a final inspection (验收) has been recorded, with a date and a result, whether or not it
 // passed.
-func (v *View) Accepted() bool {
+func (v *View) HasInspection() bool {
 	return v.Dates[model.Accepted].Actual != "" && v.Result != model.NotAccepted
 }
 
@@ -242,7 +242,7 @@ func (s *Service) newProjectPaper(ctx context.Context, caller model.Caller, v *V
 		if d.PassReason == "" {
 			continue
 		}
-		word := document.CountyWord{Step: project.StepNames[d.Step], On: quantity.DateOf(d.DoneAt), Reason: d.PassReason}
+		word := document.CountyWaiver{Step: project.StepNames[d.Step], On: quantity.DateOf(d.DoneAt), Reason: d.PassReason}
 		for _, gap := range d.Lacked {
 			word.Lacked = append(word.Lacked, gap.Message)
 		}

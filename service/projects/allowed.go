@@ -14,13 +14,13 @@ import (
 
 // Allowed returns the names of the actions that the caller may currently perform on a renewal project. "complete"
 // completes the project's current step. "pass" lets the county complete it although its conditions are not met (放行).
-func (s *Service) Allowed(ctx context.Context, caller model.Caller, v *View, stages []Stage) ([]string, error) {
+func (s *Service) Allowed(ctx context.Context, caller model.Caller, v *View, stages []StepStatus) ([]string, error) {
 	named := func() error { return refuseUnnamed(s.DB.Read(ctx), caller, v.ID) }
 	running := func() error { return refuseStopped(&v.Project) }
 	accepted := func() error { return refuseUnaccepted(v) }
 	steps := []identity.Step{
-		{Name: "edit", Right: model.KeepProjects, Refuse: running},
-		{Name: "withdraw", Right: model.KeepProjects, Refuse: func() error {
+		{Name: "edit", Right: model.EditProjects, Refuse: running},
+		{Name: "withdraw", Right: model.EditProjects, Refuse: func() error {
 			return cmp.Or(running(), refuseHistory(s.DB.Read(ctx), v.ID))
 		}},
 		{Name: "set_dates", Right: model.ReportProjects, Refuse: running},
@@ -70,7 +70,7 @@ func refuseConfirmed(caller model.Caller, v *View) error {
 
 // refuseUnaccepted returns ErrNotAccepted if no final inspection (验收) has been recorded for the project.
 func refuseUnaccepted(v *View) error {
-	if !v.Accepted() {
+	if !v.HasInspection() {
 		return ErrNotAccepted
 	}
 	return nil

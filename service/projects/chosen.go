@@ -17,8 +17,8 @@ import (
 // several of them, they take effect in this order.
 var ManagementSubjects = []model.Subject{"dismiss_manager", "hire_manager", "management_mode"}
 
-// Chosen is the owners' latest decision on how their estate is managed.
-type Chosen struct {
+// ManagementChoice is the owners' latest decision on how their estate is managed.
+type ManagementChoice struct {
 	Mode     model.ManagementMode
 	Hired    bool               // the vote hired a company, rather than only choosing the management mode
 	Company  string             // the hired company; empty after a yes/no vote, where only the vote's documents name it
@@ -47,7 +47,7 @@ func (k *Management) applyVotes(votes []voting.Decided, records outside.Records)
 		}
 		return slices.Index(ManagementSubjects, a.Motion.Subject) - slices.Index(ManagementSubjects, b.Motion.Subject)
 	})
-	var recorded *Chosen // the choice that the management record cites, once the loop reaches that vote
+	var recorded *ManagementChoice // the choice that the management record cites, once the loop reaches that vote
 	for i := range votes {
 		d := &votes[i]
 		if d.Motion.Subject == "dismiss_manager" {
@@ -68,8 +68,8 @@ func (k *Management) applyVotes(votes []voting.Decided, records outside.Records)
 // a company and has not changed since the vote, that company is marked as dismissed. If no company is in office
 // according to the record, the owners' earlier hiring decision is dropped instead. A company hired by a vote that was
 // sealed after the dismissal vote was published is not affected.
-func (k *Management) applyDismissal(d *voting.Decided, recorded *Chosen) {
-	isMeant := func(c *Chosen) bool { return c == nil || !d.Motion.PublishedAt.Before(c.SealedAt) }
+func (k *Management) applyDismissal(d *voting.Decided, recorded *ManagementChoice) {
+	isMeant := func(c *ManagementChoice) bool { return c == nil || !d.Motion.PublishedAt.Before(c.SealedAt) }
 	m := k.Management
 	onRecord := m != nil && m.Mode == model.CompanyManaged && k.DismissedOn == ""
 	if onRecord && !m.UpdatedAt.After(d.SealedAt) && isMeant(recorded) {
@@ -86,8 +86,8 @@ func (k *Management) applyDismissal(d *voting.Decided, recorded *Chosen) {
 
 // newChosen returns the management decision of a vote that passed, or nil if the vote names neither a company nor a
 // management mode.
-func newChosen(d *voting.Decided) *Chosen {
-	c := &Chosen{Mode: model.CompanyManaged, Source: model.SourceVote, MotionID: d.Motion.ID,
+func newChosen(d *voting.Decided) *ManagementChoice {
+	c := &ManagementChoice{Mode: model.CompanyManaged, Source: model.SourceVote, MotionID: d.Motion.ID,
 		VoteID: d.Motion.VoteID(), SealedAt: d.SealedAt}
 	won, hires := d.Adopted(), d.Motion.Subject == "hire_manager"
 	switch {

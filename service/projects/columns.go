@@ -116,7 +116,7 @@ var sections = slices.Concat([]section{{"基本情况", []column{
 	{"验收结论", nil, 10, func(v *View) any { return resultWords[v.Result] }, nil},
 	{"未销号问题", nil, 10, func(v *View) any { return int64(v.OpenProblems) }, nil},
 	{"当前步骤", nil, 14, func(v *View) any { return v.StatusWords() }, nil},
-	{"县级放行", nil, 30, func(v *View) any { return passedGates(v) }, nil},
+	{"县级放行", nil, 30, func(v *View) any { return describeWaivers(v) }, nil},
 }}, {"片区共用", zoneColumns()}, {"居民意见", []column{rateBaseColumn}}})
 
 var columns = func() (all []column) {
@@ -160,9 +160,9 @@ var (
 var consentColumns = slices.Concat(
 	[]column{
 		{"入户调查户数", nil, 10,
-			func(v *View) any { return v.residentsSaid(func(c *Consents) any { return askedCount(c.Survey) }) }, nil},
+			func(v *View) any { return v.showConsents(func(c *Consents) any { return askedCount(c.Survey) }) }, nil},
 		{"入户调查答复", nil, 10,
-			func(v *View) any { return v.residentsSaid(func(c *Consents) any { return answeredCount(c.Survey) }) }, nil},
+			func(v *View) any { return v.showConsents(func(c *Consents) any { return answeredCount(c.Survey) }) }, nil},
 	},
 	agreementColumns("意愿调查", "户数", func(c *Consents) project.Consent { return c.Willing }),
 	agreementColumns("方案表决", "人数", func(c *Consents) project.Consent { return c.Scheme }),
@@ -201,9 +201,9 @@ func rateCell(r *Rate) any {
 	return quantity.Fen(*percent)
 }
 
-// residentsSaid calls show with the project's vote and survey results, and returns its value as a cell. It returns ""
+// showConsents calls show with the project's vote and survey results, and returns its value as a cell. It returns ""
 // if those results were not loaded.
-func (v *View) residentsSaid(show func(*Consents) any) any {
+func (v *View) showConsents(show func(*Consents) any) any {
 	if v.Consents == nil {
 		return ""
 	}
@@ -227,7 +227,7 @@ func answeredCount(e *surveys.EstateSurvey) any {
 func agreementColumns(name, unit string, of func(*Consents) project.Consent) []column {
 	one := func(head string, show func(project.Consent) any) column {
 		return column{head, nil, 10,
-			func(v *View) any { return v.residentsSaid(func(c *Consents) any { return show(of(c)) }) }, nil}
+			func(v *View) any { return v.showConsents(func(c *Consents) any { return show(of(c)) }) }, nil}
 	}
 	counted := func(heads func(project.Consent) int64) func(project.Consent) any {
 		return func(c project.Consent) any {
@@ -244,8 +244,8 @@ func agreementColumns(name, unit string, of func(*Consents) project.Consent) []c
 	}
 }
 
-// passedGates returns the steps whose conditions the county waived (放行), each with the reason, as one text.
-func passedGates(v *View) string {
+// describeWaivers returns the steps whose conditions the county waived (放行), each with the reason, as one text.
+func describeWaivers(v *View) string {
 	var out []string
 	for _, d := range v.Steps {
 		if d.PassReason != "" {

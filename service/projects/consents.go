@@ -289,7 +289,7 @@ func NewVoteResult(v voting.VoteState) project.Result {
 	r := project.Result{ID: m.ID, Outcome: sealedOutcomes[v.Outcome], HasQuorum: v.QuorumMet,
 		IsChallenged: m.IsChallenged(), Roll: v.Totals.Roll.Heads, Participating: v.Totals.Participating().Heads,
 		Agree: v.Totals.Agree.Heads, Approval: project.Approval(m.Rule().Approval)}
-	if m.OwnersVote() {
+	if m.IsOwnersVote() {
 		r.RollArea = v.Totals.Roll.Area
 		r.ParticipatingArea = v.Totals.Participating().Area
 		r.AgreeArea = v.Totals.Agree.Area
@@ -371,7 +371,7 @@ func (r *records) addSurveys(p *project.Progress, c *Consents) {
 	for i := range r.surveys[p.EstateID] {
 		e := &r.surveys[p.EstateID][i]
 		v := e.Survey
-		poll := project.Poll{IsDraft: v.Stage == model.SurveyDraft, IsOver: r.isOver(e),
+		poll := project.EstateSurvey{IsDraft: v.Stage == model.SurveyDraft, IsOver: r.isOver(e),
 			IsShared: v.AudienceType != model.ToEstate, PublishedOn: dayOf(v.PublishedAt)}
 		poll.Survey = way.Survey{ID: v.ID, Title: v.Title, ClosesOn: quantity.DateOf(v.ClosesAt.Add(-time.Millisecond)),
 			Ticks: v.Ticks, ByStreet: v.AudienceType == model.ToStreet, HasAnswers: e.Answered > 0}

@@ -161,7 +161,7 @@ func (s *Service) placeUnderProject(db *gorm.DB, caller model.Caller, r *correct
 }
 
 func (s *Service) notifyOfCorrection(tx *gorm.DB, p *model.Project, text string) error {
-	desks, err := listDesks(tx, p)
+	desks, err := listDepartmentCodes(tx, p)
 	if err != nil {
 		return err
 	}

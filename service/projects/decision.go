@@ -21,7 +21,7 @@ func ReviewDecision(r *endings.Run, m *model.Motion) error {
 	switch {
 	case m.ScopeType != model.ScopeEstate || m.OtherMatter:
 		return nil
-	case !m.OwnersVote():
+	case !m.IsOwnersVote():
 		step = project.Survey
 	case slices.Contains(ManagementSubjects, m.Subject):
 		return r.AddTask("“"+m.Title+"”涉及小区的管理方式，请核查物业服务合同和登记的内容", "/estates/"+m.EstateID)

@@ -47,10 +47,10 @@ func (s *Service) FindToRecord(ctx context.Context, caller model.Caller, id stri
 }
 
 // rightToRecord returns the permission under which entering a project's documents or final inspection (验收) is written
-// to the audit log. For office staff it is KeepProjects, so that the audit action stays as in earlier releases.
+// to the audit log. For office staff it is EditProjects, so that the audit action stays as in earlier releases.
 func rightToRecord(caller model.Caller) model.Right {
-	if caller.May(model.KeepProjects) {
-		return model.KeepProjects
+	if caller.May(model.EditProjects) {
+		return model.EditProjects
 	}
 	return model.RecordProjects
 }
@@ -97,7 +97,7 @@ func (v *View) listActiveDepartments() []string {
 func (s *Service) SetDepartments(ctx context.Context, caller model.Caller, id string, codes []string) (*View, error) {
 	codes = slices.Compact(slices.Sorted(slices.Values(codes)))
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*View, error) {
-		p, err := store.HoldOne[model.Project](s.DB, tx, "project", "projects", id)
+		p, err := store.LockOne[model.Project](s.DB, tx, "project", "projects", id)
 		if err != nil {
 			return nil, err
 		}
@@ -160,9 +160,9 @@ func (s *Service) removeDepartment(tx *gorm.DB, p *model.Project, code string) e
 		Text: "本单位不再是" + p.Name + "的参与部门，不用再登记材料和验收。"}, s.Now())
 }
 
-// listDesks returns the codes of the departments assigned to a project (参与部门) and of the one that carries it out
-// (代建单位).
-func listDesks(tx *gorm.DB, p *model.Project) ([]string, error) {
+// listDepartmentCodes returns the codes of the departments assigned to a project (参与部门) and of the one that carries it
+// out (代建单位).
+func listDepartmentCodes(tx *gorm.DB, p *model.Project) ([]string, error) {
 	codes, err := readDepartmentCodes(tx, p.ID)
 	if p.Party != "" {
 		codes = append(codes, p.Party)

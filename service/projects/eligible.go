@@ -73,13 +73,14 @@ WHEN 0 THEN ` + complaints.SupportingCases + ` ELSE 0 END AS cases FROM estates 
 	briefFindings = "SELECT estate_id, aspect, answer, found_at FROM estate_findings WHERE estate_id IN ?"
 )
 
-// judgeEstates evaluates the renewal eligibility of the given estates, and returns them in no particular order. It does
-// not count their homes.
-func (s *Service) judgeEstates(tx *gorm.DB, ids ...string) ([]Candidate, error) {
-	return s.judgeBy(tx, candidates, findings, ids)
+// evaluateEligibility evaluates the renewal eligibility of the given estates, and returns them in no particular order.
+// It does not count their homes.
+func (s *Service) evaluateEligibility(tx *gorm.DB, ids ...string) ([]Candidate, error) {
+	return s.evaluateByQueries(tx, candidates, findings, ids)
 }
 
-func (s *Service) judgeBy(tx *gorm.DB, estatesQuery, findingsQuery string, ids []string) ([]Candidate, error) {
+func (s *Service) evaluateByQueries(tx *gorm.DB, estatesQuery, findingsQuery string,
+	ids []string) ([]Candidate, error) {
 	var rows []Candidate
 	if err := tx.Raw(estatesQuery, s.Now().AddDate(-1, 0, 0), ids).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("list candidates: %w", err)
@@ -113,7 +114,7 @@ func (s *Service) weighCandidate(c *Candidate, profile county.Profile, found map
 	for aspect, f := range found {
 		facts.Found[aspect] = f.Answer
 	}
-	verdict, points := project.Judge(facts)
+	verdict, points := project.CheckEligibility(facts)
 	c.Verdict = verdict
 	c.BuiltUntil = facts.BuiltUntil
 	for _, p := range points {
@@ -135,7 +136,7 @@ func (s *Service) Candidates(ctx context.Context, ids []string) ([]Candidate, er
 	if len(ids) == 0 {
 		return nil, nil
 	}
-	rows, err := s.judgeEstates(s.DB.Read(ctx), ids...)
+	rows, err := s.evaluateEligibility(s.DB.Read(ctx), ids...)
 	slices.SortFunc(rows, func(a, b Candidate) int { return slices.Index(ids, a.ID) - slices.Index(ids, b.ID) })
 	return rows, err
 }
@@ -159,7 +160,7 @@ func (r Rank) Compare(o Rank) int {
 // when that may happen, or zero if it cannot.
 func (s *Service) RankOf(ctx context.Context, estateID string) (rank Rank, until time.Time, err error) {
 	db := s.DB.Read(ctx)
-	judged, err := s.judgeEstates(db, estateID)
+	judged, err := s.evaluateEligibility(db, estateID)
 	if err != nil || len(judged) == 0 {
 		return rank, until, err
 	}
@@ -178,7 +179,7 @@ func (s *Service) EligibilityOf(ctx context.Context, estateID string) (*Candidat
 }
 
 func (s *Service) readCandidate(tx *gorm.DB, estateID string) (*Candidate, error) {
-	rows, err := s.judgeEstates(tx, estateID)
+	rows, err := s.evaluateEligibility(tx, estateID)
 	if err != nil {
 		return nil, err
 	}
@@ -223,7 +224,7 @@ type NewFinding struct {
 func (s *Service) RecordFindings(ctx context.Context, caller model.Caller, e *model.Estate,
 	found []NewFinding) (*Candidate, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*Candidate, error) {
-		if err := s.DB.HoldRows(tx, "estates", "id = ?", e.ID); err != nil {
+		if err := s.DB.LockRows(tx, "estates", "id = ?", e.ID); err != nil {
 			return nil, err
 		}
 		before, err := s.readCandidate(tx, e.ID)
@@ -238,7 +239,7 @@ func (s *Service) RecordFindings(ctx context.Context, caller model.Caller, e *mo
 		if err := figurelog.Record(tx, figurelog.Estate, e.ID); err != nil {
 			return nil, err
 		}
-		err = s.Audit.Record(ctx, tx, audit.Entry{Actor: caller, Right: model.JudgeEstates, Verb: "find",
+		err = s.Audit.Record(ctx, tx, audit.Entry{Actor: caller, Right: model.EnterFindings, Verb: "find",
 			ObjectType: "estate", ObjectID: e.ID, AreaCode: e.AreaCode})
 		if err != nil {
 			return nil, err

@@ -50,7 +50,7 @@ func (s *Service) RecordFinished(ctx context.Context, caller model.Caller, estat
 	if err != nil {
 		return nil, err
 	}
-	return s.Date(ctx, caller, p, map[model.Milestone]Milestone{
+	return s.SetDates(ctx, caller, p, map[model.Milestone]MilestoneChange{
 		model.Accepted: {Actual: &acceptedOn}, model.HandedOver: {Actual: &handedOverOn},
 	})
 }

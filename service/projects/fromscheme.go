@@ -96,7 +96,7 @@ func (s *Service) fillFromSchemes(ctx context.Context, tx *gorm.DB, e *Entry) er
 		if !isShared {
 			e.Total += v.As.Estimate
 			for _, f := range v.Funds {
-				e.Money[plannedSources[model.GroupOf(f.Source)]] += f.Amount
+				e.Money[plannedSources[model.MoneyGroupOf(f.Source)]] += f.Amount
 			}
 		}
 		begins, ends := e.Dates[model.Started], e.Dates[model.Finished]

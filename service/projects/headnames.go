@@ -67,8 +67,8 @@ func newHeading(at int, group, name, all string) columnHeading {
 		return h
 	}
 	c := columns[h.column]
-	own, aside := workbook.Heading(name)
-	_, groupAside := workbook.Heading(group)
+	own, aside := workbook.NormalizeHeading(name)
+	_, groupAside := workbook.NormalizeHeading(group)
 	if own == "编号" || own == "批次" {
 		h.rank = -1
 	} else if _, isListed := columnsByName[own]; isListed {

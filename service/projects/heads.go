@@ -31,7 +31,7 @@ func normalizeHead(head string) string {
 	if workbook.IsUnit(head) || roster.IsBlank(head) {
 		return ""
 	}
-	name, _ := workbook.Heading(head)
+	name, _ := workbook.NormalizeHeading(head)
 	return strings.TrimSuffix(name, "%")
 }
 
@@ -152,7 +152,7 @@ func (r *ledgerReader) takeRow(sheet string, row workbook.Row, wide []workbook.C
 func cellWords(cells []workbook.Cell) []string {
 	out := make([]string, len(cells))
 	for i, c := range cells {
-		out[i] = c.Words()
+		out[i] = c.TypedText()
 	}
 	return out
 }
@@ -262,7 +262,7 @@ func findHeadingDoubt(h columnHeading, found map[int]columnHeading) (code, messa
 // cellShows reports whether an imported cell has the same value as the project ledger shows.
 func cellShows(c workbook.Cell, value any) bool {
 	if text, isText := value.(string); isText {
-		return cellText(c.Words()) == text
+		return cellText(c.TypedText()) == text
 	}
 	read, err := c.Hundredths(workbook.Count, workbook.Unit{})
 	return err == nil && read == toHundredths(value)

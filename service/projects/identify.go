@@ -70,7 +70,7 @@ func (r *ledgerRow) checkNumber(isRequired bool) *workbook.Finding {
 	switch {
 	case r.overflows:
 		return r.newFault(numberHead, "row_overflows", workbook.OverflowMessage)
-	case r.cells[numberColumn].Cut():
+	case r.cells[numberColumn].HasLostDigits():
 		return r.newFault(numberHead, "number_cut", r.wrong[numberColumn])
 	case r.wrong[numberColumn] != "":
 		return r.newFault(numberHead, "unreadable", r.wrong[numberColumn])

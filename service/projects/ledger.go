@@ -101,7 +101,7 @@ func (s *Service) createProject(ctx context.Context, tx *gorm.DB, caller model.C
 	if err := s.updateEstate(tx, &row); err != nil {
 		return err
 	}
-	return s.Audit.RecordOn(ctx, tx, caller, model.KeepProjects, &e.Project, "create", "")
+	return s.Audit.RecordOn(ctx, tx, caller, model.EditProjects, &e.Project, "create", "")
 }
 
 const longestName = 100
@@ -110,7 +110,7 @@ func (s *Service) sealPerson(person string) string {
 	if person == "" {
 		return ""
 	}
-	return s.Vault.Seal(personField, person)
+	return s.Vault.Encrypt(personField, person)
 }
 
 func nextNumber(tx *gorm.DB, year int) (string, error) {
@@ -200,7 +200,7 @@ func (s *Service) replaceProject(ctx context.Context, tx *gorm.DB, caller model.
 	if _, err := s.recordOverwrite(tx, caller, held, form); err != nil {
 		return err
 	}
-	return s.Audit.RecordOn(ctx, tx, caller, model.KeepProjects, &row, verb, e.OverrideReason)
+	return s.Audit.RecordOn(ctx, tx, caller, model.EditProjects, &row, verb, e.OverrideReason)
 }
 
 const historyOf = `SELECT (SELECT COUNT(*) FROM project_steps s WHERE s.project_id = p.id) + (SELECT COUNT(*)
@@ -242,13 +242,13 @@ func (s *Service) Withdraw(ctx context.Context, caller model.Caller, p *model.Pr
 		if err := s.updateEstate(tx, held); err != nil {
 			return err
 		}
-		return s.Audit.RecordOn(ctx, tx, caller, model.KeepProjects, held, "withdraw", held.Number+"："+reason)
+		return s.Audit.RecordOn(ctx, tx, caller, model.EditProjects, held, "withdraw", held.Number+"："+reason)
 	})
 }
 
 // lockProject locks a project's row and returns the project. It returns ErrStopped if the project has been stopped.
 func (s *Service) lockProject(tx *gorm.DB, id string) (*model.Project, error) {
-	p, err := store.HoldOne[model.Project](s.DB, tx, "project", "projects", id)
+	p, err := store.LockOne[model.Project](s.DB, tx, "project", "projects", id)
 	if err != nil {
 		return nil, err
 	}
@@ -317,10 +317,10 @@ func (s *Service) checkEntry(tx *gorm.DB, e *Entry) error {
 	if e.Party == "" {
 		return nil
 	}
-	return s.isDepartment(tx, e.Party)
+	return s.checkDepartment(tx, e.Party)
 }
 
-func (s *Service) isDepartment(tx *gorm.DB, code string) error {
+func (s *Service) checkDepartment(tx *gorm.DB, code string) error {
 	d, err := county.ReadDirectory(tx)
 	if err == nil && !d.Has(code) {
 		return fault.UnknownCode("body.party", "没有这个部门", d.ListActiveCodes())
@@ -395,10 +395,11 @@ func saveDates(tx *gorm.DB, projectID string, dates map[model.Milestone]model.Pr
 	return nil
 }
 
-// Milestone is the input for changing a project milestone's planned and actual dates. A nil date is left unchanged.
-type Milestone struct{ Planned, Actual *quantity.Date }
+// MilestoneChange is the input for changing a project milestone's planned and actual dates. A nil date is left
+// unchanged.
+type MilestoneChange struct{ Planned, Actual *quantity.Date }
 
-func (m Milestone) dateOf(d model.ProjectDate) model.ProjectDate {
+func (m MilestoneChange) dateOf(d model.ProjectDate) model.ProjectDate {
 	if m.Planned != nil {
 		d.Planned = *m.Planned
 	}
@@ -408,11 +409,11 @@ func (m Milestone) dateOf(d model.ProjectDate) model.ProjectDate {
 	return d
 }
 
-// Date sets the planned and actual dates of the given project milestones. A caller from a department may not set the
-// dates of final inspection (验收) or handover. Nor may such a caller change an existing planned date, because the
+// SetDates sets the planned and actual dates of the given project milestones. A caller from a department may not set
+// the dates of final inspection (验收) or handover. Nor may such a caller change an existing planned date, because the
 // department's performance is assessed against it.
-func (s *Service) Date(ctx context.Context, caller model.Caller, p *model.Project,
-	dates map[model.Milestone]Milestone) (*View, error) {
+func (s *Service) SetDates(ctx context.Context, caller model.Caller, p *model.Project,
+	dates map[model.Milestone]MilestoneChange) (*View, error) {
 	for m := range dates {
 		if caller.Role == model.RoleDepartment && (m == model.Accepted || m == model.HandedOver) {
 			return nil, fault.ErrForbidden

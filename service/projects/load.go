@@ -57,7 +57,7 @@ func (s *Service) ImportLedger(ctx context.Context, caller model.Caller, src io.
 	if err != nil {
 		return nil, err
 	}
-	said, err := s.saidIn(ctx, caller, sheet)
+	said, err := s.readConsentsOfFile(ctx, caller, sheet)
 	if err != nil {
 		return nil, err
 	}
@@ -118,9 +118,10 @@ const sites = `SELECT e.id, e.name, e.built_year, COALESCE(a.name, '') AS commun
 FROM ` + registry.EstatesByName + ` e
 LEFT JOIN areas a ON a.code = e.area_code AND a.type = 'community' WHERE e.area_code BETWEEN ? ORDER BY e.name`
 
-// saidIn loads the vote and survey results for the estates of an imported file's numbered projects, keyed by estate ID.
-// It loads none unless the file has columns for such results.
-func (s *Service) saidIn(ctx context.Context, caller model.Caller, sheet *ledgerSheet) (map[string]*Consents, error) {
+// readConsentsOfFile loads the vote and survey results for the estates of an imported file's numbered projects, keyed
+// by estate ID. It loads none unless the file has columns for such results.
+func (s *Service) readConsentsOfFile(ctx context.Context, caller model.Caller,
+	sheet *ledgerSheet) (map[string]*Consents, error) {
 	var numbers []string
 	for _, r := range sheet.rows {
 		for i := range r.heads {
@@ -289,7 +290,7 @@ var notYet = regexp.MustCompile(`^(尚?未|暂未|待|在建|正在)|中$`)
 // readCell imports one cell into the entry, and reports whether the row is still valid.
 func (l *loader) readCell(r *ledgerRow, i int, reads *rowImport) bool {
 	c := columns[i]
-	text := cellText(r.cells[i].Words())
+	text := cellText(r.cells[i].TypedText())
 	reads.cell = r.cells[i]
 	reads.unit = r.heads[i].unit
 	reads.doubt = workbook.Finding{}

@@ -42,7 +42,7 @@ type Management struct {
 	DismissalID string
 	VoteEnded   model.Ended // whether and how the vote that the record cites has lost its force
 	VoteCaveat  model.Caveat
-	Chosen      *Chosen
+	Chosen      *ManagementChoice
 	Files       []string
 	Bodies      []Body
 
@@ -103,11 +103,11 @@ func (s *Service) readManagement(tx *gorm.DB, estateID string) (*Management, err
 // Law: 金府办〔2021〕140号 二(五); Civil Code art. 278 (4).
 func (s *Service) SetManagement(ctx context.Context, caller model.Caller, e *model.Estate, m model.EstateManagement,
 	papers []string) (*Management, error) {
-	if err := soundManagement(&m); err != nil {
+	if err := validateManagement(&m); err != nil {
 		return nil, err
 	}
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*Management, error) {
-		if err := s.DB.HoldRows(tx, "estates", "id = ?", e.ID); err != nil {
+		if err := s.DB.LockRows(tx, "estates", "id = ?", e.ID); err != nil {
 			return nil, err
 		}
 		k, err := s.readManagement(tx, e.ID)
@@ -131,7 +131,7 @@ func (s *Service) SetManagement(ctx context.Context, caller model.Caller, e *mod
 		if err != nil {
 			return nil, err
 		}
-		if err := s.Audit.RecordOn(ctx, tx, caller, model.SettleKeeping, e, "settle", ""); err != nil {
+		if err := s.Audit.RecordOn(ctx, tx, caller, model.RecordManagement, e, "settle", ""); err != nil {
 			return nil, err
 		}
 		return s.readManagement(tx, e.ID)
@@ -161,7 +161,7 @@ func (k *Management) citeChoice(m *model.EstateManagement, today quantity.Date) 
 	return nil
 }
 
-func soundManagement(m *model.EstateManagement) error {
+func validateManagement(m *model.EstateManagement) error {
 	switch {
 	case m.Mode == model.CompanyManaged && m.Company == "":
 		return fault.InvalidField("body.company", "请写明物业公司")
@@ -174,7 +174,7 @@ func soundManagement(m *model.EstateManagement) error {
 }
 
 func (k *Management) hasStandingBody(today quantity.Date) bool {
-	return slices.ContainsFunc(k.Bodies, func(b Body) bool { return b.StandsOn(today) })
+	return slices.ContainsFunc(k.Bodies, func(b Body) bool { return b.IsActiveOn(today) })
 }
 
 // whyUnsettled returns the reason why an estate's long-term management (长效管理) is not settled, or "" if it is.

@@ -85,7 +85,7 @@ func (r *records) addOutside(p *project.Progress) {
 	}
 	p.Outside = project.Outside{OpenRecords: all.FindOpen(), AskedOn: beganOn(way.WillingnessRecord),
 		ShownOn: beganOn(way.PublicityRecord), VotedOn: beganOn(way.SchemeRecord)}
-	if shown := all.Find(way.PublicityRecord); shown.OpensGates() && p.Shown.Until == "" {
+	if shown := all.Find(way.PublicityRecord); shown.CanBeReliedOn() && p.Shown.Until == "" {
 		p.Shown.Until = shown.EndedOn
 		p.Plan.ShownUntil = shown.EndedOn
 		for i := range p.Buildings {
@@ -116,7 +116,7 @@ func outranksHire(d voting.Decided) bool {
 // company.
 func (k *Management) citeRecord(m *model.EstateManagement) error {
 	switch {
-	case !k.hire.SaysYes():
+	case !k.hire.IsConfirmedAndPassed():
 		return ErrNotHired
 	case k.hire.IsObjected():
 		return outside.ErrObjected
@@ -133,7 +133,7 @@ func (k *Management) whyRecordFails() string {
 	switch {
 	case k.Management == nil || k.Management.OutsideRecordID == "":
 		return ""
-	case !k.hire.SaysYes() || k.hire.ID != k.Management.OutsideRecordID:
+	case !k.hire.IsConfirmedAndPassed() || k.hire.ID != k.Management.OutsideRecordID:
 		return "登记所依据的线下登记已撤回，或者已有新的表决，须重新确定管理方式"
 	case k.hire.IsObjected():
 		return outside.ObjectedText

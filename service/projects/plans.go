@@ -79,7 +79,7 @@ func (r *records) addSchemes(p *project.Progress) error {
 	votes := r.votes[p.EstateID]
 	p.HasUnitSchemes = slices.ContainsFunc(r.versions[p.EstateID],
 		func(v schemes.EstateVersion) bool { return v.ScopeType == model.ScopeUnit && v.PublishedAt != nil })
-	shown := r.posted.ShownTo(p.EstateID, func(model.Matter) bool { return true })
+	shown := r.posted.PublicityForPlace(p.EstateID, func(model.Matter) bool { return true })
 	var err error
 	if p.Plan, p.Shown, err = r.readPlan(p, p.EstateID, votes, shown); err != nil {
 		return err
@@ -107,10 +107,10 @@ func (r *records) newBuilding(p *project.Progress, row model.Building) (project.
 	if b.SchemeVotes, err = r.listBuildingVotes(votes, project.OnScheme); err != nil {
 		return b, err
 	}
-	shown := r.postedByBuilding.ShownTo(row.ID, func(model.Matter) bool { return true })
+	shown := r.postedByBuilding.PublicityForPlace(row.ID, func(model.Matter) bool { return true })
 	// A notice to the whole estate counts, unless it is about another building's scheme.
 	if shown.LastDay == "" && shown.Unsettled == 0 {
-		shown = r.posted.ShownTo(p.EstateID, func(about model.Matter) bool {
+		shown = r.posted.PublicityForPlace(p.EstateID, func(about model.Matter) bool {
 			return about.Type != model.SchemeMatter("", 0).Type || about.ID == p.Plan.ID
 		})
 	}
@@ -133,7 +133,7 @@ func (r *records) readPlan(p *project.Progress, scopeID string, votes *voting.Es
 	if approved != nil {
 		plan.IsApproved = true
 		r.addShare(p, approved)
-		if ofVersion := r.listPosted(approved).ShownOf(approved.Matter()); ofVersion.LastDay != "" {
+		if ofVersion := r.listPosted(approved).PublicityOfVersion(approved.Matter()); ofVersion.LastDay != "" {
 			shown = ofVersion
 		}
 	}
@@ -144,9 +144,9 @@ func (r *records) readPlan(p *project.Progress, scopeID string, votes *voting.Es
 // newPlan builds a scheme's summary from its versions, which must be sorted newest first.
 func (r *records) newPlan(versions []schemes.EstateVersion, votes *voting.EstateVotes) project.Plan {
 	present := versions[0]
-	shown := r.posted.ShownAsPresent(present.EstateID, present.Matter())
+	shown := r.posted.PublicityOfCurrent(present.EstateID, present.Matter())
 	if present.ScopeType != model.ScopeEstate {
-		shown = r.postedByBuilding.ShownOf(present.Matter())
+		shown = r.postedByBuilding.PublicityOfVersion(present.Matter())
 	}
 	plan := project.Plan{ID: present.SchemeID, IsPublished: present.PublishedAt != nil, ShownUntil: shown.LastDay,
 		PublicityID: shown.NoticeID, PublicityDraftID: shown.DraftID}

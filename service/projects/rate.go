@@ -82,7 +82,7 @@ func (r *records) listRates(estateID string) (rates []*Rate) {
 		}
 	}
 	for i := range r.outside[estateID] {
-		if record := &r.outside[estateID][i]; record.Kind == way.SatisfactionRecord && record.SaysYes() {
+		if record := &r.outside[estateID][i]; record.Kind == way.SatisfactionRecord && record.IsConfirmedAndPassed() {
 			e := surveys.EstateSurvey{EndedAt: record.EndedAt(), Homes: record.Roll.Heads, Answered: record.Participating.Heads}
 			e.Grades = opinion.GradeCount{Valid: e.Answered, Satisfied: record.Agree.Heads}
 			rates = append(rates, &Rate{EstateSurvey: e, Record: record, EndedOn: record.EndedOn})

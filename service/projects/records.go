@@ -73,7 +73,7 @@ func (r *records) readDependents(tx *gorm.DB, estateIDs []string) (err error) {
 // addOfficeRecords loads the estates' eligibility findings, schemes and management. It shares no fields with
 // addConsents, so the two can run concurrently.
 func (s *Service) addOfficeRecords(tx *gorm.DB, r *records, estateIDs []string, views []View) error {
-	judged, err := s.judgeBy(tx, briefCandidates, briefFindings, estateIDs)
+	judged, err := s.evaluateByQueries(tx, briefCandidates, briefFindings, estateIDs)
 	if err != nil {
 		return err
 	}

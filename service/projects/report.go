@@ -26,10 +26,10 @@ func ReportPictures(id string) model.About { return model.About{Type: "project_r
 // PaperPages returns the key under which a project document's files are attached.
 func PaperPages(id string) model.About { return model.About{Type: "project_paper", ID: id} }
 
-// Report stores a project's progress report for one day, with its photos. The report with the latest date sets the
+// AddReport stores a project's progress report for one day, with its photos. The report with the latest date sets the
 // progress in the project ledger. If Paid is 0 and PaidGiven is false, the project's current payment progress is
 // retained.
-func (s *Service) Report(ctx context.Context, caller model.Caller, p *model.Project, r model.ProjectReport,
+func (s *Service) AddReport(ctx context.Context, caller model.Caller, p *model.Project, r model.ProjectReport,
 	pictures []string) (*model.ProjectReport, error) {
 	if r.OnDate > quantity.DateOf(s.Now()) {
 		return nil, fault.InvalidField("body.on", "日期不能在将来")
@@ -63,16 +63,16 @@ AND NOT EXISTS (SELECT 1 FROM project_reports r WHERE r.project_id = projects.id
 	})
 }
 
-// Reported is a project's progress report with the IDs of its photos.
-type Reported struct {
+// ProgressReport is a project's progress report with the IDs of its photos.
+type ProgressReport struct {
 	model.ProjectReport
 	Files []string `gorm:"-"`
 }
 
 // Reports returns a page of a project's progress reports, latest date first, and their total number.
-func (s *Service) Reports(ctx context.Context, projectID string, offset, limit int) ([]Reported, int64, error) {
+func (s *Service) Reports(ctx context.Context, projectID string, offset, limit int) ([]ProgressReport, int64, error) {
 	db := s.DB.Read(ctx)
-	rows, total, err := store.Page[Reported](db, store.List{
+	rows, total, err := store.Page[ProgressReport](db, store.List{
 		Of: "the reports on project " + projectID, Columns: "*", From: "FROM project_reports WHERE project_id = ?",
 		Order: "on_date DESC, made_at DESC, id DESC",
 		Args:  []any{projectID},
@@ -110,13 +110,13 @@ func (s *Service) requirePart(ctx context.Context, query string, args ...any) er
 	return nil
 }
 
-// HasReport returns fault.ErrNotFound unless the progress report belongs to the project.
-func (s *Service) HasReport(ctx context.Context, projectID, id string) error {
+// CheckReport returns fault.ErrNotFound unless the progress report belongs to the project.
+func (s *Service) CheckReport(ctx context.Context, projectID, id string) error {
 	return s.requirePart(ctx, "SELECT COUNT(*) FROM project_reports WHERE project_id = ? AND id = ?", projectID, id)
 }
 
-// HasProblem returns fault.ErrNotFound unless the problem belongs to the project.
-func (s *Service) HasProblem(ctx context.Context, projectID, id string) error {
+// CheckProblem returns fault.ErrNotFound unless the problem belongs to the project.
+func (s *Service) CheckProblem(ctx context.Context, projectID, id string) error {
 	return s.requirePart(ctx, "SELECT COUNT(*) FROM project_problems WHERE project_id = ? AND id = ?", projectID, id)
 }
 
@@ -131,8 +131,8 @@ func (s *Service) CheckPaper(ctx context.Context, caller model.Caller, projectID
 	return err
 }
 
-// Raise records a problem of a project that must be rectified (整改问题), with who is responsible and the deadline.
-func (s *Service) Raise(ctx context.Context, caller model.Caller, p *model.Project,
+// RaiseProblem records a problem of a project that must be rectified (整改问题), with who is responsible and the deadline.
+func (s *Service) RaiseProblem(ctx context.Context, caller model.Caller, p *model.Project,
 	q model.ProjectProblem) (*model.ProjectProblem, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*model.ProjectProblem, error) {
 		if _, err := s.lockProject(tx, p.ID); err != nil {
@@ -146,9 +146,9 @@ func (s *Service) Raise(ctx context.Context, caller model.Caller, p *model.Proje
 	})
 }
 
-// Solve closes a problem that had to be rectified in a project (整改销号). The argument words describes how it was
+// CloseProblem closes a problem that had to be rectified in a project (整改销号). The argument words describes how it was
 // rectified. It returns ErrProblemClosed if the problem is already closed.
-func (s *Service) Solve(ctx context.Context, caller model.Caller, p *model.Project, id,
+func (s *Service) CloseProblem(ctx context.Context, caller model.Caller, p *model.Project, id,
 	words string) (*model.ProjectProblem, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*model.ProjectProblem, error) {
 		var q model.ProjectProblem
@@ -303,7 +303,7 @@ func (s *Service) Days(ctx context.Context, projectID string) ([]Day, error) {
 type Site struct {
 	View    *View // nil if the estate has no project
 	Days    []Day // work days from today on, for the resident's own stairwells and buildings and the whole estate
-	Reports []Reported
+	Reports []ProgressReport
 	Review  *ReviewResult // the residents' representatives' review of the acceptance; nil if not recorded
 }
 
@@ -343,9 +343,9 @@ func (s *Service) SiteOf(ctx context.Context, caller model.Caller, estateID stri
 	return site, err
 }
 
-// PictureOf returns the attachment key of the progress report that a photo is attached to. It returns fault.ErrNotFound
-// unless that report belongs to a project of the estate.
-func (s *Service) PictureOf(ctx context.Context, estateID, fileID string) (model.About, error) {
+// FindReportOfPicture returns the attachment key of the progress report that a photo is attached to. It returns
+// fault.ErrNotFound unless that report belongs to a project of the estate.
+func (s *Service) FindReportOfPicture(ctx context.Context, estateID, fileID string) (model.About, error) {
 	db := s.DB.Read(ctx)
 	about, err := files.AboutOf(db, fileID)
 	if err != nil {

@@ -114,7 +114,8 @@ func (s *Service) saveReview(tx *gorm.DB, caller model.Caller, projectID string,
 	names := strings.Join(listed, "\n")
 	row := model.ResidentReview{
 		ProjectID: projectID, OnDate: a.On, Headcount: len(a.Review.Names), Verdict: a.Review.Verdict,
-		Names: s.Vault.Seal(reviewNames, names), Opinion: s.Vault.Seal(reviewOpinion, a.Review.Opinion), EnteredAt: s.Now(),
+		Names: s.Vault.Encrypt(reviewNames, names), Opinion: s.Vault.Encrypt(reviewOpinion, a.Review.Opinion),
+		EnteredAt: s.Now(),
 	}
 	if before == nil {
 		return wrapError(tx.Create(&row).Error, "store the residents' review of project "+projectID)
@@ -151,12 +152,12 @@ func (s *Service) readReview(db *gorm.DB, caller model.Caller, projectID string)
 	if !caller.May(model.RevealPerson) || row.Names == "" {
 		return review, nil
 	}
-	names, err := s.Vault.Reveal(reviewNames, row.Names)
+	names, err := s.Vault.Decrypt(reviewNames, row.Names)
 	if err != nil {
 		return nil, fmt.Errorf("decrypt the representatives of project %s: %w", projectID, err)
 	}
 	review.Names = strings.Split(names, "\n")
-	review.Opinion, err = s.Vault.Reveal(reviewOpinion, row.Opinion)
+	review.Opinion, err = s.Vault.Decrypt(reviewOpinion, row.Opinion)
 	return review, wrapError(err, "decrypt the representatives' opinion of project "+projectID)
 }
 

@@ -58,11 +58,13 @@ type ledgerRow struct {
 	shared    []int       // the columns whose amounts belong to the zone rather than the project
 }
 
-func (r *ledgerRow) cellText(head string) string { return cellText(r.cells[columnNamed(head)].Words()) }
+func (r *ledgerRow) cellText(head string) string {
+	return cellText(r.cells[columnNamed(head)].TypedText())
+}
 
 func readLedger(ctx context.Context, src io.ReaderAt, size int64) (*ledgerSheet, error) {
 	r := ledgerReader{out: &ledgerSheet{works: map[string][]workLine{}}}
-	err := workbook.Spread(ctx, src, size, r.takeRow)
+	err := workbook.ReadWithMerges(ctx, src, size, r.takeRow)
 	if err == nil && !r.found {
 		err = ErrNoLedger
 	}
@@ -181,7 +183,7 @@ func whatIsWrong(column int, c workbook.Cell) string {
 		return "写的是“同上”，但上面没有内容"
 	case c.Strike != workbook.NotStruck:
 		return "单元格划了删除线，请删除其中的内容，或者去掉删除线"
-	case column == numberColumn && c.Cut():
+	case column == numberColumn && c.HasLostDigits():
 		return "项目编号被表格软件当成数字保存，末尾几位已经丢失；请先把这一列设为“文本”格式，再重新填写"
 	}
 	return ""
@@ -253,7 +255,7 @@ func (r *ledgerReader) readWork(row workbook.Row, wide []workbook.Cell) {
 		}
 		return workbook.Cell{}
 	}
-	of := func(name string) string { return cellText(cell(name).Words()) }
+	of := func(name string) string { return cellText(cell(name).TypedText()) }
 	if of(numberHead) == "" {
 		return
 	}

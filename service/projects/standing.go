@@ -26,21 +26,21 @@ type Completion struct {
 	Awaits    []string     `json:"awaits" doc:"the codes of its gaps; the form that closes them all offers to complete it"`
 }
 
-// Standing is the current stage (阶段) and the next step (下一步) of one renewal project. It may differ from the estate's,
-// if the estate has several projects.
-type Standing struct {
+// ProjectStage is the current stage (阶段) and the next step (下一步) of one renewal project. It may differ from the
+// estate's, if the estate has several projects.
+type ProjectStage struct {
 	project.Way
 	Step       project.Step // the step that completes the current stage; empty if the project has ended
 	Completion *Completion  // the step that the caller is offered to complete; nil if none
 }
 
 // FindStanding returns a project's stage, its next step, and the step that the caller is offered to complete.
-func (s *Service) FindStanding(ctx context.Context, caller model.Caller, v *View) (Standing, error) {
+func (s *Service) FindStanding(ctx context.Context, caller model.Caller, v *View) (ProjectStage, error) {
 	progress, err := s.readProgress(s.DB.Read(ctx), v)
 	if err != nil {
-		return Standing{}, err
+		return ProjectStage{}, err
 	}
-	standing := Standing{Way: project.FindWay(progress)}
+	standing := ProjectStage{Way: project.FindWay(progress)}
 	standing.Step = stepOfStage[standing.Stage]
 	step := v.CurrentStep()
 	collectsFirst := step == project.Design && progress.OwesCollection()

@@ -15,16 +15,16 @@ import (
 	"gongdi/service/support/access"
 )
 
-// Heading is one category of works in the national statistics (住建月报), such as pipes or lifts.
-type Heading struct {
+// WorksCategory is one category of works in the national statistics (住建月报), such as pipes or lifts.
+type WorksCategory struct {
 	Label, Unit string
 	words       []string // a work item matches if its name contains any of these
 	units       []string // the units that a matching work item may have
 }
 
-// Headings lists the categories of works in the order of the national statistics. Pipes may be entered in metres, but
-// are counted in kilometres.
-var Headings = []Heading{
+// WorksCategories lists the categories of works in the order of the national statistics. Pipes may be entered in
+// metres, but are counted in kilometres.
+var WorksCategories = []WorksCategory{
 	{"改造管线", "公里", []string{"管线", "管网", "管道", "线路", "架空线"}, []string{"公里", "千米", "km", metres}},
 	{"加装电梯", "部", []string{"电梯"}, []string{"部", "台"}},
 	{"新增停车位", "个", []string{"停车", "车位"}, []string{"个"}},
@@ -40,9 +40,9 @@ type Statistics struct {
 	Started, StartedInMonth int64
 	Stopped, StoppedInMonth int64
 	Invested                quantity.Fen // 完成投资: the paid part of the projects' total investment, from the current ledger
-	// quantity completed for each of Headings, in hundredths of its unit, from the current ledger
+	// quantity completed for each of WorksCategories, in hundredths of its unit, from the current ledger
 	Done []int64
-	// for each of Headings, the work items of finished projects that have no completed quantity
+	// for each of WorksCategories, the work items of finished projects that have no completed quantity
 	Unmeasured []int
 	// renewal zones (片区) with a shared budget; Invested omits those whose paid share is unknown or that extend beyond the
 	// area
@@ -85,7 +85,7 @@ FROM project_works w JOIN projects p ON p.id = w.project_id WHERE p.area_code BE
 // projects are counted both up to the month's end and within the month. The investment paid and the works completed are
 // the current totals.
 func (s *Service) StatisticsOf(ctx context.Context, areaCode string, first, last quantity.Date) (Statistics, error) {
-	out := Statistics{Done: make([]int64, len(Headings)), Unmeasured: make([]int, len(Headings))}
+	out := Statistics{Done: make([]int64, len(WorksCategories)), Unmeasured: make([]int, len(WorksCategories))}
 	db, values := s.DB.Read(ctx), map[string]any{"area": access.Area(areaCode), "first": first, "last": last,
 		"milestone": model.Started}
 	var starts struct{ Started, StartedInMonth int64 }
@@ -142,7 +142,7 @@ func (s *Statistics) addWorks(db *gorm.DB, values map[string]any) error {
 	if err := db.Raw(worksIn, values).Scan(&works).Error; err != nil {
 		return err
 	}
-	short := make([]int64, len(Headings)) // metres, summed before they are converted to kilometres and rounded down
+	short := make([]int64, len(WorksCategories)) // metres, summed before they are converted to kilometres and rounded down
 	for _, w := range works {
 		i := headingOf(w.Item, w.Unit)
 		if i < 0 {
@@ -161,12 +161,12 @@ func (s *Statistics) addWorks(db *gorm.DB, values map[string]any) error {
 	return nil
 }
 
-// headingOf returns the index of the first entry of Headings that a work item matches, or -1 if there is none.
+// headingOf returns the index of the first entry of WorksCategories that a work item matches, or -1 if there is none.
 func headingOf(item, unit string) int {
 	if strings.Contains(item, "座椅电梯") { // A stairlift does not count as a lift in the statistics.
 		return -1
 	}
-	for i, h := range Headings {
+	for i, h := range WorksCategories {
 		if slices.ContainsFunc(h.words, func(word string) bool { return strings.Contains(item, word) }) &&
 			slices.ContainsFunc(h.units, func(u string) bool { return strings.EqualFold(u, unit) }) {
 			return i

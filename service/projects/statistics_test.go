@@ -19,7 +19,7 @@ func TestAWorkIsCountedUnderItsHeading(t *testing.T) {
 	} {
 		got := ""
 		if i := headingOf(c.item, c.unit); i >= 0 {
-			got = Headings[i].Label
+			got = WorksCategories[i].Label
 		}
 		if got != c.want {
 			t.Errorf("%s (%s) is under %q, want %q", c.item, c.unit, got, c.want)

@@ -24,8 +24,8 @@ var (
 	ErrPassByCounty = fault.New(fault.Forbidden, "gate_passed_by_county", "只有县级可以在条件不齐时放行")
 )
 
-// Stage is the status of one project step: how it was completed, and which conditions are unmet.
-type Stage struct {
+// StepStatus is the status of one project step: how it was completed, and which conditions are unmet.
+type StepStatus struct {
 	Step     project.Step
 	Row      *model.ProjectStep // nil until the step is completed
 	Missing  []project.Gap      // the conditions that are currently unmet, even for a completed step
@@ -34,14 +34,14 @@ type Stage struct {
 }
 
 // Stages returns the status of a project's five steps, in order.
-func (s *Service) Stages(ctx context.Context, v *View) ([]Stage, error) {
+func (s *Service) Stages(ctx context.Context, v *View) ([]StepStatus, error) {
 	facts, err := s.readProgress(s.DB.Read(ctx), v)
 	if err != nil {
 		return nil, err
 	}
-	out := make([]Stage, 0, len(project.Steps))
+	out := make([]StepStatus, 0, len(project.Steps))
 	for _, step := range project.Steps {
-		stage := Stage{Step: step, Missing: facts.Missing(step), Optional: facts.ListOptional(step),
+		stage := StepStatus{Step: step, Missing: facts.Missing(step), Optional: facts.ListOptional(step),
 			Links: map[string]string{}}
 		for _, gap := range slices.Concat(stage.Missing, stage.Optional) {
 			stage.Links[gap.Code] = facts.LinkOf(gap)
@@ -57,8 +57,8 @@ func (s *Service) Stages(ctx context.Context, v *View) ([]Stage, error) {
 // schemeSubject is the subject code of votes on a renewal scheme.
 const schemeSubject model.Subject = "scheme"
 
-// HasStep returns fault.ErrNotFound if step is not one of the project steps.
-func HasStep(step project.Step) error {
+// CheckStep returns fault.ErrNotFound if step is not one of the project steps.
+func CheckStep(step project.Step) error {
 	if !slices.Contains(project.Steps, step) {
 		return fault.ErrNotFound
 	}
@@ -93,7 +93,7 @@ func (s *Service) Complete(ctx context.Context, caller model.Caller, p *model.Pr
 			Lacked: append([]project.Gap{}, facts.Missing(step)...)}
 		if len(row.Lacked) > 0 {
 			if passReason == "" {
-				return nil, ErrGate.Saying(cmp.Or(facts.ExplainRuledOut(), ErrGate.Detail)).Carrying("missing", row.Lacked)
+				return nil, ErrGate.WithDetail(cmp.Or(facts.ExplainRuledOut(), ErrGate.Detail)).WithExtra("missing", row.Lacked)
 			}
 			row.PassReason = passReason
 		}

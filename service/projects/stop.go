@@ -74,7 +74,7 @@ func (s *Service) PrepareStop(r *endings.Run) error {
 
 // PrepareResume locks a project whose termination is being reverted.
 func (s *Service) PrepareResume(r *endings.Run) error {
-	return s.DB.HoldRows(r.Tx, "projects", "id = ?", r.SubjectID)
+	return s.DB.LockRows(r.Tx, "projects", "id = ?", r.SubjectID)
 }
 
 // StopConsequences returns the effects of terminating a project, with the functions that apply and revert them.
@@ -162,7 +162,7 @@ func notifyOfStop(r *endings.Run) error {
 		return err
 	}
 	n.AboutType, n.AboutID, n.Text = "project", p.ID, detail
-	desks, err := listDesks(r.Tx, p)
+	desks, err := listDepartmentCodes(r.Tx, p)
 	if err != nil {
 		return err
 	}
@@ -175,5 +175,5 @@ func notifyOfStop(r *endings.Run) error {
 
 // MayStop reports whether the caller can currently terminate the project.
 func (v *View) MayStop(caller model.Caller) bool {
-	return caller.May(model.KeepProjects) && v.checkStoppable() == nil
+	return caller.May(model.EditProjects) && v.checkStoppable() == nil
 }

@@ -244,7 +244,7 @@ func (s *Service) readProjects(tx *gorm.DB, where string, args ...any) ([]View, 
 			Received: map[model.MoneyGroup]quantity.Fen{}, OpenProblems: r.OpenProblems, LateProblems: r.LateProblems,
 			Register: Register{BuiltYear: r.RegisterYear},
 		}
-		if v.ResponsiblePerson, err = s.Vault.Reveal(personField, r.ResponsiblePerson); err != nil {
+		if v.ResponsiblePerson, err = s.Vault.Decrypt(personField, r.ResponsiblePerson); err != nil {
 			return nil, fmt.Errorf("read project %s: %w", r.ID, err)
 		}
 		views = append(views, v)
@@ -284,7 +284,7 @@ func (f estateFacts) addTo(views []View) {
 		v := &views[i]
 		v.Register.EstateSize = f.sizes[v.EstateID]
 		for source, fen := range f.received[v.EstateID] {
-			v.Received[model.GroupOf(source)] += fen
+			v.Received[model.MoneyGroupOf(source)] += fen
 		}
 		for _, p := range f.projects {
 			if p.EstateID == v.EstateID && p.Number != v.Number {

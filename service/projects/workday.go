@@ -35,14 +35,14 @@ AND unit_id = ?`
 	dayPlace  = `SELECT CONCAT(e.name, COALESCE(b.label, ''), COALESCE(u.label, '')) FROM estates e
 LEFT JOIN buildings b ON b.id = ? LEFT JOIN units u ON u.id = ? WHERE e.id = ?`
 	dayResidents = `SELECT DISTINCT b.resident_id FROM ` + registry.ActiveBindings + ` b
-JOIN properties p ON p.id = b.property_id AND ` + registry.Living + `
+JOIN properties p ON p.id = b.property_id AND ` + registry.NotRetired + `
 WHERE p.estate_id = ? AND ? IN ('', p.building_id) AND ? IN ('', p.unit_id) ORDER BY b.resident_id`
 )
 
-// Announce schedules the construction work of one day (施工安排) for a stairwell, a building or the whole estate, and
-// notifies the residents whose accounts are bound to a home there. It replaces an entry for the same day and place;
+// AnnounceWorkDay schedules the construction work of one day (施工安排) for a stairwell, a building or the whole estate,
+// and notifies the residents whose accounts are bound to a home there. It replaces an entry for the same day and place;
 // repeating the same text changes nothing and notifies nobody.
-func (s *Service) Announce(ctx context.Context, caller model.Caller, p *model.Project,
+func (s *Service) AnnounceWorkDay(ctx context.Context, caller model.Caller, p *model.Project,
 	day model.ProjectDay) (*model.ProjectDay, error) {
 	if today := quantity.DateOf(s.Now()); day.OnDate < today || day.OnDate > today.AddDays(mostDays) {
 		return nil, fault.InvalidField("body.on", "请选择今天起 60 天以内的日期")
@@ -89,8 +89,8 @@ func (s *Service) findSameDay(tx *gorm.DB, d *model.ProjectDay) ([]model.Project
 	return days, wrapError(err, "find the work day to replace")
 }
 
-// HasDay returns a not-found error if the work day is in the past or does not belong to the project.
-func (s *Service) HasDay(ctx context.Context, projectID, id string) error {
+// CheckDay returns a not-found error if the work day is in the past or does not belong to the project.
+func (s *Service) CheckDay(ctx context.Context, projectID, id string) error {
 	_, err := store.One[model.ProjectDay](s.DB.Read(ctx), "work day "+id, comingDay, id, projectID,
 		quantity.DateOf(s.Now()))
 	return err

@@ -121,14 +121,14 @@ func (v *View) FindZonePaid() ZonePaid { return v.zone.describePaid() }
 
 // MaySetZonePaid reports whether the caller may set the payment progress of the project's zone (片区).
 func (v *View) MaySetZonePaid(caller model.Caller) bool {
-	return caller.May(model.KeepProjects) && v.zone.liesWithin(caller.AreaCode)
+	return caller.May(model.EditProjects) && v.zone.liesWithin(caller.AreaCode)
 }
 
 // SetZonePaid sets the payment progress (支付进度) of the shared budget of a project's renewal zone (片区); nil clears it.
 // The project may be a stopped one, since a zone's payments continue after its works.
 func (s *Service) SetZonePaid(ctx context.Context, caller model.Caller, id string, paid *int) (*View, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*View, error) {
-		if _, err := store.HoldOne[model.Project](s.DB, tx, "project", "projects", id); err != nil {
+		if _, err := store.LockOne[model.Project](s.DB, tx, "project", "projects", id); err != nil {
 			return nil, err
 		}
 		held, err := s.readView(tx, id)
@@ -143,7 +143,7 @@ func (s *Service) SetZonePaid(ctx context.Context, caller model.Caller, id strin
 		if err := s.storeZonePaid(tx, zoneKey{held.StreetCode, held.Zone}, paid); err != nil {
 			return nil, err
 		}
-		if err := s.Audit.RecordOn(ctx, tx, caller, model.KeepProjects, &held.Project, "change", ""); err != nil {
+		if err := s.Audit.RecordOn(ctx, tx, caller, model.EditProjects, &held.Project, "change", ""); err != nil {
 			return nil, err
 		}
 		return s.recordOverwrite(tx, caller, held, "填写片区支付进度")

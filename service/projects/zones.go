@@ -109,7 +109,7 @@ func readZones(tx *gorm.DB, names []string) (map[zoneKey]zone, error) {
 }
 
 func (z zone) liesWithin(areaCode string) bool {
-	return !slices.ContainsFunc(z.members, func(m zoneMember) bool { return !model.Within(m.AreaCode, areaCode) })
+	return !slices.ContainsFunc(z.members, func(m zoneMember) bool { return !model.IsWithinArea(m.AreaCode, areaCode) })
 }
 
 func addZones(tx *gorm.DB, views []View) error {

@@ -65,7 +65,7 @@ const homesOfResident = `SELECT p.id AS property_id, p.unit_id, p.building_id, p
 p.tenure,
 b.relation, b.proof, b.owner_id, b.name
 FROM ` + ActiveBindings + ` b JOIN properties p ON p.id = b.property_id JOIN estates e ON e.id = p.estate_id
-WHERE b.resident_id = ? AND ` + Living + `
+WHERE b.resident_id = ? AND ` + NotRetired + `
 ORDER BY p.sort_key, p.id, CASE b.relation WHEN 'owner' THEN 0 ELSE 1 END, b.id`
 
 // HomesBoundTo returns the non-retired homes to which a resident has an active binding, in the registry's sort order. A
@@ -132,17 +132,17 @@ func CountPending(db *gorm.DB, estateID string) (n int64, err error) {
 	return n, nil
 }
 
-// Ties returns an SQL subquery that links residents to homes. It has a row for each active binding (绑定), and a row with
-// former = 1 for each former owner's account, as a seller may still be on a voter roll (表决名册). The argument condition,
-// on b.property_id or b.resident_id, filters both groups. The query's arguments are the condition's values, the current
-// time, and the condition's values again.
-func Ties(condition string) string {
+// ResidentLinks returns an SQL subquery that links residents to homes. It has a row for each active binding (绑定), and a
+// row with former = 1 for each former owner's account, as a seller may still be on a voter roll (表决名册). The argument
+// condition, on b.property_id or b.resident_id, filters both groups. The query's arguments are the condition's values,
+// the current time, and the condition's values again.
+func ResidentLinks(condition string) string {
 	return "(" + presentTies + condition + " AND " + ActiveBinding + " UNION ALL " + formerTies + " AND " + condition + ")"
 }
 
 // JoinBindingsAndSales returns SQL that left-joins the homes in the given id column to their active bindings (as b) and
 // their former owners (as f). Its one argument is the current time. A database server plans it in a third of the time
-// of Ties; the index hint in /*! */ saves the search for an index, and SQLite ignores it.
+// of ResidentLinks; the index hint in /*! */ saves the search for an index, and SQLite ignores it.
 func JoinBindingsAndSales(property string) string {
 	return " LEFT JOIN bindings b /*! FORCE INDEX (bindings_property) */ ON b.property_id = " + property +
 		" AND " + ActiveBinding + " LEFT JOIN former_owners f ON f.property_id = " + property
@@ -164,8 +164,8 @@ func HasFormerOwner(property string) string {
 const IsFormerOwner = "EXISTS (SELECT 1 FROM former_owners f WHERE f.resident_id = ?)"
 
 // SoldBefore returns the SQL condition that a home had already been sold when a resident's link to it began. The link
-// is a row of the subquery Ties, aliased t. The argument owners names a column of owner ids; the seller must be one of
-// these owners or an heir of one. An inheritance does not count as a sale.
+// is a row of the subquery ResidentLinks, aliased t. The argument owners names a column of owner ids; the seller must
+// be one of these owners or an heir of one. An inheritance does not count as a sale.
 func SoldBefore(owners string) string {
 	return `EXISTS (SELECT 1 FROM former_owners f WHERE f.property_id = t.property_id AND f.lost_at <= t.since
 AND f.heir_ids = '' AND ` + OwnerOrHeir("f", owners) + ")"

@@ -10,22 +10,22 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// WallNews is a notification of public news, such as could be posted on a wall, for residents whose request to be
-// linked to a home (绑定申请) is still pending. Anybody can apply for any home, so the text must not depend on what that
-// household has done.
-type WallNews struct {
+// ApplicantNotification is a notification of public news, such as could be posted on a wall, for residents whose
+// request to be linked to a home (绑定申请) is still pending. Anybody can apply for any home, so the text must not depend
+// on what that household has done.
+type ApplicantNotification struct {
 	messages.Notification
 	Homes      clause.Expr // SQL condition that selects the homes concerned; p is properties and e is estates
 	OwnersOnly bool        // among verified residents, only owners get a separate message on this subject
 }
 
 const applicantsOfHomes = "SELECT b.resident_id " + HomesJoined + `JOIN bindings b ON b.property_id = p.id
-WHERE ? AND ` + Living + " AND (b.status = 'pending' OR " + ActiveBinding + ` AND (b.relation = 'owner' OR NOT ?))
+WHERE ? AND ` + NotRetired + " AND (b.status = 'pending' OR " + ActiveBinding + ` AND (b.relation = 'owner' OR NOT ?))
 GROUP BY b.resident_id HAVING SUM(b.status <> 'pending') = 0 ORDER BY b.resident_id`
 
 // SendToApplicants notifies, once each, the residents with a pending binding request for one of the homes concerned. It
 // skips those who are already notified as verified residents of one of these homes.
-func SendToApplicants(tx *gorm.DB, news WallNews, now time.Time) error {
+func SendToApplicants(tx *gorm.DB, news ApplicantNotification, now time.Time) error {
 	var residents []string
 	if err := tx.Raw(applicantsOfHomes, news.Homes, now, news.OwnersOnly).Scan(&residents).Error; err != nil {
 		return fmt.Errorf("find the applicants to tell of %s %s: %w", news.AboutType, news.AboutID, err)

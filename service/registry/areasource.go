@@ -72,7 +72,7 @@ func (s *Service) setAreaSources(ctx context.Context, tx *gorm.DB, caller model.
 }
 
 func (s *Service) reviseAreaSource(p model.Property, owners []model.Owner, source model.AreaSource) (*Revision, error) {
-	before, err := s.OpenHome(p, owners)
+	before, err := s.DecryptHome(p, owners)
 	if err != nil {
 		return nil, err
 	}

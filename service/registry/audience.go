@@ -58,17 +58,17 @@ const HomesJoined = "FROM properties p JOIN estates e ON e.id = p.estate_id "
 // InAudience holds, for each type of audience (范围, such as an estate or building), the SQL condition that selects its
 // non-retired homes. The aliases are p for properties and e for estates. Each condition takes the audience's id.
 var InAudience = map[model.AudienceType]string{
-	model.ToStreet:    "e.area_code IN (SELECT code FROM areas WHERE ? IN (code, parent)) AND " + Living,
-	model.ToCommunity: "e.area_code = ? AND " + Living,
-	model.ToEstate:    "p.estate_id = ? AND " + Living,
-	model.ToBuilding:  "p.building_id = ? AND " + Living,
-	model.ToUnit:      "p.unit_id = ? AND " + Living,
+	model.ToStreet:    "e.area_code IN (SELECT code FROM areas WHERE ? IN (code, parent)) AND " + NotRetired,
+	model.ToCommunity: "e.area_code = ? AND " + NotRetired,
+	model.ToEstate:    "p.estate_id = ? AND " + NotRetired,
+	model.ToBuilding:  "p.building_id = ? AND " + NotRetired,
+	model.ToUnit:      "p.unit_id = ? AND " + NotRetired,
 }
 
-// LookedAfter returns the SQL condition that selects the homes for which the caller is responsible: those in the
+// WhereResponsible returns the SQL condition that selects the homes for which the caller is responsible: those in the
 // caller's area and, for a grid worker (网格员), in the assigned buildings. The aliases are p for properties and e for
 // estates.
-func LookedAfter(caller model.Caller) clause.Expr {
+func WhereResponsible(caller model.Caller) clause.Expr {
 	return gorm.Expr("(e.area_code BETWEEN ?) AND ?", access.Area(caller.AreaCode),
 		access.GridBuilding(caller, "p.building_id"))
 }
@@ -84,7 +84,7 @@ func CheckArea(caller model.Caller, areaCode string) error {
 // CheckReadable returns fault.ErrNotFound unless the object lies in the caller's area or is published to an area that
 // contains the caller's.
 func CheckReadable(caller model.Caller, areaCode string, published bool) error {
-	if published && model.Within(caller.AreaCode, areaCode) {
+	if published && model.IsWithinArea(caller.AreaCode, areaCode) {
 		return nil
 	}
 	return CheckArea(caller, areaCode)

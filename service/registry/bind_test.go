@@ -212,7 +212,7 @@ func TestAPatientNeighbourNeverBecomesTheOwner(t *testing.T) {
 			}
 			o.now = o.now.Add(24 * time.Hour)
 		}
-		wife := func() binding.Bound {
+		wife := func() binding.BindingView {
 			b, err := o.bind(o.resident(), door, "阿依古丽·买买提", zhou[12:])
 			o.must(err)
 			return b
@@ -297,7 +297,7 @@ func TestARepeatedRequestCountsAndSpendsItsPhoneCodeOnce(t *testing.T) {
 	each(t, func(t *testing.T, o *office) {
 		o.settle()
 		who := o.resident()
-		key := store.WithKey(o.ctx, store.Key{Scope: "resident:" + who.ID, Key: "k", Digest: "d"})
+		key := store.WithIdempotencyKey(o.ctx, store.IdempotencyKey{Scope: "resident:" + who.ID, Key: "k", Digest: "d"})
 		version := o.privacyVersion()
 		ask := binding.BindRequest{
 			PropertyID: o.door(door), Name: "周某某", PhoneCode: phoneOfLi, Relation: model.RelationOwner, PrivacyVersion: version,

@@ -90,9 +90,9 @@ func (s *Service) addContacts(db *gorm.DB, ids []string, all map[string]HomeCont
 }
 
 func (s *Service) decryptContact(o *model.Owner, spare []string) (OwnerContact, error) {
-	name, errName := s.Vault.Reveal(ownerName, o.Name)
-	address, errAddress := s.Vault.Reveal(ownerAddress, o.Address)
-	own, errPhone := s.Vault.Reveal(OwnerPhoneField, o.Phone)
+	name, errName := s.Vault.Decrypt(ownerName, o.Name)
+	address, errAddress := s.Vault.Decrypt(ownerAddress, o.Address)
+	own, errPhone := s.Vault.Decrypt(OwnerPhoneField, o.Phone)
 	c := OwnerContact{ID: o.ID, Name: name, NameMasked: o.NameMasked, Address: address}
 	for _, phone := range listValidPhones(own, spare) {
 		c.Numbers = append(c.Numbers,

@@ -47,9 +47,9 @@ type OwnerCorrection struct {
 
 // Correct completes or corrects a home's record (补正) and stores the reason in its history. The home stops being
 // incomplete once nothing is missing. Frozen voter rolls are not changed.
-func (s *Service) Correct(ctx context.Context, caller model.Caller, id string, c Correction) (Sheet, error) {
+func (s *Service) Correct(ctx context.Context, caller model.Caller, id string, c Correction) (HomeRecord, error) {
 	if _, err := s.runCorrection(ctx, caller, id, c, false); err != nil {
-		return Sheet{}, err
+		return HomeRecord{}, err
 	}
 	return s.Home(ctx, caller, id)
 }
@@ -70,7 +70,7 @@ func (s *Service) runCorrection(ctx context.Context, caller model.Caller, id str
 	if err := c.checkCorrection(); err != nil {
 		return nil, err
 	}
-	if err := s.HasProperty(ctx, caller, id); err != nil {
+	if err := s.CheckPropertyInArea(ctx, caller, id); err != nil {
 		return nil, err
 	}
 	return s.changeHome(ctx, caller, dryRun, func(tx *gorm.DB) (*Revision, error) {
@@ -201,7 +201,7 @@ func (s *Service) lockRevision(tx *gorm.DB, id string, version *int) (*Revision,
 		return nil, err
 	}
 	r := &Revision{Property: p, Owners: owners[id]}
-	if r.Before, err = s.OpenHome(p, owners[id]); err != nil {
+	if r.Before, err = s.DecryptHome(p, owners[id]); err != nil {
 		return nil, err
 	}
 	r.After = r.Before
@@ -219,7 +219,7 @@ func (s *Service) correctHome(tx *gorm.DB, id string, c Correction) (*Revision, 
 	r.After.Occupancy = r.Before.OccupancyUnder(r.After.Owners)
 	r.After.DropSellersPhones(r.Before)
 	if c.Floor != nil {
-		if r.Property.SortKey, err = s.OrderOf(tx, &r.Property, c.Floor); err != nil {
+		if r.Property.SortKey, err = s.SortKeyOf(tx, &r.Property, c.Floor); err != nil {
 			return nil, err
 		}
 	}
@@ -263,8 +263,8 @@ func (s *Service) ApplyCorrection(h *HomeState, c Correction) (err error) {
 const placeLabels = `SELECT b.label AS building, u.label AS unit FROM buildings b
 JOIN units u ON u.building_id = b.id WHERE u.id = ?`
 
-// OrderOf returns the sort key that the home would have on the given floor.
-func (s *Service) OrderOf(tx *gorm.DB, p *model.Property, floor *int) (string, error) {
+// SortKeyOf returns the sort key that the home would have on the given floor.
+func (s *Service) SortKeyOf(tx *gorm.DB, p *model.Property, floor *int) (string, error) {
 	var labels struct{ Building, Unit string }
 	if err := tx.Raw(placeLabels, p.UnitID).Take(&labels).Error; err != nil {
 		return "", fmt.Errorf("find the unit of home %s: %w", p.ID, err)

@@ -53,7 +53,7 @@ func TestCompletingAHomeMendsItAndKeepsItsHistory(t *testing.T) {
 		if n := o.countAuditLines("^补正$", `action = 'registry.edit.correct' AND area_code = '520523001001'`); n != 2 {
 			t.Errorf("%d lines in the audit log", n)
 		}
-		homes, _, err := o.HomesOf(o.ctx, street, registry.Homes{Page: registry.Page{Limit: 10}})
+		homes, _, err := o.HomesOf(o.ctx, street, registry.HomeFilter{Page: registry.Page{Limit: 10}})
 		o.must(err)
 		if len(homes) != 2 || homes[0].Room != "101" {
 			t.Error("below the others")

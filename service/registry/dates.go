@@ -26,10 +26,10 @@ type Dates struct {
 
 const setDates = "UPDATE estates SET built_year = ?, accepted_on = ? WHERE id = ?"
 
-// DateEstate sets the year in which an estate was built and the date on which its renovation was accepted (竣工验收).
-func (s *Service) DateEstate(ctx context.Context, caller model.Caller, id string, d Dates) (*model.Estate, error) {
+// SetEstateDates sets the year in which an estate was built and the date on which its renovation was accepted (竣工验收).
+func (s *Service) SetEstateDates(ctx context.Context, caller model.Caller, id string, d Dates) (*model.Estate, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*model.Estate, error) {
-		e, err := store.HoldOne[model.Estate](s.DB, tx, "estate", "estates", id)
+		e, err := store.LockOne[model.Estate](s.DB, tx, "estate", "estates", id)
 		if err != nil {
 			return nil, err
 		}

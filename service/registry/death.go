@@ -84,7 +84,7 @@ func (s *Service) ReadLivingPeople(db *gorm.DB, propertyIDs []string) (map[strin
 	}
 	people := map[string][]Person{}
 	for _, o := range owners {
-		p, err := s.openOwner(o)
+		p, err := s.decryptOwner(o)
 		if err != nil {
 			return nil, fmt.Errorf("read owner %s: %w", o.ID, err)
 		}
@@ -101,7 +101,7 @@ func findOtherHomes(r *endings.Run, one *model.Owner) (homes []ownedHome, err er
 	err = r.Tx.Raw(`SELECT o.id AS owner_id, o.property_id, p.estate_id, p.label FROM owners o
 JOIN properties p ON p.id = o.property_id JOIN estates e ON e.id = p.estate_id
 WHERE o.document_end_index = ? AND o.document_index = ? AND o.document_index <> '' AND o.id <> ?
-AND +e.area_code BETWEEN ? AND `+Living+" AND "+isAlive+" ORDER BY p.sort_key, p.id",
+AND +e.area_code BETWEEN ? AND `+NotRetired+" AND "+isAlive+" ORDER BY p.sort_key, p.id",
 		one.DocumentEndIndex, one.DocumentIndex, one.ID, access.Area(model.StreetOf(r.AreaCode))).Scan(&homes).Error
 	if err != nil {
 		return nil, fmt.Errorf("find the other homes of owner %s: %w", r.SubjectID, err)
@@ -142,7 +142,7 @@ func (s *Service) PrepareDeath(r *endings.Run) error {
 			d.Homes, d.Owners = append(d.Homes, other.PropertyID), append(d.Owners, other.OwnerID)
 		}
 	}
-	if err := s.DB.HoldRows(r.Tx, "properties", "id IN ?", d.Homes); err != nil {
+	if err := s.DB.LockRows(r.Tx, "properties", "id IN ?", d.Homes); err != nil {
 		return err
 	}
 	for _, id := range d.listOwnedHomes() {
@@ -180,7 +180,7 @@ func (s *Service) findDeceased(r *endings.Run, d *Departure, present []model.Own
 		return nil, ErrOwnerDeceased
 	}
 	d.HadLeft = true
-	return new(s.sealOwner(former.person, r.PageID, 0)), d.addTiesOfFormer(r.Tx, former)
+	return new(s.encryptOwner(former.person, r.PageID, 0)), d.addTiesOfFormer(r.Tx, former)
 }
 
 // addTiesOfDeceased adds to d the bindings (绑定) and guardianships that a dead owner had at one home. If a co-owner
@@ -229,7 +229,7 @@ func hasVerified(bound []labelledBinding, residentID string) bool {
 // PrepareDeathRevert checks that a recorded death can be reverted. It returns an error if the home has since been
 // transferred, an heir represents the owner, or ballots or signatures were invalidated because of the death.
 func (s *Service) PrepareDeathRevert(r *endings.Run, d *Departure) error {
-	if err := s.DB.HoldRows(r.Tx, "properties", "id IN ?", d.Homes); err != nil {
+	if err := s.DB.LockRows(r.Tx, "properties", "id IN ?", d.Homes); err != nil {
 		return err
 	}
 	var n struct{ Present, Heirs int }
@@ -244,7 +244,7 @@ WHERE property_id IN ? AND owner_id IN ? AND basis = 'heir' AND status = 'active
 	case n.Heirs > 0:
 		return RefuseRevert("已有继承人代为投票，请先在“谁替业主投票”中结束其代表资格")
 	}
-	return RefuseStruck(r)
+	return CheckNothingStruck(r)
 }
 
 // MarkDeceased is the step in recording a death (去世登记) that inserts the person's owner ids into the deaths table;

@@ -114,9 +114,9 @@ func (s *Service) LocateAtHome(r *endings.Run, p *model.Property) error {
 	return nil
 }
 
-// RefuseStruck returns a conflict error if ballots or signatures were invalidated (作废) because of this change record
-// (变更登记). The record cannot be reverted until that invalidation has been reverted.
-func RefuseStruck(r *endings.Run) error {
+// CheckNothingStruck returns a conflict error if ballots or signatures were invalidated (作废) because of this change
+// record (变更登记). The record cannot be reverted until that invalidation has been reverted.
+func CheckNothingStruck(r *endings.Run) error {
 	var n int
 	err := r.Tx.Raw("SELECT COUNT(*) FROM "+endings.Effective+" e WHERE e.subject_id = ? AND e.kind = ?", r.ID,
 		KindStrike).Scan(&n).Error
@@ -132,7 +132,7 @@ const EndedByOffice = `EXISTS (SELECT 1 FROM bindings x WHERE x.resident_id = o.
 AND x.property_id = o.property_id AND x.ending_id <> '' AND NOT EXISTS (SELECT 1 FROM bindings n
 WHERE n.resident_id = x.resident_id AND n.property_id = x.property_id AND n.id > x.id AND n.proof <> ''))`
 
-// HoldHome locks a home's row until the transaction ends, so that no other transaction changes its owners or bindings.
-func (s *Service) HoldHome(tx *gorm.DB, id string) error {
-	return s.DB.HoldRows(tx, "properties", "id = ?", id)
+// LockHome locks a home's row until the transaction ends, so that no other transaction changes its owners or bindings.
+func (s *Service) LockHome(tx *gorm.DB, id string) error {
+	return s.DB.LockRows(tx, "properties", "id = ?", id)
 }

@@ -10,7 +10,7 @@ import (
 
 const buildingsWithDwellings = `SELECT b.id, b.estate_id, b.label FROM buildings b WHERE b.estate_id IN ?
 AND EXISTS (SELECT 1 FROM units u JOIN properties p ON p.unit_id = u.id WHERE u.building_id = b.id AND ` +
-	Dwelling + " AND " + Living + ") ORDER BY b.sort_key, b.id"
+	Dwelling + " AND " + NotRetired + ") ORDER BY b.sort_key, b.id"
 
 // ListDwellingBuildings returns those buildings of the given estates that contain dwellings, in sort order.
 func ListDwellingBuildings(db *gorm.DB, estateIDs []string) ([]model.Building, error) {

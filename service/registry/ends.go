@@ -19,10 +19,10 @@ name_index = ?
 WHERE id = ? AND phone_end_index IS NULL AND phone = ? AND document = ?`
 )
 
-// KeyEnds backfills, in batches, the HMAC columns by which owners are searched by name or by the last digits of a phone
-// or ID number. It returns nil only when no owner lacks them. An owner that cannot be decrypted causes an error but
-// does not block the others. Several replicas may run it at once.
-func (s *Service) KeyEnds(ctx context.Context) (failed error) {
+// BackfillSearchHashes backfills, in batches, the HMAC columns by which owners are searched by name or by the last
+// digits of a phone or ID number. It returns nil only when no owner lacks them. An owner that cannot be decrypted
+// causes an error but does not block the others. Several replicas may run it at once.
+func (s *Service) BackfillSearchHashes(ctx context.Context) (failed error) {
 	for after := ""; ; {
 		var owners []model.Owner
 		if err := s.DB.Read(ctx).Raw(ownersWithoutIndex, after, BatchSize).Scan(&owners).Error; err != nil {
@@ -67,11 +67,11 @@ type ownerIndexes struct {
 }
 
 func (s *Service) recomputeKeys(o model.Owner) ownerIndexes {
-	p, err := s.openOwner(o)
+	p, err := s.decryptOwner(o)
 	if err != nil {
 		return ownerIndexes{err: fmt.Errorf("read owner %s: %w", o.ID, err)}
 	}
-	return ownerIndexes{owner: s.sealOwner(p, o.PropertyID, o.Position)}
+	return ownerIndexes{owner: s.encryptOwner(p, o.PropertyID, o.Position)}
 }
 
 // Operations that erase the personal data in bindings (绑定) and representations (代表资格).

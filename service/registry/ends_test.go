@@ -64,14 +64,14 @@ func TestWhatCannotBeOpenedHoldsNoOtherUp(t *testing.T) {
 		sealed := o.text("SELECT phone FROM owners WHERE id = ?", broken)
 		o.exec("UPDATE owners SET phone_end_index = NULL, document_end_index = NULL")
 		o.exec("UPDATE owners SET phone = '1:k1:AAAA' WHERE id = ?", broken)
-		if err := o.KeyEnds(o.ctx); !errors.Is(err, vault.ErrTorn) {
+		if err := o.BackfillSearchHashes(o.ctx); !errors.Is(err, vault.ErrDamaged) {
 			t.Errorf("%v", err)
 		}
 		if got, other := o.found("0001"), o.found("0002"); len(got) != 0 || len(other) != 1 || len(o.found("0Y43")) != 1 {
 			t.Errorf("%v %v", got, other)
 		}
 		o.exec("UPDATE owners SET phone = ? WHERE id = ?", sealed, broken)
-		o.must(o.KeyEnds(o.ctx))
+		o.must(o.BackfillSearchHashes(o.ctx))
 		if got := o.found("0001"); !slices.Equal(got, []string{door}) {
 			t.Errorf("%v", got)
 		}
@@ -92,7 +92,7 @@ func TestAChangeMeanwhileStands(t *testing.T) {
 			keying.Go(func() {
 				for range 10 {
 					err := store.Tx(o.ctx, o.db, func(tx *gorm.DB) error { return tx.Exec(forget).Error })
-					if err = errors.Join(err, o.KeyEnds(o.ctx)); err != nil {
+					if err = errors.Join(err, o.BackfillSearchHashes(o.ctx)); err != nil {
 						t.Error(err)
 					}
 				}
@@ -104,7 +104,7 @@ func TestAChangeMeanwhileStands(t *testing.T) {
 				Phone: ptr("1990000" + end)}}})
 		}
 		keying.Wait()
-		o.must(o.KeyEnds(o.ctx))
+		o.must(o.BackfillSearchHashes(o.ctx))
 		for i, end := range ends {
 			if got := o.found(end); (len(got) == 1) != (i == len(ends)-1) {
 				t.Errorf("%s finds %v", end, got)

@@ -94,7 +94,7 @@ func (s *Service) FinishMoves(ctx context.Context, all []EstateRows) error {
 	}
 	for _, id := range ids {
 		err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-			e, err := store.HoldOne[model.Estate](s.DB, tx, "estate", "estates", id)
+			e, err := store.LockOne[model.Estate](s.DB, tx, "estate", "estates", id)
 			if err != nil {
 				return err
 			}

@@ -99,19 +99,19 @@ type Unit struct {
 
 const (
 	// A building or stairwell whose homes are all retired is neither listed nor counted.
-	livingUnit     = "EXISTS (SELECT 1 FROM properties p WHERE p.unit_id = u.id AND " + Living + ")"
+	livingUnit     = "EXISTS (SELECT 1 FROM properties p WHERE p.unit_id = u.id AND " + NotRetired + ")"
 	livingBuilding = "EXISTS (SELECT 1 FROM units u WHERE u.building_id = b.id AND " + livingUnit + ")"
 
 	buildingColumns = `b.id, b.label AS building,
 (SELECT COUNT(*) FROM units u WHERE u.building_id = b.id AND u.label <> '' AND ` + livingUnit + `) AS units,
 (SELECT COUNT(*) FROM units u JOIN properties p ON p.unit_id = u.id
-WHERE u.building_id = b.id AND ` + Living + `) AS homes`
+WHERE u.building_id = b.id AND ` + NotRetired + `) AS homes`
 	buildingsFrom = "FROM buildings b WHERE b.estate_id = ? AND " + livingBuilding
 
 	unitColumns = `u.id, u.building_id, b.label AS building, u.label AS unit,
 (SELECT CASE WHEN MAX(p.floor) > 0 THEN MAX(p.floor) ELSE COUNT(DISTINCT p.floor) END FROM properties p
-WHERE p.unit_id = u.id AND ` + Living + `) AS floors,
-(SELECT COUNT(*) FROM properties p WHERE p.unit_id = u.id AND ` + Living + `) AS homes`
+WHERE p.unit_id = u.id AND ` + NotRetired + `) AS floors,
+(SELECT COUNT(*) FROM properties p WHERE p.unit_id = u.id AND ` + NotRetired + `) AS homes`
 	unitsFrom = "FROM units u JOIN buildings b ON b.id = u.building_id WHERE u.estate_id = ? AND u.label <> '' AND " +
 		livingUnit
 )
@@ -144,7 +144,7 @@ type HomeSums struct {
 const sumsOfHomes = `SELECT p.estate_id, COUNT(*) AS homes, COALESCE(SUM(p.area), 0) AS area,
 COUNT(*) - COUNT(p.area) AS without_area, SUM(CASE WHEN ` + Dwelling + ` THEN 1 ELSE 0 END) AS dwellings,
 SUM(CASE WHEN p.incomplete <> '' THEN 1 ELSE 0 END) AS incomplete
-FROM properties p WHERE p.estate_id IN ? AND ` + Living + ` GROUP BY p.estate_id`
+FROM properties p WHERE p.estate_id IN ? AND ` + NotRetired + ` GROUP BY p.estate_id`
 
 // SumHomes returns the counts and total floor area of the non-retired homes of the given estates, keyed by estate id.
 func SumHomes(db *gorm.DB, estateIDs []string) (map[string]HomeSums, error) {

@@ -42,7 +42,7 @@ func TestResidentsFindTheirHome(t *testing.T) {
 				t.Errorf("%q: %d, %v", q, total, err)
 			}
 		}
-		doors, err := o.Doors(o.ctx, registry.Homes{EstateID: id, Page: all})
+		doors, err := o.Doors(o.ctx, registry.HomeFilter{EstateID: id, Page: all})
 		o.must(err)
 		var labels []string
 		for _, d := range doors.Doors {
@@ -52,7 +52,7 @@ func TestResidentsFindTheirHome(t *testing.T) {
 		if doors.Total != 5 || !slices.Equal(labels, want) {
 			t.Errorf("walking order %v", labels)
 		}
-		doors, err = o.Doors(o.ctx, registry.Homes{EstateID: id, Building: "2号楼", Unit: "二单元",
+		doors, err = o.Doors(o.ctx, registry.HomeFilter{EstateID: id, Building: "2号楼", Unit: "二单元",
 			Page: registry.Page{Offset: 1, Limit: 1}})
 		o.must(err)
 		page := doors.Doors
@@ -63,7 +63,7 @@ func TestResidentsFindTheirHome(t *testing.T) {
 		if page[0].Certificate != "" || page[0].Area != nil || page[0].Incomplete != "" {
 			t.Error("more than a door says")
 		}
-		_, err = o.Doors(o.ctx, registry.Homes{EstateID: "none", Page: all})
+		_, err = o.Doors(o.ctx, registry.HomeFilter{EstateID: "none", Page: all})
 		o.refuses(err, fault.ErrNotFound)
 	})
 }
@@ -96,22 +96,22 @@ func TestTheOfficeSeesItsOwnArea(t *testing.T) {
 		if total != 3 || units[1].Unit != "2单元" || units[1].Building != "2栋" || units[1].Floors != 10 || units[1].Homes != 2 {
 			t.Errorf("%+v", units)
 		}
-		lacking, total, err := o.HomesOf(o.ctx, clerk, registry.Homes{Incomplete: registry.Any, Page: all})
+		lacking, total, err := o.HomesOf(o.ctx, clerk, registry.HomeFilter{Incomplete: registry.AnyIncomplete, Page: all})
 		o.must(err)
 		if total != 1 || lacking[0].Room != "商铺1" || lacking[0].Incomplete != "area_missing" ||
 			lacking[0].Use != model.UseCommercial {
 			t.Errorf("%+v", lacking)
 		}
-		if _, total, err := o.HomesOf(o.ctx, clerk, registry.Homes{Incomplete: "owner_missing", Page: all}); err != nil ||
+		if _, total, err := o.HomesOf(o.ctx, clerk, registry.HomeFilter{Incomplete: "owner_missing", Page: all}); err != nil ||
 			total != 0 {
 			t.Errorf("%d (%v)", total, err)
 		}
 		outsider := clerkOf("520523001002")
-		o.refuses(o.HasEstate(o.ctx, outsider, id), fault.ErrNotFound)
-		o.refuses(o.HasProperty(o.ctx, outsider, lacking[0].ID), fault.ErrNotFound)
+		o.refuses(o.CheckEstateInArea(o.ctx, outsider, id), fault.ErrNotFound)
+		o.refuses(o.CheckPropertyInArea(o.ctx, outsider, lacking[0].ID), fault.ErrNotFound)
 		_, err = o.Home(o.ctx, outsider, lacking[0].ID)
 		o.refuses(err, fault.ErrNotFound)
-		o.must(o.HasEstate(o.ctx, clerk, id))
+		o.must(o.CheckEstateInArea(o.ctx, clerk, id))
 	})
 }
 

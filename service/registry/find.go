@@ -15,8 +15,8 @@ import (
 	"gongdi/service/support/audit"
 )
 
-// Found is one result of a search for owners: a home and the masked name of its owner.
-type Found struct {
+// FoundOwner is one result of a search for owners: a home and the masked name of its owner.
+type FoundOwner struct {
 	PropertyID, Label, EstateID, Estate, NameMasked string
 }
 
@@ -25,16 +25,16 @@ type Found struct {
 const (
 	foundOwners = `SELECT o.property_id, p.label, e.id AS estate_id, e.name AS estate, o.name_masked FROM owners o
 JOIN properties p ON p.id = o.property_id JOIN estates e ON e.id = p.estate_id WHERE %s AND e.area_code BETWEEN ?
-AND ` + Living + ` ORDER BY e.name, p.sort_key, o.id LIMIT ?`
+AND ` + NotRetired + ` ORDER BY e.name, p.sort_key, o.id LIMIT ?`
 )
 
 // FindPeople searches the owners in the caller's area by full name, by phone number (whole or last four digits) or by
 // ID number (whole, last six or last four characters). It compares HMACs, so nothing is decrypted, and the results are
 // masked. The audit log records the search but not the search text.
-func (s *Service) FindPeople(ctx context.Context, caller model.Caller, q string, limit int) ([]Found, error) {
-	out, seen := []Found{}, map[Found]bool{}
+func (s *Service) FindPeople(ctx context.Context, caller model.Caller, q string, limit int) ([]FoundOwner, error) {
+	out, seen := []FoundOwner{}, map[FoundOwner]bool{}
 	for _, by := range s.lookUpsOf(q) {
-		var rows []Found
+		var rows []FoundOwner
 		if err := s.DB.Read(ctx).Raw(fmt.Sprintf(foundOwners, by.where),
 			append(by.digests, access.Area(caller.AreaCode), limit)...).Scan(&rows).Error; err != nil {
 			return nil, fmt.Errorf("find owners by %s: %w", by.where, err)
@@ -82,7 +82,7 @@ func (s *Service) lookUpsOf(q string) []lookUp {
 		by = append(by, s.lookUpOldEnd(q))
 	}
 	q, _ = rule.ExpandOldNumber(rule.IDCard, q, "")
-	if _, kind, sound := rule.JudgeDocument("", q, "", quantity.DateOf(s.Now())); sound {
+	if _, kind, sound := rule.ClassifyDocument("", q, "", quantity.DateOf(s.Now())); sound {
 		_, end := s.endDigests(Person{Document: q, DocumentKind: kind, Sound: true})
 		by = append(by, lookUp{"o.document_end_index = ? AND o.document_index = ?",
 			[]any{end, s.Vault.Index(ownerNumber, rule.DocumentKey(kind, q, ""))}})

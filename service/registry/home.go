@@ -30,24 +30,24 @@ type HomeState struct {
 	MoreOwners bool `json:"-"`
 }
 
-// OpenHome decrypts a stored home and its owners into a HomeState. The owners keep their order.
-func (s *Service) OpenHome(p model.Property, owners []model.Owner) (HomeState, error) {
+// DecryptHome decrypts a stored home and its owners into a HomeState. The owners keep their order.
+func (s *Service) DecryptHome(p model.Property, owners []model.Owner) (HomeState, error) {
 	h := HomeState{
 		Area: p.Area, AreaSource: p.AreaSource, Floor: p.Floor, FloorPrinted: p.FloorPrinted, Use: p.Use,
 		Tenure: p.Tenure, Incomplete: p.Incomplete, Occupancy: p.Occupancy,
 	}
 	var err error
-	if h.Certificate, err = s.Vault.Reveal(certificate, p.Certificate); err != nil {
+	if h.Certificate, err = s.Vault.Decrypt(certificate, p.Certificate); err != nil {
 		return h, fmt.Errorf("read home %s: %w", p.ID, err)
 	}
-	if h.Note, err = s.Vault.Reveal(propertyNote, p.Note); err != nil {
+	if h.Note, err = s.Vault.Decrypt(propertyNote, p.Note); err != nil {
 		return h, fmt.Errorf("read home %s: %w", p.ID, err)
 	}
 	if h.SparePhones, err = decryptSparePhones(s.Vault, p.SparePhones); err != nil {
 		return h, fmt.Errorf("read home %s: %w", p.ID, err)
 	}
 	for _, o := range owners {
-		owner, err := s.openOwner(o)
+		owner, err := s.decryptOwner(o)
 		if err != nil {
 			return h, fmt.Errorf("read owner %s: %w", o.ID, err)
 		}
@@ -56,16 +56,16 @@ func (s *Service) OpenHome(p model.Property, owners []model.Owner) (HomeState, e
 	return h, nil
 }
 
-// CloseHome writes the state h into the columns of p, encrypting the personal data, and returns the encrypted rows of
+// EncryptHome writes the state h into the columns of p, encrypting the personal data, and returns the encrypted rows of
 // its owners. It stores nothing.
-func (s *Service) CloseHome(p *model.Property, h HomeState) []model.Owner {
+func (s *Service) EncryptHome(p *model.Property, h HomeState) []model.Owner {
 	p.Area, p.AreaSource, p.Floor, p.FloorPrinted, p.Use = h.Area, h.AreaSource, h.Floor, h.FloorPrinted, h.Use
 	p.Tenure, p.Incomplete, p.Occupancy = h.Tenure, h.Incomplete, h.Occupancy
-	p.Certificate, p.Note = s.Vault.Seal(certificate, h.Certificate), s.Vault.Seal(propertyNote, h.Note)
-	p.SparePhones = s.Vault.Seal(sparePhonesField, strings.Join(h.SparePhones, " "))
+	p.Certificate, p.Note = s.Vault.Encrypt(certificate, h.Certificate), s.Vault.Encrypt(propertyNote, h.Note)
+	p.SparePhones = s.Vault.Encrypt(sparePhonesField, strings.Join(h.SparePhones, " "))
 	owners := make([]model.Owner, 0, len(h.Owners))
 	for i, owner := range h.Owners {
-		owners = append(owners, s.sealOwner(owner, p.ID, i+1))
+		owners = append(owners, s.encryptOwner(owner, p.ID, i+1))
 	}
 	return owners
 }
@@ -82,17 +82,17 @@ func (h *HomeState) AssessCompleteness(told ...string) {
 	unsound := slices.ContainsFunc(h.Owners, func(p Person) bool { return p.Document != "" && !p.Sound })
 	switch {
 	case h.Area == nil:
-		h.Incomplete = containsCode(areaFaults, told)
+		h.Incomplete = chooseFaultCode(areaFaults, told)
 	case len(h.Owners) == 0:
 		h.Incomplete = string(roster.OwnerMissing)
 	case unsound:
-		h.Incomplete = containsCode(numberFaults, told)
+		h.Incomplete = chooseFaultCode(numberFaults, told)
 	default:
 		h.Incomplete = ""
 	}
 }
 
-func containsCode(faults []roster.Code, told []string) string {
+func chooseFaultCode(faults []roster.Code, told []string) string {
 	for _, code := range told {
 		if slices.Contains(faults, roster.Code(code)) {
 			return code
@@ -186,6 +186,6 @@ func (s *Service) newChange(p *model.Property, before, after HomeState) (model.P
 	}
 	return model.PropertyChange{
 		PropertyID: p.ID, Version: p.Version, Fields: strings.Join(ChangedFields(before, after), ","),
-		BeforeState: s.Vault.Seal(PastStateField, was), AfterState: s.Vault.Seal(PastStateField, is), At: s.Now(),
+		BeforeState: s.Vault.Encrypt(PastStateField, was), AfterState: s.Vault.Encrypt(PastStateField, is), At: s.Now(),
 	}, nil
 }

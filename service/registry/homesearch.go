@@ -30,7 +30,7 @@ type HomeSearch struct {
 type FoundHome struct {
 	ID, Label        string
 	EstateID, Estate string
-	Fit              address.Fit
+	Fit              address.MatchLevel
 	Certain          bool // the typed door number identifies this home unambiguously
 
 	estateOrder int
@@ -104,10 +104,10 @@ type searchBatch struct {
 	found       map[string]FoundHome
 }
 
-func newSearchBatch(query *address.Query, estates []namedEstate, above address.Fit) *searchBatch {
+func newSearchBatch(query *address.Query, estates []namedEstate, above address.MatchLevel) *searchBatch {
 	b := &searchBatch{estates: estates, clues: map[address.Clue][]string{}, found: map[string]FoundHome{}}
 	for _, e := range estates {
-		matcher := query.In(e.names...)
+		matcher := query.MatcherFor(e.names...)
 		b.ids = append(b.ids, e.id)
 		b.matchers = append(b.matchers, matcher)
 		for _, clue := range matcher.Clues(above) {

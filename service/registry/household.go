@@ -106,7 +106,7 @@ func ReadHouseholds(tx *gorm.DB, v *vault.Vault, homes []string, now time.Time) 
 func (h *Household) addOwners(v *vault.Vault, owners []model.Owner, dead map[string]quantity.Date) error {
 	h.periods = []ownership{{}}
 	for _, o := range owners {
-		name, err := v.Reveal(ownerName, o.Name)
+		name, err := v.Decrypt(ownerName, o.Name)
 		if err != nil {
 			return err
 		}
@@ -172,7 +172,7 @@ func dayOfChange(c *model.PropertyChange) quantity.Date {
 
 func (h *Household) addAccount(v *vault.Vault, a Account) error {
 	h.Accounts = append(h.Accounts, a)
-	name, err := v.Reveal(BoundNameField, a.Name)
+	name, err := v.Decrypt(BoundNameField, a.Name)
 	m := Member{ID: a.ResidentID, Name: name, Masked: rule.MaskName(rule.Person, name)}
 	if known := h.Member(m.ID); known == nil {
 		h.Members = append(h.Members, m)

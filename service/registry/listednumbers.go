@@ -29,9 +29,9 @@ func ListChangedNumbers(revisions ...*Revision) (phones []string) {
 	return phones
 }
 
-// dateNumbers sets PhoneEnteredAt on a home's revised owner rows: to the current time for a new phone number, and
+// setPhoneEnteredAt sets PhoneEnteredAt on a home's revised owner rows: to the current time for a new phone number, and
 // otherwise to the value in stored, the rows before the revision.
-func (s *Service) dateNumbers(revised, stored []model.Owner) {
+func (s *Service) setPhoneEnteredAt(revised, stored []model.Owner) {
 	for i := range revised {
 		o := &revised[i]
 		at := slices.IndexFunc(stored, func(was model.Owner) bool { return was.ID == o.ID && was.PhoneIndex == o.PhoneIndex })
@@ -50,7 +50,7 @@ type NumberHolder struct{ Label, Estate, AreaCode string }
 func ListOtherHolders(db *gorm.DB, o *model.Owner) (homes []NumberHolder, _ error) {
 	const query = `SELECT p.label, e.name AS estate, e.area_code FROM owners o
 CROSS JOIN properties p ON p.id = o.property_id CROSS JOIN estates e ON e.id = p.estate_id
-WHERE o.phone_end_index = ? AND o.phone_index = ? AND o.name_index <> ? AND ` + Living + " ORDER BY p.id"
+WHERE o.phone_end_index = ? AND o.phone_index = ? AND o.name_index <> ? AND ` + NotRetired + " ORDER BY p.id"
 	if err := db.Raw(query, o.PhoneEndIndex, o.PhoneIndex, o.NameIndex).Scan(&homes).Error; err != nil {
 		return nil, fmt.Errorf("find who else has the number of owner %s: %w", o.ID, err)
 	}

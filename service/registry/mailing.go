@@ -20,7 +20,7 @@ const homesWithResidents = "SELECT p.id, COALESCE(b.resident_id, '') AS resident
 func ListAddressees(db *gorm.DB, caller model.Caller, aboutID string, homes clause.Expr,
 	now time.Time) (all []messages.Household, _ error) {
 	var rows []struct{ ID, ResidentID string }
-	if err := db.Raw(homesWithResidents, now, homes, LookedAfter(caller)).Scan(&rows).Error; err != nil {
+	if err := db.Raw(homesWithResidents, now, homes, WhereResponsible(caller)).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("list the homes told of %s: %w", aboutID, err)
 	}
 	for i, row := range rows {

@@ -21,7 +21,7 @@ func (h HomeState) findOwner(id string) (Person, bool) {
 
 // DecryptState decrypts and parses a snapshot from a home's change history.
 func (s *Service) DecryptState(sealed string) (h HomeState, _ error) {
-	text, err := s.Vault.Reveal(PastStateField, sealed)
+	text, err := s.Vault.Decrypt(PastStateField, sealed)
 	if err == nil {
 		err = json.Unmarshal([]byte(text), &h)
 	}
@@ -62,7 +62,7 @@ func (s *Service) separateNewOwners(tx *gorm.DB, revisions []*Revision) error {
 		return err
 	}
 	for _, r := range revisions {
-		if err := s.renewOwners(r, edited); err != nil {
+		if err := s.assignNewOwnerIDs(r, edited); err != nil {
 			return err
 		}
 	}
@@ -98,9 +98,9 @@ ORDER BY version LIMIT 1`, b.PropertyID, b.DecidedAt, b.DecidedAt, b.ID).Scan(&n
 	return nil
 }
 
-// renewOwners assigns a new id to each owner whose name and ID number both differ from an earlier record. The new owner
-// does not inherit the former owner's address, nor the phone number, which would let the former owner bind again.
-func (s *Service) renewOwners(r *Revision, earlier map[string][]Person) error {
+// assignNewOwnerIDs assigns a new id to each owner whose name and ID number both differ from an earlier record. The new
+// owner does not inherit the former owner's address, nor the phone number, which would let the former owner bind again.
+func (s *Service) assignNewOwnerIDs(r *Revision, earlier map[string][]Person) error {
 	renewed := false
 	for i, now := range r.After.Owners {
 		stored, _ := r.Before.findOwner(now.ID)
@@ -140,7 +140,7 @@ func (s *Service) DescribeOldPhones(tx *gorm.DB, r *Revision) (sentences []strin
 		return nil, err
 	}
 	for _, b := range bound {
-		phone, err := s.Vault.Reveal(BoundPhoneField, b.Phone)
+		phone, err := s.Vault.Decrypt(BoundPhoneField, b.Phone)
 		if err != nil {
 			return nil, fmt.Errorf("read binding %s: %w", b.ID, err)
 		}
@@ -148,7 +148,7 @@ func (s *Service) DescribeOldPhones(tx *gorm.DB, r *Revision) (sentences []strin
 		if !slices.ContainsFunc(r.Before.Owners, has) || slices.ContainsFunc(r.After.Owners, has) {
 			continue
 		}
-		who, err := s.NameBinding(&b.Binding)
+		who, err := s.DescribeBinding(&b.Binding)
 		if err != nil {
 			return nil, err
 		}

@@ -50,10 +50,10 @@ type NumberWarning struct {
 	Message string `json:"message"`
 }
 
-// TypeOwnerPhone stores an owner's mobile number collected on a door-to-door visit (上门登记电话), and approves the pending
+// EnterOwnerPhone stores an owner's mobile number collected on a door-to-door visit (上门登记电话), and approves the pending
 // binding requests that the number confirms. No reason is required, and a repeated request leaves the number unchanged.
 // It returns ErrNoPersonListed, ErrOwnerBound or ErrPhoneListed if the clerk must check the home first.
-func (s *Service) TypeOwnerPhone(ctx context.Context, caller model.Caller, propertyID string,
+func (s *Service) EnterOwnerPhone(ctx context.Context, caller model.Caller, propertyID string,
 	t TypedNumber) (NumberOutcome, error) {
 	t.Phone, _ = rule.CleanPhone(t.Phone)
 	if !rule.IsMobile(t.Phone) {

@@ -32,7 +32,7 @@ func (s *Service) ListOwnNumbers(db *gorm.DB, residentID string) (own []Number, 
 		if err != nil {
 			return nil, err
 		}
-		verified, err := s.Vault.Reveal(BoundPhoneField, b.Phone)
+		verified, err := s.Vault.Decrypt(BoundPhoneField, b.Phone)
 		if err != nil {
 			return nil, fmt.Errorf("read binding %s: %w", b.ID, err)
 		}

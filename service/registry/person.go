@@ -77,15 +77,15 @@ func endOfPhone(phone string) string {
 	return lastDigits(line, endLength)
 }
 
-// sealOwner returns the database row for an owner, with the personal data encrypted and the search HMACs computed.
-func (s *Service) sealOwner(p Person, propertyID string, position int) model.Owner {
+// encryptOwner returns the database row for an owner, with the personal data encrypted and the search HMACs computed.
+func (s *Service) encryptOwner(p Person, propertyID string, position int) model.Owner {
 	o := model.Owner{
 		ID: p.ID, PropertyID: propertyID, Position: position, Kind: p.Kind,
-		Name: s.Vault.Seal(ownerName, p.Name), NameIndex: s.NameIndex(p.Name), NameMasked: p.MaskedName(),
-		Document: s.Vault.Seal(ownerNumber, p.Document), DocumentKind: string(p.DocumentKind),
-		Phone:      s.Vault.Seal(OwnerPhoneField, p.Phone),
+		Name: s.Vault.Encrypt(ownerName, p.Name), NameIndex: s.NameIndex(p.Name), NameMasked: p.MaskedName(),
+		Document: s.Vault.Encrypt(ownerNumber, p.Document), DocumentKind: string(p.DocumentKind),
+		Phone:      s.Vault.Encrypt(OwnerPhoneField, p.Phone),
 		PhoneIndex: s.Vault.Index(OwnerPhoneField, p.Phone), ShareNum: p.ShareNum, ShareDen: p.ShareDen,
-		Address: s.Vault.Seal(ownerAddress, p.Address),
+		Address: s.Vault.Encrypt(ownerAddress, p.Address),
 	}
 	if o.ID == "" {
 		o.ID = store.NewID()
@@ -117,20 +117,20 @@ func (s *Service) NameIndex(name string) string { return NameIndex(s.Vault, name
 // NameIndex returns the HMAC by which owners with the given name are looked up.
 func NameIndex(v *vault.Vault, name string) string { return v.Index(ownerName, NameKey(name)) }
 
-// openOwner decrypts an owner's database row.
-func (s *Service) openOwner(o model.Owner) (p Person, err error) {
+// decryptOwner decrypts an owner's database row.
+func (s *Service) decryptOwner(o model.Owner) (p Person, err error) {
 	p = Person{ID: o.ID, Kind: o.Kind, DocumentKind: rule.DocumentKind(o.DocumentKind), Sound: o.DocumentIndex != "",
 		ShareNum: o.ShareNum, ShareDen: o.ShareDen, FromOldNumber: o.OldTailIndex != ""}
-	if p.Name, err = s.Vault.Reveal(ownerName, o.Name); err != nil {
+	if p.Name, err = s.Vault.Decrypt(ownerName, o.Name); err != nil {
 		return p, err
 	}
-	if p.Document, err = s.Vault.Reveal(ownerNumber, o.Document); err != nil {
+	if p.Document, err = s.Vault.Decrypt(ownerNumber, o.Document); err != nil {
 		return p, err
 	}
-	if p.Address, err = s.Vault.Reveal(ownerAddress, o.Address); err != nil {
+	if p.Address, err = s.Vault.Decrypt(ownerAddress, o.Address); err != nil {
 		return p, err
 	}
-	p.Phone, err = s.Vault.Reveal(OwnerPhoneField, o.Phone)
+	p.Phone, err = s.Vault.Decrypt(OwnerPhoneField, o.Phone)
 	return p, err
 }
 
@@ -138,7 +138,7 @@ func (s *Service) openOwner(o model.Owner) (p Person, err error) {
 // argument told is the document type that the user stated, or empty.
 func (p *Person) setIdentity(told rule.DocumentKind, today quantity.Date) {
 	p.Document, p.FromOldNumber = rule.ExpandOldNumber(told, p.Document, p.Name)
-	kind, from, sound := rule.JudgeDocument(told, p.Document, p.Name, today)
+	kind, from, sound := rule.ClassifyDocument(told, p.Document, p.Name, today)
 	p.Kind, p.DocumentKind, p.Sound = model.OwnerKind(kind), from, sound
 }
 

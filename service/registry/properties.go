@@ -20,13 +20,13 @@ type Property struct {
 	Building, Unit, Estate string
 }
 
-// Homes is the filter and page for a list of homes. Empty fields are ignored.
-type Homes struct {
+// HomeFilter is the filter and page for a list of homes. Empty fields are ignored.
+type HomeFilter struct {
 	EstateID       string
 	Building, Unit string // labels, in any common spelling
 	Room           string
 	Door           string // a door number as the user typed it; the best matches come first
-	Incomplete     string // the code of a defect in the record, such as a missing area, or Any
+	Incomplete     string // the code of a defect in the record, such as a missing area, or AnyIncomplete
 	Retired        bool   // list the retired homes instead of the active ones
 	Occupancy      model.Occupancy
 	NoAddress      bool // only let or empty homes where no living owner has a postal address
@@ -37,8 +37,8 @@ type Homes struct {
 	hintedIDs []string
 }
 
-// Any is the value of Homes.Incomplete that selects every incomplete home, whatever data is missing.
-const Any = "any"
+// AnyIncomplete is the value of Homes.Incomplete that selects every incomplete home, whatever data is missing.
+const AnyIncomplete = "any"
 
 const (
 	propertiesFrom = `FROM properties p JOIN buildings b ON b.id = p.building_id JOIN units u ON u.id = p.unit_id
@@ -51,7 +51,7 @@ JOIN estates e ON e.id = p.estate_id WHERE `
 // buildFrom returns the FROM and WHERE clauses, with their arguments, for the homes that match the filter. The argument
 // estates is an SQL placeholder or column with the estate ids. A building or stairwell is looked up first, so that only
 // its own homes are read.
-func (h Homes) buildFrom(db *store.DB, estates string, ofEstates ...any) (string, []any) {
+func (h HomeFilter) buildFrom(db *store.DB, estates string, ofEstates ...any) (string, []any) {
 	buildings, units := rule.BuildingSpellings(h.Building), rule.UnitSpellings(h.Unit)
 	rooms, index := rule.RoomSpellings(h.Room), ""
 	if len(rooms) > 0 {
@@ -69,12 +69,12 @@ ON p.estate_id = b.estate_id AND p.building_id = b.id AND p.unit_id = u.id WHERE
 		}
 	}
 	narrow(h.Retired, "p.retired_at IS NOT NULL")
-	narrow(!h.Retired, Living)
+	narrow(!h.Retired, NotRetired)
 	narrow(len(buildings) > 0, "b.label IN ?", buildings)
 	narrow(len(units) > 0, "u.label IN ?", units)
 	narrow(len(rooms) > 0, "p.room IN ?", rooms)
-	narrow(h.Incomplete == Any, "p.incomplete <> ''")
-	narrow(h.Incomplete != Any && h.Incomplete != "", "p.incomplete = ?", h.Incomplete)
+	narrow(h.Incomplete == AnyIncomplete, "p.incomplete <> ''")
+	narrow(h.Incomplete != AnyIncomplete && h.Incomplete != "", "p.incomplete = ?", h.Incomplete)
 	const hasOwner = "EXISTS (SELECT 1 FROM owners o WHERE o.property_id = p.id AND " + isAlive + " AND "
 	narrow(h.Occupancy != "", "p.occupancy = ?", h.Occupancy)
 	narrow(h.NoAddress, "p.occupancy IN ('let', 'empty') AND NOT "+hasOwner+"o.address <> '')")
@@ -98,7 +98,7 @@ type DoorPage struct {
 
 // Doors returns a page of an estate's homes in door-to-door order, without any data on their owners. It returns a
 // not-found error if the estate does not exist.
-func (s *Service) Doors(ctx context.Context, h Homes) (page DoorPage, _ error) {
+func (s *Service) Doors(ctx context.Context, h HomeFilter) (page DoorPage, _ error) {
 	db := s.DB.Read(ctx)
 	noDocuments := LacksDocuments("?") + " AS no_documents "
 	if h.Offset == 0 && len(rule.BuildingSpellings(h.Building)) > 0 && h.Unit != "" {
@@ -143,7 +143,7 @@ func ReadHomeLabel(db *gorm.DB, propertyID string) (string, error) {
 
 // HomesOf returns a page of the homes in the caller's area that match the filter, and their total number. The homes are
 // in door-to-door order, or best match first if h.Door is set.
-func (s *Service) HomesOf(ctx context.Context, caller model.Caller, h Homes) ([]Property, int64, error) {
+func (s *Service) HomesOf(ctx context.Context, caller model.Caller, h HomeFilter) ([]Property, int64, error) {
 	inArea, args := access.WhereArea("area_code", caller.AreaCode)
 	if h.EstateID != "" {
 		inArea, args = inArea+" AND id = ?", append(args, h.EstateID)
@@ -171,7 +171,7 @@ func (s *Service) HomesOf(ctx context.Context, caller model.Caller, h Homes) ([]
 
 // listHomes returns a page of the homes in the estates that meet whereEstates, and their total number. It counts by
 // estate first, and then sorts only the homes of the estates that the page spans.
-func (s *Service) listHomes(ctx context.Context, columns string, h Homes, whereEstates string,
+func (s *Service) listHomes(ctx context.Context, columns string, h HomeFilter, whereEstates string,
 	ofEstates ...any) (homes []Property, total int64, _ error) {
 	db := s.DB.Read(ctx)
 	from, args := h.buildFrom(s.DB, "e.id")
@@ -196,8 +196,8 @@ func (s *Service) listHomes(ctx context.Context, columns string, h Homes, whereE
 	return homes, page.total, nil
 }
 
-// Listed is a row in the staff's list of homes: a home with its owners' masked names.
-type Listed struct {
+// ListedHome is a row in the staff's list of homes: a home with its owners' masked names.
+type ListedHome struct {
 	Property
 	Owners []string
 	// whether a living owner has a postal address, and whether one has a phone number flagged as wrong
@@ -209,7 +209,7 @@ const maskedOwners = "SELECT property_id, name_masked, address <> '' AND " + isA
 
 // Listing returns a page of the homes in the caller's area with their owners' masked names, and the total count. The
 // homes are in door-to-door order, or best match first if h.Door is set.
-func (s *Service) Listing(ctx context.Context, caller model.Caller, h Homes) ([]Listed, int64, error) {
+func (s *Service) Listing(ctx context.Context, caller model.Caller, h HomeFilter) ([]ListedHome, int64, error) {
 	rows, total, err := s.HomesOf(ctx, caller, h)
 	if err != nil || len(rows) == 0 {
 		return nil, total, err
@@ -225,7 +225,7 @@ func (s *Service) Listing(ctx context.Context, caller model.Caller, h Homes) ([]
 	if err := s.DB.Read(ctx).Raw(maskedOwners, ids).Scan(&owners).Error; err != nil {
 		return nil, 0, fmt.Errorf("list owners: %w", err)
 	}
-	out, byID := make([]Listed, len(rows)), map[string]*Listed{}
+	out, byID := make([]ListedHome, len(rows)), map[string]*ListedHome{}
 	for i, p := range rows {
 		out[i].Property, byID[p.ID] = p, &out[i]
 	}
@@ -249,8 +249,8 @@ type Owner struct {
 	Share        string            `json:"share" doc:"such as 1/2; empty when it is not known"`
 }
 
-// Sheet is the staff's record of a home (房屋档案), with personal data masked.
-type Sheet struct {
+// HomeRecord is the staff's record of a home (房屋档案), with personal data masked.
+type HomeRecord struct {
 	Property
 	CertificateMasked string
 	NoteMasked        string
@@ -259,26 +259,26 @@ type Sheet struct {
 }
 
 // Home returns the masked record (房屋档案) of a home in the caller's area.
-func (s *Service) Home(ctx context.Context, caller model.Caller, id string) (Sheet, error) {
+func (s *Service) Home(ctx context.Context, caller model.Caller, id string) (HomeRecord, error) {
 	return s.readSheet(s.DB.Read(ctx), caller, id)
 }
 
-func (s *Service) readSheet(db *gorm.DB, caller model.Caller, id string) (Sheet, error) {
+func (s *Service) readSheet(db *gorm.DB, caller model.Caller, id string) (HomeRecord, error) {
 	var p Property
 	query := "SELECT " + propertyColumns + " " + propertiesFrom + "p.id = ? AND e.area_code BETWEEN ?"
 	err := db.Raw(query, id, access.Area(caller.AreaCode)).Take(&p).Error
 	if err != nil {
-		return Sheet{}, fmt.Errorf("read home %s: %w", id, store.NotFound(err))
+		return HomeRecord{}, fmt.Errorf("read home %s: %w", id, store.NotFound(err))
 	}
 	rows, err := ReadOwners(db, []string{id})
 	if err != nil {
-		return Sheet{}, err
+		return HomeRecord{}, err
 	}
-	h, err := s.OpenHome(p.Property, rows[id])
+	h, err := s.DecryptHome(p.Property, rows[id])
 	if err != nil {
-		return Sheet{}, err
+		return HomeRecord{}, err
 	}
-	return Sheet{Property: p, CertificateMasked: rule.MaskCertificate(h.Certificate), Owners: maskOwners(h.Owners),
+	return HomeRecord{Property: p, CertificateMasked: rule.MaskCertificate(h.Certificate), Owners: maskOwners(h.Owners),
 		NoteMasked: rule.MaskRemark(h.Note), SparePhonesMasked: h.MaskedSparePhones()}, nil
 }
 

@@ -90,13 +90,13 @@ func (s *Service) RequireInArea(ctx context.Context, caller model.Caller, query,
 	return nil
 }
 
-// HasEstate returns a not-found error unless the estate lies in the caller's area.
-func (s *Service) HasEstate(ctx context.Context, caller model.Caller, id string) error {
+// CheckEstateInArea returns a not-found error unless the estate lies in the caller's area.
+func (s *Service) CheckEstateInArea(ctx context.Context, caller model.Caller, id string) error {
 	return s.RequireInArea(ctx, caller, placeOfEstate, id)
 }
 
-// HasProperty returns a not-found error unless the home lies in the caller's area.
-func (s *Service) HasProperty(ctx context.Context, caller model.Caller, id string) error {
+// CheckPropertyInArea returns a not-found error unless the home lies in the caller's area.
+func (s *Service) CheckPropertyInArea(ctx context.Context, caller model.Caller, id string) error {
 	return s.RequireInArea(ctx, caller, placeOfProperty, id)
 }
 

@@ -48,7 +48,7 @@ func (s *Service) ReindexOwners(ctx context.Context) error {
 
 // isStandardOwner reports whether a row can be decrypted and needs no rewriting.
 func (s *Service) isStandardOwner(o model.Owner) bool {
-	p, err := s.openOwner(o)
+	p, err := s.decryptOwner(o)
 	return err == nil && !p.needsExpansion() && p.Name == rule.StandardText(p.Name)
 }
 
@@ -62,7 +62,7 @@ func (s *Service) reindexHomesOf(ctx context.Context, tx *gorm.DB, outdated []mo
 	for _, o := range outdated {
 		ids = append(ids, o.PropertyID)
 	}
-	if err := s.DB.HoldRows(tx, "properties", "id IN ?", ids); err != nil {
+	if err := s.DB.LockRows(tx, "properties", "id IN ?", ids); err != nil {
 		return err
 	}
 	var homes []model.Property
@@ -76,7 +76,7 @@ func (s *Service) reindexHomesOf(ctx context.Context, tx *gorm.DB, outdated []mo
 	var estates []string
 	for _, home := range homes {
 		err := s.reindexHome(tx, home, owners[home.ID])
-		if errors.Is(err, vault.ErrTorn) || errors.Is(err, vault.ErrForeign) {
+		if errors.Is(err, vault.ErrDamaged) || errors.Is(err, vault.ErrUnknownKey) {
 			slog.WarnContext(ctx, "a home cannot be decrypted, and its owners keep their indexes", "error", err)
 		} else if err != nil {
 			return fmt.Errorf("index the owners of home %s: %w", home.ID, err)
@@ -87,14 +87,14 @@ func (s *Service) reindexHomesOf(ctx context.Context, tx *gorm.DB, outdated []mo
 }
 
 func (s *Service) reindexHome(tx *gorm.DB, home model.Property, owners []model.Owner) error {
-	state, err := s.OpenHome(home, owners)
+	state, err := s.DecryptHome(home, owners)
 	if err != nil {
 		return err
 	}
 	state.standardizeOwners()
 	for i, p := range state.Owners {
 		stored := owners[i]
-		owners[i] = s.sealOwner(p, home.ID, stored.Position)
+		owners[i] = s.encryptOwner(p, home.ID, stored.Position)
 		owners[i].PhoneEnteredAt = stored.PhoneEnteredAt
 	}
 	if err := UpdateRows(tx, owners); err != nil {

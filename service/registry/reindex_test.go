@@ -27,7 +27,7 @@ func (o *office) wantBinding(want model.BindingStatus, label, name, lastSix stri
 func (o *office) drawOwnersRoll() *roll.Roll {
 	o.t.Helper()
 	motion := &model.Motion{ID: "vote", Kind: model.Special, ScopeType: model.ScopeEstate, ScopeID: o.text("SELECT id FROM estates")}
-	drawn, err := roll.Draw(o.db.Read(o.ctx), o.Vault, motion)
+	drawn, err := roll.BuildFromRegistry(o.db.Read(o.ctx), o.Vault, motion)
 	o.must(err)
 	return drawn
 }
@@ -37,7 +37,7 @@ func (o *office) storeAsBefore(label, name, number string) {
 	o.t.Helper()
 	o.exec(`UPDATE owners SET name = ?, name_index = ?, document = ?, document_kind = '', document_index = '',
 document_tail_index = ?, document_end_index = 'old', old_tail_index = '' WHERE property_id = ? AND position = 1`,
-		o.Vault.Seal("owner.name", name), o.Vault.Index("owner.name", name), o.Vault.Seal("owner.document", number),
+		o.Vault.Encrypt("owner.name", name), o.Vault.Index("owner.name", name), o.Vault.Encrypt("owner.document", number),
 		o.Vault.Index(registry.OwnerTailField, number[9:]), o.door(label))
 	o.exec("UPDATE properties SET list_digest = 'old' WHERE label = ?", label)
 	o.exec("UPDATE properties SET incomplete = 'id_number_invalid' WHERE label = ? AND area IS NOT NULL", label)

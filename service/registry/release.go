@@ -20,9 +20,9 @@ AND property_id NOT IN (SELECT p.property_id FROM roll_properties p JOIN motions
 WHERE m.stage = 'published' AND m.id <> ?)`
 )
 
-// OwnersEver returns the owners of the given homes with their encrypted names: first the current owners, then the
-// former owners whose names are retained for a vote in progress.
-func OwnersEver(tx *gorm.DB, homes []string) ([]model.Owner, error) {
+// ReadPresentAndFormerOwners returns the owners of the given homes with their encrypted names: first the current
+// owners, then the former owners whose names are retained for a vote in progress.
+func ReadPresentAndFormerOwners(tx *gorm.DB, homes []string) ([]model.Owner, error) {
 	var now, before []model.Owner
 	if err := errors.Join(tx.Raw(namesNow, homes).Scan(&now).Error,
 		tx.Raw(namesBefore, homes).Scan(&before).Error); err != nil {

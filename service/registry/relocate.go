@@ -75,7 +75,7 @@ func FollowEstate(tables string, follow func(*endings.Run, Relocation) error) en
 func (s *Service) ChangeEstate(ctx context.Context, log *endings.Service, caller model.Caller, id string,
 	c EstateChange, dryRun bool) (e *model.Estate, _ *endings.View, _ error) {
 	view, err := log.Transact(ctx, dryRun, func(ctx context.Context, tx *gorm.DB) (_ *endings.View, err error) {
-		if e, err = s.holdForRelocation(tx, caller, id); err != nil {
+		if e, err = s.lockForRelocation(tx, caller, id); err != nil {
 			return nil, err
 		}
 		if err := s.setEstateFacts(ctx, tx, caller, e, c); err != nil {
@@ -117,13 +117,13 @@ func (s *Service) setEstateFacts(ctx context.Context, tx *gorm.DB, caller model.
 	return s.setAreaSources(ctx, tx, caller, e, *c.Areas, c.Reason)
 }
 
-// holdForRelocation locks the street's row and then the estate's, in the same order as an import, and returns the
+// lockForRelocation locks the street's row and then the estate's, in the same order as an import, and returns the
 // estate.
-func (s *Service) holdForRelocation(tx *gorm.DB, caller model.Caller, id string) (*model.Estate, error) {
-	if err := s.DB.HoldRows(tx, "areas", "code = ?", model.StreetOf(caller.AreaCode)); err != nil {
+func (s *Service) lockForRelocation(tx *gorm.DB, caller model.Caller, id string) (*model.Estate, error) {
+	if err := s.DB.LockRows(tx, "areas", "code = ?", model.StreetOf(caller.AreaCode)); err != nil {
 		return nil, err
 	}
-	e, err := store.HoldOne[model.Estate](s.DB, tx, "estate", "estates", id)
+	e, err := store.LockOne[model.Estate](s.DB, tx, "estate", "estates", id)
 	if err != nil {
 		return nil, err
 	}
@@ -136,7 +136,7 @@ func (s *Service) PrepareRelocation(r *endings.Run) error {
 	if err := r.ReadInput(&m); err != nil {
 		return err
 	}
-	e, err := s.holdForRelocation(r.Tx, r.Caller, r.SubjectID)
+	e, err := s.lockForRelocation(r.Tx, r.Caller, r.SubjectID)
 	switch {
 	case err != nil:
 		return err

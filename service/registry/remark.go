@@ -14,7 +14,7 @@ import (
 // MaskedRemark returns a home's remark (备注) with the numbers in it masked. Use it only for callers who have the right
 // to read personal data.
 func (s *Service) MaskedRemark(p *model.Property) (string, error) {
-	remark, err := s.Vault.Reveal(propertyNote, p.Note)
+	remark, err := s.Vault.Decrypt(propertyNote, p.Note)
 	if err != nil {
 		return "", fmt.Errorf("read the remark of home %s: %w", p.ID, err)
 	}

@@ -53,13 +53,13 @@ func (s *Service) findHintedHomes(ctx context.Context, whereEstates string, args
 
 func (s *Service) readHints(db *gorm.DB, ids []string) (map[string][]rule.Hint, error) {
 	var homes []model.Property
-	err := db.Raw("SELECT id, note FROM properties p WHERE id IN ? AND note <> '' AND "+Living, ids).Scan(&homes).Error
+	err := db.Raw("SELECT id, note FROM properties p WHERE id IN ? AND note <> '' AND "+NotRetired, ids).Scan(&homes).Error
 	if err != nil {
 		return nil, fmt.Errorf("read remarks: %w", err)
 	}
 	hints := map[string][]rule.Hint{}
 	for _, p := range homes {
-		remark, err := s.Vault.Reveal(propertyNote, p.Note)
+		remark, err := s.Vault.Decrypt(propertyNote, p.Note)
 		if err != nil {
 			return nil, fmt.Errorf("read the remark of home %s: %w", p.ID, err)
 		}
@@ -126,7 +126,7 @@ func (s *Service) readHomeStates(db *gorm.DB, ids []string) (map[string]HomeStat
 	}
 	homes := make(map[string]HomeState, len(rows))
 	for _, p := range rows {
-		if homes[p.ID], err = s.OpenHome(p, owners[p.ID]); err != nil {
+		if homes[p.ID], err = s.DecryptHome(p, owners[p.ID]); err != nil {
 			return nil, err
 		}
 	}

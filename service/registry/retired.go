@@ -15,13 +15,13 @@ var (
 	ErrEstateRetired   = fault.New(fault.Conflict, "estate_retired", "这个小区已经注销；注销有误的，须先撤回注销")
 )
 
-// Living is the SQL condition that a home p has not been retired (注销), either by itself or with its estate.
-const Living = "p.retired_at IS NULL"
+// NotRetired is the SQL condition that a home p has not been retired (注销), either by itself or with its estate.
+const NotRetired = "p.retired_at IS NULL"
 
-// CheckLiving returns ErrPropertyRetired if the home is retired (注销). It locks the home's row, so the home cannot be
-// retired until the transaction ends.
-func CheckLiving(db *store.DB, tx *gorm.DB, propertyID string) error {
-	p, err := store.HoldOne[model.Property](db, tx, "home", "properties", propertyID)
+// CheckNotRetired returns ErrPropertyRetired if the home is retired (注销). It locks the home's row, so the home cannot
+// be retired until the transaction ends.
+func CheckNotRetired(db *store.DB, tx *gorm.DB, propertyID string) error {
+	p, err := store.LockOne[model.Property](db, tx, "home", "properties", propertyID)
 	if err == nil && p.RetiredAt != nil {
 		return ErrPropertyRetired
 	}

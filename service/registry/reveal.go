@@ -56,7 +56,7 @@ func (s *Service) Reveal(ctx context.Context, caller model.Caller, propertyID, r
 	if err != nil {
 		return Revealed{}, err
 	}
-	if err := s.HasProperty(ctx, caller, propertyID); err != nil {
+	if err := s.CheckPropertyInArea(ctx, caller, propertyID); err != nil {
 		return Revealed{}, err
 	}
 	var out Revealed
@@ -69,7 +69,7 @@ func (s *Service) Reveal(ctx context.Context, caller model.Caller, propertyID, r
 		if err != nil {
 			return err
 		}
-		h, err := s.OpenHome(p, owners[propertyID])
+		h, err := s.DecryptHome(p, owners[propertyID])
 		if err != nil {
 			return err
 		}

@@ -75,7 +75,8 @@ func (s *Service) RevealBuilding(ctx context.Context, caller model.Caller, build
 
 func (s *Service) readBuildingContacts(tx *gorm.DB, place *Place) (homes []RevealedHome, _ error) {
 	var ids []string
-	query := "SELECT id FROM properties p WHERE estate_id = ? AND building_id = ? AND " + Living + " ORDER BY sort_key, id"
+	query := "SELECT id FROM properties p WHERE estate_id = ? AND building_id = ? AND " + NotRetired +
+		" ORDER BY sort_key, id"
 	if err := tx.Raw(query, place.EstateID, place.BuildingID).Scan(&ids).Error; err != nil {
 		return nil, fmt.Errorf("list the homes of building %s: %w", place.BuildingID, err)
 	}
@@ -156,7 +157,7 @@ func (s *Service) logWithinLimit(ctx context.Context, tx *gorm.DB, line audit.En
 		}
 	}
 	if total > homesRevealedADay {
-		return ErrTooManyRevealed.After(time.Hour)
+		return ErrTooManyRevealed.WithRetryAfter(time.Hour)
 	}
 	for _, home := range homes {
 		line.ObjectID = home.PropertyID

@@ -32,9 +32,9 @@ func (s *Service) ReviseHome(r *Revision) (err error) {
 		}
 	}
 	stored := r.Owners
-	r.Owners = s.CloseHome(&r.Property, r.After)
-	s.dateNumbers(r.Owners, stored)
-	for i := range r.Owners { // CloseHome has assigned ids to the new owners
+	r.Owners = s.EncryptHome(&r.Property, r.After)
+	s.setPhoneEnteredAt(r.Owners, stored)
+	for i := range r.Owners { // EncryptHome has assigned ids to the new owners
 		r.After.Owners[i].ID = r.Owners[i].ID
 	}
 	r.Entry, err = s.newChange(&r.Property, r.Before, r.After)

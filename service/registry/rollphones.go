@@ -30,7 +30,7 @@ type OwnerPhones struct {
 }
 
 // RevealName decrypts the owner's name.
-func (o *OwnerPhones) RevealName(v *vault.Vault) (string, error) { return v.Reveal(ownerName, o.name) }
+func (o *OwnerPhones) RevealName(v *vault.Vault) (string, error) { return v.Decrypt(ownerName, o.name) }
 
 // ReadRollPhones returns the current living owners of all homes on a vote's roll (表决名册) with their phone numbers, keyed
 // by home id. It finds the same numbers as ReadContacts, and is faster because it reads nothing else.
@@ -51,7 +51,7 @@ func ReadRollPhones(db *gorm.DB, v *vault.Vault, voteID string) (map[string][]*O
 		if at := slices.IndexFunc(owners, func(o *OwnerPhones) bool { return o.ID == row.ID }); at >= 0 {
 			owner = owners[at]
 		} else {
-			own, err := v.Reveal(OwnerPhoneField, row.phone)
+			own, err := v.Decrypt(OwnerPhoneField, row.phone)
 			if err != nil {
 				return nil, fmt.Errorf("decrypt the number of owner %s: %w", row.ID, err)
 			}

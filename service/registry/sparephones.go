@@ -20,7 +20,7 @@ const (
 )
 
 func decryptSparePhones(v *vault.Vault, encrypted string) ([]string, error) {
-	text, err := v.Reveal(sparePhonesField, encrypted)
+	text, err := v.Decrypt(sparePhonesField, encrypted)
 	if err != nil {
 		return nil, fmt.Errorf("decrypt spare numbers: %w", err)
 	}

@@ -103,11 +103,11 @@ func (s *Service) splitRemarks(p *model.Property, rows []model.PropertyChange) (
 		entry.ID = row.ID
 		rewritten = append(rewritten, entry)
 	}
-	home, err := s.OpenHome(*p, nil)
+	home, err := s.DecryptHome(*p, nil)
 	if err != nil {
 		return nil, err
 	}
 	split(&home)
-	s.CloseHome(p, home)
+	s.EncryptHome(p, home)
 	return rewritten, nil
 }

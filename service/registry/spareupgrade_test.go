@@ -13,7 +13,7 @@ const spareRemark = "其他电话：" + phoneOfZhou
 
 // storePhonesInRemarks puts the spare number into every remark, where release 0.3.0 left it even after a sale.
 func (o *office) storePhonesInRemarks() {
-	o.exec("UPDATE properties SET spare_phones = NULL, note = ?", o.Vault.Seal("property.note", spareRemark))
+	o.exec("UPDATE properties SET spare_phones = NULL, note = ?", o.Vault.Encrypt("property.note", spareRemark))
 	older := func(encrypted string) string {
 		state, err := o.DecryptState(encrypted)
 		o.must(err)
@@ -21,7 +21,7 @@ func (o *office) storePhonesInRemarks() {
 		state.SparePhones = nil
 		text, err := state.ToJSON()
 		o.must(err)
-		return o.Vault.Seal(registry.PastStateField, text)
+		return o.Vault.Encrypt(registry.PastStateField, text)
 	}
 	var rows []model.PropertyChange
 	o.must(o.db.Read(o.ctx).Find(&rows).Error)

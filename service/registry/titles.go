@@ -15,11 +15,11 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// Titles holds the ownership histories of homes, keyed by home id.
-type Titles map[string]*title.History
+// OwnershipHistories holds the ownership histories of homes, keyed by home id.
+type OwnershipHistories map[string]*title.History
 
 // Of returns a home's ownership history, and creates an empty one if there is none.
-func (t Titles) Of(home string) *title.History {
+func (t OwnershipHistories) Of(home string) *title.History {
 	if t[home] == nil {
 		t[home] = &title.History{}
 	}
@@ -29,7 +29,7 @@ func (t Titles) Of(home string) *title.History {
 // AddEnding adds a change record (变更登记: a sale, a death or the unbinding of an impostor) to the homes' ownership
 // histories. The argument grants lists the voting proxies (委托) that the change ended. Add sales last, in the order in
 // which they were entered.
-func (t Titles) AddEnding(r *endings.Run, d *Departure, grants []string) error {
+func (t OwnershipHistories) AddEnding(r *endings.Run, d *Departure, grants []string) error {
 	if r.Kind == KindSale {
 		return t.addSales(r, d)
 	}
@@ -48,7 +48,7 @@ func (t Titles) AddEnding(r *endings.Run, d *Departure, grants []string) error {
 	return nil
 }
 
-func (t Titles) addSales(r *endings.Run, d *Departure) error {
+func (t OwnershipHistories) addSales(r *endings.Run, d *Departure) error {
 	var sales []homeSale
 	if err := r.ReadInput(&sales); err != nil {
 		return err
@@ -80,7 +80,7 @@ func (t Titles) addSales(r *endings.Run, d *Departure) error {
 // ListUnsettled returns the ids of the homes for which a ballot or signature may need to be verified (待核实): those with
 // a death, an impostor, an inheritance, or a reverted or late-entered sale. A sale entered on the day it happened does
 // not count.
-func (t Titles) ListUnsettled() []string {
+func (t OwnershipHistories) ListUnsettled() []string {
 	isUnsettling := func(s title.Sale) bool {
 		return s.RevertedOn != "" || s.On < quantity.DateOf(s.At) || s.BuyersAreHeirs
 	}
@@ -100,7 +100,7 @@ AND (status = 'active' OR status = 'ended' AND ended_by = '')`
 
 // CompleteTitles adds the owners, heirs and bindings of up to BatchSize homes to their ownership histories. Call it
 // once for each home, after AddEnding.
-func (s *Service) CompleteTitles(db *gorm.DB, t Titles, homes []string) error {
+func (s *Service) CompleteTitles(db *gorm.DB, t OwnershipHistories, homes []string) error {
 	var owners []model.Owner
 	var bindings []model.Binding
 	var inherited []model.Representation

@@ -36,10 +36,10 @@ func (b *labelledBinding) newMessage(kind, format string) messages.Notification 
 	return NewNotification(kind, b.ID, fmt.Sprintf(format, b.Label))
 }
 
-// NameBinding returns the masked name and phone number of a bound resident, for display to staff.
-func (s *Service) NameBinding(b *model.Binding) (string, error) {
-	name, errName := s.Vault.Reveal(BoundNameField, b.Name)
-	phone, errPhone := s.Vault.Reveal(BoundPhoneField, b.Phone)
+// DescribeBinding returns the masked name and phone number of a bound resident, for display to staff.
+func (s *Service) DescribeBinding(b *model.Binding) (string, error) {
+	name, errName := s.Vault.Decrypt(BoundNameField, b.Name)
+	phone, errPhone := s.Vault.Decrypt(BoundPhoneField, b.Phone)
 	if err := errors.Join(errName, errPhone); err != nil {
 		return "", fmt.Errorf("read binding %s: %w", b.ID, err)
 	}
@@ -114,7 +114,7 @@ func (s *Service) closeBindings(r *endings.Run, ids []string) error {
 		if err := r.Tx.Exec(endByOffice, r.ID, r.Caller.ID, r.Now, b.ID).Error; err != nil {
 			return fmt.Errorf("end binding %s: %w", b.ID, err)
 		}
-		if err := messages.Decided(r.Tx, "binding", b.ID); err != nil {
+		if err := messages.MarkDecided(r.Tx, "binding", b.ID); err != nil {
 			return err
 		}
 		if err := s.RequestChanged(r.Tx, b.ID); err != nil {
@@ -124,7 +124,7 @@ func (s *Service) closeBindings(r *endings.Run, ids []string) error {
 			continue
 		}
 		told[b.ResidentID+b.PropertyID] = true
-		who, err := s.NameBinding(&b.Binding)
+		who, err := s.DescribeBinding(&b.Binding)
 		if err != nil {
 			return err
 		}
@@ -142,7 +142,7 @@ const mostNamed = 5
 func (s *Service) nameBindings(all []labelledBinding) (_ string, err error) {
 	names := make([]string, min(len(all), mostNamed))
 	for i := range names {
-		if names[i], err = s.NameBinding(&all[i].Binding); err != nil {
+		if names[i], err = s.DescribeBinding(&all[i].Binding); err != nil {
 			return "", err
 		}
 	}
@@ -249,9 +249,9 @@ func (s *Service) restoreBinding(tx *gorm.DB, past PastBinding, endingID string)
 	return true, messages.Send(tx, []string{b.ResidentID}, told, s.Now())
 }
 
-// EndFormerSay is the step of a death or unbinding that takes a seller's voting rights from the affected accounts.
-// Without it, a seller could still vote in the votes published before the sale.
-var EndFormerSay = endings.Consequence{
+// EndFormerOwnerVoting is the step of a death or unbinding that takes a seller's voting rights from the affected
+// accounts. Without it, a seller could still vote in the votes published before the sale.
+var EndFormerOwnerVoting = endings.Consequence{
 	Tables: "former_owners",
 	Apply: WithDeparture(func(r *endings.Run, d *Departure) error {
 		done := r.Tx.Exec(`UPDATE former_owners SET ending_id = ? WHERE ending_id = '' AND resident_id IN ?

@@ -35,7 +35,7 @@ func (s *Service) linkUnlisted(tx *gorm.DB, revisions []*Revision) error {
 		return err
 	}
 	for _, b := range bound {
-		name, err := s.Vault.Reveal(BoundNameField, b.Name)
+		name, err := s.Vault.Decrypt(BoundNameField, b.Name)
 		if err != nil {
 			return fmt.Errorf("read binding %s: %w", b.ID, err)
 		}

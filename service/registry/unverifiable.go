@@ -32,7 +32,7 @@ func CountUnverifiable(db *gorm.DB, v *vault.Vault, homes clause.Expr, ownersOnl
 	all := map[string]bool{}
 	withMobile := map[string]bool{}
 	for _, row := range rows {
-		phone, err := v.Reveal(OwnerPhoneField, row.Phone)
+		phone, err := v.Decrypt(OwnerPhoneField, row.Phone)
 		if err != nil {
 			return 0, fmt.Errorf("read a phone of home %s: %w", row.ID, err)
 		}

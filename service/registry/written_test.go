@@ -29,7 +29,7 @@ func TestAHomeIsTheSameWhateverItsZeros(t *testing.T) {
 			report.Estates[0].Area != 2*8050 {
 			t.Errorf("%+v", report)
 		}
-		homes, _, err := o.HomesOf(o.ctx, street, registry.Homes{Building: "01栋", Unit: "01", Room: "0102",
+		homes, _, err := o.HomesOf(o.ctx, street, registry.HomeFilter{Building: "01栋", Unit: "01", Room: "0102",
 			Page: registry.Page{Limit: 10}})
 		o.must(err)
 		if len(homes) != 1 || homes[0].Label != neighbour || homes[0].Building != "1栋" || homes[0].Unit != "1单元" ||
@@ -92,8 +92,8 @@ func TestWhoeverTheListWritesNotesBesideIsVerifiedAtOnce(t *testing.T) {
 		} {
 			// A row from before names were compared without notes.
 			o.exec("UPDATE owners SET name = ?, name_index = 'old', phone_end_index = NULL WHERE property_id = ?",
-				o.Vault.Seal("owner.name", c.stored), o.door(c.at))
-			o.must(o.KeyEnds(o.ctx))
+				o.Vault.Encrypt("owner.name", c.stored), o.door(c.at))
+			o.must(o.BackfillSearchHashes(o.ctx))
 			if b, err := o.bind(o.resident(), c.at, c.said, c.last6); err != nil || b.Status != model.BindingVerified {
 				t.Errorf("%s for %s: %+v, %v", c.said, c.stored, b, err)
 			}

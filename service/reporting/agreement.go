@@ -105,7 +105,7 @@ func (s *Service) readAgreementPart(ctx context.Context, said *projects.Consents
 	if err != nil {
 		return part, err
 	}
-	turned, err := s.Voting.ListTurnedByStaff(s.DB.Read(ctx), said.Sealed)
+	turned, err := s.Voting.ListChangedByStaffEntries(s.DB.Read(ctx), said.Sealed)
 	if err != nil {
 		return part, err
 	}

@@ -77,7 +77,7 @@ func (c *BoardConsent) setTurnout(m *model.Motion, roll, turnout vote.Count) {
 	c.LackingHeads = short.QuorumHeads
 	c.LackingArea = short.QuorumArea
 	c.Participating = new(quantity.ShareOf(turnout.Heads, roll.Heads))
-	if m.OwnersVote() {
+	if m.IsOwnersVote() {
 		c.ParticipatingArea = new(quantity.ShareOf(turnout.Area, roll.Area))
 	}
 }

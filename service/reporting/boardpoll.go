@@ -38,7 +38,7 @@ func (s *Service) newBoardPoll(caller model.Caller, p *projects.RunningPoll) *Bo
 // sealing is blocked (暂缓封存) for a reason other than an outage.
 func (s *Service) listPollActions(caller model.Caller, p *projects.RunningPoll) []string {
 	actions := []string{}
-	if !caller.Role.May(model.ConductMotions) || isHeldGravely(p) {
+	if !caller.Role.May(model.ConductMotions) || isHeldBeyondOutage(p) {
 		return actions
 	}
 	allowed := s.Voting.Allowed(caller, p.Motion)
@@ -62,8 +62,8 @@ func (s *Service) listPollActions(caller model.Caller, p *projects.RunningPoll) 
 	return actions
 }
 
-// isHeldGravely reports whether the sealing of a poll's result is blocked (暂缓封存) for a reason other than a service
+// isHeldBeyondOutage reports whether the sealing of a poll's result is blocked (暂缓封存) for a reason other than a service
 // outage.
-func isHeldGravely(p *projects.RunningPoll) bool {
+func isHeldBeyondOutage(p *projects.RunningPoll) bool {
 	return p.HoldReason != "" && p.HoldReason != model.HoldOutage
 }

@@ -16,7 +16,8 @@ import (
 
 // WriteBoard writes the progress of the estates and lifts of an area, or of one renewal zone (片区) in it, as the table
 // for the weekly meeting (进展表). form selects a PDF or a workbook, which has additional worksheets with the details.
-func (s *Service) WriteBoard(ctx context.Context, caller model.Caller, f BoardFilter, form Form, w io.Writer) error {
+func (s *Service) WriteBoard(ctx context.Context, caller model.Caller, f BoardFilter, form ReportFormat,
+	w io.Writer) error {
 	estates, err := s.ReadEstateBoard(ctx, caller, f)
 	if err != nil {
 		return err

@@ -105,7 +105,7 @@ func (s *Service) addDoubted(ctx context.Context, rows []*BoardRow) error {
 			sealed = append(sealed, row.sealed...)
 		}
 	}
-	turned, err := s.Voting.ListTurnedByStaff(s.DB.Read(ctx), sealed)
+	turned, err := s.Voting.ListChangedByStaffEntries(s.DB.Read(ctx), sealed)
 	for _, row := range rows {
 		for _, m := range row.sealed {
 			if slices.Contains(turned, m.ID) {
@@ -239,7 +239,7 @@ func (r *BoardRow) setLiftConsent(state lifts.VotedState) {
 // agreement is in force or the lift is settled. The progress board adds it to the amount asked, so that the first
 // home's payment does not show as 100 %.
 func (w *LiftWay) sumUnsigned() quantity.Fen {
-	if w.State.Binding() != nil || w.Facts.Money.SettledOn != "" {
+	if w.State.VersionInForce() != nil || w.Facts.Money.SettledOn != "" {
 		return 0
 	}
 	var sum quantity.Fen

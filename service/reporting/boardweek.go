@@ -113,7 +113,7 @@ func (w *week) listVoteChanges(m *model.Motion, kind string) []string {
 	}
 	switch {
 	case !w.includes(m.SealedAt):
-	case m.OwnersVote():
+	case m.IsOwnersVote():
 		changes = append(changes, kind+"已封存")
 	default:
 		changes = append(changes, kind+"已出结果")

@@ -59,7 +59,7 @@ func (s *Service) readVoteChecklist(ctx context.Context, m *model.Motion) (way.C
 	if m.Stage == model.StageDraft {
 		return nil, nil
 	}
-	work, err := s.Voting.ReadWork(ctx, m)
+	work, err := s.Voting.ReadChecklistFacts(ctx, m)
 	if err != nil {
 		return nil, err
 	}
@@ -92,13 +92,13 @@ func (s *Service) ListSealWarnings(ctx context.Context, m *model.Motion) (voting
 	if err != nil {
 		return check, err
 	}
-	unserved, err := s.Voting.CheckService(ctx, m)
+	unserved, err := s.Voting.WarnOfUndelivered(ctx, m)
 	if err != nil {
 		return check, err
 	}
 	doubted, err := s.Doubts.CheckSeal(ctx, m)
 	check.Matters = slices.Concat(doubted, check.Matters, others, unserved)
-	if !m.OwnersVote() {
+	if !m.IsOwnersVote() {
 		check = check.ForPoll()
 	}
 	return check, err

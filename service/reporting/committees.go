@@ -42,7 +42,7 @@ AND scope_type = 'estate' AND (subject IN @subjects OR method = 'assembly')) x) 
 // addCommitteeWork adds to today's tasks the tasks and deadlines for founding and running owners' committees, and for
 // property management.
 func (s *Service) addCommitteeWork(ctx context.Context, caller model.Caller, t *Today) error {
-	if !caller.Role.May(model.SettleKeeping) {
+	if !caller.Role.May(model.RecordManagement) {
 		return nil
 	}
 	var estates []model.Estate

@@ -118,7 +118,7 @@ func (s *Service) computeMotions(ctx context.Context, ids []string, byID map[str
 			Stage: m.Stage, OpensAt: m.OpensAt, CountUntil: m.CountUntil, Turnout: sortDays(c.days), Hold: m.HoldReason,
 			Question: questionKey(m),
 		}
-		if err := s.judgeShortfall(ctx, m, f); err != nil {
+		if err := s.addShortfall(ctx, m, f); err != nil {
 			return err
 		}
 		byID[m.ID] = &figures{Area: m.AreaCode, Motion: f}
@@ -168,9 +168,9 @@ func countVoters(db *gorm.DB, motionIDs []string) (map[string]*voterCounts, erro
 	return counts, rows.Err()
 }
 
-// judgeShortfall fills in how many voters and how much area a motion lacks for its quorum. For a sealed motion (封存) it
+// addShortfall fills in how many voters and how much area a motion lacks for its quorum. For a sealed motion (封存) it
 // also adds the outcome, the votes in favour and, for a yes-or-no motion, what was lacking to pass.
-func (s *Service) judgeShortfall(ctx context.Context, m *model.Motion, f *motionFigures) error {
+func (s *Service) addShortfall(ctx context.Context, m *model.Motion, f *motionFigures) error {
 	if m.SealedAt == nil {
 		short := m.Rule().Decide(vote.Totals{Roll: f.Roll, Abstain: f.Part}).Shortfall
 		f.Quorum = vote.Count{Heads: short.QuorumHeads, Area: short.QuorumArea}

@@ -22,9 +22,9 @@ WHERE d.area_code = a.code AND d.day = ?) ORDER BY a.code LIMIT 200`
 	daysOf = "SELECT * FROM overview_days WHERE area_code = ? AND day >= ? AND day <= ? ORDER BY day LIMIT 400"
 )
 
-// KeepDay stores the current overview statistics (总览) of each area as its snapshot for the previous day, unless it
-// already has one. Any replica may run it; the first snapshot stored for an area and day wins.
-func (s *Service) KeepDay(ctx context.Context) error {
+// SaveDailySnapshots stores the current overview statistics (总览) of each area as its snapshot for the previous day,
+// unless it already has one. Any replica may run it; the first snapshot stored for an area and day wins.
+func (s *Service) SaveDailySnapshots(ctx context.Context) error {
 	day := quantity.DateOf(s.Now()).AddDays(-1)
 	s.daily.Lock()
 	defer s.daily.Unlock()
@@ -56,7 +56,7 @@ func (s *Service) saveDay(ctx context.Context, area string, day quantity.Date) e
 	if err != nil {
 		return err
 	}
-	return s.KeepSums(ctx, area, day, new(sumFigures(all, s.Now())))
+	return s.SaveSums(ctx, area, day, new(sumFigures(all, s.Now())))
 }
 
 // storedDay is the JSON content of a daily snapshot's row in overview_days.
@@ -65,8 +65,8 @@ type storedDay struct {
 	AllAgreement bool // false in rows written by 0.1.0, whose approval counts leave out assemblies and votes with options
 }
 
-// KeepSums stores sums as the snapshot of an area's overview statistics (总览) for a day, unless one is already stored.
-func (s *Service) KeepSums(ctx context.Context, area string, day quantity.Date, sums *Sums) error {
+// SaveSums stores sums as the snapshot of an area's overview statistics (总览) for a day, unless one is already stored.
+func (s *Service) SaveSums(ctx context.Context, area string, day quantity.Date, sums *Sums) error {
 	text, err := json.Marshal(storedDay{Sums: *sums, AllAgreement: true})
 	if err != nil {
 		return fmt.Errorf("keep the day of area %s: %w", area, err)
@@ -115,10 +115,10 @@ func (s *Service) Days(ctx context.Context, area string, from, until quantity.Da
 // addOmittedAgreement repairs an old daily snapshot, whose votes in favour left out owners' assemblies (业主大会) and votes
 // with options. It adds those of such votes that were sealed by the given time. An estate may have moved into the area
 // since, so the sum is capped at the number who took part.
-func (s *Stage) addOmittedAgreement(all []*figures, at time.Time) {
+func (s *StageTotals) addOmittedAgreement(all []*figures, at time.Time) {
 	for _, f := range all {
 		if m := f.Motion; m != nil && m.Agree != nil && m.ToPass == nil && !m.SealedAt.After(at) {
-			s.addStage(Stage{Agree: m.Agree})
+			s.addStage(StageTotals{Agree: m.Agree})
 			*s.Agree = vote.Count{Heads: min(s.Agree.Heads, s.Part.Heads), Area: min(s.Agree.Area, s.Part.Area)}
 		}
 	}

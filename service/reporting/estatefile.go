@@ -98,11 +98,12 @@ func (s *Service) papersOf(ctx context.Context, caller model.Caller, at *Estate)
 		{name: "06-资金台账.xlsx", says: "资金汇总", write: s.writeDated(ctx, caller, document.ReportBook, money)},
 		s.ledgerOf(ctx, caller, at),
 		{name: "07-诉求统计.xlsx", says: "诉求统计（按分类）", write: func(w io.Writer) error {
-			return s.Complaints.FiguresSheet(ctx, caller, complaints.Filter{EstateID: at.ID}, complaints.ByCategory, w)
+			return s.Complaints.WriteStatistics(ctx, caller, complaints.Filter{EstateID: at.ID}, complaints.ByCategory, w)
 		}},
 	}
 	for _, listPapers := range []func(context.Context, model.Caller, *Estate) ([]paper, error){
-		s.resultsOf, s.textsOf, s.statementsOf, s.agreementsOf, s.worksOf, s.schemesOf, s.surveysOf, s.outsideRecordsOf,
+		s.resultsOf, s.listNoticePapers, s.statementsOf, s.agreementsOf, s.listProjectPapers, s.schemesOf, s.surveysOf,
+		s.outsideRecordsOf,
 	} {
 		some, err := listPapers(ctx, caller, at)
 		if err != nil {
@@ -124,9 +125,9 @@ func (s *Service) listOf(ctx context.Context, caller model.Caller, at *Estate, l
 // mostWorks is the maximum number of projects in an estate's archive (一小区一档).
 const mostWorks = 100
 
-// worksOf returns the project documents of an estate's archive: the project ledger, and the acceptance report and
-// handover record of each project that has been inspected.
-func (s *Service) worksOf(ctx context.Context, caller model.Caller, at *Estate) ([]paper, error) {
+// listProjectPapers returns the project documents of an estate's archive: the project ledger, and the acceptance report
+// and handover record of each project that has been inspected.
+func (s *Service) listProjectPapers(ctx context.Context, caller model.Caller, at *Estate) ([]paper, error) {
 	f := projects.Filter{EstateID: at.ID}
 	views, _, err := s.Projects.List(ctx, caller, f, 0, mostWorks)
 	if err != nil || len(views) == 0 {
@@ -136,7 +137,7 @@ func (s *Service) worksOf(ctx context.Context, caller model.Caller, at *Estate) 
 		write: func(w io.Writer) error { return s.Projects.Export(ctx, caller, f, w) }}}
 	for i := range views {
 		v := &views[i]
-		if !v.Accepted() {
+		if !v.HasInspection() {
 			continue
 		}
 		name := fmt.Sprintf("08-工程验收/%02d-", i+1)
@@ -224,7 +225,7 @@ func (s *Service) resultsOf(ctx context.Context, caller model.Caller, at *Estate
 	for i, m := range sealed {
 		name := fmt.Sprintf("03-表决结果/%02d-%s.pdf", i+1, fileName(m.Masked().Title))
 		out = append(out, paper{name: name, says: "结果公告：" + m.Masked().Title, on: quantity.DateOf(*m.SealedAt),
-			write: func(w io.Writer) error { return s.Voting.Announce(ctx, caller, m.ID, w) }})
+			write: func(w io.Writer) error { return s.Voting.WriteResultAnnouncement(ctx, caller, m.ID, w) }})
 	}
 	return out, nil
 }

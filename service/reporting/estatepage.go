@@ -10,8 +10,8 @@ import (
 	"gongdi/service/funds"
 )
 
-// MostOfEstate is the maximum number of votes, of notices and of cases that an estate's page lists.
-const MostOfEstate = 200
+// MaxItemsOnEstatePage is the maximum number of votes, of notices and of cases that an estate's page lists.
+const MaxItemsOnEstatePage = 200
 
 // EstateAffairs holds the votes, notices, lifts and money shown on an estate's page.
 type EstateAffairs struct {
@@ -60,7 +60,7 @@ WHERE b.estate_id = @estate ORDER BY b.sort_key, u.label, l.id`
 func (s *Service) ReadAffairs(ctx context.Context, at *Estate) (*EstateAffairs, error) {
 	var a EstateAffairs
 	var done []EstateLift
-	values := map[string]any{"estate": at.ID, "area": at.AreaCode, "most": MostOfEstate}
+	values := map[string]any{"estate": at.ID, "area": at.AreaCode, "most": MaxItemsOnEstatePage}
 	for query, into := range map[string]any{motionsOnPage: &a.Motions, noticesOnPage: &a.Notices,
 		liftsOnPage: &a.Lifts, liftStepsOnPage: &done, liftLedgersOnPage: &a.Money} {
 		if err := s.DB.Read(ctx).Raw(query, values).Scan(into).Error; err != nil {

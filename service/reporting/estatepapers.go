@@ -32,9 +32,9 @@ OR n.audience_type = 'unit' AND n.audience_id IN (SELECT u.id FROM units u WHERE
 `
 )
 
-// textsOf returns every published version of an estate's notices for its archive, as HTML pages that any browser can
-// show and print.
-func (s *Service) textsOf(ctx context.Context, _ model.Caller, at *Estate) ([]paper, error) {
+// listNoticePapers returns every published version of an estate's notices for its archive, as HTML pages that any
+// browser can show and print.
+func (s *Service) listNoticePapers(ctx context.Context, _ model.Caller, at *Estate) ([]paper, error) {
 	var rows []struct {
 		model.NoticeVersion
 		AudienceLabel string
@@ -118,7 +118,7 @@ const mostEntries = 100_000
 // ledgerOf returns the archive document that lists every booked ledger entry of an estate and its lifts.
 func (s *Service) ledgerOf(ctx context.Context, caller model.Caller, at *Estate) paper {
 	return paper{name: "06-资金台账/收支明细.xlsx", says: "收支台账", write: func(w io.Writer) error {
-		list, err := s.Funds.LedgerPaper(ctx, caller, funds.Filter{Area: at.AreaCode, EstateID: at.ID}, nil, mostEntries)
+		list, err := s.Funds.BuildLedgerList(ctx, caller, funds.Filter{Area: at.AreaCode, EstateID: at.ID}, nil, mostEntries)
 		if err != nil {
 			return err
 		}

@@ -21,8 +21,8 @@ import (
 	"gongdi/service/jobs"
 )
 
-// Offer registers the export of an estate's archive (一小区一档) with the jobs service.
-func (s *Service) Offer(to *jobs.Service) {
+// RegisterExport registers the export of an estate's archive (一小区一档) with the jobs service.
+func (s *Service) RegisterExport(to *jobs.Service) {
 	to.Register("estate_file", jobs.Kind{Right: model.ExportDossier, Check: s.checkEstateFile, Make: s.estateFile})
 }
 
@@ -31,14 +31,14 @@ func (s *Service) Offer(to *jobs.Service) {
 const withoutPersonal = "without_personal"
 
 func (s *Service) checkEstateFile(ctx context.Context, j jobs.Job) error {
-	if err := j.Among(withoutPersonal); err != nil {
+	if err := j.CheckOptions(withoutPersonal); err != nil {
 		return err
 	}
 	if !slices.Contains([]string{"", "true", "false"}, j.Params.Options[withoutPersonal]) {
 		return fault.InvalidField("body.options."+withoutPersonal, "应为布尔值")
 	}
 	_, err := s.Estate(ctx, j.Caller, j.Params.ID)
-	return jobs.Unseen(err)
+	return jobs.NotFoundToInvalidID(err)
 }
 
 // A paper is one file of an estate's archive (一小区一档): an upload, or a document that is generated while the archive is
@@ -134,7 +134,7 @@ func (s *Service) addPaper(ctx context.Context, a *archive, p paper) error {
 	if p.upload != nil {
 		_, content, err := s.Files.Content(ctx, model.About{Type: p.upload.AboutType, ID: p.upload.AboutID}, p.upload.ID)
 		switch {
-		case errors.Is(err, fs.ErrNotExist), errors.Is(err, vault.ErrTorn), errors.Is(err, fault.ErrNotFound):
+		case errors.Is(err, fs.ErrNotExist), errors.Is(err, vault.ErrDamaged), errors.Is(err, fault.ErrNotFound):
 			p.whyNot = "文件已丢失、损坏或刚被删除，请联系系统管理员"
 		case err != nil:
 			return err

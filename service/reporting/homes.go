@@ -18,7 +18,7 @@ func (s *Service) searchHomes(ctx context.Context, caller model.Caller, q Query)
 		where += " AND e.id = ?"
 		args = append(args, q.EstateID)
 	}
-	visible := gorm.Expr(registry.Living+" AND ?", access.GridBuilding(caller, "p.building_id"))
+	visible := gorm.Expr(registry.NotRetired+" AND ?", access.GridBuilding(caller, "p.building_id"))
 	found, err := registry.SearchHomes(ctx, s.DB, registry.HomeSearch{
 		Door: q.typed, Estates: gorm.Expr(where, args...), Limit: q.Offset + q.Limit,
 		Among: func([]string) clause.Expr { return visible },

@@ -40,7 +40,8 @@ type probe struct {
 
 // PlanHomeScreen finds out, with one SQL statement, which sections of a resident's home screen may have content. ties
 // are the resident's bindings to homes (绑定), as returned by BindingsOf.
-func (s *Service) PlanHomeScreen(ctx context.Context, residentID string, ties []binding.Bound) (*HomeScreen, error) {
+func (s *Service) PlanHomeScreen(ctx context.Context, residentID string,
+	ties []binding.BindingView) (*HomeScreen, error) {
 	screen := &HomeScreen{}
 	var homes []string
 	for _, tie := range ties {
@@ -72,7 +73,7 @@ func (s *Service) PlanHomeScreen(ctx context.Context, residentID string, ties []
 	return screen, nil
 }
 
-func (h *HomeScreen) addHome(tie binding.Bound) {
+func (h *HomeScreen) addHome(tie binding.BindingView) {
 	if !slices.Contains(h.Estates, tie.EstateID) {
 		h.Estates = append(h.Estates, tie.EstateID)
 	}

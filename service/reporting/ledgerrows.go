@@ -25,7 +25,7 @@ func (l *ledgerRows) add(label, unit string, figure any) {
 func newLedgerRows(ledger *projects.Statistics) *ledgerRows {
 	l := &ledgerRows{}
 	l.addInvested(ledger)
-	for i, h := range projects.Headings {
+	for i, h := range projects.WorksCategories {
 		var done any = quantity.Amount{Hundredths: ledger.Done[i], Unit: h.Unit}
 		if n := ledger.Unmeasured[i]; n > 0 {
 			l.note += fmt.Sprintf("%s有 %d 项已完工的内容完成量未填。", h.Label, n)
@@ -43,7 +43,7 @@ func newLedgerRows(ledger *projects.Statistics) *ledgerRows {
 func newUnknownRows() *ledgerRows {
 	l := &ledgerRows{}
 	l.add("完成投资", "元", "—")
-	for _, h := range projects.Headings {
+	for _, h := range projects.WorksCategories {
 		l.add(h.Label, h.Unit, "—")
 	}
 	return l

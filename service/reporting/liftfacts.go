@@ -126,7 +126,7 @@ func newLiftFacts(state *lifts.State) *lift.Facts {
 	}
 	addOutsideFacts(f, state)
 	a := &f.Agreement
-	a.InForce = state.Binding() != nil
+	a.InForce = state.VersionInForce() != nil
 	for i := range state.Homes {
 		h := &state.Homes[i]
 		if h.Lacks(model.LiftAgreement) || h.Lacks(model.LiftConsent) {
@@ -161,7 +161,7 @@ func addOutsideFacts(f *lift.Facts, state *lifts.State) {
 	}
 	if r := state.Record; r != nil {
 		f.IsVoteOutside = true
-		f.AwaitsOldSheets = state.AwaitsOldSheets()
+		f.AwaitsOldSheets = state.AwaitsPaperSignatures()
 		f.Vote = way.Vote{Title: r.Cite(), State: statesOfRecords[state.Verdict], PublishedOn: r.BeganOn,
 			SealedOn: r.EndedOn, ResultPosted: true}
 	}
@@ -188,10 +188,10 @@ func (s *Service) addLiftRecords(db *gorm.DB, ids []string, ways map[string]*Lif
 		addPublicity(&ways[n.AboutID].Facts.Publicity, ways[n.AboutID].State.Plan, n)
 	}
 	for _, row := range r.revisions {
-		ways[row.PlanID].Facts.Revision = lift.Check{row.StaffID}
+		ways[row.PlanID].Facts.Revision = lift.PendingCheck{row.StaffID}
 	}
 	for _, row := range r.withdrawals {
-		ways[row.PlanID].Facts.Withdrawal = lift.Check{row.StaffID}
+		ways[row.PlanID].Facts.Withdrawal = lift.PendingCheck{row.StaffID}
 	}
 	if s.Funds.Lifts.ObjectionsPass {
 		return nil

@@ -205,7 +205,7 @@ func (s *Service) findLiftWays(db *gorm.DB, variants []LiftVariant) ([]LiftWay, 
 func findLeadingVariants(facts []*lift.Facts) map[string]*lift.Facts {
 	leading := map[string]*lift.Facts{}
 	for _, f := range facts {
-		if first := leading[f.UnitID]; first == nil || first.WithdrawnOn != "" || lift.Leads(f, first) {
+		if first := leading[f.UnitID]; first == nil || first.WithdrawnOn != "" || lift.TakesPrecedence(f, first) {
 			leading[f.UnitID] = f
 		}
 	}

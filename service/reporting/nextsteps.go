@@ -72,7 +72,7 @@ func (s *Service) addNextSteps(ctx context.Context, caller model.Caller, t *Toda
 // once.
 func isOnBoardStep(w *projects.EstateWay) bool {
 	if w.Poll != nil && w.Poll.ID == w.Next.TargetID {
-		return !isHeldGravely(w.Poll)
+		return !isHeldBeyondOutage(w.Poll)
 	}
 	if w.Survey != nil && w.Survey.Survey.ID == w.Next.TargetID {
 		return awaitsPosting(w.Survey.Survey)

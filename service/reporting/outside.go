@@ -15,16 +15,16 @@ import (
 func (s *Service) ListOutsideRecords(ctx context.Context, estateID string) (outside.Records, error) {
 	all, err := outside.ListInEstate(s.DB.Read(ctx), estateID)
 	for i := range all { // There are only a few, so each is checked separately.
-		if err := s.WeighRecord(ctx, &all[i]); err != nil {
+		if err := s.MarkOutranked(ctx, &all[i]); err != nil {
 			return nil, err
 		}
 	}
 	return all, err
 }
 
-// WeighRecord sets IsOutranked on a confirmed record of an offline vote, survey or publicity period (线下登记). The flag
+// MarkOutranked sets IsOutranked on a confirmed record of an offline vote, survey or publicity period (线下登记). The flag
 // says that another vote, survey or record supersedes it.
-func (s *Service) WeighRecord(ctx context.Context, record *outside.Record) (err error) {
+func (s *Service) MarkOutranked(ctx context.Context, record *outside.Record) (err error) {
 	if record.Status != model.EndingEffective {
 		return nil
 	}

@@ -38,15 +38,15 @@ type Street struct {
 // Sums holds the totals of an area's overview (总览): votes, cases, money and renewal progress. They are also stored in
 // the daily snapshot.
 type Sums struct {
-	Open   Stage // motions that are open for voting or being counted
-	Sealed Stage
+	Open   StageTotals // motions that are open for voting or being counted
+	Sealed StageTotals
 	Cases  []Cases // by department, with the total last
 	Money  []Money // by source, with the total last
 	Done   Progress
 }
 
-// Stage holds the overview's totals of either the running motions or the sealed ones (封存).
-type Stage struct {
+// StageTotals holds the overview's totals of either the running motions or the sealed ones (封存).
+type StageTotals struct {
 	Motions             int64
 	Roll, Reached, Part vote.Count
 	Agree               *vote.Count // nil for motions that are not sealed
@@ -249,14 +249,14 @@ func (s *Sums) withTotals() Sums {
 	return sums
 }
 
-func (s *Stage) addMotion(m *motionFigures) {
-	s.addStage(Stage{Motions: 1, Roll: m.Roll, Reached: m.Reached, Part: m.Part, Agree: m.Agree})
+func (s *StageTotals) addMotion(m *motionFigures) {
+	s.addStage(StageTotals{Motions: 1, Roll: m.Roll, Reached: m.Reached, Part: m.Part, Agree: m.Agree})
 	if m.Outcome == string(vote.Passed) && m.Caveat == "" {
 		s.Passed++
 	}
 }
 
-func (s *Stage) addStage(o Stage) {
+func (s *StageTotals) addStage(o StageTotals) {
 	s.Motions, s.Passed = s.Motions+o.Motions, s.Passed+o.Passed
 	s.Roll, s.Reached, s.Part = s.Roll.Add(o.Roll), s.Reached.Add(o.Reached), s.Part.Add(o.Part)
 	if o.Agree != nil {

@@ -22,13 +22,13 @@ import (
 	"gongdi/service/waiting/answercount"
 )
 
-// Form is the file format of a report.
-type Form string
+// ReportFormat is the file format of a report.
+type ReportFormat string
 
 // The file formats of a report.
 const (
-	AsPDF  Form = "pdf"
-	AsBook Form = "xlsx"
+	AsPDF  ReportFormat = "pdf"
+	AsBook ReportFormat = "xlsx"
 )
 
 // Month is a calendar month in the form "2026-11".
@@ -78,7 +78,7 @@ func workHeads(names ...string) []document.WorkHead {
 
 // recordReport records a report's export in the audit log, and returns the time and author to print on it.
 func (s *Service) recordReport(ctx context.Context, caller model.Caller, verb, area, about string,
-	form Form) (model.Provenance, error) {
+	form ReportFormat) (model.Provenance, error) {
 	from, err := s.newProvenance(ctx, caller)
 	if err != nil {
 		return from, err
@@ -89,7 +89,7 @@ func (s *Service) recordReport(ctx context.Context, caller model.Caller, verb, a
 // writeReport sets a report's time and author, records the export in the audit log, and writes the report in the given
 // format.
 func (s *Service) writeReport(ctx context.Context, caller model.Caller, verb, area, about string, r document.Report,
-	form Form, w io.Writer) error {
+	form ReportFormat, w io.Writer) error {
 	var err error
 	if r.From, err = s.recordReport(ctx, caller, verb, area, about, form); err != nil {
 		return err
@@ -140,10 +140,11 @@ func (s *Service) countStock(ctx context.Context, area string, all []*figures, m
 	return rows, nil
 }
 
-// Monthly writes an area's monthly statistics under the headings of the national statistics (住建月报). Quantities of works
-// are the project ledger's current totals. Monthly quantities are not available: the ledger stores none, and progress
-// reports give only a project's overall percentage (形象进度).
-func (s *Service) Monthly(ctx context.Context, caller model.Caller, area model.Area, month Month, form Form,
+// WriteMonthly writes an area's monthly statistics under the headings of the national statistics (住建月报). Quantities of
+// works are the project ledger's current totals. Monthly quantities are not available: the ledger stores none, and
+// progress reports give only a project's overall percentage (形象进度).
+func (s *Service) WriteMonthly(ctx context.Context, caller model.Caller, area model.Area, month Month,
+	form ReportFormat,
 	w io.Writer) error {
 	present, err := s.readFigures(ctx, area.Code)
 	if err != nil {
@@ -270,9 +271,10 @@ func (s *Service) addCollections(ctx context.Context, part *document.ReportPart,
 	return nil
 }
 
-// Bulletin writes the report on how each department handled the cases filed in a month (部门通报), from the complaints
-// service's statistics.
-func (s *Service) Bulletin(ctx context.Context, caller model.Caller, area model.Area, month Month, form Form,
+// WriteCaseBulletin writes the report on how each department handled the cases filed in a month (部门通报), from the
+// complaints service's statistics.
+func (s *Service) WriteCaseBulletin(ctx context.Context, caller model.Caller, area model.Area, month Month,
+	form ReportFormat,
 	w io.Writer) error {
 	everywhere := caller
 	everywhere.AreaCode = area.Code
@@ -309,9 +311,10 @@ func (s *Service) Bulletin(ctx context.Context, caller model.Caller, area model.
 		document.Report{Title: month.monthText() + "诉求办理情况通报", Scope: area.Name, Parts: []document.ReportPart{part}}, form, w)
 }
 
-// Consent writes the summary of an estate's polls and votes, motion by motion (意愿与表决汇总). Votes in favour are included
-// only for sealed motions.
-func (s *Service) Consent(ctx context.Context, caller model.Caller, at *Estate, form Form, w io.Writer) error {
+// WriteConsentSummary writes the summary of an estate's polls and votes, motion by motion (意愿与表决汇总). Votes in favour
+// are included only for sealed motions.
+func (s *Service) WriteConsentSummary(ctx context.Context, caller model.Caller, at *Estate, form ReportFormat,
+	w io.Writer) error {
 	report, err := s.consentReport(ctx, at)
 	if err != nil {
 		return err

@@ -22,7 +22,7 @@ var ErrNobodyToAsk = fault.New(fault.Invalid, "nobody_to_ask", "这个范围里�
 
 const homesWithoutBoundOwner = `SELECT p.id, p.label, p.unit_id, CONCAT(g.label, u.label) AS stairwell
 FROM properties p CROSS JOIN buildings g ON g.id = p.building_id CROSS JOIN units u ON u.id = p.unit_id
-WHERE p.estate_id = @estate AND ` + registry.Living + " AND " + registry.NotAccessory + `
+WHERE p.estate_id = @estate AND ` + registry.NotRetired + " AND " + registry.NotAccessory + `
 AND @building IN ('', g.label, g.id) AND @unit IN ('', u.label, u.id)
 AND p.id NOT IN (SELECT x.property_id FROM ` + registry.ActiveBindingsNow + ` x
   WHERE x.estate_id = @estate AND x.relation = 'owner')

@@ -20,7 +20,8 @@ import (
 
 // WriteRates writes the satisfaction rates of some estates of an area, with their total, as a report for the county. If
 // estateIDs is empty, it includes all estates whose residents have answered.
-func (s *Service) WriteRates(ctx context.Context, caller model.Caller, area model.Area, estateIDs []string, form Form,
+func (s *Service) WriteRates(ctx context.Context, caller model.Caller, area model.Area, estateIDs []string,
+	form ReportFormat,
 	w io.Writer) error {
 	var estates []Estate
 	const inOrder = estatesOnBoard + " ORDER BY e.area_code, e.name, e.id"

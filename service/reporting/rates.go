@@ -41,7 +41,7 @@ func addTurnout(c project.Consent, running []*model.Motion, turnouts map[string]
 			continue
 		}
 		c.Participating = turnouts[m.ID].Heads
-		if m.OwnersVote() {
+		if m.IsOwnersVote() {
 			c.RollArea = m.RollArea
 			c.ParticipatingArea = turnouts[m.ID].Area
 		}

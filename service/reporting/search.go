@@ -15,8 +15,8 @@ import (
 	"gongdi/service/support/access"
 )
 
-// ErrShort is returned when a search text has fewer than two characters.
-var ErrShort = fault.New(fault.Invalid, "search_too_short", "请至少输入两个字")
+// ErrQueryTooShort is returned when a search text has fewer than two characters.
+var ErrQueryTooShort = fault.New(fault.Invalid, "search_too_short", "请至少输入两个字")
 
 // Hit is one search result.
 type Hit struct {
@@ -69,7 +69,7 @@ type Query struct {
 func (s *Service) Search(ctx context.Context, caller model.Caller, q Query) (hits []Hit, more bool, _ error) {
 	q.typed = q.Words
 	if q.Words = strings.Join(strings.Fields(q.Words), ""); len([]rune(q.Words)) < 2 {
-		return nil, false, ErrShort.At("query.q", "至少两个字")
+		return nil, false, ErrQueryTooShort.At("query.q", "至少两个字")
 	}
 	kinds := []string{q.Kind}
 	if q.Kind == "" {

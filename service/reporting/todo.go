@@ -206,7 +206,7 @@ var workKinds = []workKind{
 		verificationNeeded},
 	{"bindings_unlisted", "已通过的产权人不在名册上，待更正名册", "/bindings?queue=unlisted", model.DecideBindings, homes +
 		fmt.Sprintf(atHome, "bindings",
-			registry.IsUnlisted("x")+" AND "+registry.Living+" AND NOT "+binding.AwaitsSecond("x"))},
+			registry.IsUnlisted("x")+" AND "+registry.NotRetired+" AND NOT "+binding.AwaitsSecond("x"))},
 	{"wrong_tries", "有人反复试填他人信息绑定房屋，请电话核实", "/wrong-tries", model.DecideBindings, homes +
 		fmt.Sprintf(atHome, "("+binding.GuessedHomes+")", "1 = 1")},
 	{"representations", "代表、监护等身份待审核", "/representations?status=pending", model.DecideBindings, homes +
@@ -229,14 +229,14 @@ var workKinds = []workKind{
 	{"lift_revisions", "加装电梯方案修改待复核", "/lift-plans", model.PlanLifts, liftsRevised},
 	{"lift_papers", "加装电梯纸质签名待复核", "/lift-plans", model.SignLifts, liftSheets},
 	{"lift_withdrawals", "加装电梯方案撤回待复核", "/lift-plans", model.PlanLifts, fmt.Sprintf(liftAccounts, withdrawalWaits)},
-	{"lifts_unsettled", "加装电梯待结算", "/lift-plans", model.KeepFunds, fmt.Sprintf(liftAccounts, settlementNeeded)},
+	{"lifts_unsettled", "加装电梯待结算", "/lift-plans", model.EnterFunds, fmt.Sprintf(liftAccounts, settlementNeeded)},
 	{"lift_settlements", "加装电梯结算待复核", "/lift-plans", model.CheckFunds, fmt.Sprintf(liftAccounts, settlementWaits)},
-	{"collection_refunds", "筹资余款待退还", "/collections", model.KeepFunds, collectionRefunds},
-	{"collections_paused", "筹资已暂停，待结束或继续", "/collections", model.KeepFunds, collectionsPaused},
-	{"collections_overdue", "筹资已过期限，待催缴或结束", "/collections", model.KeepFunds, collectionsOverdue},
-	{"collection_areas", "面积已更正，筹资金额待核对", "/collections", model.KeepFunds, collectionAreas},
-	{"offers", "居民自愿出资出力，待确认", "/pledges?offers=true", model.KeepFunds, offersWaiting},
-	{"said_paid", "居民说已交款，待查账、登记", "/pledges", model.KeepFunds, paymentsSaidPaid},
+	{"collection_refunds", "筹资余款待退还", "/collections", model.EnterFunds, collectionRefunds},
+	{"collections_paused", "筹资已暂停，待结束或继续", "/collections", model.EnterFunds, collectionsPaused},
+	{"collections_overdue", "筹资已过期限，待催缴或结束", "/collections", model.EnterFunds, collectionsOverdue},
+	{"collection_areas", "面积已更正，筹资金额待核对", "/collections", model.EnterFunds, collectionAreas},
+	{"offers", "居民自愿出资出力，待确认", "/pledges?offers=true", model.EnterFunds, offersWaiting},
+	{"said_paid", "居民说已交款，待查账、登记", "/pledges", model.EnterFunds, paymentsSaidPaid},
 	{"vouchers", "收支凭证待复核", "/receipts", model.CheckFunds, vouchersEntered},
 	{"pay_accounts", "收款账户待复核", "/ledger/accounts", model.CheckFunds, accountsNamed},
 }
@@ -284,7 +284,7 @@ func (s *Service) Todo(ctx context.Context, caller model.Caller) (*Today, error)
 	if err != nil {
 		return nil, err
 	}
-	if err := s.sortDoubts(ctx, r); err != nil {
+	if err := s.splitDoubts(ctx, r); err != nil {
 		return nil, err
 	}
 	jobs, err := s.listJobs(ctx, caller, s.newParameters(r))
@@ -371,7 +371,7 @@ func (s *Service) listJobs(ctx context.Context, caller model.Caller, values map[
 	}
 	checks := contentWork
 	if caller.Role.May(model.CheckContent) {
-		if _, checks.Count, err = s.Safety.Checks(ctx, caller, safety.Listing{}); err != nil {
+		if _, checks.Count, err = s.Safety.Checks(ctx, caller, safety.CheckFilter{}); err != nil {
 			return nil, err
 		}
 	}

@@ -31,8 +31,8 @@ AND (x.kind <> '` + outside.KindRecorded + `' OR @role = 'street'
   OR x.requested_by IN (SELECT id FROM staff WHERE role = 'street'))`
 )
 
-// linkedAccounts selects the staff accounts that identity.OtherThan treats as the same person: those linked to the same
-// WeChat user.
+// linkedAccounts selects the staff accounts that identity.CheckDifferentPerson treats as the same person: those linked
+// to the same WeChat user.
 const linkedAccounts = `SELECT e.staff_id FROM staff_wechat c
 JOIN staff_wechat e ON e.app_id = c.app_id AND e.open_id = c.open_id WHERE c.staff_id = ?`
 
@@ -77,9 +77,9 @@ func (s *Service) newParameters(r *reader) map[string]any {
 	return values
 }
 
-// sortDoubts splits the area's open disputed ballots and signatures (待核实) into those that the user may rule on and
+// splitDoubts splits the area's open disputed ballots and signatures (待核实) into those that the user may rule on and
 // those that the user may not, and stores both in r.
-func (s *Service) sortDoubts(ctx context.Context, r *reader) error {
+func (s *Service) splitDoubts(ctx context.Context, r *reader) error {
 	if !r.Role.May(model.CheckPaper) {
 		return nil
 	}

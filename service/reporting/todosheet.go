@@ -62,8 +62,8 @@ var (
 // door-to-door order, and each building starts a new page.
 func (s *Service) TodoSheet(ctx context.Context, caller model.Caller, at *Estate, building string, w io.Writer) error {
 	list := &worklist{only: building}
-	for _, gather := range []func(context.Context, model.Caller, *Estate, *worklist) error{s.doorsTo, s.homesTo,
-		s.casesTo} {
+	for _, gather := range []func(context.Context, model.Caller, *Estate, *worklist) error{s.addDoorTasks, s.addHomeTasks,
+		s.addCaseTasks} {
 		if err := gather(ctx, caller, at, list); err != nil {
 			return err
 		}
@@ -87,7 +87,7 @@ AND (count_until > ? OR hold_reason <> '') ORDER BY closes_at, id`
 	pageOfCases = 500
 )
 
-func (s *Service) doorsTo(ctx context.Context, caller model.Caller, at *Estate, list *worklist) error {
+func (s *Service) addDoorTasks(ctx context.Context, caller model.Caller, at *Estate, list *worklist) error {
 	if !caller.Role.May(model.ReadVoters) {
 		return nil
 	}
@@ -143,7 +143,7 @@ func (s *Service) doorsOf(ctx context.Context, r *reader, m *model.Motion, kind 
 		for _, d := range doors {
 			ids = append(ids, d.ID)
 		}
-		reached, err := s.Voting.Doors.ReachedOf(ctx, m.ID, ids)
+		reached, err := s.Voting.Doors.ReadDoorRecords(ctx, m.ID, ids)
 		if err != nil {
 			return err
 		}
@@ -207,7 +207,7 @@ JOIN buildings b ON b.id = p.building_id WHERE p.estate_id = ? AND x.status NOT 
 'unsettled') AND x.due_on <= ? ORDER BY b.sort_key, p.sort_key, x.id`},
 }
 
-func (s *Service) homesTo(ctx context.Context, caller model.Caller, at *Estate, list *worklist) error {
+func (s *Service) addHomeTasks(ctx context.Context, caller model.Caller, at *Estate, list *worklist) error {
 	today := quantity.DateOf(s.Now())
 	for _, k := range homeWork {
 		if !caller.Role.May(k.right) {
@@ -238,7 +238,7 @@ func (s *Service) homesTo(ctx context.Context, caller model.Caller, at *Estate, 
 
 const categoryLabels = "SELECT code, label FROM complaint_categories ORDER BY valid_from"
 
-func (s *Service) casesTo(ctx context.Context, caller model.Caller, at *Estate, list *worklist) error {
+func (s *Service) addCaseTasks(ctx context.Context, caller model.Caller, at *Estate, list *worklist) error {
 	if !caller.Role.May(model.ReadComplaints) {
 		return nil
 	}

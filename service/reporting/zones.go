@@ -11,7 +11,7 @@ var zoneWork = Job{Code: "zone_payments", Label: "片区支付进度待填写", 
 // addZonePayments adds to today's tasks each renewal zone (片区) whose shared budget has an unknown or outdated payment
 // progress (支付进度), if the caller may update it.
 func (s *Service) addZonePayments(ctx context.Context, caller model.Caller, t *Today) error {
-	if !caller.Role.May(model.KeepProjects) {
+	if !caller.Role.May(model.EditProjects) {
 		return nil
 	}
 	zones, err := s.Projects.ListSharedZones(ctx, caller.AreaCode)

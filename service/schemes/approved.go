@@ -33,7 +33,7 @@ func Covers(tx *gorm.DB, m *model.Motion, estateID string, scope model.ScopeType
 			return false, fmt.Errorf("find the building of unit %s: %w", unit, err)
 		}
 	}
-	return m.Asks(estateID, building, unit), nil
+	return m.HasScope(estateID, building, unit), nil
 }
 
 func verdictOf(tx *gorm.DB, key *evidence.Key, row *model.Scheme, version int,

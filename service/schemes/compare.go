@@ -79,7 +79,7 @@ func (v *Version) findLine(code string) *model.SchemeLine {
 }
 
 // Warning reports that a scheme version funds improvement works (Early) while safety or underground works (Open) are
-// unresolved. It is the result of scheme.Order, with the works' names.
+// unresolved. It is the result of scheme.CheckPriority, with the works' names.
 type Warning struct {
 	Early  []string
 	Open   []OpenContent
@@ -94,7 +94,7 @@ type OpenContent struct {
 
 // Words returns the warning as Chinese text for display.
 func (w *Warning) Words() string {
-	words := map[scheme.Cause]string{scheme.Unsaid: "未摸底", scheme.IsDeferred: "暂缓", scheme.WithoutMoney: "未安排资金"}
+	words := map[scheme.Cause]string{scheme.NotAssessed: "未摸底", scheme.IsDeferred: "暂缓", scheme.WithoutMoney: "未安排资金"}
 	text := "提升类内容（" + joinNames(w.Early) + "）已安排资金，而下列房屋安全、地下管线内容尚未落实："
 	for i, o := range w.Open {
 		if i > 0 {
@@ -138,7 +138,7 @@ func (s *Service) WarningOn(ctx context.Context, v *Version) (*Warning, error) {
 	if err != nil {
 		return nil, err
 	}
-	found := scheme.Order(entries, v.toBudget(), beside...)
+	found := scheme.CheckPriority(entries, v.toBudget(), beside...)
 	if found == nil {
 		return nil, nil
 	}
@@ -200,7 +200,7 @@ func surroundingBudgets(db *gorm.DB, v *Version) ([]scheme.Budget, error) {
 // SuggestionOnScheme is a resident's suggestion (意见建议) on a scheme. AdoptedIn is the first version published after the
 // suggestion was adopted, or 0 if there is none yet.
 type SuggestionOnScheme struct {
-	notices.Suggested
+	notices.SuggestionView
 	On, AdoptedIn int // version numbers: the one commented on, and the one that adopted the suggestion
 }
 
@@ -217,7 +217,7 @@ func (s *Service) Suggestions(ctx context.Context, id, residentID string) ([]Sug
 	}
 	out := make([]SuggestionOnScheme, 0, len(rows))
 	for _, g := range rows {
-		h := SuggestionOnScheme{Suggested: g.Suggested, On: g.About}
+		h := SuggestionOnScheme{SuggestionView: g.SuggestionView, On: g.About}
 		if g.Status == model.SuggestionAdopted {
 			at := slices.IndexFunc(versions, func(v model.SchemeVersion) bool { return v.PublishedAt.After(*g.AnsweredAt) })
 			if at >= 0 {

@@ -36,7 +36,7 @@ func (s *Service) composeVersion(tx *gorm.DB, caller model.Caller, row model.Sch
 		StartsOn: d.StartsOn, EndsOn: d.EndsOn, Drawings: append([]model.SchemeDrawing{}, d.Drawings...), Reason: d.Reason,
 		CreatedBy: caller.ID, CreatedAt: s.Now(),
 	}}
-	offered, err := wordsOf(tx, row.AreaCode, before)
+	offered, err := listAllowedLines(tx, row.AreaCode, before)
 	if err != nil {
 		return nil, err
 	}
@@ -56,9 +56,9 @@ func (s *Service) composeVersion(tx *gorm.DB, caller model.Caller, row model.Sch
 	return v, files.Attach(tx, caller, FilesOf(row.ID), ids, "body.drawings")
 }
 
-// wordsOf returns, by code, the name, class and unit of every kind of work that a scheme version may include: those in
-// the catalogue and those in the previous version.
-func wordsOf(tx *gorm.DB, area string, before []model.SchemeLine) (map[string]model.SchemeLine, error) {
+// listAllowedLines returns, by code, the name, class and unit of every kind of work that a scheme version may include:
+// those in the catalogue and those in the previous version.
+func listAllowedLines(tx *gorm.DB, area string, before []model.SchemeLine) (map[string]model.SchemeLine, error) {
 	contents, err := readContents(tx, area)
 	if err != nil {
 		return nil, err

@@ -76,10 +76,10 @@ func (s *Service) ReadPublicity(ctx context.Context, v *Version) (notices.Public
 	posted, err := notices.ListSchemeNotices(s.DB.Read(ctx), []string{v.Scheme.EstateID}, []string{v.Scheme.ID})
 	version := model.SchemeMatter(v.Scheme.ID, v.As.Version)
 	if v.Scheme.ScopeType == model.ScopeEstate && v.As.Version == v.Scheme.Version {
-		return posted.ShownAsPresent(v.Scheme.EstateID, version), err
+		return posted.PublicityOfCurrent(v.Scheme.EstateID, version), err
 	}
-	return posted.ShownOf(version), err
+	return posted.PublicityOfVersion(version), err
 }
 
 // IsOnScheme reports whether a motion is an owners' vote on a scheme.
-func IsOnScheme(m *model.Motion) bool { return m.Subject == "scheme" && m.OwnersVote() }
+func IsOnScheme(m *model.Motion) bool { return m.Subject == "scheme" && m.IsOwnersVote() }

@@ -149,7 +149,7 @@ func sourceWords(source model.Source) string {
 }
 
 const homesInScope = `SELECT COUNT(*) FROM properties p WHERE p.estate_id = ?
-AND ? IN (p.unit_id, p.building_id, p.estate_id) AND ` + registry.Living + " AND " + registry.NotAccessory
+AND ? IN (p.unit_id, p.building_id, p.estate_id) AND ` + registry.NotRetired + " AND " + registry.NotAccessory
 
 // countHomes counts the homes that a collection in the scheme's scope would ask.
 func countHomes(tx *gorm.DB, row *model.Scheme) (int, error) {
@@ -193,9 +193,9 @@ func ReadEstateFinancing(tx *gorm.DB, key *evidence.Key, estateID string) (Finan
 	return total, nil
 }
 
-// PassOverCollection sets or clears the mark that staff will not collect the residents' part of the passed scheme
+// SkipCollection sets or clears the mark that staff will not collect the residents' part of the passed scheme
 // version for now (暂不筹资). The mark does not carry over to a later passed version.
-func (s *Service) PassOverCollection(ctx context.Context, caller model.Caller, id string, passedOver bool) error {
+func (s *Service) SkipCollection(ctx context.Context, caller model.Caller, id string, passedOver bool) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		row, err := s.lockScheme(tx, id)
 		if err != nil {
@@ -217,8 +217,8 @@ func (s *Service) PassOverCollection(ctx context.Context, caller model.Caller, i
 			return fmt.Errorf("pass over the collection of scheme %s: %w", id, err)
 		}
 		if passedOver {
-			return s.Audit.RecordOn(ctx, tx, caller, model.KeepFunds, row, "skip_collection", "")
+			return s.Audit.RecordOn(ctx, tx, caller, model.EnterFunds, row, "skip_collection", "")
 		}
-		return s.Audit.RecordOn(ctx, tx, caller, model.KeepFunds, row, "unskip_collection", "")
+		return s.Audit.RecordOn(ctx, tx, caller, model.EnterFunds, row, "unskip_collection", "")
 	})
 }

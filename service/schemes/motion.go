@@ -65,7 +65,7 @@ func (s *Service) LinkMotion(ctx context.Context, caller model.Caller, id, motio
 		if err := voting.BindVersion(s.DB, tx, s.Voting.Vault, motionID, v.As.Digest); err != nil {
 			return err
 		}
-		if err := s.Voting.StateFinancing(tx, motionID, v.DescribeFinancing(), outdated); err != nil {
+		if err := s.Voting.AppendFinancing(tx, motionID, v.DescribeFinancing(), outdated); err != nil {
 			return err
 		}
 		return s.Audit.RecordOn(ctx, tx, caller, model.WriteSchemes, row, "tie_motion", "")
@@ -127,9 +127,9 @@ type MotionWording struct {
 	digest string
 }
 
-// WordMotion returns the wording of a motion on the scheme's current version, and stores nothing. It returns an error
-// if that version cannot be voted on.
-func (s *Service) WordMotion(ctx context.Context, row *model.Scheme) (MotionWording, error) {
+// ComposeMotion returns the wording of a motion on the scheme's current version, and stores nothing. It returns an
+// error if that version cannot be voted on.
+func (s *Service) ComposeMotion(ctx context.Context, row *model.Scheme) (MotionWording, error) {
 	db := s.DB.Read(ctx)
 	if row.Stage != model.SchemeOpen {
 		return MotionWording{}, ErrWithdrawn
@@ -154,7 +154,7 @@ func (s *Service) WordMotion(ctx context.Context, row *model.Scheme) (MotionWord
 // like any other motion.
 func (s *Service) DraftMotion(ctx context.Context, caller model.Caller, row *model.Scheme,
 	d Vote) (*model.Motion, error) {
-	w, err := s.WordMotion(ctx, row)
+	w, err := s.ComposeMotion(ctx, row)
 	if err != nil {
 		return nil, err
 	}
@@ -169,9 +169,10 @@ func (s *Service) DraftMotion(ctx context.Context, caller model.Caller, row *mod
 	return m, s.LinkMotion(ctx, caller, row.ID, m.ID)
 }
 
-// Announce creates the draft notice for the publicity period (公示) of a scheme's current version, during which residents
-// can object and make suggestions. days is the period's length; 0 means the minimum that the street has set.
-func (s *Service) Announce(ctx context.Context, caller model.Caller, row *model.Scheme,
+// DraftPublicityNotice creates the draft notice for the publicity period (公示) of a scheme's current version, during
+// which residents can object and make suggestions. days is the period's length; 0 means the minimum that the street has
+// set.
+func (s *Service) DraftPublicityNotice(ctx context.Context, caller model.Caller, row *model.Scheme,
 	days int) (*model.Notice, error) {
 	if row.Stage != model.SchemeOpen {
 		return nil, ErrWithdrawn

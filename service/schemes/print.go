@@ -66,7 +66,7 @@ func (s *Service) Print(ctx context.Context, v *Version, w io.Writer) error {
 		if l.Quantity == 0 {
 			line.Quantity = "—"
 		}
-		p.Put(l.ClassName, line)
+		p.AddLine(l.ClassName, line)
 	}
 	for _, f := range v.Funds {
 		p.Money = append(p.Money, document.SchemeMoney{Source: sourceWords(f.Source), For: names[f.Content],

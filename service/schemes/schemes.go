@@ -86,7 +86,7 @@ func (s *Service) FindForStaff(ctx context.Context, caller model.Caller, id stri
 
 // lockScheme locks a scheme's row and returns the scheme. It returns ErrWithdrawn if the scheme is withdrawn.
 func (s *Service) lockScheme(tx *gorm.DB, id string) (*model.Scheme, error) {
-	row, err := store.HoldOne[model.Scheme](s.DB, tx, "scheme", "schemes", id)
+	row, err := store.LockOne[model.Scheme](s.DB, tx, "scheme", "schemes", id)
 	if err == nil && row.Stage != model.SchemeOpen {
 		return nil, ErrWithdrawn
 	}
@@ -134,8 +134,9 @@ func (s *Service) ListOfEstate(ctx context.Context, caller model.Caller, estateI
 	return s.listSchemes(ctx, inArea, []any{access.Area(caller.AreaCode), estateID, estateID}, offset, limit)
 }
 
-// ShownIn lists the published schemes of an estate, the oldest first.
-func (s *Service) ShownIn(ctx context.Context, estateID string, offset, limit int) ([]ListedScheme, int64, error) {
+// ListPublished lists the published schemes of an estate, the oldest first.
+func (s *Service) ListPublished(ctx context.Context, estateID string, offset,
+	limit int) ([]ListedScheme, int64, error) {
 	return s.listSchemes(ctx, shownInEstate, []any{estateID}, offset, limit)
 }
 

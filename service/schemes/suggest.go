@@ -30,8 +30,8 @@ type Proposal struct {
 	Cases int64         // the number of cases in the work's categories, in the whole estate
 }
 
-// casesFor is the number of past days over which residents' cases (诉求件) are counted.
-const casesFor = 365
+// caseWindowDays is the number of past days over which residents' cases (诉求件) are counted.
+const caseWindowDays = 365
 
 // Suggest returns the kinds of work suggested for a place's scheme: first those that residents want most, then those
 // with the most cases, then safety and underground works, which the policy puts first and which must always be
@@ -43,7 +43,7 @@ func (s *Service) Suggest(ctx context.Context, caller model.Caller, kind model.S
 	if err != nil {
 		return nil, err
 	}
-	advice := &Advice{Since: quantity.DateOf(s.Now()).AddDays(-casesFor)}
+	advice := &Advice{Since: quantity.DateOf(s.Now()).AddDays(-caseWindowDays)}
 	if advice.Survey, advice.Part, err = s.Surveys.WishesOf(ctx, model.AudienceType(kind), place.ID); err != nil {
 		return nil, err
 	}

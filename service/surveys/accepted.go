@@ -31,11 +31,11 @@ type Acceptance struct {
 // LockHomes locks the row of a survey and then its rows for the given homes, until the transaction ends. It returns the
 // survey.
 func (s *Service) LockHomes(tx *gorm.DB, id string, homes []string) (*model.Survey, error) {
-	v, err := store.HoldOne[model.Survey](s.DB, tx, "survey", "surveys", id)
+	v, err := store.LockOne[model.Survey](s.DB, tx, "survey", "surveys", id)
 	if err != nil {
 		return nil, err
 	}
-	return v, s.DB.HoldRows(tx, "survey_homes", "survey_id = ? AND property_id IN ?", id, homes)
+	return v, s.DB.LockRows(tx, "survey_homes", "survey_id = ? AND property_id IN ?", id, homes)
 }
 
 // IsOpenToApplicants reports whether a survey currently accepts pending answers from residents whose binding to a home
@@ -106,17 +106,17 @@ func (s *Service) takeBack(ctx context.Context, tx *gorm.DB, caller model.Caller
 		return err
 	}
 	if isLate && !row.Late {
-		return ErrNotOpen.Saying("截止后只能撤回补录的问卷")
+		return ErrNotOpen.WithDetail("截止后只能撤回补录的问卷")
 	}
 	if row.Channel == model.SurveyAccepted {
 		if !caller.May(model.DecideBindings) {
-			return fault.ErrForbidden.Saying("这户的手机作答已经社区核对，须由社区或街道撤回")
+			return fault.ErrForbidden.WithDetail("这户的手机作答已经社区核对，须由社区或街道撤回")
 		}
-		if err := identity.OtherThan(tx, caller, row.EnteredBy, ErrOwnAcceptance); err != nil {
+		if err := identity.CheckDifferentPerson(tx, caller, row.EnteredBy, ErrOwnAcceptance); err != nil {
 			return err
 		}
 	}
-	if err := files.DetachBut(tx, FilesOf(row.ID), nil); err != nil {
+	if err := files.DetachExcept(tx, FilesOf(row.ID), nil); err != nil {
 		return err
 	}
 	if err := s.WithdrawHousehold(tx, v, home); err != nil {

@@ -94,8 +94,8 @@ func (s *Service) insertAmongOthers(tx *gorm.DB, surveyID string, answers opinio
 	if err != nil {
 		return fmt.Errorf("write down an answer: %w", err)
 	}
-	laid := []model.SurveyAnswer{{SurveyID: surveyID, Content: s.Vault.Seal(sheetField, padText(string(plain)))}}
-	some, err := s.takeUp(tx, surveyID)
+	laid := []model.SurveyAnswer{{SurveyID: surveyID, Content: s.Vault.Encrypt(sheetField, padText(string(plain)))}}
+	some, err := s.removeForReshuffle(tx, surveyID)
 	if err != nil {
 		return err
 	}
@@ -114,9 +114,9 @@ func (s *Service) insertAmongOthers(tx *gorm.DB, surveyID string, answers opinio
 	return nil
 }
 
-// takeUp deletes up to answersRewritten anonymous answers, starting at a random ID, and returns them freshly encrypted
-// for reinsertion.
-func (s *Service) takeUp(tx *gorm.DB, surveyID string) ([]model.SurveyAnswer, error) {
+// removeForReshuffle deletes up to answersRewritten anonymous answers, starting at a random ID, and returns them
+// freshly encrypted for reinsertion.
+func (s *Service) removeForReshuffle(tx *gorm.DB, surveyID string) ([]model.SurveyAnswer, error) {
 	var some []model.SurveyAnswer
 	if err := tx.Raw(someAnswers, surveyID, randomNumber(), answersRewritten).Scan(&some).Error; err != nil {
 		return nil, fmt.Errorf("take up answers of survey %s: %w", surveyID, err)
@@ -138,11 +138,11 @@ func (s *Service) takeUp(tx *gorm.DB, surveyID string) ([]model.SurveyAnswer, er
 	}
 	ids := make([]int64, 0, len(some))
 	for i, a := range some {
-		plain, err := s.Vault.Reveal(sheetField, a.Content)
+		plain, err := s.Vault.Decrypt(sheetField, a.Content)
 		if err != nil {
 			return nil, fmt.Errorf("open an answer of survey %s: %w", surveyID, err)
 		}
-		ids, some[i].Content = append(ids, a.ID), s.Vault.Seal(sheetField, plain)
+		ids, some[i].Content = append(ids, a.ID), s.Vault.Encrypt(sheetField, plain)
 	}
 	if err := tx.Exec("DELETE FROM survey_answers WHERE id IN ?", ids).Error; err != nil {
 		return nil, fmt.Errorf("take up answers of survey %s: %w", surveyID, err)

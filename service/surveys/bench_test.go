@@ -30,7 +30,7 @@ func BenchmarkFiguresOfAHundredThousand(b *testing.B) {
 		v, questions := filled(b, db, n)
 		keys := keysOf(b)
 		err := store.Tx(b.Context(), db, func(tx *gorm.DB) error { return figurelog.Record(tx, figurelog.Survey, v.ID) })
-		if err := errors.Join(err, fresh(db, keys).CatchUp(b.Context())); err != nil {
+		if err := errors.Join(err, fresh(db, keys).RefreshFigures(b.Context())); err != nil {
 			b.Fatal(err)
 		}
 		for _, by := range []surveys.Slicing{surveys.Unsliced, surveys.ByChannel, surveys.ByBuilding} {

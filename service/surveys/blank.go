@@ -15,7 +15,7 @@ import (
 func (s *Service) PrintBlank(ctx context.Context, caller model.Caller, v *model.Survey, w io.Writer) error {
 	switch {
 	case v.MotionID != "":
-		return ErrWithMotion.Carrying("motion_id", v.MotionID)
+		return ErrWithMotion.WithExtra("motion_id", v.MotionID)
 	case v.StatusAt(s.Now()) == model.SurveyClosed:
 		return ErrNotOpen
 	}
@@ -36,8 +36,8 @@ func (s *Service) PrintBlank(ctx context.Context, caller model.Caller, v *model.
 	if form.Telephone, err = s.Codes.Telephone(ctx, v.AreaCode); err != nil {
 		return err
 	}
-	if form.Code, err = s.Codes.OfSurvey(ctx, v); err != nil {
+	if form.Code, err = s.Codes.SurveyCodeImage(ctx, v); err != nil {
 		return err
 	}
-	return document.BlankSurvey(w, form)
+	return document.WriteBlankSurvey(w, form)
 }

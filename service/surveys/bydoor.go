@@ -137,7 +137,7 @@ func (s *Service) addDoorRows(add func(...any), questions []opinion.Question, do
 		for _, q := range questions {
 			words := answers[q.Code].Text
 			if value, given := answers[q.Code]; given && q.Type != opinion.Text {
-				words = opinion.Say(&q, value)
+				words = opinion.FormatAnswer(&q, value)
 			}
 			row = append(row, words)
 		}

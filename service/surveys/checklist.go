@@ -22,7 +22,7 @@ func (s *Service) Tick(ctx context.Context, caller model.Caller, id string, c ti
 		case err != nil:
 			return err
 		case v.MotionID != "":
-			return ErrWithMotion.Carrying("motion_id", v.MotionID)
+			return ErrWithMotion.WithExtra("motion_id", v.MotionID)
 		case v.Stage != model.SurveyPublished || v.StatusAt(s.Now()) == model.SurveyClosed:
 			return ErrNotPublished
 		case c.Code == way.TellOwners:

@@ -54,7 +54,7 @@ func TestOnAClusterAClosedSurveyTakesNoMoreAnswers(t *testing.T) {
 					}
 					acknowledged.Add(1)
 				}
-				return s.CatchUp(t.Context())
+				return s.RefreshFigures(t.Context())
 			})
 		}
 		time.Sleep(time.Duration(round) * 5 * time.Millisecond)

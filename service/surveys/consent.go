@@ -137,7 +137,7 @@ func sayConsent(q *opinion.Question, answers opinion.Answers) string {
 	if !isGiven {
 		return "没有回答"
 	}
-	return opinion.Say(q, answer)
+	return opinion.FormatAnswer(q, answer)
 }
 
 // notifyOfEnteredConsent notifies a home's bound owners that staff entered its answer to the consent question, or

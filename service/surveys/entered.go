@@ -24,7 +24,7 @@ func (s *Service) FindDeniable(ctx context.Context, caller model.Caller, surveyI
 	if err != nil {
 		return GivenAnswers{}, err
 	}
-	given, err := s.GivenBy(ctx, caller, v)
+	given, err := s.ListOwnResponses(ctx, caller, v)
 	given = slices.DeleteFunc(given, func(g GivenAnswers) bool {
 		return g.EnteredConsent == "" || propertyID != "" && g.PropertyID != propertyID
 	})

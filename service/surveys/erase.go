@@ -103,7 +103,7 @@ func (s *Service) eraseParts(ctx context.Context, k *storedFigures) error {
 			case t.N >= opinion.FewestShown:
 			case isWide(k.survey) && slices.Max(outcomes) >= 0 && strings.HasPrefix(part, partOf(ByEstate, "")):
 				t.KeepOnly(outcomes...)
-				if err := tx.Exec(replaceTally, s.Vault.Seal(tallyField, t.Save()), k.tallyID(part)).Error; err != nil {
+				if err := tx.Exec(replaceTally, s.Vault.Encrypt(tallyField, t.Save()), k.tallyID(part)).Error; err != nil {
 					return fmt.Errorf("reduce the figures %s: %w", k.tallyID(part), err)
 				}
 			default:

@@ -68,7 +68,7 @@ func newSurveyReport(r *Results, earlier *Comparison) document.SurveyReport {
 		q := document.SurveyQuestion{Code: f.Question.Code, Type: typeWord(f.Question), Label: f.Question.Title(),
 			Matrix: f.Question.Matrix, Row: f.Question.Label, Inline: f.Question.Inline,
 			HasUnknownOption: f.Question.UnknownOption != "", IsGraded: f.Question.Type == opinion.Satisfaction,
-			Valid: f.Valid, Unknown: f.Unknown, Missing: f.Missing, Condition: opinion.SayCondition(questions, i)}
+			Valid: f.Valid, Unknown: f.Unknown, Missing: f.Missing, Condition: opinion.FormatCondition(questions, i)}
 		for _, c := range f.Counts {
 			if c.N == 0 && f.Question.IsWideScale() {
 				continue
@@ -98,9 +98,9 @@ func newSurveyReport(r *Results, earlier *Comparison) document.SurveyReport {
 	return out
 }
 
-// Printed returns the printable report of a survey's results, with the caller as its author. It includes the comparison
-// to an earlier round if there is one.
-func (s *Service) Printed(ctx context.Context, caller model.Caller, r *Results,
+// BuildReport returns the printable report of a survey's results, with the caller as its author. It includes the
+// comparison to an earlier round if there is one.
+func (s *Service) BuildReport(ctx context.Context, caller model.Caller, r *Results,
 	earlier *Comparison) (document.SurveyReport, error) {
 	out := newSurveyReport(r, earlier)
 	consent, err := s.ReadConsent(ctx, r, Unsliced)
@@ -137,7 +137,7 @@ func (s *Service) Report(ctx context.Context, caller model.Caller, v *model.Surv
 	if err != nil {
 		return err
 	}
-	report, err := s.Printed(ctx, caller, r, earlier)
+	report, err := s.BuildReport(ctx, caller, r, earlier)
 	if err != nil {
 		return err
 	}
@@ -219,7 +219,7 @@ func (s *Service) Export(ctx context.Context, caller model.Caller, v *model.Surv
 		return nil, coded, err
 	}
 	if !r.Hidden {
-		err = s.eachWhole(ctx, v, "", func(one reply) {
+		err = s.eachDecryptedResponse(ctx, v, "", func(one reply) {
 			coded.Rows = append(coded.Rows, codedRow(v, questions, names, one))
 			progress(int64(len(coded.Rows)), max(int64(len(coded.Rows)), r.Counted))
 		})
@@ -229,9 +229,9 @@ func (s *Service) Export(ctx context.Context, caller model.Caller, v *model.Surv
 	}))
 }
 
-// eachWhole calls fn for each response that counts in a survey, including the answers that are stored encrypted, such
-// as free text. For a non-anonymous survey, the string argument can add an SQL condition.
-func (s *Service) eachWhole(ctx context.Context, v *model.Survey, and string, fn func(reply)) error {
+// eachDecryptedResponse calls fn for each response that counts in a survey, including the answers that are stored
+// encrypted, such as free text. For a non-anonymous survey, the string argument can add an SQL condition.
+func (s *Service) eachDecryptedResponse(ctx context.Context, v *model.Survey, and string, fn func(reply)) error {
 	return s.eachResponse(s.DB.Read(ctx), v, []opinion.Question{{Sensitive: true}}, and, fn)
 }
 

@@ -55,7 +55,7 @@ func (s *Service) Extend(ctx context.Context, caller model.Caller, id string, cl
 func checkExtension(v *model.Survey, closesAt, now time.Time) error {
 	switch {
 	case v.MotionID != "":
-		return ErrWithMotion.Carrying("motion_id", v.MotionID)
+		return ErrWithMotion.WithExtra("motion_id", v.MotionID)
 	case v.Stage != model.SurveyPublished:
 		return ErrNotPublished
 	case v.StatusAt(now.Add(extensionMargin)) == model.SurveyClosed:

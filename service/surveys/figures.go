@@ -55,7 +55,7 @@ func (k *storedFigures) tallyID(part string) string { return k.survey.ID + "/" +
 func (k *storedFigures) tallyOf(part string) *opinion.Tally {
 	t, there := k.changes[part]
 	if !there {
-		t = k.blank.Like()
+		t = k.blank.NewEmpty()
 		k.changes[part] = t
 	}
 	return t
@@ -70,8 +70,8 @@ func (k *storedFigures) countReply(r reply, do func(*opinion.Tally, opinion.Answ
 	}
 }
 
-// countSheet adds an anonymous answer to the total only, since it belongs to no known subgroup.
-func (k *storedFigures) countSheet(r reply) { k.tallyOf(whole).Add(r.answers) }
+// countAnonymousAnswer adds an anonymous answer to the total only, since it belongs to no known subgroup.
+func (k *storedFigures) countAnonymousAnswer(r reply) { k.tallyOf(whole).Add(r.answers) }
 
 // delta is a change log record of a response that is added to a survey's figures or removed from them.
 type delta struct {
@@ -109,11 +109,11 @@ func (s *Service) recordResponse(tx *gorm.DB, row, earlier *model.SurveyResponse
 	if err != nil {
 		return fmt.Errorf("write down what response %s changes: %w", row.ID, err)
 	}
-	return figurelog.RecordDelta(tx, subjectOf(row.SurveyID), s.Vault.Seal(figurelog.DeltaField, string(text)))
+	return figurelog.RecordDelta(tx, subjectOf(row.SurveyID), s.Vault.Encrypt(figurelog.DeltaField, string(text)))
 }
 
 func (s *Service) countDelta(k *storedFigures, sealed string) error {
-	text, err := s.Vault.Reveal(figurelog.DeltaField, sealed)
+	text, err := s.Vault.Decrypt(figurelog.DeltaField, sealed)
 	if err != nil {
 		return fmt.Errorf("open a change of survey %s: %w", k.survey.ID, err)
 	}
@@ -137,7 +137,7 @@ func (s *Service) countDelta(k *storedFigures, sealed string) error {
 }
 
 // readFigures reads the stored tallies of some surveys, and counts in memory the changes that are not yet stored. db
-// must be a consistent snapshot (see ReadAtOnce).
+// must be a consistent snapshot (see ReadSnapshot).
 func (s *Service) readFigures(db *gorm.DB, surveys ...*model.Survey) (all []*storedFigures, _ error) {
 	var ids []string
 	var subjects []figurelog.Subject
@@ -194,7 +194,7 @@ func (s *Service) storeFigures(ctx context.Context, v *model.Survey) error {
 		return s.releaseAnonymousAnswers(ctx, v)
 	}
 	var read []*storedFigures
-	err := s.DB.ReadAtOnce(ctx, func(db *gorm.DB) (err error) {
+	err := s.DB.ReadSnapshot(ctx, func(db *gorm.DB) (err error) {
 		read, err = s.readFigures(db, v)
 		return err
 	})
@@ -229,10 +229,10 @@ func (s *Service) saveTallies(tx *gorm.DB, k *storedFigures) error {
 		}
 		rows := make([]model.SurveyTally, 0, len(some))
 		for _, part := range some {
-			t := cmp.Or(before[part], k.blank.Like())
+			t := cmp.Or(before[part], k.blank.NewEmpty())
 			t.Merge(k.changes[part])
 			rows = append(rows, model.SurveyTally{ID: k.tallyID(part), SurveyID: k.survey.ID,
-				State: s.Vault.Seal(tallyField, t.Save())})
+				State: s.Vault.Encrypt(tallyField, t.Save())})
 		}
 		if err := tx.Clauses(clause.OnConflict{UpdateAll: true}).Create(&rows).Error; err != nil {
 			return fmt.Errorf("keep the figures of survey %s: %w", k.survey.ID, err)
@@ -266,11 +266,11 @@ func (s *Service) openTallies(k *storedFigures, rows []model.SurveyTally) (map[s
 		if row.SurveyID != k.survey.ID {
 			continue
 		}
-		state, err := s.Vault.Reveal(tallyField, row.State)
+		state, err := s.Vault.Decrypt(tallyField, row.State)
 		if err != nil {
 			return nil, fmt.Errorf("open the figures %s: %w", row.ID, err)
 		}
-		t := k.blank.Like()
+		t := k.blank.NewEmpty()
 		if err := t.Restore(state); err != nil {
 			return nil, fmt.Errorf("read the figures %s: %w", row.ID, err)
 		}
@@ -281,7 +281,7 @@ func (s *Service) openTallies(k *storedFigures, rows []model.SurveyTally) (map[s
 
 // wholeNow returns the current tally of all responses: the stored total plus the changes that readFigures counted.
 func (k *storedFigures) wholeNow() *opinion.Tally {
-	now := k.blank.Like()
+	now := k.blank.NewEmpty()
 	now.Merge(cmp.Or(k.whole, k.blank))
 	now.Merge(cmp.Or(k.changes[whole], k.blank))
 	return now
@@ -317,7 +317,7 @@ func (k *storedFigures) addChanges(kept map[string]*opinion.Tally, prefix string
 			continue
 		}
 		if kept[part] == nil {
-			kept[part] = k.blank.Like()
+			kept[part] = k.blank.NewEmpty()
 		}
 		kept[part].Merge(change)
 	}
@@ -330,8 +330,9 @@ const toCatchUp = `SELECT s.* FROM surveys s WHERE s.id IN @ids OR s.anonymous =
 AND (SELECT COUNT(*) FROM survey_answers a WHERE a.survey_id = s.id AND a.released = 0)
 >= CASE WHEN s.closes_at <= @now OR s.closed_at IS NOT NULL THEN 1 ELSE @fewest END ORDER BY s.id`
 
-// CatchUp brings the stored tallies of surveys up to date, so that a request for results has few answers left to count.
-func (s *Service) CatchUp(ctx context.Context) error {
+// RefreshFigures brings the stored tallies of surveys up to date, so that a request for results has few answers left to
+// count.
+func (s *Service) RefreshFigures(ctx context.Context) error {
 	changed, err := figurelog.ListSubjects(s.DB.Read(ctx), figurelog.Survey)
 	if err != nil {
 		return err

@@ -77,7 +77,7 @@ func keptAre(t *testing.T, db *store.DB, luck *rand.Rand, homes, times int) {
 			_, err := s.Results(t.Context(), v, surveys.Unsliced)
 			var replicas errgroup.Group
 			for range 2 {
-				replicas.Go(func() error { return s.CatchUp(t.Context()) })
+				replicas.Go(func() error { return s.RefreshFigures(t.Context()) })
 			}
 			check(t, errors.Join(err, replicas.Wait()))
 		}
@@ -116,7 +116,7 @@ func keptAre(t *testing.T, db *store.DB, luck *rand.Rand, homes, times int) {
 	}))
 	compare("while none are kept")
 	check(t, store.Tx(t.Context(), db, func(tx *gorm.DB) error { return figurelog.Record(tx, figurelog.Survey, v.ID) }))
-	check(t, s.CatchUp(t.Context()))
+	check(t, s.RefreshFigures(t.Context()))
 	compare("computed anew")
 }
 

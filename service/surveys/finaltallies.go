@@ -109,7 +109,7 @@ func (s *Service) addStoredTallies(tx *gorm.DB, byID map[string]*askedSurvey) er
 		}
 	}
 	for _, row := range rows {
-		state, err := s.Vault.Reveal(tallyField, row.State)
+		state, err := s.Vault.Decrypt(tallyField, row.State)
 		if err != nil {
 			return fmt.Errorf("open the figures %s: %w", row.ID, err)
 		}
@@ -123,7 +123,7 @@ func (s *Service) addStoredTallies(tx *gorm.DB, byID map[string]*askedSurvey) er
 
 func (a *askedSurvey) tallyOf(part string) *opinion.Tally {
 	if a.tallies[part] == nil {
-		a.tallies[part] = a.blank.Like()
+		a.tallies[part] = a.blank.NewEmpty()
 	}
 	return a.tallies[part]
 }
@@ -180,7 +180,7 @@ func (s *Service) recountAnonymous(tx *gorm.DB, byID map[string]*askedSurvey, id
 		delete(byID[id].tallies, whole)
 	}
 	for _, row := range rows {
-		answers, err := s.openSheet(row.SurveyID, row.Content)
+		answers, err := s.decryptAnonymousAnswer(row.SurveyID, row.Content)
 		if err != nil {
 			return err
 		}

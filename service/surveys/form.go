@@ -22,9 +22,9 @@ func OfMotion(tx *gorm.DB, motionID string) (*model.Survey, error) {
 	return surveyOfMotion(tx, surveyByMotion, motionID)
 }
 
-// HoldOf returns the questionnaire that is attached to a motion's ballot (一户一表), or nil if there is none. It locks the
-// survey's row until the transaction ends.
-func (s *Service) HoldOf(tx *gorm.DB, motionID string) (*model.Survey, error) {
+// LockOfMotion returns the questionnaire that is attached to a motion's ballot (一户一表), or nil if there is none. It
+// locks the survey's row until the transaction ends.
+func (s *Service) LockOfMotion(tx *gorm.DB, motionID string) (*model.Survey, error) {
 	return surveyOfMotion(tx, s.DB.Locked(surveyByMotion), motionID)
 }
 
@@ -36,8 +36,9 @@ func surveyOfMotion(tx *gorm.DB, query, motionID string) (*model.Survey, error) 
 	return v, err
 }
 
-// Release detaches a draft survey from its motion once that motion is gone, which makes it a standalone draft again.
-func (s *Service) Release(tx *gorm.DB, v *model.Survey) error {
+// DetachFromMotion detaches a draft survey from its motion once that motion is gone, which makes it a standalone draft
+// again.
+func (s *Service) DetachFromMotion(tx *gorm.DB, v *model.Survey) error {
 	if err := tx.Exec("UPDATE surveys SET motion_id = '', updated_at = ? WHERE id = ?", s.Now(), v.ID).Error; err != nil {
 		return fmt.Errorf("release survey %s: %w", v.ID, err)
 	}

@@ -27,12 +27,12 @@ func (s *Service) holdForReply(tx *gorm.DB, v *model.Survey, r Reply) (isLate bo
 	if !r.Late {
 		return false, s.holdOpen(tx, v)
 	}
-	held, err := store.HoldOne[model.Survey](s.DB, tx, "survey", "surveys", v.ID)
+	held, err := store.LockOne[model.Survey](s.DB, tx, "survey", "surveys", v.ID)
 	if err != nil || held.StatusAt(s.Now()) == model.SurveyOpen {
 		return false, err
 	}
 	if FindLateDeadline(held, s.Now()) == nil {
-		return false, ErrNotOpen.Saying(fmt.Sprintf("只有实名问卷能补录，且须在截止后 %d 天内、公开结果前", model.LateAnswerDays))
+		return false, ErrNotOpen.WithDetail(fmt.Sprintf("只有实名问卷能补录，且须在截止后 %d 天内、公开结果前", model.LateAnswerDays))
 	}
 	return true, nil
 }
@@ -53,7 +53,7 @@ func (s *Service) checkLatePaper(tx *gorm.DB, v *model.Survey, questions []opini
 			if isFinal(&row) {
 				return ErrOwnerAnswered
 			}
-			return ErrNotOpen.Saying("这户已有回答，截止后只能补录没有作答的户")
+			return ErrNotOpen.WithDetail("这户已有回答，截止后只能补录没有作答的户")
 		}
 		answers, err := s.answersOf(&row)
 		if err != nil {
@@ -72,7 +72,7 @@ func (s *Service) checkLatePaper(tx *gorm.DB, v *model.Survey, questions []opini
 	figure := tally.Figure(consent)
 	participating, agree := figure.CountConsent()
 	if hasQuorum, _ := opinion.DecideConsent(homes, participating, agree); hasQuorum {
-		return ErrNotOpen.Saying("这个小区已有三分之二的户回答了改造意愿，结论已定，不能再补录")
+		return ErrNotOpen.WithDetail("这个小区已有三分之二的户回答了改造意愿，结论已定，不能再补录")
 	}
 	return nil
 }

@@ -94,9 +94,9 @@ type GivenAnswers struct {
 	EnteredID      string `json:"-"` // ID of the response that staff entered
 }
 
-// GivenBy returns, for each of a resident's homes, whether it has answered the survey, and the answers that the
-// resident personally gave.
-func (s *Service) GivenBy(ctx context.Context, caller model.Caller, v *model.Survey) ([]GivenAnswers, error) {
+// ListOwnResponses returns, for each of a resident's homes, whether it has answered the survey, and the answers that
+// the resident personally gave.
+func (s *Service) ListOwnResponses(ctx context.Context, caller model.Caller, v *model.Survey) ([]GivenAnswers, error) {
 	db := s.DB.Read(ctx)
 	own, err := s.homesOf(db, v.ID, caller.ID)
 	if err != nil {
@@ -191,9 +191,9 @@ AND NOT EXISTS (SELECT 1 FROM survey_participants p
 WHERE p.survey_id = s.id AND p.party_id = CASE s.unit WHEN 'person' THEN @resident ELSE h.property_id END)
 ORDER BY s.closes_at, s.id`
 
-// Waiting lists the open surveys that one of the caller's homes has not answered, with only ID, title and closing time
-// set. It omits questionnaires attached to a motion, which are answered with the ballot.
-func (s *Service) Waiting(ctx context.Context, caller model.Caller) ([]model.Survey, error) {
+// ListUnanswered lists the open surveys that one of the caller's homes has not answered, with only ID, title and
+// closing time set. It omits questionnaires attached to a motion, which are answered with the ballot.
+func (s *Service) ListUnanswered(ctx context.Context, caller model.Caller) ([]model.Survey, error) {
 	return s.waitingFor(s.DB.Read(ctx), caller.ID)
 }
 
@@ -216,5 +216,5 @@ func (s *Service) noteAnswered(tx *gorm.DB, surveyID, residentID string) error {
 	if err != nil || slices.ContainsFunc(waiting, func(w model.Survey) bool { return w.ID == surveyID }) {
 		return err
 	}
-	return messages.Answered(tx, residentID, "survey", surveyID)
+	return messages.MarkAnswered(tx, residentID, "survey", surveyID)
 }

@@ -11,8 +11,8 @@ import (
 )
 
 // DoorText returns the text of a survey's stairwell poster. It returns ErrNotPublished for a draft or closed survey.
-func (s *Service) DoorText(v *model.Survey) (doorcode.DoorText, error) {
-	w := doorcode.DoorText{Kind: "survey", ID: v.ID, Sort: "问卷", Title: v.Title, Where: v.AudienceLabel,
+func (s *Service) DoorText(v *model.Survey) (doorcode.PosterContent, error) {
+	w := doorcode.PosterContent{Kind: "survey", ID: v.ID, Sort: "问卷", Title: v.Title, Where: v.AudienceLabel,
 		AreaCode: v.AreaCode}
 	if status := v.StatusAt(s.Now()); status != model.SurveyOpen && status != model.SurveyScheduled {
 		return w, ErrNotPublished

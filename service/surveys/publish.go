@@ -47,7 +47,7 @@ func (s *Service) publishDraft(tx *gorm.DB, v *model.Survey) error {
 	case v.Stage != model.SurveyDraft:
 		return ErrNotDraft
 	case v.MotionID != "":
-		return ErrWithMotion.Carrying("motion_id", v.MotionID)
+		return ErrWithMotion.WithExtra("motion_id", v.MotionID)
 	case !now.Before(v.ClosesAt):
 		return ErrOver
 	}
@@ -74,7 +74,7 @@ func (s *Service) Close(ctx context.Context, caller model.Caller, id string) (*m
 			return ErrNotPublished
 		}
 		if v.MotionID != "" {
-			return ErrWithMotion.Carrying("motion_id", v.MotionID)
+			return ErrWithMotion.WithExtra("motion_id", v.MotionID)
 		}
 		now := s.Now()
 		v.ClosedAt = &now
@@ -89,12 +89,13 @@ func (s *Service) Close(ctx context.Context, caller model.Caller, id string) (*m
 	// Locking the homes makes an answer in progress on another node either commit first, or restart and be too late.
 	// Inside the transaction above, the lock would lose to every new answer.
 	return v, store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		return s.DB.HoldRows(tx, "survey_homes", "survey_id = ?", id)
+		return s.DB.LockRows(tx, "survey_homes", "survey_id = ?", id)
 	})
 }
 
-// OpenResults makes the results of a closed survey public, or hides them again.
-func (s *Service) OpenResults(ctx context.Context, caller model.Caller, id string, open bool) (*model.Survey, error) {
+// SetResultsPublic makes the results of a closed survey public, or hides them again.
+func (s *Service) SetResultsPublic(ctx context.Context, caller model.Caller, id string,
+	open bool) (*model.Survey, error) {
 	return s.changeSurvey(ctx, caller, id, map[bool]string{true: "open results", false: "withdraw results"}[open],
 		func(_ *gorm.DB, v *model.Survey) error {
 			if v.StatusAt(s.Now()) != model.SurveyClosed {
@@ -183,7 +184,7 @@ func notifyApplicants(tx *gorm.DB, v *model.Survey, now time.Time) error {
 	n := newNotification(v)
 	n.Text = "小区有一份问卷：" + v.Title + "\n" + n.Fields["closes"] + "截止。"
 	asked := gorm.Expr("p.id IN (SELECT property_id FROM survey_homes WHERE survey_id = ?)", v.ID)
-	return registry.SendToApplicants(tx, registry.WallNews{Notification: n, Homes: asked}, now)
+	return registry.SendToApplicants(tx, registry.ApplicantNotification{Notification: n, Homes: asked}, now)
 }
 
 func newNotification(v *model.Survey) messages.Notification {

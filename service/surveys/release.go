@@ -92,7 +92,7 @@ func (s *Service) releaseAnonymousAnswers(ctx context.Context, v *model.Survey) 
 		if err != nil {
 			return err
 		}
-		if err := s.DB.HoldRows(tx, "surveys", "id = ?", v.ID); err != nil {
+		if err := s.DB.LockRows(tx, "surveys", "id = ?", v.ID); err != nil {
 			return err
 		}
 		if err := s.releaseAll(tx, k); err != nil {
@@ -116,7 +116,7 @@ func (s *Service) releaseAll(tx *gorm.DB, k *storedFigures) error {
 	if err != nil {
 		return err
 	}
-	if err := s.eachSheet(tx, k.survey.ID, stored[whole] == nil, true, k.countSheet); err != nil {
+	if err := s.eachAnonymousAnswer(tx, k.survey.ID, stored[whole] == nil, true, k.countAnonymousAnswer); err != nil {
 		return err
 	}
 	if err := tx.Exec(releaseAnswers, k.survey.ID).Error; err != nil {
@@ -132,7 +132,7 @@ func (s *Service) addHeldBack(db *gorm.DB, k *storedFigures) error {
 	if there && !over {
 		return nil
 	}
-	if err := s.eachSheet(db, k.survey.ID, !there, over, k.countSheet); err != nil || !over {
+	if err := s.eachAnonymousAnswer(db, k.survey.ID, !there, over, k.countAnonymousAnswer); err != nil || !over {
 		return err
 	}
 	_, err := s.placeAnswers(db, k, s.pending.copyAnswers(k.survey.ID), over)

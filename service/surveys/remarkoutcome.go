@@ -17,7 +17,7 @@ import (
 
 var (
 	errNoRemark          = fault.New(fault.Conflict, "no_such_remark", "这户没有留言，或者留言已经更改、删除，请重新查看")
-	errStreetMustRuleOut = fault.ErrForbidden.Saying("不是险情的，须由街道确认；要办的，请转为反映")
+	errStreetMustRuleOut = fault.ErrForbidden.WithDetail("不是险情的，须由街道确认；要办的，请转为反映")
 )
 
 const remarkField vault.Field = "survey_remark.id"
@@ -56,7 +56,7 @@ func (s *Service) DecideRemark(ctx context.Context, caller model.Caller, v *mode
 		case outcome.ComplaintID != "", isRuledOut:
 			return outcome.ComplaintID, nil
 		case !isFound && !isCase:
-			return "", errNoRemark.Saying("这户没有可能有险情的留言，或者留言已经更改，请重新查看")
+			return "", errNoRemark.WithDetail("这户没有可能有险情的留言，或者留言已经更改，请重新查看")
 		case !isFound:
 			return "", errNoRemark
 		}
@@ -88,7 +88,7 @@ func (s *Service) lockRemarks(tx *gorm.DB, v *model.Survey,
 }
 
 func (s *Service) lockHome(tx *gorm.DB, surveyID, home string) error {
-	return s.DB.HoldRows(tx, "survey_homes", "survey_id = ? AND property_id = ?", surveyID, home)
+	return s.DB.LockRows(tx, "survey_homes", "survey_id = ? AND property_id = ?", surveyID, home)
 }
 
 // pickRemark returns the remark that a clerk's decision refers to: the one with that digest or, without a digest, the

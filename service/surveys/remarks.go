@@ -64,7 +64,7 @@ func (s *Service) ListRemarks(ctx context.Context, caller model.Caller, v *model
 	if !isReadByDoor(v) {
 		return Remarks{}, errNotByDoor
 	}
-	err = s.DB.ReadAtOnce(ctx, func(db *gorm.DB) (err error) {
+	err = s.DB.ReadSnapshot(ctx, func(db *gorm.DB) (err error) {
 		list, err = s.readRemarks(db, v, "")
 		return err
 	})
@@ -141,7 +141,7 @@ func (s *Service) readWritten(db *gorm.DB, surveyID, home string, questions []op
 		r.AuthorID = d.AuthorID
 		r.IsOwnersPaper = d.Channel == model.SurveyAtDoor && d.Relation == model.RelationOwner
 		if grade, isGiven := answers[graded.Code]; isGiven {
-			r.Grade = opinion.Say(&graded, grade)
+			r.Grade = opinion.FormatAnswer(&graded, grade)
 			r.Dissatisfied = grade.Text == "dissatisfied" || grade.Text == "very_dissatisfied"
 		}
 		all = append(all, r)

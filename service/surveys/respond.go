@@ -96,12 +96,12 @@ const doorHome = `SELECT h.* FROM survey_homes h JOIN properties p ON p.id = h.p
 JOIN estates e ON e.id = p.estate_id
 WHERE h.survey_id = ? AND h.property_id = ? AND ?`
 
-// HasDoor returns a survey's row for a home. It returns fault.ErrNotFound if the home is not in the survey or the
+// FindHome returns a survey's row for a home. It returns fault.ErrNotFound if the home is not in the survey or the
 // caller does not look after it.
-func (s *Service) HasDoor(ctx context.Context, caller model.Caller, v *model.Survey,
+func (s *Service) FindHome(ctx context.Context, caller model.Caller, v *model.Survey,
 	propertyID string) (*model.SurveyHome, error) {
 	return store.One[model.SurveyHome](s.DB.Read(ctx), "a door of survey "+v.ID, doorHome,
-		v.ID, propertyID, registry.LookedAfter(caller))
+		v.ID, propertyID, registry.WhereResponsible(caller))
 }
 
 const noteVisit = `UPDATE survey_homes SET visit = ?, visited_by = ?, visited_at = ?
@@ -155,7 +155,7 @@ func (s *Service) EnterPaper(ctx context.Context, caller model.Caller, v *model.
 
 func (s *Service) holdOpen(tx *gorm.DB, v *model.Survey) error {
 	if v.Anonymous {
-		if err := s.DB.HoldRows(tx, "surveys", "id = ?", v.ID); err != nil {
+		if err := s.DB.LockRows(tx, "surveys", "id = ?", v.ID); err != nil {
 			return err
 		}
 	}
@@ -170,7 +170,7 @@ func (s *Service) holdOpen(tx *gorm.DB, v *model.Survey) error {
 func (s *Service) takeReply(ctx context.Context, v *model.Survey, r Reply,
 	from func(*gorm.DB) (*model.SurveyResponse, error)) (*Receipt, error) {
 	if v.MotionID != "" {
-		return nil, ErrWithMotion.Carrying("motion_id", v.MotionID)
+		return nil, ErrWithMotion.WithExtra("motion_id", v.MotionID)
 	}
 	if v.Anonymous {
 		questions, err := Questions(v)
@@ -229,12 +229,12 @@ func (s *Service) saveResponse(tx *gorm.DB, v *model.Survey, row *model.SurveyRe
 	if err := s.insertResponse(tx, row); err != nil {
 		return err
 	}
-	return s.followResponse(tx, v, questions, row, answers)
+	return s.afterResponse(tx, v, questions, row, answers)
 }
 
-// followResponse runs the follow-ups of a stored response: it deletes the respondent's draft, marks the invitation as
+// afterResponse runs the follow-ups of a stored response: it deletes the respondent's draft, marks the invitation as
 // answered, flags any danger, and notifies the owners of a consent answer that staff entered.
-func (s *Service) followResponse(tx *gorm.DB, v *model.Survey, questions []opinion.Question,
+func (s *Service) afterResponse(tx *gorm.DB, v *model.Survey, questions []opinion.Question,
 	row *model.SurveyResponse, answers opinion.Answers) error {
 	if err := deleteDraft(tx, v.ID, row.ResidentID); err != nil {
 		return err
@@ -267,7 +267,7 @@ func (s *Service) insertResponse(tx *gorm.DB, row *model.SurveyResponse) error {
 	case err != nil:
 		return fmt.Errorf("read an answer of survey %s: %w", row.SurveyID, err)
 	case earlier.Channel == model.SurveyAccepted && row.Channel != model.SurveyByPhone:
-		return ErrOwnerAnswered.Saying("这户已在手机上作答并经社区核对，不能再录入")
+		return ErrOwnerAnswered.WithDetail("这户已在手机上作答并经社区核对，不能再录入")
 	case outranks(&earlier, row.Relation), row.Channel == model.SurveyAtDoor && isFinal(&earlier):
 		return ErrOwnerAnswered
 	}
@@ -302,7 +302,7 @@ func (s *Service) fillAnswers(row *model.SurveyResponse, questions []opinion.Que
 		return err
 	}
 	words, err := opinion.Encode(apart)
-	row.Sealed = s.Vault.Seal(wordsField, words)
+	row.Sealed = s.Vault.Encrypt(wordsField, words)
 	return err
 }
 
@@ -312,7 +312,7 @@ func (s *Service) answersOf(row *model.SurveyResponse) (opinion.Answers, error) 
 	if err != nil || row.Sealed == "" {
 		return answers, err
 	}
-	words, err := s.Vault.Reveal(wordsField, row.Sealed)
+	words, err := s.Vault.Decrypt(wordsField, row.Sealed)
 	if err != nil {
 		return nil, fmt.Errorf("open response %s: %w", row.ID, err)
 	}

@@ -130,7 +130,7 @@ func (s *Service) readAtOnce(ctx context.Context, anonymous bool, read func(db *
 		s.pending.letting.Lock()
 		defer s.pending.letting.Unlock()
 	}
-	return s.DB.ReadAtOnce(ctx, read)
+	return s.DB.ReadSnapshot(ctx, read)
 }
 
 // wholeResults returns the results over all responses. In an anonymous survey, more may have taken part than are
@@ -197,7 +197,7 @@ func (s *Service) countVisits(db *gorm.DB, v *model.Survey, r *Results) error {
 func (s *Service) eachResponse(db *gorm.DB, v *model.Survey, questions []opinion.Question, and string,
 	fn func(reply)) (err error) {
 	if v.Anonymous {
-		return s.eachSheet(db, v.ID, true, v.StatusAt(s.Now()) == model.SurveyClosed, fn)
+		return s.eachAnonymousAnswer(db, v.ID, true, v.StatusAt(s.Now()) == model.SurveyClosed, fn)
 	}
 	open := slices.ContainsFunc(questions, func(q opinion.Question) bool { return q.Sensitive })
 	rows, err := db.Raw(`SELECT id, estate_id, building_id, unit_id, floor_group, relation, channel, answers, sealed
@@ -224,9 +224,10 @@ FROM survey_responses WHERE survey_id = ?`+and, v.ID).Rows()
 	return rows.Err()
 }
 
-// eachSheet calls fn for the stored answers of an anonymous survey. The flag released selects those already added to
-// the tallies, and the flag waiting those not yet added.
-func (s *Service) eachSheet(db *gorm.DB, surveyID string, released, waiting bool, fn func(reply)) (err error) {
+// eachAnonymousAnswer calls fn for the stored answers of an anonymous survey. The flag released selects those already
+// added to the tallies, and the flag waiting those not yet added.
+func (s *Service) eachAnonymousAnswer(db *gorm.DB, surveyID string, released, waiting bool,
+	fn func(reply)) (err error) {
 	rows, err := db.Raw(`SELECT content FROM survey_answers
 WHERE survey_id = ? AND (released = 1 AND ? OR released = 0 AND ?) ORDER BY id`,
 		surveyID, released, waiting).Rows()
@@ -239,7 +240,7 @@ WHERE survey_id = ? AND (released = 1 AND ? OR released = 0 AND ?) ORDER BY id`,
 		if err := rows.Scan(&sealed); err != nil {
 			return fmt.Errorf("read the answers of survey %s: %w", surveyID, err)
 		}
-		answers, err := s.openSheet(surveyID, sealed)
+		answers, err := s.decryptAnonymousAnswer(surveyID, sealed)
 		if err != nil {
 			return err
 		}
@@ -248,8 +249,8 @@ WHERE survey_id = ? AND (released = 1 AND ? OR released = 0 AND ?) ORDER BY id`,
 	return rows.Err()
 }
 
-func (s *Service) openSheet(surveyID, sealed string) (opinion.Answers, error) {
-	plain, err := s.Vault.Reveal(sheetField, sealed)
+func (s *Service) decryptAnonymousAnswer(surveyID, sealed string) (opinion.Answers, error) {
+	plain, err := s.Vault.Decrypt(sheetField, sealed)
 	if err != nil {
 		return nil, fmt.Errorf("open an answer of survey %s: %w", surveyID, err)
 	}
@@ -380,13 +381,13 @@ func hideAmong(out []Slice, of int64, member func(i int) bool) {
 			sizes, places, of = append(sizes, out[i].Responses), append(places, i), of-out[i].Responses
 		}
 	}
-	for j, hidden := range opinion.Hidden(sizes, of) {
+	for j, hidden := range opinion.FindHiddenSlices(sizes, of) {
 		out[places[j]].Hidden = hidden
 	}
 }
 
-// ReadSlicing parses and validates the name of a dimension for breaking down survey results.
-func ReadSlicing(text string) (Slicing, error) {
+// ParseSlicing parses and validates the name of a dimension for breaking down survey results.
+func ParseSlicing(text string) (Slicing, error) {
 	by := Slicing(text)
 	switch by {
 	case Unsliced, ByEstate, ByBuilding, ByUnit, ByFloorGroup, ByRelation, ByChannel:

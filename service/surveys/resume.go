@@ -52,7 +52,7 @@ func (s *Service) SaveDraftAnswers(ctx context.Context, caller model.Caller, v *
 	if err != nil {
 		return nil, err
 	}
-	answers, findings := opinion.CheckBegun(questions, r.Answers, r.Ticked)
+	answers, findings := opinion.CheckDraftAnswers(questions, r.Answers, r.Ticked)
 	if err := refuseFindings(findings); err != nil {
 		return nil, err
 	}
@@ -78,7 +78,7 @@ func (s *Service) SaveDraftAnswers(ctx context.Context, caller model.Caller, v *
 			return err
 		}
 		return tx.Create(&model.BegunResponse{
-			ID: store.NewID(), SurveyID: v.ID, ResidentID: caller.ID, Content: s.Vault.Seal(draftField, string(content)),
+			ID: store.NewID(), SurveyID: v.ID, ResidentID: caller.ID, Content: s.Vault.Encrypt(draftField, string(content)),
 			UpdatedAt: b.At,
 		}).Error
 	}
@@ -105,7 +105,7 @@ func (s *Service) ReadDraftAnswers(ctx context.Context, caller model.Caller, v *
 	if len(rows) == 0 {
 		return nil, fault.ErrNotFound
 	}
-	plain, err := s.Vault.Reveal(draftField, rows[0].Content)
+	plain, err := s.Vault.Decrypt(draftField, rows[0].Content)
 	if err != nil {
 		return nil, fmt.Errorf("open draft %s: %w", rows[0].ID, err)
 	}

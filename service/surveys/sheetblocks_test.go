@@ -32,7 +32,7 @@ func TestAClerkWritesMatricesLinesAndSeveralAnswers(t *testing.T) {
 		t.Errorf("%+v", got)
 	}
 	for i, want := range []string{"", "", "第 1.2 题答“基本满意”或“不满意”", "第 2 题答“其他”", "第 2 题答“排水管网、化粪池”或“其他”", "第 3 题答“1”或“2”"} {
-		if said := opinion.SayCondition(got, i); said != want {
+		if said := opinion.FormatCondition(got, i); said != want {
 			t.Errorf("question %d: %s, want %s", i, said, want)
 		}
 	}

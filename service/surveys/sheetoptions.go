@@ -41,7 +41,7 @@ func (r *sheetReader) readOptions(row *workbook.Record[column]) {
 		q := &r.questions[len(r.questions)-1]
 		p := &r.places[len(r.places)-1]
 		if len(q.Options) <= opinion.MostOptions {
-			label := trimTickBox(document.PlainText(cellAt(i).Words()))
+			label := trimTickBox(document.PlainText(cellAt(i).TypedText()))
 			q.Options = append(q.Options, opinion.Option{Code: code, Label: label, Exclusive: exclusive})
 			p.options = append(p.options, optionPlace{row.Number, i})
 		}

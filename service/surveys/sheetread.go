@@ -57,7 +57,7 @@ func (r *sheetReader) completeQuestions() {
 			r.readGrades(&r.questions[i], &r.places[i])
 		}
 	}
-	r.nameAll()
+	r.generateCodes()
 	for i := range r.questions {
 		r.readCondition(i)
 		if i == 0 {
@@ -74,7 +74,7 @@ func (r *sheetReader) completeQuestions() {
 var questionnaires = func() workbook.List[column] {
 	list := workbook.List[column]{Headings: map[column][]string{}, Needed: [][]column{{typeColumn}, {labelColumn}}}
 	for c := range columns {
-		name, _ := workbook.Heading(heads[c].Head)
+		name, _ := workbook.NormalizeHeading(heads[c].Head)
 		list.Headings[c] = []string{name}
 	}
 	list.Guess = guessColumn
@@ -109,7 +109,7 @@ func cellText(row *workbook.Record[column], c column) string {
 	if row.Cell(labelColumn).Text != "" && c != optionCodeColumn && c != exclusiveColumn && c != codeColumn {
 		cell = row.Shown(row.Column(c))
 	}
-	return document.PlainText(cell.Words())
+	return document.PlainText(cell.TypedText())
 }
 
 func (r *sheetReader) readLine(row *workbook.Record[column]) error {
@@ -206,8 +206,8 @@ func parseBound(cell string) *opinion.Decimal {
 	return &bound
 }
 
-// nameAll generates codes for the questions and options that have none.
-func (r *sheetReader) nameAll() {
+// generateCodes generates codes for the questions and options that have none.
+func (r *sheetReader) generateCodes() {
 	for i := range r.questions {
 		q := &r.questions[i]
 		if q.Code == "" {

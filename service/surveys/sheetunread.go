@@ -24,7 +24,7 @@ type SheetWarning struct {
 func quoteCell(text string) string { return "“" + rule.Clean(text, 40) + "”" }
 
 func cellLocation(sheet string, index, row int) string {
-	return fmt.Sprintf("%s!%s%d", sheet, workbook.Letters(index), row)
+	return fmt.Sprintf("%s!%s%d", sheet, workbook.ColumnLetters(index), row)
 }
 
 func (r *sheetReader) warn(location, message string) {
@@ -49,7 +49,7 @@ func (r *sheetReader) checkCells(row *workbook.Record[column]) {
 	for _, i := range row.Unnamed() {
 		if heading := row.HeadingAt(i); heading != "" {
 			r.warn(cellLocation(row.Sheet, i, row.Header.Row), "不认识列名"+quoteCell(heading)+"，这一列没有导入")
-		} else if text := row.Shown(i).Words(); text != "" {
+		} else if text := row.Shown(i).TypedText(); text != "" {
 			r.warn(cellLocation(row.Sheet, i, row.Number), "这一列没有列名，"+quoteCell(text)+"没有导入")
 		}
 	}
@@ -67,9 +67,9 @@ func (r *sheetReader) checkCell(row *workbook.Record[column], c column, i int) {
 		r.addFinding(location, "公式出错或文字无法读取，请重新填写")
 	case cell.Text == "":
 	case c != optionColumn && cell.Text != row.Cell(c).Text:
-		r.warn(location, "已经有一列“"+heads[c].Head+"”，"+quoteCell(cell.Words())+"没有导入")
+		r.warn(location, "已经有一列“"+heads[c].Head+"”，"+quoteCell(cell.TypedText())+"没有导入")
 	case cell.Strike == workbook.Struck:
-		r.warn(location, quoteCell(cell.Words())+"划了删除线，仍然导入了；不需要的请删去")
+		r.warn(location, quoteCell(cell.TypedText())+"划了删除线，仍然导入了；不需要的请删去")
 	}
 }
 

@@ -73,7 +73,7 @@ func describeSheet(t *testing.T, table string) string {
 	}
 	var words []string
 	for i, q := range questions {
-		words = append(words, typeWord(&q), opinion.SayCondition(questions, i))
+		words = append(words, typeWord(&q), opinion.FormatCondition(questions, i))
 		if len(q.Options) > 0 {
 			for _, o := range q.Choices() {
 				words = append(words, o.Label)

@@ -55,7 +55,7 @@ func (s *Service) StartSatisfaction(ctx context.Context, caller model.Caller, es
 // checkNoneRuns returns ErrRunning if a published survey of overall satisfaction in the estate has not closed yet. It
 // locks the estate, so that the second of two concurrent starts sees the first.
 func (s *Service) checkNoneRuns(tx *gorm.DB, estateID string) error {
-	if err := s.DB.HoldRows(tx, "estates", "id = ?", estateID); err != nil {
+	if err := s.DB.LockRows(tx, "estates", "id = ?", estateID); err != nil {
 		return err
 	}
 	all, err := s.ListByEstate(tx, []string{estateID})
@@ -63,7 +63,7 @@ func (s *Service) checkNoneRuns(tx *gorm.DB, estateID string) error {
 		return err
 	}
 	if e := FindLatestRound(all[estateID]); e != nil && e.Survey.StatusAt(s.Now()) != model.SurveyClosed {
-		return ErrRunning.Carrying("survey_id", e.Survey.ID)
+		return ErrRunning.WithExtra("survey_id", e.Survey.ID)
 	}
 	return nil
 }

@@ -35,7 +35,7 @@ func (s *Service) Texts(ctx context.Context, v *model.Survey, question, holds st
 		}
 	}
 	var found []TextAnswer
-	err = s.eachWhole(ctx, v, " AND sealed <> ''", func(one reply) {
+	err = s.eachDecryptedResponse(ctx, v, " AND sealed <> ''", func(one reply) {
 		for _, q := range questions {
 			value, given := one.answers[q.Code]
 			if q.Type != opinion.Text || !given || question != "" && q.Code != question || !strings.Contains(value.Text, holds) {

@@ -13,6 +13,6 @@ import (
 // anonymous or per-person survey in the mini-program until a clerk verifies their residents.
 func (s *Service) CountUnverifiable(ctx context.Context, caller model.Caller, kind model.AudienceType, id string,
 	unit model.SurveyUnit) (int64, error) {
-	homes := gorm.Expr(homesAsked[unit]+registry.InAudience[kind]+" AND ?", id, registry.LookedAfter(caller))
+	homes := gorm.Expr(homesAsked[unit]+registry.InAudience[kind]+" AND ?", id, registry.WhereResponsible(caller))
 	return registry.CountUnverifiable(s.DB.Read(ctx), s.Vault, homes, false, s.Now())
 }

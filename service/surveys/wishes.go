@@ -31,8 +31,8 @@ type Wishes struct {
 	Parts  []WishPart
 }
 
-// ReadLevel parses the level (estate, building or stairwell) by which a survey's wishes are broken down.
-func ReadLevel(text string) (Slicing, error) {
+// ParseLevel parses the level (estate, building or stairwell) by which a survey's wishes are broken down.
+func ParseLevel(text string) (Slicing, error) {
 	by := Slicing(text)
 	switch by { //nolint:exhaustive // schemes have three levels
 	case Unsliced, ByEstate, ByBuilding, ByUnit:

@@ -107,7 +107,7 @@ func (w *Watch) RaiseAlarms(ctx context.Context) (active map[Cause]string, err e
 		}
 	}
 	w.last = active
-	err = errors.Join(err, w.queueDailyLine(ctx, len(active)))
+	err = errors.Join(err, w.queueDailyReport(ctx, len(active)))
 	return active, errors.Join(err, w.sendPending(ctx))
 }
 
@@ -146,7 +146,7 @@ func (s *Service) storeAlarmOnce(ctx context.Context, a alarm, since time.Time) 
 	if !isNews && !last.RaisedAt.Before(since) && last.RaisedAt.Sub(a.RaisedAt) < alarmEvery {
 		return nil
 	}
-	if a.Cause != dailyLine {
+	if a.Cause != dailyReport {
 		slog.WarnContext(ctx, "alarm", "cause", a.Cause, "text", a.Text)
 	}
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
@@ -156,7 +156,7 @@ func (s *Service) storeAlarmOnce(ctx context.Context, a alarm, since time.Time) 
 				return fmt.Errorf("replace the last alarm: %w", err)
 			}
 		}
-		if isFirst, err := store.InsertNew(tx, &a); err != nil || !isFirst || a.Cause == dailyLine {
+		if isFirst, err := store.InsertNew(tx, &a); err != nil || !isFirst || a.Cause == dailyReport {
 			return err
 		}
 		return messages.NotifyAdministrators(tx, messages.Notification{Kind: "system_alarm", AboutType: "system",

@@ -75,7 +75,7 @@ func (s *Service) backupSettings(ctx context.Context, at string, c BackupChoice,
 	}
 	values := map[string]string{}
 	if c.Passphrase != "" || needsKey {
-		if utf8.RuneCountInString(c.Passphrase) < backup.PassphraseLeast || strings.ContainsAny(c.Passphrase, "\r\n") {
+		if utf8.RuneCountInString(c.Passphrase) < backup.MinPassphraseLength || strings.ContainsAny(c.Passphrase, "\r\n") {
 			return nil, fault.InvalidField(at+".passphrase", "备份口令至少 12 个字符，不能换行")
 		}
 		if values, err = backup.NewKey(c.Passphrase); err != nil {

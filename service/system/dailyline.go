@@ -9,12 +9,12 @@ import (
 	"gongdi/model/quantity"
 )
 
-// dailyLine is the cause of the daily heartbeat report (每日报告) to the group chat robot. The report is stored like an
+// dailyReport is the cause of the daily heartbeat report (每日报告) to the group chat robot. The report is stored like an
 // alarm, so one replica sends it and a failure is retried. It goes to no inbox.
-const dailyLine Cause = "daily_line"
+const dailyReport Cause = "daily_line"
 
-// queueDailyLine queues today's heartbeat report for the group chat robot, once the configured time has passed.
-func (w *Watch) queueDailyLine(ctx context.Context, activeAlarms int) error {
+// queueDailyReport queues today's heartbeat report for the group chat robot, once the configured time has passed.
+func (w *Watch) queueDailyReport(ctx context.Context, activeAlarms int) error {
 	if w.DailyLineAt == "" {
 		return nil
 	}
@@ -29,7 +29,7 @@ func (w *Watch) queueDailyLine(ctx context.Context, activeAlarms int) error {
 		state = fmt.Sprintf("有 %d 项告警尚未解除", activeAlarms)
 	}
 	text := fmt.Sprintf("每日报告：服务在运行，%s。本消息每天 %s 发送，未收到时请检查服务器", state, w.DailyLineAt)
-	return w.storeAlarmOnce(ctx, alarm{Cause: dailyLine, RaisedAt: now, Text: text, RobotAfter: &now}, due)
+	return w.storeAlarmOnce(ctx, alarm{Cause: dailyReport, RaisedAt: now, Text: text, RobotAfter: &now}, due)
 }
 
 func (s *Service) describeDailyLine() string {

@@ -56,11 +56,11 @@ func describeWriteFailure(err error) string {
 		reason = "数据库为只读或已被锁定，请检查是否欠费、磁盘已满或损坏、连到了备库、账号没有写入权限"
 	case kind == store.ErrFull:
 		reason = "数据库的磁盘已满，请扩容或清理"
-	case kind == store.ErrCapped:
+	case kind == store.ErrConnectionLimit:
 		reason = "连接数已达上限，" + lowerPools
 	case errors.Is(err, store.ErrWriteTimeout), errors.Is(err, context.DeadlineExceeded):
 		reason = "写入长时间没有完成，请检查磁盘是否已满、数据库是否被其他程序锁住"
-	case kind == store.ErrAbsent:
+	case kind == store.ErrUnavailable:
 		reason = "请检查数据库是否在运行，网络和磁盘是否正常"
 	}
 	return "数据库无法写入，居民不能投票，工作人员不能登录和保存。" + reason

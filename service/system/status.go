@@ -126,7 +126,7 @@ func (s *Service) checkDisks(context.Context) (Check, error) {
 		}
 		used := disk.Total - disk.Free
 		c.Summary = fmt.Sprintf("已用 %s，共 %s", formatBytes(used), formatBytes(disk.Total))
-		if disk.IsNearlyFull() || disk.Free < files.Reserve {
+		if disk.IsNearlyFull() || disk.Free < files.MinFreeBytes {
 			c.addAlarm(DataDisk, "数据磁盘将满："+c.Summary)
 			break
 		}
@@ -201,11 +201,11 @@ const missingHolidays = "尚未导入 %s 年节假日安排，相关的公示期
 func (s *Service) checkHolidays(ctx context.Context) (Check, error) {
 	today := s.Now().In(quantity.Shanghai)
 	year := today.Year()
-	_, hasThis, err := s.Calendar.Year(ctx, year)
+	_, hasThis, err := s.Calendar.ListHolidays(ctx, year)
 	if err != nil {
 		return Check{}, err
 	}
-	_, hasNext, err := s.Calendar.Year(ctx, year+1)
+	_, hasNext, err := s.Calendar.ListHolidays(ctx, year+1)
 	if err != nil {
 		return Check{}, err
 	}

@@ -21,29 +21,29 @@ var ErrAskOnPlan = fault.New(fault.Conflict, "ask_on_plan", "这次表决针对�
 const sealedOfScope = `SELECT * FROM motions WHERE estate_id = ? AND scope_id = ? AND +stage = 'sealed'
 ORDER BY sealed_at DESC, id DESC`
 
-// countingWish returns the willingness poll (意愿征询) that is in force for the scope and subject of the given motion; see
-// pickCountingWish for the rule. It returns nil if there is none, or if the motion is an owners' vote or has
+// findPollInForce returns the willingness poll (意愿征询) that is in force for the scope and subject of the given motion;
+// see pickPollInForce for the rule. It returns nil if there is none, or if the motion is an owners' vote or has
 // OtherMatter set.
-func countingWish(tx *gorm.DB, key *evidence.Key, of *model.Motion) (*model.Motion, error) {
-	if of.OwnersVote() || of.OtherMatter {
+func findPollInForce(tx *gorm.DB, key *evidence.Key, of *model.Motion) (*model.Motion, error) {
+	if of.IsOwnersVote() || of.OtherMatter {
 		return nil, nil
 	}
-	motions, err := readQuestions(tx, func(m *model.Motion) bool { return isSameWish(m, of) }, sealedOfScope,
+	motions, err := readQuestions(tx, func(m *model.Motion) bool { return isSamePollSubject(m, of) }, sealedOfScope,
 		of.EstateID, of.ScopeID)
 	if err != nil {
 		return nil, err
 	}
-	return pickCountingWish(motions, func(m *model.Motion) (Decision, error) { return DecisionOf(tx, key, m) })
+	return pickPollInForce(motions, func(m *model.Motion) (Decision, error) { return DecisionOf(tx, key, m) })
 }
 
-func isSameWish(m, of *model.Motion) bool {
-	return !m.OwnersVote() && !m.OtherMatter && m.Subject == of.Subject
+func isSamePollSubject(m, of *model.Motion) bool {
+	return !m.IsOwnersVote() && !m.OtherMatter && m.Subject == of.Subject
 }
 
-// pickCountingWish returns the willingness poll (意愿征询) that is in force among sealed polls, which must be ordered
+// pickPollInForce returns the willingness poll (意愿征询) that is in force among sealed polls, which must be ordered
 // latest first. That is the first poll that is not annulled and either reached its quorum or was opposed by over a
 // third of the homes. A poll whose signed result fails verification also qualifies.
-func pickCountingWish(motions []*model.Motion, decide func(*model.Motion) (Decision, error)) (*model.Motion, error) {
+func pickPollInForce(motions []*model.Motion, decide func(*model.Motion) (Decision, error)) (*model.Motion, error) {
 	for _, m := range motions {
 		d, err := decide(m)
 		if err != nil {
@@ -65,7 +65,7 @@ func (s *Service) FindSuperseding(ctx context.Context, m *model.Motion) (*model.
 	if m.SealedAt == nil {
 		return nil, nil
 	}
-	later, err := countingWish(s.DB.Read(ctx), s.Key, m)
+	later, err := findPollInForce(s.DB.Read(ctx), s.Key, m)
 	if later == nil || !later.SealedAt.After(*m.SealedAt) {
 		return nil, err
 	}
@@ -89,7 +89,7 @@ func (s *Service) AskAgain(ctx context.Context, caller model.Caller, of *model.M
 		return nil, err
 	}
 	days := 1
-	if of.OwnersVote() {
+	if of.IsOwnersVote() {
 		// Two extra days leave time to check and publish the draft.
 		days = s.Terms.NoticeDays + 2
 	}

@@ -25,13 +25,15 @@ import (
 	"gongdi/service/voting/roll"
 )
 
-// Announce writes the result announcement (表决结果公告) and its annex as an A4 PDF.
-func (s *Service) Announce(ctx context.Context, caller model.Caller, id string, w io.Writer) error {
-	return s.AnnouncePart(ctx, caller, id, "", w)
+// WriteResultAnnouncement writes the result announcement (表决结果公告) and its annex as an A4 PDF.
+func (s *Service) WriteResultAnnouncement(ctx context.Context, caller model.Caller, id string, w io.Writer) error {
+	return s.WriteResultAnnouncementPart(ctx, caller, id, "", w)
 }
 
-// AnnouncePart is like Announce, but can write only the page that is posted on the wall, or only the annex.
-func (s *Service) AnnouncePart(ctx context.Context, caller model.Caller, id string, part document.ResultPart,
+// WriteResultAnnouncementPart is like WriteResultAnnouncement, but can write only the page that is posted on the wall,
+// or only the annex.
+func (s *Service) WriteResultAnnouncementPart(ctx context.Context, caller model.Caller, id string,
+	part document.ResultPart,
 	w io.Writer) error {
 	r, err := s.sealedResult(ctx, id)
 	if err != nil {
@@ -46,8 +48,9 @@ func (s *Service) AnnouncePart(ctx context.Context, caller model.Caller, id stri
 const votersWithAcceptedAnswer = `SELECT v.id FROM roll_voters v JOIN ballots b ON b.motion_id = v.motion_id
 AND b.voter_id = v.id AND b.version = v.current_version WHERE v.motion_id = ? AND b.proof = 'accepted'`
 
-// Workbook writes a sealed result as an Excel workbook, including the voter roll and each voter's participation.
-func (s *Service) Workbook(ctx context.Context, caller model.Caller, id string, w io.Writer) error {
+// WriteResultWorkbook writes a sealed result as an Excel workbook, including the voter roll and each voter's
+// participation.
+func (s *Service) WriteResultWorkbook(ctx context.Context, caller model.Caller, id string, w io.Writer) error {
 	r, err := s.sealedResult(ctx, id)
 	if err != nil {
 		return err
@@ -169,7 +172,7 @@ func (s *Service) addCorrections(db *gorm.DB, m *model.Motion, sealed evidence.S
 }
 
 func (s *Service) addIntake(ctx context.Context, m *model.Motion, r *document.Result) error {
-	papers, err := s.Ballots.IntakeOf(ctx, m.ID)
+	papers, err := s.Ballots.ListLoggedReceipts(ctx, m.ID)
 	if err != nil {
 		return err
 	}
@@ -228,7 +231,7 @@ func addTally(r *document.Result, m *model.Motion, t *count.Tally) {
 		r.UndeterminedReason = undeterminedReason(t)
 	}
 	unit := "人"
-	if !m.OwnersVote() {
+	if !m.IsOwnersVote() {
 		unit = "户"
 	}
 	hidden := t.WithheldProofs()
@@ -276,8 +279,8 @@ func newRequirement(f vote.Fraction, heads int64, area quantity.Area) document.R
 	return document.Requirement{Ratio: document.Ratio(f), HeadsMet: heads == 0, AreaMet: area == 0}
 }
 
-func newPart(label string, t vote.Totals) document.Part {
-	return document.Part{
+func newPart(label string, t vote.Totals) document.BreakdownRow {
+	return document.BreakdownRow{
 		Label: label, Roll: newFigure(t.Roll), Participating: newFigure(t.Participating()), Agree: newFigure(t.Agree),
 		Oppose: newFigure(t.Oppose), Abstain: newFigure(t.Abstain), Invalid: newFigure(t.Invalid),
 	}
@@ -332,8 +335,8 @@ func (s *Service) addHomes(db *gorm.DB, m *model.Motion, r *document.Result) err
 	return nil
 }
 
-// NoticeOf writes the notice by which a published motion is announced (表决公告).
-func (s *Service) NoticeOf(ctx context.Context, m *model.Motion, w io.Writer) error {
+// WriteVoteNotice writes the notice by which a published motion is announced (表决公告).
+func (s *Service) WriteVoteNotice(ctx context.Context, m *model.Motion, w io.Writer) error {
 	if m.Stage == model.StageDraft {
 		return motion.ErrNotPublished
 	}
@@ -348,8 +351,8 @@ func (s *Service) NoticeOf(ctx context.Context, m *model.Motion, w io.Writer) er
 	return writeNotice(db, m, r, w)
 }
 
-// AuthorisationOf writes a power of attorney for a motion, to be filled in (授权委托书).
-func (s *Service) AuthorisationOf(ctx context.Context, m *model.Motion, w io.Writer) error {
+// WriteProxyForm writes a power of attorney for a motion, to be filled in (授权委托书).
+func (s *Service) WriteProxyForm(ctx context.Context, m *model.Motion, w io.Writer) error {
 	if m.Stage == model.StageDraft {
 		return motion.ErrNotPublished
 	}

@@ -37,7 +37,7 @@ func addWording(r *document.Result, m *model.Motion) {
 		r.Text = m.Question + "\n" + r.Text
 	}
 	// For a special motion, the subject "other" does not identify an item of art. 278, so it is not printed.
-	if m.OwnersVote() && (m.Kind == model.Ordinary || m.Subject != "other") {
+	if m.IsOwnersVote() && (m.Kind == model.Ordinary || m.Subject != "other") {
 		r.Subject = SubjectWords[m.Subject]
 	}
 }
@@ -91,7 +91,7 @@ func addVotes(r *document.Result, t *count.Tally, events []evidence.Event) {
 	}
 	for i, o := range t.Options {
 		printed := &c.Options[i]
-		printed.Votes, printed.Standing, printed.Rank = newFigure(o.Count), document.Standing(o.Standing), o.Rank
+		printed.Votes, printed.Standing, printed.Rank = newFigure(o.Count), document.OptionResult(o.Standing), o.Rank
 		if o.ByLot {
 			c.Lot.Winners = append(c.Lot.Winners, printed.Label)
 		}
@@ -110,7 +110,7 @@ func addVotes(r *document.Result, t *count.Tally, events []evidence.Event) {
 // were published now.
 func (s *Service) PreviewNotice(ctx context.Context, m *model.Motion, w io.Writer) error {
 	if m.Stage != model.StageDraft {
-		return s.NoticeOf(ctx, m, w)
+		return s.WriteVoteNotice(ctx, m, w)
 	}
 	found, err := s.CheckDraft(ctx, m)
 	if err != nil {
@@ -136,5 +136,5 @@ func writeNotice(db *gorm.DB, m *model.Motion, r document.Result, w io.Writer) e
 		return err
 	}
 	addQuestions(&r, m)
-	return document.VoteNotice(w, r)
+	return document.WriteVoteNotice(w, r)
 }

@@ -19,10 +19,10 @@ import (
 
 // readServiceCounts returns the signed counts of ballot delivery (送达记录). It returns nil for a result that was sealed by
 // an earlier release without them.
-func (s *Service) readServiceCounts(db *gorm.DB, m *model.Motion) (*document.ServiceCounts, error) {
+func (s *Service) readServiceCounts(db *gorm.DB, m *model.Motion) (*document.DeliveryCounts, error) {
 	r, err := s.Doors.ReadServiceRecord(db, cmp.Or(m.AssemblyID, m.ID))
 	if errors.Is(err, doors.ErrServiceBroken) {
-		return &document.ServiceCounts{Broken: true}, nil
+		return &document.DeliveryCounts{Broken: true}, nil
 	}
 	if r == nil || err != nil {
 		return nil, err
@@ -36,8 +36,8 @@ func (s *Service) readServiceCounts(db *gorm.DB, m *model.Motion) (*document.Ser
 	return new(newServiceCounts(sum, r)), nil
 }
 
-func newServiceCounts(sum doors.ServiceSummary, signed *evidence.ServiceRecord) document.ServiceCounts {
-	c := document.ServiceCounts{Served: newFigure(sum.Served), Announced: newFigure(sum.Announced),
+func newServiceCounts(sum doors.ServiceSummary, signed *evidence.ServiceRecord) document.DeliveryCounts {
+	c := document.DeliveryCounts{Served: newFigure(sum.Served), Announced: newFigure(sum.Announced),
 		Unserved: newFigure(sum.Unserved), RecordedLate: sum.RecordedLate}
 	for _, way := range vote.ServiceWays {
 		if heads := sum.Ways[way].Heads; heads > 0 && way.State() == vote.Served {
@@ -61,7 +61,7 @@ func (s *Service) WriteServiceList(ctx context.Context, caller model.Caller, m *
 	if err != nil {
 		return err
 	}
-	list := document.ServiceList{ServiceCounts: newServiceCounts(t.ServiceSummary, t.Record),
+	list := document.DeliveryList{DeliveryCounts: newServiceCounts(t.ServiceSummary, t.Record),
 		Kind: document.Kind(m.Kind), Title: m.Masked().Title, Scope: m.ScopeLabel}
 	for _, v := range t.Voters {
 		list.Rows = append(list.Rows, newServiceRow(v))
@@ -75,11 +75,11 @@ func (s *Service) WriteServiceList(ctx context.Context, caller model.Caller, m *
 	if err := s.recordExport(ctx, caller, m.ID, model.ExportResult, "pdf", "送达情况表"); err != nil {
 		return err
 	}
-	return document.WriteServiceList(w, list)
+	return document.WriteDeliveryList(w, list)
 }
 
-func newServiceRow(v *doors.VoterService) document.ServiceRow {
-	row := document.ServiceRow{Homes: v.Homes, OwnersMasked: v.OwnersMasked, Area: v.Area, At: v.At,
+func newServiceRow(v *doors.VoterService) document.DeliveryRow {
+	row := document.DeliveryRow{Homes: v.Homes, OwnersMasked: v.OwnersMasked, Area: v.Area, At: v.At,
 		State: doors.ServiceStateWords[v.State], Way: doors.ServiceWayWords[v.Way]}
 	for _, note := range []struct {
 		applies bool

@@ -82,7 +82,7 @@ var BasisWords = map[model.Basis]string{
 
 // silenceWords returns the Chinese paragraph that shows, for reference only, the result under the estate's own rule
 // that non-voters follow the majority (从多数).
-func silenceWords(r *count.SilentReading) string {
+func silenceWords(r *count.SilenceRuleResult) string {
 	if r == nil {
 		return ""
 	}

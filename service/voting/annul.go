@@ -34,7 +34,7 @@ func (s *Service) Annul(ctx context.Context, caller model.Caller, m *model.Motio
 
 // PrepareAnnulment validates an annulment. An annulment always needs confirmation by a second staff member.
 func (s *Service) PrepareAnnulment(r *endings.Run) error {
-	m, err := s.holdDecision(r)
+	m, err := s.lockDecision(r)
 	switch {
 	case err != nil:
 		return err

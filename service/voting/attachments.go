@@ -25,7 +25,7 @@ func (s *Service) SetAttachments(ctx context.Context, caller model.Caller, id st
 		if err := files.Attach(tx, caller, motion.AttachmentsOf(id), fileIDs, "body.file_ids"); err != nil {
 			return err
 		}
-		if err := files.DetachBut(tx, motion.AttachmentsOf(id), append([]string{""}, fileIDs...)); err != nil {
+		if err := files.DetachExcept(tx, motion.AttachmentsOf(id), append([]string{""}, fileIDs...)); err != nil {
 			return err
 		}
 		m.UpdatedAt = s.Now()

@@ -39,7 +39,7 @@ func (x Mismatch) refusal() error {
 	if !x.Motion && len(x.Voters) == 0 {
 		return nil
 	}
-	return motion.ErrEvidenceBroken.Carrying("voters", append([]BrokenVoter{}, x.Voters...))
+	return motion.ErrEvidenceBroken.WithExtra("voters", append([]BrokenVoter{}, x.Voters...))
 }
 
 // findMismatch runs the integrity check of a published motion. It verifies the motion's MAC, the voter roll against the
@@ -59,7 +59,7 @@ func (s *Service) findMismatch(tx *gorm.DB, m *model.Motion, r *records) (Mismat
 	}
 	var rows []model.RollVoter
 	for i := range r.voters {
-		if row := &r.voters[i]; broken[row.ID] || !r.follows(row) {
+		if row := &r.voters[i]; broken[row.ID] || !r.matchesVersions(row) {
 			rows = append(rows, *row)
 			delete(broken, row.ID)
 		}
@@ -86,7 +86,7 @@ func (s *Service) findMismatch(tx *gorm.DB, m *model.Motion, r *records) (Mismat
 // lockAndCheck locks all voter rows of a locked motion, reads its records and runs the integrity check. The motion's
 // lock blocks new ballots on this database node; the voters' locks block ballots on other nodes.
 func (s *Service) lockAndCheck(tx *gorm.DB, m *model.Motion) (*records, Mismatch, error) {
-	if err := s.DB.HoldRows(tx, "roll_voters", "motion_id = ?", m.ID); err != nil {
+	if err := s.DB.LockRows(tx, "roll_voters", "motion_id = ?", m.ID); err != nil {
 		return nil, Mismatch{}, err
 	}
 	r, err := readRecords(tx, m.ID)

@@ -94,7 +94,7 @@ func TestAVoidedBallotThatCannotTurnTheVerdictLeavesIt(t *testing.T) {
 		if got := b.Count().Result.Outcome; got != vote.Passed {
 			t.Errorf("it is %s", got)
 		}
-		path, err := o.PathOf(o.Ctx, b.Motion.ID, b.Voters["1-1-5"])
+		path, err := o.FindBallotProof(o.Ctx, b.Motion.ID, b.Voters["1-1-5"])
 		o.Must(err)
 		if got := b.ReadBundle().CheckReceipt(receipt, o.Key.Public()); got.Presence != evidence.Voided ||
 			path.Leaf.State != evidence.LeafVoided {
@@ -200,13 +200,13 @@ public_key = 'another'`)
 		b.RewriteChoice("1-1-2", vote.Agree)
 		want(true)
 		wantPrinted(t, b.Announcement(t), "封存之后被改动过")
-		_, err := b.PathOf(o.Ctx, b.Motion.ID, b.Voters["1-1-2"])
+		_, err := b.FindBallotProof(o.Ctx, b.Motion.ID, b.Voters["1-1-2"])
 		o.Refuses(err, voting.ErrResultBroken, "")
 
 		o.Exec("UPDATE results SET sealed_text = REPLACE(sealed_text, 'not_passed', 'passed')")
 		_, err = o.Replica().Tally(o.Ctx, b.Motion.ID)
 		o.Refuses(err, voting.ErrResultBroken, "")
-		o.Refuses(o.Announce(o.Ctx, Street, b.Motion.ID, &bytes.Buffer{}), voting.ErrResultBroken, "")
+		o.Refuses(o.WriteResultAnnouncement(o.Ctx, Street, b.Motion.ID, &bytes.Buffer{}), voting.ErrResultBroken, "")
 		if _, outcome, err := voting.OutcomeOf(o.Store.Read(o.Ctx), o.Key, b.Motion.ID, nil); err != nil || outcome != vote.Undetermined {
 			t.Errorf("a gate sees %s, %v", outcome, err)
 		}
@@ -222,11 +222,11 @@ func TestAPathShowsAReplacedAndADeletedBallot(t *testing.T) {
 		o.Exec("DELETE FROM ballots WHERE voter_id = ?", b.Voters["1-1-2"])
 		o.Exec("UPDATE roll_voters SET choice = '', channel = '', version = 0, current_version = 0 WHERE id = ?",
 			b.Voters["1-1-2"])
-		_, err := o.PathOf(o.Ctx, b.Motion.ID, b.Voters["1-1-1"])
+		_, err := o.FindBallotProof(o.Ctx, b.Motion.ID, b.Voters["1-1-1"])
 		o.Refuses(err, motion.ErrNotClosed, "")
 		b.Finish()
 		leafOf := func(at string) evidence.Leaf {
-			p, err := o.PathOf(o.Ctx, b.Motion.ID, b.Voters[at])
+			p, err := o.FindBallotProof(o.Ctx, b.Motion.ID, b.Voters[at])
 			o.Must(err)
 			sealed, err := o.Key.Public().OpenResult(b.Motion.ID, p.Seal.Text, p.Seal.Signature)
 			if err != nil || p.Leaf.RootBy(p.Path) != sealed.Ballots.Root {

@@ -18,7 +18,7 @@ var ErrHasBallots = fault.New(fault.Conflict, "motion_has_ballots", "已经有�
 func (s *Service) CancelUnanswered(ctx context.Context, caller model.Caller, id, reason string) (*model.Motion, error) {
 	return s.ForceChange(ctx, id, func(tx *gorm.DB, m *model.Motion) error {
 		// Lock the voters, so that a ballot stored concurrently on another node conflicts on its voter's row.
-		if err := s.DB.HoldRows(tx, "roll_voters", "motion_id = ?", m.ID); err != nil {
+		if err := s.DB.LockRows(tx, "roll_voters", "motion_id = ?", m.ID); err != nil {
 			return err
 		}
 		var ballots int64

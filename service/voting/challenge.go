@@ -19,16 +19,16 @@ const KindUpheld = "decision_upheld"
 // when ballots ruled invalid after sealing would change its outcome.
 var ErrNotChallenged = fault.New(fault.Conflict, "motion_not_challenged", "这项决定没有待处理的疑问，请刷新后查看")
 
-// WeighStruck recounts a sealed vote without the ballots that were ruled invalid (作废) after sealing; ballotIDs must
-// list all of them. The decisions whose outcome would change become the vote's challenged decisions, and staff get a
-// task to annul or uphold them. This replaces earlier challenges, so a decision that was already upheld can be
+// ChallengeAfterStrike recounts a sealed vote without the ballots that were ruled invalid (作废) after sealing; ballotIDs
+// must list all of them. The decisions whose outcome would change become the vote's challenged decisions, and staff get
+// a task to annul or uphold them. This replaces earlier challenges, so a decision that was already upheld can be
 // challenged again.
-func (s *Service) WeighStruck(r *endings.Run, motionID string, ballotIDs []string) error {
+func (s *Service) ChallengeAfterStrike(r *endings.Run, motionID string, ballotIDs []string) error {
 	m, err := s.LockMotion(r.Tx, motionID)
 	if err != nil {
 		return err
 	}
-	turned, err := count.ListTurned(r.Tx, m, ballotIDs, nil)
+	turned, err := count.ListChangedOutcomes(r.Tx, m, ballotIDs, nil)
 	if err != nil || len(turned)+len(m.Ends.Challenges) == 0 {
 		return err
 	}
@@ -97,7 +97,7 @@ func (s *Service) NewUpholdEvent() endings.Event {
 		Kind: KindUpheld, Title: "维持决定", Right: model.AnnulDecisions, ReadRight: model.ConductMotions,
 		Columns: "decision_ends",
 		Prepare: func(r *endings.Run) error {
-			m, err := s.holdDecision(r)
+			m, err := s.lockDecision(r)
 			if err == nil && !m.IsChallenged() {
 				return ErrNotChallenged
 			}

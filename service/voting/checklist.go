@@ -25,7 +25,7 @@ func (s *Service) Tick(ctx context.Context, caller model.Caller, id string, c ti
 		case m.Stage == model.StageDraft:
 			return motion.ErrNotPublished
 		case !s.Doors.MayRecordService(m):
-			return motion.WhyClosed(m)
+			return motion.ClosedError(m)
 		case c.Code == way.EnterPapers && c.Done && s.Now().Before(m.ClosesAt):
 			return fault.InvalidField("body.done", m.Reword("截止后才能确认没有收回纸质票"))
 		}
@@ -48,8 +48,9 @@ func countPapers(db *gorm.DB, motionID string) (papers paperCount, _ error) {
 	return papers, nil
 }
 
-// ReadWork returns the data for a published vote's checklist, except the photos and the warnings about sealing.
-func (s *Service) ReadWork(ctx context.Context, m *model.Motion) (way.VoteWork, error) {
+// ReadChecklistFacts returns the data for a published vote's checklist, except the photos and the warnings about
+// sealing.
+func (s *Service) ReadChecklistFacts(ctx context.Context, m *model.Motion) (way.VoteWork, error) {
 	db := s.DB.Read(ctx)
 	papers, err := countPapers(db, m.ID)
 	work := way.VoteWork{Vote: NewWayVote(m, "", nil, s.Now()), HasOpened: !s.Now().Before(m.OpensAt),

@@ -68,7 +68,7 @@ func (s *Service) maySeal(caller model.Caller, m *model.Motion, reason string) e
 	case status == model.StatusScheduled:
 		return motion.ErrNotOpen
 	case status == model.StatusClosed, status == model.StatusCancelled:
-		return motion.WhyClosed(m)
+		return motion.ClosedError(m)
 	case m.HoldReason != "":
 		return mayDecideHold(caller, m, reason)
 	case !now.Before(m.ClosesAt):

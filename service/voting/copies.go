@@ -47,7 +47,7 @@ func (s *Service) CopyToEstates(ctx context.Context, caller model.Caller, of *mo
 		}
 	}
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) ([]EstateCopy, error) {
-		if err := s.DB.HoldRows(tx, "motions", "id = ?", of.ID); err != nil {
+		if err := s.DB.LockRows(tx, "motions", "id = ?", of.ID); err != nil {
 			return nil, err
 		}
 		var earlier []EstateCopy

@@ -30,7 +30,7 @@ func (s *Service) ProposeCountUntil(ctx context.Context, m *model.Motion) (time.
 // allowWorkingDays sets m.CountUntil to the time described at ProposeCountUntil. The caller saves the motion.
 func (s *Service) allowWorkingDays(db *gorm.DB, m *model.Motion) error {
 	days := pollCountingDays
-	if m.OwnersVote() {
+	if m.IsOwnersVote() {
 		days = voteCountingDays
 	}
 	closesOn := quantity.DateOf(m.ClosesAt)

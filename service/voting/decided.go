@@ -57,7 +57,7 @@ ORDER BY m.sealed_at IS NULL, m.sealed_at, m.opens_at, m.id`
 // then the published ones.
 func ListDecided(tx *gorm.DB, key *evidence.Key, estateID string, subjects ...model.Subject) ([]Decided, error) {
 	motions, err := readQuestions(tx, func(m *model.Motion) bool {
-		return m.OwnersVote() && slices.Contains(subjects, m.Subject)
+		return m.IsOwnersVote() && slices.Contains(subjects, m.Subject)
 	}, votesOnSubjects, estateID, subjects)
 	if err != nil {
 		return nil, err
@@ -72,7 +72,7 @@ AND (subject = 'lift' OR method = 'assembly') ORDER BY sealed_at, id`
 // ids, in order of sealing.
 func ListSealedLiftVotes(tx *gorm.DB, key *evidence.Key, estateID, unitID string, ids []string) ([]Decided, error) {
 	motions, err := readQuestions(tx, func(m *model.Motion) bool {
-		return m.OwnersVote() && m.Subject == "lift" && (m.ScopeID == unitID || slices.Contains(ids, m.ID))
+		return m.IsOwnersVote() && m.Subject == "lift" && (m.ScopeID == unitID || slices.Contains(ids, m.ID))
 	}, sealedLiftVotes, estateID)
 	if err != nil {
 		return nil, err
@@ -91,7 +91,7 @@ func ReadDecided(tx *gorm.DB, key *evidence.Key, voteID string) (*model.Motion, 
 	if err != nil {
 		return nil, nil, err
 	}
-	if !signed.Motion.HasText(m.Text) || !signed.Motion.Asked(m) {
+	if !signed.Motion.HasText(m.Text) || !signed.Motion.MatchesQuestions(m) {
 		return nil, nil, ErrResultBroken
 	}
 	m = signed.asSigned(m)

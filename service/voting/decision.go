@@ -58,7 +58,7 @@ func decideBy(key *evidence.Key, m *model.Motion, read func() (*signedResult, er
 		return d, err
 	}
 	sameMatter := m.AssemblyID != "" || r.Motion.Kind == string(m.Kind) && r.Motion.Subject == string(m.Subject)
-	if !sameMatter || r.Motion.ScopeLabel != m.ScopeLabel || !r.Motion.Asked(m) {
+	if !sameMatter || r.Motion.ScopeLabel != m.ScopeLabel || !r.Motion.MatchesQuestions(m) {
 		return d, nil
 	}
 	if a := m.Annulment(); a != nil && !key.Public().HasSignedAnnulment(*a, r.seal.Text) {

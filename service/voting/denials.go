@@ -23,7 +23,7 @@ func hasOpenDenial(tx *gorm.DB, m *model.Motion) (bool, error) {
 	if err := tx.Raw(query, m.ID).Scan(&open).Error; err != nil {
 		return false, fmt.Errorf("count the denials of motion %s: %w", m.ID, err)
 	}
-	return open > 0 && m.OwnersVote(), nil
+	return open > 0 && m.IsOwnersVote(), nil
 }
 
 // holdForDenials suspends the sealing (暂缓封存) of a vote because owners' denials of ballots (否认) are still undecided, and

@@ -32,7 +32,7 @@ func findRunningVotes(r *endings.Run, d *registry.Departure) (votes []model.Moti
 // home is its owner and the home is on the voter roll of a running owners' vote.
 func RequireSecondDuringVote(r *endings.Run, d *registry.Departure) error {
 	votes, err := findRunningVotes(r, d)
-	r.NeedsSecond = d.AsOwner && slices.ContainsFunc(votes, func(m model.Motion) bool { return m.OwnersVote() })
+	r.NeedsSecond = d.AsOwner && slices.ContainsFunc(votes, func(m model.Motion) bool { return m.IsOwnersVote() })
 	return err
 }
 

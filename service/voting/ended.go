@@ -26,14 +26,14 @@ const (
 	KindRestored = "decision_restored" // The vote that replaced the decision was annulled.
 )
 
-// HoldDecision locks the database row of the vote whose decision a change record (变更登记, such as an annulment) concerns,
+// LockDecision locks the database row of the vote whose decision a change record (变更登记, such as an annulment) concerns,
 // and links the record to that vote's page.
-func (s *Service) HoldDecision(r *endings.Run) error {
-	_, err := s.holdDecision(r)
+func (s *Service) LockDecision(r *endings.Run) error {
+	_, err := s.lockDecision(r)
 	return err
 }
 
-func (s *Service) holdDecision(r *endings.Run) (*model.Motion, error) {
+func (s *Service) lockDecision(r *endings.Run) (*model.Motion, error) {
 	m, err := s.lockQuestion(r.Tx, r.SubjectID)
 	if err != nil {
 		return nil, err
@@ -153,14 +153,14 @@ func (s *Service) announceStanding(r *endings.Run, whole, m *model.Motion) error
 // result: the voters, and owners who have bought a home since.
 func (s *Service) notifyOfStanding(r *endings.Run, whole *model.Motion, n messages.Notification) error {
 	for last, told := "", 0; ; {
-		residents, err := s.Authority.ResidentsToNotify(r.Tx, whole, model.RemindResult, false, last, toldAtOnce)
+		residents, err := s.Authority.ResidentsToNotify(r.Tx, whole, model.RemindResult, false, last, notifyBatchSize)
 		if err != nil {
 			return err
 		}
 		if err := messages.Send(r.Tx, residents, n, r.Now); err != nil {
 			return err
 		}
-		if told += len(residents); len(residents) < toldAtOnce {
+		if told += len(residents); len(residents) < notifyBatchSize {
 			r.Describe("在手机的“消息”里通知已绑定房屋的居民 %d 人", told)
 			return nil
 		}

@@ -112,15 +112,15 @@ func isUnderWayOrSealed(m *model.Motion) bool {
 
 // Latest returns the newest published or sealed vote that satisfies matches, preferring one that passed. If that vote
 // is a sealed willingness poll (意愿征询), the poll that is in force on the same subject is used instead (see
-// pickCountingWish). It returns the zero value if no vote matches.
+// pickPollInForce). It returns the zero value if no vote matches.
 func (v *EstateVotes) Latest(matches func(*model.Motion) bool) (VoteState, error) {
 	var latest VoteState
 	for _, m := range v.Motions {
 		if !isUnderWayOrSealed(m) || !matches(m) {
 			continue
 		}
-		if m.Stage == model.StageSealed && !m.OwnersVote() {
-			counting, err := pickCountingWish(v.listSealedWishes(m), v.decide)
+		if m.Stage == model.StageSealed && !m.IsOwnersVote() {
+			counting, err := pickPollInForce(v.listSealedPolls(m), v.decide)
 			if err != nil {
 				return VoteState{}, err
 			}
@@ -141,10 +141,10 @@ func (v *EstateVotes) Latest(matches func(*model.Motion) bool) (VoteState, error
 	return latest, nil
 }
 
-// listSealedWishes returns the sealed willingness polls on a motion's subject, the most recently sealed first.
-func (v *EstateVotes) listSealedWishes(of *model.Motion) []*model.Motion {
+// listSealedPolls returns the sealed willingness polls on a motion's subject, the most recently sealed first.
+func (v *EstateVotes) listSealedPolls(of *model.Motion) []*model.Motion {
 	wishes := slices.DeleteFunc(slices.Clone(v.Motions), func(m *model.Motion) bool {
-		return m.Stage != model.StageSealed || !isSameWish(m, of)
+		return m.Stage != model.StageSealed || !isSamePollSubject(m, of)
 	})
 	slices.SortStableFunc(wishes, func(a, b *model.Motion) int {
 		return cmp.Or(sealTime(b).Compare(sealTime(a)), cmp.Compare(b.VoteID(), a.VoteID()))
@@ -158,7 +158,7 @@ func sealTime(m *model.Motion) time.Time { return *cmp.Or(m.SealedAt, new(time.T
 func (v *EstateVotes) ListSealed(subjects ...model.Subject) ([]Decided, error) {
 	var all []Decided
 	for _, m := range v.Motions {
-		if m.Stage != model.StageSealed || !m.OwnersVote() || !slices.Contains(subjects, m.Subject) {
+		if m.Stage != model.StageSealed || !m.IsOwnersVote() || !slices.Contains(subjects, m.Subject) {
 			continue
 		}
 		d, err := v.decide(m)

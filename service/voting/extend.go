@@ -39,7 +39,7 @@ func (s *Service) Extend(ctx context.Context, caller model.Caller, id string, cl
 		m.CountUntil = closesAt.Add(m.CountDue().Sub(before))
 		m.UpdatedAt = s.Now()
 		m.PostponedFrom = nil
-		if !m.OwnersVote() { // Paper forms can be handed in again.
+		if !m.IsOwnersVote() { // Paper forms can be handed in again.
 			m.Ticks = m.Ticks.With(way.EnterPapers, nil)
 		}
 		m.SetHold(nil)
@@ -63,7 +63,7 @@ func (s *Service) Extend(ctx context.Context, caller model.Caller, id string, cl
 // are no longer late and, once the poll has opened, notifies the homes that have not answered. If sealing was suspended
 // (wasHeld), it notifies all voters.
 func (s *Service) followExtension(tx *gorm.DB, m *model.Motion, wasHeld bool, reason string) error {
-	if !m.OwnersVote() {
+	if !m.IsOwnersVote() {
 		if err := s.Ballots.AdmitUnlogged(tx, m); err != nil {
 			return err
 		}
@@ -71,7 +71,7 @@ func (s *Service) followExtension(tx *gorm.DB, m *model.Motion, wasHeld bool, re
 	switch {
 	case wasHeld:
 		return s.notifyOfDecision(tx, m, "投票时间延长了", reason)
-	case !m.OwnersVote() && !s.Now().Before(m.OpensAt):
+	case !m.IsOwnersVote() && !s.Now().Before(m.OpensAt):
 		return s.notifyOfExtension(tx, m)
 	}
 	return nil
@@ -110,7 +110,7 @@ func (s *Service) cancelMotion(ctx context.Context, tx *gorm.DB, caller model.Ca
 	case model.StatusDraft:
 		return motion.ErrNotPublished
 	case model.StatusClosed, model.StatusCancelled:
-		return motion.WhyClosed(m)
+		return motion.ClosedError(m)
 	case model.StatusScheduled, model.StatusOpen, model.StatusCounting:
 	}
 	now := s.Now()
@@ -119,7 +119,7 @@ func (s *Service) cancelMotion(ctx context.Context, tx *gorm.DB, caller model.Ca
 	if err := s.saveOutcome(tx, m); err != nil {
 		return err
 	}
-	if err := s.Notices.EndOfUnserved(tx, m); err != nil {
+	if err := s.Notices.CleanUpUnserved(tx, m); err != nil {
 		return err
 	}
 	if err := errors.Join(s.UpdateQuestionnaire(tx, m), registry.ForgetFormerNames(tx, m.ID)); err != nil {

@@ -20,15 +20,15 @@ const (
 	longestText    = 5000
 )
 
-// StateFinancing appends a statement of who would pay for a scheme (the argument financing) to the summary and text of
+// AppendFinancing appends a statement of who would pay for a scheme (the argument financing) to the summary and text of
 // a draft motion or draft assembly question. If they contain the previous statement (the argument outdated), that is
 // replaced instead. A published vote is left unchanged.
-func (s *Service) StateFinancing(tx *gorm.DB, motionID, financing, outdated string) error {
+func (s *Service) AppendFinancing(tx *gorm.DB, motionID, financing, outdated string) error {
 	of, err := motion.Read(tx, motionID)
 	if err != nil || of.Stage != model.StageDraft {
 		return err
 	}
-	m, err := store.HoldOne[model.Motion](s.DB, tx, "motion", "motions", of.VoteID())
+	m, err := store.LockOne[model.Motion](s.DB, tx, "motion", "motions", of.VoteID())
 	if err != nil {
 		return err
 	}

@@ -143,7 +143,7 @@ func tell(t *rapid.T, o *Office, took map[string]int) {
 // finish lets the clock seal. The clock leaves a poll whose typed forms wait, so the office seals that by hand.
 func (h *history) finish() *count.Tally {
 	tally := h.Finish()
-	formsWait := !h.Motion.OwnersVote() && slices.ContainsFunc(h.words(), func(w said) bool {
+	formsWait := !h.Motion.IsOwnersVote() && slices.ContainsFunc(h.words(), func(w said) bool {
 		return w.unconfirmed && w.waits.reason != model.InvalidLate
 	})
 	if isLeft := h.Reread().Stage == model.StagePublished; isLeft != formsWait {
@@ -172,7 +172,7 @@ func (h *history) cancelled() {
 		h.Motion.ID) > 0 {
 		h.t.Fatal("a cancelled vote has a result")
 	}
-	h.Refuses(h.Bundle(h.Ctx, Street, h.Motion.ID, "复核", io.Discard), motion.ErrNotClosed, "")
+	h.Refuses(h.WriteEvidenceBundle(h.Ctx, Street, h.Motion.ID, "复核", io.Discard), motion.ErrNotClosed, "")
 }
 
 func (h *history) households() []household {
@@ -251,7 +251,7 @@ func (h *history) agent() {
 	principal, agent := h.Estate.Person(h.homes[j].Owners[0]), h.seats[i].agent
 	if agent.ID == "" {
 		h.met++
-		agent = h.Known(fmt.Sprintf("199%08d", h.met))
+		agent = h.NewVerifiedResident(fmt.Sprintf("199%08d", h.met))
 		offer := authority.GrantRequest{VoterID: h.Voters[at], Until: h.Motion.CountUntil}
 		if h.seats[i].only = rapid.Bool().Draw(h.t, "for this motion"); h.seats[i].only {
 			offer.MotionID = h.Motion.ID
@@ -345,7 +345,7 @@ func (h *history) represented() {
 
 func (h *history) appoint(p *proxy, at string) {
 	h.met++
-	*p = proxy{Caller: h.Known(fmt.Sprintf("199%08d", h.met)), id: store.NewID(), at: at}
+	*p = proxy{Caller: h.NewVerifiedResident(fmt.Sprintf("199%08d", h.met)), id: store.NewID(), at: at}
 	p.until = h.Time.Now().Add(time.Duration(rapid.IntRange(1, 30).Draw(h.t, "term")) * Millisecond)
 	tie := h.Estate.Binding(p.Caller, at, model.RelationOwner, "")
 	tie.RepresentationID, tie.UntilAt = p.id, &p.until
@@ -392,7 +392,7 @@ func (h *history) sale() {
 	h.Time.Set(h.Time.Now().Add(Millisecond))
 	_, err := h.Try(h.Estate.Sell(at, h.sold[at]), h.Ballot(at, vote.Agree))
 	h.Refuses(err, authority.ErrBoughtLater, "")
-	unnamed := h.Estate.Binding(h.Known(fmt.Sprintf("198%08d", h.met)), at, model.RelationOwner, "")
+	unnamed := h.Estate.Binding(h.NewVerifiedResident(fmt.Sprintf("198%08d", h.met)), at, model.RelationOwner, "")
 	unnamed.CreatedAt = h.Time.Now()
 	h.Insert([]model.Binding{unnamed})
 	_, err = h.Try(model.Caller{Kind: model.ResidentSession, ID: unnamed.ResidentID}, h.Ballot(at, vote.Agree))
@@ -513,7 +513,7 @@ func (h *history) disagrees(i, j int, at string) {
 func (h *history) settles(i int, at string) {
 	all, err := h.Ballots.DisputesOf(h.Ctx, h.Motion.ID)
 	h.Must(err)
-	open := slices.IndexFunc(all, func(d ballot.Disagreement) bool {
+	open := slices.IndexFunc(all, func(d ballot.DisputeView) bool {
 		return d.VoterID == h.Voters[at] && d.Status == model.DisputeOpen
 	})
 	choice := anyChoice.Draw(h.t, "choice")
@@ -542,9 +542,9 @@ func (h *history) ownersWord() {
 		h.typed(i, at, "paper", AsIs)
 		h.seconded(i, at)
 	}
-	which, now := rapid.SampledFrom([]ballot.Which{ballot.PaperStands, ballot.PhoneStands}).Draw(h.t, "which"),
+	which, now := rapid.SampledFrom([]ballot.ConflictChoice{ballot.PaperStands, ballot.PhoneStands}).Draw(h.t, "which"),
 		comesTo(h.seats[i].acts, h.double)
-	_, err := h.Ballots.SettleInPerson(h.Ctx, Clerk, h.Motion.ID, h.Voters[at], which, []string{"甲某", "乙某"})
+	_, err := h.Ballots.ResolveConflictInPerson(h.Ctx, Clerk, h.Motion.ID, h.Voters[at], which, []string{"甲某", "乙某"})
 	switch {
 	case now.contested:
 		h.Refuses(err, ballot.ErrBallotDisputed, "")
@@ -554,7 +554,7 @@ func (h *history) ownersWord() {
 		h.Refuses(err, ballot.ErrOwnEntry, "")
 	default:
 		h.Must(err)
-		what := map[ballot.Which]string{ballot.PaperStands: "take", ballot.PhoneStands: "keep"}[which]
+		what := map[ballot.ConflictChoice]string{ballot.PaperStands: "take", ballot.PhoneStands: "keep"}[which]
 		h.acted(what, i, act{what: what, on: now.differs})
 	}
 }
@@ -673,7 +673,7 @@ func (h *history) typed(i int, at, effect string, change func(*ballot.Paper)) {
 	p := h.Paper(at, anyChoice.Draw(h.t, "choice"))
 	change(&p)
 	if rapid.IntRange(0, 3).Draw(h.t, "invalid") == 0 {
-		Invalid(rapid.SampledFrom(model.Enterable).Draw(h.t, "reason"))(&p)
+		Invalid(rapid.SampledFrom(model.EnterableInvalidReasons).Draw(h.t, "reason"))(&p)
 	}
 	p.Reason = "更正"
 	h.enters(i, at, effect, p)
@@ -753,10 +753,10 @@ func (h *history) words() []said {
 // corrections.
 func (h *history) verified() {
 	var zip bytes.Buffer
-	h.Must(h.Bundle(h.Ctx, Street, h.Motion.ID, "复核", &zip))
+	h.Must(h.WriteEvidenceBundle(h.Ctx, Street, h.Motion.ID, "复核", &zip))
 	report, err := evidence.Verify(bytes.NewReader(zip.Bytes()), int64(zip.Len()), h.Key.Public())
 	h.Must(err)
-	if !report.Sound() {
+	if !report.IsValid() {
 		h.t.Fatalf("the bundle says %+v", report.Findings)
 	}
 	if c := report.Sealed.Corrected; c != nil && c.Published != h.Motion.RollDigest {

@@ -97,11 +97,11 @@ func (s *Service) notifyVoters(tx *gorm.DB, m *model.Motion, n messages.Notifica
 // skipped.
 func (s *Service) notifyResidents(tx *gorm.DB, m *model.Motion, n messages.Notification, onlySilent bool) error {
 	for last := ""; ; {
-		residents, err := s.Authority.ResidentsToNotify(tx, m, model.RemindOpened, onlySilent, last, toldAtOnce)
+		residents, err := s.Authority.ResidentsToNotify(tx, m, model.RemindOpened, onlySilent, last, notifyBatchSize)
 		if err != nil {
 			return err
 		}
-		if err := messages.Send(tx, residents, n, s.Now()); err != nil || len(residents) < toldAtOnce {
+		if err := messages.Send(tx, residents, n, s.Now()); err != nil || len(residents) < notifyBatchSize {
 			return err
 		}
 		last = residents[len(residents)-1]
@@ -116,7 +116,7 @@ func (s *Service) holdIfBroken(ctx context.Context, id string, failure error) er
 	}
 	now := s.Now()
 	hold := model.Hold{Reason: model.HoldEvidenceBroken, From: now, Until: now}
-	apart, cancel := apartFrom(ctx)
+	apart, cancel := detachContext(ctx)
 	defer cancel()
 	if _, err := s.placeHold(apart, id, hold); err != nil {
 		return err
@@ -204,7 +204,7 @@ type HoldReport struct {
 // ReportHold returns a motion's holds (暂缓封存) and the records that currently fail the integrity check. It changes
 // nothing, and returns ErrNotHeld if the motion is not on hold.
 func (s *Service) ReportHold(ctx context.Context, id string) (report HoldReport, err error) {
-	err = s.DB.ReadAtOnce(ctx, func(db *gorm.DB) error {
+	err = s.DB.ReadSnapshot(ctx, func(db *gorm.DB) error {
 		m, err := motion.Read(db, id)
 		if err != nil {
 			return err

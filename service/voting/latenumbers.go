@@ -25,7 +25,7 @@ ORDER BY h.position`
 // findLateNumbers returns the number of counted phone ballots in an owners' vote that rely on a phone number which
 // staff entered after publication, and the homes concerned.
 func findLateNumbers(db *gorm.DB, m *model.Motion) (ballots int, homes []string, _ error) {
-	if !m.OwnersVote() || m.PublishedAt == nil {
+	if !m.IsOwnersVote() || m.PublishedAt == nil {
 		return 0, nil, nil
 	}
 	var rows []model.RollProperty

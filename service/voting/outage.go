@@ -87,7 +87,7 @@ AND (kind <> 'willingness' OR closes_at > @from OR count_until < @soon) ORDER BY
 //
 // Call it before ending a vote. It does nothing on a database on which no server has started.
 func (s *Service) DetectOutage(request context.Context) error {
-	ctx, cancel := apartFrom(request)
+	ctx, cancel := detachContext(request)
 	defer cancel()
 	seen, err := s.readHeartbeat(ctx)
 	now := s.Now()
@@ -130,9 +130,9 @@ func (s *Service) advanceHeartbeat(ctx context.Context, seen, now time.Time) err
 	return nil
 }
 
-// apartFrom returns a context with a five-minute timeout that keeps only the request's audit details. It is for side
-// effects such as suspending or sealing a vote: they complete even if the client disconnects, and do not use the
+// detachContext returns a context with a five-minute timeout that keeps only the request's audit details. It is for
+// side effects such as suspending or sealing a vote: they complete even if the client disconnects, and do not use the
 // request's idempotency key.
-func apartFrom(request context.Context) (context.Context, context.CancelFunc) {
+func detachContext(request context.Context) (context.Context, context.CancelFunc) {
 	return context.WithTimeout(audit.WithRequest(context.Background(), audit.RequestOf(request)), 5*time.Minute)
 }

@@ -32,7 +32,7 @@ func (s *Service) paperWarnings(tx *gorm.DB, m *model.Motion, homes []model.Roll
 	}
 	checkers := 0
 	for _, a := range accounts {
-		if a.Role.May(model.CheckPaper) && model.Within(m.AreaCode, a.AreaCode) {
+		if a.Role.May(model.CheckPaper) && model.IsWithinArea(m.AreaCode, a.AreaCode) {
 			checkers++
 		}
 	}

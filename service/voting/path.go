@@ -14,9 +14,9 @@ type BallotPath struct {
 	Path []evidence.Step
 }
 
-// PathOf returns the signed result and the Merkle path from one voter's ballot to the signed root. It returns
+// FindBallotProof returns the signed result and the Merkle path from one voter's ballot to the signed root. It returns
 // ErrNotClosed before the vote is sealed, and ErrResultBroken if the stored ballots differ from the signed ones.
-func (s *Service) PathOf(ctx context.Context, motionID, voterID string) (BallotPath, error) {
+func (s *Service) FindBallotProof(ctx context.Context, motionID, voterID string) (BallotPath, error) {
 	m, err := s.EnsureSealed(ctx, motionID)
 	if err != nil {
 		return BallotPath{}, err

@@ -27,7 +27,7 @@ FROM motions m LEFT JOIN roll_voters v ON v.motion_id = m.id AND v.version > 0 W
 // ReadPollTurnouts returns the turnout of each running willingness poll among motions, keyed by id.
 func ReadPollTurnouts(db *gorm.DB, now time.Time, motions ...*model.Motion) (map[string]way.Turnout, error) {
 	polls := slices.DeleteFunc(slices.Clone(motions), func(m *model.Motion) bool {
-		return m.OwnersVote() || m.Stage != model.StagePublished
+		return m.IsOwnersVote() || m.Stage != model.StagePublished
 	})
 	turnouts := make(map[string]way.Turnout, len(polls))
 	if len(polls) == 0 {
@@ -59,7 +59,7 @@ func ReadPollTurnouts(db *gorm.DB, now time.Time, motions ...*model.Motion) (map
 }
 
 func (s *Service) isClosedPoll(m *model.Motion) bool {
-	return !m.OwnersVote() && m.HoldReason == "" && m.StatusAt(s.Now()) == model.StatusCounting
+	return !m.IsOwnersVote() && m.HoldReason == "" && m.StatusAt(s.Now()) == model.StatusCounting
 }
 
 // FindReopenable returns the ids of the closed polls that the caller may still extend, because they lack their quorum.
@@ -84,7 +84,7 @@ func (s *Service) FindReopenable(ctx context.Context, caller model.Caller, motio
 // may.
 func (s *Service) checkReopening(tx *gorm.DB, m *model.Motion) error {
 	if !s.isClosedPoll(m) {
-		return motion.WhyNotOpen(m)
+		return motion.NotOpenError(m)
 	}
 	turnouts, err := ReadPollTurnouts(tx, s.Now(), m)
 	if err == nil && turnouts[m.ID].Lacking == 0 {
@@ -108,7 +108,7 @@ WHERE b.motion_id = v.motion_id AND b.voter_id = v.id AND b.version IN (v.unconf
 AND b.invalid_reason = 'late' AND b.cast_at < ?)` + byPosition
 
 func (s *Service) checkLatePapers(ctx context.Context, m *model.Motion) ([]OpenMatter, error) {
-	if m.OwnersVote() {
+	if m.IsOwnersVote() {
 		return nil, nil
 	}
 	var homes []string

@@ -53,7 +53,7 @@ func readUncounted(db *gorm.DB, polls ...*model.Motion) (map[string]way.Uncounte
 // CountUncounted returns the answers and paper forms that would be left uncounted if a poll were sealed now. It returns
 // zero for an owners' vote, whose counting deadline is binding.
 func CountUncounted(db *gorm.DB, m *model.Motion) (way.Uncounted, error) {
-	if m.OwnersVote() {
+	if m.IsOwnersVote() {
 		return way.Uncounted{}, nil
 	}
 	all, err := readUncounted(db, m)
@@ -74,7 +74,7 @@ func (s *Service) postponeResult(ctx context.Context, tx *gorm.DB, m *model.Moti
 	if err := motion.Save(tx, m); err != nil {
 		return err
 	}
-	if err := s.notifyCounters(tx, m, newPollWarning(m, u)); err != nil {
+	if err := s.notifyOffice(tx, m, newPollWarning(m, u)); err != nil {
 		return err
 	}
 	return s.Audit.RecordOn(ctx, tx, identity.Console, model.ConductMotions, m, "postponed", u.Describe())
@@ -97,6 +97,6 @@ func (s *Service) reportLeftOut(tx *gorm.DB, m *model.Motion) error {
 	if m.LeftUncounted == nil {
 		return nil
 	}
-	return s.notifyCounters(tx, m, messages.Notification{Kind: leftOutKind, PushText: "已出结果的意愿征询有回答未计入",
+	return s.notifyOffice(tx, m, messages.Notification{Kind: leftOutKind, PushText: "已出结果的意愿征询有回答未计入",
 		Text: "“" + m.Title + "”已出结果，当时" + m.LeftUncounted.Describe() + "。请在公示结果前核查，必要时重新征询。"})
 }

@@ -40,7 +40,7 @@ type Preflight struct {
 
 // CheckDraft runs the checks before publication on a draft. It changes nothing.
 func (s *Service) CheckDraft(ctx context.Context, m *model.Motion) (Preflight, error) {
-	r, err := roll.Draw(s.DB.Read(ctx), s.Vault, m)
+	r, err := roll.BuildFromRegistry(s.DB.Read(ctx), s.Vault, m)
 	if err != nil {
 		return Preflight{}, err
 	}
@@ -61,12 +61,12 @@ type Publication struct {
 // Publish freezes the voter roll and publishes the motion (发布). The motion becomes scheduled, or open if its opening
 // time has passed.
 func (s *Service) Publish(ctx context.Context, caller model.Caller, id string) (Publication, error) {
-	return s.PublishCounting(ctx, caller, id, false)
+	return s.PublishWithCountingDays(ctx, caller, id, false)
 }
 
-// PublishCounting is like Publish. If inWorkingDays is true, it first moves the end of counting to the time that
-// ProposeCountUntil returns.
-func (s *Service) PublishCounting(ctx context.Context, caller model.Caller, id string,
+// PublishWithCountingDays is like Publish. If inWorkingDays is true, it first moves the end of counting to the time
+// that ProposeCountUntil returns.
+func (s *Service) PublishWithCountingDays(ctx context.Context, caller model.Caller, id string,
 	inWorkingDays bool) (Publication, error) {
 	return motion.ChangeVotes(ctx, s.Base, id, func(tx *gorm.DB) (Publication, error) {
 		m, err := s.LockMotion(tx, id)
@@ -81,7 +81,7 @@ func (s *Service) PublishCounting(ctx context.Context, caller model.Caller, id s
 				return Publication{}, err
 			}
 		}
-		r, err := roll.Draw(tx, s.Vault, m)
+		r, err := roll.BuildFromRegistry(tx, s.Vault, m)
 		if err != nil {
 			return Publication{}, err
 		}
@@ -90,7 +90,7 @@ func (s *Service) PublishCounting(ctx context.Context, caller model.Caller, id s
 			return Publication{}, err
 		}
 		if len(found.Missing) > 0 {
-			return Publication{}, motion.ErrNotReady.Carrying("missing", found.Missing)
+			return Publication{}, motion.ErrNotReady.WithExtra("missing", found.Missing)
 		}
 		if err := s.linkOptions(tx, m); err != nil {
 			return Publication{}, err
@@ -134,7 +134,7 @@ func (s *Service) checkBeforePublish(tx *gorm.DB, m *model.Motion, r *roll.Roll,
 	if !m.ClosesAt.After(now) {
 		f.Missing = append(f.Missing, motion.Remark{Code: "closes_at_past", Message: "截止时间已经过去"})
 	}
-	if n := countLacking(r, func(p model.RollProperty) bool { return p.Area == nil }); m.OwnersVote() && n > 0 {
+	if n := countLacking(r, func(p model.RollProperty) bool { return p.Area == nil }); m.IsOwnersVote() && n > 0 {
 		f.Missing = append(f.Missing, motion.NewRemark("area_unknown", "名册中有 %d 套房屋面积不明，业主表决须先补全", n))
 	}
 	f.Unsourced = listUnsourced(m, r)
@@ -148,7 +148,7 @@ func (s *Service) checkBeforePublish(tx *gorm.DB, m *model.Motion, r *roll.Roll,
 	}
 	f.Missing = append(f.Missing, missing...)
 	var ofNames []motion.Remark
-	if m.OwnersVote() {
+	if m.IsOwnersVote() {
 		ofNames, f.Namesakes = r.ProbablyOneOwner()
 	}
 	f.Warnings = slices.Concat(s.publishWarnings(m, r, now), ofNames, ofPapers, ofContests)
@@ -175,13 +175,13 @@ func (s *Service) checkBeforePublish(tx *gorm.DB, m *model.Motion, r *roll.Roll,
 
 func (s *Service) publishWarnings(m *model.Motion, r *roll.Roll, now time.Time) []motion.Remark {
 	out := append(r.WarnOfRetiredHomes(), r.WarnOfCommonRooms()...)
-	if m.OwnersVote() && m.OpensAt.Before(now.AddDate(0, 0, s.Terms.NoticeDays)) {
+	if m.IsOwnersVote() && m.OpensAt.Before(now.AddDate(0, 0, s.Terms.NoticeDays)) {
 		out = append(out, motion.NewRemark("notice_short", "发布至开始不足 %d 日（《物业管理条例》第十四条），结果可能被质疑", s.Terms.NoticeDays))
 	}
 	if len(r.Incomplete) > 0 {
 		out = append(out, motion.NewRemark("roll_incomplete", "名册中有 %d 户信息不全，仍计入总数", len(r.Incomplete)))
 	}
-	if !m.OwnersVote() {
+	if !m.IsOwnersVote() {
 		return out
 	}
 	unlawful := func(p model.RollProperty) bool {
@@ -199,7 +199,7 @@ func (s *Service) publishWarnings(m *model.Motion, r *roll.Roll, now time.Time) 
 
 func listUnsourced(m *model.Motion, r *roll.Roll) (ids []string) {
 	for _, p := range r.Properties {
-		if m.OwnersVote() && p.Area != nil && p.AreaSource == model.AreaUnknown {
+		if m.IsOwnersVote() && p.Area != nil && p.AreaSource == model.AreaUnknown {
 			ids = append(ids, p.PropertyID)
 		}
 	}

@@ -112,7 +112,7 @@ func TestAMotionWhoseOpeningIsPastOpensWhenItIsPublished(t *testing.T) {
 func TestARetriedPublishingIsAnsweredAsTheFirst(t *testing.T) {
 	EachRow(t, func(t *testing.T, o *Office) {
 		m := o.Draft(o.Build(Flats(2)...), opensLate, Wishes)
-		key := store.WithKey(o.Ctx, store.Key{Scope: "clerk", Key: "k", Digest: "d"})
+		key := store.WithIdempotencyKey(o.Ctx, store.IdempotencyKey{Scope: "clerk", Key: "k", Digest: "d"})
 		first, err := o.Publish(key, Clerk, m.ID)
 		o.Must(err)
 		again, err := o.Publish(key, Clerk, m.ID)

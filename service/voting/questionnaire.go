@@ -46,7 +46,7 @@ func (s *Service) checkQuestionnaire(ctx context.Context, caller model.Caller, i
 		return fault.InvalidField(location, "没有这个事项")
 	case err != nil:
 		return err
-	case m.OwnersVote():
+	case m.IsOwnersVote():
 		return fault.InvalidField(location, "只有意愿征询可以附问卷，业主共同决定事项不能")
 	case d.Unit != model.PerHousehold || d.Anonymous:
 		return fault.InvalidField("body.unit", "附在征询表上的问卷应按户作答、不匿名")

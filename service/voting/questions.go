@@ -27,7 +27,7 @@ func (s *Service) fillQuestions(db *gorm.DB, m *model.Motion, d Draft) error {
 		asked.Unfinished = d.Unfinished
 		q, err := s.newQuestion(db, m, asked)
 		if err != nil {
-			return motion.Relocate(err, "body.", fmt.Sprintf("body.motions[%d].", i))
+			return motion.RelocateFieldErrors(err, "body.", fmt.Sprintf("body.motions[%d].", i))
 		}
 		m.Questions, agenda = append(m.Questions, q), append(agenda, fmt.Sprintf("%d. %s", i+1, q.Title))
 	}

@@ -66,9 +66,9 @@ func readRecords(tx *gorm.DB, motionID string) (*records, error) {
 	return r, nil
 }
 
-// follows reports whether a voter's row matches the result of replaying the voter's ballot versions, and the version
-// numbers have no gap.
-func (r *records) follows(row *model.RollVoter) bool {
+// matchesVersions reports whether a voter's row matches the result of replaying the voter's ballot versions, and the
+// version numbers have no gap.
+func (r *records) matchesVersions(row *model.RollVoter) bool {
 	var ledger vote.Ledger
 	versions := r.byVoter[row.ID]
 	for i := range versions {
@@ -86,7 +86,7 @@ func (r *records) follows(row *model.RollVoter) bool {
 // allFollow reports whether every voter's row is consistent with that voter's ballot versions.
 func (r *records) allFollow() bool {
 	for i := range r.voters {
-		if !r.follows(&r.voters[i]) {
+		if !r.matchesVersions(&r.voters[i]) {
 			return false
 		}
 	}

@@ -28,12 +28,12 @@ const (
 	// minNoticeLead is how long before its opening a vote must be published for residents to get a separate advance
 	// notice.
 	minNoticeLead = 10 * time.Minute
-	// toldAtOnce is the number of residents notified in one transaction.
-	toldAtOnce = 500
+	// notifyBatchSize is the number of residents notified in one transaction.
+	notifyBatchSize = 500
 
-	// motionsToTell selects the motions that have not opened yet, and those for which a message may have become due within
-	// the last maxReminderDelay. See dueOf.
-	motionsToTell = `SELECT id, stage, published_at, opens_at, closes_at, sealed_at, cancelled_at FROM motions%s
+	// motionsToNotifyOf selects the motions that have not opened yet, and those for which a message may have become due
+	// within the last maxReminderDelay. See dueOf.
+	motionsToNotifyOf = `SELECT id, stage, published_at, opens_at, closes_at, sealed_at, cancelled_at FROM motions%s
 WHERE stage = 'published' AND closes_at > @now AND (opens_at >= @since OR closes_at <= @soon)
 OR stage = 'sealed' AND sealed_at > @since
 OR stage = 'cancelled' AND cancelled_at > @since`
@@ -50,12 +50,12 @@ func (s *Service) SendReminders(ctx context.Context) error {
 	now := s.Now()
 	var motions []model.Motion
 	values := map[string]any{"now": now, "since": now.Add(-maxReminderDelay), "soon": now.Add(firstClosingReminder)}
-	query := fmt.Sprintf(motionsToTell, s.DB.ForceIndex("motions_to_remind"))
+	query := fmt.Sprintf(motionsToNotifyOf, s.DB.ForceIndex("motions_to_remind"))
 	if err := s.DB.Read(ctx).Raw(query, values).Scan(&motions).Error; err != nil {
 		return fmt.Errorf("find motions to tell of: %w", err)
 	}
 	for some := range slices.Chunk(motions, 200) {
-		if err := s.fallDue(ctx, some, now); err != nil {
+		if err := s.insertDueReminders(ctx, some, now); err != nil {
 			return err
 		}
 	}
@@ -110,8 +110,8 @@ func isOvertaken(m *model.Motion, r model.MotionReminder, now time.Time) bool {
 	return m.Stage == model.StageCancelled && r.Kind != model.RemindResult || isNotice(m, r) && !now.Before(m.OpensAt)
 }
 
-// fallDue inserts a reminder row for each motion whose currently due message has none yet.
-func (s *Service) fallDue(ctx context.Context, motions []model.Motion, now time.Time) error {
+// insertDueReminders inserts a reminder row for each motion whose currently due message has none yet.
+func (s *Service) insertDueReminders(ctx context.Context, motions []model.Motion, now time.Time) error {
 	ids := make([]string, 0, len(motions))
 	for _, m := range motions {
 		ids = append(ids, m.ID)
@@ -161,7 +161,7 @@ func (s *Service) notifyNextResidents(ctx context.Context, r model.MotionReminde
 		var residents []string
 		silent := r.Kind == model.RemindClosing48 || r.Kind == model.RemindClosing4
 		if !isOvertaken(m, r, s.Now()) {
-			residents, err = s.Authority.ResidentsToNotify(tx, m, r.Kind, silent, r.Reached, toldAtOnce)
+			residents, err = s.Authority.ResidentsToNotify(tx, m, r.Kind, silent, r.Reached, notifyBatchSize)
 			if err != nil {
 				return err
 			}
@@ -177,7 +177,7 @@ func (s *Service) notifyNextResidents(ctx context.Context, r model.MotionReminde
 		if len(residents) > 0 {
 			r.Reached, r.Told = residents[len(residents)-1], r.Told+len(residents)
 		}
-		if more = len(residents) == toldAtOnce; !more {
+		if more = len(residents) == notifyBatchSize; !more {
 			r.DoneAt = &now
 			if err := notifyApplicants(tx, m, r, notification, now); err != nil {
 				return err
@@ -206,7 +206,7 @@ func notifyApplicants(tx *gorm.DB, m *model.Motion, r model.MotionReminder, n me
 	}
 	n.Text = n.PushText + "：" + m.Title + advice
 	onRoll := gorm.Expr("p.id IN (SELECT property_id FROM roll_properties WHERE motion_id = ?)", m.ID)
-	news := registry.WallNews{Notification: n, Homes: onRoll, OwnersOnly: m.OwnersVote()}
+	news := registry.ApplicantNotification{Notification: n, Homes: onRoll, OwnersOnly: m.IsOwnersVote()}
 	return registry.SendToApplicants(tx, news, now)
 }
 

@@ -26,7 +26,7 @@ func (s *Service) findReplaced(db *gorm.DB, m *model.Motion, id string) (old *mo
 		return nil, "只能取代同一范围的业主作出的决定", nil
 	case err != nil:
 		return nil, "", err
-	case !m.OwnersVote() || !old.OwnersVote():
+	case !m.IsOwnersVote() || !old.IsOwnersVote():
 		return nil, "只有业主表决可以取代业主的决定；意愿征询以最近一次为准", nil
 	case old.IsAssembly():
 		return nil, "请指明取代业主大会的哪一项议题", nil
@@ -77,7 +77,7 @@ func (s *Service) checkEarlierVotes(tx *gorm.DB, m *model.Motion, f *Preflight) 
 			f.Missing = append(f.Missing, motion.Remark{Code: "replaces_ended", Message: whyNot})
 		}
 	}
-	earlier, err := countingWish(tx, s.Key, m)
+	earlier, err := findPollInForce(tx, s.Key, m)
 	if earlier != nil {
 		f.Warnings = append(f.Warnings, motion.NewRemark("supersedes_willingness",
 			"参与达到比例后，以这次征询为准，%s的“%s”不再作为依据。如问的是另一件事，请勾选“另一事项”",
@@ -101,7 +101,7 @@ func (s *Service) ListReplaceable(ctx context.Context, caller model.Caller, scop
 	estateID string) ([]Decided, error) {
 	db := s.DB.Read(ctx)
 	motions, err := readQuestions(db, func(m *model.Motion) bool {
-		return caller.Covers(m.AreaCode) && m.OwnersVote() && m.Method != vote.Election
+		return caller.Covers(m.AreaCode) && m.IsOwnersVote() && m.Method != vote.Election
 	}, sealedOfScope, estateID, scopeID)
 	if err != nil {
 		return nil, err

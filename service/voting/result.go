@@ -138,7 +138,7 @@ func (s *Service) resultToPrint(db *gorm.DB, m *model.Motion) (*checkedResult, e
 	if err != nil {
 		return nil, err
 	}
-	if !signed.Motion.HasText(m.Text) || !signed.Motion.Asked(m) {
+	if !signed.Motion.HasText(m.Text) || !signed.Motion.MatchesQuestions(m) {
 		return nil, ErrResultBroken
 	}
 	return s.checkResult(db, m, signed)

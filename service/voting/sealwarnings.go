@@ -67,7 +67,7 @@ func (s *Service) checkUnentered(ctx context.Context, m *model.Motion) ([]OpenMa
 	}
 	message := fmt.Sprintf("收票登记 %d 张，只录入 %d 张，相差 %d 张。请查找补录或更正登记，封存后不能再录入",
 		papers.Logged, papers.Entered, papers.Unentered)
-	if !m.OwnersVote() {
+	if !m.IsOwnersVote() {
 		message = fmt.Sprintf("还有 %d 张收到的征询表没有录入，出结果后不能再录入", papers.Unentered)
 	}
 	return []OpenMatter{{Code: "papers_unentered", Message: message}}, nil
@@ -100,7 +100,7 @@ func (s *Service) checkStaffPapers(ctx context.Context, m *model.Motion) ([]Open
 	})
 	unscanned := warnOfHomes("papers_without_scan", "%d 处房屋的纸质票没有照片或扫描件，业主否认时只能凭原件核实",
 		selectLabels(homes, func(h model.RollProperty) bool { return !hasScan[h.VoterID] }))
-	untold, err := s.checkTelling(db, m, homes, papers)
+	untold, err := s.checkOwnersNotified(db, m, homes, papers)
 	return append(unscanned, untold...), err
 }
 

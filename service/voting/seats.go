@@ -51,7 +51,7 @@ func (s *Service) withdrawOption(ctx context.Context, tx *gorm.DB, caller model.
 		return motion.ErrNotPublished
 	}
 	if status := m.StatusAt(now); status == model.StatusClosed || status == model.StatusCancelled {
-		return motion.WhyClosed(m)
+		return motion.ClosedError(m)
 	}
 	options := m.Contest.Options
 	if q := assembly.QuestionIn(m, of.ID); q != nil {
@@ -82,7 +82,7 @@ func (s *Service) RecordLot(ctx context.Context, caller model.Caller, of *model.
 	if len(drawn.Witnesses) < 2 {
 		return fault.InvalidField("body.witnesses", "抽签须有两名以上见证人")
 	}
-	witnesses, err := s.Ballots.SealNames(lotWitnesses, drawn.Witnesses, "body.witnesses")
+	witnesses, err := s.Ballots.EncryptNames(lotWitnesses, drawn.Witnesses, "body.witnesses")
 	if err != nil {
 		return err
 	}
@@ -112,7 +112,7 @@ func (s *Service) RecordLot(ctx context.Context, caller model.Caller, of *model.
 
 // sealFirst calls EnsureSealed without the request's idempotency key, which is reserved for the write that follows.
 func (s *Service) sealFirst(request context.Context, of *model.Motion) error {
-	ctx, cancel := apartFrom(request)
+	ctx, cancel := detachContext(request)
 	defer cancel()
 	_, err := s.EnsureSealed(ctx, of.VoteID())
 	return err
@@ -168,7 +168,7 @@ func (r *signedResult) readLots(tx *gorm.DB, key *evidence.Key) error {
 func (s *Service) nameWitnesses(r *signedResult, t *count.Tally) (err error) {
 	for _, q := range t.Counted() {
 		if q.Lot != nil && err == nil {
-			q.Lot.Witnesses, err = s.Ballots.OpenNames(lotWitnesses, r.witnesses[q.MotionID])
+			q.Lot.Witnesses, err = s.Ballots.DecryptNames(lotWitnesses, r.witnesses[q.MotionID])
 		}
 	}
 	return err
@@ -216,7 +216,7 @@ func (s *Service) planRunOff(db *gorm.DB, of *model.Motion) (Draft, error) {
 	if err != nil {
 		return Draft{}, err
 	}
-	if !r.Motion.Asked(of) {
+	if !r.Motion.MatchesQuestions(of) {
 		return Draft{}, ErrResultBroken
 	}
 	t := r.signedTally().Find(of.ID)

@@ -104,11 +104,11 @@ func (c *sealedReplacements) load(db *gorm.DB, voteIDs []string) (map[string][]r
 	return all, nil
 }
 
-// ListTurnedByStaff finds the sealed motions or assembly questions whose outcome depends on ballots that staff entered,
-// and returns their ids. It recounts each vote with two changes: a phone ballot that staff replaced with a paper counts
-// again, and a ballot that its owner denies having cast (否认) does not count. Denials that were found untrue are
-// ignored.
-func (s *Service) ListTurnedByStaff(db *gorm.DB, motions []*model.Motion) (turned []string, _ error) {
+// ListChangedByStaffEntries finds the sealed motions or assembly questions whose outcome depends on ballots that staff
+// entered, and returns their ids. It recounts each vote with two changes: a phone ballot that staff replaced with a
+// paper counts again, and a ballot that its owner denies having cast (否认) does not count. Denials that were found
+// untrue are ignored.
+func (s *Service) ListChangedByStaffEntries(db *gorm.DB, motions []*model.Motion) (turned []string, _ error) {
 	var voteIDs []string
 	for _, m := range motions {
 		voteIDs = append(voteIDs, m.VoteID())
@@ -134,8 +134,8 @@ func (s *Service) ListTurnedByStaff(db *gorm.DB, motions []*model.Motion) (turne
 	return turned, nil
 }
 
-// listTurnedIn does the work of ListTurnedByStaff for one vote. It returns nothing if no phone ballot was replaced and
-// no denial (否认) is undecided; WeighStruck handles ballots that were already ruled invalid.
+// listTurnedIn does the work of ListChangedByStaffEntries for one vote. It returns nothing if no phone ballot was
+// replaced and no denial (否认) is undecided; ChallengeAfterStrike handles ballots that were already ruled invalid.
 func listTurnedIn(db *gorm.DB, voteID string, replaced []replacement, denials []model.Doubt) ([]string, error) {
 	isOpen := func(d model.Doubt) bool { return d.Status == model.DoubtOpen }
 	if len(replaced) == 0 && !slices.ContainsFunc(denials, isOpen) {
@@ -158,5 +158,5 @@ func listTurnedIn(db *gorm.DB, voteID string, replaced []replacement, denials []
 	if err != nil {
 		return nil, err
 	}
-	return count.ListTurned(db, m, denied, restored)
+	return count.ListChangedOutcomes(db, m, denied, restored)
 }

@@ -36,18 +36,18 @@ func (s *Service) StrikeBallot(r *endings.Run, m *model.Motion, voterID string, 
 	}
 	// The seal is due, and nothing may be recorded after the end of counting.
 	if m.StatusAt(s.Now()) == model.StatusClosed {
-		return motion.WhyClosed(m)
+		return motion.ClosedError(m)
 	}
 	if plan.MustVoid {
-		return motion.KeepAuthentic(r.Tx, s.Vault, m, func() error { return s.voidStanding(r, m, voter, reason) })
+		return motion.KeepAuthentic(r.Tx, s.Vault, m, func() error { return s.voidCurrentBallot(r, m, voter, reason) })
 	}
 	r.Describe("撤回本户在表决“%s”中的纸质票，撤回后不能恢复；本户自己投过的票照常计入", m.Title)
 	return s.Ballots.RetractStruck(r.Tx, r.Caller.ID, voter, plan, reason)
 }
 
-// voidStanding voids all versions of a voter's ballot and notifies the owners. This cannot be reverted, because the
-// voiding becomes part of the vote's authenticated history.
-func (s *Service) voidStanding(r *endings.Run, m *model.Motion, voter *model.RollVoter, reason string) error {
+// voidCurrentBallot voids all versions of a voter's ballot and notifies the owners. This cannot be reverted, because
+// the voiding becomes part of the vote's authenticated history.
+func (s *Service) voidCurrentBallot(r *endings.Run, m *model.Motion, voter *model.RollVoter, reason string) error {
 	if err := s.Ballots.CheckAuthentic(r.Tx, voter); err != nil {
 		return err
 	}

@@ -43,6 +43,6 @@ func (s *Service) ReadTurnout(ctx context.Context, caller model.Caller, m *model
 		}
 		turnout.Buildings = append(turnout.Buildings, building)
 	}
-	turnout.Days, err = count.ReadCourse(s.DB.Read(ctx), m, s.Now())
+	turnout.Days, err = count.ReadDailyTurnout(s.DB.Read(ctx), m, s.Now())
 	return turnout, err
 }

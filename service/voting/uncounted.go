@@ -59,7 +59,7 @@ func (s *Service) dueWarning(db *gorm.DB, m *model.Motion) (*messages.Notificati
 }
 
 func newUncountedWarning(db *gorm.DB, m *model.Motion) (*messages.Notification, error) {
-	if !m.OwnersVote() {
+	if !m.IsOwnersVote() {
 		u, err := CountUncounted(db, m)
 		if err != nil || !u.Postpones() {
 			return nil, err
@@ -83,23 +83,23 @@ func (s *Service) warnBeforeSeal(tx *gorm.DB, id string) error {
 	if err != nil || n == nil {
 		return err
 	}
-	return s.notifyCounters(tx, m, *n)
+	return s.notifyOffice(tx, m, *n)
 }
 
 // reportUncounted notifies staff of the ballots that an automatic seal left uncounted.
 func (s *Service) reportUncounted(tx *gorm.DB, m *model.Motion) error {
-	if !m.OwnersVote() {
+	if !m.IsOwnersVote() {
 		return s.reportLeftOut(tx, m)
 	}
 	uncounted, err := describeUncounted(tx, m)
 	if err != nil || uncounted == "" {
 		return err
 	}
-	return s.notifyCounters(tx, m, messages.Notification{Kind: leftOutKind, PushText: "已封存的表决有纸质票未计入",
+	return s.notifyOffice(tx, m, messages.Notification{Kind: leftOutKind, PushText: "已封存的表决有纸质票未计入",
 		Text: "“" + m.Title + "”已到时封存，下列纸质票未计入：" + uncounted + "。请在公告结果前核查，必要时重新表决。"})
 }
 
-func (s *Service) notifyCounters(tx *gorm.DB, m *model.Motion, n messages.Notification) error {
+func (s *Service) notifyOffice(tx *gorm.DB, m *model.Motion, n messages.Notification) error {
 	n.AboutType, n.AboutID = "motion", m.ID
 	if err := messages.NotifyDesks(tx, []string{model.StreetDepartment}, m.AreaCode, n, s.Now()); err != nil {
 		return err

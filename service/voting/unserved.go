@@ -76,7 +76,7 @@ func (s *Service) notifyOfUnserved(tx *gorm.DB, id string) error {
 	if err != nil || heads == 0 {
 		return err
 	}
-	return s.notifyCounters(tx, m, messages.Notification{Kind: unservedKind, PushText: "表决票尚未送达全体业主",
+	return s.notifyOffice(tx, m, messages.Notification{Kind: unservedKind, PushText: "表决票尚未送达全体业主",
 		Text: "“" + m.Title + "”：" + s.describeUnserved(m, heads) + "。"})
 }
 
@@ -88,9 +88,9 @@ func (s *Service) describeUnserved(m *model.Motion, heads int) string {
 	return fmt.Sprintf("%d 位业主的表决票未送达，也未公告，封存时将记入结果。%s", heads, advice)
 }
 
-// CheckService returns a warning before sealing that lists the homes whose ballot has not been delivered (未送达), if
+// WarnOfUndelivered returns a warning before sealing that lists the homes whose ballot has not been delivered (未送达), if
 // there are any.
-func (s *Service) CheckService(ctx context.Context, m *model.Motion) ([]OpenMatter, error) {
+func (s *Service) WarnOfUndelivered(ctx context.Context, m *model.Motion) ([]OpenMatter, error) {
 	db := s.DB.Read(ctx)
 	voters, err := s.Doors.ListUnserved(db, m)
 	if err != nil || len(voters) == 0 {

@@ -15,10 +15,10 @@ import (
 	"gongdi/service/voting/texting"
 )
 
-// checkTelling returns warnings before sealing about homes for which staff entered a paper ballot: one for homes whose
-// owners no message or SMS has told, and one for homes whose phone numbers changed after publication. Papers entered
-// before the office's spot check (抽查) count as known to their owners.
-func (s *Service) checkTelling(db *gorm.DB, m *model.Motion, homes []model.RollProperty,
+// checkOwnersNotified returns warnings before sealing about homes for which staff entered a paper ballot: one for homes
+// whose owners no message or SMS has told, and one for homes whose phone numbers changed after publication. Papers
+// entered before the office's spot check (抽查) count as known to their owners.
+func (s *Service) checkOwnersNotified(db *gorm.DB, m *model.Motion, homes []model.RollProperty,
 	papers []ballot.StaffPaper) ([]OpenMatter, error) {
 	told, err := texting.FindTextedOfPaper(db, m.ID)
 	if err != nil {

@@ -19,7 +19,7 @@ func (s *Service) countUnverifiable(db *gorm.DB, m *model.Motion, homes []model.
 		ids[i] = home.PropertyID
 	}
 	for some := range slices.Chunk(ids, registry.BatchSize) {
-		n, err := registry.CountUnverifiable(db, s.Vault, gorm.Expr("p.id IN ?", some), m.OwnersVote(), s.Now())
+		n, err := registry.CountUnverifiable(db, s.Vault, gorm.Expr("p.id IN ?", some), m.IsOwnersVote(), s.Now())
 		if err != nil {
 			return 0, err
 		}

@@ -18,7 +18,7 @@ func NewWayVote(m *model.Motion, outcome vote.Outcome, results []notices.ResultN
 	v := way.Vote{
 		ID: m.VoteID(), Title: m.Title, IsAssembly: m.IsAssembly() || m.AssemblyID != "", State: wayState(m, outcome, now),
 		OpensOn: quantity.DateOf(m.OpensAt), ClosesOn: lastDayBefore(m.ClosesAt), CountUntil: lastDayBefore(m.CountDue()),
-		IsChallenged: m.IsChallenged(), Ticks: m.Ticks, IsPoll: !m.OwnersVote(), IsPostponed: m.PostponedFrom != nil,
+		IsChallenged: m.IsChallenged(), Ticks: m.Ticks, IsPoll: !m.IsOwnersVote(), IsPostponed: m.PostponedFrom != nil,
 	}
 	if m.PublishedAt != nil {
 		v.PublishedOn = quantity.DateOf(*m.PublishedAt)

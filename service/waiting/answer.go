@@ -92,7 +92,7 @@ func (s *Service) storeAnswer(tx *gorm.DB, b *model.Binding, subject Subject, c 
 	}
 	row := &model.WaitingAnswer{MotionID: subject.MotionID, SurveyID: subject.SurveyID, ResidentID: b.ResidentID,
 		PropertyID: b.PropertyID, BindingID: b.ID, State: model.AnswerWaiting, AnsweredAt: now,
-		Content: s.Vault.Seal(contentField, string(text))}
+		Content: s.Vault.Encrypt(contentField, string(text))}
 	otherHomes := map[string]bool{}
 	for _, a := range earlier {
 		switch {

@@ -84,7 +84,7 @@ func (s *Service) runDueSeal(ctx context.Context, subject Subject) error {
 	if subject.MotionID == "" {
 		return nil
 	}
-	m, err := s.Voting.Published(ctx, subject.MotionID)
+	m, err := s.Voting.FindPublished(ctx, subject.MotionID)
 	if err != nil {
 		return err
 	}
@@ -185,8 +185,8 @@ func (s *Service) lockSubject(tx *gorm.DB, subject Subject, ids []string) (q Que
 func (s *Service) noteAuthor(a *answer, c *binding.Claimant) {
 	a.EntryID = store.NewID()
 	a.Relation = c.Request.Relation
-	a.Name = s.Vault.Seal(registry.BoundNameField, c.Name)
-	a.Phone = s.Vault.Seal(registry.BoundPhoneField, c.Phone)
+	a.Name = s.Vault.Encrypt(registry.BoundNameField, c.Name)
+	a.Phone = s.Vault.Encrypt(registry.BoundPhoneField, c.Phone)
 	a.NameMatched = c.NameMatches
 	a.WasFlagged = new(len(listReasons(a, c)) > 0)
 }

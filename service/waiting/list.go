@@ -98,10 +98,10 @@ func (s *Service) newRow(a *answer, c *binding.Claimant) (row Row, err error) {
 	if a.State == model.AnswerAccepted {
 		row.Overridden = a.IsOverridden
 		row.Relation = a.Relation
-		if row.Name, err = s.Vault.Reveal(registry.BoundNameField, a.Name); err != nil {
+		if row.Name, err = s.Vault.Decrypt(registry.BoundNameField, a.Name); err != nil {
 			return row, fmt.Errorf("decrypt waiting answer %s: %w", a.ID, err)
 		}
-		row.Phone, err = s.Vault.Reveal(registry.BoundPhoneField, a.Phone)
+		row.Phone, err = s.Vault.Decrypt(registry.BoundPhoneField, a.Phone)
 		return row, err
 	}
 	row.Reasons = listReasons(a, c)

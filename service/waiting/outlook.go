@@ -14,9 +14,10 @@ import (
 	"gongdi/service/registry/binding"
 )
 
-// Outlook tells an applicant with a pending binding request (绑定申请) which votes, lift plans and collections at her home
-// require verification, and how she can be verified. It reveals nothing about the home's owners or what they have done.
-type Outlook struct {
+// VerificationNeeds tells an applicant with a pending binding request (绑定申请) which votes, lift plans and collections at
+// her home require verification, and how she can be verified. It reveals nothing about the home's owners or what they
+// have done.
+type VerificationNeeds struct {
 	Concerns        []Concern `json:"concerns,omitempty" doc:"of a pending request: votes first, then lifts, then collections"`
 	NumberCanVerify bool      `json:"number_can_verify,omitempty" doc:"the request is verified when the list gets the number that WeChat confirmed for her"`
 	ConfirmedPhone  string    `json:"confirmed_phone_masked,omitempty" doc:"that number, while the request is pending"`
@@ -63,7 +64,7 @@ UNION ALL SELECT 3, 'collection', c.id, c.title, c.published_at, NULL, c.due_on 
 
 // readOutlook returns the votes, lift plans and collections for which an applicant needs to be verified, and how she
 // can be verified. It uses a single query, because every screen that an applicant sees needs it.
-func (s *Service) readOutlook(db *gorm.DB, b binding.Bound) (o Outlook, _ error) {
+func (s *Service) readOutlook(db *gorm.DB, b binding.BindingView) (o VerificationNeeds, _ error) {
 	var rows []struct {
 		Concern
 		Phone                       string `gorm:"serializer:encrypted" vault:"resident.phone"`

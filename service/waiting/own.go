@@ -40,13 +40,14 @@ type Participation struct {
 	VerifyFor  string      `json:"verify_for,omitempty" enum:"vote,lift,collection" doc:"what needs a to_answer request to be verified now"`
 	Unanswered []OwnAnswer `json:"unanswered,omitempty" doc:"the open polls and surveys that a pending request can answer"`
 	Answers    []OwnAnswer `json:"answers,omitempty" doc:"the newest first; a decided one for 30 days"`
-	Outlook
+	VerificationNeeds
 }
 
 // ReadParticipation returns the polls and surveys that a resident has answered, or can answer, for the home of binding
 // b (绑定) while unverified. For a pending request it adds what requires verification. It runs no query for a verified
 // binding without such answers.
-func (s *Service) ReadParticipation(ctx context.Context, residentID string, b binding.Bound) (Participation, error) {
+func (s *Service) ReadParticipation(ctx context.Context, residentID string,
+	b binding.BindingView) (Participation, error) {
 	db := s.DB.Read(ctx)
 	answers, err := s.readLatest(db, residentID, b)
 	if err != nil {
@@ -65,7 +66,7 @@ func (s *Service) ReadParticipation(ctx context.Context, residentID string, b bi
 			p.Unanswered = append(p.Unanswered, own)
 		}
 	}
-	if p.Outlook, err = s.readOutlook(db, b); err != nil {
+	if p.VerificationNeeds, err = s.readOutlook(db, b); err != nil {
 		return p, err
 	}
 	if b.ToAnswer && b.Relation != model.RelationTenant && len(p.Concerns) > 0 {
@@ -76,7 +77,7 @@ func (s *Service) ReadParticipation(ctx context.Context, residentID string, b bi
 
 // readLatest returns the answers that a resident gave while unverified, for display with one binding (绑定): those given
 // under it, and those for the same home that were accepted under an earlier request.
-func (s *Service) readLatest(db *gorm.DB, residentID string, b binding.Bound) ([]*answer, error) {
+func (s *Service) readLatest(db *gorm.DB, residentID string, b binding.BindingView) ([]*answer, error) {
 	if !b.HasAnswers {
 		return nil, nil
 	}
@@ -94,7 +95,7 @@ func findAnswer(answers []*answer, subject Subject) *answer {
 	return nil
 }
 
-func (s *Service) describeRecent(db *gorm.DB, answers []*answer, b binding.Bound) (recent []OwnAnswer, _ error) {
+func (s *Service) describeRecent(db *gorm.DB, answers []*answer, b binding.BindingView) (recent []OwnAnswer, _ error) {
 	for _, a := range answers {
 		if a.DecidedAt != nil && a.DecidedAt.AddDate(0, 0, shownDays).Before(s.Now()) {
 			continue
@@ -113,7 +114,7 @@ func (s *Service) describeRecent(db *gorm.DB, answers []*answer, b binding.Bound
 
 // describeOwn returns a poll or survey with the status of the applicant's answer a, which is nil if she has not
 // answered.
-func (s *Service) describeOwn(q Question, a *answer, b binding.Bound) OwnAnswer {
+func (s *Service) describeOwn(q Question, a *answer, b binding.BindingView) OwnAnswer {
 	own := q.describe(s.Now())
 	own.CanAnswer = own.CanAnswer && b.Status == model.BindingPending
 	if a == nil {

@@ -107,7 +107,7 @@ func (s *Service) readAnswers(db *gorm.DB, where string, key any) (rows []*answe
 
 // lockAnswers locks the given answers until the transaction ends, and returns them.
 func (s *Service) lockAnswers(tx *gorm.DB, ids []string) ([]*answer, error) {
-	if err := s.DB.HoldRows(tx, "waiting_answers", "id IN ?", ids); err != nil {
+	if err := s.DB.LockRows(tx, "waiting_answers", "id IN ?", ids); err != nil {
 		return nil, err
 	}
 	return s.readAnswers(tx, "w.id IN @key", ids)
@@ -128,7 +128,7 @@ func (s *Service) readClaimants(db *gorm.DB, answers []*answer) (map[binding.Cla
 }
 
 func (s *Service) decryptContent(a *answer) (c Content, _ error) {
-	text, err := s.Vault.Reveal(contentField, a.Content)
+	text, err := s.Vault.Decrypt(contentField, a.Content)
 	if err != nil {
 		return c, fmt.Errorf("decrypt waiting answer %s: %w", a.ID, err)
 	}

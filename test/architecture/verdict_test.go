@@ -32,7 +32,7 @@ var readsOutcomeAlone = map[string]string{
 	"the same body has the caveat, from votebody.endOf": `api/body/votebody.AddOutcomes api/body/votebody.readingsOf
 		api/body/votebody.TallyOf api/resident.addOutcome api/public.showMotion api/staff/voting.NewMotionBodies`,
 	"the same paper has the caveat, from addWording":        "service/voting.addTally service/voting.undeterminedReason",
-	"the same figures have the caveat, from computeMotions": "service/reporting.judgeShortfall",
+	"the same figures have the caveat, from computeMotions": "service/reporting.addShortfall",
 	"it ranks votes by what their count lacks":              "service/reporting.notYetPassed",
 	"it gets only questions without a caveat":               "clients/office/src/assemblies/NextSteps.vue",
 	"the server has applied the caveat": `clients/office/src/registry/EstateAgreement.vue

@@ -113,7 +113,7 @@ func (t *town) askCommunity(b *testing.B, community string) {
 
 // serveCopy starts a program on its own schema, filled with the town's rows.
 func (t *town) serveCopy(b *testing.B, path string) *program {
-	apitest.Check(b, t.Surveys.CatchUp(b.Context()))
+	apitest.Check(b, t.Surveys.RefreshFigures(b.Context()))
 	apitest.Check(b, t.Reporting.CatchUp(b.Context()))
 	engine, _, _ := strings.Cut(t.address, ":")
 	address := dbtest.EmptyAddresses(b)[engine]

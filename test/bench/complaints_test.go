@@ -61,7 +61,7 @@ func BenchmarkCases(b *testing.B) {
 func BenchmarkCaseSearch(b *testing.B) {
 	engines(b, func(b *testing.B, address string) {
 		t := found(b, address, 100, 1)
-		fileMany(b, t.DB, t.Now().UTC(), 12_000, t.Complaints.Vault.Seal("complaint.words", strings.Repeat("楼道的灯坏了好几天，", 10)))
+		fileMany(b, t.DB, t.Now().UTC(), 12_000, t.Complaints.Vault.Encrypt("complaint.words", strings.Repeat("楼道的灯坏了好几天，", 10)))
 		get := func(path string) func(int, int64) error {
 			return func(int, int64) error {
 				return t.send(http.MethodGet, t.clerk, "/api/v1/staff/"+path, "", http.StatusOK)

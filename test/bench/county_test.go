@@ -47,7 +47,7 @@ func BenchmarkCounty(b *testing.B) {
 
 // measureOverview reads the first page at rest, and while a hundred motions change each second.
 func (t *town) measureOverview(b *testing.B) {
-	apitest.Check(b, errors.Join(t.Reporting.CatchUp(b.Context()), t.Surveys.CatchUp(b.Context())))
+	apitest.Check(b, errors.Join(t.Reporting.CatchUp(b.Context()), t.Surveys.RefreshFigures(b.Context())))
 	reader := t.Staff(model.RoleCounty, "520523")
 	page := func(area string) func(int, int64) error {
 		return func(int, int64) error {

@@ -23,7 +23,7 @@ func BenchmarkDoubtsBeforeSeal(b *testing.B) {
 		t.importOwners(5000)
 		id := t.open(voting.Draft{Kind: model.Special, Title: "表决", Text: "是否同意", PaperCheck: model.PaperSingle}).ID
 		t.raiseDoubts(id, t.enterPapers(b, id, 4000)[:3*each])
-		m, err := t.Voting.Published(b.Context(), id)
+		m, err := t.Voting.FindPublished(b.Context(), id)
 		apitest.Check(b, err)
 
 		var doubts, rest []float64

@@ -30,7 +30,7 @@ func BenchmarkEstateFile(b *testing.B) {
 		go watchMemory(stop, peak)
 		b.ResetTimer()
 		id := t.Post(t.clerk, "/api/v1/staff/exports", object{"kind": "estate_file", "id": estate}).Want(http.StatusAccepted).Text("id")
-		apitest.Check(b, t.Jobs.WorkOff(b.Context(), store.NewID()))
+		apitest.Check(b, t.Jobs.RunQueued(b.Context(), store.NewID()))
 		request, err := http.NewRequestWithContext(b.Context(), http.MethodGet, t.URL+"/api/v1/staff/exports/"+id+"/file", nil)
 		apitest.Check(b, err)
 		request.Header.Set("Authorization", "Bearer "+t.clerk)

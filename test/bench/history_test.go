@@ -200,7 +200,7 @@ func BenchmarkHomeWithLift(b *testing.B) {
 		for _, homes := range stairwells[1:] {
 			purpose = w.payForLift(homes)
 			account := model.PayAccount{Holder: "测试社区", Bank: "测试银行", AccountNumber: "1990000000000001", DueOn: w.today()}
-			must(w.Funds.ConfirmPayAccount(ctx, w.second, must(w.Funds.NamePayAccount(ctx, w.first, purpose, account))))
+			must(w.Funds.ConfirmPayAccount(ctx, w.second, must(w.Funds.ProposePayAccount(ctx, w.first, purpose, account))))
 		}
 		advance := funds.Entry{Source: model.Cash, Amount: liftCost / 2, OnDate: w.today(), Reference: purpose.ID,
 			Note: "预付款", Payee: "施工单位"}

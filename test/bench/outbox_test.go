@@ -33,7 +33,7 @@ func outbox(b *testing.B, t *town, workers int) {
 	b.Helper()
 	templates, err := messages.ReadTemplates("", true)
 	apitest.Check(b, err)
-	t.Messages.Templates, t.Messages.Quiet = templates, messages.Quiet{}
+	t.Messages.Templates, t.Messages.Quiet = templates, messages.QuietHours{}
 	var ids, people []string
 	apitest.Check(b, t.DB.Read(b.Context()).Raw("SELECT id FROM residents ORDER BY id").Scan(&people).Error)
 	var openIDs []string
@@ -41,7 +41,7 @@ func outbox(b *testing.B, t *town, workers int) {
 	for _, openID := range append(openIDs, "bench-00") {
 		t.Wechat.Grant(openID, "standin-news", 1_000_000)
 	}
-	note := wechat.Note{To: "bench-00", Template: "standin-news", Page: "pages/inbox/index",
+	note := wechat.SubscribeMessage{To: "bench-00", Template: "standin-news", Page: "pages/inbox/index",
 		Data: map[string]string{"thing1": "您有一条新消息", "time2": "12:00", "thing3": "请打开小程序查看"}}
 	tell := func() {
 		told := make([]string, letters)

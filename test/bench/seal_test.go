@@ -58,7 +58,7 @@ func (t *town) timeSeal(id string) time.Duration {
 
 func (t *town) countUnchecked(b *testing.B, id string) int64 {
 	db := t.DB.Read(b.Context())
-	m, err := t.Voting.Published(b.Context(), id)
+	m, err := t.Voting.FindPublished(b.Context(), id)
 	apitest.Check(b, err)
 	lines, err := roll.Lines(db, id)
 	apitest.Check(b, err)

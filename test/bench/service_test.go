@@ -18,7 +18,7 @@ func BenchmarkServiceTable(b *testing.B) {
 	engines(b, func(b *testing.B, address string) {
 		t, ctx := found(b, address, 5000, 1), b.Context()
 		clerk := model.Caller{Kind: model.StaffSession, ID: "clerk", Role: model.RoleStreet, AreaCode: apitest.Street}
-		m, err := t.Voting.Published(ctx, t.motions[0])
+		m, err := t.Voting.FindPublished(ctx, t.motions[0])
 		apitest.Check(b, err)
 		voters, err := t.Voting.Doors.ListUnserved(t.DB.Read(ctx), m)
 		apitest.Check(b, err)
@@ -37,7 +37,7 @@ func BenchmarkServiceTable(b *testing.B) {
 		apitest.Check(b, err)
 
 		measure := func(stage string) {
-			m, err := t.Voting.Published(ctx, m.ID)
+			m, err := t.Voting.FindPublished(ctx, m.ID)
 			apitest.Check(b, err)
 			var baseline, service []float64
 			for range 15 {

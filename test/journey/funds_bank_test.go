@@ -17,7 +17,7 @@ func (m *money) ownerOf(home string) string {
 	var sealed string
 	apitest.Check(m.T, m.DB.Read(m.T.Context()).Raw(
 		"SELECT name FROM owners WHERE property_id = ? ORDER BY position LIMIT 1", home).Scan(&sealed).Error)
-	name, err := m.Vault.Reveal("owner.name", sealed)
+	name, err := m.Vault.Decrypt("owner.name", sealed)
 	apitest.Check(m.T, err)
 	return name
 }

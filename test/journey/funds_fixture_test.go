@@ -235,7 +235,7 @@ func (m *money) ledger() apitest.Answer {
 
 func (m *money) sound() {
 	m.T.Helper()
-	odd, err := m.Funds.Unbalanced(m.T.Context())
+	odd, err := m.Funds.ListUnbalancedVouchers(m.T.Context())
 	apitest.Check(m.T, err)
 	if len(odd) > 0 {
 		m.T.Errorf("vouchers that do not balance: %v", odd)

@@ -145,7 +145,7 @@ func TestAnOffersTextIsEncryptedModeratedCopiedAndErased(t *testing.T) {
 		c.Get(c.clerk, checks).Has("我是电工", "我是木工")
 		c.Get(c.owners[0], "/api/v1/me/data").Want(200).Has(`"note":"【review】我是电工"`, `"amount":null`).Lacks("木工")
 
-		apitest.Check(t, c.Privacy.Leave(t.Context(), c.Get(c.owners[0], "/api/v1/me").Text("id")))
+		apitest.Check(t, c.Privacy.CloseAccount(t.Context(), c.Get(c.owners[0], "/api/v1/me").Text("id")))
 		for _, path := range []string{checks, c.inLedger("pledges")} {
 			c.Get(c.clerk, path).Has("我是木工").Lacks("我是电工")
 		}

@@ -133,13 +133,13 @@ func TestACertificateNamesNobodyElse(t *testing.T) {
 			t.Errorf("%+v", office)
 		}
 		names := office[0].Owners
-		own, err := m.Funds.OwnCertificate(t.Context(), model.Caller{Kind: model.ResidentSession, ID: owned.ResidentID},
+		own, err := m.Funds.BuildCertificates(t.Context(), model.Caller{Kind: model.ResidentSession, ID: owned.ResidentID},
 			owned)
 		apitest.Check(t, err)
 		if own[0].Owners[0] != names[0] || own[0].Parts[0].Pledged != 1000 {
 			t.Errorf("the owner reads %+v", own)
 		}
-		lodger, err := m.Funds.OwnCertificate(t.Context(), model.Caller{Kind: model.ResidentSession, ID: rented.ResidentID},
+		lodger, err := m.Funds.BuildCertificates(t.Context(), model.Caller{Kind: model.ResidentSession, ID: rented.ResidentID},
 			rented)
 		apitest.Check(t, err)
 		if slices.Equal(lodger[0].Owners, names) || lodger[0].Parts[0].Pledged != 300 {
@@ -161,7 +161,7 @@ func ownerOf(t *testing.T, m *money, home string) string {
 	var sealed string
 	apitest.Check(t, m.DB.Read(t.Context()).Raw("SELECT name FROM owners WHERE property_id = ? ORDER BY position LIMIT 1",
 		home).Scan(&sealed).Error)
-	name, err := m.Funds.Vault.Reveal("owner.name", sealed)
+	name, err := m.Funds.Vault.Decrypt("owner.name", sealed)
 	apitest.Check(t, err)
 	return name
 }

@@ -94,7 +94,7 @@ func (s *street) checkNoticesSent(platform *standin.Platform, url string, phones
 	client, err := wechat.New(wechat.Config{AppID: "wx-test", Secret: "secret", BaseURL: url})
 	apitest.Check(t, err)
 	s.Wait(10 * time.Minute)
-	s.Messages.Platform, s.Messages.Quiet = client, messages.Quiet{}
+	s.Messages.Platform, s.Messages.Quiet = client, messages.QuietHours{}
 	s.Messages.Templates, err = messages.ReadTemplates("", true)
 	apitest.Check(t, err)
 	apitest.Check(t, s.Notices.Deliver(t.Context()))

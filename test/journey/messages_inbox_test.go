@@ -111,7 +111,7 @@ func TestAnAnswerToHerStaysBesideLaterNewsAndIsReadOnlyIfItAsked(t *testing.T) {
 		}
 		s.wantInInbox(owner, "roll_check", messageState{asks: true, isNew: true})
 		apitest.Check(t, store.Tx(t.Context(), s.DB, func(tx *gorm.DB) error {
-			return messages.Answered(tx, resident[0], "motion", "m1")
+			return messages.MarkAnswered(tx, resident[0], "motion", "m1")
 		}))
 		s.wantInInbox(owner, "roll_check", messageState{})
 		s.wantInInbox(owner, "roll_report", messageState{isNew: true})

@@ -137,7 +137,7 @@ func TestWritingWorksWhileThePlatformIsDown(t *testing.T) {
 			list.Text("items", 0, "cause") != "down" {
 			t.Errorf("%s", list.Raw)
 		}
-		h.Wechat.Heal()
+		h.Wechat.ClearFaults()
 		f.work()
 		if !f.shows(f.reader, "平台不在时说的话") || f.waiting().Number("total") != 0 {
 			t.Error("it is judged when the platform is back")
@@ -148,7 +148,7 @@ func TestWritingWorksWhileThePlatformIsDown(t *testing.T) {
 		h.Wait(31 * time.Minute)
 		f.clerk = h.Staff(model.RoleStreet, apitest.Street)
 		f.work()
-		h.Wechat.Heal()
+		h.Wechat.ClearFaults()
 		f.work()
 		if list := f.waiting(); list.Number("total") != 1 || list.Text("items", 0, "cause") != "no_verdict" ||
 			f.shows(f.reader, "半小时没有结果的话") {
@@ -222,14 +222,14 @@ func TestVerdictsOnPicturesArePushed(t *testing.T) {
 	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		f := openForum(t, h)
-		h.Wechat.Media(standin.MediaMode{First: true, Twice: true, Fetch: true})
+		h.Wechat.SetMediaMode(standin.MediaMode{First: true, Twice: true, Fetch: true})
 		f.object("在回答之前就有结果")
 		f.work()
 		f.work() // brings together what came in the other order
 		if f.pictures("pass") != 1 {
 			t.Fatalf("%s", f.Get(f.clerk, checks+"?state=pending").Raw)
 		}
-		h.Wechat.Media(standin.MediaMode{Fetch: true, Never: true})
+		h.Wechat.SetMediaMode(standin.MediaMode{Fetch: true, Never: true})
 		f.object("稍后才有结果")
 		f.work()
 		if f.pictures("pending") != 1 {
@@ -241,8 +241,8 @@ func TestVerdictsOnPicturesArePushed(t *testing.T) {
 				late = trace
 			}
 		}
-		apitest.Check(t, h.Wechat.Verdict(t.Context(), late, "risky", 20002))
-		apitest.Check(t, h.Wechat.Verdict(t.Context(), late, "pass", 100)) // a second verdict changes nothing
+		apitest.Check(t, h.Wechat.PushVerdict(t.Context(), late, "risky", 20002))
+		apitest.Check(t, h.Wechat.PushVerdict(t.Context(), late, "pass", 100)) // a second verdict changes nothing
 		if f.pictures("risky") != 1 {
 			t.Error("the verdict is lost")
 		}
@@ -278,7 +278,7 @@ func TestThePlatformFetchesAPictureForAWhile(t *testing.T) {
 	t.Parallel()
 	h := apitest.SQLite(t)
 	f := openForum(t, h)
-	h.Wechat.Media(standin.MediaMode{Never: true})
+	h.Wechat.SetMediaMode(standin.MediaMode{Never: true})
 	f.object("看图")
 	asked := ""
 	h.Safety.Judge = judged{h.Safety.Judge, &asked}
@@ -307,7 +307,7 @@ func TestForgedAndRepeatedPushesChangeNothing(t *testing.T) {
 	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		f := openForum(t, h)
-		h.Wechat.Media(standin.MediaMode{Never: true})
+		h.Wechat.SetMediaMode(standin.MediaMode{Never: true})
 		f.object("等待中")
 		f.work()
 		trace := h.Wechat.Traces()[0]
@@ -316,7 +316,7 @@ func TestForgedAndRepeatedPushesChangeNothing(t *testing.T) {
 			"Event":    "wxa_media_check",
 			"trace_id": trace, "errcode": "0", "result": map[string]any{"suggest": "pass", "label": "100"},
 		}
-		q, body, err := h.Wechat.Sealed(event)
+		q, body, err := h.Wechat.EncryptEvent(event)
 		apitest.Check(t, err)
 		with := func(name, value string) url.Values {
 			changed := url.Values{}
@@ -328,14 +328,14 @@ func TestForgedAndRepeatedPushesChangeNothing(t *testing.T) {
 		}
 		stranger := standin.New(standin.Config{AppID: "wx-other", Token: "token", AESKey: apitest.AESKey, Now: h.Now})
 		t.Cleanup(stranger.Close)
-		foreign, foreignBody, err := stranger.Sealed(event)
+		foreign, foreignBody, err := stranger.EncryptEvent(event)
 		apitest.Check(t, err)
 		stale := standin.New(standin.Config{AppID: "wx-test", Token: "token", AESKey: apitest.AESKey,
 			Now: func() time.Time { return h.Now().Add(-11 * time.Minute) }})
 		t.Cleanup(stale.Close)
-		old, oldBody, err := stale.Sealed(event)
+		old, oldBody, err := stale.EncryptEvent(event)
 		apitest.Check(t, err)
-		torn, tornBody, err := h.Wechat.Sealed("no event")
+		torn, tornBody, err := h.Wechat.EncryptEvent("no event")
 		apitest.Check(t, err)
 		for _, c := range []struct {
 			name   string
@@ -372,13 +372,13 @@ func TestForgedAndRepeatedPushesChangeNothing(t *testing.T) {
 		if f.pictures("pass") != 1 || f.count("SELECT COUNT(*) FROM platform_events") != 1 {
 			t.Error("the true one is taken once")
 		}
-		other, otherBody, err := h.Wechat.Sealed(map[string]any{"MsgType": "event", "Event": "subscribe_msg_popup_event",
+		other, otherBody, err := h.Wechat.EncryptEvent(map[string]any{"MsgType": "event", "Event": "subscribe_msg_popup_event",
 			"CreateTime": 1, "List": []any{}})
 		apitest.Check(t, err)
 		f.Do(http.MethodPost, "", push+"?"+other.Encode(), string(otherBody)).Want(200)
 
 		f.Get("", push+"?signature=x&timestamp=1&nonce=1&echostr=me").Code(403, "push_forged")
-		h.Desk.Token = ""
+		h.PushReceiver.Token = ""
 		f.Do(http.MethodPost, "", push+"?"+q.Encode(), string(body)).Code(403, "push_forged")
 	})
 }
@@ -387,7 +387,7 @@ func FuzzPush(f *testing.F) {
 	h := apitest.SQLite(f)
 	for _, event := range []any{map[string]any{"Event": "wxa_media_check", "MsgType": "event", "trace_id": "t"}, "x", nil,
 		[]any{1}} {
-		q, body, err := h.Wechat.Sealed(event)
+		q, body, err := h.Wechat.EncryptEvent(event)
 		apitest.Check(f, err)
 		f.Add(q.Encode(), body)
 	}
@@ -406,13 +406,13 @@ func FuzzPush(f *testing.F) {
 
 // judged notes which picture the platform is asked about.
 type judged struct {
-	safety.Judge
+	safety.ContentChecker
 	address *string
 }
 
 func (j judged) CheckPicture(ctx context.Context, openID, address string) (string, error) {
 	*j.address = address
-	return j.Judge.CheckPicture(ctx, openID, address)
+	return j.ContentChecker.CheckPicture(ctx, openID, address)
 }
 
 // TestWhatWasWrittenBeforeThereWereChecksIsChecked takes the checks away, as
@@ -433,7 +433,7 @@ func TestWhatWasWrittenBeforeThereWereChecksIsChecked(t *testing.T) {
 			t.Error("what was never checked is shown")
 		}
 		for range 2 {
-			apitest.Check(t, h.Notices.CheckEarlier(t.Context()))
+			apitest.Check(t, h.Notices.BackfillModeration(t.Context()))
 		}
 		f.work()
 		if !f.shows(f.reader, "早先提的建议") {

@@ -66,7 +66,7 @@ func TestOnlyTheOfficeReadsRepresentativesAndOtherSavesKeepThem(t *testing.T) {
 		s.acceptWith(housing, path, object{"names": []string{}}).Code(403, "representatives_by_office")
 		s.Put(housing, path+"/acceptance", object{"on": s.day(0), "result": "qualified"}).Want(200)
 		apitest.Check(t, s.Vault.Rotate())
-		_, err := backup.Reseal(t.Context(), s.DB, s.folder(), s.Vault)
+		_, err := backup.Reencrypt(t.Context(), s.DB, s.folder(), s.Vault)
 		apitest.Check(t, err)
 		apitest.Check(t, s.Vault.Retire())
 		apitest.Check(t, s.Privacy.Erase(t.Context()))

@@ -232,7 +232,7 @@ func TestNoSumOfRatesRevealsWhatAnonymityHides(t *testing.T) {
 			if percent, note := r.readAssessed("2026-10"); percent != 50.0 || !strings.Contains(fmt.Sprint(note), "小区01未计入") {
 				t.Errorf("the assessment has %v, %v", percent, note)
 			}
-			apitest.Check(t, r.Surveys.CatchUp(t.Context()))
+			apitest.Check(t, r.Surveys.RefreshFigures(t.Context()))
 		}
 	}, 6, 6, 6)
 }
@@ -268,7 +268,7 @@ func TestTheUpgradeMarksTheRatedQuestionUnlessErased(t *testing.T) {
 			r.exec(`UPDATE surveys SET questions = REPLACE(questions, ',"overall":true', '')`)
 			r.readWay(estate).Has(`"satisfied_percent":60`, "施工噪声")
 			if estate < 2 {
-				apitest.Check(t, r.Surveys.CatchUp(t.Context()))
+				apitest.Check(t, r.Surveys.RefreshFigures(t.Context()))
 				apitest.Check(t, r.Surveys.Erase(t.Context(), r.Now()))
 			}
 		}
@@ -308,7 +308,7 @@ func TestRatesCostAFixedNumberOfStatements(t *testing.T) {
 		for estate, id := range r.ids {
 			r.ask(object{"audience": object{"type": "estate", "id": id}}, append(make([]string, estate), "1")...)
 		}
-		apitest.Check(t, r.Surveys.CatchUp(t.Context()))
+		apitest.Check(t, r.Surveys.RefreshFigures(t.Context()))
 		for estates, want := range []int64{0, 5, 5, 5} {
 			before := r.DB.CountStatements()
 			rates, err := r.Projects.ReadRates(t.Context(), r.ids[:estates], r.Now())

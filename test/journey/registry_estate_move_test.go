@@ -123,7 +123,7 @@ func TestAMovedEstateKeepsWhatWasSigned(t *testing.T) {
 		after := bundle(running)
 		report, err := evidence.Verify(bytes.NewReader(after), int64(len(after)), nil)
 		apitest.Check(t, err)
-		if !report.Sound() || report.Tally.Agree.Heads != 1 {
+		if !report.IsValid() || report.Tally.Agree.Heads != 1 {
 			t.Errorf("%+v", report)
 		}
 		s.Post(s.clerk, staffAPI+"motions/"+tampered+"/close", why).Code(409, "evidence_broken")

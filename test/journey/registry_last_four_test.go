@@ -61,7 +61,7 @@ OR document_tail_index <> '' AND document_end_index = '' OR phone_index <> '' AN
 		var replicas sync.WaitGroup
 		for range 2 {
 			replicas.Go(func() {
-				if err := h.Registry.KeyEnds(t.Context()); err != nil {
+				if err := h.Registry.BackfillSearchHashes(t.Context()); err != nil {
 					t.Error(err)
 				}
 			})
@@ -73,11 +73,11 @@ OR document_tail_index <> '' AND document_end_index = '' OR phone_index <> '' AN
 		outside, err := vault.Open(h.KeyFile, false)
 		apitest.Check(t, err)
 		apitest.Check(t, outside.Rotate())
-		_, err = backup.Reseal(t.Context(), h.DB, s.folder(), outside)
+		_, err = backup.Reencrypt(t.Context(), h.DB, s.folder(), outside)
 		apitest.Check(t, err)
 		apitest.Check(t, outside.Retire())
 		apitest.Check(t, h.Vault.Refresh())
-		apitest.Check(t, h.Registry.KeyEnds(t.Context()))
+		apitest.Check(t, h.Registry.BackfillSearchHashes(t.Context()))
 		found("after the data key has changed,", true, "4321", "002X")
 		if n := s.count(lacking); n != 0 {
 			t.Errorf("%d owners lack an end", n)

@@ -107,7 +107,7 @@ func (y *yearOf) file(tx *gorm.DB, i int) error {
 		answered := at.Add(time.Duration(r.IntN(200)) * time.Hour)
 		c.AnsweredAt, c.Stars = &answered, r.IntN(6)
 		c.RatedDepartment = c.DepartmentCode
-		c.CallBack = []model.CallBackResult{model.NotCalledBack, model.CalledSettled, model.CalledNobody}[r.IntN(3)]
+		c.CallBack = []model.CallBackResult{model.NotCalledBack, model.CalledSettled, model.CalledUnreached}[r.IntN(3)]
 	}
 	switch {
 	case c.Status != complaint.Merged:

@@ -72,7 +72,7 @@ func TestAnUpgradeCorrectsStoredAgreement(t *testing.T) {
 		v := openTwelve(t, h)
 		v.holdDividedAssembly()
 		v.seal()
-		apitest.Check(t, h.Reporting.KeepDay(t.Context()))
+		apitest.Check(t, h.Reporting.SaveDailySnapshots(t.Context()))
 		days := func() apitest.Answer { return v.Get(v.clerk, "/api/v1/staff/overview/days").Want(200) }
 		wantAt(t, days(), 8, "items", 0, "sealed", "agree", "heads")
 

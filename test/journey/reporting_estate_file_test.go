@@ -22,7 +22,7 @@ func TestAnEstatesFileHoldsItsUploadsAndSaysWhatItLeavesOut(t *testing.T) {
 		for estate, pages := range map[string][]string{"甲": append(scan(), lost...), "乙": scan()} {
 			r.Post(r.clerk, r.openProject(estate)+"/papers", fields{"kind": "other", "title": "../合同", "on": r.day(0), "file_ids": pages}).Want(201)
 		}
-		apitest.Check(t, r.Files.Place.Remove(t.Context(), lost[0]))
+		apitest.Check(t, r.Files.Storage.Remove(t.Context(), lost[0]))
 		r.record("甲", "willingness", nil)
 		notice := r.publicity("甲", fields{"file_ids": scan()})
 		r.Post(r.clerk, staffAPI+"notices/"+notice+"/postings", fields{"place": "门口", "posted_on": r.day(0), "file_ids": scan()}).Want(201)

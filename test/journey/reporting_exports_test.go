@@ -36,7 +36,7 @@ func TestLongListsAreMadeApartFromTheRequest(t *testing.T) {
 		}
 		s.Post(s.clerk, exportOffice, map[string]any{"kind": "ledger"}).Code(409, "exports_too_many")
 		s.Get(s.clerk, exportOffice+"/"+asked["roster"]+"/file").Code(409, "export_not_done")
-		apitest.Check(t, h.Jobs.WorkOff(t.Context(), store.NewID()))
+		apitest.Check(t, h.Jobs.RunQueued(t.Context(), store.NewID()))
 		colleague := s.Staff(model.RoleStreet, apitest.Street)
 		for kind, id := range asked {
 			done := s.Get(s.clerk, exportOffice+"/"+id).Want(200)

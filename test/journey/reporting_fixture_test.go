@@ -110,7 +110,7 @@ const exportOffice = "/api/v1/staff/exports"
 func (s *street) taken(token string, body map[string]any) (done apitest.Answer, content []byte) {
 	s.T.Helper()
 	id := s.Post(token, exportOffice, body).Want(202).Text("id")
-	apitest.Check(s.T, s.Jobs.WorkOff(s.T.Context(), store.NewID()))
+	apitest.Check(s.T, s.Jobs.RunQueued(s.T.Context(), store.NewID()))
 	if done = s.Get(token, exportOffice+"/"+id).Want(200); done.Text("status") != "done" {
 		s.T.Fatalf("%s", done.Raw)
 	}
@@ -290,7 +290,7 @@ func (s *street) satisfactionHolds(when, area string, o *reporting.Overview) {
 		if v.FairlyCounts {
 			content += grades[2]
 		}
-		if valid > 0 && (*q.Rate != opinion.Round(content*10_000, valid) || *q.Score != opinion.Round(score*100, valid)) {
+		if valid > 0 && (*q.Rate != opinion.DivideRounded(content*10_000, valid) || *q.Score != opinion.DivideRounded(score*100, valid)) {
 			s.T.Errorf("%s, %s: rate %d, score %d of %v", when, area, *q.Rate, *q.Score, grades)
 		}
 	}
@@ -386,7 +386,7 @@ func (s *street) sheetOf(raw []byte, sheet string) map[string][]string {
 
 // plain is an overview counted straight from the rows, one by one.
 type plain struct {
-	open, sealed reporting.Stage
+	open, sealed reporting.StageTotals
 	turnout      map[quantity.Date]vote.Count
 }
 
@@ -459,7 +459,7 @@ func (s *street) holds(when string, by *reporting.Service) {
 	if s.count(logged) != entries || s.count(version) != before {
 		s.T.Errorf("%s: reading has written", when)
 	}
-	apitest.Check(s.T, errors.Join(by.CatchUp(s.T.Context()), s.Surveys.CatchUp(s.T.Context())))
+	apitest.Check(s.T, errors.Join(by.CatchUp(s.T.Context()), s.Surveys.RefreshFigures(s.T.Context())))
 	if left := s.count(logged); left != 0 {
 		s.T.Errorf("%s: %d changes stay in the log", when, left)
 	}
@@ -482,7 +482,7 @@ func (s *street) compareOverview(when string, by *reporting.Service) {
 		})
 		for _, stage := range []struct {
 			name      string
-			got, want reporting.Stage
+			got, want reporting.StageTotals
 		}{{"open", o.Open, want.open}, {"sealed", o.Sealed, want.sealed}} {
 			stage.want.Passed = stage.got.Passed
 			got, wanted := stage.got, stage.want

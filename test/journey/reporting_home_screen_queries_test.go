@@ -98,7 +98,7 @@ func (c *planChecker) readParts(caller model.Caller, plan *reporting.HomeScreen)
 		"HasPledges":     len(due) > 0,
 		"HasOtherHomes":  hasRows(c.Bindings.ListOtherHomes(ctx, caller.ID)),
 		"HasLiftPlans":   hasRows(c.Lifts.TitlesIn(ctx, plan.Units)),
-		"HasSurveys":     hasRows(c.Surveys.Waiting(ctx, caller)),
+		"HasSurveys":     hasRows(c.Surveys.ListUnanswered(ctx, caller)),
 		"HasRollChecks":  hasRows(c.Voting.Roll.ChecksOf(ctx, caller)),
 		"HasNotices":     allNotices > 0 || hasRows(c.Notices.Disruptions(ctx, plan.Audiences, c.Now().Add(48*time.Hour))),
 		"HasProjects":    hasRows(c.Projects.WorksDoneIn(ctx, plan.Estates)),

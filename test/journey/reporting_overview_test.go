@@ -282,8 +282,8 @@ func (s *street) daysAreKeptOnce(h *apitest.App) {
 		Funds: h.Funds, Safety: h.Safety, Clock: h.Now, Projects: h.Projects,
 	}
 	for range 2 {
-		apitest.Check(s.T, h.Reporting.KeepDay(context.Background()))
-		apitest.Check(s.T, replica.KeepDay(context.Background()))
+		apitest.Check(s.T, h.Reporting.SaveDailySnapshots(context.Background()))
+		apitest.Check(s.T, replica.SaveDailySnapshots(context.Background()))
 	}
 	county := h.Staff(model.RoleCounty, "520523")
 	for _, area := range []string{"520523", apitest.Street, apitest.Street + "001"} {

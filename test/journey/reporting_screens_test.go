@@ -77,7 +77,7 @@ func TestTheFirstScreenOfThePhoneIsOneCall(t *testing.T) {
 		proof := s.Post(owner, "/api/v1/motions/"+motion+"/evidence", map[string]any{"reason": "核对"}).Want(200)
 		report, err := evidence.Verify(bytes.NewReader(proof.Raw), int64(len(proof.Raw)), nil)
 		apitest.Check(t, err)
-		if !report.Sound() || report.Sealed.Motion.Question != "您同意使用临江花园的维修资金吗？" || report.Sealed.Motion.Summary == "" {
+		if !report.IsValid() || report.Sealed.Motion.Question != "您同意使用临江花园的维修资金吗？" || report.Sealed.Motion.Summary == "" {
 			t.Errorf("%+v %+v", report.Findings, report.Sealed.Motion)
 		}
 	})

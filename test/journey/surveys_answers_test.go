@@ -306,13 +306,13 @@ func TestWhoAnsweredWhatCannotBeJoined(t *testing.T) {
 
 		// By place: one household of a building that alone took part is in no answer's
 		// or figure's place; what is kept by place is of five or more.
-		apitest.Check(t, h.Surveys.CatchUp(t.Context()))
+		apitest.Check(t, h.Surveys.RefreshFigures(t.Context()))
 		s.Get(s.clerk, "/api/v1/staff/surveys/"+id+"/results?by=building").Want(200)
 		var kept []struct{ ID, State string }
 		apitest.Check(t, h.DB.Read(t.Context()).Raw("SELECT id, state FROM survey_tallies WHERE survey_id = ?",
 			id).Scan(&kept).Error)
 		for _, row := range kept {
-			plain, err := h.Vault.Reveal("survey_tally.state", row.State)
+			plain, err := h.Vault.Decrypt("survey_tally.state", row.State)
 			apitest.Check(t, err)
 			var of int
 			_, err = fmt.Sscanf(plain, "%d", &of)
@@ -332,7 +332,7 @@ func TestWhoAnsweredWhatCannotBeJoined(t *testing.T) {
 			apitest.Check(t, h.DB.Read(t.Context()).Raw(query, id).Scan(&sealed).Error)
 			places := make([]float64, 0, n)
 			for _, text := range sealed {
-				plain, err := h.Vault.Reveal("survey_answer.content", text)
+				plain, err := h.Vault.Decrypt("survey_answer.content", text)
 				apitest.Check(t, err)
 				if len(text) != len(sealed[0]) {
 					t.Error("answers differ in length")
@@ -401,7 +401,7 @@ func TestFewAreNotShownInAnAnonymousSurvey(t *testing.T) {
 			s.Put(token, "/api/v1/surveys/"+id+"/response",
 				map[string]any{"answers": map[string]any{"s": "satisfied"}}).Want(200)
 		}
-		apitest.Check(t, h.Surveys.CatchUp(t.Context()))
+		apitest.Check(t, h.Surveys.RefreshFigures(t.Context()))
 		got := s.Get(s.clerk, results+"?by=building").Want(200)
 		if got.Number("counted") != 9 || got.Number("questions", 0, "valid") != 9 {
 			t.Errorf("%s", got.Raw)
@@ -414,7 +414,7 @@ func TestFewAreNotShownInAnAnonymousSurvey(t *testing.T) {
 		}
 		token := s.bind("last", there[2]["property_id"].(string), "owner")
 		s.Put(token, "/api/v1/surveys/"+id+"/response", map[string]any{"answers": map[string]any{"s": "fairly"}}).Want(200)
-		apitest.Check(t, h.Surveys.CatchUp(t.Context()))
+		apitest.Check(t, h.Surveys.RefreshFigures(t.Context()))
 		if got := s.Get(s.clerk, results).Want(200); got.Number("counted") != 9 || got.Number("responses") != 10 {
 			t.Errorf("two looks differ by one answer: %s", got.Raw)
 		}

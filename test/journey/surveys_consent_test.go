@@ -82,7 +82,7 @@ func TestACommunitysSurveyIsCountedForEachEstate(t *testing.T) {
 		want := []string{"6 of 6, agree 4/6", "6 of 6, agree 0/6", "6 of 6, agree 3/3",
 			"3 of 3, agree 2/3", "0 of 6, agree 0/0", ""}
 		e.wantByEstate(h.Surveys, "before the job", want...)
-		apitest.Check(t, h.Surveys.CatchUp(t.Context()))
+		apitest.Check(t, h.Surveys.RefreshFigures(t.Context()))
 		e.wantByEstate(h.Surveys, "after the job", want...)
 
 		results := e.wantVerdicts(id, "4 同意改造", "0 同意不足三分之二", "3 参与不足三分之二", "2 同意改造", "0 参与不足三分之二")
@@ -132,7 +132,7 @@ func TestAnAnonymousSurveyHidesFromTheGatesWhatItsResultsHide(t *testing.T) {
 			if when == "after the job" {
 				apitest.Check(t, h.Surveys.Erase(t.Context(), h.Now().Add(time.Hour)))
 			}
-			apitest.Check(t, h.Surveys.CatchUp(t.Context()))
+			apitest.Check(t, h.Surveys.RefreshFigures(t.Context()))
 		}
 	})
 }
@@ -144,7 +144,7 @@ func TestAnswersThatARestartLeftWithoutAPlaceDecideNothing(t *testing.T) {
 		id := e.askCommunity(true)
 		e.enterForms(id, 0, "yyyynn")
 		e.enterForms(id, 1, "yyyyyy")
-		apitest.Check(t, h.Surveys.CatchUp(t.Context()))
+		apitest.Check(t, h.Surveys.RefreshFigures(t.Context()))
 		for estate := range e.homes {
 			e.homes[estate] = e.homes[estate][6:]
 			e.enterForms(id, estate, "nnn")
@@ -180,7 +180,7 @@ func TestSurveysOfEstatesCostAFixedNumberOfStatements(t *testing.T) {
 			if few, many := statements(2), statements(8); few != many {
 				t.Errorf("%s: %d statements for two estates, %d for eight", when, few, many)
 			}
-			apitest.Check(t, h.Surveys.CatchUp(t.Context()))
+			apitest.Check(t, h.Surveys.RefreshFigures(t.Context()))
 		}
 	})
 }

@@ -42,7 +42,7 @@ func TestAnExtendedSurveyAsksTheSilentAgainAndAnEndedOneStaysEnded(t *testing.T)
 				inbox.At("items", 0, "asks") != true {
 				t.Errorf("after the former close: %s", inbox.Raw)
 			}
-			apitest.Check(t, h.Surveys.CatchUp(t.Context()))
+			apitest.Check(t, h.Surveys.RefreshFigures(t.Context()))
 			if s.count("SELECT COUNT(*) FROM survey_answers WHERE survey_id = ? AND released = 1", id) != 0 {
 				t.Error("the former close released a single anonymous answer")
 			}

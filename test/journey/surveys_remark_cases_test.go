@@ -116,7 +116,7 @@ func TestAWaitingOrAcceptedRemarkIsItsAuthorsCase(t *testing.T) {
 		leaver := d.arrive(2, nil).fill(d.id, object{"s": "dissatisfied", "t": "楼道的灯不亮"})
 		d.decide("accept", "accepted", leaver)
 		account := d.column("SELECT resident_id FROM waiting_answers WHERE id = ?", leaver.id())[0]
-		apitest.Check(t, d.Privacy.Leave(t.Context(), account))
+		apitest.Check(t, d.Privacy.CloseAccount(t.Context(), account))
 		wantAt(t, d.Get(d.community, staffAPI+"complaints/"+d.makeCase(2)), true, "needs_visit")
 	})
 }

@@ -14,7 +14,7 @@ import (
 
 // panickingJudge panics at the first text, and passes the others on to WeChat's stand-in.
 type panickingJudge struct {
-	safety.Judge
+	safety.ContentChecker
 	texts atomic.Int32
 }
 
@@ -22,14 +22,14 @@ func (j *panickingJudge) CheckText(ctx context.Context, openID, text string) (we
 	if j.texts.Add(1) == 1 {
 		panic("in moderation")
 	}
-	return j.Judge.CheckText(ctx, openID, text)
+	return j.ContentChecker.CheckText(ctx, openID, text)
 }
 
 func TestModerationGoesOnAfterAPanic(t *testing.T) {
 	t.Parallel()
 	h := apitest.SQLite(t)
 	f := openForum(t, h)
-	judge := &panickingJudge{Judge: h.Safety.Judge}
+	judge := &panickingJudge{ContentChecker: h.Safety.Judge}
 	h.Safety.Judge = judge
 	f.suggest("多种几棵树")
 

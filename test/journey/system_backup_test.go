@@ -199,7 +199,7 @@ func TestTheDataKeyChangesWhileTheOfficeWorks(t *testing.T) {
 		if outside.Current() == h.Vault.Current() {
 			t.Error("the server has the key already")
 		}
-		n, err := backup.Reseal(t.Context(), h.DB, s.folder(), outside)
+		n, err := backup.Reencrypt(t.Context(), h.DB, s.folder(), outside)
 		apitest.Check(t, err)
 		if n < 100 {
 			t.Errorf("%d texts were sealed anew", n)
@@ -211,7 +211,7 @@ func TestTheDataKeyChangesWhileTheOfficeWorks(t *testing.T) {
 		}
 		apitest.Check(t, outside.Retire())
 		apitest.Check(t, h.Vault.Refresh())
-		if again, err := backup.Reseal(t.Context(), h.DB, s.folder(), outside); err != nil || again != 0 {
+		if again, err := backup.Reencrypt(t.Context(), h.DB, s.folder(), outside); err != nil || again != 0 {
 			t.Errorf("%d are left: %v", again, err)
 		}
 		s.Post(s.clerk, "/api/v1/staff/properties/"+home+"/reveal", map[string]any{"reason": "核对"}).Want(200)
@@ -231,9 +231,9 @@ func (s *street) sealedAllUnder(key string) {
 			err := snap.Rows(context.Background(), table, func(names []string) error { columns = names; return nil },
 				func(row []any) error {
 					for i, v := range row {
-						if text, ok := v.(string); ok && vault.Sealed(text) != "" && strings.HasPrefix(vault.Sealed(text), "k") &&
-							vault.Sealed(text) != key {
-							s.T.Errorf("%s.%s is sealed under %s", table, columns[i], vault.Sealed(text))
+						if text, ok := v.(string); ok && vault.KeyNameOf(text) != "" && strings.HasPrefix(vault.KeyNameOf(text), "k") &&
+							vault.KeyNameOf(text) != key {
+							s.T.Errorf("%s.%s is sealed under %s", table, columns[i], vault.KeyNameOf(text))
 						}
 					}
 					return nil

@@ -351,7 +351,7 @@ func (v *victim) checkResult(clerk, motion string, db *store.DB) {
 	apitest.Check(v.t, err)
 	report, err := evidence.Verify(bytes.NewReader(proof), int64(len(proof)), nil)
 	apitest.Check(v.t, err)
-	if !report.Sound() {
+	if !report.IsValid() {
 		v.t.Errorf("the evidence is not sound: %+v", report.Findings)
 	}
 }

@@ -62,7 +62,7 @@ func runMainJob(t *testing.T, h *apitest.App) {
 	proof := s.Get(s.clerk, "/api/v1/staff/motions/"+motion+"/evidence.zip").Want(200).Raw
 	report, err := evidence.Verify(bytes.NewReader(proof), int64(len(proof)), nil)
 	apitest.Check(t, err)
-	if !report.Sound() || report.Tally.Agree.Heads != 5 {
+	if !report.IsValid() || report.Tally.Agree.Heads != 5 {
 		t.Errorf("%d agree: %+v", report.Tally.Agree.Heads, report.Findings)
 	}
 }

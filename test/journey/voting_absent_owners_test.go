@@ -24,7 +24,7 @@ func (d *smsDesk) ownerID(home, i int) string {
 
 func (d *smsDesk) rotateKey() {
 	apitest.Check(d.T, d.Vault.Rotate())
-	_, err := backup.Reseal(d.T.Context(), d.DB, d.folder(), d.Vault)
+	_, err := backup.Reencrypt(d.T.Context(), d.DB, d.folder(), d.Vault)
 	apitest.Check(d.T, err)
 	apitest.Check(d.T, d.Vault.Retire())
 }

@@ -35,7 +35,7 @@ func (v *twelveOwners) soundBundle() (*evidence.Bundle, evidence.Report, []byte)
 	bundle, err := evidence.Open(bytes.NewReader(raw), int64(len(raw)))
 	apitest.Check(v.T, err)
 	report := bundle.Verify(v.Voting.Key.Public())
-	if !report.Sound() {
+	if !report.IsValid() {
 		v.T.Errorf("%+v", report.Findings)
 	}
 	return bundle, report, raw
@@ -278,7 +278,7 @@ func TestChecksAndDisputesCoverTheWholeBallot(t *testing.T) {
 		if !strings.Contains(printedWords(t, v.Get(v.clerk, staff+"/result.pdf")), "某人") {
 			t.Error("the announcement names no scrutineer")
 		}
-		v.exec("UPDATE scrutineers SET name = ?", v.Vault.Seal("scrutineer.name", "冒名者"))
+		v.exec("UPDATE scrutineers SET name = ?", v.Vault.Encrypt("scrutineer.name", "冒名者"))
 		if strings.Contains(printedWords(t, v.Get(v.clerk, staff+"/result.pdf")), "冒名者") {
 			t.Error("the announcement names a scrutineer who was not signed")
 		}
@@ -333,7 +333,7 @@ func TestATieIsEndedByALotOrAnotherVote(t *testing.T) {
 
 func (v *twelveOwners) decision(id string) voting.Decision {
 	v.T.Helper()
-	m, err := v.Voting.Published(v.T.Context(), id)
+	m, err := v.Voting.FindPublished(v.T.Context(), id)
 	apitest.Check(v.T, err)
 	d, err := voting.DecisionOf(v.DB.Read(v.T.Context()), v.Voting.Key, m)
 	apitest.Check(v.T, err)

@@ -120,7 +120,7 @@ func TestCountingDayAttachesPapersToOneReceipt(t *testing.T) {
 				proof := d.Get(d.clerk, d.staff+"/evidence.zip").Want(200).Raw
 				bundle, err := evidence.Open(bytes.NewReader(proof), int64(len(proof)))
 				apitest.Check(t, err)
-				if report := bundle.Verify(key); !report.Sound() {
+				if report := bundle.Verify(key); !report.IsValid() {
 					t.Errorf("%+v", report.Findings)
 				}
 			})

@@ -86,7 +86,7 @@ func TestALatePaperNeedsItsLineOfTheReceiptLog(t *testing.T) {
 		}
 		bundle, err := evidence.Open(bytes.NewReader(proof.Raw), int64(len(proof.Raw)))
 		apitest.Check(t, err)
-		if report := bundle.Verify(key); !report.Sound() {
+		if report := bundle.Verify(key); !report.IsValid() {
 			t.Errorf("%+v", report.Findings)
 		}
 		var saved map[string]any // as any tool reads and writes it

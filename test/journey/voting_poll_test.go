@@ -66,7 +66,7 @@ func (d *smsDesk) wantSoundBundle(agree int64) {
 	bundle := d.Get(d.clerk, d.path+"/evidence.zip").Want(200).Raw
 	report, err := evidence.Verify(bytes.NewReader(bundle), int64(len(bundle)), nil)
 	apitest.Check(d.T, err)
-	if !report.Sound() || report.Tally.Agree.Heads != agree {
+	if !report.IsValid() || report.Tally.Agree.Heads != agree {
 		d.T.Errorf("want %d yeses: %+v", agree, report)
 	}
 }

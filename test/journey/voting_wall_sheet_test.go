@@ -21,11 +21,11 @@ func TestAPollSaysWhatItIsAboutAndThatItCostsNothing(t *testing.T) {
 			object{"telephone": "19900000100", "address": "临江路18号"}).Want(204)
 
 		sheet := d.Get(d.clerk, d.path+"/notice.pdf")
-		wantPrinted(t, sheet, "临江里改造意愿征询"+question+works+document.NoMoney, "临江路18号", "19900000100")
+		wantPrinted(t, sheet, "临江里改造意愿征询"+question+works+document.NoMoneyNote, "临江路18号", "19900000100")
 		ballots := d.Post(d.clerk, staffAPI+"sheets/print", object{"motion_ids": []string{d.motion}})
-		wantPrinted(t, ballots, "临江里改造意愿征询表", question+works+document.NoMoney, "临江路18号")
+		wantPrinted(t, ballots, "临江里改造意愿征询表", question+works+document.NoMoneyNote, "临江路18号")
 		group := d.Get(d.clerk, d.path+"/kit").Want(200).Text("text")
-		if !strings.HasPrefix(group, strings.Join([]string{"【临江里改造意愿征询】", question, works, document.NoMoney}, "\n")) {
+		if !strings.HasPrefix(group, strings.Join([]string{"【临江里改造意愿征询】", question, works, document.NoMoneyNote}, "\n")) {
 			t.Errorf("the group is told: %s", group)
 		}
 		printed := printedWords(t, sheet) + printedWords(t, ballots) + group

@@ -74,7 +74,7 @@ func TestFromAListInExcelToACheckedResult(t *testing.T) {
 		proof := s.Post(mine, path+"/evidence", map[string]any{"reason": "核对"}).Want(200)
 		report, err := evidence.Verify(bytes.NewReader(proof.Raw), int64(len(proof.Raw)), nil)
 		apitest.Check(t, err)
-		if !report.Sound() || float64(report.Tally.Agree.Heads) != tally.Number("agree", "heads") {
+		if !report.IsValid() || float64(report.Tally.Agree.Heads) != tally.Number("agree", "heads") {
 			t.Errorf("%+v", report.Findings)
 		}
 	})

@@ -153,7 +153,7 @@ func (w *world) noteSeal(v *vote) {
 	v.bundle = w.get(w.street, "/staff/motions/"+v.id+"/evidence.zip").raw
 	report, err := evidence.Verify(bytes.NewReader(v.bundle), int64(len(v.bundle)), nil)
 	w.check(err)
-	w.require(report.Sound(), "the bundle of %s: %+v", v.id, report.Findings)
+	w.require(report.IsValid(), "the bundle of %s: %+v", v.id, report.Findings)
 }
 
 func (w *world) checkVerdict(v *vote, tally answer) {

@@ -55,19 +55,19 @@ func (i Inbox) List(ctx context.Context, in *struct{ api.Page }) (*api.Body[Inbo
 	return api.Answer(body), nil
 }
 
-// Own returns an error unless the message whose ID is in the request path is in the caller's inbox.
-func (i Inbox) Own(ctx context.Context, caller model.Caller, param api.Params) error {
+// CheckOwner returns an error unless the message whose ID is in the request path is in the caller's inbox.
+func (i Inbox) CheckOwner(ctx context.Context, caller model.Caller, param api.Params) error {
 	return i.Messages.CheckOwn(ctx, caller, param("id"))
 }
 
-// Read marks one of the caller's messages as read.
-func (i Inbox) Read(ctx context.Context, in *struct {
+// MarkRead marks one of the caller's messages as read.
+func (i Inbox) MarkRead(ctx context.Context, in *struct {
 	ID string `path:"id"`
 }) (*api.Nothing, error) {
-	return nil, i.Messages.Read(ctx, api.Caller(ctx), in.ID)
+	return nil, i.Messages.MarkRead(ctx, api.Caller(ctx), in.ID)
 }
 
-// ReadAll marks all of the caller's messages as read.
-func (i Inbox) ReadAll(ctx context.Context, _ *struct{}) (*api.Nothing, error) {
-	return nil, i.Messages.ReadAll(ctx, api.Caller(ctx))
+// MarkAllRead marks all of the caller's messages as read.
+func (i Inbox) MarkAllRead(ctx context.Context, _ *struct{}) (*api.Nothing, error) {
+	return nil, i.Messages.MarkAllRead(ctx, api.Caller(ctx))
 }

@@ -9,8 +9,8 @@ import (
 	"gongdi/service/support/identity"
 )
 
-// SessionDesk holds the handlers with which residents and staff list and end their sessions.
-type SessionDesk struct{ Identity *identity.Service }
+// SessionHandlers holds the handlers with which residents and staff list and end their sessions.
+type SessionHandlers struct{ Identity *identity.Service }
 
 // SessionBody is one log-in session.
 type SessionBody struct {
@@ -22,13 +22,13 @@ type SessionBody struct {
 	ExpiresAt time.Time `json:"expires_at"`
 }
 
-// Leave logs out the caller's current session.
-func (d SessionDesk) Leave(ctx context.Context, _ *struct{}) (*api.Nothing, error) {
-	return nil, d.Identity.Leave(ctx, api.Caller(ctx))
+// LogOut logs out the caller's current session.
+func (d SessionHandlers) LogOut(ctx context.Context, _ *struct{}) (*api.Nothing, error) {
+	return nil, d.Identity.LogOut(ctx, api.Caller(ctx))
 }
 
 // List returns the caller's sessions.
-func (d SessionDesk) List(ctx context.Context, _ *struct{}) (*api.Body[api.List[SessionBody]], error) {
+func (d SessionHandlers) List(ctx context.Context, _ *struct{}) (*api.Body[api.List[SessionBody]], error) {
 	caller := api.Caller(ctx)
 	sessions, err := d.Identity.Sessions(ctx, caller)
 	if err != nil {
@@ -43,13 +43,13 @@ func (d SessionDesk) List(ctx context.Context, _ *struct{}) (*api.Body[api.List[
 }
 
 // Revoke ends one of the caller's sessions.
-func (d SessionDesk) Revoke(ctx context.Context, in *struct {
+func (d SessionHandlers) Revoke(ctx context.Context, in *struct {
 	ID string `path:"id"`
 }) (*api.Nothing, error) {
 	return nil, d.Identity.Revoke(ctx, api.Caller(ctx), in.ID)
 }
 
 // RevokeAll ends all of the caller's sessions, including the current one.
-func (d SessionDesk) RevokeAll(ctx context.Context, _ *struct{}) (*api.Nothing, error) {
+func (d SessionHandlers) RevokeAll(ctx context.Context, _ *struct{}) (*api.Nothing, error) {
 	return nil, d.Identity.RevokeAll(ctx, api.Caller(ctx))
 }

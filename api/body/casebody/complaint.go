@@ -198,7 +198,7 @@ func AllowStep(c *complaints.Service, step complaint.Step) func(context.Context,
 	return func(ctx context.Context, caller model.Caller, param api.Params) error {
 		err := c.CheckStep(ctx, caller, param("id"), step)
 		hasLeftMerge := caller.Kind == model.ResidentSession && errors.Is(err, fault.ErrNotFound)
-		if api.MayRepeat(ctx) && (errors.Is(err, complaints.ErrStep) || hasLeftMerge) {
+		if api.HasIdempotencyKey(ctx) && (errors.Is(err, complaints.ErrStep) || hasLeftMerge) {
 			return nil
 		}
 		return err
@@ -288,8 +288,8 @@ type CaseProgress struct {
 	Danger      model.Danger    `json:"danger,omitempty" enum:"@danger"`
 }
 
-// Opened converts the details of a case to the response body.
-func Opened(o complaints.OpenedCase, now time.Time) OpenedCase {
+// NewOpenedCase converts the details of a case to the response body.
+func NewOpenedCase(o complaints.CaseView, now time.Time) OpenedCase {
 	body := OpenedCase{
 		CaseBody: Case(&o.Complaint, o.Estate, now), Text: o.Said, Place: o.Where, Allowed: StepNames(o.Allowed),
 		Promise: o.Promise, RatingText: o.RatingSaid, Joined: o.Joined, Numbers: Numbers(o.Numbers),

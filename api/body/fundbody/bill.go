@@ -26,7 +26,7 @@ type BillBody struct {
 }
 
 // NewBillBody returns the payment details of a pledge for the resident who views it, or nil if there is no bill.
-func NewBillBody(p *funds.Pledged) *BillBody {
+func NewBillBody(p *funds.PledgeView) *BillBody {
 	state := p.BillState()
 	if state == "" {
 		return nil

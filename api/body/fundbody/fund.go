@@ -128,18 +128,18 @@ type PartBody struct {
 }
 
 // Pledge converts a pledge to its response body.
-func Pledge(p *funds.Pledged) PledgeBody {
+func Pledge(p *funds.PledgeView) PledgeBody {
 	st := p.Standing
 	b := PledgeBody{
 		ID: p.ID, Status: st.Status, Purpose: PurposeBody{Type: p.PurposeType, ID: p.PurposeID},
 		Version:     p.PlanVersion,
-		Contributor: ContributorBody{Type: p.Contributor, PropertyID: p.PropertyID, Label: p.Label, Name: p.Called},
+		Contributor: ContributorBody{Type: p.Contributor, PropertyID: p.PropertyID, Label: p.Label, Name: p.ContributorName},
 		Amount:      st.Pledged, Received: st.Received, Refunded: st.Refunded,
 		ToCome: st.StillToCome(), RefundDue: st.RefundDue,
 		Claim: st.Refund.Claim, Settlement: ownSettlement(st.Settlement, st.Line()),
 		Owed: st.Owed(), NotAsked: st.NotAsked,
 		Because: st.Because, DueOn: p.DueOn, Ground: p.Ground,
-		PayTo: AccountOf(p.PayTo), RemitCode: funds.RemitCode(p.ID), Words: funds.Words[p.PurposeType],
+		PayTo: AccountOf(p.PayTo), RemitCode: funds.RemitCode(p.ID), Words: funds.PledgeNotices[p.PurposeType],
 		CreatedAt: p.CreatedAt, OfferBody: OfferBody{Note: p.Note, Offer: p.OfferedKind()},
 		Gift: p.IsGift(), Payer: p.Holder, Own: p.Own,
 		Arriving: p.Arriving, SaidPaidOn: p.SaidPaidOn, Bill: NewBillBody(p),
@@ -163,15 +163,15 @@ func Pledge(p *funds.Pledged) PledgeBody {
 }
 
 // Pledges converts a page of pledges to a list response, or returns err if it is not nil.
-func Pledges(rows []funds.Pledged, total int64, err error) (*api.Body[api.List[PledgeBody]], error) {
+func Pledges(rows []funds.PledgeView, total int64, err error) (*api.Body[api.List[PledgeBody]], error) {
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(api.ListOf(rows, total, func(p funds.Pledged) PledgeBody { return Pledge(&p) })), nil
+	return api.Answer(api.ListOf(rows, total, func(p funds.PledgeView) PledgeBody { return Pledge(&p) })), nil
 }
 
-// PledgeOr converts a service's pledge to a response, or returns err if it is not nil.
-func PledgeOr(p *funds.Pledged, err error) (*api.Body[PledgeBody], error) {
+// AnswerWithPledge converts a service's pledge to a response, or returns err if it is not nil.
+func AnswerWithPledge(p *funds.PledgeView, err error) (*api.Body[PledgeBody], error) {
 	if err != nil {
 		return nil, err
 	}

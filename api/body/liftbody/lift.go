@@ -49,11 +49,11 @@ type LiftItemBody struct {
 
 // LiftSubsidyBody is the rule by which a lift's subsidy (补贴) is calculated.
 type LiftSubsidyBody struct {
-	Mode        share.Grant   `json:"mode" enum:"@lift_grant"`
-	Amount      *quantity.Fen `json:"amount_fen,omitempty" minimum:"0" maximum:"1000000000000" doc:"of a fixed one, for each lift"`
-	Percent     *int64        `json:"percent_bp,omitempty" minimum:"0" maximum:"1000000" doc:"basis points of cost_fen, rounded down"`
-	Cap         *quantity.Fen `json:"cap_fen,omitempty" minimum:"0" maximum:"1000000000000" doc:"at most so much, of a percentage"`
-	LeastFloors int           `json:"least_floors,omitempty" minimum:"0" maximum:"200" doc:"floors that the stairwell must have"`
+	Mode        share.SubsidyMethod `json:"mode" enum:"@lift_grant"`
+	Amount      *quantity.Fen       `json:"amount_fen,omitempty" minimum:"0" maximum:"1000000000000" doc:"of a fixed one, for each lift"`
+	Percent     *int64              `json:"percent_bp,omitempty" minimum:"0" maximum:"1000000" doc:"basis points of cost_fen, rounded down"`
+	Cap         *quantity.Fen       `json:"cap_fen,omitempty" minimum:"0" maximum:"1000000000000" doc:"at most so much, of a percentage"`
+	LeastFloors int                 `json:"least_floors,omitempty" minimum:"0" maximum:"200" doc:"floors that the stairwell must have"`
 }
 
 // LiftSharingBody is the rule by which a lift's cost is divided among the homes.
@@ -405,7 +405,7 @@ type LiftIntentBody struct {
 }
 
 // LiftIntent converts one household's opinion on a lift to its response body.
-func LiftIntent(s lifts.Said) LiftIntentBody {
+func LiftIntent(s lifts.HomeIntent) LiftIntentBody {
 	b := LiftIntentBody{
 		PropertyID: s.PropertyID, Label: s.Label, Floor: s.Floor, Stance: s.Stance, WillPay: s.WillPay,
 		MaxFen: s.MaxFen, At: s.At,

@@ -40,7 +40,7 @@ func LiftSignature(s *model.LiftSignature) LiftSignatureBody {
 		Kind: s.Kind, SignedOn: s.SignedOn, At: s.At, IsOutside: s.IsOutside,
 	}
 	switch {
-	case !s.Stands():
+	case !s.IsConfirmed():
 		b.Status = "unconfirmed"
 	case !s.Accept:
 		b.Status = "taken_back"
@@ -91,7 +91,7 @@ func LiftState(s *lifts.State) LiftStateBody {
 		Homes: make([]LiftHomeStateBody, 0, len(s.Homes)), Joining: s.CanCancelJoining(), Note: s.Note(),
 		Suspended: s.IsSuspended(),
 	}
-	if binding := s.Binding(); binding != nil && !b.Suspended {
+	if binding := s.VersionInForce(); binding != nil && !b.Suspended {
 		b.InForce, b.InForceVersion = true, binding.Plan.As.Version
 	}
 	if s.Record != nil {

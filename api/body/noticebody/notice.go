@@ -165,7 +165,7 @@ type SuggestionBody struct {
 }
 
 // Objection converts an objection to its response body.
-func Objection(o notices.Objected) ObjectionBody {
+func Objection(o notices.ObjectionView) ObjectionBody {
 	body := ObjectionBody{
 		ID: o.ID, Label: o.Label, From: o.From, Text: o.Said, Status: o.Status, DueOn: o.DueOn,
 		Guess: o.DueProvisional, Version: o.Version, Files: o.Papers,
@@ -180,8 +180,8 @@ func Objection(o notices.Objected) ObjectionBody {
 
 // Suggestion returns a function that converts a suggestion (意见建议) to its response body. It sets Mine if the caller
 // wrote the suggestion.
-func Suggestion(caller model.Caller) func(notices.Suggested) SuggestionBody {
-	return func(g notices.Suggested) SuggestionBody {
+func Suggestion(caller model.Caller) func(notices.SuggestionView) SuggestionBody {
+	return func(g notices.SuggestionView) SuggestionBody {
 		return SuggestionBody{
 			ID: g.ID, Text: g.Said, Status: g.Status, Answer: g.Answer, Mine: g.ResidentID == caller.ID,
 			Shown: g.Standing.Shown(),

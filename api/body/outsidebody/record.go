@@ -30,7 +30,7 @@ type OutsideRecordBody struct {
 // New converts an outside record (线下登记) to its response body.
 func New(r outside.Record) OutsideRecordBody {
 	return OutsideRecordBody{ID: r.ID, Kind: r.Kind, Title: r.Title(), Place: r.Place, Mark: way.OutsideMark,
-		Status: r.Status, Outcome: r.DescribeOutcome(), Counts: r.OpensGates() && !r.IsOutranked, Facts: r.ListFacts(),
+		Status: r.Status, Outcome: r.DescribeOutcome(), Counts: r.CanBeReliedOn() && !r.IsOutranked, Facts: r.ListFacts(),
 		Rule: r.DescribeRule(), EndedOn: r.EndedOn, LiftPlanID: r.PlanID}
 }
 

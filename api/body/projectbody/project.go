@@ -81,7 +81,7 @@ type ReportBody struct {
 }
 
 // WorksReport converts a progress report to its response body for residents, without the payment progress.
-func WorksReport(r projects.Reported) ReportBody {
+func WorksReport(r projects.ProgressReport) ReportBody {
 	return ReportBody{ID: r.ID, On: r.OnDate, WorksDone: r.WorksDone, Text: r.Words, Party: r.Department,
 		Files: r.Files, CorrectedAt: r.CorrectedAt}
 }

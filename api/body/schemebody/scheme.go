@@ -333,7 +333,7 @@ type SchemeFundChangeBody struct {
 func SchemeDiff(d schemes.Difference) SchemeDiffBody {
 	b := SchemeDiffBody{
 		From: d.From.As.Version, To: d.To.As.Version, Reason: d.To.As.Reason,
-		Added: drawingsBeside(d.To, d.From), Removed: drawingsBeside(d.From, d.To),
+		Added: drawingsMissingFrom(d.To, d.From), Removed: drawingsMissingFrom(d.From, d.To),
 		EstimateBefore: d.From.As.Estimate, EstimateAfter: d.To.As.Estimate,
 		FundsBefore: d.From.As.Funds, FundsAfter: d.To.As.Funds,
 	}
@@ -368,8 +368,8 @@ func SchemeDiff(d schemes.Difference) SchemeDiffBody {
 	return b
 }
 
-// drawingsBeside returns the drawings that are in the first scheme version but not in the other.
-func drawingsBeside(of, other *schemes.Version) []SchemeDrawingBody {
+// drawingsMissingFrom returns the drawings that are in the first scheme version but not in the other.
+func drawingsMissingFrom(of, other *schemes.Version) []SchemeDrawingBody {
 	there, out := map[string]bool{}, []SchemeDrawingBody{}
 	for _, d := range other.As.Drawings {
 		there[d.FileID] = true
@@ -394,7 +394,7 @@ type SchemeSuggestionBody struct {
 // SchemeSuggestion returns a function that converts a suggestion on a scheme to its response body for the caller.
 func SchemeSuggestion(caller model.Caller) func(schemes.SuggestionOnScheme) SchemeSuggestionBody {
 	return func(g schemes.SuggestionOnScheme) SchemeSuggestionBody {
-		return SchemeSuggestionBody{SuggestionBody: noticebody.Suggestion(caller)(g.Suggested), NoticeID: g.NoticeID,
+		return SchemeSuggestionBody{SuggestionBody: noticebody.Suggestion(caller)(g.SuggestionView), NoticeID: g.NoticeID,
 			On:        g.On,
 			AdoptedIn: g.AdoptedIn}
 	}

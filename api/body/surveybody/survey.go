@@ -108,8 +108,8 @@ type FilledIn struct {
 	Ticked  []string        `json:"sensitive_consents,omitempty" maxItems:"100" doc:"codes of sensitive questions whose answering was agreed to, each by a tick of its own"`
 }
 
-// Filled converts the answers and consents to a surveys.FilledForm.
-func (f FilledIn) Filled() surveys.FilledForm {
+// ToForm converts the answers and consents to a surveys.FilledForm.
+func (f FilledIn) ToForm() surveys.FilledForm {
 	return surveys.FilledForm{Answers: f.Answers, Ticked: f.Ticked}
 }
 

@@ -43,15 +43,15 @@ type Reading struct {
 	surveybody.FilledIn
 }
 
-// Of converts the content of a paper ballot, as the second checker read it, to a ballot.Reading for the given motion
-// and voter.
-func (r Reading) Of(motionID, voterID string) (ballot.Reading, error) {
+// ToBallotReading converts the content of a paper ballot, as the second checker read it, to a ballot.Reading for the
+// given motion and voter.
+func (r Reading) ToBallotReading(motionID, voterID string) (ballot.Reading, error) {
 	marks, voiding, err := ReadMarks(r.Marks)
 	if voiding != model.InvalidNone {
 		r.Choice = vote.Invalid
 	}
 	return ballot.Reading{MotionID: motionID, VoterID: voterID, Choice: r.Choice, Items: r.Items, Options: r.Options,
-		Marks: marks, Form: r.Filled()}, err
+		Marks: marks, Form: r.ToForm()}, err
 }
 
 // Home is a home's ID and display label.

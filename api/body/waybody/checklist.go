@@ -57,7 +57,7 @@ func ReadNextStep(ctx context.Context, s *reporting.Service, step *way.Step) (ap
 	if err != nil {
 		return next, err
 	}
-	lines.Lead(&next.Value.Step)
+	lines.UpdateStep(&next.Value.Step)
 	next.Value.Checklist = NewChecklist(lines, owner.Ticks())
 	return next, nil
 }

@@ -51,7 +51,7 @@ func (h *handlers) registerAccounts(a *api.API) {
 	call := api.On(staff.WithStatusNoContent(staff.NewRoute(http.MethodPut, "/areas/{code}/telephone", tag,
 		"set the telephone, address and office hours that residents of a street or community see", model.EditRegistry)),
 		func(ctx context.Context, caller model.Caller, param api.Params) (*model.Area, error) {
-			return h.Identity.HasArea(ctx, caller, param("code"))
+			return h.Identity.FindArea(ctx, caller, param("code"))
 		})
 	api.Handle(a, call, h.setContact)
 }

@@ -81,7 +81,7 @@ func (h *handlers) listAudit(ctx context.Context, in *struct {
 }
 
 func (h *handlers) exportAudit(ctx context.Context, in *AuditQuery) (*api.File, error) {
-	return api.Save(staff.WorkbookType, "audit.xlsx", func(w io.Writer) error {
+	return api.NewDownload(staff.WorkbookType, "audit.xlsx", func(w io.Writer) error {
 		return h.AuditTrail.Export(ctx, api.Caller(ctx), in.toFilter(), w)
 	})
 }

@@ -19,7 +19,7 @@ func (h *handlers) registerCounty(a *api.API) {
 	rename := staff.NewRoute(http.MethodPatch, "/areas/{code}", tag, "rename an area, or set its telephone and address",
 		model.ManageAreas)
 	api.Handle(a, api.On(rename, func(ctx context.Context, caller model.Caller, param api.Params) (*model.Area, error) {
-		return h.Identity.HasArea(ctx, caller, param("code"))
+		return h.Identity.FindArea(ctx, caller, param("code"))
 	}), h.renameArea)
 	api.Handle(a, staff.GetRoute("/county", tag, "the county and its profile", model.ReadOwnAccount), h.showCounty)
 	api.Handle(a, staff.NewRoute(http.MethodPut, "/county", tag, "set the county's profile", model.ManageCounty),
@@ -48,7 +48,7 @@ func (h *handlers) renameArea(ctx context.Context, in *struct {
 }) (*api.Body[areaBody], error) {
 	caller := api.Caller(ctx)
 	if in.Body.Telephone != "" || in.Body.Address != "" {
-		area, err := h.Identity.HasArea(ctx, caller, in.Code)
+		area, err := h.Identity.FindArea(ctx, caller, in.Code)
 		if err != nil {
 			return nil, err
 		}

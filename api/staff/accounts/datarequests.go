@@ -25,7 +25,7 @@ func (h *handlers) dataRequests(a *api.API) {
 
 func (h *handlers) onRequest(r api.Route) api.Route {
 	r.Check = func(ctx context.Context, caller model.Caller, param api.Params) error {
-		return h.Privacy.HasRequest(ctx, caller, param("id"))
+		return h.Privacy.CheckRequestVisible(ctx, caller, param("id"))
 	}
 	return r
 }
@@ -42,7 +42,7 @@ type requestBody struct {
 	AnsweredAt *time.Time              `json:"answered_at,omitempty"`
 }
 
-func newRequestBody(r privacy.OpenRequest) requestBody {
+func newRequestBody(r privacy.DecryptedRequest) requestBody {
 	return requestBody{
 		ID: r.ID, PropertyID: r.PropertyID, Label: r.Label, Words: r.Said, Files: r.Papers, Status: r.Status,
 		Answer: r.Answer,

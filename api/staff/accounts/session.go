@@ -40,7 +40,7 @@ type memberBody struct {
 
 func (h *handlers) registerSessions(a *api.API) {
 	const tag = "登录"
-	desk := accountbody.SessionDesk{Identity: h.Identity}
+	desk := accountbody.SessionHandlers{Identity: h.Identity}
 	enter := staff.PostRoute("/session", tag, "log in", "")
 	enter.Audience = api.Anyone
 	api.Handle(a, enter, h.logIn)
@@ -54,7 +54,7 @@ func (h *handlers) registerSessions(a *api.API) {
 	api.Handle(a, staff.DeleteRoute("/session/wechat", tag, "unlink one's WeChat", model.ReadOwnAccount), h.unlinkWechat)
 	api.Handle(a, beforePasswordChange(staff.GetRoute("/session", tag, "the caller's account",
 		model.ReadOwnAccount)), h.showMe)
-	api.Handle(a, beforePasswordChange(staff.DeleteRoute("/session", tag, "log out", model.ReadOwnAccount)), desk.Leave)
+	api.Handle(a, beforePasswordChange(staff.DeleteRoute("/session", tag, "log out", model.ReadOwnAccount)), desk.LogOut)
 	change := staff.NewRoute(http.MethodPut, "/password", tag, "change the caller's password", model.ReadOwnAccount)
 	change.Status = http.StatusNoContent
 	api.Handle(a, beforePasswordChange(change), h.changePassword)
@@ -69,7 +69,7 @@ func (h *handlers) registerSessions(a *api.API) {
 // beforePasswordChange returns the route with Renewing set, so that staff who must still change their password can use
 // it.
 func beforePasswordChange(r api.Route) api.Route {
-	r.Renewing = true
+	r.AllowedBeforePasswordChange = true
 	return r
 }
 
@@ -81,7 +81,7 @@ func (h *handlers) logIn(ctx context.Context, in *struct {
 		TOTP     string `json:"totp,omitempty" maxLength:"40" doc:"where the account has a second factor: its code, or a recovery code"`
 	}
 }) (*api.Body[enteredBody], error) {
-	pass, account, err := h.Identity.EnterStaff(ctx, identity.Credentials{
+	pass, account, err := h.Identity.LogInStaff(ctx, identity.Credentials{
 		Username: in.Body.Username, Password: in.Body.Password, TOTP: in.Body.TOTP,
 	}, in.Device)
 	if err != nil {
@@ -100,7 +100,7 @@ func (h *handlers) enterByWechat(ctx context.Context, in *struct {
 		TOTP    string `json:"totp,omitempty" maxLength:"40"`
 	}
 }) (*api.Body[enteredBody], error) {
-	pass, account, err := h.Identity.EnterStaffByWechat(ctx, in.Body.Code, in.Body.StaffID, in.Body.TOTP, in.Device)
+	pass, account, err := h.Identity.LogInStaffByWechat(ctx, in.Body.Code, in.Body.StaffID, in.Body.TOTP, in.Device)
 	if err != nil {
 		return nil, err
 	}

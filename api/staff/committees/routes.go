@@ -45,7 +45,7 @@ func Register(a *api.API, s Services) {
 	api.HandleOn(a, h.onEstate(http.MethodGet, "/bodies/{body_id}/filing.pdf",
 		"the papers for filing an elected committee, A4"), h.printFiling)
 	api.Handle(a, staff.GetRoute("/committee-rules", tag, "the street's rules on committees: deadlines, terms and sizes",
-		model.SettleKeeping), h.showRules)
+		model.RecordManagement), h.showRules)
 	api.Handle(a, staff.WithStatusNoContent(staff.NewRoute(http.MethodPut, "/committee-rules", tag,
 		"set the street's rules on committees: deadlines, terms and sizes", model.SetCommitteeRules)), h.setRules)
 }
@@ -53,16 +53,16 @@ func Register(a *api.API, s Services) {
 // onEstate returns a route below /estates/{id} that loads the estate, which must be in the caller's area. It also
 // checks that any committee or election in the path belongs to that estate.
 func (h *handlers) onEstate(method, path, name string) api.RouteOn[*model.Estate] {
-	r := staff.NewRoute(method, "/estates/{id}"+path, tag, name, model.SettleKeeping)
+	r := staff.NewRoute(method, "/estates/{id}"+path, tag, name, model.RecordManagement)
 	return api.On(r, func(ctx context.Context, caller model.Caller, param api.Params) (*model.Estate, error) {
 		e, err := h.Projects.EstateOf(ctx, caller, param("id"))
 		if err == nil && param("motion_id") != "" {
-			err = h.Committees.HasElection(ctx, e.ID, param("motion_id"))
+			err = h.Committees.CheckElection(ctx, e.ID, param("motion_id"))
 		}
 		if err != nil || param("body_id") == "" {
 			return e, err
 		}
-		return e, h.Committees.HasBody(ctx, e.ID, param("body_id"))
+		return e, h.Committees.CheckBody(ctx, e.ID, param("body_id"))
 	})
 }
 
@@ -99,7 +99,7 @@ func (h *handlers) formCommittee(ctx context.Context, e *model.Estate, in *struc
 	EstatePath
 	Body committees.FirstMeeting
 }) (*page, error) {
-	return h.answerWithPage(ctx, e, h.Committees.Form(ctx, api.Caller(ctx), e, in.Body))
+	return h.answerWithPage(ctx, e, h.Committees.FormCommittee(ctx, api.Caller(ctx), e, in.Body))
 }
 
 func (h *handlers) seatNewcomers(ctx context.Context, e *model.Estate, _ *EstatePath) (*page, error) {
@@ -151,13 +151,13 @@ func (h *handlers) changeMember(ctx context.Context, e *model.Estate, in *struct
 }
 
 func (h *handlers) printFiling(ctx context.Context, e *model.Estate, in *BodyPath) (*api.File, error) {
-	return api.Save(staff.PDFType, "filing.pdf", func(w io.Writer) error {
+	return api.NewDownload(staff.PDFType, "filing.pdf", func(w io.Writer) error {
 		return h.Committees.PrintFiling(ctx, api.Caller(ctx), e, in.BodyID, w)
 	})
 }
 
 func (h *handlers) printPreparers(ctx context.Context, e *model.Estate, _ *EstatePath) (*api.File, error) {
-	return api.Save(staff.PDFType, "preparers.pdf", func(w io.Writer) error {
+	return api.NewDownload(staff.PDFType, "preparers.pdf", func(w io.Writer) error {
 		return h.Committees.PrintPreparers(ctx, e, w)
 	})
 }

@@ -156,7 +156,7 @@ func (h *handlers) printHandover(ctx context.Context, c *model.Complaint, in *st
 	CasePath
 	Department string `query:"department" maxLength:"32" doc:"when left out, each one without an account, else the lead"`
 }) (*api.File, error) {
-	return api.Save("application/pdf", "handover-"+c.Number+".pdf", func(w io.Writer) error {
+	return api.NewDownload("application/pdf", "handover-"+c.Number+".pdf", func(w io.Writer) error {
 		return h.Complaints.PrintHandover(ctx, api.Caller(ctx), c, in.Department, w)
 	})
 }

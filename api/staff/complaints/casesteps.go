@@ -36,7 +36,7 @@ func (h *handlers) caseSteps(a *api.API) {
 		"mark an open case as a danger, due in two hours; or record that a case without text is no danger",
 		model.MarkDangers)), h.markDanger)
 	api.Handle(a, h.onComplaint(staff.PostRoute("/complaints/{id}/lift-danger", tag,
-		"clear a case's danger mark, with a reason", model.ConductCases)), h.liftDanger)
+		"clear a case's danger mark, with a reason", model.ConductCases)), h.clearDanger)
 	note := h.onComplaint(staff.PostRoute("/complaints/{id}/notes", tag, "add a supervision note to a case",
 		model.ConductCases))
 	note.Status = http.StatusNoContent
@@ -116,13 +116,13 @@ func (h *handlers) markDanger(ctx context.Context, in *struct {
 	return h.openedCase(ctx, c)
 }
 
-func (h *handlers) liftDanger(ctx context.Context, in *struct {
+func (h *handlers) clearDanger(ctx context.Context, in *struct {
 	CasePath
 	Body struct {
 		Text string `json:"text" minLength:"1" maxLength:"2000" doc:"the reason, which the resident reads"`
 	}
 }) (*api.Body[openedCase], error) {
-	c, err := h.Complaints.LiftDanger(ctx, api.Caller(ctx), in.ID, in.Body.Text)
+	c, err := h.Complaints.ClearDanger(ctx, api.Caller(ctx), in.ID, in.Body.Text)
 	if err != nil {
 		return nil, err
 	}

@@ -96,8 +96,9 @@ func (h *handlers) openedCase(ctx context.Context, c *model.Complaint) (*api.Bod
 	}
 	const form = "2006-01-02T15:04:05Z07:00"
 	body := openedCase{
-		OpenedCase: casebody.Opened(o, h.Complaints.Now()), Channel: c.Channel, Anonymous: c.Anonymous, Contact: o.Contact,
-		Phone: o.Phone, CallBack: c.CallBack,
+		OpenedCase: casebody.NewOpenedCase(o, h.Complaints.Now()), Channel: c.Channel, Anonymous: c.Anonymous,
+		Contact: o.Contact,
+		Phone:   o.Phone, CallBack: c.CallBack,
 		Returns: c.Returns, AskedDays: c.AskedDays, Final: c.Final, Ticket: c.Ticket,
 		AcceptDue: api.Time(c.AcceptDueAt).Format(form), FirstDue: api.Time(c.FirstDueAt).Format(form),
 		Robot: h.Complaints.DescribeRobot(c), StreetCode: model.StreetOf(c.AreaCode), WithoutAccount: o.WithoutAccount,
@@ -108,7 +109,7 @@ func (h *handlers) openedCase(ctx context.Context, c *model.Complaint) (*api.Bod
 		body.Community = &casebody.DepartmentBody{Code: o.Community.Code, Name: o.Community.Name}
 	}
 	for _, merged := range o.Merged {
-		m := casebody.Opened(merged, h.Complaints.Now())
+		m := casebody.NewOpenedCase(merged, h.Complaints.Now())
 		body.Merged = append(body.Merged, mergedReport{ID: m.ID, Number: m.Number, Text: m.Text, Estate: m.Estate,
 			Place: m.Place, Callable: m.Callable, Channel: merged.Channel, Files: m.Files, Steps: m.Steps,
 			Wordless: m.Wordless, Summary: m.Summary, AboutCommunity: m.AboutCommunity})

@@ -91,6 +91,6 @@ func (h *handlers) exportComplaints(ctx context.Context, in *CaseFilter) (*api.F
 	if err != nil {
 		return nil, err
 	}
-	return api.Save(staff.WorkbookType, "complaints.xlsx",
+	return api.NewDownload(staff.WorkbookType, "complaints.xlsx",
 		func(w io.Writer) error { return h.Complaints.Export(ctx, api.Caller(ctx), f, w, staff.IgnoreProgress) })
 }

@@ -54,7 +54,7 @@ func (h *handlers) registerRouting(a *api.API) {
 // mediationWithCase is a mediation with its case.
 type mediationWithCase struct {
 	c *model.Complaint
-	m complaints.Session
+	m complaints.MediationSession
 }
 
 // onMediation returns the route with a loader for the mediation in the path and its case, which the caller must be
@@ -65,7 +65,7 @@ func (h *handlers) onMediation(r api.Route) api.RouteOn[mediationWithCase] {
 		if err != nil {
 			return mediationWithCase{}, err
 		}
-		m, err := h.Complaints.SessionOf(ctx, c.ID, param("mediation_id"))
+		m, err := h.Complaints.FindMediation(ctx, c.ID, param("mediation_id"))
 		return mediationWithCase{c, m}, err
 	})
 }
@@ -209,8 +209,8 @@ func (h *handlers) caseFiguresSheet(ctx context.Context, in *FiguresQuery) (*api
 		return nil, err
 	}
 	const workbook = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
-	return api.Save(workbook, "complaints-by-"+in.By+".xlsx", func(w io.Writer) error {
-		return h.Complaints.FiguresSheet(ctx, api.Caller(ctx), f, complaints.GroupBy(in.By), w)
+	return api.NewDownload(workbook, "complaints-by-"+in.By+".xlsx", func(w io.Writer) error {
+		return h.Complaints.WriteStatistics(ctx, api.Caller(ctx), f, complaints.GroupBy(in.By), w)
 	})
 }
 
@@ -242,7 +242,7 @@ func (h *handlers) recordMediation(ctx context.Context, in *struct {
 			return nil, fault.ErrInvalid.At("body.present", "每人最多 50 个字")
 		}
 	}
-	m, err := h.Complaints.Mediate(ctx, api.Caller(ctx), in.ID, complaints.Session{
+	m, err := h.Complaints.Mediate(ctx, api.Caller(ctx), in.ID, complaints.MediationSession{
 		Mediation: model.Mediation{HeldOn: held, Place: b.Place, Outcome: b.Outcome, DueOn: due},
 		Came:      b.Present, Said: b.Facts, Agreed: b.Agreement,
 	})
@@ -268,14 +268,14 @@ type mediationBody struct {
 }
 
 func (h *handlers) listMediations(ctx context.Context, in *CasePath) (*api.Body[api.List[mediationBody]], error) {
-	rows, err := h.Complaints.Sessions(ctx, in.ID)
+	rows, err := h.Complaints.ListMediations(ctx, in.ID)
 	if err != nil {
 		return nil, err
 	}
 	return api.Answer(api.AllOf(rows, newMediationBody)), nil
 }
 
-func newMediationBody(m complaints.Session) mediationBody {
+func newMediationBody(m complaints.MediationSession) mediationBody {
 	body := mediationBody{
 		ID: m.ID, Number: m.Number, HeldOn: m.HeldOn, Place: m.Place, Present: m.Came, Outcome: m.Outcome,
 		Facts: m.Said, Agreement: m.Agreed,
@@ -302,7 +302,7 @@ func (h *handlers) printAgreement(ctx context.Context, found mediationWithCase, 
 	CasePath
 	MediationID string `path:"mediation_id"`
 }) (*api.File, error) {
-	return api.Save("application/pdf", "mediation-"+in.MediationID+".pdf", func(w io.Writer) error {
-		return h.Complaints.Agreement(ctx, api.Caller(ctx), found.c, found.m, w)
+	return api.NewDownload("application/pdf", "mediation-"+in.MediationID+".pdf", func(w io.Writer) error {
+		return h.Complaints.PrintAgreement(ctx, api.Caller(ctx), found.c, found.m, w)
 	})
 }

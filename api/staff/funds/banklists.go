@@ -23,17 +23,17 @@ func (h *handlers) bankLists(a *api.API) {
 	load := staff.WithStatusCreated(staff.PostRoute("/bank-lists", fundsTag,
 		"read a bank's statement list (.xlsx, .xls, .et, .csv) and propose to which pledges its rows belong; "+
 			"200 for a dry run",
-		model.KeepFunds))
+		model.EnterFunds))
 	load.MaxBody = largestBankList
 	api.Handle(a, load, h.loadBankList)
 	api.HandleOn(a, h.onBankList(staff.GetRoute("/bank-lists/{id}", fundsTag,
-		"an imported bank statement with the current status of its rows", model.KeepFunds)), h.showBankList)
+		"an imported bank statement with the current status of its rows", model.EnterFunds)), h.showBankList)
 	api.HandleOn(a, h.onBankList(staff.PostRoute("/bank-lists/{id}/book", fundsTag,
-		"enter rows of a bank statement as receipts; another person books them", model.KeepFunds)), h.bookBankList)
+		"enter rows of a bank statement as receipts; another person books them", model.EnterFunds)), h.bookBankList)
 	api.Handle(a, staff.GetRoute("/bank-candidates", fundsTag,
-		"find the homes and pledges that a transfer can be booked to", model.KeepFunds), h.searchBankCandidates)
+		"find the homes and pledges that a transfer can be booked to", model.EnterFunds), h.searchBankCandidates)
 	api.Handle(a, staff.PostRoute("/twin-answers", fundsTag, "say whether records that look alike are the same payment",
-		model.KeepFunds), h.answerTwins)
+		model.EnterFunds), h.answerTwins)
 }
 
 func (h *handlers) onBankList(r api.Route) api.RouteOn[*model.BankList] {
@@ -109,7 +109,7 @@ func (h *handlers) loadBankList(ctx context.Context, in *struct {
 	if err != nil {
 		return nil, err
 	}
-	list, err := h.Bank.ReadBank(ctx, api.Caller(ctx), content, size, in.DryRun)
+	list, err := h.Bank.ImportStatement(ctx, api.Caller(ctx), content, size, in.DryRun)
 	if err != nil {
 		return nil, err
 	}
@@ -121,7 +121,7 @@ func (h *handlers) loadBankList(ctx context.Context, in *struct {
 }
 
 func (h *handlers) showBankList(ctx context.Context, bankList *model.BankList, in *struct {
-	PledgePath
+	IDPath
 	api.Page
 }) (*api.Body[bankListBody], error) {
 	list, err := h.Bank.BankList(ctx, api.Caller(ctx), bankList, in.Offset(), in.PageSize)
@@ -193,7 +193,7 @@ func newBankCandidateBody(c bank.Candidate) bankCandidateBody {
 		PledgeID: p.ID, Purpose: fundbody.PurposeBody{Type: p.PurposeType, ID: p.PurposeID}, Source: c.Source,
 		Left: c.Left, Sure: c.Sure, Collection: p.CollectionTitle, Estate: c.Estate, MostCash: c.MostRoundedUp,
 		Contributor: fundbody.ContributorBody{Type: p.Contributor, PropertyID: p.PropertyID, Label: p.Label,
-			Name: p.Called},
+			Name: p.ContributorName},
 	}
 	for _, why := range c.Reasons {
 		body.Reasons = append(body.Reasons, string(why))
@@ -220,7 +220,7 @@ type bankPartRequest struct {
 }
 
 func (h *handlers) bookBankList(ctx context.Context, bankList *model.BankList, in *struct {
-	PledgePath
+	IDPath
 	Body struct {
 		Rows []struct {
 			Sheet    string            `json:"sheet,omitempty" maxLength:"100" doc:"needed where two sheets have the row"`
@@ -249,7 +249,7 @@ func (h *handlers) bookBankList(ctx context.Context, bankList *model.BankList, i
 		}
 		choices = append(choices, choice)
 	}
-	out, err := h.Bank.EnterBank(ctx, api.Caller(ctx), bankList, choices)
+	out, err := h.Bank.EnterStatementRows(ctx, api.Caller(ctx), bankList, choices)
 	if err != nil {
 		return nil, err
 	}

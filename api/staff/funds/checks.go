@@ -50,7 +50,7 @@ func (h *handlers) describeVouchers(ctx context.Context, bodies []voucherBody, v
 // caller read, and the voucher now has other warnings, it returns funds.ErrVoucherChanged. Only the warnings are
 // compared, because a voucher's own fields never change.
 func (h *handlers) checkVoucher(ctx context.Context, v *model.Voucher, in *struct {
-	PledgePath
+	IDPath
 	Version string `query:"version" pattern:"^[0-9a-f]{8}$" doc:"as read; a voucher with other warnings by now is refused"`
 }) (*api.Body[voucherBody], error) {
 	if in.Version != "" && v.Stage == model.VoucherEntered {

@@ -33,7 +33,7 @@ func (h *handlers) registerCollectionHomes(a *api.API) {
 
 // AskedHomesQuery holds the parameters that filter the homes of a collection (筹资).
 type AskedHomesQuery struct {
-	PledgePath
+	IDPath
 	staff.DoorQuery
 	Building   string `query:"building" maxLength:"100" doc:"its label"`
 	PropertyID string `query:"property_id" maxLength:"64"`
@@ -108,7 +108,7 @@ func (h *handlers) writeSlips(ctx context.Context, c *model.Collection, in *Aske
 }
 
 func (h *handlers) correctAmount(ctx context.Context, c *model.Collection, in *struct {
-	PledgePath
+	IDPath
 	PropertyID string `path:"property_id"`
 	Body       struct {
 		Asked  quantity.Fen `json:"asked_fen" minimum:"0" maximum:"10000000000" doc:"0 exempts the home"`
@@ -120,7 +120,7 @@ func (h *handlers) correctAmount(ctx context.Context, c *model.Collection, in *s
 }
 
 func (h *handlers) reviewAreas(ctx context.Context, c *model.Collection, in *struct {
-	PledgePath
+	IDPath
 	Body struct {
 		Decision string                `json:"decision" enum:"@area_review"`
 		Homes    []collection.HomeArea `json:"homes" minItems:"1" maxItems:"200" doc:"as read in area_changes"`

@@ -15,7 +15,7 @@ import (
 
 func (h *handlers) registerCollections(a *api.API) {
 	api.Handle(a, staff.WithStatusCreated(staff.PostRoute("/collections", fundsTag, "draft a collection",
-		model.KeepFunds)), h.createCollection)
+		model.EnterFunds)), h.createCollection)
 	api.Handle(a, staff.GetRoute("/collections", fundsTag, "list collections, each with the fraction that is paid",
 		model.ReadOverview), h.listCollections)
 	api.HandleOn(a, h.onCollection(staff.GetRoute, "", "a collection; the figures of a draft are a preview"),
@@ -23,12 +23,12 @@ func (h *handlers) registerCollections(a *api.API) {
 	api.HandleOn(a, h.onCollection(putRoute, "", "replace a draft"), h.editCollection)
 	discard := h.onCollection(staff.DeleteRoute, "", "delete a draft")
 	discard.Status = http.StatusNoContent
-	api.HandleOn(a, discard, func(ctx context.Context, c *model.Collection, _ *PledgePath) (*struct{}, error) {
+	api.HandleOn(a, discard, func(ctx context.Context, c *model.Collection, _ *IDPath) (*struct{}, error) {
 		return &struct{}{}, h.Collections.DiscardCollection(ctx, api.Caller(ctx), c)
 	})
 	api.HandleOn(a, h.onCollection(staff.PostRoute, "/publish",
 		"publish a collection: freeze the amounts and notify the owners"),
-		func(ctx context.Context, c *model.Collection, _ *PledgePath) (*collectionAnswer, error) {
+		func(ctx context.Context, c *model.Collection, _ *IDPath) (*collectionAnswer, error) {
 			return answerWithStage(c, model.CollectionOpen, h.Collections.PublishCollection(ctx, api.Caller(ctx), c))
 		})
 	api.HandleOn(a, h.onCollection(staff.PostRoute, "/close", "close a collection; the remaining money is to be refunded"),
@@ -51,7 +51,7 @@ func (h *handlers) registerCollections(a *api.API) {
 }
 
 func (h *handlers) extendCollection(ctx context.Context, c *model.Collection, in *struct {
-	PledgePath
+	IDPath
 	Body struct {
 		DueOn  quantity.Date `json:"due_on" format:"date"`
 		Reason string        `json:"reason" minLength:"1" maxLength:"200"`
@@ -67,7 +67,7 @@ func putRoute(path, tag, name string, right model.Right) api.Route {
 
 func (h *handlers) onCollection(newRoute func(path, tag, name string, right model.Right) api.Route,
 	below, name string) api.RouteOn[*model.Collection] {
-	r := newRoute("/collections/{id}"+below, fundsTag, name, model.KeepFunds)
+	r := newRoute("/collections/{id}"+below, fundsTag, name, model.EnterFunds)
 	if r.Method == http.MethodGet {
 		r.Right = model.ReadFunds
 	}
@@ -105,7 +105,7 @@ func (h *handlers) createCollection(ctx context.Context,
 }
 
 func (h *handlers) editCollection(ctx context.Context, c *model.Collection, in *struct {
-	PledgePath
+	IDPath
 	Body collectionRequest
 }) (*collectionAnswer, error) {
 	return answerWithStage(c, model.CollectionDraft,
@@ -150,7 +150,7 @@ type collectionBuilding struct {
 }
 
 func (h *handlers) showCollection(ctx context.Context, c *model.Collection,
-	_ *PledgePath) (*api.Body[collectionDetail], error) {
+	_ *IDPath) (*api.Body[collectionDetail], error) {
 	v, err := h.Collections.ViewCollection(ctx, c)
 	if err != nil {
 		return nil, err

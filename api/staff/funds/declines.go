@@ -11,7 +11,7 @@ import (
 
 func (h *handlers) registerNotedDeclines(a *api.API) {
 	note := putRoute("/noted-declines", fundsTag,
-		"record that an owner declined a collection or her lift share, or remove that record", model.KeepFunds)
+		"record that an owner declined a collection or her lift share, or remove that record", model.EnterFunds)
 	note.Status = http.StatusNoContent
 	api.Handle(a, note, h.noteDecline)
 }

@@ -23,11 +23,11 @@ type openSource struct {
 	Amount quantity.Fen `json:"amount_fen" doc:"less receipts that wait for their check"`
 }
 
-func newListedPledge(p funds.Pledged) listedPledge {
+func newListedPledge(p funds.PledgeView) listedPledge {
 	return listedPledge{PledgeBody: fundbody.Pledge(&p)}
 }
 
-func answerWithPledges(rows []funds.Pledged, total int64, err error) (*api.Body[api.List[listedPledge]], error) {
+func answerWithPledges(rows []funds.PledgeView, total int64, err error) (*api.Body[api.List[listedPledge]], error) {
 	return api.Answer(api.ListOf(rows, total, newListedPledge)), err
 }
 
@@ -39,7 +39,7 @@ func (h *handlers) listPledgesAtDoor(ctx context.Context, of *funds.Purpose, doo
 		return nil, err
 	}
 	rows, certain, err := funds.NarrowToDoor(ctx, h.Funds.DB, of.EstateID, door, all,
-		func(p *funds.Pledged) string { return p.PropertyID })
+		func(p *funds.PledgeView) string { return p.PropertyID })
 	if err != nil {
 		return nil, err
 	}

@@ -37,10 +37,10 @@ func answerWithFile[T any](mediaType, name string, write func(io.Writer, T) erro
 	if err != nil {
 		return nil, err
 	}
-	return api.Save(mediaType, name, func(w io.Writer) error { return write(w, of) })
+	return api.NewDownload(mediaType, name, func(w io.Writer) error { return write(w, of) })
 }
 
-func (h *handlers) writeCertificate(ctx context.Context, pledge *model.Pledge, in *PledgePath) (*api.File, error) {
+func (h *handlers) writeCertificate(ctx context.Context, pledge *model.Pledge, in *IDPath) (*api.File, error) {
 	all, err := h.Funds.Certificate(ctx, api.Caller(ctx), pledge)
 	return answerWithFile(staff.PDFType, "certificate-"+in.ID+".pdf", document.WriteCertificates, all, err)
 }
@@ -59,7 +59,7 @@ func (h *handlers) pledgeList(ctx context.Context, in *struct{ PurposeQuery }) (
 	if err != nil {
 		return nil, err
 	}
-	list, err := h.Funds.PledgePaper(ctx, api.Caller(ctx), p, funds.MostPrinted)
+	list, err := h.Funds.BuildPledgeList(ctx, api.Caller(ctx), p, funds.MaxPrintedRows)
 	return answerWithFile(staff.PDFType, "pledges-"+p.ID+".pdf", document.WritePledges, list, err)
 }
 
@@ -68,17 +68,17 @@ func (h *handlers) pledgeBook(ctx context.Context, in *struct{ PurposeQuery }) (
 	if err != nil {
 		return nil, err
 	}
-	list, err := h.Funds.PledgePaper(ctx, api.Caller(ctx), p, funds.MostRows)
+	list, err := h.Funds.BuildPledgeList(ctx, api.Caller(ctx), p, funds.MaxWorkbookRows)
 	return answerWithFile(staff.WorkbookType, "pledges-"+p.ID+".xlsx", document.PledgeBook, list, err)
 }
 
 func (h *handlers) ledgerList(ctx context.Context, in *struct{ LedgerQuery }) (*api.File, error) {
-	list, err := h.ledgerPaper(ctx, in.LedgerQuery, funds.MostPrinted)
+	list, err := h.ledgerPaper(ctx, in.LedgerQuery, funds.MaxPrintedRows)
 	return answerWithFile(staff.PDFType, "ledger.pdf", document.WriteLedger, list, err)
 }
 
 func (h *handlers) ledgerBook(ctx context.Context, in *struct{ LedgerQuery }) (*api.File, error) {
-	list, err := h.ledgerPaper(ctx, in.LedgerQuery, funds.MostRows)
+	list, err := h.ledgerPaper(ctx, in.LedgerQuery, funds.MaxWorkbookRows)
 	return answerWithFile(staff.WorkbookType, "ledger.xlsx", document.LedgerBook, list, err)
 }
 
@@ -90,5 +90,5 @@ func (h *handlers) ledgerPaper(ctx context.Context, q LedgerQuery, most int) (do
 			return document.LedgerList{}, err
 		}
 	}
-	return h.Funds.LedgerPaper(ctx, api.Caller(ctx), q.toFilter(ctx), p, most)
+	return h.Funds.BuildLedgerList(ctx, api.Caller(ctx), q.toFilter(ctx), p, most)
 }

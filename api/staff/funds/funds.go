@@ -17,20 +17,20 @@ const fundsTag = "资金"
 
 func (h *handlers) registerFunds(a *api.API) {
 	api.Handle(a, staff.WithStatusCreated(staff.PostRoute("/pledges", fundsTag,
-		"enter a pledge that was made to the office", model.KeepFunds)), h.enterPledge)
+		"enter a pledge that was made to the office", model.EnterFunds)), h.enterPledge)
 	api.Handle(a, staff.GetRoute("/pledges", fundsTag, "list the pledges to a lift or an estate, with the money received",
 		model.ReadFunds), h.listPledges)
 	api.HandleOn(a, h.onPledge(staff.GetRoute("/pledges/{id}", fundsTag, "a pledge", model.ReadFunds)), h.showPledge)
 	api.HandleOn(a, h.onPledge(staff.PostRoute("/pledges/{id}/confirm", fundsTag,
-		"confirm a pledge after checking with its contributor", model.KeepFunds)), h.confirmPledge)
+		"confirm a pledge after checking with its contributor", model.EnterFunds)), h.confirmPledge)
 	api.HandleOn(a, h.onPledge(staff.PostRoute("/pledges/{id}/withdraw", fundsTag,
-		"withdraw a pledge on its contributor's behalf", model.KeepFunds)), h.withdrawPledge)
+		"withdraw a pledge on its contributor's behalf", model.EnterFunds)), h.withdrawPledge)
 	api.HandleOn(a, h.onPledge(staff.NewRoute(http.MethodPut, "/pledges/{id}/ground", fundsTag,
-		"record the policy's ground for a contribution of the treasury", model.KeepFunds)), h.groundPledge)
+		"record the policy's ground for a contribution of the treasury", model.EnterFunds)), h.groundPledge)
 	api.HandleOn(a, h.onPledge(staff.WithStatusCreated(staff.PostRoute("/pledges/{id}/receipts", fundsTag,
-		"enter money received; another person books it", model.KeepFunds))), h.enterReceipt)
+		"enter money received; another person books it", model.EnterFunds))), h.enterReceipt)
 	api.HandleOn(a, h.onPledge(staff.WithStatusCreated(staff.PostRoute("/pledges/{id}/refunds", fundsTag,
-		"enter a refund; another person books it", model.KeepFunds))), h.enterRefund)
+		"enter a refund; another person books it", model.EnterFunds))), h.enterRefund)
 	api.Handle(a, h.onPledge(staff.GetRoute("/pledges/{id}/receipts", fundsTag, "the vouchers of a pledge",
 		model.ReadFunds)),
 		h.listVouchers)
@@ -39,7 +39,7 @@ func (h *handlers) registerFunds(a *api.API) {
 	show := staff.GetRoute(fund, fundsTag, "a home's maintenance fund balance", model.ReadFunds)
 	api.Handle(a, api.On(show, home), h.showBalance)
 	put := staff.NewRoute(http.MethodPut, fund, fundsTag, "record a home's maintenance fund balance",
-		model.KeepFunds)
+		model.EnterFunds)
 	api.HandleOn(a, api.On(put, home), h.recordBalance)
 	api.Handle(a, staff.GetRoute("/maintenance-funds", fundsTag,
 		"list the maintenance fund balances of the homes of a lift or an estate", model.ReadFunds), h.listBalances)
@@ -98,7 +98,7 @@ func (h *handlers) enterPledge(ctx context.Context,
 	if err != nil {
 		return nil, err
 	}
-	return fundbody.PledgeOr(h.Funds.Enter(ctx, api.Caller(ctx), p, d))
+	return fundbody.AnswerWithPledge(h.Funds.Enter(ctx, api.Caller(ctx), p, d))
 }
 
 // PurposeQuery holds the query parameters that identify the lift plan or estate that money is for.
@@ -134,18 +134,18 @@ func (h *handlers) listPledges(ctx context.Context, in *struct {
 	return answerWithPledges(h.Funds.PledgesTo(ctx, p.Purpose, in.Offset(), in.PageSize))
 }
 
-// PledgePath is the path parameter {id}. It identifies a pledge, and is also used for other objects, such as vouchers.
-type PledgePath struct {
+// IDPath is the path parameter {id}. It identifies a pledge, and is also used for other objects, such as vouchers.
+type IDPath struct {
 	ID string `path:"id"`
 }
 
 func (h *handlers) showPledge(ctx context.Context, pledge *model.Pledge,
-	_ *PledgePath) (*api.Body[fundbody.PledgeBody], error) {
-	return fundbody.PledgeOr(h.Funds.ReadStanding(ctx, pledge))
+	_ *IDPath) (*api.Body[fundbody.PledgeBody], error) {
+	return fundbody.AnswerWithPledge(h.Funds.ReadStanding(ctx, pledge))
 }
 
 func (h *handlers) confirmPledge(ctx context.Context, pledge *model.Pledge, in *struct {
-	PledgePath
+	IDPath
 	Body *struct {
 		DueOn quantity.Date `json:"due_on,omitempty" format:"date" doc:"by when the money is to come in"`
 	}
@@ -154,21 +154,21 @@ func (h *handlers) confirmPledge(ctx context.Context, pledge *model.Pledge, in *
 	if in.Body != nil {
 		dueOn = in.Body.DueOn
 	}
-	return fundbody.PledgeOr(h.Funds.Confirm(ctx, api.Caller(ctx), pledge, dueOn))
+	return fundbody.AnswerWithPledge(h.Funds.Confirm(ctx, api.Caller(ctx), pledge, dueOn))
 }
 
 func (h *handlers) withdrawPledge(ctx context.Context, pledge *model.Pledge,
-	_ *PledgePath) (*api.Body[fundbody.PledgeBody], error) {
-	return fundbody.PledgeOr(h.Funds.Withdraw(ctx, api.Caller(ctx), pledge))
+	_ *IDPath) (*api.Body[fundbody.PledgeBody], error) {
+	return fundbody.AnswerWithPledge(h.Funds.Withdraw(ctx, api.Caller(ctx), pledge))
 }
 
 func (h *handlers) groundPledge(ctx context.Context, pledge *model.Pledge, in *struct {
-	PledgePath
+	IDPath
 	Body struct {
 		Ground model.FiscalGround `json:"ground" enum:"@fiscal_ground"`
 	}
 }) (*api.Body[fundbody.PledgeBody], error) {
-	return fundbody.PledgeOr(h.Funds.Ground(ctx, api.Caller(ctx), pledge,
+	return fundbody.AnswerWithPledge(h.Funds.SetFiscalGround(ctx, api.Caller(ctx), pledge,
 		in.Body.Ground))
 }
 
@@ -201,7 +201,7 @@ func (h *handlers) listBalances(ctx context.Context, in *struct {
 	})), nil
 }
 
-func (h *handlers) showBalance(ctx context.Context, in *PledgePath) (*api.Body[balanceBody], error) {
+func (h *handlers) showBalance(ctx context.Context, in *IDPath) (*api.Body[balanceBody], error) {
 	b, err := h.Funds.BalanceOf(ctx, in.ID)
 	if err != nil || b == nil {
 		return api.Answer(balanceBody{}), err
@@ -210,7 +210,7 @@ func (h *handlers) showBalance(ctx context.Context, in *PledgePath) (*api.Body[b
 }
 
 func (h *handlers) recordBalance(ctx context.Context, code string, in *struct {
-	PledgePath
+	IDPath
 	Body struct {
 		Balance quantity.Fen  `json:"balance_fen" minimum:"0" maximum:"1000000000000"`
 		AsOf    quantity.Date `json:"as_of" format:"date"`
@@ -220,5 +220,5 @@ func (h *handlers) recordBalance(ctx context.Context, code string, in *struct {
 	if err := h.Funds.RecordBalance(ctx, api.Caller(ctx), in.ID, code, b); err != nil {
 		return nil, err
 	}
-	return h.showBalance(ctx, &in.PledgePath)
+	return h.showBalance(ctx, &in.IDPath)
 }

@@ -16,7 +16,7 @@ import (
 
 func (h *handlers) registerVouchers(a *api.API) {
 	api.Handle(a, staff.WithStatusCreated(staff.PostRoute("/expenses", fundsTag,
-		"enter an expense; another person books it", model.KeepFunds)), h.enterExpense)
+		"enter an expense; another person books it", model.EnterFunds)), h.enterExpense)
 	api.Handle(a, staff.GetRoute("/receipts", fundsTag, "vouchers that wait for their check", model.ReadFunds),
 		h.waitingVouchers)
 	api.HandleOn(a, h.onVoucher(staff.GetRoute("/receipts/{id}", fundsTag, "a voucher", model.ReadFunds)), h.showVoucher)
@@ -97,7 +97,7 @@ func answerWithVoucher(v *model.Voucher, err error) (*api.Body[voucherBody], err
 }
 
 type entryRequest struct {
-	PledgePath
+	IDPath
 	Body struct {
 		Source    string        `json:"source,omitempty" maxLength:"24" doc:"of a pledge from several sources"`
 		Amount    quantity.Fen  `json:"amount_fen" minimum:"1" maximum:"1000000000000"`
@@ -177,7 +177,7 @@ func answerWithWarnings(v *model.Voucher, warnings []funds.ExpenseWarning, err e
 }
 
 func (h *handlers) showVoucher(ctx context.Context, voucher *model.Voucher,
-	_ *PledgePath) (*api.Body[voucherBody], error) {
+	_ *IDPath) (*api.Body[voucherBody], error) {
 	bodies := []voucherBody{voucherOf(*voucher)}
 	err := h.describeVouchers(ctx, bodies, []model.Voucher{*voucher})
 	return api.Answer(bodies[0]), err
@@ -190,7 +190,7 @@ func (h *handlers) voucherFile(ctx context.Context, in *struct {
 	return api.ShowFile(h.Files.Content(ctx, funds.FilesOf(in.ID), in.FileID))
 }
 
-func (h *handlers) listVouchers(ctx context.Context, in *PledgePath) (*api.Body[api.List[voucherBody]], error) {
+func (h *handlers) listVouchers(ctx context.Context, in *IDPath) (*api.Body[api.List[voucherBody]], error) {
 	rows, err := h.Funds.VouchersOf(ctx, in.ID)
 	if err != nil {
 		return nil, err
@@ -211,7 +211,7 @@ func (h *handlers) registerLedger(a *api.API) {
 		h.ledgerTotals)
 	api.Handle(a, staff.PostRoute("/ledger/publish", fundsTag, "publish income and expenditure as a notice",
 		model.WriteNotices), h.publishLedger)
-	api.Handle(a, staff.PostRoute("/ledger/remind", fundsTag, "remind homes whose pledge is due", model.KeepFunds),
+	api.Handle(a, staff.PostRoute("/ledger/remind", fundsTag, "remind homes whose pledge is due", model.EnterFunds),
 		h.remindPledges)
 }
 

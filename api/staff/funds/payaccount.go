@@ -19,7 +19,7 @@ func (h *handlers) registerPayAccounts(a *api.API) {
 		model.ReadFunds),
 		h.showPayAccount)
 	api.Handle(a, staff.NewRoute(http.MethodPut, "/ledger/account", fundsTag,
-		"set the bank account that households pay into, and the due date; another person confirms it", model.KeepFunds),
+		"set the bank account that households pay into, and the due date; another person confirms it", model.EnterFunds),
 		h.namePayAccount)
 	api.Handle(a, staff.GetRoute("/ledger/accounts", fundsTag, "list the bank accounts that await another person's check",
 		model.ReadFunds),
@@ -106,14 +106,14 @@ func (h *handlers) namePayAccount(ctx context.Context, in *struct {
 	}
 	to := model.PayAccount{Holder: in.Body.Account.Holder, Bank: in.Body.Account.Bank,
 		AccountNumber: in.Body.Account.Number, DueOn: in.Body.DueOn}
-	if _, err := h.Funds.NamePayAccount(ctx, api.Caller(ctx), p, to); err != nil {
+	if _, err := h.Funds.ProposePayAccount(ctx, api.Caller(ctx), p, to); err != nil {
 		return nil, err
 	}
 	return h.answerWithPayAccount(ctx, p)
 }
 
 func (h *handlers) confirmPayAccount(ctx context.Context, change *model.PayAccountChange,
-	_ *PledgePath) (*api.Body[remindedBody], error) {
+	_ *IDPath) (*api.Body[remindedBody], error) {
 	n, err := h.Funds.ConfirmPayAccount(ctx, api.Caller(ctx), change)
 	if err != nil {
 		return nil, err

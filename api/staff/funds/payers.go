@@ -13,14 +13,14 @@ func (h *handlers) registerPayers(a *api.API) {
 	api.Handle(a, api.On(staff.GetRoute("/properties/{id}/payers", fundsTag,
 		"the people of a home who can be named as payers", model.ReadFunds), api.ByID(h.Funds.HomeArea)), h.listPayers)
 	api.Handle(a, h.onPledge(staff.PostRoute("/pledges/{id}/payer", fundsTag,
-		"record that sellers keep a share, or correct who made a gift; a second person confirms", model.KeepFunds)),
+		"record that sellers keep a share, or correct who made a gift; a second person confirms", model.EnterFunds)),
 		h.changePayer(funds.KindPledgePayer))
 	api.Handle(a, h.onVoucher(staff.PostRoute("/receipts/{id}/payer", fundsTag,
-		"correct who paid or was paid back; a second person confirms", model.KeepFunds)),
+		"correct who paid or was paid back; a second person confirms", model.EnterFunds)),
 		h.changePayer(funds.KindVoucherPayer))
 }
 
-func (h *handlers) listPayers(ctx context.Context, in *PledgePath) (*api.Body[api.List[funds.PossiblePayer]], error) {
+func (h *handlers) listPayers(ctx context.Context, in *IDPath) (*api.Body[api.List[funds.PossiblePayer]], error) {
 	people, err := h.Funds.ListPossiblePayers(ctx, in.ID)
 	return api.Answer(api.AllOf(people, func(p funds.PossiblePayer) funds.PossiblePayer { return p })), err
 }

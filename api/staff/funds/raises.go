@@ -16,18 +16,18 @@ func (h *handlers) registerRaises(a *api.API) {
 	home := api.ByID(h.Funds.HomeArea)
 	enter, list := staff.WithStatusCreated(staff.PostRoute(path, fundsTag,
 		"enter a payment that refills a home's maintenance fund after the special vote; another person books it",
-		model.KeepFunds)),
+		model.EnterFunds)),
 		staff.GetRoute(path, fundsTag, "list the payments that refilled a home's maintenance fund", model.ReadFunds)
 	api.Handle(a, api.On(enter, home), h.enterRaise)
 	api.Handle(a, api.On(list, home), h.listRaises)
 	const one = "/fund-raises/{id}"
 	api.HandleOn(a, h.onRaise(staff.GetRoute(one, fundsTag, "a payment that refills a maintenance fund", model.ReadFunds)),
-		func(ctx context.Context, raise *model.FundRaise, _ *PledgePath) (*api.Body[RaiseBody], error) {
+		func(ctx context.Context, raise *model.FundRaise, _ *IDPath) (*api.Body[RaiseBody], error) {
 			return answerWithRaise(raise, nil)
 		})
 	api.Handle(a, h.onRaise(staff.PostRoute(one+"/check", fundsTag,
 		"book a refill that another person entered to the home's maintenance fund",
-		model.CheckFunds)), func(ctx context.Context, in *PledgePath) (*api.Body[RaiseBody], error) {
+		model.CheckFunds)), func(ctx context.Context, in *IDPath) (*api.Body[RaiseBody], error) {
 		return answerWithRaise(h.Funds.CheckRaise(ctx, api.Caller(ctx), in.ID))
 	})
 	api.Handle(a, h.onRaise(staff.PostRoute(one+"/reject", fundsTag, "reject a refill that does not match its paper",
@@ -83,7 +83,7 @@ func answerWithRaise(r *model.FundRaise, err error) (*api.Body[RaiseBody], error
 }
 
 func (h *handlers) enterRaise(ctx context.Context, in *struct {
-	PledgePath
+	IDPath
 	Body struct {
 		Amount    quantity.Fen  `json:"amount_fen" minimum:"1" maximum:"1000000000000"`
 		OnDate    quantity.Date `json:"received_on" format:"date" doc:"on which money came in"`
@@ -101,7 +101,7 @@ func (h *handlers) enterRaise(ctx context.Context, in *struct {
 }
 
 func (h *handlers) listRaises(ctx context.Context, in *struct {
-	PledgePath
+	IDPath
 	api.Page
 }) (*api.Body[api.List[RaiseBody]], error) {
 	rows, total, err := h.Funds.Raises(ctx, in.ID, in.Offset(), in.PageSize)

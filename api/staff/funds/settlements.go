@@ -28,21 +28,21 @@ func (h *handlers) registerSettlements(a *api.API) {
 	api.Handle(a, api.On(staff.GetRoute("/lift-plans/{id}/settlement-preview", fundsTag,
 		"preview a settlement", model.ReadFunds), plan), h.previewSettlement)
 	api.Handle(a, api.On(staff.WithStatusCreated(staff.PostRoute(all, fundsTag,
-		"compute a settlement for a second person to confirm", model.KeepFunds)), plan), h.proposeSettlement)
+		"compute a settlement for a second person to confirm", model.EnterFunds)), plan), h.proposeSettlement)
 	api.HandleOn(a, api.On(staff.PostRoute(one+"/confirm", fundsTag, "put another person's settlement into effect",
 		model.CheckFunds), settlement), h.confirmSettlement)
 	api.HandleOn(a, api.On(staff.NewRoute(http.MethodDelete, one, fundsTag, "discard a settlement that is not confirmed",
-		model.KeepFunds), settlement), h.dropSettlement)
+		model.EnterFunds), settlement), h.dropSettlement)
 	api.HandleOn(a, api.On(staff.GetRoute(one+"/sheet.pdf", fundsTag, "a settlement for the stairwell, A4; logged",
 		model.ReadFunds), settlement), h.printSettlement)
 
 	const topUp = "/pledges/{id}/top-up"
 	api.HandleOn(a, h.onPledge(staff.PostRoute(topUp, fundsTag, "enter a home's signed acceptance of its top-up",
-		model.KeepFunds)), h.enterTopUp)
+		model.EnterFunds)), h.enterTopUp)
 	api.HandleOn(a, h.onPledge(staff.PostRoute(topUp+"/decline", fundsTag, "record that a home declines its top-up",
-		model.KeepFunds)), h.declineTopUp)
+		model.EnterFunds)), h.declineTopUp)
 	api.HandleOn(a, h.onPledge(staff.PostRoute(topUp+"/revoke", fundsTag, "revoke a mistaken answer to a top-up",
-		model.KeepFunds)), h.revokeTopUp)
+		model.EnterFunds)), h.revokeTopUp)
 	api.HandleOn(a, h.onPledge(staff.GetRoute(topUp+"/files/{file_id}", fundsTag, "a scan of a home's answer to a top-up",
 		model.ReadFunds)), h.showTopUpFile)
 }
@@ -120,7 +120,7 @@ type withdrawalBody struct {
 }
 
 func (h *handlers) listSettlements(ctx context.Context, plan *model.LiftPlan,
-	_ *PledgePath) (*api.Body[settlementsBody], error) {
+	_ *IDPath) (*api.Body[settlementsBody], error) {
 	found, err := h.Settlements.ListSettlements(ctx, plan.ID)
 	if err != nil {
 		return nil, err
@@ -146,14 +146,14 @@ func (h *handlers) listSettlements(ctx context.Context, plan *model.LiftPlan,
 }
 
 func (h *handlers) previewSettlement(ctx context.Context, in *struct {
-	PledgePath
+	IDPath
 	Unpaid int64 `query:"unpaid_fen" minimum:"0" maximum:"1000000000000"`
 }) (*api.Body[settlementBody], error) {
 	return answerWithSettlement(h.Settlements.PreviewSettlement(ctx, in.ID, quantity.Fen(in.Unpaid)))
 }
 
 func (h *handlers) proposeSettlement(ctx context.Context, in *struct {
-	PledgePath
+	IDPath
 	Body struct {
 		Reason string       `json:"reason" minLength:"1" maxLength:"500" doc:"homes read it"`
 		Unpaid quantity.Fen `json:"unpaid_fen,omitempty" minimum:"0" maximum:"1000000000000" doc:"bills still to be paid"`
@@ -188,7 +188,7 @@ func (h *handlers) printSettlement(ctx context.Context, row *model.LiftSettlemen
 }
 
 func (h *handlers) enterTopUp(ctx context.Context, pledge *model.Pledge, in *struct {
-	PledgePath
+	IDPath
 	Body struct {
 		fundbody.TopUpBody
 		SignedOn quantity.Date `json:"signed_on" format:"date"`
@@ -201,7 +201,7 @@ func (h *handlers) enterTopUp(ctx context.Context, pledge *model.Pledge, in *str
 }
 
 func (h *handlers) declineTopUp(ctx context.Context, pledge *model.Pledge, in *struct {
-	PledgePath
+	IDPath
 	Body struct {
 		fundbody.TopUpBody
 		SignedOn quantity.Date `json:"signed_on" format:"date" doc:"on which the home answered"`
@@ -218,7 +218,7 @@ func (h *handlers) revokeTopUp(ctx context.Context, pledge *model.Pledge, in *re
 }
 
 func (h *handlers) showTopUpFile(ctx context.Context, pledge *model.Pledge, in *struct {
-	PledgePath
+	IDPath
 	FileID string `path:"file_id"`
 }) (*api.File, error) {
 	p, err := h.Funds.ReadStanding(ctx, pledge)

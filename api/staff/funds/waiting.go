@@ -35,7 +35,7 @@ func (h *handlers) waitingVouchers(ctx context.Context, in *struct {
 	api.Page
 	funds.WaitingFilter
 }) (*api.Body[waitingBody], error) {
-	rows, total, err := h.Funds.Waiting(ctx, api.Caller(ctx), in.WaitingFilter, in.Offset(), in.PageSize)
+	rows, total, err := h.Funds.ListUncheckedVouchers(ctx, api.Caller(ctx), in.WaitingFilter, in.Offset(), in.PageSize)
 	if err != nil {
 		return nil, err
 	}

@@ -33,11 +33,12 @@ func (h *handlers) buyIn(ctx context.Context, plan *model.LiftPlan, in *struct {
 	PropertyIDs []string `query:"property_ids" maxItems:"200" doc:"homes that do not join yet"`
 	Price       int64    `query:"price_fen" minimum:"0" maximum:"1000000000000" doc:"for each, in place of the price that follows from the plan"`
 }) (*api.Body[api.List[buyInBody]], error) {
-	moves, err := h.Lifts.BuyIn(ctx, plan, lifts.Newcomers{PropertyIDs: in.PropertyIDs, Price: quantity.Fen(in.Price)})
+	moves, err := h.Lifts.QuoteBuyIn(ctx, plan, lifts.Newcomers{PropertyIDs: in.PropertyIDs,
+		Price: quantity.Fen(in.Price)})
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(api.AllOf(moves, func(j lifts.Joined) buyInBody {
+	return api.Answer(api.AllOf(moves, func(j lifts.JoiningEffect) buyInBody {
 		return buyInBody{PropertyID: j.Share.PropertyID, Label: j.Share.Label, Pays: j.Pays, Back: j.Back}
 	})), nil
 }

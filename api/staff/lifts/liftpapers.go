@@ -55,7 +55,7 @@ func (h *handlers) liftPapers(a *api.API) {
 				if err != nil {
 					return nil, err
 				}
-				return api.Save("application/pdf", sheet.path, func(w io.Writer) error { return sheet.print(state, w) })
+				return api.NewDownload("application/pdf", sheet.path, func(w io.Writer) error { return sheet.print(state, w) })
 			})
 	}
 	for _, table := range []struct {
@@ -74,11 +74,11 @@ func (h *handlers) liftPapers(a *api.API) {
 				if err != nil {
 					return nil, err
 				}
-				from, err := h.Lifts.SharesLeave(ctx, api.Caller(ctx), p)
+				from, err := h.Lifts.RecordSharesExport(ctx, api.Caller(ctx), p)
 				if err != nil {
 					return nil, err
 				}
-				return api.Save(table.mediaType, table.path, func(w io.Writer) error { return table.write(state, from, w) })
+				return api.NewDownload(table.mediaType, table.path, func(w io.Writer) error { return table.write(state, from, w) })
 			})
 	}
 }
@@ -91,7 +91,7 @@ func (h *handlers) onLiftHome(r api.Route) api.RouteOn[*model.LiftPlan] {
 		if err != nil {
 			return nil, err
 		}
-		return p, h.Lifts.HasHome(ctx, p, param("property_id"))
+		return p, h.Lifts.CheckHomeInPlan(ctx, p, param("property_id"))
 	})
 }
 

@@ -40,7 +40,7 @@ func (h *handlers) registerLifts(a *api.API) {
 			return nil, h.Lifts.DropWithdrawal(ctx, api.Caller(ctx), in.ID)
 		})
 	api.Handle(a, h.onLift(staff.NewRoute(http.MethodPut, "/lift-plans/{id}/motion", tag,
-		"link an owners' vote to this version", model.PlanLifts)), h.tieLift)
+		"link an owners' vote to this version", model.PlanLifts)), h.linkMotion)
 	api.Handle(a, h.onLift(staff.GetRoute("/lift-plans/{id}/drawings/{file_id}", tag,
 		"a drawing of any version, or of the proposed one", model.ReadLifts)), h.showDrawing)
 	h.registerJoining(a)
@@ -134,7 +134,7 @@ func (h *handlers) listLifts(ctx context.Context, in *struct {
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(api.ListOf(rows, total, func(l lifts.Listed) liftListBody {
+	return api.Answer(api.ListOf(rows, total, func(l lifts.ListedPlan) liftListBody {
 		return liftListBody{
 			ID: l.Plan.ID, UnitID: l.Plan.UnitID, Unit: l.Plan.UnitLabel, Title: l.As.Title, Version: l.Plan.Version,
 			Status: l.Plan.Stage,
@@ -240,7 +240,7 @@ func (h *handlers) withdrawLift(ctx context.Context, in *struct {
 	return nil, h.Lifts.Withdraw(ctx, api.Caller(ctx), in.ID, in.Body.Reason)
 }
 
-func (h *handlers) tieLift(ctx context.Context, in *struct {
+func (h *handlers) linkMotion(ctx context.Context, in *struct {
 	LiftPath
 	Body struct {
 		MotionID string `json:"motion_id" minLength:"1" maxLength:"64" doc:"a special motion, subject lift, of the unit, its building or its estate"`

@@ -30,7 +30,7 @@ func (h *handlers) liftStep(ctx context.Context, caller model.Caller, param api.
 	if err != nil {
 		return nil, err
 	}
-	return p, lifts.HasStep(model.Step(param("step")))
+	return p, lifts.CheckStepExists(model.Step(param("step")))
 }
 
 func (h *handlers) showSteps(ctx context.Context, plan *model.LiftPlan,

@@ -89,7 +89,7 @@ func (h *handlers) listHolidays(ctx context.Context, in *struct {
 	var days []model.Holiday
 	published := true
 	for year := in.Year; year <= max(in.Year, in.Last); year++ {
-		ofYear, hasNotice, err := h.Calendar.Year(ctx, year)
+		ofYear, hasNotice, err := h.Calendar.ListHolidays(ctx, year)
 		if err != nil {
 			return nil, err
 		}

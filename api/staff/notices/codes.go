@@ -35,14 +35,14 @@ func (h *handlers) doorCode(ctx context.Context, in *CodePath) (*api.File, error
 		return nil, err
 	}
 	name := "code-" + in.ID + map[string]string{"image/jpeg": ".jpg", "image/png": ".png"}[c.MediaType]
-	return api.Save(c.MediaType, name, func(w io.Writer) error {
+	return api.NewDownload(c.MediaType, name, func(w io.Writer) error {
 		_, err := w.Write(c.Picture)
 		return err
 	})
 }
 
 func (h *handlers) doorCard(ctx context.Context, in *CodePath) (*api.File, error) {
-	return api.Save("application/pdf", "card-"+in.ID+".pdf", func(w io.Writer) error {
-		return h.Codes.Card(ctx, api.Caller(ctx), in.Type, in.ID, w)
+	return api.NewDownload("application/pdf", "card-"+in.ID+".pdf", func(w io.Writer) error {
+		return h.Codes.WriteCard(ctx, api.Caller(ctx), in.Type, in.ID, w)
 	})
 }

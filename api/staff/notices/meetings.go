@@ -76,7 +76,7 @@ func (h *handlers) callMeeting(ctx context.Context, in *struct {
 	}
 }) (*api.Body[officeMeeting], error) {
 	b := in.Body
-	m, err := h.Notices.CallMeeting(ctx, api.Caller(ctx), notices.Call{
+	m, err := h.Notices.CallMeeting(ctx, api.Caller(ctx), notices.MeetingRequest{
 		Kind: b.Kind, Title: b.Title, Place: b.Place, Agenda: b.Agenda,
 		AudienceType: b.Audience.Type, AudienceID: b.Audience.ID, From: b.From, Until: b.Until,
 	})
@@ -126,7 +126,7 @@ func (h *handlers) listAttendance(ctx context.Context, in *struct {
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(api.ListOf(rows, total, func(a notices.Attended) attendeeBody {
+	return api.Answer(api.ListOf(rows, total, func(a notices.AttendeeView) attendeeBody {
 		return attendeeBody{
 			Name: a.Who, PropertyID: a.PropertyID, Label: a.Label, Channel: map[bool]string{true: "phone",
 				false: "paper"}[a.NotedBy == ""], At: a.At, ID: a.ID,

@@ -25,7 +25,7 @@ func (h *handlers) registerObjections(a *api.API) {
 	step := h.onNotice(staff.PostRoute("/notices/{id}/objections/{objection_id}/steps", staff.NoticesTag,
 		"record the next step in handling an objection", model.WriteNotices))
 	step.Check = func(ctx context.Context, _ model.Caller, param api.Params) error {
-		return h.Notices.HasObjection(ctx, param("id"), "", param("objection_id"))
+		return h.Notices.CheckObjectionExists(ctx, param("id"), "", param("objection_id"))
 	}
 	api.HandleOn(a, step, h.moveObjection)
 }
@@ -82,7 +82,7 @@ func (h *handlers) enterObjection(ctx context.Context, in *struct {
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(noticebody.Objection(notices.Objected{Objection: *o, From: b.Name, Said: b.Text,
+	return api.Answer(noticebody.Objection(notices.ObjectionView{Objection: *o, From: b.Name, Said: b.Text,
 		Papers: b.Files})), nil
 }
 

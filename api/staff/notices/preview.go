@@ -33,11 +33,11 @@ func (h *handlers) previewNotice(ctx context.Context, n *model.Notice, in *Notic
 	if err := h.completeForPrint(ctx, n, &text); err != nil {
 		return nil, err
 	}
-	return api.Save("application/pdf", "preview-"+in.ID+".pdf",
-		func(w io.Writer) error { return h.Codes.Poster(ctx, text, w) })
+	return api.NewDownload("application/pdf", "preview-"+in.ID+".pdf",
+		func(w io.Writer) error { return h.Codes.WritePoster(ctx, text, w) })
 }
 
-func (h *handlers) completeForPrint(ctx context.Context, n *model.Notice, text *doorcode.DoorText) error {
+func (h *handlers) completeForPrint(ctx context.Context, n *model.Notice, text *doorcode.PosterContent) error {
 	if err := h.Lifts.AddDrawings(ctx, h.Files, n, text.Notice); err != nil {
 		return err
 	}
@@ -68,7 +68,7 @@ func (h *handlers) writeDocx(ctx context.Context, n *model.Notice, in *NoticePat
 	if err != nil {
 		return nil, err
 	}
-	return api.Save(document.DocxType, "notice-"+in.ID+".docx",
+	return api.NewDownload(document.DocxType, "notice-"+in.ID+".docx",
 		func(w io.Writer) error { return document.WriteNoticeDocx(w, p) })
 }
 

@@ -50,7 +50,7 @@ type postingBody struct {
 	At       time.Time     `json:"at"`
 }
 
-func newPostingBody(p notices.Posted) postingBody {
+func newPostingBody(p notices.PostingView) postingBody {
 	return postingBody{ID: p.ID, Place: p.Place, PostedOn: p.PostedOn, Version: p.Version,
 		Files: p.Pictures, At: p.At}
 }
@@ -67,7 +67,7 @@ func (h *handlers) postNotice(ctx context.Context, notice *model.Notice, in *str
 	if err != nil {
 		return nil, fault.InvalidField("body.posted_on", "应为日期，如 2026-09-18")
 	}
-	p := notices.Posted{Posting: model.Posting{Place: in.Body.Place, PostedOn: on}, Pictures: in.Body.Files}
+	p := notices.PostingView{Posting: model.Posting{Place: in.Body.Place, PostedOn: on}, Pictures: in.Body.Files}
 	p, err = h.Notices.RecordPosting(ctx, api.Caller(ctx), notice, p)
 	if err != nil {
 		return nil, err
@@ -76,7 +76,7 @@ func (h *handlers) postNotice(ctx context.Context, notice *model.Notice, in *str
 }
 
 func (h *handlers) publicityStatement(ctx context.Context, notice *model.Notice, in *NoticePath) (*api.File, error) {
-	return api.Save("application/pdf", "publicity-"+in.ID+".pdf", func(w io.Writer) error {
+	return api.NewDownload("application/pdf", "publicity-"+in.ID+".pdf", func(w io.Writer) error {
 		return h.Notices.Statement(ctx, api.Caller(ctx), notice, w)
 	})
 }

@@ -49,12 +49,12 @@ func (h *handlers) listChecks(ctx context.Context, in *struct {
 	api.Page
 	State model.SafetyState `query:"state" enum:"@content_state" doc:"left out: what waits for a person"`
 }) (*api.Body[api.List[checkBody]], error) {
-	rows, total, err := h.Safety.Checks(ctx, api.Caller(ctx), safety.Listing{State: in.State,
+	rows, total, err := h.Safety.Checks(ctx, api.Caller(ctx), safety.CheckFilter{State: in.State,
 		Offset: in.Offset(), Limit: in.PageSize})
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(api.ListOf(rows, total, func(c safety.OpenCheck) checkBody {
+	return api.Answer(api.ListOf(rows, total, func(c safety.DecryptedCheck) checkBody {
 		return checkBody{
 			ID: c.ID, Kind: c.Kind, About: noticebody.AboutBody{Type: c.AboutType, ID: c.AboutID}, Text: c.Said,
 			State: c.State,

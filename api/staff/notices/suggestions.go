@@ -17,7 +17,7 @@ func (h *handlers) registerSuggestions(a *api.API) {
 	answer := h.onNotice(staff.PostRoute("/notices/{id}/suggestions/{suggestion_id}/answer", staff.NoticesTag,
 		"adopt or decline a suggestion, with a reason", model.WriteNotices))
 	answer.Check = func(ctx context.Context, _ model.Caller, param api.Params) error {
-		return h.Notices.HasSuggestion(ctx, param("id"), param("suggestion_id"))
+		return h.Notices.CheckSuggestionExists(ctx, param("id"), param("suggestion_id"))
 	}
 	api.HandleOn(a, answer, h.answerSuggestion)
 }

@@ -20,7 +20,7 @@ func (h *handlers) registerCandidates(a *api.API) {
 	api.Handle(a, h.onCandidate(staff.GetRoute("/estates/{id}/eligibility", projectTag,
 		"the policy's conditions for one estate, with the evidence", model.ReadCandidates)), h.showEligibility)
 	api.HandleOn(a, h.onCandidate(staff.NewRoute(http.MethodPut, "/estates/{id}/findings", projectTag,
-		"enter findings on an estate's eligibility; those left out are unchanged", model.JudgeEstates)), h.findEstate)
+		"enter findings on an estate's eligibility; those left out are unchanged", model.EnterFindings)), h.recordFindings)
 	api.Handle(a, h.onCandidate(staff.GetRoute("/estates/{id}/findings/{aspect}/files/{file_id}", projectTag,
 		"a picture or paper of a finding", model.ReadCandidates)), h.findingFile)
 }
@@ -125,7 +125,7 @@ type findingRequest struct {
 	Files  []string       `json:"file_ids,omitempty" maxItems:"20"`
 }
 
-func (h *handlers) findEstate(ctx context.Context, estate *model.Estate, in *struct {
+func (h *handlers) recordFindings(ctx context.Context, estate *model.Estate, in *struct {
 	ID   string `path:"id"`
 	Body struct {
 		Findings []findingRequest `json:"findings" minItems:"1" maxItems:"20"`

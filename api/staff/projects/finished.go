@@ -13,7 +13,7 @@ import (
 func (h *handlers) registerFinished(a *api.API) {
 	api.HandleOn(a, h.onCandidate(staff.NewRoute(http.MethodPut, "/estates/{id}/finished", projectTag,
 		"enter an estate that was renewed earlier, as an imported row with these two days would",
-		model.KeepProjects)), h.recordFinished)
+		model.EditProjects)), h.recordFinished)
 }
 
 // finishedDays holds the dates of acceptance and handover of an estate that was renewed earlier (早已完工).

@@ -20,14 +20,14 @@ func (h *handlers) registerManagements(a *api.API) {
 		"an estate's long-term management and its residents' bodies", model.ReadManagements)), h.showManagement)
 	api.HandleOn(a, h.onCandidate(staff.NewRoute(http.MethodPut, "/estates/{id}/management", tag,
 		"settle how an estate is kept: by its residents, a company that the owners hired, "+
-			"its community or its former employer", model.SettleKeeping)),
+			"its community or its former employer", model.RecordManagement)),
 		h.settleManagement)
 	api.Handle(a, h.onCandidate(staff.GetRoute("/estates/{id}/management/files/{file_id}", tag,
 		"a file on an estate's long-term management", model.ReadManagements)), h.managementFile)
 	api.HandleOn(a, h.onCandidate(staff.WithStatusCreated(staff.PostRoute("/estates/{id}/bodies", tag,
-		"record a committee or a group of residents, with its papers", model.SettleKeeping))), h.setUpBody)
+		"record a committee or a group of residents, with its papers", model.RecordManagement))), h.setUpBody)
 	api.HandleOn(a, h.onBody(staff.PostRoute("/estates/{id}/bodies/{body_id}/end", tag,
-		"record that a residents' body has ended", model.SettleKeeping)), h.endBody)
+		"record that a residents' body has ended", model.RecordManagement)), h.endBody)
 	api.Handle(a, h.onBody(staff.GetRoute("/estates/{id}/bodies/{body_id}/files/{file_id}", tag,
 		"a file of a residents' body", model.ReadManagements)), h.bodyFile)
 }
@@ -40,7 +40,7 @@ func (h *handlers) onBody(r api.Route) api.RouteOn[*model.Estate] {
 		if err != nil {
 			return nil, err
 		}
-		return e, h.Committees.HasBody(ctx, e.ID, param("body_id"))
+		return e, h.Committees.CheckBody(ctx, e.ID, param("body_id"))
 	})
 }
 

@@ -16,12 +16,12 @@ import (
 func (h *handlers) registerOutsideRecords(a *api.API) {
 	api.Handle(a, staff.WithStatusCreated(staff.PostRoute("/outside-records", projectTag,
 		"record a vote, survey or publicity period held without Gongdi; it is stored and reverted as an ending",
-		model.KeepProjects)), h.enterRecord)
+		model.EditProjects)), h.enterRecord)
 	api.Handle(a, staff.GetRoute("/outside-records/roll", projectTag,
 		"the registry's totals for an estate or stairwell, as defaults for an outside record's roll",
-		model.KeepProjects), h.showRoll)
+		model.EditProjects), h.showRoll)
 	confirm := staff.PostRoute("/outside-records/{id}/confirm", projectTag,
-		"confirm an outside record as the second person; one of the two must be from the street", model.KeepProjects)
+		"confirm an outside record as the second person; one of the two must be from the street", model.EditProjects)
 	confirm.Check = func(ctx context.Context, caller model.Caller, param api.Params) error {
 		return h.Endings.CheckVisible(ctx, caller, param("id"))
 	}

@@ -18,14 +18,14 @@ func (h *handlers) projectReports(a *api.API) {
 	api.Handle(a, h.onProject(staff.GetRoute("/projects/{id}/reports", projectTag,
 		"list the progress reports, the latest day first", model.ReadProjects)), h.listWorksReports)
 	api.Handle(a, h.onProjectPart(staff.GetRoute("/projects/{id}/reports/{report_id}/files/{file_id}", projectTag,
-		"a picture of a progress report", model.ReadProjects), "report_id", h.Projects.HasReport), h.worksReportPicture)
+		"a picture of a progress report", model.ReadProjects), "report_id", h.Projects.CheckReport), h.worksReportPicture)
 	api.HandleOn(a, h.onProject(staff.WithStatusCreated(staff.PostRoute("/projects/{id}/problems", projectTag,
 		"record a problem to rectify, with who is responsible and the deadline", model.ReportProjects))), h.raiseProblem)
 	api.Handle(a, h.onProject(staff.GetRoute("/projects/{id}/problems", projectTag,
 		"list the problems to rectify, open ones first", model.ReadProjects)), h.listProblems)
 	api.HandleOn(a, h.onProjectPart(staff.PostRoute("/projects/{id}/problems/{problem_id}/close", projectTag,
 		"close a problem",
-		model.ReportProjects), "problem_id", h.Projects.HasProblem), h.closeProblem)
+		model.ReportProjects), "problem_id", h.Projects.CheckProblem), h.closeProblem)
 	api.HandleOn(a, h.onProjectToRecord(staff.WithStatusCreated(staff.PostRoute("/projects/{id}/papers", projectTag,
 		"add a document to a project", model.RecordProjects))), h.fileProjectPaper)
 	api.Handle(a, h.onProject(staff.GetRoute("/projects/{id}/papers", projectTag, "list a project's documents",
@@ -38,7 +38,7 @@ func (h *handlers) projectReports(a *api.API) {
 	api.Handle(a, h.onProject(staff.GetRoute("/projects/{id}/days", projectTag, "list the work days from today on",
 		model.ReadProjects)), h.listWorksDays)
 	api.HandleOn(a, h.onProjectPart(staff.DeleteRoute("/projects/{id}/days/{day_id}", projectTag,
-		"cancel a work day and tell its residents", model.ReportProjects), "day_id", h.Projects.HasDay), h.cancelDay)
+		"cancel a work day and tell its residents", model.ReportProjects), "day_id", h.Projects.CheckDay), h.cancelDay)
 }
 
 // onProjectPart returns the route with a loader for the project in the path, which the caller must be allowed to see.
@@ -63,7 +63,7 @@ func (h *handlers) checkPaper(ctx context.Context, caller model.Caller, param ap
 	return p, h.Projects.CheckPaper(ctx, caller, p.ID, param("paper_id"))
 }
 
-func worksReport(r projects.Reported) projectbody.ReportBody {
+func worksReport(r projects.ProgressReport) projectbody.ReportBody {
 	b := projectbody.WorksReport(r)
 	b.Paid = &r.Paid
 	return b
@@ -85,11 +85,11 @@ func (h *handlers) reportProject(ctx context.Context, p *model.Project, in *stru
 		report.Paid = *b.Paid
 		report.PaidGiven = true
 	}
-	r, err := h.Projects.Report(ctx, api.Caller(ctx), p, report, b.Files)
+	r, err := h.Projects.AddReport(ctx, api.Caller(ctx), p, report, b.Files)
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(worksReport(projects.Reported{ProjectReport: *r, Files: b.Files})), nil
+	return api.Answer(worksReport(projects.ProgressReport{ProjectReport: *r, Files: b.Files})), nil
 }
 
 func (h *handlers) listWorksReports(ctx context.Context, in *struct {
@@ -146,7 +146,7 @@ func (h *handlers) raiseProblem(ctx context.Context, p *model.Project, in *struc
 		DueOn quantity.Date `json:"due_on" format:"date"`
 	}
 }) (*api.Body[problemBody], error) {
-	return answerWithProblem(h.Projects.Raise(ctx, api.Caller(ctx), p, model.ProjectProblem{
+	return answerWithProblem(h.Projects.RaiseProblem(ctx, api.Caller(ctx), p, model.ProjectProblem{
 		Words: in.Body.Text, Owner: in.Body.Owner, DueOn: in.Body.DueOn,
 	}))
 }
@@ -169,7 +169,7 @@ func (h *handlers) closeProblem(ctx context.Context, p *model.Project, in *struc
 		Text string `json:"text" minLength:"1" maxLength:"2000" doc:"what was done about it"`
 	}
 }) (*api.Body[problemBody], error) {
-	return answerWithProblem(h.Projects.Solve(ctx, api.Caller(ctx), p, in.ProblemID,
+	return answerWithProblem(h.Projects.CloseProblem(ctx, api.Caller(ctx), p, in.ProblemID,
 		in.Body.Text))
 }
 
@@ -234,7 +234,7 @@ func (h *handlers) announceDay(ctx context.Context, p *model.Project, in *struct
 	}
 }) (*api.Body[projectbody.DayBody], error) {
 	b := in.Body
-	d, err := h.Projects.Announce(ctx, api.Caller(ctx), p, model.ProjectDay{
+	d, err := h.Projects.AnnounceWorkDay(ctx, api.Caller(ctx), p, model.ProjectDay{
 		OnDate: b.On, BuildingID: b.BuildingID, UnitID: b.UnitID, Words: b.Text,
 	})
 	if err != nil {

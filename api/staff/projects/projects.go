@@ -21,14 +21,14 @@ import (
 
 func (h *handlers) registerProjects(a *api.API) {
 	api.Handle(a, staff.WithStatusCreated(staff.PostRoute("/projects", projectTag,
-		"create a project for an estate; works and money default to those of the approved schemes", model.KeepProjects)),
+		"create a project for an estate; works and money default to those of the approved schemes", model.EditProjects)),
 		h.createProject)
 	api.Handle(a, staff.GetRoute("/projects", projectTag,
 		"the project ledger of one's area; a department gets its own projects", model.ReadProjects), h.listProjects)
 	api.Handle(a, h.onProject(staff.GetRoute("/projects/{id}", projectTag, "a project with its steps and what each lacks",
 		model.ReadProjects)), h.showProject)
 	api.HandleOn(a, h.onProject(staff.NewRoute(http.MethodPut, "/projects/{id}", projectTag,
-		"set a project's entry in the project ledger", model.KeepProjects)), h.replaceProject)
+		"set a project's entry in the project ledger", model.EditProjects)), h.replaceProject)
 	api.HandleOn(a, h.onProject(staff.NewRoute(http.MethodPut, "/projects/{id}/dates", projectTag,
 		"set a project's milestone dates; those left out are unchanged", model.ReportProjects)), h.dateProject)
 	api.HandleOn(a, h.onProjectToRecord(staff.NewRoute(http.MethodPut, "/projects/{id}/acceptance", projectTag,
@@ -37,16 +37,16 @@ func (h *handlers) registerProjects(a *api.API) {
 		"name the departments that may enter a project's progress, papers and acceptance",
 		model.AssignProjects)), h.setDepartments)
 	api.HandleOn(a, h.onProject(staff.PostRoute("/projects/{id}/fill-ledger", projectTag,
-		"copy works, money and dates from the approved schemes into a project that has none", model.KeepProjects)),
+		"copy works, money and dates from the approved schemes into a project that has none", model.EditProjects)),
 		h.fillLedger)
 	api.Handle(a, h.onProject(staff.NewRoute(http.MethodPut, "/projects/{id}/zone-payment", projectTag,
-		"set what fraction of the zone's shared budget is paid", model.KeepProjects)), h.setZonePayment)
+		"set what fraction of the zone's shared budget is paid", model.EditProjects)), h.setZonePayment)
 	withdraw := h.onProject(staff.PostRoute("/projects/{id}/withdraw", projectTag,
-		"withdraw a project that was created by mistake and has no history", model.KeepProjects))
+		"withdraw a project that was created by mistake and has no history", model.EditProjects))
 	withdraw.Status = http.StatusNoContent
 	api.HandleOn(a, withdraw, h.withdrawProject)
 	api.Handle(a, h.onProject(staff.PostRoute("/projects/{id}/stop", projectTag,
-		"stop a project that has begun; its history stays", model.KeepProjects)), h.stopProject)
+		"stop a project that has begun; its history stays", model.EditProjects)), h.stopProject)
 	complete := api.On(staff.PostRoute("/projects/{id}/steps/{step}/complete", projectTag,
 		"complete a step; refused with a list of what is missing, unless the county waives it", model.CompleteSteps),
 		h.projectStep)
@@ -59,7 +59,8 @@ func (h *handlers) registerProjects(a *api.API) {
 			if err != nil {
 				return nil, err
 			}
-			return api.Save("application/pdf", name+".pdf", func(w io.Writer) error { return write(ctx, api.Caller(ctx), v, w) })
+			return api.NewDownload("application/pdf", name+".pdf",
+				func(w io.Writer) error { return write(ctx, api.Caller(ctx), v, w) })
 		})
 	}
 	addPaper("acceptance-report", model.ReadProjects, h.Projects.PrintAcceptance)
@@ -91,7 +92,7 @@ func (h *handlers) projectStep(ctx context.Context, caller model.Caller, param a
 	if err != nil {
 		return nil, err
 	}
-	return p, projects.HasStep(project.Step(param("step")))
+	return p, projects.CheckStep(project.Step(param("step")))
 }
 
 // ProjectTerms holds the editable fields of a project in the project ledger (项目台账).
@@ -524,7 +525,7 @@ func readOptionalDate(at string, text *string) (*quantity.Date, error) {
 	if text == nil {
 		return nil, nil //nolint:nilnil // nothing is said
 	}
-	day, err := staff.MaybeDay(at, *text)
+	day, err := staff.ParseOptionalDate(at, *text)
 	return &day, err
 }
 
@@ -534,13 +535,13 @@ func (h *handlers) dateProject(ctx context.Context, p *model.Project, in *struct
 		Dates map[string]milestoneEntry `json:"dates" doc:"set_up, approved, tendered, started, finished, accepted, handed_over; the last two by the office only"`
 	}
 }) (*api.Body[projectBody], error) {
-	dates := map[model.Milestone]projects.Milestone{}
+	dates := map[model.Milestone]projects.MilestoneChange{}
 	for _, m := range model.Milestones {
 		entry, there := in.Body.Dates[string(m.Milestone)]
 		if !there {
 			continue
 		}
-		var one projects.Milestone
+		var one projects.MilestoneChange
 		var err error
 		if one.Planned, err = readOptionalDate("body.dates."+string(m.Milestone)+".planned", entry.Planned); err != nil {
 			return nil, err
@@ -553,6 +554,6 @@ func (h *handlers) dateProject(ctx context.Context, p *model.Project, in *struct
 	if len(dates) != len(in.Body.Dates) {
 		return nil, refuseMilestone()
 	}
-	v, err := h.Projects.Date(ctx, api.Caller(ctx), p, dates)
+	v, err := h.Projects.SetDates(ctx, api.Caller(ctx), p, dates)
 	return h.answerWithProject(ctx, v, err)
 }

@@ -49,6 +49,6 @@ func (h *handlers) loadProjects(ctx context.Context, in *struct {
 }
 
 func (h *handlers) exportProjects(ctx context.Context, in *LedgerFilter) (*api.File, error) {
-	return api.Save(staff.WorkbookType, "projects.xlsx",
+	return api.NewDownload(staff.WorkbookType, "projects.xlsx",
 		func(w io.Writer) error { return h.Projects.Export(ctx, api.Caller(ctx), in.toFilter(), w) })
 }

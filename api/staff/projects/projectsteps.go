@@ -32,7 +32,7 @@ type stepBody struct {
 	Links      map[string]string `json:"links" doc:"the console's address where each gap is closed, by its code"`
 }
 
-func stepOf(stage projects.Stage, at string) stepBody {
+func stepOf(stage projects.StepStatus, at string) stepBody {
 	b := stepBody{Step: stage.Step, Name: project.StepNames[stage.Step], Status: "waiting",
 		Missing: stage.Missing, Optional: stage.Optional, Links: stage.Links}
 	switch {

@@ -54,13 +54,13 @@ func (h *handlers) registerSchemes(a *api.API) {
 		"draft the owners' vote on the present version",
 		model.DraftMotions))
 	motion.Status = http.StatusCreated
-	api.HandleOn(a, motion, h.putScheme)
+	api.HandleOn(a, motion, h.draftSchemeMotion)
 	api.HandleOn(a, h.onScheme(staff.GetRoute("/schemes/{id}/motion-wording", schemesTag,
 		"preview the wording of the vote on the current version", model.DraftMotions)), h.wordSchemeMotion)
 	api.Handle(a, h.onScheme(staff.NewRoute(http.MethodPut, "/schemes/{id}/motion", schemesTag,
-		"link an owners' vote to the current version", model.WriteSchemes)), h.tieScheme)
+		"link an owners' vote to the current version", model.WriteSchemes)), h.linkSchemeMotion)
 	api.Handle(a, h.onScheme(staff.NewRoute(http.MethodPut, "/schemes/{id}/collection", schemesTag,
-		"skip collecting the residents' contribution to the approved version for now, or undo that", model.KeepFunds)),
+		"skip collecting the residents' contribution to the approved version for now, or undo that", model.EnterFunds)),
 		h.passOverCollection)
 	h.registerCatalogue(a)
 }
@@ -188,7 +188,7 @@ func (h *handlers) printScheme(ctx context.Context, row *model.Scheme, in *schem
 	if err != nil {
 		return nil, err
 	}
-	return api.Save("application/pdf", "scheme.pdf", func(w io.Writer) error { return h.Schemes.Print(ctx, v, w) })
+	return api.NewDownload("application/pdf", "scheme.pdf", func(w io.Writer) error { return h.Schemes.Print(ctx, v, w) })
 }
 
 func (h *handlers) schemeFile(ctx context.Context, in *struct {
@@ -214,7 +214,7 @@ func (h *handlers) announceScheme(ctx context.Context, row *model.Scheme, in *st
 		Days int `json:"publicity_days,omitempty" minimum:"0" maximum:"366" doc:"the least that the street has set when left out"`
 	}
 }) (*api.Body[noticebody.NoticeBody], error) {
-	notice, err := h.Schemes.Announce(ctx, api.Caller(ctx), row, in.Body.Days)
+	notice, err := h.Schemes.DraftPublicityNotice(ctx, api.Caller(ctx), row, in.Body.Days)
 	if err != nil {
 		return nil, err
 	}
@@ -223,11 +223,11 @@ func (h *handlers) announceScheme(ctx context.Context, row *model.Scheme, in *st
 
 func (h *handlers) wordSchemeMotion(ctx context.Context, row *model.Scheme,
 	_ *SchemePath) (*api.Body[schemes.MotionWording], error) {
-	wording, err := h.Schemes.WordMotion(ctx, row)
+	wording, err := h.Schemes.ComposeMotion(ctx, row)
 	return api.Answer(wording), err
 }
 
-func (h *handlers) putScheme(ctx context.Context, row *model.Scheme, in *struct {
+func (h *handlers) draftSchemeMotion(ctx context.Context, row *model.Scheme, in *struct {
 	SchemePath
 	Body struct {
 		Kind     model.MotionKind `json:"kind" enum:"ordinary,special"`
@@ -245,7 +245,7 @@ func (h *handlers) putScheme(ctx context.Context, row *model.Scheme, in *struct 
 	return api.Answer(staffvoting.NewMotionBody(ctx, h.Voting, m)), nil
 }
 
-func (h *handlers) tieScheme(ctx context.Context, in *struct {
+func (h *handlers) linkSchemeMotion(ctx context.Context, in *struct {
 	SchemePath
 	Body struct {
 		MotionID string `json:"motion_id" minLength:"1" maxLength:"64" doc:"a special or ordinary motion, subject scheme, of the same owners, their building or their estate, that has not opened"`
@@ -260,7 +260,7 @@ func (h *handlers) passOverCollection(ctx context.Context, in *struct {
 		PassedOver bool `json:"passed_over" doc:"true for 暂不筹资: the step then stands under what the estate lacks"`
 	}
 }) (*api.Nothing, error) {
-	return nil, h.Schemes.PassOverCollection(ctx, api.Caller(ctx), in.ID, in.Body.PassedOver)
+	return nil, h.Schemes.SkipCollection(ctx, api.Caller(ctx), in.ID, in.Body.PassedOver)
 }
 
 type adviceBody struct {

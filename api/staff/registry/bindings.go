@@ -43,10 +43,10 @@ func (h *handlers) registerBindings(a *api.API) {
 	const tag = "绑定审核"
 	api.Handle(a, staff.GetRoute("/bindings", tag,
 		"list the bindings of residents to homes in one's area, the oldest first", model.DecideBindings), h.listBindings)
-	api.Handle(a, h.onCase(staff.GetRoute("/bindings/{id}", tag,
+	api.Handle(a, h.onBinding(staff.GetRoute("/bindings/{id}", tag,
 		"a pending binding compared with the owners' list, with names and number unmasked; logged", model.DecideBindings)),
 		h.openBinding)
-	api.Handle(a, h.onCase(staff.GetRoute("/bindings/{id}/files/{file_id}", tag, "an applicant's photo; logged",
+	api.Handle(a, h.onBinding(staff.GetRoute("/bindings/{id}/files/{file_id}", tag, "an applicant's photo; logged",
 		model.DecideBindings)), h.showTitlePhoto)
 	api.Handle(a, staff.GetRoute("/wrong-tries", tag,
 		"list homes with repeated failed attempts to bind, with their owners' phones; logged", model.DecideBindings),
@@ -55,22 +55,22 @@ func (h *handlers) registerBindings(a *api.API) {
 		"record what the owners said about failed attempts to bind; new attempts list the home again", model.DecideBindings)
 	followed.Status = http.StatusNoContent
 	followed.Check = func(ctx context.Context, caller model.Caller, param api.Params) error {
-		return h.Registry.HasProperty(ctx, caller, param("property_id"))
+		return h.Registry.CheckPropertyInArea(ctx, caller, param("property_id"))
 	}
 	api.Handle(a, followed, h.followUpTries)
-	api.Handle(a, h.onCase(staff.PostRoute("/bindings/{id}/verify", tag,
+	api.Handle(a, h.onBinding(staff.PostRoute("/bindings/{id}/verify", tag,
 		"verify a binding, and add the owner to the registry if she is missing there",
 		model.DecideBindings)), h.verifyBinding)
-	api.Handle(a, h.onCase(staff.PostRoute("/bindings/{id}/reject", tag,
+	api.Handle(a, h.onBinding(staff.PostRoute("/bindings/{id}/reject", tag,
 		"reject a binding, with a reason that the resident sees", model.DecideBindings)), h.rejectBinding)
 	h.registerDepartures(a)
 	h.registerWaitingAnswers(a, tag)
 }
 
-// onCase returns the route with a check that the binding in the path is to a home in the caller's area.
-func (h *handlers) onCase(r api.Route) api.Route {
+// onBinding returns the route with a check that the binding in the path is to a home in the caller's area.
+func (h *handlers) onBinding(r api.Route) api.Route {
 	r.Check = func(ctx context.Context, caller model.Caller, param api.Params) error {
-		return h.Bindings.HasCase(ctx, caller, param("id"))
+		return h.Bindings.CheckBindingInArea(ctx, caller, param("id"))
 	}
 	return r
 }
@@ -83,7 +83,7 @@ func (h *handlers) listBindings(ctx context.Context, in *struct {
 	Queue      string              `query:"queue" enum:"unlisted,review,decided,to_answer" doc:"owners who were passed and are not on the list; what waits for a second person; what a person decided, the latest first; or the to_answer requests, which status=pending lists only with property_id"`
 	Masked     bool                `query:"masked" doc:"mask the names; else reading them is logged"`
 }) (*api.Body[api.List[caseBody]], error) {
-	cases, total, err := h.Bindings.CasesOf(ctx, api.Caller(ctx), binding.Cases{
+	cases, total, err := h.Bindings.ListBindings(ctx, api.Caller(ctx), binding.BindingFilter{
 		Status: in.Status, EstateID: in.EstateID, PropertyID: in.PropertyID, Queue: in.Queue, Page: toPage(in.Page),
 	})
 	if err != nil {
@@ -118,14 +118,14 @@ func (h *handlers) followUpTries(ctx context.Context, in *struct {
 	return nil, h.Bindings.FollowUpTries(ctx, api.Caller(ctx), in.PropertyID, in.Body.Reason)
 }
 
-func answerWithBinding(b binding.Bound, err error) (*api.Body[TieBody], error) {
+func answerWithBinding(b binding.BindingView, err error) (*api.Body[TieBody], error) {
 	if err != nil {
 		return nil, err
 	}
 	return api.Answer(newBindingBody(b)), nil
 }
 
-func newBindingBody(b binding.Bound) TieBody {
+func newBindingBody(b binding.BindingView) TieBody {
 	return TieBody{
 		ID: b.ID, PropertyID: b.PropertyID, Label: b.Label, EstateID: b.EstateID, Estate: b.Estate,
 		Relation: b.Relation,
@@ -134,7 +134,7 @@ func newBindingBody(b binding.Bound) TieBody {
 	}
 }
 
-func caseOf(c binding.Case) caseBody {
-	return caseBody{TieBody: newBindingBody(c.Bound), Name: c.Name, PhoneMasked: c.PhoneMasked, Owners: c.Owners,
+func caseOf(c binding.BindingReview) caseBody {
+	return caseBody{TieBody: newBindingBody(c.BindingView), Name: c.Name, PhoneMasked: c.PhoneMasked, Owners: c.Owners,
 		EndedBefore: c.EndedBefore, Unlisted: c.Unlisted, NeedsSecond: c.AwaitsSecond, ToAnswer: c.ToAnswer}
 }

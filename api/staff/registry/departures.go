@@ -15,10 +15,10 @@ import (
 // invalidate the ballots and signatures that such a change has put in doubt.
 func (h *handlers) registerDepartures(a *api.API) {
 	const tag = "绑定审核"
-	api.Handle(a, h.onCase(staff.PostRoute("/bindings/{id}/end", tag,
+	api.Handle(a, h.onBinding(staff.PostRoute("/bindings/{id}/end", tag,
 		"end an account's binding to a home; an owner's needs a second person during an owners' vote",
 		model.DecideBindings)), h.endBinding)
-	api.Handle(a, h.onCase(staff.PostRoute("/bindings/{id}/end/confirm", tag,
+	api.Handle(a, h.onBinding(staff.PostRoute("/bindings/{id}/end/confirm", tag,
 		"confirm the end of a binding as the second person",
 		model.DecideBindings)), staff.ConfirmEnding(h.Endings, registry.KindBindingEnd))
 	api.Handle(a, h.onHome(staff.PostRoute("/properties/{id}/deaths", "房屋档案",

@@ -89,7 +89,7 @@ func (h *handlers) showEstatePage(ctx context.Context, in *struct {
 	}
 	body.Collections = api.AllOf(collections, fundbody.NewCollectionBody).Items
 	cases, _, err := h.Complaints.List(ctx, api.Caller(ctx),
-		complaints.Filter{EstateID: in.ID, Open: true, Limit: reporting.MostOfEstate})
+		complaints.Filter{EstateID: in.ID, Open: true, Limit: reporting.MaxItemsOnEstatePage})
 	if err != nil {
 		return nil, err
 	}

@@ -98,7 +98,7 @@ func (h *handlers) answerWithNewOwners(ctx context.Context, id string,
 			body.Body.OnOldPhone = append(body.Body.OnOldPhone, boundOf(b))
 		}
 	}
-	votes, err := h.Voting.Roll.StayingWith(ctx, id)
+	votes, err := h.Voting.Roll.ListRunningVotesOfHome(ctx, id)
 	for _, m := range votes {
 		body.Body.Votes = append(body.Body.Votes, stayingVote{ID: m.ID, Title: m.Title})
 	}

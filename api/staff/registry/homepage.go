@@ -59,9 +59,9 @@ type pastBinding struct {
 // mostBound is the maximum number of a home's bindings that are loaded, past ones included.
 const mostBound = 1000
 
-func (h *handlers) listBoundTo(ctx context.Context, propertyID string) ([]binding.Case, error) {
-	cases, _, err := h.Bindings.CasesOf(ctx, api.Caller(ctx),
-		binding.Cases{PropertyID: propertyID, Page: registry.Page{Limit: mostBound}})
+func (h *handlers) listBoundTo(ctx context.Context, propertyID string) ([]binding.BindingReview, error) {
+	cases, _, err := h.Bindings.ListBindings(ctx, api.Caller(ctx),
+		binding.BindingFilter{PropertyID: propertyID, Page: registry.Page{Limit: mostBound}})
 	return cases, err
 }
 
@@ -133,7 +133,7 @@ func (h *handlers) showPage(ctx context.Context, in *HomePath) (*api.Body[homePa
 		return nil, err
 	}
 	body.Pledges = api.ListOf(pledges, total,
-		func(p funds.Pledged) fundbody.PledgeBody { return fundbody.Pledge(&p) }).Items
+		func(p funds.PledgeView) fundbody.PledgeBody { return fundbody.Pledge(&p) }).Items
 	raised, total, err := h.Funds.Raises(ctx, in.ID, 0, 50)
 	if err != nil {
 		return nil, err
@@ -155,7 +155,7 @@ func (h *handlers) revealHomeCases(ctx context.Context, in *staff.ReasonBody) (*
 	return api.Answer(api.ListOf(cases, total, casebody.ListedCase(h.Complaints.Now()))), nil
 }
 
-func boundOf(c binding.Case) boundBody {
+func boundOf(c binding.BindingReview) boundBody {
 	return boundBody{
 		ID: c.ID, Relation: c.Relation, Status: c.Status, Proof: c.Proof,
 		NameMasked: roster.MaskName(roster.Person, c.Name), PhoneMasked: c.PhoneMasked, CreatedAt: c.CreatedAt,

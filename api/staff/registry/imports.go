@@ -160,19 +160,19 @@ func (h *handlers) previewOutline(ctx context.Context,
 // homes' former owners keep the right to vote.
 func (h *handlers) newImportedBody(ctx context.Context, report importing.Report) (reportBody, error) {
 	body := reportOf(report)
-	votes, err := h.Voting.Roll.StayingAfterImport(ctx, report.ID)
+	votes, err := h.Voting.Roll.ListRunningVotesOfImport(ctx, report.ID)
 	for _, m := range votes {
 		body.Votes = append(body.Votes, stayingVote{ID: m.ID, Title: m.Title})
 	}
 	return body, err
 }
 
-// withReport attaches the import report to err if err is one of the errors in the list importing.Reported. It returns
-// other errors unchanged.
+// withReport attaches the import report to err if err is one of the errors in the list importing.ErrorsWithReport. It
+// returns other errors unchanged.
 func withReport(err error, report importing.Report) error {
-	for _, refusal := range importing.Reported {
+	for _, refusal := range importing.ErrorsWithReport {
 		if errors.Is(err, refusal) {
-			return refusal.Carrying("report", api.Finished(reportOf(report)))
+			return refusal.WithExtra("report", api.NormalizeValue(reportOf(report)))
 		}
 	}
 	return err
@@ -227,14 +227,14 @@ func (h *handlers) markRoster(ctx context.Context, in *struct{ ListUpload }) (*a
 	if err != nil {
 		return nil, err
 	}
-	return api.Save(staff.WorkbookType, "roster-marked.xlsx", func(w io.Writer) error {
+	return api.NewDownload(staff.WorkbookType, "roster-marked.xlsx", func(w io.Writer) error {
 		return h.Imports.Mark(ctx, api.Caller(ctx), content, size,
 			importing.ImportOptions{FileName: name, Columns: columns, Sheets: sheets}, w)
 	})
 }
 
 func (h *handlers) writeRosterTemplate(context.Context, *struct{}) (*api.File, error) {
-	return api.Save(staff.WorkbookType, "roster-template.xlsx", roster.Template)
+	return api.NewDownload(staff.WorkbookType, "roster-template.xlsx", roster.Template)
 }
 
 func (h *handlers) listImports(ctx context.Context, in *struct{ api.Page }) (*api.Body[api.List[importBody]], error) {

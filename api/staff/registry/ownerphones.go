@@ -30,7 +30,7 @@ func (h *handlers) printPhoneSheet(ctx context.Context, in *struct {
 	if err != nil {
 		return nil, err
 	}
-	return api.Save("application/pdf", "phone-sheet.pdf", func(w io.Writer) error {
+	return api.NewDownload("application/pdf", "phone-sheet.pdf", func(w io.Writer) error {
 		return h.Reporting.PrintPhoneSheet(ctx, api.Caller(ctx), at, in.Building, in.Unit, w)
 	})
 }
@@ -39,6 +39,6 @@ func (h *handlers) typeOwnerPhone(ctx context.Context, in *struct {
 	HomePath
 	Body registry.TypedNumber
 }) (*api.Body[registry.NumberOutcome], error) {
-	outcome, err := h.Registry.TypeOwnerPhone(ctx, api.Caller(ctx), in.ID, in.Body)
+	outcome, err := h.Registry.EnterOwnerPhone(ctx, api.Caller(ctx), in.ID, in.Body)
 	return api.Answer(outcome), err
 }

@@ -97,7 +97,7 @@ func (h *handlers) registerProperties(a *api.API) {
 // onHome returns the route with a check that the home in the path is in the caller's area.
 func (h *handlers) onHome(r api.Route) api.Route {
 	r.Check = func(ctx context.Context, caller model.Caller, param api.Params) error {
-		return h.Registry.HasProperty(ctx, caller, param("id"))
+		return h.Registry.CheckPropertyInArea(ctx, caller, param("id"))
 	}
 	return r
 }
@@ -116,7 +116,7 @@ func (h *handlers) listHomes(ctx context.Context, in *struct {
 	WrongNumber bool            `query:"wrong_number" doc:"only homes in which an owner's number is marked as wrong"`
 	Hinted      bool            `query:"note_hints" doc:"only homes whose remark mentions a death or sale that is not recorded"`
 }) (*api.Body[api.List[HomeBody]], error) {
-	homes, total, err := h.Registry.Listing(ctx, api.Caller(ctx), registry.Homes{
+	homes, total, err := h.Registry.Listing(ctx, api.Caller(ctx), registry.HomeFilter{
 		EstateID: in.EstateID, Building: in.Building, Unit: in.Unit, Room: in.Room, Incomplete: in.Incomplete,
 		Retired: in.Retired, Occupancy: in.Occupancy, NoAddress: in.NoAddress, WrongNumber: in.WrongNumber,
 		Door: in.Door(), Hinted: in.Hinted, Page: toPage(in.Page),
@@ -140,7 +140,7 @@ func (h *handlers) listHomes(ctx context.Context, in *struct {
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(api.ListOf(homes, total, func(l registry.Listed) HomeBody {
+	return api.Answer(api.ListOf(homes, total, func(l registry.ListedHome) HomeBody {
 		return HomeBody{HomeFacts: homeOf(l.Property), Owners: l.Owners, Bindings: occupants[l.ID],
 			WrongNumber: l.WrongNumber, Note: remarks[l.ID], Hints: hints[l.ID]}
 	})), nil
@@ -240,7 +240,7 @@ func homeOf(p registry.Property) HomeFacts {
 	}
 }
 
-func answerWithSheet(s registry.Sheet, err error) (*api.Body[sheetBody], error) {
+func answerWithSheet(s registry.HomeRecord, err error) (*api.Body[sheetBody], error) {
 	if err != nil {
 		return nil, err
 	}

@@ -41,14 +41,14 @@ func (h *handlers) registerRepresentations(a *api.API) {
 		model.CheckPaper), h.listBarred)
 	unbar := staff.DeleteRoute("/barred-agents/{id}", tag, "remove a person from the barred agents", model.CheckPaper)
 	unbar.Check = func(ctx context.Context, caller model.Caller, param api.Params) error {
-		return h.Voting.Authority.HasBarred(ctx, caller, param("id"))
+		return h.Voting.Authority.RequireBarredAgent(ctx, caller, param("id"))
 	}
 	api.Handle(a, unbar, h.unbarAgent)
 }
 
 func (h *handlers) onRepresentation(r api.Route) api.Route {
 	r.Check = func(ctx context.Context, caller model.Caller, param api.Params) error {
-		return h.Representations.HasRepresentation(ctx, caller, param("id"))
+		return h.Representations.CheckRepresentationInArea(ctx, caller, param("id"))
 	}
 	return r
 }
@@ -110,7 +110,7 @@ func (h *handlers) listRepresentations(ctx context.Context, in *struct {
 	api.Page
 	Status model.RepresentationStatus `query:"status" enum:"@representation_status"`
 }) (*api.Body[api.List[representationBody]], error) {
-	rows, total, err := h.Representations.RepresentationsOf(ctx, api.Caller(ctx), representation.Representations{
+	rows, total, err := h.Representations.RepresentationsOf(ctx, api.Caller(ctx), representation.RepresentationFilter{
 		Status: in.Status, Offset: in.Offset(), Limit: in.PageSize,
 	})
 	if err != nil {
@@ -170,7 +170,7 @@ func (h *handlers) barAgent(ctx context.Context, in *struct {
 }
 
 func (h *handlers) listBarred(ctx context.Context, _ *struct{}) (*api.Body[api.List[barredBody]], error) {
-	rows, err := h.Voting.Authority.BarredBy(ctx, api.Caller(ctx))
+	rows, err := h.Voting.Authority.ListBarredAgents(ctx, api.Caller(ctx))
 	if err != nil {
 		return nil, err
 	}

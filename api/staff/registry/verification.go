@@ -12,7 +12,7 @@ import (
 )
 
 type bindingDecision struct {
-	binding.Mending
+	binding.ListCorrection
 	Reason string `json:"reason,omitempty" maxLength:"400" doc:"needed with list"`
 }
 
@@ -26,7 +26,7 @@ type verifiedBinding struct {
 func (h *handlers) openBinding(ctx context.Context, in *struct {
 	ID string `path:"id"`
 }) (*api.Body[binding.CaseFile], error) {
-	file, err := h.Bindings.OpenCase(ctx, api.Caller(ctx), in.ID)
+	file, err := h.Bindings.ReadRequestDetails(ctx, api.Caller(ctx), in.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -54,14 +54,15 @@ func (h *handlers) verifyBinding(ctx context.Context, in *struct {
 }) (*api.Body[verifiedBinding], error) {
 	body := cmp.Or(in.Body, &bindingDecision{})
 	if body.List != "" {
-		bound, ending, err := h.Bindings.VerifyAndMend(ctx, api.Caller(ctx), in.ID, body.Mending, body.Reason, in.DryRun)
+		bound, ending, err := h.Bindings.VerifyAndMend(ctx, api.Caller(ctx), in.ID, body.ListCorrection, body.Reason,
+			in.DryRun)
 		if err != nil {
 			return nil, err
 		}
 		return api.Answer(verifiedBinding{TieBody: newBindingBody(bound), NeedsSecond: ending.NeedsSecond,
 			EndingID: ending.ID, Consequences: ending.Consequences}), nil
 	}
-	if in.DryRun || !reflect.DeepEqual(body.Mending, binding.Mending{Seen: body.Seen}) {
+	if in.DryRun || !reflect.DeepEqual(body.ListCorrection, binding.ListCorrection{Seen: body.Seen}) {
 		return nil, fault.InvalidField("body.list", "请选择名册上为什么没有这位产权人")
 	}
 	bound, err := h.Bindings.Verify(ctx, api.Caller(ctx), in.ID, body.Seen)

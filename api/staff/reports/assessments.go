@@ -227,7 +227,7 @@ func (h *handlers) assessmentBulletin(ctx context.Context, p assess.Period, in *
 	PeriodPath
 	Version int `query:"version" minimum:"0" maximum:"10000"`
 }) (*api.File, error) {
-	return api.Save("application/pdf", "assessment-"+p.Name+".pdf", func(w io.Writer) error {
+	return api.NewDownload("application/pdf", "assessment-"+p.Name+".pdf", func(w io.Writer) error {
 		return h.Assessment.Bulletin(ctx, api.Caller(ctx), p, in.Version, w)
 	})
 }
@@ -254,7 +254,7 @@ func (h *handlers) objectAssessment(ctx context.Context, period assess.Period, i
 		Text string `json:"text" minLength:"1" maxLength:"2000"`
 	}
 }) (*api.Nothing, error) {
-	return nil, h.Assessment.Object(ctx, api.Caller(ctx), period, in.Body.Text)
+	return nil, h.Assessment.FileObjection(ctx, api.Caller(ctx), period, in.Body.Text)
 }
 
 func (h *handlers) answerObjection(ctx context.Context, objection *assessment.Objection, in *struct {
@@ -341,7 +341,7 @@ func (h *handlers) listWeights(ctx context.Context, _ *struct{}) (*api.Body[api.
 	}
 	labels := map[string]string{}
 	for _, kind := range assess.Kinds {
-		for _, i := range assess.Of(kind) {
+		for _, i := range assess.ListIndicators(kind) {
 			labels[i.Code] = i.Label
 		}
 	}
@@ -358,7 +358,7 @@ func (h *handlers) setWeights(ctx context.Context, in *struct {
 		Weights map[string]int64 `json:"weights" maxProperties:"40" doc:"of every indicator of the kind, together 100"`
 	}
 }) (*api.Nothing, error) {
-	from, err := staff.DayIn("body.from", in.Body.From)
+	from, err := staff.ParseDate("body.from", in.Body.From)
 	if err != nil {
 		return nil, err
 	}

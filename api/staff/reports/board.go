@@ -19,7 +19,7 @@ func (h *handlers) registerBoard(a *api.API) {
 		model.ReadOverview), h.listEstateBoard)
 	api.Handle(a, staff.GetRoute("/board/lifts", tag, "each lift's stage, consent and money", model.ReadOverview),
 		h.listLiftBoard)
-	for _, form := range []reporting.Form{reporting.AsPDF, reporting.AsBook} {
+	for _, form := range []reporting.ReportFormat{reporting.AsPDF, reporting.AsBook} {
 		name := "board." + string(form)
 		route := staff.GetRoute("/"+name, tag, "the weekly table of all estates and lifts", model.ExportReports)
 		api.Handle(a, route, func(ctx context.Context, in *ZoneQuery) (*api.File, error) {
@@ -27,7 +27,7 @@ func (h *handlers) registerBoard(a *api.API) {
 			if err != nil {
 				return nil, err
 			}
-			return api.Save(mediaTypes[form], name, func(w io.Writer) error {
+			return api.NewDownload(mediaTypes[form], name, func(w io.Writer) error {
 				return h.Reporting.WriteBoard(ctx, api.Caller(ctx), reporting.BoardFilter{Area: area, Zone: in.Zone}, form, w)
 			})
 		})

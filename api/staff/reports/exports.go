@@ -106,5 +106,5 @@ func (h *handlers) exportFile(ctx context.Context, row *model.Job, _ *ExportPath
 	if err != nil {
 		return nil, err
 	}
-	return api.SaveSized(f.MediaType, f.Name, row.FileSize, f.Write), nil
+	return api.NewSizedDownload(f.MediaType, f.Name, row.FileSize, f.Write), nil
 }

@@ -225,7 +225,7 @@ func streetOf(s *reporting.Street) streetBody {
 	}
 }
 
-func stageOf(s reporting.Stage) stageBody {
+func stageOf(s reporting.StageTotals) stageBody {
 	return stageBody{Motions: s.Motions, Passed: s.Passed, Roll: votebody.CountOf(s.Roll),
 		Reached: votebody.CountOf(s.Reached),
 		Part:    votebody.CountOf(s.Part), Agree: maybeCount(s.Agree)}

@@ -15,14 +15,14 @@ import (
 // PDF.
 func (h *handlers) registerReports(a *api.API) {
 	const tag = "总览与报表"
-	for _, form := range []reporting.Form{reporting.AsPDF, reporting.AsBook} {
+	for _, form := range []reporting.ReportFormat{reporting.AsPDF, reporting.AsBook} {
 		ending := "." + string(form)
 		for _, r := range []struct {
 			path, name string
 			write      monthlyReport
 		}{
-			{"monthly", "the monthly statistics of an area", h.Reporting.Monthly},
-			{"departments", "how departments handled a month's cases", h.Reporting.Bulletin},
+			{"monthly", "the monthly statistics of an area", h.Reporting.WriteMonthly},
+			{"departments", "how departments handled a month's cases", h.Reporting.WriteCaseBulletin},
 		} {
 			api.Handle(a, staff.GetRoute("/reports/"+r.path+ending, tag, r.name, model.ExportReports),
 				h.areaReport(r.path+ending, form, r.write))
@@ -36,8 +36,8 @@ func (h *handlers) registerReports(a *api.API) {
 			if err != nil {
 				return nil, err
 			}
-			return api.Save(mediaTypes[form], "consent"+ending, func(w io.Writer) error {
-				return h.Reporting.Consent(ctx, api.Caller(ctx), at, form, w)
+			return api.NewDownload(mediaTypes[form], "consent"+ending, func(w io.Writer) error {
+				return h.Reporting.WriteConsentSummary(ctx, api.Caller(ctx), at, form, w)
 			})
 		})
 	}
@@ -49,17 +49,19 @@ type EstatePath struct {
 }
 
 type monthlyReport func(ctx context.Context, caller model.Caller, area model.Area, month reporting.Month,
-	form reporting.Form,
+	form reporting.ReportFormat,
 	w io.Writer) error
 
-var mediaTypes = map[reporting.Form]string{reporting.AsPDF: "application/pdf", reporting.AsBook: staff.WorkbookType}
+var mediaTypes = map[reporting.ReportFormat]string{
+	reporting.AsPDF: "application/pdf", reporting.AsBook: staff.WorkbookType,
+}
 
 type reportRequest struct {
 	AreaQuery
 	Month string `query:"month" maxLength:"7" doc:"the present one when left out"`
 }
 
-func (h *handlers) areaReport(name string, form reporting.Form,
+func (h *handlers) areaReport(name string, form reporting.ReportFormat,
 	write monthlyReport) func(context.Context, *reportRequest) (*api.File, error) {
 	return func(ctx context.Context, in *reportRequest) (*api.File, error) {
 		month, err := h.Reporting.ReadMonth(in.Month)
@@ -70,7 +72,7 @@ func (h *handlers) areaReport(name string, form reporting.Form,
 		if err != nil {
 			return nil, err
 		}
-		return api.Save(mediaTypes[form], name, func(w io.Writer) error {
+		return api.NewDownload(mediaTypes[form], name, func(w io.Writer) error {
 			return write(ctx, api.Caller(ctx), area, month, form, w)
 		})
 	}
@@ -82,14 +84,14 @@ type satisfactionRequest struct {
 }
 
 func (h *handlers) satisfactionReport(
-	form reporting.Form) func(context.Context, *satisfactionRequest) (*api.File, error) {
+	form reporting.ReportFormat) func(context.Context, *satisfactionRequest) (*api.File, error) {
 	return func(ctx context.Context, in *satisfactionRequest) (*api.File, error) {
 		area, err := h.Reporting.Area(ctx, api.Caller(ctx), in.Area)
 		if err != nil {
 			return nil, err
 		}
 		ids := strings.FieldsFunc(strings.Join(in.EstateIDs, ","), func(r rune) bool { return r == ',' })
-		return api.Save(mediaTypes[form], "satisfaction."+string(form), func(w io.Writer) error {
+		return api.NewDownload(mediaTypes[form], "satisfaction."+string(form), func(w io.Writer) error {
 			return h.Reporting.WriteRates(ctx, api.Caller(ctx), area, ids, form, w)
 		})
 	}

@@ -85,15 +85,15 @@ func (h *handlers) noteVisit(ctx context.Context, in *struct {
 		Files    []string     `json:"file_ids,omitempty" maxItems:"20" doc:"pictures"`
 	}
 }) (*api.Body[supervisedBody], error) {
-	held, err := staff.DayIn("body.held_on", in.Body.HeldOn)
+	held, err := staff.ParseDate("body.held_on", in.Body.HeldOn)
 	if err != nil {
 		return nil, err
 	}
-	due, err := staff.MaybeDay("body.due_on", in.Body.DueOn)
+	due, err := staff.ParseOptionalDate("body.due_on", in.Body.DueOn)
 	if err != nil {
 		return nil, err
 	}
-	v, err := h.Assessment.NoteVisit(ctx, api.Caller(ctx), model.SupervisionVisit{Assessed: in.Body.Unit.toUnit(),
+	v, err := h.Assessment.RecordVisit(ctx, api.Caller(ctx), model.SupervisionVisit{Assessed: in.Body.Unit.toUnit(),
 		HeldOn: held, Place: in.Body.Place, DueOn: due}, in.Body.Findings, in.Body.Files)
 	if err != nil {
 		return nil, err
@@ -109,9 +109,9 @@ func (h *handlers) visitPicture(ctx context.Context, in *struct {
 	return in.Show(ctx, h.Files, assessment.VisitPictures(in.ID), in.FileID)
 }
 
-// PromiseFilter holds the query parameters that filter supervision visits (督查) and the decisions of joint meetings
+// FollowUpFilter holds the query parameters that filter supervision visits (督查) and the decisions of joint meetings
 // (联席会议) by responsible community or department, due date and completion.
-type PromiseFilter struct {
+type FollowUpFilter struct {
 	Unit    string `query:"unit" maxLength:"32" doc:"a community's or department's code"`
 	From    string `query:"from" maxLength:"10" doc:"to be done from this day on"`
 	Until   string `query:"until" maxLength:"10" doc:"to be done until this day"`
@@ -119,19 +119,19 @@ type PromiseFilter struct {
 	Overdue bool   `query:"overdue" doc:"not done, and the day is past"`
 }
 
-func (f PromiseFilter) toFilter(page api.Page) (assessment.Filter, error) {
+func (f FollowUpFilter) toFilter(page api.Page) (assessment.Filter, error) {
 	n := assessment.Filter{Unit: f.Unit, Open: f.Open, Overdue: f.Overdue, Offset: page.Offset(), Limit: page.PageSize}
 	var err error
-	if n.From, err = staff.MaybeDay("query.from", f.From); err != nil {
+	if n.From, err = staff.ParseOptionalDate("query.from", f.From); err != nil {
 		return n, err
 	}
-	n.Until, err = staff.MaybeDay("query.until", f.Until)
+	n.Until, err = staff.ParseOptionalDate("query.until", f.Until)
 	return n, err
 }
 
 func (h *handlers) listVisits(ctx context.Context, in *struct {
 	api.Page
-	PromiseFilter
+	FollowUpFilter
 }) (*api.Body[api.List[supervisedBody]], error) {
 	n, err := in.toFilter(in.Page)
 	if err != nil {
@@ -152,7 +152,7 @@ type doneRequest struct {
 }
 
 func (h *handlers) mendFault(ctx context.Context, visit *assessment.Visit, in *doneRequest) (*api.Nothing, error) {
-	return nil, h.Assessment.Mend(ctx, api.Caller(ctx), visit, in.Body.Text)
+	return nil, h.Assessment.RecordRectification(ctx, api.Caller(ctx), visit, in.Body.Text)
 }
 
 type decisionEntry struct {
@@ -163,7 +163,7 @@ type decisionEntry struct {
 }
 
 func (b decisionEntry) toDecision(at string) (assessment.Decision, error) {
-	due, err := staff.DayIn(at+".due_on", b.DueOn)
+	due, err := staff.ParseDate(at+".due_on", b.DueOn)
 	return assessment.Decision{JointDecision: model.JointDecision{Assessed: b.Unit.toUnit(), ComplaintID: b.Complaint,
 		DueOn: due}, What: b.Text}, err
 }
@@ -183,7 +183,7 @@ func (h *handlers) noteJointMeeting(ctx context.Context, in *struct {
 	}
 }) (*api.Body[startedMeeting], error) {
 	b := in.Body
-	held, err := staff.DayIn("body.held_on", b.HeldOn)
+	held, err := staff.ParseDate("body.held_on", b.HeldOn)
 	if err != nil {
 		return nil, err
 	}
@@ -201,7 +201,7 @@ func (h *handlers) noteJointMeeting(ctx context.Context, in *struct {
 		}
 		m.Decisions = append(m.Decisions, d)
 	}
-	id, err := h.Assessment.Meet(ctx, api.Caller(ctx), m)
+	id, err := h.Assessment.RecordMeeting(ctx, api.Caller(ctx), m)
 	if err != nil {
 		return nil, err
 	}
@@ -277,12 +277,12 @@ func (h *handlers) addDecision(ctx context.Context, meeting *assessment.Meeting,
 	if err != nil {
 		return nil, err
 	}
-	return nil, h.Assessment.Decide(ctx, api.Caller(ctx), meeting, d)
+	return nil, h.Assessment.AddDecision(ctx, api.Caller(ctx), meeting, d)
 }
 
 func (h *handlers) listDecisions(ctx context.Context, in *struct {
 	api.Page
-	PromiseFilter
+	FollowUpFilter
 }) (*api.Body[api.List[decisionBody]], error) {
 	n, err := in.toFilter(in.Page)
 	if err != nil {
@@ -297,5 +297,5 @@ func (h *handlers) listDecisions(ctx context.Context, in *struct {
 
 func (h *handlers) fulfilDecision(ctx context.Context, decision *assessment.Decision,
 	in *doneRequest) (*api.Nothing, error) {
-	return nil, h.Assessment.Fulfil(ctx, api.Caller(ctx), decision, in.Body.Text)
+	return nil, h.Assessment.CompleteDecision(ctx, api.Caller(ctx), decision, in.Body.Text)
 }

@@ -53,7 +53,7 @@ func (h *handlers) printTodo(ctx context.Context, in *struct {
 	if err != nil {
 		return nil, err
 	}
-	return api.Save("application/pdf", "todo.pdf", func(w io.Writer) error {
+	return api.NewDownload("application/pdf", "todo.pdf", func(w io.Writer) error {
 		return h.Reporting.TodoSheet(ctx, api.Caller(ctx), at, in.Building, w)
 	})
 }

@@ -46,7 +46,7 @@ func (h *handlers) splitMailings(ctx context.Context, of voting.Mailings) (*api.
 		if mailing == nil || retention > 0 && h.Messages.Now().Sub(mailing.Since) > retention {
 			continue
 		}
-		split, err := h.Messages.SplitMailing(h.Messages.DB.Read(ctx), *mailing)
+		split, err := h.Messages.CountByChannel(h.Messages.DB.Read(ctx), *mailing)
 		if err != nil {
 			return nil, err
 		}

@@ -23,8 +23,8 @@ type spread[T any] struct {
 	path, tag string
 	right     model.Right
 	load      api.Loader[T]
-	doorText  func(context.Context, T) (doorcode.DoorText, error)
-	onPaper   func(context.Context, T, *doorcode.DoorText) error // completes the text for print; may be nil
+	doorText  func(context.Context, T) (doorcode.PosterContent, error)
+	onPaper   func(context.Context, T, *doorcode.PosterContent) error // completes the text for print; may be nil
 	toRemind  func(ctx context.Context, thing T, of registry.DoorFilter) ([]document.Reminder, int64, error)
 	messages  func(context.Context, T, *Path) (*api.Body[mailingsBody], error)
 }
@@ -37,7 +37,7 @@ func Register(a *api.API, s Services) {
 	registerSpread(h, a, spread[*model.Motion]{
 		path: "/motions/{id}", tag: "表决管理", right: model.ReadVoters, load: api.ByID(h.Voting.FindForStaff),
 		messages: h.splitMotionMessages,
-		doorText: func(_ context.Context, m *model.Motion) (doorcode.DoorText, error) {
+		doorText: func(_ context.Context, m *model.Motion) (doorcode.PosterContent, error) {
 			return h.Voting.Doors.DoorText(m)
 		},
 		toRemind: func(ctx context.Context, m *model.Motion, of registry.DoorFilter) ([]document.Reminder, int64, error) {
@@ -48,13 +48,13 @@ func Register(a *api.API, s Services) {
 	registerSpread(h, a, spread[*model.Notice]{
 		path: "/notices/{id}", tag: staff.NoticesTag, right: model.ReadNotices, load: api.ByID(h.Notices.FindReadable),
 		messages: splitOneMessage(h, h.Notices.ReadMailing),
-		onPaper: func(ctx context.Context, n *model.Notice, text *doorcode.DoorText) error {
+		onPaper: func(ctx context.Context, n *model.Notice, text *doorcode.PosterContent) error {
 			if err := h.Lifts.AddDrawings(ctx, h.Files, n, text.Notice); err != nil {
 				return err
 			}
 			return h.Voting.AttachResult(ctx, n, text)
 		},
-		doorText: func(ctx context.Context, n *model.Notice) (doorcode.DoorText, error) {
+		doorText: func(ctx context.Context, n *model.Notice) (doorcode.PosterContent, error) {
 			text, err := h.Notices.DoorText(ctx, n)
 			if err == nil {
 				text.Title, err = h.Voting.MarkNoticeTitle(ctx, n)
@@ -68,7 +68,7 @@ func Register(a *api.API, s Services) {
 	registerSpread(h, a, spread[*model.Survey]{
 		path: "/surveys/{id}", tag: staff.SurveysTag, right: model.EnterSurveys, load: api.ByID(h.Surveys.FindReadable),
 		messages: splitOneMessage(h, h.Surveys.ReadMailing),
-		doorText: func(_ context.Context, v *model.Survey) (doorcode.DoorText, error) { return h.Surveys.DoorText(v) },
+		doorText: func(_ context.Context, v *model.Survey) (doorcode.PosterContent, error) { return h.Surveys.DoorText(v) },
 		toRemind: func(ctx context.Context, v *model.Survey, of registry.DoorFilter) ([]document.Reminder, int64, error) {
 			return h.Surveys.ToRemind(ctx, api.Caller(ctx), v, of)
 		},
@@ -95,7 +95,7 @@ type Path struct {
 	ID string `path:"id"`
 }
 
-func filterPage(d staff.SpreadDoors, offset, limit int) registry.DoorFilter {
+func filterPage(d staff.BuildingUnitQuery, offset, limit int) registry.DoorFilter {
 	return registry.DoorFilter{Building: d.Building, Unit: d.Unit, Page: registry.Page{Offset: offset, Limit: limit}}
 }
 
@@ -111,7 +111,7 @@ func (s spread[T]) makeKit(codes *doorcode.Service) func(context.Context, T, *Pa
 		if err != nil {
 			return nil, err
 		}
-		kit, err := codes.KitOf(ctx, w)
+		kit, err := codes.BuildGroupText(ctx, w)
 		if err != nil {
 			return nil, err
 		}
@@ -128,8 +128,8 @@ func (s spread[T]) writePoster(codes *doorcode.Service) func(context.Context, T,
 		if err != nil {
 			return nil, err
 		}
-		return api.Save("application/pdf", "poster-"+in.ID+".pdf",
-			func(out io.Writer) error { return codes.Poster(ctx, w, out) })
+		return api.NewDownload("application/pdf", "poster-"+in.ID+".pdf",
+			func(out io.Writer) error { return codes.WritePoster(ctx, w, out) })
 	}
 }
 
@@ -144,9 +144,9 @@ type reminderBody struct {
 func (s spread[T]) listReminders(ctx context.Context, thing T, in *struct {
 	Path
 	api.Page
-	staff.SpreadDoors
+	staff.BuildingUnitQuery
 }) (*api.Body[api.List[reminderBody]], error) {
-	rows, total, err := s.toRemind(ctx, thing, filterPage(in.SpreadDoors, in.Offset(), in.PageSize))
+	rows, total, err := s.toRemind(ctx, thing, filterPage(in.BuildingUnitQuery, in.Offset(), in.PageSize))
 	if err != nil {
 		return nil, err
 	}
@@ -155,12 +155,12 @@ func (s spread[T]) listReminders(ctx context.Context, thing T, in *struct {
 
 type reminderBookIn struct {
 	Path
-	staff.SpreadDoors
+	staff.BuildingUnitQuery
 }
 
 func (s spread[T]) reminderBook(makers *identity.Service) func(context.Context, T, *reminderBookIn) (*api.File, error) {
 	return func(ctx context.Context, thing T, in *reminderBookIn) (*api.File, error) {
-		all, _, err := s.toRemind(ctx, thing, filterPage(in.SpreadDoors, 0, store.AllRows))
+		all, _, err := s.toRemind(ctx, thing, filterPage(in.BuildingUnitQuery, 0, store.AllRows))
 		if err != nil {
 			return nil, err
 		}
@@ -168,7 +168,7 @@ func (s spread[T]) reminderBook(makers *identity.Service) func(context.Context, 
 		if err != nil {
 			return nil, err
 		}
-		return api.Save(staff.WorkbookType, "reminders-"+in.ID+".xlsx",
+		return api.NewDownload(staff.WorkbookType, "reminders-"+in.ID+".xlsx",
 			func(w io.Writer) error { return document.WriteReminders(w, all, from) })
 	}
 }

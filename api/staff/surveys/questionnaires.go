@@ -39,7 +39,7 @@ func (h *handlers) workbookOf(ctx context.Context, questions []opinion.Question)
 	if err != nil {
 		return nil, err
 	}
-	return api.Save(staff.WorkbookType, "questionnaire.xlsx",
+	return api.NewDownload(staff.WorkbookType, "questionnaire.xlsx",
 		func(w io.Writer) error { return surveys.WriteQuestionnaire(w, questions, from) })
 }
 
@@ -62,7 +62,7 @@ func (h *handlers) questionnaireBook(ctx context.Context, survey *model.Survey, 
 }
 
 func (h *handlers) printBlank(ctx context.Context, survey *model.Survey, _ *SurveyPath) (*api.File, error) {
-	return api.Save("application/pdf", "questionnaire.pdf",
+	return api.NewDownload("application/pdf", "questionnaire.pdf",
 		func(w io.Writer) error { return h.Surveys.PrintBlank(ctx, api.Caller(ctx), survey, w) })
 }
 

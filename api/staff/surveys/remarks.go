@@ -43,7 +43,7 @@ func (h *handlers) decideRemark(ctx context.Context, survey *model.Survey, in *s
 	Body       surveys.RemarkDecision
 }) (*api.Body[decidedRemark], error) {
 	caller := api.Caller(ctx)
-	if _, err := h.Surveys.HasDoor(ctx, caller, survey, in.PropertyID); err != nil {
+	if _, err := h.Surveys.FindHome(ctx, caller, survey, in.PropertyID); err != nil {
 		return nil, err
 	}
 	file := func(tx *gorm.DB, r surveys.Remark) (string, error) {

@@ -13,7 +13,7 @@ import (
 	"gongdi/service/surveys"
 )
 
-func (h *handlers) surveyOut(a *api.API) {
+func (h *handlers) registerSurveyOutputs(a *api.API) {
 	api.Handle(a, staff.GetRoute("/survey-templates", staff.SurveysTag, "list the questionnaire templates",
 		model.ReadSurveys), h.surveyTemplates)
 	h.registerQuestionnaires(a)
@@ -48,7 +48,7 @@ func (h *handlers) surveyWishes(ctx context.Context, survey *model.Survey, in *s
 	SurveyPath
 	By string `query:"by" enum:"estate,building,unit" maxLength:"16"`
 }) (*api.Body[surveybody.WishesBody], error) {
-	by, err := surveys.ReadLevel(in.By)
+	by, err := surveys.ParseLevel(in.By)
 	if err != nil {
 		return nil, err
 	}
@@ -66,7 +66,7 @@ type ComparedPath struct {
 }
 
 func (h *handlers) surveyPDF(ctx context.Context, survey *model.Survey, in *ComparedPath) (*api.File, error) {
-	return api.Save("application/pdf", "survey.pdf", func(w io.Writer) error {
+	return api.NewDownload("application/pdf", "survey.pdf", func(w io.Writer) error {
 		return h.Surveys.Report(ctx, api.Caller(ctx), survey, in.Compare, w)
 	})
 }
@@ -76,7 +76,7 @@ func (h *handlers) surveyBook(ctx context.Context, survey *model.Survey, in *str
 	ByDoor bool `query:"by_door" doc:"instead, a row in words for each door, of a survey with by_door"`
 }) (*api.File, error) {
 	if in.ByDoor {
-		return api.Save(staff.WorkbookType, "doors.xlsx",
+		return api.NewDownload(staff.WorkbookType, "doors.xlsx",
 			func(w io.Writer) error { return h.Surveys.ExportByDoor(ctx, api.Caller(ctx), survey, w) })
 	}
 	r, coded, err := h.Surveys.Export(ctx, api.Caller(ctx), survey, staff.IgnoreProgress)
@@ -87,11 +87,11 @@ func (h *handlers) surveyBook(ctx context.Context, survey *model.Survey, in *str
 	if err != nil {
 		return nil, err
 	}
-	report, err := h.Surveys.Printed(ctx, api.Caller(ctx), r, earlier)
+	report, err := h.Surveys.BuildReport(ctx, api.Caller(ctx), r, earlier)
 	if err != nil {
 		return nil, err
 	}
-	return api.Save("application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", "survey.xlsx",
+	return api.NewDownload("application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", "survey.xlsx",
 		func(w io.Writer) error {
 			return surveys.WriteBook(w, report, coded)
 		})
@@ -102,7 +102,7 @@ func (h *handlers) surveyCSV(ctx context.Context, survey *model.Survey, _ *Surve
 	if err != nil {
 		return nil, err
 	}
-	return api.Save("text/csv; charset=utf-8", "answers.csv",
+	return api.NewDownload("text/csv; charset=utf-8", "answers.csv",
 		func(w io.Writer) error { return document.CodedCSV(w, coded) })
 }
 

@@ -53,7 +53,7 @@ func (h *handlers) registerSurveys(a *api.API) {
 	api.HandleOn(a, h.onSurveyDoor(staff.GetRoute("/surveys/{id}/responses/{property_id}/scans/{file_id}",
 		staff.SurveysTag,
 		"a scan of the paper that an answer was entered from", model.ExportSurveys)), h.responseScan)
-	h.surveyOut(a)
+	h.registerSurveyOutputs(a)
 }
 
 type surveyDoor struct {
@@ -70,7 +70,7 @@ func (h *handlers) onSurveyDoor(r api.Route) api.RouteOn[surveyDoor] {
 		if err != nil {
 			return surveyDoor{}, err
 		}
-		home, err := h.Surveys.HasDoor(ctx, caller, v, param("property_id"))
+		home, err := h.Surveys.FindHome(ctx, caller, v, param("property_id"))
 		return surveyDoor{v, home}, err
 	})
 }
@@ -189,13 +189,13 @@ func (h *handlers) openResults(ctx context.Context, in *struct {
 		Open bool `json:"open"`
 	}
 }) (*api.Body[surveybody.OpenedSurvey], error) {
-	return h.answerWithSurvey(h.Surveys.OpenResults(ctx, api.Caller(ctx), in.ID, in.Body.Open))
+	return h.answerWithSurvey(h.Surveys.SetResultsPublic(ctx, api.Caller(ctx), in.ID, in.Body.Open))
 }
 
 func (h *handlers) surveyDoors(ctx context.Context, survey *model.Survey, in *struct {
 	SurveyPath
 	api.Page
-	staff.SpreadDoors
+	staff.BuildingUnitQuery
 	staff.DoorQuery
 	Open bool `query:"open" doc:"only those that are still to be asked"`
 }) (*api.Body[api.List[surveys.Door]], error) {
@@ -266,7 +266,7 @@ func (h *handlers) surveyResults(ctx context.Context, survey *model.Survey, in *
 	By      string `query:"by" enum:"@survey_slice" maxLength:"16"`
 	Compare string `query:"compare" maxLength:"26" doc:"an earlier survey to be set beside; the round before, unless given"`
 }) (*api.Body[surveybody.ResultsBody], error) {
-	by, err := surveys.ReadSlicing(in.By)
+	by, err := surveys.ParseSlicing(in.By)
 	if err != nil {
 		return nil, err
 	}

@@ -36,7 +36,7 @@ func (h *handlers) packMiniProgram(_ context.Context, in *struct{ Body miniProgr
 	if err != nil {
 		return nil, err
 	}
-	return api.Save("application/zip", "gongdi-"+h.System.MiniProgram.Version()+".zip", func(w io.Writer) error {
+	return api.NewDownload("application/zip", "gongdi-"+h.System.MiniProgram.Version()+".zip", func(w io.Writer) error {
 		_, err := w.Write(project)
 		return err
 	})

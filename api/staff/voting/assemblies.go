@@ -63,7 +63,7 @@ func (h *handlers) checkDoor(ctx context.Context, caller model.Caller, param api
 	if err != nil {
 		return err
 	}
-	return h.Voting.Doors.HasDoor(ctx, caller, m, param("voter_id"))
+	return h.Voting.Doors.RequireVoterAccess(ctx, caller, m, param("voter_id"))
 }
 
 type assemblyDraftBody struct {
@@ -181,5 +181,5 @@ func (h *handlers) enterAssemblyPaper(ctx context.Context, in *struct {
 		paper.Choice = vote.Invalid
 	}
 	answer, err := h.storePaper(ctx, in.VoterPath, paper)
-	return answer, motion.Relocate(err, "body.marks", "body.answers")
+	return answer, motion.RelocateFieldErrors(err, "body.marks", "body.answers")
 }

@@ -223,7 +223,7 @@ func (b *paperBody) toPaper(motionID, voterID string) ballot.Paper {
 		MotionID: motionID, VoterID: voterID, Channel: b.Channel, Choice: b.Choice,
 		Items: b.Items, InvalidReason: b.InvalidReason, SignedOn: b.SignedOn,
 		ReceivedAt: b.ReceivedAt, ReceiptID: b.ReceiptID, Relation: b.Relation, Reason: b.Reason,
-		Scans: b.Scans, RepresentationID: b.RepresentationID, Form: b.Filled(),
+		Scans: b.Scans, RepresentationID: b.RepresentationID, Form: b.ToForm(),
 	}
 	if b.Proxy != nil {
 		p.Proxy = b.Proxy.toProxy()

@@ -67,7 +67,7 @@ type rollCorrectionBody struct {
 	DecidedAt    *time.Time             `json:"decided_at,omitempty"`
 }
 
-func correctionOf(c roll.OpenCorrection) rollCorrectionBody {
+func correctionOf(c roll.CorrectionView) rollCorrectionBody {
 	body := rollCorrectionBody{
 		ID: c.ID, Number: c.Number, Status: c.Status, Reason: c.Reason,
 		DigestBefore: c.DigestBefore, DigestAfter: c.DigestAfter, Files: c.Files, Answer: c.Answer,

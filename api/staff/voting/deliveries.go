@@ -156,7 +156,7 @@ type contactsBody struct {
 }
 
 func (h *handlers) showContacts(ctx context.Context, in *VoterPath) (*api.Body[contactsBody], error) {
-	reached, err := h.Voting.Doors.ReachedOf(ctx, in.ID, []string{in.VoterID})
+	reached, err := h.Voting.Doors.ReadDoorRecords(ctx, in.ID, []string{in.VoterID})
 	if err != nil {
 		return nil, err
 	}

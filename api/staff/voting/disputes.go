@@ -45,7 +45,7 @@ func (h *handlers) listDisputes(ctx context.Context, in *MotionPath) (*api.Body[
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(api.AllOf(rows, func(d ballot.Disagreement) disputeBody {
+	return api.Answer(api.AllOf(rows, func(d ballot.DisputeView) disputeBody {
 		body := disputeBody{
 			ID: d.ID, VoterID: d.VoterID, Reason: d.Reason, Status: d.Status,
 			SettledBy: d.SettledBy, OpenedAt: d.OpenedAt, EndedAt: d.EndedAt,

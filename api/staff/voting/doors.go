@@ -34,7 +34,7 @@ func (h *handlers) registerDoors(a *api.API) {
 	api.Handle(a, staff.GetRoute("/grid-members", tag, "list the grid workers of one's area, with their buildings",
 		model.AssignGrid), h.listGrid)
 	assign := api.On(staff.NewRoute(http.MethodPut, "/grid-members/{id}/buildings", tag,
-		"assign buildings to a grid worker", model.AssignGrid), api.ByID(h.Voting.Doors.InGrid))
+		"assign buildings to a grid worker", model.AssignGrid), api.ByID(h.Voting.Doors.FindGridMember))
 	api.HandleOn(a, assign, h.assignGrid)
 }
 

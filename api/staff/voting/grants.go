@@ -46,7 +46,7 @@ type grantBody struct {
 	Reason     string            `json:"reason,omitempty"`
 }
 
-func grantOf(g authority.PaperGranted) grantBody {
+func grantOf(g authority.PaperGrantView) grantBody {
 	body := grantBody{
 		ID: g.ID, Status: g.Status, Principal: g.Principal, Agent: g.Agent,
 		MotionID: g.MotionID,
@@ -79,7 +79,7 @@ func (h *handlers) enterGrant(ctx context.Context, in *struct {
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(grantOf(authority.PaperGranted{GrantDetails: g, Principal: b.Principal, Agent: b.Agent,
+	return api.Answer(grantOf(authority.PaperGrantView{GrantDetails: g, Principal: b.Principal, Agent: b.Agent,
 		Pictures: b.Files})), nil
 }
 
@@ -105,7 +105,7 @@ func (h *handlers) rejectGrant(ctx context.Context, in *staff.ReasonBody) (*api.
 	return decidedGrant(h.Voting.Authority.DecideGrant(ctx, api.Caller(ctx), in.ID, false, in.Body.Reason))
 }
 
-func decidedGrant(g authority.PaperGranted, err error) (*api.Body[grantBody], error) {
+func decidedGrant(g authority.PaperGrantView, err error) (*api.Body[grantBody], error) {
 	if err != nil {
 		return nil, err
 	}

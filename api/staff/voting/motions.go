@@ -278,7 +278,7 @@ func (h *handlers) showMotion(ctx context.Context, m *model.Motion, _ *MotionPat
 // readUncounted returns the totals of the paper ballots and unverified residents' answers that do not count yet in a
 // willingness poll (意愿征询) whose voting has ended and whose result is not sealed. It returns nil for any other motion.
 func (h *handlers) readUncounted(ctx context.Context, m *model.Motion) (*uncountedBody, error) {
-	if m.OwnersVote() || m.Stage != model.StagePublished || h.Voting.Now().Before(m.ClosesAt) {
+	if m.IsOwnersVote() || m.Stage != model.StagePublished || h.Voting.Now().Before(m.ClosesAt) {
 		return nil, nil
 	}
 	uncounted, err := voting.CountUncounted(h.Voting.DB.Read(ctx), m)
@@ -366,7 +366,7 @@ type sealPreflightBody struct {
 func (h *handlers) sealPreflight(ctx context.Context, m *model.Motion,
 	_ *MotionPath) (*api.Body[sealPreflightBody], error) {
 	if status := m.StatusAt(h.Voting.Now()); status != model.StatusOpen && status != model.StatusCounting {
-		return nil, motion.WhyNotOpen(m)
+		return nil, motion.NotOpenError(m)
 	}
 	found, err := h.Reporting.ListSealWarnings(ctx, m)
 	if err != nil {
@@ -391,7 +391,7 @@ func (h *handlers) publishMotion(ctx context.Context, in *struct {
 	MotionPath
 	CountingQuery
 }) (*api.Body[publishedBody], error) {
-	p, err := h.Voting.PublishCounting(ctx, api.Caller(ctx), in.ID, in.InWorkingDays)
+	p, err := h.Voting.PublishWithCountingDays(ctx, api.Caller(ctx), in.ID, in.InWorkingDays)
 	if err != nil {
 		return nil, err
 	}
@@ -513,7 +513,7 @@ func (h *handlers) setSilence(ctx context.Context, in *struct {
 		Files     []string      `json:"file_ids" minItems:"1" maxItems:"10"`
 	}
 }) (*api.Body[MotionBody], error) {
-	m, err := h.Voting.SetSilence(ctx, api.Caller(ctx), in.ID, model.Silence{
+	m, err := h.Voting.SetSilenceRule(ctx, api.Caller(ctx), in.ID, model.Silence{
 		Rule: in.Body.Rule, Clause: in.Body.Clause, Quote: in.Body.Quote, AdoptedOn: in.Body.AdoptedOn,
 	}, in.Body.Files)
 	if err != nil {
@@ -530,6 +530,6 @@ func (h *handlers) onVoter(r api.Route) api.RouteOn[*model.Motion] {
 		if err != nil {
 			return nil, err
 		}
-		return m, h.Voting.Doors.HasDoor(ctx, caller, m, param("voter_id"))
+		return m, h.Voting.Doors.RequireVoterAccess(ctx, caller, m, param("voter_id"))
 	})
 }

@@ -54,11 +54,11 @@ func (h *handlers) registerPapers(a *api.API) {
 func (h *handlers) settleConflict(ctx context.Context, in *struct {
 	VoterPath
 	Body struct {
-		Stands    ballot.Which `json:"stands" enum:"@channel"`
-		Witnesses []string     `json:"witnesses" minItems:"2" maxItems:"4" doc:"names of who was present"`
+		Stands    ballot.ConflictChoice `json:"stands" enum:"@channel"`
+		Witnesses []string              `json:"witnesses" minItems:"2" maxItems:"4" doc:"names of who was present"`
 	}
 }) (*api.Body[standingBody], error) {
-	return answerWithStanding(in.VoterID)(h.Voting.Ballots.SettleInPerson(ctx, api.Caller(ctx), in.ID, in.VoterID,
+	return answerWithStanding(in.VoterID)(h.Voting.Ballots.ResolveConflictInPerson(ctx, api.Caller(ctx), in.ID, in.VoterID,
 		in.Body.Stands, in.Body.Witnesses))
 }
 
@@ -90,7 +90,7 @@ func (h *handlers) papersToCheck(ctx context.Context, in *struct {
 	api.Page
 	Unchecked bool `query:"unchecked" doc:"leave out those that lack only their line of the receipt log"`
 }) (*api.Body[api.List[votebody.WaitingPaper]], error) {
-	list := h.Voting.Ballots.ToCheck
+	list := h.Voting.Ballots.ListPendingPapers
 	if in.Unchecked {
 		list = h.Voting.Ballots.ListUnchecked
 	}
@@ -121,7 +121,7 @@ func (h *handlers) showScan(ctx context.Context, in *struct {
 	FileID string `path:"file_id"`
 	api.Sized
 }) (*api.File, error) {
-	about, err := h.Voting.Ballots.Scan(ctx, api.Caller(ctx), in.ID, in.VoterID, in.FileID)
+	about, err := h.Voting.Ballots.AuthorizeScan(ctx, api.Caller(ctx), in.ID, in.VoterID, in.FileID)
 	if err != nil {
 		return nil, err
 	}
@@ -189,13 +189,13 @@ func (h *handlers) strikeReceipt(ctx context.Context, in *struct {
 
 func (h *handlers) receivedPapers(ctx context.Context, m *model.Motion,
 	in *MotionPath) (*api.Body[api.List[receiptBody]], error) {
-	rows, err := h.Voting.Ballots.IntakeOf(ctx, in.ID)
+	rows, err := h.Voting.Ballots.ListLoggedReceipts(ctx, in.ID)
 	if err != nil {
 		return nil, err
 	}
 	log := api.AllOf(rows, receiptOf)
 	for i := range rows {
-		if log.Items[i].Room, err = h.Voting.Ballots.RoomOn(ctx, m, &rows[i].PaperReceipt); err != nil {
+		if log.Items[i].Room, err = h.Voting.Ballots.CountFreeSheets(ctx, m, &rows[i].PaperReceipt); err != nil {
 			return nil, err
 		}
 	}

@@ -67,7 +67,7 @@ func (h *handlers) recordReading(ctx context.Context, in *struct {
 	VoterPath
 	Body votebody.Reading
 }) (*api.Nothing, error) {
-	reading, err := in.Body.Of(in.ID, in.VoterID)
+	reading, err := in.Body.ToBallotReading(in.ID, in.VoterID)
 	if err != nil {
 		return nil, err
 	}

@@ -44,25 +44,25 @@ func (h *handlers) writeAnnouncement(ctx context.Context, in *struct {
 	MotionPath
 	Part document.ResultPart `query:"part" enum:"wall,annex" doc:"the page for the wall, or its annex; both when left out"`
 }) (*api.File, error) {
-	return api.Save("application/pdf", "result-"+in.ID+".pdf", func(w io.Writer) error {
-		return h.Voting.AnnouncePart(ctx, api.Caller(ctx), in.ID, in.Part, w)
+	return api.NewDownload("application/pdf", "result-"+in.ID+".pdf", func(w io.Writer) error {
+		return h.Voting.WriteResultAnnouncementPart(ctx, api.Caller(ctx), in.ID, in.Part, w)
 	})
 }
 
 func (h *handlers) writeDoorList(ctx context.Context, m *model.Motion, _ *MotionPath) (*api.File, error) {
-	return api.Save("application/pdf", "participation-"+m.ID+".pdf", func(w io.Writer) error {
+	return api.NewDownload("application/pdf", "participation-"+m.ID+".pdf", func(w io.Writer) error {
 		return h.Voting.WriteDoorList(ctx, api.Caller(ctx), m, w)
 	})
 }
 
 func (h *handlers) writeWorkbook(ctx context.Context, in *MotionPath) (*api.File, error) {
-	return api.Save(staff.WorkbookType, "result-"+in.ID+".xlsx", func(w io.Writer) error {
-		return h.Voting.Workbook(ctx, api.Caller(ctx), in.ID, w)
+	return api.NewDownload(staff.WorkbookType, "result-"+in.ID+".xlsx", func(w io.Writer) error {
+		return h.Voting.WriteResultWorkbook(ctx, api.Caller(ctx), in.ID, w)
 	})
 }
 
 func (h *handlers) writeEvidence(ctx context.Context, in *MotionPath) (*api.File, error) {
-	return api.Save("application/zip", "evidence-"+in.ID+".zip", func(w io.Writer) error {
-		return h.Voting.Bundle(ctx, api.Caller(ctx), in.ID, "", w)
+	return api.NewDownload("application/zip", "evidence-"+in.ID+".zip", func(w io.Writer) error {
+		return h.Voting.WriteEvidenceBundle(ctx, api.Caller(ctx), in.ID, "", w)
 	})
 }

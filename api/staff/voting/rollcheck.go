@@ -66,7 +66,7 @@ func (h *handlers) listReports(ctx context.Context, in *MotionPath) (*api.Body[a
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(api.AllOf(rows, func(r roll.Reported) reportedBody {
+	return api.Answer(api.AllOf(rows, func(r roll.ReportView) reportedBody {
 		return reportedBody{
 			ID: r.ID, PropertyID: r.PropertyID, Label: r.Label, Words: r.Words, Files: r.Files,
 			Status: r.Status, Answer: r.Answer, At: r.At, AnsweredAt: r.AnsweredAt,

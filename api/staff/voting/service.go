@@ -177,7 +177,7 @@ func (h *handlers) announceUnserved(ctx context.Context, m *model.Motion, in *st
 }
 
 func (h *handlers) writeServiceRecord(ctx context.Context, in *MotionPath) (*api.File, error) {
-	return api.Save("application/octet-stream", "service-"+in.ID+".json", func(w io.Writer) error {
+	return api.NewDownload("application/octet-stream", "service-"+in.ID+".json", func(w io.Writer) error {
 		return h.Voting.WriteServiceRecord(ctx, api.Caller(ctx), in.ID, w)
 	})
 }

@@ -43,12 +43,12 @@ func (h *handlers) printLetters(ctx context.Context, m *model.Motion, in *struct
 	if err != nil {
 		return nil, err
 	}
-	return api.SaveStream("application/pdf", "letters.pdf",
-		func(w io.Writer) error { return document.BallotPapers(w, papers) }), nil
+	return api.NewStreamedDownload("application/pdf", "letters.pdf",
+		func(w io.Writer) error { return document.WriteBallotPapers(w, papers) }), nil
 }
 
 func (h *handlers) writeServiceList(ctx context.Context, m *model.Motion, in *MotionPath) (*api.File, error) {
-	return api.Save("application/pdf", "service-"+in.ID+".pdf", func(w io.Writer) error {
+	return api.NewDownload("application/pdf", "service-"+in.ID+".pdf", func(w io.Writer) error {
 		return h.Voting.WriteServiceList(ctx, api.Caller(ctx), m, w)
 	})
 }

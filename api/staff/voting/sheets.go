@@ -68,13 +68,13 @@ func (h *handlers) printSheets(ctx context.Context, in *struct {
 	if err != nil {
 		return nil, err
 	}
-	return api.SaveStream("application/pdf", "papers.pdf",
-		func(w io.Writer) error { return document.BallotPapers(w, papers) }), nil
+	return api.NewStreamedDownload("application/pdf", "papers.pdf",
+		func(w io.Writer) error { return document.WriteBallotPapers(w, papers) }), nil
 }
 
 func (h *handlers) voteNotice(ctx context.Context, m *model.Motion, in *MotionPath) (*api.File, error) {
-	return api.Save("application/pdf", "notice-"+in.ID+".pdf", func(w io.Writer) error {
-		return h.Voting.NoticeOf(ctx, m, w)
+	return api.NewDownload("application/pdf", "notice-"+in.ID+".pdf", func(w io.Writer) error {
+		return h.Voting.WriteVoteNotice(ctx, m, w)
 	})
 }
 
@@ -88,7 +88,7 @@ func (h *handlers) writeSpecimen(ctx context.Context, m *model.Motion, in *struc
 			return nil, err
 		}
 	}
-	return api.Save("application/pdf", "specimen-"+in.ID+".pdf", func(w io.Writer) error {
+	return api.NewDownload("application/pdf", "specimen-"+in.ID+".pdf", func(w io.Writer) error {
 		if in.Notice {
 			return h.Voting.PreviewNotice(ctx, m, w)
 		}
@@ -96,13 +96,13 @@ func (h *handlers) writeSpecimen(ctx context.Context, m *model.Motion, in *struc
 		if err != nil {
 			return err
 		}
-		return document.BallotPapers(w, papers)
+		return document.WriteBallotPapers(w, papers)
 	})
 }
 
 func (h *handlers) writeAuthorisation(ctx context.Context, m *model.Motion, in *MotionPath) (*api.File, error) {
-	return api.Save("application/pdf", "authorisation-"+in.ID+".pdf", func(w io.Writer) error {
-		return h.Voting.AuthorisationOf(ctx, m, w)
+	return api.NewDownload("application/pdf", "authorisation-"+in.ID+".pdf", func(w io.Writer) error {
+		return h.Voting.WriteProxyForm(ctx, m, w)
 	})
 }
 
@@ -246,13 +246,13 @@ func (h *handlers) enterSheet(ctx context.Context, found foundSheet, in *struct 
 			InvalidReason: e.InvalidReason, SignedOn: in.Body.SignedOn,
 			ReceivedAt: in.Body.ReceivedAt,
 			ReceiptID:  cmp.Or(e.ReceiptID, in.Body.ReceiptID), Reason: in.Body.Reason,
-			Relation: in.Body.Relation, Form: e.Filled(),
+			Relation: in.Body.Relation, Form: e.ToForm(),
 		}
 		if in.Body.Proxy != nil {
 			p.Proxy = in.Body.Proxy.toProxy()
 		}
 		if err := addMarks(&p, e.Marked); err != nil {
-			return nil, motion.Relocate(err, "body.", fmt.Sprintf("body.entries[%d].", i))
+			return nil, motion.RelocateFieldErrors(err, "body.", fmt.Sprintf("body.entries[%d].", i))
 		}
 		entries = append(entries, p)
 		body.Entries = append(body.Entries, enteredLineBody{MotionID: e.MotionID, VoterID: voter})

@@ -68,7 +68,7 @@ func officeOf(area string) string {
 
 func same(t *testing.T, area string, got, want *reporting.Sums) {
 	t.Helper()
-	for _, stage := range []struct{ got, want reporting.Stage }{{got.Open, want.Open}, {got.Sealed, want.Sealed}} {
+	for _, stage := range []struct{ got, want reporting.StageTotals }{{got.Open, want.Open}, {got.Sealed, want.Sealed}} {
 		agree := (stage.got.Agree == nil) == (stage.want.Agree == nil) &&
 			(stage.got.Agree == nil || *stage.got.Agree == *stage.want.Agree)
 		stage.got.Agree, stage.want.Agree = nil, nil

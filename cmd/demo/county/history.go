@@ -97,7 +97,7 @@ func (h *History) motionsOn(r *rows, day quantity.Date, out *reporting.Sums) {
 
 // votersOn adds a motion's counts at the end of the day to stage: the voters who had taken part, and those who had
 // taken part or received a ballot. For a sealed motion it also adds those who agreed.
-func (r *rows) votersOn(day quantity.Date, motionID string, stage *reporting.Stage) {
+func (r *rows) votersOn(day quantity.Date, motionID string, stage *reporting.StageTotals) {
 	reached, took := map[string]bool{}, map[string]bool{}
 	for _, d := range r.deliveries {
 		reached[d.VoterID] = true

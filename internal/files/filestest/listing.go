@@ -12,7 +12,7 @@ import (
 // listPage is the number of objects in one page of a listing. It is small, so that a client has to fetch several pages.
 const listPage = 50
 
-func (s *Shelf) listObjects(w http.ResponseWriter, query url.Values) {
+func (s *FakeBucket) listObjects(w http.ResponseWriter, query url.Values) {
 	type object struct {
 		Key  string
 		Size int

@@ -11,8 +11,8 @@ import (
 	"time"
 )
 
-// Shelf is a fake in-memory S3 server. It implements only the requests that the file storage uses.
-type Shelf struct {
+// FakeBucket is a fake in-memory S3 server. It implements only the requests that the file storage uses.
+type FakeBucket struct {
 	mu      sync.Mutex
 	Objects map[string][]byte
 	Down    bool // if true, every request is rejected
@@ -27,7 +27,7 @@ type Shelf struct {
 }
 
 // ServeHTTP serves the bucket "uploads" to requests that are signed with the keys "access" and "secret".
-func (s *Shelf) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+func (s *FakeBucket) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if !isSigned(r) {
@@ -84,7 +84,7 @@ func writeRefusal(w http.ResponseWriter, status int, code string) {
 }
 
 // Names returns the keys of all stored objects, in no particular order.
-func (s *Shelf) Names() (out []string) {
+func (s *FakeBucket) Names() (out []string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for name := range s.Objects {

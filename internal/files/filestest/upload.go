@@ -10,7 +10,7 @@ import (
 )
 
 // putObject stores an object or a part of one. Like OSS it refuses aws-chunked bodies.
-func (s *Shelf) putObject(w http.ResponseWriter, r *http.Request, key string) {
+func (s *FakeBucket) putObject(w http.ResponseWriter, r *http.Request, key string) {
 	content, err := io.ReadAll(r.Body)
 	sum := md5.Sum(content) //nolint:gosec // the protocol's checksum
 	w.Header().Set("ETag", `"x"`)
@@ -30,7 +30,7 @@ func (s *Shelf) putObject(w http.ResponseWriter, r *http.Request, key string) {
 }
 
 // postMultipart begins or completes a multipart upload. There is one at a time.
-func (s *Shelf) postMultipart(w http.ResponseWriter, r *http.Request, key string) {
+func (s *FakeBucket) postMultipart(w http.ResponseWriter, r *http.Request, key string) {
 	if r.URL.Query().Has("uploads") {
 		s.parts = map[string][]byte{}
 		_, _ = io.WriteString(w, "<InitiateMultipartUploadResult><UploadId>1</UploadId></InitiateMultipartUploadResult>")

@@ -34,7 +34,7 @@ func TestAnEmptiedDatabaseHasItsSchemaAndNoRestoreMark(t *testing.T) {
 	if mark, err := store.ReadRestoreMark(t.Context(), db); err != nil || !mark.IsZero() {
 		t.Errorf("the mark is %v: %v", mark, err)
 	}
-	if current, err := store.Current(t.Context(), db); err != nil || !current {
+	if current, err := store.IsSchemaServable(t.Context(), db); err != nil || !current {
 		t.Errorf("the schema is not current: %v", err)
 	}
 }

@@ -18,7 +18,7 @@ func CountDecrypted(must func(error), db *store.DB, keys *vault.Vault, field vau
 	must(db.Read(context.Background()).Raw(query, args...).Scan(&stored).Error)
 	wanted := regexp.MustCompile(pattern)
 	for _, text := range stored {
-		plain, err := keys.Reveal(field, text)
+		plain, err := keys.Decrypt(field, text)
 		must(err)
 		if wanted.MatchString(plain) {
 			n++

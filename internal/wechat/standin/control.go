@@ -28,7 +28,7 @@ func (p *Platform) controlHandler() http.Handler {
 	mux.Handle("POST /_standin/codes", handleOrder(p.makeLoginCode))
 	mux.Handle("POST /_standin/phone-codes", handleOrder(p.makePhoneCode))
 	mux.Handle("POST /_standin/faults", handleOrder(p.orderFault))
-	mux.HandleFunc("DELETE /_standin/faults", answerDone(p.Heal))
+	mux.HandleFunc("DELETE /_standin/faults", answerDone(p.ClearFaults))
 	mux.HandleFunc("POST /_standin/tokens/revoke", answerDone(p.RevokeTokens))
 	mux.HandleFunc("POST /_standin/reset", answerDone(p.Reset))
 	mux.Handle("POST /_standin/subscribe", handleOrder(p.orderSubscribe))

@@ -60,8 +60,8 @@ func (p *Platform) Fail(f Fault) error {
 	return nil
 }
 
-// Heal removes all queued faults.
-func (p *Platform) Heal() {
+// ClearFaults removes all queued faults.
+func (p *Platform) ClearFaults() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.faults = map[string][]Fault{}

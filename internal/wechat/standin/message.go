@@ -51,7 +51,7 @@ func (p *Platform) answerSend(_ *http.Request, body []byte) (any, *refusal) {
 	if no == nil {
 		no = checkKeywords(m.Template, m.Data)
 	}
-	if no == nil && ofText(fmt.Sprint(m.Data)) == unlawful {
+	if no == nil && moderateText(fmt.Sprint(m.Data)) == unlawful {
 		no = newRefusal(45168)
 	}
 	u := p.findUser(m.To)

@@ -33,7 +33,7 @@ const (
 func (p *Platform) PushTo(ctx context.Context, address string) error {
 	echo, q := randomHex(8), p.signPush("", randomHex(5))
 	q.Set("echostr", echo)
-	said, err := p.askProduct(ctx, http.MethodGet, address+"?"+q.Encode(), nil)
+	said, err := p.requestServer(ctx, http.MethodGet, address+"?"+q.Encode(), nil)
 	if err != nil {
 		return err
 	}
@@ -46,8 +46,8 @@ func (p *Platform) PushTo(ctx context.Context, address string) error {
 	return nil
 }
 
-// PushOnceThere calls PushTo in the background, and retries every second until the server answers.
-func (p *Platform) PushOnceThere(address string) {
+// PushToWhenReady calls PushTo in the background, and retries every second until the server answers.
+func (p *Platform) PushToWhenReady(address string) {
 	p.runLater(0, func(ctx context.Context) {
 		turn := time.NewTicker(time.Second)
 		defer turn.Stop()
@@ -79,8 +79,8 @@ func signParts(parts ...string) string {
 	return hex.EncodeToString(sum[:])
 }
 
-// Sealed encrypts and signs an event as WeChat would push it, and returns the request's query and body.
-func (p *Platform) Sealed(event any) (url.Values, []byte, error) {
+// EncryptEvent encrypts and signs an event as WeChat would push it, and returns the request's query and body.
+func (p *Platform) EncryptEvent(event any) (url.Values, []byte, error) {
 	message, err := json.Marshal(event)
 	if err != nil {
 		return nil, nil, fmt.Errorf("write an event: %w", err)
@@ -129,11 +129,11 @@ func (p *Platform) deliverEvent(ctx context.Context, event any) (err error) {
 		return errors.New("nobody listens: POST /_standin/push names the office's address")
 	}
 	for range pushTries {
-		q, body, sealing := p.Sealed(event)
+		q, body, sealing := p.EncryptEvent(event)
 		if sealing != nil {
 			return sealing
 		}
-		said, failed := p.askProduct(ctx, http.MethodPost, address+"?"+q.Encode(), body)
+		said, failed := p.requestServer(ctx, http.MethodPost, address+"?"+q.Encode(), body)
 		if err = failed; err == nil && (said == "success" || said == "") {
 			return nil
 		}
@@ -144,7 +144,7 @@ func (p *Platform) deliverEvent(ctx context.Context, event any) (err error) {
 	return err
 }
 
-func (p *Platform) askProduct(ctx context.Context, method, address string, body []byte) (string, error) {
+func (p *Platform) requestServer(ctx context.Context, method, address string, body []byte) (string, error) {
 	ctx, cancel := context.WithTimeout(ctx, pushPatience)
 	defer cancel()
 	//nolint:gosec // where the driver said that the office is
@@ -197,7 +197,7 @@ func (p *Platform) orderMedia(m MediaMode) (any, error) {
 	if m.DelayMS < 0 || m.DelayMS > longDelay {
 		return nil, errors.New("delay_ms must be between 0 and 60000")
 	}
-	p.Media(m)
+	p.SetMediaMode(m)
 	return map[string]bool{"ok": true}, nil
 }
 
@@ -208,6 +208,6 @@ func (p *Platform) listTraces(w http.ResponseWriter, _ *http.Request) {
 // orderVerdict is the control API handler that pushes a moderation verdict on a picture at once.
 func (p *Platform) orderVerdict(w http.ResponseWriter, r *http.Request) {
 	handleOrder(func(j judgement) (any, error) {
-		return map[string]bool{"ok": true}, p.Verdict(r.Context(), r.PathValue("trace"), j.Suggest, j.Label)
+		return map[string]bool{"ok": true}, p.PushVerdict(r.Context(), r.PathValue("trace"), j.Suggest, j.Label)
 	}).ServeHTTP(w, r)
 }

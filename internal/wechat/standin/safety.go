@@ -28,9 +28,9 @@ var (
 	unlawful = judgement{"risky", 20002}
 )
 
-// ofText returns the moderation result for a text, chosen by the marker 【risky】 or 【review】 in it. Like the real
+// moderateText returns the moderation result for a text, chosen by the marker 【risky】 or 【review】 in it. Like the real
 // WeChat, it does not recognise text that was sent with its characters escaped.
-func ofText(text string) judgement {
+func moderateText(text string) judgement {
 	switch {
 	case strings.Contains(text, "【risky】"):
 		return unlawful
@@ -58,13 +58,13 @@ func (p *Platform) checkText(_ *http.Request, body []byte) (any, *refusal) {
 	if decodeJSON(body, &ask) != nil {
 		return nil, newRefusal(47001)
 	}
-	if no := p.checkAsk(ask.OpenID, ask.Version, ask.Scene); no != nil {
+	if no := p.checkModerationRequest(ask.OpenID, ask.Version, ask.Scene); no != nil {
 		return nil, no
 	}
 	if n := utf8.RuneCountInString(ask.Content); n == 0 || n > longestText {
 		return nil, refuseFor(40129, " content")
 	}
-	j := ofText(ask.Content)
+	j := moderateText(ask.Content)
 	return struct {
 		refusal
 		Detail []detail  `json:"detail"`
@@ -73,8 +73,8 @@ func (p *Platform) checkText(_ *http.Request, body []byte) (any, *refusal) {
 	}{refusal{0, "ok"}, newDetails(j), randomHex(16), j}, nil
 }
 
-// checkAsk validates the user, version and scene of a moderation request. The caller must hold the lock.
-func (p *Platform) checkAsk(openID string, version, scene int) *refusal {
+// checkModerationRequest validates the user, version and scene of a moderation request. The caller must hold the lock.
+func (p *Platform) checkModerationRequest(openID string, version, scene int) *refusal {
 	switch u := p.users[openID]; {
 	case version != 2, scene < 1, scene > 4:
 		return newRefusal(40129)
@@ -97,8 +97,8 @@ type MediaMode struct {
 	Label   int    `json:"label"`
 }
 
-// Media sets how moderation verdicts on pictures are pushed from then on.
-func (p *Platform) Media(m MediaMode) {
+// SetMediaMode sets how moderation verdicts on pictures are pushed from then on.
+func (p *Platform) SetMediaMode(m MediaMode) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.media = m
@@ -115,7 +115,7 @@ func (p *Platform) checkPicture(r *http.Request, body []byte) (any, *refusal) {
 	if decodeJSON(body, &ask) != nil {
 		return nil, newRefusal(47001)
 	}
-	if no := p.checkAsk(ask.OpenID, ask.Version, ask.Scene); no != nil {
+	if no := p.checkModerationRequest(ask.OpenID, ask.Version, ask.Scene); no != nil {
 		return nil, no
 	}
 	address, err := url.Parse(ask.Media)
@@ -168,8 +168,8 @@ func (p *Platform) mediaEvent(trace, openID string, j judgement) map[string]any 
 	}
 }
 
-// Verdict immediately pushes a moderation verdict on the picture with the given trace id.
-func (p *Platform) Verdict(ctx context.Context, trace, suggest string, label int) error {
+// PushVerdict immediately pushes a moderation verdict on the picture with the given trace id.
+func (p *Platform) PushVerdict(ctx context.Context, trace, suggest string, label int) error {
 	p.mu.Lock()
 	openID, known := p.traces[trace]
 	p.mu.Unlock()

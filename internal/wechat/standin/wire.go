@@ -95,7 +95,7 @@ func (p *Platform) servePlatform(w http.ResponseWriter, r *http.Request) {
 		writeAnswer(w, newRefusal(47001))
 		return
 	}
-	answer, no := p.settle(r, body)
+	answer, no := p.dispatch(r, body)
 	if no != nil {
 		writeAnswer(w, no)
 		return
@@ -107,7 +107,7 @@ func (p *Platform) servePlatform(w http.ResponseWriter, r *http.Request) {
 	writeAnswer(w, answer)
 }
 
-func (p *Platform) settle(r *http.Request, body []byte) (any, *refusal) {
+func (p *Platform) dispatch(r *http.Request, body []byte) (any, *refusal) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	e, ok := endpoints[r.URL.Path]

@@ -52,8 +52,8 @@ type Result struct {
 	Items    Hundredths // manual adjustments
 }
 
-// reached returns the score rate in hundredths of a per cent, multiplied by Measured.
-func (r Result) reached() int64 {
+// scaledRate returns the score rate in hundredths of a per cent, multiplied by Measured.
+func (r Result) scaledRate() int64 {
 	return min(max(int64(r.Points)*100+int64(r.Items)*r.Measured, 0), int64(Full)*r.Measured)
 }
 
@@ -63,7 +63,7 @@ func (r Result) Percent() Hundredths {
 	if r.Measured == 0 {
 		return 0
 	}
-	return Hundredths(r.reached() / r.Measured)
+	return Hundredths(r.scaledRate() / r.Measured)
 }
 
 // Ranks returns the rank of each result, highest score rate first. Equal rates share a rank, and the following ranks
@@ -76,7 +76,7 @@ func Ranks(results []*Result) []int {
 		}
 		ranks[i] = 1
 		for _, other := range results {
-			if other != nil && other.reached()*r.Measured > r.reached()*other.Measured {
+			if other != nil && other.scaledRate()*r.Measured > r.scaledRate()*other.Measured {
 				ranks[i]++
 			}
 		}
@@ -87,10 +87,10 @@ func Ranks(results []*Result) []int {
 // ErrWeights is returned for weights that do not match the indicators, are out of range or do not sum to 100.
 var ErrWeights = errors.New("weights of every indicator, 0 to 100, that sum to 100")
 
-// Sound validates the indicator weights for assessing communities or departments: one for each indicator, each from 0
-// to 100, summing to 100. Otherwise it returns ErrWeights.
-func Sound(kind Kind, weights map[string]int64) error {
-	of, sum := Of(kind), int64(0)
+// ValidateWeights validates the indicator weights for assessing communities or departments: one for each indicator,
+// each from 0 to 100, summing to 100. Otherwise it returns ErrWeights.
+func ValidateWeights(kind Kind, weights map[string]int64) error {
+	of, sum := ListIndicators(kind), int64(0)
 	for _, i := range of {
 		w, there := weights[i.Code]
 		if !there || w < 0 || w > 100 {

@@ -91,14 +91,14 @@ func TestWhoReachedMoreOfWhatThereWasStandsFirst(t *testing.T) {
 func TestWeightsSumToAHundred(t *testing.T) {
 	for _, kind := range assess.Kinds {
 		sound := map[string]int64{}
-		for _, i := range assess.Of(kind) {
+		for _, i := range assess.ListIndicators(kind) {
 			if i.Label == "" || i.Num == "" || i.Den == "" {
 				t.Errorf("%s is not explained", i.Code)
 			}
 			sound[i.Code] = 0
 		}
 		sound[assess.CasesInTime], sound[assess.FaultsMended] = 60, 40
-		if err := assess.Sound(kind, sound); err != nil {
+		if err := assess.ValidateWeights(kind, sound); err != nil {
 			t.Errorf("%s: %v", kind, err)
 		}
 		for _, spoil := range []func(map[string]int64){
@@ -111,7 +111,7 @@ func TestWeightsSumToAHundred(t *testing.T) {
 			for k, v := range sound {
 				weights[k] = v
 			}
-			if spoil(weights); assess.Sound(kind, weights) == nil {
+			if spoil(weights); assess.ValidateWeights(kind, weights) == nil {
 				t.Errorf("%s: %v is sound", kind, weights)
 			}
 		}

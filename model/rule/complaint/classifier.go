@@ -49,7 +49,7 @@ var gramWeights = sync.OnceValue(func() map[gram]int {
 
 // scoreDanger returns the classifier's score for a part of the text. A higher score means that it reads more like a
 // report of a danger (险情).
-func (l *passage) scoreDanger(part place) int {
+func (l *passage) scoreDanger(part span) int {
 	if l.scores == nil {
 		l.scores = l.sumWeights()
 	}

@@ -18,8 +18,8 @@ const (
 	leadInLength = 14
 )
 
-func (m mention) context() place {
-	return place{max(0, m.state.start-contextReach), min(len(m.text), m.state.end+contextReach)}
+func (m mention) context() span {
+	return span{max(0, m.state.start-contextReach), min(len(m.text), m.state.end+contextReach)}
 }
 
 // readsLikeDanger reports whether the classifier finds a danger (险情) in the text around the keyword. It is false for a
@@ -31,7 +31,7 @@ func (m mention) readsLikeDanger() bool {
 // isBackground reports whether the mentioned danger is only quoted, past or hypothetical, in a long text that the
 // classifier does not find alarming.
 func (m mention) isBackground() bool {
-	clause := place{m.before.start, m.after.end}
+	clause := span{m.before.start, m.after.end}
 	if len(m.text) <= shortText || m.holds("@witnessed", clause) || m.holds("@pressing", m.context()) {
 		return false
 	}
@@ -59,8 +59,8 @@ func (m mention) isDistanced() bool {
 // isSettled reports whether a repair or an all-clear closely follows the mention, stated as a fact and not as a wish or
 // somebody's claim.
 func (m mention) isSettled() bool {
-	words := m.within(m.lists["@settled"], place{m.state.end, m.state.end + frameReach})
-	return slices.ContainsFunc(words, func(word place) bool {
-		return !m.holds("@unproven", place{max(m.state.end, m.clause[word.start].start), word.start})
+	words := m.within(m.lists["@settled"], span{m.state.end, m.state.end + frameReach})
+	return slices.ContainsFunc(words, func(word span) bool {
+		return !m.holds("@unproven", span{max(m.state.end, m.clause[word.start].start), word.start})
 	})
 }

@@ -81,7 +81,7 @@ func (r *reading) rankTerms() (terms []*term) {
 
 // findPresent returns the word positions of the first match of keyword rule t that describes a danger here and now, or
 // nil.
-func (r *reading) findPresent(t *term) []place {
+func (r *reading) findPresent(t *term) []span {
 	for _, state := range r.found[t.needs[len(t.needs)-1]] {
 		places := r.findThing(t, state)
 		if places == nil {
@@ -105,34 +105,34 @@ func (m mention) isPresent() bool {
 
 // findThing finds the object that the danger keyword at the span state describes, and returns the positions of both. If
 // the keyword's clause names no object, an earlier clause may: 燃气管老化了，已经裂开.
-func (r *reading) findThing(t *term, state place) []place {
+func (r *reading) findThing(t *term, state span) []span {
 	clause := r.clause[state.start]
 	if r.excludes(t, clause) {
 		return nil
 	}
 	if len(t.needs) == 1 {
-		return []place{state}
+		return []span{state}
 	}
-	near := place{state.start - subjectReach, min(clause.end, state.end+objectReach)}
+	near := span{state.start - subjectReach, min(clause.end, state.end+objectReach)}
 	// A verb of removal has an object of its own (楼板漏水，我打了热线) unless it refers back (被他打了).
-	ownObject := t.needs[1] == r.lists["@removed"] && !r.holds("@refers", place{clause.start, state.end})
+	ownObject := t.needs[1] == r.lists["@removed"] && !r.holds("@refers", span{clause.start, state.end})
 	if state.end-state.start == 1 || ownObject {
 		near.start = max(near.start, clause.start)
 	}
 	for _, thing := range r.within(t.needs[0], near) {
-		between := place{min(thing.end, state.end), max(thing.start, state.start)}
+		between := span{min(thing.end, state.end), max(thing.start, state.start)}
 		if !thing.overlaps(state) && !r.namesOtherThing(between) && !r.excludes(t, r.clause[thing.start]) &&
 			!r.isBelonging(thing) {
-			return []place{thing, state}
+			return []span{thing, state}
 		}
 	}
 	return nil
 }
 
 // namesOtherThing reports whether a part of the text names an object, other than as an agent (被树枝) or a location (墙上).
-func (r *reading) namesOtherThing(part place) bool {
-	return slices.ContainsFunc(r.within(r.lists["@thing"], part), func(p place) bool {
-		before := place{max(part.start, r.clause[p.start].start), p.start}
+func (r *reading) namesOtherThing(part span) bool {
+	return slices.ContainsFunc(r.within(r.lists["@thing"], part), func(p span) bool {
+		before := span{max(part.start, r.clause[p.start].start), p.start}
 		return p.end <= part.end && !r.holds("@by", before) && !strings.ContainsRune("上下里边外内处那", r.text[p.end])
 	})
 }
@@ -145,27 +145,27 @@ func (m mention) isStated() bool {
 		state.start = whole.start // 没有倾斜 denies 斜 too
 	}
 	clause := m.clause[state.start]
-	before := place{max(clause.start, state.start-negationReach), state.start}
-	after := place{state.end, min(clause.end, state.end+2)}
+	before := span{max(clause.start, state.start-negationReach), state.start}
+	after := span{state.end, min(clause.end, state.end+2)}
 	if m.isDenied(before) || m.follows("@if", "@already", before) || m.holds("@named", after) ||
-		m.holds("@appliance", place{state.end - 1, state.end}) {
+		m.holds("@appliance", span{state.end - 1, state.end}) {
 		return false
 	}
 	if m.kind == "falling" || m.kind == "lift" && m.holds("@plunges", m.state) {
 		return true
 	}
-	past := m.follows("@past", "@now", place{max(clause.start, state.start-subjectReach), state.start}) &&
-		!m.holds("@still", place{clause.start, len(m.text)})
+	past := m.follows("@past", "@now", span{max(clause.start, state.start-subjectReach), state.start}) &&
+		!m.holds("@still", span{clause.start, len(m.text)})
 	risk := m.holds("@risk", after) || m.textAt(m.state) == "火灾" && m.holds("@topic", m.after) &&
 		!m.holds("@happens", before) && !m.holds("@fact", before)
 	return !risk && !past
 }
 
 // isDenied reports whether the last negation word in the given span negates the word that follows the span.
-func (r *reading) isDenied(before place) bool {
+func (r *reading) isDenied(before span) bool {
 	for _, no := range slices.Backward(r.within(r.lists["@not"], before)) {
 		if no.end <= before.end {
-			return no.end == before.end || denied.MatchString(r.textAt(place{no.end, before.end}))
+			return no.end == before.end || denied.MatchString(r.textAt(span{no.end, before.end}))
 		}
 	}
 	return false
@@ -173,12 +173,12 @@ func (r *reading) isDenied(before place) bool {
 
 // isOver reports whether the text after the danger keyword at the given span says that the danger was fixed, and does
 // not say that it came back.
-func (r *reading) isOver(state place) bool {
-	mended := r.within(r.lists["@mended"], place{state.end, state.end + subjectReach})
-	return slices.ContainsFunc(mended, func(p place) bool {
-		before := place{max(state.end, r.clause[p.start].start), p.start}
-		return !r.holds("@doubt", before) && !r.holds("@doubt", place{p.end, min(p.end+2, r.clause[p.start].end)}) &&
-			!r.namesOtherThing(before) && !r.holds("@back", place{p.end, p.end + subjectReach})
+func (r *reading) isOver(state span) bool {
+	mended := r.within(r.lists["@mended"], span{state.end, state.end + subjectReach})
+	return slices.ContainsFunc(mended, func(p span) bool {
+		before := span{max(state.end, r.clause[p.start].start), p.start}
+		return !r.holds("@doubt", before) && !r.holds("@doubt", span{p.end, min(p.end+2, r.clause[p.start].end)}) &&
+			!r.namesOtherThing(before) && !r.holds("@back", span{p.end, p.end + subjectReach})
 	})
 }
 

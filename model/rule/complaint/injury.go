@@ -43,25 +43,25 @@ func (l *passage) findInjury() (danger, bool) {
 }
 
 // isWordOf reports whether the word at the given position belongs to the named keyword group.
-func (r *reading) isWordOf(group string, word place) bool {
+func (r *reading) isWordOf(group string, word span) bool {
 	return slices.Contains(r.within(r.lists[group], word), word)
 }
 
 func (m mention) is(group string) bool { return m.isWordOf(group, m.state) }
 
-func (m mention) surroundings() place {
-	return place{max(0, m.state.start-frameReach), m.state.end + frameReach}
+func (m mention) surroundings() span {
+	return span{max(0, m.state.start-frameReach), m.state.end + frameReach}
 }
 
 // isUnreal reports whether the mentioned injury is negated, feared, narrowly avoided, habitual or a figure of speech.
 func (m mention) isUnreal() bool {
 	no, found := m.findLast("@not", m.before)
-	if found && deniedHarm.MatchString(m.textAt(place{no.end, m.state.start})) {
+	if found && deniedHarm.MatchString(m.textAt(span{no.end, m.state.start})) {
 		return true
 	}
-	near := place{max(m.before.start, m.state.start-negationReach), m.state.start}
+	near := span{max(m.before.start, m.state.start-negationReach), m.state.start}
 	switch {
-	case m.follows("@unreal", "@fresh", near), m.holds("@figure", place{near.start, m.after.end}),
+	case m.follows("@unreal", "@fresh", near), m.holds("@figure", span{near.start, m.after.end}),
 		notAnEvent.MatchString(m.textAt(m.after)),
 		m.holds("@averted", m.previousClause()) && strings.Contains(m.textAt(m.before), "就"):
 		return true
@@ -81,7 +81,7 @@ func (m mention) isConditional() bool {
 }
 
 func (m mention) isCompleted() bool {
-	return strings.ContainsAny(m.textAt(place{m.state.start, m.after.end}), "了啦咯喽")
+	return strings.ContainsAny(m.textAt(span{m.state.start, m.after.end}), "了啦咯喽")
 }
 
 // isToldAsEvent reports whether the injury is told as an actual event (老人摔倒了), rather than as a general risk, such as
@@ -95,10 +95,10 @@ func (m mention) isToldAsEvent() bool {
 	case m.isCompleted(), len(m.text) <= shortText:
 		return true
 	case m.is("@slight"):
-		return strings.ContainsAny(m.textAt(place{m.state.start, m.state.end + 1}), "在到") || m.holds("@agent", m.before) ||
+		return strings.ContainsAny(m.textAt(span{m.state.start, m.state.end + 1}), "在到") || m.holds("@agent", m.before) ||
 			m.holds("@immobile", m.surroundings())
 	}
-	near := place{m.previousClause().start, m.after.end}
+	near := span{m.previousClause().start, m.after.end}
 	return !m.is("@hurt") || m.holds("@person", near) || m.holds("@body", near)
 }
 
@@ -108,11 +108,11 @@ func (m mention) isOldHarm() bool {
 	if m.isDatedEarlier() {
 		return true
 	}
-	rest := place{m.state.start, m.surroundings().end}
+	rest := span{m.state.start, m.surroundings().end}
 	if m.holds("@pressing", rest) {
 		return false
 	}
-	around := place{m.lead().start, rest.end}
+	around := span{m.lead().start, rest.end}
 	hasSequel := m.holds("@aftermath", around) || m.holds("@claim", around) && !m.isCompleted()
 	return m.holds("@unhurt", rest) || hasSequel && !m.holds("@fresh", m.lead())
 }
@@ -121,42 +121,42 @@ func (m mention) isOldHarm() bool {
 // injury also applies to the next, even in a new sentence.
 func (m mention) isDatedEarlier() bool {
 	part := m.lead()
-	if earlier, found := m.findLast("@harm", place{m.state.start - subjectReach, part.start}); found {
+	if earlier, found := m.findLast("@harm", span{m.state.start - subjectReach, part.start}); found {
 		part.start = m.newMention(m.kind, earlier).lead().start
 	}
 	when, found := m.findLast("@past", part)
 	if !found {
 		when, found = m.findPastDate(part)
 	}
-	if !found || m.holds("@fresh", place{when.end, m.state.start}) {
+	if !found || m.holds("@fresh", span{when.end, m.state.start}) {
 		return false
 	}
-	if cause, found := m.findLast("@since", place{when.end, m.state.start}); found {
-		return m.holds("@harm", place{when.end, cause.start})
+	if cause, found := m.findLast("@since", span{when.end, m.state.start}); found {
+		return m.holds("@harm", span{when.end, cause.start})
 	}
 	isNear := when.end > m.previousClause().start || m.clause[when.start].end-when.end <= timeTail
 	isAttribute := m.text[when.end] == '的' && !strings.ContainsRune("一时某事", m.text[when.end+1])
-	datesOtherHarm := m.holds("@harm", place{when.end, min(m.before.start, m.clause[when.start].end+negationReach)})
+	datesOtherHarm := m.holds("@harm", span{when.end, min(m.before.start, m.clause[when.start].end+negationReach)})
 	return m.isWordOf("@news", when) || !isAttribute && (isNear || datesOtherHarm)
 }
 
 // findPastDate finds the last date in a part of the text, unless it is the day of writing or the day before.
-func (l *passage) findPastDate(part place) (place, bool) {
+func (l *passage) findPastDate(part span) (span, bool) {
 	text := l.textAt(part)
 	if !strings.ContainsAny(text, "年月") {
-		return place{}, false
+		return span{}, false
 	}
 	dates := writtenDate.FindAllStringSubmatch(text, -1)
 	if dates == nil {
-		return place{}, false
+		return span{}, false
 	}
 	date := dates[len(dates)-1]
 	fits := func(digits string, n int) bool { return strings.TrimPrefix(digits, "0") == strconv.Itoa(n) }
 	for _, day := range []time.Time{l.written, l.written.AddDate(0, 0, -1)} {
 		if (date[1] == "" || fits(date[1], day.Year())) && fits(date[2], int(day.Month())) && fits(date[3], day.Day()) {
-			return place{}, false
+			return span{}, false
 		}
 	}
 	start := part.start + len([]rune(text[:strings.LastIndex(text, date[0])]))
-	return place{start, start + len([]rune(date[0]))}, true
+	return span{start, start + len([]rune(date[0]))}, true
 }

@@ -27,44 +27,44 @@ var exactDay = regexp.MustCompile(`^\d+月\d+`)
 type mention struct {
 	*reading
 	kind  string // gas, fire, lift, electric, falling or injury
-	state place
+	state span
 	// before and after are the parts of the clause on either side of the danger keyword.
-	before, after place
+	before, after span
 }
 
-func (r *reading) newMention(kind string, state place) mention {
+func (r *reading) newMention(kind string, state span) mention {
 	clause := r.clause[state.start]
 	return mention{reading: r, kind: kind, state: state,
-		before: place{max(clause.start, state.start-frameReach), state.start},
-		after:  place{state.end, max(state.end, min(clause.end, state.end+negationReach))}}
+		before: span{max(clause.start, state.start-frameReach), state.start},
+		after:  span{state.end, max(state.end, min(clause.end, state.end+negationReach))}}
 }
 
 // findLast finds the last word of a group that lies wholly in a part of the text.
-func (r *reading) findLast(group string, part place) (place, bool) {
+func (r *reading) findLast(group string, part span) (span, bool) {
 	for _, p := range slices.Backward(r.within(r.lists[group], part)) {
 		if p.end <= part.end {
 			return p, true
 		}
 	}
-	return place{}, false
+	return span{}, false
 }
 
 // follows reports whether part contains a word of the keyword list named by group, and no word of the list named by
 // ending lies between that word and the danger keyword.
-func (m mention) follows(group, ending string, part place) bool {
+func (m mention) follows(group, ending string, part span) bool {
 	word, found := m.findLast(group, part)
-	return found && !m.holds(ending, place{word.end, m.state.start + 1})
+	return found && !m.holds(ending, span{word.end, m.state.start + 1})
 }
 
 // lead returns the span of the sentence before the danger keyword, limited to frameReach characters.
-func (m mention) lead() place {
-	return place{max(m.sentence[m.state.start].start, m.state.start-frameReach), m.state.start}
+func (m mention) lead() span {
+	return span{max(m.sentence[m.state.start].start, m.state.start-frameReach), m.state.start}
 }
 
 // previousClause returns the clause before the danger keyword's clause, or an empty span at the start of a sentence.
-func (m mention) previousClause() place {
+func (m mention) previousClause() span {
 	if m.before.start <= m.lead().start {
-		return place{m.before.start, m.before.start}
+		return span{m.before.start, m.before.start}
 	}
 	return m.clause[m.before.start-1]
 }
@@ -77,15 +77,15 @@ func (m mention) isRemote() bool {
 // wasPutRight reports whether the mentioned danger is dated in the past, and the text goes on to its repair or
 // aftermath.
 func (m mention) wasPutRight() bool {
-	rest := place{m.state.end, m.state.end + sequelReach}
+	rest := span{m.state.end, m.state.end + sequelReach}
 	if !m.follows("@formerly", "@onwards", m.lead()) || m.holds("@unresolved", rest) || m.holds("@removed", m.state) {
 		return false
 	}
 	if m.holds("@blaze", m.state) && m.holds("@aftermath", rest) {
 		return true
 	}
-	return slices.ContainsFunc(m.within(m.lists["@cleared"], rest), func(p place) bool {
-		before := place{m.clause[p.start].start, p.start}
+	return slices.ContainsFunc(m.within(m.lists["@cleared"], rest), func(p span) bool {
+		before := span{m.clause[p.start].start, p.start}
 		return !m.holds("@doubt", before) && !m.namesOtherThing(before)
 	})
 }
@@ -98,8 +98,8 @@ func (m mention) isFormerFire() bool {
 
 // continuesRemote reports whether the mention continues the account of a past or distant fire: 前年起火，火势很大.
 func (m mention) continuesRemote() bool {
-	return m.kind == "fire" && slices.ContainsFunc(m.within(m.lists["@blaze"], m.lead()), func(fire place) bool {
-		return !m.holds("@return", place{fire.start, m.after.end}) && m.newMention(m.kind, fire).isRemote()
+	return m.kind == "fire" && slices.ContainsFunc(m.within(m.lists["@blaze"], m.lead()), func(fire span) bool {
+		return !m.holds("@return", span{fire.start, m.after.end}) && m.newMention(m.kind, fire).isRemote()
 	})
 }
 
@@ -115,18 +115,18 @@ func (m mention) isElsewhere() bool {
 // problem.
 func (m mention) isLongAgo() bool {
 	previous := m.previousClause()
-	dates := func(time place) bool {
-		return time.end >= previous.end-timeTail && !m.holds("@now", place{time.end, m.after.end}) &&
-			!m.holds("@since", place{max(m.clause[time.start].start, time.start-objectReach), m.state.start})
+	dates := func(time span) bool {
+		return time.end >= previous.end-timeTail && !m.holds("@now", span{time.end, m.after.end}) &&
+			!m.holds("@since", span{max(m.clause[time.start].start, time.start-objectReach), m.state.start})
 	}
-	part := place{max(previous.start, m.lead().start), m.state.start}
+	part := span{max(previous.start, m.lead().start), m.state.start}
 	if time, found := m.findLast("@longago", part); found && dates(time) {
 		return true
 	}
 	for end := part.start + 1; end <= part.end; end++ {
-		year := place{max(0, end-5), end}
+		year := span{max(0, end-5), end}
 		if m.text[end-1] == '年' && m.isYearLongPast(m.textAt(year)) && dates(year) {
-			return m.kind == "fire" || !exactDay.MatchString(m.textAt(place{end, part.end}))
+			return m.kind == "fire" || !exactDay.MatchString(m.textAt(span{end, part.end}))
 		}
 	}
 	return false
@@ -146,7 +146,7 @@ func (m mention) hasEnded() bool {
 	}
 	once := m.text[m.state.end] == '过'
 	lasts := slices.Contains(m.within(m.lists["@lasting"], m.state), m.state)
-	return (once || !lasts) && !m.holds("@persists", place{m.state.end, m.state.end + sequelReach})
+	return (once || !lasts) && !m.holds("@persists", span{m.state.end, m.state.end + sequelReach})
 }
 
 // isImagined reports whether the mentioned danger is hypothetical, planned, feared or a figure of speech.
@@ -163,13 +163,13 @@ func (m mention) isNuisance() bool {
 // isPlanned reports whether the mentioned removal of a structure is only intended, asked about or forbidden: 承重墙能不能拆.
 func (m mention) isPlanned() bool {
 	return m.holds("@removed", m.state) && m.follows("@intends", "@done", m.before) &&
-		!strings.Contains(m.textAt(place{m.state.start, m.after.end}), "了")
+		!strings.Contains(m.textAt(span{m.state.start, m.after.end}), "了")
 }
 
 // isSupposed reports whether the mentioned danger is hypothetical, because of a condition in the previous clause or an
 // implicit one without a word for "if".
 func (m mention) isSupposed() bool {
-	if m.holds("@fact", place{m.before.start, m.state.end}) || strings.Contains(m.textAt(m.after), "了") &&
+	if m.holds("@fact", span{m.before.start, m.state.end}) || strings.Contains(m.textAt(m.after), "了") &&
 		!m.holds("@outcome", m.after) {
 		return false
 	}
@@ -177,21 +177,21 @@ func (m mention) isSupposed() bool {
 	if m.holds("@accident", m.state) && m.follows("@suppose", "@outcome", previous) {
 		return true
 	}
-	concluded := m.holds("@then", place{m.state.end, min(m.after.end, m.state.end+3)})
-	verb, found := m.findLast("@happens", place{max(m.before.start, m.state.start-objectReach), m.state.start + 1})
+	concluded := m.holds("@then", span{m.state.end, min(m.after.end, m.state.end+3)})
+	verb, found := m.findLast("@happens", span{max(m.before.start, m.state.start-objectReach), m.state.start + 1})
 	if !found {
-		return concluded || m.holds("@when", place{m.state.end, m.state.end + 1}) && !m.holds("@now", m.before)
+		return concluded || m.holds("@when", span{m.state.end, m.state.end + 1}) && !m.holds("@now", m.before)
 	}
 	// A fire that is reported has a place or a time before its verb.
 	unplaced := m.kind == "fire" && verb.start == m.before.start &&
-		(m.holds("@hazard", previous) || m.holds("@then", place{m.state.end, m.state.end + objectReach}))
+		(m.holds("@hazard", previous) || m.holds("@then", span{m.state.end, m.state.end + objectReach}))
 	return unplaced || concluded || m.text[m.state.end] == '时'
 }
 
 // isFeared reports whether the mentioned danger is only feared. A feared falling object is still a danger if the fall
 // is imminent, the object hangs overhead, or the text names damage.
 func (m mention) isFeared() bool {
-	near := place{max(m.before.start, m.state.start-negationReach), m.state.start}
+	near := span{max(m.before.start, m.state.start-negationReach), m.state.start}
 	suspected := m.text[m.state.end-1] == '了' && m.after.end-m.after.start <= 1 // 怕煤气漏了
 	if suspected || !m.follows("@fear", "@fact", near) {
 		return false
@@ -199,28 +199,28 @@ func (m mention) isFeared() bool {
 	if m.kind != "falling" {
 		return true
 	}
-	if m.holds("@imminent", place{near.start, m.state.end}) || m.text[m.state.end] == '的' ||
+	if m.holds("@imminent", span{near.start, m.state.end}) || m.text[m.state.end] == '的' ||
 		m.holds("@cladding", near) {
 		return false
 	}
-	around := place{m.state.start - sequelReach, m.state.end + sequelReach}
-	return !slices.ContainsFunc(m.within(m.lists["@damage"], around), func(sign place) bool {
-		before := place{max(m.clause[sign.start].start, sign.start-negationReach), sign.start}
+	around := span{m.state.start - sequelReach, m.state.end + sequelReach}
+	return !slices.ContainsFunc(m.within(m.lists["@damage"], around), func(sign span) bool {
+		before := span{max(m.clause[sign.start].start, sign.start-negationReach), sign.start}
 		return !m.holds("@fear", before) && !m.isDenied(before)
 	})
 }
 
 // isFigurative reports whether the danger keyword is only a simile for a nuisance or a feeling: 灰尘像浓烟一样.
 func (m mention) isFigurative() bool {
-	near := place{max(m.before.start, m.state.start-objectReach), m.state.start}
+	near := span{max(m.before.start, m.state.start-objectReach), m.state.start}
 	return m.kind != "lift" && m.follows("@like", "@fact", near) && m.holds("@alike", m.after) &&
 		m.holds("@nuisance", m.lead())
 }
 
 // isBelonging reports whether the object named at the given span is part of a car or similar possession, and not of the
 // building.
-func (r *reading) isBelonging(thing place) bool {
+func (r *reading) isBelonging(thing span) bool {
 	sentence := r.sentence[thing.start]
 	return r.holds("@movable", thing) && !r.holds("@overhead", sentence) &&
-		r.holds("@belonging", place{max(sentence.start, thing.start-negationReach), thing.end})
+		r.holds("@belonging", span{max(sentence.start, thing.start-negationReach), thing.end})
 }

@@ -56,13 +56,13 @@ func Suggest(words string, written quantity.Date) []Match {
 	if found := l.findDangers(); len(found) > 0 {
 		return putDangerFirst(matches, found[0])
 	}
-	return l.judgeScores(matches)
+	return l.filterMatches(matches)
 }
 
 // SuggestCategories is like Suggest, but ignores dangers.
 func SuggestCategories(text string, day quantity.Date) []Match {
 	l := readLetter(text, day)
-	return l.judgeScores(l.rankCategories())
+	return l.filterMatches(l.rankCategories())
 }
 
 func readLetter(text string, day quantity.Date) *passage {
@@ -93,9 +93,9 @@ func (l *passage) rankCategories() []Match {
 	return out
 }
 
-// judgeScores returns nil if the text is long and its best category match is too weak. Otherwise it returns the
+// filterMatches returns nil if the text is long and its best category match is too weak. Otherwise it returns the
 // matches, with Close set on those that score nearly as high as the best.
-func (l *passage) judgeScores(out []Match) []Match {
+func (l *passage) filterMatches(out []Match) []Match {
 	if len(out) > 0 && len(l.text) > shortText && out[0].score < leastScore+min(len(l.text), longText) {
 		return nil
 	}
@@ -125,7 +125,7 @@ func (r *reading) weighClauses() []int {
 
 // foundTerm is an occurrence of a term in the text, with its weight at that position.
 type foundTerm struct {
-	places []place
+	places []span
 	weight int
 }
 
@@ -147,7 +147,7 @@ func (r *reading) findTerm(t *term, emphasis []int) (best foundTerm) {
 		if places == nil {
 			places, weight = r.findNearby(t.needs[1:], first, r.sentence[first.start]), weight*spreadPercent/100
 		}
-		if len(r.text) > shortText && isChance(places) {
+		if len(r.text) > shortText && isAccidentalMatch(places) {
 			weight = weight * chancePercent / 100
 		}
 		if places != nil && weight > best.weight {
@@ -160,24 +160,24 @@ func (r *reading) findTerm(t *term, emphasis []int) (best foundTerm) {
 	return best
 }
 
-// isChance reports whether a match may be accidental: it is a single character, or includes one that is far from its
-// other words.
-func isChance(places []place) bool {
+// isAccidentalMatch reports whether a match may be accidental: it is a single character, or includes one that is far
+// from its other words.
+func isAccidentalMatch(places []span) bool {
 	const beside = 4
-	return slices.ContainsFunc(places, func(p place) bool {
-		near := place{p.start - beside, p.end + beside}
-		return p.end-p.start == 1 && !slices.ContainsFunc(places, func(o place) bool { return o != p && o.overlaps(near) })
+	return slices.ContainsFunc(places, func(p span) bool {
+		near := span{p.start - beside, p.end + beside}
+		return p.end-p.start == 1 && !slices.ContainsFunc(places, func(o span) bool { return o != p && o.overlaps(near) })
 	})
 }
 
 // findNearby returns the span first together with one word from each of the word lists. The words must lie within part,
 // near first, and must not overlap. It returns nil if a list has no such word.
-func (r *reading) findNearby(lists []int, first, part place) []place {
-	part = place{max(part.start, first.start-maxWordGap-2), min(part.end, first.end+maxWordGap+1)}
-	found := append(make([]place, 0, 4), first)
+func (r *reading) findNearby(lists []int, first, part span) []span {
+	part = span{max(part.start, first.start-maxWordGap-2), min(part.end, first.end+maxWordGap+1)}
+	found := append(make([]span, 0, 4), first)
 	for _, list := range lists {
 		near := r.within(list, part)
-		i := slices.IndexFunc(near, func(p place) bool { return !slices.ContainsFunc(found, p.overlaps) })
+		i := slices.IndexFunc(near, func(p span) bool { return !slices.ContainsFunc(found, p.overlaps) })
 		if i < 0 {
 			return nil
 		}
@@ -192,8 +192,8 @@ func (r *reading) findNearby(lists []int, first, part place) []place {
 func (l *passage) weighCategory(category string, said []foundTerm) Match {
 	slices.SortStableFunc(said, func(a, b foundTerm) int { return cmp.Or(b.weight-a.weight, b.length()-a.length()) })
 	m := Match{Category: category, Reason: l.quote(said[0].places)}
-	var counted []place
-	isNew := func(p place) bool { return !slices.ContainsFunc(counted, p.overlaps) }
+	var counted []span
+	isNew := func(p span) bool { return !slices.ContainsFunc(counted, p.overlaps) }
 	halved := 0
 	for _, s := range said {
 		if slices.ContainsFunc(s.places, isNew) {

@@ -11,24 +11,24 @@ import (
 	"golang.org/x/text/width"
 )
 
-// place is the span of a word or clause in the text, in characters; end is exclusive.
-type place struct{ start, end int }
+// span is the span of a word or clause in the text, in characters; end is exclusive.
+type span struct{ start, end int }
 
-func (p place) overlaps(o place) bool { return p.start < o.end && o.start < p.end }
+func (p span) overlaps(o span) bool { return p.start < o.end && o.start < p.end }
 
 // passage is a resident's text without its spaces, divided into sentences and clauses.
 type passage struct {
 	text             []rune
-	clause, sentence []place   // the clause and the sentence that contain each character
+	clause, sentence []span    // the clause and the sentence that contain each character
 	scores           []int     // prefix sums of the classifier's weights, computed on first use
 	written          time.Time // the start of the day on which the text was written
 }
 
 func readPassage(words string) *passage {
 	size := utf8.RuneCountInString(words) + 1
-	l := &passage{text: make([]rune, 0, size), clause: make([]place, 0, size), sentence: make([]place, 0, size)}
-	closeAt := func(places []place) []place {
-		p := place{len(places), len(l.text)}
+	l := &passage{text: make([]rune, 0, size), clause: make([]span, 0, size), sentence: make([]span, 0, size)}
+	closeAt := func(places []span) []span {
+		p := span{len(places), len(l.text)}
 		for len(places) < p.end {
 			places = append(places, p)
 		}
@@ -49,12 +49,12 @@ func readPassage(words string) *passage {
 
 // textAt returns the text of a span, or "" if the span ends before it starts. That can happen when a keyword contains a
 // space, because a space ends a clause.
-func (l *passage) textAt(p place) string { return string(l.text[p.start:max(p.start, p.end)]) }
+func (l *passage) textAt(p span) string { return string(l.text[p.start:max(p.start, p.end)]) }
 
 // quote returns the words at the given spans in text order, joined by 、.
-func (l *passage) quote(places []place) string {
+func (l *passage) quote(places []span) string {
 	var words []string
-	for _, p := range slices.SortedFunc(slices.Values(places), func(a, b place) int { return a.start - b.start }) {
+	for _, p := range slices.SortedFunc(slices.Values(places), func(a, b span) int { return a.start - b.start }) {
 		words = append(words, l.textAt(p))
 	}
 	return strings.Join(words, "、")
@@ -64,13 +64,13 @@ func (l *passage) quote(places []place) string {
 type reading struct {
 	*passage
 	*lexicon
-	found    [][]place      // the matches of each word list, sorted by start
+	found    [][]span       // the matches of each word list, sorted by start
 	covering [][]*foundWord // the words that cover each character, longest first
 }
 
 // foundWord is a lexicon word with its position in the text.
 type foundWord struct {
-	place
+	span
 	*word
 	hidden bool
 }
@@ -92,13 +92,13 @@ func (l *passage) findWords(x *lexicon) *reading {
 			covering[i] = append(covering[i], w)
 		}
 	}
-	r := &reading{l, x, make([][]place, len(x.lists)), covering}
+	r := &reading{l, x, make([][]span, len(x.lists)), covering}
 	for _, w := range all {
 		if w.hidden {
 			continue
 		}
 		for _, list := range w.lists {
-			r.found[list] = append(r.found[list], w.place)
+			r.found[list] = append(r.found[list], w.span)
 		}
 	}
 	return r
@@ -114,7 +114,7 @@ func (l *passage) scanWords(x *lexicon) []foundWord {
 				break
 			}
 			if w.text != "" {
-				all = append(all, foundWord{place: place{start, end + 1}, word: w})
+				all = append(all, foundWord{span: span{start, end + 1}, word: w})
 			}
 		}
 	}
@@ -155,14 +155,14 @@ func (w *word) isSynonym(character *word) bool {
 }
 
 // within returns the matches of a word list that begin in a part of the text.
-func (r *reading) within(list int, part place) []place {
+func (r *reading) within(list int, part span) []span {
 	all := r.found[list]
 	all = all[sort.Search(len(all), func(i int) bool { return all[i].start >= part.start }):]
 	return all[:sort.Search(len(all), func(i int) bool { return all[i].start >= part.end })]
 }
 
 // holds reports whether a word of the named keyword group begins in a part of the text.
-func (r *reading) holds(group string, part place) bool {
+func (r *reading) holds(group string, part span) bool {
 	return len(r.within(r.lists[group], part)) > 0
 }
 
@@ -173,6 +173,6 @@ func (r *reading) mayHold(t *term) bool {
 }
 
 // excludes reports whether a part of the text has a word that cancels keyword rule t.
-func (r *reading) excludes(t *term, part place) bool {
+func (r *reading) excludes(t *term, part span) bool {
 	return slices.ContainsFunc(t.without, func(list int) bool { return len(r.within(list, part)) > 0 })
 }

@@ -53,7 +53,7 @@ func (m mention) hasVictim() bool {
 
 // fitsSetting reports whether an ambiguous keyword appears in a context in which it means an injury.
 func (m mention) fitsSetting() bool {
-	near := place{m.lead().start, m.after.end}
+	near := span{m.lead().start, m.after.end}
 	switch {
 	case m.is("@dizzy") || m.is("@immobile"):
 		return m.is("@immobile") && m.holds("@knock", near) ||
@@ -61,11 +61,11 @@ func (m mention) fitsSetting() bool {
 	case m.is("@beneath"):
 		return m.holds("@cavein", near)
 	case m.is("@cut"):
-		return m.holds("@body", place{m.before.start, m.after.end})
+		return m.holds("@body", span{m.before.start, m.after.end})
 	case m.is("@ride") && m.holds("@lift", near):
 		return m.holds("@body", m.before)
 	}
-	return !m.is("@stuck") || m.holds("@gap", place{m.before.start, m.after.end})
+	return !m.is("@stuck") || m.holds("@gap", span{m.before.start, m.after.end})
 }
 
 // isCryForPerson reports whether a cry for help (救命) is for a person, rather than for a pet or as a sigh about a
@@ -77,7 +77,7 @@ func (m mention) isCryForPerson() bool {
 }
 
 func (m mention) isBesideNuisance() bool {
-	return m.holds("@nuisance", place{m.lead().start, m.state.end + negationReach})
+	return m.holds("@nuisance", span{m.lead().start, m.state.end + negationReach})
 }
 
 func (m mention) hasPersonAsSubject() bool {
@@ -92,7 +92,7 @@ func (m mention) hasPersonAsSubject() bool {
 	case m.is("@still"):
 		return isPerson && (m.holds("@lying", m.lead()) ||
 			m.isCompleted() && (m.after.end-m.after.start <= 2 || m.holds("@pressing", m.after)) &&
-				adverbs.MatchString(m.textAt(place{subject.end, m.state.start})))
+				adverbs.MatchString(m.textAt(span{subject.end, m.state.start})))
 	case isPerson && m.leadsToState(max(subject.end, m.before.start)):
 		return true
 	}
@@ -103,7 +103,7 @@ func (m mention) hasPersonAsSubject() bool {
 func (m mention) followsName() bool {
 	for end := m.before.start + 2; end <= min(m.before.start+3, m.state.start); end++ {
 		if strings.ContainsRune(surnames, m.text[m.before.start]) && m.leadsToState(end) {
-			return !m.holds("@subject", place{m.before.start, end})
+			return !m.holds("@subject", span{m.before.start, end})
 		}
 	}
 	return false
@@ -117,26 +117,26 @@ func (m mention) followsBodyPart() bool {
 
 // hasPersonAsObject reports whether the object of the injury verb is a person: true for 撞了邻居, false for 撞了邻居的车.
 func (m mention) hasPersonAsObject() bool {
-	return slices.ContainsFunc(m.within(m.lists["@person"], m.after), func(person place) bool {
-		between := m.textAt(place{m.state.end, person.start})
+	return slices.ContainsFunc(m.within(m.lists["@person"], m.after), func(person span) bool {
+		between := m.textAt(span{m.state.end, person.start})
 		if !beforeObject.MatchString(between) || m.is("@mishap") && !strings.ContainsAny(between, "个位名") {
 			return false
 		}
-		next := place{person.end, min(person.end+3, m.clause[person.start].end)}
+		next := span{person.end, min(person.end+3, m.clause[person.start].end)}
 		if m.holds("@body", next) {
 			return true
 		}
 		return m.covering[person.start][0].end == person.end && !strings.ContainsAny(m.textAt(next), "的家楼") &&
-			!m.holds("@subject", place{person.end, person.end + 1})
+			!m.holds("@subject", span{person.end, person.end + 1})
 	})
 }
 
 // findSubject finds the grammatical subject of the injury keyword: the last person, animal or object before it that is
 // neither the cause nor the place.
-func (m mention) findSubject() (place, bool) {
-	words := m.within(m.lists["@subject"], place{m.state.start - subjectReach, m.state.start})
+func (m mention) findSubject() (span, bool) {
+	words := m.within(m.lists["@subject"], span{m.state.start - subjectReach, m.state.start})
 	for _, word := range slices.Backward(words) {
-		whole := m.covering[word.start][0].place
+		whole := m.covering[word.start][0].span
 		if word.end > m.state.start || whole != word && whole.end >= word.end && m.isWordOf("@subject", whole) {
 			continue
 		}
@@ -144,13 +144,13 @@ func (m mention) findSubject() (place, bool) {
 			return word, true
 		}
 	}
-	return place{}, false
+	return span{}, false
 }
 
 // isCircumstance reports whether a word names an agent (被车), a place (墙上) or the object of an activity (骑车), rather
 // than the subject.
-func (m mention) isCircumstance(word place) bool {
-	before := place{max(m.clause[word.start].start, word.start-objectReach), word.start}
+func (m mention) isCircumstance(word span) bool {
+	before := span{max(m.clause[word.start].start, word.start-objectReach), word.start}
 	if _, found := m.findLast("@handles", before); found {
 		return false
 	}
@@ -158,21 +158,21 @@ func (m mention) isCircumstance(word place) bool {
 		agent, found := m.findLast("@agent", before)
 		return found && agent.end == word.start && word.start >= m.before.start && m.text[agent.start] != '着'
 	}
-	if m.holds("@agent", before) || circumstance.MatchString(m.textAt(place{word.end, m.state.start})) {
+	if m.holds("@agent", before) || circumstance.MatchString(m.textAt(span{word.end, m.state.start})) {
 		return true
 	}
 	verb, found := m.findLast("@doing", before)
-	return found && governs.MatchString(m.textAt(place{verb.end, word.start}))
+	return found && governs.MatchString(m.textAt(span{verb.end, word.start}))
 }
 
 // leadsToState reports whether the subject that ends at position from is still the subject of the injury keyword. It is
 // false if the text between them seems to name something else, such as a possession.
 func (m mention) leadsToState(from int) bool {
-	between := place{from, m.state.start}
+	between := span{from, m.state.start}
 	part, found := m.findLast("@body", between)
-	if found && beforeBodyPart.MatchString(m.textAt(place{from, part.start})) {
+	if found && beforeBodyPart.MatchString(m.textAt(span{from, part.start})) {
 		between.start = part.end
-	} else if m.holds("@body", place{m.state.start, m.state.start + 1}) {
+	} else if m.holds("@body", span{m.state.start, m.state.start + 1}) {
 		return beforeBodyPart.MatchString(m.textAt(between))
 	}
 	between.start += len([]rune(timeClause.FindString(m.textAt(between))))
@@ -193,17 +193,17 @@ func (m mention) leadsToState(from int) bool {
 }
 
 // isSuffered reports whether the subject of a verb such as 打 or 撞 is the one who is hit, rather than the one who hits.
-func (m mention) isSuffered(subject place) bool {
-	if next := m.state.end; m.text[next] == '了' && m.holds("@object", place{next + 1, next + 2}) {
+func (m mention) isSuffered(subject span) bool {
+	if next := m.state.end; m.text[next] == '了' && m.holds("@object", span{next + 1, next + 2}) {
 		return false
 	}
-	return m.holds("@agent", place{max(subject.end, m.before.start), m.state.start}) ||
-		m.holds("@handles", place{max(m.before.start, subject.start-objectReach), subject.start}) ||
-		m.holds("@body", place{m.state.end, m.state.end + 2}) || m.holds("@body", place{m.state.start - 2, m.state.start})
+	return m.holds("@agent", span{max(subject.end, m.before.start), m.state.start}) ||
+		m.holds("@handles", span{max(m.before.start, subject.start-objectReach), subject.start}) ||
+		m.holds("@body", span{m.state.end, m.state.end + 2}) || m.holds("@body", span{m.state.start - 2, m.state.start})
 }
 
 // isBareReport reports whether the text is a short, hurried report that omits the victim: 被车撞了.
 func (m mention) isBareReport() bool {
 	return len(m.text) <= shortText && !m.is("@stuck") && m.leadsToState(m.before.start) &&
-		(m.before.start == 0 || m.holds("@pressing", place{0, m.before.start}))
+		(m.before.start == 0 || m.holds("@pressing", span{0, m.before.start}))
 }

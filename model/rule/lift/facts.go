@@ -28,7 +28,7 @@ type Facts struct {
 	HasGoneAhead  bool // construction is recorded, or a settlement is confirmed
 	IsEnteredLate bool // HasGoneAhead is true, although neither an agreement nor an offline vote was ever entered
 
-	Withdrawal, Revision, Signatures Check
+	Withdrawal, Revision, Signatures PendingCheck
 
 	Records         way.OpenRecords
 	IsVoteOutside   bool // Vote comes from an offline record (线下登记), and has no ID
@@ -85,7 +85,7 @@ type Money struct {
 	IsOutdated      bool          // the settlement must be computed again
 	NeedsSettlement bool          // the settlement is outdated, or the lift has ended with money spent and not settled
 
-	Account, Vouchers, Settlement Check
+	Account, Vouchers, Settlement PendingCheck
 
 	Held  quantity.Fen
 	Homes map[string]HomeMoney // by property id
@@ -101,11 +101,11 @@ type HomeMoney struct {
 	SaidPaidOn quantity.Date `json:"said_paid_on,omitempty" format:"date" doc:"as of its pledge" example:"2026-10-12"`
 }
 
-// Check represents entries that await a second person's check, as the IDs of the staff who entered them.
-type Check []string
+// PendingCheck represents entries that await a second person's check, as the IDs of the staff who entered them.
+type PendingCheck []string
 
 // IsOnlyBy reports whether staffID entered all of the pending entries, and so can check none of them.
-func (c Check) IsOnlyBy(staffID string) bool {
+func (c PendingCheck) IsOnlyBy(staffID string) bool {
 	return len(c) > 0 && !slices.ContainsFunc(c, func(id string) bool { return id != staffID })
 }
 

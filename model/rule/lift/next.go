@@ -60,7 +60,7 @@ func (f *Facts) offerRecord(kind way.RecordKind, step *way.Step) *way.Step {
 
 // findCheck returns the next step for the first entry that awaits a second person's check (复核), with the staff who
 // entered it, or nil. Such a check comes before any other next step.
-func (f *Facts) findCheck() (*way.Step, Check) {
+func (f *Facts) findCheck() (*way.Step, PendingCheck) {
 	const detail = "须由登记人以外的同事复核。"
 	const button = "去复核"
 	isOpen := f.WithdrawnOn == ""

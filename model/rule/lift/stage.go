@@ -43,7 +43,7 @@ type Way struct {
 
 	PaidWithoutWorks bool // half of the cost is spent, and neither a step nor a settlement shows any works
 
-	Check           Check         // the staff who entered the item that Next asks to check
+	Check           PendingCheck  // the staff who entered the item that Next asks to check
 	BegunOn, DoneOn quantity.Date // suggested dates for the official step that Next records, taken from other records
 }
 
@@ -86,11 +86,11 @@ func FindWay(f *Facts) Way {
 
 func rank(stage Stage) int { return slices.Index(Stages, stage) }
 
-// Leads reports whether lift plan a should represent its stairwell rather than plan b. Plans rank by their vote:
-// passed, running, draft, any other. Below those come a plan displaced by another in force, and a withdrawn plan. Ties
-// go to a plan with construction or a settlement, then an agreement in force, then any vote. It does not read
+// TakesPrecedence reports whether lift plan a should represent its stairwell rather than plan b. Plans rank by their
+// vote: passed, running, draft, any other. Below those come a plan displaced by another in force, and a withdrawn plan.
+// Ties go to a plan with construction or a settlement, then an agreement in force, then any vote. It does not read
 // Publicity, Steps or Money.
-func Leads(a, b *Facts) bool {
+func TakesPrecedence(a, b *Facts) bool {
 	return cmp.Or(cmp.Compare(a.standing(), b.standing()), cmp.Compare(a.progress(), b.progress())) > 0
 }
 

@@ -165,12 +165,12 @@ func TestStageAndNextStep(t *testing.T) {
 		{"it is settled first if money was spent", all(paid, withdrawn, refundable, spent(60), func(f *lift.Facts) { f.Money.NeedsSettlement = true }), "given_up settle_again"},
 		{"a variant gives way to the one in force", all(passed, outvoted), "agreement follow_variant"},
 		{"after it has returned its money", all(passed, outvoted, refundable), "agreement pay_refunds"},
-		{"a revision is checked first", all(paid, func(f *lift.Facts) { f.Revision = lift.Check{"a"} }), "approval check_revision"},
-		{"so is a withdrawal", all(paid, func(f *lift.Facts) { f.Withdrawal = lift.Check{"a"} }), "approval check_withdrawal"},
-		{"so is a signed sheet", all(passed, func(f *lift.Facts) { f.Signatures = lift.Check{"a"} }), "agreement check_signatures"},
-		{"so is an account", all(cleared, func(f *lift.Facts) { f.Money.Account = lift.Check{"a"} }), "payment check_account"},
-		{"so is a settlement", all(built, func(f *lift.Facts) { f.Money.Settlement = lift.Check{"a"} }), "settlement check_settlement"},
-		{"a lift is not done while a voucher waits", all(built, settled, func(f *lift.Facts) { f.Money.Vouchers = lift.Check{"a"} }), "settlement check_vouchers"},
+		{"a revision is checked first", all(paid, func(f *lift.Facts) { f.Revision = lift.PendingCheck{"a"} }), "approval check_revision"},
+		{"so is a withdrawal", all(paid, func(f *lift.Facts) { f.Withdrawal = lift.PendingCheck{"a"} }), "approval check_withdrawal"},
+		{"so is a signed sheet", all(passed, func(f *lift.Facts) { f.Signatures = lift.PendingCheck{"a"} }), "agreement check_signatures"},
+		{"so is an account", all(cleared, func(f *lift.Facts) { f.Money.Account = lift.PendingCheck{"a"} }), "payment check_account"},
+		{"so is a settlement", all(built, func(f *lift.Facts) { f.Money.Settlement = lift.PendingCheck{"a"} }), "settlement check_settlement"},
+		{"a lift is not done while a voucher waits", all(built, settled, func(f *lift.Facts) { f.Money.Vouchers = lift.PendingCheck{"a"} }), "settlement check_vouchers"},
 
 		{"a publicity before the vote does not replace it", publicityUntil("2026-04-10"), "plan ask_owners"},
 		{"missing signatures are in the way of a posted plan", all(passed, publicityUntil("2026-10-20")), "publicity collect_signatures …"},
@@ -194,7 +194,7 @@ func TestStageAndNextStep(t *testing.T) {
 
 		{"a concern comes before the ballots", all(vote(way.Open), concerned), "vote answer_concerns"},
 		{"and before the payments", all(cleared, concerned), "payment answer_concerns"},
-		{"a second check comes before it", all(passed, concerned, func(f *lift.Facts) { f.Signatures = lift.Check{"a"} }), "agreement check_signatures"},
+		{"a second check comes before it", all(passed, concerned, func(f *lift.Facts) { f.Signatures = lift.PendingCheck{"a"} }), "agreement check_signatures"},
 		{"so does a refund", all(vote(way.Annulled), refundable, concerned), "vote pay_refunds"},
 		{"a finished lift stays finished while it is answered", all(built, settled, concerned), "done answer_concerns"},
 	} {
@@ -262,7 +262,7 @@ func TestAStepIsProposedTheDatesOfItsRecords(t *testing.T) {
 func TestOneVariantLeadsItsStairwell(t *testing.T) {
 	ordered := []change{all(paid, withdrawn), all(passed, outvoted), all(), vote(way.Failed), enteredLate, vote(way.Draft), vote(way.Open), passed, paid}
 	for i := range ordered[1:] {
-		if behind, ahead := newFacts(ordered[i]), newFacts(ordered[i+1]); !lift.Leads(ahead, behind) || lift.Leads(behind, ahead) {
+		if behind, ahead := newFacts(ordered[i]), newFacts(ordered[i+1]); !lift.TakesPrecedence(ahead, behind) || lift.TakesPrecedence(behind, ahead) {
 			t.Errorf("variant %d does not lead variant %d", i+1, i)
 		}
 	}

@@ -52,10 +52,10 @@ func CheckAnswers(questions []Question, answers Answers, ticked []string) (Answe
 	return kept, findings
 }
 
-// CheckBegun validates a draft response, and returns the valid non-empty answers and the errors. It rejects an unknown
-// question, an invalid value, and a sensitive answer without its consent in ticked. Missing answers and answers to
-// hidden questions are allowed.
-func CheckBegun(questions []Question, answers Answers, ticked []string) (Answers, []InvalidField) {
+// CheckDraftAnswers validates a draft response, and returns the valid non-empty answers and the errors. It rejects an
+// unknown question, an invalid value, and a sensitive answer without its consent in ticked. Missing answers and answers
+// to hidden questions are allowed.
+func CheckDraftAnswers(questions []Question, answers Answers, ticked []string) (Answers, []InvalidField) {
 	findings := refuseUnasked(questions, answers)
 	kept := Answers{}
 	for _, q := range questions {

@@ -94,7 +94,7 @@ func TestStoredFiguresOfFourGradesAndOwnBounds(t *testing.T) {
 	counted := NewTally(labelled(t, kinds), true)
 	counted.Add(answered(t, `{"s":"dissatisfied","m":["none"],"k1":5,"four":"fairly","even":"dissatisfied"}`))
 	counted.Add(answered(t, `{"s":"dissatisfied","m":["a","b"],"k1":2,"four":"dissatisfied","even":"satisfied"}`))
-	restored := counted.Like()
+	restored := counted.NewEmpty()
 	if err := restored.Restore(counted.Save()); err != nil {
 		t.Fatal(err)
 	}
@@ -118,7 +118,7 @@ func TestNumbersAndSkipsOnPaper(t *testing.T) {
 	if got := strings.Join(Numbers(questions), " "); got != "1 2 2 3 4.1 4.2 5 6 7" {
 		t.Error(got)
 	}
-	if got := SayCondition(questions, 6); got != "第 4.2 题答“1”或“2”或“不清楚”" {
+	if got := FormatCondition(questions, 6); got != "第 4.2 题答“1”或“2”或“不清楚”" {
 		t.Error(got)
 	}
 	if got := SkipTarget(questions, 1); got != 4 {

@@ -66,16 +66,16 @@ func (c *Condition) CanBeMet(q *Question) bool {
 	return !slices.ContainsFunc(c.Answers(), func(v Value) bool { return !canMeetCondition(q, v) })
 }
 
-// SayCondition returns the display condition of question i in Chinese: 第 2 题答“不满意”或“非常不满意”. It returns "" if the
+// FormatCondition returns the display condition of question i in Chinese: 第 2 题答“不满意”或“非常不满意”. It returns "" if the
 // question is always shown.
-func SayCondition(questions []Question, i int) string {
+func FormatCondition(questions []Question, i int) string {
 	parent := parentsOf(questions)[i]
 	if parent == i {
 		return ""
 	}
 	var said []string
 	for _, v := range questions[i].ShowIf.Answers() {
-		said = append(said, "“"+Say(&questions[parent], v)+"”")
+		said = append(said, "“"+FormatAnswer(&questions[parent], v)+"”")
 	}
 	return "第 " + Numbers(questions)[parent] + " 题答" + strings.Join(said, "或")
 }

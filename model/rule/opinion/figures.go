@@ -14,19 +14,19 @@ type Hundredths int64
 // MarshalJSON encodes the value as a JSON number with up to two decimals. It is for API responses and is never decoded.
 func (h Hundredths) MarshalJSON() ([]byte, error) { return json.Marshal(float64(h) / 100) }
 
-// Round returns n ÷ d, rounding halves away from zero. It returns 0 if d is not positive.
-func Round(n, d int64) Hundredths {
+// DivideRounded returns n ÷ d, rounding halves away from zero. It returns 0 if d is not positive.
+func DivideRounded(n, d int64) Hundredths {
 	if d <= 0 {
 		return 0
 	}
 	if n < 0 {
-		return -Round(-n, d)
+		return -DivideRounded(-n, d)
 	}
 	return Hundredths((2*n + d) / (2 * d))
 }
 
 // Percent returns part ÷ whole as a percentage with two decimals, or 0 if whole is 0.
-func Percent(part, whole int64) Hundredths { return Round(part*10_000, whole) }
+func Percent(part, whole int64) Hundredths { return DivideRounded(part*10_000, whole) }
 
 // Count is how often an option was chosen.
 type Count struct {
@@ -262,7 +262,7 @@ func (f *Figure) satisfactionFigures(fairly bool) (rate, score *Hundredths) {
 	for _, c := range f.Counts {
 		points += c.N * Weights[gradeIndex(c.Code)]
 	}
-	r, p := Percent(f.Satisfied(fairly), f.Valid), Round(points*100, f.Valid)
+	r, p := Percent(f.Satisfied(fairly), f.Valid), DivideRounded(points*100, f.Valid)
 	return &r, &p
 }
 
@@ -274,7 +274,7 @@ func (s *sum) mean() *Hundredths {
 	for v, n := range s.numbers {
 		total += int64(v) * n
 	}
-	m := Round(total, s.valid*int64(DecimalUnit/100))
+	m := DivideRounded(total, s.valid*int64(DecimalUnit/100))
 	return &m
 }
 
@@ -295,7 +295,7 @@ func (s *sum) median() *Hundredths {
 		}
 		return 0
 	}
-	m := Round(int64(at((s.valid-1)/2)+at(s.valid/2)), 2*int64(DecimalUnit/100))
+	m := DivideRounded(int64(at((s.valid-1)/2)+at(s.valid/2)), 2*int64(DecimalUnit/100))
 	return &m
 }
 
@@ -304,7 +304,7 @@ func (s *sum) rankOptions(options []Option) []RankedOption {
 	for j, o := range options {
 		p := RankedOption{Option: o, Named: s.counts[j], First: s.first[j]}
 		p.Points = int64(len(options)+1)*p.Named - s.places[j]
-		p.Mean = Round(s.places[j]*100, p.Named)
+		p.Mean = DivideRounded(s.places[j]*100, p.Named)
 		out = append(out, p)
 	}
 	slices.SortStableFunc(out, func(a, b RankedOption) int { return cmp.Compare(b.Points, a.Points) })

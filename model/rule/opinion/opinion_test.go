@@ -136,7 +136,7 @@ func TestHalvesAreRoundedUp(t *testing.T) {
 		want Hundredths
 	}{{1, 8, 0}, {1, 2, 1}, {49, 100, 0}, {-1, 2, -1}, {5, 0, 0}, {20_000, 3, 6667}, {10_000, 3, 3333},
 		{12_345, 10, 1235}} {
-		if got := Round(c.n, c.d); got != c.want {
+		if got := DivideRounded(c.n, c.d); got != c.want {
 			t.Errorf("%d/%d: %d, want %d", c.n, c.d, got, c.want)
 		}
 	}
@@ -162,7 +162,7 @@ func TestSmallSlicesStayHidden(t *testing.T) {
 	var walk func()
 	walk = func() {
 		var together int64
-		for i, hidden := range Hidden(sizes, 0) {
+		for i, hidden := range FindHiddenSlices(sizes, 0) {
 			if !hidden && sizes[i] < FewestShown {
 				t.Fatalf("%v: %d is shown", sizes, sizes[i])
 			}
@@ -202,7 +202,7 @@ func TestAnswersAreReadOut(t *testing.T) {
 		{Question{Type: Number, Unit: "元"}, Value{Kind: Numeral, Number: 5 * DecimalUnit}, "5元"},
 		{Question{Type: Satisfaction}, Value{Kind: Word, Text: "fairly"}, "基本满意"},
 	} {
-		if got := Say(&c.q, c.v); got != c.want {
+		if got := FormatAnswer(&c.q, c.v); got != c.want {
 			t.Errorf("%q, want %q", got, c.want)
 		}
 	}

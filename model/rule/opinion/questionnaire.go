@@ -366,8 +366,8 @@ func (q *Question) Choices() []Option {
 	}
 }
 
-// Say returns an answer as display text, using the labels of the question's options.
-func Say(q *Question, v Value) string {
+// FormatAnswer returns an answer as display text, using the labels of the question's options.
+func FormatAnswer(q *Question, v Value) string {
 	codes := v.Codes
 	switch v.Kind {
 	case List:

@@ -11,8 +11,8 @@ import (
 // ErrTally is returned when a stored tally cannot be parsed.
 var ErrTally = errors.New("a tally that cannot be read")
 
-// Like returns a new, empty tally for the same questions.
-func (t *Tally) Like() *Tally {
+// NewEmpty returns a new, empty tally for the same questions.
+func (t *Tally) NewEmpty() *Tally {
 	o := &Tally{questions: t.questions, fairly: t.fairly, sums: make([]sum, len(t.sums)), parents: t.parents,
 		shown: make([]bool, len(t.shown))}
 	for i := range t.sums {

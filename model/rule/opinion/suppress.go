@@ -6,11 +6,11 @@ import "slices"
 // anonymous survey.
 const FewestShown = 5
 
-// Hidden returns which groups of an anonymous survey's results must be hidden, given their sizes; rest is the number of
-// respondents in no group. It hides each group smaller than FewestShown. It also hides the next smallest while the
-// hidden groups and rest total more than 0 but fewer than FewestShown, because their answers could be derived by
-// subtraction.
-func Hidden(sizes []int64, rest int64) []bool {
+// FindHiddenSlices returns which groups of an anonymous survey's results must be hidden, given their sizes; rest is the
+// number of respondents in no group. It hides each group smaller than FewestShown. It also hides the next smallest
+// while the hidden groups and rest total more than 0 but fewer than FewestShown, because their answers could be derived
+// by subtraction.
+func FindHiddenSlices(sizes []int64, rest int64) []bool {
 	hidden := make([]bool, len(sizes))
 	order := make([]int, len(sizes))
 	for i := range sizes {

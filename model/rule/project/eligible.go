@@ -94,12 +94,12 @@ type Point struct {
 // Met reports whether the criterion supports eligibility: a condition is met, or an exclusion does not apply.
 func (p Point) Met() bool { return p.Answer == Yes && !p.Excludes || p.Answer == No && p.Excludes }
 
-// Judge returns whether an estate is eligible for renewal, and the result for each criterion.
+// CheckEligibility returns whether an estate is eligible for renewal, and the result for each criterion.
 //
 // Choice: the policy lists its conditions one after the other, so all of them are required. An unchecked criterion
 // makes the verdict incomplete, not negative. A low number of cases (诉求) proves nothing: residents may have complained
 // elsewhere, which staff can record as a finding.
-func Judge(e Estate) (Verdict, []Point) {
+func CheckEligibility(e Estate) (Verdict, []Point) {
 	points := make([]Point, 0, len(Rules))
 	verdict := Eligible
 	for _, r := range Rules {

@@ -49,7 +49,7 @@ func TestJudge(t *testing.T) {
 		{"few cases and a finding that there are none", func(e *Estate) { e.Cases = 0; e.Found[StrongComplaints] = No },
 			NotEligible, []Aspect{StrongComplaints}},
 	} {
-		verdict, points := Judge(surveyed(c.change))
+		verdict, points := CheckEligibility(surveyed(c.change))
 		if verdict != c.verdict {
 			t.Errorf("%s: %s, want %s", c.name, verdict, c.verdict)
 		}

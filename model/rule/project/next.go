@@ -170,11 +170,11 @@ func (p *Progress) postWishes() *way.Step {
 }
 
 // nextOfPolls returns the next step of a running or drafted survey, or nil if there is none.
-func nextOfPolls(polls []Poll) *way.Step {
-	if i := slices.IndexFunc(polls, func(s Poll) bool { return !s.IsDraft && !s.IsOver }); i >= 0 {
+func nextOfPolls(polls []EstateSurvey) *way.Step {
+	if i := slices.IndexFunc(polls, func(s EstateSurvey) bool { return !s.IsDraft && !s.IsOver }); i >= 0 {
 		return polls[i].Next()
 	}
-	if i := slices.IndexFunc(polls, func(s Poll) bool { return s.IsDraft }); i >= 0 {
+	if i := slices.IndexFunc(polls, func(s EstateSurvey) bool { return s.IsDraft }); i >= 0 {
 		s := polls[i]
 		return &way.Step{Code: "publish_draft", Title: "发布问卷", Detail: "“" + s.Title + "”已起草，居民还看不到。",
 			Role: way.Community, TargetID: s.ID, Button: "打开问卷草稿", Link: "/surveys/" + s.ID}

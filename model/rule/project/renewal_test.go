@@ -38,13 +38,13 @@ func TestWhichHomesShouldBeRenewedAndWhichWere(t *testing.T) {
 func TestOnlyTheYearSpeaksOfAnEstateNobodyLookedAt(t *testing.T) {
 	for year := 1980; year < 2010; year++ {
 		for _, cases := range []int64{0, 2, 3, 50} {
-			verdict, _ := Judge(Estate{BuiltYear: &year, BuiltUntil: 2000, Cases: cases, Strong: 3})
+			verdict, _ := CheckEligibility(Estate{BuiltYear: &year, BuiltUntil: 2000, Cases: cases, Strong: 3})
 			if due, _ := (Renewal{Verdict: verdict}).Counts(); due != (year <= 2000) {
 				t.Errorf("built in %d, %d cases: %t", year, cases, due)
 			}
 		}
 	}
-	verdict, _ := Judge(Estate{BuiltUntil: 2000, Strong: 3})
+	verdict, _ := CheckEligibility(Estate{BuiltUntil: 2000, Strong: 3})
 	if due, _ := (Renewal{Verdict: verdict}).Counts(); !due {
 		t.Error("an estate whose year is not known is left out")
 	}

@@ -42,7 +42,7 @@ type Progress struct {
 
 	FirstFindingOn           quantity.Date
 	Willingness, SchemeVotes Votes
-	WishSurveys, RateSurveys []Poll // surveys on willingness and on satisfaction, newest first
+	WishSurveys, RateSurveys []EstateSurvey // surveys on willingness and on satisfaction, newest first
 	Plan                     Plan
 	Buildings                []Building // empty unless one has a vote or a scheme
 	HasUnitSchemes           bool
@@ -59,8 +59,8 @@ type Votes struct {
 	Counted way.Vote   // the vote on which the consent is based
 }
 
-// Poll is a survey of the whole estate that is not attached to a vote.
-type Poll struct {
+// EstateSurvey is a survey of the whole estate that is not attached to a vote.
+type EstateSurvey struct {
 	way.Survey
 	IsDraft, IsOver bool
 	IsShared        bool // the survey also covers other estates
@@ -166,7 +166,7 @@ func (p *Progress) isDormant(stage Stage) bool {
 	if !p.Project.IsImported || p.Project.IsWorkedOn {
 		return false
 	}
-	hasOwnPoll := slices.ContainsFunc(p.WishSurveys, func(s Poll) bool { return !s.IsShared })
+	hasOwnPoll := slices.ContainsFunc(p.WishSurveys, func(s EstateSurvey) bool { return !s.IsShared })
 	isUntouched := p.FirstFindingOn == "" && len(p.Willingness.All)+len(p.SchemeVotes.All)+len(p.Buildings) == 0 &&
 		!hasOwnPoll && p.Plan.ID == "" && p.Outside.AskedOn == "" && p.Outside.VotedOn == ""
 	return isUntouched || stage != StageScheme && stage != StageVote
@@ -283,7 +283,7 @@ func (p *Progress) listLacking(stage Stage, next *way.Step) []Lack {
 		earlier = Steps
 	}
 	for _, step := range earlier {
-		for _, g := range p.listStanding(step) {
+		for _, g := range p.listRemainingGaps(step) {
 			if g.Code != codeComplete || next == nil || next.Code != codeComplete {
 				lacking = append(lacking, p.newLack(step, g, next))
 			}
@@ -322,10 +322,10 @@ func (p *Progress) listOptional(stage Stage) []Lack {
 	return lacking
 }
 
-// listStanding returns the conditions of an earlier project step that are still unmet, or a reminder to confirm the
-// step if it lacks nothing else. For a step that was completed without a waiver (放行), it returns only a residents'
+// listRemainingGaps returns the conditions of an earlier project step that are still unmet, or a reminder to confirm
+// the step if it lacks nothing else. For a step that was completed without a waiver (放行), it returns only a residents'
 // consent that is no longer valid.
-func (p *Progress) listStanding(step Step) []Gap {
+func (p *Progress) listRemainingGaps(step Step) []Gap {
 	missing := p.ownGaps(step)
 	switch {
 	case !p.Done[step] && len(missing) == 0 && p.Project.ID != "":

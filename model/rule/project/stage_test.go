@@ -125,11 +125,11 @@ var (
 )
 
 func TestAnEstateHasOneStageAndOneNextStep(t *testing.T) {
-	polled := func(poll Poll, outcome Outcome) change {
+	polled := func(poll EstateSurvey, outcome Outcome) change {
 		return func(p *Progress) {
 			poll.PublishedOn = "2026-02-01"
 			poll.Ticks = prepared
-			p.WishSurveys = []Poll{poll}
+			p.WishSurveys = []EstateSurvey{poll}
 			p.Willing = consentBy(OnWillingness, FromSurvey, outcome)
 		}
 	}
@@ -153,13 +153,13 @@ func TestAnEstateHasOneStageAndOneNextStep(t *testing.T) {
 		{"a cancelled vote is asked again", wish(way.Cancelled, false), "willingness ask_again task"},
 		{"an annulled vote is asked again", wish(way.Annulled, false), "willingness ask_again task"},
 		{"an undetermined wish is asked again", wish(way.Undetermined, true), "willingness ask_again task"},
-		{"a survey collects answers", polled(Poll{}, NoVote), "willingness collect_answers"},
-		{"too few answers ask again", polled(Poll{IsOver: true}, NoVote), "willingness ask_willingness task"},
-		{"so does a survey's no", polled(Poll{IsOver: true}, NotPassed), "willingness ask_willingness task"},
-		{"a community's survey leaves an excluded estate out", all(found(Excluded), polled(Poll{IsShared: true}, NoVote)),
+		{"a survey collects answers", polled(EstateSurvey{}, NoVote), "willingness collect_answers"},
+		{"too few answers ask again", polled(EstateSurvey{IsOver: true}, NoVote), "willingness ask_willingness task"},
+		{"so does a survey's no", polled(EstateSurvey{IsOver: true}, NotPassed), "willingness ask_willingness task"},
+		{"a community's survey leaves an excluded estate out", all(found(Excluded), polled(EstateSurvey{IsShared: true}, NoVote)),
 			"not_eligible"},
-		{"a survey's yes leads to the project", polled(Poll{IsOver: true}, Passed), "willingness open_project task"},
-		{"a survey stands after a cancelled vote", all(wish(way.Cancelled, false), polled(Poll{IsOver: true}, Passed)),
+		{"a survey's yes leads to the project", polled(EstateSurvey{IsOver: true}, Passed), "willingness open_project task"},
+		{"a survey stands after a cancelled vote", all(wish(way.Cancelled, false), polled(EstateSurvey{IsOver: true}, Passed)),
 			"willingness open_project task"},
 		{"a yes leads to the project", willing, "willingness open_project task"},
 		{"a project opened first needs its findings", opened, "scheme fill_findings task"},
@@ -200,7 +200,7 @@ func TestAnEstateHasOneStageAndOneNextStep(t *testing.T) {
 		{"a rejection is no acceptance", all(finished, handedOver,
 			func(p *Progress) { p.Qualified, p.Project.IsRejected = false, true }), "acceptance qualified task"},
 		{"residents rate the works", delivered, "evaluation satisfaction task"},
-		{"their survey waits", all(delivered, func(p *Progress) { p.RateSurveys = []Poll{{Survey: way.Survey{Ticks: prepared}}} }),
+		{"their survey waits", all(delivered, func(p *Progress) { p.RateSurveys = []EstateSurvey{{Survey: way.Survey{Ticks: prepared}}} }),
 			"evaluation collect_answers"},
 		{"management is settled", all(delivered, func(p *Progress) { p.Satisfaction = true }), "evaluation management task"},
 		{"the end has no step", all(delivered, rated, completed(Evaluation)), "done"},
@@ -263,7 +263,7 @@ func TestWhatEarlierStagesLackIsListed(t *testing.T) {
 
 func TestASurveyThatRunsIsNotCalledMissing(t *testing.T) {
 	asked := func(p *Progress) {
-		p.WishSurveys = []Poll{{PublishedOn: "2026-06-20", Survey: way.Survey{ClosesOn: "2026-07-04", Ticks: prepared}}}
+		p.WishSurveys = []EstateSurvey{{PublishedOn: "2026-06-20", Survey: way.Survey{ClosesOn: "2026-07-04", Ticks: prepared}}}
 	}
 	lack := findWayAfter(all(opened, eligible, asked)).Lacking[0]
 	if lack.Message != "问卷调查到2026年7月4日为止，尚未结束" || !lack.Waiting {

@@ -31,10 +31,10 @@ var (
 	organisationWeights = [...]int{1, 3, 9, 27, 19, 26, 16, 17, 20, 29, 25, 13, 8, 24, 10, 30, 28}
 )
 
-// SoundResident reports whether a resident ID number is valid under GB 11643-1999: 18 characters, a real date of birth
-// not after today, and a correct check character. Residence permits of Hong Kong, Macao and Taiwan residents use the
-// same format. Old 15-digit numbers need ExpandOldNumber first.
-func SoundResident(number string, today quantity.Date) bool {
+// IsValidResidentID reports whether a resident ID number is valid under GB 11643-1999: 18 characters, a real date of
+// birth not after today, and a correct check character. Residence permits of Hong Kong, Macao and Taiwan residents use
+// the same format. Old 15-digit numbers need ExpandOldNumber first.
+func IsValidResidentID(number string, today quantity.Date) bool {
 	if len(number) != numberLength || number[0] == '0' || !allDigits(number[:17]) {
 		return false
 	}
@@ -65,9 +65,9 @@ func MayBeRounded(number string) bool {
 	return n%1000 == 0 || bits.Len64(n)-bits.TrailingZeros64(n) <= mantissaBits
 }
 
-// SoundOrganisation reports whether a unified social credit code is valid under GB 32100-2015: 18 characters from an
-// alphabet without I, O, S, V and Z, and a correct check character.
-func SoundOrganisation(code string) bool {
+// IsValidOrganisationCode reports whether a unified social credit code is valid under GB 32100-2015: 18 characters from
+// an alphabet without I, O, S, V and Z, and a correct check character.
+func IsValidOrganisationCode(code string) bool {
 	if len(code) != numberLength {
 		return false
 	}

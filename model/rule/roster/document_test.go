@@ -29,7 +29,7 @@ func TestResidentNumbersKeepGB11643(t *testing.T) {
 		{"letters", "1101051949123100AX", false},
 		{"nothing", "", false},
 	} {
-		if got := SoundResident(c.number, today); got != c.sound {
+		if got := IsValidResidentID(c.number, today); got != c.sound {
 			t.Errorf("%s: sound = %v", c.name, got)
 		}
 	}
@@ -62,7 +62,7 @@ func TestOrganisationCodesKeepGB32100(t *testing.T) {
 		{"a letter outside the alphabet", "9135010OM000100Y43", false},
 		{"too short", "91350100M000100Y4", false},
 	} {
-		if got := SoundOrganisation(c.code); got != c.sound {
+		if got := IsValidOrganisationCode(c.code); got != c.sound {
 			t.Errorf("%s: sound = %v", c.name, got)
 		}
 	}
@@ -72,11 +72,11 @@ func TestAnyOneWrongDigitIsFound(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		number := resident("52242419" + rapid.StringMatching(`[0-9]{2}(0[1-9]|1[0-2])(0[1-9]|1[0-9]|2[0-8])[0-9]{3}`).Draw(t,
 			"rest"))
-		if !SoundResident(number, today) {
+		if !IsValidResidentID(number, today) {
 			t.Fatalf("%s was made by the definition", number)
 		}
 		at, digit := rapid.IntRange(0, 16).Draw(t, "at"), rapid.StringMatching(`[0-9]`).Draw(t, "digit")
-		if wrong := number[:at] + digit + number[at+1:]; wrong != number && SoundResident(wrong, today) {
+		if wrong := number[:at] + digit + number[at+1:]; wrong != number && IsValidResidentID(wrong, today) {
 			t.Fatalf("%s passed for %s", wrong, number)
 		}
 	})
@@ -96,7 +96,7 @@ func TestTheNumberSaysWhoseItIs(t *testing.T) {
 		{"no number, a person's name", "", "张三", Person, false},
 		{"no number, a longer person's name", "", "欧阳小局", Person, false},
 	} {
-		kind, _, sound := JudgeDocument("", c.number, c.owner, today)
+		kind, _, sound := ClassifyDocument("", c.number, c.owner, today)
 		if kind != c.kind || sound != c.sound {
 			t.Errorf("%s: %s, %v", c.name, kind, sound)
 		}

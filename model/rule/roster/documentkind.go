@@ -66,7 +66,7 @@ func CheckDocument(kind DocumentKind, number string, today quantity.Date) bool {
 	core := documentCore(number)
 	switch kind {
 	case "", IDCard:
-		return SoundResident(number, today)
+		return IsValidResidentID(number, today)
 	case Passport:
 		return len(core) >= 6 && len(core) <= 9 && passportForm.MatchString(core)
 	case OfficerCard:
@@ -76,26 +76,26 @@ func CheckDocument(kind DocumentKind, number string, today quantity.Date) bool {
 	case TaiwanPermit:
 		return taiwanForm.MatchString(core)
 	case ResidencePermit:
-		return SoundResident(number, today) || oldResidenceForm.MatchString(core)
+		return IsValidResidentID(number, today) || oldResidenceForm.MatchString(core)
 	case OtherDocument: // a household register (户口簿) contains its members' ID numbers
-		return otherForm.MatchString(core) && (!citizenLikeForm.MatchString(core) || SoundResident(core, today) ||
-			SoundOrganisation(core))
+		return otherForm.MatchString(core) && (!citizenLikeForm.MatchString(core) || IsValidResidentID(core, today) ||
+			IsValidOrganisationCode(core))
 	}
 	return false
 }
 
-// JudgeDocument classifies a normalised document number. It returns the kind of owner, the kind of document, and
+// ClassifyDocument classifies a normalised document number. It returns the kind of owner, the kind of document, and
 // whether the number is valid. kind is the type stated by the list or the office, or empty.
 //
 // Choice: without a kind, a number is taken as a resident ID or an organisation's code. Only unambiguous formats
 // (E12345678, H12345678 and 军字第1234567号) are recognised as a passport, permit or officer's card. All-digit numbers, as
 // on 台胞证, may be truncated ID numbers, and need their kind stated.
-func JudgeDocument(kind DocumentKind, number, name string, today quantity.Date) (Kind, DocumentKind, bool) {
+func ClassifyDocument(kind DocumentKind, number, name string, today quantity.Date) (Kind, DocumentKind, bool) {
 	if number == "" {
 		return NameKind(name), "", false
 	}
-	resident := SoundResident(number, today)
-	if SoundOrganisation(number) && (!resident || NameKind(name) == Organisation) {
+	resident := IsValidResidentID(number, today)
+	if IsValidOrganisationCode(number) && (!resident || NameKind(name) == Organisation) {
 		return Organisation, "", true
 	}
 	if kind != "" {

@@ -74,7 +74,7 @@ func TestANumberWithoutItsKindIsJudgedByWhatItPlainlyIs(t *testing.T) {
 		{"a company's older code", OtherDocument, "73800123-4", "某某公司", Organisation, OtherDocument, true},
 		{"no number", Passport, "", "陈试甲", Person, "", false},
 	} {
-		kind, from, sound := JudgeDocument(c.said, c.number, c.owner, today)
+		kind, from, sound := ClassifyDocument(c.said, c.number, c.owner, today)
 		if kind != c.kind || from != c.from || sound != c.sound {
 			t.Errorf("%s: %s, %q, %v", c.name, kind, from, sound)
 		}

@@ -38,13 +38,13 @@ var (
 	twoParts     = regexp.MustCompile(`^([A-Z]?[0-9]+|[A-Z])-([0-9]{3,}[0-9A-Z]*[甲乙丙丁]?)$`)
 )
 
-// Place parses a home's address from the building, stairwell and room cells of an owners' list. A cell may hold more
-// than its own part: 1栋1单元101, 1-1-101 or 2-301 in the room cell, 1栋2单元 in the building cell. A part's own cell takes
-// precedence over a value found in another cell.
+// ParseHome parses a home's address from the building, stairwell and room cells of an owners' list. A cell may hold
+// more than its own part: 1栋1单元101, 1-1-101 or 2-301 in the room cell, 1栋2单元 in the building cell. A part's own cell
+// takes precedence over a value found in another cell.
 //
 // Choice: in a room cell such as 2-301, the first number is the stairwell if the building is known, and otherwise the
 // building. This needs at least three digits in the second number: 3-1 is a room (third floor, first door).
-func Place(building, unit, room string) Home {
+func ParseHome(building, unit, room string) Home {
 	var h Home
 	h.Building, h.Unit = splitBuilding(building, unit)
 	if isNormalLabel(room, "") {
@@ -196,8 +196,8 @@ func (h *Home) matchesPlace(building, unit string) bool {
 	return (h.Building == "" || h.Building == Building(building)) && (h.Unit == "" || h.Unit == Unit(unit))
 }
 
-// AreSeveral reports whether a room cell lists several rooms: 101、102 or 101-102.
-func AreSeveral(room string) bool { return severalRooms.MatchString(room) }
+// HasSeveralRooms reports whether a room cell lists several rooms: 101、102 or 101-102.
+func HasSeveralRooms(room string) bool { return severalRooms.MatchString(room) }
 
 // Section parses a heading row that only names the building or stairwell of the rows below it: 1栋, 2号楼1单元, 东楼. It
 // reports false for any other text.

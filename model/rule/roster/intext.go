@@ -30,8 +30,8 @@ func MaskNumbersIn(text string) string {
 		}
 		before := string(characters[max(start-labelLength, 0):start])
 		isSomethingElse := otherLabel.MatchString(before) && !documentLabel.MatchString(before)
-		isLikely := speaksOfDocuments || end-start == oldNumberLength || SoundResident(number, "2099-12-31")
-		if SoundResident(number, beforeDatedCodes) || isLikely && !isSomethingElse {
+		isLikely := speaksOfDocuments || end-start == oldNumberLength || IsValidResidentID(number, "2099-12-31")
+		if IsValidResidentID(number, beforeDatedCodes) || isLikely && !isSomethingElse {
 			out.WriteString(string(characters[written:start]) + number[:6] + strings.Repeat("*", len(number)-6))
 			written = end
 		}

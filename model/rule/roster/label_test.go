@@ -108,7 +108,7 @@ func TestAHomeIsFoundInWhateverCellsSayIt(t *testing.T) {
 		{"", "", "2幢2-3-1", Home{"2栋", "2单元", "3-1"}},
 		{"1栋", "1单元", "101#", Home{"1栋", "1单元", "101"}},
 	} {
-		if got := Place(c.building, c.unit, c.room); got != c.want {
+		if got := ParseHome(c.building, c.unit, c.room); got != c.want {
 			t.Errorf("Place(%q, %q, %q) = %v, want %v", c.building, c.unit, c.room, got, c.want)
 		}
 	}
@@ -171,11 +171,11 @@ func TestANormalLabelStaysAsItIs(t *testing.T) {
 			t.Fatalf("%s has more than one word: %s %s %s", c, b, u, r)
 		}
 		whole := Home{Building: b, Unit: u, Room: r}
-		if Place(b, u, r) != whole {
-			t.Fatalf("%v is read as %v", whole, Place(b, u, r))
+		if ParseHome(b, u, r) != whole {
+			t.Fatalf("%v is read as %v", whole, ParseHome(b, u, r))
 		}
-		if r[0] >= '0' && r[0] <= '9' && len(r) == 3 && Place("", "", b+u+r) != whole {
-			t.Fatalf("%v in one cell is read as %v", whole, Place("", "", b+u+r))
+		if r[0] >= '0' && r[0] <= '9' && len(r) == 3 && ParseHome("", "", b+u+r) != whole {
+			t.Fatalf("%v in one cell is read as %v", whole, ParseHome("", "", b+u+r))
 		}
 	})
 }
@@ -202,9 +202,9 @@ func TestOneHomeHasOneKeyAndAnotherHasAnother(t *testing.T) {
 		building := digits(d.building) + one("栋", "幢", "号楼", "#", "座", "")
 		unit := digits(d.unit) + one("单元", "")
 		room := digits(d.floor*100+d.room) + one("", "室", "号", " ")
-		h := Place(building, unit, room)
+		h := ParseHome(building, unit, room)
 		if rapid.Bool().Draw(t, "in one cell") {
-			h = Place("", "", digits(d.building)+one("栋", "幢", "号楼")+digits(d.unit)+"单元"+room)
+			h = ParseHome("", "", digits(d.building)+one("栋", "幢", "号楼")+digits(d.unit)+"单元"+room)
 		}
 		return Key(h.Building, h.Unit, h.Room)
 	}

@@ -120,8 +120,9 @@ func isPlainName(text string) bool {
 	return (n == 2 || n == 3) && !IsRoleWord(text)
 }
 
-// AreTogether reports whether a person's name is so long that it is probably several names without a separator.
-func AreTogether(name string) bool {
+// LooksLikeSeveralNames reports whether a person's name is so long that it is probably several names without a
+// separator.
+func LooksLikeSeveralNames(name string) bool {
 	return namesWithoutSeparator.MatchString(name) && NameKind(name) == Person
 }
 

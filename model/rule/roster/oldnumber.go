@@ -13,7 +13,7 @@ func ExpandOldNumber(kind DocumentKind, number, name string) (_ string, wasOld b
 	isMainland := number[0] >= '1' && number[0] <= '6'
 	digits := number[:6] + "19" + number[6:]
 	expanded := digits + string(residentCheck(digits))
-	if !isCard || !isMainland || !SoundResident(expanded, "1999-12-31") {
+	if !isCard || !isMainland || !IsValidResidentID(expanded, "1999-12-31") {
 		return number, false
 	}
 	return expanded, true

@@ -18,10 +18,10 @@ type Namesake struct {
 // Namesakes are the ownerships of homes that are listed under the same owner name.
 type Namesakes []Holding
 
-// ProbablyOneOwner finds the owner names that appear on several homes and lack a document number on at least one. Only
+// FindNamesakes finds the owner names that appear on several homes and lack a document number on at least one. Only
 // a document number merges an owner's homes into one voter (judicial interpretation of 2020, art. 9), so a clerk has to
 // check these. The input order is preserved.
-func ProbablyOneOwner(holdings []Holding) (found []Namesakes) {
+func FindNamesakes(holdings []Holding) (found []Namesakes) {
 	groups := make(map[string]Namesakes, len(holdings))
 	for _, h := range holdings {
 		groups[h.Name] = append(groups[h.Name], h)

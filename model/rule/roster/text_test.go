@@ -259,7 +259,7 @@ func FuzzTexts(f *testing.F) {
 				t.Errorf("%d is written as %s and read as %d (%v)", a, a, again, err)
 			}
 		}
-		h := Place(s, s, s)
+		h := ParseHome(s, s, s)
 		_ = SortKey(Key(h.Building, h.Unit, h.Room))
 		_, _ = Floor(s)
 		_, _ = BuiltYear(s)
@@ -269,7 +269,7 @@ func FuzzTexts(f *testing.F) {
 		for _, p := range phones {
 			_ = MaskPhone(p)
 		}
-		_, kind, _ := JudgeDocument(DocumentKindOf(s), CleanDocument(s), s, today)
+		_, kind, _ := ClassifyDocument(DocumentKindOf(s), CleanDocument(s), s, today)
 		_ = DocumentKey(kind, CleanDocument(s), s) + DocumentEnd(kind, CleanDocument(s), 6) + NameKey(s)
 		_, _, _ = UseOf(s), TenureOf(s), AreaSourceOf(s)
 	})

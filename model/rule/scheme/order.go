@@ -24,7 +24,7 @@ type Cause string
 
 // The reasons why a priority work is unresolved.
 const (
-	Unsaid       Cause = "not_assessed" // no scheme states its condition
+	NotAssessed  Cause = "not_assessed" // no scheme states its condition
 	IsDeferred   Cause = "deferred"
 	WithoutMoney Cause = "not_funded"
 )
@@ -41,13 +41,13 @@ type Warning struct {
 	Open  []Open
 }
 
-// Order returns a warning if the scheme funds comfort works (提升类) while safety or underground works are unresolved, and
-// nil otherwise. The argument own is the scheme's budget. Works also count as resolved if a related scheme in the
-// argument beside resolves them, such as the estate's scheme for one of its buildings.
+// CheckPriority returns a warning if the scheme funds comfort works (提升类) while safety or underground works are
+// unresolved, and nil otherwise. The argument own is the scheme's budget. Works also count as resolved if a related
+// scheme in the argument beside resolves them, such as the estate's scheme for one of its buildings.
 //
 // Law: 金府办〔2021〕140号 一(二)2, 「按照“先地下，后地上”、“先民生再提升，先功能后景观”、“先解决房屋安全，后考虑功能提升”的要求」. This is only a warning: the order is a
 // principle of the policy, and a scheme may have its reasons.
-func Order(catalogue []Content, own Budget, beside ...Budget) *Warning {
+func CheckPriority(catalogue []Content, own Budget, beside ...Budget) *Warning {
 	w := &Warning{}
 	for _, c := range catalogue {
 		l := findLine(own.Lines, c.Code)
@@ -75,13 +75,13 @@ func Order(catalogue []Content, own Budget, beside ...Budget) *Warning {
 // whyOpenInAll returns why a kind of work is neither funded nor found unnecessary in any of the budgets, or "" if it is
 // in one. The first budget that lists the work provides the cause.
 func whyOpenInAll(code string, in []Budget) Cause {
-	cause := Unsaid
+	cause := NotAssessed
 	for _, b := range in {
 		found := b.whyOpen(code)
 		if found == "" {
 			return ""
 		}
-		if cause == Unsaid {
+		if cause == NotAssessed {
 			cause = found
 		}
 	}
@@ -92,7 +92,7 @@ func (b Budget) whyOpen(code string) Cause {
 	l := findLine(b.Lines, code)
 	switch {
 	case l == nil:
-		return Unsaid
+		return NotAssessed
 	case l.State == Deferred:
 		return IsDeferred
 	case l.State == Sound:

@@ -28,9 +28,9 @@ func TestWhatComesLastIsNotPaidBeforeWhatComesFirst(t *testing.T) {
 		{"what comes last is not paid", Budget{Lines: []Line{planned("catering", 0)}}, nil, nil},
 		{"what comes last waits", Budget{Lines: []Line{{Code: "catering", State: Deferred, Estimate: 5}}}, nil, nil},
 		{"nobody looked at pipes and roof", Budget{Lines: []Line{planned("catering", 5)}, Funds: 5}, nil,
-			[]Open{{"water", Unsaid}, {"roof", Unsaid}}},
+			[]Open{{"water", NotAssessed}, {"roof", NotAssessed}}},
 		{"earmarked money counts as paid", Budget{Lines: []Line{planned("catering", 0)},
-			Earmarked: map[string]quantity.Fen{"catering": 1}}, nil, []Open{{"water", Unsaid}, {"roof", Unsaid}}},
+			Earmarked: map[string]quantity.Fen{"catering": 1}}, nil, []Open{{"water", NotAssessed}, {"roof", NotAssessed}}},
 		{"the roof waits", Budget{Lines: []Line{sound("water"), {Code: "roof", State: Deferred}, planned("catering", 5)},
 			Funds: 5}, nil, []Open{{"roof", IsDeferred}}},
 		{"all is settled", Budget{Lines: []Line{sound("water"), planned("roof", 7), planned("catering", 5)}, Funds: 12}, nil,
@@ -48,7 +48,7 @@ func TestWhatComesLastIsNotPaidBeforeWhatComesFirst(t *testing.T) {
 			[]Budget{{Lines: []Line{planned("water", 3)}}}, []Open{{"water", WithoutMoney}}},
 	} {
 		var got []Open
-		if w := Order(catalogue, c.own, c.beside...); w != nil {
+		if w := CheckPriority(catalogue, c.own, c.beside...); w != nil {
 			got = w.Open
 			if !slices.Equal(w.Early, []string{"catering"}) {
 				t.Errorf("%s: early %v", c.name, w.Early)

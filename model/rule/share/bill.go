@@ -14,19 +14,19 @@ type Bill struct {
 	Other        quantity.Fen // 其他资金
 }
 
-// Grant is how a subsidy is computed.
-type Grant string
+// SubsidyMethod is how a subsidy is computed.
+type SubsidyMethod string
 
 // The methods of computing a subsidy. The zero value means no subsidy.
 const (
-	NoGrant      Grant = "none"
-	FixedGrant   Grant = "fixed"   // a fixed amount per lift
-	PercentGrant Grant = "percent" // a percentage of the cost, up to the cap
+	NoGrant      SubsidyMethod = "none"
+	FixedGrant   SubsidyMethod = "fixed"   // a fixed amount per lift
+	PercentGrant SubsidyMethod = "percent" // a percentage of the cost, up to the cap
 )
 
 // Subsidy holds the terms of the government subsidy for a lift (补贴).
 type Subsidy struct {
-	Grant   Grant
+	Grant   SubsidyMethod
 	Amount  quantity.Fen // the amount of a FixedGrant
 	Percent int64        // basis points of the cost, rounded down to the fen
 	Cap     *quantity.Fen
@@ -34,8 +34,8 @@ type Subsidy struct {
 	LeastFloors int
 }
 
-// Given returns the amount of the subsidy for the given cost.
-func (s Subsidy) Given(cost quantity.Fen) (quantity.Fen, error) {
+// Compute returns the amount of the subsidy for the given cost.
+func (s Subsidy) Compute(cost quantity.Fen) (quantity.Fen, error) {
 	given := quantity.Fen(0)
 	switch s.Grant {
 	case NoGrant:
@@ -75,7 +75,7 @@ func (b Bill) ToShare() (toShare, subsidy quantity.Fen, err error) {
 			return 0, 0, ErrTooLarge
 		}
 	}
-	if subsidy, err = b.Subsidy.Given(b.Cost); err != nil {
+	if subsidy, err = b.Subsidy.Compute(b.Cost); err != nil {
 		return 0, 0, err
 	}
 	toShare = b.Cost + b.Compensation - subsidy - b.Other

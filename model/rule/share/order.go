@@ -5,9 +5,9 @@ import (
 	"strings"
 )
 
-// Before compares two homes for sorting: by building, stairwell, floor and room, with numbers in numeric order. An
-// unknown floor sorts last.
-func Before(a, b Home) int {
+// CompareHomes compares two homes for sorting: by building, stairwell, floor and room, with numbers in numeric order.
+// An unknown floor sorts last.
+func CompareHomes(a, b Home) int {
 	return cmp.Or(
 		compareNatural(a.Building, b.Building), compareNatural(a.Unit, b.Unit), byLevel(a.Floor, b.Floor),
 		compareNatural(a.Room, b.Room), strings.Compare(a.ID, b.ID),

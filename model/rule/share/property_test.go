@@ -254,7 +254,7 @@ func TestAnyBillIsSharedOrRefused(t *testing.T) {
 		money := func(label string) quantity.Fen { return quantity.Fen(any64.Draw(t, label)) }
 		highest := money("cap")
 		b := Bill{Cost: money("cost"), Compensation: money("compensation"), Other: money("other"), Subsidy: Subsidy{
-			Grant:  rapid.SampledFrom([]Grant{NoGrant, FixedGrant, PercentGrant}).Draw(t, "grant"),
+			Grant:  rapid.SampledFrom([]SubsidyMethod{NoGrant, FixedGrant, PercentGrant}).Draw(t, "grant"),
 			Amount: money("amount"), Percent: any64.Draw(t, "percent"), Cap: &highest,
 		}}
 		toShare, subsidy, err := b.ToShare()

@@ -74,7 +74,7 @@ func Divide(amount quantity.Fen, by Sharing, homes []Home) ([]Share, error) {
 		return nil, ErrTooLarge
 	}
 	sorted := slices.Clone(homes)
-	slices.SortStableFunc(sorted, Before)
+	slices.SortStableFunc(sorted, CompareHomes)
 	if by.Mode == FloorThenArea {
 		return by.divideByFloorThenArea(amount, sorted)
 	}

@@ -25,7 +25,7 @@ func TestHomesComeAsOneWalksPastThem(t *testing.T) {
 	}
 	for i, a := range sorted {
 		for j, b := range sorted {
-			if got := Before(a, b); (got < 0) != (i < j) || (got == 0) != (i == j) {
+			if got := CompareHomes(a, b); (got < 0) != (i < j) || (got == 0) != (i == j) {
 				t.Errorf("%v against %v: %d", a, b, got)
 			}
 		}

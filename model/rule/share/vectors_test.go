@@ -13,7 +13,7 @@ type vector struct {
 	Case                      string
 	Cost, Compensation, Other quantity.Fen
 	Subsidy                   struct {
-		Grant   Grant
+		Grant   SubsidyMethod
 		Amount  quantity.Fen
 		Percent int64
 		Cap     *quantity.Fen

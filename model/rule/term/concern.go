@@ -12,7 +12,7 @@ const (
 // vote or five working days, whichever is sooner, but at least two working days. A nil or past closing time is ignored.
 //
 // Choice: the owners should have the answer while they can still change their ballots.
-func (c Calendar) ConcernDeadline(from time.Time, voteClosesAt *time.Time, r Receipt) Deadline {
+func (c Calendar) ConcernDeadline(from time.Time, voteClosesAt *time.Time, r OfficeHours) Deadline {
 	latest := c.Deadline(from, mostConcernDays, r)
 	if voteClosesAt == nil || !voteClosesAt.After(from) || voteClosesAt.After(latest.At) {
 		return latest

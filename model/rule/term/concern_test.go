@@ -33,7 +33,7 @@ func TestAConcernIsDueByTheEndOfTheVote(t *testing.T) {
 		{"weekends and holidays are none", "2026-10-23 10:00:00", at("2026-10-25 18:00:00"), "2026-10-28 23:59:59"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			got := calendar.ConcernDeadline(*at(c.from), c.closesAt, term.Receipt{})
+			got := calendar.ConcernDeadline(*at(c.from), c.closesAt, term.OfficeHours{})
 			if !got.At.Equal(*at(c.want)) {
 				t.Errorf("got %v, want %s", got.At.In(quantity.Shanghai), c.want)
 			}

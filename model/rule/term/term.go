@@ -34,9 +34,9 @@ func NewCalendar(notices map[int][]Day) Calendar {
 	return c
 }
 
-// Rest reports whether d is a non-working day, and whether that is provisional because the year's holiday schedule is
-// not known yet. A statutory holiday is never provisional.
-func (c Calendar) Rest(d quantity.Date) (rest, provisional bool) {
+// IsDayOff reports whether d is a non-working day, and whether that is provisional because the year's holiday schedule
+// is not known yet. A statutory holiday is never provisional.
+func (c Calendar) IsDayOff(d quantity.Date) (rest, provisional bool) {
 	if _, holiday := Statutory()[d]; holiday {
 		return true, false
 	}
@@ -61,7 +61,7 @@ func (c Calendar) WorkingDays(from quantity.Date, n int) End {
 	end := End{Date: from}
 	for n > 0 {
 		end.Date = end.Date.AddDays(1)
-		rest, provisional := c.Rest(end.Date)
+		rest, provisional := c.IsDayOff(end.Date)
 		end.Provisional = end.Provisional || provisional
 		if !rest {
 			n--
@@ -78,7 +78,7 @@ func (c Calendar) WorkingDays(from quantity.Date, n int) End {
 func (c Calendar) PublicityEnd(from quantity.Date, days int) End {
 	end := End{Date: from.AddDays(days)}
 	for {
-		rest, provisional := c.Rest(end.Date)
+		rest, provisional := c.IsDayOff(end.Date)
 		end.Provisional = end.Provisional || provisional
 		if !rest {
 			return end
@@ -87,8 +87,8 @@ func (c Calendar) PublicityEnd(from quantity.Date, days int) End {
 	}
 }
 
-// Receipt is the rule that decides on which day a submission counts as received.
-type Receipt struct {
+// OfficeHours is the rule that decides on which day a submission counts as received.
+type OfficeHours struct {
 	// Closes is the office's closing time, in minutes after midnight. A submission after it, or on a non-working day,
 	// counts as received on the next working day. Zero means that the calendar day is used.
 	Closes int
@@ -105,18 +105,18 @@ type Deadline struct {
 //
 // Law: Civil Code art. 201 para. 1, 「开始的当日不计入，自下一日开始计算」; art. 203 para. 2, 「期间的最后一日的截止时间为二十四时；有业务时间的，停止业务活动的时间为截止时间」.
 // Choice: the end of the day, which a resident understands; offices also answer on the phone after closing time.
-func (c Calendar) Deadline(from time.Time, n int, r Receipt) Deadline {
+func (c Calendar) Deadline(from time.Time, n int, r OfficeHours) Deadline {
 	day, provisional := c.receiptDay(from, r)
 	end := c.WorkingDays(day, n)
 	return Deadline{At: end.Date.AddDays(1).Start().Add(-time.Second), Provisional: end.Provisional || provisional}
 }
 
-func (c Calendar) receiptDay(at time.Time, r Receipt) (quantity.Date, bool) {
+func (c Calendar) receiptDay(at time.Time, r OfficeHours) (quantity.Date, bool) {
 	day := quantity.DateOf(at)
 	if r.Closes == 0 {
 		return day, false
 	}
-	rest, provisional := c.Rest(day)
+	rest, provisional := c.IsDayOff(day)
 	if !rest && at.Before(day.Start().Add(time.Duration(r.Closes)*time.Minute)) {
 		return day, provisional
 	}

@@ -130,7 +130,7 @@ func TestEveryPeriodOfTheYearsEndsAsCountedOut(t *testing.T) {
 		if from > lastKnown {
 			break
 		}
-		if rest, provisional := c.Rest(from); rest != rests[i] || provisional {
+		if rest, provisional := c.IsDayOff(from); rest != rests[i] || provisional {
 			t.Errorf("%s: rest %v, provisional %v; it is published as %v", from, rest, provisional, rests[i])
 		}
 		next, _ := slices.BinarySearch(worked, i+1)

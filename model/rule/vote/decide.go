@@ -53,7 +53,7 @@ func (r Rule) Decide(t Totals) Result {
 	if !r.Valid() {
 		return Result{Outcome: NotPassed}
 	}
-	res := r.judgeTotals(t)
+	res := r.evaluateTotals(t)
 	switch {
 	case r.couldTurn(t, res.Passed):
 		res.Outcome = Undetermined
@@ -75,7 +75,7 @@ func (r Rule) couldTurn(t Totals, passed bool) bool {
 		agreed, opposed := reading, reading
 		agreed.Agree, opposed.Oppose = reading.Agree.Add(t.Voided), reading.Oppose.Add(t.Voided)
 		for _, other := range []Totals{reading, agreed, opposed} {
-			if r.judgeTotals(other).Passed != passed {
+			if r.evaluateTotals(other).Passed != passed {
 				return true
 			}
 		}
@@ -83,9 +83,9 @@ func (r Rule) couldTurn(t Totals, passed bool) bool {
 	return false
 }
 
-// judgeTotals evaluates the given totals without setting Outcome. It makes the four comparisons of Civil Code art. 278
-// para. 2: quorum and approval, each by voters and by area.
-func (r Rule) judgeTotals(t Totals) Result {
+// evaluateTotals evaluates the given totals without setting Outcome. It makes the four comparisons of Civil Code art.
+// 278 para. 2: quorum and approval, each by voters and by area.
+func (r Rule) evaluateTotals(t Totals) Result {
 	p := t.Participating()
 	heads := r.judgeMeasure(measure{roll: t.Roll.Heads, taking: p.Heads, agree: t.Agree.Heads})
 	area := need{reachable: true}

@@ -78,7 +78,7 @@ type Seating struct {
 // Choice: docs/adr/0032-assemblies.md.
 func (r Rule) Elect(terms Seats, t Totals, options []Option) Seating {
 	s := r.seat(terms, t, options)
-	if r.couldReseat(terms, t, options, s.With(Elected)) {
+	if r.couldReseat(terms, t, options, s.ListCodes(Elected)) {
 		s.Outcome = Undetermined
 	}
 	return s
@@ -89,7 +89,7 @@ func (r Rule) Elect(terms Seats, t Totals, options []Option) Seating {
 // the same single option.
 func (r Rule) couldReseat(terms Seats, t Totals, options []Option, elected []string) bool {
 	differs := func(t Totals, options []Option) bool {
-		return !slices.Equal(r.seat(terms, t, options).With(Elected), elected)
+		return !slices.Equal(r.seat(terms, t, options).ListCodes(Elected), elected)
 	}
 	argued := t
 	argued.Abstain = t.Abstain.Add(t.Disputable)
@@ -188,8 +188,8 @@ func sumOfShares(c, roll Count) *big.Int {
 	return heads.Add(heads, new(big.Int).Mul(big.NewInt(int64(c.Area)), big.NewInt(roll.Heads)))
 }
 
-// With returns the codes of the options that have the given result, such as Elected, in the order of Places.
-func (s Seating) With(standing OptionStanding) (codes []string) {
+// ListCodes returns the codes of the options that have the given result, such as Elected, in the order of Places.
+func (s Seating) ListCodes(standing OptionStanding) (codes []string) {
 	for _, p := range s.Places {
 		if p.Standing == standing {
 			codes = append(codes, p.Code)
@@ -228,7 +228,7 @@ func (s Seating) AfterLot(terms Seats, drawn []string) (Seating, bool) {
 // quorum, the vote is repeated with all options that are not withdrawn.
 func (s Seating) RunOff(method Method, terms Seats) ([]string, Seats) {
 	standing := slices.DeleteFunc(slices.Clone(s.Places), func(p Place) bool { return p.Withdrawn })
-	tied := s.With(Tied)
+	tied := s.ListCodes(Tied)
 	switch {
 	case s.Outcome == Undetermined, !s.QuorumMet:
 	case s.OpenSeats == 0:

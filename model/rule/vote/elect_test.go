@@ -72,7 +72,7 @@ func (e election) elect() vote.Seating {
 // describe says "outcome elected/tied/alternates open seats", each group by rank.
 func describe(s vote.Seating) string {
 	s.Places = slices.SortedStableFunc(slices.Values(s.Places), func(a, b vote.Place) int { return a.Rank - b.Rank })
-	with := func(standing vote.OptionStanding) string { return strings.Join(s.With(standing), "") }
+	with := func(standing vote.OptionStanding) string { return strings.Join(s.ListCodes(standing), "") }
 	return fmt.Sprintf("%s %s/%s/%s %d", s.Outcome, with(vote.Elected), with(vote.Tied), with(vote.Alternate), s.OpenSeats)
 }
 
@@ -277,7 +277,7 @@ func TestElectionsAgreeWithANaiveCountInAnyOrder(t *testing.T) {
 		got := e.elect()
 		outcome, open := e.naiveOutcome()
 		if !maps.Equal(standingsOf(got), e.naiveStandings(false)) || got.Outcome != outcome || got.OpenSeats != open ||
-			got.Passed != (open == 0) || len(got.With(vote.Elected)) > e.terms.Seats {
+			got.Passed != (open == 0) || len(got.ListCodes(vote.Elected)) > e.terms.Seats {
 			t.Fatalf("%+v: %s, naively %s %v", e, describe(got), outcome, e.naiveStandings(false))
 		}
 		e.codes = shuffled(r, e.codes)

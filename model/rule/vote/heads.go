@@ -36,14 +36,14 @@ type Voter struct {
 // Count returns the voter's weight: one voter, with its total area.
 func (v Voter) Count() Count { return Count{Heads: 1, Area: v.Area} }
 
-// Heads groups properties (专有部分) into the voters of an owners' vote, in the order of each voter's first property. All
-// properties of the same owner, or of the same set of co-owners, make one voter, as do all of the developer's. Any
+// GroupOwners groups properties (专有部分) into the voters of an owners' vote, in the order of each voter's first property.
+// All properties of the same owner, or of the same set of co-owners, make one voter, as do all of the developer's. Any
 // other property with an unidentified owner is a voter by itself.
 //
 // Law: judicial interpretation on partitioned ownership art. 9,
 // 「一个专有部分按一人计算。但建设单位尚未出售和虽已出售但尚未交付的部分，以及同一买受人拥有一个以上专有部分的，按一人计算」. Choice: a set of co-owners is one buyer (同一买受人), so a
 // person who owns one home alone and another with a spouse is part of two voters.
-func Heads(parts []Part) []Voter { return groupVoters(parts, headOf) }
+func GroupOwners(parts []Part) []Voter { return groupVoters(parts, headOf) }
 
 // Households returns the voters of a willingness poll (意愿征询): one per property, regardless of its owner.
 func Households(parts []Part) []Voter { return groupVoters(parts, soleKey) }

@@ -66,7 +66,7 @@ func TestWhichPartsAreOneHead(t *testing.T) {
 			[][]string{{"101"}, {"102"}, {"x"}, {"103"}}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			voters := Heads(c.parts)
+			voters := GroupOwners(c.parts)
 			if got := grouped(voters); !reflect.DeepEqual(got, c.want) {
 				t.Errorf("got %v, want %v", got, c.want)
 			}
@@ -124,7 +124,7 @@ func sameHead(p, q Part) bool {
 func TestHeadsAreThoseOfTheSecondImplementation(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		parts := anyParts(t)
-		voters := Heads(parts)
+		voters := GroupOwners(parts)
 		headOf, keys := map[string]string{}, map[string]bool{}
 		var areas, given quantity.Area
 		for _, v := range voters {
@@ -156,7 +156,7 @@ func TestTheOrderOfPartsAndOwnersDoesNotChangeHeads(t *testing.T) {
 		parts := anyParts(t)
 		weights := func(parts []Part) map[string]quantity.Area {
 			byKey := map[string]quantity.Area{}
-			for _, v := range Heads(parts) {
+			for _, v := range GroupOwners(parts) {
 				byKey[v.Key] = v.Area
 			}
 			return byKey
@@ -175,7 +175,7 @@ func TestTheOrderOfPartsAndOwnersDoesNotChangeHeads(t *testing.T) {
 func TestVotersComeInTheOrderOfTheirFirstPart(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		seen := ""
-		for _, v := range Heads(anyParts(t)) {
+		for _, v := range GroupOwners(anyParts(t)) {
 			if v.Parts[0].ID <= seen { // drawn in the order of the alphabet
 				t.Fatalf("%s after %s", v.Parts[0].ID, seen)
 			}

@@ -12,11 +12,11 @@ type ReceiptLine struct {
 	Struck     bool      // the entry was invalidated (作废)
 }
 
-// Carries reports whether this receipt log entry (收票登记) proves that a paper ballot entered after voting closed had
+// ProvesTimely reports whether this receipt log entry (收票登记) proves that a paper ballot entered after voting closed had
 // arrived in time. The papers must have been received before the close, and either logged by then or collected by at
 // least two people. The entry must be valid, and must list more papers than the number that already rely on it (the
 // argument others).
-func (l ReceiptLine) Carries(closes time.Time, others int) bool {
+func (l ReceiptLine) ProvesTimely(closes time.Time, others int) bool {
 	noted := l.NotedAt.Before(closes) || l.Collectors >= 2
 	return !l.Struck && noted && l.ReceivedAt.Before(closes) && others < l.Sheets
 }

@@ -23,7 +23,7 @@ func TestWhichLineCarriesAPaperTypedAfterTheClose(t *testing.T) {
 		{"one sheet is left", ReceiptLine{closes.Add(-2 * ms), closes.Add(-ms), 3, 1, false}, 2, true},
 		{"struck", ReceiptLine{closes.Add(-2 * ms), closes.Add(-ms), 3, 2, true}, 0, false},
 	} {
-		if got := c.line.Carries(closes, c.others); got != c.want {
+		if got := c.line.ProvesTimely(closes, c.others); got != c.want {
 			t.Errorf("%s: %v", c.name, got)
 		}
 	}

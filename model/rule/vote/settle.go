@@ -193,7 +193,7 @@ func (l *Ledger) applyEntry(e Entry) Standing {
 		return l.awaitSecondCheck(e)
 	}
 	l.waiting = Entry{}
-	return l.judgePaper(e)
+	return l.applyPaper(e)
 }
 
 // strikePaper recomputes the ballot's state as if a paper ballot had been entered without its entry in the receipt log
@@ -337,7 +337,7 @@ func (l *Ledger) confirmPaper(e Entry) Standing {
 	case !e.ConfirmedByOwner && e.Confirms == l.waiting.Version:
 		paper := l.waiting
 		l.waiting = Entry{}
-		return l.judgePaper(paper)
+		return l.applyPaper(paper)
 	case !e.ConfirmedByOwner && e.Confirms == l.unlogged.Version:
 		l.unlogged.Double = false
 		return Unconfirmed
@@ -345,9 +345,9 @@ func (l *Ledger) confirmPaper(e Entry) Standing {
 	return Rejected
 }
 
-// judgePaper applies a paper ballot and returns its status. It replaces any earlier paper, including one in conflict,
+// applyPaper applies a paper ballot and returns its status. It replaces any earlier paper, including one in conflict,
 // but never a phone ballot.
-func (l *Ledger) judgePaper(paper Entry) Standing {
+func (l *Ledger) applyPaper(paper Entry) Standing {
 	l.conflicting = Entry{}
 	switch {
 	case !l.current.Phone:

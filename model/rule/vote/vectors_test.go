@@ -102,7 +102,7 @@ func (v vector) totals(t *testing.T) Totals {
 			parts = append(parts, p)
 		}
 	}
-	voters := Heads(parts)
+	voters := GroupOwners(parts)
 	if v.Households {
 		voters = Households(parts)
 	}

@@ -253,10 +253,10 @@ func (c Checklist) markCurrent() {
 	}
 }
 
-// Lead rewrites the text and link of a vote's or survey's next step from the checklist. A step that only waits is
+// UpdateStep rewrites the text and link of a vote's or survey's next step from the checklist. A step that only waits is
 // pointed at the current item, if that has missing work or a warning. An owners' vote that is being counted is pointed
 // at sealing (封存) once no item is left. It does not change step.Waiting.
-func (c Checklist) Lead(step *Step) {
+func (c Checklist) UpdateStep(step *Step) {
 	i := slices.IndexFunc(c, func(line ChecklistLine) bool { return line.Current })
 	switch {
 	case step.Code == CountAndSeal && i < 0 && !step.IsPoll:

@@ -67,7 +67,7 @@ func TestTheStepLeadsToWhatIsLeft(t *testing.T) {
 			c.work.HasOpened = true
 			c.work.Heads = 81
 			step := c.work.Next()
-			c.work.Checklist().Lead(step)
+			c.work.Checklist().UpdateStep(step)
 			if got := step.Title + " " + step.Link; got != c.want {
 				t.Errorf("got %s, want %s", got, c.want)
 			}

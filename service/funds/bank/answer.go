@@ -103,7 +103,7 @@ func (s *Service) answerForRow(ctx context.Context, caller model.Caller, in Answ
 		if err != nil {
 			return err
 		}
-		movements, err := s.holdBank(tx, rows)
+		movements, err := s.lockMovements(tx, rows)
 		if err != nil {
 			return err
 		}
@@ -165,7 +165,7 @@ func (s *Service) storeAnswer(ctx context.Context, tx *gorm.DB, caller model.Cal
 		return err
 	}
 	if in.IsSame {
-		return s.Audit.RecordOn(ctx, tx, caller, model.KeepFunds, about, "same_payment", "")
+		return s.Audit.RecordOn(ctx, tx, caller, model.EnterFunds, about, "same_payment", "")
 	}
-	return s.Audit.RecordOn(ctx, tx, caller, model.KeepFunds, about, "other_payment", "")
+	return s.Audit.RecordOn(ctx, tx, caller, model.EnterFunds, about, "other_payment", "")
 }

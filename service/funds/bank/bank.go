@@ -1,6 +1,6 @@
 // Package bank reads bank statements (银行流水), proposes the pledge that each row pays, and enters the rows that a clerk
 // has matched as receipts. It also finds payments that may be recorded twice.
-// Start with ReadBank, EnterBank and ListTwins.
+// Start with ImportStatement, EnterStatementRows and ListTwins.
 package bank
 
 import "gongdi/service/funds"
@@ -8,5 +8,5 @@ import "gongdi/service/funds"
 // Service imports bank statements (银行流水).
 type Service struct{ *funds.Service }
 
-// atOnce is the maximum number of ids in one query.
-const atOnce = 500
+// maxIDsPerQuery is the maximum number of ids in one query.
+const maxIDsPerQuery = 500

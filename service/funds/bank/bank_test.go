@@ -88,7 +88,7 @@ func TestListsOfManyBanksAreRead(t *testing.T) {
 				t.Fatal(err, got)
 			}
 			for i := range got.lines {
-				got.lines[i].sheet, got.lines[i].row, got.lines[i].formerly = "", 0, firstReading{}
+				got.lines[i].sheet, got.lines[i].row, got.lines[i].formerly = "", 0, legacyKeyFields{}
 			}
 			if !slices.Equal(got.lines, want) {
 				t.Errorf("%+v", got.lines)
@@ -170,8 +170,8 @@ func TestProposalsSayWhyAndHowSure(t *testing.T) {
 	}
 	add := func(id, label, home, called, estate string, parts ...model.PledgePart) {
 		p := &openPledge{
-			Pledged: &funds.Pledged{Pledge: model.Pledge{ID: id, Label: label, PropertyID: home}, Parts: parts, Called: called},
-			left:    map[model.Source]quantity.Fen{}, home: readLabel(label), estate: estate,
+			PledgeView: &funds.PledgeView{Pledge: model.Pledge{ID: id, Label: label, PropertyID: home}, Parts: parts, ContributorName: called},
+			left:       map[model.Source]quantity.Fen{}, home: readLabel(label), estate: estate,
 		}
 		for _, part := range parts {
 			p.left[part.Source] = part.Amount

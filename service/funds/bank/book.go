@@ -73,17 +73,17 @@ type choiceWithRow struct {
 	pledges    []*model.Pledge // the pledge of each part, in order
 }
 
-// EnterBank enters rows of a bank statement as receipts for pledges; a second person checks them like any other
-// receipt. A row whose transaction already has a receipt, from any statement or entered by hand, is rejected, and the
-// other rows are still entered. It returns ErrNothingEntered if every row is rejected.
-func (s *Service) EnterBank(ctx context.Context, caller model.Caller, list *model.BankList,
+// EnterStatementRows enters rows of a bank statement as receipts for pledges; a second person checks them like any
+// other receipt. A row whose transaction already has a receipt, from any statement or entered by hand, is rejected, and
+// the other rows are still entered. It returns ErrNothingEntered if every row is rejected.
+func (s *Service) EnterStatementRows(ctx context.Context, caller model.Caller, list *model.BankList,
 	choices []Choice) (*Entered, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*Entered, error) {
 		rows, err := resolveChoices(tx, caller, list, choices)
 		if err != nil {
 			return nil, err
 		}
-		movements, err := s.holdBank(tx, rows)
+		movements, err := s.lockMovements(tx, rows)
 		if err != nil {
 			return nil, err
 		}
@@ -94,9 +94,9 @@ func (s *Service) EnterBank(ctx context.Context, caller model.Caller, list *mode
 			}
 		}
 		if len(out.Entered) == 0 {
-			return nil, ErrNothingEntered.Carrying("refused", outcomeDetails(out.Refused))
+			return nil, ErrNothingEntered.WithExtra("refused", outcomeDetails(out.Refused))
 		}
-		return out, s.Audit.RecordOn(ctx, tx, caller, model.KeepFunds, aboutBank(list.ID).In(list.AreaCode), "book", "")
+		return out, s.Audit.RecordOn(ctx, tx, caller, model.EnterFunds, aboutBank(list.ID).In(list.AreaCode), "book", "")
 	})
 }
 
@@ -182,9 +182,9 @@ func pledgesBy(tx *gorm.DB, caller model.Caller, choices []Choice) (map[string]*
 	return out, nil
 }
 
-// holdBank locks the rows' bank transactions and then their ledgers, and returns the transactions by id. The fixed
+// lockMovements locks the rows' bank transactions and then their ledgers, and returns the transactions by id. The fixed
 // order makes two clerks wait for each other instead of deadlocking.
-func (s *Service) holdBank(tx *gorm.DB, rows []choiceWithRow) (map[string]*model.BankMovement, error) {
+func (s *Service) lockMovements(tx *gorm.DB, rows []choiceWithRow) (map[string]*model.BankMovement, error) {
 	ids := make([]string, 0, len(rows))
 	var ledgers []model.Purpose
 	for _, r := range rows {
@@ -266,7 +266,7 @@ func (s *Service) enterMovement(ctx context.Context, tx *gorm.DB, caller model.C
 	}
 	switch {
 	case !row.Open():
-		return nil, funds.ErrKnownReceipt.Carrying("id", row.Receipts[0].ID)
+		return nil, funds.ErrKnownReceipt.WithExtra("id", row.Receipts[0].ID)
 	case sum != row.OpenAmount():
 		return nil, ErrPartsDiffer
 	case len(c.Parts) > 1:
@@ -289,7 +289,7 @@ func (s *Service) enterParts(ctx context.Context, tx *gorm.DB, caller model.Call
 			if err := tx.Exec("ROLLBACK TO SAVEPOINT parts").Error; err != nil {
 				return nil, fmt.Errorf("undo the parts of row %d: %w", c.Row, err)
 			}
-			return nil, refused.Carrying("part", i+1)
+			return nil, refused.WithExtra("part", i+1)
 		}
 		if err != nil {
 			return nil, err
@@ -357,13 +357,13 @@ func (s *Service) sourceFor(tx *gorm.DB, paid Part, m *model.BankMovement,
 		return "", err
 	}
 	p := &all[0]
-	open := openPledge{Pledged: p, left: map[model.Source]quantity.Fen{}}
+	open := openPledge{PledgeView: p, left: map[model.Source]quantity.Fen{}}
 	if mayRoundUp {
 		open.mostRoundedUp = p.MostRoundedUp(nil)
 	}
 	for _, part := range p.Parts {
 		open.left[part.Source] = p.RoomFor(part.Source)
 	}
-	payer, err := s.Vault.Reveal(bankPayer, m.Payer)
+	payer, err := s.Vault.Decrypt(bankPayer, m.Payer)
 	return open.sourceFor(paid.Amount, payer), err
 }

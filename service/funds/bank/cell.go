@@ -28,7 +28,7 @@ func referenceOf(c workbook.Cell) (reference string, whole bool) {
 		return "", true
 	}
 	typed, whole := c.Typed()
-	if !whole || c.Cut() {
+	if !whole || c.HasLostDigits() {
 		return "", false
 	}
 	return strings.TrimLeft(rule.Compact(typed), "'`"), true

@@ -47,7 +47,7 @@ func (o *openPledges) addAskedHomes(db *gorm.DB, collections payableCollections,
 		if c.EndedAt != nil && !h.MayPayLate() {
 			continue
 		}
-		p := &openPledge{Pledged: funds.NewHomePledge(c, h.ID, h.PropertyID, h.Label), whole: h.Unpaid(),
+		p := &openPledge{PledgeView: funds.NewHomePledge(c, h.ID, h.PropertyID, h.Label), whole: h.Unpaid(),
 			left: map[model.Source]quantity.Fen{}, home: readLabel(h.Label), estate: o.foldedNames[c.EstateID]}
 		p.Parts = []model.PledgePart{{Source: model.Cash, Amount: h.Asked}}
 		o.addPledge(p)

@@ -10,10 +10,10 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// settleFlows determines the direction (in or out) of rows whose amount is in a column for both directions and has no
-// direction mark. It uses the sign, the balance, the account holder's name, a title or the headings. It reports whether
-// the statement gave no hint, so that rows were assumed to be incoming.
-func (t *bankTable) settleFlows(entries []*bankEntry) (assumed bool) {
+// resolveDirections determines the direction (in or out) of rows whose amount is in a column for both directions and
+// has no direction mark. It uses the sign, the balance, the account holder's name, a title or the headings. It reports
+// whether the statement gave no hint, so that rows were assumed to be incoming.
+func (t *bankTable) resolveDirections(entries []*bankEntry) (assumed bool) {
 	open := slices.DeleteFunc(slices.Clone(entries), func(e *bankEntry) bool { return e.flow != noFlow || e.written == 0 })
 	steps := t.balanceSteps(entries)
 	signed := slices.ContainsFunc(open, func(e *bankEntry) bool {
@@ -101,9 +101,9 @@ func markReversals(entries []*bankEntry) {
 	}
 }
 
-// holdReversed excludes each reversal row together with the credit that it reverses. entries must be in chronological
-// order, even across several tables.
-func holdReversed(entries []*bankEntry) {
+// excludeReversed excludes each reversal row together with the credit that it reverses. entries must be in
+// chronological order, even across several tables.
+func excludeReversed(entries []*bankEntry) {
 	for i, e := range entries {
 		if !e.reversal || e.failed && !e.undone {
 			continue

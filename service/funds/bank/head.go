@@ -92,7 +92,7 @@ var (
 // guessBankColumn identifies a column by matching its heading against patterns. The heading is also tried with its
 // bracketed text kept, as in 收(付)方名称.
 func guessBankColumn(heading string) (bankColumn, bool) {
-	name, _ := workbook.Heading(heading)
+	name, _ := workbook.NormalizeHeading(heading)
 	whole := strings.NewReplacer("(", "", ")", "").Replace(heading)
 	for _, f := range bankForms {
 		if f.form.MatchString(name) || f.form.MatchString(whole) {

@@ -21,14 +21,16 @@ type namedMovement struct {
 	firstSlot string // the key computed as older releases did, under which the transaction may already be stored
 }
 
-// namesOneMovement reports whether a bank's reference number uniquely identifies a transaction. A short reference is
+// isUniqueReference reports whether a bank's reference number uniquely identifies a transaction. A short reference is
 // only a daily sequence number or a slip number.
-func namesOneMovement(reference string) bool { return len(reference) >= 8 && !isPlaceholder(reference) }
+func isUniqueReference(reference string) bool {
+	return len(reference) >= 8 && !isPlaceholder(reference)
+}
 
 // movementFacts returns the string that identifies a bank transaction. Besides direction, amount and payer, it holds
 // the bank's reference if that is unique, or else the date, the remark and the number of identical rows so far in the
 // file.
-func movementFacts(l *bankLine, said firstReading, unique bool, times map[string]int) string {
+func movementFacts(l *bankLine, said legacyKeyFields, unique bool, times map[string]int) string {
 	facts := []string{string(l.direction), strconv.FormatInt(int64(l.amount), 10),
 		strings.ToLower(rule.Compact(said.payer))}
 	if unique {
@@ -45,13 +47,13 @@ func movementFacts(l *bankLine, said firstReading, unique bool, times map[string
 func (s *Service) keyMovements(sheet *bankSheet, list *model.BankList) (out []namedMovement, findings []Finding) {
 	times, firstTimes, seen := map[string]int{}, map[string]int{}, map[string]bool{}
 	for _, l := range sheet.lines {
-		facts := movementFacts(&l, firstReading{l.reference, l.payer, l.words}, namesOneMovement(l.reference), times)
+		facts := movementFacts(&l, legacyKeyFields{l.reference, l.payer, l.words}, isUniqueReference(l.reference), times)
 		m := model.BankMovement{
 			ID: store.NewID(), Slot: s.Vault.Index(bankMovement, facts), Direction: l.direction,
 			OnDate: l.on, Amount: l.amount, Reference: l.reference,
-			Payer:      s.Vault.Seal(bankPayer, l.payer),
+			Payer:      s.Vault.Encrypt(bankPayer, l.payer),
 			PayerIndex: s.Vault.Index(bankPayer, strings.ToLower(rule.Compact(l.payer))),
-			Words:      s.Vault.Seal(bankWords, l.words), CreatedAt: list.CreatedAt,
+			Words:      s.Vault.Encrypt(bankWords, l.words), CreatedAt: list.CreatedAt,
 		}
 		if seen[m.Slot] {
 			findings = append(findings, Finding{Finding: workbook.Finding{
@@ -81,7 +83,7 @@ func matchStored(tx *gorm.DB, rows []namedMovement) (warnings []Finding, err err
 		taken[rows[i].Slot] = true
 		slots = append(slots, rows[i].Slot, rows[i].firstSlot)
 	}
-	for some := range slices.Chunk(slices.Compact(slots), atOnce) {
+	for some := range slices.Chunk(slices.Compact(slots), maxIDsPerQuery) {
 		var stored []model.BankMovement
 		if err := tx.Raw("SELECT slot, on_date FROM bank_movements WHERE slot IN ?", some).Scan(&stored).Error; err != nil {
 			return nil, fmt.Errorf("find stored bank movements: %w", err)

@@ -66,9 +66,9 @@ func (r *Row) Open() bool { return r.OpenAmount() > 0 }
 // errDryBank rolls back the transaction of a dry run.
 var errDryBank = errors.New("a dry run")
 
-// ReadBank parses a bank statement, stores its rows, and proposes the pledges that they pay. A row that another
+// ImportStatement parses a bank statement, stores its rows, and proposes the pledges that they pay. A row that another
 // statement already contained counts as the same transaction. If dry is true, nothing is stored.
-func (s *Service) ReadBank(ctx context.Context, caller model.Caller, src io.ReaderAt, size int64,
+func (s *Service) ImportStatement(ctx context.Context, caller model.Caller, src io.ReaderAt, size int64,
 	dry bool) (*List, error) {
 	sheet, err := readBank(ctx, src, size, quantity.DateOf(s.Now()))
 	if err != nil {
@@ -117,12 +117,12 @@ func (s *Service) insertBankList(ctx context.Context, tx *gorm.DB, caller model.
 	if err := tx.Create(list).Error; err != nil {
 		return nil, fmt.Errorf("keep a bank's list: %w", err)
 	}
-	for some := range slices.Chunk(rows, atOnce) {
+	for some := range slices.Chunk(rows, maxIDsPerQuery) {
 		if err := insertMovements(tx, some); err != nil {
 			return nil, err
 		}
 	}
-	return list, s.Audit.RecordOn(ctx, tx, caller, model.KeepFunds, aboutBank(list.ID).In(list.AreaCode), "upload", "")
+	return list, s.Audit.RecordOn(ctx, tx, caller, model.EnterFunds, aboutBank(list.ID).In(list.AreaCode), "upload", "")
 }
 
 func aboutBank(id string) model.About { return model.About{Type: "bank_list", ID: id} }
@@ -208,10 +208,10 @@ func (s *Service) readBankList(db *gorm.DB, caller model.Caller, list *model.Ban
 	for _, r := range rows {
 		row := Row{Sheet: r.Sheet, Line: r.Line, Known: r.Known, Movement: r.BankMovement}
 		var err error
-		if row.Payer, err = s.Vault.Reveal(bankPayer, r.Payer); err != nil {
+		if row.Payer, err = s.Vault.Decrypt(bankPayer, r.Payer); err != nil {
 			return nil, fmt.Errorf("read who paid: %w", err)
 		}
-		if row.Words, err = s.Vault.Reveal(bankWords, r.Words); err != nil {
+		if row.Words, err = s.Vault.Decrypt(bankWords, r.Words); err != nil {
 			return nil, fmt.Errorf("read the words of a payment: %w", err)
 		}
 		out.Rows = append(out.Rows, row)
@@ -234,7 +234,7 @@ func (s *Service) proposeAll(db *gorm.DB, caller model.Caller, rows []Row) error
 	if !slices.ContainsFunc(rows, func(r Row) bool { return r.Open() }) {
 		return nil
 	}
-	open, err := s.openIn(db, caller.AreaCode)
+	open, err := s.indexOpenPledges(db, caller.AreaCode)
 	if err != nil {
 		return err
 	}
@@ -257,7 +257,7 @@ func (o *openPledges) proposeFor(r *Row) {
 	r.Proposed = slices.Clone(ranked[:min(len(ranked), mostCandidates)])
 	if len(r.Receipts) > 0 { // The remark does not say whom the remaining amount belongs to.
 		for i := range r.Proposed {
-			r.Proposed[i].doubt()
+			r.Proposed[i].lowerCertainty()
 		}
 	}
 }
@@ -284,7 +284,7 @@ func (s *Service) ownedBy(db *gorm.DB, rows []Row) (map[string][]string, error) 
 	delete(spellings, "")
 	names := slices.Sorted(maps.Keys(spellings))
 	out := map[string][]string{}
-	for some := range slices.Chunk(names, atOnce) {
+	for some := range slices.Chunk(names, maxIDsPerQuery) {
 		var found []struct{ NameIndex, PropertyID string }
 		if err := db.Raw(ownersNamed, some).Scan(&found).Error; err != nil {
 			return nil, fmt.Errorf("find whose homes payers own: %w", err)
@@ -305,8 +305,8 @@ func (s *Service) selectPledges(columns string) string {
 AND g.collection_id = '' AND (stage <> 'withdrawn' OR purpose_type = 'lift')`
 }
 
-// openIn returns an index of an area's pledges and collection homes that can still receive money.
-func (s *Service) openIn(db *gorm.DB, area string) (*openPledges, error) {
+// indexOpenPledges returns an index of an area's pledges and collection homes that can still receive money.
+func (s *Service) indexOpenPledges(db *gorm.DB, area string) (*openPledges, error) {
 	out, err := readEstates(db, area)
 	if err != nil {
 		return nil, err
@@ -363,7 +363,7 @@ func (s *Service) addOpenPledges(db *gorm.DB, to *openPledges, rows []model.Pled
 	}
 	entered := store.GroupBy(held, func(h *model.PledgePart) string { return h.PledgeID })
 	for i := range all {
-		p := &openPledge{Pledged: &all[i], left: map[model.Source]quantity.Fen{}, home: readLabel(all[i].Label),
+		p := &openPledge{PledgeView: &all[i], left: map[model.Source]quantity.Fen{}, home: readLabel(all[i].Label),
 			estate: to.foldedNames[all[i].EstateID]}
 		for _, part := range p.Parts {
 			p.left[part.Source] = max(p.RoomFor(part.Source)-waits[p.ID+string(part.Source)], 0)
@@ -389,7 +389,7 @@ func listWaiting(db *gorm.DB, pledges []model.Pledge) (held []model.PledgePart, 
 	for i := range pledges {
 		ids[i] = pledges[i].ID
 	}
-	for some := range slices.Chunk(ids, atOnce) {
+	for some := range slices.Chunk(ids, maxIDsPerQuery) {
 		var more []model.PledgePart
 		if err := db.Raw(waitingForPledges, some).Scan(&more).Error; err != nil {
 			return nil, fmt.Errorf("add up the receipts that await their check: %w", err)

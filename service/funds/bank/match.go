@@ -37,7 +37,7 @@ const (
 
 // Candidate is a pledge that a bank statement row may belong to.
 type Candidate struct {
-	Pledge  *funds.Pledged
+	Pledge  *funds.PledgeView
 	Source  model.Source // the source of the pledge part that the row would pay; empty if unclear
 	Left    quantity.Fen // the pledge's unpaid amount before this row
 	Reasons []Reason
@@ -53,7 +53,7 @@ type Candidate struct {
 
 // openPledge is a pledge that can still receive money, with the data for matching it to bank statement rows.
 type openPledge struct {
-	*funds.Pledged
+	*funds.PledgeView
 	left   map[model.Source]quantity.Fen
 	whole  quantity.Fen
 	home   rule.Home
@@ -98,8 +98,8 @@ func (o *openPledges) addPledge(p *openPledge) {
 	if p.PropertyID != "" {
 		o.byProperty[p.PropertyID] = append(o.byProperty[p.PropertyID], p)
 	}
-	if p.Called != "" {
-		o.byName[rule.NameKey(p.Called)] = append(o.byName[rule.NameKey(p.Called)], p)
+	if p.ContributorName != "" {
+		o.byName[rule.NameKey(p.ContributorName)] = append(o.byName[rule.NameKey(p.ContributorName)], p)
 	}
 	for _, fen := range p.fittingAmounts() {
 		o.byLeft[fen] = append(o.byLeft[fen], p)
@@ -156,7 +156,7 @@ func (o *openPledges) proposePledges(m *model.BankMovement, payer, words string,
 		c.Estate = o.estateNames[p.EstateID]
 		if c.Caution = n.findCaution(p, why, isClear[p]); c.Caution != "" {
 			c.points -= 10
-			c.doubt()
+			c.lowerCertainty()
 		}
 		if c.isRuledOut = n.rulesOut(p, why); c.isRuledOut {
 			c.points -= reasonPoints[WhyCode]
@@ -200,8 +200,8 @@ var reasonPoints = map[Reason]int{
 	WhyCode: 100, WhyHome: 40, WhyFormerHome: 40, WhyName: 40, WhyNamedOwner: 35, WhyEstate: 5, WhyAmount: 30,
 }
 
-// doubt lowers a candidate's certainty from high to medium, so that it is not preselected.
-func (c *Candidate) doubt() {
+// lowerCertainty lowers a candidate's certainty from high to medium, so that it is not preselected.
+func (c *Candidate) lowerCertainty() {
 	if c.Sure == SureHigh {
 		c.Sure = SureMedium
 	}
@@ -215,7 +215,7 @@ func (p *openPledge) newCandidate(amount quantity.Fen, payer string, n *note, wh
 	if exact && !slices.Contains(why, WhyAmount) {
 		why = append(why, WhyAmount)
 	}
-	c := Candidate{Pledge: p.Pledged, Source: p.sourceFor(amount, payer), Left: p.whole, Reasons: why, Sure: SureLow}
+	c := Candidate{Pledge: p.PledgeView, Source: p.sourceFor(amount, payer), Left: p.whole, Reasons: why, Sure: SureLow}
 	c.MostRoundedUp = p.mostRoundedUp
 	for _, r := range why {
 		c.points += reasonPoints[r]
@@ -267,7 +267,7 @@ func rankCandidates(of []Candidate) []Candidate {
 	})
 	if len(of) > 1 && (of[0].points == of[1].points || of[0].Sure != SureHigh) {
 		for i := range of {
-			of[i].doubt()
+			of[i].lowerCertainty()
 		}
 	}
 	return of

@@ -20,7 +20,7 @@ func newEstate() *openPledges {
 	for i, label := range strings.Fields(`1栋1单元101 1栋1单元102 1栋1单元301 1栋2单元301 1栋1单元1301 2栋1单元301 11栋1单元301
 A栋1单元301 A1栋1单元301 5栋B单元301 6栋401 2期7栋1单元301 3期7栋1单元301 8栋1单元3-1 综合楼1单元301 1栋1单元301附1`) {
 		pledge := model.Pledge{ID: fmt.Sprintf("code%04d", i), Label: label, PropertyID: label}
-		o.addPledge(&openPledge{Pledged: &funds.Pledged{Pledge: pledge}, whole: 80000, home: readLabel(label), estate: "时代二区"})
+		o.addPledge(&openPledge{PledgeView: &funds.PledgeView{Pledge: pledge}, whole: 80000, home: readLabel(label), estate: "时代二区"})
 	}
 	return o
 }

@@ -60,7 +60,7 @@ func (p *payment) toTwin() Twin {
 // statement contains both, or each has its own unique reference.
 func (l listing) isDistinctFrom(listings []listing) bool {
 	return slices.ContainsFunc(listings, func(other listing) bool {
-		return l.ListID == other.ListID || namesOneMovement(l.Reference) && namesOneMovement(other.Reference)
+		return l.ListID == other.ListID || isUniqueReference(l.Reference) && isUniqueReference(other.Reference)
 	})
 }
 
@@ -166,12 +166,12 @@ func (s *Service) addPayerNames(db *gorm.DB, all []*payment) error {
 		return err
 	}
 	for _, p := range all {
-		name, err := s.Vault.Reveal(funds.PledgeName, p.Name)
+		name, err := s.Vault.Decrypt(funds.PledgeName, p.Name)
 		if err != nil {
 			return fmt.Errorf("read who made pledge %s: %w", p.PledgeID, err)
 		}
 		if len(p.listings) > 0 {
-			if name, err = s.Vault.Reveal(bankPayer, p.listings[0].Payer); err != nil {
+			if name, err = s.Vault.Decrypt(bankPayer, p.listings[0].Payer); err != nil {
 				return fmt.Errorf("read who paid: %w", err)
 			}
 		}

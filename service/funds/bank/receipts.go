@@ -63,7 +63,7 @@ WHERE reference IN ? AND direction = 'in'`
 func groupRows[T any](db *gorm.DB, query string, keys []string, keyOf func(*T) string) (map[string][]T, error) {
 	var all []T
 	keys = slices.Sorted(slices.Values(keys))
-	for some := range slices.Chunk(slices.Compact(keys), atOnce) {
+	for some := range slices.Chunk(slices.Compact(keys), maxIDsPerQuery) {
 		var rows []T
 		if err := db.Raw(query, some).Scan(&rows).Error; err != nil {
 			return nil, fmt.Errorf("look for the receipts of a bank's list: %w", err)
@@ -80,7 +80,7 @@ func addReceipts(db *gorm.DB, rows []Row) error {
 	for i := range rows {
 		m := &rows[i].Movement
 		ids = append(ids, m.ID)
-		if namesOneMovement(m.Reference) {
+		if isUniqueReference(m.Reference) {
 			references = append(references, m.Reference)
 		}
 	}

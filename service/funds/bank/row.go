@@ -45,9 +45,9 @@ var (
 // statuses, because findings are stored unencrypted.
 func (e *bankEntry) newFinding(column int, code, message string) Finding {
 	r := e.record
-	f := workbook.Finding{Sheet: r.Sheet, Row: r.Number, Column: workbook.Letters(column),
+	f := workbook.Finding{Sheet: r.Sheet, Row: r.Number, Column: workbook.ColumnLetters(column),
 		Cell: workbook.CellName(column, r.Number), Heading: r.HeadingAt(column), Code: code, Message: message}
-	text := r.Shown(column).Words()
+	text := r.Shown(column).TypedText()
 	word := slices.Contains(r.Columns[stateColumn], column) || slices.Contains(r.Columns[signColumn], column)
 	if code != "row_overflows" && !longNumber.MatchString(text) && (word || figure.MatchString(text)) {
 		f.Value = rule.Clean(text, 24)
@@ -97,7 +97,7 @@ func dayOf(r *bankRow) (day quantity.Date, column int) {
 		if sound && moment.Year() >= 1990 && (c.Kind != workbook.Number || moment.Year() < 2100) {
 			return quantity.DateOf(moment), at
 		}
-		if _, clock := c.Clock(); !clock && !c.IsNothing() && !strings.Contains(r.HeadingAt(at), "时间") {
+		if _, clock := c.TimeOfDay(); !clock && !c.IsNothing() && !strings.Contains(r.HeadingAt(at), "时间") {
 			return "", at
 		}
 	}

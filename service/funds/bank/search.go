@@ -49,7 +49,7 @@ func (s *Service) SearchCandidates(ctx context.Context, caller model.Caller, wor
 		return nil, fmt.Errorf("list the labels of pledges: %w", err)
 	}
 	fitting, fits := open.matchLabels(words, all)
-	for some := range slices.Chunk(fitting, atOnce) {
+	for some := range slices.Chunk(fitting, maxIDsPerQuery) {
 		if err := s.addFitting(db, open, collections, some); err != nil {
 			return nil, err
 		}
@@ -108,13 +108,14 @@ func findCodes(text string, all []labelledPledge) (isCoded map[string]bool, rest
 }
 
 // matchLabels returns the pledges that match a search text and, by pledge id, how well each one's address matches.
-func (o *openPledges) matchLabels(words string, all []labelledPledge) ([]labelledPledge, map[string]address.Fit) {
+func (o *openPledges) matchLabels(words string,
+	all []labelledPledge) ([]labelledPledge, map[string]address.MatchLevel) {
 	text := foldNote(words)
 	isCoded, withoutCodes := findCodes(text, all)
 	n := o.readNote(&model.BankMovement{}, "", withoutCodes)
 	typed := address.Parse(words)
 	matchers := map[string]address.Matcher{}
-	fits := map[string]address.Fit{}
+	fits := map[string]address.MatchLevel{}
 	var fitting []labelledPledge
 	// Labels recur in every estate, so each is parsed once.
 	for label, labelled := range store.GroupBy(all, func(p *labelledPledge) string { return p.label }) {
@@ -123,7 +124,7 @@ func (o *openPledges) matchLabels(words string, all []labelledPledge) ([]labelle
 		isNoted := slices.ContainsFunc(n.doors, func(d door) bool { return d.mayMean(asNoted) })
 		for _, p := range labelled {
 			if _, known := matchers[p.estateID]; !known {
-				matchers[p.estateID] = typed.In(o.estateNames[p.estateID])
+				matchers[p.estateID] = typed.MatcherFor(o.estateNames[p.estateID])
 			}
 			estate := o.foldedNames[p.estateID]
 			fit := matchers[p.estateID].Compare(home)
@@ -158,12 +159,12 @@ func (s *Service) addFitting(db *gorm.DB, to *openPledges, collections payableCo
 
 // rankCandidates returns all indexed pledges as search results, best match first, and equal matches in the order of
 // their addresses.
-func (o *openPledges) rankCandidates(fits map[string]address.Fit) (found []Candidate) {
+func (o *openPledges) rankCandidates(fits map[string]address.MatchLevel) (found []Candidate) {
 	sortKeys := map[string]string{}
 	for _, p := range o.all {
 		estate := o.estateNames[p.EstateID]
 		sortKeys[p.ID] = rule.SortKey(estate + p.Label)
-		found = append(found, Candidate{Pledge: p.Pledged, Left: p.whole, Sure: SureLow, Estate: estate,
+		found = append(found, Candidate{Pledge: p.PledgeView, Left: p.whole, Sure: SureLow, Estate: estate,
 			MostRoundedUp: p.mostRoundedUp})
 	}
 	slices.SortFunc(found, func(a, b Candidate) int {

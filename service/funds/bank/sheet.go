@@ -41,12 +41,12 @@ type bankLine struct {
 	amount           quantity.Fen
 	reference, payer string
 	words            string
-	formerly         firstReading
+	formerly         legacyKeyFields
 }
 
-// firstReading holds a row's fields as releases up to schema 297001 parsed them. Those releases built the transaction's
-// key from these values.
-type firstReading struct{ reference, payer, words string }
+// legacyKeyFields holds a row's fields as releases up to schema 297001 parsed them. Those releases built the
+// transaction's key from these values.
+type legacyKeyFields struct{ reference, payer, words string }
 
 // bankSheet is the state of a bank statement while it is being parsed.
 type bankSheet struct {
@@ -68,15 +68,15 @@ func readBank(ctx context.Context, src io.ReaderAt, size int64, today quantity.D
 	headers, err := bankLists.Read(ctx, src, size, b.takeRow)
 	switch {
 	case errors.Is(err, workbook.ErrUnreadable):
-		return nil, ErrBankUnreadable.Because(err)
+		return nil, ErrBankUnreadable.WithDetailOf(err)
 	case errors.Is(err, workbook.ErrTooLarge):
-		return nil, ErrTooManyMovements.Because(err)
+		return nil, ErrTooManyMovements.WithDetailOf(err)
 	case err != nil:
 		return nil, err
 	case headers == 0:
 		return nil, ErrNoBankHeader
 	}
-	b.settle()
+	b.resolveRows()
 	return b, nil
 }
 
@@ -145,9 +145,9 @@ func kindOfRow(r *bankRow) rowKind {
 		}
 	}
 	day, _ := dayOf(r)
-	amount := r.Says(inColumn, outColumn, amountColumn)
+	amount := r.HasValue(inColumn, outColumn, amountColumn)
 	named := slices.ContainsFunc([]bankColumn{payerColumn, partyColumn, referenceColumn}, func(c bankColumn) bool {
-		return r.Says(c) && !sumWords.MatchString(rule.Fold(r.Text(c)))
+		return r.HasValue(c) && !sumWords.MatchString(rule.Fold(r.Text(c)))
 	})
 	sum := slices.ContainsFunc(words, sumWords.MatchString)
 	switch {
@@ -161,7 +161,7 @@ func kindOfRow(r *bankRow) rowKind {
 		return movementRow
 	case sum && !named, footerWords.MatchString(words[0]) && !named,
 		len(words) == 1 && day == "" && !figure.MatchString(words[0]),
-		!amount && !named && !r.Says(dayColumn, nameColumn):
+		!amount && !named && !r.HasValue(dayColumn, nameColumn):
 		return noRow
 	}
 	return movementRow
@@ -200,10 +200,10 @@ func (b *bankSheet) readTable(rows *bankRows) []*bankEntry {
 		entries = append(entries, e)
 	}
 	entries = t.inOrderOfTime(entries)
-	if t.settleFlows(entries) {
+	if t.resolveDirections(entries) {
 		r, at := t.head(), t.plain[0]
 		b.findings = append(b.findings, Finding{Warning: true, Finding: workbook.Finding{
-			Sheet: r.Sheet, Row: r.Header.Row, Column: workbook.Letters(at), Cell: workbook.CellName(at, r.Header.Row),
+			Sheet: r.Sheet, Row: r.Header.Row, Column: workbook.ColumnLetters(at), Cell: workbook.CellName(at, r.Header.Row),
 			Heading: r.HeadingAt(at), Code: "direction_assumed", Message: "表中没有写明收入还是支出，已全部按收入读取，请核对其中没有支出",
 		}})
 	}
@@ -216,14 +216,14 @@ func (b *bankSheet) readTable(rows *bankRows) []*bankEntry {
 	return entries
 }
 
-// settle converts the rows of all tables into lines and findings, in file order.
-func (b *bankSheet) settle() {
+// resolveRows converts the rows of all tables into lines and findings, in file order.
+func (b *bankSheet) resolveRows() {
 	var inTime []*bankEntry
 	for _, rows := range b.tables {
 		inTime = append(inTime, b.readTable(rows)...)
 	}
 	slices.SortStableFunc(inTime, func(x, y *bankEntry) int { return cmp.Compare(x.on, y.on) })
-	holdReversed(inTime)
+	excludeReversed(inTime)
 	warnOfReturns(inTime)
 	for _, e := range b.entries {
 		if e.fault != nil {

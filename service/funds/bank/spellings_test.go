@@ -43,7 +43,7 @@ func TestSearchListAndNoteReadADoorAlike(t *testing.T) {
 		if label := strings.Join(parts[:], ""); label != "" {
 			homes = append(homes, address.Home{Building: parts[0], Unit: parts[1], Room: parts[2], Label: label})
 			pledge := model.Pledge{ID: "pledge" + label, Label: label, PropertyID: label}
-			pledges.addPledge(&openPledge{Pledged: &funds.Pledged{Pledge: pledge}, whole: 80000, home: readLabel(label)})
+			pledges.addPledge(&openPledge{PledgeView: &funds.PledgeView{Pledge: pledge}, whole: 80000, home: readLabel(label)})
 		}
 	}
 	for parts, all := range spellings {
@@ -58,7 +58,7 @@ func TestSearchListAndNoteReadADoorAlike(t *testing.T) {
 }
 
 func findBySearch(typed string, homes []address.Home) string {
-	matcher := address.Parse(typed).In()
+	matcher := address.Parse(typed).MatcherFor()
 	slices.SortFunc(homes, func(a, b address.Home) int { return int(matcher.Compare(b) - matcher.Compare(a)) })
 	if address.IsCertain(matcher.Compare(homes[0]), matcher.Compare(homes[1])) {
 		return homes[0].Label

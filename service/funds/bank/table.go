@@ -58,7 +58,7 @@ var holderLine = regexp.MustCompile(`(?:^|\s)(?:本方|账户|客户)?(?:户\s*�
 
 // flowOfColumn returns the direction given in brackets after a column's heading, or in the row above the heading.
 func flowOfColumn(r *bankRow, at int) flow {
-	_, aside := workbook.Heading(r.HeadingAt(at))
+	_, aside := workbook.NormalizeHeading(r.HeadingAt(at))
 	group := r.GroupAt(at)
 	if group == "" && at > 0 && r.HeadingAt(at-1) != "" && !slices.Contains(r.Columns[amountColumn], at-1) &&
 		slices.Contains(r.Unnamed(), at-1) {

@@ -104,8 +104,8 @@ func newPaidPledges(open *openPledges, all []*payment) *paidPledges {
 	paid.byFormerDoor = open.byFormerDoor
 	for _, p := range all {
 		if paid.byPledge[p.PledgeID] == nil {
-			pledge := &funds.Pledged{Pledge: model.Pledge{ID: p.PledgeID, PropertyID: p.PropertyID, EstateID: p.EstateID}}
-			paid.addPledge(&openPledge{Pledged: pledge, whole: p.Amount, home: readLabel(p.Home), estate: foldNote(p.Estate)})
+			pledge := &funds.PledgeView{Pledge: model.Pledge{ID: p.PledgeID, PropertyID: p.PropertyID, EstateID: p.EstateID}}
+			paid.addPledge(&openPledge{PledgeView: pledge, whole: p.Amount, home: readLabel(p.Home), estate: foldNote(p.Estate)})
 		}
 		paid.byPledge[p.PledgeID] = append(paid.byPledge[p.PledgeID], p)
 		for _, name := range p.payers {
@@ -233,7 +233,7 @@ func (r *Row) addTwin(p *payment, said answers) {
 	}
 	r.Parts = nil
 	for i := range r.Proposed {
-		r.Proposed[i].doubt()
+		r.Proposed[i].lowerCertainty()
 	}
 }
 

@@ -87,7 +87,7 @@ func (s *Service) ReviewAreas(ctx context.Context, caller model.Caller, of *mode
 		return fault.InvalidField("body.reason", "请写明原因")
 	}
 	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
-		c, err := s.holdCollection(tx, of)
+		c, err := s.lockCollection(tx, of)
 		if err != nil {
 			return err
 		}
@@ -124,7 +124,7 @@ func (s *Service) ReviewAreas(ctx context.Context, caller model.Caller, of *mode
 // stored.
 func (s *Service) keepAmount(ctx context.Context, tx *gorm.DB, caller model.Caller, c *model.Collection,
 	h *dues.AskedHome, reason string) error {
-	former, err := s.Vault.Reveal(homeReason, h.Reason)
+	former, err := s.Vault.Decrypt(homeReason, h.Reason)
 	if err != nil {
 		return fmt.Errorf("read the reason of home %s: %w", h.PropertyID, err)
 	}

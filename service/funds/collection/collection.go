@@ -35,8 +35,8 @@ var (
 	ErrCollectionPublished = fault.New(fault.Conflict, "collection_published",
 		"这项筹资已经发布。个别住户有误请逐户更正；标准有误请取消后重新发起")
 	ErrCollectionNotReady = fault.New(fault.Conflict, "collection_not_ready", "这项筹资还不能发布")
-	ErrCollectionWaits    = fault.New(fault.Conflict, "collection_vouchers_wait", "这项筹资还有待复核的凭证，请先复核")
-	ErrCollectionStays    = fault.New(fault.Conflict, "collection_not_reopened", "只有已经结束、且尚未退还余款的筹资可以恢复")
+	ErrUncheckedVouchers  = fault.New(fault.Conflict, "collection_vouchers_wait", "这项筹资还有待复核的凭证，请先复核")
+	ErrCannotReopen       = fault.New(fault.Conflict, "collection_not_reopened", "只有已经结束、且尚未退还余款的筹资可以恢复")
 )
 
 const homeReason vault.Field = "collection_home.reason"
@@ -75,7 +75,7 @@ func (s *Service) CreateCollection(ctx context.Context, caller model.Caller, c m
 		if err := tx.Create(&c).Error; err != nil {
 			return nil, fmt.Errorf("create a collection: %w", err)
 		}
-		return &c, s.Audit.RecordOn(ctx, tx, caller, model.KeepFunds, &c, "create", "")
+		return &c, s.Audit.RecordOn(ctx, tx, caller, model.EnterFunds, &c, "create", "")
 	})
 }
 
@@ -145,7 +145,7 @@ func (s *Service) prepareDraft(tx *gorm.DB, caller model.Caller, c *model.Collec
 		case strings.TrimSpace(e.Reason) == "":
 			return fault.InvalidField(field+"reason", "请写明免交的原因")
 		}
-		homes[at].ID, homes[at].Reason = store.NewID(), s.Vault.Seal(homeReason, e.Reason)
+		homes[at].ID, homes[at].Reason = store.NewID(), s.Vault.Encrypt(homeReason, e.Reason)
 		now := s.Now()
 		homes[at].ReasonAt = &now
 		rows[i] = homes[at].CollectionHome
@@ -164,7 +164,7 @@ func (s *Service) PublishCollection(ctx context.Context, caller model.Caller, of
 			return err
 		}
 		if obstacle != "" {
-			refusal := ErrCollectionNotReady.Carrying("obstacle", obstacle)
+			refusal := ErrCollectionNotReady.WithExtra("obstacle", obstacle)
 			refusal.Detail = obstacle
 			return refusal
 		}
@@ -238,7 +238,7 @@ func (s *Service) EndCollection(ctx context.Context, caller model.Caller, of *mo
 			return err
 		}
 		if slices.ContainsFunc(homes, func(h dues.AskedHome) bool { return h.Arriving+h.Leaving > 0 }) {
-			return ErrCollectionWaits
+			return ErrUncheckedVouchers
 		}
 		if err := s.endPromises(tx, c, homes); err != nil {
 			return err
@@ -250,7 +250,7 @@ func (s *Service) EndCollection(ctx context.Context, caller model.Caller, of *mo
 	})
 }
 
-// ReopenCollection reopens a closed or cancelled collection. Lapsed promises stay lapsed. It returns ErrCollectionStays
+// ReopenCollection reopens a closed or cancelled collection. Lapsed promises stay lapsed. It returns ErrCannotReopen
 // once refunds of the remaining money have begun.
 func (s *Service) ReopenCollection(ctx context.Context, caller model.Caller, of *model.Collection,
 	reason string) error {
@@ -260,7 +260,7 @@ func (s *Service) ReopenCollection(ctx context.Context, caller model.Caller, of 
 			return err
 		}
 		if c.EndedAt == nil || slices.ContainsFunc(homes, func(h dues.AskedHome) bool { return h.Refunded+h.Leaving > 0 }) {
-			return ErrCollectionStays
+			return ErrCannotReopen
 		}
 		c.Stage, c.EndedAt, c.EndReason = model.CollectionOpen, nil, ""
 		if err := saveOpened(tx, c); err != nil {
@@ -274,9 +274,9 @@ func (s *Service) ReopenCollection(ctx context.Context, caller model.Caller, of 
 	})
 }
 
-// holdCollection locks a collection and its ledger for a change, invalidates the cached sums, and returns the
+// lockCollection locks a collection and its ledger for a change, invalidates the cached sums, and returns the
 // collection as read under the lock.
-func (s *Service) holdCollection(tx *gorm.DB, of *model.Collection) (*model.Collection, error) {
+func (s *Service) lockCollection(tx *gorm.DB, of *model.Collection) (*model.Collection, error) {
 	if err := s.LockLedger(tx, of.Purpose()); err != nil {
 		return nil, err
 	}
@@ -289,13 +289,13 @@ func (s *Service) holdCollection(tx *gorm.DB, of *model.Collection) (*model.Coll
 func (s *Service) changeCollection(ctx context.Context, caller model.Caller, of *model.Collection, verb, note string,
 	change func(*gorm.DB, *model.Collection) error) error {
 	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
-		c, err := s.holdCollection(tx, of)
+		c, err := s.lockCollection(tx, of)
 		if err != nil {
 			return err
 		}
 		if err := change(tx, c); err != nil {
 			return fmt.Errorf("%s collection %s: %w", verb, c.ID, err)
 		}
-		return s.Audit.RecordOn(ctx, tx, caller, model.KeepFunds, c, verb, note)
+		return s.Audit.RecordOn(ctx, tx, caller, model.EnterFunds, c, verb, note)
 	})
 }

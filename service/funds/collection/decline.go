@@ -53,7 +53,7 @@ func storeOwnAnswer(tx *gorm.DB, h *dues.AskedHome, declinedBy string) error {
 func (s *Service) NoteDecline(ctx context.Context, caller model.Caller, of *model.Collection, propertyID string,
 	isDeclined bool) error {
 	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
-		c, err := s.holdCollection(tx, of)
+		c, err := s.lockCollection(tx, of)
 		if err != nil {
 			return err
 		}

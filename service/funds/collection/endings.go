@@ -38,7 +38,7 @@ func (s *Service) eachAskedHome(r *endings.Run, homes []string,
 		return fmt.Errorf("find the collections of homes: %w", err)
 	}
 	for _, row := range rows {
-		c, err := s.holdCollection(r.Tx, &row.Collection)
+		c, err := s.lockCollection(r.Tx, &row.Collection)
 		if err != nil {
 			return err
 		}

@@ -68,7 +68,7 @@ func (s *Service) CorrectAmount(ctx context.Context, caller model.Caller, of *mo
 		return fault.InvalidField("body.reason", "请写明原因")
 	}
 	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
-		c, err := s.holdCollection(tx, of)
+		c, err := s.lockCollection(tx, of)
 		if err != nil {
 			return err
 		}
@@ -103,7 +103,7 @@ func (s *Service) storeAmount(ctx context.Context, tx *gorm.DB, caller model.Cal
 			news = "面积更正了，筹资的金额不变"
 		}
 	}
-	former, err := s.Vault.Reveal(homeReason, h.Reason)
+	former, err := s.Vault.Decrypt(homeReason, h.Reason)
 	if err != nil {
 		return fmt.Errorf("read the reason of home %s: %w", h.PropertyID, err)
 	}
@@ -113,7 +113,7 @@ func (s *Service) storeAmount(ctx context.Context, tx *gorm.DB, caller model.Cal
 		h.ReasonAt = &now
 	}
 	h.Asked = asked
-	h.Reason = s.Vault.Seal(homeReason, reason)
+	h.Reason = s.Vault.Encrypt(homeReason, reason)
 	if err := tx.Save(&h.CollectionHome).Error; err != nil {
 		return fmt.Errorf("correct the amount of home %s: %w", h.PropertyID, err)
 	}
@@ -129,7 +129,7 @@ func (s *Service) storeAmount(ctx context.Context, tx *gorm.DB, caller model.Cal
 	if err := s.notifyAsked(tx, c, []dues.AskedHome{*stored}, news); err != nil {
 		return err
 	}
-	return s.Audit.RecordOn(ctx, tx, caller, model.KeepFunds, c, "correct", note)
+	return s.Audit.RecordOn(ctx, tx, caller, model.EnterFunds, c, "correct", note)
 }
 
 func newAskedHome(tx *gorm.DB, c *model.Collection, propertyID string) (*dues.AskedHome, error) {

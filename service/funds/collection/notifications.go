@@ -52,7 +52,8 @@ func (s *Service) notifyApplicants(tx *gorm.DB, c *model.Collection) error {
 	n := messages.Notification{Kind: "collection", AboutType: "collection", AboutID: c.ID, PushText: "小区开始筹资了"}
 	n.Text = fmt.Sprintf("%s：%s\n%s截止。在纸上办也算数。手机上不收钱，谁在手机上向您要都别给。", n.PushText, c.Title, c.DueOn.Words())
 	asked := gorm.Expr("p.id IN (SELECT property_id FROM collection_homes WHERE collection_id = ? AND asked > 0)", c.ID)
-	return registry.SendToApplicants(tx, registry.WallNews{Notification: n, Homes: asked, OwnersOnly: true}, s.Now())
+	return registry.SendToApplicants(tx, registry.ApplicantNotification{Notification: n, Homes: asked, OwnersOnly: true},
+		s.Now())
 }
 
 func describeOverpayment(h *dues.AskedHome) string {
@@ -81,7 +82,7 @@ func (s *Service) notifySellers(tx *gorm.DB, c *model.Collection, homes []dues.A
 	if err != nil {
 		return fmt.Errorf("find the pledges that sellers keep in collection %s: %w", c.ID, err)
 	}
-	sellers, err := s.ResidentsToTell(tx, kept)
+	sellers, err := s.ListHolderResidents(tx, kept)
 	var all []model.InboxMessage
 	for i := range homes {
 		if h := &homes[i]; h.SellerKeeps && h.RefundDue > 0 {

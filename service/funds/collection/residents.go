@@ -52,7 +52,7 @@ EXISTS (SELECT 1 FROM pledges g WHERE g.id = h.id AND g.stage <> 'withdrawn')
 OR EXISTS (SELECT 1 FROM vouchers v WHERE v.pledge_id = h.id AND v.stage = 'booked' AND v.kind = 'refund') AS answered
 FROM properties p JOIN collections c ON c.estate_id = p.estate_id
 JOIN collection_homes h ON h.collection_id = c.id AND h.property_id = p.id
-WHERE p.id IN ? AND c.stage <> 'draft' AND ` + registry.Living + `
+WHERE p.id IN ? AND c.stage <> 'draft' AND ` + registry.NotRetired + `
 ORDER BY c.due_on, c.id, p.sort_key`
 
 // ListOwnAmounts returns the amounts that published collections ask of the homes in which the caller is an owner or a

@@ -48,7 +48,7 @@ func (s *Service) ListSlips(ctx context.Context, caller model.Caller, v *View, i
 	if len(slips.Homes) == 0 {
 		return nil, fault.InvalidField("query.building", "所选范围内没有需要发通知单的住户")
 	}
-	if err := funds.CheckRowCount(int64(len(slips.Homes)), funds.MostPrinted); err != nil {
+	if err := funds.CheckRowCount(int64(len(slips.Homes)), funds.MaxPrintedRows); err != nil {
 		return nil, err
 	}
 	return slips, s.RecordExport(ctx, caller, model.ReadFunds, model.About{Type: "collection", ID: v.ID}, v.AreaCode)

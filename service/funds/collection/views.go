@@ -48,7 +48,7 @@ func (s *Service) viewCollection(db *gorm.DB, c *model.Collection) (v *View, err
 	v.IsOverdue = v.IsOverdueOn(quantity.DateOf(s.Now()))
 	for i := range v.Homes {
 		h := &v.Homes[i]
-		if h.Reason, err = s.Vault.Reveal(homeReason, h.Reason); err != nil {
+		if h.Reason, err = s.Vault.Decrypt(homeReason, h.Reason); err != nil {
 			return nil, fmt.Errorf("read the exemption of home %s: %w", h.PropertyID, err)
 		}
 	}

@@ -3,5 +3,5 @@
 // pledges; package collection creates and ends collections.
 package dues
 
-// atOnce is the maximum number of ids in one query.
-const atOnce = 500
+// maxIDsPerQuery is the maximum number of ids in one query.
+const maxIDsPerQuery = 500

@@ -59,7 +59,7 @@ func (h *AskedHome) MayPayLate() bool {
 // IsToRemind reports whether the home should be reminded to pay: it has an unpaid amount, has not declined, and has not
 // recently reported a payment.
 func (h *AskedHome) IsToRemind(now time.Time) bool {
-	return h.Unpaid() > 0 && !h.IsDeclined() && !model.IsResting(h.SaidPaidOn, quantity.DateOf(now))
+	return h.Unpaid() > 0 && !h.IsDeclined() && !model.IsPaymentRequestSuspended(h.SaidPaidOn, quantity.DateOf(now))
 }
 
 // HasChangedArea is the SQL condition that open collection c bases the amount of home h on a floor area that differs
@@ -81,7 +81,7 @@ const (
 	homesInScope  = "SELECT p.id AS property_id, p.area, h.reason, h.reason_at, " + homePlace +
 		" FROM properties p" + joinHomePlace +
 		`LEFT JOIN collection_homes h ON h.collection_id = ? AND h.property_id = p.id
-WHERE p.estate_id = ? AND ? IN (p.unit_id, p.building_id, p.estate_id) AND ` + registry.Living + `
+WHERE p.estate_id = ? AND ? IN (p.unit_id, p.building_id, p.estate_id) AND ` + registry.NotRetired + `
 AND (? OR ` + registry.NotAccessory + `) ORDER BY p.sort_key, p.id`
 	// isStillAsked is the SQL condition that home p was not retired while collection c was running.
 	isStillAsked  = "(p.retired_at IS NULL OR p.retired_at > c.ended_at)"
@@ -169,7 +169,7 @@ JOIN collections c ON c.id = h.collection_id WHERE h.id IN ? AND c.stage <> 'dra
 // collection.
 func FindAskedPledges(tx *gorm.DB, ids ...string) (map[string]*AskedPledge, error) {
 	found := map[string]*AskedPledge{}
-	for some := range slices.Chunk(ids, atOnce) {
+	for some := range slices.Chunk(ids, maxIDsPerQuery) {
 		var rows []*AskedPledge
 		if err := tx.Raw(askedPledges, some).Scan(&rows).Error; err != nil {
 			return nil, fmt.Errorf("find the collections of pledges: %w", err)

@@ -18,7 +18,7 @@ import (
 func NotifyOwners(tx *gorm.DB, c *model.Collection, homes []AskedHome, news string, now time.Time,
 	describe func(*AskedHome) string) error {
 	lines := map[string][]string{}
-	for some := range slices.Chunk(homes, atOnce) {
+	for some := range slices.Chunk(homes, maxIDsPerQuery) {
 		ids, byID := make([]string, len(some)), make(map[string]*AskedHome, len(some))
 		for i := range some {
 			ids[i], byID[some[i].PropertyID] = some[i].PropertyID, &some[i]

@@ -137,7 +137,7 @@ func insertOutlays(tx *gorm.DB, v *model.Voucher, amount quantity.Fen, from []ea
 		weights[i], missing = int64(h.Amount), missing-h.Amount
 	}
 	if missing > 0 {
-		return ErrEarmarked.Carrying("at_most_fen", int64(v.Amount-missing))
+		return ErrEarmarked.WithExtra("at_most_fen", int64(v.Amount-missing))
 	}
 	parts, err := share.Apportion(amount, weights)
 	if err != nil {

@@ -21,7 +21,7 @@ func (s *Service) SettlementPaper(ctx context.Context, caller model.Caller,
 	if err != nil {
 		return nil, err
 	}
-	plan, lines := a.Plan(), a.Describe(*row)
+	plan, lines := a.Plan(), a.BuildSettlement(*row)
 	paper := &document.Settlement{
 		Unit: plan.UnitLabel, Number: row.Number, Reason: row.Reason, Result: row.Result, Unpaid: row.Basis.Unpaid,
 		Version: row.PlanVersion, ComputedAt: row.ComputedAt, ConfirmedAt: row.ConfirmedAt,

@@ -50,7 +50,7 @@ func (s *Service) PreviewSettlement(ctx context.Context, planID string,
 		return nil, err
 	}
 	row.ComputedAt = s.Now()
-	return a.Describe(row), nil
+	return a.BuildSettlement(row), nil
 }
 
 func moveSettlements(tx *gorm.DB, planID string, from, to model.SettlementStage) error {
@@ -84,8 +84,8 @@ func (s *Service) ProposeSettlement(ctx context.Context, caller model.Caller, pl
 		if err := tx.Create(&row).Error; err != nil {
 			return nil, fmt.Errorf("store a settlement of lift plan %s: %w", planID, err)
 		}
-		return a.Describe(row),
-			s.Audit.RecordOn(ctx, tx, caller, model.KeepFunds, a.Plan(), "propose_settlement", reason)
+		return a.BuildSettlement(row),
+			s.Audit.RecordOn(ctx, tx, caller, model.EnterFunds, a.Plan(), "propose_settlement", reason)
 	})
 }
 
@@ -129,7 +129,7 @@ func (s *Service) DropSettlement(ctx context.Context, caller model.Caller, of *m
 		if err := moveSettlements(tx, of.PlanID, model.SettlementProposed, model.SettlementDropped); err != nil {
 			return err
 		}
-		return s.Audit.RecordOn(ctx, tx, caller, model.KeepFunds, a.Plan(), "drop_settlement", "")
+		return s.Audit.RecordOn(ctx, tx, caller, model.EnterFunds, a.Plan(), "drop_settlement", "")
 	})
 }
 
@@ -142,7 +142,7 @@ func (s *Service) ConfirmSettlement(ctx context.Context, caller model.Caller, of
 		if err != nil {
 			return nil, err
 		}
-		if err := identity.OtherThan(tx, caller, of.ComputedBy, ErrOwnSettlement); err != nil {
+		if err := identity.CheckDifferentPerson(tx, caller, of.ComputedBy, ErrOwnSettlement); err != nil {
 			return nil, err
 		}
 		if err := s.replaceSettlement(tx, a, of, caller.ID); err != nil {
@@ -187,7 +187,7 @@ func (s *Service) replaceSettlement(tx *gorm.DB, a *funds.LiftAccount, row *mode
 	if err != nil {
 		return fmt.Errorf("confirm settlement %s: %w", row.ID, err)
 	}
-	return carryTopUps(tx, a, a.Describe(*row))
+	return carryTopUps(tx, a, a.BuildSettlement(*row))
 }
 
 func describeBalance(a *funds.LiftAccount, line *funds.SettledLine) string {
@@ -241,7 +241,7 @@ func (s *Service) ListSettlements(ctx context.Context, planID string) (*Settleme
 		if row.Stage == model.SettlementConfirmed && a.Confirmed == nil {
 			row.Stage = model.SettlementReplaced
 		}
-		one := a.Describe(row)
+		one := a.BuildSettlement(row)
 		if row.Stage == model.SettlementConfirmed {
 			one.Outdated = a.Confirmed.Outdated
 			one.Because = a.Confirmed.Because

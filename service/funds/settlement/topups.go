@@ -41,7 +41,7 @@ func TopUpFiles(paperID string) model.About { return model.About{Type: "top_up",
 // debt. The caller must own the home, unless the share stayed with its sellers. A home that has declined can still
 // accept, and repeating an answer changes nothing.
 func (s *Service) AnswerTopUp(ctx context.Context, caller model.Caller, of *model.Pledge, in Answer) error {
-	switch tie, err := s.TieTo(ctx, caller, of.PropertyID); {
+	switch tie, err := s.FindBinding(ctx, caller, of.PropertyID); {
 	case of.KeptBy != "": // Only the sellers who kept the share can act on this pledge.
 	case err != nil:
 		return err
@@ -70,7 +70,7 @@ func (s *Service) EnterTopUp(ctx context.Context, caller model.Caller, of *model
 		if err := files.Attach(tx, caller, TopUpFiles(id), in.Scans, "body.file_ids"); err != nil {
 			return err
 		}
-		return s.Audit.RecordOn(ctx, tx, caller, model.KeepFunds, funds.AboutPledge(of.ID).In(of.AreaCode),
+		return s.Audit.RecordOn(ctx, tx, caller, model.EnterFunds, funds.AboutPledge(of.ID).In(of.AreaCode),
 			"enter_top_up", "")
 	})
 }
@@ -104,7 +104,7 @@ func (s *Service) RevokeTopUp(ctx context.Context, caller model.Caller, of *mode
 		if err := s.NotifyOfBalance(tx, a, line, "社区撤销了您家"+describeAnswer(t)+"补钱的记录："+reason); err != nil {
 			return err
 		}
-		return s.Audit.RecordOn(ctx, tx, caller, model.KeepFunds, funds.AboutPledge(of.ID).In(of.AreaCode),
+		return s.Audit.RecordOn(ctx, tx, caller, model.EnterFunds, funds.AboutPledge(of.ID).In(of.AreaCode),
 			"revoke_top_up", reason)
 	})
 }
@@ -167,7 +167,7 @@ func (s *Service) notifyOfTopUp(tx *gorm.DB, a *funds.LiftAccount, line *funds.S
 		return s.NotifyOfBalance(tx, a, line, "记下了，您家"+promise+"。不对的话请找社区")
 	}
 	p := a.FindPledge(line.PledgeID).Pledge
-	residents, err := s.ResidentsToTell(tx, []model.Pledge{p})
+	residents, err := s.ListHolderResidents(tx, []model.Pledge{p})
 	if err != nil {
 		return err
 	}

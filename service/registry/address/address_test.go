@@ -12,13 +12,13 @@ import (
 )
 
 // compare also checks that the clues would let a database find the home. Every home is on the third floor.
-func compare(t rapid.TB, typed, stored string) Fit {
+func compare(t rapid.TB, typed, stored string) MatchLevel {
 	t.Helper()
 	parts := strings.Split(stored, "|")
 	floor := 3
 	h := Home{parts[0], parts[1], parts[2], strings.Join(parts, ""), &floor}
 	q := Parse(typed)
-	m := q.In("县二中教师宿舍", "2号院")
+	m := q.MatcherFor("县二中教师宿舍", "2号院")
 	fit := m.Compare(h)
 	holds := func(c Clue) bool { return c.holdsFor(h.Label) }
 	for above := range fit {
@@ -34,7 +34,7 @@ func compare(t rapid.TB, typed, stored string) Fit {
 }
 
 func TestATypedDoorFitsByWholeNumbers(t *testing.T) {
-	for stored, fits := range map[string]map[Fit]string{
+	for stored, fits := range map[string]map[MatchLevel]string{
 		"2栋|1单元|301": {
 			Exact: "2-1-301;2号楼1单元301室;二栋一单元301;二幢一单元三〇一;２－１－３０１;2 1 301;2/1/301;2.1.301;2#1-301;02-01-0301;" +
 				"2楼1单元301;2栋1门301;2栋1单元3楼301;2-1-3-301;2——1——301;2。1。301;2栋，1单元，301。;二中 2-1-301;县二中教师宿舍2栋1单元301",
@@ -81,7 +81,7 @@ func TestAWholeDoorNamesOnlyTheHomeThatTheImportReads(t *testing.T) {
 		}
 		forms := []string{"%d-%d-%d", "%d/%d/%d", "%d号楼%d单元%d室", "%02d幢%d-%04d", "%d#%d单元%d号"}
 		typed := fmt.Sprintf(rapid.SampledFrom(forms).Draw(t, "form"), door()...)
-		place := rule.Place("", "", typed)
+		place := rule.ParseHome("", "", typed)
 		imported := place.Building + "|" + place.Unit + "|" + place.Room
 		if compare(t, typed, imported) != Exact {
 			t.Errorf("%s does not name %s", typed, imported)

@@ -56,7 +56,7 @@ func findClues(text string) []Clue {
 
 // Clues returns sets of words with which the database can preselect homes. If a home's match level is higher than the
 // argument above, its label contains all words of at least one set.
-func (m Matcher) Clues(above Fit) []Clue {
+func (m Matcher) Clues(above MatchLevel) []Clue {
 	q := m.query
 	if above == Exact || above >= Around && placeEnd.MatchString(string(q.text)) {
 		return nil

@@ -7,22 +7,22 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// Fit is how well a typed door number matches a home. A greater value is a better match.
-type Fit int
+// MatchLevel is how well a typed door number matches a home. A greater value is a better match.
+type MatchLevel int
 
 // The levels of match between a typed door number and a home, from worst to best.
 const (
-	None    Fit = iota
-	Literal     // the address merely contains the typed text, as 12栋 contains 2栋
-	Around      // the typed text names only the home's estate, building, stairwell or floor
-	Partial     // the text names the room, but omits the building or the stairwell
-	Respelt     // the text names the whole address, but writes 3-2 for 302 or the reverse
+	None    MatchLevel = iota
+	Literal            // the address merely contains the typed text, as 12栋 contains 2栋
+	Around             // the typed text names only the home's estate, building, stairwell or floor
+	Partial            // the text names the room, but omits the building or the stairwell
+	Respelt            // the text names the whole address, but writes 3-2 for 302 or the reverse
 	Exact
 )
 
 // IsCertain reports whether the best match is clear enough, compared with the second best, to be chosen without asking
 // the user.
-func IsCertain(best, second Fit) bool {
+func IsCertain(best, second MatchLevel) bool {
 	return best >= Respelt && second < best || best == Partial && second < Around
 }
 
@@ -44,12 +44,12 @@ type Matcher struct {
 // allows.
 type start struct {
 	at    int
-	limit Fit
+	limit MatchLevel
 }
 
-// In returns a Matcher that compares the typed door number with the homes of one estate, given that estate's current
-// and former names.
-func (q *Query) In(names ...string) Matcher {
+// MatcherFor returns a Matcher that compares the typed door number with the homes of one estate, given that estate's
+// current and former names.
+func (q *Query) MatcherFor(names ...string) Matcher {
 	m := Matcher{query: q}
 	if q.clues[0][0] != "" || slices.ContainsFunc(q.text, isNumber) {
 		m.starts = []start{{0, Exact}}
@@ -92,7 +92,7 @@ func (m *Matcher) addRests(name string) {
 }
 
 // Compare returns the best match between the home and any interpretation of the typed text.
-func (m Matcher) Compare(h Home) Fit {
+func (m Matcher) Compare(h Home) MatchLevel {
 	q := m.query
 	if slices.Contains(q.literals, h.Label) {
 		return Exact
@@ -102,7 +102,7 @@ func (m Matcher) Compare(h Home) Fit {
 		slices.ContainsFunc(m.rests, func(s string) bool { return strings.HasPrefix(h.Label, s) }) {
 		best = Literal
 	}
-	place := rule.Place(h.Building, h.Unit, h.Room) // an old label may have its stairwell in the room
+	place := rule.ParseHome(h.Building, h.Unit, h.Room) // an old label may have its stairwell in the room
 	h.Building = place.Building
 	h.Unit = place.Unit
 	h.Room = place.Room
@@ -114,7 +114,7 @@ func (m Matcher) Compare(h Home) Fit {
 
 // compareBuilding returns how well the typed text, from the given position on, matches a home's building, stairwell and
 // room.
-func (q *Query) compareBuilding(at int, h Home) Fit {
+func (q *Query) compareBuilding(at int, h Home) MatchLevel {
 	best := q.compareUnit(at, h, false)
 	if h.Building == "" {
 		return best
@@ -135,7 +135,7 @@ func (q *Query) compareBuilding(at int, h Home) Fit {
 	return best
 }
 
-func (q *Query) compareUnit(at int, h Home, followsBuilding bool) Fit {
+func (q *Query) compareUnit(at int, h Home, followsBuilding bool) MatchLevel {
 	best := q.compareRoom(at, h, followsBuilding && h.Unit == "" && q.followsWord(at))
 	if h.Unit != "" {
 		best = min(best, Partial)
@@ -151,7 +151,7 @@ func (q *Query) compareUnit(at int, h Home, followsBuilding bool) Fit {
 // followsWord reports whether the character before the given position is Chinese, as at the end of 栋 or 单元.
 func (q *Query) followsWord(at int) bool { return isChinese(q.text[at-1]) }
 
-func (q *Query) compareRoom(at int, h Home, isPlaced bool) Fit {
+func (q *Query) compareRoom(at int, h Home, isPlaced bool) MatchLevel {
 	if at == len(q.text) {
 		return Around
 	}

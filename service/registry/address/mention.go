@@ -35,7 +35,7 @@ func FindMentions(sentence string) []Home {
 func ReadLabel(label string) Home {
 	place, isSection := rule.Section(label)
 	if !isSection {
-		place = rule.Place("", "", label)
+		place = rule.ParseHome("", "", label)
 	}
 	return Home{Building: place.Building, Unit: place.Unit, Room: place.Room, Label: label}
 }

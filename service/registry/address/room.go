@@ -18,7 +18,7 @@ func (r room) repeatsFloor() bool { return rule.ReadDoor(r.AfterFloor).Form == r
 
 // compare returns how well a typed room matches a home's room. The 3 in 3-1 could also be a building or a stairwell, so
 // 3-1 matches 301 only if isPlaced says that the building and stairwell were already given.
-func (r room) compare(h Home, isPlaced bool) Fit {
+func (r room) compare(h Home, isPlaced bool) MatchLevel {
 	stored := rule.ReadDoor(h.Room)
 	liesOnFloor := r.Form == rule.NamedFloor && h.Floor != nil && *h.Floor == r.Floor
 	switch {

@@ -26,7 +26,7 @@ func (a *applicant) matches(ownerID string) bool { return slices.Contains(a.matc
 
 // proofOf returns the kind of proof to store when a clerk verifies the applicant. This is model.ProofInPerson, unless
 // the clerk saw only a photo; then the proof is the ID digits or phone number that matched the owners' list.
-func (a *applicant) proofOf(seen Seen, ownerID string) model.Proof {
+func (a *applicant) proofOf(seen CheckMethod, ownerID string) model.Proof {
 	switch {
 	case seen != SeenInPhoto || a.Proof == model.ProofInPerson:
 		return model.ProofInPerson
@@ -43,10 +43,10 @@ func (a *applicant) isUnlisted() bool {
 
 func (s *Service) readApplicant(tx *gorm.DB, b *model.Binding) (_ *applicant, err error) {
 	a := &applicant{Binding: b, hasPhone: map[string]bool{}}
-	if a.name, err = s.Vault.Reveal(registry.BoundNameField, b.Name); err != nil {
+	if a.name, err = s.Vault.Decrypt(registry.BoundNameField, b.Name); err != nil {
 		return nil, fmt.Errorf("read binding %s: %w", b.ID, err)
 	}
-	if a.phone, err = s.Vault.Reveal(registry.BoundPhoneField, b.Phone); err != nil {
+	if a.phone, err = s.Vault.Decrypt(registry.BoundPhoneField, b.Phone); err != nil {
 		return nil, fmt.Errorf("read binding %s: %w", b.ID, err)
 	}
 	owners, err := registry.ReadOwners(tx, []string{b.PropertyID})
@@ -60,7 +60,7 @@ func (s *Service) readApplicant(tx *gorm.DB, b *model.Binding) (_ *applicant, er
 	}
 	a.boundOwners = len(slices.DeleteFunc(c.home.owners, func(id string) bool { return id == b.ResidentID }))
 	for _, o := range a.owners {
-		listed, err := s.Vault.Reveal(registry.OwnerPhoneField, o.Phone)
+		listed, err := s.Vault.Decrypt(registry.OwnerPhoneField, o.Phone)
 		if err != nil {
 			return nil, fmt.Errorf("read the number of owner %s: %w", o.ID, err)
 		}

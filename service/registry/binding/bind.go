@@ -48,18 +48,18 @@ var lastSix = regexp.MustCompile(`^[0-9A-Z]{5,6}$`)
 // together with the last six characters of the ID number or the phone number. A request without a name can be verified
 // by the listed phone number alone. Other requests are left pending, and the response never reveals which part did not
 // match. It returns ErrTooManyTries or identity.ErrPrivacyNotAccepted where these apply.
-func (s *Service) Bind(ctx context.Context, caller model.Caller, r BindRequest) (Bound, error) {
+func (s *Service) Bind(ctx context.Context, caller model.Caller, r BindRequest) (BindingView, error) {
 	if err := r.normalizeRequest(); err != nil {
-		return Bound{}, err
+		return BindingView{}, err
 	}
 	if err := s.Identity.CheckPrivacy(s.DB.Read(ctx), r.PropertyID, r.PrivacyVersion); err != nil {
-		return Bound{}, err
+		return BindingView{}, err
 	}
 	c := claim{BindRequest: r, residentID: caller.ID}
 	c.phone, c.refused = s.preparePhone(ctx, c)
-	return store.Do(ctx, s.DB, func(tx *gorm.DB) (Bound, error) {
+	return store.Do(ctx, s.DB, func(tx *gorm.DB) (BindingView, error) {
 		if c.refused != nil {
-			return Bound{}, c.refused
+			return BindingView{}, c.refused
 		}
 		return s.bindHome(ctx, tx, c)
 	})
@@ -119,25 +119,25 @@ AND resident_id = ? AND property_id = ? ORDER BY id`
 
 // bindHome stores a binding request. It locks the resident and then the home, so that failed attempts are counted
 // exactly even under concurrent requests.
-func (s *Service) bindHome(ctx context.Context, tx *gorm.DB, c claim) (Bound, error) {
-	if err := s.DB.HoldRows(tx, "residents", "id = ?", c.residentID); err != nil {
-		return Bound{}, err
+func (s *Service) bindHome(ctx context.Context, tx *gorm.DB, c claim) (BindingView, error) {
+	if err := s.DB.LockRows(tx, "residents", "id = ?", c.residentID); err != nil {
+		return BindingView{}, err
 	}
-	p, err := s.holdHome(tx, c.PropertyID)
+	p, err := s.lockHome(tx, c.PropertyID)
 	if errors.Is(err, fault.ErrNotFound) {
-		return Bound{}, errUnknownHome
+		return BindingView{}, errUnknownHome
 	}
 	if err != nil {
-		return Bound{}, err
+		return BindingView{}, err
 	}
 	if p.RetiredAt != nil {
-		return Bound{}, registry.ErrPropertyRetired
+		return BindingView{}, registry.ErrPropertyRetired
 	}
 	if err := s.storeConsentAndPhone(ctx, tx, c); err != nil {
-		return Bound{}, err
+		return BindingView{}, err
 	}
 	if c.home, err = s.readHomeBindings(tx, c.residentID, c.PropertyID); err != nil {
-		return Bound{}, err
+		return BindingView{}, err
 	}
 	for _, b := range c.home.standing {
 		if b.ActiveAt(s.Now()) && b.Relation == c.Relation {
@@ -146,18 +146,18 @@ func (s *Service) bindHome(ctx context.Context, tx *gorm.DB, c claim) (Bound, er
 	}
 	b, because, err := s.makeBinding(tx, c)
 	if err != nil {
-		return Bound{}, err
+		return BindingView{}, err
 	}
 	b.EstateID = p.EstateID
 	if err := s.ReplaceBinding(tx, b, c.home.standing); err != nil {
-		return Bound{}, err
+		return BindingView{}, err
 	}
 	if err := s.notifyOtherOwners(tx, b, p.Label, c.home.owners); err != nil {
-		return Bound{}, err
+		return BindingView{}, err
 	}
 	if because == NothingMatched {
 		if err := s.warnOwners(tx, b, p.Label); err != nil {
-			return Bound{}, err
+			return BindingView{}, err
 		}
 	}
 	out, err := s.ReadBinding(tx, b.ID)
@@ -167,12 +167,12 @@ func (s *Service) bindHome(ctx context.Context, tx *gorm.DB, c claim) (Bound, er
 
 // makeBinding compares a request with the owners' list and returns the new binding. If the binding stays pending, it
 // also sets the applicant's details and returns the reason.
-func (s *Service) makeBinding(tx *gorm.DB, c claim) (b *model.Binding, because PendingBecause, err error) {
+func (s *Service) makeBinding(tx *gorm.DB, c claim) (b *model.Binding, because PendingReason, err error) {
 	// Check the photos first: an error after the comparison would reveal its result and roll back the failed attempt.
 	if c.FileIDs, err = takePhotos(tx, c.residentID, c.home.standing, c.FileIDs); err != nil {
 		return nil, "", err
 	}
-	b, because, err = s.judgeClaim(tx, c)
+	b, because, err = s.matchClaim(tx, c)
 	if err != nil || b.Status != model.BindingPending {
 		return b, because, err
 	}

@@ -13,8 +13,8 @@ import (
 	"gongdi/service/registry"
 )
 
-// Bound is a resident's binding (绑定) to a home, as displayed to that resident.
-type Bound struct {
+// BindingView is a resident's binding (绑定) to a home, as displayed to that resident.
+type BindingView struct {
 	ID         string
 	PropertyID string
 	Label      string
@@ -25,8 +25,8 @@ type Bound struct {
 	Reason    string `gorm:"serializer:encrypted" vault:"binding.reason"` // the reason for a rejection
 	CreatedAt time.Time
 	DecidedAt *time.Time
-	Pending   PendingBecause // why the request is pending; set only on a request that was just made
-	Retired   bool           `json:"-"` // the home is retired; not stored in the idempotency key's saved response
+	Pending   PendingReason // why the request is pending; set only on a request that was just made
+	Retired   bool          `json:"-"` // the home is retired; not stored in the idempotency key's saved response
 
 	InReview   bool // one clerk has checked the applicant, and a second clerk has yet to confirm
 	HasName    bool
@@ -42,14 +42,14 @@ type Bound struct {
 	OfficeHours   string
 }
 
-// PendingBecause is the reason why a binding request was not verified at once.
-type PendingBecause string
+// PendingReason is the reason why a binding request was not verified at once.
+type PendingReason string
 
 // The reasons why a binding request is pending.
 const (
-	NothingMatched PendingBecause = "no_match" // the details did not match, perhaps a typo; the request may be sent again
-	MatchingPaused PendingBecause = "paused"   // automatic matching is suspended at this home for today
-	ForCommunity   PendingBecause = "community"
+	NothingMatched PendingReason = "no_match" // the details did not match, perhaps a typo; the request may be sent again
+	MatchingPaused PendingReason = "paused"   // automatic matching is suspended at this home for today
+	ForCommunity   PendingReason = "community"
 )
 
 var boundFrom = store.SelectInOrder + `b.id, b.property_id, b.relation, b.status, b.proof, b.reason, b.created_at,
@@ -67,19 +67,19 @@ FROM bindings b JOIN properties p ON p.id = b.property_id JOIN estates e ON e.id
 LEFT JOIN buildings g ON g.id = p.building_id LEFT JOIN units u ON u.id = p.unit_id AND p.retired_at IS NULL WHERE `
 
 // ReadBinding returns a binding as displayed to its resident. The caller must have authorized the access.
-func (s *Service) ReadBinding(tx *gorm.DB, id string) (Bound, error) {
-	var b Bound
+func (s *Service) ReadBinding(tx *gorm.DB, id string) (BindingView, error) {
+	var b BindingView
 	if err := tx.Raw(boundFrom+"b.id = ?", id).Take(&b).Error; err != nil {
-		return Bound{}, fmt.Errorf("read binding %s: %w", id, err)
+		return BindingView{}, fmt.Errorf("read binding %s: %w", id, err)
 	}
-	rows := []Bound{b}
+	rows := []BindingView{b}
 	err := fillPhotos(tx, rows)
 	return rows[0], err
 }
 
 // BindingsOf returns a resident's active, pending and rejected bindings, the oldest first, with retired homes last.
-func (s *Service) BindingsOf(ctx context.Context, residentID string) ([]Bound, error) {
-	var rows []Bound
+func (s *Service) BindingsOf(ctx context.Context, residentID string) ([]BindingView, error) {
+	var rows []BindingView
 	err := s.DB.Read(ctx).Raw(boundFrom+"b.resident_id = ? AND (b.status IN ('pending', 'rejected') OR "+
 		registry.ActiveBinding+
 		") ORDER BY p.retired_at, b.created_at, b.id", residentID, s.Now()).Scan(&rows).Error
@@ -95,8 +95,8 @@ const (
 WHERE id = ? AND resident_id = ? AND status <> 'ended'`
 )
 
-// HasBinding returns fault.ErrNotFound unless the binding belongs to the caller.
-func (s *Service) HasBinding(ctx context.Context, caller model.Caller, id string) error {
+// CheckOwnBinding returns fault.ErrNotFound unless the binding belongs to the caller.
+func (s *Service) CheckOwnBinding(ctx context.Context, caller model.Caller, id string) error {
 	var n int64
 	if err := s.DB.Read(ctx).Raw(bindingOf, id, caller.ID).Scan(&n).Error; err != nil {
 		return fmt.Errorf("find binding %s: %w", id, err)
@@ -109,7 +109,7 @@ func (s *Service) HasBinding(ctx context.Context, caller model.Caller, id string
 
 // MoveOut ends the caller's own binding to a home (搬离). Ballots already cast remain valid.
 func (s *Service) MoveOut(ctx context.Context, caller model.Caller, id string) error {
-	if err := s.HasBinding(ctx, caller, id); err != nil {
+	if err := s.CheckOwnBinding(ctx, caller, id); err != nil {
 		return err
 	}
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {

@@ -18,8 +18,9 @@ import (
 // BindOtherHomes binds further homes of a verified owner, reusing the proof of the existing binding. A binding stays
 // pending in the cases where Bind would leave it to the community. If any home is not that owner's, the whole request
 // is rejected. Repeating the request returns the same bindings.
-func (s *Service) BindOtherHomes(ctx context.Context, caller model.Caller, propertyIDs []string) ([]Bound, error) {
-	return store.Do(ctx, s.DB, func(tx *gorm.DB) ([]Bound, error) {
+func (s *Service) BindOtherHomes(ctx context.Context, caller model.Caller,
+	propertyIDs []string) ([]BindingView, error) {
+	return store.Do(ctx, s.DB, func(tx *gorm.DB) ([]BindingView, error) {
 		if _, err := identity.HoldResident(s.DB, tx, caller.ID); err != nil {
 			return nil, err
 		}
@@ -32,14 +33,14 @@ func (s *Service) BindOtherHomes(ctx context.Context, caller model.Caller, prope
 		for _, b := range all {
 			locked = append(locked, b.PropertyID)
 		}
-		if err := s.DB.HoldRows(tx, "properties", "id IN ?", locked); err != nil {
+		if err := s.DB.LockRows(tx, "properties", "id IN ?", locked); err != nil {
 			return nil, err
 		}
 		_, homes, err := s.pickOwnedHomes(tx, caller.ID, propertyIDs)
 		if err != nil {
 			return nil, err
 		}
-		bound := make([]Bound, len(homes))
+		bound := make([]BindingView, len(homes))
 		for i := range homes {
 			if bound[i], err = s.bindOwnedHome(tx, &homes[i]); err != nil {
 				return nil, err
@@ -69,18 +70,18 @@ func (s *Service) pickOwnedHomes(tx *gorm.DB, residentID string, ids []string) (
 	return all, slices.DeleteFunc(owned, func(h ownedHome) bool { return !slices.Contains(ids, h.PropertyID) }), nil
 }
 
-func (s *Service) bindOwnedHome(tx *gorm.DB, home *ownedHome) (Bound, error) {
+func (s *Service) bindOwnedHome(tx *gorm.DB, home *ownedHome) (BindingView, error) {
 	source := home.source
 	bound, err := s.readHomeBindings(tx, source.ResidentID, home.PropertyID)
 	if err != nil {
-		return Bound{}, err
+		return BindingView{}, err
 	}
 	if i := slices.IndexFunc(bound.standing, s.isAlreadyAdded); i >= 0 {
 		return s.ReadBinding(tx, bound.standing[i].ID)
 	}
 	because, err := s.checkOwnedHome(tx, home, bound)
 	if err != nil {
-		return Bound{}, err
+		return BindingView{}, err
 	}
 	b := &model.Binding{
 		ID: store.NewID(), ResidentID: source.ResidentID, PropertyID: home.PropertyID, EstateID: home.EstateID,
@@ -95,10 +96,10 @@ func (s *Service) bindOwnedHome(tx *gorm.DB, home *ownedHome) (Bound, error) {
 		b.DecidedAt = &b.CreatedAt
 	}
 	if err := s.ReplaceBinding(tx, b, bound.standing); err != nil {
-		return Bound{}, err
+		return BindingView{}, err
 	}
 	if err := s.notifyOtherOwners(tx, b, home.Label, bound.owners); err != nil {
-		return Bound{}, err
+		return BindingView{}, err
 	}
 	out, err := s.ReadBinding(tx, b.ID)
 	out.Pending = because
@@ -107,8 +108,8 @@ func (s *Service) bindOwnedHome(tx *gorm.DB, home *ownedHome) (Bound, error) {
 
 // checkOwnedHome returns the reason why the community must verify the binding to an owner's further home, or "" if it
 // can be verified at once.
-func (s *Service) checkOwnedHome(tx *gorm.DB, home *ownedHome, bound homeBindings) (PendingBecause, error) {
-	phone, err := s.Vault.Reveal(registry.BoundPhoneField, home.source.Phone)
+func (s *Service) checkOwnedHome(tx *gorm.DB, home *ownedHome, bound homeBindings) (PendingReason, error) {
+	phone, err := s.Vault.Decrypt(registry.BoundPhoneField, home.source.Phone)
 	if err != nil {
 		return "", fmt.Errorf("read binding %s: %w", home.source.ID, err)
 	}

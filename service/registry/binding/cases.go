@@ -12,21 +12,21 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// Case is a binding request (绑定申请) as displayed to the community staff who decide it. Name is the name that the
-// resident entered, unmasked, because a clerk compares it with the ID document. Data from the owners' list stays
+// BindingReview is a binding request (绑定申请) as displayed to the community staff who decide it. Name is the name that
+// the resident entered, unmasked, because a clerk compares it with the ID document. Data from the owners' list stays
 // masked.
-type Case struct {
-	Bound
+type BindingReview struct {
+	BindingView
 	Name        string
 	PhoneMasked string
 	Owners      []Likeness
-	Standing
+	BindingFlags
 	OnOldPhone bool // the binding was verified by a phone number that is no longer listed for that owner
 }
 
-// Standing holds the flags that staff see beside a binding (绑定): whether it can be ended, and what else they should
+// BindingFlags holds the flags that staff see beside a binding (绑定): whether it can be ended, and what else they should
 // know about the account at that home.
-type Standing struct {
+type BindingFlags struct {
 	Endable      bool
 	Former       bool // the account may still vote, as a seller, in votes published before the sale
 	EndedBefore  bool // staff have ended a binding of this account to the home before
@@ -44,8 +44,8 @@ type Likeness struct {
 }
 
 type caseRow struct {
-	Bound
-	Standing
+	BindingView
+	BindingFlags
 	Name, Phone, OwnerID string
 	DigitsOwnerID        string
 	// HMAC of the owner's listed phone number, if this binding reused the proof given for another home
@@ -71,8 +71,8 @@ AND (b.status <> 'verified' OR ` + registry.ActiveBinding + ")"
 // list that awaits a second clerk's confirmation.
 func AwaitsSecond(alias string) string { return endings.IsProposed(KindMending, alias+".id") }
 
-// Cases is the filter and page for the staff's list of bindings. Empty fields are ignored.
-type Cases struct {
+// BindingFilter is the filter and page for the staff's list of bindings. Empty fields are ignored.
+type BindingFilter struct {
 	Status     model.BindingStatus
 	EstateID   string
 	PropertyID string
@@ -80,9 +80,10 @@ type Cases struct {
 	registry.Page
 }
 
-// CasesOf returns a page of the bindings in the caller's area that match the filter, by default the oldest first, and
-// their total number.
-func (s *Service) CasesOf(ctx context.Context, caller model.Caller, c Cases) ([]Case, int64, error) {
+// ListBindings returns a page of the bindings in the caller's area that match the filter, by default the oldest first,
+// and their total number.
+func (s *Service) ListBindings(ctx context.Context, caller model.Caller,
+	c BindingFilter) ([]BindingReview, int64, error) {
 	from, args := casesFrom, []any{access.Area(caller.AreaCode), s.Now()}
 	if c.Status != "" {
 		from, args = from+" AND b.status = ?", append(args, c.Status)
@@ -104,7 +105,7 @@ func (s *Service) CasesOf(ctx context.Context, caller model.Caller, c Cases) ([]
 		list.From += " AND b.status = 'pending' AND b.to_answer = 1"
 	case "unlisted":
 		list.From += " AND " + registry.IsUnlisted("b") +
-			" AND EXISTS (SELECT 1 FROM properties p WHERE p.id = b.property_id AND " + registry.Living + ")"
+			" AND EXISTS (SELECT 1 FROM properties p WHERE p.id = b.property_id AND " + registry.NotRetired + ")"
 	case "review":
 		list.From += " AND " + AwaitsSecond("b")
 	case "decided":
@@ -120,7 +121,7 @@ func (s *Service) CasesOf(ctx context.Context, caller model.Caller, c Cases) ([]
 	return cases, total, err
 }
 
-func (s *Service) newCases(ctx context.Context, rows []caseRow) ([]Case, error) {
+func (s *Service) newCases(ctx context.Context, rows []caseRow) ([]BindingReview, error) {
 	if len(rows) == 0 {
 		return nil, nil
 	}
@@ -132,7 +133,7 @@ func (s *Service) newCases(ctx context.Context, rows []caseRow) ([]Case, error) 
 	if err != nil {
 		return nil, err
 	}
-	cases := make([]Case, 0, len(rows))
+	cases := make([]BindingReview, 0, len(rows))
 	for _, r := range rows {
 		c, err := s.compareWithOwners(r, owners[r.PropertyID])
 		if err != nil {
@@ -143,17 +144,18 @@ func (s *Service) newCases(ctx context.Context, rows []caseRow) ([]Case, error) 
 	return cases, nil
 }
 
-func (s *Service) compareWithOwners(r caseRow, owners []model.Owner) (Case, error) {
-	name, err := s.Vault.Reveal(registry.BoundNameField, r.Name)
+func (s *Service) compareWithOwners(r caseRow, owners []model.Owner) (BindingReview, error) {
+	name, err := s.Vault.Decrypt(registry.BoundNameField, r.Name)
 	if err != nil {
-		return Case{}, fmt.Errorf("read binding %s: %w", r.ID, err)
+		return BindingReview{}, fmt.Errorf("read binding %s: %w", r.ID, err)
 	}
-	phone, err := s.Vault.Reveal(registry.BoundPhoneField, r.Phone)
+	phone, err := s.Vault.Decrypt(registry.BoundPhoneField, r.Phone)
 	if err != nil {
-		return Case{}, fmt.Errorf("read binding %s: %w", r.ID, err)
+		return BindingReview{}, fmt.Errorf("read binding %s: %w", r.ID, err)
 	}
-	c := Case{Bound: r.Bound, Name: name, PhoneMasked: rule.MaskPhone(phone), Standing: r.Standing,
-		OnOldPhone: r.Status == model.BindingVerified && r.Proof == model.ProofRosterPhone}
+	c := BindingReview{BindingView: r.BindingView, Name: name, PhoneMasked: rule.MaskPhone(phone),
+		BindingFlags: r.BindingFlags,
+		OnOldPhone:   r.Status == model.BindingVerified && r.Proof == model.ProofRosterPhone}
 	phoneIndex := s.Vault.Index(registry.OwnerPhoneField, phone)
 	if r.SourcePhone != "" && r.SourcePhone == phoneIndex {
 		c.OnOldPhone = false

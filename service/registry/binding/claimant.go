@@ -65,7 +65,7 @@ func (s *Service) newClaimant(claim Claim, requests []model.Binding, confirmedPh
 		if b.ResidentID != claim.ResidentID {
 			continue
 		}
-		name, err := s.Vault.Reveal(registry.BoundNameField, b.Name)
+		name, err := s.Vault.Decrypt(registry.BoundNameField, b.Name)
 		if err != nil {
 			return nil, fmt.Errorf("read binding %s: %w", b.ID, err)
 		}
@@ -83,7 +83,7 @@ func (s *Service) newClaimant(claim Claim, requests []model.Binding, confirmedPh
 		}
 	}
 	c.UsedOtherName = len(names) > 1
-	typed, err := s.Vault.Reveal(registry.BoundPhoneField, c.Request.ContactPhone)
+	typed, err := s.Vault.Decrypt(registry.BoundPhoneField, c.Request.ContactPhone)
 	c.Phone = cmp.Or(confirmedPhone, typed)
 	return c, err
 }
@@ -115,7 +115,7 @@ func (s *Service) compareClaimants(db *gorm.DB, claimants map[Claim]*Claimant, h
 		c.HasBoundOwner = slices.ContainsFunc(bound, func(o registry.BoundOwner) bool {
 			return o.PropertyID == claim.PropertyID
 		})
-		home, err := s.OpenHome(model.Property{ID: claim.PropertyID}, owners[claim.PropertyID])
+		home, err := s.DecryptHome(model.Property{ID: claim.PropertyID}, owners[claim.PropertyID])
 		if err != nil {
 			return err
 		}
@@ -149,10 +149,10 @@ func (c *Claimant) compareOwner(name string, hasDied bool) {
 // LockRequest locks a resident's account, then the home and the binding request with the given id, in the same order as
 // Bind. It returns the request.
 func (s *Service) LockRequest(tx *gorm.DB, residentID, id string) (*model.Binding, error) {
-	if err := s.DB.HoldRows(tx, "residents", "id = ?", residentID); err != nil {
+	if err := s.DB.LockRows(tx, "residents", "id = ?", residentID); err != nil {
 		return nil, err
 	}
-	b, _, err := s.holdCase(tx, id)
+	b, _, err := s.lockBinding(tx, id)
 	return b, err
 }
 

@@ -26,8 +26,8 @@ const (
 	textRejected   = "您的房子没有核实通过，请改一改再申请\n%s：%s"
 )
 
-// HasCase returns a not-found error unless the binding lies in the caller's area.
-func (s *Service) HasCase(ctx context.Context, caller model.Caller, id string) error {
+// CheckBindingInArea returns a not-found error unless the binding lies in the caller's area.
+func (s *Service) CheckBindingInArea(ctx context.Context, caller model.Caller, id string) error {
 	return s.RequireInArea(ctx, caller, placeOfBinding, id)
 }
 
@@ -35,10 +35,10 @@ const endOthers = `UPDATE bindings SET status = 'ended', decided_at = ? WHERE st
 AND resident_id = ? AND property_id = ? AND id <> ?`
 
 // Reject rejects a pending binding request and sends the reason to the resident.
-func (s *Service) Reject(ctx context.Context, caller model.Caller, id, reason string) (Bound, error) {
+func (s *Service) Reject(ctx context.Context, caller model.Caller, id, reason string) (BindingView, error) {
 	reason, err := registry.CheckReason(reason)
 	if err != nil {
-		return Bound{}, err
+		return BindingView{}, err
 	}
 	return s.decideBinding(ctx, caller, id, reason,
 		func(_ *gorm.DB, b *model.Binding, p *model.Property) (messages.Notification, error) {
@@ -50,17 +50,17 @@ func (s *Service) Reject(ctx context.Context, caller model.Caller, id, reason st
 // decideBinding locks a pending binding request, lets fn decide it, and stores the decision. It locks the home before
 // the binding, to keep the usual lock order.
 func (s *Service) decideBinding(ctx context.Context, caller model.Caller, id, grounds string,
-	fn func(*gorm.DB, *model.Binding, *model.Property) (messages.Notification, error)) (Bound, error) {
-	if err := s.HasCase(ctx, caller, id); err != nil {
-		return Bound{}, err
+	fn func(*gorm.DB, *model.Binding, *model.Property) (messages.Notification, error)) (BindingView, error) {
+	if err := s.CheckBindingInArea(ctx, caller, id); err != nil {
+		return BindingView{}, err
 	}
-	return store.Do(ctx, s.DB, func(tx *gorm.DB) (Bound, error) {
-		b, p, err := s.holdCase(tx, id)
+	return store.Do(ctx, s.DB, func(tx *gorm.DB) (BindingView, error) {
+		b, p, err := s.lockBinding(tx, id)
 		if err != nil {
-			return Bound{}, err
+			return BindingView{}, err
 		}
 		if b.Status != model.BindingPending {
-			return Bound{}, ErrBindingDecided
+			return BindingView{}, ErrBindingDecided
 		}
 		now := s.Now()
 		b.DecidedBy = caller.ID
@@ -68,10 +68,10 @@ func (s *Service) decideBinding(ctx context.Context, caller model.Caller, id, gr
 		b.AnsweredAt = &now
 		told, err := fn(tx, b, p)
 		if err != nil {
-			return Bound{}, err
+			return BindingView{}, err
 		}
 		if err := s.storeDecision(ctx, tx, caller, b, told, grounds); err != nil {
-			return Bound{}, err
+			return BindingView{}, err
 		}
 		return s.ReadBinding(tx, id)
 	})
@@ -90,7 +90,7 @@ func (s *Service) storeDecision(ctx context.Context, tx *gorm.DB, caller model.C
 	if err := tx.Select("*").Where("id = ?", b.ID).Updates(b).Error; err != nil {
 		return fmt.Errorf("decide binding %s: %w", b.ID, err)
 	}
-	if err := messages.Decided(tx, told.AboutType, told.AboutID); err != nil {
+	if err := messages.MarkDecided(tx, told.AboutType, told.AboutID); err != nil {
 		return err
 	}
 	if err := messages.Send(tx, []string{b.ResidentID}, told, s.Now()); err != nil {
@@ -112,12 +112,12 @@ func (s *Service) storeDecision(ctx context.Context, tx *gorm.DB, caller model.C
 	})
 }
 
-func (s *Service) holdCase(tx *gorm.DB, id string) (*model.Binding, *model.Property, error) {
+func (s *Service) lockBinding(tx *gorm.DB, id string) (*model.Binding, *model.Property, error) {
 	var p model.Property
 	if err := tx.Raw(homeOfBinding, id).Take(&p).Error; err != nil {
 		return nil, nil, fmt.Errorf("find the home of binding %s: %w", id, err)
 	}
-	home, err := s.holdHome(tx, p.ID)
+	home, err := s.lockHome(tx, p.ID)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -128,8 +128,8 @@ func (s *Service) holdCase(tx *gorm.DB, id string) (*model.Binding, *model.Prope
 	return &b, home, nil
 }
 
-// holdHome locks a home's row and returns it. No other transaction can change the home's bindings or owners until this
+// lockHome locks a home's row and returns it. No other transaction can change the home's bindings or owners until this
 // one ends.
-func (s *Service) holdHome(tx *gorm.DB, id string) (*model.Property, error) {
-	return store.HoldOne[model.Property](s.DB, tx, "home", "properties", id)
+func (s *Service) lockHome(tx *gorm.DB, id string) (*model.Property, error) {
+	return store.LockOne[model.Property](s.DB, tx, "home", "properties", id)
 }

@@ -40,7 +40,7 @@ func (d *Details) normalizePhone() error {
 // setDetails sets the details on a pending request. Missing phone numbers and CameFor are copied from the earlier
 // request, and a number that WeChat confirmed stays confirmed. d.FileIDs must come from takePhotos.
 func (s *Service) setDetails(tx *gorm.DB, b *model.Binding, d Details, earlier model.Binding) error {
-	b.ContactPhone = cmp.Or(s.Vault.Seal(registry.BoundPhoneField, d.ContactPhone), earlier.ContactPhone)
+	b.ContactPhone = cmp.Or(s.Vault.Encrypt(registry.BoundPhoneField, d.ContactPhone), earlier.ContactPhone)
 	b.Phone = cmp.Or(b.Phone, earlier.Phone)
 	b.CameFor = cmp.Or(d.CameFor, earlier.CameFor)
 	if d.ToAnswer != nil {
@@ -52,37 +52,38 @@ func (s *Service) setDetails(tx *gorm.DB, b *model.Binding, d Details, earlier m
 // AddDetails adds a name, contact number or photos to the caller's pending binding request. It compares nothing with
 // the owners' list, so it does not count as an attempt. It returns ErrBindingDecided if the request is no longer
 // pending.
-func (s *Service) AddDetails(ctx context.Context, caller model.Caller, id, name string, d Details) (Bound, error) {
-	if err := s.HasBinding(ctx, caller, id); err != nil {
-		return Bound{}, err
+func (s *Service) AddDetails(ctx context.Context, caller model.Caller, id, name string,
+	d Details) (BindingView, error) {
+	if err := s.CheckOwnBinding(ctx, caller, id); err != nil {
+		return BindingView{}, err
 	}
 	if err := d.normalizePhone(); err != nil {
-		return Bound{}, err
+		return BindingView{}, err
 	}
-	return store.Do(ctx, s.DB, func(tx *gorm.DB) (Bound, error) { return s.storeDetails(tx, id, name, d) })
+	return store.Do(ctx, s.DB, func(tx *gorm.DB) (BindingView, error) { return s.storeDetails(tx, id, name, d) })
 }
 
-func (s *Service) storeDetails(tx *gorm.DB, id, name string, d Details) (Bound, error) {
-	b, _, err := s.holdCase(tx, id)
+func (s *Service) storeDetails(tx *gorm.DB, id, name string, d Details) (BindingView, error) {
+	b, _, err := s.lockBinding(tx, id)
 	if err != nil {
-		return Bound{}, err
+		return BindingView{}, err
 	}
 	if b.Status != model.BindingPending {
-		return Bound{}, ErrBindingDecided
+		return BindingView{}, ErrBindingDecided
 	}
 	if err := s.setMissingName(b, name); err != nil {
-		return Bound{}, err
+		return BindingView{}, err
 	}
 	if d.FileIDs, err = takePhotos(tx, b.ResidentID, []model.Binding{*b}, d.FileIDs); err != nil {
-		return Bound{}, err
+		return BindingView{}, err
 	}
 	if err := s.setDetails(tx, b, d, *b); err != nil {
-		return Bound{}, err
+		return BindingView{}, err
 	}
 	err = tx.Exec("UPDATE bindings SET name = ?, contact_phone = ?, to_answer = ? WHERE id = ?",
 		b.Name, b.ContactPhone, b.ToAnswer, id).Error
 	if err != nil {
-		return Bound{}, fmt.Errorf("complete binding %s: %w", id, err)
+		return BindingView{}, fmt.Errorf("complete binding %s: %w", id, err)
 	}
 	return s.ReadBinding(tx, id)
 }
@@ -94,14 +95,14 @@ func (s *Service) setMissingName(b *model.Binding, name string) error {
 		return nil
 	}
 	name = rule.Clean(name, registry.NameLimit)
-	stored, err := s.Vault.Reveal(registry.BoundNameField, b.Name)
+	stored, err := s.Vault.Decrypt(registry.BoundNameField, b.Name)
 	switch {
 	case err != nil:
 		return fmt.Errorf("read binding %s: %w", b.ID, err)
 	case registry.NameKey(name) == "":
 		return fault.InvalidField("body.name", "请填写姓名")
 	case stored == "":
-		b.Name = s.Vault.Seal(registry.BoundNameField, name)
+		b.Name = s.Vault.Encrypt(registry.BoundNameField, name)
 	case stored != name:
 		return fault.InvalidField("body.name", "这份申请已经有姓名了。要改姓名，请重新申请")
 	}

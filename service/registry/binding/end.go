@@ -37,7 +37,7 @@ AND f.resident_id = b.resident_id AND f.ending_id = '')`
 // PrepareEnd is the first step when staff unbind an account from a home (解除绑定): it collects the account's bindings and
 // representations there. An impostor also loses the other homes that were bound with the same proof of identity.
 func (s *Service) PrepareEnd(r *endings.Run) error {
-	b, home, err := s.holdCase(r.Tx, r.SubjectID)
+	b, home, err := s.lockBinding(r.Tx, r.SubjectID)
 	if err != nil {
 		return err
 	}
@@ -48,14 +48,14 @@ func (s *Service) PrepareEnd(r *endings.Run) error {
 		if d.Homes, err = listLinkedHomes(r.Tx, b.ResidentID, home.ID); err != nil {
 			return err
 		}
-		if err := s.DB.HoldRows(r.Tx, "properties", "id IN ?", d.Homes); err != nil {
+		if err := s.DB.LockRows(r.Tx, "properties", "id IN ?", d.Homes); err != nil {
 			return err
 		}
 	}
 	if err := addEndable(r, d, b); err != nil {
 		return err
 	}
-	who, errName := s.NameBinding(b)
+	who, errName := s.DescribeBinding(b)
 	r.Describe("涉及的账号：%s", who)
 	if len(d.Homes) > 1 {
 		r.Describe("该账号凭同一次核对还绑定过这位产权人的另外 %d 户，一并处理", len(d.Homes)-1)
@@ -102,7 +102,7 @@ func listLivingOwners(tx *gorm.DB, propertyIDs []string) (ids []string, _ error)
 // PrepareEndRevert checks that an unbinding by staff (解除绑定) can be reverted. It returns an error if, for example, an
 // owner has since sold or died, because that might have ended the binding too.
 func (s *Service) PrepareEndRevert(r *endings.Run, d *registry.Departure) error {
-	if err := s.DB.HoldRows(r.Tx, "properties", "id IN ?", d.Homes); err != nil {
+	if err := s.DB.LockRows(r.Tx, "properties", "id IN ?", d.Homes); err != nil {
 		return err
 	}
 	if err := refuseLaterImpostor(r, d.Accounts[0]); err != nil {
@@ -116,7 +116,7 @@ func (s *Service) PrepareEndRevert(r *endings.Run, d *registry.Departure) error 
 	if slices.ContainsFunc(before, func(id string) bool { return !slices.Contains(now, id) }) {
 		return registry.RefuseRevert("产权人此后有变动，不能撤回；请居民重新申请绑定")
 	}
-	return registry.RefuseStruck(r)
+	return registry.CheckNothingStruck(r)
 }
 
 // PointOutRemaining is the step of an unbinding (解除绑定) that tells the clerk what is unaffected: the account's other
@@ -141,7 +141,7 @@ var PointOutRemaining = endings.Consequence{
 // bypass the check.
 func (s *Service) needsClerk(c claim, byPhone bool) (bool, error) {
 	for _, b := range c.home.removed {
-		phone, err := s.Vault.Reveal(registry.BoundPhoneField, b.Phone)
+		phone, err := s.Vault.Decrypt(registry.BoundPhoneField, b.Phone)
 		if err != nil || b.ResidentID == c.residentID || byPhone && (phone == c.phone || isErased(&b)) {
 			return true, err
 		}
@@ -168,7 +168,7 @@ const endedShownDays = 60
 
 // EndedBindingsOf returns a resident's bindings that staff ended recently, except where the resident has applied for
 // the home again.
-func (s *Service) EndedBindingsOf(ctx context.Context, residentID string) (rows []Bound, err error) {
+func (s *Service) EndedBindingsOf(ctx context.Context, residentID string) (rows []BindingView, err error) {
 	err = s.DB.Read(ctx).Raw(boundFrom+`b.resident_id = ? AND b.ending_id <> '' AND b.decided_at > ? AND NOT EXISTS (
 SELECT 1 FROM bindings n WHERE n.resident_id = b.resident_id AND n.property_id = b.property_id AND n.id > b.id)
 ORDER BY b.id`, residentID, s.Now().AddDate(0, 0, -endedShownDays)).Scan(&rows).Error

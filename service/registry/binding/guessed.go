@@ -62,7 +62,7 @@ func (s *Service) GuessedHomesOf(ctx context.Context, caller model.Caller) ([]Gu
 	}
 	for i := range homes {
 		for _, o := range owners[homes[i].PropertyID] {
-			phone, err := s.Vault.Reveal(registry.OwnerPhoneField, o.Phone)
+			phone, err := s.Vault.Decrypt(registry.OwnerPhoneField, o.Phone)
 			if err != nil {
 				return nil, fmt.Errorf("read the telephone of owner %s: %w", o.ID, err)
 			}
@@ -88,7 +88,7 @@ func (s *Service) FollowUpTries(ctx context.Context, caller model.Caller, proper
 	if err != nil {
 		return err
 	}
-	if err := s.HasProperty(ctx, caller, propertyID); err != nil {
+	if err := s.CheckPropertyInArea(ctx, caller, propertyID); err != nil {
 		return err
 	}
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {

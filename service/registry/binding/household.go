@@ -42,7 +42,7 @@ const (
 	// ownerCanAnswer is the SQL condition that an owner may decide a tenant's or relative's pending binding request (alias
 	// r) for a home (alias p). It excludes an applicant whom staff once unbound from the home. It also excludes one who is
 	// bound there as an owner, because confirming the request would end that binding.
-	ownerCanAnswer = `(r.status = 'pending' AND r.relation IN ('tenant', 'family') AND ` + registry.Living + `
+	ownerCanAnswer = `(r.status = 'pending' AND r.relation IN ('tenant', 'family') AND ` + registry.NotRetired + `
 AND NOT EXISTS (SELECT 1 FROM bindings x WHERE x.resident_id = r.resident_id AND x.property_id = r.property_id
 AND x.ending_id <> '') AND NOT EXISTS (SELECT 1 FROM ` + registry.ActiveBindingsNow + ` o
 WHERE o.resident_id = r.resident_id AND o.property_id = r.property_id AND o.relation = 'owner'))`
@@ -95,10 +95,10 @@ func (s *Service) ShowHouseholdRequest(ctx context.Context, caller model.Caller,
 	if err != nil {
 		return nil, err
 	}
-	if request.Name, err = s.Vault.Reveal(registry.BoundNameField, b.Name); err != nil {
+	if request.Name, err = s.Vault.Decrypt(registry.BoundNameField, b.Name); err != nil {
 		return nil, fmt.Errorf("read binding %s: %w", id, err)
 	}
-	phone, err := s.Vault.Reveal(registry.BoundPhoneField, cmp.Or(b.ContactPhone, b.Phone))
+	phone, err := s.Vault.Decrypt(registry.BoundPhoneField, cmp.Or(b.ContactPhone, b.Phone))
 	if err != nil {
 		return nil, fmt.Errorf("read binding %s: %w", id, err)
 	}
@@ -119,7 +119,7 @@ func (s *Service) AnswerHouseholdRequest(ctx context.Context, caller model.Calle
 		status = model.BindingVerified
 	}
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*HouseholdRequest, error) {
-		b, home, err := s.holdCase(tx, id)
+		b, home, err := s.lockBinding(tx, id)
 		if err != nil {
 			return nil, err
 		}

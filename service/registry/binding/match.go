@@ -8,14 +8,14 @@ import (
 	"gongdi/service/registry"
 )
 
-// judgeClaim builds the binding for a request. The binding is verified if the request matches the owners' list;
+// matchClaim builds the binding for a request. The binding is verified if the request matches the owners' list;
 // otherwise it is pending and the reason is returned. A mismatch is recorded as a failed attempt.
-func (s *Service) judgeClaim(tx *gorm.DB, c claim) (*model.Binding, PendingBecause, error) {
+func (s *Service) matchClaim(tx *gorm.DB, c claim) (*model.Binding, PendingReason, error) {
 	now := s.Now()
 	b := &model.Binding{
 		ID: store.NewID(), ResidentID: c.residentID, PropertyID: c.PropertyID, Relation: c.Relation,
 		Status: model.BindingPending,
-		Name:   s.Vault.Seal(registry.BoundNameField, c.Name), Phone: s.Vault.Seal(registry.BoundPhoneField, c.phone),
+		Name:   s.Vault.Encrypt(registry.BoundNameField, c.Name), Phone: s.Vault.Encrypt(registry.BoundPhoneField, c.phone),
 		PrivacyVersion: c.PrivacyVersion,
 		CreatedAt:      now,
 	}
@@ -47,7 +47,7 @@ func (s *Service) judgeClaim(tx *gorm.DB, c claim) (*model.Binding, PendingBecau
 
 // checkMatching returns the reason why this account cannot be verified automatically against the home's owners, or ""
 // if it can.
-func (s *Service) checkMatching(tx *gorm.DB, c claim) (PendingBecause, error) {
+func (s *Service) checkMatching(tx *gorm.DB, c claim) (PendingReason, error) {
 	tries, err := s.checkTries(tx, c)
 	if err != nil {
 		return "", err
@@ -60,7 +60,7 @@ func (s *Service) checkMatching(tx *gorm.DB, c claim) (PendingBecause, error) {
 
 // checkPhoneProof returns the reason why an owner's listed phone number is not sufficient proof, or "" if it is
 // sufficient.
-func (s *Service) checkPhoneProof(tx *gorm.DB, c claim, ownerID string) (PendingBecause, error) {
+func (s *Service) checkPhoneProof(tx *gorm.DB, c claim, ownerID string) (PendingReason, error) {
 	if waits, err := s.needsClerk(c, true); err != nil || waits {
 		return ForCommunity, err
 	}

@@ -15,7 +15,7 @@ import (
 )
 
 // KindMending is the kind of change event (变更登记) that verifies an applicant as an owner and corrects the owners' list
-// to include her. Its subject is the binding, its cause is Mending.List, and its input is the Mending.
+// to include her. Its subject is the binding, its cause is ListCorrection.List, and its input is the ListCorrection.
 const KindMending = "list_mending"
 
 const (
@@ -81,7 +81,7 @@ func (s *Service) ApplyMending(r *endings.Run) error {
 	}
 	b := plan.applicant.Binding
 	// Store the name first: StoreChange links an unlisted binding to its owner by name, before a sale could end it.
-	b.Name = s.Vault.Seal(registry.BoundNameField, plan.Name)
+	b.Name = s.Vault.Encrypt(registry.BoundNameField, plan.Name)
 	if err := r.Tx.Exec("UPDATE bindings SET name = ? WHERE id = ?", b.Name, b.ID).Error; err != nil {
 		return fmt.Errorf("name binding %s: %w", b.ID, err)
 	}

@@ -25,11 +25,11 @@ const (
 // ListWords maps each reason why an owner is missing from the owners' list to the Chinese label shown to staff.
 var ListWords = map[string]string{ListMisspelt: "名册写错或漏写", ListCoOwner: "是共有人", ListSold: "房子已过户"}
 
-// Mending is a clerk's correction of the owners' list for an applicant who is missing from it, with the reason. Its
-// JSON is stored with the change event (变更登记).
-type Mending struct {
+// ListCorrection is a clerk's correction of the owners' list for an applicant who is missing from it, with the reason.
+// Its JSON is stored with the change event (变更登记).
+type ListCorrection struct {
 	List          string        `json:"list,omitempty" enum:"misspelt,co_owner,sold" doc:"why the list lacks her name; misspelt also where it names nobody. Left out, the list stays as it is"`
-	Seen          Seen          `json:"seen,omitempty" enum:"in_person,video,photo" doc:"in_person if left out; photo only where the digits or the phone matched"`
+	Seen          CheckMethod   `json:"seen,omitempty" enum:"in_person,video,photo" doc:"in_person if left out; photo only where the digits or the phone matched"`
 	Name          string        `json:"name,omitempty" maxLength:"100" doc:"as her papers have it; the request's if left out"`
 	OwnerID       string        `json:"owner_id,omitempty" maxLength:"64" doc:"misspelt: which of several owners she is"`
 	Document      string        `json:"document,omitempty" maxLength:"64" doc:"of an owner who is added"`
@@ -42,7 +42,7 @@ type Mending struct {
 
 // mendingPlan is a validated correction of the owners' list (Mending), with the resulting revision of the home.
 type mendingPlan struct {
-	Mending
+	ListCorrection
 	applicant *applicant
 	revision  *registry.Revision
 	position  int // the applicant's index among the revision's owners
@@ -51,7 +51,7 @@ type mendingPlan struct {
 // planMending locks the event's home and binding, validates the correction of the owners' list, and returns the planned
 // change. It stores nothing.
 func (s *Service) planMending(r *endings.Run) (*mendingPlan, error) {
-	b, home, err := s.holdCase(r.Tx, r.SubjectID)
+	b, home, err := s.lockBinding(r.Tx, r.SubjectID)
 	if err != nil {
 		return nil, err
 	}
@@ -59,7 +59,7 @@ func (s *Service) planMending(r *endings.Run) (*mendingPlan, error) {
 	if plan.applicant, err = s.readApplicant(r.Tx, b); err != nil {
 		return nil, err
 	}
-	if err := r.ReadInput(&plan.Mending); err != nil {
+	if err := r.ReadInput(&plan.ListCorrection); err != nil {
 		return nil, err
 	}
 	plan.Name = cmp.Or(rule.Clean(plan.Name, registry.NameLimit), plan.applicant.name)

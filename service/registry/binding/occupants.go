@@ -29,7 +29,7 @@ func (s *Service) ListOccupants(ctx context.Context, propertyIDs []string) (map[
 	}
 	byHome := map[string][]Occupant{}
 	for _, b := range rows {
-		name, err := s.Vault.Reveal(registry.BoundNameField, b.Name)
+		name, err := s.Vault.Decrypt(registry.BoundNameField, b.Name)
 		if err != nil {
 			return nil, fmt.Errorf("read binding %s: %w", b.ID, err)
 		}

@@ -40,9 +40,9 @@ type ComparedOwner struct {
 	Organisation bool   `json:"organisation"`
 }
 
-// OpenCase returns the data for deciding a pending binding request, or for an owner's binding that is linked to no
-// listed owner, and writes an audit entry. For any other binding it returns ErrBindingDecided.
-func (s *Service) OpenCase(ctx context.Context, caller model.Caller, id string) (*CaseFile, error) {
+// ReadRequestDetails returns the data for deciding a pending binding request, or for an owner's binding that is linked
+// to no listed owner, and writes an audit entry. For any other binding it returns ErrBindingDecided.
+func (s *Service) ReadRequestDetails(ctx context.Context, caller model.Caller, id string) (*CaseFile, error) {
 	db := s.DB.Read(ctx)
 	b, err := store.One[model.Binding](db, "binding "+id, bindingByID, id)
 	if err != nil {
@@ -55,7 +55,7 @@ func (s *Service) OpenCase(ctx context.Context, caller model.Caller, id string) 
 	if b.Status != model.BindingPending && !a.isUnlisted() {
 		return nil, ErrBindingDecided
 	}
-	typed, err := s.Vault.Reveal(registry.BoundPhoneField, b.ContactPhone)
+	typed, err := s.Vault.Decrypt(registry.BoundPhoneField, b.ContactPhone)
 	if err != nil {
 		return nil, fmt.Errorf("read binding %s: %w", id, err)
 	}
@@ -90,7 +90,7 @@ func (s *Service) addList(db *gorm.DB, a *applicant, file *CaseFile) error {
 	if err != nil {
 		return err
 	}
-	home, err := s.OpenHome(*p, a.owners)
+	home, err := s.DecryptHome(*p, a.owners)
 	if err != nil {
 		return err
 	}

@@ -50,7 +50,7 @@ e.name AS estate, p.building_id, p.unit_id, o.name_index = one.name_index AS sam
 EXISTS (SELECT 1 FROM deaths d WHERE d.owner_id = o.id) AS dead FROM owners one
 CROSS JOIN owners o ON o.document_end_index = one.document_end_index AND o.document_index = one.document_index
 CROSS JOIN properties p ON p.id = o.property_id CROSS JOIN estates e ON e.id = p.estate_id
-WHERE one.id = ? AND one.document_index <> '' AND ` + registry.Living + " AND e.area_code NOT" + access.InPractice +
+WHERE one.id = ? AND one.document_index <> '' AND ` + registry.NotRetired + " AND e.area_code NOT" + access.InPractice +
 	" ORDER BY p.sort_key, p.id"
 
 // ListOtherHomes returns the further homes that a verified owner can bind: those in the same estate that are listed
@@ -133,7 +133,7 @@ func (s *Service) findListings(db *gorm.DB, source *model.Binding) ([]listing, e
 	if len(lines) == 0 || slices.ContainsFunc(lines, func(l listing) bool { return l.SameName && l.Dead }) {
 		return nil, nil
 	}
-	number, err := s.Vault.Reveal("owner.document", lines[0].Document)
+	number, err := s.Vault.Decrypt("owner.document", lines[0].Document)
 	if err != nil {
 		return nil, fmt.Errorf("read the number of owner %s: %w", source.OwnerID, err)
 	}

@@ -56,7 +56,7 @@ func takePhotos(tx *gorm.DB, residentID string, from []model.Binding, named []st
 		for _, photo := range photos {
 			detached = append(detached, photo.ID)
 		}
-		if err := files.DetachBut(tx, TitlePhotos(b.ID), nil); err != nil {
+		if err := files.DetachExcept(tx, TitlePhotos(b.ID), nil); err != nil {
 			return nil, err
 		}
 	}
@@ -67,7 +67,7 @@ func takePhotos(tx *gorm.DB, residentID string, from []model.Binding, named []st
 }
 
 // fillPhotos sets the FileIDs of the bindings that are pending.
-func fillPhotos(db *gorm.DB, bindings []Bound) error {
+func fillPhotos(db *gorm.DB, bindings []BindingView) error {
 	var pending []string
 	for _, b := range bindings {
 		if b.Status == model.BindingPending {

@@ -35,7 +35,7 @@ func (s *Service) FindRecipients(ctx context.Context, caller model.Caller,
 	}
 	found := make(map[string]*Recipient, len(rows))
 	for i := range rows {
-		name, err := s.Vault.Reveal(registry.BoundNameField, rows[i].Name)
+		name, err := s.Vault.Decrypt(registry.BoundNameField, rows[i].Name)
 		if err != nil {
 			return nil, fmt.Errorf("read the name of resident %s: %w", rows[i].ResidentID, err)
 		}

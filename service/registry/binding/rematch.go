@@ -62,7 +62,7 @@ func (s *Service) MatchAgain(ctx context.Context, tx *gorm.DB, caller model.Call
 // "" otherwise.
 func (s *Service) verifyByNumber(ctx context.Context, tx *gorm.DB, caller model.Caller,
 	bindingID, phone string) (string, error) {
-	b, home, err := s.holdCase(tx, bindingID)
+	b, home, err := s.lockBinding(tx, bindingID)
 	if err != nil || b.Status != model.BindingPending || home.RetiredAt != nil {
 		return "", err
 	}
@@ -73,7 +73,7 @@ func (s *Service) verifyByNumber(ctx context.Context, tx *gorm.DB, caller model.
 	b.Status = model.BindingVerified
 	b.Proof = model.ProofRosterPhone
 	b.OwnerID = owner.ID
-	b.Phone = s.Vault.Seal(registry.BoundPhoneField, phone)
+	b.Phone = s.Vault.Encrypt(registry.BoundPhoneField, phone)
 	b.PhoneEnteredAt = owner.PhoneEnteredAt
 	b.DecidedAt = new(s.Now())
 	b.AnsweredAt = b.DecidedAt
@@ -88,7 +88,7 @@ func (s *Service) verifyByNumber(ctx context.Context, tx *gorm.DB, caller model.
 func (s *Service) findProvenOwner(tx *gorm.DB, b *model.Binding, phone string) (_ *model.Owner, err error) {
 	c := claim{BindRequest: BindRequest{PropertyID: b.PropertyID, Relation: b.Relation}, residentID: b.ResidentID,
 		phone: phone}
-	if c.Name, err = s.Vault.Reveal(registry.BoundNameField, b.Name); err != nil {
+	if c.Name, err = s.Vault.Decrypt(registry.BoundNameField, b.Name); err != nil {
 		return nil, fmt.Errorf("read binding %s: %w", b.ID, err)
 	}
 	// a throwaway binding, so that the request keeps its earlier ID digit match

@@ -65,11 +65,11 @@ func (s *Service) checkTries(db *gorm.DB, c claim) (wrongTries, error) {
 	if err != nil || tries.ByResidentToday < wrongADay {
 		return tries, err
 	}
-	return tries, ErrTooManyTries.After(quantity.DateOf(now).AddDays(1).Start().Sub(now))
+	return tries, ErrTooManyTries.WithRetryAfter(quantity.DateOf(now).AddDays(1).Start().Sub(now))
 }
 
 // matchingEnded returns the reason why automatic matching is suspended at a home, or "" if it is not.
-func (t wrongTries) matchingEnded(hasBoundOwner bool) PendingBecause {
+func (t wrongTries) matchingEnded(hasBoundOwner bool) PendingReason {
 	switch {
 	case t.AtHomeToday >= wrongADay:
 		return MatchingPaused

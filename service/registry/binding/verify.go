@@ -15,18 +15,19 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// Seen is the method by which a clerk checked an applicant and her documents.
-type Seen string
+// CheckMethod is the method by which a clerk checked an applicant and her documents.
+type CheckMethod string
 
 // The methods by which a clerk checks an applicant. An empty value means in person.
 const (
-	SeenInPerson Seen = "in_person"
-	SeenByVideo  Seen = "video"
-	SeenInPhoto  Seen = "photo" // a photo plus a phone call; sufficient only if the ID digits or phone number matched
+	SeenInPerson CheckMethod = "in_person"
+	SeenByVideo  CheckMethod = "video"
+	// a photo plus a phone call; sufficient only if the ID digits or phone number matched
+	SeenInPhoto CheckMethod = "photo"
 )
 
 // SeenWords maps each method of checking an applicant to the Chinese label shown to staff.
-var SeenWords = map[Seen]string{
+var SeenWords = map[CheckMethod]string{
 	SeenInPerson: "当面核对本人和证件", SeenByVideo: "视频核对本人和证件", SeenInPhoto: "联系本人并查看证件照片",
 }
 
@@ -34,7 +35,7 @@ var errPhotoAlone = fault.InvalidField("body.seen", "证件后六位和电话都
 
 // Verify approves a pending binding whose resident has proved their identity (核实). The owners' list is not changed, so
 // approving an owner who is missing from it leaves a task for staff.
-func (s *Service) Verify(ctx context.Context, caller model.Caller, id string, seen Seen) (Bound, error) {
+func (s *Service) Verify(ctx context.Context, caller model.Caller, id string, seen CheckMethod) (BindingView, error) {
 	return s.decideBinding(ctx, caller, id, SeenWords[seen], func(tx *gorm.DB, b *model.Binding,
 		p *model.Property) (none messages.Notification, _ error) {
 		if p.RetiredAt != nil {
@@ -64,11 +65,11 @@ func (s *Service) Verify(ctx context.Context, caller model.Caller, id string, se
 // VerifyAndMend approves an owner's binding request and corrects the owners' list to include her. For a binding that is
 // already verified but not linked to a listed owner, it only corrects the list. If a second clerk must confirm,
 // submitting the same correction from another account does so.
-func (s *Service) VerifyAndMend(ctx context.Context, caller model.Caller, id string, m Mending, reason string,
-	dryRun bool) (Bound, *endings.View, error) {
+func (s *Service) VerifyAndMend(ctx context.Context, caller model.Caller, id string, m ListCorrection, reason string,
+	dryRun bool) (BindingView, *endings.View, error) {
 	waiting, err := s.findSameProposal(ctx, caller, id, m)
 	if err != nil {
-		return Bound{}, nil, err
+		return BindingView{}, nil, err
 	}
 	var view *endings.View
 	if waiting != "" {
@@ -78,7 +79,7 @@ func (s *Service) VerifyAndMend(ctx context.Context, caller model.Caller, id str
 		view, err = s.Endings.Submit(ctx, caller, q, dryRun)
 	}
 	if err != nil {
-		return Bound{}, nil, err
+		return BindingView{}, nil, err
 	}
 	bound, err := s.ReadBinding(s.DB.Read(ctx), id)
 	return bound, view, err
@@ -86,7 +87,8 @@ func (s *Service) VerifyAndMend(ctx context.Context, caller model.Caller, id str
 
 // findSameProposal returns the id of a pending change event in which another account has proposed the same correction,
 // or "" if there is none.
-func (s *Service) findSameProposal(ctx context.Context, caller model.Caller, id string, m Mending) (string, error) {
+func (s *Service) findSameProposal(ctx context.Context, caller model.Caller, id string,
+	m ListCorrection) (string, error) {
 	db := s.DB.Read(ctx)
 	row, err := endings.FindProposal(db, KindMending, id)
 	if errors.Is(err, endings.ErrNotWaiting) {
@@ -99,7 +101,7 @@ func (s *Service) findSameProposal(ctx context.Context, caller model.Caller, id 
 	if err != nil {
 		return "", err
 	}
-	var proposed Mending
+	var proposed ListCorrection
 	if err := run.ReadInput(&proposed); err != nil {
 		return "", err
 	}

@@ -31,18 +31,18 @@ type NewHome struct {
 
 // AddHome adds one home to an estate, with its building and stairwell if they are new. The address is normalised as in
 // an import, so that a later import matches the home. Frozen voter rolls do not change.
-func (s *Service) AddHome(ctx context.Context, caller model.Caller, estateID string, n NewHome) (registry.Sheet,
+func (s *Service) AddHome(ctx context.Context, caller model.Caller, estateID string, n NewHome) (registry.HomeRecord,
 	error) {
 	reason, err := registry.CheckReason(n.Reason)
 	if err != nil {
-		return registry.Sheet{}, err
+		return registry.HomeRecord{}, err
 	}
 	place, err := n.normalisePlace()
 	if err != nil {
-		return registry.Sheet{}, err
+		return registry.HomeRecord{}, err
 	}
 	if err := n.CheckValues(); err != nil {
-		return registry.Sheet{}, err
+		return registry.HomeRecord{}, err
 	}
 	id, err := store.Do(ctx, s.DB, func(tx *gorm.DB) (string, error) {
 		p, err := s.placeNewHome(tx, estateID, place)
@@ -64,16 +64,16 @@ func (s *Service) AddHome(ctx context.Context, caller model.Caller, estateID str
 		return p.ID, s.AuditHome(ctx, tx, caller, &p, "add", reason)
 	})
 	if errors.Is(err, gorm.ErrDuplicatedKey) {
-		return registry.Sheet{}, ErrPropertyExists
+		return registry.HomeRecord{}, ErrPropertyExists
 	}
 	if err != nil {
-		return registry.Sheet{}, err
+		return registry.HomeRecord{}, err
 	}
 	return s.Home(ctx, caller, id)
 }
 
 func (n *NewHome) normalisePlace() (rule.Home, error) {
-	read := rule.Place(n.Building, n.Unit, n.Room)
+	read := rule.ParseHome(n.Building, n.Unit, n.Room)
 	place := rule.Home{
 		Building: rule.Clean(read.Building, labelLimit), Unit: rule.Clean(read.Unit, labelLimit),
 		Room: rule.Clean(read.Room, labelLimit),
@@ -83,7 +83,7 @@ func (n *NewHome) normalisePlace() (rule.Home, error) {
 		return place, fault.InvalidField("body.building", "请填写楼栋")
 	case place.Room == "":
 		return place, fault.InvalidField("body.room", "请填写房号")
-	case rule.AreSeveral(place.Room):
+	case rule.HasSeveralRooms(place.Room):
 		return place, fault.InvalidField("body.room", "一次只能新增一户")
 	}
 	return place, nil
@@ -99,7 +99,7 @@ func (s *Service) placeNewHome(tx *gorm.DB, estateID string, place rule.Home) (m
 	if err != nil {
 		return p, err
 	}
-	if err := s.holdStreet(tx, area); err != nil {
+	if err := s.lockStreet(tx, area); err != nil {
 		return p, err
 	}
 	estate, err := store.One[model.Estate](tx, "estate "+estateID, "SELECT * FROM estates WHERE id = ?", estateID)
@@ -109,15 +109,15 @@ func (s *Service) placeNewHome(tx *gorm.DB, estateID string, place rule.Home) (m
 	if estate.RetiredAt != nil {
 		return p, registry.ErrEstateRetired
 	}
-	stock, err := stockOf(tx, estateID)
+	stock, err := readStoredEstate(tx, estateID)
 	if err != nil {
 		return p, err
 	}
 	if known := stock.homes[rule.Key(place.Building, place.Unit, place.Room)]; known != nil {
 		if known.Retired {
-			return p, registry.ErrPropertyRetired.Carrying("id", known.ID)
+			return p, registry.ErrPropertyRetired.WithExtra("id", known.ID)
 		}
-		return p, ErrPropertyExists.Carrying("id", known.ID)
+		return p, ErrPropertyExists.WithExtra("id", known.ID)
 	}
 	if p.BuildingID = stock.buildings[place.Building]; p.BuildingID == "" {
 		p.BuildingID = store.NewID()

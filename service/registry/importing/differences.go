@@ -74,9 +74,9 @@ const (
 	fewestStanding         = 3
 )
 
-// whyStrange returns a finding for the import's report if the list does not seem to belong to the estate: it replaces
-// most owners, nearly doubles the homes, or seems to duplicate generated homes. Otherwise it returns nil.
-func (d *differences) whyStrange(estate string) *workbook.Finding {
+// checkBelongsToEstate returns a finding for the import's report if the list does not seem to belong to the estate: it
+// replaces most owners, nearly doubles the homes, or seems to duplicate generated homes. Otherwise it returns nil.
+func (d *differences) checkBelongsToEstate(estate string) *workbook.Finding {
 	var why []string
 	if d.replaced >= fewestReplaced && d.replaced*replacedDen > d.owned*replacedNum {
 		why = append(why, fmt.Sprintf("%d 户有产权人的房屋中，%d 户会换成其他产权人", d.owned, d.replaced))

@@ -96,7 +96,7 @@ func indexDoors(stock *storedEstate, former formerPlaces) *doorIndex {
 // add indexes a stored home under one address. It parses the address again, because an earlier release may have left
 // the stairwell in the room, as in 2门301.
 func (x *doorIndex) add(p rule.Home, h *storedHome) {
-	c := &candidate{readAddress(rule.Place(p.Building, p.Unit, p.Room), h.Floor), h}
+	c := &candidate{readAddress(rule.ParseHome(p.Building, p.Unit, p.Room), h.Floor), h}
 	x.byDoor[c.door] = append(x.byDoor[c.door], c)
 	at := [2]string{dropPhase(c.Building), c.door}
 	x.byBuilding[at] = append(x.byBuilding[at], c)
@@ -114,7 +114,7 @@ func (x *doorIndex) findCandidates(l *openLine) (found []*candidate) {
 	// A complete address written exactly as in an earlier import means the home that it created, however it was parsed
 	// then.
 	isWhole := l.at.Building != "" && l.at.Unit != ""
-	if made := x.byPrinted[l.printed]; len(made) == 1 && isWhole && rule.Place("", "", l.printed) == l.place {
+	if made := x.byPrinted[l.printed]; len(made) == 1 && isWhole && rule.ParseHome("", "", l.printed) == l.place {
 		return []*candidate{{l.at, made[0]}}
 	}
 	near := x.byDoor[l.at.door]

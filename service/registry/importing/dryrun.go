@@ -69,8 +69,9 @@ func (s *Service) saveDryRun(
 		return Report{}, fmt.Errorf("write the options of a dry run: %w", err)
 	}
 	row := model.RosterDryRun{
-		ID: report.ID, StaffID: caller.ID, AreaCode: caller.AreaCode, Options: s.Vault.Seal(dryRunOptions, string(options)),
-		Report: text, At: at, ExpiresAt: expires,
+		ID: report.ID, StaffID: caller.ID, AreaCode: caller.AreaCode,
+		Options: s.Vault.Encrypt(dryRunOptions, string(options)),
+		Report:  text, At: at, ExpiresAt: expires,
 	}
 	if err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error { return tx.Create(&row).Error }); err != nil {
 		return Report{}, fmt.Errorf("keep a dry run: %w", err)
@@ -129,7 +130,7 @@ func (s *Service) ApplyDryRun(ctx context.Context, caller model.Caller, id strin
 	if err != nil {
 		return Report{}, err
 	}
-	options, err := s.Vault.Reveal(dryRunOptions, row.Options)
+	options, err := s.Vault.Decrypt(dryRunOptions, row.Options)
 	if err != nil {
 		return Report{}, fmt.Errorf("read dry run %s: %w", id, err)
 	}

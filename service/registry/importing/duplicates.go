@@ -84,7 +84,7 @@ func homeID(h *holding) string    { return h.ids[ofHome] }
 
 // reportDuplicates warns of new homes whose owners and floor area equal those of a stored home in the street that the
 // list does not contain.
-func (e *entry) reportDuplicates(d *division) error {
+func (e *importRun) reportDuplicates(d *division) error {
 	stored, err := e.readHoldings(d)
 	if stored = append(stored, e.pastHoldings...); err != nil || len(stored) == 0 {
 		return err
@@ -119,7 +119,7 @@ func (e *entry) reportDuplicates(d *division) error {
 	return nil
 }
 
-func (e *entry) newHolding(site *listedEstate, place rule.Home, state registry.HomeState) *holding {
+func (e *importRun) newHolding(site *listedEstate, place rule.Home, state registry.HomeState) *holding {
 	h := &holding{site: site, place: place, area: areaOf(state), developer: state.Tenure.Developer()}
 	for _, p := range state.Owners {
 		h.names = append(h.names, e.NameIndex(p.Name))
@@ -130,7 +130,7 @@ func (e *entry) newHolding(site *listedEstate, place rule.Home, state registry.H
 // collectPastHoldings collects the earlier owners and floor areas of hand-edited homes that the imported list lacks,
 // for duplicate detection. A row that gives a home a new number but still names its seller is then recognised as a
 // duplicate.
-func (s *siteEntry) collectPastHoldings() error {
+func (s *estateImport) collectPastHoldings() error {
 	var ids []string
 	for id, h := range s.stock.byID {
 		if len(s.site.added) > 0 && h.Edited && !h.said && !h.Retired {
@@ -150,7 +150,7 @@ func (s *siteEntry) collectPastHoldings() error {
 	return nil
 }
 
-func (s *siteEntry) addPastHoldings(stored *storedHome, past history) {
+func (s *estateImport) addPastHoldings(stored *storedHome, past history) {
 	seen := map[string]bool{}
 	for _, c := range slices.Backward(past) {
 		seen[s.newHolding(s.site, stored.place(), c.after).fingerprint()] = true
@@ -171,7 +171,7 @@ const areasQueried = 2000
 
 // readHoldings returns the street's stored homes that are not in the imported list and that could be duplicates of its
 // new homes.
-func (e *entry) readHoldings(d *division) (holdings []*holding, _ error) {
+func (e *importRun) readHoldings(d *division) (holdings []*holding, _ error) {
 	sites, areas := map[string]*listedEstate{}, map[int64]bool{}
 	for _, site := range d.sites {
 		if !site.fresh {
@@ -217,14 +217,14 @@ func (e *entry) readHoldings(d *division) (holdings []*holding, _ error) {
 // (such as building or home). It excludes a place that the list also has under its stored label. At the level of single
 // homes, it also excludes those of a developer, who owns many alike, and of another community, whose owners the caller
 // may not see.
-func (e *entry) isCandidate(level duplicateLevel, h *holding) bool {
+func (e *importRun) isCandidate(level duplicateLevel, h *holding) bool {
 	return !h.paired && !e.matched[level.id(h)] &&
 		(level.placeType != "property" || !h.developer && e.caller.Covers(h.site.estate.AreaCode))
 }
 
 // reportLevel warns of probable duplicates at one level, such as buildings. It reports each imported place in which
 // more than half of the homes have the same owners and floor area as those of one stored place.
-func (e *entry) reportLevel(d *division, level duplicateLevel, added, stored []*holding) {
+func (e *importRun) reportLevel(d *division, level duplicateLevel, added, stored []*holding) {
 	listedPlace := func(h *holding) string { return h.site.estate.ID + level.label(h) }
 	sizes, candidates := map[string]int{}, map[string][]*holding{}
 	for _, site := range d.used {

@@ -12,9 +12,9 @@ import (
 	"gongdi/service/support/figurelog"
 )
 
-// siteEntry holds the state of an import while it processes one estate.
-type siteEntry struct {
-	*entry
+// estateImport holds the state of an import while it processes one estate.
+type estateImport struct {
+	*importRun
 	site    *listedEstate
 	stock   *storedEstate
 	count   count
@@ -26,12 +26,12 @@ type siteEntry struct {
 }
 
 // enterSite imports the rows of one estate: it creates new homes, updates changed ones and counts unchanged ones.
-func (e *entry) enterSite(site *listedEstate) error {
-	st, err := stockOf(e.tx, site.estate.ID)
+func (e *importRun) enterSite(site *listedEstate) error {
+	st, err := readStoredEstate(e.tx, site.estate.ID)
 	if err != nil {
 		return err
 	}
-	s := &siteEntry{entry: e, site: site, stock: st}
+	s := &estateImport{importRun: e, site: site, stock: st}
 	if err := s.setBuiltYear(); err != nil {
 		return err
 	}
@@ -72,13 +72,13 @@ func (e *entry) enterSite(site *listedEstate) error {
 			return err
 		}
 	}
-	if err := insertRows(s.entry, s.found); err != nil {
+	if err := insertRows(s.importRun, s.found); err != nil {
 		return fmt.Errorf("note what the import found: %w", err)
 	}
 	s.reportNamesakes(known, fresh)
 	figures := s.count.toFigures(site, e.isStoring())
 	figures.Changes, figures.Largest, figures.Homes = s.changes, s.told.largestChanges(), s.homes
-	if finding := s.told.whyStrange(site.estate.Name); finding != nil {
+	if finding := s.told.checkBelongsToEstate(site.estate.Name); finding != nil {
 		e.strange = append(e.strange, *finding)
 	}
 	e.report.Estates = append(e.report.Estates, figures)
@@ -92,7 +92,7 @@ func (e *entry) enterSite(site *listedEstate) error {
 
 // countUnchanged counts as unchanged each matched home whose imported row is the same as last time and that nobody has
 // edited since. It returns the other matches, which must be compared in detail.
-func (s *siteEntry) countUnchanged(known []match) (differing []match) {
+func (s *estateImport) countUnchanged(known []match) (differing []match) {
 	for _, m := range known {
 		h := m.stored
 		s.matched[h.ID], s.matched[h.UnitID], s.matched[h.BuildingID] = true, true, true
@@ -111,7 +111,7 @@ func (s *siteEntry) countUnchanged(known []match) (differing []match) {
 const dateEstate = "UPDATE estates SET built_year = ? WHERE id = ? AND built_year IS NULL"
 
 // setBuiltYear stores the list's year of construction for an existing estate that has none.
-func (s *siteEntry) setBuiltYear() error {
+func (s *estateImport) setBuiltYear() error {
 	year := s.site.builtYear()
 	if s.site.fresh || year == nil || s.site.estate.BuiltYear != nil || !s.isStoring() {
 		return nil
@@ -123,7 +123,7 @@ func (s *siteEntry) setBuiltYear() error {
 
 // enterPlaces creates the buildings and stairwells that new homes need. A home without a stairwell is put into one with
 // an empty label.
-func (s *siteEntry) enterPlaces(lines []*line) error {
+func (s *estateImport) enterPlaces(lines []*line) error {
 	var buildings []model.Building
 	var units []model.Unit
 	for _, l := range lines {
@@ -144,17 +144,18 @@ func (s *siteEntry) enterPlaces(lines []*line) error {
 		}
 	}
 	s.changes.Buildings, s.changes.Units = len(buildings), len(units)
-	if err := insertRows(s.entry, buildings); err != nil {
+	if err := insertRows(s.importRun, buildings); err != nil {
 		return fmt.Errorf("add buildings: %w", err)
 	}
-	if err := insertRows(s.entry, units); err != nil {
+	if err := insertRows(s.importRun, units); err != nil {
 		return fmt.Errorf("add units: %w", err)
 	}
 	return nil
 }
 
-// sealedAhead is the number of new homes in one batch, which is encrypted while the previous batch is being inserted.
-const sealedAhead = 100
+// encryptBatchSize is the number of new homes in one batch, which is encrypted while the previous batch is being
+// inserted.
+const encryptBatchSize = 100
 
 // homeRows holds the database rows of a batch of new homes and their owners.
 type homeRows struct {
@@ -163,7 +164,7 @@ type homeRows struct {
 }
 
 // createHomes adds new homes with their owners.
-func (s *siteEntry) createHomes(lines []*line) (err error) {
+func (s *estateImport) createHomes(lines []*line) (err error) {
 	s.changes.Created += len(lines)
 	for _, l := range lines {
 		s.listHome(HomeCreated, "", labelOf(l.place), registry.HomeState{},
@@ -172,16 +173,16 @@ func (s *siteEntry) createHomes(lines []*line) (err error) {
 	ready := make(chan homeRows, 2)
 	go func() {
 		defer close(ready)
-		for some := range slices.Chunk(lines, sealedAhead) {
+		for some := range slices.Chunk(lines, encryptBatchSize) {
 			ready <- s.newHomes(some)
 		}
 	}()
 	for rows := range ready { // drain the channel, so that the goroutine ends
 		if err == nil {
-			err = insertRows(s.entry, rows.homes)
+			err = insertRows(s.importRun, rows.homes)
 		}
 		if err == nil {
-			err = insertRows(s.entry, rows.owners)
+			err = insertRows(s.importRun, rows.owners)
 		}
 	}
 	if err != nil {
@@ -192,7 +193,7 @@ func (s *siteEntry) createHomes(lines []*line) (err error) {
 
 // newHomes builds and counts the database rows for new homes. It sorts them by primary key, so that the database can
 // append them.
-func (s *siteEntry) newHomes(lines []*line) (rows homeRows) {
+func (s *estateImport) newHomes(lines []*line) (rows homeRows) {
 	for _, l := range lines {
 		home, owners := s.newHome(l)
 		s.count.addRow(&home, owners)
@@ -203,7 +204,7 @@ func (s *siteEntry) newHomes(lines []*line) (rows homeRows) {
 	return rows
 }
 
-func (s *siteEntry) newHome(l *line) (model.Property, []model.Owner) {
+func (s *estateImport) newHome(l *line) (model.Property, []model.Owner) {
 	p := model.Property{
 		ID: store.NewID(), EstateID: s.site.estate.ID, BuildingID: s.stock.buildings[l.place.Building],
 		UnitID: s.stock.units[[2]string{l.place.Building, l.place.Unit}], Room: l.place.Room,
@@ -211,11 +212,11 @@ func (s *siteEntry) newHome(l *line) (model.Property, []model.Owner) {
 		SortKey:  registry.HomeSortKey(l.place, l.home.Floor),
 		ImportID: s.id, FirstImport: s.id, ListDigest: l.digest, Version: 1, CreatedAt: s.at, UpdatedAt: s.at,
 	}
-	return p, s.CloseHome(&p, l.home)
+	return p, s.EncryptHome(&p, l.home)
 }
 
 // lockHomes returns the given homes and their owners, keyed by home id. Except in a dry run, it locks the homes' rows.
-func (e *entry) lockHomes(ids []string) (map[string]model.Property, map[string][]model.Owner, error) {
+func (e *importRun) lockHomes(ids []string) (map[string]model.Property, map[string][]model.Owner, error) {
 	query := registry.HomesByID
 	if e.isStoring() {
 		query = e.DB.Locked(registry.HomesByID)

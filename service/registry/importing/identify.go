@@ -25,7 +25,7 @@ type openLine struct {
 
 // identification holds the state for matching one estate's imported rows to its stored homes.
 type identification struct {
-	*siteEntry
+	*estateImport
 	former  formerPlaces
 	claimed map[*storedHome]bool
 	doors   *doorIndex
@@ -33,8 +33,8 @@ type identification struct {
 
 // identifyLines replaces each imported row that spells a stored home's address differently with a copy that uses the
 // stored labels. It drops ambiguous rows.
-func (s *siteEntry) identifyLines(former formerPlaces) error {
-	n := &identification{siteEntry: s, former: former, claimed: map[*storedHome]bool{}}
+func (s *estateImport) identifyLines(former formerPlaces) error {
+	n := &identification{estateImport: s, former: former, claimed: map[*storedHome]bool{}}
 	var open []*openLine
 	for i, l := range s.site.lines {
 		l = s.preferFullLabel(s.keepAccessoryApart(l))
@@ -56,7 +56,7 @@ func (s *siteEntry) identifyLines(former formerPlaces) error {
 			return err
 		}
 	}
-	open = slices.DeleteFunc(open, n.rejectMiscarried)
+	open = slices.DeleteFunc(open, n.rejectWronglyInherited)
 	open = n.matchByDoor(open)
 	open = slices.DeleteFunc(open, n.matchByOwner)
 	open = slices.DeleteFunc(open, n.matchOnlyCandidate)
@@ -69,7 +69,7 @@ func (s *siteEntry) identifyLines(former formerPlaces) error {
 
 // preferFullLabel returns the row with a room such as 6 on floor 3 rewritten as 3楼6, if a stored home has that label.
 // Otherwise it returns the row unchanged.
-func (s *siteEntry) preferFullLabel(l *line) *line {
+func (s *estateImport) preferFullLabel(l *line) *line {
 	if l.home.Floor == nil || !rule.IsDoorOfFloor(l.place.Room) {
 		return l
 	}
@@ -98,7 +98,7 @@ func (n *identification) isSettled(l *line, h *storedHome) bool {
 	return !l.carried || len(h.names) == 0 || n.sharesOwner(l, h)
 }
 
-func (s *siteEntry) sharesOwner(l *line, h *storedHome) bool {
+func (s *estateImport) sharesOwner(l *line, h *storedHome) bool {
 	return slices.ContainsFunc(l.home.Owners, func(p registry.Person) bool {
 		return slices.Contains(h.names, s.NameIndex(p.Name))
 	})
@@ -115,10 +115,10 @@ func (n *identification) claim(l *openLine, h *storedHome) {
 	n.claimed[h] = true
 }
 
-// rejectMiscarried catches an imported row whose blank building or stairwell was wrongly filled in from the row above,
-// probably because a row was deleted. It rejects such a row if its owner is stored with the same door number in another
-// stairwell, and reports whether it did.
-func (n *identification) rejectMiscarried(l *openLine) bool {
+// rejectWronglyInherited catches an imported row whose blank building or stairwell was wrongly filled in from the row
+// above, probably because a row was deleted. It rejects such a row if its owner is stored with the same door number in
+// another stairwell, and reports whether it did.
+func (n *identification) rejectWronglyInherited(l *openLine) bool {
 	if !l.carried || len(l.home.Owners) == 0 || l.home.Owners[0].Kind == model.OwnerOrganisation {
 		return false
 	}

@@ -101,7 +101,7 @@ func (s *Service) ImportRoster(ctx context.Context, caller model.Caller, src io.
 
 // runDryRun returns the report of what an import would do, without storing anything. Unless o.DryRun is set, it also
 // returns the error that rejects the import.
-func (s *Service) runDryRun(ctx context.Context, caller model.Caller, p *paper, o ImportOptions) (Report, error) {
+func (s *Service) runDryRun(ctx context.Context, caller model.Caller, p *parsedList, o ImportOptions) (Report, error) {
 	e := s.newImport(ctx, s.DB.Read(ctx), caller, p, o)
 	if err := e.runImport(); err != nil {
 		return Report{}, err
@@ -121,17 +121,17 @@ func digestOf(src io.ReaderAt, size int64) (string, error) {
 	return hex.EncodeToString(h.Sum(nil)), nil
 }
 
-// holdStreet locks the street's row to serialise its imports, so that two imports never create the same community or
+// lockStreet locks the street's row to serialise its imports, so that two imports never create the same community or
 // home.
-func (s *Service) holdStreet(tx *gorm.DB, areaCode string) error {
-	return s.DB.HoldRows(tx, "areas", "code = ?", model.StreetOf(areaCode))
+func (s *Service) lockStreet(tx *gorm.DB, areaCode string) error {
+	return s.DB.LockRows(tx, "areas", "code = ?", model.StreetOf(areaCode))
 }
 
 // storeList imports a parsed owners' list in one transaction and returns the report.
-func (s *Service) storeList(ctx context.Context, caller model.Caller, p *paper, o ImportOptions) (Report, error) {
+func (s *Service) storeList(ctx context.Context, caller model.Caller, p *parsedList, o ImportOptions) (Report, error) {
 	var report Report
 	err := store.Tx(store.Alone(ctx), s.DB, func(tx *gorm.DB) error {
-		if err := s.holdStreet(tx, caller.AreaCode); err != nil {
+		if err := s.lockStreet(tx, caller.AreaCode); err != nil {
 			return err
 		}
 		e := s.newImport(ctx, tx, caller, p, o)
@@ -161,13 +161,13 @@ func (s *Service) storeList(ctx context.Context, caller model.Caller, p *paper, 
 	return report, err
 }
 
-// entry holds the state of one run of an import. If id is empty, the run is a dry run and writes nothing.
-type entry struct {
+// importRun holds the state of one run of an import. If id is empty, the run is a dry run and writes nothing.
+type importRun struct {
 	*Service
 	ctx    context.Context
 	tx     *gorm.DB
 	caller model.Caller
-	paper  *paper
+	paper  *parsedList
 	ImportOptions
 	id      string
 	at      time.Time
@@ -185,15 +185,17 @@ type entry struct {
 	changedNumbers []string
 }
 
-func (s *Service) newImport(ctx context.Context, tx *gorm.DB, caller model.Caller, p *paper, o ImportOptions) *entry {
-	return &entry{Service: s, ctx: ctx, tx: tx, caller: caller, paper: p, ImportOptions: o, at: s.Now(), report: p.report,
+func (s *Service) newImport(ctx context.Context, tx *gorm.DB, caller model.Caller, p *parsedList,
+	o ImportOptions) *importRun {
+	return &importRun{Service: s, ctx: ctx, tx: tx, caller: caller, paper: p, ImportOptions: o, at: s.Now(),
+		report: p.report,
 		listed: map[string]int{}, matched: map[string]bool{}}
 }
 
-func (e *entry) isStoring() bool { return e.id != "" }
+func (e *importRun) isStoring() bool { return e.id != "" }
 
 // runImport processes the parsed owners' list, one estate at a time.
-func (e *entry) runImport() error {
+func (e *importRun) runImport() error {
 	d, err := divisionOf(e.tx, e.caller)
 	if err != nil {
 		return err
@@ -231,7 +233,7 @@ func (e *entry) runImport() error {
 	return e.reportDuplicates(d)
 }
 
-func (e *entry) findFirstImport(street string) error {
+func (e *importRun) findFirstImport(street string) error {
 	var earlier []model.RosterImport
 	if err := e.tx.Raw("SELECT at "+importsFrom+" AND file_digest = ? ORDER BY at LIMIT 1", access.Area(street),
 		e.paper.digest).Scan(&earlier).Error; err != nil {
@@ -245,7 +247,7 @@ func (e *entry) findFirstImport(street string) error {
 
 // skipSite reports whether the import skips an estate because it is retired or was moved out of the caller's area, and
 // adds a warning if so.
-func (e *entry) skipSite(site *listedEstate) bool {
+func (e *importRun) skipSite(site *listedEstate) bool {
 	first, rows := site.lines[0], len(site.lines)
 	switch {
 	case !e.caller.Covers(site.estate.AreaCode):
@@ -262,7 +264,7 @@ func (e *entry) skipSite(site *listedEstate) bool {
 
 // whyRefused returns the error that prevents the processed list from being stored, or nil. It also adds to the report
 // the estates to which the list does not seem to belong.
-func (e *entry) whyRefused() error {
+func (e *importRun) whyRefused() error {
 	if slices.ContainsFunc(e.report.Errors, func(f workbook.Finding) bool { return f.Code == ErrAreaUnchosen.Code }) {
 		return ErrAreaUnchosen
 	}
@@ -282,7 +284,7 @@ func (e *entry) whyRefused() error {
 
 // unstoredReport returns the report of an import that is rolled back, without the ids of the estates that it would have
 // created.
-func (e *entry) unstoredReport() Report {
+func (e *importRun) unstoredReport() Report {
 	for _, i := range e.fresh {
 		e.report.Estates[i].ID = ""
 	}
@@ -291,7 +293,7 @@ func (e *entry) unstoredReport() Report {
 
 // reportRepeat adds an error for a second row that names the same home. Such a row is only noticed when two spellings
 // turn out to mean the same place.
-func (e *entry) reportRepeat(l *line) {
+func (e *importRun) reportRepeat(l *line) {
 	code := roster.DuplicateProperty
 	if l.home.Incomplete == "" {
 		e.report.Valid--
@@ -304,7 +306,7 @@ func (e *entry) reportRepeat(l *line) {
 }
 
 // enterAreas creates the new communities and estates that the list names.
-func (e *entry) enterAreas(d *division) error {
+func (e *importRun) enterAreas(d *division) error {
 	for i := range d.fresh {
 		d.fresh[i].CreatedAt = e.at
 	}
@@ -324,7 +326,7 @@ func (e *entry) enterAreas(d *division) error {
 	return insertRows(e, estates)
 }
 
-func insertRows[T any](e *entry, rows []T) error {
+func insertRows[T any](e *importRun, rows []T) error {
 	if !e.isStoring() || len(rows) == 0 {
 		return nil
 	}
@@ -347,7 +349,7 @@ func (r Report) toJSON() (string, error) {
 }
 
 // insertImport stores the import's report and writes the audit entry.
-func (e *entry) insertImport() error {
+func (e *importRun) insertImport() error {
 	e.report.ID, e.report.Applied = e.id, true
 	e.report = e.report.withoutRemarks() // respond with the stored report; only a preview quotes remarks
 	text, err := e.report.toJSON()

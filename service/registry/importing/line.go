@@ -38,8 +38,8 @@ type line struct {
 	digest            string            // HMAC of all the data in the row
 }
 
-// paper is a parsed owners' list: its rows and the parser's report.
-type paper struct {
+// parsedList is a parsed owners' list: its rows and the parser's report.
+type parsedList struct {
 	lines  []*line
 	report Report
 	digest string // SHA-256 of the file
@@ -66,8 +66,8 @@ func (s *Service) readRoster(ctx context.Context, src io.ReaderAt, size int64, o
 	}, each)
 }
 
-func (s *Service) readList(ctx context.Context, src io.ReaderAt, size int64, o ImportOptions) (*paper, error) {
-	p := &paper{}
+func (s *Service) readList(ctx context.Context, src io.ReaderAt, size int64, o ImportOptions) (*parsedList, error) {
+	p := &parsedList{}
 	var digesting errgroup.Group // computes digests while the file is being parsed
 	digested := 0
 	digestRest := func() {
@@ -76,7 +76,7 @@ func (s *Service) readList(ctx context.Context, src io.ReaderAt, size int64, o I
 		digesting.Go(func() error { return s.digestLines(rest) })
 	}
 	report, err := s.readRoster(ctx, src, size, o, func(row roster.Row) error {
-		if row.Sound() || row.Incomplete() {
+		if row.IsValid() || row.Incomplete() {
 			if o.OmitCommonRooms && row.CommonRoom != "" {
 				row.Use = rule.Common
 			}

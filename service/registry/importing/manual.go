@@ -27,7 +27,7 @@ type history []pastChange
 const changesOfHomes = "SELECT * FROM property_changes WHERE property_id IN ? ORDER BY property_id, version"
 
 // readHistories returns the decrypted change histories of the given homes, keyed by home id.
-func (e *entry) readHistories(ids []string) (map[string]history, error) {
+func (e *importRun) readHistories(ids []string) (map[string]history, error) {
 	var rows []model.PropertyChange
 	if err := e.tx.Raw(changesOfHomes, ids).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the history of homes: %w", err)
@@ -49,7 +49,7 @@ func (e *entry) readHistories(ids []string) (map[string]history, error) {
 
 // findBereaved returns the set of those homes in the given histories that have a present or former owner recorded as
 // dead.
-func (e *entry) findBereaved(past map[string]history) (map[string]bool, error) {
+func (e *importRun) findBereaved(past map[string]history) (map[string]bool, error) {
 	homeOf, bereaved := map[string]string{}, map[string]bool{}
 	for id, h := range past {
 		for _, c := range h {
@@ -71,7 +71,7 @@ func (e *entry) findBereaved(past map[string]history) (map[string]bool, error) {
 }
 
 // readEdits returns the histories of the homes in which a clerk has changed something or recorded a death.
-func (e *entry) readEdits(ids []string) (map[string]history, error) {
+func (e *importRun) readEdits(ids []string) (map[string]history, error) {
 	past, err := e.readHistories(ids)
 	if err != nil {
 		return nil, err

@@ -28,7 +28,7 @@ func unitKey(p rule.Home) string     { return rule.Key(p.Building, p.Unit, "") }
 // readFormerPlaces loads the former labels of the estate's buildings, stairwells and homes. It ignores the former label
 // of a building or stairwell if another one now has that label. It also ignores it if the imported list uses the
 // current label too, because the former label then means a new place.
-func (s *siteEntry) readFormerPlaces() (formerPlaces, error) {
+func (s *estateImport) readFormerPlaces() (formerPlaces, error) {
 	former := formerPlaces{homes: map[string][]*storedHome{}, blocks: map[string]rule.Home{},
 		places: map[*storedHome][]rule.Home{}}
 	labels, err := registry.FormerLabelsIn(s.tx, s.site.estate.ID)
@@ -76,7 +76,7 @@ func (f formerPlaces) relabel(p rule.Home) rule.Home {
 }
 
 // findHolders returns the stored homes that have or had an imported row's address, the current one first.
-func (s *siteEntry) findHolders(l *line, former formerPlaces) (holders []*storedHome) {
+func (s *estateImport) findHolders(l *line, former formerPlaces) (holders []*storedHome) {
 	for _, p := range slices.Compact([]rule.Home{l.place, former.relabel(l.place)}) {
 		key := rule.Key(p.Building, p.Unit, p.Room)
 		for _, h := range append([]*storedHome{s.stock.homes[key]}, former.homes[key]...) {
@@ -90,7 +90,7 @@ func (s *siteEntry) findHolders(l *line, former formerPlaces) (holders []*stored
 
 // matchLines splits the estate's imported rows into those that match stored homes and those for new homes. It skips,
 // with a warning, a row for a retired home and a second row for the same home.
-func (s *siteEntry) matchLines() (known []match, fresh []*line, _ error) {
+func (s *estateImport) matchLines() (known []match, fresh []*line, _ error) {
 	if len(s.stock.homes) == 0 {
 		return nil, s.site.lines, nil
 	}
@@ -129,7 +129,7 @@ func (s *siteEntry) matchLines() (known []match, fresh []*line, _ error) {
 
 // matchRelabelled handles the imported rows that use a home's former label. It adds each to the matched rows (the
 // argument known) or to the rows for new homes (the argument fresh), or skips it as a repeat. It returns both lists.
-func (s *siteEntry) matchRelabelled(relabelled, known []match, fresh []*line,
+func (s *estateImport) matchRelabelled(relabelled, known []match, fresh []*line,
 	added map[string]bool) ([]match, []*line, error) {
 	for _, m := range relabelled {
 		if !m.stored.said {
@@ -150,7 +150,7 @@ func (s *siteEntry) matchRelabelled(relabelled, known []match, fresh []*line,
 	return known, fresh, nil
 }
 
-func (s *siteEntry) skipRepeated(l *line, label string) {
+func (s *estateImport) skipRepeated(l *line, label string) {
 	s.changes.Skipped++
 	s.warn(l, "former_label_repeated", "这是"+label+"原来的编号，表格里另有它的一行，这一行不导入")
 }
@@ -168,7 +168,7 @@ func (l *line) movedTo(p rule.Home) *line {
 
 // chooseHolder returns the home that currently has the row's label, unless the row's owners show that it means a home
 // that had the label earlier. A list from before two homes swapped numbers must not swap their owners.
-func (s *siteEntry) chooseHolder(l *line, holders []*storedHome) (chosen *storedHome, _ error) {
+func (s *estateImport) chooseHolder(l *line, holders []*storedHome) (chosen *storedHome, _ error) {
 	if len(holders) == 1 {
 		return holders[0], nil
 	}
@@ -187,12 +187,12 @@ func (s *siteEntry) chooseHolder(l *line, holders []*storedHome) (chosen *stored
 
 // measureLikeness scores how well an imported row matches a stored home: 0 if none of the row's owners ever owned the
 // home, 2 if one did while it had the row's floor area, and otherwise 1.
-func (s *siteEntry) measureLikeness(l *line, h *storedHome) (likeness int, _ error) {
+func (s *estateImport) measureLikeness(l *line, h *storedHome) (likeness int, _ error) {
 	homes, owners, err := s.lockHomes([]string{h.ID})
 	if err != nil {
 		return 0, err
 	}
-	now, err := s.OpenHome(homes[h.ID], owners[h.ID])
+	now, err := s.DecryptHome(homes[h.ID], owners[h.ID])
 	if err != nil {
 		return 0, err
 	}

@@ -17,7 +17,7 @@ type NonOwner struct {
 
 // reportNonOwners adds to the report the stored owners who appear not to be owners (see NonOwner). It checks unchanged
 // homes too: a row without an owner removes nobody, so such entries remain until a clerk corrects them.
-func (s *siteEntry) reportNonOwners(known []match) error {
+func (s *estateImport) reportNonOwners(known []match) error {
 	known = slices.DeleteFunc(slices.Clone(known), func(m match) bool {
 		hasOnlyOwners := len(m.home.Owners) > 0 && len(m.nonOwners) == 0 && !m.hasNotes
 		return hasOnlyOwners || len(m.stored.names) == 0 || s.outlined > 0
@@ -29,7 +29,7 @@ func (s *siteEntry) reportNonOwners(known []match) error {
 		}
 		for _, m := range some {
 			id := m.stored.ID
-			stored, err := s.OpenHome(homes[id], owners[id])
+			stored, err := s.DecryptHome(homes[id], owners[id])
 			if err != nil {
 				return err
 			}

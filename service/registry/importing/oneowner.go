@@ -11,8 +11,8 @@ import (
 // reportNamesakes warns if several homes of the estate will have an owner of the same name, not all with an ID number,
 // and the imported list contains one of them. These homes count as separate voters until each has the owner's ID
 // number.
-func (s *siteEntry) reportNamesakes(known []match, fresh []*line) {
-	groups := rule.ProbablyOneOwner(s.count.listHoldings())
+func (s *estateImport) reportNamesakes(known []match, fresh []*line) {
+	groups := rule.FindNamesakes(s.count.listHoldings())
 	if len(groups) == 0 || s.outlined > 0 {
 		return
 	}

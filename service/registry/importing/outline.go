@@ -39,7 +39,7 @@ func (s *Service) PreviewOutline(ctx context.Context, caller model.Caller, outli
 
 // acceptOutline checks that a list generated from an outline yielded all its homes, and drops the errors and warnings,
 // because an outline has no owners or floor areas.
-func (p *paper) acceptOutline(homes int) error {
+func (p *parsedList) acceptOutline(homes int) error {
 	if len(p.lines) != homes || p.lines[0].estate == "" {
 		return fault.InvalidField("body.buildings", "小区或楼栋的名称无法识别，请照门牌填写，不要用“合计”“同上”等字样")
 	}
@@ -54,7 +54,7 @@ func (p *paper) acceptOutline(homes int) error {
 // reportUnmatchedDoors warns if an import's new homes probably duplicate, under other labels, homes that were generated
 // from an outline of the buildings (按楼栋建立). A new home is suspect if its building has generated homes that the list
 // lacks. A home in a new building is suspect if the list lacks a whole generated building.
-func (s *siteEntry) reportUnmatchedDoors(fresh []*line) {
+func (s *estateImport) reportUnmatchedDoors(fresh []*line) {
 	if s.outlined > 0 {
 		return
 	}

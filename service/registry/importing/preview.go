@@ -45,7 +45,7 @@ const homesListed = 2000
 
 // listHome adds a home's change to the import report, up to the limit homesListed. A home whose hand-entered values
 // were kept is always listed, because the clerk can choose to overwrite them.
-func (s *siteEntry) listHome(kind, id, label string, stored, listed registry.HomeState) {
+func (s *estateImport) listHome(kind, id, label string, stored, listed registry.HomeState) {
 	if s.listed[kind]++; kind == HomeKept || s.listed[kind] <= homesListed {
 		s.homes = append(s.homes, HomeChange{Kind: kind, PropertyID: id, Label: label,
 			Differences: compareStates(stored, listed), Consequences: s.describeSale(stored, listed)})
@@ -53,7 +53,7 @@ func (s *siteEntry) listHome(kind, id, label string, stored, listed registry.Hom
 }
 
 // describeSale returns the sentences that describe the consequences if the import removes owners from a home, or nil.
-func (s *siteEntry) describeSale(stored, listed registry.HomeState) []string {
+func (s *estateImport) describeSale(stored, listed registry.HomeState) []string {
 	sellers := registry.RemovedOwners(stored, listed)
 	switch {
 	case len(sellers) == 0:
@@ -64,7 +64,7 @@ func (s *siteEntry) describeSale(stored, listed registry.HomeState) []string {
 	return []string{"原产权人已登记去世：新产权人按继承人对待，绑定后可以参加正在进行的表决；原有的代表资格结束，相关绑定须重新核实"}
 }
 
-func (e *entry) warn(l *line, code, message string) {
+func (e *importRun) warn(l *line, code, message string) {
 	e.report.Warnings = append(e.report.Warnings, workbook.Finding{
 		Sheet: l.sheet, Row: l.number, Code: code, Message: message, Estate: l.estate, Label: labelOf(l.place),
 	})
@@ -72,7 +72,7 @@ func (e *entry) warn(l *line, code, message string) {
 
 // reportUpdated counts a changed home and lists it in the import report. It adds a warning for each resident who was
 // verified by a phone number that the import removes.
-func (s *siteEntry) reportUpdated(r *registry.Revision) error {
+func (s *estateImport) reportUpdated(r *registry.Revision) error {
 	s.changes.Updated++
 	s.told.noteChange(r)
 	s.listHome(HomeUpdated, r.Property.ID, r.Property.Label, r.Before, r.After)
@@ -89,7 +89,7 @@ func (s *siteEntry) reportUpdated(r *registry.Revision) error {
 }
 
 // reportKept adds a warning if values of an imported row were ignored in favour of values entered by hand.
-func (s *siteEntry) reportKept(l *line, r *registry.Revision) {
+func (s *estateImport) reportKept(l *line, r *registry.Revision) {
 	listed := mergeHome(r.Before, l.home)
 	var names []string
 	for _, d := range compareStates(r.After, listed) {
@@ -191,7 +191,7 @@ func floorText(h registry.HomeState) string {
 }
 
 // reportMissing counts and lists in the report the active stored homes that the imported list lacks.
-func (s *siteEntry) reportMissing() {
+func (s *estateImport) reportMissing() {
 	var missing []*storedHome
 	for _, h := range s.stock.homes {
 		if !h.said && !h.Retired && !h.replaced {

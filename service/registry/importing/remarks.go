@@ -50,7 +50,7 @@ func (r Report) withoutRemarks() Report {
 
 // readSellers returns the ownership histories, keyed by home id, of the homes whose imported rows have spare phone
 // numbers.
-func (s *siteEntry) readSellers(lines []match) (map[string]registry.OwnerHistory, error) {
+func (s *estateImport) readSellers(lines []match) (map[string]registry.OwnerHistory, error) {
 	var ids []string
 	for _, l := range lines {
 		if len(l.home.SparePhones) > 0 {

@@ -48,7 +48,7 @@ func (r removal) deletePlaces(table string, ids []string, columns ...string) err
 	for some := range slices.Chunk(ids, placesAtOnce) {
 		named := map[string]any{"ids": some}
 		for _, column := range columns {
-			referring, err := r.DB.Referring(r.tx, column, "SELECT id FROM "+table+" WHERE id IN @ids", named,
+			referring, err := r.DB.FindReferringTable(r.tx, column, "SELECT id FROM "+table+" WHERE id IN @ids", named,
 				"endings", "former_labels")
 			if err != nil {
 				return err

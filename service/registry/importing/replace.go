@@ -30,7 +30,7 @@ func isDwelling(use model.Use) bool { return !use.Accessory() && !isBusiness(use
 // findReplaced returns the placeholder homes, generated from an outline of the buildings, that an import should delete.
 // These are the unedited dwellings that the list lacks and that no other record refers to. A building is skipped if the
 // list has fewer dwellings for it than the registry.
-func (s *siteEntry) findReplaced(fresh []*line) ([]*storedHome, error) {
+func (s *estateImport) findReplaced(fresh []*line) ([]*storedHome, error) {
 	if s.outlined > 0 || len(s.stock.byID) == 0 {
 		return nil, nil
 	}
@@ -64,7 +64,7 @@ func idsOf(homes []*storedHome) (ids []string) {
 
 // findReferred returns the set of those place ids that some row refers to, in the given column or as a scope, an
 // audience, a former label's place or the subject of a change event. The records of imports do not count.
-func (e *entry) findReferred(ids []string, column string) (map[string]bool, error) {
+func (e *importRun) findReferred(ids []string, column string) (map[string]bool, error) {
 	referred := map[string]bool{}
 	for some := range slices.Chunk(ids, placesAtOnce) {
 		for _, column := range []string{column, "scope_id", "audience_id", "subject_id", "place_id"} {
@@ -81,7 +81,7 @@ func (e *entry) findReferred(ids []string, column string) (map[string]bool, erro
 }
 
 // reportReplaced counts and lists in the report the generated homes that the import deletes.
-func (s *siteEntry) reportReplaced(replaced []*storedHome) {
+func (s *estateImport) reportReplaced(replaced []*storedHome) {
 	for _, h := range replaced {
 		h.replaced = true
 		s.changes.Removed++
@@ -95,7 +95,7 @@ func (s *siteEntry) reportReplaced(replaced []*storedHome) {
 
 // removeReplaced deletes the generated homes that the list replaces, and their stairwells if nothing else refers to
 // them.
-func (s *siteEntry) removeReplaced(replaced []*storedHome) error {
+func (s *estateImport) removeReplaced(replaced []*storedHome) error {
 	if !s.isStoring() {
 		return nil
 	}
@@ -120,7 +120,7 @@ func (s *siteEntry) removeReplaced(replaced []*storedHome) error {
 	return s.removeUnused(slices.Compact(units))
 }
 
-func (s *siteEntry) removeUnused(units []string) error {
+func (s *estateImport) removeUnused(units []string) error {
 	referred, err := s.findReferred(units, "unit_id")
 	units = slices.DeleteFunc(units, func(id string) bool { return referred[id] })
 	if err != nil || len(units) == 0 {

@@ -21,8 +21,8 @@ var (
 	ErrAreaFull     = fault.New(fault.Conflict, "area_full", "本街道的社区编码已经用完，请联系系统管理人员")
 )
 
-// Reported lists the import errors that are returned together with the import's report.
-var Reported = []*fault.Error{roster.ErrEstateUnknown, ErrRosterReplaces, ErrRosterHasErrors, ErrAreaUnchosen}
+// ErrorsWithReport lists the import errors that are returned together with the import's report.
+var ErrorsWithReport = []*fault.Error{roster.ErrEstateUnknown, ErrRosterReplaces, ErrRosterHasErrors, ErrAreaUnchosen}
 
 // Report describes the contents of an owners' list and the changes made by its import (导入报告). Valid counts the valid
 // rows, and Incomplete the faulty rows that still name a home. Personal data in the report is masked.

@@ -27,9 +27,9 @@ var (
 
 // reversal holds the state for reverting one import in a single transaction.
 type reversal struct {
-	*entry // uses the import's id, so that the import and its revert form a pair in the homes' history
-	row    model.RosterImport
-	reason string
+	*importRun // uses the import's id, so that the import and its revert form a pair in the homes' history
+	row        model.RosterImport
+	reason     string
 }
 
 // RevertImport reverts a whole import (撤销导入). It deletes the homes that the import created, with their bindings and any
@@ -41,7 +41,7 @@ func (s *Service) RevertImport(ctx context.Context, caller model.Caller, id, rea
 		return Import{}, err
 	}
 	err = store.Tx(store.Alone(ctx), s.DB, func(tx *gorm.DB) error {
-		if err := s.holdStreet(tx, caller.AreaCode); err != nil {
+		if err := s.lockStreet(tx, caller.AreaCode); err != nil {
 			return err
 		}
 		var row model.RosterImport
@@ -49,7 +49,7 @@ func (s *Service) RevertImport(ctx context.Context, caller model.Caller, id, rea
 		if err != nil {
 			return fmt.Errorf("read import %s: %w", id, store.NotFound(err))
 		}
-		r := &reversal{entry: s.newImport(ctx, tx, caller, &paper{}, ImportOptions{}), row: row, reason: reason}
+		r := &reversal{importRun: s.newImport(ctx, tx, caller, &parsedList{}, ImportOptions{}), row: row, reason: reason}
 		r.id = id
 		return r.runReversal()
 	})
@@ -198,7 +198,7 @@ func (r *reversal) restoreBatch(changed []model.RosterImportHome) error {
 // reverseHome returns the revision that restores a home's earlier state. The argument before is that state, encrypted
 // as in the home's history.
 func (r *reversal) reverseHome(p model.Property, owners []model.Owner, before string) (*registry.Revision, error) {
-	now, err := r.OpenHome(p, owners)
+	now, err := r.DecryptHome(p, owners)
 	if err != nil {
 		return nil, err
 	}
@@ -207,7 +207,7 @@ func (r *reversal) reverseHome(p model.Property, owners []model.Owner, before st
 		return nil, err
 	}
 	if !registry.EqualValues(v.Before.Floor, v.After.Floor) {
-		if v.Property.SortKey, err = r.OrderOf(r.tx, &p, v.After.Floor); err != nil {
+		if v.Property.SortKey, err = r.SortKeyOf(r.tx, &p, v.After.Floor); err != nil {
 			return nil, err
 		}
 	}
@@ -285,7 +285,7 @@ func (r *reversal) removeCommunities() error {
 		return fmt.Errorf("find the communities of import %s: %w", r.id, err)
 	}
 	for _, code := range made {
-		table, err := r.DB.Referring(r.tx, "area_code", "@code", map[string]any{"code": code},
+		table, err := r.DB.FindReferringTable(r.tx, "area_code", "@code", map[string]any{"code": code},
 			"audit_log", "endings", "overview_days")
 		if err == nil && table == "" {
 			err = county.DeleteArea(r.tx, code)

@@ -64,7 +64,7 @@ func (l *line) isApart() bool {
 // keepAccessoryApart prefixes 储藏室 or 车位 to the room of an imported cellar or parking space whose number belongs to a
 // stored property of another use, and returns the row. A row that gives no use counts as a cellar or parking space if
 // its area equals that of the stored space and not that of the flat.
-func (s *siteEntry) keepAccessoryApart(l *line) *line {
+func (s *estateImport) keepAccessoryApart(l *line) *line {
 	if l.isApart() || l.home.Use != model.UseUnknown && !mayShareNumber(l.home.Use) {
 		return l
 	}
@@ -95,7 +95,7 @@ func (l *line) hasAreaOf(h *storedHome) bool {
 // dropOtherSpaces filters the stored homes that an imported row may refer to, so that a flat is not matched with a
 // cellar or parking space. A home of the other kind remains if it has the row's number and floor area, or had the row's
 // use and area before a clerk corrected it.
-func (s *siteEntry) dropOtherSpaces(l *openLine, candidates []*candidate) ([]*candidate, error) {
+func (s *estateImport) dropOtherSpaces(l *openLine, candidates []*candidate) ([]*candidate, error) {
 	var same, corrected []*candidate
 	for _, c := range candidates {
 		h := c.home
@@ -121,7 +121,7 @@ func (s *siteEntry) dropOtherSpaces(l *openLine, candidates []*candidate) ([]*ca
 }
 
 // warnOfAccessory warns if an imported flat would overwrite a stored cellar or parking space with the same number.
-func (s *siteEntry) warnOfAccessory(l *line, h *storedHome) {
+func (s *estateImport) warnOfAccessory(l *line, h *storedHome) {
 	if mayShareNumber(h.Use) && !mayShareNumber(l.home.Use) && !registry.EqualValues(h.Area, l.home.Area) {
 		s.warn(l, string(roster.NumberOfAccessory), roster.NumberOfAccessory.Message())
 	}

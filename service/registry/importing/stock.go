@@ -73,7 +73,7 @@ FROM owners o JOIN properties p ON p.id = o.property_id
 WHERE p.estate_id = ? ORDER BY o.property_id, o.position`
 )
 
-func stockOf(tx *gorm.DB, estateID string) (*storedEstate, error) {
+func readStoredEstate(tx *gorm.DB, estateID string) (*storedEstate, error) {
 	st := &storedEstate{homes: map[string]*storedHome{}, buildings: map[string]string{}, units: map[[2]string]string{}}
 	var labels []struct{ ID, Building, Label string }
 	if err := tx.Raw(stockBuildings, estateID).Scan(&labels).Error; err != nil {
@@ -170,7 +170,7 @@ func (c *count) addRow(p *model.Property, owners []model.Owner) {
 func (c *count) toFigures(site *listedEstate, stored bool) EstateFigures {
 	f := EstateFigures{
 		Name: site.estate.Name, Community: site.community, Properties: len(c.parts), Area: c.area,
-		Heads: len(vote.Heads(c.parts)), Incomplete: c.incomplete, WithoutDocument: c.withoutDocument,
+		Heads: len(vote.GroupOwners(c.parts)), Incomplete: c.incomplete, WithoutDocument: c.withoutDocument,
 	}
 	if stored || !site.fresh {
 		f.ID = site.estate.ID

@@ -17,7 +17,7 @@ func storedIDs(lines []match) []string {
 }
 
 // updateHomes applies a batch of imported rows to the stored homes from which they may differ.
-func (s *siteEntry) updateHomes(lines []match) error {
+func (s *estateImport) updateHomes(lines []match) error {
 	ids := storedIDs(lines)
 	homes, owners, err := s.lockHomes(ids)
 	if err != nil {
@@ -71,9 +71,9 @@ func (s *siteEntry) updateHomes(lines []match) error {
 
 // compareLine merges an imported row into its stored home in memory and returns the revision. If no value changes, the
 // revision has no history entry.
-func (s *siteEntry) compareLine(l match, p model.Property, owners []model.Owner,
+func (s *estateImport) compareLine(l match, p model.Property, owners []model.Owner,
 	past history, sellers registry.OwnerHistory) (*registry.Revision, error) {
-	before, err := s.OpenHome(p, owners)
+	before, err := s.DecryptHome(p, owners)
 	if err != nil {
 		return nil, err
 	}
@@ -107,7 +107,7 @@ func (s *siteEntry) compareLine(l match, p model.Property, owners []model.Owner,
 }
 
 // saveRevisions stores a batch of revised homes and their history entries. Their owners must already be stored.
-func (e *entry) saveRevisions(revisions []*registry.Revision) error {
+func (e *importRun) saveRevisions(revisions []*registry.Revision) error {
 	var homes []model.Property
 	var past []model.PropertyChange
 	for _, r := range revisions {

@@ -37,7 +37,7 @@ type layout struct {
 }
 
 const placesOfEstate = `SELECT p.id, 'home' AS level, p.unit_id AS parent_id, p.room AS label, p.floor, ` +
-	registry.Living + ` AS living FROM properties p WHERE p.estate_id = @id
+	registry.NotRetired + ` AS living FROM properties p WHERE p.estate_id = @id
 UNION ALL SELECT id, 'unit', building_id, label, NULL, 0 FROM units WHERE estate_id = @id
 UNION ALL SELECT id, 'building', '', label, NULL, 0 FROM buildings WHERE estate_id = @id ORDER BY 1`
 

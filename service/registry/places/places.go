@@ -19,9 +19,9 @@ var tables = map[model.PlaceType]string{
 	model.PlaceHome: "properties", model.PlaceUnit: "units", model.PlaceBuilding: "buildings",
 }
 
-// holdEstate locks the street's row, as an import does, then the estate and the homes of the place being retired or
+// lockEstate locks the street's row, as an import does, then the estate and the homes of the place being retired or
 // renumbered. It returns the estate.
-func (s Service) holdEstate(r *endings.Run, level model.PlaceType) (*model.Estate, error) {
+func (s Service) lockEstate(r *endings.Run, level model.PlaceType) (*model.Estate, error) {
 	id := "?"
 	if level != model.PlaceEstate {
 		id = "(SELECT estate_id FROM " + tables[level] + " WHERE id = ?)"
@@ -31,18 +31,18 @@ func (s Service) holdEstate(r *endings.Run, level model.PlaceType) (*model.Estat
 	if err != nil {
 		return nil, err
 	}
-	if err := s.DB.HoldRows(r.Tx, "areas", "code = ?", model.StreetOf(e.AreaCode)); err != nil {
+	if err := s.DB.LockRows(r.Tx, "areas", "code = ?", model.StreetOf(e.AreaCode)); err != nil {
 		return nil, err
 	}
-	if e, err = store.HoldOne[model.Estate](s.DB, r.Tx, "estate", "estates", e.ID); err != nil {
+	if e, err = store.LockOne[model.Estate](s.DB, r.Tx, "estate", "estates", e.ID); err != nil {
 		return nil, err
 	}
-	return e, s.DB.HoldRows(r.Tx, "properties", "estate_id = ? AND ? IN (id, unit_id, building_id, estate_id)",
+	return e, s.DB.LockRows(r.Tx, "properties", "estate_id = ? AND ? IN (id, unit_id, building_id, estate_id)",
 		e.ID, r.SubjectID)
 }
 
-func (s Service) holdLivingEstate(r *endings.Run, level model.PlaceType) (*model.Estate, error) {
-	e, err := s.holdEstate(r, level)
+func (s Service) lockActiveEstate(r *endings.Run, level model.PlaceType) (*model.Estate, error) {
+	e, err := s.lockEstate(r, level)
 	if err == nil && e.RetiredAt != nil {
 		return nil, registry.ErrEstateRetired
 	}
@@ -51,7 +51,7 @@ func (s Service) holdLivingEstate(r *endings.Run, level model.PlaceType) (*model
 
 const boundToHomes = `SELECT b.id, b.resident_id, CONCAT(e.name, p.label) AS label FROM bindings b
 JOIN properties p ON p.id = b.property_id JOIN estates e ON e.id = p.estate_id
-WHERE b.property_id IN ? AND (b.status = 'pending' OR ` + registry.ActiveBinding + ") AND " + registry.Living
+WHERE b.property_id IN ? AND (b.status = 'pending' OR ` + registry.ActiveBinding + ") AND " + registry.NotRetired
 
 // notifyResidents notifies the residents of the place being retired or renumbered: those with an active or pending
 // binding (绑定) to a non-retired home in it. The format takes the home's address.

@@ -43,7 +43,7 @@ const (
 // PrepareRenumbering validates the new label of a home, stairwell or building. Moving a home to another stairwell
 // changes the vote totals (denominators) of both, so it needs a second person's confirmation.
 func (s Service) PrepareRenumbering(r *endings.Run, level model.PlaceType) error {
-	e, err := s.holdLivingEstate(r, level)
+	e, err := s.lockActiveEstate(r, level)
 	if err != nil {
 		return err
 	}
@@ -64,7 +64,7 @@ func (s Service) PrepareRenumbering(r *endings.Run, level model.PlaceType) error
 // PrepareRenumberingRevert checks that a renumbering can be reverted. It returns an error if the old label is no longer
 // free or the place has been renumbered again.
 func (s Service) PrepareRenumberingRevert(r *endings.Run, level model.PlaceType) error {
-	if _, err := s.holdLivingEstate(r, level); err != nil {
+	if _, err := s.lockActiveEstate(r, level); err != nil {
 		return err
 	}
 	_, _, err := planReversal(r)
@@ -93,7 +93,7 @@ func planRenumbering(r *endings.Run, estateID string) (*layout, []move, error) {
 			return nil, nil, err
 		}
 	}
-	whole := rule.Place("", "", in.Label+"101")
+	whole := rule.ParseHome("", "", in.Label+"101")
 	switch {
 	case n.Level == model.PlaceUnit && whole.Building != "", n.Level == model.PlaceBuilding && whole.Unit != "":
 		return nil, nil, fault.InvalidField(field, "楼栋只写楼栋号，如 5栋；单元只写单元号，如 3单元")
@@ -110,12 +110,12 @@ func planRenumbering(r *endings.Run, estateID string) (*layout, []move, error) {
 // to the layout if they are new.
 func (l *layout) locateHome(n *node, in Renumbering) (position, error) {
 	building, unit := *cmp.Or(in.Building, &n.stored.Building), *cmp.Or(in.Unit, &n.stored.Unit)
-	address := rule.Place(building, unit, in.Label)
+	address := rule.ParseHome(building, unit, in.Label)
 	to := position{n.Position.ParentID, rule.Clean(address.Room, labelLimit)}
 	switch {
 	case !n.Living:
 		return to, registry.ErrPropertyRetired
-	case rule.AreSeveral(address.Room):
+	case rule.HasSeveralRooms(address.Room):
 		return to, fault.InvalidField("body.room", "只能填写一个房号")
 	case building == n.stored.Building && unit == n.stored.Unit:
 		return to, nil
@@ -135,7 +135,7 @@ func (l *layout) moveTo(n *node, to position) (moves []move, _ error) {
 			continue
 		}
 		if holder.Living {
-			return nil, ErrLabelTaken.Carrying("id", holder.ID)
+			return nil, ErrLabelTaken.WithExtra("id", holder.ID)
 		}
 		stem := store.FitColumn(holder.Position.Label, labelLimit-8)
 		aside := position{to.ParentID, stem + "(旧)"}

@@ -15,7 +15,7 @@ import (
 // PrepareHomeRetirement validates the retirement (注销) of a home. It lowers the total against which votes are counted,
 // so it needs a second person's confirmation.
 func (s Service) PrepareHomeRetirement(r *endings.Run) error {
-	e, err := s.holdLivingEstate(r, model.PlaceHome)
+	e, err := s.lockActiveEstate(r, model.PlaceHome)
 	if err != nil {
 		return err
 	}
@@ -34,13 +34,13 @@ func (s Service) PrepareHomeRetirement(r *endings.Run) error {
 // PrepareHomeRestoration checks that a home's retirement can be reverted. It returns registry.ErrEstateRetired if the
 // estate is retired.
 func (s Service) PrepareHomeRestoration(r *endings.Run) error {
-	_, err := s.holdLivingEstate(r, model.PlaceHome)
+	_, err := s.lockActiveEstate(r, model.PlaceHome)
 	return err
 }
 
 // PrepareEstateRetirement validates the retirement (注销) of an estate, which needs a second person's confirmation.
 func (s Service) PrepareEstateRetirement(r *endings.Run) error {
-	e, err := s.holdLivingEstate(r, model.PlaceEstate)
+	e, err := s.lockActiveEstate(r, model.PlaceEstate)
 	if err != nil {
 		return err
 	}
@@ -51,7 +51,7 @@ func (s Service) PrepareEstateRetirement(r *endings.Run) error {
 
 // PrepareEstateRestoration locks a retired (注销) estate and its homes before its retirement is reverted.
 func (s Service) PrepareEstateRestoration(r *endings.Run) error {
-	_, err := s.holdEstate(r, model.PlaceEstate)
+	_, err := s.lockEstate(r, model.PlaceEstate)
 	return err
 }
 
@@ -83,7 +83,7 @@ func retireHomes(r *endings.Run) error {
 		ID   string
 		Area quantity.Area
 	}
-	err := r.Tx.Raw("SELECT p.id, COALESCE(p.area, 0) AS area FROM properties p WHERE p.id IN ? AND "+registry.Living,
+	err := r.Tx.Raw("SELECT p.id, COALESCE(p.area, 0) AS area FROM properties p WHERE p.id IN ? AND "+registry.NotRetired,
 		registry.HomesAt(r.EstateID, r.SubjectID)).Scan(&homes).Error
 	if err != nil {
 		return fmt.Errorf("read the homes of %s: %w", r.SubjectID, err)

@@ -17,7 +17,7 @@ import (
 // already recorded or it is unclear which of several owners died. For a guardian it returns registry.ErrOwnerDeceased
 // if the owner has died.
 func (s *Service) followDeath(ctx context.Context, tx *gorm.DB, caller model.Caller, r *model.Representation) error {
-	if err := registry.CheckLiving(s.DB, tx, r.PropertyID); err != nil {
+	if err := registry.CheckNotRetired(s.DB, tx, r.PropertyID); err != nil {
 		return err
 	}
 	byHome, errOwners := registry.ReadOwners(tx, []string{r.PropertyID})

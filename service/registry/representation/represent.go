@@ -64,7 +64,7 @@ type Representative struct {
 // Represent records a pending representation (代表资格), by which somebody votes in an owner's place, with its supporting
 // documents. Another member of staff must approve it.
 func (s *Service) Represent(ctx context.Context, caller model.Caller, n NewRepresentation) (Representative, error) {
-	err := s.HasProperty(ctx, caller, n.PropertyID)
+	err := s.CheckPropertyInArea(ctx, caller, n.PropertyID)
 	if errors.Is(err, fault.ErrNotFound) {
 		err = fault.InvalidField("body.property_id", "没有找到这一户")
 	}
@@ -117,8 +117,8 @@ func (s *Service) insertRepresentation(ctx context.Context, tx *gorm.DB, caller 
 	}
 	r := model.Representation{
 		ID: store.NewID(), EstateID: p.EstateID, AreaCode: area, PropertyID: p.ID, OwnerID: n.OwnerID, Basis: n.Basis,
-		Name: s.Vault.Seal(representativeName, n.Name), Phone: s.Vault.Seal(representativePhone, n.Phone),
-		PhoneIndex: s.Vault.Index(residentPhone, n.Phone), Words: s.Vault.Seal(representationWords, n.Words),
+		Name: s.Vault.Encrypt(representativeName, n.Name), Phone: s.Vault.Encrypt(representativePhone, n.Phone),
+		PhoneIndex: s.Vault.Index(residentPhone, n.Phone), Words: s.Vault.Encrypt(representationWords, n.Words),
 		Status: model.RepresentationPending, EnteredBy: caller.ID, EnteredAt: s.Now(), DiedOn: n.DiedOn,
 	}
 	if n.Until != nil {
@@ -148,8 +148,8 @@ func representationEntry(caller model.Caller, r *model.Representation, verb, rea
 
 const representationByID = "SELECT * FROM representations WHERE id = ?"
 
-// HasRepresentation returns a not-found error unless the representation lies in the caller's area.
-func (s *Service) HasRepresentation(ctx context.Context, caller model.Caller, id string) error {
+// CheckRepresentationInArea returns a not-found error unless the representation lies in the caller's area.
+func (s *Service) CheckRepresentationInArea(ctx context.Context, caller model.Caller, id string) error {
 	return s.RequireInArea(ctx, caller, "SELECT id, area_code FROM representations WHERE id = ?", id)
 }
 
@@ -161,7 +161,7 @@ func (s *Service) DecideRepresentation(ctx context.Context, caller model.Caller,
 		if r.Status != model.RepresentationPending {
 			return "", ErrRepresentationDecided
 		}
-		if err := identity.OtherThan(tx, caller, r.EnteredBy, ErrOwnRepresentation); err != nil {
+		if err := identity.CheckDifferentPerson(tx, caller, r.EnteredBy, ErrOwnRepresentation); err != nil {
 			return "", err
 		}
 		now := s.Now()
@@ -233,7 +233,7 @@ func (s *Service) bindRepresentative(tx *gorm.DB, r *model.Representation) error
 		return ErrRepresentativeUnknown
 	}
 	r.ResidentID = residents[0]
-	name, err := s.Vault.Reveal(representativeName, r.Name)
+	name, err := s.Vault.Decrypt(representativeName, r.Name)
 	if err != nil {
 		return fmt.Errorf("read representation %s: %w", r.ID, err)
 	}
@@ -244,7 +244,7 @@ func (s *Service) bindRepresentative(tx *gorm.DB, r *model.Representation) error
 	b := model.Binding{
 		ID: store.NewID(), ResidentID: r.ResidentID, PropertyID: r.PropertyID, EstateID: r.EstateID, OwnerID: r.OwnerID,
 		Relation: model.RelationOwner, Status: model.BindingVerified, Proof: model.ProofDocument,
-		Name:             s.Vault.Seal(registry.BoundNameField, name),
+		Name:             s.Vault.Encrypt(registry.BoundNameField, name),
 		RepresentationID: r.ID, UntilAt: r.UntilAt, PrivacyVersion: version, DecidedBy: r.DecidedBy, DecidedAt: r.DecidedAt,
 		CreatedAt: *r.DecidedAt,
 	}
@@ -294,8 +294,8 @@ WHERE id IN ? AND status = 'active'`, ids).Error; err != nil {
 	})
 }
 
-// Representations is the filter and page for a list of representations.
-type Representations struct {
+// RepresentationFilter is the filter and page for a list of representations.
+type RepresentationFilter struct {
 	Status        model.RepresentationStatus
 	Offset, Limit int
 }
@@ -306,7 +306,7 @@ WHERE r.area_code BETWEEN ? AND (? = '' OR r.status = ?)`
 // RepresentationsOf returns a page of the representations in the caller's area, the oldest first, and their total
 // number.
 func (s *Service) RepresentationsOf(ctx context.Context, caller model.Caller,
-	q Representations) ([]Representative, int64, error) {
+	q RepresentationFilter) ([]Representative, int64, error) {
 	db := s.DB.Read(ctx)
 	ids, total, err := store.Page[string](db, store.List{
 		Of: "representations", Columns: "r.id", From: representationsOf, Order: "r.entered_at, r.id",
@@ -338,9 +338,9 @@ JOIN properties p ON p.id = r.property_id LEFT JOIN owners o ON o.id = r.owner_i
 	}
 	out := Representative{Representation: row.Representation, Label: row.Label, OwnerMasked: row.OwnerMasked,
 		Papers: []string{}}
-	name, errName := s.Vault.Reveal(representativeName, row.Name)
-	phone, errPhone := s.Vault.Reveal(representativePhone, row.Phone)
-	words, errWords := s.Vault.Reveal(representationWords, row.Words)
+	name, errName := s.Vault.Decrypt(representativeName, row.Name)
+	phone, errPhone := s.Vault.Decrypt(representativePhone, row.Phone)
+	words, errWords := s.Vault.Decrypt(representationWords, row.Words)
 	if err := errors.Join(errName, errPhone, errWords); err != nil {
 		return out, fmt.Errorf("read representation %s: %w", id, err)
 	}

@@ -32,7 +32,7 @@ func (t *tableReader) areaText(r *record, c workbook.Cell, column int) string {
 	case err == nil && n > 0:
 		return quantity.Area(n).String()
 	case errors.Is(err, workbook.ErrUnit), err != nil && unit.Power != 0:
-		r.addComplaint(AreaUnitUnknown, area)
+		r.setFault(AreaUnitUnknown, area)
 		return ""
 	}
 	return text

@@ -187,7 +187,7 @@ func (t *tableReader) warnAtCell(r *record, code Code, column int) {
 
 func (t *tableReader) warnWithValue(r *record, code Code, column int, value string) {
 	f := t.newFinding(code, r.number, column, value)
-	home := rule.Place(r.text[building], r.text[unit], r.text[room])
+	home := rule.ParseHome(r.text[building], r.text[unit], r.text[room])
 	f.Label = rule.Clean(home.Building+home.Unit+home.Room, labelLimit)
 	t.addWarning(f)
 }

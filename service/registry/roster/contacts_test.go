@@ -38,7 +38,7 @@ func TestOccupancyAndAddressesAreRead(t *testing.T) {
 			grids, _, _ := writtenList("--- 甲院\n楼栋|房号|登记面积|" + expand(c.list))
 			var got []string
 			r := newReader(testOptions, func(row Row) error {
-				if !row.Sound() || row.Estate+row.Label() != "甲院1栋101" {
+				if !row.IsValid() || row.Estate+row.Label() != "甲院1栋101" {
 					t.Errorf("the home is %s", homeInWords(&row))
 				}
 				got = append(got, cmp.Or(string(row.Occupancy), "?"))

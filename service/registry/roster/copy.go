@@ -47,7 +47,7 @@ type copier struct {
 
 func (c *copier) copyRow(row workbook.Row) error {
 	for i, cell := range row.Cells {
-		if err := c.copyCell(workbook.Letters(i)+strconv.Itoa(row.Number), cell); err != nil {
+		if err := c.copyCell(workbook.ColumnLetters(i)+strconv.Itoa(row.Number), cell); err != nil {
 			return fmt.Errorf("copy a cell: %w", err)
 		}
 	}
@@ -56,7 +56,8 @@ func (c *copier) copyRow(row workbook.Row) error {
 			continue
 		}
 		c.merged[m] = true
-		first, last := workbook.Letters(m.Left-1)+strconv.Itoa(m.Top), workbook.Letters(m.Right-1)+strconv.Itoa(m.Bottom)
+		first := workbook.ColumnLetters(m.Left-1) + strconv.Itoa(m.Top)
+		last := workbook.ColumnLetters(m.Right-1) + strconv.Itoa(m.Bottom)
 		if err := c.file.MergeCell(c.sheet, first, last); err != nil {
 			return fmt.Errorf("merge cells: %w", err)
 		}

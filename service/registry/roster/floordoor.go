@@ -50,7 +50,7 @@ func (t *tableReader) findNumbering() (found numbering) {
 		}
 		above.Building = cmp.Or(said(row, building), above.Building)
 		above.Unit = cmp.Or(said(row, unit), above.Unit)
-		at := rule.Place(above.Building, above.Unit, door)
+		at := rule.ParseHome(above.Building, above.Unit, door)
 		on, known := rule.Floor(said(row, floor))
 		if !known || !rule.IsDoorOfFloor(at.Room) {
 			continue

@@ -173,13 +173,13 @@ func (t *tableReader) joinsAsFormer(r *record, h *listedHome) bool {
 	return r.former
 }
 
-// judgeFormer validates the homes that appear only in former owners' rows. They are imported without an owner.
-func (r *reader) judgeFormer() error {
+// validateFormerHomes validates the homes that appear only in former owners' rows. They are imported without an owner.
+func (r *reader) validateFormerHomes() error {
 	for _, h := range r.former {
 		if h.row.Room == "" || r.lists(&h.row) {
 			continue
 		}
-		if err := h.table.judgeHome(h); err != nil {
+		if err := h.table.validateHome(h); err != nil {
 			return err
 		}
 	}

@@ -165,10 +165,10 @@ func meaningOf(headings []string) meaning {
 	if len(headings) == 0 {
 		return meaning{}
 	}
-	last, aside := workbook.Heading(headings[len(headings)-1])
+	last, aside := workbook.NormalizeHeading(headings[len(headings)-1])
 	group := ""
 	for _, h := range headings[:len(headings)-1] {
-		word, inside := workbook.Heading(h)
+		word, inside := workbook.NormalizeHeading(h)
 		group += word + inside
 	}
 	if last == "" || len(last) > 90 {
@@ -364,7 +364,7 @@ func guessColumn(c *column) string {
 	if c.who == somebody || !c.kind.isHomes() {
 		return ""
 	}
-	word, _ := workbook.Heading(c.heading[strings.LastIndexByte(c.heading, ' ')+1:])
+	word, _ := workbook.NormalizeHeading(c.heading[strings.LastIndexByte(c.heading, ' ')+1:])
 	for _, g := range guesses {
 		if g.words.MatchString(word) {
 			return g.name

@@ -30,8 +30,8 @@ type tableReader struct {
 
 	fields    int // number of fields in the header line of a text file
 	states    []stateColumn
-	standings map[string]standing // cache of people's roles, keyed by a cell's text
-	allFormer bool                // the sheet's name, such as 历史, says that all rows are former owners
+	standings map[string]statedRole // cache of people's roles, keyed by a cell's text
+	allFormer bool                  // the sheet's name, such as 历史, says that all rows are former owners
 	shares    []column
 	units     map[int]workbook.Unit // the unit of measure of each area column
 	use       rule.Use              // the default use for rows that give none
@@ -221,7 +221,7 @@ func (h *listedHome) addOwners(r record) {
 	h.text[certificate] = joinWords(h.text[certificate], r.text[certificate])
 	h.last = r.number
 	if r.fault != "" {
-		h.addComplaint(r.fault, r.at)
+		h.setFault(r.fault, r.at)
 	}
 	if given, err := rule.Area(r.text[area]); err == nil {
 		if first, err := rule.Area(h.text[area]); err == nil && first != given {
@@ -274,7 +274,7 @@ func (t *tableReader) releaseHomes() error {
 		return nil
 	}
 	for _, h := range t.homes {
-		if err := t.judgeHome(h); err != nil {
+		if err := t.validateHome(h); err != nil {
 			return err
 		}
 	}
@@ -303,11 +303,11 @@ func (t *tableReader) locateHome(r *record) Row {
 	if r.fault == CellIsDate && r.at != floor && r.at >= building && r.at <= address {
 		return row // the home cannot be identified
 	}
-	place := rule.Place(cmp.Or(r.text[building], t.options.Building), r.text[unit], said)
+	place := rule.ParseHome(cmp.Or(r.text[building], t.options.Building), r.text[unit], said)
 	if within := t.addressOfHome(r); place.Building == "" && r.text[room] != "" && within != "" {
-		beside := rule.Place("", "", within)
+		beside := rule.ParseHome("", "", within)
 		if beside.Building == "" { // the address stops before the room, so append the room
-			beside = rule.Place("", "", within+said)
+			beside = rule.ParseHome("", "", within+said)
 		}
 		place.Building, place.Unit = beside.Building, cmp.Or(place.Unit, beside.Unit)
 	}

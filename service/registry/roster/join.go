@@ -50,7 +50,7 @@ func (t *tableReader) ownersByNumber(r *record) {
 		r.owners = append(r.owners, listed.cells...)
 		r.nonOwners = append(r.nonOwners, listed.nonOwners...)
 		if listed.fault != "" {
-			r.addComplaint(listed.fault, ownerNumber)
+			r.setFault(listed.fault, ownerNumber)
 		}
 	}
 }
@@ -70,13 +70,13 @@ func (r *reader) readPartial() error {
 	withAreas, withOwners, others := r.partsInOrder()
 	joinByRoom(withAreas, withOwners)
 	for _, h := range slices.Concat(withAreas, withOwners, others) {
-		if h.joined || h.table.tellsNothing() && r.lists(&h.row) {
+		if h.joined || h.table.lacksOwnersAndAreas() && r.lists(&h.row) {
 			if !h.joined && h.occupancy != "" {
 				h.table.warnOnce(OccupancyApart, h.table.occupancyColumn())
 			}
 			continue
 		}
-		if err := h.table.judgeHome(h); err != nil {
+		if err := h.table.validateHome(h); err != nil {
 			return err
 		}
 	}
@@ -86,7 +86,7 @@ func (r *reader) readPartial() error {
 func (r *reader) partsInOrder() (withAreas, withOwners, others []*listedHome) {
 	for _, h := range r.parts {
 		switch {
-		case h.table.tellsNothing():
+		case h.table.lacksOwnersAndAreas():
 			others = append(others, h)
 		case h.table.at[area] >= 0 || h.table.at[ownerNumber] >= 0:
 			withAreas = append(withAreas, h)
@@ -97,9 +97,9 @@ func (r *reader) partsInOrder() (withAreas, withOwners, others []*listedHome) {
 	return withAreas, withOwners, others
 }
 
-// tellsNothing reports whether a table names homes but has neither owners nor areas, like a list of payments or visits
-// next to the owners' list.
-func (t *tableReader) tellsNothing() bool {
+// lacksOwnersAndAreas reports whether a table names homes but has neither owners nor areas, like a list of payments or
+// visits next to the owners' list.
+func (t *tableReader) lacksOwnersAndAreas() bool {
 	return len(t.owners) == 0 && t.at[area] < 0 && t.at[ownerNumber] < 0
 }
 
@@ -175,6 +175,6 @@ func (h *listedHome) takeOver(p *listedHome) {
 		h.text[f] = cmp.Or(h.text[f], p.text[f])
 	}
 	if p.fault != "" {
-		h.addComplaint(p.fault, p.at)
+		h.setFault(p.fault, p.at)
 	}
 }

@@ -18,8 +18,9 @@ const (
 	noteLimit        = 500
 )
 
-// judgeHome completes a home's Row, records its errors and warnings, counts it, and passes it to the caller's callback.
-func (t *tableReader) judgeHome(h *listedHome) error {
+// validateHome completes a home's Row, records its errors and warnings, counts it, and passes it to the caller's
+// callback.
+func (t *tableReader) validateHome(h *listedHome) error {
 	if t.report.Rows >= maxHomes {
 		return errTooManyHomes
 	}
@@ -47,8 +48,8 @@ func (t *tableReader) judgeHome(h *listedHome) error {
 	if !giveShares(row.Owners, h.shares) {
 		t.addWarning(t.cellFinding(ShareUnreadable, h, share))
 	}
-	t.judgePlace(h)
-	t.judgeKind(estateName{row.Community, row.Estate})
+	t.checkEstate(h)
+	t.checkAreaKind(estateName{row.Community, row.Estate})
 	t.countRow(row, h.doubt != nil || t.options.Brief && t.reportMissingColumns(h, &owners))
 	t.warnAboutHome(h, &owners)
 	t.warnOfCommonRoom(h)
@@ -182,7 +183,7 @@ func (t *tableReader) cellFinding(code Code, h *listedHome, f field) Finding {
 
 // newFinding returns an error or warning for a cell. A column of -1 means that it concerns no single column.
 func (t *tableReader) newFinding(code Code, row, column int, value string) Finding {
-	f := Finding{Sheet: t.grid.name, Row: row, Column: workbook.Letters(column), Code: code, Message: code.Message(),
+	f := Finding{Sheet: t.grid.name, Row: row, Column: workbook.ColumnLetters(column), Code: code, Message: code.Message(),
 		Value: value}
 	if t.at[estate] < 0 {
 		f.Estate = cmp.Or(t.carried.estate, t.place.estate)
@@ -249,12 +250,12 @@ func (t *tableReader) warnAboutHome(h *listedHome, owners *owners) {
 		{CoOwnerAssumed, owner, h.assumed},
 		{AreaKindMixed, area, h.innerOnly},
 		{OwnersTogether, owner, slices.ContainsFunc(h.row.Owners, func(o Owner) bool {
-			return o.Kind == rule.Person && rule.AreTogether(o.Name)
+			return o.Kind == rule.Person && rule.LooksLikeSeveralNames(o.Name)
 		})},
 		{NameCharacterLost, owner, slices.ContainsFunc(h.row.Owners, func(o Owner) bool {
 			return rule.HasLostCharacter(o.Name)
 		})},
-		{RoomsTogether, room, rule.AreSeveral(h.row.Room)},
+		{RoomsTogether, room, rule.HasSeveralRooms(h.row.Room)},
 	} {
 		if w.found {
 			t.addWarning(t.cellFinding(w.code, h, w.field))

@@ -229,11 +229,12 @@ func (l *layout) assignToNeighbour(persons []column, strange []int) bool {
 	}
 	for i, name := range beside {
 		persons[i].who = persons[name].who
-		if !behindStrange(persons, strange, persons[i].index) {
+		if !followsUnknownColumn(persons, strange, persons[i].index) {
 			continue
 		}
 		for j, other := range beside { // the person already has a column of this kind
-			if other == name && persons[j].field == persons[i].field && !behindStrange(persons, strange, persons[j].index) {
+			if other == name && persons[j].field == persons[i].field &&
+				!followsUnknownColumn(persons, strange, persons[j].index) {
 				persons[i].who = somebody
 			}
 		}
@@ -288,9 +289,9 @@ func (l *layout) areAdjacent(left, right column) bool {
 	})
 }
 
-// behindStrange reports whether a column with an unknown heading precedes the given column, with no name column between
-// them, as in 管家, 身份证号. The argument strange holds the indexes of the unknown columns.
-func behindStrange(persons []column, strange []int, at int) bool {
+// followsUnknownColumn reports whether a column with an unknown heading precedes the given column, with no name column
+// between them, as in 管家, 身份证号. The argument strange holds the indexes of the unknown columns.
+func followsUnknownColumn(persons []column, strange []int, at int) bool {
 	return slices.ContainsFunc(strange, func(s int) bool {
 		return s < at && !slices.ContainsFunc(persons, func(p column) bool {
 			return p.field == owner && p.index > s &&

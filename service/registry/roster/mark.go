@@ -146,7 +146,7 @@ func (m *marker) markSheet(sheet string, at margin, findings []Finding) error {
 			return err
 		}
 	}
-	column := workbook.Letters(at.column - 1)
+	column := workbook.ColumnLetters(at.column - 1)
 	if err := m.file.SetColWidth(sheet, column, column, 44); err != nil {
 		return fmt.Errorf("widen the column: %w", err)
 	}

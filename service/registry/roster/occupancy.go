@@ -54,7 +54,7 @@ func (t *tableReader) readOccupancy(r *record) model.Occupancy {
 		}
 		switch kind, no := readAnswer(column.word, text); {
 		case kind == model.OccupancyUnknown:
-			t.warnOfUnclearOccupancy(r, column.index, c.Words())
+			t.warnOfUnclearOccupancy(r, column.index, c.TypedText())
 		case no:
 			denied, last = append(denied, kind), column.index
 		default:

@@ -126,7 +126,7 @@ func (o *owners) addGroup(g ownerGroup, today quantity.Date) {
 	if o.mismatched {
 		for i, number := range g.documents {
 			number, _ = rule.ExpandOldNumber(g.documentKindAt(i), number, "")
-			_, _, sound := rule.JudgeDocument(g.documentKindAt(i), number, "", today)
+			_, _, sound := rule.ClassifyDocument(g.documentKindAt(i), number, "", today)
 			o.unsound = o.unsound || !sound
 		}
 	}
@@ -135,7 +135,7 @@ func (o *owners) addGroup(g ownerGroup, today quantity.Date) {
 		if !o.mismatched && i < len(g.documents) {
 			one.Document, one.FromOldNumber = rule.ExpandOldNumber(g.documentKindAt(i), g.documents[i], name)
 		}
-		one.Kind, one.DocumentKind, one.DocumentSound = rule.JudgeDocument(g.documentKindAt(i), one.Document, name, today)
+		one.Kind, one.DocumentKind, one.DocumentSound = rule.ClassifyDocument(g.documentKindAt(i), one.Document, name, today)
 		one.DocumentSound = one.DocumentSound && !g.cut
 		o.unsound = o.unsound || one.Document != "" && !one.DocumentSound
 		if i < len(g.phones) {

@@ -359,7 +359,7 @@ func TestAnEstateIsReadAsItWasWritten(t *testing.T) {
 		homes := drawEstate(t)
 		want := map[string]string{}
 		for _, h := range homes {
-			row := rule.Place(h.building, h.unit, h.room)
+			row := rule.ParseHome(h.building, h.unit, h.room)
 			pairs := make([]string, len(h.owners))
 			for i := range h.owners {
 				pairs[i] = h.owners[i] + h.documents[i]

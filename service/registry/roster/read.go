@@ -70,7 +70,7 @@ func (o *Options) namedColumn(sheet string, index int) (field, bool) {
 	if len(o.Columns) == 0 {
 		return unknown, false
 	}
-	letters := workbook.Letters(index)
+	letters := workbook.ColumnLetters(index)
 	f, ok := fieldNames[cmp.Or(o.Columns[sheet+"!"+letters], o.Columns[letters])]
 	return f, ok
 }
@@ -167,7 +167,7 @@ func (r *reader) finishReport() (Report, error) {
 	if err := r.readPartial(); err != nil {
 		return Report{}, err
 	}
-	if err := r.judgeFormer(); err != nil {
+	if err := r.validateFormerHomes(); err != nil {
 		return Report{}, err
 	}
 	if r.headers == 0 {
@@ -319,9 +319,9 @@ func (t *tableReader) withoutHeading() []int {
 	return columns
 }
 
-// judgeKind warns, once for each sheet, if the sheet uses another kind of floor area than an earlier sheet for the same
-// estate.
-func (t *tableReader) judgeKind(name estateName) {
+// checkAreaKind warns, once for each sheet, if the sheet uses another kind of floor area than an earlier sheet for the
+// same estate.
+func (t *tableReader) checkAreaKind(name estateName) {
 	kind := t.areaKind
 	if kind == totalArea {
 		kind = grossArea
@@ -339,9 +339,9 @@ func (t *tableReader) judgeKind(name estateName) {
 	}
 }
 
-// judgePlace adds a warning if a home's estate was only inferred from the sheet's or file's name. If the home has no
+// checkEstate adds a warning if a home's estate was only inferred from the sheet's or file's name. If the home has no
 // estate, it adds an error that rejects the list.
-func (t *tableReader) judgePlace(h *listedHome) {
+func (t *tableReader) checkEstate(h *listedHome) {
 	t.noteSheet(h)
 	switch {
 	case h.row.Estate == "":

@@ -80,7 +80,7 @@ func TestEveryErrorOfARow(t *testing.T) {
 				t.Fatalf("%d rows, warnings %s", report.Rows, short(report.Warnings))
 			}
 			if c.code == "" {
-				if !rows[0].Sound() || report.Valid != 1 || len(report.Errors) > 0 {
+				if !rows[0].IsValid() || report.Valid != 1 || len(report.Errors) > 0 {
 					t.Errorf("found %s", short(report.Errors))
 				}
 				return

@@ -99,7 +99,7 @@ func (t *tableReader) readRecord(row int) record {
 func (t *tableReader) readPlace(r *record, f field, c workbook.Cell, ownCell bool) {
 	label, ok := typedLabel(c, f)
 	if !ok && hasContent(c) {
-		r.addComplaint(CellIsDate, f)
+		r.setFault(CellIsDate, f)
 		label = ""
 	}
 	r.text[f] = strings.TrimSpace(label)
@@ -124,7 +124,7 @@ func (t *tableReader) readOwners(r *record) {
 		}
 		cells.cut = slices.ContainsFunc(o.documents, func(column int) bool {
 			c, _, _ := t.cellAt(r.row, column)
-			return c.Cut()
+			return c.HasLostDigits()
 		})
 		if !cells.isBlank() {
 			r.owners = append(r.owners, cells)
@@ -155,7 +155,7 @@ func (t *tableReader) addSharedParts(r *record) {
 	}
 }
 
-func (r *record) addComplaint(code Code, f field) {
+func (r *record) setFault(code Code, f field) {
 	if r.fault == "" {
 		r.fault, r.at = code, f
 	}
@@ -168,10 +168,10 @@ func (r *record) plainText(c workbook.Cell, f field) string {
 	case !hasContent(c):
 		return ""
 	case c.Kind == workbook.Date:
-		r.addComplaint(CellIsDate, f)
+		r.setFault(CellIsDate, f)
 		return ""
-	case c.Cut() && f != area:
-		r.addComplaint(NumberCut, f)
+	case c.HasLostDigits() && f != area:
+		r.setFault(NumberCut, f)
 	}
 	return cellText(c)
 }

@@ -41,7 +41,7 @@ func (r *reader) countRow(row *Row, reported bool) {
 	}
 	f := &r.report.Estates[at]
 	switch {
-	case row.Sound():
+	case row.IsValid():
 		r.report.Valid++
 		f.Properties++
 		f.Area += *row.Area

@@ -113,7 +113,7 @@ func (l *layout) canDescribe(c, name column) bool {
 // confirmRoles treats a column with an ambiguous heading as a role column if one of its cells calls somebody a tenant
 // or relative.
 func (t *tableReader) confirmRoles() {
-	t.standings = map[string]standing{}
+	t.standings = map[string]statedRole{}
 	for _, c := range t.roles {
 		if c.field == role || c.isOfStranger() {
 			continue

@@ -58,8 +58,8 @@ type Row struct {
 	Finding *Finding // the row's error; nil for a valid row
 }
 
-// Sound reports whether the row has no error.
-func (r *Row) Sound() bool { return r.Finding == nil }
+// IsValid reports whether the row has no error.
+func (r *Row) IsValid() bool { return r.Finding == nil }
 
 // Incomplete reports whether the row has an error but still names a home. Such a home may be stored for staff to
 // complete.

@@ -72,7 +72,7 @@ func TestSheetsAreProposedAsEstates(t *testing.T) {
 			var got []string
 			for i, s := range report.Sheets {
 				got = append(got, s.Estate+strings.TrimSuffix(fmt.Sprint(s.Similar), "[]"))
-				if rows[i].Estate != s.Estate || s.Estate != "" && !rows[i].Sound() {
+				if rows[i].Estate != s.Estate || s.Estate != "" && !rows[i].IsValid() {
 					t.Errorf("%+v has the row %+v", s, rows[i])
 				}
 			}

@@ -7,23 +7,23 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// A standing is the role that a cell gives a person, such as owner, relative or tenant. If a row gives several, the
+// A statedRole is the role that a cell gives a person, such as owner, relative or tenant. If a row gives several, the
 // greatest value counts.
-type standing int
+type statedRole int
 
 const (
-	unsaid   standing = iota // no role: an empty cell, or only a population category
-	anyKind                  // a word that says nothing about ownership: 个人, 党员, 出租
-	unclear                  // an unknown word: not an owner, unless another column says so
-	head                     // the head of the household: 户主, 本人
-	lodging                  // 租户 in an occupancy or remark column; next to 业主 it only means that the home is let
-	owning                   // an owner: 业主, 共有人
-	relative                 // a relative, or anybody else who is said not to own the home
+	unsaid   statedRole = iota // no role: an empty cell, or only a population category
+	anyKind                    // a word that says nothing about ownership: 个人, 党员, 出租
+	unclear                    // an unknown word: not an owner, unless another column says so
+	head                       // the head of the household: 户主, 本人
+	lodging                    // 租户 in an occupancy or remark column; next to 业主 it only means that the home is let
+	owning                     // an owner: 业主, 共有人
+	relative                   // a relative, or anybody else who is said not to own the home
 	tenant
 )
 
 // excludes reports whether this role means that the person is not an owner.
-func (s standing) excludes() bool { return s == unclear || s == lodging || s >= relative }
+func (s statedRole) excludes() bool { return s == unclear || s == lodging || s >= relative }
 
 var (
 	populationClass = regexp.MustCompile(rule.PopulationWords)
@@ -41,7 +41,7 @@ var (
 )
 
 // parseStanding parses the role in a cell such as 业主（出租） or 流动人口/租户.
-func parseStanding(text string) standing {
+func parseStanding(text string) statedRole {
 	text = populationClass.ReplaceAllString(text, "")
 	if text == "" {
 		return unsaid
@@ -64,7 +64,7 @@ func parseStanding(text string) standing {
 }
 
 // readStanding returns the role that a cell states, interpreted according to its column's heading.
-func (t *tableReader) readStanding(c roleColumn, cell string) standing {
+func (t *tableReader) readStanding(c roleColumn, cell string) statedRole {
 	switch {
 	case !c.isFreeText:
 	case c.field == note && rule.IsTenantNote(cell):
@@ -140,7 +140,7 @@ func (t *tableReader) applyRoles(r *record) {
 // the first owner's name always does. One next to another name column normally applies only if it says "tenant", and
 // only of a co-owner or of the first owner named again. "Relative" does not count there, because a co-owner (共有人) may
 // well be the owner's wife.
-func (t *tableReader) concernsOwners(r *record, c roleColumn, said standing) bool {
+func (t *tableReader) concernsOwners(r *record, c roleColumn, said statedRole) bool {
 	if c.other == nil {
 		return true
 	}

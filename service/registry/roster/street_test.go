@@ -49,12 +49,12 @@ func TestAStreetsListIsReadExactly(t *testing.T) {
 	heads := map[string]map[string]bool{}
 	report, err := Read(t.Context(), bytes.NewReader(list), int64(len(list)), Options{Today: "2026-09-18"},
 		func(r Row) error {
-			if r.Sound() || r.Incomplete() {
+			if r.IsValid() || r.Incomplete() {
 				if slices.Contains([]rule.Use{"", rule.Residential, rule.Mixed}, r.Use) {
 					got.Households[r.Estate]++
 				}
 			}
-			if r.Sound() {
+			if r.IsValid() {
 				got.Properties[r.Estate]++
 				got.Hundredths[r.Estate] += int64(*r.Area)
 				if heads[r.Estate] == nil {

@@ -261,7 +261,7 @@ func columnsOf(g *grid, above, after int, choice func(int) (field, bool)) []colu
 			}
 		}
 		if len(path) > 0 {
-			c.word, _ = workbook.Heading(path[len(path)-1])
+			c.word, _ = workbook.NormalizeHeading(path[len(path)-1])
 		}
 		columns = append(columns, c)
 	}
@@ -289,7 +289,7 @@ func besideGroup(g *grid, row, column int) string {
 			return ""
 		}
 		if said != "" {
-			word, _ := workbook.Heading(said)
+			word, _ := workbook.NormalizeHeading(said)
 			field := meaningOf([]string{said}).field
 			if field == owner || field == area || roleEnd.MatchString(word) || personWord.MatchString(word) {
 				return said

@@ -89,8 +89,8 @@ func templateList(f *excelize.File) error {
 	var names []string
 	for i, c := range templateColumns {
 		names = append(names, c.name)
-		if err := cmp.Or(f.SetColWidth(templateSheet, workbook.Letters(i), workbook.Letters(i), c.width),
-			f.SetColStyle(templateSheet, workbook.Letters(i), text)); err != nil {
+		if err := cmp.Or(f.SetColWidth(templateSheet, workbook.ColumnLetters(i), workbook.ColumnLetters(i), c.width),
+			f.SetColStyle(templateSheet, workbook.ColumnLetters(i), text)); err != nil {
 			return err
 		}
 	}
@@ -99,7 +99,7 @@ func templateList(f *excelize.File) error {
 			return err
 		}
 	}
-	last := workbook.Letters(len(templateColumns) - 1)
+	last := workbook.ColumnLetters(len(templateColumns) - 1)
 	return cmp.Or(
 		f.SetCellStyle(templateSheet, "A1", last+"1", head),
 		f.SetCellStyle(templateSheet, "A2", fmt.Sprintf("%s%d", last, len(templateExamples)+1), text),
@@ -113,7 +113,7 @@ func templateChoices(f *excelize.File) error {
 			continue
 		}
 		v := excelize.NewDataValidation(true)
-		v.SetSqref(fmt.Sprintf("%s2:%s%d", workbook.Letters(i), workbook.Letters(i), templateRows))
+		v.SetSqref(fmt.Sprintf("%s2:%s%d", workbook.ColumnLetters(i), workbook.ColumnLetters(i), templateRows))
 		if err := v.SetDropList(c.choices); err != nil {
 			return err
 		}

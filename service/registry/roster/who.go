@@ -79,7 +79,7 @@ func personMeaning(group, last, aside string) (meaning, bool) {
 	if forSigning.MatchString(last) || forSigning.MatchString(aside) {
 		return meaning{}, false
 	}
-	last = withoutTold(last)
+	last = dropAttributeWords(last)
 	word := trailingNumber.ReplaceAllString(last, "")
 	if f := nameOf(word).field; nameOf(last).field != unknown || f != unknown && f != serial {
 		return meaning{}, false
@@ -100,7 +100,7 @@ func personMeaning(group, last, aside string) (meaning, bool) {
 			m.who = whoOf(group)
 		}
 		if m.field == owner {
-			m.who = besideOthers(m.who, aside)
+			m.who = adjustRoleByAside(m.who, aside)
 		}
 		return m, true
 	}
@@ -111,11 +111,11 @@ func personMeaning(group, last, aside string) (meaning, bool) {
 	case w == somebody && !canNamePerson(word):
 		return meaning{}, false
 	}
-	return meaning{field: owner, who: besideOthers(w, aside)}, true
+	return meaning{field: owner, who: adjustRoleByAside(w, aside)}, true
 }
 
-// withoutTold removes the phone and ID parts from a combined column heading, so that 业主/联系电话 becomes 业主.
-func withoutTold(word string) string {
+// dropAttributeWords removes the phone and ID parts from a combined column heading, so that 业主/联系电话 becomes 业主.
+func dropAttributeWords(word string) string {
 	var names []string
 	parts := strings.Split(headingSeparators.ReplaceAllString(word, "/"), "/")
 	for _, part := range parts {
@@ -133,9 +133,9 @@ func withoutTold(word string) string {
 	return strings.Join(names, "/")
 }
 
-// besideOthers adjusts a name column's role by the text in brackets after its heading. A former owner is not an owner,
-// and 产权人（使用人） is only possibly the owner.
-func besideOthers(w personRole, aside string) personRole {
+// adjustRoleByAside adjusts a name column's role by the text in brackets after its heading. A former owner is not an
+// owner, and 产权人（使用人） is only possibly the owner.
+func adjustRoleByAside(w personRole, aside string) personRole {
 	switch {
 	case w == somebody || w == anyone || aside == "":
 	case formerPattern.MatchString(aside), otherRight.MatchString(aside):

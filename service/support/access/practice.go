@@ -14,4 +14,4 @@ const InPractice = " BETWEEN '" + PracticeAreas + "' AND '" + PracticeAreas + "~
 const PracticeEstates = "(SELECT id FROM estates WHERE area_code" + InPractice + ")"
 
 // IsPractice reports whether an area code is a practice estate's.
-func IsPractice(area string) bool { return model.Within(area, PracticeAreas) }
+func IsPractice(area string) bool { return model.IsWithinArea(area, PracticeAreas) }

@@ -75,30 +75,30 @@ func (l *Log) RecordOn(ctx context.Context, tx *gorm.DB, actor model.Caller, rig
 	})
 }
 
-// Refuse records a denied action in a transaction of its own. Do not call it inside another transaction: on the
+// RecordRefusal records a denied action in a transaction of its own. Do not call it inside another transaction: on the
 // embedded database the two would deadlock.
-func (l *Log) Refuse(ctx context.Context, e Entry) error {
+func (l *Log) RecordRefusal(ctx context.Context, e Entry) error {
 	ctx, cancel := WithoutCancel(ctx)
 	defer cancel()
 	return store.Tx(ctx, l.DB, func(tx *gorm.DB) error { return l.Record(ctx, tx, e) })
 }
 
-// Refused records that a caller was denied an action. A failure to write the audit line is only logged, because the
-// request is denied either way.
-func (l *Log) Refused(ctx context.Context, caller model.Caller, action string, refusal *fault.Error) {
-	err := l.Refuse(ctx, Entry{Actor: caller, Right: model.Right(action), Code: refusal.Code})
+// RecordDenied records that a caller was denied an action. A failure to write the audit line is only logged, because
+// the request is denied either way.
+func (l *Log) RecordDenied(ctx context.Context, caller model.Caller, action string, refusal *fault.Error) {
+	err := l.RecordRefusal(ctx, Entry{Actor: caller, Right: model.Right(action), Code: refusal.Code})
 	if err != nil {
 		slog.ErrorContext(ctx, "record a refusal", "error", err)
 	}
 }
 
-// apartTimeout limits work that continues after its request has ended.
-const apartTimeout = 5 * time.Second
+// detachedTimeout limits work that continues after its request has ended.
+const detachedTimeout = 5 * time.Second
 
 // WithoutCancel returns a context for writes that must complete even if the request is cancelled. It has its own
 // timeout and retains the request ID, but not the idempotency key, which belongs to the request's own response.
 func WithoutCancel(ctx context.Context) (context.Context, context.CancelFunc) {
-	return context.WithTimeout(WithRequest(context.Background(), RequestOf(ctx)), apartTimeout)
+	return context.WithTimeout(WithRequest(context.Background(), RequestOf(ctx)), detachedTimeout)
 }
 
 func (l *Log) newLine(ctx context.Context, e Entry) model.AuditEntry {
@@ -122,8 +122,8 @@ func (l *Log) newLine(ctx context.Context, e Entry) model.AuditEntry {
 	if line.Code != "" {
 		line.Outcome = model.AuditRefused
 	}
-	line.Seal = l.sealLine(&line) // The MAC covers the plaintext reason, so that it survives a key rotation.
-	line.Reason = l.Vault.Seal(reasonField, line.Reason)
+	line.Seal = l.computeLineMAC(&line) // The MAC covers the plaintext reason, so that it survives a key rotation.
+	line.Reason = l.Vault.Encrypt(reasonField, line.Reason)
 	return line
 }
 
@@ -142,13 +142,13 @@ const (
 // decryptLine returns a stored line with its reason in plain text. A reason that does not decrypt stays as it is
 // stored, so that the line fails its MAC and is shown as changed.
 func (l *Log) decryptLine(e model.AuditEntry) model.AuditEntry {
-	if plain, err := l.Vault.RevealIfEncrypted(reasonField, e.Reason); err == nil {
+	if plain, err := l.Vault.DecryptIfEncrypted(reasonField, e.Reason); err == nil {
 		e.Reason = plain
 	}
 	return e
 }
 
-func (l *Log) sealLine(e *model.AuditEntry) string {
+func (l *Log) computeLineMAC(e *model.AuditEntry) string {
 	var b strings.Builder
 	for _, part := range []string{
 		e.ID, strconv.FormatInt(e.At.UnixMilli(), 10), e.ActorKind, e.ActorID, e.Action, e.ObjectType,

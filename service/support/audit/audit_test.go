@@ -91,11 +91,11 @@ func TestALineGoesWithItsCause(t *testing.T) {
 func TestARefusalIsKeptOnItsOwn(t *testing.T) {
 	dbtest.Each(t, func(t *testing.T, db *store.DB) {
 		l := newLog(t, db)
-		key := store.Key{Scope: "clerk", Key: "k", Digest: "d"}
-		ctx, leave := context.WithCancel(store.WithKey(audit.WithRequest(context.Background(), "req-2"), key))
+		key := store.IdempotencyKey{Scope: "clerk", Key: "k", Digest: "d"}
+		ctx, leave := context.WithCancel(store.WithIdempotencyKey(audit.WithRequest(context.Background(), "req-2"), key))
 		leave()
 		for range 2 {
-			err := l.Refuse(ctx, audit.Entry{Actor: clerk, Right: model.ExportEvidence, ObjectType: "motion",
+			err := l.RecordRefusal(ctx, audit.Entry{Actor: clerk, Right: model.ExportEvidence, ObjectType: "motion",
 				ObjectID: strings.Repeat("长", 80) + "\xff", Code: "forbidden"})
 			if err != nil {
 				t.Fatal(err)
@@ -111,7 +111,7 @@ func TestARefusalIsKeptOnItsOwn(t *testing.T) {
 
 func TestWhatACallerMayNotDoIsKept(t *testing.T) {
 	l := newLog(t, dbtest.SQLite(t))
-	l.Refused(context.Background(), clerk, "roster.import", fault.ErrForbidden)
+	l.RecordDenied(context.Background(), clerk, "roster.import", fault.ErrForbidden)
 	got := lines(t, l, auditor, audit.Filter{Action: "roster.import"})
 	if len(got) != 1 || got[0].ActorID != "clerk" || got[0].Outcome != model.AuditRefused || got[0].Code != "forbidden" {
 		t.Errorf("got %+v", got)

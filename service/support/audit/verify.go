@@ -44,7 +44,7 @@ type ChangedLine struct {
 
 func (l *Log) isIntact(e *model.AuditEntry) bool {
 	plain := l.decryptLine(*e)
-	return hmac.Equal([]byte(e.Seal), []byte(l.sealLine(&plain))) &&
+	return hmac.Equal([]byte(e.Seal), []byte(l.computeLineMAC(&plain))) &&
 		(e.Number == 0 && e.NumberMAC == "" || hmac.Equal([]byte(e.NumberMAC), []byte(l.numberMAC(e.Number, e))))
 }
 

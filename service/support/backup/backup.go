@@ -82,7 +82,7 @@ func Create(ctx context.Context, from Source, passphrase string, to io.Writer) (
 	return write(ctx, from, lock, nil, to)
 }
 
-func write(ctx context.Context, from Source, lock Lock, pool *poolWriter, to io.Writer) (Summary, error) {
+func write(ctx context.Context, from Source, lock Encryption, pool *poolWriter, to io.Writer) (Summary, error) {
 	start := Start{Format: format}
 	if pool != nil {
 		start.Format = pooledFormat
@@ -148,7 +148,7 @@ func (b *bundle) writeBundle(ctx context.Context, from Source) error {
 	if err := b.addUploads(ctx, from); err != nil {
 		return err
 	}
-	if err := b.lateKeys(from.KeyFile, keys); err != nil {
+	if err := b.addChangedKeys(from.KeyFile, keys); err != nil {
 		return err
 	}
 	if b.pool != nil {
@@ -176,9 +176,9 @@ func (b *bundle) addDatabase(ctx context.Context, s *store.Snapshot, keys []byte
 	return nil
 }
 
-// lateKeys adds a merged key file to the backup if the keys changed while it was written, so that all data in it can be
-// decrypted.
-func (b *bundle) lateKeys(path string, before []byte) error {
+// addChangedKeys adds a merged key file to the backup if the keys changed while it was written, so that all data in it
+// can be decrypted.
+func (b *bundle) addChangedKeys(path string, before []byte) error {
 	now, err := os.ReadFile(path)
 	if err != nil {
 		return fmt.Errorf("read the data key file: %w", err)

@@ -64,14 +64,14 @@ func (o *office) exec(statement string, args ...any) {
 func (o *office) resident(id, phone string) {
 	o.t.Helper()
 	o.exec("INSERT INTO residents (id, nickname, phone, phone_index, created_at) VALUES (?, ?, ?, '', ?)", id, "居民𬬭",
-		o.keys.Seal("resident.phone", phone), at)
+		o.keys.Encrypt("resident.phone", phone), at)
 }
 
 func (o *office) upload(id, content string) {
 	o.t.Helper()
 	o.exec(`INSERT INTO files (id, owner_kind, owner_id, media_type, size, digest, about_type, about_id, created_at)
 VALUES (?, 'staff', 's', 'image/png', 1, 'd', '', '', ?)`, id, at)
-	o.check(o.folder.Put(o.t.Context(), id, []byte(o.keys.Seal("file.content", content))))
+	o.check(o.folder.Put(o.t.Context(), id, []byte(o.keys.Encrypt("file.content", content))))
 }
 
 func (o *office) source() backup.Source {
@@ -163,8 +163,8 @@ func TestWhatIsRestoredIsReadableWithItsOwnKey(t *testing.T) {
 func TestFilesOfABucketAreBackedUpAndRestored(t *testing.T) {
 	dbtest.SkipUnlessLong(t)
 	dbtest.Each(t, func(t *testing.T, db *store.DB) {
-		inBucket := func(o *office) *filestest.Shelf {
-			shelf := &filestest.Shelf{Objects: map[string][]byte{}}
+		inBucket := func(o *office) *filestest.FakeBucket {
+			shelf := &filestest.FakeBucket{Objects: map[string][]byte{}}
 			web := httptest.NewServer(shelf)
 			t.Cleanup(web.Close)
 			place, err := files.Open(t.Context(), "s3://uploads/street?region=cn&endpoint="+web.URL,
@@ -216,7 +216,7 @@ func TestKeysThatChangeDuringABackupAreInIt(t *testing.T) {
 	from := o.source()
 	from.Now = func() time.Time { // asked when the keys were read
 		o.check(o.keys.Rotate())
-		_, err := backup.Reseal(t.Context(), o.db, o.folder, o.keys)
+		_, err := backup.Reencrypt(t.Context(), o.db, o.folder, o.keys)
 		o.check(errors.Join(err, o.keys.Retire()))
 		o.resident("later", "19900000002")
 		return at
@@ -307,12 +307,12 @@ func TestARestoreTouchesNothingThatIsThere(t *testing.T) {
 
 	other := newOffice(t, empty(t).db) // an office with another key
 	if _, err := backup.Restore(t.Context(), bytes.NewReader(sealed), passphrase, other.target()); !errors.Is(err,
-		vault.ErrOther) {
+		vault.ErrOtherKeyFile) {
 		t.Errorf("over another key: %v", err)
 	}
 	// The same folder, where the file is sealed with a later key by now.
 	o.check(o.keys.Rotate())
-	n, err := backup.Reseal(t.Context(), o.db, o.folder, o.keys)
+	n, err := backup.Reencrypt(t.Context(), o.db, o.folder, o.keys)
 	if n != 1 || err != nil {
 		t.Fatalf("%d: %v", n, err)
 	}
@@ -339,27 +339,27 @@ func TestARotationThatWasCutShortGoesOn(t *testing.T) {
 		for i := range 500 {
 			o.resident(fmt.Sprintf("r%03d", i), "19900000001")
 			o.exec("INSERT INTO scrutineers (motion_id, resident_id, name, named_by, named_at) VALUES (?, ?, ?, 's', ?)",
-				fmt.Sprint("m", i%3), fmt.Sprintf("r%03d", i), o.keys.Seal("scrutineer.name", "某人"), at)
+				fmt.Sprint("m", i%3), fmt.Sprintf("r%03d", i), o.keys.Encrypt("scrutineer.name", "某人"), at)
 		}
 		o.upload("file-a", "a")
 		o.check(o.keys.Rotate())
 		// What nobody can read stops it after the residents and some pages.
 		o.exec(`INSERT INTO scrutineers (motion_id, resident_id, name, named_by, named_at)
 VALUES ('m1', 'r250x', '1:k9:AAAA', 's', ?)`, at)
-		done, err := backup.Reseal(t.Context(), o.db, o.folder, o.keys)
-		if !errors.Is(err, vault.ErrForeign) || done < 500 || done >= 1000 {
+		done, err := backup.Reencrypt(t.Context(), o.db, o.folder, o.keys)
+		if !errors.Is(err, vault.ErrUnknownKey) || done < 500 || done >= 1000 {
 			t.Fatalf("%d sealed anew, then %v", done, err)
 		}
 		o.exec("DELETE FROM scrutineers WHERE resident_id = 'r250x'")
 		if n, err := backup.Readable(t.Context(), o.db, o.folder, o.keys); n != 1001 || err != nil {
 			t.Fatalf("half way %d are readable: %v", n, err)
 		}
-		n, err := backup.Reseal(t.Context(), o.db, o.folder, o.keys)
+		n, err := backup.Reencrypt(t.Context(), o.db, o.folder, o.keys)
 		o.check(err)
 		if n == 0 || n > 501 {
 			t.Errorf("%d and then %d of 1001 were sealed anew", done, n)
 		}
-		if n, err := backup.Reseal(t.Context(), o.db, o.folder, o.keys); n != 0 || err != nil {
+		if n, err := backup.Reencrypt(t.Context(), o.db, o.folder, o.keys); n != 0 || err != nil {
 			t.Errorf("%d are left: %v", n, err)
 		}
 		o.check(o.keys.Retire())

@@ -116,7 +116,7 @@ func (s *Service) copyFolder(ctx context.Context, folder, newest string) (err er
 	if c.to, err = s.readPlace(ctx, second); err != nil {
 		return err
 	}
-	i := slices.IndexFunc(c.from.backups, func(b Stored) bool { return b.Name == newest })
+	i := slices.IndexFunc(c.from.backups, func(b StoredBackup) bool { return b.Name == newest })
 	if i < 0 {
 		return fmt.Errorf("%s: %w", newest, fs.ErrNotExist)
 	}
@@ -145,11 +145,11 @@ type copier struct {
 
 // copyBackup copies one backup with its blobs and index. The backup file is copied last, so its presence means that the
 // copy is complete. Only the newest backup may evict others to make room.
-func (c *copier) copyBackup(ctx context.Context, b Stored, isNewest bool) error {
+func (c *copier) copyBackup(ctx context.Context, b StoredBackup, isNewest bool) error {
 	if b.indexLost {
 		return fmt.Errorf("%s: %w", indexName(b.Name), fs.ErrNotExist)
 	}
-	if slices.ContainsFunc(c.to.others, func(other Stored) bool { return other.Name == b.Name }) {
+	if slices.ContainsFunc(c.to.others, func(other StoredBackup) bool { return other.Name == b.Name }) {
 		return fmt.Errorf("%s: %w", b.Name, ErrExists)
 	}
 	if err := c.ensureRoom(ctx, b, isNewest); err != nil {
@@ -171,7 +171,7 @@ func (c *copier) copyBackup(ctx context.Context, b Stored, isNewest bool) error 
 	return nil
 }
 
-func (c *copier) ensureRoom(ctx context.Context, b Stored, mayDisplace bool) error {
+func (c *copier) ensureRoom(ctx context.Context, b StoredBackup, mayDisplace bool) error {
 	need := max(b.Size-c.to.objects[b.Name], 0)
 	for _, one := range b.Blobs {
 		need += max(one.Size-c.to.objects[one.name()], 0)

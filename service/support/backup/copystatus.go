@@ -44,7 +44,7 @@ func (s *Service) ReadCopyStatus(ctx context.Context) (st CopyStatus, _ error) {
 	if first, err := readDisk(folder); err == nil && st.Folder.Path != "" { // The backup itself reports a missing folder.
 		st.BesideFirst = first.Device == st.Folder.Device
 	}
-	isThere := slices.ContainsFunc(st.Own, func(b Stored) bool {
+	isThere := slices.ContainsFunc(st.Own, func(b StoredBackup) bool {
 		return b.Name == filepath.Base(last.Path) && b.Size == last.Size || b.At.After(last.AliveAt)
 	})
 	switch {

@@ -30,7 +30,7 @@ func OpenDataKey(ctx context.Context, db *store.DB, path string, create bool) (*
 	if errors.Is(err, vault.ErrNoKey) && sample != "" {
 		err = ErrDataKeyMissing
 	} else if err == nil {
-		if _, wrong := keys.Reveal(signingKey, sample); wrong != nil {
+		if _, wrong := keys.Decrypt(signingKey, sample); wrong != nil {
 			err = ErrDataKeyOther
 		}
 	}

@@ -21,8 +21,8 @@ const (
 	rehearsalPrefix = ".gongdi-rehearsal-"
 )
 
-// Written describes a backup that was written to a file.
-type Written struct {
+// FileResult describes a backup that was written to a file.
+type FileResult struct {
 	Summary
 	Path         string
 	Size         int64
@@ -35,40 +35,40 @@ type Written struct {
 }
 
 // Lost returns the names of the uploads and encrypted values of which the backup has no good copy.
-func (w Written) Lost() []string { return slices.Concat(w.Missing, w.Damaged, w.DamagedTexts) }
+func (w FileResult) Lost() []string { return slices.Concat(w.Missing, w.Damaged, w.DamagedTexts) }
 
 // WriteFile writes a self-contained backup and, if verify is set, test-restores it into a temporary place. Only then is
 // the file renamed to path. It returns ErrNoRoom rather than fill the disk.
-func WriteFile(ctx context.Context, from Source, lock Lock, path string, verify bool) (Written, error) {
+func WriteFile(ctx context.Context, from Source, lock Encryption, path string, verify bool) (FileResult, error) {
 	_, uploads, err := from.Sizes(ctx)
 	if err != nil {
-		return Written{}, err
+		return FileResult{}, err
 	}
 	return fileJob{lock: lock, path: path, verify: verify, least: uploads}.writeFile(ctx, from)
 }
 
 // fileJob is a backup to be written into a file.
 type fileJob struct {
-	lock         Lock
+	lock         Encryption
 	path         string
 	verify       bool
 	hourly       bool
-	least        uint64              // bytes of uploads to write
-	pool         *poolWriter         // nil for a self-contained backup
-	beforeNaming func(Written) error // optional
+	least        uint64                 // bytes of uploads to write
+	pool         *poolWriter            // nil for a self-contained backup
+	beforeNaming func(FileResult) error // optional
 }
 
-func (j fileJob) writeFile(ctx context.Context, from Source) (Written, error) {
+func (j fileJob) writeFile(ctx context.Context, from Source) (FileResult, error) {
 	if _, err := os.Lstat(j.path); err == nil {
-		return Written{}, ErrExists
+		return FileResult{}, ErrExists
 	}
 	draft, err := os.CreateTemp(filepath.Dir(j.path), draftPrefix)
 	if err != nil {
-		return Written{}, folderError(err)
+		return FileResult{}, folderError(err)
 	}
 	defer os.Remove(draft.Name()) // The draft is already renamed on success.
 	durable.KeepOwner(draft)
-	w := Written{Path: j.path, Verified: j.verify}
+	w := FileResult{Path: j.path, Verified: j.verify}
 	err = from.withRoom(ctx, filepath.Dir(j.path), j.least, func(ctx context.Context) (err error) {
 		w.Summary, err = write(ctx, from, j.lock, j.pool, draft)
 		if err = errors.Join(err, draft.Sync()); err != nil || !j.verify {
@@ -84,13 +84,13 @@ func (j fileJob) writeFile(ctx context.Context, from Source) (Written, error) {
 		err = j.beforeNaming(w)
 	}
 	if err != nil {
-		return Written{}, err
+		return FileResult{}, err
 	}
 	if w.Size = info.Size(); j.pool != nil {
 		w.Repaired, w.Unrepaired = j.pool.repaired, j.pool.unrepaired
 	}
 	if err := durable.Rename(draft.Name(), j.path); err != nil {
-		return Written{}, fmt.Errorf("name the backup: %w", err)
+		return FileResult{}, fmt.Errorf("name the backup: %w", err)
 	}
 	return w, nil
 }

@@ -53,7 +53,7 @@ func isOutage(from files.Objects, err error) bool {
 
 // listWithHeaders returns the stored backups, as List does, with their headers; an unreadable file has an empty header.
 // The argument known is a cache of headers, and may be nil.
-func listWithHeaders(ctx context.Context, in files.Objects, known map[recordedFile]header) ([]Stored, error) {
+func listWithHeaders(ctx context.Context, in files.Objects, known map[recordedFile]header) ([]StoredBackup, error) {
 	found, err := List(ctx, in)
 	if err != nil {
 		return nil, err

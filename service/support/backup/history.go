@@ -47,7 +47,7 @@ func DescribeProblem(b model.Backup) string {
 const namedAtMost = 5
 
 // describeDamage returns the code of a backup's most serious problem, and the names of the affected items.
-func describeDamage(w Written) (problem, names string) {
+func describeDamage(w FileResult) (problem, names string) {
 	ids := slices.Concat(w.Missing, w.Damaged)
 	switch {
 	case len(w.Lost()) > 0:
@@ -90,7 +90,7 @@ func auditEntry(by model.Caller, verb string, row model.Backup) audit.Entry {
 }
 
 // finish stores the result of a backup attempt in its row and in the audit log.
-func (s *Service) finish(ctx context.Context, tx *gorm.DB, row model.Backup, w Written, failure error) error {
+func (s *Service) finish(ctx context.Context, tx *gorm.DB, row model.Backup, w FileResult, failure error) error {
 	row.AliveAt, row.Path, row.Size, row.State = s.now(), store.Truncate(w.Path, 1000), w.Size, model.BackupFailed
 	var refusal *fault.Error
 	switch {
@@ -130,7 +130,7 @@ func (s *Service) recordForStreet(ctx context.Context, tx *gorm.DB, entry audit.
 }
 
 // Record adds to the history a backup that was made outside the schedule: from the command line, or before a migration.
-func (s *Service) Record(ctx context.Context, kind model.BackupKind, w Written) error {
+func (s *Service) Record(ctx context.Context, kind model.BackupKind, w FileResult) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		last, err := readLast(tx, "1 = 1")
 		if err != nil {

@@ -114,7 +114,7 @@ func (n *installation) addRestore(seed string) {
 }
 
 // findWriter returns the id of the installation that wrote a backup; empty if that is unknown.
-func (n *installation) findWriter(b Stored) string {
+func (n *installation) findWriter(b StoredBackup) string {
 	if b.writer != "" {
 		return b.writer
 	}
@@ -134,7 +134,7 @@ func (n *installation) isOrReplaces(id string) bool {
 
 // ownsBackup reports whether this installation may copy and remove a backup. That excludes backups which a replaced
 // server wrote after the restore point, because they hold data that exists nowhere else.
-func (n *installation) ownsBackup(b Stored) bool {
+func (n *installation) ownsBackup(b StoredBackup) bool {
 	writer := n.findWriter(b)
 	return writer == n.id || !b.At.After(n.replaced[writer].At) || b.Size == 0
 }

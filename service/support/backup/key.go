@@ -14,8 +14,8 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// PassphraseLeast is the minimum length of a backup passphrase, in characters.
-const PassphraseLeast = 12
+// MinPassphraseLength is the minimum length of a backup passphrase, in characters.
+const MinPassphraseLength = 12
 
 // The names of the settings that store the key pair of automatic backups.
 const (
@@ -29,20 +29,20 @@ const keyStanza = "gongdi-key"
 // poolStanza is the type of the age header stanza that marks a backup whose uploads are in the shared pool.
 const poolStanza = "gongdi-pool"
 
-// Lock holds the age recipients to which a backup is encrypted, and an identity that can decrypt it.
-type Lock struct {
+// Encryption holds the age recipients to which a backup is encrypted, and an identity that can decrypt it.
+type Encryption struct {
 	recipients []age.Recipient
 	verifier   age.Identity // decrypts the backup for verification
 }
 
-// PassphraseLock returns a Lock that encrypts a backup with a passphrase.
-func PassphraseLock(passphrase string) (Lock, error) {
+// PassphraseLock returns a Encryption that encrypts a backup with a passphrase.
+func PassphraseLock(passphrase string) (Encryption, error) {
 	recipient, err := age.NewScryptRecipient(passphrase)
 	if err != nil {
-		return Lock{}, fmt.Errorf("take the passphrase: %w", err)
+		return Encryption{}, fmt.Errorf("take the passphrase: %w", err)
 	}
 	recipient.SetWorkFactor(WorkFactor)
-	return Lock{recipients: []age.Recipient{recipient}, verifier: passphraseIdentity(passphrase)}, nil
+	return Encryption{recipients: []age.Recipient{recipient}, verifier: passphraseIdentity(passphrase)}, nil
 }
 
 // NewKey generates the key pair of automatic backups and returns it as settings to store: the public key, and the
@@ -65,20 +65,20 @@ func NewKey(passphrase string) (map[string]string, error) {
 	}, nil
 }
 
-// storedLock returns a Lock that encrypts a backup to the stored public key, and to a throwaway key used for
+// storedLock returns a Encryption that encrypts a backup to the stored public key, and to a throwaway key used for
 // verification.
-func storedLock(stored map[string]string) (Lock, error) {
+func storedLock(stored map[string]string) (Encryption, error) {
 	if stored[publicSetting] == "" {
-		return Lock{}, ErrNoPassphrase
+		return Encryption{}, ErrNoPassphrase
 	}
 	public, publicErr := age.ParseX25519Recipient(stored[publicSetting])
 	wrapped, wrappedErr := base64.StdEncoding.DecodeString(stored[privateSetting])
 	throwaway, err := age.GenerateX25519Identity()
 	if err = errors.Join(publicErr, wrappedErr, err); err != nil {
-		return Lock{}, fmt.Errorf("read the backup key: %w", err)
+		return Encryption{}, fmt.Errorf("read the backup key: %w", err)
 	}
 	key := headerNote{Type: keyStanza, Body: wrapped}
-	return Lock{recipients: []age.Recipient{key, public, throwaway.Recipient()}, verifier: throwaway}, nil
+	return Encryption{recipients: []age.Recipient{key, public, throwaway.Recipient()}, verifier: throwaway}, nil
 }
 
 func encryptText(text string, to ...age.Recipient) ([]byte, error) {
@@ -135,7 +135,7 @@ func unwrapWith(passphrase string, stanzas []*age.Stanza) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	scrypt.SetMaxWorkFactor(mostWork)
+	scrypt.SetMaxWorkFactor(maxWorkFactor)
 	i := slices.IndexFunc(stanzas, func(s *age.Stanza) bool { return s.Type == keyStanza })
 	if i < 0 {
 		return scrypt.Unwrap(stanzas)

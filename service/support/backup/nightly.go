@@ -38,7 +38,7 @@ func (s *Service) StartIncremental(ctx context.Context) error {
 
 // writeInto writes an automatic backup into a folder. layout is the time layout of the file name.
 func (s *Service) writeInto(ctx context.Context, folder string, stored map[string]string,
-	layout string) (w Written, err error) {
+	layout string) (w FileResult, err error) {
 	lock, err := storedLock(stored)
 	if err != nil {
 		return w, err
@@ -64,13 +64,13 @@ func (s *Service) writeInto(ctx context.Context, folder string, stored map[strin
 		lock.recipients...)
 	name := s.Now().In(quantity.Shanghai).Format(layout)
 	job := fileJob{lock: lock, path: filepath.Join(folder, name), verify: true, pool: pool, hourly: layout == hourlyName,
-		beforeNaming: func(w Written) error { return s.indexBackup(ctx, p, name, w, pool) }}
+		beforeNaming: func(w FileResult) error { return s.indexBackup(ctx, p, name, w, pool) }}
 	return s.writeMakingRoom(ctx, p, job)
 }
 
 // writeMakingRoom writes a backup, first removing old backups if the new one would not fit. If the size estimate proves
 // too low, it removes more and retries.
-func (s *Service) writeMakingRoom(ctx context.Context, p *place, job fileJob) (w Written, _ error) {
+func (s *Service) writeMakingRoom(ctx context.Context, p *place, job fileJob) (w FileResult, _ error) {
 	database, err := s.DB.Size(ctx)
 	if err != nil {
 		return w, err
@@ -88,7 +88,7 @@ func (s *Service) writeMakingRoom(ctx context.Context, p *place, job fileJob) (w
 			failure = ErrNoRoom
 		}
 		if err != nil || failure != nil && (!fits || working > 8*workingRoom(database)) {
-			return Written{Displaced: displaced}, errors.Join(failure, err)
+			return FileResult{Displaced: displaced}, errors.Join(failure, err)
 		}
 		w, failure = job.writeFile(ctx, s.Source)
 		if w.Displaced = displaced; !errors.Is(failure, ErrNoRoom) {
@@ -119,7 +119,7 @@ func (s *Service) measureUploads(ctx context.Context, pool *poolWriter) (size ui
 	return size, wanted, nil
 }
 
-func (s *Service) indexBackup(ctx context.Context, p *place, name string, w Written, pool *poolWriter) error {
+func (s *Service) indexBackup(ctx context.Context, p *place, name string, w FileResult, pool *poolWriter) error {
 	x := index{Lost: map[string]time.Time{}}
 	if pool != nil {
 		x.Blobs = pool.Blobs

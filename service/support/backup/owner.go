@@ -43,8 +43,8 @@ func readMark(ctx context.Context, from files.Objects) (m mark, _ error) {
 
 // findOwner returns the ID of the installation that owns a backup location: the one in the marker, or else the writer
 // of the newest backup that names one.
-func (m mark) findOwner(backups []Stored) string {
-	i := slices.IndexFunc(backups, func(b Stored) bool { return b.writer != "" })
+func (m mark) findOwner(backups []StoredBackup) string {
+	i := slices.IndexFunc(backups, func(b StoredBackup) bool { return b.writer != "" })
 	if m.Owner != "" || i < 0 {
 		return m.Owner
 	}
@@ -59,7 +59,7 @@ type Ownership struct {
 	Rehearsal bool // this installation was restored from the owner's backup without replacing the owner (a test restore)
 	// Own and Others are the backups of this and of other installations, newest first. Others are never changed or
 	// removed.
-	Own, Others []Stored
+	Own, Others []StoredBackup
 
 	mark mark
 }
@@ -86,7 +86,7 @@ func (n *installation) readOwnership(ctx context.Context, in files.Objects,
 	o.Displaced = owner != n.id && slices.Contains(o.mark.Former, n.id)
 	o.Foreign = o.Displaced || !n.isOrReplaces(owner)
 	if owner == "" { // The location is empty, or an earlier release wrote to it.
-		wroteHere := slices.ContainsFunc(all, func(b Stored) bool { return n.isOrReplaces(n.findWriter(b)) })
+		wroteHere := slices.ContainsFunc(all, func(b StoredBackup) bool { return n.isOrReplaces(n.findWriter(b)) })
 		o.Foreign = len(o.Others) > 0 && !wroteHere
 	}
 	o.Rehearsal = o.Foreign && !o.Displaced && len(n.replaced) == 0 && n.isOfAncestor(o)
@@ -96,7 +96,7 @@ func (n *installation) readOwnership(ctx context.Context, in files.Objects,
 // isOfAncestor reports whether a backup location holds a backup written by a server that this installation was restored
 // from.
 func (n *installation) isOfAncestor(o Ownership) bool {
-	return slices.ContainsFunc(slices.Concat(o.Own, o.Others), func(b Stored) bool {
+	return slices.ContainsFunc(slices.Concat(o.Own, o.Others), func(b StoredBackup) bool {
 		return slices.Contains(n.ancestors, n.findWriter(b))
 	})
 }

@@ -62,8 +62,8 @@ func readIndex(ctx context.Context, from files.Objects, backup string) (x index,
 	return x, err
 }
 
-// Stored describes an automatic backup file in a folder or a bucket.
-type Stored struct {
+// StoredBackup describes an automatic backup file in a folder or a bucket.
+type StoredBackup struct {
 	Name string
 	At   time.Time
 	Size int64
@@ -76,27 +76,27 @@ type Stored struct {
 }
 
 // List returns the automatic backups in a folder or a bucket, the newest first.
-func List(ctx context.Context, in files.Objects) ([]Stored, error) {
+func List(ctx context.Context, in files.Objects) ([]StoredBackup, error) {
 	objects, err := in.ListObjects(ctx, ".", false)
 	return findBackups(objects), err
 }
 
-func findBackups(objects map[string]int64) (found []Stored) {
+func findBackups(objects map[string]int64) (found []StoredBackup) {
 	for name, size := range objects {
 		for _, layout := range []string{nightlyName, hourlyName, upgradeName} {
 			if at, err := time.ParseInLocation(layout, name, quantity.Shanghai); err == nil {
-				found = append(found, Stored{Name: name, At: at, Size: size, beforeUpgrade: layout == upgradeName,
+				found = append(found, StoredBackup{Name: name, At: at, Size: size, beforeUpgrade: layout == upgradeName,
 					hourly: layout == hourlyName})
 			}
 		}
 	}
-	slices.SortFunc(found, func(a, b Stored) int { return b.At.Compare(a.At) })
+	slices.SortFunc(found, func(a, b StoredBackup) int { return b.At.Compare(a.At) })
 	return found
 }
 
 // loadIndex reads a backup's index. If the index is unreadable, or missing although the backup is incremental, it marks
 // the index as lost.
-func (b *Stored) loadIndex(ctx context.Context, from files.Objects) (err error) {
+func (b *StoredBackup) loadIndex(ctx context.Context, from files.Objects) (err error) {
 	if b.index, err = readIndex(ctx, from, b.Name); err == nil || errors.Is(err, files.ErrUnavailable) {
 		return err
 	}
@@ -117,8 +117,8 @@ type place struct {
 	files.Storage
 	folder  string           // empty for a bucket
 	objects map[string]int64 // sizes by name, of the objects at the top level and in the pool
-	backups []Stored         // this installation's backups, newest first
-	others  []Stored         // other installations' backups, which are left untouched with their blobs
+	backups []StoredBackup   // this installation's backups, newest first
+	others  []StoredBackup   // other installations' backups, which are left untouched with their blobs
 	foreign bool             // the location belongs to another installation
 	self    *installation
 }
@@ -152,7 +152,7 @@ func (s *Service) readPlace(ctx context.Context, storage files.Storage) (_ *plac
 	return p, s.loadIndexes(ctx, storage, p.others)
 }
 
-func (s *Service) loadIndexes(ctx context.Context, storage files.Objects, backups []Stored) error {
+func (s *Service) loadIndexes(ctx context.Context, storage files.Objects, backups []StoredBackup) error {
 	// Release 0.1.0 wrote no index, so only the database row shows that such a backup is incomplete.
 	var flagged []string
 	err := s.DB.Read(ctx).Raw("SELECT path FROM backups WHERE problem = ?", incomplete).Scan(&flagged).Error

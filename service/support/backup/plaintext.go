@@ -54,7 +54,7 @@ func EncryptPlainTexts(ctx context.Context, db *store.DB, keys *vault.Vault) err
 		return nil
 	}
 	for _, c := range formerlyPlain {
-		err := c.eachText(ctx, db, "_%", "", func(found []sealedText) error {
+		err := c.eachText(ctx, db, "_%", "", func(found []encryptedValue) error {
 			return c.encryptRows(ctx, db, keys, found)
 		})
 		if err != nil {
@@ -66,7 +66,7 @@ func EncryptPlainTexts(ctx context.Context, db *store.DB, keys *vault.Vault) err
 
 // encryptRows encrypts the plain-text values among found. Rows with the same text are updated in one statement, because
 // most messages went to a whole estate.
-func (c Column) encryptRows(ctx context.Context, db *store.DB, keys *vault.Vault, found []sealedText) error {
+func (c Column) encryptRows(ctx context.Context, db *store.DB, keys *vault.Vault, found []encryptedValue) error {
 	rowsByText := map[string][][]any{}
 	for _, row := range found {
 		if !vault.IsEncrypted(row.text) {
@@ -77,7 +77,7 @@ func (c Column) encryptRows(ctx context.Context, db *store.DB, keys *vault.Vault
 		for text, rows := range rowsByText {
 			where, ids := store.WhereKeys(c.keys, rows)
 			update := fmt.Sprintf("UPDATE %s SET %s = ? WHERE %[2]s = ? AND %s", c.table, c.name, where)
-			if err := tx.Exec(update, append([]any{keys.Seal(c.Field, text), text}, ids...)...).Error; err != nil {
+			if err := tx.Exec(update, append([]any{keys.Encrypt(c.Field, text), text}, ids...)...).Error; err != nil {
 				return err
 			}
 		}

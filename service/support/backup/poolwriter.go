@@ -102,7 +102,7 @@ func (w *poolWriter) reconcile(ctx context.Context, from Source, keys *vault.Vau
 		return w.writeBlob(ctx, from, b, live)
 	case errors.Is(liveErr, errUnreadable) && poolErr == nil:
 		b.Stamp = "" // The next backup checks the upload again.
-		return w.repairUpload(ctx, from, b.ID, []byte(keys.Seal(fileContent, pooled)))
+		return w.repairUpload(ctx, from, b.ID, []byte(keys.Encrypt(fileContent, pooled)))
 	}
 	return liveErr
 }
@@ -128,7 +128,7 @@ func (w *poolWriter) repairUpload(ctx context.Context, from Source, id string, c
 		return err
 	}
 	free, err := from.Files.Free()
-	if err == nil && free < files.Reserve {
+	if err == nil && free < files.MinFreeBytes {
 		err = files.ErrNoRoom
 	}
 	if err == nil {

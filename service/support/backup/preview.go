@@ -39,7 +39,7 @@ func ReadPreview(ctx context.Context, from io.Reader, passphrase string) (Previe
 	for {
 		name, content, err := r.nextEntry()
 		if err != nil {
-			return p, errors.Join(ErrTorn, err)
+			return p, errors.Join(ErrCorrupt, err)
 		}
 		table, _, _ := strings.Cut(strings.TrimPrefix(name, tablePrefix), "/")
 		if slices.Contains(wanted, table) {
@@ -66,13 +66,13 @@ func (p *Preview) addRows(table string, content []byte) error {
 	}
 	var columns []string
 	if json.Unmarshal(first, &columns) != nil {
-		return ErrTorn
+		return ErrCorrupt
 	}
 	row := map[string]any{}
 	for line := range bytes.Lines(lines) {
 		values, err := rowOf(line)
 		if err != nil || len(values) != len(columns) {
-			return ErrTorn
+			return ErrCorrupt
 		}
 		for i, column := range columns {
 			row[column] = values[i]
@@ -119,8 +119,8 @@ func ListNewest(ctx context.Context, in files.Objects) (names []string, _ error)
 
 // isContinued reports whether the list holds a backup newer than b that has the same key but was written by an earlier
 // release, as after a downgrade.
-func isContinued(b Stored, all []Stored) bool {
-	return slices.ContainsFunc(all, func(later Stored) bool {
+func isContinued(b StoredBackup, all []StoredBackup) bool {
+	return slices.ContainsFunc(all, func(later StoredBackup) bool {
 		return later.writer == "" && later.key == b.key && later.At.After(b.At)
 	})
 }

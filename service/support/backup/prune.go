@@ -57,8 +57,8 @@ func selectExpired(times []time.Time) []time.Time {
 // selectRemovable returns the backups that may be removed, newest first. It excludes the newest backup and backups
 // dated in the future. If the newest backup lacks a file or record, the last backup with a good copy of it is excluded
 // too.
-func (p *place) selectRemovable(now time.Time) []Stored {
-	past := slices.DeleteFunc(slices.Clone(p.backups), func(b Stored) bool { return b.At.After(now) })
+func (p *place) selectRemovable(now time.Time) []StoredBackup {
+	past := slices.DeleteFunc(slices.Clone(p.backups), func(b StoredBackup) bool { return b.At.After(now) })
 	if len(past) == 0 {
 		return nil
 	}
@@ -81,22 +81,22 @@ func (p *place) selectRemovable(now time.Time) []Stored {
 	if past[0].doubtful {
 		pinLastCopy("", time.Time{})
 	}
-	return slices.DeleteFunc(past, func(b Stored) bool { return pinned[b.Name] })
+	return slices.DeleteFunc(past, func(b StoredBackup) bool { return pinned[b.Name] })
 }
 
-func (p *place) hasBlobsOf(b Stored) bool {
+func (p *place) hasBlobsOf(b StoredBackup) bool {
 	return !slices.ContainsFunc(b.Blobs, func(one blob) bool { return p.objects[one.name()] != one.Size })
 }
 
 // planRemoval returns the names and the total size in bytes of the objects to delete in order to remove the given
 // backups. The backup files come first. They are followed by this installation's pooled uploads and indexes that no
 // remaining backup uses and that are not in the argument wanted.
-func (p *place) planRemoval(going []Stored, wanted []blob) (names []string, size uint64) {
+func (p *place) planRemoval(going []StoredBackup, wanted []blob) (names []string, size uint64) {
 	for _, b := range going {
 		names = append(names, b.Name)
 	}
 	needed, isKnown := map[string]bool{}, true
-	for _, b := range slices.Concat([]Stored{{index: index{Blobs: wanted}}}, p.backups, p.others) {
+	for _, b := range slices.Concat([]StoredBackup{{index: index{Blobs: wanted}}}, p.backups, p.others) {
 		if slices.Contains(names, b.Name) {
 			continue
 		}
@@ -127,7 +127,7 @@ func (p *place) planRemoval(going []Stored, wanted []blob) (names []string, size
 // isOwnLeftover reports whether an object that no backup references belongs to this installation. It returns false if
 // the location holds another installation's backups, because a restored database has the same pool keys.
 func (p *place) isOwnLeftover(name string) bool {
-	whole, isHalf := strings.CutSuffix(name, files.HalfSuffix)
+	whole, isHalf := strings.CutSuffix(name, files.PartialSuffix)
 	switch {
 	case len(p.others) > 0:
 		return false
@@ -146,7 +146,7 @@ func (p *place) removeObjects(ctx context.Context, names []string) error {
 			return err
 		}
 		delete(p.objects, name)
-		p.backups = slices.DeleteFunc(p.backups, func(b Stored) bool { return b.Name == name })
+		p.backups = slices.DeleteFunc(p.backups, func(b StoredBackup) bool { return b.Name == name })
 	}
 	return nil
 }
@@ -165,7 +165,7 @@ func (s *Service) prune(ctx context.Context, storage files.Storage) error {
 
 // removeExpired removes those backups in the first list that have expired. The daily, weekly and monthly retention
 // rules are evaluated over the second list.
-func (p *place) removeExpired(ctx context.Context, some, all []Stored, now time.Time) error {
+func (p *place) removeExpired(ctx context.Context, some, all []StoredBackup, now time.Time) error {
 	var times []time.Time
 	for _, b := range all {
 		if !b.beforeUpgrade && !b.hourly && !b.At.After(now) {
@@ -173,7 +173,7 @@ func (p *place) removeExpired(ctx context.Context, some, all []Stored, now time.
 		}
 	}
 	expired := selectExpired(times)
-	names, _ := p.planRemoval(slices.DeleteFunc(slices.Clone(some), func(b Stored) bool {
+	names, _ := p.planRemoval(slices.DeleteFunc(slices.Clone(some), func(b StoredBackup) bool {
 		if b.beforeUpgrade {
 			return now.Sub(b.At) <= upgradeKept
 		}
@@ -224,7 +224,7 @@ func (s *Service) makeRoom(ctx context.Context, p *place, need uint64, wanted []
 	if need += disk.reserve(); err != nil || disk.Free >= need {
 		return 0, err == nil, err
 	}
-	var hourly, others []Stored
+	var hourly, others []StoredBackup
 	for _, b := range slices.Backward(p.selectRemovable(s.Now())) {
 		if b.hourly {
 			hourly = append(hourly, b)

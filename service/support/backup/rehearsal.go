@@ -18,7 +18,7 @@ import (
 // rehearseRestore verifies a backup by restoring its database into a temporary folder next to it, and decrypting the
 // encrypted values with the backup's own key. Uploads are only counted, because they were decrypted when the backup was
 // written.
-func rehearseRestore(ctx context.Context, path string, lock Lock, w *Written) (err error) {
+func rehearseRestore(ctx context.Context, path string, lock Encryption, w *FileResult) (err error) {
 	place, err := os.MkdirTemp(filepath.Dir(path), rehearsalPrefix)
 	if err != nil {
 		return fmt.Errorf("make a place to restore into: %w", err)
@@ -31,7 +31,7 @@ func rehearseRestore(ctx context.Context, path string, lock Lock, w *Written) (e
 	}
 	defer os.RemoveAll(keyPlace)
 	database := filepath.Join(place, "gongdi.db")
-	newest, err := store.Newest()
+	newest, err := store.LatestSchemaVersion()
 	if err != nil {
 		return err
 	}
@@ -92,7 +92,7 @@ func writeEmptyDatabase(ctx context.Context, path string, newest int64) error {
 		return err
 	}
 	// Unlike Migrate, Load also creates the restore's own table, so that no rehearsal changes the schema.
-	if err := store.Load(ctx, db, newest, func(*store.Loading) error { return nil }); err != nil {
+	if err := store.Load(ctx, db, newest, func(*store.Loader) error { return nil }); err != nil {
 		return errors.Join(err, db.Close())
 	}
 	if err := errors.Join(db.CopyTo(ctx, path+".empty"), db.Close()); err != nil {
@@ -110,9 +110,9 @@ func writeEmptyDatabase(ctx context.Context, path string, newest int64) error {
 func checkTexts(ctx context.Context, db *store.DB, keys *vault.Vault,
 	columns []Column) (opened int, damaged []string, _ error) {
 	for _, c := range columns {
-		err := c.eachSealedText(ctx, db, "", func(found []sealedText) error {
+		err := c.eachEncryptedValue(ctx, db, "", func(found []encryptedValue) error {
 			for _, s := range found {
-				if _, err := keys.Reveal(c.Field, s.text); err != nil {
+				if _, err := keys.Decrypt(c.Field, s.text); err != nil {
 					damaged = append(damaged, fmt.Sprintf("%s.%s%v", c.table, c.name, s.key))
 				} else {
 					opened++

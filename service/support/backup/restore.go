@@ -25,7 +25,7 @@ import (
 // Errors returned when a backup cannot be restored.
 var (
 	ErrPassphrase = errors.New("the passphrase is wrong, or this is no backup")
-	ErrTorn       = errors.New("the backup is not whole, or was changed")
+	ErrCorrupt    = errors.New("the backup is not whole, or was changed")
 	ErrNewer      = errors.New("the backup was made by a newer program")
 	ErrOtherFiles = errors.New("the folder of files holds another file of that name: restore into a new one")
 )
@@ -41,8 +41,8 @@ type Target struct {
 	AllowMissing bool // restore even if uploads are missing from the pool
 }
 
-// mostWork is the highest scrypt work factor accepted when decrypting a backup.
-const mostWork = 22
+// maxWorkFactor is the highest scrypt work factor accepted when decrypting a backup.
+const maxWorkFactor = 22
 
 // Restore restores the database, uploads and data key from a backup, and returns its summary, including the snapshot
 // time. If the backup is incomplete or the restore is interrupted, the database stays empty and no key file is written;
@@ -59,7 +59,7 @@ func openBundle(from io.Reader, identity age.Identity) (*restoreRun, error) {
 	}
 	unzipped, err := gzip.NewReader(opened)
 	if err != nil {
-		return nil, ErrTorn
+		return nil, ErrCorrupt
 	}
 	r := &restoreRun{zipped: unzipped, tar: tar.NewReader(unzipped), tallies: map[string]*rowsDigest{}}
 	return r, r.readHeader()
@@ -70,11 +70,11 @@ func restoreWith(ctx context.Context, from io.Reader, identity age.Identity, to 
 	if err != nil {
 		return Summary{}, err
 	}
-	if err := vault.Fits(to.KeyFile, r.keys); err != nil {
+	if err := vault.CheckKeyFile(to.KeyFile, r.keys); err != nil {
 		return Summary{}, err
 	}
 	r.to = to
-	err = store.Load(ctx, to.DB, r.start.Version, func(l *store.Loading) error { return r.restoreAll(ctx, l) })
+	err = store.Load(ctx, to.DB, r.start.Version, func(l *store.Loader) error { return r.restoreAll(ctx, l) })
 	r.sum.Files, r.sum.Missing = r.sum.Files-len(r.lost), append(r.sum.Missing, r.lost...)
 	return r.sum, err
 }
@@ -95,9 +95,9 @@ type restoreRun struct {
 func (r *restoreRun) readHeader() error {
 	name, content, err := r.nextEntry()
 	if err != nil || name != startName || json.Unmarshal(content, &r.start) != nil {
-		return errors.Join(ErrTorn, err)
+		return errors.Join(ErrCorrupt, err)
 	}
-	newest, err := store.Newest()
+	newest, err := store.LatestSchemaVersion()
 	if err != nil {
 		return err
 	}
@@ -106,14 +106,14 @@ func (r *restoreRun) readHeader() error {
 	}
 	name, content, err = r.nextEntry()
 	if err != nil || name != keyName {
-		return errors.Join(ErrTorn, err)
+		return errors.Join(ErrCorrupt, err)
 	}
 	r.keys = content
 	return nil
 }
 
 // maxEntryBytes is the largest entry of a backup: an encrypted export, with room to spare.
-const maxEntryBytes = 2 * files.LargestMade
+const maxEntryBytes = 2 * files.MaxGeneratedSize
 
 func (r *restoreRun) nextEntry() (string, []byte, error) {
 	header, err := r.tar.Next()
@@ -122,16 +122,16 @@ func (r *restoreRun) nextEntry() (string, []byte, error) {
 	}
 	content, err := io.ReadAll(io.LimitReader(r.tar, maxEntryBytes+1))
 	if err == nil && len(content) > maxEntryBytes {
-		err = ErrTorn
+		err = ErrCorrupt
 	}
 	return header.Name, content, err
 }
 
-func (r *restoreRun) restoreAll(ctx context.Context, l *store.Loading) error {
+func (r *restoreRun) restoreAll(ctx context.Context, l *store.Loader) error {
 	for r.sum.Format == "" {
 		name, content, err := r.nextEntry()
 		if err = errors.Join(err, ctx.Err()); err != nil {
-			return errors.Join(ErrTorn, err)
+			return errors.Join(ErrCorrupt, err)
 		}
 		if err := r.restoreEntry(ctx, l, name, content); err != nil {
 			return err
@@ -146,18 +146,18 @@ func (r *restoreRun) restoreAll(ctx context.Context, l *store.Loading) error {
 	if err := r.storeSettings(ctx, l); err != nil {
 		return err
 	}
-	return vault.Place(r.to.KeyFile, r.keys)
+	return vault.InstallKeyFile(r.to.KeyFile, r.keys)
 }
 
 // storeSettings commits the backup's settings together with its rows, so that no server can start on the restored data
 // without them.
-func (r *restoreRun) storeSettings(ctx context.Context, l *store.Loading) error {
+func (r *restoreRun) storeSettings(ctx context.Context, l *store.Loader) error {
 	keys, err := vault.Parse(r.keys)
 	if err != nil || len(r.start.Settings) == 0 || !l.HasTable("settings") {
 		return err
 	}
 	name, value := settings.EncodeRestored(r.start.Settings)
-	return l.Insert(ctx, "settings", []string{"content", "name"}, [][]any{{keys.Seal(settings.Field, value), name}})
+	return l.Insert(ctx, "settings", []string{"content", "name"}, [][]any{{keys.Encrypt(settings.Field, value), name}})
 }
 
 // compareWithSummary compares what was restored with the summary, and reads to the end.
@@ -167,18 +167,18 @@ func (r *restoreRun) compareWithSummary() error {
 		counted[table] = t.toTable()
 	}
 	if !maps.Equal(counted, r.sum.Tables) || r.files != r.sum.Files {
-		return ErrTorn
+		return ErrCorrupt
 	}
 	if _, err := r.tar.Next(); !errors.Is(err, io.EOF) {
-		return errors.Join(ErrTorn, err)
+		return errors.Join(ErrCorrupt, err)
 	}
 	if _, err := io.Copy(io.Discard, r.zipped); err != nil { //nolint:gosec // nothing of it is kept
-		return errors.Join(ErrTorn, err)
+		return errors.Join(ErrCorrupt, err)
 	}
 	return nil
 }
 
-func (r *restoreRun) restoreEntry(ctx context.Context, l *store.Loading, name string, content []byte) error {
+func (r *restoreRun) restoreEntry(ctx context.Context, l *store.Loader, name string, content []byte) error {
 	if table, ok := strings.CutPrefix(name, tablePrefix); ok {
 		table, _, _ = strings.Cut(table, "/")
 		return r.restoreRows(ctx, l, table, content)
@@ -192,10 +192,10 @@ func (r *restoreRun) restoreEntry(ctx context.Context, l *store.Loading, name st
 	}
 	if name == keyName {
 		r.keys = content
-		return vault.Fits(r.to.KeyFile, content)
+		return vault.CheckKeyFile(r.to.KeyFile, content)
 	}
 	if name != summaryName || json.Unmarshal(content, &r.sum) != nil || r.sum.Format != r.start.Format {
-		return ErrTorn
+		return ErrCorrupt
 	}
 	return nil
 }
@@ -216,12 +216,12 @@ func (r *restoreRun) restoreFile(ctx context.Context, id string, content []byte)
 	return err
 }
 
-func (r *restoreRun) restoreRows(ctx context.Context, l *store.Loading, table string, content []byte) error {
+func (r *restoreRun) restoreRows(ctx context.Context, l *store.Loader, table string, content []byte) error {
 	lines := bufio.NewReader(bytes.NewReader(content))
 	var columns []string
 	first, err := lines.ReadBytes('\n')
 	if err != nil || json.Unmarshal(first, &columns) != nil {
-		return ErrTorn
+		return ErrCorrupt
 	}
 	if r.tallies[table] == nil {
 		r.tallies[table] = &rowsDigest{}
@@ -233,7 +233,7 @@ func (r *restoreRun) restoreRows(ctx context.Context, l *store.Loading, table st
 			break
 		}
 		if err != nil {
-			return ErrTorn
+			return ErrCorrupt
 		}
 		r.tallies[table].addLine(line)
 		row, err := rowOf(line)
@@ -250,7 +250,7 @@ func rowOf(line []byte) ([]any, error) {
 	decoder.UseNumber()
 	var row []any
 	if err := decoder.Decode(&row); err != nil {
-		return nil, ErrTorn
+		return nil, ErrCorrupt
 	}
 	for i, v := range row {
 		var err error
@@ -262,7 +262,7 @@ func rowOf(line []byte) ([]any, error) {
 			row[i], err = time.Parse(time.RFC3339Nano, text)
 		}
 		if err != nil {
-			return nil, ErrTorn
+			return nil, ErrCorrupt
 		}
 	}
 	return row, nil

@@ -22,7 +22,7 @@ var ErrPoolIncomplete = errors.New("uploads of this backup are missing or damage
 func (r *restoreRun) restorePool(ctx context.Context, content []byte) error {
 	var pool poolEntry
 	if json.Unmarshal(content, &pool) != nil {
-		return ErrTorn
+		return ErrCorrupt
 	}
 	r.files += len(pool.Blobs)
 	if r.to.Files == nil || len(pool.Blobs) == 0 {
@@ -63,7 +63,7 @@ func (r *restoreRun) restorePlain(ctx context.Context, keys *vault.Vault, id, pl
 	_, there, err := readUpload(ctx, r.to.Files, keys, id)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
-		return r.to.Files.Put(ctx, id, []byte(keys.Seal(fileContent, plain)))
+		return r.to.Files.Put(ctx, id, []byte(keys.Encrypt(fileContent, plain)))
 	case errors.Is(err, errUnreadable), err == nil && there != plain:
 		return ErrOtherFiles
 	}

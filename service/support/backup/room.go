@@ -47,7 +47,7 @@ type Folder struct {
 // that uploads need to keep working.
 func (f Folder) reserve() uint64 {
 	if f.Shared {
-		return files.Reserve
+		return files.MinFreeBytes
 	}
 	return ownDiskReserve
 }

@@ -48,7 +48,7 @@ func newScheduled(t testing.TB, db *store.DB, now *time.Time) *Service {
 	mustSucceed(t, store.Tx(t.Context(), db, func(tx *gorm.DB) error { return settings.Save(tx, keys, key) }))
 	mustSucceed(t, store.Tx(t.Context(), db, func(tx *gorm.DB) error {
 		return tx.Exec("INSERT INTO signing_keys (name, public_key, private_key, created_at) VALUES ('k', ?, ?, ?)",
-			store.NewID(), keys.Seal(signingKey, "private"), now.UTC()).Error
+			store.NewID(), keys.Encrypt(signingKey, "private"), now.UTC()).Error
 	}))
 	return &Service{Source: Source{DB: db, Files: uploads, KeyFile: filepath.Join(root, "data.key"), Now: clock},
 		Vault: keys, Audit: &audit.Log{DB: db, Vault: keys, Now: clock}, Folder: filepath.Join(root, "backups")}
@@ -100,16 +100,16 @@ func TestABackupLeavesTheDatabaseItsRoom(t *testing.T) {
 	s := newScheduled(t, dbtest.SQLite(t), &now)
 	var free atomic.Uint64
 	readDisk = func(string) (store.Disk, error) { return store.Disk{Device: "one", Free: free.Load()}, nil }
-	free.Store(files.Reserve - 1)
+	free.Store(files.MinFreeBytes - 1)
 	if err := s.RunDue(t.Context()); !errors.Is(err, ErrNoRoom) {
 		t.Errorf("on a full disk: %v", err)
 	}
 	if left, err := os.ReadDir(s.Folder); err != nil || len(left) != 1 || left[0].Name() != markName {
 		t.Errorf("it left %v, %v", left, err)
 	}
-	free.Store(2 * files.Reserve)
+	free.Store(2 * files.MinFreeBytes)
 	err := s.withRoom(t.Context(), s.Folder, 0, func(ctx context.Context) error {
-		free.Store(files.Reserve - 1)
+		free.Store(files.MinFreeBytes - 1)
 		<-ctx.Done()
 		return ctx.Err()
 	})

@@ -131,15 +131,15 @@ var Columns = append([]Column{
 
 const fileContent vault.Field = "file.content"
 
-// Reseal re-encrypts with the current key all values and uploads that are encrypted with an earlier key, and returns
+// Reencrypt re-encrypts with the current key all values and uploads that are encrypted with an earlier key, and returns
 // their number. It works in batches while the server keeps running, and leaves values that are changed meanwhile as
 // they were written.
-func Reseal(ctx context.Context, db *store.DB, folder files.Storage, keys *vault.Vault) (int, error) {
+func Reencrypt(ctx context.Context, db *store.DB, folder files.Storage, keys *vault.Vault) (int, error) {
 	done := 0
 	for _, c := range Columns {
 		update := fmt.Sprintf("UPDATE %s SET %s = ? WHERE %s AND %s = ?", c.table, c.name, strings.Join(c.keys, " = ? AND ")+
 			" = ?", c.name)
-		err := c.eachSealedText(ctx, db, "1:"+keys.Current()+":%", func(found []sealedText) error {
+		err := c.eachEncryptedValue(ctx, db, "1:"+keys.Current()+":%", func(found []encryptedValue) error {
 			done += len(found)
 			return c.writeSealedTexts(ctx, db, keys, update, found)
 		})
@@ -155,12 +155,13 @@ func Reseal(ctx context.Context, db *store.DB, folder files.Storage, keys *vault
 		stored, plain, err := readUpload(ctx, folder, keys, id)
 		switch {
 		case errors.Is(err, fs.ErrNotExist): // deleted as unused, or missing, which a backup will report
-		case errors.Is(err, vault.ErrTorn), errors.Is(err, vault.ErrForeign): // No key in the key file decrypts the upload.
+		// No key in the key file decrypts the upload.
+		case errors.Is(err, vault.ErrDamaged), errors.Is(err, vault.ErrUnknownKey):
 			slog.WarnContext(ctx, "a damaged upload is left as it is", "error", err)
 		case err != nil:
 			return done, err
-		case vault.Sealed(string(stored)) != keys.Current():
-			if err := folder.Put(ctx, id, []byte(keys.Seal(fileContent, plain))); err != nil {
+		case vault.KeyNameOf(string(stored)) != keys.Current():
+			if err := folder.Put(ctx, id, []byte(keys.Encrypt(fileContent, plain))); err != nil {
 				return done, err
 			}
 			done++
@@ -171,19 +172,21 @@ func Reseal(ctx context.Context, db *store.DB, folder files.Storage, keys *vault
 
 const batch = 200
 
-// eachSealedText passes a column's encrypted values to the callback in batches, in key order. It skips values that
+// eachEncryptedValue passes a column's encrypted values to the callback in batches, in key order. It skips values that
 // match the given LIKE pattern.
-func (c Column) eachSealedText(ctx context.Context, db *store.DB, except string, work func([]sealedText) error) error {
-	return c.eachText(ctx, db, "1:%", except, func(found []sealedText) error {
+func (c Column) eachEncryptedValue(ctx context.Context, db *store.DB, except string,
+	work func([]encryptedValue) error) error {
+	return c.eachText(ctx, db, "1:%", except, func(found []encryptedValue) error {
 		if c.mayHoldPlainText() {
-			found = slices.DeleteFunc(slices.Clone(found), func(s sealedText) bool { return !vault.IsEncrypted(s.text) })
+			found = slices.DeleteFunc(slices.Clone(found), func(s encryptedValue) bool { return !vault.IsEncrypted(s.text) })
 		}
 		return work(found)
 	})
 }
 
 // eachText reads in batches the values that match one LIKE pattern and not another.
-func (c Column) eachText(ctx context.Context, db *store.DB, like, except string, work func([]sealedText) error) error {
+func (c Column) eachText(ctx context.Context, db *store.DB, like, except string,
+	work func([]encryptedValue) error) error {
 	selected := fmt.Sprintf("SELECT %s, %s FROM %s WHERE %[2]s LIKE '%[4]s' AND %[2]s NOT LIKE ?",
 		strings.Join(c.keys, ", "), c.name, c.table, like)
 	ordered := " ORDER BY " + strings.Join(c.keys, ", ") + fmt.Sprintf(" LIMIT %d", batch)
@@ -211,19 +214,19 @@ func (c Column) afterCondition() string {
 	return fmt.Sprintf("%s >= ? AND (%s) > (%s)", c.keys[0], strings.Join(c.keys, ", "), marks)
 }
 
-type sealedText struct {
+type encryptedValue struct {
 	key  []any
 	text string
 }
 
-func (c Column) readSealedTexts(db *gorm.DB, query string, args []any) (found []sealedText, err error) {
+func (c Column) readSealedTexts(db *gorm.DB, query string, args []any) (found []encryptedValue, err error) {
 	rows, err := db.Raw(query, args...).Rows()
 	if err != nil {
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, rows.Close()) }()
 	for rows.Next() {
-		s := sealedText{key: make([]any, len(c.keys))}
+		s := encryptedValue{key: make([]any, len(c.keys))}
 		into := make([]any, 0, len(c.keys)+1)
 		texts := make([]string, len(c.keys))
 		for i := range c.keys {
@@ -241,14 +244,14 @@ func (c Column) readSealedTexts(db *gorm.DB, query string, args []any) (found []
 }
 
 func (c Column) writeSealedTexts(ctx context.Context, db *store.DB, keys *vault.Vault, update string,
-	found []sealedText) error {
+	found []encryptedValue) error {
 	return store.Tx(ctx, db, func(tx *gorm.DB) error {
 		for _, s := range found {
-			plain, err := keys.Reveal(c.Field, s.text)
+			plain, err := keys.Decrypt(c.Field, s.text)
 			if err != nil {
 				return err
 			}
-			args := append([]any{keys.Seal(c.Field, plain)}, s.key...)
+			args := append([]any{keys.Encrypt(c.Field, plain)}, s.key...)
 			if err := tx.Exec(update, append(args, s.text)...).Error; err != nil {
 				return err
 			}

@@ -66,7 +66,7 @@ func (s *server) upload(size int) string {
 	s.exec(`INSERT INTO files (id, owner_kind, owner_id, media_type, size, digest, about_type, about_id, created_at)
 VALUES (?, 'staff', 's', 'image/png', ?, 'd', 'notice', 'n', ?)`, id, size, s.now().Add(12*time.Hour))
 	s.uploads[id] = string(content)
-	s.must(s.Files.Put(s.t.Context(), id, []byte(s.Vault.Seal(fileContent, s.uploads[id]))))
+	s.must(s.Files.Put(s.t.Context(), id, []byte(s.Vault.Encrypt(fileContent, s.uploads[id]))))
 	return id
 }
 
@@ -126,8 +126,8 @@ func (s *server) playNights(nights ...int) (last model.Backup) {
 	return last
 }
 
-func (s *server) copyToBucket() *filestest.Shelf {
-	shelf := &filestest.Shelf{Objects: map[string][]byte{}}
+func (s *server) copyToBucket() *filestest.FakeBucket {
+	shelf := &filestest.FakeBucket{Objects: map[string][]byte{}}
 	web := httptest.NewServer(shelf)
 	s.t.Cleanup(web.Close)
 	s.Copy, s.CopyKeys = "s3://uploads/copy?region=cn&endpoint="+web.URL, files.Keys{Access: "access", Secret: "secret"}

@@ -116,7 +116,7 @@ func IsRemoved(b model.Backup) bool {
 func checkFiles(ctx context.Context, row model.Backup) error {
 	info, err := os.Stat(row.Path)
 	if err == nil && info.Size() != row.Size {
-		err = ErrTorn
+		err = ErrCorrupt
 	}
 	if err != nil || row.Kind == model.BackupCommand {
 		return err
@@ -138,7 +138,7 @@ func checkBlobs(ctx context.Context, in files.Objects, name string) error {
 		return err
 	}
 	var p place
-	if p.objects, err = in.ListObjects(ctx, PoolFolder, true); err == nil && !p.hasBlobsOf(Stored{index: x}) {
+	if p.objects, err = in.ListObjects(ctx, PoolFolder, true); err == nil && !p.hasBlobsOf(StoredBackup{index: x}) {
 		return ErrPoolIncomplete
 	}
 	return err

@@ -79,13 +79,13 @@ func (r *recovery) proveKey(ctx context.Context) (err error) {
 	case err != nil:
 		return err
 	case !r.live.IsRelated(r.saved):
-		return vault.ErrOther
+		return vault.ErrOtherKeyFile
 	}
 	sample, err := readSample(ctx, r.to.DB)
 	if err != nil {
 		return err
 	}
-	if _, err := r.live.Reveal(signingKey, sample); err != nil {
+	if _, err := r.live.Decrypt(signingKey, sample); err != nil {
 		return ErrOtherDatabase
 	}
 	schema, err := store.ReadSchema(ctx, r.to.DB)
@@ -93,9 +93,9 @@ func (r *recovery) proveKey(ctx context.Context) (err error) {
 		return cmp.Or(err, schema.CheckKnown())
 	}
 	for _, c := range Columns { // An interrupted key rotation may have left values encrypted with a later key.
-		err := c.eachSealedText(ctx, r.to.DB, "1:"+r.live.Current()+":%", func(found []sealedText) error {
+		err := c.eachEncryptedValue(ctx, r.to.DB, "1:"+r.live.Current()+":%", func(found []encryptedValue) error {
 			for _, s := range found {
-				if _, err := r.live.Reveal(c.Field, s.text); errors.Is(err, vault.ErrForeign) {
+				if _, err := r.live.Decrypt(c.Field, s.text); errors.Is(err, vault.ErrUnknownKey) {
 					return ErrOtherDatabase
 				}
 			}
@@ -132,11 +132,11 @@ func (r *recovery) readEntries(ctx context.Context) error {
 	for r.sum.Format == "" {
 		name, content, err := r.nextEntry()
 		if err = errors.Join(err, ctx.Err()); err != nil {
-			return errors.Join(ErrTorn, err)
+			return errors.Join(ErrCorrupt, err)
 		}
 		switch id, isUpload := strings.CutPrefix(name, filePrefix); {
 		case isUpload:
-			err = r.putBack(ctx, id, func() (string, error) { return r.saved.Reveal(fileContent, string(content)) })
+			err = r.putBack(ctx, id, func() (string, error) { return r.saved.Decrypt(fileContent, string(content)) })
 		case name == poolName:
 			err = r.readPool(ctx, content)
 		case name == summaryName:
@@ -152,7 +152,7 @@ func (r *recovery) readEntries(ctx context.Context) error {
 func (r *recovery) readPool(ctx context.Context, content []byte) error {
 	var pool poolEntry
 	if json.Unmarshal(content, &pool) != nil {
-		return ErrTorn
+		return ErrCorrupt
 	}
 	source, err := r.to.OpenPool()
 	if err != nil {
@@ -175,14 +175,14 @@ func (r *recovery) putBack(ctx context.Context, id string, read func() (string, 
 	}
 	plain, err := read()
 	switch {
-	case errors.Is(err, fs.ErrNotExist), errors.Is(err, errBlobDamaged), errors.Is(err, vault.ErrForeign):
+	case errors.Is(err, fs.ErrNotExist), errors.Is(err, errBlobDamaged), errors.Is(err, vault.ErrUnknownKey):
 		return nil // The upload stays missing and is reported as lost.
 	case err != nil:
 		return err
 	}
 	delete(r.absent, id)
 	r.Uploads++
-	return r.to.Files.Put(ctx, id, []byte(r.live.Seal(fileContent, plain)))
+	return r.to.Files.Put(ctx, id, []byte(r.live.Encrypt(fileContent, plain)))
 }
 
 // checkNotBehind returns ErrDatabaseBehind if the database is older than the backup, as after a rollback to a snapshot.
@@ -212,7 +212,7 @@ func (r *recovery) placeKey(ctx context.Context) error {
 	if err != nil || r.live != r.saved {
 		return err
 	}
-	return vault.Place(r.to.KeyFile, r.keys)
+	return vault.InstallKeyFile(r.to.KeyFile, r.keys)
 }
 
 // RecordRecovery writes the audit line saying that keys and uploads were restored from the named backup for an existing

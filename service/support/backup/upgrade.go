@@ -38,17 +38,17 @@ func (s *Service) Migrate(ctx context.Context) error {
 	return s.Record(ctx, model.BackupUpgrade, written)
 }
 
-func (s *Service) writeBeforeUpgrade(ctx context.Context) (Written, error) {
+func (s *Service) writeBeforeUpgrade(ctx context.Context) (FileResult, error) {
 	hasSettings, err := s.DB.HasTable(ctx, "settings")
 	if err != nil {
-		return Written{}, err
+		return FileResult{}, err
 	}
 	if !hasSettings || s.Vault == nil {
-		return Written{}, ErrNoPassphrase
+		return FileResult{}, ErrNoPassphrase
 	}
 	folder, stored, err := s.readSettings(ctx)
 	if err != nil {
-		return Written{}, err
+		return FileResult{}, err
 	}
 	return s.writeInto(ctx, folder, stored, upgradeName)
 }
@@ -59,7 +59,7 @@ func (s *Service) copyDatabase(ctx context.Context) error {
 	if err = errors.Join(err, freeErr); err != nil {
 		return err
 	}
-	if free < files.Reserve+2*size { // The migration needs room too.
+	if free < files.MinFreeBytes+2*size { // The migration needs room too.
 		return ErrNoRoom
 	}
 	if err := s.DB.CopyTo(ctx, s.DB.Path()+copySuffix); err != nil {

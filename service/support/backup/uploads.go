@@ -22,10 +22,10 @@ func readUpload(ctx context.Context, from files.Storage, keys *vault.Vault, id s
 	}
 	var plain string
 	if err == nil {
-		plain, err = keys.Reveal(fileContent, string(stored))
+		plain, err = keys.Decrypt(fileContent, string(stored))
 	}
 	if err == nil && plain == "" { // A valid upload is never empty.
-		err = vault.ErrTorn
+		err = vault.ErrDamaged
 	}
 	if err != nil {
 		return nil, "", fmt.Errorf("%w: %s: %w", errUnreadable, id, err)

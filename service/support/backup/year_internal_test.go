@@ -62,7 +62,7 @@ func TestFourHundredNightsLoseNothing(t *testing.T) {
 		case 250: // rotate-key --retire, with a damage that no backup has seen yet
 			s.flipBit(s.pathOf(late))
 			s.must(s.Vault.Rotate())
-			_, err := Reseal(t.Context(), s.DB, s.Files, s.Vault)
+			_, err := Reencrypt(t.Context(), s.DB, s.Files, s.Vault)
 			s.must(err)
 			s.must(s.Vault.Retire())
 		case 300, 303:

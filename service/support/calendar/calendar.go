@@ -235,9 +235,9 @@ func diffHolidays(year int, before, after []model.Holiday) Change {
 	return c
 }
 
-// Year returns a year's holidays and working weekend days (调休), and whether the year's notice is published. Until then
-// it returns only the statutory holidays.
-func (s *Service) Year(ctx context.Context, year int) (days []model.Holiday, published bool, err error) {
+// ListHolidays returns a year's holidays and working weekend days (调休), and whether the year's notice is published.
+// Until then it returns only the statutory holidays.
+func (s *Service) ListHolidays(ctx context.Context, year int) (days []model.Holiday, published bool, err error) {
 	if err := s.DB.Read(ctx).Raw("SELECT * FROM holidays WHERE notice_year = ?", year).Scan(&days).Error; err != nil {
 		return nil, false, fmt.Errorf("read the notice of %d: %w", year, err)
 	}

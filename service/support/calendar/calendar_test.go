@@ -159,7 +159,7 @@ func asPublished(t *testing.T, c term.Calendar) {
 				week := d.Start().Weekday()
 				want = week == time.Saturday || week == time.Sunday
 			}
-			if rest, provisional := c.Rest(d); rest != want || provisional {
+			if rest, provisional := c.IsDayOff(d); rest != want || provisional {
 				t.Errorf("%s: rest %v (provisional %v), want %v", d, rest, provisional, want)
 			}
 		}
@@ -176,7 +176,7 @@ func TestDeadlinesOverEveryHoliday(t *testing.T) {
 	}
 	checked := 0
 	for year := 2021; year <= 2026; year++ {
-		days, _, err := s.Year(t.Context(), year)
+		days, _, err := s.ListHolidays(t.Context(), year)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -201,31 +201,31 @@ func TestDeadlinesOverEveryHoliday(t *testing.T) {
 func judge(t *testing.T, c term.Calendar, from quantity.Date, n int) {
 	t.Helper()
 	at := from.Start().Add(20 * time.Hour)
-	got := c.Deadline(at, n, term.Receipt{})
+	got := c.Deadline(at, n, term.OfficeHours{})
 	last := quantity.DateOf(got.At)
 	worked := 0
 	for d := from.AddDays(1); d <= last; d = d.AddDays(1) {
-		if rest, _ := c.Rest(d); !rest {
+		if rest, _ := c.IsDayOff(d); !rest {
 			worked++
 		}
 	}
-	if rest, _ := c.Rest(last); rest || worked != n || !got.At.Equal(last.AddDays(1).Start().Add(-time.Second)) ||
+	if rest, _ := c.IsDayOff(last); rest || worked != n || !got.At.Equal(last.AddDays(1).Start().Add(-time.Second)) ||
 		got.Provisional != (last > "2026-12-31") {
 		t.Errorf("%s and %d working days: %s, %d worked, provisional %v", from, n, got.At, worked, got.Provisional)
 	}
-	late := c.Deadline(at, n, term.Receipt{Closes: 17*60 + 30})
+	late := c.Deadline(at, n, term.OfficeHours{Closes: 17*60 + 30})
 	next := c.WorkingDays(from, 1).Date
-	if want := c.Deadline(next.Start(), n, term.Receipt{}); !late.At.Equal(want.At) {
+	if want := c.Deadline(next.Start(), n, term.OfficeHours{}); !late.At.Equal(want.At) {
 		t.Errorf("%s after hours and %d working days: %s, want %s", from, n, late.At, want.At)
 	}
-	if early := c.Deadline(from.Start().Add(17*time.Hour+29*time.Minute), n, term.Receipt{Closes: 17*60 + 30}); rested(c,
+	if early := c.Deadline(from.Start().Add(17*time.Hour+29*time.Minute), n, term.OfficeHours{Closes: 17*60 + 30}); rested(c,
 		from) == early.At.Equal(got.At) && !late.At.Equal(got.At) {
 		t.Errorf("%s before the office closes: %s, %s", from, early.At, got.At)
 	}
 }
 
 func rested(c term.Calendar, d quantity.Date) bool {
-	rest, _ := c.Rest(d)
+	rest, _ := c.IsDayOff(d)
 	return rest
 }
 
@@ -234,7 +234,7 @@ func TestAYearsNoticeTakesEffectAtOnceAndSaysWhatChanges(t *testing.T) {
 		recomputed := 0
 		s.Changed = append(s.Changed, func(_ context.Context, _ *gorm.DB, c term.Calendar) error {
 			recomputed++
-			if rest, _ := c.Rest("2027-01-04"); !rest {
+			if rest, _ := c.IsDayOff("2027-01-04"); !rest {
 				t.Error("the new notice is not in the calendar that is handed over")
 			}
 			return nil

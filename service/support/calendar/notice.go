@@ -61,7 +61,7 @@ func readJSON(text []byte) (int, []model.Holiday, error) {
 	if json.Unmarshal(text, &notice) != nil {
 		return 0, nil, ErrUnreadable
 	}
-	if !soundYear(notice.Year) || len(notice.Days) == 0 {
+	if !isValidYear(notice.Year) || len(notice.Days) == 0 {
 		return 0, nil, ErrNoYear
 	}
 	seen := map[quantity.Date]bool{}
@@ -77,7 +77,7 @@ func readJSON(text []byte) (int, []model.Holiday, error) {
 	return notice.Year, days, nil
 }
 
-func soundYear(year int) bool { return year >= firstYear && year <= 2100 }
+func isValidYear(year int) bool { return year >= firstYear && year <= 2100 }
 
 // mayName reports whether a year's holiday notice may list the day d: a day of that year, of the December before or of
 // the January after.
@@ -119,7 +119,7 @@ func readText(text string) (int, []model.Holiday, error) {
 		return 0, nil, ErrNoYear
 	}
 	year, _ := strconv.Atoi(found[1])
-	if !soundYear(year) {
+	if !isValidYear(year) {
 		return 0, nil, ErrNoYear
 	}
 	days, name := map[quantity.Date]model.Holiday{}, ""

@@ -151,7 +151,7 @@ func (s *Service) changeRecord(ctx context.Context, caller model.Caller, k Kind,
 			return err
 		}
 		if r.Final != "" {
-			return Refuse(r.Final)
+			return NewFinalError(r.Final)
 		}
 		e := &Entry{id: store.NewID(), StaffID: caller.ID, At: s.Now(), Correction: Correction{Reason: reason}}
 		e.Confidential = r.Confidential
@@ -165,8 +165,8 @@ func (s *Service) changeRecord(ctx context.Context, caller model.Caller, k Kind,
 	})
 }
 
-// Refuse returns a conflict error that explains why a record can no longer be corrected or withdrawn.
-func Refuse(why string) error { return fault.New(fault.Conflict, "record_final", why) }
+// NewFinalError returns a conflict error that explains why a record can no longer be corrected or withdrawn.
+func NewFinalError(why string) error { return fault.New(fault.Conflict, "record_final", why) }
 
 func (s *Service) setFields(r *Record, values map[string]string) ([]Change, error) {
 	var changes []Change

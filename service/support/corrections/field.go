@@ -197,7 +197,7 @@ func (f Field) readValue(v *vault.Vault) (string, error) {
 	if f.encrypted == "" {
 		return f.get(), nil
 	}
-	value, err := v.Reveal(f.encrypted, f.get())
+	value, err := v.Decrypt(f.encrypted, f.get())
 	if err != nil {
 		return "", fmt.Errorf("decrypt %s: %w", f.encrypted, err)
 	}
@@ -220,7 +220,7 @@ func (f Field) setValue(v *vault.Vault, typed string) (before, after string, err
 		return "", "", fault.UnknownCode("body.values."+f.Name, f.Label+problem, choices)
 	case after == before:
 	case f.encrypted != "":
-		f.set(v.Seal(f.encrypted, after))
+		f.set(v.Encrypt(f.encrypted, after))
 	default:
 		f.set(after)
 	}

@@ -35,7 +35,7 @@ func (s *Service) insertEntry(tx *gorm.DB, k Kind, id string, e *Entry) error {
 		return fmt.Errorf("encode a correction of %s: %w", id, err)
 	}
 	row := model.RecordCorrection{ID: e.id, Kind: k.Table, RecordID: id, ParentID: e.parentID, StaffID: e.StaffID,
-		At: e.At, Content: s.Vault.Seal(historyContent, string(content))}
+		At: e.At, Content: s.Vault.Encrypt(historyContent, string(content))}
 	if err := tx.Create(&row).Error; err != nil {
 		return fmt.Errorf("store a correction of %s: %w", id, err)
 	}
@@ -74,7 +74,7 @@ func (s *Service) listEntries(ctx context.Context, where string, args ...any) ([
 	entries := make([]Entry, len(rows))
 	for i, row := range rows {
 		entries[i] = Entry{id: row.ID, recordID: row.RecordID, parentID: row.ParentID, StaffID: row.StaffID, At: row.At}
-		content, err := s.Vault.Reveal(historyContent, row.Content)
+		content, err := s.Vault.Decrypt(historyContent, row.Content)
 		if err == nil {
 			err = json.Unmarshal([]byte(content), &entries[i].Correction)
 		}

@@ -26,7 +26,7 @@ func (s *Service) Withdraw(ctx context.Context, caller model.Caller, k Kind, id,
 	return s.changeRecord(ctx, caller, k, id, reason, func(tx *gorm.DB, r *Record, e *Entry) error {
 		w := r.Withdrawal
 		if w == nil {
-			return Refuse("这条记录不能撤销")
+			return NewFinalError("这条记录不能撤销")
 		}
 		e.Withdrawn, e.parentID = w.Name, w.Parent
 		if w.Apply != nil {

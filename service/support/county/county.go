@@ -56,7 +56,7 @@ func (d Division) IsShared() bool {
 // streets share the installation.
 func (d Division) FindStreet(area string) (model.Area, bool) {
 	for _, street := range d.Streets {
-		if model.Within(area, street.Code) {
+		if model.IsWithinArea(area, street.Code) {
 			return street, true
 		}
 	}

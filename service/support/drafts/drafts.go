@@ -58,7 +58,7 @@ func (s *Service) checkVersion(tx *gorm.DB, kind Kind, id string, versions []str
 		if !p.held {
 			continue
 		}
-		if err := s.DB.HoldRows(tx, p.table, p.where, id); err != nil {
+		if err := s.DB.LockRows(tx, p.table, p.where, id); err != nil {
 			return err
 		}
 	}

@@ -49,7 +49,7 @@ func (s *Service) change(ctx context.Context, caller model.Caller, id string, dr
 }
 
 func (s *Service) hold(ctx context.Context, tx *gorm.DB, caller model.Caller, id string) (*Run, error) {
-	if err := s.DB.HoldRows(tx, "endings", "id = ?", id); err != nil {
+	if err := s.DB.LockRows(tx, "endings", "id = ?", id); err != nil {
 		return nil, err
 	}
 	return s.Open(ctx, tx, caller, id)

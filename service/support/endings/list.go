@@ -77,7 +77,7 @@ func (r *Run) RevertedAt() time.Time {
 }
 
 func (s *Service) decrypt(r *Run) error {
-	text, err := s.Vault.Reveal(contentField, r.Content)
+	text, err := s.Vault.Decrypt(contentField, r.Content)
 	if err == nil {
 		err = json.Unmarshal([]byte(text), &r.content)
 	}

@@ -286,7 +286,7 @@ func (s *Service) Flush(r *Run) error {
 	if err != nil {
 		return fmt.Errorf("encode ending %s: %w", r.ID, err)
 	}
-	r.Content = s.Vault.Seal(contentField, string(text))
+	r.Content = s.Vault.Encrypt(contentField, string(text))
 	return r.update()
 }
 

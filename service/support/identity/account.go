@@ -137,7 +137,7 @@ func (s *Service) newAccountViews(ctx context.Context, rows []model.Staff) ([]Ac
 	}
 	accounts := make([]Account, 0, len(rows))
 	for i, a := range rows {
-		name, err := s.Vault.Reveal(staffName, a.Name)
+		name, err := s.Vault.Decrypt(staffName, a.Name)
 		if err != nil {
 			return nil, fmt.Errorf("read the name of account %s: %w", a.ID, err)
 		}

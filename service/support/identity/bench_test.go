@@ -21,7 +21,7 @@ func BenchmarkWho(b *testing.B) {
 	db := dbtest.SQLite(b)
 	s := &identity.Service{DB: db, Vault: v, Audit: &audit.Log{DB: db, Vault: v, Now: now}, Platform: platform{},
 		Clock: now}
-	pass, _, err := s.EnterWechat(ctx, "openid-1", "")
+	pass, _, err := s.LogInResident(ctx, "openid-1", "")
 	if err != nil {
 		b.Fatal(err)
 	}

@@ -24,7 +24,7 @@ func (s *Service) ChangePassword(ctx context.Context, caller model.Caller, old, 
 	if err != nil {
 		return err
 	}
-	c := claim{account: account, subject: s.lockSubject(account.Username), caller: caller}
+	c := loginAttempt{account: account, subject: s.lockSubject(account.Username), caller: caller}
 	if err := s.checkPassword(ctx, c, old, ErrOldPasswordWrong.At("body.old_password", "请重新输入")); err != nil {
 		return err
 	}

@@ -16,16 +16,16 @@ var (
 	ErrOtherAdminNeeded = fault.New(fault.Conflict, "other_admin_needed", "要由另一位管理员确认")
 )
 
-// readsPeople reports whether a role can see personal data, or can create accounts that do. A second administrator must
-// confirm such an account, because otherwise one administrator could create it and use it alone.
-func readsPeople(role model.Role) bool {
+// canSeePersonalData reports whether a role can see personal data, or can create accounts that do. A second
+// administrator must confirm such an account, because otherwise one administrator could create it and use it alone.
+func canSeePersonalData(role model.Role) bool {
 	return role.May(model.RevealPerson) || role.May(model.RevealCase) || role.May(model.ManageAccounts)
 }
 
 // awaitsConfirmation returns the UnconfirmedBy value for an account with the given role that an administrator creates
 // or resets. That is this administrator's ID if a different one must confirm the account, and otherwise "".
 func (s *Service) awaitsConfirmation(by model.Caller, role model.Role) string {
-	if !s.SecondAdmin || by.Kind == Console.Kind || !readsPeople(role) {
+	if !s.SecondAdmin || by.Kind == Console.Kind || !canSeePersonalData(role) {
 		return ""
 	}
 	return by.ID
@@ -37,7 +37,7 @@ func (s *Service) ConfirmStaff(ctx context.Context, by model.Caller, id string) 
 		if account.UnconfirmedBy == "" {
 			return ErrNothingToConfirm
 		}
-		if err := OtherThan(tx, by, account.UnconfirmedBy, ErrOtherAdminNeeded); err != nil {
+		if err := CheckDifferentPerson(tx, by, account.UnconfirmedBy, ErrOtherAdminNeeded); err != nil {
 			return err
 		}
 		return tx.Exec("UPDATE staff SET unconfirmed_by = '' WHERE id = ?", id).Error

@@ -98,7 +98,7 @@ func (s *Service) holdForEdit(r *endings.Run) (account model.Staff, present Acco
 	case account.ID == "" || !r.Caller.Covers(account.AreaCode):
 		return account, present, fault.ErrNotFound
 	}
-	name, err := s.Vault.Reveal(staffName, account.Name)
+	name, err := s.Vault.Decrypt(staffName, account.Name)
 	return account, AccountEdit{name, account.Role, account.AreaCode, account.Department}, err
 }
 
@@ -114,7 +114,7 @@ func checkEdit(r *endings.Run, account model.Staff, to AccountEdit) error {
 	if err := to.validate(r.Caller); err != nil {
 		return err
 	}
-	return checkPost(r.Tx, model.Staff{Role: to.Role, AreaCode: to.AreaCode, Department: to.Department})
+	return checkAreaAndDepartment(r.Tx, model.Staff{Role: to.Role, AreaCode: to.AreaCode, Department: to.Department})
 }
 
 // EditAccount returns the step of a change record (变更登记) that applies or reverts the edit of a staff account, and logs
@@ -142,7 +142,7 @@ func (s *Service) writeEdit(r *endings.Run) error {
 	if !to.keepsPostOf(account) {
 		s.changePost(r, &account, to)
 	}
-	account.Name = s.Vault.Seal(staffName, to.Name)
+	account.Name = s.Vault.Encrypt(staffName, to.Name)
 	if err := r.Tx.Select("*").Updates(&account).Error; err != nil {
 		return fmt.Errorf("edit account %s: %w", account.ID, err)
 	}

@@ -24,10 +24,10 @@ type Credentials struct {
 	TOTP     string // a one-time code or a recovery code, if the account has a second factor
 }
 
-// EnterStaff logs a member of staff in. A wrong password, an unknown username and a disabled account all return
+// LogInStaff logs a member of staff in. A wrong password, an unknown username and a disabled account all return
 // ErrCredentialsInvalid and take the same time. After ten wrong passwords within fifteen minutes it returns
 // ErrAccountLocked.
-func (s *Service) EnterStaff(ctx context.Context, shown Credentials, device string) (NewSession, Account, error) {
+func (s *Service) LogInStaff(ctx context.Context, shown Credentials, device string) (NewSession, Account, error) {
 	c, err := s.readClaim(ctx, shown.Username)
 	if err == nil {
 		err = checkNetwork(ctx, c.account)
@@ -38,9 +38,9 @@ func (s *Service) EnterStaff(ctx context.Context, shown Credentials, device stri
 	if err := s.checkPassword(ctx, c, shown.Password, ErrCredentialsInvalid); err != nil {
 		return NewSession{}, Account{}, err
 	}
-	pass := s.newPass(model.StaffSession, c.account.ID, device)
-	err = s.letIn(ctx, c, pass, shown.TOTP)
-	if errors.Is(err, errSecondWrong) {
+	pass := s.newSessionToken(model.StaffSession, c.account.ID, device)
+	err = s.openStaffSession(ctx, c, pass, shown.TOTP)
+	if errors.Is(err, errSecondFactorWrong) {
 		err = s.countWrongPassword(ctx, c, ErrCredentialsInvalid)
 	}
 	if err != nil {
@@ -52,7 +52,7 @@ func (s *Service) EnterStaff(ctx context.Context, shown Credentials, device stri
 
 // checkPassword verifies a password against the account's hash. For a wrong password it counts a failure towards the
 // lockout and returns the error passed as refusal.
-func (s *Service) checkPassword(ctx context.Context, c claim, password string, refusal *fault.Error) error {
+func (s *Service) checkPassword(ctx context.Context, c loginAttempt, password string, refusal *fault.Error) error {
 	if err := s.refuseLocked(s.DB.Read(ctx), c.subject); err != nil {
 		return s.recordRefusal(ctx, c, err)
 	}
@@ -70,24 +70,24 @@ func (s *Service) checkPassword(ctx context.Context, c claim, password string, r
 	return nil
 }
 
-func (s *Service) readClaim(ctx context.Context, username string) (claim, error) {
+func (s *Service) readClaim(ctx context.Context, username string) (loginAttempt, error) {
 	username = normalUsername(username)
 	var account model.Staff
 	err := s.DB.Read(ctx).Where("username = ? AND disabled_at IS NULL", username).Take(&account).Error
 	if err != nil && !errors.Is(err, gorm.ErrRecordNotFound) {
-		return claim{}, fmt.Errorf("look up an account: %w", err)
+		return loginAttempt{}, fmt.Errorf("look up an account: %w", err)
 	}
-	return claim{account: account, subject: s.lockSubject(username)}, nil
+	return loginAttempt{account: account, subject: s.lockSubject(username)}, nil
 }
 
 func normalUsername(username string) string { return strings.ToLower(strings.TrimSpace(username)) }
 
-// errSecondWrong means that the password was right but the second factor was wrong.
-var errSecondWrong = errors.New("the second factor is wrong")
+// errSecondFactorWrong means that the password was right but the second factor was wrong.
+var errSecondFactorWrong = errors.New("the second factor is wrong")
 
-// letIn creates the session. It first rechecks, under the account's row lock, that the password is unchanged and the
-// account is usable, and verifies the second factor.
-func (s *Service) letIn(ctx context.Context, c claim, pass NewSession, code string) error {
+// openStaffSession creates the session. It first rechecks, under the account's row lock, that the password is unchanged
+// and the account is usable, and verifies the second factor.
+func (s *Service) openStaffSession(ctx context.Context, c loginAttempt, pass NewSession, code string) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		account, err := s.lockAccount(tx, c.account.ID)
 		if err != nil {
@@ -104,7 +104,7 @@ func (s *Service) letIn(ctx context.Context, c claim, pass NewSession, code stri
 				return ErrTOTPRequired
 			}
 			if ok, err := s.checkSecondFactor(tx, account, code); err != nil || !ok {
-				return cmp.Or(err, errSecondWrong)
+				return cmp.Or(err, errSecondFactorWrong)
 			}
 		}
 		if err := insertSession(tx, pass.Session); err != nil {
@@ -115,7 +115,7 @@ func (s *Service) letIn(ctx context.Context, c claim, pass NewSession, code stri
 }
 
 // checkUsable returns an error if the account is locked, is unconfirmed, or belongs to a retired department.
-func (s *Service) checkUsable(tx *gorm.DB, c claim, account model.Staff) error {
+func (s *Service) checkUsable(tx *gorm.DB, c loginAttempt, account model.Staff) error {
 	if err := s.refuseLocked(tx, c.subject); err != nil {
 		return err
 	}
@@ -126,11 +126,11 @@ func (s *Service) checkUsable(tx *gorm.DB, c claim, account model.Staff) error {
 }
 
 // recordRefusal writes an audit line if err is ErrAccountLocked for an existing account, and returns err.
-func (s *Service) recordRefusal(ctx context.Context, c claim, err error) error {
+func (s *Service) recordRefusal(ctx context.Context, c loginAttempt, err error) error {
 	if c.account.ID == "" || !errors.Is(err, ErrAccountLocked) {
 		return err
 	}
-	return errors.Join(err, s.Audit.Refuse(ctx, c.refusalEntry(ErrAccountLocked)))
+	return errors.Join(err, s.Audit.RecordRefusal(ctx, c.refusalEntry(ErrAccountLocked)))
 }
 
 func callerOf(a model.Staff, sessionID string) model.Caller {

@@ -64,7 +64,7 @@ func (s *Service) CreateFirstAccounts(ctx context.Context, county, street NamedA
 		}
 		rows[i] = model.Staff{
 			ID: store.NewID(), Username: normalUsername(n.Username), Role: n.Role, AreaCode: n.AreaCode,
-			Name: s.Vault.Seal(staffName, n.Name), PasswordHash: hash, MustChange: n.Role != model.RoleAdmin,
+			Name: s.Vault.Encrypt(staffName, n.Name), PasswordHash: hash, MustChange: n.Role != model.RoleAdmin,
 			PasswordAt: now, CreatedAt: now,
 		}
 	}

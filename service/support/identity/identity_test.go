@@ -112,7 +112,7 @@ func (b *bench) must(err error) {
 
 func (b *bench) resident(openID string) (identity.NewSession, model.Resident) {
 	b.t.Helper()
-	pass, resident, err := b.EnterWechat(ctx, openID, "手机")
+	pass, resident, err := b.LogInResident(ctx, openID, "手机")
 	b.must(err)
 	return pass, resident
 }
@@ -129,7 +129,7 @@ func (b *bench) account(username string, role model.Role) identity.Account {
 }
 
 func (b *bench) enter(username, password string) (identity.NewSession, error) {
-	pass, _, err := b.EnterStaff(ctx, identity.Credentials{Username: username, Password: password}, "电脑")
+	pass, _, err := b.LogInStaff(ctx, identity.Credentials{Username: username, Password: password}, "电脑")
 	return pass, err
 }
 

@@ -30,8 +30,8 @@ const (
 	lockedFor   = 15 * time.Minute
 )
 
-// claim is an attempt to authenticate as a staff account.
-type claim struct {
+// loginAttempt is an attempt to authenticate as a staff account.
+type loginAttempt struct {
 	account model.Staff // the zero value if the account does not exist or is disabled
 	subject string
 	caller  model.Caller // set if the user is already logged in
@@ -81,7 +81,7 @@ func (s *Service) refuseLocked(tx *gorm.DB, subject string) error {
 		return err
 	}
 	if until, locked := locks[subject]; locked {
-		return ErrAccountLocked.After(until.Sub(now))
+		return ErrAccountLocked.WithRetryAfter(until.Sub(now))
 	}
 	return nil
 }
@@ -89,7 +89,7 @@ func (s *Service) refuseLocked(tx *gorm.DB, subject string) error {
 // countWrongPassword records a wrong password and returns the given error, or ErrAccountLocked if the account is
 // already locked out. The count is exact under concurrent attempts, because it locks the account's row. It completes
 // even if the request is cancelled, so disconnecting does not avoid the count.
-func (s *Service) countWrongPassword(ctx context.Context, c claim, refusal *fault.Error) error {
+func (s *Service) countWrongPassword(ctx context.Context, c loginAttempt, refusal *fault.Error) error {
 	ctx, cancel := audit.WithoutCancel(ctx)
 	defer cancel()
 	var answer error
@@ -117,14 +117,14 @@ func (s *Service) countWrongPassword(ctx context.Context, c claim, refusal *faul
 	return answer
 }
 
-func (s *Service) recordWrong(ctx context.Context, tx *gorm.DB, c claim, refusal *fault.Error) error {
+func (s *Service) recordWrong(ctx context.Context, tx *gorm.DB, c loginAttempt, refusal *fault.Error) error {
 	if c.account.ID == "" {
 		return nil // No such account, so there is nothing to audit.
 	}
 	return s.Audit.Record(ctx, tx, c.refusalEntry(refusal))
 }
 
-func (c claim) refusalEntry(refusal *fault.Error) audit.Entry {
+func (c loginAttempt) refusalEntry(refusal *fault.Error) audit.Entry {
 	return audit.Entry{
 		Actor: c.caller, Right: model.ReadOwnAccount, Verb: "enter", ObjectType: "staff", ObjectID: c.account.ID,
 		AreaCode: c.account.AreaCode, Code: refusal.Code,
@@ -143,5 +143,5 @@ func (s *Service) lockAccount(tx *gorm.DB, id string) (model.Staff, error) {
 
 // HoldAccount locks a staff account's row until the transaction ends, which serializes that account's transactions.
 func (s *Service) HoldAccount(tx *gorm.DB, id string) error {
-	return s.DB.HoldRows(tx, "staff", "id = ?", id)
+	return s.DB.LockRows(tx, "staff", "id = ?", id)
 }

@@ -78,7 +78,7 @@ func TestWrongPasswordsAreCountedExactlyOverReplicas(t *testing.T) {
 		var all sync.WaitGroup
 		for i := range 30 {
 			all.Go(func() {
-				_, _, err := replicas[i%3].EnterStaff(ctx, identity.Credentials{Username: "clerk", Password: "Wrong-one-7"}, "")
+				_, _, err := replicas[i%3].LogInStaff(ctx, identity.Credentials{Username: "clerk", Password: "Wrong-one-7"}, "")
 				switch {
 				case errors.Is(err, identity.ErrCredentialsInvalid):
 					wrong.Add(1)

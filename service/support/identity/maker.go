@@ -24,7 +24,7 @@ func Maker(db *gorm.DB, v *vault.Vault, staffID string, at time.Time) (model.Pro
 	if len(rows) == 0 {
 		return from, nil
 	}
-	name, err := v.Reveal(staffName, rows[0].Name)
+	name, err := v.Decrypt(staffName, rows[0].Name)
 	if err != nil {
 		return from, fmt.Errorf("read who makes a paper: %w", err)
 	}

@@ -28,7 +28,7 @@ func (s *Service) Names(ctx context.Context, ids []string) (map[string]string, e
 		return nil, fmt.Errorf("read the names of accounts: %w", err)
 	}
 	for _, r := range rows {
-		name, err := s.Vault.Reveal(staffName, r.Name)
+		name, err := s.Vault.Decrypt(staffName, r.Name)
 		if err != nil {
 			return nil, fmt.Errorf("read the name of account %s: %w", r.ID, err)
 		}
@@ -64,8 +64,8 @@ func (s *Service) SetContact(ctx context.Context, caller model.Caller, code stri
 	})
 }
 
-// HasArea returns the area with the given code, or a not-found error if it is outside the caller's area.
-func (s *Service) HasArea(ctx context.Context, caller model.Caller, code string) (*model.Area, error) {
+// FindArea returns the area with the given code, or a not-found error if it is outside the caller's area.
+func (s *Service) FindArea(ctx context.Context, caller model.Caller, code string) (*model.Area, error) {
 	area, err := county.ReadArea(s.DB.Read(ctx), code)
 	if err == nil && !caller.Covers(area.Code) {
 		return nil, fault.ErrNotFound

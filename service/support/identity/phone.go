@@ -31,7 +31,7 @@ func (s *Service) Phone(ctx context.Context, code string) (string, error) {
 // AttachPhone stores, encrypted, a number returned by Phone as the resident's verified phone number.
 func (s *Service) AttachPhone(_ context.Context, tx *gorm.DB, residentID, number string) error {
 	err := tx.Exec("UPDATE residents SET phone = ?, phone_index = ? WHERE id = ?",
-		s.Vault.Seal(residentPhone, number), s.Vault.Index(residentPhone, number), residentID).Error
+		s.Vault.Encrypt(residentPhone, number), s.Vault.Index(residentPhone, number), residentID).Error
 	if err != nil {
 		return fmt.Errorf("keep a resident's phone: %w", err)
 	}
@@ -53,7 +53,7 @@ func (s *Service) Resident(ctx context.Context, id string) (resident model.Resid
 	if err != nil {
 		return resident, "", fmt.Errorf("read a resident: %w", store.NotFound(err))
 	}
-	number, err := s.Vault.Reveal(residentPhone, resident.Phone)
+	number, err := s.Vault.Decrypt(residentPhone, resident.Phone)
 	if err != nil {
 		return resident, "", fmt.Errorf("read a resident's phone: %w", err)
 	}
@@ -87,7 +87,7 @@ func (s *Service) ReadPhones(db *gorm.DB, ids []string) (_ map[string]string, er
 	}
 	phones := make(map[string]string, len(residents))
 	for _, r := range residents {
-		if phones[r.ID], err = s.Vault.Reveal(residentPhone, r.Phone); err != nil {
+		if phones[r.ID], err = s.Vault.Decrypt(residentPhone, r.Phone); err != nil {
 			return nil, fmt.Errorf("read a resident's phone: %w", err)
 		}
 	}
@@ -101,7 +101,7 @@ func FindResident(db *gorm.DB, id string) (*model.Resident, error) {
 
 // HoldResident locks a resident's row until the transaction ends, and returns it.
 func HoldResident(db *store.DB, tx *gorm.DB, id string) (*model.Resident, error) {
-	if err := db.HoldRows(tx, "residents", "id = ?", id); err != nil {
+	if err := db.LockRows(tx, "residents", "id = ?", id); err != nil {
 		return nil, err
 	}
 	return FindResident(tx, id)

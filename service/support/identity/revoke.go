@@ -25,8 +25,8 @@ func (s *Service) Sessions(ctx context.Context, caller model.Caller) ([]model.Se
 	return sessions, nil
 }
 
-// Leave logs the caller out of the current session (退出登录).
-func (s *Service) Leave(ctx context.Context, caller model.Caller) error {
+// LogOut logs the caller out of the current session (退出登录).
+func (s *Service) LogOut(ctx context.Context, caller model.Caller) error {
 	return s.Revoke(ctx, caller, caller.SessionID)
 }
 

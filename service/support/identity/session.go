@@ -39,7 +39,7 @@ func digestOf(token string) digest { return sm3.Sum([]byte(token)) }
 
 func (d digest) String() string { return hex.EncodeToString(d[:]) }
 
-func (s *Service) newPass(kind model.SessionKind, subjectID, device string) NewSession {
+func (s *Service) newSessionToken(kind model.SessionKind, subjectID, device string) NewSession {
 	b := make([]byte, tokenBytes)
 	_, _ = rand.Read(b) // never fails since Go 1.24
 	token, now := base64.RawURLEncoding.EncodeToString(b), s.Now()

@@ -19,7 +19,7 @@ func TestTheSamePersonIsOneResidentHoweverOftenTheyComeFirst(t *testing.T) {
 		var phones sync.WaitGroup
 		for i := range ids {
 			phones.Go(func() {
-				_, resident, err := b.EnterWechat(ctx, "openid-1", "")
+				_, resident, err := b.LogInResident(ctx, "openid-1", "")
 				if err != nil {
 					t.Error(err)
 				}
@@ -43,7 +43,7 @@ func TestTheSamePersonIsOneResidentHoweverOftenTheyComeFirst(t *testing.T) {
 
 func TestAPlatformsRefusalIsPassedOn(t *testing.T) {
 	each(t, func(t *testing.T, b *bench) {
-		if _, _, err := b.EnterWechat(ctx, "", ""); !errors.Is(err, wechat.ErrCodeInvalid) {
+		if _, _, err := b.LogInResident(ctx, "", ""); !errors.Is(err, wechat.ErrCodeInvalid) {
 			t.Errorf("got %v", err)
 		}
 		if n := b.count("SELECT COUNT(*) FROM residents"); n != 0 {
@@ -133,7 +133,7 @@ func TestRevokingHoldsAtOnceHereAndWithinASecondElsewhere(t *testing.T) {
 		b.must(err)
 		_, err = elsewhere.CallerOf(ctx, pass.Token)
 		b.must(err)
-		b.must(b.Leave(ctx, caller))
+		b.must(b.LogOut(ctx, caller))
 		if _, err := b.CallerOf(ctx, pass.Token); !errors.Is(err, identity.ErrTokenInvalid) {
 			t.Errorf("here: %v", err)
 		}
@@ -185,7 +185,7 @@ func TestWhoIsAskedByManyAtOnceWhileOthersLeave(t *testing.T) {
 			all.Go(func() {
 				caller, err := b.CallerOf(ctx, leaves.Token)
 				if err == nil {
-					err = b.Leave(ctx, caller)
+					err = b.LogOut(ctx, caller)
 				}
 				if err != nil {
 					t.Error(err)

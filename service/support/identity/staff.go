@@ -64,7 +64,7 @@ func (s *Service) CreateStaff(ctx context.Context, by model.Caller, n NewStaff) 
 	now := s.Now()
 	account := model.Staff{
 		ID: store.NewID(), Username: n.Username, Role: n.Role, AreaCode: n.AreaCode, Department: n.Department,
-		Name:         s.Vault.Seal(staffName, n.Name),
+		Name:         s.Vault.Encrypt(staffName, n.Name),
 		PasswordHash: hash, MustChange: by.Kind != Console.Kind, PasswordAt: now, CreatedAt: now,
 		UnconfirmedBy: s.awaitsConfirmation(by, n.Role),
 	}
@@ -126,8 +126,9 @@ func checkDepartment(tx *gorm.DB, code string, refuse func(*county.Directory) er
 
 var errAreaUnknown = fault.InvalidField("body.area", "没有这个辖区，或者不在您的辖区之内")
 
-// checkPost rejects an account whose area or department does not exist, or whose area does not suit its role.
-func checkPost(tx *gorm.DB, account model.Staff) error {
+// checkAreaAndDepartment rejects an account whose area or department does not exist, or whose area does not suit its
+// role.
+func checkAreaAndDepartment(tx *gorm.DB, account model.Staff) error {
 	err := tx.Where("code = ?", account.AreaCode).Take(&model.Area{}).Error
 	if errors.Is(err, gorm.ErrRecordNotFound) {
 		return errAreaUnknown
@@ -142,7 +143,7 @@ func checkPost(tx *gorm.DB, account model.Staff) error {
 }
 
 func (s *Service) insertAccount(ctx context.Context, tx *gorm.DB, by model.Caller, account model.Staff) error {
-	if err := checkPost(tx, account); err != nil {
+	if err := checkAreaAndDepartment(tx, account); err != nil {
 		return err
 	}
 	if err := tx.Create(&account).Error; err != nil {

@@ -191,7 +191,7 @@ func TestAnAdministratorDisablesRestoresAndResetsInTheirArea(t *testing.T) {
 		if _, err := b.CallerOf(ctx, pass.Token); !errors.Is(err, identity.ErrTokenInvalid) {
 			t.Errorf("reset, logged in: %v", err)
 		}
-		_, account, err := b.EnterStaff(ctx, identity.Credentials{Username: "clerk", Password: "Battery-staple-8"}, "")
+		_, account, err := b.LogInStaff(ctx, identity.Credentials{Username: "clerk", Password: "Battery-staple-8"}, "")
 		if err != nil || !account.MustChange {
 			t.Errorf("reset: %+v, %v", account, err)
 		}

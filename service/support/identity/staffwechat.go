@@ -35,7 +35,7 @@ func (s *Service) LinkWechat(ctx context.Context, caller model.Caller, password,
 	if err != nil {
 		return err
 	}
-	c := claim{account: known, subject: s.lockSubject(known.Username), caller: caller}
+	c := loginAttempt{account: known, subject: s.lockSubject(known.Username), caller: caller}
 	if err := s.checkPassword(ctx, c, password, ErrPasswordWrong.At("body.password", "请重新输入")); err != nil {
 		return err
 	}
@@ -107,9 +107,9 @@ type AccountChoice struct {
 const linkedAccounts = `SELECT a.* FROM staff_wechat l JOIN staff a ON a.id = l.staff_id
 WHERE l.app_id = ? AND l.open_id = ? AND l.unlinked_at IS NULL AND a.disabled_at IS NULL ORDER BY a.created_at, a.id`
 
-// EnterStaffByWechat logs a member of staff in with a wx.login code. A person with several linked accounts must pass
+// LogInStaffByWechat logs a member of staff in with a wx.login code. A person with several linked accounts must pass
 // staffID; otherwise ErrChooseAccount is returned with the choices. A second factor is required as in a password login.
-func (s *Service) EnterStaffByWechat(ctx context.Context, code, staffID, totp,
+func (s *Service) LogInStaffByWechat(ctx context.Context, code, staffID, totp,
 	device string) (NewSession, Account, error) {
 	person, err := s.Platform.Login(ctx, code)
 	if err != nil && isOutside(ctx) {
@@ -130,10 +130,10 @@ func (s *Service) EnterStaffByWechat(ctx context.Context, code, staffID, totp,
 	if err != nil {
 		return NewSession{}, Account{}, err
 	}
-	c := claim{account: account, subject: s.lockSubject(account.Username)}
-	pass := s.newPass(model.StaffSession, account.ID, device)
-	err = s.letIn(ctx, c, pass, totp)
-	if errors.Is(err, errSecondWrong) {
+	c := loginAttempt{account: account, subject: s.lockSubject(account.Username)}
+	pass := s.newSessionToken(model.StaffSession, account.ID, device)
+	err = s.openStaffSession(ctx, c, pass, totp)
+	if errors.Is(err, errSecondFactorWrong) {
 		err = s.countWrongPassword(ctx, c, ErrCredentialsInvalid)
 	}
 	if err != nil {
@@ -154,7 +154,7 @@ func chooseAccount(accounts []model.Staff, staffID string) (model.Staff, error) 
 	if len(posts) == 0 || staffID != "" {
 		return model.Staff{}, ErrWechatNotLinked
 	}
-	return model.Staff{}, ErrChooseAccount.Carrying("accounts", posts)
+	return model.Staff{}, ErrChooseAccount.WithExtra("accounts", posts)
 }
 
 const (
@@ -166,10 +166,10 @@ AND c.open_id = e.open_id
 WHERE e.staff_id = ? AND c.resident_id = ?`
 )
 
-// OtherThan enforces a two-person check. It returns the given error if the caller is the same person as the holder of
-// the account staffID. That covers the account itself, another staff account ever linked to the same WeChat, and the
-// resident with that WeChat.
-func OtherThan(tx *gorm.DB, caller model.Caller, staffID string, refusal *fault.Error) error {
+// CheckDifferentPerson enforces a two-person check. It returns the given error if the caller is the same person as the
+// holder of the account staffID. That covers the account itself, another staff account ever linked to the same WeChat,
+// and the resident with that WeChat.
+func CheckDifferentPerson(tx *gorm.DB, caller model.Caller, staffID string, refusal *fault.Error) error {
 	query := linkedAsResident
 	if caller.Kind == model.StaffSession {
 		if caller.ID == staffID {

@@ -184,7 +184,7 @@ func (s *Service) MayAdoptCounty(ctx context.Context, by model.Caller) (bool, er
 func (s *Service) AdoptCounty(ctx context.Context, by model.Caller) error {
 	defer s.recent.Clear()
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		if err := s.DB.HoldRows(tx, "areas", "code = ?", by.AreaCode); err != nil {
+		if err := s.DB.LockRows(tx, "areas", "code = ?", by.AreaCode); err != nil {
 			return err
 		}
 		if may, err := MayAdoptCounty(tx, by); err != nil {

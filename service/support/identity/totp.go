@@ -60,7 +60,7 @@ func (s *Service) OfferTOTP(ctx context.Context, caller model.Caller, password s
 		if account.TOTPSecret != "" {
 			return ErrTOTPEnrolled
 		}
-		return tx.Exec("UPDATE staff SET totp_offered = ? WHERE id = ?", s.Vault.Seal(totpSecret, secret), caller.ID).Error
+		return tx.Exec("UPDATE staff SET totp_offered = ? WHERE id = ?", s.Vault.Encrypt(totpSecret, secret), caller.ID).Error
 	})
 	label := url.PathEscape("共缔:" + account.Username)
 	query := url.Values{"secret": {secret}, "issuer": {"共缔"}, "period": {fmt.Sprint(totpPeriod)}, "digits": {"6"},
@@ -122,12 +122,12 @@ func (s *Service) DropTOTP(ctx context.Context, caller model.Caller, password, c
 			return err
 		}
 		if !ok {
-			return errSecondWrong
+			return errSecondFactorWrong
 		}
 		return dropTOTP(tx, caller.ID)
 	})
-	if errors.Is(err, errSecondWrong) {
-		c := claim{account: account, subject: s.lockSubject(account.Username), caller: caller}
+	if errors.Is(err, errSecondFactorWrong) {
+		c := loginAttempt{account: account, subject: s.lockSubject(account.Username), caller: caller}
 		return s.countWrongPassword(ctx, c, ErrTOTPCode.At("body.code", "动态口令不正确"))
 	}
 	return err
@@ -172,7 +172,7 @@ func (s *Service) checkSecondFactor(tx *gorm.DB, account model.Staff, code strin
 // stepOf returns the TOTP time step that code matches, or 0 if none does. Steps up to and including the argument after
 // are rejected as already used. sealed is the encrypted secret.
 func (s *Service) stepOf(sealed, code string, after int64) (int64, error) {
-	secret, err := s.Vault.Reveal(totpSecret, sealed)
+	secret, err := s.Vault.Decrypt(totpSecret, sealed)
 	if err != nil {
 		return 0, fmt.Errorf("read a second factor: %w", err)
 	}
@@ -205,7 +205,7 @@ func (s *Service) reauthenticate(ctx context.Context, caller model.Caller, passw
 	if err != nil {
 		return account, err
 	}
-	c := claim{account: account, subject: s.lockSubject(account.Username), caller: caller}
+	c := loginAttempt{account: account, subject: s.lockSubject(account.Username), caller: caller}
 	return account, s.checkPassword(ctx, c, password, ErrPasswordWrong)
 }
 

@@ -53,7 +53,7 @@ func (s *Service) BeginWebLogin(callback, page string) (address, ticket string, 
 	}
 	state, until := rand.Text(), strconv.FormatInt(s.Now().Add(WebLoginLife).Unix(), 10)
 	address, err = s.Official.AuthorizeURL(callback, state, s.Official.WithUnionID)
-	return address, s.Vault.Seal(loginTicket, state+" "+until+" "+page), err
+	return address, s.Vault.Encrypt(loginTicket, state+" "+until+" "+page), err
 }
 
 // WebCallback holds the values that a browser sends when WeChat redirects it back after login.
@@ -63,7 +63,7 @@ type WebCallback struct{ Ticket, State, Code, Device string }
 // (ErrLoginState or one from WeChat). For a few seconds, repeating the call with the same ticket and code succeeds
 // again.
 func (s *Service) FinishWebLogin(ctx context.Context, c WebCallback) (_ NewSession, page string, _ error) {
-	plain, err := s.Vault.Reveal(loginTicket, c.Ticket)
+	plain, err := s.Vault.Decrypt(loginTicket, c.Ticket)
 	parts := strings.Split(plain, " ")
 	if err != nil || len(parts) != 3 {
 		return NewSession{}, "/", ErrLoginState

@@ -35,7 +35,7 @@ const (
 // newWebSession returns a session whose token is derived from the browser's ticket and the OAuth code with the data
 // key. A repeated callback thus gets the same session, although no token is stored.
 func (s *Service) newWebSession(c WebCallback) NewSession {
-	pass := s.newPass(model.ResidentSession, "", c.Device)
+	pass := s.newSessionToken(model.ResidentSession, "", c.Device)
 	pass.Token = s.Vault.Index(loginToken, c.Ticket+" "+c.Code)[:tokenLength]
 	pass.Session.TokenHash = digestOf(pass.Token).String()
 	return pass

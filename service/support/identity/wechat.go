@@ -15,14 +15,14 @@ import (
 	"gongdi/model"
 )
 
-// EnterWechat logs a resident in with a wx.login code, and creates the resident's account on first login. It passes on
-// WeChat's errors.
-func (s *Service) EnterWechat(ctx context.Context, code, device string) (NewSession, model.Resident, error) {
+// LogInResident logs a resident in with a wx.login code, and creates the resident's account on first login. It passes
+// on WeChat's errors.
+func (s *Service) LogInResident(ctx context.Context, code, device string) (NewSession, model.Resident, error) {
 	person, err := s.Platform.Login(ctx, code)
 	if err != nil {
 		return NewSession{}, model.Resident{}, err
 	}
-	pass := s.newPass(model.ResidentSession, "", device)
+	pass := s.newSessionToken(model.ResidentSession, "", device)
 	resident, err := s.logResidentIn(ctx, s.AppID, person, &pass)
 	if err != nil {
 		return NewSession{}, model.Resident{}, err

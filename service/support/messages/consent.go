@@ -178,10 +178,10 @@ func (s *Service) recordConsent(tx *gorm.DB, c consentChange, source model.Conse
 	return s.insertConsentEntry(tx, b, e)
 }
 
-// Allow records a resident's answers to the subscribe message prompt (订阅授权), as reported by the phone. results maps a
-// template ID or kind to accept, reject or ban. An accept allows one more push, and a ban clears the balance. The same
-// tap is counted once.
-func (s *Service) Allow(ctx context.Context, residentID, tap string, results map[string]string) error {
+// RecordConsents records a resident's answers to the subscribe message prompt (订阅授权), as reported by the phone. results
+// maps a template ID or kind to accept, reject or ban. An accept allows one more push, and a ban clears the balance.
+// The same tap is counted once.
+func (s *Service) RecordConsents(ctx context.Context, residentID, tap string, results map[string]string) error {
 	if tap == "" {
 		tap = store.NewID()
 	}

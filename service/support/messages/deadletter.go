@@ -62,7 +62,7 @@ func (s *Service) ProgressFor(ctx context.Context, caller model.Caller, about mo
 	index := "resident_tidings_age" // Otherwise the query planner would scan all messages in state order.
 	if about.ID != "" {
 		index = "resident_tidings_about"
-		where, args = "about_id = ? AND about_type = ? AND INSTR(kind, ?) <> 1", []any{about.ID, about.Type, wallPrefix}
+		where, args = "about_id = ? AND about_type = ? AND INSTR(kind, ?) <> 1", []any{about.ID, about.Type, applicantPrefix}
 	}
 	where, args, err := narrowTo(s.DB.Read(ctx), caller, where, args...)
 	if err != nil {

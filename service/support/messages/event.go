@@ -64,7 +64,7 @@ func (s *Service) applyEventItem(tx *gorm.DB, resident string, e Event, i int) e
 	c := consentChange{resident, item.TemplateID, model.ConsentAccepted, e.At.UTC()}
 	switch {
 	case e.Name == EventPopup && item.Status == "accept":
-		return s.recordConsent(tx, c, model.ConsentByPlatform, fmt.Sprintf("%s:%d:%d", resident, e.At.Unix(), i))
+		return s.recordConsent(tx, c, model.ConsentByWeChat, fmt.Sprintf("%s:%d:%d", resident, e.At.Unix(), i))
 	case e.Name == EventPopup && item.Status == "ban", e.Name == EventChange && item.Status == "reject":
 		c.reason = model.ConsentRevoked
 		return s.clearConsent(tx, c)

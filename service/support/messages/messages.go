@@ -27,7 +27,7 @@ type Service struct {
 	Platform  Notifier
 	AppID     string
 	Templates map[string]Template
-	Quiet     Quiet
+	Quiet     QuietHours
 }
 
 // Notification is the content of a message to residents or staff. A feature sends one with a single call, inside the
@@ -110,17 +110,17 @@ const (
 WHERE about_type = ? AND about_id = ? AND resident_id = ? AND asks <> 0`
 )
 
-// Answered marks a resident's messages about an object as answered and read. Call it in the transaction that stores the
-// answer.
-func Answered(tx *gorm.DB, resident, aboutType, aboutID string) error {
+// MarkAnswered marks a resident's messages about an object as answered and read. Call it in the transaction that stores
+// the answer.
+func MarkAnswered(tx *gorm.DB, resident, aboutType, aboutID string) error {
 	if err := tx.Exec(markAnsweredBy, aboutType, aboutID, resident).Error; err != nil {
 		return fmt.Errorf("note the answer about %s %s: %w", aboutType, aboutID, err)
 	}
 	return nil
 }
 
-// Decided marks all messages about an object as no longer awaiting an answer.
-func Decided(tx *gorm.DB, aboutType, aboutID string) error {
+// MarkDecided marks all messages about an object as no longer awaiting an answer.
+func MarkDecided(tx *gorm.DB, aboutType, aboutID string) error {
 	if err := tx.Exec(markAnswered, aboutType, aboutID).Error; err != nil {
 		return fmt.Errorf("note that %s %s is decided: %w", aboutType, aboutID, err)
 	}
@@ -226,8 +226,8 @@ func (s *Service) CheckOwn(ctx context.Context, caller model.Caller, id string) 
 	return nil
 }
 
-// Read marks a message as read. Only the time of the first reading is stored.
-func (s *Service) Read(ctx context.Context, caller model.Caller, id string) error {
+// MarkRead marks a message as read. Only the time of the first reading is stored.
+func (s *Service) MarkRead(ctx context.Context, caller model.Caller, id string) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		if err := tx.Exec(markRead+ofReader(caller), s.Now(), id, caller.ID).Error; err != nil {
 			return fmt.Errorf("note that a message was read: %w", err)
@@ -236,8 +236,8 @@ func (s *Service) Read(ctx context.Context, caller model.Caller, id string) erro
 	})
 }
 
-// ReadAll marks all messages now in the caller's inbox as read.
-func (s *Service) ReadAll(ctx context.Context, caller model.Caller) error {
+// MarkAllRead marks all messages now in the caller's inbox as read.
+func (s *Service) MarkAllRead(ctx context.Context, caller model.Caller) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		now := s.Now()
 		if err := tx.Exec(markAllRead+ofReader(caller), now, now, caller.ID).Error; err != nil {

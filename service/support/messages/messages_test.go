@@ -47,7 +47,7 @@ func TestWhoeverIsToldFindsItInTheirInboxAlone(t *testing.T) {
 			t.Errorf("somebody else's message: %v", err)
 		}
 		for range 2 {
-			if err := s.Read(ctx, li, early); err != nil {
+			if err := s.MarkRead(ctx, li, early); err != nil {
 				t.Fatal(err)
 			}
 			now = now.Add(time.Minute)

@@ -22,7 +22,7 @@ import (
 
 // Notifier sends WeChat subscribe messages (订阅消息).
 type Notifier interface {
-	Notify(ctx context.Context, n wechat.Note) (msgID string, err error)
+	Notify(ctx context.Context, n wechat.SubscribeMessage) (msgID string, err error)
 }
 
 // The states of a push. A message's row doubles as its outbox entry, and is written in the transaction of the change
@@ -51,13 +51,13 @@ const (
 // backoff lists the delays after each failed attempt to send a push. After the last retry the push is marked dead.
 var backoff = []time.Duration{time.Minute, 5 * time.Minute, 30 * time.Minute, 2 * time.Hour, 6 * time.Hour}
 
-// Quiet defines the quiet hours, in Shanghai time, during which no notifications are sent to phones. The zero value
-// means none.
-type Quiet struct{ From, To int }
+// QuietHours defines the quiet hours, in Shanghai time, during which no notifications are sent to phones. The zero
+// value means none.
+type QuietHours struct{ From, To int }
 
-// Holds reports whether t lies in the quiet hours. From is the first quiet hour, and To the first hour that is not
+// Contains reports whether t lies in the quiet hours. From is the first quiet hour, and To the first hour that is not
 // quiet.
-func (q Quiet) Holds(t time.Time) bool {
+func (q QuietHours) Contains(t time.Time) bool {
 	hour := t.In(quantity.Shanghai).Hour()
 	if q.From <= q.To {
 		return hour >= q.From && hour < q.To
@@ -67,26 +67,26 @@ func (q Quiet) Holds(t time.Time) bool {
 
 // ReadQuiet parses the setting GONGDI_WECHAT_QUIET_HOURS: two hours from 0 to 23, such as "22-8", or "none". An empty
 // setting means 22-8, or no quiet hours if the argument beforeStandIn is true (WeChat is simulated).
-func ReadQuiet(text string, beforeStandIn bool) (Quiet, error) {
+func ReadQuiet(text string, beforeStandIn bool) (QuietHours, error) {
 	switch {
 	case text == "none", text == "" && beforeStandIn:
-		return Quiet{}, nil
+		return QuietHours{}, nil
 	case text == "":
-		return Quiet{From: 22, To: 8}, nil
+		return QuietHours{From: 22, To: 8}, nil
 	}
 	from, to, two := strings.Cut(text, "-")
 	first, err1 := strconv.Atoi(from)
 	next, err2 := strconv.Atoi(to)
 	if !two || err1 != nil || err2 != nil || min(first, next) < 0 || max(first, next) > 23 {
-		return Quiet{}, errors.New("GONGDI_WECHAT_QUIET_HOURS must be two hours such as 22-8, or none")
+		return QuietHours{}, errors.New("GONGDI_WECHAT_QUIET_HOURS must be two hours such as 22-8, or none")
 	}
-	return Quiet{From: first, To: next}, nil
+	return QuietHours{From: first, To: next}, nil
 }
 
 // Push sends the pushes that are due. When ctx ends, it finishes those being sent and releases the other claimed
 // ones. Any number of replicas may push at once.
 func (s *Service) Push(ctx context.Context) error {
-	for ctx.Err() == nil && !s.Quiet.Holds(s.Now()) {
+	for ctx.Err() == nil && !s.Quiet.Contains(s.Now()) {
 		ids, err := s.duePushes(ctx)
 		if err != nil || len(ids) == 0 {
 			return err
@@ -128,7 +128,7 @@ func (s *Service) duePushes(ctx context.Context) ([]string, error) {
 type pushMessage struct {
 	model.InboxMessage
 	template Template
-	note     wechat.Note
+	note     wechat.SubscribeMessage
 }
 
 const (
@@ -168,7 +168,7 @@ func (s *Service) claimPushes(ctx context.Context, ids []string) (mine []pushMes
 				aside[pushNone] = append(aside[pushNone], row.ID)
 			default:
 				page := addSubject(template.pageOf(&row), &row)
-				note := wechat.Note{To: to, Template: template.ID, Page: page, Data: template.fillTemplate(&row)}
+				note := wechat.SubscribeMessage{To: to, Template: template.ID, Page: page, Data: template.fillTemplate(&row)}
 				mine = append(mine, pushMessage{row, template, note})
 			}
 		}
@@ -247,7 +247,7 @@ func (s *Service) sendOne(ctx context.Context, l *pushMessage, until time.Time) 
 	}
 	msgID, failed := s.Platform.Notify(finish, l.note)
 	now := s.Now()
-	state, after := judgeTry(l.PushTries, failed, now)
+	state, after := classifyAttempt(l.PushTries, failed, now)
 	if state == pushDead {
 		slog.WarnContext(ctx, "a message cannot be pushed", "message", l.ID, "kind", l.Kind, "errcode", wechat.Code(failed))
 	}
@@ -268,17 +268,17 @@ func (s *Service) sendOne(ctx context.Context, l *pushMessage, until time.Time) 
 	})
 }
 
-// judgeTry returns a push's new state after its latest attempt, and the time of any retry. A push that may have arrived
-// is not retried.
-func judgeTry(tries int, failed error, now time.Time) (state string, after *time.Time) {
+// classifyAttempt returns a push's new state after its latest attempt, and the time of any retry. A push that may have
+// arrived is not retried.
+func classifyAttempt(tries int, failed error, now time.Time) (state string, after *time.Time) {
 	switch {
 	case failed == nil:
 		return pushSent, nil
 	case errors.Is(failed, wechat.ErrNoGrant):
 		return pushRefused, nil
-	case errors.Is(failed, wechat.ErrUnsure):
+	case errors.Is(failed, wechat.ErrOutcomeUnknown):
 		return pushUnknown, nil
-	case errors.Is(failed, wechat.ErrNoteWrong) || tries > len(backoff):
+	case errors.Is(failed, wechat.ErrMessageRejected) || tries > len(backoff):
 		return pushDead, nil
 	}
 	next := now.Add(backoff[max(tries, 1)-1])

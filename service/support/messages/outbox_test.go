@@ -23,10 +23,10 @@ type post struct {
 	mu        sync.Mutex
 	delivered map[string]int // by openid
 	asked     int
-	instead   func(n wechat.Note) error
+	instead   func(n wechat.SubscribeMessage) error
 }
 
-func (p *post) Notify(_ context.Context, n wechat.Note) (string, error) {
+func (p *post) Notify(_ context.Context, n wechat.SubscribeMessage) (string, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.asked++
@@ -111,7 +111,7 @@ func (d *desk) allowed(resident string, want int) {
 
 func (d *desk) allow(resident, tap, result string) {
 	d.t.Helper()
-	d.must(d.Allow(d.t.Context(), resident, tap, map[string]string{news: result}))
+	d.must(d.RecordConsents(d.t.Context(), resident, tap, map[string]string{news: result}))
 }
 
 func eachDesk(t *testing.T, residents int, test func(d *desk)) {
@@ -192,7 +192,7 @@ push_granted = 1, push_after = ?`, d.now().Add(time.Minute)).Error
 func TestAPushThatPanicsStopsNoOtherAndIsSentLater(t *testing.T) {
 	eachDesk(t, 2, func(d *desk) {
 		d.tell(messages.Notification{Kind: "k"}, "r0", "r1")
-		d.post.instead = func(n wechat.Note) error {
+		d.post.instead = func(n wechat.SubscribeMessage) error {
 			if n.To == "o0" {
 				panic("a private text")
 			}
@@ -217,7 +217,7 @@ func TestAWorkerThatIsStoppedFinishesWhatItSendsAndGivesBackTheRest(t *testing.T
 		}
 		d.tell(messages.Notification{Kind: "k"}, everybody...)
 		ctx, stop := context.WithCancel(d.t.Context())
-		d.post.instead = func(wechat.Note) error {
+		d.post.instead = func(wechat.SubscribeMessage) error {
 			stop()
 			return nil
 		}
@@ -246,7 +246,7 @@ func TestWhatBecomesOfAMessageByWhatThePlatformSays(t *testing.T) {
 			d.allow("r0", "", "accept")
 			d.wait(3 * time.Minute)
 		}
-		d.post.instead = func(wechat.Note) error { return wechat.ErrUnavailable }
+		d.post.instead = func(wechat.SubscribeMessage) error { return wechat.ErrUnavailable }
 		d.tell(messages.Notification{Kind: "k", Until: d.now().Add(20 * time.Hour)}, "r0")
 		for _, wait := range []time.Duration{0, time.Minute, 5 * time.Minute, 30 * time.Minute, 2 * time.Hour} {
 			d.wait(wait)
@@ -271,7 +271,7 @@ func TestWhatBecomesOfAMessageByWhatThePlatformSays(t *testing.T) {
 			d.t.Errorf("%d sent again", n)
 		}
 
-		d.post.instead = func(wechat.Note) error { return wechat.ErrUnsure }
+		d.post.instead = func(wechat.SubscribeMessage) error { return wechat.ErrOutcomeUnknown }
 		d.tell(messages.Notification{Kind: "k"}, "r0")
 		d.push(1)
 		d.wait(time.Hour)
@@ -279,7 +279,7 @@ func TestWhatBecomesOfAMessageByWhatThePlatformSays(t *testing.T) {
 		d.states("sent 1, unknown 1")
 		d.allowed("r0", 1)
 
-		d.post.instead = func(wechat.Note) error { return wechat.ErrNoGrant }
+		d.post.instead = func(wechat.SubscribeMessage) error { return wechat.ErrNoGrant }
 		d.tell(messages.Notification{Kind: "k"}, "r0")
 		d.push(1)
 		d.states("sent 1, refused 1, unknown 1")
@@ -293,7 +293,7 @@ func TestWhatBecomesOfAMessageByWhatThePlatformSays(t *testing.T) {
 
 func TestWhoIsNotKnownToHaveRefusedIsAskedOfThePlatformOnce(t *testing.T) {
 	eachDesk(t, 2, func(d *desk) {
-		d.post.instead = func(n wechat.Note) error {
+		d.post.instead = func(n wechat.SubscribeMessage) error {
 			if n.To == "o1" {
 				return wechat.ErrNoGrant
 			}
@@ -310,7 +310,7 @@ func TestWhoIsNotKnownToHaveRefusedIsAskedOfThePlatformOnce(t *testing.T) {
 
 func TestAMessageOfNoUseIsNotSent(t *testing.T) {
 	eachDesk(t, 1, func(d *desk) {
-		d.Quiet = messages.Quiet{From: 22, To: 8}
+		d.Quiet = messages.QuietHours{From: 22, To: 8}
 		d.wait(11 * time.Hour) // 23:00
 		d.tell(messages.Notification{Kind: "k", Until: d.now().Add(time.Hour)}, "r0")
 		d.tell(messages.Notification{Kind: "k"}, "r0")
@@ -365,7 +365,7 @@ func TestATapIsCountedOnceWhoeverReportsIt(t *testing.T) {
 
 func TestThePlatformsWordSettlesAMessageWithoutAnAnswer(t *testing.T) {
 	eachDesk(t, 1, func(d *desk) {
-		d.post.instead = func(wechat.Note) error { return wechat.ErrUnsure }
+		d.post.instead = func(wechat.SubscribeMessage) error { return wechat.ErrOutcomeUnknown }
 		d.tell(messages.Notification{Kind: "k"}, "r0")
 		d.push(0)
 		d.states("unknown 1")

@@ -86,8 +86,8 @@ type Split struct {
 	NotReached int `json:"not_reached" doc:"no message of any kind"`
 }
 
-// SplitMailing counts a mailing's households by the channel that reached them: WeChat, SMS, the inbox only, or none.
-func (s *Service) SplitMailing(db *gorm.DB, m Mailing) (split Split, _ error) {
+// CountByChannel counts a mailing's households by the channel that reached them: WeChat, SMS, the inbox only, or none.
+func (s *Service) CountByChannel(db *gorm.DB, m Mailing) (split Split, _ error) {
 	pushed, err := s.findPushed(db, m)
 	if err != nil {
 		return split, err

@@ -34,7 +34,7 @@ func TestANoticeTakesTheLastConsentIfItIsUrgentOrSharesNoTemplate(t *testing.T) 
 
 		d.Templates["notice"] = d.Templates["*"]
 		d.Templates["*"] = messages.Template{ID: "of-the-rest"}
-		d.must(d.Allow(d.t.Context(), "r0", "b", map[string]string{"notice": "accept"}))
+		d.must(d.RecordConsents(d.t.Context(), "r0", "b", map[string]string{"notice": "accept"}))
 		d.tell(messages.Notification{Kind: "notice"}, "r0")
 		d.push(2)
 	})
@@ -57,7 +57,7 @@ func TestAHouseholdCountsUnderTheFirstWayThatReachedIt(t *testing.T) {
 			home(false, "r3"), home(false),
 		}}
 		want := func(when string, s *messages.Service, byWechat int) {
-			got, err := s.SplitMailing(d.DB.Read(d.t.Context()), mailing)
+			got, err := s.CountByChannel(d.DB.Read(d.t.Context()), mailing)
 			d.must(err)
 			split := map[int]messages.Split{
 				0: {SMS: 3, InboxOnly: 2, NotReached: 2},
@@ -75,7 +75,7 @@ func TestAHouseholdCountsUnderTheFirstWayThatReachedIt(t *testing.T) {
 		mailing.Kinds = []string{"notice"}
 		want("without templates", &messages.Service{AppID: d.AppID}, 0)
 		want("without accounts of the mini-program", &messages.Service{AppID: "other", Templates: d.Templates}, 0)
-		d.post.instead = func(n wechat.Note) error { return map[string]error{"o1": wechat.ErrNoGrant}[n.To] }
+		d.post.instead = func(n wechat.SubscribeMessage) error { return map[string]error{"o1": wechat.ErrNoGrant}[n.To] }
 		d.push(1, 0, 0)
 		want("one sent, one refused", d.Service, 1)
 	})

@@ -83,7 +83,7 @@ func (t Template) pageOf(m *model.InboxMessage) string {
 	if m.Kind == BallotEntered || m.Kind == SignatureEntered || m.Kind == MoneyEntered || m.AboutType == "doubt" {
 		return pageOfEntries
 	}
-	isForApplicant := strings.HasPrefix(m.Kind, wallPrefix) // The template's page may need a verified home.
+	isForApplicant := strings.HasPrefix(m.Kind, applicantPrefix) // The template's page may need a verified home.
 	// The inbox message explains the ruling on a disputed act that no owner denied.
 	if t.Page == "" || isForApplicant || m.Kind == "doubt_decided" {
 		return pageOfInbox

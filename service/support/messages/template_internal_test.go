@@ -96,8 +96,8 @@ func TestSettingsThatMakeNoSenseAreRefused(t *testing.T) {
 	}{{"", false, 22, true}, {"", false, 21, false}, {"", false, 7, true}, {"", false, 8, false}, {"", true, 23, false},
 		{"none", false, 23, false}, {"1-5", true, 4, true}, {"1-5", true, 5, false}, {"1-5", true, 0, false}} {
 		q, err := ReadQuiet(c.text, c.standIn)
-		if at := time.Date(2026, 11, 2, c.hour-8+24, 0, 0, 0, time.UTC); err != nil || q.Holds(at) != c.quiet {
-			t.Errorf("%q at %d: %v, %v", c.text, c.hour, q.Holds(at), err)
+		if at := time.Date(2026, 11, 2, c.hour-8+24, 0, 0, 0, time.UTC); err != nil || q.Contains(at) != c.quiet {
+			t.Errorf("%q at %d: %v, %v", c.text, c.hour, q.Contains(at), err)
 		}
 	}
 }

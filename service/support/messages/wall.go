@@ -6,15 +6,15 @@ import (
 	"gongdi/model/rule/roster"
 )
 
-// wallPrefix is prepended to a message's kind when the recipient's request to link their account to a home (绑定申请) is
-// still pending. The delivery statistics of a vote or notice leave such messages out, even after the resident is
+// applicantPrefix is prepended to a message's kind when the recipient's request to link their account to a home (绑定申请)
+// is still pending. The delivery statistics of a vote or notice leave such messages out, even after the resident is
 // verified.
-const wallPrefix = "wall_"
+const applicantPrefix = "wall_"
 
 // ForApplicants returns a copy of the notification for residents whose binding request (绑定申请) is pending. The copy does
 // not ask for an answer.
 func (n Notification) ForApplicants() Notification {
-	n.Kind = wallPrefix + n.Kind
+	n.Kind = applicantPrefix + n.Kind
 	n.Asks = false
 	n.PushText = roster.MaskNumbersIn(n.PushText)
 	return n
@@ -22,4 +22,4 @@ func (n Notification) ForApplicants() Notification {
 
 // baseKind returns a message kind without the prefix that marks a message to an unverified resident. The result selects
 // the template and push consents.
-func baseKind(kind string) string { return strings.TrimPrefix(kind, wallPrefix) }
+func baseKind(kind string) string { return strings.TrimPrefix(kind, applicantPrefix) }

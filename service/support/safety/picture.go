@@ -25,7 +25,7 @@ func (s *Service) pictureAddress(ctx context.Context, c *model.SafetyCheck) (str
 		return "", err
 	}
 	if err != nil || s.Public == "" || !strings.HasPrefix(f.MediaType, "image/") {
-		return "", wechat.ErrNoJudge
+		return "", wechat.ErrCannotModerate
 	}
 	until := strconv.FormatInt(c.MadeAt.Add(VerdictWithin).Unix(), 10)
 	return strings.TrimSuffix(s.Public, "/") + "/api/v1/public/media/" + c.Part + "-" + until + "-" +

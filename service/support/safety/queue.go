@@ -17,15 +17,15 @@ import (
 // ErrDecided is returned when a moderation check already has the requested outcome.
 var ErrDecided = fault.New(fault.Conflict, "check_decided", "这条内容已经审核过")
 
-// Listing filters the list of moderation checks. An empty State selects those that await manual review: content that
-// WeChat flagged, could not check, or did not respond about.
-type Listing struct {
+// CheckFilter filters the list of moderation checks. An empty State selects those that await manual review: content
+// that WeChat flagged, could not check, or did not respond about.
+type CheckFilter struct {
 	State         model.SafetyState
 	Offset, Limit int
 }
 
-// OpenCheck is a moderation check (内容审核) with its text decrypted.
-type OpenCheck struct {
+// DecryptedCheck is a moderation check (内容审核) with its text decrypted.
+type DecryptedCheck struct {
 	model.SafetyCheck
 	Said string
 }
@@ -37,7 +37,7 @@ AND cause = ?)`
 )
 
 // Checks returns a page of the moderation checks in the caller's area, oldest first.
-func (s *Service) Checks(ctx context.Context, caller model.Caller, l Listing) ([]OpenCheck, int64, error) {
+func (s *Service) Checks(ctx context.Context, caller model.Caller, l CheckFilter) ([]DecryptedCheck, int64, error) {
 	from, args := checksOf, []any{access.Area(caller.AreaCode), any(l.State)}
 	if l.State == "" {
 		from, args[1] = checksFor, model.CauseDown
@@ -47,13 +47,13 @@ func (s *Service) Checks(ctx context.Context, caller model.Caller, l Listing) ([
 	if err != nil {
 		return nil, 0, err
 	}
-	out := make([]OpenCheck, 0, len(rows))
+	out := make([]DecryptedCheck, 0, len(rows))
 	for _, row := range rows {
-		said, err := s.Vault.Reveal(checkedWords, row.Words)
+		said, err := s.Vault.Decrypt(checkedWords, row.Words)
 		if err != nil {
 			return nil, 0, fmt.Errorf("read check %s: %w", row.ID, err)
 		}
-		out = append(out, OpenCheck{SafetyCheck: row, Said: said})
+		out = append(out, DecryptedCheck{SafetyCheck: row, Said: said})
 	}
 	return out, total, nil
 }

@@ -17,8 +17,8 @@ import (
 	"gongdi/service/support/audit"
 )
 
-// Judge is WeChat's content security API, which checks texts and pictures.
-type Judge interface {
+// ContentChecker is WeChat's content security API, which checks texts and pictures.
+type ContentChecker interface {
 	CheckText(ctx context.Context, openID, text string) (wechat.Verdict, error)
 	CheckPicture(ctx context.Context, openID, address string) (trace string, err error)
 }
@@ -29,7 +29,7 @@ type Service struct {
 	Vault *vault.Vault
 	Audit *audit.Log
 	Files *files.Service
-	Judge Judge
+	Judge ContentChecker
 	// AppID is the mini-program whose openids are sent to WeChat's content security API.
 	AppID string
 	// Public is the server's public URL, from which WeChat fetches pictures. Without it, staff review every picture.
@@ -64,7 +64,7 @@ func (s *Service) SubmitOnce(tx *gorm.DB, by model.Caller, item Item) error {
 	var rows []model.SafetyCheck
 	if item.Words != "" {
 		row := s.newCheck(by, item, "words", model.SafetyText)
-		row.Words = s.Vault.Seal(checkedWords, item.Words)
+		row.Words = s.Vault.Encrypt(checkedWords, item.Words)
 		rows = append(rows, row)
 	}
 	for _, file := range item.Files {
@@ -111,9 +111,9 @@ SUM(CASE WHEN state = 'pass' THEN 1 ELSE 0 END) AS passed,
 SUM(CASE WHEN state = 'refused' THEN 1 ELSE 0 END) AS refused FROM safety_checks
 WHERE about_type = ? AND about_id IN ? GROUP BY about_id`
 
-// Standings returns the moderation status of the given objects of one type, by ID. An object has passed only if every
-// part of it has.
-func Standings(db *gorm.DB, aboutType string, ids []string) (map[string]ReviewStatus, error) {
+// ReadReviewStatuses returns the moderation status of the given objects of one type, by ID. An object has passed only
+// if every part of it has.
+func ReadReviewStatuses(db *gorm.DB, aboutType string, ids []string) (map[string]ReviewStatus, error) {
 	out := map[string]ReviewStatus{}
 	if len(ids) == 0 {
 		return out, nil

@@ -61,7 +61,7 @@ func (s *Service) applyVerdict(c *model.SafetyCheck, trace string, v *wechat.Ver
 		return false
 	}
 	if v == nil {
-		s.forPerson(c, model.CauseNotJudged)
+		s.sendToManualReview(c, model.CauseNotJudged)
 	} else {
 		s.settleCheck(c, *v)
 	}

@@ -68,8 +68,8 @@ func (s *Service) runCheck(ctx context.Context, id string) error {
 			return false // Another worker or a clerk was faster.
 		}
 		switch {
-		case failed != nil && errors.Is(failed, wechat.ErrNoJudge):
-			s.forPerson(now, model.CauseNotJudged)
+		case failed != nil && errors.Is(failed, wechat.ErrCannotModerate):
+			s.sendToManualReview(now, model.CauseNotJudged)
 		case failed != nil:
 			slog.WarnContext(ctx, "no verdict on what a resident wrote; it is asked for again", "check", now.ID, "error", failed)
 			s.scheduleRetry(now)
@@ -93,7 +93,7 @@ func (s *Service) leaseCheck(ctx context.Context, id string) (c *model.SafetyChe
 		case now.State != model.SafetyPending || now.NextAt == nil || now.NextAt.After(s.Now()):
 			return false
 		case s.Now().Sub(now.MadeAt) >= VerdictWithin:
-			s.forPerson(now, model.CauseNoVerdict)
+			s.sendToManualReview(now, model.CauseNoVerdict)
 			return true
 		}
 		now.Tries++
@@ -114,7 +114,7 @@ func (s *Service) leaseCheck(ctx context.Context, id string) (c *model.SafetyChe
 func (s *Service) askPlatform(ctx context.Context, c *model.SafetyCheck,
 	openID string) (v wechat.Verdict, trace string, err error) {
 	if openID == "" {
-		return v, "", wechat.ErrNoJudge
+		return v, "", wechat.ErrCannotModerate
 	}
 	if c.Kind == model.SafetyPicture {
 		address, err := s.pictureAddress(ctx, c)
@@ -124,7 +124,7 @@ func (s *Service) askPlatform(ctx context.Context, c *model.SafetyCheck,
 		trace, err = s.Judge.CheckPicture(ctx, openID, address)
 		return v, trace, err
 	}
-	words, err := s.Vault.Reveal(checkedWords, c.Words)
+	words, err := s.Vault.Decrypt(checkedWords, c.Words)
 	if err != nil {
 		return v, "", fmt.Errorf("read check %s: %w", c.ID, err)
 	}
@@ -148,13 +148,13 @@ func (s *Service) settleCheck(c *model.SafetyCheck, v wechat.Verdict) {
 		wechat.SuggestPass: model.SafetyPass, wechat.SuggestReview: model.SafetyReview,
 		wechat.SuggestRisky: model.SafetyRisky,
 	}
-	c.State, c.Cause, c.Label, c.NextAt = states[v.Suggest], model.CausePlatform, v.Label, nil
+	c.State, c.Cause, c.Label, c.NextAt = states[v.Suggest], model.CauseFlagged, v.Label, nil
 	if c.State == model.SafetyPass {
 		c.DecidedAt = pointerTo(s.Now())
 	}
 }
 
-func (s *Service) forPerson(c *model.SafetyCheck, cause model.SafetyCause) {
+func (s *Service) sendToManualReview(c *model.SafetyCheck, cause model.SafetyCause) {
 	c.State, c.Cause, c.NextAt = model.SafetyReview, cause, nil
 }
 

@@ -66,7 +66,7 @@ func Read(db *gorm.DB, keys *vault.Vault) (map[string]string, error) {
 	}
 	values := make(map[string]string, len(rows))
 	for _, row := range rows {
-		value, err := keys.Reveal(Field, row.Content)
+		value, err := keys.Decrypt(Field, row.Content)
 		if err != nil {
 			return nil, fmt.Errorf("decrypt the setting %s: %w", row.Name, err)
 		}
@@ -90,7 +90,7 @@ func Save(tx *gorm.DB, keys *vault.Vault, values map[string]string) error {
 
 // Add stores a new setting. If the name exists, the error wraps gorm.ErrDuplicatedKey.
 func Add(tx *gorm.DB, keys *vault.Vault, name, value string) error {
-	err := tx.Exec("INSERT INTO settings (name, content) VALUES (?, ?)", name, keys.Seal(Field, value)).Error
+	err := tx.Exec("INSERT INTO settings (name, content) VALUES (?, ?)", name, keys.Encrypt(Field, value)).Error
 	if err != nil {
 		return fmt.Errorf("store the setting %s: %w", name, err)
 	}

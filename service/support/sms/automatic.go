@@ -46,7 +46,7 @@ func (s *Service) Append(tx *gorm.DB, given Run, number string) (string, error) 
 	if err != nil {
 		return "", fmt.Errorf("queue an SMS: %w", err)
 	}
-	if err := Reword(tx, &given); err != nil || run.DueAt != nil {
+	if err := UpdateAutomaticRun(tx, &given); err != nil || run.DueAt != nil {
 		return m.ID, err
 	}
 	return m.ID, s.saveRun(tx, &Run{ID: run.ID, State: Running}, 0)
@@ -65,8 +65,8 @@ func (s *Service) holdOrCreateRun(tx *gorm.DB, given Run) (*Run, error) {
 	return s.holdRun(tx, given.ID)
 }
 
-// Reword updates the text, street and deadline of an automatic SMS batch, whose row must be locked.
-func Reword(tx *gorm.DB, run *Run) error {
+// UpdateAutomaticRun updates the text, street and deadline of an automatic SMS batch, whose row must be locked.
+func UpdateAutomaticRun(tx *gorm.DB, run *Run) error {
 	err := tx.Select("template_id", "params", "text", "stamp", "street", "expires_at").UpdateColumns(run).Error
 	if err != nil {
 		return fmt.Errorf("reword SMS run %s: %w", run.ID, err)

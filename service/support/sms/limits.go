@@ -12,11 +12,11 @@ import (
 	"gongdi/service/support/messages"
 )
 
-var night = messages.Quiet{From: 21, To: 8}
+var night = messages.QuietHours{From: 21, To: 8}
 
 // NextSendingTime returns t, or the next 08:00 in Shanghai if a request begun at t could run between 21:00 and 08:00.
 func (s *Service) NextSendingTime(t time.Time) time.Time {
-	if s.AnyHour || !night.Holds(t) && !night.Holds(t.Add(provider.Timeout)) {
+	if s.AnyHour || !night.Contains(t) && !night.Contains(t.Add(provider.Timeout)) {
 		return t
 	}
 	return nextMorning(t)
@@ -52,7 +52,7 @@ func (s *Service) holdDay(tx *gorm.DB, street string, at time.Time) (int, error)
 	if err != nil {
 		return 0, err
 	}
-	if err := s.DB.HoldRows(tx, "sms_days", "street = ? AND day = ?", street, day.Day); err != nil {
+	if err := s.DB.LockRows(tx, "sms_days", "street = ? AND day = ?", street, day.Day); err != nil {
 		return 0, err
 	}
 	return CountSentOn(tx, street, at)

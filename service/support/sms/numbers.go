@@ -22,7 +22,7 @@ func (s *Service) HashNumber(number string) string { return s.Vault.Index(number
 
 // RevealNumber returns a message's decrypted phone number, or "" if it has been erased.
 func (s *Service) RevealNumber(m Message) (string, error) {
-	number, err := s.Vault.Reveal(numberField, m.Number)
+	number, err := s.Vault.Decrypt(numberField, m.Number)
 	if err != nil {
 		return "", fmt.Errorf("decrypt the number of SMS %s: %w", m.ID, err)
 	}
@@ -31,7 +31,7 @@ func (s *Service) RevealNumber(m Message) (string, error) {
 
 func (s *Service) newMessage(runID, number string, expiresAt time.Time) Message {
 	eraseAfter := expiresAt.Add(numberRetention)
-	return Message{ID: store.NewID(), RunID: runID, Number: s.Vault.Seal(numberField, number),
+	return Message{ID: store.NewID(), RunID: runID, Number: s.Vault.Encrypt(numberField, number),
 		NumberHash: s.HashNumber(number), State: Queued, SendAfter: s.Now(), EraseAfter: &eraseAfter}
 }
 

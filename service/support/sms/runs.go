@@ -85,7 +85,7 @@ func (s *Service) Cancel(tx *gorm.DB, runID string) error {
 
 // holdRun locks and returns an SMS batch. Call it before every change to the batch or its queue.
 func (s *Service) holdRun(tx *gorm.DB, id string) (*Run, error) {
-	return store.HoldOne[Run](s.DB, tx, "SMS run", "sms_runs", id)
+	return store.LockOne[Run](s.DB, tx, "SMS run", "sms_runs", id)
 }
 
 // saveRun stores an SMS batch's state. Unless the batch is done or cancelled, the worker processes it again after the

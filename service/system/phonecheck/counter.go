@@ -8,7 +8,7 @@ import (
 )
 
 // ErrTooOften is returned when wrong self-check codes or script error reports exceed their rate limit.
-var ErrTooOften = fault.New(fault.TooMany, "phone_reports_limited", "次数太多，请一分钟后再试").After(time.Minute)
+var ErrTooOften = fault.New(fault.TooMany, "phone_reports_limited", "次数太多，请一分钟后再试").WithRetryAfter(time.Minute)
 
 // Rate limits per minute, on each replica.
 const (

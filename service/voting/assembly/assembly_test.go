@@ -55,7 +55,7 @@ func wantSealed(b *Meeting, rules, seats vote.Outcome, elected ...string) {
 func TestAnAgentSubmitsAllAnswersForTheOwner(t *testing.T) {
 	EachRow(t, func(t *testing.T, o *Office) {
 		b := o.Open(o.Build(Flats(3)...), rulesAndSeats)
-		agent := o.Known("19900000001")
+		agent := o.NewVerifiedResident("19900000001")
 		b.GrantTo(agent, "1-1-2")
 		submit(b, b.Estate.Of("1-1-1"), "1-1-1", "A", "B")
 		receipt := submit(b, agent, "1-1-2", "A", "C").Receipt

@@ -48,7 +48,7 @@ func (s *Service) FillContest(db *gorm.DB, m *model.Motion, hasItems, unfinished
 	c.Options = slices.Clone(c.Options)
 	for i := range c.Options {
 		if err := s.fillOption(db, m, &c.Options[i], c.Options[:i]); err != nil {
-			return motion.Relocate(err, "body.", fmt.Sprintf("body.options[%d].", i))
+			return motion.RelocateFieldErrors(err, "body.", fmt.Sprintf("body.options[%d].", i))
 		}
 	}
 	return nil
@@ -64,7 +64,7 @@ func checkMethod(m *model.Motion, hasItems bool) error {
 		return fault.InvalidField("body.seats", "只有选举才设名额、候补、排序和票数相同时的办法")
 	case !m.HasOptions():
 		return nil
-	case !m.OwnersVote() || hasItems:
+	case !m.IsOwnersVote() || hasItems:
 		return fault.InvalidField("body.method", "意愿征询和附有勾选内容的事项不能多选一或选举")
 	case m.Subject == "dismiss_manager":
 		return fault.InvalidField("body.method", "解聘只能表决是否同意")

@@ -44,5 +44,5 @@ func TestAWithdrawalThatLosesADeadlockIsRecordedOnce(t *testing.T) {
 		t.Errorf("%d events", n)
 	}
 	b.Finish()
-	b.Sound()
+	b.WantValidBundle()
 }

@@ -35,7 +35,7 @@ func (s *Service) asAgent(db *gorm.DB, residentID, motionID, voterID string,
 	}
 	for _, g := range grants {
 		principal := slices.IndexFunc(ties, func(t voterBinding) bool {
-			return t.ResidentID == g.PrincipalID && t.Relation == model.RelationOwner && t.MotionID == motionID && t.givesSay()
+			return t.ResidentID == g.PrincipalID && t.Relation == model.RelationOwner && t.MotionID == motionID && t.mayVote()
 		})
 		if principal < 0 && g.PrincipalID != "" {
 			continue
@@ -52,13 +52,13 @@ func (s *Service) asAgent(db *gorm.DB, residentID, motionID, voterID string,
 	return Entitlement{}, false, nil
 }
 
-// StillGranted locks the proxy grant (委托) under which an agent votes, and returns an error if the grant has ended or
+// LockActiveGrant locks the proxy grant (委托) under which an agent votes, and returns an error if the grant has ended or
 // the agent has been barred. The lock serialises the ballot with any revocation of the grant.
-func (s *Service) StillGranted(tx *gorm.DB, agentID, grantID string, now time.Time) error {
+func (s *Service) LockActiveGrant(tx *gorm.DB, agentID, grantID string, now time.Time) error {
 	if grantID == "" {
 		return nil
 	}
-	g, err := store.HoldOne[model.Grant](s.DB, tx, "grant", "grants", grantID)
+	g, err := store.LockOne[model.Grant](s.DB, tx, "grant", "grants", grantID)
 	if err != nil {
 		return err
 	}

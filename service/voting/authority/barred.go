@@ -65,8 +65,8 @@ func (s *Service) BarAgent(ctx context.Context, caller model.Caller, name, phone
 	}
 	b := model.BarredAgent{
 		ID: store.NewID(), AreaCode: caller.AreaCode, PhoneIndex: s.Vault.Index(residentPhone, number),
-		Phone: s.Vault.Seal(barredPhone, number),
-		Name:  s.Vault.Seal(barredName, strings.TrimSpace(name)), Why: why, NamedBy: caller.ID, NamedAt: s.Now(),
+		Phone: s.Vault.Encrypt(barredPhone, number),
+		Name:  s.Vault.Encrypt(barredName, strings.TrimSpace(name)), Why: why, NamedBy: caller.ID, NamedAt: s.Now(),
 	}
 	id, err := store.Do(ctx, s.DB, func(tx *gorm.DB) (string, error) {
 		var there []string
@@ -145,8 +145,8 @@ func (s *Service) UnbarAgent(ctx context.Context, caller model.Caller, id string
 	})
 }
 
-// HasBarred returns fault.ErrNotFound unless the barred-agent record exists in the caller's area.
-func (s *Service) HasBarred(ctx context.Context, caller model.Caller, id string) error {
+// RequireBarredAgent returns fault.ErrNotFound unless the barred-agent record exists in the caller's area.
+func (s *Service) RequireBarredAgent(ctx context.Context, caller model.Caller, id string) error {
 	b, err := s.readBarred(s.DB.Read(ctx), id)
 	if err == nil && !caller.Covers(b.AreaCode) {
 		err = fault.ErrNotFound
@@ -154,8 +154,8 @@ func (s *Service) HasBarred(ctx context.Context, caller model.Caller, id string)
 	return err
 }
 
-// BarredBy returns the people who are barred from acting as voting agents in the caller's area.
-func (s *Service) BarredBy(ctx context.Context, caller model.Caller) ([]BarredAgent, error) {
+// ListBarredAgents returns the people who are barred from acting as voting agents in the caller's area.
+func (s *Service) ListBarredAgents(ctx context.Context, caller model.Caller) ([]BarredAgent, error) {
 	db := s.DB.Read(ctx)
 	var ids []string
 	if err := db.Raw("SELECT id FROM barred_agents WHERE area_code BETWEEN ? ORDER BY named_at, id",
@@ -179,8 +179,8 @@ func (s *Service) readBarred(db *gorm.DB, id string) (BarredAgent, error) {
 	if err != nil {
 		return b, fmt.Errorf("read who is barred: %w", store.NotFound(err))
 	}
-	phone, errPhone := s.Vault.Reveal(barredPhone, b.Phone)
-	if b.FullName, err = s.Vault.Reveal(barredName, b.Name); err != nil || errPhone != nil {
+	phone, errPhone := s.Vault.Decrypt(barredPhone, b.Phone)
+	if b.FullName, err = s.Vault.Decrypt(barredName, b.Name); err != nil || errPhone != nil {
 		return b, fmt.Errorf("read who is barred: %w", errors.Join(err, errPhone))
 	}
 	b.PhoneMasked = roster.MaskPhone(phone)

@@ -26,7 +26,7 @@ func (s *Service) BarredNames(db *gorm.DB, areaCode string) (map[string]bool, er
 			return nil, fmt.Errorf("list who may not be an agent: %w", err)
 		}
 		for _, encrypted := range names {
-			name, err := s.Vault.Reveal(field, encrypted)
+			name, err := s.Vault.Decrypt(field, encrypted)
 			if err != nil {
 				return nil, fmt.Errorf("read the name of who may not be an agent: %w", err)
 			}

@@ -13,7 +13,7 @@ import (
 const currentOnly = ` AND (stage = 'published' OR sealed_at > ? OR cancelled_at > ?)
 ORDER BY stage = 'published' DESC, opens_at > ?, created_at DESC, id DESC LIMIT 100`
 
-var motionsConcerning = "SELECT DISTINCT m.id FROM " + registry.Ties(ofResident) + ` t
+var motionsConcerning = "SELECT DISTINCT m.id FROM " + registry.ResidentLinks(ofResident) + ` t
 CROSS JOIN roll_properties p ON p.property_id = t.property_id CROSS JOIN motions m ON m.id = p.motion_id
 WHERE p.motion_id IN ? AND (` + ownerThen + ` OR t.relation <> 'owner' AND m.kind = 'willingness'
 OR t.relation = 'owner' AND t.former = 0 AND m.stage <> 'published')

@@ -74,7 +74,7 @@ func (s *Service) endGrants(r *endings.Run, d *registry.Departure) error {
 // isOfNoSurvivor reports whether the name that signed a paper power of attorney matches none of the living owners of
 // the homes.
 func (s *Service) isOfNoSurvivor(r *endings.Run, d *registry.Departure, g *model.Grant) (bool, error) {
-	name, errName := s.Vault.Reveal(grantName, g.PrincipalName)
+	name, errName := s.Vault.Decrypt(grantName, g.PrincipalName)
 	living, err := registry.ReadLivingOwners(r.Tx, d.Homes...)
 	index := registry.NameIndex(s.Vault, name)
 	signed := func(o model.Owner) bool { return o.NameIndex == index }
@@ -103,7 +103,7 @@ func (s *Service) restoreGrants(r *endings.Run) error {
 		}
 		left, err := identity.HasLeft(r.Tx, g.AgentID)
 		if err == nil && past.Status == model.GrantActive {
-			err = s.fewPrincipals(r.Tx, g.AgentID, g, r.Now)
+			err = s.checkPrincipalLimit(r.Tx, g.AgentID, g, r.Now)
 		}
 		if errors.Is(err, ErrTooManyPrincipals) || err == nil && (left || !r.Now.Before(g.UntilAt)) {
 			r.Describe("一项投票委托不恢复：已经到期，或者代理人不能再接受")

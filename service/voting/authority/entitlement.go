@@ -85,7 +85,7 @@ type voterBinding struct {
 // the motion id is compared afterwards.
 var (
 	tiesOfVoter = "SELECT p.motion_id, t.resident_id, t.relation, t.proof, t.representation_id, t.former, " + ownerThen +
-		" AS owner_then FROM roll_properties p JOIN " + registry.Ties(homesOfOne) +
+		" AS owner_then FROM roll_properties p JOIN " + registry.ResidentLinks(homesOfOne) +
 		" t ON t.property_id = p.property_id WHERE p.voter_id = ?"
 
 	// bindingsOfVoters is a cheaper form of tiesOfVoter. It is complete only for homes that have never changed owner; rows
@@ -162,9 +162,9 @@ OR t.owner_id <> '' AND ` + registry.OwnerOrHeir("t", "p.owner_ids") + "))"
 const ownerOfUnsold = `(b.relation = 'owner'
 AND (p.owner_ids = '' OR b.owner_id = '' OR INSTR(p.owner_ids, b.owner_id) > 0))`
 
-// givesSay reports whether a binding gives the right to vote. An owner at the time the voter roll was frozen has it,
+// mayVote reports whether a binding gives the right to vote. An owner at the time the voter roll was frozen has it,
 // even after selling; a later buyer does not. A tenant or relative has it only in a willingness poll.
-func (t voterBinding) givesSay() bool {
+func (t voterBinding) mayVote() bool {
 	return t.OwnerThen || t.Relation != model.RelationOwner && t.Kind == model.Willingness
 }
 
@@ -217,7 +217,7 @@ func (s *Service) MayCastIn(db *gorm.DB, residentID, motionID, voterID string) (
 func entitlementByTies(ties []voterBinding, residentID, motionID string) (e Entitlement) {
 	for _, t := range ties {
 		switch {
-		case t.MotionID != motionID || !t.givesSay():
+		case t.MotionID != motionID || !t.mayVote():
 		case t.ResidentID == residentID:
 			if e.Relation == "" || t.Relation == model.RelationOwner {
 				e.Relation, e.Proof, e.RepresentationID = t.Relation, t.Proof, t.RepresentationID
@@ -263,13 +263,13 @@ func hasVoter(db *gorm.DB, motionID, voterID string) error {
 const ofResident = "b.resident_id = ?"
 
 var ownerOnRoll = "SELECT t.relation, t.former, " + ownerThen + " AS owner_then, m.kind FROM " +
-	registry.Ties(ofResident) + ` t
+	registry.ResidentLinks(ofResident) + ` t
 CROSS JOIN roll_properties p ON p.property_id = t.property_id JOIN motions m ON m.id = p.motion_id
 WHERE p.motion_id = ? AND t.relation = 'owner'`
 
-// OnRoll checks that the caller is an owner on a motion's voter roll. It returns fault.ErrNotFound if the caller may
-// not see the motion, and fault.ErrForbidden if the caller is no such owner.
-func (s *Service) OnRoll(ctx context.Context, caller model.Caller, motionID string) error {
+// RequireOwnerOnRoll checks that the caller is an owner on a motion's voter roll. It returns fault.ErrNotFound if the
+// caller may not see the motion, and fault.ErrForbidden if the caller is no such owner.
+func (s *Service) RequireOwnerOnRoll(ctx context.Context, caller model.Caller, motionID string) error {
 	if _, err := s.FindForResident(ctx, caller, motionID); err != nil {
 		return err
 	}
@@ -277,7 +277,7 @@ func (s *Service) OnRoll(ctx context.Context, caller model.Caller, motionID stri
 	if err := s.DB.Read(ctx).Raw(ownerOnRoll, caller.ID, s.Now(), caller.ID, motionID).Scan(&ties).Error; err != nil {
 		return fmt.Errorf("find owners on the roll of motion %s: %w", motionID, err)
 	}
-	if !slices.ContainsFunc(ties, voterBinding.givesSay) {
+	if !slices.ContainsFunc(ties, voterBinding.mayVote) {
 		return fault.ErrForbidden
 	}
 	return nil
@@ -286,7 +286,7 @@ func (s *Service) OnRoll(ctx context.Context, caller model.Caller, motionID stri
 var residentsToNotify = `SELECT DISTINCT t.resident_id FROM roll_properties p JOIN roll_voters v
 ON v.motion_id = p.motion_id
 AND v.id = p.voter_id
-JOIN ` + registry.Ties("b.property_id IN (SELECT property_id FROM roll_properties WHERE motion_id = ?)") +
+JOIN ` + registry.ResidentLinks("b.property_id IN (SELECT property_id FROM roll_properties WHERE motion_id = ?)") +
 	` t ON t.property_id = p.property_id
 WHERE p.motion_id = ? AND (` + ownerThen +
 	` OR t.relation <> 'owner' AND ? = 'willingness' OR t.relation = 'owner' AND t.former = 0 AND ? = 'result')
@@ -309,7 +309,7 @@ func (s *Service) ResidentsToNotify(tx *gorm.DB, m *model.Motion, kind model.Rem
 	return residents, nil
 }
 
-var boundOwners = "SELECT DISTINCT t.resident_id FROM roll_properties p JOIN " + registry.Ties(homesOfOne) +
+var boundOwners = "SELECT DISTINCT t.resident_id FROM roll_properties p JOIN " + registry.ResidentLinks(homesOfOne) +
 	` t ON t.property_id = p.property_id
 WHERE p.motion_id = ? AND p.voter_id = ? AND ` + ownerThen
 
@@ -330,7 +330,7 @@ func (s *Service) ExplainBoughtLater(ctx context.Context, caller model.Caller, m
 	if err := s.DB.Read(ctx).Raw(ownerOnRoll, caller.ID, s.Now(), caller.ID, motionID).Scan(&ties).Error; err != nil {
 		return "", fmt.Errorf("find the homes of a resident in motion %s: %w", motionID, err)
 	}
-	if len(ties) == 0 || slices.ContainsFunc(ties, voterBinding.givesSay) {
+	if len(ties) == 0 || slices.ContainsFunc(ties, voterBinding.mayVote) {
 		return "", nil
 	}
 	return boughtLater, nil

@@ -20,7 +20,7 @@ func TestOwnersOfTheRollHaveASayOthersInASurveyOnly(t *testing.T) {
 		{"a tenant in a vote", voterBinding{Relation: model.RelationTenant, Kind: model.Ordinary}, false},
 		{"a tenant in a survey", voterBinding{Relation: model.RelationTenant, Kind: model.Willingness}, true},
 	} {
-		if c.tie.givesSay() != c.says {
+		if c.tie.mayVote() != c.says {
 			t.Errorf("%s has a say: %t", c.name, !c.says)
 		}
 	}

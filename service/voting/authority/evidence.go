@@ -45,7 +45,7 @@ answered_at = NULL, at = ? WHERE motion_id = ? AND resident_id = ? AND status = 
 WHERE id = ? AND status = 'open'`
 )
 
-var firstHomeOnRoll = "SELECT p.label FROM " + registry.Ties(ofResident) + ` t
+var firstHomeOnRoll = "SELECT p.label FROM " + registry.ResidentLinks(ofResident) + ` t
 CROSS JOIN roll_properties p ON p.property_id = t.property_id
 WHERE p.motion_id = ? AND t.relation = 'owner' ORDER BY p.position LIMIT 1`
 
@@ -53,7 +53,7 @@ WHERE p.motion_id = ? AND t.relation = 'owner' ORDER BY p.position LIMIT 1`
 // scrutineer it returns a granted request, although none was filed.
 func (s *Service) FindEvidenceRequest(ctx context.Context, caller model.Caller,
 	motionID string) (*model.EvidenceRequest, error) {
-	if err := s.Scrutinises(ctx, caller, motionID); !errors.Is(err, fault.ErrNotFound) {
+	if err := s.RequireScrutineer(ctx, caller, motionID); !errors.Is(err, fault.ErrNotFound) {
 		return &model.EvidenceRequest{Status: model.EvidenceGranted}, err
 	}
 	r, err := store.One[model.EvidenceRequest](s.DB.Read(ctx), "a request for evidence", ownEvidenceRequest,
@@ -67,7 +67,7 @@ func (s *Service) FindEvidenceRequest(ctx context.Context, caller model.Caller,
 // MayTakeEvidence checks that the caller may download a motion's evidence bundle (证据包). The caller must be an owner on
 // the voter roll. It returns ErrEvidenceNotGranted for an owner who is not a scrutineer and has no granted request.
 func (s *Service) MayTakeEvidence(ctx context.Context, caller model.Caller, motionID string) error {
-	if err := s.OnRoll(ctx, caller, motionID); err != nil {
+	if err := s.RequireOwnerOnRoll(ctx, caller, motionID); err != nil {
 		return err
 	}
 	r, err := s.FindEvidenceRequest(ctx, caller, motionID)
@@ -89,7 +89,7 @@ func (s *Service) RequestEvidence(ctx context.Context, caller model.Caller, m *m
 	}
 	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
 		r := model.EvidenceRequest{ID: store.NewID(), MotionID: m.ID, ResidentID: caller.ID,
-			Reason: s.Vault.Seal(evidenceReason, reason), Status: model.EvidenceOpen, At: s.Now()}
+			Reason: s.Vault.Encrypt(evidenceReason, reason), Status: model.EvidenceOpen, At: s.Now()}
 		err := errors.Join(
 			tx.Raw(firstHomeOnRoll, caller.ID, r.At, caller.ID, m.ID).Scan(&r.Home).Error,
 			tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&r).Error,
@@ -110,7 +110,7 @@ func (s *Service) ListEvidenceRequests(ctx context.Context, motionID string,
 		Order: "status <> 'open', at, id", Args: []any{motionID},
 	}, offset, limit)
 	for i := 0; i < len(rows) && err == nil; i++ {
-		rows[i].Reason, err = s.Vault.Reveal(evidenceReason, rows[i].Reason)
+		rows[i].Reason, err = s.Vault.Decrypt(evidenceReason, rows[i].Reason)
 	}
 	return rows, total, err
 }
@@ -133,7 +133,7 @@ func (s *Service) AnswerEvidenceRequest(ctx context.Context, caller model.Caller
 		if err != nil {
 			return err
 		}
-		done := tx.Exec(answerRequest, status, s.Vault.Seal(evidenceAnswer, answer), caller.ID, s.Now(), id)
+		done := tx.Exec(answerRequest, status, s.Vault.Encrypt(evidenceAnswer, answer), caller.ID, s.Now(), id)
 		if done.Error != nil {
 			return fmt.Errorf("answer request %s: %w", id, done.Error)
 		}

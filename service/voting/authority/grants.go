@@ -252,12 +252,12 @@ func (s *Service) mayBeAgent(tx *gorm.DB, agentID string, g *model.Grant, now ti
 	if len(homes) == 0 && agent.PhoneIndex == "" {
 		return ErrAgentNotVerified
 	}
-	return s.fewPrincipals(tx, agentID, g, now)
+	return s.checkPrincipalLimit(tx, agentID, g, now)
 }
 
-// fewPrincipals returns ErrTooManyPrincipals if accepting g would make the agent represent more owners (委托人) than the
-// limit allows. An owner with several grants counts once.
-func (s *Service) fewPrincipals(tx *gorm.DB, agentID string, g *model.Grant, now time.Time) error {
+// checkPrincipalLimit returns ErrTooManyPrincipals if accepting g would make the agent represent more owners (委托人) than
+// the limit allows. An owner with several grants counts once.
+func (s *Service) checkPrincipalLimit(tx *gorm.DB, agentID string, g *model.Grant, now time.Time) error {
 	var running []string
 	var one string
 	err := errors.Join(

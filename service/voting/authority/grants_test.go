@@ -22,7 +22,7 @@ import (
 func TestAnAgentCastsForTheOwner(t *testing.T) {
 	EachRow(t, func(t *testing.T, o *Office) {
 		b := o.Open(o.Build(Flats(3)...))
-		child := o.Known("19900000001")
+		child := o.NewVerifiedResident("19900000001")
 		_, err := b.Authority.MayCast(o.Ctx, child, b.Motion.ID, b.Voters["1-1-1"])
 		o.Refuses(err, authority.ErrNotYourBallot, "")
 		b.GrantTo(child, "1-1-1", func(f *authority.GrantRequest) { f.AgentPhone = "199 0000 0001" })
@@ -44,7 +44,7 @@ func TestAnAgentCastsForTheOwner(t *testing.T) {
 		if n := b.Inbox(b.Estate.Of("1-1-1"), "ballot_cast"); n != 2 {
 			t.Errorf("the owner was told %d times", n)
 		}
-		mine, err := o.Ballots.MineIn(o.Ctx, child, []model.Motion{*b.Motion})
+		mine, err := o.Ballots.ListOwnVoters(o.Ctx, child, []model.Motion{*b.Motion})
 		o.Must(err)
 		if got := mine[b.Motion.ID]; len(got) != 1 || got[0].Voter.ID != b.Voters["1-1-1"] || got[0].Standing == nil ||
 			len(got[0].Properties) != 1 {
@@ -54,8 +54,8 @@ func TestAnAgentCastsForTheOwner(t *testing.T) {
 			len(seen) != 1 {
 			t.Errorf("the agent sees %d motions: %v", total, err)
 		}
-		b.Shall("1-1-1", vote.Agree, vote.Conflict, vote.Oppose) // as against any phone
-		b.Cast("1-1-1", vote.Agree)                              // the owner's own word
+		b.WantPaperStatus("1-1-1", vote.Agree, vote.Conflict, vote.Oppose) // as against any phone
+		b.Cast("1-1-1", vote.Agree)                                        // the owner's own word
 		_, err = b.Try(child, b.Ballot("1-1-1", vote.Oppose))
 		o.Refuses(err, ballot.ErrOwnerHasAnswered, "")
 		sealed := b.Finish()
@@ -72,7 +72,7 @@ func TestAGrantReachesWhatItSays(t *testing.T) {
 			Home{At: "1-1-3", Owners: []string{"乙"}})
 		b := o.Open(e)
 		later := o.Announced(e)
-		agent := o.Known("19900000001")
+		agent := o.NewVerifiedResident("19900000001")
 		one := func(f *authority.GrantRequest) { f.MotionID = b.Motion.ID }
 		b.GrantTo(agent, "1-1-1", one)
 		allowed := func(m *Meeting, at string) bool {
@@ -133,21 +133,21 @@ func TestWhatAGrantRefuses(t *testing.T) {
 		}
 		g, err := b.Offer("1-1-1", func(f *authority.GrantRequest) { f.AgentPhone = "19900000001" })
 		o.Must(err)
-		_, err = o.Authority.AcceptGrant(o.Ctx, o.Known("19900000002"), g.Token)
+		_, err = o.Authority.AcceptGrant(o.Ctx, o.NewVerifiedResident("19900000002"), g.Token)
 		o.Refuses(err, authority.ErrGrantForOther, "")
-		_, err = o.Authority.AcceptGrant(o.Ctx, o.Known("19900000001"), "guess")
+		_, err = o.Authority.AcceptGrant(o.Ctx, o.NewVerifiedResident("19900000001"), "guess")
 		o.Refuses(err, fault.ErrNotFound, "")
 		open, err := b.Offer("1-1-1")
 		o.Must(err)
-		_, err = o.Authority.AcceptGrant(o.Ctx, o.Known(""), open.Token)
+		_, err = o.Authority.AcceptGrant(o.Ctx, o.NewVerifiedResident(""), open.Token)
 		o.Refuses(err, authority.ErrAgentNotVerified, "")
 		o.Insert([]model.Resident{{ID: e.Of("1-1-1").ID, PhoneIndex: "x", CreatedAt: Start}})
 		_, err = o.Authority.AcceptGrant(o.Ctx, e.Of("1-1-1"), open.Token)
 		o.Refuses(err, authority.ErrOwnGrant, "")
-		agent := o.Known("19900000001")
+		agent := o.NewVerifiedResident("19900000001")
 		_, err = o.Authority.AcceptGrant(o.Ctx, agent, open.Token)
 		o.Must(err)
-		_, err = o.Authority.AcceptGrant(o.Ctx, o.Known("19900000003"), open.Token)
+		_, err = o.Authority.AcceptGrant(o.Ctx, o.NewVerifiedResident("19900000003"), open.Token)
 		o.Refuses(err, authority.ErrGrantEnded, "")
 		// An agent has no right to pass on.
 		_, err = o.Authority.CreateGrant(o.Ctx, agent, authority.GrantRequest{VoterID: b.Voters["1-1-1"],
@@ -159,7 +159,7 @@ func TestWhatAGrantRefuses(t *testing.T) {
 func TestThreePrincipalsAndNoFourth(t *testing.T) {
 	EachRow(t, func(t *testing.T, o *Office) {
 		b := o.Open(o.Build(Flats(5)...))
-		agent := o.Known("19900000001")
+		agent := o.NewVerifiedResident("19900000001")
 		tokens := make([]string, 0, 4)
 		for _, at := range []string{"1-1-1", "1-1-2", "1-1-3", "1-1-4"} {
 			g, err := b.Offer(at)
@@ -191,7 +191,7 @@ func TestThreePrincipalsAndNoFourth(t *testing.T) {
 func TestAGrantIsRevocableUntilItIsUsed(t *testing.T) {
 	EachRow(t, func(t *testing.T, o *Office) {
 		b := o.Open(o.Build(Flats(2)...))
-		agent := o.Known("19900000001")
+		agent := o.NewVerifiedResident("19900000001")
 		one := func(f *authority.GrantRequest) { f.MotionID = b.Motion.ID }
 		unused := b.GrantTo(agent, "1-1-1", one)
 		o.Must(o.Authority.RevokeGrant(o.Ctx, b.Estate.Of("1-1-1"), unused.ID))
@@ -223,7 +223,7 @@ func TestAMotionMayDemandAProof(t *testing.T) {
 		o.Refuses(err, ballot.ErrProofTooWeak, "")
 		b.Cast("1-1-2", vote.Agree)
 		b.Cast("1-1-3", vote.Agree)
-		b.Shall("1-1-1", vote.Agree, vote.Counted, vote.Agree) // a signed paper always may
+		b.WantPaperStatus("1-1-1", vote.Agree, vote.Counted, vote.Agree) // a signed paper always may
 	})
 }
 
@@ -233,14 +233,14 @@ func TestAGrantThatEndsWhileItsBallotWaitsForALockCastsNothing(t *testing.T) {
 			t.Skip("an embedded database has one writer")
 		}
 		b := o.Open(o.Build(Flats(1)...))
-		agent, owner, voter := o.Known("19900000031"), b.Estate.Of("1-1-1"), b.Voters["1-1-1"]
+		agent, owner, voter := o.NewVerifiedResident("19900000031"), b.Estate.Of("1-1-1"), b.Voters["1-1-1"]
 		g, err := o.Authority.CreateGrant(o.Ctx, owner, authority.GrantRequest{VoterID: voter, Until: b.Motion.CountUntil})
 		o.Must(err)
 		_, err = o.Authority.AcceptGrant(o.Ctx, agent, g.Token)
 		o.Must(err)
 		answered := make(chan error, 1)
 		o.Must(store.Tx(o.Ctx, o.Store, func(tx *gorm.DB) error {
-			o.Must(o.Store.HoldRows(tx, "roll_voters", "motion_id = ? AND id = ?", b.Motion.ID, voter))
+			o.Must(o.Store.LockRows(tx, "roll_voters", "motion_id = ? AND id = ?", b.Motion.ID, voter))
 			go func() {
 				_, err := b.Try(agent, b.Ballot("1-1-1", vote.Agree))
 				answered <- err
@@ -255,7 +255,7 @@ func TestAGrantThatEndsWhileItsBallotWaitsForALockCastsNothing(t *testing.T) {
 func TestWhoeverIsBarredCastsForNobodyFromThen(t *testing.T) {
 	EachRow(t, func(t *testing.T, o *Office) {
 		b := o.Open(o.Build(Flats(3)...), Shown)
-		agent := o.Known("19900000031")
+		agent := o.NewVerifiedResident("19900000031")
 		until := b.Motion.CountUntil
 		var held []model.Caller
 		for _, at := range []string{"1-1-1", "1-1-2"} {
@@ -288,7 +288,7 @@ func TestWhoeverIsBarredCastsForNobodyFromThen(t *testing.T) {
 func TestAnAgentWhoJoinsTheOfficeCastsNoMore(t *testing.T) {
 	EachRow(t, func(t *testing.T, o *Office) {
 		b := o.Open(o.Build(Flats(3)...), Shown)
-		agent := o.Known("19900000032")
+		agent := o.NewVerifiedResident("19900000032")
 		g, err := o.Authority.CreateGrant(o.Ctx, b.Estate.Of("1-1-1"), authority.GrantRequest{VoterID: b.Voters["1-1-1"],
 			Until: b.Motion.CountUntil})
 		o.Must(err)
@@ -310,7 +310,7 @@ func TestAnAgentWhoJoinsTheOfficeCastsNoMore(t *testing.T) {
 func TestPrincipalsAreCountedAndNotTheirGrants(t *testing.T) {
 	EachRow(t, func(t *testing.T, o *Office) {
 		b := o.Open(o.Build(Flats(6)...), Shown)
-		o.Known("19900000033")
+		o.NewVerifiedResident("19900000033")
 		onPaper := func(at, motion string) error {
 			g, err := o.Authority.EnterGrant(o.Ctx, Clerk, authority.PaperGrant{
 				VoterID: b.Voters[at], MotionID: motion, Principal: "某", Agent: "代某", AgentPhone: "19900000033", Scope: "表决",
@@ -331,7 +331,7 @@ func TestPrincipalsAreCountedAndNotTheirGrants(t *testing.T) {
 func TestASellersGrantOnPaperDoesNotVoteForTheBuyer(t *testing.T) {
 	EachRow(t, func(t *testing.T, o *Office) {
 		b := o.Open(o.Build(Flats(3)...))
-		agent := o.Known("19900000001")
+		agent := o.NewVerifiedResident("19900000001")
 		b.GrantTo(agent, "1-1-1")
 		b.GrantTo(agent, "1-1-2")
 		o.Exec("UPDATE grants SET principal_id = '', source = ? WHERE agent_id = ?", model.GrantByPaper, agent.ID)

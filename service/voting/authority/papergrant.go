@@ -71,8 +71,8 @@ func (s *Service) EnterGrant(ctx context.Context, caller model.Caller, p PaperGr
 			return GrantDetails{}, ErrGrantUntil.At("body.until", "应在现在之后、三年之内")
 		}
 		g := model.Grant{
-			ID: store.NewID(), PrincipalName: s.Vault.Seal(grantName, strings.TrimSpace(p.Principal)),
-			AgentName:       s.Vault.Seal(grantName, strings.TrimSpace(p.Agent)),
+			ID: store.NewID(), PrincipalName: s.Vault.Encrypt(grantName, strings.TrimSpace(p.Principal)),
+			AgentName:       s.Vault.Encrypt(grantName, strings.TrimSpace(p.Agent)),
 			AgentPhoneIndex: s.Vault.Index(residentPhone, number),
 			EstateID:        m.EstateID, AreaCode: m.AreaCode, MotionID: p.MotionID, Scope: p.Scope, Source: model.GrantByPaper,
 			Status: model.GrantPending, FromAt: now, UntilAt: store.Millisecond(p.Until), CreatedAt: now, EnteredBy: caller.ID,
@@ -96,22 +96,22 @@ func grantPapers(id string) model.About { return model.About{Type: "grant", ID: 
 // that is already active revokes it, for use at the owner's request. That returns ErrGrantUsed if the grant is for a
 // single motion and the agent has already voted.
 func (s *Service) DecideGrant(ctx context.Context, caller model.Caller, id string, approve bool,
-	reason string) (PaperGranted, error) {
-	return store.Do(ctx, s.DB, func(tx *gorm.DB) (PaperGranted, error) {
+	reason string) (PaperGrantView, error) {
+	return store.Do(ctx, s.DB, func(tx *gorm.DB) (PaperGrantView, error) {
 		g, err := readGrant(tx, s.DB.Locked(grantByID), id)
 		if err != nil {
-			return PaperGranted{}, err
+			return PaperGrantView{}, err
 		}
 		if err := s.decideGrant(tx, caller, g, approve); err != nil {
-			return PaperGranted{}, err
+			return PaperGrantView{}, err
 		}
 		g.Reason = reason
 		if err := saveGrant(tx, g); err != nil {
-			return PaperGranted{}, err
+			return PaperGrantView{}, err
 		}
 		err = s.Audit.Record(ctx, tx, grantEntry(caller, g))
 		if err != nil {
-			return PaperGranted{}, err
+			return PaperGrantView{}, err
 		}
 		return s.paperGranted(tx, *g)
 	})
@@ -130,7 +130,7 @@ func (s *Service) decideGrant(tx *gorm.DB, caller model.Caller, g *model.Grant, 
 	case g.Status != model.GrantPending:
 		return ErrGrantDecided
 	}
-	if err := identity.OtherThan(tx, caller, g.EnteredBy, ErrOwnGrantWork); err != nil {
+	if err := identity.CheckDifferentPerson(tx, caller, g.EnteredBy, ErrOwnGrantWork); err != nil {
 		return err
 	}
 	g.DecidedBy = caller.ID
@@ -165,8 +165,8 @@ type GrantPage struct {
 	Offset, Limit int
 }
 
-// PaperGranted is a paper power of attorney (授权委托书) with the decrypted names and picture ids shown to staff.
-type PaperGranted struct {
+// PaperGrantView is a paper power of attorney (授权委托书) with the decrypted names and picture ids shown to staff.
+type PaperGrantView struct {
 	GrantDetails
 	Principal, Agent string
 	Pictures         []string
@@ -175,7 +175,7 @@ type PaperGranted struct {
 const paperGrants = "FROM grants WHERE source = 'paper' AND area_code BETWEEN ? AND (? = '' OR status = ?)"
 
 // PaperGrants lists powers of attorney of the caller's area, the oldest first.
-func (s *Service) PaperGrants(ctx context.Context, caller model.Caller, p GrantPage) ([]PaperGranted, int64, error) {
+func (s *Service) PaperGrants(ctx context.Context, caller model.Caller, p GrantPage) ([]PaperGrantView, int64, error) {
 	db := s.DB.Read(ctx)
 	rows, total, err := store.Page[model.Grant](db, store.List{
 		Of: "grants on paper", Columns: "*", From: paperGrants, Order: "created_at, id",
@@ -184,7 +184,7 @@ func (s *Service) PaperGrants(ctx context.Context, caller model.Caller, p GrantP
 	if err != nil {
 		return nil, 0, err
 	}
-	out := make([]PaperGranted, 0, len(rows))
+	out := make([]PaperGrantView, 0, len(rows))
 	for _, row := range rows {
 		g, err := s.paperGranted(db, row)
 		if err != nil {
@@ -195,16 +195,16 @@ func (s *Service) PaperGrants(ctx context.Context, caller model.Caller, p GrantP
 	return out, total, nil
 }
 
-func (s *Service) paperGranted(db *gorm.DB, row model.Grant) (PaperGranted, error) {
+func (s *Service) paperGranted(db *gorm.DB, row model.Grant) (PaperGrantView, error) {
 	g, err := s.newGranted(db, row)
 	if err != nil {
-		return PaperGranted{}, err
+		return PaperGrantView{}, err
 	}
-	out := PaperGranted{GrantDetails: g}
-	if out.Principal, err = s.Vault.Reveal(grantName, row.PrincipalName); err != nil {
+	out := PaperGrantView{GrantDetails: g}
+	if out.Principal, err = s.Vault.Decrypt(grantName, row.PrincipalName); err != nil {
 		return out, fmt.Errorf("read grant %s: %w", row.ID, err)
 	}
-	if out.Agent, err = s.Vault.Reveal(grantName, row.AgentName); err != nil {
+	if out.Agent, err = s.Vault.Decrypt(grantName, row.AgentName); err != nil {
 		return out, fmt.Errorf("read grant %s: %w", row.ID, err)
 	}
 	pictures, err := files.List(db, grantPapers(row.ID))

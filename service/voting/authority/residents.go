@@ -10,7 +10,8 @@ import (
 	"gongdi/service/registry"
 )
 
-var residentsOfHomes = "SELECT DISTINCT p.property_id, t.resident_id FROM " + registry.Ties("b.property_id IN ?") +
+var residentsOfHomes = "SELECT DISTINCT p.property_id, t.resident_id FROM " +
+	registry.ResidentLinks("b.property_id IN ?") +
 	" t CROSS JOIN roll_properties p ON p.motion_id = ? AND p.property_id = t.property_id WHERE " + ownerThen +
 	" OR t.relation <> 'owner' AND ? = 'willingness' ORDER BY t.resident_id"
 

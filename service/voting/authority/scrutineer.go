@@ -42,12 +42,12 @@ func (s *Service) NameScrutineer(ctx context.Context, caller model.Caller, motio
 		if err != nil {
 			return fmt.Errorf("find a scrutineer of motion %s: %w", motionID, err)
 		}
-		name, err := s.Vault.Reveal("binding.name", owner.Name)
+		name, err := s.Vault.Decrypt("binding.name", owner.Name)
 		if err != nil {
 			return fmt.Errorf("read a scrutineer's name: %w", err)
 		}
 		row := model.Scrutineer{
-			MotionID: motionID, ResidentID: owner.ResidentID, Name: s.Vault.Seal(scrutineerName, name), NamedBy: caller.ID,
+			MotionID: motionID, ResidentID: owner.ResidentID, Name: s.Vault.Encrypt(scrutineerName, name), NamedBy: caller.ID,
 			NamedAt: s.Now(),
 		}
 		err = tx.Create(&row).Error
@@ -76,7 +76,7 @@ func (s *Service) DismissScrutineer(ctx context.Context, caller model.Caller, mo
 			return err
 		}
 		if m.Stage != model.StagePublished { // A sealed result names its scrutineers, so they cannot change.
-			return motion.WhyClosed(m)
+			return motion.ClosedError(m)
 		}
 		gone := tx.Exec(dismissScrutineer, s.Now(), motionID, residentID)
 		if gone.Error != nil {
@@ -146,7 +146,7 @@ func (s *Service) listScrutineers(db *gorm.DB, query, motionID string) ([]NamedS
 	}
 	out := make([]NamedScrutineer, 0, len(rows))
 	for _, r := range rows {
-		name, err := s.Vault.Reveal(scrutineerName, r.Name)
+		name, err := s.Vault.Decrypt(scrutineerName, r.Name)
 		if err != nil {
 			return nil, fmt.Errorf("read a scrutineer's name: %w", err)
 		}
@@ -155,8 +155,8 @@ func (s *Service) listScrutineers(db *gorm.DB, query, motionID string) ([]NamedS
 	return out, nil
 }
 
-// Scrutinises returns fault.ErrNotFound unless the caller is a current scrutineer (监票人) of the motion.
-func (s *Service) Scrutinises(ctx context.Context, caller model.Caller, motionID string) error {
+// RequireScrutineer returns fault.ErrNotFound unless the caller is a current scrutineer (监票人) of the motion.
+func (s *Service) RequireScrutineer(ctx context.Context, caller model.Caller, motionID string) error {
 	var n int64
 	if err := s.DB.Read(ctx).Raw(
 		"SELECT COUNT(*) FROM scrutineers WHERE motion_id = ? AND resident_id = ? AND dismissed_at IS NULL", motionID,

@@ -30,7 +30,7 @@ CROSS JOIN motions m ON m.estate_id = b.estate_id WHERE b.resident_id = ?
 UNION SELECT m.id FROM grants g CROSS JOIN motions m ON m.estate_id = g.estate_id
 WHERE g.agent_id = ? AND g.status = 'active'
 AND (g.until_at > ? OR (m.closes_at <= ? OR m.stage <> 'published') AND ` + helpedIn + `)
-UNION SELECT p.motion_id FROM ` + registry.Ties(ofResident) + ` t
+UNION SELECT p.motion_id FROM ` + registry.ResidentLinks(ofResident) + ` t
 CROSS JOIN roll_properties p ON p.property_id = t.property_id WHERE t.former = 1 AND ` + ownerThen + `) own)`
 	motionSeen = "SELECT * FROM motions WHERE id = ? AND stage <> 'draft' AND " + ownMotions
 )
@@ -70,7 +70,7 @@ func (s *Service) ForResident(ctx context.Context, caller model.Caller, p motion
 // votersOfResident selects the voters whose homes a resident is or was bound to. CROSS JOIN makes SQLite start from the
 // resident's few homes, not from the motion's whole voter roll.
 var votersOfResident = "SELECT v.*, t.relation, t.former, " + ownerThen + " AS owner_then FROM " +
-	registry.Ties(ofResident) + ` t
+	registry.ResidentLinks(ofResident) + ` t
 CROSS JOIN roll_properties p ON p.property_id = t.property_id
 CROSS JOIN roll_voters v ON v.motion_id = p.motion_id AND v.id = p.voter_id
 WHERE p.motion_id IN ?
@@ -135,7 +135,7 @@ func (s *Service) VotersFor(ctx context.Context, caller model.Caller,
 	mine, at := map[string][]RepresentedVoter{}, map[string]int{}
 	for _, r := range rows {
 		t := voterBinding{Relation: r.Relation, OwnerThen: r.OwnerThen, Former: r.Former, Kind: kinds[r.MotionID]}
-		if !t.givesSay() {
+		if !t.mayVote() {
 			continue
 		}
 		if i, seen := at[r.ID]; seen { // The voter has several homes, or the resident has two bindings to one home.

@@ -51,7 +51,7 @@ func (s *Service) LockVoters(tx *gorm.DB, motionID string, voterIDs []string) (*
 	if err != nil {
 		return nil, err
 	}
-	return m, s.DB.HoldRows(tx, "roll_voters", "motion_id = ? AND id IN ?", motionID, voterIDs)
+	return m, s.DB.LockRows(tx, "roll_voters", "motion_id = ? AND id IN ?", motionID, voterIDs)
 }
 
 // AcceptedAnswer is a poll answer from an unverified resident's phone that a clerk has accepted for counting.
@@ -88,7 +88,7 @@ func (s *Service) logAnswers(tx *gorm.DB, m *lockedMotion, answers []AcceptedAns
 	last := slices.MaxFunc(answers, func(a, b AcceptedAnswer) int { return a.AnsweredAt.Compare(b.AnsweredAt) })
 	line := &model.PaperReceipt{
 		ID: store.NewID(), MotionID: m.ID, OfAnswers: true, Way: "counter", Place: model.AcceptedWords,
-		Sheets: len(answers), Collectors: s.Vault.Seal(receiptCollectors, "[]"),
+		Sheets: len(answers), Collectors: s.Vault.Encrypt(receiptCollectors, "[]"),
 		ReceivedAt: last.AnsweredAt, At: last.AnsweredAt, StaffID: last.StaffID,
 	}
 	if err := tx.Create(line).Error; err != nil {

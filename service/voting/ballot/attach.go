@@ -58,7 +58,7 @@ func (s *Service) checkReceipt(tx *gorm.DB, m *model.Motion, receiptID string) e
 		case line.ID != receiptID:
 		case line.Struck:
 			return ErrReceiptStruck
-		case !line.Rule().Carries(m.ClosesAt, 0):
+		case !line.Rule().ProvesTimely(m.ClosesAt, 0):
 			return ErrReceiptUnwitnessed
 		default:
 			return takesPaper(m, s.Now())
@@ -69,7 +69,7 @@ func (s *Service) checkReceipt(tx *gorm.DB, m *model.Motion, receiptID string) e
 
 func (s *Service) attachPaper(ctx context.Context, tx *gorm.DB, caller model.Caller, motionID, receiptID,
 	voterID string) (vote.Standing, error) {
-	m, row, err := s.holdForPaper(tx, motionID, voterID)
+	m, row, err := s.lockForPaper(tx, motionID, voterID)
 	if err != nil {
 		return "", err
 	}
@@ -108,14 +108,15 @@ func (s *Service) attachPaper(ctx context.Context, tx *gorm.DB, caller model.Cal
 	return b.Standing, s.Audit.RecordOn(ctx, tx, caller, model.CheckPaper, &m.Motion, "attach_receipt", "")
 }
 
-// RoomOn returns how many more paper ballots entered after the close can be assigned to a receipt log entry (收票登记).
-func (s *Service) RoomOn(ctx context.Context, m *model.Motion, r *model.PaperReceipt) (int, error) {
+// CountFreeSheets returns how many more paper ballots entered after the close can be assigned to a receipt log entry
+// (收票登记).
+func (s *Service) CountFreeSheets(ctx context.Context, m *model.Motion, r *model.PaperReceipt) (int, error) {
 	line, err := s.receiptLine(r)
-	if err != nil || r.OfAnswers || !line.Rule().Carries(m.ClosesAt, 0) {
+	if err != nil || r.OfAnswers || !line.Rule().ProvesTimely(m.ClosesAt, 0) {
 		return 0, err
 	}
 	var voters []string
-	if err := s.DB.Read(ctx).Raw(restingOn, m.ID, r.ID).Scan(&voters).Error; err != nil {
+	if err := s.DB.Read(ctx).Raw(votersOfReceipt, m.ID, r.ID).Scan(&voters).Error; err != nil {
 		return 0, fmt.Errorf("count the papers of receipt %s: %w", r.ID, err)
 	}
 	return max(0, r.Sheets-len(voters)), nil

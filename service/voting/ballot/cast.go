@@ -129,7 +129,7 @@ func (s *Service) castOne(tx *gorm.DB, r castRequest) (none savedCast, err error
 	if err != nil {
 		return none, err
 	}
-	if err := s.Authority.StillGranted(tx, r.residentID, r.entitlement.GrantID, m.now); err != nil {
+	if err := s.Authority.LockActiveGrant(tx, r.residentID, r.entitlement.GrantID, m.now); err != nil {
 		return none, err
 	}
 	if err := m.checkVote(&r.Vote); err != nil {
@@ -246,7 +246,7 @@ func (s *Service) lockVoterIfOpen(tx *gorm.DB, motionID, voterID string) (*locke
 		return nil, nil, err
 	}
 	if !m.isOpen() {
-		return nil, nil, motion.WhyNotOpen(&m.Motion)
+		return nil, nil, motion.NotOpenError(&m.Motion)
 	}
 	return m, row, nil
 }

@@ -40,7 +40,7 @@ func TestTheLatestOfABallotsVersionsCountsAndAllAreKept(t *testing.T) {
 		if kept.Comment == "" || strings.Contains(kept.Comment, "希望") {
 			t.Errorf("the comment is kept as %q", kept.Comment)
 		}
-		if text, err := o.Vault.Reveal("ballot.comment", kept.Comment); err != nil || text != "希望尽快" {
+		if text, err := o.Vault.Decrypt("ballot.comment", kept.Comment); err != nil || text != "希望尽快" {
 			t.Errorf("it says %q (%v)", text, err)
 		}
 		if err := last.Receipt.Verify(o.Key.Public()); err != nil || last.Receipt.Digest != kept.Digest ||
@@ -110,7 +110,7 @@ func TestOneOwnerOfSeveralHomesIsOneVoterWithAllTheirArea(t *testing.T) {
 	EachRow(t, func(t *testing.T, o *Office) {
 		b := o.Open(o.Build(Home{At: "1-1-1", Owners: []string{"甲"}}, Home{At: "2-1-1", Owners: []string{"甲"}},
 			Home{At: "1-1-2"}), Plainly)
-		mine, err := o.Ballots.MineIn(o.Ctx, b.Estate.Person("甲"), []model.Motion{*b.Motion})
+		mine, err := o.Ballots.ListOwnVoters(o.Ctx, b.Estate.Person("甲"), []model.Motion{*b.Motion})
 		o.Must(err)
 		if got := mine[b.Motion.ID]; len(got) != 1 || len(got[0].Properties) != 2 || got[0].Voter.Area != 16000 ||
 			got[0].Standing != nil {
@@ -120,7 +120,7 @@ func TestOneOwnerOfSeveralHomesIsOneVoterWithAllTheirArea(t *testing.T) {
 		if c.Receipt.Area != 16000 || c.Receipt.Heads != 1 {
 			t.Errorf("the receipt says %d heads, %s", c.Receipt.Heads, c.Receipt.Area)
 		}
-		mine, err = o.Ballots.MineIn(o.Ctx, b.Estate.Person("甲"), []model.Motion{*b.Motion})
+		mine, err = o.Ballots.ListOwnVoters(o.Ctx, b.Estate.Person("甲"), []model.Motion{*b.Motion})
 		o.Must(err)
 		if got := mine[b.Motion.ID][0].Standing; got == nil || got.Choice != vote.Agree || got.Receipt.Digest != c.Receipt.Digest {
 			t.Errorf("what stands is %+v", got)
@@ -188,7 +188,7 @@ func TestWhoMayCastForAVoter(t *testing.T) {
 				if !may {
 					o.Refuses(err, authority.ErrNotYourBallot, "")
 				}
-				mine, err := o.Ballots.MineIn(o.Ctx, e.Person(c.name), []model.Motion{*b.Motion})
+				mine, err := o.Ballots.ListOwnVoters(o.Ctx, e.Person(c.name), []model.Motion{*b.Motion})
 				o.Must(err)
 				var listed bool
 				for _, v := range mine[b.Motion.ID] {
@@ -242,7 +242,7 @@ func TestATenantIsNotShownTheOwnersChoice(t *testing.T) {
 		tenant := e.Bind("tenant", "1-1-1", model.RelationTenant)
 		b := o.Open(e, Survey)
 		standing := func(who model.Caller) *ballot.Cast {
-			mine, err := o.Ballots.MineIn(o.Ctx, who, []model.Motion{*b.Motion})
+			mine, err := o.Ballots.ListOwnVoters(o.Ctx, who, []model.Motion{*b.Motion})
 			o.Must(err)
 			return mine[b.Motion.ID][0].Standing
 		}

@@ -78,7 +78,7 @@ func inOrder(ids []string) []int {
 
 func (s *Service) confirmPaper(ctx context.Context, tx *gorm.DB, caller model.Caller, motionID,
 	voterID string) (vote.Standing, error) {
-	w, row, err := s.holdForPaper(tx, motionID, voterID)
+	w, row, err := s.lockForPaper(tx, motionID, voterID)
 	if err != nil {
 		return "", err
 	}
@@ -116,7 +116,7 @@ func (s *Service) confirmPaper(ctx context.Context, tx *gorm.DB, caller model.Ca
 // mayCheck returns ErrOwnEntry if the caller entered the paper ballot, through any account, or is a scrutineer who owns
 // the home.
 func mayCheck(tx *gorm.DB, caller model.Caller, waiting *model.Ballot, now time.Time) error {
-	err := identity.OtherThan(tx, caller, waiting.StaffID, ErrOwnEntry)
+	err := identity.CheckDifferentPerson(tx, caller, waiting.StaffID, ErrOwnEntry)
 	if err != nil || caller.Kind == model.StaffSession {
 		return err
 	}
@@ -143,14 +143,15 @@ type WaitingPaper struct {
 	LacksReceipt   bool // The paper was entered after the close and still needs a receipt log entry (收票登记).
 }
 
-// ToCheck returns a page of a motion's paper ballots that await their second check (复核) or their receipt log entry, in
-// door-to-door order.
-func (s *Service) ToCheck(ctx context.Context, motionID string, offset, limit int) ([]WaitingPaper, int64, error) {
+// ListPendingPapers returns a page of a motion's paper ballots that await their second check (复核) or their receipt log
+// entry, in door-to-door order.
+func (s *Service) ListPendingPapers(ctx context.Context, motionID string, offset,
+	limit int) ([]WaitingPaper, int64, error) {
 	return s.listWaiting(ctx, motionID, "unconfirmed > 0", offset, limit)
 }
 
-// ListUnchecked returns a page of a motion's paper ballots that await their second check (复核). Unlike ToCheck, it omits
-// those that lack only their receipt log entry (收票登记).
+// ListUnchecked returns a page of a motion's paper ballots that await their second check (复核). Unlike
+// ListPendingPapers, it omits those that lack only their receipt log entry (收票登记).
 func (s *Service) ListUnchecked(ctx context.Context, motionID string, offset, limit int) ([]WaitingPaper, int64,
 	error) {
 	return s.listWaiting(ctx, motionID, motion.AwaitsCheck, offset, limit)

@@ -22,54 +22,57 @@ var (
 
 const ballotWitnesses vault.Field = "ballot.witnesses"
 
-// Which is an owner's choice between a paper ballot and a conflicting phone ballot.
-type Which string
+// ConflictChoice is an owner's choice between a paper ballot and a conflicting phone ballot.
+type ConflictChoice string
 
 // The two ways to resolve a conflict: the paper ballot counts, or the phone ballot does.
 const (
-	PaperStands Which = "paper"
-	PhoneStands Which = "phone"
+	PaperStands ConflictChoice = "paper"
+	PhoneStands ConflictChoice = "phone"
 )
 
-// SettleOwn records an owner's decision, made on the phone, on whether a paper ballot or the conflicting phone ballot
-// counts. It is allowed until counting ends.
-func (s *Service) SettleOwn(ctx context.Context, caller model.Caller, e authority.Entitlement, motionID, voterID string,
-	which Which) (vote.Standing, error) {
+// ResolveConflictOnPhone records an owner's decision, made on the phone, on whether a paper ballot or the conflicting
+// phone ballot counts. It is allowed until counting ends.
+func (s *Service) ResolveConflictOnPhone(ctx context.Context, caller model.Caller, e authority.Entitlement, motionID,
+	voterID string,
+	which ConflictChoice) (vote.Standing, error) {
 	if e.Relation != model.RelationOwner {
 		return "", authority.ErrNotYourBallot
 	}
-	return s.endConflict(ctx, ownersWord{motionID, voterID, which, caller, func(b *model.Ballot) {
+	return s.endConflict(ctx, conflictDecision{motionID, voterID, which, caller, func(b *model.Ballot) {
 		b.ResidentID, b.Proof = caller.ID, e.Proof
 	}})
 }
 
-// SettleInPerson records an owner's decision, made before two named witnesses (当面确认), on whether a paper ballot or the
-// conflicting phone ballot counts. If the paper has had no second check, the clerk who entered it may not record this.
-func (s *Service) SettleInPerson(ctx context.Context, caller model.Caller, motionID, voterID string, which Which,
+// ResolveConflictInPerson records an owner's decision, made before two named witnesses (当面确认), on whether a paper
+// ballot or the conflicting phone ballot counts. If the paper has had no second check, the clerk who entered it may not
+// record this.
+func (s *Service) ResolveConflictInPerson(ctx context.Context, caller model.Caller, motionID, voterID string,
+	which ConflictChoice,
 	witnesses []string) (vote.Standing, error) {
 	if len(witnesses) < 2 {
 		return "", ErrTwoWitnesses.At("body.witnesses", "请填写两名不同的见证人")
 	}
-	names, err := s.SealNames(ballotWitnesses, witnesses, "body.witnesses")
+	names, err := s.EncryptNames(ballotWitnesses, witnesses, "body.witnesses")
 	if err != nil {
 		return "", err
 	}
-	return s.endConflict(ctx, ownersWord{motionID, voterID, which, caller, func(b *model.Ballot) {
+	return s.endConflict(ctx, conflictDecision{motionID, voterID, which, caller, func(b *model.Ballot) {
 		b.StaffID, b.Proof, b.Witnesses = caller.ID, model.ProofInPerson, names
 	}})
 }
 
-// ownersWord is an owner's decision on which of two conflicting ballots counts, with the caller who records it.
-type ownersWord struct {
+// conflictDecision is an owner's decision on which of two conflicting ballots counts, with the caller who records it.
+type conflictDecision struct {
 	motionID, voterID string
-	which             Which
+	which             ConflictChoice
 	caller            model.Caller
 	sign              func(b *model.Ballot)
 }
 
-func (s *Service) endConflict(ctx context.Context, word ownersWord) (vote.Standing, error) {
+func (s *Service) endConflict(ctx context.Context, word conflictDecision) (vote.Standing, error) {
 	return motion.ChangeVotes(ctx, s.Base, word.motionID, func(tx *gorm.DB) (vote.Standing, error) {
-		w, row, err := s.holdForPaper(tx, word.motionID, word.voterID)
+		w, row, err := s.lockForPaper(tx, word.motionID, word.voterID)
 		if err != nil {
 			return "", err
 		}
@@ -93,7 +96,7 @@ func (s *Service) endConflict(ctx context.Context, word ownersWord) (vote.Standi
 }
 
 // newVersion returns the ballot version that resolves a voter's conflict between paper and phone.
-func (o ownersWord) newVersion(tx *gorm.DB, row *model.RollVoter, versions []model.Ballot,
+func (o conflictDecision) newVersion(tx *gorm.DB, row *model.RollVoter, versions []model.Ballot,
 	now time.Time) (model.Ballot, error) {
 	switch {
 	case row.InvalidReason == model.InvalidDisputed:

@@ -16,7 +16,7 @@ import (
 func TestOnlyTheOwnerEndsAConflict(t *testing.T) {
 	for _, c := range []struct {
 		name   string
-		which  ballot.Which
+		which  ballot.ConflictChoice
 		counts vote.Choice
 	}{
 		{"for the paper", ballot.PaperStands, vote.Oppose},
@@ -26,22 +26,22 @@ func TestOnlyTheOwnerEndsAConflict(t *testing.T) {
 			EachRow(t, func(t *testing.T, o *Office) {
 				b := o.Open(o.Build(Flats(3)...))
 				b.Cast("1-1-1", vote.Agree)
-				b.Shall("1-1-1", vote.Oppose, vote.Conflict, vote.Agree)
+				b.WantPaperStatus("1-1-1", vote.Oppose, vote.Conflict, vote.Agree)
 				who, e := b.Own("1-1-1")
 				if n := b.Inbox(who, "ballot_conflict"); n != 1 {
 					t.Errorf("the owner was told %d times", n)
 				}
 				o.Time.Set(b.Motion.CountUntil.Add(-Millisecond)) // the last instant of counting
-				_, err := b.Ballots.SettleOwn(b.Ctx, who, authority.Entitlement{Relation: model.RelationTenant}, b.Motion.ID,
+				_, err := b.Ballots.ResolveConflictOnPhone(b.Ctx, who, authority.Entitlement{Relation: model.RelationTenant}, b.Motion.ID,
 					b.Voters["1-1-1"],
 					c.which)
 				o.Refuses(err, authority.ErrNotYourBallot, "")
-				_, err = b.Ballots.SettleOwn(b.Ctx, who, e, b.Motion.ID, b.Voters["1-1-1"], c.which)
+				_, err = b.Ballots.ResolveConflictOnPhone(b.Ctx, who, e, b.Motion.ID, b.Voters["1-1-1"], c.which)
 				o.Must(err)
 				if v := b.Voter("1-1-1"); v.Choice != c.counts || v.OpenConflict != 0 {
 					t.Errorf("it counts as %s, conflict %d", v.Choice, v.OpenConflict)
 				}
-				_, err = b.Ballots.SettleOwn(b.Ctx, who, e, b.Motion.ID, b.Voters["1-1-1"], c.which)
+				_, err = b.Ballots.ResolveConflictOnPhone(b.Ctx, who, e, b.Motion.ID, b.Voters["1-1-1"], c.which)
 				o.Refuses(err, ballot.ErrNoConflict, "")
 				b.Finish()
 				b.ReadBundle()
@@ -54,7 +54,7 @@ func TestAConflictIsEndedInPersonBeforeTwoNamedPeople(t *testing.T) {
 	EachRow(t, func(t *testing.T, o *Office) {
 		b := o.Open(o.Build(Flats(2)...))
 		b.Cast("1-1-1", vote.Agree)
-		b.Shall("1-1-1", vote.Oppose, vote.Conflict, vote.Agree)
+		b.WantPaperStatus("1-1-1", vote.Oppose, vote.Conflict, vote.Agree)
 		voter := b.Voters["1-1-1"]
 		for _, c := range []struct {
 			witnesses []string
@@ -65,10 +65,10 @@ func TestAConflictIsEndedInPersonBeforeTwoNamedPeople(t *testing.T) {
 			{[]string{"甲某", " 甲某 "}, fault.ErrInvalid, "body.witnesses[1]"},
 			{[]string{"甲某", "  "}, fault.ErrInvalid, "body.witnesses[1]"},
 		} {
-			_, err := o.Ballots.SettleInPerson(o.Ctx, Clerk, b.Motion.ID, voter, ballot.PaperStands, c.witnesses)
+			_, err := o.Ballots.ResolveConflictInPerson(o.Ctx, Clerk, b.Motion.ID, voter, ballot.PaperStands, c.witnesses)
 			o.Refuses(err, c.want, c.location)
 		}
-		_, err := o.Ballots.SettleInPerson(o.Ctx, Clerk, b.Motion.ID, voter, ballot.PaperStands, []string{"甲某", "乙某"})
+		_, err := o.Ballots.ResolveConflictInPerson(o.Ctx, Clerk, b.Motion.ID, voter, ballot.PaperStands, []string{"甲某", "乙某"})
 		o.Must(err)
 		if v := b.Voter("1-1-1"); v.Choice != vote.Oppose {
 			t.Errorf("it counts as %s", v.Choice)
@@ -77,7 +77,7 @@ func TestAConflictIsEndedInPersonBeforeTwoNamedPeople(t *testing.T) {
 			t.Error("the witnesses' names are legible in the database")
 		}
 		o.Time.Set(b.Motion.CountUntil)
-		_, err = o.Ballots.SettleInPerson(o.Ctx, Clerk, b.Motion.ID, voter, ballot.PhoneStands, []string{"甲某", "乙某"})
+		_, err = o.Ballots.ResolveConflictInPerson(o.Ctx, Clerk, b.Motion.ID, voter, ballot.PhoneStands, []string{"甲某", "乙某"})
 		o.Refuses(err, motion.ErrNotOpen, "")
 	})
 }
@@ -89,7 +89,7 @@ func TestAConflictIsTheOwnersBeforeAnybodyChecks(t *testing.T) {
 		b := o.Open(o.Build(Flats(3)...), Twice)
 		for _, at := range []string{"1-1-1", "1-1-2", "1-1-3"} {
 			b.Cast(at, vote.Agree)
-			b.Shall(at, vote.Oppose, vote.Conflict, vote.Agree)
+			b.WantPaperStatus(at, vote.Oppose, vote.Conflict, vote.Agree)
 		}
 		told := func() int64 {
 			return o.Number("SELECT COUNT(*) FROM resident_tidings WHERE kind = ?", "ballot_conflict")
@@ -102,9 +102,9 @@ func TestAConflictIsTheOwnersBeforeAnybodyChecks(t *testing.T) {
 			t.Errorf("checked it stands %s (%v), %d told", standing, err, told())
 		}
 		witnesses := []string{"甲某", "乙某"}
-		_, err := o.Ballots.SettleInPerson(o.Ctx, Clerk, b.Motion.ID, b.Voters["1-1-2"], ballot.PaperStands, witnesses)
+		_, err := o.Ballots.ResolveConflictInPerson(o.Ctx, Clerk, b.Motion.ID, b.Voters["1-1-2"], ballot.PaperStands, witnesses)
 		o.Refuses(err, ballot.ErrOwnEntry, "")
-		if standing, err := o.Ballots.SettleInPerson(o.Ctx, Colleague, b.Motion.ID, b.Voters["1-1-2"], ballot.PaperStands,
+		if standing, err := o.Ballots.ResolveConflictInPerson(o.Ctx, Colleague, b.Motion.ID, b.Voters["1-1-2"], ballot.PaperStands,
 			witnesses); err != nil || standing != vote.Counted {
 			t.Errorf("on the owner's word the paper stands %s (%v)", standing, err)
 		}
@@ -125,13 +125,13 @@ func TestAConflictIsTheOwnersBeforeAnybodyChecks(t *testing.T) {
 func TestABatchIsCheckedOneByOne(t *testing.T) {
 	EachRow(t, func(t *testing.T, o *Office) {
 		b := o.Open(o.Build(Flats(4)...), Twice)
-		b.Shall("1-1-1", vote.Agree, vote.Unconfirmed, "")
+		b.WantPaperStatus("1-1-1", vote.Agree, vote.Unconfirmed, "")
 		p := b.Paper("1-1-2", vote.Oppose)
 		_, err := o.Ballots.EnterPaper(o.Ctx, Colleague, p)
 		o.Must(err)
 		b.Cast("1-1-3", vote.Agree)
-		b.Shall("1-1-3", vote.Oppose, vote.Conflict, vote.Agree)
-		waiting, total, err := o.Ballots.ToCheck(o.Ctx, b.Motion.ID, 0, 50)
+		b.WantPaperStatus("1-1-3", vote.Oppose, vote.Conflict, vote.Agree)
+		waiting, total, err := o.Ballots.ListPendingPapers(o.Ctx, b.Motion.ID, 0, 50)
 		o.Must(err)
 		if total != 3 || len(waiting) != 3 || waiting[0].Choice != vote.Agree || waiting[0].Properties[0].PropertyID == "" {
 			t.Fatalf("%d wait: %+v", total, waiting)
@@ -164,17 +164,17 @@ func TestAScrutineerChecksPapersButNotTheOwn(t *testing.T) {
 			o.Must(o.Store.Read(o.Ctx).Raw("SELECT id FROM bindings WHERE resident_id = ?", who.ID).Scan(&id).Error)
 			return id
 		}
-		o.Exec("UPDATE bindings SET name = ?", o.Vault.Seal("binding.name", "某某"))
+		o.Exec("UPDATE bindings SET name = ?", o.Vault.Encrypt("binding.name", "某某"))
 		o.Refuses(o.Authority.NameScrutineer(o.Ctx, Clerk, b.Motion.ID, binding(tenant)), authority.ErrNotOnRoll,
 			"body.binding_id")
 		one := e.Of("1-1-1")
-		o.Refuses(o.Authority.Scrutinises(o.Ctx, one, b.Motion.ID), fault.ErrNotFound, "")
+		o.Refuses(o.Authority.RequireScrutineer(o.Ctx, one, b.Motion.ID), fault.ErrNotFound, "")
 		for range 2 { // named twice is named once
 			o.Must(o.Authority.NameScrutineer(o.Ctx, Clerk, b.Motion.ID, binding(one)))
 		}
-		o.Must(o.Authority.Scrutinises(o.Ctx, one, b.Motion.ID))
-		b.Shall("1-1-1", vote.Agree, vote.Unconfirmed, "")
-		b.Shall("1-1-2", vote.Agree, vote.Unconfirmed, "")
+		o.Must(o.Authority.RequireScrutineer(o.Ctx, one, b.Motion.ID))
+		b.WantPaperStatus("1-1-1", vote.Agree, vote.Unconfirmed, "")
+		b.WantPaperStatus("1-1-2", vote.Agree, vote.Unconfirmed, "")
 		_, err := o.Ballots.ConfirmPaper(o.Ctx, one, b.Motion.ID, b.Voters["1-1-1"])
 		o.Refuses(err, ballot.ErrOwnEntry, "")
 		standing, err := o.Ballots.ConfirmPaper(o.Ctx, one, b.Motion.ID, b.Voters["1-1-2"])
@@ -191,12 +191,12 @@ func TestAScrutineerChecksPapersButNotTheOwn(t *testing.T) {
 		for _, who := range []model.Caller{one, e.Of("1-1-3")} {
 			o.Must(o.Authority.DismissScrutineer(o.Ctx, Clerk, b.Motion.ID, who.ID))
 			o.Refuses(o.Authority.DismissScrutineer(o.Ctx, Clerk, b.Motion.ID, who.ID), fault.ErrNotFound, "")
-			o.Refuses(o.Authority.Scrutinises(o.Ctx, who, b.Motion.ID), fault.ErrNotFound, "")
+			o.Refuses(o.Authority.RequireScrutineer(o.Ctx, who, b.Motion.ID), fault.ErrNotFound, "")
 		}
 		o.Time.Set(o.Time.Now().Add(Millisecond))
 		o.Must(o.Authority.NameScrutineer(o.Ctx, Clerk, b.Motion.ID, binding(e.Of("1-1-2"))))
 		o.Must(o.Authority.NameScrutineer(o.Ctx, Clerk, b.Motion.ID, binding(e.Of("1-1-3")))) // again
-		o.Must(o.Authority.Scrutinises(o.Ctx, e.Of("1-1-3"), b.Motion.ID))
+		o.Must(o.Authority.RequireScrutineer(o.Ctx, e.Of("1-1-3"), b.Motion.ID))
 		o.Must(o.Authority.DismissScrutineer(o.Ctx, Clerk, b.Motion.ID, e.Of("1-1-3").ID))
 		b.Finish()
 		o.Refuses(o.Authority.DismissScrutineer(o.Ctx, Clerk, b.Motion.ID, e.Of("1-1-2").ID), motion.ErrClosed, "")
@@ -221,7 +221,7 @@ func TestPapersThatCameInAreLogged(t *testing.T) {
 		o.Must(err)
 		_, err = o.Ballots.LogReceipt(o.Ctx, Clerk, intake(b.Motion.ClosesAt.Add(2*Day)))
 		o.Refuses(err, fault.ErrInvalid, "body.received_at")
-		rows, err := o.Ballots.IntakeOf(o.Ctx, b.Motion.ID)
+		rows, err := o.Ballots.ListLoggedReceipts(o.Ctx, b.Motion.ID)
 		o.Must(err)
 		if len(rows) != 1 || len(rows[0].Names) != 2 || rows[0].Sheets != 12 {
 			t.Errorf("the log says %+v", rows)
@@ -258,7 +258,7 @@ func TestOnePersonWithTwoAccountsChecksNothingOfTheirOwn(t *testing.T) {
 		o.Exec("DELETE FROM wechat_accounts WHERE resident_id = ?", one.ID)
 		o.Exec("INSERT INTO wechat_accounts (app_id, open_id, resident_id, created_at) VALUES ('wx', 'same', ?, ?)", one.ID,
 			o.Time.Now())
-		b.Shall("1-1-2", vote.Agree, vote.Unconfirmed, "")
+		b.WantPaperStatus("1-1-2", vote.Agree, vote.Unconfirmed, "")
 		link("same", Clerk.ID)
 		link("same", Colleague.ID)
 		for _, who := range []model.Caller{Clerk, Colleague, one} {
@@ -282,7 +282,7 @@ func TestOnePersonWithTwoAccountsChecksNothingOfTheirOwn(t *testing.T) {
 func TestAPaperIsToldToTheOwners(t *testing.T) {
 	EachRow(t, func(t *testing.T, o *Office) {
 		b := o.Open(o.Build(Home{At: "1-1-1", Owners: []string{"甲", "乙"}}))
-		b.Shall("1-1-1", vote.Agree, vote.Counted, vote.Agree)
+		b.WantPaperStatus("1-1-1", vote.Agree, vote.Counted, vote.Agree)
 		for _, name := range []string{"甲", "乙"} {
 			if n := b.Inbox(b.Estate.People[name], "ballot_entered"); n != 1 {
 				t.Errorf("%s was told %d times", name, n)

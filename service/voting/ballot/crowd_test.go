@@ -118,7 +118,7 @@ func TestSixtyFourResidentsCastAtOnce(t *testing.T) {
 func TestOneResidentFromManyConnectionsHasOneBallot(t *testing.T) {
 	choices := []vote.Choice{vote.Agree, vote.Oppose, vote.Abstain}
 	key := func(k string) context.Context {
-		return store.WithKey(context.Background(), store.Key{Scope: "resident", Key: k, Digest: k})
+		return store.WithIdempotencyKey(context.Background(), store.IdempotencyKey{Scope: "resident", Key: k, Digest: k})
 	}
 	for _, c := range []struct {
 		name     string
@@ -163,7 +163,7 @@ func TestOneResidentFromManyConnectionsHasOneBallot(t *testing.T) {
 func TestARetryAfterAChangeOfMindOrTheCloseIsAnsweredAsTheFirst(t *testing.T) {
 	EachRow(t, func(t *testing.T, o *Office) {
 		b := &crowd{Meeting: o.Open(o.Build(Flats(1)...))}
-		ctx := store.WithKey(o.Ctx, store.Key{Scope: "resident", Key: "first", Digest: "first"})
+		ctx := store.WithIdempotencyKey(o.Ctx, store.IdempotencyKey{Scope: "resident", Key: "first", Digest: "first"})
 		b.vote(ctx, "1-1-1", vote.Agree)
 		b.vote(o.Ctx, "1-1-1", vote.Oppose)
 		b.vote(ctx, "1-1-1", vote.Agree)
@@ -182,7 +182,7 @@ func TestAKeyThatHoldsAWholeAnswerIsStillRead(t *testing.T) {
 	EachRow(t, func(t *testing.T, o *Office) {
 		b := &crowd{Meeting: o.Open(o.Build(Flats(1)...))}
 		b.vote(o.Ctx, "1-1-1", vote.Agree)
-		ctx := store.WithKey(o.Ctx, store.Key{Scope: "resident", Key: "first", Digest: "first"})
+		ctx := store.WithIdempotencyKey(o.Ctx, store.IdempotencyKey{Scope: "resident", Key: "first", Digest: "first"})
 		_, err := store.Do(ctx, o.Store, func(*gorm.DB) (ballot.Cast, error) { return b.casts[0], nil })
 		o.Must(err)
 		b.vote(o.Ctx, "1-1-1", vote.Oppose)
@@ -357,8 +357,8 @@ func TestAHeldRowOrMotionStopsNobodyElsesBallot(t *testing.T) {
 		c, other := &crowd{Meeting: o.Announced(o.Build(Flats(32)...))}, &crowd{Meeting: o.Open(o.Build(Flats(1)...))}
 		var held, free sync.WaitGroup
 		o.Must(store.Tx(o.Ctx, o.Store, func(tx *gorm.DB) error {
-			o.Must(o.Store.HoldRows(tx, "motions", "id = ?", other.Motion.ID))
-			o.Must(o.Store.HoldRows(tx, "roll_voters", "motion_id = ? AND id = ?", c.Motion.ID, c.Voters["1-1-1"]))
+			o.Must(o.Store.LockRows(tx, "motions", "id = ?", other.Motion.ID))
+			o.Must(o.Store.LockRows(tx, "roll_voters", "motion_id = ? AND id = ?", c.Motion.ID, c.Voters["1-1-1"]))
 			held.Go(func() { other.vote(o.Ctx, "1-1-1", vote.Agree) })
 			for at := range c.Voters {
 				group := &free
@@ -404,7 +404,7 @@ func TestBallotsCastTogetherEachKeepTheirOwnChoice(t *testing.T) {
 			if got := c.Finish().Totals; got.Agree.Heads != 8 || got.Oppose.Heads != 8 || got.Abstain.Heads != 8 {
 				t.Errorf("counted %+v", got)
 			}
-			c.Sound()
+			c.WantValidBundle()
 		}
 	})
 }

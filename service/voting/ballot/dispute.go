@@ -75,7 +75,7 @@ func (s *Service) Dispute(ctx context.Context, caller model.Caller, e authority.
 		}
 		d := &model.Dispute{
 			ID: store.NewID(), MotionID: motionID, VoterID: voterID, Version: b.Version, ResidentID: caller.ID,
-			Reason: s.Vault.Seal(disputeReason, reason), Status: model.DisputeOpen, OpenedAt: m.now,
+			Reason: s.Vault.Encrypt(disputeReason, reason), Status: model.DisputeOpen, OpenedAt: m.now,
 		}
 		if err := tx.Create(d).Error; err != nil {
 			return nil, fmt.Errorf("keep a dispute of voter %s: %w", voterID, err)
@@ -88,7 +88,7 @@ func (s *Service) Dispute(ctx context.Context, caller model.Caller, e authority.
 func (s *Service) WithdrawDispute(ctx context.Context, caller model.Caller, e authority.Entitlement, motionID,
 	voterID string) error {
 	err := store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
-		w, row, err := s.holdForPaper(tx, motionID, voterID)
+		w, row, err := s.lockForPaper(tx, motionID, voterID)
 		if err != nil {
 			return err
 		}
@@ -156,7 +156,7 @@ func (s *Service) settleDispute(ctx context.Context, tx *gorm.DB, caller model.C
 	if err != nil {
 		return "", err
 	}
-	w, row, err := s.holdForPaper(tx, a.MotionID, d.VoterID)
+	w, row, err := s.lockForPaper(tx, a.MotionID, d.VoterID)
 	if err != nil {
 		return "", err
 	}
@@ -197,7 +197,7 @@ func (s *Service) closeDispute(ctx context.Context, tx *gorm.DB, caller model.Ca
 	a Agreement) error {
 	d, err := endDispute(tx, a.MotionID, d.VoterID, d.Version, model.DisputeSettled, func(d *model.Dispute) {
 		d.SettledBy, d.SharesNum, d.SharesDen = a.By, a.Shares[0], a.Shares[1]
-		d.Words, d.EndedAt = s.Vault.Seal(disputeWords, strings.TrimSpace(a.Words)), &m.now
+		d.Words, d.EndedAt = s.Vault.Encrypt(disputeWords, strings.TrimSpace(a.Words)), &m.now
 	})
 	if err != nil {
 		return err
@@ -219,16 +219,16 @@ func twoThirds(shares [2]int64) bool {
 	return 0 < n && n <= d && d <= most && 3*n >= 2*d
 }
 
-// Disagreement is a co-owners' dispute (共有人异议) as shown to staff: the homes and the reason, but never a ballot's
+// DisputeView is a co-owners' dispute (共有人异议) as shown to staff: the homes and the reason, but never a ballot's
 // choice.
-type Disagreement struct {
+type DisputeView struct {
 	model.Dispute
 	Reason     string
 	Properties []model.RollProperty
 }
 
 // DisputesOf lists the disputes between co-owners about their ballots (共有人异议) in a motion, the oldest first.
-func (s *Service) DisputesOf(ctx context.Context, motionID string) ([]Disagreement, error) {
+func (s *Service) DisputesOf(ctx context.Context, motionID string) ([]DisputeView, error) {
 	db := s.DB.Read(ctx)
 	var rows []model.Dispute
 	if err := db.Raw("SELECT * FROM disputes WHERE motion_id = ? ORDER BY opened_at, id",
@@ -243,13 +243,13 @@ func (s *Service) DisputesOf(ctx context.Context, motionID string) ([]Disagreeme
 	if err != nil {
 		return nil, err
 	}
-	out := make([]Disagreement, 0, len(rows))
+	out := make([]DisputeView, 0, len(rows))
 	for _, d := range rows {
-		reason, err := s.Vault.Reveal(disputeReason, d.Reason)
+		reason, err := s.Vault.Decrypt(disputeReason, d.Reason)
 		if err != nil {
 			return nil, fmt.Errorf("read dispute %s: %w", d.ID, err)
 		}
-		out = append(out, Disagreement{Dispute: d, Reason: reason, Properties: properties[d.VoterID]})
+		out = append(out, DisputeView{Dispute: d, Reason: reason, Properties: properties[d.VoterID]})
 	}
 	return out, nil
 }

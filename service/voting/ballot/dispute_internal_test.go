@@ -36,11 +36,11 @@ func TestAnEntryStandsAsTheRollSaysNow(t *testing.T) {
 		{"it says something else", model.Ballot{Version: 1, Choice: vote.Oppose}, vote.Rejected},
 		{"it is spoiled", model.Ballot{Version: 1, Choice: vote.Invalid}, vote.Rejected},
 	} {
-		if got := standsNow(row, &c.b, ""); got != c.want {
+		if got := currentStatusOf(row, &c.b, ""); got != c.want {
 			t.Errorf("%s: %s", c.name, got)
 		}
 	}
-	if got := standsNow(&model.RollVoter{Choice: vote.Invalid},
+	if got := currentStatusOf(&model.RollVoter{Choice: vote.Invalid},
 		&model.Ballot{Version: 1, Choice: vote.Invalid}, ""); got != vote.Rejected {
 		t.Errorf("a spoiled paper that stands is %s", got)
 	}

@@ -132,9 +132,9 @@ func (f voterFile) showsScans(caller model.Caller, paper *model.Ballot) bool {
 	})
 }
 
-// Scan authorizes access to a scan of any version of a voter's paper ballot, and returns the object that the file is
-// attached to. It returns fault.ErrNotFound if the file belongs to anything else or the caller may not see it.
-func (s *Service) Scan(ctx context.Context, caller model.Caller, motionID, voterID,
+// AuthorizeScan authorizes access to a scan of any version of a voter's paper ballot, and returns the object that the
+// file is attached to. It returns fault.ErrNotFound if the file belongs to anything else or the caller may not see it.
+func (s *Service) AuthorizeScan(ctx context.Context, caller model.Caller, motionID, voterID,
 	fileID string) (model.About, error) {
 	db := s.DB.Read(ctx)
 	about, err := files.AboutOf(db, fileID)

@@ -70,7 +70,7 @@ func (s *Service) ListEntries(ctx context.Context, caller model.Caller, motionID
 	var homes []model.RollProperty
 	var sheets []model.Sheet
 	var papers []StaffPaper
-	err := s.DB.ReadAtOnce(ctx, func(db *gorm.DB) (err error) {
+	err := s.DB.ReadSnapshot(ctx, func(db *gorm.DB) (err error) {
 		for query, into := range map[string]any{
 			votersOfPapers: &voters, sheetsEntered: &sheets,
 			"SELECT * FROM ballots" + ofTheseVoters + " ORDER BY voter_id, version":              &ballots,

@@ -49,7 +49,7 @@ func TestAPaperTypedAfterTheCloseCountsOnlyWithItsLineOfTheReceiptLog(t *testing
 		if row := b.VersionsOf("1-1-3"); !row[len(row)-1].ReceivedAt.Equal(b.Motion.ClosesAt.Add(-Millisecond)) {
 			t.Errorf("it was received %v", row[len(row)-1].ReceivedAt)
 		}
-		papers, total, err := o.Ballots.ToCheck(o.Ctx, b.Motion.ID, 0, 10)
+		papers, total, err := o.Ballots.ListPendingPapers(o.Ctx, b.Motion.ID, 0, 10)
 		if err != nil || total != 1 || !papers[0].LacksReceipt {
 			t.Errorf("%d papers wait, %+v, %v", total, papers, err)
 		}
@@ -66,7 +66,7 @@ func TestAPaperTypedAfterTheCloseCountsOnlyWithItsLineOfTheReceiptLog(t *testing
 		if p := sealed.Papers; p.Logged != 7 || p.Counted != 1 || p.TypedLate != 4 || p.LateCounting != 1 {
 			t.Errorf("%+v", p)
 		}
-		b.Sound()
+		b.WantValidBundle()
 	})
 }
 
@@ -85,7 +85,7 @@ func TestAVoteThatCountedBeforeLinesWereNeededVerifies(t *testing.T) {
 		if sealed := b.Finish(); sealed.Totals.Agree.Heads != 1 || sealed.Papers != nil {
 			t.Errorf("%+v", sealed)
 		}
-		b.Sound()
+		b.WantValidBundle()
 	})
 }
 
@@ -101,7 +101,7 @@ func TestALatePaperNeedsItsLineAndItsCheck(t *testing.T) {
 				t.Errorf("confirmed it stands %s, %v; want %s", got, err, want)
 			}
 		}
-		b.Shall("1-1-1", vote.Agree, vote.Unconfirmed, "")
+		b.WantPaperStatus("1-1-1", vote.Agree, vote.Unconfirmed, "")
 		confirm("1-1-1", vote.Unconfirmed)
 		if got := b.Enter("1-1-1", vote.Agree, On(line)); got != vote.Counted {
 			t.Errorf("checked, then with its line it stands %s", got)
@@ -111,7 +111,7 @@ func TestALatePaperNeedsItsLineAndItsCheck(t *testing.T) {
 		}
 		confirm("1-1-2", vote.Counted)
 		b.Finish()
-		b.Sound()
+		b.WantValidBundle()
 	})
 }
 
@@ -136,6 +136,6 @@ func TestPapersTypedBeforeTheCloseTakeTheSheetsOfTheirLine(t *testing.T) {
 		if got := b.Finish().Totals.Agree.Heads; got != 2 {
 			t.Errorf("without the line %d count, not the two that were typed in time", got)
 		}
-		b.Sound()
+		b.WantValidBundle()
 	})
 }

@@ -34,7 +34,7 @@ func (s *Service) checkLimit(tx *gorm.DB, b *model.Ballot) error {
 		return fmt.Errorf("count today's versions of voter %s: %w", b.VoterID, err)
 	}
 	if made >= versionsADay {
-		return ErrTooManyChanges.After(today.Add(24 * time.Hour).Sub(b.CastAt))
+		return ErrTooManyChanges.WithRetryAfter(today.Add(24 * time.Hour).Sub(b.CastAt))
 	}
 	return nil
 }

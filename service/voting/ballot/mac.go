@@ -67,7 +67,7 @@ func (s *Service) Void(tx *gorm.DB, voided model.VoidedBallot, onRoll bool) erro
 	if err != nil {
 		return fmt.Errorf("write the voided ballot of voter %s: %w", voterID, err)
 	}
-	voided.ID, voided.Versions = store.NewID(), s.Vault.Seal(voidedVersions, string(text))
+	voided.ID, voided.Versions = store.NewID(), s.Vault.Encrypt(voidedVersions, string(text))
 	err = errors.Join(
 		tx.Create(&voided).Error,
 		tx.Exec(deleteVersions, motionID, voterID).Error,
@@ -92,7 +92,7 @@ func (s *Service) decryptForArchive(b *model.Ballot) {
 	for field, text := range map[vault.Field]*string{
 		ballotComment: &b.Comment, ballotProxy: &b.Proxy, ballotWitnesses: &b.Witnesses,
 	} {
-		if plain, err := s.Vault.Reveal(field, *text); err == nil {
+		if plain, err := s.Vault.Decrypt(field, *text); err == nil {
 			*text = plain
 		}
 	}

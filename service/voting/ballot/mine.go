@@ -24,9 +24,9 @@ type OwnVoter struct {
 	OwnDispute bool
 }
 
-// MineIn returns, by motion id, the entries of the voter roll (业主户) for which the caller may vote, with their counted
-// ballots. It queries all motions together.
-func (s *Service) MineIn(ctx context.Context, caller model.Caller,
+// ListOwnVoters returns, by motion id, the entries of the voter roll (业主户) for which the caller may vote, with their
+// counted ballots. It queries all motions together.
+func (s *Service) ListOwnVoters(ctx context.Context, caller model.Caller,
 	motions []model.Motion) (map[string][]OwnVoter, error) {
 	represented, err := s.Authority.VotersFor(ctx, caller, motions)
 	if err != nil {
@@ -84,9 +84,9 @@ func (s *Service) openDispute(ctx context.Context, v *OwnVoter) (*model.Dispute,
 		v.Voter.CurrentVersion)
 }
 
-// WayOut returns the Chinese text that explains to a co-owner how a dispute can be ended. own is true if that co-owner
-// raised the dispute.
-func WayOut(own bool) string {
+// ExplainDisputeEnd returns the Chinese text that explains to a co-owner how a dispute can be ended. own is true if
+// that co-owner raised the dispute.
+func ExplainDisputeEnd(own bool) string {
 	const agree = "共有人协商一致，或者由占份额三分之二以上的共有人决定后，带上各人签名的书面意见到社区登记，该票即可计入；计票结束前没有解决的，按无效票处理"
 	if own {
 		return "您可以撤回异议，原来的票随即恢复；" + agree

@@ -26,7 +26,7 @@ WHERE m.id = ? AND p.staff_id = ? AND p.version = ` + motion.LatestPaper
 // merely accepted are left out, because the clerk never saw their choice. It returns nil unless the motion is a yes/no
 // willingness poll that has closed.
 func (s *Service) SumOwnPapers(ctx context.Context, caller model.Caller, m *model.Motion) (*OwnTotals, error) {
-	if m.OwnersVote() || !m.IsPlain() || s.Now().Before(m.ClosesAt) {
+	if m.IsOwnersVote() || !m.IsPlain() || s.Now().Before(m.ClosesAt) {
 		return nil, nil
 	}
 	var totals OwnTotals

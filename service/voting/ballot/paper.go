@@ -72,7 +72,7 @@ func (s *Service) EnterPaper(ctx context.Context, caller model.Caller, p Paper) 
 }
 
 func (s *Service) enterPaper(ctx context.Context, tx *gorm.DB, caller model.Caller, p Paper) (vote.Standing, error) {
-	w, row, err := s.holdForPaper(tx, p.MotionID, p.VoterID)
+	w, row, err := s.lockForPaper(tx, p.MotionID, p.VoterID)
 	if err != nil {
 		return "", err
 	}
@@ -111,7 +111,7 @@ func (s *Service) enterPaper(ctx context.Context, tx *gorm.DB, caller model.Call
 				return "", err
 			}
 		case same: // A repeated entry, perhaps now with a scan.
-			return standsNow(row, last, ledger.Current().Marks),
+			return currentStatusOf(row, last, ledger.Current().Marks),
 				files.Attach(tx, caller, scansOf(last.ID), p.Scans, "body.scan_file_ids")
 		case p.Reason == "":
 			return "", ErrReasonMissing.At("body.reason", "请填写更改的理由")
@@ -152,7 +152,7 @@ func (s *Service) savePaper(ctx context.Context, tx *gorm.DB, caller model.Calle
 	return s.Audit.RecordOn(ctx, tx, caller, model.EnterPaper, &m.Motion, "enter", p.Reason)
 }
 
-func (s *Service) holdForPaper(tx *gorm.DB, motionID, voterID string) (*lockedMotion, *model.RollVoter, error) {
+func (s *Service) lockForPaper(tx *gorm.DB, motionID, voterID string) (*lockedMotion, *model.RollVoter, error) {
 	m, row, err := s.lockVoter(tx, motionID, voterID)
 	if err != nil {
 		return nil, nil, err
@@ -167,7 +167,7 @@ func takesPaper(m *model.Motion, now time.Time) error {
 		return motion.ErrNotOpen
 	}
 	if status := m.StatusAt(now); status != model.StatusOpen && status != model.StatusCounting {
-		return motion.WhyNotOpen(m)
+		return motion.NotOpenError(m)
 	}
 	return nil
 }
@@ -221,7 +221,7 @@ func (s *Service) newPaperBallot(caller model.Caller, p Paper, m *lockedMotion, 
 		if err != nil {
 			return model.Ballot{}, fmt.Errorf("write a proxy: %w", err)
 		}
-		proxy = s.Vault.Seal(ballotProxy, string(text))
+		proxy = s.Vault.Encrypt(ballotProxy, string(text))
 	}
 	received := p.ReceivedAt
 	if received != nil {
@@ -257,11 +257,11 @@ func (s *Service) samePaper(a, b *model.Ballot) (bool, error) {
 		// Otherwise entering a paper would reveal the accepted answer to the clerk.
 		return false, nil
 	}
-	was, err := s.Vault.Reveal(ballotProxy, a.Proxy)
+	was, err := s.Vault.Decrypt(ballotProxy, a.Proxy)
 	if err != nil {
 		return false, fmt.Errorf("read the proxy of ballot %s: %w", a.ID, err)
 	}
-	is, err := s.Vault.Reveal(ballotProxy, b.Proxy)
+	is, err := s.Vault.Decrypt(ballotProxy, b.Proxy)
 	if err != nil {
 		return false, fmt.Errorf("read the proxy of ballot %s: %w", b.ID, err)
 	}
@@ -271,8 +271,8 @@ func (s *Service) samePaper(a, b *model.Ballot) (bool, error) {
 		(b.Unlogged || b.ReceiptID != "" || sameInstant(a.ReceivedAt, b.ReceivedAt)), nil
 }
 
-// standsNow returns the current status of an earlier paper ballot entry, given all later versions.
-func standsNow(row *model.RollVoter, b *model.Ballot, currentMarks string) vote.Standing {
+// currentStatusOf returns the current status of an earlier paper ballot entry, given all later versions.
+func currentStatusOf(row *model.RollVoter, b *model.Ballot, currentMarks string) vote.Standing {
 	switch {
 	case b.Version == row.OpenConflict:
 		return vote.Conflict
@@ -323,7 +323,7 @@ func (s *Service) EnterSheet(ctx context.Context, caller model.Caller, sheet *mo
 			p.SheetID = sheet.ID
 			standing, err := s.enterPaper(ctx, tx, caller, p)
 			if err != nil {
-				return nil, motion.Relocate(err, "body.", fmt.Sprintf("body.entries[%d].", i))
+				return nil, motion.RelocateFieldErrors(err, "body.", fmt.Sprintf("body.entries[%d].", i))
 			}
 			out = append(out, standing)
 		}

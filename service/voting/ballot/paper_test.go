@@ -103,7 +103,7 @@ func TestAPaperSaysWhatItMust(t *testing.T) {
 			_, err := o.Ballots.EnterPaper(o.Ctx, Clerk, p)
 			o.Refuses(err, fault.ErrInvalid, c.location)
 		}
-		for _, reason := range model.Enterable {
+		for _, reason := range model.EnterableInvalidReasons {
 			if got := b.Enter("1-1-1", vote.Invalid, Invalid(reason), Because("更正")); got != vote.Rejected {
 				t.Errorf("%s stands %s", reason, got)
 			}
@@ -167,11 +167,11 @@ func TestAPaperNeverDisplacesThePhone(t *testing.T) {
 	EachRow(t, func(t *testing.T, o *Office) {
 		b := o.Open(o.Build(Flats(3)...))
 		b.Cast("1-1-1", vote.Agree)
-		b.Shall("1-1-1", vote.Agree, vote.Counted, vote.Agree)
+		b.WantPaperStatus("1-1-1", vote.Agree, vote.Counted, vote.Agree)
 		if v := b.Voter("1-1-1"); v.Channel != vote.Online || v.CurrentVersion != 1 {
 			t.Errorf("an equal paper left %s, version %d", v.Channel, v.CurrentVersion)
 		}
-		b.Shall("1-1-1", vote.Oppose, vote.Conflict, vote.Agree)
+		b.WantPaperStatus("1-1-1", vote.Oppose, vote.Conflict, vote.Agree)
 		if v := b.Voter("1-1-1"); v.OpenConflict != 3 || v.Channel != vote.Online {
 			t.Errorf("the conflict is kept as %d", v.OpenConflict)
 		}
@@ -180,19 +180,19 @@ func TestAPaperNeverDisplacesThePhone(t *testing.T) {
 		if v := b.Voter("1-1-1"); v.OpenConflict != 0 || v.Version != 4 || v.CurrentVersion != 4 {
 			t.Errorf("settled as %+v", v)
 		}
-		b.Shall("1-1-1", vote.Oppose, vote.Rejected, vote.Agree) // the same paper again
+		b.WantPaperStatus("1-1-1", vote.Oppose, vote.Rejected, vote.Agree) // the same paper again
 		if n := len(b.VersionsOf("1-1-1")); n != 4 {
 			t.Errorf("%d versions", n)
 		}
-		b.Shall("1-1-1", vote.Invalid, vote.Rejected, vote.Agree)
+		b.WantPaperStatus("1-1-1", vote.Invalid, vote.Rejected, vote.Agree)
 
-		b.Shall("1-1-2", vote.Oppose, vote.Counted, vote.Oppose) // paper first: the phone replaces it
+		b.WantPaperStatus("1-1-2", vote.Oppose, vote.Counted, vote.Oppose) // paper first: the phone replaces it
 		b.Cast("1-1-2", vote.Abstain)
 		if v := b.Voter("1-1-2"); v.Choice != vote.Abstain || v.Channel != vote.Online || v.OpenConflict != 0 {
 			t.Errorf("after the phone %+v", v)
 		}
 		b.Cast("1-1-3", vote.Agree)
-		b.Shall("1-1-3", vote.Oppose, vote.Conflict, vote.Agree)
+		b.WantPaperStatus("1-1-3", vote.Oppose, vote.Conflict, vote.Agree)
 		tally := b.Finish()
 		if tally.Totals.Agree.Heads != 2 || tally.Totals.Abstain.Heads != 1 || tally.Totals.Invalid.Heads != 0 {
 			t.Errorf("counted as %+v", tally.Totals)
@@ -211,8 +211,8 @@ func TestADoubleCheckedPaperCountsAfterAnotherPersonsWord(t *testing.T) {
 		}
 		_, err := confirm(Colleague, "1-1-1")
 		o.Refuses(err, ballot.ErrNothingWaiting, "")
-		b.Shall("1-1-1", vote.Agree, vote.Unconfirmed, "")
-		b.Shall("1-1-1", vote.Agree, vote.Unconfirmed, "")
+		b.WantPaperStatus("1-1-1", vote.Agree, vote.Unconfirmed, "")
+		b.WantPaperStatus("1-1-1", vote.Agree, vote.Unconfirmed, "")
 		_, err = confirm(Clerk, "1-1-1")
 		o.Refuses(err, ballot.ErrOwnEntry, "")
 		standing, err := confirm(Colleague, "1-1-1")
@@ -223,16 +223,16 @@ func TestADoubleCheckedPaperCountsAfterAnotherPersonsWord(t *testing.T) {
 		}
 		_, err = confirm(Colleague, "1-1-1")
 		o.Refuses(err, ballot.ErrNothingWaiting, "")
-		b.Shall("1-1-1", vote.Agree, vote.Counted, vote.Agree) // typed again after that
+		b.WantPaperStatus("1-1-1", vote.Agree, vote.Counted, vote.Agree) // typed again after that
 
 		b.Cast("1-1-2", vote.Agree) // a confirmed paper that differs from the phone
-		b.Shall("1-1-2", vote.Oppose, vote.Conflict, vote.Agree)
+		b.WantPaperStatus("1-1-2", vote.Oppose, vote.Conflict, vote.Agree)
 		if standing, err = confirm(Colleague, "1-1-2"); err != nil || standing != vote.Conflict {
 			t.Errorf("it stands %s (%v)", standing, err)
 		}
-		b.Shall("1-1-3", vote.Oppose, vote.Unconfirmed, "") // never confirmed
-		b.Shall("1-1-4", vote.Oppose, vote.Unconfirmed, "") // corrected before it is
-		b.Shall("1-1-4", vote.Agree, vote.Unconfirmed, "")
+		b.WantPaperStatus("1-1-3", vote.Oppose, vote.Unconfirmed, "") // never confirmed
+		b.WantPaperStatus("1-1-4", vote.Oppose, vote.Unconfirmed, "") // corrected before it is
+		b.WantPaperStatus("1-1-4", vote.Agree, vote.Unconfirmed, "")
 		o.Time.Set(b.Motion.CountUntil.Add(-Millisecond))
 		_, err = confirm(Colleague, "1-1-4")
 		o.Must(err)
@@ -270,7 +270,7 @@ func TestAnAgentsPaperTypedAgainAfterItIsConfirmedIsTheSame(t *testing.T) {
 func TestARetriedEntryIsAnsweredAsTheFirst(t *testing.T) {
 	EachRow(t, func(t *testing.T, o *Office) {
 		b := o.Open(o.Build(Flats(1)...))
-		key := store.WithKey(o.Ctx, store.Key{Scope: "clerk", Key: "k", Digest: "d"})
+		key := store.WithIdempotencyKey(o.Ctx, store.IdempotencyKey{Scope: "clerk", Key: "k", Digest: "d"})
 		p := b.Paper("1-1-1", vote.Agree)
 		for range 2 {
 			if standing, err := o.Ballots.EnterPaper(key, Clerk, p); err != nil || standing != vote.Counted {
@@ -292,7 +292,7 @@ func TestAnAgentsPaperKeepsThePowerSealed(t *testing.T) {
 		if kept.Proxy == "" || strings.Contains(kept.Proxy, "测试") {
 			t.Errorf("kept as %q", kept.Proxy)
 		}
-		text, err := o.Vault.Reveal("ballot.proxy", kept.Proxy)
+		text, err := o.Vault.Decrypt("ballot.proxy", kept.Proxy)
 		o.Must(err)
 		if !strings.Contains(text, "测试代理人") || !strings.Contains(text, "2099-12-31") {
 			t.Errorf("it says %s", text)

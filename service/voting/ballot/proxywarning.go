@@ -97,7 +97,7 @@ func (s *Service) papersByAgent(db *gorm.DB, motionID string) ([]*agentPapers, e
 	byName := map[string]*agentPapers{}
 	for _, row := range rows {
 		var proxy Proxy
-		text, err := s.Vault.Reveal(ballotProxy, row.Proxy)
+		text, err := s.Vault.Decrypt(ballotProxy, row.Proxy)
 		if err == nil {
 			err = json.Unmarshal([]byte(text), &proxy)
 		}

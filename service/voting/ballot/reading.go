@@ -36,7 +36,7 @@ const dropReading = "DELETE FROM paper_readings WHERE motion_id = ? AND voter_id
 // It returns ErrNothingWaiting or ErrOwnEntry, or a validation error if the reading equals what was entered.
 func (s *Service) RecordReading(ctx context.Context, caller model.Caller, r Reading) error {
 	_, err := motion.ChangeVotes(ctx, s.Base, r.MotionID, func(tx *gorm.DB) (bool, error) {
-		m, row, err := s.holdForPaper(tx, r.MotionID, r.VoterID)
+		m, row, err := s.lockForPaper(tx, r.MotionID, r.VoterID)
 		if err != nil {
 			return false, err
 		}

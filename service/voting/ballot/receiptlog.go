@@ -37,7 +37,7 @@ const receiptCollectors vault.Field = "paper_receipt.collectors"
 // LogReceipt adds an entry to the receipt log (收票登记). It returns ErrPaperLate for papers received after the close,
 // which do not count however early they were signed.
 func (s *Service) LogReceipt(ctx context.Context, caller model.Caller, in NewReceipt) (*model.PaperReceipt, error) {
-	names, err := s.SealNames(receiptCollectors, in.Collectors, "body.collectors")
+	names, err := s.EncryptNames(receiptCollectors, in.Collectors, "body.collectors")
 	if err != nil {
 		return nil, err
 	}
@@ -106,7 +106,7 @@ func (s *Service) StrikeReceipt(ctx context.Context, caller model.Caller, motion
 		if err := s.detachFromReceipt(tx, caller, m, &line.PaperReceipt); err != nil {
 			return err
 		}
-		if line.Names, err = s.OpenNames(receiptCollectors, line.Collectors); err != nil {
+		if line.Names, err = s.DecryptNames(receiptCollectors, line.Collectors); err != nil {
 			return err
 		}
 		return s.Audit.RecordOn(ctx, tx, caller, model.EnterPaper, m, "strike_receipt", reason)
@@ -125,15 +125,15 @@ type LoggedReceipt struct {
 
 const receiptsOfMotion = "SELECT * FROM paper_receipts WHERE motion_id = ? ORDER BY received_at, id"
 
-// IntakeOf returns a motion's receipt log (收票登记), which records how its paper ballots came in.
-func (s *Service) IntakeOf(ctx context.Context, motionID string) ([]LoggedReceipt, error) {
+// ListLoggedReceipts returns a motion's receipt log (收票登记), which records how its paper ballots came in.
+func (s *Service) ListLoggedReceipts(ctx context.Context, motionID string) ([]LoggedReceipt, error) {
 	var rows []model.PaperReceipt
 	if err := s.DB.Read(ctx).Raw(receiptsOfMotion, motionID).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the papers of motion %s: %w", motionID, err)
 	}
 	out := make([]LoggedReceipt, 0, len(rows))
 	for _, r := range rows {
-		names, err := s.OpenNames(receiptCollectors, r.Collectors)
+		names, err := s.DecryptNames(receiptCollectors, r.Collectors)
 		if err != nil {
 			return nil, err
 		}
@@ -144,9 +144,9 @@ func (s *Service) IntakeOf(ctx context.Context, motionID string) ([]LoggedReceip
 
 const longestName = 50
 
-// SealNames validates and encrypts a list of names, such as witnesses or collectors. Names must be distinct and not
+// EncryptNames validates and encrypts a list of names, such as witnesses or collectors. Names must be distinct and not
 // empty.
-func (s *Service) SealNames(field vault.Field, names []string, location string) (string, error) {
+func (s *Service) EncryptNames(field vault.Field, names []string, location string) (string, error) {
 	names, err := registry.ReadListedNames(names, location)
 	if err != nil {
 		return "", err
@@ -163,12 +163,12 @@ func (s *Service) SealNames(field vault.Field, names []string, location string) 
 	if err != nil {
 		return "", fmt.Errorf("write %s: %w", field, err)
 	}
-	return s.Vault.Seal(field, string(text)), nil
+	return s.Vault.Encrypt(field, string(text)), nil
 }
 
-// OpenNames decrypts a list of names that SealNames encrypted.
-func (s *Service) OpenNames(field vault.Field, sealed string) ([]string, error) {
-	text, err := s.Vault.Reveal(field, sealed)
+// DecryptNames decrypts a list of names that EncryptNames encrypted.
+func (s *Service) DecryptNames(field vault.Field, sealed string) ([]string, error) {
+	text, err := s.Vault.Decrypt(field, sealed)
 	if err != nil {
 		return nil, fmt.Errorf("read %s: %w", field, err)
 	}
@@ -182,9 +182,9 @@ func (s *Service) OpenNames(field vault.Field, sealed string) ([]string, error) 
 const (
 	receiptOfMotion = "SELECT * FROM paper_receipts WHERE motion_id = ? AND id = ?"
 
-	// restingOn selects the voters whose paper ballots are linked to a receipt log entry (收票登记), each of which uses up one
-	// of the papers that the entry covers. A retracted paper frees its place; a replaced one does not.
-	restingOn = `SELECT DISTINCT b.voter_id FROM ballots b WHERE b.motion_id = ?
+	// votersOfReceipt selects the voters whose paper ballots are linked to a receipt log entry (收票登记), each of which uses
+	// up one of the papers that the entry covers. A retracted paper frees its place; a replaced one does not.
+	votersOfReceipt = `SELECT DISTINCT b.voter_id FROM ballots b WHERE b.motion_id = ?
 AND ? IN (b.receipt_id, b.early_receipt_id) AND NOT EXISTS (
 SELECT 1 FROM ballots r WHERE r.motion_id = b.motion_id AND r.voter_id = b.voter_id AND r.confirms = b.version
 AND r.word IN ('retract', 'strike') AND r.standing IN ('counted', 'unconfirmed'))`
@@ -199,7 +199,7 @@ func (s *Service) attachToReceipt(tx *gorm.DB, m *lockedMotion, b *model.Ballot,
 	if receiptID == "" {
 		return nil
 	}
-	if err := s.DB.HoldRows(tx, "paper_receipts", "motion_id = ? AND id = ?", m.ID, receiptID); err != nil {
+	if err := s.DB.LockRows(tx, "paper_receipts", "motion_id = ? AND id = ?", m.ID, receiptID); err != nil {
 		return err
 	}
 	var lines []model.PaperReceipt
@@ -215,10 +215,10 @@ func (s *Service) attachToReceipt(tx *gorm.DB, m *lockedMotion, b *model.Ballot,
 	}
 	if late {
 		var others []string
-		if err := tx.Raw(restingOn+" AND b.voter_id <> ?", m.ID, receiptID, b.VoterID).Scan(&others).Error; err != nil {
+		if err := tx.Raw(votersOfReceipt+" AND b.voter_id <> ?", m.ID, receiptID, b.VoterID).Scan(&others).Error; err != nil {
 			return fmt.Errorf("count the papers on a line of the receipt log of motion %s: %w", m.ID, err)
 		}
-		if !line.Rule().Carries(m.ClosesAt, len(others)) {
+		if !line.Rule().ProvesTimely(m.ClosesAt, len(others)) {
 			return nil
 		}
 		b.Unlogged, b.ReceiptID = false, line.ID
@@ -231,7 +231,7 @@ func (s *Service) attachToReceipt(tx *gorm.DB, m *lockedMotion, b *model.Ballot,
 
 // receiptLine converts a receipt log entry to its form in the signed evidence.
 func (s *Service) receiptLine(r *model.PaperReceipt) (evidence.ReceiptLine, error) {
-	names, err := s.OpenNames(receiptCollectors, r.Collectors)
+	names, err := s.DecryptNames(receiptCollectors, r.Collectors)
 	return evidence.ReceiptLine{
 		ID: r.ID, ReceivedAt: r.ReceivedAt, NotedAt: r.At, Sheets: r.Sheets, Collectors: len(names),
 		Struck: r.StruckAt != nil,
@@ -259,7 +259,7 @@ func (s *Service) ReceiptLog(tx *gorm.DB, motionID string) ([]evidence.ReceiptLi
 // The caller must hold the motion's exclusive lock.
 func (s *Service) detachFromReceipt(tx *gorm.DB, caller model.Caller, m *model.Motion, line *model.PaperReceipt) error {
 	var voters []string
-	if err := tx.Raw(restingOn, m.ID, line.ID).Scan(&voters).Error; err != nil {
+	if err := tx.Raw(votersOfReceipt, m.ID, line.ID).Scan(&voters).Error; err != nil {
 		return fmt.Errorf("find the papers on a line of the receipt log of motion %s: %w", m.ID, err)
 	}
 	for _, voterID := range voters {

@@ -27,7 +27,7 @@ var ErrNothingToRetract = fault.New(fault.Conflict, "nothing_to_retract", "æ²¡æœ
 func (s *Service) RetractPaper(ctx context.Context, caller model.Caller, motionID, voterID,
 	reason string) (*model.RollVoter, error) {
 	return motion.ChangeVotes(ctx, s.Base, motionID, func(tx *gorm.DB) (*model.RollVoter, error) {
-		w, row, err := s.holdForPaper(tx, motionID, voterID)
+		w, row, err := s.lockForPaper(tx, motionID, voterID)
 		if err != nil {
 			return nil, err
 		}
@@ -58,9 +58,9 @@ func (s *Service) RetractPaper(ctx context.Context, caller model.Caller, motionI
 func (m *lockedMotion) authorizeRetraction(tx *gorm.DB, caller model.Caller, paper *model.Ballot) error {
 	switch {
 	case paper.Proof == model.ProofAccepted:
-		return identity.OtherThan(tx, caller, paper.StaffID, surveys.ErrOwnAcceptance)
+		return identity.CheckDifferentPerson(tx, caller, paper.StaffID, surveys.ErrOwnAcceptance)
 	case m.PaperCheck == model.PaperDouble:
-		return identity.OtherThan(tx, caller, paper.StaffID, ErrOwnEntry)
+		return identity.CheckDifferentPerson(tx, caller, paper.StaffID, ErrOwnEntry)
 	}
 	return nil
 }

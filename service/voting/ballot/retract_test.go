@@ -14,17 +14,17 @@ import (
 func TestAPaperEnteredForTheWrongVoterIsTakenBack(t *testing.T) {
 	EachRow(t, func(t *testing.T, o *Office) {
 		b := o.Open(o.Build(Flats(5)...))
-		b.Shall("1-1-1", vote.Oppose, vote.Counted, vote.Oppose)
-		b.Back(Clerk, "1-1-1", "")
+		b.WantPaperStatus("1-1-1", vote.Oppose, vote.Counted, vote.Oppose)
+		b.RetractAndWant(Clerk, "1-1-1", "")
 		if n := b.Inbox(b.Estate.Of("1-1-1"), "ballot_retracted"); n != 1 {
 			t.Errorf("the owner was told %d times", n)
 		}
-		b.Shall("1-1-1", vote.Oppose, vote.Counted, vote.Oppose) // the very same is a new entry, without a reason
-		b.Back(Clerk, "1-1-1", "")
+		b.WantPaperStatus("1-1-1", vote.Oppose, vote.Counted, vote.Oppose) // the very same is a new entry, without a reason
+		b.RetractAndWant(Clerk, "1-1-1", "")
 
 		b.Cast("1-1-2", vote.Agree)
-		b.Shall("1-1-2", vote.Oppose, vote.Conflict, vote.Agree)
-		b.Back(Clerk, "1-1-2", vote.Agree)
+		b.WantPaperStatus("1-1-2", vote.Oppose, vote.Conflict, vote.Agree)
+		b.RetractAndWant(Clerk, "1-1-2", vote.Agree)
 		if v := b.Voter("1-1-2"); v.OpenConflict != 0 {
 			t.Errorf("%+v", v)
 		}
@@ -35,9 +35,9 @@ func TestAPaperEnteredForTheWrongVoterIsTakenBack(t *testing.T) {
 		_, err := o.Ballots.RetractPaper(o.Ctx, Clerk, b.Motion.ID, "none", "没有这户")
 		o.Refuses(err, fault.ErrNotFound, "")
 
-		b.Shall("1-1-3", vote.Agree, vote.Counted, vote.Agree)
+		b.WantPaperStatus("1-1-3", vote.Agree, vote.Counted, vote.Agree)
 		o.Time.Set(b.Motion.CountUntil.Add(-Millisecond))
-		b.Back(Clerk, "1-1-3", "")
+		b.RetractAndWant(Clerk, "1-1-3", "")
 		if got := b.Enter("1-1-4", vote.Agree, On(b.Receive(1, "甲某", "乙某"))); got != vote.Counted {
 			t.Errorf("the paper stands %s", got)
 		}
@@ -50,24 +50,24 @@ func TestAPaperEnteredForTheWrongVoterIsTakenBack(t *testing.T) {
 		}
 		b.ReadBundle()
 		var printed bytes.Buffer
-		o.Must(o.Announce(o.Ctx, Street, b.Motion.ID, &printed))
+		o.Must(o.WriteResultAnnouncement(o.Ctx, Street, b.Motion.ID, &printed))
 	})
 }
 
 func TestWhereTwoCheckNobodyTakesBackTheirOwnEntry(t *testing.T) {
 	EachRow(t, func(t *testing.T, o *Office) {
 		b := o.Open(o.Build(Flats(3)...), Twice)
-		b.Shall("1-1-1", vote.Agree, vote.Unconfirmed, "")
+		b.WantPaperStatus("1-1-1", vote.Agree, vote.Unconfirmed, "")
 		_, err := o.Ballots.RetractPaper(o.Ctx, Clerk, b.Motion.ID, b.Voters["1-1-1"], "录错了户")
 		o.Refuses(err, ballot.ErrOwnEntry, "")
-		b.Back(Colleague, "1-1-1", "")
+		b.RetractAndWant(Colleague, "1-1-1", "")
 		if v := b.Voter("1-1-1"); v.Unconfirmed != 0 {
 			t.Errorf("%+v", v)
 		}
-		b.Shall("1-1-1", vote.Agree, vote.Unconfirmed, "")
+		b.WantPaperStatus("1-1-1", vote.Agree, vote.Unconfirmed, "")
 		_, err = o.Ballots.ConfirmPaper(o.Ctx, Colleague, b.Motion.ID, b.Voters["1-1-1"])
 		o.Must(err)
-		b.Back(Colleague, "1-1-1", "")
+		b.RetractAndWant(Colleague, "1-1-1", "")
 		b.Finish()
 		b.ReadBundle()
 	})
@@ -82,10 +82,10 @@ func TestAPaperOverAPhoneBallotIsNeverSilent(t *testing.T) {
 			if owner := b.Estate.Of(at); b.Inbox(owner, "ballot_entered")+b.Inbox(owner, "ballot_conflict") != 1 {
 				t.Errorf("the owner was not told of a paper that says %s", paper)
 			}
-			b.Back(Colleague, at, vote.Agree)
+			b.RetractAndWant(Colleague, at, vote.Agree)
 		}
 		b.Enter("1-1-3", vote.Agree)
-		b.Back(Colleague, "1-1-3", "")
+		b.RetractAndWant(Colleague, "1-1-3", "")
 		var lines int
 		o.Must(o.DB.Read(o.Ctx).Raw("SELECT COUNT(*) FROM audit_log WHERE action = ? AND object_id = ?",
 			"paper.check.phone_voter_retracted", b.Motion.ID).Scan(&lines).Error)

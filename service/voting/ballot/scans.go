@@ -58,7 +58,7 @@ func ListStaffPapers(db *gorm.DB, motionID string) (papers []StaffPaper, _ error
 // be entered.
 func (s *Service) AddScans(ctx context.Context, caller model.Caller, motionID, voterID string, scans []string) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		m, row, err := s.holdForPaper(tx, motionID, voterID)
+		m, row, err := s.lockForPaper(tx, motionID, voterID)
 		if err != nil {
 			return err
 		}

@@ -64,10 +64,10 @@ func (s *Service) insertVersions(tx *gorm.DB, versions ...newVersion) error {
 			marks = string(text)
 		}
 		ballots[i] = []any{b.MotionID, b.VoterID, b.Version, b.ID, b.Channel, b.Choice, string(items),
-			s.Vault.Seal(ballotComment, b.Comment), b.CommentDigest, b.InvalidReason, b.SignedOn, b.ReceivedAt, b.CastAt,
+			s.Vault.Encrypt(ballotComment, b.Comment), b.CommentDigest, b.InvalidReason, b.SignedOn, b.ReceivedAt, b.CastAt,
 			b.ResidentID, b.StaffID, b.Relation, b.Proof, b.Proxy, b.DoubleCheck, b.Confirms,
 			b.Word, b.SheetID, b.ReceiptID, b.Unlogged, b.GrantID, b.FormID, b.RepresentationID, b.Witnesses, b.Standing,
-			s.Vault.Seal(ballotReason, b.Reason), b.Area, b.Salt, b.Digest, b.EarlyReceiptID, MAC(s.Vault, b), marks}
+			s.Vault.Encrypt(ballotReason, b.Reason), b.Area, b.Salt, b.Digest, b.EarlyReceiptID, MAC(s.Vault, b), marks}
 		voters[i] = store.RowUpdate{ParentID: row.MotionID, ID: row.ID, Values: []any{row.Choice, row.Channel,
 			row.InvalidReason, row.ByOwner, row.Version, row.CurrentVersion, row.OpenConflict, row.Unconfirmed}}
 	}

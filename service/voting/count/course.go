@@ -30,10 +30,10 @@ AND v.choice IN ('agree', 'oppose', 'abstain')`
 
 const firstBallots = "SELECT v.area, b.cast_at FROM roll_voters v" + JoinFirstBallot + " WHERE v.motion_id = ?"
 
-// ReadCourse returns the cumulative turnout for each day from the opening until today, the close or the seal, whichever
-// is first, plus any later days on which paper ballots were entered. The last day equals the tally. A voter counts from
-// the day of the first ballot, so changing a choice does not change the series.
-func ReadCourse(db *gorm.DB, m *model.Motion, now time.Time) ([]Day, error) {
+// ReadDailyTurnout returns the cumulative turnout for each day from the opening until today, the close or the seal,
+// whichever is first, plus any later days on which paper ballots were entered. The last day equals the tally. A voter
+// counts from the day of the first ballot, so changing a choice does not change the series.
+func ReadDailyTurnout(db *gorm.DB, m *model.Motion, now time.Time) ([]Day, error) {
 	type arrival struct {
 		area quantity.Area
 		at   time.Time

@@ -69,8 +69,8 @@ func TestTheCourseEndsAtTheTally(t *testing.T) {
 		wantCourse(t, b, 4, 4, 4)
 
 		// Neither a retracted paper nor an invalid one dates the ballot that follows it.
-		b.Back(Street, "1-1-3", "")
-		b.Back(Street, "1-1-4", "")
+		b.RetractAndWant(Street, "1-1-3", "")
+		b.RetractAndWant(Street, "1-1-4", "")
 		b.Cast("1-1-3", vote.Abstain)
 		b.Cast("2-1-1", vote.Agree)
 		wantCourse(t, b, 2, 2, 4)

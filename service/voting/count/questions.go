@@ -121,7 +121,7 @@ func (t *Tally) addSignedOptions(s evidence.Sealed, i int, lots []evidence.Lot) 
 			Withdrawn: o.Withdrawn, Ref: o.Ref}
 	}
 	t.setSeating(options, seating)
-	if q.Tie == vote.ByLot && seating.Outcome != vote.Undetermined && len(seating.With(vote.Tied)) > 0 {
+	if q.Tie == vote.ByLot && seating.Outcome != vote.Undetermined && len(seating.ListCodes(vote.Tied)) > 0 {
 		t.Next = DrawLot
 	} else if codes, _ := seating.RunOff(q.Method, q.Terms()); len(codes) > 0 {
 		t.Next = HoldRunOff

@@ -27,9 +27,9 @@ func countProofs(tx *gorm.DB, m *model.Motion) ([]Proof, error) {
 	return rows, nil
 }
 
-// SilentReading is the result under the estate's own rule that non-voters follow the majority (从多数). It is shown beside
-// the real result for reference, and never decides.
-type SilentReading struct {
+// SilenceRuleResult is the result under the estate's own rule that non-voters follow the majority (从多数). It is shown
+// beside the real result for reference, and never decides.
+type SilenceRuleResult struct {
 	Rule   model.Silence
 	Silent vote.Count // The voters who provably received the ballot and did not answer.
 	// Follows is false if neither side has a majority of both voters and area, so that there is no majority to follow.
@@ -62,7 +62,7 @@ func (t *Tally) addSilence(rule model.Silence, silent vote.Count) {
 // countSilent counts the voters who provably received the ballot and did not answer. It returns nil unless the motion
 // is an owners' vote with a majority-following rule (从多数).
 func countSilent(tx *gorm.DB, m *model.Motion) (*vote.Count, error) {
-	if m.Silence == nil || !m.OwnersVote() {
+	if m.Silence == nil || !m.IsOwnersVote() {
 		return nil, nil
 	}
 	var silent vote.Count
@@ -72,8 +72,8 @@ func countSilent(tx *gorm.DB, m *model.Motion) (*vote.Count, error) {
 	return &silent, nil
 }
 
-func (t *Tally) readingOf(rule model.Silence, silent vote.Count) *SilentReading {
-	r := &SilentReading{Rule: rule, Silent: silent}
+func (t *Tally) readingOf(rule model.Silence, silent vote.Count) *SilenceRuleResult {
+	r := &SilenceRuleResult{Rule: rule, Silent: silent}
 	r.Totals, r.Follows = vote.FollowMajority(t.Totals, silent)
 	r.Passed = t.Rule.Decide(r.Totals).Passed
 	return r

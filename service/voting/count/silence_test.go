@@ -22,7 +22,7 @@ func majority(adopted quantity.Date) model.Silence {
 func TestTheSilentFollowOnlyBesideTheResult(t *testing.T) {
 	EachRow(t, func(t *testing.T, o *Office) {
 		b := o.Open(o.Build(Flats(12)...))
-		_, err := o.SetSilence(o.Ctx, Clerk, b.Motion.ID, majority("2020-05-01"), []string{o.Scan(Clerk)})
+		_, err := o.SetSilenceRule(o.Ctx, Clerk, b.Motion.ID, majority("2020-05-01"), []string{o.Scan(Clerk)})
 		o.Must(err)
 		for _, at := range []string{"1-1-1", "1-1-2", "1-1-3", "1-1-4"} {
 			b.Cast(at, vote.Agree)
@@ -55,17 +55,17 @@ func TestARuleOnSilenceIsOlderThanTheVote(t *testing.T) {
 	EachRow(t, func(t *testing.T, o *Office) {
 		b := o.Open(o.Build(Flats(2)...))
 		published := quantity.DateOf(*b.Motion.PublishedAt)
-		_, err := o.SetSilence(o.Ctx, Clerk, b.Motion.ID, majority(published), []string{o.Scan(Clerk)})
+		_, err := o.SetSilenceRule(o.Ctx, Clerk, b.Motion.ID, majority(published), []string{o.Scan(Clerk)})
 		o.Refuses(err, voting.ErrSilenceLate, "body.adopted_on")
-		_, err = o.SetSilence(o.Ctx, Clerk, b.Motion.ID, majority(published.AddDays(-1)), nil)
+		_, err = o.SetSilenceRule(o.Ctx, Clerk, b.Motion.ID, majority(published.AddDays(-1)), nil)
 		o.Refuses(err, fault.ErrInvalid, "body.file_ids")
-		_, err = o.SetSilence(o.Ctx, Clerk, b.Motion.ID, majority(published.AddDays(-1)), []string{o.Scan(Clerk)})
+		_, err = o.SetSilenceRule(o.Ctx, Clerk, b.Motion.ID, majority(published.AddDays(-1)), []string{o.Scan(Clerk)})
 		o.Must(err)
 		o.Time.Set(b.Motion.ClosesAt)
-		_, err = o.SetSilence(o.Ctx, Clerk, b.Motion.ID, majority("2020-05-01"), []string{o.Scan(Clerk)})
+		_, err = o.SetSilenceRule(o.Ctx, Clerk, b.Motion.ID, majority("2020-05-01"), []string{o.Scan(Clerk)})
 		o.Refuses(err, motion.ErrClosed, "")
 		s := o.Open(o.Build(Flats(2)...), Survey)
-		_, err = o.SetSilence(o.Ctx, Clerk, s.Motion.ID, majority("2020-05-01"), []string{o.Scan(Clerk)})
+		_, err = o.SetSilenceRule(o.Ctx, Clerk, s.Motion.ID, majority("2020-05-01"), []string{o.Scan(Clerk)})
 		o.Refuses(err, fault.ErrInvalid, "body.rule")
 	})
 }
@@ -75,7 +75,7 @@ func TestTheResultCountsByHowPeopleWereProven(t *testing.T) {
 		b := o.Open(o.Build(Flats(4)...))
 		b.Cast("1-1-1", vote.Agree)
 		b.Cast("1-1-2", vote.Oppose)
-		b.Shall("1-1-3", vote.Agree, vote.Counted, vote.Agree)
+		b.WantPaperStatus("1-1-3", vote.Agree, vote.Counted, vote.Agree)
 		got := map[model.Proof]int64{}
 		for _, p := range b.Finish().Proofs {
 			got[p.Proof] = p.Count.Heads

@@ -9,10 +9,11 @@ import (
 	"gongdi/model/rule/vote"
 )
 
-// ListTurned recounts a vote with some ballots changed, and returns the ids of the motion, or of its assembly
+// ListChangedOutcomes recounts a vote with some ballots changed, and returns the ids of the motion, or of its assembly
 // questions, whose outcome or winners would differ. The recount leaves out the ballot versions in ballotIDs. The map
 // replaces counted ballots: its key is the id of a counted version, and its value the ballot to count instead.
-func ListTurned(db *gorm.DB, m *model.Motion, ballotIDs []string, restored map[string]model.Ballot) ([]string, error) {
+func ListChangedOutcomes(db *gorm.DB, m *model.Motion, ballotIDs []string,
+	restored map[string]model.Ballot) ([]string, error) {
 	voters, err := readMarkedVoters(db, m.ID, true)
 	if err != nil {
 		return nil, err

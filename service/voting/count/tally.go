@@ -33,8 +33,8 @@ type Tally struct {
 	Reasons   []Reason
 	Items     []Item
 	Proofs    []Proof
-	Bases     []Basis        `json:",omitempty"`
-	Silence   *SilentReading `json:",omitempty"`
+	Bases     []Basis            `json:",omitempty"`
+	Silence   *SilenceRuleResult `json:",omitempty"`
 
 	// Options are the motion's options in printed order; set only if Open is true.
 	Options   []Option `json:",omitempty"`

@@ -97,7 +97,7 @@ func (s *Service) CheckAnnounceable(m *model.Motion) error {
 	case m.Stage == model.StageDraft:
 		return motion.ErrNotPublished
 	case m.Stage != model.StagePublished:
-		return motion.WhyClosed(m)
+		return motion.ClosedError(m)
 	case !s.Now().Before(m.ClosesAt):
 		return ErrAnnounceLate
 	}
@@ -165,7 +165,7 @@ func (s *Service) draftAnnouncement(db *gorm.DB, m *model.Motion, voters []*Vote
 func wordAnnouncement(m *model.Motion, homes []model.RollProperty, telephone string) string {
 	basis, matters := "", cmp.Or(m.Question, m.Title)
 	name, paper := "征询", "征询表"
-	if m.OwnersVote() {
+	if m.IsOwnersVote() {
 		name, paper = "表决", "表决票"
 		basis = "根据《业主大会和业主委员会指导规则》（建房〔2009〕274号）第二十二条，"
 	}

@@ -39,8 +39,8 @@ type NewDelivery struct {
 }
 
 // RecordDelivery records that a voter was given the ballot (送达). A repeated request returns the first record. The
-// caller must have checked HasDoor. If n.Way is model.Announced it stores nothing: it returns the voter's entry in a
-// published notice of undelivered ballots (未送达公告), or ErrNotAnnounced.
+// caller must have checked RequireVoterAccess. If n.Way is model.Announced it stores nothing: it returns the voter's
+// entry in a published notice of undelivered ballots (未送达公告), or ErrNotAnnounced.
 func (s *Service) RecordDelivery(ctx context.Context, caller model.Caller, m *model.Motion,
 	n NewDelivery) (*Delivery, error) {
 	return s.changeDelivery(ctx, m, func(tx *gorm.DB, m *model.Motion) (*model.Delivery, error) {
@@ -110,7 +110,7 @@ func (s *Service) validateBatch(ctx context.Context, caller model.Caller, m *mod
 
 func locateInBatch(err error, i int) error {
 	item := fmt.Sprintf("body.items[%d].", i)
-	return motion.Relocate(motion.Relocate(err, "body.", item), item+"served_on", "body.served_on")
+	return motion.RelocateFieldErrors(motion.RelocateFieldErrors(err, "body.", item), item+"served_on", "body.served_on")
 }
 
 // validateDelivery validates a reported delivery, and normalises its date and tracking number in place.
@@ -160,7 +160,7 @@ func (s *Service) lockForService(tx *gorm.DB, motionID string) (*model.Motion, e
 	case m.Stage == model.StageDraft:
 		return nil, motion.ErrNotPublished
 	case !s.MayRecordService(m):
-		return nil, motion.WhyClosed(m)
+		return nil, motion.ClosedError(m)
 	}
 	return m, figurelog.Record(tx, figurelog.Motion, m.ID)
 }
@@ -183,7 +183,7 @@ func (s *Service) changeDelivery(ctx context.Context, m *model.Motion,
 func (s *Service) insertDelivery(tx *gorm.DB, caller model.Caller, m *model.Motion,
 	n NewDelivery) (_ *model.Delivery, isNew bool, _ error) {
 	d := &model.Delivery{ID: store.NewID(), MotionID: m.ID, VoterID: n.VoterID, Way: n.Way, Proven: len(n.Files) > 0,
-		TrackingNumber: s.Vault.Seal(trackingNumber, n.TrackingNumber), ServedOn: n.ServedOn, StaffID: caller.ID,
+		TrackingNumber: s.Vault.Encrypt(trackingNumber, n.TrackingNumber), ServedOn: n.ServedOn, StaffID: caller.ID,
 		At: s.Now()}
 	earlier, err := readDeliveries(tx, m.ID, n.VoterID)
 	if err != nil {

@@ -36,8 +36,8 @@ type Delivery struct {
 func (s *Service) revealDelivery(db *gorm.DB, row model.Delivery) (*Delivery, error) {
 	d := &Delivery{Delivery: row}
 	var errNumber, errReason error
-	d.TrackingNumber, errNumber = s.Vault.Reveal(trackingNumber, row.TrackingNumber)
-	d.WithdrawnReason, errReason = s.Vault.Reveal(withdrawalReason, row.WithdrawnReason)
+	d.TrackingNumber, errNumber = s.Vault.Decrypt(trackingNumber, row.TrackingNumber)
+	d.WithdrawnReason, errReason = s.Vault.Decrypt(withdrawalReason, row.WithdrawnReason)
 	attached, err := files.List(db, filesOfDelivery(d.ID))
 	if err := errors.Join(errNumber, errReason, err); err != nil {
 		return nil, fmt.Errorf("read delivery %s: %w", d.ID, err)
@@ -133,7 +133,7 @@ func (s *Service) CorrectTrackingNumber(ctx context.Context, caller model.Caller
 			return nil, err
 		}
 		right := *wrong
-		right.ID, right.TrackingNumber = store.NewID(), s.Vault.Seal(trackingNumber, number)
+		right.ID, right.TrackingNumber = store.NewID(), s.Vault.Encrypt(trackingNumber, number)
 		if err := s.markWithdrawn(tx, caller, wrong, w); err != nil {
 			return nil, err
 		}
@@ -162,7 +162,7 @@ func (s *Service) markWithdrawn(tx *gorm.DB, caller model.Caller, d *model.Deliv
 		return fault.InvalidField("body.reason", "请填写理由")
 	}
 	d.WithdrawnAt, d.WithdrawnBy, d.WithdrawnCause = new(s.Now()), caller.ID, w.Cause
-	d.WithdrawnReason = s.Vault.Seal(withdrawalReason, reason)
+	d.WithdrawnReason = s.Vault.Encrypt(withdrawalReason, reason)
 	if err := tx.Save(d).Error; err != nil {
 		return fmt.Errorf("withdraw delivery %s: %w", d.ID, err)
 	}

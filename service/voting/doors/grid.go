@@ -14,9 +14,9 @@ import (
 	"gongdi/service/support/audit"
 )
 
-// HasDoor returns fault.ErrNotFound if the voter is not on the motion's voter roll, or if the caller is a grid worker
-// (网格员) who is not assigned to the voter's building.
-func (s *Service) HasDoor(ctx context.Context, caller model.Caller, m *model.Motion, voterID string) error {
+// RequireVoterAccess returns fault.ErrNotFound if the voter is not on the motion's voter roll, or if the caller is a
+// grid worker (网格员) who is not assigned to the voter's building.
+func (s *Service) RequireVoterAccess(ctx context.Context, caller model.Caller, m *model.Motion, voterID string) error {
 	buildings, err := s.GridBuildings(ctx, caller, m)
 	if err != nil {
 		return err
@@ -70,8 +70,9 @@ func (s *Service) ListGridMembers(ctx context.Context, caller model.Caller) ([]G
 	return members, nil
 }
 
-// InGrid returns the account of a grid worker (网格员) in the caller's area, or fault.ErrNotFound for any other account.
-func (s *Service) InGrid(ctx context.Context, caller model.Caller, staffID string) (*model.Staff, error) {
+// FindGridMember returns the account of a grid worker (网格员) in the caller's area, or fault.ErrNotFound for any other
+// account.
+func (s *Service) FindGridMember(ctx context.Context, caller model.Caller, staffID string) (*model.Staff, error) {
 	var rows []model.Staff
 	err := s.DB.Read(ctx).Raw("SELECT * FROM staff WHERE id = ? AND role = 'grid' AND area_code BETWEEN ?", staffID,
 		access.Area(caller.AreaCode)).Scan(&rows).Error

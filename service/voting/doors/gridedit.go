@@ -40,7 +40,7 @@ func releaseUnfitBuildings(r *endings.Run) (released []string, remaining int, _ 
 		return nil, 0, fmt.Errorf("list the buildings of account %s: %w", r.SubjectID, err)
 	}
 	for _, b := range rows {
-		if b.Role != model.RoleGrid || !model.Within(b.AreaCode, b.StaffArea) {
+		if b.Role != model.RoleGrid || !model.IsWithinArea(b.AreaCode, b.StaffArea) {
 			released = append(released, b.ID)
 			r.Describe("不再负责%s%s，须由社区另行分配", b.Estate, b.Label)
 		}

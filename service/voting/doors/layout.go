@@ -37,7 +37,7 @@ func (s *Service) MeasureSheet(ctx context.Context, sheet *model.Sheet,
 	papers.HasLargeCode = !sheet.HasSmallCode
 	papers.IsCompact = !sheet.IsEnlarged
 	papers.IsFullLength = !sheet.IsShort
-	if sheet.IsShort && !line.Motion.OwnersVote() { // The QR code narrows the text of a poll's form.
+	if sheet.IsShort && !line.Motion.IsOwnersVote() { // The QR code narrows the text of a poll's form.
 		if papers.PhoneCode, err = s.phoneCode(ctx, line.Motion); err != nil {
 			return layout, err
 		}

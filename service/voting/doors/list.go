@@ -141,7 +141,7 @@ WHERE v.motion_id = ? AND v.id IN ?`
 	isCaller := map[string]bool{} // by staff id
 	for _, paper := range papers {
 		if _, isKnown := isCaller[paper.StaffID]; !isKnown {
-			err := identity.OtherThan(db, caller, paper.StaffID, fault.ErrForbidden)
+			err := identity.CheckDifferentPerson(db, caller, paper.StaffID, fault.ErrForbidden)
 			if err != nil && !errors.Is(err, fault.ErrForbidden) {
 				return err
 			}
@@ -268,7 +268,7 @@ func (s *Service) OfficeWorkOn(ctx context.Context, m *model.Motion) (w OfficeWo
 	if w, err = CountOfficeWork(db, m.ID); err != nil {
 		return w, err
 	}
-	if m.OwnersVote() && m.Stage == model.StagePublished && m.ClosesAt.Sub(s.Now()) <= UnservedNotice {
+	if m.IsOwnersVote() && m.Stage == model.StagePublished && m.ClosesAt.Sub(s.Now()) <= UnservedNotice {
 		unserved, err := s.ListUnserved(db, m)
 		if err != nil {
 			return w, err

@@ -77,7 +77,7 @@ func newRecipient(v *reach.Voter) (Recipient, error) {
 	for _, c := range addresses {
 		text.WriteString(c.Name + c.Address)
 	}
-	missing, err := document.Missing(text.String())
+	missing, err := document.FindUnprintable(text.String())
 	return Recipient{VoterID: v.ID, PropertyID: v.Homes[0].PropertyID, Label: v.Label(), OwnersMasked: v.OwnersMasked,
 		Letters: len(addresses), Unprintable: len(missing) > 0, addresses: addresses}, err
 }
@@ -134,7 +134,7 @@ func (s *Service) drawLetters(tx *gorm.DB, caller model.Caller, motionID string,
 	if len(addressed) == 0 {
 		return document.Papers{}, ErrNothingToPrint.At("body", "没有留有通讯地址的待寄业主，请先在房屋页面补录地址")
 	}
-	papers, err := s.drawSheets(tx, caller, motions, addressed)
+	papers, err := s.insertSheets(tx, caller, motions, addressed)
 	papers.Mailing = mailing
 	return papers, err
 }

@@ -20,7 +20,7 @@ func TestLettersGoToUnservedOwnersWhoLiveElsewhere(t *testing.T) {
 			"1-1-4": model.OccupancyEmpty, "1-1-5": model.OccupancyLet, "1-1-6": model.OccupancyLet,
 		} {
 			o.Exec("UPDATE properties SET occupancy = ? WHERE id = ?", occupancy, e.Properties[at])
-			o.Exec("UPDATE owners SET address = ? WHERE property_id = ?", o.Vault.Seal("owner.address", "外地路"+at),
+			o.Exec("UPDATE owners SET address = ? WHERE property_id = ?", o.Vault.Encrypt("owner.address", "外地路"+at),
 				e.Properties[at])
 		}
 		o.Exec("UPDATE owners SET address = '' WHERE property_id = ?", e.Properties["1-1-4"])

@@ -20,11 +20,11 @@ var namesItsSort = regexp.MustCompile(`表决|投票|征询|意愿|业主大会`
 
 // DoorText returns the text of a motion's stairwell poster: the topic, the deadline and how to vote, but never the
 // current count. It returns ErrNotPublished for a draft, and ErrCalledOff for a cancelled motion.
-func (s *Service) DoorText(m *model.Motion) (doorcode.DoorText, error) {
+func (s *Service) DoorText(m *model.Motion) (doorcode.PosterContent, error) {
 	m = m.Masked()
-	w := doorcode.DoorText{Kind: "motion", ID: m.ID, Sort: "业主表决", Title: m.Title, Where: m.ScopeLabel,
+	w := doorcode.PosterContent{Kind: "motion", ID: m.ID, Sort: "业主表决", Title: m.Title, Where: m.ScopeLabel,
 		AreaCode: m.AreaCode, Issuer: m.Convener}
-	if !m.OwnersVote() {
+	if !m.IsOwnersVote() {
 		w.Sort = "意愿征询"
 	}
 	if m.IsAssembly() {
@@ -48,8 +48,8 @@ func (s *Service) DoorText(m *model.Motion) (doorcode.DoorText, error) {
 	case model.StatusClosed:
 		w.Lines = []string{"已结束，票已经数完，可以用回执核对。"}
 	}
-	if !m.OwnersVote() && len(w.How) > 0 {
-		asked := slices.DeleteFunc([]string{m.Question, m.Summary, document.NoMoney},
+	if !m.IsOwnersVote() && len(w.How) > 0 {
+		asked := slices.DeleteFunc([]string{m.Question, m.Summary, document.NoMoneyNote},
 			func(line string) bool { return line == "" || line == m.Title })
 		w.Lines = append(asked, w.Lines...)
 		w.How = howToAnswer

@@ -69,7 +69,7 @@ func (s *Service) GlyphWarnings(tx *gorm.DB, m *model.Motion, homes []model.Roll
 	if err != nil {
 		return nil, err
 	}
-	if !m.OwnersVote() { // A poll's forms do not print names.
+	if !m.IsOwnersVote() { // A poll's forms do not print names.
 		names = nil
 	}
 	texts := []string{m.Title, m.Question, m.Summary, m.Text, m.Convener, m.BallotBox, m.ScopeLabel}
@@ -85,7 +85,7 @@ func (s *Service) GlyphWarnings(tx *gorm.DB, m *model.Motion, homes []model.Roll
 	var labels, rare []string
 	for _, h := range homes {
 		text := h.Label + strings.Join(names[h.PropertyID], "")
-		missing, err := document.Missing(text)
+		missing, err := document.FindUnprintable(text)
 		if err != nil {
 			return nil, err
 		}

@@ -161,7 +161,7 @@ func (s *Service) ServiceTable(ctx context.Context, caller model.Caller, m *mode
 	}
 	for _, d := range letters {
 		if v := voters[d.VoterID]; v != nil && v.DeliveryID == d.ID {
-			if v.TrackingNumber, err = s.Vault.Reveal(trackingNumber, d.TrackingNumber); err != nil {
+			if v.TrackingNumber, err = s.Vault.Decrypt(trackingNumber, d.TrackingNumber); err != nil {
 				return nil, fmt.Errorf("read delivery %s: %w", d.ID, err)
 			}
 		}

@@ -54,10 +54,10 @@ func announce(b *Meeting, voterIDs ...string) *doors.Announcement {
 func TestServiceByOpeningNeedsAnOwner(t *testing.T) {
 	EachRow(t, func(t *testing.T, o *Office) {
 		e := o.Build(Flats(2)...)
-		b, agent := o.Open(e, Survey), o.Known("19900000777")
+		b, agent := o.Open(e, Survey), o.NewVerifiedResident("19900000777")
 		b.GrantTo(agent, "1-1-2")
 		look := func(who model.Caller) {
-			mine, err := o.Ballots.MineIn(o.Ctx, who, []model.Motion{*b.Motion})
+			mine, err := o.Ballots.ListOwnVoters(o.Ctx, who, []model.Motion{*b.Motion})
 			o.Must(err)
 			o.Must(o.Doors.RecordOpened(o.Ctx, b.Motion, mine[b.Motion.ID]))
 		}
@@ -86,7 +86,7 @@ func TestServiceFollowsPapersAndTheRoll(t *testing.T) {
 		b.Enter("1-1-3", vote.Invalid, Invalid(model.InvalidUnsigned))
 		announce(b)
 		wantWays(b, "took_part ballot_back announced announced")
-		b.Back(Colleague, "1-1-1", "")
+		b.RetractAndWant(Colleague, "1-1-1", "")
 		b.Estate.Sell("1-1-4", "真业主")
 		b.Correct("1-1-4")
 		wantWays(b, "- ballot_back announced -")
@@ -143,7 +143,7 @@ func TestServiceIsFrozenByTheClocksSealAndLeavesSilenceAlone(t *testing.T) {
 	EachRow(t, func(t *testing.T, o *Office) {
 		b := o.Open(o.Build(Flats(6)...))
 		picture := func() []string { return []string{o.Scan(Clerk)} }
-		_, err := o.SetSilence(o.Ctx, Clerk, b.Motion.ID,
+		_, err := o.SetSilenceRule(o.Ctx, Clerk, b.Motion.ID,
 			model.Silence{Rule: "议事规则", Clause: "第九条", Quote: "计入多数票", AdoptedOn: "2020-05-01"}, picture())
 		o.Must(err)
 		b.Cast("1-1-1", vote.Agree)
@@ -188,7 +188,7 @@ func TestServiceStaysOutOfTheBundle(t *testing.T) {
 		announce(b)
 		b.Finish()
 		var file bytes.Buffer
-		o.Must(o.Bundle(o.Ctx, Clerk, b.Motion.ID, "", &file))
+		o.Must(o.WriteEvidenceBundle(o.Ctx, Clerk, b.Motion.ID, "", &file))
 		bundle, err := zip.NewReader(bytes.NewReader(file.Bytes()), int64(file.Len()))
 		o.Must(err)
 		var names []string

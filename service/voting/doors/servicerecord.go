@@ -41,7 +41,7 @@ func (s *Service) SealService(tx *gorm.DB, m *model.Motion, result string) error
 	if err != nil {
 		return fmt.Errorf("seal the service of motion %s: %w", m.ID, err)
 	}
-	return s.Notices.EndOfUnserved(tx, m)
+	return s.Notices.CleanUpUnserved(tx, m)
 }
 
 // ReadServiceRecord returns a vote's signed record of ballot delivery (送达记录). It returns nil before the seal and for a

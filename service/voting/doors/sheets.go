@@ -64,7 +64,7 @@ func (s *Service) PreparePapers(ctx context.Context, caller model.Caller, p Prin
 		if err != nil {
 			return err
 		}
-		if papers, err = s.drawSheets(tx, caller, motions, voters); err != nil {
+		if papers, err = s.insertSheets(tx, caller, motions, voters); err != nil {
 			return err
 		}
 		for _, m := range motions {
@@ -120,9 +120,9 @@ func (s *Service) findPrintable(tx *gorm.DB, caller model.Caller, ids []string) 
 			return nil, err
 		}
 		if status := m.StatusAt(s.Now()); status != model.StatusScheduled && status != model.StatusOpen {
-			return nil, motion.WhyNotOpen(m)
+			return nil, motion.NotOpenError(m)
 		}
-		if i > 0 && (m.EstateID != motions[0].EstateID || m.OwnersVote() != motions[0].OwnersVote()) {
+		if i > 0 && (m.EstateID != motions[0].EstateID || m.IsOwnersVote() != motions[0].IsOwnersVote()) {
 			return nil, ErrSameScope.At(fmt.Sprintf("body.motion_ids[%d]", i), "与第一个事项的范围或类别不同")
 		}
 		if len(ids) > 1 && !m.IsPlain() {
@@ -193,8 +193,9 @@ func homesKey(homes []model.RollProperty) string {
 	return strings.Join(ids, ",")
 }
 
-// drawSheets stores a record of a printed paper ballot, with a new code, for each voter. It returns the data to print.
-func (s *Service) drawSheets(tx *gorm.DB, caller model.Caller, motions []*model.Motion,
+// insertSheets stores a record of a printed paper ballot, with a new code, for each voter. It returns the data to
+// print.
+func (s *Service) insertSheets(tx *gorm.DB, caller model.Caller, motions []*model.Motion,
 	voters []*sheetVoter) (document.Papers, error) {
 	out, err := s.papersFor(tx, motions, voters)
 	if err != nil {
@@ -360,7 +361,7 @@ func (s *Service) FindSheet(ctx context.Context, caller model.Caller, typed stri
 		if struck > 0 {
 			return nil, nil, ErrSheetOutdated
 		}
-		if err := s.HasDoor(ctx, caller, m, r.VoterID); err != nil {
+		if err := s.RequireVoterAccess(ctx, caller, m, r.VoterID); err != nil {
 			return nil, nil, err
 		}
 		voter, err := roll.FindVoter(db, r.MotionID, r.VoterID)
@@ -407,7 +408,7 @@ func (s *Service) ownerNames(tx *gorm.DB, homes []model.RollProperty, printed ti
 		for _, h := range chunk {
 			ids = append(ids, h.PropertyID)
 		}
-		owners, err := registry.OwnersEver(tx, ids)
+		owners, err := registry.ReadPresentAndFormerOwners(tx, ids)
 		if err != nil {
 			return nil, err
 		}
@@ -429,7 +430,7 @@ func (s *Service) nameOwnersOf(h *model.RollProperty, owners []model.Owner, dead
 		if o.PropertyID != h.PropertyID || h.OwnerIDs != "" && !slices.Contains(strings.Split(h.OwnerIDs, ","), o.ID) {
 			continue
 		}
-		name, err := s.Vault.Reveal("owner.name", o.Name)
+		name, err := s.Vault.Decrypt("owner.name", o.Name)
 		if err != nil {
 			return nil, fmt.Errorf("read an owner to print: %w", err)
 		}

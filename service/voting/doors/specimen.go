@@ -24,7 +24,7 @@ func (s *Service) Specimen(ctx context.Context, m *model.Motion) (document.Paper
 		Code: "样票，投票无效", Homes: []document.PaperHome{{Label: "某栋某室"}}, Owners: []string{"某业主"},
 		Area: quantity.Area(8000), Notes: notes.forHomes(nil),
 	}}
-	if !m.OwnersVote() {
+	if !m.IsOwnersVote() {
 		papers.Voters[0].Code = "样表，填写无效"
 	}
 	papers.PhoneCode, err = s.phoneCode(ctx, m)

@@ -15,7 +15,7 @@ import (
 func (s *Service) FindVisitedHome(ctx context.Context, caller model.Caller, m *model.Motion, voterID,
 	propertyID string) (*model.RollProperty, error) {
 	if m.Stage != model.StagePublished {
-		return nil, motion.WhyClosed(m)
+		return nil, motion.ClosedError(m)
 	}
 	buildings, err := s.GridBuildings(ctx, caller, m)
 	if err != nil {

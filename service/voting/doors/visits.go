@@ -25,8 +25,8 @@ type VisitNote struct {
 	At     *time.Time
 }
 
-// sentLater is how long after a visit it may still be reported.
-const sentLater = 7 * 24 * time.Hour
+// maxVisitReportDelay is how long after a visit it may still be reported.
+const maxVisitReportDelay = 7 * 24 * time.Hour
 
 // RecordVisit stores the result of a visit to a voter's home. It records nothing about the ballot, and a voter who has
 // already taken part may be visited too.
@@ -36,16 +36,17 @@ func (s *Service) RecordVisit(ctx context.Context, caller model.Caller, m *model
 	if n.At != nil {
 		at = store.Millisecond(*n.At)
 	}
-	if now := s.Now(); at.After(now.Add(time.Minute)) || at.Before(now.Add(-sentLater)) || m.PublishedAt != nil &&
-		at.Before(*m.PublishedAt) {
+	if now := s.Now(); at.After(now.Add(time.Minute)) || at.Before(now.Add(-maxVisitReportDelay)) ||
+		m.PublishedAt != nil &&
+			at.Before(*m.PublishedAt) {
 		return nil, fault.InvalidField("body.at", "走访时间应在发布以后、最近七天以内")
 	}
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*model.DoorVisit, error) {
 		if m.Stage != model.StagePublished {
-			return nil, motion.WhyClosed(m)
+			return nil, motion.ClosedError(m)
 		}
 		v := &model.DoorVisit{
-			ID: store.NewID(), MotionID: m.ID, VoterID: voterID, Result: n.Result, Note: s.Vault.Seal(visitNote, n.Note),
+			ID: store.NewID(), MotionID: m.ID, VoterID: voterID, Result: n.Result, Note: s.Vault.Encrypt(visitNote, n.Note),
 			StaffID: caller.ID, At: at,
 		}
 		if err := tx.Create(v).Error; err != nil {
@@ -73,7 +74,7 @@ func (s *Service) TakeBackVisit(ctx context.Context, caller model.Caller, m *mod
 		case v.StaffID != caller.ID:
 			return ErrNotYourVisit
 		case m.Stage != model.StagePublished:
-			return motion.WhyClosed(m)
+			return motion.ClosedError(m)
 		}
 		if err := tx.Exec("DELETE FROM door_visits WHERE id = ?", v.ID).Error; err != nil {
 			return fmt.Errorf("take back visit %s: %w", v.ID, err)
@@ -96,8 +97,8 @@ const (
 	deliveriesOfVoters = "SELECT voter_id FROM deliveries d WHERE motion_id = ? AND voter_id IN ? AND " + atDoor
 )
 
-// ReachedOf returns the visits and delivery status of the given voters, keyed by voter id.
-func (s *Service) ReachedOf(ctx context.Context, motionID string, voterIDs []string) (map[string]Record, error) {
+// ReadDoorRecords returns the visits and delivery status of the given voters, keyed by voter id.
+func (s *Service) ReadDoorRecords(ctx context.Context, motionID string, voterIDs []string) (map[string]Record, error) {
 	out := map[string]Record{}
 	if len(voterIDs) == 0 {
 		return out, nil
@@ -112,7 +113,7 @@ func (s *Service) ReachedOf(ctx context.Context, motionID string, voterIDs []str
 		return nil, fmt.Errorf("read the deliveries of motion %s: %w", motionID, err)
 	}
 	for _, v := range visits {
-		note, err := s.Vault.Reveal(visitNote, v.Note)
+		note, err := s.Vault.Decrypt(visitNote, v.Note)
 		if err != nil {
 			return nil, fmt.Errorf("read visit %s: %w", v.ID, err)
 		}

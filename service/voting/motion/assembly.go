@@ -62,7 +62,7 @@ func OrQuestion(tx *gorm.DB, id string, find func(id string) (*model.Motion, err
 func (s *Base) FindForStaff(ctx context.Context, caller model.Caller, id string) (*model.Motion, error) {
 	m, err := s.FindAnyForStaff(ctx, caller, id)
 	if err == nil && m.AssemblyID != "" {
-		return nil, ErrPartOfAssembly.Carrying("assembly_id", m.AssemblyID)
+		return nil, ErrPartOfAssembly.WithExtra("assembly_id", m.AssemblyID)
 	}
 	return m, err
 }
@@ -92,9 +92,10 @@ func (s *Base) FormOf(tx *gorm.DB, id string) ([]vote.Question, error) {
 	return form, nil
 }
 
-// Relocate returns a copy of a validation error with its field paths rewritten: the first occurrence of the string from
-// is replaced by the string to, for example "body." by "body.motions[0].". Other errors are returned unchanged.
-func Relocate(err error, from, to string) error {
+// RelocateFieldErrors returns a copy of a validation error with its field paths rewritten: the first occurrence of the
+// string from is replaced by the string to, for example "body." by "body.motions[0].". Other errors are returned
+// unchanged.
+func RelocateFieldErrors(err error, from, to string) error {
 	refused, ok := errors.AsType[*fault.Error](err)
 	if !ok || len(refused.Fields) == 0 {
 		return err

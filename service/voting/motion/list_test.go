@@ -28,8 +28,8 @@ func TestResidentsSeeTheirOwnEstatesMotions(t *testing.T) {
 		o.Refuses(err, fault.ErrNotFound, "")
 		_, err = o.Authority.FindForResident(o.Ctx, b.Estate.Person("tenant"), b.Motion.ID)
 		o.Must(err)
-		o.Must(o.Authority.OnRoll(o.Ctx, b.Estate.Of("1-1-1"), b.Motion.ID))
-		o.Refuses(o.Authority.OnRoll(o.Ctx, b.Estate.Person("tenant"), b.Motion.ID), fault.ErrForbidden, "")
-		o.Refuses(o.Authority.OnRoll(o.Ctx, other.Of("1-1-1"), b.Motion.ID), fault.ErrNotFound, "")
+		o.Must(o.Authority.RequireOwnerOnRoll(o.Ctx, b.Estate.Of("1-1-1"), b.Motion.ID))
+		o.Refuses(o.Authority.RequireOwnerOnRoll(o.Ctx, b.Estate.Person("tenant"), b.Motion.ID), fault.ErrForbidden, "")
+		o.Refuses(o.Authority.RequireOwnerOnRoll(o.Ctx, other.Of("1-1-1"), b.Motion.ID), fault.ErrNotFound, "")
 	})
 }

@@ -87,18 +87,18 @@ var (
 	ErrNotReady     = fault.New(fault.Conflict, "not_ready", "还不能发布，请先处理所列问题")
 )
 
-// WhyNotOpen returns the error for a motion that accepts no ballots now: ErrCancelled if it was cancelled, otherwise
+// NotOpenError returns the error for a motion that accepts no ballots now: ErrCancelled if it was cancelled, otherwise
 // ErrNotOpen.
-func WhyNotOpen(m *model.Motion) error {
+func NotOpenError(m *model.Motion) error {
 	if m.Stage == model.StageCancelled {
 		return ErrCancelled
 	}
 	return ErrNotOpen
 }
 
-// WhyClosed returns the error for a motion that can no longer be changed: ErrCalledOff if it was cancelled, otherwise
+// ClosedError returns the error for a motion that can no longer be changed: ErrCalledOff if it was cancelled, otherwise
 // ErrClosed.
-func WhyClosed(m *model.Motion) error {
+func ClosedError(m *model.Motion) error {
 	if m.Stage == model.StageCancelled {
 		return ErrCalledOff
 	}
@@ -116,7 +116,7 @@ func Read(tx *gorm.DB, id string) (*model.Motion, error) {
 
 // LockMotion reads a motion and locks its row, which blocks other changes and ballots until the transaction ends.
 func (s *Base) LockMotion(tx *gorm.DB, id string) (*model.Motion, error) {
-	return store.HoldOne[model.Motion](s.DB, tx, "motion", "motions", id)
+	return store.LockOne[model.Motion](s.DB, tx, "motion", "motions", id)
 }
 
 // FindAnyForStaff returns a motion or assembly question that the staff member may see, or else fault.ErrNotFound. It
@@ -191,8 +191,8 @@ func Save(tx *gorm.DB, m *model.Motion) error {
 	return figurelog.Record(tx, figurelog.Motion, m.ID)
 }
 
-// Published returns a motion that has been published, or fault.ErrNotFound for a draft.
-func (s *Base) Published(ctx context.Context, id string) (*model.Motion, error) {
+// FindPublished returns a motion that has been published, or fault.ErrNotFound for a draft.
+func (s *Base) FindPublished(ctx context.Context, id string) (*model.Motion, error) {
 	m, err := Read(s.DB.Read(ctx), id)
 	if err == nil && m.Stage == model.StageDraft {
 		return nil, fault.ErrNotFound

@@ -44,14 +44,14 @@ WHERE p.motion_id = ? AND v.choice NOT IN ('', 'invalid')`
 
 // UpdateQuestionnaire synchronises a motion's questionnaire with the motion's stage, scope and dates.
 func (s *Base) UpdateQuestionnaire(tx *gorm.DB, m *model.Motion) error {
-	v, err := s.Surveys.HoldOf(tx, m.ID)
+	v, err := s.Surveys.LockOfMotion(tx, m.ID)
 	switch {
 	case v == nil || err != nil:
 		return err
 	case m.Stage == model.StageDraft:
-		return s.Surveys.Release(tx, v)
-	case m.OwnersVote():
-		return ErrNotReady.Carrying("missing",
+		return s.Surveys.DetachFromMotion(tx, v)
+	case m.IsOwnersVote():
+		return ErrNotReady.WithExtra("missing",
 			[]Remark{{Code: "form_of_willingness_only", Message: "业主共同决定事项不能附问卷，请先取消关联"}})
 	}
 	return s.Surveys.FollowMotion(tx, v, surveys.MotionTerms{

@@ -21,7 +21,7 @@ func TestTheCallListFollowsTheRegistry(t *testing.T) {
 		homes := d.Estate.Properties
 		// The homes have: a further number, an heir, a buyer, a deceased owner, an invalid number.
 		o.Exec("UPDATE properties SET occupancy = 'let', spare_phones = ? WHERE id = ?",
-			o.Vault.Seal("property.spare_phones", phonePrefix+"7"), homes["1-1-1"])
+			o.Vault.Encrypt("property.spare_phones", phonePrefix+"7"), homes["1-1-1"])
 		o.Insert([]model.SmsRefusal{{PhoneIndex: o.Vault.Index(registry.OwnerPhoneField, phonePrefix+"7"), At: o.Now()}})
 		d.Estate.Sell("1-1-2", "heir")
 		o.Exec("UPDATE former_owners SET heir_ids = (SELECT id FROM owners WHERE property_id = ?)", homes["1-1-2"])
@@ -130,11 +130,11 @@ func changeContacts(b *Meeting, at string, random *rand.Rand) {
 	case 3: // one share changes hands
 		b.Exec("UPDATE owners SET id = ?"+ofOwner, store.NewID(), home, position)
 	case 4, 5:
-		spare := b.Vault.Seal("property.spare_phones", pickPhone()+" "+pickPhone())
+		spare := b.Vault.Encrypt("property.spare_phones", pickPhone()+" "+pickPhone())
 		b.Exec("UPDATE properties SET spare_phones = ? WHERE id = ?", spare, home)
 	default:
 		b.Exec("REPLACE INTO wrong_numbers (owner_id, phone_index, at) SELECT id, ?, ? FROM owners"+ofOwner,
 			b.Vault.Index(registry.OwnerPhoneField, pickPhone()), b.Now(), home, position)
 	}
-	b.Exec("UPDATE owners SET phone = ?"+ofOwner, b.Vault.Seal(registry.OwnerPhoneField, pickPhone()), home, position)
+	b.Exec("UPDATE owners SET phone = ?"+ofOwner, b.Vault.Encrypt(registry.OwnerPhoneField, pickPhone()), home, position)
 }

@@ -112,7 +112,7 @@ func (s *Service) readQueue(db *gorm.DB, caller model.Caller, m *model.Motion, v
 		return nil, fmt.Errorf("read the calls of motion %s: %w", m.ID, err)
 	}
 	for i, c := range calls {
-		if calls[i].Phone, err = s.Vault.Reveal(calledPhone, c.Phone); err != nil {
+		if calls[i].Phone, err = s.Vault.Decrypt(calledPhone, c.Phone); err != nil {
 			return nil, fmt.Errorf("read call %s: %w", c.ID, err)
 		}
 	}
@@ -132,7 +132,7 @@ func (s *Service) insertCall(tx *gorm.DB, m *model.Motion, session *model.CallSe
 	noSMS := slices.ContainsFunc(details.Contacts, func(c Contact) bool { return c.Phone == e.Phone && c.NoSMS })
 	call := model.PhoneCall{
 		ID: store.NewID(), MotionID: session.MotionID, StaffID: session.StaffID, OwnerIDs: strings.Join(ownerIDs, ","),
-		Doors: store.FitColumn(person.Label(), 200), Phone: s.Vault.Seal(calledPhone, e.Phone), At: q.now,
+		Doors: store.FitColumn(person.Label(), 200), Phone: s.Vault.Encrypt(calledPhone, e.Phone), At: q.now,
 	}
 	if q.isOpen(e) {
 		call.ID, call.NoSMS = q.open.ID, q.open.NoSMS

@@ -31,7 +31,7 @@ func (v *Voter) findChannel(m *model.Motion) Channel {
 		return ByWeChat
 	case len(v.Phones()) > 0:
 		return ByTelephone
-	case !v.Absent(), !m.OwnersVote() && slices.ContainsFunc(v.Homes, isLet): // A tenant may answer a willingness poll.
+	case !v.Absent(), !m.IsOwnersVote() && slices.ContainsFunc(v.Homes, isLet): // A tenant may answer a willingness poll.
 		return AtDoor
 	default:
 		return Unreachable

@@ -16,7 +16,7 @@ const phonePrefix = "1990000000"
 // givePhone gives a Home's owner a name and the number that ends in a digit.
 func givePhone(o *Office, owner, digit string) {
 	o.Exec("UPDATE owners SET name = ?, name_index = ?, phone = ?, phone_index = ? WHERE document_index = ?",
-		o.Vault.Seal("owner.name", "测试"+digit), digit, o.Vault.Seal(registry.OwnerPhoneField, phonePrefix+digit),
+		o.Vault.Encrypt("owner.name", "测试"+digit), digit, o.Vault.Encrypt(registry.OwnerPhoneField, phonePrefix+digit),
 		o.Vault.Index(registry.OwnerPhoneField, phonePrefix+digit), "index of "+owner)
 }
 
@@ -31,7 +31,7 @@ func TestChannelsDivideTheRoll(t *testing.T) {
 			"1-1-6": "let", "1-1-7": model.OccupancyOwner} {
 			o.Exec("UPDATE properties SET occupancy = ? WHERE id = ?", occupancy, e.Properties[at])
 		}
-		o.Exec("UPDATE owners SET address = ? WHERE property_id = ?", o.Vault.Seal("owner.address", "测试路1号"), e.Properties["1-1-5"])
+		o.Exec("UPDATE owners SET address = ? WHERE property_id = ?", o.Vault.Encrypt("owner.address", "测试路1号"), e.Properties["1-1-5"])
 		e.Bind("tenant", "1-1-4", model.RelationTenant)
 
 		want := reach.Summary{QuorumHeads: 4, QuorumArea: 45334, Unsurveyed: 1, WithAddress: 1, Channels: []reach.ChannelCount{

@@ -69,7 +69,7 @@ func (s *Service) findOwnCall(tx *gorm.DB, caller model.Caller, m *model.Motion,
 	if err != nil {
 		return nil, err
 	}
-	call.Phone, err = s.Vault.Reveal(calledPhone, call.Phone)
+	call.Phone, err = s.Vault.Decrypt(calledPhone, call.Phone)
 	return call, err
 }
 

@@ -45,7 +45,7 @@ func Read(db *gorm.DB, v *vault.Vault, m *model.Motion, now time.Time, voterIDs 
 func readRoll(db *gorm.DB, v *vault.Vault, m *model.Motion,
 	voterIDs []string) (voters []model.RollVoter, homes []model.RollProperty, _ error) {
 	if m.Stage == model.StageDraft {
-		drawn, err := roll.Draw(db, v, m)
+		drawn, err := roll.BuildFromRegistry(db, v, m)
 		if err != nil {
 			return nil, nil, err
 		}

@@ -29,7 +29,7 @@ func checkCallable(m *model.Motion, now time.Time) error {
 	case model.StatusDraft:
 		return motion.ErrNotPublished
 	default:
-		return motion.WhyNotOpen(m)
+		return motion.NotOpenError(m)
 	}
 }
 
@@ -87,7 +87,7 @@ func (s *Service) findSession(db *gorm.DB, caller model.Caller, m *model.Motion)
 // lockList serialises the clerks who work on one vote's call list. It locks the call sessions rather than the motion's
 // row, which would block ballots.
 func (s *Service) lockList(tx *gorm.DB, m *model.Motion) error {
-	return s.DB.HoldRows(tx, "call_sessions", "motion_id = ?", m.ID)
+	return s.DB.LockRows(tx, "call_sessions", "motion_id = ?", m.ID)
 }
 
 // lockSession locks the call list as lockList does, and returns the caller's running session, or ErrPurposeNeeded if

@@ -36,7 +36,7 @@ const (
 )
 
 const ownersInScope = `SELECT DISTINCT b.resident_id FROM ` + registry.ActiveBindings + ` b
-JOIN properties p ON p.id = b.property_id WHERE b.relation = 'owner' AND %s = ? AND ` + registry.Living
+JOIN properties p ON p.id = b.property_id WHERE b.relation = 'owner' AND %s = ? AND ` + registry.NotRetired
 
 // OpenCheck starts the check of a draft's voter roll (名册核对) and notifies the bound owners. Until the given time, they
 // can see how their homes will be listed, and report errors.
@@ -111,7 +111,7 @@ func (s *Service) ChecksOf(ctx context.Context, caller model.Caller) ([]Entry, e
 }
 
 func (s *Service) entriesOf(db *gorm.DB, caller model.Caller, m *model.Motion, own []string) ([]Entry, error) {
-	r, err := Draw(db, s.Vault, m)
+	r, err := BuildFromRegistry(db, s.Vault, m)
 	if err != nil {
 		return nil, err
 	}
@@ -149,9 +149,9 @@ func (s *Service) entriesOf(db *gorm.DB, caller model.Caller, m *model.Motion, o
 	return out, nil
 }
 
-// UnderCheck returns fault.ErrNotFound unless the draft's voter roll is open for checking (名册核对) and the caller is an
-// owner in its estate.
-func (s *Service) UnderCheck(ctx context.Context, caller model.Caller, motionID string) error {
+// RequireOpenCheck returns fault.ErrNotFound unless the draft's voter roll is open for checking (名册核对) and the caller
+// is an owner in its estate.
+func (s *Service) RequireOpenCheck(ctx context.Context, caller model.Caller, motionID string) error {
 	var motions []model.Motion
 	if err := s.DB.Read(ctx).Raw(checksOfResident, s.Now(), s.Now(), caller.ID).Scan(&motions).Error; err != nil {
 		return fmt.Errorf("find the rolls to check: %w", err)
@@ -175,7 +175,7 @@ func (s *Service) Report(ctx context.Context, caller model.Caller, motionID, pro
 		}
 		r := &model.RollReport{
 			ID: store.NewID(), MotionID: motionID, PropertyID: propertyID, ResidentID: caller.ID,
-			Words: s.Vault.Seal(reportWords, strings.TrimSpace(words)), Status: model.ReportOpen, At: s.Now(),
+			Words: s.Vault.Encrypt(reportWords, strings.TrimSpace(words)), Status: model.ReportOpen, At: s.Now(),
 		}
 		if err := files.Attach(tx, caller, reportFiles(r.ID), pictures, "body.file_ids"); err != nil {
 			return nil, err
@@ -183,7 +183,7 @@ func (s *Service) Report(ctx context.Context, caller model.Caller, motionID, pro
 		if err := tx.Create(r).Error; err != nil {
 			return nil, fmt.Errorf("keep a report on motion %s: %w", motionID, err)
 		}
-		return r, messages.Answered(tx, caller.ID, "motion", motionID)
+		return r, messages.MarkAnswered(tx, caller.ID, "motion", motionID)
 	})
 }
 
@@ -203,8 +203,8 @@ func ownHomeIn(tx *gorm.DB, caller model.Caller, m *model.Motion, propertyID str
 
 func reportFiles(id string) model.About { return model.About{Type: "roll_report", ID: id} }
 
-// Reported is an owner's report of an error on a voter roll, with the decrypted text and pictures shown to staff.
-type Reported struct {
+// ReportView is an owner's report of an error on a voter roll, with the decrypted text and pictures shown to staff.
+type ReportView struct {
 	model.RollReport
 	Label string
 	Words string
@@ -227,7 +227,7 @@ func (s *Service) CloseReports(tx *gorm.DB, caller model.Caller, m *model.Motion
 		return fmt.Errorf("list the open reports on motion %s: %w", m.ID, err)
 	}
 	for _, r := range open {
-		encrypted := s.Vault.Seal(reportAnswer, answer)
+		encrypted := s.Vault.Encrypt(reportAnswer, answer)
 		if err := tx.Exec(answerReport, model.ReportKept, encrypted, caller.ID, s.Now(), r.ID).Error; err != nil {
 			return fmt.Errorf("answer report %s: %w", r.ID, err)
 		}
@@ -241,7 +241,7 @@ func (s *Service) CloseReports(tx *gorm.DB, caller model.Caller, m *model.Motion
 }
 
 // ReportsOn returns owners' reports of errors on a motion's voter roll, oldest first.
-func (s *Service) ReportsOn(ctx context.Context, motionID string) ([]Reported, error) {
+func (s *Service) ReportsOn(ctx context.Context, motionID string) ([]ReportView, error) {
 	db := s.DB.Read(ctx)
 	var rows []struct {
 		model.RollReport
@@ -250,9 +250,9 @@ func (s *Service) ReportsOn(ctx context.Context, motionID string) ([]Reported, e
 	if err := db.Raw(reportsOfMotion, motionID).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("list the reports on motion %s: %w", motionID, err)
 	}
-	out := make([]Reported, 0, len(rows))
+	out := make([]ReportView, 0, len(rows))
 	for _, r := range rows {
-		words, err := s.Vault.Reveal(reportWords, r.Words)
+		words, err := s.Vault.Decrypt(reportWords, r.Words)
 		if err != nil {
 			return nil, fmt.Errorf("read report %s: %w", r.ID, err)
 		}
@@ -260,7 +260,7 @@ func (s *Service) ReportsOn(ctx context.Context, motionID string) ([]Reported, e
 		if err != nil {
 			return nil, err
 		}
-		report := Reported{RollReport: r.RollReport, Label: r.Label, Words: words}
+		report := ReportView{RollReport: r.RollReport, Label: r.Label, Words: words}
 		for _, f := range pictures {
 			report.Files = append(report.Files, f.ID)
 		}
@@ -293,7 +293,7 @@ func (s *Service) AnswerReport(ctx context.Context, caller model.Caller, m *mode
 	outcome model.ReportStatus, answer string) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		now := s.Now()
-		done := tx.Exec(answerReport, outcome, s.Vault.Seal(reportAnswer, answer), caller.ID, now, id)
+		done := tx.Exec(answerReport, outcome, s.Vault.Encrypt(reportAnswer, answer), caller.ID, now, id)
 		if done.Error != nil {
 			return fmt.Errorf("answer report %s: %w", id, done.Error)
 		}

@@ -25,8 +25,8 @@ var (
 	ErrOwnCorrection      = fault.New(fault.Forbidden, "own_correction", "不能确认自己提出的更正，请由另一名工作人员确认")
 )
 
-// OpenCorrection is a voter roll correction (名册更正) with the details shown to staff.
-type OpenCorrection struct {
+// CorrectionView is a voter roll correction (名册更正) with the details shown to staff.
+type CorrectionView struct {
 	model.RollCorrection
 	Files []string
 	// LostBallots is the number of voters who have already voted and whom the correction removes from the roll.
@@ -36,8 +36,8 @@ type OpenCorrection struct {
 // ProposeCorrection proposes to update homes on a published voter roll from the current registry (名册更正). Nothing
 // changes until another staff member applies the proposal.
 func (s *Service) ProposeCorrection(ctx context.Context, caller model.Caller, motionID string, homes []string,
-	reason string, papers []string) (OpenCorrection, error) {
-	var out OpenCorrection
+	reason string, papers []string) (CorrectionView, error) {
+	var out CorrectionView
 	_, err := s.ChangeMotion(ctx, motionID, func(tx *gorm.DB, m *model.Motion) (err error) {
 		out, err = s.ProposeIn(ctx, tx, caller, m, homes, reason, papers)
 		return err
@@ -47,8 +47,8 @@ func (s *Service) ProposeCorrection(ctx context.Context, caller model.Caller, mo
 
 // ProposeIn is ProposeCorrection for a motion that the caller has locked.
 func (s *Service) ProposeIn(ctx context.Context, tx *gorm.DB, caller model.Caller, m *model.Motion, homes []string,
-	reason string, papers []string) (OpenCorrection, error) {
-	var out OpenCorrection
+	reason string, papers []string) (CorrectionView, error) {
+	var out CorrectionView
 	if err := s.checkCorrectable(m); err != nil {
 		return out, err
 	}
@@ -86,7 +86,7 @@ func (s *Service) checkCorrectable(m *model.Motion) error {
 		return motion.ErrNotPublished
 	case model.StatusClosed, model.StatusCancelled:
 	}
-	return motion.WhyClosed(m)
+	return motion.ClosedError(m)
 }
 
 // ApplyCorrection applies a voter roll correction that another staff member proposed. The roll gets a new digest, and
@@ -121,7 +121,7 @@ func (s *Service) applyCorrection(ctx context.Context, tx *gorm.DB, caller model
 	if err != nil {
 		return err
 	}
-	if err := s.carryOut(tx, plan, c.ID); err != nil {
+	if err := s.applyPlan(tx, plan, c.ID); err != nil {
 		return err
 	}
 	after, err := Lines(tx, m.ID)
@@ -167,7 +167,7 @@ func (s *Service) openCorrection(tx *gorm.DB, caller model.Caller, m *model.Moti
 	if c.Status != model.CorrectionProposed {
 		return nil, ErrCorrectionDecided
 	}
-	if err := identity.OtherThan(tx, caller, c.ProposedBy, ErrOwnCorrection); err != nil {
+	if err := identity.CheckDifferentPerson(tx, caller, c.ProposedBy, ErrOwnCorrection); err != nil {
 		return nil, err
 	}
 	return c, s.checkCorrectable(m)
@@ -204,19 +204,19 @@ func (s *Service) PapersOfCorrection(id string) model.About { return correctionP
 const correctionsOfMotion = "SELECT * FROM roll_corrections WHERE motion_id = ? ORDER BY proposed_at, id"
 
 // CorrectionsOf lists the corrections of a roll, proposed, applied and refused.
-func (s *Service) CorrectionsOf(ctx context.Context, motionID string) ([]OpenCorrection, error) {
+func (s *Service) CorrectionsOf(ctx context.Context, motionID string) ([]CorrectionView, error) {
 	db := s.DB.Read(ctx)
 	var rows []model.RollCorrection
 	if err := db.Raw(correctionsOfMotion, motionID).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("list the corrections of motion %s: %w", motionID, err)
 	}
-	out := make([]OpenCorrection, 0, len(rows))
+	out := make([]CorrectionView, 0, len(rows))
 	for _, row := range rows {
 		papers, err := files.List(db, correctionPapers(row.ID))
 		if err != nil {
 			return nil, err
 		}
-		c := OpenCorrection{RollCorrection: row, Files: []string{}}
+		c := CorrectionView{RollCorrection: row, Files: []string{}}
 		for _, f := range papers {
 			c.Files = append(c.Files, f.ID)
 		}

@@ -14,7 +14,7 @@ import (
 	. "gongdi/service/voting/votingtest"
 )
 
-func kindsIn(c roll.OpenCorrection) []model.ChangeKind {
+func kindsIn(c roll.CorrectionView) []model.ChangeKind {
 	var kinds []model.ChangeKind
 	for _, change := range c.Changes {
 		kinds = append(kinds, change.Kinds...)

@@ -37,9 +37,9 @@ WHERE motion_id = ? AND id = ?`
 WHERE motion_id = ? AND voter_id = ? AND status = 'open'`
 )
 
-// carryOut updates the voter roll's rows according to a correction plan: first the homes, then the affected voters.
-func (s *Service) carryOut(tx *gorm.DB, p *correctionPlan, correctionID string) error {
-	made := p.nameVoters()
+// applyPlan updates the voter roll's rows according to a correction plan: first the homes, then the affected voters.
+func (s *Service) applyPlan(tx *gorm.DB, p *correctionPlan, correctionID string) error {
+	made := p.assignVoterIDs()
 	for _, c := range p.changes {
 		if err := tx.Exec(dropHome, p.motion.ID, c.PropertyID).Error; err != nil {
 			return fmt.Errorf("redraw home %s: %w", c.PropertyID, err)

@@ -29,7 +29,7 @@ func (s *Service) planCorrection(tx *gorm.DB, m *model.Motion, homes []string) (
 	if err := tx.Raw(homesOfRoll, m.ID).Scan(&p.before).Error; err != nil {
 		return nil, fmt.Errorf("read the homes on the roll of motion %s: %w", m.ID, err)
 	}
-	fresh, err := Draw(tx, s.Vault, m)
+	fresh, err := BuildFromRegistry(tx, s.Vault, m)
 	if err != nil {
 		return nil, err
 	}
@@ -45,7 +45,7 @@ func (s *Service) planCorrection(tx *gorm.DB, m *model.Motion, homes []string) (
 		return nil, fault.InvalidField("body.property_ids", "更正后名册是空的")
 	}
 	for _, c := range p.changes {
-		if m.OwnersVote() && c.Voter != "" && c.AreaAfter == nil {
+		if m.IsOwnersVote() && c.Voter != "" && c.AreaAfter == nil {
 			return nil, fault.InvalidField(fmt.Sprintf("body.property_ids[%d]", slices.Index(homes, c.PropertyID)),
 				"面积不明的房屋不能列入业主表决的名册，请先补全")
 		}
@@ -167,8 +167,8 @@ func (p *correctionPlan) placeOf(propertyID string) int {
 	return 0
 }
 
-// nameVoters replaces the placeholder ids of the voters that the plan creates with real ids, and returns those ids.
-func (p *correctionPlan) nameVoters() []string {
+// assignVoterIDs replaces the placeholder ids of the voters that the plan creates with real ids, and returns those ids.
+func (p *correctionPlan) assignVoterIDs() []string {
 	ids, made := map[string]string{}, []string(nil)
 	for i := range p.changes {
 		c := &p.changes[i]

@@ -66,9 +66,9 @@ const votesThatStay = `SELECT m.* FROM roll_properties p JOIN motions m ON m.id 
 WHERE p.property_id = ? AND m.stage = 'published' AND (m.count_until > ? OR m.hold_reason <> '')
 ORDER BY m.closes_at, m.id`
 
-// StayingWith returns the running votes whose voter roll includes a home. In these votes, the owners at the time of
-// publication keep the right to vote, whatever the registry says now.
-func (s *Service) StayingWith(ctx context.Context, propertyID string) ([]model.Motion, error) {
+// ListRunningVotesOfHome returns the running votes whose voter roll includes a home. In these votes, the owners at the
+// time of publication keep the right to vote, whatever the registry says now.
+func (s *Service) ListRunningVotesOfHome(ctx context.Context, propertyID string) ([]model.Motion, error) {
 	var rows []model.Motion
 	if err := s.DB.Read(ctx).Raw(votesThatStay, propertyID, s.Now()).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("list the votes under way of home %s: %w", propertyID, err)
@@ -83,9 +83,10 @@ AND (count_until > ? OR hold_reason <> '') AND id IN (
   JOIN roll_properties p ON p.property_id = h.property_id WHERE h.import_id = ? AND h.changed = 1)
 ORDER BY closes_at, id`
 
-// StayingAfterImport returns the running votes whose voter roll includes a home whose owners were changed by the given
-// import of the owners' list (业主名册). In these votes, the owners at the time of publication keep the right to vote.
-func (s *Service) StayingAfterImport(ctx context.Context, importID string) ([]model.Motion, error) {
+// ListRunningVotesOfImport returns the running votes whose voter roll includes a home whose owners were changed by the
+// given import of the owners' list (业主名册). In these votes, the owners at the time of publication keep the right to
+// vote.
+func (s *Service) ListRunningVotesOfImport(ctx context.Context, importID string) ([]model.Motion, error) {
 	var rows []model.Motion
 	if err := s.DB.Read(ctx).Raw(votesThatStayAfterImport, s.Now(), importID).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("list the votes under way that import %s leaves as they are: %w", importID, err)

@@ -63,7 +63,7 @@ func mayBeCut(tx *gorm.DB, v *vault.Vault, ownerID string) (bool, error) {
 	if err := tx.Raw("SELECT document FROM owners WHERE id = ?", ownerID).Scan(&encrypted).Error; err != nil {
 		return false, fmt.Errorf("read owner %s: %w", ownerID, err)
 	}
-	number, err := v.Reveal("owner.document", encrypted)
+	number, err := v.Decrypt("owner.document", encrypted)
 	if err != nil {
 		return false, fmt.Errorf("read the number of owner %s: %w", ownerID, err)
 	}

@@ -27,7 +27,7 @@ func findOmissions(tx *gorm.DB, m *model.Motion) (omitted []model.RollOmission, 
 		return nil, fmt.Errorf("read the retired homes of motion %s: %w", m.ID, err)
 	}
 	for i, p := range homes {
-		if m.Takes(p.Use) {
+		if m.IncludesUse(p.Use) {
 			omitted = append(omitted, model.RollOmission{MotionID: m.ID, PropertyID: p.ID, Position: i + 1, Label: p.Label})
 		}
 	}
@@ -65,7 +65,7 @@ func ListRestoredHomes(db *gorm.DB, m *model.Motion) (labels []string, _ error) 
 		return nil, fmt.Errorf("read the restored homes of motion %s: %w", m.ID, err)
 	}
 	for _, p := range homes {
-		if m.Takes(p.Use) {
+		if m.IncludesUse(p.Use) {
 			labels = append(labels, p.Label)
 		}
 	}

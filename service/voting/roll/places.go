@@ -21,7 +21,7 @@ AND NOT EXISTS (SELECT 1 FROM roll_labels l WHERE l.motion_id = m.id)`
 // workers' access to homes is checked by label.
 func (s *Service) FreezeLabels() endings.Consequence {
 	freeze := func(r *endings.Run) error {
-		if err := s.DB.HoldRows(r.Tx, "motions", "estate_id = ? AND stage = 'draft'", r.EstateID); err != nil {
+		if err := s.DB.LockRows(r.Tx, "motions", "estate_id = ? AND stage = 'draft'", r.EstateID); err != nil {
 			return err
 		}
 		if err := r.Tx.Exec(freezeLabels, map[string]any{"estate": r.EstateID}).Error; err != nil {
@@ -84,7 +84,7 @@ WHEN COALESCE(p.area, 0) <> COALESCE(h.area, 0) THEN 'area' ELSE 'label' END AS 
 FROM roll_properties h JOIN properties p ON p.id = h.property_id WHERE h.motion_id = @id
 AND (p.retired_at IS NOT NULL OR COALESCE(p.area, 0) <> COALESCE(h.area, 0) OR p.label <> h.label)
 UNION ALL SELECT p.id, p.label, p.label, NULL, NULL, 'restored', 0 FROM roll_omissions o
-JOIN properties p ON p.id = o.property_id WHERE o.motion_id = @id AND ` + registry.Living + ` AND NOT EXISTS (
+JOIN properties p ON p.id = o.property_id WHERE o.motion_id = @id AND ` + registry.NotRetired + ` AND NOT EXISTS (
 SELECT 1 FROM roll_properties h WHERE h.motion_id = o.motion_id AND h.property_id = p.id) ORDER BY 7, 1`
 
 // CompareWithRegistry returns the differences between a motion's voter roll and the current registry, however the

@@ -1,6 +1,6 @@
-// Package roll manages the voter roll (表决名册), which groups homes into voters. Draw builds the roll from the registry;
-// it is frozen when the motion is published. Before that, owners can check it (check.go); afterwards, two staff members
-// can correct it (correction.go).
+// Package roll manages the voter roll (表决名册), which groups homes into voters. BuildFromRegistry builds the roll from
+// the registry; it is frozen when the motion is published. Before that, owners can check it (check.go); afterwards, two
+// staff members can correct it (correction.go).
 package roll
 
 import (
@@ -51,7 +51,7 @@ const rollHomes = `SELECT p.*, COALESCE(lb.label, b.label) AS building, COALESCE
 FROM properties p JOIN buildings b ON b.id = p.building_id JOIN units u ON u.id = p.unit_id
 LEFT JOIN roll_labels lb ON lb.motion_id = ? AND lb.place_id = b.id
 LEFT JOIN roll_labels lu ON lu.motion_id = ? AND lu.place_id = u.id
-WHERE %s = ? AND ` + registry.Living + ` ORDER BY p.sort_key, p.id`
+WHERE %s = ? AND ` + registry.NotRetired + ` ORDER BY p.sort_key, p.id`
 
 const rollOwners = `SELECT o.id, o.property_id, o.position, o.name_masked, o.name_index, o.phone_index, o.document_index
 FROM owners o JOIN properties p ON p.id = o.property_id WHERE %s = ? ORDER BY o.property_id, o.position`
@@ -62,21 +62,21 @@ var scopeColumn = map[model.ScopeType]string{
 	model.ScopeUnit:     "p.unit_id",
 }
 
-// Draw builds a motion's voter roll (表决名册) from the registry: it groups homes into voters and computes the roll's
-// digest.
-func Draw(tx *gorm.DB, v *vault.Vault, m *model.Motion) (*Roll, error) {
+// BuildFromRegistry builds a motion's voter roll (表决名册) from the registry: it groups homes into voters and computes the
+// roll's digest.
+func BuildFromRegistry(tx *gorm.DB, v *vault.Vault, m *model.Motion) (*Roll, error) {
 	var homes []rollHome
 	err := tx.Raw(fmt.Sprintf(rollHomes, scopeColumn[m.ScopeType]), m.ID, m.ID, m.ScopeID).Scan(&homes).Error
 	if err != nil {
 		return nil, fmt.Errorf("read the homes of motion %s: %w", m.ID, err)
 	}
-	homes = slices.DeleteFunc(homes, func(h rollHome) bool { return !m.Takes(h.Use) })
+	homes = slices.DeleteFunc(homes, func(h rollHome) bool { return !m.IncludesUse(h.Use) })
 	owners, err := ownersByHome(tx, m)
 	if err != nil {
 		return nil, err
 	}
 	var shared []sharedNumber
-	if m.OwnersVote() {
+	if m.IsOwnersVote() {
 		if shared, err = separateCutNumbers(tx, v, homes, owners); err != nil {
 			return nil, err
 		}
@@ -107,8 +107,8 @@ func composeRoll(m *model.Motion, homes []rollHome, owners map[string][]model.Ow
 		parts = append(parts, partOf(h, owners[h.ID]))
 		byID[h.ID] = h
 	}
-	gather := vote.Heads
-	if !m.OwnersVote() {
+	gather := vote.GroupOwners
+	if !m.IsOwnersVote() {
 		gather = vote.Households
 	}
 	r := &Roll{owners: owners}
@@ -226,7 +226,7 @@ func (r *Roll) ProbablyOneOwner() (out []motion.Remark, unnumbered []rule.Namesa
 		}
 	}
 	more := 0
-	for _, group := range rule.ProbablyOneOwner(holdings) {
+	for _, group := range rule.FindNamesakes(holdings) {
 		heads := map[string]bool{}
 		for _, h := range group {
 			heads[voters[h.Home]] = true

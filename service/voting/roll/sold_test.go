@@ -34,7 +34,7 @@ func TestAHomeSoldDuringAVoteKeepsItsVoter(t *testing.T) {
 		}
 		_, err = b.Try(seller, b.Ballot("1-1-1", vote.Oppose))
 		o.Must(err)
-		votes, err := o.Roll.StayingWith(o.Ctx, b.Estate.Properties["1-1-1"])
+		votes, err := o.Roll.ListRunningVotesOfHome(o.Ctx, b.Estate.Properties["1-1-1"])
 		if err != nil || len(votes) != 1 || votes[0].ID != b.Motion.ID {
 			t.Errorf("whoever enters the sale sees %+v, %v", votes, err)
 		}
@@ -42,7 +42,7 @@ func TestAHomeSoldDuringAVoteKeepsItsVoter(t *testing.T) {
 		b.Finish()
 		m, err := o.Authority.FindForResident(o.Ctx, seller, b.Motion.ID)
 		o.Must(err)
-		mine, err := o.Ballots.MineIn(o.Ctx, seller, []model.Motion{*m})
+		mine, err := o.Ballots.ListOwnVoters(o.Ctx, seller, []model.Motion{*m})
 		if err != nil || len(mine[m.ID]) != 1 || mine[m.ID][0].Standing == nil {
 			t.Errorf("the seller sees %+v, %v", mine, err)
 		}
@@ -108,7 +108,7 @@ func TestACancelledVoteTellsWhy(t *testing.T) {
 		o.Refuses(err, motion.ErrCancelled, "")
 		_, err = o.EnsureSealed(o.Ctx, b.Motion.ID)
 		_, again := o.Seal(o.Ctx, Street, b.Motion.ID, "")
-		for _, err := range []error{err, again, o.AuthorisationOf(o.Ctx, m, io.Discard)} {
+		for _, err := range []error{err, again, o.WriteProxyForm(o.Ctx, m, io.Discard)} {
 			var refused *fault.Error
 			if !errors.As(err, &refused) || !strings.HasPrefix(refused.Detail, "这项表决已取消") {
 				t.Errorf("it says %+v", err)
@@ -174,9 +174,9 @@ func TestBothCoOwnersSeeTheirDispute(t *testing.T) {
 		_, err = o.Ballots.Dispute(o.Ctx, second, e, b.Motion.ID, b.Voters["1-1-1"], "没有商量过")
 		o.Must(err)
 		for who, own := range map[model.Caller]bool{first: false, second: true} {
-			mine, err := o.Ballots.MineIn(o.Ctx, who, []model.Motion{*b.Motion})
+			mine, err := o.Ballots.ListOwnVoters(o.Ctx, who, []model.Motion{*b.Motion})
 			o.Must(err)
-			if v := mine[b.Motion.ID][0]; v.Dispute == nil || v.OwnDispute != own || ballot.WayOut(own) == "" {
+			if v := mine[b.Motion.ID][0]; v.Dispute == nil || v.OwnDispute != own || ballot.ExplainDisputeEnd(own) == "" {
 				t.Errorf("sees %+v", v)
 			}
 		}

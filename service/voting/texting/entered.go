@@ -164,7 +164,7 @@ func (s *Service) checkEntered(tx *gorm.DB, run *sms.Run, due []sms.Message) (v 
 	if v.Skip, err = s.findUnusable(tx, run, due); err != nil {
 		return v, err
 	}
-	return v, sms.Reword(tx, run)
+	return v, sms.UpdateAutomaticRun(tx, run)
 }
 
 // findUnusable returns the queued messages to skip, with the cause, because their number has since been replaced,

@@ -89,7 +89,7 @@ func (s *Service) readSettingsFor(db *gorm.DB, m *model.Motion, kind Kind) (*Set
 	case kind == Entered:
 		return nil, fault.InvalidField("body.kind", "录入告知由系统自动发送")
 	case !slices.Contains(listKinds(m, s.Now()), kind):
-		return nil, motion.WhyNotOpen(m)
+		return nil, motion.NotOpenError(m)
 	}
 	return &c.Settings, nil
 }

@@ -6,8 +6,8 @@ import (
 	"gongdi/service/voting/authority"
 )
 
-// Known creates a resident with a phone number verified by WeChat, and no bound home.
-func (o *Office) Known(phone string) model.Caller {
+// NewVerifiedResident creates a resident with a phone number verified by WeChat, and no bound home.
+func (o *Office) NewVerifiedResident(phone string) model.Caller {
 	o.T.Helper()
 	r := model.Resident{ID: store.NewID(), CreatedAt: Start}
 	if phone != "" {

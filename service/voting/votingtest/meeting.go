@@ -130,7 +130,7 @@ func (b *Meeting) Try(who model.Caller, v ballot.Vote) (ballot.Cast, error) {
 // still valid.
 func (b *Meeting) StillGranted(who model.Caller, e authority.Entitlement) error {
 	return store.Tx(b.Ctx, b.DB, func(tx *gorm.DB) error {
-		return b.Authority.StillGranted(tx, who.ID, e.GrantID, b.Now())
+		return b.Authority.LockActiveGrant(tx, who.ID, e.GrantID, b.Now())
 	})
 }
 
@@ -169,8 +169,8 @@ func Because(reason string) func(*ballot.Paper) {
 	return func(p *ballot.Paper) { p.Reason = reason }
 }
 
-// Shall enters a paper ballot, and asserts its status and the choice that then counts.
-func (b *Meeting) Shall(at string, choice vote.Choice, want vote.Standing, counts vote.Choice) {
+// WantPaperStatus enters a paper ballot, and asserts its status and the choice that then counts.
+func (b *Meeting) WantPaperStatus(at string, choice vote.Choice, want vote.Standing, counts vote.Choice) {
 	b.T.Helper()
 	if got := b.Enter(at, choice, Because("补录")); got != want {
 		b.T.Errorf("the paper stands %s, want %s", got, want)

@@ -69,14 +69,14 @@ func (b *Meeting) Receive(sheets int, collectors ...string) string {
 	return line.ID
 }
 
-// Sound asserts that the evidence bundle passes verification.
-func (b *Meeting) Sound() {
+// WantValidBundle asserts that the evidence bundle passes verification.
+func (b *Meeting) WantValidBundle() {
 	b.T.Helper()
 	var zip bytes.Buffer
-	b.Must(b.Bundle(b.Ctx, Street, b.Motion.ID, "复核", &zip))
+	b.Must(b.WriteEvidenceBundle(b.Ctx, Street, b.Motion.ID, "复核", &zip))
 	report, err := evidence.Verify(bytes.NewReader(zip.Bytes()), int64(zip.Len()), b.Key.Public())
 	b.Must(err)
-	if !report.Sound() {
+	if !report.IsValid() {
 		b.T.Errorf("the bundle says %+v", report.Findings)
 	}
 }
@@ -98,8 +98,8 @@ func (o *Office) Scan(by model.Caller) string {
 	return f.ID
 }
 
-// Back retracts a home's paper ballot, and asserts the choice that then counts.
-func (b *Meeting) Back(who model.Caller, at string, counts vote.Choice) {
+// RetractAndWant retracts a home's paper ballot, and asserts the choice that then counts.
+func (b *Meeting) RetractAndWant(who model.Caller, at string, counts vote.Choice) {
 	b.T.Helper()
 	row, err := b.Ballots.RetractPaper(b.Ctx, who, b.Motion.ID, b.Voters[at], "录错了户")
 	b.Must(err)
@@ -112,7 +112,7 @@ func (b *Meeting) Back(who model.Caller, at string, counts vote.Choice) {
 func (b *Meeting) Supervisors() string {
 	b.T.Helper()
 	var file bytes.Buffer
-	b.Must(b.Workbook(b.Ctx, Street, b.Motion.ID, &file))
+	b.Must(b.WriteResultWorkbook(b.Ctx, Street, b.Motion.ID, &file))
 	book, err := excelize.OpenReader(&file)
 	b.Must(err)
 	rows, err := book.GetRows("结果")

@@ -87,7 +87,7 @@ func (b *Meeting) WantBroken(homes ...string) {
 func (b *Meeting) Announcement(t *testing.T) string {
 	t.Helper()
 	var pdf bytes.Buffer
-	b.Must(b.Announce(b.Ctx, Street, b.Motion.ID, &pdf))
+	b.Must(b.WriteResultAnnouncement(b.Ctx, Street, b.Motion.ID, &pdf))
 	return strings.Join(strings.Fields(strings.Join(papertest.Paragraphs(t, pdf.Bytes()), "")), "")
 }
 
@@ -96,9 +96,9 @@ func (o *Office) RunUpgrade() {
 	o.T.Helper()
 	var encrypted string
 	o.Must(o.Store.Read(o.Ctx).Raw("SELECT private_key FROM signing_keys").Scan(&encrypted).Error)
-	key, err := o.Vault.Reveal("signing_key.private", encrypted)
+	key, err := o.Vault.Decrypt("signing_key.private", encrypted)
 	o.Must(err)
-	o.Exec("UPDATE signing_keys SET private_key = ?", o.Vault.Seal("signing_key.private", key[:64]))
+	o.Exec("UPDATE signing_keys SET private_key = ?", o.Vault.Encrypt("signing_key.private", key[:64]))
 	o.Exec("UPDATE motions SET mac = ''")
 	o.Exec("UPDATE ballots SET mac = ''")
 	o.Must(o.Upgrade(o.Ctx))
@@ -135,10 +135,10 @@ func (b *Meeting) Result() model.Result {
 func (b *Meeting) ReadBundle() *evidence.Bundle {
 	b.T.Helper()
 	var file bytes.Buffer
-	b.Must(b.Bundle(b.Ctx, Clerk, b.Motion.ID, "", &file))
+	b.Must(b.WriteEvidenceBundle(b.Ctx, Clerk, b.Motion.ID, "", &file))
 	opened, err := evidence.Open(bytes.NewReader(file.Bytes()), int64(file.Len()))
 	b.Must(err)
-	if report := opened.Verify(b.Key.Public()); !report.Sound() {
+	if report := opened.Verify(b.Key.Public()); !report.IsValid() {
 		b.T.Fatalf("the bundle does not hold: %+v", report.Findings)
 	}
 	return opened

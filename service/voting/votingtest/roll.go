@@ -25,7 +25,7 @@ func (b *Meeting) Same(at, owner string) {
 	b.Exec("UPDATE owners SET document_index = ? WHERE property_id = ?", "index of "+owner, b.Estate.Properties[at])
 }
 
-func (b *Meeting) Propose(places ...string) (roll.OpenCorrection, error) {
+func (b *Meeting) Propose(places ...string) (roll.CorrectionView, error) {
 	b.T.Helper()
 	var homes []string
 	for _, at := range places {
@@ -35,7 +35,7 @@ func (b *Meeting) Propose(places ...string) (roll.OpenCorrection, error) {
 }
 
 // Correct proposes and applies a voter roll correction for the given homes.
-func (b *Meeting) Correct(places ...string) roll.OpenCorrection {
+func (b *Meeting) Correct(places ...string) roll.CorrectionView {
 	b.T.Helper()
 	c, err := b.Propose(places...)
 	b.Must(err)
@@ -50,10 +50,10 @@ func (b *Meeting) Correct(places ...string) roll.OpenCorrection {
 func (b *Meeting) ProvenAs(uncorrected vote.Outcome) {
 	b.T.Helper()
 	var zip bytes.Buffer
-	b.Must(b.Bundle(b.Ctx, Clerk, b.Motion.ID, "复核", &zip))
+	b.Must(b.WriteEvidenceBundle(b.Ctx, Clerk, b.Motion.ID, "复核", &zip))
 	report, err := evidence.Verify(bytes.NewReader(zip.Bytes()), int64(zip.Len()), b.Key.Public())
 	b.Must(err)
-	if !report.Sound() {
+	if !report.IsValid() {
 		b.T.Errorf("%+v", report.Findings)
 	}
 	if c := report.Sealed.Corrected; c == nil || c.Published != b.Motion.RollDigest || c.Uncorrected != uncorrected {
