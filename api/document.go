@@ -65,14 +65,31 @@ var registryPart = regexp.MustCompile(`\b(importing|binding|representation)\.`)
 // staffSubject matches a subpackage of api/staff.
 var staffSubject = regexp.MustCompile(`gongdi/api/staff/\w+`)
 
+// releasedNames maps the schema names of renamed Go types to the names that were released, because generated clients
+// name their classes after the schemas.
+var releasedNames = map[string]string{
+	"BankPossibleDuplicate":      "BankTwin",
+	"DoorsListStairwellProgress": "DoorsListVisit",
+	"DoorsStairwellProgress":     "DoorsVisit",
+	"MessagesChannelCounts":      "MessagesSplit",
+	"RegistryOwnerMatch":         "RegistryLikeness",
+	"RegistryRequestDetails":     "RegistryCaseFile",
+	"RegistryRevealedHomeData":   "RegistryRevealed",
+	"RegistrySMSPreference":      "RegistrySMSWish",
+	"SealWarning":                "OpenMatter",
+	"WaitingDecisionResult":      "WaitingDecided",
+	"WaitingListDecisionResult":  "WaitingListDecided",
+	"WaitingOpenMatter":          "WaitingConcern",
+}
+
 // nameSchema returns the OpenAPI schema name of a type. It adds the package name as a prefix, to distinguish types of
 // the same name in different packages.
 func nameSchema(t reflect.Type, hint string) string {
 	name := huma.DefaultSchemaNamer(t, hint)
 	if pkg := bodyPackages.FindStringSubmatch(registryPart.ReplaceAllString(spellType(t), "registry.")); pkg != nil {
-		return strings.ToUpper(pkg[1][:1]) + pkg[1][1:] + name
+		name = strings.ToUpper(pkg[1][:1]) + pkg[1][1:] + name
 	}
-	return name
+	return cmp.Or(releasedNames[name], name)
 }
 
 // spellType spells a type for nameSchema. Every subpackage of api/staff is written as "staff", so that published schema

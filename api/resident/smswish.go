@@ -13,7 +13,7 @@ func (h *handlers) registerSMSWish(a *api.API, tag string) {
 	api.Handle(a, newRoute(http.MethodPut, "/me/sms", tag, "stop or allow SMS to the caller's numbers"), h.setSMSWish)
 }
 
-func (h *handlers) showSMSWish(ctx context.Context, _ *struct{}) (*api.Body[registry.SMSWish], error) {
+func (h *handlers) showSMSWish(ctx context.Context, _ *struct{}) (*api.Body[registry.SMSPreference], error) {
 	wish, err := h.Registry.ReadSMSWish(ctx, api.Caller(ctx).ID)
 	return api.Answer(wish), err
 }
@@ -22,7 +22,7 @@ func (h *handlers) setSMSWish(ctx context.Context, in *struct {
 	Body struct {
 		NoSMS bool `json:"no_sms"`
 	}
-}) (*api.Body[registry.SMSWish], error) {
+}) (*api.Body[registry.SMSPreference], error) {
 	if err := h.Registry.SetSMSWish(ctx, api.Caller(ctx), in.Body.NoSMS); err != nil {
 		return nil, err
 	}

@@ -14,18 +14,18 @@ import (
 
 // CheckSeal returns warnings about a vote's disputed ballots and candidacies (存疑事项) that have no ruling yet. They are
 // shown before the result is sealed (封存).
-func (s *Service) CheckSeal(ctx context.Context, m *model.Motion) ([]voting.OpenMatter, error) {
+func (s *Service) CheckSeal(ctx context.Context, m *model.Motion) ([]voting.SealWarning, error) {
 	open, err := s.Find(s.DB.Read(ctx), Filter{MotionID: m.VoteID(), Status: model.DoubtOpen})
 	if err != nil {
 		return nil, err
 	}
-	denied := voting.OpenMatter{Code: "denial_open", Message: "%d 户业主否认代录的票，尚未核实；封存后照常计入"}
+	denied := voting.SealWarning{Code: "denial_open", Message: "%d 户业主否认代录的票，尚未核实；封存后照常计入"}
 	if m.IsOwnersVote() {
 		denied.Message = "%d 户业主否认代录的票，核实以前不能封存"
 	}
-	ballots := voting.OpenMatter{Code: "doubt_open", Message: "%d 户的票可能不是有权的人所投，尚未核实；封存后照常计入"}
-	candidates := voting.OpenMatter{Code: "candidate_in_doubt", Message: "%d 名候选人已经去世或不再是产权人；不作废的，仍可能当选"}
-	unwilling := voting.OpenMatter{Code: denied.Code, Message: "%d 户业主否认同意过当候选人，核实以前不能封存"}
+	ballots := voting.SealWarning{Code: "doubt_open", Message: "%d 户的票可能不是有权的人所投，尚未核实；封存后照常计入"}
+	candidates := voting.SealWarning{Code: "candidate_in_doubt", Message: "%d 名候选人已经去世或不再是产权人；不作废的，仍可能当选"}
+	unwilling := voting.SealWarning{Code: denied.Code, Message: "%d 户业主否认同意过当候选人，核实以前不能封存"}
 	for _, d := range open {
 		switch {
 		case d.Cause == model.DoubtDenied && d.Latest().Kind == model.ActCandidacy:
@@ -38,8 +38,8 @@ func (s *Service) CheckSeal(ctx context.Context, m *model.Motion) ([]voting.Open
 			ballots.Homes = append(ballots.Homes, d.Label())
 		}
 	}
-	var warnings []voting.OpenMatter
-	for _, w := range []voting.OpenMatter{denied, unwilling, ballots, candidates} {
+	var warnings []voting.SealWarning
+	for _, w := range []voting.SealWarning{denied, unwilling, ballots, candidates} {
 		if len(w.Homes) > 0 {
 			w.Message = fmt.Sprintf(w.Message, len(w.Homes))
 			warnings = append(warnings, w)
@@ -50,14 +50,14 @@ func (s *Service) CheckSeal(ctx context.Context, m *model.Motion) ([]voting.Open
 
 // CheckEntry returns a warning for each staff-entered paper that matches f and whose signer was not entitled to sign on
 // its date, for example after a sale or a death. A non-empty sheetID limits the check to that paper.
-func (s *Service) CheckEntry(ctx context.Context, f Filter, sheetID string) ([]voting.OpenMatter, error) {
+func (s *Service) CheckEntry(ctx context.Context, f Filter, sheetID string) ([]voting.SealWarning, error) {
 	f.Status = model.DoubtOpen
 	open, err := s.Find(s.DB.Read(ctx), f)
-	var warnings []voting.OpenMatter
+	var warnings []voting.SealWarning
 	for _, d := range open {
 		a := d.Latest()
 		if d.Cause == model.DoubtNotEntitled && a.EnteredBy != "" && slices.Contains([]string{"", a.SheetID, a.ID}, sheetID) {
-			warnings = append(warnings, voting.OpenMatter{Code: string(d.Cause), Homes: []string{d.Label()},
+			warnings = append(warnings, voting.SealWarning{Code: string(d.Cause), Homes: []string{d.Label()},
 				Message: d.describe() + "。已经录入，并列入“待核实”"})
 		}
 	}

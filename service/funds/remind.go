@@ -25,8 +25,8 @@ const DueSoon = 7
 
 // ReminderResult summarises who was notified to pay.
 type ReminderResult struct {
-	Pledges int            // the number of pledges for which a resident was notified
-	Homes   messages.Split // all homes that were asked to pay, including those without a verified resident account
+	Pledges int                    // the number of pledges for which a resident was notified
+	Homes   messages.ChannelCounts // all homes that were asked to pay, including those without a verified resident account
 }
 
 // Remind notifies the residents whose pledges are due within a week or overdue, and are not fully paid. It skips

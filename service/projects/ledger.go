@@ -81,7 +81,7 @@ func (s *Service) createProject(ctx context.Context, tx *gorm.DB, caller model.C
 	e.ID, e.AreaCode, e.CreatedBy, e.CreatedAt, e.UpdatedAt = store.NewID(), of.AreaCode, caller.ID, s.Now(), s.Now()
 	row := e.Project
 	row.StreetCode = model.StreetOf(of.AreaCode)
-	row.ResponsiblePerson = s.sealPerson(e.ResponsiblePerson)
+	row.ResponsiblePerson = s.encryptPerson(e.ResponsiblePerson)
 	if err := claimNumber(tx, &row); err != nil {
 		return err
 	}
@@ -106,7 +106,7 @@ func (s *Service) createProject(ctx context.Context, tx *gorm.DB, caller model.C
 
 const longestName = 100
 
-func (s *Service) sealPerson(person string) string {
+func (s *Service) encryptPerson(person string) string {
 	if person == "" {
 		return ""
 	}
@@ -164,7 +164,7 @@ func (s *Service) replaceProject(ctx context.Context, tx *gorm.DB, caller model.
 	if row.Name == "" {
 		row.Name = held.Name
 	}
-	row.ResponsiblePerson = s.sealPerson(e.ResponsiblePerson)
+	row.ResponsiblePerson = s.encryptPerson(e.ResponsiblePerson)
 	row.NumberSlot = held.NumberSlot
 	if row.Number != held.Number {
 		if err := claimNumber(tx, &row); err != nil {

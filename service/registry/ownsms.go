@@ -14,8 +14,8 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// SMSWish is an owner's choice whether to receive SMS.
-type SMSWish struct {
+// SMSPreference is an owner's choice whether to receive SMS.
+type SMSPreference struct {
 	Phones []string `json:"phones_masked" doc:"one's mobile numbers in the owners' list"`
 	NoSMS  bool     `json:"no_sms" doc:"for all of them"`
 }
@@ -60,9 +60,9 @@ func (h HomeContacts) numbersOf(ownerID, verified string) (numbers []Number) {
 }
 
 // ReadSMSWish returns a resident's masked mobile numbers and whether all of them have opted out of SMS.
-func (s *Service) ReadSMSWish(ctx context.Context, residentID string) (SMSWish, error) {
+func (s *Service) ReadSMSWish(ctx context.Context, residentID string) (SMSPreference, error) {
 	own, err := s.ListOwnNumbers(s.DB.Read(ctx), residentID)
-	wish := SMSWish{NoSMS: len(own) > 0}
+	wish := SMSPreference{NoSMS: len(own) > 0}
 	for _, n := range own {
 		wish.Phones, wish.NoSMS = append(wish.Phones, rule.MaskPhone(n.Phone)), wish.NoSMS && n.NoSMS
 	}

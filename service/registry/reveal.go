@@ -29,8 +29,8 @@ func CheckReason(reason string) (string, error) {
 	return reason, nil
 }
 
-// Revealed holds the unmasked owners, certificate number and remark of a home.
-type Revealed struct {
+// RevealedHomeData holds the unmasked owners, certificate number and remark of a home.
+type RevealedHomeData struct {
 	Owners      []RevealedOwner `json:"owners"`
 	Certificate string          `json:"certificate"`
 	Note        string          `json:"note"`
@@ -51,15 +51,16 @@ type RevealedOwner struct {
 
 // Reveal returns the unmasked personal data of one home's owners. It records the caller and the reason in the audit
 // log.
-func (s *Service) Reveal(ctx context.Context, caller model.Caller, propertyID, reason string) (Revealed, error) {
+func (s *Service) Reveal(ctx context.Context, caller model.Caller,
+	propertyID, reason string) (RevealedHomeData, error) {
 	reason, err := CheckReason(reason)
 	if err != nil {
-		return Revealed{}, err
+		return RevealedHomeData{}, err
 	}
 	if err := s.CheckPropertyInArea(ctx, caller, propertyID); err != nil {
-		return Revealed{}, err
+		return RevealedHomeData{}, err
 	}
-	var out Revealed
+	var out RevealedHomeData
 	err = store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		var p model.Property
 		if err := tx.Raw(PropertyByID, propertyID).Take(&p).Error; err != nil {
@@ -73,7 +74,7 @@ func (s *Service) Reveal(ctx context.Context, caller model.Caller, propertyID, r
 		if err != nil {
 			return err
 		}
-		out = Revealed{Certificate: h.Certificate, Note: h.Note, OtherPhones: h.SparePhones}
+		out = RevealedHomeData{Certificate: h.Certificate, Note: h.Note, OtherPhones: h.SparePhones}
 		for _, o := range h.Owners {
 			out.Owners = append(out.Owners, RevealedOwner{
 				ID: o.ID, Kind: o.Kind, Name: o.Name, Document: o.Document, DocumentKind: o.DocumentKind, Phone: o.Phone,

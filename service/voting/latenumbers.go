@@ -40,10 +40,11 @@ func findLateNumbers(db *gorm.DB, m *model.Motion) (ballots int, homes []string,
 	return len(voters), homes, nil
 }
 
-func (s *Service) checkLateNumbers(ctx context.Context, m *model.Motion) ([]OpenMatter, error) {
+func (s *Service) checkLateNumbers(ctx context.Context, m *model.Motion) ([]SealWarning, error) {
 	ballots, homes, err := findLateNumbers(s.DB.Read(ctx), m)
 	if err != nil || ballots == 0 {
 		return nil, err
 	}
-	return []OpenMatter{{Code: "numbers_entered_later", Message: document.DescribeLateNumbers(ballots), Homes: homes}}, nil
+	message := document.DescribeLateNumbers(ballots)
+	return []SealWarning{{Code: "numbers_entered_later", Message: message, Homes: homes}}, nil
 }

@@ -51,7 +51,7 @@ FROM motions m WHERE m.id = @motion`
 
 // CheckReceiptLog returns a warning for sealing when papers were printed or entered and the
 // receipt log (收票登记) is empty.
-func (s *Service) CheckReceiptLog(ctx context.Context, m *model.Motion) ([]OpenMatter, error) {
+func (s *Service) CheckReceiptLog(ctx context.Context, m *model.Motion) ([]SealWarning, error) {
 	var unlogged bool
 	if err := s.DB.Read(ctx).Raw(paperInUse, map[string]any{"motion": m.ID}).Scan(&unlogged).Error; err != nil {
 		return nil, fmt.Errorf("read the receipt log of motion %s: %w", m.ID, err)
@@ -59,7 +59,7 @@ func (s *Service) CheckReceiptLog(ctx context.Context, m *model.Motion) ([]OpenM
 	if !unlogged {
 		return nil, nil
 	}
-	return []OpenMatter{{Code: "receipt_log_empty",
+	return []SealWarning{{Code: "receipt_log_empty",
 		Message: "本次表决使用了纸质票，但收票登记为空，无法证明纸质票的份数和收到时间。请先补登，封存后不能再登记"}}, nil
 }
 

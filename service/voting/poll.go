@@ -107,7 +107,7 @@ const noLongerLate = labelsOf + `v.choice IN ('', 'invalid') AND EXISTS (SELECT 
 WHERE b.motion_id = v.motion_id AND b.voter_id = v.id AND b.version IN (v.unconfirmed, v.current_version)
 AND b.invalid_reason = 'late' AND b.cast_at < ?)` + byPosition
 
-func (s *Service) checkLatePapers(ctx context.Context, m *model.Motion) ([]OpenMatter, error) {
+func (s *Service) checkLatePapers(ctx context.Context, m *model.Motion) ([]SealWarning, error) {
 	if m.IsOwnersVote() {
 		return nil, nil
 	}

@@ -14,8 +14,8 @@ import (
 
 // ListSealWarnings returns the warnings to show before sealing, in addition to the unresolved ballots that CheckSeal
 // reports.
-func (s *Service) ListSealWarnings(ctx context.Context, m *model.Motion) (warnings []OpenMatter, _ error) {
-	for _, check := range []func(context.Context, *model.Motion) ([]OpenMatter, error){
+func (s *Service) ListSealWarnings(ctx context.Context, m *model.Motion) (warnings []SealWarning, _ error) {
+	for _, check := range []func(context.Context, *model.Motion) ([]SealWarning, error){
 		s.checkWaitingAnswers, s.checkUntyped,
 		s.checkUnentered, s.CheckReceiptLog, s.checkRestoredHomes, s.checkStaffPapers, s.checkLatePapers,
 		s.checkLateNumbers,
@@ -27,29 +27,29 @@ func (s *Service) ListSealWarnings(ctx context.Context, m *model.Motion) (warnin
 		warnings = append(warnings, found...)
 	}
 	for _, w := range assembly.WarnOfAlikeCandidates(m) {
-		warnings = append(warnings, OpenMatter{Code: w.Code, Message: w.Message})
+		warnings = append(warnings, SealWarning{Code: w.Code, Message: w.Message})
 	}
 	return warnings, nil
 }
 
 // warnOfHomes returns one warning about the homes, or none if homes is empty. words is a format string that takes the
 // number of homes.
-func warnOfHomes(code, words string, homes []string) []OpenMatter {
+func warnOfHomes(code, words string, homes []string) []SealWarning {
 	if len(homes) == 0 {
 		return nil
 	}
-	return []OpenMatter{{Code: code, Message: fmt.Sprintf(words, len(homes)), Homes: homes}}
+	return []SealWarning{{Code: code, Message: fmt.Sprintf(words, len(homes)), Homes: homes}}
 }
 
-func (s *Service) checkWaitingAnswers(ctx context.Context, m *model.Motion) ([]OpenMatter, error) {
+func (s *Service) checkWaitingAnswers(ctx context.Context, m *model.Motion) ([]SealWarning, error) {
 	phoned, err := answercount.CountInPoll(s.DB.Read(ctx), m, s.Now())
 	if err != nil || phoned.Waiting == 0 {
 		return nil, err
 	}
-	return []OpenMatter{{Code: "answers_waiting", Message: fmt.Sprintf("%d 份手机作答还没有核对，出结果后不能再计入", phoned.Waiting)}}, nil
+	return []SealWarning{{Code: "answers_waiting", Message: fmt.Sprintf("%d 份手机作答还没有核对，出结果后不能再计入", phoned.Waiting)}}, nil
 }
 
-func (s *Service) checkUntyped(ctx context.Context, m *model.Motion) ([]OpenMatter, error) {
+func (s *Service) checkUntyped(ctx context.Context, m *model.Motion) ([]SealWarning, error) {
 	if !s.isClosedPoll(m) {
 		return nil, nil
 	}
@@ -57,10 +57,10 @@ func (s *Service) checkUntyped(ctx context.Context, m *model.Motion) ([]OpenMatt
 	if err != nil || !uncounted.Printed {
 		return nil, err
 	}
-	return []OpenMatter{{Code: "papers_untyped", Message: "征询表已打印，一张也没有录入，出结果后不能再录入"}}, nil
+	return []SealWarning{{Code: "papers_untyped", Message: "征询表已打印，一张也没有录入，出结果后不能再录入"}}, nil
 }
 
-func (s *Service) checkUnentered(ctx context.Context, m *model.Motion) ([]OpenMatter, error) {
+func (s *Service) checkUnentered(ctx context.Context, m *model.Motion) ([]SealWarning, error) {
 	papers, err := countPapers(s.DB.Read(ctx), m.ID)
 	if err != nil || papers.Unentered <= 0 {
 		return nil, err
@@ -70,16 +70,16 @@ func (s *Service) checkUnentered(ctx context.Context, m *model.Motion) ([]OpenMa
 	if !m.IsOwnersVote() {
 		message = fmt.Sprintf("还有 %d 张收到的征询表没有录入，出结果后不能再录入", papers.Unentered)
 	}
-	return []OpenMatter{{Code: "papers_unentered", Message: message}}, nil
+	return []SealWarning{{Code: "papers_unentered", Message: message}}, nil
 }
 
-func (s *Service) checkRestoredHomes(ctx context.Context, m *model.Motion) ([]OpenMatter, error) {
+func (s *Service) checkRestoredHomes(ctx context.Context, m *model.Motion) ([]SealWarning, error) {
 	homes, err := roll.ListRestoredHomes(s.DB.Read(ctx), m)
 	return warnOfHomes("homes_restored",
 		"%d 户在发布后撤回注销或改变用途，不在本次名册内，未计入总数。应当列入的，请先更正名册", homes), err
 }
 
-func (s *Service) checkStaffPapers(ctx context.Context, m *model.Motion) ([]OpenMatter, error) {
+func (s *Service) checkStaffPapers(ctx context.Context, m *model.Motion) ([]SealWarning, error) {
 	db := s.DB.Read(ctx)
 	papers, err := ballot.ListStaffPapers(db, m.ID)
 	if err != nil || len(papers) == 0 {

@@ -90,18 +90,18 @@ func (s *Service) describeUnserved(m *model.Motion, heads int) string {
 
 // WarnOfUndelivered returns a warning before sealing that lists the homes whose ballot has not been delivered (未送达), if
 // there are any.
-func (s *Service) WarnOfUndelivered(ctx context.Context, m *model.Motion) ([]OpenMatter, error) {
+func (s *Service) WarnOfUndelivered(ctx context.Context, m *model.Motion) ([]SealWarning, error) {
 	db := s.DB.Read(ctx)
 	voters, err := s.Doors.ListUnserved(db, m)
 	if err != nil || len(voters) == 0 {
 		return nil, err
 	}
 	homes, err := doors.ListHomes(db, m.ID, voters)
-	matter := OpenMatter{Code: "unserved", Message: s.describeUnserved(m, len(voters))}
+	matter := SealWarning{Code: "unserved", Message: s.describeUnserved(m, len(voters))}
 	for _, h := range homes {
 		matter.Homes = append(matter.Homes, h.Label)
 	}
-	return []OpenMatter{matter}, err
+	return []SealWarning{matter}, err
 }
 
 // ErrNoServiceRecord is returned for a vote that an earlier release sealed without a signed record of ballot delivery

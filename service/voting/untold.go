@@ -19,7 +19,7 @@ import (
 // whose owners no message or SMS has told, and one for homes whose phone numbers changed after publication. Papers
 // entered before the office's spot check (抽查) count as known to their owners.
 func (s *Service) checkOwnersNotified(db *gorm.DB, m *model.Motion, homes []model.RollProperty,
-	papers []ballot.StaffPaper) ([]OpenMatter, error) {
+	papers []ballot.StaffPaper) ([]SealWarning, error) {
 	told, err := texting.FindTextedOfPaper(db, m.ID)
 	if err != nil {
 		return nil, err

@@ -25,9 +25,9 @@ type Decisions struct {
 
 const mostDecisions = 500
 
-// Decided is the outcome of one unverified resident's answer after a clerk has asked to accept or reject it. If the
-// answer had already been decided, it reports that earlier outcome.
-type Decided struct {
+// DecisionResult is the outcome of one unverified resident's answer after a clerk has asked to accept or reject it. If
+// the answer had already been decided, it reports that earlier outcome.
+type DecisionResult struct {
 	ID      string  `json:"id"`
 	Outcome outcome `json:"outcome" enum:"accepted,refused,home_has_answered,too_late,gone"`
 	Message string  `json:"message"`
@@ -37,7 +37,7 @@ type outcome string
 
 const homeHasAnswered outcome = "home_has_answered"
 
-var outcomes = map[model.AnswerState]Decided{
+var outcomes = map[model.AnswerState]DecisionResult{
 	model.AnswerWaiting:   {Outcome: homeHasAnswered, Message: "这户已有回答，这一份没有计入，请打电话核实"},
 	model.AnswerAccepted:  {Outcome: "accepted", Message: "已计入"},
 	model.AnswerRefused:   {Outcome: "refused", Message: "已定为不计入"},
@@ -48,13 +48,13 @@ var outcomes = map[model.AnswerState]Decided{
 
 // Decide accepts and rejects unverified residents' answers, in one transaction for each poll or survey. An answer that
 // is already decided is not changed. If two answers are for the same home, the one listed first is accepted.
-func (s *Service) Decide(ctx context.Context, caller model.Caller, d Decisions) ([]Decided, error) {
+func (s *Service) Decide(ctx context.Context, caller model.Caller, d Decisions) ([]DecisionResult, error) {
 	ids := slices.Concat(d.Accept, d.Refuse)
 	bySubject, err := s.groupDecisions(ctx, caller, d)
 	if err != nil {
 		return nil, err
 	}
-	decided := make([]Decided, len(ids))
+	decided := make([]DecisionResult, len(ids))
 	for subject, some := range bySubject {
 		if err := s.runDueSeal(ctx, subject); err != nil {
 			return nil, err
@@ -75,7 +75,7 @@ func (s *Service) Decide(ctx context.Context, caller model.Caller, d Decisions) 
 		}
 	}
 	// drop the empty entries left by an id that was listed twice
-	return slices.DeleteFunc(decided, func(d Decided) bool { return d.ID == "" }), nil
+	return slices.DeleteFunc(decided, func(d DecisionResult) bool { return d.ID == "" }), nil
 }
 
 // runDueSeal seals (封存) a poll whose counting period has just ended, or postpones the sealing, as the background job

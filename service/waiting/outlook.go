@@ -18,14 +18,14 @@ import (
 // her home require verification, and how she can be verified. It reveals nothing about the home's owners or what they
 // have done.
 type VerificationNeeds struct {
-	Concerns        []Concern `json:"concerns,omitempty" doc:"of a pending request: votes first, then lifts, then collections"`
-	NumberCanVerify bool      `json:"number_can_verify,omitempty" doc:"the request is verified when the list gets the number that WeChat confirmed for her"`
-	ConfirmedPhone  string    `json:"confirmed_phone_masked,omitempty" doc:"that number, while the request is pending"`
-	NoDocuments     bool      `json:"no_documents,omitempty" doc:"the estate's list has no document number, so id_last6 cannot match"`
+	Concerns        []OpenMatter `json:"concerns,omitempty" doc:"of a pending request: votes first, then lifts, then collections"`
+	NumberCanVerify bool         `json:"number_can_verify,omitempty" doc:"the request is verified when the list gets the number that WeChat confirmed for her"`
+	ConfirmedPhone  string       `json:"confirmed_phone_masked,omitempty" doc:"that number, while the request is pending"`
+	NoDocuments     bool         `json:"no_documents,omitempty" doc:"the estate's list has no document number, so id_last6 cannot match"`
 }
 
-// Concern is an owners' vote, a lift plan or a collection of money (筹资) that is in progress for a home.
-type Concern struct {
+// OpenMatter is an owners' vote, a lift plan or a collection of money (筹资) that is in progress for a home.
+type OpenMatter struct {
 	Kind     string        `json:"kind" enum:"vote,lift,collection"`
 	ID       string        `json:"id"`
 	Title    string        `json:"title"`
@@ -66,7 +66,7 @@ UNION ALL SELECT 3, 'collection', c.id, c.title, c.published_at, NULL, c.due_on 
 // can be verified. It uses a single query, because every screen that an applicant sees needs it.
 func (s *Service) readOutlook(db *gorm.DB, b binding.BindingView) (o VerificationNeeds, _ error) {
 	var rows []struct {
-		Concern
+		OpenMatter
 		Phone                       string `gorm:"serializer:encrypted" vault:"resident.phone"`
 		NoDocuments, StaysWithClerk bool
 	}
@@ -80,7 +80,7 @@ func (s *Service) readOutlook(db *gorm.DB, b binding.BindingView) (o Verificatio
 		o.NoDocuments = row.NoDocuments
 		if row.Kind != "" {
 			row.Title = roster.MaskNumbersIn(row.Title)
-			o.Concerns = append(o.Concerns, row.Concern)
+			o.Concerns = append(o.Concerns, row.OpenMatter)
 		}
 	}
 	return o, nil

@@ -24,7 +24,7 @@ type LiftSignatureBody struct {
 	IsOutside  bool             `json:"outside,omitempty" doc:"the home signed its own paper agreement, not this text"`
 	Receipt    *LiftReceiptBody `json:"receipt,omitempty" doc:"of a declaration on the phone"`
 
-	Warnings []voting.OpenMatter `json:"warnings,omitempty" doc:"on entering a paper that nobody could have signed"`
+	Warnings []voting.SealWarning `json:"warnings,omitempty" doc:"on entering a paper that nobody could have signed"`
 }
 
 // LiftReceiptBody is the office's signed receipt (回执) for a home's signature on a lift plan.

@@ -68,11 +68,11 @@ type bankRowBody struct {
 	Proposed   string              `json:"proposed_pledge_id,omitempty" doc:"the one pledge that is sure"`
 	Candidates []bankCandidateBody `json:"candidates" doc:"the likeliest first"`
 
-	Open     quantity.Fen        `json:"open_fen" doc:"what can still be entered"`
-	Receipts []bankReceiptBody   `json:"receipts" doc:"entered or booked; several if it was divided"`
-	Parts    []bankCandidateBody `json:"proposed_parts" doc:"candidates whose left_fen add up to open_fen"`
-	Caution  string              `json:"caution,omitempty" doc:"why the likeliest candidate is not proposed"`
-	Twins    []bank.Twin         `json:"twins,omitempty" doc:"receipts that may be the same payment"`
+	Open     quantity.Fen             `json:"open_fen" doc:"what can still be entered"`
+	Receipts []bankReceiptBody        `json:"receipts" doc:"entered or booked; several if it was divided"`
+	Parts    []bankCandidateBody      `json:"proposed_parts" doc:"candidates whose left_fen add up to open_fen"`
+	Caution  string                   `json:"caution,omitempty" doc:"why the likeliest candidate is not proposed"`
+	Twins    []bank.PossibleDuplicate `json:"twins,omitempty" doc:"receipts that may be the same payment"`
 }
 
 type bankReceiptBody struct {

@@ -71,11 +71,11 @@ type voucherBody struct {
 	Payer     *funds.PayerNames  `json:"payer,omitempty" doc:"in lists: who of a home paid, or was paid back"`
 	Details   *voucherDetails    `json:"details,omitempty" doc:"in the list of those that wait for their check"`
 
-	Warnings []funds.ExpenseWarning `json:"warnings,omitempty" doc:"of an expense that waits for its check, or a receipt with twins or above the sum asked"`
-	Twins    []bank.Twin            `json:"twins,omitempty" doc:"receipts that may be the same payment"`
-	Asked    *quantity.Fen          `json:"asked_fen,omitempty" doc:"of its home by a collection, or else pledged"`
-	MayCheck bool                   `json:"may_check,omitempty" doc:"it waits, and the caller did not enter it"`
-	Version  string                 `json:"version,omitempty" doc:"of its warnings, to be sent with its check"`
+	Warnings []funds.ExpenseWarning   `json:"warnings,omitempty" doc:"of an expense that waits for its check, or a receipt with twins or above the sum asked"`
+	Twins    []bank.PossibleDuplicate `json:"twins,omitempty" doc:"receipts that may be the same payment"`
+	Asked    *quantity.Fen            `json:"asked_fen,omitempty" doc:"of its home by a collection, or else pledged"`
+	MayCheck bool                     `json:"may_check,omitempty" doc:"it waits, and the caller did not enter it"`
+	Version  string                   `json:"version,omitempty" doc:"of its warnings, to be sent with its check"`
 }
 
 func voucherOf(v model.Voucher) voucherBody {
@@ -376,8 +376,8 @@ type noticeRef struct {
 }
 
 type remindedBody struct {
-	Reminded   int            `json:"reminded" doc:"pledges that somebody was told of"`
-	Households messages.Split `json:"households" doc:"the homes that owe, by how the message reaches them"`
+	Reminded   int                    `json:"reminded" doc:"pledges that somebody was told of"`
+	Households messages.ChannelCounts `json:"households" doc:"the homes that owe, by how the message reaches them"`
 }
 
 func (h *handlers) remindPledges(ctx context.Context, in *purposeRequest) (*api.Body[remindedBody], error) {

@@ -53,7 +53,7 @@ type liftSheetBody struct {
 	MayCheck bool `json:"may_check" doc:"another person than the caller entered it"`
 	Outdated bool `json:"outdated" doc:"the variant was changed or withdrawn, so it can only be sent back"`
 
-	Warnings []voting.OpenMatter `json:"warnings,omitempty" doc:"on entering a paper that nobody could have signed"`
+	Warnings []voting.SealWarning `json:"warnings,omitempty" doc:"on entering a paper that nobody could have signed"`
 }
 
 func newLiftSheetBody(s lifts.Sheet) liftSheetBody {

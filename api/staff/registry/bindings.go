@@ -30,13 +30,13 @@ type TieBody struct {
 
 type caseBody struct {
 	TieBody
-	Name        string             `json:"name" doc:"as the resident wrote it, to compare with the document shown"`
-	PhoneMasked string             `json:"phone_masked"`
-	Owners      []binding.Likeness `json:"owners" doc:"the home's owners in the roster, and what of the request matches them"`
-	EndedBefore bool               `json:"ended_before" doc:"the office has ended a binding of this account to this home"`
-	Unlisted    bool               `json:"unlisted" doc:"passed as an owner, and not yet on the list"`
-	NeedsSecond bool               `json:"needs_second" doc:"one clerk has passed it with a change of the list"`
-	ToAnswer    bool               `json:"to_answer,omitempty" doc:"she came to answer, and has not asked to be verified"`
+	Name        string               `json:"name" doc:"as the resident wrote it, to compare with the document shown"`
+	PhoneMasked string               `json:"phone_masked"`
+	Owners      []binding.OwnerMatch `json:"owners" doc:"the home's owners in the roster, and what of the request matches them"`
+	EndedBefore bool                 `json:"ended_before" doc:"the office has ended a binding of this account to this home"`
+	Unlisted    bool                 `json:"unlisted" doc:"passed as an owner, and not yet on the list"`
+	NeedsSecond bool                 `json:"needs_second" doc:"one clerk has passed it with a change of the list"`
+	ToAnswer    bool                 `json:"to_answer,omitempty" doc:"she came to answer, and has not asked to be verified"`
 }
 
 func (h *handlers) registerBindings(a *api.API) {

@@ -217,7 +217,8 @@ func (h *handlers) listHomeChanges(ctx context.Context, in *struct {
 	})), nil
 }
 
-func (h *handlers) revealPerson(ctx context.Context, in *staff.ReasonBody) (*api.Body[registry.Revealed], error) {
+func (h *handlers) revealPerson(ctx context.Context,
+	in *staff.ReasonBody) (*api.Body[registry.RevealedHomeData], error) {
 	full, err := h.Registry.Reveal(ctx, api.Caller(ctx), in.ID, in.Body.Reason)
 	return api.Answer(full), err
 }

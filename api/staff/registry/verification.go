@@ -25,7 +25,7 @@ type verifiedBinding struct {
 
 func (h *handlers) openBinding(ctx context.Context, in *struct {
 	ID string `path:"id"`
-}) (*api.Body[binding.CaseFile], error) {
+}) (*api.Body[binding.RequestDetails], error) {
 	file, err := h.Bindings.ReadRequestDetails(ctx, api.Caller(ctx), in.ID)
 	if err != nil {
 		return nil, err

@@ -25,6 +25,6 @@ func (h *handlers) listWaitingAnswers(ctx context.Context, in *struct {
 }
 
 func (h *handlers) decideWaitingAnswers(ctx context.Context,
-	in *struct{ Body waiting.Decisions }) (*api.Body[api.List[waiting.Decided]], error) {
+	in *struct{ Body waiting.Decisions }) (*api.Body[api.List[waiting.DecisionResult]], error) {
 	return api.AnswerAll(h.Waiting.Decide(ctx, api.Caller(ctx), in.Body))
 }

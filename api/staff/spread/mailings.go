@@ -12,9 +12,9 @@ import (
 // mailingsBody counts the households by how the automatic messages about a vote, notice or survey reached them. A count
 // is absent if there are no such messages, or if they are older than the retention period.
 type mailingsBody struct {
-	All     *messages.Split `json:"all,omitempty" doc:"of a vote its notice and reminders together, by voter"`
-	Pending *messages.Split `json:"pending,omitempty" doc:"of an open vote: those of all who have not taken part"`
-	Result  *messages.Split `json:"result,omitempty" doc:"the message of a vote's result or cancellation"`
+	All     *messages.ChannelCounts `json:"all,omitempty" doc:"of a vote its notice and reminders together, by voter"`
+	Pending *messages.ChannelCounts `json:"pending,omitempty" doc:"of an open vote: those of all who have not taken part"`
+	Result  *messages.ChannelCounts `json:"result,omitempty" doc:"the message of a vote's result or cancellation"`
 }
 
 func (h *handlers) splitMotionMessages(ctx context.Context, m *model.Motion,
@@ -41,7 +41,7 @@ func splitOneMessage[T any](h *handlers, read func(context.Context, model.Caller
 
 func (h *handlers) splitMailings(ctx context.Context, of voting.Mailings) (*api.Body[mailingsBody], error) {
 	retention := h.Privacy.Retention
-	var splits [3]*messages.Split
+	var splits [3]*messages.ChannelCounts
 	for i, mailing := range []*messages.Mailing{of.All, of.Pending, of.Result} {
 		if mailing == nil || retention > 0 && h.Messages.Now().Sub(mailing.Since) > retention {
 			continue

@@ -85,7 +85,7 @@ func newVoterBody(d doors.Door) voterBody {
 }
 
 func (h *handlers) listDoorVisits(ctx context.Context, m *model.Motion,
-	_ *MotionPath) (*api.Body[api.List[doors.Visit]], error) {
+	_ *MotionPath) (*api.Body[api.List[doors.StairwellProgress]], error) {
 	return api.AnswerAll(h.Voting.Doors.CountLeft(ctx, api.Caller(ctx), m))
 }
 

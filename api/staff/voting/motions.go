@@ -357,8 +357,8 @@ func (h *handlers) showPreflight(ctx context.Context, m *model.Motion,
 }
 
 type sealPreflightBody struct {
-	Warnings []voting.OpenMatter `json:"warnings" doc:"denial_open, doubt_open, candidate_in_doubt, paper_unconfirmed, receipt_missing, paper_conflict, ballot_disputed, paper_spoiled, proxy_agent_barred, proxy_agent_many, papers_above_log, receipt_log_empty, unserved, papers_unentered, homes_restored, papers_without_scan, owners_not_told, numbers_changed, candidates_alike, paper_no_longer_late"`
-	Decides  bool                `json:"would_decide" doc:"the verdict hangs on them"`
+	Warnings []voting.SealWarning `json:"warnings" doc:"denial_open, doubt_open, candidate_in_doubt, paper_unconfirmed, receipt_missing, paper_conflict, ballot_disputed, paper_spoiled, proxy_agent_barred, proxy_agent_many, papers_above_log, receipt_log_empty, unserved, papers_unentered, homes_restored, papers_without_scan, owners_not_told, numbers_changed, candidates_alike, paper_no_longer_late"`
+	Decides  bool                 `json:"would_decide" doc:"the verdict hangs on them"`
 
 	Own *ballot.OwnTotals `json:"own_papers,omitempty" doc:"of a closed poll: what the caller typed, without accepted answers"`
 }

@@ -77,9 +77,9 @@ func (s *Service) answerForReceipt(tx *gorm.DB, caller model.Caller, in Answer, 
 	if at < 0 {
 		return nil, ErrNoTwin
 	}
-	isUnnamed := func(t Twin) bool { return !slices.Contains(in.TwinIDs, t.ID) }
+	isUnnamed := func(t PossibleDuplicate) bool { return !slices.Contains(in.TwinIDs, t.ID) }
 	twins := slices.DeleteFunc(all[at].listTwins(all, nil), isUnnamed)
-	areParts := !slices.ContainsFunc(twins, func(t Twin) bool { return t.Amount >= v.Amount })
+	areParts := !slices.ContainsFunc(twins, func(t PossibleDuplicate) bool { return t.Amount >= v.Amount })
 	switch {
 	case len(twins) < len(in.TwinIDs), in.IsSame && len(twins) > 1 && !areParts:
 		return nil, ErrNoTwin

@@ -50,10 +50,10 @@ type Row struct {
 	Movement model.BankMovement
 	Payer    string
 	Words    string
-	Receipts Receipts    // the receipts that cover the row
-	Proposed []Candidate // the pledges proposed for a row that is not fully entered
-	Parts    []Candidate // the pledges among which the row may be divided
-	Twins    []Twin      // existing receipts that may be the same payment
+	Receipts Receipts            // the receipts that cover the row
+	Proposed []Candidate         // the pledges proposed for a row that is not fully entered
+	Parts    []Candidate         // the pledges among which the row may be divided
+	Twins    []PossibleDuplicate // existing receipts that may be the same payment
 }
 
 // OpenAmount returns the part of the row's amount that can still be entered as a receipt.

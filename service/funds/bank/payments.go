@@ -19,8 +19,8 @@ const (
 	typedWithin = 31 // a receipt typed after its transfer often carries the date of typing
 )
 
-// Twin is a possible duplicate: a receipt that may be the same payment as a bank statement row or as another receipt.
-type Twin struct {
+// PossibleDuplicate is a receipt that may be the same payment as a bank statement row or as another receipt.
+type PossibleDuplicate struct {
 	ID        string             `json:"id"`
 	Stage     model.VoucherStage `json:"status" enum:"@voucher_status"`
 	Label     string             `json:"label" doc:"the estate and the home"`
@@ -51,8 +51,8 @@ type listing struct {
 	OnDate                                          quantity.Date
 }
 
-func (p *payment) toTwin() Twin {
-	return Twin{ID: p.ID, Stage: p.Stage, Label: p.Estate + p.Home, Amount: p.Amount, OnDate: p.OnDate,
+func (p *payment) toTwin() PossibleDuplicate {
+	return PossibleDuplicate{ID: p.ID, Stage: p.Stage, Label: p.Estate + p.Home, Amount: p.Amount, OnDate: p.OnDate,
 		Reference: p.Reference}
 }
 

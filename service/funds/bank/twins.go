@@ -18,9 +18,10 @@ const TwinCaution = "可能与已登记的到账是同一笔"
 
 // ListTwins returns, by voucher id, the possible duplicates of the given receipts. A possible duplicate has the same
 // amount, a close date and the same home or payer. Several transfers of a home that add up to one receipt count too.
-func (s *Service) ListTwins(ctx context.Context, caller model.Caller, of []model.Voucher) (map[string][]Twin, error) {
+func (s *Service) ListTwins(ctx context.Context, caller model.Caller,
+	of []model.Voucher) (map[string][]PossibleDuplicate, error) {
 	receipts := slices.DeleteFunc(slices.Clone(of), func(v model.Voucher) bool { return v.Kind != model.Receipt })
-	twins := map[string][]Twin{}
+	twins := map[string][]PossibleDuplicate{}
 	if len(receipts) == 0 {
 		return twins, nil
 	}
@@ -63,7 +64,7 @@ func (s *Service) readSimilar(db *gorm.DB, area string, receipts []model.Voucher
 	return s.readPayments(db, area, days, similar, estates, amounts, pledges, homes)
 }
 
-func (p *payment) listTwins(all []*payment, said answers) (twins []Twin) {
+func (p *payment) listTwins(all []*payment, said answers) (twins []PossibleDuplicate) {
 	for _, other := range all {
 		if p.isTwinOf(other) || p.isPartOf(other, all) || other.isPartOf(p, all) {
 			twin := other.toTwin()
@@ -239,6 +240,6 @@ func (r *Row) addTwin(p *payment, said answers) {
 
 // HasUnanswered reports whether any of the possible duplicates has not yet been declared a different payment by a
 // clerk.
-func HasUnanswered(twins []Twin) bool {
-	return slices.ContainsFunc(twins, func(t Twin) bool { return !t.IsOther })
+func HasUnanswered(twins []PossibleDuplicate) bool {
+	return slices.ContainsFunc(twins, func(t PossibleDuplicate) bool { return !t.IsOther })
 }

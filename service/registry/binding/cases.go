@@ -19,7 +19,7 @@ type BindingReview struct {
 	BindingView
 	Name        string
 	PhoneMasked string
-	Owners      []Likeness
+	Owners      []OwnerMatch
 	BindingFlags
 	OnOldPhone bool // the binding was verified by a phone number that is no longer listed for that owner
 }
@@ -34,8 +34,8 @@ type BindingFlags struct {
 	AwaitsSecond bool // one clerk has approved it with a change to the owners' list; a second must confirm
 }
 
-// Likeness is the result of comparing a binding request with one owner of the home.
-type Likeness struct {
+// OwnerMatch is the result of comparing a binding request with one owner of the home.
+type OwnerMatch struct {
 	NameMasked string `json:"name_masked"`
 	Name       bool   `json:"name_matches"`  // the applicant's name equals the owner's
 	Phone      bool   `json:"phone_matches"` // the applicant's phone number equals the owner's
@@ -169,8 +169,8 @@ func (s *Service) compareWithOwners(r caseRow, owners []model.Owner) (BindingRev
 	return c, nil
 }
 
-func (s *Service) compareOwner(o *model.Owner, name, phone, digitsOwnerID string) Likeness {
-	return Likeness{
+func (s *Service) compareOwner(o *model.Owner, name, phone, digitsOwnerID string) OwnerMatch {
+	return OwnerMatch{
 		NameMasked: o.NameMasked,
 		Name:       o.NameIndex == s.NameIndex(name),
 		Phone:      phone != "" && o.PhoneIndex == s.Vault.Index(registry.OwnerPhoneField, phone),

@@ -15,8 +15,8 @@ import (
 	"gongdi/service/support/audit"
 )
 
-// CaseFile holds the data that a clerk needs to decide one binding request, including unmasked personal data.
-type CaseFile struct {
+// RequestDetails holds the data that a clerk needs to decide one binding request, including unmasked personal data.
+type RequestDetails struct {
 	Name           string          `json:"name" doc:"as the applicant wrote it"`
 	Phone          string          `json:"phone" doc:"to call her; empty if she left none"`
 	WechatPhone    string          `json:"wechat_phone" doc:"confirmed by WeChat; only this one is compared"`
@@ -30,7 +30,7 @@ type CaseFile struct {
 
 // ComparedOwner is an owner from the owners' list, with the result of comparing a binding request with that owner.
 type ComparedOwner struct {
-	Likeness
+	OwnerMatch
 	ID           string `json:"id"`
 	FullName     string `json:"name"`
 	PhoneMasked  string `json:"phone_masked"`
@@ -42,7 +42,7 @@ type ComparedOwner struct {
 
 // ReadRequestDetails returns the data for deciding a pending binding request, or for an owner's binding that is linked
 // to no listed owner, and writes an audit entry. For any other binding it returns ErrBindingDecided.
-func (s *Service) ReadRequestDetails(ctx context.Context, caller model.Caller, id string) (*CaseFile, error) {
+func (s *Service) ReadRequestDetails(ctx context.Context, caller model.Caller, id string) (*RequestDetails, error) {
 	db := s.DB.Read(ctx)
 	b, err := store.One[model.Binding](db, "binding "+id, bindingByID, id)
 	if err != nil {
@@ -65,7 +65,7 @@ func (s *Service) ReadRequestDetails(ctx context.Context, caller model.Caller, i
 	}
 	// the applicant may have confirmed her number in a request for another home
 	a.phone = cmp.Or(a.phone, confirmed[b.ResidentID])
-	file := &CaseFile{Name: a.name, Phone: cmp.Or(typed, a.phone), WechatPhone: a.phone,
+	file := &RequestDetails{Name: a.name, Phone: cmp.Or(typed, a.phone), WechatPhone: a.phone,
 		DigitsCompared: b.DigitsCompared, BoundOwners: a.boundOwners}
 	if file.FileIDs, err = s.Files.IDs(ctx, TitlePhotos(id)); err != nil {
 		return nil, err
@@ -77,7 +77,7 @@ func (s *Service) ReadRequestDetails(ctx context.Context, caller model.Caller, i
 }
 
 // addList adds the home's listed owners and its remark to the data for deciding a request.
-func (s *Service) addList(db *gorm.DB, a *applicant, file *CaseFile) error {
+func (s *Service) addList(db *gorm.DB, a *applicant, file *RequestDetails) error {
 	households, err := registry.ReadHouseholds(db, s.Vault, []string{a.PropertyID}, s.Now())
 	if err != nil {
 		return err
@@ -97,8 +97,8 @@ func (s *Service) addList(db *gorm.DB, a *applicant, file *CaseFile) error {
 	for i, o := range home.Owners {
 		hasDied := func(m registry.Member) bool { return m.ID == o.ID && m.DiedOn != "" }
 		file.Owners = append(file.Owners, ComparedOwner{
-			Likeness: s.compareOwner(&a.owners[i], a.name, a.phone, a.DigitsOwnerID),
-			ID:       o.ID, FullName: o.Name, PhoneMasked: rule.MaskPhone(o.Phone), Proven: a.matches(o.ID),
+			OwnerMatch: s.compareOwner(&a.owners[i], a.name, a.phone, a.DigitsOwnerID),
+			ID:         o.ID, FullName: o.Name, PhoneMasked: rule.MaskPhone(o.Phone), Proven: a.matches(o.ID),
 			NoPhone:  !a.hasPhone[o.ID],
 			Deceased: slices.ContainsFunc(members, hasDied), Organisation: o.Kind == model.OwnerOrganisation,
 		})

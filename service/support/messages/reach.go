@@ -77,9 +77,9 @@ type Mailing struct {
 	Households []Household
 }
 
-// Split counts households by the channel through which they were notified. Each household counts under the first
-// channel that applies.
-type Split struct {
+// ChannelCounts counts households by the channel through which they were notified. Each household counts under the
+// first channel that applies.
+type ChannelCounts struct {
 	Wechat     int `json:"wechat" doc:"WeChat took the message, or it is queued and has a consent"`
 	SMS        int `json:"sms" doc:"an SMS was delivered"`
 	InboxOnly  int `json:"inbox_only" doc:"the message is seen only by opening the app"`
@@ -87,7 +87,7 @@ type Split struct {
 }
 
 // CountByChannel counts a mailing's households by the channel that reached them: WeChat, SMS, the inbox only, or none.
-func (s *Service) CountByChannel(db *gorm.DB, m Mailing) (split Split, _ error) {
+func (s *Service) CountByChannel(db *gorm.DB, m Mailing) (split ChannelCounts, _ error) {
 	pushed, err := s.findPushed(db, m)
 	if err != nil {
 		return split, err

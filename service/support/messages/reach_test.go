@@ -59,7 +59,7 @@ func TestAHouseholdCountsUnderTheFirstWayThatReachedIt(t *testing.T) {
 		want := func(when string, s *messages.Service, byWechat int) {
 			got, err := s.CountByChannel(d.DB.Read(d.t.Context()), mailing)
 			d.must(err)
-			split := map[int]messages.Split{
+			split := map[int]messages.ChannelCounts{
 				0: {SMS: 3, InboxOnly: 2, NotReached: 2},
 				1: {Wechat: 1, SMS: 2, InboxOnly: 2, NotReached: 2},
 				2: {Wechat: 2, SMS: 2, InboxOnly: 1, NotReached: 2},
