@@ -18,6 +18,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/internal/store/dbtest"
 	"gongdi/service/support/backup"
+	"gongdi/service/support/backup/backuptest"
 	"gongdi/service/support/identity"
 	"gongdi/service/system"
 )
@@ -37,7 +38,7 @@ var changedByTheDrill = []string{"backups", "audit_log", "heartbeats"}
 
 func readHoldings(t *testing.T, h *app, data string) holdings {
 	t.Helper()
-	sum, err := backup.Create(t.Context(), h.System.Backups.Source, sheetPassphrase, io.Discard)
+	sum, err := backuptest.Create(t, h.System.Backups.Source, sheetPassphrase, io.Discard)
 	apitest.Check(t, err)
 	all := holdings{Tables: sum.Tables, Files: map[string]string{}}
 	for _, table := range changedByTheDrill {

@@ -9,6 +9,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/pquerna/otp/totp"
+
 	"gongdi/api"
 	"gongdi/api/apitest"
 	"gongdi/config"
@@ -54,7 +56,7 @@ func TestStaffCallOnlyFromTheirNetworks(t *testing.T) {
 			call(outsideAddress, "GET", token, sessionPath, nil).Code(403, "network_not_allowed")
 			logInFrom(h, outsideAddress, name, apitest.Password, "").Code(403, "network_not_allowed")
 			offer := call(insideAddress, "POST", token, "/api/v1/staff/totp", map[string]any{"password": apitest.Password})
-			code, err := identity.TOTPAt(offer.Text("secret"), time.Now())
+			code, err := totp.GenerateCode(offer.Text("secret"), time.Now())
 			apitest.Check(t, err)
 			confirmed := call(insideAddress, "POST", token, "/api/v1/staff/totp/confirm", map[string]any{"code": code})
 			return token, confirmed.Text("recovery_codes", 0)

@@ -142,7 +142,6 @@ type Tenure string
 
 // The tenures that voting law distinguishes; others are stored as printed.
 const (
-	TenureUnknown              Tenure = ""
 	TenurePrivate              Tenure = "private"
 	TenureOrganisation         Tenure = "unit"                  // 单位产权
 	TenureDeveloperUnsold      Tenure = "developer_unsold"      // 建设单位未售

@@ -110,7 +110,6 @@ type Nature string
 
 // The ownership types of an estate.
 const (
-	NatureUnknown   Nature = ""
 	NatureCommodity Nature = "commodity" // 商品房
 	NatureReformed  Nature = "reformed"  // 房改房
 	NatureUnit      Nature = "unit"      // 单位房

@@ -8,6 +8,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/pquerna/otp/totp"
+
 	"gongdi/api/apitest"
 	"gongdi/model"
 	"gongdi/service/support/identity"
@@ -20,7 +22,7 @@ type authenticator struct {
 }
 
 func (a authenticator) code(after time.Duration) string {
-	code, err := identity.TOTPAt(a.secret, a.h.Now().Add(after))
+	code, err := totp.GenerateCode(a.secret, a.h.Now().Add(after))
 	apitest.Check(a.h.T, err)
 	return code
 }

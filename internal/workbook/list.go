@@ -215,11 +215,6 @@ func (c Cell) TypedText() string {
 	return strings.TrimSpace(c.Text)
 }
 
-// CellAddress returns the spreadsheet address of the field's cell, such as B7, or "" if the list has no such column.
-func (r *Record[F]) CellAddress(field F) string {
-	return CellName(r.Column(field), r.Number)
-}
-
 // HeadingAt returns the heading of a column (from 0), as the file has it.
 func (r *Record[F]) HeadingAt(column int) string {
 	return textAt(r.Header.Headings, column)

@@ -63,7 +63,7 @@ func TestMarksForTheCellAboveAreFollowed(t *testing.T) {
 	src := written(t, []any{"日期", "收入", "付款人"}, []any{"一", 5, "甲"}, []any{"〃", 6, "同上"}, []any{"同上", 7, "乙"})
 	var got []string
 	_, err := sums.Read(t.Context(), src, src.Size(), func(r *Record[string]) error {
-		got = append(got, r.Text("day")+r.Text("sum")+r.Text("who")+r.CellAddress("who"))
+		got = append(got, r.Text("day")+r.Text("sum")+r.Text("who")+CellName(r.Column("who"), r.Number))
 		return nil
 	})
 	if err != nil || strings.Join(got, "|") != "一5甲C2|一6甲C3|一7乙C4" {
@@ -122,7 +122,7 @@ func FuzzList(f *testing.F) {
 		}
 		src := written(t, rows...)
 		_, _ = sums.Read(t.Context(), src, src.Size(), func(r *Record[string]) error {
-			_, _, _ = r.Text("day"), r.CellAddress("sum"), r.Cell("who").HasLostDigits()
+			_, _, _ = r.Text("day"), CellName(r.Column("sum"), r.Number), r.Cell("who").HasLostDigits()
 			return nil
 		})
 	})

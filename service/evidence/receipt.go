@@ -88,12 +88,6 @@ func (r Receipt) signedText() []byte {
 	return t
 }
 
-// WithoutSalt returns the receipt without its salt, which could reveal the voter's choice.
-func (r Receipt) WithoutSalt() Receipt {
-	r.Salt = ""
-	return r
-}
-
 // Verify checks the receipt's signature. It returns ErrReceiptForeign if the receipt names another key, and
 // ErrReceiptUnsigned if it was altered or not signed.
 func (r Receipt) Verify(p *PublicKey) error {

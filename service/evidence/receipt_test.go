@@ -153,3 +153,9 @@ func TestAForeignReceiptAgainstAnUnreadableKeyIsNoProof(t *testing.T) {
 		t.Errorf("got %+v", got)
 	}
 }
+
+// WithoutSalt returns the receipt without its salt, which could reveal the voter's choice.
+func (r Receipt) WithoutSalt() Receipt {
+	r.Salt = ""
+	return r
+}

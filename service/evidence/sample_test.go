@@ -225,3 +225,12 @@ func (p *parcel) pack(t testing.TB) []byte {
 }
 
 func (p *parcel) lines(name string) [][]byte { return bytes.SplitAfter(p.content[name], []byte("\n")) }
+
+// Verify opens a bundle and verifies it.
+func Verify(r io.ReaderAt, size int64, trusted *PublicKey) (Report, error) {
+	b, err := Open(r, size)
+	if err != nil {
+		return Report{}, err
+	}
+	return b.Verify(trusted), nil
+}

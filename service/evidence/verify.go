@@ -3,25 +3,12 @@ package evidence
 import (
 	"bytes"
 	"cmp"
-	"io"
 	"slices"
 	"strconv"
 	"strings"
 
 	"gongdi/model/rule/vote"
 )
-
-// Verify opens an evidence bundle and compares its stated result with a recount, without a database. If trusted, a
-// public key from an independent source, is set, the signature must match it; otherwise the bundle's own key is used,
-// and the report has a remark. It returns ErrBundle for a file that cannot be opened and ErrNewerFormat for one from a
-// later release; any other problem is a finding.
-func Verify(r io.ReaderAt, size int64, trusted *PublicKey) (Report, error) {
-	b, err := Open(r, size)
-	if err != nil {
-		return Report{}, err
-	}
-	return b.Verify(trusted), nil
-}
 
 // Verify verifies a bundle that is already open, like the package-level Verify.
 func (b *Bundle) Verify(trusted *PublicKey) Report {

@@ -20,7 +20,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
-	"gongdi/service/evidence"
+	"gongdi/service/evidence/evidencetest"
 	"gongdi/service/voting"
 	"gongdi/service/voting/authority"
 	"gongdi/service/voting/ballot"
@@ -754,7 +754,7 @@ func (h *history) words() []said {
 func (h *history) verified() {
 	var zip bytes.Buffer
 	h.Must(h.WriteEvidenceBundle(h.Ctx, Street, h.Motion.ID, "复核", &zip))
-	report, err := evidence.Verify(bytes.NewReader(zip.Bytes()), int64(zip.Len()), h.Key.Public())
+	report, err := evidencetest.Verify(bytes.NewReader(zip.Bytes()), int64(zip.Len()), h.Key.Public())
 	h.Must(err)
 	if !report.IsValid() {
 		h.t.Fatalf("the bundle says %+v", report.Findings)

@@ -8,7 +8,7 @@ import (
 
 	"gongdi/api/apitest"
 	"gongdi/service/document/papertest"
-	"gongdi/service/evidence"
+	"gongdi/service/evidence/evidencetest"
 )
 
 func TestDepartureOfAStrangerWithTheOwnersOldPhone(t *testing.T) {
@@ -88,7 +88,7 @@ func TestDepartureLeavesAVerdictUndeterminedAndASealedOneAlone(t *testing.T) {
 		w.Get(w.clerk, motions+sealed+"/tally").Has(`"outcome":"passed"`)
 		w.Get(w.clerk, motions+running+"/tally").Has(`"outcome":"undetermined"`)
 		bundle := w.Get(w.clerk, motions+running+"/evidence.zip").Want(200).Raw
-		if report, err := evidence.Verify(bytes.NewReader(bundle), int64(len(bundle)), nil); err != nil || len(report.Findings) > 0 {
+		if report, err := evidencetest.Verify(bytes.NewReader(bundle), int64(len(bundle)), nil); err != nil || len(report.Findings) > 0 {
 			t.Errorf("%+v, %v", report, err)
 		}
 		printed := ""

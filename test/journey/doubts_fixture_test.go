@@ -10,7 +10,7 @@ import (
 
 	"gongdi/api/apitest"
 	"gongdi/model"
-	"gongdi/service/evidence"
+	"gongdi/service/evidence/evidencetest"
 )
 
 const decisionPath = "/api/v1/staff/motions/"
@@ -98,7 +98,7 @@ func (w *households) closeAndVerify(motion string, printed ...string) {
 func (w *households) verifyResult(motion string, printed ...string) {
 	w.T.Helper()
 	bundle := w.Get(w.clerk, decisionPath+motion+"/evidence.zip").Want(200).Raw
-	if report, err := evidence.Verify(bytes.NewReader(bundle), int64(len(bundle)), nil); err != nil || len(report.Findings) > 0 {
+	if report, err := evidencetest.Verify(bytes.NewReader(bundle), int64(len(bundle)), nil); err != nil || len(report.Findings) > 0 {
 		w.T.Errorf("%+v, %v", report, err)
 	}
 	text := printedWords(w.T.(*testing.T), w.Get(w.clerk, decisionPath+motion+"/result.pdf"))

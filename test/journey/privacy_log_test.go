@@ -10,9 +10,10 @@ import (
 	"testing"
 	"time"
 
+	"github.com/pquerna/otp/totp"
+
 	"gongdi/api/apitest"
 	"gongdi/model"
-	"gongdi/service/support/identity"
 )
 
 func (j *journal) Write(line []byte) (int, error) {
@@ -89,7 +90,7 @@ func (s *street) dayOfPapers(motion, voter, home string) (secrets []string) {
 		"password": apitest.Password}).Want(http.StatusNoContent)
 	secret := s.Post(s.clerk, "/api/v1/staff/totp",
 		map[string]any{"password": apitest.Password}).Want(http.StatusOK).Text("secret")
-	code, err := identity.TOTPAt(secret, s.Now())
+	code, err := totp.GenerateCode(secret, s.Now())
 	apitest.Check(s.T, err)
 	recovery := s.Post(s.clerk, "/api/v1/staff/totp/confirm",
 		map[string]any{"code": code}).Want(http.StatusOK).Text("recovery_codes", 0)

@@ -10,7 +10,7 @@ import (
 	"gongdi/api/apitest"
 	"gongdi/model"
 	"gongdi/service/events"
-	"gongdi/service/evidence"
+	"gongdi/service/evidence/evidencetest"
 )
 
 const formerCommunity, nextCommunity = apitest.Street + "001", apitest.Street + "002"
@@ -121,7 +121,7 @@ func TestAMovedEstateKeepsWhatWasSigned(t *testing.T) {
 		cast(running, "agree")
 		s.Post(s.clerk, staffAPI+"motions/"+running+"/close", why).Want(200)
 		after := bundle(running)
-		report, err := evidence.Verify(bytes.NewReader(after), int64(len(after)), nil)
+		report, err := evidencetest.Verify(bytes.NewReader(after), int64(len(after)), nil)
 		apitest.Check(t, err)
 		if !report.IsValid() || report.Tally.Agree.Heads != 1 {
 			t.Errorf("%+v", report)

@@ -9,7 +9,7 @@ import (
 
 	"gongdi/api/apitest"
 	"gongdi/model"
-	"gongdi/service/evidence"
+	"gongdi/service/evidence/evidencetest"
 )
 
 // phoneOf is the number that the list has for a home, and its owner's id.
@@ -75,7 +75,7 @@ func TestTheFirstScreenOfThePhoneIsOneCall(t *testing.T) {
 		}
 		s.grantEvidence(owner, motion)
 		proof := s.Post(owner, "/api/v1/motions/"+motion+"/evidence", map[string]any{"reason": "核对"}).Want(200)
-		report, err := evidence.Verify(bytes.NewReader(proof.Raw), int64(len(proof.Raw)), nil)
+		report, err := evidencetest.Verify(bytes.NewReader(proof.Raw), int64(len(proof.Raw)), nil)
 		apitest.Check(t, err)
 		if !report.IsValid() || report.Sealed.Motion.Question != "您同意使用临江花园的维修资金吗？" || report.Sealed.Motion.Summary == "" {
 			t.Errorf("%+v %+v", report.Findings, report.Sealed.Motion)

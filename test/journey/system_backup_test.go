@@ -23,13 +23,14 @@ import (
 	"gongdi/internal/store/dbtest"
 	"gongdi/internal/vault"
 	"gongdi/service/support/backup"
+	"gongdi/service/support/backup/backuptest"
 )
 
 const passphrase = "correct horse battery staple"
 
 func (s *street) backup(to *bytes.Buffer) backup.Summary {
 	s.T.Helper()
-	sum, err := backup.Create(context.Background(), backup.Source{DB: s.DB, Files: s.folder(), KeyFile: s.KeyFile,
+	sum, err := backuptest.Create(s.T, backup.Source{DB: s.DB, Files: s.folder(), KeyFile: s.KeyFile,
 		Now: s.Now}, passphrase, to)
 	apitest.Check(s.T, err)
 	return sum
@@ -134,7 +135,7 @@ func TestABackupDuringVotingHasEveryBallotAcknowledgedBeforeIt(t *testing.T) {
 			if _, err := folder.Get(t.Context(), picture); err != nil {
 				t.Errorf("the picture is lost: %v", err)
 			}
-			again, err := backup.Create(t.Context(), backup.Source{DB: db, Files: folder, KeyFile: h.KeyFile, Now: s.Now},
+			again, err := backuptest.Create(t, backup.Source{DB: db, Files: folder, KeyFile: h.KeyFile, Now: s.Now},
 				passphrase, &bytes.Buffer{})
 			apitest.Check(t, err)
 			for table, was := range sum.Tables {

@@ -31,7 +31,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/internal/wechat/standin"
 	"gongdi/model"
-	"gongdi/service/evidence"
+	"gongdi/service/evidence/evidencetest"
 )
 
 func (s *street) folder() files.Storage {
@@ -349,7 +349,7 @@ func (v *victim) checkResult(clerk, motion string, db *store.DB) {
 	defer response.Body.Close()
 	proof, err := io.ReadAll(response.Body)
 	apitest.Check(v.t, err)
-	report, err := evidence.Verify(bytes.NewReader(proof), int64(len(proof)), nil)
+	report, err := evidencetest.Verify(bytes.NewReader(proof), int64(len(proof)), nil)
 	apitest.Check(v.t, err)
 	if !report.IsValid() {
 		v.t.Errorf("the evidence is not sound: %+v", report.Findings)

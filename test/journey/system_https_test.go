@@ -15,7 +15,7 @@ import (
 	"gongdi/api/apitest"
 	"gongdi/internal/store/dbtest"
 	"gongdi/internal/tlstest"
-	"gongdi/service/evidence"
+	"gongdi/service/evidence/evidencetest"
 )
 
 // trustPair has every request of a test trust one certificate.
@@ -60,7 +60,7 @@ func runMainJob(t *testing.T, h *apitest.App) {
 	}
 	s.Post(s.clerk, "/api/v1/staff/motions/"+motion+"/close", map[string]any{"reason": "核对"}).Want(200)
 	proof := s.Get(s.clerk, "/api/v1/staff/motions/"+motion+"/evidence.zip").Want(200).Raw
-	report, err := evidence.Verify(bytes.NewReader(proof), int64(len(proof)), nil)
+	report, err := evidencetest.Verify(bytes.NewReader(proof), int64(len(proof)), nil)
 	apitest.Check(t, err)
 	if !report.IsValid() || report.Tally.Agree.Heads != 5 {
 		t.Errorf("%d agree: %+v", report.Tally.Agree.Heads, report.Findings)

@@ -12,6 +12,7 @@ import (
 	"gongdi/api/apitest"
 	"gongdi/model"
 	"gongdi/service/evidence"
+	"gongdi/service/evidence/evidencetest"
 	"gongdi/service/voting"
 )
 
@@ -62,7 +63,7 @@ func wantFinding(t *testing.T, raw []byte, file, was, is, code string) {
 		apitest.Check(t, err)
 	}
 	apitest.Check(t, w.Close())
-	report, err := evidence.Verify(bytes.NewReader(changed.Bytes()), int64(changed.Len()), nil)
+	report, err := evidencetest.Verify(bytes.NewReader(changed.Bytes()), int64(changed.Len()), nil)
 	apitest.Check(t, err)
 	if !strings.Contains(fmt.Sprint(report.Findings), code) {
 		t.Errorf("%s with %s: no %s in %v", file, is, code, report.Findings)

@@ -10,7 +10,7 @@ import (
 
 	"gongdi/api/apitest"
 	"gongdi/model"
-	"gongdi/service/evidence"
+	"gongdi/service/evidence/evidencetest"
 	"gongdi/service/support/messages"
 )
 
@@ -64,7 +64,7 @@ func (d *smsDesk) wantExtendable(token string, want bool) {
 func (d *smsDesk) wantSoundBundle(agree int64) {
 	d.T.Helper()
 	bundle := d.Get(d.clerk, d.path+"/evidence.zip").Want(200).Raw
-	report, err := evidence.Verify(bytes.NewReader(bundle), int64(len(bundle)), nil)
+	report, err := evidencetest.Verify(bytes.NewReader(bundle), int64(len(bundle)), nil)
 	apitest.Check(d.T, err)
 	if !report.IsValid() || report.Tally.Agree.Heads != agree {
 		d.T.Errorf("want %d yeses: %+v", agree, report)

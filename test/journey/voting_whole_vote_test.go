@@ -12,7 +12,7 @@ import (
 
 	"gongdi/api/apitest"
 	"gongdi/model"
-	"gongdi/service/evidence"
+	"gongdi/service/evidence/evidencetest"
 )
 
 func TestFromAListInExcelToACheckedResult(t *testing.T) {
@@ -72,7 +72,7 @@ func TestFromAListInExcelToACheckedResult(t *testing.T) {
 		}
 		s.grantEvidence(mine, motion)
 		proof := s.Post(mine, path+"/evidence", map[string]any{"reason": "核对"}).Want(200)
-		report, err := evidence.Verify(bytes.NewReader(proof.Raw), int64(len(proof.Raw)), nil)
+		report, err := evidencetest.Verify(bytes.NewReader(proof.Raw), int64(len(proof.Raw)), nil)
 		apitest.Check(t, err)
 		if !report.IsValid() || float64(report.Tally.Agree.Heads) != tally.Number("agree", "heads") {
 			t.Errorf("%+v", report.Findings)

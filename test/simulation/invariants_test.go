@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"gongdi/service/evidence"
+	"gongdi/service/evidence/evidencetest"
 )
 
 // checkAfterStep checks every invariant: on the home that the step was about, and on the rest in rotation.
@@ -151,7 +151,7 @@ func (w *world) noteSeal(v *vote) {
 		w.checkVerdict(v, tally)
 	}
 	v.bundle = w.get(w.street, "/staff/motions/"+v.id+"/evidence.zip").raw
-	report, err := evidence.Verify(bytes.NewReader(v.bundle), int64(len(v.bundle)), nil)
+	report, err := evidencetest.Verify(bytes.NewReader(v.bundle), int64(len(v.bundle)), nil)
 	w.check(err)
 	w.require(report.IsValid(), "the bundle of %s: %+v", v.id, report.Findings)
 }

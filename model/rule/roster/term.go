@@ -37,9 +37,6 @@ const (
 	OtherTenure          Tenure = "other"                 // 其他
 )
 
-// Developer reports whether a home with this tenure still belongs to the developer, who counts as one voter.
-func (t Tenure) Developer() bool { return t == DeveloperUnsold || t == DeveloperUndelivered }
-
 // AreaSource is the source of a floor area (面积来源), in the legal order of priority (judicial interpretation of 2020,
 // art. 8). The empty value means not given.
 type AreaSource string

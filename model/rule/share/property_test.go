@@ -266,3 +266,6 @@ func TestAnyBillIsSharedOrRefused(t *testing.T) {
 		}
 	})
 }
+
+// Modes lists all methods of dividing a cost.
+var Modes = []Mode{Coefficient, CoefficientArea, PercentByFloor, Area, Equal, Fixed, FloorThenArea}

@@ -28,9 +28,6 @@ const (
 	Fixed           Mode = "fixed"            // 逐户约定
 )
 
-// Modes lists all methods of dividing a cost.
-var Modes = []Mode{Coefficient, CoefficientArea, PercentByFloor, Area, Equal, Fixed, FloorThenArea}
-
 // Sharing is how a cost is divided.
 type Sharing struct {
 	Mode Mode

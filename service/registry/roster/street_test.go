@@ -98,7 +98,7 @@ func TestAStreetsListIsReadExactly(t *testing.T) {
 // headOf is who a sound home counts to: the developer, the set of its owners
 // when all of them have numbers, else a head of its own.
 func headOf(r Row) string {
-	if r.Tenure.Developer() {
+	if r.Tenure == rule.DeveloperUnsold || r.Tenure == rule.DeveloperUndelivered {
 		return "developer"
 	}
 	var numbers []string

@@ -72,16 +72,6 @@ type Source struct {
 // a second.
 var WorkFactor = 18
 
-// Create writes a backup, encrypted with a passphrase, while the server keeps running. It contains a consistent
-// snapshot of the database, the uploaded files and the data key.
-func Create(ctx context.Context, from Source, passphrase string, to io.Writer) (Summary, error) {
-	lock, err := PassphraseLock(passphrase)
-	if err != nil {
-		return Summary{}, err
-	}
-	return write(ctx, from, lock, nil, to)
-}
-
 func write(ctx context.Context, from Source, lock Encryption, pool *poolWriter, to io.Writer) (Summary, error) {
 	start := Start{Format: format}
 	if pool != nil {

@@ -3,6 +3,7 @@ package backup
 import (
 	"context"
 	"fmt"
+	"io"
 
 	"gongdi/internal/files"
 	"gongdi/internal/store"
@@ -22,4 +23,14 @@ func Readable(ctx context.Context, db *store.DB, folder files.Storage, keys *vau
 		}
 	}
 	return opened + len(ids), err
+}
+
+// Create writes a backup, encrypted with a passphrase, while the server keeps running. It contains a consistent
+// snapshot of the database, the uploaded files and the data key.
+func Create(ctx context.Context, from Source, passphrase string, to io.Writer) (Summary, error) {
+	lock, err := PassphraseLock(passphrase)
+	if err != nil {
+		return Summary{}, err
+	}
+	return write(ctx, from, lock, nil, to)
 }

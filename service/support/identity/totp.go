@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"net/url"
 	"strings"
-	"time"
 
 	"github.com/pquerna/otp"
 	"github.com/pquerna/otp/hotp"
@@ -223,9 +222,4 @@ func (s *Service) changeOwnAccount(ctx context.Context, caller model.Caller, ver
 		}
 		return s.Audit.Record(ctx, tx, ownEntry(caller, verb))
 	})
-}
-
-// TOTPAt returns the TOTP code of a secret at the given time, for code that simulates an authenticator app.
-func TOTPAt(secret string, at time.Time) (string, error) {
-	return hotp.GenerateCode(secret, uint64(at.Unix()/totpPeriod))
 }

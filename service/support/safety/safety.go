@@ -95,9 +95,8 @@ func (s *Service) newCheck(by model.Caller, item Item, part string, kind model.S
 // ReviewStatus is the overall moderation status of an object's text and pictures.
 type ReviewStatus string
 
-// The moderation statuses. An object that was never submitted is Unknown, and is not shown.
+// The moderation statuses. An object that was never submitted has the empty status, and is not shown.
 const (
-	Unknown ReviewStatus = ""
 	Waiting ReviewStatus = "waiting"
 	Passed  ReviewStatus = "passed"
 	Refused ReviewStatus = "refused"

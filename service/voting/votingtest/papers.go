@@ -9,7 +9,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
-	"gongdi/service/evidence"
+	"gongdi/service/evidence/evidencetest"
 	"gongdi/service/voting/authority"
 	"gongdi/service/voting/ballot"
 )
@@ -74,7 +74,7 @@ func (b *Meeting) WantValidBundle() {
 	b.T.Helper()
 	var zip bytes.Buffer
 	b.Must(b.WriteEvidenceBundle(b.Ctx, Street, b.Motion.ID, "复核", &zip))
-	report, err := evidence.Verify(bytes.NewReader(zip.Bytes()), int64(zip.Len()), b.Key.Public())
+	report, err := evidencetest.Verify(bytes.NewReader(zip.Bytes()), int64(zip.Len()), b.Key.Public())
 	b.Must(err)
 	if !report.IsValid() {
 		b.T.Errorf("the bundle says %+v", report.Findings)

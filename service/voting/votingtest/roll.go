@@ -10,6 +10,7 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
 	"gongdi/service/evidence"
+	"gongdi/service/evidence/evidencetest"
 	"gongdi/service/voting/roll"
 )
 
@@ -51,7 +52,7 @@ func (b *Meeting) ProvenAs(uncorrected vote.Outcome) {
 	b.T.Helper()
 	var zip bytes.Buffer
 	b.Must(b.WriteEvidenceBundle(b.Ctx, Clerk, b.Motion.ID, "复核", &zip))
-	report, err := evidence.Verify(bytes.NewReader(zip.Bytes()), int64(zip.Len()), b.Key.Public())
+	report, err := evidencetest.Verify(bytes.NewReader(zip.Bytes()), int64(zip.Len()), b.Key.Public())
 	b.Must(err)
 	if !report.IsValid() {
 		b.T.Errorf("%+v", report.Findings)
