@@ -60,7 +60,9 @@ test('a refusal by WeChat and an account without templates say what to do', asyn
   await click('选择模板')
   await dialog.getByText('白名单').waitFor()
   await savePicture(page, 'template-failed')
-  await page.route('**/message-templates', (route) => route.fulfill({ ...OURS, json: { items: [], total: 0 } }), { times: 1 })
+  await page.route('**/message-templates', (route) => route.fulfill({ ...OURS, json: { items: [], total: 0 } }), {
+    times: 1,
+  })
   await click('重新读取')
   await dialog.getByText('还没有可用的模板').waitFor()
   await click('重新读取')

@@ -15,7 +15,9 @@ test('on a touch screen photos are shrunk, and a second try sends only the lost 
   const photo = await drawPhoto(page, { width: 1800, height: 1350 })
   assert.ok(photo.buffer.length > 1e6)
   let sent = 0
-  await page.route('**/staff/files', (r) => (++sent === 2 ? r.fulfill({ ...OURS, status: 500, json: {} }) : r.continue()))
+  await page.route('**/staff/files', (r) =>
+    ++sent === 2 ? r.fulfill({ ...OURS, status: 500, json: {} }) : r.continue(),
+  )
   await noteUploads(page)
   await page.goto(`${BASE}/office/?demo=street#/projects/${project.id}`)
   await page.getByRole('button', { name: '上传进度' }).tap()

@@ -109,7 +109,8 @@ test('a ballot that times out is sent again by itself, and the network is not bl
   const motion = await openMotion()
   const owner = await ownerBound(motion.id)
   let slow = 2
-  const instead = (_, o) => (o.url.endsWith('_method=PUT') && slow-- > 0 ? { errMsg: 'request:fail timeout' } : undefined)
+  const instead = (_, o) =>
+    o.url.endsWith('_method=PUT') && slow-- > 0 ? { errMsg: 'request:fail timeout' } : undefined
   const p = weapp(t, owner.openid, { instead })
   p.go('motion/detail?id=' + motion.id)
   await p.tap('同意')

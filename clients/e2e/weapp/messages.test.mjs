@@ -65,7 +65,8 @@ test('long-term and one-time templates are asked for in different panels', async
     { kind: 'notice', template_id: 'long', long_term: true, allowed: 0 },
     { kind: '*', template_id: 'once', long_term: false, allowed: 0 },
   ]
-  const instead = (_, o) => (o.url.endsWith('/subscriptions') ? { statusCode: 200, header: OURS.headers, data: { items } } : undefined)
+  const instead = (_, o) =>
+    o.url.endsWith('/subscriptions') ? { statusCode: 200, header: OURS.headers, data: { items } } : undefined
   const p = weapp(t, (await ownerBound((await openMotion()).id)).openid, { instead, longTerm: ['long'] })
   assert.deepEqual(await tapReminders(p, 2), ['long', 'once'])
 })

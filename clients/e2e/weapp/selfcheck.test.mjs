@@ -130,7 +130,8 @@ test('a phone that cannot reach the server says why, and sends that later', asyn
 
 test('a released version offers no self-check, and reports five errors at most', { timeout: 60_000 }, async (t) => {
   let isBroken = false
-  const instead = (_, { url }) => (isBroken && url.endsWith('/me') ? { statusCode: 200, header: OURS.headers, data: {} } : undefined)
+  const instead = (_, { url }) =>
+    isBroken && url.endsWith('/me') ? { statusCode: 200, header: OURS.headers, data: {} } : undefined
   const p = weapp(t, makePerson(), { instead })
   const sent = () => p.calls.filter((call) => call.url?.endsWith('/script-errors'))
   p.go('home/index')
