@@ -79,7 +79,7 @@ const isFinished = computed(() => !merge.busy.value && results.value.length > 0 
         <select v-model="keptId">
           <option :value="props.case.id">本件（{{ CODES.complaint_status[props.case.status] }}）</option>
           <option v-for="c in ticked" :key="c.id" :value="c.id">
-            {{ c.number }}（{{ CODES.complaint_status[c.status] }}）
+            {{ c.gist || c.category_label }} {{ c.number }}（{{ CODES.complaint_status[c.status] }}）
           </option>
         </select>
       </label>
