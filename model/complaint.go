@@ -202,14 +202,16 @@ type Complaint struct {
 	Summary string // a clerk's summary of a report without text; encrypted
 	// since when the reporter awaits a phone call about the answer or refusal; nil if no call is due
 	UntoldSince *time.Time
-	// VisitHomeID is set for a case made from a remark on a paper questionnaire. It is the home at which staff pass on the
-	// answer if there is no phone number (上门告知).
+	// VisitHomeID is the home whose survey remark staff made into this case. If the remark was on paper and there is no
+	// phone number, staff pass on the answer there (上门告知).
 	VisitHomeID string
 }
 
 // NeedsVisit reports whether staff must visit the reporter to pass on the answer, because the case has her home but no
-// phone number.
-func (c *Complaint) NeedsVisit() bool { return c.VisitHomeID != "" && c.ContactPhone == "" }
+// phone number, and she did not write it on a phone.
+func (c *Complaint) NeedsVisit() bool {
+	return c.VisitHomeID != "" && c.ContactPhone == "" && c.Channel != ByMiniProgram
+}
 
 // HasRating reports whether the reporter has rated an answer, perhaps an earlier one.
 func (c *Complaint) HasRating() bool {

@@ -61,12 +61,12 @@ func (s *Service) FileRemark(ctx context.Context, tx *gorm.DB, caller model.Call
 		AboutType: "complaint", AboutID: c.ID, PushText: headline, Text: headline + "\n编号" + c.Number + "。"}, c.FiledAt)
 }
 
-// applyTo sets the remark's author as the reporter of the new case c. For a paper questionnaire it sets the home to
-// visit instead.
+// applyTo sets the remark's home on the new case c. If the remark was written on a phone, it also sets its author as
+// the reporter.
 func (r *Remark) applyTo(c *model.Complaint) {
 	c.SuspectedDanger = model.NoDanger // A danger stays suspected only when the resident herself denies it.
+	c.VisitHomeID = r.PropertyID
 	if r.AuthorID == "" {
-		c.VisitHomeID = r.PropertyID
 		return
 	}
 	c.ResidentID = r.AuthorID

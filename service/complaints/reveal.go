@@ -67,6 +67,7 @@ type Revealed struct {
 	Where   string `json:"place"`
 	Contact string `json:"name"`
 	Phone   string `json:"phone"`
+	Door    string `json:"door,omitempty" doc:"the home whose survey remark became the case; never for a department"`
 
 	Additions []string `json:"additions,omitempty" doc:"the resident's messages"`
 
@@ -140,9 +141,14 @@ func (s *Service) revealReport(db *gorm.DB, caller model.Caller, c *model.Compla
 		out.Phone = ""
 		out.Said = maskNumbers(out.Said)
 	}
+	if c.VisitHomeID != "" && caller.May(model.ExportSurveys) {
+		if err := db.Raw(doorOfHome, c.VisitHomeID).Scan(&out.Door).Error; err != nil {
+			return out, fmt.Errorf("find the door of case %s: %w", c.ID, err)
+		}
+	}
 	out.Additions, err = s.readAdditions(db, caller, c)
 	return out, err
 }
 
-// EraseContact is the erasure rule for the contact name and phone number of a case.
-var EraseContact = store.EmptyColumns("complaints", "contact_name", "contact_phone")
+// EraseContact is the erasure rule for the contact name, phone number and home of a case.
+var EraseContact = store.EmptyColumns("complaints", "contact_name", "contact_phone", "visit_home_id")

@@ -72,12 +72,16 @@ const isFilingUnchecked = computed(() => !!c.value?.unchecked && c.value.steps[0
 const related = computed(() => c.value?.related.filter((other) => other.relation !== 'absorbed') ?? [])
 const hasMerged = computed(() => !!c.value?.merged_reports?.length)
 const revealsAdditions = computed(() => hasMerged.value || additions.value.length > 0)
+const revealsDoor = ref(false) // of a case that was made of a survey remark
 const RELATIONS: Record<string, string> = { merged_into: '已并入', split_from: '拆分自', split_off: '已分出' }
 
 async function reveal(reason: string) {
   const whole = await want(api.POST('/api/v1/staff/complaints/{id}/reveal', { params: { path: { id: props.id } }, body: { reason } }))
-  return [whole, ...(whole.merged ?? [])].map((one) => [
+  const reports = [whole, ...(whole.merged ?? [])]
+  revealsDoor.value = reports.some((one) => one.door)
+  return reports.map((one) => [
     ...(hasMerged.value ? [one.number] : []), one.name, one.phone, one.place,
+    ...(revealsDoor.value ? [one.door ?? ''] : []),
     ...(revealsAdditions.value ? [(one.additions ?? []).join('；')] : []),
   ])
 }
@@ -166,7 +170,7 @@ async function changed() {
         </div>
         <CaseHistory :id="id" :steps="c.steps" :correcting="correcting" @corrected="changed" />
         <MediationCard v-if="session.member!.rights.includes('complaints.mediate')" :id="id" />
-        <RevealDialog v-if="revealing" title="联系方式" :headings="[...(hasMerged ? ['编号'] : []), '姓名', '电话', '地点', ...(revealsAdditions ? ['居民的补充'] : [])]" :reveal="reveal" @close="revealing = false" />
+        <RevealDialog v-if="revealing" title="联系方式" :headings="[...(hasMerged ? ['编号'] : []), '姓名', '电话', '地点', ...(revealsDoor ? ['留言的住户'] : []), ...(revealsAdditions ? ['居民的补充'] : [])]" :reveal="reveal" @close="revealing = false" />
       </template>
     </LoadState>
   </section>
