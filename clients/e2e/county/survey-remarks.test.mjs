@@ -5,7 +5,7 @@ import { deskOf } from '../office/desk.mjs'
 import { call } from '../office/staff.mjs'
 import { inDays, inspect, makeEstate } from '../office/tasks.mjs'
 import { bind, makePerson, office, phone } from '../phone/world.mjs'
-import { takeStep } from './steps.mjs'
+import { pressCaseButton, takeStep } from './steps.mjs'
 
 const street = await office()
 const estate = await makeEstate(street, '留言', { phones: ['', '19900000702'] })
@@ -30,6 +30,8 @@ async function typePaper(door, words, author) {
   await page.keyboard.type(door + '\n44444')
   await page.getByRole('textbox', { name: /想说的/ }).fill(words)
   if (author) await page.getByLabel('填写人').selectOption({ label: author })
+  await page.getByText('产权人的留言可电话答复').waitFor()
+  await inspect(page, 'remark-paper')
   await page.getByRole('button', { name: /^录入/ }).click()
   await page.locator('.door-line input:focus:placeholder-shown').waitFor()
 }
@@ -99,6 +101,21 @@ test('an owner’s paper ends in a call, and another in a visit', async () => {
   await page.getByText(`请上门告知：${estate.name}1栋1单元201`).waitFor()
   await inspect(page, 'remark-visit')
   await recordTold(page, '楼道的灯不亮')
+})
+
+test('the office finds the door of a remark’s case before it is answered', async () => {
+  await typePaper('1-1-301', '下水道堵了')
+  const { page } = await at('community', path + '?do=read_results')
+  const row = page.getByRole('row', { name: '下水道堵了' })
+  await row.getByRole('button', { name: '转为反映' }).click()
+  await row.getByRole('link', { name: /^已有反映/ }).click()
+  await page.getByRole('heading', { name: '下水道堵了' }).waitFor()
+  await pressCaseButton(page, '查看联系方式')
+  await page.getByLabel('查看用途').fill('上门查看')
+  await page.keyboard.press('Enter')
+  await page.getByRole('cell', { name: estate.name + '1栋1单元301' }).waitFor()
+  await inspect(page, 'remark-door')
+  await page.getByRole('dialog').getByText('关闭', { exact: true }).click()
 })
 
 test('a danger stays a task after it was read, until the street rules it out', async () => {

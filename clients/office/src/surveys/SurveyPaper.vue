@@ -155,10 +155,16 @@ defineExpose({ pick, clear, chosen, correct: (door: Door) => run(() => correct(d
         <span v-if="found.total > found.items.length" class="soft"> 等 {{ found.total }} 户，请写全门牌。</span>
       </p>
       <p v-else-if="!typed"><slot /></p>
-      <select v-if="openDoor && !survey.anonymous" v-model="relation" class="in" aria-label="填写人">
-        <option value="">填写人（选填）</option>
-        <option v-for="(words, value) in RELATIONS" :key="value" :value="value">{{ words }}</option>
-      </select>
+      <div v-if="openDoor && !survey.anonymous" class="author">
+        <label>
+          <b>填写人</b>
+          <select v-model="relation" class="in" aria-label="填写人">
+            <option value="">未注明</option>
+            <option v-for="(words, value) in RELATIONS" :key="value" :value="value">{{ words }}</option>
+          </select>
+        </label>
+        <small v-if="survey.by_door" class="amber">产权人的留言可电话答复</small>
+      </div>
     </div>
     <KeyedForm
       v-if="isShort || openDoor"
@@ -217,10 +223,16 @@ defineExpose({ pick, clear, chosen, correct: (door: Door) => run(() => correct(d
 .door-line .link {
   margin-left: 10px;
 }
-.door-line select {
-  width: auto;
-  margin: 0;
+.author select {
+  width: 104px;
+  margin: 0 0 0 8px;
+  padding: 2px 6px;
+  font-size: 14px;
+}
+.author small {
+  display: block;
   font-size: 13px;
+  line-height: 17px;
 }
 fieldset {
   min-width: 0;
