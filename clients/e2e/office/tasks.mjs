@@ -26,15 +26,16 @@ export const inDays = (n) => new Date(Date.now() + n * 86_400_000).toISOString()
 export async function makeEstate(
   token,
   prefix,
-  { floors = true, phones, rooms = [101, 102, 201, 202, 301, 302] } = {},
+  { floors = true, phones, buildings = ['1栋'], rooms = [101, 102, 201, 202, 301, 302] } = {},
 ) {
   const name = `${prefix}${Date.now() % 1_000_000}小区`
-  const rows = ['1单元', '2单元'].flatMap((unit) =>
+  const stairwells = buildings.flatMap((building) => ['1单元', '2单元'].map((unit) => [building, unit]))
+  const rows = stairwells.flatMap(([building, unit]) =>
     rooms.map((room) =>
       [
         name,
         '临江社区',
-        '1栋',
+        building,
         unit,
         floors ? Math.floor(room / 100) : '',
         room,

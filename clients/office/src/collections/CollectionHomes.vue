@@ -49,6 +49,15 @@ const pills = computed(() =>
     .filter((pill) => pill.homes || pill.words === filter.value),
 )
 const shown = computed((): Home[] => narrowed.value.filter(FILTERS[filter.value] ?? Boolean))
+const isOneBuilding = computed((): boolean => !!building.value && !door.value)
+
+/** Says how many homes of the filter are left out because one building is chosen. It is empty if none are. */
+const leftOut = computed((): string => {
+  const others = props.homes.filter(FILTERS[filter.value] ?? Boolean).length - shown.value.length
+  if (!isOneBuilding.value || !others) return ''
+  return `只列出${building.value}的 ${count(shown.value.length)} 户，其他楼栋还有 ${count(others)} 户${filter.value}。`
+})
+const purpose = ref<InstanceType<typeof RevealPurpose>>()
 
 // A purpose opens one building of a long list, not all of them at once.
 watch(opening, (opened) => {
@@ -114,9 +123,19 @@ async function goOn(to: 'pay' | 'correct'): Promise<void> {
   <section class="card flat collection-homes" aria-label="各户">
     <h2>
       <LineIcon name="house" />各户
-      <small>{{ count(homes.length) }} 户 · 单位：元{{ isDraft ? ' · 点房号可设为免交' : '' }}</small>
-      <RevealPurpose v-if="!isDraft" :home-ids="shown.map((home) => home.property_id)" />
-      <HomesSheet v-if="!isDraft && shown.length" :collection="collection" :homes="shown" :selection="selection" />
+      <small>
+        {{ isOneBuilding ? `${building} ${count(narrowed.length)} 户，共 ` : '' }}{{ count(homes.length) }} 户 ·
+        单位：元{{ isDraft ? ' · 点房号可设为免交' : '' }}
+      </small>
+      <RevealPurpose v-if="!isDraft" ref="purpose" :home-ids="shown.map((home) => home.property_id)" />
+      <HomesSheet
+        v-if="!isDraft && shown.length"
+        :collection="collection"
+        :homes="shown"
+        :selection="selection"
+        :left-out="leftOut"
+        :is-loading="!!purpose?.busy"
+      />
       <span v-if="!isDraft" class="pills">
         <button :class="{ on: !filter }" :aria-pressed="!filter" @click="filter = ''">全部</button>
         <button
@@ -138,6 +157,10 @@ async function goOn(to: 'pay' | 'correct'): Promise<void> {
         </option>
       </select>
       <DoorSearch v-model="door" />
+    </p>
+    <p v-if="leftOut" class="told left-out" role="status">
+      <b>{{ leftOut }}</b>
+      <button @click="building = ''">显示全部楼栋</button>
     </p>
     <ActionNote :refused="search.failed.value" />
     <div ref="scroller" class="scroller">
@@ -201,6 +224,13 @@ async function goOn(to: 'pay' | 'correct'): Promise<void> {
   width: auto;
   max-width: 100%;
   margin: 0;
+}
+.left-out {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 4px 12px;
+  align-items: center;
+  margin: 0 20px 10px;
 }
 .scroller {
   flex: 1 1 auto;

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { nextTick, ref } from 'vue'
+import { computed, nextTick, ref, watch } from 'vue'
 import PrintSheet from '../parts/PrintSheet.vue'
 import OwnerPhones from '../registry/OwnerPhones.vue'
 import { opening } from '../registry/reveal'
@@ -8,29 +8,57 @@ import { findReply, type Detail, type Home } from './collection'
 
 // Prints the homes that the table shows. Names and numbers are on the sheet while the table has them open; the
 // reason of an exemption and the registry's remarks never are.
-const props = defineProps<{ collection: Detail; homes: Home[]; selection: string }>()
+const props = defineProps<{
+  collection: Detail
+  homes: Home[]
+  selection: string
+  leftOut: string
+  isLoading: boolean
+}>()
 const SUMS = { asked_fen: '应出', received_fen: '已交', arriving_fen: '待复核', unpaid_fen: '还差' } as const
 const printedAt = ref<Date>()
+const isRequested = ref(false)
+const unopened = computed(
+  (): number => props.homes.filter((home) => opening.value?.homes.has(home.property_id) === false).length,
+)
 const total = (field: keyof typeof SUMS): number => props.homes.reduce((fen, home) => fen + home[field], 0)
+
+/** A payment that awaits its check comes before the home's reply, so that nobody rings a home that has paid. */
+function describePayment(home: Home): string | undefined {
+  const reply = findReply(home)?.words
+  if (!home.arriving_fen) return reply
+  return home.unpaid_fen ? ['已交一部分，待复核', reply].filter(Boolean).join('，') : '已交，待复核'
+}
 
 function describe(home: Home): string {
   const refund = home.refund_claim_fen && `应退 ${yuan(home.refund_claim_fen)} 元`
-  return [home.exempt && '免交', findReply(home)?.words, refund].filter(Boolean).join('，')
+  return [home.exempt && '免交', describePayment(home), refund].filter(Boolean).join('，')
 }
 
 async function print(): Promise<void> {
+  isRequested.value = false
   printedAt.value = new Date()
   await nextTick()
   window.addEventListener('afterprint', () => (printedAt.value = undefined), { once: true })
   window.print()
 }
+
+// Printing waits for the names and numbers that are still being read.
+watch(
+  () => isRequested.value && !props.isLoading,
+  (isReady) => isReady && print(),
+)
 </script>
 
 <template>
-  <button type="button" class="link print" @click="print">打印此表</button>
+  <button type="button" class="link print" @click="isRequested = true">
+    {{ isRequested ? '读完电话就打印…' : '打印此表' }}
+  </button>
   <PrintSheet v-if="printedAt">
     <h1>{{ collection.scope.label }}“{{ collection.title }}”各户交款情况</h1>
     <p>{{ selection || '全部' }}，{{ homes.length }} 户。单位：元。{{ fullDayAndTime(printedAt) }} 打印。</p>
+    <p v-if="leftOut" class="incomplete">本表不全：{{ leftOut }}要印全，请点“显示全部楼栋”再打印。</p>
+    <p v-if="unopened" class="incomplete">有 {{ unopened }} 户的姓名和电话未能打开，原因见屏幕上的提示。</p>
     <table>
       <thead>
         <tr>
@@ -90,6 +118,11 @@ td {
 }
 th:not(.n) {
   text-align: left;
+}
+.incomplete {
+  padding: 4pt 6pt;
+  border: 2px solid #000;
+  font-weight: 700;
 }
 .home-label {
   white-space: nowrap;

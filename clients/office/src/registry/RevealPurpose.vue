@@ -35,6 +35,7 @@ watch(
   () => choosePurpose(''),
 )
 onBeforeUnmount(() => choosePurpose(''))
+defineExpose({ busy })
 </script>
 
 <template>
