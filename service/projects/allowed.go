@@ -23,6 +23,9 @@ func (s *Service) Allowed(ctx context.Context, caller model.Caller, v *View, sta
 		{Name: "withdraw", Right: model.EditProjects, Refuse: func() error {
 			return cmp.Or(running(), refuseHistory(s.DB.Read(ctx), v.ID))
 		}},
+		{Name: "correct_finished", Right: model.EditProjects, Refuse: func() error {
+			return refuseCorrectingFinished(s.DB.Read(ctx), v)
+		}},
 		{Name: "set_dates", Right: model.ReportProjects, Refuse: running},
 		{Name: "report", Right: model.ReportProjects, Refuse: running},
 		{Name: "add_paper", Right: model.RecordProjects, Refuse: named},

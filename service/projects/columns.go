@@ -102,7 +102,7 @@ var sections = slices.Concat([]section{{"基本情况", []column{
 	textColumn("责任单位", 18, 100, func(e *Entry) *string { return &e.ResponsibleUnit }),
 	textColumn("责任人", 10, 50, func(e *Entry) *string { return &e.ResponsiblePerson }),
 }}}, dateSections(), []section{{"进度", []column{
-	{"形象进度(%)", []string{"形象进度", "工程进度"}, 10, func(v *View) any { return quantity.Fen(v.WorksDone) },
+	{"形象进度(%)", []string{"形象进度", "工程进度"}, 10, (*View).showWorksDone,
 		func(r *rowImport, _ string) string {
 			return readProgress(r, &r.entry.WorksDone)
 		}},
@@ -355,6 +355,16 @@ func readProgress(r *rowImport, into *int) string {
 	}
 	*into = int(n)
 	return ""
+}
+
+// showWorksDone returns the cell for a project's progress (形象进度). It is empty if the works have begun and nobody has
+// entered their progress.
+func (v *View) showWorksDone() any {
+	begunOn := cmp.Or(v.Dates[model.Started].Actual, v.Dates[model.Finished].Actual, v.Dates[model.Accepted].Actual)
+	if v.WorksDone == 0 && begunOn != "" {
+		return ""
+	}
+	return quantity.Fen(v.WorksDone)
 }
 
 func readPaid(r *rowImport, _ string) string {

@@ -1,9 +1,11 @@
 package projects
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 
 	"gorm.io/gorm"
 
@@ -19,6 +21,7 @@ ORDER BY batch_year DESC, created_at DESC, id DESC LIMIT 1`
 // RecordFinished records an estate that was renewed before Gongdi was installed (早已完工), just as importing a ledger row
 // with these dates of acceptance and handover would. It sets the dates on the estate's project, and returns an error if
 // work is already recorded there. If there is no project, it creates one in the batch of the year of acceptance.
+// Such a project moves to another batch when that year is corrected.
 func (s *Service) RecordFinished(ctx context.Context, caller model.Caller, estateID string,
 	acceptedOn, handedOverOn quantity.Date) (*View, error) {
 	year := acceptedOn.Start().In(quantity.Shanghai).Year()
@@ -50,9 +53,53 @@ func (s *Service) RecordFinished(ctx context.Context, caller model.Caller, estat
 	if err != nil {
 		return nil, err
 	}
+	v, err := s.readView(s.DB.Read(ctx), p.ID)
+	if err != nil {
+		return nil, err
+	}
+	if v.BatchYear != year && v.isBatchedByAcceptance() {
+		v.Dates[model.Accepted] = MilestoneChange{Actual: &acceptedOn}.dateOf(v.Dates[model.Accepted])
+		v.Dates[model.HandedOver] = MilestoneChange{Actual: &handedOverOn}.dateOf(v.Dates[model.HandedOver])
+		return s.moveToBatch(ctx, caller, v, year)
+	}
 	return s.SetDates(ctx, caller, p, map[model.Milestone]MilestoneChange{
 		model.Accepted: {Actual: &acceptedOn}, model.HandedOver: {Actual: &handedOverOn},
 	})
+}
+
+// isBatchedByAcceptance reports whether a project still has the batch, name and number that RecordFinished assigned.
+func (v *View) isBatchedByAcceptance() bool {
+	year := fmt.Sprint(v.BatchYear)
+	return v.Origin == model.ProjectImported && strings.HasPrefix(string(v.Dates[model.Accepted].Actual), year) &&
+		strings.HasSuffix(v.Name, year+nameEnding) && givenNumber.MatchString(v.Number)
+}
+
+// moveToBatch saves a project in another batch (批次), with a name and a number of that year.
+func (s *Service) moveToBatch(ctx context.Context, caller model.Caller, v *View, year int) (*View, error) {
+	return store.Do(ctx, s.DB, func(tx *gorm.DB) (_ *View, err error) {
+		e := v.Entry
+		e.BatchYear = year
+		e.Name = strings.Replace(v.Name, fmt.Sprint(v.BatchYear, nameEnding), fmt.Sprint(year, nameEnding), 1)
+		if e.Number, err = nextNumber(tx, year); err != nil {
+			return nil, err
+		}
+		if err := s.replaceProject(ctx, tx, caller, &v.Project, &e, "change"); err != nil {
+			return nil, err
+		}
+		return s.readView(tx, v.ID)
+	})
+}
+
+// refuseCorrectingFinished returns nil if a project has a day of acceptance that RecordFinished would replace.
+func refuseCorrectingFinished(tx *gorm.DB, v *View) error {
+	if v.Dates[model.Accepted].Actual == "" || v.Result != model.NotAccepted {
+		return ErrNotAccepted
+	}
+	newest, err := projectOf(tx, newestUnstopped, v.EstateID)
+	if err != nil || newest.ID != v.ID {
+		return cmp.Or[error](err, ErrProjectExists)
+	}
+	return refuseHistory(tx, v.ID)
 }
 
 // createImported stores a new project that counts as imported, so that it raises no tasks until somebody works on it.

@@ -75,7 +75,7 @@ func (s *Service) createProject(ctx context.Context, tx *gorm.DB, caller model.C
 		}
 	}
 	if e.Name == "" {
-		name := []rune(fmt.Sprintf("%s%d年老旧小区改造项目", of.Name, e.BatchYear))
+		name := []rune(fmt.Sprint(of.Name, e.BatchYear, nameEnding))
 		e.Name = string(name[:min(len(name), longestName)])
 	}
 	e.ID, e.AreaCode, e.CreatedBy, e.CreatedAt, e.UpdatedAt = store.NewID(), of.AreaCode, caller.ID, s.Now(), s.Now()
@@ -104,7 +104,10 @@ func (s *Service) createProject(ctx context.Context, tx *gorm.DB, caller model.C
 	return s.Audit.RecordOn(ctx, tx, caller, model.EditProjects, &e.Project, "create", "")
 }
 
-const longestName = 100
+const (
+	longestName = 100
+	nameEnding  = "年老旧小区改造项目" // follows the estate and the batch year in a project's default name
+)
 
 func (s *Service) encryptPerson(person string) string {
 	if person == "" {

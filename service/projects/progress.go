@@ -160,7 +160,8 @@ func newLedgerProgress(v *View, marks []entryMark) project.Progress {
 			Done: map[project.Step]bool{}, Works: len(v.Works),
 			Named: v.ResponsibleUnit != "" && v.ResponsiblePerson != "", Contractor: v.Contractor,
 			OpenProblems: v.OpenProblems, WorksDone: v.WorksDone, Qualified: v.Result == model.Qualified,
-			TenderOn: v.Dates[model.Tendered].Actual, StartOn: v.Dates[model.Started].Actual,
+			IsRejected: v.Result == model.ToRectify,
+			TenderOn:   v.Dates[model.Tendered].Actual, StartOn: v.Dates[model.Started].Actual,
 			DoneOn: v.Dates[model.Finished].Actual, AcceptedOn: v.Dates[model.Accepted].Actual,
 			ReportedOn: v.ReportedOn, HandedOverOn: v.Dates[model.HandedOver].Actual,
 			Reviewed: hasPaper(model.BudgetReview), Tendered: hasPaper(model.TenderPaper),
@@ -169,7 +170,7 @@ func newLedgerProgress(v *View, marks []entryMark) project.Progress {
 		Project: project.Entry{
 			ID: v.ID, OpenedOn: cmp.Or(v.Dates[model.SetUp].Actual, quantity.DateOf(v.CreatedAt)), StoppedOn: v.StoppedOn,
 			DoneOn: map[project.Step]quantity.Date{}, LetPass: map[project.Step]bool{},
-			IsRejected: v.Result == model.ToRectify, IsImported: v.isImported(), IsWorkedOn: len(marks)+len(v.Steps) > 0,
+			IsImported: v.isImported(), IsWorkedOn: len(marks)+len(v.Steps) > 0,
 			Departments: v.listActiveDepartments(),
 		},
 	}

@@ -121,8 +121,12 @@ func newBoardSheet(title string, rows []*BoardRow, changes *week) document.Repor
 		if row.Paid != nil {
 			money = []any{row.Asked, row.Counted, shareCell(row.Paid)}
 		}
+		var built any = "" // a progress of 0 has not been entered
+		if row.WorksDone != nil && *row.WorksDone > 0 {
+			built = shareCell(row.WorksDone)
+		}
 		part.Rows = append(part.Rows, slices.Concat(
-			[]any{row.Name, row.Street, row.Community, row.Homes, row.stageWords, cellOf(row.Since), shareCell(row.WorksDone)},
+			[]any{row.Name, row.Street, row.Community, row.Homes, row.stageWords, cellOf(row.Since), built},
 			listConsentCells(row), money,
 			[]any{cellOf(row.OverdueCases), joinLines(row.listWarnings()), joinLines(row.describeNext()),
 				joinLines(changes.listChanges(row))}))

@@ -74,3 +74,34 @@ func TestFinishedEarlierRefusesWrongDaysAndAProjectAtWork(t *testing.T) {
 		s.enterFinished(s.clerk, "乙园", "2025-11-20", "2025-12-01").Code(409, "project_has_history").Has("项目页面")
 	})
 }
+
+func TestFinishedEarlierIsCorrectedWithItsBatch(t *testing.T) {
+	t.Parallel()
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		s := openBoard(h, "甲园", "乙园")
+		path := projects + "/" + s.enterFinished(s.clerk, "甲园", "2015-11-20", "2015-12-01").Want(200).Text("id")
+		s.Get(s.clerk, path).Want(200).Has("correct_finished").Has("尚未登记验收结论").Has("尚未登记形象进度").
+			Lacks("验收未通过").Lacks("0.00%")
+
+		s.enterFinished(s.clerk, "甲园", "2025-11-20", "2025-12-01").Want(200)
+		corrected := s.Get(s.clerk, path).Want(200)
+		wantAt(t, corrected, 2025, "batch_year")
+		wantAt(t, corrected, "2025-0001", "number")
+		wantAt(t, corrected, "甲园2025年老旧小区改造项目", "name")
+		wantAt(t, corrected, "2025-11-20", "dates", "accepted", "actual")
+		wantAt(t, corrected, "2025-12-01", "dates", "handed_over", "actual")
+
+		// The call would reach the estate's newer project.
+		s.Post(s.clerk, projects, s.renewal(fields{"estate_id": s.estates["甲园"], "batch_year": 2026})).Want(201)
+		s.Get(s.clerk, path).Want(200).Lacks("correct_finished")
+
+		ledger := []byte("小区,项目名称,批次年份,验收实际,移交实际\n乙园,乙园改造,2024,2024-11-20,2024-12-01\n")
+		s.Upload(s.clerk, staffAPI+"project-imports", "a.csv", ledger).Want(201)
+		imported := s.enterFinished(s.clerk, "乙园", "2025-01-20", "2025-02-01").Want(200).Lacks("验收未通过")
+		wantAt(t, imported, 2024, "batch_year")
+
+		path = projects + "/" + imported.Text("id")
+		s.Put(s.clerk, path+"/acceptance", fields{"on": "2025-01-20", "result": "to_rectify"}).Want(200)
+		s.Get(s.clerk, path).Want(200).Has("验收未通过，待整改后复验").Lacks("correct_finished")
+	})
+}

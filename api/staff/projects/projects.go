@@ -276,7 +276,7 @@ type projectBody struct {
 	UpdatedAt     time.Time                            `json:"updated_at"`
 	Steps         []stepBody                           `json:"steps,omitempty" doc:"of one project only"`
 	Consents      *consentsBody                        `json:"consents,omitempty" doc:"of one project only"`
-	Allowed       []string                             `json:"allowed,omitempty" enum:"edit,withdraw,set_dates,report,add_paper,accept,print_acceptance,print_handover,complete,pass" doc:"what the caller may do with it now; complete and pass are of the step that it is at. Of one project only"`
+	Allowed       []string                             `json:"allowed,omitempty" enum:"edit,withdraw,set_dates,report,add_paper,accept,print_acceptance,print_handover,complete,pass,correct_finished" doc:"what the caller may do with it now; complete and pass are of the step that it is at. Of one project only"`
 	MayStop       bool                                 `json:"may_stop,omitempty" doc:"the caller may stop it. Of one project only"`
 
 	Zone         string       `json:"zone,omitempty" doc:"片区"`

@@ -1,7 +1,7 @@
 // Estates that were renewed before Gongdi came are entered with 早已完工, wherever the clerk meets them.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { ask, office } from '../phone/world.mjs'
+import { ask, bind, makePerson, office, phone } from '../phone/world.mjs'
 import { deskOf } from './desk.mjs'
 import { inspect, makeEstate } from './tasks.mjs'
 
@@ -36,6 +36,37 @@ test('the community enters one estate on its page', async () => {
   await send('登记')
   await page.getByText('下一步：开展满意度调查').waitFor()
   await inspect(page, 'finished-after')
+})
+
+test('a mistyped year outlasts a reload, and is corrected on the project page', async (t) => {
+  const estate = await makeEstate(street, '错年')
+  const { page, dialog, click, send } = await at('community', '/estates/' + estate.id)
+  await page.getByRole('link', { name: '早已完工' }).click()
+  await dialog.getByLabel('的验收日期').fill('2015-11-20')
+  await dialog.getByLabel('的移交日期').fill('2015-12-01')
+  await page.reload()
+  await page.getByRole('link', { name: '早已完工' }).waitFor()
+  if (!(await dialog.count())) await page.getByRole('link', { name: '早已完工' }).click()
+  await send('登记')
+  assert.equal(await readStage(estate), 'evaluation 2015-11-20')
+
+  const { project_id: id } = await ask('GET', `/staff/estates/${estate.id}/way`, undefined, street)
+  await at('community', '/projects/' + id)
+  await click('更正日期')
+  await typeDays(dialog, estate)
+  await inspect(page, 'finished-correct')
+  await send('保存')
+  await page.getByRole('heading', { name: '2025年老旧小区改造项目' }).waitFor()
+  await page.getByRole('row', { name: /^工程.*未填/ }).waitFor()
+  assert.equal(await page.getByText(/验收未通过|0\.00%/).count(), 0)
+  await inspect(page, 'finished-project')
+
+  const openid = makePerson()
+  await bind(openid, estate.homes[0].id)
+  const resident = await phone(t, openid)
+  await resident.go('renewal/index?id=' + estate.id)
+  await resident.page.getByText('已经完工了').waitFor()
+  await resident.page.getByText('2025年11月20日验收').waitFor()
 })
 
 test('the street enters ticked estates with the same days', async () => {

@@ -68,8 +68,8 @@ type Facts struct {
 	Contractor                           string
 	TenderOn, StartOn, DoneOn            quantity.Date // actual dates
 	OpenProblems                         int
-	WorksDone                            int // hundredths of a percent
-	Qualified                            bool
+	WorksDone                            int  // hundredths of a percent
+	Qualified, IsRejected                bool // the recorded result of the acceptance; neither if there is none
 	AcceptedOn, ReportedOn, HandedOverOn quantity.Date
 
 	Satisfaction bool   // the estate answered a satisfaction survey that ended on or after the day of acceptance
@@ -177,8 +177,11 @@ func (f Facts) checkConstruction(g *gaps) {
 	g.addUnless(f.Contractor != "", "contractor", "尚未确定施工单位")
 	g.addUnless(f.StartOn != "", "started", "尚无开工日期")
 	g.addUnless(f.DoneOn != "", "finished", "尚无完工日期")
-	g.addUnless(f.WorksDone == AllDone, "works_done", fmt.Sprintf("形象进度 %d.%02d%%，尚未完成", f.WorksDone/100,
-		f.WorksDone%100))
+	progress := "尚未登记形象进度"
+	if f.WorksDone > 0 {
+		progress = fmt.Sprintf("形象进度 %d.%02d%%，尚未完成", f.WorksDone/100, f.WorksDone%100)
+	}
+	g.addUnless(f.WorksDone == AllDone, "works_done", progress)
 	g.addUnless(len(f.Untouched) == 0, "works_at_zero", "台账中完成量为0的改造内容："+strings.Join(f.Untouched, "、"))
 	g.addUnless(f.OpenProblems == 0, "problems", fmt.Sprintf("还有 %d 个问题没有销号", f.OpenProblems))
 }
@@ -201,7 +204,7 @@ func (f Facts) ListOptional(step Step) []Gap {
 // 「验收合格后，向县人民政府办公室上报验收情况；验收完成的小区应及时交付鼓场街道办事处接管」.
 func (f Facts) checkAcceptance(g *gaps) {
 	g.addUnless(f.AcceptedOn != "", "accepted", "尚无验收日期")
-	if f.AcceptedOn == "" {
+	if f.AcceptedOn == "" || !f.IsRejected {
 		g.addUnless(f.Qualified, "qualified", "尚未登记验收结论")
 	} else {
 		g.addUnless(f.Qualified, "qualified", "验收未通过，待整改后复验")

@@ -85,7 +85,7 @@ func (p *Progress) nextOfWorks(gate Step) *way.Step {
 	for before, has := open.Before(); has && !p.Done[before]; before, has = open.Before() {
 		open = before
 	}
-	if open == Construction && IsHandedOver(p.AcceptedOn, p.HandedOverOn, p.Project.IsRejected) {
+	if open == Construction && IsHandedOver(p.AcceptedOn, p.HandedOverOn, p.IsRejected) {
 		return cmp.Or(p.nextOfGaps(gate), p.nextOfGate(open))
 	}
 	if open != Survey && open != Design {

@@ -85,7 +85,6 @@ type Entry struct {
 	OpenedOn, StoppedOn quantity.Date
 	DoneOn              map[Step]quantity.Date
 	LetPass             map[Step]bool // steps whose conditions the county waived (放行)
-	IsRejected          bool          // the works failed their acceptance
 	IsImported          bool
 	IsWorkedOn          bool // a step, report, problem, document or day of work was entered
 
@@ -140,7 +139,7 @@ func (p *Progress) findStage() (Stage, quantity.Date) {
 		return StageStopped, p.Project.StoppedOn
 	case p.Done[Evaluation]:
 		return StageDone, done[Evaluation]
-	case p.Done[Acceptance] || p.AcceptedOn != "" && !p.Project.IsRejected:
+	case p.Done[Acceptance] || p.AcceptedOn != "" && !p.IsRejected:
 		return StageEvaluation, earliest(done[Acceptance], p.AcceptedOn)
 	case p.Done[Construction] || p.DoneOn != "" || p.AcceptedOn != "":
 		return StageAcceptance, earliest(done[Construction], p.DoneOn, p.AcceptedOn)

@@ -198,7 +198,7 @@ func TestAnEstateHasOneStageAndOneNextStep(t *testing.T) {
 		{"finished works are completed", all(designed, built), "acceptance complete_step task"},
 		{"and accepted", finished, "acceptance accepted task"},
 		{"a rejection is no acceptance", all(finished, handedOver,
-			func(p *Progress) { p.Qualified, p.Project.IsRejected = false, true }), "acceptance qualified task"},
+			func(p *Progress) { p.Qualified, p.IsRejected = false, true }), "acceptance qualified task"},
 		{"residents rate the works", delivered, "evaluation satisfaction task"},
 		{"their survey waits", all(delivered, func(p *Progress) { p.RateSurveys = []EstateSurvey{{Survey: way.Survey{Ticks: prepared}}} }),
 			"evaluation collect_answers"},

@@ -6,7 +6,7 @@ import type { BoardItem } from '../board/board'
 import { daysAhead } from '../motions/draft'
 import ActionNote from '../parts/ActionNote.vue'
 import DateField from '../parts/DateField.vue'
-import { mayEnterFinished, type DaysByEstate } from '../projects/finished'
+import { FINISHED_EFFECT, mayEnterFinished, type DaysByEstate } from '../projects/finished'
 import FinishedFields from '../projects/FinishedFields.vue'
 import BatchDialog from './BatchDialog.vue'
 import PrintBatch from './PrintBatch.vue'
@@ -19,7 +19,11 @@ const form = reactive({ closes_at: daysAhead(SURVEY_DAYS, '18:00'), fairly_count
 // An estate that was surveyed before has the board's own button for 早已完工.
 const unfinished = props.estates.filter((row) => mayEnterFinished(row) && !row.survey && !row.satisfaction)
 const finished = ref<DaysByEstate>({})
-const batch = newSurveyBatch(form, () => finished.value)
+const typed = { form, finished }
+// Days that were kept from an earlier visit count only for the estates that the form shows.
+const batch = newSurveyBatch(form, () =>
+  Object.fromEntries(unfinished.map(({ estate_id: id }) => [id, finished.value[id]])),
+)
 const now = new Date().toISOString()
 
 const { data: template, failed } = useQuery(async () => {
@@ -36,6 +40,7 @@ const { data: template, failed } = useQuery(async () => {
     done-hint="请打印公告，贴到各单元门口。"
     :estates="estates"
     :batch="batch"
+    :keep="typed"
   >
     <ol class="w" aria-label="题目">
       <li v-for="question in template?.questions" :key="question.code">{{ question.label }}</li>
@@ -47,7 +52,7 @@ const { data: template, failed } = useQuery(async () => {
     </div>
     <p class="w soft">一户一份，不匿名，问卷上写明会按门牌查看。要匿名或改题目，请到“问卷”里发起。</p>
     <template v-if="unfinished.length">
-      <p class="w"><b>早已完工</b>（选填）：填上日期，发布时一并登记，小区算作已完工。</p>
+      <p class="w"><b>早已完工</b>（选填）：填上日期，发布时一并登记。{{ FINISHED_EFFECT }}</p>
       <FinishedFields v-model="finished" :estates="unfinished" />
     </template>
     <template #after="{ done }">

@@ -27,7 +27,7 @@ const dueWords = computed((): string => (props.row.next?.code === 'count_and_sea
 
 const stageWords = computed((): string => {
   const { stage, since, works_done_bp: built } = props.row
-  const name = props.stages.words[stage] + (built === undefined ? '' : ' ' + percentOf(built))
+  const name = props.stages.words[stage] + (built ? ' ' + percentOf(built) : '')
   if (!since) return name
   if (!props.stages.along.includes(stage)) return `${name} · ${fullDay(since)}`
   return daysLeft(since) < 0 ? `${name} · 已 ${-daysLeft(since)} 天` : `${name} · ${day(since)}起`

@@ -8,8 +8,15 @@ const props = defineProps<{ project: Schema['StaffProjectBody'] }>()
 
 const facts = computed((): [string, string | undefined][] => {
   const { dates, result, opinion, representatives, reported_on: reportedOn, receiver } = props.project
-  if (!result) return []
   const join = (day?: string, words?: string): string => [day && fullDay(day), words].filter(Boolean).join('，')
+  if (!result && !dates.accepted?.actual) return []
+  if (!result) {
+    return [
+      ['验收日期', join(dates.accepted?.actual)],
+      ['验收结论', '未登记'],
+      ['移交街道', join(dates.handed_over?.actual)],
+    ]
+  }
   return [
     ['验收结论', join(dates.accepted?.actual, CODES.acceptance_result[result])],
     ['验收意见', opinion],

@@ -3,6 +3,7 @@ import { computed, ref } from 'vue'
 import type { Schema } from '../api/client'
 import BarLine from '../parts/BarLine.vue'
 import { CODES, yuan } from '../words'
+import { lacksProgress } from './finished'
 import ReportHistory from './ReportHistory.vue'
 import ZonePayment from './ZonePayment.vue'
 
@@ -19,7 +20,7 @@ const money = computed(() => props.project.money_groups.filter((g) => g.planned_
     <table class="t tight">
       <tbody>
         <tr v-for="[words, value] in [['工程', project.works_done_bp], ['付款', project.paid_bp]] as const" :key="words">
-          <td>{{ words }}</td><td class="gb"><BarLine :whole="10000" :parts="[{ value }]" /></td><td class="n">{{ words === '付款' && !project.paid_given ? '未填' : value / 100 + '%' }}</td>
+          <td>{{ words }}</td><td class="gb"><BarLine :whole="10000" :parts="[{ value }]" /></td><td class="n">{{ (words === '付款' ? !project.paid_given : lacksProgress(project)) ? '未填' : value / 100 + '%' }}</td>
         </tr>
       </tbody>
     </table>

@@ -11,6 +11,7 @@ import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
 import PageTurner from '../parts/PageTurner.vue'
 import { CODES, count } from '../words'
+import { lacksProgress } from './finished'
 import LedgerImport from './LedgerImport.vue'
 
 const SIZE = 50
@@ -38,7 +39,7 @@ const table = useAction(() => saveFile(api.GET('/api/v1/staff/projects.xlsx', { 
           <tbody>
             <tr v-for="p in projects.data.value.items" :key="p.id">
               <td><RouterLink :to="'/projects/' + p.id">{{ p.name }}</RouterLink><span v-if="p.zone" class="soft">　{{ p.estate }}{{ p.zone === p.name ? '' : ' · ' + p.zone }}</span></td><td>{{ CODES.estate_stage[p.stage!] }} <span v-if="p.delays?.length" class="late" :title="p.delays.map((delay) => delay.message).join('；')">超期</span></td>
-              <td class="gb"><BarLine :whole="10000" :parts="[{ value: p.works_done_bp }]" /></td><td class="n">{{ p.works_done_bp / 100 }}%</td>
+              <td class="gb"><BarLine :whole="10000" :parts="[{ value: p.works_done_bp }]" /></td><td class="n">{{ lacksProgress(p) ? '未填' : p.works_done_bp / 100 + '%' }}</td>
               <td class="n" :class="{ late: p.late_problems }">{{ p.open_problems || '' }}</td><td class="n">{{ count(p.households) }}</td>
             </tr>
           </tbody>

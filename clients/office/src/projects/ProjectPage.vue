@@ -20,6 +20,7 @@ import { homeArea, count, fullDay } from '../words'
 import AcceptanceCard from './AcceptanceCard.vue'
 import AcceptanceForm from './AcceptanceForm.vue'
 import { completeStep } from './completion'
+import FinishedDialog from './FinishedDialog.vue'
 import FinishForm from './FinishForm.vue'
 import LedgerFilling from './LedgerFilling.vue'
 import { FORMS, type Form } from './needs'
@@ -46,7 +47,7 @@ const project = useQuery(() => want(api.GET('/api/v1/staff/projects/{id}', { par
 const p = computed(() => project.data.value)
 const open = computed(() => p.value?.steps?.find((s) => s.status === 'open'))
 const openName = computed(() => p.value?.way?.step_names[p.value.step])
-const asked = ref<'' | 'pass' | Form>('')
+const asked = ref<'' | 'pass' | 'correct_finished' | Form>('')
 const gap = ref<string>() // that the form was opened for
 function askFor(code: string) {
   gap.value = code
@@ -112,7 +113,10 @@ const handlers = { close, stored }
         <WorkDays v-if="!p.stopped_on" :id="id" :estate-id="p.estate_id" :may-report="may('report')" />
         <PaperList :id="id" ref="papers" class="wide" :may-correct="may('add_paper')" @changed="project.refresh" />
         <ProjectDepartments :project="p" @changed="project.refresh" />
-        <AcceptanceCard v-if="p.result || may('accept')" class="wide" :project="p"><button v-if="may('accept')" @click="asked = 'acceptance'">登记验收和移交</button></AcceptanceCard>
+        <AcceptanceCard v-if="p.result || p.dates.accepted?.actual || may('accept')" class="wide" :project="p">
+          <button v-if="may('correct_finished')" @click="asked = 'correct_finished'">更正日期</button>
+          <button v-if="may('accept')" @click="asked = 'acceptance'">登记验收和移交</button>
+        </AcceptanceCard>
         <CollectionsCard class="wide" :collections="p.collections" />
       </div>
       <div class="history"><EndingList :of="id" @changed="project.refresh" /></div>
@@ -123,6 +127,7 @@ const handlers = { close, stored }
       <FinishForm v-if="asked === 'finish'" :project="p" v-on="handlers" />
       <MilestoneForm v-if="asked === 'milestones'" :project="p" v-on="handlers" />
       <AcceptanceForm v-if="asked === 'acceptance'" :project="p" :asked="gap" v-on="handlers" />
+      <FinishedDialog v-if="asked === 'correct_finished'" corrects :estate-id="p.estate_id" :name="p.estate" :accepted-on="p.dates.accepted?.actual" :handed-over-on="p.dates.handed_over?.actual" v-on="handlers" />
       <ProgressReport v-if="asked === 'report'" :project="p" v-on="handlers" />
       <PaperUpload v-if="asked === 'paper'" :project="p" :asked="gap" v-on="handlers" />
       <WorksDone v-if="asked === 'done'" :project="p" :asked="gap" v-on="handlers" />

@@ -16,6 +16,17 @@ const EARLY_STAGES = ['not_started', 'survey', 'willingness', 'scheme', 'not_eli
 export const mayEnterFinished = ({ stage }: { stage: string }): boolean =>
   may('projects.keep') && EARLY_STAGES.includes(stage)
 
+/** What the forms say of the effect. */
+export const FINISHED_EFFECT =
+  '小区在报表里算作已完工；进展表上的阶段是“评估”，接着做满意度调查、登记长效管理。各阶段都补齐并确认后，才显示“已完成”。'
+
+export const FINISHED_REMEDY =
+  '填错的，在项目页面点“更正日期”，或在“更多”里撤回项目；补登材料、进度以后就不能这样改了。'
+
+/** Reports whether a project's works have begun and nobody has entered their progress. */
+export const lacksProgress = ({ works_done_bp: done, dates }: Schema['StaffProjectBody']): boolean =>
+  !done && !!(dates.started?.actual || dates.finished?.actual || dates.accepted?.actual)
+
 /** Returns an estate's days if both are typed. */
 export function findDays(all: DaysByEstate, estateId: string): FinishedDays | undefined {
   const days = all[estateId]

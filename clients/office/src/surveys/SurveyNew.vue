@@ -20,7 +20,7 @@ import { fullDayAndTime, startWords } from '../words'
 import { loadEstateAudience, useEstateOf } from '../notices/audience'
 import AudienceFields from '../notices/AudienceFields.vue'
 import PublishDialog from '../parts/PublishDialog.vue'
-import { findDays, mayEnterFinished, saveFinished, sayDays, type DaysByEstate } from '../projects/finished'
+import { FINISHED_EFFECT, findDays, mayEnterFinished, saveFinished, sayDays, type DaysByEstate } from '../projects/finished'
 import FinishedFields from '../projects/FinishedFields.vue'
 import { choicesOf } from './answers'
 import { blocksOf, byNumber, headingOf } from './blocks'
@@ -73,7 +73,8 @@ const template = computed(() => given.data.value?.templates.find((t) => t.code =
 const own = ref<Schema['Question'][]>()
 const edited = new Map<string, typeof own.value>() // a look at another questionnaire loses nothing
 watch(own, (list) => edited.set(form.template, list))
-const kept = useKept('surveys', { form, questions: own }, { draftId: () => '', variant })
+const finished = ref<DaysByEstate>({})
+const kept = useKept('surveys', { form, questions: own, finished }, { draftId: () => '', variant })
 const written = computed(() => own.value ?? template.value?.questions ?? [])
 const questions = computed(() => (form.anonymous ? withoutConsent(written.value) : written.value))
 const unit = computed(() => (template.value?.unit ?? 'household') as 'household' | 'person')
@@ -115,21 +116,21 @@ const unfinished = useQuery(async () => {
   const { estate, way } = await want(api.GET('/api/v1/staff/estates/{id}/page', { params: { path: { id } } }))
   return mayEnterFinished(way) ? [{ estate_id: id, name: estate.name }] : []
 })
-const finished = ref<DaysByEstate>({})
-const finishedDays = computed(() => findDays(finished.value, ratedEstateId.value ?? ''))
+const offeredId = computed((): string => unfinished.data.value?.[0]?.estate_id ?? '') // kept days of others do not count
+const finishedDays = computed(() => findDays(finished.value, offeredId.value))
 
 const confirming = ref(false)
 const check = useAction(async () => {
   if (!form.audience.id) throw new Refusal(422, 'invalid', '请先选择调查范围。')
   if (!form.title.trim()) throw new Refusal(422, 'invalid', '请填写标题。')
   if (!questions.value.length) throw new Refusal(422, 'invalid', '请先选择问卷内容，或者添加题目。')
-  const typed = finished.value[ratedEstateId.value ?? '']
+  const typed = finished.value[offeredId.value]
   if (!finishedDays.value && (typed?.accepted_on || typed?.handed_over_on)) throw new Refusal(422, 'invalid', '早已完工的小区，验收日期和移交日期都要填写。')
   confirming.value = true
 })
 let draftId = '' // of a draft whose publication was refused: the next try publishes that one
 async function publish() {
-  if (finishedDays.value) await saveFinished(ratedEstateId.value!, finishedDays.value)
+  if (finishedDays.value) await saveFinished(offeredId.value, finishedDays.value)
   const body = { title: form.title, intro: form.intro, anonymous: form.anonymous, by_door: form.by_door && !form.anonymous, questions: questions.value, unit: unit.value, fairly_counts: form.fairly_counts, audience: form.audience, opens_at: form.opens_at, closes_at: form.closes_at }
   const saving = draftId
     ? api.PUT('/api/v1/staff/surveys/{id}', { params: { path: { id: draftId } }, body: body as never })
@@ -162,7 +163,7 @@ async function publish() {
           <div class="w ticks"><label><input v-model="form.anonymous" type="checkbox" /> 匿名（查不到各户的答案）</label><label v-if="!form.anonymous"><input v-model="form.by_door" type="checkbox" /> 可按房号导出（卷首告知居民）</label></div>
           <div v-if="middleGrades" class="w ticks"><label><input v-model="form.fairly_counts" type="checkbox" /> {{ middleGrades }}计入满意率</label></div>
           <template v-if="unfinished.data.value?.length">
-            <p class="w"><b>早已完工</b>（选填）：填上日期，发布时一并登记，小区算作已完工。</p>
+            <p class="w"><b>早已完工</b>（选填）：填上日期，发布时一并登记。{{ FINISHED_EFFECT }}</p>
             <FinishedFields v-model="finished" :estates="unfinished.data.value" />
           </template>
           <ActionNote class="w" :refused="unfinished.failed.value" />

@@ -47,9 +47,11 @@ export function sayRenewal(done: number | undefined, stoppedOn?: string): string
 }
 
 export function sayProgress(project: Project): string {
-  if (project.stopped_on) return `停止时做完了${percent(project.works_done_bp)}`
+  if (project.stopped_on) return project.works_done_bp ? `停止时做完了${percent(project.works_done_bp)}` : '改造停止了'
   if (project.works_done_bp) return `整个小区做完了${percent(project.works_done_bp)}`
-  return project.dates.started?.actual ? '已经开工了' : '还没有开工'
+  const { started, finished, accepted } = project.dates
+  if (finished?.actual || accepted?.actual) return project.result === 'to_rectify' ? '还要整改' : '已经完工了'
+  return started?.actual ? '已经开工了' : '还没有开工'
 }
 
 /** sayMilestones gives the next planned day, or the last one that came, or the acceptance with its warranty. */
@@ -67,6 +69,7 @@ export function sayMilestones({ dates, warranty, stopped_on, result, representat
       `管线、设备保修到${dated(warranty.equipment_until)}`,
     ]
   }
+  if (accepted?.actual) return [`${dated(accepted.actual)}验收`]
   if (finished?.actual) return [`${dated(finished.actual)}完工`]
   return [
     started?.planned && !started.actual ? `计划${dated(started.planned)}开工` : '',

@@ -106,7 +106,7 @@ onShow(open)
     </view>
     <view v-if="project" class="paper">
       <view class="sub">{{ sayProgress(project) }}</view>
-      <view class="count">
+      <view v-if="project.works_done_bp" class="count">
         <view class="bars"><view class="filled" :style="{ width: percent(project.works_done_bp) }" /></view>
       </view>
       <view v-for="line in sayMilestones(project)" :key="line" class="small milestone">{{ line }}</view>
