@@ -80,8 +80,8 @@ func (l *limiters) waitTurn(gone <-chan struct{}, key string, n int) {
 // longestWait caps the delay of a throttled caller, which earlier, abandoned requests could otherwise lengthen.
 const longestWait = 5 * time.Second
 
-// Rejecting a request costs work too, and a database query if its token is made up. A client that keeps sending above
-// the rate limit therefore gets its rejections no faster than this.
+// Limits on how fast a client that exceeds the rate limit gets its rejections. A rejection costs work too, and a
+// database query if the request's token is made up.
 const (
 	refusalPace  = 100 // rejections per second
 	refusalBurst = 200
@@ -130,8 +130,8 @@ func (b *pacedBody) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// SharedLimits is a Limiter that counts requests across all replicas, in Redis. While Redis does not respond, each
-// process counts locally, so that voting never waits for the rate limiter.
+// SharedLimits is a Limiter that counts requests across all replicas, in Redis. A request waits at most redisTimeout
+// for Redis. After a failure, each process counts locally for redisPause, so that a Redis outage does not stop voting.
 type SharedLimits struct {
 	pool      *redis.Pool
 	perSecond int

@@ -14,8 +14,9 @@ import (
 	"github.com/gin-gonic/gin"
 )
 
-// publishedDescription is the copy of the description that clients get. Its responses allow further fields,
-// because later releases add some. The original stays strict: it validates requests, and in tests responses too.
+// publishedDescription is the copy of the OpenAPI description that clients get. Its response schemas allow additional
+// fields, because later releases add some. The original stays strict: it validates requests, and in tests responses
+// too.
 type publishedDescription struct {
 	Components map[string]jsonObject `json:"components"` // by kind, such as "schemas"
 	Info       json.RawMessage       `json:"info"`

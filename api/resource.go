@@ -22,7 +22,7 @@ func ByID[T any](find func(ctx context.Context, caller model.Caller, id string) 
 // RouteOn is a route that loads a resource of type T before the body is read. On makes one.
 type RouteOn[T any] struct{ Route }
 
-// On returns the route with a loader for the resource in its path.
+// On returns the route r with a function that loads the resource named in the request's URL path.
 func On[T any](r Route, load Loader[T]) RouteOn[T] {
 	r.load = func(ctx context.Context, caller model.Caller, param Params) (any, error) {
 		return load(ctx, caller, param)

@@ -24,9 +24,9 @@ const localDatabase = "data/gongdi.db"
 
 var errDeclined = errors.New("nothing was done")
 
-// findInstallation chooses the settings of a command that was given none, on a machine where Gongdi is installed from a
-// package. A read-only command uses the installation's settings, unless a local database exists. Otherwise the command
-// warns that it is not using them, and on a terminal asks for confirmation.
+// findInstallation handles a command that is run without settings on a machine where Gongdi is installed from a
+// package. If the command is read-only and there is no local data/gongdi.db, it uses the installed settings. Otherwise
+// it warns that the installed database will not be used and, on a terminal, asks for confirmation.
 func (s *environment) findInstallation() error {
 	if s.config != "" || os.Getenv("GONGDI_DATABASE") != "" || isMissing(s.installed.settingsFile) {
 		return nil
@@ -84,7 +84,9 @@ var errNeverStarted = errors.New("the installed database is empty: no server has
 
 var plainWord = regexp.MustCompile(`^[\pL\pN_./:=,@+-]+$`)
 
-// formatInstalledCommand returns the shell command line that runs the current command on the packaged installation.
+// formatInstalledCommand returns the shell command line to use instead of the current one when Gongdi is installed as a
+// system package. That is systemctl for the server, and otherwise the same command run as the user gongdi with the
+// package's settings file.
 func (s *environment) formatInstalledCommand() string {
 	if s.isServer {
 		return "sudo systemctl start gongdi  # 即 gongdi serve --config " + s.installed.settingsFile

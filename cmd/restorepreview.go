@@ -107,8 +107,8 @@ func describePreview(p backup.Preview) string {
 		p.Homes, p.Votes, p.Ballots)
 }
 
-// mentionSubfolders warns if a subfolder holds a newer backup than the chosen one. Subfolders hold the backups of
-// installations that never took over the backup folder.
+// mentionSubfolders warns if a subfolder holds a newer backup than the one chosen for the restore. An installation
+// writes to a subfolder when the backup folder itself belongs to another installation.
 func (c *restoreCommand) mentionSubfolders(out *printer) error {
 	if c.FromCopy {
 		return nil

@@ -6,8 +6,8 @@ import (
 	"time"
 )
 
-// How long a restore waits for the answer to "replace or rehearse?". There is a limit because a script may hold its
-// input open without answering, even on a terminal.
+// How long the restore command waits after asking whether the restore replaces the original server or is a rehearsal.
+// There is a limit because a script may hold its input open without answering, even on a terminal.
 const (
 	terminalPatience = time.Minute
 	pipePatience     = 2 * time.Second

@@ -119,8 +119,8 @@ func (web *webServer) setHandler(handler http.Handler) {
 	}
 }
 
-// setServices routes requests to the application's current services, and lets these read the TLS certificate's status.
-// Call it before their background jobs start.
+// setServices makes the web server route requests to the services in h, and gives them access to the TLS certificate's
+// status. Call it before their background jobs start.
 func (web *webServer) setServices(h *app) {
 	if web.certificate != nil {
 		web.certificate.setHost(h.effective.PublicHost())

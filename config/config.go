@@ -21,7 +21,8 @@ import (
 	"gongdi/service/support/settings"
 )
 
-// Settings are read from the environment, or from a file of the same names.
+// Settings holds the server's configuration. It is read from environment variables, or from a settings file that uses
+// the same variable names.
 type Settings struct {
 	Env           Environment `env:"GONGDI_ENV" envDefault:"development"`
 	Listen        string      `env:"GONGDI_LISTEN" envDefault:"127.0.0.1:8080"`
@@ -132,8 +133,8 @@ type Wechat struct {
 	BaseURL string `env:"BASE_URL"`
 
 	Templates string `env:"TEMPLATES"` // the templates of subscribe messages (订阅消息), as JSON
-	// Quiet is the range of hours in which no message is pushed, such as "22-8": from the first quiet hour to the first
-	// hour that is not. "none" means no quiet hours. Empty means 22-8, or none with a WeChat stand-in.
+	// Quiet is the range of hours in which no message is pushed: "22-8" means from 22:00 until 08:00. "none" means no
+	// quiet hours. Empty means 22-8, or no quiet hours if WeChat is simulated.
 	Quiet string `env:"QUIET_HOURS"`
 
 	unreleased     bool   // the mini-program is not released yet; see Settings.MiniProgramReleased

@@ -41,9 +41,9 @@ func (s Settings) Compare(backup map[string]string) (differences []settings.Diff
 	return differences
 }
 
-// ListUnrestored returns the settings whose values differ from those in a restored backup, unless the difference has
-// been accepted. It leaves out the locations of the database, the uploads and the data key. Call it on the result of
-// WithStored.
+// ListUnrestored returns the settings whose current values differ from those in the backup that was restored. It leaves
+// out differences that were accepted, and the locations of the database, the uploads and the data key. Call it on the
+// result of WithStored.
 func (s Settings) ListUnrestored() []settings.Difference {
 	return slices.DeleteFunc(s.Compare(s.restored), func(d settings.Difference) bool {
 		return slices.Contains(locations, d.Name)
@@ -62,7 +62,8 @@ func (s *Settings) keepLongerRetention() {
 	}
 }
 
-// FormatDifferences writes a backup's differing settings as lines to add to a settings file, with their secrets.
+// FormatDifferences returns the settings of a backup that differ from s, as NAME=VALUE lines to append to a settings
+// file. The lines contain secrets unmasked.
 func (s Settings) FormatDifferences(backup map[string]string) string {
 	lines := []string{"", "# 原服务器的配置，取自备份。以 # 开头的是它存放数据的位置，仅供查阅。"}
 	for _, d := range s.Compare(backup) {

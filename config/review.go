@@ -14,8 +14,8 @@ type Web struct {
 	Secret string `env:"SECRET" secret:"true"`
 	// VerifyFile names the file by which WeChat verifies the domain: MP_verify_….txt.
 	VerifyFile string `env:"VERIFY_FILE"`
-	// UnionID makes the log-in request WeChat's unionid even though there is no mini-program yet. With a mini-program the
-	// unionid is always requested.
+	// UnionID makes the WeChat log-in ask for the user's unionid even though there is no mini-program yet. With a
+	// mini-program, the unionid is always asked for.
 	UnionID bool `env:"UNIONID"`
 }
 

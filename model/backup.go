@@ -22,7 +22,7 @@ type Backup struct {
 // CopyState is the progress of a backup's second copy. It is empty before copying begins.
 type CopyState string
 
-// The states of a backup's second copy.
+// The states of copying a backup to its second storage location.
 const (
 	CopyRunning CopyState = "running"
 	CopyDone    CopyState = "done"

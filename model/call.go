@@ -27,7 +27,7 @@ type PhoneCall struct {
 // CallOutcome is the result of a reminder call. It never records how somebody will vote.
 type CallOutcome string
 
-// The outcomes of a call.
+// The outcomes of a telephone call that reminds a voter to vote (电话提醒).
 const (
 	CallReminded    CallOutcome = "reminded"
 	CallNoAnswer    CallOutcome = "no_answer"

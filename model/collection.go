@@ -31,8 +31,8 @@ type Collection struct {
 	EndedAt         *time.Time
 	// space-separated IDs of what pauses the collection: project terminations, and votes (prefixed by PauseByVote)
 	PausedBy string
-	// OverpaymentsFirst is true if a surplus is refunded to homes that overpaid before the rest is shared out. It is set
-	// when the collection ends, and is false for one that ended under the earlier rule.
+	// OverpaymentsFirst is true if leftover money is refunded first to the homes that overpaid, before the rest is shared
+	// out. It is set when the collection ends. It is false for a collection that ended before this rule was introduced.
 	OverpaymentsFirst bool
 }
 
@@ -44,11 +44,13 @@ func (c *Collection) Unit() quantity.Fen {
 	return 1
 }
 
-// IsPaused reports whether the collection is paused. Nobody is asked to pay until the office decides how to continue.
+// IsPaused reports whether the fund-raising collection (筹资) is paused. Nobody is asked to pay until the office decides
+// how to continue.
 func (c *Collection) IsPaused() bool { return c.PausedBy != "" }
 
-// PauseByVote is the prefix of an ID in Collection.PausedBy when a vote pauses the collection. The ID is that of a
-// motion whose decision is not in force, or of the record of an offline vote (线下登记).
+// PauseByVote marks an entry of Collection.PausedBy as a vote: that vote is why the collection of money (筹资) is paused.
+// The prefix is followed by the ID of a motion whose decision is not in force, or of the record of a vote held offline
+// (线下登记).
 const PauseByVote = "vote:"
 
 // IsPausedByVote reports whether the collection is paused because the vote on its scheme is not in force.
@@ -73,7 +75,8 @@ const (
 
 // CollectionHome is the amount that a collection asks of one home. A draft has rows for its exemptions only.
 type CollectionHome struct {
-	// ID becomes the ID of the home's pledge, so that the remittance code is known before the pledge exists.
+	// ID also becomes the ID of the home's pledge (认缴). The code that the payer quotes in a bank transfer is therefore
+	// known before the pledge exists.
 	ID           string `gorm:"primaryKey"`
 	CollectionID string
 	PropertyID   string

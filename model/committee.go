@@ -64,7 +64,8 @@ type Founding struct {
 	Preparers  string // the preparatory group (筹备组) as encrypted JSON
 	PostedOn   quantity.Date
 
-	// ConvenedOn and ElectedOn are set when the committee is formed; until then both days are read from the votes.
+	// ConvenedOn and ElectedOn are the days of the owners' assembly and of the election. They are stored when the
+	// committee is formed; until then both are read from the votes.
 	ConvenedOn quantity.Date
 	ElectedOn  quantity.Date
 	BodyID     string

@@ -221,7 +221,7 @@ func (c *Complaint) HasRating() bool {
 // CallBackResult is the result of the community's follow-up call to the reporter of a case (回访结果).
 type CallBackResult string
 
-// The results of a call-back.
+// The results of a follow-up call (回访) to the resident who reported a case.
 const (
 	NotCalledBack    CallBackResult = ""
 	CalledSettled    CallBackResult = "resolved"

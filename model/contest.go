@@ -70,7 +70,8 @@ type OptionRef struct {
 // RefType is the kind of thing that an option stands for.
 type RefType string
 
-// The kinds of OptionRef. A company is identified by the option's label; the ID of a mode is a ManagementMode.
+// The kinds of thing that a ballot option can stand for. For RefCompany, the option's label names the company. For
+// RefMode, OptionRef.ID is a ManagementMode.
 const (
 	RefScheme   RefType = "scheme"
 	RefLiftPlan RefType = "lift_plan"

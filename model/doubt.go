@@ -46,17 +46,17 @@ func (d *Doubt) ListActIDs() []string {
 // DoubtCause is the reason for doubting that an act, such as a ballot, was the owner's.
 type DoubtCause string
 
-// The causes of a doubt (待核实).
+// The reasons for suspecting that an act, such as a ballot, was not the owner's own (待核实).
 const (
 	DoubtDenied      DoubtCause = "denied"
 	DoubtNotEntitled DoubtCause = "not_entitled"
 	DoubtImpostor    DoubtCause = "impostor"
 )
 
-// DoubtStatus is the status of a doubt about an owner's act (待核实).
+// DoubtStatus is the status of an inquiry (待核实) into whether a ballot, signature or similar act was really the owner's.
 type DoubtStatus string
 
-// The statuses of a doubt (待核实).
+// The statuses of the inquiry into an act, such as a ballot, that may not be the owner's own (待核实).
 const (
 	DoubtOpen     DoubtStatus = "open"
 	DoubtStruck   DoubtStatus = "struck"
@@ -123,7 +123,7 @@ type SeenEntry struct {
 
 // Challenge records that ballots invalidated after the result was sealed (封存) would change the outcome. Until two
 // members of staff uphold (维持) the decision, it cannot be used to complete a project's or lift's step or to spend
-// funds.
+// maintenance funds (维修资金). Other expenses get a warning.
 type Challenge struct {
 	MotionID string `json:"motion_id"`
 	// the change record (变更登记) that invalidated the ballots; the street's follow-up task belongs to it

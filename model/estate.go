@@ -85,7 +85,8 @@ type FormerLabel struct {
 // PlaceType is a level of the registry: estate, building, stairwell or home.
 type PlaceType string
 
-// The levels of the registry.
+// The levels of the housing registry: an estate (小区) has buildings, a building has stairwells (单元), and a stairwell has
+// homes.
 const (
 	PlaceEstate   PlaceType = "estate"
 	PlaceBuilding PlaceType = "building"

@@ -136,7 +136,7 @@ var SourceOrder = []Source{
 // Law: 金府办〔2021〕140号 二(四).
 type FiscalGround string
 
-// The grounds for using treasury money.
+// The reasons that justify paying for renewal works with government money (财政资金).
 const (
 	GroundInfrastructure FiscalGround = "public_infrastructure" // 公共基础设施
 	GroundNoOwnerUnit    FiscalGround = "no_owner_unit"         // 无产权单位管理
@@ -182,7 +182,7 @@ const MostAboveShare quantity.Fen = 100_00
 // VoucherKind is the type of a voucher (凭证), such as receipt, refund or expense.
 type VoucherKind string
 
-// The kinds of voucher.
+// The kinds of voucher (凭证), the record of one movement of money in a ledger.
 const (
 	Receipt  VoucherKind = "receipt"  // 到账
 	Refund   VoucherKind = "refund"   // 退还

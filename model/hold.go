@@ -8,7 +8,7 @@ import (
 // HoldReason says why a vote's result may not be finalised yet (暂缓封存).
 type HoldReason string
 
-// The reasons for putting a vote on hold.
+// The reasons for postponing the moment at which a vote's result is signed and made final (暂缓封存).
 const (
 	HoldRestored       HoldReason = "restored"        // the database was restored from a backup
 	HoldOutage         HoldReason = "outage"          // no server accepted ballots near the end of voting
@@ -17,9 +17,11 @@ const (
 	HoldDenialOpen HoldReason = "denial_open"
 )
 
-// Hold suspends the sealing of a vote's result (暂缓封存). From and Until are the times of the backup and the restore, or
-// the start and end of the outage. After a failed integrity check both are the time of its discovery, and for an
-// owner's denial of a ballot both are the end of counting.
+// Hold suspends the finalising of a vote's result (暂缓封存). The meaning of From and Until depends on Reason:
+//   - after a restore, the times of the backup and of the restore;
+//   - after an outage, its start and end;
+//   - after a failed integrity check, both are the time of its discovery;
+//   - if an owner says that a ballot is not theirs (否认), both are the end of counting.
 type Hold struct {
 	Reason      HoldReason
 	From, Until time.Time
@@ -41,8 +43,9 @@ func ParseHold(detail string) (Hold, bool) {
 	return Hold{Reason: HoldReason(parts[0]), From: from, Until: until}, errFrom == nil && errUntil == nil
 }
 
-// The events for suspending the sealing of a vote (暂缓封存), resuming it and voiding ballots. EventExtended and
-// EventClosed also end a suspension. A suspension for an owner's denial of a ballot records no event.
+// The events in a vote's history for three actions: putting off the final result (暂缓封存), resuming, and voiding ballots.
+// EventExtended and EventClosed also end such a suspension. No event is recorded for a suspension that arises because
+// an owner denies having cast a ballot.
 const (
 	EventHeld    MotionEventKind = "held"
 	EventResumed MotionEventKind = "resumed"

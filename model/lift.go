@@ -49,7 +49,7 @@ const (
 // Concern is a worry that a household has about a lift, such as noise.
 type Concern string
 
-// The concerns about a lift.
+// The worries that an owner can tick when asked for an opinion on a lift (意愿摸底).
 const (
 	ConcernDaylight Concern = "daylight" // 采光
 	ConcernNoise    Concern = "noise"    // 噪声
@@ -126,7 +126,7 @@ type LiftPlanVersion struct {
 // older servers, which cannot print it.
 type ClauseEdition int
 
-// The editions of the standard clauses.
+// The editions of the standard clauses in a lift agreement.
 const (
 	FirstEdition   ClauseEdition = 1
 	OverrunEdition ClauseEdition = 2 // adds a clause on overruns and a missing subsidy
@@ -255,7 +255,8 @@ type LiftSignature struct {
 // paper. It does not check whether the signature was later invalidated or has lapsed.
 func (s *LiftSignature) IsConfirmed() bool { return s.Channel == LiftByPhone || s.ConfirmedBy != "" }
 
-// Sheet returns the ID of the paper that the declaration is on: SheetID, or else the declaration's own ID.
+// Sheet returns the ID of the paper on which this lift signature was given. That is SheetID if it is set, and otherwise
+// the signature's own ID.
 func (s *LiftSignature) Sheet() string { return cmp.Or(s.SheetID, s.ID) }
 
 // The channels through which a lift agreement or consent is signed.

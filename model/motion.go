@@ -65,7 +65,8 @@ type Motion struct {
 	OtherMatter bool
 	// DoorList is true if the result shows which homes took part, and how (参与情况表).
 	DoorList bool
-	// Ticks is the office's checklist. The vote's MAC and result do not cover it.
+	// Ticks holds the items that staff have ticked on the vote's checklist. They are not covered by the vote's MAC or its
+	// signed result.
 	Ticks way.Ticks `gorm:"serializer:json"`
 
 	CopiedFrom string // the vote in another estate from which this one was copied
@@ -79,7 +80,8 @@ type Motion struct {
 	BeforeLog bool
 
 	VersionDigest string // SM3 of the scheme or lift plan version that is decided; empty for none
-	// SchemeWording is the digest of the summary and the text as they were drafted from a scheme; empty if they were not.
+	// SchemeWording is the digest of the motion's summary and text as they were generated from a renewal scheme (改造方案). It
+	// is empty if they were not generated from one.
 	SchemeWording string
 
 	// HoldReason and the next two fields are set while sealing is suspended (暂缓封存); see Hold.
@@ -134,7 +136,8 @@ const (
 // Subject is the item of Civil Code art. 278 para. 1 that a motion falls under.
 type Subject string
 
-// Subjects maps each subject to the motion kinds allowed for it. Each item of the law has exactly one majority.
+// Subjects maps each subject of an owners' vote, such as "lift", to the kinds of majority (ordinary or special) that
+// may decide it. Each item of Civil Code art. 278 requires exactly one kind.
 //
 // Law: Civil Code art. 278 para. 1 (1)–(9). Choice: accepting a scheme is item (9), or (7) on a cautious reading; a
 // motion without a named subject may be of either kind.
@@ -171,7 +174,7 @@ const (
 // PaperCheck says whether an entered paper ballot counts at once or only after a second person has confirmed it.
 type PaperCheck string
 
-// The checking modes for paper ballots.
+// Whether one person's entry of a paper ballot is enough, or a second person must check it (复核).
 const (
 	PaperSingle PaperCheck = "single"
 	PaperDouble PaperCheck = "double"
@@ -201,9 +204,10 @@ const (
 	StatusCancelled Status = "cancelled"
 )
 
-// StatusAt returns the motion's status at the given time, so that a late background job cannot admit or exclude a
-// ballot. A published motion is open from OpensAt inclusive to ClosesAt exclusive. It is then counting until CountUntil
-// exclusive, or for as long as sealing is suspended (暂缓封存). It is also counting before PausedUntil.
+// StatusAt computes the motion's status from the given time, so that a late background job cannot affect which ballots
+// are accepted. A published motion is open from OpensAt inclusive to ClosesAt exclusive. It is then counting until
+// CountUntil exclusive, or for as long as its final result is put on hold (暂缓封存). It is also counting while the office
+// is closing the vote early (see PausedUntil).
 func (m *Motion) StatusAt(now time.Time) Status {
 	switch {
 	case m.Stage == StageDraft:

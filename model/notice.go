@@ -268,7 +268,7 @@ type Suggestion struct {
 // SuggestionStatus says whether a suggestion is open, adopted or not adopted.
 type SuggestionStatus string
 
-// The states of a suggestion.
+// The states of a resident's suggestion (意见建议).
 const (
 	SuggestionOpen       SuggestionStatus = "open"
 	SuggestionAdopted    SuggestionStatus = "adopted"

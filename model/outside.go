@@ -27,8 +27,9 @@ type OutsideRecord struct {
 	Participating vote.Count `gorm:"embedded;embeddedPrefix:participating_"`
 	Agree         vote.Count `gorm:"embedded;embeddedPrefix:agree_"`
 
-	// RuleCode is the rule applied to the totals, and HasQuorum and IsPassed are its result. IsPassed is false if the
-	// papers say that the vote failed, and true for a record that is not a vote.
+	// RuleCode names the voting rule applied to the totals of the offline vote; HasQuorum and IsPassed are the result.
+	// IsPassed is also false if the paper documents say that the vote failed. It is true for a record of something other
+	// than a vote.
 	RuleCode            string
 	HasQuorum, IsPassed bool
 

@@ -72,8 +72,8 @@ type Dispute struct {
 	EndedAt    *time.Time
 }
 
-// DisputeStatus is the status of a co-owner's objection to their home's ballot (共有人异议). If it is still open when the
-// result is sealed (封存), the ballot is treated like an entitled owner's unclear ballot.
+// DisputeStatus is the status of a co-owner's objection to their home's ballot (共有人异议). If the objection is still open
+// when the result becomes final (封存), the ballot is treated as invalid, like an owner's ballot whose marks are unclear.
 type DisputeStatus string
 
 // The states of a co-owner's dispute.

@@ -10,7 +10,8 @@ import (
 // is empty for contributors other than households, and in old rows.
 type Payer string
 
-// UnknownPayer represents the home itself when no person can be identified as the payer.
+// UnknownPayer is used when the person who made a payment cannot be identified. The payment is then attributed to the
+// home.
 const UnknownPayer Payer = "unknown"
 
 // NewPayer returns the Payer for the given people's IDs, or UnknownPayer if there are none.
@@ -32,7 +33,7 @@ func (p Payer) IDs() []string {
 // Has reports whether p includes the person with this ID.
 func (p Payer) Has(id string) bool { return slices.Contains(p.IDs(), id) }
 
-// Overlaps reports whether the two payers have a person in common.
+// Overlaps reports whether two payers, each a group of people of one home, have a person in common.
 func (p Payer) Overlaps(other Payer) bool { return slices.ContainsFunc(p.IDs(), other.Has) }
 
 // IsGift reports whether a household's pledge is a personal gift (捐资), rather than a lift share or an amount asked by a

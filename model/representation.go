@@ -52,7 +52,7 @@ const (
 // RepresentationStatus is the status of a representation (代表资格).
 type RepresentationStatus string
 
-// The states of a representation.
+// The states of a representation (代表资格), in which somebody such as an heir or guardian acts for an owner.
 const (
 	RepresentationPending RepresentationStatus = "pending"
 	RepresentationActive  RepresentationStatus = "active"

@@ -87,12 +87,12 @@ type LiftWithdrawal struct {
 	RequestedAt time.Time
 }
 
-// Transfer (划转) moves spending from one source of money to another. It is stored as a pair of Reversal vouchers whose
-// Reverses is empty, so that it counts as neither income nor a new expense.
+// Transfer (划转) moves spending from one funding source to another. It is stored as two Reversal vouchers that reverse
+// no other voucher (their Reverses field is empty), so it counts as neither income nor a new expense.
 const Transfer VoucherKind = "transfer"
 
-// ShownKind returns the voucher's kind for display: Transfer (划转) for a Reversal whose Reverses is empty, otherwise
-// Kind.
+// ShownKind returns the kind of money voucher to display. A transfer (划转) is stored as a Reversal that names no voucher
+// to reverse, and is shown as Transfer. Any other voucher is shown as its Kind.
 func (v *Voucher) ShownKind() VoucherKind {
 	if v.Kind == Reversal && v.Reverses == "" {
 		return Transfer

@@ -79,7 +79,7 @@ type Caller struct {
 	AreaCode  string
 	// Department is the department whose cases a RoleDepartment account sees.
 	Department string
-	// AmongStreets is true if the account belongs to one street in an installation with several.
+	// AmongStreets is true if this server hosts several streets (街道) and the account belongs to one of them.
 	AmongStreets bool
 	// MustChange is true if the account may do nothing except change its password.
 	MustChange bool

@@ -48,7 +48,7 @@ type Survey struct {
 // SurveyUnit says whether a survey takes one response per household or per person.
 type SurveyUnit string
 
-// The response units of a survey.
+// The values that say who answers a survey once: each household or each person.
 const (
 	PerHousehold SurveyUnit = "household" // 一户一表
 	PerPerson    SurveyUnit = "person"
@@ -148,9 +148,9 @@ type SurveyResponse struct {
 	UpdatedAt  time.Time
 }
 
-// SurveyRemark stores the outcome of a remark that a home wrote in a survey (问卷留言): it became a case, or its danger was
-// ruled out. A row with neither outcome is a danger whose task ended under 0.6.0, where reading the remark ended the
-// task.
+// SurveyRemark stores what staff decided about a remark that a home wrote in a survey (问卷留言): it became a case (诉求件),
+// or it reports no real danger (险情). A row with neither decision comes from release 0.6.0, in which merely reading a
+// remark about a danger closed the clerk's task.
 type SurveyRemark struct {
 	ID          string `gorm:"primaryKey"` // an HMAC of the survey, the home and the words
 	SurveyID    string

@@ -10,7 +10,8 @@ import (
 // without text.
 type UncheckedKind string
 
-// The kinds of unchecked attachment. A case with both is UncheckedVoice.
+// The kinds of attachment to a case that a clerk has yet to listen to or look at. A case with both recordings and
+// photos is UncheckedVoice.
 const (
 	UncheckedVoice  UncheckedKind = "voice"  // 待听
 	UncheckedPhotos UncheckedKind = "photos" // 待看
@@ -24,7 +25,8 @@ type Unchecked struct {
 	Count int
 }
 
-// Add merges further unchecked reports into u.
+// Add adds to u the counts in more: further voice or photo reports of a case that no clerk has yet checked for a danger
+// (险情).
 func (u *Unchecked) Add(more Unchecked) {
 	if more.Count == 0 {
 		return
@@ -38,8 +40,8 @@ func (u *Unchecked) Add(more Unchecked) {
 	u.Count += more.Count
 }
 
-// DueOn returns the day by which a clerk must check the reports: the day on which the first arrived. Count must not be
-// 0.
+// DueOn returns the day by which a clerk must check the recordings or photos that residents sent without text. It is
+// the day on which the first arrived. Count must not be 0.
 func (u *Unchecked) DueOn() quantity.Date { return quantity.DateOf(*u.Since) }
 
 // AwaitsCheck reports whether the case is open and has reports without text that a clerk must still check for a danger.

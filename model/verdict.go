@@ -11,8 +11,9 @@ import (
 // invalidated afterwards would change it. It is empty while the outcome is in force.
 type Caveat string
 
-// The values of Caveat in addition to those of Ended. Challenged means that ballots invalidated after sealing (封存)
-// would change the outcome. PartlyChallenged means that for a motion of an owners' assembly (业主大会).
+// Further values of Caveat, besides the values of the type Ended. Challenged means that ballots ruled invalid after the
+// result became final (封存) would change the outcome. PartlyChallenged means that they would change the outcome of a
+// motion within an owners' assembly (业主大会).
 const (
 	Challenged       Caveat = "challenged"
 	PartlyChallenged Caveat = "partly_challenged"
@@ -44,7 +45,8 @@ func (m *Motion) Caveat() Caveat {
 }
 
 // Verdict returns the vote's effective outcome today. That is the signed outcome, unless the decision was annulled or
-// replaced. It is vote.Undetermined while ballots invalidated after sealing (封存) suspend the decision.
+// replaced. It is vote.Undetermined while the decision is challenged: ballots ruled invalid after the result became
+// final (封存) would change it.
 func (m *Motion) Verdict(signed vote.Outcome) vote.Outcome {
 	switch caveat := m.Caveat(); caveat {
 	case Challenged, PartlyChallenged:

@@ -24,8 +24,8 @@ type WaitingAnswer struct {
 	// the clerk saw a warning, so the answer was not pre-selected for acceptance; nil if that was not stored
 	WasFlagged *bool
 
-	// HomeHadAnswered is true if a clerk refused the answer when the home already had one. Such a refusal does not count
-	// against the account.
+	// HomeHadAnswered is true if a clerk refused this unverified resident's answer when the home had already given another
+	// answer. Such a refusal is not held against the resident's account.
 	HomeHadAnswered bool
 }
 

@@ -85,7 +85,7 @@ func operationOf(doc *huma.OpenAPI, method, path string) *huma.Operation {
 	return best
 }
 
-// index holds a description's operations by their method and number of path segments.
+// index groups the operations of an OpenAPI description by HTTP method and number of path segments.
 type index map[shape][]candidate
 
 var indexes sync.Map // caches the index of each OpenAPI description

@@ -11,9 +11,9 @@ import (
 	"gongdi/service/voting/ballot"
 )
 
-// addDoubts sets the Doubt field of the caller's ballots that the owner denied casting (否认) or that staff ruled invalid
-// (作废). Neither can apply to a phone ballot in an open vote, so those are skipped and voting on the phone needs no
-// extra query.
+// addDoubts sets the Doubt field on each of the caller's ballots that the owner says is not theirs (否认) or that staff
+// ruled invalid (作废). It skips phone ballots in open votes, to which neither can apply; this saves a query when a
+// resident votes.
 func (h *handlers) addDoubts(ctx context.Context, mine map[string][]ballot.OwnVoter, motions ...motionBody) error {
 	var voters []authority.RepresentedVoter
 	for _, m := range motions {

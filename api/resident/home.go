@@ -201,9 +201,9 @@ func markRunningTargets(_ context.Context, _ homeReader, body *homeBody) error {
 // sealed vote's list of participating homes.
 const doorListScene = "scene:p:"
 
-// hasRunningTarget reports whether cameFor, the page from which a resident came to bind a home, is a vote, survey or
-// notice that still concerns the resident. A vote's list of participating homes qualifies while the home screen shows
-// that vote's result.
+// hasRunningTarget reports whether the vote, survey or notice that brought a resident here still concerns the resident.
+// cameFor identifies the page that the resident opened before linking the account to a home (绑定). If that page is a
+// vote's participation list (参与情况表), it counts as long as the home screen shows the vote's result.
 func (b *homeBody) hasRunningTarget(cameFor string) bool {
 	id := cameFor[strings.LastIndex(cameFor, ":")+1:]
 	if strings.HasPrefix(cameFor, doorListScene) {
@@ -293,7 +293,8 @@ func newVoteTask(m *model.Motion, do string, homes []model.RollProperty, end tim
 	return task
 }
 
-// readAskedHomes returns, by voter ID, the homes of the voters whose ballot may still need an action.
+// readAskedHomes returns, by voter ID, the homes of those voters in mine for whom the resident may still have something
+// to do, such as casting a ballot.
 func (h *handlers) readAskedHomes(ctx context.Context,
 	mine map[string][]authority.RepresentedVoter) (map[string][]model.RollProperty, error) {
 	var asked []model.RollVoter

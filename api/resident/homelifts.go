@@ -68,8 +68,8 @@ func newPlanTitle(v reporting.LiftVariant, home *placedHome) planTitle {
 }
 
 // listLiftSteps returns the home-screen steps that a lift plan asks of a home's owner: to consent to the lift's use of
-// their property, and to sign the cost-sharing agreement. Of a stairwell's rival plans, the main one (IsLeading) asks
-// for the consent even before its vote, because a refusal changes the plan.
+// their property, and to sign the cost-sharing agreement. If the plan is its stairwell's main plan (IsLeading), the
+// consent is requested even before the vote, because a refusal would change the plan.
 func (h *handlers) listLiftSteps(ctx context.Context, v reporting.LiftVariant, home *placedHome) ([]nextStep, error) {
 	own := v.Home(home.PropertyID)
 	if home.Relation != model.RelationOwner || own == nil || v.HasEnded() || v.IsSuspended() {

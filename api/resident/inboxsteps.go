@@ -36,8 +36,8 @@ var requestKinds = []string{
 	"motion_" + string(model.RemindClosing4), "lift_sign", "lift_consent", "pledge_due",
 }
 
-// newsWithRequest are the kinds of message that request an action and also report what somebody else did. They stay
-// unread even when no action is pending.
+// newsWithRequest lists the kinds of inbox message that both ask the resident to act and carry news, such as that a
+// ballot was voided. Because of the news, they stay unread even when no action is pending.
 var newsWithRequest = []string{"ballot_conflict", "ballot_voided", registry.MessageRequested}
 
 // findDuty returns the pending home-screen step that an inbox message asks the resident to take, or nil if there is
@@ -55,8 +55,8 @@ func findDuty(steps []nextStep, kind, aboutID string) *nextStep {
 	return nil
 }
 
-// addUnread adds the unread messages to the home screen, except reminders whose action is no longer pending. body.Next
-// must be complete.
+// addUnread adds the resident's unread messages to the home screen. It leaves out reminders of something that the
+// resident no longer has to do. The resident's pending steps (body.Next) must therefore be filled in first.
 func (h *handlers) addUnread(ctx context.Context, r homeReader, body *homeBody) error {
 	unread, err := h.Messages.ListUnread(ctx, r.caller)
 	if err != nil {

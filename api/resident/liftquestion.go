@@ -27,9 +27,9 @@ func (h *handlers) readShareQuestion(ctx context.Context, state *lifts.State, pr
 	return answer, mayAnswer, err
 }
 
-// listShareQuestion returns at most one home-screen step, which asks whether the home would pay its share of a lift
-// plan. It returns none once the home has pledged or signed for one of the stairwell's plans, or a plan that is still
-// active has reached the owners' vote.
+// listShareQuestion returns at most one prompt for the resident's home screen, which asks whether the home would pay
+// its share of a lift plan. It returns none if the home has already pledged or signed for one of the stairwell's plans.
+// It also returns none once an active plan has reached the owners' vote.
 func (h *handlers) listShareQuestion(ctx context.Context, variants []reporting.LiftVariant,
 	home *placedHome) (steps []nextStep, _ error) {
 	for _, v := range variants {

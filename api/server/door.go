@@ -38,8 +38,9 @@ func writeNote(c *gin.Context, status int, n note) {
 	}
 }
 
-// serveDoorPage serves the URL in a plain QR code. If there is a WeChat official account, it redirects to the browser
-// client, even once there is a mini-program, so that printed codes stay valid.
+// serveDoorPage serves the page that opens when somebody scans a printed QR code that holds a URL. If there is a WeChat
+// official account (公众号), it redirects to the residents' web client. It does so even if there is also a mini-program,
+// so that printed codes stay valid.
 func (s *Server) serveDoorPage(c *gin.Context) {
 	p, err := s.Codes.Resolve(c.Request.Context(), c.Param("scene"))
 	switch {

@@ -81,7 +81,7 @@ const (
 	opensAt, closesAt = 9 * time.Hour, 18 * time.Hour // times of day
 )
 
-// nominate returns seven sole owners of an estate as candidates.
+// nominate picks seven owners in a demo estate as election candidates. Each is the only owner of a home.
 func (s *Street) nominate(ctx context.Context, estate string) (candidates []model.Option, _ error) {
 	details := []string{"退休教师。", "楼栋长。", "做过会计。", "水电工。", "社区志愿者。", "退休工人。", "个体经营者。"}
 	var homes []struct{ ID, Label string }

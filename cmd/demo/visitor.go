@@ -40,8 +40,8 @@ func (s *Street) bindVisitor(ctx context.Context, m *model.Motion) error {
 	return fmt.Errorf("no owner is left to vote on %s", m.Title)
 }
 
-// awaitVisitor seeds a lift plan that the home's stairwell has passed without this home's vote. The home belongs to the
-// person trying the demo, and only its signature is missing from the cost agreement.
+// awaitVisitor seeds a lift plan that waits for the person trying the demo, who owns the given home. The rest of the
+// stairwell has passed the plan and signed the cost agreement, so only this home's signature is missing.
 func (s *Street) awaitVisitor(ctx context.Context, home *model.Property) error {
 	s.clock.daysAgo(38.8)
 	p, m, err := s.publishLiftVote(ctx, home.UnitID)

@@ -61,7 +61,8 @@ func classifyError(err error) error {
 	return fmt.Errorf("%w: %w", ErrRefused, err)
 }
 
-// solver holds the certificate that answers the pending challenge.
+// solver holds the TLS certificate that answers the pending ACME challenge, by which the certificate authority verifies
+// control of the domain.
 type solver struct {
 	answer atomic.Pointer[tls.Certificate]
 }

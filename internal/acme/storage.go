@@ -43,7 +43,8 @@ func (m *Manager) saveCertificate() error {
 	return nil
 }
 
-// openAccountKey reads the account's key, or creates it.
+// openAccountKey reads the private key of the ACME account, which is used to request TLS certificates. It creates the
+// key if there is none.
 func (m *Manager) openAccountKey() (*ecdsa.PrivateKey, error) {
 	path := m.locateFile("account.key")
 	stored, err := os.ReadFile(path)

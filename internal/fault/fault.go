@@ -121,7 +121,7 @@ func UnknownCode[Code ~string](location, message string, allowed []Code) *Error 
 	return ErrInvalid.With(Field{Location: location, Message: message, Allowed: codes})
 }
 
-// CodesOf returns the code of each row, for UnknownCode.
+// CodesOf returns the code of each row, for example to build the list of valid codes that UnknownCode takes.
 func CodesOf[Row any, Code ~string](rows []Row, codeOf func(Row) Code) []Code {
 	codes := make([]Code, len(rows))
 	for i, row := range rows {

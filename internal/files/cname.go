@@ -7,8 +7,9 @@ import (
 	"github.com/minio/minio-go/v7/pkg/signer"
 )
 
-// cnameTransport reaches a bucket at its custom domain (自定义域名), where neither host nor path names it.
-// The client has no such style, so this removes the bucket from a path-style request and signs that again.
+// cnameTransport sends object storage requests to a bucket's custom domain (自定义域名), where neither host nor path
+// contains the bucket's name. The client library cannot build such URLs. The transport therefore removes the bucket's
+// name from a path-style request, and signs the request again.
 type cnameTransport struct {
 	next           http.RoundTripper
 	bucket, region string

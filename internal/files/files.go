@@ -319,7 +319,7 @@ func ListWanted(db *gorm.DB) (all []model.File, _ error) {
 	return all, nil
 }
 
-// IsWanted reports whether an upload has its row and is not being removed.
+// IsWanted reports whether an uploaded file is recorded in the database and is not marked for removal.
 func IsWanted(db *gorm.DB, id string) (is bool, _ error) {
 	err := db.Raw("SELECT COUNT(*) > 0 FROM files WHERE id = ? AND about_type <> ?", id, discarded).Scan(&is).Error
 	if err != nil {

@@ -19,7 +19,8 @@ type Options struct {
 	Preview bool
 }
 
-// The values are written into scripts, so the patterns admit nothing that would need escaping.
+// Patterns that validate the mini-program's Options. The options are written into its scripts, so the patterns admit
+// nothing that would need escaping.
 var (
 	appIDPattern   = regexp.MustCompile(`^wx[0-9a-f]{16}$`)
 	versionPattern = regexp.MustCompile(`^(\d{1,4}\.\d{1,4}\.\d{1,4}|latest)$`)

@@ -12,7 +12,8 @@ import (
 type Conditional struct {
 	// Check runs at the start of the transaction. If it returns an error, nothing is written.
 	Check func(tx *gorm.DB) error
-	// ReadVersion runs at the end of the transaction, and returns the resource's new version.
+	// ReadVersion runs at the end of the transaction, and returns the version of the resource after the write, for
+	// optimistic locking.
 	ReadVersion func(tx *gorm.DB, outcome any) (string, error)
 
 	// Version is set to the resource's version after the write. A repeated request gets the version from its first run,
@@ -22,7 +23,7 @@ type Conditional struct {
 
 type conditionalInContext struct{}
 
-// WithConditional returns a context under which Do applies c to its transaction.
+// WithConditional returns a context under which Do runs c's version check (optimistic locking) in its transaction.
 func WithConditional(ctx context.Context, c *Conditional) context.Context {
 	return context.WithValue(ctx, conditionalInContext{}, c)
 }

@@ -21,14 +21,14 @@ func EmptyColumns(table string, columns ...string) Erasure {
 	return Erasure{table, "UPDATE " + table + " SET " + strings.Join(columns, " = '', ") + " = ''", "id"}
 }
 
-// MarkRows returns an Erasure that sets a column to a constant mark. The table's own package later removes the marked
-// rows.
+// MarkRows returns an Erasure that does not delete rows, but flags them by setting column to the value mark. The
+// package that owns the table deletes the flagged rows later, as for uploaded files.
 func MarkRows(table, column, mark string) Erasure {
 	return Erasure{table, "UPDATE " + table + " SET " + column + " = '" + mark + "'", "id"}
 }
 
-// By returns a copy of the Erasure in which EraseSome selects rows by the column key, for a table that has no id
-// column.
+// By returns a copy of the Erasure whose EraseSome selects rows by the named column instead of by id. It is for tables
+// that have no id column.
 func (e Erasure) By(key string) Erasure {
 	e.key = key
 	return e
@@ -46,9 +46,9 @@ func (e Erasure) Erase(tx *gorm.DB, where string, args map[string]any) (int64, e
 	return done.RowsAffected, nil
 }
 
-// EraseSome erases one batch of the matching rows in its own transaction, and reports whether more may remain. The
-// argument most limits the batch's ids (or other keys; see By). It finds them before the transaction, because that may
-// take seconds and must not block writers.
+// EraseSome erases one batch of the matching rows in its own transaction, and reports whether more may remain. The last
+// argument limits the number of row keys in a batch; the keys are ids unless By chose another column. They are looked
+// up before the transaction, because the search may take seconds and must not block writers.
 func (e Erasure) EraseSome(ctx context.Context, db *DB, where string, args map[string]any,
 	most int) (more bool, _ error) {
 	var ids []string
@@ -70,19 +70,19 @@ func (e Erasure) EraseSome(ctx context.Context, db *DB, where string, args map[s
 }
 
 // Unlinking erases a person's id from a column that is part of a key, by replacing it with a random id. The row stays
-// and is still counted, but cannot be traced to the person.
+// and is still counted; its other columns are unchanged.
 type Unlinking struct{ table, scope, column string }
 
-// UnlinkColumn returns an Unlinking, which replaces the person's id in the given column with a random id. The argument
-// scope names the other column of the table's unique key.
+// UnlinkColumn returns an erasure step that anonymises rows by replacing a person's id in the given column with a
+// random id. That column is part of the table's unique key, and scope names the key's other column.
 func UnlinkColumn(table, scope, column string) Unlinking { return Unlinking{table, scope, column} }
 
 // Table returns the name of the table that the Unlinking applies to.
 func (u Unlinking) Table() string { return u.table }
 
-// EraseSome replaces the person's id with a random id in one batch of matching rows, in its own transaction, and
-// reports whether more may remain. The argument most limits the batch. The condition must not match a row again
-// afterwards.
+// EraseSome anonymises one batch of the rows that match where, by replacing the person's id in each with a random id.
+// It finds up to most rows, updates them in its own transaction, and reports whether more may remain. An anonymised row
+// must no longer match where.
 func (u Unlinking) EraseSome(ctx context.Context, db *DB, where string, args map[string]any,
 	most int) (more bool, _ error) {
 	var rows []struct{ Scope, Person string }

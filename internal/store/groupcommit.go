@@ -98,8 +98,9 @@ func (t *groupCommit) joinShared(ctx context.Context, gone func() error,
 	return s, err
 }
 
-// leaveShared commits the shared transaction, or rolls it back if it is not intact. An intact transaction stays open if
-// another writer is waiting and maxWriters is not reached.
+// leaveShared ends one writer's turn in the transaction that several writers share (group commit). If intact is false,
+// it rolls the transaction back. Otherwise it commits, unless another writer is waiting and fewer than maxWriters have
+// used the transaction.
 func (t *groupCommit) leaveShared(intact bool) {
 	s := t.open
 	if !intact || t.waiting.Load() == 0 || s.writers >= maxWriters {

@@ -14,7 +14,9 @@ import (
 // ErrInUse is returned for an operation, such as a restore, that must not run while a server is using the database.
 var ErrInUse = errors.New("a server is using this database: stop every server first")
 
-// The lock's name on a MySQL server, where names are shared by all databases and have at most 64 characters.
+// inUseLock is the SQL expression for the name of the MySQL lock which shows that a server is using this database. It
+// includes the database's name, because lock names are shared by all databases, and it is cut to MySQL's limit of 64
+// characters.
 const inUseLock = "CONCAT('gongdi:', LEFT(DATABASE(), 57))"
 
 // MarkInUse signals to other processes that a server is using this database, until release is called or the process
@@ -63,9 +65,9 @@ func (d *DB) openInUseFile(mode string, waitMillis int) (*sql.DB, error) {
 	return lock, nil
 }
 
-// holdNamedLock acquires and holds MySQL's named in-use lock until ctx ends. It keeps retrying, because another replica
-// may hold the lock, or the connection may be lost. Galera has no named locks; there a restore only refuses a database
-// that is not empty.
+// holdNamedLock holds the MySQL named lock that tells a restore that the database is in use, until ctx ends. It keeps
+// retrying, because another replica may hold the lock, or the connection may be lost. Galera has no named locks, so
+// there a restore can only check that the database is empty.
 func (d *DB) holdNamedLock(ctx context.Context, tried func()) {
 	for ctx.Err() == nil {
 		if err := d.keepNamedLock(ctx, tried); err != nil && ctx.Err() == nil {

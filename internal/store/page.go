@@ -24,8 +24,8 @@ type List struct {
 	// ByID, if set, makes Page read a long list in two steps. From must then name one table, from which only the page's
 	// ids are selected. ByID has the form "FROM … WHERE x.id", and Columns are read for those ids alone.
 	ByID string
-	// Reversed, used together with ByID, is Order in the opposite direction. Pages in the second half of the list are then
-	// found from its end.
+	// Reversed is the sort order opposite to Order, and is used together with ByID. With it, a page in the second half of
+	// the list is found by counting from the list's end.
 	Reversed string
 }
 

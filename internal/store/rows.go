@@ -76,8 +76,8 @@ type RowUpdate struct {
 	Values       []any // comparable, one for each column
 }
 
-// UpdateRows updates several rows, each with its own values; on MySQL it uses one statement. The table's primary key
-// must consist of the column that the argument parent names and id. Each id must be unique in the table.
+// UpdateRows updates several rows, each with its own values; on MySQL it uses one statement. The argument parent names
+// a column, and the table's primary key must be (that column, id). Each id must also be unique in the whole table.
 func UpdateRows(tx *gorm.DB, table, parent string, columns []string, rows []RowUpdate) error {
 	if len(rows) == 0 {
 		return nil

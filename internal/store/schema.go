@@ -21,7 +21,8 @@ var (
 type Schema struct {
 	Version int64 // the database's schema version; 0 if it was never migrated
 	Known   int64 // the newest schema version that this program knows
-	// Compatible is set when a newer schema declares that this program may serve it.
+	// Compatible is true if the database's schema is newer than this program's, but declares that this program can still
+	// work with it.
 	Compatible bool
 }
 
@@ -46,8 +47,8 @@ func (s Schema) CheckKnown() error {
 	return nil
 }
 
-// The table that records which programs may serve a schema. Like goose's own table, it is migration bookkeeping and is
-// not included in backups.
+// SQL for the table that records, for a schema version, the oldest program version that can run on it. Like goose's own
+// table, it is migration bookkeeping and is not included in backups.
 const (
 	compatibilityTable  = "goose_compatibility"
 	createCompatibility = "CREATE TABLE IF NOT EXISTS " + compatibilityTable +

@@ -18,8 +18,8 @@ var ErrWriteTimeout = fmt.Errorf("a write does not finish: %w", ErrUnavailable)
 
 const (
 	probeTimeout = 20 * time.Second
-	// probePadding is the size in bytes of the probe's value after a failed write. It needs new pages, which a full
-	// database lacks even while it can still update rows in place.
+	// probePadding is the size in bytes of the value that the database's write test stores after a write has failed. So
+	// large a value needs new pages. The test thus detects a full database, which can still update rows in place.
 	probePadding = 128 << 10
 )
 

@@ -23,7 +23,8 @@ type Step struct {
 	// Run performs the upgrade, and returns nil only when nothing is left to do. It must be safe to repeat after a crash,
 	// and to run on several replicas at once.
 	Run func(context.Context) error
-	// Background makes the step run while the server is serving. Other steps run before it starts to serve.
+	// Background makes this data upgrade run while the server is already serving requests. Other upgrades run before it
+	// starts to serve.
 	Background bool
 	// RecordsItself means that the step tracks its own completion, so Run is called at every start. It is for a step that
 	// must not depend on a row that anybody with access to the database can write.
@@ -82,7 +83,7 @@ func (l List) listUnfinished(ctx context.Context, background bool) ([]Step, erro
 	return steps, nil
 }
 
-// dataUpgrade records a finished step.
+// dataUpgrade is the database row which records that a numbered data upgrade has finished.
 type dataUpgrade struct {
 	Number     int `gorm:"primaryKey;autoIncrement:false"`
 	FinishedAt time.Time

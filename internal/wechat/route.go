@@ -88,7 +88,8 @@ func newTransport() http.RoundTripper {
 }
 
 // statusError is the error for an HTTP status other than 200, including a redirect, which is never followed. The
-// transport returns it so that the SDK cannot print the URL with its secrets.
+// transport returns it so that networkFault can report the status alone. The SDK's own error for such a status would
+// contain the URL with its secrets.
 type statusError int
 
 func (e statusError) Error() string { return fmt.Sprintf("HTTP status %d", int(e)) }

@@ -93,8 +93,8 @@ const OverflowMessage = "这一行的列数比表头多，内容可能已经错�
 var restOfNumber = regexp.MustCompile(`^[0-9]{1,2}$|^[0-9]{3}(?:\.[0-9]+)?$`)
 
 // Overflows reports whether a CSV line has more fields than its header, so that its cells may be under the wrong
-// headings. A trailing separator that most lines share is ignored, unless a number in one of numberColumns seems to
-// have been split at its comma, as in 1,285.5.
+// headings. One extra empty field is tolerated if most lines of the file end with a separator. It is not tolerated if a
+// number in one of numberColumns seems to have been split at its comma, as in 1,285.5.
 func (r Row) Overflows(headerFields int, numberColumns ...int) bool {
 	if headerFields == 0 || r.Fields <= headerFields {
 		return false

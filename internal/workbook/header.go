@@ -113,7 +113,8 @@ func (r *listReader[F]) takeHeader(row Row, texts []string) bool {
 	return r.fresh
 }
 
-// takeUnits reports whether a row holds only units, and if so appends them to the headings above.
+// takeUnits reports whether a spreadsheet row holds only units of measurement, such as 万元. If so, it appends each unit
+// to the column heading above it.
 func (r *listReader[F]) takeUnits(texts []string) bool {
 	if slices.ContainsFunc(texts, func(text string) bool { return !IsUnit(text) && !rule.IsBlank(text) }) {
 		return false

@@ -22,7 +22,8 @@ type List[F comparable] struct {
 	// Guess, if not nil, chooses the field for a column whose heading is not in Headings. It gets the whole heading,
 	// normalised by rule.Fold. Such columns rank last.
 	Guess func(heading string) (F, bool)
-	// Grouped allows unknown names in the second row of a header, such as 笔数 under 借方.
+	// Grouped accepts a two-row header even if its second row has headings that match no known column, such as 笔数 under
+	// 借方.
 	Grouped bool
 	// Named maps columns to the fields that the file's uploader has assigned to them. They take precedence over all
 	// headings.

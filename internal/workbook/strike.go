@@ -5,7 +5,7 @@ import "bytes"
 // Strike says how much of a cell is struck through (删除线).
 type Strike uint8
 
-// Degrees of Strike.
+// How much of a cell's text is struck through (删除线): none, all or part.
 const (
 	NotStruck Strike = iota
 	Struck

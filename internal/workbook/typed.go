@@ -59,8 +59,9 @@ func monthDay(month, day int) (string, bool) {
 	return strconv.Itoa(month) + "-" + strconv.Itoa(day), true
 }
 
-// HasLostDigits reports whether the cell's number has lost digits. Spreadsheets keep 15 digits, so a longer number,
-// such as an 18-digit identity number, is never intact.
+// HasLostDigits reports whether a spreadsheet may have cut digits off the cell's number. Spreadsheets keep 15 digits,
+// so it is true for a number cell with more before the decimal point, such as an 18-digit identity number. It is also
+// true for such a number saved as text in scientific notation (E+).
 func (c Cell) HasLostDigits() bool {
 	switch c.Kind {
 	case Number:

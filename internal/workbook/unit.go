@@ -75,7 +75,7 @@ func parseUnit(word string, m Measure) Unit {
 	return Unit{}
 }
 
-// unitWords splits a text into the words that may be units.
+// unitWords splits a text into normalised words, among which the caller looks for a unit of measurement such as 万元.
 func unitWords(text string) []string {
 	fields := strings.Fields(text)
 	for i, field := range fields {
@@ -121,7 +121,8 @@ func UnitOf(heading string, m Measure) Unit {
 	return found
 }
 
-// isOtherUnit reports whether a word of a heading is a unit of another measure, or is labelled as a unit (单位).
+// isOtherUnit reports whether a word in a column heading is some unit of measurement, even if not the expected one.
+// That covers units of money, area and weight, "%", and a word that follows the label 单位.
 func isOtherUnit(word, heading string) bool {
 	called := strings.Contains(heading, "单位:"+word) && currencyWords.Replace(word) != ""
 	return called || parseUnit(word, Money).Written || parseUnit(word, Area).Written || word == "%" ||

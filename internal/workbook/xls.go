@@ -139,7 +139,8 @@ func (x *xls) readGlobals() ([]table, error) {
 	}
 }
 
-// isStruck reports whether a font is struck through. No font has the number 4 ([MS-XLS], 2.5.129).
+// isStruck reports whether the font with the given index is struck through. The .xls format skips font index 4
+// ([MS-XLS], 2.5.129).
 func (x *xls) isStruck(font int) bool {
 	if font > 4 {
 		font--

@@ -17,12 +17,12 @@ import (
 //go:embed *.sql
 var files embed.FS
 
-// Step is one statement of the schema. Its version is the file's number and
-// its place in the file: the third statement of 0002 is 2003.
+// Step is one SQL statement of a schema migration. Its version combines the migration file's number and the statement's
+// position in the file: the third statement of 0002 is 2003.
 type Step struct {
 	Version   int64
 	Statement string
-	// Compatible is set when programs that do not know the step may still serve the database.
+	// Compatible means that older programs, which do not know this migration step, can still run on the database after it.
 	Compatible bool
 }
 

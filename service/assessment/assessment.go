@@ -94,8 +94,9 @@ func ownUnit(caller model.Caller) (unit model.Assessed, all bool) {
 	return model.Assessed{}, false
 }
 
-// Table returns the assessment table of a period in the given frozen version. Version 0 means the latest, or the
-// current figures if none is frozen. A community or department sees only its own row.
+// Table returns the performance assessment (考核) table of a period, in the given finalised (定稿) version. Version 0 means
+// the latest, or a table computed from current data if none is finalised. A community or department sees only its own
+// row.
 func (s *Service) Table(ctx context.Context, caller model.Caller, p assess.Period, version int) (*Table, error) {
 	db, area := s.DB.Read(ctx), tableArea(caller)
 	t, err := readFrozen(db, p, area, version)
@@ -121,8 +122,8 @@ func (s *Service) Table(ctx context.Context, caller model.Caller, p assess.Perio
 	return t, nil
 }
 
-// hideRanks removes the ranks, points, weights and manual items from the table, leaving only the counts. It sorts the
-// rows by kind and code.
+// hideRanks removes the ranks, points, weights and manual adjustments (加减分) from an assessment table (考核), leaving only
+// the indicators' counts. It sorts the rows by kind and code.
 func (t *Table) hideRanks() {
 	t.Hidden, t.Ranked = true, 0
 	for i := range t.Lines {
@@ -200,8 +201,8 @@ func scoreUnit(u namedUnit, weights map[string]int64, facts facts, items []model
 	return l
 }
 
-// Result sums the assessment row's points from indicators and its manually entered points, and returns both with the
-// maximum that its measured indicators allow.
+// Result returns the totals of one row of an assessment table (考核): the points scored on indicators, and the points
+// entered by hand. It also returns the most points that the indicators with data could give.
 func (l *Line) Result() assess.Result {
 	r := assess.Result{Measured: l.Measured}
 	for _, m := range l.Marks {
@@ -220,7 +221,8 @@ func (t *Table) ranksKind(kind assess.Kind) bool {
 	return kind == assess.Community || model.StreetOf(t.AreaCode) == ""
 }
 
-// rankUnits assigns the ranks and sorts the rows by rank. A unit with no measured indicator has no rank and comes last.
+// rankUnits ranks the communities and departments in an assessment table (考核) and sorts the rows by rank. One that has
+// no measured indicator gets no rank and comes last.
 func (t *Table) rankUnits() {
 	results := make([]*assess.Result, len(t.Lines))
 	for i := range t.Lines {

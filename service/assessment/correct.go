@@ -146,8 +146,9 @@ func (s *Service) ObjectionRecord(db *gorm.DB, caller model.Caller, id string) (
 	}, nil
 }
 
-// addUnitField adds the responsible community or department to the correctable fields of r, and allows r to be
-// withdrawn. That unit is notified of a correction or withdrawal; if the unit is replaced, so is the former one.
+// addUnitField lets staff correct which community or department (责任单位) is responsible for the assessment record r, and
+// lets them withdraw r. The responsible unit is notified of a correction or withdrawal. If the unit is changed, the
+// former one is notified too.
 func (s *Service) addUnitField(db *gorm.DB, r *corrections.Record, unit *model.Assessed, name string) error {
 	about, before, validate := r.Audited.AuditObject(), *unit, r.Apply
 	choices, err := s.listUnitChoices(db, about.AreaCode, before)

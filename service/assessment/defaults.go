@@ -13,8 +13,8 @@ import (
 	"gongdi/service/support/county"
 )
 
-// startingWeights replace some of the seeded indicator weights for communities: the 15 points for vote turnout go to
-// three other indicators.
+// startingWeights overrides some seeded indicator weights in the communities' assessment (考核). Vote turnout gets no
+// weight, and its 15 points go to three other indicators.
 var startingWeights = map[string]int64{
 	assess.Participation: 0,
 	assess.CasesInTime:   20,
@@ -26,8 +26,8 @@ var startingWeights = map[string]int64{
 // settings (see Notice).
 const dismissals county.Setting[bool] = "assessment_notice"
 
-// everybody is the key in the dismissals setting that hides the hint about assessment settings (see Notice) for all
-// roles and streets.
+// everybody is a key in the stored setting that lists who has dismissed the hint about assessment settings (考核; see
+// Notice). It hides the hint for all roles and streets.
 const everybody = "everybody"
 
 // InstallDefaults applies the default assessment (考核) settings to a new database: ranks are hidden, and vote turnout
@@ -55,8 +55,9 @@ type Notice struct {
 	TurnoutScored bool `json:"turnout_scored" doc:"turnout earns points, and the caller can change the weights"`
 }
 
-// ReadNotice returns the Notice about assessment settings to show to the caller. It is empty if it was dismissed, or
-// while ranks are hidden, because then nothing earns points.
+// ReadNotice returns the reminder to show the caller about the settings of the performance assessment (考核): that ranks
+// are shown, or that turnout earns points. It is empty if it was dismissed, or while ranks are hidden, because then
+// nothing earns points.
 func (s *Service) ReadNotice(ctx context.Context, caller model.Caller) (Notice, error) {
 	db := s.DB.Read(ctx)
 	if profile, err := county.ReadProfile(db); err != nil || profile.HideRanks {

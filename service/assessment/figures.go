@@ -46,7 +46,8 @@ func (f facts) addFact(code, unit string, num, den int64, route string) {
 
 const staffRoutePrefix = "GET /api/v1/staff/"
 
-// gatherFacts counts all indicators of a period in an area, using a few aggregate queries for all units together.
+// gatherFacts counts the assessment indicators (考核指标) of a period in an area. It uses a few aggregate queries for all
+// communities and departments together.
 func (s *Service) gatherFacts(ctx context.Context, db *gorm.DB, p assess.Period, area string) (facts, error) {
 	f := facts{}
 	err := errors.Join(s.countCases(ctx, f, p, area), s.countDeadlines(db, f, p, area), s.countVotes(db, f, p, area),

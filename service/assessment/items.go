@@ -33,8 +33,8 @@ func itemsOf(db *gorm.DB, period, area string) (map[model.Assessed][]model.Asses
 	return out, nil
 }
 
-// Items lists the manual point adjustments (加减分) of a period, including cancelled ones. It returns none while points
-// are hidden.
+// Items lists the manual bonuses and deductions (加减分) of an assessment period (考核), including cancelled ones. It
+// returns none if the county's profile hides scores and ranks (HideRanks).
 func (s *Service) Items(ctx context.Context, caller model.Caller, p assess.Period) ([]model.AssessmentItem, error) {
 	if profile, err := county.ReadProfile(s.DB.Read(ctx)); err != nil || profile.HideRanks {
 		return nil, err
@@ -47,8 +47,8 @@ func (s *Service) Items(ctx context.Context, caller model.Caller, p assess.Perio
 	return rows, nil
 }
 
-// AddItem records a manual addition or deduction of points (加减分) with its reason. A frozen table is not changed: the
-// item counts in the next version.
+// AddItem adds or deducts points by hand (加减分) in the assessment of a community or department, with a reason. If the
+// period's score table is already frozen, it stays unchanged, and the points count in its next version.
 func (s *Service) AddItem(ctx context.Context, caller model.Caller, p assess.Period,
 	item model.AssessmentItem) (*model.AssessmentItem, error) {
 	if item.Points == 0 {

@@ -62,7 +62,7 @@ func (s *Service) FileObjection(ctx context.Context, caller model.Caller, p asse
 	return err
 }
 
-// withObjections attaches each unit's objection to its row of the assessment table.
+// withObjections attaches each community's or department's objection to its row of the assessment table (考核).
 func (s *Service) withObjections(db *gorm.DB, t *Table) error {
 	rows, err := s.objectionsOf(db, t.Period, t.AreaCode)
 	if err != nil {
@@ -111,8 +111,9 @@ func (s *Service) ObjectionOf(ctx context.Context, caller model.Caller, p assess
 	return nil, fault.ErrNotFound
 }
 
-// Answer stores the reply to an objection and notifies the objecting unit. It returns ErrAnswered if there is a reply
-// already. Any change of points is entered manually and counts in the next frozen version.
+// Answer stores the reply to an objection against an assessment (考核), and notifies the community or department that
+// objected. It returns ErrAnswered if there is a reply already. It changes no points: staff adjust those by hand, and
+// the adjustment counts when the assessment is next finalised (定稿).
 func (s *Service) Answer(ctx context.Context, caller model.Caller, o *Objection, words string, upheld bool) error {
 	const answer = `UPDATE assessment_objections SET answer = ?, upheld = ?, answered_by = ?, answered_at = ?
 WHERE id = ? AND answered_at IS NULL`

@@ -17,12 +17,13 @@ import (
 	"gongdi/service/support/county"
 )
 
-// ownWeights stores the indicator weights, with their validity dates, that a street has set for itself where there are
-// several streets. It is keyed by kind of unit.
+// ownWeights stores a street's own weights for the assessment (考核) indicators, with their validity dates. It is used
+// where several streets share the installation. It is keyed by the kind of unit assessed: community or department.
 const ownWeights county.Setting[[]model.AssessmentWeight] = "assessment_weights"
 
-// endBefore returns rows with the weights of the given kind cut off before day: later ones are dropped and running ones
-// end the day before. Other kinds are unchanged.
+// endBefore returns the assessment indicator weights in rows, with those for the given kind (community or department)
+// no longer valid from day on. A weight that would start on or after day is dropped. A weight that would still be valid
+// on day ends the day before.
 func endBefore(rows []model.AssessmentWeight, kind assess.Kind, day quantity.Date) (kept []model.AssessmentWeight) {
 	for _, r := range rows {
 		if r.UnitKind == kind && r.ValidFrom >= day {
@@ -74,7 +75,8 @@ func weightsOn(db *gorm.DB, area string, kind assess.Kind, day quantity.Date) (m
 	return out, nil
 }
 
-// Weights lists all past, current and future indicator weights of the caller's area, by kind of unit and date.
+// Weights lists the past, current and future weights of the assessment (考核) indicators in the caller's area. They are
+// ordered by the kind of unit assessed (community or department) and by date.
 func (s *Service) Weights(ctx context.Context, caller model.Caller) ([]model.AssessmentWeight, error) {
 	return readWeights(s.DB.Read(ctx), caller.AreaCode)
 }

@@ -34,8 +34,8 @@ func ReviewElection(r *endings.Run, m *model.Motion) error {
 	return nil
 }
 
-// readAnnulments loads into r.annulments the annulments (撤销) of the elections that chose the bodies and members, and
-// sets annulled on each member whose election was annulled.
+// readAnnulments finds which of the elections behind an estate's committees and their members were annulled (撤销). It
+// stores the annulments in r.annulments, and sets annulled on each member chosen in such an election.
 func (r *records) readAnnulments(tx *gorm.DB) error {
 	elections := map[string]*model.Annulment{}
 	for i := range r.bodies {

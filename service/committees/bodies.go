@@ -62,8 +62,9 @@ func (s *Service) EnterBody(ctx context.Context, caller model.Caller, e *model.E
 	})
 }
 
-// checkTerm validates a body's term of office. It rejects a term that ends before it starts and a committee's term that
-// is too long, and returns ErrCommitteeInOffice if two committees would be in office.
+// checkTerm validates the term of office of an owners' committee or a residents' self-management group. It rejects a
+// term that ends before it starts, and a committee's term that is too long. It returns ErrCommitteeInOffice if two
+// committees would be in office at once.
 func (r *records) checkTerm(b *model.ResidentBody) error {
 	switch latest := r.rules.LatestTermEnd(b.SetUpOn); {
 	case b.TermEndsOn != "" && b.TermEndsOn < b.SetUpOn:

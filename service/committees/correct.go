@@ -10,8 +10,9 @@ import (
 	"gongdi/service/support/corrections"
 )
 
-// ListPaperFields returns the attached files of an estate's residents' bodies and of its latest committee founding, as
-// fields that staff can correct.
+// ListPaperFields returns, as fields that staff can correct, the files attached to an estate's residents'
+// organisations, such as its owners' committee. It includes the files of the latest procedure to set up a committee
+// (筹建).
 func ListPaperFields(db *gorm.DB, estateID string) (fields []corrections.Field, _ error) {
 	var bodies []model.ResidentBody
 	const ofEstate = "SELECT * FROM resident_bodies WHERE estate_id = ? ORDER BY set_up_on DESC, id"
@@ -32,7 +33,8 @@ func ListPaperFields(db *gorm.DB, estateID string) (fields []corrections.Field, 
 	return fields, nil
 }
 
-// snapshotRecords returns the current values that editing a residents' body or a founding can overwrite.
+// snapshotRecords returns the current values that staff can overwrite when they edit a residents' body, such as an
+// owners' committee, or the founding of such a committee (筹建). Examples are the end of a term and a member's post.
 func (s *Service) snapshotRecords(tx *gorm.DB, r *records) (values corrections.Snapshot, _ error) {
 	homes, err := r.readHomes(tx)
 	if err != nil {

@@ -15,15 +15,16 @@ func (r *records) findElection(id string) *voting.Decided {
 	return findFirst(r.elections, func(e *voting.Decided) bool { return e.Motion.ID == id })
 }
 
-// hasFounded reports whether an election is the one from which a committee was formed.
+// hasFounded reports whether one of the estate's owners' committees was formed from the election e.
 func (r *records) hasFounded(e *voting.Decided) bool {
 	return slices.ContainsFunc(r.bodies, func(b model.ResidentBody) bool {
 		return b.Source == model.SourceVote && b.MotionID == e.Motion.ID
 	})
 }
 
-// sortElections assigns each election, by its purpose, to the committee in office (r.own), to the next committee
-// (r.next) or to neither. It guesses the purpose of an election that states none.
+// sortElections decides which owners' committee each election supplies with members: the committee in office (r.own),
+// the next committee (r.next) or neither. That depends on the election's purpose, such as a new committee or a
+// by-election. If an election states no purpose, it is guessed.
 func (r *records) sortElections() {
 	standing, lastFounding := r.standingCommittee(), -1
 	for i := range r.elections {
@@ -72,8 +73,8 @@ func (r *records) addUnusedRound(e *voting.Decided, round committee.Round, stand
 	}
 }
 
-// isRunOffOf reports whether e is a run-off (再次投票) of one of the elections in slate, directly or through a chain of
-// earlier run-offs with the same purpose.
+// isRunOffOf reports whether election e is a run-off (再次投票) of one of the elections that produced the list of winners
+// slate (当选名单). A run-off of a run-off also counts, if all of them have the same purpose.
 func (r *records) isRunOffOf(e *voting.Decided, slate committee.Slate) bool {
 	purpose := e.Motion.Contest.Purpose
 	for range r.elections {
@@ -111,8 +112,9 @@ func (r *records) isHistory(e *voting.Decided) bool {
 	})
 }
 
-// newRound converts a sealed election into a round with its elected, tied and alternate candidates. The round has no
-// candidates if the motion is not an election, or is undetermined or annulled.
+// newRound converts a committee election whose result is final (封存) into a committee.Round, which lists the elected,
+// tied and alternate candidates. The lists are empty if the motion is not an election, its outcome is undetermined, or
+// it was annulled.
 func newRound(e *voting.Decided) committee.Round {
 	round := committee.Round{MotionID: e.Motion.ID, SealedOn: quantity.DateOf(e.SealedAt), Seats: e.Seats,
 		TakesAlternates: e.Motion.Contest.Alternates > 0}
@@ -143,8 +145,9 @@ type newcomers struct {
 	unseated            []committee.Candidate // winners for whom no seat is vacant
 }
 
-// listNewcomers returns the elected people who are not yet recorded in the committee in office. Vacancies go to the
-// latest election first. An election's alternates (候补) wait until all its winners have a seat.
+// listNewcomers returns the elected people who are not yet recorded as members of the owners' committee in office.
+// Vacant seats go first to the winners of the latest election. An election's alternates (候补) are listed only once all
+// its winners have a seat.
 func (r *records) listNewcomers() (n newcomers) {
 	standing := r.standingCommittee()
 	if standing == nil {
@@ -168,8 +171,8 @@ func (r *records) listNewcomers() (n newcomers) {
 	return n
 }
 
-// isListed reports whether the candidate is already in the member list: either as a current member for whom matches
-// returns true, or as a member who has left since this election.
+// isListed reports whether an elected candidate is already in a committee's member list. A current member counts if
+// matches returns true for them. A former member counts if they left after this election.
 func isListed(listed []*member, c committee.Candidate, matches func(*member) bool) bool {
 	return slices.ContainsFunc(listed, func(m *member) bool {
 		left := m.LeftOn != "" && (m.MotionID == c.MotionID || m.LeftOn > c.SealedOn)

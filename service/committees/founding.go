@@ -124,7 +124,8 @@ func (s *Service) decodePreparers(f *model.Founding) (list []Preparer, err error
 	return list, nil
 }
 
-// ensureFounding returns the open founding, or a new one that is not stored yet.
+// ensureFounding returns the estate's ongoing procedure for founding an owners' committee (筹建). If there is none, it
+// returns a new one that is not stored yet.
 func (s *Service) ensureFounding(r *records) *model.Founding {
 	if f := r.openFounding(); f != nil {
 		return f
@@ -133,7 +134,8 @@ func (s *Service) ensureFounding(r *records) *model.Founding {
 		Stage: model.FoundingOpen, OpenedAt: s.Now()}
 }
 
-// progressOf returns the dates of a founding's steps, taken from its row, the elections and the resulting committee.
+// progressOf returns the date of each step in founding an owners' committee (筹建). The dates come from f, from the
+// elections and from the resulting committee.
 func (r *records) progressOf(f *model.Founding) committee.Progress {
 	p := committee.Progress{Done: map[committee.Step]quantity.Date{
 		committee.Applied: f.AppliedOn, committee.Prepared: f.PreparedOn, committee.Posted: f.PostedOn,
@@ -172,7 +174,8 @@ func (r *records) findMeeting(f *model.Founding) (found *voting.Decided) {
 	return found
 }
 
-// closeFoundingOf closes the open founding procedure (筹建) with the given stage, if that procedure produced the body b.
+// closeFoundingOf ends the open procedure for founding an owners' committee (筹建), if that procedure produced the
+// committee b. It stores stage as the procedure's final stage.
 func (s *Service) closeFoundingOf(tx *gorm.DB, r *records, b *model.ResidentBody, stage model.FoundingStage) error {
 	f := r.openFounding()
 	if f == nil || f.BodyID != b.ID {

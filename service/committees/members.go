@@ -31,7 +31,8 @@ type NewMember struct {
 	PropertyID string             `json:"property_id,omitempty" maxLength:"64" doc:"a committee member owns it"`
 }
 
-// addFromPapers adds members to a residents' body that was entered from paper documents.
+// addFromPapers adds members to an owners' committee or similar residents' body that staff entered from paper
+// documents. It refuses to add members to a body whose members come from a vote's result.
 func (s *Service) addFromPapers(tx *gorm.DB, r *records, b *model.ResidentBody, people []NewMember) error {
 	if len(people) > 0 && b.Source != model.SourcePapers {
 		return fault.InvalidField("body.people", "这一届委员以选举结果为准，不能手工添加")
@@ -119,7 +120,7 @@ func (s *Service) linkHome(tx *gorm.DB, b *model.ResidentBody, m *member, proper
 	return nil
 }
 
-// home is a member's home with its current owners. A retired (注销) home has no owners.
+// home is the home of an owners' committee member, with its current owners. A retired (注销) home has no owners.
 type home struct {
 	ID, Label, Building string
 	Retired             bool
@@ -265,7 +266,8 @@ func (s *Service) SeatNewcomers(ctx context.Context, caller model.Caller, e *mod
 	})
 }
 
-// startAfterPredecessors adjusts each added member's start date so that it is not before the seat fell vacant.
+// startAfterPredecessors delays the start date of each new committee member, where needed, to the day on which their
+// seat fell vacant.
 func startAfterPredecessors(added, listed []*member, vacancies int) {
 	days := make([]quantity.Date, vacancies) // A seat that was never filled has an empty date.
 	for _, m := range listed {

@@ -43,8 +43,9 @@ func (s *Service) CountOpenSeats(tx *gorm.DB, of *model.Motion) (int, error) {
 	return r.countPendingSeats(), nil
 }
 
-// guessPurpose infers the purpose of an election that states none. r.next must hold the earlier elections. If the
-// office has already formed a committee or seated members from the election, that use takes precedence.
+// guessPurpose infers what an owners' committee election is for, such as a new committee or a by-election (补选), when
+// the election does not say. If the office has already formed a committee or added members from its result, that
+// decides. r.next must hold the earlier elections.
 func (r *records) guessPurpose(e *voting.Decided) committee.Purpose {
 	switch followed := r.findElection(e.FollowsID); {
 	case r.hasFounded(e):

@@ -76,7 +76,8 @@ func (s *Service) readRecords(tx *gorm.DB, e *model.Estate) (r *records, err err
 	return r, nil
 }
 
-// readMembers loads an estate's residents' bodies and their members, without rules, foundings or elections.
+// readMembers loads an estate's owners' committees and other residents' bodies, with their members. It leaves out their
+// rules, founding procedures (筹建) and elections.
 func (s *Service) readMembers(tx *gorm.DB, e *model.Estate) (r *records, err error) {
 	r = &records{estate: e, today: s.today()}
 	if r.bodies, err = ListBodies(tx, e.ID); err != nil {

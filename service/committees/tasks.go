@@ -24,8 +24,8 @@ type CommitteeTask struct {
 	Overdue bool          `json:"overdue"`
 }
 
-// renewalLeadDays is how many days before the next election's deadline the office is reminded, so that it can prepare
-// the meeting.
+// renewalLeadDays is how many days before the deadline for re-electing an owners' committee (换届) the office is
+// reminded, so that it can prepare the meeting.
 const renewalLeadDays = 90
 
 func (p *CommitteePage) listTasks(today quantity.Date) []CommitteeTask {
@@ -62,8 +62,8 @@ func (p *CommitteePage) listBodyTasks(today quantity.Date) (tasks []CommitteeTas
 	return tasks
 }
 
-// listFoundingTasks returns at most one to-do task: the next step in founding a committee (筹建), or a later step if only
-// that has a fixed deadline.
+// listFoundingTasks returns at most one to-do task for founding an owners' committee (筹建). Normally that is the next
+// step. If the next step has no deadline but a later step has a fixed one, it is that later step.
 func (p *CommitteePage) listFoundingTasks() []CommitteeTask {
 	f := p.Founding
 	if p.Elected != nil && p.Elected.Lacking == 0 {

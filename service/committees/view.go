@@ -51,7 +51,7 @@ type FoundingView struct {
 	Warnings  []string           `json:"warnings" doc:"what may be objected to"`
 }
 
-// FoundingStepView is one step in founding a committee, with its completion date or deadline.
+// FoundingStepView is one step in founding an owners' committee (筹建), with its completion date or deadline.
 type FoundingStepView struct {
 	Code        committee.Step `json:"code" enum:"@founding_step"`
 	Name        string         `json:"name"`
@@ -266,8 +266,11 @@ func (r *records) voteIDOf(motionID string) string {
 	return motionID
 }
 
-// findShownFounding returns the founding procedure (筹建) to display, or nil. In order of preference it is the open one,
-// an unsaved placeholder if an election for a new committee exists, or that of the committee in office.
+// findShownFounding returns the founding of an owners' committee (筹建) to show on an estate's page, or nil. It takes the
+// first that exists:
+//   - the founding in progress;
+//   - an unsaved placeholder, if there is an election for a new committee;
+//   - the founding of the committee now in office.
 func (s *Service) findShownFounding(r *records) *model.Founding {
 	if f := r.openFounding(); f != nil {
 		return f

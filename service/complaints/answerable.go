@@ -60,9 +60,9 @@ func (s *Service) readHosts(db *gorm.DB, ids []string) (map[string]host, error) 
 	return hosts, err
 }
 
-// followHosts gives each group of merged cases (并案) the deadline status of the case it was merged into and, when
-// grouping by department, that case's department. It returns the earliest upcoming deadline of those target cases, or
-// the zero time.
+// followHosts adjusts case statistics for merged cases (并案). Each group of merged cases takes the deadline status of
+// its host, the case that it was merged into. When grouping by department, it also takes the host's department. The
+// result is the hosts' earliest upcoming deadline, or the zero time.
 func (s *Service) followHosts(db *gorm.DB, groups []caseGroup, by GroupBy) (nextDue time.Time, _ error) {
 	var ids []string
 	for _, g := range groups {

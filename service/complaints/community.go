@@ -103,8 +103,8 @@ func (d *runningStep) checkCommunityStep() error {
 	return nil
 }
 
-// checkCommunityMerge rejects merging a complaint against the community office into the target case host, if a
-// community office handles that case.
+// checkCommunityMerge keeps a community office from handling a complaint about the community office. It rejects merging
+// such a complaint (并案) into the case host if a community office leads host.
 func (d *runningStep) checkCommunityMerge(host *model.Complaint) error {
 	if !isLedByCommunity(host) {
 		return nil

@@ -22,8 +22,8 @@ func explainStreetMerge(db *gorm.DB, caller model.Caller, c *model.Complaint) (s
 	return explainStreetOnly(db, c)
 }
 
-// checkMayMerge returns an error if the caller is a community that may not merge c. It is called for both cases of a
-// merge.
+// checkMayMerge returns an error if the caller is community staff and only the street office may merge (并案) the case c.
+// It is called for both cases of a merge.
 func (d *runningStep) checkMayMerge(c *model.Complaint) error {
 	if d.caller.Role != model.RoleCommunity {
 		return nil
@@ -35,8 +35,9 @@ func (d *runningStep) checkMayMerge(c *model.Complaint) error {
 	return newForbidden("编号 " + c.Number + "：" + reason + "，请由街道合并")
 }
 
-// mayUnmerge reports whether the caller may undo the merge of the chain's first case. A community may if it made the
-// merge, and if it can still answer the remaining case directly or has answered it.
+// mayUnmerge reports whether the caller may undo the merge (并案) of the case chain[0] into another case. A community
+// account may do so only if its own office made the merge. It must also have answered the case that remained, or still
+// be allowed to answer it directly (直接答复).
 func (s *Service) mayUnmerge(db *gorm.DB, caller model.Caller, chain mergeChain) (bool, error) {
 	if caller.Role != model.RoleCommunity {
 		return caller.May(model.ConductCases), nil

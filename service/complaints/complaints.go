@@ -67,8 +67,9 @@ type Filing struct {
 	Voice    string   // file ID of a voice note, stored in addition to Words
 	Danger   model.Danger
 	NoDanger bool // the resident was asked and said that nobody is in danger now
-	// SharePhone lets departments see Phone, or the resident's own number if Phone is empty. Without it, a resident's case
-	// is anonymous, unless it objects to a lift plan or an offline record, or denies a survey response.
+	// SharePhone lets departments see Phone, or the resident's own number if Phone is empty. If it is false, a resident's
+	// case is anonymous. The exceptions are an objection to a lift plan or to an offline record (线下登记), and a claim that a
+	// survey response is not the resident's.
 	SharePhone bool
 	// Name and Phone identify a reporter who telephoned or came in person. Anonymous hides both from departments.
 	Name, Phone string

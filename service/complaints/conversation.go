@@ -220,8 +220,8 @@ func (s *Service) readAdditions(db *gorm.DB, caller model.Caller, c *model.Compl
 	return texts, nil
 }
 
-// listReportedFiles returns the keys under which the reporter's files are attached: that of the case, and that of each
-// later message or reopening.
+// listReportedFiles returns the attachment keys of the files that a case's reporter sent: one key for the case itself,
+// and one for each later message or reopening.
 func listReportedFiles(c *model.Complaint, history []model.ComplaintStep) []model.About {
 	all := []model.About{FilesOf(c.ID)}
 	for _, step := range history {

@@ -189,8 +189,9 @@ func (d *runningStep) raiseReportedDanger(kind model.Danger) error {
 	return nil
 }
 
-// setDangerOfStep marks the case as a danger (险情) if the request names one, or if the reason for reopening describes
-// one. It reports whether the case changed. Call it after the status transition.
+// setDangerOfStep marks the case as a danger (险情) if the workflow step's request states a danger, or if the reason
+// given for reopening the case describes one. It reports whether the case changed. Call it after the case's status was
+// updated.
 func (d *runningStep) setDangerOfStep() (changed bool, _ error) {
 	if d.act.Step == complaint.Reopen && d.c.Danger == model.NoDanger {
 		d.act.Danger = readDanger(d.act.Words, d.at)

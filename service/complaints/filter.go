@@ -135,7 +135,8 @@ func (s *Service) newQuery(caller model.Caller, f Filter, index string) *caseQue
 	return q
 }
 
-// newListQuery is newQuery for a list, in which a department sees the cases that it leads or helps with.
+// newListQuery builds the query for a list of cases (诉求). It is newQuery with one addition: a department's account sees
+// only the cases that its department leads or helps with (协办).
 func (s *Service) newListQuery(caller model.Caller, f Filter) *caseQuery {
 	q := s.newQuery(caller, f, listIndex)
 	if caller.Role == model.RoleDepartment {
@@ -163,7 +164,8 @@ func (q *caseQuery) matchCommunityWork() {
 	q.where("(c.status NOT IN ? OR "+ledByCommunity+")", handlersStates)
 }
 
-// matchMergeable narrows open cases to those that the caller may merge, as explainStreetMerge does for one.
+// matchMergeable narrows a query for open cases to those that the caller may merge (并案). It is the SQL counterpart of
+// explainStreetMerge, which checks a single case.
 func (q *caseQuery) matchMergeable(caller model.Caller) {
 	q.where("c.outside_record_id = ''")
 	if caller.Role == model.RoleCommunity {

@@ -149,8 +149,8 @@ func (r row) instantOf(what column, limit time.Time) (at time.Time, dayOnly, sou
 }
 
 var (
-	// withinEstate matches the address parts that may surround an estate's name in the estate column. "|" stands for the
-	// name.
+	// withinEstate matches the estate cell of an imported 12345 hotline ticket, after the estate's name in it was replaced
+	// by "|". It allows address parts around the name, such as a road before it and a building after it.
 	withinEstate = regexp.MustCompile(`^(?:.*(?:社区|街道|[路街]|号))?\|(?:小区)?(?:[0-9a-z一二三四五六七八九十]+(?:栋|幢|号楼|单元|#|-).*)?$`)
 	namesEstate  = regexp.MustCompile(`小区|苑|花园|家园|新村|家属院|宿舍|公寓`)
 )

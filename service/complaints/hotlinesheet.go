@@ -116,8 +116,8 @@ const (
 	nameMost   = 50
 )
 
-// toFiling converts a hotline row to a Filing. It also returns the errors that prevent filing (wrong) and the warnings
-// (odd).
+// toFiling converts a row of an imported 12345 hotline file to the input for a new case (诉求件). The result wrong lists
+// the errors that prevent filing the case, and odd lists the warnings.
 func (r row) toFiling(now time.Time, cal term.Calendar) (f Filing, wrong, odd []workbook.Finding) {
 	f = Filing{
 		Kind: model.Complaining, Channel: model.ByHotline, Ticket: r.Text(ticketColumn), Words: r.Text(wordsColumn),
@@ -204,8 +204,9 @@ var (
 	beforeWords = regexp.MustCompile(`(?:以前|之前|前)$`)
 )
 
-// deadlineIn parses the hotline's deadline from a cell. The cell holds a time, a date (meaning the end of that day), or
-// a duration counted from the call, such as 5个工作日.
+// deadlineIn parses the deadline of a hotline (热线) case from a cell of an imported spreadsheet. The cell holds a time,
+// a date (meaning the end of that day), or a duration such as 5个工作日. A duration counts from the argument from, the time
+// of the call.
 func deadlineIn(c workbook.Cell, from time.Time, cal term.Calendar) (due time.Time, sound bool) {
 	text := beforeWords.ReplaceAllString(roster.Fold(c.Text), "")
 	if m := periodForm.FindStringSubmatch(text); m != nil && c.Kind == workbook.Text {
@@ -234,9 +235,9 @@ func deadlineIn(c workbook.Cell, from time.Time, cal term.Calendar) (due time.Ti
 	return due, sound
 }
 
-// latestDeadline returns the latest date that a hotline deadline written without a year can mean, given the time of the
-// call. It lies 6 to 11 months after the call, and covers the rest of that year where possible. The cap of 11 makes
-// 12月31日 mean yesterday in a call on 1 January.
+// latestDeadline helps to infer the year of a 12345 hotline deadline that is written without one. It returns the latest
+// date that the deadline can mean: 6 to 11 months after the call, covering the rest of that year where possible.
+// Because of the cap of 11 months, 12月31日 in a call on 1 January means the day before.
 func latestDeadline(call time.Time) time.Time {
 	monthsLeft := int(time.December-call.In(quantity.Shanghai).Month()) + 1
 	return call.AddDate(0, min(max(monthsLeft, 6), 11), 0)

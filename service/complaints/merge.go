@@ -98,9 +98,9 @@ func (d *runningStep) absorbInto(other *model.Complaint) error {
 		Text: "诉求 " + other.Number + " " + step.Detail + "，请一并办理", PushText: "一件诉求并入了另一件"}, d.at)
 }
 
-// passOnTerm copies the danger (险情) and any earlier deadline of the merged case c to the case that remains, which is
-// the argument other. It reports whether that case's danger changed. The two ordinary deadlines are compared too, since
-// they apply again if the danger is cleared.
+// passOnTerm runs when case c is merged into the case other (并案). It passes c's danger (险情) on to other, and c's
+// deadline if that is earlier. It does the same for the deadline that c would have without a danger, since that applies
+// again if the danger is cleared. It reports whether the danger of other changed.
 func passOnTerm(c model.Complaint, other *model.Complaint, at time.Time, cal term.Calendar) (marked bool) {
 	calm, calmOther := c, *other
 	for _, one := range []*model.Complaint{&calm, &calmOther} {

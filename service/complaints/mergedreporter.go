@@ -37,7 +37,8 @@ func loadChain(db *gorm.DB, c *model.Complaint,
 	return chain, nil
 }
 
-// handled returns the last case of the merge chain, which is the one that the office works on.
+// handled returns the case that the office actually works on. When case A was merged (并案) into B, and B into C, that is
+// C, the last of the chain.
 func (chain mergeChain) handled() *model.Complaint { return chain[len(chain)-1] }
 
 // listAllMerged returns the cases that were merged into a case, directly or through other cases.
@@ -121,8 +122,8 @@ func listMergedSteps(db *gorm.DB, caller model.Caller, chain mergeChain, now tim
 	return allowed, nil
 }
 
-// checkMergedStep rejects a step that the reporter of a merged case cannot take now, and reports whether they can
-// reopen the case.
+// checkMergedStep checks an action by the reporter of a case that was merged into another (并案). It returns an error if
+// the action is not allowed now, and otherwise reports whether the reporter may reopen the case.
 func (d *runningStep) checkMergedStep() (mayReopen bool, _ error) {
 	allowed, err := listMergedSteps(d.tx, d.caller, d.chain, d.at)
 	if err != nil {
@@ -134,8 +135,8 @@ func (d *runningStep) checkMergedStep() (mayReopen bool, _ error) {
 	return slices.Contains(allowed, complaint.Reopen), nil
 }
 
-// takeMergedStep stores the feedback of a merged case's reporter. "Not resolved" (没办好) reopens their own case if that
-// is allowed, even when it is sent as a rating.
+// takeMergedStep stores the feedback of a resident whose case was merged into another (并案). The feedback "not resolved"
+// (没办好) reopens the resident's own case if reopening is allowed, even when it is sent as a rating.
 func (d *runningStep) takeMergedStep() error {
 	mayReopen, err := d.checkMergedStep()
 	if err != nil {
@@ -161,8 +162,8 @@ func (d *runningStep) takeMergedStep() error {
 	return d.saveStep()
 }
 
-// reopenMerged takes a case out of its merge and reopens it with the departments that answered the case it was merged
-// into. That case is not reopened.
+// reopenMerged separates a case from the main case into which it was merged (并案), and reopens it. The case is assigned
+// to the departments that answered the main case. The main case is not reopened.
 func (d *runningStep) reopenMerged() error {
 	c := d.c
 	host := d.chain.handled()
@@ -190,8 +191,8 @@ func (d *runningStep) reopenMerged() error {
 	return d.takeLeadStep(complaint.Reopened)
 }
 
-// copyAnswer copies the answer of the case that this one was merged into, as the reporter saw it, into the history of
-// the reporter's own case.
+// copyAnswer is for a case that was merged (并案) into another. It copies the other case's latest answer, as this case's
+// reporter saw it, into this case's history.
 func (d *runningStep) copyAnswer() error {
 	steps, err := d.readHostSteps(d.tx, d.caller, d.chain)
 	if err != nil {

@@ -14,9 +14,9 @@ import (
 	"gongdi/service/registry"
 )
 
-// visibleToNeighbour is the SQL condition, on complaints c and complaint_joins j, under which a resident who joined a
-// case (我也遇到) may see it. The case must not be a neighbours' dispute. The resident must still have a home in the
-// estate, or have reported the same problem in a merged case. Its parameter is the current time.
+// visibleToNeighbour is the SQL condition under which a resident who joined another's case (我也遇到) may see it. Its
+// aliases are complaints c and complaint_joins j, and its parameter is the current time. The resident must still have a
+// home in the estate, or have reported the same problem in a merged case. Disputes between neighbours are excluded.
 const visibleToNeighbour = `c.category_code <> 'dispute' AND (EXISTS (SELECT 1 FROM ` + registry.ActiveBindings +
 	` b WHERE b.resident_id = j.resident_id AND b.estate_id = c.estate_id)
 OR EXISTS (SELECT 1 FROM complaints m WHERE m.resident_id = j.resident_id AND +m.status = 'merged'

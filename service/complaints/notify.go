@@ -105,8 +105,8 @@ func (d *runningStep) notifyResident() error {
 	return messages.Send(d.tx, neighbours, notification, d.at)
 }
 
-// askMergedReporters sends the request for a rating to the residents whose own case was merged (并案) into this one. It
-// returns the list neighbours without those residents.
+// askMergedReporters asks the residents whose own cases were merged (并案) into this one to rate its handling. neighbours
+// holds the ids of the residents who follow the case; the result is that list without those just asked.
 func (d *runningStep) askMergedReporters(request messages.Notification, neighbours []string) ([]string, error) {
 	merged, err := listAllMerged(d.tx, d.c.ID)
 	if err != nil {

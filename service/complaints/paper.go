@@ -69,8 +69,8 @@ func listPaperHandlers(db *gorm.DB, c *model.Complaint) (handlers []PaperHandler
 // Contacting the resident is not among them: the street does that in its own name.
 var leadsSteps = []complaint.Step{complaint.Take, complaint.Return, complaint.Extend, complaint.Answer}
 
-// findAuthor credits the current action on a case to the lead department (主办), if the street enters it because that
-// department has no account.
+// findAuthor decides in whose name the current action on a case is recorded. If the street office enters it on behalf
+// of a lead department (主办) that has no account, d.author is set to that department.
 func (d *runningStep) findAuthor() error {
 	if d.caller.Role != model.RoleStreet || d.act.InOwnName || !slices.Contains(leadsSteps, d.act.Step) {
 		return nil

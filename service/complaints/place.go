@@ -83,8 +83,9 @@ func findPlace(db *gorm.DB, caller model.Caller, estateID, street string) (area 
 
 // findResidentPlace returns the area for a resident's report that names no estate. It takes the street that the
 // resident chose, or else the only estate or street of the resident's homes, or else the county's first street. A
-// report is not rejected for lack of a place, because it may be about an undetected danger. WeChat's reviewers stay in
-// the practice estate (体验小区).
+// report is not rejected for lack of a place, because it may be about an undetected danger.
+//
+// Reports from residents of the practice estate (体验小区), such as WeChat's app reviewers, always go to that estate.
 func findResidentPlace(db *gorm.DB, residentID, chosen string) (area string, _ *model.Estate, _ error) {
 	estates, err := county.ListResidentEstates(db, residentID)
 	if err != nil {

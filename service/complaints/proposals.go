@@ -32,8 +32,8 @@ SUM(c.close_category <> '') AS close_cases,
 SUM(c.category_code <> c.proposed_category AND c.category_code <> c.close_category) AS changed_cases
 %s GROUP BY 1, 2`
 
-// CountProposals compares the automatically proposed category with the current one, for the cases that match the
-// filter.
+// CountProposals measures how good the automatic suggestion of case categories is. For the cases that match the filter,
+// it compares the suggested category with the current one.
 func (s *Service) CountProposals(ctx context.Context, caller model.Caller, f Filter) (out ProposalFigures, _ error) {
 	db, q := s.DB.Read(ctx), s.newQuery(caller, f, "complaints_proposed")
 	q.where("c.proposed_category <> '' AND c.status NOT IN ?",

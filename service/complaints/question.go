@@ -103,8 +103,9 @@ func formatDangerAnswer(c *model.Complaint, m Message) (string, error) {
 	return "", fault.UnknownCode("body.danger_answer", "没有这个回答", offered)
 }
 
-// applyDangerAnswer applies the reporter's answer to the follow-up question about a danger. A yes confirms the danger,
-// or raises a suspected one again; DangerPast downgrades it if that is allowed.
+// applyDangerAnswer applies a reporter's answer to the question of whether there is a danger (险情). DangerPresent
+// confirms the case's danger or, if the case has none, marks it with the suspected one. DangerPast downgrades the
+// danger if the case allows that.
 func (d *runningStep) applyDangerAnswer(answer DangerAnswer) error {
 	c := d.c
 	c.DangerAsked = false
@@ -160,8 +161,8 @@ func (d *runningStep) proposeWithoutDanger() error {
 	return d.r.followCategory(c, estate)
 }
 
-// findDangerToCall returns the kind of danger whose emergency numbers a case shows. The numbers are still shown after
-// the reporter downgraded the danger.
+// findDangerToCall returns the kind of danger (险情) for which a case's page shows emergency telephone numbers. The
+// numbers are still shown if the reporter has since said that there is no danger.
 func findDangerToCall(o *CaseView) model.Danger {
 	wasLowered := slices.ContainsFunc(o.Steps, func(step StepView) bool {
 		return step.Step == model.StepClearDanger && step.ActorKind == string(model.ResidentSession)

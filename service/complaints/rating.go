@@ -21,8 +21,8 @@ func (d *runningStep) setRating(department string) {
 	c.RatedDepartment = department
 }
 
-// awaitRatings lets the reporter and the neighbours who joined rate the case's next answer. Until they do, their last
-// rating counts.
+// awaitRatings reopens the rating of a case, so that its reporter and the neighbours who joined it (我也遇到) can rate its
+// next answer. Until they do, their last rating counts.
 func (d *runningStep) awaitRatings() error {
 	c := d.c
 	if c.HasRating() {

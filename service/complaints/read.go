@@ -223,9 +223,9 @@ func (s *Service) readSteps(db *gorm.DB, caller model.Caller, id string) ([]Step
 	return out, nil
 }
 
-// FileAbout returns the key under which one of a case's files is to be looked up. That is the key of the history step
-// that has the file, if the caller may see the step, and otherwise the key of the case. A neighbour who only joined the
-// case may not see the case's own files, and gets fault.ErrNotFound instead.
+// FileAbout returns the attachment key under which to look up a file of a case (诉求件). If the file is attached to a
+// history step that the caller may see, it returns that step's key. Otherwise it returns the case's key. A neighbour
+// who only joined the case (我也遇到) may not see the case's own files, and gets fault.ErrNotFound instead.
 func (s *Service) FileAbout(ctx context.Context, caller model.Caller, c *model.Complaint,
 	fileID string) (model.About, error) {
 	neighbour := caller.Kind == model.ResidentSession && c.ResidentID != caller.ID

@@ -78,9 +78,10 @@ func readMarkedDanger(mark model.ComplaintStep) model.Danger {
 	return model.InjuryDanger
 }
 
-// dropMergedDeadline removes from case c the danger (险情) and deadline that it inherited in a merge that is being
-// undone, and reports whether c changed. The other two arguments are c as replayTerm computes it with and without that
-// merge. If c has no danger or inherited deadline, none is added, because merges in release 0.1.0 passed nothing on.
+// dropMergedDeadline is used when a merge of cases (并案) is undone. It removes the danger mark (险情) and the deadline
+// that case c gained from the merge, and reports whether c changed. The arguments with and without are c as replayTerm
+// computes it with and without that merge. It never gives c a danger or an inherited deadline if c has none, because
+// merges in release 0.1.0 passed nothing on.
 func dropMergedDeadline(c, with, without *model.Complaint) (changed bool) {
 	if c.MergedDueAt != nil && (without.MergedDueAt == nil || !isSameInstant(with.MergedDueAt, without.MergedDueAt)) {
 		c.MergedDueAt = without.MergedDueAt

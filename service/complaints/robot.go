@@ -82,8 +82,8 @@ func (s *Service) SendUnaccepted(ctx context.Context) error {
 	return errors.Join(failure, err)
 }
 
-// claimForRobot claims a case for sending and returns its line of the robot message. It returns "" if a clerk or
-// another replica has already dealt with the case.
+// claimForRobot reserves a case for this replica to announce through the staff's group chat robot, and returns the
+// case's line for that message. It returns "" if a clerk or another replica has already dealt with the case.
 func (s *Service) claimForRobot(ctx context.Context, id string) (line string, _ error) {
 	err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		line = ""

@@ -21,7 +21,8 @@ import (
 // constructionAgentCode is the code of the construction agent (代建), the department that handles cases under warranty.
 const constructionAgentCode = "construction_group"
 
-// routing holds the case categories and the departments that handle them on one day.
+// routing holds the data for assigning complaint cases: the categories, and the departments responsible for them as of
+// a given day.
 type routing struct {
 	day         quantity.Date
 	categories  []model.Category

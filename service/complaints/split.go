@@ -97,9 +97,9 @@ func (d *runningStep) newSecondCase(categoryCode string) (*model.Complaint, erro
 	return c, nil
 }
 
-// markSplitDanger marks a case that was split off (拆分) from the case first as a danger (险情), if its text describes one.
-// If the original is already urgent, the new case's deadline is no later than the original's. A danger that the
-// resident had denied stays only suspected.
+// markSplitDanger marks a newly split-off case (拆分) as a danger (险情) if its text describes one. The argument first is
+// the original case. If that is already urgent, the new case's deadline is no later than the original's. If the
+// resident had denied this danger in the original, the new case marks it only as suspected.
 func (d *runningStep) markSplitDanger(first *model.Complaint) error {
 	c := d.c
 	kind := readDanger(d.act.Words, d.at)

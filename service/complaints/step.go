@@ -192,7 +192,8 @@ func (s *Service) changeOpenCase(ctx context.Context, caller model.Caller, id st
 
 func (d *runningStep) refuseState() error { return d.refuseStep(d.c.Facts().Allowed(d.at)) }
 
-// prepareStep validates a step's text, and loads the calendar and the routing.
+// prepareStep prepares a workflow step on a case. It validates the step's text, and loads the holiday calendar and the
+// rules that assign cases to departments.
 func (d *runningStep) prepareStep(act StepRequest) (err error) {
 	if d.caller.Kind != "" && !needsNoWords(act.Step) {
 		if err := checkWords(act.Words); err != nil {
@@ -209,8 +210,8 @@ func (d *runningStep) prepareStep(act StepRequest) (err error) {
 	return err
 }
 
-// takeLeadStep performs and stores a workflow step that gives the case a new status, unlike the step of a co-handler
-// (协办).
+// takeLeadStep performs and stores a workflow step that moves a case to a new status. It is not used for the steps of
+// an assisting department (协办), which leave the status unchanged.
 func (d *runningStep) takeLeadStep(to complaint.State) error {
 	if err := d.prepareStep(d.act); err != nil {
 		return err
@@ -306,7 +307,7 @@ func (s *Service) CheckStep(ctx context.Context, caller model.Caller, id string,
 	return nil
 }
 
-// needsNoWords reports whether a step may be taken without a text.
+// needsNoWords reports whether a step in handling a case (诉求) may be taken without an explanatory text.
 func needsNoWords(step complaint.Step) bool {
 	return step == complaint.Rate || step == complaint.Archive
 }
@@ -387,7 +388,8 @@ ORDER BY number DESC LIMIT 1`, d.c.ID, d.c.Status, model.StepMessage).Scan(&last
 	return e.WithExtra("allowed", allowed).WithExtra("state", d.c.Status)
 }
 
-// saveStep stores the case and the running step, and notifies the residents and staff concerned.
+// saveStep stores a case (诉求) and the handling step being performed on it, and notifies the residents and staff
+// concerned.
 func (d *runningStep) saveStep() error {
 	c := d.c
 	if err := d.updateCase(d.tx, c); err != nil {

@@ -12,8 +12,8 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// isUntold is the SQL condition that staff must telephone or visit the reporter of case c: the case has her phone
-// number or home, and neither a clerk nor a message has informed her of the answer or refusal.
+// isUntold is the SQL condition that the reporter of case c has not yet been told of its answer or refusal, by a clerk
+// or by a message. The case must also have her phone number or home, so that staff can call or visit her.
 var isUntold = "c.untold_since IS NOT NULL AND (c.contact_phone <> '' OR c.visit_home_id <> '') " +
 	"AND (c.resident_id = '' OR " +
 	messages.NoneReached("c.resident_id", "complaint", "c.id, c.merged_into", "c.untold_since") + ")"
@@ -53,8 +53,8 @@ func (d *runningStep) awaitCalls() error {
 // isToldWithStep reports whether the street or the community ticked "reporter already told" (已告知本人) on the step.
 func (d *runningStep) isToldWithStep() bool { return d.act.Told && d.caller.May(model.CallBackCases) }
 
-// cancelCalls cancels the pending telephone calls to the reporters of a case that is open again. The caller must store
-// c.
+// cancelCalls runs when a case is reopened. It cancels the pending telephone calls in which staff were to tell the
+// outcome to its reporter, and to the reporters of cases merged into it. The caller must store c.
 func cancelCalls(tx *gorm.DB, c *model.Complaint) error {
 	c.UntoldSince = nil
 	merged, err := listAllMerged(tx, c.ID)

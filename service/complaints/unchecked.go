@@ -26,8 +26,9 @@ var (
 	errStreetMustRule = fault.New(fault.Forbidden, "street_must_check", aboutCommunityWords+"，是不是险情由街道确认")
 )
 
-// Placeholder texts that released versions of the mini-program send with files uploaded after their report, or in place
-// of such files.
+// Placeholder texts that released versions of the mini-program send when a complaint's photos or voice note are not
+// uploaded with the complaint itself. The text stands in for the missing files, or accompanies them when they arrive
+// later.
 const (
 	lateFilesText  = "（照片或录音随后补传）"
 	latePhotosText = "（补传的照片）"
@@ -39,8 +40,9 @@ const (
 var generatedText = regexp.MustCompile(strings.Join(
 	[]string{voiceOnlyText, pictureOnlyText, lateFilesText, latePhotosText, lateVoiceText, "（留的电话号码有误：.*）"}, "|"))
 
-// newUnchecked returns a count of one report that a clerk must listen to or look at (待听、待看), if the resident wrote no
-// text and sent files or said that files will follow. Otherwise it returns the zero value.
+// newUnchecked marks a resident's complaint as one that a clerk must listen to or look at (待听、待看), by returning a value
+// with Count 1. It does so if the resident wrote no text, but sent files or said that files will follow. Otherwise it
+// returns the zero value.
 func newUnchecked(text string, attached []model.File, at time.Time) model.Unchecked {
 	if hasOwnWords(text) || len(attached) == 0 && !strings.Contains(text, lateFilesText) {
 		return model.Unchecked{}
@@ -62,8 +64,8 @@ func isWordless(text string) bool { return text != "" && !hasOwnWords(text) }
 
 func isRecording(f model.File) bool { return strings.HasPrefix(f.MediaType, "audio/") }
 
-// addUnchecked counts a resident's message that has only a recording or photos among those that a clerk must check
-// (待听、待看). It counts for the case, and for the cases into which that case is merged.
+// addUnchecked increases a case's count of messages that a clerk must still listen to or look at (待听、待看), because they
+// have only a recording or photos. It does the same for the cases into which this case is merged.
 func (d *runningStep) addUnchecked(addition model.Unchecked) error {
 	if addition.Count == 0 {
 		return nil
@@ -155,8 +157,8 @@ func (d *runningStep) clearUnchecked() error {
 	return nil
 }
 
-// dropLeftUnchecked recounts the recordings and photos that a clerk must still check (待听、待看) in the given case, after a
-// case that was merged into it has been separated again.
+// dropLeftUnchecked runs after a merged case has been split off from its main case, host. It recounts the recordings
+// and photos that a clerk must still check (待听、待看) in host.
 func (d *runningStep) dropLeftUnchecked(host *model.Complaint) error {
 	if host.Unchecked.Count == 0 {
 		return nil
@@ -185,8 +187,9 @@ func (s *Service) recountUnchecked(tx *gorm.DB, c *model.Complaint) error {
 	return storeUnchecked(tx, c)
 }
 
-// readOwnUnchecked counts the reports without text that a case's reporter has sent since staff last ruled out or
-// cleared a danger.
+// readOwnUnchecked counts the recordings and photos in a case that a clerk must still check for a danger (待听、待看),
+// because the resident sent them without text. It counts each submission once, and only those since staff last ruled
+// out or cleared a danger (险情).
 func (s *Service) readOwnUnchecked(db *gorm.DB, c *model.Complaint) (unchecked model.Unchecked, _ error) {
 	history, err := readHistory(db, c.ID)
 	if err != nil {

@@ -14,9 +14,9 @@ import (
 	"gongdi/service/support/calendar"
 )
 
-// UnmergeCase undoes a merge (撤销并案). The case resumes in its former status with its own deadline. The case it was
-// merged into loses what the merge brought: the residents who follow it, the danger (险情) and the earlier deadline. The
-// same applies to any case into which that one was merged in turn.
+// UnmergeCase undoes the merge of a case into another (撤销并案). The case resumes in its former status with its own
+// deadline. The other case loses what it had gained from the merge: the following residents, the danger mark (险情) and
+// the earlier deadline. If the other case was itself merged into a third, that one loses them too, and so on.
 func (s *Service) UnmergeCase(ctx context.Context, caller model.Caller, id, reason string) (*model.Complaint, error) {
 	return s.changeCase(ctx, caller, id, func(d *runningStep) error {
 		c := d.c
@@ -60,10 +60,12 @@ func listMergedInto(db *gorm.DB, id string) (merged []model.Complaint, _ error) 
 	return merged, nil
 }
 
-// releaseHost undoes the effects of a merge (并案) on the case changed.MergedInto, the merge's target. The target loses
-// the residents listed in leaving, and any danger (险情) or earlier deadline that it inherited. The argument changed is
-// the merged case as it was before the undoing. The result is the target as it was before this call, to be passed in
-// again if the target is itself merged.
+// releaseHost cleans up the target of a case merge (并案) when the merge is undone. The argument changed is the merged
+// case as it was before the undoing, and changed.MergedInto is the target. The target loses the residents in leaving,
+// and any danger (险情) or earlier deadline that it inherited.
+//
+// It returns the target's previous state. If the target is itself merged into a further case, call releaseHost again
+// with that state.
 func (d *runningStep) releaseHost(changed model.Complaint, leaving []string) (former model.Complaint, _ error) {
 	host, err := d.lockCase(d.tx, changed.MergedInto)
 	if err != nil {
@@ -100,7 +102,8 @@ func (d *runningStep) releaseHost(changed model.Complaint, leaving []string) (fo
 	return former, d.saveHost(&former, host)
 }
 
-// saveHost stores the case from which another was unmerged, with a history step. Its residents are notified only if its
+// saveHost stores the case host after a case that had been merged into it was split off again (撤销并案), and adds a
+// history step. former is host's state before the split. The residents who follow host are notified only if its
 // deadline changed.
 func (d *runningStep) saveHost(former, host *model.Complaint) error {
 	step := &model.ComplaintStep{Step: model.StepUnmerge, Detail: "编号 " + d.c.Number + " 改回单独办理"}
@@ -126,9 +129,9 @@ func (d *runningStep) saveHost(former, host *model.Complaint) error {
 	return d.notifyReadersOfStep(d.tx, host, complaint.Merge, "您反映的事，答复的日子改了")
 }
 
-// dropMergedJoins stops the residents listed in leaving from following the case host, when the merge (并案) that added
-// them is undone. A resident stays who joined that case themselves (我也遇到), or who follows another case still merged
-// into it.
+// dropMergedJoins runs when a merge (并案) into the case host is undone. It removes the residents in leaving from the
+// followers of host. It keeps those who joined host themselves (我也遇到), and those who follow another case that is still
+// merged into it.
 func dropMergedJoins(tx *gorm.DB, host *model.Complaint, history []model.ComplaintStep, merged []model.Complaint,
 	leaving []string) error {
 	var staying []string
@@ -155,7 +158,8 @@ func dropMergedJoins(tx *gorm.DB, host *model.Complaint, history []model.Complai
 	return nil
 }
 
-// mergeDuration is the longest time that a merge takes between writing its join rows and writing its history step.
+// mergeDuration is the longest expected gap between two writes of one case merge (并案): the rows that add followers to
+// the remaining case, and the history entry for the merge.
 const mergeDuration = 2 * time.Second
 
 // cameByMerge reports whether a resident was added to a case by a merge (并案) instead of joining it themselves. If the

@@ -96,7 +96,8 @@ func (d *runningStep) resumeCase(step complaint.Step, reason string, history []m
 	return d.dropRetiredHandlers()
 }
 
-// saveResumed stores a case that is open again or was transferred, and notifies staff again of any danger.
+// saveResumed stores a complaint case that is open again or was transferred. If the case reports a danger (险情), it
+// notifies staff of the danger again.
 func (d *runningStep) saveResumed() error {
 	c := d.c
 	if isUrgent(c) && c.Status == complaint.Submitted && c.RobotAfter == nil {

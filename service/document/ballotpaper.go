@@ -178,8 +178,8 @@ func (s *sheet) drawContinuation(v *PaperVoter) {
 }
 
 // explanation splits a motion's summary and full text into two passages for the ballot paper, removing repetition. The
-// result above is printed under the heading. The result atBoxes holds lines found in both texts, such as the amount
-// that a home would pay; it is printed beside the tick boxes, on the page that is signed.
+// first passage is printed under the heading. The second holds the lines found in both texts, such as the amount that a
+// home would pay. It is printed beside the tick boxes, on the page that is signed.
 func (m PaperMotion) explanation() (above, atBoxes string) {
 	question, summary := strings.TrimSpace(m.Question), strings.TrimSpace(m.Summary)
 	text := "\n" + strings.TrimSpace(blankLines.ReplaceAllString(lineEnds.Replace(m.Text), "\n")) + "\n"
@@ -365,7 +365,8 @@ func (s *sheet) drawMotions(p Papers, v *PaperVoter) {
 	}
 }
 
-// drawExplanation draws a motion's text, and returns the lines that are to be printed at the tick boxes instead.
+// drawExplanation draws a motion's text on a ballot paper. It leaves out the lines that belong beside the tick boxes,
+// such as the amount that a home would pay, and returns them.
 func (s *sheet) drawExplanation(m PaperMotion) string {
 	text, atBoxes := m.explanation()
 	if s.isTight {

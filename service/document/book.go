@@ -295,8 +295,8 @@ func linesIn(text string, width float64) int {
 	return len(inColumn(width).wrapText(text))
 }
 
-// inColumn returns a text measure for a worksheet column. Its unit is the width of a digit; a Chinese character counts
-// as 2.1.
+// inColumn returns the measure for wrapping text in a worksheet column of the given width. Widths are in digits, as in
+// Excel; a Chinese character counts as 2.1.
 func inColumn(width float64) measure {
 	return measure{width: max(width-1, 3), of: func(r rune) float64 {
 		if inWord(r) || r == ' ' {

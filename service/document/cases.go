@@ -12,7 +12,8 @@ import (
 type CaseFigures struct {
 	Label                                    string
 	Received, InTime, Late, Open, Unanswered int64 // Received is the sum of the other four.
-	// Merged and Due are subsets of Received. Due is the denominator of the on-time rate.
+	// Merged and Due count some of the cases in Received. Merged counts those merged into another case (并案). Due is the
+	// denominator of the rate of cases answered on time.
 	Merged, Due                         int64
 	Returned, Reopened                  int64
 	CalledBack, Settled                 int64
@@ -40,7 +41,7 @@ type CategorySuggestions struct {
 	Changes                  []CategoryChange
 }
 
-// CategoryChange counts the cases that went from one category to another.
+// CategoryChange counts the residents' cases (诉求件) whose category was changed from From to To.
 type CategoryChange struct {
 	From, To string
 	Count    int64

@@ -43,8 +43,9 @@ func (r *Result) describeDoor(door ListedDoor) string {
 	return map[Participation]string{Online: "手机", OnPaper: r.doorListWords().paper, ByProxy: "代理"}[door.TookPart]
 }
 
-// privacyText returns the privacy notice to print on a ballot. If the list of homes that took part (参与情况表) will be
-// published, the notice says so, in one line to keep the layout. Otherwise it is the argument withoutList.
+// privacyText returns the privacy notice to print on a ballot, by default the argument withoutList. If the list of
+// homes that took part (参与情况表) will be published, it returns a notice that says so instead, which is one line long to
+// keep the layout.
 func (p Papers) privacyText(withoutList string) string {
 	if p.DoorList {
 		return "个人信息仅用于本次" + p.procedureName() + "。结果按门牌公布是否交票及方式，不公布选择。"

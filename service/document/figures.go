@@ -103,8 +103,8 @@ func (r *Result) compareWithRule() []comparison {
 	)
 }
 
-// compareHeads returns the printed comparison of a number of voters with the threshold q. pair holds the total that the
-// threshold refers to, then the actual count.
+// compareHeads returns the printed line that compares a number of voters with the legal threshold q, such as two
+// thirds. pair[0] is the total of which that fraction is taken, and pair[1] is the number reached.
 func compareHeads(name, unit, of string, q Requirement, pair [2]Figure) comparison {
 	needed := "—"
 	if base := pair[0].Heads; base > 0 {
@@ -113,8 +113,8 @@ func compareHeads(name, unit, of string, q Requirement, pair [2]Figure) comparis
 	return comparison{name, needed, numberText(pair[1].Heads) + unit, q.HeadsMet}
 }
 
-// compareAreas returns the printed comparison of an area with the threshold q, to 0.01 m². pair holds the total that
-// the threshold refers to, then the actual count.
+// compareAreas returns the printed row that compares a vote's counted floor area with the area that the threshold q
+// requires, to 0.01 m². pair[0] is the total of which q requires a fraction, and pair[1] is the actual count.
 func compareAreas(name, of string, q Requirement, pair [2]Figure) comparison {
 	needed := "—"
 	if base := pair[0].Area; base > 0 {

@@ -57,9 +57,9 @@ func (s *sheet) drawLastNotes(block float64, notes ...string) {
 	s.notes(notes)
 }
 
-// findCarried returns the index of the first line that moves to a new page together with a signature block. The
-// trailing small print moves, and about two to six lines of body text, preferably from the start of a paragraph. A
-// heading right above them moves too.
+// findCarried returns the index of the first line to move to a new page along with a signature block, so that the block
+// does not stand alone. It moves the small print at the end and about two to six lines of body text, preferably from
+// the start of a paragraph. A heading right above them moves too.
 func findCarried(lines []flowLine) int {
 	const least, most = 2, 6
 	first := len(lines)

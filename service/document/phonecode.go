@@ -15,9 +15,10 @@ func (s *sheet) drawPhoneCode(p Papers, x, y float64, invitation string) (end fl
 	return y + phoneCodeSide + 2*bodyLead
 }
 
-// drawBetweenCodes draws a ballot's voter details between the clerk's small QR code and the resident's large one. The
-// codes are far apart so that a camera sees only one. The layout is the same with and without the large code. The home
-// and the owner must stay level with the small code, where the console looks for them on a scan.
+// drawBetweenCodes draws the voter's details on a paper ballot, between two QR codes: a small one that the clerk scans
+// to enter the paper, and a large one for voting by phone. The codes are far apart so that a camera sees only one. The
+// layout is the same without the large code. The home and the owner's name must stay level with the small code, because
+// the console looks for them there on a scan.
 func (s *sheet) drawBetweenCodes(p Papers, v *PaperVoter, from, to float64, drawFacts func(x, width float64)) {
 	const side, numberWidth, gap = 56.0, 76.0, 8.0
 	const clerkColumn = numberWidth + gap

@@ -147,8 +147,8 @@ func (p pollResult) drawProof() {
 }
 
 // paperCountText returns the text that compares the number of paper ballots logged as received (收票登记) with the number
-// counted. Where it applies, it adds that papers entered late also count if the poll was extended afterwards, because
-// the signed figures do not show this.
+// counted. For a willingness poll whose deadline was extended, it may add that papers entered late but before the
+// extension count too. The numbers in the signed result do not show this.
 func (r *Result) paperCountText() string {
 	text := r.adaptToPoll(r.Papers.countText())
 	if r.isPoll() && len(r.Period.Extensions) > 0 && r.Papers.TypedLate > r.Papers.LateCounting {

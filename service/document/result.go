@@ -163,7 +163,8 @@ type Result struct {
 	VoidedMissing          *Figure
 	AuthenticatedAtUpgrade int64 // number of ballot versions that received their MAC only during a system upgrade
 
-	// Altered says that the stored rows differ from the signed result, so that only signed figures are printed.
+	// Altered is true if the vote's data in the database no longer matches its signed result. Only the signed numbers are
+	// then printed.
 	Altered bool
 
 	RollDigest string // SM3 digest of the frozen voter roll, in hexadecimal

@@ -290,7 +290,8 @@ func (s *sheet) drawFooter(page int) {
 	s.drawLine(left, y+3, smallLead, string(name), k)
 }
 
-// partOf returns the subdocument that contains page, and that subdocument's last page.
+// partOf is for a PDF that combines several documents. It returns the document that contains the given page, and that
+// document's last page.
 func (s *sheet) partOf(page int) (part subdocument, last int) {
 	part = subdocument{name: s.running, first: 1}
 	for _, c := range s.copies {

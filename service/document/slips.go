@@ -26,8 +26,8 @@ type Slip struct {
 	Corrected   bool         // the amount was set individually, not computed from the collection's basis
 }
 
-// slipsInPart is how many payment slips are held in memory before they are written out. Each part embeds its own subset
-// of the font.
+// slipsInPart is how many payment slips are rendered in memory as one chunk of a PDF before they are written out. Each
+// chunk embeds its own subset of the font.
 const slipsInPart = 200
 
 // WriteSlips writes the payment slips (交款通知单) as an A4 PDF, one page for each home.

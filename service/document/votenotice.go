@@ -39,8 +39,8 @@ func WriteVoteNotice(out io.Writer, r Result) error {
 	return w.writePDF(out)
 }
 
-// newWallSheet starts a posted notice about a motion. The document name, paper, is adapted to an owners' vote or a
-// willingness poll.
+// newWallSheet starts a notice about a motion for posting on a wall, with its title, issuer and salutation. paper is
+// the name of the document, and is reworded to suit an owners' vote or a willingness poll (意愿征询).
 func (r *Result) newWallSheet(paper string, issued time.Time) *wallSheet {
 	about, what := r.paperName(paper)
 	w := &wallSheet{title: about + what, telephone: r.Telephone, issuer: r.Convener, day: dayText(quantity.DateOf(issued))}

@@ -35,7 +35,7 @@ const (
 	grid
 )
 
-// A wallBlock is one paragraph or table.
+// A wallBlock is one paragraph or table of a notice that is printed for posting on a wall.
 type wallBlock struct {
 	style blockStyle
 	text  string

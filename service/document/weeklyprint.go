@@ -302,8 +302,9 @@ func (p *weeklyPage) wrapNotes(text string) []line {
 	return p.newMeasure(weeklySize, p.width, 0).wrapText(text)
 }
 
-// measureEnding returns the height needed below the last row for the totals and the stamp, so that the stamp is never
-// on a page without figures.
+// measureEnding returns the height needed at the end of the weekly progress table: the totals row and, if the table is
+// to bear an official stamp (公章), the notes and the stamp. This keeps the stamp from landing on a page with no table
+// row.
 func (p *weeklyPage) measureEnding() float64 {
 	height := p.measureRow(p.table.Totals)
 	if p.table.IsSealed {

@@ -88,9 +88,9 @@ type actRow struct {
 	PromisedAt   *time.Time
 }
 
-// listActs returns the ballots, lift signatures, pledges and extra payments (补交) of the given homes, oldest first; with
-// a motionID, only that motion's ballots. It omits acts that were withdrawn, and the ballots of votes whose decision is
-// no longer in force.
+// listActs returns the ballots, lift signatures, pledges and extra payments (补交) of the given homes, oldest first. A
+// non-empty motionID limits the list to that motion's ballots. Withdrawn items are omitted, and so are the ballots of
+// votes whose decision is no longer in force.
 func listActs(db *gorm.DB, homes []string, motionID string) ([]model.Act, error) {
 	tables := slices.Sorted(maps.Keys(actQueries))
 	if motionID != "" {
@@ -130,8 +130,8 @@ func (r *actRow) toAct() model.Act {
 	return act
 }
 
-// listCandidacies returns the candidacies in the given estates' elections whose results are not yet sealed (封存).
-// Afterwards, package committees tracks the elected people.
+// listCandidacies returns the candidates in the given estates' elections, each as a model.Act. It covers elections
+// whose results are not yet final (封存); after that, package committees tracks the people elected.
 func listCandidacies(db *gorm.DB, estateIDs []string) ([]model.Act, error) {
 	var votes []model.Motion
 	if err := db.Raw(runningContests, estateIDs).Scan(&votes).Error; err != nil {
@@ -154,7 +154,8 @@ func listCandidacies(db *gorm.DB, estateIDs []string) ([]model.Act, error) {
 	return acts, nil
 }
 
-// listPapers returns the objects to which the scans of an act's paper documents are attached.
+// listPapers returns the attachment keys for the scanned papers behind an act that staff entered for an owner, such as
+// a paper ballot or a lift signature.
 func listPapers(a *model.Act) []model.About {
 	switch {
 	case a.EnteredBy == "" || a.Kind == model.ActPledge || a.Kind == model.ActCandidacy:

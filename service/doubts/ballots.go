@@ -63,7 +63,8 @@ func (s *Service) FindOnBallots(ctx context.Context,
 	return found, nil
 }
 
-// isOvertaken reports whether the voter v now has a different ballot from the disputed ones in d.
+// isOvertaken reports whether the disputed ballots in d have been superseded: the voter v has a current ballot that is
+// not one of them.
 func isOvertaken(db *gorm.DB, d *Doubt, v *model.RollVoter) (bool, error) {
 	if v.Choice == "" {
 		return false, nil

@@ -127,8 +127,9 @@ func (s *Service) prepareDecision(r *endings.Run) error {
 	return checkOneOfStreet(r)
 }
 
-// checkOneOfStreet returns ErrNeedsStreet unless the clerk who requested the ruling, or the clerk who now confirms it
-// (r.Caller), works for the street office.
+// checkOneOfStreet returns ErrNeedsStreet unless the street office takes part in a ruling on a disputed ballot,
+// signature or the like. Either the clerk who requested the ruling or the clerk who now confirms it (r.Caller) must
+// work there.
 func checkOneOfStreet(r *endings.Run) error {
 	street, err := listStreetAccounts(r.Tx, r.AreaCode)
 	if err == nil && r.Caller.Role != model.RoleStreet && !slices.Contains(street, r.RequestedBy) {
@@ -147,9 +148,10 @@ AND unconfirmed_by = ''`
 	return ids, nil
 }
 
-// needsSecondToStrike reports whether a second clerk (复核人) must confirm the ruling that a disputed act is invalid. The
-// only exception is a paper ballot that its owner has denied, in a vote that is not yet sealed (封存). One clerk is then
-// enough if the ballot no longer counts, or if that clerk could retract it alone.
+// needsSecondToStrike reports whether a second clerk (复核人) must confirm a ruling that a disputed ballot, signature or
+// pledge (存疑事项) is invalid. Normally one must. The exception is a paper ballot that the owner says is not theirs,
+// before the vote's result is final (封存). One clerk is then enough if the ballot no longer counts, or if that clerk
+// could retract it alone.
 func (s *Service) needsSecondToStrike(r *endings.Run, d *Doubt, m *model.Motion) (bool, error) {
 	if d.Cause != model.DoubtDenied || d.Latest().Kind != model.ActBallot || m.Stage == model.StageSealed {
 		return true, nil
@@ -162,8 +164,9 @@ func (s *Service) needsSecondToStrike(r *endings.Run, d *Doubt, m *model.Motion)
 	return plan.MustVoid || len(plan.Retract) > 0 && needsOther, err
 }
 
-// prepareRulingValid validates a ruling that a disputed act remains valid. The ruling must come from a street office
-// account that did not enter or check the act. If there is no such account, two clerks must agree.
+// prepareRulingValid validates a ruling that a disputed act (存疑事项), such as a ballot or a signature, remains valid. The
+// ruling must come from a street office account that did not enter or check the act. If there is no such account, two
+// clerks must agree.
 func prepareRulingValid(r *endings.Run, d *Doubt) error {
 	struck, err := readStored(r.Tx, "estate_id = ? AND status = 'struck'", d.EstateID)
 	if err != nil {
@@ -247,8 +250,9 @@ func (s *Service) applyDecision(r *endings.Run) error {
 	return s.settleDoubt(r, d, model.DoubtStatus(r.Cause))
 }
 
-// settleDoubt stores the ruling on a disputed act (存疑事项) and, if the outcome is invalid, invalidates the acts. It
-// notifies the owners if one of them had denied the act, or if it is invalidated.
+// settleDoubt stores the ruling on a disputed ballot, signature or other act (存疑事项). If the ruling is that it is
+// invalid, it invalidates the acts that the dispute covers and notifies the home's owners. It also notifies them of a
+// ruling that it is valid, if an owner had denied the act (否认).
 func (s *Service) settleDoubt(r *endings.Run, d *Doubt, outcome model.DoubtStatus) error {
 	d.Status = outcome
 	d.EndingID = r.ID
@@ -307,9 +311,11 @@ func (s *Service) notifyOwners(r *endings.Run, d *Doubt, headline, detail string
 	return messages.Send(r.Tx, owners, told, r.Now)
 }
 
-// prepareRevert validates undoing the ruling on a disputed act (存疑事项); a second clerk must confirm. It refuses if the
-// vote was cancelled or a newer ruling exists. It also refuses if the ruling invalidated a pledge or extra payment
-// (补交), or invalidated a ballot or candidacy before the result was sealed (封存).
+// prepareRevert checks that the ruling on a disputed act (存疑事项), such as a ballot, can be undone. A second clerk must
+// confirm the undoing. It is refused if:
+//   - the vote was cancelled, or a newer ruling exists;
+//   - the ruling invalidated a pledge or an extra payment (补交);
+//   - the ruling invalidated a ballot or candidacy before the vote's result became final (封存).
 func (s *Service) prepareRevert(r *endings.Run) error {
 	d, m, err := s.lockDoubt(r)
 	if err != nil {

@@ -18,7 +18,7 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// Errors returned when an owner's statement that an act is not theirs (否认) is rejected.
+// Errors returned when an owner tries to declare that a ballot or other record entered by staff is not theirs (否认).
 var (
 	ErrNothingToDeny = fault.New(fault.Conflict, "nothing_to_deny", "没有工作人员代为录入、仍然有效的记录")
 	ErrDenialDecided = fault.New(fault.Conflict, "denial_decided", "这一项已经核实过了；还有疑问请找街道")
@@ -35,8 +35,9 @@ type Target struct {
 	entry              *Doubt // set when a resident identified the entry by its ID
 }
 
-// findIn returns the element of the slice that t identifies, or nil. It prefers acts that have no ruling yet, and a
-// signature on a lift's cost agreement to a consent to occupy private space (占用专有部分同意书).
+// findIn returns the act in the slice, such as a ballot or a signature, that t refers to, or nil. If several match, one
+// without a ruling comes first. For a lift plan, the signature on the cost agreement comes before the consent to occupy
+// private space (占用专有部分同意书).
 func (t *Target) findIn(all []*Doubt) *Doubt {
 	if t.EntryID != "" {
 		return findDoubtByID(all, t.EntryID)
@@ -63,8 +64,8 @@ const (
 )
 
 // Locate finds the homes of the act that an owner says is not theirs (否认), and returns t with them filled in. It
-// returns a not-found error if the caller is a clerk and the homes are outside their area, or is a resident who was
-// never verified as an owner of them.
+// returns a not-found error if the caller is a clerk and the homes are outside their area. A resident gets that error
+// unless they are bound (绑定) to one of the homes, or were until it was sold.
 func (s *Service) Locate(ctx context.Context, caller model.Caller, t Target) (*Target, error) {
 	db := s.DB.Read(ctx)
 	where := "p.id = @home"
@@ -196,9 +197,9 @@ func (s *Service) findDeniable(db *gorm.DB, caller model.Caller, t *Target, name
 	return e, d, nil
 }
 
-// checkName validates the name of the person who denies an act at the counter. It returns ErrNotOwnerThen for an owner
-// who did not own the home at the time of the act. An unknown name is accepted: it may be an heir's, which the clerk
-// checks.
+// checkName validates the name of a person who comes to the office to deny (否认) a ballot, signature or other act made
+// in a home's name. It returns ErrNotOwnerThen for an owner who did not own the home at the time of the act. An unknown
+// name is accepted: it may be an heir's, which the clerk checks.
 func (s *Service) checkName(db *gorm.DB, e *entries, a *model.Act, name string) error {
 	if name == "" {
 		return fault.InvalidField("body.name", "请填写来人的姓名")

@@ -61,8 +61,8 @@ type Doubt struct {
 	group    string // grouping key, equal for all acts that this doubt can cover
 }
 
-// keyOf returns a key that identifies an act uniquely. An agreed extra payment for a lift (补交) keeps its key when it is
-// copied to a new final account (结算).
+// keyOf returns a unique key for an owner's act, such as a ballot or a signature. An agreement to pay extra for a lift
+// (补交) keeps its key when it is copied to a new final account (结算).
 func keyOf(a *model.Act) string {
 	id := a.ID
 	if a.Kind == model.ActTopUp {
@@ -78,8 +78,9 @@ func groupKeyOf(a *model.Act) string {
 		cmp.Or(a.VoterID, a.PropertyID)}, " ")
 }
 
-// addActToDoubts adds act to the dispute in the slice that has the same subject and reason. If there is none, it
-// appends a new dispute, using the argument like as its template.
+// addActToDoubts groups a questionable act, such as a ballot or signature that may not be the owner's, into a Doubt
+// (待核实). It adds act to the Doubt in all that has the same subject and reason. If there is none, it appends a copy of
+// like for it.
 func addActToDoubts(all []*Doubt, like Doubt, act model.Act) []*Doubt {
 	like.group += like.Why + groupKeyOf(&act)
 	i := slices.IndexFunc(all, func(d *Doubt) bool { return d.group == like.group })
@@ -129,8 +130,8 @@ func (f Filter) listEstates(db *gorm.DB) ([]string, error) {
 	return ids, nil
 }
 
-// Find returns the disputed acts (存疑事项) that match the filter, both stored and computed ones. They are sorted by
-// status, open ones first, and then oldest first.
+// Find returns the disputed ballots, signatures and the like (存疑事项) that match the filter. Some are stored, and others
+// are derived from current data. They are sorted by status, open ones first, and then oldest first.
 func (s *Service) Find(db *gorm.DB, f Filter) ([]*Doubt, error) {
 	estateIDs, err := f.listEstates(db)
 	if err != nil {
@@ -247,8 +248,9 @@ func (s *Service) deriveDoubts(db *gorm.DB, estateIDs []string, f Filter, stored
 	return all, nil
 }
 
-// listDecidedActs returns the set of disputed acts that have a ruling. The key of an invalidated act is keyOf(act). The
-// key of an act ruled valid is keyOf(act) plus the reason for the dispute.
+// listDecidedActs returns the set of disputed ballots, signatures and other acts (待核实) on which staff have ruled. The
+// key of an act ruled invalid is keyOf(act). The key of an act ruled valid also contains the reason for the dispute, so
+// that the ruling covers only that reason.
 func listDecidedActs(stored []*Doubt) map[string]bool {
 	decided := map[string]bool{}
 	for _, d := range stored {
@@ -273,8 +275,9 @@ func listHomes(acts []model.Act) []string {
 	return slices.Compact(homes)
 }
 
-// flawWords maps each reason for disputing an act to its Chinese description. The text is stored with the ruling and is
-// part of the dispute's key, so changing a text reopens the disputes that were ruled valid under it.
+// flawWords maps each reason for disputing a ballot, signature or other act to its Chinese description. The text is
+// stored with the ruling and helps to identify the dispute. Changing a text therefore reopens the disputes with that
+// reason in which the act was ruled valid.
 var flawWords = map[title.Flaw]string{
 	title.Impostor: "提交的账号不是本人的", title.Dead: "提交时产权人已经去世", title.Sold: "提交人当时已不是产权人",
 	title.NobodyLeft: "签于产权人去世之后，且没有登记继承人", title.NotYetBought: "提交人当时还不是产权人",

@@ -10,8 +10,8 @@ import (
 	"gongdi/service/registry"
 )
 
-// entries holds the acts that staff entered for some homes, grouped by subject into Doubt values. An entry that nobody
-// has denied has an empty status.
+// entries holds the acts, such as paper ballots and signatures, that staff entered in the name of some homes. Acts on
+// the same subject are grouped into one Doubt value, even if nobody disputes them; its status is then empty.
 type entries struct {
 	all    []*Doubt
 	titles registry.OwnershipHistories
@@ -86,8 +86,8 @@ func joinDenials(acts []model.Act, stored []*Doubt, titles registry.OwnershipHis
 
 const whyDenied = "业主否认是本人所签"
 
-// listDeniers returns the IDs of the resident accounts that may say that the act d is not theirs (否认): the home's
-// owners at the time of d's latest act, and their heirs.
+// listDeniers returns the IDs of the resident accounts that may answer "this was not me" (否认) to the disputed acts in
+// d, such as paper ballots. These are the home's owners at the time of the latest of those acts, and their heirs.
 func (e *entries) listDeniers(d *Doubt) []string {
 	var accounts []string
 	for i := range d.Acts {
@@ -107,7 +107,8 @@ func listHomesEverBound(db *gorm.DB, residentID string) ([]string, error) {
 	return homes, nil
 }
 
-// listOwn returns the acts that staff entered for a resident's homes while the resident owned them, latest first.
+// listOwn returns the paper ballots, signatures and other acts that staff entered for a resident's homes while the
+// resident owned them, latest first.
 func (s *Service) listOwn(db *gorm.DB, residentID string) ([]*Doubt, error) {
 	homes, err := listHomesEverBound(db, residentID)
 	if err != nil {

@@ -21,8 +21,8 @@ type OwnEntry struct {
 	Unseen    bool      `json:"unseen,omitempty" doc:"the home screen asks about it"`
 }
 
-// DoubtedProbe is an SQL fragment to follow FROM. It takes a resident's ID and selects the stored disputed acts (存疑事项)
-// of the homes that the resident has owned.
+// DoubtedProbe is the FROM and WHERE part of a query, without the word FROM. It takes a resident's ID, and finds the
+// disputes over ballots and other acts (存疑事项) of the homes that the resident has owned.
 const DoubtedProbe = "bindings t CROSS JOIN doubts d ON d.estate_id = t.estate_id WHERE " + ofOwnerTies +
 	" AND INSTR(d.acts, t.property_id) > 0"
 
@@ -42,8 +42,10 @@ func (s *Service) ListOwn(ctx context.Context, residentID string) ([]OwnEntry, e
 }
 
 // ListUnseen returns the acts, such as paper ballots, that staff entered in a resident's name and that the resident has
-// not yet marked as seen. It omits acts that an owner has denied (否认). Acts listed in earlier_entries, which predate
-// this feature, are included only while their vote, lift or payment is still under way.
+// not yet marked as seen. It omits those that an owner has declared not to be theirs (否认).
+//
+// The table earlier_entries lists the acts that were entered before this feature existed. Those are included only while
+// their vote, lift or payment is still under way.
 func (s *Service) ListUnseen(ctx context.Context, residentID string) ([]OwnEntry, error) {
 	unseen, err := readUnseen(s.DB.Read(ctx), residentID)
 	if err != nil || len(unseen.keys) == 0 {

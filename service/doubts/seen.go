@@ -15,8 +15,8 @@ import (
 	"gongdi/model/quantity"
 )
 
-// enteredRows holds the SQL fragments that select, from one table, the acts that staff entered for the home of the
-// binding aliased t.
+// enteredRows holds SQL fragments that select one kind of staff-entered act, such as paper ballots, for a resident's
+// home. The enclosing query must give the resident's binding (绑定) to that home the alias t.
 type enteredRows struct {
 	from, where string
 	id          string // the act's key, as seenKeyOf returns it
@@ -39,7 +39,8 @@ AND z.stage = 'booked')`
 AND (INSTR(m.contest, t.property_id) > 0 OR INSTR(m.questions, t.property_id) > 0))`
 )
 
-// enteredTables holds the SQL fragments for staff-entered acts, with one element for each table in actQueries.
+// enteredTables holds the SQL fragments that find what staff entered in an owner's name: paper ballots, lift
+// signatures, pledges and extra payments (补交). It has one element for each table in actQueries.
 var enteredTables = []enteredRows{{
 	from:  "roll_properties p CROSS JOIN ballots b ON b.motion_id = p.motion_id AND b.voter_id = p.voter_id",
 	where: "p.property_id = t.property_id AND " + isPaper,
@@ -72,8 +73,8 @@ CROSS JOIN top_ups u ON u.settlement_id = s.id AND u.pledge_id = g.id`,
 	runs:      paidOnPledge + " < u.part",
 }}
 
-// isNotIn returns an SQL condition that no row matches the act. rowsWhere names a table aliased e and ends with WHERE
-// or AND.
+// isNotIn returns a NOT EXISTS condition: another table has no row for the staff-entered act (such as a paper ballot)
+// that r selects. rowsWhere is the SQL after FROM. It must give that table the alias e, and end with WHERE or AND.
 func (r enteredRows) isNotIn(rowsWhere string) string {
 	condition := "NOT EXISTS (SELECT 1 FROM " + rowsWhere + " e.act_id = " + r.id
 	if r.amount != "" {
@@ -82,15 +83,17 @@ func (r enteredRows) isNotIn(rowsWhere string) string {
 	return condition + ")"
 }
 
-// UnseenProbe is an SQL fragment to follow FROM. It takes a resident's ID and finds a row whenever ListUnseen would
-// return an entry, and possibly at other times.
+// UnseenProbe is an SQL fragment, to follow FROM, that tests whether a resident may have unseen acts, such as ballots
+// or signatures made in their home's name. It takes the resident's ID. It finds a row whenever ListUnseen would return
+// an entry, but can also give a false positive.
 //
 // unseenActs is the query for the keys of the acts that the resident has not seen. It takes the resident's ID once for
 // each part of its UNION.
 var UnseenProbe, unseenActs = buildUnseenQueries()
 
-// anyCandidacy is a placeholder key for all candidacies. Candidacies are stored as JSON, which SQL can only search as
-// text.
+// anyCandidacy is the key that the query for a resident's unseen staff-entered acts returns when the resident may be a
+// candidate in an election. The query cannot return each candidacy's own key, because candidacies are stored as JSON,
+// which SQL can only search as text.
 const anyCandidacy = "candidacy"
 
 func buildUnseenQueries() (probe, keys string) {
@@ -106,8 +109,9 @@ func buildUnseenQueries() (probe, keys string) {
 	return probe, strings.Join(parts, "\nUNION ALL ")
 }
 
-// seenKeyOf returns the key under which a resident marks an act as seen. The key stays the same when a pledge is paid,
-// or when an agreed extra payment (补交) is copied to a lift's new final account.
+// seenKeyOf returns the key that records that a resident has seen an act that staff entered, such as a paper ballot or
+// a pledge. The key stays the same when a pledge is paid, or when an agreed extra payment (补交) is copied to a lift's
+// new final account.
 func seenKeyOf(a *model.Act) string {
 	switch a.Kind {
 	case model.ActTopUp:

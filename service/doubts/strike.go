@@ -22,7 +22,8 @@ func (s *Service) newConsequence(apply func(*endings.Run) error) endings.Consequ
 		Revert: s.reopenDoubts}
 }
 
-// strikeActs invalidates (作废) the disputed acts in d by calling the package that owns them.
+// strikeActs invalidates (作废) the disputed ballot, candidacy, pledge, extra payment (补交) or lift signatures in d, by
+// calling the service that is responsible for them.
 func (s *Service) strikeActs(r *endings.Run, d *Doubt) error {
 	a := d.Latest()
 	switch a.Kind {
@@ -63,8 +64,8 @@ func (s *Service) weighStruck(r *endings.Run, motionID string) error {
 	return s.Voting.ChallengeAfterStrike(r, motionID, ballotIDs)
 }
 
-// checkTask returns ErrChallenged if ballots invalidated after the count would change the vote's outcome and nobody has
-// ruled on that yet. This stops one clerk from simply closing the to-do task that asks whether to annul the decision.
+// checkTask stops a single clerk from closing the to-do task that asks whether to annul a vote's decision. It returns
+// ErrChallenged if ballots invalidated after the count would change the outcome, and nobody has ruled on that yet.
 func (s *Service) checkTask(r *endings.Run) error {
 	_, m, err := s.lockDoubt(r)
 	if err == nil && m != nil && m.IsChallenged() {
@@ -104,8 +105,8 @@ func (d *Doubt) describe() string {
 }
 
 // NewStrikeEvent defines the change record (变更登记) that invalidates (作废), in one step, what was submitted with the
-// account of a dead owner or an impostor. It covers signatures, and ballots in votes that are not yet closed. Its
-// subject is the earlier change record that registered the death or the impostor.
+// account of a dead owner or an impostor. It covers signatures, and ballots in votes that are not yet closed. Each such
+// record refers to the earlier change record that registered the death or the impostor.
 func (s *Service) NewStrikeEvent() endings.Event {
 	return endings.Event{
 		Kind: registry.KindStrike, Title: "作废投票和签署", Right: model.ReviewEndings, ReadRight: model.DecideBindings,

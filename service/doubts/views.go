@@ -63,9 +63,9 @@ type DoubtView struct {
 	NeedsScan bool                `json:"needs_scan,omitempty" doc:"stands requires file_ids"`
 }
 
-// listShownPapers returns the attachment references of the scans for a disputed act and for the ruling on it. If
-// toOwner is true, it omits papers that list other homes, and includes the ruling's scans only if the act was ruled
-// valid.
+// listShownPapers returns the attachment references of the scans for a disputed act (存疑事项), such as a paper ballot, and
+// for the staff's ruling on it. toOwner is true if an owner is to see them. Papers that also list other homes are then
+// omitted, and the ruling's scans are included only if the act was ruled valid.
 func (d *Doubt) listShownPapers(toOwner bool) []model.About {
 	var papers []model.About
 	for i := range d.Acts {
@@ -98,8 +98,8 @@ func (s *Service) newEntry(db *gorm.DB, d *Doubt, papers []model.About) (Entered
 	return e, err
 }
 
-// ListEntered returns all acts that staff entered for the target's homes, for use at the service counter. It omits
-// scans, which would reveal a voter's choice.
+// ListEntered returns the acts, such as paper ballots and signatures, that staff entered in the name of t's homes, for
+// use at the service counter. It omits scans, which would reveal a voter's choice.
 func (s *Service) ListEntered(ctx context.Context, t *Target) ([]EnteredAct, error) {
 	e, err := s.readEntries(s.DB.Read(ctx), t.homes)
 	if err != nil {
@@ -132,8 +132,8 @@ func (s *Service) List(ctx context.Context, caller model.Caller, f Filter, offse
 	return views, int64(len(all)), nil
 }
 
-// addProposal returns the proposed ruling on an open dispute that still awaits a second clerk's confirmation (复核), or
-// nil. It sets d.EndingID to the proposal's ID.
+// addProposal returns a clerk's proposed ruling on d, a disputed ballot, signature or the like, and sets d.EndingID to
+// the proposal's ID. It returns nil unless d is open and a proposal awaits a second clerk's confirmation (复核).
 func (s *Service) addProposal(ctx context.Context, d *Doubt) (*endings.Run, error) {
 	waiting, err := endings.FindProposal(s.DB.Read(ctx), KindDecided, d.ID)
 	if errors.Is(err, endings.ErrNotWaiting) || d.Status != model.DoubtOpen {
@@ -217,8 +217,8 @@ func (s *Service) FindOwnScan(ctx context.Context, residentID, entryID, fileID s
 	return model.About{}, cmp.Or[error](err, fault.ErrNotFound)
 }
 
-// OpenScan returns the object to which a scan of a disputed act (存疑事项) is attached, and records in the audit log who
-// opened it.
+// OpenScan is called when somebody opens a scanned paper of a disputed ballot, signature or the like (存疑事项). It returns
+// the record to which the file is attached, and writes the access to the audit log.
 func (s *Service) OpenScan(ctx context.Context, caller model.Caller, d *Doubt, fileID string) (model.About, error) {
 	if _, err := s.addProposal(ctx, d); err != nil {
 		return model.About{}, err

@@ -32,8 +32,9 @@ func (s *Services) peopleEvents() []endings.Event {
 
 const peopleColumns = "property_id owner_id binding_id"
 
-// unaffectedByPeople lists the tables that need no update when an owner dies, sells or is unbound from a home. Each key
-// is the reason and each value a list of table names. The entries of the argument are merged in.
+// unaffectedByPeople returns the database tables that need no update when an owner dies, sells or is unlinked from a
+// home. It maps each reason to the names of the tables, separated by white space. The entries of more are added to the
+// result.
 func unaffectedByPeople(more map[string]string) map[string]string {
 	all := map[string]string{
 		"it belongs to the home, whoever owns it": `lift_shares collection_homes survey_homes maintenance_balances fund_raises

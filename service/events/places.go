@@ -35,7 +35,9 @@ const causeDemolished = "demolished"
 // RetireCauses maps the reasons for retiring (注销) a home or estate to their Chinese labels.
 var RetireCauses = map[string]string{"duplicate": "重复登记", causeDemolished: "已拆除", "joined": "并入其他房屋"}
 
-// Tables that refer to a home by its ID, grouped by how retiring the home affects them.
+// The tables that refer to a home by its ID, grouped by what happens when the home is retired (注销). Its history stays
+// (homeHistory). Published votes and surveys keep the home (homeVotes). Money or a signed agreement prevents the
+// retirement (homeMoney).
 const (
 	homeHistory = `owners former_owners property_changes roster_import_homes binding_tries data_requests notice_reads
 		objections meeting_attendees lift_campaigns lift_hearings body_members roll_omissions seller_accounts`

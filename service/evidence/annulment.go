@@ -9,7 +9,8 @@ import (
 
 const annulmentFormat = "gongdi-annulment/1"
 
-// SignAnnulment signs an annulment (撤销) and binds it to the signed text of a result. The result is not changed.
+// SignAnnulment signs the annulment (撤销) of a vote's result. The annulment includes the digest of result, the result's
+// signed text, so it applies to that result alone. The result is not changed.
 func (k *Key) SignAnnulment(a model.Annulment, result string) (_ model.Annulment, err error) {
 	a.Format, a.Result, a.RecordedAt = annulmentFormat, digestOf([]byte(result)), toMillisecond(a.RecordedAt)
 	a.Signature, err = k.Sign(annulmentText(a))
@@ -38,8 +39,9 @@ type AnnulmentReport struct {
 	Record *model.Annulment `json:"record,omitempty"`
 }
 
-// CheckAnnulment verifies a JSON annulment record against the bundle's result, using the trusted key or else the
-// bundle's own. It returns ErrNewerFormat for a record from a later release.
+// CheckAnnulment verifies a signed JSON record that annuls (撤销) the vote result in this evidence bundle. It uses the
+// public key trusted, or the bundle's own key if that is nil. It returns ErrNewerFormat for a record from a later
+// release.
 func (b *Bundle) CheckAnnulment(text []byte, trusted *PublicKey) (*AnnulmentReport, error) {
 	if needsNewerProgram(text, annulmentFormat) {
 		return nil, ErrNewerFormat

@@ -36,8 +36,8 @@ const (
 	maxEntries = 64 // most zip entries accepted; a valid bundle has at most ten
 )
 
-// Bundle is a parsed evidence bundle (证据包), which may or may not be valid. Unreadable lines are skipped and recorded as
-// findings.
+// Bundle is a vote's evidence bundle (证据包) after parsing; it may or may not be valid. Unreadable lines are skipped, and
+// recorded as problems for the verification report.
 type Bundle struct {
 	manifest      manifest
 	resultText    []byte
@@ -186,8 +186,9 @@ func (b *Bundle) readFile(f *zip.File, take func(io.Reader) error) {
 	b.facts[f.Name] = manifestFact{Name: f.Name, Size: sum.size, Digest: sum.sumDigest()}
 }
 
-// readLines parses one JSON value per line, and returns the values with their line numbers. It records a finding for
-// each line that is unreadable or differs from what Write would produce, and stops after maxFindings of them.
+// readLines parses a file of an evidence bundle (证据包) that has one JSON value per line, and returns the values with
+// their line numbers. It adds a verification problem to found for each line that is unreadable or differs from what
+// Write would produce. It stops after maxFindings such lines.
 func readLines[T any](r io.Reader, file string, normal func(T) T, found *findings) (values []T, at []int, err error) {
 	lines := bufio.NewScanner(r)
 	lines.Buffer(make([]byte, 0, maxLine), maxLine)

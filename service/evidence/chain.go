@@ -26,8 +26,8 @@ func Chain(motionID, rollDigest string, lines []BallotLine) (head string, count 
 	return hex.EncodeToString(link[:]), int64(len(lines))
 }
 
-// linkOf returns the bytes of a hexadecimal SM3 digest. For any other text it returns that text's SM3, so that
-// different texts never produce the same link.
+// linkOf returns the bytes of a lower-case hexadecimal SM3 digest. For any other text, such as a damaged digest, it
+// returns that text's SM3, so that the result always has the length of a digest.
 func linkOf(digest string) []byte {
 	b, err := hex.DecodeString(digest)
 	if err == nil && len(b) == sm3.Size && hex.EncodeToString(b) == digest {

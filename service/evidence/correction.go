@@ -8,8 +8,8 @@ import (
 	"gongdi/model/rule/vote"
 )
 
-// Correction is one change to a published voter roll (名册更正): the removed lines and the lines that replace them.
-// Corrections are appended; a roll is never edited.
+// Correction is one change to a published voter roll (名册更正): the removed lines and the lines that replace them. The
+// stored roll is the corrected one; undoing the corrections, latest first, gives the roll as published.
 type Correction struct {
 	Number       int        `json:"number"` // from 1, without gaps
 	At           time.Time  `json:"at"`
@@ -65,8 +65,8 @@ func correctedOf(m Motion, rule vote.Rule, roll []RollLine, corrections []Correc
 	}
 }
 
-// checkCorrections undoes the corrections, latest first, and verifies each recorded fingerprint against the resulting
-// voter roll.
+// checkCorrections verifies the corrections to the voter roll in a vote's evidence bundle (证据包). It undoes them one by
+// one, latest first, and compares the roll's digest before and after each with the recorded digests.
 func (c *check) checkCorrections() {
 	roll, m := c.roll, c.sealed.Motion
 	for i, change := range slices.Backward(c.corrections) {
@@ -94,8 +94,8 @@ func (c *check) checkCorrections() {
 	}
 }
 
-// areasOverTime returns, by voter reference, every area that the voter had on the roll between publication and sealing.
-// Removed voters are included.
+// areasOverTime returns each voter's floor areas, keyed by voter reference: the one on the voter roll, and those before
+// and after each correction of the roll (名册更正). Voters whom a correction removed are included.
 func (b *Bundle) areasOverTime() map[string][]Area {
 	areas := make(map[string][]Area, len(b.roll))
 	add := func(lines []RollLine) {

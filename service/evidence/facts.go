@@ -37,8 +37,8 @@ type Motion struct {
 	// AuthenticatedAtUpgrade is the number of ballot versions that predate ballot MACs and were given one during an
 	// upgrade.
 	AuthenticatedAtUpgrade int64 `json:"authenticated_at_upgrade,omitempty"`
-	// BeforeLog marks an old vote in which paper ballots were entered after voting closed. At that time such ballots
-	// needed no entry in the receipt log (收票登记).
+	// BeforeLog is set for a vote that dates from before the log of received papers (收票登记) was required, if paper ballots
+	// were entered after it closed. Those ballots count without a log entry.
 	BeforeLog bool `json:"before_receipt_log,omitempty"`
 	// Questions are the motions of an owners' assembly (业主大会), or the motion itself if it has options.
 	Questions []Question `json:"questions,omitempty"`

@@ -57,8 +57,8 @@ func (m Motion) wasReopenedAfter(at time.Time) bool {
 	})
 }
 
-// remarkOnIncidents adds remarks on suspensions of sealing (暂缓封存), voided ballots, and ballots stored before MACs were
-// introduced.
+// remarkOnIncidents adds remarks to the verification report of an evidence bundle (证据包). They mention each time that
+// finalising the result was suspended (暂缓封存), voided ballots, and ballots that got their MAC only during an upgrade.
 func (c *check) remarkOnIncidents() {
 	m := c.sealed.Motion
 	for _, e := range m.Events {

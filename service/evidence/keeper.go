@@ -89,8 +89,8 @@ func insertNewKey(ctx context.Context, db *store.DB, v *vault.Vault) error {
 	})
 }
 
-// upgradedMark is appended to the private key before encryption, in a database whose votes have MACs. A release from
-// before MACs cannot read such a key, and does not start.
+// upgradedMark keeps old releases away from a database whose votes are protected by MACs. It is appended to the private
+// signing key before the key is encrypted. A release without MACs cannot parse such a key, and so does not start.
 const upgradedMark = " macs"
 
 func revealPrivateKey(db *gorm.DB, v *vault.Vault) (string, error) {
@@ -105,14 +105,16 @@ func revealPrivateKey(db *gorm.DB, v *vault.Vault) (string, error) {
 	return text, nil
 }
 
-// IsUpgraded reports whether the unsealed votes of this database have been given their MACs. It is false only if a
-// signing key is stored without upgradedMark; a missing key counts as upgraded.
+// IsUpgraded reports whether the one-time upgrade has run that adds integrity codes (MACs) to the votes whose result is
+// not yet final (封存). The upgrade is recorded by the suffix upgradedMark on the stored signing key. A database without
+// a signing key counts as upgraded.
 func IsUpgraded(db *gorm.DB, v *vault.Vault) (bool, error) {
 	text, err := revealPrivateKey(db, v)
 	return text == "" || strings.HasSuffix(text, upgradedMark), err
 }
 
-// MarkUpgraded permanently marks the signing key so that IsUpgraded returns true.
+// MarkUpgraded permanently records that this database's unfinished votes have been given their MACs, so that IsUpgraded
+// returns true. The mark is stored with the encrypted signing key.
 func MarkUpgraded(ctx context.Context, db *store.DB, v *vault.Vault) error {
 	return store.Tx(ctx, db, func(tx *gorm.DB) error {
 		text, err := revealPrivateKey(tx, v)

@@ -13,7 +13,7 @@ import (
 // LeafState is the status of a voter's ballot in a result's Merkle tree.
 type LeafState string
 
-// The states of a leaf.
+// The states of a voter's ballot, as recorded in a leaf of the result's Merkle tree.
 const (
 	LeafCounted LeafState = "counted" // the ballot counts
 	LeafInvalid LeafState = "invalid" // an invalid paper, or an open dispute of co-owners

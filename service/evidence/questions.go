@@ -9,7 +9,8 @@ import (
 	"gongdi/model/rule/vote"
 )
 
-// optionsFeature is listed in the "requires" of a result whose ballots have answers on options or assembly questions.
+// optionsFeature is a feature name for the "requires" list of a vote's signed result. It says that the ballots choose
+// among options or answer the several motions of an owners' assembly (业主大会).
 const optionsFeature = "options"
 
 // Question is an election or another motion with options, or one motion of an owners' assembly (业主大会), as frozen at
@@ -44,7 +45,8 @@ type Option struct {
 	Ref       *model.OptionRef `json:"ref,omitempty"`
 }
 
-// QuestionResult is the tally and the result of one question.
+// QuestionResult is the signed tally and result of one motion on a ballot, such as one item of an owners' assembly
+// (业主大会).
 type QuestionResult struct {
 	ID        string        `json:"id"`
 	Rule      Rule          `json:"rule"`
@@ -220,8 +222,8 @@ func verdictOf(m Motion, rule vote.Rule, t Tally, questions []QuestionResult) vo
 	return rule.Decide(t.Totals())
 }
 
-// addQuestions adds the overall outcome to a result whose tally is set, and a separate count for an election or for
-// each motion of an owners' assembly (业主大会).
+// addQuestions completes a vote's result after s.Tally was set. It adds the overall outcome. For an election, or for
+// each motion of an owners' assembly (业主大会), it also adds a separate count.
 func (s *Sealed) addQuestions(rule vote.Rule, roll []RollLine, corrections []Correction, lines []BallotLine) {
 	s.Questions = countQuestions(s.Motion, roll, lines)
 	s.Result = resultOf(verdictOf(s.Motion, rule, s.Tally, s.Questions))

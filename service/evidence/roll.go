@@ -18,7 +18,7 @@ type RollLine struct {
 }
 
 // PartsDigest returns a digest of a voter's frozen properties (owners, use, area and its source) that does not reveal
-// their addresses. The IDs in it are random and cannot be guessed. The order of the properties does not matter.
+// their addresses. Each ID in it has 80 random bits, too many to guess. The order of the properties does not matter.
 func PartsDigest(properties []model.RollProperty) string {
 	ordered := slices.SortedFunc(slices.Values(properties), func(a, b model.RollProperty) int {
 		return cmp.Compare(a.PropertyID, b.PropertyID)

@@ -36,11 +36,13 @@ type Annex struct {
 	Places  string       `json:"places_sm3"`
 	Bases   []BasisTally `json:"representatives,omitempty"`
 	Silence *Silence     `json:"silence,omitempty"`
-	// Wording is the WordingDigest of the scrutineers' names and of the descriptions of the roll's corrections.
+	// Wording is a digest (see WordingDigest) of two kinds of text: the names of the scrutineers (监票人), and the
+	// descriptions of the voter roll's corrections.
 	Wording string `json:"wording_sm3,omitempty"`
 }
 
-// WordingDigest returns a digest that commits to the texts without revealing them, or "" if there are none.
+// WordingDigest returns a hash of the texts, or "" if there are none. With it, signed evidence can fix the texts
+// without containing them.
 func WordingDigest(texts []string) string {
 	if len(texts) == 0 {
 		return ""
@@ -110,7 +112,8 @@ type Roll struct {
 type Ballots struct {
 	Count     int64  `json:"versions"`
 	ChainHead string `json:"chain_head"`
-	// Root is the root of the Merkle Tree over each voter's counted version. It exists since gongdi-result/3.
+	// Root is the root of the Merkle Tree built from the ballot version that counts for each voter. It exists since the
+	// result format gongdi-result/3.
 	Root string `json:"root,omitempty"`
 }
 
@@ -128,7 +131,8 @@ func Compose(m Motion, rule vote.Rule, roll []RollLine, corrections []Correction
 	return composeAs(resultFormat, m, rule, roll, corrections, lines, log)
 }
 
-// composeAs is Compose for a result of any format that was released.
+// composeAs builds a vote's result as Compose does, but in the given format version, which may be that of an earlier
+// release.
 func composeAs(format string, m Motion, rule vote.Rule, roll []RollLine, corrections []Correction, lines []BallotLine,
 	log []ReceiptLine) Sealed {
 	s := Sealed{Format: format, Motion: m.inCanonicalForm(), Rule: ruleOf(rule), Roll: rollOf(m.ID, roll)}

@@ -166,7 +166,8 @@ func newTally(items []Item) Tally {
 	return t
 }
 
-// byVoter returns, for each voter reference, the indexes of that voter's lines in version order.
+// byVoter groups the ballot lines of an evidence bundle (证据包) by voter. It maps each voter's Ref to indexes into lines,
+// oldest ballot version first.
 func byVoter(lines []BallotLine) map[string][]int {
 	voters := make(map[string][]int, len(lines))
 	for i := range lines {
@@ -180,7 +181,8 @@ func byVoter(lines []BallotLine) map[string][]int {
 	return voters
 }
 
-// replayVersions replays one voter's ballot versions, and returns the final state and the line that counts, or nil.
+// replayVersions applies one voter's ballot versions in order; versions holds their indexes in lines. It returns the
+// resulting ballot history, and the line of the version that counts, or nil if none does.
 func replayVersions(lines []BallotLine, versions []int) (vote.Ledger, *BallotLine) {
 	var ledger vote.Ledger
 	for _, i := range versions {

@@ -36,14 +36,14 @@ func (b *Bundle) Verify(trusted *PublicKey) Report {
 	return report
 }
 
-// A check holds the state of one verification of a bundle.
+// A check holds the state of one verification of a vote's evidence bundle (证据包).
 type check struct {
 	*Bundle
 	found    findings
 	remarked findings
 }
 
-// checkFiles compares every file with the manifest.
+// checkFiles compares the files of a vote's evidence bundle (证据包) with the bundle's manifest.
 func (c *check) checkFiles() {
 	if c.manifest.Format != bundleFormat {
 		c.found.addFinding("format_unknown", manifestFile, "证据包的格式不是 %s", bundleFormat)
@@ -108,8 +108,8 @@ func (c *check) checkMotion() {
 	}
 }
 
-// checkRule compares the signed rule with the one required by law, because the signer may not choose the majority of an
-// owners' vote.
+// checkRule verifies that the quorum and majority stated in a signed vote result are those required by law. A valid
+// signature is not enough, because the signer may not choose the majority of an owners' vote.
 func (c *check) checkRule() {
 	r := c.sealed.Rule.VoteRule()
 	lawful := r

@@ -10,7 +10,8 @@ import (
 	"gongdi/model/rule/vote"
 )
 
-// checkBallotLines verifies every ballot line, and then each voter's sequence of versions.
+// checkBallotLines verifies each line of the ballots file in a vote's evidence bundle (证据包). A line is one version of a
+// voter's ballot. It then verifies each voter's sequence of versions.
 func (c *check) checkBallotLines() {
 	areas := c.areasOverTime()
 	offered := map[string]bool{}
@@ -76,8 +77,9 @@ func isPlausible(v Version) bool {
 	return known && v.InvalidReason == model.InvalidNone
 }
 
-// isPlausibleDecision is isPlausible for a version that is a decision about another one, such as a dispute or a
-// retraction.
+// isPlausibleDecision reports whether the fields of a ballot version are consistent, for a version that records a
+// decision instead of a vote, such as a dispute or a retraction. For example, a retraction must refer to an earlier
+// version.
 func isPlausibleDecision(v Version) bool {
 	earlier := 0 < v.Confirms && v.Confirms < v.Version
 	switch v.Word {

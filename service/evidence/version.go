@@ -34,8 +34,8 @@ type Version struct {
 	Area          Area                `json:"area_m2"`  // the area with which the ballot counts
 	Salt          string              `json:"salt"`
 
-	// Receipt is the receipt log entry of a paper ballot entered after the close. Unlogged is set if it had none, and so
-	// does not count.
+	// Receipt identifies the entry in the log of received papers (收票登记) that proves that a paper ballot, entered after
+	// voting closed, arrived in time. Unlogged is set if there is no such entry; the ballot then does not count.
 	Receipt  string `json:"receipt,omitempty"`
 	Unlogged bool   `json:"unlogged,omitempty"`
 
@@ -125,9 +125,10 @@ func (v Version) Digest() string {
 	return r.sumDigest()
 }
 
-// Entry converts the ballot version to a vote.Entry for replay. A confirmation with the relation "owner" is the owner's
-// decision on a paper that conflicts with their phone ballot; any other is a second person's check of a paper. A proxy
-// ballot counts as a phone ballot if it has no signing date.
+// Entry converts the ballot version to a vote.Entry, so that the ballot's history can be replayed. A version that
+// confirms a paper ballot sets ConfirmedByOwner if its Relation is "owner": the owner has decided a conflict between
+// that paper and their phone ballot. Any other confirmation is a second person's check (复核). A proxy ballot without a
+// signing date counts as a phone ballot.
 func (v Version) Entry() vote.Entry {
 	return vote.Entry{
 		Phone:            v.Channel == vote.Online || v.Channel == vote.Proxy && v.SignedOn == "",

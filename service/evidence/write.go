@@ -33,7 +33,8 @@ const (
 	manifestFile    = "manifest.json"
 )
 
-// contentFiles returns the names of the files that the manifest must list for a result.
+// contentFiles returns the names of the files that the manifest of a vote's evidence bundle must list. withLots adds
+// the file that records a drawing of lots.
 func contentFiles(s Sealed, withLots bool) []string {
 	files := []string{resultFile, motionFile}
 	if s.Motion.IsAssembly() {

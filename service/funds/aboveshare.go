@@ -10,9 +10,9 @@ import (
 	"gongdi/model/quantity"
 )
 
-// MostRoundedUp returns the largest cash receipt that can be entered on a home's pledge of its lift share (分摊额),
-// including an overpayment of up to model.MostAboveShare that the clerk confirms. It returns 0 for any other pledge.
-// entered lists the pledge's receipts that await their second check (复核).
+// MostRoundedUp returns the largest cash payment that can be entered towards a home's share of a lift (分摊额). It
+// includes an overpayment of up to model.MostAboveShare, which the clerk confirms. It returns 0 for any other kind of
+// pledge. The argument entered lists the pledge's payments that await their second check (复核).
 func (p *PledgeView) MostRoundedUp(entered []model.PledgePart) quantity.Fen {
 	var open quantity.Fen // negative if the home has overpaid
 	switch st := p.Standing; {
@@ -39,8 +39,8 @@ func (s *Service) chooseReceiptCheck(e Entry) voucherCheck {
 	return s.checkReceivable
 }
 
-// checkRoundedUp validates a receipt like checkReceivable, but lets a cash payment exceed a lift share by a limited
-// amount. It stores the excess in the voucher's AboveShare.
+// checkRoundedUp validates a receipt like checkReceivable, but lets a home round a cash payment up, to a limited amount
+// above its share of a lift's cost. It stores the excess in the voucher's AboveShare.
 func (s *Service) checkRoundedUp(tx *gorm.DB, p *PledgeView, part model.PledgePart, v *model.Voucher) error {
 	refusal := s.checkReceivable(tx, p, part, v)
 	if !errors.Is(refusal, ErrAbovePledge) || v.Source != model.Cash {
@@ -63,8 +63,8 @@ func (s *Service) checkRoundedUp(tx *gorm.DB, p *PledgeView, part model.PledgePa
 	return nil
 }
 
-// claimableExcess returns the amount that a home has paid beyond its pledges, less the part that it paid by rounding
-// up. That part is not refunded before the settlement (结算).
+// claimableExcess returns the overpayment that a home can claim back now: what it has paid beyond its pledges. Money
+// that it overpaid by rounding a payment up is left out, because that is not refunded before the settlement (结算).
 func (p *party) claimableExcess() quantity.Fen {
 	return p.excess - min(p.roundedUp, max(p.excess, 0))
 }

@@ -19,8 +19,9 @@ func (p *PledgeView) MayAdvance() quantity.Fen {
 	return max(p.RoomFor(model.HousingFund), 0)
 }
 
-// advanceHousingFund moves an amount from a pledge's housing fund (公积金) part to its cash part, as far as the cash
-// receipt v needs it, and stores the changed parts.
+// advanceHousingFund lets a home pay in cash what it pledged from its housing fund (公积金). If the cash receipt v exceeds
+// the cash still due on the pledge, it moves the excess, as far as possible, from the pledge's housing fund amount to
+// its cash amount, and stores both.
 func advanceHousingFund(tx *gorm.DB, p *PledgeView, v *model.Voucher) error {
 	if v.Kind != model.Receipt || v.Source != model.Cash || p.MayAdvance() == 0 {
 		return nil

@@ -102,8 +102,9 @@ func listEndingsOfPlan(tx *gorm.DB, history *endings.Service, plan *model.LiftPl
 	return slices.DeleteFunc(all, func(e *endings.Run) bool { return !cited[e.ID] && !cited[e.SubjectID] }), nil
 }
 
-// replayEnding sets LiftEnd, LapsedBy or Struck on a lift plan's settlements to reflect a past change record (变更登记),
-// such as an annulled vote or a signature ruled invalid. rows must be sorted by number, and is changed in place.
+// replayEnding backfills the effect of a past change record (变更登记) on a lift plan's settlements (结算). For a signature
+// ruled invalid it sets Struck; for a change such as an annulled vote it sets LiftEnd or LapsedBy. rows must be sorted
+// by settlement number, and is changed in place.
 func replayEnding(e *endings.Run, rows []model.LiftSettlement) {
 	var standing *model.LiftSettlement
 	stands := e.Status == model.EndingEffective

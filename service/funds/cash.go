@@ -14,7 +14,7 @@ import (
 	"gongdi/service/funds/dues"
 )
 
-// Receivable holds the amounts for which receipts may still be entered on a pledge.
+// Receivable says how much money staff may still record as received against a pledge (认缴).
 type Receivable struct {
 	Asked    quantity.Fen // the amount that the pledge's collection asks for, or else the pledged amount
 	Open     quantity.Fen // Asked less booked and entered receipts; negative if they exceed Asked
@@ -32,7 +32,7 @@ func (r Receivable) Warn(v *model.Voucher) []ExpenseWarning {
 	return []ExpenseWarning{{Code: "above_open", Amount: -r.Open, Message: "比应出多 " + (-r.Open).String() + " 元"}}
 }
 
-// ReadReceivables returns the Receivable of each of some pledges, by id.
+// ReadReceivables returns, by pledge id, the amounts for which receipts may still be entered on the given pledges (认缴).
 func (s *Service) ReadReceivables(ctx context.Context, ids []string) (map[string]Receivable, error) {
 	db := s.DB.Read(ctx)
 	rows, err := findPledges(db, "id IN ?", ids)

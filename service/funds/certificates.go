@@ -159,8 +159,8 @@ func (s *Service) certificateFrame(db *gorm.DB, caller model.Caller,
 	return c, state, err
 }
 
-// mayReadName reports whether the caller may see the member's full name. Staff may see every name, and a resident only
-// their own.
+// mayReadName reports whether the caller may see a household member's full name on a contribution certificate (出资证明).
+// Staff may see every name, and a resident only their own.
 func (h *household) mayReadName(caller model.Caller, m *registry.Member) bool {
 	if caller.Kind == model.StaffSession {
 		return true
@@ -207,8 +207,9 @@ func readBookedVouchers(db *gorm.DB, of []PledgeView) (map[string][]model.Vouche
 	return out, nil
 }
 
-// certifiedShare returns the lift share (分摊额) to print on a certificate: the home's share in the plan or, after the
-// settlement, its settled part as far as the home has agreed to it or paid it.
+// certifiedShare returns the home's share of a lift's cost (分摊额) to print on a contribution certificate (出资证明). Before
+// the final settlement (结算), this is the share in the lift plan. Afterwards it is the settled share, capped at the
+// larger of what the home agreed to pay and what it has paid.
 func certifiedShare(state *planState, group []*contribution) quantity.Fen {
 	for _, c := range group {
 		if line := c.pledge.Standing.Settled; line != nil {

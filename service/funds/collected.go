@@ -55,8 +55,8 @@ func (s *Service) storeHomePledge(tx *gorm.DB, p *PledgeView, by author) error {
 	return s.writePledge(tx, p, err == nil)
 }
 
-// StorePromise stores an owner's promise to pay the whole amount that a collection asks of the home. The ledger must be
-// locked.
+// StorePromise stores an owner's promise to pay the whole amount that a collection (筹资) asks of the home. The caller
+// must have locked the estate's ledger.
 func (s *Service) StorePromise(tx *gorm.DB, c *model.Collection, h *dues.AskedHome, residentID string) error {
 	p := NewHomePledge(c, h.ID, h.PropertyID, h.Label)
 	p.Parts = []model.PledgePart{{Source: model.Cash, Amount: h.Asked}}
@@ -67,9 +67,11 @@ func (s *Service) StorePromise(tx *gorm.DB, c *model.Collection, h *dues.AskedHo
 	return s.SetPromise(tx, c, h.ID, h.Asked)
 }
 
-// SetPromise stores the amount that a home promises to a collection, and rebuilds the pledge's parts from that amount
-// and its vouchers. A pledge with neither a promise nor a payment is withdrawn. The home's report of payment (我交了) is
-// cleared if the promise in a running collection is lowered to the amount already paid.
+// SetPromise stores the amount that a home promises to pay to a collection (筹资). It recomputes the pledge's amounts per
+// funding source from that promise and the payments made. A pledge with neither a promise nor a payment is withdrawn.
+//
+// If the promise in a running collection is lowered to the amount already paid, the home's own statement that it has
+// paid (我交了) is cleared.
 func (s *Service) SetPromise(tx *gorm.DB, c *model.Collection, pledgeID string, promised quantity.Fen) error {
 	paid, err := dues.ListHomePayments(tx, pledgeID)
 	if err != nil {
@@ -177,8 +179,9 @@ func (s *Service) admitRefund(tx *gorm.DB, c *model.Collection, p *PledgeView, v
 	return account.ChargeRemainder(tx, c, v)
 }
 
-// checkCollectedRefund rejects a refund from a collection that exceeds the refund due to the home. While a running
-// collection has spent nothing, a home may also get back all that it paid.
+// checkCollectedRefund validates the amount of a home's refund from a fundraising collection (筹资). The limit is
+// normally the refund due to the home. While the collection is running and has spent nothing, the home may get back all
+// that it paid.
 func checkCollectedRefund(a *dues.Account, c *model.Collection, v *model.Voucher) error {
 	var own dues.SourcePayment
 	var held quantity.Fen
@@ -199,8 +202,9 @@ func checkCollectedRefund(a *dues.Account, c *model.Collection, v *model.Voucher
 	return nil
 }
 
-// followCollections checks a voucher that has just been booked or rejected against the collections (筹资) of its ledger,
-// updates the home's pledge to match, and notifies the home of a booking.
+// followCollections runs after a voucher is booked or rejected in a ledger that has collections (筹资, fund-raising from
+// homes). It checks that the voucher uses no money reserved for something else. If the voucher is a home's payment or
+// refund in a collection, it updates that home's pledge, and notifies the home if the voucher was booked.
 func (s *Service) followCollections(tx *gorm.DB, v *model.Voucher) error {
 	if all, err := dues.ListPublished(tx, v.PurposeID); err != nil || len(all) == 0 {
 		return err
@@ -285,7 +289,8 @@ var CollectionWords = map[model.CollectionStage]string{
 	model.CollectionCancelled: "已取消",
 }
 
-// describeCollections returns a sentence for each published collection of a ledger.
+// describeCollections returns a Chinese sentence on each published fundraising collection (筹资) of a ledger: its title,
+// scope and stage, followed by the text from describe.
 func (s *Service) describeCollections(ctx context.Context, purposeID string,
 	describe func(*dues.Summary) string) (lines []string, _ error) {
 	db := s.DB.Read(ctx)

@@ -19,8 +19,9 @@ type contribution struct {
 	others   quantity.Fen // for the holder: the net amount that earlier payers paid on the pledge
 }
 
-// splitPledge divides a pledge among its payers, with the current holder last. Amounts paid by other payers count as
-// pledged by them, and the rest as pledged by the holder. h is nil if the contributor is not a household.
+// splitPledge divides a pledge (认缴) among the people who paid on it, such as a home's seller and buyer. The current
+// holder of the pledge comes last. Each other payer counts as having pledged what they paid, and the holder as having
+// pledged the rest. h is nil if the contributor is not a household.
 func splitPledge(p *PledgeView, h *household, moved []model.Voucher) []*contribution {
 	holder := &contribution{pledge: p, holds: true, pledged: map[model.Source]quantity.Fen{}}
 	for _, part := range p.Parts {
@@ -52,8 +53,9 @@ func splitPledge(p *PledgeView, h *household, moved []model.Voucher) []*contribu
 	return append(all[1:], holder)
 }
 
-// isTakenOver reports whether the payer is a buyer who took the pledge over with the home, and has neither promised nor
-// paid anything. It returns false for a signed lift share on which nobody has paid, which counts as the buyer's own.
+// isTakenOver reports whether this payer merely took the pledge (认缴) over by buying the home, and has neither promised
+// nor paid anything. A signed share of a lift's cost on which nobody has paid is an exception: it counts as the buyer's
+// own pledge.
 func (c *contribution) isTakenOver(h *household) bool {
 	if h == nil || len(c.vouchers) > 0 || c.pledge.signed && c.pledge.Standing.Received == 0 {
 		return false

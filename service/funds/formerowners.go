@@ -40,8 +40,8 @@ func (h *household) isOfFormerOwner(p *model.Pledge) bool {
 	return hasOwnerLeft || authors != model.UnknownPayer
 }
 
-// isEndedIntention reports whether a pledge ended without ever being signed or paid, so that it was only a statement of
-// intent. A pledge created by a signature has neither AsOwner nor CreatedBy set.
+// isEndedIntention reports whether a pledge (认缴) ended without ever being signed or paid, so that it was only a
+// statement of intent. It recognises a pledge created by signing the lift agreement by its unset AsOwner and CreatedBy.
 func (p *PledgeView) isEndedIntention() bool {
 	isUnsigned := p.AsOwner || p.CreatedBy != "" || Lapse(p.Lapse) == LapseOwnerLeft
 	return isUnsigned && p.Standing.Ended && p.Standing.Received == 0 && p.Standing.Settlement == nil
@@ -61,14 +61,15 @@ func (s *Service) LapseIntentions() endings.Consequence {
 	return endings.Consequence{Tables: "pledges", Apply: review, Revert: review}
 }
 
-// ReviewIntentions implements lifts.Pledges. It lapses a lift plan's unsigned pledges whose authors have sold the home
-// or died.
+// ReviewIntentions implements lifts.Pledges. It marks a pledge (认缴) to a lift plan as lapsed if the home has not signed
+// the agreement, and the owners who made the pledge have sold the home or died.
 func (s *Service) ReviewIntentions(tx *gorm.DB, planID string) error {
 	_, err := s.reviewIntentions(tx, "purpose_type = 'lift' AND purpose_id = ?", planID)
 	return err
 }
 
-// BackfillIntentions lapses the unsigned lift pledges that earlier releases left valid after a sale or a death.
+// BackfillIntentions is a data upgrade for lift pledges (认缴) whose owner sold the home or died before signing the cost
+// agreement. Earlier releases left such pledges valid; it marks them as lapsed (失效).
 func (s *Service) BackfillIntentions(ctx context.Context) error {
 	var plans []string
 	err := s.DB.Read(ctx).Raw("SELECT DISTINCT purpose_id FROM pledges WHERE " + sharePledges).Scan(&plans).Error
@@ -89,8 +90,9 @@ func (s *Service) BackfillIntentions(ctx context.Context) error {
 	return nil
 }
 
-// storePromisers fills in the empty payer column of the pledges that staff entered for a lift plan in earlier releases.
-// This cannot wait until a sale, because a sale is added to the home's history only after its handlers have run.
+// storePromisers records who made each pledge to a lift plan, where staff entered the pledge in an earlier release and
+// its payer column is empty. It must be done before the home is sold. The handlers of a sale cannot do it, because the
+// sale is added to the home's history only after they have run.
 func (s *Service) storePromisers(tx *gorm.DB, planID string) error {
 	rows, err := findPledges(tx, "payer = '' AND resident_id = '' AND property_id <> '' AND gift = 0 AND "+pledgesOfPlan,
 		planID)
@@ -110,8 +112,9 @@ func (s *Service) storePromisers(tx *gorm.DB, planID string) error {
 	return nil
 }
 
-// reviewIntentions sets or clears LapseOwnerLeft on the lift share pledges that match the SQL condition where, and
-// returns the number of newly lapsed pledges. A share that is signed, settled or fully paid stays with the home.
+// reviewIntentions makes a former owner's pledge of a lift share lapse (失效, LapseOwnerLeft), and clears that mark if
+// the pledge is no longer a former owner's. A share that is signed, settled or fully paid does not lapse, but stays
+// with the home. It checks the pledges that match the SQL condition where, and returns how many newly lapsed.
 func (s *Service) reviewIntentions(tx *gorm.DB, where string, arg any) (lapsed int, _ error) {
 	rows, err := findPledges(tx, where+" AND lapse IN ('', ?) AND "+sharePledges, arg, LapseOwnerLeft)
 	if err != nil || len(rows) == 0 {

@@ -9,8 +9,9 @@ import (
 	"gongdi/model"
 )
 
-// isGift reports whether a household's voluntary pledge is a personal gift (捐资). Maintenance fund money belongs to the
-// home, and a lift pledge by a home that has a share counts as that share unless all of it is a donation.
+// isGift reports whether a household's voluntary pledge (认缴) is a personal gift (捐资). A pledge to a lift is a gift if
+// the home has no share of the cost, or if all of it is marked as a donation. Any other pledge is a gift unless all of
+// it comes from the maintenance fund (维修资金), which belongs to the home.
 func isGift(p *model.Pledge, parts []model.PledgePart, state *planState) bool {
 	allFrom := func(source model.Source) bool {
 		return !slices.ContainsFunc(parts, func(part model.PledgePart) bool { return part.Source != source })
@@ -21,11 +22,12 @@ func isGift(p *model.Pledge, parts []model.PledgePart, state *planState) bool {
 	return !allFrom(model.MaintenanceFund)
 }
 
-// binds reports whether a pledge is a share that its home has signed.
+// binds reports whether a pledge is for a share of the lift's cost that its home has signed up to pay, as opposed to a
+// voluntary contribution.
 func (s *planState) binds(p *model.Pledge) bool { return !p.IsGift() && s.owesShare(p.PropertyID) }
 
-// findReplaceable sets the Gift and Payer fields of a home's new pledge p, and returns the home's earlier pledges that
-// p may replace.
+// findReplaceable returns a home's earlier pledges (认缴) that its new pledge p may replace. As a side effect it sets
+// p.Gift and p.Payer.
 func (s *Service) findReplaceable(tx *gorm.DB, p *model.Pledge, parts []model.PledgePart,
 	state *planState) ([]earlierPledge, error) {
 	h, err := s.readHousehold(tx, p.PropertyID)
@@ -52,9 +54,9 @@ func (h *household) nameGiver(p *model.Pledge) error {
 	return h.checkPeople([]string{string(p.Payer)}, "body.giver_id")
 }
 
-// isApart reports whether a home's new pledge p must leave its earlier pledge old in place instead of replacing it. If
-// either is a personal gift (捐资), replacing requires the same giver. Once the home has signed for its lift share, a
-// gift and a share do not replace each other.
+// isApart reports whether a home's new pledge p is kept beside its earlier pledge old, instead of replacing it. If
+// either is a personal gift (捐资), they are kept apart unless they come from the same person. A gift and a pledge of the
+// home's lift share are also kept apart once the home has signed for that share.
 func (h *household) isApart(old *earlierPledge, p *model.Pledge, state *planState) bool {
 	switch {
 	case !old.IsGift() && !p.IsGift():
@@ -81,8 +83,9 @@ func (h *household) isSameGiver(old *earlierPledge, p *model.Pledge) bool {
 	return p.Payer == all && (old.ByOwner || old.AsOwner && h.firstOwnersOf(&old.Pledge) == all)
 }
 
-// findSharePledges returns the pledges that a signature on the lift agreement replaces. A gift stays beside the share,
-// unless it is the home's only pledge and was made by the signer: such a gift only stated how the share would be paid.
+// findSharePledges returns a home's earlier pledges (认缴) that are replaced when it signs a lift's cost agreement. A
+// voluntary gift (捐资) is normally not replaced. The exception is a gift that is the home's only pledge and was made by
+// the signer: it only stated how the home's share would be paid.
 func (s *Service) findSharePledges(tx *gorm.DB, of model.Purpose, by *model.LiftSignature) ([]earlierPledge, error) {
 	all, err := s.earlierOf(tx, of, by.PropertyID)
 	if err != nil || !by.Accept || len(all) != 1 || !all[0].IsGift() {

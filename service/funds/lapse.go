@@ -18,7 +18,8 @@ func (s *Service) lockPlanLedger(tx *gorm.DB, p *lifts.Plan) error {
 }
 
 // StoreLapses implements lifts.Pledges. It finds the pledges that have lapsed (失效) in the lift plan's current state,
-// stores the cause on each, and returns how many newly lapsed. The last argument is stored in the column lapsed_by.
+// stores the cause on each, and returns how many newly lapsed. by is the id of the plan or annulment that caused the
+// lapse.
 func (s *Service) StoreLapses(tx *gorm.DB, state *lifts.State, by string) (lapsed int, _ error) {
 	if err := s.lockPlanLedger(tx, state.Plan); err != nil {
 		return 0, err
@@ -46,8 +47,8 @@ AND NOT EXISTS (SELECT 1 FROM vouchers v WHERE v.pledge_id = pledges.id AND v.ki
 AND v.stage IN ('entered', 'booked') AND v.entered_at >= ?)`
 
 // RestoreLapsed implements lifts.Pledges. When the change record (变更登记) e is reverted, it restores the lift plan's
-// pledges that lapsed because of e, except those refunded since. It returns the ids of the homes whose share pledges
-// stay lapsed.
+// pledges that lapsed (失效) because of e, except those refunded since. It returns the ids of the homes whose pledge to
+// pay their share of the cost is still lapsed.
 func (s *Service) RestoreLapsed(tx *gorm.DB, p *lifts.Plan, e *model.Ending) (stayOut []string, _ error) {
 	if err := s.lockPlanLedger(tx, p); err != nil {
 		return nil, err
@@ -70,9 +71,9 @@ func (s *Service) RestoreLapsed(tx *gorm.DB, p *lifts.Plan, e *model.Ending) (st
 	return stayOut, nil
 }
 
-// resumeLapsed lets a new lift pledge by a contributor other than a household continue that contributor's lapsed
-// pledge. If it finds one whose payments fit the new parts, it gives row that pledge's id, and so its payments, and
-// returns true.
+// resumeLapsed handles a new lift pledge from a contributor that is not a household. It looks for a lapsed (失效) pledge
+// of the same contributor with payments that the new amounts cover. If there is one, row takes over its id, and so its
+// payments, and the result is true.
 func (s *Service) resumeLapsed(tx *gorm.DB, row *model.Pledge, parts []model.PledgePart) (resumed bool, _ error) {
 	if row.PurposeType != model.ForLift {
 		return false, nil
@@ -115,8 +116,8 @@ func (s *Service) CarryOver(tx *gorm.DB, p *lifts.Plan, homes []string) error {
 	return nil
 }
 
-// FollowShares implements lifts.Pledges. It sets the amount of each home's valid pledge, gifts excepted, to the home's
-// share (分摊额) in the lift plan p. It reports whether any pledge changed.
+// FollowShares updates the homes' pledges (认缴) to match the lift plan p: each valid pledge gets the amount of its
+// home's share (分摊额). Gifts are left alone. It reports whether any pledge changed. It implements lifts.Pledges.
 func (s *Service) FollowShares(tx *gorm.DB, p *lifts.Plan) (changed bool, _ error) {
 	if err := s.lockPlanLedger(tx, p); err != nil {
 		return false, err
@@ -139,8 +140,8 @@ func (s *Service) FollowShares(tx *gorm.DB, p *lifts.Plan) (changed bool, _ erro
 	return changed, nil
 }
 
-// setShare changes the amount of a pledge to share, and reports whether the amount differed. The payer and the due date
-// stay unchanged.
+// setShare sets a pledge's amount to share, the home's share of the lift's cost, and reports whether that changed it.
+// The payer and the due date stay unchanged.
 func (old *earlierPledge) setShare(tx *gorm.DB, share quantity.Fen) (changed bool, _ error) {
 	var pledged quantity.Fen
 	for _, part := range old.Parts {

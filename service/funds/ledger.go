@@ -119,7 +119,8 @@ const (
 	ByMonth   GroupBy = "month"
 )
 
-// movedOf is the SQL fragment that sums the ledger lines of the assets account into the columns of a Total.
+// movedOf is the SQL fragment that sums the money received, refunded and spent, as the columns of a Total. It reads the
+// ledger lines (alias l) of the account "assets".
 const (
 	movedOf = `SUM(CASE WHEN l.kind = 'receipt' THEN l.debit - l.credit ELSE 0 END) AS ` + "`in`" + `,
 SUM(CASE WHEN l.kind = 'refund' THEN l.credit - l.debit ELSE 0 END) AS refunded,

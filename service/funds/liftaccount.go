@@ -45,7 +45,7 @@ type party struct {
 	roundedUp  quantity.Fen // the amount paid above the share by rounding up, on a valid pledge
 }
 
-// holding is the money that one pledge has paid from one source, less refunds.
+// holding is the net amount paid on one pledge (认缴) from one funding source, such as cash: receipts less refunds.
 type holding struct {
 	pledge *PledgeView
 	source model.Source
@@ -153,8 +153,9 @@ func (a *LiftAccount) addParty(p settle.Party, label string) *party {
 	return a.parties[len(a.parties)-1]
 }
 
-// addGiver adds the contributor of a pledge to the account as an outside party, and returns that party. Its label names
-// no home and no person, because the settlement is posted in the stairwell.
+// addGiver adds the maker of a pledge to a lift's account as an outside contributor, rather than as a home that owes a
+// share, and returns the new party. Its label names no home and no person, because the lift's final account (结算) is
+// posted in the stairwell.
 func (a *LiftAccount) addGiver(p *PledgeView) *party {
 	giver := a.addParty(settle.Party{ID: p.ID, Outside: true, Recalled: p.Standing.Ended}, ContributorWords[p.Contributor])
 	if giver.pledge = p; p.Contributor == model.Household {
@@ -163,8 +164,8 @@ func (a *LiftAccount) addGiver(p *PledgeView) *party {
 	return giver
 }
 
-// groupPledges builds the account's parties (payers), starting with the homes that have a signed share, and returns
-// them by pledge id.
+// groupPledges groups a lift's pledges (认缴) and their payments by payer: a home, or another contributor such as a
+// donor. Homes with a signed share are added to the account first. It returns the payer of each pledge, by pledge id.
 func (a *LiftAccount) groupPledges() map[string]*party {
 	if a.agreed != nil {
 		for _, own := range a.agreed.Shares {
@@ -273,7 +274,8 @@ func (a *LiftAccount) applyVouchers(vouchers []model.Voucher, byPledge map[strin
 	a.Bookings = len(vouchers) - a.Waiting
 }
 
-// applyTotal stores the ledger's spent and held amounts of one source in the account. It ignores labour and goods.
+// applyTotal copies into the lift's account the amount spent and the balance of one source of money, from the ledger
+// total t. It ignores donated labour and goods.
 func (a *LiftAccount) applyTotal(t Total) {
 	if source := model.Source(t.Key); source != model.InKind {
 		a.spent[t.Key] = t.Out
@@ -281,8 +283,8 @@ func (a *LiftAccount) applyTotal(t Total) {
 	}
 }
 
-// toBasis converts the account to the input of the settlement rule, with unpaid as the unpaid bills. The parties keep
-// their order.
+// toBasis converts a lift's account to the input for computing its settlement (结算). unpaid is the total of the unpaid
+// bills. The contributors stay in the same order.
 func (a *LiftAccount) toBasis(unpaid quantity.Fen) settle.Account {
 	basis := settle.Account{Spent: a.spent, Unpaid: unpaid, InForce: a.agreed != nil}
 	for _, p := range a.parties {
@@ -291,8 +293,8 @@ func (a *LiftAccount) toBasis(unpaid quantity.Fen) settle.Account {
 	return basis
 }
 
-// applyLiftAccounts updates the parts and states of lift pledges according to their lift's settlement and to the
-// refunds that its account can pay.
+// applyLiftAccounts adjusts the amounts and payment status of the lift pledges in all, in memory. It takes into account
+// each lift's final account (结算), and how much the lift's remaining money allows to be refunded.
 func (s *Service) applyLiftAccounts(tx *gorm.DB, all []PledgeView, states map[string]*planState) error {
 	for planID, state := range states {
 		if state == nil {

@@ -72,7 +72,7 @@ func (s *Service) ReadLiftAnswers(ctx context.Context, reader model.Caller, stat
 	return answers, nil
 }
 
-// IsGiven reports whether the home has answered, signed or paid.
+// IsGiven reports whether the home has said if it will pay its share of a lift, or has already signed or paid.
 func (a LiftAnswer) IsGiven() bool { return a.WillPay != "" || a.IsFinal }
 
 func (s *Service) readOwnLiftAnswers(db *gorm.DB, reader model.Caller, state *lifts.State,

@@ -13,7 +13,8 @@ import (
 	"gongdi/model/rule/settle"
 )
 
-// ErrAboveRefundDue refuses a refund that would be paid with the money of other homes.
+// ErrAboveRefundDue is returned when a refund exceeds the amount that can be refunded now. Money that is spent, is
+// reserved for unpaid bills or belongs to other payers cannot be refunded.
 var ErrAboveRefundDue = fault.New(fault.Conflict, "above_refund_due", "退还的金额超过现在可退的金额：已花费的、待付的和其他出资人的钱不能退")
 
 // LiftRefund is the refund that a lift's account owes on a pledge.
@@ -23,8 +24,8 @@ type LiftRefund struct {
 	capped   bool
 }
 
-// computeRefunds sets the amount that can be refunded now on each pledge. Outside contributors are refunded first, so
-// that their unspent money never covers for a home that has not paid.
+// computeRefunds sets the amount that can be refunded now on each of a lift's pledges. Contributors other than the
+// homes are refunded first, so that their unspent money is never used to make up for a home that has not paid.
 func (a *LiftAccount) computeRefunds() (err error) {
 	available := sumFen(a.held) - a.unpaidBills()
 	if a.Current() == nil {
@@ -62,9 +63,9 @@ func (a *LiftAccount) notePayable(lines []SettledLine) {
 	}
 }
 
-// claimWithoutSettlement sets each payer's refund claim (应退) for a lift without a current settlement (结算), and returns
-// the money available for refunds. Once the plan has ended, a claim is limited to the payer's unspent money. The unpaid
-// bills of an outdated settlement stay reserved.
+// claimWithoutSettlement computes the refund due to each payer (应退) of a lift that has no valid final settlement (结算).
+// It returns the money available for refunds. Once the lift plan has ended, a payer can get back at most their unspent
+// money. If there is an outdated settlement, the money for its unpaid bills is not available.
 func (a *LiftAccount) claimWithoutSettlement() (quantity.Fen, error) {
 	basis := a.toBasis(0)
 	for i := range basis.Parties {
@@ -127,8 +128,8 @@ func (a *LiftAccount) sumJoinersMoney() (sum quantity.Fen) {
 	return max(sum, open)
 }
 
-// payClaims divides the available money among the refund claims of the outside contributors (if outside is true) or of
-// the homes, and returns the remainder.
+// payClaims works out how much of the available money can be refunded to each party of a lift's account, and returns
+// what is left. It handles the outside contributors if outside is true, and otherwise the homes.
 func (a *LiftAccount) payClaims(outside bool, available quantity.Fen) (quantity.Fen, error) {
 	claims := make([]settle.Claim, len(a.parties))
 	for i, p := range a.parties {
@@ -185,9 +186,11 @@ func (s *Service) checkLiftRefund(tx *gorm.DB, v *model.Voucher) error {
 	return checkBalance(tx, v)
 }
 
-// checkRefund validates a refund from a lift's account and reports whether it is within the refund due on the pledge. A
-// larger refund of money received, such as a payment into the wrong account, is allowed unless the pledge's refunds are
-// capped; the pledge then stays valid. entered is the sum of the pledge's refunds that await their second check (复核).
+// checkRefund validates a refund from a lift's account. isDue reports whether the amount is within what the pledge (认缴)
+// is owed. entered is the sum of the pledge's refunds that await their second check (复核).
+//
+// More than is owed may be refunded, for example to return a payment made into the wrong account; the pledge then stays
+// valid. That is refused if the pledge's refunds are capped, as after a settlement (结算).
 func (a *LiftAccount) checkRefund(v *model.Voucher, entered quantity.Fen) (isDue bool, _ error) {
 	st := a.FindPledge(v.PledgeID).Standing
 	most := max(st.RefundDue-entered, 0)

@@ -121,8 +121,9 @@ func pledgedFrom(tx *gorm.DB, source model.Source, p *PledgeView, where string, 
 	return sum, nil
 }
 
-// withinSubsidy returns ErrAboveSubsidy if treasury money for a lift would exceed both the amount that the plan budgets
-// and the lift's cost so far. The cost counts because a late subsidy repays money that the homes advanced.
+// withinSubsidy returns ErrAboveSubsidy if a new pledge of government money would take a lift's total subsidy above its
+// limit. The limit is the larger of the amount in the lift plan and the lift's cost so far. The cost counts because a
+// late subsidy repays money that the homes advanced.
 func (s *Service) withinSubsidy(tx *gorm.DB, part model.PledgePart, state *planState) error {
 	if state == nil {
 		return nil

@@ -21,8 +21,8 @@ import (
 // pledges to estates.
 const isOffer = "p.collection_id = '' AND +p.purpose_type = 'estate' AND p.property_id <> ''"
 
-// IsWaitingOffer is the SQL condition that pledge p is a household's voluntary offer (自愿出资出力) which no clerk has
-// confirmed, withdrawn or booked.
+// IsWaitingOffer is the SQL condition that pledge p is a household's voluntary offer of money or labour (自愿出资出力) that
+// still awaits a clerk. The offer is neither confirmed nor withdrawn, and has no booked receipt.
 const IsWaitingOffer = isOffer + ` AND p.stage = 'pledged' AND NOT EXISTS (SELECT 1 FROM vouchers v
 WHERE v.pledge_id = p.id AND v.kind = 'receipt' AND v.stage = 'booked')`
 
@@ -34,7 +34,8 @@ func (p *PledgeView) IsUnpriced() bool {
 	return len(p.Parts) == 1 && p.Parts[0].Source == model.InKind && p.Parts[0].Amount == 0
 }
 
-// OfferedKind returns the kind of a pledge's labour or goods; empty if a later offer has replaced that part.
+// OfferedKind returns what kind of labour or goods a pledge offers. It returns "" if the pledge has no such
+// contribution, for example because a later offer replaced it.
 func (p *PledgeView) OfferedKind() model.OfferKind {
 	if !hasSource(p.Parts, model.InKind) {
 		return ""
@@ -62,7 +63,7 @@ func hasSource(parts []model.PledgePart, source model.Source) bool {
 	return slices.ContainsFunc(parts, func(p model.PledgePart) bool { return p.Source == source })
 }
 
-// validateOffer validates the note and offer kind of a draft pledge. A part without an amount is accepted only for
+// validateOffer validates the note, offer kind and amounts of a draft pledge (认缴). An amount may be zero only for
 // labour or goods that are offered to an estate and described in the note.
 func (d *Draft) validateOffer(of model.PurposeType) error {
 	if of == model.ForLift && (d.Note != "" || d.Offer != "") {
@@ -83,7 +84,8 @@ func (d *Draft) validateOffer(of model.PurposeType) error {
 	return nil
 }
 
-// moderateNote queues the text of an estate's pledge for moderation, in place of the text that it replaces.
+// moderateNote submits the note on a pledge to an estate's renewal for content moderation (内容审核), replacing any note
+// submitted earlier. It does nothing for a pledge to a lift.
 func (s *Service) moderateNote(tx *gorm.DB, by model.Caller, p *PledgeView) error {
 	if p.PurposeType != model.ForEstate {
 		return nil
@@ -140,8 +142,8 @@ COALESCE(SUM(CASE WHEN p.collection_id = '' THEN l.debit - l.credit ELSE 0 END),
 FROM ledger_lines l CROSS JOIN pledges p ON p.id = l.pledge_id
 WHERE l.account = 'assets' AND l.purpose_type = 'estate' AND l.purpose_id = ? AND p.property_id <> ''`
 
-// SumHouseholds returns the households' payments to an estate's collections and their gifts. Both sums are 0 for a
-// lift.
+// SumHouseholds returns two sums for an estate: what its households paid to collections (筹资), and what they gave
+// voluntarily. Both are 0 if the purpose is a lift rather than an estate.
 func SumHouseholds(db *gorm.DB, of model.Purpose) (HouseholdSums, error) {
 	var sums HouseholdSums
 	if of.Type != model.ForEstate {

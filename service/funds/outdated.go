@@ -12,7 +12,7 @@ import (
 // to request payments or to make refunds.
 type OutdatedBecause string
 
-// The values of OutdatedBecause.
+// The reasons why a lift's confirmed settlement (结算) is outdated.
 const (
 	OutdatedByEnd      OutdatedBecause = "lift_ended"
 	OutdatedByResuming OutdatedBecause = "lift_resumed"   // the lift project had ended and has resumed
@@ -20,7 +20,7 @@ const (
 	OutdatedByLedger   OutdatedBecause = "ledger_changed" // the current ledger yields a different result
 )
 
-// Current returns the settlement in effect; nil if there is none, or it is outdated.
+// Current returns the lift's confirmed final account (结算), or nil if there is none or it is outdated.
 func (a *LiftAccount) Current() *Settlement {
 	if a.Confirmed == nil || a.Confirmed.Outdated {
 		return nil
@@ -36,8 +36,9 @@ func (a *LiftAccount) needsSettlement() bool {
 	return a.isOutdated() || a.Confirmed == nil && a.state.HasEnded() && sumFen(a.spent) > 0
 }
 
-// findOutdated returns the reason why the confirmed settlement is outdated, or "" if it is not. It compares the
-// settlement with the lift's state and with today, the result computed from the current ledger.
+// findOutdated returns the reason why a lift's confirmed settlement (结算) is outdated, or "" if it is not. It compares
+// the settlement with the lift's state and with the argument today, a settlement freshly computed from the current
+// ledger.
 func (a *LiftAccount) findOutdated(today settle.Result) OutdatedBecause {
 	row := a.Confirmed
 	hasLapsed := row.LiftEnd != a.End() || row.LapsedBy != ""
@@ -59,9 +60,11 @@ func (a *LiftAccount) findOutdated(today settle.Result) OutdatedBecause {
 	return ""
 }
 
-// applyOutdatedLine stops asking a home for the amount in an outdated settlement (结算), and resets its pledge in memory
-// to the signed share. Until the next settlement, any reduction that the old one granted is kept, and any payment that
-// it asked for above the share is not refunded.
+// applyOutdatedLine adjusts a home's pledge, in memory, when the lift's settlement (结算) is out of date. The home is no
+// longer asked for the settled amount, and its pledge goes back to the share that it signed. Two things wait for the
+// next settlement:
+//   - If the old settlement lowered the home's share, it stays lowered.
+//   - If the home paid more because the old settlement asked for it, that is not refunded.
 func (a *LiftAccount) applyOutdatedLine(p *party, line *SettledLine) {
 	line.IsPaused = true
 	p.pledge.Standing.OutdatedLine = line
@@ -82,8 +85,8 @@ func (a *LiftAccount) applyOutdatedLine(p *party, line *SettledLine) {
 	p.setPledged(max(least, min(p.Paid, max(signed, p.Share, line.Part))))
 }
 
-// hasSignedSince reports whether a home has signed for its share after the settlement was computed, or after its last
-// refund.
+// hasSignedSince reports whether the home p signed the lift's cost-sharing agreement after the confirmed settlement
+// (结算) was computed, or after the home's last refund.
 func (a *LiftAccount) hasSignedSince(p *party) bool {
 	h := a.state.Home(p.ID)
 	if h == nil || h.Agreement == nil {
@@ -92,16 +95,16 @@ func (a *LiftAccount) hasSignedSince(p *party) bool {
 	return h.Agreement.At.After(a.Confirmed.ComputedAt) || h.Agreement.At.After(p.refundedAt)
 }
 
-// setPledged sets the amount of a home's valid pledge to fen in memory, overriding the stored amount, and recomputes
-// the party's excess.
+// setPledged overrides the amount of a home's pledge with fen, in memory only. It also recomputes how much the home has
+// paid beyond that amount.
 func (p *party) setPledged(fen quantity.Fen) {
 	p.excess = p.Paid - fen
 	p.pledge.setAmount(fen, p.Paid)
 }
 
-// lateBalance returns the amount that a home may still pay under a settlement (结算) that became outdated only through
-// later bookings, or 0 in other cases. The home is not asked for it, but a bank transfer that was already under way can
-// be booked.
+// lateBalance returns the amount that a home may still pay under a lift's final account (结算) that is out of date. It is
+// 0 unless later ledger entries are what made the account out of date. The home is not asked for this amount, but a
+// bank transfer that was already under way can still be booked.
 func (s PledgeState) lateBalance() quantity.Fen {
 	if s.OutdatedLine == nil || s.Settlement.Because != OutdatedByLedger {
 		return 0
@@ -127,8 +130,9 @@ func (a *LiftAccount) isUnsigned(id string) bool {
 		a.agreed != nil && slices.Contains(a.agreed.Unsigned, id)
 }
 
-// findAgreed returns the most that a home owes without accepting a top-up (补交). Money refunded to the home out of the
-// payment of a later joiner who has since dropped out does not count as a debt.
+// findAgreed returns the most that a home owes for a lift without agreeing to pay extra (补交). Normally that is its
+// signed share. If a home that joined later (后加入) has dropped out, the refunds already paid to this home are deducted,
+// so that they do not become a debt.
 func (a *LiftAccount) findAgreed(home settle.Party) quantity.Fen {
 	switch p := a.findParty(home.ID); {
 	case a.isUnsigned(home.ID):
@@ -139,8 +143,8 @@ func (a *LiftAccount) findAgreed(home settle.Party) quantity.Fen {
 	return home.Share
 }
 
-// deductRefunds returns the agreed amount less the pledge's refunds. It does not lower the amount below the part that
-// is already paid.
+// deductRefunds returns the amount that a home agreed to pay, less the refunds on its pledge. The result is at least
+// the smaller of agreed and paid.
 func (p *PledgeView) deductRefunds(agreed, paid quantity.Fen) quantity.Fen {
 	return max(agreed-p.Standing.Refunded, min(agreed, paid))
 }
@@ -158,14 +162,14 @@ func (a *LiftAccount) restoreShares() {
 	}
 }
 
-// staysOut reports whether a home's pledge lapsed when the lift ended, and the lift has since resumed without the
-// home's signature.
+// staysOut reports whether a home is left out of a lift project that ended and has since resumed. Its pledge lapsed
+// (失效) when the project ended, and the home has not signed again.
 func (a *LiftAccount) staysOut(p *PledgeView) bool {
 	return !a.state.HasEnded() && (Lapse(p.Lapse) == LapseMotion || Lapse(p.Lapse) == LapseVariant)
 }
 
-// wasSettledBeforeJoining reports whether the confirmed settlement (结算) predates a home that joined the lift later
-// (后加入) and dropped out again, so that the settlement has no line for that home.
+// wasSettledBeforeJoining reports whether a home is missing from the lift's confirmed settlement (结算) for this reason:
+// it joined the lift after the settlement was made (后加入), and has since dropped out again.
 func (a *LiftAccount) wasSettledBeforeJoining() bool {
 	isUnknown := func(p *party) bool {
 		isOnIt := slices.ContainsFunc(a.Confirmed.Homes, func(line SettledLine) bool { return line.ID == p.ID })
@@ -174,9 +178,9 @@ func (a *LiftAccount) wasSettledBeforeJoining() bool {
 	return a.Confirmed.PlanVersion <= a.agreed.Version && slices.ContainsFunc(a.parties, isUnknown)
 }
 
-// CarryTopUp returns the top-up (补交) that a home accepted under the confirmed settlement, adjusted for its line in the
-// next settlement, or nil if none carries over. While the lift project continues, the accepted amount is lowered to the
-// home's new part of the cost if that is less.
+// CarryTopUp carries a home's consent to pay more than its signed lift share (补交) over from the confirmed settlement to
+// a new one. next is the home's line in the new settlement. While the lift project continues, the accepted amount is
+// capped at the home's new part of the cost. It returns nil if no consent carries over.
 func (a *LiftAccount) CarryTopUp(next *SettledLine) *model.TopUp {
 	p := a.FindPledge(next.PledgeID)
 	if p == nil || p.Standing.Line() == nil || p.Standing.Line().TopUp == nil {

@@ -10,8 +10,8 @@ import (
 	"gongdi/model/quantity"
 )
 
-// SQL fragments that sum the valid pledges of a purpose. A fully refunded pledge (one with receipts, and refunds of the
-// same amount) is left out, unless the home has signed for its share.
+// SQL fragments that sum the valid pledges (认缴) made for one lift or one estate renewal. A pledge whose payments were
+// all refunded is left out, unless the home has signed the agreement to pay its share.
 const (
 	standingPledges = `WHERE p.purpose_type = ? AND p.purpose_id = ? AND p.stage <> 'withdrawn'
 AND (p.id NOT IN (` + refundedPledges + `) OR p.gift = 0 AND p.property_id IN ? AND NOT ` + hasSuccessor + `)`

@@ -37,8 +37,8 @@ func (s *Service) listOwn(db *gorm.DB, residentID, rest string, args ...any) ([]
 	return slices.DeleteFunc(all, func(p PledgeView) bool { return p.Own.isRelative }), err
 }
 
-// listWithRelatives returns a resident's pledges like listOwn, plus the debts of the homes in which the resident is a
-// confirmed relative.
+// listWithRelatives returns the pledges (认缴) of a resident's current and former homes, as listOwn does. It also returns
+// what is owed by homes in which the resident is a confirmed family member.
 func (s *Service) listWithRelatives(db *gorm.DB, residentID, rest string, args ...any) ([]PledgeView, error) {
 	var rows []model.Pledge
 	if err := db.Raw(pledgesNearResident+rest, append([]any{residentID}, args...)...).Scan(&rows).Error; err != nil {
@@ -66,8 +66,8 @@ func (s *Service) listWithRelatives(db *gorm.DB, residentID, rest string, args .
 	return out, err
 }
 
-// showTo returns the pledge reduced to the details that the resident may see, or nil if the resident may see none.
-// moved lists the pledge's booked receipts and refunds.
+// showTo returns a pledge (认缴) reduced to the details that the resident may see, or nil if the resident may see none.
+// The argument moved holds the pledge's booked receipts and refunds.
 func (h *household) showTo(residentID string, p *PledgeView, moved []model.Voucher) *PledgeView {
 	if p.isEndedIntention() && h.isOfFormerOwner(&p.Pledge) {
 		return nil
@@ -98,7 +98,8 @@ func (h *household) showTo(residentID string, p *PledgeView, moved []model.Vouch
 	return p
 }
 
-// bareCopy returns a copy of a pledge without its state, conditions, due date and payment account.
+// bareCopy returns a reduced copy of a pledge (认缴) for a resident who no longer owes it, or never did, such as the
+// home's buyer. The copy omits the payment state, conditions, due date and payment account.
 func bareCopy(p *PledgeView) *PledgeView {
 	out := &PledgeView{Pledge: p.Pledge, Parts: p.Parts}
 	out.DueOn, out.Most, out.LeastHomes = "", nil, nil
@@ -106,7 +107,8 @@ func bareCopy(p *PledgeView) *PledgeView {
 	return out
 }
 
-// ownPayments returns a copy of the pledge whose parts and state are computed from the given vouchers only.
+// ownPayments returns a copy of a pledge (认缴) whose amounts and status are computed from the given vouchers alone, such
+// as the payments and refunds of one payer.
 func ownPayments(p *PledgeView, vouchers []model.Voucher) *PledgeView {
 	st := PledgeState{Status: StatusReceived, BySource: map[model.Source]quantity.Fen{}, Ended: true}
 	var parts []model.PledgePart

@@ -64,8 +64,8 @@ func (s *Service) lockPayerChange(r *endings.Run) (c payerChange, err error) {
 }
 
 // PreparePayerChange validates a request to change the payer of a pledge or voucher, and marks it as needing a second
-// person's confirmation. It rejects a request that changes nothing. A home's share can be assigned only to former
-// owners, or to nobody, which leaves it with the current owners.
+// person's confirmation. It rejects a request that changes nothing. For a home's share of a cost, the new payers must
+// be former owners; naming nobody means that the current owners pay.
 func (s *Service) PreparePayerChange(r *endings.Run) error {
 	c, err := s.lockPayerChange(r)
 	if err != nil {
@@ -111,8 +111,8 @@ func (s *Service) ChangeVoucherPayer(r *endings.Run) error {
 	return nil
 }
 
-// ChangePledgePayer records who remains responsible for a share after a sale, or corrects who made a gift. It notifies
-// the previous and the new payers.
+// ChangePledgePayer changes who pays a pledge (认缴) and receives its refunds. Staff use it to record who pays a home's
+// share after the home is sold, or to correct who made a gift. It notifies the previous and the new payers.
 func (s *Service) ChangePledgePayer(r *endings.Run) error {
 	c, err := s.lockPayerChange(r)
 	if err != nil {

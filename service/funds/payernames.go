@@ -22,7 +22,8 @@ func (h *household) newNames(who model.Payer) *PayerNames {
 	return &PayerNames{IDs: who.IDs(), Names: strings.Join(h.listNames(who, nil), "、")}
 }
 
-// nameHolders sets the Holder field of each household's pledge to the people who owe it and get its refunds.
+// nameHolders sets the Holder field of each pledge (认缴) that belongs to a home. The holders are the people who owe the
+// pledge and get its refunds.
 func (s *Service) nameHolders(db *gorm.DB, all []PledgeView) error {
 	homes, err := s.readHouseholds(db, pledgeRows(all))
 	for i := range all {

@@ -13,8 +13,8 @@ import (
 	"gongdi/service/registry"
 )
 
-// household is a home's owners and residents, with the data needed to determine who promised, owes and paid its
-// pledges.
+// household holds a home's owners and residents, with the data needed to work out which person made, owes or paid each
+// of the home's pledges (认缴).
 type household struct {
 	*registry.Household
 	sellers   []model.SellerAccount
@@ -104,7 +104,8 @@ func (h *household) firstOwnersOf(p *model.Pledge) model.Payer {
 	return model.NewPayer(h.OwnersOn(quantity.DateOf(p.CreatedAt), p.CreatedAt, p.ID)...)
 }
 
-// holderOf returns the people who owe the rest of a pledge and get its refunds.
+// holderOf returns the people who are now responsible for a pledge (认缴): they owe its unpaid amount and receive its
+// refunds. Usually these are the home's current owners.
 func (h *household) holderOf(p *model.Pledge) model.Payer {
 	if h.isPersonal(p) {
 		return h.promiserOf(p)
@@ -112,8 +113,9 @@ func (h *household) holderOf(p *model.Pledge) model.Payer {
 	return cmp.Or(p.KeptBy, h.unlistedAuthor(p, h.now), h.owners())
 }
 
-// recordedPayerOf returns the payer stored with a voucher. If none is stored, it returns the giver of a personal
-// pledge, or else the home's owners on the voucher's date.
+// recordedPayerOf returns who paid the money of a ledger voucher (凭证). That is the payer stored with the voucher, if
+// any. Otherwise it is the person who made the pledge, for a personal one such as a gift, or the home's owners on the
+// voucher's date.
 func (h *household) recordedPayerOf(p *model.Pledge, v *model.Voucher) model.Payer {
 	cameLater := p.ResidentID != "" && !slices.ContainsFunc(h.Accounts, func(a registry.Account) bool {
 		return a.ResidentID == p.ResidentID && !a.CreatedAt.After(v.EnteredAt)
@@ -127,7 +129,8 @@ func (h *household) recordedPayerOf(p *model.Pledge, v *model.Voucher) model.Pay
 	return model.NewPayer(h.OwnersOn(v.OnDate, v.EnteredAt, v.ID)...)
 }
 
-// isAccountOf reports whether a resident's account belongs to, or acts for, one of the given payers of the pledge p.
+// isAccountOf reports whether a resident's account belongs to, or acts for, one of the people in the argument who.
+// Those people are payers (交款人) of the pledge p.
 func (h *household) isAccountOf(residentID string, who model.Payer, p *model.Pledge) bool {
 	a := h.AccountOf(residentID)
 	switch {
@@ -147,8 +150,8 @@ func (h *household) isAccountOf(residentID string, who model.Payer, p *model.Ple
 	return gone.Overlaps(h.soldAs(a, p))
 }
 
-// soldAs returns the former owners for whom a resident's account stood before the home was sold. If no sale recorded
-// them, they are derived from the account's binding (绑定) or from the pledge p.
+// soldAs returns the former owners whom the resident account a represented before the home was sold. It takes them from
+// the recorded sales. Failing that, it derives them from the account's link to the home (绑定) or from the pledge p.
 func (h *household) soldAs(a *registry.Account, p *model.Pledge) model.Payer {
 	var ids []string
 	for _, s := range h.sellers {
@@ -198,9 +201,9 @@ func (h *household) listHolders(p *model.Pledge) (residents []string) {
 	return residents
 }
 
-// isAgreed reports whether the people now responsible for a pledge count as having agreed to it, and so may be reminded
-// to pay. It returns false for a gift whose givers have died, and for a seller's unsigned pledge after a sale. A buyer
-// does take over a signed or settled lift share.
+// isAgreed reports whether the people now responsible for a pledge (认缴) have agreed to it, and so may be reminded to
+// pay. It returns false for a gift whose givers have all died. After a home is sold, the buyer counts as having agreed
+// to a lift share that was signed or settled, but not to the seller's unsigned pledge.
 func (h *household) isAgreed(p *PledgeView) bool {
 	promiser := h.promiserOf(&p.Pledge)
 	if h.isPersonal(&p.Pledge) {
@@ -225,8 +228,8 @@ func (s *Service) ListHolderResidents(tx *gorm.DB, pledges []model.Pledge) (map[
 	return out, err
 }
 
-// residentsToRemind returns, by pledge id, the ids of the residents who owe the pledge. It leaves out pledges whose
-// holder never agreed to pay.
+// residentsToRemind returns, by pledge id, the ids of the residents to remind of paying each pledge (认缴). It leaves out
+// a pledge if the people who now owe it never agreed to pay.
 func (s *Service) residentsToRemind(tx *gorm.DB, pledges []PledgeView) (map[string][]string, error) {
 	homes, err := s.readHouseholds(tx, pledgeRows(pledges))
 	out := map[string][]string{}
@@ -238,8 +241,8 @@ func (s *Service) residentsToRemind(tx *gorm.DB, pledges []PledgeView) (map[stri
 	return out, err
 }
 
-// newPromiser returns the people to record as the makers of a new pledge: its author if the pledge is personal, or else
-// the home's living owners.
+// newPromiser returns the people to record as having made a new pledge (认缴). For a personal pledge, such as a gift,
+// that is the resident who submitted it. Otherwise it is the home's living owners.
 func (h *household) newPromiser(p *model.Pledge) model.Payer {
 	if a := h.AccountOf(p.ResidentID); a != nil && h.isPersonal(p) {
 		return model.NewPayer(a.MemberID())
@@ -247,8 +250,9 @@ func (h *household) newPromiser(p *model.Pledge) model.Payer {
 	return model.NewPayer(h.LivingOn(quantity.DateOf(p.UpdatedAt), h.Owners())...)
 }
 
-// setPledgePayer sets the Payer and KeptBy fields of a pledge that is being stored. An agreement that the seller keeps
-// the share (KeptBy) applies to one plan version only.
+// setPledgePayer sets who pays a pledge (认缴) that is being stored: its Payer and KeptBy fields. KeptBy records an
+// agreement that the seller of the home remains responsible for its lift share. That agreement applies to one version
+// of the lift plan only.
 func (s *Service) setPledgePayer(tx *gorm.DB, p *model.Pledge) error {
 	if p.PropertyID == "" || p.IsGift() && p.Payer != "" {
 		return nil

@@ -100,8 +100,9 @@ func (p *Purpose) checkVersion(version int) error {
 	return nil
 }
 
-// PledgeEstate stores a resident's pledge (认缴) towards the estate's renewal works. It replaces what the same giver
-// pledged earlier from the same sources; labour and goods replace only an offer of the same kind.
+// PledgeEstate stores a resident's pledge (认缴) towards the estate's renewal works. It replaces what the same person
+// pledged earlier from the same funding sources. An offer of labour or goods replaces only an earlier offer of the same
+// kind.
 func (s *Service) PledgeEstate(ctx context.Context, caller model.Caller, t *registry.BoundHome,
 	d Draft) (*PledgeView, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*PledgeView, error) {
@@ -217,7 +218,8 @@ func (s *Service) newPledge(p *Purpose, d Draft, by author) model.Pledge {
 	return row
 }
 
-// joinParts merges the parts that have the same source, adding up their amounts.
+// joinParts merges the entries of a pledge (认缴) that have the same source of money, such as the housing fund, by adding
+// up their amounts.
 func joinParts(parts []model.PledgePart) []model.PledgePart {
 	var out []model.PledgePart
 	for _, p := range parts {
@@ -299,8 +301,9 @@ func (s *Service) PledgeOf(ctx context.Context, caller model.Caller, id string) 
 	return p, err
 }
 
-// Withdraw withdraws a pledge, which is allowed until the home has signed the cost agreement. Money already received
-// for a lift then becomes refundable; an estate's pledge that holds money returns ErrMoneyCameIn.
+// Withdraw withdraws a pledge of money (认缴). This is allowed until the home has signed the cost agreement. Money
+// already received for a lift becomes refundable. A pledge to an estate's works cannot be withdrawn while it holds
+// money: that returns ErrMoneyCameIn.
 func (s *Service) Withdraw(ctx context.Context, caller model.Caller, of *model.Pledge) (*PledgeView, error) {
 	return s.changePledge(ctx, caller, of, "withdraw", func(p *PledgeView, state *planState) error {
 		switch {

@@ -143,8 +143,8 @@ func (s *Service) CheckRaise(ctx context.Context, caller model.Caller, id string
 		})
 }
 
-// addToBalance adds the entry's amount to the home's maintenance fund balance. If no balance is recorded, it starts
-// from 0.
+// addToBalance adds the payment r (续筹) to its home's maintenance fund (维修资金) balance. If no balance is recorded, it
+// starts from 0.
 func (s *Service) addToBalance(tx *gorm.DB, caller model.Caller, r *model.FundRaise) error {
 	row := model.MaintenanceBalance{PropertyID: r.PropertyID, AsOf: r.OnDate, UpdatedBy: caller.ID, UpdatedAt: s.Now()}
 	if err := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&row).Error; err != nil {

@@ -34,7 +34,8 @@ ORDER BY p.created_at, p.id`
 AND kind = 'receipt'`
 )
 
-// earlierOf returns a home's pledges to a lift or estate, oldest first. Pledges of collections are not included.
+// earlierOf returns a home's existing pledges (认缴) to a lift or estate, oldest first. Pledges made within a
+// fund-raising collection (筹资) are not included.
 func (s *Service) earlierOf(tx *gorm.DB, of model.Purpose, propertyID string) ([]earlierPledge, error) {
 	var rows []earlierPledge
 	if err := tx.Raw(earlierPledges, s.Now(), of.Type, of.ID, propertyID).Scan(&rows).Error; err != nil {
@@ -88,10 +89,11 @@ func amountFrom(parts []model.PledgePart, source model.Source) (sum quantity.Fen
 	return sum
 }
 
-// replacePledge withdraws or reduces the earlier pledges that a home's new pledge replaces, so that nothing is promised
-// twice. A home has one share in a lift, and a giver has one gift of each source and kind. If the new pledge continues
-// an earlier one, row takes over that pledge's id and payments, and the result is true. Only an owner may replace a
-// valid pledge that an owner made.
+// replacePledge withdraws or reduces the earlier pledges that the new pledge row replaces, so that nothing is promised
+// twice. A home can pledge its cost share of a lift once, and a donor can make one gift per funding source and kind.
+// Only an owner may replace a valid pledge that an owner made.
+//
+// It returns true if row continues an earlier pledge, taking over its id and payments.
 func (s *Service) replacePledge(tx *gorm.DB, row *model.Pledge, parts []model.PledgePart, state *planState,
 	by author) (before bool, err error) {
 	if row.PropertyID == "" {
@@ -144,15 +146,16 @@ func (s *Service) replacePledge(tx *gorm.DB, row *model.Pledge, parts []model.Pl
 	return true, nil
 }
 
-// replacesPart reports whether a new pledge to an estate replaces the part old of an earlier pledge: it has the same
-// source and, for labour or goods, the same kind.
+// replacesPart reports whether the new pledge row, made to an estate, replaces old, the amount that an earlier pledge
+// takes from one funding source. That is so if the new pledge's parts use the same source. For labour or goods, the new
+// offer must also be of the same kind as the earlier one.
 func replacesPart(row *model.Pledge, parts []model.PledgePart, old model.PledgePart, kind model.OfferKind) bool {
 	return hasSource(parts, old.Source) && (old.Source != model.InKind || kind == row.Offer)
 }
 
-// findContinuedPledge returns the index of the earlier pledge whose row a new pledge reuses, or -1 if there is none. It
-// prefers a pledge with payments. It skips fully refunded pledges, and those with a part that is not being replaced, as
-// reported by the function stays.
+// findContinuedPledge chooses which of a home's earlier pledges (认缴) is updated in place when the home pledges again.
+// It returns that pledge's index, or -1 if none fits, and prefers one with payments. It skips a pledge that was fully
+// refunded. It also skips one with a part (an amount from one funding source) that must be kept, as reported by stays.
 func findContinuedPledge(all []earlierPledge, stays func(model.PledgePart) bool) int {
 	at := -1
 	for i := range all {
@@ -172,8 +175,9 @@ func (old *earlierPledge) sumPaid() (sum quantity.Fen) {
 	return sum
 }
 
-// checkRaised returns ErrMoneyCameIn unless the new parts cover the money already paid on this pledge from each source,
-// and exceed it in total. If the pledge has lapsed (失效), the total may equal the amount paid.
+// checkRaised checks that an existing pledge may be changed to the new amounts per funding source in parts. Each amount
+// must cover what was already paid from that source, and the total must exceed the total paid. If the pledge has lapsed
+// (失效), the totals may be equal. Otherwise it returns ErrMoneyCameIn.
 func (old *earlierPledge) checkRaised(parts []model.PledgePart) error {
 	pledged := quantity.Fen(0)
 	for _, p := range parts {
@@ -190,8 +194,9 @@ func (old *earlierPledge) checkRaised(parts []model.PledgePart) error {
 	return nil
 }
 
-// reducePledge deletes the parts of an earlier pledge that a new pledge replaces, and withdraws the pledge if no part
-// is left. It returns ErrMoneyCameIn if such a part has payments.
+// reducePledge removes from an earlier pledge (认缴) the amounts that a new pledge replaces. A pledge has one amount for
+// each source of money, and stays selects those to keep. If none is left, the pledge is withdrawn. It returns
+// ErrMoneyCameIn if money was already paid on an amount to be removed.
 func reducePledge(tx *gorm.DB, old *earlierPledge, stays func(model.PledgePart) bool, at time.Time) error {
 	if old.Stage == model.PledgeWithdrawn {
 		return nil
@@ -278,9 +283,9 @@ func (s *Service) FollowSignature(tx *gorm.DB, p *lifts.Plan, signed *model.Lift
 	return moveTopUps(tx, all, out.ID)
 }
 
-// moveTopUps moves a home's answers to a settlement's top-up requests (补交) to the new pledge that it gets when it signs
-// again after a full refund. The answers of sellers who kept the share are not moved, because they do not bind the
-// buyer.
+// moveTopUps handles a home that signs a lift agreement again after a full refund, and so gets a new pledge. It moves
+// the home's answers to requests for an extra payment (补交) from the refunded pledges to the new one. It skips a pledge
+// that the sellers kept when they sold the home, because their answers do not bind the buyer.
 func moveTopUps(tx *gorm.DB, from []earlierPledge, pledgeID string) error {
 	for i := range from {
 		if !from[i].Refunded || from[i].KeptBy != "" {
@@ -293,8 +298,8 @@ func moveTopUps(tx *gorm.DB, from []earlierPledge, pledgeID string) error {
 	return nil
 }
 
-// spreadShare divides a share among sources: first the amounts already paid, then the amounts pledged from sources
-// other than cash, and the rest as cash.
+// spreadShare splits a home's share of a lift's cost among sources of money, following the home's earlier pledge (认缴).
+// It uses first what was already paid, then what was pledged from sources other than cash. The remainder is cash.
 func (old *earlierPledge) spreadShare(share quantity.Fen) []model.PledgePart {
 	var parts []model.PledgePart
 	add := func(source model.Source, fen quantity.Fen) {

@@ -17,8 +17,8 @@ type Use struct {
 	Amount quantity.Fen `json:"amount_fen"`
 }
 
-// usesOfPurpose selects the booked expenses of a purpose. A reversed expense is left out, because its voucher is in the
-// stage reversed.
+// usesOfPurpose selects the note and amount of each booked expense of one lift or estate renewal. A reversed expense
+// (冲销) is left out, because its voucher is no longer in the stage "booked".
 const usesOfPurpose = `SELECT v.note, v.amount FROM ledger_lines l JOIN vouchers v ON v.id = l.voucher_id
 WHERE l.account = 'assets' AND l.purpose_type = ? AND l.purpose_id = ? AND v.kind = 'expense' AND v.stage = 'booked'`
 
@@ -77,8 +77,9 @@ func (p *PledgeView) AsksForTopUp() bool {
 	return line != nil && line.Requested() > 0 && line.Refusal == nil && !p.Own.Away && !p.Own.isRelative
 }
 
-// OpenBalance returns the home's open settlement balance: positive if it has to pay, negative if it is owed a refund. A
-// top-up that the home has declined is not included. For an outdated settlement, only the current refund claim counts.
+// OpenBalance returns what is still open for the home after a lift's settlement (结算): positive if it has to pay,
+// negative if it is owed a refund. An extra payment (补交) that the home has declined is not included. If the settlement
+// is out of date, it returns just the refund that the home can claim now, as a negative amount.
 func (s PledgeState) OpenBalance() quantity.Fen {
 	switch {
 	case s.OutdatedLine != nil:

@@ -46,8 +46,8 @@ func (s *Service) ReviewSettlement(tx *gorm.DB, state *lifts.State, by string) e
 	return s.notifyOfReview(tx, a)
 }
 
-// reviewLedger calls ReviewSettlement for a lift after its money has changed, and does nothing for an estate. The
-// ledger must be locked.
+// reviewLedger checks, after a lift's money has changed, whether the lift needs a new settlement (结算); see
+// ReviewSettlement. It does nothing for an estate's ledger. The ledger must be locked.
 func (s *Service) reviewLedger(tx *gorm.DB, of model.Purpose) error {
 	if of.Type != model.ForLift {
 		return nil
@@ -79,8 +79,8 @@ func (a *LiftAccount) findBalancedVersion() int {
 	return a.Plan().Version
 }
 
-// storeReview stores, for the clerks' task list (今日待办), whether the lift needs a settlement and whether its account is
-// balanced. It reports whether the settlement has become outdated, or valid again, since the last review.
+// storeReview stores whether the lift needs a settlement (结算) and whether its account is balanced, for the clerks' task
+// list (今日待办). It also updates the confirmed settlement's "outdated" flag, and reports whether that flag changed.
 func (a *LiftAccount) storeReview(tx *gorm.DB) (changed bool, _ error) {
 	err := tx.Exec(`UPDATE ledgers SET needs_settlement = ?, balanced_version = ?
 WHERE purpose_type = 'lift' AND purpose_id = ?`, a.needsSettlement(), a.findBalancedVersion(), a.planID()).Error
@@ -98,8 +98,8 @@ WHERE purpose_type = 'lift' AND purpose_id = ?`, a.needsSettlement(), a.findBala
 	return done.RowsAffected > 0, nil
 }
 
-// notifyOfReview notifies the homes with an open balance that the settlement has become outdated or valid again,
-// because their last message stated an amount.
+// notifyOfReview tells the homes that still owe or are owed money that a lift's settlement (结算) has become outdated, or
+// valid again. They need to know, because the last message that they received stated an amount.
 func (s *Service) notifyOfReview(tx *gorm.DB, a *LiftAccount) error {
 	text := "电梯的账不用重算了，请看看您家现在的数"
 	if a.isOutdated() {
@@ -117,7 +117,8 @@ func (s *Service) notifyOfReview(tx *gorm.DB, a *LiftAccount) error {
 	return nil
 }
 
-// NotifyOfBalance sends a message to the residents who pay the balance of a settlement line or receive its refund.
+// NotifyOfBalance sends a message about one home's line in a lift's final account (结算). It goes to the residents who
+// must pay what that home still owes, or who receive its refund.
 func (s *Service) NotifyOfBalance(tx *gorm.DB, a *LiftAccount, line *SettledLine, text string) error {
 	p := a.FindPledge(line.PledgeID)
 	if p == nil {

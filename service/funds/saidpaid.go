@@ -63,8 +63,8 @@ func storeSaidPaid(tx *gorm.DB, pledgeID string, day quantity.Date) error {
 
 const answerSaidPaid = "UPDATE vouchers SET said_paid_on = ? WHERE said_paid_on = '' AND "
 
-// EndSaidPaid clears a resident's report of payment (我交了) from a pledge, and from its receipts, which would otherwise
-// restore it when rejected or reversed.
+// EndSaidPaid clears a resident's "I have paid" mark (我交了) from a pledge. It also clears the copies of the mark on the
+// pledge's receipts; otherwise, rejecting or reversing a receipt would bring the mark back.
 func EndSaidPaid(tx *gorm.DB, pledgeID string) error {
 	err := tx.Exec("UPDATE vouchers SET said_paid_on = '' WHERE pledge_id = ? AND said_paid_on <> ''", pledgeID).Error
 	if err != nil {
@@ -73,7 +73,8 @@ func EndSaidPaid(tx *gorm.DB, pledgeID string) error {
 	return storeSaidPaid(tx, pledgeID, "")
 }
 
-// takeSaidPaid moves the resident's report of payment (我交了) from a pledge to a receipt that is about to be stored.
+// takeSaidPaid copies the date on which a resident reported a pledge as paid (我交了) to the receipt v, which is about to
+// be stored. It then clears that date on the pledge.
 func takeSaidPaid(tx *gorm.DB, v *model.Voucher) error {
 	if v.Kind != model.Receipt {
 		return nil
@@ -87,9 +88,9 @@ func takeSaidPaid(tx *gorm.DB, v *model.Voucher) error {
 const laterReceipts = `SELECT id FROM vouchers WHERE pledge_id = ? AND kind = 'receipt'
 AND stage IN ('entered', 'booked') AND id > ? ORDER BY id`
 
-// returnSaidPaid runs after a voucher has been booked or rejected. It moves the resident's report of payment (我交了) from
-// a rejected or reversed receipt to the next valid receipt, or else back to the pledge. A newer report is not
-// overwritten.
+// returnSaidPaid keeps a resident's "I have paid" report (我交了) from being lost when the receipt that answered it is
+// rejected or reversed. It moves the report to the pledge's next valid receipt or, if there is none, back to the
+// pledge. A newer report is not overwritten. It runs after a voucher has been booked or rejected.
 func returnSaidPaid(tx *gorm.DB, decided *model.Voucher) error {
 	fallen := decided
 	if decided.Stage == model.VoucherBooked {

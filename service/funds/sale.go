@@ -89,8 +89,8 @@ func (s *Service) NotifyNewOwner(tx *gorm.DB, b *model.Binding) error {
 	return s.notifyOfDebts(tx, all, b.ResidentID)
 }
 
-// notifyOfDebts notifies the residents who have taken over unpaid lift shares by buying a home. A non-empty last
-// argument is the id of the only resident to notify.
+// notifyOfDebts tells the buyers of homes that they have taken over the seller's unpaid share of a lift's cost. If the
+// argument only is not empty, it is the id of the one resident to notify.
 func (s *Service) notifyOfDebts(tx *gorm.DB, all []PledgeView, only string) error {
 	homes, err := s.readHouseholds(tx, pledgeRows(all))
 	if err != nil {
@@ -117,14 +117,16 @@ func (s *Service) notifyOfDebts(tx *gorm.DB, all []PledgeView, only string) erro
 	return nil
 }
 
-// hasTakenOver reports whether a resident who holds a pledge acquired it with the home from the people who made it.
+// hasTakenOver reports whether a resident took over the pledge (认缴) p from the home's previous owners, rather than
+// making it. The resident must be one of the people who now owe the pledge.
 func (h *household) hasTakenOver(residentID string, p *model.Pledge) bool {
 	promiser := h.promiserOf(p)
 	return p.ResidentID != residentID && promiser != h.holderOf(p) && !promiser.Has(h.AccountOf(residentID).MemberID())
 }
 
-// returnShares runs when a sale is reverted. It cancels agreements that the sellers keep their shares, and adds tasks
-// to check the payers of vouchers entered since the sale.
+// returnShares runs when the recorded sale of a home is reverted. It cancels any agreement that the sellers go on
+// paying the home's share of a cost (原产权人继续承担出资). It also adds tasks for staff to check who paid the vouchers entered
+// since the sale.
 func returnShares(r *endings.Run, d *registry.Departure) error {
 	kept, err := findPledges(r.Tx, "property_id IN ? AND kept_by <> ''", d.Homes)
 	if err != nil {
@@ -143,8 +145,9 @@ func returnShares(r *endings.Run, d *registry.Departure) error {
 WHERE o.property_id = v.property_id AND INSTR(v.payer, o.id) > 0)`, r.EffectiveAt)
 }
 
-// addPayerCheckTasks adds a task to check the payer for each share pledge of the homes that has an entered or booked
-// voucher matching the SQL condition, in which the voucher's alias is v.
+// addPayerCheckTasks adds staff tasks to check who really made a payment, for the homes that the departure d (such as a
+// sale) affects. It adds one for each pledge of a cost share that has an entered or booked voucher (凭证) matching
+// condition. In that SQL condition, the voucher's alias is v.
 func addPayerCheckTasks(r *endings.Run, d *registry.Departure, why, condition string, arg any) error {
 	rows, err := findPledges(r.Tx, `property_id IN ? AND gift = 0 AND EXISTS (SELECT 1 FROM vouchers v
 WHERE v.pledge_id = pledges.id AND v.stage IN ('entered', 'booked') AND v.kind <> 'reversal' AND `+condition+")",

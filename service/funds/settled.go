@@ -38,12 +38,12 @@ type SettledLine struct {
 	RefundDue quantity.Fen // only in the confirmed settlement
 }
 
-// Balance returns the party's settled part less its payments: positive is an amount to pay (应补), negative a refund
-// (应退).
+// Balance returns the party's share in a lift's final account (结算), less what it has paid. A positive result is still
+// to be paid (应补), and a negative one is to be refunded (应退).
 func (l *SettledLine) Balance() quantity.Fen { return l.Part - l.Paid }
 
-// Requested returns the top-up (补交) that the settlement asks for: the part of the home's balance that it has not yet
-// agreed to pay. It returns 0 if IsPaused is set.
+// Requested returns the top-up (补交) that a lift's settlement asks of a home: its settled share of the cost, less what
+// it has already committed to pay. It returns 0 if IsPaused is set.
 func (l *SettledLine) Requested() quantity.Fen {
 	if l.IsPaused {
 		return 0
@@ -51,11 +51,12 @@ func (l *SettledLine) Requested() quantity.Fen {
 	return l.Part - l.committed()
 }
 
-// committed returns the home's settled part, as far as the home has agreed to it or paid it.
+// committed returns the home's share in a lift's final account (结算), capped at the larger of what it has agreed to pay
+// and what it has paid.
 func (l *SettledLine) committed() quantity.Fen { return min(l.Part, max(l.Agreed, l.Paid)) }
 
-// Owed returns the part of the settlement balance that the home has agreed to pay and has not yet paid. It returns 0 if
-// IsPaused is set.
+// Owed returns the amount that a home has agreed to pay under a lift's final account (结算) and has not yet paid. It
+// returns 0 if IsPaused is set.
 func (l *SettledLine) Owed() quantity.Fen {
 	if l.IsPaused {
 		return 0
@@ -90,9 +91,11 @@ func (a *LiftAccount) Settle(unpaid quantity.Fen) (row model.LiftSettlement, err
 	return row, err
 }
 
-// ProposeUnpaid returns the suggested amount of unpaid bills for a new settlement (结算). Normally that is the plan's
-// cost and compensation, less the money spent and the labour and goods given. If the lift project has ended, or was
-// already settled while it was running, it is whatever remains of the confirmed settlement's unpaid bills.
+// ProposeUnpaid suggests the amount of unpaid bills to enter in a lift's new settlement (结算). Normally this is the
+// plan's cost plus compensation, less the money spent and the value of donated labour and goods.
+//
+// In two cases it is instead what is still unpaid of the confirmed settlement's bills: the lift project has ended, or
+// it was already settled while it was running.
 func (a *LiftAccount) ProposeUnpaid() quantity.Fen {
 	if a.state.HasEnded() || a.Confirmed != nil && a.Confirmed.LiftEnd == "" {
 		return a.unpaidBills()
@@ -156,8 +159,9 @@ func (a *LiftAccount) readSettlement(tx *gorm.DB) error {
 	return a.applySettlement(row, accepted)
 }
 
-// applySettlement applies the confirmed settlement (结算) to the account's current payments, and determines whether it is
-// outdated. It applies nothing if the homes have since signed a plan version whose shares add up to a different total.
+// applySettlement compares a lift's confirmed settlement (结算) with the payments made so far, stores the result in
+// a.Confirmed, and determines whether the settlement is outdated. If the homes have since signed another plan version,
+// the settlement is recomputed with the new shares. If those add up to a different total, it does nothing.
 func (a *LiftAccount) applySettlement(row model.LiftSettlement, answers []model.TopUp) (err error) {
 	isReshared := a.agreed != nil && a.agreed.Version != row.PlanVersion
 	if isReshared {
@@ -193,8 +197,8 @@ func (a *LiftAccount) applySettlement(row model.LiftSettlement, answers []model.
 	return nil
 }
 
-// applyToGiver sets an outside contributor's refund claim from its settlement line. Money that it has paid since is
-// left to the next settlement.
+// applyToGiver sets the refund owed to an outside contributor to a lift, from that contributor's line in the settlement
+// (结算). Money that the contributor paid after the settlement is left for the next one.
 func (a *LiftAccount) applyToGiver(line *SettledLine) {
 	p := a.findParty(line.ID)
 	if p == nil {
@@ -221,8 +225,9 @@ func lowerParts(parts []model.PledgePart, total quantity.Fen) {
 	}
 }
 
-// replaceShares puts the current shares into the stored basis of a settlement, and reports whether their total is
-// unchanged, as it is when a home has joined later.
+// replaceShares overwrites the homes' shares in basis, the figures from which a lift's settlement (结算) was computed,
+// with their current shares. It reports whether the total of the shares is unchanged, as it is when a home has joined
+// the lift later (后加入).
 func (a *LiftAccount) replaceShares(basis *settle.Account) bool {
 	var parties []settle.Party
 	difference := quantity.Fen(0)
@@ -244,8 +249,8 @@ func (a *LiftAccount) replaceShares(basis *settle.Account) bool {
 	return difference == 0
 }
 
-// updateLine updates a home's settlement line with its current payments and its answers to top-up requests, and sets
-// its refund claim.
+// updateLine brings one home's line in a lift's settlement (结算) up to date: what the home has paid, and whether it has
+// accepted or refused to pay more (补交). It also sets how much the home can claim back.
 func (a *LiftAccount) updateLine(line *SettledLine, answers []model.TopUp) {
 	p := a.findParty(line.ID)
 	if p == nil || p.pledge == nil {
@@ -287,8 +292,8 @@ func (a *LiftAccount) applyToHome(line *SettledLine) {
 	}
 }
 
-// applyLine attaches a settlement line to the pledge, and sets the pledged amount to the home's settled part, as far as
-// the home has agreed to it or paid it.
+// applyLine attaches the home's line in a lift's final account (结算) to its pledge. Unless the pledge has ended, its
+// amount becomes the home's final share. An increase counts only as far as the home has agreed to it or paid it.
 func (p *PledgeView) applyLine(line *SettledLine) {
 	st := &p.Standing
 	st.Settled, st.signedParts = line, p.Parts
@@ -319,8 +324,9 @@ func (p *PledgeView) setAmount(fen, paid quantity.Fen) {
 	}
 }
 
-// RoomFor returns the amount that may still be received on the pledge from a source. A settlement's balance is paid in
-// cash, or from the unpaid rest of the sources that the home had pledged.
+// RoomFor returns how much more may be received on the pledge from a funding source. After a lift's final settlement
+// (结算), the home may pay what it still owes in cash. It may also use another source, up to the unpaid amount that it
+// had pledged from that source.
 func (p *PledgeView) RoomFor(source model.Source) quantity.Fen {
 	switch st := &p.Standing; {
 	case st.lateBalance() > 0 && source == model.Cash:
@@ -334,7 +340,8 @@ func (p *PledgeView) RoomFor(source model.Source) quantity.Fen {
 	}
 }
 
-// checkBalancePayment validates a receipt on a settled pledge, which may have lapsed.
+// checkBalancePayment validates a payment of the amount that is still due on a pledge after a lift's final account
+// (结算). The pledge may have lapsed (失效).
 func (s *Service) checkBalancePayment(tx *gorm.DB, p *PledgeView, v *model.Voucher) error {
 	var entered []model.PledgePart
 	if err := tx.Raw(receiptsEntered, []string{p.ID}).Scan(&entered).Error; err != nil {
@@ -352,7 +359,9 @@ func (s *Service) checkBalancePayment(tx *gorm.DB, p *PledgeView, v *model.Vouch
 	return s.checkLawful(tx, v)
 }
 
-// unpaidBills returns the amount of bills that the confirmed settlement, even if outdated, still expects to be paid.
+// unpaidBills returns how much of a lift's bills is still unpaid: the total that the confirmed settlement (结算) expected
+// to be spent, less the expenses booked so far. It uses the settlement even if that is outdated, and returns 0 without
+// one.
 func (a *LiftAccount) unpaidBills() quantity.Fen {
 	if a.Confirmed == nil {
 		return 0
@@ -363,8 +372,8 @@ func (a *LiftAccount) unpaidBills() quantity.Fen {
 const mayBeAdjusted = "SELECT EXISTS (SELECT 1 " + confirmedSettlement + `) OR EXISTS (SELECT 1 FROM pledges
 WHERE purpose_type = 'lift' AND purpose_id = ? AND stage = 'withdrawn' AND plan_version > 1)`
 
-// readAdjustedAccount returns a lift's account if a settlement, or a later joiner who dropped out, changes the amounts
-// of its stored pledges. Otherwise it returns nil.
+// readAdjustedAccount returns a lift's account if the amounts owed may differ from the stored pledges, and otherwise
+// nil. That happens once a final account (结算) is confirmed, or when a home that joined later (后加入) has dropped out.
 func (s *Service) readAdjustedAccount(tx *gorm.DB, of model.Purpose) (*LiftAccount, error) {
 	if of.Type != model.ForLift {
 		return nil, nil
@@ -383,8 +392,8 @@ func (s *Service) readAdjustedAccount(tx *gorm.DB, of model.Purpose) (*LiftAccou
 	return a, nil
 }
 
-// SettledBurden implements lifts.Pledges. It returns the total that the homes pay under the settlement in effect, or
-// nil if there is none.
+// SettledBurden implements lifts.Pledges. It returns the total that the homes bear under a lift's current settlement
+// (结算), or nil if no settlement is in effect.
 func (s *Service) SettledBurden(tx *gorm.DB, planID string) (*quantity.Fen, error) {
 	a, err := s.readAdjustedAccount(tx, liftOf(planID))
 	if a == nil || a.Current() == nil {

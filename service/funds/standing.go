@@ -32,7 +32,7 @@ const (
 // Lapse is the reason why a pledge has lapsed automatically (自动失效).
 type Lapse string
 
-// The values of Lapse.
+// The reasons why a pledge (认缴) lapses automatically.
 const (
 	LapseMotion    Lapse = "motion_not_passed" // the owners' vote failed
 	LapseChanged   Lapse = "plan_changed"      // the lift plan has a later version
@@ -64,7 +64,8 @@ type PledgeState struct {
 	signedParts  []model.PledgePart
 }
 
-// Line returns the home's line in the confirmed settlement, outdated or not; nil for none.
+// Line returns the home's row in the lift's confirmed final settlement (结算), even if that settlement is outdated. It
+// returns nil if there is none.
 func (s PledgeState) Line() *SettledLine { return cmp.Or(s.Settled, s.OutdatedLine) }
 
 // isOver reports whether the pledge currently promises nothing, because it has ended or was fully refunded. A refunded
@@ -92,7 +93,8 @@ func (s *planState) owesShare(propertyID string) bool {
 	return s != nil && s.Owes(propertyID)
 }
 
-// refuseEnded returns an error if the lift has ended. It returns nil for an estate's works.
+// refuseEnded returns an error if the lift plan has ended, for example because it was withdrawn. s is nil when the
+// money is for an estate's works rather than a lift, and the result is then nil.
 func (s *planState) refuseEnded() error {
 	if s == nil {
 		return nil
@@ -110,7 +112,8 @@ func (s *planState) shareOf(propertyID string) quantity.Fen {
 	return 0
 }
 
-// joinsLift reports whether a home takes part in the lift; in an estate's works all do.
+// joinsLift reports whether a home takes part in the lift plan. A nil s means that the money is for an estate's works,
+// in which every home takes part.
 func (s *planState) joinsLift(propertyID string) bool {
 	if s == nil || propertyID == "" {
 		return true
@@ -194,8 +197,8 @@ type sums struct {
 	arriving, arrivingInKind quantity.Fen // receipts that await their second check: all, and those for labour or goods
 }
 
-// computePledgeState computes the state of a pledge. A share that a home has signed stays binding regardless of
-// receipts and refunds; on any other pledge, nothing is owed after a full refund.
+// computePledgeState computes a pledge's status and amounts from its payments and refunds. A lift share that a home has
+// signed for stays binding, even after a full refund. On any other pledge, nothing is owed after a full refund.
 func computePledgeState(p *model.Pledge, parts []model.PledgePart, state *planState, got sums) PledgeState {
 	st := PledgeState{Received: got.in, Refunded: got.back, BySource: got.net, LapsesIf: lapsesIf(p)}
 	for _, part := range parts {
@@ -293,13 +296,15 @@ func (s *Service) readPledgeState(tx *gorm.DB, p *model.Pledge) (*PledgeView, *p
 	return &out[0], state, nil
 }
 
-// ReadStandings returns the given pledges with their parts and computed states, in the same order.
+// ReadStandings returns a view of each given pledge (认缴), in the same order, with its amounts per funding source and
+// its computed payment status.
 func (s *Service) ReadStandings(tx *gorm.DB, rows []model.Pledge) ([]PledgeView, error) {
 	return s.computeStates(tx, rows, map[string]*planState{})
 }
 
-// computeStates returns the pledges with their computed states, taking collections, settlements and rival lift plans
-// into account. states caches the state of each lift plan, so that it is read only once.
+// computeStates returns each pledge (认缴) with its computed payment state. The state allows for the pledge's fundraising
+// collection (筹资), the lift's final account (结算) and competing plans for the same lift. states caches the state of each
+// lift plan, so that it is read only once.
 func (s *Service) computeStates(tx *gorm.DB, rows []model.Pledge, states map[string]*planState) ([]PledgeView, error) {
 	all, err := s.computeOwnStates(tx, rows, states)
 	if err != nil {
@@ -314,8 +319,8 @@ func (s *Service) computeStates(tx *gorm.DB, rows []model.Pledge, states map[str
 	return all, askForLatestPledge(tx, all)
 }
 
-// computeOwnStates returns the pledges with the state that each has on its own, without regard to the other entries in
-// its ledger.
+// computeOwnStates returns the pledges (认缴) with their state, each computed from its own amounts and payments and from
+// its lift plan, if any. Other pledges and vouchers in the same ledger are not taken into account.
 func (s *Service) computeOwnStates(tx *gorm.DB, rows []model.Pledge,
 	states map[string]*planState) ([]PledgeView, error) {
 	ids := make([]string, 0, len(rows))

@@ -7,9 +7,9 @@ import (
 	"gorm.io/gorm"
 )
 
-// hasSuccessor is the SQL condition that the home of lift pledge p has another pledge on the same plan version that
-// counts in its place: either a later pledge, or one that was not fully refunded. A refunded pledge with a successor
-// has ended, although the home's signature still binds the home to pay.
+// hasSuccessor is the SQL condition that another pledge (认缴) takes the place of the lift pledge p. The other pledge is
+// by the same home on the same plan version, and is either newer than p or not fully refunded. If p was refunded and
+// has such a successor, p has ended, although the home's signature still obliges the home to pay.
 const hasSuccessor = `(p.purpose_type = 'lift' AND p.property_id <> '' AND EXISTS (SELECT 1 FROM pledges o
 WHERE o.purpose_type = p.purpose_type AND o.purpose_id = p.purpose_id AND o.property_id = p.property_id
 AND o.plan_version = p.plan_version AND o.id <> p.id AND o.stage <> 'withdrawn'
@@ -18,7 +18,8 @@ AND (o.created_at > p.created_at OR o.created_at = p.created_at AND o.id > p.id 
   SELECT 1 FROM ledger_lines m WHERE m.pledge_id = o.id AND m.account = 'assets' GROUP BY m.pledge_id
   HAVING SUM(CASE WHEN m.kind = 'receipt' THEN m.debit - m.credit ELSE 0 END) > 0 AND SUM(m.debit) = SUM(m.credit)))))`
 
-// markSuperseded sets sums.superseded on the pledges that were refunded in full and have a successor.
+// markSuperseded sets sums.superseded on each lift pledge that was refunded in full and is replaced by another pledge
+// of the same home (see hasSuccessor).
 func markSuperseded(tx *gorm.DB, byPledge map[string]sums) error {
 	var refunded []string
 	for id, s := range byPledge {

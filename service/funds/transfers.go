@@ -11,9 +11,9 @@ import (
 	"gongdi/model/quantity"
 )
 
-// prepareLiftBooking prepares a lift's refund or reversal for booking. It validates a refund again. For a refund that
-// is due, or the reversal of a receipt, it first transfers money from other sources if the voucher's own source holds
-// too little.
+// prepareLiftBooking runs before a refund or a reversal (冲销) is booked in a lift's ledger. It validates a refund once
+// more. If the voucher's own source of money holds too little, it transfers money from the other sources. It does so
+// for a refund that is owed, and for the reversal of a receipt.
 func (s *Service) prepareLiftBooking(tx *gorm.DB, v *model.Voucher, checkedBy string) error {
 	if v.PurposeType != model.ForLift || v.PledgeID == "" || v.Kind == model.Receipt {
 		return nil
@@ -55,8 +55,9 @@ func (a *LiftAccount) sumRefundsDue() fenBySource {
 	return due
 }
 
-// BookSettlementTransfers runs after a lift's settlement (结算) was confirmed. It reads the account again, books the
-// transfers between sources of money that the refunds need, and returns the new account. The ledger must be locked.
+// BookSettlementTransfers prepares the refunds of a lift's confirmed settlement (结算). It books transfers between the
+// sources of money, such as cash and the housing fund (公积金), so that each source can pay its refunds. It returns the
+// updated account. The ledger must be locked.
 func (s *Service) BookSettlementTransfers(tx *gorm.DB, before *LiftAccount,
 	computedBy, confirmedBy string) (*LiftAccount, error) {
 	a, err := s.readAccountIn(tx, before.state)
@@ -73,9 +74,9 @@ func (s *Service) BookSettlementTransfers(tx *gorm.DB, before *LiftAccount,
 	})
 }
 
-// transferFor books transfers between the sources of money in a lift's account, until each source holds the amount that
-// the argument needed gives for it. Money that no refund needs is used first. The transfers copy their purpose,
-// reference and staff ids from the voucher paper.
+// transferFor books transfers between the sources of money in a lift's account, such as cash and the housing fund
+// (公积金), so that each source holds its amount in needed. Money that no refund needs is moved first. The argument paper
+// is a template voucher, from which the transfers copy their purpose, reference and staff ids.
 func (s *Service) transferFor(tx *gorm.DB, a *LiftAccount, needed fenBySource, paper *model.Voucher) error {
 	due := a.sumRefundsDue()
 	maps.Copy(due, needed)
@@ -96,8 +97,9 @@ func (s *Service) transferFor(tx *gorm.DB, a *LiftAccount, needed fenBySource, p
 	return nil
 }
 
-// bookTransfer books a transfer between two sources of money (归垫). It moves spending of the given amount from the
-// receiving source (to) onto the giving source (from), which raises the balance of the receiving one.
+// bookTransfer books a transfer between two sources of a lift's money (归垫). It does so by moving expenses: the amount
+// fen is no longer charged to the source to, and is charged to the source from instead. So the balance of to rises, and
+// that of from falls.
 func (s *Service) bookTransfer(tx *gorm.DB, paper *model.Voucher, from, to model.Source, fen quantity.Fen) error {
 	now, sides := s.Now(), reverseSides(sidesOf(model.Expense, fen))
 	for _, source := range []model.Source{to, from} {
@@ -119,9 +121,9 @@ func (s *Service) bookTransfer(tx *gorm.DB, paper *model.Voucher, from, to model
 	return nil
 }
 
-// transferOutlays books the transfers between sources of money that a refund from a collection (筹资) needs, if the
-// refund is partly paid from other sources than its own. For the reversal of such a refund, it books the opposite
-// transfers.
+// transferOutlays handles a refund from a collection (筹资) that is partly paid out of other sources of money than the
+// refund's own. It books a transfer from each of those sources to the refund's source. For the reversal (冲销) of such a
+// refund, it books the opposite transfers.
 func (s *Service) transferOutlays(tx *gorm.DB, v *model.Voucher, checkedBy string) error {
 	if v.PurposeType != model.ForEstate || v.PledgeID == "" || v.Kind == model.Receipt {
 		return nil

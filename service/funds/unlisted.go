@@ -44,7 +44,8 @@ func (h *household) unlistedAuthor(p *model.Pledge, at time.Time) model.Payer {
 	return ""
 }
 
-// unlistedPayers returns the accounts of owners who were missing from the owners' list and may have paid the voucher.
+// unlistedPayers returns the resident accounts that may have made the payment v, among those of owners who were missing
+// from the owners' list (业主名册) when v was entered.
 func (h *household) unlistedPayers(p *model.Pledge, v *model.Voucher) []*registry.Account {
 	if p.KeptBy != "" || h.isPersonal(p) || slices.Contains(h.corrected, v.ID) {
 		return nil
@@ -52,9 +53,9 @@ func (h *household) unlistedPayers(p *model.Pledge, v *model.Voucher) []*registr
 	return h.UnlistedAt(v.EnteredAt)
 }
 
-// payerOf returns the people who paid a receipt or received a refund. That is normally the recorded payer. A verified
-// owner who was missing from the owners' list (业主名册) counts instead in two cases: that owner made the pledge, or the
-// list now shows that owner in place of the recorded ones.
+// payerOf returns the people who made the payment, or received the refund, in voucher v. That is normally the recorded
+// payer. The exception is a verified owner who was missing from the owners' list (业主名册). Such an owner counts instead
+// if they made the pledge, or if the list now shows them in place of the recorded payer.
 func (h *household) payerOf(p *model.Pledge, v *model.Voucher) model.Payer {
 	recorded := h.recordedPayerOf(p, v)
 	if a := h.AccountOf(string(recorded)); a != nil && !h.isPersonal(p) {
@@ -75,8 +76,8 @@ func (h *household) payerOf(p *model.Pledge, v *model.Voucher) model.Payer {
 	return recorded
 }
 
-// listedAs returns the person behind a resident's account as a Payer, using the id that the owners' list has assigned
-// since, if any.
+// listedAs returns the person behind a resident's account as a Payer. It uses the account's MemberID while the
+// account's link to the home (绑定) is active, and otherwise the resident id.
 func (h *household) listedAs(a *registry.Account) model.Payer {
 	if a.Active {
 		return model.NewPayer(a.MemberID())
@@ -84,8 +85,8 @@ func (h *household) listedAs(a *registry.Account) model.Payer {
 	return model.NewPayer(a.ResidentID)
 }
 
-// isPayerInDoubt reports whether a contribution recorded under the listed owners may belong to an owner who is still
-// missing from the owners' list. Its certificate then names the home and no person.
+// isPayerInDoubt reports whether money recorded as given by a home's listed owners may really come from an owner who is
+// still missing from the owners' list. If so, the contribution certificate names only the home, and no person.
 func (h *household) isPayerInDoubt(c *contribution) bool {
 	p := &c.pledge.Pledge
 	isStillUnlisted := func(a *registry.Account) bool { return a.Active && a.OwnerID == "" }

@@ -12,7 +12,7 @@ import (
 // NotAsked is the reason why a home is not asked to pay a valid pledge. Payments on the pledge can still be booked.
 type NotAsked string
 
-// The values of NotAsked.
+// The reasons why a home is not asked to pay a valid pledge (认缴).
 const (
 	NotAskedOtherVariant NotAsked = "other_variant" // the home has since chosen another lift plan of its stairwell
 	// the home joins the lift through a plan version that is not fully signed yet
@@ -38,8 +38,8 @@ JOIN lift_plans l ON l.id = o.purpose_id AND l.version = o.plan_version AND l.st
 WHERE o.property_id = p.property_id AND o.purpose_id <> p.purpose_id AND o.gift = 0 AND o.stage <> 'withdrawn'
 AND o.lapse = '' AND o.due_on <> '' AND (o.created_at > p.created_at OR o.created_at = p.created_at AND o.id > p.id))`
 
-// askForLatestPledge marks an unsigned lift pledge as NotAskedOtherVariant if the home has a later pledge with a due
-// date on another lift plan. The home is then asked to pay only its latest pledge.
+// askForLatestPledge keeps a home from being asked to pay for several rival lift plans. If the home has a later pledge
+// (认缴) with a due date on another plan, its unsigned earlier pledge is marked NotAskedOtherVariant.
 func askForLatestPledge(tx *gorm.DB, all []PledgeView) error {
 	var unsigned []string
 	for i := range all {

@@ -71,8 +71,9 @@ func (s *Service) listWarnings(tx *gorm.DB, v *model.Voucher) ([]ExpenseWarning,
 	return append(a.warnOfDecision(v.Amount, others), ofWorks...), err
 }
 
-// warnOfDecision returns warnings for a lift expense that uses money owed as refunds, or that the owners' decision no
-// longer covers. others is the sum of the other expenses that await their second check.
+// warnOfDecision returns warnings about a new expense from a lift's account. It warns if the expense uses money that is
+// owed as refunds, if the owners' vote for the lift is challenged, or if the lift plan has ended. others is the sum of
+// the other expenses that await their second check (复核).
 func (a *LiftAccount) warnOfDecision(amount, others quantity.Fen) []ExpenseWarning {
 	// The account could not book more than this in addition to the expense.
 	others = max(min(others, a.SumHeld()-amount), 0)
@@ -91,7 +92,8 @@ func (a *LiftAccount) warnOfDecision(amount, others quantity.Fen) []ExpenseWarni
 }
 
 // warnOfWorks returns a warning if a lift's spending would reach half of its cost while no construction work is
-// recorded. The last argument is the sum of the expenses not yet booked. It returns none if the lift project has ended.
+// recorded. The argument waiting is the sum of the expenses not yet booked, which count as spending here. There is no
+// warning once the lift project has ended.
 func (a *LiftAccount) warnOfWorks(tx *gorm.DB, waiting quantity.Fen) ([]ExpenseWarning, error) {
 	money := lift.Money{Spent: sumFen(a.spent), UnpaidBills: a.unpaidBills()}
 	if a.Confirmed != nil {
@@ -135,8 +137,8 @@ func warnOfRefunds(preface string, taken quantity.Fen) []ExpenseWarning {
 		Message: fmt.Sprintf("%s这笔支出会占用应退给出资人的 %s 元，请核实确应支付。", preface, taken)}}
 }
 
-// sumRefundableAfter returns how much of the current refund claims the account could still pay after the given
-// additional spending.
+// sumRefundableAfter returns how much of the refunds claimed by payers the lift's account could still pay if the given
+// further amount were spent.
 func (a *LiftAccount) sumRefundableAfter(spending quantity.Fen) quantity.Fen {
 	var claims quantity.Fen
 	for i := range a.pledges {

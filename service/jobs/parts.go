@@ -76,7 +76,8 @@ func (s *Service) storeInParts(ctx context.Context, row *model.Job, r *Result) (
 	return made, w.flush()
 }
 
-// sendParts writes a job's whole file, given its first part.
+// sendParts writes to w the file that a background job produced, which is stored in numbered chunks. part is the first
+// chunk, already read; the others are read one at a time.
 func (s *Service) sendParts(ctx context.Context, row *model.Job, part []byte, w io.Writer) error {
 	left := row.FileSize
 	for n := 1; ; n++ {

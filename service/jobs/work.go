@@ -52,8 +52,8 @@ func (s *Service) RunQueued(ctx context.Context, worker string) error {
 	return nil
 }
 
-// updateHeld executes one UPDATE on a job and reports whether it changed a row, that is, whether this worker holds the
-// job.
+// updateHeld executes an UPDATE with which this worker claims, renews or finishes a background job. It reports whether
+// a row changed, that is, whether this worker holds the job.
 func (s *Service) updateHeld(ctx context.Context, statement string, args ...any) (bool, error) {
 	n := int64(0)
 	err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error {

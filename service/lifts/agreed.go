@@ -25,7 +25,8 @@ type State struct {
 	Waiting int         // the number of paper signatures that await a second person's check
 	Earlier *State      // the fully signed earlier version, while this version adds later joiners and lacks signatures
 	Rival   *Plan       // another lift plan of the stairwell that is in force
-	// IsChallenged is true if the vote adopted this version, but ballots ruled invalid since would change the outcome.
+	// IsChallenged is true if the owners' vote adopted this version of the lift plan, but some ballots were later ruled
+	// invalid (作废), and the outcome would differ without them.
 	IsChallenged bool
 
 	Records outside.Records // the offline records (线下登记) on this version, or on a version that it continues
@@ -81,7 +82,7 @@ func (s *State) isComplete() bool {
 	return isAdopted && s.Plan.Plan.Stage == model.LiftOpen && s.isSigned()
 }
 
-// isSigned reports whether no signature and no consent is missing.
+// isSigned reports whether this version of a lift plan has all the homes' signatures and consents that it needs.
 func (s *State) isSigned() bool {
 	return s.Formed() && !slices.ContainsFunc(s.Homes, func(h HomeState) bool { return !h.Consents() })
 }
@@ -145,7 +146,8 @@ func (s *Service) StateIn(tx *gorm.DB, planID string, number int) (*State, error
 	return state, s.findRival(tx, state)
 }
 
-// readState returns the state of a plan version like StateIn, but ignores the stairwell's other lift plans.
+// readState returns the state of one version of a lift plan: its signatures, its vote and its offline records (线下登记).
+// Unlike StateIn, it ignores the stairwell's other lift plans.
 func (s *Service) readState(tx *gorm.DB, p *model.LiftPlan, number int) (*State, error) {
 	as, err := readVersion(tx, p, number)
 	if err != nil {
@@ -234,8 +236,9 @@ func (s *Service) LinkOption(tx *gorm.DB, m *model.Motion, ref *model.OptionRef,
 	return s.reconcile(tx, held.UnitID, "")
 }
 
-// linkVersion stores m as the motion that votes on the current version of a locked lift plan, and returns that version.
-// If m is nil or not a suitable motion, it returns a validation error for the request path in the last argument.
+// linkVersion records that motion m is the vote on the current version of a lift plan, and returns that version. The
+// plan must be locked. If m is nil or not a suitable vote on a lift, it returns a validation error for the request
+// field named by at.
 func (s *Service) linkVersion(tx *gorm.DB, held *model.LiftPlan, m *model.Motion, at string) (*Plan, error) {
 	var building string
 	if err := tx.Raw("SELECT building_id FROM units WHERE id = ?", held.UnitID).Scan(&building).Error; err != nil {

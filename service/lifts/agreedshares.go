@@ -25,9 +25,11 @@ type Agreed struct {
 	IsBackInForce bool
 }
 
-// AgreedShares returns the shares of the latest version of a lift plan whose cost agreement ever came into force (生效),
-// even if it has ended since. It returns nil if none did. A version that added a home later (后加入) is skipped if that
-// home's signature was ruled invalid. state must be that of the current version.
+// AgreedShares returns the cost shares that the homes last agreed for a lift. They are those of the latest plan version
+// whose cost agreement came into force (生效), even if it has ended since. It returns nil if no version did.
+//
+// A version that added a home later (后加入) is skipped if that home's signature was ruled invalid. state must be that of
+// the current version.
 func (s *Service) AgreedShares(tx *gorm.DB, state *State) (*Agreed, error) {
 	p := state.Plan
 	agreed := &Agreed{}
@@ -65,7 +67,8 @@ func (s *Service) AgreedShares(tx *gorm.DB, state *State) (*Agreed, error) {
 	return agreed, nil
 }
 
-// onVersion returns a State with the signatures on the version p of the same plan.
+// onVersion returns the lift plan's State for its version p, with the signatures on that version. It returns s itself
+// if s is already for p.
 func (s *State) onVersion(tx *gorm.DB, p *Plan) (*State, error) {
 	if p == s.Plan {
 		return s, nil
@@ -76,8 +79,9 @@ func (s *State) onVersion(tx *gorm.DB, p *Plan) (*State, error) {
 const signaturesEverMade = `SELECT * FROM lift_signatures WHERE plan_id = ? AND version = ? AND ending_id = ''
 AND (channel = 'phone' OR confirmed_by <> '') ORDER BY at, id`
 
-// cameIntoForce reports whether a plan version was ever in force. If that is not stored, it replays the signatures.
-// until is the time when the version was revised or withdrawn, or nil.
+// cameIntoForce reports whether the agreement of a lift plan version was ever in force (生效). If the answer is not
+// stored, it is worked out from the history of signatures. The argument until is when the version was revised or
+// withdrawn, or nil.
 func (s *Service) cameIntoForce(tx *gorm.DB, p *Plan, until *time.Time) (bool, error) {
 	if p.As.CameIntoForce != nil {
 		return *p.As.CameIntoForce, nil
@@ -99,7 +103,8 @@ func (s *Service) cameIntoForce(tx *gorm.DB, p *Plan, until *time.Time) (bool, e
 	return false, nil
 }
 
-// passedAt returns when the vote on a version passed, even if it was annulled or replaced later; zero if it did not.
+// passedAt returns when the owners' vote on a lift plan version passed, or the zero time if it did not. A later
+// annulment or replacement of that decision is ignored.
 func (s *Service) passedAt(tx *gorm.DB, p *Plan) (at time.Time, _ error) {
 	if p.As.MotionID == "" {
 		return at, nil

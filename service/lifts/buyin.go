@@ -25,7 +25,7 @@ var (
 	errPriceTooHigh = fault.InvalidField("body.price_fen", "后加入的金额应低于各户分摊的总额")
 )
 
-// Newcomers lists the homes that want to join a lift later (后加入), and their price.
+// Newcomers lists the homes that want to join a lift later (后加入), and the price that each is to pay for joining.
 type Newcomers struct {
 	PropertyIDs []string
 	Price       quantity.Fen // the price for each home; 0 means the price that follows from the current version
@@ -107,8 +107,9 @@ func (s *Service) admit(tx *gorm.DB, present *Plan, n Newcomers, at string) (*Pl
 	return &next, burden, err
 }
 
-// shareForPrice rescales a joining home's price from the settled total (burden) to the plan's total (toShare): price ×
-// toShare ÷ burden, rounded half up and at least 1 fen.
+// shareForPrice converts the price that a home pays to join a lift late (后加入) into its share in the lift plan. The
+// price is a part of burden, the total that homes pay after the settlement (结算). The share is the same part of toShare,
+// the plan's total. The result is price × toShare ÷ burden, rounded half up and at least 1 fen.
 func shareForPrice(price, toShare, burden quantity.Fen) quantity.Fen {
 	n := new(big.Int).Mul(big.NewInt(int64(price)), big.NewInt(int64(toShare)))
 	n.Add(n, big.NewInt(int64(burden/2)))
@@ -140,8 +141,8 @@ func (s *State) CanCancelJoining() bool {
 	return len(s.bases()) > 1 && len(s.Plan.As.Joining.Joiners) > 0
 }
 
-// CancelJoining proposes a revision of a lift plan that returns to the terms from before any later joinings (后加入) that
-// are not fully signed.
+// CancelJoining proposes a revision of a lift plan that cancels the late joining of homes (后加入) whose signatures are
+// still incomplete. The revision restores the terms from before those homes were added.
 func (s *Service) CancelJoining(ctx context.Context, caller model.Caller, id string) (*Plan, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*Plan, error) {
 		state, err := s.lockState(tx, id)
@@ -164,8 +165,8 @@ func (s *Service) CancelJoining(ctx context.Context, caller model.Caller, id str
 	})
 }
 
-// SettledPart returns a home's part of the settled total under a plan version that adds later joiners. It returns nil
-// for any other version, and before a settlement.
+// SettledPart returns a home's part of a lift's settled cost (结算), divided by the shares of a plan version in which
+// more homes join later (后加入). It returns nil for any other version, and if the lift has no settlement yet.
 func (s *Service) SettledPart(ctx context.Context, p *Plan, propertyID string) (*quantity.Fen, error) {
 	if !p.IsJoining() || p.As.ToShare == 0 {
 		return nil, nil

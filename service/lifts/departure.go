@@ -187,8 +187,8 @@ func (s *Service) markOfHome(r *endings.Run, plan *model.LiftPlan, home string, 
 	return s.notifyOfLostJoiner(r, after.Plan)
 }
 
-// notifyOfLostJoiner notifies the stairwell that a later joiner's signature is invalid, correcting the earlier message
-// that promised the neighbours a refund.
+// notifyOfLostJoiner tells a stairwell's residents that the signature of a home that joined the lift late (后加入) is
+// invalid, so the original cost agreement applies again. This corrects the earlier message that promised them a refund.
 func (s *Service) notifyOfLostJoiner(r *endings.Run, p *Plan) error {
 	const news = "后加入的邻居签的字不算数了，各家还按原来的协议出钱"
 	r.Describe("其他各户恢复按原协议分摊，在手机上告知原因和还要交的金额")

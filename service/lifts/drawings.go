@@ -44,8 +44,8 @@ func reviseDrawings(tx *gorm.DB, caller model.Caller, p *model.LiftPlan, ids []s
 	return present.Terms.DrawingIDs, nil
 }
 
-// releaseDrawings detaches a lift plan's drawing files so that they can be deleted, except those used by one of its
-// versions or listed in the last argument.
+// releaseDrawings detaches a lift plan's unused drawing files so that they can be deleted. It keeps the files that a
+// version of the plan uses, and those whose ids are in proposed.
 func releaseDrawings(tx *gorm.DB, planID string, proposed []string) error {
 	versions, err := listAllVersions(tx, planID)
 	if err != nil {

@@ -29,7 +29,8 @@ func (s *State) End() model.LiftEnd {
 	return ""
 }
 
-// HasEnded reports whether the lift has ended, for whatever reason.
+// HasEnded reports whether the lift plan will not go ahead, for example because it was withdrawn or lost its vote. End
+// returns the reason.
 func (s *State) HasEnded() bool { return s.End() != "" }
 
 var refusalsOfEnds = map[model.LiftEnd]error{
@@ -46,8 +47,9 @@ const citedByPlan = `SELECT motion_id FROM lift_plan_versions WHERE plan_id = @p
 UNION SELECT lapsed_by FROM lift_signatures WHERE plan_id = @plan
 UNION SELECT ending_id FROM lift_signatures WHERE plan_id = @plan`
 
-// ListCitedIDs returns the ids that a lift plan's rows refer to: its motions, and the causes stored on its lapsed or
-// invalidated signatures, such as change records (变更登记). The list may contain an empty id.
+// ListCitedIDs returns the ids of the motions and change records (变更登记) that a lift plan refers to. A change record,
+// such as a sale, is referred to when it made a signature lapse or become invalid. The list may also contain other
+// causes stored on such signatures, and an empty id.
 func ListCitedIDs(tx *gorm.DB, planID string) (ids []string, _ error) {
 	if err := tx.Raw(citedByPlan, map[string]any{"plan": planID}).Scan(&ids).Error; err != nil {
 		return nil, fmt.Errorf("list the votes and endings of lift plan %s: %w", planID, err)

@@ -17,7 +17,8 @@ type floorPart struct {
 	area quantity.Area
 }
 
-// sumFloors returns the floors that pay, and the sum of their coefficients.
+// sumFloors returns, for each floor that pays towards a lift, the total share and total area of its paying homes. It
+// also returns the sum of those floors' cost coefficients (楼层系数).
 func sumFloors(p *Plan) (floors map[int]floorPart, coefficients int64) {
 	floors = map[int]floorPart{}
 	for _, s := range p.Shares {

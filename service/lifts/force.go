@@ -17,8 +17,8 @@ import (
 var ErrOtherInForce = fault.New(fault.Conflict, "other_variant_in_force",
 	"本单元已有另一个方案生效，这个方案不能签字或者答应出钱；如要改用这个方案，须先由社区撤回已生效的方案")
 
-// VersionInForce returns the state of the plan version that is in force: this version, or the earlier one while later
-// joiners are still signing. It returns nil if none is in force.
+// VersionInForce returns the state of the lift plan version that is in force, or nil if none is. Usually that is s
+// itself. While a version that adds joining homes (后加入) is still being signed, the earlier version stays in force.
 func (s *State) VersionInForce() *State {
 	switch {
 	case s.InForce():
@@ -47,7 +47,8 @@ func (s *Service) findRival(tx *gorm.DB, state *State) error {
 	return s.markRivals(tx, append(others, state))
 }
 
-// readStates returns the state of the current version of each lift plan that a query selects, ignoring rival plans.
+// readStates returns the state of the current version of each lift plan that an SQL query selects. Each plan is
+// evaluated on its own, without regard to competing plans for the same stairwell.
 func (s *Service) readStates(tx *gorm.DB, query string, args ...any) ([]*State, error) {
 	var plans []model.LiftPlan
 	if err := tx.Raw(query, args...).Scan(&plans).Error; err != nil {
@@ -64,7 +65,8 @@ func (s *Service) readStates(tx *gorm.DB, query string, args ...any) ([]*State, 
 	return states, nil
 }
 
-// markRivals chooses the one lift plan of a stairwell that is in force, if any, and sets it as the Rival of the others.
+// markRivals finds which of a stairwell's alternative lift plans is in force, breaking a tie if several are. If there
+// is one, it stores that plan in the Rival field of each of the others.
 func (s *Service) markRivals(tx *gorm.DB, states []*State) error {
 	var first *State
 	for _, state := range states {
@@ -89,8 +91,8 @@ func (s *Service) markRivals(tx *gorm.DB, states []*State) error {
 	return nil
 }
 
-// SignedOtherLast reports whether no lift plan of the stairwell is in force, and the home's latest signature is on a
-// different plan than this one.
+// SignedOtherLast reports whether the home most recently signed a rival lift plan of the same stairwell, rather than
+// this one. It is false if any of the stairwell's plans is in force.
 func (s *State) SignedOtherLast(propertyID string) bool {
 	var last *model.LiftSignature
 	for _, variant := range s.variants {
@@ -151,9 +153,9 @@ func (s *Service) completedAt(tx *gorm.DB, state *State) (time.Time, error) {
 	return slices.MaxFunc(times, time.Time.Compare), err
 }
 
-// storeForce stores in came_into_force that a lift plan version's agreement has come into force (生效). If an older
-// release left that column unset, it also stores a negative result, because later changes to the plan can remove the
-// data from which it is derived.
+// storeForce records in the column came_into_force that a lift plan version's agreement has come into force (生效). If an
+// older release left the column unset, it fills it in even when the answer is no. The answer is stored because later
+// changes to the plan can remove the data from which it is derived.
 func (s *Service) storeForce(tx *gorm.DB, state *State) (err error) {
 	came := state.VersionInForce() != nil
 	p := cmp.Or(state.VersionInForce(), state).Plan

@@ -31,9 +31,9 @@ func (s *Service) RecordIntent(ctx context.Context, caller model.Caller, t *regi
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error { return s.StoreIntent(tx, caller, t, in) })
 }
 
-// StoreIntent stores a household's non-binding opinion on a lift (意愿摸底) in the caller's transaction. If the input
-// declines to pay for a plan, the owners' earlier stance and concerns are kept. An owner's refusal that names no plan,
-// as sent by version 0.4.0 of the mini-program, declines all open plans.
+// StoreIntent stores a household's non-binding opinion on a lift (意愿摸底) in the transaction tx. When the input declines
+// to pay for a specific plan, the stance and concerns that the owners gave earlier are kept. Version 0.4.0 of the
+// mini-program sends an owner's refusal to pay without naming a plan; that declines all open plans.
 func (s *Service) StoreIntent(tx *gorm.DB, caller model.Caller, t *registry.BoundHome, in model.LiftIntent) error {
 	in.UnitID, in.PropertyID, in.ResidentID, in.Relation, in.At = t.UnitID, t.PropertyID, caller.ID, t.Relation, s.Now()
 	var before model.LiftIntent

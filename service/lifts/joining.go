@@ -21,15 +21,17 @@ func WasJoined(planID string) string {
 		` AND j.joining LIKE '%"Keeps":[%')`
 }
 
-// NeedsConsent reports whether this version adds later joiners on terms that the existing paying homes must sign too.
+// NeedsConsent reports whether this version of a lift plan lets further homes join (后加入) on terms that the homes
+// already paying must sign too.
 func (p *Plan) NeedsConsent() bool { return p.IsJoining() && p.As.Joining.SignedFrom == p.As.Version }
 
-// lineage returns the numbers of the earlier versions whose vote this lift plan version inherits because it only adds
-// homes (后加入), oldest first, followed by its own number.
+// lineage returns the numbers of the lift plan versions that share one owners' vote with p, oldest first and ending
+// with p's own. A version that only adds homes (后加入) needs no new vote.
 func (p *Plan) lineage() []int { return slices.Concat(p.As.Joining.Keeps, []int{p.As.Version}) }
 
-// counts reports whether a signature or consent applies to this plan version: it was made on this version, or on an
-// earlier one whose declarations carry over.
+// counts reports whether a home's signature or consent is valid for this version of a lift plan. It is if it was given
+// on this version. One given on an earlier version can stay valid when the later versions only let further homes join
+// (后加入).
 func (p *Plan) counts(row *model.LiftSignature) bool {
 	if row.Kind == model.LiftConsent { // A later joining does not change which property the lift occupies.
 		return row.Version >= p.lineage()[0] && row.Version <= p.As.Version
@@ -37,22 +39,22 @@ func (p *Plan) counts(row *model.LiftSignature) bool {
 	return row.Version >= p.As.Joining.SignedFrom && slices.Contains(p.lineage(), row.Version)
 }
 
-// keptSince returns the SQL condition that every version of plan p after a signature only adds later joiners. signature
-// is the SQL alias of the signature row.
+// keptSince returns the SQL condition that a signature on lift plan p carries over to the newest version. That is so if
+// every version after the signed one only adds joining homes (后加入). signature is the SQL alias of the signature row.
 func keptSince(signature string) string {
 	return "NOT EXISTS (SELECT 1 FROM lift_plan_versions n WHERE n.plan_id = p.id AND n.version > " + signature +
 		".version AND JSON_EXTRACT(n.joining, '$.Keeps[0]') IS NULL)"
 }
 
-// IsPending reports whether the plan version adds later joiners (后加入) and lacks signatures, either still or again after
-// a joiner's signature was ruled invalid.
+// IsPending reports whether this lift plan version adds joining homes (后加入) and is waiting for signatures. It also
+// becomes true again if a joining home's signature is later ruled invalid.
 func (s *State) IsPending() bool {
 	came := s.Plan.As.CameIntoForce
 	return s.Plan.IsJoining() && !s.Formed() && (came == nil || !*came || s.hasLostJoiner())
 }
 
-// listUnsigned returns the ids of the paying homes that have neither a valid signature nor one that lapsed when the
-// lift ended.
+// listUnsigned returns the ids of the homes that have a share of the lift's cost but have not signed the cost
+// agreement. A home whose signature lapsed when the lift project ended counts as having signed.
 func (s *State) listUnsigned() (homes []string) {
 	for i := range s.Homes {
 		if h := &s.Homes[i]; h.Share.Fen > 0 && !h.Signed() && (h.Lapsed == nil || !h.Lapsed.Accept) {
@@ -62,8 +64,8 @@ func (s *State) listUnsigned() (homes []string) {
 	return homes
 }
 
-// hasLostJoiner reports whether a later joiner's signature has been ruled invalid. It is meaningful only for a version
-// that came into force.
+// hasLostJoiner reports whether a home that joined the lift later (后加入) has had its signature ruled invalid. It is
+// meaningful only for a plan version that came into force.
 func (s *State) hasLostJoiner() bool {
 	return slices.ContainsFunc(s.listUnsigned(), s.Plan.hasJoiner)
 }
@@ -72,8 +74,8 @@ func (p *Plan) hasJoiner(propertyID string) bool {
 	return slices.Contains(p.As.Joining.Joiners, propertyID)
 }
 
-// findEarlier sets state.Earlier to the fully signed earlier version, if the current version adds later joiners and
-// still lacks signatures.
+// findEarlier handles a lift plan whose current version adds homes (后加入) and is not yet fully signed. It sets
+// state.Earlier to the preceding fully signed version, if there is one.
 func findEarlier(tx *gorm.DB, state *State) error {
 	if !state.IsPending() {
 		return nil
@@ -125,10 +127,10 @@ func (s *State) SignsLast(propertyID string) bool {
 	})
 }
 
-// bases returns the numbers of the versions on which a revision that adds homes (后加入) can be based, newest first.
-// Normally that is just the current version. While an earlier joining lacks signatures, the list reaches back to the
-// last fully signed version, or else to the one that was voted on. It is empty if the vote failed or is no longer
-// valid.
+// bases returns the numbers of the lift plan versions, newest first, from which a revision that adds homes (后加入) can
+// start. Normally that is just the current version. If homes added earlier have not finished signing, it includes older
+// versions too. They go back to the last fully signed version or, without one, to the version that was voted on. The
+// list is empty if the vote failed or is no longer valid.
 func (s *State) bases() []int {
 	p := s.Plan
 	oldest := 0
@@ -185,7 +187,8 @@ func (s *Service) composeNext(tx *gorm.DB, caller model.Caller, held *model.Lift
 	return next, nil
 }
 
-// followVersion updates the pledges and signatures after a new plan version was stored, and notifies the stairwell.
+// followVersion brings the homes' pledges (认缴) and signatures up to date after a new version of a lift plan was stored.
+// It also notifies the residents of the stairwell.
 func (s *Service) followVersion(tx *gorm.DB, before *State, p *Plan) error {
 	text := "装电梯的方案改了，签过的请重新签\n交过的钱为您留着，重新签以前可以要求退回。"
 	if p.IsJoining() {
@@ -209,7 +212,8 @@ func (s *Service) followVersion(tx *gorm.DB, before *State, p *Plan) error {
 	return s.finishSigning(tx, after, false)
 }
 
-// carryOver moves pledges to a new version that adds later joiners, for the homes that are no worse off under it.
+// carryOver runs when a lift plan gets a new version p because more homes join later (后加入). It moves to p the pledges
+// of the homes that are no worse off under it.
 func (s *Service) carryOver(tx *gorm.DB, before *State, p *Plan) error {
 	after, err := s.readState(tx, &p.Plan, 0)
 	if err != nil {
@@ -231,8 +235,8 @@ func (s *Service) carryOver(tx *gorm.DB, before *State, p *Plan) error {
 	return s.Pledges.CarryOver(tx, p, carried)
 }
 
-// followDeclaration updates a home's pledge, and which lift plan is in force, after the home's signature on the cost
-// agreement or its consent has changed.
+// followDeclaration runs after a home has signed, refused or withdrawn a lift's cost agreement, or its consent to the
+// lift occupying its property. It updates the home's pledge, and which lift plan is in force (生效).
 func (s *Service) followDeclaration(tx *gorm.DB, plan *model.LiftPlan, row *model.LiftSignature) error {
 	state, err := s.readState(tx, plan, 0)
 	if err != nil {
@@ -247,9 +251,11 @@ func (s *Service) followDeclaration(tx *gorm.DB, plan *model.LiftPlan, row *mode
 }
 
 // finishSigning stores which lift plan version is in force. If all homes have signed a version that adds homes (后加入),
-// it first lowers their pledges to the new shares, and notifies the stairwell if any changed. byJoiner is true if a
-// joining home has just signed; the stairwell is then notified in any case, because signing again after an invalidation
-// lowers the shares without changing a stored pledge.
+// it first lowers the pledges to the new shares, and notifies the stairwell if a pledge changed.
+//
+// byJoiner means that one of the added homes has just signed. The stairwell is then notified even if no pledge changed:
+// when such a home signs again after its signature was invalidated, the shares fall but the stored pledges stay the
+// same.
 func (s *Service) finishSigning(tx *gorm.DB, state *State, byJoiner bool) error {
 	if p := state.Plan; p.IsJoining() && state.Formed() {
 		changed, err := s.Pledges.FollowShares(tx, p)

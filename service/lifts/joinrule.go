@@ -10,9 +10,13 @@ import (
 	"gongdi/model/rule/share"
 )
 
-// asJoining returns the proposed version next, marked as a later joining (后加入) that builds on the version base. To
-// qualify, next must add homes or return to an earlier version, keep the works unchanged and raise no existing home's
-// share; otherwise the result is nil. homes lists the stairwell's homes in the registry.
+// asJoining checks whether the proposed lift plan version next merely lets more homes join (后加入) the version base. If
+// so it returns a copy of next that is marked as such, and otherwise nil. To qualify, next must:
+//   - add homes, or return to an earlier version;
+//   - leave the works unchanged;
+//   - raise no existing home's share.
+//
+// The argument homes lists the stairwell's homes in the registry.
 func asJoining(base, next *Plan, homes []home, judgment string) *Plan {
 	if worksOf(base.As.Terms) != worksOf(next.As.Terms) {
 		return nil
@@ -37,13 +41,15 @@ func asJoining(base, next *Plan, homes []home, judgment string) *Plan {
 	return &out
 }
 
-// worksOf returns a comparable form of a plan's terms like substanceOf, but without the cost sharing.
+// worksOf returns a lift plan's terms in a normalised form, leaving out how the costs are shared among the homes. Two
+// versions that differ only in that sharing give the same string.
 func worksOf(t model.LiftTerms) string {
 	t.Sharing, t.Running.Sharing, t.Households = share.Sharing{}, share.Sharing{}, nil
 	return substanceOf(t)
 }
 
-// divideAsSigned computes the shares under the new terms t, using the floors and areas from which base was computed.
+// divideAsSigned computes each home's share of a lift's cost under the new terms t. It uses the floors and floor areas
+// recorded in the earlier plan version base, where that has them, rather than today's.
 func divideAsSigned(base *Plan, t *model.LiftTerms, homes []home) ([]model.LiftShare, error) {
 	homes = slices.Clone(homes)
 	for i := range homes {
@@ -59,8 +65,8 @@ func divideAsSigned(base *Plan, t *model.LiftTerms, homes []home) ([]model.LiftS
 	return r.Shares, nil
 }
 
-// evenOut adjusts shares so that no home of base pays a fen more only because the new division rounds differently; see
-// share.BuyIn.
+// evenOut removes rounding differences from a lift's newly divided cost shares. No home of the earlier plan version,
+// base, should pay a fen more merely because the new division rounds differently; see share.BuyIn.
 func evenOut(base *Plan, t *model.LiftTerms, shares []model.LiftShare) {
 	amounts := []func(*model.LiftShare) *quantity.Fen{func(s *model.LiftShare) *quantity.Fen { return &s.Yearly }}
 	if t.Sharing.Mode != share.Fixed {
@@ -84,8 +90,9 @@ func evenOut(base *Plan, t *model.LiftTerms, shares []model.LiftShare) {
 	}
 }
 
-// worsensAnyHome reports whether next drops a home that takes part in base, raises its share, or changes any home's
-// compensation or occupied property.
+// worsensAnyHome reports whether the lift plan next may leave a home worse off than the plan base. That is so if a
+// participating home is dropped or must pay more. It is also so if the plans differ in any home's compensation, or in
+// whether the lift occupies part of a home.
 func worsensAnyHome(base, next *Plan) bool {
 	for _, s := range slices.Concat(base.Shares, next.Shares) {
 		was, is := base.shareOrNone(s.PropertyID), next.shareOrNone(s.PropertyID)
@@ -110,8 +117,9 @@ func newcomersOf(base, next *Plan) (ids []string) {
 	return ids
 }
 
-// priceFollows reports whether the joining homes' shares (后加入) in the version next, and the other homes' reductions,
-// result from the unchanged sharing terms of the version base.
+// priceFollows reports whether version next of a lift plan, which adds homes that join later (后加入), keeps the
+// cost-sharing terms of version base. If so, both the new homes' shares and the other homes' reductions follow from
+// those terms.
 func priceFollows(base, next *Plan) bool {
 	was, is := base.As.Terms, next.As.Terms
 	for _, s := range next.Shares {
@@ -123,8 +131,9 @@ func priceFollows(base, next *Plan) bool {
 	return substanceOf(was) == substanceOf(is) && (was.Sharing.Mode != share.Fixed || sumsFollow(base, next))
 }
 
-// sumsFollow reports whether the fixed shares in the version next are those that adding the joining homes (后加入) to the
-// version base would give. An existing home's share may differ by one fen for rounding.
+// sumsFollow checks a lift plan whose cost shares are fixed amounts. It reports whether the amounts in version next are
+// what results from adding the homes that join later (后加入) to version base. The share of a home that already took part
+// may differ by one fen, for rounding.
 func sumsFollow(base, next *Plan) bool {
 	want, err := joiningTerms(base, newcomersOf(base, next), 0)
 	return err == nil && !slices.ContainsFunc(next.Shares, func(s model.LiftShare) bool {
@@ -179,7 +188,8 @@ func householdIn(t *model.LiftTerms, id string) *model.LiftHousehold {
 	return &t.Households[at]
 }
 
-// apportionBy divides an amount in proportion to shares, by property id.
+// apportionBy divides an amount among homes in proportion to their shares of a lift's cost. The result is keyed by home
+// id.
 func apportionBy(amount quantity.Fen, shares []model.LiftShare) (map[string]quantity.Fen, error) {
 	weights := make([]int64, len(shares))
 	for i, s := range shares {

@@ -13,10 +13,11 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// reconcile locks a stairwell's lift plans, stores which plan is in force and which signatures and pledges have lapsed
-// (失效), and asks owners for missing signatures. Call it after changing a vote or a signature, and also before, because
-// older releases stored none of this. annulmentID is the id of the vote's annulment that is being recorded or reverted,
-// if any.
+// reconcile locks a stairwell's lift plans, and stores which plan is in force and which signatures and pledges have
+// lapsed (失效). It also asks owners for missing signatures.
+//
+// Call it after changing a vote or a signature. Call it before the change too, because data from older releases lacks
+// this state. If a vote's annulment (撤销) is being recorded or reverted, annulmentID is the id of that annulment.
 func (s *Service) reconcile(tx *gorm.DB, unitID, annulmentID string) error {
 	if err := s.DB.LockRows(tx, "lift_plans", "unit_id = ?", unitID); err != nil {
 		return err
@@ -108,9 +109,9 @@ func (s *Service) FollowOutcome(tx *gorm.DB, m *model.Motion) error {
 	return eachVotedPlan(tx, m, func(p votedPlan) error { return s.reconcileUnit(tx, p.UnitID) })
 }
 
-// FollowEnding returns a handler that runs when a vote's decision is recorded as annulled or replaced (变更登记), and when
-// that record is reverted. It stores which lift signatures and pledges have lapsed (失效). It runs both before and after
-// the record's other handlers.
+// FollowEnding returns a handler for the change record (变更登记) that annuls or replaces a vote's decision. The handler
+// updates which lift signatures and pledges have lapsed (失效), both when the record is applied and when it is reverted.
+// It runs twice: before and after the record's other handlers.
 func (s *Service) FollowEnding() endings.Consequence {
 	follow := forVotedPlans(func(r *endings.Run, p votedPlan) error {
 		if err := figurelog.RecordPurpose(r.Tx, model.Purpose{Type: model.ForLift, ID: p.ID}); err != nil {
@@ -181,8 +182,8 @@ func (s *Service) restoreLapsed(r *endings.Run, p votedPlan) error {
 const homesStruckSince = "SELECT DISTINCT s.property_id FROM lift_signatures s JOIN " + endings.Effective + ` e
 ON e.id = s.ending_id WHERE s.plan_id = ? AND s.kind = 'agreement' AND e.effective_at >= ? ORDER BY 1`
 
-// withdrawStruckSince withdraws the restored pledges whose signatures were ruled invalid (作废) while the vote was
-// annulled.
+// withdrawStruckSince runs when the annulment of a lift's vote is reverted, which restores the homes' pledges (认缴). It
+// withdraws the pledge again for each home whose signature on the agreement was ruled invalid (作废) in the meantime.
 func (s *Service) withdrawStruckSince(r *endings.Run, planID string) error {
 	var homes []string
 	if err := r.Tx.Raw(homesStruckSince, planID, r.EffectiveAt).Scan(&homes).Error; err != nil {

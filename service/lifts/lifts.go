@@ -49,17 +49,20 @@ type Pledges interface {
 	ReceivedFor(tx *gorm.DB, planID string) (quantity.Fen, error)
 	// LockReceived locks the lift's ledger until the transaction ends, and returns the amount received, less refunds.
 	LockReceived(tx *gorm.DB, planID string) (quantity.Fen, error)
-	// SettledBurden returns the total that the homes pay under the settlement in effect, or nil if there is none.
+	// SettledBurden returns the total that the homes pay for a lift according to its current final settlement (结算), or nil
+	// if there is none.
 	SettledBurden(tx *gorm.DB, planID string) (*quantity.Fen, error)
 	// EverReceivedFor returns the amount received for a lift plan, without deducting refunds.
 	EverReceivedFor(tx *gorm.DB, planID string) (quantity.Fen, error)
 	// StoreLapses stores which pledges have lapsed (失效) in the plan's current state, and returns how many newly lapsed.
 	// The last argument is the id of the plan or annulment that caused the lapse.
 	StoreLapses(tx *gorm.DB, state *State, by string) (int, error)
-	// RestoreLapsed restores the pledges that lapsed because of the change record (变更登记) e, except those refunded since.
-	// It returns the ids of the homes whose share pledges stay lapsed.
+	// RestoreLapsed restores the pledges to a lift plan that lapsed because of the change record (变更登记) e, such as a sale.
+	// Pledges refunded since are not restored. It returns the ids of the homes whose pledge of their cost share stays
+	// lapsed.
 	RestoreLapsed(tx *gorm.DB, p *Plan, e *model.Ending) ([]string, error)
-	// ReviewIntentions lapses the unsigned pledges of owners who have sold or died.
+	// ReviewIntentions marks a lift plan's pledges (认缴) as lapsed (失效) if the owner who pledged has sold the home or died
+	// without signing the cost agreement.
 	ReviewIntentions(tx *gorm.DB, planID string) error
 	// ReviewSettlement runs after a plan's state has changed. It stores whether the lift needs a settlement (结算), and
 	// notifies the homes if their settlement has become outdated or valid again. The last argument is the id of the plan
@@ -73,7 +76,8 @@ type Pledges interface {
 	NotifyDebtors(tx *gorm.DB, planID, why string) error
 	// CarryOver moves the valid pledges of the given homes to the new plan version p.
 	CarryOver(tx *gorm.DB, p *Plan, homes []string) error
-	// FollowShares sets the amount of each home's valid pledge to its share in p, and reports whether any pledge changed.
+	// FollowShares updates each home's valid pledge (认缴) to the home's share of the cost in the lift plan p. It reports
+	// whether any pledge changed.
 	FollowShares(tx *gorm.DB, p *Plan) (bool, error)
 }
 

@@ -163,8 +163,8 @@ func ifMoreJoin(p *Plan, homes []home, own model.LiftShare) []MoreJoin {
 	return out
 }
 
-// weighJoiner returns a sort key for a home that does not take part in the lift: the lower the key, the less its
-// joining would reduce the share given as the last argument. A home whose weight cannot be computed gets 0.
+// weighJoiner returns a sort key for all[joiner], a home that does not take part in the lift. The lower the key, the
+// less the cost share own would fall if that home joined. The key is 0 if the home's weight cannot be computed.
 func weighJoiner(p *Plan, all []share.Home, joiner int, own model.LiftShare) int64 {
 	by, homes := p.As.Terms.Sharing, slices.Clone(all)
 	homes[joiner].Out = false

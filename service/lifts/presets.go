@@ -58,8 +58,8 @@ func (s *Service) Seed(ctx context.Context) error {
 const presetsOfArea = `SELECT * FROM lift_presets WHERE area_code = '' OR ? LIKE CONCAT(area_code, '%')
 ORDER BY area_code, id`
 
-// ownPresets is the setting that holds one street's changes to the built-in presets, by preset id, when several streets
-// share a server. A deleted preset has an empty name.
+// ownPresets is the setting that holds one street's changes to the built-in presets for sharing a lift's cost, by
+// preset id. It is used when several streets share a server. A deleted preset has an empty name.
 const ownPresets county.Setting[model.LiftPreset] = "lift_preset"
 
 // Presets returns the cost-sharing presets (tables of floor coefficients) from which the caller can start a lift plan.
@@ -87,8 +87,8 @@ func (s *Service) PresetOf(ctx context.Context, caller model.Caller, id string) 
 	return nil, fault.ErrNotFound
 }
 
-// writePreset calls write to change a preset. If that would change a built-in preset for other streets too, it stores p
-// as the caller's street's own override instead.
+// writePreset saves a change to a preset for sharing a lift's cost, normally by calling write. If that would change a
+// built-in preset for other streets too, it instead stores p as an override for the caller's street.
 func writePreset(tx *gorm.DB, caller model.Caller, p model.LiftPreset, write func() error) error {
 	var shipped int
 	err := tx.Raw("SELECT COUNT(*) FROM lift_presets WHERE id = ? AND area_code = ''", p.ID).Scan(&shipped).Error

@@ -37,8 +37,8 @@ func (s *Service) PrintSignatures(state *State, w io.Writer) error {
 	return document.LiftSignatures(w, newLiftPaper(state))
 }
 
-// PrintShares writes the table of each home's share (分摊表) to w as an A4 document; SharesBook writes it as .xlsx. The
-// caller must first record the export with RecordSharesExport.
+// PrintShares writes the table of each home's share of a lift's cost (分摊表) to w as an A4 document. SharesBook writes
+// the same table as .xlsx. The caller must first record the export with RecordSharesExport.
 func (s *Service) PrintShares(state *State, from model.Provenance, w io.Writer) error {
 	return document.LiftShares(w, newLiftPaper(state), from)
 }

@@ -21,8 +21,9 @@ func (h *HomeState) Lacks(kind model.LiftPaper) bool {
 	return h.Share.Fen > 0 && !h.Signed()
 }
 
-// Refuses reports whether the home has refused a required signature or consent. Withdrawing a signature counts as a
-// refusal. A refusal of the agreement stays valid for its plan version, even after a new vote.
+// Refuses reports whether the home has refused to sign the given paper of a lift plan, although its signature is
+// required. Withdrawing a signature counts as refusing. A refusal of the cost agreement stays valid for that plan
+// version, even after a new vote.
 func (h *HomeState) Refuses(kind model.LiftPaper) bool {
 	if kind == model.LiftConsent {
 		return h.Lacks(kind) && h.Consent != nil
@@ -82,9 +83,9 @@ const (
 WHERE plan_id = ? AND version = ? AND property_id IN ?`
 )
 
-// requestSignatures sends one message to each home whose signature or consent has newly become due. The plan must be
-// locked. A home stays marked as asked only while its answer is due, so it is asked again if, for example, its
-// signature is ruled invalid.
+// requestSignatures asks homes by message to sign a lift plan's cost agreement, or to consent to its use of their
+// property. Each home is asked once, when its answer becomes due. If the answer becomes due again, as when a signature
+// is ruled invalid, the home is asked again. The plan must be locked.
 func (s *Service) requestSignatures(tx *gorm.DB, state *State) error {
 	v := &state.Plan.As
 	var asked, changed []string

@@ -179,7 +179,7 @@ type Impact struct {
 	Outdated   bool         // the revision was proposed as a later joining, but no longer qualifies as one
 }
 
-// Any reports whether the current version has any signature, vote or payment that a new version would affect.
+// Any reports whether revising a lift plan would affect any signature, vote or payment on its current version.
 func (t Impact) Any() bool {
 	return t.Signatures > 0 || t.MotionID != "" || t.Verdict == voting.VerdictPassed || t.Received > 0
 }
@@ -273,8 +273,8 @@ func (s *Service) RevisionOf(ctx context.Context, caller model.Caller,
 	return row, touches, err
 }
 
-// impactOfJoining returns the impact of a version that adds later joiners. It counts the homes that have signed and
-// would have to sign the new version too.
+// impactOfJoining returns the consequences of the lift plan version next, which lets more homes join later (后加入). It
+// counts the homes that signed the present version and would have to sign again.
 func impactOfJoining(tx *gorm.DB, present, next *Plan, verdict voting.Verdict) (Impact, error) {
 	t := Impact{Verdict: verdict, Joining: next}
 	before, err := readSignatures(tx, present)

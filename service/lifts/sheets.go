@@ -86,8 +86,8 @@ func (s *Service) ListWaitingSheets(ctx context.Context, caller model.Caller, pl
 	return sheets, nil
 }
 
-// EnterSheet records the declarations of several homes from one paper signature sheet, all or none, and returns the
-// sheet's id.
+// EnterSheet records several homes' signatures on a lift plan from one paper signature sheet, and returns the sheet's
+// id. Either all are stored or none.
 func (s *Service) EnterSheet(ctx context.Context, caller model.Caller, planID string, homes []Declaration,
 	scans []string) (string, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (string, error) {
@@ -130,8 +130,8 @@ func checkSheet(tx *gorm.DB, p *model.LiftPlan, homes []Declaration) error {
 	return nil
 }
 
-// locateOnSheet rewrites a validation error so that it points to the home at the given index of the sheet in the
-// request body.
+// locateOnSheet rewrites a validation error about one home on a lift plan's paper signature sheet, so that it points to
+// body.homes[index] in the request.
 func locateOnSheet(err error, index int) error {
 	at := fmt.Sprintf("body.homes[%d]", index)
 	refusal, refused := errors.AsType[*fault.Error](err)
@@ -146,7 +146,8 @@ func locateOnSheet(err error, index int) error {
 	return err
 }
 
-// readSheet returns the unchecked lines of a paper signature sheet, or ErrNothingSigned if there are none.
+// readSheet returns the signatures entered from one signed paper of a lift plan that still await their second check
+// (复核). It returns ErrNothingSigned if there are none.
 func readSheet(tx *gorm.DB, planID, sheetID string) ([]SheetLine, error) {
 	if _, err := findSheet(tx, planID, sheetID); err != nil {
 		return nil, err
@@ -173,7 +174,8 @@ func findSheet(tx *gorm.DB, planID, id string) (string, error) {
 	return row.Sheet(), nil
 }
 
-// ConfirmSheet records a second person's check of all unchecked signatures on a paper sheet.
+// ConfirmSheet records a second person's check (复核) of the unchecked signatures that were entered from one paper
+// signature sheet of a lift plan.
 func (s *Service) ConfirmSheet(ctx context.Context, caller model.Caller, planID, sheetID string) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		held, err := s.lockPlan(tx, planID)

@@ -25,9 +25,11 @@ WHERE p.id IN ? ORDER BY x.position`
 	signaturesOfPlans = "SELECT * FROM lift_signatures WHERE plan_id IN ? AND ending_id = '' ORDER BY at, id"
 )
 
-// ReadStates returns the states of the current versions of many lift plans at once. rows must include all open plans of
-// their stairwells. The number of SQL statements grows only with plans that a home is joining or that were voted on
-// offline, and with stairwells that have two complete plans.
+// ReadStates returns the state of the current version of each of many lift plans. If rows has a plan of a stairwell, it
+// must have all open plans of that stairwell.
+//
+// It runs a fixed number of SQL statements. Further ones are needed only for a plan that a home is joining later (后加入),
+// a plan that was voted on offline, and a stairwell with two complete plans.
 func (s *Service) ReadStates(tx *gorm.DB, rows []model.LiftPlan) ([]VotedState, error) {
 	plans := make(map[string]*Plan, len(rows))
 	ids := make([]string, 0, len(rows))
@@ -86,8 +88,8 @@ func (s *Service) ReadStates(tx *gorm.DB, rows []model.LiftPlan) ([]VotedState, 
 // Outcome returns the vote's outcome for this lift plan. It is empty until the vote is sealed (封存).
 func (s VotedState) Outcome() vote.Outcome { return s.Vote.OutcomeFor(s.Plan.asOption()) }
 
-// VoteState returns the state of the vote on this lift plan, or the zero value if there is no vote or an offline record
-// stands in for it.
+// VoteState returns the state of the owners' vote on this lift plan. It returns the zero value if there is no vote, or
+// if the plan relies on the record of a vote held outside Gongdi (线下登记).
 func (s VotedState) VoteState() voting.VoteState {
 	if s.Vote.Motion == nil || s.Record != nil {
 		return voting.VoteState{}
@@ -95,7 +97,7 @@ func (s VotedState) VoteState() voting.VoteState {
 	return voting.NewVoteState(s.Vote.Motion, s.Vote.Decision, s.Plan.asOption())
 }
 
-// readVote returns the owners' vote on a version; the zero value if there is none.
+// readVote returns the owners' vote on the lift plan version p, or the zero value if there is none.
 func (s *Service) readVote(tx *gorm.DB, p *Plan) (voting.Decided, error) {
 	if p.As.MotionID == "" {
 		return voting.Decided{}, nil
@@ -133,8 +135,8 @@ func (s *Service) markAllRivals(tx *gorm.DB, states []VotedState) error {
 	return nil
 }
 
-// Continues reports whether the vote and publicity period (公示) of the version with the given number apply to this lift
-// plan version. That is so for the same version, and for a later one that only adds homes (后加入).
+// Continues reports whether the vote and publicity period (公示) held on the given version of a lift plan also apply to
+// p's version. They do if p is that version, or a later one that only adds homes (后加入).
 func (p *Plan) Continues(version int) bool {
 	return version >= p.lineage()[0] && version <= p.As.Version
 }

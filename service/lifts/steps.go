@@ -29,7 +29,7 @@ type StepProgress struct {
 	Unmet []UnmetGate
 }
 
-// UnmetGate is an unmet precondition of an official step (关口), with the reason.
+// UnmetGate is an unmet precondition (关口) of an official step in installing a lift, with the reason.
 type UnmetGate struct {
 	Gate model.Gate
 	Why  string

@@ -15,9 +15,9 @@ type AgreementSummary struct {
 	Withdrawal string               `json:"withdrawal" doc:"whether a signature made now can be taken back" example:"10户签齐以前，还可以收回"`
 }
 
-// Summarize returns the summary of the cost agreement that a home reads before signing. It returns nil for a home that
-// is not in the version, and for a home that signed the owners' own paper agreement instead. isCollecting is true if
-// the homes have been told where to pay, so that a bill follows the signature.
+// Summarize returns the summary of a lift's cost agreement that a home reads before signing. It returns nil if the home
+// is not in this plan version, or signed a paper agreement that the owners drew up themselves. isCollecting is true if
+// the homes have been told where to pay, so that signing leads to a bill.
 func (s *State) Summarize(propertyID string, isCollecting bool) *AgreementSummary {
 	at := slices.IndexFunc(s.Homes, func(h HomeState) bool { return h.Share.PropertyID == propertyID })
 	if at < 0 || hasSignedOutside(s.Homes[at]) {
@@ -51,5 +51,6 @@ func (s *State) Summarize(propertyID string, isCollecting bool) *AgreementSummar
 	return summary
 }
 
-// hasSignedOutside reports whether the home's signature is on the owners' own paper agreement.
+// hasSignedOutside reports whether the home has signed a lift's cost agreement on a paper that the owners drew up
+// themselves, outside Gongdi.
 func hasSignedOutside(h HomeState) bool { return h.Signed() && h.Agreement.IsOutside }

@@ -164,7 +164,8 @@ func (s *Service) AttendanceCount(ctx context.Context, meetingID string) (count 
 	return count, nil
 }
 
-// meetingsForHomes selects the meetings of some audiences that residents may see: those whose notice has been shown.
+// meetingsForHomes is the FROM and WHERE clause for the meetings that residents may see, given audience ids and the
+// current time. A meeting is visible once its notice has been published, even if the notice was withdrawn later.
 const meetingsForHomes = `FROM meetings WHERE audience_id IN ? AND EXISTS (SELECT 1 FROM notices n
 WHERE n.id = notice_id
 AND n.published_at <= ? AND (n.withdrawn_at IS NULL OR n.withdrawn_at >= n.published_at))`

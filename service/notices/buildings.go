@@ -17,9 +17,9 @@ import (
 const chosenBuildings = `SELECT b.id, b.label, e.name AS estate FROM buildings b JOIN estates e ON e.id = b.estate_id
 WHERE e.id = ? AND b.id IN ? ORDER BY b.sort_key`
 
-// narrowToBuildings limits a notice to some buildings of its estate, and names them in its audience label. It refuses
-// if the notice is linked to a meeting, scheme or the like, or has a subject other than "other". Such a notice would be
-// mistaken for one that the whole estate has seen.
+// narrowToBuildings limits a notice to some buildings of its estate, and names them in its audience label. This is
+// allowed only for a general notice: one with the subject "other" that is not linked to a meeting, scheme or the like.
+// Any other notice would later be mistaken for one that the whole estate has seen.
 func narrowToBuildings(db *gorm.DB, n *model.Notice, ids []string) error {
 	const location = "body.building_ids"
 	ids = slices.Compact(slices.Sorted(slices.Values(ids)))

@@ -224,8 +224,9 @@ const toldHomes = "SELECT p.id AS value, p.room AS label, CONCAT(e.name, b.label
 JOIN notice_reads r ON r.property_id = p.id WHERE r.notice_id = ? AND r.version = ? AND r.told_at IS NOT NULL AND ?
 ORDER BY r.told_at DESC, p.label, p.id`
 
-// NoticeRecord lets staff undo mistaken marks that a home was told of a notice in person (当面告知). It offers the marked
-// homes that the caller looks after, the latest first.
+// NoticeRecord returns the correction form (更正) for a notice's list of homes that were told in person (当面告知). With it,
+// staff unmark homes that were marked by mistake. It offers the marked homes that the caller is responsible for, the
+// latest first.
 func (s *Service) NoticeRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
 	n, err := readNotice(db, noticeByID, id)
 	if err != nil {

@@ -9,7 +9,8 @@ import (
 // Period is a filter that selects the published notices that still apply, or those that are over.
 type Period string
 
-// The values of Period. The empty value selects all notices.
+// The filters for published notices: those that still apply, or those that are over. The empty value selects all
+// notices.
 const (
 	Current Period = "current"
 	Past    Period = "past"

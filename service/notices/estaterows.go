@@ -38,7 +38,7 @@ OR EXISTS (SELECT 1 FROM objections o JOIN properties p ON p.id = o.property_id 
 AND p.estate_id = @estate AND o.status NOT IN ('settled', 'withdrawn', 'unsettled'))) ORDER BY id`
 
 // LeaveCommunityNotices runs when an estate moves to another community. The estate's residents can then no longer read
-// the notices addressed to the whole former community, so it adds a staff task for each of those that is still running
+// the notices addressed to the whole former community. It adds a staff task for each such notice that is still running
 // or has an open objection from the estate.
 var LeaveCommunityNotices = registry.FollowEstate("notices", func(r *endings.Run, m registry.Relocation) error {
 	var open []struct{ ID, Title string }

@@ -16,8 +16,8 @@ AND stage = 'published' AND published_at <= ?
 AND kind IN ('outage', 'works') AND happens_from < ?
 AND (happens_until > ? OR happens_until IS NULL AND happens_from >= ?) ORDER BY happens_from, id`
 
-// Disruptions lists the outages and works announced for some audiences that
-// have not ended and begin before the given instant, the earliest first.
+// Disruptions lists the notices of utility outages and construction works that are addressed to the given audiences,
+// the earliest first. It includes those that have not ended and that begin before the given time.
 func (s *Service) Disruptions(ctx context.Context, audiences []string, before time.Time) ([]model.Notice, error) {
 	db, now := s.DB.Read(ctx), s.Now()
 	var rows []model.Notice

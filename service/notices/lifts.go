@@ -97,9 +97,11 @@ func DescribeRightToObject(n *model.Notice) string {
 	return "您对装电梯提过意见，那还不算正式异议。还是不同意的，现在可以正式提，" + n.EndsOn.DeadlineWords(n.EndsProvisional) + "截止。"
 }
 
-// sendBatch sends the message about a notice to one batch of residents. Owners who objected informally (有意见) to the
-// notice's lift are skipped. With the last batch they get a reminder that they can now object formally, even if they
-// are neighbours outside the audience.
+// sendBatch sends the inbox message about a notice to one batch of residents.
+//
+// If the notice publicises a lift plan, owners who have objected to that lift informally (有意见) get a different message,
+// with the last batch. It reminds them that they can now object formally, and also goes to neighbours outside the
+// notice's audience.
 func (s *Service) sendBatch(tx *gorm.DB, n *model.Notice, text string, residents []string, isLast bool) error {
 	concerned, err := s.listConcernedOwners(tx, n)
 	if err != nil {

@@ -142,9 +142,11 @@ func ListOpenObjections(tx *gorm.DB, aboutType string, ids []string) ([]OpenObje
 }
 
 // CountOpenObjections counts the unresolved objections (异议) to one version of a publicised scheme, lift plan or the
-// like, or to all its versions if the version is 0. An objection that could not be settled counts; a settled or
-// withdrawn one does not. One that is still being handled also counts if it is to a withdrawn notice with the same
-// subject and audience, so that republishing cannot evade it.
+// like. Version 0 means all versions. An objection that staff could not settle counts; a settled or withdrawn one does
+// not.
+//
+// Withdrawing a notice and publishing it again must not get rid of objections. So the count includes those still being
+// handled on a withdrawn notice with the same subject and audience.
 func CountOpenObjections(tx *gorm.DB, about model.Matter) (int, error) {
 	var n int
 	err := tx.Raw(objectionsToMatter, about.Type, about.ID, about.Version, about.Version).Scan(&n).Error

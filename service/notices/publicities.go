@@ -89,9 +89,9 @@ func (p *Publicity) addObjections(n *SchemeNotice, count int) {
 	}
 }
 
-// PublicityForPlace summarises the publicity periods (公示) of renewal schemes that were addressed to an estate or
-// building, including objections to withdrawn notices. It considers a notice only if the function matches accepts the
-// scheme version to which the notice is linked.
+// PublicityForPlace summarises the publicity periods (公示) of renewal schemes for one estate or building. Objections to
+// withdrawn notices are included. The callback matches selects the notices to consider: it gets the scheme version that
+// each notice is about.
 func (l SchemeNotices) PublicityForPlace(placeID string, matches func(about model.Matter) bool) Publicity {
 	var p Publicity
 	for i := range l {

@@ -117,7 +117,8 @@ func insertVersion(tx *gorm.DB, n *model.Notice, caller model.Caller, reason str
 
 func formatFirstNews(n *model.Notice) string { return "请看新的" + KindWords[n.Kind] + "：" }
 
-// announceVersion notifies the audience of a notice's latest version. The message starts with the text news.
+// announceVersion tells a notice's audience about the notice's latest version. The argument news is the text that
+// precedes the notice's title in the message.
 func (s *Service) announceVersion(tx *gorm.DB, n *model.Notice, news string, from time.Time) error {
 	text := news + n.Title
 	if n.HappensFrom != nil {

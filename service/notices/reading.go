@@ -149,8 +149,8 @@ const runningFor = `SELECT id, kind, title, ends_on, happens_from, happens_until
 WHERE ` + toAudiences + ` AND stage = 'published' AND published_at <= ?
 AND (kind = 'outage' OR kind = 'publicity' AND ends_on <> '')`
 
-// RunningFor lists the current publicity periods and outages of some audiences, without their text.
-// Periods are ordered by their end, and outages by their start.
+// RunningFor lists the current publicity notices (公示) and utility outage notices addressed to the given audiences,
+// without their text. Publicity notices are ordered by their last day, and outages by their start.
 func (s *Service) RunningFor(ctx context.Context, audiences []string) ([]model.Notice, error) {
 	filter, args := Current.filter(s.Now())
 	args = append([]any{audiences, audiences, s.Now()}, args...)

@@ -101,7 +101,8 @@ func (s *Service) Revise(ctx context.Context, caller model.Caller, id string, d 
 	})
 }
 
-// submitRevision makes an edit the next version, or stores it for review.
+// submitRevision applies an edit to a notice as its next version. If the notice requires a review, it stores the edit
+// for the reviewer instead.
 func (s *Service) submitRevision(tx *gorm.DB, caller model.Caller, n *model.Notice, r model.NoticeRevision) error {
 	if !s.demandsReview(n) {
 		return s.reviseNotice(tx, caller, n, r)

@@ -18,7 +18,7 @@ type Entry struct {
 
 const firstDay quantity.Date = "1990-01-01"
 
-// check validates an entry's scope, dates, required fields and totals.
+// check validates the scope, dates, required fields and totals of a clerk's input for an offline record (线下登记).
 func (e *Entry) check(today quantity.Date) error {
 	isOfUnit := e.ScopeType == model.ScopeUnit
 	switch {
@@ -61,8 +61,9 @@ func (e *Entry) checkTotals() error {
 	return e.checkPart("body.agree", e.Agree, e.Participating, "参与")
 }
 
-// checkPart rejects a count that exceeds its whole. For an owners' vote it also rejects counts that imply voters
-// without floor area, or floor area without voters.
+// checkPart validates a count in the record of an offline vote or survey (线下登记) against the total that it is part of,
+// which it may not exceed. For an owners' vote it also rejects counts that imply voters without floor area, or floor
+// area without voters.
 func (e *Entry) checkPart(at string, part, whole vote.Count, wholeName string) error {
 	switch {
 	case part.Heads > whole.Heads:
@@ -85,8 +86,8 @@ func (e *Entry) checkPart(at string, part, whole vote.Count, wholeName string) e
 	return nil
 }
 
-// decide applies the applicable voting rule to the totals and sets the entry's outcome. A vote that the documents call
-// failed has failed, whatever the totals.
+// decide sets the outcome of a vote or poll held outside this system (线下登记), by applying the relevant voting rule to
+// the entered totals. If the vote's own documents say that it failed, it has failed whatever the totals.
 func (e *Entry) decide() {
 	rule := vote.Ordinary
 	switch {

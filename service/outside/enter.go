@@ -75,7 +75,8 @@ func (s *Service) findPlace(ctx context.Context, caller model.Caller, scope mode
 // PlanFinder sets the lift plan to which a stairwell's new offline record (线下登记) refers.
 type PlanFinder func(*gorm.DB, *model.OutsideRecord) error
 
-// Prepare returns the endings.Event.Prepare function that stores a new offline record (线下登记).
+// Prepare returns the function that validates and stores a new record of a vote, survey or publicity period held
+// outside Gongdi (线下登记). It is used as endings.Event.Prepare.
 func (s *Service) Prepare(findPlan PlanFinder) func(*endings.Run) error {
 	return func(r *endings.Run) error {
 		var record Record
@@ -125,8 +126,9 @@ func insert(r *endings.Run, row model.OutsideRecord) error {
 	return nil
 }
 
-// RequireTwo makes an offline record (线下登记), or its reversal, wait for a second clerk's confirmation (复核). At the
-// confirmation it returns ErrNeedsStreet if neither clerk works for the street office.
+// RequireTwo makes the record of a vote, survey or publicity period held offline (线下登记) wait for a second clerk's
+// confirmation (复核). The same applies to reverting such a record. At the confirmation it returns ErrNeedsStreet if
+// neither clerk works for the street office.
 func RequireTwo(r *endings.Run) error {
 	r.NeedsSecond = true
 	if r.RequestedBy == "" {
@@ -148,8 +150,8 @@ func CheckOneOfStreet(db *gorm.DB, second model.Caller, firstID string) error {
 	return nil
 }
 
-// Follow wraps the given callback as a step of a change record (变更登记). The callback receives the offline record (线下登记)
-// when that is confirmed, and again when it is reverted.
+// Follow returns a step of a change record (变更登记) that lets another package react to the record of a procedure held
+// offline (线下登记). The callback receives that record when it is confirmed, and again when it is reverted.
 func Follow(tables string, follow func(*endings.Run, *Record) error) endings.Consequence {
 	run := func(r *endings.Run) error {
 		record, err := Read(r.Tx, r.ID)

@@ -50,7 +50,8 @@ func (r *Record) DescribeOutcome() string {
 	return "未通过"
 }
 
-// ListFacts returns the dates, the organiser and the totals, a line for each.
+// ListFacts describes an offline record (线下登记) in Chinese lines of text: its dates, its organiser and, where it has
+// them, the company hired and the totals.
 func (r *Record) ListFacts() []string {
 	lines := []string{r.DescribeDates(), "由" + r.Organiser + "组织"}
 	if r.Company != "" {

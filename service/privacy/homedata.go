@@ -45,8 +45,9 @@ r.stage AS booking, r.on_date FROM properties p JOIN fund_raises r ON r.property
 WHERE p.id IN @homes AND r.reverses = '' ORDER BY r.id`, map[string]vault.Field{"note": "fund_raise.note"}},
 }
 
-// ownerTies selects the home and owner IDs for which the resident @id is verified as the owner, or was until a sale.
-// owner_id is empty if a clerk verified the resident as an owner without saying which one.
+// ownerTies selects the homes of which the resident @id is a verified owner, or was until a sale, each with the
+// resident's owner ID. owner_id is empty if a clerk verified the resident without saying which of the home's owners
+// they are.
 const ownerTies = `SELECT b.property_id, b.owner_id FROM ` + registry.ActiveBindingsNow + ` b
 WHERE b.resident_id = @id AND b.relation = 'owner'
 UNION SELECT property_id, owner_id FROM former_owners WHERE resident_id = @id AND ending_id = '' AND owner_id <> ''

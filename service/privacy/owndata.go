@@ -276,7 +276,8 @@ func (s *Service) readKind(ctx context.Context, kind dataKind, args map[string]a
 	return rows, nil
 }
 
-// hashOwnNumbers returns the hashes of an owner's phone numbers, under which SMS messages are stored.
+// hashOwnNumbers returns the hashes of a resident's own phone numbers. Stored SMS messages are looked up by these
+// hashes.
 func (s *Service) hashOwnNumbers(ctx context.Context, residentID string) (hashes []string, _ error) {
 	owners, sender := registry.Service{Vault: s.Vault, Clock: s.Clock}, sms.Service{Vault: s.Vault}
 	numbers, err := owners.ListOwnNumbers(s.DB.Read(ctx), residentID)

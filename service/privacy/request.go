@@ -54,7 +54,7 @@ func (s *Service) RequestCorrection(ctx context.Context, caller model.Caller, pr
 
 func requestPapers(id string) model.About { return model.About{Type: "data_request", ID: id} }
 
-// PapersOf returns the reference under which the files of a data correction request are attached.
+// PapersOf returns the key under which the files of a resident's data correction request are attached.
 func (s *Service) PapersOf(id string) model.About { return requestPapers(id) }
 
 // DecryptedRequest is a resident's data correction request, decrypted for staff.

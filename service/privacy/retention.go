@@ -37,7 +37,8 @@ var records = []string{
 	"audit_log",
 }
 
-// shortLived lists the tables that their own packages erase, independently of the retention period.
+// shortLived lists the tables whose personal data is not erased by the retention period. The package that owns each
+// table erases it on its own schedule, as when a session expires.
 var shortLived = []string{
 	"residents", "wechat_accounts", // when the resident closes the account
 	"sessions",      // when they expire

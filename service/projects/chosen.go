@@ -64,10 +64,12 @@ func (k *Management) applyVotes(votes []voting.Decided, records outside.Records)
 	}
 }
 
-// applyDismissal applies an owners' vote to dismiss the property company (解聘). If the estate's management record names
-// a company and has not changed since the vote, that company is marked as dismissed. If no company is in office
-// according to the record, the owners' earlier hiring decision is dropped instead. A company hired by a vote that was
-// sealed after the dismissal vote was published is not affected.
+// applyDismissal applies an owners' vote to dismiss the property company (解聘):
+//   - If the estate's management record names a company and has not changed since the vote, that company is marked as
+//     dismissed.
+//   - If the record shows no company in office, the owners' earlier decision to hire one is dropped.
+//
+// A hiring vote whose result became final (封存) after the dismissal vote was published is not affected.
 func (k *Management) applyDismissal(d *voting.Decided, recorded *ManagementChoice) {
 	isMeant := func(c *ManagementChoice) bool { return c == nil || !d.Motion.PublishedAt.Before(c.SealedAt) }
 	m := k.Management
@@ -128,8 +130,9 @@ func (k *Management) IsPending() bool {
 	return m == nil || m.Mode != c.Mode || c.Hired && (m.Company != c.Company || k.DismissedOn != "")
 }
 
-// isBound reports whether staff may record only the management mode (管理方式) that the owners voted for. That holds until
-// the recorded term of that choice ends, or until a later record that does not cite the vote is saved.
+// isBound reports whether the owners' vote on the management mode (管理方式) still binds staff, so that they may record
+// only that mode. The vote stops binding when the recorded term of that mode ends, or when a later record that does not
+// cite the vote is saved.
 func (k *Management) isBound(today quantity.Date) bool {
 	c, m := k.Chosen, k.Management
 	if c == nil || c.Source != model.SourceVote {

@@ -201,8 +201,8 @@ func rateCell(r *Rate) any {
 	return quantity.Fen(*percent)
 }
 
-// showConsents calls show with the project's vote and survey results, and returns its value as a cell. It returns ""
-// if those results were not loaded.
+// showConsents computes a project ledger cell from the project's vote and survey results, using the function show. It
+// returns "" if those results were not loaded.
 func (v *View) showConsents(show func(*Consents) any) any {
 	if v.Consents == nil {
 		return ""
@@ -291,9 +291,9 @@ func countColumn(head string, of func(*Register) *int, override func(*Entry) **i
 		}}
 }
 
-// setOverride decides whether an imported value (said) overrides the value from the registry of homes (register). If it
-// equals the value currently shown (stands), nothing changes. Otherwise the override is cleared if it equals the
-// registry's value, and set if it does not.
+// setOverride applies one imported value (said) of the project ledger, where it can override the value from the
+// registry of homes (register). If said equals the value currently shown (stands), nothing changes. Otherwise *override
+// is set to said, or cleared if said equals register.
 func setOverride[T comparable](said, register, stands T, override **T) {
 	switch said {
 	case stands:
@@ -479,8 +479,8 @@ func dateSections() (out []section) {
 // vagueDay matches a planned date without a day, such as 2027, 2027年底 or 三季度.
 var vagueDay = regexp.MustCompile(`^\d{4}$|^[^日号]*\p{Han}[^日号]*$`)
 
-// refuseDay returns the error message for a cell that is not a valid date. If mayBeVague is set, as for 2027年底, it only
-// records a warning and returns "".
+// refuseDay returns the error message for an imported cell that is not a valid date. If mayBeVague is true, an inexact
+// date such as 2027年底 is tolerated: it records a warning instead, and returns "".
 func (r *rowImport) refuseDay(mayBeVague bool) string {
 	if !mayBeVague {
 		return "日期应为 2021-03-05 这样的格式"

@@ -34,14 +34,14 @@ type Consents struct {
 	Running       []*model.Motion // the running votes whose results Willing and Scheme await
 	Sealed        []*model.Motion // the sealed votes, or assembly questions, on which Willing and Scheme are based
 
-	// Asking is a willingness survey that is running or had too few answers. It is set only if there is no other valid
-	// result, and no project step's conditions depend on it.
+	// Asking is a survey on the willingness to renew (改造意愿) that is still running or had too few answers. It is set only
+	// if there is no other valid result. It plays no part in deciding whether a project step can be completed.
 	Asking *project.Consent
 }
 
-// ShownAsking returns the running or inconclusive survey on residents' willingness to renew (Asking), for display. It
-// returns nil if the estate already has a result on its renewal scheme (改造方案). A withdrawn record of an offline vote
-// (线下登记) does not count as such a result.
+// ShownAsking returns c.Asking, the running or inconclusive survey on residents' willingness to renew, if it should
+// still be displayed. It returns nil once the estate has a later-stage result: one on its renewal scheme (改造方案). A
+// withdrawn record of an offline vote (线下登记) does not count as such a result.
 func (c *Consents) ShownAsking() *project.Consent {
 	if c.Scheme.Source != "" && !c.Scheme.IsTakenBack() {
 		return nil
@@ -49,9 +49,9 @@ func (c *Consents) ShownAsking() *project.Consent {
 	return c.Asking
 }
 
-// Shown returns the result to display for an estate: that of the vote on its renewal scheme (改造方案) if there is one,
-// otherwise that on residents' willingness to renew (改造意愿). A willingness result is also preferred to a withdrawn
-// record of an offline scheme vote (线下登记).
+// Shown returns the result to display for an estate. The vote on its renewal scheme (改造方案) is preferred to the result
+// on residents' willingness to renew (改造意愿). The willingness result is shown if there is no scheme vote, or if that
+// vote was an offline record (线下登记) that has been withdrawn.
 func (c *Consents) Shown() project.Consent {
 	if c.Scheme.Source == "" || c.Scheme.IsTakenBack() && c.Willing.Source != "" {
 		return c.Willing
@@ -92,8 +92,8 @@ func (s *Service) consentsOf(ctx context.Context, estateIDs []string) (map[strin
 	return out, s.AddEntered(ctx, rates)
 }
 
-// readConsents loads the votes, surveys and records of votes held without Gongdi (线下登记) that findConsents needs for the
-// estates.
+// readConsents loads the data from which findConsents works out whether the estates' residents consent to renewal:
+// votes, surveys and records of offline votes (线下登记).
 func (s *Service) readConsents(tx *gorm.DB, estateIDs []string) (*records, error) {
 	r := &records{now: s.Now()}
 	return r, s.addConsents(tx, r, estateIDs)
@@ -187,9 +187,9 @@ func (r *records) findConsents(estateID string) (Consents, error) {
 	return c, nil
 }
 
-// findTooFew returns the result of the latest closed survey on residents' willingness to renew (改造意愿), with the outcome
-// TooFew, or Hidden if its counts are hidden. It returns nil if there is no such survey, or if the estate already has a
-// willingness result.
+// findTooFew explains why an estate has no result on its willingness to renew (改造意愿) although a survey has closed. It
+// returns that survey's result with the outcome TooFew (too few answers), or Hidden if its counts are hidden. It
+// returns nil if the estate has a result, or has no closed survey.
 func (c *Consents) findTooFew() *project.Consent {
 	if c.Willing.Source != "" || c.Survey == nil {
 		return nil
@@ -201,8 +201,9 @@ func (c *Consents) findTooFew() *project.Consent {
 	return &project.Consent{Matter: project.OnWillingness, Source: project.FromSurvey, Result: result}
 }
 
-// findAsking returns the running survey on residents' willingness to renew (改造意愿), as a pending result. It returns nil
-// if none is running, or if the argument willing is already a valid result.
+// findAsking returns an estate's running survey on residents' willingness to renew (改造意愿), as a consent whose outcome
+// is pending. It returns nil if no such survey is running. It also returns nil if willing, the willingness result found
+// so far, exists and is still valid.
 func (r *records) findAsking(estateID string, willing project.Consent) *project.Consent {
 	if willing.Source != "" && !willing.IsVoid() && !willing.IsTakenBack() {
 		return nil
@@ -357,8 +358,9 @@ func (r *records) listBuildingVotes(of *voting.EstateVotes, matter project.Matte
 	return r.listVotes(of, matter, counted.MotionID)
 }
 
-// addSurveys adds survey data to an estate's progress: the response counts that a project step's conditions check, and
-// the willingness and satisfaction surveys from which next steps are derived.
+// addSurveys adds survey data to an estate's renewal progress p. It adds how many homes were asked and answered, which
+// the conditions of project steps check. It also adds the willingness and satisfaction surveys, which are used to
+// suggest the next step.
 func (r *records) addSurveys(p *project.Progress, c *Consents) {
 	if e := c.Survey; e != nil {
 		p.Asked = e.Homes

@@ -115,9 +115,9 @@ func readLatestReport(db *gorm.DB, projectID string) (r model.ProjectReport, err
 	return r, wrapError(err, "read the latest report on project "+projectID)
 }
 
-// updateProgress sets a project's progress and payment percentages to those of its latest progress report, after a
-// report was corrected. former is the report that was the latest before. If the project's percentages differ from that
-// report's, as after an import, they are left unchanged.
+// updateProgress runs after a progress report was corrected, and copies the latest report's works and payment
+// percentages to the project. former is the latest report as it was before the correction. The project is left
+// unchanged if its percentages did not come from former, as after an import.
 func (s *Service) updateProgress(tx *gorm.DB, former model.ProjectReport) error {
 	latest, err := readLatestReport(tx, former.ProjectID)
 	if err != nil {
@@ -137,9 +137,9 @@ WHERE id = ? AND works_done = ? AND paid = ?`
 	return s.followPaid(tx, before)
 }
 
-// placeUnderProject completes the correction record (更正) of an item of a project, such as a report or a document, after
-// checking that the caller may access the project. The item can then be withdrawn, and the project's departments are
-// notified of a change.
+// placeUnderProject prepares r so that staff can correct (更正) or withdraw an item of a project, such as a report or a
+// document. It first checks that the caller may access the project with the given id. A later correction or withdrawal
+// notifies the project's departments.
 func (s *Service) placeUnderProject(db *gorm.DB, caller model.Caller, r *corrections.Record, id, what string) error {
 	p, err := readProjectFor(db, caller, id)
 	if err != nil {

@@ -13,9 +13,9 @@ import (
 const projectsPastStep = `SELECT p.id, p.name FROM projects p JOIN project_steps s ON s.project_id = p.id
 WHERE p.estate_id = ? AND s.step = ? AND s.done_at >= ? ORDER BY p.id`
 
-// ReviewDecision adds review tasks for the street when the decision of an estate-wide vote is no longer in force, as
-// after an annulment. A vote on property management gets one task. A willingness poll or a vote on the renewal scheme
-// gets one for each project that has since completed the step that needs such a vote.
+// ReviewDecision adds review tasks for the street office when an estate-wide vote is no longer in force, as after an
+// annulment. For a vote on property management, it adds one task. For a willingness poll or a vote on the renewal
+// scheme, it adds a task for each project that relied on the vote to complete a step.
 func ReviewDecision(r *endings.Run, m *model.Motion) error {
 	step := project.Design
 	switch {
@@ -31,8 +31,8 @@ func ReviewDecision(r *endings.Run, m *model.Motion) error {
 	return reviewSteps(r, step, m.SealedAt)
 }
 
-// reviewSteps adds a task for the street to review each project of the estate that completed the given step at or after
-// the time since.
+// reviewSteps gives the street office a task for each of the estate's projects that completed the given step at or
+// after the time since. The task is to decide whether to continue the project, vote again or terminate it.
 func reviewSteps(r *endings.Run, step project.Step, since *time.Time) error {
 	var rows []struct{ ID, Name string }
 	if err := r.Tx.Raw(projectsPastStep, r.EstateID, step, since).Scan(&rows).Error; err != nil {

@@ -64,9 +64,9 @@ COALESCE((SELECT MAX(r.number) FROM projects r WHERE r.estate_id = e.id AND r.st
 FROM estates e LEFT JOIN areas a ON a.code = e.area_code AND a.type = 'community' WHERE e.id IN ?`
 	findings = "SELECT * FROM estate_findings WHERE estate_id IN ?"
 
-	// briefCandidates and briefFindings are queries that read only what the verdict on an estate's eligibility for renewal
-	// depends on. To save time, complaints are counted only where they can change the verdict: the estate has findings
-	// (排查记录), and none of them already confirms strong complaints.
+	// briefCandidates and briefFindings are queries that read just enough to decide whether an estate is eligible for
+	// renewal. To save time, complaints are counted only where they can change the decision. That is for an estate with
+	// inspection records (排查记录), none of which already confirms strong complaints from residents.
 	briefCandidates = `SELECT e.id, e.built_year, CASE (SELECT MAX(f.aspect = '` + string(project.StrongComplaints) +
 		`' AND f.answer = 'yes') FROM estate_findings f WHERE f.estate_id = e.id)
 WHEN 0 THEN ` + complaints.SupportingCases + ` ELSE 0 END AS cases FROM estates e WHERE e.id IN ?`
@@ -125,7 +125,8 @@ func (s *Service) weighCandidate(c *Candidate, profile county.Profile, found map
 	}
 }
 
-// leastStrong is the default number of cases that counts as strong complaints from residents (群众反映强烈).
+// leastStrong is the default number of cases (诉求) from which an estate meets the renewal criterion "residents complain
+// strongly" (群众反映强烈).
 const leastStrong = 3
 
 func (s *Service) strongSupport() int { return cmp.Or(s.StrongCases, leastStrong) }

@@ -109,8 +109,8 @@ func (s *Service) fillFromSchemes(ctx context.Context, tx *gorm.DB, e *Entry) er
 	return nil
 }
 
-// sharesMoney reports whether a project belongs to a renewal zone (片区) whose projects share a budget. Such a project
-// must not also get the money of its estate's renewal schemes, which would count twice.
+// sharesMoney reports whether a project belongs to a renewal zone (片区) whose projects share one budget. The amounts in
+// its estate's renewal schemes (改造方案) must then not be copied into the project, or the same money would count twice.
 func sharesMoney(tx *gorm.DB, e *Entry) (bool, error) {
 	if e.Shared != nil || e.Zone == "" {
 		return e.Shared != nil && !e.Shared.isEmpty(), nil

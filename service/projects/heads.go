@@ -49,8 +49,8 @@ var (
 	paidColumn   = columnNamed(paidHead)
 )
 
-// amountColumns are the indexes of the importable project ledger columns that hold money, an area or a count, apart
-// from the shared budget of a renewal zone (片区).
+// amountColumns lists the indexes of the project ledger (项目台账) columns that can be imported and hold money, an area or
+// a count. The columns for the shared budget of a renewal zone (片区) are left out.
 var amountColumns = func() (places []int) {
 	for i, c := range columns {
 		if m := c.measure(); c.read != nil && !c.isShared() && m != 0 && m != workbook.Percent {
@@ -157,8 +157,8 @@ func cellWords(cells []workbook.Cell) []string {
 	return out
 }
 
-// considerHeader tries to read a row as the header, using the previous row as group headings unless that row is a
-// title.
+// considerHeader tries to read a row of an imported project ledger (项目台账) as its column headings. The row above
+// supplies headings for groups of columns, unless it is a title.
 func (r *ledgerReader) considerHeader(row int, cells, spread []string) {
 	if r.works = worksHead(cells); r.works != nil {
 		return

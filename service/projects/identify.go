@@ -109,8 +109,9 @@ func (l *loader) assumeYear(r *ledgerRow) int {
 	return r.titleYear
 }
 
-// findEstate finds the estate that an imported row names, using the row's community to tell namesakes apart. A
-// differently worded name is accepted, with a warning, only if no second estate in question has a similar name.
+// findEstate finds the estate that a row of an imported project ledger names. The row's community tells estates of the
+// same name apart. If no name matches exactly, a different wording of a name is accepted with a warning, provided that
+// just one estate has a similar name (within the row's community, if it gives one).
 func (l *loader) findEstate(r *ledgerRow) (site, *workbook.Finding) {
 	typed := r.cellText(estateHead)
 	found := l.places[typed]

@@ -287,7 +287,8 @@ func (l *loader) readEntry(r *ledgerRow) (*Entry, bool) {
 // notYet matches texts written in place of a date or a figure that is not known yet: 待定, 未开工, 施工中.
 var notYet = regexp.MustCompile(`^(尚?未|暂未|待|在建|正在)|中$`)
 
-// readCell imports one cell into the entry, and reports whether the row is still valid.
+// readCell imports column i of a project ledger (项目台账) row into reads. It returns false if the cell's value is an error
+// that makes the row invalid.
 func (l *loader) readCell(r *ledgerRow, i int, reads *rowImport) bool {
 	c := columns[i]
 	text := cellText(r.cells[i].TypedText())
@@ -349,7 +350,8 @@ func columnAt(location string) string {
 	return cmp.Or(heads[location], numberHead)
 }
 
-// copyEntry returns a copy of e with its own money, dates, work items and shared budget.
+// copyEntry returns a copy of a project's ledger entry that can be changed without affecting e. Its money, dates, work
+// items and shared budget are copied too.
 func copyEntry(e *Entry) Entry {
 	out := *e
 	out.Money, out.Dates = map[model.InvestedSource]quantity.Fen{}, map[model.Milestone]model.ProjectDate{}

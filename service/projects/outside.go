@@ -20,9 +20,9 @@ import (
 var recordsOn = map[project.Matter]way.RecordKind{project.OnWillingness: way.WillingnessRecord,
 	project.OnScheme: way.SchemeRecord}
 
-// addRecord adds an estate's record of an offline vote (线下登记), if any, to the sources from which its residents' consent
-// is determined. It also sets s.IsOpposed if a vote or survey held in Gongdi showed over a third against, or has
-// unreadable counts.
+// addRecord adds an estate's record of a vote held offline (线下登记) to s, the sources from which the residents' consent
+// is determined. It does nothing if there is no such record. It also sets s.IsOpposed if a vote or survey held in
+// Gongdi showed over a third against, or if its counts are hidden or unreadable.
 func (r *records) addRecord(s *project.Sources, estateID string) error {
 	record := r.outside[estateID].Find(recordsOn[s.Matter])
 	if record == nil {

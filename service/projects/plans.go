@@ -58,8 +58,8 @@ func (r *records) readBuildingNotices(tx *gorm.DB) (err error) {
 	return err
 }
 
-// listPosted returns the loaded publicity notices (公示) on renewal schemes: those of buildings if v is a building's
-// scheme, otherwise those of estates.
+// listPosted returns the already loaded publicity notices (公示) among which those of the renewal scheme version v are
+// found. These are the notices on building schemes if v covers one building, and otherwise those on estate schemes.
 func (r *records) listPosted(v *schemes.EstateVersion) notices.SchemeNotices {
 	if v.ScopeType == model.ScopeBuilding {
 		return r.postedByBuilding
@@ -118,9 +118,11 @@ func (r *records) newBuilding(p *project.Progress, row model.Building) (project.
 	return b, err
 }
 
-// readPlan returns the renewal scheme (改造方案) of an estate or a building, and the publicity period (公示) of its approved
-// version. Without such a period it returns the one in the argument shown. If residents must contribute to the approved
-// version and no fundraising (筹资) has asked them yet, it adds their contribution to p.Shares.
+// readPlan returns the state of the renewal scheme (改造方案) of an estate or a building, and the publicity period (公示) of
+// its approved version. The argument shown is the fallback if there is no such period.
+//
+// It also adds to p.Shares the money that residents must contribute to the approved version, unless a collection (筹资)
+// has already asked for it.
 func (r *records) readPlan(p *project.Progress, scopeID string, votes *voting.EstateVotes,
 	shown notices.Publicity) (project.Plan, project.Publicity, error) {
 	own := slices.DeleteFunc(slices.Clone(r.versions[p.EstateID]),

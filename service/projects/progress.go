@@ -125,8 +125,8 @@ func (s *Service) readProgress(tx *gorm.DB, v *View) (project.Progress, error) {
 	return progress, err
 }
 
-// entryMark records that something was entered on a project: a document of the given kind or, if Kind is empty, a
-// report, problem or work day.
+// entryMark notes that staff have entered something on a renewal project. If Kind is set, it was a document of that
+// kind. Otherwise it was a report, a problem or a work day.
 type entryMark struct {
 	ProjectID string
 	Kind      model.PaperKind
@@ -152,7 +152,8 @@ func readEntryMarks(tx *gorm.DB, views []View) (map[string][]entryMark, error) {
 	return store.GroupBy(marks, func(m *entryMark) string { return m.ProjectID }), nil
 }
 
-// newLedgerProgress returns the part of a project's progress that comes from the project's own rows.
+// newLedgerProgress returns a renewal project's progress as far as its entry in the project ledger (项目台账) shows it:
+// completed steps, dates, documents and budget. Votes and surveys are not included.
 func newLedgerProgress(v *View, marks []entryMark) project.Progress {
 	hasPaper := func(kind model.PaperKind) bool { return slices.Contains(marks, entryMark{v.ID, kind}) }
 	p := project.Progress{

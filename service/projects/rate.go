@@ -54,9 +54,10 @@ func (r *Rate) rank(acceptedOn quantity.Date) int {
 	return other
 }
 
-// findRate chooses an estate's satisfaction rate (满意率) among its surveys and offline records, or returns nil if there
-// is none. Sources that ended after the date in the argument by are ignored. The highest rank wins. Of two sources of
-// equal rank the later wins, unless it has fewer than half the answers of the earlier.
+// findRate picks the survey or offline record (线下登记) that gives an estate's satisfaction rate (满意率), or returns nil if
+// there is none. It ignores those that ended after the date in the last argument. The one with the highest priority
+// wins (see Rate.rank). At equal priority the later one wins, unless it has fewer than half as many answers as the
+// earlier one.
 func (r *records) findRate(estateID string, acceptedOn, by quantity.Date) *Rate {
 	var counted *Rate
 	for _, next := range slices.Backward(r.listRates(estateID)) {
@@ -195,8 +196,8 @@ func (r *Rate) DescribeLack() string {
 	return ""
 }
 
-// DescribeRound returns a note that the latest survey round was not used because it had too few answers, or "" if that
-// does not apply.
+// DescribeRound returns a note that the satisfaction rate comes from an earlier survey, because the latest one had
+// under half as many answers. It returns "" if that is not the case.
 func (r *Rate) DescribeRound() string {
 	if !r.hasSmallerRound {
 		return ""

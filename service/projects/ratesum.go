@@ -53,8 +53,8 @@ func SumRates(rates ...*Rate) RateSum {
 	return s
 }
 
-// CountsFairly reports whether the answer 基本满意 (fairly satisfied) counts as satisfied in the sum. It does only if every
-// rate in the sum comes from a survey that counts it so.
+// CountsFairly reports whether the answer 基本满意 (fairly satisfied) counts as satisfied in this total of several estates'
+// satisfaction rates. It does only if the survey of every estate in the total counts it so.
 func (s RateSum) CountsFairly() bool { return s.Estates > 0 && s.countingFairly == s.Estates }
 
 // Numerator returns how many of the valid answers count as satisfied. It includes 基本满意 only if CountsFairly is true.

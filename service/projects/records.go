@@ -42,8 +42,8 @@ type records struct {
 	turnouts         map[string]way.Turnout // by the ID of a running poll
 }
 
-// readDependents loads the data that depend on the results of both addConsents and addOfficeRecords: buildings, their
-// notices, poll turnouts and result notices.
+// readDependents loads the rest of the estates' records: buildings, the buildings' notices, the turnout of running
+// polls, and the notices of vote results. Call it after addConsents and addOfficeRecords, whose results it needs.
 func (r *records) readDependents(tx *gorm.DB, estateIDs []string) (err error) {
 	if err := r.addBuildings(tx, estateIDs, r.hasBuildingScheme); err != nil {
 		return err

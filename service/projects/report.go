@@ -249,7 +249,8 @@ func (s *Service) Papers(ctx context.Context, caller model.Caller, projectID str
 	return rows, err
 }
 
-// placeDay checks that a work day's stairwell or building is in the estate, and fills in the building of a stairwell.
+// placeDay validates the location of a scheduled day of construction work (施工安排): its stairwell or building must be in
+// the estate. If d names a stairwell, it also sets d.BuildingID to that stairwell's building.
 func placeDay(tx *gorm.DB, estateID string, d *model.ProjectDay) error {
 	query, id, at := "", "", ""
 	switch {

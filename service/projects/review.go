@@ -161,8 +161,8 @@ func (s *Service) readReview(db *gorm.DB, caller model.Caller, projectID string)
 	return review, wrapError(err, "decrypt the representatives' opinion of project "+projectID)
 }
 
-// PrintReview writes the opinion form that the residents' representatives sign, as an A4 PDF, and records the printing
-// in the audit log.
+// PrintReview writes the form on which the residents' representatives sign their opinion of a project's finished works
+// (居民代表验收意见表), as an A4 PDF. It records the printing in the audit log.
 func (s *Service) PrintReview(ctx context.Context, caller model.Caller, v *View, w io.Writer) error {
 	review, err := s.ReadReview(ctx, caller, v)
 	if err != nil {

@@ -160,7 +160,8 @@ func (r *ledgerReader) skipRow(row workbook.Row, p *ledgerRow) bool {
 	return true
 }
 
-// isContinued reports whether a row continues the project above it through merged cells.
+// isContinued reports whether a row of an imported project ledger (项目台账) belongs to the same project as the row above,
+// because their project number or estate cells are merged.
 func (r *ledgerReader) isContinued(row workbook.Row, p *ledgerRow) bool {
 	if len(r.out.rows) == 0 {
 		return false

@@ -17,8 +17,8 @@ var stepOfStage = map[project.Stage]project.Step{project.StageScheme: project.De
 	project.StageWorks: project.Construction, project.StageAcceptance: project.Acceptance,
 	project.StageEvaluation: project.Evaluation}
 
-// Completion offers the caller a project step to complete. Awaits lists the codes of the step's conditions that must be
-// met first.
+// Completion describes a project step that the caller can mark as complete. Awaits lists the codes of the conditions
+// that must be met first.
 type Completion struct {
 	ProjectID string       `json:"project_id" doc:"empty for a project that is not opened yet"`
 	Step      project.Step `json:"step" enum:"@project_step"`

@@ -51,7 +51,9 @@ type Statistics struct {
 	Unbudgeted, Unpaid int
 }
 
-// hasBegun and lacksPaid are SQL conditions on a project aliased p. lacksPaid matches View.lacksPaid.
+// SQL conditions on a project aliased p. hasBegun means that it has a payment, some progress, or an actual date of
+// start, completion or acceptance. lacksPaid means that it has begun but nobody has entered how much is paid; it
+// matches View.lacksPaid.
 const (
 	hasBegun = `(p.paid > 0 OR p.works_done > 0 OR EXISTS (SELECT 1 FROM project_dates b WHERE b.project_id = p.id
 AND b.actual <> '' AND b.milestone IN ('started', 'finished', 'accepted')))`

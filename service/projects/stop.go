@@ -104,8 +104,9 @@ func resumeProject(r *endings.Run) error {
 	return wrapError(err, "resume project "+r.SubjectID)
 }
 
-// notifyOfComingDays notifies residents that a terminated project's coming work days are cancelled, or are on again if
-// the termination is reverted. The rows are not deleted; lists just omit them.
+// notifyOfComingDays tells residents that a project's scheduled work days (施工安排), from today on, are cancelled because
+// the project was terminated. If the termination is reverted, it tells them that the days apply again. It deletes no
+// rows: lists just omit the cancelled days.
 func (s *Service) notifyOfComingDays(r *endings.Run) error {
 	var days []model.ProjectDay
 	err := r.Tx.Raw("SELECT * FROM project_days WHERE project_id = ? AND on_date >= ? ORDER BY on_date, id",

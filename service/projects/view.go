@@ -29,7 +29,8 @@ type View struct {
 	Register                     Register
 	// money received for the whole estate, by group of sources
 	Received map[model.MoneyGroup]quantity.Fen
-	// SharedWith lists the numbers of the estate's other projects, to which the money in Received may also belong.
+	// SharedWith lists the project numbers of the estate's other projects. The money in Received may belong to them as
+	// well as to this project.
 	SharedWith                 []string
 	Consents                   *Consents // vote and survey results; loaded only for Excel export and import
 	Steps                      []model.ProjectStep
@@ -44,8 +45,8 @@ type Register struct {
 	registry.EstateSize
 }
 
-// EffectiveRegister returns the estate's figures as the project ledger shows them: the registry's values, with the
-// project's overrides applied.
+// EffectiveRegister returns the estate's construction year and size as the project ledger (项目台账) shows them. A value
+// entered on the project takes precedence over the value from the registry of homes.
 func (v *View) EffectiveRegister() Register {
 	r := v.Register
 	if v.BuiltYear != nil {
@@ -146,8 +147,8 @@ func (s *Service) List(ctx context.Context, caller model.Caller, f Filter, offse
 
 type listedProject struct{ ID, EstateID string }
 
-// keepAtStep returns those of the given projects that have completed the previous step but not the given one. Doing
-// this with two subqueries in the list query takes MariaDB three times as long.
+// keepAtStep returns the projects that are waiting at the given step: they have completed the previous step but not
+// this one. The filtering is done in Go, because two subqueries in the list query take MariaDB three times as long.
 func keepAtStep(db *gorm.DB, all []*listedProject, step project.Step) ([]*listedProject, error) {
 	completed := func(step project.Step, ids *[]string) store.Query {
 		return store.Query{
@@ -222,7 +223,8 @@ func (s *Service) loadProjects(tx *gorm.DB, where string, args ...any) ([]View, 
 	return views, nil
 }
 
-// readProjects loads projects with their own child rows, but without the estate data in estateFacts.
+// readProjects loads the renewal projects that match an SQL condition, with the rows that belong to them. It does not
+// load the further data on their estates (estateFacts).
 func (s *Service) readProjects(tx *gorm.DB, where string, args ...any) ([]View, error) {
 	var rows []shownRow
 	err := tx.Raw(projectsWithRegister+where+ledgerOrder,
@@ -257,8 +259,8 @@ func (s *Service) readProjects(tx *gorm.DB, where string, args ...any) ([]View, 
 	return views, addZones(tx, views)
 }
 
-// estateFacts holds, for some estates, their sizes, the money received, and the numbers of all their projects. The
-// funds ledger records money by estate, not by project.
+// estateFacts holds data about some estates that their project views need: each estate's size, the money that it has
+// received, and the reference numbers of its projects. The funds ledger records money by estate, not by project.
 type estateFacts struct {
 	sizes    map[string]registry.EstateSize
 	received map[string]map[model.Source]quantity.Fen

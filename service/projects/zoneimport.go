@@ -94,8 +94,8 @@ func (z *zoneImport) checkCoverage() {
 	z.isWhole = z.isWhole && z.isComplete
 }
 
-// listGroups groups the imported rows that have the same project number or share a merged amount cell. A row that
-// repeats a project is in no group.
+// listGroups groups the rows of an imported project ledger that have the same project number or share a merged amount
+// cell. A row that was rejected as a duplicate is in no group.
 func (l *loader) listGroups() (groups [][]*ledgerRow) {
 	byNumber := map[string]int{}
 	previous := -1
@@ -118,9 +118,9 @@ func (l *loader) listGroups() (groups [][]*ledgerRow) {
 	return groups
 }
 
-// nameZone returns the name of the renewal zone (片区) for a group of imported rows, taken from the file or the stored
-// projects. If there is none, a group of several rows is named after its project name, its number or its first estate,
-// and a single row gets "".
+// nameZone returns the name of the renewal zone (片区) for a group of rows in an imported project ledger. It prefers the
+// name in the file, then that of the stored projects. If neither has one, a single row gets "", and a larger group is
+// named after its project name, project number or first estate.
 func (l *loader) nameZone(group []*ledgerRow, taken map[string]*zoneImport) string {
 	var given, stored, ofNumber string
 	first := group[0]
@@ -193,9 +193,9 @@ func (z *zoneImport) toBudget() *Budget {
 	return &b
 }
 
-// finishZones updates the payment progress (支付进度) of the renewal zones (片区) after the last row is imported, so that the
-// order of the rows makes no difference. A zone's value given in the file stands, even if the file also changed its
-// projects' own progress.
+// finishZones updates the payment progress (支付进度) of the renewal zones (片区) once the last row of a project ledger file
+// is imported, so that the order of the rows makes no difference. If the file gives a zone's progress, that value is
+// kept, even if the file also changed the progress of the zone's projects.
 func (l *loader) finishZones() error {
 	var given []string
 	for _, r := range l.rows {

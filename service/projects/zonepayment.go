@@ -15,8 +15,9 @@ import (
 	"gongdi/service/support/access"
 )
 
-// findAgreed returns the payment progress (支付进度) that all projects of a renewal zone (片区) have in common. Stopped
-// projects count only if all are stopped. It returns nil if the values differ, or if a started project has none.
+// findAgreed returns the payment progress (支付进度) of a renewal zone (片区), if its projects all record the same value. It
+// returns nil if the values differ, or if a started project has none. Stopped projects are ignored, unless all projects
+// are stopped.
 func (z zone) findAgreed() *int {
 	counted := slices.DeleteFunc(slices.Clone(z.members), func(m zoneMember) bool { return m.StoppedOn != "" })
 	if len(counted) == 0 {
@@ -29,9 +30,9 @@ func (z zone) findAgreed() *int {
 	return &counted[0].Paid
 }
 
-// findPaid returns the payment progress (支付进度) of a renewal zone's (片区) shared budget, or nil if it is unknown. It
-// prefers the value entered for the zone. If there is none, or a project's own progress has changed since, it prefers
-// the value that all the projects have in common.
+// findPaid returns the payment progress (支付进度) of the budget that the projects of a renewal zone (片区) share, or nil if
+// it is unknown. There are two sources: the value entered for the zone, and the projects' own values if they all agree.
+// The zone's value is preferred, unless a project's value has changed since it was entered.
 func (z zone) findPaid() *int {
 	if z.isOutdated {
 		return cmp.Or(z.findAgreed(), z.shared.Paid)
@@ -39,8 +40,9 @@ func (z zone) findPaid() *int {
 	return cmp.Or(z.shared.Paid, z.findAgreed())
 }
 
-// isStale reports whether the payment progress entered for a renewal zone (片区) is out of date: a project's own progress
-// has changed since, and the projects have no common value to replace it.
+// isStale reports whether the payment progress entered for a whole renewal zone (片区) is out of date. That is so if one
+// of the zone's projects has changed its own payment progress since, unless the projects agree on a value that can
+// replace the zone's.
 func (z zone) isStale() bool { return z.isOutdated && z.findAgreed() == nil }
 
 // storeZonePaid stores the payment progress (支付进度) of a renewal zone (片区) with today's date; nil clears it.
@@ -51,15 +53,16 @@ WHERE zone = ? AND street_code = ?`
 	return wrapError(err, "store the share paid of a zone")
 }
 
-// outdateZonePaid marks the payment progress entered for a project's renewal zone (片区) as outdated, because the
-// project's own progress has changed. The caller must call adoptAgreedPaid afterwards.
+// outdateZonePaid marks the percentage paid that staff entered for a whole renewal zone (片区) as outdated, because the
+// percentage paid of project p in that zone has changed. The caller must call adoptAgreedPaid afterwards.
 func outdateZonePaid(tx *gorm.DB, p *model.Project) error {
 	const update = "UPDATE zone_budgets SET paid_outdated = TRUE WHERE zone = ? AND street_code = ? AND paid IS NOT NULL"
 	return wrapError(tx.Exec(update, p.Zone, p.StreetCode).Error, "outdate the share paid of a zone")
 }
 
-// adoptAgreedPaid replaces the outdated payment progress (支付进度) of the named renewal zones (片区), where all projects of
-// a zone have the same value. Otherwise the old value would reappear when the projects next differ.
+// adoptAgreedPaid updates the stored payment progress (支付进度) of the named renewal zones (片区). If a zone's value is
+// outdated and all its projects report the same progress, it stores theirs. Otherwise the outdated value would be shown
+// again as soon as the projects differ.
 func (s *Service) adoptAgreedPaid(tx *gorm.DB, names ...string) error {
 	zones, err := readZones(tx, names)
 	if err != nil {
@@ -76,9 +79,10 @@ func (s *Service) adoptAgreedPaid(tx *gorm.DB, names ...string) error {
 	return nil
 }
 
-// followPaid marks the payment progress of a project's renewal zone (片区) as outdated if a progress report changed the
-// project's own. If the zone's projects now have the same value, that replaces an outdated one. The argument before is
-// the project before the report.
+// followPaid updates the payment progress (支付进度) of a renewal zone (片区) after a progress report on one of its projects.
+// If the report changed that project's payment progress, the zone's value is marked as outdated. If the zone's projects
+// now all have the same value, it replaces the zone's outdated one. The argument before is the project before the
+// report.
 func (s *Service) followPaid(tx *gorm.DB, before *model.Project) error {
 	after, err := projectOf(tx, projectByID, before.ID)
 	if err != nil || after.Zone == "" {
@@ -150,7 +154,7 @@ func (s *Service) SetZonePaid(ctx context.Context, caller model.Caller, id strin
 	})
 }
 
-// SharedZone is a zone (片区) with a shared budget, as listed for one area.
+// SharedZone is a renewal zone (片区) whose projects share one budget, with that budget's total and payment progress.
 type SharedZone struct {
 	Name      string
 	ProjectID string // ID of one of the zone's projects

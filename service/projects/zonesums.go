@@ -9,9 +9,10 @@ import (
 	"gongdi/model/rule/project"
 )
 
-// shareAmounts finds the amounts that several estates share in the imported rows of a renewal zone (片区), and moves them
-// from the rows to the zone. It relies on merged cells and repeated values. If the file covers only part of the zone,
-// its amounts are first compared with the stored shared amounts, so that none counts twice.
+// shareAmounts finds the amounts in an imported project ledger that belong to a whole renewal zone (片区, several
+// estates), and moves them from the estates' rows to the zone. It recognises them by merged cells and repeated values.
+// If the file lists only some of the zone's estates, it first compares their amounts with those stored for the zone, so
+// that none counts twice.
 func (l *loader) shareAmounts(z *zoneImport) {
 	isExported := z.hasColumn(zoneHead + totalHead)
 	if !z.isWhole && !isExported {
@@ -34,8 +35,8 @@ func (l *loader) shareAmounts(z *zoneImport) {
 	}
 }
 
-// listBlocks returns the sets of imported rows in a renewal zone (片区) that may share an amount: either all the rows, or
-// groups with the same project number or merged cells.
+// listBlocks returns the groups of imported project ledger rows that may share one amount of money within a renewal
+// zone (片区). A group is either all the zone's rows, or rows with the same project number or with merged cells.
 func (z *zoneImport) listBlocks() [][]*ledgerRow {
 	blocks := slices.DeleteFunc(slices.Clone(z.groups), func(group []*ledgerRow) bool {
 		isStored := slices.ContainsFunc(group, func(r *ledgerRow) bool { return r.getMember() != nil })
@@ -64,8 +65,9 @@ func listAmounts(rows []*ledgerRow, i int) (amounts []int64) {
 	return amounts
 }
 
-// shareRepeated finds the columns in which the imported rows give an amount only once, or all give the same. It treats
-// that amount as shared by their renewal zone (片区). It does nothing if the rows' total investments differ.
+// shareRepeated detects amounts in an imported project ledger that belong to a whole renewal zone (片区, several estates)
+// rather than to one row. A column holds such an amount if only one of the rows fills it in, or all give the same
+// value. It does nothing if the rows' total investments differ.
 func (l *loader) shareRepeated(rows []*ledgerRow) {
 	hasTotal := len(listAmounts(rows, totalColumn)) > 0
 	if !hasOneAmount(rows, totalColumn) || !hasTotal && slices.ContainsFunc(rows, (*ledgerRow).hasStoredTotal) {
@@ -93,8 +95,9 @@ func (l *loader) shareMerged(rows []*ledgerRow) {
 	}
 }
 
-// shareAmount moves the imported rows' common amount of money in column i to their renewal zone (片区). A count or an
-// area is dropped instead, because the registry of homes has each estate's own value.
+// shareAmount handles a value in column i that several rows of an imported project ledger give jointly. An amount of
+// money is moved from the rows to their renewal zone (片区), so that it counts once. A count or an area is dropped,
+// because the registry of homes has each estate's own value.
 func (l *loader) shareAmount(rows []*ledgerRow, i int) {
 	at := slices.IndexFunc(rows, func(r *ledgerRow) bool { n, _ := r.readAmount(i); return n > 0 })
 	if at < 0 {
@@ -117,8 +120,8 @@ func (l *loader) shareAmount(rows []*ledgerRow, i int) {
 	}
 }
 
-// giveToZone marks column i of an imported row as shared by its renewal zone (片区), and removes the cell. An invalid
-// cell is left in place, so that readEntry reports it.
+// giveToZone marks the amount in column i of an imported project row as belonging to the whole renewal zone (片区,
+// several estates), and removes it from the row. An invalid amount is left in place, so that readEntry reports it.
 func (r *ledgerRow) giveToZone(i int) {
 	if _, isSound := r.readAmount(i); isSound {
 		delete(r.cells, i)
@@ -126,8 +129,9 @@ func (r *ledgerRow) giveToZone(i int) {
 	r.shared = append(r.shared, i)
 }
 
-// splitOrKeep removes the shared budget of a renewal zone (片区) if the imported file gives every project that relied on
-// it a total of its own. Otherwise it retains the stored amounts.
+// splitOrKeep decides, during a project ledger import, whether the projects of a renewal zone (片区) still share one
+// budget. The shared budget is dropped if the file gives a separate total investment for each project that had no money
+// of its own. Otherwise the stored amounts are kept.
 func (l *loader) splitOrKeep(z *zoneImport) {
 	relying := slices.DeleteFunc(slices.Clone(z.rows), func(r *ledgerRow) bool { return !r.hasOnlyZoneMoney() })
 	z.isSplit = len(relying) > 0 && !slices.ContainsFunc(relying, func(r *ledgerRow) bool {
@@ -142,8 +146,9 @@ func (l *loader) splitOrKeep(z *zoneImport) {
 		fmt.Sprintf("各小区的投资不同，分别录入；“%s”原来共用的 %s 元不再计入", z.name, z.stored.shared.Total))
 }
 
-// keepStoredSums protects the stored shared budget of a renewal zone (片区) during an import. It drops, with a warning,
-// each cell that repeats a shared amount, or that could be either the zone's amount or one estate's.
+// keepStoredSums keeps the import of a project ledger from counting a renewal zone's (片区) stored shared budget as one
+// estate's own. It leaves out, with a warning, each cell that repeats a shared amount. It does the same with a cell
+// that could be either the zone's amount or one estate's.
 func (l *loader) keepStoredSums(z *zoneImport) {
 	for _, r := range z.rows {
 		for _, i := range amountColumns {

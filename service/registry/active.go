@@ -163,24 +163,24 @@ func HasFormerOwner(property string) string {
 // IsFormerOwner is the SQL condition that a resident is a former owner of some home. Its argument is the resident's id.
 const IsFormerOwner = "EXISTS (SELECT 1 FROM former_owners f WHERE f.resident_id = ?)"
 
-// SoldBefore returns the SQL condition that a home had already been sold when a resident's link to it began. The link
-// is a row of the subquery ResidentLinks, aliased t. The argument owners names a column of owner ids; the seller must
-// be one of these owners or an heir of one. An inheritance does not count as a sale.
+// SoldBefore returns the SQL condition that a home had already been sold when a resident's binding (绑定) to it began.
+// That binding is a row of the subquery ResidentLinks, aliased t. The argument owners names a column of owner ids; the
+// seller must be one of these owners or an heir of one. An inheritance does not count as a sale.
 func SoldBefore(owners string) string {
 	return `EXISTS (SELECT 1 FROM former_owners f WHERE f.property_id = t.property_id AND f.lost_at <= t.since
 AND f.heir_ids = '' AND ` + OwnerOrHeir("f", owners) + ")"
 }
 
-// OwnerOrHeir returns the SQL condition that the owner_id of the row with the given alias is in the column of ids named
-// by owners, or has inherited the row's home from one of those owners.
+// OwnerOrHeir returns the SQL condition that a row's owner_id is one of some owners, or an heir to whom one of them
+// left the row's home. row is the row's table alias, and owners is the SQL column that lists the owners' ids.
 func OwnerOrHeir(row, owners string) string {
 	return fmt.Sprintf(`(INSTR(%[2]s, %[1]s.owner_id) > 0 OR EXISTS (SELECT 1 FROM former_owners h
 WHERE h.property_id = %[1]s.property_id AND INSTR(%[2]s, h.owner_id) > 0 AND INSTR(h.heir_ids, %[1]s.owner_id) > 0))`,
 		row, owners)
 }
 
-// LostOwner returns the SQL condition that a home has a former owner who is in an earlier list of owner ids but not in
-// a later one. The arguments name the columns with the home's id, the earlier list and the later list.
+// LostOwner returns the SQL condition that a home lost an owner between two snapshots of its owners: a former owner's
+// id is in the list before, but not in the list after. The arguments are column names; property holds the home's id.
 func LostOwner(property, before, after string) string {
 	return "EXISTS (SELECT 1 FROM former_owners f WHERE f.property_id = " + property +
 		" AND INSTR(" + before + ", f.owner_id) > 0 AND INSTR(" + after + ", f.owner_id) = 0)"

@@ -23,8 +23,9 @@ const applicantsOfHomes = "SELECT b.resident_id " + HomesJoined + `JOIN bindings
 WHERE ? AND ` + NotRetired + " AND (b.status = 'pending' OR " + ActiveBinding + ` AND (b.relation = 'owner' OR NOT ?))
 GROUP BY b.resident_id HAVING SUM(b.status <> 'pending') = 0 ORDER BY b.resident_id`
 
-// SendToApplicants notifies, once each, the residents with a pending binding request for one of the homes concerned. It
-// skips those who are already notified as verified residents of one of these homes.
+// SendToApplicants sends a notification to the residents whose request to link their account to one of news.Homes
+// (绑定申请) is still pending. Each gets it once. It skips those who are already notified as verified residents of one of
+// these homes.
 func SendToApplicants(tx *gorm.DB, news ApplicantNotification, now time.Time) error {
 	var residents []string
 	if err := tx.Raw(applicantsOfHomes, news.Homes, now, news.OwnersOnly).Scan(&residents).Error; err != nil {

@@ -16,8 +16,8 @@ import (
 	"gongdi/service/support/figurelog"
 )
 
-// Dates holds the year built and the acceptance date of an estate, where the owners' list lacks them or has them wrong.
-// A nil field is left unchanged.
+// Dates holds a clerk's entry of an estate's year of construction and date of completion acceptance (竣工验收日). It is used
+// when the owners' list lacks them or has them wrong. A nil field is left unchanged.
 type Dates struct {
 	BuiltYear  *int           // 建成年份
 	AcceptedOn *quantity.Date // date of acceptance (竣工验收日), when the warranty starts; empty clears it

@@ -183,9 +183,9 @@ func (s *Service) findDeceased(r *endings.Run, d *Departure, present []model.Own
 	return new(s.encryptOwner(former.person, r.PageID, 0)), d.addTiesOfFormer(r.Tx, former)
 }
 
-// addTiesOfDeceased adds to d the bindings (绑定) and guardianships that a dead owner had at one home. If a co-owner
-// survives, an owner's binding that is linked to no owner row may be the survivor's, so it is to be verified again
-// instead of being ended.
+// addTiesOfDeceased adds to d the account links (绑定) and guardianships that a dead owner had at one home. Some links do
+// not record which of the home's owners they belong to. If a co-owner survives, such a link may be the survivor's, so
+// it is to be verified again instead of being ended.
 func (d *Departure) addTiesOfDeceased(tx *gorm.DB, home string) error {
 	living, err := ReadLivingOwners(tx, home)
 	if err != nil {
@@ -226,8 +226,9 @@ func hasVerified(bound []labelledBinding, residentID string) bool {
 	})
 }
 
-// PrepareDeathRevert checks that a recorded death can be reverted. It returns an error if the home has since been
-// transferred, an heir represents the owner, or ballots or signatures were invalidated because of the death.
+// PrepareDeathRevert checks that the record of an owner's death can be undone. It returns an error if the home has
+// since been transferred, if an heir represents the owner, or if ballots or signatures were invalidated because of the
+// death.
 func (s *Service) PrepareDeathRevert(r *endings.Run, d *Departure) error {
 	if err := s.DB.LockRows(r.Tx, "properties", "id IN ?", d.Homes); err != nil {
 		return err

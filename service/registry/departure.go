@@ -36,8 +36,9 @@ type Departure struct {
 	OwnAccounts []string `json:"own_accounts,omitempty"`
 	AsOwner     bool     `json:"as_owner,omitempty"` // the ended binding carried an owner's rights
 	HadLeft     bool     `json:"had_left,omitempty"` // the deceased was already a former owner of Homes[0]
-	// Doubt is the reason why ballots and signatures that Accounts gave between DoubtFrom and DoubtUntil may be
-	// invalidated (作废). It is empty if they remain valid. A vote's result prints it.
+	// Doubt is the reason for suspecting the ballots and signatures that the residents in Accounts gave between DoubtFrom
+	// and DoubtUntil. These may then be ruled invalid (作废). Doubt is empty if they are not suspected. It is printed in a
+	// vote's result.
 	Doubt      string    `json:"doubt,omitempty"`
 	DoubtFrom  time.Time `json:"doubt_from,omitzero"`
 	DoubtUntil time.Time `json:"doubt_until,omitzero"`
@@ -61,9 +62,8 @@ type PastBinding struct {
 	Ends bool `json:"ends,omitempty"`
 }
 
-// AddBinding adds a resident's binding (绑定) to those that the death, sale or other change affects. If the argument ends
-// is true, the binding is to be ended and the account is added to d.Accounts; otherwise the binding is to be verified
-// again.
+// AddBinding records that a death, sale or similar change affects b, a link between an account and a home (绑定). If ends
+// is true, the link is to be ended, and the account is added to d.Accounts. Otherwise the link is to be verified again.
 func (d *Departure) AddBinding(b *model.Binding, ends bool) {
 	d.Bindings = append(d.Bindings, PastBinding{
 		ID: b.ID, ResidentID: b.ResidentID, OwnerID: b.OwnerID, Proof: b.Proof, RepresentationID: b.RepresentationID,
@@ -74,7 +74,8 @@ func (d *Departure) AddBinding(b *model.Binding, ends bool) {
 	}
 }
 
-// listOwnedHomes returns d.Homes, without the first home if the deceased had already ceased to own it.
+// listOwnedHomes returns the homes in d.Homes that a deceased owner still owned. It leaves out the first home if that
+// person was already a former owner of it (d.HadLeft).
 func (d *Departure) listOwnedHomes() []string {
 	if d.HadLeft {
 		return d.Homes[1:]

@@ -20,8 +20,8 @@ type estatePage struct {
 	total     int64
 }
 
-// findEstatePage returns the estates that page p spans. The query must return estate_id and the count homes for each
-// estate, in the order of the list.
+// findEstatePage returns the estates whose homes appear on page p of a list of homes. The query must return one row per
+// estate, in the order of the list, with the columns estate_id and homes (the number of homes).
 func findEstatePage(db *gorm.DB, p Page, query string, args ...any) (estatePage, error) {
 	var counts []struct {
 		EstateID string
@@ -81,7 +81,8 @@ func (l DoorList) WhereEstates() (string, []any) {
 	return access.WhereArea("e.area_code", area)
 }
 
-// WhereHomes returns l.Where and its arguments, narrowed by the caller's buildings and by the filter.
+// WhereHomes returns the SQL condition, with its arguments, that selects the homes of a door-to-door work list. It is
+// l.Where, narrowed by the filter f and, for a grid worker (网格员), to the assigned buildings.
 func (l DoorList) WhereHomes(f DoorFilter) (string, []any) {
 	where, args := l.Where, slices.Clone(l.Args)
 	narrow := func(value, term string) {
@@ -133,9 +134,9 @@ func (l DoorList) selectColumns() string {
 		"JOIN units u ON u.id = p.unit_id " + l.Joins + " WHERE "
 }
 
-// SearchDoors searches a list of homes for a typed door number, in the given estates only. It returns one page of the
-// matching rows, and all matches. The list's Alias must have a unique key with property_id, and its Tables must force
-// no other index.
+// SearchDoors searches the list l for homes that match a typed door number, in the given estates only. It returns one
+// page of the list's matching rows, and all matching homes. The table that l.Alias names must have a unique key with
+// property_id, and l.Tables must force no other index.
 func SearchDoors[T any](ctx context.Context, db *store.DB, l DoorList, f DoorFilter,
 	estateIDs []string) ([]T, []FoundHome, error) {
 	inArea, ofArea := l.WhereEstates()

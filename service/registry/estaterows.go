@@ -27,13 +27,14 @@ type EstateRows struct {
 	Table string
 	Where string // SQL condition that may use @estate, @street and @now; empty means estate_id = @estate
 	Words string // the rows' label in the preview's counts; if empty, the preview omits them
-	// Figures is the kind of stored statistics computed from the rows, and Subject the SQL expression for the ids of the
-	// statistics to refresh.
+	// Figures names the cached statistics that are computed from this table's rows. Subject is the SQL expression for the
+	// ids of the statistics to refresh.
 	Figures figurelog.Kind
 	Subject string
 }
 
-// Move sets the rows' area_code to their estate's area code, and returns the number of rows changed.
+// Move updates one table after an estate has moved to another community: it sets area_code to areaCode in the estate's
+// rows. It returns the number of rows changed.
 func (e EstateRows) Move(tx *gorm.DB, estateID, areaCode string, now time.Time) (int64, error) {
 	// Filtering by the street's range of area codes lets tables without an index on the estate use their index on the
 	// area.

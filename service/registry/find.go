@@ -20,8 +20,8 @@ type FoundOwner struct {
 	PropertyID, Label, EstateID, Estate, NameMasked string
 }
 
-// The search runs this query once for each condition, so that each can use its own index. Joining the conditions with
-// OR would scan the whole table.
+// foundOwners is the query of the search for owners; %s stands for one search condition. The search runs it once for
+// each condition, so that each can use its own index. Joining the conditions with OR would scan the whole table.
 const (
 	foundOwners = `SELECT o.property_id, p.label, e.id AS estate_id, e.name AS estate, o.name_masked FROM owners o
 JOIN properties p ON p.id = o.property_id JOIN estates e ON e.id = p.estate_id WHERE %s AND e.area_code BETWEEN ?
@@ -52,8 +52,9 @@ func (s *Service) FindPeople(ctx context.Context, caller model.Caller, q string,
 	})
 }
 
-// A lookUp is an SQL condition on owners with the HMACs that it compares. Names and the last four digits of numbers
-// have a database index; a longer number is searched among the rows with the same last four digits.
+// A lookUp is an SQL condition that searches for owners by name or number, with its arguments: HMACs of the search
+// text. Names and the last four digits of numbers have a database index. A longer number is searched among the rows
+// with the same last four digits.
 type lookUp struct {
 	where   string
 	digests []any

@@ -100,8 +100,8 @@ func (s *Service) findFormerOwner(r *endings.Run) (*FormerOwner, error) {
 	return &all[at], nil
 }
 
-// addTiesOfFormer adds to d the resident accounts that were bound to a home as its former owner o until the transfer.
-// It skips accounts that have since been verified for the home again.
+// addTiesOfFormer adds to d the resident accounts of the former owner o: those that were linked to the home (绑定) as
+// that owner until it was transferred. It skips accounts that have since been verified for the home again.
 func (d *Departure) addTiesOfFormer(tx *gorm.DB, o *FormerOwner) error {
 	var sold Departure
 	if err := o.ending.Load(departureKey, &sold); err != nil {
@@ -130,9 +130,9 @@ func (d *Departure) addTiesOfFormer(tx *gorm.DB, o *FormerOwner) error {
 
 const removeHeirs = "UPDATE former_owners SET heir_ids = REPLACE(heir_ids, ?, '') WHERE property_id = ?"
 
-// FollowLateDeath returns the step for a death that is recorded after the home was already transferred (过户). If the
-// transfer can have been an inheritance, the step stores the new owners as the heirs, as if the death had been entered
-// first. It must run after MarkDeceased.
+// FollowLateDeath returns the handler that runs when an owner's death is recorded after their home was already
+// transferred (过户). If the transfer may have been an inheritance, the handler stores the new owners as the heirs, as if
+// the death had been entered first. It must run after MarkDeceased.
 func (s *Service) FollowLateDeath() endings.Consequence {
 	follow := WithDeparture(s.followLateDeath)
 	return endings.Consequence{Tables: "former_owners", Apply: follow, Revert: follow}

@@ -11,7 +11,8 @@ import (
 	"gongdi/service/support/access"
 )
 
-// AddFormerLabels stores the names that places had before the change event (变更登记) with the given id.
+// AddFormerLabels stores the old names or numbers of renamed places, such as a renumbered home. endingID is the id of
+// the change record (变更登记) that renamed them.
 func AddFormerLabels(tx *gorm.DB, endingID string, at time.Time, labels ...model.FormerLabel) error {
 	for i := range labels {
 		labels[i].ID, labels[i].EndingID, labels[i].At = store.NewID(), endingID, at
@@ -53,7 +54,8 @@ UNION SELECT x.id, f.label, x.area_code, x.built_year FROM former_labels f JOIN 
 WHERE f.place_type = 'estate' AND x.retired_at IS NULL AND NOT EXISTS (SELECT 1 FROM estates o
 WHERE o.name = f.label AND o.retired_at IS NULL AND SUBSTR(o.area_code, 1, 9) = SUBSTR(x.area_code, 1, 9)))`
 
-// addressIsFree is the SQL condition that no home currently has the address in the former label f.
+// addressIsFree is the SQL condition that a home's former address (alias f), from before it was renumbered, is not the
+// address of any current home.
 const addressIsFree = `NOT EXISTS (SELECT 1 FROM buildings fb JOIN units fu ON fu.building_id = fb.id
 JOIN properties fp ON fp.estate_id = fb.estate_id AND fp.building_id = fb.id AND fp.unit_id = fu.id
 WHERE fb.estate_id = f.estate_id AND fb.label = f.building AND fu.label = f.unit AND fp.room = f.room

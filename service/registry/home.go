@@ -76,8 +76,8 @@ var (
 )
 
 // AssessCompleteness sets h.Incomplete to the code of the home's first defect: no area, no owner, or an invalid ID
-// number, in that order. It clears the field if there is none. The argument told lists error codes reported earlier;
-// one that describes the defect is preferred to the default code.
+// number, in that order. It clears the field if there is none. The argument told lists error codes reported earlier. If
+// one of them describes the same defect, it is used instead of the default code.
 func (h *HomeState) AssessCompleteness(told ...string) {
 	unsound := slices.ContainsFunc(h.Owners, func(p Person) bool { return p.Document != "" && !p.Sound })
 	switch {

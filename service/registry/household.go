@@ -34,7 +34,7 @@ type Member struct {
 	DiedOn           quantity.Date
 }
 
-// Account is a resident's binding to the home, in any status.
+// Account is the link between a resident's account and a home (绑定), in any status.
 type Account struct {
 	model.Binding
 	Active bool
@@ -42,8 +42,9 @@ type Account struct {
 	Barred bool
 }
 
-// MemberID returns the id of the owner to whom the binding (绑定) was matched. For a tenant, relative, representative or
-// unmatched owner it returns the resident's id.
+// MemberID returns the id that identifies this person within the household. For an account that was matched to an owner
+// on the owners' list, it is that owner's id. For a tenant, relative, representative or unmatched owner, it is the
+// resident's id.
 func (a *Account) MemberID() string {
 	if a.Relation != model.RelationOwner || a.RepresentationID != "" {
 		return a.ResidentID
@@ -116,8 +117,8 @@ func (h *Household) addOwners(v *vault.Vault, owners []model.Owner, dead map[str
 	return nil
 }
 
-// addHistory adds the former owners and their periods of ownership, reading the changes from the latest to the
-// earliest.
+// addHistory adds the home's former owners and their periods of ownership to h. It derives them from the home's change
+// history, which must be ordered latest first.
 func (h *Household) addHistory(v *vault.Vault, changes []model.PropertyChange) error {
 	s := Service{Vault: v}
 	overwritten := map[string]string{} // early releases let a buyer be typed over the seller, under the same id
@@ -143,8 +144,9 @@ func (h *Household) addHistory(v *vault.Vault, changes []model.PropertyChange) e
 	return nil
 }
 
-// addPeriodBefore records the owners that the home had before a change. A seller reappears under the same id only if
-// the sale was reverted; the time in between then counts as the seller's too.
+// addPeriodBefore extends a home's ownership history backwards: ids are the owners that the home had before change c.
+// If the same owners also appear later in the history, their sale was reverted, and the time in between counts as
+// theirs too.
 func (h *Household) addPeriodBefore(c model.PropertyChange, ids []string) {
 	last := &h.periods[len(h.periods)-1]
 	same := slices.IndexFunc(h.periods, func(p ownership) bool {
@@ -190,9 +192,12 @@ func (h *Household) Member(id string) *Member {
 	return nil
 }
 
-// AccountOf returns the most relevant of a resident's bindings (绑定) to the home, or nil if there is none. In order of
-// preference: an active owner's binding, the latest active one, the latest that has a proof of identity, or the oldest.
-// The last case arises after a sale, which clears the proof.
+// AccountOf returns the most relevant of a resident's links to the home (绑定), or nil if there is none. In order of
+// preference:
+//   - an active link as an owner;
+//   - the latest active link;
+//   - the latest link that has a proof of identity;
+//   - the oldest link, as happens after a sale, which clears the proof.
 func (h *Household) AccountOf(residentID string) (found *Account) {
 	for i := range h.Accounts {
 		switch a := &h.Accounts[i]; {
@@ -209,9 +214,10 @@ func (h *Household) AccountOf(residentID string) (found *Account) {
 // Owners returns the ids of the home's current owners, including deceased ones.
 func (h *Household) Owners() []string { return h.periods[0].owners }
 
-// OwnersOn returns the ids of the home's living owners on the given day, in order to attribute a record dated that day.
-// The arguments entered and id are that record's entry time and id; on the day of a sale, whichever was entered first
-// counts as earlier. It returns nil (unknown) if a sale was entered after the record but dated before that day.
+// OwnersOn returns the ids of the home's living owners on the given day, to decide whose record, such as a payment, is
+// dated that day. The arguments entered and id are that record's entry time and id. If the home was sold on the same
+// day, whichever was entered first counts as earlier. It returns nil (unknown) if a sale was backdated to before that
+// day after the record was entered.
 func (h *Household) OwnersOn(day quantity.Date, entered time.Time, id string) []string {
 	for _, p := range h.periods {
 		switch later := cmp.Or(p.change.At.Compare(entered), cmp.Compare(p.change.ID, id)) > 0; {
@@ -235,9 +241,9 @@ func (h *Household) OwnersListedAt(at time.Time) []string {
 	return nil
 }
 
-// IsNewOwnerSince reports whether the home has passed to the resident since the given time: the resident is not known
-// to have been an owner then, and one of the owners of that time has since left. A seller whose sale was reverted
-// counts as new for a time between the sale and the revert.
+// IsNewOwnerSince reports whether the resident acquired the home after the given time. That is assumed if the resident
+// is not known to have owned it then, and somebody who owned it then no longer does. If a sale was reverted and the
+// given time lies between the sale and the revert, the seller counts as a new owner.
 func (h *Household) IsNewOwnerSince(residentID string, at time.Time) bool {
 	then := h.Owners()
 	for _, p := range h.replaced {

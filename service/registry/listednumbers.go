@@ -10,8 +10,8 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// ListChangedNumbers returns the owners' mobile numbers that the revisions add, remove or list under a new name. A
-// removed number matters too, because it may have blocked a binding request at another home.
+// ListChangedNumbers returns the mobile numbers that the given edits of the owners' list add, remove or put under a new
+// name. A removed number is included because it may have blocked a request to link an account to another home (绑定).
 func ListChangedNumbers(revisions ...*Revision) (phones []string) {
 	addMissing := func(from, in HomeState) {
 		for _, p := range from.Owners {

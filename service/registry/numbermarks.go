@@ -133,7 +133,8 @@ func (s *Service) MarkNumber(ctx context.Context, caller model.Caller, propertyI
 	})
 }
 
-// applyMarks stores the changed flags of a phone number and returns the audit verbs for those changes.
+// applyMarks stores changes to the "wrong number" and "no SMS" flags of an owner's phone number. It returns the audit
+// log's action name for each change.
 func (s *Service) applyMarks(tx *gorm.DB, m NumberMarks, n Number) (verbs []string, err error) {
 	if m.Wrong != nil && *m.Wrong != n.Wrong {
 		verbs = append(verbs, WrongNumberVerbs[*m.Wrong])

@@ -40,8 +40,8 @@ func (p Person) differsInBoth(was Person) bool {
 }
 
 // separateNewOwners detects edits that typed a different person over an existing owner, and gives that person a new
-// owner id. This is the case if both name and ID number were replaced, either in this edit or since a resident was
-// verified as that owner.
+// owner id. It assumes a different person when both the name and the ID number were replaced. They may have been
+// replaced in this edit, or step by step since a resident was verified as that owner.
 func (s *Service) separateNewOwners(tx *gorm.DB, revisions []*Revision) error {
 	var homes []string
 	edited := map[string][]Person{} // by owner id: the earlier records to compare with
@@ -69,8 +69,9 @@ func (s *Service) separateNewOwners(tx *gorm.DB, revisions []*Revision) error {
 	return nil
 }
 
-// addVerifiedEntries reads from the homes' history what each edited owner's record looked like when a resident was
-// verified as that owner. It appends these records to the map edited, which is keyed by owner id.
+// addVerifiedEntries finds the owner data that residents were verified against when they linked their accounts to the
+// homes (绑定). It reads these earlier versions from the homes' history. It appends them to the map edited, for the owner
+// ids that are already keys of that map.
 func (s *Service) addVerifiedEntries(tx *gorm.DB, revisions []*Revision, homes []string,
 	edited map[string][]Person) error {
 	bound, err := readBindings(tx, "b.property_id IN ? AND b.relation = 'owner' AND "+ActiveBinding, homes, s.Now())
@@ -98,8 +99,9 @@ ORDER BY version LIMIT 1`, b.PropertyID, b.DecidedAt, b.DecidedAt, b.ID).Scan(&n
 	return nil
 }
 
-// assignNewOwnerIDs assigns a new id to each owner whose name and ID number both differ from an earlier record. The new
-// owner does not inherit the former owner's address, nor the phone number, which would let the former owner bind again.
+// assignNewOwnerIDs detects an owner's row that was overwritten with a different person: both the name and the ID
+// number differ from an earlier record. That person gets a new owner id, and does not inherit the former owner's
+// address or phone number. The number would let the former owner link an account to the home again (绑定).
 func (s *Service) assignNewOwnerIDs(r *Revision, earlier map[string][]Person) error {
 	renewed := false
 	for i, now := range r.After.Owners {

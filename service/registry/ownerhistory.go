@@ -40,15 +40,16 @@ func (s *Service) decryptChange(row *model.PropertyChange) (c ownerChange, err e
 	return c, err
 }
 
-// hasOwnerLeft reports whether somebody who owned the home before the first matching change is no longer an owner.
+// hasOwnerLeft finds the first change in the home's history that had owners before it and for which matches returns
+// true. It reports whether one of those earlier owners is no longer an owner today.
 func (h OwnerHistory) hasOwnerLeft(matches func(ownerChange) bool) bool {
 	first := slices.IndexFunc(h, func(c ownerChange) bool { return len(c.before.Owners) > 0 && matches(c) })
 	return first >= 0 && len(RemovedOwners(h[first].before, h[len(h)-1].after)) > 0
 }
 
-// hasOwnerLeftSince reports whether an owner has left since a keyword (hint) such as 已过户 appeared in the home's remark;
-// if so, the keyword concerns a former owner. A keyword about a sale also counts if the same change added both it and
-// the buyer.
+// hasOwnerLeftSince reports whether an owner has left the home while its remark contained the keyword hint, such as
+// 已过户. If so, the keyword is about a former owner and not a current one. For a keyword about a sale, it is enough that
+// the keyword was added in the same change that replaced the owner.
 func (h OwnerHistory) hasOwnerLeftSince(hint rule.Hint) bool {
 	hasHint := func(state HomeState) bool { return slices.Contains(rule.FindHints(state.Note), hint) }
 	return h.hasOwnerLeft(func(c ownerChange) bool {
@@ -56,8 +57,8 @@ func (h OwnerHistory) hasOwnerLeftSince(hint rule.Hint) bool {
 	})
 }
 
-// IsSellersPhone reports whether phone may belong to a seller: it was already one of the home's extra phone numbers
-// under an owner who has since left.
+// IsSellersPhone reports whether phone may belong to a previous owner of the home. That is so if the home already had
+// it as an extra phone number while somebody who has since left was an owner.
 func (h OwnerHistory) IsSellersPhone(phone string) bool {
 	return h.hasOwnerLeft(func(c ownerChange) bool { return slices.Contains(c.before.SparePhones, phone) })
 }

@@ -96,7 +96,9 @@ func findNumberOwner(tx *gorm.DB, r *Revision, ownerID string) (int, error) {
 	return slices.IndexFunc(r.Owners, func(o model.Owner) bool { return o.ID == ownerID }), nil
 }
 
-// chooseNumber returns the phone number to store for the owner at index at, or an error if the change is not allowed.
+// chooseNumber validates a clerk's entry of an owner's phone number, and returns the number to store. The argument at
+// is the owner's index among the home's owners. If the clerk takes back their own entry, the previous number is
+// returned.
 func (s *Service) chooseNumber(tx *gorm.DB, caller model.Caller, r *Revision, at int, t TypedNumber) (string, error) {
 	listed := r.Before.Owners[at].Phone
 	isListed := listed == t.Phone

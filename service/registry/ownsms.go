@@ -20,8 +20,9 @@ type SMSPreference struct {
 	NoSMS  bool     `json:"no_sms" doc:"for all of them"`
 }
 
-// ListOwnNumbers returns the mobile numbers that the owners' list has for a resident who is bound as an owner. It omits
-// numbers flagged as wrong, and co-owners' numbers other than the one stored in the resident's binding.
+// ListOwnNumbers returns a resident's own mobile numbers from the owners' lists of the homes that the account is linked
+// to as an owner (绑定). It omits numbers flagged as wrong. A number listed under a co-owner is included only if the
+// resident linked the account with it.
 func (s *Service) ListOwnNumbers(db *gorm.DB, residentID string) (own []Number, _ error) {
 	bound, err := readBindings(db, "b.resident_id = ? AND b.relation = 'owner' AND "+ActiveBinding, residentID, s.Now())
 	if err != nil {
@@ -45,8 +46,9 @@ func (s *Service) ListOwnNumbers(db *gorm.DB, residentID string) (own []Number, 
 	return own, nil
 }
 
-// numbersOf returns those phone numbers of the home that belong to a resident bound as an owner. The argument ownerID
-// is the owner that the binding matched, and the argument verified is the binding's phone number; either may be empty.
+// numbersOf returns which of a home's listed phone numbers belong to one resident, whose account is linked to the home
+// as an owner (绑定). ownerID is the listed owner whom the account matched, and verified is the phone number stored with
+// the link. Either may be empty.
 func (h HomeContacts) numbersOf(ownerID, verified string) (numbers []Number) {
 	for _, o := range h.Owners {
 		sole := len(h.Owners) == 1 && (ownerID == "" || ownerID == o.ID)
@@ -89,8 +91,8 @@ func (s *Service) SetSMSWish(ctx context.Context, caller model.Caller, refused b
 	})
 }
 
-// AllowSMSAgain is a step in unbinding an account from a home. If the account's ballots and signatures are in doubt, as
-// an impostor's are, it deletes the SMS opt-outs that the account set.
+// AllowSMSAgain is a step in unbinding an account from a home. If the account's ballots and signatures are suspect, for
+// example because it was an impostor's, the step deletes the SMS opt-outs that the account set.
 var AllowSMSAgain = endings.Consequence{
 	Tables: "sms_refusals",
 	Apply: WithDeparture(func(r *endings.Run, d *Departure) error {

@@ -34,7 +34,8 @@ type Person struct {
 // NameKey returns the form in which names are compared.
 func NameKey(name string) string { return rule.NameKey(name) }
 
-// The number of final characters of an ID or phone number that residents enter and staff search for.
+// How many final characters of a personal number are indexed for matching and search: six of an ID number (tailLength),
+// and four of an ID or phone number (endLength).
 const (
 	tailLength = 6
 	endLength  = 4

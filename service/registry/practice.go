@@ -24,7 +24,9 @@ func (s *Service) AddPracticeArea(ctx context.Context, name string) (string, err
 	return code, nil
 }
 
-// PracticeClaim describes how a resident's binding request relates to the made-up practice estates (体验小区).
+// PracticeClaim holds the facts for checking a request to link an account to a home (绑定) when a made-up practice estate
+// (体验小区) may be involved. It says whether the requested home is in such an estate, and which kinds of home the resident
+// already has.
 type PracticeClaim struct {
 	EstateID     string // the estate of the requested home; empty unless it is a practice estate
 	PracticeHome string // the practice home to which the resident is already bound, if any
@@ -33,7 +35,8 @@ type PracticeClaim struct {
 
 const (
 	isPractice = "e.area_code" + access.InPractice + " AS is_practice"
-	// homesOfClaim selects the requested home and the homes to which the resident is already bound.
+	// homesOfClaim selects the home that a resident asks to link to their account (绑定), and the homes already linked to
+	// it. Each row says whether the home is in a practice estate (体验小区).
 	homesOfClaim = "SELECT 1 AS is_asked, p.id, p.estate_id, " + isPractice + " " + HomesJoined + `WHERE p.id = ?
 UNION ALL SELECT 0, b.property_id, b.estate_id, ` + isPractice + " FROM " + ActiveBindingsOfOne +
 		" b CROSS JOIN estates e ON e.id = b.estate_id"

@@ -38,8 +38,8 @@ type Service struct {
 	// RequestChanged is a hook that runs in the transaction that replaces, decides or ends a binding request.
 	RequestChanged func(tx *gorm.DB, bindingID string) error
 	// NumbersChanged is a hook that runs after a transaction has stored all its changes to owners; phones comes from
-	// ListChangedNumbers. It verifies the pending binding requests that these phone numbers prove, and returns the ids of
-	// their homes.
+	// ListChangedNumbers. It approves the pending requests to link an account to a home (绑定) for which one of these
+	// numbers now proves the applicant's identity. It returns the ids of those homes.
 	NumbersChanged func(ctx context.Context, tx *gorm.DB, caller model.Caller, phones []string) ([]string, error)
 	// BuiltUntil is the latest year of completion that makes an estate eligible for renewal. Zero means the importer's
 	// default.

@@ -18,8 +18,9 @@ import (
 	"gongdi/service/support/figurelog"
 )
 
-// ownersToReindex selects a batch of owners. Only an ID number stored as invalid can be an old 15-digit one, so the
-// others are left out and not decrypted.
+// ownersToReindex selects a batch of owners whose search indexes are to be rebuilt. It selects the encrypted ID number
+// only if that has no index, which means that it was stored as invalid. Only such a number can be an old 15-digit one,
+// so the others need not be decrypted.
 const ownersToReindex = `SELECT id, property_id, name, document_kind,
 CASE WHEN document_index = '' THEN document ELSE '' END AS document FROM owners WHERE id > ? ORDER BY id LIMIT ?`
 
@@ -46,7 +47,8 @@ func (s *Service) ReindexOwners(ctx context.Context) error {
 	}
 }
 
-// isStandardOwner reports whether a row can be decrypted and needs no rewriting.
+// isStandardOwner reports whether an owner's stored row can be decrypted and is already in the current format, with the
+// name in standard characters, so that it need not be rewritten.
 func (s *Service) isStandardOwner(o model.Owner) bool {
 	p, err := s.decryptOwner(o)
 	return err == nil && !p.needsExpansion() && p.Name == rule.StandardText(p.Name)

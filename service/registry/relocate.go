@@ -102,8 +102,8 @@ func (s *Service) ChangeEstate(ctx context.Context, log *endings.Service, caller
 	return e, view, err
 }
 
-// setEstateFacts stores the parts of an estate change that need no change event (变更登记): its dates and the source of its
-// floor areas.
+// setEstateFacts stores the edits to an estate's dates and to the source of its floor areas (面积来源). Unlike a rename or
+// a move, these edits need no change record (变更登记).
 func (s *Service) setEstateFacts(ctx context.Context, tx *gorm.DB, caller model.Caller, e *model.Estate,
 	c EstateChange) error {
 	if c.BuiltYear != nil || c.AcceptedOn != nil || c.Name == nil && c.AreaCode == nil && c.Areas == nil {
@@ -130,7 +130,8 @@ func (s *Service) lockForRelocation(tx *gorm.DB, caller model.Caller, id string)
 	return e, CheckArea(caller, e.AreaCode)
 }
 
-// PrepareRelocation validates an estate's new name or community or, for a revert, the return to the former ones.
+// PrepareRelocation validates a change record (变更登记) that renames an estate or moves it to another community. When the
+// record is being reverted, it checks that the estate can return to its former name and community.
 func (s *Service) PrepareRelocation(r *endings.Run) error {
 	var m Relocation
 	if err := r.ReadInput(&m); err != nil {

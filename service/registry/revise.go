@@ -21,8 +21,8 @@ type Revision struct {
 	transfer *Transfer // set if the change was entered as a transfer of ownership
 }
 
-// ReviseHome completes a revision in memory: from r.After it builds the home's columns, the owners' rows and the
-// history entry. It stores nothing.
+// ReviseHome prepares an edit of a home for saving. From the new state r.After it builds the home's row, the owners'
+// rows and the history entry, and puts them into r. It stores nothing.
 func (s *Service) ReviseHome(r *Revision) (err error) {
 	r.Property.Version++
 	r.Property.UpdatedAt = s.Now()

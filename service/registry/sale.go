@@ -105,9 +105,13 @@ func (s *Service) PrepareSale(r *endings.Run) error {
 	return d.SaveTo(r)
 }
 
-// findTiesOfSellers returns the bindings (绑定) and representations that a sale affects: those of the sellers, owners'
-// bindings linked to no owner row, and family members' bindings if all owners are replaced. A tenant's binding is not
-// affected.
+// findTiesOfSellers returns the account-to-home bindings (绑定) and the representations (代表资格) that the sale of homes
+// affects:
+//   - the sellers' bindings and representations;
+//   - owners' bindings and representations that are not linked to a specific owner;
+//   - family members' bindings, if all owners are replaced.
+//
+// A tenant's binding is not affected.
 //
 // Law: Civil Code art. 725, a lease outlasts a change of ownership.
 func (s *Service) findTiesOfSellers(tx *gorm.DB, sales []homeSale) (*Departure, error) {
@@ -138,8 +142,8 @@ AND status = 'active' ORDER BY id`, sold, d.Owners).Scan(&d.Representations).Err
 	return d, err
 }
 
-// SQL that moves sellers to former_owners. A seller who is on a voter roll (表决名册), or is the heir of somebody who is,
-// keeps the right to vote there.
+// SQL that moves the sellers of a home from the owners table to former_owners. A seller who is on a vote's voter roll
+// (表决名册), or is the heir of somebody who is, keeps the right to take part in that vote.
 const (
 	forgetFormer       = "DELETE FROM former_owners WHERE owner_id IN ?"
 	insertFormerOwners = `INSERT INTO former_owners (owner_id, resident_id, property_id, name, proof, lost_at)
@@ -211,8 +215,9 @@ func storeHeirs(r *endings.Run, sales []homeSale, cause string, dead map[string]
 	return nil
 }
 
-// listTestators returns the ids of the deceased sellers from whom the buyers inherit. If the cause does not say whether
-// the change is an inheritance, it counts as one when all sellers are dead.
+// listTestators returns the ids of the deceased former owners from whom a home's new owners inherit. It returns nil if
+// cause is a sale or a gift. If cause states none of sale, gift and inheritance, the change counts as an inheritance
+// only when all the outgoing owners are dead.
 func (sale *homeSale) listTestators(cause string, dead map[string]quantity.Date) []string {
 	ids := slices.DeleteFunc(slices.Clone(sale.Sellers), func(id string) bool { return dead[id] == "" })
 	if len(sale.Buyers) == 0 || cause == CauseSale || cause == CauseGift ||

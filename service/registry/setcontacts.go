@@ -161,8 +161,8 @@ func (s *Service) SetDoorContacts(ctx context.Context, caller model.Caller, home
 	})
 }
 
-// listAddressees returns the owners to whom an address learnt on a home visit is assigned. The visitor asked about the
-// owners on the voter roll, so a later buyer never gets the address.
+// listAddressees decides which of a home's owners get a postal address that staff learnt on a home visit. Only living
+// owners on the voter roll qualify, because the visitor asked about them. A later buyer never gets the address.
 func listAddressees(tx *gorm.DB, home *model.RollProperty, owners []Person, address string) ([]OwnerAddress, error) {
 	dead, err := ReadDeaths(tx, []string{home.PropertyID})
 	if err != nil || address == "" {

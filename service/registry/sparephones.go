@@ -58,8 +58,8 @@ func (h *HomeState) TakeSparePhones(entries []string) {
 	h.Note = RemarkWithPhones(remark, others)
 }
 
-// DropSellersPhones removes the home's earlier spare phone numbers if an owner has left, because they may have been
-// that owner's.
+// DropSellersPhones runs after a home's owners were edited; before is the home's previous state. If an owner was
+// removed, as in a sale, it drops the spare phone numbers that the home had before, because they may be that owner's.
 func (h *HomeState) DropSellersPhones(before HomeState) {
 	if len(RemovedOwners(before, *h)) > 0 {
 		h.SparePhones = slices.DeleteFunc(slices.Clone(h.SparePhones), func(phone string) bool {

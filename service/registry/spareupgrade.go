@@ -73,8 +73,9 @@ func (s *Service) moveSparePhonesOf(ctx context.Context, tx *gorm.DB, ids []stri
 	return nil
 }
 
-// splitRemarks moves a home's spare phone numbers out of its remark in memory, and returns the rewritten rows of its
-// history. Remarks were kept across sales, so each state drops the numbers that belonged to an earlier seller.
+// splitRemarks upgrades a home whose spare phone numbers were stored in its remark (备注). It moves them into their own
+// field, in memory, and returns the history rows that it rewrote likewise. Numbers of owners who had already sold the
+// home are dropped, because remarks were kept across sales.
 func (s *Service) splitRemarks(p *model.Property, rows []model.PropertyChange) ([]model.PropertyChange, error) {
 	var past OwnerHistory
 	var rewritten []model.PropertyChange

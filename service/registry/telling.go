@@ -23,8 +23,8 @@ func SendToOwners(tx *gorm.DB, propertyID string, n messages.Notification, now t
 	return messages.Send(tx, slices.Compact(residents), n, now)
 }
 
-// boundOwnerIDs selects the owners who have a bound account. A binding that is linked to no owner row counts for the
-// home's owner if there is only one.
+// boundOwnerIDs selects the owners whose account is linked to their home (绑定). If a link does not say which owner it
+// belongs to, it counts only where the home has a single owner.
 const boundOwnerIDs = "SELECT o.id FROM " + ActiveBindings + ` b JOIN owners o ON o.property_id = b.property_id
 WHERE b.property_id IN ? AND b.relation = 'owner' AND (b.owner_id = o.id OR b.owner_id = ''
 AND NOT EXISTS (SELECT 1 FROM owners x WHERE x.property_id = o.property_id AND x.id <> o.id))`

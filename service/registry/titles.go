@@ -77,9 +77,9 @@ func (t OwnershipHistories) addSales(r *endings.Run, d *Departure) error {
 	return nil
 }
 
-// ListUnsettled returns the ids of the homes for which a ballot or signature may need to be verified (待核实): those with
-// a death, an impostor, an inheritance, or a reverted or late-entered sale. A sale entered on the day it happened does
-// not count.
+// ListUnsettled returns the ids of the homes whose ballots or signatures may need to be verified (待核实), because they
+// may not be the owner's. These homes have a recorded death, an impostor account, an inheritance, a reverted sale, or a
+// sale entered after the day on which it happened.
 func (t OwnershipHistories) ListUnsettled() []string {
 	isUnsettling := func(s title.Sale) bool {
 		return s.RevertedOn != "" || s.On < quantity.DateOf(s.At) || s.BuyersAreHeirs
@@ -98,8 +98,8 @@ const (
 AND (status = 'active' OR status = 'ended' AND ended_by = '')`
 )
 
-// CompleteTitles adds the owners, heirs and bindings of up to BatchSize homes to their ownership histories. Call it
-// once for each home, after AddEnding.
+// CompleteTitles completes the ownership histories t of up to BatchSize homes. It adds each home's owners, the owners
+// who have an heir, and the accounts linked to the home as owner (绑定). Call it once for each home, after AddEnding.
 func (s *Service) CompleteTitles(db *gorm.DB, t OwnershipHistories, homes []string) error {
 	var owners []model.Owner
 	var bindings []model.Binding
@@ -125,9 +125,9 @@ func (s *Service) CompleteTitles(db *gorm.DB, t OwnershipHistories, homes []stri
 	return nil
 }
 
-// addBindings rebuilds the list of owners' accounts (h.Bindings) in a home's ownership history from the given binding
-// rows. For each row it keeps the entries that sales have added, and adds a further entry if the row has a proof of
-// identity.
+// addBindings rebuilds h.Bindings, the accounts linked to a home (绑定) in its ownership history, from the given binding
+// rows. Entries that recorded sales have already put there are kept if their row is given. Each row with a proof of
+// identity also gets a new entry.
 func (s *Service) addBindings(h *title.History, bindings []model.Binding) {
 	sold := h.Bindings
 	h.Bindings = nil

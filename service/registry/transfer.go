@@ -34,7 +34,7 @@ func (s *Service) TransferHome(ctx context.Context, caller model.Caller, id stri
 	})
 }
 
-// planTransfer validates a transfer, locks the home and changes it in memory.
+// planTransfer validates a change of ownership (过户), locks the home and applies the change in memory.
 func (s *Service) planTransfer(tx *gorm.DB, id string, t Transfer) (_ *Revision, err error) {
 	switch t.Reason, err = CheckReason(t.Reason); {
 	case err != nil:

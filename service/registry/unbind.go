@@ -103,7 +103,8 @@ func (s *Service) endBindings(r *endings.Run, d *Departure) error {
 	return s.closeBindings(r, d.listBindings(true))
 }
 
-// closeBindings ends the given bindings, and notifies each resident once for each home.
+// closeBindings ends the given links between residents' accounts and homes (绑定). It notifies each resident once for
+// each home.
 func (s *Service) closeBindings(r *endings.Run, ids []string) error {
 	ended, err := readBindings(r.Tx, "b.id IN ?", ids)
 	if err != nil {
@@ -161,8 +162,9 @@ func (d *Departure) listBindings(ends bool) (ids []string) {
 	return ids
 }
 
-// reopenBindings ends the representations (代表资格) listed in d. It sets the bindings in d that must be verified again
-// back to pending, notifies their residents, and returns those bindings.
+// reopenBindings ends the representations (代表资格) listed in d. It also sets back to pending those account-to-home
+// bindings (绑定) in d that must be verified again. It notifies the residents of these bindings, and returns the
+// bindings.
 func (s *Service) reopenBindings(tx *gorm.DB, d *Departure, kind string) ([]labelledBinding, error) {
 	if err := tx.Exec(endRepresentations, s.Now(), whyRepresentationEnded[kind], d.Representations).Error; err != nil {
 		return nil, fmt.Errorf("end representations: %w", err)
@@ -182,8 +184,9 @@ func (s *Service) reopenBindings(tx *gorm.DB, d *Departure, kind string) ([]labe
 	return rows, messages.SendAll(tx, told)
 }
 
-// RestoreReopened restores the bindings (绑定) and representations that an import had reset or ended. It serves only old
-// imports, which listed them in JSON instead of a change record (变更登记); the argument reopened is that JSON.
+// RestoreReopened restores the links between accounts and homes (绑定), and the representations, that an import of an
+// owners' list had reset or ended. It is needed only for old imports, which listed them in JSON instead of in a change
+// record (变更登记). The argument reopened is that JSON.
 func (s *Service) RestoreReopened(tx *gorm.DB, reopened string) error {
 	if reopened == "" {
 		return nil
@@ -196,8 +199,9 @@ func (s *Service) RestoreReopened(tx *gorm.DB, reopened string) error {
 	return err
 }
 
-// restoreBindings restores the representations and bindings (绑定) listed in d when a death, sale or unbinding is
-// reverted. It returns the number of bindings that are verified or pending again.
+// restoreBindings undoes what a death, sale or unbinding did to residents' accounts, when that change is reverted. It
+// restores the links to homes (绑定) and the rights to act for an owner, such as a guardian's, that d lists. It returns
+// the number of links that are verified or pending again.
 func (s *Service) restoreBindings(tx *gorm.DB, d *Departure, endingID string) (n int, _ error) {
 	if err := tx.Exec(representAgain, d.Representations).Error; err != nil {
 		return 0, fmt.Errorf("restore representations: %w", err)
@@ -249,8 +253,8 @@ func (s *Service) restoreBinding(tx *gorm.DB, past PastBinding, endingID string)
 	return true, messages.Send(tx, []string{b.ResidentID}, told, s.Now())
 }
 
-// EndFormerOwnerVoting is the step of a death or unbinding that takes a seller's voting rights from the affected
-// accounts. Without it, a seller could still vote in the votes published before the sale.
+// EndFormerOwnerVoting ends a seller's remaining right to vote when a death or the unlinking of an account (解除绑定) is
+// recorded. A seller otherwise remains the voter in the votes published before the sale.
 var EndFormerOwnerVoting = endings.Consequence{
 	Tables: "former_owners",
 	Apply: WithDeparture(func(r *endings.Run, d *Departure) error {

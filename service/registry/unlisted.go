@@ -82,8 +82,8 @@ func (h *Household) UnlistedAt(at time.Time) (accounts []*Account) {
 	return accounts
 }
 
-// wasPassedAt reports whether, at the given time, the account was verified in person by a clerk as an owner rather than
-// as a representative.
+// wasPassedAt reports whether, at the given time, the account was bound to the home as an owner whom a clerk had
+// verified in person. An owner's representative does not count.
 func (a *Account) wasPassedAt(at time.Time) bool {
 	isOwner := a.Relation == model.RelationOwner && a.RepresentationID == ""
 	switch {

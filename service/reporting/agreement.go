@@ -167,8 +167,9 @@ func (s *Service) describePhoneAnswers(ctx context.Context, title string, f answ
 	return "“" + title + "”中，" + counts.Describe(), nil
 }
 
-// readEntriesPart returns the report section that shows, for each of an estate's votes and polls, how many ballots
-// staff entered or replaced and how many owners denied.
+// readEntriesPart returns the report section on ballots entered by staff (工作人员录入的情况). For each of an estate's votes and
+// polls, it shows how many ballots staff entered, how many phone answers they replaced or retracted, and how many
+// ballots the owners said were not theirs (否认).
 func (s *Service) readEntriesPart(ctx context.Context, votes []*figures) (document.ReportPart, error) {
 	part := document.ReportPart{Title: "工作人员录入的情况", Heads: workHeads("事项", "工作人员录入", "改录或撤回手机作答", "业主否认"),
 		Note: "单位为份。录入为计入的纸面回答，不含社区核对的手机作答；否认含已经核实的。"}

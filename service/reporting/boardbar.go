@@ -14,7 +14,7 @@ import (
 )
 
 // ConsentBar is the bar that shows residents' consent in a row of the progress board (进展表), whether it comes from a
-// vote, a survey or an offline record. Its counts are of voters, not area, out of Roll.
+// vote, a survey or an offline record (线下登记). It counts voters, not floor area; Roll is their total number.
 type ConsentBar struct {
 	Label         string               `json:"label" example:"业主表决" doc:"the source, or the building of a part"`
 	Source        project.Source       `json:"source,omitempty" enum:"@consent_source"`
@@ -44,8 +44,8 @@ func newBar(label string, r project.Result) *ConsentBar {
 	return bar
 }
 
-// setBar fills in whether the residents have consented in a row of the progress board (进展表), and the bars that show the
-// counts for the estate and its buildings.
+// setBar sets the consent status of an estate's row in the progress board (进展表). It also sets the row's progress bars,
+// which show the consent counts for the estate and for each building.
 func (s *Service) setBar(row *BoardRow, turnouts map[string]vote.Count) {
 	c := addTurnout(*cmp.Or(row.asking, &row.shown), row.running, turnouts)
 	row.reported = c

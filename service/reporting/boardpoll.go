@@ -62,8 +62,8 @@ func (s *Service) listPollActions(caller model.Caller, p *projects.RunningPoll) 
 	return actions
 }
 
-// isHeldBeyondOutage reports whether the sealing of a poll's result is blocked (暂缓封存) for a reason other than a service
-// outage.
+// isHeldBeyondOutage reports whether finalising a willingness poll's result is suspended (暂缓封存) for a reason other than
+// a service outage, such as a restore from backup.
 func isHeldBeyondOutage(p *projects.RunningPoll) bool {
 	return p.HoldReason != "" && p.HoldReason != model.HoldOutage
 }

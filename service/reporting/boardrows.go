@@ -96,8 +96,9 @@ func (s *Service) addEstateWays(ctx context.Context, caller model.Caller, rows [
 	return nil
 }
 
-// addDoubted sets DoubtedID in the progress board's rows whose vote could have had another outcome but for ballots that
-// staff replaced or owners denied casting. Estates whose renewal has ended are skipped.
+// addDoubted flags the rows of the progress board (进展表) whose vote result is in doubt, by setting DoubtedID. A result
+// is in doubt if ballots that staff replaced, or that owners denied casting, could have changed the outcome. Estates
+// whose renewal has ended are skipped.
 func (s *Service) addDoubted(ctx context.Context, rows []*BoardRow) error {
 	var sealed []*model.Motion
 	for _, row := range rows {

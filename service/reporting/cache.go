@@ -33,8 +33,8 @@ type snapshot struct {
 	asOf    time.Time
 }
 
-// readStored updates the cache of overview statistics (总览) from the database. It returns all of them by street, and
-// separately those of the given subjects, such as motions and estates.
+// readStored refreshes the cached overview statistics (总览) from the database. It returns two views of the cache: all
+// statistics grouped by street, and the statistics of each requested subject, such as a motion or an estate.
 func (c *figureCache) readStored(db *gorm.DB,
 	subjects []figurelog.Subject) (figuresByStreet, map[figurelog.Subject]*figures, error) {
 	c.mu.Lock()
@@ -89,8 +89,8 @@ type figuresByStreet map[string]*streetFigures
 // no street.
 func (f *figures) streetCode() string { return cmp.Or(model.StreetOf(f.Area), f.Area) }
 
-// withReplaced returns a copy of the overview statistics in which the entries in the argument older are replaced by
-// those in newer.
+// withReplaced returns a copy of the per-street overview statistics (总览) without the entries listed in older, and with
+// the entries listed in newer added.
 func (streets figuresByStreet) withReplaced(older, newer []*figures) figuresByStreet {
 	gone, touched := map[*figures]bool{}, map[string][]*figures{}
 	for _, f := range older {
@@ -133,8 +133,9 @@ func (streets figuresByStreet) countEstates() (n int) {
 	return n
 }
 
-// validUntil returns the earliest time at which any of the overview statistics expire, capped at the argument latest.
-// It returns the zero time if an estate's eligibility for renewal was evaluated with settings other than criteria.
+// validUntil returns when the cached overview statistics first expire, but no later than the argument latest. The
+// argument criteria identifies the current settings for renewal eligibility. If an estate was evaluated with other
+// settings, it returns the zero time.
 func (streets figuresByStreet) validUntil(latest time.Time, criteria string) time.Time {
 	for _, s := range streets {
 		if s.hasOtherCriteria(criteria) {

@@ -204,8 +204,8 @@ func (s *Service) addShortfall(ctx context.Context, m *model.Motion, f *motionFi
 	return nil
 }
 
-// leastAgreement returns the voters who agreed or chose an option. For an owners' assembly (业主大会) with several motions,
-// it uses the motion with the fewest votes in favour, so that no motion's support is overstated.
+// leastAgreement counts the voters who agreed to a motion or chose one of its options. For an owners' assembly (业主大会)
+// with several motions, it uses the motion with the fewest votes in favour, so that no motion's support is overstated.
 func leastAgreement(t *count.Tally) vote.Count {
 	return slices.MinFunc(t.Counted(), func(a, b *count.Tally) int {
 		x, y := a.Totals.Agree, b.Totals.Agree

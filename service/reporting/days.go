@@ -112,9 +112,9 @@ func (s *Service) Days(ctx context.Context, area string, from, until quantity.Da
 	return out, nil
 }
 
-// addOmittedAgreement repairs an old daily snapshot, whose votes in favour left out owners' assemblies (业主大会) and votes
-// with options. It adds those of such votes that were sealed by the given time. An estate may have moved into the area
-// since, so the sum is capped at the number who took part.
+// addOmittedAgreement repairs the votes in favour in an old daily snapshot of the statistics. Such snapshots left out
+// owners' assemblies (业主大会) and votes with options. It adds those whose result was final (封存) by the time at. The sum
+// is capped at the participation, because an estate may have moved into the area since.
 func (s *StageTotals) addOmittedAgreement(all []*figures, at time.Time) {
 	for _, f := range all {
 		if m := f.Motion; m != nil && m.Agree != nil && m.ToPass == nil && !m.SealedAt.After(at) {

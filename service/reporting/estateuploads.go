@@ -73,8 +73,8 @@ CROSS JOIN files f ON f.about_type = @about AND f.about_id = r.owner ORDER BY +f
 	return once, nil
 }
 
-// namePart returns the Chinese name of the lift step or eligibility condition whose code ends a record's ID, or "" if
-// there is none.
+// namePart takes a record ID of the form "id/code", and returns the Chinese name of the lift step or renewal
+// eligibility condition with that code. It returns "" if there is none.
 func namePart(recordID string) string {
 	_, code, _ := strings.Cut(recordID, "/")
 	for _, step := range model.Steps {

@@ -48,9 +48,9 @@ func subjectsOf(all []*figures) []figurelog.Subject {
 
 var allKinds = []figurelog.Kind{figurelog.Motion, figurelog.Estate, figurelog.Cases, figurelog.Purpose}
 
-// findFigures returns all stored overview statistics (总览), and the outdated ones of the given kinds that may belong to
-// the area. For a community, those of its whole street are included. So is a changed subject with nothing stored yet,
-// because its area is unknown.
+// findFigures returns all the cached statistics for the overview page (总览). It also returns, as stale, the outdated
+// entries of the given kinds that may belong to the area. If the area is a community, stale covers its whole street. A
+// changed object that has no cached entry yet counts as stale too, because its area is unknown.
 func (s *Service) findFigures(db *gorm.DB, area string, kinds []figurelog.Kind) (stored figuresByStreet,
 	stale []*figures, err error) {
 	// Read the change log first: an entry removed from it meanwhile is then found in the figures table.
@@ -87,8 +87,8 @@ func (s *Service) findFigures(db *gorm.DB, area string, kinds []figurelog.Kind) 
 const plansOfMotions = `SELECT DISTINCT 'purpose' AS kind, CONCAT('lift:', plan_id) AS id FROM lift_plan_versions
 WHERE motion_id IN ?`
 
-// withLiftPlans extends a list of subjects whose overview statistics must be recomputed. For each vote on a lift plan
-// it adds that plan's money, because pledges (认缴) lapse when the vote fails.
+// withLiftPlans extends a list of objects, such as motions, whose overview statistics must be recomputed. For each vote
+// on a lift plan it adds an entry for that plan's money statistics, because pledges (认缴) lapse when the vote fails.
 func withLiftPlans(db *gorm.DB, subjects []figurelog.Subject) ([]figurelog.Subject, error) {
 	var motions []string
 	for _, subject := range subjects {
@@ -232,8 +232,8 @@ func (s *Service) Rebuild(ctx context.Context) error {
 	return nil
 }
 
-// storeFigures computes the overview statistics (总览) of the given subjects, and stores them under the next version
-// number. It returns figurelog.ErrTaken if another writer took that version meanwhile.
+// storeFigures recomputes the cached overview statistics (总览) of the given objects, and stores them under the cache's
+// next version number. It returns figurelog.ErrTaken if another writer took that version meanwhile.
 func (s *Service) storeFigures(ctx context.Context, subjects []figurelog.Subject) error {
 	db := s.DB.Read(ctx)
 	var version int64

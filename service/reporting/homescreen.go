@@ -87,7 +87,8 @@ func (h *HomeScreen) addHome(tie binding.BindingView) {
 	}
 }
 
-// probeAccount returns the checks for the home screen sections that do not require a verified home.
+// probeAccount returns the SQL existence tests that tell which sections a resident's home screen needs, such as "has
+// cases" or "is a scrutineer". It covers the sections that do not require a verified home.
 func (h *HomeScreen) probeAccount(residentID string) []probe {
 	resident := []any{residentID}
 	return []probe{

@@ -97,8 +97,8 @@ func (s *Service) countBuiltLifts(ctx context.Context, area string) (built int, 
 	return built, err
 }
 
-// describeZone returns a note for the monthly report on a renewal zone's (片区) shared budget: why it is missing from the
-// investment completed (完成投资), or that its payment progress is outdated. Otherwise it returns "".
+// describeZone returns the monthly report's note on a renewal zone's (片区) shared budget, or "" if none is needed. The
+// note says why the budget is not counted as investment completed (完成投资), or that its payment progress is outdated.
 func describeZone(z projects.SharedZone) string {
 	var why string
 	switch {

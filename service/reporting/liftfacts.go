@@ -37,8 +37,9 @@ ORDER BY about_version, ends_on, created_at, id`
 JOIN lift_plans p ON p.id = w.plan_id AND p.version = w.version WHERE w.plan_id IN ?`
 )
 
-// beginLiftFacts returns the facts about a lift plan that come from its vote and signatures. hasGoneAhead says that
-// works or a confirmed settlement (结算) are recorded for it.
+// beginLiftFacts starts the lift.Facts from which a lift plan's progress is worked out, filling in what its vote and
+// signatures show. Pass true for hasGoneAhead if construction work or a confirmed settlement (结算) is recorded for the
+// plan.
 func (s *Service) beginLiftFacts(db *gorm.DB, state lifts.VotedState, hasGoneAhead bool) (*lift.Facts, error) {
 	f := newLiftFacts(state.State)
 	f.Today = quantity.DateOf(s.Now())
@@ -96,8 +97,9 @@ func (s *Service) completeLiftFacts(db *gorm.DB, ways []LiftWay) error {
 	return s.addLiftRecords(db, ids, byID)
 }
 
-// addConcerns adds owners' unanswered objections to a lift (有意见) to the plan that each was raised against. It also adds
-// each to the plan that represents the stairwell, because an owner objects to the lift whichever plan is built.
+// addConcerns adds owners' unanswered informal objections to a lift (有意见) to the progress data in ways. Each is added
+// to the lift plan that it was raised against. It is also added to the stairwell's leading plan, because an owner
+// objects to the lift whichever plan is built.
 func addConcerns(db *gorm.DB, ids []string, ways map[string]*LiftWay) error {
 	concerns, err := complaints.ListConcerns(db, ids)
 	for _, c := range concerns {
@@ -205,8 +207,9 @@ func (s *Service) addLiftRecords(db *gorm.DB, ids []string, ways map[string]*Lif
 	return err
 }
 
-// addPublicity records a notice as a lift plan's publicity period (公示) or its draft, replacing any earlier one, if the
-// notice applies to the plan's current version.
+// addPublicity stores the notice n in p, the publicity (公示) data of a lift plan. A published notice sets the publicity
+// period and a draft sets DraftID, replacing earlier values. A notice that does not apply to the plan's current version
+// is ignored.
 func addPublicity(p *lift.Publicity, plan *lifts.Plan, n *model.Notice) {
 	switch {
 	case !plan.Continues(n.AboutVersion):

@@ -37,8 +37,8 @@ type LiftWay struct {
 
 	State lifts.VotedState
 	Facts *lift.Facts
-	// Concerns are the owners' unanswered objections (有意见) to this plan. The plan that represents the stairwell also has
-	// those to its rival plans.
+	// Concerns are the owners' unanswered objections (有意见) to this lift plan. If a stairwell has several competing plans,
+	// the one shown for the stairwell also lists the objections to the others.
 	Concerns []model.LiftConcern
 	// Variants are the stairwell's open lift plans, oldest first. Only ReadLiftWay sets them.
 	Variants []lifts.VotedState
@@ -59,9 +59,11 @@ type LiftFilter struct {
 	Unfinished     bool // leave out the stairwells that clearly have no task left
 }
 
-// finishedStairwells selects the stairwells whose lift needs no more work from staff. Its account is balanced, its
-// official procedures are complete, no rival plan has money, and no owner's objection is unanswered. If the procedure
-// "notification" was never recorded, the later ones are not required; see lift.FindWay.
+// finishedStairwells selects the stairwells whose lift needs no more work from staff:
+//   - the lift's account is balanced;
+//   - its official procedures are complete, or the procedure "notification" was never recorded (see lift.FindWay);
+//   - no other lift plan of the stairwell has vouchers or a settlement;
+//   - no owner's objection is unanswered.
 var finishedStairwells = `SELECT f.unit_id FROM lift_plans f
 JOIN lift_plan_versions v ON v.plan_id = f.id AND v.version = f.version
 WHERE f.area_code BETWEEN @area AND ` + funds.IsBalanced("f.id") + `
@@ -76,9 +78,9 @@ WHERE o.unit_id = f.unit_id AND x.answered_at IS NULL AND x.status <> 'refused')
 
 const doneSteps = "FROM lift_steps t WHERE t.plan_id = f.id AND t.done_on <> '' AND t.step"
 
-// liftPlansWhere is the start of a query for lift plans. Its column has_gone_ahead says whether works or a confirmed
-// settlement (结算) are recorded. early_spent is the money spent on a plan with no recorded works, unless its account is
-// balanced.
+// liftPlansWhere is the start of a query for lift plans, up to WHERE. It adds two columns. has_gone_ahead says whether
+// construction or a confirmed settlement (结算) is recorded. early_spent is the money spent so far, but 0 if construction
+// is recorded or the plan is fully settled.
 var liftPlansWhere = "SELECT p.*, (" + lifts.WorksRecorded + ` OR EXISTS (SELECT 1 FROM lift_settlements s
 WHERE s.plan_id = p.id AND s.stage = 'confirmed')) AS has_gone_ahead,
 CASE WHEN ` + lifts.WorksRecorded + " OR " + funds.IsBalanced("p.id") + ` THEN 0 ELSE (SELECT COALESCE(SUM(x.amount), 0)
@@ -132,8 +134,8 @@ func (s *Service) ListOpenLifts(ctx context.Context, unitIDs []string) ([]LiftVa
 	return variants, err
 }
 
-// readLifts returns the lift plans that match an SQL condition, oldest first. The condition must not split a
-// stairwell's rival plans, because they are compared to find the one that represents it.
+// readLifts returns the lift plans that match an SQL condition, oldest first. The condition must select either all of a
+// stairwell's plans or none, because they are compared to find the stairwell's leading plan.
 func (s *Service) readLifts(db *gorm.DB, where string, arg any) ([]LiftVariant, error) {
 	var rows []struct {
 		model.LiftPlan
@@ -201,7 +203,8 @@ func (s *Service) findLiftWays(db *gorm.DB, variants []LiftVariant) ([]LiftWay, 
 	return ways, nil
 }
 
-// findLeadingVariants returns the lift plan that represents each stairwell, keyed by the stairwell's ID.
+// findLeadingVariants picks one lift plan for each stairwell to show in reports, because a stairwell may have rival
+// plans (see lift.TakesPrecedence). The result is keyed by the stairwell's ID.
 func findLeadingVariants(facts []*lift.Facts) map[string]*lift.Facts {
 	leading := map[string]*lift.Facts{}
 	for _, f := range facts {

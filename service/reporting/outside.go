@@ -10,8 +10,8 @@ import (
 	"gongdi/service/outside"
 )
 
-// ListOutsideRecords returns the records of procedures held outside Gongdi (线下登记) for an estate and its stairwells,
-// with IsOutranked set on each.
+// ListOutsideRecords returns the records of votes and other procedures held outside Gongdi (线下登记) for an estate and its
+// stairwells. It sets IsOutranked on those that another vote, survey or record supersedes.
 func (s *Service) ListOutsideRecords(ctx context.Context, estateID string) (outside.Records, error) {
 	all, err := outside.ListInEstate(s.DB.Read(ctx), estateID)
 	for i := range all { // There are only a few, so each is checked separately.

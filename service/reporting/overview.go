@@ -29,7 +29,7 @@ type Overview struct {
 	Satisfaction []Satisfaction
 }
 
-// Street is a street of the county with its figures.
+// Street is one street (街道) in a county's overview (总览), with its statistics.
 type Street struct {
 	Area model.Area
 	Sums
@@ -334,8 +334,9 @@ func funnelsAt(motions []*motionFigures, now time.Time) []Funnel {
 	return funnels
 }
 
-// notYetPassed returns the motions that estates have not passed yet, for the overview. These are all open motions and,
-// in estates with none open, each sealed motion that did not pass and has had no later result on the same subject.
+// notYetPassed returns the motions that the overview page (总览) treats as not passed yet. It includes every open motion.
+// It also includes a motion whose final result (封存) is not a pass, unless its estate has an open motion or the same
+// question has a later result.
 func notYetPassed(open, sealed []*motionFigures) []*motionFigures {
 	voting := make(map[string]bool, len(open))
 	for _, m := range open {

@@ -213,7 +213,8 @@ func listSumNotes(sum projects.RateSum) []string {
 	return notes
 }
 
-// describeEnds returns the note that gives the date, or the range of dates, on which the rates' surveys ended.
+// describeEnds returns a Chinese note for the report of satisfaction rates (满意率). It gives the date, or range of dates,
+// on which the underlying surveys ended.
 func describeEnds(rates []*projects.Rate) string {
 	first := rates[0].EndedOn
 	last := first

@@ -15,7 +15,8 @@ type consentRates struct {
 	participating, agree, participatingArea, agreeArea document.Share
 }
 
-// findRates returns a consent's participation and approval rates. For a running vote, call addTurnout first.
+// findRates returns the participation and approval rates of the vote or survey that c describes, by voters and by area.
+// For a running vote, call addTurnout first.
 func findRates(c project.Consent) consentRates {
 	var r consentRates
 	if c.HasCount() || c.Outcome == project.Pending {
@@ -33,8 +34,8 @@ func toBasisPoints(rate document.Share) *quantity.BasisPoints {
 	return quantity.FindShare(rate.Part, rate.Base)
 }
 
-// addTurnout returns the consent c with its current turnout filled in if it comes from one of the running votes, and
-// unchanged otherwise.
+// addTurnout fills in the current turnout of c, an estate's consent to renewal, if c is based on one of the running
+// votes. Otherwise it returns c unchanged.
 func addTurnout(c project.Consent, running []*model.Motion, turnouts map[string]vote.Count) project.Consent {
 	for _, m := range running {
 		if m.ID != c.ID {

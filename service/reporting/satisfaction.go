@@ -63,8 +63,8 @@ func (s *Service) listSatisfaction(ctx context.Context, area string) ([]Satisfac
 // mostRounds limits how far back a chain of follow-up surveys is traced.
 const mostRounds = 20
 
-// countRounds returns each survey's round number. It traces all the chains of earlier surveys together, with one query
-// per round.
+// countRounds returns each survey's round number: 1 for a first survey, 2 for one that follows it, and so on. It
+// follows FollowsID for all the surveys at once, with one query per round.
 func (s *Service) countRounds(ctx context.Context, all []*model.Survey) ([]int, error) {
 	rounds, earlier := slices.Repeat([]int{1}, len(all)), make([]string, len(all))
 	for i, v := range all {

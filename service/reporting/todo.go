@@ -379,7 +379,8 @@ func (s *Service) listJobs(ctx context.Context, caller model.Caller, values map[
 	return slices.DeleteFunc(jobs, func(j Job) bool { return j.Count == 0 }), nil
 }
 
-// sumPlaces returns the job with its counts summed from its places, and with each motion's own list URL filled in.
+// sumPlaces returns j, one kind of task in a clerk's task list (今日待办), with Count and Overdue summed over j.Places. For
+// each place that belongs to a motion, it also fills in the URL that lists its tasks.
 func (j Job) sumPlaces() Job {
 	for i := range j.Places {
 		p := &j.Places[i]
@@ -455,8 +456,8 @@ var caseWork = []caseList{
 	{"cases_untold", "投诉已办结，待电话告知本人，或上门告知", complaints.WorkUntold},
 }
 
-// listCaseWork returns the lists of cases that are the caller's work, the most urgent first. A case is a task only
-// in the first list that has it.
+// listCaseWork returns the work lists of complaint cases, such as overdue or due today, that make up the caller's
+// tasks, most urgent first. A case that is in several lists counts as a task only in the first.
 func listCaseWork(caller model.Caller) []complaints.Work {
 	if caller.Role == model.RoleCommunity { // A community cannot act on cases for which others are late.
 		return []complaints.Work{complaints.WorkUnchecked, complaints.WorkUntold, complaints.WorkMine}

@@ -36,8 +36,9 @@ AND (x.kind <> '` + outside.KindRecorded + `' OR @role = 'street'
 const linkedAccounts = `SELECT e.staff_id FROM staff_wechat c
 JOIN staff_wechat e ON e.app_id = c.app_id AND e.open_id = c.open_id WHERE c.staff_id = ?`
 
-// barredProposals selects the disputed ballots and signatures (待核实) whose proposed ruling the user may not confirm: the
-// user proposed it, or neither the user nor the proposer is from the street office.
+// barredProposals is an SQL query for the disputed ballots and signatures (待核实) whose proposed ruling this user may not
+// confirm. Nobody may confirm their own proposal, and either the proposer or the confirmer must be from the street
+// office.
 const barredProposals = `SELECT x.subject_id FROM endings x LEFT JOIN staff a ON a.id = x.requested_by
 WHERE x.area_code BETWEEN @area AND x.kind = '` + doubts.KindDecided + `' AND x.status = 'proposed'
 AND (x.requested_by IN @own OR @role <> 'street' AND a.role <> 'street')`
@@ -77,8 +78,8 @@ func (s *Service) newParameters(r *reader) map[string]any {
 	return values
 }
 
-// splitDoubts splits the area's open disputed ballots and signatures (待核实) into those that the user may rule on and
-// those that the user may not, and stores both in r.
+// splitDoubts loads the area's disputed ballots and signatures that await a ruling (待核实), for the to-do list of the
+// staff member r. Those that r may rule on go into r.doubts, and the ids of the others into r.barred.
 func (s *Service) splitDoubts(ctx context.Context, r *reader) error {
 	if !r.Role.May(model.CheckPaper) {
 		return nil

@@ -13,8 +13,9 @@ type uploadKind struct {
 	folder string
 	says   string
 	right  model.Right // the right needed to open one of these files directly
-	// records is the SQL that selects the estate's records, with the columns owner and label. It may add why_not, to
-	// withhold a record's files, and area_code, if the record's area can be wider than the estate's.
+	// records is the SQL that selects an estate's records that can have this kind of upload attached, with the columns
+	// owner and label. An optional column why_not gives the reason for withholding a record's files. An optional column
+	// area_code gives the record's area, where that can be wider than the estate's.
 	records string
 }
 

@@ -86,7 +86,8 @@ type Warning struct {
 	Policy model.Policy
 }
 
-// OpenContent is a safety or underground work that should come first but is unresolved, with the cause.
+// OpenContent is a kind of safety or underground work that a renewal scheme should deal with first but leaves
+// unresolved. Cause says why it is listed.
 type OpenContent struct {
 	Code, Name string
 	Cause      scheme.Cause
@@ -172,8 +173,9 @@ const aroundScheme = `SELECT * FROM schemes WHERE estate_id = ? AND stage = 'ope
 AND (scope_type = 'estate'
 OR scope_type = 'building' AND scope_id = (SELECT building_id FROM units WHERE id = ?))`
 
-// surroundingBudgets returns the budgets of the schemes of the estate and the building that enclose a scheme. For a
-// published version it uses their published versions, and for a draft their current versions.
+// surroundingBudgets returns the budgets of the wider renewal schemes that cover the same place as v: its estate's
+// scheme and its building's scheme. If v is published, it uses their published versions; if v is a draft, their current
+// versions.
 func surroundingBudgets(db *gorm.DB, v *Version) ([]scheme.Budget, error) {
 	var rows []model.Scheme
 	if err := db.Raw(aroundScheme, v.Scheme.EstateID, v.Scheme.ID, v.Scheme.ScopeID).Scan(&rows).Error; err != nil {

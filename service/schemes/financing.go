@@ -160,9 +160,9 @@ func countHomes(tx *gorm.DB, row *model.Scheme) (int, error) {
 	return homes, nil
 }
 
-// ReadEstateFinancing sums the funding of an estate's published schemes, each in its passed version or else its latest
-// published one. Only the widest scope counts: the estate's own scheme replaces those of its buildings, which replace
-// those of stairwells. Homes counts only the scopes in which residents pay.
+// ReadEstateFinancing sums the funding of an estate's published renewal schemes. For each it takes the version that the
+// owners approved, or else the latest published one. Only schemes of the widest scope count: estate before building,
+// and building before stairwell. The result's Homes counts the homes of those schemes in which residents pay.
 func ReadEstateFinancing(tx *gorm.DB, key *evidence.Key, estateID string) (Financing, error) {
 	var rows []model.Scheme
 	if err := tx.Raw(standingOfEstate, estateID).Scan(&rows).Error; err != nil {

@@ -64,8 +64,9 @@ func (s *Service) Suggest(ctx context.Context, caller model.Caller, kind model.S
 	return advice, nil
 }
 
-// newProposal returns the proposal for one kind of work. It returns nil if the work is retired, or if it has no wishes
-// or cases and is neither a safety nor an underground work.
+// newProposal suggests one kind of work for a renewal scheme, with the residents' survey wishes and the number of cases
+// (诉求) that call for it. It returns nil if that kind is no longer in use. It also returns nil if no wish or case calls
+// for it, except for safety and underground works.
 func newProposal(c Content, part surveys.WishPart, cases map[string]int64) *Proposal {
 	p := &Proposal{Content: c}
 	for _, category := range strings.Fields(c.Categories) {

@@ -46,8 +46,8 @@ func (s *Service) IsOpenToApplicants(ctx context.Context, id string) (bool, erro
 }
 
 // AdmitWaiting validates an unverified resident's survey answer before it is stored for a clerk to check: the survey
-// must be open and the content valid. If staff read the survey by door number, it also flags the home when the answer
-// mentions a danger (险情).
+// must be open and the content valid. If the answer mentions a danger (险情) and staff may see the survey's answers home
+// by home, it also flags the home.
 func (s *Service) AdmitWaiting(tx *gorm.DB, v *model.Survey, residentID string, f FilledForm) error {
 	if err := s.holdOpen(tx, v); err != nil {
 		return err

@@ -83,8 +83,8 @@ func (s *Service) takeAnonymous(ctx context.Context, v *model.Survey, a anonymou
 	return receipt, err
 }
 
-// insertAmongOthers stores an anonymous answer so that it cannot be singled out: it removes some existing answers, and
-// inserts them and the new one, shuffled, under new random IDs.
+// insertAmongOthers stores an anonymous answer so that its ID and position in the table do not show when it was given.
+// It removes some existing answers, and inserts them and the new one, shuffled, under new random IDs.
 func (s *Service) insertAmongOthers(tx *gorm.DB, surveyID string, answers opinion.Answers) error {
 	text, err := opinion.Encode(answers)
 	if err != nil {
@@ -114,8 +114,9 @@ func (s *Service) insertAmongOthers(tx *gorm.DB, surveyID string, answers opinio
 	return nil
 }
 
-// removeForReshuffle deletes up to answersRewritten anonymous answers, starting at a random ID, and returns them
-// freshly encrypted for reinsertion.
+// removeForReshuffle deletes up to answersRewritten stored answers of an anonymous survey, starting at a random ID, and
+// returns them freshly encrypted. The caller inserts them again together with a new answer, so that the new one cannot
+// be singled out in the database.
 func (s *Service) removeForReshuffle(tx *gorm.DB, surveyID string) ([]model.SurveyAnswer, error) {
 	var some []model.SurveyAnswer
 	if err := tx.Raw(someAnswers, surveyID, randomNumber(), answersRewritten).Scan(&some).Error; err != nil {

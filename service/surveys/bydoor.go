@@ -71,8 +71,8 @@ func isReadByDoor(v *model.Survey) bool {
 	return v.ByDoor && !v.Anonymous && strings.Contains(v.Intro, byDoorNotice)
 }
 
-// listReadByDoor returns the questions whose answers staff may read by door number. It omits sensitive questions, and
-// those that are shown depending on one.
+// listReadByDoor returns the survey questions whose answers staff may see home by home. It omits sensitive questions,
+// and questions whose display depends on the answer to an omitted one.
 func listReadByDoor(all []opinion.Question) (questions []opinion.Question) {
 	isLeftOut := map[string]bool{}
 	for _, q := range all {

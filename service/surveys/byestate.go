@@ -65,7 +65,7 @@ FROM surveys v WHERE v.audience_type = 'estate' AND v.audience_id IN @estates
 UNION ALL SELECT v.*, 0 FROM surveys v WHERE v.audience_type IN ('community', 'street')
 AND SUBSTR(v.audience_id, 1, 9) IN (SELECT SUBSTR(e.area_code, 1, 9) FROM estates e WHERE e.id IN @estates)`
 	// estatesOfSurveys counts the homes and responses of surveys by estate. For an anonymous survey it reads all estates,
-	// because what is hidden of one depends on the others.
+	// not just the requested ones, because hiding one estate's results to protect anonymity depends on the others' counts.
 	estatesOfSurveys = `SELECT v.id AS survey_id, e.id AS estate_id, e.area_code,
 (SELECT COUNT(*) FROM survey_homes h WHERE h.survey_id = v.id AND h.estate_id = e.id) AS homes,
 CASE WHEN v.anonymous = 1 THEN (SELECT COUNT(*) FROM survey_homes h CROSS JOIN survey_participants p
@@ -82,16 +82,17 @@ func isWide(v *model.Survey) bool {
 	return v.AudienceType == model.ToCommunity || v.AudienceType == model.ToStreet
 }
 
-// needsTallies reports whether checking the conditions of a project's step (关口) needs this closed survey's tallies, and
-// not only its number of responses. That is so if it has a consent question. It is also so for an anonymous survey of
-// persons in several estates, since only the tallies say which estate answered.
+// needsTallies reports whether this closed survey's answer counts must be loaded to check the conditions of a project's
+// step (关口). Otherwise its number of responses is enough. They are needed in two cases:
+//   - the survey asks for consent to renewal (改造意愿);
+//   - it is an anonymous per-person survey of several estates, where only those counts show which estate answered.
 func (a *askedSurvey) needsTallies() bool {
 	return a.consent >= 0 || isWide(a.Survey) && a.Anonymous && a.Unit != model.PerHousehold
 }
 
-// ListByEstate returns, by estate ID, the surveys that ask for consent to renewal or satisfaction in the estate, its
-// community or its street. Drafts are included, and the latest end comes first. It uses a fixed number of SQL queries
-// and writes nothing. For the satisfaction counts, use ListRated.
+// ListByEstate returns, by estate ID, the surveys on consent to renewal or on satisfaction that are addressed to the
+// estate, its community or its street. Drafts are included, and the survey that ends last comes first. It uses a fixed
+// number of SQL queries and writes nothing. For the satisfaction counts, use ListRated.
 func (s *Service) ListByEstate(tx *gorm.DB, estateIDs []string) (map[string][]EstateSurvey, error) {
 	asked, err := readAskedSurveys(tx, estateIDs)
 	if err != nil {
@@ -118,8 +119,8 @@ func (s *Service) ListRated(tx *gorm.DB, estateIDs []string) (map[string][]Estat
 	return s.groupByEstate(tx, estateIDs, asked, asked)
 }
 
-// groupByEstate lists the given surveys under the ID of each requested estate that they cover. It reads final results
-// only for the surveys in the argument closed.
+// groupByEstate returns, for each of estateIDs, the surveys in the argument asked that cover the estate. It loads final
+// results only for the surveys in the argument closed.
 func (s *Service) groupByEstate(tx *gorm.DB, estateIDs []string,
 	asked, closed []*askedSurvey) (map[string][]EstateSurvey, error) {
 	if err := addEstatesOfWide(tx, asked, estateIDs); err != nil {
@@ -270,7 +271,8 @@ func (a *askedSurvey) describeEstates() []EstateSurvey {
 	return out
 }
 
-// shownTallies returns each estate's tally, or nil where the survey's own results hide it.
+// shownTallies returns a survey's tally for each estate. An entry is nil if it must be hidden to keep answers
+// anonymous, as it is in the survey's own results.
 func (a *askedSurvey) shownTallies() []*opinion.Tally {
 	all := cmp.Or(a.tallies[whole], a.blank)
 	tallies := make([]*opinion.Tally, len(a.estates))
@@ -293,7 +295,8 @@ func (a *askedSurvey) shownTallies() []*opinion.Tally {
 	return tallies
 }
 
-// countConsent counts an estate's answers to the consent question from its tally t, which is nil if hidden.
+// countConsent counts an estate's answers to a survey's question on consent to the renewal. t is the estate's tally, or
+// nil if its counts are hidden; the result is then marked IsHidden.
 func (a *askedSurvey) countConsent(t *opinion.Tally, e askedEstate) *ConsentCount {
 	if t == nil {
 		return &ConsentCount{IsHidden: true}

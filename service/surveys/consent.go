@@ -38,14 +38,15 @@ type ConsentResults struct {
 	Estates  []PlaceConsent // results by estate, for a community's or street's survey
 }
 
-// markedConsent returns the index of the question that is marked as the consent question, or -1.
+// markedConsent returns the index of the survey question that is marked as asking whether the household agrees to the
+// renewal (改造意愿题), or -1 if there is none.
 func markedConsent(questions []opinion.Question) int {
 	return slices.IndexFunc(questions, func(q opinion.Question) bool { return q.Consent })
 }
 
-// countFinalConsent counts an estate's answers to the consent question (改造意愿) in a closed survey. The argument answered
-// is how many of its homes took part. The tally f can fall short of that, because a restart loses the estate of a few
-// anonymous answers. The count is then hidden, unless the missing answers could not change the outcome.
+// countFinalConsent counts an estate's answers on consent to the renewal (改造意愿) in a closed survey. f is the estate's
+// tally, and answered is how many of its homes took part. In an anonymous survey f can lack a few answers, because a
+// server restart loses which estate they came from. If those answers could change the outcome, the count is hidden.
 func countFinalConsent(f opinion.Figure, homes, answered int64) ConsentCount {
 	participating, agree := f.CountConsent()
 	lacking := max(answered-participating-f.Missing, 0)
@@ -65,9 +66,9 @@ func countFinalConsent(f opinion.Figure, homes, answered int64) ConsentCount {
 	return ConsentCount{Participating: participating, Agree: agree, Oppose: oppose}
 }
 
-// ReadConsent returns the results of a survey's question on consent to renewal (改造意愿), or nil if it has none. The
-// argument by names the breakdown that r already has. A community's or street's survey needs the breakdown by estate,
-// which is read if r lacks it.
+// ReadConsent returns the results of a survey's question on consent to renewal (改造意愿), or nil if it has none. r holds
+// the survey's results, and by says how they are grouped, for example by building. For a survey of a whole community or
+// street, it reads the results again by estate unless r is already grouped that way.
 func (s *Service) ReadConsent(ctx context.Context, r *Results, by Slicing) (*ConsentResults, error) {
 	v := r.Survey
 	questions, err := Questions(v)
@@ -140,8 +141,9 @@ func sayConsent(q *opinion.Question, answers opinion.Answers) string {
 	return opinion.FormatAnswer(q, answer)
 }
 
-// notifyOfEnteredConsent notifies a home's bound owners that staff entered its answer to the consent question, or
-// replaced an earlier form with one that lacks this answer. As with a ballot, the message does not show the answer.
+// notifyOfEnteredConsent tells a home's bound owners that staff entered its answer to a survey's question on consent to
+// renewal (改造意愿). It also tells them if staff replaced an earlier response with one that leaves this question blank. As
+// with a ballot, the message does not show the answer.
 func (s *Service) notifyOfEnteredConsent(tx *gorm.DB, v *model.Survey, questions []opinion.Question,
 	row *model.SurveyResponse, answers opinion.Answers) error {
 	i := markedConsent(questions)

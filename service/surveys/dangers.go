@@ -23,9 +23,9 @@ func namesDanger(questions []opinion.Question, answers opinion.Answers, written 
 	})
 }
 
-// noteDanger creates a task for staff if a home's free-text answers mention a danger (险情). It does not if the same text
-// already has an outcome, or if its author has filed a case with it. The task is stored on the home, so that it
-// outlasts an answer that is replaced or refused.
+// noteDanger creates a task for staff if a home's free-text survey answers mention a danger (险情). It creates none if
+// staff have already dealt with the same text, or if its author has filed it as a case. The task is stored on the home,
+// so that it remains if the answer is later replaced or refused.
 func (s *Service) noteDanger(tx *gorm.DB, v *model.Survey, home, authorID string, asked []opinion.Question,
 	answers opinion.Answers) error {
 	questions := listReadByDoor(asked)
@@ -47,13 +47,14 @@ func (s *Service) noteDanger(tx *gorm.DB, v *model.Survey, home, authorID string
 	return nil
 }
 
-// reportLead is how much earlier than a survey remark its author's case may arrive and still be linked to it. On a bad
-// connection a phone sends the survey form later.
+// reportLead is the time tolerance for linking a danger mentioned in a survey answer to a complaint case from the same
+// resident. The case may arrive this much earlier than the answer, because on a bad connection the phone sends the
+// survey form later.
 const reportLead = time.Hour
 
-// settleIfReported links a survey remark to a case in which its author has repeated the text, unless that case is
-// linked to another remark of the home. It reports whether the remark has an outcome, new or earlier. The caller must
-// have locked the home.
+// settleIfReported checks whether the author of a survey remark (问卷留言) has also filed its text as a case (诉求). If so,
+// it marks the remark as handled by that case. A case already linked to another remark of the home is not used. It
+// reports whether the remark is handled, now or earlier. The caller must have locked the home.
 func (s *Service) settleIfReported(tx *gorm.DB, surveyID string, r Remark, ofHome []Remark) (bool, error) {
 	outcomes, err := readOutcomes(tx, surveyID, r.PropertyID)
 	if err != nil {
@@ -85,8 +86,9 @@ UNION SELECT survey_id, property_id FROM waiting_answers WHERE resident_id = @re
 CROSS JOIN survey_homes h ON h.survey_id = a.survey_id AND h.property_id = a.property_id
 WHERE h.danger_at IS NOT NULL AND h.estate_id = @estate ORDER BY h.survey_id, h.property_id`
 
-// FollowReport runs after a resident has filed a case about a danger. If the case repeats a remark that she wrote in
-// one of the estate's surveys, it links the two and ends the remark's task.
+// FollowReport runs after a resident has filed a case about a danger (险情). If the resident had already described it in
+// a free-text answer to one of the estate's surveys, it links that answer to the case. The staff task to follow up the
+// answer then ends.
 func (s *Service) FollowReport(tx *gorm.DB, residentID, estateID string) error {
 	var homes []model.SurveyHome
 	args := map[string]any{"resident": residentID, "estate": estateID}
@@ -113,9 +115,9 @@ func (s *Service) FollowReport(tx *gorm.DB, residentID, estateID string) error {
 	return nil
 }
 
-// BackfillDangers is a data upgrade for survey remarks that mention a danger. It stores an outcome for each that its
-// author has filed as a case, or whose task has already ended, so that the same text raises no task again. Up to 0.6.0,
-// reading the remark ended its task.
+// BackfillDangers is a data upgrade for survey remarks that mention a danger (险情). Such a remark raises a task for
+// staff until an outcome is stored for it. The upgrade stores an outcome if the author has filed the remark as a case,
+// or if its task had already ended, so that it raises no task again. Up to 0.6.0, reading the remark ended its task.
 func (s *Service) BackfillDangers(ctx context.Context) error {
 	var all []model.Survey
 	if err := s.DB.Read(ctx).Raw("SELECT * FROM surveys WHERE by_door = 1").Scan(&all).Error; err != nil {

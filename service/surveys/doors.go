@@ -34,7 +34,8 @@ type Door struct {
 const doorColumns = `h.property_id, p.label, e.name AS estate, b.label AS building, u.label AS unit, h.visit,
 p.floor, r.party_id IS NOT NULL AS answered`
 
-// answerColumns returns the SQL columns for the fields of Door that describe the home's answer; see isFinal.
+// answerColumns returns the SQL columns that describe a home's answer to a survey in the door-to-door list (Door), such
+// as its channel and time. For an anonymous survey, the only column says whether the home has answered. See isFinal.
 func answerColumns(v *model.Survey) string {
 	if v.Anonymous {
 		return ", r.party_id IS NOT NULL AS final"

@@ -12,9 +12,9 @@ import (
 
 var errNothingToDeny = fault.New(fault.Conflict, "nothing_to_deny", "工作人员没有替这一户填过改造意愿，或者业主已经自己改过了")
 
-// FindDeniable returns the answer on consent to renewal (改造意愿) that staff entered for a home that the caller owns, so
-// that the owner can say it is not theirs (不是我答的). This works even after the survey closed. propertyID may be empty if
-// there is only one such answer.
+// FindDeniable returns the survey answer on consent to renewal (改造意愿) that staff entered for one of the caller's homes.
+// The owner can then say that it is not theirs (不是我答的), even after the survey closed. propertyID may be empty if there
+// is only one such answer.
 func (s *Service) FindDeniable(ctx context.Context, caller model.Caller, surveyID,
 	propertyID string) (GivenAnswers, error) {
 	v, err := s.FindForResident(ctx, caller, surveyID)

@@ -84,8 +84,9 @@ func (s *Service) eraseAnswers(ctx context.Context, v *model.Survey) error {
 	return nil
 }
 
-// eraseParts deletes the stored figures of subgroups so small that they could reveal single answers. An estate retains
-// its consent and satisfaction figures, as it would retain the totals of its own survey.
+// eraseParts deletes a survey's stored statistics for subgroups so small that they could reveal single answers. If such
+// a subgroup is an estate in a survey of several estates, its consent and satisfaction figures are kept. A survey of
+// that estate alone would keep those totals too.
 func (s *Service) eraseParts(ctx context.Context, k *storedFigures) error {
 	outcomes := []int{markedConsent(k.questions), FindRated(k.survey, k.questions)}
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {

@@ -18,8 +18,8 @@ import (
 // results, whose difference could reveal one person's answer.
 var ErrEnded = fault.New(fault.Conflict, "survey_ended", "问卷已经结束或不到一分钟就截止，不能延长；结束后可以再发起一轮")
 
-// extensionMargin is how long before the close an extension is last accepted, so that it commits before any replica
-// releases the final figures.
+// extensionMargin is the least time that must remain before a survey closes for it to be extended. It ensures that the
+// extension commits before any replica shows the final results.
 const extensionMargin = time.Minute
 
 // extendSurvey moves a survey's closing time. It also resets the invitation's delivery progress, so that Deliver sends

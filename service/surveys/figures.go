@@ -29,8 +29,8 @@ func partOf(by Slicing, key string) string { return string(by) + "/" + key }
 // slicings are the dimensions by which survey responses are tallied.
 var slicings = []Slicing{ByEstate, ByBuilding, ByUnit, ByFloorGroup, ByRelation, ByChannel}
 
-// storedFigures holds a survey's stored tally of all responses, and the changes that are not yet stored. The changes
-// are keyed by the total or the subgroup, such as a building, to which they apply.
+// storedFigures holds a survey's stored overall tally, and the changes to its tallies that are not yet stored. Each
+// change is keyed by the tally that it applies to: the overall one, or that of a group such as a building.
 type storedFigures struct {
 	survey    *model.Survey
 	questions []opinion.Question
@@ -86,8 +86,8 @@ func subjectOf(surveyID string) figurelog.Subject {
 	return figurelog.Subject{Kind: figurelog.Survey, ID: surveyID}
 }
 
-// recordResponse logs that the response row replaces an earlier one, so that the survey's stored tallies can be updated
-// later. If there was no earlier response, the argument earlier has an empty ID.
+// recordResponse logs a new survey response (row) and the response that it replaces (earlier), so that the survey's
+// stored tallies can be updated later. If it replaces none, earlier has an empty ID.
 func (s *Service) recordResponse(tx *gorm.DB, row, earlier *model.SurveyResponse) error {
 	var deltas []delta
 	for _, r := range []*model.SurveyResponse{earlier, row} {
@@ -169,8 +169,9 @@ func (s *Service) readFigures(db *gorm.DB, surveys ...*model.Survey) (all []*sto
 	return all, nil
 }
 
-// countChanges adds to k the responses that its stored tallies lack. For a non-anonymous survey it recounts all
-// responses if no tally is stored or a logged change asks for a recount.
+// countChanges brings a survey's stored answer counts, k, up to date by adding the responses that they lack. For a
+// non-anonymous survey it recounts all responses if no counts are stored, or if an entry of the change log asks for a
+// recount.
 func (s *Service) countChanges(db *gorm.DB, k *storedFigures) error {
 	if k.survey.Anonymous {
 		return s.addHeldBack(db, k)
@@ -187,8 +188,8 @@ func (s *Service) countChanges(db *gorm.DB, k *storedFigures) error {
 	return nil
 }
 
-// storeFigures applies the change log to a survey's stored figures. It returns figurelog.ErrTaken if another replica
-// has stored them meanwhile.
+// storeFigures brings a survey's cached statistics up to date by applying the logged changes to its responses. It
+// returns figurelog.ErrTaken if another replica has applied them meanwhile.
 func (s *Service) storeFigures(ctx context.Context, v *model.Survey) error {
 	if v.Anonymous {
 		return s.releaseAnonymousAnswers(ctx, v)
@@ -215,7 +216,8 @@ func (s *Service) storeFigures(ctx context.Context, v *model.Survey) error {
 	})
 }
 
-// saveTallies adds k's changes to the survey's stored tallies.
+// saveTallies adds the changes in answer counts that k has accumulated in memory to the survey's tallies in the
+// database.
 func (s *Service) saveTallies(tx *gorm.DB, k *storedFigures) error {
 	parts := make([]string, 0, len(k.changes))
 	for part := range k.changes {
@@ -243,7 +245,8 @@ func (s *Service) saveTallies(tx *gorm.DB, k *storedFigures) error {
 
 const talliesByID = "SELECT * FROM survey_tallies WHERE id IN ?"
 
-// readTallies returns the stored tallies of the given parts (the total or subgroups) of a survey.
+// readTallies returns a survey's stored answer counts for the given groups of respondents. Each key in parts names all
+// respondents or one subgroup, such as a building.
 func (s *Service) readTallies(db *gorm.DB, k *storedFigures, parts []string) (map[string]*opinion.Tally, error) {
 	ids := make([]string, 0, len(parts))
 	for _, part := range parts {
@@ -256,7 +259,8 @@ func (s *Service) readTallies(db *gorm.DB, k *storedFigures, parts []string) (ma
 	return s.openTallies(k, rows)
 }
 
-// openTallies decrypts those rows that belong to k's survey, and returns the tallies by part.
+// openTallies decrypts the stored answer counts of the survey k.survey, and ignores other surveys' rows. The result is
+// keyed by the group of responses that each tally covers.
 func (s *Service) openTallies(k *storedFigures, rows []model.SurveyTally) (map[string]*opinion.Tally, error) {
 	out := make(map[string]*opinion.Tally, len(rows))
 	if k.recounted {
@@ -309,8 +313,8 @@ func (s *Service) talliesBy(db *gorm.DB, k *storedFigures, by Slicing) (map[stri
 	return out, nil
 }
 
-// addChanges merges the changes that are not yet stored into the given tallies, for the subgroups whose key starts with
-// prefix.
+// addChanges brings a survey's stored subgroup tallies (kept), such as those per building, up to date in memory by
+// adding the changes that are not yet stored. It covers the subgroups whose key starts with prefix.
 func (k *storedFigures) addChanges(kept map[string]*opinion.Tally, prefix string) {
 	for part, change := range k.changes {
 		if !strings.HasPrefix(part, prefix) {
@@ -323,9 +327,9 @@ func (k *storedFigures) addChanges(kept map[string]*opinion.Tally, prefix string
 	}
 }
 
-// toCatchUp selects the surveys whose stored tallies need updating. These are the surveys with the given IDs, and the
-// anonymous ones with answers not yet tallied: at least @fewest, or any once the survey is over. Anonymous surveys have
-// no change log entries, because those would reveal when each answer arrived.
+// toCatchUp selects the surveys whose stored tallies need updating. These are the surveys in @ids, and the anonymous
+// surveys with enough untallied answers: @fewest while the survey is open, and one after it is over. Anonymous surveys
+// are found this way because they write no change log entries, which would reveal when each answer arrived.
 const toCatchUp = `SELECT s.* FROM surveys s WHERE s.id IN @ids OR s.anonymous = 1 AND s.stage = 'published'
 AND (SELECT COUNT(*) FROM survey_answers a WHERE a.survey_id = s.id AND a.released = 0)
 >= CASE WHEN s.closes_at <= @now OR s.closed_at IS NOT NULL THEN 1 ELSE @fewest END ORDER BY s.id`

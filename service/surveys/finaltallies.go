@@ -19,9 +19,9 @@ const (
 	answersOfSurveys   = "SELECT survey_id, content FROM survey_answers WHERE survey_id IN ?"
 )
 
-// addFinalTallies fills in the total and per-estate tallies of closed surveys. It uses the stored tallies if the
-// background job has nothing left to add to them, and otherwise recounts the answers. Unlike readFigures, it needs no
-// snapshot and waits for no lock, so it can run in a write transaction.
+// addFinalTallies fills in the answer counts of closed surveys, in total and per estate. It uses the stored counts if
+// they are up to date, and otherwise recounts the answers. Unlike readFigures, it needs no database snapshot and waits
+// for no lock, so it can run in a write transaction.
 func (s *Service) addFinalTallies(tx *gorm.DB, closed []*askedSurvey) error {
 	if len(closed) == 0 {
 		return nil
@@ -128,8 +128,9 @@ func (a *askedSurvey) tallyOf(part string) *opinion.Tally {
 	return a.tallies[part]
 }
 
-// placeInEstates adds to the estates' tallies those anonymous answers whose estate is so far known only in memory. It
-// then drops each estate's tally that has too few answers to be shown.
+// placeInEstates adds anonymous survey answers to the tallies of their estates. It is for answers whose estate is held
+// only in memory and has not counted them yet. It then drops each estate's tally that has too few answers to be shown
+// anonymously.
 func (a *askedSurvey) placeInEstates(waiting []placedAnswer) {
 	for _, p := range waiting {
 		if !p.inEstate {

@@ -37,8 +37,8 @@ func markOverall(v *model.Survey) error {
 	return nil
 }
 
-// surveysToMark selects the published standalone surveys with a satisfaction question that are not erased: they still
-// have answers, or never had any.
+// surveysToMark selects the surveys for BackfillOverall: published ones that have a satisfaction question and are not
+// attached to a vote. It leaves out surveys whose answers were erased.
 const surveysToMark = `SELECT s.id FROM surveys s WHERE s.stage = 'published' AND s.motion_id = ''
 AND s.questions LIKE '%"satisfaction"%' AND (
 EXISTS (SELECT 1 FROM survey_responses r WHERE r.survey_id = s.id AND (r.answers <> '{}' OR r.sealed <> ''))
@@ -46,9 +46,9 @@ OR EXISTS (SELECT 1 FROM survey_answers a WHERE a.survey_id = s.id)
 OR NOT EXISTS (SELECT 1 FROM survey_responses r WHERE r.survey_id = s.id)
 AND NOT EXISTS (SELECT 1 FROM survey_participants p WHERE p.survey_id = s.id)) ORDER BY s.id`
 
-// BackfillOverall marks the question on overall satisfaction (总体评价题) in surveys that earlier releases published. It
-// skips surveys whose answers were erased: for their small estates only the counts of the first satisfaction question
-// remain, so no other can be chosen.
+// BackfillOverall marks which question measures overall satisfaction (总体评价题) in surveys that earlier releases
+// published. It skips surveys whose answers were erased. Such a survey keeps, for small estates, only the counts of its
+// first satisfaction question, so no other question can be chosen.
 func (s *Service) BackfillOverall(ctx context.Context) error {
 	var ids []string
 	if err := s.DB.Read(ctx).Raw(surveysToMark).Scan(&ids).Error; err != nil {

@@ -44,8 +44,9 @@ func (p *pending) copyAnswers(surveyID string) []placedAnswer {
 	return slices.Clone(p.of[surveyID])
 }
 
-// putBack removes a survey's first n anonymous answers from memory, and puts those that must still wait (the argument
-// left) in front of any that arrived since.
+// putBack updates the in-memory queue of a survey's anonymous answers after its first n answers were processed. It
+// replaces those n with left, the ones among them that must wait longer. Answers that arrived meanwhile stay behind
+// these.
 func (p *pending) putBack(surveyID string, n int, left []placedAnswer) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -109,8 +110,8 @@ func (s *Service) releaseAnonymousAnswers(ctx context.Context, v *model.Survey) 
 	return err
 }
 
-// releaseAll adds the anonymous answers that are not yet tallied to the survey's total, and sets their released flag.
-// If no total is stored, it also counts the answers that were released earlier.
+// releaseAll adds a survey's anonymous answers that are not yet counted to its overall tally, and flags them as counted
+// ("released"). If no overall tally is stored, it also counts the answers that were flagged earlier.
 func (s *Service) releaseAll(tx *gorm.DB, k *storedFigures) error {
 	stored, err := s.readTallies(tx, k, []string{whole})
 	if err != nil {
@@ -125,8 +126,9 @@ func (s *Service) releaseAll(tx *gorm.DB, k *storedFigures) error {
 	return nil
 }
 
-// addHeldBack adds to k, in memory only, the anonymous answers that its stored tallies lack. While the survey is open
-// it leaves out the answers that are withheld until five have accumulated; after the close it counts all.
+// addHeldBack adds to the survey statistics k, in memory only, the anonymous answers that are missing from the stored
+// tallies. To protect anonymity, new answers are withheld until five have accumulated. While the survey is open it
+// leaves those out; after the close it counts them too.
 func (s *Service) addHeldBack(db *gorm.DB, k *storedFigures) error {
 	there, over := k.whole != nil, k.survey.StatusAt(s.Now()) == model.SurveyClosed
 	if there && !over {
@@ -139,10 +141,10 @@ func (s *Service) addHeldBack(db *gorm.DB, k *storedFigures) error {
 	return err
 }
 
-// placeAnswers adds anonymous answers to the tally of their estate and then to that of their building, and returns
-// those that must still wait. It adds at least five to a place at a time. Once the survey is over, fewer suffice if the
-// place then has five in all. So a place's tally always covers five or more answers, and an answer counted for a
-// building is also counted for its estate.
+// placeAnswers adds anonymous survey answers to the per-estate and per-building tallies, and returns the answers that
+// must still wait. To keep them anonymous, it adds at least five answers to a tally at a time. Once the survey is over,
+// it adds fewer if the tally then covers at least five. An answer is counted for its estate before it is counted for
+// its building.
 func (s *Service) placeAnswers(tx *gorm.DB, k *storedFigures, some []placedAnswer, over bool) ([]placedAnswer, error) {
 	for _, step := range []struct {
 		by   Slicing

@@ -76,8 +76,9 @@ func (s *Service) DecideRemark(ctx context.Context, caller model.Caller, v *mode
 	})
 }
 
-// lockRemarks locks a home's row in a survey. It returns the home's remarks, including a danger whose text was erased,
-// and their stored outcomes by digest.
+// lockRemarks locks a home's row in a survey and returns the home's free-text remarks. They include a remark that
+// reported a danger (险情) even if its text has since been erased. It also returns what staff decided about the remarks,
+// keyed by each remark's digest.
 func (s *Service) lockRemarks(tx *gorm.DB, v *model.Survey,
 	home string) ([]Remark, map[string]model.SurveyRemark, error) {
 	if err := s.lockHome(tx, v.ID, home); err != nil {
@@ -91,8 +92,9 @@ func (s *Service) lockHome(tx *gorm.DB, surveyID, home string) error {
 	return s.DB.LockRows(tx, "survey_homes", "survey_id = ? AND property_id = ?", surveyID, home)
 }
 
-// pickRemark returns the remark that a clerk's decision refers to: the one with that digest or, without a digest, the
-// latest danger or else the latest text. Only a remark with text can become a case, and only a danger can be ruled out.
+// pickRemark finds the free-text survey answer that a clerk is deciding on, by its digest if one is given. If isCase is
+// true, the clerk is filing it as a case (诉求), so it must have text. Otherwise the clerk is ruling out a danger (险情),
+// so it must be flagged as one.
 func pickRemark(remarks []Remark, digest string, isCase bool) (picked Remark, isFound bool) {
 	for _, r := range remarks {
 		fits := r.Danger || r.IsTask
@@ -112,8 +114,8 @@ func pickRemark(remarks []Remark, digest string, isCase bool) (picked Remark, is
 	return picked, isFound
 }
 
-// readOutcomes returns the stored outcomes of a survey's remarks by digest. If home is not empty, it returns only that
-// home's.
+// readOutcomes returns how the remarks written in a survey (问卷留言) were handled, for example by filing a case. The map's
+// key is the remark's HMAC. A non-empty home (a home's id) limits the result to that home.
 func readOutcomes(db *gorm.DB, surveyID, home string) (map[string]model.SurveyRemark, error) {
 	const query = "SELECT * FROM survey_remarks WHERE survey_id = ? AND (? = '' OR property_id = ?)"
 	var rows []model.SurveyRemark
@@ -127,8 +129,9 @@ func readOutcomes(db *gorm.DB, surveyID, home string) (map[string]model.SurveyRe
 	return outcomes, nil
 }
 
-// settleRemark stores a survey remark's outcome and ends the home's danger task, unless another remark of the home
-// still needs that task. The caller must have locked the home.
+// settleRemark stores how staff dealt with a free-text survey answer that mentions a danger (险情): the case linked to
+// it, or that there is no danger. It then ends the staff's task to follow up that home, unless another remark in ofHome
+// still needs it. The caller must have locked the home.
 func settleRemark(tx *gorm.DB, surveyID string, r Remark, ofHome []Remark) error {
 	if err := tx.Exec("DELETE FROM survey_remarks WHERE id = ?", r.Digest).Error; err != nil {
 		return fmt.Errorf("replace the outcome of a remark in survey %s: %w", surveyID, err)

@@ -110,8 +110,9 @@ func (s *Service) readRemarks(db *gorm.DB, v *model.Survey, home string) (Remark
 	return list, nil
 }
 
-// readWritten returns a Remark for each response to a survey, for each home without a response, and for each unverified
-// answer that mentions a danger.
+// readWritten returns the feedback in a survey, such as free text and the satisfaction grade, as one Remark for each
+// home. A home that has not responded gets one without text. It adds a Remark for each unverified resident's answer
+// that mentions a danger (险情).
 func (s *Service) readWritten(db *gorm.DB, surveyID, home string, questions []opinion.Question) ([]Remark, error) {
 	graded := findGraded(questions)
 	waiting, err := s.ReadWaiting(db, surveyID)
@@ -174,8 +175,8 @@ func listWords(questions []opinion.Question, answers opinion.Answers) (words []s
 	return words
 }
 
-// sortRemarks orders and counts the remarks that mention a danger, are dissatisfied or have free text, and drops the
-// rest.
+// sortRemarks orders homes' survey feedback for staff: first that which mentions a danger (险情), then the dissatisfied,
+// then the rest with free text. It drops everything else, and counts the result.
 func sortRemarks(all []Remark) (list Remarks) {
 	var dangers, dissatisfied, others []Remark
 	for _, r := range all {
@@ -196,8 +197,9 @@ func sortRemarks(all []Remark) (list Remarks) {
 	return list
 }
 
-// listErasedDangers returns a Remark without text for each home whose danger task is open although the text that raised
-// it was replaced or erased.
+// listErasedDangers handles survey answers that reported a danger (险情) and were later replaced or erased. If staff
+// still have an open task to check that danger, it returns a Remark without text for the home, so that the task stays
+// listed.
 func (s *Service) listErasedDangers(surveyID string, all []Remark) (erased []Remark) {
 	isListed := map[string]bool{}
 	for _, r := range all {

@@ -123,8 +123,8 @@ func (s *Service) WholeResults(ctx context.Context, surveys []*model.Survey) ([]
 	})
 }
 
-// readAtOnce runs the function read on a consistent database snapshot. If anonymous is set, this process meanwhile adds
-// no anonymous answers to the stored tallies.
+// readAtOnce calls read on a consistent database snapshot. Set anonymous for an anonymous survey: this process then
+// waits until read returns before it adds buffered answers to the stored tallies.
 func (s *Service) readAtOnce(ctx context.Context, anonymous bool, read func(db *gorm.DB) error) error {
 	if anonymous {
 		s.pending.letting.Lock()
@@ -133,8 +133,8 @@ func (s *Service) readAtOnce(ctx context.Context, anonymous bool, read func(db *
 	return s.DB.ReadSnapshot(ctx, read)
 }
 
-// wholeResults returns the results over all responses. In an anonymous survey, more may have taken part than are
-// counted yet.
+// wholeResults returns a survey's results over all responses, not split by subgroup. In an anonymous survey, the number
+// of participants can exceed the number of responses counted so far.
 func wholeResults(db *gorm.DB, k *storedFigures) (*Results, error) {
 	v, all := k.survey, k.wholeNow()
 	r := &Results{Survey: v, Base: v.Base, Visits: map[string]int64{}, Counted: all.N, Responses: all.N}
@@ -192,8 +192,9 @@ func (s *Service) countVisits(db *gorm.DB, v *model.Survey, r *Results) error {
 	return nil
 }
 
-// eachResponse calls fn for every response that counts in a survey. For a non-anonymous survey, the string argument can
-// add an SQL condition, and encrypted answers are included only if one of the given questions is sensitive.
+// eachResponse calls fn for every response that counts in a survey. Two arguments matter only if the survey is not
+// anonymous. The argument and is appended to the SQL WHERE clause. Encrypted answers are decrypted only if questions
+// includes a sensitive one.
 func (s *Service) eachResponse(db *gorm.DB, v *model.Survey, questions []opinion.Question, and string,
 	fn func(reply)) (err error) {
 	if v.Anonymous {
@@ -224,8 +225,8 @@ FROM survey_responses WHERE survey_id = ?`+and, v.ID).Rows()
 	return rows.Err()
 }
 
-// eachAnonymousAnswer calls fn for the stored answers of an anonymous survey. The flag released selects those already
-// added to the tallies, and the flag waiting those not yet added.
+// eachAnonymousAnswer calls fn for the stored answers of an anonymous survey. If released is true, it includes the
+// answers already counted in the survey's results. If waiting is true, it includes those not yet counted.
 func (s *Service) eachAnonymousAnswer(db *gorm.DB, surveyID string, released, waiting bool,
 	fn func(reply)) (err error) {
 	rows, err := db.Raw(`SELECT content FROM survey_answers
@@ -341,9 +342,9 @@ func (s *Service) readSlices(db *gorm.DB, k *storedFigures, by Slicing, counted 
 	return out, nil
 }
 
-// hideSmallSlices marks as hidden the small subgroups of an anonymous survey, and those from which they could be
-// derived by subtraction. It checks estates against the total and buildings against their estate. The buildings of a
-// hidden estate are hidden too.
+// hideSmallSlices protects anonymity when a survey's results are broken down by estate or building. It marks as hidden
+// the groups with few responses, and further groups so that the hidden ones cannot be derived by subtraction. Estates
+// are checked against the total, and buildings against their estate. The buildings of a hidden estate are hidden too.
 func hideSmallSlices(out []Slice, by Slicing, kept map[string]*opinion.Tally, counted int64) {
 	estates := make([]Slice, 0, len(kept))
 	if by == ByEstate {
@@ -370,9 +371,9 @@ func hideSmallSlices(out []Slice, by Slicing, kept map[string]*opinion.Tally, co
 	}
 }
 
-// hideAmong hides those subgroups of an anonymous survey whose results could expose a few respondents. It considers the
-// subgroups that the function member selects. The number passed is the responses of the place that encloses them, which
-// may exceed their sum.
+// hideAmong hides the results of those subgroups of an anonymous survey, such as buildings, that could expose a few
+// respondents. It considers each out[i] for which member(i) is true. The argument of is the number of responses in the
+// enclosing place, such as the estate; it may exceed the subgroups' sum.
 func hideAmong(out []Slice, of int64, member func(i int) bool) {
 	var sizes []int64
 	var places []int

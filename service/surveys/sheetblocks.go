@@ -36,8 +36,9 @@ func completeBlock(q, above *opinion.Question) {
 // answerSeparator separates the answers of a display condition in an exported cell. No option code contains a space.
 const answerSeparator = " | "
 
-// parseCondition parses a display condition's cell as one or several answers to q. An option's label may itself contain
-// a separator (排水管网、化粪池), so the cell is split only if every part is a valid answer.
+// parseCondition parses the spreadsheet cell that says which answers to q make a later question appear. An option's
+// label may itself contain a separator (排水管网、化粪池), so the cell is split into several answers only if every part is a
+// valid answer.
 func parseCondition(q *opinion.Question, cell string) *opinion.Condition {
 	one := &opinion.Condition{Question: q.Code, Equals: answerOf(q, cell)}
 	if one.CanBeMet(q) {

@@ -83,8 +83,8 @@ func lacksGradeCode(o opinion.Option) bool {
 		!slices.ContainsFunc(opinion.Grades, func(g opinion.Option) bool { return g.Code == o.Code })
 }
 
-// readGrades assigns satisfaction grades to a question's options from their labels. Typed option codes are used only if
-// every option has a grade's code and no label contradicts it.
+// readGrades maps the options of an imported satisfaction question to standard grades, such as 满意, by their labels. It
+// keeps the option codes typed in the spreadsheet instead if each is a grade's code and no label contradicts its code.
 func (r *sheetReader) readGrades(q *opinion.Question, p *questionPlace) {
 	if len(q.Options) == 0 {
 		return
@@ -113,8 +113,8 @@ func (r *sheetReader) readGrades(q *opinion.Question, p *questionPlace) {
 	}
 }
 
-// remarkOnGrade returns a warning that says which satisfaction level an imported option counts as, if its author may
-// not expect that level. Otherwise it returns "".
+// remarkOnGrade returns a warning if an option of an imported satisfaction question is scored differently from what its
+// wording or code suggests, such as 一般 counting as 不满意. Otherwise it returns "".
 func remarkOnGrade(written opinion.Option, graded []opinion.Option) string {
 	label := quoteCell(written.Label)
 	switch i := slices.IndexFunc(graded, func(o opinion.Option) bool { return o.Label == written.Label }); {
@@ -135,8 +135,9 @@ func remarkOnGrade(written opinion.Option, graded []opinion.Option) string {
 
 var conditionPart = regexp.MustCompile(`[^\s|;；、,，/或]+`)
 
-// recodeAnswers replaces the typed option codes in a display condition's cell with the grade codes that the question's
-// options were given.
+// recodeAnswers rewrites a cell of an imported questionnaire that says after which answers a question is shown. The
+// options of the question referred to have been recoded as satisfaction grades, so each option code typed in the cell
+// is replaced by its new code.
 func (p *questionPlace) recodeAnswers(cell string) string {
 	return conditionPart.ReplaceAllStringFunc(cell, func(part string) string {
 		if code, known := p.recoded[part]; known {

@@ -73,8 +73,9 @@ func (r *sheetReader) checkCell(row *workbook.Record[column], c column, i int) {
 	}
 }
 
-// warnOfStrayCells warns of question settings in a row that starts no question, unless they repeat the question's first
-// row.
+// warnOfStrayCells checks a row of an imported questionnaire that is not the first row of a question. It warns of cells
+// that belong in a question's first row, because they are not imported. A cell that repeats the first row's value gets
+// no warning.
 func (r *sheetReader) warnOfStrayCells(row *workbook.Record[column]) {
 	for c := range columns {
 		text := cellText(row, c)

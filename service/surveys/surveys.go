@@ -28,8 +28,8 @@ type Service struct {
 	Audit *audit.Log
 	Codes *doorcode.Service
 	store.Clock
-	// AcceptedChanged is called when staff retract a response that a clerk had checked and counted for an unverified
-	// resident (核对计入).
+	// AcceptedChanged is a hook for survey responses that came from an unverified resident and that a clerk accepted
+	// (核对计入). It is called when staff retract such a response.
 	AcceptedChanged func(tx *gorm.DB, responseID string, counts bool) error
 	// ReadWaiting is a hook that returns, by home id, the survey answers of unverified residents that await a clerk's
 	// check.
@@ -81,9 +81,9 @@ func (s *Service) FindReadable(ctx context.Context, caller model.Caller, id stri
 	return v, err
 }
 
-// Questions parses and returns a survey's questions. It sets the Consent flag of the question on consent to renewal
-// (改造意愿), even if that was stored without it. It clears the flag in a per-person survey, and in a questionnaire that is
-// handed out with a ballot, because there the vote asks for consent.
+// Questions parses and returns a survey's questions. On the question that asks for consent to renewal (改造意愿), it
+// recomputes the Consent flag and ignores the stored value. The flag is true if the survey is answered per household
+// and is not attached to a ballot. With a ballot, the vote itself asks for consent.
 func Questions(v *model.Survey) ([]opinion.Question, error) {
 	var questions []opinion.Question
 	if err := json.Unmarshal([]byte(v.Questions), &questions); err != nil {

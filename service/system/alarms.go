@@ -52,8 +52,8 @@ var Causes = []Cause{BackupFailed, BackupOld, BackupDamage, BackupDisk, BackupCo
 // mayBeTransient holds the alarm causes that are raised only when two consecutive checks find them.
 var mayBeTransient = map[Cause]bool{BackupCopy: true, CertificateRefused: true, WechatRefusal: true, CheckFailed: true}
 
-// sentOnChange holds the alarm causes that are sent again as soon as their text changes, so that an alarm about a
-// repair does not suppress one about a loss.
+// sentOnChange holds the kinds of alarm that are sent again as soon as their text changes. Otherwise an alarm that a
+// backup was repaired could suppress a later alarm that data was lost.
 var sentOnChange = map[Cause]bool{BackupDamage: true, FolderForeign: true, CopyForeign: true}
 
 const alarmEvery = 24 * time.Hour
@@ -76,7 +76,7 @@ type Watch struct {
 	sentAt   map[Cause]time.Time // when an alarm was sent straight to the robot, bypassing the database
 }
 
-// NewWatch returns a Watch with no recorded alarms.
+// NewWatch returns a Watch, which runs the system checks and raises alarms (告警). It starts with no recorded alarms.
 func (s *Service) NewWatch() *Watch {
 	return &Watch{Service: s, failures: map[Cause]int{}, sentAt: map[Cause]time.Time{}}
 }
@@ -131,9 +131,9 @@ func (w *Watch) raiseAlarm(ctx context.Context, a alarm) error {
 	return errors.Join(err, sendErr)
 }
 
-// storeAlarmOnce stores an alarm and notifies the administrators, unless an alarm with the same cause was stored at or
-// after the given time. A cause in sentOnChange is also stored again when its text changes. The daily report goes to no
-// inbox.
+// storeAlarmOnce stores a system alarm and notifies the administrators. It skips the alarm if one with the same cause
+// was stored at or after since. For the causes in sentOnChange, an alarm whose text has changed is not skipped. The
+// daily report, which is also stored as an alarm, is not sent to any inbox.
 func (s *Service) storeAlarmOnce(ctx context.Context, a alarm, since time.Time) error {
 	ctx, cancel := context.WithTimeout(ctx, 20*time.Second) // On a full disk MySQL waits instead of failing.
 	defer cancel()

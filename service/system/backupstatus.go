@@ -69,8 +69,8 @@ func (s *Service) checkDamage(ctx context.Context, st backup.Status, c *Check) e
 	return err
 }
 
-// describeForeign returns a Chinese message that says why a backup location is not this installation's, the effect, and
-// what to do.
+// describeForeign returns a Chinese warning that a backup location belongs to another installation of Gongdi, with
+// advice on what to do. The argument effect is the clause that states the consequence.
 func describeForeign(place backup.Place, o backup.Ownership, effect string) string {
 	const takeOver = "在“系统状态”中点“接管”"
 	switch {

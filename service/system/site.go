@@ -36,7 +36,7 @@ func (c *Site) fields() []siteField {
 	}
 }
 
-// ReadSite returns the sponsor and the filing numbers in effect.
+// ReadSite returns the website's current legal details, such as its sponsor (主办单位) and filing numbers (备案号).
 func (s *Service) ReadSite() (site Site) {
 	for _, f := range site.fields() {
 		*f.value = s.Settings.Value(f.setting)
@@ -44,7 +44,8 @@ func (s *Service) ReadSite() (site Site) {
 	return site
 }
 
-// SiteForm holds the initial values of the console's forms for WeChat and the site's sponsor.
+// SiteForm holds the initial values of the console's forms for the WeChat settings and the website's legal details,
+// such as its sponsor (主办单位).
 type SiteForm struct {
 	Site       Site     `json:"site"`
 	WebAppID   string   `json:"web_appid"`
@@ -53,7 +54,8 @@ type SiteForm struct {
 	Fixed      []string `json:"fixed" doc:"the fields here and in site that the environment sets"`
 }
 
-// ReadSiteForm returns the values in effect, without secrets.
+// ReadSiteForm returns the current values for the console's forms on WeChat and the site's sponsor (主办单位). It includes
+// no secrets.
 func (s *Service) ReadSiteForm() SiteForm {
 	form := SiteForm{Fixed: []string{}}
 	for _, f := range append(form.Site.fields(), siteField{"web_appid", settings.WebAppID, &form.WebAppID},
@@ -89,7 +91,8 @@ func (s *Service) conflicts(setting, value string) bool {
 	return s.Settings.IsFixed(setting) && value != "" && strings.TrimSuffix(given, "/") != value
 }
 
-// SetSite stores the sponsor and the filing numbers, and puts them into effect.
+// SetSite stores the website's legal details, such as its sponsor (主办单位) and filing numbers (备案号), and puts them into
+// effect.
 func (s *Service) SetSite(ctx context.Context, caller model.Caller, c Site) error {
 	values, err := s.siteSettings("body", c)
 	if err != nil {

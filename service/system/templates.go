@@ -73,7 +73,8 @@ func (s *Service) SetTemplate(ctx context.Context, caller model.Caller, c Templa
 	})
 }
 
-// encodeTemplate validates a choice against the mini-program's templates, and returns it as the JSON to store.
+// encodeTemplate checks an administrator's choice of WeChat message template (订阅消息) against the templates that the
+// mini-program has, and returns it as the JSON to store.
 func (s *Service) encodeTemplate(ctx context.Context, c TemplateChoice) (string, error) {
 	if c.TemplateID == "" {
 		return "", nil

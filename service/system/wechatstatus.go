@@ -30,7 +30,8 @@ func explainRefusal(err error, account string, general *fault.Error) *fault.Erro
 	return &explained
 }
 
-// addBlockedPushes adds an alarm to c for the last day's pushes that WeChat rejected because of their template or text.
+// addBlockedPushes adds an alarm to the system check c if, in the last day, WeChat rejected push notifications because
+// of their template or text.
 func (s *Service) addBlockedPushes(ctx context.Context, c *Check) error {
 	blocked, err := s.Messages.CountBlocked(ctx)
 	if err != nil || len(blocked) == 0 {

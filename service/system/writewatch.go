@@ -98,8 +98,9 @@ func (s *Service) NewWriteWatch() *WriteWatch {
 	return &WriteWatch{service: s, alarm: NewWriteAlarm(s.Robot)}
 }
 
-// ProbeDatabase tries one write, and raises or clears the alarm. The recovery is stored in the database, so it is sent
-// to the administrators' inboxes and the group chat robot once for all replicas.
+// ProbeDatabase tries one database write, and raises or clears the alarm that the database is unwritable. The message
+// that it has recovered is stored in the database. The administrators' inboxes and the group chat robot therefore get
+// it once, however many replicas run.
 func (w *WriteWatch) ProbeDatabase(ctx context.Context) (writable bool, err error) {
 	s := w.service
 	if failure := s.DB.ProbeWrite(ctx); failure != nil {

@@ -21,9 +21,9 @@ var ErrAskOnPlan = fault.New(fault.Conflict, "ask_on_plan", "这次表决针对�
 const sealedOfScope = `SELECT * FROM motions WHERE estate_id = ? AND scope_id = ? AND +stage = 'sealed'
 ORDER BY sealed_at DESC, id DESC`
 
-// findPollInForce returns the willingness poll (意愿征询) that is in force for the scope and subject of the given motion;
-// see pickPollInForce for the rule. It returns nil if there is none, or if the motion is an owners' vote or has
-// OtherMatter set.
+// findPollInForce returns the willingness poll (意愿征询) whose result currently counts for the same scope and subject as
+// the given motion; see pickPollInForce for the rule. It returns nil if there is none, or if the motion is an owners'
+// vote or a poll on something other than consent to the renewal (OtherMatter).
 func findPollInForce(tx *gorm.DB, key *evidence.Key, of *model.Motion) (*model.Motion, error) {
 	if of.IsOwnersVote() || of.OtherMatter {
 		return nil, nil
@@ -113,9 +113,10 @@ func (s *Service) AskAgain(ctx context.Context, caller model.Caller, of *model.M
 	})
 }
 
-// redraft copies a motion into a Draft and chooses the earlier decision that the draft will replace if it passes
-// (Draft.Replaces). That is the decision that the motion itself was to replace or, preferably, the motion's own
-// decision if the argument itself is true. A decision that can no longer be replaced is skipped.
+// redraft copies the motion of into a new Draft. It also sets Draft.Replaces, the earlier decision that the draft will
+// replace if it passes. If the argument itself is true, the first choice is the copied motion's own decision. The
+// fallback is the decision that the copied motion was meant to replace. A decision that can no longer be replaced is
+// skipped.
 func (s *Service) redraft(db *gorm.DB, of *model.Motion, itself bool) (Draft, error) {
 	d := DraftOf(of)
 	for i, q := range of.Motions() {

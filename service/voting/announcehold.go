@@ -19,8 +19,8 @@ var decisionWords = map[model.MotionEventKind]string{
 	model.EventResumed: "按原定时间继续", model.EventExtended: "延长表决", model.EventClosed: "按现有票数封存",
 }
 
-// addIncidents adds to r the holds (暂缓封存) recorded in the signed result, the street office's decisions on them, and the
-// voided ballots.
+// addIncidents adds a vote's irregular events to the result document r. These are the postponements of finalising the
+// result (暂缓封存), the street office's decisions on them, and the voided ballots.
 func (s *Service) addIncidents(db *gorm.DB, sealed evidence.Sealed, r *document.Result) error {
 	history, err := motion.ReadHistory(db, sealed.Motion.ID)
 	if err != nil {

@@ -55,8 +55,8 @@ func addQuestions(r *document.Result, m *model.Motion) {
 	}
 }
 
-// addCounts adds the tally of a motion, or of an owners' assembly and each of its questions, to r. Call it last,
-// because each question's entry starts as a copy of r.
+// addCounts adds a vote's tally to the printable result r. For an owners' assembly (业主大会) it also adds an entry for
+// each question. Call it after r's other fields are set, because each of these entries starts as a copy of r.
 func addCounts(r *document.Result, m *model.Motion, t *count.Tally, events []evidence.Event) {
 	addQuestions(r, m)
 	addTally(r, m, t)

@@ -17,8 +17,8 @@ import (
 	"gongdi/service/voting/doors"
 )
 
-// readServiceCounts returns the signed counts of ballot delivery (送达记录). It returns nil for a result that was sealed by
-// an earlier release without them.
+// readServiceCounts returns, from a vote's signed delivery record (送达记录), how many voters were given their ballots. It
+// returns nil if the result was finalised (封存) by an earlier release that wrote no such record.
 func (s *Service) readServiceCounts(db *gorm.DB, m *model.Motion) (*document.DeliveryCounts, error) {
 	r, err := s.Doors.ReadServiceRecord(db, cmp.Or(m.AssemblyID, m.ID))
 	if errors.Is(err, doors.ErrServiceBroken) {

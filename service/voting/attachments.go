@@ -58,7 +58,8 @@ func (s *Service) ListWithAttachments(ctx context.Context, m *model.Motion) ([]s
 	return ids, nil
 }
 
-// attachable returns the ids that a motion's attachments may belong to: its own, then its questions'.
+// attachable returns the ids under which a vote's attachments may be stored: the vote's own id and, for an owners'
+// assembly (业主大会), the id of each of its motions (议题).
 func attachable(m *model.Motion) []string {
 	ids := []string{m.ID}
 	for _, q := range m.Questions {

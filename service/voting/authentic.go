@@ -24,7 +24,8 @@ var ErrNothingToVoid = fault.New(fault.Conflict, "nothing_to_void", "没有未�
 
 // Mismatch lists the records of an unsealed vote that fail the integrity check.
 type Mismatch struct {
-	// Motion is true if the motion, its history or its voter roll was altered. Voiding ballots does not repair that.
+	// Motion is true if the stored motion, its history or its voter roll was tampered with. Voiding ballots (作废) does not
+	// repair that.
 	Motion bool
 	Voters []BrokenVoter
 }
@@ -83,8 +84,9 @@ func (s *Service) findMismatch(tx *gorm.DB, m *model.Motion, r *records) (Mismat
 	return x, nil
 }
 
-// lockAndCheck locks all voter rows of a locked motion, reads its records and runs the integrity check. The motion's
-// lock blocks new ballots on this database node; the voters' locks block ballots on other nodes.
+// lockAndCheck locks all voter rows of a motion, reads the vote's stored records and checks their integrity. The caller
+// must have locked the motion. That lock blocks new ballots on this database node; the voters' locks block them on
+// other nodes.
 func (s *Service) lockAndCheck(tx *gorm.DB, m *model.Motion) (*records, Mismatch, error) {
 	if err := s.DB.LockRows(tx, "roll_voters", "motion_id = ?", m.ID); err != nil {
 		return nil, Mismatch{}, err

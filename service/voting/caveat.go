@@ -17,8 +17,9 @@ import (
 // or challenged (see model.Caveat). The last argument is the previous state.
 type CaveatHook func(r *endings.Run, d Decided, before model.Caveat) error
 
-// saveEnds lets the callback edit a locked vote's annulments, replacements and challenges, saves the vote and runs the
-// CaveatHooks. It returns the motions or assembly questions whose Motion.Caveat changed.
+// saveEnds updates the record of which of a vote's decisions are annulled, replaced or challenged. The callback change
+// edits that record; saveEnds then saves the vote, which must be locked, and runs the CaveatHooks. It returns the
+// motions, including those within an owners' assembly, whose Motion.Caveat changed.
 func (s *Service) saveEnds(r *endings.Run, m *model.Motion, change func(*model.DecisionEnds)) ([]*model.Motion, error) {
 	before := map[string]model.Caveat{}
 	for _, q := range m.Motions() {
@@ -53,9 +54,9 @@ func ListWithCaveats(tx *gorm.DB, estateID string) ([]*model.Motion, error) {
 		"SELECT * FROM motions WHERE estate_id = ? AND "+hasEnds+" ORDER BY id", estateID)
 }
 
-// BackfillCaveats migrates votes with an annulled, replaced or challenged decision that earlier releases stored. It
-// fills in Challenge.OfRejection (whether the signed outcome was "not passed") and saves each vote again, which
-// refreshes its stored statistics.
+// BackfillCaveats is a data migration for votes whose decision was annulled, replaced or challenged under an earlier
+// release. It fills in Challenge.OfRejection (whether the signed outcome was "not passed") and saves each vote again,
+// which refreshes its stored statistics.
 func (s *Service) BackfillCaveats(ctx context.Context) error {
 	var ids []string
 	if err := s.DB.Read(ctx).Raw("SELECT id FROM motions WHERE " + hasEnds).Scan(&ids).Error; err != nil {
@@ -79,8 +80,8 @@ func (s *Service) BackfillCaveats(ctx context.Context) error {
 	return nil
 }
 
-// markRejections sets OfRejection on each challenge, to record whether the signed outcome of the challenged motion was
-// "not passed".
+// markRejections sets OfRejection on each challenge whose motion's signed outcome was "not passed". A challenge arises
+// when ballots that are ruled invalid after the result became final (封存) would change the outcome.
 func (s *Service) markRejections(tx *gorm.DB, m *model.Motion, challenges []model.Challenge) error {
 	decided, err := decideAll(tx, s.Key, m.Motions())
 	for i, c := range challenges {

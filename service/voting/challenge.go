@@ -89,9 +89,9 @@ func (s *Service) FollowChallenges() endings.Consequence {
 	return endings.Consequence{Tables: "doubts", Apply: follow, Revert: follow}
 }
 
-// NewUpholdEvent defines the change record (变更登记) by which two staff members of the street office uphold (维持) a
-// decision although ballots ruled invalid after sealing would change its outcome. A mistake is corrected by annulling
-// the decision.
+// NewUpholdEvent defines the change record (变更登记) that upholds a vote's decision (维持决定). It applies when ballots ruled
+// invalid after the result became final (封存) would change the outcome. It needs two staff members of the street office.
+// A mistake is corrected by annulling the decision.
 func (s *Service) NewUpholdEvent() endings.Event {
 	return endings.Event{
 		Kind: KindUpheld, Title: "维持决定", Right: model.AnnulDecisions, ReadRight: model.ConductMotions,

@@ -48,8 +48,8 @@ func countPapers(db *gorm.DB, motionID string) (papers paperCount, _ error) {
 	return papers, nil
 }
 
-// ReadChecklistFacts returns the data for a published vote's checklist, except the photos and the warnings about
-// sealing.
+// ReadChecklistFacts returns the data for the staff's checklist of a published vote. It leaves out the photos, and the
+// warnings that are shown before the result is made final (封存).
 func (s *Service) ReadChecklistFacts(ctx context.Context, m *model.Motion) (way.VoteWork, error) {
 	db := s.DB.Read(ctx)
 	papers, err := countPapers(db, m.ID)

@@ -81,7 +81,8 @@ func (s *Service) maySeal(caller model.Caller, m *model.Motion, reason string) e
 	return nil
 }
 
-// longestPause is how long voting stays paused if an early close does not complete.
+// longestPause limits how long ballots are refused while the office closes a vote early (提前截止). If the closing does not
+// complete, voting resumes after this time.
 const longestPause = 10 * time.Second
 
 const pauseMotion = "UPDATE motions SET paused_until = ? WHERE id = ? AND stage = 'published'"
@@ -109,7 +110,7 @@ const motionsDue = `SELECT id FROM motions WHERE stage = ? AND count_until <= ? 
 ORDER BY count_until LIMIT 100`
 
 // SealDue seals (封存) up to 100 motions whose counting period has ended, and updates the heartbeat used to detect
-// outages. It is safe to run concurrently. A motion that cannot be sealed does not block the others.
+// outages. It is safe to run concurrently. If one motion cannot be sealed, it still tries the rest of the batch.
 func (s *Service) SealDue(ctx context.Context) error {
 	if err := s.DetectOutage(ctx); err != nil {
 		return err

@@ -18,7 +18,8 @@ import (
 
 var errNotCopyable = fault.New(fault.Conflict, "motion_not_copyable", "只有全小区的、不针对某个方案的单项表决，才能复制到其他小区")
 
-// EstateCopy identifies one estate's copy of a vote.
+// EstateCopy pairs an estate with the motion that it has after a vote was copied to several estates (see
+// CopyToEstates).
 type EstateCopy struct {
 	EstateID string `json:"estate_id"`
 	MotionID string `json:"motion_id"`

@@ -27,7 +27,9 @@ func (s *Service) ProposeCountUntil(ctx context.Context, m *model.Motion) (time.
 	return proposed.CountUntil, err
 }
 
-// allowWorkingDays sets m.CountUntil to the time described at ProposeCountUntil. The caller saves the motion.
+// allowWorkingDays extends m.CountUntil, the deadline for counting ballots, to a fixed number of working days after
+// voting closes, or to the end given by the CountingDays setting if that is later. It never shortens the deadline. The
+// caller saves the motion.
 func (s *Service) allowWorkingDays(db *gorm.DB, m *model.Motion) error {
 	days := pollCountingDays
 	if m.IsOwnersVote() {

@@ -80,8 +80,9 @@ func ListSealedLiftVotes(tx *gorm.DB, key *evidence.Key, estateID, unitID string
 	return decideAll(tx, key, motions)
 }
 
-// ReadDecided returns a vote and its questions with their decisions, in printed order. A single motion is returned as
-// its own only question. It returns ErrResultBroken if the stored texts differ from the signed ones.
+// ReadDecided returns a finished vote and the decision on each of its questions, in printed order. An owners' assembly
+// (业主大会) can have several questions; any other vote has one, the motion itself. It returns ErrResultBroken if the
+// stored texts differ from the signed ones.
 func ReadDecided(tx *gorm.DB, key *evidence.Key, voteID string) (*model.Motion, []Decided, error) {
 	m, err := motion.Read(tx, voteID)
 	if err != nil {
@@ -99,9 +100,9 @@ func ReadDecided(tx *gorm.DB, key *evidence.Key, voteID string) (*model.Motion, 
 	return m, questions, err
 }
 
-// Adopted returns the winning option of a passed choose-one motion, or nil if there is nothing to carry out. An option
-// can refer to a scheme, lift plan, company or management mode. If some options do and the winner does not, the winner
-// means "keep things as they are" (维持现状) and the result is nil.
+// Adopted returns the winning option of a choose-one motion that passed, or nil if there is nothing to carry out. It
+// also returns nil if the winner means "keep things as they are" (维持现状). A winner means that if it refers to no scheme,
+// lift plan, company or management mode while another option does.
 func (d Decision) Adopted() *count.Option {
 	winner := d.Winner()
 	if winner == nil || d.Outcome != vote.Passed ||
@@ -111,10 +112,12 @@ func (d Decision) Adopted() *count.Option {
 	return winner
 }
 
-// OutcomeFor returns the motion's outcome from the point of view of one scheme or lift plan, identified by ref. A
-// motion with options counts as passed only if its winning option refers to ref; if ref is nil, any adopted option
-// suffices. While invalid ballots put a passed result in doubt, the outcome is undetermined for the winner and not
-// passed for the other options.
+// OutcomeFor returns the vote's outcome for one renewal scheme or lift plan, identified by ref. If the vote chose
+// between several options, the outcome is "passed" only if the winning option refers to ref. A nil ref accepts any
+// winner.
+//
+// A passed decision is suspended while ballots ruled invalid (作废) would change it. The outcome is then "undetermined"
+// for the winner and "not passed" for the other options.
 func (d Decision) OutcomeFor(ref *model.OptionRef) vote.Outcome {
 	if ref != nil && d.isSuspended() && !d.IsSuspendedFor(ref) {
 		return vote.NotPassed
@@ -134,8 +137,9 @@ func (d Decision) isSuspended() bool {
 	return d.Outcome == vote.Undetermined && d.signed == vote.Passed
 }
 
-// IsSuspendedFor reports whether the owners adopted the scheme or plan identified by ref, but the decision is suspended
-// because ballots ruled invalid after sealing would change its outcome.
+// IsSuspendedFor reports whether this vote adopted the renewal scheme or lift plan ref, but is now suspended. A vote is
+// suspended when ballots were ruled invalid after its result became final (封存), and its outcome would change without
+// them.
 func (d Decision) IsSuspendedFor(ref *model.OptionRef) bool {
 	upheld := d
 	upheld.Outcome = d.signed
@@ -147,8 +151,9 @@ func (d Decision) IsSuspendedFor(ref *model.OptionRef) bool {
 // error.
 type LinkOption func(tx *gorm.DB, m *model.Motion, ref *model.OptionRef, at string) error
 
-// linkOptions links a draft to the schemes and lift plans that its options refer to. Votes on the maintenance fund are
-// skipped: their options only state what the money is for, and decide on no version.
+// linkOptions links a draft motion to the schemes and lift plans that its ballot options refer to. It skips votes on
+// the maintenance fund (维修资金): their options only state what the money is for, and approve no version of a scheme or
+// plan.
 func (s *Service) linkOptions(tx *gorm.DB, draft *model.Motion) error {
 	for n, m := range draft.Motions() {
 		for i, o := range m.Contest.Options {

@@ -20,8 +20,8 @@ const (
 	OutcomeReplaced = vote.Outcome(model.Replaced)
 )
 
-// Decision is the signed decision of a motion or of one assembly question, after candidates' withdrawals and drawing of
-// lots. Outcome is empty until the vote is sealed.
+// Decision is the signed result of a vote, or of one motion of an owners' assembly (业主大会). It takes account of
+// candidates who withdrew and of ties broken by drawing lots. Outcome is empty until the result is final (封存).
 type Decision struct {
 	Outcome          vote.Outcome
 	Method           vote.Method
@@ -35,15 +35,20 @@ type Decision struct {
 	signed vote.Outcome // The outcome as signed, ignoring any annulment, replacement or challenge.
 }
 
-// DecisionOf returns a motion's decision from its signed result. The outcome is undetermined (待定) if the signed result
-// was altered, or differs from the stored motion in kind, subject, scope or options. It is also undetermined while the
-// decision is challenged by ballots ruled invalid after sealing. An annulled or replaced decision keeps its counts, but
-// elects and adopts nothing.
+// DecisionOf returns what a motion decided, according to its signed result. The outcome is undetermined (待定) in these
+// cases:
+//   - The signed result was altered.
+//   - Its kind, subject, scope or options differ from the stored motion's.
+//   - Ballots that were ruled invalid after the result became final (封存) would change the outcome, and that challenge
+//     is still open.
+//
+// An annulled or replaced decision keeps its counts, but elects nobody and adopts nothing.
 func DecisionOf(tx *gorm.DB, key *evidence.Key, m *model.Motion) (Decision, error) {
 	return decideBy(key, m, func() (*signedResult, error) { return readResult(tx, key, m.VoteID()) })
 }
 
-// decideBy is like DecisionOf, but obtains the signed result from read. It calls read only for a sealed motion.
+// decideBy returns a vote's decision as DecisionOf does, but gets the signed result from the callback read. It calls
+// read only if the vote's result is final (封存).
 func decideBy(key *evidence.Key, m *model.Motion, read func() (*signedResult, error)) (Decision, error) {
 	d := Decision{Method: m.Method, Seats: m.Contest.Seats, FollowsID: m.Contest.FollowsID}
 	if m.Stage != model.StageSealed {

@@ -75,8 +75,9 @@ AND b.proof <> 'accepted'`
 	doubtsOfVote = "SELECT cause, status, acts, raised_at, decided_at, by_involved FROM doubts WHERE motion_id = ?"
 )
 
-// readPaperDoubts returns the statistics on paper ballots and on owners' denials that are printed with a result. They
-// are not part of the signed result.
+// readPaperDoubts returns the statistics that are printed with a vote's result to show how reliable it is. Examples are
+// how many paper ballots staff entered, and how many ballots owners said were not theirs (否认). They are not part of the
+// signed result.
 func readPaperDoubts(db *gorm.DB, m *model.Motion) (document.PaperDoubts, error) {
 	p := document.PaperDoubts{Challenges: m.DescribeChallenges()}
 	entries, err := CountStaffEntries(db, m.ID, *m.SealedAt)

@@ -111,17 +111,18 @@ func (s *Service) followSaleRevert(r *endings.Run, d *registry.Departure) error 
 
 type proposerInContext struct{}
 
-// ApplyCorrectionsAtOnce makes a change record (变更登记, such as a sale) apply its voter roll corrections immediately
-// instead of only proposing them, provided that a second staff member has confirmed the record or must do so. The
-// setting is stored in r.Ctx, so it also covers further records that this one creates. A preview shows the same effect.
+// ApplyCorrectionsAtOnce makes the change record r (变更登记, such as a sale) correct the voter rolls immediately, instead
+// of only proposing corrections. It has no effect unless a second staff member has confirmed r or must confirm it. The
+// choice is stored in r.Ctx, so it also covers the records that r creates. A preview shows the same effect.
 func ApplyCorrectionsAtOnce(r *endings.Run) {
 	if r.ConfirmedBy != "" || r.NeedsSecond {
 		r.Ctx = context.WithValue(r.Ctx, proposerInContext{}, r.ProposedBy)
 	}
 }
 
-// proposeOwners proposes a voter roll correction for the homes, or applies it (see ApplyCorrectionsAtOnce). The
-// argument reason is stored with the correction, and the argument finding begins the message shown to the clerk.
+// proposeOwners proposes to correct a vote's voter roll (表决名册) to the homes' current owners. It may apply the
+// correction at once (see ApplyCorrectionsAtOnce). reason is stored with the correction. finding is the opening text of
+// the message shown to the clerk.
 func (s *Service) proposeOwners(r *endings.Run, motionID string, homes []string, reason, finding string) error {
 	m, err := s.LockMotion(r.Tx, motionID)
 	if err != nil {

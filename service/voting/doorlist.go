@@ -30,7 +30,8 @@ type OwnDoor struct {
 	OnPaper bool `json:"on_paper" doc:"staff entered it; false for an agent's ballot on the phone"`
 }
 
-// sealedDoor is an entry of the participation list, with its voter and its position in the printed table.
+// sealedDoor is a home's entry in the list of who took part in a finished vote (参与情况表). It adds the voter's id, and the
+// stairwell and floor that place it in the printed table.
 type sealedDoor struct {
 	OwnDoor
 	VoterID, Unit string
@@ -40,8 +41,8 @@ type sealedDoor struct {
 const doorsOfRoll = `SELECT h.property_id, h.voter_id, h.label, h.building, h.unit, COALESCE(p.floor, 0) AS floor
 FROM roll_properties h LEFT JOIN properties p ON p.id = h.property_id WHERE h.motion_id = ? ORDER BY h.position`
 
-// readDoors builds the participation list (参与情况表) from r, which must match the signed result. It returns nil if the
-// vote has no such list.
+// readDoors builds a vote's participation list (参与情况表), which shows for each home whether and how it took part. The
+// stored records r must match the signed result. It returns nil if the vote has no such list.
 func (r *records) readDoors(db *gorm.DB, m *model.Motion) (list []sealedDoor, _ error) {
 	if !m.DoorList {
 		return nil, nil

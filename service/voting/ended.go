@@ -61,8 +61,9 @@ func (s *Service) lockQuestion(tx *gorm.DB, id string) (*model.Motion, error) {
 
 const adoptedKey = "adopted"
 
-// changeEnds lets the callback edit the annulments and replacements of the vote that r concerns, and saves the vote. It
-// notifies the residents if the decision thereby becomes, or stops being, annulled or replaced.
+// changeEnds applies the change record (变更登记) r to a vote. The callback edits the vote's list of annulments (撤销) and
+// replacements, and the vote is then saved. The residents are notified if the decision becomes, or stops being,
+// annulled or replaced.
 func (s *Service) changeEnds(r *endings.Run, change func(*model.DecisionEnds)) error {
 	m, err := s.lockQuestion(r.Tx, r.SubjectID)
 	if err != nil {
@@ -86,8 +87,9 @@ func (s *Service) changeEnds(r *endings.Run, change func(*model.DecisionEnds)) e
 	return s.announceStanding(r, whole, m)
 }
 
-// saveAdopted stores in r, for ReviewAdopted, the ids of the motion or its assembly questions that staff may already
-// have acted on: those neither rejected nor annulled. Call it before annulling or replacing the decisions.
+// saveAdopted notes which decisions of m staff may already have acted on: the motion itself, or each motion of an
+// owners' assembly (业主大会), unless it was rejected or annulled. It stores their ids in the change record (变更登记) r, where
+// ReviewAdopted reads them. Call it before annulling or replacing the decisions.
 func (s *Service) saveAdopted(r *endings.Run, m *model.Motion) error {
 	var ids []string
 	for _, q := range m.Motions() {

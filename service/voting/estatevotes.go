@@ -110,9 +110,9 @@ func isUnderWayOrSealed(m *model.Motion) bool {
 	return m.Stage == model.StagePublished || m.Stage == model.StageSealed
 }
 
-// Latest returns the newest published or sealed vote that satisfies matches, preferring one that passed. If that vote
-// is a sealed willingness poll (意愿征询), the poll that is in force on the same subject is used instead (see
-// pickPollInForce). It returns the zero value if no vote matches.
+// Latest returns the estate's newest vote that satisfies matches, preferring one that passed, or the zero value if
+// there is none. It considers votes that are published or whose result is final (封存). A willingness poll (意愿征询) with a
+// final result is replaced by the poll in force on the same subject (see pickPollInForce).
 func (v *EstateVotes) Latest(matches func(*model.Motion) bool) (VoteState, error) {
 	var latest VoteState
 	for _, m := range v.Motions {
@@ -154,7 +154,8 @@ func (v *EstateVotes) listSealedPolls(of *model.Motion) []*model.Motion {
 
 func sealTime(m *model.Motion) time.Time { return *cmp.Or(m.SealedAt, new(time.Time)) }
 
-// ListSealed returns the sealed owners' votes on the given subjects, in order of sealing.
+// ListSealed returns the estate's owners' votes on the given subjects whose result is final (封存), in the order in which
+// they became final.
 func (v *EstateVotes) ListSealed(subjects ...model.Subject) ([]Decided, error) {
 	var all []Decided
 	for _, m := range v.Motions {

@@ -59,9 +59,9 @@ func (s *Service) Extend(ctx context.Context, caller model.Caller, id string, cl
 	})
 }
 
-// followExtension runs after a vote's closing time was postponed. In a willingness poll, it counts the paper forms that
-// are no longer late and, once the poll has opened, notifies the homes that have not answered. If sealing was suspended
-// (wasHeld), it notifies all voters.
+// followExtension runs after a vote's closing time was postponed. In a willingness poll (意愿征询), it admits the paper
+// forms that are no longer late. wasHeld means that finalising the result had been suspended (暂缓封存); all voters are
+// then notified. Otherwise, if the poll has opened, the homes that have not answered are notified.
 func (s *Service) followExtension(tx *gorm.DB, m *model.Motion, wasHeld bool, reason string) error {
 	if !m.IsOwnersVote() {
 		if err := s.Ballots.AdmitUnlogged(tx, m); err != nil {

@@ -32,8 +32,8 @@ var HoldWords = map[model.HoldReason]string{
 	model.HoldDenialOpen: "业主否认的票尚未核实",
 }
 
-// holdMessages holds the two lines of the message that notifies residents of a hold. The motion's title is appended to
-// the first line.
+// holdMessages maps each reason for delaying a vote's final result (暂缓封存) to the two lines of the message sent to
+// residents. The motion's title is appended to the first line.
 var holdMessages = map[model.HoldReason][2]string{
 	model.HoldRestored:       {"系统出过故障，请看您家的票还在不在", "不在的，截止以前请重新投。已经截止的，等街道通知。"},
 	model.HoldOutage:         {"系统停过一段时间，投票结果晚些再出", "还没投的，截止以前还可以投。已经截止的，等街道通知。"},
@@ -41,9 +41,11 @@ var holdMessages = map[model.HoldReason][2]string{
 	model.HoldDenialOpen:     {"有纸质票需要核实，结果晚些再出", "您不用做什么。核实完就出结果。"},
 }
 
-// placeHold suspends the sealing of a published motion (暂缓封存), records an event that is printed in the result, and
-// notifies the voters. It skips this if the motion has ended or the hold is redundant (see hadHold). The motion itself
-// shows the latest hold, except that a hold for a restored backup is replaced only by another restore.
+// placeHold postpones the finalising of a published vote's result (暂缓封存). It records an event that is printed in the
+// result, and notifies the voters. It places no hold if the vote has ended or the hold is redundant (see hadHold).
+//
+// The motion stores one hold, normally the latest. A hold caused by restoring a backup is replaced only by another of
+// that kind.
 func (s *Service) placeHold(ctx context.Context, id string, hold model.Hold) (*model.Motion, error) {
 	hold.From, hold.Until = store.Millisecond(hold.From), store.Millisecond(hold.Until)
 	return s.ForceChange(ctx, id, func(tx *gorm.DB, m *model.Motion) error {
@@ -73,9 +75,9 @@ func (s *Service) notifyOfHold(tx *gorm.DB, m *model.Motion, reason model.HoldRe
 		PushText: words[0], Text: words[0] + "：" + m.Title + "\n" + words[1]})
 }
 
-// hadHold reports whether a new suspension of sealing (暂缓封存) would be redundant. An outage or restore is redundant if
-// another replica has already recorded it. A failed integrity check is redundant if the vote is already suspended,
-// because sealing would detect it again.
+// hadHold reports whether a new suspension of a vote's sealing (暂缓封存) would be redundant. A suspension for a server
+// outage or a restored backup is redundant if another replica has already recorded it. One for a failed integrity check
+// is redundant if the vote is already suspended, because sealing would detect the failure again.
 func hadHold(tx *gorm.DB, m *model.Motion, hold model.Hold) (bool, error) {
 	if hold.Reason == model.HoldEvidenceBroken {
 		return m.HoldReason != "", nil
@@ -144,8 +146,8 @@ func mayDecideHold(caller model.Caller, m *model.Motion, reason string) error {
 // replicaSkew is how far another replica's clock may be ahead.
 const replicaSkew = time.Minute
 
-// endHold lifts a motion's hold (暂缓封存) without changing its dates, except that an end of counting in the past is moved
-// to now.
+// endHold ends the suspension that kept a vote's result from being finalised (暂缓封存). The vote's dates stay the same,
+// except that a counting deadline (CountUntil) that has already passed is moved to now.
 func (s *Service) endHold(tx *gorm.DB, m *model.Motion) error {
 	now := s.Now()
 	m.SetHold(nil)

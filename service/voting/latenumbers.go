@@ -11,8 +11,9 @@ import (
 	"gongdi/service/registry"
 )
 
-// homesOnLateNumbers selects the homes whose phone ballot relies on a phone number entered after a given time. For an
-// agent's ballot, the number of the owner who appointed the agent is checked.
+// homesOnLateNumbers selects the homes that voted on the phone from an account verified by a phone number that was
+// added to the owners' list after a given time (the vote's publication). If an agent voted, it checks the number of the
+// owner who appointed the agent.
 const homesOnLateNumbers = `SELECT h.voter_id, h.label FROM roll_properties h
 CROSS JOIN roll_voters v ON v.motion_id = h.motion_id AND v.id = h.voter_id
 CROSS JOIN ballots c ON c.motion_id = v.motion_id AND c.voter_id = v.id AND c.version = v.current_version

@@ -42,8 +42,9 @@ func findSpecialMatter(text string) string {
 	return ""
 }
 
-// checkMatters adds a warning to f for each ordinary-majority question whose text mentions a matter that needs three
-// quarters, and for each lift plan that has changed.
+// checkMatters adds two kinds of warning to f, the checks before a vote is published. One is for a question that is set
+// to an ordinary majority, although its text mentions a matter that needs three quarters. The other is for a lift plan
+// on the ballot that has changed since.
 func (s *Service) checkMatters(tx *gorm.DB, m *model.Motion, f *Preflight) error {
 	for _, q := range m.Motions() {
 		if q.Kind != model.Ordinary {

@@ -12,9 +12,11 @@ import (
 // the draft no longer puts to their owners, and reports whether it removed any.
 type Unlink func(tx *gorm.DB, m *model.Motion) (bool, error)
 
-// followDraft updates related data after a draft was edited: its links to schemes or lift plans, and its questionnaire.
-// If the draft moves to another estate, it also loses its public check of the voter roll, the rule that non-voters
-// follow the majority (从多数), and its link to an earlier round.
+// followDraft updates a draft motion's questionnaire, and its links to schemes or lift plans, after the draft was
+// edited. If the draft has moved to another estate, it also clears:
+//   - the period in which owners can check the voter roll;
+//   - the rule that non-voters follow the majority (从多数);
+//   - the link to an earlier round of voting.
 func (s *Service) followDraft(tx *gorm.DB, caller model.Caller, before, m *model.Motion) error {
 	if err := s.unlinkVersions(tx, m); err != nil {
 		return err

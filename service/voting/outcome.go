@@ -25,10 +25,10 @@ type VoteState struct {
 	QuorumMet bool
 }
 
-// NewVoteState returns a motion's stage and signed outcome from the point of view of the scheme or lift plan identified
-// by ref. If the motion has options, Totals.Agree holds the votes for one option, and the votes for the others count as
-// opposing. That option is the best-ranked one that refers to ref (to any object, if ref is nil), or failing that the
-// first one.
+// NewVoteState returns a motion's stage and signed outcome as a yes-or-no result for the scheme or lift plan that ref
+// identifies. If the motion has options, the votes for one option count as agreeing, and those for the others as
+// opposing. That option is the best-ranked one that refers to ref. A nil ref matches any option that refers to
+// something. If none matches, the first option is used.
 func NewVoteState(m *model.Motion, d Decision, ref *model.OptionRef) VoteState {
 	if len(d.Options) > 0 {
 		i := slices.IndexFunc(d.Options, func(o count.Option) bool {
@@ -45,7 +45,8 @@ func NewVoteState(m *model.Motion, d Decision, ref *model.OptionRef) VoteState {
 // Verdict summarises a motion's stage and outcome for the scheme, plan or other object that depends on it.
 type Verdict string
 
-// The verdicts. VerdictUndetermined is neither passed nor failed, because disputes are not decided by this program.
+// The values of Verdict, which sums up where a motion stands. VerdictUndetermined (待定) counts as neither passed nor
+// failed: the result depends on a disputed point, and this program does not decide disputes.
 const (
 	VerdictNone         Verdict = "none"    // There is no motion.
 	VerdictPending      Verdict = "pending" // The motion is not sealed yet.
@@ -72,7 +73,8 @@ func (v Verdict) CaveatText() string {
 	return ""
 }
 
-// VerdictOf returns the verdict for a motion's stage and, if it is sealed, its outcome.
+// VerdictOf returns whether a motion has passed, is still pending, and so on. The argument outcome matters only once
+// the result is final (封存). A cancelled motion counts as not passed.
 func VerdictOf(stage model.Stage, outcome vote.Outcome) Verdict {
 	switch {
 	case stage == model.StageCancelled:
@@ -89,8 +91,9 @@ func VerdictOf(stage model.Stage, outcome vote.Outcome) Verdict {
 	return VerdictNotPassed
 }
 
-// OutcomeOf returns a motion's stage, and its outcome if it is sealed. A deleted draft is reported as a draft. If the
-// motion has options, the version that ref refers to has passed only if its option won.
+// OutcomeOf returns a motion's stage, and its outcome if the result is final (封存). A deleted draft is reported as a
+// draft. In a motion with several options, ref names the scheme or lift plan version that the caller asks about; it has
+// passed only if its option won.
 func OutcomeOf(tx *gorm.DB, key *evidence.Key, motionID string,
 	ref *model.OptionRef) (model.Stage, vote.Outcome, error) {
 	d, err := ReadDecision(tx, key, motionID)

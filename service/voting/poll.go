@@ -101,8 +101,8 @@ func (s *Service) notifyOfExtension(tx *gorm.DB, m *model.Motion) error {
 	return s.notifyResidents(tx, m, n, true)
 }
 
-// noLongerLate selects the homes whose paper form was entered as late before an extension. The choice on such a form
-// was never stored.
+// noLongerLate selects the homes whose paper poll form was recorded as late, but is on time now that the poll has been
+// extended. The choice on such a form was never stored.
 const noLongerLate = labelsOf + `v.choice IN ('', 'invalid') AND EXISTS (SELECT 1 FROM ballots b
 WHERE b.motion_id = v.motion_id AND b.voter_id = v.id AND b.version IN (v.unconfirmed, v.current_version)
 AND b.invalid_reason = 'late' AND b.cast_at < ?)` + byPosition
@@ -123,9 +123,10 @@ func (s *Service) checkLatePapers(ctx context.Context, m *model.Motion) ([]SealW
 var guardsOfOwnersVotes = []string{"unserved", "receipt_log_empty", "papers_above_log", "papers_without_scan",
 	"owners_not_told"}
 
-// ForPoll reduces the warnings before sealing (封存) to those that apply to a willingness poll (意愿征询), and rewords them
-// for a poll. A poll is not legally binding, so the warnings in guardsOfOwnersVotes are dropped, and so is the warning
-// about spoiled papers unless c.Decides is true.
+// ForPoll adapts the warnings shown before a result is made final (封存) to a willingness poll (意愿征询). A poll is not
+// legally binding, so it drops the warnings listed in guardsOfOwnersVotes. It also drops the warning about spoiled
+// paper ballots, unless unresolved ballots could change the outcome (c.Decides). The remaining warnings are reworded
+// for a poll.
 func (c SealCheck) ForPoll() SealCheck {
 	kept := SealCheck{Decides: c.Decides}
 	for _, matter := range c.Matters {

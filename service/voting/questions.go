@@ -15,8 +15,8 @@ import (
 
 const mostQuestions = 12
 
-// fillQuestions validates the questions of an assembly's draft and sets them on m. A question keeps its id only if the
-// assembly already has that id.
+// fillQuestions validates the questions (议题) in the draft of an owners' assembly (业主大会), and sets them on m. A question
+// keeps the id given in the draft only if the assembly already has a question with that id.
 func (s *Service) fillQuestions(db *gorm.DB, m *model.Motion, d Draft) error {
 	if len(d.Motions) == 0 || len(d.Motions) > mostQuestions {
 		return fault.InvalidField("body.motions", "一次业主大会应有 1 至 12 项议题")

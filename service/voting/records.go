@@ -83,7 +83,8 @@ func (r *records) matchesVersions(row *model.RollVoter) bool {
 		row.OpenConflict == ledger.OpenConflict().Version && row.Unconfirmed == ledger.Unconfirmed().Version
 }
 
-// allFollow reports whether every voter's row is consistent with that voter's ballot versions.
+// allFollow reports whether each voter's row on the voter roll is consistent with the stored history of that voter's
+// ballots.
 func (r *records) allFollow() bool {
 	for i := range r.voters {
 		if !r.matchesVersions(&r.voters[i]) {
@@ -93,8 +94,8 @@ func (r *records) allFollow() bool {
 	return true
 }
 
-// countedVoters returns the voters in the form needed for a tally's breakdowns. The rows must be consistent with their
-// ballot versions (see allFollow).
+// countedVoters returns the voters, each with the identity proof and choices of its current ballot, for computing a
+// tally's breakdowns. The voters' rows must be consistent with their ballot versions (see allFollow).
 func (r *records) countedVoters() []count.Voter {
 	voters := make([]count.Voter, len(r.voters))
 	for i := range r.voters {

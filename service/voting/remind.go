@@ -31,8 +31,8 @@ const (
 	// notifyBatchSize is the number of residents notified in one transaction.
 	notifyBatchSize = 500
 
-	// motionsToNotifyOf selects the motions that have not opened yet, and those for which a message may have become due
-	// within the last maxReminderDelay. See dueOf.
+	// motionsToNotifyOf selects the motions about which voters may need a message: those that have not opened yet, and
+	// those whose message (see dueOf) may have become due within the last maxReminderDelay.
 	motionsToNotifyOf = `SELECT id, stage, published_at, opens_at, closes_at, sealed_at, cancelled_at FROM motions%s
 WHERE stage = 'published' AND closes_at > @now AND (opens_at >= @since OR closes_at <= @soon)
 OR stage = 'sealed' AND sealed_at > @since
@@ -99,8 +99,8 @@ func dueOf(m *model.Motion, now time.Time) (model.ReminderKind, time.Time) {
 	return kind, due
 }
 
-// isNotice reports whether a reminder is a vote's advance notice, which is stored as an opening reminder that is due at
-// publication.
+// isNotice reports whether a reminder is the advance notice of a vote. Such a notice has no kind of its own: it is
+// stored as a RemindOpened reminder that is due before voting opens.
 func isNotice(m *model.Motion, r model.MotionReminder) bool {
 	return r.Kind == model.RemindOpened && r.DueAt.Before(m.OpensAt)
 }

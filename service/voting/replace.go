@@ -86,8 +86,9 @@ func (s *Service) checkEarlierVotes(tx *gorm.DB, m *model.Motion, f *Preflight) 
 	return err
 }
 
-// freezeReplaces appends the sentence about the replaced decision to the motion's text at publication, so that the
-// signed result covers it.
+// freezeReplaces runs when a motion is published. If the motion replaces an earlier decision, it appends a sentence
+// saying so to the motion's text, so that the signed result covers that sentence. It does the same for each question of
+// an assembly.
 func freezeReplaces(m *model.Motion) {
 	m.Text = motion.WithReplaces(m.Text, m.Contest)
 	for i, q := range m.Questions {
@@ -110,9 +111,9 @@ func (s *Service) ListReplaceable(ctx context.Context, caller model.Caller, scop
 	return slices.DeleteFunc(all, func(d Decided) bool { return d.OutcomeFor(nil) != vote.Passed }), err
 }
 
-// settleReplaced handles a sealed vote that was drafted to replace earlier decisions. If the vote passed, it records
-// those decisions as replaced; if it is annulled, it restores them. It returns the change records (变更登记) that it
-// created.
+// settleReplaced handles a vote whose result is final (封存) and that was drafted to replace earlier decisions. If the
+// vote passed, it marks those decisions as replaced. If the vote was annulled, it puts them back in force. It returns
+// the change records (变更登记) that it created.
 func (s *Service) settleReplaced(ctx context.Context, tx *gorm.DB, m *model.Motion) ([]*endings.View, error) {
 	var recorded []*endings.View
 	for _, q := range m.Motions() {

@@ -42,8 +42,9 @@ func readResult(tx *gorm.DB, key *evidence.Key, motionID string) (*signedResult,
 	return openResult(tx, key, motionID, row, (*evidence.PublicKey).OpenResult)
 }
 
-// openResult verifies the signature of a stored result row and loads its drawings of lots (抽签). The last argument is
-// PublicKey.OpenResult or a cached version of it. It returns ErrResultBroken if a signature is invalid.
+// openResult verifies the signature of a vote's stored result and loads the drawings of lots (抽签) that broke ties in
+// it. The argument open is PublicKey.OpenResult or a cached version of it. It returns ErrResultBroken if a signature is
+// invalid.
 func openResult(tx *gorm.DB, key *evidence.Key, motionID string, row model.Result,
 	open func(key *evidence.PublicKey, motionID, text, signature string) (evidence.Sealed, error)) (*signedResult, error) {
 	sealed, err := open(key.Public(), motionID, row.SealedText, row.Signature)
@@ -131,8 +132,9 @@ func (s *Service) checkResult(db *gorm.DB, m *model.Motion, signed *signedResult
 	return r, nil
 }
 
-// resultToPrint verifies a result without using the cache, because the printed text and lists of homes are read from
-// the stored rows.
+// resultToPrint reads and verifies a vote's signed result for printing. It bypasses the cache of verified results,
+// because the document also prints the motion's text and lists of homes from the database, and those rows may have
+// changed since.
 func (s *Service) resultToPrint(db *gorm.DB, m *model.Motion) (*checkedResult, error) {
 	signed, err := readResult(db, s.Key, m.ID)
 	if err != nil {

@@ -110,7 +110,8 @@ func (s *Service) RecordLot(ctx context.Context, caller model.Caller, of *model.
 	return err
 }
 
-// sealFirst calls EnsureSealed without the request's idempotency key, which is reserved for the write that follows.
+// sealFirst calls EnsureSealed, so that a vote's result is final (封存) before the request makes its own change. It does
+// not use the request's idempotency key, which is reserved for that change.
 func (s *Service) sealFirst(request context.Context, of *model.Motion) error {
 	ctx, cancel := detachContext(request)
 	defer cancel()

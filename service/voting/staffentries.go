@@ -25,8 +25,9 @@ type replacement struct {
 
 func (r replacement) isOfAccepted() bool { return r.Phone.Proof == model.ProofAccepted }
 
-// replacements selects the paper ballots that count in place of a phone ballot or an accepted phone answer, although
-// nobody confirmed the paper on a phone.
+// replacements selects the cases in which a paper ballot entered by staff now counts instead of the voter's earlier
+// phone ballot. A phone answer that a clerk accepted from an unverified resident (核对计入) is treated as a phone ballot.
+// Papers that the voter confirmed on the phone are left out.
 const replacements = `SELECT c.id AS paper_id, o.id, o.motion_id, o.proof, o.choice, o.marks FROM roll_voters v
 CROSS JOIN ballots c ON c.motion_id = v.motion_id AND c.voter_id = v.id AND c.version = v.current_version
 CROSS JOIN ballots o ON o.motion_id = v.motion_id AND o.voter_id = v.id AND o.version = (SELECT MAX(x.version)
@@ -134,8 +135,9 @@ func (s *Service) ListChangedByStaffEntries(db *gorm.DB, motions []*model.Motion
 	return turned, nil
 }
 
-// listTurnedIn does the work of ListChangedByStaffEntries for one vote. It returns nothing if no phone ballot was
-// replaced and no denial (否认) is undecided; ChallengeAfterStrike handles ballots that were already ruled invalid.
+// listTurnedIn recounts one vote for ListChangedByStaffEntries, and returns the ids of the motions whose outcome
+// depends on ballots that staff entered. It recounts only if a paper replaced a phone ballot, or an owner's denial of
+// having cast a ballot (否认) is undecided. Ballots already ruled invalid are handled by ChallengeAfterStrike.
 func listTurnedIn(db *gorm.DB, voteID string, replaced []replacement, denials []model.Doubt) ([]string, error) {
 	isOpen := func(d model.Doubt) bool { return d.Status == model.DoubtOpen }
 	if len(replaced) == 0 && !slices.ContainsFunc(denials, isOpen) {

@@ -23,9 +23,10 @@ const (
 
 type tallyReaders = store.Batcher[context.Context, *count.Tally]
 
-// Tally returns the current tally (计票) of a published motion, or the signed tally of a sealed one. A motion whose
-// counting period has ended is sealed first. Concurrent callers share one count, but never a count that began before
-// their own ballot was stored.
+// Tally returns the current tally (计票) of a published motion, or the signed tally of a sealed one. If the counting
+// period has ended, it first tries to seal the motion. Concurrent callers share one count, which is cached briefly. A
+// ballot stored by this server process drops the cached count; one stored by another replica may be missing until the
+// cache expires.
 func (s *Service) Tally(ctx context.Context, id string) (*count.Tally, error) {
 	if assemblyID, known := s.assemblies.Load(id); known {
 		return s.questionTally(ctx, assemblyID.(string), id)
@@ -97,7 +98,8 @@ func (s *Service) addDoubts(ctx context.Context, t *count.Tally, m *model.Motion
 	return &doubted, nil
 }
 
-// questionTally takes a question's tally from its assembly's, which is counted and cached as a whole.
+// questionTally returns the tally of one motion (议题) of an owners' assembly (业主大会). It takes it from the assembly's
+// tally, which is counted and cached as a whole.
 func (s *Service) questionTally(ctx context.Context, assemblyID, id string) (*count.Tally, error) {
 	whole, err := s.Tally(ctx, assemblyID)
 	if err != nil {

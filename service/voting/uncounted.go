@@ -16,7 +16,8 @@ import (
 )
 
 const (
-	// sealNotice is how long before the end of counting the office is warned.
+	// sealNotice is how long before a vote's counting period ends the office is warned that the result will be finalised
+	// (封存).
 	sealNotice = 48 * time.Hour
 
 	sealingSoon = `SELECT * FROM motions WHERE stage = 'published' AND count_until > @now AND count_until <= @soon
@@ -86,7 +87,8 @@ func (s *Service) warnBeforeSeal(tx *gorm.DB, id string) error {
 	return s.notifyOffice(tx, m, *n)
 }
 
-// reportUncounted notifies staff of the ballots that an automatic seal left uncounted.
+// reportUncounted notifies staff of the ballots that were still uncounted when a vote's result was made final (封存)
+// automatically.
 func (s *Service) reportUncounted(tx *gorm.DB, m *model.Motion) error {
 	if !m.IsOwnersVote() {
 		return s.reportLeftOut(tx, m)

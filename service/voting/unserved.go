@@ -24,9 +24,9 @@ const (
 AND closes_at < ? AND kind <> 'willingness'`
 )
 
-// WarnOfUnserved notifies the street office and the community of voters whose ballot has not been delivered (未送达). It
-// does so three days before the close, again after an extension, and after the close, because no check is shown before
-// an automatic seal.
+// WarnOfUnserved warns the street office and the community if some voters have not been given their ballot (未送达). It
+// does so three days before voting closes, again after an extension, and after the close. The warning is needed because
+// a result that is finalised automatically (封存) shows staff no check beforehand.
 func (s *Service) WarnOfUnserved(ctx context.Context) error {
 	db := s.DB.Read(ctx)
 	var motions []model.Motion
@@ -44,8 +44,8 @@ func (s *Service) WarnOfUnserved(ctx context.Context) error {
 	return errors.Join(failures...)
 }
 
-// countToWarnOf returns the number of voters whose ballot has not been delivered (未送达) if a warning is due, and
-// otherwise 0.
+// countToWarnOf returns the number of voters whose ballot has not been delivered (未送达), if it is time to warn the
+// office about them. It returns 0 if it is too early, or the office has already been warned.
 func (s *Service) countToWarnOf(db *gorm.DB, m *model.Motion) (int, error) {
 	due := m.ClosesAt
 	if s.Now().Before(due) {

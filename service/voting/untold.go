@@ -15,9 +15,10 @@ import (
 	"gongdi/service/voting/texting"
 )
 
-// checkOwnersNotified returns warnings before sealing about homes for which staff entered a paper ballot: one for homes
-// whose owners no message or SMS has told, and one for homes whose phone numbers changed after publication. Papers
-// entered before the office's spot check (抽查) count as known to their owners.
+// checkOwnersNotified returns warnings, before a vote's result is made final (封存), about homes whose paper ballot staff
+// entered. One warning lists the homes whose owners were not told of that ballot by message or SMS. The other lists the
+// homes whose phone numbers changed after the vote was published. Owners count as told if the ballot was entered before
+// the office's spot check (抽查).
 func (s *Service) checkOwnersNotified(db *gorm.DB, m *model.Motion, homes []model.RollProperty,
 	papers []ballot.StaffPaper) ([]SealWarning, error) {
 	told, err := texting.FindTextedOfPaper(db, m.ID)

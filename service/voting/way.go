@@ -12,8 +12,9 @@ import (
 	"gongdi/service/notices"
 )
 
-// NewWayVote returns the facts about a vote from which package way determines the next step for staff (下一步). The
-// outcome comes from OutcomeOf or Decision.OutcomeFor. Notices in results that announce other votes are ignored.
+// NewWayVote collects the facts about a vote that the package named way needs to determine the next step for staff
+// (下一步). Pass the outcome from OutcomeOf or Decision.OutcomeFor. results holds notices that announce vote results;
+// those about other votes are ignored.
 func NewWayVote(m *model.Motion, outcome vote.Outcome, results []notices.ResultNotice, now time.Time) way.Vote {
 	v := way.Vote{
 		ID: m.VoteID(), Title: m.Title, IsAssembly: m.IsAssembly() || m.AssemblyID != "", State: wayState(m, outcome, now),

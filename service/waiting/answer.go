@@ -63,8 +63,8 @@ func (s *Service) Answer(ctx context.Context, caller model.Caller, bindingID str
 	})
 }
 
-// admit checks that the poll or survey is open and that the content is valid for it. Closing the poll or survey waits
-// for this transaction.
+// admit validates an unverified resident's answer to a poll or survey: the poll or survey must be open, and c must be a
+// valid answer to it. An attempt to close the poll or survey waits until this transaction ends.
 func (s *Service) admit(tx *gorm.DB, q Question, b *model.Binding, c Content) error {
 	hasChoice := c.Choice != "" || len(c.Items) > 0
 	switch {
@@ -118,9 +118,10 @@ func (s *Service) storeAnswer(tx *gorm.DB, b *model.Binding, subject Subject, c 
 	return nil
 }
 
-// isFinal reports whether an applicant's earlier answer prevents another answer under the given binding request. An
-// accepted answer always does. A rejected, withdrawn or lapsed one does only under the same request, because the
-// applicant may have mistyped her name and applied again.
+// isFinal reports whether an unverified resident's earlier answer to a poll or survey prevents her from answering
+// again. bindingID is her current request to link her account to the home (绑定申请). An accepted answer is always final. A
+// rejected, withdrawn or lapsed one is final only if it was given under that same request, because she may have
+// mistyped her name and applied again.
 func isFinal(a *model.WaitingAnswer, bindingID string) bool {
 	wasRefused := a.State != model.AnswerWaiting && a.BindingID == bindingID
 	return a.State == model.AnswerAccepted || wasRefused

@@ -78,8 +78,8 @@ func (s *Service) Decide(ctx context.Context, caller model.Caller, d Decisions) 
 	return slices.DeleteFunc(decided, func(d DecisionResult) bool { return d.ID == "" }), nil
 }
 
-// runDueSeal seals (封存) a poll whose counting period has just ended, or postpones the sealing, as the background job
-// would. Whether a clerk can still accept answers then does not depend on when that job runs.
+// runDueSeal makes a poll's result final (封存) if its counting period has ended, or postpones that, as the background
+// job would. Thus a clerk's chance to accept unverified residents' answers does not depend on when that job runs.
 func (s *Service) runDueSeal(ctx context.Context, subject Subject) error {
 	if subject.MotionID == "" {
 		return nil
@@ -92,7 +92,8 @@ func (s *Service) runDueSeal(ctx context.Context, subject Subject) error {
 	return err
 }
 
-// groupDecisions checks that the caller may decide the answers, and returns their ids grouped by poll or survey.
+// groupDecisions checks that the caller may accept or refuse the answers in d, which unverified residents gave on their
+// phones. It returns the answers' ids, grouped by poll or survey.
 func (s *Service) groupDecisions(ctx context.Context, caller model.Caller, d Decisions) (map[Subject][]string, error) {
 	ids := slices.Concat(d.Accept, d.Refuse)
 	if len(ids) > mostDecisions {

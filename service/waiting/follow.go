@@ -18,9 +18,10 @@ import (
 	"gongdi/service/waiting/answercount"
 )
 
-// FollowRequest deals with an unverified resident's undecided answers when her binding request (绑定申请) is replaced,
-// decided or ended. If she is now verified, they are submitted as her own where the poll or survey allows it. If the
-// request was rejected or ended, they are rejected or withdrawn. It runs in the transaction that changes the request.
+// FollowRequest updates the poll and survey answers that a resident gave while their request to link the account to a
+// home (绑定申请) was pending. It runs in the transaction that replaces, decides or ends the request. If the resident is
+// now verified, the answers are submitted as their own where the poll or survey allows it. If the request was rejected
+// or ended, the answers are rejected or withdrawn.
 func (s *Service) FollowRequest(tx *gorm.DB, bindingID string) error {
 	const query = `SELECT w.id FROM bindings b CROSS JOIN waiting_answers w ON w.resident_id = b.resident_id
 AND w.property_id = b.property_id WHERE b.id = ? AND w.state = 'waiting'`
@@ -79,9 +80,9 @@ func isRefusal(err error) bool {
 	return errors.As(err, &refusal) && refusal.Kind != fault.Unavailable
 }
 
-// findEnd returns the final state that an unverified resident's answer reaches without a clerk deciding it: lapsed if
-// it is too late or the home has left the voter roll, refused or withdrawn if the binding request was. Otherwise it
-// returns "".
+// findEnd returns the state in which an unverified resident's answer to a poll or survey ends without a clerk's
+// decision, or "" if it is still pending. The answer lapses if it is too late or the home has left the voter roll. It
+// is refused or withdrawn if the resident's request to link to the home (绑定) was.
 func findEnd(a *answer, c *binding.Claimant) model.AnswerState {
 	hasLeftRoll := a.MotionID != "" && a.VoterID == ""
 	switch {
@@ -106,9 +107,9 @@ func (s *Service) submitAsOwn(tx *gorm.DB, a *answer) error {
 	return s.Surveys.RespondIn(tx, a.ResidentID, a.SurveyID, c.toForm(a.PropertyID))
 }
 
-// FollowEntry notifies an unverified resident whose answer a clerk had accepted that staff have since overwritten or
-// retracted it or, if counts is true, that it counts again. It runs in the transaction of that change. entryID is the
-// id of the ballot or survey response created from the answer.
+// FollowEntry tells an unverified resident that their answer, which a clerk had accepted, no longer counts because
+// staff overwrote or retracted it. If counts is true, it tells them that the answer counts again. entryID is the id of
+// the ballot or survey response created from the answer. It runs in the transaction that makes the change.
 func (s *Service) FollowEntry(tx *gorm.DB, entryID string, counts bool) error {
 	answers, err := s.readAnswers(tx, "w.entry_id = @key AND w.resident_id <> ''", entryID)
 	if err != nil || len(answers) == 0 {
@@ -175,9 +176,10 @@ AND NOT EXISTS (SELECT 1 FROM waiting_answers w WHERE w.resident_id = b.resident
 AND (w.answered_at > @since OR w.state = 'waiting')) LIMIT 500`
 )
 
-// EndOverdue closes unverified residents' undecided answers that a clerk can no longer accept, as lapsed, rejected or
-// withdrawn. It also ends the pending binding requests that were made only to answer a poll or survey and have had no
-// answer for a year. One call handles at most 500 of each.
+// EndOverdue cleans up after residents who answered a poll or survey but were never verified. It closes the undecided
+// answers that a clerk can no longer accept, marking them lapsed, rejected or withdrawn. It also ends pending requests
+// to link an account to a home (绑定申请) that were made only in order to answer, once they have had no answer for a year.
+// One call handles at most 500 answers and 500 requests.
 func (s *Service) EndOverdue(ctx context.Context) error {
 	var answers, requests []string
 	db := s.DB.Read(ctx)

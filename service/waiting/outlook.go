@@ -52,8 +52,8 @@ const NeedsVerifying = "x.relation <> 'tenant' AND (EXISTS (SELECT 1 FROM " + vo
 	"x.property_id) OR EXISTS (SELECT 1 FROM " + liftsOfHome +
 	"x.property_id) OR EXISTS (SELECT 1 FROM " + collectionsOfHome + "x.property_id))"
 
-// outlookOfRequest selects one row for each vote, lift plan or collection in progress for a request's home, or a single
-// row without a kind if there is none.
+// outlookOfRequest takes the home that a resident has asked to be linked to (绑定申请), and selects one row for each vote,
+// lift plan or collection (筹资) in progress there. If there is none, it selects a single row without a kind.
 var outlookOfRequest = "SELECT k.*, r.phone, " + registry.LacksDocuments("@estate") + " AS no_documents, " +
 	binding.StaysWithClerk + ` AS stays_with_clerk FROM bindings x JOIN residents r ON r.id = x.resident_id LEFT JOIN (
 SELECT 1 AS place, 'vote' AS kind, m.id, m.title, m.opens_at AS begins_at, m.closes_at, '' AS due_on

@@ -30,7 +30,8 @@ const (
 	stateAccepted   = "accepted"
 	stateNotCounted = "not_counted"
 
-	// shownDays is the number of days for which a resident still sees a decided answer.
+	// shownDays is how many days an answer that a resident gave while unverified stays visible to them after it was
+	// accepted or rejected.
 	shownDays = 30
 )
 
@@ -43,9 +44,9 @@ type Participation struct {
 	VerificationNeeds
 }
 
-// ReadParticipation returns the polls and surveys that a resident has answered, or can answer, for the home of binding
-// b (绑定) while unverified. For a pending request it adds what requires verification. It runs no query for a verified
-// binding without such answers.
+// ReadParticipation returns the polls and surveys that a resident has answered, or can still answer, before the request
+// b to link their account to a home (绑定) is verified. While b is pending, the result also lists what the resident needs
+// to be verified for. It runs no query if b is verified and has no such answers.
 func (s *Service) ReadParticipation(ctx context.Context, residentID string,
 	b binding.BindingView) (Participation, error) {
 	db := s.DB.Read(ctx)
@@ -75,8 +76,9 @@ func (s *Service) ReadParticipation(ctx context.Context, residentID string,
 	return p, nil
 }
 
-// readLatest returns the answers that a resident gave while unverified, for display with one binding (绑定): those given
-// under it, and those for the same home that were accepted under an earlier request.
+// readLatest returns the poll and survey answers that a resident gave while still unverified, to show with b, a request
+// to link the account to a home (绑定). These are the answers given under b, and the accepted answers of earlier requests
+// for the same home.
 func (s *Service) readLatest(db *gorm.DB, residentID string, b binding.BindingView) ([]*answer, error) {
 	if !b.HasAnswers {
 		return nil, nil
@@ -134,15 +136,16 @@ func (s *Service) describeOwn(q Question, a *answer, b binding.BindingView) OwnA
 	return own
 }
 
-// Form is a poll or survey with an unverified applicant's answer. Given is nil unless that answer is still undecided.
+// Form is a poll or survey as shown to a resident whose request to be linked to a home (绑定申请) is not yet verified.
+// Given is the content of that resident's answer while it waits to be accepted or rejected, and otherwise nil.
 type Form struct {
 	Question
 	Own   OwnAnswer
 	Given *Content
 }
 
-// ReadForm returns a poll or survey for a resident whose binding request is pending, or who answered it under that
-// request.
+// ReadForm returns a poll or survey for an unverified resident, with the resident's own answer. The resident's request
+// to link the account to a home (绑定) must be pending, unless the resident already answered while it was.
 func (s *Service) ReadForm(ctx context.Context, residentID, bindingID string, subject Subject) (*Form, error) {
 	db := s.DB.Read(ctx)
 	b, err := s.Bindings.ReadBinding(db, bindingID)

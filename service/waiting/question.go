@@ -82,7 +82,7 @@ func listQuestions(db *gorm.DB, propertyID string, now time.Time) (questions []Q
 	return questions, nil
 }
 
-// describe returns the poll or survey as displayed to an applicant who has not answered yet.
+// describe returns the poll or survey as it is shown to an unverified resident who has not answered it yet.
 func (q Question) describe(now time.Time) OwnAnswer {
 	if v := q.Survey; v != nil {
 		return OwnAnswer{Subject: Subject{SurveyID: v.ID}, Title: v.Title, ClosesAt: v.EndsAt(),

@@ -165,8 +165,9 @@ func saveAnswer(tx *gorm.DB, row *model.WaitingAnswer) error {
 	return nil
 }
 
-// settle stores the final state of an unverified resident's answer, whose row is locked, and notifies her unless she
-// withdrew it. It erases the answer's content unless the answer has lapsed.
+// settle stores the final state of an unverified resident's answer to a poll or survey, and notifies the resident
+// unless they withdrew it. It erases the answer's content, except when nobody decided on the answer in time
+// (AnswerLapsed). The answer's row must be locked.
 func (s *Service) settle(tx *gorm.DB, a *answer, state model.AnswerState) error {
 	a.State = state
 	a.DecidedAt = new(s.Now())

@@ -24,8 +24,9 @@ type AgreementPath struct {
 	PropertyID string `path:"property_id"`
 }
 
-// OnTarget returns the route with a loader for the object that a denial (否认) concerns. The path identifies a ballot, a
-// home's signature on a lift plan, a home, or an act that staff entered for an owner. A POST route gets the status 201.
+// OnTarget returns the route with a loader for the object that an owner denies with "this was not me" (否认). The path
+// identifies a ballot, a home's signature on a lift plan, a home, or an act that staff entered for an owner. A POST
+// route gets the status 201.
 func OnTarget(s *doubts.Service, r api.Route) api.RouteOn[*doubts.Target] {
 	if r.Method == http.MethodPost {
 		r.Status = http.StatusCreated

@@ -75,8 +75,9 @@ func ownSettlement(s *funds.Settlement, l *funds.SettledLine) *OwnSettlementBody
 	return &OwnSettlementBody{ID: s.ID, BurdenBody: Burden(s), SettledLineBody: SettledLine(l)}
 }
 
-// TopUpBody is the request to accept or decline a top-up (补交), the amount that a lift's final account asks beyond a
-// home's signed share. It names the final account and the home's part of the cost, as the owner saw them.
+// TopUpBody is the request to accept or decline a top-up (补交): the extra amount that a lift's final settlement (结算)
+// asks of a home, beyond the share that it signed for. Its fields identify the settlement and the home's part of the
+// cost, as the owner saw them.
 type TopUpBody struct {
 	SettlementID string       `json:"settlement_id" minLength:"1" maxLength:"64"`
 	Part         quantity.Fen `json:"part_fen" minimum:"1" maximum:"1000000000000"`

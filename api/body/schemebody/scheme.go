@@ -126,7 +126,7 @@ type SchemeWarningBody struct {
 	Open    []SchemeOpenBody `json:"open" doc:"safety and what lies underground, not settled"`
 }
 
-// SchemeOpenBody is an item of safety or underground work that has priority and that the scheme leaves unresolved.
+// SchemeOpenBody is a kind of priority work (safety or underground work) that a renewal scheme leaves unresolved.
 type SchemeOpenBody struct {
 	Code  string       `json:"code"`
 	Name  string       `json:"name"`
@@ -156,8 +156,9 @@ type SchemeVersions struct {
 	From int    `query:"from" minimum:"0" maximum:"100000" doc:"the version before unless given"`
 }
 
-// Compare loads the two scheme versions with the given function and returns their differences. It returns
-// fault.ErrNotFound unless N is a number of at least 2.
+// Compare loads two versions of a renewal scheme with the function read, and returns their differences. It compares
+// version in.N with version in.From, which defaults to the previous one. It returns fault.ErrNotFound unless in.N is a
+// number of at least 2.
 func (in SchemeVersions) Compare(ctx context.Context, row *model.Scheme,
 	read func(context.Context, *model.Scheme, int) (*schemes.Version, error)) (*api.Body[SchemeDiffBody], error) {
 	to, err := strconv.Atoi(in.N)

@@ -148,9 +148,9 @@ func MarkedOf(motionID string, marks []vote.Mark) (out Marked) {
 	return out
 }
 
-// ReadMarks validates and converts a request's choices on the motions of an owners' assembly (业主大会). The returned list
-// is nil for a nil list. The result voiding is the first invalidity reason that voids the whole paper ballot, which is
-// any reason but model.InvalidSpoiled.
+// ReadMarks validates and converts a request's choices on the motions of an owners' assembly (业主大会). A nil list stays
+// nil. A choice may be marked invalid, with a reason. Any reason but model.InvalidSpoiled voids the whole paper ballot,
+// and the first such reason is returned as voiding.
 func ReadMarks(sent []Mark) (marks []vote.Mark, voiding model.InvalidReason, _ error) {
 	if sent != nil {
 		marks = make([]vote.Mark, len(sent))

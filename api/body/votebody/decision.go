@@ -32,7 +32,8 @@ type Annulment struct {
 	Signature  string        `json:"signature"`
 }
 
-// endOf returns whether a motion's decision was annulled, replaced or challenged. m may be nil.
+// endOf returns the response fields that say whether a motion's decision was annulled, replaced or challenged. m may be
+// nil.
 func endOf(m *model.Motion) (end DecisionEnd) {
 	if m == nil {
 		return end

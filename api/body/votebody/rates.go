@@ -28,8 +28,8 @@ type Rates struct {
 	Abstain       Rate `json:"abstain,omitzero"`
 }
 
-// Threshold holds the voters and area that a decision rule requires at the current count, and how many are lacking.
-// Areas are 0 if the rule counts only voters.
+// Threshold says how many voters and how much floor area a vote needs to reach a required share, such as the quorum,
+// and how much is still lacking. Areas are 0 if the rule counts only voters.
 type Threshold struct {
 	Least   Count `json:"least" doc:"that reaches it"`
 	Lacking Count `json:"lacking"`
@@ -41,8 +41,8 @@ func QuorumOf(r vote.Rule, participating, roll vote.Count) *Threshold {
 	return newThreshold(r, r.Quorum, participating, roll)
 }
 
-// newThreshold returns the voters and area needed to reach the fraction f of base, and by how much the count part falls
-// short. It returns nil if f is not valid or base has no voters.
+// newThreshold returns the voters and floor area needed to reach the fraction f of base, and how many are still
+// lacking. part is the count reached so far. It returns nil if f is not valid or base has no voters.
 func newThreshold(r vote.Rule, f vote.Fraction, part, base vote.Count) *Threshold {
 	if !f.Valid() || base.Heads == 0 {
 		return nil
@@ -51,7 +51,8 @@ func newThreshold(r vote.Rule, f vote.Fraction, part, base vote.Count) *Threshol
 	return &Threshold{Least: CountOf(t.Least), Lacking: CountOf(t.Lacking)}
 }
 
-// addRates adds the rates and thresholds of the counts that a tally shows.
+// addRates adds the participation rate and the quorum to a vote's tally. If the tally shows the voters' choices, it
+// also adds the rate of each choice and, for a yes/no vote, the approval threshold.
 func (out *Tally) addRates(t *count.Tally) {
 	totals := t.Totals
 	participating := totals.Participating()

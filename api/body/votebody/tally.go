@@ -95,10 +95,11 @@ type ProofTally struct {
 	Participating api.Maybe[Count] `json:"participating"`
 }
 
-// Readings compares three ways of counting the same ballots. The literal count decides. The second adds disputable
-// ballots, such as the invalid papers of entitled owners, to the participation; if that would reverse the result, the
-// outcome is undetermined (待定). The third, for information only, applies the rule that non-voters follow the majority
-// (从多数).
+// Readings compares three ways of counting the same ballots:
+//   - Literal is the count as the ballots stand, and decides the result.
+//   - Disputable ballots, such as invalid papers from entitled owners, could arguably count as participation. If that
+//     would reverse the result, the outcome is undetermined (待定).
+//   - Silence applies the rule that non-voters follow the majority (从多数), for information only.
 type Readings struct {
 	Literal    bool               `json:"literal"`
 	Disputable Count              `json:"disputable" doc:"invalid papers of entitled owners, and open disputes"`
@@ -157,8 +158,8 @@ type Shortfall struct {
 	Reachable     *bool          `json:"reachable" nullable:"true"`
 }
 
-// PartTally is the vote count of one building or stairwell. For residents the choices are null, and a participation of
-// fewer than five is withheld too.
+// PartTally is the vote count of one building or stairwell. Residents do not see how it voted: for them Agree, Oppose
+// and the other choices are null. If fewer than five voters took part, they do not see that number either.
 type PartTally struct {
 	Building      string           `json:"building"`
 	Unit          string           `json:"unit,omitempty"`
@@ -279,8 +280,9 @@ func partsOf(parts []count.Part) []PartTally {
 	return out
 }
 
-// hideFromResidents removes the choices from the breakdowns by building, stairwell and channel, and also the
-// participation of small groups: the area behind a choice that few voters made would identify their homes.
+// hideFromResidents removes from a tally the details that could reveal how a home voted. It removes the counts of each
+// choice from the breakdowns by building, stairwell and channel, because the total floor area of a few voters would
+// identify their homes. For small groups it removes the turnout too.
 func (out *Tally) hideFromResidents(t *count.Tally) {
 	buildings, units := t.Withheld()
 	for i, small := range buildings {
@@ -314,7 +316,7 @@ func (p *PartTally) hideChoices(small bool) {
 // TallyPages caches the encoded JSON and ETag of each tally, so that a tally is encoded only once while the service
 // caches it.
 type TallyPages struct {
-	// ForResidents hides the choices in the breakdowns, and the participation of small groups.
+	// ForResidents prepares the tally for residents: it hides how each subgroup voted, and the turnout of small subgroups.
 	ForResidents bool
 
 	pages cache.Cache[*count.Tally, tallyPage]

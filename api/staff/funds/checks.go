@@ -48,7 +48,7 @@ func (h *handlers) describeVouchers(ctx context.Context, bodies []voucherBody, v
 
 // checkVoucher books a voucher (凭证) after the second check. If the request names the version of the warnings that the
 // caller read, and the voucher now has other warnings, it returns funds.ErrVoucherChanged. Only the warnings are
-// compared, because a voucher's own fields never change.
+// compared, because a voucher's amount and purpose are fixed when it is entered.
 func (h *handlers) checkVoucher(ctx context.Context, v *model.Voucher, in *struct {
 	IDPath
 	Version string `query:"version" pattern:"^[0-9a-f]{8}$" doc:"as read; a voucher with other warnings by now is refused"`

@@ -50,8 +50,9 @@ func (h *handlers) addStanding(ctx context.Context, b *projectBody, v *projects.
 	return nil
 }
 
-// newOutsidersStep returns a project's next step (下一步) for staff who may not read the registry of estates, such as the
-// county and the departments. A step outside the project's own pages is returned without its details.
+// newOutsidersStep returns a project's next step (下一步) for staff who may not read the registry of estates, such as
+// county and department staff. If the step links to a page other than a project's, its details are left out, because
+// they would reveal votes and surveys.
 func newOutsidersStep(step *way.Step, caller model.Caller, v *projects.View) api.Maybe[waybody.NextStepBody] {
 	if step == nil {
 		return api.Maybe[waybody.NextStepBody]{}

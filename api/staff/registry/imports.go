@@ -156,8 +156,8 @@ func (h *handlers) previewOutline(ctx context.Context,
 	return api.Answer(reportOf(report)), nil
 }
 
-// newImportedBody returns the report of an applied import of an owners' list. It lists the running votes in which the
-// homes' former owners keep the right to vote.
+// newImportedBody converts the report of an applied import of an owners' list to its response body. It adds the running
+// votes in which owners whom the import replaced keep the right to vote.
 func (h *handlers) newImportedBody(ctx context.Context, report importing.Report) (reportBody, error) {
 	body := reportOf(report)
 	votes, err := h.Voting.Roll.ListRunningVotesOfImport(ctx, report.ID)

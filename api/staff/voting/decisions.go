@@ -11,8 +11,8 @@ import (
 	"gongdi/service/voting"
 )
 
-// registerDecisions declares the routes that annul a sealed decision, put it to the vote again, or list the decisions
-// that a vote may replace.
+// registerDecisions declares the routes for the final decision of a vote: annulling it (撤销), drafting a new vote on the
+// same matter, and listing the decisions that a new vote may replace.
 func (h *handlers) registerDecisions(a *api.API) {
 	const tag = "结果与证据"
 	api.HandleOn(a, h.onQuestion(staff.PostRoute("/motions/{id}/annul", tag,

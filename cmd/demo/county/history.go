@@ -95,8 +95,9 @@ func (h *History) motionsOn(r *rows, day quantity.Date, out *reporting.Sums) {
 	}
 }
 
-// votersOn adds a motion's counts at the end of the day to stage: the voters who had taken part, and those who had
-// taken part or received a ballot. For a sealed motion it also adds those who agreed.
+// votersOn adds a motion's turnout at the end of the given day to stage. stage.Part gets the voters who had taken part,
+// and stage.Reached those who had taken part or received a ballot. If stage.Agree is not nil, it gets the voters who
+// agreed.
 func (r *rows) votersOn(day quantity.Date, motionID string, stage *reporting.StageTotals) {
 	reached, took := map[string]bool{}, map[string]bool{}
 	for _, d := range r.deliveries {

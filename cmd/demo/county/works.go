@@ -15,9 +15,9 @@ import (
 // scope is the latest year of construction that the renewal policy covers by default.
 const scope = 2000
 
-// addRenewal adds eligibility findings (排查记录) to six in ten estates. One of the six is to be demolished, and the others
-// are eligible unless they are too new. Three in five of the eligible ones get a project that was accepted and handed
-// over.
+// addRenewal generates the demo's renewal data for one estate, at random. 60% of estates get an eligibility survey
+// record (排查记录): 10% are marked for demolition, and 50% are eligible unless they are too new. Three in five of the
+// eligible estates also get a renewal project that was accepted and handed over.
 func (b *builder) addRenewal(r *rows) {
 	lot := b.chance.IntN(10)
 	if lot >= 6 {

@@ -61,7 +61,7 @@ type Provider struct {
 	sent       []Message
 }
 
-// New returns a stand-in with a balance of 100,000 parts and three approved templates.
+// New returns a fake SMS provider with three approved templates and credit for 100,000 SMS segments.
 func New(now func() time.Time) *Provider {
 	return &Provider{now: now, phones: map[string]Phone{}, balance: 100_000, templates: map[string]string{
 		"1001": "{1}业主：{2}表决{3}年{4}日开始，{5}年{6}日{7}截止，详见小区公告。",

@@ -152,7 +152,8 @@ func (p *Platform) checkPicture(r *http.Request, body []byte) (any, *refusal) {
 	return answer, nil
 }
 
-// delayedAnswer is a response that is written only after the callback in its field before has run.
+// delayedAnswer is a response of the WeChat stand-in that is held back: the function before runs first, and then answer
+// is written.
 type delayedAnswer struct {
 	answer any
 	before func()

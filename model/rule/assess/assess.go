@@ -28,8 +28,8 @@ func (s Share) Percent() Hundredths {
 	return Hundredths(s.Num * 100_00 / s.Den)
 }
 
-// Score returns share × weight in points, rounded half up to 0.01 point (四舍五入). Without data it returns 0, never the
-// full weight.
+// Score returns an assessment indicator's points: the ratio s times weight, rounded half up to 0.01 point (四舍五入).
+// Without data it returns 0, never the full weight.
 func (s Share) Score(weight int64) Hundredths {
 	if !s.Known() {
 		return 0
@@ -57,8 +57,8 @@ func (r Result) scaledRate() int64 {
 	return min(max(int64(r.Points)*100+int64(r.Items)*r.Measured, 0), int64(Full)*r.Measured)
 }
 
-// Percent returns the score rate (得分率): Points as a share of Measured, plus the manual adjustments. It is in hundredths
-// of a per cent, rounded down and clamped to 0–100%; 0 without data.
+// Percent returns the assessment's score rate (得分率): the points scored divided by the points possible (Measured), plus
+// the manual adjustments. It is in hundredths of a per cent, rounded down and clamped to 0–100%. It is 0 without data.
 func (r Result) Percent() Hundredths {
 	if r.Measured == 0 {
 		return 0

@@ -3,7 +3,7 @@ package assess
 // Kind says whether a community or a department is assessed (考核对象).
 type Kind string
 
-// The kinds of assessed unit.
+// The kinds of organisation whose performance is assessed (考核).
 const (
 	Community  Kind = "community"  // 社区
 	Department Kind = "department" // 部门、单位
@@ -49,7 +49,7 @@ var all = map[string]Indicator{
 	FaultsMended:       {FaultsMended, "督查问题按期整改率", "按期整改", "期内到期"},
 }
 
-// kinds maps each kind of unit to its indicator codes, in display order.
+// kinds lists the codes of the assessment indicators (考核指标) for communities and for departments, in display order.
 var kinds = map[Kind][]string{
 	Community: {CasesInTime, CasesSatisfied, CasesCalled, Participation, SurveySatisfaction, DoorsReached, Progress,
 		DecisionsDone, FaultsMended},

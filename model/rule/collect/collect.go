@@ -12,7 +12,8 @@ import (
 // Basis says whether a collection's amount is per home, per m², or a total shared by area.
 type Basis string
 
-// The bases of a collection's amount.
+// The ways to compute what a collection (筹资) asks of each home: a fixed amount per home, a price per square metre, or a
+// total divided by floor area.
 const (
 	PerHome     Basis = "per_home"
 	PerM2       Basis = "per_m2"
@@ -28,7 +29,7 @@ const OneM2 = 100
 // OneYuan is a yuan in fen.
 const OneYuan quantity.Fen = 100
 
-// Errors returned by Ask.
+// Errors from computing what a collection (筹资) asks of each home (see Ask).
 var (
 	ErrAreaUnknown = errors.New("the area of a home is unknown")
 	ErrTooLarge    = errors.New("the amounts add up to more than can be booked")
@@ -68,15 +69,16 @@ func Ask(basis Basis, amount, unit quantity.Fen, areas []quantity.Area) ([]quant
 	return asked, nil
 }
 
-// Rate is an amount for an area: a price for one m², or a total for all homes.
+// Rate is the price per floor area in a collection (筹资), expressed as Amount ÷ Area. It is either the price of one m²,
+// or the total amount over the area of all homes.
 type Rate struct {
 	Amount quantity.Fen
 	Area   quantity.Area
 	Unit   quantity.Fen // the rounding unit of a home's amount
 }
 
-// Apply returns the amount for a corrected area at this rate, rounded half up. It reports false for an unknown area,
-// and for an amount above quantity.MaxFen.
+// Apply returns the amount that a home is asked to pay at this rate after its floor area was corrected, rounded half
+// up. It reports false for an unknown area, and for an amount above quantity.MaxFen.
 //
 // Choice: a total is not shared again, so that no other home's amount changes.
 func (r Rate) Apply(area quantity.Area) (quantity.Fen, bool) {

@@ -64,24 +64,25 @@ const (
 	Filed    Step = "filed"
 )
 
-// Steps lists the founding steps in order.
+// Steps lists, in order, the steps of founding an owners' committee (筹建).
 var Steps = []Step{Applied, Prepared, Posted, Convened, Elected, Officers, Filed}
 
-// StepNames maps each founding step to its Chinese label.
+// StepNames maps each step in founding an owners' committee (筹建) to its Chinese label.
 var StepNames = map[Step]string{
 	Applied: "收到成立申请", Prepared: "成立筹备组", Posted: "公示筹备事项", Convened: "召开业主大会",
 	Elected: "选出委员", Officers: "推选主任、副主任", Filed: "备案",
 }
 
-// Progress holds the known dates of a committee's founding.
+// Progress holds the dates known so far in the founding of an owners' committee (筹建).
 type Progress struct {
 	Done     map[Step]quantity.Date
 	OpensOn  quantity.Date // opening day of the published election, even if it is in the future
 	SealedOn quantity.Date // the day the latest election with a winner was sealed (封存)
 }
 
-// Due returns the deadline for a founding step. It returns "" if the step or a later one is done, or if no time limit
-// runs yet. The deadline is provisional while it is counted from a day that may still move.
+// Due returns the deadline for a step in founding an owners' committee (筹建). It returns "" if that step or a later one
+// is done, or if its time limit has not started. provisional is true if the deadline is counted from a date that may
+// still change.
 //
 // Law: Civil Code art. 201, the day on which a period begins is not counted. Choice: the days for filing run from the
 // sealing of the election with which the committee reaches its minimum size.
@@ -111,7 +112,7 @@ func (r Rules) Due(step Step, p Progress) (due quantity.Date, provisional bool) 
 	return "", false
 }
 
-// hasReached reports whether the step, or a later one, is done.
+// hasReached reports whether the founding of an owners' committee (筹建) has completed the given step or a later one.
 func (p Progress) hasReached(step Step) bool {
 	from := false
 	for _, s := range Steps {

@@ -6,7 +6,7 @@ import (
 	"gongdi/model/quantity"
 )
 
-// Candidate is somebody who reached the majority in an election.
+// Candidate is a candidate who received the required majority in an owners' committee election.
 type Candidate struct {
 	MotionID, Code      string // the election, and the option in it
 	Name                string
@@ -43,8 +43,9 @@ type Slate struct {
 	Members, Alternates []Candidate
 }
 
-// Add returns the list of winners extended by a further round of the election. Tied candidates who lose that round
-// become the first alternates (候补), if the previous round elected alternates and this one filled its seats.
+// Add returns the winners of an owners' committee election after a further round of voting, r. Candidates who tied in
+// the previous round and lose in r become the first alternates (候补). That applies only if the previous round provided
+// for alternates and r filled all its seats.
 func (s Slate) Add(r Round) Slate {
 	next := Slate{Rounds: append(slices.Clone(s.Rounds), r), Members: appendNew(s.Members, r.Elected)}
 	var losers []Candidate
@@ -66,7 +67,8 @@ func appendNew(list, more []Candidate) []Candidate {
 	return list
 }
 
-// OpenSeats returns how many seats of the first round are still unfilled.
+// OpenSeats returns how many of the seats offered in a committee election's first round are still unfilled after all
+// rounds so far.
 func (s Slate) OpenSeats() int {
 	if len(s.Rounds) == 0 {
 		return 0
@@ -80,8 +82,8 @@ func (s Slate) IsContinuedBy(r Round, rules Rules) bool {
 	return len(s.Rounds) > 0 && (r.Seats < rules.LeastMembers || len(s.Members) > 0 && r.Seats <= s.OpenSeats())
 }
 
-// ReachedOn returns the day on which the winners reached the given number of members: the day that election's result
-// was sealed (封存). It returns "" if there are fewer.
+// ReachedOn returns the day on which the number of elected committee members reached members. That is the day on which
+// the result of the round that filled that seat became final (封存). It returns "" if fewer have been elected.
 func (s Slate) ReachedOn(members int) quantity.Date {
 	if len(s.Members) < members {
 		return ""

@@ -11,7 +11,8 @@ import (
 // gram is an n-gram for the classifier: two adjacent characters, or one character and a zero.
 type gram [2]rune
 
-// gramsAt returns the grams that begin at a position. Only Chinese characters count.
+// gramsAt returns the classifier's n-grams that begin at position i of the text: the character there, and its pair with
+// the next one. Only Chinese characters count.
 func (l *passage) gramsAt(i int) []gram {
 	if !unicode.Is(unicode.Han, l.text[i]) {
 		return nil
@@ -56,8 +57,8 @@ func (l *passage) scoreDanger(part span) int {
 	return l.scores[part.end] - l.scores[part.start]
 }
 
-// sumWeights returns the prefix sums of the n-gram weights. An n-gram repeated within contextReach characters counts
-// once.
+// sumWeights returns the prefix sums of the classifier's weights for the n-grams in a complaint's text, by character
+// position. An n-gram repeated within contextReach characters counts once.
 func (l *passage) sumWeights() []int {
 	weights := gramWeights()
 	sums := make([]int, len(l.text)+1)

@@ -38,7 +38,8 @@ var States = []State{
 // Step is an action on a case, taken by a person or automatically.
 type Step string
 
-// The steps of a case. Lapse is automatic, after seven days without a rating.
+// The actions in the workflow of a complaint case (诉求件). Lapse happens automatically when the answer has not been rated
+// for seven days.
 const (
 	Accept          Step = "accept"
 	Refuse          Step = "refuse"
@@ -108,7 +109,8 @@ type Facts struct {
 	IsOnlyAnswered bool
 }
 
-// Next returns the state after taking the step at the given time, and whether the step is allowed.
+// Next returns the state that a case (诉求件) would have after the given workflow step at the given time, and whether that
+// step is allowed.
 func (f Facts) Next(step Step, at time.Time) (State, bool) {
 	to, ok := Table[f.State][step]
 	if !ok {
@@ -135,7 +137,8 @@ func (f Facts) Next(step Step, at time.Time) (State, bool) {
 	return to, true
 }
 
-// Allowed returns the steps allowed at the given time, in the order of Steps. It leaves out the automatic Lapse.
+// Allowed returns the actions that can be taken on a complaint case at the given time, in the order of Steps. It leaves
+// out Lapse, which happens automatically.
 func (f Facts) Allowed(at time.Time) []Step {
 	allowed := []Step{}
 	for _, step := range Steps {

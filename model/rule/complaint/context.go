@@ -12,7 +12,8 @@ const (
 	// dangerScore and calmScore are the classifier's thresholds, chosen by cross-validation.
 	dangerScore = 100
 	calmScore   = -100
-	// hintWeight is the weight of danger terms that name only an object, and not its dangerous condition.
+	// hintWeight is the weight of a danger (险情) keyword that names only an object, without saying that the object is in a
+	// dangerous condition.
 	hintWeight = 1
 	// leadInLength is the maximum length, in characters, of a clause that only introduces the next: 宣传单上写着，….
 	leadInLength = 14
@@ -28,8 +29,8 @@ func (m mention) readsLikeDanger() bool {
 	return len(m.text) > shortText && m.scoreDanger(m.context()) >= dangerScore
 }
 
-// isBackground reports whether the mentioned danger is only quoted, past or hypothetical, in a long text that the
-// classifier does not find alarming.
+// isBackground reports whether a danger keyword in a complaint is only background: quoted, in the past or hypothetical.
+// This applies only to long texts, and only if the classifier does not find the surrounding words alarming.
 func (m mention) isBackground() bool {
 	clause := span{m.before.start, m.after.end}
 	if len(m.text) <= shortText || m.holds("@witnessed", clause) || m.holds("@pressing", m.context()) {
@@ -38,7 +39,8 @@ func (m mention) isBackground() bool {
 	return m.isDistanced() && m.scoreDanger(m.context()) <= calmScore
 }
 
-// isDistanced reports whether a keyword suggests that the writer does not report the danger as current.
+// isDistanced reports whether nearby words suggest that the mentioned danger (险情) is not happening now, for example
+// because it is quoted, supposed or in the past.
 func (m mention) isDistanced() bool {
 	frame := m.before
 	if previous := m.previousClause(); previous.end-previous.start <= leadInLength {
@@ -56,8 +58,8 @@ func (m mention) isDistanced() bool {
 	return (follows("@earlier") || follows("@hearsay")) && m.isSettled()
 }
 
-// isSettled reports whether a repair or an all-clear closely follows the mention, stated as a fact and not as a wish or
-// somebody's claim.
+// isSettled reports whether a resident's text says, shortly after mentioning a danger, that it was repaired or is over.
+// A wish or somebody else's claim does not count.
 func (m mention) isSettled() bool {
 	words := m.within(m.lists["@settled"], span{m.state.end, m.state.end + frameReach})
 	return slices.ContainsFunc(words, func(word span) bool {

@@ -34,7 +34,8 @@ type danger struct {
 	reason string
 }
 
-// kind returns the kind of danger, which is the first comma-separated part of the term's code.
+// kind returns the kind of danger (险情) that a keyword rule detects, which is the part of the rule's code before the
+// first comma.
 func (t *term) kind() string {
 	kind, _, _ := strings.Cut(t.code, ",")
 	return kind
@@ -49,9 +50,9 @@ func FindDangers(text string, day quantity.Date) []string {
 	return kinds
 }
 
-// findDangers returns the highest-weighted keyword rule that matches for each kind of danger (险情), by descending
-// weight, with an injury last. A weak rule, which names an object but no dangerous condition, counts only if no other
-// rule matched.
+// findDangers returns the kinds of danger (险情) that a complaint's text reports, each with its highest-weighted matching
+// keyword rule. They are sorted by descending weight, and an injury comes last. A rule that names only an object,
+// without a dangerous condition, is used only if no other rule matched.
 func (l *passage) findDangers() (found []danger) {
 	r := l.findWords(dangers())
 	for _, t := range r.rankTerms() {
@@ -79,8 +80,8 @@ func (r *reading) rankTerms() (terms []*term) {
 	return terms
 }
 
-// findPresent returns the word positions of the first match of keyword rule t that describes a danger here and now, or
-// nil.
+// findPresent searches a complaint's text for the keyword rule t. It returns the positions of the matched words for the
+// first match that describes a present danger, or nil.
 func (r *reading) findPresent(t *term) []span {
 	for _, state := range r.found[t.needs[len(t.needs)-1]] {
 		places := r.findThing(t, state)
@@ -103,8 +104,9 @@ func (m mention) isPresent() bool {
 		!m.isBackground()
 }
 
-// findThing finds the object that the danger keyword at the span state describes, and returns the positions of both. If
-// the keyword's clause names no object, an earlier clause may: 燃气管老化了，已经裂开.
+// findThing finds the object that a danger keyword in a complaint describes, such as 燃气管 for 裂开. state is the keyword's
+// position, and the result holds the positions of both words. The object may be in an earlier clause, as in
+// 燃气管老化了，已经裂开.
 func (r *reading) findThing(t *term, state span) []span {
 	clause := r.clause[state.start]
 	if r.excludes(t, clause) {
@@ -129,7 +131,8 @@ func (r *reading) findThing(t *term, state span) []span {
 	return nil
 }
 
-// namesOtherThing reports whether a part of the text names an object, other than as an agent (被树枝) or a location (墙上).
+// namesOtherThing reports whether a span of a complaint's text names a physical object. An object does not count if it
+// is the cause, as in 被树枝, or a location, as in 墙上.
 func (r *reading) namesOtherThing(part span) bool {
 	return slices.ContainsFunc(r.within(r.lists["@thing"], part), func(p span) bool {
 		before := span{max(part.start, r.clause[p.start].start), p.start}
@@ -137,8 +140,8 @@ func (r *reading) namesOtherThing(part span) bool {
 	})
 }
 
-// isStated reports whether the danger is asserted: it is not negated, conditional, merely named, or a past event that
-// has ended.
+// isStated reports whether a complaint's text says that the danger (险情) really exists. It is false if the danger
+// keyword is negated (没有倾斜), conditional, only a name or topic, or about a past event that has ended.
 func (m mention) isStated() bool {
 	state := m.state
 	if whole := m.covering[state.start][0]; whole.end >= state.end {
@@ -161,7 +164,8 @@ func (m mention) isStated() bool {
 	return !risk && !past
 }
 
-// isDenied reports whether the last negation word in the given span negates the word that follows the span.
+// isDenied reports whether a keyword in a complaint's text is negated, as in 没有漏气. before is the span of text that
+// precedes the keyword; only its last negation word is considered.
 func (r *reading) isDenied(before span) bool {
 	for _, no := range slices.Backward(r.within(r.lists["@not"], before)) {
 		if no.end <= before.end {
@@ -182,9 +186,9 @@ func (r *reading) isOver(state span) bool {
 	})
 }
 
-// putDangerFirst moves the likeliest category that can resolve danger d to the front of the suggested categories, and
-// marks it with the danger. The danger's code lists its kind and those categories, the default first:
-// falling,daily_repair,quality.
+// putDangerFirst reorders the categories suggested for a complaint that reports the danger d (险情). It puts first the
+// likeliest category that can deal with the danger, and marks it with the danger's kind. d.code lists that kind, the
+// default category and any other suitable categories, as in "falling,daily_repair,quality".
 func putDangerFirst(matches []Match, d danger) []Match {
 	names := strings.Split(d.code, ",")
 	first := Match{Category: names[1], Danger: names[0], Reason: d.reason}

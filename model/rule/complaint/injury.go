@@ -117,8 +117,9 @@ func (m mention) isOldHarm() bool {
 	return m.holds("@unhurt", rest) || hasSequel && !m.holds("@fresh", m.lead())
 }
 
-// isDatedEarlier reports whether a past time refers to the injury itself, and not to its cause (去年挖的沟). The time of one
-// injury also applies to the next, even in a new sentence.
+// isDatedEarlier reports whether a complaint's text dates the mentioned injury in the past. A date that belongs to the
+// injury's cause does not count, as in 去年挖的沟. A date given for one injury also applies to the next one mentioned, even
+// in a new sentence.
 func (m mention) isDatedEarlier() bool {
 	part := m.lead()
 	if earlier, found := m.findLast("@harm", span{m.state.start - subjectReach, part.start}); found {
@@ -140,7 +141,8 @@ func (m mention) isDatedEarlier() bool {
 	return m.isWordOf("@news", when) || !isAttribute && (isNear || datesOtherHarm)
 }
 
-// findPastDate finds the last date in a part of the text, unless it is the day of writing or the day before.
+// findPastDate returns the position of the last date in a part of a complaint's text. It returns false if there is no
+// date, or if that date is the day on which the text was written or the day before.
 func (l *passage) findPastDate(part span) (span, bool) {
 	text := l.textAt(part)
 	if !strings.ContainsAny(text, "年月") {

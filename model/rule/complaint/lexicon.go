@@ -29,12 +29,12 @@ type lexicon struct {
 	groups map[string][]string
 	lists  map[string]int // the index of each word list, by its spelling in the file
 	terms  []term
-	// crossing allows two overlapping words to both match.
+	// crossing allows two keywords that partly overlap in a text to both match.
 	crossing bool
 }
 
-// loadLexicon returns a function that parses an embedded lexicon file on first use. That function panics if the file is
-// invalid.
+// loadLexicon returns a function that parses an embedded file of keyword rules on first use, and panics if the file is
+// invalid. If crossing is true, two overlapping keywords may both match.
 func loadLexicon(text string, crossing bool) func() *lexicon {
 	return sync.OnceValue(func() *lexicon {
 		l, err := parseLexicon(text)
@@ -75,7 +75,8 @@ func parseLexicon(text string) (*lexicon, error) {
 	return l, nil
 }
 
-// addHiding adds words that suppress matches of the shorter words inside them.
+// addHiding adds masking words to the keyword dictionary for complaint texts. Where a masking word occurs in a text,
+// the shorter keywords inside it do not match.
 func (l *lexicon) addHiding(words []string) {
 	for _, text := range expandWords(words) {
 		l.addWord(text).hiding = true

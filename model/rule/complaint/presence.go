@@ -12,18 +12,23 @@ import (
 // cancels the rule.
 
 const (
-	// frameReach is how many characters before a danger keyword are searched for another time or place.
+	// frameReach is how many characters before a danger keyword are searched for words which show that the danger was at
+	// another time or in another place.
 	frameReach = 48
-	// sequelReach is how many characters after a past event are searched for a sign that it continues.
+	// sequelReach is how many characters of a complaint's text are searched, after it mentions a past danger, for a sign
+	// that the danger continues.
 	sequelReach = 80
-	// timeTail is how many characters may follow a time expression in a clause that has nothing else: 2011年[冬天，].
+	// timeTail is how many characters may follow a time expression for its clause still to count as stating only a time.
+	// An example is 冬天， after 2011年.
 	timeTail = 4
 )
 
-// exactDay matches a month and day, which follow the year in a report but seldom in a recollection.
+// exactDay matches a month and day, such as 3月5日. In a complaint's text, a year followed by an exact day suggests a
+// report of a real danger rather than an old memory.
 var exactDay = regexp.MustCompile(`^\d+月\d+`)
 
-// mention is one occurrence of a danger keyword in a complaint's text. state is the keyword's position.
+// mention is one occurrence of a danger keyword in a complaint's text. The field state holds the keyword's start and
+// end in the text.
 type mention struct {
 	*reading
 	kind  string // gas, fire, lift, electric, falling or injury
@@ -39,7 +44,8 @@ func (r *reading) newMention(kind string, state span) mention {
 		after:  span{state.end, max(state.end, min(clause.end, state.end+negationReach))}}
 }
 
-// findLast finds the last word of a group that lies wholly in a part of the text.
+// findLast returns the last keyword of the named group that lies wholly within the given span of a resident's complaint
+// text.
 func (r *reading) findLast(group string, part span) (span, bool) {
 	for _, p := range slices.Backward(r.within(r.lists[group], part)) {
 		if p.end <= part.end {
@@ -49,8 +55,8 @@ func (r *reading) findLast(group string, part span) (span, bool) {
 	return span{}, false
 }
 
-// follows reports whether part contains a word of the keyword list named by group, and no word of the list named by
-// ending lies between that word and the danger keyword.
+// follows reports whether the danger keyword comes after a word from the keyword list named group, with no word from
+// the list named ending between the two. It looks for the first word within the text span part.
 func (m mention) follows(group, ending string, part span) bool {
 	word, found := m.findLast(group, part)
 	return found && !m.holds(ending, span{word.end, m.state.start + 1})
@@ -74,8 +80,8 @@ func (m mention) isRemote() bool {
 	return m.isElsewhere() || m.isLongAgo() && m.hasEnded() || m.isFormerFire() || m.wasPutRight()
 }
 
-// wasPutRight reports whether the mentioned danger is dated in the past, and the text goes on to its repair or
-// aftermath.
+// wasPutRight reports whether a complaint's text describes a danger (险情) that is over: the text places it in the past,
+// and then mentions its repair or aftermath.
 func (m mention) wasPutRight() bool {
 	rest := span{m.state.end, m.state.end + sequelReach}
 	if !m.follows("@formerly", "@onwards", m.lead()) || m.holds("@unresolved", rest) || m.holds("@removed", m.state) {
@@ -96,7 +102,8 @@ func (m mention) isFormerFire() bool {
 		!m.holds("@now", m.before)
 }
 
-// continuesRemote reports whether the mention continues the account of a past or distant fire: 前年起火，火势很大.
+// continuesRemote reports whether this fire keyword in a complaint's text only continues the story of a past or distant
+// fire, and so is no present danger. An example is 火势很大 in 前年起火，火势很大.
 func (m mention) continuesRemote() bool {
 	return m.kind == "fire" && slices.ContainsFunc(m.within(m.lists["@blaze"], m.lead()), func(fire span) bool {
 		return !m.holds("@return", span{fire.start, m.after.end}) && m.newMention(m.kind, fire).isRemote()
@@ -111,8 +118,8 @@ func (m mention) isElsewhere() bool {
 		m.follows("@news", "@return", m.lead()) && m.follows("@somewhere", "@return", m.before)
 }
 
-// isLongAgo reports whether the text dates the danger itself to years ago, rather than the building or the start of a
-// problem.
+// isLongAgo reports whether a complaint's text says that the mentioned danger happened years ago. A date that gives the
+// building's age, or the start of a continuing problem, does not count.
 func (m mention) isLongAgo() bool {
 	previous := m.previousClause()
 	dates := func(time span) bool {
@@ -155,7 +162,8 @@ func (m mention) isImagined() bool {
 		m.kind == "fire" && m.follows("@staged", "@real", m.lead())
 }
 
-// isNuisance reports whether the mentioned smoke is the everyday smoke of a stove.
+// isNuisance reports whether the smoke mentioned in a resident's report is everyday smoke from a stove, rather than a
+// sign of fire.
 func (m mention) isNuisance() bool {
 	return m.holds("@smoke", m.state) && m.holds("@stove", m.lead()) && m.follows("@habit", "@real", m.lead())
 }
@@ -166,8 +174,8 @@ func (m mention) isPlanned() bool {
 		!strings.Contains(m.textAt(span{m.state.start, m.after.end}), "了")
 }
 
-// isSupposed reports whether the mentioned danger is hypothetical, because of a condition in the previous clause or an
-// implicit one without a word for "if".
+// isSupposed reports whether a danger mentioned in a resident's text is only hypothetical. It recognises a condition in
+// the previous clause, and a condition implied without a word for "if", as in 着火时.
 func (m mention) isSupposed() bool {
 	if m.holds("@fact", span{m.before.start, m.state.end}) || strings.Contains(m.textAt(m.after), "了") &&
 		!m.holds("@outcome", m.after) {

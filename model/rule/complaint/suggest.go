@@ -22,17 +22,20 @@ const (
 	maxWordGap = 16
 	// closePercent is the percentage of the best category's score from which another category counts as close.
 	closePercent = 85
-	// shortText is the maximum length, in characters, of a text in which every word is assumed to be relevant.
+	// shortText is the length, in characters, up to which a complaint's text counts as short. In a short text, no danger
+	// keyword is dismissed as mere background (see isBackground).
 	shortText = 40
-	// leastScore is the base score that a category needs in a text longer than shortText. One point is added for each
-	// character, up to longText.
+	// leastScore is the base of the score that a complaint's best-matching category must reach to be suggested, if the
+	// text is longer than shortText. The threshold rises by one for each character of the text, up to longText characters.
 	leastScore = 600
 	longText   = 500
-	// mostRepeats is how many further mentions of a word add to its weight.
+	// mostRepeats is the maximum number of repetitions of a keyword in a case's text that still add to the keyword's
+	// weight.
 	mostRepeats = 4
 )
 
-// Percentages by which a term's weight is scaled, depending on where it occurs.
+// Percentages that scale a keyword's weight when a case's category is guessed from its text. They depend on where and
+// how the keyword occurs.
 const (
 	requestPercent = 125 // in a clause that asks for something
 	laterPercent   = 80  // after the first sentence, which mostly names the cause
@@ -105,7 +108,8 @@ func (l *passage) filterMatches(out []Match) []Match {
 	return out
 }
 
-// weighClauses returns, for each character, the weight of its clause in per cent.
+// weighClauses returns, for each character of a complaint's text, the percentage by which a keyword there is weighted.
+// It depends on the character's clause: for example, a clause that asks for something weighs more.
 func (r *reading) weighClauses() []int {
 	out := make([]int, 0, len(r.text))
 	for len(out) < len(r.text) {
@@ -160,8 +164,8 @@ func (r *reading) findTerm(t *term, emphasis []int) (best foundTerm) {
 	return best
 }
 
-// isAccidentalMatch reports whether a match may be accidental: it is a single character, or includes one that is far
-// from its other words.
+// isAccidentalMatch reports whether a keyword rule may have matched a complaint's text by accident. That is so if one
+// of the matched words is a single character with no other matched word nearby.
 func isAccidentalMatch(places []span) bool {
 	const beside = 4
 	return slices.ContainsFunc(places, func(p span) bool {
@@ -170,8 +174,9 @@ func isAccidentalMatch(places []span) bool {
 	})
 }
 
-// findNearby returns the span first together with one word from each of the word lists. The words must lie within part,
-// near first, and must not overlap. It returns nil if a list has no such word.
+// findNearby looks for keywords close to a keyword that was already found in a case's text, at the span first. It needs
+// one word from each of the given word lists, inside the span part and without overlaps. It returns first followed by
+// the spans of those words, or nil if one is missing.
 func (r *reading) findNearby(lists []int, first, part span) []span {
 	part = span{max(part.start, first.start-maxWordGap-2), min(part.end, first.end+maxWordGap+1)}
 	found := append(make([]span, 0, 4), first)

@@ -139,15 +139,15 @@ func longestFirst(words []foundWord) []*foundWord {
 	return out
 }
 
-// hides reports whether the longer word suppresses the overlapping word w.
+// hides reports whether the keyword match w in a text should be ignored because a longer keyword overlaps it.
 func (l *lexicon) hides(longer, w *foundWord) bool {
 	within := longer.start <= w.start && w.end <= longer.end
 	isResult := l.crossing && longer.end == w.end && strings.Contains("断裂破塌垮", w.text) // 刮断 still matches 断
 	return !within && !l.crossing || longer.hiding || w.end-w.start == 1 && !isResult && !longer.isSynonym(w.word)
 }
 
-// isSynonym reports whether the word means the same as one of its characters: 坏了 means 坏, and 漏水 can replace 漏, but 水管
-// does not mean 水.
+// isSynonym reports whether w means the same as the one-character word that it contains. For example, 坏了 and 坏 are
+// synonyms, as are 漏水 and 漏, but 水管 and 水 are not.
 func (w *word) isSynonym(character *word) bool {
 	rest, begins := strings.CutPrefix(w.text, character.text)
 	return begins && strings.Trim(rest, "了子头起到在住掉得") == "" ||
@@ -161,7 +161,8 @@ func (r *reading) within(list int, part span) []span {
 	return all[:sort.Search(len(all), func(i int) bool { return all[i].start >= part.end })]
 }
 
-// holds reports whether a word of the named keyword group begins in a part of the text.
+// holds reports whether a keyword of the named group, such as "@risk", begins within the given span of a resident's
+// complaint text.
 func (r *reading) holds(group string, part span) bool {
 	return len(r.within(r.lists[group], part)) > 0
 }
@@ -172,7 +173,8 @@ func (r *reading) mayHold(t *term) bool {
 	return !slices.ContainsFunc(t.needs, absent) && !slices.ContainsFunc(t.topics, absent)
 }
 
-// excludes reports whether a part of the text has a word that cancels keyword rule t.
+// excludes reports whether the given span of a complaint's text contains one of the exception words (t.without) that
+// stop the keyword rule t from matching.
 func (r *reading) excludes(t *term, part span) bool {
 	return slices.ContainsFunc(t.without, func(list int) bool { return len(r.within(list, part)) > 0 })
 }

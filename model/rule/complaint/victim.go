@@ -21,7 +21,8 @@ var (
 	circumstance = regexp.MustCompile(`^([上下里边旁顶]|一[翻滑歪断晃])`)
 	// timeClause matches text up to the end of a time clause, after which a new subject may follow: 我[做饭的时候]勺子.
 	timeClause = regexp.MustCompile(`^.*(时候?|[以之]后)`)
-	// governs matches the text between a verb and the thing that is its object: 踩[到松动的]井盖.
+	// governs matches the words that may stand between a verb and its object in a complaint's text, such as 到松动的 in
+	// 踩到松动的井盖.
 	governs = regexp.MustCompile(`^([到着了上].*|[^的时路车]?|[^的]+的)$`)
 	// beforeObject matches the text between a verb and the person who is its object: 撞倒[了一个过路的]老人.
 	beforeObject = regexp.MustCompile(`^[去来]?[了到着]?(好?[一两二三四五几\d]?[个位名].{0,2}|我家|.{2,6}的)?[小老大]?$`)
@@ -30,10 +31,12 @@ var (
 // surnames are common Chinese surnames that begin few other words.
 const surnames = "王李张刘陈杨赵吴徐孙朱郭罗郑谢宋唐韩冯邓曹彭肖袁潘蒋蔡廖"
 
-// bareCallLength is the maximum length, in characters, of a text that only calls for somebody to come.
+// bareCallLength is the maximum length, in characters, of a complaint text that is nothing but a call for somebody to
+// come. A call this short counts as a sign that a person is hurt.
 const bareCallLength = 7
 
-// belongingLength is the maximum length, in characters, of the name of an everyday object.
+// belongingLength is the maximum number of unrecognised characters after a person in a complaint's text that are read
+// as the name of a belonging, such as 手链 in 我手链. More characters are read as an activity.
 const belongingLength = 3
 
 // hasVictim reports whether the mentioned injury happened to a person, and not to an object or an animal.
@@ -51,7 +54,8 @@ func (m mention) hasVictim() bool {
 	return m.hasPersonAsSubject()
 }
 
-// fitsSetting reports whether an ambiguous keyword appears in a context in which it means an injury.
+// fitsSetting reports whether an ambiguous keyword in a complaint's text means an injury, judging by the words around
+// it. For example, a word for "cut" needs a body part nearby.
 func (m mention) fitsSetting() bool {
 	near := span{m.lead().start, m.after.end}
 	switch {
@@ -69,7 +73,7 @@ func (m mention) fitsSetting() bool {
 }
 
 // isCryForPerson reports whether a cry for help (救命) is for a person, rather than for a pet or as a sigh about a
-// nuisance. A cry that somebody heard always counts.
+// nuisance. It counts in any case if a word for a person comes before it, as in 有人喊救命.
 func (m mention) isCryForPerson() bool {
 	sentence := m.sentence[m.state.start]
 	forPet := m.holds("@animal", sentence) && !m.holds("@person", sentence) && !m.holds("@agent", sentence)
@@ -147,8 +151,8 @@ func (m mention) findSubject() (span, bool) {
 	return span{}, false
 }
 
-// isCircumstance reports whether a word names an agent (被车), a place (墙上) or the object of an activity (骑车), rather
-// than the subject.
+// isCircumstance reports whether a noun in a complaint's text is not the one who is hurt, but only part of the
+// circumstances. It may be the cause (被车), a place (墙上) or the object of an activity (骑车).
 func (m mention) isCircumstance(word span) bool {
 	before := span{max(m.clause[word.start].start, word.start-objectReach), word.start}
 	if _, found := m.findLast("@handles", before); found {
@@ -165,8 +169,8 @@ func (m mention) isCircumstance(word span) bool {
 	return found && governs.MatchString(m.textAt(span{verb.end, word.start}))
 }
 
-// leadsToState reports whether the subject that ends at position from is still the subject of the injury keyword. It is
-// false if the text between them seems to name something else, such as a possession.
+// leadsToState reports whether an injury keyword in a complaint's text describes the grammatical subject that ends at
+// position from. It is false if the words between the two seem to name something else, such as the bracelet in 我手链.
 func (m mention) leadsToState(from int) bool {
 	between := span{from, m.state.start}
 	part, found := m.findLast("@body", between)
@@ -202,7 +206,8 @@ func (m mention) isSuffered(subject span) bool {
 		m.holds("@body", span{m.state.end, m.state.end + 2}) || m.holds("@body", span{m.state.start - 2, m.state.start})
 }
 
-// isBareReport reports whether the text is a short, hurried report that omits the victim: 被车撞了.
+// isBareReport reports whether a complaint's text is a short, hurried report of an accident that does not say who was
+// hurt, such as 被车撞了.
 func (m mention) isBareReport() bool {
 	return len(m.text) <= shortText && !m.is("@stuck") && m.leadsToState(m.before.start) &&
 		(m.before.start == 0 || m.holds("@pressing", span{0, m.before.start}))

@@ -65,7 +65,7 @@ type OfficialStep struct {
 	BegunOn, DoneOn        quantity.Date
 }
 
-// Money is the state of the lift's account.
+// Money describes how far the payments for a lift have come, such as the deadline and whether anything is booked.
 type Money struct {
 	HasAccount bool          // homes have been told where to pay
 	DueOn      quantity.Date // the payment deadline
@@ -101,7 +101,7 @@ type HomeMoney struct {
 	SaidPaidOn quantity.Date `json:"said_paid_on,omitempty" format:"date" doc:"as of its pledge" example:"2026-10-12"`
 }
 
-// PendingCheck represents entries that await a second person's check, as the IDs of the staff who entered them.
+// PendingCheck lists the IDs of the staff whose entries still await a second person's check (复核).
 type PendingCheck []string
 
 // IsOnlyBy reports whether staffID entered all of the pending entries, and so can check none of them.
@@ -113,7 +113,8 @@ func (f *Facts) indexOf(code string) int {
 	return slices.IndexFunc(f.Steps, func(s OfficialStep) bool { return s.Code == code })
 }
 
-// Record sets the dates of an official step.
+// Record sets the start and completion dates of one step in the official procedure for installing a lift. It ignores an
+// unknown code.
 func (f *Facts) Record(code string, begunOn, doneOn quantity.Date) {
 	if i := f.indexOf(code); i >= 0 {
 		f.Steps[i].BegunOn = begunOn
@@ -123,7 +124,8 @@ func (f *Facts) Record(code string, begunOn, doneOn quantity.Date) {
 
 func (f *Facts) doneOn(code string) quantity.Date { return f.Steps[f.indexOf(code)].DoneOn }
 
-// startedOn returns the earliest date recorded for an official step or any after it; empty for none.
+// startedOn returns the earliest date recorded for the lift's official step (办理步骤) with the given code, or for any
+// later step. It returns "" if there is none.
 func (f *Facts) startedOn(code string) quantity.Date {
 	var days []quantity.Date
 	for _, s := range f.Steps[f.indexOf(code):] {
@@ -166,8 +168,8 @@ func (m *Money) ProvesWorks() bool {
 	return m.SettledOn != "" && m.Spent > 0 && m.Spent >= 3*m.UnpaidBills
 }
 
-// isBuilding reports whether construction has evidently begun, even if earlier steps were not recorded. Spending alone
-// never shows that.
+// isBuilding reports whether a lift's construction has evidently begun, even if earlier steps were not recorded. The
+// evidence is a start date, or a settlement (结算) with most bills paid. Spending alone is not enough.
 func (f *Facts) isBuilding() bool {
 	return f.startedOn("construction") != "" || f.Money.ProvesWorks()
 }

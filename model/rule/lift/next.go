@@ -16,9 +16,9 @@ const mostRooms = 12
 var hasOwnJob = []string{"check_withdrawal", "check_revision", "check_signatures", "check_account", "check_vouchers",
 	"check_settlement", "settle_again", "end_hold", way.CheckRecord, way.AnswerRecord}
 
-// IsTask reports whether the lift's next step needs an entry in the task list (今日待办). A step that the list already
-// shows separately needs none. Nor does one that only waits, unless half of the cost is spent with no construction
-// recorded.
+// IsTask reports whether the lift's next step needs an entry in today's task list (今日待办). It is false if the list
+// already shows that step as a separate kind of task. It is also false if staff can only wait, unless half of the cost
+// is spent with no construction recorded.
 func (w *Way) IsTask() bool {
 	return w.Next != nil && (!w.Next.Waiting || w.PaidWithoutWorks) && !slices.Contains(hasOwnJob, w.Next.Code)
 }
@@ -27,12 +27,13 @@ func (w *Way) IsTask() bool {
 var moneySteps = []string{"check_vouchers", "check_settlement", "settle_again", "pay_refunds", "collect_balances",
 	"record_expenses"}
 
-// IsAboutMoney reports whether the office must act on money that has already been paid or spent.
+// IsAboutMoney reports whether a lift needs the office's attention because of money already paid or spent. Either its
+// next step is about that money, such as paying refunds, or money was spent with no construction recorded.
 func (w *Way) IsAboutMoney() bool {
 	return w.PaidWithoutWorks || w.Next != nil && slices.Contains(moneySteps, w.Next.Code)
 }
 
-// onPage returns a step that is done on the lift's page.
+// onPage builds a next step (下一步) for community staff, whose button links to the lift plan's page in the console.
 func (f *Facts) onPage(code, title, detail, button string) *way.Step {
 	return &way.Step{Code: code, Title: title, Detail: detail, Button: button, Role: way.Community, TargetID: f.PlanID,
 		Link: f.pageLink(code)}
@@ -42,14 +43,14 @@ func (f *Facts) pageLink(code string) string {
 	return "/lifts/" + f.UnitID + "?plan=" + f.PlanID + "&do=" + code
 }
 
-// at returns a step that is done on the page at link.
+// at returns a next step (下一步) to suggest for a lift plan, whose button opens the page at the URL link.
 func (f *Facts) at(link, code, title, detail, button string) *way.Step {
 	step := f.onPage(code, title, detail, button)
 	step.Link = link
 	return step
 }
 
-// inLedger returns a step that is done in the lift's ledger.
+// inLedger returns a next step for staff (下一步) that links to the page of the lift's money ledger.
 func (f *Facts) inLedger(code, title, detail, button string) *way.Step {
 	return f.at("/funds/lift/"+f.PlanID+"?do="+code, code, title, detail, button)
 }
@@ -94,9 +95,9 @@ func (f *Facts) findNext() *way.Step {
 		f.nextOfPublicity(), f.nextOfPayment(), f.nextOfficialStep(), f.settle(), f.collectBalances(), f.payBills())
 }
 
-// putConcernsFirst returns the step of answering an owner's objection to the lift plan while one is unanswered, and
-// otherwise the argument next. Checking an offline record and paying refunds take priority. The title names no home,
-// because the progress board (进展表) shows it.
+// putConcernsFirst makes answering an owner's objection the next step of a lift plan, while an objection is unanswered.
+// Otherwise it returns next. Checking an offline record (线下登记) and paying refunds still come before the objection. The
+// step's title names no home, because it appears on the progress board (进展表).
 func (f *Facts) putConcernsFirst(next *way.Step) *way.Step {
 	switch {
 	case len(f.Concerns) == 0, next != nil && next.Code == way.CheckRecord:
@@ -140,8 +141,8 @@ func (f *Facts) nextOfVote() *way.Step {
 	return cmp.Or(v.Next(), v.AskAgain(f.pageLink("ask_owners")))
 }
 
-// AwaitsSignatures reports whether the vote has passed, and the lift needs signatures or consents to go on.
-// It does not read Publicity, Steps or Money.
+// AwaitsSignatures reports whether the vote on a lift has passed, and the lift needs homes' signatures or consents to
+// go on. It does not read the fields Publicity, Steps and Money, so callers need not load them.
 func (f *Facts) AwaitsSignatures() bool {
 	return f.WithdrawnOn == "" && f.RivalID == "" && f.Vote.State == way.Passed && len(f.Agreement.Missing) > 0 &&
 		!f.IsEnteredLate
@@ -253,8 +254,9 @@ func (f *Facts) nextOfficialStep() *way.Step {
 	return step
 }
 
-// settle returns the next step towards a lift's first settlement (结算). It returns nil if the lift has one, or was
-// registered for use (使用登记) with no money ever booked.
+// settle returns the next step for staff towards a lift's first settlement of costs (结算). It returns nil if the lift
+// already has a settlement. It also returns nil if the lift is registered for use (使用登记) and no money was ever booked
+// for it.
 func (f *Facts) settle() *way.Step {
 	switch m := &f.Money; {
 	case m.SettledOn != "" || !m.IsBooked && f.doneOn("registration") != "":

@@ -86,10 +86,17 @@ func FindWay(f *Facts) Way {
 
 func rank(stage Stage) int { return slices.Index(Stages, stage) }
 
-// TakesPrecedence reports whether lift plan a should represent its stairwell rather than plan b. Plans rank by their
-// vote: passed, running, draft, any other. Below those come a plan displaced by another in force, and a withdrawn plan.
-// Ties go to a plan with construction or a settlement, then an agreement in force, then any vote. It does not read
-// Publicity, Steps or Money.
+// TakesPrecedence reports whether lift plan a, rather than b, should be shown as the plan of a stairwell that has
+// several. Plans rank in this order:
+//   - its vote has passed;
+//   - its vote is running;
+//   - its vote is a draft;
+//   - any other plan, except the following;
+//   - another plan is in force instead;
+//   - it is withdrawn.
+//
+// A tie goes to the plan that has come further: first construction or a settlement, then an agreement in force, then
+// any vote. It does not read Publicity, Steps or Money.
 func TakesPrecedence(a, b *Facts) bool {
 	return cmp.Or(cmp.Compare(a.standing(), b.standing()), cmp.Compare(a.progress(), b.progress())) > 0
 }
@@ -190,13 +197,15 @@ func (f *Facts) listOmissions() []Omission {
 	return all
 }
 
-// lastSteps are the official steps that end a stage.
+// lastSteps lists, for the approval, works and acceptance stages of a lift plan, the official procedure that ends the
+// stage.
 var lastSteps = []struct {
 	stage Stage
 	code  string
 }{{Approval, "notification"}, {Works, "construction"}, {Acceptance, "registration"}}
 
-// knownDates returns when an official step began and was done, if the vote, the signatures or the notice provide the
+// knownDates returns the start and completion dates of a lift's official step (办理步骤) that the system can derive from
+// its own records: the plan, the vote, the signed agreement or the publicity notice. For other steps it returns empty
 // dates.
 func (f *Facts) knownDates(code string) (begunOn, doneOn quantity.Date) {
 	switch code {

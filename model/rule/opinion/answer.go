@@ -14,9 +14,10 @@ type Answers map[string]Value
 // LongestText is the maximum length of a free-text answer, in characters.
 const LongestText = 500
 
-// CheckAnswers validates a complete response, and returns the valid non-empty answers and the errors. It rejects an
-// answer to an unknown or hidden question, an invalid value, a missing required answer, and a sensitive answer without
-// its consent in ticked. Errors about answers are located under "body.answers".
+// CheckAnswers validates a complete response to a survey, and returns the valid non-empty answers and the errors. It
+// rejects an answer to an unknown or hidden question, an invalid value and a missing required answer. It also rejects
+// an answer to a sensitive question unless the resident consented separately; ticked lists the codes of the questions
+// with that consent. Errors about answers are located under "body.answers".
 func CheckAnswers(questions []Question, answers Answers, ticked []string) (Answers, []InvalidField) {
 	findings := refuseUnasked(questions, answers)
 	add := func(code, message string) {

@@ -10,8 +10,8 @@ type Pair struct {
 	Change Hundredths `json:"change" doc:"of a rate or a share, in percentage points"`
 }
 
-// OptionPair is how often an option was chosen in two rounds, in per cent of
-// the valid answers of each.
+// OptionPair compares how often an option was chosen in two rounds of a survey, as a percentage of each round's valid
+// answers.
 type OptionPair struct {
 	Option
 	Pair

@@ -29,7 +29,8 @@ func (q *Question) IsTemplateConsent() bool {
 		slices.Contains(q.Options, Option{Code: AgreeOption, Label: "同意"})
 }
 
-// whyUnfitForConsent says why a question cannot be the consent question; it is empty if it can.
+// whyUnfitForConsent returns, in Chinese, why a survey question cannot be the one that asks for consent to the renewal
+// (改造意愿题). It returns "" if it can.
 func (q *Question) whyUnfitForConsent() string {
 	switch {
 	case q.Type != YesNo && q.Type != Single:

@@ -25,8 +25,9 @@ const (
 
 func wholeLabel(pattern string) *regexp.Regexp { return regexp.MustCompile(`^(?:` + pattern + `)$`) }
 
-// wordings are the patterns of satisfaction labels, best first. Each lists its usual grade, and possibly a second grade
-// for when another option has taken the usual one. For example, beside 不太满意, 不满意 is the worst grade.
+// wordings maps the labels of a satisfaction question's options to grades, best first. Each pattern has a usual grade,
+// and may have a fallback grade that applies when another option already has the usual one. For example, if a question
+// has both 不太满意 and 不满意, then 不满意 gets the worst grade.
 var wordings = []struct {
 	pattern *regexp.Regexp
 	grades  []int
@@ -111,9 +112,10 @@ func ReadGrades(options []Option) ([]string, error) {
 	return codes, nil
 }
 
-// fitGrades assigns a distinct satisfaction grade to each label in ranks, which holds sorted indexes into wordings. No
-// grade is better than the argument from. It returns nil if that is impossible. It prefers the usual grades, and then
-// changes that leave the satisfaction rate (满意率) unchanged.
+// fitGrades maps the answer labels of a satisfaction question to distinct satisfaction grades, in order. The labels are
+// given in ranks, as sorted indexes into wordings, and from is the best grade still available. It returns nil if no
+// mapping exists. It prefers each label's usual grade, and next a grade that leaves the satisfaction rate (满意率)
+// unchanged.
 func fitGrades(ranks []int, from int) (best []int, leastCost int) {
 	if len(ranks) == 0 {
 		return []int{}, 0
@@ -200,9 +202,9 @@ func GradeConflicts(questions []Question) (conflicts []string) {
 	return conflicts
 }
 
-// RepairGrades recodes the satisfaction questions whose option labels contradict the grades that they count as. Use it
-// only on a questionnaire that nobody has answered. Display conditions keep their meaning. A question whose labels
-// cannot be graded is left unchanged.
+// RepairGrades changes the option codes of satisfaction questions in which an option's label contradicts the
+// satisfaction grade that its code stands for. Conditions for displaying later questions are updated to the new codes.
+// A question whose labels cannot be graded is left unchanged. Use it only on a questionnaire that nobody has answered.
 func RepairGrades(questions []Question) {
 	recoded := map[string]map[string]string{}
 	for i := range questions {

@@ -10,7 +10,7 @@ import (
 // IsOverall reports whether the question is marked as the overall rating of the renewal.
 func (q *Question) IsOverall() bool { return q.Overall != nil && *q.Overall }
 
-// FindOverall returns the index of the question that is marked as overall, or -1.
+// FindOverall returns the index of the survey question that is marked as the overall rating of the renewal, or -1.
 func FindOverall(questions []Question) int {
 	return slices.IndexFunc(questions, func(q Question) bool { return q.IsOverall() })
 }
@@ -23,9 +23,9 @@ func FindSatisfaction(questions []Question) int {
 	return slices.IndexFunc(questions, func(q Question) bool { return q.Type == Satisfaction })
 }
 
-// AsksConsent reports whether a questionnaire asks for consent to the renewal, even if the answers do not count. It
-// also matches the built-in template's question by its text, because an anonymous copy of the template lacks the
-// Consent flag.
+// AsksConsent reports whether a questionnaire asks residents to consent to the renewal (改造意愿), whether or not their
+// answers will count as consent. It looks for a question with the Consent flag or with the built-in template's wording,
+// because an anonymous copy of the template lacks the flag.
 func AsksConsent(questions []Question) bool {
 	return slices.ContainsFunc(questions, func(q Question) bool { return q.Consent || q.Label == templateConsentLabel })
 }
@@ -65,8 +65,9 @@ func MarkOverall(title string, questions []Question) bool {
 	return best != nil
 }
 
-// rateAsOverall scores how clearly the question asks about the renewal as a whole; 0 means that it does not. The rows
-// of a matrix share their question text, so 总体 must be in the row's own label.
+// rateAsOverall scores how clearly a survey question asks about satisfaction with the renewal as a whole; 0 means that
+// it does not. title is the survey's title. In a matrix question (矩阵题) all rows share the question text, so a word like
+// 总体 must be in the row's own label.
 func (q *Question) rateAsOverall(title string) int {
 	switch {
 	case q.Type != Satisfaction, q.Overall != nil, !asAWhole.MatchString(q.Label), beforeRenewal.MatchString(q.Title()):

@@ -92,7 +92,7 @@ func (t *Tally) Restore(text string) error {
 	return nil
 }
 
-// counter reads space-separated integers.
+// counter parses the space-separated integers in which a survey's answer counts are stored.
 type counter struct {
 	rest string
 	bad  bool

@@ -36,7 +36,7 @@ type Decimal int64
 // DecimalUnit is the number 1 as a Decimal.
 const DecimalUnit Decimal = 10_000
 
-// NoDecimal marks a limit that could not be parsed.
+// NoDecimal stands for a number that could not be parsed, such as the minimum or maximum of a survey question.
 const NoDecimal Decimal = -1 << 63
 
 // mostWhole is the largest allowed number, so that the sum of a million of them does not overflow.

@@ -45,8 +45,8 @@ func Wishes(figures []Figure) []Wish {
 	return out
 }
 
-// compareWish returns 1 if w is wanted more than o, -1 if less and 0 if equally. It compares the ratios by
-// cross-multiplying.
+// compareWish compares two kinds of renewal work by how much a survey's respondents want them. It returns 1 if w is
+// wanted more than o, -1 if less and 0 if equally. It cross-multiplies the ratios to avoid rounding.
 func (w *Wish) compareWish(o *Wish) int {
 	if d := w.Points*o.Valid*o.most - o.Points*w.Valid*w.most; d != 0 {
 		return sign(d)

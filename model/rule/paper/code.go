@@ -17,7 +17,8 @@ const (
 	group  = 4
 )
 
-// ErrCode is returned for a text that is not a paper's code, or was mistyped.
+// ErrCode is returned when a text is not a valid code of a printed paper, such as a ballot paper, for example because
+// it was mistyped.
 var ErrCode = errors.New("no code of a paper")
 
 // Code identifies one printed ballot paper (表决票编号): "7K3M-Q9TX-2PFC".
@@ -37,7 +38,8 @@ func New(chance io.Reader) (Code, error) {
 	return formatCode(append(digits, checkCharacter(digits))), nil
 }
 
-// Parse parses a typed or scanned code. It accepts any letter case, missing hyphens and full-width characters.
+// Parse parses the typed or scanned code of a printed ballot paper (表决票编号), such as 7K3M-Q9TX-2PFC. It accepts any
+// letter case, missing hyphens and full-width characters.
 func Parse(text string) (Code, error) {
 	digits := make([]byte, 0, length)
 	for _, r := range strings.ToUpper(strings.TrimSpace(text)) {

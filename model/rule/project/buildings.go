@@ -69,8 +69,9 @@ func (p *Progress) narrowTo(b *Building) *Progress {
 		Plan: b.Plan, Facts: Facts{Today: p.Today, Shown: b.Shown}}
 }
 
-// nextOfBuildings calls find for each building, and returns the first next step that somebody can act on, or else the
-// first that only waits.
+// nextOfBuildings returns one next step (下一步) for an estate whose buildings progress separately. find computes the step
+// of one building. The first step that somebody can act on is preferred; otherwise it returns the first that consists
+// of waiting.
 func (p *Progress) nextOfBuildings(find func(*Progress) *way.Step) *way.Step {
 	var waiting *way.Step
 	for i := range p.Buildings {
@@ -87,8 +88,8 @@ func (p *Progress) nextOfBuildings(find func(*Progress) *way.Step) *way.Step {
 	return waiting
 }
 
-// nextOfBuildingSchemes returns the next step towards the buildings' scheme votes. Its detail names the buildings that
-// have no scheme.
+// nextOfBuildingSchemes returns the next step for staff in an estate whose buildings each vote on their own renewal
+// scheme (改造方案). The step's detail text names the buildings that have no scheme yet.
 func (p *Progress) nextOfBuildingSchemes() *way.Step {
 	step := p.nextOfBuildings(func(one *Progress) *way.Step {
 		if !one.building.hasBegunScheme() {
@@ -115,7 +116,8 @@ func (p *Progress) nextOfBuildingSchemes() *way.Step {
 	return step
 }
 
-// nextOfBuildingWishes returns the next step of the first building whose willingness poll needs one.
+// nextOfBuildingWishes returns the next step (下一步) for an estate whose buildings each hold their own willingness poll
+// (意愿征询). It is the step of the first building whose poll needs one.
 func (p *Progress) nextOfBuildingWishes() *way.Step {
 	return p.nextOfBuildings(func(one *Progress) *way.Step { return one.Willingness.current().Next() })
 }
@@ -136,7 +138,8 @@ func (p *Progress) askBuildings() *way.Step {
 	})
 }
 
-// placeQuery returns the URL query for a new draft, with the estate and the building, if any.
+// placeQuery returns the URL query string that preselects the estate, and the building if there is one, on a page that
+// creates a draft.
 func (p *Progress) placeQuery() string {
 	if p.building == nil {
 		return "estate=" + p.EstateID

@@ -10,7 +10,8 @@ import (
 // CodeOpenCollection is the code of the next step that starts collecting the residents' contribution (筹资).
 const CodeOpenCollection = "open_collection"
 
-// Share is the residents' contribution to a passed scheme, for which no collection (筹资) is published yet.
+// Share is the total that residents are to contribute to an approved renewal scheme, while no collection of that money
+// (筹资) is published yet.
 type Share struct {
 	SchemeID     string
 	Amount       quantity.Fen
@@ -19,7 +20,8 @@ type Share struct {
 }
 
 // OwesCollection reports whether a passed scheme includes a residents' contribution for which the office has neither
-// started nor deferred a collection (筹资). This never blocks a project step.
+// started nor deferred a collection (筹资). This is not a condition of any project step, but the console does not offer
+// to complete the design step meanwhile.
 func (p *Progress) OwesCollection() bool { return p.nextOfShares() != nil }
 
 func (p *Progress) nextOfShares() *way.Step {
@@ -44,8 +46,9 @@ func (p *Progress) openCollection(s Share) *way.Step {
 	return step
 }
 
-// listUncollected returns, as missing items (还缺), the residents' contributions for which no collection (筹资) has
-// started. In the vote stage it lists only the deferred ones, and for a terminated project none.
+// listUncollected returns a missing item (还缺) for each amount that residents are to contribute but for which no
+// collection (筹资) has started. While the project is in the vote stage, it lists only amounts whose collection was put
+// off (IsPassedOver). For a terminated project it lists none.
 func (p *Progress) listUncollected(stage Stage) []Lack {
 	var lacking []Lack
 	for _, s := range p.Shares {

@@ -7,17 +7,17 @@ import (
 	"gongdi/model/quantity"
 )
 
-// Matter is the subject of residents' consent: willingness to renew, a scheme or a lift.
+// Matter is what residents are asked to consent to: the renewal as such (改造意愿), a renewal scheme (改造方案) or a lift.
 type Matter string
 
-// The subjects of consent.
+// What residents' consent can be about: the willingness to renew, a renewal scheme or a lift.
 const (
 	OnWillingness Matter = "willingness"
 	OnScheme      Matter = "scheme"
 	OnLift        Matter = "lift" // used only to display a stairwell's vote like an estate's
 )
 
-// Source is the origin of an estate's consent, such as a vote or a survey.
+// Source says where the evidence of an estate's consent to its renewal comes from, such as a vote or a survey.
 type Source string
 
 // The sources of consent, highest priority first.
@@ -31,7 +31,7 @@ const (
 // Outcome is the result of a vote, survey or offline record on consent.
 type Outcome string
 
-// The outcomes of a consent. The zero value means that residents were not asked.
+// The outcomes of asking residents for their consent, by vote or survey. The zero value means that they were not asked.
 const (
 	NoVote       Outcome = ""
 	Pending      Outcome = "pending"
@@ -109,9 +109,9 @@ type Consent struct {
 	ByBuilding                 []PlaceVotes
 }
 
-// FindConsent returns the residents' overall answer for the estate, taken from the vote, survey or offline record with
-// the highest priority, whether it passed or not. Unless that source has passed, a running vote can make the answer
-// pending. Step conditions, next steps, the progress board (进展表) and reports all use this function.
+// FindConsent returns whether an estate's residents have consented. The answer comes from the highest-priority finished
+// vote, survey or offline record (线下登记). If that source did not pass, a running vote can make the answer pending
+// instead. Step conditions, next steps, the progress board (进展表) and reports all use this function.
 func (s *Sources) FindConsent() Consent {
 	standing := s.findStanding()
 	isOutranked := standing.Source == FromVote && !standing.yields()
@@ -125,7 +125,8 @@ func (s *Sources) FindConsent() Consent {
 	return standing
 }
 
-// findStanding returns the consent according to the finished votes, surveys and records.
+// findStanding returns the residents' consent according to the finished votes, surveys and offline records (线下登记).
+// Unlike FindConsent, it ignores votes that are still running.
 func (s *Sources) findStanding() Consent {
 	said := []Consent{s.newConsent(FromVote, s.Estate.Sealed), s.sumBuildings(false), s.findSurvey(), s.findOutside()}
 	said = slices.DeleteFunc(said, func(c Consent) bool { return c.Outcome == NoVote })
@@ -150,9 +151,10 @@ func (s *Sources) findStanding() Consent {
 	return fallback
 }
 
-// yields reports whether this finished vote, survey or offline record is too inconclusive to take priority over any
-// other, earlier or later. Examples are a willingness poll without a quorum, an anonymous survey and a reverted record.
-// If every source is like that, the latest is shown, and a reverted offline record comes last.
+// yields reports whether this source of an estate's consent (a finished vote, survey or offline record) is so
+// inconclusive that any other source takes priority, whatever its date. Examples are a willingness poll without a
+// quorum, an anonymous survey and a reverted offline record. If all sources are inconclusive, the latest is shown, but
+// a reverted offline record ranks last.
 func (c Consent) yields() bool {
 	switch c.Source {
 	case FromVote:
@@ -166,8 +168,9 @@ func (c Consent) yields() bool {
 	}
 }
 
-// isRefusedLater reports whether a passed willingness poll, survey or record is overridden by a later one that had a
-// quorum and failed. It is always false for the owners' decision on a scheme.
+// isRefusedLater reports whether the residents' willingness to renew (改造意愿), shown by the passed result yes, was later
+// reversed. That is so if said contains a later poll, survey or offline record that had a quorum and failed. It is
+// always false for the owners' decision on a renewal scheme.
 func (s *Sources) isRefusedLater(yes Consent, said []Consent) bool {
 	return s.Matter == OnWillingness &&
 		slices.ContainsFunc(said, func(c Consent) bool { return c.isRefusal() && c.EndedAt.After(yes.EndedAt) })
@@ -177,8 +180,8 @@ func (s *Sources) newConsent(source Source, r Result) Consent {
 	return Consent{Matter: s.Matter, Source: source, Result: r}
 }
 
-// findSurvey returns the consent according to the latest survey that at least two thirds of the homes answered. An
-// anonymous survey whose result does not count is used only if there is no other.
+// findSurvey returns the residents' consent as measured by a survey: the latest one that at least two thirds of the
+// homes answered. An anonymous survey whose result does not count as consent is used only if no other survey qualifies.
 func (s *Sources) findSurvey() Consent {
 	var void Result
 	for _, r := range s.Surveys {
@@ -193,8 +196,9 @@ func (s *Sources) findSurvey() Consent {
 	return s.newConsent(FromSurvey, void)
 }
 
-// findOutside returns the consent according to the offline record (线下登记). If the answers counted in this system show
-// too much opposition (IsOpposed), it ignores the record, unless that also failed.
+// findOutside returns the residents' consent according to the record of a vote or survey held offline (线下登记). If the
+// answers counted in Gongdi show too much opposition (IsOpposed), the record is used only if it failed too; otherwise
+// the result is the zero Consent.
 func (s *Sources) findOutside() Consent {
 	if s.IsOpposed && s.Outside.Outcome != NotPassed {
 		return Consent{}
@@ -246,8 +250,8 @@ func (s *Sources) sumBuildings(isRunning bool) Consent {
 	return c
 }
 
-// RestsOn reports whether the given vote, finished as passed or not passed, is the source of the estate's consent or
-// one of the buildings' votes behind it.
+// RestsOn reports whether the estate's consent is based on the given vote, either directly or as one building's vote in
+// a sum over buildings. The vote must have ended as passed or not passed.
 func (c Consent) RestsOn(motionID string) bool {
 	isThis := func(r Result) bool {
 		return r.ID == motionID && slices.Contains([]Outcome{Passed, NotPassed}, r.Outcome)
@@ -255,14 +259,15 @@ func (c Consent) RestsOn(motionID string) bool {
 	return isThis(c.Result) || slices.ContainsFunc(c.ByBuilding, func(b PlaceVotes) bool { return isThis(b.Sealed) })
 }
 
-// AdmitsBuildings reports whether votes in the individual buildings could still give the estate's consent. It is false
-// if a vote of the whole estate takes priority over them.
+// AdmitsBuildings reports whether the residents' consent to an estate's renewal could still come from separate votes in
+// its buildings. It is false if c comes from a vote of the whole estate, unless that was an inconclusive willingness
+// poll (意愿征询).
 func (c Consent) AdmitsBuildings() bool {
 	return c.Source != FromVote || c.yields()
 }
 
-// AdmitsSurvey reports whether a new survey could still give the estate's consent to the renewal. It is false if a vote
-// of the estate, or the votes of its buildings, take priority.
+// AdmitsSurvey reports whether a new survey could still decide whether the estate's residents consent to the renewal.
+// It is false if a vote of the whole estate, or the votes of its buildings, take priority over surveys.
 func (c Consent) AdmitsSurvey() bool {
 	return c.AdmitsBuildings() && (c.Source != FromBuildings || c.Outcome == Pending)
 }

@@ -46,7 +46,8 @@ func (c Consent) Headline() string {
 	return c.DescribeSource() + OutcomeWords[c.Outcome]
 }
 
-// DescribeOutcome returns the outcome's label for a table cell, with its source unless that is the estate's own vote.
+// DescribeOutcome returns the Chinese label of the owners' consent outcome, for a table cell. Unless the outcome comes
+// from a vote of the whole estate, a note in brackets says what it is based on, such as a survey.
 func (c Consent) DescribeOutcome() string {
 	switch c.Source {
 	case FromBuildings:

@@ -67,8 +67,8 @@ type Estate struct {
 	BuiltYear *int
 	// BuiltUntil is the last year that the street counts as “2000年以前”.
 	BuiltUntil int
-	// Cases is the number of cases in one year. Strong is the threshold from which they count as strong complaints
-	// (群众反映强烈).
+	// Cases is the number of the estate's complaints and requests for help in one year. Strong is the number from which
+	// residents count as strongly demanding renewal (群众反映强烈).
 	Cases, Strong int64
 	Found         map[Aspect]Answer
 }
@@ -76,7 +76,7 @@ type Estate struct {
 // Verdict is the result of an estate's eligibility check.
 type Verdict string
 
-// The results of an eligibility check.
+// The results of checking whether an estate is eligible for renewal.
 const (
 	Eligible    Verdict = "eligible"
 	Incomplete  Verdict = "incomplete" // something is not known yet
@@ -84,7 +84,7 @@ const (
 	Excluded    Verdict = "excluded" // covered by another programme, or outside the policy's scope
 )
 
-// Point is the result for one eligibility criterion, with the reason.
+// Point says whether an estate meets one eligibility criterion for renewal, and why.
 type Point struct {
 	Rule
 	Answer Answer

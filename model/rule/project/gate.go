@@ -148,7 +148,8 @@ func (f Facts) describeUnwilling() string {
 	return "尚未开展改造意愿征询"
 }
 
-// checkDesign adds the unmet conditions of the design step: 「先设计、拉清单、做预算、分责任、抓实施」.
+// checkDesign adds to g the unmet conditions for completing a renewal project's design step, such as a passed vote on
+// the scheme and a budget. They follow the rule 「先设计、拉清单、做预算、分责任、抓实施」.
 func (f Facts) checkDesign(g *gaps) {
 	if f.Scheme.Outcome == NoVote {
 		g.addUnless(false, "scheme", "改造方案尚未交业主表决")
@@ -218,7 +219,8 @@ func (f Facts) checkAcceptance(g *gaps) {
 	}
 }
 
-// checkEvaluation adds the unmet conditions of the evaluation step: 「评估完善」, and the long-term management of 二(五).
+// checkEvaluation adds to g the unmet conditions for completing a project's evaluation step (「评估完善」). The step needs a
+// satisfaction survey, an acceptance date, and long-term management of the estate (长效管理, section 二(五) of the policy).
 func (f Facts) checkEvaluation(g *gaps) {
 	g.addUnless(f.Satisfaction, "satisfaction", "验收以后尚未完成满意度调查")
 	g.addUnless(f.Unmanaged == "", "management", f.Unmanaged)

@@ -56,7 +56,8 @@ func (p *Progress) nextOfGate(step Step) *way.Step {
 	})
 }
 
-// nextOfDesign returns the next step between a passed scheme and the completion of the design step.
+// nextOfDesign returns what staff should do next for an estate whose renewal scheme has passed but whose project has
+// not completed the step Design, such as opening the project or filling in its ledger entry.
 func (p *Progress) nextOfDesign() *way.Step {
 	switch {
 	case p.Project.ID == "":
@@ -76,10 +77,13 @@ func (p *Progress) hasApprovedPlan() bool {
 	return p.Plan.IsApproved || slices.ContainsFunc(p.Buildings, func(b Building) bool { return b.Plan.IsApproved })
 }
 
-// nextOfWorks returns the next step of a project that has reached construction, acceptance or evaluation; the argument
-// gate is the project step for that stage. Unconfirmed project steps are normally taken in order. If the survey or
-// design step was skipped, or the works were handed over before construction was confirmed, the current step's unmet
-// conditions come first. Skipped steps are then presented as records to complete, not as work to redo.
+// nextOfWorks returns what staff should do next on a project that has reached construction, acceptance or evaluation.
+// The argument gate is the project step (关口) for that stage. Normally the earliest unconfirmed project step comes
+// first. The unmet conditions of gate come first instead in two cases:
+//   - the survey or design step was skipped;
+//   - the works were handed over before the construction step was confirmed.
+//
+// A skipped step is then presented as records to complete (补办手续), not as work to redo.
 func (p *Progress) nextOfWorks(gate Step) *way.Step {
 	open := gate
 	for before, has := open.Before(); has && !p.Done[before]; before, has = open.Before() {
@@ -160,8 +164,8 @@ func (p *Progress) newWishLink() string {
 	return "/motions/new?" + p.placeQuery() + "&kind=willingness"
 }
 
-// postWishes returns what remains to be done for the willingness polls (意愿征询) on which the estate's consent is based,
-// such as posting the result, or nil.
+// postWishes returns the next step for staff, such as posting the result, on the willingness polls (意愿征询) that show the
+// residents' consent to renewal. It returns nil if nothing remains to be done.
 func (p *Progress) postWishes() *way.Step {
 	if p.Willing.Source == FromBuildings {
 		return p.nextOfBuildingWishes()
@@ -215,7 +219,8 @@ func (p *Progress) nextOfSchemeVote() *way.Step {
 	return vote.AskAgain(p.askOwners().Link)
 }
 
-// prepareScheme returns the step that the scheme's current version needs before its vote, or nil.
+// prepareScheme returns the next step (下一步) that an estate's renewal scheme needs before the owners can vote on it,
+// such as writing it or its publicity period (公示). It returns nil if none is needed.
 func (p *Progress) prepareScheme() *way.Step {
 	switch {
 	case p.Plan.ID == "" && p.HasUnitSchemes:
@@ -289,8 +294,8 @@ func (p *Progress) askOwners() *way.Step {
 // LinkOf returns the console URL at which an unmet condition can be resolved.
 func (p *Progress) LinkOf(g Gap) string { return p.stepFor(g).Link }
 
-// ledgerSteps maps the unmet conditions that are resolved on the project's page to the next step's title, button and
-// form.
+// ledgerSteps holds the prompts for the next step (下一步) that staff carry out on a renewal project's page. It maps the
+// code of an unmet condition, such as "tender", to the prompt's title, its button text and the form to open.
 var ledgerSteps = map[string]struct{ title, button, form string }{
 	"works":             {"填写改造内容", "填写台账", "works"},
 	"budget":            {"填写总投资和资金来源", "填写台账", "budget"},
@@ -317,7 +322,7 @@ var ledgerSteps = map[string]struct{ title, button, form string }{
 var departmentGaps = []string{"budget_review", "tender", "started", "finished", "works_done", "problems", "accepted",
 	"qualified", "acceptance_report", "reported", "handover"}
 
-// stepFor returns the next step that resolves an unmet condition.
+// stepFor returns what staff should do next to meet g, an unmet condition for completing a project step.
 func (p *Progress) stepFor(g Gap) *way.Step {
 	entry := ledgerSteps[g.Code]
 	switch {

@@ -5,8 +5,8 @@ import (
 	"gongdi/model/rule/way"
 )
 
-// Outside holds the data from an estate's offline records (线下登记) that its stage and next step need, in addition to
-// Facts.
+// Outside holds data on an estate's polls, publicity periods and votes that were held offline and then recorded (线下登记).
+// It is used together with Facts to work out the estate's stage and next step.
 type Outside struct {
 	way.OpenRecords
 	AskedOn, ShownOn, VotedOn quantity.Date // start dates of the recorded willingness poll, publicity period and vote
@@ -29,7 +29,8 @@ func (p *Progress) offerRecord(step *way.Step) *way.Step {
 	return p.Outside.Offer(step, recordsOfSteps[step.Code], p.estateLink(way.CheckRecord))
 }
 
-// isSchemeRecorded reports whether an offline record says that the scheme passed, even if somebody objects.
+// isSchemeRecorded reports whether the record of a vote held offline (线下登记) says that the estate's renewal scheme
+// passed. It is true even while somebody contests that record.
 func (p *Progress) isSchemeRecorded() bool {
 	return p.Scheme.Source == FromOutside && (p.Scheme.Outcome == Passed || p.Scheme.Outcome == Undetermined)
 }

@@ -7,8 +7,8 @@ type Renewal struct {
 	Verdict Verdict // today's eligibility verdict
 	// Entered is true if the estate was found eligible when a project's survey step (摸底调查) was completed.
 	Entered bool
-	// Accepted is the date of the first acceptance that was followed by a handover, or whose step was completed; empty for
-	// none.
+	// Accepted is the date on which the estate's works first passed their final inspection (竣工验收), or empty. An inspection
+	// counts only once the works were handed over or the project's inspection step was completed.
 	Accepted quantity.Date
 }
 

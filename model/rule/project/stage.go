@@ -67,7 +67,8 @@ type EstateSurvey struct {
 	PublishedOn     quantity.Date
 }
 
-// Plan is the scheme of the whole estate, or of one building; its ID is empty when there is none.
+// Plan holds the status of the renewal scheme (改造方案) of a whole estate or of one building. Its ID is empty if there is
+// no scheme.
 type Plan struct {
 	ID          string
 	PublishedOn quantity.Date // publication date of the first version
@@ -79,7 +80,8 @@ type Plan struct {
 	PublicityID, PublicityDraftID string
 }
 
-// Entry is the project on which an estate's stage and next step are based. Its ID is empty if there is none.
+// Entry summarises the renewal project from which an estate's stage and next step are derived. Its ID is empty if the
+// estate has no such project.
 type Entry struct {
 	ID                  string
 	OpenedOn, StoppedOn quantity.Date
@@ -160,7 +162,7 @@ func (p *Progress) findStage() (Stage, quantity.Date) {
 }
 
 // isDormant reports whether the estate's project was imported and nobody has worked on it since. In the scheme and vote
-// stages, the estate's own findings, polls and schemes also count as work.
+// stages, work on the estate itself counts too: an eligibility inspection record (排查记录), a poll or a renewal scheme.
 func (p *Progress) isDormant(stage Stage) bool {
 	if !p.Project.IsImported || p.Project.IsWorkedOn {
 		return false
@@ -246,13 +248,13 @@ func earliest(days ...quantity.Date) quantity.Date {
 	return first
 }
 
-// gateOf maps each stage of an estate's renewal to the project step that is to be completed next. The earlier stages
-// are not listed, and lead to the survey step.
+// gateOf maps an estate's renewal stage to the project step that staff must complete next. For the stages before
+// StageScheme, which are not listed, that is the survey step.
 var gateOf = map[Stage]Step{StageScheme: Design, StageVote: Design, StageWorks: Construction,
 	StageAcceptance: Acceptance, StageEvaluation: Evaluation}
 
-// lastStageOf maps each project step to the stage that ends with it. The step's unmet conditions belong to that stage,
-// unless stageOfGap names an earlier one.
+// lastStageOf maps each of a project's official steps to the last progress stage (阶段) within that step. The step's
+// unmet conditions are shown under that stage, unless stageOfGap names an earlier one.
 var lastStageOf = map[Step]Stage{Survey: StageWillingness, Design: StageVote, Construction: StageWorks,
 	Acceptance: StageAcceptance, Evaluation: StageEvaluation}
 
@@ -321,9 +323,10 @@ func (p *Progress) listOptional(stage Stage) []Lack {
 	return lacking
 }
 
-// listRemainingGaps returns the conditions of an earlier project step that are still unmet, or a reminder to confirm
-// the step if it lacks nothing else. For a step that was completed without a waiver (放行), it returns only a residents'
-// consent that is no longer valid.
+// listRemainingGaps returns what is still missing from an earlier step of a project:
+//   - for an unfinished step, its unmet conditions, or a reminder to confirm it if there are none;
+//   - for a step completed with a waiver (放行), its unmet conditions;
+//   - for a step completed normally, only a residents' consent that is no longer valid.
 func (p *Progress) listRemainingGaps(step Step) []Gap {
 	missing := p.ownGaps(step)
 	switch {

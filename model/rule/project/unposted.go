@@ -1,7 +1,8 @@
 package project
 
-// HasUnpostedResult reports whether the latest result on willingness or on a scheme, of the estate or of one of its
-// buildings, has no published notice.
+// HasUnpostedResult reports whether a vote's result has yet to be announced in a published notice. It looks at the
+// latest result of a willingness poll (意愿征询) or of a vote on the renewal scheme, for the estate and for each of its
+// buildings.
 func (p *Progress) HasUnpostedResult() bool {
 	for i := range p.Buildings {
 		if b := &p.Buildings[i]; isLatestUnposted(b.Willingness, b.SchemeVotes) {
@@ -11,8 +12,8 @@ func (p *Progress) HasUnpostedResult() bool {
 	return isLatestUnposted(p.Willingness, p.SchemeVotes)
 }
 
-// isLatestUnposted reports whether the latest scheme vote result, or else the latest willingness result, has not been
-// posted.
+// isLatestUnposted reports whether an estate's latest final result has yet to be posted for residents. It looks at the
+// votes on the renewal scheme or, if none of them has a result, at the willingness polls (意愿征询).
 func isLatestUnposted(willingness, scheme Votes) bool {
 	for _, votes := range []Votes{scheme, willingness} {
 		for _, v := range votes.All {

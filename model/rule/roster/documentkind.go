@@ -148,9 +148,10 @@ func documentCore(number string) string {
 	}, number)
 }
 
-// DocumentKey returns a key that is equal for two numbers from the same document of one person. Resident ID numbers and
-// organisation codes share one namespace, whatever the kind; other numbers are compared within their kind, ignoring a
-// permit's renewal count. An OtherDocument, such as a 户口簿, may belong to a whole family, so its key includes the name.
+// DocumentKey returns a key for comparing identity documents: two numbers of the same document get the same key.
+// Resident ID numbers and organisation codes are compared whatever kind is given. Other numbers are compared within
+// their kind, without a travel permit's renewal count. The key of an OtherDocument includes the name, because a whole
+// family may share one, such as a 户口簿.
 func DocumentKey(kind DocumentKind, number, name string) string {
 	core := documentCore(number)
 	switch {

@@ -46,7 +46,8 @@ func FoldDoor(text string) string {
 // DoorForm is the way in which a room number indicates its floor.
 type DoorForm int
 
-// The forms of a room number. That a hyphenated or coded room begins with its floor is only a convention.
+// The ways in which a room number can be written. In the forms 3-2 and 302, the leading 3 is the floor only by
+// convention.
 const (
 	NoFloor    DoorForm = iota // 西户, 2, 商铺1
 	NamedFloor                 // 3楼2, 3楼302, 3F2

@@ -12,8 +12,8 @@ var (
 )
 
 // Floor parses a floor (楼层) as offices write it: 3, 3层, 三楼, 5F; -1, 负1, B1, 地下一层; 2/7 (the second of seven); 5-6 (a
-// maisonette, counted where it begins). It reports false if the text has no number: 顶层, 架空层 and 吊一层 depend on the
-// slope. It never derives a floor from a room number.
+// maisonette, counted where it begins). 底层, 底楼 and 首层 are floor 1. It reports false for 顶层, 架空层 and 吊一层, whose number
+// depends on the building or the slope. It does not derive a floor from a room number: 301 is read as 301.
 func Floor(text string) (int, bool) {
 	if n, err := strconv.ParseUint(text, 10, 8); err == nil && len(text) <= 2 {
 		return int(n), true

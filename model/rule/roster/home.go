@@ -20,8 +20,8 @@ var (
 	// beforeUnit matches 2楼, 2号, 2- and 综合楼, which name a building only when a stairwell follows.
 	beforeUnit = regexp.MustCompile(`^(?:(` + number + `)[-楼号 ]|(\p{Han}{1,3}楼))(` + UnitNumber + `单元[0-9].*)$`)
 	unitLabel  = regexp.MustCompile(`^[-/,、]?第?(` + UnitNumber + `(?:号?单元|门洞))(.*)$`)
-	// gateAndRoom and buildingAndGate match a stairwell written as 2门. That means a stairwell only if a room number with a
-	// floor follows, or at the end of a building's cell.
+	// gateAndRoom and buildingAndGate match addresses that write a stairwell (单元) with 门, as in 2门301 or 3栋2门. 门 is read
+	// as a stairwell only before a room number that includes the floor, or at the end of the cell that names the building.
 	gateAndRoom     = regexp.MustCompile(`^(` + UnitNumber + `号?[门梯])[-,、/]?(.+)$`)
 	buildingAndGate = regexp.MustCompile(`([栋幢座楼#]` + number + `)号?[门梯]$`)
 	unitAndRoom     = regexp.MustCompile(`^([0-9]{1,2}|[A-Z])[-/_.# ](.+)$`)
@@ -160,7 +160,8 @@ func readLabel(s string) (Home, string) {
 	return h, strings.Trim(rest, "-,、/")
 }
 
-// shortenRoom moves the building and stairwell numbers of 1-1-101 or 1-101 into h, and returns the room.
+// shortenRoom returns the room part of a compound number, such as 101 from 1-1-101 or 1-101. It stores the leading
+// numbers in h as the building and stairwell.
 func (h *Home) shortenRoom(room string) string {
 	if !strings.Contains(room, "-") {
 		return room

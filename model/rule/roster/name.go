@@ -77,7 +77,8 @@ func ReadNames(text string, count int) OwnerNames {
 	return read
 }
 
-// addPart adds the names found in the text between two separators.
+// addPart adds to read.Names the owners' names in part, which is one piece of a name cell that was split at its
+// separators.
 func (read *OwnerNames) addPart(part string, count int) {
 	switch {
 	case isPlainName(part):
@@ -107,8 +108,9 @@ func (read *OwnerNames) addPart(part string, count int) {
 	}
 }
 
-// isPlainName is a fast check for a simple name such as 张三. Anything that ReadNames removes or skips has one of the
-// characters listed here, or is a role word.
+// isPlainName reports whether text is a simple name of two or three Chinese characters, such as 张三, that needs no
+// cleaning. It is a fast path for ReadNames. It must return false for any text that ReadNames would change or skip, so
+// it rejects role words and characters such as 无 and 租.
 func isPlainName(text string) bool {
 	n := 0
 	for _, r := range text {
@@ -126,8 +128,9 @@ func LooksLikeSeveralNames(name string) bool {
 	return namesWithoutSeparator.MatchString(name) && NameKind(name) == Person
 }
 
-// Names returns the owners' names in one cell (产权人), without tenants. Commas and similar marks separate names; a space
-// does only between complete names, and not within 张 三 or John Smith.
+// Names returns the owners' names in one cell (产权人) of an owners' list, without tenants. Commas and similar marks
+// separate names. A space separates only complete names, so 张 三 and John Smith each stay one name. For count, see
+// ReadNames.
 func Names(text string, count int) []string {
 	read := ReadNames(text, count)
 	return read.Owners()

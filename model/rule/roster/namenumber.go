@@ -16,7 +16,8 @@ const (
 	phonePattern = `[0-9]{17}[0-9x]|(?:\+?86[- ]?)?1[3-9][0-9][- ]?[0-9*]{4}[- ]?[0-9]{4}`
 	placePattern = `(?:\b[a-z][0-9]+|[0-9]+|[` + ordinals + `]+|\b[a-z]) ?(?:号楼|#楼|单元|[栋幢])|[东南西北中]单元|\b[a-z]座|` +
 		`(?:\b[a-z]-?)?[0-9]+(?: ?(?:[座楼层室号#期]|门\b))?`
-	// numberPattern is a serial number, a door or a telephone number.
+	// numberPattern matches a number written beside a person's name: a serial number, a home's address such as 1栋2单元301,
+	// or a telephone number.
 	numberPattern = numberLabel + `(?:` + phonePattern + `|(?:` + placePattern + `)(?:[-.*]*(?:` + placePattern + `|[` +
 		ordinals + `]+[楼层室号]|[` + ordinals + `]+[〇零][` + ordinals + `]室?|[东南西北中左右]+户))*)`
 	roleWords = `业主|住户|居民|代表|租户|楼长|栋长|单元长`
@@ -32,8 +33,9 @@ var (
 	onlySerial   = regexp.MustCompile(`^ ?[(（]?(?:[0-9]{1,2}|[` + ordinals + circled + `]+)[.．:：)）]*$`)
 	startsSerial = regexp.MustCompile(`^\s*(?:[(（]?[0-9]|[` + circled + `])`)
 	wordSerial   = regexp.MustCompile(`[` + ordinals + `]+[、.．)）\t]`)
-	// ownsNextNumber and ownsLastNumber match the words before and after a number that make it part of a phrase, as in
-	// 金园小区2栋, 业主101, 同101, 3栋业主, 第3小学, 等3人 and 50%.
+	// ownsNextNumber and ownsLastNumber recognise a number in an owner's name cell that is part of a phrase.
+	// ownsNextNumber matches the words before it, as in 金园小区2栋, 业主101 and 同101. ownsLastNumber matches those after it, as
+	// in 3栋业主, 第3小学, 等3人 and 50%.
 	ownsNextNumber = regexp.MustCompile(`(?:小区|家属院|宿舍|花园|公司|^同|` + roleWords + `)$`)
 	ownsLastNumber = regexp.MustCompile(`^(?:[%％年月日岁人户位]|[A-Za-z])|` + roleWords + `|` +
 		`(?:公司|中心|热线|[小中大]学|银行|委会|[局厂院所社站处部店馆校队])$`)
@@ -82,7 +84,9 @@ func dropWordSerials(text string) string {
 	return b.String() + text[end:]
 }
 
-// standsApart reports whether a match of numberOrNote is separate from the surrounding name or description.
+// standsApart reports whether a number or note in a cell of owners' names is a separate item, such as a phone number
+// after a name. It is false if the number is part of the name, as in 王一栋 or 供销社3号库. The arguments before and after are
+// the surrounding text.
 func standsApart(before, number, after string) bool {
 	inWord := func(r rune) bool { return unicode.IsLetter(r) || r == '%' || r == '％' }
 	left := before[len(strings.TrimRightFunc(before, inWord)):]

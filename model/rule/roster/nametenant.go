@@ -15,7 +15,8 @@ const (
 
 const fieldMarks = " 　:：-—－"
 
-// nameField matches a note in brackets, or a word with the marks that follow it.
+// nameField splits the owners' cell (产权人) of a list into pieces. It matches a note in brackets, or a word together with
+// any colons or dashes that follow it.
 var nameField = regexp.MustCompile(`[(（\[【〔][^)）\]】〕]*[)）\]】〕]?|[^\s　:：\-—－(（\[【〔]+[:：\-—－]*`)
 
 // addEntry adds the people named between two separators, and records which of them a word before or after the name
@@ -44,7 +45,8 @@ func (read *OwnerNames) addEntry(entry string, count int) {
 	}
 }
 
-// markRoleWords replaces words for "tenant" with placeholders, and removes occupancy words, as in 周试兰 出租.
+// markRoleWords prepares an owner-name cell for parsing. It replaces words for "tenant" with placeholder characters,
+// and removes words about occupancy, such as 出租 in 周试兰 出租.
 func (read *OwnerNames) markRoleWords(entry string) string {
 	if isPlainName(entry) {
 		return entry

@@ -21,7 +21,8 @@ type secret struct {
 	isContact  bool // a name or a phone number
 }
 
-// findSecrets returns a remark's numbers and the names in its copy of the owners' cell, in order.
+// findSecrets returns the pieces of a home's remark (备注) that must be masked, in order of position. These are numbers,
+// such as phone and ID numbers, and the personal names in any owners' cell (产权人) that was copied into the remark.
 func findSecrets(remark string) []secret {
 	found := findNumbers([]rune(remark))
 	_, cell, isCopied := strings.Cut(remark, OwnerCellLead)
@@ -75,8 +76,9 @@ func maskSecrets(remark string, secrets []secret) string {
 // anyMask matches what looks like a masked number or name, but no product such as 3*4.
 const anyMask = `\p{Nd}*[*＊]{2,}\p{Nd}*X?|\p{Nd}+[*＊]\p{Nd}{4,}|\p{Han}[*＊]\p{Han}`
 
-// UnmaskRemark returns an edited remark with each mask replaced by its original text from the stored remark. If a mask
-// was changed, or matches two different numbers, it returns that mask as unresolved.
+// UnmaskRemark restores the hidden numbers in a home's remark that a clerk edited in masked form, such as 138****1234.
+// It takes the original of each mask from the stored remark. If a mask was altered, or could stand for two different
+// numbers, it returns that mask as unresolved.
 func UnmaskRemark(edited, stored string) (remark, unresolved string) {
 	if edited == MaskRemark(stored) {
 		return stored, ""

@@ -89,14 +89,17 @@ func findNumbers(text []rune) (found []secret) {
 	return found
 }
 
-// isPhoneAfter reports whether digits can be a phone number, and the text before them does not announce a document.
+// isPhoneAfter reports whether digits found in a remark are a phone number. They must be valid as one, and the
+// preceding text, lead, must not label them as an ID document's number.
 func isPhoneAfter(lead, digits string) bool {
 	_, isValid := CleanPhone(digits)
 	lead = strings.ToUpper(foldText(lead))
 	return isValid && (strings.HasSuffix(lead, "TEL") || !documentLead.MatchString(lead))
 }
 
-// readKnownNumber returns the longest knownNumber that begins with the first group, and where it ends.
+// readKnownNumber joins consecutive groups of digits in a remark, starting with the first group, into the longest
+// number that matches the pattern knownNumber. It returns that number and its end offset in outline, or "" if none
+// matches.
 func readKnownNumber(outline string, groups [][]int) (number string, end int) {
 	digits := ""
 	for i, group := range groups {
@@ -112,8 +115,9 @@ func readKnownNumber(outline string, groups [][]int) (number string, end int) {
 	return number, end
 }
 
-// readOtherNumber joins consecutive groups of digits until a word, a comma, a knownNumber or a readableFigure, and
-// returns the digits and where they end.
+// readOtherNumber reads a number in a home's remark that is split into several groups of digits, and returns the joined
+// digits and where they end. It stops at a word or a comma. It also stops where a phone or ID number (knownNumber) or a
+// harmless figure such as a date (readableFigure) begins.
 func readOtherNumber(outline string, groups [][]int) (digits string, end int) {
 	for i, group := range groups {
 		if i > 0 {

@@ -41,7 +41,8 @@ const (
 // art. 8). The empty value means not given.
 type AreaSource string
 
-// The sources of areas; only the first three are lawful in an owners' vote.
+// The sources of a home's floor area. In an owners' vote, only the property register (不动产登记簿), a measurement (实测) and
+// the sales contract (买卖合同) are lawful sources.
 const (
 	Registry AreaSource = "registry" // 不动产登记簿
 	Survey   AreaSource = "survey"   // 实测

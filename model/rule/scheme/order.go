@@ -22,7 +22,7 @@ type Budget struct {
 // Cause is the reason why a priority work (safety or underground) is unresolved in a scheme.
 type Cause string
 
-// The reasons why a priority work is unresolved.
+// The reasons why a renewal scheme leaves a priority kind of work (safety or underground work) unresolved.
 const (
 	NotAssessed  Cause = "not_assessed" // no scheme states its condition
 	IsDeferred   Cause = "deferred"
@@ -72,8 +72,9 @@ func CheckPriority(catalogue []Content, own Budget, beside ...Budget) *Warning {
 	return w
 }
 
-// whyOpenInAll returns why a kind of work is neither funded nor found unnecessary in any of the budgets, or "" if it is
-// in one. The first budget that lists the work provides the cause.
+// whyOpenInAll returns why the kind of renewal work (改造内容) with the given code is still outstanding. It returns "" if
+// one of the budgets funds the work or finds it unnecessary. Otherwise the first budget that lists the work gives the
+// reason.
 func whyOpenInAll(code string, in []Budget) Cause {
 	cause := NotAssessed
 	for _, b := range in {
@@ -103,8 +104,8 @@ func (b Budget) whyOpen(code string) Cause {
 	return ""
 }
 
-// fundingGap returns by how much the planned works exceed the available money. If there is a gap, only earmarked money
-// is certain.
+// fundingGap returns by how much the estimated cost of a scheme's planned works exceeds its money. While there is a
+// gap, a kind of work counts as funded only if the money earmarked for it covers its estimate.
 func (b Budget) fundingGap() quantity.Fen {
 	gap := -b.Funds
 	for _, l := range b.Lines {

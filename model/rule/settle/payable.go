@@ -8,9 +8,9 @@ import (
 // Claim is a right to a refund: the amount still owed, and the amount already refunded.
 type Claim struct{ Open, Refunded quantity.Fen }
 
-// Payable returns the amount that can be refunded now on each claim. If too little is available, every claim is paid up
-// to the same fraction of its total, counting earlier refunds, so the order of refunds changes nobody's total. A claim
-// that has already received more than that fraction gets nothing.
+// Payable divides the available money among claims to a refund (应退), and returns what can be paid now on each. If the
+// money is not enough, each claim is paid up to the same percentage of its total, including earlier refunds. So the
+// order of refunds changes nobody's total. A claim that has already received more than that percentage gets nothing.
 func Payable(claims []Claim, available quantity.Fen) ([]quantity.Fen, error) {
 	quotas := make([]quota, len(claims))
 	amount := max(available, 0)

@@ -7,7 +7,8 @@ import (
 	"gongdi/model/quantity"
 )
 
-// wholeWeight is the sum of the FloorThenArea weights before they are rounded down.
+// wholeWeight is the total of all homes' weights, before they are rounded down, when a lift's cost is shared by floor
+// and then by area (FloorThenArea).
 const wholeWeight = 1_000_000_000_000
 
 // divideByFloorThenArea divides the amount among the floors by coefficient, and within each floor by area. It uses
@@ -39,7 +40,8 @@ func (s Sharing) divideByFloorThenArea(amount quantity.Fen, homes []Home) ([]Sha
 	return shares, nil
 }
 
-// fractionsByFloorThenArea returns each home's part of the whole, or nil where it pays nothing.
+// fractionsByFloorThenArea splits a lift's cost among the floors by their coefficients, and then within each floor by
+// floor area. It returns each home's fraction of the cost, or nil for a home that pays nothing.
 //
 // Choice: a floor on which nobody pays has no weight, like a home that does not join under Coefficient.
 func (s Sharing) fractionsByFloorThenArea(homes []Home) ([]*big.Rat, error) {

@@ -81,8 +81,8 @@ func byArea(h *Home) (int64, error) {
 	return int64(h.Area), nil
 }
 
-// byPercent returns weights that split each floor's percentage equally among its paying homes. The weights are
-// numerators over one common denominator.
+// byPercent returns each home's weight in a lift's cost when every floor bears a set percentage. A floor's percentage
+// is split equally among its paying homes. The weights are numerators over one common denominator.
 func (s Sharing) byPercent(homes []Home) ([]int64, error) {
 	on := map[int]int64{} // homes that join, by floor
 	for i := range homes {

@@ -48,7 +48,7 @@ func (c Calendar) IsDayOff(d quantity.Date) (rest, provisional bool) {
 	return week == time.Saturday || week == time.Sunday, !c.known[year]
 }
 
-// End is the last day of a period, which runs until 24:00.
+// End is the last day of a time limit. The limit expires at 24:00 on that day.
 type End struct {
 	Date        quantity.Date `json:"date" format:"date"`
 	Provisional bool          `json:"provisional" doc:"it reaches into a year whose notice is not out; an estimate"`

@@ -73,13 +73,14 @@ type Act struct {
 	At           time.Time // when the act was recorded
 	NeedsOwner   bool
 
-	// PublishedAt and RollOwners are set for a ballot, which belongs to the owners on the day its vote was published.
+	// PublishedAt and RollOwners are set if the act being checked is a ballot. The right to vote belongs to those who
+	// owned the home on the day the vote was published.
 	PublishedAt *time.Time
 	RollOwners  []string
 }
 
-// decisiveMoment returns the day and time at which the person who acted had to own the home. For a ballot, that is when
-// the vote was published.
+// decisiveMoment returns the day and time at which a person must have owned the home for their ballot, signature or
+// other act to be valid. For a ballot, that is when the vote was published. Otherwise it is the time of the act itself.
 func (a Act) decisiveMoment() (quantity.Date, time.Time) {
 	if a.PublishedAt != nil {
 		return quantity.DateOf(*a.PublishedAt), *a.PublishedAt
@@ -87,10 +88,11 @@ func (a Act) decisiveMoment() (quantity.Date, time.Time) {
 	return a.On, a.At
 }
 
-// Flaw is the reason why a person was not entitled to act for a home.
+// Flaw is the reason why a person was not entitled to vote or sign for a home, for example because the home had been
+// sold.
 type Flaw string
 
-// The reasons for lacking entitlement.
+// The reasons why a person was not entitled to act for a home, for example to vote or sign.
 const (
 	Impostor     Flaw = "impostor"
 	Dead         Flaw = "dead"
@@ -100,7 +102,8 @@ const (
 	SaleReverted Flaw = "sale_reverted"
 )
 
-// Finding is the reason why a person could not act for a home, with the record that proves it.
+// Finding is the reason why a person was not entitled to act for a home, for example to vote. Entry identifies the
+// recorded sale, death or removal of accounts that proves it.
 type Finding struct {
 	Flaw Flaw
 	Entry
@@ -132,14 +135,15 @@ func (h *History) Check(a Act) *Finding {
 	return h.checkAccount(a)
 }
 
-// covers reports whether the act, such as a ballot, was made by one of the removed accounts before its removal from the
-// home. Later acts are excluded, because the office must have verified the account again.
+// covers reports whether an act, such as a ballot, was made by one of the accounts that r unlinked from a home, before
+// they were unlinked. Later acts are not covered, because the office must have verified the account again by then.
 func (r Removal) covers(a Act) bool {
 	return !a.At.After(r.At) && (slices.Contains(r.Accounts, a.Account) || slices.Contains(r.Accounts, a.Agent))
 }
 
-// checkPaper checks whether an act on paper, such as a ballot, can have come from an owner. A paper record names no
-// signer, so it returns a finding only if every owner had died and none has an approved heir.
+// checkPaper checks whether an act on paper, such as a ballot, can have come from an owner of the home. The record of a
+// paper does not say which owner signed. It therefore reports a problem only if all owners had died by then and none
+// has an approved heir.
 func (h *History) checkPaper(a Act) *Finding {
 	if slices.Contains(h.Testators, "") {
 		return nil
@@ -177,8 +181,9 @@ func (h *History) listOwnersOn(day quantity.Date) []string {
 	return owners
 }
 
-// checkAccount checks whether the resident account behind an act, such as a ballot, was entitled to it. If the account
-// has bindings to the home (绑定), one that was entitled is enough.
+// checkAccount returns why the resident account that performed an act, such as casting a ballot, was not entitled to
+// act for the home, or nil. If the account has had several bindings (绑定) to the home, it is enough that one of them
+// gave that right.
 func (h *History) checkAccount(a Act) *Finding {
 	var last *Finding
 	for _, binding := range h.Bindings {
@@ -245,9 +250,9 @@ func (h *History) CheckCandidate(owner string) *Finding {
 	return nil
 }
 
-// Owned reports whether a resident's binding to the home (绑定) is that of an owner at the time of an act, such as a
-// ballot, or of such an owner's heir. On the day of a sale the order of recording decides, so that seller and buyer
-// cannot read each other's papers.
+// Owned reports whether the resident with the given link to the home (绑定) was an owner at the time of an act, such as a
+// ballot, or is such an owner's heir. If the act and a sale fall on the same day, the order in which they were recorded
+// decides. This keeps seller and buyer from reading each other's papers.
 func (h *History) Owned(binding Binding, a Act) bool {
 	for _, s := range h.Sales {
 		isEarlier := s.precedes(a)
@@ -264,7 +269,8 @@ func (h *History) Owned(binding Binding, a Act) bool {
 	return true
 }
 
-// ListDeniers returns the owners' accounts that may deny (否认) an act made in the home's name.
+// ListDeniers returns the accounts that may deny (否认) a ballot, signature or other act made in the home's name. These
+// are the linked accounts of people who owned the home at the time of the act.
 func (h *History) ListDeniers(a Act) []string {
 	var accounts []string
 	for _, binding := range h.Bindings {
@@ -291,8 +297,9 @@ func (h *History) FindSaleBefore(a Act) string {
 	return ""
 }
 
-// MayFindFlaw reports whether Check could find any act for this home unauthorised. That needs a death, an impostor, a
-// bound account (绑定) or a reverted sale; an ordinary sale alone is not enough.
+// MayFindFlaw reports whether Check could find any act for this home, such as a ballot, unauthorised. It is true if the
+// home's history has a death, an impostor, an account linked to the home (绑定) or a reverted sale. An ordinary sale
+// alone is not enough.
 func (h *History) MayFindFlaw() bool {
 	isReverted := func(s Sale) bool { return s.RevertedOn != "" }
 	return len(h.Deaths)+len(h.Impostors)+len(h.Bindings) > 0 || slices.ContainsFunc(h.Sales, isReverted)

@@ -25,8 +25,9 @@ type Shortfall struct {
 	QuorumHeads int64
 	QuorumArea  quantity.Area
 
-	// ApprovalHeads and ApprovalArea are how many more must agree, among voters who have not taken part, for the majority
-	// to be reached. If approval must be unanimous and somebody has not agreed, they hold the count of those who did not.
+	// ApprovalHeads and ApprovalArea are the further votes in favour, in voters and in floor area, that the majority needs
+	// from those who have not taken part yet. If approval must be unanimous and somebody has not agreed, they count those
+	// who did not agree instead.
 	ApprovalHeads int64
 	ApprovalArea  quantity.Area
 
@@ -112,7 +113,8 @@ func (r Rule) evaluateTotals(t Totals) Result {
 // A measure holds a vote's counts in one unit: voters, or area in 0.01 m².
 type measure struct{ roll, taking, agree int64 }
 
-// A need is the shortfall for quorum and approval in one unit, voters or area.
+// A need is how much a vote still lacks to reach its quorum and its approval threshold, measured either in voters or in
+// floor area.
 type need struct {
 	quorum, approval int64
 	reachable        bool
@@ -150,8 +152,9 @@ func (f Fraction) reachedBy(part, whole int64) bool {
 // IsMissedBy reports whether a part of a whole falls short of a valid fraction.
 func (f Fraction) IsMissedBy(part, whole int64) bool { return f.Valid() && !f.reachedBy(part, whole) }
 
-// A Threshold is the minimum number of voters and area that reach a required fraction, and how much is still lacking.
-// Unlike the approval in a Shortfall, it assumes that the denominator stays as it is. Areas are 0 if only voters count.
+// A Threshold holds the minimum voters and floor area that reach a required fraction (Least), and how far a vote is
+// short of that (Lacking). It assumes a fixed denominator, unlike Shortfall.ApprovalHeads and Shortfall.ApprovalArea.
+// Areas are 0 if only voters count.
 type Threshold struct{ Least, Lacking Count }
 
 // FindThreshold returns the minimum count that reaches fraction f of base, and how much part lacks of it.
@@ -175,9 +178,9 @@ func (f Fraction) missingFor(part, whole int64) int64 {
 	return max(1, leastPart(whole, f.Num, f.Den, f.Strict)) - part
 }
 
-// missingAgreement returns how many more must take part and agree for agreement to reach fraction f of the
-// participants, given the current agreement and participation. If unanimity is required and somebody has not agreed, it
-// returns the count of those and false.
+// missingAgreement returns how many more votes in favour are needed for those who agree to make up the fraction f of
+// those taking part. Each new vote adds to both counts. If f demands unanimity and some participants have not agreed,
+// the goal is unreachable: it returns their number and false.
 func (f Fraction) missingAgreement(agree, taking int64) (int64, bool) {
 	dissent := taking - agree
 	switch {

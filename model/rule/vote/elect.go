@@ -9,7 +9,8 @@ import (
 // Order is the method of ranking the options that have a majority.
 type Order string
 
-// The ranking methods: by number of voters and then by area, or by share of voters plus share of area.
+// The methods of ranking candidates or other options. HeadsThenArea ranks by number of voters, and breaks ties by floor
+// area. SumOfShares ranks by the share of voters plus the share of floor area.
 const (
 	HeadsThenArea Order = "heads_then_area"
 	SumOfShares   Order = "sum_of_shares"
@@ -62,8 +63,9 @@ type Place struct {
 	Standing OptionStanding
 }
 
-// A Seating is the result of an election or another motion with options. Places is in the order of the options given.
-// Places and OpenSeats do not count invalid ballots as participation. Only the quorum fields of the Shortfall are set.
+// A Seating is the result of an election, or of another motion with options. Places has one entry per option, in the
+// order given. Places and OpenSeats are computed without counting invalid ballots as participation. In
+// Result.Shortfall, only the quorum fields are set.
 type Seating struct {
 	Result
 	Places    []Place
@@ -84,9 +86,9 @@ func (r Rule) Elect(terms Seats, t Totals, options []Option) Seating {
 	return s
 }
 
-// couldReseat reports whether different candidates would be elected if the arguably valid ballots (Totals.Disputable)
-// or the voided ones counted. For voided ballots it is enough to test the extremes: all ticked nobody, or all ticked
-// the same single option.
+// couldReseat reports whether the winners of an election would change if uncounted ballots were counted: those that are
+// arguably valid (Totals.Disputable), or those that were voided (作废). For voided ballots it is enough to test the
+// extremes: they all chose nobody, or they all chose the same single candidate.
 func (r Rule) couldReseat(terms Seats, t Totals, options []Option, elected []string) bool {
 	differs := func(t Totals, options []Option) bool {
 		return !slices.Equal(r.seat(terms, t, options).ListCodes(Elected), elected)
@@ -114,7 +116,8 @@ func (r Rule) couldReseat(terms Seats, t Totals, options []Option, elected []str
 	return false
 }
 
-// seat assigns the seats for the given totals, without considering disputable or voided ballots.
+// seat decides from the vote counts which candidates are elected, tied or alternates (候补). Unlike couldReseat, it does
+// not consider how disputable or voided ballots might change that.
 func (r Rule) seat(terms Seats, t Totals, options []Option) Seating {
 	s := Seating{Result: r.Attendance(t), Places: rankOptions(terms.Order, t.Roll, options), OpenSeats: terms.Seats}
 	taking := t.Participating()
@@ -198,9 +201,10 @@ func (s Seating) ListCodes(standing OptionStanding) (codes []string) {
 	return codes
 }
 
-// AfterLot returns the result after drawing lots (抽签): the drawn options take the open seats, and the other tied
-// options become alternates (候补) if the terms have any. It reports false if the result is undetermined, no seat is
-// open, or the drawn options are not tied ones that exactly fill the open seats.
+// AfterLot returns an election's result after a tie is broken by drawing lots (抽签). The drawn candidates take the open
+// seats. The other tied candidates become alternates (候补) if terms allows alternates. It reports false if the result is
+// undetermined or no seat is open. It also reports false unless drawn names exactly one tied candidate for each open
+// seat.
 func (s Seating) AfterLot(terms Seats, drawn []string) (Seating, bool) {
 	s.Places = slices.Clone(s.Places)
 	wanted := s.OpenSeats

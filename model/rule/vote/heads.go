@@ -14,18 +14,19 @@ type Part struct {
 	ID   string
 	Area quantity.Area
 
-	// Developer marks a part that the developer (建设单位) has not sold, or has sold but not handed over.
+	// Developer marks a property (专有部分) that the developer (建设单位) has not sold, or has sold but not handed over.
 	Developer bool
 
 	// Owners are opaque identity keys of the co-owners, in any order.
 	Owners []string
 
-	// Known is true only if every owner has a document number, because a name alone proves no identity.
+	// Known is true only if every owner has an identity document number (证件号), because a name alone proves no identity.
 	Known bool
 }
 
-// A Voter is one voting unit (一人), with one ballot for all its parts and the sum of their areas. Key is unique within a
-// voter roll and independent of the order of parts and owners. It contains identity keys, so it must not be displayed.
+// A Voter is one voting unit (一人): it has one ballot for all its properties (Parts), weighted by their total area. Key
+// is unique within a voter roll, and does not depend on the order of the properties or owners. Key identifies the
+// owners, so it must not be displayed.
 type Voter struct {
 	Key       string
 	Parts     []Part
@@ -68,8 +69,8 @@ func groupVoters(parts []Part, key func(Part) string) []Voter {
 
 func soleKey(p Part) string { return "part:" + p.ID }
 
-// headOf returns the key of the voter that a part belongs to. It quotes each owner, so that different sets of owners
-// never have the same key.
+// headOf returns the key that groups a property (专有部分) with others under one voter. Properties with the same known
+// owners get the same key. Each owner is quoted in the key, so that different sets of owners cannot collide.
 func headOf(p Part) string {
 	if p.Developer {
 		return "developer"

@@ -25,9 +25,10 @@ func FollowMajority(t Totals, silent Count) (Totals, bool) {
 // residents. With fewer, neighbours could infer each other's choice.
 const LeastShown = 5
 
-// Shown returns which subtotals of a vote, such as those of buildings, may be shown beside its total. A subtotal needs
-// at least LeastShown participants. A hidden one that has ballots could be derived by subtraction, so the smallest of
-// the others are hidden too, until at least two are hidden and together have enough participants.
+// Shown returns which subtotals of a vote, such as those of buildings, may be shown without revealing how individuals
+// voted. A subtotal with fewer than LeastShown participants is hidden. Its ballots could still be worked out by
+// subtracting the others from the total. So the smallest of the others are hidden too, until at least two are hidden
+// and together have LeastShown participants.
 func Shown(parts []Totals) []bool {
 	shown := make([]bool, len(parts))
 	hidden, together := 0, int64(0)

@@ -12,10 +12,11 @@ type ReceiptLine struct {
 	Struck     bool      // the entry was invalidated (作废)
 }
 
-// ProvesTimely reports whether this receipt log entry (收票登记) proves that a paper ballot entered after voting closed had
-// arrived in time. The papers must have been received before the close, and either logged by then or collected by at
-// least two people. The entry must be valid, and must list more papers than the number that already rely on it (the
-// argument others).
+// ProvesTimely reports whether this receipt log entry (收票登记) proves that a paper ballot arrived before voting closed,
+// although it was typed in later. others is the number of ballots that already rely on the entry. The conditions are:
+//   - the entry is valid, and lists more papers than others;
+//   - the papers were received before the close;
+//   - they were logged before the close, or collected by at least two people.
 func (l ReceiptLine) ProvesTimely(closes time.Time, others int) bool {
 	noted := l.NotedAt.Before(closes) || l.Collectors >= 2
 	return !l.Struck && noted && l.ReceivedAt.Before(closes) && others < l.Sheets

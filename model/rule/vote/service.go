@@ -32,7 +32,8 @@ const (
 // ServiceWays lists the kinds of delivery evidence, strongest first.
 var ServiceWays = []ServiceWay{ByTakingPart, ByBallotBack, ByOpening, ByHand, ByLetterbox, ByLetter, ByAnnouncement}
 
-// State returns the delivery state of a voter whose strongest evidence is w.
+// State returns whether a voter counts as having been given the ballot (送达), when w is the strongest evidence of
+// delivery. An empty w gives Unserved, a public announcement Announced, and any other way Served.
 func (w ServiceWay) State() ServiceState {
 	switch w {
 	case "":

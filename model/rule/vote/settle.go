@@ -45,7 +45,7 @@ const (
 	Strike   EntryKind = "strike"  // the office invalidates a paper's entry in the receipt log (登记作废)
 )
 
-// Disputed is the invalid reason of a ballot whose co-owners have an open dispute.
+// Disputed is the reason why a ballot counts as invalid while the home's co-owners dispute it (共有人异议).
 const Disputed = "disputed"
 
 // An Entry is one version of one voter's ballot. Versions count from 1.
@@ -59,8 +59,8 @@ type Entry struct {
 	Double  bool   // a paper that counts only after a second person's check
 	Kind    EntryKind
 
-	// Unlogged marks a paper ballot entered after the close without a receipt log entry that shows when it arrived. It has
-	// no effect until it is entered with one.
+	// Unlogged marks a paper ballot that staff entered after voting closed, with no receipt log entry (收票登记) to show when
+	// it arrived. The ballot has no effect until it is entered with such an entry.
 	Unlogged bool
 
 	// Confirms, if positive, is the earlier version that this entry acts on:
@@ -93,7 +93,7 @@ type entryList struct {
 	earlier *entryList
 }
 
-// listEntries returns the entries, oldest first.
+// listEntries returns the versions of a voter's ballot in this linked list, oldest first.
 func (h *entryList) listEntries() (entries []Entry) {
 	for ; h != nil; h = h.earlier {
 		entries = append(entries, h.entry)
@@ -102,8 +102,9 @@ func (h *entryList) listEntries() (entries []Entry) {
 	return entries
 }
 
-// Current returns the ballot version that counts, which may be an invalid paper, or the zero Entry if there is none.
-// While a dispute is open it returns the dispute, which counts as invalid.
+// Current returns the ballot version that counts, or the zero Entry if there is none. That version may be an invalid
+// paper ballot. While co-owners dispute the ballot (共有人异议), it returns the dispute's entry, which counts as an invalid
+// ballot.
 func (l Ledger) Current() Entry { return l.current }
 
 // OpenConflict returns the paper ballot that differs from the phone ballot and awaits the owner's decision, or the zero
@@ -119,11 +120,13 @@ func (l Ledger) Unconfirmed() Entry {
 	return l.waiting
 }
 
-// Unlogged returns the paper ballot that was entered after voting closed and still lacks an entry in the receipt log
-// (收票登记), or the zero Entry. Its Double is cleared once a second person has checked it.
+// Unlogged returns the paper ballot that was entered after voting closed and is not yet in the log of received papers
+// (收票登记). It returns the zero Entry if there is none. The entry's Double field (needs a second person's check) is false
+// once that check is done.
 func (l Ledger) Unlogged() Entry { return l.unlogged }
 
-// OpenDispute returns the co-owner's unsettled dispute, or the zero Entry.
+// OpenDispute returns a co-owner's unsettled objection to the home's ballot (共有人异议), or the zero Entry if there is
+// none.
 func (l Ledger) OpenDispute() Entry {
 	if l.current.Kind == Dispute {
 		return l.current
@@ -196,8 +199,8 @@ func (l *Ledger) applyEntry(e Entry) Standing {
 	return l.applyPaper(e)
 }
 
-// strikePaper recomputes the ballot's state as if a paper ballot had been entered without its entry in the receipt log
-// (收票登记).
+// strikePaper handles the cancellation (作废) of the receipt log entry (收票登记) that recorded a paper ballot's arrival. It
+// replays the voter's ballot history as if that paper had never been logged.
 func (l *Ledger) strikePaper(e Entry) Standing {
 	entries := l.history.listEntries()
 	i := slices.IndexFunc(entries, func(h Entry) bool {
@@ -233,9 +236,9 @@ func (l *Ledger) retractPaper(e Entry) Standing {
 	return Counted
 }
 
-// Retractable reports whether a version can be retracted (录错撤回): it must be a paper ballot that is current, in conflict
-// or pending. A paper that the owner has confirmed cannot be retracted, nor can one that co-owners dispute or have
-// settled.
+// Retractable reports whether the given version of a voter's ballot can be retracted as entered by mistake (录错撤回). It
+// must be a paper ballot that counts now, conflicts with another ballot, or is pending. It cannot be retracted once the
+// owner has confirmed it, or if co-owners dispute the ballot or have settled such a dispute.
 func (l *Ledger) Retractable(version int) bool {
 	if version == 0 || l.isDisputedOrSettled() {
 		return false
@@ -263,7 +266,8 @@ func (l *Ledger) awaitSecondCheck(paper Entry) Standing {
 	return Conflict
 }
 
-// clearConflict ends the open conflict and any pending check of the conflicting paper, and returns that paper.
+// clearConflict ends the conflict between a voter's paper ballot and phone ballot (纸质与线上不一致), and returns the paper
+// ballot. If that paper was awaiting its second check (复核), it no longer is.
 func (l *Ledger) clearConflict() (paper Entry) {
 	paper = l.conflicting
 	if l.waiting.Version == paper.Version {
@@ -276,8 +280,9 @@ func (l *Ledger) clearConflict() (paper Entry) {
 // isDisputedOrSettled reports whether co-owners have an open dispute on the ballot, or have settled one.
 func (l *Ledger) isDisputedOrSettled() bool { return l.settled || l.current.Kind == Dispute }
 
-// openDispute suspends the current ballot for a co-owner's dispute. It returns Rejected unless there is a valid ballot
-// that is neither disputed nor settled.
+// openDispute applies a co-owner's objection to the home's ballot (共有人异议), so that the ballot stops counting, and
+// returns Conflict. It returns Rejected if there is no valid ballot, or if a dispute about it is open or was already
+// settled.
 func (l *Ledger) openDispute(e Entry) Standing {
 	if l.isDisputedOrSettled() || l.current.Version == 0 || l.current.Choice == Invalid {
 		return Rejected
@@ -345,8 +350,9 @@ func (l *Ledger) confirmPaper(e Entry) Standing {
 	return Rejected
 }
 
-// applyPaper applies a paper ballot and returns its status. It replaces any earlier paper, including one in conflict,
-// but never a phone ballot.
+// applyPaper adds a paper ballot to a voter's ballot history, and returns the paper's status. It replaces any earlier
+// paper. It never replaces a ballot cast by phone: a valid paper that differs from that ballot is recorded as a
+// conflict.
 func (l *Ledger) applyPaper(paper Entry) Standing {
 	l.conflicting = Entry{}
 	switch {

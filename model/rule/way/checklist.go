@@ -238,8 +238,8 @@ func (c Checklist) keepDone() Checklist {
 	return c
 }
 
-// markCurrent marks the first open item that has work to do. Waiting for papers that may still be returned does not
-// count as work.
+// markCurrent sets Current on the first unfinished checklist item that staff can work on now. An item that only waits
+// for paper forms to be returned is chosen only if there is no such item.
 func (c Checklist) markCurrent() {
 	isOpen := func(line ChecklistLine) bool { return !line.Done && line.Link != "" }
 	i := slices.IndexFunc(c, func(line ChecklistLine) bool {
@@ -253,9 +253,12 @@ func (c Checklist) markCurrent() {
 	}
 }
 
-// UpdateStep rewrites the text and link of a vote's or survey's next step from the checklist. A step that only waits is
-// pointed at the current item, if that has missing work or a warning. An owners' vote that is being counted is pointed
-// at sealing (封存) once no item is left. It does not change step.Waiting.
+// UpdateStep makes the "next step" hint (下一步) of a vote or survey more specific, using its checklist:
+//   - If the hint only says to wait, it points to the current checklist item, provided that item has missing work or a
+//     warning.
+//   - If an owners' vote is being counted and no item is left, it points to finalising the result (封存).
+//
+// It does not change step.Waiting.
 func (c Checklist) UpdateStep(step *Step) {
 	i := slices.IndexFunc(c, func(line ChecklistLine) bool { return line.Current })
 	switch {

@@ -43,7 +43,8 @@ type OpenRecords struct {
 	ObjectionID string // a case in which an owner objects to a record; empty for none
 }
 
-// AnswerObjection returns the step of answering an objection to an offline record, or nil if there is no objection.
+// AnswerObjection returns the clerk's next step if somebody has objected to the record of a vote or other procedure
+// held offline (线下登记): answering that objection. It returns nil if no objection is open.
 func (o OpenRecords) AnswerObjection() *Step {
 	if o.ObjectionID == "" {
 		return nil
@@ -52,9 +53,12 @@ func (o OpenRecords) AnswerObjection() *Step {
 		TargetID: o.ObjectionID, Button: "去答复", Link: "/complaints/" + o.ObjectionID}
 }
 
-// Offer returns the next step with a note that an offline record (线下登记) of the given kind can replace it; an empty kind
-// leaves the step unchanged. If an objection to a record is open, or a record of that kind awaits a second person's
-// check, it returns the step for that instead. checkLink is the page where records are confirmed.
+// Offer adjusts the next step shown to staff, where a record of an offline vote or the like (线下登记) of the given kind
+// could replace that step. It returns the first of these that applies:
+//   - step unchanged, if kind is empty;
+//   - the step of answering an open objection to a record;
+//   - the step of checking an unconfirmed record of that kind, on the page checkLink;
+//   - step, with a note that such a record can replace it.
 func (o OpenRecords) Offer(step *Step, kind RecordKind, checkLink string) *Step {
 	switch {
 	case kind == "":

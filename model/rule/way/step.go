@@ -7,7 +7,7 @@ import "gongdi/model/quantity"
 // Role is the office, community or street, that is responsible for a step.
 type Role string
 
-// The responsible offices, with the same values as the staff roles.
+// The offices that can be responsible for a next step (下一步). The values are the same as those of the staff roles.
 const (
 	Community Role = "community"
 	Street    Role = "street"

@@ -70,8 +70,9 @@ var surveyPreparations = []preparation{
 
 func linkToLine(page string, code LineCode) string { return page + "?do=" + string(code) }
 
-// leadToPreparation replaces the step's text and link with those of the first unticked preparation, such as posting the
-// notice, and clears Waiting. It does nothing if all are ticked.
+// leadToPreparation makes the next step (下一步) of a published vote or survey point to its first unticked preparation
+// task, such as posting the notice. It replaces the step's text and link, and clears Waiting. It does nothing if all
+// tasks are ticked.
 func (s *Step) leadToPreparation(name string, preparations []preparation, ticks Ticks) {
 	for _, p := range preparations {
 		if !ticks.Has(p.code) {
@@ -96,8 +97,9 @@ type Survey struct {
 	HasAnswers bool // existing answers show that the notice was already posted
 }
 
-// Next returns the survey's next step, collect_answers. It asks to post the notice until that is ticked or answers have
-// arrived; after that it is marked as waiting.
+// Next returns the staff's next step for a published survey, collect_answers. At first the step asks them to post the
+// survey's notice. Once they have ticked that off on the checklist, or answers have arrived, the step is marked as
+// waiting for responses.
 func (v Survey) Next() *Step {
 	name := "“" + v.Title + "”"
 	step := &Step{Code: CollectAnswers, Title: "录入问卷", Detail: name + "已发布。收回的问卷，请按门牌录入。",

@@ -15,14 +15,15 @@ type Uncounted struct {
 	Answers   int64 `json:"answers" doc:"waiting answers of homes that have no other answer"`
 }
 
-// Postpones reports whether there are uncounted forms or answers, so that the poll's result is not yet produced
-// automatically.
+// Postpones reports whether the automatic result of a willingness poll (意愿征询) must wait, because paper forms or phone
+// answers may still be uncounted.
 func (u Uncounted) Postpones() bool { return u.Printed || u.Typed+u.Declared+u.Answers > 0 }
 
-// NeedsTyping reports whether paper forms should be entered before the result is produced.
+// NeedsTyping reports whether staff should still type in answers given on paper before the result is produced.
 func (u Uncounted) NeedsTyping() bool { return u.NoneTyped || u.Declared > 0 }
 
-// Describe returns a Chinese description of the uncounted answers that postpone the result, or "" if there are none.
+// Describe returns a Chinese description of a poll's paper forms and phone answers that are not yet counted and so
+// delay its result, or "" if there are none.
 func (u Uncounted) Describe() string {
 	var parts []string
 	if u.Typed > 0 {

@@ -66,8 +66,8 @@ func (s *Service) AnswerTwins(ctx context.Context, caller model.Caller, in Answe
 }
 
 // answerForReceipt validates a clerk's decision on whether the receipt v duplicates other receipts, and rejects v if it
-// does. It returns the ids under which to store the decision: that of v and, if a single receipt takes its place, those
-// of the bank transactions matched to v.
+// does. It returns the ids of the records under which to store the decision. These are v's id and, if v duplicates one
+// whole receipt, the ids of the bank transactions matched to v.
 func (s *Service) answerForReceipt(tx *gorm.DB, caller model.Caller, in Answer, v model.Voucher) ([]string, error) {
 	all, err := s.readSimilar(tx, caller.AreaCode, []model.Voucher{v})
 	if err != nil {
@@ -120,8 +120,8 @@ func (s *Service) answerForRow(ctx context.Context, caller model.Caller, in Answ
 	})
 }
 
-// claimMovement validates that the given receipts can be the same payment as a locked bank transaction, and records the
-// first of them on the transaction.
+// claimMovement checks that the receipts in twinIDs can be the same payment as the bank transaction m, which the caller
+// has locked. It then stores the first receipt's id in the transaction's database row.
 func (s *Service) claimMovement(tx *gorm.DB, caller model.Caller, m *model.BankMovement, twinIDs []string) error {
 	rows := []Row{{Movement: *m}}
 	if err := addReceipts(tx, rows); err != nil {

@@ -66,7 +66,8 @@ func outcomeDetails(of []Outcome) []map[string]any {
 	return out
 }
 
-// choiceWithRow is a clerk's Choice with the bank transaction and the pledges that it refers to.
+// choiceWithRow is a clerk's decision on how to book one bank statement row (Choice), with the id of the bank
+// transaction and the chosen pledges.
 type choiceWithRow struct {
 	Choice
 	movementID string
@@ -100,7 +101,8 @@ func (s *Service) EnterStatementRows(ctx context.Context, caller model.Caller, l
 	})
 }
 
-// resolveChoices looks up the bank statement rows and the pledges that the choices refer to.
+// resolveChoices takes a clerk's choices of which bank statement row pays which pledges (认缴), and looks up those rows
+// and pledges. It returns a field error for a row that is missing, ambiguous or chosen twice.
 func resolveChoices(tx *gorm.DB, caller model.Caller, list *model.BankList, choices []Choice) ([]choiceWithRow,
 	error) {
 	var rows []model.BankRow
@@ -248,8 +250,8 @@ func (s *Service) enterRow(ctx context.Context, tx *gorm.DB, caller model.Caller
 	return nil
 }
 
-// enterMovement enters the part of a bank transaction's amount that no receipt covers yet as new receipts, and returns
-// their ids.
+// enterMovement creates receipts (到账) for an incoming bank transfer, and returns their ids. They cover the amount that
+// earlier receipts for this transfer do not.
 func (s *Service) enterMovement(ctx context.Context, tx *gorm.DB, caller model.Caller, c *choiceWithRow,
 	m *model.BankMovement) ([]string, error) {
 	if m.Direction != model.MoneyIn {
@@ -276,8 +278,9 @@ func (s *Service) enterMovement(ctx context.Context, tx *gorm.DB, caller model.C
 	return []string{id}, err
 }
 
-// enterParts enters the parts of a divided row and returns the receipts' ids. It enters all parts or none, because the
-// import continues after a rejected row.
+// enterParts enters a bank statement row that the clerk has split into several amounts. It creates one receipt for each
+// amount and returns their ids. If one is rejected it rolls back the others, because the import goes on to the next row
+// in the same transaction.
 func (s *Service) enterParts(ctx context.Context, tx *gorm.DB, caller model.Caller, c *choiceWithRow,
 	row *Row) (ids []string, _ error) {
 	if err := tx.Exec("SAVEPOINT parts").Error; err != nil {
@@ -345,8 +348,9 @@ func (r *Row) newReference(pledgeID string) string {
 	return reference
 }
 
-// sourceFor returns the source of a pledge to which a bank payment is assigned: the one that the clerk named, or else
-// one inferred from the amount and the payer.
+// sourceFor returns the source of money, such as cash or the housing fund (公积金), under which a bank payment is booked
+// on a pledge. It uses the source that the clerk named. If there is none, it infers one from the amount and the payer,
+// except for a pledge to a collection (筹资).
 func (s *Service) sourceFor(tx *gorm.DB, paid Part, m *model.BankMovement,
 	pledge *model.Pledge, mayRoundUp bool) (model.Source, error) {
 	if paid.Source != "" || pledge.CollectionID != "" {

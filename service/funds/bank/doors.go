@@ -30,14 +30,15 @@ func (d door) fits(h rule.Home) bool {
 		(said.Unit == "" || h.Unit == "" || said.Unit == h.Unit) && (zone == "" || homeZone == "" || zone == homeZone)
 }
 
-// mayMean reports whether the parsed address fits the home h, also trying the reading in which the 1 of 1-301 is a
-// stairwell.
+// mayMean reports whether an address parsed from a bank transfer's remark may mean the home h. For an address such as
+// 1-301, it also tries reading the 1 as a stairwell (单元).
 func (d door) mayMean(h rule.Home) bool {
 	return d.fits(h) || d.withUnit.Unit != "" && d.withUnit == rule.Home{Unit: h.Unit, Room: h.Room}
 }
 
-// spellsOut reports whether the parsed address is complete enough for the home h: it names the building, and no section
-// of the estate (期, 区) or stairwell that the home lacks. The caller has already checked that the address fits h.
+// spellsOut reports whether an address parsed from a bank transfer is precise enough to identify the home h. It must
+// name the building, and must not name a section of the estate (期, 区) or a stairwell that h's address lacks. The caller
+// has already checked that the address does not contradict h.
 func (d door) spellsOut(h rule.Home) bool {
 	zone, building := rule.CutZone(d.Building)
 	homeZone, _ := rule.CutZone(h.Building)
@@ -146,8 +147,8 @@ func (t token) isBuilding() bool {
 
 func (r *doorReader) hasBegun() bool { return r.building+r.unit+r.floor != "" || len(r.bare) > 0 }
 
-// endsInSide reports whether a token is a compass direction or side that serves as the room and ends an address, such
-// as the 西 in 3楼西 or 1单元西户, but not in 1栋西门.
+// endsInSide reports whether a token in a bank statement's remark is a word such as 东 or 西 that names the flat at the
+// end of an address. The 西 in 3楼西 or 1单元西户 is one, but the 西 in 1栋西门 is not.
 func (r *doorReader) endsInSide(t token) bool {
 	isDoor := r.floor != "" || strings.Trim(t.value, sides) != ""
 	continues := r.hasBegun() && joinsNumbers.MatchString(t.before)
@@ -203,7 +204,8 @@ func (r *doorReader) readNumber(t token, followsRoom bool) {
 	}
 }
 
-// addRoom completes the current address with a room number, and starts the next address.
+// addRoom finishes the home address being parsed from a bank transaction's text by adding its room number. It stores
+// the address and resets the reader for the next one.
 func (r *doorReader) addRoom(room string) {
 	if r.floor != "" {
 		room = r.floor + "楼" + room
@@ -225,8 +227,9 @@ func (r *doorReader) addRoom(room string) {
 	*r = doorReader{doors: append(r.doors, d), afterRoom: true}
 }
 
-// endNumbers ends a run of bare numbers. If the building and stairwell are known, it takes the last number as the room,
-// as in 1栋2单元3-1.
+// endNumbers is called when a sequence of numbers without words such as 栋 or 室 ends in a bank transfer's text. If
+// enough precedes the last number to give a building or stairwell, it takes that number as the room, as in 1栋2单元3-1.
+// Otherwise it discards the numbers.
 func (r *doorReader) endNumbers() {
 	count := len(r.bare)
 	if count > 2 || count > 1 && r.building != "" || count > 0 && r.unit != "" {
@@ -237,8 +240,8 @@ func (r *doorReader) endNumbers() {
 	r.bare = nil
 }
 
-// endDoor ends the current address. It keeps a building or stairwell without a room, because that still rules out other
-// homes.
+// endDoor finishes the address being read from a bank transfer's text. An address that has a building or stairwell but
+// no room is kept, because it still rules out homes elsewhere.
 func (r *doorReader) endDoor() {
 	r.endNumbers()
 	if r.building != "" || r.unit != "" {

@@ -10,9 +10,9 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// resolveDirections determines the direction (in or out) of rows whose amount is in a column for both directions and
-// has no direction mark. It uses the sign, the balance, the account holder's name, a title or the headings. It reports
-// whether the statement gave no hint, so that rows were assumed to be incoming.
+// resolveDirections decides whether a bank statement row is money in or money out (收/支), for the rows that do not state
+// it. It uses the amount's sign, the balance, the account holder's name, a title or the headings. It reports whether it
+// had to assume, for lack of any hint, that rows are incoming.
 func (t *bankTable) resolveDirections(entries []*bankEntry) (assumed bool) {
 	open := slices.DeleteFunc(slices.Clone(entries), func(e *bankEntry) bool { return e.flow != noFlow || e.written == 0 })
 	steps := t.balanceSteps(entries)
@@ -53,7 +53,8 @@ func (t *bankTable) resolveDirections(entries []*bankEntry) (assumed bool) {
 	return assumed
 }
 
-// hasTwinAmounts reports whether the table has two amount columns with the same heading and no direction.
+// hasTwinAmounts reports whether a bank statement's table has two amount columns with the same heading, and nothing
+// says which is for money in and which for money out.
 func (t *bankTable) hasTwinAmounts() bool {
 	return len(t.plain) > 1 && t.head().HeadingAt(t.plain[0]) == t.head().HeadingAt(t.plain[1])
 }
@@ -89,8 +90,9 @@ func (e *bankEntry) flowByBalance(steps map[*bankEntry]quantity.Fen) flow {
 	}
 }
 
-// markReversals marks the rows that reverse an incoming payment (冲正): a negative credit, or a debit whose text calls it
-// a reversal. It excludes positive credits with such a text.
+// markReversals marks the bank statement rows that reverse an incoming payment (冲正). These are incoming rows with a
+// negative amount, and outgoing rows whose text calls them a reversal. A positive incoming row with such a text is left
+// out of the import.
 func markReversals(entries []*bankEntry) {
 	for _, e := range entries {
 		called := reversalWords.MatchString(e.otherTexts())
@@ -101,8 +103,8 @@ func markReversals(entries []*bankEntry) {
 	}
 }
 
-// excludeReversed excludes each reversal row together with the credit that it reverses. entries must be in
-// chronological order, even across several tables.
+// excludeReversed excludes from a bank statement import each reversal row (冲正), together with the incoming payment that
+// it reverses. entries must be in chronological order, even across several tables.
 func excludeReversed(entries []*bankEntry) {
 	for i, e := range entries {
 		if !e.reversal || e.failed && !e.undone {
@@ -123,8 +125,8 @@ func excludeReversed(entries []*bankEntry) {
 	}
 }
 
-// creditsTakenBack returns the credit that the reversal at the given position cancels, or all possible credits if that
-// is unclear.
+// creditsTakenBack returns the incoming payment on a bank statement that the reversal (冲正) e cancels. If that is
+// unclear, it returns every payment that e might cancel. position is e's index in entries.
 func (e *bankEntry) creditsTakenBack(entries []*bankEntry, position int) []*bankEntry {
 	var earlier []*bankEntry // the nearest first
 	for _, c := range slices.Backward(entries[:position]) {
@@ -157,7 +159,8 @@ func (e *bankEntry) creditsTakenBack(entries []*bankEntry, position int) []*bank
 	})
 }
 
-// warnOfReturns adds a warning to each credit whose payer was later paid the same amount.
+// warnOfReturns adds a warning to each incoming transfer on a bank statement that may have been returned: a later row
+// pays the same amount out to the same person.
 func warnOfReturns(entries []*bankEntry) {
 	type payment struct {
 		payer  string

@@ -31,8 +31,8 @@ func (r *Row) canBePartOf(p *payment, listings []listing) bool {
 	return r.isNear(p) && !p.isTransfer() && r.OpenAmount() <= p.restFor(listings)
 }
 
-// canBePartOf reports whether p, a receipt for one bank transfer, can be one of several instalments that a clerk also
-// entered by hand as a single larger receipt, the argument whole.
+// canBePartOf reports whether the receipt p may be one instalment of the larger receipt whole. This detects money that
+// is entered twice: once for each bank transfer, and once by hand as a total.
 func (p *payment) canBePartOf(whole *payment) bool {
 	return p.Amount < whole.Amount && p.isOfHome(whole) && p.isTransfer() && !whole.isTransfer() &&
 		p.isNearReceipt(whole)
@@ -50,8 +50,8 @@ func (p *payment) listInstalments(all []*payment) (parts []*payment, amounts []q
 	return parts, amounts
 }
 
-// isPartOf reports whether the receipt p, together with other bank transfers of the same home, adds up to a larger
-// receipt that a clerk entered by hand, the argument whole.
+// isPartOf reports whether the receipt p is one instalment of whole, a larger receipt that a clerk entered by hand. It
+// is if p and other bank transfers of the same home add up to whole.
 func (p *payment) isPartOf(whole *payment, all []*payment) bool {
 	if !p.canBePartOf(whole) {
 		return false
@@ -60,8 +60,9 @@ func (p *payment) isPartOf(whole *payment, all []*payment) bool {
 	return addsUp(amounts, slices.Index(parts, p), whole.restFor(p.listings))
 }
 
-// pickRows returns the statement rows, not yet entered, that may be instalments of the hand-entered receipt p. Their
-// amounts add up to p's, either among themselves or with transfers entered from earlier statements.
+// pickRows returns the bank statement rows, not yet entered, that may be instalments of p, a receipt that a clerk
+// entered by hand. A row is picked if it is part of a set of transfers that add up to p's amount. The set may include
+// transfers entered from earlier statements.
 func (p *payment) pickRows(rows []*Row, listings map[string][]listing, all []*payment) (picked []*Row) {
 	if len(rows) == 0 {
 		return nil

@@ -27,9 +27,9 @@ func isUniqueReference(reference string) bool {
 	return len(reference) >= 8 && !isPlaceholder(reference)
 }
 
-// movementFacts returns the string that identifies a bank transaction. Besides direction, amount and payer, it holds
-// the bank's reference if that is unique, or else the date, the remark and the number of identical rows so far in the
-// file.
+// movementFacts returns a key that identifies a bank transaction across imported statements. The key always has the
+// direction (in or out), the amount and the payer. If the bank's reference number is unique, that completes the key.
+// Otherwise the key also has the date, the remark and a count of the identical rows so far in the file.
 func movementFacts(l *bankLine, said legacyKeyFields, unique bool, times map[string]int) string {
 	facts := []string{string(l.direction), strconv.FormatInt(int64(l.amount), 10),
 		strings.ToLower(rule.Compact(said.payer))}
@@ -41,9 +41,9 @@ func movementFacts(l *bankLine, said legacyKeyFields, unique bool, times map[str
 	return key + "\x00" + strconv.Itoa(times[key])
 }
 
-// keyMovements builds a bank transaction with its deduplication key for each line. A line that repeats an earlier one
-// of the file is left out with a finding. Identical lines without a unique bank reference count as separate
-// transactions.
+// keyMovements converts the lines of a bank statement (银行流水) to transactions, each with a key for detecting duplicates.
+// A line whose key already occurred in the file is skipped and reported in findings. Identical lines that have no
+// unique bank reference (流水号) count as separate transactions.
 func (s *Service) keyMovements(sheet *bankSheet, list *model.BankList) (out []namedMovement, findings []Finding) {
 	times, firstTimes, seen := map[string]int{}, map[string]int{}, map[string]bool{}
 	for _, l := range sheet.lines {

@@ -36,8 +36,8 @@ type List struct {
 	Rows     []Row // the requested page of rows
 }
 
-// Counts holds the numbers of a bank statement's readable rows: all, known from an earlier statement, outgoing, and
-// fully entered.
+// Counts holds the row counts of an imported bank statement. Rows counts the readable rows, Known those already seen in
+// an earlier statement, Outgoing the outgoing payments, and Entered those fully entered as receipts.
 type Counts struct {
 	Rows, Known, Outgoing, Entered int
 }
@@ -264,8 +264,9 @@ func (o *openPledges) proposeFor(r *Row) {
 
 const ownersNamed = "SELECT DISTINCT o.name_index, o.property_id FROM owners o WHERE o.name_index IN ?"
 
-// ownedBy returns, by name, the ids of the homes that a person owns. It covers the payers of the statement rows not yet
-// entered, and the names in those rows' remarks. Owners are looked up by the hash of the name.
+// ownedBy looks up the names in a bank statement among the owners, and returns the ids of each name's homes. It takes
+// the names from the payer and the remark of each row not yet entered as a receipt. Owners are looked up by the hash of
+// the name.
 func (s *Service) ownedBy(db *gorm.DB, rows []Row) (map[string][]string, error) {
 	spellings := map[string][]string{} // by name hash
 	isListed := map[string]bool{}
@@ -298,14 +299,16 @@ func (s *Service) ownedBy(db *gorm.DB, rows []Row) (map[string][]string, error) 
 	return out, nil
 }
 
-// selectPledges returns the query for the pledges in some estates that belong to no collection. It includes withdrawn
-// lift pledges, because a settlement (结算) can leave a balance on one.
+// selectPledges returns an SQL query for the pledges (认缴) of a list of estates, leaving out those that are part of a
+// collection (筹资). Withdrawn pledges to a lift are included, because the lift's settlement (结算) can leave an amount
+// open on them.
 func (s *Service) selectPledges(columns string) string {
 	return "SELECT " + columns + " FROM pledges g" + s.DB.ForceIndex("pledges_estate") + ` WHERE estate_id IN ?
 AND g.collection_id = '' AND (stage <> 'withdrawn' OR purpose_type = 'lift')`
 }
 
-// indexOpenPledges returns an index of an area's pledges and collection homes that can still receive money.
+// indexOpenPledges builds the index used to match bank statement rows to payers. It holds an area's pledges (认缴) that
+// can still receive money, and the homes asked to pay in fundraising collections (筹资) that can.
 func (s *Service) indexOpenPledges(db *gorm.DB, area string) (*openPledges, error) {
 	out, err := readEstates(db, area)
 	if err != nil {
@@ -346,8 +349,8 @@ func readEstates(db *gorm.DB, area string) (*openPledges, error) {
 	return out, nil
 }
 
-// addOpenPledges adds to the index those of the pledges that can still receive money. A receipt that awaits its second
-// check counts as received.
+// addOpenPledges adds the pledges (认缴) in rows to the index to, which is used to match bank statement rows. It skips
+// those that can receive no more money. A receipt that awaits its second check (复核) counts as received.
 func (s *Service) addOpenPledges(db *gorm.DB, to *openPledges, rows []model.Pledge) error {
 	all, err := s.ReadStandings(db, rows)
 	if err != nil {
@@ -383,7 +386,7 @@ func (s *Service) addOpenPledges(db *gorm.DB, to *openPledges, rows []model.Pled
 const waitingForPledges = `SELECT pledge_id, source, SUM(amount) AS amount FROM vouchers
 WHERE pledge_id IN ? AND stage = 'entered' AND kind = 'receipt' GROUP BY pledge_id, source`
 
-// listWaiting sums the receipts that await their check, by pledge and source.
+// listWaiting sums the given pledges' receipts that await a second person's check (复核), by pledge and source of money.
 func listWaiting(db *gorm.DB, pledges []model.Pledge) (held []model.PledgePart, _ error) {
 	ids := make([]string, len(pledges))
 	for i := range pledges {

@@ -15,7 +15,7 @@ import (
 // Reason is a reason why a row of a bank statement may belong to a pledge.
 type Reason string
 
-// The values of Reason.
+// The reasons for proposing that a bank statement row pays a certain pledge.
 const (
 	WhyCode       Reason = "remit_code"  // the row contains the pledge's remittance code
 	WhyHome       Reason = "home"        // the row contains the address of the pledge's home
@@ -28,7 +28,7 @@ const (
 // Certainty is the confidence with which a pledge is proposed for a bank statement row.
 type Certainty string
 
-// The values of Certainty.
+// The levels of confidence that a bank statement row pays the proposed pledge.
 const (
 	SureHigh   Certainty = "high"
 	SureMedium Certainty = "medium"
@@ -84,8 +84,8 @@ func newOpenPledges() *openPledges {
 	}
 }
 
-// addPledge adds a pledge to the indexes. A pledge with nothing left to pay is indexed only by its remittance code and
-// door number.
+// addPledge adds a pledge to the in-memory indexes that match bank statement rows to pledges. A pledge with nothing
+// left to pay is indexed only by its remittance code and door number.
 func (o *openPledges) addPledge(p *openPledge) {
 	o.all = append(o.all, p)
 	o.byCode[funds.RemitCode(p.ID)] = append(o.byCode[funds.RemitCode(p.ID)], p)
@@ -106,7 +106,8 @@ func (o *openPledges) addPledge(p *openPledge) {
 	}
 }
 
-// fittingAmounts returns the amounts that would exactly pay the rest of the pledge or of one of its parts.
+// fittingAmounts returns the amounts that a bank transfer would have if it paid off this pledge (认缴) exactly: the whole
+// unpaid amount, and the unpaid amount of each source of money.
 func (p *openPledge) fittingAmounts() []quantity.Fen {
 	out := []quantity.Fen{p.whole}
 	for _, fen := range p.left {
@@ -169,8 +170,8 @@ func (o *openPledges) proposePledges(m *model.BankMovement, payer, words string,
 	return rankCandidates(out)
 }
 
-// findByDoor returns the pledges whose homes may match the address d. It sets isClear for each pledge whose home the
-// address distinguishes from every other home of its estate.
+// findByDoor returns the pledges of the homes that d, an address read from a bank statement row, may refer to. It sets
+// isClear for a pledge if the address identifies its home unambiguously within its estate.
 func (o *openPledges) findByDoor(d door, isClear map[*openPledge]bool) (found []*openPledge) {
 	meant := map[string]string{} // the matching home's id, by estate
 	isAmbiguous := map[string]bool{}
@@ -233,9 +234,13 @@ func (p *openPledge) newCandidate(amount quantity.Fen, payer string, n *note, wh
 	return c
 }
 
-// sourceFor returns the source of money to which a bank payment on this pledge is assigned: the part that the amount
-// matches exactly, or else cash, or "" if unclear. If the home may pay its housing fund (公积金) part in cash instead, the
-// payment counts as cash, unless it is too large or comes from the housing fund itself.
+// sourceFor returns the source of money, such as cash or the housing fund (公积金), under which a bank payment on this
+// pledge is booked. It returns "" if that is unclear. The first rule that applies decides:
+//   - Cash, if the home may pay its housing fund part in cash instead. The amount must not be too large, and the payer
+//     must not be the fund itself.
+//   - The pledge's only source, if it has just one.
+//   - The one source whose unpaid amount equals the payment.
+//   - Cash, if the payment fits within the cash still to be paid.
 func (p *openPledge) sourceFor(amount quantity.Fen, payer string) model.Source {
 	mostCash := max(p.left[model.Cash]+p.left[model.HousingFund], p.mostRoundedUp)
 	if p.MayAdvance() > 0 && amount <= mostCash && !strings.Contains(payer, "公积金") {
@@ -259,8 +264,8 @@ func (p *openPledge) sourceFor(amount quantity.Fen, payer string) model.Source {
 	return ""
 }
 
-// rankCandidates sorts candidates by score, best first. If the top two are tied, or the first is not highly certain, no
-// candidate stays highly certain.
+// rankCandidates sorts the pledges that a bank statement row may be paying, best score first. If the top two are tied,
+// or the first is not rated SureHigh, it lowers each SureHigh rating to SureMedium.
 func rankCandidates(of []Candidate) []Candidate {
 	slices.SortFunc(of, func(a, b Candidate) int {
 		return cmp.Or(cmp.Compare(b.points, a.points), cmp.Compare(a.Pledge.ID, b.Pledge.ID))
@@ -273,9 +278,10 @@ func rankCandidates(of []Candidate) []Candidate {
 	return of
 }
 
-// proposeParts returns the pledges among which one bank transfer may be divided, or nil. They belong to one estate, are
-// identified by remittance code, address or name, and their unpaid amounts add up exactly to the transfer's amount. It
-// returns nil if the best candidate is already highly certain.
+// proposeParts suggests how to split one bank transfer that pays several pledges, and returns those pledges or nil.
+// They must belong to one estate and match the transfer by remittance code, address or name. Their unpaid amounts must
+// add up exactly to the transfer. It suggests no split if the first of the ranked candidates is already a highly
+// certain match.
 func proposeParts(ranked []Candidate, amount quantity.Fen) []Candidate {
 	if len(ranked) == 0 || ranked[0].Sure == SureHigh {
 		return nil

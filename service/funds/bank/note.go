@@ -40,7 +40,8 @@ func removePayer(text, payer string) string {
 	return text
 }
 
-// listPossibleNames returns each run of two to four characters that could be another owner's name.
+// listPossibleNames returns the sequences of two to four Chinese characters in a bank transfer's remark, as candidates
+// for an owner's name. The payer's own name is removed from the remark first.
 func listPossibleNames(payer, words string) (names []string) {
 	const most = 120
 	for _, run := range hanRun.FindAllString(removePayer(foldNote(words), payer), -1) {
@@ -106,8 +107,8 @@ func (n *note) namesOtherEstate(estate string) bool {
 	return len(n.estates) > 0 && !slices.Contains(n.estates, estate)
 }
 
-// rulesOut reports whether the remark names a different place than the candidate's home. A matching amount or name does
-// not outweigh that.
+// rulesOut reports whether a bank transfer's remark (附言) names an estate or home other than that of the pledge p. The
+// transfer is then not matched to p, even if its amount or the payer's name fits.
 func (n *note) rulesOut(p *openPledge, reasons []Reason) bool {
 	if slices.Contains(reasons, WhyCode) {
 		return false
@@ -117,7 +118,8 @@ func (n *note) rulesOut(p *openPledge, reasons []Reason) bool {
 	return n.namesOtherEstate(p.estate) || len(n.estates) > 0 && len(n.doors) > 0 && !isAtDoor
 }
 
-// findCaution returns the reason, in Chinese, why a candidate must not be preselected, or "" if there is none.
+// findCaution returns why the pledge p must not be preselected as the match for a bank transfer with this remark (附言),
+// for example because the remark names several homes. The reason is in Chinese, and is "" if there is none.
 func (n *note) findCaution(p *openPledge, reasons []Reason, isClear bool) string {
 	has := func(why Reason) bool { return slices.Contains(reasons, why) }
 	otherCode := slices.ContainsFunc(n.coded, func(q *openPledge) bool { return q != p })

@@ -13,7 +13,8 @@ import (
 	"gongdi/service/support/access"
 )
 
-// The maximum number of days between the dates of two records of one payment.
+// The most days by which the dates of two records, such as a typed receipt and a bank statement row, may differ if they
+// are to be taken for the same payment.
 const (
 	twinWithin  = 7  // cash may be deposited only after a holiday
 	typedWithin = 31 // a receipt typed after its transfer often carries the date of typing
@@ -31,7 +32,8 @@ type PossibleDuplicate struct {
 	IsOther   bool               `json:"other,omitempty" doc:"a clerk has said that it is another payment"`
 }
 
-// payment is an entered or booked receipt, with the details needed to detect duplicates.
+// payment is a record of money received (到账), either awaiting its check or already booked, with the details needed to
+// detect duplicates.
 type payment struct {
 	ID, PledgeID, PropertyID, EstateID string
 	Estate, Home, Reference            string
@@ -56,16 +58,18 @@ func (p *payment) toTwin() PossibleDuplicate {
 		Reference: p.Reference}
 }
 
-// isDistinctFrom reports whether l is provably a different bank transaction from that of the given listings: one
-// statement contains both, or each has its own unique reference.
+// isDistinctFrom reports whether the bank statement row l is provably a different transaction from the one that the
+// rows in listings show. It is if l and one of those rows are in the same statement, or each has its own unique bank
+// reference (流水号).
 func (l listing) isDistinctFrom(listings []listing) bool {
 	return slices.ContainsFunc(listings, func(other listing) bool {
 		return l.ListID == other.ListID || isUniqueReference(l.Reference) && isUniqueReference(other.Reference)
 	})
 }
 
-// restFor returns how much of the receipt's amount could still belong to one bank transaction, given by its occurrences
-// in imported statements. Amounts matched to provably different transactions are deducted.
+// restFor returns how much of a receipt's amount could still belong to a certain bank transaction. The argument
+// listings holds the rows that show this transaction in imported statements. Amounts that are already matched to
+// provably different transactions are deducted.
 func (p *payment) restFor(listings []listing) quantity.Fen {
 	rest := p.Amount
 	isCounted := map[string]bool{}
@@ -83,7 +87,8 @@ func (p *payment) isTransfer() bool {
 	return slices.ContainsFunc(p.listings, func(l listing) bool { return l.Amount >= p.Amount })
 }
 
-// isNear reports whether the receipt's date is close enough for it to be a bank transfer made on the given day.
+// isNear reports whether a recorded receipt of money is dated close enough to day to be the same payment as a bank
+// transfer made on that day.
 func (p *payment) isNear(day quantity.Date) bool {
 	if !p.isTransfer() {
 		return p.OnDate >= day.AddDays(-twinWithin) && p.OnDate <= day.AddDays(typedWithin)
@@ -129,8 +134,8 @@ var listingsOfReceipts = []string{
 		joinRows + "LENGTH(v.reference) >= 8 AND m.amount = v.amount AND v.id IN ?",
 }
 
-// readPayments returns the entered and booked receipts of an area that are dated near the given days. narrow is SQL
-// that continues the WHERE condition.
+// readPayments returns an area's receipts that are dated near the given days, whether already booked or still awaiting
+// a second person's check (复核). narrow is extra SQL appended to the WHERE clause, and args are its arguments.
 func (s *Service) readPayments(db *gorm.DB, area string, days []quantity.Date, narrow string,
 	args ...any) ([]*payment, error) {
 	const within = twinWithin + typedWithin
@@ -188,8 +193,8 @@ func readListings(db *gorm.DB, movementIDs []string) (map[string][]listing, erro
 	return groupRows(db, listingsOfMovements, movementIDs, func(l *listing) string { return l.MovementID })
 }
 
-// answers holds clerks' answers about possible duplicates, by the id of the receipt or bank transaction that was asked
-// about.
+// answers holds clerks' decisions on whether two records are the same payment. The key is the id of the receipt or bank
+// transaction that was suspected to be a duplicate.
 type answers map[string][]model.TwinAnswer
 
 func readAnswers(db *gorm.DB, subjectIDs []string) (answers, error) {

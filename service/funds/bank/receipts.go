@@ -20,7 +20,7 @@ type Receipt struct {
 	IsSame                                   bool // a clerk has confirmed that the receipt is this bank transaction
 }
 
-// Receipts is the list of receipts that cover one bank transaction.
+// Receipts lists the payment receipts (收款凭证) that staff have entered for one bank transaction.
 type Receipts []Receipt
 
 // subtractFrom returns the part of an incoming bank transaction that the receipts do not cover. It returns 0 for an
@@ -73,8 +73,11 @@ func groupRows[T any](db *gorm.DB, query string, keys []string, keyOf func(*T) s
 	return store.GroupBy(all, keyOf), nil
 }
 
-// addReceipts sets the Receipts of each statement row. A receipt covers a row if it was entered from any statement that
-// contains the transaction, was entered by hand under the bank's reference, or was matched by a clerk's answer.
+// addReceipts sets the Receipts of each bank statement row: the receipt vouchers that already record its payment. A
+// receipt belongs to a row in any of these cases:
+//   - It was entered from an imported statement that contains the same transaction.
+//   - It was entered by hand with the bank's reference number.
+//   - A clerk confirmed that it is the same payment.
 func addReceipts(db *gorm.DB, rows []Row) error {
 	var ids, references []string
 	for i := range rows {
@@ -117,9 +120,12 @@ func addReceipts(db *gorm.DB, rows []Row) error {
 	return nil
 }
 
-// pickReceipts returns the receipts that cover the bank transaction m. namesakes lists the transactions with the same
-// bank reference; one with the same amount counts as the same transfer, unless its payer differs. If different
-// transfers share the reference, it is a batch number, and a smaller hand-entered receipt under it does not count.
+// pickReceipts returns the receipts already recorded for the bank transaction m. They come from imported statements
+// (ofLists) or were entered by hand (byHand).
+//
+// namesakes are the transactions with the same bank reference as m. One with the same amount is taken to be the same
+// transfer, unless its payer differs. If any is a different transfer, the reference is only a batch number, and a
+// hand-entered receipt then counts only if it has m's exact amount.
 func pickReceipts(m *model.BankMovement, namesakes []model.BankMovement, ofLists map[string][]Receipt,
 	byHand []Receipt) Receipts {
 	found := slices.Clone(ofLists[m.ID])

@@ -41,8 +41,8 @@ var (
 	figure     = regexp.MustCompile(`^[^\p{Han}]*[0-9][^\p{Han}]*[万亿美港欧日元年月0-9]*$`)
 )
 
-// newFinding returns a finding about one cell of the row. It quotes the cell's value only for numbers, directions and
-// statuses, because findings are stored unencrypted.
+// newFinding returns an error or warning about one cell of a bank statement row. These are stored unencrypted, so it
+// quotes the cell only if it holds a number, an in/out mark (收/支) or a transaction status.
 func (e *bankEntry) newFinding(column int, code, message string) Finding {
 	r := e.record
 	f := workbook.Finding{Sheet: r.Sheet, Row: r.Number, Column: workbook.ColumnLetters(column),
@@ -117,8 +117,8 @@ func (e *bankEntry) readDay(today quantity.Date) {
 	}
 }
 
-// firstAmount returns the first non-zero amount in the given columns of the row, and its column. If a cell cannot be
-// parsed, it excludes the row and returns false.
+// firstAmount returns the first non-zero amount in the given columns of a bank statement row, and its column. If a cell
+// cannot be parsed, it excludes the row from the import and returns false.
 func (e *bankEntry) firstAmount(columns []int) (amount quantity.Fen, column int, sound bool) {
 	for _, at := range columns {
 		amount, err := e.table.amountAt(e.record, at)
@@ -167,7 +167,8 @@ func (e *bankEntry) readAmount() {
 
 var renminbi = regexp.MustCompile(`人民币|rmb|cny|^(?:156|0*1|元|¥|本币)$`)
 
-// readMarks reads the columns that state the direction; they must agree.
+// readMarks reads the columns of a bank statement row that say whether money came in or went out (收支方向). If they
+// contradict each other, the row is left out with an error.
 func (e *bankEntry) readMarks() {
 	t, marked := e.table, noFlow
 	for _, at := range t.marks {

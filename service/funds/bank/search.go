@@ -139,8 +139,8 @@ func (o *openPledges) matchLabels(words string,
 	return fitting, fits
 }
 
-// addFitting reads the payments of the pledges and collection homes that matched a search, and adds to the index those
-// that can receive more.
+// addFitting adds the results of a search to the index to, which holds the pledges (认缴) that can still receive money. A
+// result is a pledge or a home that a collection (筹资) asks to pay. Results that can receive no more money are skipped.
 func (s *Service) addFitting(db *gorm.DB, to *openPledges, collections payableCollections,
 	fitting []labelledPledge) error {
 	ids := map[bool][]string{} // by isAsked
@@ -157,8 +157,8 @@ func (s *Service) addFitting(db *gorm.DB, to *openPledges, collections payableCo
 	return to.addAskedHomes(db, collections, gorm.Expr("h.id IN ?", ids[true]))
 }
 
-// rankCandidates returns all indexed pledges as search results, best match first, and equal matches in the order of
-// their addresses.
+// rankCandidates returns all pledges in o as results of a search by door number. fits says, by pledge id, how well each
+// one matches. The best match comes first, and equal matches are in address order.
 func (o *openPledges) rankCandidates(fits map[string]address.MatchLevel) (found []Candidate) {
 	sortKeys := map[string]string{}
 	for _, p := range o.all {

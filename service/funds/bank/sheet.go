@@ -167,8 +167,8 @@ func kindOfRow(r *bankRow) rowKind {
 	return movementRow
 }
 
-// sectionFlow returns the direction that a section title, such as 二、支出明细, gives to the rows below it. It returns noFlow
-// for any other row.
+// sectionFlow reads a section title in a bank statement, such as 二、支出明细, and returns whether the rows below it are
+// money in or money out. It returns noFlow for any other row.
 func sectionFlow(r *bankRow) flow {
 	filled := slices.DeleteFunc(slices.Clone(r.Cells), workbook.Cell.IsNothing)
 	if len(filled) != 1 || len(filled[0].Text) > 60 || strings.ContainsAny(filled[0].Text, ":：") {
@@ -216,7 +216,8 @@ func (b *bankSheet) readTable(rows *bankRows) []*bankEntry {
 	return entries
 }
 
-// resolveRows converts the rows of all tables into lines and findings, in file order.
+// resolveRows finishes reading a bank statement. It puts the usable rows of all its tables into b.lines, and the errors
+// and warnings about rows into b.findings, in file order.
 func (b *bankSheet) resolveRows() {
 	var inTime []*bankEntry
 	for _, rows := range b.tables {

@@ -56,7 +56,8 @@ func (t *bankTable) readLayout() {
 
 var holderLine = regexp.MustCompile(`(?:^|\s)(?:本方|账户|客户)?(?:户\s*名|账户名称?|客户名称|单位名称|企业名称)\s*[:：]\s*\[?([^\s\]]+)`)
 
-// flowOfColumn returns the direction given in brackets after a column's heading, or in the row above the heading.
+// flowOfColumn returns whether a bank statement's column holds money coming in or going out. It reads that from
+// brackets after the column's heading, or from the row above the heading.
 func flowOfColumn(r *bankRow, at int) flow {
 	_, aside := workbook.NormalizeHeading(r.HeadingAt(at))
 	group := r.GroupAt(at)
@@ -67,7 +68,8 @@ func flowOfColumn(r *bankRow, at int) flow {
 	return cmp.Or(flowOf(aside), flowOf(group))
 }
 
-// findMarks finds the columns that state the direction (in or out): by their headings, or else by their cell values.
+// findMarks finds the columns of a bank statement that say whether money came in or went out, such as 借/贷. It
+// recognises them by their headings, or else by their cell values.
 func (t *bankTable) findMarks() {
 	r := t.head()
 	if t.marks = r.Columns[signColumn]; len(t.marks) > 0 || len(t.in) > 0 && len(t.out) > 0 {
@@ -118,8 +120,8 @@ func (t *bankTable) isStatement() bool {
 	return signs > 1 || len(r.Columns[balanceColumn]) > 0
 }
 
-// namesArePayers reports whether the name column (姓名) holds payers rather than the account holder: its values vary, and
-// the table has no column for the account's own number.
+// namesArePayers reports whether a bank statement's name column (姓名) holds the payers rather than the account holder.
+// That is assumed if the names vary and the table has no column for the account's own number.
 func (t *bankTable) namesArePayers() bool {
 	return !t.isConstant(nameColumn) && len(t.head().Columns[accountColumn]) == 0
 }
@@ -148,7 +150,7 @@ func (t *bankTable) listsReceipts() bool {
 var accountNumber = regexp.MustCompile(`[0-9*][0-9* -]{4,}[0-9*]`)
 
 // otherParty returns the name of a row's counterparty: the payer of an incoming payment or the payee of an outgoing
-// one. It never returns the account holder's own name.
+// one. It returns "" if the statement shows that this name is the account holder's own.
 func (t *bankTable) otherParty(r *bankRow, f flow) string {
 	payer := r.Text(payerColumn)
 	if f == flowOut && len(r.Columns[payeeColumn]) > 0 {

@@ -116,7 +116,8 @@ func newPaidPledges(open *openPledges, all []*payment) *paidPledges {
 	return paid
 }
 
-// listRelated returns the receipts of a row's payer, and of the homes that the row may be for.
+// listRelated returns the existing receipts that a bank statement row might duplicate: those from the same payer, and
+// those of the homes that the row may be paying for.
 func (paid *paidPledges) listRelated(r *Row, payerIndex string) []*payment {
 	related := slices.Clone(paid.byPayer[payerIndex])
 	// true if the row's home is known by remittance code or name; the same door number in another estate is then ignored
@@ -138,15 +139,16 @@ func (paid *paidPledges) listRelated(r *Row, payerIndex string) []*payment {
 	return slices.Compact(related)
 }
 
-// isNamed reports whether the candidate matches by more than its amount or estate, and the transfer's remark does not
-// rule it out.
+// isNamed reports whether a bank statement row points to this candidate pledge specifically. The two must match by more
+// than the amount or the estate, and the transfer's remark must not rule the pledge out.
 func (c *Candidate) isNamed() bool {
 	namesHome := func(why Reason) bool { return why != WhyAmount && why != WhyEstate }
 	return !c.isRuledOut && slices.ContainsFunc(c.Reasons, namesHome)
 }
 
-// addTwins finds the receipts that may duplicate each open statement row. A row with a possible duplicate that no clerk
-// has answered is not preselected.
+// addTwins guards against entering a payment twice. For each bank statement row that is still open, it finds the
+// existing receipts that may be the same payment. Such a row is not preselected while a possible duplicate awaits a
+// clerk's decision.
 func (s *Service) addTwins(db *gorm.DB, area string, open *openPledges, rows []Row) error {
 	ids := make([]string, len(rows))
 	days := make([]quantity.Date, len(rows))
@@ -192,22 +194,24 @@ func (s *Service) addTwins(db *gorm.DB, area string, open *openPledges, rows []R
 	return nil
 }
 
-// isNear reports whether the statement row is not fully entered, and the receipt p is dated close to it and does not
-// already cover it.
+// isNear reports whether the recorded payment p is worth checking as a duplicate of this bank statement row. That is so
+// if their dates are close, the row is not yet fully entered, and p is not already linked to the row.
 func (r *Row) isNear(p *payment) bool {
 	standsForIt := slices.ContainsFunc(r.Receipts, func(v Receipt) bool { return v.ID == p.ID })
 	return r.Open() && !standsForIt && p.isNear(r.Movement.OnDate)
 }
 
-// canHold reports whether the existing receipt p could account for all or part of the statement row's amount that is
-// not yet entered.
+// canHold reports whether the existing receipt p could be the same money as the bank statement row r, or as a part of
+// it. Only the part of the row's amount that is not yet entered is compared.
 func (r *Row) canHold(p *payment, listings []listing) bool {
 	return r.isNear(p) && p.Amount <= r.OpenAmount() && p.restFor(listings) == p.Amount
 }
 
-// addTwinsWithin marks receipts as possible duplicates of a statement row. A receipt is marked if it equals the row's
-// amount not yet entered. Several are marked if together they equal that amount, as with one transfer for two homes; it
-// tries all the given receipts, and those within a week of the row.
+// addTwinsWithin marks those of the given receipts that may already record the payment in this bank statement row. It
+// compares them with the row's amount that is not yet entered, and marks:
+//   - a receipt for exactly that amount;
+//   - all the receipts, if they add up to it, as with one transfer for two homes;
+//   - the receipts dated within a week of the row, if those add up to it.
 func (r *Row) addTwinsWithin(within []*payment, said answers) {
 	var sum, sumOfWeek quantity.Fen
 	isOfWeek := func(p *payment) bool { return isWithinAWeek(p.OnDate, r.Movement.OnDate) }

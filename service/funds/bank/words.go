@@ -19,8 +19,8 @@ const (
 	flowNeither flow = 2 // 不计收支: between the holder's own accounts
 )
 
-// flowWords lists the words for each direction. They take the bank's point of view, in which incoming money is a credit
-// (贷).
+// flowWords lists the words with which bank statements mark money as incoming, outgoing or neither. They take the
+// bank's point of view, in which incoming money is a credit (贷).
 var flowWords = map[flow][]string{
 	flowIn: strings.Fields(`贷 贷方 贷记 收 收入 已收入 收方 入 入账 入帐 进 进账 转入 存 存入 来 来账 来帐 汇入 收款 流入 增加
 c cr credit in income`),
@@ -67,7 +67,8 @@ var (
 	receiptWords    = regexp.MustCompile(`^(?:到账|收款|缴款|缴费|交款|汇款|付款)(?:日期|时间|金额|人|方|单位|户名|账户)`)
 )
 
-// flowOfMark returns the direction in a cell of a direction column. Unlike flowOf, it accepts extra words, as in 转账收入.
+// flowOfMark reads whether money came in or went out from a bank statement's debit/credit (借贷, 收支) cell. Unlike flowOf,
+// it accepts extra words, as in 转账收入.
 func flowOfMark(text string) flow {
 	s := rule.Fold(text)
 	in, out := strings.ContainsAny(s, "贷收入进来存") || s == "+", strings.ContainsAny(s, "借支付出往取") || s == "-"
@@ -82,8 +83,8 @@ func flowOfMark(text string) flow {
 	return flowOut
 }
 
-// flowOfTitle returns the direction of a title or sheet name that mentions only one direction, such as 十一月支出明细.
-// Otherwise it returns noFlow.
+// flowOfTitle reports whether a bank statement's title or sheet name indicates money in or money out; 十一月支出明细, for
+// example, means money out. It returns noFlow if the text indicates both or neither.
 func flowOfTitle(text string) flow {
 	text = rule.Fold(text)
 	switch in, out := titleIn.MatchString(text), titleOut.MatchString(text); {

@@ -38,8 +38,8 @@ type AreaChange struct {
 	Individual bool          `json:"individual" doc:"the office has set this home's amount by hand"`
 }
 
-// readRate returns the collection's rate per area as at publication. Homes that were added later have no standard
-// amount and do not affect it.
+// readRate returns the amount that a collection (筹资) asks per floor area, as fixed when it was published. If a total is
+// shared by area, homes added after publication do not affect the rate.
 func readRate(tx *gorm.DB, c *model.Collection) (collect.Rate, error) {
 	rate := collect.Rate{Amount: c.Amount, Area: collect.OneM2, Unit: c.Unit()}
 	if c.Basis != collect.TotalByArea {
@@ -53,7 +53,8 @@ func readRate(tx *gorm.DB, c *model.Collection) (collect.Rate, error) {
 	return rate, nil
 }
 
-// ListAreaChanges returns the homes of a collection whose corrected floor areas await a clerk's decision.
+// ListAreaChanges returns the homes in a fundraising collection (筹资) whose floor area has been corrected, and for which
+// a clerk has yet to decide whether the amount asked changes.
 func (s *Service) ListAreaChanges(ctx context.Context, v *View) (changes []AreaChange, _ error) {
 	rate, err := readRate(s.DB.Read(ctx), &v.Collection)
 	if err != nil {
@@ -120,8 +121,8 @@ func (s *Service) ReviewAreas(ctx context.Context, caller model.Caller, of *mode
 	})
 }
 
-// keepAmount confirms a home's current amount after a correction of its area, and appends reason to the reason already
-// stored.
+// keepAmount leaves the amount that a collection (筹资) asks of a home unchanged, although the home's floor area was
+// corrected. It appends the clerk's reason to the reason already stored.
 func (s *Service) keepAmount(ctx context.Context, tx *gorm.DB, caller model.Caller, c *model.Collection,
 	h *dues.AskedHome, reason string) error {
 	former, err := s.Vault.Decrypt(homeReason, h.Reason)

@@ -43,7 +43,8 @@ func pausesCollections(d voting.Decided) bool {
 	return schemes.IsOnScheme(d.Motion) && !d.WasRejected() && d.Motion.Replacement() == nil
 }
 
-// lockWithin locks the estate's ledger and returns the running collections within the scope of the vote m.
+// lockWithin locks the estate's money ledger and returns the running fundraising collections (筹资) whose estate,
+// building or stairwell is covered by the vote m.
 func (s *Service) lockWithin(tx *gorm.DB, m *model.Motion) ([]model.Collection, error) {
 	running, err := s.lockRunning(tx, m.EstateID)
 	if err != nil {
@@ -62,9 +63,9 @@ func (s *Service) lockWithin(tx *gorm.DB, m *model.Motion) ([]model.Collection, 
 	return within, nil
 }
 
-// saveOpened stores a collection (筹资) that is being published or reopened. It starts paused if a vote on a renewal
-// scheme that covers it is challenged. An annulled vote causes no pause here, because by opening the collection the
-// clerk has decided to continue.
+// saveOpened stores a collection (筹资) that is being published or reopened. The collection starts paused if the vote on
+// its renewal scheme is challenged, that is, if ballots later ruled invalid would change the outcome. An annulled vote
+// causes no pause here, because by opening the collection the clerk has decided to continue.
 func saveOpened(tx *gorm.DB, c *model.Collection) error {
 	challenged, err := schemes.ListChallenged(tx, c.EstateID)
 	if err != nil {

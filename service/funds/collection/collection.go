@@ -113,7 +113,8 @@ func clearDraft(tx *gorm.DB, c *model.Collection) error {
 	return tx.Exec("DELETE FROM collection_homes WHERE collection_id = ?", c.ID).Error
 }
 
-// prepareDraft validates a draft, finds its estate and stores its exemptions.
+// prepareDraft validates a draft collection of money (筹资), sets its estate from its scope, and stores the homes that
+// are exempt from paying (免交).
 func (s *Service) prepareDraft(tx *gorm.DB, caller model.Caller, c *model.Collection, exempt []Exemption) error {
 	estate, err := store.One[model.Estate](tx, "scope "+c.ScopeID,
 		"SELECT * FROM estates WHERE retired_at IS NULL AND id = "+estateOfScope[c.ScopeType], c.ScopeID)

@@ -39,8 +39,8 @@ func (s *Service) DeclineAmount(ctx context.Context, caller model.Caller, of *mo
 	})
 }
 
-// storeOwnAnswer stores which owner has declined to pay, or that none has if declinedBy is empty. In both cases it
-// deletes any clerk's note that the home declines.
+// storeOwnAnswer stores which owner declined to pay the home's amount in a collection (筹资); an empty declinedBy clears
+// the refusal. The owner's own answer takes priority, so any refusal that a clerk noted for the home is deleted.
 func storeOwnAnswer(tx *gorm.DB, h *dues.AskedHome, declinedBy string) error {
 	if err := tx.Exec("UPDATE collection_homes SET declined_by = ? WHERE id = ?", declinedBy, h.ID).Error; err != nil {
 		return fmt.Errorf("store who declined amount %s: %w", h.ID, err)

@@ -29,8 +29,8 @@ func (s *Service) HandOverAmounts() endings.Consequence {
 		Apply: registry.WithDeparture(s.handOverAmounts), Revert: registry.WithDeparture(s.restorePromises)}
 }
 
-// eachAskedHome calls visit for each of the given homes in each running collection of the estate, with the ledger
-// locked.
+// eachAskedHome goes through the estate's running collections of money (筹资), and calls visit for each of the given
+// homes that a collection asks to pay. The ledger is locked during the call.
 func (s *Service) eachAskedHome(r *endings.Run, homes []string,
 	visit func(*model.Collection, *dues.AskedHome) error) error {
 	var rows []*dues.AskedPledge
@@ -84,8 +84,9 @@ func (s *Service) handOverAmounts(r *endings.Run, d *registry.Departure) error {
 	return r.Save(endedPromisesKey, ended)
 }
 
-// restorePromises restores the sellers' promises to collections when a sale or death is reverted, and ends any promise
-// that a buyer has made since. It restores nothing for a home that has declined since.
+// restorePromises runs when a recorded sale or death is reverted. It restores the amounts that the former owners had
+// promised to collections (筹资), and ends any promise that a buyer has made since. It skips a home that has since
+// declined to pay.
 func (s *Service) restorePromises(r *endings.Run, d *registry.Departure) error {
 	var ended map[string]quantity.Fen
 	if err := r.Load(endedPromisesKey, &ended); err != nil {

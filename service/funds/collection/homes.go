@@ -60,8 +60,9 @@ func (s *Service) previewHomes(tx *gorm.DB, c *model.Collection) (homes []dues.A
 	return homes, obstacle, nil
 }
 
-// CorrectAmount sets the amount that a running collection asks of one home; 0 exempts the home. A home that was
-// registered after the publication is added. No other home's amount changes, and a promise is lowered but never raised.
+// CorrectAmount sets the amount that a running fund-raising collection (筹资) asks of one home; 0 exempts the home. A
+// home that was registered after the collection was published is added to it. The home's pledge (认缴) may be lowered as
+// a result, but is never raised. No other home's amount changes.
 func (s *Service) CorrectAmount(ctx context.Context, caller model.Caller, of *model.Collection, propertyID string,
 	asked quantity.Fen, reason string) error {
 	if strings.TrimSpace(reason) == "" {

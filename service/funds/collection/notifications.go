@@ -46,8 +46,8 @@ func (s *Service) notifyAsked(tx *gorm.DB, c *model.Collection, homes []dues.Ask
 	})
 }
 
-// notifyApplicants notifies residents who have applied to be bound as owners that a collection has opened. The message
-// contains no amount.
+// notifyApplicants announces a new fundraising collection (筹资) to residents whose request to link their account to a
+// home as its owner (绑定) is pending. The message contains no amount.
 func (s *Service) notifyApplicants(tx *gorm.DB, c *model.Collection) error {
 	n := messages.Notification{Kind: "collection", AboutType: "collection", AboutID: c.ID, PushText: "小区开始筹资了"}
 	n.Text = fmt.Sprintf("%s：%s\n%s截止。在纸上办也算数。手机上不收钱，谁在手机上向您要都别给。", n.PushText, c.Title, c.DueOn.Words())
@@ -74,8 +74,8 @@ func (s *Service) notifyUnpaid(tx *gorm.DB, c *model.Collection, news string) er
 	return s.notifyAsked(tx, c, homes, news)
 }
 
-// notifySellers notifies former owners of the refunds that are due to them because they kept the pledge when they sold
-// the home.
+// notifySellers tells former owners that a fund-raising collection (筹资) owes them a refund. This concerns sellers who
+// kept their pledge instead of passing it to the buyer of the home.
 func (s *Service) notifySellers(tx *gorm.DB, c *model.Collection, homes []dues.AskedHome) error {
 	var kept []model.Pledge
 	err := tx.Raw("SELECT * FROM pledges WHERE collection_id = ? AND kept_by <> '' ORDER BY id", c.ID).Scan(&kept).Error

@@ -33,9 +33,9 @@ type recordBacking struct {
 	refusedAt        time.Time // when a vote rejected the scheme; zero otherwise
 }
 
-// lockBacking returns an estate's running collections (筹资), divided by whether the owners' approval of the renewal
-// scheme still covers them, and locks the ledger. It does nothing unless the estate has a confirmed record of an
-// offline vote (线下登记) that passed the scheme.
+// lockBacking locks an estate's ledger and sorts its running collections (筹资) into two lists: those that the owners'
+// approval of the renewal scheme still covers, and the rest. It does nothing unless a confirmed record of an offline
+// vote (线下登记) passed the estate's scheme.
 func (s *Service) lockBacking(tx *gorm.DB, estateID string) (b recordBacking, _ error) {
 	records, err := outside.ListByScope(tx, estateID)
 	saidYes := func(r outside.Record) bool { return r.Kind == way.SchemeRecord && r.IsPassed && r.WasConfirmed() }
@@ -80,10 +80,12 @@ func isCoveredByAny(tx *gorm.DB, votes []*model.Motion, c *model.Collection) (bo
 	return false, nil
 }
 
-// followBacking pauses or resumes the collections (筹资) of an estate whose renewal scheme once passed in an offline vote
-// (线下登记). It resumes those that the owners' approval covers again. It pauses the others only if isAgainst is true,
-// meaning that the triggering event counts against the scheme. Other events thus do not undo a clerk's decision to
-// continue.
+// followBacking pauses or resumes an estate's collections (筹资) when the owners' approval of its renewal scheme changes.
+// It concerns schemes that once passed in an offline vote (线下登记). Collections that have the owners' approval again are
+// resumed.
+//
+// Those without approval are paused only if isAgainst is true, meaning that the triggering event counts against the
+// scheme. An unrelated event thus does not undo a clerk's decision to keep collecting.
 func (s *Service) followBacking(tx *gorm.DB, describe describer, estateID string, isAgainst bool) error {
 	b, err := s.lockBacking(tx, estateID)
 	if err != nil {
@@ -126,7 +128,8 @@ func (s *Service) FollowOutcome(tx *gorm.DB, m *model.Motion) error {
 	return nil
 }
 
-// isAgainstScheme reports whether a sealed vote is still valid and did not adopt the estate's or a building's scheme.
+// isAgainstScheme reports whether a vote on the renewal scheme of an estate or building ended without adopting it, and
+// that final result (封存) is still in force.
 func isAgainstScheme(m *model.Motion, d voting.Decision) bool {
 	return m.Caveat() == "" && m.ScopeType != model.ScopeUnit && !m.OtherMatter && d.OutcomeFor(nil) != vote.Passed
 }

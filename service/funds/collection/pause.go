@@ -48,7 +48,8 @@ func listOtherCauses(c *model.Collection, cause string) []string {
 // describer is a function that adds a sentence to the preview of a recorded change (变更登记).
 type describer func(format string, args ...any)
 
-// describeNothing is the describer of an event that has no preview.
+// describeNothing discards a sentence meant for the preview of a change. Callers that show no preview pass it as their
+// describer.
 func describeNothing(string, ...any) {}
 
 // setPauses adds the given cause to the reasons for which each collection (筹资) is paused or, if the last argument is

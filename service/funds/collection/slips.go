@@ -12,9 +12,9 @@ import (
 
 var errSlipsPaused = fault.New(fault.Conflict, "collection_paused", "改造方案的表决已撤销、被推翻或结果待定，继续筹资以后才能打印交款通知单")
 
-// ListSlips returns the payment slips (交款通知单) for the view's homes that are to be reminded, and records the export in
-// the audit log. If isNamed is true, the home was requested individually and gets a slip for its unpaid amount even if
-// it has declined or reported a payment.
+// ListSlips returns the payment slips (交款通知单) for the homes in v that are due a reminder to pay, and records the export
+// in the audit log. isNamed means that staff asked for one particular home. That home gets a slip for its unpaid amount
+// even if it has declined to pay or says that it has paid.
 func (s *Service) ListSlips(ctx context.Context, caller model.Caller, v *View, isNamed bool) (*document.Slips, error) {
 	if v.Stage != model.CollectionOpen {
 		return nil, funds.ErrCollectionNotOpen

@@ -82,7 +82,7 @@ func (s *Service) ListCollections(ctx context.Context, caller model.Caller, esta
 	return views, total, err
 }
 
-// ListPublishedCollections lists an estate's collections without its drafts.
+// ListPublishedCollections lists an estate's fund-raising collections (筹资), leaving out drafts.
 func (s *Service) ListPublishedCollections(ctx context.Context, estateID string) ([]*View, error) {
 	rows, err := dues.ListPublished(s.DB.Read(ctx), estateID)
 	if err != nil {

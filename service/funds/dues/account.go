@@ -33,7 +33,8 @@ type SourcePayment struct {
 	overpaid quantity.Fen // this source's part of the amount that the home paid above the amount asked
 }
 
-// Held returns the booked payments less all refunds, including refunds that await their second check.
+// Held returns how much of a home's payments from this funding source has not been given back: the booked payments less
+// the refunds. Refunds that still await a second person's check (复核) are subtracted too.
 func (p *SourcePayment) Held() quantity.Fen { return p.Received - p.Refunded - p.Leaving }
 
 const (
@@ -63,7 +64,7 @@ func ListHomePayments(tx *gorm.DB, pledgeID string) ([]*SourcePayment, error) {
 	return listPayments(tx, "h.id = ?", pledgeID)
 }
 
-// SumPayments adds up a home's money over its sources.
+// SumPayments totals a home's payments and refunds across all funding sources.
 func SumPayments(all []*SourcePayment) (m HomeMoney) {
 	for _, p := range all {
 		m.Received, m.Refunded, m.RefundDue = m.Received+p.Received, m.Refunded+p.Refunded, m.RefundDue+p.RefundDue
@@ -76,7 +77,7 @@ func SumPayments(all []*SourcePayment) (m HomeMoney) {
 	return m
 }
 
-// Account is a collection's part of its estate's ledger.
+// Account holds the payments to one collection (筹资) and the money left, as recorded in its estate's ledger.
 type Account struct {
 	Payments []*SourcePayment // payments of money only, without labour and goods
 	ByPledge map[string][]*SourcePayment
@@ -125,8 +126,8 @@ func ReadAccount(tx *gorm.DB, c *model.Collection, without string) (*Account, er
 	return a, a.shareRemainder()
 }
 
-// claimOverpayment sets a home's refund claim to the money that it paid above the amount asked. Expenses do not lower
-// this claim.
+// claimOverpayment sets how much a home can claim back from a collection (筹资) because it paid more than it was asked.
+// What the collection has spent does not lower this claim.
 func claimOverpayment(ofHome []*SourcePayment, hasEnded bool) {
 	home := SumPayments(ofHome)
 	above := home.Received - ofHome[0].Asked
@@ -148,8 +149,8 @@ func claimOverpayment(ofHome []*SourcePayment, hasEnded bool) {
 	}
 }
 
-// shareRemainder divides the money left in an ended collection into refunds: first among the overpayments, then in
-// proportion to each home's other payments.
+// shareRemainder divides the money left in an ended fund-raising collection (筹资) into refunds. Overpayments are
+// refunded first. The rest is divided in proportion to each home's other payments.
 func (a *Account) shareRemainder() error {
 	err := shareRefunds(a.Payments, a.SumLeft(), func(p *SourcePayment) settle.Claim {
 		if p.Claim == 0 {
@@ -170,8 +171,8 @@ func (a *Account) shareRemainder() error {
 	return err
 }
 
-// shareOverpayments sets the refunds due for payments above the amounts asked, as far as each source still holds the
-// money.
+// shareOverpayments computes the refunds for homes that paid more than a collection (筹资) asked of them. The refunds
+// from each source of money, such as cash, are limited to what is left in that source.
 func (a *Account) shareOverpayments() error {
 	for _, source := range model.SourceOrder {
 		if a.left[source] <= 0 {

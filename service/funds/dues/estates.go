@@ -15,8 +15,8 @@ type EstateSum struct {
 	Counted  quantity.Fen // the sum of each home's payments up to the amount asked, as in collect.Progress
 }
 
-// countedOfHomes is the SQL sum of the booked payments of collection_homes h, each capped at the amount asked of the
-// home.
+// countedOfHomes is the SQL sum of what the homes h of a fund-raising collection (筹资) have paid. It counts booked
+// payments, and each home only up to the amount asked of it.
 const countedOfHomes = `COALESCE(SUM((SELECT CASE WHEN ` + netPayment + ` > h.asked THEN h.asked
 ELSE ` + netPayment + ` END FROM vouchers v WHERE v.pledge_id = h.id AND v.stage = 'booked')), 0)`
 
@@ -40,8 +40,8 @@ func SumEstates(db *gorm.DB, estateIDs []string) (map[string]EstateSum, error) {
 	return sums, nil
 }
 
-// HasOverpayment is the SQL condition that a collection still has to refund money that its home h paid above the amount
-// asked.
+// HasOverpayment is the SQL condition that a home (alias h) has paid more to a collection (筹资) than it was asked for,
+// and the excess is not yet refunded.
 const HasOverpayment = `COALESCE((SELECT SUM(` + signedAmount + `) > h.asked
 AND SUM(CASE WHEN v.source = 'in_kind' THEN 0 ELSE ` + signedAmount + ` END) > 0
 FROM vouchers v WHERE v.pledge_id = h.id AND v.stage = 'booked'), FALSE)`

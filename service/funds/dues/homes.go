@@ -49,8 +49,9 @@ func (h *AskedHome) IsDeclined() bool {
 // IsDeclineNoted reports whether the home's refusal to pay is only a clerk's note, and not an owner's own answer.
 func (h *AskedHome) IsDeclineNoted() bool { return h.IsDeclined() && h.DeclinedBy == "" }
 
-// MayPayLate reports whether an ended collection still accepts a payment that the home has reported (我交了). The payment
-// may have arrived in several transfers.
+// MayPayLate reports whether a home's payment may still be recorded although the collection (筹资) has ended. That
+// requires that the collection has refunded nothing yet. The home must also have reported paying (我交了) or have a
+// receipt that awaits its check, since one payment may arrive in several transfers.
 func (h *AskedHome) MayPayLate() bool {
 	isExpected := h.SaidPaidOn != "" || h.Arriving > 0
 	return h.AwaitsRefunds && isExpected
@@ -71,8 +72,8 @@ AND COALESCE(p.area, 0) <> COALESCE(h.checked_area, h.area, 0))`
 const HasBegunRefunds = `EXISTS (SELECT 1 FROM collection_outlays ro JOIN vouchers rv ON rv.id = ro.voucher_id
 WHERE ro.collection_id = c.id AND rv.kind = 'refund' AND rv.stage IN ('entered', 'booked'))`
 
-// IsNoteOfHome is the SQL condition that n, a clerk's note that a home declines to pay, applies to the collection home
-// h.
+// IsNoteOfHome is the SQL condition that row n, a clerk's note that a home declines to pay, is in effect for row h, a
+// home in a collection (筹资).
 const IsNoteOfHome = "n.property_id = h.property_id AND n.subject_id = h.collection_id AND n.ending_id = ''"
 
 const (
@@ -139,8 +140,8 @@ func ListHomesWhere(tx *gorm.DB, where clause.Expr) (homes []AskedHome, _ error)
 	return homes, nil
 }
 
-// ReadAskedHome returns one home of a published collection with its payments, and with its overpayment as its refund
-// claim. RefundDue is not computed, because it depends on the other homes.
+// ReadAskedHome returns one home of a published fundraising collection (筹资), with its payments. Any overpayment is set
+// as the refund that the home may claim. RefundDue is not computed, because it depends on the other homes.
 func ReadAskedHome(tx *gorm.DB, collectionID, propertyID string) (*AskedHome, error) {
 	h, err := store.One[AskedHome](tx, "home "+propertyID, askedHomes+" AND h.property_id = ?", collectionID, propertyID)
 	if err != nil {

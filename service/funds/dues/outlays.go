@@ -18,16 +18,17 @@ import (
 var ErrEarmarked = fault.New(fault.Conflict, "collection_money_short",
 	"可用的结余不足：各项筹资的钱分开计算，待复核的支出和应退给住户的余款不能再用")
 
-// earmark is the amount of one source that an estate's ledger holds for one collection, or for no collection if
-// CollectionID is empty.
+// earmark is the money from one funding source, such as cash, that an estate's ledger reserves for one collection (筹资).
+// An empty CollectionID stands for the money outside any collection.
 type earmark struct {
 	CollectionID string
 	Source       model.Source
 	Amount       quantity.Fen
 }
 
-// SQL that divides an estate's money among its collections. A voucher counts for the collection of its pledge, or for
-// none. Its rows in collection_outlays reassign it to the collections and sources that it draws on.
+// SQL that computes how much of an estate's money belongs to each of its collections (筹资). By default a voucher counts
+// for the collection of its pledge, or for no collection. If the voucher has rows in collection_outlays, those amounts
+// are charged to the collections and funding sources named there instead.
 const (
 	countedVouchers = ` LEFT JOIN pledges p ON p.id = v.pledge_id
 WHERE v.purpose_type = 'estate' AND v.purpose_id = @estate AND v.id <> @without AND v.source <> 'in_kind'
@@ -42,8 +43,9 @@ UNION ALL SELECT o.collection_id, o.source, -o.amount` + countedOutlays + `
 ) moved GROUP BY collection_id, source ORDER BY 1, 2`
 )
 
-// listEarmarks returns an estate's balances by collection (筹资) and source of money. It deducts the refunds and expenses
-// in the given stages. The argument without is the id of a voucher to ignore, or empty.
+// listEarmarks returns how much money an estate has left, by collection (筹资) and funding source. A balance is the
+// booked receipts less the refunds and expenses whose vouchers are in one of the given stages. The argument without is
+// the id of a voucher to ignore, or empty.
 func listEarmarks(tx *gorm.DB, estateID, without string, stages ...model.VoucherStage) (rows []earmark, _ error) {
 	args := map[string]any{"estate": estateID, "without": without, "stages": stages}
 	if err := tx.Raw(earmarksOfEstate, args).Scan(&rows).Error; err != nil {
@@ -57,7 +59,8 @@ func ReadCollection(tx *gorm.DB, id string) (*model.Collection, error) {
 	return store.One[model.Collection](tx, "collection "+id, "SELECT * FROM collections WHERE id = ?", id)
 }
 
-// ListPublished returns the published collections of an estate, newest first. For a lift plan's id it returns none.
+// ListPublished returns an estate's published collections of money (筹资), newest first. purposeID is the estate's id; if
+// it is a lift plan's id instead, the list is empty.
 func ListPublished(tx *gorm.DB, purposeID string) (rows []model.Collection, _ error) {
 	err := tx.Raw("SELECT * FROM collections WHERE estate_id = ? AND stage <> 'draft' ORDER BY created_at DESC, id",
 		purposeID).Scan(&rows).Error
@@ -129,8 +132,9 @@ func TakenFromRefunds(tx *gorm.DB, v *model.Voucher) (taken quantity.Fen, _ erro
 	return taken, nil
 }
 
-// insertOutlays charges amount, a part of the voucher v, to the given collection balances in proportion to their size.
-// It returns ErrEarmarked if they hold too little.
+// insertOutlays records which collections (筹资) pay for amount, a part of the expense voucher v. It divides amount among
+// the collections' balances listed in from, in proportion to their size. It returns ErrEarmarked if together they hold
+// too little.
 func insertOutlays(tx *gorm.DB, v *model.Voucher, amount quantity.Fen, from []earmark) error {
 	weights, missing := make([]int64, len(from)), amount
 	for i, h := range from {
@@ -154,8 +158,9 @@ func insertOutlays(tx *gorm.DB, v *model.Voucher, amount quantity.Fen, from []ea
 	return store.InsertAll(tx, rows)
 }
 
-// ChargeRemainder records that a refund pays out an ended collection's remaining money. It uses the refund's own source
-// first and, if that is spent, the money that other sources hold beyond their own refunds.
+// ChargeRemainder records that the refund v is paid from the money left in an ended fund-raising collection (筹资). It
+// charges the refund's own source of money first. If that is not enough, it charges the other sources, as far as they
+// hold more than they need for their own refunds.
 func (a *Account) ChargeRemainder(tx *gorm.DB, c *model.Collection, v *model.Voucher) error {
 	own := max(min(a.left[v.Source], v.Amount), 0)
 	if err := insertOutlays(tx, v, own, []earmark{{c.ID, v.Source, own}}); err != nil {
@@ -174,8 +179,9 @@ func (a *Account) ChargeRemainder(tx *gorm.DB, c *model.Collection, v *model.Vou
 	return insertOutlays(tx, v, v.Amount-own, others)
 }
 
-// CheckEarmarks returns ErrEarmarked if, after the voucher v was booked, any collection (筹资) of the estate, or its
-// money outside collections, has a negative balance in some source. Receipts and unbooked vouchers are not checked.
+// CheckEarmarks checks that the booked voucher v has not spent money that is reserved for something else. An estate's
+// money is divided into one pot for each fund-raising collection (筹资) and one for the rest. It returns ErrEarmarked if
+// any pot has a negative balance in some source of money. Receipts and unbooked vouchers are not checked.
 func CheckEarmarks(tx *gorm.DB, v *model.Voucher) error {
 	if v.Kind == model.Receipt || v.Stage != model.VoucherBooked {
 		return nil

@@ -10,9 +10,9 @@ import (
 	"gongdi/service/support/access"
 )
 
-// IsOverdue is the SQL condition that running collection c (筹资) is past its due date on the day @today, and below its
-// target. Without a target, everything must be paid. A paused collection is never overdue, because nobody is asked to
-// pay; it has a task of its own.
+// IsOverdue is the SQL condition that the running collection of money c (筹资) is past its due date on the day @today and
+// has not reached its target. Without a target, the full amount must be paid. A paused collection is never overdue,
+// because nobody is asked to pay; clerks get a separate task for it.
 const IsOverdue = `c.stage = 'open' AND c.paused_by = '' AND c.due_on < @today
 AND (SELECT ` + countedOfHomes + ` * 10000 - SUM(h.asked) * CASE c.target WHEN 0 THEN 10000 ELSE c.target END
 FROM collection_homes h JOIN properties p ON p.id = h.property_id

@@ -25,7 +25,8 @@ type Summary struct {
 const scopeLabel = `SELECT CONCAT(e.name, COALESCE(b.label, ''), COALESCE(u.label, '')) FROM estates e
 LEFT JOIN units u ON u.id = ? LEFT JOIN buildings b ON b.id = COALESCE(u.building_id, ?) WHERE e.id = ?`
 
-// Summarize adds up the homes of a collection and names its scope; left is the money that it still has.
+// Summarize returns the totals of a fundraising collection (筹资) over its homes, with the name of the estate, building
+// or stairwell that it covers. left is the money that the collection still has.
 func Summarize(db *gorm.DB, c *model.Collection, homes []AskedHome, left quantity.Fen) (*Summary, error) {
 	v := &Summary{Collection: *c, Homes: homes, Left: left, HomeCount: len(homes)}
 	for i := range homes {

@@ -31,5 +31,5 @@ func NewEntry(amount quantity.Fen, day quantity.Date) funds.Entry {
 	return funds.Entry{Amount: amount, OnDate: day, Reference: store.NewID()}
 }
 
-// ErrAccountChanged is the error of that name in package funds.
+// ErrAccountChanged is an alias of funds.ErrAccountChanged, for tests.
 var ErrAccountChanged = funds.ErrAccountChanged

@@ -18,7 +18,7 @@ import (
 	"gongdi/service/support/identity"
 )
 
-// Service manages settlements and top-ups.
+// Service manages the final accounts of lifts (结算), and the extra payments (补交) that they ask of homes.
 type Service struct{ *funds.Service }
 
 // Errors for confirming or discarding settlements.

@@ -24,8 +24,8 @@ var ErrTopUpChanged = fault.New(fault.Conflict, "top_up_changed", "要补的钱�
 // computed again.
 var ErrOutdated = fault.New(fault.Conflict, "settlement_outdated", "电梯的账要重新算，现在不用回话，请等新的结算")
 
-// Answer is a home's acceptance or refusal of a top-up (补交), with the settlement and the settled part that the home
-// saw.
+// Answer is a home's acceptance or refusal of a request to pay more after a lift's settlement (补交). SettlementID and
+// Part say which settlement, and which final share of the cost, the home was shown.
 type Answer struct {
 	Declines     bool
 	SettlementID string
@@ -34,12 +34,13 @@ type Answer struct {
 	Scans        []string      // the file ids of a paper answer's scans
 }
 
-// TopUpFiles returns the reference under which the scans of a paper answer to a top-up request are stored.
+// TopUpFiles returns the key under which the scans of a paper form are attached. On that form, a home accepts or
+// declines to pay more than its signed share of a lift (补交).
 func TopUpFiles(paperID string) model.About { return model.About{Type: "top_up", ID: paperID} }
 
-// AnswerTopUp records a resident's answer to a top-up request (补交): accepting makes the amount above the signed share a
-// debt. The caller must own the home, unless the share stayed with its sellers. A home that has declined can still
-// accept, and repeating an answer changes nothing.
+// AnswerTopUp records whether a resident agrees to pay more than the lift share that the home signed for (补交). Agreeing
+// makes the extra amount a debt. The caller must own the home or, if the sellers kept the share when the home was sold,
+// be one of them. A home that has declined can still accept, and repeating an answer changes nothing.
 func (s *Service) AnswerTopUp(ctx context.Context, caller model.Caller, of *model.Pledge, in Answer) error {
 	switch tie, err := s.FindBinding(ctx, caller, of.PropertyID); {
 	case of.KeptBy != "": // Only the sellers who kept the share can act on this pledge.
@@ -75,8 +76,8 @@ func (s *Service) EnterTopUp(ctx context.Context, caller model.Caller, of *model
 	})
 }
 
-// revokeTopUp revokes an answer to a top-up request. It also revokes the answer in the settlements that it was carried
-// over from, because one of them may be reinstated.
+// revokeTopUp revokes a home's answer to a request to pay more for a lift (补交). The answer may have been copied from
+// earlier settlements (结算) of the lift. It is revoked there too, because one of them may be reinstated.
 const revokeTopUp = `UPDATE top_ups SET revoked_at = ? WHERE revoked_at IS NULL
 AND settlement_id IN (SELECT id FROM lift_settlements WHERE plan_id = ?)
 AND pledge_id = ? AND paper_id = ? AND resident_id = ? AND accepted_on = ? AND declined = ? AND part >= ?`
@@ -127,8 +128,8 @@ func (s *Service) changeTopUp(ctx context.Context, of *model.Pledge,
 	})
 }
 
-// insertTopUp stores an answer to a top-up request and notifies the owners. If the home accepts and the pledge's due
-// date has passed, the due date moves to a week from today.
+// insertTopUp stores whether a home accepts the extra payment (补交) that a lift's final account (结算) asks of it, and
+// notifies the owners. If the home accepts and its pledge is already overdue, the due date moves to a week from today.
 func (s *Service) insertTopUp(tx *gorm.DB, a *funds.LiftAccount, line *funds.SettledLine, in Answer,
 	row model.TopUp) (isNew bool, err error) {
 	switch {
@@ -174,7 +175,8 @@ func (s *Service) notifyOfTopUp(tx *gorm.DB, a *funds.LiftAccount, line *funds.S
 	return messages.Send(tx, residents[p.ID], funds.DescribeEntry(&p, promise), s.Now())
 }
 
-// carryTopUps copies the homes' accepted top-ups (补交) to the next settlement.
+// carryTopUps copies the homes' agreements to pay more than their signed shares (补交) from a lift's previous settlement
+// (结算) to the next one.
 func carryTopUps(tx *gorm.DB, before *funds.LiftAccount, next *funds.Settlement) error {
 	for i := range next.Homes {
 		row := before.CarryTopUp(&next.Homes[i])
@@ -190,7 +192,8 @@ func carryTopUps(tx *gorm.DB, before *funds.LiftAccount, next *funds.Settlement)
 	return nil
 }
 
-// TopUpScans returns the file ids of the scans of a settlement's paper answers, by paper id.
+// TopUpScans returns the scans of the paper forms on which homes answered a request for an extra payment (补交) in a
+// lift's final account (结算). It maps each form's id to the file ids of its scans.
 func (s *Service) TopUpScans(ctx context.Context, of *funds.Settlement) (map[string][]string, error) {
 	papers := []string{""}
 	for i := range of.Homes {

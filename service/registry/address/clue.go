@@ -54,8 +54,8 @@ func findClues(text string) []Clue {
 	return clues
 }
 
-// Clues returns sets of words with which the database can preselect homes. If a home's match level is higher than the
-// argument above, its label contains all words of at least one set.
+// Clues returns sets of words with which SQL can preselect the homes for an address search. Any home that matches
+// better than the level given as above has all words of at least one set in its label.
 func (m Matcher) Clues(above MatchLevel) []Clue {
 	q := m.query
 	if above == Exact || above >= Around && placeEnd.MatchString(string(q.text)) {
@@ -78,8 +78,9 @@ func (m Matcher) Clues(above MatchLevel) []Clue {
 	return slices.Compact(clues)
 }
 
-// LastNumbers returns the numbers in which a home's label may end if it matches the typed room, not merely the building
-// or floor. For 3-2 these are 2 and 302. It returns nil if the typed text does not end in a number.
+// LastNumbers returns the numbers in which a home's label must end to match the room in a typed door number. For
+// example, 3-2 gives 2 and 302. It does not cover matches on the building or floor alone, and returns nil if the typed
+// text does not end in a number.
 func (q *Query) LastNumbers() []string {
 	m := numberEnd.FindStringSubmatch(string(q.text))
 	if m == nil {

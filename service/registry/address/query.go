@@ -48,7 +48,8 @@ type estatePrefix struct {
 	endsInNumber bool // the final number is taken as the building's, unless the estate's name contains the prefix exactly
 }
 
-// cell is a piece of the typed text, parsed both as a building and as a stairwell.
+// cell is a piece of a typed door number, such as the 3 in 3-1-101. It holds both readings of the piece: as a building
+// and as a stairwell.
 type cell struct {
 	buildings []string
 	unit      string
@@ -76,7 +77,8 @@ func Parse(typed string) *Query {
 	return q
 }
 
-// readFrom parses and stores all pieces of the text that begin at position start.
+// readFrom parses the typed address from position start on, and stores each possible reading of it as a building, a
+// stairwell or a room. cuts lists the positions at which a building's or stairwell's label may end.
 func (q *Query) readFrom(start int, cuts []cut) {
 	rest := string(q.text[start:])
 	q.rooms[start] = readRoom(rest)
@@ -104,8 +106,8 @@ func foldDoor(typed string) []rune {
 	return []rune(strings.TrimRight(strings.ReplaceAll(rule.FoldDoor(typed), " ", "-"), separators))
 }
 
-// listLiterals returns the text as typed and in the forms in which labels are stored. Old labels may have leading
-// zeros.
+// listLiterals returns the spellings under which a typed door number is looked up: as typed, expanded with 栋 and 单元,
+// and normalised without leading zeros. The forms with zeros are kept because old stored labels may have them.
 func listLiterals(typed string) []string {
 	text := strings.Join(strings.Fields(typed), "")
 	if text == "" {
@@ -115,7 +117,8 @@ func listLiterals(typed string) []string {
 	return slices.Compact([]string{text, expand(text), rule.WithoutZeros(expand(cmp.Or(rule.PlaceName(text), text)))})
 }
 
-// findCuts returns the positions at which the text can be split. The last one is the end of the text.
+// findCuts returns the positions at which a typed address can be split into parts, such as building, stairwell and
+// room. The last position is the end of the text.
 func findCuts(text []rune) []cut {
 	var cuts []cut
 	for i := 1; i < len(text); i++ {

@@ -24,8 +24,9 @@ type applicant struct {
 
 func (a *applicant) matches(ownerID string) bool { return slices.Contains(a.matched, ownerID) }
 
-// proofOf returns the kind of proof to store when a clerk verifies the applicant. This is model.ProofInPerson, unless
-// the clerk saw only a photo; then the proof is the ID digits or phone number that matched the owners' list.
+// proofOf returns the kind of identity proof to store when a clerk approves a request to link an account to a home
+// (绑定申请). Normally this is model.ProofInPerson. If the clerk saw only a photo, it is the ID digits or phone number that
+// matched the owners' list.
 func (a *applicant) proofOf(seen CheckMethod, ownerID string) model.Proof {
 	switch {
 	case seen != SeenInPhoto || a.Proof == model.ProofInPerson:

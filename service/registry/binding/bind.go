@@ -44,10 +44,11 @@ type claim struct {
 // numbers that short.
 var lastSix = regexp.MustCompile(`^[0-9A-Z]{5,6}$`)
 
-// Bind links a resident's account to a home (绑定). An owner is verified at once if the name matches the owners' list
-// together with the last six characters of the ID number or the phone number. A request without a name can be verified
-// by the listed phone number alone. Other requests are left pending, and the response never reveals which part did not
-// match. It returns ErrTooManyTries or identity.ErrPrivacyNotAccepted where these apply.
+// Bind links a resident's account to a home (绑定). An owner is normally verified at once if the name matches the owners'
+// list together with the last six characters of the ID number or the phone number. A request without a name can be
+// verified by the listed phone number alone. Other requests are left pending, and the response never reveals which part
+// did not match. Even a matching request can be left pending, for example if staff have unbound the account from this
+// home before. It returns ErrTooManyTries or identity.ErrPrivacyNotAccepted where these apply.
 func (s *Service) Bind(ctx context.Context, caller model.Caller, r BindRequest) (BindingView, error) {
 	if err := r.normalizeRequest(); err != nil {
 		return BindingView{}, err
@@ -79,8 +80,9 @@ func (r *BindRequest) normalizeRequest() error {
 	return r.normalizePhone()
 }
 
-// isTry reports whether the request counts as an attempt to match the owners' list: an owner's request with ID digits
-// or a phone number, or a request with a phone number but no name.
+// isTry reports whether a request to link an account to a home (绑定) counts as an attempt to match the owners' list, for
+// the limit on failed attempts. A request as owner counts if it has ID digits or a phone number. A request with a phone
+// number but no name counts too.
 func (c claim) isTry() bool {
 	return c.Name == "" || c.Relation == model.RelationOwner && (c.IDLast6 != "" || c.phone != "")
 }
@@ -89,8 +91,9 @@ var errUnknownHome = fault.InvalidField("body.property_id", "没有找到这一�
 
 const homeThere = "SELECT id FROM properties WHERE id = ?"
 
-// preparePhone exchanges the WeChat phone code for the phone number, outside the transaction. A code works only once,
-// so it first checks that the request will not be rejected anyway.
+// preparePhone exchanges the WeChat phone code in a request to link an account to a home (绑定) for the phone number. It
+// runs outside the transaction. A code works only once, so it first checks that the request will not be rejected
+// anyway.
 func (s *Service) preparePhone(ctx context.Context, c claim) (string, error) {
 	if c.PhoneCode == "" {
 		return "", nil
@@ -165,8 +168,9 @@ func (s *Service) bindHome(ctx context.Context, tx *gorm.DB, c claim) (BindingVi
 	return out, err
 }
 
-// makeBinding compares a request with the owners' list and returns the new binding. If the binding stays pending, it
-// also sets the applicant's details and returns the reason.
+// makeBinding checks a request to link an account to a home (绑定申请) against the owners' list, and returns the new link.
+// If the link must wait for staff to verify it, makeBinding also sets the applicant's details on it and returns the
+// reason.
 func (s *Service) makeBinding(tx *gorm.DB, c claim) (b *model.Binding, because PendingReason, err error) {
 	// Check the photos first: an error after the comparison would reveal its result and roll back the failed attempt.
 	if c.FileIDs, err = takePhotos(tx, c.residentID, c.home.standing, c.FileIDs); err != nil {

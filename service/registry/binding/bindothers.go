@@ -15,9 +15,9 @@ import (
 	"gongdi/service/support/identity"
 )
 
-// BindOtherHomes binds further homes of a verified owner, reusing the proof of the existing binding. A binding stays
-// pending in the cases where Bind would leave it to the community. If any home is not that owner's, the whole request
-// is rejected. Repeating the request returns the same bindings.
+// BindOtherHomes links a verified owner's account to further homes that the same person owns (绑定), without asking for
+// proof again. A new link stays pending if Bind would also leave it for the community office to verify. If any home is
+// not that owner's, the whole request is rejected. Repeating the request returns the same links.
 func (s *Service) BindOtherHomes(ctx context.Context, caller model.Caller,
 	propertyIDs []string) ([]BindingView, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) ([]BindingView, error) {
@@ -50,8 +50,8 @@ func (s *Service) BindOtherHomes(ctx context.Context, caller model.Caller,
 	})
 }
 
-// pickOwnedHomes returns all of an account's bindings and, once each, the requested homes. It returns a field error if
-// a requested home does not belong to the owner whom the account is verified as.
+// pickOwnedHomes returns a resident account's links to homes (绑定), and the homes with the given ids, without
+// duplicates. The account has been verified as an owner; a home that does not belong to that owner gives a field error.
 func (s *Service) pickOwnedHomes(tx *gorm.DB, residentID string, ids []string) ([]model.Binding, []ownedHome, error) {
 	all, err := readAccountBindings(tx, residentID)
 	if err != nil {
@@ -106,8 +106,8 @@ func (s *Service) bindOwnedHome(tx *gorm.DB, home *ownedHome) (BindingView, erro
 	return out, err
 }
 
-// checkOwnedHome returns the reason why the community must verify the binding to an owner's further home, or "" if it
-// can be verified at once.
+// checkOwnedHome decides whether a verified owner's account can be linked at once to another home of that owner (绑定).
+// It returns "" if so, or else the reason why the community office must verify the link.
 func (s *Service) checkOwnedHome(tx *gorm.DB, home *ownedHome, bound homeBindings) (PendingReason, error) {
 	phone, err := s.Vault.Decrypt(registry.BoundPhoneField, home.source.Phone)
 	if err != nil {

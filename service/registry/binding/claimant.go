@@ -156,8 +156,8 @@ func (s *Service) LockRequest(tx *gorm.DB, residentID, id string) (*model.Bindin
 	return b, err
 }
 
-// EndIdleRequests ends those of the given binding requests that are still pending and were made only to answer a poll
-// or survey.
+// EndIdleRequests ends residents' requests to link their account to a home (绑定), given by id. It ends only those that
+// are still pending and were made just to answer a poll or survey.
 func (s *Service) EndIdleRequests(tx *gorm.DB, ids []string) error {
 	if err := tx.Exec(endTies+" AND status = 'pending' AND to_answer = 1", s.Now(), ids).Error; err != nil {
 		return fmt.Errorf("end idle requests: %w", err)

@@ -15,8 +15,8 @@ import (
 	"gongdi/service/registry"
 )
 
-// Details holds the extra information of a binding request that must wait for staff. It is never compared with the
-// owners' list. An empty field keeps its earlier value.
+// Details holds extra information that an applicant gives when a clerk must decide their request to link an account to
+// a home (绑定申请). It is never compared with the owners' list. An empty field keeps its earlier value.
 type Details struct {
 	ContactPhone string
 	FileIDs      []string // all photos of the property certificate; an empty, non-nil list removes them
@@ -37,8 +37,9 @@ func (d *Details) normalizePhone() error {
 	return nil
 }
 
-// setDetails sets the details on a pending request. Missing phone numbers and CameFor are copied from the earlier
-// request, and a number that WeChat confirmed stays confirmed. d.FileIDs must come from takePhotos.
+// setDetails sets the contact number, photos and other details of b, a pending request to link an account to a home
+// (绑定). Missing phone numbers and CameFor are copied from the resident's earlier request, and a number that WeChat
+// confirmed stays confirmed. d.FileIDs must come from takePhotos.
 func (s *Service) setDetails(tx *gorm.DB, b *model.Binding, d Details, earlier model.Binding) error {
 	b.ContactPhone = cmp.Or(s.Vault.Encrypt(registry.BoundPhoneField, d.ContactPhone), earlier.ContactPhone)
 	b.Phone = cmp.Or(b.Phone, earlier.Phone)
@@ -88,8 +89,8 @@ func (s *Service) storeDetails(tx *gorm.DB, id, name string, d Details) (Binding
 	return s.ReadBinding(tx, id)
 }
 
-// setMissingName sets the applicant's name on a request that was made with a phone number only. A stored name never
-// changes, because a clerk may be deciding on the basis of it.
+// setMissingName sets the applicant's name on a request that was made with a phone number only. It refuses to change a
+// stored name, because a clerk may be deciding on the basis of it.
 func (s *Service) setMissingName(b *model.Binding, name string) error {
 	if name == "" {
 		return nil

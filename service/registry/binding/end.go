@@ -23,19 +23,21 @@ var ErrBindingEnded = fault.New(fault.Conflict, "binding_ended", "这项绑定�
 const CauseNotThePerson = "not_the_person"
 
 const (
-	// hasFormerSay is the SQL condition that the account of binding b may still vote, as a seller, in the home's earlier
-	// votes.
+	// hasFormerSay is the SQL condition that the account in binding b (绑定) belongs to a former owner of the home. Such a
+	// seller may still vote in the votes that were published before the sale.
 	hasFormerSay = `EXISTS (SELECT 1 FROM former_owners f WHERE f.property_id = b.property_id
 AND f.resident_id = b.resident_id AND f.ending_id = '')`
-	// isEndable is the SQL condition that staff can end the binding aliased b. It includes a binding that the resident
-	// ended by moving out, so that staff can still question that account's earlier ballots and signatures.
+	// isEndable is the SQL condition that staff can end b, a link between an account and a home (绑定). It also holds for a
+	// link that the resident has already ended by moving out. This lets staff still dispute that account's earlier ballots
+	// and signatures.
 	isEndable = "b.ending_id = '' AND (b.status IN ('pending', 'verified') OR b.proof <> '' OR " + hasFormerSay + ")"
 
 	livingOwnersKey = "living_owners"
 )
 
 // PrepareEnd is the first step when staff unbind an account from a home (解除绑定): it collects the account's bindings and
-// representations there. An impostor also loses the other homes that were bound with the same proof of identity.
+// representations (代表资格) there. If the reason is that the account's user is an impostor, it includes the other homes
+// that were bound with the same proof of identity.
 func (s *Service) PrepareEnd(r *endings.Run) error {
 	b, home, err := s.lockBinding(r.Tx, r.SubjectID)
 	if err != nil {
@@ -64,8 +66,9 @@ func (s *Service) PrepareEnd(r *endings.Run) error {
 	return errors.Join(errName, errOwners, s.LocateAtHome(r, home), r.Save(livingOwnersKey, owners), d.SaveTo(r))
 }
 
-// addEndable adds to d the account's bindings to d.Homes that staff can still end. It returns ErrBindingEnded if these
-// include neither the binding passed as subject nor a binding to another home.
+// addEndable prepares the removal of a resident's account from the homes d.Homes. It adds to d the account's bindings
+// (绑定) to those homes that staff can still end. The argument subject is the binding that staff selected. It returns
+// ErrBindingEnded if subject can no longer be ended, unless a binding to another home can.
 func addEndable(r *endings.Run, d *registry.Departure, subject *model.Binding) error {
 	var rows []struct {
 		model.Binding
@@ -119,8 +122,9 @@ func (s *Service) PrepareEndRevert(r *endings.Run, d *registry.Departure) error 
 	return registry.CheckNothingStruck(r)
 }
 
-// PointOutRemaining is the step of an unbinding (解除绑定) that tells the clerk what is unaffected: the account's other
-// homes in the estate and, unless it is an impostor's, its earlier ballots and signatures.
+// PointOutRemaining runs when staff unlink an account from a home (解除绑定), and tells the clerk what stays in effect. The
+// account stays linked to its other homes in the estate. Its earlier ballots and signatures stay valid, unless it is an
+// impostor's.
 var PointOutRemaining = endings.Consequence{
 	Apply: registry.WithDeparture(func(r *endings.Run, d *registry.Departure) error {
 		if d.Doubt == "" {

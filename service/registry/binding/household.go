@@ -47,8 +47,8 @@ AND NOT EXISTS (SELECT 1 FROM bindings x WHERE x.resident_id = r.resident_id AND
 AND x.ending_id <> '') AND NOT EXISTS (SELECT 1 FROM ` + registry.ActiveBindingsNow + ` o
 WHERE o.resident_id = r.resident_id AND o.property_id = r.property_id AND o.relation = 'owner'))`
 
-	// requestsToOwner selects other people's binding requests for an owner's homes. It takes the owner's resident id as
-	// @owner, and @now.
+	// requestsToOwner selects the requests that other people have made to link their accounts to an owner's homes (绑定申请).
+	// Its parameters are @owner, the owner's resident id, and @now.
 	requestsToOwner = `SELECT DISTINCT r.id, r.property_id, p.label, r.relation, r.status, r.created_at, ` +
 		ownerCanAnswer + " AS can_answer, " + registry.EstateColumns + `
 FROM ` + registry.ActiveBindingsNow + ` b

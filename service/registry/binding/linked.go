@@ -35,8 +35,8 @@ JOIN bindings f ON f.id = b.source_id WHERE b.resident_id = ? ORDER BY b.id`, re
 	return homes, nil
 }
 
-// refuseLaterImpostor returns an error if an ended binding cannot be restored because its account has since been found
-// to be an impostor at another home bound with the same proof.
+// refuseLaterImpostor returns an error if an account's link to a home (绑定) must not be restored. That is so if staff
+// have since unlinked the account from another home of the same owner, because it is not that person (不是本人).
 func refuseLaterImpostor(r *endings.Run, residentID string) error {
 	homes, err := listLinkedHomes(r.Tx, residentID, r.PageID)
 	if err != nil {

@@ -55,8 +55,8 @@ func (s *Service) PrepareMending(r *endings.Run, isBusy func(*endings.Run) (bool
 	return err
 }
 
-// refuseChangedOwners returns an error if the home's owners have changed since the correction was proposed, so that the
-// second clerk cannot confirm an outdated one.
+// refuseChangedOwners returns an error if a home's owners have changed since a clerk proposed a correction of the
+// owners' list for it. The second clerk thus cannot confirm an outdated correction.
 func refuseChangedOwners(r *endings.Run, owners []model.Owner) error {
 	ids := make([]string, len(owners))
 	for i, o := range owners {
@@ -72,8 +72,8 @@ func refuseChangedOwners(r *endings.Run, owners []model.Owner) error {
 	return r.Save(listedOwnersKey, ids)
 }
 
-// ApplyMending stores the correction or transfer that puts the applicant on the owners' list, and binds the applicant
-// as that owner.
+// ApplyMending handles a resident who applied to link their account to a home (绑定) but is missing from the owners'
+// list. It stores the correction or transfer that adds the resident to the list, and binds the resident as that owner.
 func (s *Service) ApplyMending(r *endings.Run) error {
 	plan, err := s.planMending(r)
 	if err != nil {
@@ -116,8 +116,8 @@ func (s *Service) ApplyMending(r *endings.Run) error {
 	return err
 }
 
-// notifyOfMending notifies the home's other bound owners that the owners' list was corrected. A sale sends its own
-// messages instead.
+// notifyOfMending tells a home's other owners with linked accounts (绑定) that its entry in the owners' list was
+// corrected. It sends nothing if the correction records a sale, which has its own messages.
 func (s *Service) notifyOfMending(r *endings.Run, plan *mendingPlan) error {
 	if plan.List == ListSold || plan.keepsName() {
 		return nil

@@ -48,7 +48,8 @@ type mendingPlan struct {
 	position  int // the applicant's index among the revision's owners
 }
 
-// planMending locks the event's home and binding, validates the correction of the owners' list, and returns the planned
+// planMending plans a correction of the owners' list (业主名册) that is based on a resident's request to link their account
+// to a home (绑定申请). It locks the home and the request, validates the correction given in r, and returns the planned
 // change. It stores nothing.
 func (s *Service) planMending(r *endings.Run) (*mendingPlan, error) {
 	b, home, err := s.lockBinding(r.Tx, r.SubjectID)
@@ -78,8 +79,8 @@ func (a *applicant) hasOwner(id string) bool {
 	return slices.ContainsFunc(a.owners, func(o model.Owner) bool { return o.ID == id })
 }
 
-// chooseOwner sets OwnerID to the listed owner who is the applicant. OwnerID stays empty if the applicant is added as a
-// new owner.
+// chooseOwner decides whose name to correct when a clerk amends the owners' list to match a request to link an account
+// to a home (绑定申请). It sets OwnerID to that owner. OwnerID stays empty if the applicant is added as a new owner.
 func (p *mendingPlan) chooseOwner() error {
 	a := p.applicant
 	switch {
@@ -124,7 +125,8 @@ func (s *Service) checkMending(tx *gorm.DB, p *mendingPlan) error {
 	return nil
 }
 
-// listOwners returns the home's owners after the correction, and sets p.position to the applicant's index among them.
+// listOwners returns a home's owners as they will be once the owners' list is corrected to include an applicant who was
+// missing or misspelt. It sets p.position to the applicant's index among them.
 func (p *mendingPlan) listOwners() (owners []registry.OwnerCorrection) {
 	for _, o := range p.applicant.owners {
 		switch {
@@ -146,14 +148,17 @@ func (p *mendingPlan) listOwners() (owners []registry.OwnerCorrection) {
 	return append(owners, registry.OwnerCorrection{Name: p.Name, Document: &p.Document, Phone: &p.Phone})
 }
 
-// keepsName reports whether the applicant is a listed owner whose name is already correct.
+// keepsName reports whether a correction of the owners' list leaves the owner's name as it is: the applicant is
+// identified with a listed owner who already has the corrected name.
 func (p *mendingPlan) keepsName() bool {
 	return p.OwnerID != "" && registry.NameKey(p.revision.Before.Owners[p.position].Name) == registry.NameKey(p.Name)
 }
 
-// isEvident reports whether a correction of the owners' list needs no second clerk. That is so for a misspelt or
-// missing name if the list names no owner, the applicant's ID digits or phone number matched, or the name is in fact
-// already listed.
+// isEvident reports whether a correction of the owners' list, made to verify an applicant as an owner, needs no second
+// clerk. It must be the correction of a misspelt or missing name, and one of these must hold:
+//   - the list names no owner for the home;
+//   - the applicant's ID digits or phone number matched that owner's;
+//   - the applicant's name is in fact already listed.
 func (p *mendingPlan) isEvident() bool {
 	a := p.applicant
 	isListedAlready := p.keepsName() && registry.NameKey(p.Name) == registry.NameKey(a.name)

@@ -40,8 +40,9 @@ type ComparedOwner struct {
 	Organisation bool   `json:"organisation"`
 }
 
-// ReadRequestDetails returns the data for deciding a pending binding request, or for an owner's binding that is linked
-// to no listed owner, and writes an audit entry. For any other binding it returns ErrBindingDecided.
+// ReadRequestDetails returns what a clerk needs to decide a pending request to link an account to a home (绑定申请), and
+// writes an audit entry. It also works for an existing owner's link that matches nobody on the owners' list. For any
+// other link it returns ErrBindingDecided.
 func (s *Service) ReadRequestDetails(ctx context.Context, caller model.Caller, id string) (*RequestDetails, error) {
 	db := s.DB.Read(ctx)
 	b, err := store.One[model.Binding](db, "binding "+id, bindingByID, id)
@@ -76,7 +77,8 @@ func (s *Service) ReadRequestDetails(ctx context.Context, caller model.Caller, i
 	return file, s.LogReading(ctx, caller, id, "申请人的姓名、电话和名册上的姓名")
 }
 
-// addList adds the home's listed owners and its remark to the data for deciding a request.
+// addList fills in what a clerk needs to decide a request to link an account to a home (绑定申请): the home's listed
+// owners, each compared with the applicant, and the home's masked remark.
 func (s *Service) addList(db *gorm.DB, a *applicant, file *RequestDetails) error {
 	households, err := registry.ReadHouseholds(db, s.Vault, []string{a.PropertyID}, s.Now())
 	if err != nil {

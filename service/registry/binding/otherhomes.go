@@ -16,7 +16,8 @@ import (
 	"gongdi/service/support/access"
 )
 
-// OtherHome is a home that a verified owner can bind without another proof.
+// OtherHome is a further home of an owner who is already verified. The owner can link their account to it (绑定) without
+// proving their identity again.
 type OtherHome struct {
 	PropertyID string `json:"property_id"`
 	Label      string `json:"label"`
@@ -26,7 +27,8 @@ type OtherHome struct {
 	UnitID     string `json:"unit_id" doc:"of its stairwell; empty where it has none"`
 }
 
-// listing is a row of the owners' list that has the same ID number as a binding's owner.
+// listing is an owner's entry for one home in the registry. It has the same ID number as the owner to whom a resident's
+// account is linked (绑定), so it may be another home of that person.
 type listing struct {
 	OtherHome
 	OwnerID    string
@@ -36,7 +38,8 @@ type listing struct {
 	Dead       bool
 }
 
-// ownedHome is a home together with the existing binding that proves its owner's identity.
+// ownedHome is another home of an owner who is already verified. source is the account-to-home binding (绑定) that proved
+// the owner's identity.
 type ownedHome struct {
 	listing
 	source *model.Binding
@@ -77,8 +80,8 @@ func (s *Service) ListOtherHomes(ctx context.Context, residentID string) ([]Othe
 	return offered, nil
 }
 
-// isAlreadyAdded reports whether b is an active owner's binding, or a pending one made through BindOtherHomes, so that
-// its home need not be offered again.
+// isAlreadyAdded reports whether a resident already has b's home as an owner, so that it need not be offered among
+// their other homes. That is so if the link b (绑定) is active, or is a pending request made through BindOtherHomes.
 func (s *Service) isAlreadyAdded(b model.Binding) bool {
 	return b.Relation == model.RelationOwner &&
 		(b.ActiveAt(s.Now()) || b.Status == model.BindingPending && b.SourceID != "")
@@ -92,9 +95,10 @@ func readAccountBindings(db *gorm.DB, residentID string) ([]model.Binding, error
 	return all, nil
 }
 
-// findOwnedHomes takes an account's bindings and, for each listed owner that the account is verified as, returns that
-// owner's homes in the same estate. Each home comes with the binding that has the strongest proof. A representative's
-// binding is skipped, because a representative is not the owner.
+// findOwnedHomes returns the homes that a resident owns, given the links between their account and homes (绑定). For each
+// link that verifies the resident as a person on the owners' list, it finds that person's homes in the same estate.
+// Each home comes with the link that has the strongest proof of identity. A link held as an owner's representative is
+// skipped, because a representative is not the owner.
 func (s *Service) findOwnedHomes(db *gorm.DB, all []model.Binding) ([]ownedHome, error) {
 	sources := slices.DeleteFunc(slices.Clone(all), func(b model.Binding) bool {
 		return !b.ActiveAt(s.Now()) || b.Relation != model.RelationOwner || b.OwnerID == "" || b.RepresentationID != ""
@@ -122,9 +126,9 @@ func (s *Service) findOwnedHomes(db *gorm.DB, all []model.Binding) ([]ownedHome,
 	return owned, nil
 }
 
-// findListings returns the rows that the owners' list has for a binding's owner in the binding's estate. It returns
-// none if that person's death is recorded anywhere, or if a spreadsheet has probably rounded the ID number, which then
-// identifies nobody.
+// findListings returns the entries in the owners' list that name the same owner as the binding (绑定) source, within the
+// same estate. It returns none if that person's death is recorded anywhere. It also returns none if a spreadsheet has
+// probably rounded the ID number, which then identifies nobody.
 func (s *Service) findListings(db *gorm.DB, source *model.Binding) ([]listing, error) {
 	var lines []listing
 	if err := db.Raw(listingsOfOwner, source.OwnerID).Scan(&lines).Error; err != nil {

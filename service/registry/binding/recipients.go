@@ -19,8 +19,9 @@ type Recipient struct {
 	Label      string `json:"label" doc:"of the home"`
 }
 
-// recipientsIn selects the bindings of some residents, sorted so that each resident's last row is the one to use: a
-// verified binding, or else the newest.
+// recipientsIn is an SQL query for the names and homes of some residents, read from their links to homes (绑定). A
+// resident can have several rows, and the last is the one to use: verified links sort after the others, and newer after
+// older.
 const recipientsIn = `SELECT b.resident_id, b.name, b.property_id, e.name AS estate, p.label FROM bindings b
 JOIN estates e ON e.id = b.estate_id JOIN properties p ON p.id = b.property_id
 WHERE b.resident_id IN ? AND e.area_code BETWEEN ? ORDER BY b.status = 'verified', b.id`

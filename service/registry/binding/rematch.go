@@ -17,10 +17,10 @@ const (
 	requestsAsOwner = `SELECT id, resident_id FROM bindings WHERE resident_id IN ? AND +status = 'pending'
 AND +relation = 'owner' ORDER BY property_id, id`
 
-	// StaysWithClerk is the SQL condition that a pending binding request (alias x) cannot be verified automatically by a
-	// listed phone number, because the account was once rejected, unbound or sent back for verification at this home. It
-	// reveals nothing that the resident does not already know. A rejection counts even if the resident has removed that
-	// request.
+	// StaysWithClerk is the SQL condition that a clerk must decide a pending request (alias x) to link an account to a
+	// home (绑定), even if its phone number is on the owners' list. That is so if the account was once rejected, unbound or
+	// sent back for verification at this home. A rejection counts even if the resident has removed that request. The
+	// condition reveals nothing that the resident does not already know.
 	StaysWithClerk = `EXISTS (SELECT 1 FROM bindings y WHERE y.resident_id = x.resident_id
 AND y.property_id = x.property_id AND (y.was_reopened = 1 OR y.reason <> '' OR y.ending_id <> ''))`
 
@@ -81,10 +81,12 @@ func (s *Service) verifyByNumber(ctx context.Context, tx *gorm.DB, caller model.
 	return home.ID, s.storeDecision(ctx, tx, caller, b, told, groundsListedNumber)
 }
 
-// findProvenOwner returns the owner whom a WeChat-confirmed phone number proves the applicant to be, or nil wherever
-// Bind would leave the request to a clerk. It is stricter than Bind, because the applicant is not present to notice a
-// mistake. It also returns nil if the account was rejected or sent back for verification at this home, or if the number
-// is listed under another name too.
+// findProvenOwner re-examines a pending request b to link an account to a home (绑定申请). It returns the listed owner whom
+// the applicant's WeChat-confirmed phone number identifies, or nil if a clerk must decide.
+//
+// It is stricter than Bind, because the applicant is not present to notice a mistake. So it also returns nil if staff
+// rejected the account or sent it back for verification at this home, or if the number is listed under another name
+// too.
 func (s *Service) findProvenOwner(tx *gorm.DB, b *model.Binding, phone string) (_ *model.Owner, err error) {
 	c := claim{BindRequest: BindRequest{PropertyID: b.PropertyID, Relation: b.Relation}, residentID: b.ResidentID,
 		phone: phone}

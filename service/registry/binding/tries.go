@@ -54,7 +54,8 @@ func (s *Service) countTries(db *gorm.DB, residentID, propertyID string) (tries 
 	return tries, nil
 }
 
-// triesCountFrom returns the start of the period in which failed binding attempts at a home are counted.
+// triesCountFrom returns the start of the period in which failed attempts to link an account to a home (绑定) are
+// counted.
 func (s *Service) triesCountFrom() time.Time { return s.Now().AddDate(0, 0, -wrongWithinDays) }
 
 // checkTries returns the counts of failed binding attempts, and ErrTooManyTries if the resident may not try again
@@ -68,7 +69,8 @@ func (s *Service) checkTries(db *gorm.DB, c claim) (wrongTries, error) {
 	return tries, ErrTooManyTries.WithRetryAfter(quantity.DateOf(now).AddDays(1).Start().Sub(now))
 }
 
-// matchingEnded returns the reason why automatic matching is suspended at a home, or "" if it is not.
+// matchingEnded checks whether a home has had too many failed attempts to link an account to it (绑定). If so, requests
+// are no longer matched automatically with the owners' list, and it returns the reason. Otherwise it returns "".
 func (t wrongTries) matchingEnded(hasBoundOwner bool) PendingReason {
 	switch {
 	case t.AtHomeToday >= wrongADay:

@@ -62,9 +62,9 @@ func (s *Service) Verify(ctx context.Context, caller model.Caller, id string, se
 	})
 }
 
-// VerifyAndMend approves an owner's binding request and corrects the owners' list to include her. For a binding that is
-// already verified but not linked to a listed owner, it only corrects the list. If a second clerk must confirm,
-// submitting the same correction from another account does so.
+// VerifyAndMend approves an owner's request to link an account to a home (绑定), and corrects the owners' list to include
+// that owner. If the account is already verified but matches no listed owner, it only corrects the list. If the
+// correction needs a second clerk, that clerk confirms it by submitting the same correction.
 func (s *Service) VerifyAndMend(ctx context.Context, caller model.Caller, id string, m ListCorrection, reason string,
 	dryRun bool) (BindingView, *endings.View, error) {
 	waiting, err := s.findSameProposal(ctx, caller, id, m)

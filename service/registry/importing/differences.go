@@ -11,9 +11,9 @@ import (
 	"gongdi/service/registry"
 )
 
-// differences collects the largest changes that an import would make in one estate. They are summarised for the clerk,
-// and used to detect a list that belongs to another estate. As in a voter roll, parking spaces and storage rooms are
-// left out of that detection.
+// differences collects the largest changes that importing an owners' list would make in one estate. They are summarised
+// for the clerk, and used to detect a list that belongs to another estate. That detection ignores parking spaces and
+// storage rooms, as a voter roll does.
 type differences struct {
 	owned     int      // number of stored homes whose owners are known
 	replaced  int      // number of owned homes whose owners the list replaces entirely
@@ -45,15 +45,17 @@ var differenceLabels = [kinds]string{
 	otherDetails: "%d 户补充或者更正了其他信息，如%s",
 }
 
-// group counts the homes that have one kind of difference, and holds the largest case as an example.
+// group counts the homes for which an imported owners' list differs from the stored data in one particular way. It
+// keeps the largest difference as an example.
 type group struct {
 	homes   int
 	most    quantity.Area
 	example string
 }
 
-// addHome counts one more home in the group. The home with the largest difference becomes the example; in a tie, the
-// one that sorts first.
+// addHome counts one more home in a group of homes whose imported data differ from the registry. by is the size of the
+// home's difference in area, and example describes it. The group keeps the example with the largest difference; in a
+// tie, the one that sorts first.
 func (g *group) addHome(by quantity.Area, example string) {
 	first := cmp.Or(cmp.Compare(len(example), len(g.example)), strings.Compare(example, g.example)) < 0
 	if g.homes++; g.homes == 1 || by > g.most || by == g.most && first {
@@ -97,7 +99,8 @@ func (d *differences) checkBelongsToEstate(estate string) *workbook.Finding {
 	}
 }
 
-// compareStock counts an estate's stored, missing and new homes by comparing the imported rows with the registry.
+// compareStock compares an imported owners' list with an estate's stored homes. It counts the stored homes, those that
+// the list lacks and those that the list adds.
 func (d *differences) compareStock(st *storedEstate, lines, fresh []*line) {
 	spoken := map[string]bool{}
 	for _, l := range lines {
@@ -130,7 +133,8 @@ func (d *differences) compareStock(st *storedEstate, lines, fresh []*line) {
 	}
 }
 
-// noteChange counts a home that the import changes under its kind of difference.
+// noteChange adds a home that the import changes to the summary of differences. It files the home under one kind of
+// change, such as new owners or a different floor area.
 func (d *differences) noteChange(r *registry.Revision) {
 	label, was, is := r.Property.Label, r.Before, r.After
 	lost := registry.RemovedOwners(was, is)

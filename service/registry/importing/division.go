@@ -144,8 +144,9 @@ func (d *division) addCommunity(name string) (string, error) {
 	return "", ErrAreaFull
 }
 
-// findSite returns the estate of an imported row, and adds a new one in memory if none matches. An estate outside the
-// caller's area is returned only if it was moved out of that area.
+// findSite returns the estate that a row of an imported owners' list belongs to, and adds a new estate in memory if
+// none matches. It returns ErrOutsideArea if neither the row's community nor the matching stored estate lies in the
+// caller's area.
 func (d *division) findSite(l *line) (*listedEstate, error) {
 	placed := func(s *listedEstate) bool { return s.estate.ID == d.placedIn && s.estate.Name == l.estate }
 	if at := slices.IndexFunc(d.sites, placed); at >= 0 {
@@ -208,9 +209,10 @@ func (d *division) findStored(l *line, code string) *listedEstate {
 	return nil
 }
 
-// findFormer looks up an estate that was renamed or moved. It returns the one that has had the given name and community
-// code, not necessarily at the same time, or nil. With streetWide, the name alone is enough if it is unique and either
-// the imported row or the estate has no community.
+// findFormer finds the estate that an imported row names by an earlier name or community. It returns the estate that
+// has had the given name and the given community code, not necessarily at the same time, or nil.
+//
+// If streetWide is true and the row or the estate has no community, a unique match of the name is enough.
 func (d *division) findFormer(name, code string, streetWide bool) *listedEstate {
 	hadName, hadArea := map[string]bool{}, map[string]bool{}
 	for _, f := range d.former {

@@ -38,7 +38,8 @@ func readAddress(place rule.Home, floor *int) address {
 
 func (a address) sharesStairwell(b address) bool { return a.Building == b.Building && a.Unit == b.Unit }
 
-// mayLieIn reports whether a has the same building and stairwell as b, ignoring the parts that b omits.
+// mayLieIn reports whether address a could be in the building and stairwell of address b. An empty building or
+// stairwell in b matches any.
 func (a address) mayLieIn(b address) bool {
 	return (b.Building == "" || b.Building == a.Building || b.Building == dropPhase(a.Building)) &&
 		(b.Unit == "" || b.Unit == a.Unit)
@@ -93,8 +94,8 @@ func indexDoors(stock *storedEstate, former formerPlaces) *doorIndex {
 	return x
 }
 
-// add indexes a stored home under one address. It parses the address again, because an earlier release may have left
-// the stairwell in the room, as in 2门301.
+// add puts a stored home into the import's index under the address p. It parses the address again, because an earlier
+// release may have stored the stairwell as part of the room number, as in 2门301.
 func (x *doorIndex) add(p rule.Home, h *storedHome) {
 	c := &candidate{readAddress(rule.ParseHome(p.Building, p.Unit, p.Room), h.Floor), h}
 	x.byDoor[c.door] = append(x.byDoor[c.door], c)

@@ -90,9 +90,9 @@ func (s *Service) saveDryRun(
 	return report, nil
 }
 
-// pinSheets returns the caller's choice of estate for each worksheet (answers), completed with the estates that the dry
-// run showed. An estate created before the dry run is applied then cannot change the assignment. It returns nil if
-// answers is nil.
+// pinSheets fixes the estate of each worksheet of an owners' list at what the dry run showed, so that an estate created
+// before the import is applied cannot change it. answers holds the user's own choices, by worksheet; the result is a
+// copy with the shown estates added. It returns nil if answers is nil.
 func pinSheets(answers map[string]string, shown []roster.SheetEstate) map[string]string {
 	if answers == nil {
 		return nil

@@ -46,7 +46,7 @@ type holding struct {
 	paired    bool
 }
 
-// The indexes of the building's, stairwell's and home's id in holding.ids.
+// The positions in holding.ids of the ids of a home's building, its stairwell and the home itself.
 const (
 	ofBuilding = iota
 	ofUnit
@@ -82,8 +82,9 @@ var duplicateLevels = []duplicateLevel{
 func homeLabel(h *holding) string { return labelOf(h.place) }
 func homeID(h *holding) string    { return h.ids[ofHome] }
 
-// reportDuplicates warns of new homes whose owners and floor area equal those of a stored home in the street that the
-// list does not contain.
+// reportDuplicates warns when an import may be adding a home that already exists under another address. The new home
+// has the same owners and floor area as a stored home of the street, and the imported list does not contain that stored
+// home.
 func (e *importRun) reportDuplicates(d *division) error {
 	stored, err := e.readHoldings(d)
 	if stored = append(stored, e.pastHoldings...); err != nil || len(stored) == 0 {
@@ -127,9 +128,9 @@ func (e *importRun) newHolding(site *listedEstate, place rule.Home, state regist
 	return h
 }
 
-// collectPastHoldings collects the earlier owners and floor areas of hand-edited homes that the imported list lacks,
-// for duplicate detection. A row that gives a home a new number but still names its seller is then recognised as a
-// duplicate.
+// collectPastHoldings helps an import recognise a stored home that it lists under a new number and with outdated data,
+// such as the seller's name. It collects the earlier owners and floor areas of the stored homes that were edited by
+// hand and are missing from the imported list.
 func (s *estateImport) collectPastHoldings() error {
 	var ids []string
 	for id, h := range s.stock.byID {
@@ -169,8 +170,8 @@ WHERE e.area_code BETWEEN ? AND p.first_import <> ? AND p.area IS NOT NULL`
 // areasQueried is the maximum number of distinct floor areas by which the search for duplicates filters its query.
 const areasQueried = 2000
 
-// readHoldings returns the street's stored homes that are not in the imported list and that could be duplicates of its
-// new homes.
+// readHoldings returns the street's stored homes that the imported owners' list does not mention. They are the
+// candidates when checking whether a new home in that list duplicates a stored one.
 func (e *importRun) readHoldings(d *division) (holdings []*holding, _ error) {
 	sites, areas := map[string]*listedEstate{}, map[int64]bool{}
 	for _, site := range d.sites {
@@ -213,17 +214,18 @@ func (e *importRun) readHoldings(d *division) (holdings []*holding, _ error) {
 	return holdings, rows.Err()
 }
 
-// isCandidate reports whether an imported place may be reported as a duplicate of this stored home, at the given level
-// (such as building or home). It excludes a place that the list also has under its stored label. At the level of single
-// homes, it also excludes those of a developer, who owns many alike, and of another community, whose owners the caller
-// may not see.
+// isCandidate reports whether the stored home h may be used as evidence that an imported building, home or other place
+// (see level) is a duplicate. It may not if the imported list also contains h's place under its stored label. When
+// single homes are compared, two more are excluded: a developer's homes, because it owns many alike, and another
+// community's, because the caller may not see their owners.
 func (e *importRun) isCandidate(level duplicateLevel, h *holding) bool {
 	return !h.paired && !e.matched[level.id(h)] &&
 		(level.placeType != "property" || !h.developer && e.caller.Covers(h.site.estate.AreaCode))
 }
 
-// reportLevel warns of probable duplicates at one level, such as buildings. It reports each imported place in which
-// more than half of the homes have the same owners and floor area as those of one stored place.
+// reportLevel warns if an import probably adds an existing place again under another label, at one level such as
+// buildings. An imported place is reported if more than half of its homes match homes of a single stored place in
+// owners and floor area.
 func (e *importRun) reportLevel(d *division, level duplicateLevel, added, stored []*holding) {
 	listedPlace := func(h *holding) string { return h.site.estate.ID + level.label(h) }
 	sizes, candidates := map[string]int{}, map[string][]*holding{}

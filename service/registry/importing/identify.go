@@ -15,7 +15,8 @@ import (
 // labelled. If the row or the home lacks one of these, the owners decide. A row that could still refer to several homes
 // is an error.
 
-// openLine is an imported row whose label alone does not identify a stored home.
+// openLine is a row of an imported owners' list whose address alone is not enough to tell which stored home it
+// describes.
 type openLine struct {
 	*line
 	position   int // index among the estate's rows
@@ -31,8 +32,8 @@ type identification struct {
 	doors   *doorIndex
 }
 
-// identifyLines replaces each imported row that spells a stored home's address differently with a copy that uses the
-// stored labels. It drops ambiguous rows.
+// identifyLines matches the rows of an imported owners' list to stored homes. A row that spells a stored home's address
+// differently is replaced by a copy with the stored spelling. An ambiguous row is dropped.
 func (s *estateImport) identifyLines(former formerPlaces) error {
 	n := &identification{estateImport: s, former: former, claimed: map[*storedHome]bool{}}
 	var open []*openLine
@@ -169,9 +170,9 @@ func (l *openLine) isAt(c *candidate) bool {
 	return l.at.sharesStairwell(c.address) && registry.EqualValues(l.at.floor, c.floor)
 }
 
-// matchByOwner matches an imported row to the only candidate home that shares an owner with it, and reports whether it
-// did. One person may own 西户 on two floors, so a home on another floor matches only if a clerk has edited it or the
-// row's room name has no floor in it.
+// matchByOwner matches a row of an imported owners' list to a stored home by a common owner, and reports whether it
+// did. Exactly one candidate home must fit. A home on another floor normally does not fit, because one person may own
+// 西户 on two floors. It can fit if a clerk has edited it, or if the row's room name gives no floor.
 func (n *identification) matchByOwner(l *openLine) bool {
 	owned := slices.DeleteFunc(n.unclaimed(l.candidates), func(c *candidate) bool {
 		elsewhere := floorsDiffer(l.at.floor, c.floor) && !l.at.bare && !c.home.Edited
@@ -184,8 +185,9 @@ func (n *identification) matchByOwner(l *openLine) bool {
 	return true
 }
 
-// matchOnlyCandidate matches a row to its only candidate home, unless the row may name a new stairwell. It reports
-// whether it matched.
+// matchOnlyCandidate matches a row of an imported owners' list to a stored home if that home is its only possible
+// match, and reports whether it did. It does not match if, for example, the floors differ or the row may belong to a
+// new stairwell.
 func (n *identification) matchOnlyCandidate(l *openLine) bool {
 	if len(l.candidates) != 1 {
 		return false
@@ -215,8 +217,8 @@ func (n *identification) assume(l *openLine, h *storedHome) {
 	}
 }
 
-// addOrReject handles a row that matched no stored home. The row becomes a new home only if its address distinguishes
-// it from every candidate; otherwise it is rejected.
+// addOrReject handles a row of an imported owners' list that matched no stored home. The row becomes a new home only if
+// its address tells it apart from the similar stored homes; otherwise it is rejected.
 func (n *identification) addOrReject(l *openLine) {
 	doubtful := slices.DeleteFunc(n.unclaimed(l.candidates), func(c *candidate) bool {
 		otherFloor := floorsDiffer(l.at.floor, c.floor) && !l.at.bare && !n.sharesOwner(l.line, c.home)

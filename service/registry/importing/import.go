@@ -99,8 +99,8 @@ func (s *Service) ImportRoster(ctx context.Context, caller model.Caller, src io.
 	}
 }
 
-// runDryRun returns the report of what an import would do, without storing anything. Unless o.DryRun is set, it also
-// returns the error that rejects the import.
+// runDryRun simulates the import of an owners' list and returns its report, without storing anything. If the real
+// import would be rejected, it returns that error too, unless the user asked only for a preview (o.DryRun).
 func (s *Service) runDryRun(ctx context.Context, caller model.Caller, p *parsedList, o ImportOptions) (Report, error) {
 	e := s.newImport(ctx, s.DB.Read(ctx), caller, p, o)
 	if err := e.runImport(); err != nil {
@@ -262,8 +262,8 @@ func (e *importRun) skipSite(site *listedEstate) bool {
 	return true
 }
 
-// whyRefused returns the error that prevents the processed list from being stored, or nil. It also adds to the report
-// the estates to which the list does not seem to belong.
+// whyRefused returns the error that prevents an imported owners' list from being stored, or nil. It also adds an error
+// or warning to the import report for each estate whose rows seem to be those of a different estate.
 func (e *importRun) whyRefused() error {
 	if slices.ContainsFunc(e.report.Errors, func(f workbook.Finding) bool { return f.Code == ErrAreaUnchosen.Code }) {
 		return ErrAreaUnchosen
@@ -291,8 +291,8 @@ func (e *importRun) unstoredReport() Report {
 	return e.report
 }
 
-// reportRepeat adds an error for a second row that names the same home. Such a row is only noticed when two spellings
-// turn out to mean the same place.
+// reportRepeat adds an error to the import report for a row of the owners' list that names the same home as an earlier
+// row. It handles the duplicates that show up only when two spellings turn out to mean the same place.
 func (e *importRun) reportRepeat(l *line) {
 	code := roster.DuplicateProperty
 	if l.home.Incomplete == "" {
@@ -305,7 +305,7 @@ func (e *importRun) reportRepeat(l *line) {
 	})
 }
 
-// enterAreas creates the new communities and estates that the list names.
+// enterAreas creates the communities and estates that an imported owners' list names and that do not exist yet.
 func (e *importRun) enterAreas(d *division) error {
 	for i := range d.fresh {
 		d.fresh[i].CreatedAt = e.at

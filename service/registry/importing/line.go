@@ -167,8 +167,9 @@ func personOf(o roster.Owner) registry.Person {
 	}
 }
 
-// takeOwners copies the row's owners into l.home. Data that cannot be assigned to one owner is stored where staff will
-// find it: ID numbers with the first owner, marked invalid, and extra phone numbers with the home.
+// takeOwners copies the owners from a row of an imported owners' list into l.home. An ID number that cannot be assigned
+// to one owner is stored with the first owner and marked invalid, so that staff find it. Extra phone numbers are stored
+// with the home.
 func (l *line) takeOwners(row *roster.Row) {
 	numbered := false
 	for _, o := range row.Owners {
@@ -197,8 +198,9 @@ func (l *line) addRemark(what, text string) {
 
 func (l *line) homeKey() string { return rule.Key(l.place.Building, l.place.Unit, l.place.Room) }
 
-// usePrinted returns what the imported row says about the home's use, for the checks before a vote is published. This
-// is the text that suggests a common room, else rule.OtherUsePrinted if the use is "other", else "".
+// usePrinted returns the imported row's hint that a home may not be a dwelling, for the checks before a vote is
+// published. The hint is the row's text that suggests a shared facility (公共用房). Without such text it is
+// rule.OtherUsePrinted if the home's use is "other", and otherwise "".
 func (l *line) usePrinted() string {
 	if l.commonRoom == "" && l.home.Use == model.UseOther {
 		return rule.OtherUsePrinted

@@ -101,9 +101,11 @@ func (h history) untilEdit(same sameValue) history {
 	return nil
 }
 
-// supersedes reports whether an imported cell is outdated by the last change in h. The cell must differ from the value
-// after that change, and either repeat an earlier value or come from a file first imported before the change. The
-// function agrees tells whether a state of the home has the cell's value.
+// supersedes reports whether a cell of an imported owners' list is out of date, given the home's change history h. The
+// function agrees tells whether a state of the home has the cell's value. A cell that differs from the home's latest
+// state is out of date in two cases:
+//   - it repeats a value that the home had earlier;
+//   - the same file was already imported before the latest change.
 func (h history) supersedes(agrees func(registry.HomeState) bool) bool {
 	if len(h) == 0 || agrees(h[len(h)-1].after) {
 		return false
@@ -111,8 +113,9 @@ func (h history) supersedes(agrees func(registry.HomeState) bool) bool {
 	return h[len(h)-1].afterFile || slices.ContainsFunc(h, func(c pastChange) bool { return agrees(c.before) })
 }
 
-// dropOutdated protects a clerk's edits from an outdated list. It returns the imported state of a home (the argument
-// said), with the stored value in place of each imported value that a clerk has since replaced.
+// dropOutdated keeps the import of an outdated owners' list from undoing a clerk's edits. It returns the home's
+// imported data (the argument said). Where that has a value that a clerk has since corrected, the stored value is kept
+// instead.
 func (h history) dropOutdated(stored, said registry.HomeState) registry.HomeState {
 	if len(h) == 0 {
 		return said
@@ -161,10 +164,14 @@ func (h history) dropOutdated(stored, said registry.HomeState) registry.HomeStat
 	return said
 }
 
-// namesFormerOwners reports whether an imported row's owners are outdated by a clerk's last change of the owners or by
-// a recorded death. They must differ from the owners after that change. In addition, the row must repeat an earlier set
-// of owners, name somebody who had left, or come from a file first imported before the change. The argument corrected
-// is the row's owners with the clerk's corrections applied.
+// namesFormerOwners reports whether an imported row lists a home's former owners, judged against a clerk's last change
+// of owners or a recorded death. That is so if the row differs from the owners after that change, and one of these
+// holds:
+//   - it repeats an earlier set of owners;
+//   - it names somebody who is no longer an owner;
+//   - its file was first imported before the change.
+//
+// listed holds the row's owners, and corrected the same owners with the clerk's corrections applied.
 func (h history) namesFormerOwners(listed, corrected []registry.Person) bool {
 	if !h[len(h)-1].death {
 		h = h.untilEdit(func(a, b registry.HomeState) bool { return registry.EqualOwners(a.Owners, b.Owners) })
@@ -184,8 +191,9 @@ func (h history) namesFormerOwners(listed, corrected []registry.Person) bool {
 	})
 }
 
-// dropOutdatedDetails returns the imported owners, with the stored value in place of each name, ID number, phone number
-// or address that a clerk has since replaced. Outdated shares are cleared.
+// dropOutdatedDetails keeps an import of an old owners' list from undoing clerks' corrections. It returns the imported
+// owners, but where a clerk has since replaced a name, ID number, phone number or address, it uses the stored value.
+// Outdated ownership shares are cleared.
 func (h history) dropOutdatedDetails(stored, listed []registry.Person) []registry.Person {
 	owners, oldShares := slices.Clone(listed), false
 	for i, now := range h.identifyOwners(stored, listed) {
@@ -217,10 +225,10 @@ func (h history) dropOutdatedDetails(stored, listed []registry.Person) []registr
 	return owners
 }
 
-// isOutdatedDetail reports whether a detail of an imported owner, such as the phone number, is one that a clerk has
-// since replaced. The function value extracts the detail. It is compared with all earlier owners, so a seller's number
-// next to the buyer's name is outdated too. If the file was first imported before the clerk's edit, any differing value
-// is outdated.
+// isOutdatedDetail reports whether an imported owners' list has an old value, such as a phone number, that a clerk has
+// since replaced by hand. The callback value picks the field to compare. The values of all earlier owners count as old,
+// so the seller's number next to the buyer's name is outdated too. If the same file was first imported before the
+// clerk's edit, any value that differs from the clerk's is outdated.
 func (h history) isOutdatedDetail(ownerID string, listed registry.Person, value func(registry.Person) string) bool {
 	h = h.untilEdit(func(a, b registry.HomeState) bool {
 		was, is := findOwner(a.Owners, ownerID), findOwner(b.Owners, ownerID)

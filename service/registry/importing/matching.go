@@ -25,9 +25,10 @@ type formerPlaces struct {
 func buildingKey(p rule.Home) string { return rule.Building(p.Building) }
 func unitKey(p rule.Home) string     { return rule.Key(p.Building, p.Unit, "") }
 
-// readFormerPlaces loads the former labels of the estate's buildings, stairwells and homes. It ignores the former label
-// of a building or stairwell if another one now has that label. It also ignores it if the imported list uses the
-// current label too, because the former label then means a new place.
+// readFormerPlaces loads the labels that the estate's buildings, stairwells and homes had before they were renumbered,
+// so that an imported list may still use them. The former label of a building or stairwell is ignored in two cases:
+//   - another building or stairwell now has that label;
+//   - the imported list also uses the current label, so the former one must mean a new place.
 func (s *estateImport) readFormerPlaces() (formerPlaces, error) {
 	former := formerPlaces{homes: map[string][]*storedHome{}, blocks: map[string]rule.Home{},
 		places: map[*storedHome][]rule.Home{}}
@@ -62,7 +63,7 @@ func (s *estateImport) readFormerPlaces() (formerPlaces, error) {
 	return former, nil
 }
 
-// relabel returns an address with the present labels of its building and stairwell.
+// relabel replaces a former building or stairwell name in an address with the current one.
 func (f formerPlaces) relabel(p rule.Home) rule.Home {
 	if len(f.blocks) == 0 {
 		return p
@@ -127,8 +128,9 @@ func (s *estateImport) matchLines() (known []match, fresh []*line, _ error) {
 	return s.matchRelabelled(relabelled, known, fresh, added)
 }
 
-// matchRelabelled handles the imported rows that use a home's former label. It adds each to the matched rows (the
-// argument known) or to the rows for new homes (the argument fresh), or skips it as a repeat. It returns both lists.
+// matchRelabelled handles the rows of an imported owners' list that give a home's old address, from before it was
+// renumbered. A row that matches the renumbered home is added to known. A row for a new home that has taken over the
+// old address is added to fresh. A duplicate row is skipped. It returns both lists.
 func (s *estateImport) matchRelabelled(relabelled, known []match, fresh []*line,
 	added map[string]bool) ([]match, []*line, error) {
 	for _, m := range relabelled {
@@ -166,8 +168,9 @@ func (l *line) movedTo(p rule.Home) *line {
 	return &moved
 }
 
-// chooseHolder returns the home that currently has the row's label, unless the row's owners show that it means a home
-// that had the label earlier. A list from before two homes swapped numbers must not swap their owners.
+// chooseHolder picks the home that an imported row means, among the homes that have or once had the row's address. It
+// prefers the home that has the address now, unless the row's owners fit another one better. Otherwise a list made
+// before two homes swapped numbers would swap their owners.
 func (s *estateImport) chooseHolder(l *line, holders []*storedHome) (chosen *storedHome, _ error) {
 	if len(holders) == 1 {
 		return holders[0], nil

@@ -15,8 +15,9 @@ type NonOwner struct {
 	NameMasked string `json:"name_masked"`
 }
 
-// reportNonOwners adds to the report the stored owners who appear not to be owners (see NonOwner). It checks unchanged
-// homes too: a row without an owner removes nobody, so such entries remain until a clerk corrects them.
+// reportNonOwners adds to the import report the people who are stored as owners but seem not to be, such as tenants or
+// relatives (see NonOwner). It also checks homes that the import leaves unchanged. An imported row without an owner
+// removes nobody, so such people stay registered until a clerk corrects the home.
 func (s *estateImport) reportNonOwners(known []match) error {
 	known = slices.DeleteFunc(slices.Clone(known), func(m match) bool {
 		hasOnlyOwners := len(m.home.Owners) > 0 && len(m.nonOwners) == 0 && !m.hasNotes

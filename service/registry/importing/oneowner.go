@@ -8,9 +8,9 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// reportNamesakes warns if several homes of the estate will have an owner of the same name, not all with an ID number,
-// and the imported list contains one of them. These homes count as separate voters until each has the owner's ID
-// number.
+// reportNamesakes warns of homes that may belong to one person: their owners have the same name, and at least one has
+// no ID number. Such homes count as separate voters until each has the owner's ID number. It warns only if the imported
+// owners' list contains one of these homes.
 func (s *estateImport) reportNamesakes(known []match, fresh []*line) {
 	groups := rule.FindNamesakes(s.count.listHoldings())
 	if len(groups) == 0 || s.outlined > 0 {
@@ -44,8 +44,8 @@ func (s *estateImport) reportNamesakes(known []match, fresh []*line) {
 	}
 }
 
-// listHoldings returns the owners of the counted homes in door-to-door order. It omits the developer's homes, which
-// count as one voter anyway, and accessory spaces such as parking.
+// listHoldings returns one entry for each owner of each of the estate's homes, in door-to-door order. It omits the
+// developer's homes, which count as one voter anyway, and accessory spaces such as parking.
 func (c *count) listHoldings() (holdings []rule.Holding) {
 	slices.SortFunc(c.homes, func(a, b *storedHome) int { return strings.Compare(a.SortKey, b.SortKey) })
 	for _, h := range c.homes {

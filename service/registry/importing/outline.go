@@ -37,8 +37,9 @@ func (s *Service) PreviewOutline(ctx context.Context, caller model.Caller, outli
 		ImportOptions{DryRun: true, Keep: true, outlined: homes})
 }
 
-// acceptOutline checks that a list generated from an outline yielded all its homes, and drops the errors and warnings,
-// because an outline has no owners or floor areas.
+// acceptOutline checks that the list generated from an Outline (a description of an estate's buildings, used when there
+// is no owners' list) has the expected number of homes. It clears the list's errors and warnings, because generated
+// homes have no owners or floor areas.
 func (p *parsedList) acceptOutline(homes int) error {
 	if len(p.lines) != homes || p.lines[0].estate == "" {
 		return fault.InvalidField("body.buildings", "小区或楼栋的名称无法识别，请照门牌填写，不要用“合计”“同上”等字样")
@@ -51,9 +52,10 @@ func (p *parsedList) acceptOutline(homes int) error {
 	return nil
 }
 
-// reportUnmatchedDoors warns if an import's new homes probably duplicate, under other labels, homes that were generated
-// from an outline of the buildings (按楼栋建立). A new home is suspect if its building has generated homes that the list
-// lacks. A home in a new building is suspect if the list lacks a whole generated building.
+// reportUnmatchedDoors warns that an import may duplicate homes that were generated from an outline of the buildings
+// (按楼栋建立), because it labels them differently. A new home is suspect in two cases:
+//   - Its building has generated homes that the imported list lacks.
+//   - Its building is new too, and the list lacks a whole generated building.
 func (s *estateImport) reportUnmatchedDoors(fresh []*line) {
 	if s.outlined > 0 {
 		return
@@ -77,9 +79,9 @@ func (s *estateImport) reportUnmatchedDoors(fresh []*line) {
 	}
 }
 
-// findOutlinedLeft finds the homes that were generated from an outline of the buildings (按楼栋建立) and that the imported
-// list lacks. It returns the first of each building, keyed by building id. The empty key holds one from a building that
-// no list has ever included.
+// findOutlinedLeft finds the homes that were generated from an outline of the buildings (按楼栋建立) and are missing from
+// the imported list. It returns the first such home of each building, keyed by building id. If some building appears in
+// no import at all, one of its homes is also returned under the key "".
 func (st *storedEstate) findOutlinedLeft() map[string]*storedHome {
 	left := map[string]*storedHome{}
 	listed := map[string]bool{}
@@ -104,8 +106,8 @@ func (st *storedEstate) findOutlinedLeft() map[string]*storedHome {
 }
 
 // dropsFirstOwners reports whether an import would remove an owner from a home whose owners were all entered by hand.
-// Such a home was created without owners or floor area, and no import has changed its owners since. The owner's absence
-// from the list is then no evidence of a sale.
+// In that case, the owner's absence from the imported list is no evidence of a sale. It applies to a home that was
+// created without owners or floor area, and whose owners no import has changed.
 func (h history) dropsFirstOwners(stored, merged []registry.Person) bool {
 	first := h[0].before
 	if len(first.Owners) > 0 || first.Incomplete != string(roster.AreaMissing) {

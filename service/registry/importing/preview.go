@@ -43,8 +43,9 @@ type Difference struct {
 // new, changed or missing. The report's counts include all homes.
 const homesListed = 2000
 
-// listHome adds a home's change to the import report, up to the limit homesListed. A home whose hand-entered values
-// were kept is always listed, because the clerk can choose to overwrite them.
+// listHome adds a home's change to the import report, which lists up to homesListed homes for each kind of change. The
+// limit does not apply to homes whose hand-entered values the import kept, because the clerk can choose to overwrite
+// those.
 func (s *estateImport) listHome(kind, id, label string, stored, listed registry.HomeState) {
 	if s.listed[kind]++; kind == HomeKept || s.listed[kind] <= homesListed {
 		s.homes = append(s.homes, HomeChange{Kind: kind, PropertyID: id, Label: label,
@@ -103,7 +104,8 @@ func (s *estateImport) reportKept(l *line, r *registry.Revision) {
 	s.warn(l, "manual_value_kept", strings.Join(names, "、")+"已经手工登记过，表格里是此前的内容，不予覆盖")
 }
 
-// compareStates lists the values in which two states of a home differ.
+// compareStates lists the differences between a home's data in the registry (stored) and in an imported owners' list
+// (listed).
 func compareStates(stored, listed registry.HomeState) []Difference {
 	found := append(compareOwners(stored.Owners, listed.Owners), listNewAddresses(stored, listed)...)
 	for _, d := range []Difference{
@@ -151,8 +153,8 @@ func compareOwners(stored, listed []registry.Person) (found []Difference) {
 	return found
 }
 
-// listNewAddresses returns the masked postal addresses of new owners as differences, and flags an address that equals a
-// seller's.
+// listNewAddresses returns, for an import's preview, the masked postal address of each owner that the imported list
+// adds to a home. If it equals the address of an owner whom the list removes, the clerk is asked to check it.
 func listNewAddresses(stored, listed registry.HomeState) (found []Difference) {
 	sellers := registry.RemovedOwners(stored, listed)
 	for i, was := range matchPeople(listed.Owners, stored.Owners) {

@@ -48,8 +48,8 @@ func (r Report) withoutRemarks() Report {
 	return r
 }
 
-// readSellers returns the ownership histories, keyed by home id, of the homes whose imported rows have spare phone
-// numbers.
+// readSellers returns the ownership histories of homes in an imported owners' list, keyed by home id. It reads them
+// only for rows that have extra phone numbers assigned to no owner.
 func (s *estateImport) readSellers(lines []match) (map[string]registry.OwnerHistory, error) {
 	var ids []string
 	for _, l := range lines {

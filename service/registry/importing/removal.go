@@ -42,8 +42,9 @@ AND status IN ('proposed', 'effective') LIMIT 1`
 // placesAtOnce is the number of place ids in one batch when all tables are searched for references.
 const placesAtOnce = 20 * registry.BatchSize
 
-// deletePlaces deletes the given rows from a table of places. It returns an error if another row refers to one of them
-// in one of the given columns, or a proposed or effective change event concerns one.
+// deletePlaces deletes the given rows from a table of places, such as homes or buildings. It returns an error if
+// another table still refers to one of the rows through one of the given columns. It also returns an error if a
+// proposed or effective change record (变更登记) concerns one of them.
 func (r removal) deletePlaces(table string, ids []string, columns ...string) error {
 	for some := range slices.Chunk(ids, placesAtOnce) {
 		named := map[string]any{"ids": some}
@@ -90,8 +91,8 @@ func (r removal) deleteEmpty(table, column, inner string, ids []string) error {
 	return nil
 }
 
-// deleteHomes deletes the homes that have the given value in the given column, and the stairwells and buildings left
-// empty. It also deletes the homes' rows in the tables named by the last arguments. It returns the ids of their
+// deleteHomes deletes the homes whose column has the given value, and the stairwells and buildings left empty. The
+// variadic argument names further tables from which those homes' rows are deleted. It returns the ids of the homes'
 // estates.
 func (r removal) deleteHomes(column, value string, with ...string) (estates []string, _ error) {
 	from := " FROM properties WHERE " + column + " = ?"

@@ -27,9 +27,10 @@ type removedRows struct {
 
 func isDwelling(use model.Use) bool { return !use.Accessory() && !isBusiness(use) }
 
-// findReplaced returns the placeholder homes, generated from an outline of the buildings, that an import should delete.
-// These are the unedited dwellings that the list lacks and that no other record refers to. A building is skipped if the
-// list has fewer dwellings for it than the registry.
+// findReplaced returns the placeholder homes that an imported owners' list makes obsolete. Placeholders are homes
+// generated from an outline of the buildings. A placeholder dwelling is obsolete if the list lacks it, nobody has
+// edited it and no other record refers to it. A building is skipped if the list has fewer dwellings for it than the
+// registry.
 func (s *estateImport) findReplaced(fresh []*line) ([]*storedHome, error) {
 	if s.outlined > 0 || len(s.stock.byID) == 0 {
 		return nil, nil
@@ -62,8 +63,9 @@ func idsOf(homes []*storedHome) (ids []string) {
 	return ids
 }
 
-// findReferred returns the set of those place ids that some row refers to, in the given column or as a scope, an
-// audience, a former label's place or the subject of a change event. The records of imports do not count.
+// findReferred returns which of the given ids of homes, stairwells or buildings are still referenced in the database.
+// It searches the given column and the general columns scope_id, audience_id, subject_id and place_id. The tables of
+// import and change history are not searched.
 func (e *importRun) findReferred(ids []string, column string) (map[string]bool, error) {
 	referred := map[string]bool{}
 	for some := range slices.Chunk(ids, placesAtOnce) {
@@ -80,7 +82,8 @@ func (e *importRun) findReferred(ids []string, column string) (map[string]bool, 
 	return referred, nil
 }
 
-// reportReplaced counts and lists in the report the generated homes that the import deletes.
+// reportReplaced adds to the import's report the homes that it deletes. These were generated from a description of the
+// buildings (按楼栋建立), and match no door number in the imported owners' list.
 func (s *estateImport) reportReplaced(replaced []*storedHome) {
 	for _, h := range replaced {
 		h.replaced = true
@@ -93,8 +96,8 @@ func (s *estateImport) reportReplaced(replaced []*storedHome) {
 	}
 }
 
-// removeReplaced deletes the generated homes that the list replaces, and their stairwells if nothing else refers to
-// them.
+// removeReplaced deletes the generated placeholder homes that an imported owners' list replaces. It also deletes their
+// stairwells if nothing else refers to them.
 func (s *estateImport) removeReplaced(replaced []*storedHome) error {
 	if !s.isStoring() {
 		return nil

@@ -67,8 +67,8 @@ type EstateFigures struct {
 	WithoutDocument int `json:"owners_without_document,omitempty" doc:"owners without a document number, once for each home; not the developer"`
 }
 
-// Changes counts the changes that an import made to the registry. Missing homes are stored but not in the list; they
-// are not deleted.
+// Changes counts the changes that importing an owners' list made to the registry. The field Missing counts homes that
+// are in the registry but not in the list; they are not deleted.
 type Changes struct {
 	Created     int `json:"created"`
 	Updated     int `json:"updated"`

@@ -242,7 +242,8 @@ WHERE p.first_import = ? AND b.status IN ('pending', 'verified') ORDER BY b.id`
 	textGone = "名册要重做，请过几天再找您家\n%s。"
 )
 
-// notifyBound notifies the residents with a pending or verified binding to a home that the reverted import created.
+// notifyBound tells residents that their home is being removed, because the import that created it is reverted. It
+// notifies the accounts with a pending or verified link (绑定) to such a home.
 func (r *reversal) notifyBound() error {
 	var ties []struct{ ID, ResidentID, Label string }
 	if err := r.tx.Raw(tiesToBrought, r.id).Scan(&ties).Error; err != nil {

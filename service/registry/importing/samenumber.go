@@ -29,8 +29,8 @@ func (l *line) apartRoom() string {
 	return rule.Clean(rule.Room(word+l.place.Room), labelLimit)
 }
 
-// setAccessoriesApart adds the prefix 储藏室 or 车位 to the cellars and parking spaces whose number could be a flat's or is
-// used by another row.
+// setAccessoriesApart keeps imported cellars and parking spaces from being mistaken for flats. It prefixes 储藏室 or 车位 to
+// their room number if that looks like a flat's number, or if another row has the same address.
 func setAccessoriesApart(lines []*line) {
 	type place struct {
 		community, estate string
@@ -61,9 +61,9 @@ func (l *line) isApart() bool {
 	return strings.HasPrefix(l.place.Room, storageWord) || strings.HasPrefix(l.place.Room, parkingWord)
 }
 
-// keepAccessoryApart prefixes 储藏室 or 车位 to the room of an imported cellar or parking space whose number belongs to a
-// stored property of another use, and returns the row. A row that gives no use counts as a cellar or parking space if
-// its area equals that of the stored space and not that of the flat.
+// keepAccessoryApart keeps an imported cellar or parking space from overwriting a stored flat, or other property, with
+// the same number. It returns the row with 储藏室 or 车位 prefixed to the room number where needed. A row that states no use
+// is recognised by its area, which must equal that of the stored cellar or parking space and differ from the flat's.
 func (s *estateImport) keepAccessoryApart(l *line) *line {
 	if l.isApart() || l.home.Use != model.UseUnknown && !mayShareNumber(l.home.Use) {
 		return l
@@ -93,8 +93,10 @@ func (l *line) hasAreaOf(h *storedHome) bool {
 }
 
 // dropOtherSpaces filters the stored homes that an imported row may refer to, so that a flat is not matched with a
-// cellar or parking space. A home of the other kind remains if it has the row's number and floor area, or had the row's
-// use and area before a clerk corrected it.
+// cellar or parking space of the same number. A stored home whose use differs in this way is kept in two cases, both at
+// the row's address:
+//   - it has the row's floor area;
+//   - it had the row's use and floor area until a clerk corrected it.
 func (s *estateImport) dropOtherSpaces(l *openLine, candidates []*candidate) ([]*candidate, error) {
 	var same, corrected []*candidate
 	for _, c := range candidates {

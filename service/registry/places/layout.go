@@ -81,8 +81,8 @@ var normalizers = map[model.PlaceType]func(string) string{
 	model.PlaceHome: rule.Room, model.PlaceUnit: rule.Unit, model.PlaceBuilding: rule.Building,
 }
 
-// findAll returns the places with the given parent and label. Older releases stored other spellings, so there may be
-// several.
+// findAll returns the places, such as buildings or stairwells, with the given parent and normalised label. There may be
+// several, because older releases stored other spellings of a label.
 func (l *layout) findAll(at position) (found []*node) {
 	for _, n := range l.nodes {
 		normalize := normalizers[n.Level]
@@ -102,8 +102,8 @@ func (l *layout) findOrAdd(level model.PlaceType, at position) *node {
 	return n
 }
 
-// setPosition moves a place to a new position. It also puts the place last in the saving order, so that a unique label
-// is freed before it is reused.
+// setPosition gives a home, building or stairwell its new position in a renumbering. It also moves the node to the end
+// of the saving order, so that a unique label is freed before another node reuses it.
 func (l *layout) setPosition(n *node, to position) {
 	n.Position = to
 	l.nodes = append(slices.DeleteFunc(l.nodes, func(other *node) bool { return other == n }), n)

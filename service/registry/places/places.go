@@ -53,8 +53,9 @@ const boundToHomes = `SELECT b.id, b.resident_id, CONCAT(e.name, p.label) AS lab
 JOIN properties p ON p.id = b.property_id JOIN estates e ON e.id = p.estate_id
 WHERE b.property_id IN ? AND (b.status = 'pending' OR ` + registry.ActiveBinding + ") AND " + registry.NotRetired
 
-// notifyResidents notifies the residents of the place being retired or renumbered: those with an active or pending
-// binding (绑定) to a non-retired home in it. The format takes the home's address.
+// notifyResidents notifies the residents of a place that is being retired (注销) or renumbered. These are the residents
+// with an active or pending link (绑定) to one of its non-retired homes. format is the message text, with a placeholder
+// for the home's address.
 func notifyResidents(r *endings.Run, format string) error {
 	var bound []struct{ ID, ResidentID, Label string }
 	if err := r.Tx.Raw(boundToHomes, registry.HomesAt(r.EstateID, r.SubjectID), r.Now).Scan(&bound).Error; err != nil {

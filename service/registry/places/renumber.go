@@ -177,7 +177,8 @@ func planReversal(r *endings.Run) (*layout, []move, error) {
 	return l, moves, err
 }
 
-// Renumber returns the step of a change event that relabels a place and everything in it, and notifies the residents.
+// Renumber returns the handler for a change record (变更登记) that gives a building, stairwell or home a new number. It
+// updates the labels of that place and everything in it, and notifies the residents.
 func Renumber() endings.Consequence {
 	return endings.Consequence{Tables: "buildings units properties former_labels bindings", Apply: applyRenumbering,
 		Revert: revertRenumbering}
@@ -211,8 +212,9 @@ func revertRenumbering(r *endings.Run) error {
 	return notifyResidents(r, "您家的门牌改回%s\n之前的更改撤回了，不用重新核实。")
 }
 
-// saveWithFormerLabels saves the layout and records the labels that the renumbered place gives up. It does so for a
-// revert too, because an owners' list may already use those labels.
+// saveWithFormerLabels saves an estate's buildings, stairwells and homes after a renumbering, and records the old
+// labels of the renumbered place. It records them when a renumbering is reverted too, because an owners' list may
+// already use those labels.
 func (l *layout) saveWithFormerLabels(r *endings.Run) error {
 	former, err := l.save(r.Tx)
 	if err != nil {

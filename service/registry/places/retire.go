@@ -12,8 +12,8 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// PrepareHomeRetirement validates the retirement (注销) of a home. It lowers the total against which votes are counted,
-// so it needs a second person's confirmation.
+// PrepareHomeRetirement validates a request to deregister (注销) a home. Deregistering lowers the total against which
+// votes are counted, so a second member of staff must confirm it.
 func (s Service) PrepareHomeRetirement(r *endings.Run) error {
 	e, err := s.lockActiveEstate(r, model.PlaceHome)
 	if err != nil {

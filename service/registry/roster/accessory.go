@@ -64,7 +64,7 @@ func (t *tableReader) useOf(r *record) rule.Use {
 	return t.use
 }
 
-// accessoryUse returns its argument if that is parking or storage, and "" otherwise.
+// accessoryUse returns a property's use (用途) if it is a parking space or a storage room, and "" for any other use.
 func accessoryUse(use rule.Use) rule.Use {
 	if use == rule.Parking || use == rule.Storage {
 		return use
@@ -72,9 +72,9 @@ func accessoryUse(use rule.Use) rule.Use {
 	return ""
 }
 
-// isAnotherSpace reports whether two rows with the same room number are different spaces, such as a flat and its
-// cellar. At least one must be a cellar or parking space, and the other must not have the same use. If one row gives no
-// use, their floor areas must differ too.
+// isAnotherSpace reports whether two rows of an owners' list with the same room number are different properties, such
+// as a flat and its cellar. Their uses must differ, and at least one must be a cellar or parking space. If one row
+// gives no use, their floor areas must differ too.
 func isAnotherSpace(use, otherUse rule.Use, areaText, otherAreaText string) bool {
 	if accessoryUse(use) == accessoryUse(otherUse) {
 		return false

@@ -56,8 +56,8 @@ type postalColumn struct {
 	names int // index of the name column to which the addresses belong; -1 for all
 }
 
-// choosePostal selects the columns that hold the owners' postal addresses. A column that may be somebody else's is
-// omitted, for the clerk to decide.
+// choosePostal selects the columns of an owners' list that hold the owners' postal addresses. An address column that
+// may belong to somebody else is left out, for the clerk to decide.
 func (l *layout) choosePostal() {
 	var found []column
 	for _, c := range l.columns {
@@ -79,8 +79,8 @@ func (l *layout) choosePostal() {
 	slices.SortStableFunc(l.postal, func(a, b postalColumn) int { return a.rank - b.rank })
 }
 
-// releaseResidence stops treating the column of the owner's current residence (现住址) as the home's own address, if
-// estate, building and room are all known without it.
+// releaseResidence stops reading the column of the owner's current residence (现住址) as the address of the listed home.
+// It does so if the table gives the estate, building and room without that column.
 func (t *tableReader) releaseResidence() {
 	isPostal := slices.ContainsFunc(t.postal, func(c postalColumn) bool { return c.index == t.at[address] })
 	if isPostal && (t.origin != nowhere || t.at[estate] >= 0) && t.at[building] >= 0 && t.at[room] >= 0 &&
@@ -109,8 +109,9 @@ func (l *layout) nameColumns() (all []int) {
 	return all
 }
 
-// findAddressee returns the index of the name column to which an address column belongs: the nearest preceding one that
-// fits its heading, else the first that fits. It returns -1 if there is none.
+// findAddressee tells whose address a column of an owners' list holds, by returning the index of that person's name
+// column, or -1. Among the name columns that suit the address column's heading, it takes the nearest to the left, or
+// else the first.
 func (l *layout) findAddressee(of column) int {
 	found := -1
 	for _, c := range l.columns {
@@ -124,7 +125,8 @@ func (l *layout) findAddressee(of column) int {
 	return found
 }
 
-// An addressee is the text of a name cell with the postal address of those people, which may be empty.
+// An addressee pairs the names in one cell of an owners' list with those people's postal address. The address may be
+// empty.
 type addressee struct{ names, address string }
 
 // readContacts reads a row's occupancy and postal addresses. It skips the row of a former owner.

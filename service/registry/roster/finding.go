@@ -8,8 +8,8 @@ import (
 // A Code is the machine-readable identifier of an error or warning about a row or column of an owners' list.
 type Code string
 
-// Error codes. A row gets at most one. The two that exclude the row take priority, and the others apply in the order
-// listed here.
+// The codes of errors in a row of an imported owners' list. A row gets at most one. The two errors that keep the row
+// out of the import take priority; the others apply in the order listed here.
 const (
 	RoomMissing       Code = "room_missing"       // the room is missing, so the row names no home
 	DuplicateProperty Code = "duplicate_property" // the later of two rows for one home
@@ -30,15 +30,15 @@ const (
 	NamePartlyStruck  Code = "name_partly_struck"
 )
 
-// Error codes for a whole sheet that lacks a required column. With Options.Brief, each replaces the corresponding error
-// of the sheet's rows.
+// Error codes for a worksheet that lacks a required column. With Options.Brief, the worksheet gets one such error
+// instead of an error for each row.
 const (
 	RoomColumnMissing  Code = "room_column_missing"
 	AreaColumnMissing  Code = "area_column_missing"
 	OwnerColumnMissing Code = "owner_column_missing"
 )
 
-// Warning codes. A warning never makes a row faulty.
+// The codes of warnings about an imported owners' list. Unlike an error, a warning does not make a row invalid.
 const (
 	PhoneInvalid        Code = "phone_invalid"
 	BuiltYearOutOfScope Code = "built_year_out_of_scope"

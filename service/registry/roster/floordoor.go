@@ -26,8 +26,9 @@ func hasThreeDigits(text string) bool {
 // usualDoors is the usual maximum number of doors on one floor of a stairwell.
 const usualDoors = 4
 
-// numbering describes how a table numbers its doors. It only determines how a new home is labelled: the importer finds
-// a stored home by floor and door under either label.
+// numbering describes how a table of an owners' list numbers its doors, for example whether the same number recurs on
+// every floor. It affects only the label of a new home. A stored home is found by its floor and door, however it is
+// labelled.
 type numbering struct {
 	repeats bool // a stairwell has the same door number on several floors
 	highest int
@@ -65,9 +66,9 @@ func (t *tableReader) findNumbering() (found numbering) {
 	return found
 }
 
-// addFloor prefixes the floor to a door number that may recur on other floors. A plain number gets no prefix if the
-// doors seem to be numbered through the whole stairwell (1 to 12), or if the row is a shop or the like and the numbers
-// do not recur.
+// addFloor adds the floor to an imported room number that lacks it, such as 西户 or 2. A plain number is left unchanged
+// if the sheet's numbers do not repeat and either run through the whole stairwell (1 to 12) or belong to a shop or the
+// like.
 func (t *tableReader) addFloor(row *Row, r *record) {
 	if !rule.IsDoorOfFloor(row.Room) {
 		return

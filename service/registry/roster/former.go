@@ -94,7 +94,8 @@ func (s stateColumn) readState(c workbook.Cell) (former, understood bool) {
 	return false, currentWords.MatchString(text) && !soldWords.MatchString(text)
 }
 
-// dropFormer removes the owners from a row that belongs to a former owner, or whose status is unclear.
+// dropFormer clears the owners of a row in an owners' list if the row is marked as a former owner's. If it cannot tell
+// whether they are current or former owners, it clears them too and records an error.
 func (t *tableReader) dropFormer(r *record) {
 	if t.allFormer {
 		r.former = true
@@ -117,8 +118,8 @@ func (t *tableReader) dropFormer(r *record) {
 	}
 }
 
-// doubtLine adds an error for a row whose owners may be former ones, unless it already has one, and removes the owners
-// from the row.
+// doubtLine handles a row of an owners' list that may name former owners instead of the current ones. It removes the
+// owners from the row and reports an error, at most once per row.
 func (t *tableReader) doubtLine(r *record, code Code, column int, value string) {
 	if r.doubt == nil {
 		f := t.newFinding(code, r.number, column, value)
@@ -158,8 +159,9 @@ func (t *tableReader) withoutStruck(r *record, o ownerColumns) ownerColumns {
 	return left
 }
 
-// joinsAsFormer reports whether row r names a former owner of the home h just above it, and is to be skipped. If r has
-// no status cell and follows a former owner's row, its own status is unknown, so an error is added.
+// joinsAsFormer reports whether row r of an owners' list should be skipped because it names a former owner of h, the
+// home just above it. If r follows a former owner's row and does not say whether its own owner is current or former, it
+// records an error.
 func (t *tableReader) joinsAsFormer(r *record, h *listedHome) bool {
 	if !r.empty && !t.sharesRoom(r, h) {
 		return false

@@ -269,7 +269,8 @@ const (
 	otherArea   // an area that is never a home's, such as land or a whole building
 )
 
-// isHomes reports whether this kind of area can by itself serve as a home's floor area.
+// isHomes reports whether this kind of area, such as 建筑面积 or 套内面积, can by itself serve as a home's floor area. The
+// share of common parts (分摊面积) and land areas cannot.
 func (k areaKind) isHomes() bool { return k < sharedArea }
 
 var areaWords = []struct {

@@ -154,8 +154,9 @@ func (t *tableReader) joinsEarlierHome(h *listedHome) bool {
 // anywhere in the table.
 func (t *tableReader) listsPeople() bool { return t.at[share] >= 0 || t.at[role] >= 0 }
 
-// joinsHomeAbove merges a row into the home above it, and reports whether it did. It does so if the row has no address
-// and only names further people or a certificate, or if both share a room in a merged cell.
+// joinsHomeAbove treats a row of an owners' list as a continuation of the home above it, where that fits, and reports
+// whether it did. It fits if the row has no address and only adds people or a certificate, or if the two rows share a
+// merged room cell.
 func (t *tableReader) joinsHomeAbove(r *record) bool {
 	if len(t.homes) == 0 {
 		return false
@@ -190,8 +191,8 @@ func (t *tableReader) joinsHomeAbove(r *record) bool {
 	return true
 }
 
-// namesOneOf reports whether the home already has one of these owners. If so, a second row with an area is not a
-// co-owner's.
+// namesOneOf reports whether the home already has an owner with the same name as one in others. The importer uses it
+// for a second row of the same home: if that row has an area and repeats a name, it is not a co-owner's row.
 func (h *listedHome) namesOneOf(others []ownerCells) bool {
 	return slices.ContainsFunc(others, func(o ownerCells) bool {
 		return slices.ContainsFunc(h.owners, func(one ownerCells) bool { return one.names == o.names })
@@ -204,7 +205,8 @@ func (t *tableReader) sharesRoom(r *record, h *listedHome) bool {
 	return (r.merged[room] || t.at[room] < 0 && r.merged[address]) && same(building) && same(unit)
 }
 
-// addOwners merges the owners and other data of a further row into the home.
+// addOwners merges another row of the owners' list about the same home, such as a co-owner's row, into h: its owners
+// and its other data.
 func (h *listedHome) addOwners(r record) {
 	if h.former && len(r.owners) > 0 { // a current owner's row continues a home that began with a former owner's
 		h.former, h.doubt = false, nil
@@ -230,9 +232,9 @@ func (h *listedHome) addOwners(r record) {
 	}
 }
 
-// namesCoOwner reports whether a second row for the same home should be merged into it instead of being reported as a
-// duplicate. That is so if it names other people and a share (共有情况, 份额) is given, or if a role column (身份) says who
-// owns the home.
+// namesCoOwner reports whether a second row for the same home in an owners' list adds people to that home, rather than
+// duplicating the first row. That is so if it names different people and either row shows shared ownership (共有情况, 份额).
+// It is also so if a role column (身份) says who owns the home.
 func (h *listedHome) namesCoOwner(second *listedHome) bool {
 	bothHaveRoles := second.hasRole && h.hasRole
 	lacksOwner := h.ownsNothing && len(h.owners) == 0
@@ -332,8 +334,8 @@ func (t *tableReader) addPhase(row *Row, said string) {
 	}
 }
 
-// addressOfHome returns the address cell of a row if it is the home's own address, or "". A residence address (现住址)
-// counts only if it ends in the same room.
+// addressOfHome returns the address cell of a row in an owners' list if it is the address of the listed home, or else
+// "". A column for where the owner lives (现住址) counts only if its text ends in the home's room number.
 func (t *tableReader) addressOfHome(r *record) string {
 	said, door := r.text[address], r.text[room]
 	if said == "" || door == "" || t.placedColumn(address).rank == 0 || t.placedColumn(room).rank > 0 ||
@@ -343,8 +345,9 @@ func (t *tableReader) addressOfHome(r *record) string {
 	return ""
 }
 
-// estateBeside returns the estate of a row that has no estate cell: the estate named in its address, or the sheet's
-// estate if the address names none or only spells it differently.
+// estateBeside returns the estate name for a row of an owners' list that has no estate cell. It uses the name found in
+// the row's address. If the address has none, or only another spelling of the sheet's estate, it uses the sheet's
+// estate.
 func (t *tableReader) estateBeside(r *record) string {
 	for _, said := range []string{t.addressOfHome(r), r.text[room], r.text[building]} {
 		if len(said) < 9 {

@@ -103,8 +103,9 @@ func (t *tableReader) lacksOwnersAndAreas() bool {
 	return len(t.owners) == 0 && t.at[area] < 0 && t.at[ownerNumber] < 0
 }
 
-// joinByRoom adds to the homes from a sheet with areas the owners that another sheet lists for the same address. A
-// sheet that names no estate is assumed to be about the other sheet's estate, if that sheet names only one.
+// joinByRoom joins two worksheets of an owners' list by address: homes has the floor areas, and people has the owners.
+// It copies the owners to the matching homes. If one worksheet names no estate and the other names exactly one, both
+// are taken to be about that estate.
 func joinByRoom(homes, people []*listedHome) {
 	if estate, single := singleEstate(homes); single {
 		placeIn(people, estate)
@@ -164,7 +165,8 @@ func placeIn(homes []*listedHome, name estateName) {
 	}
 }
 
-// takeOver merges into h the owners and other data that another sheet gives for the same home.
+// takeOver merges p into h, where both describe the same home on different worksheets of an imported owners' list. h
+// takes p's owners, and any text fields that h lacks.
 func (h *listedHome) takeOver(p *listedHome) {
 	h.owners, h.shares, h.people, p.joined = p.owners, p.shares, p, true
 	h.nonOwners = p.nonOwners

@@ -196,7 +196,8 @@ func (t *tableReader) newFinding(code Code, row, column int, value string) Findi
 	return f
 }
 
-// maskCell returns the content of a home's cell for a report, with personal data masked.
+// maskCell returns the text of field f for one home of an imported owners' list, with personal data masked so that a
+// report can show it.
 func maskCell(f field, h *listedHome) string {
 	var shown []string
 	for _, o := range h.owners {
@@ -236,7 +237,8 @@ func (t *tableReader) repeatedRow(h *listedHome) string {
 	return fmt.Sprintf("与第 %d 行是同一户，本行没有计入", first.row)
 }
 
-// warnAboutHome adds the warnings for a home's problems that do not make its row faulty.
+// warnAboutHome adds warnings for the minor problems in a home's row of an owners' list, such as an invalid phone
+// number. They do not make the row invalid.
 func (t *tableReader) warnAboutHome(h *listedHome, owners *owners) {
 	for _, w := range []struct {
 		code  Code

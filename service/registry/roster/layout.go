@@ -29,7 +29,8 @@ type layout struct {
 // same people.
 type ownerColumns struct{ names, documents, kinds, phones []int }
 
-// markRoleChoices treats a column headed like 业主/租户 as a role column if another column holds the names.
+// markRoleChoices handles a column with an ambiguous heading such as 业主/租户. If another column holds the names, this
+// column is read as each person's role (owner or tenant).
 func (t *table) markRoleChoices() {
 	hasNames := t.hasColumn(func(c column) bool { return c.field == owner && c.who == anyone })
 	for i, c := range t.columns {
@@ -113,8 +114,9 @@ func (l *layout) placedColumn(f field) *column {
 	return nil
 }
 
-// addSharedArea arranges for a home's area to be the sum of the inner (套内) and shared (分摊) areas, which make up the
-// 建筑面积, if no column has that sum. The usable area (使用面积) excludes the walls, so it is never used in the sum.
+// addSharedArea handles an owners' list with no column for the gross floor area (建筑面积). It makes the import compute
+// that area as the inner area (套内) plus the shared area (分摊). A column of usable area (使用面积) is not taken as the inner
+// area, because it excludes the walls.
 func (l *layout) addSharedArea(inner *column) {
 	isShared := func(c column) bool { return c.kind == sharedArea }
 	at := slices.IndexFunc(l.leftOut, isShared)
@@ -128,7 +130,8 @@ func (l *layout) addSharedArea(inner *column) {
 
 func (l *layout) leaveOut(c *column) { l.leftOut = append(l.leftOut, *c) }
 
-// placeColumn assigns a column to its field, unless an earlier column for that field has an equal or better rank.
+// placeColumn records which field, such as the room number, is read from the column c of an owners' list. If several
+// columns fit one field, the one with the lowest rank value wins, and the earlier one on a tie.
 func (l *layout) placeColumn(c column) {
 	if c.field == area {
 		if !c.kind.isHomes() {
@@ -242,9 +245,10 @@ func (l *layout) assignToNeighbour(persons []column, strange []int) bool {
 	return len(beside) > 0
 }
 
-// nameBeside finds the name column to which the ID or phone column persons[i] belongs, and returns its index in
-// persons, or -1. Among adjacent columns about people, it takes the preceding name, or the following one if the table
-// puts names last. If no name is adjacent, it takes an earlier name column or else the first.
+// nameBeside finds whose ID or phone numbers the column persons[i] of an owners' list holds. It returns the index of
+// that person's name column in persons, or -1. Among adjacent columns about people, it takes the name on the left, or
+// the one on the right if the table puts names last. If no name column is adjacent, it takes an earlier one or else the
+// first.
 func (l *layout) nameBeside(persons []column, i int) int {
 	isName := func(n int) bool { return persons[n].field == owner }
 	start, end := i, i
@@ -289,8 +293,9 @@ func (l *layout) areAdjacent(left, right column) bool {
 	})
 }
 
-// followsUnknownColumn reports whether a column with an unknown heading precedes the given column, with no name column
-// between them, as in 管家, 身份证号. The argument strange holds the indexes of the unknown columns.
+// followsUnknownColumn reports whether the column at index at comes after a column with an unknown heading, with no
+// owner's name column between them. With the headings 管家, 身份证号, for example, the ID number is probably not the owner's.
+// strange holds the indexes of the unknown columns.
 func followsUnknownColumn(persons []column, strange []int, at int) bool {
 	return slices.ContainsFunc(strange, func(s int) bool {
 		return s < at && !slices.ContainsFunc(persons, func(p column) bool {
@@ -300,7 +305,8 @@ func followsUnknownColumn(persons []column, strange []int, at int) bool {
 	})
 }
 
-// ownerOf returns the index in l.owners of the owner whom an ID or phone column describes, or -1.
+// ownerOf finds which owner an ID number or phone column of an owners' list belongs to, as a row may name several
+// owners. It returns an index into l.owners, or -1 if the column is not about an owner.
 func (l *layout) ownerOf(persons []column, c column) int {
 	owns := c.who == holder || c.who == proprietor || c.who == coHolder || c.who == l.taken
 	if !owns || len(l.owners) == 0 {

@@ -77,8 +77,8 @@ func recoverUnreadable(do func() error) (err error) {
 	return do()
 }
 
-// A margin locates the column of messages in a marked sheet: its number (from 1), the row of its heading, and the rows
-// that an earlier Mark filled in.
+// A margin locates the column of error messages (导入问题) that Mark adds to a copy of an owners' list. It holds the
+// column's number (from 1), the row of its heading, and the rows that an earlier run of Mark filled in.
 type margin struct {
 	column int
 	header int

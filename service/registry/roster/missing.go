@@ -13,9 +13,9 @@ var requiredColumns = []struct {
 	{owner, OwnerMissing, OwnerColumnMissing},
 }
 
-// reportMissingColumns adds one error for each required column that the table lacks, once for each sheet. It returns
-// true if a missing column is the cause of the home's own error, which then need not be reported. If the missing area
-// would hide another error of the row, it adds that error too.
+// reportMissingColumns reports each required column that an owners' list lacks, once per sheet instead of once per row.
+// It returns true if the row's own error is caused by such a column, and so need not be reported. If that error is a
+// missing floor area, it also reports the row's next error, which would otherwise stay hidden.
 func (t *tableReader) reportMissingColumns(h *listedHome, owners *owners) bool {
 	found := h.row.Finding
 	if found == nil || found.Column != "" || t.isJoined {

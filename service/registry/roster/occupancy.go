@@ -30,8 +30,9 @@ func parseOccupancy(text string) model.Occupancy {
 	return model.OccupancyUnknown
 }
 
-// readAnswer returns the occupancy that a cell affirms or denies, and whether it denies it. The occupancy is unknown if
-// the cell is not understood.
+// readAnswer parses a cell about who lives in a home (居住情况) in an owners' list. It returns the kind of occupancy, and
+// whether the cell negates it: 否 under the heading 是否出租 means "not let". The kind is unknown if the cell is not
+// understood.
 func readAnswer(heading, text string) (kind model.Occupancy, denied bool) {
 	asked := askedOccupancy.FindStringSubmatch(heading)
 	if denied = slices.Contains(noWords, text); asked != nil && (denied || slices.Contains(yesWords, text)) {

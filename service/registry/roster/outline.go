@@ -14,7 +14,8 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// The maximum number of homes in an outline, and of doors on one floor of a stairwell.
+// The limits on generating an estate's homes from a description of its buildings (Outline): the number of homes, and of
+// doors on one floor of a stairwell.
 const (
 	maxOutlinedHomes = 5000
 	maxOutlinedDoors = 30
@@ -27,7 +28,8 @@ type Outline struct {
 	Buildings []OutlineBuilding `json:"buildings" minItems:"1" maxItems:"200" doc:"with at most 5,000 homes together"`
 }
 
-// OutlineBuilding is a building whose stairwells and floors all have the same doors.
+// OutlineBuilding describes a building by its numbers of stairwells and floors, so that its homes can be generated.
+// Every floor of every stairwell has the same doors, such as 01 and 02.
 type OutlineBuilding struct {
 	Label      string `json:"label" minLength:"1" maxLength:"20" example:"1栋"`
 	Units      int    `json:"units" minimum:"0" maximum:"20" doc:"how many stairwells; 0 if it is not divided"`
@@ -36,8 +38,8 @@ type OutlineBuilding struct {
 	Doors      string `json:"doors" minLength:"1" maxLength:"150" example:"01、02" doc:"those of one landing, at most 30: 01、02 gives 301 and 302, 东户、西户 gives 3楼东户 and 3楼西户"`
 }
 
-// WriteList returns the outline as an owners' list in CSV format, without owners and areas, and the number of homes in
-// it.
+// WriteList generates the homes that o describes, as an owners' list in CSV format without owners and floor areas. It
+// also returns the number of homes.
 func (o Outline) WriteList() (list []byte, homes int, _ error) {
 	rows := [][]string{{"社区", "小区名称", "楼栋", "单元", "楼层", "房号"}}
 	seen := map[string]bool{}

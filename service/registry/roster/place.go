@@ -112,7 +112,8 @@ func beforeSection(said string, stored []string) (place, bool) {
 	return estateIn(m[1], stored)
 }
 
-// An origin says where the name of a sheet's estate came from, and so how reliable it is.
+// An origin says where an import found the name of the estate that a worksheet is about, and so how reliable that name
+// is.
 type origin int
 
 const (
@@ -121,8 +122,9 @@ const (
 	inferred        // the sheet's or file's name looks like an estate's name
 )
 
-// placeOfSheet returns the default location for a sheet's homes, and how surely its estate is known. It tries, in
-// order: a row such as 小区名称：…, the sheet's name, the title, the caller's option and the file's name.
+// placeOfSheet returns the default location of the homes on an imported worksheet, and whether the estate's name was
+// stated, inferred or not found. It tries, in order: a row such as 小区名称：…, the worksheet's name, the title,
+// Options.Estate and the file's name.
 func placeOfSheet(above []string, sheet string, o Options) (place, origin) {
 	var said, title place
 	for _, text := range above {

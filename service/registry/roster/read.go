@@ -52,11 +52,12 @@ type Options struct {
 	Building string   // building for rows that name none
 	Stored   []string // names of the estates that already exist; a sheet may be named after one
 
-	// Sheets maps sheet names to estates, for rows that name no estate. If it is not nil, the names of the other sheets
-	// are proposed as their estates.
+	// Sheets maps worksheet names to estates, for rows that name no estate. If it is not nil, a worksheet missing from it
+	// has its own name proposed as the estate's name.
 	Sheets map[string]string
 
-	// Brief reports a missing column once instead of in each row, and does not ask for the source of areas.
+	// Brief shortens the report on an imported owners' list. A missing column is reported once instead of in each row, and
+	// a missing source of the floor areas (面积来源) is not reported.
 	Brief bool
 
 	// Columns sets the meaning of columns by their letters, for every sheet or for one: {"I": "area", "名册!K": "ignore"}.
@@ -161,8 +162,8 @@ func newReader(options Options, hand func(Row) error) *reader {
 	}
 }
 
-// finishReport reads the tables that lack owners or areas, adds the findings about the whole file, and returns the
-// report.
+// finishReport completes the parsing of an owners' list and returns its report. It reads the remaining tables, which
+// have no owner column or no area column, and adds the warnings about the file as a whole.
 func (r *reader) finishReport() (Report, error) {
 	if err := r.readPartial(); err != nil {
 		return Report{}, err
@@ -231,8 +232,9 @@ func (r *reader) readSheet(g *grid) error {
 	return nil
 }
 
-// readMeanings determines what else is needed to interpret a table's cells: area units, status, role and share columns,
-// and the default use.
+// readMeanings prepares for reading the rows of a table in an owners' list. It finds the units of the area columns, the
+// columns for status, role and ownership share, and the homes' default use. above holds the lines of text above the
+// table.
 func (t *tableReader) readMeanings(above []string) {
 	for row := t.table.above; row < t.first; row++ {
 		t.fields = max(t.fields, t.grid.rows[row].Fields)

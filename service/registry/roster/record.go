@@ -94,8 +94,9 @@ func (t *tableReader) readRecord(row int) record {
 	return r
 }
 
-// readPlace reads one part of a home's address into the record. Only a value in the row's own cell, not one inherited
-// from above, shows that the row has a home of its own.
+// readPlace reads one part of a home's address, such as the building or room, from a cell of an owners' list into r.
+// ownCell is false if the value is inherited from a row above. An inherited value does not show that this row describes
+// a home.
 func (t *tableReader) readPlace(r *record, f field, c workbook.Cell, ownCell bool) {
 	label, ok := typedLabel(c, f)
 	if !ok && hasContent(c) {
@@ -136,8 +137,8 @@ func (t *tableReader) readOwners(r *record) {
 // the second phase.
 var buildingAndUnit = regexp.MustCompile(`^([0-9A-Za-z]+)[-/.]([0-9]+)$`)
 
-// addSharedParts adds the shared area (分摊) to the row's inner area. If the shared area is not a number, its text
-// replaces the sum, so that the home gets an error.
+// addSharedParts computes an imported home's floor area as its inner area (套内面积) plus its part of the common area
+// (分摊面积). If the latter is not a number, its text is stored in place of the sum, so that the home gets an error.
 func (t *tableReader) addSharedParts(r *record) {
 	c, merged, _ := t.cellAt(r.row, t.shared)
 	said := t.areaText(r, c, t.shared)

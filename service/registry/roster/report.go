@@ -25,8 +25,8 @@ type Figures struct {
 
 type estateName struct{ community, estate string }
 
-// countRow adds a validated row to the report's counts. It also adds the row's error, unless the argument reported says
-// that this was already done.
+// countRow adds a validated row of an owners' list to the import report's counts. It also adds the row's error to the
+// report, unless reported is true, which means that it is there already.
 func (r *reader) countRow(row *Row, reported bool) {
 	r.report.Rows++
 	if row.Finding != nil && !reported {

@@ -27,7 +27,8 @@ var (
 		`(?:填[表报]|录入|采集|调查|审核|核查|走访|责任)人`)
 )
 
-// chooseRoles finds the columns that can call the person of a row a tenant or relative.
+// chooseRoles finds the columns of an owners' list that may say that a listed person is a tenant or a relative rather
+// than an owner, such as 身份 or 备注. It stores them in l.roles.
 func (l *layout) chooseRoles() {
 	var names, found []column
 	for _, c := range l.columns {
@@ -69,8 +70,9 @@ func (c *column) hasRoleHeading() bool {
 
 func (c *roleColumn) isOfStranger() bool { return c.other != nil && c.other.who == somebody }
 
-// findSubject returns the name column that a role column (such as 身份) describes: the one that it follows or shares an
-// upper heading with. It returns nil if that is the first owner's column, or if there is none.
+// findSubject returns the name column of an owners' list that the role column c (such as 身份) describes. That is the
+// name column which c follows, or which is under the same group heading. It returns nil if there is none, or if it is
+// the first owner's name column.
 func (l *layout) findSubject(c column, names []column) *column {
 	group := c.upperHeading()
 	var subject *column
@@ -91,9 +93,9 @@ func (c *column) upperHeading() string {
 	return c.heading[:max(0, strings.LastIndexByte(c.heading, ' '))]
 }
 
-// canDescribe reports whether a role column, such as 住户类型, can describe the people in a preceding name column. For
-// example, it cannot if that column names staff such as a grid worker (网格员), or if it names the 户主 and the role column
-// is 与户主关系.
+// canDescribe reports whether column c of an owners' list, which states a role (such as 住户类型), can be about the people
+// in the earlier column name. For example, a role is not about a column of grid workers (网格员), and 与户主关系 is not about
+// the column 户主 itself.
 func (l *layout) canDescribe(c, name column) bool {
 	door := max(l.at[room], l.at[address])
 	switch to := relatedTo.FindStringSubmatch(c.word); {

@@ -76,10 +76,12 @@ func (r *reader) guessEstates(sheets []string) error {
 	return nil
 }
 
-// placeSheet returns the default community, estate and building for a worksheet's homes, and where the estate's name
-// came from. The caller's choice in Options.Sheets has priority. Otherwise the result of placeOfSheet stands, unless it
-// found no estate, or only inferred one in a workbook where several sheets have estate names. Then the estate guessed
-// from the sheet's name is used.
+// placeSheet returns the default community, estate and building for the homes on a worksheet of an owners' list, and
+// where the estate's name came from. The estate is, in order of priority:
+//   - the user's choice in Options.Sheets;
+//   - the guess from the sheet's name, if placeOfSheet found no estate, or merely inferred one while several sheets are
+//     named after estates;
+//   - the result of placeOfSheet.
 func (r *reader) placeSheet(above []string, sheet string) (place, origin) {
 	p, from := placeOfSheet(above, sheet, r.options)
 	guess := r.guesses[sheet]
@@ -101,9 +103,10 @@ func (r *reader) placeSheet(above []string, sheet string) (place, origin) {
 	return p, inferred
 }
 
-// matchStored returns the stored estate of which name is a variant spelling, or name itself if no stored estate is
-// similar. If name could mean several estates, or another sheet could mean the same one, it returns no estate and lists
-// the similar ones.
+// matchStored matches an estate name from an imported workbook to a stored estate, allowing variant spellings. It
+// returns the stored name, or name itself if no stored estate is similar. If the match is uncertain, it returns "" and
+// the similar names. That happens, for example, if several estates are similar, or another worksheet could mean the
+// same estate.
 func (r *reader) matchStored(name string) (estate string, similar []string) {
 	for _, stored := range r.options.Stored {
 		if rule.Fold(stored) == rule.Fold(name) {
@@ -135,8 +138,8 @@ func compareNames(a, b string) (isNear, isSame bool) {
 	return max(there, back) != reading.OtherName, min(there, back) != reading.OtherName
 }
 
-// noteSheet records in the report which estate is assumed for the home's worksheet, or that there is none. It does so
-// once for each sheet, and only if the home's row does not name an estate itself.
+// noteSheet records in the import report which estate, if any, is assumed for the worksheet that lists the home h. It
+// does so once for each worksheet, and only if the home's row does not name an estate itself.
 func (t *tableReader) noteSheet(h *listedHome) {
 	if h.people != nil && t.place.estate == "" && h.row.Estate != "" {
 		t = h.people.table

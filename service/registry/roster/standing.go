@@ -22,7 +22,8 @@ const (
 	tenant
 )
 
-// excludes reports whether this role means that the person is not an owner.
+// excludes reports whether this role, as written beside a name in an imported owners' list, means that the person is
+// not taken as an owner. A relative is an example.
 func (s statedRole) excludes() bool { return s == unclear || s == lodging || s >= relative }
 
 var (
@@ -36,11 +37,13 @@ var (
 		rule.RelativeWords)
 	ownsHome  = regexp.MustCompile(`(?:` + rule.OwnerWords + `)(?:本人|代表|居?住|\(.*\)|[一二三四])?$`)
 	headsHome = regexp.MustCompile(`(?:` + rule.HeadWords + `)(?:\(.*\))?$`)
-	// kindOfOwner matches words for a category of person or organisation, which do not rule out ownership.
+	// kindOfOwner matches words that only say what kind of person or organisation somebody is, such as 政府 or 开发商. In an
+	// owners' list, such a word does not mean that the person is not an owner.
 	kindOfOwner = regexp.MustCompile(`^(?:政府|开发商|建设|` + rule.PersonKindWords + `)*$`)
 )
 
-// parseStanding parses the role in a cell such as 业主（出租） or 流动人口/租户.
+// parseStanding parses a person's role (owner, relative, tenant and so on) from a cell of an owners' list, such as
+// 业主（出租） or 流动人口/租户.
 func parseStanding(text string) statedRole {
 	text = populationClass.ReplaceAllString(text, "")
 	if text == "" {
@@ -63,7 +66,9 @@ func parseStanding(text string) statedRole {
 	return unclear
 }
 
-// readStanding returns the role that a cell states, interpreted according to its column's heading.
+// readStanding returns the relation to the home, such as tenant or relative, that a cell of an owners' list states for
+// the row's person. The column's heading matters: under a yes-or-no heading, 是 means the relation that the heading asks
+// about.
 func (t *tableReader) readStanding(c roleColumn, cell string) statedRole {
 	switch {
 	case !c.isFreeText:
@@ -136,10 +141,10 @@ func (t *tableReader) applyRoles(r *record) {
 	r.owners = nil
 }
 
-// concernsOwners reports whether a role cell (such as 身份) applies to the row's owners as a whole. A role column next to
-// the first owner's name always does. One next to another name column normally applies only if it says "tenant", and
-// only of a co-owner or of the first owner named again. "Relative" does not count there, because a co-owner (共有人) may
-// well be the owner's wife.
+// concernsOwners reports whether a role cell (身份, such as "tenant") in an owners' list describes the row's owners as a
+// whole. It does if its column is next to the first owner's name. Next to another name, it normally does only if it
+// says "tenant" and that name is a co-owner's or repeats the first owner's. "Relative" is not enough there, because a
+// co-owner (共有人) may well be the owner's wife.
 func (t *tableReader) concernsOwners(r *record, c roleColumn, said statedRole) bool {
 	if c.other == nil {
 		return true
@@ -152,8 +157,8 @@ func (t *tableReader) concernsOwners(r *record, c roleColumn, said statedRole) b
 	return said == tenant && isNamedAgain
 }
 
-// dropRentingHead removes a tenant from the home's owners. Such a tenant is taken for an owner when the rows of family
-// members repeat the name as their head of household (户主).
+// dropRentingHead removes from the home's owners a tenant who is listed as head of household (户主). The rows of the
+// tenant's family repeat that name in the 户主 column, so the import would otherwise take the tenant for an owner.
 func (h *listedHome) dropRentingHead() {
 	if h.rentingHead != "" {
 		h.owners = slices.DeleteFunc(h.owners, func(o ownerCells) bool { return o.names == h.rentingHead })

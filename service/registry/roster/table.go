@@ -86,9 +86,10 @@ func (t *table) markTotals(g *grid) {
 // largeHome is an area that few homes of an old estate reach, in 0.01 m².
 const largeHome quantity.Area = 300_00
 
-// isTotalOf reports whether, in most of the first 1000 rows, one area column (the argument totals) holds totals of
-// another (the argument parts). A total is the exact sum of several rows, or exceeds 300 m² and is at least twice the
-// part. An empty cell continues the total above it.
+// isTotalOf reports whether one floor area column of an owners' list holds totals of another, judging by most of the
+// first 1000 rows. totals and parts are the two columns' indexes. A value counts as a total if it is the exact sum of
+// several rows' parts. It also counts if it exceeds 300 m² and is at least twice its row's part. An empty cell
+// continues the total above it.
 func (t *table) isTotalOf(g *grid, totals, parts int) bool {
 	var total, sum quantity.Area
 	rows, summed, fitting := 0, 0, 0
@@ -277,8 +278,8 @@ func isPlace(said string) bool {
 	return ok
 }
 
-// besideGroup returns the group heading for a column when that heading is written only in the group's first column,
-// without merged cells. It returns "" if there is none.
+// besideGroup finds a column's upper heading in a two-row header without merged cells. Such a heading, for example 业主
+// over 姓名 and 电话, is written only above the first column of its group. It returns "" if there is none.
 func besideGroup(g *grid, row, column int) string {
 	if cellText(g.ownCell(row+1, column)) == "" {
 		return ""
@@ -331,8 +332,9 @@ func sideBySide(columns []column) []table {
 	return tables
 }
 
-// withSynonymsAlike returns the columns with one common heading word for each field (so that 房号 equals 室号), if room,
-// owner and area occur at least twice in the same order. Otherwise it returns them unchanged.
+// withSynonymsAlike helps to detect tables that stand side by side in a worksheet but use different headings, such as
+// 房号 and 室号. If the room, owner and area columns occur twice in the same order, it returns the columns with synonyms
+// replaced by one heading. Otherwise it returns them unchanged.
 func withSynonymsAlike(columns []column) []column {
 	var order []field
 	for _, c := range columns {

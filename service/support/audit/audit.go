@@ -37,8 +37,8 @@ type Log struct {
 	verifying sync.Mutex
 }
 
-// Entry is the content of one audit log line. It refers to objects by their IDs, and never contains a person's name, ID
-// number or phone number.
+// Entry is the content of one audit log line. It refers to objects by their IDs. Keep a person's name, ID number and
+// phone number out of every field except Reason, which is free text and is stored encrypted.
 type Entry struct {
 	Actor model.Caller
 	// Right is the permission that the actor used, or lacked.

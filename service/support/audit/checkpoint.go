@@ -166,8 +166,8 @@ func (l *Log) readAnchor(ctx context.Context) int64 {
 	return number
 }
 
-// writeAnchor stores a committed checkpoint number in memory and in AnchorFile. A failure to write the file is logged
-// only once.
+// writeAnchor keeps the number of the audit log's latest committed checkpoint outside the database: in memory and in
+// AnchorFile. A failure to write the file is logged only once.
 func (l *Log) writeAnchor(ctx context.Context, number int64) {
 	l.anchor.Lock()
 	defer l.anchor.Unlock()

@@ -9,7 +9,7 @@ import (
 	"gongdi/model"
 )
 
-// batch is how many lines are numbered or verified at once.
+// batch is how many audit log entries are given sequence numbers, or verified, at once.
 const batch = 500
 
 // mostListed is the maximum number of gaps, and of changed lines, that an Integrity report lists. All are counted.
@@ -35,7 +35,7 @@ type NumberGap struct {
 	Before *time.Time `json:"before,omitempty" doc:"the line after the gap; none at the end"`
 }
 
-// ChangedLine is a line whose content or number does not match its MAC.
+// ChangedLine is a line of the audit log whose content or sequence number does not match its MAC.
 type ChangedLine struct {
 	ID     string    `json:"id"`
 	Number int64     `json:"number"`
@@ -48,7 +48,7 @@ func (l *Log) isIntact(e *model.AuditEntry) bool {
 		(e.Number == 0 && e.NumberMAC == "" || hmac.Equal([]byte(e.NumberMAC), []byte(l.numberMAC(e.Number, e))))
 }
 
-// Verify reads the whole log and reports deleted, changed and reordered lines. It writes nothing.
+// Verify reads the whole audit log and reports deleted, changed and reordered entries. It writes nothing.
 func (l *Log) Verify(ctx context.Context) (Integrity, error) {
 	l.verifying.Lock() // Run one verification at a time, because each reads every line.
 	defer l.verifying.Unlock()
@@ -99,7 +99,7 @@ func (v *verification) addLine(e *model.AuditEntry, intact bool) {
 	}
 }
 
-// addGap records the sequence numbers after the last one seen, up to last, as missing.
+// addGap records a gap in the audit log's sequence numbers: those after the last one seen, up to and including last.
 func (v *verification) addGap(last int64, before *time.Time) {
 	if last <= v.reached {
 		return

@@ -143,8 +143,9 @@ type copier struct {
 	checked   map[string]bool // blobs already verified, by name
 }
 
-// copyBackup copies one backup with its blobs and index. The backup file is copied last, so its presence means that the
-// copy is complete. Only the newest backup may evict others to make room.
+// copyBackup copies one backup to the secondary location, with its blobs and index. The backup file is copied last, so
+// its presence means that the copy is complete. Other backups there may be deleted to make room only if isNewest is
+// true.
 func (c *copier) copyBackup(ctx context.Context, b StoredBackup, isNewest bool) error {
 	if b.indexLost {
 		return fmt.Errorf("%s: %w", indexName(b.Name), fs.ErrNotExist)
@@ -192,8 +193,9 @@ func (c *copier) ensureRoom(ctx context.Context, b StoredBackup, mayDisplace boo
 	return err
 }
 
-// copyBlob copies an upload's encrypted copy (blob) if it is missing or damaged at the destination, unless the source
-// is damaged too. If this database lacks the blob's key, as after a restore, only the sizes are compared.
+// copyBlob copies one encrypted upload (blob) to the backup's second location, if it is missing or damaged there. A
+// blob that is damaged at the source too is not copied. If this database lacks the blob's key, as after a restore,
+// damage is detected only by comparing sizes.
 func (c *copier) copyBlob(ctx context.Context, b blob) error {
 	name, hasKey := b.name(), c.keys[b.Key] != ""
 	if c.to.objects[name] == b.Size {

@@ -48,7 +48,8 @@ func IsInUse(ctx context.Context, db *store.DB) (bool, error) {
 
 const signingKey vault.Field = "signing_key.private"
 
-// readSample returns the encrypted signing key, which is the first thing that a database encrypts.
+// readSample returns one encrypted value from the database, or "" if it has no signing key yet. It reads the signing
+// key, because that is the first value that an installation encrypts.
 func readSample(ctx context.Context, db *store.DB) (sample string, _ error) {
 	if there, err := db.HasTable(ctx, "signing_keys"); err != nil || !there {
 		return "", err

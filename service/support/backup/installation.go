@@ -14,8 +14,8 @@ import (
 	"gongdi/service/support/settings"
 )
 
-// replacedSetting, followed by an installation's ID, is the key of the setting that stores the RestorePoint from which
-// that installation was replaced.
+// replacedSetting is the prefix of a setting's key; the ID of an installation follows it. The setting records that this
+// server replaced that installation by restoring its backup, and holds the backup's RestorePoint.
 const replacedSetting = "backup.replaced."
 
 const (
@@ -30,8 +30,8 @@ type RestorePoint struct {
 }
 
 // installation identifies one deployment of the database; each restore starts a new one. Its id is a digest of the
-// signing key or, after a restore, of that restore's audit line. So replicas share the id, a test restore gets a new
-// one, and an old database has one even before it is migrated.
+// signing key or, after a restore, of that restore's audit log entry. As a result, replicas share one id and a test
+// restore gets a new one. An old database also has an id before it is migrated.
 type installation struct {
 	id        string
 	ancestors []string                // the installations that this one was restored from, oldest first
@@ -76,8 +76,9 @@ func (s *Service) readInstallation(ctx context.Context) (*installation, error) {
 	return self, nil
 }
 
-// replayHistory derives the installation's ID, its ancestors and the writer of each recorded backup. It replays backups
-// and restores in the audit log's order, which clock changes do not affect.
+// replayHistory works out this installation's ID, the IDs that it had before each restore, and which of those IDs wrote
+// each recorded backup. It replays the backups and restores in the audit log's order, which clock changes do not
+// affect.
 func (n *installation) replayHistory(ctx context.Context, db *store.DB) error {
 	var rows []model.Backup
 	if err := db.Read(ctx).Raw("SELECT number, path, size FROM backups WHERE path <> ''").Scan(&rows).Error; err != nil {

@@ -26,7 +26,8 @@ const (
 // keyStanza is the type of the age header's stanza that carries the wrapped private key.
 const keyStanza = "gongdi-key"
 
-// poolStanza is the type of the age header stanza that marks a backup whose uploads are in the shared pool.
+// poolStanza is the type of an entry (stanza) in the header of an age-encrypted backup. The entry says that the
+// uploaded files are stored outside the backup, in a pool that several backups share.
 const poolStanza = "gongdi-pool"
 
 // Encryption holds the age recipients to which a backup is encrypted, and an identity that can decrypt it.
@@ -35,7 +36,7 @@ type Encryption struct {
 	verifier   age.Identity // decrypts the backup for verification
 }
 
-// PassphraseLock returns a Encryption that encrypts a backup with a passphrase.
+// PassphraseLock returns an Encryption that encrypts a backup with a passphrase.
 func PassphraseLock(passphrase string) (Encryption, error) {
 	recipient, err := age.NewScryptRecipient(passphrase)
 	if err != nil {
@@ -65,7 +66,7 @@ func NewKey(passphrase string) (map[string]string, error) {
 	}, nil
 }
 
-// storedLock returns a Encryption that encrypts a backup to the stored public key, and to a throwaway key used for
+// storedLock returns an Encryption that encrypts a backup to the stored public key, and to a throwaway key used for
 // verification.
 func storedLock(stored map[string]string) (Encryption, error) {
 	if stored[publicSetting] == "" {
@@ -95,7 +96,8 @@ func encryptText(text string, to ...age.Recipient) ([]byte, error) {
 // headerNote is an age.Recipient that only adds a metadata stanza to a backup's header.
 type headerNote age.Stanza
 
-// Wrap returns the stanza; it does not carry the file key.
+// Wrap implements age.Recipient. It adds the note to the encrypted file's header as an age stanza, which does not
+// contain the file key.
 func (n headerNote) Wrap([]byte) ([]*age.Stanza, error) {
 	return []*age.Stanza{(*age.Stanza)(&n)}, nil
 }

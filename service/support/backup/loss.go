@@ -12,8 +12,8 @@ import (
 	"gongdi/service/support/settings"
 )
 
-// ErrLossChanged is returned when an administrator accepts a data loss that is not the one the last verified backup
-// reports.
+// ErrLossChanged is returned when an administrator acknowledges a data loss that a backup reported, but the last
+// verified backup no longer reports that same loss.
 var ErrLossChanged = fault.New(fault.Conflict, "backup_loss_changed", "最近一次备份的结果已有变化，请重新检测后再确认")
 
 // acceptedLossSetting names the setting that stores the number of the backup whose reported data loss an administrator
@@ -24,7 +24,9 @@ const acceptedLossSetting = "backup.accepted_loss"
 // that loss.
 func (st Status) HasOpenLoss() bool { return st.Verified.Problem == incomplete && !st.LossAccepted }
 
-// isLossCovered reports whether the last verified backup and all since the given one report the same loss.
+// isLossCovered reports whether an administrator's acknowledgement of the data loss reported by backup number still
+// applies to last, the latest verified backup. It does if every verified backup from number to last reports the same
+// loss.
 func (s *Service) isLossCovered(ctx context.Context, last model.Backup, number int64) (bool, error) {
 	if last.Problem != incomplete {
 		return false, nil

@@ -100,7 +100,9 @@ func (s *Service) writeMakingRoom(ctx context.Context, p *place, job fileJob) (w
 	}
 }
 
-// measureUploads returns how many bytes of uploads a backup has to write, and the pool blobs that it will reference.
+// measureUploads returns how many bytes of uploaded files a backup has to write. For an incremental backup (pool is not
+// nil), uploads that are already in the pool shared between backups are not counted. wanted then lists the pool entries
+// that the backup will reference.
 func (s *Service) measureUploads(ctx context.Context, pool *poolWriter) (size uint64, wanted []blob, _ error) {
 	var uploads []model.File
 	if err := s.DB.Read(ctx).Raw("SELECT id, size FROM files").Scan(&uploads).Error; err != nil {

@@ -41,8 +41,8 @@ func readMark(ctx context.Context, from files.Objects) (m mark, _ error) {
 	return m, nil
 }
 
-// findOwner returns the ID of the installation that owns a backup location: the one in the marker, or else the writer
-// of the newest backup that names one.
+// findOwner returns the ID of the installation that owns a backup location. This is the ID in m, the location's marker
+// file. If m has none, it is the ID in the newest backup that records which installation wrote it.
 func (m mark) findOwner(backups []StoredBackup) string {
 	i := slices.IndexFunc(backups, func(b StoredBackup) bool { return b.writer != "" })
 	if m.Owner != "" || i < 0 {

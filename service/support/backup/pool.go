@@ -41,7 +41,8 @@ type blob struct {
 	ID   string `json:"id"`
 	Key  string `json:"key"` // the tag of its pool key
 	Size int64  `json:"size"`
-	// Stamp holds the sizes and modification times of upload and blob when both were last checked.
+	// Stamp holds the sizes and modification times that the uploaded file and this backup copy had when they were last
+	// checked.
 	Stamp string `json:"stamp,omitempty"`
 }
 
@@ -53,7 +54,8 @@ var recheckBytes int64 = 4 << 20
 
 const recheckDays = 30
 
-// isDueForCheck reports whether the blob is due to be re-read today, given the pool's total size in bytes.
+// isDueForCheck reports whether this backup copy of an upload should be re-read today to detect damage. poolBytes is
+// the total size of such copies; the larger it is, the more days the checks are spread over.
 func (b blob) isDueForCheck(poolBytes int64, now time.Time) bool {
 	days := min(poolBytes/recheckBytes+1, recheckDays)
 	return int64(crc32.ChecksumIEEE([]byte(b.ID)))%days == now.Unix()/(24*60*60)%days
@@ -81,8 +83,9 @@ func shortDigest(text string) string {
 	return hex.EncodeToString(sum[:6])
 }
 
-// readPoolKeys returns the stored pool keys, and the tag of the pool key that belongs to dataKey, or "" if there is
-// none.
+// readPoolKeys extracts from the stored settings the keys that encrypt uploads in incremental backups (pool keys),
+// indexed by a short digest. current is the digest of the pool key that belongs to the data key with the ID dataKey, or
+// "" if there is none.
 func readPoolKeys(stored map[string]string, dataKey string) (keys poolKeys, current string) {
 	keys = poolKeys{}
 	for _, name := range slices.Sorted(maps.Keys(stored)) {

@@ -45,7 +45,8 @@ func (s *Service) newPoolWriter(ctx context.Context, p *place, stored map[string
 	return w, err
 }
 
-// findBlob returns an upload's blob. Its size is zero if it has yet to be written.
+// findBlob returns the entry for an uploaded file's copy in the pool that incremental backups share. Its Size is zero
+// if the copy has yet to be written.
 func (w *poolWriter) findBlob(id string) blob {
 	// A lost blob is rewritten under its old name, which also repairs the older backups.
 	if b := w.previous[id]; w.Keys[b.Key] != "" {
@@ -60,8 +61,9 @@ func (w *poolWriter) findBlob(id string) blob {
 	return blob{ID: id, Key: w.current}
 }
 
-// readStamp returns the sizes and modification times of a blob and its upload, or "" if a file is missing. An upload
-// stored in a bucket is left out of the stamp.
+// readStamp returns the sizes and modification times of an uploaded file and its backup copy b as one string, so that a
+// change to either can be detected. It returns "" if a file is missing. If uploads are stored in a bucket, the string
+// covers just the backup copy.
 func (w *poolWriter) readStamp(from Source, b blob) (stamp string) {
 	paths := []string{filepath.Join(w.place.folder, b.name())}
 	if folder, is := from.Files.(*files.Folder); is {
@@ -77,7 +79,8 @@ func (w *poolWriter) readStamp(from Source, b blob) (stamp string) {
 	return stamp
 }
 
-// addUpload ensures that the pool holds a good copy of an upload. It returns errUnreadable when no good copy is left.
+// addUpload ensures that the folder shared by incremental backups (PoolFolder) holds an intact copy of an uploaded
+// file. It returns errUnreadable when no intact copy is left.
 func (w *poolWriter) addUpload(ctx context.Context, from Source, keys *vault.Vault, id string) error {
 	b := w.findBlob(id)
 	b.Stamp = w.readStamp(from, b)
@@ -90,7 +93,8 @@ func (w *poolWriter) addUpload(ctx context.Context, from Source, keys *vault.Vau
 	return nil
 }
 
-// reconcile reads an upload and its blob. If one of them is lost, it rewrites that one from the other.
+// reconcile reads both an uploaded file and its copy in the backup (the blob b). If one of the two is unreadable, it
+// restores that one from the other.
 func (w *poolWriter) reconcile(ctx context.Context, from Source, keys *vault.Vault, b *blob) error {
 	_, live, liveErr := readUpload(ctx, from.Files, keys, b.ID)
 	pooled, poolErr := w.Keys.readBlob(ctx, w.place, *b)
@@ -121,8 +125,8 @@ func (w *poolWriter) writeBlob(ctx context.Context, from Source, b *blob, plain 
 	return err
 }
 
-// repairUpload writes an unreadable upload back to the file storage, unless it has been erased. A failed write is
-// recorded and does not stop the backup.
+// repairUpload repairs an uploaded file that can no longer be read, by writing content, its copy from the backup, to
+// the file storage. It skips a file that has been erased. A failed write is recorded and does not stop the backup.
 func (w *poolWriter) repairUpload(ctx context.Context, from Source, id string, content []byte) error {
 	if wanted, err := files.IsWanted(from.DB.Read(ctx), id); err != nil || !wanted {
 		return err

@@ -89,9 +89,9 @@ func (p *Preview) addRows(table string, content []byte) error {
 	return nil
 }
 
-// ListNewest returns the name of each installation's newest backup in a folder or bucket. That of the installation
-// which owns the location comes first, and the rest follow newest first. Backups of earlier releases name no
-// installation, so they are grouped by their encryption key.
+// ListNewest returns the name of the newest backup of each Gongdi installation that has backups in a folder or bucket.
+// The installation that is marked as the location's owner comes first, and the rest follow newest first. Backups of
+// earlier releases name no installation, so they are grouped by their encryption key.
 func ListNewest(ctx context.Context, in files.Objects) (names []string, _ error) {
 	all, err := listWithHeaders(ctx, in, nil)
 	if err != nil {
@@ -117,8 +117,9 @@ func ListNewest(ctx context.Context, in files.Objects) (names []string, _ error)
 	return names, nil
 }
 
-// isContinued reports whether the list holds a backup newer than b that has the same key but was written by an earlier
-// release, as after a downgrade.
+// isContinued reports whether the server that wrote backup b seems to have continued on an earlier release, as after a
+// downgrade. The sign is a newer backup in all that has the same key but no installation ID, which earlier releases did
+// not write.
 func isContinued(b StoredBackup, all []StoredBackup) bool {
 	return slices.ContainsFunc(all, func(later StoredBackup) bool {
 		return later.writer == "" && later.key == b.key && later.At.After(b.At)

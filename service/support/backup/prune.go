@@ -54,9 +54,9 @@ func selectExpired(times []time.Time) []time.Time {
 	return expired
 }
 
-// selectRemovable returns the backups that may be removed, newest first. It excludes the newest backup and backups
-// dated in the future. If the newest backup lacks a file or record, the last backup with a good copy of it is excluded
-// too.
+// selectRemovable returns the backups that may be removed, newest first. The newest backup and backups dated in the
+// future must stay. If a file or record is missing from the newest backup, the latest backup that still has a good copy
+// of it must stay too.
 func (p *place) selectRemovable(now time.Time) []StoredBackup {
 	past := slices.DeleteFunc(slices.Clone(p.backups), func(b StoredBackup) bool { return b.At.After(now) })
 	if len(past) == 0 {
@@ -88,9 +88,9 @@ func (p *place) hasBlobsOf(b StoredBackup) bool {
 	return !slices.ContainsFunc(b.Blobs, func(one blob) bool { return p.objects[one.name()] != one.Size })
 }
 
-// planRemoval returns the names and the total size in bytes of the objects to delete in order to remove the given
-// backups. The backup files come first. They are followed by this installation's pooled uploads and indexes that no
-// remaining backup uses and that are not in the argument wanted.
+// planRemoval lists the stored files to delete in order to remove the backups in going, and returns their total size in
+// bytes. The backup files come first. Then come this installation's indexes and shared copies of uploads that no
+// remaining backup uses. The copies listed in wanted are kept.
 func (p *place) planRemoval(going []StoredBackup, wanted []blob) (names []string, size uint64) {
 	for _, b := range going {
 		names = append(names, b.Name)
@@ -124,8 +124,9 @@ func (p *place) planRemoval(going []StoredBackup, wanted []blob) (names []string
 	return names, size
 }
 
-// isOwnLeftover reports whether an object that no backup references belongs to this installation. It returns false if
-// the location holds another installation's backups, because a restored database has the same pool keys.
+// isOwnLeftover reports whether a stored file that no backup references was written by this installation. It returns
+// false whenever the backup location also holds another installation's backups. That installation may be a restored
+// copy with the same encryption keys, so the files cannot be told apart.
 func (p *place) isOwnLeftover(name string) bool {
 	whole, isHalf := strings.CutSuffix(name, files.PartialSuffix)
 	switch {
@@ -151,7 +152,8 @@ func (p *place) removeObjects(ctx context.Context, names []string) error {
 	return nil
 }
 
-// prune removes this installation's expired backups, and the blobs that no remaining backup references.
+// prune removes this installation's expired backups, and the shared copies of uploaded files that no remaining backup
+// references.
 func (s *Service) prune(ctx context.Context, storage files.Storage) error {
 	p, err := s.readPlace(ctx, storage)
 	if err != nil || p.foreign { // Another installation may have taken the location over meanwhile.
@@ -163,8 +165,8 @@ func (s *Service) prune(ctx context.Context, storage files.Storage) error {
 	return s.pruneSubfolder(ctx, p)
 }
 
-// removeExpired removes those backups in the first list that have expired. The daily, weekly and monthly retention
-// rules are evaluated over the second list.
+// removeExpired deletes the expired backups among the candidates in the argument some. The argument all is the full set
+// of backups, from which the daily, weekly and monthly retention rules choose the ones to keep.
 func (p *place) removeExpired(ctx context.Context, some, all []StoredBackup, now time.Time) error {
 	var times []time.Time
 	for _, b := range all {
@@ -211,10 +213,12 @@ func (s *Service) pruneFolder(ctx context.Context, path string) error {
 	return errors.Join(s.prune(ctx, folder), folder.Close())
 }
 
-// makeRoom removes as few old backups as possible until the disk has the given number of bytes free, and removes none
-// if that cannot be reached. It keeps the pooled uploads in the argument wanted. Hourly backups are removed first and
-// are not included in the returned count. If forHourly is true, only hourly backups are removed, and twice the space is
-// required, to leave room for the nightly backup.
+// makeRoom removes as few old backups as possible until the disk has need bytes free. It removes none if that cannot be
+// reached. Hourly backups are removed first, and are not counted in removed. wanted lists the backed-up uploads, shared
+// between backups, that must be kept.
+//
+// If forHourly is true, only hourly backups are removed. Twice the space is then required, to leave room for the
+// nightly backup.
 func (s *Service) makeRoom(ctx context.Context, p *place, need uint64, wanted []blob,
 	forHourly bool) (removed int, fits bool, _ error) {
 	if forHourly {

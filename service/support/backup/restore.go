@@ -51,7 +51,7 @@ func Restore(ctx context.Context, from io.Reader, passphrase string, to Target) 
 	return restoreWith(ctx, from, passphraseIdentity(passphrase), to)
 }
 
-// openBundle decrypts a backup and reads its beginning.
+// openBundle starts a restore: it decrypts and decompresses a backup file, and reads its header.
 func openBundle(from io.Reader, identity age.Identity) (*restoreRun, error) {
 	opened, err := age.Decrypt(from, identity)
 	if err != nil {
@@ -160,7 +160,8 @@ func (r *restoreRun) storeSettings(ctx context.Context, l *store.Loader) error {
 	return l.Insert(ctx, "settings", []string{"content", "name"}, [][]any{{keys.Encrypt(settings.Field, value), name}})
 }
 
-// compareWithSummary compares what was restored with the summary, and reads to the end.
+// compareWithSummary returns ErrCorrupt unless the restored tables and files match the summary stored in the backup. It
+// also reads the backup to its end, to detect damage there.
 func (r *restoreRun) compareWithSummary() error {
 	counted := map[string]Table{}
 	for table, t := range r.tallies {

@@ -58,7 +58,8 @@ func (r *restoreRun) restorePool(ctx context.Context, content []byte) error {
 	return nil
 }
 
-// restorePlain encrypts and writes an upload, unless an earlier attempt has already restored it.
+// restorePlain restores one uploaded file from a backup: it encrypts the content plain and writes it to the file
+// storage. It skips a file that an earlier attempt has already restored.
 func (r *restoreRun) restorePlain(ctx context.Context, keys *vault.Vault, id, plain string) error {
 	_, there, err := readUpload(ctx, r.to.Files, keys, id)
 	switch {
@@ -70,7 +71,8 @@ func (r *restoreRun) restorePlain(ctx context.Context, keys *vault.Vault, id, pl
 	return err
 }
 
-// noteLost records an upload as lost, unless an earlier attempt restored it from the other backup location.
+// noteLost adds an uploaded file that cannot be restored to r.lost. It does not if the file is already readable in the
+// target storage, as when an earlier attempt restored it from the other backup location.
 func (r *restoreRun) noteLost(ctx context.Context, keys *vault.Vault, id string, cause error) error {
 	if _, _, err := readUpload(ctx, r.to.Files, keys, id); !errors.Is(err, errUnreadable) {
 		return err

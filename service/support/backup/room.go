@@ -123,8 +123,9 @@ func (s Source) Sizes(ctx context.Context) (database, uploads uint64, err error)
 	return database, uploads, nil
 }
 
-// withRoom runs work, which writes into a folder, and cancels it with ErrNoRoom when free space falls to the disk's
-// reserve. The argument uploads is a size in bytes; if that cannot fit, the work does not start.
+// withRoom runs work, which writes into the backup folder at path. It cancels the work with ErrNoRoom if free disk
+// space falls below the reserve that must stay free. uploads is the number of bytes of uploaded files to make room for;
+// if they cannot fit, the work does not start.
 func (s Source) withRoom(ctx context.Context, path string, uploads uint64, work func(context.Context) error) error {
 	folder, err := s.MeasureFolder(path)
 	if err != nil {

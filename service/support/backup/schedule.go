@@ -128,8 +128,8 @@ func (s *Service) backUpDue(ctx context.Context, folder string, stored map[strin
 	return errors.Join(pruneErr, s.removeOldCopy())
 }
 
-// claimDue claims the backup that is due for this replica and returns its row, or nil if none is due or another replica
-// claimed it.
+// claimDue claims the next due backup, so that this replica makes it, and returns its row. It returns nil if none is
+// due or another replica claimed it first.
 func (s *Service) claimDue(ctx context.Context) (claimed *model.Backup, _ error) {
 	last, err := readLast(s.DB.Read(ctx), "1 = 1")
 	if err != nil {

@@ -148,7 +148,8 @@ func checkBlobs(ctx context.Context, in files.Objects, name string) error {
 // irreparable.
 const lossIsNews = 7 * 24 * time.Hour
 
-// IsDamageNew reports whether a backup found a problem, other than a data loss that was already known a week earlier.
+// IsDamageNew reports whether a backup found a problem that is new. Any problem counts, except a data loss that backups
+// were already reporting a week earlier.
 func (s *Service) IsDamageNew(ctx context.Context, b model.Backup) (bool, error) {
 	if b.Problem != incomplete {
 		return b.Problem != "", nil
@@ -157,8 +158,8 @@ func (s *Service) IsDamageNew(ctx context.Context, b model.Backup) (bool, error)
 	return earlier.Problem != incomplete || earlier.Damaged != b.Damaged, err
 }
 
-// FindFirstWithDamage returns the backup that first reported the problem and the damaged items that b reports, going
-// back through consecutive verified backups.
+// FindFirstWithDamage tells since when backup b's problem has existed. It goes back through the verified backups while
+// they report the same problem and the same damaged items as b, and returns the earliest of them.
 func (s *Service) FindFirstWithDamage(ctx context.Context, b model.Backup) (first model.Backup, _ error) {
 	before, err := readLast(s.DB.Read(ctx), "state = 'verified' AND number < ? AND (problem <> ? OR damaged <> ?)",
 		b.Number, b.Problem, b.Damaged)

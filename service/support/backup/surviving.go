@@ -22,7 +22,8 @@ import (
 	"gongdi/service/support/settings"
 )
 
-// Errors returned when a surviving database cannot be completed from a backup.
+// Errors returned when a restore finds that the database still exists, but the backup cannot be used with it: the
+// backup's key does not open the database, or the database holds less than the backup.
 var (
 	ErrOtherDatabase = errors.New("the database is not empty, and the backup's key does not open it: it is another " +
 		"installation's, or its key was changed after the backup")
@@ -201,8 +202,9 @@ func (r *recovery) checkNotBehind(ctx context.Context) error {
 	return nil
 }
 
-// placeKey stores the backup's settings and then writes the key file, if there is none. The settings come first,
-// because a server starts as soon as the key file exists.
+// placeKey recovers the settings and the data key from a backup. It stores the settings in the database, and then
+// writes the key file if there is none. The settings come first, because a server starts as soon as the key file
+// exists.
 func (r *recovery) placeKey(ctx context.Context) error {
 	hasTable, err := r.to.DB.HasTable(ctx, "settings")
 	if err == nil && hasTable && len(r.start.Settings) > 0 {

@@ -94,8 +94,8 @@ func (s *Service) Seed(ctx context.Context) error {
 	return nil
 }
 
-// listMissingHolidays returns the holiday library's days for the years that have no stored notice. It omits days that
-// are already stored, because the notice of a neighbouring year may cover them.
+// listMissingHolidays returns the built-in holiday dates of the years for which no official holiday schedule (放假通知) is
+// stored. It omits dates that are already stored, because a neighbouring year's schedule may cover them.
 func listMissingHolidays(stored []model.Holiday) (missing []model.Holiday) {
 	hasYear := map[int]bool{}
 	hasDay := map[quantity.Date]bool{}

@@ -44,7 +44,7 @@ type Record struct {
 	Final   string // why the record can no longer be corrected; empty while it can
 	// Apply validates the changed row, updates what depends on it and sends notifications. It may be nil.
 	Apply func(c Correction) error
-	// Saved updates data derived from the stored rows, after a correction or a withdrawal. It may be nil.
+	// Saved is called after a record was corrected or withdrawn, to update data that is derived from it. It may be nil.
 	Saved      func() error
 	Withdrawal *Withdrawal // nil if the record cannot be withdrawn
 	OwnHistory bool        // the caller sees only the corrections that they made
@@ -88,7 +88,7 @@ func (c Correction) Has(names ...string) bool {
 	return slices.ContainsFunc(c.Changes, func(change Change) bool { return slices.Contains(names, change.Field) })
 }
 
-// Find returns a record with the present values of its fields.
+// Find returns a record that staff can correct (更正), with the current values of its fields.
 func (s *Service) Find(ctx context.Context, caller model.Caller, k Kind, id string) (*Record, error) {
 	return s.openRecord(s.DB.Read(ctx), caller, k, id)
 }

@@ -20,7 +20,7 @@ const historyContent vault.Field = "record_correction.content"
 // EraseHistory deletes correction history rows. It is used when the personal data of their records is erased.
 var EraseHistory = store.DeleteRows("record_corrections")
 
-// Entry is a stored correction or withdrawal.
+// Entry is one item in a record's history of corrections (更正) and withdrawals, with who made it and when.
 type Entry struct {
 	Correction
 	StaffID string

@@ -10,7 +10,8 @@ import (
 	"gongdi/model"
 )
 
-// Snapshot holds the displayed values of a record that saving its edit form can overwrite.
+// Snapshot holds a record's editable field values as display text, so that the values before and after an edit can be
+// compared.
 type Snapshot []snapshotValue
 
 type snapshotValue struct {

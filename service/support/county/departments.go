@@ -83,8 +83,9 @@ func (d *Directory) OfficeCode(street string) string {
 // AllOffices is the name shown at county level for the offices of all streets together.
 const AllOffices = "各街道办事处"
 
-// localize replaces the details in a row of the department "street" with those of the street office that serves the
-// area.
+// localize adapts the generic department "street" to an area, for installations that several streets share. It replaces
+// the row's name and contact details with those of the area's own street office. Other departments are returned
+// unchanged.
 func (d *Directory) localize(row model.Department, area string) model.Department {
 	street, known := d.FindStreet(area)
 	if row.Code != model.StreetDepartment || !d.HasSeveral() || d.IsFirst(model.StreetOf(area)) {

@@ -49,8 +49,8 @@ func (k Setting[T]) Save(tx *gorm.DB, street, code string, value T) error {
 	return nil
 }
 
-// Overlay returns the county's rows with the street's own values replacing those of the same code, followed by the
-// street's additional values.
+// Overlay merges a street's own values of a setting into the county-wide list rows. A street value replaces the row
+// with the same code, and the street's other values are appended.
 func (k Setting[T]) Overlay(db *gorm.DB, area string, rows []T, codeOf func(T) string) ([]T, error) {
 	own, err := k.Read(db, area)
 	if err != nil {
@@ -68,8 +68,8 @@ func (k Setting[T]) Overlay(db *gorm.DB, area string, rows []T, codeOf func(T) s
 	return rows, nil
 }
 
-// Write stores a setting value for the caller's street. If the caller edits the county's settings rather than a
-// street's, it calls the callback shared instead.
+// Write stores a setting value for the caller's street. If the caller is editing the county-wide settings instead,
+// Write stores nothing itself and calls the callback shared to do so.
 func (k Setting[T]) Write(tx *gorm.DB, caller model.Caller, code string, value T, shared func() error) error {
 	street, err := ReadScope(tx, caller)
 	if err != nil {

@@ -52,7 +52,8 @@ type Service struct {
 	Audit *audit.Log
 	// BuiltUntil is the server's setting for the latest year of construction that is eligible for renewal.
 	BuiltUntil int
-	// County and Street are the server's settings, as "code name"; empty if not set.
+	// County and Street are the county and street named in the server's configuration, each as its administrative division
+	// code, a space and its name. They are empty if not set.
 	County, Street string
 }
 
@@ -75,8 +76,9 @@ func (s *Service) Show(ctx context.Context) (Division, Profile, error) {
 	return d, p, err
 }
 
-// SetProfile replaces the county's profile. If BuiltUntil was never changed, it continues to follow the server's
-// setting.
+// SetProfile replaces the settings that the county defines for all its streets. If p.BuiltUntil, the latest year of
+// construction eligible for renewal, equals the year already in effect, the stored value is left as it is. A county
+// that never set its own year thus keeps following the server's setting.
 func (s *Service) SetProfile(ctx context.Context, caller model.Caller, p Profile) error {
 	p.Policy.Title, p.Policy.Number = roster.Clean(p.Policy.Title, 100), roster.Clean(p.Policy.Number, 50)
 	if inner, marked := strings.CutPrefix(p.Policy.Title, "《"); marked && strings.Count(inner, "》") == 1 {

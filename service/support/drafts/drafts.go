@@ -20,7 +20,8 @@ import (
 // ErrChanged is returned when a write is based on an outdated version of the draft.
 var ErrChanged = fault.New(fault.Stale, "draft_changed", "您打开之后，这份内容已被修改，本次操作没有生效。请先核对最新内容")
 
-// Service reads and checks the versions of drafts.
+// Service reads and checks the versions of drafts, such as a draft motion or notice, so that one editor does not
+// overwrite another's changes.
 type Service struct{ DB *store.DB }
 
 // ReadVersion returns a draft's version. Call it before reading the draft, so that a concurrent change causes at worst
@@ -69,8 +70,8 @@ func (s *Service) checkVersion(tx *gorm.DB, kind Kind, id string, versions []str
 	return err
 }
 
-// resolveID maps the ID of a motion of an owners' assembly (业主大会) to the assembly's ID, because the two share one draft
-// version. It returns any other id unchanged.
+// resolveID returns the ID under which a draft's version number is kept. The motions of an owners' assembly (业主大会)
+// share the assembly's version, so for them it returns the assembly's ID. Any other id is returned unchanged.
 func (k Kind) resolveID(db *gorm.DB, id string) (string, error) {
 	if k[0].table != Vote[0].table {
 		return id, nil
@@ -107,7 +108,8 @@ func (k Kind) digestRows(db *gorm.DB, id string) (string, error) {
 	return hex.EncodeToString(sum[:16]), nil
 }
 
-// readRows returns each row as one line of text.
+// readRows reads the rows that belong to the draft with the given id from p's table, for computing the draft's version.
+// It returns each row as one line of text, without the ignored columns.
 func (p part) readRows(db *gorm.DB, id string) ([]string, error) {
 	rows, err := db.Raw("SELECT * FROM "+p.table+" WHERE "+p.where, id).Rows()
 	if err != nil {

@@ -9,8 +9,8 @@ import (
 // Kind lists the rows that make up one kind of draft. The first part is the draft's own row.
 type Kind []part
 
-// part selects the rows of one table that belong to a draft. Every column that is not ignored counts towards the
-// version, including columns added later.
+// part selects the rows of one table that belong to a draft. The draft's version is computed from all their columns
+// except the ignored ones, so columns added later count automatically.
 type part struct {
 	table, where string   // the placeholder in where is the draft's ID
 	held         bool     // lock these rows, because they can be written without locking an earlier part
@@ -54,7 +54,8 @@ var (
 
 var surveyDelivery = []string{"reached", "told", "told_at", "ticks"}
 
-// createdID returns the id of the draft that a transaction has created.
+// createdID returns the id of a newly created draft, such as a motion or notice. The argument outcome is the value that
+// the creating transaction returned.
 func createdID(outcome any) (string, error) {
 	switch draft := outcome.(type) {
 	case *model.Motion:

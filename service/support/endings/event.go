@@ -23,17 +23,20 @@ type Event struct {
 	Causes map[string]string // Chinese labels of the possible causes, by code; a request may omit the cause
 	// Right is the permission needed to record, confirm and revert the change. ReadRight, if set, is enough to see it.
 	Right, ReadRight model.Right
-	// Prepare locks the subject's row, validates the request and calls Run.Locate. It runs again at confirmation.
+	// Prepare validates the request for a change record. It locks the row of the object being changed, such as a home, and
+	// calls Run.Locate. It runs again when a second member of staff confirms the change.
 	Prepare func(*Run) error
 	// PrepareRevert locks the subject's row and rejects a reversal that later changes have made impossible. If it is nil,
 	// the change cannot be reverted, and is corrected by recording another one.
 	PrepareRevert func(*Run) error
 	// CheckTask, if set, returns an error when the change record's follow-up tasks may not be closed by hand.
 	CheckTask func(*Run) error
-	// Consequences are applied in this order, and also reverted in this order.
+	// Consequences are the steps that carry out this kind of change. They run in this order both when the change is
+	// applied and when it is reverted.
 	Consequences []Consequence
-	// Columns lists, separated by spaces, the column names by which a table can refer to the subject. A test requires
-	// every table with such a column to appear in a consequence or in Unaffected, which maps a reason to tables.
+	// Columns lists, separated by spaces, the column names by which tables refer to the object being changed, such as a
+	// home. A test uses it to find forgotten tables. Each table with such a column must be handled by a Consequence, or be
+	// listed with a reason in Unaffected.
 	Columns    string
 	Unaffected map[string]string
 }
@@ -54,8 +57,8 @@ type Run struct {
 	Caller model.Caller
 	Now    time.Time
 	Reason string // the reason for the change, or for its reversal
-	// NeedsSecond is set by Prepare or PrepareRevert to require confirmation by a second clerk. A change that two clerks
-	// decided always needs two to revert it.
+	// NeedsSecond means that a second clerk must confirm the change, or its reversal. Prepare or PrepareRevert sets it. If
+	// two clerks decided a change, reverting it always needs two as well.
 	NeedsSecond bool
 
 	event     *Event

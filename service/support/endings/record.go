@@ -22,7 +22,8 @@ import (
 	"gongdi/service/support/figurelog"
 )
 
-// ErrWaiting is returned when an earlier request for the same change still awaits confirmation.
+// ErrWaiting is returned when the same change record (变更登记) was already proposed, and still awaits a second staff
+// member's confirmation.
 var ErrWaiting = fault.New(fault.Conflict, "ending_waiting", "这项变更已经提交，正在等待另一名工作人员复核")
 
 const contentField vault.Field = "ending.content"
@@ -34,7 +35,8 @@ type Service struct {
 	Audit *audit.Log
 	store.Clock
 	Events []Event
-	// OtherThan returns refusal if the caller is the same person as the holder of the account staffID.
+	// OtherThan enforces that two different people act. It returns the error refusal if the caller is the same person as
+	// the holder of the account staffID.
 	OtherThan func(tx *gorm.DB, caller model.Caller, staffID string, refusal *fault.Error) error
 	// AfterCommit clears caches after Transact commits. If they were cleared inside the transaction, a reader could refill
 	// them with old data.
@@ -77,8 +79,9 @@ func (s *Service) Transact(ctx context.Context, dryRun bool,
 	return nil, err
 }
 
-// commit runs fn in a transaction and then clears caches. It stores only the change record's ID with the idempotency
-// key, because reasons are personal data.
+// commit runs fn, which writes a change record (变更登记), in a transaction and then clears caches. To answer a repeated
+// request, it stores just the record's ID under the idempotency key. The full response is not stored, because the
+// reason for a change is personal data.
 func (s *Service) commit(ctx context.Context, fn func(context.Context, *gorm.DB) (*View, error)) (*View, error) {
 	var view *View
 	id, err := store.Do(ctx, s.DB, func(tx *gorm.DB) (_ string, err error) {

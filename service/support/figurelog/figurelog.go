@@ -35,7 +35,7 @@ type Subject struct {
 	ID   string
 }
 
-// Change is one log entry that marks a subject's statistics as out of date.
+// Change is a log entry that marks the cached statistics of one object, such as a survey, as out of date.
 type Change struct {
 	ID    string
 	Delta string // encrypted; if empty, the statistics are recomputed from all their rows
@@ -75,7 +75,8 @@ func insertChanges(tx *gorm.DB, rows ...[]any) error {
 	return nil
 }
 
-// ListSubjects returns the subjects of the given kinds that have pending log entries.
+// ListSubjects returns the objects of the given kinds, such as motions, whose statistics must be recomputed because
+// changes to them are pending in the log.
 func ListSubjects(db *gorm.DB, kinds ...Kind) (subjects []Subject, err error) {
 	const query = "SELECT DISTINCT kind, subject_id AS id FROM figure_changes WHERE kind IN ?"
 	if err := db.Raw(query, kinds).Scan(&subjects).Error; err != nil {
@@ -96,7 +97,8 @@ func AgeOfOldest(db *gorm.DB, kinds ...Kind) (time.Duration, error) {
 	return max(time.Since(store.TimeOfID(*id)), 0), nil
 }
 
-// List returns the pending log entries of the given subjects, oldest first for each subject.
+// List returns the logged changes that are not yet applied to the cached statistics of the given subjects. Each
+// subject's changes are ordered oldest first.
 func List(db *gorm.DB, subjects ...Subject) (map[Subject][]Change, error) {
 	entries := map[Subject][]Change{}
 	for kind, ids := range ByKind(subjects) {
@@ -126,12 +128,12 @@ func ByKind(subjects []Subject) map[Kind][]string {
 	return ids
 }
 
-// ErrTaken is returned when another replica has already applied the log entries and stored statistics, which may be
-// newer.
+// ErrTaken is returned when another replica has already applied the same change log entries to the cached statistics.
+// The statistics that it stored may be newer.
 var ErrTaken = errors.New("figures were stored by another replica")
 
-// Remove deletes the log entries that List returned. It returns ErrTaken if any is already gone, so that each entry is
-// applied only once.
+// Remove deletes logged changes, as returned by List, when they are applied to the cached statistics. It returns
+// ErrTaken if any is already gone, so that each change is applied only once.
 func Remove(tx *gorm.DB, of Subject, entries []Change) error {
 	for some := range slices.Chunk(entries, 500) {
 		ids := make([]string, len(some))

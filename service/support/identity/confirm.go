@@ -22,8 +22,9 @@ func canSeePersonalData(role model.Role) bool {
 	return role.May(model.RevealPerson) || role.May(model.RevealCase) || role.May(model.ManageAccounts)
 }
 
-// awaitsConfirmation returns the UnconfirmedBy value for an account with the given role that an administrator creates
-// or resets. That is this administrator's ID if a different one must confirm the account, and otherwise "".
+// awaitsConfirmation decides whether a staff account that one administrator creates or resets must be confirmed by a
+// second administrator. If so, it returns the first administrator's ID, to be stored as the account's UnconfirmedBy.
+// Otherwise it returns "".
 func (s *Service) awaitsConfirmation(by model.Caller, role model.Role) string {
 	if !s.SecondAdmin || by.Kind == Console.Kind || !canSeePersonalData(role) {
 		return ""

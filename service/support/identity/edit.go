@@ -103,7 +103,7 @@ func (s *Service) holdForEdit(r *endings.Run) (account model.Staff, present Acco
 }
 
 // checkEdit validates an account's new role, area and department. Administrators may change only the name of their own
-// account, so that one administrator always remains.
+// account, so that they do not take away their own rights.
 func checkEdit(r *endings.Run, account model.Staff, to AccountEdit) error {
 	switch {
 	case to.keepsPostOf(account):

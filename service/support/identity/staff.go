@@ -112,7 +112,8 @@ func refuseDepartment(d *county.Directory) error {
 // ErrDepartmentRetired is returned at login when the account's department has been retired.
 var ErrDepartmentRetired = fault.New(fault.Forbidden, "department_retired", "账号所属的部门已经停用，请联系管理员")
 
-// checkDepartment returns the callback's error if the department is unknown or retired. An empty code is accepted.
+// checkDepartment checks that code names an active department. If it is unknown or retired, it returns the error that
+// refuse builds. An empty code is accepted.
 func checkDepartment(tx *gorm.DB, code string, refuse func(*county.Directory) error) error {
 	if code == "" {
 		return nil

@@ -19,7 +19,8 @@ var (
 	ErrChooseAccount   = fault.New(fault.Conflict, "choose_account", "这个微信关联了几个账号，请选择以哪个身份登录")
 )
 
-// Statements on WeChat links. An ended link is retained, because the two-person checks also consider past links.
+// SQL statements that link a staff account to a WeChat user, and end such links. An ended link is retained, because the
+// check that two accounts belong to different people also considers past links.
 const (
 	linkFirst = "INSERT INTO staff_wechat (app_id, open_id, staff_id, linked_at) VALUES (?, ?, ?, ?)"
 	linkAgain = `UPDATE staff_wechat SET linked_at = ?, unlinked_at = NULL

@@ -173,8 +173,8 @@ func MayAdoptCounty(db *gorm.DB, by model.Caller) (bool, error) {
 	return n == 0, nil
 }
 
-// MayAdoptCounty reports whether the caller may become the county's administrator: an administrator of the only street
-// may, while the county has none.
+// MayAdoptCounty reports whether the caller may become the county's administrator. That requires that the installation
+// has just one street, the caller is an administrator of that street, and the county has no administrator yet.
 func (s *Service) MayAdoptCounty(ctx context.Context, by model.Caller) (bool, error) {
 	return MayAdoptCounty(s.DB.Read(ctx), by)
 }

@@ -63,9 +63,9 @@ const findFirstCallback = `SELECT u.token_hash, u.outcome, u.repeat_until, COALE
 COALESCE(s.subject_id, '') AS resident_id
 FROM used_login_states u LEFT JOIN sessions s ON s.token_hash = u.token_hash WHERE u.state_hash = ?`
 
-// awaitFirstCallback handles a repeated OAuth callback: it waits for the first callback with the same state, and copies
-// that login's session into pass. It returns ErrLoginState if the code differs, the repeat comes too late, the login
-// failed or the session has ended.
+// awaitFirstCallback handles a WeChat OAuth callback that arrives a second time. It waits for the first callback with
+// the same state to finish, and copies the session of that login into pass. It returns ErrLoginState if the OAuth code
+// differs, the repeat comes too late, the login failed or the session has ended.
 func (s *Service) awaitFirstCallback(ctx context.Context, state string, pass *NewSession) error {
 	for {
 		var first struct {

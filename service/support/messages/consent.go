@@ -30,9 +30,11 @@ AND at BETWEEN ? AND ? ORDER BY at LIMIT 1`
 
 type consentKey struct{ resident, template string }
 
-// useConsents deducts one subscription consent (订阅授权) for each push that needs one. It returns the pushes to send, and
-// the IDs of those without a consent. If no balance is stored for a resident and template, the push is normally tried
-// anyway, because the report of a consent may have been lost; WeChat's refusal then sets the balance.
+// useConsents deducts one WeChat subscription consent (订阅授权) for each push message that needs one. It returns the
+// pushes to send, and the IDs of those that lack a consent.
+//
+// If no count of consents is stored for a resident and template, the push is normally tried anyway, because the phone's
+// report of a consent may have been lost. If WeChat refuses the push, that refusal sets the count.
 func (s *Service) useConsents(tx *gorm.DB, letters []pushMessage,
 	now time.Time) (mine []pushMessage, without []string, err error) {
 	if len(letters) == 0 {
@@ -111,8 +113,8 @@ func entryOf(c consentChange, delta int) model.ConsentEntry {
 	}
 }
 
-// lockConsent locks and returns a resident's balance of push consents for a template, creating the row if it is
-// missing.
+// lockConsent locks and returns the row that counts how many WeChat subscribe messages of a template the resident still
+// permits (订阅授权). It creates the row if it is missing.
 func (s *Service) lockConsent(tx *gorm.DB, resident, template string, now time.Time) (*model.TemplateConsent, error) {
 	row := model.TemplateConsent{ResidentID: resident, TemplateID: template, UpdatedAt: now}
 	if err := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&row).Error; err != nil {
@@ -125,7 +127,8 @@ func (s *Service) lockConsent(tx *gorm.DB, resident, template string, now time.T
 	return &row, nil
 }
 
-// insertConsentEntry stores a consent entry and updates the balance, which it limits to between zero and mostConsents.
+// insertConsentEntry records a change in how many WeChat pushes (订阅消息) of one template a resident has allowed, and
+// updates that number in b. The number is kept between zero and mostConsents.
 func (s *Service) insertConsentEntry(tx *gorm.DB, b *model.TemplateConsent, e model.ConsentEntry) error {
 	e.Delta = min(max(e.Delta, -b.Allowed), mostConsents-b.Allowed)
 	if err := tx.Create(&e).Error; err != nil {
@@ -151,8 +154,8 @@ func (s *Service) clearConsent(tx *gorm.DB, c consentChange) error {
 	return s.changeConsent(tx, c, -mostConsents)
 }
 
-// recordConsent adds one push consent for a tap on "allow". The phone and WeChat both report the tap, in either order;
-// the second report does not change the balance.
+// recordConsent records that a resident tapped "allow" on WeChat's subscription prompt (订阅授权), which permits one more
+// push message. The phone and WeChat both report the tap, in either order, and it is counted only once.
 func (s *Service) recordConsent(tx *gorm.DB, c consentChange, source model.ConsentSource, ref string) error {
 	b, err := s.lockConsent(tx, c.resident, c.template, c.at)
 	if err != nil {
@@ -178,9 +181,10 @@ func (s *Service) recordConsent(tx *gorm.DB, c consentChange, source model.Conse
 	return s.insertConsentEntry(tx, b, e)
 }
 
-// RecordConsents records a resident's answers to the subscribe message prompt (订阅授权), as reported by the phone. results
-// maps a template ID or kind to accept, reject or ban. An accept allows one more push, and a ban clears the balance.
-// The same tap is counted once.
+// RecordConsents records a resident's answers to WeChat's subscribe message prompt (订阅授权), as reported by the phone.
+// results maps a template ID or message kind to "accept", "reject" or "ban". "accept" allows one more push, and "ban"
+// cancels the pushes still allowed. tap identifies one showing of the prompt, so that a repeated report is counted
+// once.
 func (s *Service) RecordConsents(ctx context.Context, residentID, tap string, results map[string]string) error {
 	if tap == "" {
 		tap = store.NewID()

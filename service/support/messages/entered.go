@@ -33,7 +33,8 @@ var standaloneKinds = []string{
 // arrives.
 func StandsAlone(kind string) bool { return slices.Contains(standaloneKinds, kind) }
 
-// mayReplace is the SQL condition that a later message l may hide the earlier message t.
+// mayReplace is the SQL condition that an inbox message (alias t) may be hidden by a later one (alias l) about the same
+// object. See standaloneKinds for the messages that stay visible.
 var mayReplace = "(t.kind NOT IN ('" + strings.Join(standaloneKinds, "', '") + "') OR l.kind = t.kind" +
 	" OR t.kind = '" + BallotEntered + "' AND l.kind = 'ballot_retracted')"
 

@@ -10,8 +10,8 @@ import (
 	"gongdi/model"
 )
 
-// activeAccounts is the start of a query for the staff accounts that are not disabled, each with the ID of the resident
-// who has the same WeChat. Append a condition to it.
+// activeAccounts is the start of a query for the staff accounts that are not disabled. Each row also has the ID of the
+// resident account that uses the same WeChat account, or "". Append a condition to it.
 const activeAccounts = `SELECT a.id AS staff_id, COALESCE((SELECT MIN(w.resident_id) FROM staff_wechat l
 JOIN wechat_accounts w ON w.app_id = l.app_id AND w.open_id = l.open_id
 WHERE l.staff_id = a.id AND l.unlinked_at IS NULL), '') AS resident_id

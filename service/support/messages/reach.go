@@ -23,9 +23,9 @@ var VoteReminders = []string{"motion_opened", "motion_closing_48h", "motion_clos
 // noticeKinds lists the kinds of message that announce something to a whole audience and need no answer.
 var noticeKinds = []string{"notice", "work_day", KindVoteNotice}
 
-// reservedConsents returns how many of the reader's push consents (订阅授权) a message must leave unused: 0 or 1. An
-// announcement that is not urgent may not use the last consent of a template shared with other kinds of message. That
-// one is kept for a reminder to vote or the answer to a request.
+// reservedConsents returns how many of the recipient's WeChat push permissions (订阅授权) a message must leave unused: 0 or
+// 1. Each push uses up one permission for its template. A non-urgent announcement may not use the last one if other
+// kinds of message share the template. That one is kept for a reminder to vote or the answer to a request.
 func (s *Service) reservedConsents(m *model.InboxMessage) int {
 	own, _ := s.templateOf(m.Kind)
 	if m.PushUrgent || own.LongTerm || !slices.Contains(noticeKinds, baseKind(m.Kind)) {
@@ -48,7 +48,8 @@ AND EXISTS (SELECT 1 FROM wechat_accounts a WHERE a.resident_id = c.resident_id 
 WHERE about_id IN ? AND kind IN ? AND ` + ToResident
 )
 
-// readConsents returns the remaining push consents of those of the given residents who use the mini-program.
+// readConsents returns how many more WeChat pushes (订阅消息) each of the given residents has allowed, by resident and
+// message template. It covers only residents who use the mini-program.
 func (s *Service) readConsents(db *gorm.DB, residents []string) (map[consentKey]int, error) {
 	left := map[consentKey]int{}
 	for some := range slices.Chunk(residents, idsInQuery) {
@@ -114,8 +115,8 @@ func (s *Service) CountByChannel(db *gorm.DB, m Mailing) (split ChannelCounts, _
 
 type addressee struct{ about, resident string }
 
-// findPushed returns each recipient of a mailing's messages, mapped to whether WeChat has sent or will send them a
-// push.
+// findPushed returns, for each recipient of the inbox messages that m selects, whether a WeChat push (订阅消息) has been
+// sent to them or will be.
 func (s *Service) findPushed(db *gorm.DB, m Mailing) (map[addressee]bool, error) {
 	rows, err := readMailing(db, m)
 	if err != nil {

@@ -18,8 +18,8 @@ var (
 	instantMeanings = []string{"time", "opens", "closes"}
 	// fittedTypes lists the template key types to which fitToType can adapt any text.
 	fittedTypes = []string{"thing", "short_thing", "phrase", "name", "character_string", "letter", "number"}
-	// fixedShapes maps the template key types that accept only fixed text, because no notification has such a value, to
-	// their valid formats.
+	// fixedShapes maps some field types of WeChat message templates, such as amount and car_number, to their valid
+	// formats. No notification has a value of these types, so such a field can only be filled with fixed text.
 	fixedShapes = map[string]*regexp.Regexp{
 		"amount":       regexp.MustCompile(`^[¥￥$]?\d{1,10}(\.\d{1,2})?元?$`),
 		"phone_number": regexp.MustCompile(`^[0-9+() -]{1,17}$`),

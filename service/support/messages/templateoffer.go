@@ -90,8 +90,8 @@ var (
 	neutralOption = regexp.MustCompile(`其他|通知|消息|查看`)
 )
 
-// proposeValues guesses each template key's value from its type and label. It leaves empty the values that the
-// administrator must choose.
+// proposeValues suggests what to fill into each field of a WeChat message template, judging by the field's type and
+// label. It leaves empty the fields for which the administrator must choose.
 func proposeValues(t wechat.Template) map[string]string {
 	textKey := findTextKey(t)
 	values := map[string]string{}

@@ -12,8 +12,8 @@ import (
 	"gongdi/model"
 )
 
-// eventRetention is how long WeChat's events are stored. It exceeds both the time in which an event is accepted and the
-// wait for a verdict.
+// eventRetention is how long the events that WeChat pushes are stored. It is longer than the age up to which a pushed
+// event is accepted, and longer than the wait for a picture's moderation verdict.
 const eventRetention = 2 * time.Hour
 
 // HandleVerdict stores a moderation verdict that WeChat sends, and applies it to the picture with the same trace ID. A
@@ -72,7 +72,8 @@ const unmatchedEvents = `SELECT c.id, e.trace_id, e.suggest, e.label FROM safety
 JOIN platform_events e ON e.trace_id = c.trace_id
 WHERE c.state = 'pending' AND c.trace_id <> '' LIMIT 200`
 
-// matchEvents applies the stored verdicts that arrived before their checks' trace IDs were saved.
+// matchEvents applies WeChat's content moderation (内容审核) verdicts that arrived too early. Such a verdict was stored
+// unmatched, because the trace ID that links it to its content had not yet been saved.
 func (s *Service) matchEvents(ctx context.Context) error {
 	var rows []struct {
 		ID, TraceID, Suggest string
@@ -96,7 +97,8 @@ func (s *Service) matchEvents(ctx context.Context) error {
 	return nil
 }
 
-// DeleteOldEvents deletes the stored WeChat events that are too old to be repeated or matched to a check.
+// DeleteOldEvents deletes the stored events pushed by WeChat once they are too old to be sent again or matched to a
+// content moderation request (内容审核).
 func (s *Service) DeleteOldEvents(ctx context.Context) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		if err := tx.Exec("DELETE FROM platform_events WHERE at < ?", s.Now().Add(-eventRetention)).Error; err != nil {

@@ -84,8 +84,9 @@ func (s *Service) runCheck(ctx context.Context, id string) error {
 
 func pointerTo(t time.Time) *time.Time { return &t }
 
-// leaseCheck leases a due check and returns it with its author's openid. If the wait for a verdict is over, it sends
-// the check to manual review and returns nil.
+// leaseCheck claims a content moderation job (内容审核) that is due, so that other workers leave it alone for a while. It
+// returns the job and the WeChat openid of the content's author. If the job has waited too long for WeChat's verdict,
+// it sends the content to manual review and returns nil.
 func (s *Service) leaseCheck(ctx context.Context, id string) (c *model.SafetyCheck, openID string, err error) {
 	err = s.changeCheck(ctx, id, func(now *model.SafetyCheck) bool {
 		c = nil
@@ -109,8 +110,8 @@ func (s *Service) leaseCheck(ctx context.Context, id string) (c *model.SafetyChe
 	return c, openID, err
 }
 
-// askPlatform submits a check to WeChat. For a text it returns the verdict; for a picture it returns a trace ID, and
-// the verdict arrives later.
+// askPlatform submits a text or picture to WeChat's content moderation (内容审核). For a text it returns the verdict. For a
+// picture it returns a trace ID, and the verdict arrives later.
 func (s *Service) askPlatform(ctx context.Context, c *model.SafetyCheck,
 	openID string) (v wechat.Verdict, trace string, err error) {
 	if openID == "" {
@@ -158,8 +159,8 @@ func (s *Service) sendToManualReview(c *model.SafetyCheck, cause model.SafetyCau
 	c.State, c.Cause, c.NextAt = model.SafetyReview, cause, nil
 }
 
-// scheduleRetry schedules the next attempt of a check. After downAfter attempts the check is also listed for manual
-// review, while retries continue until VerdictWithin (half an hour) has passed.
+// scheduleRetry schedules the next attempt to have WeChat moderate a piece of content (内容审核). After downAfter attempts
+// the content is also listed for manual review. Retries continue until VerdictWithin (half an hour) has passed.
 func (s *Service) scheduleRetry(c *model.SafetyCheck) {
 	next := s.Now().Add(retryPauses[min(c.Tries, len(retryPauses))-1])
 	if end := c.MadeAt.Add(VerdictWithin); next.After(end) {
@@ -171,7 +172,7 @@ func (s *Service) scheduleRetry(c *model.SafetyCheck) {
 	}
 }
 
-// changeCheck locks a check, calls fn, and saves the check if fn returns true.
+// changeCheck locks the record of a content moderation check (内容审核), calls fn, and saves the record if fn returns true.
 func (s *Service) changeCheck(ctx context.Context, id string, fn func(*model.SafetyCheck) bool) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error { return s.changeIn(tx, id, fn) })
 }

@@ -51,8 +51,8 @@ func FindRestored(stored map[string]string) map[string]string {
 	return values
 }
 
-// ReplaceRestored deletes the server settings that were saved from restored backups, and stores the given map, if it is
-// not empty, in their place.
+// ReplaceRestored replaces the stored copy of the server settings that came with restored backups. remain holds the
+// settings to keep; if it is empty, the copy is just deleted.
 func ReplaceRestored(tx *gorm.DB, keys *vault.Vault, remain map[string]string) error {
 	if err := tx.Exec("DELETE FROM settings WHERE name LIKE ?", restoredPrefix+"%").Error; err != nil {
 		return fmt.Errorf("forget the settings of the backup: %w", err)

@@ -9,7 +9,7 @@ import (
 // Cause is the reason for the state of an SMS batch (Run) or message.
 type Cause string
 
-// Causes that Service.Check reports for skipping a message or cancelling a batch.
+// Reasons for skipping an SMS or cancelling an SMS batch, as reported by Service.Check.
 const (
 	TookPart      Cause = "took_part"
 	OptedOut      Cause = "opted_out"
@@ -42,7 +42,7 @@ const (
 	Restored        Cause = "restored"
 )
 
-// Causes that concern one message.
+// Causes of an SMS failure that affect a single message, not the whole batch.
 const (
 	NumberLimit Cause = "number_limit"
 	Blacklisted Cause = "blacklisted"

@@ -20,8 +20,8 @@ func (c Counts) Submitted() int { return c.Accepted + c.Delivered + c.Failed + c
 
 func (c Counts) isFailing() bool { return c.Failed >= minFailed && 2*c.Failed > c.Submitted() }
 
-// reportIfFailing notifies the clerk and flags the run for an alarm if most of its messages have failed, at most once a
-// day. Call it after each failure, with the run's row locked.
+// reportIfFailing checks whether most messages of an SMS batch have failed. If so, it notifies the clerk and flags the
+// batch for an alarm, at most once a day. Call it after each failure, with the batch's row locked.
 func (s *Service) reportIfFailing(tx *gorm.DB, locked *Run) error {
 	now := s.Now()
 	if locked.FailingAt != nil && now.Sub(*locked.FailingAt) < failingPeriod {

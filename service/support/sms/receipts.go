@@ -114,9 +114,9 @@ func (s *Service) updateAwaited(ctx context.Context, m Message, set string, valu
 	return updated, err
 }
 
-// matchReceipt returns a message's delivery receipt among the receipts for its phone number, or the zero value. It
-// matches by serial number or batch label. If those are missing it matches by time, but only when exactly one receipt
-// in the time window cannot belong to another message to that number.
+// matchReceipt returns the delivery receipt of the SMS m among the receipts for its phone number, or the zero value. It
+// matches by serial number or batch label. If both are missing it matches by time, ignoring receipts that may belong to
+// other messages to that number (others). Exactly one receipt must then remain.
 func matchReceipt(m Message, others []Message, receipts []provider.Receipt) provider.Receipt {
 	var candidates []provider.Receipt
 	for _, r := range receipts {

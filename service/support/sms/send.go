@@ -13,8 +13,8 @@ import (
 	"gongdi/internal/store"
 )
 
-// maxFailures is the number of consecutive failed requests that stops an SMS batch, before an outage turns all its
-// messages into Unknown.
+// maxFailures is the number of consecutive failed requests to the SMS provider after which a batch is stopped.
+// Otherwise an outage would leave all the batch's messages in the status Unknown.
 const maxFailures = 3
 
 // SendDue sends the SMS that are due, one request for each Run in turn. A request in progress is completed even if ctx

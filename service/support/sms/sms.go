@@ -38,8 +38,8 @@ type Config struct {
 	DailyLimit int // maximum messages per street per day, in Shanghai time
 }
 
-// Verdict is the result of Service.Check: how changes since an SMS batch was confirmed affect its sending. The zero
-// value sends everything.
+// Verdict is the result of Service.Check. It says whether an SMS batch must be cancelled, wait or skip some messages,
+// because something has changed since the batch was confirmed. The zero value sends everything.
 type Verdict struct {
 	Cancel Cause            // if set, cancels the batch with this cause
 	Wait   bool             // if set, nothing is sent for now

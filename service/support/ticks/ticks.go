@@ -32,7 +32,7 @@ func (c Change) Verb() string {
 	return "untick"
 }
 
-// PhotosOf returns the reference under which the photos of a vote's or survey's posted notice are attached.
+// PhotosOf returns the key under which the photos of a vote's or survey's posted notice are attached.
 func PhotosOf(id string) model.About { return model.About{Type: "checklist_posting", ID: id} }
 
 // byClerk lists the checklist items that a clerk can tick by hand. The others are derived from stored data.

@@ -22,7 +22,7 @@ type Platform interface {
 	MiniCodeOfVersion(ctx context.Context, version, scene, page string) (picture []byte, mediaType string, err error)
 }
 
-// Service stores and lists the phones' reports.
+// Service stores and lists the reports of the phone self-check (手机自检).
 type Service struct {
 	DB    *store.DB
 	Audit *audit.Log
@@ -36,8 +36,8 @@ type Service struct {
 	wrongCodes, errorReports minuteCounter
 }
 
-// Client identifies the residents' client: the browser version, or a version of the mini-program under WeChat's name
-// for it.
+// Client identifies the app that a resident uses: the web app in a browser, or a version of the mini-program.
+// Mini-program versions use WeChat's names, such as "release" and "trial".
 type Client string
 
 // The residents' clients: three versions of the mini-program, and the browser version.
@@ -84,8 +84,8 @@ func (s *Service) List(ctx context.Context) (PhoneReports, error) {
 	return all, nil
 }
 
-// DeleteExpired deletes expired codes and old reports. Files uploaded during a self-check are attached to nothing, and
-// expire like all unattached files.
+// DeleteExpired deletes the expired access codes of the phone self-check, and old self-check reports and script errors.
+// Files uploaded during a self-check are attached to nothing, and expire like all unattached files.
 func (s *Service) DeleteExpired(ctx context.Context) error {
 	now := s.Now()
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {

@@ -64,7 +64,8 @@ func endsIdentifier(r rune) bool {
 	return (r < 'a' || r > 'z') && (r < 'A' || r > 'Z') && r != '_' && r != '$'
 }
 
-// Scrub returns one line of at most 300 characters, with * for whatever was removed.
+// Scrub masks the parts of a phone's self-check report that are not known to be harmless, replacing them with *. It
+// returns one line of at most 300 characters.
 func (s *Scrubber) Scrub(text string) string {
 	text = dropped.ReplaceAllString(strings.Join(strings.Fields(text), " "), mask)
 	text = token.ReplaceAllStringFunc(text, func(word string) string {

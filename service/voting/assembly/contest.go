@@ -28,7 +28,7 @@ type Service struct {
 }
 
 // FillContest validates a motion's voting method, options and number of seats, and fills in their defaults. If
-// unfinished is true, too few options are allowed.
+// unfinished is true, the motion may still have fewer options than its method needs.
 func (s *Service) FillContest(db *gorm.DB, m *model.Motion, hasItems, unfinished bool) error {
 	c := &m.Contest
 	if err := fillPurpose(m); err != nil {

@@ -12,9 +12,9 @@ import (
 	"gongdi/service/registry"
 )
 
-// grantsForVoter selects an agent's proxy grants (委托) for a voter: those that are active now, apply to the motion and
-// cover all of the voter's homes. A paper grant stops covering a home if one of the owners it had when the grant was
-// made is missing from the voter roll.
+// grantsForVoter selects the proxy authorisations (委托) with which an agent may vote for a voter. They must be active
+// now, apply to the motion and cover all of the voter's homes. An authorisation given on paper stops covering a home if
+// someone who owned the home at that time is not on the voter roll.
 var grantsForVoter = `SELECT g.id, g.principal_id FROM grants g
 WHERE g.agent_id = ? AND g.status = 'active' AND g.from_at <= ? AND g.until_at > ? AND g.motion_id IN ('', ?)
 AND EXISTS (SELECT 1 FROM roll_properties p WHERE p.motion_id = ? AND p.voter_id = ?)
@@ -23,8 +23,8 @@ AND NOT EXISTS (SELECT 1 FROM roll_properties p WHERE p.motion_id = ? AND p.vote
   AND (g.principal_id <> '' OR NOT ` + registry.LostOwner("gp.property_id", "gp.owner_ids", "p.owner_ids") + `)))
 ORDER BY g.created_at, g.id`
 
-// asAgent returns a non-owner's entitlement to vote for a voter under a proxy grant (委托), and reports whether there is
-// one. A grant is valid only while its principal is an owner on this motion's voter roll.
+// asAgent returns a resident's right to vote as the agent of the given voter under a proxy grant (委托), and reports
+// whether there is one. A grant is valid only while the person who gave it is an owner on this motion's voter roll.
 func (s *Service) asAgent(db *gorm.DB, residentID, motionID, voterID string,
 	ties []voterBinding) (Entitlement, bool, error) {
 	now := s.Now()
@@ -68,8 +68,8 @@ func (s *Service) LockActiveGrant(tx *gorm.DB, agentID, grantID string, now time
 	return notBarred(tx, agentID, g.AreaCode)
 }
 
-// strongestProof returns the strongest identity proof among a resident's home bindings. Without any, it returns
-// ProofRosterPhone, because WeChat has verified the resident's phone number.
+// strongestProof returns the strongest identity proof with which a resident's account is linked to any home (绑定). If it
+// is linked to none, it returns ProofRosterPhone, because WeChat has verified the resident's phone number.
 func (s *Service) strongestProof(db *gorm.DB, residentID string) (model.Proof, error) {
 	homes, err := registry.HomesBoundTo(db, residentID, s.Now())
 	best := model.ProofRosterPhone

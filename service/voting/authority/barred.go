@@ -145,7 +145,8 @@ func (s *Service) UnbarAgent(ctx context.Context, caller model.Caller, id string
 	})
 }
 
-// RequireBarredAgent returns fault.ErrNotFound unless the barred-agent record exists in the caller's area.
+// RequireBarredAgent returns fault.ErrNotFound unless id is an entry, in the caller's area, of the list of people who
+// may not vote as an owner's agent (不得担任代理人).
 func (s *Service) RequireBarredAgent(ctx context.Context, caller model.Caller, id string) error {
 	b, err := s.readBarred(s.DB.Read(ctx), id)
 	if err == nil && !caller.Covers(b.AreaCode) {

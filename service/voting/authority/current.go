@@ -26,7 +26,8 @@ func (s *Service) ListCurrent(ctx context.Context, caller model.Caller, endedAft
 	return s.listCurrent(ctx, motionsOfResident, s.valuesOfOwnMotions(caller.ID), endedAfter)
 }
 
-// ListCurrentIn is like ListCurrent, for a resident of the given estates who is neither an agent nor a former owner.
+// ListCurrentIn returns the running and recently ended motions of the given estates. It can replace ListCurrent for a
+// resident of those estates who is neither a proxy (代理人) nor a former owner.
 func (s *Service) ListCurrentIn(ctx context.Context, estateIDs []string, endedAfter time.Time) ([]model.Motion, error) {
 	if len(estateIDs) == 0 {
 		return nil, nil

@@ -88,8 +88,8 @@ var (
 		" AS owner_then FROM roll_properties p JOIN " + registry.ResidentLinks(homesOfOne) +
 		" t ON t.property_id = p.property_id WHERE p.voter_id = ?"
 
-	// bindingsOfVoters is a cheaper form of tiesOfVoter. It is complete only for homes that have never changed owner; rows
-	// of other homes have Former set.
+	// bindingsOfVoters is an SQL query for the accounts linked (绑定) to voters' homes. It is cheaper than tiesOfVoter, but
+	// complete only for homes that have never changed owner. The rows of other homes have Former set.
 	bindingsOfVoters = `SELECT p.motion_id, p.voter_id, IFNULL(b.resident_id, ''), IFNULL(b.relation, ''),
 IFNULL(b.proof, ''), IFNULL(b.representation_id, ''), f.property_id IS NOT NULL,
 IFNULL(` + ownerOfUnsold + `, 0)
@@ -100,8 +100,9 @@ FROM roll_properties p /*! FORCE INDEX (roll_properties_voter) */` +
 // Bindings lists the residents bound to the homes of some voters.
 type Bindings []*voterBinding
 
-// QueryBindings returns a query that appends to *into the residents' bindings (绑定) to the voters' homes. It runs for
-// every ballot, so it uses the cheap SQL, which is incomplete for homes that have changed owner.
+// QueryBindings returns a query that reads the links between resident accounts and the voters' homes (绑定), and appends
+// them to *into. It runs for every ballot, so it uses a cheaper SQL statement. Its result is therefore incomplete for
+// homes that have changed owner.
 func (s *Service) QueryBindings(into *Bindings, voterIDs ...string) store.Query {
 	where, args := store.WhereIn("p.voter_id", voterIDs)
 	return store.Query{
@@ -113,7 +114,8 @@ func (s *Service) QueryBindings(into *Bindings, voterIDs ...string) store.Query 
 	}
 }
 
-// ofVoter returns one voter's bindings. complete is false if one of the voter's homes has changed owner.
+// ofVoter returns the links between resident accounts and one voter's homes (绑定). If one of those homes has changed
+// owner, it returns no links and complete is false.
 func (all Bindings) ofVoter(voterID string) (ties []voterBinding, complete bool) {
 	for _, t := range all {
 		switch {
@@ -158,12 +160,14 @@ var ownerThen = "(t.relation = 'owner' AND (t.former = 0 AND (p.owner_ids = '' O
 	registry.SoldBefore("p.owner_ids") + `)
 OR t.owner_id <> '' AND ` + registry.OwnerOrHeir("t", "p.owner_ids") + "))"
 
-// ownerOfUnsold is a simpler form of the SQL condition ownerThen, for a binding b to a home that has lost no owner.
+// ownerOfUnsold is the SQL condition that binding b (绑定) links an account to a home as one of its owners on the voter
+// roll. It is a simpler form of ownerThen, for a home that has lost no owner.
 const ownerOfUnsold = `(b.relation = 'owner'
 AND (p.owner_ids = '' OR b.owner_id = '' OR INSTR(p.owner_ids, b.owner_id) > 0))`
 
-// mayVote reports whether a binding gives the right to vote. An owner at the time the voter roll was frozen has it,
-// even after selling; a later buyer does not. A tenant or relative has it only in a willingness poll.
+// mayVote reports whether an account's link to a home (绑定) gives the right to vote. A person who owned the home when
+// the voter roll was frozen may vote, even after selling; a later buyer may not. A tenant or relative may vote only in
+// a willingness poll (意愿征询).
 func (t voterBinding) mayVote() bool {
 	return t.OwnerThen || t.Relation != model.RelationOwner && t.Kind == model.Willingness
 }
@@ -212,8 +216,8 @@ func (s *Service) MayCastIn(db *gorm.DB, residentID, motionID, voterID string) (
 	return e, nil
 }
 
-// entitlementByTies returns the entitlement that a resident's own bindings give. Its Relation is empty if they give no
-// right to vote.
+// entitlementByTies returns a resident's right to vote in a motion, as given by the links between their own account and
+// homes (绑定). The result's Relation is empty if those links give no right to vote.
 func entitlementByTies(ties []voterBinding, residentID, motionID string) (e Entitlement) {
 	for _, t := range ties {
 		switch {

@@ -9,8 +9,9 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// barredOnlyBefore selects the agents barred in the former community but not in the new one. Only a community's list is
-// copied, because the street's list applies to all its communities.
+// barredOnlyBefore is used when an estate moves to another community. It selects the people whom the old community bars
+// from acting as voting agents (不得担任代理人) and the new one does not, so that they can be copied. A street's list needs no
+// copying, because it applies to all its communities.
 const barredOnlyBefore = `SELECT * FROM barred_agents WHERE area_code = ? AND LENGTH(area_code) > 9
 AND phone_index NOT IN (SELECT phone_index FROM barred_agents WHERE area_code = ?) ORDER BY id`
 

@@ -22,8 +22,8 @@ import (
 const evidenceAnswer vault.Field = "evidence_request.answer"
 
 // Errors for requests for the evidence bundle (证据包). A bundle shows each choice beside its exact area, which can
-// identify a home. Scrutineers may always download it; other owners only after the street office has granted their
-// request.
+// identify a home. An owner on the voter roll may download it after the street office has granted their request. An
+// owner who is a scrutineer (监票人) needs no request.
 var (
 	ErrEvidenceNotGranted = fault.New(fault.Forbidden, "evidence_not_granted", "数票的材料要先申请，街道同意后才能下载")
 	ErrEvidenceAnswered   = fault.New(fault.Conflict, "evidence_request_answered", "这条申请已经答复")

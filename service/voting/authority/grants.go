@@ -106,8 +106,8 @@ func (s *Service) CreateGrant(ctx context.Context, caller model.Caller, o GrantR
 	return granted, err
 }
 
-// tokenOf derives a grant's token from its id with the vault's key, so that the token can be shown again without being
-// stored.
+// tokenOf returns the token of a proxy grant (委托), which lets an agent vote for an owner. The token is derived from the
+// grant's id with the vault's key, so that it can be shown again without being stored.
 func (s *Service) tokenOf(grantID string) string { return s.Vault.Index(grantToken, grantID) }
 
 func digestOfToken(token string) string {

@@ -18,8 +18,8 @@ var residentsOfHomes = "SELECT DISTINCT p.property_id, t.resident_id FROM " +
 const residentsOfDraftHomes = "SELECT DISTINCT b.property_id, b.resident_id FROM " + registry.ActiveBindings +
 	" b WHERE b.property_id IN ? AND (b.relation = 'owner' OR ? = 'willingness') ORDER BY b.resident_id"
 
-// ResidentsByHome returns, by home id, the residents whose binding lets them vote for that home in a motion. A draft is
-// treated as if it were published now. Agents are not included.
+// ResidentsByHome returns, by home id, the residents whose link to a home (绑定) lets them vote for it in a motion. A
+// draft motion is treated as if it were published now. Proxies (代理人) are not included.
 func ResidentsByHome(db *gorm.DB, m *model.Motion, homeIDs []string, now time.Time) (map[string][]string, error) {
 	query, args := residentsOfHomes, []any{homeIDs, now, homeIDs, m.VoteID(), m.Kind}
 	if m.Stage == model.StageDraft {

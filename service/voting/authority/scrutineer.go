@@ -98,8 +98,9 @@ type NamedScrutineer struct {
 const (
 	presentScrutineers = `SELECT * FROM scrutineers WHERE motion_id = ? AND dismissed_at IS NULL
 ORDER BY named_at, resident_id`
-	// actingScrutineers selects the current scrutineers, and dismissed ones who checked a paper ballot. A second check has
-	// an empty relation, unlike an owner's own confirmation.
+	// actingScrutineers selects a motion's current scrutineers (监票人), and dismissed ones who did the second check (复核) of
+	// a paper ballot. In the ballots table such a check has an empty relation column, which tells it apart from an owner's
+	// confirmation of their own ballot.
 	actingScrutineers = `SELECT s.* FROM scrutineers s WHERE s.motion_id = ? AND (s.dismissed_at IS NULL OR EXISTS
 (SELECT 1 FROM ballots b WHERE b.motion_id = s.motion_id AND b.resident_id = s.resident_id AND b.confirms > 0
 AND b.relation = '' AND b.word = ''))

@@ -15,8 +15,9 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// helpedIn is the SQL condition that the unrevoked proxy grant g was valid during motion m for a home on its voter
-// roll. A grant usually expires with the vote, but its agent may still see the result.
+// helpedIn is the SQL condition that proxy authorisation (委托) g covered a home on the voter roll of motion m during
+// voting, and was not revoked. It may have expired since: an authorisation usually ends with the vote, but its agent
+// may still see the result.
 const helpedIn = `(g.status = 'active' AND g.motion_id IN ('', m.id) AND g.from_at <= m.closes_at
 AND g.until_at > m.opens_at AND EXISTS (SELECT 1 FROM grant_properties gp
 CROSS JOIN roll_properties rp ON rp.property_id = gp.property_id WHERE gp.grant_id = g.id AND rp.motion_id = m.id))`
@@ -35,12 +36,13 @@ CROSS JOIN roll_properties p ON p.property_id = t.property_id WHERE t.former = 1
 	motionSeen = "SELECT * FROM motions WHERE id = ? AND stage <> 'draft' AND " + ownMotions
 )
 
-// motionAtHome is the SQL fragment that finds one motion through the resident's home bindings, which is the first case
-// of ownMotions. It suffices for most residents, and is much cheaper to plan.
+// motionAtHome is an SQL fragment that finds a published motion by ID, if it is in an estate where the resident's
+// account is linked to a home (绑定). That is how most residents come to see a motion, and it is much cheaper to plan
+// than the full query, ownMotions.
 const motionAtHome = " FROM " + registry.ActiveBindingsOfOne + ` b CROSS JOIN motions m ON m.estate_id = b.estate_id
 WHERE m.id = ? AND m.stage <> 'draft' LIMIT 1`
 
-// valuesOfOwnMotions returns the SQL arguments for ownMotions.
+// valuesOfOwnMotions returns the arguments for ownMotions, the SQL condition for the motions that a resident may see.
 func (s *Service) valuesOfOwnMotions(residentID string) []any {
 	now := s.Now()
 	return []any{now, residentID, residentID, now, now, residentID, now, residentID}
@@ -76,8 +78,9 @@ CROSS JOIN roll_voters v ON v.motion_id = p.motion_id AND v.id = p.voter_id
 WHERE p.motion_id IN ?
 ORDER BY v.position`
 
-// votersOfBindings is a cheaper form of votersOfResident for homes that have not changed owner. It sets is_unusual if a
-// home has changed owner or the resident holds a proxy grant.
+// votersOfBindings selects the voters for whom a resident may act. It is a cheaper form of votersOfResident, meant for
+// homes that have not changed owner. It sets the column is_unusual if a home has changed owner or the resident holds a
+// proxy grant (委托).
 var votersOfBindings = "SELECT v.*, b.relation, " + ownerOfUnsold + " AS owner_then, " +
 	registry.HasFormerOwner("b.property_id") + " OR " + registry.IsFormerOwner + `
 OR EXISTS (SELECT 1 FROM grants g WHERE g.agent_id = ? AND g.status = 'active' AND g.until_at > ?) AS is_unusual
@@ -159,7 +162,8 @@ AND v.id = p.voter_id
 WHERE g.agent_id = ? AND g.status = 'active' AND g.until_at > ? AND g.motion_id IN ('', p.motion_id)
 AND p.motion_id IN ? ORDER BY v.position`
 
-// addGranted adds to mine the voters that the caller may vote for under a proxy grant.
+// addGranted adds the voters for whom the caller may vote as an agent (委托) to the map mine, which is keyed by motion
+// id.
 func (s *Service) addGranted(ctx context.Context, caller model.Caller, motionIDs []string,
 	mine map[string][]RepresentedVoter) error {
 	var rows []model.RollVoter

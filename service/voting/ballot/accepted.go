@@ -79,8 +79,9 @@ func (s *Service) EnterAccepted(tx *gorm.DB, poll *model.Motion, answers []Accep
 	return nil
 }
 
-// logAnswers creates the receipt log entry (收票登记) for phone answers that are accepted after the close. Before the close
-// it returns nil. The entry needs no collectors, because the server itself recorded when the answers arrived.
+// logAnswers creates an entry in the log of received ballots (收票登记) for unverified residents' phone answers that a
+// clerk accepts after voting has closed. Before the close it returns nil. Unlike an entry for paper ballots, it names
+// no collectors, because the server itself recorded when the answers arrived.
 func (s *Service) logAnswers(tx *gorm.DB, m *lockedMotion, answers []AcceptedAnswer) (*model.PaperReceipt, error) {
 	if m.now.Before(m.ClosesAt) {
 		return nil, nil
@@ -127,8 +128,9 @@ func (s *Service) enterAnswer(tx *gorm.DB, m *lockedMotion, a AcceptedAnswer, li
 	return s.notifyOfEntry(tx, &m.Motion, versions, &told)
 }
 
-// followAccepted runs when a voter's counted ballot version changes; the last two arguments are the old and the new
-// version number. If either version is a phone answer that a clerk accepted, it calls AcceptedChanged for that version.
+// followAccepted runs when a different version of a voter's ballot becomes the one that counts; before and after are
+// the two version numbers. If either version is an unverified resident's phone answer that a clerk accepted (核对计入), it
+// calls the hook AcceptedChanged to say whether that answer counts now.
 func (s *Service) followAccepted(tx *gorm.DB, versions []model.Ballot, before, after int) error {
 	for _, b := range versions {
 		hasChanged := (b.Version == before) != (b.Version == after)

@@ -12,9 +12,10 @@ import (
 
 const votersAwaitingReceipt = "SELECT v.* FROM roll_voters v WHERE v.motion_id = ? AND " + motion.AwaitsReceipt
 
-// AdmitUnlogged runs after a vote was extended. Paper ballots entered after the old close were waiting for a receipt
-// log entry (收票登记) that they no longer need, so it stores a new version of each without that requirement. Each keeps
-// its clerk, dates, scans and second check. The caller must have locked the motion.
+// AdmitUnlogged lifts the need for a receipt log entry (收票登记) from paper ballots after a vote was extended. A paper
+// entered after the close needs such an entry to prove that it arrived in time, but these papers are no longer late.
+// Each is stored as a new ballot version with the same clerk, dates, scans and second check. The caller must have
+// locked the motion.
 func (s *Service) AdmitUnlogged(tx *gorm.DB, m *model.Motion) error {
 	var voters []model.RollVoter
 	if err := tx.Raw(votersAwaitingReceipt, m.ID).Scan(&voters).Error; err != nil {

@@ -21,11 +21,11 @@ var (
 	ErrReceiptUnwitnessed = fault.New(fault.Conflict, "receipt_unwitnessed", "截止后补记的收票登记须有两名经手人，请作废后重新登记")
 )
 
-// AttachPapers assigns a receipt log entry (收票登记) to the voters' paper ballots that were entered after the close
-// without one, so that they can count. Each paper keeps its clerk, scans and second check.
+// AttachPapers links paper ballots to an entry of the log of ballots received (收票登记). A paper ballot that was typed in
+// after voting closed needs such an entry in order to count. Each paper keeps its clerk, scans and second check.
 //
-// It attaches none if the entry is struck out, lacks a required second collector or covers too few papers, so that the
-// order of the list never decides which papers count. Other errors are reported for each paper.
+// It links none if the entry was struck out, lacks a required second collector, or lists fewer papers than are to be
+// linked. Thus the order of voterIDs never decides which papers count. Other errors are reported for each paper.
 func (s *Service) AttachPapers(ctx context.Context, caller model.Caller, motionID, receiptID string,
 	voterIDs []string) ([]BatchResult, error) {
 	return motion.ChangeVotes(ctx, s.Base, motionID, func(tx *gorm.DB) ([]BatchResult, error) {
@@ -108,8 +108,8 @@ func (s *Service) attachPaper(ctx context.Context, tx *gorm.DB, caller model.Cal
 	return b.Standing, s.Audit.RecordOn(ctx, tx, caller, model.CheckPaper, &m.Motion, "attach_receipt", "")
 }
 
-// CountFreeSheets returns how many more paper ballots entered after the close can be assigned to a receipt log entry
-// (收票登记).
+// CountFreeSheets returns how many more paper ballots the receipt log entry r (收票登记) can cover. A ballot entered after
+// voting closes needs such an entry as proof that it arrived in time.
 func (s *Service) CountFreeSheets(ctx context.Context, m *model.Motion, r *model.PaperReceipt) (int, error) {
 	line, err := s.receiptLine(r)
 	if err != nil || r.OfAnswers || !line.Rule().ProvesTimely(m.ClosesAt, 0) {

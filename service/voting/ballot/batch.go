@@ -59,8 +59,8 @@ func (s *Service) castBatch(tx *gorm.DB, requests []castRequest) ([]*savedCast, 
 	return casts, messages.SendAll(tx, notifications)
 }
 
-// signReceipts signs the receipts ahead of time, while the database commits. A receipt or a signing error is returned
-// only through Cast, and so only after the commit.
+// signReceipts signs the receipts for newly cast ballots ahead of time, while their transaction commits. It returns
+// nothing: each receipt or signing error reaches the voter through Cast, after the commit.
 func signReceipts(casts []*savedCast) {
 	for _, saved := range casts {
 		if saved != nil {
@@ -95,8 +95,9 @@ func (l *lockedVoter) listColumns() []any {
 		&b.FormID, &b.CommentDigest, &b.Salt, store.JSONColumn(&b.Marks)}
 }
 
-// lockBatch locks motions and voters as lockVoterIfOpen does, and then reads the voters' bindings. It skips rows that
-// are already locked, and motions with a questionnaire.
+// lockBatch locks the motions and voters for a batch of ballots, as lockVoterIfOpen does for one. It then reads the
+// accounts linked to those voters' homes (绑定). It skips rows that another transaction has locked, and motions whose
+// ballot comes with a questionnaire.
 func (s *Service) lockBatch(tx *gorm.DB, requests []castRequest) (*lockedBatch, error) {
 	n := len(requests)
 	motionIDs, voterIDs, keys := make([]string, n), make([]string, n), make([][]any, n)
@@ -133,8 +134,9 @@ func (s *Service) lockBatch(tx *gorm.DB, requests []castRequest) (*lockedBatch, 
 	return locked, nil
 }
 
-// ledgerFromRow derives a voter's ballot history (vote.Ledger) from the voter's row alone. known is true only if the
-// voter has no ballot yet, or the latest version is a counted phone ballot and no paper ballot is pending.
+// ledgerFromRow rebuilds the state of a voter's ballot (vote.Ledger) from the voter roll row, without reading the
+// ballots. known reports whether the row is enough for that. It is enough if the voter has not voted, or if the latest
+// ballot is a counted phone ballot and no paper ballot is pending.
 func ledgerFromRow(row *model.RollVoter) (ledger vote.Ledger, known bool) {
 	if row.Version == 0 {
 		return ledger, true

@@ -35,7 +35,7 @@ type Service struct {
 	casts           *store.BatchWriter[castRequest, savedCast]
 }
 
-// New returns a Service that uses who to authorize voters.
+// New returns a Service. It uses the given authority service to decide which accounts may vote for a voter.
 func New(base *motion.Base, who *authority.Service) *Service {
 	s := &Service{Base: base, Authority: who}
 	s.casts = store.NewBatchWriter(base.DB, s.castBatch, s.castOne)
@@ -92,15 +92,16 @@ func (s *Service) Cast(ctx context.Context, caller model.Caller, v Vote) (Cast, 
 	return s.castOf(b, saved.Receipt.Ref)
 }
 
-// savedCast identifies the ballot version that a request wrote or found. Only this is stored with an idempotency key,
-// because a version never changes and signing its receipt always has the same result.
+// savedCast identifies the ballot version that a request to vote created or found already stored. Nothing more is
+// stored with the request's idempotency key. That is enough, because a ballot version never changes, and signing its
+// receipt again gives the same result.
 type savedCast struct {
 	Receipt struct {
 		Ref     string `json:"ref"`
 		Version int    `json:"version"`
 	}
-	// sign signs the receipt once, outside any transaction. It is nil for a request that is replayed by its idempotency
-	// key.
+	// sign signs the ballot's receipt (回执) once, outside any transaction. It is nil for a request that is replayed by its
+	// idempotency key.
 	sign func() (Cast, error)
 }
 
@@ -170,9 +171,9 @@ func readCurrentBallot(tx *gorm.DB, row *model.RollVoter) (standing *model.Ballo
 	return standing, ledger, err
 }
 
-// checkPhoneBallot returns an error if a phone ballot may not replace the currently counted one: a tenant or relative
-// cannot replace an owner's or agent's ballot, and an agent cannot replace the owner's own. (A proxy paper may replace
-// the owner's paper, with a reason: see enterPaper.)
+// checkPhoneBallot returns an error if a ballot cast by phone may not replace the voter's currently counted one. A
+// tenant or relative cannot replace the ballot of an owner or a proxy (代理人), and a proxy cannot replace the owner's. On
+// paper the rule differs: a proxy's ballot may replace the owner's paper if a reason is given; see enterPaper.
 func (m *lockedMotion) checkPhoneBallot(r castRequest, row *model.RollVoter, ledger vote.Ledger) error {
 	if err := cmp.Or(m.checkItems(r.Items), mayReplace(ledger)); err != nil {
 		return err
@@ -186,9 +187,9 @@ func (m *lockedMotion) checkPhoneBallot(r castRequest, row *model.RollVoter, led
 	return nil
 }
 
-// AnsweredByOwner reports whether a resident with the given relation to the home is barred from changing the voter's
-// counted ballot, because it was cast by or for an owner. An owner is never barred, and an agent may replace an agent's
-// ballot.
+// AnsweredByOwner reports whether an owner's ballot prevents a resident, such as a tenant or relative, from changing
+// the home's vote. The argument as is that resident's relation to the home. An owner is never prevented, and an agent
+// (代理人) may replace a ballot cast by an agent.
 func AnsweredByOwner(row *model.RollVoter, as model.Relation) bool {
 	stands := row.Choice != "" && row.Choice != vote.Invalid
 	replacesProxy := as == model.RelationAgent && row.Channel == vote.Proxy

@@ -192,7 +192,7 @@ func (s *Service) settleDispute(ctx context.Context, tx *gorm.DB, caller model.C
 	return b.Standing, s.closeDispute(ctx, tx, caller, w, d, a)
 }
 
-// closeDispute stores how a dispute was settled, and notifies the co-owners.
+// closeDispute stores how co-owners settled their disagreement over their home's ballot, and notifies them.
 func (s *Service) closeDispute(ctx context.Context, tx *gorm.DB, caller model.Caller, m *lockedMotion, d *model.Dispute,
 	a Agreement) error {
 	d, err := endDispute(tx, a.MotionID, d.VoterID, d.Version, model.DisputeSettled, func(d *model.Dispute) {

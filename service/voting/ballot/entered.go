@@ -84,8 +84,8 @@ func stateOfPaper(b *model.Ballot, row *model.RollVoter, versions []model.Ballot
 	return PaperReplaced
 }
 
-// scanIDs returns the file ids of a ballot version's scans: its own, and those of the printed sheet that it shares with
-// other ballots.
+// scanIDs returns the file ids of a paper ballot's scans. A scan is attached either to the ballot version or to its
+// printed sheet of paper, which other ballots may share.
 func scanIDs(db *gorm.DB, b *model.Ballot) ([]string, error) {
 	ids := []string{}
 	for _, about := range ListScanHolders(b.ID, b.SheetID) {
@@ -120,8 +120,9 @@ func readVoterFile(db *gorm.DB, motionID, voterID string) (voterFile, error) {
 	return voterFile{row, versions, m.Stage == model.StageSealed}, err
 }
 
-// showsScans reports whether a checker may see the scans of a paper ballot, which reveal its choice. Before the seal,
-// this is allowed only while the paper awaits a check or a conflict decision, or if the caller entered or checked it.
+// showsScans reports whether the caller may see the scans of a paper ballot, which reveal its choice. It is true once
+// the vote's result is final (封存). Before that, the paper must await a second check (复核) or a decision on conflicting
+// ballots, or the caller must have entered or checked it.
 func (f voterFile) showsScans(caller model.Caller, paper *model.Ballot) bool {
 	if f.sealed || paper.Version == f.row.Unconfirmed || paper.Version == f.row.OpenConflict {
 		return true

@@ -43,7 +43,8 @@ type PaperStatus struct {
 	AcceptedMark
 }
 
-// AcceptedMark distinguishes a phone answer that a clerk accepted from a paper ballot that a clerk entered.
+// AcceptedMark flags a ballot that an unverified resident sent by phone and a clerk then accepted, as opposed to a
+// paper ballot that a clerk entered.
 type AcceptedMark struct {
 	Accepted      bool `json:"accepted,omitempty" doc:"a waiting answer that a clerk accepted"`
 	OwnAcceptance bool `json:"own_acceptance,omitempty" doc:"the caller did, and so cannot take it back"`
@@ -126,7 +127,8 @@ func statusOf(row *model.RollVoter, versions []model.Ballot, codes map[string]st
 	return status
 }
 
-// latestPaper returns the latest paper that was not retracted, else the latest of all, else nil.
+// latestPaper returns the latest paper ballot among a voter's ballot versions, preferring one that was not retracted.
+// It returns nil if there is no paper ballot.
 func latestPaper(versions []model.Ballot) (latest *model.Ballot) {
 	retracted := retractedVersions(versions)
 	for i := range versions {

@@ -29,8 +29,8 @@ func MAC(v *vault.Vault, b *model.Ballot) string {
 const (
 	setMAC         = "UPDATE ballots SET mac = ? WHERE motion_id = ? AND voter_id = ? AND version = ?"
 	deleteVersions = "DELETE FROM ballots WHERE motion_id = ? AND voter_id = ?"
-	// detachDisputes ends a voter's disputes and clears their version numbers, because ballot versions restart at 1 after
-	// voiding.
+	// detachDisputes is the SQL that ends the co-owners' disputes (共有人异议) over a voter's ballot when that ballot is voided
+	// (作废). It also clears the ballot version that each dispute refers to, because the voter's versions then restart at 1.
 	detachDisputes = `UPDATE disputes SET version = 0, ended_at = COALESCE(ended_at, ?),
 status = CASE WHEN status = 'open' THEN 'withdrawn' ELSE status END WHERE motion_id = ? AND voter_id = ?`
 )
@@ -52,8 +52,9 @@ func (s *Service) AuthenticateAll(tx *gorm.DB, motionID string) (int64, error) {
 }
 
 // Void moves all versions of a voter's ballot to voided_ballots (作废), so that they no longer count and the voter can
-// vote again. If onRoll is true, it also resets the voter's row. The caller must have locked the motion. Earlier
-// versions are voided too, so that corrupting a later version cannot make an earlier one count again.
+// vote again. If onRoll is true, it also clears the ballot fields of the voter's row on the voter roll. The caller must
+// have locked the motion. Earlier versions are voided too, so that corrupting a later version cannot make an earlier
+// one count again.
 func (s *Service) Void(tx *gorm.DB, voided model.VoidedBallot, onRoll bool) error {
 	motionID, voterID := voided.MotionID, voided.VoterID
 	versions, err := readBallots(tx, motionID, voterID)

@@ -36,9 +36,9 @@ func (s *Service) loadForm(tx *gorm.DB, m *lockedMotion) (err error) {
 	return err
 }
 
-// checkMarks validates a ballot's content and returns it in its stored form. For an owners' assembly, that is one
-// answer (vote.Mark) per question, in order, and the placeholder choice "abstain" for the ballot as a whole. The choice
-// is "invalid" instead if every answer is spoiled.
+// checkMarks validates what was marked on a ballot and returns it in its stored form: an overall choice and a list of
+// answers. For an owners' assembly (业主大会) the list has one answer per question, in order. The overall choice is then
+// only a placeholder: "abstain", or "invalid" if every answer is spoiled.
 func (m *lockedMotion) checkMarks(in marking) (vote.Choice, []vote.Mark, error) {
 	switch {
 	case m.IsAssembly() && in.choice == vote.Invalid:

@@ -41,7 +41,8 @@ func (s *Service) ListOwnVoters(ctx context.Context, caller model.Caller,
 	return mine, s.addBallots(ctx, caller, mine)
 }
 
-// addBallots adds each voter's homes, counted ballot and open dispute to mine.
+// addBallots fills in the homes, the counted ballot and any open co-owner's dispute of each voter in mine. mine holds,
+// by motion id, the voters for whom the caller may vote.
 func (s *Service) addBallots(ctx context.Context, caller model.Caller, mine map[string][]OwnVoter) error {
 	var rows []model.RollVoter
 	for _, voters := range mine {
@@ -119,9 +120,9 @@ func (s *Service) readStandingBallots(ctx context.Context, voters []model.RollVo
 	return ballots, nil
 }
 
-// standingBallot returns the counted ballot b if the caller may see it, and otherwise nil. Owners always may; other
-// residents only if they cast it. If b is a phone answer that the caller sent while unverified and a clerk accepted, it
-// is shown as the caller's own.
+// standingBallot returns the voter's counted ballot b as the caller may see it, or nil. An owner may always see it;
+// another resident only if they cast it. A poll answer that the caller sent before being verified, and that a clerk
+// then accepted, is marked as cast by the caller.
 func (s *Service) standingBallot(ctx context.Context, caller model.Caller, v *OwnVoter,
 	b *model.Ballot) (*Cast, error) {
 	if b == nil || v.Relation != model.RelationOwner && b.ResidentID != caller.ID {

@@ -47,8 +47,9 @@ func (s *Service) notifyOfEntry(tx *gorm.DB, m *model.Motion, versions []model.B
 	return s.TextOwners(tx, b.MotionID, b.VoterID)
 }
 
-// notifyOfCheck notifies owners after a paper ballot got its second check or its receipt log entry. All owners are
-// notified of a conflict; otherwise only those who have bound the home since the paper was entered.
+// notifyOfCheck notifies a home's owners after their paper ballot got its second check (复核) or its receipt log entry
+// (收票登记). If the paper conflicts with another ballot, all owners with an account are notified. Otherwise it notifies
+// those who have not been told of the paper yet, such as an owner who linked an account since.
 func notifyOfCheck(tx *gorm.DB, m *model.Motion, b *model.Ballot) error {
 	if b.Standing == vote.Conflict {
 		return notifyOwners(tx, b, describePaper(m, b))
@@ -65,7 +66,8 @@ func notifyOfCheck(tx *gorm.DB, m *model.Motion, b *model.Ballot) error {
 	return messages.Send(tx, owners, describePaper(m, b), b.CastAt)
 }
 
-// notifyOwners sends n to the owners bound to a ballot's voter, except the resident who made this ballot version.
+// notifyOwners sends the notification n to the owners' accounts of the household that ballot b belongs to. It skips the
+// resident who submitted b.
 func notifyOwners(tx *gorm.DB, b *model.Ballot, n messages.Notification) error {
 	owners, err := authority.OwnersBound(tx, b.MotionID, b.VoterID, b.CastAt)
 	if err != nil {

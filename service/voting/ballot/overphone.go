@@ -19,8 +19,8 @@ func hasPhoneBallot(versions []model.Ballot) bool {
 	return slices.ContainsFunc(versions, func(b model.Ballot) bool { return entryOf(&b).Phone && b.Confirms == 0 })
 }
 
-// recordRetractionOverPhone writes the audit log entry for retracting a paper ballot that was entered over a phone
-// ballot. The entry names the home and the account that entered the paper, but no choice.
+// recordRetractionOverPhone writes the audit log entry for retracting a paper ballot of a voter who had already voted
+// by phone. The entry names the home and the staff account that entered the paper, but not how anybody voted.
 func (s *Service) recordRetractionOverPhone(ctx context.Context, tx *gorm.DB, caller model.Caller, m *model.Motion,
 	row *model.RollVoter, paper *model.Ballot) error {
 	homes, err := roll.HomesByVoter(tx, []model.RollVoter{*row})

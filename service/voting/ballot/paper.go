@@ -44,8 +44,9 @@ type Paper struct {
 	Form             surveys.FilledForm // The answers to the motion's questionnaire.
 }
 
-// Proxy holds the details that a power of attorney attached to a paper ballot must state. It needs no recorded grant,
-// and the agent is only a name: the clerk checks that the agent is not barred and does not act for too many owners.
+// Proxy holds the details that a written power of attorney (委托书) must state when it comes with a paper ballot. It need
+// not have been registered in Gongdi beforehand. The agent is known only by name, so it is the clerk who checks that
+// the agent is not barred and does not act for too many owners.
 //
 // Law: Civil Code art. 165, 「应当载明代理人的姓名或者名称、代理事项、权限和期限」.
 type Proxy struct {
@@ -121,9 +122,9 @@ func (s *Service) enterPaper(ctx context.Context, tx *gorm.DB, caller model.Call
 	return b.Standing, err
 }
 
-// continueEntry is used when a paper ballot is entered again, for example to add its receipt log entry (收票登记). It
-// carries over to the new version b the earlier version's scans, printed sheet and second check (复核), including any
-// checker's differing reading.
+// continueEntry is used when staff enter the same paper ballot again, for example to add its receipt log entry (收票登记).
+// The new version b takes over the scans and the printed form's ID from the previous version, last. It also keeps the
+// state of the second check (复核), including any different choice that a checker read from the paper.
 func continueEntry(tx *gorm.DB, b, last *model.Ballot, unlogged vote.Entry) error {
 	b.DoubleCheck = unlogged.Double
 	if b.SheetID == "" {
@@ -250,8 +251,8 @@ func lastPaper(versions []model.Ballot) *model.Ballot {
 }
 
 // samePaper reports whether two entries describe the same paper ballot. Proxy details are decrypted for the comparison,
-// because equal texts encrypt differently. After the close, the time of receipt is not compared, because only the
-// receipt log determines it.
+// because equal texts encrypt differently. For a paper entered after voting has closed, the time of receipt is not
+// compared, because it comes from the receipt log (收票登记).
 func (s *Service) samePaper(a, b *model.Ballot) (bool, error) {
 	if a.Proof == model.ProofAccepted || b.Proof == model.ProofAccepted {
 		// Otherwise entering a paper would reveal the accepted answer to the clerk.
@@ -271,7 +272,8 @@ func (s *Service) samePaper(a, b *model.Ballot) (bool, error) {
 		(b.Unlogged || b.ReceiptID != "" || sameInstant(a.ReceivedAt, b.ReceivedAt)), nil
 }
 
-// currentStatusOf returns the current status of an earlier paper ballot entry, given all later versions.
+// currentStatusOf returns whether an earlier entry b of a paper ballot now counts, awaits confirmation, is in conflict
+// or is rejected. It decides from the voter's current ballot, given by row and currentMarks.
 func currentStatusOf(row *model.RollVoter, b *model.Ballot, currentMarks string) vote.Standing {
 	switch {
 	case b.Version == row.OpenConflict:

@@ -182,17 +182,18 @@ func (s *Service) DecryptNames(field vault.Field, sealed string) ([]string, erro
 const (
 	receiptOfMotion = "SELECT * FROM paper_receipts WHERE motion_id = ? AND id = ?"
 
-	// votersOfReceipt selects the voters whose paper ballots are linked to a receipt log entry (收票登记), each of which uses
-	// up one of the papers that the entry covers. A retracted paper frees its place; a replaced one does not.
+	// votersOfReceipt selects the voters whose paper ballots are linked to one entry of the receipt log (收票登记). An entry
+	// states how many papers came in, and each such voter uses up one of them. A paper that was retracted no longer uses
+	// one up, but a paper that a later ballot replaced still does.
 	votersOfReceipt = `SELECT DISTINCT b.voter_id FROM ballots b WHERE b.motion_id = ?
 AND ? IN (b.receipt_id, b.early_receipt_id) AND NOT EXISTS (
 SELECT 1 FROM ballots r WHERE r.motion_id = b.motion_id AND r.voter_id = b.voter_id AND r.confirms = b.version
 AND r.word IN ('retract', 'strike') AND r.standing IN ('counted', 'unconfirmed'))`
 )
 
-// attachToReceipt links a paper ballot to the given receipt log entry (收票登记), and takes its time of receipt from that
-// entry. An entry covers a fixed number of papers, including those linked before the close. After the close, a paper
-// without a valid entry that still has room gets Unlogged set: it is listed but does not count.
+// attachToReceipt links a paper ballot to an entry in the log of received papers (收票登记), and copies the entry's time of
+// receipt. A ballot entered after voting closed needs such an entry to count; without a valid one it is marked
+// Unlogged. An entry is valid for a fixed number of ballots, including those linked before the close.
 func (s *Service) attachToReceipt(tx *gorm.DB, m *lockedMotion, b *model.Ballot, receiptID string) error {
 	late := !m.now.Before(m.ClosesAt)
 	b.Unlogged = late

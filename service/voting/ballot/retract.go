@@ -65,8 +65,9 @@ func (m *lockedMotion) authorizeRetraction(tx *gorm.DB, caller model.Caller, pap
 	return nil
 }
 
-// retractEntries retracts a paper ballot, including the earlier entries of the same paper from before it got its
-// receipt log entry.
+// retractEntries retracts a paper ballot that was entered by mistake (录错撤回), and notifies the owners. The same paper
+// may have been entered more than once, before it was listed in the receipt log (收票登记). Those earlier entries are
+// retracted too.
 func (s *Service) retractEntries(tx *gorm.DB, caller model.Caller, m *lockedMotion, row *model.RollVoter,
 	versions []model.Ballot, paper *model.Ballot, reason string) (err error) {
 	var b model.Ballot
@@ -107,7 +108,8 @@ func newRetraction(paper *model.Ballot, row *model.RollVoter, staffID, reason st
 	return b
 }
 
-// retractableVersion returns the number of the ballot version that a retraction would remove.
+// retractableVersion returns the version number of the voter's ballot that would be removed by retracting a mistaken
+// entry (录错撤回).
 func retractableVersion(ledger vote.Ledger) (int, error) {
 	if err := mayReplace(ledger); err != nil {
 		return 0, err

@@ -16,7 +16,7 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// StaffPaper is the last paper that staff entered for a voter.
+// StaffPaper is the last paper ballot that staff entered for a voter.
 type StaffPaper struct {
 	ID, VoterID, SheetID string
 	CastAt               time.Time

@@ -25,8 +25,8 @@ type StrikePlan struct {
 }
 
 // PlanStrike works out how to remove from the count the given versions of a voter's ballot, which were ruled invalid
-// (作废). The plan also covers versions that were ruled invalid earlier and would otherwise count in their place. It
-// changes nothing.
+// (作废). Removing a version can make an older one count again, so the plan also covers versions that were ruled invalid
+// before. It changes nothing.
 func (s *Service) PlanStrike(tx *gorm.DB, motionID, voterID string, ballotIDs []string) (StrikePlan, error) {
 	var plan StrikePlan
 	versions, err := readBallots(tx, motionID, voterID)
@@ -83,9 +83,11 @@ func (s *Service) listStruckEarlier(tx *gorm.DB, motionID string, versions []mod
 	return all, nil
 }
 
-// retractRevived runs after a paper ballot was removed. If an earlier paper that was ruled invalid (作废) would now count
-// again, it retracts that paper too, or returns ErrRevivesStruck if it cannot. This cannot be done sooner, because
-// vote.Ledger forbids it and its rules are part of the signed evidence.
+// retractRevived runs after a voter's paper ballot was removed, which can make an earlier paper count again. If that
+// earlier paper had been ruled invalid (作废), it retracts it too, or returns ErrRevivesStruck if it cannot.
+//
+// The earlier paper cannot be retracted in advance: vote.Ledger forbids that, and its rules are part of the signed
+// evidence.
 func (s *Service) retractRevived(tx *gorm.DB, staffID string, row *model.RollVoter) error {
 	plan, err := s.PlanStrike(tx, row.MotionID, row.ID, nil)
 	if err != nil {
@@ -97,8 +99,8 @@ func (s *Service) retractRevived(tx *gorm.DB, staffID string, row *model.RollVot
 	return s.RetractStruck(tx, staffID, row, plan, "这张票先前已经查实作废")
 }
 
-// listStruckVersions returns the version numbers of the ballots with the given ids, and of any other versions that
-// record the same paper ballot, the latest first.
+// listStruckVersions returns the version numbers of a voter's ballot that must be invalidated (作废), the latest first.
+// They are the versions with the given ids, and any others that record the same paper ballot.
 func (s *Service) listStruckVersions(versions []model.Ballot, ballotIDs []string) ([]int, error) {
 	named := slices.DeleteFunc(slices.Clone(versions), func(b model.Ballot) bool {
 		return !slices.Contains(ballotIDs, b.ID)
@@ -136,8 +138,9 @@ func (s *Service) RetractStruck(tx *gorm.DB, staffID string, row *model.RollVote
 	return nil
 }
 
-// CheckAuthentic returns motion.ErrEvidenceBroken if any version of a voter's ballot has a wrong MAC, so that voiding
-// the ballot cannot hide tampering.
+// CheckAuthentic returns motion.ErrEvidenceBroken if any version of a voter's ballot has a wrong MAC. It runs before
+// the ballot is voided, which would hide such tampering. The MAC covers the stored digest; CheckAuthentic does not
+// recompute that digest from the ballot's fields.
 func (s *Service) CheckAuthentic(tx *gorm.DB, row *model.RollVoter) error {
 	versions, err := readBallots(tx, row.MotionID, row.ID)
 	if slices.ContainsFunc(versions, func(b model.Ballot) bool { return MAC(s.Vault, &b) != b.MAC }) {

@@ -125,8 +125,8 @@ func readBallots(tx *gorm.DB, motionID, voterID string) ([]model.Ballot, error) 
 	return rows, nil
 }
 
-// appendVersion determines the status of a new ballot version from the earlier versions, stores it, and updates the
-// voter's row.
+// appendVersion stores b as the newest version of a voter's ballot. It derives b's status from the earlier versions,
+// and updates the voter's row on the voter roll.
 func (s *Service) appendVersion(tx *gorm.DB, versions []model.Ballot, b *model.Ballot, row *model.RollVoter) error {
 	before := row.CurrentVersion
 	applyVersion(replayVersions(versions), versions, b, row)
@@ -148,8 +148,9 @@ func (s *Service) saveVersion(tx *gorm.DB, b *model.Ballot, row *model.RollVoter
 	return s.updateAnswers(tx, row)
 }
 
-// applyVersion applies a new ballot version to the ballot history, then sets the version's status and digest and
-// updates the voter's row in memory. versions is needed only if an earlier version may count again.
+// applyVersion adds the new ballot version b to a voter's ballot history (ledger). It sets b's status and digest, and
+// updates the voter's row in memory. versions holds the earlier versions, and is needed only if one of them may become
+// the counted ballot again.
 func applyVersion(ledger vote.Ledger, versions []model.Ballot, b *model.Ballot, row *model.RollVoter) {
 	b.Standing = ledger.Apply(entryOf(b))
 	row.Version = b.Version

@@ -34,7 +34,7 @@ type Lot struct {
 // run-off vote.
 type NextStep string
 
-// The next steps: drawing lots (抽签) or a run-off vote (再次投票).
+// The ways to continue an undecided election: drawing lots (抽签) or a run-off vote (再次投票).
 const (
 	DrawLot    NextStep = "lot"
 	HoldRunOff NextStep = "run_off"
@@ -86,7 +86,8 @@ func (t *Tally) summarise() {
 	t.Result = vote.Summarise(t.Rule.Attendance(t.Totals), verdicts)
 }
 
-// addSignedQuestions adds the signed results of the questions and options to t, with any drawings of lots applied.
+// addSignedQuestions fills t from a vote's signed final result (封存): the outcome of each motion of an owners' assembly
+// (业主大会), and of each option or candidate. Ties that were decided by drawing lots (抽签) are applied.
 func (t *Tally) addSignedQuestions(s evidence.Sealed, lots []evidence.Lot) {
 	if !s.Motion.IsAssembly() {
 		if len(s.Questions) > 0 {
@@ -167,8 +168,9 @@ func readMarkedVoters(tx *gorm.DB, motionID string, withChoices bool) ([]Voter, 
 	return voters, nil
 }
 
-// countMarks computes the tally of an owners' assembly, or of a motion with options, from its voters. The last argument
-// counts the voters whose choice is not known; if they could change the outcome, it is undetermined.
+// countMarks computes the tally of an owners' assembly (业主大会), or of a motion with options, from its voters. The
+// argument unknown counts the voters whose ballots were voided and whose choice is not known. If their choices could
+// change the outcome, the outcome is undetermined.
 func (t *Tally) countMarks(m *model.Motion, voters []Voter, unknown vote.Count) {
 	empty := *t
 	sum := t.addParts(voters)
@@ -206,8 +208,9 @@ func countTicks(m *model.Motion, voters []Voter) []vote.Option {
 	return options
 }
 
-// marksDependOnUnresolved implements DependsOnUnresolved for assemblies and motions with options. It treats the choices
-// of voters with unresolved ballots as unknown.
+// marksDependOnUnresolved reports whether unresolved ballots, such as unchecked papers or conflicts, could change a
+// vote's outcome. It treats those voters' choices as unknown. It implements DependsOnUnresolved for owners' assemblies
+// and motions with options.
 func marksDependOnUnresolved(db *gorm.DB, m *model.Motion) (bool, error) {
 	voters, err := readMarkedVoters(db, m.ID, true)
 	if err != nil {

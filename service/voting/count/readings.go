@@ -32,25 +32,26 @@ func countProofs(tx *gorm.DB, m *model.Motion) ([]Proof, error) {
 type SilenceRuleResult struct {
 	Rule   model.Silence
 	Silent vote.Count // The voters who provably received the ballot and did not answer.
-	// Follows is false if neither side has a majority of both voters and area, so that there is no majority to follow.
+	// Follows reports whether there is a majority for the non-voters to follow. It is false if neither "agree" nor
+	// "oppose" has a majority of both voters and floor area.
 	Follows bool
 	Totals  vote.Totals
 	Passed  bool
 }
 
-// Received is the SQL condition on deliveries (alias d) that the ballot is known to have reached the voter. It excludes
-// withdrawn deliveries, letters and public announcements. It is used for the rule that non-voters follow the majority
-// (从多数) and for the statistics of voters reached.
+// Received is the SQL condition that a ballot delivery (送达, alias d) is known to have reached the voter. It excludes
+// deliveries by post or by public announcement, and delivery records that were withdrawn. It is used for the rule that
+// non-voters follow the majority (从多数) and for the statistics of voters reached.
 const Received = "d.way NOT IN ('letter', 'announced') AND d.withdrawn_at IS NULL"
 
-// silentVoters counts the voters without a ballot who provably received one before the close: it was opened on the
-// phone, or its delivery has a signature or a picture.
+// silentVoters counts the voters who did not vote, although they provably received the ballot before voting closed.
+// Proof means that the ballot was opened on the phone, or that its delivery record has a signature or a picture.
 const silentVoters = `SELECT COUNT(*) AS heads, COALESCE(SUM(v.area), 0) AS area FROM roll_voters v
 WHERE v.motion_id = ? AND v.choice = '' AND EXISTS (SELECT 1 FROM deliveries d
   WHERE d.motion_id = v.motion_id AND d.voter_id = v.id AND d.proven = ? AND d.at < ? AND ` + Received + ")"
 
-// addSilence adds the result under the majority-following rule (从多数) to each yes/no question. The rule does not apply
-// to questions with options.
+// addSilence adds to each yes/no question its result under the rule that non-voters follow the majority (从多数). The rule
+// does not apply to questions with options.
 func (t *Tally) addSilence(rule model.Silence, silent vote.Count) {
 	for _, q := range t.Counted() {
 		if !q.Method.HasOptions() {
@@ -79,8 +80,8 @@ func (t *Tally) readingOf(rule model.Silence, silent vote.Count) *SilenceRuleRes
 	return r
 }
 
-// partsToHide reports for each part of a breakdown whether it must be withheld to protect ballot secrecy. A single part
-// equals the total, and is never withheld.
+// partsToHide reports, for each group in a vote's breakdown (such as each building), whether its counts must be hidden
+// to protect ballot secrecy. If there is just one group, it equals the total and is not hidden.
 func partsToHide(parts []vote.Totals) []bool {
 	hidden := make([]bool, len(parts))
 	for i, shown := range vote.Shown(parts) {

@@ -47,9 +47,10 @@ func (t *Tally) AddAnnex(a *evidence.Annex) {
 	}
 }
 
-// ReadAnnex reads the data that is signed in a result besides its counts: a digest of the voters' buildings and
-// stairwells, the number of voters represented by a guardian, heir or the like, and the non-voters to whom the rule of
-// following the majority (从多数) applies.
+// ReadAnnex reads the data that a vote's signed result holds besides the counts:
+//   - a digest of the voters' buildings and stairwells;
+//   - the number of voters represented by a guardian, heir or the like;
+//   - the non-voters who are taken to follow the majority (从多数), if the estate has that rule.
 func ReadAnnex(tx *gorm.DB, m *model.Motion, voters []model.RollVoter) (*evidence.Annex, error) {
 	bases, err := countBases(tx, m)
 	if err != nil {
@@ -84,7 +85,8 @@ func (t *Tally) AddBreakdowns(voters []Voter) {
 	}
 }
 
-// addParts sets the breakdowns of one motion's tally, and returns a tally with the overall totals of the voters.
+// addParts computes one motion's vote counts by building, stairwell, channel and proof of identity from voters, and
+// stores them in t. It returns a separate tally that holds the voters' overall totals.
 func (t *Tally) addParts(voters []Voter) *Tally {
 	groups, proofs := map[tallyRow]vote.Count{}, map[model.Proof]vote.Count{}
 	for _, v := range voters {

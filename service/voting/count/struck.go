@@ -9,9 +9,9 @@ import (
 	"gongdi/model/rule/vote"
 )
 
-// ListChangedOutcomes recounts a vote with some ballots changed, and returns the ids of the motion, or of its assembly
-// questions, whose outcome or winners would differ. The recount leaves out the ballot versions in ballotIDs. The map
-// replaces counted ballots: its key is the id of a counted version, and its value the ballot to count instead.
+// ListChangedOutcomes recounts a vote with some ballots removed or replaced. It returns the ids of the motions whose
+// outcome or winners would then differ; an owners' assembly (业主大会) has several motions. ballotIDs lists the ballot
+// versions to leave out. restored maps the id of a counted version to the ballot to count instead.
 func ListChangedOutcomes(db *gorm.DB, m *model.Motion, ballotIDs []string,
 	restored map[string]model.Ballot) ([]string, error) {
 	voters, err := readMarkedVoters(db, m.ID, true)

@@ -36,33 +36,37 @@ type Tally struct {
 	Bases     []Basis            `json:",omitempty"`
 	Silence   *SilenceRuleResult `json:",omitempty"`
 
-	// Options are the motion's options in printed order; set only if Open is true.
+	// Options are the motion's options in printed order. They are set only if the counts of each choice may be shown (Open
+	// is true).
 	Options   []Option `json:",omitempty"`
 	OpenSeats int      `json:",omitempty"`
 	Lot       *Lot     `json:",omitempty"`
 	Next      NextStep `json:",omitempty"`
-	// Motions are the tallies of an assembly's questions. The assembly's own Totals count everybody who handed in a ballot
-	// as abstaining.
+	// Motions are the tallies of each question of an owners' assembly (业主大会). The assembly's own Totals measure only
+	// participation: everybody who handed in a ballot is counted there as abstaining.
 	Motions []*Tally `json:",omitempty"`
-	// Uncorrected is the outcome that a sealed question would have had on the voter roll as published. It is set only if
-	// the roll was corrected.
+	// Uncorrected is the outcome that a vote with a final result (封存) would have had without the corrections to its voter
+	// roll. It is set only if the roll was corrected after publication.
 	Uncorrected *evidence.Uncorrected `json:",omitempty"`
 
 	// Papers holds the statistics on paper ballots; set only once the result is sealed.
 	Papers *evidence.Papers `json:",omitempty"`
 	// Altered is true if the stored ballots differ from the signed result. The tally then has no breakdowns.
 	Altered bool `json:",omitempty"`
-	// Ended is set to the motion if one of its decisions is annulled, replaced or challenged.
+	// Ended is the tallied motion if one of its decisions was annulled, replaced or challenged, and otherwise nil.
 	Ended *model.Motion `json:"-"`
-	// Doubts is set for a sealed vote with ballots or candidacies that may not be the owners' own (待核实), or were ruled
-	// invalid. It is not set for an assembly's question.
+	// Doubts describes the ballots and candidacies that may not be the owners' own (待核实) or were ruled invalid. It is set
+	// only if there are any and the vote's result is final (封存). It is not set for a single motion within an owners'
+	// assembly.
 	Doubts *ResultDoubts `json:"-"`
-	// PhoneAnswers counts the answers from unverified phones; set only for a sealed poll.
+	// PhoneAnswers counts the answers that unverified residents gave on their phones. It is set only for a willingness
+	// poll whose result is final (封存).
 	PhoneAnswers answercount.PhoneAnswers `json:"-"`
 	// When and why the motion was cancelled.
 	CancelledAt  *time.Time `json:",omitempty"`
 	CancelReason string     `json:",omitempty"`
-	// Open is true if the choices may be shown. It is false before the seal for a motion that shows only participation.
+	// Open is true if the counts for each choice may be shown. For a motion that shows only turnout while it runs, it is
+	// false until the result is final (封存).
 	Open bool
 }
 
@@ -186,7 +190,8 @@ func (t *Tally) sortParts() {
 	})
 }
 
-// InWalkingOrder compares two parts by building and stairwell in natural order, so that 2栋 sorts before 10栋.
+// InWalkingOrder compares two rows of a tally's breakdown by building and then stairwell. It uses natural order, so
+// that 2栋 sorts before 10栋.
 func InWalkingOrder(a, b Part) int {
 	if a.Building != b.Building {
 		if order := cmp.Compare(roster.SortKey(a.Building), roster.SortKey(b.Building)); order != 0 {

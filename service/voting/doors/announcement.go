@@ -123,8 +123,9 @@ func (s *Service) PreviewAnnouncement(ctx context.Context, m *model.Motion) (*An
 	return s.draftAnnouncement(db, m, voters)
 }
 
-// listToAnnounce returns the voters who have not received their ballot and are in no 未送达公告 yet. It also returns the
-// existing notices that are not withdrawn, including those that await review.
+// listToAnnounce returns the voters who have not received their ballot and are not yet listed in a public notice of
+// undelivered ballots (未送达公告). It also returns the vote's existing notices of that kind that are not withdrawn,
+// including those that await review.
 func (s *Service) listToAnnounce(db *gorm.DB, m *model.Motion) ([]*VoterService, []Announcement, error) {
 	if err := s.CheckAnnounceable(m); err != nil {
 		return nil, nil, err

@@ -150,8 +150,9 @@ func (s *Service) MayRecordService(m *model.Motion) bool {
 	return m.Stage == model.StagePublished && m.StatusAt(s.Now()) != model.StatusClosed
 }
 
-// lockForService locks a motion for a change to its ballot deliveries, so that sealing and other clerks wait, and marks
-// its statistics as changed. It returns an error if deliveries can no longer change.
+// lockForService locks a motion before staff change the records of who was given the ballot (送达). Other clerks and the
+// finalising of the result (封存) then wait. It also marks the motion's statistics as changed. It returns an error if
+// these records cannot be changed now.
 func (s *Service) lockForService(tx *gorm.DB, motionID string) (*model.Motion, error) {
 	m, err := s.LockMotion(tx, motionID)
 	switch {

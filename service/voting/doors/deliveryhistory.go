@@ -61,7 +61,8 @@ func findDelivery(db *gorm.DB, motionID, voterID, id string) (*model.Delivery, e
 		"SELECT * FROM deliveries WHERE id = ? AND motion_id = ? AND voter_id = ?", id, motionID, voterID)
 }
 
-// FindDeliveryFiles returns the reference under which the pictures of a voter's ballot delivery are attached.
+// FindDeliveryFiles returns the key for looking up the photos attached to one record of delivering a ballot to a voter
+// (送达). It returns an error if the voter has no such record.
 func (s *Service) FindDeliveryFiles(ctx context.Context, motionID, voterID, id string) (model.About, error) {
 	_, err := findDelivery(s.DB.Read(ctx), motionID, voterID, id)
 	return filesOfDelivery(id), err
@@ -118,8 +119,8 @@ func (s *Service) WithdrawDelivery(ctx context.Context, caller model.Caller, m *
 	})
 }
 
-// CorrectTrackingNumber replaces a letter's delivery record with one that has the corrected tracking number and the
-// same date and files.
+// CorrectTrackingNumber corrects the tracking number of a ballot that was sent by post. It withdraws the delivery
+// record (送达记录) and creates a copy with the new number and the same date and files.
 func (s *Service) CorrectTrackingNumber(ctx context.Context, caller model.Caller, m *model.Motion, w Withdrawal,
 	typed string) (*Delivery, error) {
 	number, err := parseTrackingNumber(typed)

@@ -27,8 +27,8 @@ func (s *Service) readLiftNotes(tx *gorm.DB, motions ...*model.Motion) (n liftNo
 	return n, nil
 }
 
-// forHomes returns the notes for a voter with the given homes, keyed by question index. homes is empty for a specimen
-// ballot.
+// forHomes returns the notes that a paper ballot prints about lift plans: each plan, and what the given homes would pay
+// for it. They are keyed by the motion's index on the ballot. homes is empty for a specimen ballot.
 func (n liftNotes) forHomes(homes []model.RollProperty) map[int]string {
 	if len(n.lifts) == 0 {
 		return nil

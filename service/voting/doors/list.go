@@ -29,8 +29,8 @@ type Service struct{ *motion.Base }
 // Participation states whether and through which channel a voter took part. It never reveals the choice.
 type Participation string
 
-// The kinds of participation. A voter with an invalid paper ballot has not taken part, and is still to be visited. A
-// voter whose paper awaits its second check need not be visited, and is found under Waiting.
+// Whether and how a voter has taken part in a vote. A voter with an invalid paper ballot has not taken part, and staff
+// must still visit them. A voter whose paper ballot awaits its second check (复核) is Waiting, and needs no visit.
 const (
 	NotYet   Participation = "none"
 	OnPhone  Participation = "online"
@@ -40,7 +40,7 @@ const (
 	Disputed Participation = "conflict"    // A paper ballot differs from the phone ballot.
 )
 
-// Door is a voter with the details needed for door-to-door visits.
+// Door is one entry in a vote's list for door-to-door visits: a voter, their homes and whether they have taken part.
 type Door struct {
 	model.RollVoter
 	Participation Participation

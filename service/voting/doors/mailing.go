@@ -31,8 +31,8 @@ type Recipient struct {
 	addresses []reach.Contact
 }
 
-// livesElsewhere reports whether a voter is known to be absent, or has a postal address and no home known to be
-// owner-occupied.
+// livesElsewhere reports whether a voter seems not to live in the estate. That is so if the voter is recorded as
+// absent. It is also so if the voter has a postal address, and none of the voter's homes is recorded as owner-occupied.
 func livesElsewhere(v *reach.Voter) bool {
 	return v.Absent() || len(v.Addresses()) > 0 &&
 		!slices.ContainsFunc(v.Homes, func(h reach.Home) bool { return h.Occupancy == model.OccupancyOwner })
@@ -139,7 +139,8 @@ func (s *Service) drawLetters(tx *gorm.DB, caller model.Caller, motionID string,
 	return papers, err
 }
 
-// addressLetters returns the voter of each letter, and the addresses.
+// addressLetters prepares the posting of paper ballots. It returns the postal addresses and, in the same order, the
+// voter whose ballot goes to each. A voter with several addresses appears once for each.
 func (s *Service) addressLetters(tx *gorm.DB, m *model.Motion,
 	recipients []Recipient) ([]*sheetVoter, *document.Mailing, error) {
 	voters, err := s.sheetVoters(tx, []*model.Motion{m}, Printing{})

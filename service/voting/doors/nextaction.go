@@ -25,8 +25,8 @@ const (
 	NoAction       Action = "none"
 )
 
-// Actions lists the actions in order of priority: owners' requests first, then ballot delivery, starting with post
-// because it is slow, then reminders.
+// Actions lists what staff can do next for a voter, in order of priority. Owners' requests come first. Then comes
+// delivering the ballot, starting with sending it by post because that is slow. Reminders follow.
 var Actions = []Action{
 	BringPaper, MailBallot, RecordHandover, DeliverBallot, Telephone, Announce, RemindAtDoor, CheckPaper, Wait, NoAction,
 }
@@ -47,7 +47,8 @@ const (
 	revisitAfter      = 3 * 24 * time.Hour
 )
 
-// contactFacts holds the facts that determine the next action for a voter. It contains no choice.
+// contactFacts holds the facts that determine what staff should do next about a voter. It does not include how the
+// voter voted.
 type contactFacts struct {
 	status       model.Status
 	service      vote.ServiceState
@@ -84,8 +85,9 @@ func decideAction(f contactFacts, now time.Time) Action {
 	}
 }
 
-// decideDelivery returns the next action for a voter who has not received the ballot: first a visit, then post, then
-// one call, and finally the public notice (未送达公告). A voter who declines must still be given the ballot.
+// decideDelivery returns what staff should try next to deliver the ballot (送达) to a voter who has not received it. The
+// order is a visit, a letter, one phone call, and finally a public notice (未送达公告). A voter who declines to vote must
+// still be given the ballot.
 func decideDelivery(f contactFacts) Action {
 	doorFailed := f.visit == model.Refused || f.visit == model.MovedAway ||
 		f.visit == model.NobodyHome && f.vainVisits >= mostVainVisits

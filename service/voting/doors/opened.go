@@ -66,9 +66,9 @@ WHERE p.property_id IN ? AND m.stage = 'published' AND d.opened_as = 'owner' AND
 AND motion_id IN (SELECT id FROM motions WHERE stage = 'published')`
 )
 
-// DoubtOpenings is a handler for change records (变更登记) which show that an owner's account may have been used by
-// somebody else, such as an impostor or a user of a dead owner's phone. In running votes, opening the vote on that
-// phone then no longer counts as delivery of the ballot (送达). It counts again when a real owner opens the vote.
+// DoubtOpenings stops counting a ballot as delivered (送达) when it was opened on a phone that may not have been the
+// owner's. It is a step of the change records (变更登记) that reveal this, such as a death or the removal of an impostor.
+// It affects running votes. The ballot counts as delivered again when a real owner opens the vote.
 var DoubtOpenings = endings.Consequence{
 	Tables: "deliveries",
 	Apply: registry.WithDeparture(func(r *endings.Run, d *registry.Departure) error {

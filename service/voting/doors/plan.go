@@ -13,7 +13,7 @@ import (
 // State is a home's status in the door plan (楼栋户图). It never reveals a choice.
 type State string
 
-// The states of a home, in order of precedence.
+// The states of a home on the door plan (楼栋户图) of a vote. If several apply, the first listed wins.
 const (
 	TookPart    State = "took_part"
 	Unconfirmed State = "unconfirmed" // A paper ballot awaits its second check.
@@ -30,7 +30,7 @@ type Plan struct {
 	Units     []Unit   `json:"units"`
 }
 
-// Unit is a stairwell (单元) in the door plan, with its top floor first.
+// Unit is a stairwell (单元) in the grid of homes that shows who has voted (楼栋户图). Its floors are listed top floor first.
 type Unit struct {
 	Building string  `json:"building"`
 	Unit     string  `json:"unit"`

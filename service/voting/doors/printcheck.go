@@ -113,7 +113,8 @@ func (s *Service) GlyphWarnings(tx *gorm.DB, m *model.Motion, homes []model.Roll
 	return out, nil
 }
 
-// FindLine returns the motion, voter and homes needed to enter a paper ballot whose sheet code is not available.
+// FindLine looks up by voter id what a clerk needs to enter a paper ballot: the motion, the voter and the voter's
+// homes. It is used when the code printed on the ballot paper is not available.
 func (s *Service) FindLine(ctx context.Context, m *model.Motion, voterID string) (SheetLine, error) {
 	db := s.DB.Read(ctx)
 	voter, err := roll.FindVoter(db, m.ID, voterID)

@@ -133,7 +133,8 @@ func (s *Service) findPrintable(tx *gorm.DB, caller model.Caller, ids []string) 
 	return motions, nil
 }
 
-// sheetVoter is the recipient of one printed sheet, with the voter id in each motion on it.
+// sheetVoter is the voter who receives one printed ballot paper. A paper can carry several motions, so it also holds
+// the voter's id in each of them.
 type sheetVoter struct {
 	row   model.RollVoter
 	homes []model.RollProperty

@@ -9,7 +9,8 @@ import (
 	"gongdi/service/document"
 )
 
-// Specimen returns a motion's specimen ballot (样票) for a made-up voter. It has no code, so it cannot be entered.
+// Specimen returns a motion's specimen ballot (样票) for a made-up voter. A "not valid" notice replaces the code that
+// identifies a real paper ballot, so a specimen cannot be entered.
 func (s *Service) Specimen(ctx context.Context, m *model.Motion) (document.Papers, error) {
 	notes, err := s.readLiftNotes(s.DB.Read(ctx), m)
 	if err != nil {

@@ -9,7 +9,7 @@ import (
 	"gongdi/model/quantity"
 )
 
-// VotedLift is the version of a lift plan that a question, or one of its options, is about.
+// VotedLift is the version of a lift plan that a motion, or one of its options, puts to the vote.
 type VotedLift struct {
 	MotionID string
 	Option   string // The option's code; empty for a yes/no question.

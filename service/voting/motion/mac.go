@@ -57,8 +57,8 @@ func ReadHistory(tx *gorm.DB, motionID string) (h History, err error) {
 // MAC returns a motion's authentication code, which covers its text, rule and dates, the voter roll's digest, and its
 // history. Stored MACs depend on this layout, so a new field may be included only when it is not zero.
 //
-// A hold for a failed integrity check is not covered: it is placed on a motion whose MAC may be invalid, and must not
-// keep the MAC invalid once the rows are repaired.
+// The MAC leaves out a suspension of sealing (暂缓封存) that was caused by a failed integrity check. Such a suspension is
+// placed on a motion whose MAC may be invalid, and must not keep the MAC invalid once the rows are repaired.
 func MAC(v *vault.Vault, m *model.Motion, h History) string {
 	parts := []any{
 		m.ID, m.EstateID, m.ScopeType, m.ScopeID, m.ScopeLabel, m.Kind, m.Subject, m.Convener, m.Title, m.Text,

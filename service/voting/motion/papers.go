@@ -41,9 +41,10 @@ AND EXISTS (SELECT 1 FROM sheet_ballots p WHERE p.motion_id = v.motion_id AND p.
 	SheetsLogged = "(SELECT COALESCE(SUM(r.sheets), 0) " + receiptsKept + ")"
 	// VotersEntered is the SQL expression for the number of voters whose paper ballot has been entered.
 	VotersEntered = "(SELECT COUNT(DISTINCT b.voter_id) " + papersEntered + ")"
-	// SheetsUnentered is the SQL expression for the number of paper ballots that are in the receipt log (收票登记) but not yet
-	// entered: papers logged minus voters entered. It may be negative. A willingness poll needs no log before its close,
-	// so for a poll the difference since the close is used if it is larger.
+	// SheetsUnentered is the SQL expression for the number of paper ballots that were received but not yet entered. It is
+	// the papers in the receipt log (收票登记) minus the voters entered, and may be negative. In a willingness poll (意愿征询),
+	// papers need not be logged before the close. There the same difference is also computed for the time since the close,
+	// and the larger value is used.
 	SheetsUnentered = "(CASE WHEN m.kind = 'willingness' AND " + unenteredSinceClose + " > " + unenteredInAll +
 		" THEN " + unenteredSinceClose + " ELSE " + unenteredInAll + " END)"
 	unenteredInAll      = "(" + SheetsLogged + " - " + VotersEntered + ")"

@@ -17,9 +17,9 @@ const (
 	homesToCall  = "SELECT property_id, voter_id, position, label, owner_ids FROM roll_properties WHERE motion_id = ?"
 )
 
-// readCallRoll is a faster form of Read that loads only what is needed to count and order the call list: each voter's
-// area, participation, homes and usable numbers. revealNames and readDetails load the rest for the one number that is
-// shown.
+// readCallRoll is a faster form of Read for a vote's list of reminder calls (电话提醒). It loads only what is needed to
+// count and order the list: each voter's floor area, participation, homes and usable phone numbers. revealNames and
+// readDetails load the rest for the one number shown to the clerk.
 func (s *Service) readCallRoll(db *gorm.DB, m *model.Motion) ([]Voter, error) {
 	if m.Stage == model.StageDraft {
 		return Read(db, s.Vault, m, s.Now())
@@ -116,7 +116,8 @@ func (s *Service) revealNames(q *queue, chosen *entry) error {
 	return nil
 }
 
-// readDetails returns the occupancy, full contacts and bound accounts of some homes, as one voter.
+// readDetails returns a Voter that holds the details of all the given homes: their occupancy, their owners' full
+// contact details and the accounts linked to them (绑定).
 func (s *Service) readDetails(db *gorm.DB, m *model.Motion, homes []Home) (details Voter, _ error) {
 	rows := make([]model.RollProperty, len(homes))
 	for i, home := range homes {

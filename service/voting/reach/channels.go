@@ -86,7 +86,8 @@ func (s *Service) Summarize(ctx context.Context, m *model.Motion) (sum Summary, 
 	return sum, nil
 }
 
-// ListWarnings warns when the quorum needs voters who cannot be reached.
+// ListWarnings returns a warning if a vote cannot reach its quorum without the voters whom staff have no way to
+// contact, and otherwise nil.
 func (s Summary) ListWarnings() []motion.Remark {
 	door, none := s.Channels[len(s.Channels)-2], s.Channels[len(s.Channels)-1]
 	if none.Heads == 0 || door.MissingHeads == 0 && door.MissingArea == 0 {
@@ -102,7 +103,8 @@ func findShortfall(m *model.Motion, all, takingPart vote.Count) (int64, quantity
 	return short.QuorumHeads, short.QuorumArea
 }
 
-// VoterRow is a voter in a list by contact channel, without full names, phone numbers or addresses.
+// VoterRow is one voter in a list that groups voters by how they can be contacted. It has no full names, phone numbers
+// or postal addresses.
 type VoterRow struct {
 	Homes        []HomeRow     `json:"homes"`
 	OwnersMasked string        `json:"owners_masked"`

@@ -73,12 +73,13 @@ func (s *Service) findOwnCall(tx *gorm.DB, caller model.Caller, m *model.Motion,
 	return call, err
 }
 
-// oneRowPerPerson selects one owner row per person. One is enough, because the registry marks all of a person's homes
-// at once, and a developer may own hundreds.
+// oneRowPerPerson selects one owner row per person, for marking a phone number as wrong. One row is enough, because the
+// registry marks the number on all of a person's homes at once, and a developer may own hundreds.
 const oneRowPerPerson = "SELECT MIN(id) FROM owners WHERE id IN ? GROUP BY name_index, phone_index"
 
-// saveOutcome replaces a call's outcome, updates wrong-number marks, notifies staff of requests for a paper ballot, and
-// writes an audit log entry for each verb.
+// saveOutcome replaces the outcome of a telephone call that reminded an owner to vote. It sets or clears the number's
+// "wrong number" flag, and notifies staff if a paper ballot is requested. It writes one audit log entry for each action
+// name in verbs.
 func (s *Service) saveOutcome(ctx context.Context, tx *gorm.DB, caller model.Caller, m *model.Motion,
 	call *model.PhoneCall, outcome model.CallOutcome, verbs ...string) error {
 	if wrong := outcome == model.CallWrongNumber; wrong || call.Outcome == model.CallWrongNumber {

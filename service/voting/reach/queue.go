@@ -12,7 +12,7 @@ import (
 )
 
 const (
-	// holdLength is how long a shown number is withheld from other clerks.
+	// holdLength is how long a phone number shown to one clerk for a reminder call (电话提醒) is withheld from other clerks.
 	holdLength = 15 * time.Minute
 	// retryAfter is the time until a number is due again after no answer, or after a request to call later.
 	retryAfter = 2 * time.Hour
@@ -20,7 +20,7 @@ const (
 	remindAfter = 3 * 24 * time.Hour
 )
 
-// CallCounts counts the voters who have not taken part, by their status in the call list.
+// CallCounts counts the voters who have not voted yet, by their status in the list for telephone reminders (电话提醒).
 type CallCounts struct {
 	Due          int           `json:"due" doc:"heads to call now"`
 	Waiting      int           `json:"waiting" doc:"called, and not yet due again"`
@@ -31,7 +31,7 @@ type CallCounts struct {
 	MissingArea  quantity.Area `json:"missing_area_m2" doc:"while above 0, the largest areas come first"`
 }
 
-// entry is one phone number in the call list, of a voter who has not taken part.
+// entry is one item in the list of reminder calls (电话提醒): a phone number of a voter who has not yet voted.
 type entry struct {
 	Contact
 	voter *Voter
@@ -139,14 +139,15 @@ func (q *queue) findDueTime(last *model.PhoneCall) time.Time {
 
 func (q *queue) isDue(e entry) bool { return !e.dueAt.After(q.now) }
 
-// isOpen reports whether an entry is already on the clerk's screen, and no colleague has called it since.
+// isOpen reports whether e, a phone number in the list of reminder calls (电话提醒), is the one already shown to this
+// clerk, and no colleague has called it since.
 func (q *queue) isOpen(e entry) bool {
 	return q.open != nil && q.open.Phone == e.Phone && strings.Contains(q.open.OwnerIDs, e.OwnerID) &&
 		!e.lastAt().After(q.open.At)
 }
 
-// pickNext returns the next phone number to call. A number that is not yet due again is returned only if the argument
-// early is true, or it is already on the clerk's screen.
+// pickNext returns the next phone number on the call list (电话提醒). A number whose time to be called again has not yet
+// come is returned only if early is true, or if it is already on the clerk's screen.
 func (q *queue) pickNext(early bool) (_ entry, found bool) {
 	if len(q.entries) == 0 {
 		return entry{}, false
@@ -177,7 +178,8 @@ func (q *queue) compareEntries(a, b entry) int {
 	return order
 }
 
-// wasRung reports whether the last call went to this number, and not to a co-owner's.
+// wasRung reports whether the latest reminder call to this voter went to this entry's phone number, rather than to a
+// co-owner's.
 func (e entry) wasRung() bool { return e.last != nil && e.last.Phone == e.Phone }
 
 func (e entry) lastAt() time.Time {
@@ -187,8 +189,9 @@ func (e entry) lastAt() time.Time {
 	return e.last.At
 }
 
-// gatherPerson merges the voters that share an entry's name and phone number, because without a document number one
-// owner of two homes counts as two voters. It also returns the ids of the owner rows with that number.
+// gatherPerson merges the voters in the telephone call list that have the same name and phone number as the given
+// entry. This is needed because an owner of two homes counts as two voters if no ID number is known. It also returns
+// the ids of their owner rows with that phone number.
 func (q *queue) gatherPerson(of entry) (joined Voter, ownerIDs []string) {
 	for _, e := range q.entries {
 		if e.Phone != of.Phone || e.Name != of.Name {

@@ -90,8 +90,8 @@ func (s *Service) lockList(tx *gorm.DB, m *model.Motion) error {
 	return s.DB.LockRows(tx, "call_sessions", "motion_id = ?", m.ID)
 }
 
-// lockSession locks the call list as lockList does, and returns the caller's running session, or ErrPurposeNeeded if
-// there is none.
+// lockSession locks a vote's telephone reminder list (电话提醒), and returns the clerk's current calling session. It
+// returns ErrPurposeNeeded if the clerk has none.
 func (s *Service) lockSession(tx *gorm.DB, caller model.Caller, m *model.Motion) (*model.CallSession, error) {
 	if err := checkCallable(m, s.Now()); err != nil {
 		return nil, err

@@ -39,7 +39,8 @@ type Contact struct {
 	owner *registry.OwnerPhones // Set by readCallRoll instead of Name, which is decrypted later.
 }
 
-// Pending reports whether the voter has not taken part and has no pending paper ballot.
+// Pending reports whether the voter has yet to vote: they have not taken part, and no paper ballot of theirs awaits
+// confirmation.
 func (v *Voter) Pending() bool { return !v.tookPart() && v.Unconfirmed == 0 }
 
 func (v *Voter) tookPart() bool { return v.Choice != "" && v.Choice != vote.Invalid }
@@ -71,7 +72,7 @@ func (v *Voter) distinctContacts(keyOf func(Contact) string) (contacts []Contact
 	return contacts
 }
 
-// Absent reports whether each of the voter's homes is let, empty or sold.
+// Absent reports whether the voter lives in none of their homes, because each is rented out, empty or sold.
 func (v *Voter) Absent() bool {
 	return !slices.ContainsFunc(v.Homes, func(h Home) bool { return !h.Sold && !h.Occupancy.IsAbsent() })
 }

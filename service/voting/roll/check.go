@@ -212,14 +212,15 @@ type ReportView struct {
 }
 
 const (
-	// fromReports is the FROM clause for a motion's reports. If a draft has moved to another estate, it excludes the
-	// reports from the former estate's owners.
+	// fromReports is the FROM clause for the errors that owners reported in a motion's draft voter roll (名册核对). If the
+	// draft has moved to another estate, it excludes the reports from the former estate's owners.
 	fromReports = ` FROM roll_reports r JOIN properties p ON p.id = r.property_id
 JOIN motions m ON m.id = r.motion_id AND m.estate_id = p.estate_id WHERE r.motion_id = ?`
 	reportsOfMotion = "SELECT r.*, p.label" + fromReports + " ORDER BY r.at, r.id"
 )
 
-// CloseReports closes the open voter roll reports of a draft that moves to another estate, with a standard answer.
+// CloseReports closes owners' open reports of errors in a draft motion's voter roll, when the draft moves to another
+// estate. Each reporter is sent a standard answer.
 func (s *Service) CloseReports(tx *gorm.DB, caller model.Caller, m *model.Motion) error {
 	const answer = "这次投票不在您的小区办了，名册没有改动。如果还有不对，请联系社区。"
 	var open []model.RollReport
@@ -281,7 +282,7 @@ func (s *Service) HasReport(ctx context.Context, motionID, id string) error {
 	return nil
 }
 
-// PictureOf returns the reference under which the pictures of a voter roll report are attached.
+// PictureOf returns the key under which the pictures of an owner's report of an error on a voter roll are attached.
 func (s *Service) PictureOf(reportID string) model.About { return reportFiles(reportID) }
 
 const answerReport = `UPDATE roll_reports SET status = ?, answer = ?, answered_by = ?, answered_at = ?

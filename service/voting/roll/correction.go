@@ -198,7 +198,8 @@ func (s *Service) HasCorrection(ctx context.Context, motionID, id string) error 
 	return err
 }
 
-// PapersOfCorrection returns the reference under which a voter roll correction's supporting documents are attached.
+// PapersOfCorrection returns the key under which the supporting documents of a voter roll correction (名册更正) are
+// attached.
 func (s *Service) PapersOfCorrection(id string) model.About { return correctionPapers(id) }
 
 const correctionsOfMotion = "SELECT * FROM roll_corrections WHERE motion_id = ? ORDER BY proposed_at, id"

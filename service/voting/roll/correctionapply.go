@@ -24,8 +24,8 @@ const (
 	placeOfHome = `SELECT COALESCE(MAX(h.position), 0) + 1 FROM roll_properties h JOIN properties p ON p.id = h.property_id
 JOIN properties own ON own.id = ? WHERE h.motion_id = ? AND p.sort_key < own.sort_key`
 	moveHomes = "UPDATE roll_properties SET position = position + 1 WHERE motion_id = ? AND position >= ?"
-	// placeOfVoter selects the position for an added voter: directly after the voters with a home that precedes the given
-	// home.
+	// placeOfVoter selects the position at which a voter is inserted into a voter roll (表决名册). That is directly after the
+	// last voter who has a home that sorts before the given home.
 	placeOfVoter = `SELECT COALESCE(MAX(v.position), 0) + 1 FROM roll_voters v
 JOIN roll_properties h ON h.motion_id = v.motion_id AND h.voter_id = v.id
 JOIN properties p ON p.id = h.property_id JOIN properties own ON own.id = ?

@@ -10,9 +10,9 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// retiredHomes selects the homes taken out of use (注销) that a vote's result must list as left off the voter roll. A
-// home is selected until a sealed result of the same scope has listed it; a willingness poll's result does not count
-// for an owners' vote.
+// retiredHomes selects the homes taken out of use (注销) that a vote's result must list as left off the voter roll. It
+// skips a home that an earlier final result (封存) for the same scope has already listed. For an owners' vote, a listing
+// in a willingness poll's result is not enough.
 const retiredHomes = `SELECT p.id, p.label, p.property_use FROM properties p
 WHERE p.estate_id = ? AND %s = ? AND p.retired_at IS NOT NULL AND NOT EXISTS (
 SELECT 1 FROM motions m JOIN roll_omissions o ON o.motion_id = m.id

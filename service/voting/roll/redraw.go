@@ -118,8 +118,9 @@ func (d *redrawing) voterFor(was, is model.RollProperty, on bool) string {
 	return fmt.Sprintf("new-%d", d.made)
 }
 
-// isSplitFromVoter reports whether a home's voter has another home whose owners are unchanged since the voter roll was
-// frozen. If the registry no longer groups the two, that other home keeps the voter and this one needs a new voter.
+// isSplitFromVoter reports whether the voter of this home also holds another home on the voter roll, whose owners have
+// not changed since the roll was frozen. If the two homes no longer have the same owners, the other home keeps the
+// voter, and this one needs a new voter.
 func (d *redrawing) isSplitFromVoter(home model.RollProperty) bool {
 	for id, p := range d.standing {
 		if p.VoterID == home.VoterID && id != home.PropertyID && p.OwnerIDs == d.fresh[id].OwnerIDs {
@@ -129,7 +130,8 @@ func (d *redrawing) isSplitFromVoter(home model.RollProperty) bool {
 	return false
 }
 
-// otherLabels returns the sorted labels of the other homes of a home's voter.
+// otherLabels returns the sorted labels of the other homes that belong to the same voter as the given home on the voter
+// roll.
 func (d *redrawing) otherLabels(home model.RollProperty) []string {
 	var labels []string
 	for _, p := range d.standing {

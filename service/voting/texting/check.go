@@ -78,8 +78,8 @@ func (s *Service) findSkipped(tx *gorm.DB, m *model.Motion, due []sms.Message) (
 	return skip, nil
 }
 
-// readVoters returns the voters of the given messages of one run, keyed by message id. Voters removed from the roll are
-// omitted.
+// readVoters returns the voters to whom the given SMS messages are addressed, keyed by message id. The messages must
+// belong to one batch. Voters who were removed from the voter roll are omitted.
 func (s *Service) readVoters(db *gorm.DB, m *model.Motion, messages []sms.Message) (map[string][]*reach.Voter, error) {
 	if len(messages) == 0 {
 		return nil, nil

@@ -76,8 +76,9 @@ func (s *Service) queueEntered(tx *gorm.DB, c *Settings, run sms.Run, estateID, 
 	return nil
 }
 
-// wordEntered sets the text of an automatic SMS batch about entered papers (录入告知) from the current template. An estate
-// name that does not fit a variable is replaced by "小区", because no clerk is there to shorten it.
+// wordEntered sets the text of the automatic SMS that tells owners that staff entered their paper ballot or lift
+// signature (录入告知). It uses the current template. If the estate's name does not fit the template's variable, it writes
+// "小区", because no clerk is there to shorten the name.
 func (c *Settings) wordEntered(tx *gorm.DB, run *sms.Run) error {
 	values := fieldValues{place: run.Stamp, matter: "加装电梯签字"}
 	if run.MotionID != "" {
@@ -145,8 +146,9 @@ func (s *Service) readContacts(tx *gorm.DB, run *sms.Run, ids []string) (contact
 	return contacts, err
 }
 
-// checkEntered implements checkBeforeSending for the automatic SMS about entered papers (录入告知). It rewrites the text if
-// the template has changed. Sending continues even if the vote is closed or its sealing is suspended.
+// checkEntered runs before sending the automatic SMS that tell owners that staff entered their paper ballot (录入告知); see
+// checkBeforeSending. It rewrites the text if the template has changed. Sending continues even if the vote is closed or
+// its final result is postponed (暂缓封存).
 func (s *Service) checkEntered(tx *gorm.DB, run *sms.Run, due []sms.Message) (v sms.Verdict, _ error) {
 	c, err := s.readSettings(tx)
 	if err != nil || !c.enabled {

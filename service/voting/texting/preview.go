@@ -20,7 +20,7 @@ import (
 var (
 	errOff   = fault.New(fault.Conflict, "sms_off", "短信功能未启用，请联系系统管理员")
 	errStale = fault.New(fault.Conflict, "sms_preview_stale", "预览后内容或接收人已有变化，或已有人发送。本次未发送，请重新核对")
-	// errNotSendable is returned with the preview's Problem as its detail.
+	// errNotSendable is returned when an SMS batch cannot be sent. Its detail is the reason, taken from Preview.Problem.
 	errNotSendable = fault.New(fault.Conflict, "sms_not_sendable", "短信无法发送")
 )
 
@@ -52,7 +52,8 @@ type Preview struct {
 	Digest     string      `json:"digest" doc:"of text and recipients, for the confirmation"`
 }
 
-// plan is a Preview together with the data that is stored when it is confirmed.
+// plan is an SMS batch that is not yet sent: the Preview that the clerk sees, and the data to store once the clerk
+// confirms it.
 type plan struct {
 	Preview
 	run         sms.Run
@@ -78,7 +79,8 @@ func (s *Service) Preview(ctx context.Context, m *model.Motion, d Draft) (Previe
 	return p.Preview, err
 }
 
-// readSettingsFor returns the settings, or the reason why this kind of SMS cannot be sent now.
+// readSettingsFor returns the SMS settings, or an error that says why this kind of SMS cannot be sent for the motion
+// now.
 func (s *Service) readSettingsFor(db *gorm.DB, m *model.Motion, kind Kind) (*Settings, error) {
 	c, err := s.readSettings(db)
 	switch {

@@ -95,7 +95,7 @@ func (c *Settings) templateOf(kind Kind) Template {
 	}
 }
 
-// render returns the text that a phone shows, and its variables.
+// render returns the text of an SMS as the recipient sees it, and the values of the template's variables.
 func (c *Settings) render(kind Kind, v fieldValues) (text string, params []string) {
 	filed, params := c.templateOf(kind).expand(v)
 	return provider.Render(c.SignName, filed, params), params

@@ -80,8 +80,8 @@ func (s *Service) SaveSettings(ctx context.Context, caller model.Caller, given S
 }
 
 // SendTests sends a test SMS for each configured template to the given phone number. The attempt is logged first, and
-// invalidates an earlier test. The template about entered papers (录入告知) goes to otherPhone if that is given, because by
-// default a number receives only two messages a day.
+// invalidates an earlier test. By default a number receives only two messages a day, so the third template (录入告知) goes
+// to otherPhone if that is given.
 func (s *Service) SendTests(ctx context.Context, caller model.Caller, phone, otherPhone string) error {
 	c, err := s.readSettings(s.DB.Read(ctx))
 	if err != nil {

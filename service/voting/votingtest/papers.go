@@ -54,8 +54,8 @@ func On(receiptID string) func(*ballot.Paper) {
 	return func(p *ballot.Paper) { p.ReceiptID = receiptID }
 }
 
-// Receive adds a receipt log entry for sheets received now, or just before the close if that has passed. It returns the
-// entry's id.
+// Receive logs the arrival of the given number of paper ballots in the receipt log (收票登记), and returns the entry's id.
+// They are logged as received now or, if voting has closed, just before the close.
 func (b *Meeting) Receive(sheets int, collectors ...string) string {
 	b.T.Helper()
 	received := b.Time.Now()
@@ -108,7 +108,7 @@ func (b *Meeting) RetractAndWant(who model.Caller, at string, counts vote.Choice
 	}
 }
 
-// Supervisors returns the scrutineers' names from the result's workbook.
+// Supervisors exports the vote's result as a workbook, and returns the names in its row 监票人 (scrutineers).
 func (b *Meeting) Supervisors() string {
 	b.T.Helper()
 	var file bytes.Buffer

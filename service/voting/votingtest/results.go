@@ -91,7 +91,8 @@ func (b *Meeting) Announcement(t *testing.T) string {
 	return strings.Join(strings.Fields(strings.Join(papertest.Paragraphs(t, pdf.Bytes()), "")), "")
 }
 
-// RunUpgrade resets the database to its state from before MACs existed, and runs the upgrade.
+// RunUpgrade tests the upgrade that adds integrity codes (MACs) to votes. It removes the MACs of motions and ballots,
+// as in an old database, and then runs the upgrade.
 func (o *Office) RunUpgrade() {
 	o.T.Helper()
 	var encrypted string
@@ -104,7 +105,8 @@ func (o *Office) RunUpgrade() {
 	o.Must(o.Upgrade(o.Ctx))
 }
 
-// Accepted reports whether err is nil. It fails the test for any error other than ErrNotOpen.
+// Accepted reports whether a voting operation in a test succeeded, given its error. motion.ErrNotOpen (voting is not
+// open) yields false; any other error fails the test.
 func (o *Office) Accepted(err error) bool {
 	o.T.Helper()
 	if err != nil {
@@ -177,7 +179,8 @@ func (b *Meeting) Recompose() evidence.Sealed {
 	return evidence.Compose(evidence.MotionOf(m, nil, b.Time.Now()), m.Rule(), b.rollLines(), nil, lines, nil)
 }
 
-// Filled opens a motion over several buildings and casts every kind of ballot in it.
+// Filled returns a test fixture: an open motion over several buildings, with phone, paper, proxy and invalid ballots
+// already cast.
 func (o *Office) Filled() *Meeting {
 	o.T.Helper()
 	b := o.Open(o.Build(

@@ -36,8 +36,8 @@ ELSE q.results_open = 0 AND q.closes_at > @late AND (q.closed_at IS NULL OR q.cl
 AND NOT EXISTS (` + laterVersions + `c.confirms = b.version AND c.word = 'retract' AND c.standing = 'counted')
 AND NOT EXISTS (` + laterVersions + `c.staff_id <> '' AND c.word = ''
 AND (c.version = v.current_version OR ` + tookItsPlace + `))))`
-	// tookItsPlace is the SQL condition that the paper ballot c replaced ballot b before any ballot cast by phone did, and
-	// was not retracted or invalidated.
+	// tookItsPlace is the SQL condition that the paper ballot c replaced the voter's earlier ballot b. No ballot cast by
+	// phone may lie between the two, and c must not be unconfirmed, retracted or invalidated.
 	tookItsPlace = `(c.standing <> 'unconfirmed' AND NOT EXISTS (SELECT 1 FROM ballots d
 WHERE d.motion_id = c.motion_id AND d.voter_id = c.voter_id AND d.version > b.version
 AND ((d.version < c.version AND d.staff_id = '' AND d.word = '')
@@ -97,7 +97,8 @@ func IsAuthor(db *gorm.DB, residentID, entryID string) (bool, error) {
 	return slices.Contains(ids, entryID), err
 }
 
-// Parameters returns the named SQL parameters that IsInTime needs.
+// Parameters returns the named parameters @now and @late for the SQL condition IsInTime. @late is model.LateAnswerDays
+// days before now.
 func Parameters(now time.Time) map[string]any {
 	return map[string]any{"now": now, "late": now.AddDate(0, 0, -model.LateAnswerDays)}
 }
@@ -115,8 +116,8 @@ type PhoneAnswers struct {
 	Waiting    int64  `json:"-"` // undecided answers that a clerk can still decide
 }
 
-// Filter selects the poll, or else the survey, whose answers are counted. AreaCode and EstateID optionally narrow the
-// count.
+// Filter selects the unverified residents' answers to count: those to the poll MotionID, or else those to the survey
+// SurveyID. AreaCode and EstateID optionally narrow the count.
 type Filter struct{ MotionID, SurveyID, AreaCode, EstateID string }
 
 const countAnswers = `SELECT COUNT(CASE WHEN ` + isCounted + ` THEN 1 END) AS counted,
