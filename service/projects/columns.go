@@ -129,7 +129,8 @@ var columns = func() (all []column) {
 // isMoney reports whether a column holds amounts of money.
 func (c column) isMoney() bool { return strings.HasSuffix(c.head, "(元)") }
 
-// measure returns the kind of quantity that a column holds, or 0 for text and dates.
+// measure returns the kind of quantity that a column's heading indicates, such as money or area, or 0 if it indicates
+// none.
 func (c column) measure() workbook.Measure {
 	switch {
 	case c.isMoney():

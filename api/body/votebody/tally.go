@@ -78,8 +78,8 @@ func CancelledAt(at *time.Time, reason string) *Cancelled {
 	return &Cancelled{At: api.Time(*at), Reason: reason}
 }
 
-// Papers counts a vote's paper ballots: those recorded in the receipt log (收票登记), those that were counted, and those
-// that staff entered after voting ended.
+// Papers counts a vote's paper ballots: those recorded in the receipt log (收票登记), those that were counted, and the
+// voters whose paper staff entered after voting ended.
 type Papers struct {
 	Logged    int64 `json:"logged" doc:"sheets in the receipt log"`
 	Counted   int64 `json:"counted" doc:"papers that stand, invalid ones too"`

@@ -110,8 +110,8 @@ func Willingness(quorum, approval Fraction, base Base) Rule {
 const CivilCodeFrom quantity.Date = "2021-01-01"
 
 // PropertyLaw is the rule of the former Property Law (物权法). It is used to check the offline record of an owners' vote
-// that ended before the Civil Code took effect. That law had no separate quorum, so the quorum here is only the one
-// implied by the majority.
+// that ended before the Civil Code took effect, and whose papers say that it passed. That law had no separate quorum,
+// so the quorum here is only the one implied by the majority.
 //
 // Law: 物权法 art. 76 para. 2, 「专有部分占建筑物总面积过半数的业主且占总人数过半数的业主同意」.
 // Choice: that law required two thirds for 改建、重建. Whether a matter fell under those is not decided again years later.

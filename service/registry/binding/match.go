@@ -8,8 +8,9 @@ import (
 	"gongdi/service/registry"
 )
 
-// matchClaim builds the binding for a request. The binding is verified if the request matches the owners' list;
-// otherwise it is pending and the reason is returned. A mismatch is recorded as a failed attempt.
+// matchClaim builds the binding (绑定) for a resident's request to be linked to a home. The binding is verified if the
+// request may be verified automatically and matches the owners' list; otherwise it is pending and the reason is
+// returned. A mismatch is recorded as a failed attempt.
 func (s *Service) matchClaim(tx *gorm.DB, c claim) (*model.Binding, PendingReason, error) {
 	now := s.Now()
 	b := &model.Binding{

@@ -16,7 +16,7 @@ import (
 	"gongdi/service/voting/count"
 )
 
-// Meeting is a test fixture: a published motion with its estate and voters.
+// Meeting is a test fixture: a motion, usually published, with its estate and voters.
 type Meeting struct {
 	*Office
 	Estate *estate
