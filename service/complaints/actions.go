@@ -33,10 +33,7 @@ func (s *Service) addActions(db *gorm.DB, caller model.Caller, o *CaseView, hasO
 	}
 	o.offer("message", chain.handled().Status.Open() && c.Channel == model.ByMiniProgram && c.Words != "")
 	if caller.Kind == model.StaffSession {
-		if err := s.addStaffActions(db, caller, o, hasOtherStreets); err != nil {
-			return err
-		}
-		return s.offerMerges(db, caller, o, chain)
+		return s.addStaffActions(db, caller, o, chain, hasOtherStreets)
 	}
 	o.Question = findDangerQuestion(c)
 	if o.Host != nil {
@@ -54,7 +51,8 @@ func (o *CaseView) offer(action string, isPossible bool) {
 	}
 }
 
-func (s *Service) addStaffActions(db *gorm.DB, caller model.Caller, o *CaseView, hasOtherStreets bool) (err error) {
+func (s *Service) addStaffActions(db *gorm.DB, caller model.Caller, o *CaseView, chain mergeChain,
+	hasOtherStreets bool) (err error) {
 	c := &o.Complaint
 	if o.Merged, err = s.readMergedReports(db, caller, c.ID); err != nil {
 		return err
@@ -79,12 +77,18 @@ func (s *Service) addStaffActions(db *gorm.DB, caller model.Caller, o *CaseView,
 	}
 	o.offer(string(model.StepSummarize), o.Wordless && checkNotAboutCaller(caller, c) == nil)
 	o.offer("direct-answer", isFreeToAnswer(caller, c) && o.StreetOnly == "")
-	if o.WithoutAccount, err = listPaperHandlers(db, c); err != nil || !caller.May(model.ConductCases) {
+	if o.WithoutAccount, err = listPaperHandlers(db, c); err != nil {
 		return err
+	}
+	if !caller.May(model.ConductCases) {
+		return s.offerMerges(db, caller, o, chain)
 	}
 	o.offer("record-reply", slices.ContainsFunc(o.WithoutAccount, func(h PaperHandler) bool { return !h.Answered }))
 	o.offer("handover", c.Status.IsAssigned() && (c.DepartmentCode != model.StreetDepartment || len(o.WithoutAccount) > 0))
 	o.offer("transfer", c.Status.Open() && hasOtherStreets && c.OutsideRecordID == "")
+	if err := s.offerMerges(db, caller, o, chain); err != nil {
+		return err
+	}
 	o.offer("split", c.Status.Open())
 	o.offer("withdraw-answer", c.Status.HasAnswer() && c.Words != "")
 	if slices.Contains(o.Allowed, complaint.Assign) {

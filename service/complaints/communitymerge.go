@@ -32,7 +32,7 @@ func (d *runningStep) checkMayMerge(c *model.Complaint) error {
 	if err != nil || reason == "" {
 		return err
 	}
-	return newForbidden("编号 " + c.Number + "：" + reason + "，请由街道合并")
+	return fault.ErrForbidden.WithDetail("编号 " + c.Number + "：" + reason + "，请由街道合并")
 }
 
 // mayUnmerge reports whether the caller may undo the merge (并案) of the case chain[0] into another case. A community
@@ -65,12 +65,6 @@ func (s *Service) mayUnmerge(db *gorm.DB, caller model.Caller, chain mergeChain)
 	}
 	reason, err := explainStreetMerge(db, caller, host)
 	return reason == "", err
-}
-
-func newForbidden(detail string) error {
-	refusal := *fault.ErrForbidden
-	refusal.Detail = detail
-	return &refusal
 }
 
 // offerMerges adds the actions 合并同一件事 and 撤销并案 where the caller may take them.

@@ -8,6 +8,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/complaint"
@@ -28,7 +29,7 @@ func (s *Service) UnmergeCase(ctx context.Context, caller model.Caller, id, reas
 			return err
 		}
 		if !may {
-			return newForbidden("这次并案不是社区办的，或者保留的那一件已不由社区办理，请由街道撤销")
+			return fault.ErrForbidden.WithDetail("这次并案不是社区办的，或者保留的那一件已不由社区办理，请由街道撤销")
 		}
 		history, err := readHistory(d.tx, id)
 		if err != nil {

@@ -46,9 +46,7 @@ func (s *Service) RecordFinished(ctx context.Context, caller model.Caller, estat
 	}
 	err = refuseHistory(s.DB.Read(ctx), p.ID)
 	if errors.Is(err, ErrHasHistory) {
-		refusal := *ErrHasHistory
-		refusal.Detail = "这个小区的项目正在本系统中办理，请在项目页面登记验收和移交"
-		return nil, &refusal
+		return nil, ErrHasHistory.WithDetail("这个小区的项目正在本系统中办理，请在项目页面登记验收和移交")
 	}
 	if err != nil {
 		return nil, err
