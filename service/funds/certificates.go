@@ -10,6 +10,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/way"
@@ -195,7 +196,7 @@ func readBookedVouchers(db *gorm.DB, of []PledgeView) (map[string][]model.Vouche
 		ids = append(ids, of[i].ID)
 	}
 	out := map[string][]model.Voucher{}
-	for some := range slices.Chunk(ids, maxIDsPerQuery) {
+	for some := range slices.Chunk(ids, store.IDsAtOnce) {
 		var rows []model.Voucher
 		if err := db.Raw(movedForPledges, some).Scan(&rows).Error; err != nil {
 			return nil, fmt.Errorf("read what came in for pledges: %w", err)

@@ -8,6 +8,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/registry"
@@ -33,7 +34,7 @@ func (s *Service) readHouseholds(tx *gorm.DB, pledges []model.Pledge) (map[strin
 	}
 	slices.Sort(homes)
 	out := map[string]*household{}
-	for some := range slices.Chunk(slices.Compact(homes), maxIDsPerQuery) {
+	for some := range slices.Chunk(slices.Compact(homes), store.IDsAtOnce) {
 		read, err := registry.ReadHouseholds(tx, s.Vault, some, s.Now())
 		if err != nil {
 			return nil, err

@@ -184,9 +184,6 @@ func lapseOf(p *model.Pledge, state *planState) Lapse {
 	return ""
 }
 
-// maxIDsPerQuery is the maximum number of ids in one query, because database engines limit the number of parameters.
-const maxIDsPerQuery = 500
-
 // sums holds the ledger totals of one pledge: received, refunded, and net by source.
 type sums struct {
 	in, back quantity.Fen
@@ -244,7 +241,7 @@ func sumsOf(tx *gorm.DB, ids []string) (map[string]sums, error) {
 		Arriving quantity.Fen
 	}
 	out := map[string]sums{}
-	for some := range slices.Chunk(ids, maxIDsPerQuery) {
+	for some := range slices.Chunk(ids, store.IDsAtOnce) {
 		found := rows[:0:0]
 		if err := tx.Raw(sumsOfPledges, some, some).Scan(&found).Error; err != nil {
 			return nil, fmt.Errorf("add up what came in for pledges: %w", err)
@@ -271,7 +268,7 @@ func sumsOf(tx *gorm.DB, ids []string) (map[string]sums, error) {
 
 func partsOf(tx *gorm.DB, ids []string) (map[string][]model.PledgePart, error) {
 	out := map[string][]model.PledgePart{}
-	for some := range slices.Chunk(ids, maxIDsPerQuery) {
+	for some := range slices.Chunk(ids, store.IDsAtOnce) {
 		var rows []model.PledgePart
 		if err := tx.Raw("SELECT * FROM pledge_parts WHERE pledge_id IN ? ORDER BY pledge_id, source",
 			some).Scan(&rows).Error; err != nil {

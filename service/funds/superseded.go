@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 
+	"gongdi/internal/store"
+
 	"gorm.io/gorm"
 )
 
@@ -27,7 +29,7 @@ func markSuperseded(tx *gorm.DB, byPledge map[string]sums) error {
 			refunded = append(refunded, id)
 		}
 	}
-	for some := range slices.Chunk(refunded, maxIDsPerQuery) {
+	for some := range slices.Chunk(refunded, store.IDsAtOnce) {
 		var ids []string
 		err := tx.Raw("SELECT p.id FROM pledges p WHERE p.id IN ? AND "+hasSuccessor, some).Scan(&ids).Error
 		if err != nil {

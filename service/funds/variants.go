@@ -6,6 +6,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 )
 
@@ -49,7 +50,7 @@ func askForLatestPledge(tx *gorm.DB, all []PledgeView) error {
 			unsigned = append(unsigned, p.ID)
 		}
 	}
-	for some := range slices.Chunk(unsigned, maxIDsPerQuery) {
+	for some := range slices.Chunk(unsigned, store.IDsAtOnce) {
 		var ids []string
 		if err := tx.Raw(pledgedAgainSince, some).Scan(&ids).Error; err != nil {
 			return fmt.Errorf("find the pledges to other variants: %w", err)

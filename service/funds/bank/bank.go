@@ -7,6 +7,3 @@ import "gongdi/service/funds"
 
 // Service imports bank statements (银行流水).
 type Service struct{ *funds.Service }
-
-// maxIDsPerQuery is the maximum number of ids in one query.
-const maxIDsPerQuery = 500

@@ -83,7 +83,7 @@ func matchStored(tx *gorm.DB, rows []namedMovement) (warnings []Finding, err err
 		taken[rows[i].Slot] = true
 		slots = append(slots, rows[i].Slot, rows[i].firstSlot)
 	}
-	for some := range slices.Chunk(slices.Compact(slots), maxIDsPerQuery) {
+	for some := range slices.Chunk(slices.Compact(slots), store.IDsAtOnce) {
 		var stored []model.BankMovement
 		if err := tx.Raw("SELECT slot, on_date FROM bank_movements WHERE slot IN ?", some).Scan(&stored).Error; err != nil {
 			return nil, fmt.Errorf("find stored bank movements: %w", err)

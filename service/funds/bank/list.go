@@ -117,7 +117,7 @@ func (s *Service) insertBankList(ctx context.Context, tx *gorm.DB, caller model.
 	if err := tx.Create(list).Error; err != nil {
 		return nil, fmt.Errorf("keep a bank's list: %w", err)
 	}
-	for some := range slices.Chunk(rows, maxIDsPerQuery) {
+	for some := range slices.Chunk(rows, store.IDsAtOnce) {
 		if err := insertMovements(tx, some); err != nil {
 			return nil, err
 		}
@@ -285,7 +285,7 @@ func (s *Service) ownedBy(db *gorm.DB, rows []Row) (map[string][]string, error) 
 	delete(spellings, "")
 	names := slices.Sorted(maps.Keys(spellings))
 	out := map[string][]string{}
-	for some := range slices.Chunk(names, maxIDsPerQuery) {
+	for some := range slices.Chunk(names, store.IDsAtOnce) {
 		var found []struct{ NameIndex, PropertyID string }
 		if err := db.Raw(ownersNamed, some).Scan(&found).Error; err != nil {
 			return nil, fmt.Errorf("find whose homes payers own: %w", err)
@@ -392,7 +392,7 @@ func listWaiting(db *gorm.DB, pledges []model.Pledge) (held []model.PledgePart, 
 	for i := range pledges {
 		ids[i] = pledges[i].ID
 	}
-	for some := range slices.Chunk(ids, maxIDsPerQuery) {
+	for some := range slices.Chunk(ids, store.IDsAtOnce) {
 		var more []model.PledgePart
 		if err := db.Raw(waitingForPledges, some).Scan(&more).Error; err != nil {
 			return nil, fmt.Errorf("add up the receipts that await their check: %w", err)

@@ -63,7 +63,7 @@ WHERE reference IN ? AND direction = 'in'`
 func groupRows[T any](db *gorm.DB, query string, keys []string, keyOf func(*T) string) (map[string][]T, error) {
 	var all []T
 	keys = slices.Sorted(slices.Values(keys))
-	for some := range slices.Chunk(slices.Compact(keys), maxIDsPerQuery) {
+	for some := range slices.Chunk(slices.Compact(keys), store.IDsAtOnce) {
 		var rows []T
 		if err := db.Raw(query, some).Scan(&rows).Error; err != nil {
 			return nil, fmt.Errorf("look for the receipts of a bank's list: %w", err)

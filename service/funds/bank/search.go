@@ -49,7 +49,7 @@ func (s *Service) SearchCandidates(ctx context.Context, caller model.Caller, wor
 		return nil, fmt.Errorf("list the labels of pledges: %w", err)
 	}
 	fitting, fits := open.matchLabels(words, all)
-	for some := range slices.Chunk(fitting, maxIDsPerQuery) {
+	for some := range slices.Chunk(fitting, store.IDsAtOnce) {
 		if err := s.addFitting(db, open, collections, some); err != nil {
 			return nil, err
 		}

@@ -2,6 +2,3 @@
 // paid and can get back, and which collection's money pays an expense. Package funds applies this to vouchers and
 // pledges; package collection creates and ends collections.
 package dues
-
-// maxIDsPerQuery is the maximum number of ids in one query.
-const maxIDsPerQuery = 500

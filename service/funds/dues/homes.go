@@ -170,7 +170,7 @@ JOIN collections c ON c.id = h.collection_id WHERE h.id IN ? AND c.stage <> 'dra
 // collection.
 func FindAskedPledges(tx *gorm.DB, ids ...string) (map[string]*AskedPledge, error) {
 	found := map[string]*AskedPledge{}
-	for some := range slices.Chunk(ids, maxIDsPerQuery) {
+	for some := range slices.Chunk(ids, store.IDsAtOnce) {
 		var rows []*AskedPledge
 		if err := tx.Raw(askedPledges, some).Scan(&rows).Error; err != nil {
 			return nil, fmt.Errorf("find the collections of pledges: %w", err)

@@ -8,6 +8,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/registry"
 	"gongdi/service/support/messages"
@@ -18,7 +19,7 @@ import (
 func NotifyOwners(tx *gorm.DB, c *model.Collection, homes []AskedHome, news string, now time.Time,
 	describe func(*AskedHome) string) error {
 	lines := map[string][]string{}
-	for some := range slices.Chunk(homes, maxIDsPerQuery) {
+	for some := range slices.Chunk(homes, store.IDsAtOnce) {
 		ids, byID := make([]string, len(some)), make(map[string]*AskedHome, len(some))
 		for i := range some {
 			ids[i], byID[some[i].PropertyID] = some[i].PropertyID, &some[i]
