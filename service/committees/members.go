@@ -233,8 +233,8 @@ func isNextAlternate(listed []*member, m *member) bool {
 	return waits(m) && !slices.ContainsFunc(listed, func(o *member) bool { return waits(o) && o.Position < m.Position })
 }
 
-// SeatNewcomers adds the people chosen by a by-election or by drawing lots to the committee in office, as far as seats
-// are vacant.
+// SeatNewcomers adds the people chosen by a by-election or by drawing lots to the owners' committee in office: members
+// as far as seats are vacant, and new alternates (候补).
 func (s *Service) SeatNewcomers(ctx context.Context, caller model.Caller, e *model.Estate) error {
 	return s.change(ctx, caller, e, "seat_newcomers", "", func(tx *gorm.DB, r *records) error {
 		n := r.listNewcomers()

@@ -75,9 +75,9 @@ var (
 	numberFaults = []roster.Code{roster.IDNumberInvalid, roster.OwnerIDMismatch}
 )
 
-// AssessCompleteness sets h.Incomplete to the code of the home's first defect: no area, no owner, or an invalid ID
-// number, in that order. It clears the field if there is none. The argument told lists error codes reported earlier. If
-// one of them describes the same defect, it is used instead of the default code.
+// AssessCompleteness sets h.Incomplete to the code of the home's first defect, in the importer's order: no area, no
+// owner, or an invalid ID number. It clears the field if there is none. The argument told lists error codes reported
+// earlier. If one of them describes the same defect, it is used instead of the default code.
 func (h *HomeState) AssessCompleteness(told ...string) {
 	unsound := slices.ContainsFunc(h.Owners, func(p Person) bool { return p.Document != "" && !p.Sound })
 	switch {

@@ -122,7 +122,8 @@ func (s *Service) listOf(ctx context.Context, caller model.Caller, at *Estate, l
 		})}
 }
 
-// mostWorks is the maximum number of projects in an estate's archive (一小区一档).
+// mostWorks is the maximum number of projects whose acceptance and handover documents go into an estate's archive
+// (一小区一档).
 const mostWorks = 100
 
 // listProjectPapers returns the project documents of an estate's archive: the project ledger, and the acceptance report

@@ -166,8 +166,8 @@ func joinBrokenNames(text string) string {
 	return b.String()
 }
 
-// withoutAsides removes bracketed notes and returns the remaining names. Text on both sides of a note is two names:
-// 张三（夫）李四（妻）.
+// withoutAsides removes bracketed notes and returns the remaining names. Text on both sides of a note is two names, as
+// in 张三（夫）李四（妻）, unless only one character precedes the note.
 func (read *OwnerNames) withoutAsides(part string) []string {
 	part = nameBrackets.Replace(part)
 	if !strings.ContainsAny(part, "(（[【〔") {

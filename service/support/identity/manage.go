@@ -12,7 +12,7 @@ import (
 )
 
 // DisableStaff disables an account: it is logged out everywhere at once and cannot log in. It returns ErrOwnAccount if
-// administrators try to disable their own account, so that they do not lock themselves out.
+// administrators try to disable their own account, which is meant to leave one administrator.
 func (s *Service) DisableStaff(ctx context.Context, by model.Caller, id, reason string) error {
 	return s.manageAccount(ctx, by, id, "disable", reason, func(tx *gorm.DB, account model.Staff) error {
 		if account.DisabledAt != nil {
