@@ -53,8 +53,8 @@ func (a *API) beginDraftRequest(ctx context.Context, kind drafts.Kind, hc huma.C
 	return context.WithValue(ctx, draftInContext{}, request), err
 }
 
-// parseIfMatch returns the versions in an If-Match header, or none if any will do.
-// It accepts weak tags, because nginx weakens those of the answers that it compresses.
+// parseIfMatch returns the versions listed in an If-Match header. It returns nil if the header is empty or "*", which
+// allows any version. It accepts weak ETags (W/), because nginx makes an ETag weak when it compresses the response.
 func parseIfMatch(header string) []string {
 	if header == "" || header == "*" {
 		return nil

@@ -77,11 +77,12 @@ func (l *limiters) waitTurn(gone <-chan struct{}, key string, n int) {
 	}
 }
 
-// longestWait caps the delay of a throttled caller, which earlier, abandoned requests could otherwise lengthen.
+// longestWait is the longest time for which the rate limiter delays a request. Without this cap, requests that the same
+// client sent earlier and then abandoned could make the delay grow.
 const longestWait = 5 * time.Second
 
-// Limits on how fast a client that exceeds the rate limit gets its rejections. A rejection costs work too, and a
-// database query if the request's token is made up.
+// Limits on how many rejections per second are sent to a client that exceeds the rate limit. They are needed because a
+// rejection costs the server work too, including a database query if the request carries a made-up token.
 const (
 	refusalPace  = 100 // rejections per second
 	refusalBurst = 200

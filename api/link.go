@@ -14,9 +14,9 @@ import (
 	"gongdi/internal/vault"
 )
 
-// Settings of file links. A page displays a picture or prints a document by its URL alone, without sending a token. A
-// session can therefore create a URL that opens one file for a few minutes. The holder's access is checked when the URL
-// is opened, and ends with the session.
+// Settings of temporary file links. A browser that loads a picture or a document by URL cannot send the session's
+// token. A session can therefore create a URL that opens one file for a few minutes. Each use of the URL checks that
+// the session is still valid and may read the file.
 const (
 	linkLife              = 5 * time.Minute
 	linkField vault.Field = "api.link"

@@ -54,7 +54,8 @@ func publish(doc *huma.OpenAPI, withStaff bool) ([]byte, error) {
 	return json.Marshal(d)
 }
 
-// openResponses allows further fields in every schema that a response uses, even if a request uses it too.
+// openResponses removes "additionalProperties": false from every OpenAPI schema that a response uses, so that clients
+// accept fields added later. This includes schemas that requests use too.
 func (d *publishedDescription) openResponses() error {
 	used := map[componentID]bool{}
 	for _, operations := range d.Paths {

@@ -12,8 +12,8 @@ import (
 // new TLS certificate files.
 const reloadEvery = 5 * time.Second
 
-// requestReload asks this process to apply the stored settings, and waits until it has done so. It gives up if the
-// request is not taken within reloadEvery.
+// requestReload asks this process to apply the stored settings, and waits until it has done so. It stops waiting if the
+// reload has not started within reloadEvery. The next periodic check then applies the settings.
 func (h *app) requestReload(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, reloadEvery)
 	defer cancel()

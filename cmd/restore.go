@@ -108,9 +108,9 @@ func (c restoreCommand) Run(s *environment) error {
 	})
 }
 
-// finish records the restore by calling record, resumes the backups and lists the settings that differ from the
-// backup's. A restore that is killed before this step counts as a rehearsal (演练), which leaves the old server's backups
-// alone.
+// finish is the last step of restoring a backup. It records the restore by calling record, resumes taking backups, and
+// lists the settings that differ from the backup's. If the command is killed before this step, the restore counts as a
+// rehearsal (演练): the restored server does not touch the backups of the original server.
 func (c restoreCommand) finish(s *environment, settings config.Settings, out *printer,
 	record func(*backup.Service) error) (err error) {
 	keys, err := vault.Open(settings.DataKeyFile, false)

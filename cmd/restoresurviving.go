@@ -11,8 +11,9 @@ import (
 	"gongdi/service/support/backup"
 )
 
-// announceDatabase reports whether the target database already holds data, and prints a note if it does. If it is empty
-// and the backup names a different MySQL database, it warns that the old database may have survived.
+// announceDatabase reports whether the database that a backup is to be restored into already holds data, and prints a
+// note if so. If that database is empty and the backup was made from a different MySQL database, it prints a warning
+// instead. The original database may still exist, with ballots cast after the backup.
 func (c restoreCommand) announceDatabase(ctx context.Context, settings config.Settings, out *printer) (bool, error) {
 	inUse, err := isDatabaseInUse(ctx, settings)
 	former := store.DescribeAddress(c.saved["GONGDI_DATABASE"])

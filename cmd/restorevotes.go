@@ -91,11 +91,12 @@ func holdRestoredVotes(s *environment, settings config.Settings, out *printer) (
 	return out.err
 }
 
-// finishRestore completes a restore, if the database is marked as just restored. It suspends the sealing of unsealed
-// votes (暂缓封存), cancels pending bulk SMS and writes the audit entry. It returns the suspended motions.
+// finishRestore does the follow-up work of restoring a backup, if the database is marked as just restored. It postpones
+// the final result of the votes that have none yet (暂缓封存), cancels pending bulk SMS and writes the audit entry. It
+// returns the motions of those votes.
 //
-// The mark is committed with the restored rows, and no request is served before this has run, so a killed process
-// cannot skip the suspension.
+// Killing the process cannot skip this work: the mark is committed together with the restored rows, and no request is
+// served before finishRestore has run.
 func finishRestore(ctx context.Context, votes *voting.Service, settings config.Settings) ([]*model.Motion, error) {
 	backedUpAt, err := store.ReadRestoreMark(ctx, votes.DB)
 	if err != nil || backedUpAt.IsZero() {

@@ -31,8 +31,8 @@ func (s Settings) Value(name string) string {
 }
 
 // IsFixed reports whether the environment or the settings file sets the named setting, which the console then cannot
-// change. Setting an AppID there also fixes the other settings with its prefix (GONGDI_WECHAT_ or GONGDI_WEB_). In a
-// Settings value that was built in code rather than read, every setting is fixed.
+// change. If GONGDI_WECHAT_APPID is set there, all GONGDI_WECHAT_ settings count as fixed; GONGDI_WEB_APPID does the
+// same for GONGDI_WEB_. If s was built in code rather than read from those sources, every setting counts as fixed.
 func (s Settings) IsFixed(name string) bool {
 	if s.given == nil || strings.HasPrefix(name, "GONGDI_WECHAT_") && s.given["GONGDI_WECHAT_APPID"] != "" {
 		return true
@@ -63,7 +63,7 @@ func (s Settings) WithStored(stored map[string]string) Settings {
 func (s Settings) MiniProgramReleased() bool { return s.Wechat.AppID != "" && !s.Wechat.unreleased }
 
 // TemplatesFixed reports whether GONGDI_WECHAT_TEMPLATES is set, in which case the console cannot choose the WeChat
-// message template. Unlike IsFixed, it ignores whether the AppID is set.
+// message template. It differs from IsFixed, which also treats the templates as fixed when just the AppID is set.
 func (s Settings) TemplatesFixed() bool { return s.Wechat.Templates != "" }
 
 // ChosenTemplate returns the WeChat message template (订阅消息) that was chosen in the console. It is empty if

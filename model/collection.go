@@ -48,9 +48,9 @@ func (c *Collection) Unit() quantity.Fen {
 // how to continue.
 func (c *Collection) IsPaused() bool { return c.PausedBy != "" }
 
-// PauseByVote marks an entry of Collection.PausedBy as a vote: that vote is why the collection of money (筹资) is paused.
-// The prefix is followed by the ID of a motion whose decision is not in force, or of the record of a vote held offline
-// (线下登记).
+// PauseByVote is the prefix of an entry in Collection.PausedBy that says that the collection of money (筹资) is paused
+// because of a vote. The rest of the entry identifies the vote: a motion whose decision is not in force, or a vote
+// recorded as held offline (线下登记).
 const PauseByVote = "vote:"
 
 // IsPausedByVote reports whether the collection is paused because the vote on its scheme is not in force.

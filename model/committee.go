@@ -64,8 +64,8 @@ type Founding struct {
 	Preparers  string // the preparatory group (筹备组) as encrypted JSON
 	PostedOn   quantity.Date
 
-	// ConvenedOn and ElectedOn are the days of the owners' assembly and of the election. They are stored when the
-	// committee is formed; until then both are read from the votes.
+	// ConvenedOn and ElectedOn are the dates of the owners' assembly (业主大会) and of the committee's election. They are
+	// stored when the committee is formed. Until then, both dates are derived from the election's records.
 	ConvenedOn quantity.Date
 	ElectedOn  quantity.Date
 	BodyID     string

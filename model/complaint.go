@@ -202,8 +202,9 @@ type Complaint struct {
 	Summary string // a clerk's summary of a report without text; encrypted
 	// since when the reporter awaits a phone call about the answer or refusal; nil if no call is due
 	UntoldSince *time.Time
-	// VisitHomeID is the home whose survey remark staff made into this case. If the remark was on paper and there is no
-	// phone number, staff pass on the answer there (上门告知).
+	// VisitHomeID is set if staff created this case from a remark in a survey response, and is the home that made the
+	// remark. If the remark was on paper and there is no phone number, staff visit that home to give the case's answer
+	// (上门告知).
 	VisitHomeID string
 }
 

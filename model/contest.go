@@ -19,10 +19,12 @@ type Contest struct {
 
 	// Purpose is the purpose of an election. The signed result does not cover it.
 	Purpose committee.Purpose `json:"purpose,omitempty"`
-	// PurposeGuessed is true if no purpose was stated at publication, so the office may correct it.
+	// PurposeGuessed is true if the election was published without a purpose (选举用途, such as a by-election), so that
+	// Purpose was filled in later. The office may correct such a purpose.
 	PurposeGuessed bool `json:"purpose_guessed,omitempty"`
 
-	// ReplacesID is the earlier decision that ends if this motion passes. ReplacesText says so on the ballot.
+	// ReplacesID identifies an earlier decision that ceases to apply if this motion passes. ReplacesText is the sentence
+	// that tells voters so on the ballot.
 	ReplacesID   string `json:"replaces_id,omitempty"`
 	ReplacesText string `json:"replaces_text,omitempty"`
 }

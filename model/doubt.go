@@ -7,9 +7,9 @@ import (
 	"gongdi/model/quantity"
 )
 
-// Doubt records that an act, such as a ballot or signature, may not have been made by the owner (待核实). A row is stored
-// only when an owner denies the act or staff decide on it. Other doubts are derived on each read from the recorded
-// sales, deaths and impostors.
+// Doubt records that an act, such as a ballot or signature, may not have been made by the owner (待核实). A Doubt is
+// stored in the database only once an owner denies the act or staff rule on it. Until then it is computed on each read,
+// from the recorded sales, deaths and accounts that posed as an owner.
 type Doubt struct {
 	ID       string `gorm:"primaryKey"`
 	EstateID string
@@ -121,9 +121,9 @@ type SeenEntry struct {
 	At         time.Time
 }
 
-// Challenge records that ballots invalidated after the result was sealed (封存) would change the outcome. Until two
-// members of staff uphold (维持) the decision, it cannot be used to complete a project's or lift's step or to spend
-// maintenance funds (维修资金). Other expenses get a warning.
+// Challenge records that ballots invalidated after a vote's result became final (封存) would change the outcome. Until
+// two members of staff uphold (维持) the vote's decision, the decision cannot be used to complete a step of a project or
+// lift, or to spend maintenance funds (维修资金). Spending other money on the basis of the decision only gives a warning.
 type Challenge struct {
 	MotionID string `json:"motion_id"`
 	// the change record (变更登记) that invalidated the ballots; the street's follow-up task belongs to it
@@ -133,8 +133,9 @@ type Challenge struct {
 	UpheldReason string        `json:"upheld_reason,omitempty"` // shown to the public
 }
 
-// IsChallenged reports whether ballots invalidated after sealing (封存) would change the outcome, and the street has yet
-// to annul or uphold the decision. For an owners' assembly, one such motion is enough.
+// IsChallenged reports whether the motion's decision is in doubt: ballots were ruled invalid after the result became
+// final (封存), and this would change the outcome. It is false again once the street office has annulled or upheld the
+// decision. For an owners' assembly, it is true if any of its motions is in doubt.
 func (m *Motion) IsChallenged() bool { return slices.ContainsFunc(m.Ends.Challenges, m.isUndecided) }
 
 func (m *Motion) isUndecided(c Challenge) bool {

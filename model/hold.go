@@ -27,7 +27,7 @@ type Hold struct {
 	From, Until time.Time
 }
 
-// Detail encodes the hold as a string for MotionEvent.Detail.
+// Detail encodes h, the reason why a vote's result cannot be made final yet (暂缓封存), as a string for MotionEvent.Detail.
 func (h Hold) Detail() string {
 	return string(h.Reason) + " " + h.From.UTC().Format(time.RFC3339Nano) + " " + h.Until.UTC().Format(time.RFC3339Nano)
 }
@@ -43,9 +43,9 @@ func ParseHold(detail string) (Hold, bool) {
 	return Hold{Reason: HoldReason(parts[0]), From: from, Until: until}, errFrom == nil && errUntil == nil
 }
 
-// The events in a vote's history for three actions: putting off the final result (暂缓封存), resuming, and voiding ballots.
-// EventExtended and EventClosed also end such a suspension. No event is recorded for a suspension that arises because
-// an owner denies having cast a ballot.
+// The events in a vote's history that record that its final result was postponed (暂缓封存), that the postponement was
+// lifted, or that ballots were voided. EventExtended and EventClosed also lift a postponement. No event is recorded
+// when the result is postponed because an owner denies having cast a ballot.
 const (
 	EventHeld    MotionEventKind = "held"
 	EventResumed MotionEventKind = "resumed"

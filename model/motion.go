@@ -32,7 +32,8 @@ type Motion struct {
 	Method    vote.Method
 	Contest   Contest    `gorm:"serializer:json"` // set for a motion with options
 	Questions []Question `gorm:"serializer:json"` // set for an assembly
-	// AssemblyID and AssemblyTitle are set on a copy that represents one question of an assembly; see Motions.
+	// AssemblyID and AssemblyTitle identify the owners' assembly (业主大会) that this motion is part of. They are set only on
+	// the in-memory motions that the method Motions derives from an assembly, one for each question.
 	AssemblyID, AssemblyTitle string `gorm:"-"`
 
 	QuorumNum   int64

@@ -22,8 +22,8 @@ type Notice struct {
 	AudienceID    string
 	AudienceLabel string
 	Buildings     string // space-separated IDs of the estate's buildings that the notice is for; empty for all
-	// HearsID is the surrounding building or estate, whose homes may open the notice although they are not its audience;
-	// empty for none.
+	// HearsID is the ID of a building or estate that contains the notice's audience, or empty. Its other homes may also
+	// open the notice, although it is not addressed to them.
 	HearsID         string
 	PictureID       string // the file shown as the main picture; empty for none
 	Files           FileList

@@ -27,9 +27,9 @@ type OutsideRecord struct {
 	Participating vote.Count `gorm:"embedded;embeddedPrefix:participating_"`
 	Agree         vote.Count `gorm:"embedded;embeddedPrefix:agree_"`
 
-	// RuleCode names the voting rule applied to the totals of the offline vote; HasQuorum and IsPassed are the result.
-	// IsPassed is also false if the paper documents say that the vote failed. It is true for a record of something other
-	// than a vote.
+	// RuleCode names the voting rule that was applied to the totals of the offline vote. HasQuorum and IsPassed are the
+	// result. If the paper documents say that the vote failed, IsPassed is false whatever the totals are. For a record
+	// that is not a vote, IsPassed is true.
 	RuleCode            string
 	HasQuorum, IsPassed bool
 

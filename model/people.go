@@ -200,7 +200,7 @@ const (
 	ConsentRevoked  ConsentReason = "revoked" // revoked by the resident in WeChat's settings
 )
 
-// ConsentSource is the origin of a change in push permissions.
+// ConsentSource says what caused a change in the number of WeChat push messages that a resident has permitted (订阅授权).
 type ConsentSource string
 
 // The sources of a change in push permissions (订阅授权). When a resident grants one, both the mini program and WeChat

@@ -11,7 +11,8 @@ type Policy struct {
 // DefaultCounty is the code of the county whose departments and policy the migrations install.
 const DefaultCounty = "520523"
 
-// The built-in renewal policies. A county other than the default one starts with the national policy.
+// The built-in renewal policies. DefaultPolicy is that of the default county, 金沙县. Any other county starts with
+// NationalPolicy.
 var (
 	DefaultPolicy  = Policy{Title: "金沙县2021-2022年度城镇老旧小区改造工作方案", Number: "金府办〔2021〕140号"}
 	NationalPolicy = Policy{Title: "国务院办公厅关于全面推进城镇老旧小区改造工作的指导意见", Number: "国办发〔2020〕23号"}

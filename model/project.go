@@ -18,8 +18,9 @@ type EstateFinding struct {
 	FoundAt  time.Time
 }
 
-// Project is an entry of the project ledger (项目台账): the renewal of one estate in one batch year. Values that the
-// registry already has for the estate are nil here, unless they are overridden with a reason.
+// Project is an entry of the project ledger (项目台账): the renewal of one estate in one batch year. Fields such as
+// Households are normally nil, because their values come from the registry of homes. They are set when staff override
+// the registry's value and give a reason.
 type Project struct {
 	ID        string `gorm:"primaryKey"`
 	Number    string // 项目编号

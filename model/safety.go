@@ -58,8 +58,9 @@ const (
 	CauseOffice    SafetyCause = "office"     // passed without a check, because a member of staff entered the content
 )
 
-// PlatformEvent records an event received from WeChat, so that it is not processed twice. For a moderation verdict it
-// also stores the result until the matching picture is known.
+// PlatformEvent records an event received from WeChat, so that it is not processed twice. For a picture's moderation
+// verdict (内容审核) it also stores the verdict, which may arrive before the server has saved the trace ID that identifies
+// the picture.
 type PlatformEvent struct {
 	EventKey string `gorm:"primaryKey"`
 	TraceID  string

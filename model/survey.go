@@ -149,8 +149,8 @@ type SurveyResponse struct {
 }
 
 // SurveyRemark stores what staff decided about a remark that a home wrote in a survey (问卷留言): it became a case (诉求件),
-// or it reports no real danger (险情). A row with neither decision comes from release 0.6.0, in which merely reading a
-// remark about a danger closed the clerk's task.
+// or it reports no real danger (险情). A row may have neither decision. Release 0.6.0 stored such rows when a clerk
+// merely read a remark about a danger.
 type SurveyRemark struct {
 	ID          string `gorm:"primaryKey"` // an HMAC of the survey, the home and the words
 	SurveyID    string
@@ -167,8 +167,8 @@ type SurveyTally struct {
 	State    string // tally state of package rule/opinion; encrypted, because a group may be one household
 }
 
-// SurveyForm holds a household's answers to the questionnaire that is submitted together with its ballot (一户一表). Later
-// answers make a new row, and the valid ballot says which row counts.
+// SurveyForm holds a household's answers to the questionnaire that is submitted together with its ballot (一户一表).
+// Answering again adds a new row. The row that counts is the row to which the household's counted ballot refers.
 type SurveyForm struct {
 	ID         string `gorm:"primaryKey"`
 	SurveyID   string

@@ -25,8 +25,8 @@ type Unchecked struct {
 	Count int
 }
 
-// Add adds to u the counts in more: further voice or photo reports of a case that no clerk has yet checked for a danger
-// (险情).
+// Add merges more into u. Both count the voice notes and photos of a case that no clerk has yet checked for a danger
+// (险情). The earlier Since is kept.
 func (u *Unchecked) Add(more Unchecked) {
 	if more.Count == 0 {
 		return

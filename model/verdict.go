@@ -11,9 +11,9 @@ import (
 // invalidated afterwards would change it. It is empty while the outcome is in force.
 type Caveat string
 
-// Further values of Caveat, besides the values of the type Ended. Challenged means that ballots ruled invalid after the
-// result became final (封存) would change the outcome. PartlyChallenged means that they would change the outcome of a
-// motion within an owners' assembly (业主大会).
+// The caveats (warnings attached to a vote's result) for a decision that is in doubt but has not ended. Challenged
+// means that ballots ruled invalid after the result became final (封存) would change the outcome. PartlyChallenged says
+// the same of a motion within an owners' assembly (业主大会). The other values of Caveat are those of the type Ended.
 const (
 	Challenged       Caveat = "challenged"
 	PartlyChallenged Caveat = "partly_challenged"

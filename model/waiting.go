@@ -25,7 +25,7 @@ type WaitingAnswer struct {
 	WasFlagged *bool
 
 	// HomeHadAnswered is true if a clerk refused this unverified resident's answer when the home had already given another
-	// answer. Such a refusal is not held against the resident's account.
+	// answer. Such a refusal does not mark the resident's account as suspect.
 	HomeHadAnswered bool
 }
 

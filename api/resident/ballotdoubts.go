@@ -11,9 +11,9 @@ import (
 	"gongdi/service/voting/ballot"
 )
 
-// addDoubts sets the Doubt field on each of the caller's ballots that the owner says is not theirs (否认) or that staff
-// ruled invalid (作废). It skips phone ballots in open votes, to which neither can apply; this saves a query when a
-// resident votes.
+// addDoubts sets the Doubt field on each of the caller's ballots that an owner has denied casting (否认), or that staff
+// ruled invalid (作废). While a vote is open, neither can apply to a ballot cast by phone. Such ballots are therefore
+// skipped, which saves a query when a resident votes.
 func (h *handlers) addDoubts(ctx context.Context, mine map[string][]ballot.OwnVoter, motions ...motionBody) error {
 	var voters []authority.RepresentedVoter
 	for _, m := range motions {

@@ -201,9 +201,10 @@ func markRunningTargets(_ context.Context, _ homeReader, body *homeBody) error {
 // sealed vote's list of participating homes.
 const doorListScene = "scene:p:"
 
-// hasRunningTarget reports whether the vote, survey or notice that brought a resident here still concerns the resident.
-// cameFor identifies the page that the resident opened before linking the account to a home (绑定). If that page is a
-// vote's participation list (参与情况表), it counts as long as the home screen shows the vote's result.
+// hasRunningTarget reports whether the vote, survey or notice that brought a resident to the app is still current on
+// the resident's home screen. cameFor identifies the page that the resident opened before linking the account to a home
+// (绑定). If that page is a vote's participation list (参与情况表), it returns true for as long as the home screen shows the
+// vote's result.
 func (b *homeBody) hasRunningTarget(cameFor string) bool {
 	id := cameFor[strings.LastIndex(cameFor, ":")+1:]
 	if strings.HasPrefix(cameFor, doorListScene) {
@@ -293,8 +294,8 @@ func newVoteTask(m *model.Motion, do string, homes []model.RollProperty, end tim
 	return task
 }
 
-// readAskedHomes returns, by voter ID, the homes of those voters in mine for whom the resident may still have something
-// to do, such as casting a ballot.
+// readAskedHomes returns the homes of the voters that may need an action from the resident, such as casting a ballot,
+// keyed by voter ID. The argument mine holds the voters for whom the resident may vote.
 func (h *handlers) readAskedHomes(ctx context.Context,
 	mine map[string][]authority.RepresentedVoter) (map[string][]model.RollProperty, error) {
 	var asked []model.RollVoter

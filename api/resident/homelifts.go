@@ -67,9 +67,10 @@ func newPlanTitle(v reporting.LiftVariant, home *placedHome) planTitle {
 		NothingToSign:    v.IsLeading && (!maySign || own.Signed() || v.Formed() || v.AwaitsPaperSignatures())}
 }
 
-// listLiftSteps returns the home-screen steps that a lift plan asks of a home's owner: to consent to the lift's use of
-// their property, and to sign the cost-sharing agreement. If the plan is its stairwell's main plan (IsLeading), the
-// consent is requested even before the vote, because a refusal would change the plan.
+// listLiftSteps returns the home-screen steps that a lift plan asks of a home's owner: to consent to the lift occupying
+// the owner's property, and to sign the cost-sharing agreement. A stairwell may have rival plans. For its main plan
+// (IsLeading), the consent is requested even before the vote, because the plan would have to change if the owner
+// refused.
 func (h *handlers) listLiftSteps(ctx context.Context, v reporting.LiftVariant, home *placedHome) ([]nextStep, error) {
 	own := v.Home(home.PropertyID)
 	if home.Relation != model.RelationOwner || own == nil || v.HasEnded() || v.IsSuspended() {

@@ -76,9 +76,9 @@ func (h *handlers) addUnread(ctx context.Context, r homeReader, body *homeBody) 
 	return nil
 }
 
-// listInbox returns a page of the resident's inbox. It derives from the home screen's pending steps which messages
-// still need action, because an action may have been done on paper or by a co-owner, or may have become necessary
-// again.
+// listInbox returns a page of the resident's inbox, and marks the messages that still need action. It works this out
+// afresh from the to-do list on the resident's home screen. A stored flag would not do: the task may have been done on
+// paper or by a co-owner, or may need doing again.
 func (h *handlers) listInbox(ctx context.Context, in *struct{ api.Page }) (*api.Body[accountbody.InboxBody], error) {
 	inbox, err := accountbody.Inbox{Messages: h.Messages}.List(ctx, in)
 	if err != nil || inbox.Body.Total == 0 {

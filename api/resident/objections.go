@@ -28,7 +28,8 @@ func (h *handlers) listOwnObjections(ctx context.Context) (bodies []ownObjection
 	return bodies, err
 }
 
-// addObjections adds the resident's objections (异议) to the home screen's counts of reported cases.
+// addObjections counts the resident's objections (异议) on the home screen. They are added to the total and open counts
+// of the cases that the resident has reported.
 func (h *handlers) addObjections(ctx context.Context, _ homeReader, body *homeBody) error {
 	all, err := h.listOwnObjections(ctx)
 	for _, o := range all {

@@ -363,8 +363,8 @@ func newMessageService(o Options) (*messages.Service, error) {
 		Quiet: quiet}, nil
 }
 
-// readTemplates returns the WeChat notification templates by kind: the one chosen in the console, or else those from
-// the environment.
+// readTemplates returns the WeChat notification templates, keyed by kind of notification. If a template was chosen in
+// the console, it is used for all kinds. Otherwise the templates come from the environment.
 func readTemplates(s config.Settings) (map[string]messages.Template, error) {
 	if s.ChosenTemplate() == "" {
 		return messages.ReadTemplates(s.Wechat.Templates, s.Wechat.BaseURL != "")

@@ -125,7 +125,8 @@ func (s *Street) stopForPlanning(ctx context.Context, estate string) error {
 	return err
 }
 
-// prepareVotes seeds the earlier stages of the estates in which the demo's votes take place.
+// prepareVotes seeds the demo estates in which votes will take place with what precedes a vote, such as the eligibility
+// findings (排查记录) and the renewal project.
 func (s *Street) prepareVotes(ctx context.Context) error {
 	s.clock.daysAgo(75)
 	for _, estate := range []string{"临江花园", "供电局家属院"} {

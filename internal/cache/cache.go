@@ -46,8 +46,8 @@ func (c *Cache[K, V]) Get(key K, now time.Time) (value V, ticket Ticket, ok bool
 	return value, Ticket{c.generation, now}, ok
 }
 
-// Put caches a value for TTL, counted from the time of the Get that returned the ticket. The value expires earlier if
-// one of the deadlines falls within that time.
+// Put caches a value for TTL. ticket comes from the Get that missed the cache, and TTL counts from the time of that
+// Get. If one of the deadlines falls within that period, the value expires at the earliest such deadline.
 func (c *Cache[K, V]) Put(key K, value V, ticket Ticket, deadlines ...time.Time) {
 	until := ticket.at.Add(TTL)
 	for _, deadline := range deadlines {
@@ -58,8 +58,8 @@ func (c *Cache[K, V]) Put(key K, value V, ticket Ticket, deadlines ...time.Time)
 	c.PutUntil(key, value, ticket, until)
 }
 
-// PutUntil caches a value until the given time, which may exceed TTL. Use it for values whose version the reader checks
-// against the database.
+// PutUntil caches a value until the given time, which may be later than TTL allows. Use it if callers compare the
+// cached value's version with the database before use, so that a stale value does no harm.
 func (c *Cache[K, V]) PutUntil(key K, value V, ticket Ticket, until time.Time) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

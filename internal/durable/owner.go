@@ -8,9 +8,10 @@ import (
 	"path/filepath"
 )
 
-// KeepOwner hands a file that root has just created to the owner of its folder, so that the service can still use it.
-// If root owns the folder, it takes the owner of the file named in replaces. It does nothing unless the process runs as
-// root, and a failure is only logged.
+// KeepOwner changes the owner of a file that root has just created, so that the service's user can still use the file.
+// The file gets the owner of its folder. If the folder belongs to root, the file gets the owner of the file that it
+// replaces, whose path is in replaces. KeepOwner does nothing unless the process runs as root, and a failure is only
+// logged.
 func KeepOwner(made *os.File, replaces ...string) {
 	if os.Geteuid() != 0 {
 		return

@@ -187,8 +187,9 @@ func (b *bucket) translateError(what, id string, err error) error {
 	return fmt.Errorf("%w: %s file %s: %w", ErrUnavailable, what, id, b.addAdvice(err))
 }
 
-// addAdvice adds a hint to the error with which Alibaba OSS rejects its own public endpoint. A HEAD response has no
-// error code, so its status 400 is matched too.
+// addAdvice adds a configuration hint to err if Alibaba OSS has refused access through its public endpoint
+// (PublicEndpointForbidden). The response to a HEAD request carries no error code, so a plain status 400 from OSS gets
+// the hint too.
 func (b *bucket) addAdvice(err error) error {
 	answer := minio.ToErrorResponse(err)
 	isOSS := strings.HasSuffix(b.client.EndpointURL().Hostname(), ".aliyuncs.com")

@@ -140,8 +140,9 @@ var audioTypes = map[string]string{
 	"audio/amr": "audio/amr", "audio/wav": "audio/wav", "audio/ogg": "audio/ogg",
 }
 
-// hasOnlySound reports whether an MP4 file has audio tracks and no video tracks. Many phones and browsers give their
-// audio recordings a video type. A track's type is the last 4 of the 12 bytes that follow the name of its handler box.
+// hasOnlySound reports whether an MP4 file has audio tracks and no video tracks. It is needed because many phones and
+// browsers label their audio recordings with a video media type. It reads each track's type from bytes 8 to 11 after
+// the box name "hdlr".
 func hasOnlySound(content []byte) bool {
 	kinds := map[string]bool{}
 	for _, box := range bytes.Split(content, []byte("hdlr"))[1:] {

@@ -9,8 +9,9 @@ const (
 	mostAreaProgressive = 25_000_000
 )
 
-// checkScans returns ErrPictureTooLarge if a JPEG has too many scans or segments, or is progressive and too large. It
-// counts them as the decoder would meet them.
+// checkScans guards against JPEGs that are too costly to decode. It returns ErrPictureTooLarge if the file has too many
+// scans or segments, or is a progressive JPEG with too many pixels. It walks the file's markers in the same way as the
+// decoder.
 func checkScans(content []byte) error {
 	scans, segments := 0, 0
 	for at := 2; at+3 < len(content); {

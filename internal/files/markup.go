@@ -58,8 +58,9 @@ func (m *markupChecker) checkMarkup(content []byte) error {
 	return nil
 }
 
-// needsDecoding reports whether the XML after a < must be parsed: it is an element that may be active content, or not
-// an ordinary tag.
+// needsDecoding reports whether the XML that follows a < must be parsed in the check for active content, such as
+// macros. That is so for an element that may hold active content, and for anything but an ordinary tag, such as <! or
+// <?.
 func needsDecoding(tag []byte) bool {
 	start := 0
 	for i, c := range tag {

@@ -9,8 +9,8 @@ import (
 	"strings"
 )
 
-// activeNames are the names in a PDF that make a reader run, open or send
-// something, or that hide the rest from a check.
+// activeNames are the PDF keywords that mark an upload as unsafe. They make a PDF viewer run, open or send something
+// or, like Encrypt, hide the file's content from inspection.
 var activeNames = []string{
 	"JavaScript", "Launch", "EmbeddedFile", "EmbeddedFiles", "Encrypt", "RichMedia", "Rendition", "XFA", "GoToE",
 	"ImportData", "SubmitForm",
@@ -103,8 +103,9 @@ func inflateStream(from []byte, left *int64) (active bool, err error) {
 	return holdsActive(objects), nil // a PDF reader still uses the part before the damage
 }
 
-// holdsActive reports whether any of activeNames occurs anywhere in content. It ignores the syntax, because a lax PDF
-// reader may see a name where a strict one does not.
+// holdsActive reports whether a PDF's content contains any of activeNames, the PDF names that indicate active content.
+// It searches all bytes without parsing the syntax, because a lax PDF reader may find a name where a strict parser
+// would not.
 func holdsActive(content []byte) bool {
 	for {
 		at := bytes.IndexByte(content, '/')

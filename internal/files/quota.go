@@ -19,8 +19,8 @@ var (
 		"服务器空间不足，暂时不能上传文件或导出大文件；投票和其他操作不受影响").WithRetryAfter(10 * time.Minute)
 )
 
-// Quotas on one user's uploads of the last two days: the number and bytes of unattached files, and for a resident the
-// bytes of all files.
+// Quotas on what one user has uploaded in the last two days. They limit the number and the total bytes of files that
+// are not yet attached to a record. For a resident, they also limit the total bytes of all files.
 const (
 	mostLooseFiles = 200
 	mostLoose      = 220 << 20 // encryption adds a third, which stays under 300 MiB of disk

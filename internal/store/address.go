@@ -18,8 +18,9 @@ func sqliteURI(path, query string) string { return "file:" + uriEscaper.Replace(
 
 var percentEscape = regexp.MustCompile(`%[0-9A-Fa-f]{2}`)
 
-// locateSQLite returns the file that really holds the SQLite database configured as path. Releases up to 0.3.0 did not
-// escape the path: they left an empty file at path, and stored the data in the file that path names when read as a URI.
+// locateSQLite returns the file that really holds the SQLite database configured as path. Releases up to 0.3.0 passed
+// the path to SQLite as an unescaped URI. If it contained ?, # or a %-escape, they left an empty file at path and
+// stored the data in another file, such as "a" for "a#b".
 func locateSQLite(path string) string {
 	if info, err := os.Stat(path); err != nil || info.Size() > 0 {
 		return path

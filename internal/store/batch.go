@@ -16,14 +16,14 @@ import (
 
 const (
 	maxBatch = 64
-	// minSecondBatch is the smallest batch that is worth running in parallel with another, because a batch's overhead
-	// costs about as much as four of its rows. See docs/operate/speed.md.
+	// minSecondBatch is the smallest batch that is worth running in parallel with another. In a smaller one the overhead
+	// weighs too much: each batch has a fixed cost of about four rows. See docs/operate/speed.md.
 	minSecondBatch = 8
 	// slowBatch is the longest time that a batch waits for the previous one, so that a hanging connection blocks only the
 	// calls in its own batch.
 	slowBatch = 200 * time.Millisecond
-	// pauseFactor is the ratio of a Batcher's pause to the duration of its last batch. It limits a Batcher with a MaxPause
-	// to a fifth of one core.
+	// pauseFactor is how many times longer a Batcher pauses than its last batch took. A Batcher that pauses (MaxPause is
+	// set) thus works about a fifth of the time.
 	pauseFactor = 4
 )
 

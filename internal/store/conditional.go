@@ -16,8 +16,8 @@ type Conditional struct {
 	// optimistic locking.
 	ReadVersion func(tx *gorm.DB, outcome any) (string, error)
 
-	// Version is set to the resource's version after the write. A repeated request gets the version from its first run,
-	// which does not reflect later writes by others.
+	// Version is set to the resource's version after the write. A retried request gets the same version as the original
+	// request did, even if others have written to the resource since.
 	Version string
 }
 

@@ -46,9 +46,9 @@ func (e Erasure) Erase(tx *gorm.DB, where string, args map[string]any) (int64, e
 	return done.RowsAffected, nil
 }
 
-// EraseSome erases one batch of the matching rows in its own transaction, and reports whether more may remain. The last
-// argument limits the number of row keys in a batch; the keys are ids unless By chose another column. They are looked
-// up before the transaction, because the search may take seconds and must not block writers.
+// EraseSome erases one batch of the matching rows in its own transaction, and reports whether more may remain. A batch
+// is a list of row ids, or of values of another column chosen with By; the argument most limits its length. The batch
+// is selected before the transaction begins, because that search may take seconds and must not block writers.
 func (e Erasure) EraseSome(ctx context.Context, db *DB, where string, args map[string]any,
 	most int) (more bool, _ error) {
 	var ids []string

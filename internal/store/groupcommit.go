@@ -48,8 +48,9 @@ func (t *groupCommit) runShared(ctx context.Context, fn func(tx *gorm.DB) error)
 
 type aloneInContext struct{}
 
-// Alone returns a context whose transactions share their commit with no other writer. Use it for a transaction that
-// changes many stored rows: within a savepoint, SQLite holds every statement's journal in memory until the end.
+// Alone returns a context whose transactions take no part in group commit, in which several writers share one SQLite
+// transaction, each in a savepoint. Use it for a transaction that changes many stored rows, because inside a savepoint
+// SQLite holds every statement's journal in memory until the end.
 func Alone(ctx context.Context) context.Context {
 	return context.WithValue(ctx, aloneInContext{}, true)
 }

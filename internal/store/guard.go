@@ -12,8 +12,8 @@ import (
 	sqlite "modernc.org/sqlite"
 )
 
-// errTxEnded is the error of a statement or commit that was not sent. It comes with the error that
-// ended the transaction, which decides whether the transaction is run again.
+// errTxEnded is returned for a statement or commit that was not sent because an earlier error had ended the
+// transaction. That earlier error is returned with it, and determines whether the transaction is retried.
 var errTxEnded = errors.New("not sent, because the transaction has ended")
 
 // txGuard is the state of one connection's transaction. A database that rolls a transaction back on

@@ -45,8 +45,9 @@ type guardedConn struct {
 	sent     *atomic.Int64
 }
 
-// IsValid returns false for a connection that was found read-only, so that the pool drops it. Otherwise it would stay
-// on the former primary after a failover, or keep its old privileges, long after new connections can write.
+// IsValid returns false for a connection that was found read-only, so that the pool drops it. A connection kept in the
+// pool would stay on the former primary after a failover, or keep its old privileges, long after new connections can
+// write.
 func (c *guardedConn) IsValid() bool { return !c.readOnly && c.driverConn.IsValid() }
 
 func (c *guardedConn) noteReadOnly(err error) {

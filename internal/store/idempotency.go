@@ -72,7 +72,8 @@ func saveOutcomes(tx *gorm.DB, outcomes ...keyedOutcome) error {
 const recallKey = "SELECT digest, answer FROM idempotency_keys WHERE scope = ? AND idempotency_key = ?"
 
 // recallOutcome returns the stored result of an earlier request with the same idempotency key. If there is none, it
-// returns out and failure unchanged. It returns ErrKeyReused if the earlier request was a different one.
+// returns the arguments out and failure, which are the current request's own result. It returns ErrKeyReused if the key
+// was used for a different request.
 func recallOutcome[T any](ctx context.Context, db *DB, key IdempotencyKey, out T, failure error) (T, error) {
 	keys, err := findVault(db.read)
 	if err != nil {

@@ -51,8 +51,8 @@ func (d *DB) MarkInUse(ctx context.Context) (release func(), err error) {
 	return release, nil
 }
 
-// openInUseFile opens the lock file that shows that a server is using a SQLite database. Its name begins with a dot, so
-// that it stays when the database's files are deleted by a pattern.
+// openInUseFile opens the lock file that shows that a server is using a SQLite database. The file's name begins with a
+// dot, so that deleting the database with a shell wildcard does not delete the lock file too.
 func (d *DB) openInUseFile(mode string, waitMillis int) (*sql.DB, error) {
 	path := filepath.Join(filepath.Dir(d.path), "."+filepath.Base(d.path)+".serving")
 	if err := restrictToOwner(path); err != nil {

@@ -57,7 +57,8 @@ const (
 // connections stay open, because reconnecting under load costs more than keeping them.
 const maxConnections = 32
 
-// maxPipelines is the default size of the connection pool for batches. Two batches run at a time, unless some hang.
+// maxPipelines is the default size of the connection pool for batches (see Batcher). Normally two batches run at a
+// time; the spare connections are for when some batches hang.
 const maxPipelines = 8
 
 // Open connects to "sqlite:PATH" or "mysql:DSN". It does not migrate.

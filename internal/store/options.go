@@ -17,8 +17,9 @@ type Options struct {
 	CAFile           string // a PEM file of certificate authorities; if set, TLS is required and only they are trusted
 }
 
-// requireAuthority demands TLS with a certificate from an authority in a PEM file. With tls=skip-verify
-// in the DSN the chain is still verified, but not the host's name, which MySQL's own certificates lack.
+// requireAuthority configures the MySQL connection to require TLS, with a server certificate issued by a CA in the
+// given PEM file. With tls=skip-verify in the DSN, the certificate chain is still verified but the host name is not.
+// That is for the certificates that MySQL generates itself, which contain no host name.
 func requireAuthority(cfg *mysqldriver.Config, file string) error {
 	content, err := os.ReadFile(file)
 	if err != nil {

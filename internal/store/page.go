@@ -21,8 +21,9 @@ type List struct {
 	Order   string
 	Args    []any // the arguments for the placeholders in From
 
-	// ByID, if set, makes Page read a long list in two steps. From must then name one table, from which only the page's
-	// ids are selected. ByID has the form "FROM … WHERE x.id", and Columns are read for those ids alone.
+	// ByID, if set, makes Page read a long list in two steps. Page first selects just the ids of the page's rows, using
+	// From, which must then name a single table. It then reads Columns for those ids, using ByID, which has the form "FROM
+	// … WHERE x.id".
 	ByID string
 	// Reversed is the sort order opposite to Order, and is used together with ByID. With it, a page in the second half of
 	// the list is found by counting from the list's end.
@@ -32,8 +33,8 @@ type List struct {
 // AllRows is the limit of a page that holds a whole list.
 const AllRows = math.MaxInt32
 
-// IDsAtOnce is the most ids to pass to one query. SQLite limits a statement's arguments, and MariaDB plans a list of a
-// thousand as a join.
+// IDsAtOnce is the maximum number of ids to pass to one query. SQLite limits the number of a statement's arguments, and
+// MariaDB turns an IN list of a thousand values into a join, which changes the query plan.
 const IDsAtOnce = 500
 
 // Page returns up to limit rows of a list, starting at offset, and the list's total number of rows. An offset beyond

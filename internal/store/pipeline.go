@@ -87,8 +87,8 @@ func (d *DB) runPipelined(ctx context.Context, fn func(tx *gorm.DB) error) error
 	return translateError(tx, commitFault(err))
 }
 
-// setGuard sets the state of a connection's txGuard, for a transaction that database/sql does not know about. It fails
-// only if the connection is closed.
+// setGuard sets the state of a connection's txGuard. It is needed for a transaction that was begun with plain SQL,
+// which database/sql does not know about. It fails only if the connection is closed.
 func setGuard(conn *sql.Conn, state txGuard) error {
 	return conn.Raw(func(c any) error {
 		c.(*guardedConn).txGuard = state
@@ -139,8 +139,8 @@ func (p *pipeline) QueryRowContext(ctx context.Context, query string, args ...an
 	return p.conn.QueryRowContext(ctx, query, args...)
 }
 
-// PrepareContext always returns an error, because a prepared statement would run before the queued ones, and so outside
-// the transaction.
+// PrepareContext always returns an error. A prepared statement would run before the statements that are still queued in
+// the pipeline, and so would run outside their transaction.
 func (*pipeline) PrepareContext(context.Context, string) (*sql.Stmt, error) {
 	return nil, errors.ErrUnsupported
 }

@@ -8,8 +8,9 @@ import (
 	"gorm.io/gorm"
 )
 
-// The table of the restore mark. The mark must commit together with rows of any schema version, so the table counts as
-// migration bookkeeping, like goose's own, and is not included in backups.
+// The table of the restore mark, a row which says that the follow-up work of restoring a backup is still to be done.
+// The mark must commit together with the restored rows, whatever their schema version. So no migration creates the
+// table, and like goose's own table it is not included in backups.
 const (
 	restoreTable  = "goose_restore"
 	createRestore = "CREATE TABLE IF NOT EXISTS " + restoreTable + " (backed_up_ms BIGINT NOT NULL PRIMARY KEY)"

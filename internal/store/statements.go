@@ -21,9 +21,10 @@ const (
 // effect while they are parsed.
 var reusable = regexp.MustCompile(`^\s*(SELECT|INSERT|UPDATE|DELETE|WITH)\b`)
 
-// cachingConn keeps the statements that an SQLite connection used last, because parsing costs more than running
-// most of them. SQLite prepares one again by itself when any connection or process has changed the schema.
-// A running statement is out of the cache, so it is neither evicted nor started a second time.
+// cachingConn caches the most recently used prepared statements of an SQLite connection, because parsing most
+// statements costs more than running them. A schema change does no harm, because SQLite then prepares the statement
+// again by itself. A statement is taken out of the cache while it runs, so that it is neither evicted nor started a
+// second time.
 type cachingConn struct {
 	driverConn
 	idle   list.List // of *cachedStmt, the last used first

@@ -26,8 +26,9 @@ type Step struct {
 	// Background makes this data upgrade run while the server is already serving requests. Other upgrades run before it
 	// starts to serve.
 	Background bool
-	// RecordsItself means that the step tracks its own completion, so Run is called at every start. It is for a step that
-	// must not depend on a row that anybody with access to the database can write.
+	// RecordsItself means that the upgrade step itself remembers whether it has run, so Run is called at every start.
+	// Other steps are recorded as finished in a database row. Set it for a step that cannot trust such a row, because
+	// anybody with access to the database could change it.
 	RecordsItself bool
 }
 

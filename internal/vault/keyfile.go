@@ -55,7 +55,7 @@ func Parse(content []byte) (*Vault, error) {
 }
 
 // Refresh reloads the key file, so that an added key takes effect without a restart. It returns ErrBadKey if the file
-// has a different look-up key.
+// belongs to another installation, which shows in a different look-up key (the key for searchable hashes).
 func (v *Vault) Refresh() error {
 	v.mu.Lock()
 	defer v.mu.Unlock()

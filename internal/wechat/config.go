@@ -84,8 +84,8 @@ func New(cfg Config) (*Client, error) {
 	return c, nil
 }
 
-// stableToken returns the function that fetches a stable access token from WeChat. The SDK requires a cache, which that
-// function never uses.
+// stableToken returns the function that fetches a stable access token (稳定版接口调用凭据) from WeChat. The SDK's constructor
+// demands a token cache, but the returned function bypasses it.
 func (c *Client) stableToken(appID, secret string) (fetchToken, error) {
 	handle := credential.NewStableAccessToken(appID, secret, "", cache.NewMemory())
 	sdk, ok := handle.(*credential.StableAccessToken)

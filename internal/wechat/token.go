@@ -71,8 +71,8 @@ func (t *tokens) keptToken() string {
 	return ""
 }
 
-// renewToken fetches and caches an access token. It forces a refresh only if WeChat returns the same token that it has
-// just rejected.
+// renewToken fetches and caches an access token. WeChat may hand out the same token that it has just rejected in an API
+// call. Only in that case does renewToken ask again with a forced refresh.
 func (t *tokens) renewToken(ctx context.Context) (string, error) {
 	if value := t.keptToken(); value != "" {
 		return value, nil

@@ -219,8 +219,8 @@ func (p *htmlPage) endCell() {
 	p.column = p.next
 }
 
-// newCell returns the cell for the displayed text. It uses the exact number where a page written by Excel gives one in
-// an attribute: 522424195001010008 is displayed as 5.22424E+17.
+// newCell converts an HTML table cell's displayed text to a Cell. HTML written by Excel may hold the exact number in an
+// attribute, and newCell then uses that number. For example, the text 5.22424E+17 may stand for 522424195001010008.
 func (p *htmlPage) newCell(text string) Cell {
 	if p.isValue && isDigits(text) {
 		return Cell{Kind: Number, Text: text, Format: generalFormat}

@@ -140,8 +140,9 @@ func combineUnits(a, b Unit, words string) Unit {
 
 var endsInDigit = regexp.MustCompile(`[0-9]$`)
 
-// UnitAbove returns the unit that the lines above a table state for a measure (单位：万元、万㎡). The last line that states one
-// wins, except that a known unit never replaces an unknown one. A foreign currency (币种：美元) yields an unknown unit.
+// UnitAbove returns the unit that the lines above a table state for a measure (单位：万元、万㎡). If several lines state a
+// unit, the last line wins. However, if any line states a unit that is not recognised, such as a foreign currency
+// (币种：美元), the result is an unknown unit.
 func UnitAbove(lines []string, m Measure) Unit {
 	var found Unit
 	for _, line := range lines {

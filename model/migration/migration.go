@@ -55,7 +55,7 @@ func readSteps() ([]Step, error) {
 }
 
 // OldestProgram returns the minimum schema version that a release must know to run on the newest schema. This is the
-// version of the last step that is not compatible.
+// version of the last migration step that is incompatible with older releases.
 func OldestProgram() (version int64, _ error) {
 	steps, err := Steps()
 	for _, step := range steps {

@@ -55,9 +55,9 @@ type Notice struct {
 	TurnoutScored bool `json:"turnout_scored" doc:"turnout earns points, and the caller can change the weights"`
 }
 
-// ReadNotice returns the reminder to show the caller about the settings of the performance assessment (考核): that ranks
-// are shown, or that turnout earns points. It is empty if it was dismissed, or while ranks are hidden, because then
-// nothing earns points.
+// ReadNotice returns the reminder to show the caller about the settings of the performance assessment (考核). It says
+// that ranks are shown, or that voter turnout earns points. It is empty if the reminder was dismissed. It is also empty
+// if the county hides ranks, since points are then hidden too.
 func (s *Service) ReadNotice(ctx context.Context, caller model.Caller) (Notice, error) {
 	db := s.DB.Read(ctx)
 	if profile, err := county.ReadProfile(db); err != nil || profile.HideRanks {

@@ -55,9 +55,9 @@ func (s *Service) gatherFacts(ctx context.Context, db *gorm.DB, p assess.Period,
 	return f, err
 }
 
-// countCases adds to f the statistics of the complaints filed in the period. Like the monthly bulletin (通报), it counts
-// a case for the department or community that handles it as lead. Call-backs (回访) are the exception: a community is
-// scored on all cases in its estates, because it telephones their reporters whoever has answered.
+// countCases adds to f the statistics of the complaints filed in the period. Like the monthly bulletin (通报), it credits
+// a case to its lead handler (主办), a department or a community. Call-backs (回访) are credited to the community in which
+// the case arose, because that community telephones the reporter no matter who handled the case.
 func (s *Service) countCases(ctx context.Context, f facts, p assess.Period, area string) error {
 	reader := model.Caller{Kind: model.StaffSession, Role: model.RoleCounty, AreaCode: area}
 	for _, by := range []complaints.GroupBy{complaints.ByCommunity, complaints.ByDepartment} {

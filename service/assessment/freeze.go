@@ -13,8 +13,8 @@ import (
 	"gongdi/model/rule/assess"
 )
 
-// errRefreezeNeedsReason is returned when a frozen assessment is frozen again without a reason, or was frozen
-// concurrently by somebody else.
+// errRefreezeNeedsReason is returned when an assessment (考核) that is already finalised (定稿) is finalised again without
+// a reason. It is also returned if somebody else finalised it at the same moment.
 var errRefreezeNeedsReason = fault.ErrInvalid.At("body.reason", "这一期已经定稿，重新定稿须说明理由")
 
 // Freeze stores the current assessment table of a period as final (定稿), with the counts behind every score. Freezing

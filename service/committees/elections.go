@@ -22,9 +22,9 @@ func (r *records) hasFounded(e *voting.Decided) bool {
 	})
 }
 
-// sortElections decides which owners' committee each election supplies with members: the committee in office (r.own),
-// the next committee (r.next) or neither. That depends on the election's purpose, such as a new committee or a
-// by-election. If an election states no purpose, it is guessed.
+// sortElections assigns each election of an estate to the owners' committee whose members it elected: the committee in
+// office (r.own), the next committee (r.next) or neither. That depends on the election's purpose, such as forming a new
+// committee or a by-election. If no purpose is recorded, the purpose is guessed.
 func (r *records) sortElections() {
 	standing, lastFounding := r.standingCommittee(), -1
 	for i := range r.elections {
@@ -50,8 +50,9 @@ func (r *records) sortElections() {
 	}
 }
 
-// addUnusedRound handles an election whose winners are not yet recorded as members. Depending on its purpose, it counts
-// for the committee in office (r.own), for the next committee (r.next), or for neither.
+// addUnusedRound handles an owners' committee election whose winners are not yet recorded as members. Depending on the
+// election's purpose, it adds the winners to those elected to the committee in office (r.own), adds them to those
+// elected to the next committee (r.next), or ignores them.
 func (r *records) addUnusedRound(e *voting.Decided, round committee.Round, standing *model.ResidentBody) {
 	purpose, pending := e.Motion.Contest.Purpose, r.countPendingSeats()
 	switch {
@@ -73,8 +74,9 @@ func (r *records) addUnusedRound(e *voting.Decided, round committee.Round, stand
 	}
 }
 
-// isRunOffOf reports whether election e is a run-off (再次投票) of one of the elections that produced the list of winners
-// slate (当选名单). A run-off of a run-off also counts, if all of them have the same purpose.
+// isRunOffOf reports whether election e is a run-off (再次投票) of an election whose winners are listed in slate (当选名单). A
+// run-off of a run-off also counts. Each election in the chain must have the same purpose as e, such as electing a new
+// committee.
 func (r *records) isRunOffOf(e *voting.Decided, slate committee.Slate) bool {
 	purpose := e.Motion.Contest.Purpose
 	for range r.elections {
@@ -96,8 +98,9 @@ func (r *records) countPendingSeats() int {
 	return max(r.next.OpenSeats(), r.rules.LeastMembers-len(r.next.Members))
 }
 
-// isHistory reports whether a finished election is obsolete. That is so if, after its result was sealed (封存), the
-// office entered a committee from paper documents or abandoned the founding procedure (筹建).
+// isHistory reports whether a finished election of an owners' committee is obsolete. That is so if, after the result
+// became final (封存), the office entered a committee from paper documents or abandoned the procedure to set up a
+// committee (筹建).
 func (r *records) isHistory(e *voting.Decided) bool {
 	if e.Motion.Stage != model.StageSealed {
 		return false
@@ -171,8 +174,9 @@ func (r *records) listNewcomers() (n newcomers) {
 	return n
 }
 
-// isListed reports whether an elected candidate is already in a committee's member list. A current member counts if
-// matches returns true for them. A former member counts if they left after this election.
+// isListed reports whether the elected candidate c is already in an owners' committee's member list. It looks for an
+// entry for the same person. That entry must be either a current member for whom matches returns true, or a former
+// member who left after c's election.
 func isListed(listed []*member, c committee.Candidate, matches func(*member) bool) bool {
 	return slices.ContainsFunc(listed, func(m *member) bool {
 		left := m.LeftOn != "" && (m.MotionID == c.MotionID || m.LeftOn > c.SealedOn)

@@ -50,8 +50,8 @@ type StepEntry struct {
 	Papers    []string      `json:"file_ids,omitempty" maxItems:"20" doc:"are added to the file"`
 }
 
-// RecordStep records or corrects a step in founding a committee: the application, the preparatory group or the public
-// posting. It opens a founding (筹建) if none is open.
+// RecordStep records or corrects a step in founding an owners' committee (筹建): the application, the preparatory group
+// or the public posting. If the estate has no founding procedure in progress, it starts one.
 func (s *Service) RecordStep(ctx context.Context, caller model.Caller, e *model.Estate, step committee.Step,
 	entry StepEntry) error {
 	return s.change(ctx, caller, e, "record_founding", committee.StepNames[step], func(tx *gorm.DB, r *records) error {
@@ -77,8 +77,8 @@ func (s *Service) RecordStep(ctx context.Context, caller model.Caller, e *model.
 	})
 }
 
-// checkStepOrder rejects a founding step's date if it is in the future, before an earlier step's date or after a later
-// step's date.
+// checkStepOrder validates the date of a step in founding an owners' committee (筹建). It rejects a date in the future,
+// before an earlier step's date or after a later step's date.
 func (s *Service) checkStepOrder(step committee.Step, p committee.Progress) error {
 	on, at := p.Done[step], slices.Index(committee.Steps, step)
 	for _, earlier := range committee.Steps[:at+1] {
@@ -156,9 +156,10 @@ func (r *records) progressOf(f *model.Founding) committee.Progress {
 	return p
 }
 
-// findMeeting returns the election that counts as the owners' meeting in the founding (筹建) f. That is the election that
-// chose the new committee's first members. If nobody is elected yet, it is the latest election for a new committee,
-// ignoring those that were annulled or were finished before f was opened.
+// findMeeting returns the election that serves as the first owners' assembly (业主大会) in f, the founding of an owners'
+// committee (筹建). Once members of the new committee are elected, this is the first round of their election. Until then
+// it is the latest election for a new committee. That search skips annulled elections, and elections whose result was
+// final before the founding began.
 func (r *records) findMeeting(f *model.Founding) (found *voting.Decided) {
 	for i := range r.elections {
 		e := &r.elections[i]

@@ -167,7 +167,8 @@ type MemberChange struct {
 	Reason     string             `json:"reason" minLength:"1" maxLength:"500"`
 }
 
-// ChangeMember records that a member has left, has another office, or owns another home.
+// ChangeMember updates a member of an owners' committee or residents' group. It records that the member has left, holds
+// a different post (职务), or is now linked to a different home.
 func (s *Service) ChangeMember(ctx context.Context, caller model.Caller, e *model.Estate, bodyID, id string,
 	c MemberChange) error {
 	return s.change(ctx, caller, e, "change_member", c.Reason, func(tx *gorm.DB, r *records) error {

@@ -30,8 +30,9 @@ func (s *Service) GuessPurposes(tx *gorm.DB, of *model.Motion) (map[string]commi
 	return r.guesses, nil
 }
 
-// CountOpenSeats returns how many owners' committee seats are still to be filled in the estate of the given motion. It
-// counts for a committee that is being elected, or else for the one in office. It implements assembly.Committees.
+// CountOpenSeats returns how many owners' committee seats are still to be filled in the estate of the given motion. If
+// a new committee is being elected, it counts that committee's open seats. Otherwise it counts the vacancies of the
+// committee in office. It implements assembly.Committees.
 func (s *Service) CountOpenSeats(tx *gorm.DB, of *model.Motion) (int, error) {
 	r, err := s.readRecords(tx, &model.Estate{ID: of.EstateID, AreaCode: of.AreaCode})
 	if err != nil {
@@ -43,9 +44,10 @@ func (s *Service) CountOpenSeats(tx *gorm.DB, of *model.Motion) (int, error) {
 	return r.countPendingSeats(), nil
 }
 
-// guessPurpose infers what an owners' committee election is for, such as a new committee or a by-election (补选), when
-// the election does not say. If the office has already formed a committee or added members from its result, that
-// decides. r.next must hold the earlier elections.
+// guessPurpose infers the purpose of an owners' committee election that states none, such as electing a new committee
+// or a by-election (补选). If the office has already formed a committee from the election's result, the election was for
+// a new committee. If the office only added members from the result, that points to a by-election. The caller must
+// first put the winners of the earlier elections into r.next.
 func (r *records) guessPurpose(e *voting.Decided) committee.Purpose {
 	switch followed := r.findElection(e.FollowsID); {
 	case r.hasFounded(e):
@@ -75,7 +77,8 @@ type PurposeCorrection struct {
 }
 
 // CorrectPurpose replaces the purpose (such as a new committee or a by-election) that the system guessed for a
-// committee election. Members who were recorded from that election are removed from office as entered in error.
+// committee election. Committee members who were recorded as winners of that election are taken off the committee, and
+// their records are marked as entered in error.
 func (s *Service) CorrectPurpose(ctx context.Context, caller model.Caller, e *model.Estate, motionID string,
 	c PurposeCorrection) error {
 	reason := "改为" + committee.PurposeWords[c.Purpose] + "（" + motionID + "）：" + c.Reason

@@ -140,8 +140,8 @@ func (r *records) membersOf(bodyID string) (list []*member) {
 	return list
 }
 
-// countVacancies returns the number of a body's vacant seats. Seats of members whose names were never entered count as
-// filled.
+// countVacancies returns the number of vacant seats in an owners' committee or residents' self-management group. A body
+// may be registered with more members than staff have entered by name; the unnamed members' seats count as filled.
 func (r *records) countVacancies(b *model.ResidentBody) int {
 	named, seated := 0, 0
 	for _, m := range r.membersOf(b.ID) {

@@ -62,8 +62,9 @@ func (p *CommitteePage) listBodyTasks(today quantity.Date) (tasks []CommitteeTas
 	return tasks
 }
 
-// listFoundingTasks returns at most one to-do task for founding an owners' committee (筹建). Normally that is the next
-// step. If the next step has no deadline but a later step has a fixed one, it is that later step.
+// listFoundingTasks returns at most one to-do task for setting up an owners' committee (筹建). Normally the task is the
+// procedure's next step. If that step has no deadline but a later step has a fixed deadline, the task is the later
+// step.
 func (p *CommitteePage) listFoundingTasks() []CommitteeTask {
 	f := p.Founding
 	if p.Elected != nil && p.Elected.Lacking == 0 {

@@ -26,7 +26,7 @@ type CommitteePage struct {
 	Tasks     []CommitteeTask `json:"tasks"`
 }
 
-// ElectionView is a sealed (封存) committee election with its purpose.
+// ElectionView is an owners' committee election whose result is final (封存), with its purpose, such as a by-election.
 type ElectionView struct {
 	ID         string            `json:"id"`
 	VoteID     string            `json:"vote_id"`
@@ -178,7 +178,7 @@ func ListFileIDs(tx *gorm.DB, about model.About) ([]string, error) {
 	return of[about.ID], err
 }
 
-// readHomes returns the homes of the members and of the elected candidates, by property ID.
+// readHomes returns the homes of an estate's committee members and elected candidates, keyed by property ID.
 func (r *records) readHomes(tx *gorm.DB) (map[string]home, error) {
 	var ids []string
 	for _, m := range slices.Concat(r.members, r.misplaced) {
@@ -266,11 +266,11 @@ func (r *records) voteIDOf(motionID string) string {
 	return motionID
 }
 
-// findShownFounding returns the founding of an owners' committee (筹建) to show on an estate's page, or nil. It takes the
-// first that exists:
-//   - the founding in progress;
-//   - an unsaved placeholder, if there is an election for a new committee;
-//   - the founding of the committee now in office.
+// findShownFounding returns the procedure to set up an owners' committee (筹建) that an estate's page shows, or nil. It
+// takes the first that exists:
+//   - the procedure in progress;
+//   - an unsaved placeholder, if there is an election for a new committee but the office has recorded no procedure;
+//   - the procedure that set up the committee now in office.
 func (s *Service) findShownFounding(r *records) *model.Founding {
 	if f := r.openFounding(); f != nil {
 		return f
@@ -305,8 +305,8 @@ func (s *Service) viewFounding(tx *gorm.DB, r *records, f *model.Founding) (v *F
 	return v, err
 }
 
-// listWarnings returns a message for each way in which a committee founding departs from the rules. The warnings block
-// nothing: the founding is recorded as it happened.
+// listWarnings returns a message for each rule that the founding of an owners' committee (筹建) breaks, such as an even
+// number of people in the preparatory group (筹备组). The warnings block nothing: the founding is recorded as it happened.
 func listWarnings(rules committee.Rules, p committee.Progress, preparers []Preparer, members int) (warnings []string) {
 	roles := map[string]int{}
 	for _, preparer := range preparers {

@@ -102,7 +102,8 @@ UNION ALL SELECT c.*, 'split_from' FROM complaints c WHERE id = ?
 UNION ALL SELECT c.*, 'absorbed' FROM complaints c WHERE merged_into = ?
 UNION ALL SELECT c.*, 'split_off' FROM complaints c WHERE split_from = ?`
 
-// listRelated returns the related cases that the caller can open.
+// listRelated returns the cases that are related to c by a merge (并案) or a split, leaving out those that the caller may
+// not open.
 func (s *Service) listRelated(db *gorm.DB, caller model.Caller, c *model.Complaint) (related []RelatedCase, _ error) {
 	var rows []struct {
 		model.Complaint

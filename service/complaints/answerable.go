@@ -14,9 +14,9 @@ import (
 	"gongdi/service/support/figurelog"
 )
 
-// responsibleDepartment is an SQL expression for the department that is responsible for case c in the statistics. The
-// case's category only proposes a department. So the case counts for the street until it is assigned, and again after a
-// department has handed it back (退单).
+// responsibleDepartment is an SQL expression for the department under which the statistics count case c. A case that is
+// not yet assigned counts for the street office, even though its category suggests a department. So does a case that a
+// department has handed back (退单).
 const responsibleDepartment = "CASE WHEN c.status IN ('submitted', 'accepted', 'refused', 'returned') THEN '" +
 	model.StreetDepartment + "' ELSE c.department_code END"
 

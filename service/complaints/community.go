@@ -12,7 +12,8 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// ownCommunity is the department code that assigns a case to its own community, unless a real department has this code.
+// ownCommunity is a special department code: assigning a case to it means that the community where the case arose
+// handles it. If a real department has this code, the code means that department instead.
 const ownCommunity = "community"
 
 // isLedByCommunity reports whether the street has assigned a case to its community office (社区) instead of a department.
@@ -72,8 +73,9 @@ func isAboutCommunity(db *gorm.DB, c *model.Complaint) (bool, error) {
 	return slices.ContainsFunc(append(merged, *c), func(one model.Complaint) bool { return one.AboutCommunity }), err
 }
 
-// checkNotAboutCaller returns fault.ErrForbidden if the caller is community staff and the case is a complaint about the
-// community. The community must not speak for or to such a complainant.
+// checkNotAboutCaller returns fault.ErrForbidden if the caller is community (社区) staff and the case is a complaint
+// about the community itself. Its staff must neither act on behalf of that complainant nor send messages to the
+// complainant.
 func checkNotAboutCaller(caller model.Caller, c *model.Complaint) error {
 	if caller.Role == model.RoleCommunity && c.AboutCommunity {
 		return fault.ErrForbidden
@@ -103,8 +105,9 @@ func (d *runningStep) checkCommunityStep() error {
 	return nil
 }
 
-// checkCommunityMerge keeps a community office from handling a complaint about the community office. It rejects merging
-// such a complaint (并案) into the case host if a community office leads host.
+// checkCommunityMerge keeps a community office from handling a complaint about itself. host is the case into which the
+// complaint is to be merged (并案). It returns an error if the complaint is about the community office and a community
+// office is in charge of host.
 func (d *runningStep) checkCommunityMerge(host *model.Complaint) error {
 	if !isLedByCommunity(host) {
 		return nil

@@ -35,9 +35,9 @@ func (d *runningStep) checkMayMerge(c *model.Complaint) error {
 	return fault.ErrForbidden.WithDetail("编号 " + c.Number + "：" + reason + "，请由街道合并")
 }
 
-// mayUnmerge reports whether the caller may undo the merge (并案) of the case chain[0] into another case. A community
-// account may do so only if its own office made the merge. It must also have answered the case that remained, or still
-// be allowed to answer it directly (直接答复).
+// mayUnmerge reports whether the caller may undo the merge (并案) of the case chain[0] into a main case. A community
+// account may do so only if its own office made the merge. In addition, a closed main case must have been handled by
+// that community, and an open main case must be one that the community may answer directly (直接答复).
 func (s *Service) mayUnmerge(db *gorm.DB, caller model.Caller, chain mergeChain) (bool, error) {
 	if caller.Role != model.RoleCommunity {
 		return caller.May(model.ConductCases), nil

@@ -68,8 +68,8 @@ type Filing struct {
 	Danger   model.Danger
 	NoDanger bool // the resident was asked and said that nobody is in danger now
 	// SharePhone lets departments see Phone, or the resident's own number if Phone is empty. If it is false, a resident's
-	// case is anonymous. The exceptions are an objection to a lift plan or to an offline record (线下登记), and a claim that a
-	// survey response is not the resident's.
+	// case is anonymous. Three kinds of case are not anonymous even then: an objection to a lift plan, an objection to an
+	// offline record (线下登记), and a resident's claim that a survey response in their name is not theirs.
 	SharePhone bool
 	// Name and Phone identify a reporter who telephoned or came in person. Anonymous hides both from departments.
 	Name, Phone string
@@ -267,8 +267,9 @@ func buildingIn(place string) string {
 	return mentions[0].Building
 }
 
-// setDeadlines sets the case's deadlines, counted from c.DueFrom. A deadline from the 12345 hotline is used unchanged
-// until an extension is granted. The deadline of a danger (险情) takes precedence over the hotline's.
+// setDeadlines sets the case's deadlines, counted from c.DueFrom. If the 12345 hotline gave a deadline, that one is
+// used, plus any extension granted. A case marked as a danger (险情) gets the deadline for dangers instead, even if the
+// hotline gave another.
 func setDeadlines(c *model.Complaint, cal term.Calendar) {
 	accept := cal.Deadline(c.DueFrom, 1, term.OfficeHours{Closes: c.Closes})
 	due := cal.Deadline(c.DueFrom, c.ResolveDays+c.ExtensionDays, term.OfficeHours{Closes: c.Closes})

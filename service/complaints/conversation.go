@@ -169,9 +169,10 @@ func (d *runningStep) countRecentAdditions(history []model.ComplaintStep) (n int
 	return n
 }
 
-// notifyOfAddition notifies staff that the resident added to the report. The street is always notified. The departments
-// are notified if the case is assigned or the lead department had written to the resident, and the community if it had
-// written. A danger (险情) notifies all of them.
+// notifyOfAddition notifies staff that a resident has added a message to their complaint. The street office is always
+// notified. The handling departments are notified if the case is assigned, or if the lead department has written to the
+// resident. The community office is notified if it has written to the resident. If the case reports a danger (险情), all
+// three are notified.
 func (d *runningStep) notifyOfAddition(history []model.ComplaintStep) error {
 	c := d.chain.handled()
 	hasAsked := func(office string) bool {

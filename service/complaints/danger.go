@@ -69,8 +69,9 @@ func isUrgent(c *model.Complaint) bool {
 	return c.Danger != model.NoDanger && (c.DangerDueAt != nil || c.ExtensionDays == 0)
 }
 
-// setDanger marks a case as a danger (险情) and reports whether the case changed. It starts the two-hour time limit
-// unless that is already running. An earlier or already passed deadline is preserved.
+// setDanger marks a case as a danger (险情) and reports whether the case changed. It starts the two-hour time limit for
+// dangers, unless that limit is already running. If the case is due sooner or is already overdue, it keeps its
+// deadline.
 func setDanger(c *model.Complaint, kind model.Danger, at time.Time, cal term.Calendar) bool {
 	if kind == model.NoDanger || kind == c.Danger && isUrgent(c) {
 		return false

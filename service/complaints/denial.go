@@ -14,9 +14,10 @@ import (
 	"gongdi/service/registry"
 )
 
-// FileAnswerDenial files a case in which an owner says that the consent to renewal (改造意愿) that staff entered for them
-// in a survey is not their answer (不是我答的). The community may not answer such a case. The case's text quotes the entered
-// answer, because the owner can still replace it. No survey count changes.
+// FileAnswerDenial files a case in which an owner says that a survey answer on willingness to renew (改造意愿), which staff
+// entered for them, is not theirs (不是我答的). The case is treated as a complaint against the community office, so that
+// office may not answer it. The case's text quotes the entered answer, to preserve it if the owner answers again later.
+// Filing the case does not change the survey's counts.
 func (s *Service) FileAnswerDenial(ctx context.Context, caller model.Caller, propertyID, entered string,
 	f Filing) (Filed, error) {
 	f.Words = strings.TrimSpace("工作人员在问卷里替我家填的改造意愿（" + entered + "）不是我答的。\n" + f.Words)

@@ -27,8 +27,9 @@ func isFreeToAnswer(caller model.Caller, c *model.Complaint) bool {
 	return caller.Role == model.RoleStreet && c.DepartmentCode == model.StreetDepartment
 }
 
-// isOrdinary is the SQL condition that nothing reserves case c for the street office, so that a community may answer it
-// directly (see explainStreetOnly). It checks the cases merged into c too, but only one level deep.
+// isOrdinary is the SQL condition that a community may answer case c directly (直接答复). That excludes cases that the
+// street office must handle, such as dangers and 12345 hotline tickets (see explainStreetOnly). It also checks the
+// cases merged directly into c, but not cases merged into those.
 const isOrdinary = `c.danger = '' AND c.suspected_danger = '' AND c.came_by <> 'hotline_12345' AND c.reopened = 0
 AND c.about_community = 0 AND NOT EXISTS (SELECT 1 FROM complaints m WHERE m.merged_into = c.id
 AND (m.suspected_danger <> '' OR m.came_by = 'hotline_12345' OR m.reopened > 0 OR m.about_community = 1))`

@@ -261,8 +261,9 @@ func restartTerm(c *model.Complaint, from time.Time, cal term.Calendar) {
 	setDeadlines(c, cal)
 }
 
-// dropRetiredHandlers removes from a case's handlers the departments that are no longer in use. If the case was
-// reopened, it also removes a community that handled it. If the lead (主办) is removed, the street becomes the lead.
+// dropRetiredHandlers removes the departments that are no longer in use from the offices handling a case (诉求件). If the
+// case was reopened, a community office is removed from its handlers too. If this removes the lead handler (主办), the
+// street office becomes the lead.
 func (d *runningStep) dropRetiredHandlers() error {
 	c := d.c
 	var helpers []string

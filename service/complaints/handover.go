@@ -21,10 +21,11 @@ import (
 
 var errNotAssigned = fault.New(fault.Conflict, ErrStep.Code, "已派单、尚未答复的诉求才能打印交办单")
 
-// PrintHandover writes the assignment form (交办单) of a case to w, and logs the printing. It is addressed to the given
-// department. If none is given, it is addressed to the handling departments that have no account, or else to the lead
-// department (主办). It contains what a department's account would see, plus the phone number of a resident who agreed to
-// calls.
+// PrintHandover writes the assignment form (交办单) of a case to w, and logs the printing. The form shows what a
+// department's account would see, plus the resident's phone number if the resident agreed to calls.
+//
+// The form is addressed to the given department. By default it is addressed to the case's handling departments that
+// have no account in Gongdi or, if there are none, to the lead department (主办).
 func (s *Service) PrintHandover(ctx context.Context, caller model.Caller, c *model.Complaint, department string,
 	w io.Writer) error {
 	if !c.Status.IsAssigned() {

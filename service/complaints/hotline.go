@@ -247,9 +247,9 @@ func (t *ticketImport) hideCaller(tx *gorm.DB, id string) error {
 	return t.updateCase(tx, c)
 }
 
-// insertTicket files a 12345 hotline ticket as a case and stores a unique key, so that concurrent imports cannot both
-// file it. The argument earlier is how many cases already have this ticket number. If it is 0, the key is the ticket
-// number; otherwise the key is the number's hash followed by earlier.
+// insertTicket files a 12345 hotline ticket as a case. It also inserts a unique key for the ticket, so that two
+// concurrent imports cannot both file it. The key is normally the ticket number. If some cases already have that
+// number, the argument earlier is their count, and the key is the number's hash followed by that count.
 func (t *ticketImport) insertTicket(ctx context.Context, tx *gorm.DB, f Filing, earlier int) (Filed, error) {
 	key := f.Ticket
 	if earlier > 0 {

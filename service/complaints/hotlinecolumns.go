@@ -18,8 +18,8 @@ var columnNames = map[string]column{
 	"ignore": ignoredColumn,
 }
 
-// repeatableColumns are the fields that may be read from several spreadsheet columns at once. For any other field, a
-// second column would be lost.
+// repeatableColumns lists the fields of an imported 12345 hotline ticket that may be read from several spreadsheet
+// columns at once. Any other field is read from a single column, so the values in a second column for it would be lost.
 var repeatableColumns = []column{timeColumn, dueColumn, anonymousColumn, publicColumn, stateColumn, ignoredColumn}
 
 // likelyColumns are patterns that suggest the meaning of an unknown column heading; the first match wins. They are only

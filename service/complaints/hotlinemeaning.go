@@ -69,8 +69,8 @@ func parseSecrecyCell(c workbook.Cell, aboutPublic bool) (secret, understood boo
 	return true, false
 }
 
-// readSecrecy reports whether any cell of the row says that the hotline's caller asked for confidentiality. It also
-// returns a warning where this was only assumed.
+// readSecrecy reports whether any cell of an imported hotline row says that the caller asked for confidentiality. If a
+// cell is unclear, or only free text mentions such a wish, it assumes confidentiality and returns a warning.
 func (r row) readSecrecy() (secret bool, odd []workbook.Finding) {
 	for _, what := range []column{anonymousColumn, publicColumn} {
 		for _, at := range r.Columns[what] {

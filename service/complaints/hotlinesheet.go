@@ -236,8 +236,9 @@ func deadlineIn(c workbook.Cell, from time.Time, cal term.Calendar) (due time.Ti
 }
 
 // latestDeadline helps to infer the year of a 12345 hotline deadline that is written without one. It returns the latest
-// date that the deadline can mean: 6 to 11 months after the call, covering the rest of that year where possible.
-// Because of the cap of 11 months, 12月31日 in a call on 1 January means the day before.
+// date that the deadline can mean. That date is roughly the end of the year of the call, but at least 6 and at most 11
+// months after the call. For example, for a call on 1 January, 12月31日 is beyond that limit, and so is read as the day
+// before the call.
 func latestDeadline(call time.Time) time.Time {
 	monthsLeft := int(time.December-call.In(quantity.Shanghai).Month()) + 1
 	return call.AddDate(0, min(max(monthsLeft, 6), 11), 0)

@@ -98,9 +98,9 @@ func (d *runningStep) absorbInto(other *model.Complaint) error {
 		Text: "诉求 " + other.Number + " " + step.Detail + "，请一并办理", PushText: "一件诉求并入了另一件"}, d.at)
 }
 
-// passOnTerm runs when case c is merged into the case other (并案). It passes c's danger (险情) on to other, and c's
-// deadline if that is earlier. It does the same for the deadline that c would have without a danger, since that applies
-// again if the danger is cleared. It reports whether the danger of other changed.
+// passOnTerm runs when case c is merged (并案) into the case named by the argument other. That case takes over c's danger
+// (险情), and c's deadline if it is earlier. It also takes over c's ordinary deadline if that is earlier; the ordinary
+// deadline applies again if the danger is cleared. passOnTerm reports whether the receiving case's danger changed.
 func passOnTerm(c model.Complaint, other *model.Complaint, at time.Time, cal term.Calendar) (marked bool) {
 	calm, calmOther := c, *other
 	for _, one := range []*model.Complaint{&calm, &calmOther} {

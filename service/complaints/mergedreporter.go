@@ -77,8 +77,8 @@ func findOwnMerged(db *gorm.DB, residentID string) (map[string]string, error) {
 	return own, nil
 }
 
-// turnToOwnCase redirects a resident's action to their own case, if they addressed it to the case into which their own
-// was merged (并案).
+// turnToOwnCase handles a resident whose case A was merged (并案) into case B. If the resident takes an action on B, it
+// redirects that action to A.
 func (d *runningStep) turnToOwnCase(load func(*gorm.DB, string) (*model.Complaint, error)) error {
 	if d.joined == nil {
 		return nil
@@ -99,8 +99,8 @@ func (d *runningStep) isMergedReporter() bool {
 	return d.caller.Kind == model.ResidentSession && d.joined == nil && d.c.Status == complaint.Merged
 }
 
-// listMergedSteps returns what the reporter of a merged case (并案) may do now: rate the answer, reopen their own case,
-// or both. The answer is that of the case into which theirs was merged.
+// listMergedSteps returns the actions now open to a resident whose case A was merged (并案) into case B. Once the office
+// has answered B, the resident may be allowed to rate that answer, to reopen A, or both.
 func listMergedSteps(db *gorm.DB, caller model.Caller, chain mergeChain, now time.Time) ([]complaint.Step, error) {
 	allowed := []complaint.Step{}
 	host := chain.handled()
@@ -135,8 +135,9 @@ func (d *runningStep) checkMergedStep() (mayReopen bool, _ error) {
 	return slices.Contains(allowed, complaint.Reopen), nil
 }
 
-// takeMergedStep stores the feedback of a resident whose case was merged into another (并案). The feedback "not resolved"
-// (没办好) reopens the resident's own case if reopening is allowed, even when it is sent as a rating.
+// takeMergedStep stores the feedback of a resident whose case was merged into another (并案). The feedback is a rating or
+// a request to reopen. If it says "not resolved" (没办好) and reopening is allowed, the resident's own case is reopened,
+// even if the resident only sent a rating.
 func (d *runningStep) takeMergedStep() error {
 	mayReopen, err := d.checkMergedStep()
 	if err != nil {
@@ -191,8 +192,9 @@ func (d *runningStep) reopenMerged() error {
 	return d.takeLeadStep(complaint.Reopened)
 }
 
-// copyAnswer is for a case that was merged (并案) into another. It copies the other case's latest answer, as this case's
-// reporter saw it, into this case's history.
+// copyAnswer is for a case that was merged (并案) into another case, which staff then answered. It copies the latest of
+// those answers into the merged case's own history. The copy is the redacted version that the merged case's reporter
+// was shown.
 func (d *runningStep) copyAnswer() error {
 	steps, err := d.readHostSteps(d.tx, d.caller, d.chain)
 	if err != nil {

@@ -26,8 +26,8 @@ func (s *Service) readMergedReports(db *gorm.DB, caller model.Caller, id string)
 	return reports, nil
 }
 
-// addProgress adds to the reporter's view of a merged case (并案) the history of the case it was merged into. It also
-// sets whether the reporter may rate or reopen.
+// addProgress is for a case that was merged (并案) into a main case. It adds the main case's history to o, the view shown
+// to the merged case's reporter. It also sets whether that reporter may rate the answer or reopen the case.
 func (s *Service) addProgress(db *gorm.DB, caller model.Caller, o *CaseView, chain mergeChain) error {
 	steps, err := s.readHostSteps(db, caller, chain)
 	if err != nil {
@@ -39,8 +39,9 @@ func (s *Service) addProgress(db *gorm.DB, caller model.Caller, o *CaseView, cha
 	return err
 }
 
-// readHostSteps returns what the office has done since a merge (并案) on the case that remained, for showing to the
-// merged case's reporter. The steps are redacted, because that case may be somebody else's.
+// readHostSteps returns the handling steps to show to a reporter whose case was merged into another case (并案). These
+// are the steps taken on that other case since the merge. They are redacted, because the other case may be a
+// neighbour's.
 func (s *Service) readHostSteps(db *gorm.DB, caller model.Caller, chain mergeChain) (shown []StepView, _ error) {
 	host := chain.handled()
 	if len(chain) == 1 || isPrivate(host) && host.ResidentID != caller.ID {

@@ -25,8 +25,8 @@ AND (m.estate_id = c.estate_id OR j.origin = 'merge')))`
 const joinsOf = "SELECT j.* FROM complaint_joins j JOIN complaints c ON c.id = j.complaint_id WHERE c.id = ? AND " +
 	visibleToNeighbour
 
-// joinOf returns the record of the caller having joined a neighbour's case. It returns fault.ErrNotFound if there is
-// none or the caller may no longer see the case.
+// joinOf returns the record that the calling resident has joined the case c, which a neighbour reported. It returns
+// fault.ErrNotFound if the caller has not joined the case, or may no longer see it.
 func joinOf(tx *gorm.DB, c *model.Complaint, caller model.Caller, now time.Time) (*model.ComplaintJoin, error) {
 	var rows []model.ComplaintJoin
 	if err := tx.Raw(joinsOf+" AND j.resident_id = ?", c.ID, now, caller.ID).Scan(&rows).Error; err != nil {
@@ -69,8 +69,8 @@ func (d *runningStep) mayRate() error {
 	return nil
 }
 
-// rateAsNeighbour stores a neighbour's rating of the answer. It does not change the case's status, because the case
-// belongs to its reporter.
+// rateAsNeighbour stores a rating of a case's answer by a neighbour who reported the same problem (我也遇到). It does not
+// change the case's status, because the case belongs to its original reporter.
 func (d *runningStep) rateAsNeighbour() error {
 	if err := d.mayRate(); err != nil {
 		return err
@@ -135,8 +135,8 @@ func (s *Service) openForNeighbour(o *CaseView, j *model.ComplaintJoin) (err err
 	return err
 }
 
-// useNeighbourRating replaces the reporter's rating in c with that of a neighbour who joined the case, and clears the
-// fields about the reporter.
+// useNeighbourRating prepares case c to be shown to a neighbour who reported the same problem (我也遇到). It replaces the
+// original reporter's rating with the neighbour's rating from j, and clears the fields about the original reporter.
 func useNeighbourRating(c *model.Complaint, j *model.ComplaintJoin) {
 	c.ResidentID, c.CategoryBy = "", ""
 	c.LastMessageBy = ""

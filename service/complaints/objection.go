@@ -59,8 +59,8 @@ func (s *Service) fileObjection(ctx context.Context, tx *gorm.DB, caller model.C
 var errOwnAnswer = fault.New(fault.Conflict, "second_person_needed", "您的答复已记下，须由另一名工作人员答复后才发给居民")
 
 // answerObjection answers an owner's objection to the record of a vote or survey held outside Gongdi (线下登记). A street
-// clerk who neither entered nor confirmed the record can answer alone. Anybody else's answer is stored as a draft until
-// a second person also answers; one of the two must be from the street.
+// office clerk who neither entered nor confirmed the record can answer alone. In other cases two people must answer,
+// and at least one must be from the street office. The first person's answer is then stored as a draft.
 func (d *runningStep) answerObjection() error {
 	if !isFreeToAnswer(d.caller, d.c) {
 		return d.refuseState()

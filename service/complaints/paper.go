@@ -39,7 +39,8 @@ func readParts(db *gorm.DB, id string) (parts []model.ComplaintHandler, _ error)
 	return parts, nil
 }
 
-// listPaperHandlers returns the departments of an assigned case that have no account now, the lead first.
+// listPaperHandlers returns the departments that handle a complaint case on paper, because they currently have no staff
+// account. The lead department comes first. It returns nil unless the case is assigned.
 func listPaperHandlers(db *gorm.DB, c *model.Complaint) (handlers []PaperHandler, _ error) {
 	if !c.Status.IsAssigned() {
 		return nil, nil

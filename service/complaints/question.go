@@ -67,9 +67,9 @@ func findDangerQuestion(c *model.Complaint) *DangerQuestion {
 	return newDangerQuestion(c.Danger, c.DangerLowerable)
 }
 
-// mayBePast reports whether a resident may downgrade a danger (险情) that was detected in their text by saying that it is
-// over. They may not if they selected a danger themselves (the argument tapped), or if the text mentions gas, fire or
-// injury.
+// mayBePast reports whether a resident may answer that a danger (险情) detected in their complaint's text is already
+// over. tapped is the danger that the resident selected on the form, if any. The result is false if they selected a
+// danger, or if the text mentions gas, fire or injury.
 func mayBePast(tapped model.Danger, text string, written time.Time) bool {
 	isGrave := func(kind string) bool {
 		return slices.Contains([]model.Danger{model.GasDanger, model.FireDanger, model.InjuryDanger}, model.Danger(kind))
@@ -85,8 +85,8 @@ func isUntouched(history []model.ComplaintStep) bool {
 	})
 }
 
-// formatDangerAnswer returns the text of a message, preceded by the follow-up question about the danger and the
-// resident's answer.
+// formatDangerAnswer builds the text of a resident's message that answers the follow-up question about a danger (险情) in
+// their complaint. The text is the question, the chosen answer and then the resident's own words.
 func formatDangerAnswer(c *model.Complaint, m Message) (string, error) {
 	kind := cmp.Or(c.Danger, c.SuspectedDanger)
 	if kind == model.NoDanger {
@@ -103,9 +103,11 @@ func formatDangerAnswer(c *model.Complaint, m Message) (string, error) {
 	return "", fault.UnknownCode("body.danger_answer", "没有这个回答", offered)
 }
 
-// applyDangerAnswer applies a reporter's answer to the question of whether there is a danger (险情). DangerPresent
-// confirms the case's danger or, if the case has none, marks it with the suspected one. DangerPast downgrades the
-// danger if the case allows that.
+// applyDangerAnswer applies a reporter's answer to the question of whether there is a danger (险情) now.
+//   - DangerPresent confirms the danger. If the danger was only suspected (c.SuspectedDanger), the case is now marked
+//     as a real danger.
+//   - DangerPast turns the danger into a merely suspected danger (疑似险情), but only if c.DangerLowerable is set. That
+//     flag means that the danger was detected from the reporter's text alone.
 func (d *runningStep) applyDangerAnswer(answer DangerAnswer) error {
 	c := d.c
 	c.DangerAsked = false

@@ -10,8 +10,8 @@ import (
 // satisfiedStars is the lowest rating that counts as satisfied.
 const satisfiedStars = 4
 
-// setRating stores the step's rating on the case, replacing any earlier one. The rating counts for the given
-// department, which answered the case.
+// setRating stores a resident's rating (评价) on the case, replacing any earlier rating. The argument department is the
+// department that answered the case, and the rating counts towards its statistics.
 func (d *runningStep) setRating(department string) {
 	c := d.c
 	c.Stars = d.act.Stars

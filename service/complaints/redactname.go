@@ -9,8 +9,8 @@ import (
 )
 
 const (
-	// surname matches the common Chinese surnames. It leaves out those that mostly begin ordinary words, such as 房 and 路;
-	// nameForms accepts these only if it is clear where the name ends.
+	// surname matches the common Chinese surnames. It leaves out surnames that more often begin ordinary words, such as 房
+	// (房屋) and 路 (路灯). nameForms accepts a name with such a surname only if the text shows clearly where the name ends.
 	surname = `(?:欧阳|司马|上官|诸葛|皇甫|令狐|司徒|慕容|夏侯|[` +
 		`王李张刘陈杨黄赵吴周徐孙马朱胡郭何高林罗郑梁谢宋唐许韩冯邓曹彭曾肖萧田董袁潘于蒋蔡余杜叶程苏魏吕丁任沈姚卢姜崔钟谭陆汪范金石廖贾夏韦付傅方白邹孟熊秦邱江尹薛闫阎段雷侯龙` +
 		`史陶黎贺顾毛郝龚邵万钱严覃武戴莫孔向汤常温康施文牛樊葛邢安齐易乔伍庞颜倪庄聂章鲁岳翟殷詹申耿关兰焦俞左柳甘祝包宁尚符舒阮柯纪梅童凌毕季裴霍涂苗谷盛曲翁冉骆蓝游辛靳柴蒙鲍` +
@@ -33,7 +33,8 @@ var (
 	ownDoor   = regexp.MustCompile(`(?:我是|本人[是系])[^，,。]{0,20}[0-9][室号]?`)
 
 	anyName = regexp.MustCompile(`^(\p{Han}{2,3}?)(?:` + afterName + `|` + nameEnd + `)`)
-	// nameForms match a name at the start of a text. The first match decides the name's length.
+	// nameForms match a person's name at the start of a text, so that it can be masked. They are tried in order, and the
+	// first pattern that matches decides where the name ends.
 	nameForms = []*regexp.Regexp{
 		regexp.MustCompile(`^(\p{Han}{1,6}(?:[·•]\p{Han}{1,6}?)+)(?:` + afterName + `|` + nameEnd + `)`),
 		regexp.MustCompile(`^((?:` + surname + `|[房单解路管连成全明车时])[\p{Han}*?]{1,2}?)(?:` + afterName + `|[^\p{Han}*?]|$)`),

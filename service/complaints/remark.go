@@ -62,8 +62,8 @@ func (s *Service) FileRemark(ctx context.Context, tx *gorm.DB, caller model.Call
 		AboutType: "complaint", AboutID: c.ID, PushText: headline, Text: headline + "\n编号" + c.Number + "。"}, c.FiledAt)
 }
 
-// applyTo sets the remark's home on the new case c. If the remark was written on a phone, it also sets its author as
-// the reporter.
+// applyTo fills in a new complaint case c that is made from the remark r: it sets the home to visit. If a resident
+// wrote the remark on their phone, it also sets that resident as the case's reporter.
 func (r *Remark) applyTo(c *model.Complaint) {
 	c.SuspectedDanger = model.NoDanger // A danger stays suspected only when the resident herself denies it.
 	c.VisitHomeID = r.PropertyID

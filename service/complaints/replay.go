@@ -10,9 +10,9 @@ import (
 	"gongdi/model/rule/term"
 )
 
-// replayTerm computes the danger (险情) and deadlines that a case would have if only the given cases had been merged into
-// it, and returns them in a copy of the case. It replays the case's history, because restoring a snapshot from before a
-// merge would lose later decisions.
+// replayTerm returns a copy of a case with the danger mark (险情) and deadlines that it would have if only the cases in
+// merged had been merged into it (并案). It computes them by replaying the case's history. Restoring the values from
+// before a merge would not work, because that would lose later decisions such as an extension.
 func replayTerm(stored model.Complaint, history []model.ComplaintStep, merged []model.Complaint,
 	cal term.Calendar) *model.Complaint {
 	c := new(stored)
@@ -50,7 +50,8 @@ func replayTerm(stored model.Complaint, history []model.ComplaintStep, merged []
 	return c
 }
 
-// indexMerges returns the merged cases, each keyed by the ID of the latest history step that records its merge.
+// indexMerges matches the cases that were merged into one case (并案) with that case's history. It keys each merged case
+// by the ID of the history step that records its merge. If a case was merged more than once, the latest step is used.
 func indexMerges(history []model.ComplaintStep, merged []model.Complaint) map[string]model.Complaint {
 	merges := map[string]model.Complaint{}
 	for _, c := range merged {
@@ -79,9 +80,11 @@ func readMarkedDanger(mark model.ComplaintStep) model.Danger {
 }
 
 // dropMergedDeadline is used when a merge of cases (并案) is undone. It removes the danger mark (险情) and the deadline
-// that case c gained from the merge, and reports whether c changed. The arguments with and without are c as replayTerm
-// computes it with and without that merge. It never gives c a danger or an inherited deadline if c has none, because
-// merges in release 0.1.0 passed nothing on.
+// that case c inherited through the merge, and reports whether c changed. The arguments with and without are copies of
+// c that replayTerm computed with and without that merge.
+//
+// If c has no danger mark or no inherited deadline, it is never given one, whatever the copies say. Such a case may
+// have been merged in release 0.1.0, where nothing was inherited.
 func dropMergedDeadline(c, with, without *model.Complaint) (changed bool) {
 	if c.MergedDueAt != nil && (without.MergedDueAt == nil || !isSameInstant(with.MergedDueAt, without.MergedDueAt)) {
 		c.MergedDueAt = without.MergedDueAt

@@ -46,8 +46,9 @@ func (s *Service) SplitCase(ctx context.Context, caller model.Caller,
 	})
 }
 
-// copyReportedFiles duplicates the files attached to a case and to its resident's messages, and returns their owner and
-// the new IDs. A split needs copies because each case is erased at its own time.
+// copyReportedFiles duplicates the files attached to a case and to its reporter's messages, for a new case that is
+// split off from it. It returns the account that owns the copies, and their IDs. The two cases cannot share files,
+// because each case's data is erased at a different time.
 func (s *Service) copyReportedFiles(ctx context.Context, caller model.Caller,
 	id string) (owner model.Caller, copies []string, _ error) {
 	c, err := s.FindForStaff(ctx, caller, id)
@@ -97,9 +98,10 @@ func (d *runningStep) newSecondCase(categoryCode string) (*model.Complaint, erro
 	return c, nil
 }
 
-// markSplitDanger marks a newly split-off case (拆分) as a danger (险情) if its text describes one. The argument first is
-// the original case. If that is already urgent, the new case's deadline is no later than the original's. If the
-// resident had denied this danger in the original, the new case marks it only as suspected.
+// markSplitDanger marks a case that was just split off (拆分) as a danger (险情), if its text describes a danger. The
+// argument first is the original case. If the original is already urgent, the new case's deadline is no later than the
+// original's. If the original records this kind of danger as only suspected (疑似险情), the new case records it as only
+// suspected too.
 func (d *runningStep) markSplitDanger(first *model.Complaint) error {
 	c := d.c
 	kind := readDanger(d.act.Words, d.at)

@@ -88,9 +88,9 @@ var rightOf = map[complaint.Step]model.Right{
 	model.StepSummarize: model.HandleCases, model.StepTell: model.CallBackCases, model.StepUnreached: model.CallBackCases,
 }
 
-// RightOf returns the right that a member of staff needs to request a case step. Merging and unmerging need only the
-// right to file cases, because a community may merge some; the audit log still records them under the street office's
-// right.
+// RightOf returns the right that a member of staff needs to request a step on a case. Merging cases (并案) and undoing a
+// merge need only the right to file cases, because community staff may merge some cases too. The audit log nevertheless
+// records these two steps under the right that the street office uses for them.
 func RightOf(step complaint.Step) model.Right {
 	if step == complaint.Merge || step == model.StepUnmerge {
 		return model.FileComplaints
@@ -222,8 +222,8 @@ func (d *runningStep) takeLeadStep(to complaint.State) error {
 	return d.finishStep(to)
 }
 
-// finishStep applies and stores a workflow step that was found to be allowed, and gives the case its new status. It
-// also marks any danger (险情) that was sent with the step.
+// finishStep applies and stores a handling step on a case (诉求), once the step has been found to be allowed, and gives
+// the case its new status. If the request for the step also names a danger (险情), the case is marked with that danger.
 func (d *runningStep) finishStep(to complaint.State) error {
 	isClosing := d.c.Status.Open() && !to.Open() && to != complaint.Merged
 	d.c.Status = to
@@ -435,8 +435,9 @@ func recordChange(tx *gorm.DB, c *model.Complaint) error {
 	return figurelog.Record(tx, figurelog.Estate, c.EstateID)
 }
 
-// insertStep adds a step to a case's history with the caller as its actor. If the step already names an office, the
-// caller is recorded as having entered it for that office.
+// insertStep adds a step to the history of a case (诉求件), with the caller as its actor. Normally the step is shown under
+// the name of the caller's office. If step.ActorName already names an office, the caller's office is recorded as having
+// entered the step on that office's behalf.
 func (s *Service) insertStep(tx *gorm.DB, caller model.Caller, c *model.Complaint, step *model.ComplaintStep,
 	words string) error {
 	step.ActorKind, step.ActorID = string(caller.Kind), caller.ID

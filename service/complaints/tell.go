@@ -27,8 +27,9 @@ type UntoldReporter struct {
 	Door    string `json:"door,omitempty" doc:"where to visit her, if there is no number to ring"`
 }
 
-// awaitCalls records that staff must telephone the reporter of a case that is being closed, and the reporters of the
-// cases merged into it. It skips those who cannot be called, and the case's own reporter if already told.
+// awaitCalls runs when a case is closed. It records that staff must telephone the outcome to the case's reporter, and
+// to the reporters of the cases merged into it. It skips residents who filed online without a phone number. It also
+// skips the case's own reporter if the closing step says that they were told.
 func (d *runningStep) awaitCalls() error {
 	merged, err := listAllMerged(d.tx, d.c.ID)
 	if err != nil {

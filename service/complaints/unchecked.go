@@ -26,9 +26,9 @@ var (
 	errStreetMustRule = fault.New(fault.Forbidden, "street_must_check", aboutCommunityWords+"，是不是险情由街道确认")
 )
 
-// Placeholder texts that released versions of the mini-program send when a complaint's photos or voice note are not
-// uploaded with the complaint itself. The text stands in for the missing files, or accompanies them when they arrive
-// later.
+// Placeholder texts that released versions of the mini-program send when a complaint's photos or voice note are
+// uploaded separately. lateFilesText says that the files will follow. The other two texts are sent with the files when
+// they arrive.
 const (
 	lateFilesText  = "（照片或录音随后补传）"
 	latePhotosText = "（补传的照片）"
@@ -87,9 +87,9 @@ func storeUnchecked(tx *gorm.DB, c *model.Complaint) error {
 	return nil
 }
 
-// RuleOutDanger records that a clerk has checked a case's recordings and photos that came without text (待听、待看), and
-// found no danger (险情). checkedCount is how many such reports the clerk has opened, or 0 for all; the call fails if
-// more have arrived since. Repeating it changes nothing.
+// RuleOutDanger records that a clerk has checked the recordings and photos that were sent to a case without text
+// (待听、待看), and found no danger (险情). checkedCount is the number of such submissions that the clerk saw. The call fails
+// if more have arrived since; a checkedCount of 0 skips this test. Repeating the call changes nothing.
 func (s *Service) RuleOutDanger(ctx context.Context, caller model.Caller, id string, checkedCount int,
 	words string) (*model.Complaint, error) {
 	return s.changeOpenCase(ctx, caller, id, func(d *runningStep) error {
@@ -130,8 +130,8 @@ func findRuleOutRefusal(db *gorm.DB, caller model.Caller, c *model.Complaint) (*
 	}
 }
 
-// clearUnchecked marks the recordings and photos of a case, and of the cases merged into it, as checked. The caller
-// must store the case and its step.
+// clearUnchecked records that a clerk has checked the voice recordings and photos of a case, and of the cases merged
+// into it. The caller must store the case itself and the new entry in its history.
 func (d *runningStep) clearUnchecked() error {
 	if d.c.Unchecked.Count == 0 {
 		return nil
@@ -187,9 +187,9 @@ func (s *Service) recountUnchecked(tx *gorm.DB, c *model.Complaint) error {
 	return storeUnchecked(tx, c)
 }
 
-// readOwnUnchecked counts the recordings and photos in a case that a clerk must still check for a danger (待听、待看),
-// because the resident sent them without text. It counts each submission once, and only those since staff last ruled
-// out or cleared a danger (险情).
+// readOwnUnchecked counts the recordings and photos that a resident sent to a case without any text. A clerk must check
+// these for a danger (险情) by listening or looking (待听、待看). Each submission is counted once. Submissions made before
+// staff last ruled out or cleared a danger are not counted.
 func (s *Service) readOwnUnchecked(db *gorm.DB, c *model.Complaint) (unchecked model.Unchecked, _ error) {
 	history, err := readHistory(db, c.ID)
 	if err != nil {

@@ -61,12 +61,12 @@ func listMergedInto(db *gorm.DB, id string) (merged []model.Complaint, _ error) 
 	return merged, nil
 }
 
-// releaseHost cleans up the target of a case merge (并案) when the merge is undone. The argument changed is the merged
-// case as it was before the undoing, and changed.MergedInto is the target. The target loses the residents in leaving,
-// and any danger (险情) or earlier deadline that it inherited.
+// releaseHost updates the main case when a merge (并案) into it is undone. The argument changed is the case that had been
+// merged, in its state before the undoing; changed.MergedInto is the main case. The main case loses the residents
+// listed in leaving, and any danger (险情) or earlier deadline that it gained through the merge.
 //
-// It returns the target's previous state. If the target is itself merged into a further case, call releaseHost again
-// with that state.
+// It returns the main case's previous state. If the main case is itself merged into a further case, call releaseHost
+// again with that state.
 func (d *runningStep) releaseHost(changed model.Complaint, leaving []string) (former model.Complaint, _ error) {
 	host, err := d.lockCase(d.tx, changed.MergedInto)
 	if err != nil {
@@ -130,9 +130,9 @@ func (d *runningStep) saveHost(former, host *model.Complaint) error {
 	return d.notifyReadersOfStep(d.tx, host, complaint.Merge, "您反映的事，答复的日子改了")
 }
 
-// dropMergedJoins runs when a merge (并案) into the case host is undone. It removes the residents in leaving from the
-// followers of host. It keeps those who joined host themselves (我也遇到), and those who follow another case that is still
-// merged into it.
+// dropMergedJoins runs when a case that was merged into the case host (并案) is separated from it again. The argument
+// leaving lists the residents who follow the separated case, and they are removed from the followers of host. A
+// resident stays if they joined host directly (我也遇到), or if they follow another case that is still merged into host.
 func dropMergedJoins(tx *gorm.DB, host *model.Complaint, history []model.ComplaintStep, merged []model.Complaint,
 	leaving []string) error {
 	var staying []string
@@ -159,8 +159,9 @@ func dropMergedJoins(tx *gorm.DB, host *model.Complaint, history []model.Complai
 	return nil
 }
 
-// mergeDuration is the longest expected gap between two writes of one case merge (并案): the rows that add followers to
-// the remaining case, and the history entry for the merge.
+// mergeDuration is the longest time that one merge of cases (并案) is expected to take. cameByMerge uses it for a
+// resident whose way of joining a case is not stored. If a merge was recorded within this time after the resident
+// joined, the resident counts as added by that merge.
 const mergeDuration = 2 * time.Second
 
 // cameByMerge reports whether a resident was added to a case by a merge (并案) instead of joining it themselves. If the

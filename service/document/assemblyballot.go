@@ -222,8 +222,8 @@ func (b questionBallot) financingRows(m PaperMotion) (rows []ballotRow) {
 	return rows
 }
 
-// boxRows returns the rows of a question's tick boxes, in the order of the keyboard keys that a clerk uses to enter
-// them.
+// boxRows returns the rows of a ballot question's tick boxes. The boxes are in the same order as the keys that a clerk
+// presses when entering the paper ballot into the console.
 func (b questionBallot) boxRows(m PaperMotion) []ballotRow {
 	if m.Selection == nil {
 		return b.gridRows([]string{"同意", "不同意", "弃权"})

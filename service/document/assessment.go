@@ -39,7 +39,8 @@ func (u AssessedUnit) hasData() bool {
 	return slices.ContainsFunc(u.Marks, func(m AssessedMark) bool { return m.Den > 0 })
 }
 
-// AssessedMark is a unit's score on one assessment indicator, with the numerator and denominator behind it.
+// AssessedMark is a community's or department's score on one indicator of the performance assessment (考核), with the
+// numerator and denominator behind the score.
 type AssessedMark struct {
 	Label, NumLabel, DenLabel, Note string
 	Weight, Num, Den, Percent       int64 // Den is 0 if there is no data

@@ -12,8 +12,9 @@ import (
 type CaseFigures struct {
 	Label                                    string
 	Received, InTime, Late, Open, Unanswered int64 // Received is the sum of the other four.
-	// Merged and Due count some of the cases in Received. Merged counts those merged into another case (并案). Due is the
-	// denominator of the rate of cases answered on time.
+	// Merged and Due count subsets of the cases in Received. Merged counts the cases merged into another case (并案). Due is
+	// the denominator of the on-time completion rate (按期办结率): it excludes refused cases, and open cases whose deadline has
+	// not passed.
 	Merged, Due                         int64
 	Returned, Reopened                  int64
 	CalledBack, Settled                 int64
@@ -122,7 +123,7 @@ type CaseLine struct {
 	Ticket, Number, Kind, Words, Category, Estate, Place, Department, Status string
 	// AnsweredAt is zero until the case is answered.
 	FiledAt, AnsweredAt time.Time
-	// DueAt is the deadline: a time.Time, or a text while the deadline is provisional.
+	// DueAt is the case's deadline as a time.Time. While the deadline is still provisional, it is a string instead.
 	DueAt                   any
 	Answer, Rating, Overdue string
 }

@@ -93,8 +93,8 @@ func (s *sheet) endingSealed(words, issuer, day string) {
 	s.drawStampPlace(issuer, day)
 }
 
-// An closingBlock is the closing block of a document: small print, signature lines and, if sealed is set, the issuer
-// and date with room for an official stamp. It stays on the same page as the preceding text.
+// A closingBlock is the end of a document: small print and signature lines. If sealed is set, it also has the issuer
+// and the date, with room for an official stamp (公章). It stays on the same page as the preceding text.
 type closingBlock struct {
 	words   []string
 	offices []string // roles of the signatories, such as 经办人 and 复核人

@@ -43,9 +43,8 @@ func (r *Result) describeDoor(door ListedDoor) string {
 	return map[Participation]string{Online: "手机", OnPaper: r.doorListWords().paper, ByProxy: "代理"}[door.TookPart]
 }
 
-// privacyText returns the privacy notice to print on a ballot, by default the argument withoutList. If the list of
-// homes that took part (参与情况表) will be published, it returns a notice that says so instead, which is one line long to
-// keep the layout.
+// privacyText returns the privacy notice to print on a ballot. If the list of homes that took part (参与情况表) will be
+// published, it is a notice that says so, kept to one line to fit the layout. Otherwise it is withoutList.
 func (p Papers) privacyText(withoutList string) string {
 	if p.DoorList {
 		return "个人信息仅用于本次" + p.procedureName() + "。结果按门牌公布是否交票及方式，不公布选择。"

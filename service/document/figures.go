@@ -140,9 +140,9 @@ func (r *Result) requirementTable() table {
 	return t
 }
 
-// partTable returns the table of a vote's turnout by building, stairwell or channel. It adds columns for the voter roll
-// and the turnout rate if any row has voters on the roll. It does not show how people voted, because the area behind a
-// rare choice could identify the homes.
+// partTable returns the table of a vote's turnout by building, stairwell or channel. Columns for the number of eligible
+// voters and the turnout rate appear only if some row has that number. The table does not show how people voted: if few
+// homes made a choice, their total floor area could identify them.
 func (r *Result) partTable(head string, parts []BreakdownRow) table {
 	rolled := false
 	for _, p := range parts {

@@ -115,8 +115,9 @@ func FindUnprintable(text string) ([]rune, error) {
 	return missing, nil
 }
 
-// isUncommon reports whether a character has to be looked up in the font. The font is known to contain all other
-// characters, so ordinary text is checked without loading it.
+// isUncommon reports whether a character may be missing from the font. It is false for ASCII, the basic Chinese
+// characters and common punctuation, which the font is known to contain. Ordinary text can thus be checked without
+// loading the font.
 func isUncommon(r rune) bool {
 	return r > '~' && (r < '一' || r > '龥') && !strings.ContainsRune("，。、；：？！（）《》“”‘’—…·　", r)
 }

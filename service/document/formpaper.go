@@ -32,8 +32,8 @@ func (s *sheet) drawForm(f PaperForm) {
 }
 
 // drawQuestions draws numbered survey questions. If skips is true, a conditional question also says which question to
-// skip to. Ballots omit that hint: adding it would change their layout, by which scans of ballots already printed are
-// read.
+// skip to. Ballots are drawn without that hint, because their layout must not change: scans of ballots already printed
+// are read by position.
 func (s *sheet) drawQuestions(all []opinion.Question, skips bool) {
 	section, numbers := "", opinion.Numbers(all)
 	for i, n := 0, 1; i < len(all); n++ {

@@ -16,7 +16,8 @@ const (
 	EvidenceBroken HoldCause = "evidence_broken"
 )
 
-// A Hold is an incident that blocked the sealing of a vote (暂缓封存) until the street office made a decision.
+// A Hold is an incident, such as a server outage, that kept a vote's result from becoming final (暂缓封存) until the street
+// office decided how to proceed.
 type Hold struct {
 	Cause       HoldCause
 	From, Until time.Time

@@ -138,8 +138,8 @@ func (p LiftPaper) costTable() table {
 	return t
 }
 
-// sums returns the rows from the total cost to the amount to be shared: compensation, subsidy and other funds. Zero
-// amounts are left out.
+// sums returns the table rows that lead from a lift's total cost to the amount that the homes share: total cost, plus
+// compensation for low floors, minus subsidy, minus other funds, and the result. Rows with a zero amount are left out.
 func (p LiftPaper) sums() []LiftItem {
 	return slices.DeleteFunc([]LiftItem{
 		{"造价合计", p.Cost}, {"加：低层住户补偿", p.Compensation}, {"减：财政补贴（使用登记后拨付，以主管部门核定为准）", p.Subsidy}, {"减：其他资金",

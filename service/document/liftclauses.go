@@ -26,7 +26,8 @@ const overrunClause = "方案列有财政补贴的，补贴在电梯使用登记
 
 func (p LiftPaper) hasOverrunClause() bool { return p.Edition >= model.OverrunEdition }
 
-// agreementClauses returns the agreement's standard clauses, in the clause edition of this plan version.
+// agreementClauses returns the standard clauses of a lift's cost agreement. They depend on p.Edition, the edition of
+// the standard wording that this version of the lift plan uses.
 func (p LiftPaper) agreementClauses() []string {
 	clauses := slices.Clone(firstClauses)
 	if p.hasOverrunClause() {

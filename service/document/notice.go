@@ -71,8 +71,9 @@ func newNoticeSheet(p PosterText) *wallSheet {
 // labelledLine matches a line of the form "label：value", such as 停气时间：….
 var labelledLine = regexp.MustCompile(`^\s*([^：:，。]{1,12})[：:]\s*(.+?)[。；\s]*$`)
 
-// SplitLabel splits a line of the form "label：value" into its short label and its value. Both are empty for any other
-// line, and for a label starting with 原 (as in 原定时间), whose value is out of date.
+// SplitLabel splits a notice's line of the form "label：value" into its short label and its value. Both results are
+// empty for a line of any other form. They are also empty if the label starts with 原, as in 原定时间 (the time originally
+// planned), because that value is out of date.
 func SplitLabel(line string) (label, value string) {
 	found := labelledLine.FindStringSubmatch(line)
 	if found == nil || strings.HasPrefix(found[1], "原") {

@@ -43,8 +43,8 @@ func (r *Result) describeStaffPapers() string {
 }
 
 // DescribeLateNumbers returns a sentence for a vote's result. It says how many phone ballots came from owners verified
-// by a telephone number that staff entered after the vote was published. It returns "" for zero, because earlier
-// releases did not record this count.
+// by a telephone number that staff entered after the vote was published. For zero it returns "" instead of stating that
+// there were none, because zero may also mean that an earlier release did not record the count.
 func DescribeLateNumbers(ballots int) string {
 	if ballots == 0 {
 		return ""

@@ -147,8 +147,10 @@ func (p pollResult) drawProof() {
 }
 
 // paperCountText returns the text that compares the number of paper ballots logged as received (收票登记) with the number
-// counted. For a willingness poll whose deadline was extended, it may add that papers entered late but before the
-// extension count too. The numbers in the signed result do not show this.
+// counted.
+//
+// In a willingness poll (意愿征询) whose deadline was extended, papers entered between the old deadline and the extension
+// count too. The text says so where needed, because the numbers in the signed result do not show it.
 func (r *Result) paperCountText() string {
 	text := r.adaptToPoll(r.Papers.countText())
 	if r.isPoll() && len(r.Period.Extensions) > 0 && r.Papers.TypedLate > r.Papers.LateCounting {

@@ -12,14 +12,16 @@ import (
 // The range of font sizes for the questions of a one-page questionnaire, in points.
 const smallestOnForm, largestOnForm = 16.0, 20.0
 
-// A shortForm draws a questionnaire on one page, in large type, with the margins of a poll's poster.
+// A shortForm draws a questionnaire on one page, in large type. It uses the same page margins as the poster of a
+// willingness poll (意愿征询).
 type shortForm struct {
 	pollSheet
 	BlankForm
 }
 
-// needsLongForm reports whether a survey question rules out the one-page questionnaire layout. That layout allows only
-// free-text questions and matrix rows with few choices, and none with a display condition, sensitive data or a section.
+// needsLongForm reports whether a survey question rules out the one-page questionnaire layout. That layout allows two
+// kinds of question: free text, and a row of a matrix question (矩阵题) with few choices. Even these are ruled out if they
+// have a display condition, ask for sensitive data or have a section heading.
 func needsLongForm(q opinion.Question) bool {
 	isRow := q.Matrix != "" && q.Type != opinion.Scale && len(q.Choices()) <= len(opinion.Grades)
 	isPlain := isRow || q.Type == opinion.Text

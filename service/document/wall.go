@@ -36,8 +36,8 @@ var wallLayouts = []wallLayout{
 // one page. With more it may take two.
 const mostOnOnePage = 4
 
-// A wall draws the posted page of an owners' vote's result: the outcome, the figures and the area for the official
-// stamp.
+// A wall draws the page that announces the result of an owners' vote on a notice board. The page has the outcome, the
+// vote counts and the area for the official stamp.
 type wall struct {
 	*announcement
 	wallLayout

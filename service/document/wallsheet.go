@@ -87,8 +87,9 @@ const (
 	posterCodeSide  = 240.0
 )
 
-// findSize returns the largest body font size at which the notice fits on one page and its tables fit across the page.
-// If no size fits on one page, it returns at most overPagesOnWall.
+// findSize returns the largest body font size at which a wall notice fits on one page and its tables fit across the
+// page. If the notice needs several pages at any size, it returns the standard size overPagesOnWall, or a smaller one
+// if a table requires it.
 func (w *wallSheet) findSize(s *sheet) float64 {
 	largest := largestOnWall
 	for _, b := range w.blocks {

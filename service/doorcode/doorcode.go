@@ -29,8 +29,8 @@ type Platform interface {
 type Service struct {
 	DB       *store.DB
 	Platform Platform
-	// Account identifies the mini-program under which codes are cached. Codes cached for another account would open a
-	// different mini-program.
+	// Account identifies the current mini-program, and is part of the cache key of its QR codes. A code that was cached
+	// for another mini-program must not be used, because it would open that mini-program.
 	Account string
 	// Public is the base URL of plain QR codes, which are used while there is no mini-program. If it is empty, a plain
 	// code contains only the scene value (场景值).
@@ -45,8 +45,9 @@ type Service struct {
 	Now       func() time.Time
 }
 
-// target is the object that a QR code opens. Scene is set only if the code's scene value (场景值) carries something other
-// than the object's ID, such as a meeting's sign-in code.
+// target is the object that a QR code opens, such as a motion or notice. A code's scene value (场景值) normally contains
+// the object's ID, and Scene is then empty. Scene is set if the value contains something else, such as a meeting's
+// sign-in code.
 type target struct {
 	AreaCode, Label, Scene string
 	ID                     string // set where the scene value does not contain the ID

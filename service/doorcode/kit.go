@@ -86,7 +86,7 @@ func (s *Service) linesOf(ctx context.Context, w PosterContent) ([]string, error
 	return slices.Concat(w.Lines, how), err
 }
 
-// WritePoster writes an A4 poster with the given text and the QR code of its object.
+// WritePoster writes an A4 poster with the given text, and a QR code that opens what the poster is about.
 func (s *Service) WritePoster(ctx context.Context, w PosterContent, out io.Writer) error {
 	p, err := s.PosterTextOf(ctx, w)
 	if err != nil {

@@ -11,8 +11,8 @@ import (
 	"gongdi/service/voting/authority"
 )
 
-// BallotDoubt tells an owner that the home's ballot is disputed: an owner said that it is not theirs (否认), or staff
-// ruled it invalid (作废).
+// BallotDoubt tells an owner that the home's ballot is disputed. Either an owner of the home has denied casting it
+// (否认), or staff have ruled it invalid (作废).
 type BallotDoubt struct {
 	Status  model.DoubtStatus `json:"status" enum:"@doubt_status"`
 	Note    string            `json:"note" example:"这张票核实过了，不算数"`
@@ -22,9 +22,9 @@ type BallotDoubt struct {
 var denialNotes = map[model.DoubtStatus]string{model.DoubtOpen: "您家说没签这张票，等街道核实",
 	model.DoubtStruck: "这张票核实过了，不算数", model.DoubtStands: "这张票核实过了，仍然算数", model.DoubtUnneeded: unneededNote}
 
-// FindOnBallots returns, by voter ID, the latest dispute about each voter's ballot: an owner's statement that it is not
-// theirs (否认), or a ruling that it is invalid (作废). It skips disputes about a ballot that has since been replaced, and
-// voters whose Relation is not owner.
+// FindOnBallots returns, by voter ID, the latest dispute about each voter's ballot. A dispute is an owner's denial of
+// having cast the ballot (否认), or a ruling that the ballot is invalid (作废). A dispute is skipped if its ballot has
+// since been replaced. A voter is skipped unless its Relation is owner.
 func (s *Service) FindOnBallots(ctx context.Context,
 	voters []authority.RepresentedVoter) (map[string]*BallotDoubt, error) {
 	owned := map[string]*model.RollVoter{}

@@ -13,8 +13,9 @@ import (
 const unneededNote = "投票取消了，这一项不算数，不用再核实"
 
 // FollowCancellation cleans up the disputed ballots (存疑事项) of the vote m if m was cancelled. It discards rulings that
-// still await a second clerk's confirmation. It closes owners' open statements that a ballot is not theirs (否认) and
-// notifies those owners. Other open disputes are not stored, so they need no closing. It implements voting.OutcomeHook.
+// still await a second clerk's confirmation. Where an owner has stated that a ballot is not theirs (否认), it closes that
+// dispute and notifies the owner. Open disputes with other causes are computed rather than stored, so they need no
+// closing. It implements voting.OutcomeHook.
 func (s *Service) FollowCancellation(tx *gorm.DB, m *model.Motion) error {
 	if m.Stage != model.StageCancelled {
 		return nil

@@ -149,9 +149,11 @@ AND unconfirmed_by = ''`
 }
 
 // needsSecondToStrike reports whether a second clerk (复核人) must confirm a ruling that a disputed ballot, signature or
-// pledge (存疑事项) is invalid. Normally one must. The exception is a paper ballot that the owner says is not theirs,
-// before the vote's result is final (封存). One clerk is then enough if the ballot no longer counts, or if that clerk
-// could retract it alone.
+// pledge (存疑事项) is invalid. This is normally required.
+//
+// The exception is a paper ballot that the owner denies having cast, in a vote whose result is not yet final (封存). The
+// ruling needs no confirmation if that ballot no longer counts anyway, or if the caller would be allowed to retract it
+// as an entry mistake (录错撤回).
 func (s *Service) needsSecondToStrike(r *endings.Run, d *Doubt, m *model.Motion) (bool, error) {
 	if d.Cause != model.DoubtDenied || d.Latest().Kind != model.ActBallot || m.Stage == model.StageSealed {
 		return true, nil
@@ -197,8 +199,8 @@ func prepareRulingValid(r *endings.Run, d *Doubt) error {
 	return r.Save(byInvolvedKey, r.NeedsSecond)
 }
 
-// needsScan reports whether a scan must be uploaded before the disputed act can be ruled valid: staff entered the
-// latest act from a paper, and that paper has no scan.
+// needsScan reports whether a scan must be uploaded before a disputed ballot, signature or the like can be ruled valid.
+// That is so if staff entered its latest version from a paper of which there is no scan.
 func (d *Doubt) needsScan(db *gorm.DB) (bool, error) {
 	scans, err := listScans(db, listPapers(d.Latest()))
 	return d.Latest().EnteredBy != "" && len(scans) == 0, err
@@ -250,9 +252,9 @@ func (s *Service) applyDecision(r *endings.Run) error {
 	return s.settleDoubt(r, d, model.DoubtStatus(r.Cause))
 }
 
-// settleDoubt stores the ruling on a disputed ballot, signature or other act (存疑事项). If the ruling is that it is
-// invalid, it invalidates the acts that the dispute covers and notifies the home's owners. It also notifies them of a
-// ruling that it is valid, if an owner had denied the act (否认).
+// settleDoubt stores the ruling on a disputed ballot, signature or other act (存疑事项). If the ruling is "invalid", it
+// invalidates the acts that the dispute covers and notifies the home's owners. If the ruling is "valid", the owners are
+// notified only if an owner had denied making the act (否认).
 func (s *Service) settleDoubt(r *endings.Run, d *Doubt, outcome model.DoubtStatus) error {
 	d.Status = outcome
 	d.EndingID = r.ID

@@ -35,9 +35,9 @@ type Target struct {
 	entry              *Doubt // set when a resident identified the entry by its ID
 }
 
-// findIn returns the act in the slice, such as a ballot or a signature, that t refers to, or nil. If several match, one
-// without a ruling comes first. For a lift plan, the signature on the cost agreement comes before the consent to occupy
-// private space (占用专有部分同意书).
+// findIn returns the ballot, signature or other act that t refers to, or nil if the slice does not contain it. If
+// several acts match, it prefers an act on which staff have not yet ruled. In a lift plan, it looks at the signature on
+// the cost agreement before the signature on the consent to occupy private space (占用专有部分同意书).
 func (t *Target) findIn(all []*Doubt) *Doubt {
 	if t.EntryID != "" {
 		return findDoubtByID(all, t.EntryID)
@@ -198,8 +198,8 @@ func (s *Service) findDeniable(db *gorm.DB, caller model.Caller, t *Target, name
 }
 
 // checkName validates the name of a person who comes to the office to deny (否认) a ballot, signature or other act made
-// in a home's name. It returns ErrNotOwnerThen for an owner who did not own the home at the time of the act. An unknown
-// name is accepted: it may be an heir's, which the clerk checks.
+// in a home's name. It returns ErrNotOwnerThen if the person is a present or former owner, but did not own the home at
+// the time of the act. It accepts a name that is no owner's, because the person may be an heir; the clerk checks that.
 func (s *Service) checkName(db *gorm.DB, e *entries, a *model.Act, name string) error {
 	if name == "" {
 		return fault.InvalidField("body.name", "请填写来人的姓名")

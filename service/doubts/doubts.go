@@ -79,8 +79,8 @@ func groupKeyOf(a *model.Act) string {
 }
 
 // addActToDoubts groups a questionable act, such as a ballot or signature that may not be the owner's, into a Doubt
-// (待核实). It adds act to the Doubt in all that has the same subject and reason. If there is none, it appends a copy of
-// like for it.
+// (待核实), and returns the updated list. If the list already has a Doubt with the same subject and reason, the act joins
+// that Doubt. If not, a new Doubt is appended, with the argument like as its template.
 func addActToDoubts(all []*Doubt, like Doubt, act model.Act) []*Doubt {
 	like.group += like.Why + groupKeyOf(&act)
 	i := slices.IndexFunc(all, func(d *Doubt) bool { return d.group == like.group })
@@ -248,9 +248,9 @@ func (s *Service) deriveDoubts(db *gorm.DB, estateIDs []string, f Filter, stored
 	return all, nil
 }
 
-// listDecidedActs returns the set of disputed ballots, signatures and other acts (待核实) on which staff have ruled. The
-// key of an act ruled invalid is keyOf(act). The key of an act ruled valid also contains the reason for the dispute, so
-// that the ruling covers only that reason.
+// listDecidedActs returns a set with one key for each disputed ballot, signature or other act (待核实) on which staff have
+// ruled. For an act ruled invalid, the key is keyOf(act). For an act ruled valid, it is keyOf(act) plus the reason for
+// the dispute, so that the act can still be disputed for another reason.
 func listDecidedActs(stored []*Doubt) map[string]bool {
 	decided := map[string]bool{}
 	for _, d := range stored {
@@ -284,8 +284,9 @@ var flawWords = map[title.Flaw]string{
 	title.SaleReverted: "提交人取得房屋的登记已撤回",
 }
 
-// checkAct checks an act against the home's ownership history. If its author may not have been entitled to act, it
-// returns a new open Doubt with Acts still empty; otherwise nil.
+// checkAct checks an act made in a home's name, such as a ballot or a signature, against the home's ownership history.
+// If its author may not have been entitled to act, it returns a new open Doubt (存疑事项), whose Acts field is still empty.
+// Otherwise it returns nil.
 func checkAct(h *title.History, a *model.Act) *Doubt {
 	found := h.Check(newTitleAct(a))
 	if a.Kind == model.ActCandidacy {

@@ -10,8 +10,9 @@ import (
 	"gongdi/service/registry"
 )
 
-// entries holds the acts, such as paper ballots and signatures, that staff entered in the name of some homes. Acts on
-// the same subject are grouped into one Doubt value, even if nobody disputes them; its status is then empty.
+// entries holds what staff entered in the name of some homes, such as paper ballots and signatures. The entries on one
+// subject are grouped into one Doubt. That type is used even for entries that nobody disputes; the Doubt's status is
+// then empty.
 type entries struct {
 	all    []*Doubt
 	titles registry.OwnershipHistories
@@ -60,8 +61,8 @@ func (s *Service) readEntries(db *gorm.DB, own []string) (*entries, error) {
 	return &entries{all: all, titles: titles}, nil
 }
 
-// joinDenials returns the staff-entered acts that an owner can still deny as not theirs (否认), together with the denials
-// already stored.
+// joinDenials returns the ballots, signatures and other acts that staff entered and that an owner can still deny having
+// made (否认), grouped as Doubts. It appends the denials that are already stored.
 func joinDenials(acts []model.Act, stored []*Doubt, titles registry.OwnershipHistories) []*Doubt {
 	decided := listDecidedActs(stored)
 	var all []*Doubt
@@ -86,8 +87,9 @@ func joinDenials(acts []model.Act, stored []*Doubt, titles registry.OwnershipHis
 
 const whyDenied = "业主否认是本人所签"
 
-// listDeniers returns the IDs of the resident accounts that may answer "this was not me" (否认) to the disputed acts in
-// d, such as paper ballots. These are the home's owners at the time of the latest of those acts, and their heirs.
+// listDeniers returns the IDs of the resident accounts that may answer "this was not me" (否认) in the dispute d. A
+// dispute concerns acts made in a home's name, such as paper ballots. The accounts belong to the people who owned the
+// home at the time of the latest act, or to their heirs.
 func (e *entries) listDeniers(d *Doubt) []string {
 	var accounts []string
 	for i := range d.Acts {

@@ -26,8 +26,9 @@ type OwnEntry struct {
 const DoubtedProbe = "bindings t CROSS JOIN doubts d ON d.estate_id = t.estate_id WHERE " + ofOwnerTies +
 	" AND INSTR(d.acts, t.property_id) > 0"
 
-// ListOwn returns the acts, such as paper ballots, that staff entered in a resident's name, latest first. It omits
-// answers that the resident submitted by phone and a clerk merely accepted, unless an owner has denied them (否认).
+// ListOwn returns the acts, such as paper ballots, that staff entered in a resident's name, latest first. It omits poll
+// and survey answers that the resident sent by phone while unverified, and that a clerk merely accepted. Such an answer
+// is listed, however, if an owner has denied giving it (否认).
 func (s *Service) ListOwn(ctx context.Context, residentID string) ([]OwnEntry, error) {
 	unseen, err := readUnseen(s.DB.Read(ctx), residentID)
 	if err != nil {
@@ -42,10 +43,10 @@ func (s *Service) ListOwn(ctx context.Context, residentID string) ([]OwnEntry, e
 }
 
 // ListUnseen returns the acts, such as paper ballots, that staff entered in a resident's name and that the resident has
-// not yet marked as seen. It omits those that an owner has declared not to be theirs (否认).
+// not yet marked as seen. It omits acts that an owner has denied making (否认).
 //
-// The table earlier_entries lists the acts that were entered before this feature existed. Those are included only while
-// their vote, lift or payment is still under way.
+// Acts that were entered before residents could mark them as seen are listed in the table earlier_entries. Such an act
+// is returned only while the vote, lift project or payment that it concerns is still under way.
 func (s *Service) ListUnseen(ctx context.Context, residentID string) ([]OwnEntry, error) {
 	unseen, err := readUnseen(s.DB.Read(ctx), residentID)
 	if err != nil || len(unseen.keys) == 0 {

@@ -73,8 +73,9 @@ CROSS JOIN top_ups u ON u.settlement_id = s.id AND u.pledge_id = g.id`,
 	runs:      paidOnPledge + " < u.part",
 }}
 
-// isNotIn returns a NOT EXISTS condition: another table has no row for the staff-entered act (such as a paper ballot)
-// that r selects. rowsWhere is the SQL after FROM. It must give that table the alias e, and end with WHERE or AND.
+// isNotIn returns an SQL condition that another table has no row for the act that r selects, such as a paper ballot
+// that staff entered. The condition has the form "NOT EXISTS (SELECT 1 FROM <rowsWhere> e.act_id = …)". So rowsWhere
+// must name that table with the alias e, and end with WHERE or AND.
 func (r enteredRows) isNotIn(rowsWhere string) string {
 	condition := "NOT EXISTS (SELECT 1 FROM " + rowsWhere + " e.act_id = " + r.id
 	if r.amount != "" {
@@ -83,17 +84,18 @@ func (r enteredRows) isNotIn(rowsWhere string) string {
 	return condition + ")"
 }
 
-// UnseenProbe is an SQL fragment, to follow FROM, that tests whether a resident may have unseen acts, such as ballots
-// or signatures made in their home's name. It takes the resident's ID. It finds a row whenever ListUnseen would return
-// an entry, but can also give a false positive.
+// UnseenProbe is an SQL fragment, to follow FROM, that quickly tests whether staff have entered anything in a
+// resident's name, such as a paper ballot or a signature, that the resident has not yet seen. It takes the resident's
+// ID. It finds a row whenever ListUnseen would return an entry, but can also give a false positive.
 //
-// unseenActs is the query for the keys of the acts that the resident has not seen. It takes the resident's ID once for
-// each part of its UNION.
+// unseenActs is the query for the keys of those unseen entries. It takes the resident's ID once for each part of its
+// UNION.
 var UnseenProbe, unseenActs = buildUnseenQueries()
 
-// anyCandidacy is the key that the query for a resident's unseen staff-entered acts returns when the resident may be a
-// candidate in an election. The query cannot return each candidacy's own key, because candidacies are stored as JSON,
-// which SQL can only search as text.
+// anyCandidacy is a placeholder key in the result of the query unseenActs, which lists what staff entered in a
+// resident's name and the resident has not seen. It means that the resident may have been entered as an election
+// candidate, so the caller must look further. The query cannot return the real keys, because candidates are stored as
+// JSON, which it can only search as text.
 const anyCandidacy = "candidacy"
 
 func buildUnseenQueries() (probe, keys string) {
@@ -109,9 +111,9 @@ func buildUnseenQueries() (probe, keys string) {
 	return probe, strings.Join(parts, "\nUNION ALL ")
 }
 
-// seenKeyOf returns the key that records that a resident has seen an act that staff entered, such as a paper ballot or
-// a pledge. The key stays the same when a pledge is paid, or when an agreed extra payment (补交) is copied to a lift's
-// new final account.
+// seenKeyOf returns the key under which it is stored that a resident has seen an act that staff entered, such as a
+// paper ballot or a pledge. A pledge keeps its key when it is paid. A home's agreement to pay more for a lift (补交)
+// keeps its key when the agreement is copied to a new settlement (结算).
 func seenKeyOf(a *model.Act) string {
 	switch a.Kind {
 	case model.ActTopUp:
@@ -123,7 +125,8 @@ func seenKeyOf(a *model.Act) string {
 	}
 }
 
-// unseenSet identifies the staff-entered acts that a resident has not yet marked as seen.
+// unseenSet identifies the paper ballots, signatures and other acts that staff entered for a resident's homes, and that
+// the resident has not yet marked as seen.
 type unseenSet struct {
 	keys     []string
 	seenKeys []string // loaded only if one of the resident's homes has a candidate

@@ -64,8 +64,9 @@ func (s *Service) weighStruck(r *endings.Run, motionID string) error {
 	return s.Voting.ChallengeAfterStrike(r, motionID, ballotIDs)
 }
 
-// checkTask stops a single clerk from closing the to-do task that asks whether to annul a vote's decision. It returns
-// ErrChallenged if ballots invalidated after the count would change the outcome, and nobody has ruled on that yet.
+// checkTask guards the to-do task that asks whether to annul a vote's decision because ballots invalidated after the
+// count would change the outcome. It returns ErrChallenged until staff have ruled on that question, so that a single
+// clerk cannot simply close the task.
 func (s *Service) checkTask(r *endings.Run) error {
 	_, m, err := s.lockDoubt(r)
 	if err == nil && m != nil && m.IsChallenged() {
@@ -104,9 +105,9 @@ func (d *Doubt) describe() string {
 	return "“" + a.Title + "”中" + d.Label() + "的" + model.ActWords[a.Kind] + "存疑（" + d.Why + "）"
 }
 
-// NewStrikeEvent defines the change record (变更登记) that invalidates (作废), in one step, what was submitted with the
-// account of a dead owner or an impostor. It covers signatures, and ballots in votes that are not yet closed. Each such
-// record refers to the earlier change record that registered the death or the impostor.
+// NewStrikeEvent defines a kind of change record (变更登记) that invalidates (作废) submissions made with the account of a
+// dead owner or an impostor. One such record invalidates both the account's signatures and its ballots in votes that
+// are not yet closed. It refers to the earlier change record that registered the death or the impostor.
 func (s *Service) NewStrikeEvent() endings.Event {
 	return endings.Event{
 		Kind: registry.KindStrike, Title: "作废投票和签署", Right: model.ReviewEndings, ReadRight: model.DecideBindings,

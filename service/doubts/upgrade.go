@@ -11,9 +11,10 @@ import (
 	"gongdi/model"
 )
 
-// ReopenCounted repairs data from an earlier release, which could count a paper ballot again after an owner had denied
-// it and staff had ruled it invalid. It reopens those disputes (存疑事项) and changes no ballot. The street office must
-// invalidate the paper once more, which can put an already sealed result (封存) in question.
+// ReopenCounted repairs data from an earlier release. That release could count a paper ballot again after an owner had
+// denied casting it and staff had ruled it invalid. ReopenCounted reopens the dispute (存疑事项) about each such ballot,
+// and changes no ballot itself. The street office must then invalidate the ballot once more, which can call a final
+// result (封存) into question.
 func (s *Service) ReopenCounted(ctx context.Context) error {
 	const struckBeforeSeal = `cause = 'denied' AND status = 'struck' AND EXISTS (SELECT 1 FROM motions m
 WHERE m.id = doubts.motion_id AND (m.sealed_at IS NULL OR m.sealed_at >= doubts.decided_at))`

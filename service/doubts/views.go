@@ -63,9 +63,10 @@ type DoubtView struct {
 	NeedsScan bool                `json:"needs_scan,omitempty" doc:"stands requires file_ids"`
 }
 
-// listShownPapers returns the attachment references of the scans for a disputed act (存疑事项), such as a paper ballot, and
-// for the staff's ruling on it. toOwner is true if an owner is to see them. Papers that also list other homes are then
-// omitted, and the ruling's scans are included only if the act was ruled valid.
+// listShownPapers returns the attachment references of the scans that belong to a disputed act (存疑事项), such as a paper
+// ballot, and to the staff's ruling on it. If toOwner is true, the scans are for an owner to see, and two limits apply.
+// Scans of papers that also list other homes are omitted. The ruling's scans are included only if the act was ruled
+// valid.
 func (d *Doubt) listShownPapers(toOwner bool) []model.About {
 	var papers []model.About
 	for i := range d.Acts {
@@ -207,8 +208,8 @@ func findScan(db *gorm.DB, papers []model.About, fileID string) (model.About, er
 	return about, err
 }
 
-// FindOwnScan returns the object to which a scan of one of the resident's staff-entered acts is attached. It returns a
-// not-found error if the resident may not see the scan.
+// FindOwnScan authorises a resident to view the scan of a paper, such as a ballot, that staff entered in their name. It
+// returns the record to which the scan is attached, or a not-found error if the resident may not see it.
 func (s *Service) FindOwnScan(ctx context.Context, residentID, entryID, fileID string) (model.About, error) {
 	own, err := s.listOwn(s.DB.Read(ctx), residentID)
 	if d := findDoubtByID(own, entryID); d != nil {

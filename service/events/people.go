@@ -33,8 +33,8 @@ func (s *Services) peopleEvents() []endings.Event {
 const peopleColumns = "property_id owner_id binding_id"
 
 // unaffectedByPeople returns the database tables that need no update when an owner dies, sells or is unlinked from a
-// home. It maps each reason to the names of the tables, separated by white space. The entries of more are added to the
-// result.
+// home. Each key of the result explains why no update is needed, and its value lists the table names, separated by
+// white space. The entries of the argument more are added to the result.
 func unaffectedByPeople(more map[string]string) map[string]string {
 	all := map[string]string{
 		"it belongs to the home, whoever owns it": `lift_shares collection_homes survey_homes maintenance_balances fund_raises

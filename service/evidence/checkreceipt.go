@@ -5,8 +5,8 @@ import "slices"
 // Presence says whether the ballot version named by a receipt is in a bundle, unchanged.
 type Presence string
 
-// The results of looking up a receipt. Absent or Altered with a validly signed receipt proves that the office changed
-// its records after issuing the receipt.
+// The results of looking up a voter's ballot receipt (回执) in a vote's evidence bundle (证据包). If the receipt's signature
+// is valid, Absent or Altered proves that the office changed its records after issuing the receipt.
 const (
 	Present   Presence = "present"
 	Absent    Presence = "absent"
@@ -78,8 +78,8 @@ func (b *Bundle) lookUp(r Receipt, report *ReceiptReport) {
 	}
 }
 
-// matchesReceipt reports whether a ballot line matches the voter's receipt (回执), and whether the receipt's area is one
-// that the voter had on the roll.
+// matchesReceipt reports whether a ballot in the evidence bundle matches the voter's receipt (回执). The floor area on
+// the receipt must also be the voter's area on the voter roll, either before or after a correction of the roll.
 func (b *Bundle) matchesReceipt(r Receipt, l BallotLine) bool {
 	onRoll := slices.Contains(b.areasOverTime()[r.Ref], r.Area)
 	return onRoll && r.Heads == 1 && l.Digest() == r.Digest && l.Area == r.Area &&

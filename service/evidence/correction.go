@@ -20,8 +20,8 @@ type Correction struct {
 	DigestAfter  string     `json:"sm3_after"`
 }
 
-// Corrected summarises the voter roll's corrections in a result: their number, the fingerprint of the roll as
-// published, and the outcome without the corrections.
+// Corrected is the part of a signed vote result that describes corrections to the voter roll (名册更正). It holds their
+// number, the SM3 digest of the roll as first published, and the outcome that the vote would have had without them.
 type Corrected struct {
 	Count       int64        `json:"count"`
 	Published   string       `json:"sm3_published"`

@@ -37,8 +37,8 @@ type Motion struct {
 	// AuthenticatedAtUpgrade is the number of ballot versions that predate ballot MACs and were given one during an
 	// upgrade.
 	AuthenticatedAtUpgrade int64 `json:"authenticated_at_upgrade,omitempty"`
-	// BeforeLog is set for a vote that dates from before the log of received papers (收票登记) was required, if paper ballots
-	// were entered after it closed. Those ballots count without a log entry.
+	// BeforeLog marks an old vote in which staff entered paper ballots after voting closed. Such ballots need an entry in
+	// the log of received papers (收票登记), but this vote predates that rule, so they count without an entry.
 	BeforeLog bool `json:"before_receipt_log,omitempty"`
 	// Questions are the motions of an owners' assembly (业主大会), or the motion itself if it has options.
 	Questions []Question `json:"questions,omitempty"`

@@ -57,8 +57,11 @@ func (m Motion) wasReopenedAfter(at time.Time) bool {
 	})
 }
 
-// remarkOnIncidents adds remarks to the verification report of an evidence bundle (证据包). They mention each time that
-// finalising the result was suspended (暂缓封存), voided ballots, and ballots that got their MAC only during an upgrade.
+// remarkOnIncidents adds remarks on unusual events of a vote to the verification report of its evidence bundle (证据包).
+// The events are:
+//   - a suspension that kept the result from being finalised (暂缓封存);
+//   - the voiding of ballots (作废);
+//   - ballots that got their MAC only during a software upgrade, so that earlier tampering cannot be detected.
 func (c *check) remarkOnIncidents() {
 	m := c.sealed.Motion
 	for _, e := range m.Events {

@@ -8,8 +8,9 @@ import (
 	"gongdi/model/rule/vote"
 )
 
-// Lot records the drawing of lots (抽签) that broke a tie. It happens after the seal, so it is signed separately and
-// refers to its result by digest. It has only the number of witnesses; the announcement names them.
+// Lot records the drawing of lots (抽签) that broke a tie. Lots are drawn after the vote's result is final and signed
+// (封存), so this record is signed separately and refers to that result by digest. It stores only the number of
+// witnesses; their names are in the announcement.
 type Lot struct {
 	MotionID   string        `json:"motion_id"`
 	Result     string        `json:"result_sm3"`

@@ -124,8 +124,8 @@ type KeyName struct {
 }
 
 // Compose builds a motion's result, ready for signing, by counting its final voter roll and ballot versions. If the
-// roll was corrected, it also computes the outcome on the roll as published. The office's own tally must match the
-// count.
+// roll was corrected after publication, it also computes what the outcome would have been on the original roll. The
+// tally that the voting service keeps separately must match this count.
 func Compose(m Motion, rule vote.Rule, roll []RollLine, corrections []Correction, lines []BallotLine,
 	log []ReceiptLine) Sealed {
 	return composeAs(resultFormat, m, rule, roll, corrections, lines, log)

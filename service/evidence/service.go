@@ -26,14 +26,16 @@ type ServiceRecord struct {
 	Signature    string         `json:"signature"`
 }
 
-// ServiceByWay counts the voters whose strongest evidence of ballot delivery (送达) is Way.
+// ServiceByWay counts the voters who were given their ballot (送达) by one delivery method, Way. A voter reached by
+// several methods counts under the one that is the strongest evidence.
 type ServiceByWay struct {
 	Way vote.ServiceWay `json:"way"`
 	Count
 }
 
-// SignService signs a ballot delivery record (送达记录), binding it to a result's signed text and a table of voters, and
-// returns it as JSON.
+// SignService signs the record of how a vote's ballots were delivered (送达记录), and returns it as JSON. The signature
+// also covers the digests of two arguments: result, the signed text of the vote's result, and table, the table of
+// voters.
 func (k *Key) SignService(r ServiceRecord, result string, table []byte) (_ []byte, err error) {
 	r.Format, r.Result, r.Table = serviceFormat, digestOf([]byte(result)), digestOf(table)
 	r.SealedAt = toMillisecond(r.SealedAt)

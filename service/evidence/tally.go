@@ -9,8 +9,8 @@ import (
 	"gongdi/model/rule/vote"
 )
 
-// Tally holds the counts of a vote. Invalid ballots and non-voters do not count as participation. Disputable is the
-// part of Invalid that arguably could.
+// Tally holds the counts of a vote. Invalid ballots and non-voters do not count as participation. Disputable counts
+// those invalid ballots that could arguably be regarded as participation.
 type Tally struct {
 	Roll          Count `json:"roll"`
 	Participating Count `json:"participating"`

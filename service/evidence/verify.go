@@ -109,7 +109,7 @@ func (c *check) checkMotion() {
 }
 
 // checkRule verifies that the quorum and majority stated in a signed vote result are those required by law. A valid
-// signature is not enough, because the signer may not choose the majority of an owners' vote.
+// signature does not prove this: the office could have signed a result counted under a lower threshold.
 func (c *check) checkRule() {
 	r := c.sealed.Rule.VoteRule()
 	lawful := r

@@ -7,7 +7,8 @@ import (
 	"gongdi/model/rule/vote"
 )
 
-// checkQuestions checks the terms and the text of each question.
+// checkQuestions verifies each motion (议题) in an evidence bundle: its counting rule, options and seats must be lawful.
+// For an owners' assembly (业主大会), each motion's text must also match the signed digest.
 func (c *check) checkQuestions() {
 	m := c.sealed.Motion
 	for i, q := range m.Questions {

@@ -34,8 +34,9 @@ type Version struct {
 	Area          Area                `json:"area_m2"`  // the area with which the ballot counts
 	Salt          string              `json:"salt"`
 
-	// Receipt identifies the entry in the log of received papers (收票登记) that proves that a paper ballot, entered after
-	// voting closed, arrived in time. Unlogged is set if there is no such entry; the ballot then does not count.
+	// Receipt is for a paper ballot that staff entered after voting closed. It identifies the entry in the log of received
+	// papers (收票登记) which proves that the paper arrived in time. Unlogged is set if there is no such entry; the ballot
+	// then does not count.
 	Receipt  string `json:"receipt,omitempty"`
 	Unlogged bool   `json:"unlogged,omitempty"`
 
@@ -125,10 +126,12 @@ func (v Version) Digest() string {
 	return r.sumDigest()
 }
 
-// Entry converts the ballot version to a vote.Entry, so that the ballot's history can be replayed. A version that
-// confirms a paper ballot sets ConfirmedByOwner if its Relation is "owner": the owner has decided a conflict between
-// that paper and their phone ballot. Any other confirmation is a second person's check (复核). A proxy ballot without a
-// signing date counts as a phone ballot.
+// Entry converts the ballot version to a vote.Entry, so that the ballot's history can be replayed.
+//
+// A version can confirm an earlier paper ballot. Usually that is a second person's check (复核). If its Relation is
+// "owner", the owner instead chose that paper over their conflicting phone ballot, and ConfirmedByOwner is set.
+//
+// A proxy's ballot without a signing date is treated as cast by phone.
 func (v Version) Entry() vote.Entry {
 	return vote.Entry{
 		Phone:            v.Channel == vote.Online || v.Channel == vote.Proxy && v.SignedOn == "",

@@ -38,8 +38,9 @@ func (p *PledgeView) BillState() BillState {
 	return ""
 }
 
-// isAcceptedGift reports whether the pledge is a gift to an estate that the office has confirmed or partly booked. Such
-// a gift can be paid without a due date or a payment account.
+// isAcceptedGift reports whether the pledge (认缴) is a gift to an estate that the office has accepted, either by
+// confirming it or by booking a payment on it. Such a gift can be paid even if no due date or receiving bank account is
+// set.
 func (p *PledgeView) isAcceptedGift() bool {
 	isAccepted := p.Stage == model.PledgeConfirmed || p.Standing.Received > 0
 	return p.IsOffer() && p.IsGift() && isAccepted
@@ -51,9 +52,10 @@ func (p *PledgeView) MoneyToAsk() quantity.Fen { return max(p.MoneyToCome()-p.ar
 // IsReadByRelative reports whether the resident who reads a pledge is a relative of the owner who owes it.
 func (p *PledgeView) IsReadByRelative() bool { return p.Own != nil && p.Own.isRelative }
 
-// showBillToRelative returns the pledge p, marked as viewed by a relative, if the resident is a verified family member
-// of the home and the home itself owes p. Otherwise it returns nil, as it does for a gift or for a debt that stayed
-// with a seller.
+// showBillToRelative lets a verified family member of a home see what the home has to pay. It returns the pledge p with
+// p.Own set to the view for relatives. It returns nil if the resident is not such a family member, or if p is not the
+// present household's debt. Examples of the latter are a personal gift, and an amount that the home's former owner
+// still owes.
 func (h *household) showBillToRelative(residentID string, p *PledgeView) *PledgeView {
 	a := h.AccountOf(residentID)
 	isRelative := a != nil && a.Active && a.Relation == model.RelationFamily

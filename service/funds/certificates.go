@@ -184,8 +184,8 @@ func certificateNumber(c *contribution, h *household) string {
 	return fmt.Sprintf("%s-%04X", number, crc32.ChecksumIEEE([]byte(c.payer))>>16)
 }
 
-// movedForPledges selects the booked receipts and refunds of pledges. A reversed voucher counts as never paid, so
-// neither it nor its reversal is printed.
+// movedForPledges selects the booked receipts and refunds of the given pledges, for printing on contribution
+// certificates. It leaves out reversed vouchers (冲销) and their reversals, because that money counts as never paid.
 const movedForPledges = `SELECT * FROM vouchers WHERE pledge_id IN ? AND stage = 'booked'
 AND kind IN ('receipt', 'refund') ORDER BY on_date, checked_at, id`
 

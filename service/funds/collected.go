@@ -36,8 +36,9 @@ func NewHomePledge(c *model.Collection, id, propertyID, label string) *PledgeVie
 	}}
 }
 
-// storeHomePledge creates a home's pledge in a collection (筹资) if none exists. If the author is a resident, it stores
-// them on the pledge. The caller must call SetPromise afterwards.
+// storeHomePledge creates a home's pledge in a fundraising collection (筹资), if the home has none. If a resident rather
+// than staff is acting (the argument by), it records that resident on the new or existing pledge. The caller must call
+// SetPromise afterwards.
 func (s *Service) storeHomePledge(tx *gorm.DB, p *PledgeView, by author) error {
 	if err := registry.CheckNotRetired(s.DB, tx, p.PropertyID); err != nil {
 		return err
@@ -70,8 +71,8 @@ func (s *Service) StorePromise(tx *gorm.DB, c *model.Collection, h *dues.AskedHo
 // SetPromise stores the amount that a home promises to pay to a collection (筹资). It recomputes the pledge's amounts per
 // funding source from that promise and the payments made. A pledge with neither a promise nor a payment is withdrawn.
 //
-// If the promise in a running collection is lowered to the amount already paid, the home's own statement that it has
-// paid (我交了) is cleared.
+// A resident's report "I have paid" (我交了) is cleared if the collection is running and the changed promise leaves
+// nothing more to pay.
 func (s *Service) SetPromise(tx *gorm.DB, c *model.Collection, pledgeID string, promised quantity.Fen) error {
 	paid, err := dues.ListHomePayments(tx, pledgeID)
 	if err != nil {

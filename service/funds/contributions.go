@@ -53,9 +53,9 @@ func splitPledge(p *PledgeView, h *household, moved []model.Voucher) []*contribu
 	return append(all[1:], holder)
 }
 
-// isTakenOver reports whether this payer merely took the pledge (认缴) over by buying the home, and has neither promised
-// nor paid anything. A signed share of a lift's cost on which nobody has paid is an exception: it counts as the buyer's
-// own pledge.
+// isTakenOver reports whether this payer holds the pledge (认缴) only through buying the home: the seller made the
+// pledge, and the buyer has paid nothing. It is false for a signed share of a lift's cost on which nobody has paid yet,
+// because that share counts as the buyer's own pledge.
 func (c *contribution) isTakenOver(h *household) bool {
 	if h == nil || len(c.vouchers) > 0 || c.pledge.signed && c.pledge.Standing.Received == 0 {
 		return false
@@ -64,8 +64,9 @@ func (c *contribution) isTakenOver(h *household) bool {
 	return promiser != c.payer && !promiser.Overlaps(c.payer)
 }
 
-// isShownTo reports whether the contribution appears on certificates printed for the caller. Staff see all except those
-// of a buyer who has paid nothing; a resident sees only their own.
+// isShownTo reports whether the contribution appears on the certificates printed for the caller. A resident sees only
+// their own contributions. Staff see every contribution, except a pledge that the buyer of a home has taken over and
+// paid nothing on.
 func (c *contribution) isShownTo(caller model.Caller, h *household) bool {
 	if caller.Kind == model.StaffSession {
 		return !c.isTakenOver(h)

@@ -41,8 +41,8 @@ func ReviewDecision(r *endings.Run, m *model.Motion) error {
 }
 
 // drawnByUnit finds the stairwells in which homes have paid for a lift or an estate's works from their maintenance fund
-// (维修资金), and have not been refunded in full. It selects one home of each stairwell. One is enough, because no vote
-// covers less than a stairwell.
+// (维修资金), and have not been refunded in full. It returns one home's id for each such stairwell. That is enough to tell
+// whether a vote covers the stairwell, because a vote always covers whole stairwells.
 const drawnByUnit = `SELECT MIN(v.property_id) FROM vouchers v JOIN properties p ON p.id = v.property_id
 WHERE v.purpose_type = ? AND v.purpose_id = ? AND v.source = ? AND v.stage = ? AND v.kind IN ('receipt', 'refund')
 GROUP BY p.building_id, p.unit_id HAVING SUM(CASE WHEN v.kind = 'receipt' THEN v.amount ELSE -v.amount END) > 0`

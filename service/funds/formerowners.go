@@ -18,7 +18,8 @@ import (
 
 const sharePledges = "+purpose_type = 'lift' AND property_id <> '' AND gift = 0 AND stage <> 'withdrawn'"
 
-// isOfFormerOwner reports whether a home's pledge to a lift was made by owners who have all sold or died.
+// isOfFormerOwner reports whether a home's pledge (认缴) to a lift was made by former owners, all of whom have since sold
+// the home or died.
 func (h *household) isOfFormerOwner(p *model.Pledge) bool {
 	if p.PurposeType != model.ForLift || p.KeptBy != "" || h.isPersonal(p) || h.isOwner(p.ResidentID) {
 		return false
@@ -41,7 +42,8 @@ func (h *household) isOfFormerOwner(p *model.Pledge) bool {
 }
 
 // isEndedIntention reports whether a pledge (认缴) ended without ever being signed or paid, so that it was only a
-// statement of intent. It recognises a pledge created by signing the lift agreement by its unset AsOwner and CreatedBy.
+// statement of intent. A pledge is taken as signed if AsOwner and CreatedBy are both unset, because signing the lift
+// agreement creates it that way. A pledge that lapsed because its owner left is taken as unsigned.
 func (p *PledgeView) isEndedIntention() bool {
 	isUnsigned := p.AsOwner || p.CreatedBy != "" || Lapse(p.Lapse) == LapseOwnerLeft
 	return isUnsigned && p.Standing.Ended && p.Standing.Received == 0 && p.Standing.Settlement == nil
@@ -90,9 +92,11 @@ func (s *Service) BackfillIntentions(ctx context.Context) error {
 	return nil
 }
 
-// storePromisers records who made each pledge to a lift plan, where staff entered the pledge in an earlier release and
-// its payer column is empty. It must be done before the home is sold. The handlers of a sale cannot do it, because the
-// sale is added to the home's history only after they have run.
+// storePromisers backfills the payer column of a lift plan's pledges (认缴) that staff entered in an earlier release. It
+// stores who made each pledge, as worked out from the home's history of owners.
+//
+// It must run before the home is sold. The handlers that apply a sale cannot do this work, because the home's history
+// does not include the sale until they have finished.
 func (s *Service) storePromisers(tx *gorm.DB, planID string) error {
 	rows, err := findPledges(tx, "payer = '' AND resident_id = '' AND property_id <> '' AND gift = 0 AND "+pledgesOfPlan,
 		planID)
@@ -112,9 +116,11 @@ func (s *Service) storePromisers(tx *gorm.DB, planID string) error {
 	return nil
 }
 
-// reviewIntentions makes a former owner's pledge of a lift share lapse (失效, LapseOwnerLeft), and clears that mark if
-// the pledge is no longer a former owner's. A share that is signed, settled or fully paid does not lapse, but stays
-// with the home. It checks the pledges that match the SQL condition where, and returns how many newly lapsed.
+// reviewIntentions marks pledges to a lift (认缴) as lapsed (失效, LapseOwnerLeft) if the owner who made them no longer
+// owns the home. A pledge does not lapse if the home has signed the cost agreement, is in the lift's final account (结算)
+// or has paid in full. The mark is cleared again if the pledge no longer belongs to a former owner.
+//
+// It checks the pledges that match the SQL condition where, and returns how many newly lapsed.
 func (s *Service) reviewIntentions(tx *gorm.DB, where string, arg any) (lapsed int, _ error) {
 	rows, err := findPledges(tx, where+" AND lapse IN ('', ?) AND "+sharePledges, arg, LapseOwnerLeft)
 	if err != nil || len(rows) == 0 {

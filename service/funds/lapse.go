@@ -46,9 +46,9 @@ const restorePledges = "UPDATE pledges SET lapse = '', lapsed_by = '' WHERE " + 
 AND NOT EXISTS (SELECT 1 FROM vouchers v WHERE v.pledge_id = pledges.id AND v.kind = 'refund'
 AND v.stage IN ('entered', 'booked') AND v.entered_at >= ?)`
 
-// RestoreLapsed implements lifts.Pledges. When the change record (变更登记) e is reverted, it restores the lift plan's
-// pledges that lapsed (失效) because of e, except those refunded since. It returns the ids of the homes whose pledge to
-// pay their share of the cost is still lapsed.
+// RestoreLapsed implements lifts.Pledges. It runs when the change record (变更登记) e is reverted. It restores the lift
+// plan's pledges (认缴) that had lapsed (失效) because of e, unless they have been refunded since. It returns the ids of
+// the homes that still have a lapsed pledge afterwards, not counting gifts.
 func (s *Service) RestoreLapsed(tx *gorm.DB, p *lifts.Plan, e *model.Ending) (stayOut []string, _ error) {
 	if err := s.lockPlanLedger(tx, p); err != nil {
 		return nil, err
@@ -71,9 +71,9 @@ func (s *Service) RestoreLapsed(tx *gorm.DB, p *lifts.Plan, e *model.Ending) (st
 	return stayOut, nil
 }
 
-// resumeLapsed handles a new lift pledge from a contributor that is not a household. It looks for a lapsed (失效) pledge
-// of the same contributor with payments that the new amounts cover. If there is one, row takes over its id, and so its
-// payments, and the result is true.
+// resumeLapsed lets a contributor that is not a household renew a lapsed (失效) pledge to a lift, so that the money
+// already paid counts for the new pledge, row. It looks for a lapsed pledge of the same contributor that has received
+// payments, but no more than the new pledge promises. If it finds one, it gives row that pledge's id and returns true.
 func (s *Service) resumeLapsed(tx *gorm.DB, row *model.Pledge, parts []model.PledgePart) (resumed bool, _ error) {
 	if row.PurposeType != model.ForLift {
 		return false, nil

@@ -198,8 +198,8 @@ FROM ledger_lines l WHERE l.voucher_id = v.id)
 UNION SELECT l.voucher_id FROM ledger_lines l JOIN vouchers v ON v.id = l.voucher_id
 WHERE v.stage NOT IN ('booked', 'reversed')`
 
-// ListUnbalancedVouchers returns the ids of vouchers whose debits and credits differ, or whose ledger lines do not
-// match their stage. It returns none for a consistent ledger.
+// ListUnbalancedVouchers returns the ids of vouchers (凭证) whose debits and credits differ, or whose ledger lines do not
+// fit the voucher's status. It returns none for a consistent ledger.
 func (s *Service) ListUnbalancedVouchers(ctx context.Context) ([]string, error) {
 	var ids []string
 	if err := s.DB.Read(ctx).Raw(unbalancedVouchers).Scan(&ids).Error; err != nil {

@@ -293,8 +293,8 @@ func (a *LiftAccount) toBasis(unpaid quantity.Fen) settle.Account {
 	return basis
 }
 
-// applyLiftAccounts adjusts the amounts and payment status of the lift pledges in all, in memory. It takes into account
-// each lift's final account (结算), and how much the lift's remaining money allows to be refunded.
+// applyLiftAccounts updates, in memory, the amounts and payment status of the lift pledges in the slice all. It applies
+// each lift's final account (结算), and limits refunds to the money that the lift has left.
 func (s *Service) applyLiftAccounts(tx *gorm.DB, all []PledgeView, states map[string]*planState) error {
 	for planID, state := range states {
 		if state == nil {

@@ -33,8 +33,8 @@ func (p *PledgeView) isNotedYes() bool {
 	return p.PurposeType == model.ForLift && p.PropertyID != "" && !p.IsGift() && p.CreatedBy != ""
 }
 
-// checkNotDeclined returns ErrHomeHasAnswered if a clerk enters a pledge of a home's lift share although the owner
-// herself has declined to pay.
+// checkNotDeclined returns ErrHomeHasAnswered if a clerk enters a pledge (认缴) to pay a home's share of a lift, although
+// the owner has personally answered that the home will not pay.
 func (s *Service) checkNotDeclined(tx *gorm.DB, p *model.Pledge, parts []model.PledgePart, state *planState) error {
 	if state == nil || p.PropertyID == "" || isGift(p, parts, state) {
 		return nil

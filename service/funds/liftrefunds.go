@@ -64,8 +64,10 @@ func (a *LiftAccount) notePayable(lines []SettledLine) {
 }
 
 // claimWithoutSettlement computes the refund due to each payer (应退) of a lift that has no valid final settlement (结算).
-// It returns the money available for refunds. Once the lift plan has ended, a payer can get back at most their unspent
-// money. If there is an outdated settlement, the money for its unpaid bills is not available.
+// Once the lift plan has ended, a payer can get back at most the part of their payments that was not spent.
+//
+// It returns the total money available for refunds. If the lift has an outdated settlement, the money needed for that
+// settlement's unpaid bills is left out of the total.
 func (a *LiftAccount) claimWithoutSettlement() (quantity.Fen, error) {
 	basis := a.toBasis(0)
 	for i := range basis.Parties {
@@ -94,8 +96,9 @@ func (a *LiftAccount) claimWithoutSettlement() (quantity.Fen, error) {
 	return sumFen(a.held) - max(ofGivers, a.unpaidBills()), nil
 }
 
-// isJoinedOnly reports whether the homes' refund claims arise only from a home joining the lift later (后加入), and not
-// from a settlement or a lapsed pledge.
+// isJoinedOnly reports whether refunds are due to a lift's homes only because another home joined later (后加入) and
+// lowered their shares. It is false if the lift has a final account (结算), or if a pledge that has ended also affects
+// the refunds.
 func (a *LiftAccount) isJoinedOnly() bool {
 	return a.Current() == nil && a.agreed != nil && len(a.agreed.Joiners) > 0 &&
 		!slices.ContainsFunc(a.parties, func(p *party) bool {
@@ -128,8 +131,9 @@ func (a *LiftAccount) sumJoinersMoney() (sum quantity.Fen) {
 	return max(sum, open)
 }
 
-// payClaims works out how much of the available money can be refunded to each party of a lift's account, and returns
-// what is left. It handles the outside contributors if outside is true, and otherwise the homes.
+// payClaims divides the available money of a lift's account among the refunds that are claimed, adds each party's
+// amount to its field payable, and returns the money left. If outside is true it serves the third-party contributors,
+// such as donors; if not, the homes.
 func (a *LiftAccount) payClaims(outside bool, available quantity.Fen) (quantity.Fen, error) {
 	claims := make([]settle.Claim, len(a.parties))
 	for i, p := range a.parties {
@@ -186,11 +190,12 @@ func (s *Service) checkLiftRefund(tx *gorm.DB, v *model.Voucher) error {
 	return checkBalance(tx, v)
 }
 
-// checkRefund validates a refund from a lift's account. isDue reports whether the amount is within what the pledge (认缴)
-// is owed. entered is the sum of the pledge's refunds that await their second check (复核).
+// checkRefund validates the refund v from a lift's account. isDue reports whether the amount is within the refund due
+// on the pledge (认缴). entered is the sum of the pledge's other refunds that await their second check (复核).
 //
-// More than is owed may be refunded, for example to return a payment made into the wrong account; the pledge then stays
-// valid. That is refused if the pledge's refunds are capped, as after a settlement (结算).
+// Staff may normally refund more than is due, for example to return a payment made into the wrong account. The pledge
+// then stays valid. Such a larger refund is refused if the pledge is marked as capped, as it is after the lift's final
+// settlement (结算).
 func (a *LiftAccount) checkRefund(v *model.Voucher, entered quantity.Fen) (isDue bool, _ error) {
 	st := a.FindPledge(v.PledgeID).Standing
 	most := max(st.RefundDue-entered, 0)

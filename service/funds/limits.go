@@ -110,8 +110,8 @@ func checkWithinShare(tx *gorm.DB, p *PledgeView, part model.PledgePart, state *
 const pledgedBySource = `SELECT COALESCE(SUM(t.amount), 0) FROM pledge_parts t JOIN pledges p ON p.id = t.pledge_id
 WHERE p.property_id = ? AND t.source = ? AND p.stage <> 'withdrawn' AND p.id <> ? AND `
 
-// pledgedFrom returns the sum that the home of p has pledged from a source in its other pledges that match the SQL
-// condition where.
+// pledgedFrom returns how much the home of the pledge p has promised from one funding source, such as the housing fund
+// (公积金), in its other pledges (认缴). Only the pledges that match the SQL condition where are summed.
 func pledgedFrom(tx *gorm.DB, source model.Source, p *PledgeView, where string, args ...any) (quantity.Fen, error) {
 	var sum quantity.Fen
 	err := tx.Raw(pledgedBySource+where, append([]any{p.PropertyID, source, p.ID}, args...)...).Scan(&sum).Error
@@ -122,8 +122,8 @@ func pledgedFrom(tx *gorm.DB, source model.Source, p *PledgeView, where string, 
 }
 
 // withinSubsidy returns ErrAboveSubsidy if a new pledge of government money would take a lift's total subsidy above its
-// limit. The limit is the larger of the amount in the lift plan and the lift's cost so far. The cost counts because a
-// late subsidy repays money that the homes advanced.
+// limit. The limit is the amount in the lift plan or the lift's cost so far, whichever is larger. A subsidy may go up
+// to the cost because it can arrive late, and then repays the homes that paid for the lift.
 func (s *Service) withinSubsidy(tx *gorm.DB, part model.PledgePart, state *planState) error {
 	if state == nil {
 		return nil
@@ -162,8 +162,8 @@ func (s *Service) withinBalance(tx *gorm.DB, p *PledgeView, part model.PledgePar
 	return nil
 }
 
-// sumOpenFundDraws returns the amount that the home's other valid pledges have yet to draw from its maintenance fund
-// (维修资金).
+// sumOpenFundDraws returns how much a home has pledged from its maintenance fund (维修资金) and not yet paid. It sums the
+// home's valid pledges other than p.
 func (s *Service) sumOpenFundDraws(tx *gorm.DB, p *PledgeView) (quantity.Fen, error) {
 	var rows []model.Pledge
 	err := tx.Raw(`SELECT p.* FROM pledges p JOIN pledge_parts t ON t.pledge_id = p.id

@@ -17,8 +17,9 @@ import (
 	"gongdi/service/support/safety"
 )
 
-// isOffer is the SQL form of model.Pledge.IsOffer for the pledge row p. The unary + keeps SQLite from reading all
-// pledges to estates.
+// isOffer is the SQL condition that pledge p is a household's voluntary offer of money or labour (自愿出资出力), like
+// model.Pledge.IsOffer. The unary + keeps SQLite from using the index on purpose_type, with which it would read every
+// pledge made to any estate.
 const isOffer = "p.collection_id = '' AND +p.purpose_type = 'estate' AND p.property_id <> ''"
 
 // IsWaitingOffer is the SQL condition that pledge p is a household's voluntary offer of money or labour (自愿出资出力) that
@@ -51,8 +52,8 @@ func (p *PledgeView) describeOffer() string {
 	return "出" + p.Standing.Pledged.Words()
 }
 
-// hideNoteFrom clears the pledge's note unless the given resident wrote it, or the pledge is a gift that staff entered
-// for its givers.
+// hideNoteFrom clears the note of a pledge (认缴) before the pledge is shown to the given resident. The note is kept if
+// that resident made the pledge, or if the pledge is a gift (捐资) that staff entered.
 func (p *PledgeView) hideNoteFrom(residentID string) {
 	if p.ResidentID != residentID && (p.ResidentID != "" || !p.IsGift()) {
 		p.Note = ""
@@ -93,8 +94,9 @@ func (s *Service) moderateNote(tx *gorm.DB, by model.Caller, p *PledgeView) erro
 	return s.Safety.Submit(tx, by, safety.Item{About: AboutPledge(p.ID), AreaCode: p.AreaCode, Words: p.Note})
 }
 
-// notifyOfAnswer notifies the giver that a clerk has confirmed or withdrawn a voluntary offer. It also notifies a
-// home's owners when a lift pledge that staff entered for them is withdrawn.
+// notifyOfAnswer tells a household that a clerk has confirmed or withdrawn its voluntary offer of money, goods or
+// labour to the estate (自愿出资出力). It also notifies a home's owners when a lift pledge that staff entered for them is
+// withdrawn.
 func (s *Service) notifyOfAnswer(tx *gorm.DB, p *PledgeView, before model.PledgeStage) error {
 	switch {
 	case p.Stage == before:

@@ -102,9 +102,9 @@ func (p *party) setPledged(fen quantity.Fen) {
 	p.pledge.setAmount(fen, p.Paid)
 }
 
-// lateBalance returns the amount that a home may still pay under a lift's final account (结算) that is out of date. It is
-// 0 unless later ledger entries are what made the account out of date. The home is not asked for this amount, but a
-// bank transfer that was already under way can still be booked.
+// lateBalance returns what a home still had to pay under a lift's final account (结算) that later ledger entries have
+// made out of date. In any other situation it returns 0. The home is no longer asked for this amount, but a bank
+// transfer that was already under way can still be booked against it.
 func (s PledgeState) lateBalance() quantity.Fen {
 	if s.OutdatedLine == nil || s.Settlement.Because != OutdatedByLedger {
 		return 0
@@ -130,9 +130,10 @@ func (a *LiftAccount) isUnsigned(id string) bool {
 		a.agreed != nil && slices.Contains(a.agreed.Unsigned, id)
 }
 
-// findAgreed returns the most that a home owes for a lift without agreeing to pay extra (补交). Normally that is its
-// signed share. If a home that joined later (后加入) has dropped out, the refunds already paid to this home are deducted,
-// so that they do not become a debt.
+// findAgreed returns the most that a home owes for a lift unless it agrees to pay extra (补交). Normally that is the
+// share that the home signed for. There is one exception: another home joined the lift later (后加入) and then dropped
+// out. This home may have been refunded because of that joining. Its refunds are then deducted from its share, so that
+// it need not pay them back.
 func (a *LiftAccount) findAgreed(home settle.Party) quantity.Fen {
 	switch p := a.findParty(home.ID); {
 	case a.isUnsigned(home.ID):
@@ -143,14 +144,15 @@ func (a *LiftAccount) findAgreed(home settle.Party) quantity.Fen {
 	return home.Share
 }
 
-// deductRefunds returns the amount that a home agreed to pay, less the refunds on its pledge. The result is at least
-// the smaller of agreed and paid.
+// deductRefunds returns the amount that a home agreed to pay, less the refunds on its pledge (认缴). The deduction never
+// takes the result below paid. If paid exceeds agreed, nothing is deducted.
 func (p *PledgeView) deductRefunds(agreed, paid quantity.Fen) quantity.Fen {
 	return max(agreed-p.Standing.Refunded, min(agreed, paid))
 }
 
-// restoreShares raises the pledges that were lowered when another home joined the lift (后加入), once the earlier
-// agreement is in force again.
+// restoreShares raises the homes' pledges (认缴) back to the shares that they signed for. The pledges were lowered when
+// another home joined the lift later (后加入). They are restored if that home has dropped out again, so that the earlier
+// cost-sharing agreement applies.
 func (a *LiftAccount) restoreShares() {
 	if !a.hasLostJoiner() {
 		return
@@ -162,14 +164,14 @@ func (a *LiftAccount) restoreShares() {
 	}
 }
 
-// staysOut reports whether a home is left out of a lift project that ended and has since resumed. Its pledge lapsed
-// (失效) when the project ended, and the home has not signed again.
+// staysOut reports whether a home has stayed out of a lift project that ended and later resumed. That is so if the
+// home's pledge p lapsed (失效) when the project ended, and the home has not signed again since.
 func (a *LiftAccount) staysOut(p *PledgeView) bool {
 	return !a.state.HasEnded() && (Lapse(p.Lapse) == LapseMotion || Lapse(p.Lapse) == LapseVariant)
 }
 
-// wasSettledBeforeJoining reports whether a home is missing from the lift's confirmed settlement (结算) for this reason:
-// it joined the lift after the settlement was made (后加入), and has since dropped out again.
+// wasSettledBeforeJoining reports whether some home joined the lift (后加入) after the confirmed settlement of costs (结算)
+// was made, and has since dropped out again. The settlement has no line for such a home.
 func (a *LiftAccount) wasSettledBeforeJoining() bool {
 	isUnknown := func(p *party) bool {
 		isOnIt := slices.ContainsFunc(a.Confirmed.Homes, func(line SettledLine) bool { return line.ID == p.ID })
@@ -178,9 +180,9 @@ func (a *LiftAccount) wasSettledBeforeJoining() bool {
 	return a.Confirmed.PlanVersion <= a.agreed.Version && slices.ContainsFunc(a.parties, isUnknown)
 }
 
-// CarryTopUp carries a home's consent to pay more than its signed lift share (补交) over from the confirmed settlement to
-// a new one. next is the home's line in the new settlement. While the lift project continues, the accepted amount is
-// capped at the home's new part of the cost. It returns nil if no consent carries over.
+// CarryTopUp is used when a lift's settlement (结算) is recomputed. It returns a home's earlier consent to pay more than
+// its signed share (补交), adjusted for the new settlement, or nil if no consent carries over. next is the home's line in
+// the new settlement. Unless the lift project has ended, the consent is capped at the home's new part of the cost.
 func (a *LiftAccount) CarryTopUp(next *SettledLine) *model.TopUp {
 	p := a.FindPledge(next.PledgeID)
 	if p == nil || p.Standing.Line() == nil || p.Standing.Line().TopUp == nil {

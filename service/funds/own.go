@@ -98,8 +98,9 @@ func (h *household) showTo(residentID string, p *PledgeView, moved []model.Vouch
 	return p
 }
 
-// bareCopy returns a reduced copy of a pledge (认缴) for a resident who no longer owes it, or never did, such as the
-// home's buyer. The copy omits the payment state, conditions, due date and payment account.
+// bareCopy returns a copy of a pledge (认缴) without its payment state, conditions, due date and payment account. The
+// copy is shown to a resident who does not have to pay the pledge, such as someone who bought the home after the pledge
+// was made.
 func bareCopy(p *PledgeView) *PledgeView {
 	out := &PledgeView{Pledge: p.Pledge, Parts: p.Parts}
 	out.DueOn, out.Most, out.LeastHomes = "", nil, nil
@@ -130,7 +131,9 @@ func ownPayments(p *PledgeView, vouchers []model.Voucher) *PledgeView {
 	return out
 }
 
-// PledgesOfResident lists a resident's gifts, the shares of their homes, and what they paid for homes since sold.
+// PledgesOfResident returns a page of a resident's pledges (认缴), and their total number. They include the resident's
+// personal gifts, the cost shares of the resident's homes, and pledges that the resident paid for a home before selling
+// it.
 func (s *Service) PledgesOfResident(ctx context.Context, caller model.Caller, offset,
 	limit int) ([]PledgeView, int64, error) {
 	all, err := s.listOwn(s.DB.Read(ctx), caller.ID, " ORDER BY p.created_at, p.id")

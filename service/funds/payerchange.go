@@ -63,9 +63,11 @@ func (s *Service) lockPayerChange(r *endings.Run) (c payerChange, err error) {
 	return c, c.checkPeople(ids, payerField)
 }
 
-// PreparePayerChange validates a request to change the payer of a pledge or voucher, and marks it as needing a second
-// person's confirmation. It rejects a request that changes nothing. For a home's share of a cost, the new payers must
-// be former owners; naming nobody means that the current owners pay.
+// PreparePayerChange validates a request to change the payer of a pledge (认缴) or voucher, and marks it as needing a
+// second person's confirmation. It rejects a request that changes nothing.
+//
+// A home's share of a cost is normally paid by its current owners, and the request then names nobody. Only former
+// owners can be named as the payers of such a share.
 func (s *Service) PreparePayerChange(r *endings.Run) error {
 	c, err := s.lockPayerChange(r)
 	if err != nil {

@@ -114,9 +114,9 @@ func (h *household) holderOf(p *model.Pledge) model.Payer {
 	return cmp.Or(p.KeptBy, h.unlistedAuthor(p, h.now), h.owners())
 }
 
-// recordedPayerOf returns who paid the money of a ledger voucher (凭证). That is the payer stored with the voucher, if
-// any. Otherwise it is the person who made the pledge, for a personal one such as a gift, or the home's owners on the
-// voucher's date.
+// recordedPayerOf returns who paid the money of a ledger voucher (凭证). It uses the payer stored with the voucher, if
+// there is one. Failing that, the payer of a personal pledge, such as a gift, is taken to be the person who made the
+// pledge. In the remaining cases it returns the home's owners on the voucher's date.
 func (h *household) recordedPayerOf(p *model.Pledge, v *model.Voucher) model.Payer {
 	cameLater := p.ResidentID != "" && !slices.ContainsFunc(h.Accounts, func(a registry.Account) bool {
 		return a.ResidentID == p.ResidentID && !a.CreatedAt.After(v.EnteredAt)
@@ -151,8 +151,9 @@ func (h *household) isAccountOf(residentID string, who model.Payer, p *model.Ple
 	return gone.Overlaps(h.soldAs(a, p))
 }
 
-// soldAs returns the former owners whom the resident account a represented before the home was sold. It takes them from
-// the recorded sales. Failing that, it derives them from the account's link to the home (绑定) or from the pledge p.
+// soldAs returns, as a Payer, the former owner or owners of a sold home to whom the resident account a belongs. It
+// looks for the account among the sellers in the home's recorded sales. If the account is not there, it uses the owner
+// named in the account's link to the home (绑定), or else the maker of the account's pledge p.
 func (h *household) soldAs(a *registry.Account, p *model.Pledge) model.Payer {
 	var ids []string
 	for _, s := range h.sellers {
@@ -202,9 +203,10 @@ func (h *household) listHolders(p *model.Pledge) (residents []string) {
 	return residents
 }
 
-// isAgreed reports whether the people now responsible for a pledge (认缴) have agreed to it, and so may be reminded to
-// pay. It returns false for a gift whose givers have all died. After a home is sold, the buyer counts as having agreed
-// to a lift share that was signed or settled, but not to the seller's unsigned pledge.
+// isAgreed reports whether the people who now have to pay a pledge (认缴) have agreed to it, and so may be reminded to
+// pay. It returns false for a gift whose givers have all died. When a home is sold, its share of a lift's cost binds
+// the buyer if the cost agreement was signed or the final account (结算) was made. A pledge that the seller made without
+// signing does not bind the buyer.
 func (h *household) isAgreed(p *PledgeView) bool {
 	promiser := h.promiserOf(&p.Pledge)
 	if h.isPersonal(&p.Pledge) {
@@ -229,8 +231,8 @@ func (s *Service) ListHolderResidents(tx *gorm.DB, pledges []model.Pledge) (map[
 	return out, err
 }
 
-// residentsToRemind returns, by pledge id, the ids of the residents to remind of paying each pledge (认缴). It leaves out
-// a pledge if the people who now owe it never agreed to pay.
+// residentsToRemind returns, by pledge id, the ids of the residents who should be reminded to pay each pledge (认缴). It
+// leaves out a pledge whose current payers never agreed to pay it.
 func (s *Service) residentsToRemind(tx *gorm.DB, pledges []PledgeView) (map[string][]string, error) {
 	homes, err := s.readHouseholds(tx, pledgeRows(pledges))
 	out := map[string][]string{}
@@ -251,9 +253,9 @@ func (h *household) newPromiser(p *model.Pledge) model.Payer {
 	return model.NewPayer(h.LivingOn(quantity.DateOf(p.UpdatedAt), h.Owners())...)
 }
 
-// setPledgePayer sets who pays a pledge (认缴) that is being stored: its Payer and KeptBy fields. KeptBy records an
-// agreement that the seller of the home remains responsible for its lift share. That agreement applies to one version
-// of the lift plan only.
+// setPledgePayer sets the Payer and KeptBy fields of a pledge (认缴) that is being stored. KeptBy is used after a home
+// was sold: it records an agreement that the seller still pays the home's share of the lift. That agreement covers one
+// version of the lift plan, so KeptBy is not carried over to another version.
 func (s *Service) setPledgePayer(tx *gorm.DB, p *model.Pledge) error {
 	if p.PropertyID == "" || p.IsGift() && p.Payer != "" {
 		return nil

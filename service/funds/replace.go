@@ -89,11 +89,11 @@ func amountFrom(parts []model.PledgePart, source model.Source) (sum quantity.Fen
 	return sum
 }
 
-// replacePledge withdraws or reduces the earlier pledges that the new pledge row replaces, so that nothing is promised
-// twice. A home can pledge its cost share of a lift once, and a donor can make one gift per funding source and kind.
-// Only an owner may replace a valid pledge that an owner made.
+// replacePledge makes room for the new pledge (认缴) in row by withdrawing or reducing the earlier pledges that it
+// replaces, so that nothing is promised twice. A home has one pledge for its share of a lift's cost. A donor has one
+// gift for each funding source and kind of offer. Only an owner may replace a valid pledge that an owner made.
 //
-// It returns true if row continues an earlier pledge, taking over its id and payments.
+// It returns true if row takes over the id and payments of an earlier pledge.
 func (s *Service) replacePledge(tx *gorm.DB, row *model.Pledge, parts []model.PledgePart, state *planState,
 	by author) (before bool, err error) {
 	if row.PropertyID == "" {
@@ -146,16 +146,17 @@ func (s *Service) replacePledge(tx *gorm.DB, row *model.Pledge, parts []model.Pl
 	return true, nil
 }
 
-// replacesPart reports whether the new pledge row, made to an estate, replaces old, the amount that an earlier pledge
-// takes from one funding source. That is so if the new pledge's parts use the same source. For labour or goods, the new
-// offer must also be of the same kind as the earlier one.
+// replacesPart reports whether a new pledge (认缴) to an estate replaces one part of an earlier pledge. A part is the
+// amount promised from one funding source. The part old is replaced if the new pledge has a part from the same source.
+// For labour or goods, both pledges must also offer the same kind of help.
 func replacesPart(row *model.Pledge, parts []model.PledgePart, old model.PledgePart, kind model.OfferKind) bool {
 	return hasSource(parts, old.Source) && (old.Source != model.InKind || kind == row.Offer)
 }
 
 // findContinuedPledge chooses which of a home's earlier pledges (认缴) is updated in place when the home pledges again.
-// It returns that pledge's index, or -1 if none fits, and prefers one with payments. It skips a pledge that was fully
-// refunded. It also skips one with a part (an amount from one funding source) that must be kept, as reported by stays.
+// It returns that pledge's index, or -1 if none fits. It prefers a pledge with payments, and skips a fully refunded
+// pledge. The function stays reports whether a pledge's amount from one funding source must remain unchanged; a pledge
+// with such an amount is skipped too.
 func findContinuedPledge(all []earlierPledge, stays func(model.PledgePart) bool) int {
 	at := -1
 	for i := range all {
@@ -175,9 +176,9 @@ func (old *earlierPledge) sumPaid() (sum quantity.Fen) {
 	return sum
 }
 
-// checkRaised checks that an existing pledge may be changed to the new amounts per funding source in parts. Each amount
-// must cover what was already paid from that source, and the total must exceed the total paid. If the pledge has lapsed
-// (失效), the totals may be equal. Otherwise it returns ErrMoneyCameIn.
+// checkRaised checks that an existing pledge may be changed to parts, the new amounts per funding source. Each amount
+// must cover what was already paid from that source. The new total must exceed the total paid, or at least equal it if
+// the pledge has lapsed (失效). It returns ErrMoneyCameIn if either check fails.
 func (old *earlierPledge) checkRaised(parts []model.PledgePart) error {
 	pledged := quantity.Fen(0)
 	for _, p := range parts {
@@ -283,9 +284,10 @@ func (s *Service) FollowSignature(tx *gorm.DB, p *lifts.Plan, signed *model.Lift
 	return moveTopUps(tx, all, out.ID)
 }
 
-// moveTopUps handles a home that signs a lift agreement again after a full refund, and so gets a new pledge. It moves
-// the home's answers to requests for an extra payment (补交) from the refunded pledges to the new one. It skips a pledge
-// that the sellers kept when they sold the home, because their answers do not bind the buyer.
+// moveTopUps handles a home that signs a lift agreement again after a full refund, and so gets a new pledge (认缴). It
+// moves the home's answers to requests for an extra payment (补交) from the refunded pledges to the new pledge. If the
+// home was sold and an old pledge remained the seller's, that pledge is skipped, because the seller's answers do not
+// bind the buyer.
 func moveTopUps(tx *gorm.DB, from []earlierPledge, pledgeID string) error {
 	for i := range from {
 		if !from[i].Refunded || from[i].KeptBy != "" {
@@ -298,8 +300,9 @@ func moveTopUps(tx *gorm.DB, from []earlierPledge, pledgeID string) error {
 	return nil
 }
 
-// spreadShare splits a home's share of a lift's cost among sources of money, following the home's earlier pledge (认缴).
-// It uses first what was already paid, then what was pledged from sources other than cash. The remainder is cash.
+// spreadShare splits a home's share of a lift's cost among sources of money, such as cash and the housing fund (公积金),
+// based on the home's earlier pledge (认缴). The share is covered first by the amounts already paid, then by the unpaid
+// amounts pledged from sources other than cash. Any remainder is to be paid in cash.
 func (old *earlierPledge) spreadShare(share quantity.Fen) []model.PledgePart {
 	var parts []model.PledgePart
 	add := func(source model.Source, fen quantity.Fen) {

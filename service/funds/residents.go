@@ -43,8 +43,8 @@ func (s *Service) UsesOf(ctx context.Context, of model.Purpose) ([]Use, error) {
 	return uses[:min(len(uses), mostEntries)], nil
 }
 
-// isPaidUp is the SQL condition that the lift pledge p is fully paid and booked. It is always false for a lift that a
-// home has joined later (后加入), because the other homes' shares rise again if that home drops out.
+// isPaidUp is the SQL condition that the lift pledge p is fully paid and booked. It is always false if some home joined
+// the lift later (后加入). That home may drop out again, and the other homes would then owe more.
 var isPaidUp = `(p.purpose_type = 'lift' AND (SELECT COALESCE(SUM(t.amount), 0) FROM pledge_parts t
 WHERE t.pledge_id = p.id) <= (SELECT COALESCE(SUM(l.debit - l.credit), 0) FROM ledger_lines l
 WHERE l.pledge_id = p.id AND l.account = 'assets' AND l.kind IN ('receipt', 'refund'))
@@ -57,8 +57,9 @@ OR EXISTS (SELECT 1 FROM ledgers l WHERE l.purpose_type = 'lift' AND l.purpose_i
 AND NOT ` + isPaidUp + `
 OR EXISTS (SELECT 1 FROM lift_settlements t WHERE t.plan_id = p.purpose_id)) ORDER BY p.due_on, p.id`
 
-// ListOpenPledges returns a resident's pledges that have an amount to pay or an open settlement balance, sorted by due
-// date. A confirmed relative gets only the home's amounts to pay.
+// ListOpenPledges returns a resident's pledges (认缴) on which money is still to be paid, or which have a balance from a
+// lift's final account (结算), sorted by due date. If the resident is a confirmed relative of the owner, it returns only
+// the home's pledges that are to be paid, not those with just a refund.
 func (s *Service) ListOpenPledges(ctx context.Context, caller model.Caller) ([]PledgeView, error) {
 	all, err := s.listWithRelatives(s.DB.Read(ctx), caller.ID, " AND NOT "+IsBalanced("p.purpose_id")+dueOrSettled)
 	if err != nil {
@@ -77,9 +78,9 @@ func (p *PledgeView) AsksForTopUp() bool {
 	return line != nil && line.Requested() > 0 && line.Refusal == nil && !p.Own.Away && !p.Own.isRelative
 }
 
-// OpenBalance returns what is still open for the home after a lift's settlement (结算): positive if it has to pay,
-// negative if it is owed a refund. An extra payment (补交) that the home has declined is not included. If the settlement
-// is out of date, it returns just the refund that the home can claim now, as a negative amount.
+// OpenBalance returns a home's outstanding balance after a lift's final account (结算): positive if the home has to pay,
+// negative if it is owed a refund. An extra payment (补交) that the home has declined is not included. If the final
+// account is out of date, its balances are ignored, and the result is minus the refund that the home can claim now.
 func (s PledgeState) OpenBalance() quantity.Fen {
 	switch {
 	case s.OutdatedLine != nil:

@@ -134,8 +134,9 @@ func (s *Service) NotifyOfBalance(tx *gorm.DB, a *LiftAccount, line *SettledLine
 	}, s.Now())
 }
 
-// restoreSettlement runs when the annulment of a lift's vote is reverted. It reinstates the settlement (结算) that the
-// annulment had outdated, replacing any confirmed since. Top-ups (补交) accepted since the annulment do not carry over.
+// restoreSettlement runs when the annulment of a lift's vote is reverted. The annulment had made the lift's final
+// account (结算) outdated. restoreSettlement makes that account valid again, in place of any account confirmed since. If
+// homes agreed to pay extra (补交) after the annulment, those agreements do not carry over.
 func (s *Service) restoreSettlement(tx *gorm.DB, planID string, annulment *model.Ending) error {
 	var ids []string
 	err := tx.Raw("SELECT id FROM lift_settlements WHERE plan_id = ? AND lapsed_by = ? ORDER BY number", planID,

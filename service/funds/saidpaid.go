@@ -63,8 +63,9 @@ func storeSaidPaid(tx *gorm.DB, pledgeID string, day quantity.Date) error {
 
 const answerSaidPaid = "UPDATE vouchers SET said_paid_on = ? WHERE said_paid_on = '' AND "
 
-// EndSaidPaid clears a resident's "I have paid" mark (我交了) from a pledge. It also clears the copies of the mark on the
-// pledge's receipts; otherwise, rejecting or reversing a receipt would bring the mark back.
+// EndSaidPaid clears a resident's "I have paid" mark (我交了) from a pledge. The pledge's receipts keep a copy of the
+// mark, which is restored if a receipt is rejected or reversed. It clears those copies too, so that the mark cannot
+// come back.
 func EndSaidPaid(tx *gorm.DB, pledgeID string) error {
 	err := tx.Exec("UPDATE vouchers SET said_paid_on = '' WHERE pledge_id = ? AND said_paid_on <> ''", pledgeID).Error
 	if err != nil {
@@ -88,9 +89,10 @@ func takeSaidPaid(tx *gorm.DB, v *model.Voucher) error {
 const laterReceipts = `SELECT id FROM vouchers WHERE pledge_id = ? AND kind = 'receipt'
 AND stage IN ('entered', 'booked') AND id > ? ORDER BY id`
 
-// returnSaidPaid keeps a resident's "I have paid" report (我交了) from being lost when the receipt that answered it is
-// rejected or reversed. It moves the report to the pledge's next valid receipt or, if there is none, back to the
-// pledge. A newer report is not overwritten. It runs after a voucher has been booked or rejected.
+// returnSaidPaid runs after a voucher has been booked or rejected, and keeps a resident's "I have paid" report (我交了)
+// from being lost. Entering a receipt moves that report from the pledge to the receipt. If the receipt is then rejected
+// or reversed, returnSaidPaid moves the report to the pledge's next valid receipt or, if there is none, back to the
+// pledge. A newer report is not overwritten.
 func returnSaidPaid(tx *gorm.DB, decided *model.Voucher) error {
 	fallen := decided
 	if decided.Stage == model.VoucherBooked {
@@ -116,8 +118,9 @@ func returnSaidPaid(tx *gorm.DB, decided *model.Voucher) error {
 		fallen.SaidPaidOn, fallen.PledgeID).Error
 }
 
-// clearSellersPaidReports clears the sellers' reports of payment (我交了) on a sold home's pledges, and adds a task to the
-// sale for staff to check each one. The buyer is then asked to pay as if nothing had been reported.
+// clearSellersPaidReports runs when a home is sold. It clears the sellers' unconfirmed claims to have paid (我交了) from
+// the home's pledges, so that the buyer is asked to pay as usual. For each claim, it adds a task to the sale's change
+// record (变更登记) for staff to check whether the money arrived.
 func clearSellersPaidReports(r *endings.Run, pledges []model.Pledge) error {
 	for i := range pledges {
 		p := &pledges[i]

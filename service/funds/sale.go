@@ -38,9 +38,10 @@ func findPledges(tx *gorm.DB, where string, args ...any) (rows []model.Pledge, _
 	return rows, nil
 }
 
-// PassOnShares returns the handler that deals with a home's pledges when its sale is recorded (变更登记). It adds the
-// amounts that pass to the buyers to the record's description, and notifies the buyers of their debts. If a voucher's
-// payer may now be wrong, it creates a task for the street office. It runs after the owners have changed.
+// PassOnShares returns the handler that deals with a home's pledges (认缴) when its sale is recorded (变更登记). It runs
+// after the owners have changed. It notifies the buyers of the debts that they take over, and adds the amounts to the
+// change record's description. If an existing payment voucher may now name the wrong payer, it creates a task for the
+// street office.
 func (s *Service) PassOnShares() endings.Consequence {
 	return endings.Consequence{Tables: "pledges vouchers", Apply: registry.WithDeparture(s.passOnShares),
 		Revert: registry.WithDeparture(returnShares)}
@@ -145,9 +146,9 @@ func returnShares(r *endings.Run, d *registry.Departure) error {
 WHERE o.property_id = v.property_id AND INSTR(v.payer, o.id) > 0)`, r.EffectiveAt)
 }
 
-// addPayerCheckTasks adds staff tasks to check who really made a payment, for the homes that the departure d (such as a
-// sale) affects. It adds one for each pledge of a cost share that has an entered or booked voucher (凭证) matching
-// condition. In that SQL condition, the voucher's alias is v.
+// addPayerCheckTasks adds tasks for staff to check who really made a payment. It runs for the homes that an owner has
+// left (d), for example through a sale. It adds one task for each of these homes' pledges (认缴), other than gifts, that
+// has an entered or booked voucher (凭证) matching the SQL in condition. In that SQL, the voucher's alias is v.
 func addPayerCheckTasks(r *endings.Run, d *registry.Departure, why, condition string, arg any) error {
 	rows, err := findPledges(r.Tx, `property_id IN ? AND gift = 0 AND EXISTS (SELECT 1 FROM vouchers v
 WHERE v.pledge_id = pledges.id AND v.stage IN ('entered', 'booked') AND v.kind <> 'reversal' AND `+condition+")",

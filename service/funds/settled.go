@@ -91,11 +91,12 @@ func (a *LiftAccount) Settle(unpaid quantity.Fen) (row model.LiftSettlement, err
 	return row, err
 }
 
-// ProposeUnpaid suggests the amount of unpaid bills to enter in a lift's new settlement (结算). Normally this is the
-// plan's cost plus compensation, less the money spent and the value of donated labour and goods.
+// ProposeUnpaid suggests the amount of unpaid bills to enter in a lift's new settlement of costs (结算). Normally this is
+// the plan's cost plus compensation, less the money spent and the value of donated labour and goods.
 //
-// In two cases it is instead what is still unpaid of the confirmed settlement's bills: the lift project has ended, or
-// it was already settled while it was running.
+// In two cases it returns the bills that remain unpaid from the confirmed settlement instead:
+//   - the lift project has ended;
+//   - that settlement was made while the project was still running.
 func (a *LiftAccount) ProposeUnpaid() quantity.Fen {
 	if a.state.HasEnded() || a.Confirmed != nil && a.Confirmed.LiftEnd == "" {
 		return a.unpaidBills()
@@ -159,9 +160,10 @@ func (a *LiftAccount) readSettlement(tx *gorm.DB) error {
 	return a.applySettlement(row, accepted)
 }
 
-// applySettlement compares a lift's confirmed settlement (结算) with the payments made so far, stores the result in
-// a.Confirmed, and determines whether the settlement is outdated. If the homes have since signed another plan version,
-// the settlement is recomputed with the new shares. If those add up to a different total, it does nothing.
+// applySettlement compares a lift's confirmed final account (结算) with the payments made so far. It stores the result in
+// a.Confirmed, and determines whether that account is outdated. If the homes have since signed another plan version, it
+// first recomputes the account with the new shares. If the new shares do not add up to the same total as the old ones,
+// it returns without setting a.Confirmed.
 func (a *LiftAccount) applySettlement(row model.LiftSettlement, answers []model.TopUp) (err error) {
 	isReshared := a.agreed != nil && a.agreed.Version != row.PlanVersion
 	if isReshared {
@@ -197,8 +199,9 @@ func (a *LiftAccount) applySettlement(row model.LiftSettlement, answers []model.
 	return nil
 }
 
-// applyToGiver sets the refund owed to an outside contributor to a lift, from that contributor's line in the settlement
-// (结算). Money that the contributor paid after the settlement is left for the next one.
+// applyToGiver sets the refund owed to an outside contributor to a lift, from that contributor's line in the lift's
+// final account (结算). Money that the contributor paid after that account was drawn up is ignored until the next final
+// account.
 func (a *LiftAccount) applyToGiver(line *SettledLine) {
 	p := a.findParty(line.ID)
 	if p == nil {
@@ -225,9 +228,9 @@ func lowerParts(parts []model.PledgePart, total quantity.Fen) {
 	}
 }
 
-// replaceShares overwrites the homes' shares in basis, the figures from which a lift's settlement (结算) was computed,
-// with their current shares. It reports whether the total of the shares is unchanged, as it is when a home has joined
-// the lift later (后加入).
+// replaceShares updates basis, the figures from which a lift's final account (结算) was computed, with the homes' current
+// shares of the cost. It reports whether the total of the shares is unchanged. For example, a home that joins later
+// (后加入) changes the individual shares but not their total.
 func (a *LiftAccount) replaceShares(basis *settle.Account) bool {
 	var parties []settle.Party
 	difference := quantity.Fen(0)
@@ -292,8 +295,9 @@ func (a *LiftAccount) applyToHome(line *SettledLine) {
 	}
 }
 
-// applyLine attaches the home's line in a lift's final account (结算) to its pledge. Unless the pledge has ended, its
-// amount becomes the home's final share. An increase counts only as far as the home has agreed to it or paid it.
+// applyLine attaches a home's line in a lift's final account (结算) to the home's pledge. Unless the pledge has ended,
+// the pledged amount becomes the home's share in that account. The amount is capped at what the home has agreed to pay
+// or has paid, whichever is larger.
 func (p *PledgeView) applyLine(line *SettledLine) {
 	st := &p.Standing
 	st.Settled, st.signedParts = line, p.Parts
@@ -309,8 +313,9 @@ func (p *PledgeView) applyLine(line *SettledLine) {
 	}
 }
 
-// setAmount sets the amount of a valid pledge to fen in memory, divides it among the sources, and updates the status
-// from the amount paid.
+// setAmount changes a valid pledge (认缴) in memory only. It sets the pledged amount to fen and divides it among the
+// pledge's sources of money, such as cash or the housing fund. It then updates the pledge's status from paid, the
+// amount paid so far.
 func (p *PledgeView) setAmount(fen, paid quantity.Fen) {
 	st := &p.Standing
 	st.Pledged = fen
@@ -341,7 +346,7 @@ func (p *PledgeView) RoomFor(source model.Source) quantity.Fen {
 }
 
 // checkBalancePayment validates a payment of the amount that is still due on a pledge after a lift's final account
-// (结算). The pledge may have lapsed (失效).
+// (结算). It accepts such a payment even if the pledge has lapsed (失效).
 func (s *Service) checkBalancePayment(tx *gorm.DB, p *PledgeView, v *model.Voucher) error {
 	var entered []model.PledgePart
 	if err := tx.Raw(receiptsEntered, []string{p.ID}).Scan(&entered).Error; err != nil {
@@ -372,8 +377,9 @@ func (a *LiftAccount) unpaidBills() quantity.Fen {
 const mayBeAdjusted = "SELECT EXISTS (SELECT 1 " + confirmedSettlement + `) OR EXISTS (SELECT 1 FROM pledges
 WHERE purpose_type = 'lift' AND purpose_id = ? AND stage = 'withdrawn' AND plan_version > 1)`
 
-// readAdjustedAccount returns a lift's account if the amounts owed may differ from the stored pledges, and otherwise
-// nil. That happens once a final account (结算) is confirmed, or when a home that joined later (后加入) has dropped out.
+// readAdjustedAccount returns a lift's money account if the amounts that homes owe may differ from their stored
+// pledges. They may differ once a final account (结算) is confirmed, or when a home that joined later (后加入) has dropped
+// out. In other cases it returns nil.
 func (s *Service) readAdjustedAccount(tx *gorm.DB, of model.Purpose) (*LiftAccount, error) {
 	if of.Type != model.ForLift {
 		return nil, nil

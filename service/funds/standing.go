@@ -68,12 +68,13 @@ type PledgeState struct {
 // returns nil if there is none.
 func (s PledgeState) Line() *SettledLine { return cmp.Or(s.Settled, s.OutdatedLine) }
 
-// isOver reports whether the pledge currently promises nothing, because it has ended or was fully refunded. A refunded
-// pledge that has not ended becomes valid again when new money is received for it.
+// isOver reports whether a pledge (认缴) has ended or was fully refunded. A refund alone is not final: if the pledge has
+// not ended, a new payment makes it valid again.
 func (s PledgeState) isOver() bool { return s.Ended || s.Status == StatusRefunded }
 
-// StillToCome returns the unpaid rest of the pledge: the home's balance in the settlement (结算) in effect, or else the
-// pledged amount less net payments. It is never negative. Without a settlement, it is 0 once the pledge has ended.
+// StillToCome returns how much is still to be paid on the pledge (认缴), and is never negative. If a lift's settlement
+// (结算) is in effect, that is the home's balance in the settlement. Without a settlement it is the pledged amount less
+// net payments, or 0 once the pledge has ended.
 func (s PledgeState) StillToCome() quantity.Fen {
 	if s.Settled != nil {
 		return max(s.Settled.Balance(), 0)
@@ -87,8 +88,8 @@ func (s PledgeState) StillToCome() quantity.Fen {
 // planState is the state of the lift plan on which pledges depend. A nil pointer stands for an estate's works.
 type planState struct{ *lifts.State }
 
-// owesShare reports whether a home has signed the agreement to pay its lift share. A contribution by a home without a
-// share is voluntary.
+// owesShare reports whether a home has signed the agreement to pay its share of a lift's cost. A home without a share
+// does not owe one, even if it contributes voluntarily.
 func (s *planState) owesShare(propertyID string) bool {
 	return s != nil && s.Owes(propertyID)
 }
@@ -357,7 +358,8 @@ func (s *Service) computeOwnStates(tx *gorm.DB, rows []model.Pledge,
 	return out, nil
 }
 
-// ReadStanding returns a pledge with its parts, its computed state and the names of its holders.
+// ReadStanding returns a pledge (认缴) with its amount from each source of money, its computed payment state and the
+// names of the people whose pledge it is.
 func (s *Service) ReadStanding(ctx context.Context, p *model.Pledge) (*PledgeView, error) {
 	out, _, err := s.listPledges(ctx, pledgesOfOne, []any{p.ID}, 0, 1)
 	if err != nil {

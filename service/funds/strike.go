@@ -12,8 +12,8 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// StrikePledge withdraws a pledge that was ruled invalid (作废) because the home did not make it. Payments on the pledge
-// stay booked. A lift share that the home has since signed for is not withdrawn.
+// StrikePledge withdraws a pledge (认缴) that was ruled invalid (作废) because the home did not really make it. Payments on
+// the pledge stay booked. A pledge to a lift is not withdrawn if the home has since signed the lift's cost agreement.
 func (s *Service) StrikePledge(r *endings.Run, pledgeID string) error {
 	row, err := readPledge(r.Tx, pledgeByID, pledgeID)
 	if err != nil {
@@ -53,8 +53,9 @@ func (s *Service) StrikePledge(r *endings.Run, pledgeID string) error {
 	return r.AddTask(row.Label+"作废的认缴已有款项到账，请核实交款人后退还", linkToLedger(row))
 }
 
-// StrikeTopUp revokes a home's acceptance of a top-up (补交) that was ruled invalid (作废), including its copies in later
-// settlements. It also marks the lift's settlements as outdated.
+// StrikeTopUp revokes a home's agreement to pay extra for a lift (补交), after that agreement was ruled invalid (作废). It
+// also revokes the copies of the agreement that were carried into the lift's later final accounts (结算), and marks the
+// lift's final accounts as outdated.
 func (s *Service) StrikeTopUp(r *endings.Run, a *model.Act) error {
 	const revoke = `UPDATE top_ups SET revoked_at = ? WHERE revoked_at IS NULL AND pledge_id = ? AND paper_id = ?
 AND resident_id = ? AND accepted_on = ?`
@@ -68,8 +69,8 @@ AND resident_id = ? AND accepted_on = ?`
 	return nil
 }
 
-// OutdateSettlement implements lifts.Pledges. It marks a lift's settlements as outdated, including replaced ones,
-// because a replaced settlement may be reinstated.
+// OutdateSettlement implements lifts.Pledges. It marks a lift's settlements (结算) as needing to be recomputed. It also
+// marks the settlements that a newer settlement has replaced, because they may be reinstated later.
 func (s *Service) OutdateSettlement(r *endings.Run, planID string) error {
 	if err := s.LockLedger(r.Tx, liftOf(planID)); err != nil {
 		return err

@@ -9,9 +9,9 @@ import (
 	"gorm.io/gorm"
 )
 
-// hasSuccessor is the SQL condition that another pledge (认缴) takes the place of the lift pledge p. The other pledge is
-// by the same home on the same plan version, and is either newer than p or not fully refunded. If p was refunded and
-// has such a successor, p has ended, although the home's signature still obliges the home to pay.
+// hasSuccessor is the SQL condition that another pledge (认缴) replaces the lift pledge p. The other pledge is by the
+// same home on the same plan version, and is either newer than p or not fully refunded. A refunded pledge normally
+// stays open while the home's signed agreement obliges it to pay; once replaced, it has ended.
 const hasSuccessor = `(p.purpose_type = 'lift' AND p.property_id <> '' AND EXISTS (SELECT 1 FROM pledges o
 WHERE o.purpose_type = p.purpose_type AND o.purpose_id = p.purpose_id AND o.property_id = p.property_id
 AND o.plan_version = p.plan_version AND o.id <> p.id AND o.stage <> 'withdrawn'

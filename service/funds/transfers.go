@@ -11,9 +11,10 @@ import (
 	"gongdi/model/quantity"
 )
 
-// prepareLiftBooking runs before a refund or a reversal (冲销) is booked in a lift's ledger. It validates a refund once
-// more. If the voucher's own source of money holds too little, it transfers money from the other sources. It does so
-// for a refund that is owed, and for the reversal of a receipt.
+// prepareLiftBooking runs before a refund or a reversal (冲销) is booked in a lift's ledger, which keeps a balance for
+// each source of money. It validates a refund once more. Refunding money that is owed, or reversing a receipt, draws on
+// the source that the voucher v names. If that source holds too little, it transfers money to it from the other
+// sources.
 func (s *Service) prepareLiftBooking(tx *gorm.DB, v *model.Voucher, checkedBy string) error {
 	if v.PurposeType != model.ForLift || v.PledgeID == "" || v.Kind == model.Receipt {
 		return nil
@@ -74,9 +75,10 @@ func (s *Service) BookSettlementTransfers(tx *gorm.DB, before *LiftAccount,
 	})
 }
 
-// transferFor books transfers between the sources of money in a lift's account, such as cash and the housing fund
-// (公积金), so that each source holds its amount in needed. Money that no refund needs is moved first. The argument paper
-// is a template voucher, from which the transfers copy their purpose, reference and staff ids.
+// transferFor prepares a lift's account for refunds. The account holds money by source, such as cash or the housing
+// fund (公积金). transferFor books transfers between sources until each holds the amount that needed gives for it. It
+// first moves money that is not due for other refunds. The transfers copy their purpose, reference and staff ids from
+// the template voucher paper.
 func (s *Service) transferFor(tx *gorm.DB, a *LiftAccount, needed fenBySource, paper *model.Voucher) error {
 	due := a.sumRefundsDue()
 	maps.Copy(due, needed)
@@ -97,9 +99,9 @@ func (s *Service) transferFor(tx *gorm.DB, a *LiftAccount, needed fenBySource, p
 	return nil
 }
 
-// bookTransfer books a transfer between two sources of a lift's money (归垫). It does so by moving expenses: the amount
-// fen is no longer charged to the source to, and is charged to the source from instead. So the balance of to rises, and
-// that of from falls.
+// bookTransfer books a transfer of the amount fen between two funding sources of a lift (归垫). It books the transfer as
+// a move of expenses: the receiving source (to) has that much expense reversed, and the paying source (from) is charged
+// with it. The receiving source's balance therefore rises, and the paying source's falls.
 func (s *Service) bookTransfer(tx *gorm.DB, paper *model.Voucher, from, to model.Source, fen quantity.Fen) error {
 	now, sides := s.Now(), reverseSides(sidesOf(model.Expense, fen))
 	for _, source := range []model.Source{to, from} {
@@ -121,9 +123,10 @@ func (s *Service) bookTransfer(tx *gorm.DB, paper *model.Voucher, from, to model
 	return nil
 }
 
-// transferOutlays handles a refund from a collection (筹资) that is partly paid out of other sources of money than the
-// refund's own. It books a transfer from each of those sources to the refund's source. For the reversal (冲销) of such a
-// refund, it books the opposite transfers.
+// transferOutlays books the transfers between sources of money, such as cash and the housing fund, that a refund from a
+// fundraising collection (筹资) needs. The refund voucher v names one source, but part of its money may come from other
+// sources. That part is transferred from each of them to v's source. If v is the reversal (冲销) of such a refund, the
+// opposite transfers are booked.
 func (s *Service) transferOutlays(tx *gorm.DB, v *model.Voucher, checkedBy string) error {
 	if v.PurposeType != model.ForEstate || v.PledgeID == "" || v.Kind == model.Receipt {
 		return nil

@@ -16,8 +16,9 @@ import (
 // A clerk can approve the binding of an owner who is not on the owners' list (业主名册). The listed owners may then have
 // sold long ago, so the list alone does not say who made a payment.
 
-// readCorrected loads the ids of the vouchers whose payer staff have corrected. It does so only for a home that has had
-// an owner who was missing from the owners' list.
+// readCorrected loads the ids of the home's vouchers (凭证) on which staff have corrected the payer. It loads them only
+// if the home has had a verified owner who was missing from the owners' list. A payment may be attributed to such an
+// owner (see payerOf), but not if staff have corrected its payer.
 func (h *household) readCorrected(tx *gorm.DB) error {
 	for _, a := range h.Accounts {
 		if a.DecidedAt == nil || len(h.UnlistedAt(*a.DecidedAt)) == 0 {
@@ -44,8 +45,9 @@ func (h *household) unlistedAuthor(p *model.Pledge, at time.Time) model.Payer {
 	return ""
 }
 
-// unlistedPayers returns the resident accounts that may have made the payment v, among those of owners who were missing
-// from the owners' list (业主名册) when v was entered.
+// unlistedPayers returns the accounts of verified owners who were missing from the owners' list (业主名册) when the payment
+// voucher v was entered. Any of these owners may be the real payer. It returns nil if the payer is not in doubt, for
+// example because a clerk has corrected it.
 func (h *household) unlistedPayers(p *model.Pledge, v *model.Voucher) []*registry.Account {
 	if p.KeptBy != "" || h.isPersonal(p) || slices.Contains(h.corrected, v.ID) {
 		return nil
@@ -53,9 +55,10 @@ func (h *household) unlistedPayers(p *model.Pledge, v *model.Voucher) []*registr
 	return h.UnlistedAt(v.EnteredAt)
 }
 
-// payerOf returns the people who made the payment, or received the refund, in voucher v. That is normally the recorded
-// payer. The exception is a verified owner who was missing from the owners' list (业主名册). Such an owner counts instead
-// if they made the pledge, or if the list now shows them in place of the recorded payer.
+// payerOf returns the people who made the payment, or received the refund, in voucher v. That is normally the payer
+// recorded for v. But the record can be wrong if a verified owner was missing from the owners' list (业主名册) when v was
+// entered. That owner is returned instead if they made the pledge p, or if they have since replaced the recorded payer
+// on the list.
 func (h *household) payerOf(p *model.Pledge, v *model.Voucher) model.Payer {
 	recorded := h.recordedPayerOf(p, v)
 	if a := h.AccountOf(string(recorded)); a != nil && !h.isPersonal(p) {
@@ -76,8 +79,9 @@ func (h *household) payerOf(p *model.Pledge, v *model.Voucher) model.Payer {
 	return recorded
 }
 
-// listedAs returns the person behind a resident's account as a Payer. It uses the account's MemberID while the
-// account's link to the home (绑定) is active, and otherwise the resident id.
+// listedAs returns the person behind a resident's account as a Payer. While the account's link to the home (绑定) is
+// active, the person is identified by Account.MemberID, which is their id on the owners' list if they were matched to
+// it. Once the link has ended, the resident id is used.
 func (h *household) listedAs(a *registry.Account) model.Payer {
 	if a.Active {
 		return model.NewPayer(a.MemberID())
@@ -101,9 +105,10 @@ func (h *household) isPayerInDoubt(c *contribution) bool {
 	})
 }
 
-// KeepUnlistedPayers returns a handler that runs when a sale is recorded (变更登记). If an owner missing from the owners'
-// list (业主名册) paid a voucher, it stores that owner as the payer. Such a payer is known only from the account's binding
-// (绑定), which the sale resets.
+// KeepUnlistedPayers returns a handler that runs when a home's sale is recorded (变更登记). It concerns payments by an
+// owner who is missing from the owners' list (业主名册). Such a payer is known only through the link between their account
+// and the home (绑定), and the sale resets that link. The handler therefore stores the payer on each such payment's
+// voucher.
 func (s *Service) KeepUnlistedPayers() endings.Consequence {
 	return endings.Consequence{Tables: "vouchers", Apply: registry.WithDeparture(s.storeUnlistedPayers)}
 }

@@ -137,8 +137,8 @@ func warnOfRefunds(preface string, taken quantity.Fen) []ExpenseWarning {
 		Message: fmt.Sprintf("%s这笔支出会占用应退给出资人的 %s 元，请核实确应支付。", preface, taken)}}
 }
 
-// sumRefundableAfter returns how much of the refunds claimed by payers the lift's account could still pay if the given
-// further amount were spent.
+// sumRefundableAfter supposes that the given further amount is spent from a lift's account. It returns how much of the
+// refunds owed to payers the remaining money would cover.
 func (a *LiftAccount) sumRefundableAfter(spending quantity.Fen) quantity.Fen {
 	var claims quantity.Fen
 	for i := range a.pledges {

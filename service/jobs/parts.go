@@ -12,8 +12,9 @@ import (
 	"gongdi/model"
 )
 
-// An export is stored in parts, so that only one part is in memory while it is written or sent. The first part is the
-// job's file; each further part is stored under the job's ID, the first part's ID and its own number.
+// Size limits, in bytes, of one part of an exported file and of the whole file. An export is stored in parts, so that
+// only one part is in memory while it is written or sent. The first part is stored as the job's file. Each further
+// part's storage name combines the job's ID, the first part's ID and the part's number.
 const (
 	partSize      = 4 << 20
 	largestExport = 16 << 30

@@ -216,8 +216,8 @@ func (s *Service) requestOf(ctx context.Context, row *model.Job, k Kind) (Job, e
 	return j, nil
 }
 
-// finishJob marks the job as done and records its file. Files stored by other attempts are discarded when the job
-// expires or is cancelled.
+// finishJob marks an export job as done, and records the file that it produced. Files left by other attempts to run the
+// same job are discarded later, when the job expires or is cancelled.
 func (s *Service) finishJob(ctx context.Context, row *model.Job, worker string, m *madeFile) error {
 	now := s.Now()
 	_, err := s.updateHeld(ctx, doneJob, m.file.ID, m.name, m.size, now, now.Add(keptFor), row.ID, worker)

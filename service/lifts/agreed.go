@@ -46,7 +46,8 @@ type HomeState struct {
 	unchecked []model.LiftPaper // the kinds of all paper signatures that await their second check
 }
 
-// HasLapsed reports whether the home's signature has lapsed (失效), and the home has made no new declaration since.
+// HasLapsed reports whether the home's signature on a lift's cost agreement has lapsed (失效), and the home has neither
+// signed nor refused since.
 func (h *HomeState) HasLapsed() bool { return h.Agreement == nil && h.Lapsed != nil && h.Lapsed.Accept }
 
 // Signed reports whether the home has signed the cost agreement.
@@ -190,9 +191,9 @@ func (s *State) Home(propertyID string) *HomeState {
 	return nil
 }
 
-// LinkMotion sets the owners' motion (表决事项) that votes on the current version of a lift plan. It must be a special
-// motion (特别事项) with the subject "lift" that asks the stairwell's owners. It returns ErrVoted if a vote has already
-// passed the version or its result is undetermined.
+// LinkMotion records which owners' motion (表决事项) votes on the current version of a lift plan. The motion must be a
+// special one (特别事项), have the subject "lift", and be put to the stairwell's owners. It returns ErrVoted if an earlier
+// vote on this version passed or has an undetermined result.
 func (s *Service) LinkMotion(ctx context.Context, caller model.Caller, planID, motionID string) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		held, err := s.lockPlan(tx, planID)
@@ -220,8 +221,9 @@ func (s *Service) LinkMotion(ctx context.Context, caller model.Caller, planID, m
 	})
 }
 
-// LinkOption runs when a motion with several options is published and the option ref names a lift plan. It stores the
-// motion as the vote on that plan's current version. The last argument is the request path for validation errors.
+// LinkOption records m as the motion that votes on the current version of the lift plan named by ref. It runs when a
+// motion with several options is published, for each option that stands for a lift plan. The argument at is the request
+// field to name in validation errors.
 func (s *Service) LinkOption(tx *gorm.DB, m *model.Motion, ref *model.OptionRef, at string) error {
 	held, err := s.lockPlan(tx, ref.ID)
 	if err != nil {

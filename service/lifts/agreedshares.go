@@ -20,16 +20,16 @@ type Agreed struct {
 	Shares   []model.LiftShare
 	Joiners  []string // the homes that joined later, up to this version
 	Unsigned []string // the homes whose signatures have since been ruled invalid or withdrawn
-	// IsBackInForce is true if this version applies again, because a later version added a home whose signature was then
-	// ruled invalid (作废).
+	// IsBackInForce is true if this version of the lift plan is in force again after being superseded. That happens when a
+	// later version added a home, and that home's signature was then ruled invalid (作废).
 	IsBackInForce bool
 }
 
-// AgreedShares returns the cost shares that the homes last agreed for a lift. They are those of the latest plan version
-// whose cost agreement came into force (生效), even if it has ended since. It returns nil if no version did.
+// AgreedShares returns the cost shares that the homes last agreed for a lift. They come from the latest plan version
+// whose cost agreement came into force (生效), even if that agreement has ended since. It returns nil if no agreement
+// ever came into force. state must be the state of the plan's current version.
 //
-// A version that added a home later (后加入) is skipped if that home's signature was ruled invalid. state must be that of
-// the current version.
+// A version that added a late-joining home (后加入) is skipped if that home's signature was ruled invalid.
 func (s *Service) AgreedShares(tx *gorm.DB, state *State) (*Agreed, error) {
 	p := state.Plan
 	agreed := &Agreed{}

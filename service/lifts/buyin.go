@@ -40,7 +40,8 @@ type JoiningEffect struct {
 }
 
 // QuoteBuyIn computes what the homes that join a lift later (后加入) would pay, as if they had taken part from the start,
-// and what each other home would get back. After a settlement, it divides the homes' settled total.
+// and what each other home would get back. The amount to be shared is the homes' total in the lift's final account (结算)
+// if one is in effect, and otherwise their total in the plan.
 func (s *Service) QuoteBuyIn(ctx context.Context, p *model.LiftPlan, n Newcomers) ([]JoiningEffect, error) {
 	db := s.DB.Read(ctx)
 	present, err := readVersion(db, p, 0)
@@ -64,8 +65,9 @@ func (s *Service) QuoteBuyIn(ctx context.Context, p *model.LiftPlan, n Newcomers
 	return out, err
 }
 
-// admit returns a copy of the given lift plan version with the joining homes (后加入) added to its terms and shares, and
-// the total that all homes pay together. The last argument is the request path for validation errors.
+// admit adds homes that join a lift later (后加入) to a copy of the plan version present, and recomputes the shares. It
+// returns the copy and the total that all homes pay together. The argument at is the request field to name in
+// validation errors, such as "body".
 func (s *Service) admit(tx *gorm.DB, present *Plan, n Newcomers, at string) (*Plan, quantity.Fen, error) {
 	ids := slices.Compact(slices.Sorted(slices.Values(n.PropertyIDs)))
 	for _, id := range ids {
@@ -135,8 +137,8 @@ func (s *Service) Join(ctx context.Context, caller model.Caller, id string, n Ne
 	})
 }
 
-// CanCancelJoining reports whether a later joining (后加入) can be cancelled, because there is an earlier version without
-// the joining homes to return to.
+// CanCancelJoining reports whether the addition of homes that joined a lift later (后加入) can be cancelled. That requires
+// an earlier version of the lift plan, without those homes, to return to.
 func (s *State) CanCancelJoining() bool {
 	return len(s.bases()) > 1 && len(s.Plan.As.Joining.Joiners) > 0
 }
@@ -165,8 +167,9 @@ func (s *Service) CancelJoining(ctx context.Context, caller model.Caller, id str
 	})
 }
 
-// SettledPart returns a home's part of a lift's settled cost (结算), divided by the shares of a plan version in which
-// more homes join later (后加入). It returns nil for any other version, and if the lift has no settlement yet.
+// SettledPart returns what a home must bear of a lift's final cost (结算) when further homes join the lift later (后加入).
+// It apportions that cost by the shares in p, the plan version that adds those homes. It returns nil if p is not such a
+// version, or if the lift has no final account yet.
 func (s *Service) SettledPart(ctx context.Context, p *Plan, propertyID string) (*quantity.Fen, error) {
 	if !p.IsJoining() || p.As.ToShare == 0 {
 		return nil, nil

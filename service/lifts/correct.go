@@ -69,7 +69,8 @@ func (s *Service) PlanRecord(db *gorm.DB, caller model.Caller, id string) (*corr
 	return r, nil
 }
 
-// saveStep stores a step, and adds the dates and the note that it replaces to the plan's history.
+// saveStep stores the dates and the note of one step in a lift's progress (办理进度). The values that it overwrites are
+// added to the lift plan's change history.
 func (s *Service) saveStep(tx *gorm.DB, caller model.Caller, row model.LiftStep) error {
 	var before model.LiftStep
 	const query = "SELECT * FROM lift_steps WHERE plan_id = ? AND step = ?"

@@ -24,8 +24,8 @@ func listVotedPlans(tx *gorm.DB, motionID string) (plans []votedPlan, _ error) {
 	return plans, nil
 }
 
-// ReviewDecision creates a task for the street for each open lift plan that depends on the motion m, whose decision is
-// no longer valid.
+// ReviewDecision runs when the decision of the motion m is no longer valid. For each open lift plan that depends on
+// that decision, it creates a task for the street office to review the plan.
 func ReviewDecision(r *endings.Run, m *model.Motion) error {
 	plans, err := listVotedPlans(r.Tx, m.ID)
 	if err != nil {

@@ -102,9 +102,9 @@ func (s *Service) RestoreSignatures(r *endings.Run) error {
 	return s.markSignatures(r, rows, "", "恢复")
 }
 
-// markSignatures marks the given lift signatures as invalidated by the change record (变更登记) endingID or, if that is
-// empty, restores them. It updates the pledges and notifies the owners. rows must be sorted by plan and home. deed is
-// the Chinese verb used in messages.
+// markSignatures marks the given signatures on lift plans as invalidated by the change record (变更登记) endingID. If
+// endingID is empty, it makes them valid again. It updates the pledges and notifies the owners. rows must be sorted by
+// plan and home. deed is the Chinese verb that describes the change in messages.
 func (s *Service) markSignatures(r *endings.Run, rows []titledSignature, endingID, deed string) error {
 	var ids []string
 	for i, row := range rows {

@@ -139,7 +139,8 @@ func (s *Service) breakTie(tx *gorm.DB, a, b *State) (*State, error) {
 	return b, nil
 }
 
-// completedAt returns the time at which a lift plan became complete: the latest of its vote, signatures and consents.
+// completedAt returns when a lift plan met the last of its requirements: passing the owners' vote, the homes'
+// signatures on the cost agreement, and their consents to the lift occupying their property.
 func (s *Service) completedAt(tx *gorm.DB, state *State) (time.Time, error) {
 	passed, err := s.passedAt(tx, state.Plan)
 	times := []time.Time{passed}
@@ -153,9 +154,9 @@ func (s *Service) completedAt(tx *gorm.DB, state *State) (time.Time, error) {
 	return slices.MaxFunc(times, time.Time.Compare), err
 }
 
-// storeForce records in the column came_into_force that a lift plan version's agreement has come into force (生效). If an
-// older release left the column unset, it fills it in even when the answer is no. The answer is stored because later
-// changes to the plan can remove the data from which it is derived.
+// storeForce records in the column came_into_force that a lift plan version's agreement has come into force (生效). If
+// the column is still NULL, as in rows from an older release, it stores true or false. The value is stored, not
+// computed on demand, because later changes to the plan can remove the data from which it is derived.
 func (s *Service) storeForce(tx *gorm.DB, state *State) (err error) {
 	came := state.VersionInForce() != nil
 	p := cmp.Or(state.VersionInForce(), state).Plan

@@ -81,8 +81,8 @@ func readOpenVersions(db *gorm.DB, unitID string) (map[string]int, error) {
 	return versions, nil
 }
 
-// ListDecliners returns the ids of the homes whose owner has declined to pay their share in a lift plan version. A home
-// is listed even if it has pledged since, which overrides the refusal.
+// ListDecliners returns the ids of the homes whose owner has declined to pay their share in a lift plan version. A
+// later pledge (认缴) overrides such a refusal, but this function does not look at pledges and still lists the home.
 func ListDecliners(db *gorm.DB, p *Plan) (homes []string, _ error) {
 	var rows []model.LiftIntent
 	err := db.Raw("SELECT * FROM lift_intents i WHERE i.unit_id = ? AND "+isOwnersIntent, p.Plan.UnitID).Scan(&rows).Error
@@ -133,8 +133,8 @@ type HomeIntent struct {
 const (
 	dwellingsOfUnit = `SELECT COUNT(*) FROM properties p WHERE unit_id = ?
 AND ` + registry.NotAccessory + " AND " + registry.NotRetired
-	// livingIntents is the SQL join of lift intents with their homes. It leaves out homes that were retired or have left
-	// the stairwell.
+	// livingIntents is the SQL join of households' opinions on a lift (意愿摸底, alias i) with their homes (alias p). It
+	// leaves out homes that were deregistered (注销) or moved to another stairwell.
 	livingIntents = "lift_intents i JOIN properties p ON p.id = i.property_id AND p.unit_id = i.unit_id AND " +
 		registry.NotRetired
 	isOwnersIntent = "i.ending_id = '' AND i.relation = 'owner'"

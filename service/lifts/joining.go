@@ -10,8 +10,8 @@ import (
 	"gongdi/model"
 )
 
-// IsJoining reports whether the lift plan version was created to let more homes join later (后加入). Such a version keeps
-// the vote and publicity period (公示) of the earlier one.
+// IsJoining reports whether the lift plan version was created to let more homes join later (后加入). Such a version needs
+// no new vote or publicity period (公示); those of the earlier version still apply.
 func (p *Plan) IsJoining() bool { return len(p.As.Joining.Keeps) > 0 }
 
 // WasJoined returns the SQL condition that at least one version of a lift plan lets homes join later (后加入; see
@@ -21,8 +21,8 @@ func WasJoined(planID string) string {
 		` AND j.joining LIKE '%"Keeps":[%')`
 }
 
-// NeedsConsent reports whether this version of a lift plan lets further homes join (后加入) on terms that the homes
-// already paying must sign too.
+// NeedsConsent reports whether this version of a lift plan adds homes that join later (后加入) and must also be signed by
+// the homes that were already in the plan.
 func (p *Plan) NeedsConsent() bool { return p.IsJoining() && p.As.Joining.SignedFrom == p.As.Version }
 
 // lineage returns the numbers of the lift plan versions that share one owners' vote with p, oldest first and ending
@@ -54,7 +54,7 @@ func (s *State) IsPending() bool {
 }
 
 // listUnsigned returns the ids of the homes that have a share of the lift's cost but have not signed the cost
-// agreement. A home whose signature lapsed when the lift project ended counts as having signed.
+// agreement. A home is not listed if it did sign, and its signature only lapsed (失效) because the lift project ended.
 func (s *State) listUnsigned() (homes []string) {
 	for i := range s.Homes {
 		if h := &s.Homes[i]; h.Share.Fen > 0 && !h.Signed() && (h.Lapsed == nil || !h.Lapsed.Accept) {
@@ -127,10 +127,12 @@ func (s *State) SignsLast(propertyID string) bool {
 	})
 }
 
-// bases returns the numbers of the lift plan versions, newest first, from which a revision that adds homes (后加入) can
-// start. Normally that is just the current version. If homes added earlier have not finished signing, it includes older
-// versions too. They go back to the last fully signed version or, without one, to the version that was voted on. The
-// list is empty if the vote failed or is no longer valid.
+// bases returns the numbers of the lift plan versions on which a revision that adds homes (后加入) can be based, newest
+// first. Normally that is just the current version.
+//
+// If homes that were added earlier have not finished signing, the list also has older versions. It then goes back to
+// the last fully signed version or, if no version is fully signed, to the version that was voted on. The list is empty
+// if the vote failed or is no longer valid.
 func (s *State) bases() []int {
 	p := s.Plan
 	oldest := 0
@@ -212,8 +214,8 @@ func (s *Service) followVersion(tx *gorm.DB, before *State, p *Plan) error {
 	return s.finishSigning(tx, after, false)
 }
 
-// carryOver runs when a lift plan gets a new version p because more homes join later (后加入). It moves to p the pledges
-// of the homes that are no worse off under it.
+// carryOver runs when a lift plan gets a new version p because more homes join later (后加入). If a home is no worse off
+// under p, its pledges (认缴) are moved from the previous version to p.
 func (s *Service) carryOver(tx *gorm.DB, before *State, p *Plan) error {
 	after, err := s.readState(tx, &p.Plan, 0)
 	if err != nil {
@@ -253,9 +255,9 @@ func (s *Service) followDeclaration(tx *gorm.DB, plan *model.LiftPlan, row *mode
 // finishSigning stores which lift plan version is in force. If all homes have signed a version that adds homes (后加入),
 // it first lowers the pledges to the new shares, and notifies the stairwell if a pledge changed.
 //
-// byJoiner means that one of the added homes has just signed. The stairwell is then notified even if no pledge changed:
-// when such a home signs again after its signature was invalidated, the shares fall but the stored pledges stay the
-// same.
+// byJoiner means that one of the added homes has just signed. The stairwell is then notified even if no pledge changed.
+// This is for an added home that signs again after its signature was invalidated. The other homes' shares then fall
+// again, but their stored pledges were already lowered the first time.
 func (s *Service) finishSigning(tx *gorm.DB, state *State, byJoiner bool) error {
 	if p := state.Plan; p.IsJoining() && state.Formed() {
 		changed, err := s.Pledges.FollowShares(tx, p)

@@ -10,8 +10,9 @@ import (
 	"gongdi/model/rule/share"
 )
 
-// asJoining checks whether the proposed lift plan version next merely lets more homes join (后加入) the version base. If
-// so it returns a copy of next that is marked as such, and otherwise nil. To qualify, next must:
+// asJoining checks whether next, a proposed version of a lift plan, differs from the version base only by letting more
+// homes join (后加入). If so, it returns a copy of next marked as such a version. Otherwise it returns nil. To qualify,
+// next must:
 //   - add homes, or return to an earlier version;
 //   - leave the works unchanged;
 //   - raise no existing home's share.
@@ -65,8 +66,9 @@ func divideAsSigned(base *Plan, t *model.LiftTerms, homes []home) ([]model.LiftS
 	return r.Shares, nil
 }
 
-// evenOut removes rounding differences from a lift's newly divided cost shares. No home of the earlier plan version,
-// base, should pay a fen more merely because the new division rounds differently; see share.BuyIn.
+// evenOut removes rounding differences after a lift's cost is divided again because further homes join (后加入). base is
+// the earlier plan version. No home in base should pay a fen more merely because the new division rounds differently;
+// see share.BuyIn.
 func evenOut(base *Plan, t *model.LiftTerms, shares []model.LiftShare) {
 	amounts := []func(*model.LiftShare) *quantity.Fen{func(s *model.LiftShare) *quantity.Fen { return &s.Yearly }}
 	if t.Sharing.Mode != share.Fixed {
@@ -131,9 +133,9 @@ func priceFollows(base, next *Plan) bool {
 	return substanceOf(was) == substanceOf(is) && (was.Sharing.Mode != share.Fixed || sumsFollow(base, next))
 }
 
-// sumsFollow checks a lift plan whose cost shares are fixed amounts. It reports whether the amounts in version next are
-// what results from adding the homes that join later (后加入) to version base. The share of a home that already took part
-// may differ by one fen, for rounding.
+// sumsFollow checks a revision of a lift plan in which each home's cost share is a fixed amount. It recomputes the
+// amounts by adding the late-joining homes (后加入) to the version base, and reports whether the version next has those
+// amounts. The share of a home that already took part may differ by one fen, for rounding.
 func sumsFollow(base, next *Plan) bool {
 	want, err := joiningTerms(base, newcomersOf(base, next), 0)
 	return err == nil && !slices.ContainsFunc(next.Shares, func(s model.LiftShare) bool {

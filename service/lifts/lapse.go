@@ -16,8 +16,9 @@ import (
 // reconcile locks a stairwell's lift plans, and stores which plan is in force and which signatures and pledges have
 // lapsed (失效). It also asks owners for missing signatures.
 //
-// Call it after changing a vote or a signature. Call it before the change too, because data from older releases lacks
-// this state. If a vote's annulment (撤销) is being recorded or reverted, annulmentID is the id of that annulment.
+// Call it both before and after changing a vote or a signature. The first call stores the state before the change,
+// which rows from older releases lack. If a vote's annulment (撤销) is being recorded or reverted, annulmentID is the id
+// of that annulment.
 func (s *Service) reconcile(tx *gorm.DB, unitID, annulmentID string) error {
 	if err := s.DB.LockRows(tx, "lift_plans", "unit_id = ?", unitID); err != nil {
 		return err

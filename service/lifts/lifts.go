@@ -57,16 +57,16 @@ type Pledges interface {
 	// StoreLapses stores which pledges have lapsed (失效) in the plan's current state, and returns how many newly lapsed.
 	// The last argument is the id of the plan or annulment that caused the lapse.
 	StoreLapses(tx *gorm.DB, state *State, by string) (int, error)
-	// RestoreLapsed restores the pledges to a lift plan that lapsed because of the change record (变更登记) e, such as a sale.
-	// Pledges refunded since are not restored. It returns the ids of the homes whose pledge of their cost share stays
-	// lapsed.
+	// RestoreLapsed is used when the change record (变更登记) e, such as a sale, is reverted. It restores the pledges (认缴) to
+	// a lift plan that e made lapse, except those that have been refunded since. It returns the ids of the homes whose
+	// pledge to pay their share was not restored.
 	RestoreLapsed(tx *gorm.DB, p *Plan, e *model.Ending) ([]string, error)
 	// ReviewIntentions marks a lift plan's pledges (认缴) as lapsed (失效) if the owner who pledged has sold the home or died
 	// without signing the cost agreement.
 	ReviewIntentions(tx *gorm.DB, planID string) error
-	// ReviewSettlement runs after a plan's state has changed. It stores whether the lift needs a settlement (结算), and
-	// notifies the homes if their settlement has become outdated or valid again. The last argument is the id of the plan
-	// or annulment that caused the change.
+	// ReviewSettlement runs after a lift plan's state has changed, and stores whether the lift needs a final account (结算).
+	// If the change makes the existing final account outdated, or valid again, it notifies the homes. The argument by is
+	// the id of what caused the change: a lift plan, or the annulment of a vote.
 	ReviewSettlement(tx *gorm.DB, state *State, by string) error
 	// OutdateSettlement marks a lift's settlements as outdated, because a signature or top-up that they depend on was
 	// ruled invalid or restored.

@@ -127,8 +127,10 @@ func weighsNothing(by share.Sharing, floor int) bool {
 	return (takesOwnCoefficient(by) || by.Mode == share.FloorThenArea) && set && coefficient == 0
 }
 
-// ifMoreJoin returns a home's share recomputed with one, two and more of the non-participating homes added, lowest
-// weight first. It returns an empty list for individually agreed amounts, which do not depend on who joins.
+// ifMoreJoin shows what a home's share of a lift's cost would be if more neighbours paid too. It adds the
+// non-participating homes one at a time, starting with the home that would pay least, and returns the share after each
+// addition. It returns an empty list if the amounts are agreed home by home, because they then do not depend on who
+// joins.
 func ifMoreJoin(p *Plan, homes []home, own model.LiftShare) []MoreJoin {
 	out := []MoreJoin{}
 	t := p.As.Terms
@@ -163,8 +165,9 @@ func ifMoreJoin(p *Plan, homes []home, own model.LiftShare) []MoreJoin {
 	return out
 }
 
-// weighJoiner returns a sort key for all[joiner], a home that does not take part in the lift. The lower the key, the
-// less the cost share own would fall if that home joined. The key is 0 if the home's weight cannot be computed.
+// weighJoiner ranks a home that does not take part in the lift, all[joiner], by how much it would lower another home's
+// cost share (the argument own) if it joined. A lower result means a smaller reduction. It returns 0 if the shares
+// cannot be computed.
 func weighJoiner(p *Plan, all []share.Home, joiner int, own model.LiftShare) int64 {
 	by, homes := p.As.Terms.Sharing, slices.Clone(all)
 	homes[joiner].Out = false

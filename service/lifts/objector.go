@@ -94,8 +94,8 @@ func ListConcernsOf(db *gorm.DB, n *model.Notice) ([]model.LiftConcern, error) {
 	return complaints.ListConcerns(db, ids)
 }
 
-// findPublicised returns the lift plan that a publicity notice is about, or nil if there is none. A notice may name any
-// id, so only a plan in the notice's own area counts.
+// findPublicised returns the lift plan that a publicity notice (公示) is about, or nil if there is none. The notice's
+// AboutID could name any plan, so a plan outside the notice's own area also gives nil.
 func findPublicised(db *gorm.DB, n *model.Notice) (*model.LiftPlan, error) {
 	if n.Kind != model.Publicity || n.AboutType != "lift_plan" {
 		return nil, nil

@@ -39,8 +39,8 @@ func FindRecordedPlan(tx *gorm.DB, record *model.OutsideRecord) error {
 }
 
 // applyRecords sets whether a lift plan version passed, from the record of a vote held offline (线下登记), if there is one.
-// The argument d is the version's own vote in Gongdi. If d's result is final (封存), the record is ignored. While d is
-// running, the record is used only if it says that the plan passed.
+// The version may also have a vote in Gongdi, given as d. If that vote has a final result (封存), the offline record is
+// ignored. If that vote is still running, the offline record is used only if it says that the plan passed.
 func (s *Service) applyRecords(tx *gorm.DB, state *State, d voting.Decided, ofUnit outside.Records) error {
 	p := state.Plan
 	state.Records = ofUnit.Where(func(r *outside.Record) bool {
@@ -76,9 +76,9 @@ func (s *Service) applyRecords(tx *gorm.DB, state *State, d voting.Decided, ofUn
 const motionsOfUnit = `SELECT DISTINCT v.motion_id FROM lift_plans p JOIN lift_plan_versions v ON v.plan_id = p.id
 WHERE p.unit_id = ? AND v.motion_id <> ''`
 
-// findOutranking returns the time from which votes held in Gongdi override a stairwell's offline vote records (线下登记),
-// or zero if they do not. That is when the result of the first vote on a lift for the stairwell became final (封存). A
-// vote that passed without naming a lift plan is ignored, because it contradicts no record.
+// findOutranking returns the time from which votes held in Gongdi override a stairwell's records of offline votes
+// (线下登记), or zero if they do not. That time is when the stairwell's first lift vote in Gongdi got its final result
+// (封存). A vote that passed but is tied to no lift plan is ignored, because it cannot contradict an offline record.
 func (s *Service) findOutranking(tx *gorm.DB, p *model.LiftPlan) (first time.Time, _ error) {
 	var linked []string
 	if err := tx.Raw(motionsOfUnit, p.UnitID).Scan(&linked).Error; err != nil {
@@ -93,8 +93,8 @@ func (s *Service) findOutranking(tx *gorm.DB, p *model.LiftPlan) (first time.Tim
 	return first, err
 }
 
-// IsOutranked reports whether an offline record (线下登记) on this plan no longer counts, because another vote or version
-// has replaced it.
+// IsOutranked reports whether the record of an offline vote or publicity period (线下登记) on this lift plan no longer
+// counts, because another vote or a newer plan version has replaced it.
 func (s *State) IsOutranked(record *outside.Record) bool {
 	if record.Kind == way.PublicityRecord {
 		return !s.Plan.Continues(record.PlanVersion)

@@ -21,9 +21,9 @@ func (h *HomeState) Lacks(kind model.LiftPaper) bool {
 	return h.Share.Fen > 0 && !h.Signed()
 }
 
-// Refuses reports whether the home has refused to sign the given paper of a lift plan, although its signature is
-// required. Withdrawing a signature counts as refusing. A refusal of the cost agreement stays valid for that plan
-// version, even after a new vote.
+// Refuses reports whether the home has refused to sign the given document of a lift plan, although its signature is
+// required. Withdrawing a signature counts as refusing. If the owners vote again on the same plan version, the home's
+// earlier refusal of the cost agreement still counts.
 func (h *HomeState) Refuses(kind model.LiftPaper) bool {
 	if kind == model.LiftConsent {
 		return h.Lacks(kind) && h.Consent != nil
@@ -83,9 +83,9 @@ const (
 WHERE plan_id = ? AND version = ? AND property_id IN ?`
 )
 
-// requestSignatures asks homes by message to sign a lift plan's cost agreement, or to consent to its use of their
-// property. Each home is asked once, when its answer becomes due. If the answer becomes due again, as when a signature
-// is ruled invalid, the home is asked again. The plan must be locked.
+// requestSignatures sends homes a message that asks them to sign a lift plan's cost agreement, or to consent to the
+// lift's use of their property. A home is asked once, when its signature is first needed. It is asked again if a
+// signature is needed anew, for example after the first was ruled invalid. The plan must be locked.
 func (s *Service) requestSignatures(tx *gorm.DB, state *State) error {
 	v := &state.Plan.As
 	var asked, changed []string

@@ -138,7 +138,7 @@ func (s *Service) correctWording(ctx context.Context, tx *gorm.DB, caller model.
 }
 
 // replaceVersion stores p as the next version of a lift plan. Signatures on earlier versions no longer count, unless
-// the new version only adds later joiners.
+// the new version only adds homes that join the lift later (后加入).
 func (s *Service) replaceVersion(ctx context.Context, tx *gorm.DB, caller model.Caller, held *model.LiftPlan,
 	p *Plan) (*Plan, error) {
 	before, err := s.readState(tx, held, 0)
@@ -242,8 +242,8 @@ func (s *Service) dropRevision(tx *gorm.DB, planID string) error {
 	return releaseDrawings(tx, planID, nil)
 }
 
-// RevisionOf returns a lift plan's revision that awaits a second person, or nil if there is none, and its impact on the
-// current version.
+// RevisionOf returns the proposed revision of a lift plan that awaits a second person's confirmation, or nil if there
+// is none. It also returns the impact that confirming the revision would have on the plan's current version.
 func (s *Service) RevisionOf(ctx context.Context, caller model.Caller,
 	p *model.LiftPlan) (*model.LiftRevision, Impact, error) {
 	db := s.DB.Read(ctx)

@@ -25,11 +25,11 @@ WHERE p.id IN ? ORDER BY x.position`
 	signaturesOfPlans = "SELECT * FROM lift_signatures WHERE plan_id IN ? AND ending_id = '' ORDER BY at, id"
 )
 
-// ReadStates returns the state of the current version of each of many lift plans. If rows has a plan of a stairwell, it
-// must have all open plans of that stairwell.
+// ReadStates returns the state of the current version of each lift plan in rows. For each stairwell that occurs in
+// rows, all its open plans must be included.
 //
-// It runs a fixed number of SQL statements. Further ones are needed only for a plan that a home is joining later (后加入),
-// a plan that was voted on offline, and a stairwell with two complete plans.
+// It runs a fixed number of SQL statements, except in three cases: a home is joining a plan later (后加入), a plan was
+// voted on offline, or a stairwell has two plans that are both passed and fully signed.
 func (s *Service) ReadStates(tx *gorm.DB, rows []model.LiftPlan) ([]VotedState, error) {
 	plans := make(map[string]*Plan, len(rows))
 	ids := make([]string, 0, len(rows))

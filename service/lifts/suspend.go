@@ -21,8 +21,8 @@ const (
 )
 
 // IsSuspended reports whether the lift project is suspended because ballots ruled invalid after the count would change
-// its vote's outcome. Until the street office annuls (撤销) or upholds (维持) the decision, nobody is asked to pay and
-// nobody can sign, but nothing lapses.
+// its vote's outcome. The suspension lasts until the street office annuls (撤销) or upholds (维持) the vote's decision.
+// Meanwhile nobody is asked to pay and nobody can sign, but existing signatures and pledges stay valid.
 func (s *State) IsSuspended() bool { return s.IsChallenged && !s.HasEnded() }
 
 func (s *State) refuseSigning() error {

@@ -10,9 +10,9 @@ import (
 // TermWarning reports that one of a home's individual terms in a lift plan has no effect.
 type TermWarning struct{ Code, Message, PropertyID string }
 
-// WarnOfTerms returns a warning for each fixed amount or coefficient that a lift plan sets for a single home, but that
-// has no effect under the plan's cost-sharing mode. Homes that do not take part are checked too, because these values
-// set their price for joining later.
+// WarnOfTerms checks the fixed amounts and coefficients that a lift plan sets for individual homes. It returns a
+// warning for each one that has no effect under the plan's cost-sharing mode. Homes that do not take part in the lift
+// are checked too, because these values set the price that they would pay to join later.
 func (p *Plan) WarnOfTerms(t *model.LiftTerms) []TermWarning {
 	warnings := []TermWarning{}
 	because := "分摊方式是“" + ModeWords[t.Sharing.Mode] + "”"

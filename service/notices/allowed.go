@@ -12,8 +12,9 @@ import (
 	"gongdi/service/support/identity"
 )
 
-// Allowed returns the names of the actions that the caller may take on a notice now; the names are those of the
-// endpoints. Staff who can only read the notice, because it reaches their area, may still record a posting (现场张贴).
+// Allowed returns the actions that the caller may take on a notice now, under the names of their endpoints. Staff may
+// be able only to read a notice, as when the street addresses it to their community. They may still record that they
+// put it up on site (现场张贴).
 func (s *Service) Allowed(ctx context.Context, caller model.Caller, n *model.Notice) ([]string, error) {
 	draft := func() error { return refuseUnlessDraft(n) }
 	step := func(name string, refuse func() error) identity.Step {

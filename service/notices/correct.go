@@ -137,8 +137,9 @@ func (s *Service) correctCall(tx *gorm.DB, caller model.Caller, before, m *model
 	return s.updateNotice(tx, n)
 }
 
-// replaceCallLines updates the lines on a meeting's kind, time and place that callLines wrote into a notice's body. If
-// the clerk has reworded a changed line, the new line is added at the top.
+// replaceCallLines updates a meeting notice's body after the meeting was corrected. It replaces the lines that
+// callLines generated for the meeting's kind, time and place. If an outdated line cannot be found because a clerk
+// reworded it, the corrected line is added at the top.
 func replaceCallLines(body string, before, m *model.Meeting) string {
 	const prefix = "更正后的"
 	lines, old := strings.Split(body, "\n"), callLines(before)

@@ -11,8 +11,9 @@ import (
 	"gongdi/service/support/identity"
 )
 
-// findIssuer returns a notice's stored issuer. Until one is stored, it returns the office of the author, or that
-// of the audience if no account wrote the notice.
+// findIssuer returns the name of the office that issues a notice. If none is stored with the notice yet, it returns the
+// office of the staff member who wrote the notice. If no staff account wrote it, it returns the office of the notice's
+// area.
 func (s *Service) findIssuer(db *gorm.DB, n *model.Notice) (string, error) {
 	if n.Issuer != "" {
 		return n.Issuer, nil

@@ -14,8 +14,8 @@ import (
 const lastBroadcastSent = `SELECT * FROM broadcasts WHERE notice_id = ? AND done_at IS NOT NULL
 ORDER BY made_at DESC, id DESC LIMIT 1`
 
-// ReadMailing returns when the latest fully sent message about a notice was queued, and the households that the notice
-// addresses. It returns nil if no such message has been sent.
+// ReadMailing returns the households in a notice's audience, and the time at which the latest broadcast about the
+// notice was queued. Only a broadcast that has finished sending counts; it returns nil if there is none.
 func (s *Service) ReadMailing(ctx context.Context, caller model.Caller, n *model.Notice) (*messages.Mailing, error) {
 	db := s.DB.Read(ctx)
 	var sent []model.Broadcast

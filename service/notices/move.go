@@ -82,8 +82,9 @@ func (s *Service) moveNotice(tx *gorm.DB, n *model.Notice, r *model.NoticeRevisi
 	return nil
 }
 
-// findMovedMeeting returns the meeting that a notice announces, with the revision's times applied, or nil if there is
-// none. It returns an error if those times are invalid for the meeting.
+// findMovedMeeting returns the meeting that notice n announces, with its start and end changed to the times in the
+// notice's correction r. It returns nil if n announces no meeting, and an error if the new times are invalid for the
+// meeting.
 func (s *Service) findMovedMeeting(tx *gorm.DB, n *model.Notice, r *model.NoticeRevision) (*model.Meeting, error) {
 	before, err := readMeeting(tx, s.DB.Locked(meetingByID), n.AboutID)
 	if errors.Is(err, fault.ErrNotFound) || err == nil && before.NoticeID != n.ID {

@@ -131,8 +131,9 @@ type OpenObjections struct {
 	Count             int
 }
 
-// ListOpenObjections counts the unresolved objections (异议) to each of several publicised schemes, lift plans or the
-// like, across all their versions. It counts as CountOpenObjections does, and omits those without any.
+// ListOpenObjections counts the unresolved objections (异议) to each of the given objects, such as renewal schemes or
+// lift plans, across all their versions. Objects without an unresolved objection are omitted. See CountOpenObjections
+// for which objections count.
 func ListOpenObjections(tx *gorm.DB, aboutType string, ids []string) ([]OpenObjections, error) {
 	var rows []OpenObjections
 	if err := tx.Raw(objectionsToMatters, aboutType, ids).Scan(&rows).Error; err != nil {

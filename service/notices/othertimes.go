@@ -35,8 +35,9 @@ func warnOfOtherTimes(n *model.Notice, today quantity.Date) []Warning {
 	return nil
 }
 
-// findOtherTime returns the first date or time of day in a line that differs from the notice's own times, or "". It
-// ignores a past date, such as that of a burst pipe, unless the line is labelled as the time.
+// findOtherTime returns the first date or time of day in a line of a notice's text that differs from the notice's start
+// and end, or "". A past date, such as the day on which a pipe burst, is usually background and is ignored. It is not
+// ignored in a line with a label such as 时间：.
 func findOtherTime(line string, n *model.Notice, today quantity.Date) string {
 	from := *n.HappensFrom
 	until := from

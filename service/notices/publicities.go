@@ -90,8 +90,8 @@ func (p *Publicity) addObjections(n *SchemeNotice, count int) {
 }
 
 // PublicityForPlace summarises the publicity periods (公示) of renewal schemes for one estate or building. Objections to
-// withdrawn notices are included. The callback matches selects the notices to consider: it gets the scheme version that
-// each notice is about.
+// withdrawn notices are included. A notice is considered only if the callback matches returns true for the scheme
+// version that the notice is about.
 func (l SchemeNotices) PublicityForPlace(placeID string, matches func(about model.Matter) bool) Publicity {
 	var p Publicity
 	for i := range l {
@@ -104,8 +104,9 @@ func (l SchemeNotices) PublicityForPlace(placeID string, matches func(about mode
 	return p
 }
 
-// PublicityOfCurrent summarises the publicity periods (公示) of the given, current version of an estate's renewal scheme.
-// A notice on the subject that is not linked to any scheme counts for that version too.
+// PublicityOfCurrent summarises the publicity periods (公示) of an estate's renewal scheme; version must be the scheme's
+// current version. It counts the notices linked to that version. It also counts the estate's scheme notices that are
+// not linked to any stored scheme.
 func (l SchemeNotices) PublicityOfCurrent(estateID string, version model.Matter) Publicity {
 	return l.PublicityForPlace(estateID, func(about model.Matter) bool {
 		return about == version ||
@@ -113,8 +114,9 @@ func (l SchemeNotices) PublicityOfCurrent(estateID string, version model.Matter)
 	})
 }
 
-// PublicityOfVersion summarises the publicity periods (公示) of one version of a renewal scheme. It also counts the
-// objections still being handled on withdrawn notices with the same subject and audience.
+// PublicityOfVersion summarises the publicity periods (公示) of one version of a renewal scheme. Withdrawing a notice and
+// publishing another must not get rid of objections. So the summary includes the objections still being handled on
+// withdrawn notices that have the same subject and audience as a notice of this version.
 func (l SchemeNotices) PublicityOfVersion(version model.Matter) Publicity {
 	var p Publicity
 	var own []*SchemeNotice

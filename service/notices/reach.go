@@ -109,8 +109,8 @@ CROSS JOIN %s WHERE u.estate_id = e.id AND p.unit_id = u.id AND %s AND %s GROUP 
 JOIN units u ON u.id = x.unit_id JOIN buildings b ON b.id = u.building_id JOIN estates e ON e.id = u.estate_id
 ORDER BY e.name, e.id, b.sort_key, u.sort_key, u.id`
 
-// unitsInAudience holds the SQL conditions that limit stairwells u to an estate, building or stairwell, before their
-// homes are read.
+// unitsInAudience maps a notice's kind of audience (an estate, building or stairwell) to the SQL condition that selects
+// the stairwells in it (alias u).
 var unitsInAudience = map[model.AudienceType]string{
 	model.ToEstate: " AND u.estate_id = ?", model.ToBuilding: " AND u.building_id = ?", model.ToUnit: " AND u.id = ?",
 }

@@ -122,8 +122,8 @@ WHERE notice_id = ? AND property_id IN ?`
 	toldAtDoor = "UPDATE notice_reads SET told_at = ?, told_by = ? WHERE notice_id = ? AND property_id IN ?"
 )
 
-// markHomes runs an update on the read records of some homes for a notice's latest version. It first creates missing
-// records and resets those of earlier versions.
+// markHomes runs the given SQL update on the rows that record whether some homes have read a notice. It first creates
+// any missing rows, and resets rows that refer to an earlier version of the notice.
 func (s *Service) markHomes(tx *gorm.DB, n *model.Notice, properties []string, update string, args ...any) error {
 	if len(properties) == 0 {
 		return nil

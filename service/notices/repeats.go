@@ -48,8 +48,9 @@ func CheckRepeats(n *model.Notice) (out []Warning) {
 	return out
 }
 
-// findSignature returns the office name and the date with which a text is signed. If both are present, a list of
-// attachments may follow them. A date under any other signer's name is ignored.
+// findSignature returns the issuing office's name and the date at the foot of a notice's text (落款). They must end the
+// text, except that a list of attachments may follow if both are present. A date under a signer that is not an office
+// is ignored.
 func findSignature(lines []string, knownIssuer string) (issuer, date string) {
 	for i := len(lines) - 1; i > 0; i-- {
 		isLast := i == len(lines)-1

@@ -72,7 +72,8 @@ func (s *Service) findPlace(ctx context.Context, caller model.Caller, scope mode
 	return place, err
 }
 
-// PlanFinder sets the lift plan to which a stairwell's new offline record (线下登记) refers.
+// PlanFinder finds the lift plan that a stairwell's new record of an offline vote or publicity period (线下登记) is about,
+// and sets that plan in the record.
 type PlanFinder func(*gorm.DB, *model.OutsideRecord) error
 
 // Prepare returns the function that validates and stores a new record of a vote, survey or publicity period held

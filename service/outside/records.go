@@ -91,8 +91,9 @@ func (all Records) Where(matches func(*Record) bool) Records {
 	return slices.DeleteFunc(slices.Clone(all), func(r Record) bool { return !matches(&r) })
 }
 
-// Find returns the latest offline record (线下登记) of the given kind that is in effect. Failing that, it returns the
-// latest withdrawn one whose outcome was "passed", or nil.
+// Find returns the latest record of the given kind of vote, survey or publicity period held offline (线下登记) that is
+// still in effect. If there is none, it returns the latest withdrawn record whose outcome was "passed". Otherwise it
+// returns nil.
 func (all Records) Find(kind way.RecordKind) *Record {
 	var withdrawn *Record
 	for i := range all {

@@ -13,9 +13,10 @@ import (
 	"gongdi/service/registry/binding"
 )
 
-// homeKinds lists the personal data that is stored per home rather than per account. Each query returns home_id and
-// owned_at. A resident gets a row only if they owned that home at that instant, so that buyer and seller cannot read
-// each other's data. If owned_at is null, they must have owned it both at owned_since and now.
+// homeKinds lists the queries for personal data that is stored per home rather than per account. Each row has a home_id
+// and a time, owned_at. A resident may read the row only if they owned the home at that time, so that buyer and seller
+// cannot read each other's data. If owned_at is null, the resident must own the home now, and must also have owned it
+// at the time in the row's column owned_since.
 var homeKinds = []dataKind{
 	{"exemptions", `SELECT p.id AS home_id, h.reason_at AS owned_at, c.created_at AS owned_since, p.label AS home,
 c.title, h.asked, h.reason, h.reason_at AS at FROM properties p JOIN collections c ON c.estate_id = p.estate_id
@@ -54,7 +55,7 @@ UNION SELECT property_id, owner_id FROM former_owners WHERE resident_id = @id AN
 UNION SELECT a.property_id, a.owner_id FROM seller_accounts a WHERE a.resident_id = @id AND NOT EXISTS
 (SELECT 1 FROM bindings x WHERE x.resident_id = @id AND x.property_id = a.property_id AND x.ending_id <> '')`
 
-// ownedHomes are the homes that a resident owns or has sold.
+// ownedHomes holds the homes that a resident owns or has sold, for compiling the copy of that resident's personal data.
 type ownedHomes struct {
 	ownerIDs   map[string][]string // the resident's owner IDs, by home
 	households map[string]*registry.Household
@@ -117,9 +118,9 @@ var endedBindings = dataKind{name: "ended_bindings", query: `SELECT e.name AS es
 b.ending_id, b.decided_at AS at FROM bindings b JOIN properties p ON p.id = b.property_id
 JOIN estates e ON e.id = b.estate_id WHERE b.resident_id = @id AND b.status = 'ended' ORDER BY b.id`}
 
-// copyEndedBindings adds to out the resident's former links to homes (绑定), with the office's reasons for ending them. A
-// reason is omitted if it concerns somebody else: the owner whom an impostor claimed to be, or an owner who died or
-// sold.
+// copyEndedBindings adds a resident's ended links to homes (绑定) to out, the copy of their personal data. It includes
+// the reason that the office wrote for ending a link, unless that text may be about another person. The reason is thus
+// omitted after an owner's death, a sale, or the removal of an impostor.
 func (s *Service) copyEndedBindings(ctx context.Context, residentID string, out Copy) error {
 	rows, err := s.readKind(ctx, endedBindings, map[string]any{"id": residentID})
 	if err != nil {

@@ -52,8 +52,8 @@ var maskedFields = map[vault.Field]func(string) string{
 	"sms_message.number":   roster.MaskPhone,
 }
 
-// ownBallots is the FROM clause that joins an owner to their own entries in the voter rolls (表决名册). It compares the
-// owners at the time of the vote, so that a buyer cannot read the seller's data.
+// ownBallots is the FROM clause that joins an owner to their own entries in the voter rolls (表决名册). An entry matches
+// only if this person owned the home at the time of that vote, so that a buyer cannot read the seller's data.
 const ownBallots = `FROM ` + registry.ActiveBindingsNow + ` b JOIN roll_properties p ON p.property_id = b.property_id
 AND INSTR(p.owner_ids, b.owner_id) > 0
 JOIN motions m ON m.id = p.motion_id `

@@ -79,8 +79,9 @@ func hasNoRecords(resident string) string {
 	return condition
 }
 
-// isNoPayer is an SQL condition on bindings: the resident is not the payer of a pledge or payment for the home. A
-// contribution certificate (出资证明) takes its payer's name from the binding.
+// isNoPayer is an SQL condition on a resident's link to a home (绑定): the resident is not the payer of a pledge or
+// payment for that home. It keeps a payer's name from being erased from the link, because contribution certificates
+// (出资证明) take the name from there.
 const isNoPayer = ` AND NOT EXISTS (SELECT 1 FROM pledges g LEFT JOIN vouchers v ON v.pledge_id = g.id
 WHERE g.property_id = bindings.property_id
 AND (INSTR(g.payer, bindings.resident_id) > 0 OR INSTR(v.payer, bindings.resident_id) > 0))`
@@ -88,8 +89,9 @@ AND (INSTR(g.payer, bindings.resident_id) > 0 OR INSTR(v.payer, bindings.residen
 // titlePhotoDays is how many days the photos of a binding request (绑定申请) are stored after its decision or withdrawal.
 const titlePhotoDays = 30
 
-// expiredTitlePhotos erases the expired photos, such as title deeds, of requests to link an account to a home (绑定申请).
-// It retains a photo that was added after the request was sent back for verification.
+// expiredTitlePhotos erases the photos, such as title deeds, that were sent with a request to link an account to a home
+// (绑定申请), once their retention period is over. Staff can send a decided request back for verification. A photo that the
+// resident adds after that does not expire with the earlier photos.
 var expiredTitlePhotos = expiry{files.EraseFile, `about_type = 'binding' AND NOT EXISTS (SELECT 1 FROM bindings b
 WHERE b.id = files.about_id AND (b.status = 'pending' OR b.decided_at > @before)
 AND (b.answered_at IS NULL OR b.answered_at > @before OR b.answered_at < files.created_at))`}
@@ -102,9 +104,12 @@ var lapsedAnswers = expiry{waiting.EraseContent, `state = 'lapsed' AND content <
 OR motion_id IN (SELECT id FROM motions WHERE COALESCE(sealed_at, cancelled_at) <= @before)
 OR ` + oldSurveys + ")"}
 
-// expired lists the erasures that run about once an hour, in this order. Data older than @before has expired. The names
-// and verified phone numbers of ended bindings (绑定) and proxy grants are erased unless a legal record depends on them;
-// a binding's contact phone is erased regardless. The files of erased rows are unlinked, and later deleted as unused.
+// expired lists the erasures of personal data that run about once an hour, in this order. They erase data older than
+// @before.
+//
+// Ended bindings (绑定) and proxy grants (委托) lose their names and verified phone numbers, unless a legal record depends
+// on that data. An ended binding loses its contact phone number in either case. Files attached to erased rows are
+// detached, and later deleted as unused.
 var expired = []expiry{
 	{messages.EraseMessages, "at < @before"},
 	{messages.EraseConsentEntries, "at < @before"},

@@ -130,9 +130,9 @@ func (k *Management) IsPending() bool {
 	return m == nil || m.Mode != c.Mode || c.Hired && (m.Company != c.Company || k.DismissedOn != "")
 }
 
-// isBound reports whether the owners' vote on the management mode (管理方式) still binds staff, so that they may record
-// only that mode. The vote stops binding when the recorded term of that mode ends, or when a later record that does not
-// cite the vote is saved.
+// isBound reports whether staff may record only the estate management mode (管理方式) that the owners voted for. This
+// restriction ends when the recorded period of that mode expires. It also ends if, after the vote, a management record
+// is saved that does not cite the vote.
 func (k *Management) isBound(today quantity.Date) bool {
 	c, m := k.Chosen, k.Management
 	if c == nil || c.Source != model.SourceVote {

@@ -26,8 +26,9 @@ type column struct {
 	read  func(r *rowImport, text string) string // imports a non-empty cell; returns an error message, or ""
 }
 
-// rowImport holds the state for importing one Excel row of the project ledger (项目台账). register has the estate's counts
-// and area from the registry of homes; stands has them as the ledger currently shows them.
+// rowImport holds the state for importing one Excel row of the project ledger (项目台账). The field register has the
+// estate's counts and floor area according to the registry of homes. The field stands has the same values as the ledger
+// currently shows them.
 type rowImport struct {
 	entry    *Entry
 	register Register
@@ -282,9 +283,9 @@ func (r *rowImport) readWhole(what string, set func(int)) string {
 	return ""
 }
 
-// countColumn returns a project ledger column for a count, such as buildings, that the registry of homes also provides.
-// An imported value is stored as an override only if it differs from both the registry's value and the value currently
-// shown.
+// countColumn returns the definition of a project ledger column that holds a count, such as the number of buildings. By
+// default the count comes from the registry of homes. An imported value overrides that count, but is stored only if it
+// differs from both the registry's value and the value currently shown.
 func countColumn(head string, of func(*Register) *int, override func(*Entry) **int, also ...string) column {
 	return column{head, also, 8, func(v *View) any { r := v.EffectiveRegister(); return int64(*of(&r)) },
 		func(r *rowImport, _ string) string {
@@ -292,9 +293,10 @@ func countColumn(head string, of func(*Register) *int, override func(*Entry) **i
 		}}
 }
 
-// setOverride applies one imported value (said) of the project ledger, where it can override the value from the
-// registry of homes (register). If said equals the value currently shown (stands), nothing changes. Otherwise *override
-// is set to said, or cleared if said equals register.
+// setOverride updates one project field that can override a value from the registry of homes, during an import of the
+// project ledger. said is the imported value, register the registry's value, and stands the value currently shown. If
+// said equals stands, nothing changes. If said equals register, *override is cleared. Otherwise *override is set to
+// said.
 func setOverride[T comparable](said, register, stands T, override **T) {
 	switch said {
 	case stands:

@@ -34,8 +34,9 @@ type Consents struct {
 	Running       []*model.Motion // the running votes whose results Willing and Scheme await
 	Sealed        []*model.Motion // the sealed votes, or assembly questions, on which Willing and Scheme are based
 
-	// Asking is a survey on the willingness to renew (改造意愿) that is still running or had too few answers. It is set only
-	// if there is no other valid result. It plays no part in deciding whether a project step can be completed.
+	// Asking is a survey on residents' willingness to renew (改造意愿) that is still running or had too few answers. It is set
+	// only if the estate has no other valid result on that willingness. It is for display, and plays no part in deciding
+	// whether a project step can be completed.
 	Asking *project.Consent
 }
 
@@ -49,9 +50,10 @@ func (c *Consents) ShownAsking() *project.Consent {
 	return c.Asking
 }
 
-// Shown returns the result to display for an estate. The vote on its renewal scheme (改造方案) is preferred to the result
-// on residents' willingness to renew (改造意愿). The willingness result is shown if there is no scheme vote, or if that
-// vote was an offline record (线下登记) that has been withdrawn.
+// Shown returns the result on residents' consent to display for an estate. That is normally the vote on its renewal
+// scheme (改造方案). The result on residents' willingness to renew (改造意愿) is shown instead in two cases:
+//   - there is no vote on the scheme;
+//   - the scheme vote was held offline and its record (线下登记) was withdrawn, and a willingness result exists.
 func (c *Consents) Shown() project.Consent {
 	if c.Scheme.Source == "" || c.Scheme.IsTakenBack() && c.Willing.Source != "" {
 		return c.Willing
@@ -201,9 +203,9 @@ func (c *Consents) findTooFew() *project.Consent {
 	return &project.Consent{Matter: project.OnWillingness, Source: project.FromSurvey, Result: result}
 }
 
-// findAsking returns an estate's running survey on residents' willingness to renew (改造意愿), as a consent whose outcome
-// is pending. It returns nil if no such survey is running. It also returns nil if willing, the willingness result found
-// so far, exists and is still valid.
+// findAsking returns an estate's running survey on residents' willingness to renew (改造意愿), as a Consent whose outcome
+// is pending, or nil if there is none. The argument willing is the estate's existing result on that willingness. If
+// that result is still valid, findAsking returns nil even while a survey is running.
 func (r *records) findAsking(estateID string, willing project.Consent) *project.Consent {
 	if willing.Source != "" && !willing.IsVoid() && !willing.IsTakenBack() {
 		return nil

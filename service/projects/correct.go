@@ -137,9 +137,9 @@ WHERE id = ? AND works_done = ? AND paid = ?`
 	return s.followPaid(tx, before)
 }
 
-// placeUnderProject prepares r so that staff can correct (更正) or withdraw an item of a project, such as a report or a
-// document. It first checks that the caller may access the project with the given id. A later correction or withdrawal
-// notifies the project's departments.
+// placeUnderProject sets up r, the record through which staff correct (更正) or withdraw an item of a project, such as a
+// report or a document. It first checks that the caller may access the project with the given id. It gives r callbacks
+// that notify the project's departments when the item is corrected or withdrawn.
 func (s *Service) placeUnderProject(db *gorm.DB, caller model.Caller, r *corrections.Record, id, what string) error {
 	p, err := readProjectFor(db, caller, id)
 	if err != nil {

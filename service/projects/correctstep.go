@@ -14,8 +14,8 @@ import (
 	"gongdi/service/support/figurelog"
 )
 
-// ProjectRecord returns a project's last completed step as a record for correction (更正), so that the step can be
-// reopened. Only the county may reopen a step whose conditions it waived.
+// ProjectRecord returns the correction form (更正) for a project's last completed step, with which staff can reopen that
+// step. If the county allowed the step to be completed despite unmet conditions (先行通过), only the county may reopen it.
 func (s *Service) ProjectRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
 	p, err := readProjectFor(db, caller, id)
 	if err != nil {
@@ -74,8 +74,8 @@ const lastAcceptance = `SELECT COALESCE(MAX(d.actual), '') FROM projects p
 JOIN project_steps t ON t.project_id = p.id AND t.step = 'acceptance'
 JOIN project_dates d ON d.project_id = p.id AND d.milestone = 'accepted' WHERE p.estate_id = ?`
 
-// revertAcceptanceDay resets the estate's acceptance date (验收) if it came from this project: to the latest date of
-// another accepted project, or to none.
+// revertAcceptanceDay resets an estate's date of final inspection (验收) if that date came from the project p. The estate
+// then gets the latest such date among its other accepted projects, or no date if there are none.
 func revertAcceptanceDay(tx *gorm.DB, p *model.Project) error {
 	e, err := readEstate(tx, p.EstateID)
 	if err != nil {

@@ -46,8 +46,9 @@ func (s *Service) FindToRecord(ctx context.Context, caller model.Caller, id stri
 	return p, refuseUnnamed(s.DB.Read(ctx), caller, id)
 }
 
-// rightToRecord returns the permission under which entering a project's documents or final inspection (验收) is written
-// to the audit log. For office staff it is EditProjects, so that the audit action stays as in earlier releases.
+// rightToRecord returns the permission to name in the audit log when the caller enters a project's documents or final
+// inspection (验收). It is EditProjects if the caller has that permission, so that the audit action is the same as in
+// earlier releases. Otherwise it is RecordProjects.
 func rightToRecord(caller model.Caller) model.Right {
 	if caller.May(model.EditProjects) {
 		return model.EditProjects
@@ -55,8 +56,8 @@ func rightToRecord(caller model.Caller) model.Right {
 	return model.RecordProjects
 }
 
-// refuseUnnamed returns an error if the caller is a department that is not assigned to the project (参与部门), even if it
-// carries the project out (代建单位).
+// refuseUnnamed returns an error if the caller works for a department that is not among the project's participating
+// departments (参与部门). Being the body that carries out the works (代建单位) is not enough.
 func refuseUnnamed(db *gorm.DB, caller model.Caller, projectID string) error {
 	if caller.Role != model.RoleDepartment {
 		return nil

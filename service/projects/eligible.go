@@ -65,8 +65,8 @@ FROM estates e LEFT JOIN areas a ON a.code = e.area_code AND a.type = 'community
 	findings = "SELECT * FROM estate_findings WHERE estate_id IN ?"
 
 	// briefCandidates and briefFindings are queries that read just enough to decide whether an estate is eligible for
-	// renewal. To save time, complaints are counted only where they can change the decision. That is for an estate with
-	// inspection records (排查记录), none of which already confirms strong complaints from residents.
+	// renewal. To save time, they count an estate's complaints only if the count can change the decision. It can if the
+	// estate has inspection records (排查记录), and none of these records already confirms strong complaints from residents.
 	briefCandidates = `SELECT e.id, e.built_year, CASE (SELECT MAX(f.aspect = '` + string(project.StrongComplaints) +
 		`' AND f.answer = 'yes') FROM estate_findings f WHERE f.estate_id = e.id)
 WHEN 0 THEN ` + complaints.SupportingCases + ` ELSE 0 END AS cases FROM estates e WHERE e.id IN ?`

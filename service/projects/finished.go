@@ -18,10 +18,12 @@ import (
 const newestUnstopped = `SELECT * FROM projects WHERE estate_id = ? AND stopped_on = ''
 ORDER BY batch_year DESC, created_at DESC, id DESC LIMIT 1`
 
-// RecordFinished records an estate that was renewed before Gongdi was installed (早已完工), just as importing a ledger row
-// with these dates of acceptance and handover would. It sets the dates on the estate's project, and returns an error if
-// work is already recorded there. If there is no project, it creates one in the batch of the year of acceptance.
-// Such a project moves to another batch when that year is corrected.
+// RecordFinished records the dates of acceptance (验收) and handover of an estate that was renewed before Gongdi was
+// installed (早已完工). The effect is that of importing a project ledger row with these dates.
+//
+// If the estate has a project, it sets the dates there. It returns ErrHasHistory if that project is already being
+// handled in Gongdi. If the estate has no project, it creates one whose batch year is the year of acceptance.
+// Correcting the year of acceptance later also changes that batch year.
 func (s *Service) RecordFinished(ctx context.Context, caller model.Caller, estateID string,
 	acceptedOn, handedOverOn quantity.Date) (*View, error) {
 	year := acceptedOn.Start().In(quantity.Shanghai).Year()
@@ -65,14 +67,17 @@ func (s *Service) RecordFinished(ctx context.Context, caller model.Caller, estat
 	})
 }
 
-// isBatchedByAcceptance reports whether a project still has the batch, name and number that RecordFinished assigned.
+// isBatchedByAcceptance reports whether a project looks as RecordFinished created it, for an estate whose renewal was
+// already complete. Such a project is in the yearly batch (批次) of its acceptance date (验收), and has a generated name
+// and number.
 func (v *View) isBatchedByAcceptance() bool {
 	year := fmt.Sprint(v.BatchYear)
 	return v.Origin == model.ProjectImported && strings.HasPrefix(string(v.Dates[model.Accepted].Actual), year) &&
 		strings.HasSuffix(v.Name, year+nameEnding) && givenNumber.MatchString(v.Number)
 }
 
-// moveToBatch saves a project in another batch (批次), with a name and a number of that year.
+// moveToBatch moves a renewal project to the batch (批次) of another year. It gives the project a new number in that
+// year, and updates the year in the project's name.
 func (s *Service) moveToBatch(ctx context.Context, caller model.Caller, v *View, year int) (*View, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (_ *View, err error) {
 		e := v.Entry
@@ -88,7 +93,9 @@ func (s *Service) moveToBatch(ctx context.Context, caller model.Caller, v *View,
 	})
 }
 
-// refuseCorrectingFinished returns nil if a project has a day of acceptance that RecordFinished would replace.
+// refuseCorrectingFinished returns an error unless RecordFinished may correct the project's date of final inspection
+// (验收). The project must have such a date but no inspection result. It must also be the estate's newest project that is
+// not stopped, and have no recorded work.
 func refuseCorrectingFinished(tx *gorm.DB, v *View) error {
 	if v.Dates[model.Accepted].Actual == "" || v.Result != model.NotAccepted {
 		return ErrNotAccepted

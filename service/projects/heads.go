@@ -8,8 +8,8 @@ import (
 	"gongdi/model/rule/roster"
 )
 
-// columnHeading is a column heading found in an imported worksheet: its zero-based position, its text, and the unit
-// taken from the headings and the lines above them.
+// columnHeading is a column heading in an imported worksheet: its zero-based position, its text, and the column's unit
+// of measurement, such as 万元. The unit is read from the headings or from the lines above them.
 type columnHeading struct {
 	at    int
 	label string
@@ -199,8 +199,9 @@ func textAt(cells []string, at int) string {
 	return ""
 }
 
-// readHeader matches a row of headings, under their group headings, to columns, and reports whether they form a project
-// ledger's header.
+// readHeader reports whether a spreadsheet row is the header of a project ledger (项目台账), and if so stores which heading
+// is which column. cells is the row, and spread is the same row with the text of merged cells repeated. groups holds
+// the group headings above it.
 func (r *ledgerReader) readHeader(row int, groups, cells, spread []string) bool {
 	all := strings.Join(slices.Concat(groups, spread), " ")
 	if !strings.ContainsAny(all, "区院") {

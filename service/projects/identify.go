@@ -42,8 +42,9 @@ func (l *loader) identifyRows() {
 	}
 }
 
-// readNumber returns a row's project number in its stored form, even if the row uses full-width digits. It returns ""
-// if the 编号 column only numbers the rows.
+// readNumber returns the project number of an imported ledger row, in the form in which it is stored, even if the row
+// uses full-width digits. It returns "" if the 编号 column holds just row numbers (1, 2, 3 …) rather than project
+// numbers.
 func (l *loader) readNumber(r *ledgerRow) string {
 	number := r.cellText(numberHead)
 	if l.known[number] == nil && l.known[roster.Compact(number)] != nil {

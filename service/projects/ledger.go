@@ -40,8 +40,9 @@ type Entry struct {
 	Shared *Budget // the shared budget of the project's zone (片区); nil leaves it unchanged
 }
 
-// Create opens a project for an estate (立项). A project without a number gets the next number of its batch year. A
-// project without works and money gets them from the approved schemes.
+// Create opens a renewal project for an estate (立项). If e has no project number, the project gets the next number of
+// its batch year. If e lists neither work items nor planned funding, they are copied from the estate's approved renewal
+// schemes.
 func (s *Service) Create(ctx context.Context, caller model.Caller, e Entry) (*View, error) {
 	e.Origin = model.ProjectEntered
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*View, error) {

@@ -118,8 +118,9 @@ const sites = `SELECT e.id, e.name, e.built_year, COALESCE(a.name, '') AS commun
 FROM ` + registry.EstatesByName + ` e
 LEFT JOIN areas a ON a.code = e.area_code AND a.type = 'community' WHERE e.area_code BETWEEN ? ORDER BY e.name`
 
-// readConsentsOfFile loads the vote and survey results for the estates of an imported file's numbered projects, keyed
-// by estate ID. It loads none unless the file has columns for such results.
+// readConsentsOfFile loads vote and survey results for the import of a project ledger (项目台账), keyed by estate ID. It
+// covers the estates of the stored projects whose project numbers appear in the file. It loads nothing if the file has
+// no columns for such results.
 func (s *Service) readConsentsOfFile(ctx context.Context, caller model.Caller,
 	sheet *ledgerSheet) (map[string]*Consents, error) {
 	var numbers []string
@@ -194,9 +195,10 @@ func (s *Service) newLoader(tx *gorm.DB, caller model.Caller, sheet *ledgerSheet
 	return l, nil
 }
 
-// listInOrder returns the rows of a project ledger file in the order in which to import them. Rows that move a stored
-// project into a renewal zone (片区) come first, because only projects of one zone may share a number. Rows without a
-// number come last, so that they are not assigned a number that the file uses.
+// listInOrder returns the rows of a project ledger file in the order in which to import them. Projects may share a
+// project number only within one renewal zone (片区). Rows that move a stored project into a zone therefore come first,
+// before other rows reuse its number. Rows without a number come last, so that the numbers generated for them do not
+// clash with those in the file.
 func (l *loader) listInOrder() []*ledgerRow {
 	var first, rest, last []*ledgerRow
 	for _, r := range l.rows {

@@ -21,8 +21,10 @@ var recordsOn = map[project.Matter]way.RecordKind{project.OnWillingness: way.Wil
 	project.OnScheme: way.SchemeRecord}
 
 // addRecord adds an estate's record of a vote held offline (线下登记) to s, the sources from which the residents' consent
-// is determined. It does nothing if there is no such record. It also sets s.IsOpposed if a vote or survey held in
-// Gongdi showed over a third against, or if its counts are hidden or unreadable.
+// is determined. It does nothing if there is no such record.
+//
+// It also checks whether a vote or survey held in Gongdi contradicts the record, and if so sets s.IsOpposed. A vote or
+// survey counts as contradicting if over a third were against, or if its counts are hidden or unreadable.
 func (r *records) addRecord(s *project.Sources, estateID string) error {
 	record := r.outside[estateID].Find(recordsOn[s.Matter])
 	if record == nil {
@@ -145,9 +147,9 @@ var stepsOfRecords = map[way.RecordKind]project.Step{way.WillingnessRecord: proj
 	way.SchemeRecord: project.Design, way.PublicityRecord: project.Design, way.ManagerRecord: project.Evaluation,
 	way.SatisfactionRecord: project.Evaluation}
 
-// FollowRecord reacts to the confirmation or withdrawal of an estate's record of an offline vote, survey or publicity
-// period (线下登记). For a confirmed record it adds a warning if another source supersedes it. For a withdrawn record that
-// had passed, it adds tasks for the street to review the work based on it.
+// FollowRecord runs when an estate's record of an offline vote, survey or publicity period (线下登记) is confirmed or
+// withdrawn. On confirmation, it warns if another result takes precedence over the record. On withdrawal of a record
+// whose outcome was "passed", it adds tasks for the street office to review the work that relied on that outcome.
 func (s *Service) FollowRecord(r *endings.Run, record *outside.Record) error {
 	switch {
 	case record.ScopeType != model.ScopeEstate:

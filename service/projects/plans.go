@@ -58,8 +58,9 @@ func (r *records) readBuildingNotices(tx *gorm.DB) (err error) {
 	return err
 }
 
-// listPosted returns the already loaded publicity notices (公示) among which those of the renewal scheme version v are
-// found. These are the notices on building schemes if v covers one building, and otherwise those on estate schemes.
+// listPosted returns the loaded set of publicity notices (公示) in which to look for the notices of v, a version of a
+// renewal scheme. It returns the notices on building schemes if v covers one building, and otherwise the notices on
+// estate schemes.
 func (r *records) listPosted(v *schemes.EstateVersion) notices.SchemeNotices {
 	if v.ScopeType == model.ScopeBuilding {
 		return r.postedByBuilding
@@ -73,8 +74,8 @@ func (r *records) hasBuildingScheme(estateID string) bool {
 }
 
 // addSchemes adds the renewal schemes (改造方案) of an estate and of its buildings to the estate's progress, with their
-// publicity periods (公示). If the scheme exists only on paper, the publicity notices published to the whole estate are
-// used.
+// publicity periods (公示). If the estate's scheme is not stored in Gongdi, its publicity period is taken from the scheme
+// notices that were published to the whole estate.
 func (r *records) addSchemes(p *project.Progress) error {
 	votes := r.votes[p.EstateID]
 	p.HasUnitSchemes = slices.ContainsFunc(r.versions[p.EstateID],
@@ -119,10 +120,10 @@ func (r *records) newBuilding(p *project.Progress, row model.Building) (project.
 }
 
 // readPlan returns the state of the renewal scheme (改造方案) of an estate or a building, and the publicity period (公示) of
-// its approved version. The argument shown is the fallback if there is no such period.
+// the scheme's approved version. If there is no such period, it returns the period passed in the argument shown.
 //
-// It also adds to p.Shares the money that residents must contribute to the approved version, unless a collection (筹资)
-// has already asked for it.
+// It also adds to p.Shares the money that residents must contribute under the approved version, unless a collection
+// (筹资) has already asked for that money.
 func (r *records) readPlan(p *project.Progress, scopeID string, votes *voting.EstateVotes,
 	shown notices.Publicity) (project.Plan, project.Publicity, error) {
 	own := slices.DeleteFunc(slices.Clone(r.versions[p.EstateID]),

@@ -125,8 +125,8 @@ func (s *Service) readProgress(tx *gorm.DB, v *View) (project.Progress, error) {
 	return progress, err
 }
 
-// entryMark notes that staff have entered something on a renewal project. If Kind is set, it was a document of that
-// kind. Otherwise it was a report, a problem or a work day.
+// entryMark records that a renewal project has some data entered by staff. If Kind is set, the data is a project
+// document of that kind. If not, it is a progress report, a problem to rectify or a day's work schedule (施工安排).
 type entryMark struct {
 	ProjectID string
 	Kind      model.PaperKind
@@ -187,9 +187,11 @@ func newLedgerProgress(v *View, marks []entryMark) project.Progress {
 
 var givenNumber = regexp.MustCompile(`^\d{4}-\d{4}$`)
 
-// isImported reports whether a project was imported from an existing project ledger (项目台账). If its origin is not
-// stored, it counts as imported when its number is not like 2027-0001, or when its batch year or an actual milestone
-// date predates its creation.
+// isImported reports whether a project was imported from an existing project ledger (项目台账). If the project's origin is
+// not stored, any of these signs makes it count as imported:
+//   - its number is not in Gongdi's format, such as 2027-0001;
+//   - its batch year is earlier than the year in which it was entered;
+//   - it reached a milestone before the day on which it was entered.
 func (v *View) isImported() bool {
 	if v.Origin != "" {
 		return v.Origin == model.ProjectImported

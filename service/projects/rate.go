@@ -55,9 +55,8 @@ func (r *Rate) rank(acceptedOn quantity.Date) int {
 }
 
 // findRate picks the survey or offline record (线下登记) that gives an estate's satisfaction rate (满意率), or returns nil if
-// there is none. It ignores those that ended after the date in the last argument. The one with the highest priority
-// wins (see Rate.rank). At equal priority the later one wins, unless it has fewer than half as many answers as the
-// earlier one.
+// there is none. It ignores any that ended after the date `by`. The highest Rate.rank wins. Between two of equal rank,
+// the later survey wins if it has at least half as many answers as the earlier survey.
 func (r *records) findRate(estateID string, acceptedOn, by quantity.Date) *Rate {
 	var counted *Rate
 	for _, next := range slices.Backward(r.listRates(estateID)) {

@@ -19,8 +19,9 @@ type RateSum struct {
 	countingFairly, ofPersons int
 }
 
-// SumRates adds up the satisfaction rates that have a figure. Rates hidden for anonymity are in no sum, so they cannot
-// be derived by subtraction.
+// SumRates combines the satisfaction rates (满意率) of several estates, skipping estates that have no rate. It also skips
+// rates that are hidden to protect anonymity, so that nobody can derive them by subtracting the other rates from the
+// sum.
 func SumRates(rates ...*Rate) RateSum {
 	var s RateSum
 	for _, r := range rates {

@@ -23,8 +23,9 @@ LEFT JOIN project_dates a ON a.project_id = p.id AND a.milestone = 'accepted'
 LEFT JOIN project_dates h ON h.project_id = p.id AND h.milestone = 'handed_over' WHERE p.estate_id = ?`
 
 // RenewalOf returns how an estate counts in the cumulative completion rate (应改造户数累计完成率), based on the progress of its
-// projects. The argument found says whether the estate is eligible for renewal. A project has no date of final
-// inspection (验收) if the county waived it; the day on which that step was completed is then used.
+// projects. The argument found says whether the estate is eligible for renewal. A project's completion date is that of
+// its final inspection (验收). If the county waived the inspection, it is the day on which the inspection step was marked
+// as complete.
 func (s *Service) RenewalOf(ctx context.Context, estateID string, found project.Verdict) (project.Renewal, error) {
 	r := project.Renewal{Verdict: found}
 	var rows []struct {

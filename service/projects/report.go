@@ -26,9 +26,9 @@ func ReportPictures(id string) model.About { return model.About{Type: "project_r
 // PaperPages returns the key under which a project document's files are attached.
 func PaperPages(id string) model.About { return model.About{Type: "project_paper", ID: id} }
 
-// AddReport stores a project's progress report for one day, with its photos. The report with the latest date sets the
-// progress in the project ledger. If Paid is 0 and PaidGiven is false, the project's current payment progress is
-// retained.
+// AddReport stores a project's progress report for one day, with its photos. The project ledger (项目台账) shows the
+// progress from the report with the latest date. If the report gives no payment progress (r.Paid is 0 and r.PaidGiven
+// is false), it takes over the project's current value.
 func (s *Service) AddReport(ctx context.Context, caller model.Caller, p *model.Project, r model.ProjectReport,
 	pictures []string) (*model.ProjectReport, error) {
 	if r.OnDate > quantity.DateOf(s.Now()) {
@@ -201,8 +201,9 @@ func (s *Service) FilePaper(ctx context.Context, caller model.Caller, p *model.P
 	})
 }
 
-// setDefaultReaders sets who may read a project document, if that was not specified. An acceptance report is restricted
-// to the office if residents' representatives took part, because they are assumed to have signed it.
+// setDefaultReaders sets who may read a project document, if that was not specified. Only the office may read the
+// report of a final inspection (验收) in which residents' representatives took part, because the report is assumed to
+// show their signatures.
 func setDefaultReaders(tx *gorm.DB, paper *model.ProjectPaper) error {
 	if paper.Readers != "" {
 		return nil

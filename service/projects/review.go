@@ -71,7 +71,8 @@ func newReviewResult(row model.ResidentReview) ReviewResult {
 	return ReviewResult{On: row.OnDate, Count: row.Headcount, Verdict: row.Verdict, Summary: summary}
 }
 
-// validate checks the representatives' names and verdict. Its errors never include a name.
+// validate checks the names and the overall opinion of the residents' representatives (居民代表) who reviewed a project's
+// works. Its errors never include a name.
 func (r *NewReview) validate() error {
 	switch {
 	case r.Names == nil:

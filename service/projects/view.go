@@ -259,8 +259,9 @@ func (s *Service) readProjects(tx *gorm.DB, where string, args ...any) ([]View, 
 	return views, addZones(tx, views)
 }
 
-// estateFacts holds data about some estates that their project views need: each estate's size, the money that it has
-// received, and the reference numbers of its projects. The funds ledger records money by estate, not by project.
+// estateFacts holds the data about some estates that is needed to show their projects: each estate's size, the money
+// that it has received, and its projects' reference numbers. Money is kept by estate because the funds ledger does not
+// record it by project.
 type estateFacts struct {
 	sizes    map[string]registry.EstateSize
 	received map[string]map[model.Source]quantity.Fen

@@ -75,8 +75,8 @@ func (s *Service) AnnounceWorkDay(ctx context.Context, caller model.Caller, p *m
 	})
 }
 
-// findSameDay locks the project, validates the place of d, and returns the stored work days with the same date and
-// place, which d replaces.
+// findSameDay returns the stored entries of a project's work schedule that the new entry d replaces: those with the
+// same date, building and stairwell. It first locks the project and validates the building and stairwell of d.
 func (s *Service) findSameDay(tx *gorm.DB, d *model.ProjectDay) ([]model.ProjectDay, error) {
 	if _, err := s.lockProject(tx, d.ProjectID); err != nil {
 		return nil, err
@@ -96,8 +96,8 @@ func (s *Service) CheckDay(ctx context.Context, projectID, id string) error {
 	return err
 }
 
-// CancelDay deletes a scheduled work day (施工安排), today or later, and notifies the residents whose accounts are bound to
-// a home at its place.
+// CancelDay deletes a scheduled day of construction work (施工安排), which must not be in the past. It notifies the
+// residents whose accounts are linked to a home where the work was to take place.
 func (s *Service) CancelDay(ctx context.Context, caller model.Caller, p *model.Project, id string) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		d, err := store.One[model.ProjectDay](tx, "work day "+id, s.DB.Locked(comingDay), id, p.ID,

@@ -118,9 +118,9 @@ func (l *loader) listGroups() (groups [][]*ledgerRow) {
 	return groups
 }
 
-// nameZone returns the name of the renewal zone (片区) for a group of rows in an imported project ledger. It prefers the
-// name in the file, then that of the stored projects. If neither has one, a single row gets "", and a larger group is
-// named after its project name, project number or first estate.
+// nameZone returns the name of the renewal zone (片区) for a group of rows in an imported project ledger. It uses the
+// zone name given in the file, or else the zone name of the matching stored projects. If neither exists, a group of one
+// row gets "". A larger group then gets a name made from its project name, its project number or its first estate.
 func (l *loader) nameZone(group []*ledgerRow, taken map[string]*zoneImport) string {
 	var given, stored, ofNumber string
 	first := group[0]

@@ -40,9 +40,9 @@ func (z zone) findPaid() *int {
 	return cmp.Or(z.shared.Paid, z.findAgreed())
 }
 
-// isStale reports whether the payment progress entered for a whole renewal zone (片区) is out of date. That is so if one
-// of the zone's projects has changed its own payment progress since, unless the projects agree on a value that can
-// replace the zone's.
+// isStale reports whether the payment progress (支付进度) entered for a whole renewal zone (片区) is out of date, because one
+// of the zone's projects has changed its own progress since. It returns false if the projects agree on one value,
+// because that value can then be used for the zone.
 func (z zone) isStale() bool { return z.isOutdated && z.findAgreed() == nil }
 
 // storeZonePaid stores the payment progress (支付进度) of a renewal zone (片区) with today's date; nil clears it.
@@ -60,9 +60,9 @@ func outdateZonePaid(tx *gorm.DB, p *model.Project) error {
 	return wrapError(tx.Exec(update, p.Zone, p.StreetCode).Error, "outdate the share paid of a zone")
 }
 
-// adoptAgreedPaid updates the stored payment progress (支付进度) of the named renewal zones (片区). If a zone's value is
-// outdated and all its projects report the same progress, it stores theirs. Otherwise the outdated value would be shown
-// again as soon as the projects differ.
+// adoptAgreedPaid refreshes the stored payment progress (支付进度) of the named renewal zones (片区). If a zone's value is
+// marked as outdated and its projects all report the same progress, that progress becomes the zone's stored value.
+// Without this, the zone would fall back to its outdated value as soon as its projects differ again.
 func (s *Service) adoptAgreedPaid(tx *gorm.DB, names ...string) error {
 	zones, err := readZones(tx, names)
 	if err != nil {
@@ -80,9 +80,9 @@ func (s *Service) adoptAgreedPaid(tx *gorm.DB, names ...string) error {
 }
 
 // followPaid updates the payment progress (支付进度) of a renewal zone (片区) after a progress report on one of its projects.
-// If the report changed that project's payment progress, the zone's value is marked as outdated. If the zone's projects
-// now all have the same value, it replaces the zone's outdated one. The argument before is the project before the
-// report.
+// The argument before is that project as it was before the report. If the report changed the project's payment
+// progress, the zone's value is marked as outdated. An outdated value is then replaced if all the zone's projects
+// report the same progress (see adoptAgreedPaid).
 func (s *Service) followPaid(tx *gorm.DB, before *model.Project) error {
 	after, err := projectOf(tx, projectByID, before.ID)
 	if err != nil || after.Zone == "" {

@@ -153,8 +153,9 @@ func (v *View) DescribeShared() string {
 	return fmt.Sprintf("“%s”的 %d 个小区共用投资 %s 元，没有分到各小区。", v.Zone, len(v.zone.members), v.zone.shared.Total)
 }
 
-// claimNumber returns ErrProjectExists if a project's number is already used in its street, unless by a project of the
-// same renewal zone (片区). It sets NumberSlot, which lets the unique index accept a shared number.
+// claimNumber returns ErrProjectExists if another project in the street already has this project's number. Projects of
+// the same renewal zone (片区) may share a number, however. For a shared number it sets row.NumberSlot to the estate's
+// ID, so that the unique index accepts the row.
 func claimNumber(tx *gorm.DB, row *model.Project) error {
 	var zones []string
 	err := tx.Raw("SELECT zone FROM projects WHERE number = ? AND street_code = ? AND id <> ?", row.Number,

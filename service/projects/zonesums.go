@@ -10,9 +10,9 @@ import (
 )
 
 // shareAmounts finds the amounts in an imported project ledger that belong to a whole renewal zone (片区, several
-// estates), and moves them from the estates' rows to the zone. It recognises them by merged cells and repeated values.
-// If the file lists only some of the zone's estates, it first compares their amounts with those stored for the zone, so
-// that none counts twice.
+// estates), and moves them from the estates' rows to the zone. It recognises such amounts by merged cells and repeated
+// values. If the file lists only some of the zone's estates, an amount that equals the zone's stored amount is taken to
+// be the zone's too. This keeps it from being counted twice.
 func (l *loader) shareAmounts(z *zoneImport) {
 	isExported := z.hasColumn(zoneHead + totalHead)
 	if !z.isWhole && !isExported {
@@ -35,8 +35,9 @@ func (l *loader) shareAmounts(z *zoneImport) {
 	}
 }
 
-// listBlocks returns the groups of imported project ledger rows that may share one amount of money within a renewal
-// zone (片区). A group is either all the zone's rows, or rows with the same project number or with merged cells.
+// listBlocks returns groups of imported project ledger rows within a renewal zone (片区). An amount of money in such a
+// group may be one total for all its rows, rather than a single project's amount. A group is either all the zone's
+// rows, or rows that have the same project number or merged cells.
 func (z *zoneImport) listBlocks() [][]*ledgerRow {
 	blocks := slices.DeleteFunc(slices.Clone(z.groups), func(group []*ledgerRow) bool {
 		isStored := slices.ContainsFunc(group, func(r *ledgerRow) bool { return r.getMember() != nil })
@@ -49,7 +50,8 @@ func (z *zoneImport) listBlocks() [][]*ledgerRow {
 	return blocks
 }
 
-// hasOneAmount reports whether the rows contain at most one distinct amount in column i, and no merged cells there.
+// hasOneAmount reports whether column i has no merged cells in the given ledger rows, and all the amounts in it are
+// equal.
 func hasOneAmount(rows []*ledgerRow, i int) bool {
 	isMerged := slices.ContainsFunc(rows, func(r *ledgerRow) bool { return slices.Contains(r.merged, i) })
 	return !isMerged && len(listAmounts(rows, i)) <= 1
@@ -65,9 +67,10 @@ func listAmounts(rows []*ledgerRow, i int) (amounts []int64) {
 	return amounts
 }
 
-// shareRepeated detects amounts in an imported project ledger that belong to a whole renewal zone (片区, several estates)
-// rather than to one row. A column holds such an amount if only one of the rows fills it in, or all give the same
-// value. It does nothing if the rows' total investments differ.
+// shareRepeated finds the amounts in an imported project ledger (项目台账) that belong to a whole renewal zone (片区, several
+// estates) rather than to one estate. rows are the zone's rows. An amount belongs to the zone if only one row fills in
+// its column, or if the rows all give the same value. If the rows give different total investments, no amount is
+// treated as the zone's.
 func (l *loader) shareRepeated(rows []*ledgerRow) {
 	hasTotal := len(listAmounts(rows, totalColumn)) > 0
 	if !hasOneAmount(rows, totalColumn) || !hasTotal && slices.ContainsFunc(rows, (*ledgerRow).hasStoredTotal) {
@@ -130,8 +133,8 @@ func (r *ledgerRow) giveToZone(i int) {
 }
 
 // splitOrKeep decides, during a project ledger import, whether the projects of a renewal zone (片区) still share one
-// budget. The shared budget is dropped if the file gives a separate total investment for each project that had no money
-// of its own. Otherwise the stored amounts are kept.
+// budget. It looks at the projects that so far have only the shared budget. If the file gives each of them its own
+// total investment, the shared budget is dropped. Otherwise the stored amounts are kept.
 func (l *loader) splitOrKeep(z *zoneImport) {
 	relying := slices.DeleteFunc(slices.Clone(z.rows), func(r *ledgerRow) bool { return !r.hasOnlyZoneMoney() })
 	z.isSplit = len(relying) > 0 && !slices.ContainsFunc(relying, func(r *ledgerRow) bool {
@@ -146,9 +149,10 @@ func (l *loader) splitOrKeep(z *zoneImport) {
 		fmt.Sprintf("各小区的投资不同，分别录入；“%s”原来共用的 %s 元不再计入", z.name, z.stored.shared.Total))
 }
 
-// keepStoredSums keeps the import of a project ledger from counting a renewal zone's (片区) stored shared budget as one
-// estate's own. It leaves out, with a warning, each cell that repeats a shared amount. It does the same with a cell
-// that could be either the zone's amount or one estate's.
+// keepStoredSums handles an imported project ledger (项目台账) for a renewal zone (片区) whose estates already share a stored
+// budget. The shared money must not be counted again as one estate's own. So a cell that repeats a shared amount is not
+// stored for its estate. Nor is a cell stored if it is unclear whether its amount is the zone's or the estate's. Both
+// cases add a warning.
 func (l *loader) keepStoredSums(z *zoneImport) {
 	for _, r := range z.rows {
 		for _, i := range amountColumns {
@@ -168,8 +172,8 @@ func (l *loader) keepStoredSums(z *zoneImport) {
 	}
 }
 
-// warnOfEqualTotal adds a warning if a row's total investment is imported as the estate's own although the same amount
-// appears elsewhere in its renewal zone (片区).
+// warnOfEqualTotal adds a warning if an imported row's total investment equals another amount in the same renewal zone
+// (片区). The row's amount is counted as the estate's own, but may really be a budget that the zone's estates share.
 func (l *loader) warnOfEqualTotal(r *ledgerRow) {
 	n, _ := r.readAmount(totalColumn)
 	inFile := func(other *ledgerRow) bool { m, _ := other.readAmount(totalColumn); return other != r && m == n }

@@ -36,9 +36,9 @@ FROM bindings b /*! FORCE INDEX (bindings_resident) */ WHERE ` + ActiveBinding +
 // list, and when staff entered that number. It includes ended bindings, so it must not be used to grant rights.
 const NumberProofs = "(SELECT property_id, resident_id, phone_entered_at AS entered_at FROM bindings)"
 
-// IsUnlisted returns the SQL condition that a clerk has verified a resident as a home's owner in person, without
-// linking the binding (绑定) to anybody on the owners' list. Representatives' bindings are excluded; as only those
-// expire, the condition need not check the expiry.
+// IsUnlisted returns an SQL condition on the link between an account and a home (绑定) with the given alias. It is true
+// if a clerk verified the resident in person as an owner, but matched them to nobody on the owners' list. The links of
+// owners' representatives are excluded. Only representatives' links can expire, so the condition needs no expiry check.
 func IsUnlisted(alias string) string {
 	return fmt.Sprintf(`%[1]s.proof = 'in_person' AND %[1]s.owner_id = '' AND %[1]s.relation = 'owner'
 AND %[1]s.status = 'verified' AND %[1]s.representation_id = ''`, alias)
@@ -140,9 +140,11 @@ func ResidentLinks(condition string) string {
 	return "(" + presentTies + condition + " AND " + ActiveBinding + " UNION ALL " + formerTies + " AND " + condition + ")"
 }
 
-// JoinBindingsAndSales returns SQL that left-joins the homes in the given id column to their active bindings (as b) and
-// their former owners (as f). Its one argument is the current time. A database server plans it in a third of the time
-// of ResidentLinks; the index hint in /*! */ saves the search for an index, and SQLite ignores it.
+// JoinBindingsAndSales returns SQL that left-joins homes to their active bindings (绑定, alias b) and their former owners
+// (alias f). property names the column with the home's id. The SQL takes one parameter, the current time.
+//
+// A database server plans this join in a third of the time that it needs for the subquery ResidentLinks. The index hint
+// in /*! */ shortens the planning; SQLite ignores it.
 func JoinBindingsAndSales(property string) string {
 	return " LEFT JOIN bindings b /*! FORCE INDEX (bindings_property) */ ON b.property_id = " + property +
 		" AND " + ActiveBinding + " LEFT JOIN former_owners f ON f.property_id = " + property
@@ -163,24 +165,26 @@ func HasFormerOwner(property string) string {
 // IsFormerOwner is the SQL condition that a resident is a former owner of some home. Its argument is the resident's id.
 const IsFormerOwner = "EXISTS (SELECT 1 FROM former_owners f WHERE f.resident_id = ?)"
 
-// SoldBefore returns the SQL condition that a home had already been sold when a resident's binding (绑定) to it began.
-// That binding is a row of the subquery ResidentLinks, aliased t. The argument owners names a column of owner ids; the
-// seller must be one of these owners or an heir of one. An inheritance does not count as a sale.
+// SoldBefore returns the SQL condition that a home had already been sold when a resident's account was linked to it
+// (绑定). The enclosing query must supply that link as t, a row of the subquery ResidentLinks. The argument owners names
+// a column of owner ids; only a sale by one of those owners, or by their heir, counts. An inheritance is not a sale.
 func SoldBefore(owners string) string {
 	return `EXISTS (SELECT 1 FROM former_owners f WHERE f.property_id = t.property_id AND f.lost_at <= t.since
 AND f.heir_ids = '' AND ` + OwnerOrHeir("f", owners) + ")"
 }
 
-// OwnerOrHeir returns the SQL condition that a row's owner_id is one of some owners, or an heir to whom one of them
-// left the row's home. row is the row's table alias, and owners is the SQL column that lists the owners' ids.
+// OwnerOrHeir returns an SQL condition on a table that has owner_id and property_id columns. row is that table's alias,
+// and owners is an SQL column that lists some owners' ids. The condition holds if the row's owner is in that list, or
+// inherited the row's home from an owner in that list.
 func OwnerOrHeir(row, owners string) string {
 	return fmt.Sprintf(`(INSTR(%[2]s, %[1]s.owner_id) > 0 OR EXISTS (SELECT 1 FROM former_owners h
 WHERE h.property_id = %[1]s.property_id AND INSTR(%[2]s, h.owner_id) > 0 AND INSTR(h.heir_ids, %[1]s.owner_id) > 0))`,
 		row, owners)
 }
 
-// LostOwner returns the SQL condition that a home lost an owner between two snapshots of its owners: a former owner's
-// id is in the list before, but not in the list after. The arguments are column names; property holds the home's id.
+// LostOwner returns the SQL condition that a home lost an owner between two snapshots of its owners. The arguments are
+// column names: property holds the home's id, and before and after hold the two lists of owner ids. The condition is
+// true if a former owner's id is in the first list but not in the second.
 func LostOwner(property, before, after string) string {
 	return "EXISTS (SELECT 1 FROM former_owners f WHERE f.property_id = " + property +
 		" AND INSTR(" + before + ", f.owner_id) > 0 AND INSTR(" + after + ", f.owner_id) = 0)"

@@ -32,13 +32,14 @@ type Departure struct {
 	Homes    []string `json:"homes"`
 	Owners   []string `json:"owners,omitempty"`   // ids of the owners who died or sold
 	Accounts []string `json:"accounts,omitempty"` // residents who lose every right to the homes, even in open votes
-	// OwnAccounts are the deceased's own resident accounts. They also lose the right to act for other homes of the estate.
+	// OwnAccounts are the resident accounts that belonged to the deceased owner personally. Recording the death also ends
+	// these accounts' right to act for other homes of the estate.
 	OwnAccounts []string `json:"own_accounts,omitempty"`
 	AsOwner     bool     `json:"as_owner,omitempty"` // the ended binding carried an owner's rights
 	HadLeft     bool     `json:"had_left,omitempty"` // the deceased was already a former owner of Homes[0]
-	// Doubt is the reason for suspecting the ballots and signatures that the residents in Accounts gave between DoubtFrom
-	// and DoubtUntil. These may then be ruled invalid (作废). Doubt is empty if they are not suspected. It is printed in a
-	// vote's result.
+	// Doubt is the reason to suspect that some ballots and signatures are not the owner's own. It applies to those that
+	// the resident accounts in Accounts submitted between DoubtFrom and DoubtUntil. Staff may then rule them invalid (作废).
+	// The reason is printed in a vote's result. It is empty if nothing is suspected.
 	Doubt      string    `json:"doubt,omitempty"`
 	DoubtFrom  time.Time `json:"doubt_from,omitzero"`
 	DoubtUntil time.Time `json:"doubt_until,omitzero"`
@@ -74,8 +75,8 @@ func (d *Departure) AddBinding(b *model.Binding, ends bool) {
 	}
 }
 
-// listOwnedHomes returns the homes in d.Homes that a deceased owner still owned. It leaves out the first home if that
-// person was already a former owner of it (d.HadLeft).
+// listOwnedHomes returns the homes in d.Homes that a deceased person still owned at death. If d.HadLeft is set, the
+// person was already a former owner of d.Homes[0], so that home is left out.
 func (d *Departure) listOwnedHomes() []string {
 	if d.HadLeft {
 		return d.Homes[1:]
@@ -83,7 +84,8 @@ func (d *Departure) listOwnedHomes() []string {
 	return d.Homes
 }
 
-// IsDoubted reports whether a ballot or signature given at that time is in doubt (待核实) and may be invalidated.
+// IsDoubted reports whether a ballot or signature that the accounts in d.Accounts gave at the given time is suspect
+// (待核实), and so may be ruled invalid.
 func (d *Departure) IsDoubted(at time.Time) bool {
 	return d.Doubt != "" && !at.Before(d.DoubtFrom) && !at.After(d.DoubtUntil)
 }

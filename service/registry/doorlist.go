@@ -71,8 +71,8 @@ type DoorList struct {
 // doorOrder sorts the homes of several estates in the order of a door-to-door visit.
 const doorOrder = " ORDER BY e.name, e.id, p.sort_key, p.id"
 
-// WhereEstates returns an SQL condition on estates (alias e) and its arguments. It selects the estates in l.AreaCode,
-// or those in the caller's area if the caller does not cover all of l.AreaCode.
+// WhereEstates returns an SQL condition, with its arguments, that selects the estates (alias e) in the area l.AreaCode.
+// If that area is not wholly within the caller's own area, the caller's area is used instead.
 func (l DoorList) WhereEstates() (string, []any) {
 	area := l.AreaCode
 	if !l.Caller.Covers(area) {
@@ -134,9 +134,9 @@ func (l DoorList) selectColumns() string {
 		"JOIN units u ON u.id = p.unit_id " + l.Joins + " WHERE "
 }
 
-// SearchDoors searches the list l for homes that match a typed door number, in the given estates only. It returns one
-// page of the list's matching rows, and all matching homes. The table that l.Alias names must have a unique key with
-// property_id, and l.Tables must force no other index.
+// SearchDoors searches a staff list l for the homes that match a typed door number, in the given estates only. It
+// returns one page of the list's matching rows, and all matching homes. The list's main table (l.Alias) must have a
+// unique key that includes property_id, and l.Tables must not force the use of another index.
 func SearchDoors[T any](ctx context.Context, db *store.DB, l DoorList, f DoorFilter,
 	estateIDs []string) ([]T, []FoundHome, error) {
 	inArea, ofArea := l.WhereEstates()

@@ -91,8 +91,9 @@ func (s *Service) lookUpsOf(q string) []lookUp {
 	return by
 }
 
-// lookUpOldEnd returns the search condition for the last four or six digits of an old 15-digit ID number. The stored
-// 18-character number ends in the last three of those digits plus a check character.
+// lookUpOldEnd returns the search condition for the last four or six digits of an old 15-digit ID number. ID numbers
+// are stored in their 18-character form, which appends a check character. The search therefore tries the last three
+// digits followed by each possible check character.
 func (s *Service) lookUpOldEnd(digits string) lookUp {
 	var ends []string
 	for _, check := range "0123456789X" {

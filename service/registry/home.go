@@ -75,9 +75,10 @@ var (
 	numberFaults = []roster.Code{roster.IDNumberInvalid, roster.OwnerIDMismatch}
 )
 
-// AssessCompleteness sets h.Incomplete to the code of the home's first defect, in the importer's order: no area, no
-// owner, or an invalid ID number. It clears the field if there is none. The argument told lists error codes reported
-// earlier. If one of them describes the same defect, it is used instead of the default code.
+// AssessCompleteness sets h.Incomplete to the error code of the first defect in the home's data, or clears it if there
+// is none. Like the importer, it checks in this order: no area, no owner, an invalid ID number. Some defects have
+// several possible codes. The argument told lists the codes that were reported earlier, and a matching one is preferred
+// to the defect's default code.
 func (h *HomeState) AssessCompleteness(told ...string) {
 	unsound := slices.ContainsFunc(h.Owners, func(p Person) bool { return p.Document != "" && !p.Sound })
 	switch {

@@ -37,8 +37,8 @@ type FoundHome struct {
 	sortKey     string
 }
 
-// estatesAtOnce is the number of estates that one query of a home search covers. Once the result limit is reached,
-// later batches need only look for better matches.
+// estatesAtOnce is the number of estates that one query of a home search covers. Searching in batches saves work: once
+// enough homes are found, later queries need only look for homes that match better.
 const estatesAtOnce = 32
 
 // The queries that search homes by their current labels, former labels, and the labels frozen in a voter roll (表决名册).
@@ -54,8 +54,8 @@ CROSS JOIN properties p ON p.id = f.place_id WHERE f.place_type = 'home' AND f.e
 CROSS JOIN properties p ON p.id = r.property_id WHERE r.motion_id = ? AND ? AND ? AND r.label <> p.label`
 )
 
-// endsInNumber is the SQL condition that a home's label ends in a given number. It rules out most other labels: 1
-// matches 3楼1 and A01, but not 11 or 101.
+// endsInNumber is the SQL condition that a home's label ends in a given number, ignoring leading zeros. For example, 1
+// matches 3楼1 and A01, but not 11 or 101. It is only a preselection, and lets a few other labels through.
 const endsInNumber = `SUBSTR(p.label, ?) = ? AND SUBSTR(p.label, ?, 1) NOT BETWEEN '1' AND '9'
 AND (SUBSTR(p.label, ?, 1) <> '0' OR SUBSTR(p.label, ?, 1) NOT BETWEEN '1' AND '9')`
 
@@ -93,8 +93,8 @@ func SearchHomes(ctx context.Context, db *store.DB, s HomeSearch) ([]FoundHome, 
 	return found, nil
 }
 
-// searchBatch searches a few estates for a door number. The database preselects labels that contain certain words
-// (clues), and the matchers then rank them.
+// searchBatch searches a few estates for the homes that match a typed door number. The database first selects the homes
+// whose labels contain certain search words (clues). Each estate's address.Matcher then ranks those homes.
 type searchBatch struct {
 	estates     []namedEstate
 	ids         []string
@@ -168,7 +168,8 @@ func (b *searchBatch) matchClues(label string) clause.Expr {
 	return gorm.Expr("("+strings.Join(alternatives, " OR ")+")", args...)
 }
 
-// compareLabels runs the query and stores, for each home, the best match among its labels.
+// compareLabels runs a query for candidate homes and compares their address labels with the search text. A home may
+// have several labels, current and former; its best match is stored in b.found.
 func (b *searchBatch) compareLabels(query *gorm.DB) error {
 	rows, err := query.Rows()
 	if err != nil {

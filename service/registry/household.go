@@ -52,8 +52,8 @@ func (a *Account) MemberID() string {
 	return cmp.Or(a.OwnerID, a.ResidentID)
 }
 
-// ownership is a period during which a home had the same owners. The earliest period has no change row and no start
-// date.
+// ownership is a period during which a home had the same owners. The field change is the entry in the home's change
+// history that began the period. For the earliest period, change and from are empty.
 type ownership struct {
 	owners []string
 	change model.PropertyChange
@@ -145,8 +145,8 @@ func (h *Household) addHistory(v *vault.Vault, changes []model.PropertyChange) e
 }
 
 // addPeriodBefore extends a home's ownership history backwards: ids are the owners that the home had before change c.
-// If the same owners also appear later in the history, their sale was reverted, and the time in between counts as
-// theirs too.
+// If the same owners own the home again later in the history, the sale in between was reverted. They are then treated
+// as having owned the home throughout.
 func (h *Household) addPeriodBefore(c model.PropertyChange, ids []string) {
 	last := &h.periods[len(h.periods)-1]
 	same := slices.IndexFunc(h.periods, func(p ownership) bool {
@@ -162,8 +162,8 @@ func (h *Household) addPeriodBefore(c model.PropertyChange, ids []string) {
 	}
 }
 
-// dayOfChange returns the date that TransferHome wrote into the change's reason, or else the date on which the change
-// was entered.
+// dayOfChange returns the date of a change in a home's history. For a transfer of ownership (过户), that is the date that
+// TransferHome wrote at the start of c.Reason. Otherwise it is the date on which the change was entered.
 func dayOfChange(c *model.PropertyChange) quantity.Date {
 	head, _, _ := strings.Cut(c.Reason, "：")
 	if day, err := time.Parse("过户（2006年1月2日）", head); err == nil {
@@ -193,11 +193,13 @@ func (h *Household) Member(id string) *Member {
 }
 
 // AccountOf returns the most relevant of a resident's links to the home (绑定), or nil if there is none. In order of
-// preference:
+// preference, it returns:
 //   - an active link as an owner;
 //   - the latest active link;
 //   - the latest link that has a proof of identity;
-//   - the oldest link, as happens after a sale, which clears the proof.
+//   - the oldest link.
+//
+// The last case arises after a sale, because a sale clears a link's proof of identity.
 func (h *Household) AccountOf(residentID string) (found *Account) {
 	for i := range h.Accounts {
 		switch a := &h.Accounts[i]; {
@@ -214,10 +216,10 @@ func (h *Household) AccountOf(residentID string) (found *Account) {
 // Owners returns the ids of the home's current owners, including deceased ones.
 func (h *Household) Owners() []string { return h.periods[0].owners }
 
-// OwnersOn returns the ids of the home's living owners on the given day, to decide whose record, such as a payment, is
-// dated that day. The arguments entered and id are that record's entry time and id. If the home was sold on the same
-// day, whichever was entered first counts as earlier. It returns nil (unknown) if a sale was backdated to before that
-// day after the record was entered.
+// OwnersOn returns the ids of the home's living owners on the given day. Callers use it to find out whose payment, or
+// other record, is dated that day; entered and id are that record's entry time and ID. If the home was sold on that
+// same day, a record entered before the sale was entered belongs to the sellers. The result is nil (unknown) if a sale
+// was entered after the record but is dated before day.
 func (h *Household) OwnersOn(day quantity.Date, entered time.Time, id string) []string {
 	for _, p := range h.periods {
 		switch later := cmp.Or(p.change.At.Compare(entered), cmp.Compare(p.change.ID, id)) > 0; {
@@ -242,8 +244,10 @@ func (h *Household) OwnersListedAt(at time.Time) []string {
 }
 
 // IsNewOwnerSince reports whether the resident acquired the home after the given time. That is assumed if the resident
-// is not known to have owned it then, and somebody who owned it then no longer does. If a sale was reverted and the
-// given time lies between the sale and the revert, the seller counts as a new owner.
+// is not known to have owned it then, and somebody who owned it then no longer does.
+//
+// Reverting a recorded sale counts as a change of owner too. For a time between the sale and its reversal, the restored
+// seller is therefore a new owner.
 func (h *Household) IsNewOwnerSince(residentID string, at time.Time) bool {
 	then := h.Owners()
 	for _, p := range h.replaced {

@@ -11,7 +11,8 @@ import (
 )
 
 // ListChangedNumbers returns the mobile numbers that the given edits of the owners' list add, remove or put under a new
-// name. A removed number is included because it may have blocked a request to link an account to another home (绑定).
+// name. Removed numbers matter too: while a number was listed for one home, it may have blocked a request to link an
+// account to another home (绑定).
 func ListChangedNumbers(revisions ...*Revision) (phones []string) {
 	addMissing := func(from, in HomeState) {
 		for _, p := range from.Owners {

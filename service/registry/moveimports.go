@@ -10,10 +10,10 @@ import (
 const importsOfEstate = `SELECT id FROM roster_imports WHERE area_code = @from AND (INSTR(report, @estate) > 0
 OR id IN (SELECT first_import FROM properties WHERE estate_id = @estate))`
 
-// HandOverImports is a step in moving an estate to another community. It ensures that the old community can no longer
-// read, apply or revert its imports of the estate's owners' list. Finished imports pass to the street office, not to
-// the new community, because a list may contain other estates too. The old community's import previews of the estate
-// expire.
+// HandOverImports is a step in moving an estate to another community. It stops the old community from reading, applying
+// or reverting its imports of the estate's owners' list. The finished imports are handed to the street office. The new
+// community does not get them, because an imported list may contain other estates too. The old community's dry runs of
+// imports for the estate expire.
 var HandOverImports = FollowEstate("roster_imports roster_dry_runs", func(r *endings.Run, m Relocation) error {
 	street := model.StreetOf(m.From.AreaCode)
 	var returned, ids []string

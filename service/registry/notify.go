@@ -18,7 +18,8 @@ const (
 	MessageOwnersChanged = "home_changed"  // tells the remaining owners that the home's owners changed
 )
 
-// pushTexts holds the push text for each kind of binding message. The texts name neither the home nor a reason.
+// pushTexts holds the WeChat push text for each kind of message about linking an account to a home (绑定). The texts name
+// neither the home nor the reason for a decision.
 var pushTexts = map[string]string{
 	MessageRequested: "有人来认领您家，请看一看",
 	MessageGuessed:   "有人多次试着认领您家，请看一看",

@@ -18,8 +18,8 @@ UNION SELECT phone_index FROM sms_refusals WHERE at > @since`
 )
 
 // FindChangedNumbers returns the ids of the homes whose phone numbers have changed since the given time; an id may be
-// repeated. A number that was changed back counts, as does a new "wrong number" or "no SMS" flag that is still set. It
-// takes at most BatchSize homes.
+// repeated. A number that was changed and then changed back still counts as changed. So does a number that was flagged
+// "wrong number" or "no SMS" since that time, if the flag is still set. propertyIDs may hold at most BatchSize homes.
 func FindChangedNumbers(db *gorm.DB, v *vault.Vault, propertyIDs []string, since time.Time) ([]string, error) {
 	changed, err := findMarkedHomes(db, v, propertyIDs, since)
 	if err != nil {

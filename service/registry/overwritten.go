@@ -39,9 +39,10 @@ func (p Person) differsInBoth(was Person) bool {
 		p.Document != was.Document && !p.sameDocument(was)
 }
 
-// separateNewOwners detects edits that typed a different person over an existing owner, and gives that person a new
-// owner id. It assumes a different person when both the name and the ID number were replaced. They may have been
-// replaced in this edit, or step by step since a resident was verified as that owner.
+// separateNewOwners detects edits of the owners' list that typed a different person over an existing owner, and gives
+// that person a new owner id. It assumes a different person when both the name and the ID number were replaced. The two
+// need not change in the same edit: it also compares with the owner's record at the time when a resident's account was
+// verified as that owner.
 func (s *Service) separateNewOwners(tx *gorm.DB, revisions []*Revision) error {
 	var homes []string
 	edited := map[string][]Person{} // by owner id: the earlier records to compare with
@@ -69,9 +70,9 @@ func (s *Service) separateNewOwners(tx *gorm.DB, revisions []*Revision) error {
 	return nil
 }
 
-// addVerifiedEntries finds the owner data that residents were verified against when they linked their accounts to the
-// homes (绑定). It reads these earlier versions from the homes' history. It appends them to the map edited, for the owner
-// ids that are already keys of that map.
+// addVerifiedEntries looks up, in the homes' history, each owner's data as it was when a resident's account was
+// verified as that owner (绑定). The map edited holds versions of owners' data by owner id. The function appends the
+// versions that it finds, but only for owner ids that are already in the map.
 func (s *Service) addVerifiedEntries(tx *gorm.DB, revisions []*Revision, homes []string,
 	edited map[string][]Person) error {
 	bound, err := readBindings(tx, "b.property_id IN ? AND b.relation = 'owner' AND "+ActiveBinding, homes, s.Now())
@@ -100,8 +101,9 @@ ORDER BY version LIMIT 1`, b.PropertyID, b.DecidedAt, b.DecidedAt, b.ID).Scan(&n
 }
 
 // assignNewOwnerIDs detects an owner's row that was overwritten with a different person: both the name and the ID
-// number differ from an earlier record. That person gets a new owner id, and does not inherit the former owner's
-// address or phone number. The number would let the former owner link an account to the home again (绑定).
+// number differ from an earlier record. The new person gets a new owner id, and does not inherit the former owner's
+// address or phone number. If the phone number stayed, the former owner could use it to link an account to the home
+// again (绑定).
 func (s *Service) assignNewOwnerIDs(r *Revision, earlier map[string][]Person) error {
 	renewed := false
 	for i, now := range r.After.Owners {
@@ -133,8 +135,8 @@ func (s *Service) assignNewOwnerIDs(r *Revision, earlier map[string][]Person) er
 	return err
 }
 
-// DescribeOldPhones returns a warning sentence for each binding that was verified by a phone number which the revision
-// removes from the owners' list.
+// DescribeOldPhones warns of the effect of r, an edit of a home's owners, on residents' accounts. It returns a sentence
+// for each account whose link to the home (绑定) was verified by a phone number that the edit removes.
 func (s *Service) DescribeOldPhones(tx *gorm.DB, r *Revision) (sentences []string, _ error) {
 	bound, err := readBindings(tx, "b.property_id = ? AND b.proof = ? AND "+ActiveBinding, r.Property.ID,
 		model.ProofRosterPhone, s.Now())

@@ -40,16 +40,17 @@ func (s *Service) decryptChange(row *model.PropertyChange) (c ownerChange, err e
 	return c, err
 }
 
-// hasOwnerLeft finds the first change in the home's history that had owners before it and for which matches returns
-// true. It reports whether one of those earlier owners is no longer an owner today.
+// hasOwnerLeft reports whether somebody who owned the home just before a certain change is no longer an owner today.
+// That change is the first in the history for which matches returns true. Changes made while the home had no recorded
+// owners are skipped.
 func (h OwnerHistory) hasOwnerLeft(matches func(ownerChange) bool) bool {
 	first := slices.IndexFunc(h, func(c ownerChange) bool { return len(c.before.Owners) > 0 && matches(c) })
 	return first >= 0 && len(RemovedOwners(h[first].before, h[len(h)-1].after)) > 0
 }
 
-// hasOwnerLeftSince reports whether an owner has left the home while its remark contained the keyword hint, such as
-// 已过户. If so, the keyword is about a former owner and not a current one. For a keyword about a sale, it is enough that
-// the keyword was added in the same change that replaced the owner.
+// hasOwnerLeftSince reports whether a keyword in a home's remark (the argument hint, such as 已过户) is about a former
+// owner rather than a current one. That is assumed if the remark already had the keyword when an owner was removed from
+// the home. A keyword about a sale also qualifies if it was added by the same change that removed the owner.
 func (h OwnerHistory) hasOwnerLeftSince(hint rule.Hint) bool {
 	hasHint := func(state HomeState) bool { return slices.Contains(rule.FindHints(state.Note), hint) }
 	return h.hasOwnerLeft(func(c ownerChange) bool {
@@ -57,8 +58,8 @@ func (h OwnerHistory) hasOwnerLeftSince(hint rule.Hint) bool {
 	})
 }
 
-// IsSellersPhone reports whether phone may belong to a previous owner of the home. That is so if the home already had
-// it as an extra phone number while somebody who has since left was an owner.
+// IsSellersPhone reports whether phone may belong to a former owner of the home. That is so if the number was already
+// among the home's spare phone numbers while that former owner still owned the home.
 func (h OwnerHistory) IsSellersPhone(phone string) bool {
 	return h.hasOwnerLeft(func(c ownerChange) bool { return slices.Contains(c.before.SparePhones, phone) })
 }

@@ -26,8 +26,8 @@ var (
 	errNotOwnEntry = fault.InvalidField("body.take_back", "只能撤回自己一天之内录入的号码，请到房屋页面更正")
 )
 
-// ownEntryPeriod is how long a clerk can undo a phone number that she entered, or replace it even though an owner is
-// already bound to the home.
+// ownEntryPeriod is how long a clerk who entered an owner's phone number can undo that entry. During this period the
+// clerk can also replace the number even if an owner's account is already linked to the home (绑定).
 const ownEntryPeriod = 24 * time.Hour
 
 // TypedNumber is an owner's mobile number that staff collected on a door-to-door visit (上门登记电话).
@@ -50,9 +50,10 @@ type NumberWarning struct {
 	Message string `json:"message"`
 }
 
-// EnterOwnerPhone stores an owner's mobile number collected on a door-to-door visit (上门登记电话), and approves the pending
-// binding requests that the number confirms. No reason is required, and a repeated request leaves the number unchanged.
-// It returns ErrNoPersonListed, ErrOwnerBound or ErrPhoneListed if the clerk must check the home first.
+// EnterOwnerPhone stores an owner's mobile number that staff collected door to door (上门登记电话). It then approves the
+// pending requests to link an account to the home (绑定申请) that this number confirms. The clerk need not give a reason
+// for the edit, and repeating the call leaves the number unchanged. It returns ErrNoPersonListed, ErrOwnerBound or
+// ErrPhoneListed if the clerk must check the home's record first.
 func (s *Service) EnterOwnerPhone(ctx context.Context, caller model.Caller, propertyID string,
 	t TypedNumber) (NumberOutcome, error) {
 	t.Phone, _ = rule.CleanPhone(t.Phone)
@@ -96,9 +97,9 @@ func findNumberOwner(tx *gorm.DB, r *Revision, ownerID string) (int, error) {
 	return slices.IndexFunc(r.Owners, func(o model.Owner) bool { return o.ID == ownerID }), nil
 }
 
-// chooseNumber validates a clerk's entry of an owner's phone number, and returns the number to store. The argument at
-// is the owner's index among the home's owners. If the clerk takes back their own entry, the previous number is
-// returned.
+// chooseNumber validates a phone number that a clerk typed for an owner, and returns the number to store. The argument
+// at is the owner's index among the home's owners. If t.TakeBack is set, the clerk is undoing their own entry, and the
+// number from before that entry is returned.
 func (s *Service) chooseNumber(tx *gorm.DB, caller model.Caller, r *Revision, at int, t TypedNumber) (string, error) {
 	listed := r.Before.Owners[at].Phone
 	isListed := listed == t.Phone
@@ -157,8 +158,9 @@ func (s *Service) findNumberBeforeOwnEntries(tx *gorm.DB, caller model.Caller, p
 	return phone, nil
 }
 
-// storeNumber saves an owner's phone number and verifies the binding requests that match it. It checks the requests
-// even if the number was already listed, because the resident may have confirmed the number only since then.
+// storeNumber saves an owner's phone number, and approves the pending requests to link an account to a home (绑定申请) that
+// match the number. It checks the requests even if the owners' list already had the number, because an applicant may
+// have confirmed that number through WeChat after it was first listed.
 func (s *Service) storeNumber(ctx context.Context, tx *gorm.DB, caller model.Caller, r *Revision, at int,
 	t TypedNumber) (out NumberOutcome, _ error) {
 	if err := s.ReviseHome(r); err != nil {

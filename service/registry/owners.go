@@ -18,8 +18,8 @@ import (
 // NameLimit is the maximum length of a name, in characters.
 const NameLimit = 100
 
-// ownersAfter validates the owners that staff entered and returns the home's new list of owners. People who were owners
-// before keep their id and any omitted values.
+// ownersAfter validates the owners that staff entered for a home, and returns the home's new list of owners. A person
+// who was already an owner keeps their id, and keeps the stored value of each field that staff left out.
 func ownersAfter(before []Person, given []OwnerCorrection, today quantity.Date) ([]Person, error) {
 	after := make([]Person, len(given))
 	for i, g := range given {

@@ -20,9 +20,9 @@ type SMSPreference struct {
 	NoSMS  bool     `json:"no_sms" doc:"for all of them"`
 }
 
-// ListOwnNumbers returns a resident's own mobile numbers from the owners' lists of the homes that the account is linked
-// to as an owner (绑定). It omits numbers flagged as wrong. A number listed under a co-owner is included only if the
-// resident linked the account with it.
+// ListOwnNumbers returns a resident's own mobile numbers, as recorded in the owners' list. It reads the homes to which
+// the resident's account is linked as an owner (绑定), and omits numbers flagged as wrong. A number recorded under a
+// co-owner's name is included only if the resident used that number to link the account.
 func (s *Service) ListOwnNumbers(db *gorm.DB, residentID string) (own []Number, _ error) {
 	bound, err := readBindings(db, "b.resident_id = ? AND b.relation = 'owner' AND "+ActiveBinding, residentID, s.Now())
 	if err != nil {

@@ -53,9 +53,9 @@ type Relocation struct {
 	To   EstatePlace `json:"to"`
 }
 
-// FollowEstate turns the function follow into a step of the change record (变更登记) that renames an estate or moves it to
-// another community. Reverting the step calls the function again with From and To swapped. The argument tables names
-// the tables that it writes.
+// FollowEstate wraps the function follow as a step of the change record (变更登记) that renames an estate or moves it to
+// another community. When the record is reverted, follow is called again with the Relocation's From and To swapped. The
+// argument tables names the database tables that follow writes.
 func FollowEstate(tables string, follow func(*endings.Run, Relocation) error) endings.Consequence {
 	run := func(r *endings.Run) error {
 		var m Relocation

@@ -160,8 +160,8 @@ WHERE property_id = ? AND (owner_id = ? OR INSTR(heir_ids, ?) > 0)`
 	dropOwners = "DELETE FROM owners WHERE id IN ?"
 )
 
-// ReplaceOwners returns the step of a sale that removes the sellers from the owners' list. It must run before their
-// bindings are ended.
+// ReplaceOwners returns the handler that removes the sellers from the owners' list when a home's sale is recorded
+// (变更登记). It must run before the links between the sellers' accounts and the home (绑定) are ended.
 func (s *Service) ReplaceOwners() endings.Consequence {
 	return endings.Consequence{Tables: "owners former_owners property_changes", Apply: WithDeparture(removeSellers),
 		Revert: s.restoreSellers}
@@ -197,8 +197,8 @@ func removeSellers(r *endings.Run, d *Departure) error {
 
 func (sale *homeSale) joinBuyers() string { return strings.Join(sale.Buyers, ",") + "," }
 
-// storeHeirs records the buyers as heirs of the deceased sellers, so that they can vote in the sellers' place in votes
-// published earlier.
+// storeHeirs runs when a change of a home's owners is recorded. If a previous owner has died, it records the new owners
+// as that owner's heirs. They can then vote in the deceased's place in votes that were published before the change.
 func storeHeirs(r *endings.Run, sales []homeSale, cause string, dead map[string]quantity.Date) error {
 	inherited := false
 	for _, sale := range sales {
@@ -215,9 +215,9 @@ func storeHeirs(r *endings.Run, sales []homeSale, cause string, dead map[string]
 	return nil
 }
 
-// listTestators returns the ids of the deceased former owners from whom a home's new owners inherit. It returns nil if
-// cause is a sale or a gift. If cause states none of sale, gift and inheritance, the change counts as an inheritance
-// only when all the outgoing owners are dead.
+// listTestators returns the ids of the deceased owners from whom a home's new owners inherit, or nil if the change of
+// owners is not an inheritance. A sale or a gift never is. Any other cause except CauseInheritance is unclear, and
+// counts as an inheritance only if all the outgoing owners are dead.
 func (sale *homeSale) listTestators(cause string, dead map[string]quantity.Date) []string {
 	ids := slices.DeleteFunc(slices.Clone(sale.Sellers), func(id string) bool { return dead[id] == "" })
 	if len(sale.Buyers) == 0 || cause == CauseSale || cause == CauseGift ||

@@ -78,8 +78,8 @@ func (s *Service) PrepareSaleRevert(r *endings.Run, d *Departure) error {
 	return nil
 }
 
-// planSaleRevert locks the home and returns a revision that undoes the change of owners, without storing it. Later
-// corrections are preserved.
+// planSaleRevert prepares the revert of a recorded sale. It locks the home and returns an edit that restores the
+// previous owners, without storing the edit. Corrections made to the home's data after the sale are preserved.
 func (s *Service) planSaleRevert(r *endings.Run) (*Revision, error) {
 	var sales []homeSale
 	if err := r.ReadInput(&sales); err != nil {

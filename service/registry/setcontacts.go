@@ -161,8 +161,9 @@ func (s *Service) SetDoorContacts(ctx context.Context, caller model.Caller, home
 	})
 }
 
-// listAddressees decides which of a home's owners get a postal address that staff learnt on a home visit. Only living
-// owners on the voter roll qualify, because the visitor asked about them. A later buyer never gets the address.
+// listAddressees decides for which of a home's owners to store a postal address that staff learnt on a home visit
+// during a vote. Only living owners who are on that vote's voter roll qualify, because they are the people whose
+// address the visitor asked for. So the address is never stored for somebody who bought the home later.
 func listAddressees(tx *gorm.DB, home *model.RollProperty, owners []Person, address string) ([]OwnerAddress, error) {
 	dead, err := ReadDeaths(tx, []string{home.PropertyID})
 	if err != nil || address == "" {

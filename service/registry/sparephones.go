@@ -13,7 +13,7 @@ import (
 const (
 	// vault field of a home's spare phone numbers, separated by spaces
 	sparePhonesField vault.Field = "property.spare_phones"
-	// mostSparePhones is the number of spare phone numbers for one home beyond which a clerk cannot add more.
+	// mostSparePhones is the limit on a home's spare phone numbers. Once a home has this many, a clerk cannot add another.
 	mostSparePhones = 20
 	// sparePhonesLead introduces spare numbers in a remark, where releases up to 0.3.0 stored them.
 	sparePhonesLead = "其他电话："

@@ -73,9 +73,9 @@ func (s *Service) moveSparePhonesOf(ctx context.Context, tx *gorm.DB, ids []stri
 	return nil
 }
 
-// splitRemarks upgrades a home whose spare phone numbers were stored in its remark (备注). It moves them into their own
-// field, in memory, and returns the history rows that it rewrote likewise. Numbers of owners who had already sold the
-// home are dropped, because remarks were kept across sales.
+// splitRemarks is a data upgrade that moves a home's spare phone numbers from its remark (备注) into their own field, in
+// memory. It does the same in the home's history rows, and returns the rows that it changed. It drops the numbers of
+// former owners, which could stay in a remark after the home was sold.
 func (s *Service) splitRemarks(p *model.Property, rows []model.PropertyChange) ([]model.PropertyChange, error) {
 	var past OwnerHistory
 	var rewritten []model.PropertyChange

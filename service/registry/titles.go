@@ -92,8 +92,9 @@ func (t OwnershipHistories) ListUnsettled() []string {
 
 const (
 	ownerBindingsOfHomes = "SELECT * FROM bindings WHERE property_id IN ? AND relation = 'owner' ORDER BY id"
-	// homesWithHeirs selects the owners who have a registered heir. An heir whom staff removed does not count; an heir
-	// whose term expired, or who has since been registered as owner, does.
+	// homesWithHeirs selects the deceased owners who have a registered heir (继承人), with their homes. An heir still counts
+	// after their right to act for the owner has expired, or after they were registered as the new owner. An heir whom
+	// staff removed does not count.
 	homesWithHeirs = `SELECT property_id, owner_id FROM representations WHERE property_id IN ? AND basis = 'heir'
 AND (status = 'active' OR status = 'ended' AND ended_by = '')`
 )
@@ -125,9 +126,9 @@ func (s *Service) CompleteTitles(db *gorm.DB, t OwnershipHistories, homes []stri
 	return nil
 }
 
-// addBindings rebuilds h.Bindings, the accounts linked to a home (绑定) in its ownership history, from the given binding
-// rows. Entries that recorded sales have already put there are kept if their row is given. Each row with a proof of
-// identity also gets a new entry.
+// addBindings rebuilds h.Bindings, the list of accounts linked to a home (绑定) in its ownership history. Beforehand, the
+// list holds entries taken from the home's recorded sales. Such an entry is kept if its ID is among the given bindings.
+// In addition, each given binding that has a proof of identity gets a new entry.
 func (s *Service) addBindings(h *title.History, bindings []model.Binding) {
 	sold := h.Bindings
 	h.Bindings = nil

@@ -65,9 +65,10 @@ WHERE resident_id = ? AND property_id = ? AND status = 'pending' AND id > ?`
 
 var whyRepresentationEnded = map[string]string{KindBindingEnd: "绑定已解除", KindDeath: "产权人去世", KindSale: "产权人有变动"}
 
-// EndBindings returns the step of a death, sale or unbinding that deals with the affected accounts. It ends their
-// representations (代表资格), ends their bindings (绑定) or sends them back for verification, and notifies the residents.
-// Reverting the step restores them.
+// EndBindings returns the handler that updates residents' accounts when a death, a sale or the unlinking of an account
+// is recorded. It ends the accounts' rights to act for an owner (代表资格). It ends their links to the home (绑定), or sends
+// those links back for verification, and notifies the residents. Reverting the change restores the rights and the
+// links.
 func (s *Service) EndBindings() endings.Consequence {
 	return endings.Consequence{
 		Tables: "bindings representations waiting_answers",
@@ -162,9 +163,9 @@ func (d *Departure) listBindings(ends bool) (ids []string) {
 	return ids
 }
 
-// reopenBindings ends the representations (代表资格) listed in d. It also sets back to pending those account-to-home
-// bindings (绑定) in d that must be verified again. It notifies the residents of these bindings, and returns the
-// bindings.
+// reopenBindings carries out part of d, a departure from a home such as a sale or death. It ends the rights to
+// represent an owner (代表资格) that d lists. It sets the account-to-home links (绑定) that must be verified again back to
+// pending, notifies their residents, and returns those links.
 func (s *Service) reopenBindings(tx *gorm.DB, d *Departure, kind string) ([]labelledBinding, error) {
 	if err := tx.Exec(endRepresentations, s.Now(), whyRepresentationEnded[kind], d.Representations).Error; err != nil {
 		return nil, fmt.Errorf("end representations: %w", err)
@@ -184,9 +185,9 @@ func (s *Service) reopenBindings(tx *gorm.DB, d *Departure, kind string) ([]labe
 	return rows, messages.SendAll(tx, told)
 }
 
-// RestoreReopened restores the links between accounts and homes (绑定), and the representations, that an import of an
-// owners' list had reset or ended. It is needed only for old imports, which listed them in JSON instead of in a change
-// record (变更登记). The argument reopened is that JSON.
+// RestoreReopened undoes the effect of an owners' list import on account-to-home links (绑定) and representations (代表资格):
+// it restores those that the import reset or ended. The argument reopened is the JSON in which the import listed them.
+// Only old imports have such JSON; newer imports use a change record (变更登记) instead.
 func (s *Service) RestoreReopened(tx *gorm.DB, reopened string) error {
 	if reopened == "" {
 		return nil
@@ -218,8 +219,9 @@ func (s *Service) restoreBindings(tx *gorm.DB, d *Departure, endingID string) (n
 	return n, nil
 }
 
-// restoreBinding restores one binding and reports whether it is verified or pending again. It does not override a later
-// decision about the same resident and home.
+// restoreBinding restores the link between an account and a home (绑定) when a recorded death, sale or unlinking is
+// reverted. It reports whether the link is verified or pending again. The link stays ended if a later decision was made
+// about the same resident and home.
 func (s *Service) restoreBinding(tx *gorm.DB, past PastBinding, endingID string) (bool, error) {
 	all, err := readBindings(tx, "b.resident_id = ?", past.ResidentID)
 	at := slices.IndexFunc(all, func(b labelledBinding) bool { return b.ID == past.ID })
@@ -253,8 +255,9 @@ func (s *Service) restoreBinding(tx *gorm.DB, past PastBinding, endingID string)
 	return true, messages.Send(tx, []string{b.ResidentID}, told, s.Now())
 }
 
-// EndFormerOwnerVoting ends a seller's remaining right to vote when a death or the unlinking of an account (解除绑定) is
-// recorded. A seller otherwise remains the voter in the votes published before the sale.
+// EndFormerOwnerVoting ends the voting right that a seller keeps after a sale. A seller normally remains the home's
+// voter in the votes that were published before the sale. This handler ends that right when staff record the seller's
+// death or unlink the seller's account (解除绑定).
 var EndFormerOwnerVoting = endings.Consequence{
 	Tables: "former_owners",
 	Apply: WithDeparture(func(r *endings.Run, d *Departure) error {

@@ -20,9 +20,10 @@ func (s *Service) FindNamesake(owners []model.Owner, name string) string {
 	return found[0].ID
 }
 
-// linkUnlisted finds residents whom staff verified as owners although they were not on the owners' list, and links each
-// to the revised home's owner of the same name. It runs before a sale is processed, which would otherwise mistake such
-// a buyer for the seller.
+// linkUnlisted handles residents whom staff verified as owners although they were not on the owners' list, such as
+// recent buyers. If a revision now lists an owner of the same name for the home, it links the resident's binding (绑定)
+// to that owner. It must run before the sale is processed; without the link, the buyer would be mistaken for the
+// seller.
 func (s *Service) linkUnlisted(tx *gorm.DB, revisions []*Revision) error {
 	var homes []string
 	owners := map[string][]model.Owner{}
@@ -64,8 +65,8 @@ func (s *Service) PlanOwners(tx *gorm.DB, propertyID string, t Transfer) (*Revis
 	return r, nil
 }
 
-// UnlistedAt returns the accounts that, at the given time, a clerk had verified as owners although the person was not
-// on the owners' list under any spelling.
+// UnlistedAt returns the accounts that, at the given time, were linked to the home as owners although the owners' list
+// did not name them, even in a different spelling. It considers the accounts that a clerk had verified in person.
 func (h *Household) UnlistedAt(at time.Time) (accounts []*Account) {
 	listed := h.OwnersListedAt(at.Add(time.Millisecond))
 	for i := range h.Accounts {

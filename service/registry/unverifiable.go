@@ -13,17 +13,19 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// phonesOfUnproven selects the homes that have neither a binding nor an owner's ID number, with one row for each
-// owner's phone number that is not flagged as wrong.
+// phonesOfUnproven is the query for CountUnverifiable. It selects the homes with no linked account (绑定) and no living
+// owner's ID number on record. It returns a row for each living owner's phone number, except numbers flagged as wrong.
+// A home without such a number gets a row with an empty number.
 const phonesOfUnproven = "SELECT p.id, COALESCE(o.phone, '') AS phone " + HomesJoined + `
 LEFT JOIN owners o ON o.property_id = p.id AND ` + isAlive + " AND NOT " + HasWrongNumber + ` WHERE ?
 AND NOT EXISTS (SELECT 1 FROM owners o WHERE o.property_id = p.id AND o.document_tail_index <> '' AND ` + isAlive + `)
 AND NOT EXISTS (SELECT 1 FROM bindings b WHERE b.property_id = p.id AND ` + ActiveBinding + `
 AND (b.relation = 'owner' OR NOT ?))`
 
-// CountUnverifiable counts the homes whose residents only a clerk can verify: no living owner has a usable mobile or ID
-// number on the owners' list, and nobody is bound yet. With ownersOnly, the binding of a tenant or relative is ignored.
-// The argument homes is an SQL condition with the aliases p (properties) and e (estates).
+// CountUnverifiable counts the homes whose residents cannot verify their identity online and need a clerk. In such a
+// home, no living owner has a usable mobile or ID number on the owners' list, and no account is linked to the home (绑定)
+// yet. With ownersOnly, links of tenants and relatives are ignored. The argument homes is an SQL condition with the
+// aliases p (properties) and e (estates).
 func CountUnverifiable(db *gorm.DB, v *vault.Vault, homes clause.Expr, ownersOnly bool, now time.Time) (int64, error) {
 	var rows []struct{ ID, Phone string }
 	if err := db.Raw(phonesOfUnproven, homes, now, ownersOnly).Scan(&rows).Error; err != nil {

@@ -82,9 +82,9 @@ func NewAgreement(c project.Consent, turnouts map[string]vote.Count) *Agreement 
 	return a
 }
 
-// ReadAgreements returns two API views of an estate's consent. The first is on the residents' willingness to renew
-// (改造意愿). The second is what the progress board (进展表) shows: the vote on the renewal scheme if there is one, otherwise
-// the first.
+// ReadAgreements returns two summaries, for the API, of whether an estate's residents agree to its renewal. The result
+// willing covers their willingness to renew (改造意愿). The result shown is for the progress board (进展表): it covers the
+// vote on the renewal scheme if there is one, and otherwise equals willing.
 func (s *Service) ReadAgreements(ctx context.Context, c *projects.Consents) (willing, shown *Agreement, err error) {
 	var turnouts map[string]vote.Count
 	if len(c.Running) > 0 {
@@ -168,8 +168,8 @@ func (s *Service) describePhoneAnswers(ctx context.Context, title string, f answ
 }
 
 // readEntriesPart returns the report section on ballots entered by staff (工作人员录入的情况). For each of an estate's votes and
-// polls, it shows how many ballots staff entered, how many phone answers they replaced or retracted, and how many
-// ballots the owners said were not theirs (否认).
+// polls, it shows three counts: ballots that staff entered, residents' phone answers that staff replaced or retracted,
+// and ballots that an owner denied having cast (否认).
 func (s *Service) readEntriesPart(ctx context.Context, votes []*figures) (document.ReportPart, error) {
 	part := document.ReportPart{Title: "工作人员录入的情况", Heads: workHeads("事项", "工作人员录入", "改录或撤回手机作答", "业主否认"),
 		Note: "单位为份。录入为计入的纸面回答，不含社区核对的手机作答；否认含已经核实的。"}

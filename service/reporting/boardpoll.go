@@ -33,9 +33,9 @@ func (s *Service) newBoardPoll(caller model.Caller, p *projects.RunningPoll) *Bo
 		Actions: s.listPollActions(caller, p)}
 }
 
-// listPollActions returns the bulk actions that the progress board (进展表) offers for a willingness poll. Some actions
-// are offered only on the poll's own page: closing early, cancelling after ballots were cast, and anything while
-// sealing is blocked (暂缓封存) for a reason other than an outage.
+// listPollActions returns the bulk actions that the progress board (进展表) offers for a willingness poll (意愿征询). Closing
+// a poll early, and cancelling a poll that has ballots, are offered only on the poll's own page. The board offers no
+// action while finalising the poll's result is suspended (暂缓封存), unless a server outage caused the suspension.
 func (s *Service) listPollActions(caller model.Caller, p *projects.RunningPoll) []string {
 	actions := []string{}
 	if !caller.Role.May(model.ConductMotions) || isHeldBeyondOutage(p) {

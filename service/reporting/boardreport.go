@@ -110,8 +110,8 @@ func (r *BoardRow) listDelays() (warnings []string) {
 	return warnings
 }
 
-// newBoardSheet returns the detailed worksheet of board rows. It has one figure per cell, so that a clerk can sort by
-// any of them. Unknown values are left empty.
+// newBoardSheet returns a worksheet with the details of the given rows of the progress board (进展表). It has one figure
+// per cell, so that a clerk can sort by any column. Unknown values are left empty.
 func newBoardSheet(title string, rows []*BoardRow, changes *week) document.ReportPart {
 	part := document.ReportPart{Title: title, Heads: workHeads("名称", "街道", "社区", "户数", "阶段", "阶段开始", "工程进度",
 		"居民意见", "参与率（人数）", "参与率（面积）", "同意率（人数）", "同意率（面积）", "还差（户）", "还差（㎡）",

@@ -236,9 +236,10 @@ func (r *BoardRow) setLiftConsent(state lifts.VotedState) {
 	}
 }
 
-// sumUnsigned returns the total cost share of the homes that have not yet signed a lift's agreement, or 0 once the
-// agreement is in force or the lift is settled. The progress board adds it to the amount asked, so that the first
-// home's payment does not show as 100 %.
+// sumUnsigned returns the total cost share of the homes that have not yet signed a lift's cost agreement. It returns 0
+// once the agreement is in force or the lift has a final account (结算). The progress board (进展表) adds this total to the
+// amount that the homes are asked to pay. Without it, the lift would show as 100 % paid as soon as the first home had
+// signed and paid.
 func (w *LiftWay) sumUnsigned() quantity.Fen {
 	if w.State.VersionInForce() != nil || w.Facts.Money.SettledOn != "" {
 		return 0

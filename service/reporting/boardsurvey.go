@@ -32,8 +32,9 @@ func (s *Service) newBoardSurvey(caller model.Caller, e *surveys.EstateSurvey) *
 		CanPost: status != model.SurveyClosed && awaitsPosting(v) && caller.Role.May(model.WriteSurveys)}
 }
 
-// awaitsPosting reports whether v is a survey of one estate whose checklist item for posting its notice on site (张贴) is
-// not yet ticked. It is false for a survey of a community or street, because one tick would cover all its estates.
+// awaitsPosting reports whether staff have yet to tick the checklist item for posting a survey's notice on site (张贴).
+// It applies to a survey of one estate. It is false for a survey of a whole community or street, whose single tick
+// cannot show which estates have the notice.
 func awaitsPosting(v *model.Survey) bool {
 	return v.AudienceType == model.ToEstate && !v.Ticks.Has(way.PostNotice)
 }

@@ -133,9 +133,9 @@ func (streets figuresByStreet) countEstates() (n int) {
 	return n
 }
 
-// validUntil returns when the cached overview statistics first expire, but no later than the argument latest. The
-// argument criteria identifies the current settings for renewal eligibility. If an estate was evaluated with other
-// settings, it returns the zero time.
+// validUntil returns when the first of the cached overview statistics expires, but no later than the argument latest.
+// The argument criteria identifies the current settings for renewal eligibility. If an estate was evaluated with other
+// settings, the cache is already outdated and the result is the zero time.
 func (streets figuresByStreet) validUntil(latest time.Time, criteria string) time.Time {
 	for _, s := range streets {
 		if s.hasOtherCriteria(criteria) {

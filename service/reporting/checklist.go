@@ -26,7 +26,8 @@ func (o ChecklistOwner) Ticks() way.Ticks {
 	return o.Survey.Ticks
 }
 
-// FindChecklistOwner returns the vote, assembly or survey with the given ID, which must be in the caller's area.
+// FindChecklistOwner returns the vote, owners' assembly or survey with the given ID, for showing the staff's checklist
+// of work on it. The vote, assembly or survey must be in the caller's area.
 func (s *Service) FindChecklistOwner(ctx context.Context, caller model.Caller, id string) (ChecklistOwner, error) {
 	m, err := s.Voting.FindForStaff(ctx, caller, id)
 	if !errors.Is(err, fault.ErrNotFound) {

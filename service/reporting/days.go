@@ -112,9 +112,12 @@ func (s *Service) Days(ctx context.Context, area string, from, until quantity.Da
 	return out, nil
 }
 
-// addOmittedAgreement repairs the votes in favour in an old daily snapshot of the statistics. Such snapshots left out
-// owners' assemblies (业主大会) and votes with options. It adds those whose result was final (封存) by the time at. The sum
-// is capped at the participation, because an estate may have moved into the area since.
+// addOmittedAgreement repairs the count of votes in favour in an old daily snapshot of the statistics. Such snapshots
+// left out owners' assemblies (业主大会) and motions with options. It adds the votes in favour from those whose result was
+// final (封存) by the time at.
+//
+// The count is capped at the snapshot's number of participants, because all may include an estate that moved into the
+// area after the snapshot.
 func (s *StageTotals) addOmittedAgreement(all []*figures, at time.Time) {
 	for _, f := range all {
 		if m := f.Motion; m != nil && m.Agree != nil && m.ToPass == nil && !m.SealedAt.After(at) {

@@ -48,9 +48,10 @@ func subjectsOf(all []*figures) []figurelog.Subject {
 
 var allKinds = []figurelog.Kind{figurelog.Motion, figurelog.Estate, figurelog.Cases, figurelog.Purpose}
 
-// findFigures returns all the cached statistics for the overview page (总览). It also returns, as stale, the outdated
-// entries of the given kinds that may belong to the area. If the area is a community, stale covers its whole street. A
-// changed object that has no cached entry yet counts as stale too, because its area is unknown.
+// findFigures returns all the cached statistics for the overview page (总览). Its second result, stale, lists the entries
+// of the given kinds that must be recomputed for the area. For a community it checks the whole street, because an
+// object may have moved between communities. stale also includes changed objects that have no cached entry yet, because
+// their area is not known.
 func (s *Service) findFigures(db *gorm.DB, area string, kinds []figurelog.Kind) (stored figuresByStreet,
 	stale []*figures, err error) {
 	// Read the change log first: an entry removed from it meanwhile is then found in the figures table.

@@ -85,8 +85,8 @@ func (l *ledgerRows) addInvested(ledger *projects.Statistics) {
 
 var builtStages = []lift.Stage{lift.Acceptance, lift.Settling, lift.Done}
 
-// countBuiltLifts counts the stairwells that have finished building a lift of their own. These lifts are not in the
-// project ledger.
+// countBuiltLifts counts the finished lifts in an area that were added through a stairwell's own lift plan (加装电梯). Such
+// lifts are not recorded in the ledger of renewal projects (项目台账).
 func (s *Service) countBuiltLifts(ctx context.Context, area string) (built int, _ error) {
 	ways, err := s.ListLiftWays(ctx, LiftFilter{Area: area})
 	for i := range ways {

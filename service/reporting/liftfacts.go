@@ -97,9 +97,10 @@ func (s *Service) completeLiftFacts(db *gorm.DB, ways []LiftWay) error {
 	return s.addLiftRecords(db, ids, byID)
 }
 
-// addConcerns adds owners' unanswered informal objections to a lift (有意见) to the progress data in ways. Each is added
-// to the lift plan that it was raised against. It is also added to the stairwell's leading plan, because an owner
-// objects to the lift whichever plan is built.
+// addConcerns adds owners' unanswered informal objections to a lift (有意见) to ways, which holds each lift plan's
+// progress. An objection is added to the plan that it was raised against. A stairwell may have rival plans, and the
+// owner objects whichever is built, so the objection is also added to the plan that represents the stairwell
+// (LeadingID).
 func addConcerns(db *gorm.DB, ids []string, ways map[string]*LiftWay) error {
 	concerns, err := complaints.ListConcerns(db, ids)
 	for _, c := range concerns {

@@ -44,8 +44,8 @@ type LiftWay struct {
 	Variants []lifts.VotedState
 }
 
-// Advance returns the money spent on a lift if PaidWithoutWorks is set, that is, if half its cost is spent although no
-// works are recorded. Otherwise it returns 0.
+// Advance returns the money paid out for a lift ahead of its construction. That is all the money spent so far if
+// PaidWithoutWorks is set (half the cost is spent, but no construction is recorded), and 0 otherwise.
 func (w *LiftWay) Advance() quantity.Fen {
 	if !w.PaidWithoutWorks {
 		return 0
@@ -87,9 +87,9 @@ CASE WHEN ` + lifts.WorksRecorded + " OR " + funds.IsBalanced("p.id") + ` THEN 0
 FROM vouchers x WHERE x.purpose_type = 'lift' AND x.purpose_id = p.id AND x.kind = 'expense' AND x.stage = 'booked')
 END AS early_spent FROM lift_plans p WHERE `
 
-// ListLiftWays returns the stage and next step (进展) of lift plans, oldest first. For each stairwell it includes the
-// plan that represents it, and any rival plan whose money is still to be settled. The plans are loaded together, not
-// with queries for each.
+// ListLiftWays returns the stage and next step (进展) of lift plans, oldest first. A stairwell may have several plans;
+// the list has its leading plan (see lift.TakesPrecedence), and any other plan whose money is still to be settled. The
+// plans are loaded in bulk, not one by one.
 func (s *Service) ListLiftWays(ctx context.Context, f LiftFilter) ([]LiftWay, error) {
 	where := "@estate IN ('', estate_id) AND area_code BETWEEN @area"
 	if f.Unfinished {
@@ -135,7 +135,8 @@ func (s *Service) ListOpenLifts(ctx context.Context, unitIDs []string) ([]LiftVa
 }
 
 // readLifts returns the lift plans that match an SQL condition, oldest first. The condition must select either all of a
-// stairwell's plans or none, because they are compared to find the stairwell's leading plan.
+// stairwell's plans or none of them, because rival plans are compared to pick the one that reports show for the
+// stairwell (IsLeading).
 func (s *Service) readLifts(db *gorm.DB, where string, arg any) ([]LiftVariant, error) {
 	var rows []struct {
 		model.LiftPlan

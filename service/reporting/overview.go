@@ -306,7 +306,9 @@ func (c *Cases) addCases(o Cases) {
 // mostShown is the maximum number of motions in each list of the overview. The totals still cover all motions.
 const mostShown = 50
 
-// closesSooner, sealedLater and missesLess are the sort orders of the overview's lists of motions.
+// closesSooner, sealedLater and missesLess sort the overview's lists of motions. They put first, respectively, the
+// motion that closes soonest, the one whose result became final (封存) last, and the one with the smallest shortfall
+// (Missing).
 func closesSooner(a, b *motionFigures) int { return a.ClosesAt.Compare(b.ClosesAt) }
 func sealedLater(a, b *motionFigures) int  { return b.SealedAt.Compare(a.SealedAt) }
 func missesLess(a, b *motionFigures) int {
@@ -334,9 +336,9 @@ func funnelsAt(motions []*motionFigures, now time.Time) []Funnel {
 	return funnels
 }
 
-// notYetPassed returns the motions that the overview page (总览) treats as not passed yet. It includes every open motion.
-// It also includes a motion whose final result (封存) is not a pass, unless its estate has an open motion or the same
-// question has a later result.
+// notYetPassed returns the motions that the overview page (总览) treats as not passed yet: every open motion, and the
+// finalised (封存) motions that did not pass. A finalised motion is left out if a later vote on the same question has a
+// result. It is also left out while its estate has any open motion.
 func notYetPassed(open, sealed []*motionFigures) []*motionFigures {
 	voting := make(map[string]bool, len(open))
 	for _, m := range open {

@@ -242,9 +242,11 @@ func monthlyMoney(bySource []Money) document.ReportPart {
 	return part
 }
 
-// addCollections adds to the monthly report the share paid (出资率) of the estates' fundraising collections (筹资): the
-// amount paid divided by the amount asked. The report's rates by funding source cannot show this, because they are
-// based on pledges, and a home that pays without a pledge counts as having pledged exactly what it paid.
+// addCollections adds to the monthly report the payment rate (出资率) of the estates' fund-raising collections (筹资): the
+// amount paid divided by the amount asked.
+//
+// The report's other rates divide by the amount pledged, which would overstate this one. A home that neither pledges
+// nor pays is missing from them, and a home that pays without a pledge counts as having paid in full.
 func (s *Service) addCollections(ctx context.Context, part *document.ReportPart, all []*figures) error {
 	var ids []string
 	for _, f := range all {

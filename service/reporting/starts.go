@@ -25,9 +25,10 @@ type plannedProject struct {
 // coverage is the number of households that some projects cover, by estate ID.
 type coverage map[string]int64
 
-// addProject adds a project's households to its estate's count. registered is the estate's number of households in the
-// registry, used if the project has no number of its own. Several projects of one estate are summed, but the sum is
-// capped so that the estate is not counted more than once.
+// addProject adds a project's households to the count for its estate. registered is the estate's number of households
+// in the registry of homes; it is used if the project states no number of households. Several projects of one estate
+// are summed. The sum is capped at registered, or at the largest project's number if that is higher, so that no
+// household counts twice.
 func (c coverage) addProject(p plannedProject, registered int64) {
 	own, before := registered, c[p.EstateID]
 	if p.Households != nil {

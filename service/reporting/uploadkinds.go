@@ -13,9 +13,10 @@ type uploadKind struct {
 	folder string
 	says   string
 	right  model.Right // the right needed to open one of these files directly
-	// records is the SQL that selects an estate's records that can have this kind of upload attached, with the columns
-	// owner and label. An optional column why_not gives the reason for withholding a record's files. An optional column
-	// area_code gives the record's area, where that can be wider than the estate's.
+	// records is the SQL that selects an estate's records to which this kind of upload can be attached. Its columns are:
+	//   - owner and label: the record's id and display name;
+	//   - why_not (optional): the reason for withholding the record's files;
+	//   - area_code (optional): the record's area, for records that can cover a wider area than the estate's.
 	records string
 }
 

@@ -78,16 +78,17 @@ func (v *Version) findLine(code string) *model.SchemeLine {
 	return &v.Lines[at]
 }
 
-// Warning reports that a scheme version funds improvement works (Early) while safety or underground works (Open) are
-// unresolved. It is the result of scheme.CheckPriority, with the works' names.
+// Warning reports that a renewal scheme has its priorities in the wrong order: it funds comfort works (提升类) while
+// safety or underground works are unresolved. Early names the comfort works, and Open the unresolved works. It is built
+// from the result of scheme.CheckPriority.
 type Warning struct {
 	Early  []string
 	Open   []OpenContent
 	Policy model.Policy
 }
 
-// OpenContent is a kind of safety or underground work that a renewal scheme should deal with first but leaves
-// unresolved. Cause says why it is listed.
+// OpenContent is a kind of safety or underground work that a renewal scheme (改造方案) leaves unresolved, although such
+// work should come first. Cause says why the work counts as unresolved.
 type OpenContent struct {
 	Code, Name string
 	Cause      scheme.Cause
@@ -120,8 +121,9 @@ func joinNames(names []string) (text string) {
 	return text
 }
 
-// WarningOn returns a warning if a scheme version funds improvement works while safety or underground works are
-// unresolved, both in this version and in the enclosing building's and estate's schemes. Otherwise it returns nil.
+// WarningOn returns a warning if a scheme version funds comfort works (提升类) while safety or underground works, which
+// should come first, are still outstanding. Works are not outstanding if the scheme of the enclosing building or estate
+// deals with them. It returns nil if there is nothing to warn of.
 func (s *Service) WarningOn(ctx context.Context, v *Version) (*Warning, error) {
 	db := s.DB.Read(ctx)
 	all, err := readContents(db, v.Scheme.AreaCode)

@@ -21,8 +21,8 @@ func listVotedSchemes(tx *gorm.DB, motionID string) (rows []model.Scheme, _ erro
 	return rows, nil
 }
 
-// ReviewDecision creates a task for the street for each open scheme that depends on the motion m, whose decision is no
-// longer valid.
+// ReviewDecision is called when the decision of motion m is no longer valid. For each open renewal scheme (改造方案) that
+// depends on m, it creates a task for the street office to decide whether a new vote is needed.
 func ReviewDecision(r *endings.Run, m *model.Motion) error {
 	rows, err := listVotedSchemes(r.Tx, m.ID)
 	if err != nil {

@@ -151,7 +151,8 @@ func sourceWords(source model.Source) string {
 const homesInScope = `SELECT COUNT(*) FROM properties p WHERE p.estate_id = ?
 AND ? IN (p.unit_id, p.building_id, p.estate_id) AND ` + registry.NotRetired + " AND " + registry.NotAccessory
 
-// countHomes counts the homes that a collection in the scheme's scope would ask.
+// countHomes counts the homes in a renewal scheme's scope that would be asked to pay if money were collected for it
+// (筹资).
 func countHomes(tx *gorm.DB, row *model.Scheme) (int, error) {
 	var homes int
 	if err := tx.Raw(homesInScope, row.EstateID, row.ScopeID).Scan(&homes).Error; err != nil {
@@ -160,9 +161,10 @@ func countHomes(tx *gorm.DB, row *model.Scheme) (int, error) {
 	return homes, nil
 }
 
-// ReadEstateFinancing sums the funding of an estate's published renewal schemes. For each it takes the version that the
-// owners approved, or else the latest published one. Only schemes of the widest scope count: estate before building,
-// and building before stairwell. The result's Homes counts the homes of those schemes in which residents pay.
+// ReadEstateFinancing sums the funding of an estate's published renewal schemes. For each scheme it takes the version
+// that the owners approved, or else the latest published version. If there are schemes for the whole estate, only those
+// count; otherwise the buildings' schemes count, or failing that the stairwells'. The result's Homes counts only the
+// homes of schemes that ask residents to contribute.
 func ReadEstateFinancing(tx *gorm.DB, key *evidence.Key, estateID string) (Financing, error) {
 	var rows []model.Scheme
 	if err := tx.Raw(standingOfEstate, estateID).Scan(&rows).Error; err != nil {
@@ -193,8 +195,9 @@ func ReadEstateFinancing(tx *gorm.DB, key *evidence.Key, estateID string) (Finan
 	return total, nil
 }
 
-// SkipCollection sets or clears the mark that staff will not collect the residents' part of the passed scheme
-// version for now (暂不筹资). The mark does not carry over to a later passed version.
+// SkipCollection sets or clears the mark "no collection for now" (暂不筹资) on the version of a renewal scheme that the
+// owners passed. The mark means that staff will not yet collect the residents' part of the cost. If the owners later
+// pass another version, that version starts without the mark.
 func (s *Service) SkipCollection(ctx context.Context, caller model.Caller, id string, passedOver bool) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		row, err := s.lockScheme(tx, id)

@@ -72,8 +72,8 @@ func (s *Service) LinkMotion(ctx context.Context, caller model.Caller, id, motio
 	})
 }
 
-// describeLinked returns the funding text of the scheme version that a motion is currently linked to, or "" if it is
-// linked to none.
+// describeLinked returns the text that describes the funding of a renewal scheme, for the scheme version that the given
+// motion currently votes on. It returns "" if the motion votes on no version of this scheme.
 func describeLinked(tx *gorm.DB, row *model.Scheme, motionID string) (string, error) {
 	var numbers []int
 	err := tx.Raw("SELECT version FROM scheme_versions WHERE scheme_id = ? AND motion_id = ?", row.ID,

@@ -10,8 +10,9 @@ import (
 	"gongdi/service/voting"
 )
 
-// LinkOption runs when a motion with several options is published and the option ref names a scheme version. It stores
-// the motion as the vote on that version. The last argument is the request path for validation errors.
+// LinkOption records m as the motion that votes on the scheme version named by ref. It runs when a motion with several
+// options is published, for each option that stands for a scheme. The argument at is the request field to name in
+// validation errors.
 func (s *Service) LinkOption(tx *gorm.DB, m *model.Motion, ref *model.OptionRef, at string) error {
 	row, err := s.lockScheme(tx, ref.ID)
 	if err != nil {

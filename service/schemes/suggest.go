@@ -22,8 +22,8 @@ type Advice struct {
 	Items  []Proposal
 }
 
-// Proposal is a kind of work suggested for a scheme, with the residents' wishes and the number of cases that support
-// it.
+// Proposal is a kind of work that is suggested for a renewal scheme. It holds the evidence of demand: residents' wishes
+// for this work, and the number of related complaints (诉求).
 type Proposal struct {
 	Content
 	Wish  *opinion.Wish // nil if no resident wished for this work
@@ -64,9 +64,9 @@ func (s *Service) Suggest(ctx context.Context, caller model.Caller, kind model.S
 	return advice, nil
 }
 
-// newProposal suggests one kind of work for a renewal scheme, with the residents' survey wishes and the number of cases
-// (诉求) that call for it. It returns nil if that kind is no longer in use. It also returns nil if no wish or case calls
-// for it, except for safety and underground works.
+// newProposal suggests one kind of work for a renewal scheme, with the residents' survey wishes and the number of
+// complaints (诉求) that call for it. It returns nil if that kind is no longer in use, or if no wish or complaint calls
+// for it. Safety and underground works are suggested even without a wish or complaint.
 func newProposal(c Content, part surveys.WishPart, cases map[string]int64) *Proposal {
 	p := &Proposal{Content: c}
 	for _, category := range strings.Fields(c.Categories) {

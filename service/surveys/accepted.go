@@ -46,8 +46,8 @@ func (s *Service) IsOpenToApplicants(ctx context.Context, id string) (bool, erro
 }
 
 // AdmitWaiting validates an unverified resident's survey answer before it is stored for a clerk to check: the survey
-// must be open and the content valid. If the answer mentions a danger (险情) and staff may see the survey's answers home
-// by home, it also flags the home.
+// must be open and the content valid. If the answer mentions a danger (险情), it also creates a staff task for the home.
+// It does so only in surveys where staff may read each home's answers.
 func (s *Service) AdmitWaiting(tx *gorm.DB, v *model.Survey, residentID string, f FilledForm) error {
 	if err := s.holdOpen(tx, v); err != nil {
 		return err
@@ -93,9 +93,9 @@ func (s *Service) EnterAccepted(tx *gorm.DB, v *model.Survey, f FilledForm, a Ac
 	return s.saveResponse(tx, v, row, f)
 }
 
-// takeBack deletes a home's survey response if staff entered it, or counted it for an unverified resident. A verified
-// resident's own response is left in place. After the survey closes, only responses entered after the close (补录) can be
-// deleted.
+// takeBack deletes a home's survey response if staff entered it, or if it is an unverified resident's answer that a
+// clerk accepted (核对计入). A verified resident's own response is left in place. isLate means that the survey has closed;
+// then only a response entered after the close (补录) can be deleted.
 func (s *Service) takeBack(ctx context.Context, tx *gorm.DB, caller model.Caller, v *model.Survey, home string,
 	isLate bool) error {
 	row, err := store.One[model.SurveyResponse](tx, "a response", s.DB.Locked(responseOfParty), v.ID, home)

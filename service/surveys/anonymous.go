@@ -31,8 +31,9 @@ type content struct {
 	Answers json.RawMessage `json:"a"`
 }
 
-// answersRewritten is how many earlier anonymous answers are rewritten together with each new one. As a result, no
-// time, transaction or position in the database file identifies a single answer.
+// answersRewritten is how many earlier anonymous answers are written to the database again together with each new
+// answer. This hides which answer is the new one, so that no time, transaction or position in the database file can
+// link an answer to its author.
 const answersRewritten = 15
 
 const (

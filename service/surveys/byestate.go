@@ -56,8 +56,8 @@ type askedEstate struct {
 	Homes, Answered              int64
 }
 
-// Queries for the surveys that cover some estates. An estate moves only within its street, so the street's surveys
-// include those of its former community.
+// Queries for the surveys that cover some estates. They read the community surveys of an estate's whole street, because
+// the estate may have belonged to another community of that street when it was surveyed.
 const (
 	surveysOverEstates = `SELECT v.*, (SELECT COUNT(*) FROM survey_responses r WHERE r.survey_id = v.id)
 + (SELECT COUNT(*) FROM survey_participants p WHERE p.survey_id = v.id) AS answered
@@ -83,9 +83,10 @@ func isWide(v *model.Survey) bool {
 }
 
 // needsTallies reports whether this closed survey's answer counts must be loaded to check the conditions of a project's
-// step (关口). Otherwise its number of responses is enough. They are needed in two cases:
+// step (关口). Usually the number of responses is enough. The answer counts are needed in two cases:
 //   - the survey asks for consent to renewal (改造意愿);
-//   - it is an anonymous per-person survey of several estates, where only those counts show which estate answered.
+//   - it is an anonymous per-person survey of several estates, so that only the answer counts show which estates
+//     responded.
 func (a *askedSurvey) needsTallies() bool {
 	return a.consent >= 0 || isWide(a.Survey) && a.Anonymous && a.Unit != model.PerHousehold
 }
@@ -119,8 +120,8 @@ func (s *Service) ListRated(tx *gorm.DB, estateIDs []string) (map[string][]Estat
 	return s.groupByEstate(tx, estateIDs, asked, asked)
 }
 
-// groupByEstate returns, for each of estateIDs, the surveys in the argument asked that cover the estate. It loads final
-// results only for the surveys in the argument closed.
+// groupByEstate groups the surveys in asked by the estates that they cover, for the estates in estateIDs. closed lists
+// the surveys that have ended; final results are loaded only for these.
 func (s *Service) groupByEstate(tx *gorm.DB, estateIDs []string,
 	asked, closed []*askedSurvey) (map[string][]EstateSurvey, error) {
 	if err := addEstatesOfWide(tx, asked, estateIDs); err != nil {
@@ -209,8 +210,9 @@ func (c questionnaireCache) parse(v *model.Survey) (questionnaire, error) {
 	return q, nil
 }
 
-// addEstatesOfWide fills in the estates covered by community and street surveys. For a published survey these are the
-// estates whose homes it included; for a draft, those in its area now.
+// addEstatesOfWide fills in the estates covered by each survey that is addressed to a whole community or street. A
+// published survey covers the estates whose homes it asked. A draft covers the estates that are now in its community or
+// street.
 func addEstatesOfWide(tx *gorm.DB, asked []*askedSurvey, estateIDs []string) error {
 	ids := surveyIDs(asked, func(a *askedSurvey) bool { return isWide(a.Survey) })
 	if len(ids) == 0 {

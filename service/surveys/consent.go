@@ -141,9 +141,10 @@ func sayConsent(q *opinion.Question, answers opinion.Answers) string {
 	return opinion.FormatAnswer(q, answer)
 }
 
-// notifyOfEnteredConsent tells a home's bound owners that staff entered its answer to a survey's question on consent to
-// renewal (改造意愿). It also tells them if staff replaced an earlier response with one that leaves this question blank. As
-// with a ballot, the message does not show the answer.
+// notifyOfEnteredConsent notifies a home's owners that staff have entered the home's answer to a survey's question on
+// consent to renewal (改造意愿). It also notifies the owners if staff replaced an earlier response with one that leaves
+// this question blank. The message goes to owners whose account is linked to the home (绑定), and does not show the
+// answer.
 func (s *Service) notifyOfEnteredConsent(tx *gorm.DB, v *model.Survey, questions []opinion.Question,
 	row *model.SurveyResponse, answers opinion.Answers) error {
 	i := markedConsent(questions)

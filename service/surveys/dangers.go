@@ -23,9 +23,9 @@ func namesDanger(questions []opinion.Question, answers opinion.Answers, written 
 	})
 }
 
-// noteDanger creates a task for staff if a home's free-text survey answers mention a danger (险情). It creates none if
-// staff have already dealt with the same text, or if its author has filed it as a case. The task is stored on the home,
-// so that it remains if the answer is later replaced or refused.
+// noteDanger creates a task for staff if a home's free-text survey answers mention a danger (险情). It creates no task if
+// staff have already dealt with the same text, or if the text's author has filed it as a case. The task is stored on
+// the home's row rather than on the response, so it remains if the response is later replaced or rejected.
 func (s *Service) noteDanger(tx *gorm.DB, v *model.Survey, home, authorID string, asked []opinion.Question,
 	answers opinion.Answers) error {
 	questions := listReadByDoor(asked)
@@ -47,14 +47,13 @@ func (s *Service) noteDanger(tx *gorm.DB, v *model.Survey, home, authorID string
 	return nil
 }
 
-// reportLead is the time tolerance for linking a danger mentioned in a survey answer to a complaint case from the same
-// resident. The case may arrive this much earlier than the answer, because on a bad connection the phone sends the
-// survey form later.
+// reportLead is how long before a survey response a resident's complaint may arrive and still count as the report of a
+// danger that the response mentions. On a bad connection, the phone may send the response well after the complaint.
 const reportLead = time.Hour
 
-// settleIfReported checks whether the author of a survey remark (问卷留言) has also filed its text as a case (诉求). If so,
-// it marks the remark as handled by that case. A case already linked to another remark of the home is not used. It
-// reports whether the remark is handled, now or earlier. The caller must have locked the home.
+// settleIfReported checks whether the author of a survey remark (问卷留言) has also filed its text as a case (诉求件). If so,
+// it links the remark to that case and marks it as handled. It skips cases already linked to another remark of the same
+// home. It returns true if the remark is now marked as handled, or already was. The caller must have locked the home.
 func (s *Service) settleIfReported(tx *gorm.DB, surveyID string, r Remark, ofHome []Remark) (bool, error) {
 	outcomes, err := readOutcomes(tx, surveyID, r.PropertyID)
 	if err != nil {
@@ -78,8 +77,8 @@ func (s *Service) settleIfReported(tx *gorm.DB, surveyID string, r Remark, ofHom
 	return true, settleRemark(tx, surveyID, r, ofHome)
 }
 
-// ownHomesWithTask selects the survey homes in an estate that have an open danger task, and for which the given
-// resident has answered the survey.
+// ownHomesWithTask selects the homes in an estate for which the given resident has answered a survey, and whose survey
+// remark reports a danger (险情) that staff have yet to deal with.
 const ownHomesWithTask = `SELECT h.survey_id, h.property_id FROM (
 SELECT survey_id, property_id FROM survey_responses WHERE resident_id = @resident
 UNION SELECT survey_id, property_id FROM waiting_answers WHERE resident_id = @resident) a
@@ -115,9 +114,10 @@ func (s *Service) FollowReport(tx *gorm.DB, residentID, estateID string) error {
 	return nil
 }
 
-// BackfillDangers is a data upgrade for survey remarks that mention a danger (险情). Such a remark raises a task for
-// staff until an outcome is stored for it. The upgrade stores an outcome if the author has filed the remark as a case,
-// or if its task had already ended, so that it raises no task again. Up to 0.6.0, reading the remark ended its task.
+// BackfillDangers is a data upgrade for survey remarks that mention a danger (险情). Such a remark is a to-do task for
+// staff until an outcome is stored for it. Up to 0.6.0, reading the remark was enough to end the task. The upgrade
+// stores an outcome for each remark whose task had already ended, so that the task does not reappear. It also stores an
+// outcome if the author has filed the remark as a case.
 func (s *Service) BackfillDangers(ctx context.Context) error {
 	var all []model.Survey
 	if err := s.DB.Read(ctx).Raw("SELECT * FROM surveys WHERE by_door = 1").Scan(&all).Error; err != nil {

@@ -34,8 +34,9 @@ type Door struct {
 const doorColumns = `h.property_id, p.label, e.name AS estate, b.label AS building, u.label AS unit, h.visit,
 p.floor, r.party_id IS NOT NULL AS answered`
 
-// answerColumns returns the SQL columns that describe a home's answer to a survey in the door-to-door list (Door), such
-// as its channel and time. For an anonymous survey, the only column says whether the home has answered. See isFinal.
+// answerColumns returns the SQL columns that describe a home's survey answer in the door-to-door list (Door), such as
+// its channel and time. The column "final" says that staff may not overwrite the answer (see isFinal). An anonymous
+// survey has just that column, which is then true for any home that has answered.
 func answerColumns(v *model.Survey) string {
 	if v.Anonymous {
 		return ", r.party_id IS NOT NULL AS final"

@@ -39,8 +39,8 @@ func (s *Service) FindDeniable(ctx context.Context, caller model.Caller, surveyI
 	return given[0], nil
 }
 
-// CountEnteredConsents counts an estate's answers to the consent question that staff entered in a non-anonymous survey.
-// A response whose answers were erased is assumed to have had one.
+// CountEnteredConsents counts the responses from one estate that staff entered in a non-anonymous survey, and that
+// answer the question on consent to the renewal. A response whose answers have been erased is counted too.
 func (s *Service) CountEnteredConsents(ctx context.Context, v *model.Survey, estateID string) (int64, error) {
 	questions, err := Questions(v)
 	i := markedConsent(questions)

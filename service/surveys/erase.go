@@ -84,9 +84,9 @@ func (s *Service) eraseAnswers(ctx context.Context, v *model.Survey) error {
 	return nil
 }
 
-// eraseParts deletes a survey's stored statistics for subgroups so small that they could reveal single answers. If such
-// a subgroup is an estate in a survey of several estates, its consent and satisfaction figures are kept. A survey of
-// that estate alone would keep those totals too.
+// eraseParts deletes a survey's stored statistics for subgroups, such as buildings, with so few responses that single
+// answers could be inferred. In a survey of several estates, a small estate keeps its totals for consent to renewal and
+// for satisfaction. The reason is that those totals would also remain if the estate had been surveyed alone.
 func (s *Service) eraseParts(ctx context.Context, k *storedFigures) error {
 	outcomes := []int{markedConsent(k.questions), FindRated(k.survey, k.questions)}
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {

@@ -17,9 +17,10 @@ var RowsOfEstate = []registry.EstateRows{
 // RefreshLabels updates the audience label of draft surveys when their place is renamed.
 var RefreshLabels = registry.RefreshLabels("surveys", "audience_label", "audience_id", "stage = 'draft'")
 
-// communitySurveys selects the published community-wide surveys that include @estate, an estate that is moving to
-// another community. They must either be running in its former community (@from), or have been handed over to the
-// street. The column split is true if some of a survey's homes now lie outside the community that it was addressed to.
+// communitySurveys selects the published surveys of a whole community that include @estate, an estate that is moving to
+// another community. It selects the surveys still running in the estate's former community (@from), and the surveys
+// that an earlier move transferred to the street (see LeaveCommunitySurveys). The column split is true if some of a
+// survey's homes now lie outside the community that the survey was addressed to.
 const communitySurveys = `SELECT s.id, s.title, s.area_code, s.audience_id,
 EXISTS (SELECT 1 FROM survey_homes h JOIN estates e ON e.id = h.estate_id
 WHERE h.survey_id = s.id AND e.area_code <> s.audience_id) AS split
@@ -33,9 +34,11 @@ type communitySurvey struct {
 }
 
 // LeaveCommunitySurveys runs when an estate moves to another community. It transfers the former community's running
-// surveys to the street, so that this community no longer sees the estate's answers. A survey is transferred back once
-// all its homes lie in that community again. Hiding only the estate's rows would not suffice: the totals reveal its
-// answers by subtraction, and an anonymous answer names no home.
+// surveys to the street office, so that the former community no longer sees the estate's answers. A survey is
+// transferred back once all its homes lie in the former community again.
+//
+// Hiding only the estate's rows would not suffice. The estate's answers could be derived from the totals by
+// subtraction, and an anonymous answer names no home to filter by.
 var LeaveCommunitySurveys = registry.FollowEstate("surveys", func(r *endings.Run, m registry.Relocation) error {
 	args := map[string]any{
 		"estate": r.EstateID, "from": m.From.AreaCode, "street": model.StreetOf(m.From.AreaCode), "now": r.Now,

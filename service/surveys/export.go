@@ -194,9 +194,9 @@ func decimalText(h opinion.Hundredths) string {
 	return fmt.Sprintf("%s%d.%02d", sign, h/100, h%100)
 }
 
-// Export returns a survey's results and its responses as coded rows, with free text verbatim, and records the export in
-// the audit log. An anonymous survey's rows have no estate or building, and none are returned if it has fewer than
-// five. It calls progress after each response.
+// Export returns a survey's results, and its responses as rows of answer codes with free text verbatim. It records the
+// export in the audit log, and calls progress after each response. For an anonymous survey, the rows name no estate or
+// building. An anonymous survey with fewer than five responses yields no rows.
 func (s *Service) Export(ctx context.Context, caller model.Caller, v *model.Survey,
 	progress func(done, total int64)) (*Results, document.CodedAnswers, error) {
 	r, err := s.Results(ctx, v, Unsliced)
@@ -229,8 +229,8 @@ func (s *Service) Export(ctx context.Context, caller model.Caller, v *model.Surv
 	}))
 }
 
-// eachDecryptedResponse calls fn for each response that counts in a survey, including the answers that are stored
-// encrypted, such as free text. For a non-anonymous survey, the string argument can add an SQL condition.
+// eachDecryptedResponse calls fn for each valid response to a survey, with its encrypted answers, such as free text,
+// decrypted. The argument named "and" is an extra SQL condition; it applies only to a survey that is not anonymous.
 func (s *Service) eachDecryptedResponse(ctx context.Context, v *model.Survey, and string, fn func(reply)) error {
 	return s.eachResponse(s.DB.Read(ctx), v, []opinion.Question{{Sensitive: true}}, and, fn)
 }

@@ -169,9 +169,9 @@ func (s *Service) readFigures(db *gorm.DB, surveys ...*model.Survey) (all []*sto
 	return all, nil
 }
 
-// countChanges brings a survey's stored answer counts, k, up to date by adding the responses that they lack. For a
-// non-anonymous survey it recounts all responses if no counts are stored, or if an entry of the change log asks for a
-// recount.
+// countChanges brings k, a survey's stored answer counts, up to date with the responses. For a non-anonymous survey it
+// normally applies the changes logged since the last count. It recounts all responses instead if no counts are stored,
+// or if a logged change does not say how the counts differ.
 func (s *Service) countChanges(db *gorm.DB, k *storedFigures) error {
 	if k.survey.Anonymous {
 		return s.addHeldBack(db, k)
@@ -327,9 +327,12 @@ func (k *storedFigures) addChanges(kept map[string]*opinion.Tally, prefix string
 	}
 }
 
-// toCatchUp selects the surveys whose stored tallies need updating. These are the surveys in @ids, and the anonymous
-// surveys with enough untallied answers: @fewest while the survey is open, and one after it is over. Anonymous surveys
-// are found this way because they write no change log entries, which would reveal when each answer arrived.
+// toCatchUp selects the surveys whose stored tallies need updating: the surveys in @ids, and the anonymous surveys with
+// enough untallied answers. Enough means at least @fewest while the survey is open, and at least one after it has
+// closed.
+//
+// Anonymous surveys need their own condition because their answers are not written to the change log. Such log entries
+// would reveal when each answer arrived.
 const toCatchUp = `SELECT s.* FROM surveys s WHERE s.id IN @ids OR s.anonymous = 1 AND s.stage = 'published'
 AND (SELECT COUNT(*) FROM survey_answers a WHERE a.survey_id = s.id AND a.released = 0)
 >= CASE WHEN s.closes_at <= @now OR s.closed_at IS NOT NULL THEN 1 ELSE @fewest END ORDER BY s.id`

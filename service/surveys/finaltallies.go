@@ -128,9 +128,9 @@ func (a *askedSurvey) tallyOf(part string) *opinion.Tally {
 	return a.tallies[part]
 }
 
-// placeInEstates adds anonymous survey answers to the tallies of their estates. It is for answers whose estate is held
-// only in memory and has not counted them yet. It then drops each estate's tally that has too few answers to be shown
-// anonymously.
+// placeInEstates adds anonymous survey answers to the tallies of the respondents' estates, skipping the answers that
+// are already counted there. The answers in waiting come from memory, the only place that links them to an estate. It
+// then drops each estate's tally that has too few answers to be shown anonymously.
 func (a *askedSurvey) placeInEstates(waiting []placedAnswer) {
 	for _, p := range waiting {
 		if !p.inEstate {
@@ -167,8 +167,8 @@ func (s *Service) recountResponses(tx *gorm.DB, byID map[string]*askedSurvey, id
 	return nil
 }
 
-// recountAnonymous recounts the total of each given anonymous survey from its stored answers. Estates are not
-// recounted, because an anonymous answer stores no location.
+// recountAnonymous recomputes the overall tally of each given anonymous survey from its stored answers. It does not
+// recompute the tallies for each estate, because an anonymous answer stores no location.
 func (s *Service) recountAnonymous(tx *gorm.DB, byID map[string]*askedSurvey, ids []string) error {
 	if len(ids) == 0 {
 		return nil

@@ -178,8 +178,9 @@ type CountedBallot struct {
 	At                           time.Time
 }
 
-// SetCurrentAnswers makes the form that came with a household's counted ballot its survey response. If the ballot came
-// without a form, as when co-owners settle a dispute, the household's latest form is used.
+// SetCurrentAnswers sets a household's response to a survey whose questionnaire is handed out with a ballot (一户一表). It
+// uses the answers that were submitted with the household's counted ballot. If that ballot came without answers, as
+// when co-owners settle a dispute, it uses the answers that the household submitted last.
 func (s *Service) SetCurrentAnswers(tx *gorm.DB, v *model.Survey, g CountedBallot) error {
 	var earlier model.SurveyResponse
 	err := tx.Raw(s.DB.Locked(responseOfParty), v.ID, g.PropertyID).Take(&earlier).Error

@@ -140,8 +140,9 @@ func (s *Service) ListOwnResponses(ctx context.Context, caller model.Caller, v *
 	return out, nil
 }
 
-// describeResponse adds to g the parts of a home's response that the resident may read. Residents see all of their own
-// response. Owners also see a consent answer that staff entered, unless the home has changed hands since.
+// describeResponse adds to g the parts of a home's survey response that the resident may read. The resident who gave
+// the response sees all its answers. If staff entered the response, an owner of the home sees its answer on consent to
+// renewal (改造意愿), unless that owner acquired the home afterwards.
 func (s *Service) describeResponse(db *gorm.DB, g *GivenAnswers, row *model.SurveyResponse,
 	questions []opinion.Question, residentID string, relation model.Relation) error {
 	g.Answered = true

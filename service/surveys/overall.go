@@ -47,8 +47,8 @@ OR NOT EXISTS (SELECT 1 FROM survey_responses r WHERE r.survey_id = s.id)
 AND NOT EXISTS (SELECT 1 FROM survey_participants p WHERE p.survey_id = s.id)) ORDER BY s.id`
 
 // BackfillOverall marks which question measures overall satisfaction (总体评价题) in surveys that earlier releases
-// published. It skips surveys whose answers were erased. Such a survey keeps, for small estates, only the counts of its
-// first satisfaction question, so no other question can be chosen.
+// published. It skips surveys whose answers were erased. After erasure, small estates have counts only for the first
+// satisfaction question, so marking another question would leave them without a result.
 func (s *Service) BackfillOverall(ctx context.Context) error {
 	var ids []string
 	if err := s.DB.Read(ctx).Raw(surveysToMark).Scan(&ids).Error; err != nil {

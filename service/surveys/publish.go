@@ -111,8 +111,8 @@ const (
 	// motion, because the vote announces them.
 	toTell = `SELECT id FROM surveys WHERE stage = 'published' AND motion_id = '' AND told_at IS NULL
 AND closed_at IS NULL AND opens_at <= ? AND closes_at > ? ORDER BY opens_at LIMIT 20`
-	// nextResidents selects the next 500 residents bound to a survey's homes, in the order of their IDs. After an
-	// extension it selects only those who have not answered.
+	// nextResidents selects the next 500 residents whose accounts are linked (绑定) to a survey's homes, in the order of
+	// their IDs. If the survey's closing time has been extended, it selects only the residents who have not answered.
 	nextResidents = `SELECT DISTINCT b.resident_id FROM survey_homes h JOIN surveys s ON s.id = h.survey_id
 JOIN ` + registry.ActiveBindings + ` b ON b.property_id = h.property_id
 WHERE h.survey_id = ? AND b.resident_id > ? AND (s.extension_reason = ''

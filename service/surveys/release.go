@@ -21,9 +21,10 @@ type placedAnswer struct {
 	answers          opinion.Answers
 }
 
-// pending holds in memory the anonymous answers that are not yet counted for their estate and building. Their location
-// is never stored: together with the record of who took part in a building, it would reveal a person's answers. After a
-// restart these answers count only in the survey's total.
+// pending holds in memory the anonymous survey answers that are not yet added to the totals of their estate and
+// building. An answer's estate and building are never stored with it: together with the record of who took part in each
+// building, they would reveal a person's answers. A restart loses this data, and these answers then count only in the
+// survey's overall total.
 type pending struct {
 	mu, letting sync.Mutex
 	of          map[string][]placedAnswer // by survey ID
@@ -110,8 +111,9 @@ func (s *Service) releaseAnonymousAnswers(ctx context.Context, v *model.Survey) 
 	return err
 }
 
-// releaseAll adds a survey's anonymous answers that are not yet counted to its overall tally, and flags them as counted
-// ("released"). If no overall tally is stored, it also counts the answers that were flagged earlier.
+// releaseAll adds to a survey's overall tally the anonymous answers that are not yet counted, and flags those answers
+// as counted ("released"). If no overall tally is stored, it builds the tally from all anonymous answers, flagged or
+// not.
 func (s *Service) releaseAll(tx *gorm.DB, k *storedFigures) error {
 	stored, err := s.readTallies(tx, k, []string{whole})
 	if err != nil {
@@ -127,8 +129,8 @@ func (s *Service) releaseAll(tx *gorm.DB, k *storedFigures) error {
 }
 
 // addHeldBack adds to the survey statistics k, in memory only, the anonymous answers that are missing from the stored
-// tallies. To protect anonymity, new answers are withheld until five have accumulated. While the survey is open it
-// leaves those out; after the close it counts them too.
+// tallies. To protect anonymity, new answers are not shown until five have accumulated. While the survey is open,
+// answers that are still waiting for that are left out. After the survey has closed, they are counted too.
 func (s *Service) addHeldBack(db *gorm.DB, k *storedFigures) error {
 	there, over := k.whole != nil, k.survey.StatusAt(s.Now()) == model.SurveyClosed
 	if there && !over {
@@ -141,10 +143,11 @@ func (s *Service) addHeldBack(db *gorm.DB, k *storedFigures) error {
 	return err
 }
 
-// placeAnswers adds anonymous survey answers to the per-estate and per-building tallies, and returns the answers that
-// must still wait. To keep them anonymous, it adds at least five answers to a tally at a time. Once the survey is over,
-// it adds fewer if the tally then covers at least five. An answer is counted for its estate before it is counted for
-// its building.
+// placeAnswers adds anonymous survey answers to the tally of their estate, and then to the tally of their building. It
+// returns the answers that cannot be added yet.
+//
+// Answers are added to a tally at least five at a time, so that a change in the tally reveals no single answer. Once
+// the survey is over, fewer may be added, provided that the tally then holds at least five answers.
 func (s *Service) placeAnswers(tx *gorm.DB, k *storedFigures, some []placedAnswer, over bool) ([]placedAnswer, error) {
 	for _, step := range []struct {
 		by   Slicing

@@ -27,7 +27,8 @@ func (s *Service) digestRemark(surveyID, home string, words []string) string {
 	return s.Vault.Index(remarkField, surveyID+"/"+home+"/"+strings.Join(words, "\n"))
 }
 
-// RemarkDecision is a clerk's decision on a home's survey remark: make it a case, or rule out its danger.
+// RemarkDecision is a clerk's decision on a free-text remark in a home's survey response: either file the remark as a
+// case (诉求件), or record that it reports no real danger (险情).
 type RemarkDecision struct {
 	Outcome string `json:"outcome" enum:"@survey_remark_outcome" doc:"only the street may say no_danger"`
 	Digest  string `json:"digest,omitempty" maxLength:"64" doc:"of the row that was read; without it, the home's latest danger, else its latest words"`
@@ -92,9 +93,10 @@ func (s *Service) lockHome(tx *gorm.DB, surveyID, home string) error {
 	return s.DB.LockRows(tx, "survey_homes", "survey_id = ? AND property_id = ?", surveyID, home)
 }
 
-// pickRemark finds the free-text survey answer that a clerk is deciding on, by its digest if one is given. If isCase is
-// true, the clerk is filing it as a case (诉求), so it must have text. Otherwise the clerk is ruling out a danger (险情),
-// so it must be flagged as one.
+// pickRemark finds, among remarks, the free-text survey answer that a clerk is handling. If digest is not empty, the
+// answer must have that digest. If isCase is true, the clerk is filing the answer as a case (诉求), so the answer must
+// have text. If isCase is false, the clerk is ruling out a danger (险情), so the answer must be flagged as a possible
+// danger.
 func pickRemark(remarks []Remark, digest string, isCase bool) (picked Remark, isFound bool) {
 	for _, r := range remarks {
 		fits := r.Danger || r.IsTask

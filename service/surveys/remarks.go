@@ -110,9 +110,9 @@ func (s *Service) readRemarks(db *gorm.DB, v *model.Survey, home string) (Remark
 	return list, nil
 }
 
-// readWritten returns the feedback in a survey, such as free text and the satisfaction grade, as one Remark for each
-// home. A home that has not responded gets one without text. It adds a Remark for each unverified resident's answer
-// that mentions a danger (险情).
+// readWritten returns one Remark for each home in a survey, with the home's free-text answers and satisfaction grade.
+// The Remark of a home that has not responded has no text. An unverified resident's answer gets an additional Remark if
+// it mentions a danger (险情).
 func (s *Service) readWritten(db *gorm.DB, surveyID, home string, questions []opinion.Question) ([]Remark, error) {
 	graded := findGraded(questions)
 	waiting, err := s.ReadWaiting(db, surveyID)

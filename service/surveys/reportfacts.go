@@ -42,8 +42,9 @@ func sayRateRule(figures []opinion.Figure) string {
 	return strings.Join(append(formulas, conflicts...), "；")
 }
 
-// sayEntered returns the survey report's sentence on how many responses staff entered. An anonymous response does not
-// record who entered it, so for an anonymous survey it counts the door visits that ended in an answer.
+// sayEntered returns the survey report's sentence on how many responses were entered by staff. An anonymous response
+// does not record who entered it. For an anonymous survey, the sentence therefore gives the number of home visits at
+// which the household answered.
 func sayEntered(r *Results) string {
 	if r.Survey.Anonymous {
 		return fmt.Sprintf("按入户记录，工作人员录入 %d 份。", r.Visits[string(model.VisitAnswered)])

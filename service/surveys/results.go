@@ -123,8 +123,9 @@ func (s *Service) WholeResults(ctx context.Context, surveys []*model.Survey) ([]
 	})
 }
 
-// readAtOnce calls read on a consistent database snapshot. Set anonymous for an anonymous survey: this process then
-// waits until read returns before it adds buffered answers to the stored tallies.
+// readAtOnce calls read on a consistent database snapshot. Pass anonymous as true for an anonymous survey, whose
+// answers are buffered before they are added to the stored tallies. This process then adds no buffered answers while
+// read is running.
 func (s *Service) readAtOnce(ctx context.Context, anonymous bool, read func(db *gorm.DB) error) error {
 	if anonymous {
 		s.pending.letting.Lock()
@@ -133,8 +134,8 @@ func (s *Service) readAtOnce(ctx context.Context, anonymous bool, read func(db *
 	return s.DB.ReadSnapshot(ctx, read)
 }
 
-// wholeResults returns a survey's results over all responses, not split by subgroup. In an anonymous survey, the number
-// of participants can exceed the number of responses counted so far.
+// wholeResults returns a survey's results over all responses, not split by subgroup. In an anonymous survey, the newest
+// answers may not be tallied yet, so Responses can exceed Counted.
 func wholeResults(db *gorm.DB, k *storedFigures) (*Results, error) {
 	v, all := k.survey, k.wholeNow()
 	r := &Results{Survey: v, Base: v.Base, Visits: map[string]int64{}, Counted: all.N, Responses: all.N}
@@ -192,9 +193,9 @@ func (s *Service) countVisits(db *gorm.DB, v *model.Survey, r *Results) error {
 	return nil
 }
 
-// eachResponse calls fn for every response that counts in a survey. Two arguments matter only if the survey is not
-// anonymous. The argument and is appended to the SQL WHERE clause. Encrypted answers are decrypted only if questions
-// includes a sensitive one.
+// eachResponse calls fn for every response that counts in a survey. The argument named "and" is an extra SQL condition,
+// which is appended to the WHERE clause. Encrypted answers are decrypted only if questions includes a sensitive
+// question. For an anonymous survey, both "and" and questions are ignored.
 func (s *Service) eachResponse(db *gorm.DB, v *model.Survey, questions []opinion.Question, and string,
 	fn func(reply)) (err error) {
 	if v.Anonymous {
@@ -372,8 +373,9 @@ func hideSmallSlices(out []Slice, by Slicing, kept map[string]*opinion.Tally, co
 }
 
 // hideAmong hides the results of those subgroups of an anonymous survey, such as buildings, that could expose a few
-// respondents. It considers each out[i] for which member(i) is true. The argument of is the number of responses in the
-// enclosing place, such as the estate; it may exceed the subgroups' sum.
+// respondents. The subgroups are the elements out[i] for which member(i) is true. The parameter `of` is the total
+// number of responses in the place that contains them, such as the estate. That total may be larger than the sum over
+// the subgroups.
 func hideAmong(out []Slice, of int64, member func(i int) bool) {
 	var sizes []int64
 	var places []int

@@ -94,8 +94,9 @@ func (r *sheetReader) warnOfUngraded(q *opinion.Question, p *questionPlace) {
 	}
 }
 
-// tidyLabels removes paper-only text, such as numbers and limits, from the imported questions. It must run after the
-// display conditions are read, since those may name a question by its typed text.
+// tidyLabels removes from the imported questions the text that is meant for paper, such as question numbers and limits
+// on how many options to tick. It must run after the display conditions are read, because a condition may refer to a
+// question by its original text.
 func (r *sheetReader) tidyLabels() {
 	r.dropTypedNumbers()
 	for i := range r.questions {

@@ -16,7 +16,8 @@ import (
 // column.
 type optionPlace struct{ row, column int }
 
-// readOptions adds a row's option to the last question, or its several options under 选项1, 选项2….
+// readOptions reads the answer options in one row of an imported questionnaire spreadsheet, and adds them to the
+// question that was read last. A row has either one option, or several in the columns 选项1, 选项2 and so on.
 func (r *sheetReader) readOptions(row *workbook.Record[column]) {
 	here := questionPlace{sheet: row.Sheet, at: row.Columns}
 	code := cellText(row, optionCodeColumn)
@@ -83,8 +84,9 @@ func lacksGradeCode(o opinion.Option) bool {
 		!slices.ContainsFunc(opinion.Grades, func(g opinion.Option) bool { return g.Code == o.Code })
 }
 
-// readGrades maps the options of an imported satisfaction question to standard grades, such as 满意, by their labels. It
-// keeps the option codes typed in the spreadsheet instead if each is a grade's code and no label contradicts its code.
+// readGrades gives each option of an imported satisfaction question a standard grade, such as 满意. If the spreadsheet
+// gives every option a valid grade code and no label contradicts its code, those codes are kept. Otherwise the grades
+// are derived from the options' labels.
 func (r *sheetReader) readGrades(q *opinion.Question, p *questionPlace) {
 	if len(q.Options) == 0 {
 		return
@@ -135,9 +137,9 @@ func remarkOnGrade(written opinion.Option, graded []opinion.Option) string {
 
 var conditionPart = regexp.MustCompile(`[^\s|;；、,，/或]+`)
 
-// recodeAnswers rewrites a cell of an imported questionnaire that says after which answers a question is shown. The
-// options of the question referred to have been recoded as satisfaction grades, so each option code typed in the cell
-// is replaced by its new code.
+// recodeAnswers updates a display condition ("show if question p was answered with …") in an imported questionnaire.
+// The import has replaced the option codes of p by the standard codes of the satisfaction grades. recodeAnswers makes
+// the same replacements in the condition's cell.
 func (p *questionPlace) recodeAnswers(cell string) string {
 	return conditionPart.ReplaceAllStringFunc(cell, func(part string) string {
 		if code, known := p.recoded[part]; known {

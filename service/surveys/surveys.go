@@ -28,8 +28,8 @@ type Service struct {
 	Audit *audit.Log
 	Codes *doorcode.Service
 	store.Clock
-	// AcceptedChanged is a hook for survey responses that came from an unverified resident and that a clerk accepted
-	// (核对计入). It is called when staff retract such a response.
+	// AcceptedChanged is called, with counts false, when staff retract a survey response that came from an unverified
+	// resident and that a clerk had accepted (核对计入).
 	AcceptedChanged func(tx *gorm.DB, responseID string, counts bool) error
 	// ReadWaiting is a hook that returns, by home id, the survey answers of unverified residents that await a clerk's
 	// check.

@@ -52,8 +52,8 @@ var Causes = []Cause{BackupFailed, BackupOld, BackupDamage, BackupDisk, BackupCo
 // mayBeTransient holds the alarm causes that are raised only when two consecutive checks find them.
 var mayBeTransient = map[Cause]bool{BackupCopy: true, CertificateRefused: true, WechatRefusal: true, CheckFailed: true}
 
-// sentOnChange holds the kinds of alarm that are sent again as soon as their text changes. Otherwise an alarm that a
-// backup was repaired could suppress a later alarm that data was lost.
+// sentOnChange holds the kinds of alarm that are sent again as soon as their text changes. Without this, the alarm
+// "data was lost" could be suppressed as a repeat of an earlier alarm of the same kind, "a backup was repaired".
 var sentOnChange = map[Cause]bool{BackupDamage: true, FolderForeign: true, CopyForeign: true}
 
 const alarmEvery = 24 * time.Hour
@@ -131,9 +131,9 @@ func (w *Watch) raiseAlarm(ctx context.Context, a alarm) error {
 	return errors.Join(err, sendErr)
 }
 
-// storeAlarmOnce stores a system alarm and notifies the administrators. It skips the alarm if one with the same cause
-// was stored at or after since. For the causes in sentOnChange, an alarm whose text has changed is not skipped. The
-// daily report, which is also stored as an alarm, is not sent to any inbox.
+// storeAlarmOnce stores a system alarm and notifies the administrators. It does nothing if an alarm with the same cause
+// was stored at or after the time since. As an exception, an alarm whose cause is in sentOnChange is stored again
+// whenever its text changes. The daily report is stored as an alarm too, but is sent to no inbox.
 func (s *Service) storeAlarmOnce(ctx context.Context, a alarm, since time.Time) error {
 	ctx, cancel := context.WithTimeout(ctx, 20*time.Second) // On a full disk MySQL waits instead of failing.
 	defer cancel()

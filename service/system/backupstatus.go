@@ -44,8 +44,9 @@ func (s *Service) checkBackup(ctx context.Context) (Check, error) {
 	return c, err
 }
 
-// checkDamage adds to c the damage that the last verified backup found. Each finding gets a distinct alarm text, so
-// that the alarm for one does not suppress the next.
+// checkDamage adds to the status check c the damage that the last verified backup found. The alarm text names the
+// backup that first found the damage. Different damage thus gives a different text, so that an earlier alarm does not
+// suppress the new alarm.
 func (s *Service) checkDamage(ctx context.Context, st backup.Status, c *Check) error {
 	last := st.Verified
 	if st.LossAccepted {

@@ -8,7 +8,8 @@ import (
 	"gongdi/model"
 )
 
-// Errors of Host.Certificate that have an alarm text of their own.
+// Errors that Host.Certificate returns when the TLS certificate is for another domain. Each raises a system alarm with
+// its own text.
 var (
 	ErrOtherDomain      = errors.New("GONGDI_TLS_CERT is for another domain")
 	ErrOtherDomainInUse = errors.New("the certificate in use does not cover GONGDI_PUBLIC_URL")

@@ -26,9 +26,10 @@ type ReleaseChoice struct {
 	Version  string `json:"version,omitempty" pattern:"^[0-9a-f]{8}$" doc:"of the released build, if known"`
 }
 
-// SeedRelease initialises the setting that holds the AppID of the released (发布) mini-program. If the setting is
-// missing, it stores the current AppID, which may be empty. An upgraded installation thus keeps using its mini-program
-// codes (小程序码), while an AppID that is set later starts as unreleased.
+// SeedRelease initialises the setting that says which mini-program AppID has been released (发布) to the public. If the
+// setting is missing, it stores the current AppID, which may be empty. So an AppID that was configured before an
+// upgrade counts as released, and its mini-program codes (小程序码) stay in use. An AppID that is configured later starts
+// as unreleased.
 func (s *Service) SeedRelease(ctx context.Context) error {
 	stored, err := settings.Load(ctx, s.DB, s.Vault)
 	if _, seeded := stored[settings.ReleasedAppID]; seeded || err != nil {

@@ -56,8 +56,8 @@ type Host struct {
 	Reload func(ctx context.Context)
 	// AccessLog is the access log, or nil if it is switched off.
 	AccessLog *accesslog.Log
-	// Certificate returns when the TLS certificate in use expires, and why changed files were not loaded.
-	// It is nil without TLS.
+	// Certificate returns the expiry time of the TLS certificate in use. If the certificate files have changed but could
+	// not be reloaded, it also returns that error. The field is nil if the server does not use TLS.
 	Certificate func() (notAfter time.Time, reloadErr error)
 	// UsesACME means that certificates are obtained automatically. The error from Certificate is then that of the last
 	// attempt to obtain one.

@@ -40,9 +40,12 @@ func isSamePollSubject(m, of *model.Motion) bool {
 	return !m.IsOwnersVote() && !m.OtherMatter && m.Subject == of.Subject
 }
 
-// pickPollInForce returns the willingness poll (意愿征询) that is in force among sealed polls, which must be ordered
-// latest first. That is the first poll that is not annulled and either reached its quorum or was opposed by over a
-// third of the homes. A poll whose signed result fails verification also qualifies.
+// pickPollInForce returns the willingness poll (意愿征询) whose result currently applies, or nil. motions holds the polls
+// with a final result (封存), latest first. It picks the latest poll that is conclusive and not annulled. A poll is
+// conclusive if it reached its quorum, or if over a third of the homes opposed.
+//
+// A poll whose signed result fails verification is picked too, so that tampering with a later "no" cannot bring back an
+// earlier "yes".
 func pickPollInForce(motions []*model.Motion, decide func(*model.Motion) (Decision, error)) (*model.Motion, error) {
 	for _, m := range motions {
 		d, err := decide(m)
@@ -113,10 +116,10 @@ func (s *Service) AskAgain(ctx context.Context, caller model.Caller, of *model.M
 	})
 }
 
-// redraft copies the motion of into a new Draft. It also sets Draft.Replaces, the earlier decision that the draft will
-// replace if it passes. If the argument itself is true, the first choice is the copied motion's own decision. The
-// fallback is the decision that the copied motion was meant to replace. A decision that can no longer be replaced is
-// skipped.
+// redraft copies a motion (the argument of) into a new Draft. It also sets Draft.Replaces, the earlier decision that
+// the draft will replace if it passes. By default, that is the decision that the copied motion was meant to replace. If
+// the argument itself is true, the copied motion's own decision is preferred. A decision that can no longer be replaced
+// is never chosen.
 func (s *Service) redraft(db *gorm.DB, of *model.Motion, itself bool) (Draft, error) {
 	d := DraftOf(of)
 	for i, q := range of.Motions() {

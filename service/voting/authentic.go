@@ -22,7 +22,7 @@ import (
 // ErrNothingToVoid is returned by VoidBallots when every ballot passes the integrity check.
 var ErrNothingToVoid = fault.New(fault.Conflict, "nothing_to_void", "没有未通过校验的表决票")
 
-// Mismatch lists the records of an unsealed vote that fail the integrity check.
+// Mismatch lists the records that fail the integrity check in a vote whose result is not yet final (封存).
 type Mismatch struct {
 	// Motion is true if the stored motion, its history or its voter roll was tampered with. Voiding ballots (作废) does not
 	// repair that.
@@ -43,9 +43,11 @@ func (x Mismatch) refusal() error {
 	return motion.ErrEvidenceBroken.WithExtra("voters", append([]BrokenVoter{}, x.Voters...))
 }
 
-// findMismatch runs the integrity check of a published motion. It verifies the motion's MAC, the voter roll against the
-// digest covered by that MAC, each ballot version's digest and MAC, and that each voter's row is consistent with the
-// voter's ballot versions.
+// findMismatch runs the integrity check of a published motion. It verifies:
+//   - the motion's MAC;
+//   - the voter roll, against the digest that this MAC covers;
+//   - the digest and MAC of each ballot version;
+//   - that each voter's row is consistent with the voter's ballot versions.
 func (s *Service) findMismatch(tx *gorm.DB, m *model.Motion, r *records) (Mismatch, error) {
 	authentic, err := motion.IsAuthentic(tx, s.Vault, m)
 	if err != nil {

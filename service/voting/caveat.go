@@ -80,8 +80,9 @@ func (s *Service) BackfillCaveats(ctx context.Context) error {
 	return nil
 }
 
-// markRejections sets OfRejection on each challenge whose motion's signed outcome was "not passed". A challenge arises
-// when ballots that are ruled invalid after the result became final (封存) would change the outcome.
+// markRejections sets OfRejection on each of the challenges that concerns a motion signed as "not passed". A challenge
+// is a warning on a final result (封存): some ballots were ruled invalid afterwards, and the outcome would differ without
+// them.
 func (s *Service) markRejections(tx *gorm.DB, m *model.Motion, challenges []model.Challenge) error {
 	decided, err := decideAll(tx, s.Key, m.Motions())
 	for i, c := range challenges {

@@ -19,10 +19,10 @@ const KindUpheld = "decision_upheld"
 // when ballots ruled invalid after sealing would change its outcome.
 var ErrNotChallenged = fault.New(fault.Conflict, "motion_not_challenged", "这项决定没有待处理的疑问，请刷新后查看")
 
-// ChallengeAfterStrike recounts a sealed vote without the ballots that were ruled invalid (作废) after sealing; ballotIDs
-// must list all of them. The decisions whose outcome would change become the vote's challenged decisions, and staff get
-// a task to annul or uphold them. This replaces earlier challenges, so a decision that was already upheld can be
-// challenged again.
+// ChallengeAfterStrike recounts a vote whose result is final (封存), leaving out the ballots that were later ruled
+// invalid (作废). ballotIDs must list all such ballots. Each decision whose outcome would change is marked as challenged,
+// and staff get a task to annul or uphold it. The new list of challenges replaces the old list, so a decision that was
+// already upheld can be challenged again.
 func (s *Service) ChallengeAfterStrike(r *endings.Run, motionID string, ballotIDs []string) error {
 	m, err := s.LockMotion(r.Tx, motionID)
 	if err != nil {
@@ -70,9 +70,10 @@ func closeChallengeTasks(r *endings.Run, m *model.Motion) error {
 	return nil
 }
 
-// FollowChallenges returns a handler for change records (变更登记) that affect a decision challenged by invalid ballots. It
-// closes the staff task "annul or uphold the decision" once no challenge remains, and creates the task again if the
-// change is reverted.
+// FollowChallenges returns a handler for change records (变更登记) that affect a challenged decision. A vote's decision is
+// challenged when ballots that were later ruled invalid would change its outcome, and staff then get the task to annul
+// or uphold it. The handler closes that task once the decision is no longer challenged. It creates the task again if
+// reverting the record brings the challenge back.
 func (s *Service) FollowChallenges() endings.Consequence {
 	follow := func(r *endings.Run) error {
 		m, err := s.LockMotion(r.Tx, r.PageID)
@@ -89,9 +90,10 @@ func (s *Service) FollowChallenges() endings.Consequence {
 	return endings.Consequence{Tables: "doubts", Apply: follow, Revert: follow}
 }
 
-// NewUpholdEvent defines the change record (变更登记) that upholds a vote's decision (维持决定). It applies when ballots ruled
-// invalid after the result became final (封存) would change the outcome. It needs two staff members of the street office.
-// A mistake is corrected by annulling the decision.
+// NewUpholdEvent defines the change record (变更登记) by which the street office upholds a vote's decision (维持决定). It is
+// used when ballots are ruled invalid after the result became final (封存), and the outcome would differ without them. It
+// needs two staff members of the street office. If a decision was upheld by mistake, staff correct that by annulling
+// the decision.
 func (s *Service) NewUpholdEvent() endings.Event {
 	return endings.Event{
 		Kind: KindUpheld, Title: "维持决定", Right: model.AnnulDecisions, ReadRight: model.ConductMotions,

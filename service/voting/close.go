@@ -128,8 +128,9 @@ func (s *Service) SealDue(ctx context.Context) error {
 	return errors.Join(failures...)
 }
 
-// sealIfDue seals a motion whose counting period has ended, unless it is already sealed, and returns the motion. It may
-// instead put the motion on hold, or postpone a poll's result.
+// sealIfDue finalises (封存) the result of a motion whose counting period has ended, unless it is already final, and
+// returns the motion. It suspends this (暂缓封存) if an owner says that a ballot is not theirs, or if an integrity check
+// fails. It may also postpone a poll's result while answers remain uncounted.
 func (s *Service) sealIfDue(ctx context.Context, id string) (*model.Motion, error) {
 	if err := s.DetectOutage(ctx); err != nil {
 		return nil, err

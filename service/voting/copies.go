@@ -18,7 +18,7 @@ import (
 
 var errNotCopyable = fault.New(fault.Conflict, "motion_not_copyable", "只有全小区的、不针对某个方案的单项表决，才能复制到其他小区")
 
-// EstateCopy pairs an estate with the motion that it has after a vote was copied to several estates (see
+// EstateCopy names one estate and that estate's own motion, after a vote was copied to several estates (see
 // CopyToEstates).
 type EstateCopy struct {
 	EstateID string `json:"estate_id"`
@@ -28,9 +28,9 @@ type EstateCopy struct {
 const unfinishedCopies = `SELECT estate_id, id AS motion_id FROM motions WHERE estate_id IN ? AND ? IN (id, copied_from)
 AND +stage IN ('draft', 'published')`
 
-// CopyToEstates creates a draft copy of a vote for each of the given estates, in one transaction. An estate that
-// already has the vote or a copy of it, as a draft or published, keeps that one, so a repeated request creates no
-// duplicates.
+// CopyToEstates creates a draft copy of a vote for each of the given estates, in one transaction. If an estate already
+// has the vote or a copy of it, as a draft or published, that existing vote is returned instead. A repeated request
+// therefore creates no duplicates.
 func (s *Service) CopyToEstates(ctx context.Context, caller model.Caller, of *model.Motion,
 	estateIDs []string) ([]EstateCopy, error) {
 	if of.ScopeType != model.ScopeEstate || of.IsAssembly() || of.AssemblyID != "" || of.HasOptions() ||
@@ -98,8 +98,8 @@ func (s *Service) draftCopies(ctx context.Context, caller model.Caller, of *mode
 	return drafts, nil
 }
 
-// moveDraft returns a draft of the vote for another estate. It replaces the estate's name, convener and ballot box,
-// also where they occur in the texts.
+// moveDraft copies a vote as a draft for another estate. It replaces the estate's name, the convener and the location
+// of the ballot box, including where the vote's texts mention them.
 func moveDraft(of *model.Motion, from, to place) Draft {
 	d := DraftOf(of)
 	d.ScopeID = to.EstateID

@@ -11,8 +11,8 @@ import (
 	"gongdi/service/support/calendar"
 )
 
-// The number of working days for counting that the console proposes for a poll and for an owners' vote, and the
-// earliest time of day at which the last counting day ends.
+// Defaults for the counting period after voting closes: its length in working days for a willingness poll and for an
+// owners' vote, and the earliest time of day at which it ends.
 const (
 	pollCountingDays = 10
 	voteCountingDays = 3

@@ -101,8 +101,8 @@ func ReadDecided(tx *gorm.DB, key *evidence.Key, voteID string) (*model.Motion, 
 }
 
 // Adopted returns the winning option of a choose-one motion that passed, or nil if there is nothing to carry out. It
-// also returns nil if the winner means "keep things as they are" (维持现状). A winner means that if it refers to no scheme,
-// lift plan, company or management mode while another option does.
+// also returns nil if the winner is the option "keep things as they are" (维持现状). That option is recognised by having no
+// Ref (to a scheme, lift plan, company or management mode) while another option has a Ref.
 func (d Decision) Adopted() *count.Option {
 	winner := d.Winner()
 	if winner == nil || d.Outcome != vote.Passed ||
@@ -116,8 +116,8 @@ func (d Decision) Adopted() *count.Option {
 // between several options, the outcome is "passed" only if the winning option refers to ref. A nil ref accepts any
 // winner.
 //
-// A passed decision is suspended while ballots ruled invalid (作废) would change it. The outcome is then "undetermined"
-// for the winner and "not passed" for the other options.
+// A vote that passed is suspended if some ballots were later ruled invalid (作废) and its outcome would change without
+// them. OutcomeFor then returns "undetermined" for the winning option and "not passed" for the other options.
 func (d Decision) OutcomeFor(ref *model.OptionRef) vote.Outcome {
 	if ref != nil && d.isSuspended() && !d.IsSuspendedFor(ref) {
 		return vote.NotPassed

@@ -26,9 +26,9 @@ func hasOpenDenial(tx *gorm.DB, m *model.Motion) (bool, error) {
 	return open > 0 && m.IsOwnersVote(), nil
 }
 
-// holdForDenials suspends the sealing (暂缓封存) of a vote because owners' denials of ballots (否认) are still undecided, and
-// sends notifications. Unlike other suspensions, it records no motion event, because events are part of the signed
-// result.
+// holdForDenials keeps a vote's result from being finalised (暂缓封存), and sends notifications. It is used while staff
+// have yet to rule on owners' statements that a ballot is not theirs (否认). Unlike other suspensions, this one is not
+// recorded as a motion event, so that it does not become part of the signed result.
 func (s *Service) holdForDenials(tx *gorm.DB, m *model.Motion) error {
 	m.UpdatedAt = s.Now()
 	m.SetHold(&model.Hold{Reason: model.HoldDenialOpen, From: m.CountUntil, Until: m.CountUntil})

@@ -83,8 +83,8 @@ func (s *Service) followSale(r *endings.Run, d *registry.Departure) error {
 	return nil
 }
 
-// followSaleRevert handles a reverted sale: it proposes a new correction for each running vote whose voter roll was
-// corrected after the sale.
+// followSaleRevert runs when a home's sale that was recorded in error is reverted. A running vote's voter roll may
+// already have been corrected (名册更正) for that sale. For each such vote, it proposes a further correction to the roll.
 func (s *Service) followSaleRevert(r *endings.Run, d *registry.Departure) error {
 	votes, err := findRunningVotes(r, d)
 	if err != nil {
@@ -111,18 +111,19 @@ func (s *Service) followSaleRevert(r *endings.Run, d *registry.Departure) error 
 
 type proposerInContext struct{}
 
-// ApplyCorrectionsAtOnce makes the change record r (变更登记, such as a sale) correct the voter rolls immediately, instead
-// of only proposing corrections. It has no effect unless a second staff member has confirmed r or must confirm it. The
-// choice is stored in r.Ctx, so it also covers the records that r creates. A preview shows the same effect.
+// ApplyCorrectionsAtOnce makes the change record r (变更登记, such as a sale) correct the voter rolls of votes immediately.
+// Normally a change record only proposes such corrections. The function applies only to a record that two staff members
+// make, one entering and one confirming it; for any other record it does nothing. The setting is stored in r.Ctx, so it
+// also applies to further records that r creates. A preview of r shows the corrections as applied too.
 func ApplyCorrectionsAtOnce(r *endings.Run) {
 	if r.ConfirmedBy != "" || r.NeedsSecond {
 		r.Ctx = context.WithValue(r.Ctx, proposerInContext{}, r.ProposedBy)
 	}
 }
 
-// proposeOwners proposes to correct a vote's voter roll (表决名册) to the homes' current owners. It may apply the
-// correction at once (see ApplyCorrectionsAtOnce). reason is stored with the correction. finding is the opening text of
-// the message shown to the clerk.
+// proposeOwners proposes a correction of a vote's voter roll (表决名册), so that the roll lists the current owners of the
+// given homes. It may apply the correction at once (see ApplyCorrectionsAtOnce). The argument reason is stored with the
+// correction. The argument finding is the opening text of the message shown to the clerk.
 func (s *Service) proposeOwners(r *endings.Run, motionID string, homes []string, reason, finding string) error {
 	m, err := s.LockMotion(r.Tx, motionID)
 	if err != nil {

@@ -87,9 +87,9 @@ func (s *Service) changeEnds(r *endings.Run, change func(*model.DecisionEnds)) e
 	return s.announceStanding(r, whole, m)
 }
 
-// saveAdopted notes which decisions of m staff may already have acted on: the motion itself, or each motion of an
-// owners' assembly (业主大会), unless it was rejected or annulled. It stores their ids in the change record (变更登记) r, where
-// ReviewAdopted reads them. Call it before annulling or replacing the decisions.
+// saveAdopted lists the decisions of the vote m that staff may already have acted on, which are those neither rejected
+// nor annulled. For an owners' assembly (业主大会), each of its motions is a separate decision. It stores the motions' ids
+// in the change record (变更登记) r, where ReviewAdopted reads them. Call it before annulling or replacing the decisions.
 func (s *Service) saveAdopted(r *endings.Run, m *model.Motion) error {
 	var ids []string
 	for _, q := range m.Motions() {
@@ -104,9 +104,9 @@ func (s *Service) saveAdopted(r *endings.Run, m *model.Motion) error {
 	return r.Save(adoptedKey, ids)
 }
 
-// ReviewAdopted returns a handler that runs when a decision is annulled or replaced. It calls review for each affected
-// motion or assembly question that was neither rejected nor already annulled, so that another package can find what was
-// done on the basis of that decision.
+// ReviewAdopted returns a handler that runs when a vote's decision is annulled or replaced. The handler calls review
+// for each affected motion, so that another package can find what was done on the basis of that decision. It skips
+// motions that were rejected or already annulled. The motions of an owners' assembly (业主大会) are passed one by one.
 func ReviewAdopted(tables string, review func(*endings.Run, *model.Motion) error) endings.Consequence {
 	return endings.Consequence{Tables: tables, Apply: func(r *endings.Run) error {
 		var ids []string

@@ -94,7 +94,8 @@ func readStoredResults(tx *gorm.DB, motions []*model.Motion) (map[string]model.R
 	return results, nil
 }
 
-// OutcomeOf returns a motion's outcome for the scheme or plan that ref refers to; see Decision.OutcomeFor.
+// OutcomeOf returns a motion's outcome for the renewal scheme or lift plan that ref identifies. If the motion chose
+// among several options, only the winning option has passed; see Decision.OutcomeFor.
 func (v *EstateVotes) OutcomeOf(m *model.Motion, ref *model.OptionRef) (vote.Outcome, error) {
 	d, err := v.decide(m)
 	return d.OutcomeFor(ref), err
@@ -111,8 +112,9 @@ func isUnderWayOrSealed(m *model.Motion) bool {
 }
 
 // Latest returns the estate's newest vote that satisfies matches, preferring one that passed, or the zero value if
-// there is none. It considers votes that are published or whose result is final (封存). A willingness poll (意愿征询) with a
-// final result is replaced by the poll in force on the same subject (see pickPollInForce).
+// there is none. It considers votes that are published or whose result is final (封存). An estate may have several
+// finished willingness polls (意愿征询) on one subject. If such a poll matches, Latest uses whichever of those polls is in
+// force (see pickPollInForce).
 func (v *EstateVotes) Latest(matches func(*model.Motion) bool) (VoteState, error) {
 	var latest VoteState
 	for _, m := range v.Motions {

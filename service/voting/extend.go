@@ -17,10 +17,13 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// Extend postpones the close of voting, and with it the end of counting (延期). It is allowed until voting closes. If
-// sealing is suspended (暂缓封存), only the street office may extend, also after the close, and this ends the suspension. A
-// willingness poll that closed without its quorum can be extended until it is sealed. If inWorkingDays is true,
-// counting ends at the time that ProposeCountUntil returns for the new close.
+// Extend postpones the close of voting (延期), and with it the end of counting. If inWorkingDays is true, counting ends
+// at the time that ProposeCountUntil returns for the new close.
+//
+// A vote can be extended until it closes, and in two cases afterwards:
+//   - Its final result is postponed (暂缓封存). Only the street office may extend such a vote, and doing so lifts the
+//     postponement.
+//   - It is a willingness poll (意愿征询) that missed its quorum and has no final result (封存) yet.
 func (s *Service) Extend(ctx context.Context, caller model.Caller, id string, closesAt time.Time,
 	reason string, inWorkingDays bool) (*model.Motion, error) {
 	closesAt = store.Millisecond(closesAt)
@@ -59,9 +62,11 @@ func (s *Service) Extend(ctx context.Context, caller model.Caller, id string, cl
 	})
 }
 
-// followExtension runs after a vote's closing time was postponed. In a willingness poll (意愿征询), it admits the paper
-// forms that are no longer late. wasHeld means that finalising the result had been suspended (暂缓封存); all voters are
-// then notified. Otherwise, if the poll has opened, the homes that have not answered are notified.
+// followExtension runs after a vote's closing time was postponed. In a willingness poll (意愿征询), paper forms that had
+// been entered after the old closing time are now admitted.
+//
+// It then sends notifications. If the vote had been suspended (wasHeld, 暂缓封存), it notifies all voters. If not, and the
+// vote is a poll that has opened, it notifies the homes that have not answered.
 func (s *Service) followExtension(tx *gorm.DB, m *model.Motion, wasHeld bool, reason string) error {
 	if !m.IsOwnersVote() {
 		if err := s.Ballots.AdmitUnlogged(tx, m); err != nil {

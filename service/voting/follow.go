@@ -7,8 +7,8 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// OutcomeHook updates the data that depends on a vote's currently stored outcome. It is called both before and after a
-// seal, a cancellation or a drawing of lots is saved.
+// OutcomeHook updates the data that depends on a vote's currently stored outcome. It is called both before and after
+// each of these is saved: finalising the result (封存), cancelling the vote, and breaking a tie by drawing lots.
 type OutcomeHook func(tx *gorm.DB, m *model.Motion) error
 
 func (s *Service) followOutcome(tx *gorm.DB, m *model.Motion) error {

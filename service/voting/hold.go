@@ -42,10 +42,10 @@ var holdMessages = map[model.HoldReason][2]string{
 }
 
 // placeHold postpones the finalising of a published vote's result (暂缓封存). It records an event that is printed in the
-// result, and notifies the voters. It places no hold if the vote has ended or the hold is redundant (see hadHold).
+// result, and notifies the voters. It does not postpone if the vote has ended or the hold is redundant (see hadHold).
 //
-// The motion stores one hold, normally the latest. A hold caused by restoring a backup is replaced only by another of
-// that kind.
+// The motion stores only one hold, so a new hold normally overwrites the previous hold. A hold caused by restoring a
+// backup is overwritten only by a hold from another restore.
 func (s *Service) placeHold(ctx context.Context, id string, hold model.Hold) (*model.Motion, error) {
 	hold.From, hold.Until = store.Millisecond(hold.From), store.Millisecond(hold.Until)
 	return s.ForceChange(ctx, id, func(tx *gorm.DB, m *model.Motion) error {
@@ -75,9 +75,10 @@ func (s *Service) notifyOfHold(tx *gorm.DB, m *model.Motion, reason model.HoldRe
 		PushText: words[0], Text: words[0] + "：" + m.Title + "\n" + words[1]})
 }
 
-// hadHold reports whether a new suspension of a vote's sealing (暂缓封存) would be redundant. A suspension for a server
-// outage or a restored backup is redundant if another replica has already recorded it. One for a failed integrity check
-// is redundant if the vote is already suspended, because sealing would detect the failure again.
+// hadHold reports whether it would be redundant to suspend the finalising of a vote's result (暂缓封存) for the reason in
+// hold. For a server outage or a restored backup, it is redundant if another replica has already recorded the same
+// suspension. For a failed integrity check, it is redundant if the vote is suspended for any reason, because the check
+// runs again when the result is finalised.
 func hadHold(tx *gorm.DB, m *model.Motion, hold model.Hold) (bool, error) {
 	if hold.Reason == model.HoldEvidenceBroken {
 		return m.HoldReason != "", nil
@@ -161,9 +162,9 @@ func (s *Service) endHold(tx *gorm.DB, m *model.Motion) error {
 	return err
 }
 
-// Resume ends the suspension of a vote's sealing (暂缓封存) and continues with the original dates (按原定时间继续). If counting is
-// over, the vote is then due to be sealed. It returns ErrNotHeld if the vote is not suspended, and ErrHoldByStreet
-// unless the caller is the street office.
+// Resume lifts the suspension that kept a vote's result from becoming final (暂缓封存), and leaves the vote's dates
+// unchanged (按原定时间继续). If the counting period is already over, the result is due to be finalised at once. It returns
+// ErrNotHeld if the vote is not suspended, and ErrHoldByStreet unless the caller is the street office.
 func (s *Service) Resume(ctx context.Context, caller model.Caller, id, reason string) (*model.Motion, error) {
 	if err := s.DetectOutage(ctx); err != nil {
 		return nil, err
@@ -233,8 +234,8 @@ func (s *Service) ReportHold(ctx context.Context, id string) (report HoldReport,
 	return report, err
 }
 
-// holdable is the SQL condition for votes whose sealing can be suspended (暂缓封存): published votes outside the practice
-// estate (体验小区), which has no street office to decide on them.
+// holdable is the SQL condition for votes whose result can be kept from becoming final until the street office decides
+// (暂缓封存). These are the published votes, except in the practice estate (体验小区), which has no street office.
 const holdable = "stage = 'published' AND area_code NOT" + access.InPractice
 
 // HoldRestored suspends the sealing (暂缓封存) of the published, unsealed votes after the database was restored from a

@@ -23,8 +23,8 @@ WHERE h.motion_id = ? AND c.staff_id = '' AND c.proof = 'roster_phone' AND EXIST
   AND n.resident_id = COALESCE(g.principal_id, c.resident_id) AND n.entered_at > ? AND n.entered_at <= c.cast_at)
 ORDER BY h.position`
 
-// findLateNumbers returns the number of counted phone ballots in an owners' vote that rely on a phone number which
-// staff entered after publication, and the homes concerned.
+// findLateNumbers finds the counted phone ballots of an owners' vote whose voter was verified by a phone number that
+// staff entered only after the vote was published. It returns how many there are, and the labels of their homes.
 func findLateNumbers(db *gorm.DB, m *model.Motion) (ballots int, homes []string, _ error) {
 	if !m.IsOwnersVote() || m.PublishedAt == nil {
 		return 0, nil, nil

@@ -42,9 +42,9 @@ func findSpecialMatter(text string) string {
 	return ""
 }
 
-// checkMatters adds two kinds of warning to f, the checks before a vote is published. One is for a question that is set
-// to an ordinary majority, although its text mentions a matter that needs three quarters. The other is for a lift plan
-// on the ballot that has changed since.
+// checkMatters adds warnings to f, the result of the checks before a vote is published. It warns of a question that is
+// set to an ordinary majority, although its text mentions a subject that needs a three-quarters majority. It also warns
+// if a lift plan on the ballot is out of date, for example because the plan was revised or withdrawn.
 func (s *Service) checkMatters(tx *gorm.DB, m *model.Motion, f *Preflight) error {
 	for _, q := range m.Motions() {
 		if q.Kind != model.Ordinary {

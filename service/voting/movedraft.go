@@ -8,8 +8,9 @@ import (
 	"gongdi/service/voting/assembly"
 )
 
-// Unlink is a hook that runs when a draft motion is edited. It removes the links from scheme or lift plan versions that
-// the draft no longer puts to their owners, and reports whether it removed any.
+// Unlink is a hook that runs when a draft motion is edited. A version of a renewal scheme or lift plan records which
+// motion votes on it. The hook clears that reference if the edited motion no longer fits the version, for example
+// because its scope changed. It reports whether it cleared any.
 type Unlink func(tx *gorm.DB, m *model.Motion) (bool, error)
 
 // followDraft updates a draft motion's questionnaire, and its links to schemes or lift plans, after the draft was

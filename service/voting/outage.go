@@ -50,8 +50,9 @@ func (s *Service) storeHeartbeat(ctx context.Context, at time.Time) error {
 // StartHeartbeat checks whether the service was down, and stores the heartbeat: the time at which a server last ran. A
 // server calls it before serving requests.
 //
-// If no heartbeat is stored yet, it infers an outage from votes whose counting ended more than longestGap ago, because
-// a running server would have finalised their results. It suspends the finalising of those votes (暂缓封存).
+// If no heartbeat is stored yet, it looks for votes whose counting ended more than longestGap ago and whose result is
+// still not final. A running server would have finalised those results, so it assumes an outage and suspends their
+// finalising (暂缓封存).
 func (s *Service) StartHeartbeat(ctx context.Context) error {
 	seen, err := s.readHeartbeat(ctx)
 	if err != nil {
@@ -76,16 +77,17 @@ func (s *Service) StartHeartbeat(ctx context.Context) error {
 	return s.storeHeartbeat(ctx, now)
 }
 
-// touchedByOutage selects the votes affected by a period in which the server was down. A willingness poll (意愿征询) that
-// had closed before the outage is affected only on the last day for counting its answers.
+// touchedByOutage selects the votes affected by a server outage from @from to @until. @soon is 24 hours after the
+// outage. A willingness poll (意愿征询) that had already closed is selected only if its deadline for counting falls between
+// @from and @soon.
 const touchedByOutage = "SELECT id FROM motions WHERE " + holdable + ` AND count_until > @from
 AND opens_at < @until AND closes_at < @soon
 AND (kind <> 'willingness' OR closes_at > @from OR count_until < @soon) ORDER BY id`
 
-// DetectOutage updates the heartbeat, which records that a server is accepting ballots. A last heartbeat older than
-// longestGap means an outage, or a forward jump of the clock. DetectOutage then first keeps the affected votes from
-// becoming final (暂缓封存). A vote is affected if the gap overlaps its last hours of voting or its counting period. For a
-// willingness poll that had closed, only the last day of counting matters.
+// DetectOutage updates the heartbeat, which records that a server is accepting ballots. If the last heartbeat is older
+// than longestGap, there was an outage or the clock jumped forward. In that case it first suspends the finalising
+// (暂缓封存) of the affected votes. A vote is affected if the gap overlaps its last hours of voting or its counting period.
+// A willingness poll that had already closed is affected only if the gap overlaps its last day of counting.
 //
 // Call it before ending a vote. It does nothing on a database on which no server has started.
 func (s *Service) DetectOutage(request context.Context) error {
@@ -121,9 +123,10 @@ func (s *Service) DetectOutage(request context.Context) error {
 	return s.advanceHeartbeat(ctx, seen, now)
 }
 
-// advanceHeartbeat stores now as the time at which the server was last running, which is used to detect outages. seen
-// is the value that the caller read earlier. If another value has been stored since and is later than now, it is kept.
-// Otherwise now is stored, even if the clock was set back.
+// advanceHeartbeat stores now as the time at which the server was last running, which is used to detect outages. The
+// argument seen is the stored time that the caller read earlier. If that is still stored, it is overwritten even if now
+// is earlier, as after the clock was set back. If another writer has stored a time meanwhile, the later of the two
+// times is kept.
 func (s *Service) advanceHeartbeat(ctx context.Context, seen, now time.Time) error {
 	const advance = "UPDATE heartbeats SET seen_at = ? WHERE name = 'server' AND (seen_at = ? OR seen_at < ?)"
 	err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error { return tx.Exec(advance, now, seen.UTC(), now).Error })

@@ -26,9 +26,11 @@ type VoteState struct {
 }
 
 // NewVoteState returns a motion's stage and signed outcome as a yes-or-no result for the scheme or lift plan that ref
-// identifies. If the motion has options, the votes for one option count as agreeing, and those for the others as
-// opposing. That option is the best-ranked one that refers to ref. A nil ref matches any option that refers to
-// something. If none matches, the first option is used.
+// identifies.
+//
+// If the motion has options, the votes for the option that stands for ref count as agreeing, and the votes for other
+// options as opposing. If ref is nil, any option that stands for a scheme, plan or other record qualifies. If several
+// options qualify, the best-ranked is used; if none does, the first.
 func NewVoteState(m *model.Motion, d Decision, ref *model.OptionRef) VoteState {
 	if len(d.Options) > 0 {
 		i := slices.IndexFunc(d.Options, func(o count.Option) bool {
@@ -42,7 +44,8 @@ func NewVoteState(m *model.Motion, d Decision, ref *model.OptionRef) VoteState {
 		QuorumMet: d.QuorumMet}
 }
 
-// Verdict summarises a motion's stage and outcome for the scheme, plan or other object that depends on it.
+// Verdict is the state of a vote as one code, such as pending, passed or annulled. Renewal schemes and lift plans use
+// it to tell whether the owners have approved them.
 type Verdict string
 
 // The values of Verdict, which sums up where a motion stands. VerdictUndetermined (待定) counts as neither passed nor

@@ -62,7 +62,8 @@ func (s *Service) isClosedPoll(m *model.Motion) bool {
 	return !m.IsOwnersVote() && m.HoldReason == "" && m.StatusAt(s.Now()) == model.StatusCounting
 }
 
-// FindReopenable returns the ids of the closed polls that the caller may still extend, because they lack their quorum.
+// FindReopenable returns the ids of the given polls (意愿征询) that closed without reaching their quorum, and whose voting
+// period the caller may therefore still extend.
 func (s *Service) FindReopenable(ctx context.Context, caller model.Caller, motions ...model.Motion) ([]string, error) {
 	var closed []*model.Motion
 	for i := range motions {
@@ -80,8 +81,8 @@ func (s *Service) FindReopenable(ctx context.Context, caller model.Caller, motio
 	return ids, err
 }
 
-// checkReopening returns an error if a motion may not be extended after its close. Only a poll that lacks its quorum
-// may.
+// checkReopening returns an error unless a motion whose voting has closed may be reopened with a later deadline. That
+// is allowed only for a willingness poll (意愿征询) that has not reached its quorum.
 func (s *Service) checkReopening(tx *gorm.DB, m *model.Motion) error {
 	if !s.isClosedPoll(m) {
 		return motion.NotOpenError(m)
@@ -101,8 +102,8 @@ func (s *Service) notifyOfExtension(tx *gorm.DB, m *model.Motion) error {
 	return s.notifyResidents(tx, m, n, true)
 }
 
-// noLongerLate selects the homes whose paper poll form was recorded as late, but is on time now that the poll has been
-// extended. The choice on such a form was never stored.
+// noLongerLate selects the homes whose paper form in a willingness poll (意愿征询) was entered as late, but is on time now
+// that the poll has been extended. The choice on a late form is not stored, so staff must enter these forms again.
 const noLongerLate = labelsOf + `v.choice IN ('', 'invalid') AND EXISTS (SELECT 1 FROM ballots b
 WHERE b.motion_id = v.motion_id AND b.voter_id = v.id AND b.version IN (v.unconfirmed, v.current_version)
 AND b.invalid_reason = 'late' AND b.cast_at < ?)` + byPosition
@@ -118,8 +119,9 @@ func (s *Service) checkLatePapers(ctx context.Context, m *model.Motion) ([]SealW
 	return warnOfHomes("paper_no_longer_late", "%d 户的征询表曾按逾期录入，延长后不再逾期，请按表上所选重新录入", homes), nil
 }
 
-// guardsOfOwnersVotes lists the codes of the warnings before sealing that apply only to owners' votes: those on ballot
-// delivery, the receipt log, scans and spot checks.
+// guardsOfOwnersVotes lists the codes of some warnings that are shown before a result is finalised (封存). These warnings
+// apply only to owners' votes, not to willingness polls. They concern ballot delivery, the log of received papers
+// (收票登记), scans and spot checks.
 var guardsOfOwnersVotes = []string{"unserved", "receipt_log_empty", "papers_above_log", "papers_without_scan",
 	"owners_not_told"}
 

@@ -80,8 +80,8 @@ func (s *Service) postponeResult(ctx context.Context, tx *gorm.DB, m *model.Moti
 	return s.Audit.RecordOn(ctx, tx, identity.Console, model.ConductMotions, m, "postponed", u.Describe())
 }
 
-// newPollWarning returns the notification that tells staff what is still uncounted in a poll, and the latest time at
-// which the poll will be sealed.
+// newPollWarning returns the notification that tells staff which answers to a willingness poll (意愿征询) are still
+// uncounted. It also states the latest time at which the poll's result will be finalised (封存).
 func newPollWarning(m *model.Motion, u way.Uncounted) messages.Notification {
 	advice := "请到它的页面办完。"
 	if u.Printed {

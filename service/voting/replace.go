@@ -44,8 +44,8 @@ func (s *Service) findReplaced(db *gorm.DB, m *model.Motion, id string) (old *mo
 	return old, "", nil
 }
 
-// fillReplaces validates the decision that a draft is to replace, and sets the sentence about it that appears on the
-// ballot.
+// fillReplaces handles a draft motion m that is to replace the earlier owners' decision with the given id. It checks
+// that the decision can be replaced, and sets the sentence on the ballot that tells voters about the replacement.
 func (s *Service) fillReplaces(db *gorm.DB, m *model.Motion, id string) error {
 	if m.Contest.ReplacesID, m.Contest.ReplacesText = id, ""; id == "" {
 		return nil
@@ -112,8 +112,8 @@ func (s *Service) ListReplaceable(ctx context.Context, caller model.Caller, scop
 }
 
 // settleReplaced handles a vote whose result is final (封存) and that was drafted to replace earlier decisions. If the
-// vote passed, it marks those decisions as replaced. If the vote was annulled, it puts them back in force. It returns
-// the change records (变更登记) that it created.
+// vote passed, it marks the earlier decisions as replaced. If the vote was later annulled, it puts the earlier
+// decisions back in force. It returns the change records (变更登记) that it created.
 func (s *Service) settleReplaced(ctx context.Context, tx *gorm.DB, m *model.Motion) ([]*endings.View, error) {
 	var recorded []*endings.View
 	for _, q := range m.Motions() {
@@ -136,8 +136,9 @@ func (s *Service) settleReplaced(ctx context.Context, tx *gorm.DB, m *model.Moti
 	return recorded, nil
 }
 
-// planReplacement returns the change record (变更登记) to create for the earlier decision that q was drafted to replace:
-// KindReplaced if q passed, or KindRestored if q was annulled. The request's Kind is empty if nothing needs to change.
+// planReplacement works out what happens to an earlier owners' decision that the motion q was drafted to replace. It
+// returns a request for a change record (变更登记). The request's Kind is KindReplaced if q passed, and KindRestored if q
+// had replaced the decision and was then annulled. Kind is empty if nothing needs to change.
 func (s *Service) planReplacement(tx *gorm.DB, q *model.Motion) (request endings.Request, _ error) {
 	d, err := DecisionOf(tx, s.Key, q)
 	if err != nil {
@@ -160,8 +161,8 @@ func (s *Service) planReplacement(tx *gorm.DB, q *model.Motion) (request endings
 	return request, nil
 }
 
-// SettleReplaced returns a handler that runs when a vote is annulled. It restores the earlier decisions that the vote
-// had replaced, and replaces them again if the annulment is reverted.
+// SettleReplaced returns a handler that runs when a vote is annulled (撤销). The earlier decisions that this vote had
+// replaced come back into force. If the annulment is reverted, they are marked as replaced again.
 func (s *Service) SettleReplaced() endings.Consequence {
 	settle := func(r *endings.Run) error {
 		m, err := motion.Read(r.Tx, r.SubjectID)
@@ -177,8 +178,8 @@ func (s *Service) SettleReplaced() endings.Consequence {
 	return endings.Consequence{Tables: "motions", Apply: settle, Revert: settle}
 }
 
-// AddReplacement returns the handler for a KindReplaced change record (变更登记): it stores on a motion that a later vote
-// has replaced its decision.
+// AddReplacement returns the handler for a change record (变更登记) of kind KindReplaced. The handler marks a motion's
+// decision as replaced by the decision of a later vote.
 func (s *Service) AddReplacement() endings.Consequence {
 	return endings.Consequence{Tables: "motions", Apply: func(r *endings.Run) error {
 		var record model.Replacement

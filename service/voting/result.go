@@ -132,9 +132,9 @@ func (s *Service) checkResult(db *gorm.DB, m *model.Motion, signed *signedResult
 	return r, nil
 }
 
-// resultToPrint reads and verifies a vote's signed result for printing. It bypasses the cache of verified results,
-// because the document also prints the motion's text and lists of homes from the database, and those rows may have
-// changed since.
+// resultToPrint reads and verifies a vote's signed result for printing. It does not use the cache of verified results.
+// The document also prints the motion's text and lists of homes from the database, and those rows may have changed
+// since the cached result was verified.
 func (s *Service) resultToPrint(db *gorm.DB, m *model.Motion) (*checkedResult, error) {
 	signed, err := readResult(db, s.Key, m.ID)
 	if err != nil {
@@ -146,8 +146,8 @@ func (s *Service) resultToPrint(db *gorm.DB, m *model.Motion) (*checkedResult, e
 	return s.checkResult(db, m, signed)
 }
 
-// resultCache caches verified results by their signature. A result never changes, verifying one reads all its ballots,
-// and all phones of an estate request it.
+// resultCache caches verified vote results by their signature. Caching pays because verifying a result reads all its
+// ballots, and many residents request the same result. It is safe because a signed result never changes.
 type resultCache struct {
 	mu      sync.Mutex
 	entries map[string]func() (*checkedResult, error)

@@ -136,8 +136,9 @@ func (s *Service) ListChangedByStaffEntries(db *gorm.DB, motions []*model.Motion
 }
 
 // listTurnedIn recounts one vote for ListChangedByStaffEntries, and returns the ids of the motions whose outcome
-// depends on ballots that staff entered. It recounts only if a paper replaced a phone ballot, or an owner's denial of
-// having cast a ballot (否认) is undecided. Ballots already ruled invalid are handled by ChallengeAfterStrike.
+// depends on ballots that staff entered. It recounts only if staff replaced a phone ballot with a paper one, or if an
+// owner denies having cast a ballot (否认) and staff have not yet ruled on that. The effect of ballots that are already
+// ruled invalid is checked by ChallengeAfterStrike.
 func listTurnedIn(db *gorm.DB, voteID string, replaced []replacement, denials []model.Doubt) ([]string, error) {
 	isOpen := func(d model.Doubt) bool { return d.Status == model.DoubtOpen }
 	if len(replaced) == 0 && !slices.ContainsFunc(denials, isOpen) {

@@ -10,13 +10,16 @@ import (
 	"gongdi/service/voting/roll"
 )
 
-// unentitledDetail is the event detail for a ballot that was voided because the person who cast it was not entitled to.
+// unentitledDetail is the detail text stored in a motion's event log when one ballot is voided because the person who
+// cast it had no right to vote.
 const unentitledDetail = "1 unentitled"
 
 // StrikeBallot invalidates (作废) the given versions of a voter's ballot. The vote's row must be locked, and its result
-// not yet final (封存). Where possible it only retracts the paper ballots among those versions (录错撤回), so that the
-// owner's own ballot still counts. Otherwise it voids all versions of the voter's ballot. The reason may be printed in
-// the result, so it must not name anybody.
+// not yet final (封存).
+//
+// Where possible it only retracts the paper ballots among those versions (录错撤回), so that a ballot which the owner
+// really cast still counts. If retracting is not enough, it voids all versions of the voter's ballot. The argument
+// reason may be printed in the vote's result, so it must not name anybody.
 func (s *Service) StrikeBallot(r *endings.Run, m *model.Motion, voterID string, ballotIDs []string,
 	reason string) error {
 	voter, err := roll.LockVoter(s.DB, r.Tx, m.ID, voterID)

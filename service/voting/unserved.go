@@ -25,8 +25,8 @@ AND closes_at < ? AND kind <> 'willingness'`
 )
 
 // WarnOfUnserved warns the street office and the community if some voters have not been given their ballot (未送达). It
-// does so three days before voting closes, again after an extension, and after the close. The warning is needed because
-// a result that is finalised automatically (封存) shows staff no check beforehand.
+// does so three days before voting closes, again after an extension, and after the close. Without this warning staff
+// might not notice, because they see no checks before a result is finalised automatically (封存).
 func (s *Service) WarnOfUnserved(ctx context.Context) error {
 	db := s.DB.Read(ctx)
 	var motions []model.Motion

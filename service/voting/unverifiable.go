@@ -9,7 +9,8 @@ import (
 	"gongdi/service/registry"
 )
 
-// countUnverifiable counts the homes of a draft's roll that cannot take part by phone until a clerk verifies them.
+// countUnverifiable counts the homes on a draft motion's voter roll whose residents cannot vote by phone until a clerk
+// verifies their identity.
 func (s *Service) countUnverifiable(db *gorm.DB, m *model.Motion, homes []model.RollProperty) (total int64, _ error) {
 	if m.TakesWaitingAnswers() {
 		return 0, nil

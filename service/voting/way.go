@@ -39,8 +39,9 @@ func NewWayVote(m *model.Motion, outcome vote.Outcome, results []notices.ResultN
 	return v
 }
 
-// FindResultNotice returns the notice that announces a sealed vote's result: a published one, else a draft, else nil.
-// After an annulment, only a notice created later counts, because the owners must be informed again.
+// FindResultNotice returns the notice that announces a vote's final result (封存): a published notice, else a draft, else
+// nil. If the decision was annulled (撤销), notices created before the annulment are ignored, because the owners must be
+// informed again.
 func (s *Service) FindResultNotice(ctx context.Context, m *model.Motion) (*notices.ResultNotice, error) {
 	if m.SealedAt == nil {
 		return nil, nil

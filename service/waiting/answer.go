@@ -27,8 +27,8 @@ var (
 const mostHomes = 3
 
 // Answer stores or changes the caller's answer to a poll (意愿征询) or survey while the caller's request to be linked to
-// the home (绑定申请) is still pending. A clerk decides later whether it counts. The result never depends on the owners'
-// list or on what the home has already answered.
+// the home (绑定申请) is still pending. A clerk decides later whether the answer counts. The response reveals nothing to
+// the unverified caller about the owners' list, or about what the home has already answered.
 func (s *Service) Answer(ctx context.Context, caller model.Caller, bindingID string, subject Subject,
 	c Content) (OwnAnswer, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (none OwnAnswer, _ error) {
@@ -119,9 +119,9 @@ func (s *Service) storeAnswer(tx *gorm.DB, b *model.Binding, subject Subject, c 
 }
 
 // isFinal reports whether an unverified resident's earlier answer to a poll or survey prevents her from answering
-// again. bindingID is her current request to link her account to the home (绑定申请). An accepted answer is always final. A
-// rejected, withdrawn or lapsed one is final only if it was given under that same request, because she may have
-// mistyped her name and applied again.
+// again. An accepted answer always does. A rejected, withdrawn or lapsed answer does so only if it was given under
+// bindingID, her current request to link her account to the home (绑定申请). So a resident who mistyped her name can make a
+// new request and answer again.
 func isFinal(a *model.WaitingAnswer, bindingID string) bool {
 	wasRefused := a.State != model.AnswerWaiting && a.BindingID == bindingID
 	return a.State == model.AnswerAccepted || wasRefused

@@ -78,8 +78,9 @@ func (s *Service) Decide(ctx context.Context, caller model.Caller, d Decisions) 
 	return slices.DeleteFunc(decided, func(d DecisionResult) bool { return d.ID == "" }), nil
 }
 
-// runDueSeal makes a poll's result final (封存) if its counting period has ended, or postpones that, as the background
-// job would. Thus a clerk's chance to accept unverified residents' answers does not depend on when that job runs.
+// runDueSeal does at once what the background job would do for a poll whose counting period has ended: it makes the
+// result final (封存) or postpones that. It is called before a clerk decides on unverified residents' answers, so that
+// whether they can still be accepted does not depend on the job's timing.
 func (s *Service) runDueSeal(ctx context.Context, subject Subject) error {
 	if subject.MotionID == "" {
 		return nil
@@ -161,8 +162,9 @@ func (s *Service) decideSubject(ctx context.Context, tx *gorm.DB, caller model.C
 	return answers, s.accept(ctx, tx, caller, q, accepted)
 }
 
-// lockSubject locks a poll or survey and returns it. It also locks the homes or voters of the given answers, because on
-// a Galera cluster only that prevents another node from storing answers for them.
+// lockSubject locks a poll or survey and returns it. It also locks the homes or voters to which the answers with the
+// given ids belong. On a Galera cluster, locking the poll or survey alone would not stop another node from storing
+// answers for the same homes.
 func (s *Service) lockSubject(tx *gorm.DB, subject Subject, ids []string) (q Question, err error) {
 	answers, err := s.readAnswers(tx, "w.id IN @key", ids)
 	if err != nil {
@@ -181,8 +183,9 @@ func (s *Service) lockSubject(tx *gorm.DB, subject Subject, ids []string) (q Que
 	return q, err
 }
 
-// noteAuthor copies the author's name, phone number and relation onto an answer that is being accepted, as the clerk
-// saw them.
+// noteAuthor is used when a clerk accepts an answer that a resident gave before being verified. It copies the
+// resident's name, phone number and relation to the home onto the answer, to record the details on which the clerk
+// decided.
 func (s *Service) noteAuthor(a *answer, c *binding.Claimant) {
 	a.EntryID = store.NewID()
 	a.Relation = c.Request.Relation

@@ -80,9 +80,11 @@ func isRefusal(err error) bool {
 	return errors.As(err, &refusal) && refusal.Kind != fault.Unavailable
 }
 
-// findEnd returns the state in which an unverified resident's answer to a poll or survey ends without a clerk's
-// decision, or "" if it is still pending. The answer lapses if it is too late or the home has left the voter roll. It
-// is refused or withdrawn if the resident's request to link to the home (绑定) was.
+// findEnd checks whether an unverified resident's answer to a poll or survey has ended without a clerk's decision on
+// it. It returns the answer's final state, or "" if the answer is still pending.
+//   - The answer lapses if the time for accepting it has passed, or if the home has left the voter roll.
+//   - It is refused if staff refused the resident's request to link their account to the home (绑定申请).
+//   - It is withdrawn if that request was withdrawn.
 func findEnd(a *answer, c *binding.Claimant) model.AnswerState {
 	hasLeftRoll := a.MotionID != "" && a.VoterID == ""
 	switch {
@@ -134,9 +136,9 @@ func (s *Service) WithdrawAll(tx *gorm.DB, residentID string) error {
 	return s.followAll(tx, ids)
 }
 
-// ReviewImpostor is a step in unbinding an account that proved to be an impostor's. If clerks had accepted poll or
-// survey answers that the account gave for these homes while unverified, it creates a task to check each with the
-// owner.
+// ReviewImpostor runs when an account is unlinked from homes (解绑) because it belongs to an impostor. The account may
+// have answered polls or surveys for those homes while unverified. For each such answer that a clerk accepted and that
+// still counts, it creates a task to check the answer with the real owner.
 func (s *Service) ReviewImpostor(r *endings.Run, d *registry.Departure) error {
 	if r.Cause != binding.CauseNotThePerson {
 		return nil
@@ -160,8 +162,8 @@ func (s *Service) ReviewImpostor(r *endings.Run, d *registry.Departure) error {
 	return nil
 }
 
-// Operations that erase the personal data of unverified residents' answers. The rows remain, because results count
-// them.
+// Operations that erase the personal data in unverified residents' answers to polls and surveys. The rows remain,
+// because the results report how many such answers there were.
 var (
 	EraseContent = store.EmptyColumns("waiting_answers", "content")
 	EraseAuthor  = store.EmptyColumns("waiting_answers", "resident_id", "binding_id", "name", "phone")
@@ -177,9 +179,9 @@ AND (w.answered_at > @since OR w.state = 'waiting')) LIMIT 500`
 )
 
 // EndOverdue cleans up after residents who answered a poll or survey but were never verified. It closes the undecided
-// answers that a clerk can no longer accept, marking them lapsed, rejected or withdrawn. It also ends pending requests
-// to link an account to a home (绑定申请) that were made only in order to answer, once they have had no answer for a year.
-// One call handles at most 500 answers and 500 requests.
+// answers that a clerk can no longer accept, marking them lapsed, rejected or withdrawn. To answer, such a resident had
+// to request a link between their account and the home (绑定申请). If that request is still pending and has not been used
+// to answer for a year, it is ended too. One call handles at most 500 answers and 500 requests.
 func (s *Service) EndOverdue(ctx context.Context) error {
 	var answers, requests []string
 	db := s.DB.Read(ctx)

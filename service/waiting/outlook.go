@@ -52,8 +52,9 @@ const NeedsVerifying = "x.relation <> 'tenant' AND (EXISTS (SELECT 1 FROM " + vo
 	"x.property_id) OR EXISTS (SELECT 1 FROM " + liftsOfHome +
 	"x.property_id) OR EXISTS (SELECT 1 FROM " + collectionsOfHome + "x.property_id))"
 
-// outlookOfRequest takes the home that a resident has asked to be linked to (绑定申请), and selects one row for each vote,
-// lift plan or collection (筹资) in progress there. If there is none, it selects a single row without a kind.
+// outlookOfRequest selects what is in progress for the home that a resident has asked to link their account to (绑定申请).
+// It returns one row for each vote, lift plan or collection of money (筹资). If nothing is in progress, it returns a
+// single row whose kind column has no value.
 var outlookOfRequest = "SELECT k.*, r.phone, " + registry.LacksDocuments("@estate") + " AS no_documents, " +
 	binding.StaysWithClerk + ` AS stays_with_clerk FROM bindings x JOIN residents r ON r.id = x.resident_id LEFT JOIN (
 SELECT 1 AS place, 'vote' AS kind, m.id, m.title, m.opens_at AS begins_at, m.closes_at, '' AS due_on
@@ -62,8 +63,9 @@ UNION ALL SELECT 2, 'lift', l.id, v.title, l.created_at, NULL, '' FROM ` + lifts
 UNION ALL SELECT 3, 'collection', c.id, c.title, c.published_at, NULL, c.due_on FROM ` + collectionsOfHome + `@home
 ) k ON 1 = 1 WHERE x.id = @id ORDER BY k.place, k.closes_at, k.due_on, k.id`
 
-// readOutlook returns the votes, lift plans and collections for which an applicant needs to be verified, and how she
-// can be verified. It uses a single query, because every screen that an applicant sees needs it.
+// readOutlook serves a resident whose request to link her account to a home (绑定申请) awaits verification. It returns the
+// votes, lift plans and fundraising collections (筹资) for which she needs to be verified, and how she can be verified.
+// It uses a single query, because every screen that she sees needs this data.
 func (s *Service) readOutlook(db *gorm.DB, b binding.BindingView) (o VerificationNeeds, _ error) {
 	var rows []struct {
 		OpenMatter

@@ -44,9 +44,10 @@ type Participation struct {
 	VerificationNeeds
 }
 
-// ReadParticipation returns the polls and surveys that a resident has answered, or can still answer, before the request
-// b to link their account to a home (绑定) is verified. While b is pending, the result also lists what the resident needs
-// to be verified for. It runs no query if b is verified and has no such answers.
+// ReadParticipation returns the polls and surveys that a resident has answered, or can still answer, while unverified.
+// b is the resident's request to link the account to a home (绑定). While b is pending, the result also lists the votes,
+// lift plans and collections in which only a verified resident can take part. It runs no query if b is verified and the
+// resident gave no answers while unverified.
 func (s *Service) ReadParticipation(ctx context.Context, residentID string,
 	b binding.BindingView) (Participation, error) {
 	db := s.DB.Read(ctx)
@@ -76,9 +77,9 @@ func (s *Service) ReadParticipation(ctx context.Context, residentID string,
 	return p, nil
 }
 
-// readLatest returns the poll and survey answers that a resident gave while still unverified, to show with b, a request
-// to link the account to a home (绑定). These are the answers given under b, and the accepted answers of earlier requests
-// for the same home.
+// readLatest returns the poll and survey answers to show with b, a resident's request to link their account to a home
+// (绑定申请). These are the answers that the resident gave while b was awaiting verification. Answers given during earlier
+// requests for the same home are included if a clerk accepted them.
 func (s *Service) readLatest(db *gorm.DB, residentID string, b binding.BindingView) ([]*answer, error) {
 	if !b.HasAnswers {
 		return nil, nil
@@ -114,8 +115,8 @@ func (s *Service) describeRecent(db *gorm.DB, answers []*answer, b binding.Bindi
 	return recent, nil
 }
 
-// describeOwn returns a poll or survey with the status of the applicant's answer a, which is nil if she has not
-// answered.
+// describeOwn returns a poll or survey as an unverified resident sees it, with the status of their answer a. a is nil
+// if they have not answered. b is their request to be linked to the home (绑定申请).
 func (s *Service) describeOwn(q Question, a *answer, b binding.BindingView) OwnAnswer {
 	own := q.describe(s.Now())
 	own.CanAnswer = own.CanAnswer && b.Status == model.BindingPending
@@ -144,8 +145,9 @@ type Form struct {
 	Given *Content
 }
 
-// ReadForm returns a poll or survey for an unverified resident, with the resident's own answer. The resident's request
-// to link the account to a home (绑定) must be pending, unless the resident already answered while it was.
+// ReadForm returns a poll or survey for an unverified resident, with the resident's own answer if there is one.
+// bindingID is the resident's request to link the account to a home (绑定申请). If that request is no longer pending and
+// the resident has not answered, it returns binding.ErrBindingDecided.
 func (s *Service) ReadForm(ctx context.Context, residentID, bindingID string, subject Subject) (*Form, error) {
 	db := s.DB.Read(ctx)
 	b, err := s.Bindings.ReadBinding(db, bindingID)

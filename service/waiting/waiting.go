@@ -138,9 +138,9 @@ func (s *Service) decryptContent(a *answer) (c Content, _ error) {
 	return c, nil
 }
 
-// ReadForms returns the content of the unverified residents' answers to a survey that nobody has accepted or rejected,
-// keyed by home id. It includes lapsed answers. The content is read so that any danger (险情) reported in it can be
-// shown.
+// ReadForms returns the survey answers of unverified residents that no clerk has accepted or rejected, keyed by home
+// id. Answers that have lapsed without a decision are included. Staff use the content to see any danger (险情) that a
+// resident reported in an answer.
 func (s *Service) ReadForms(db *gorm.DB, surveyID string) (map[string][]surveys.WaitingForm, error) {
 	rows, err := s.readAnswers(db, "w.survey_id = @key AND w.content <> ''", surveyID)
 	if err != nil {
@@ -166,8 +166,8 @@ func saveAnswer(tx *gorm.DB, row *model.WaitingAnswer) error {
 }
 
 // settle stores the final state of an unverified resident's answer to a poll or survey, and notifies the resident
-// unless they withdrew it. It erases the answer's content, except when nobody decided on the answer in time
-// (AnswerLapsed). The answer's row must be locked.
+// unless they withdrew it. It also erases the answer's content. The content is kept only in the state AnswerLapsed,
+// which means that no clerk accepted or rejected the answer in time. The answer's row must be locked.
 func (s *Service) settle(tx *gorm.DB, a *answer, state model.AnswerState) error {
 	a.State = state
 	a.DecidedAt = new(s.Now())
@@ -180,7 +180,8 @@ func (s *Service) settle(tx *gorm.DB, a *answer, state model.AnswerState) error 
 	return s.notifyAuthor(tx, a, state == model.AnswerAccepted || state == model.AnswerOwn)
 }
 
-// notifyAuthor notifies a resident whether her answer counts. The message never gives the reason.
+// notifyAuthor tells a resident whether the poll or survey answer that they gave while unverified has been counted. The
+// message never gives the reason for the decision.
 func (s *Service) notifyAuthor(tx *gorm.DB, a *answer, counts bool) error {
 	n := messages.Notification{Kind: "answer_decided", AboutType: "waiting_answer", AboutID: a.ID, PushText: "您的回答已计入"}
 	advice := ""

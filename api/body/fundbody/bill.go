@@ -25,7 +25,8 @@ type BillBody struct {
 	IsReadOnly       bool `json:"read_only,omitempty" doc:"one is a relative of the owner who owes it"`
 }
 
-// NewBillBody returns the payment details of a pledge for the resident who views it, or nil if there is no bill.
+// NewBillBody returns the bill for a pledge (认缴) as a resident sees it: how much to pay, into which account and by
+// when. It returns nil if the pledge has no bill to show (see BillState).
 func NewBillBody(p *funds.PledgeView) *BillBody {
 	state := p.BillState()
 	if state == "" {

@@ -38,7 +38,8 @@ func SourceOf(word string) model.Source {
 	return model.Source(word)
 }
 
-// Parts converts a request's amounts by funding source to the parts of a pledge.
+// Parts converts the amounts in a request to the model's PledgePart values. Each is the amount that a pledge (认缴)
+// promises from one funding source.
 func Parts(in []SourceBody) []model.PledgePart {
 	out := make([]model.PledgePart, 0, len(in))
 	for _, b := range in {

@@ -146,8 +146,9 @@ type Rule struct {
 	Citation string    `json:"citation"`
 }
 
-// Shortfall holds the voters and area that a motion still lacks to pass. Only the quorum fields follow from
-// participation alone; the others are null while the choices are secret.
+// Shortfall holds the voters and floor area that a motion still lacks to pass. The quorum fields are always set,
+// because they depend only on who took part. The other fields depend on how people voted, and are null while that is
+// secret.
 type Shortfall struct {
 	QuorumHeads   int64          `json:"quorum_heads"`
 	QuorumArea    quantity.Area  `json:"quorum_area_m2"`
@@ -172,8 +173,8 @@ type PartTally struct {
 	Invalid       api.Maybe[Count] `json:"invalid"`
 }
 
-// ChannelTally is the vote count of one channel: online, paper or proxy. Residents see only its participation, and not
-// that of a small group.
+// ChannelTally is the vote count of one channel: online, paper or proxy. Residents see how many voters used the
+// channel, but not how they voted. If only a few voters used it, that number is hidden too.
 type ChannelTally struct {
 	Channel       vote.Channel     `json:"channel" enum:"online,paper,proxy"`
 	Withheld      bool             `json:"withheld,omitempty"`

@@ -46,9 +46,9 @@ func (h *handlers) describeVouchers(ctx context.Context, bodies []voucherBody, v
 	return err
 }
 
-// checkVoucher books a voucher (凭证) after the second check. If the request names the version of the warnings that the
-// caller read, and the voucher now has other warnings, it returns funds.ErrVoucherChanged. Only the warnings are
-// compared, because a voucher's amount and purpose are fixed when it is entered.
+// checkVoucher records the second person's check (复核) of a voucher (凭证), which books it. The request may carry a
+// version that identifies the warnings the checker saw. If the voucher now has other warnings, it returns
+// funds.ErrVoucherChanged. Nothing else needs comparing, because a voucher's amount and purpose cannot change.
 func (h *handlers) checkVoucher(ctx context.Context, v *model.Voucher, in *struct {
 	IDPath
 	Version string `query:"version" pattern:"^[0-9a-f]{8}$" doc:"as read; a voucher with other warnings by now is refused"`

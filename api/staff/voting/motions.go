@@ -275,8 +275,9 @@ func (h *handlers) showMotion(ctx context.Context, m *model.Motion, _ *MotionPat
 	return api.Answer(body), nil
 }
 
-// readUncounted returns the totals of the paper ballots and unverified residents' answers that do not count yet in a
-// willingness poll (意愿征询) whose voting has ended and whose result is not sealed. It returns nil for any other motion.
+// readUncounted returns how many paper forms and answers from unverified residents are still uncounted in a willingness
+// poll (意愿征询). It applies between the end of voting and the finalising of the result (封存). At any other time, and for
+// an owners' vote, it returns nil.
 func (h *handlers) readUncounted(ctx context.Context, m *model.Motion) (*uncountedBody, error) {
 	if m.IsOwnersVote() || m.Stage != model.StagePublished || h.Voting.Now().Before(m.ClosesAt) {
 		return nil, nil

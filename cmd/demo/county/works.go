@@ -15,9 +15,9 @@ import (
 // scope is the latest year of construction that the renewal policy covers by default.
 const scope = 2000
 
-// addRenewal generates the demo's renewal data for one estate, at random. 60% of estates get an eligibility survey
-// record (排查记录): 10% are marked for demolition, and 50% are eligible unless they are too new. Three in five of the
-// eligible estates also get a renewal project that was accepted and handed over.
+// addRenewal generates the demo's renewal data for one estate, at random. Of all estates, 40% get no data, 10% are
+// recorded as due for demolition, and 50% are recorded as eligible for renewal (排查记录) unless they are too new. Three in
+// five of the eligible estates also get a renewal project that was accepted and handed over.
 func (b *builder) addRenewal(r *rows) {
 	lot := b.chance.IntN(10)
 	if lot >= 6 {

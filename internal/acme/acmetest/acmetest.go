@@ -34,8 +34,8 @@ type CA struct {
 	Unresolved atomic.Bool // if true, Domain does not resolve in the CA's DNS
 }
 
-// Start runs a test CA. It validates the domain by connecting to the port of the given loopback address instead of 443.
-// The calling test cannot be parallel.
+// Start runs a certificate authority (CA) for tests. To validate a domain, the CA connects to the port of the given
+// loopback address instead of port 443. Start sets environment variables, so the calling test cannot be parallel.
 func Start(t *testing.T, address string) *CA {
 	t.Setenv("PEBBLE_VA_NOSLEEP", "1")
 	t.Setenv("PEBBLE_VA_ALWAYS_VALID", "0")
@@ -54,8 +54,9 @@ func Start(t *testing.T, address string) *CA {
 	return c
 }
 
-// expireAuthorizations expires the previous authorization before each new order. Pebble cannot turn reuse off:
-// with PEBBLE_AUTHZREUSE=0, one order in a hundred still skips the validation.
+// expireAuthorizations makes the test ACME server, Pebble, validate the domain again for each order, by expiring the
+// previous authorization first. Pebble's own setting is not enough: even with PEBBLE_AUTHZREUSE=0, one order in a
+// hundred reuses an authorization.
 func expireAuthorizations(store *db.MemoryStore, next http.Handler) http.Handler {
 	var latest atomic.Pointer[core.Authorization]
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {

@@ -92,8 +92,8 @@ func (p *Provider) SetPhone(number string, phone Phone) {
 // blocking.
 func (p *Provider) BlockAtCarriers(reason string) { p.withLock(func() { p.blocked = reason }) }
 
-// EnableLabels makes delivery receipts return the label (SessionContext) of their request. The real provider enables
-// that only on request.
+// EnableLabels makes each SMS delivery receipt include the label (SessionContext) that was sent with the message. The
+// real provider does so only for customers who have asked for that feature.
 func (p *Provider) EnableLabels() { p.withLock(func() { p.withLabels = true }) }
 
 // Fail queues failures to inject. Each later request with a valid signature consumes one.

@@ -14,10 +14,11 @@ const (
 	webCode
 )
 
-// codesKept is the maximum number of codes that the stand-in remembers, which bounds its memory under load.
+// codesKept is the maximum number of log-in and phone codes that the fake WeChat server remembers. It bounds memory use
+// under load.
 const codesKept = 1_000_000
 
-// code is a single-use code that the stand-in has issued for a user's log-in or phone number.
+// code is a single-use code that the fake WeChat server has issued for a user's log-in or phone number.
 type code struct {
 	kind    kind
 	openID  string

@@ -178,7 +178,7 @@ func (p *Platform) runLater(wait time.Duration, do func(context.Context)) {
 	})
 }
 
-// Close stops the stand-in's background work and waits for it to end.
+// Close stops the fake WeChat server's background work and waits for it to end.
 func (p *Platform) Close() {
 	p.close()
 	p.background.Wait()

@@ -25,7 +25,7 @@ type accountTemplate struct {
 
 const exampleTime = "2026年11月2日 18:00"
 
-// accountTemplates are the invented templates of the stand-in's account.
+// accountTemplates are the made-up message templates that the fake WeChat server offers.
 var accountTemplates = []accountTemplate{
 	{"standin-news", "服务通知", oneTime, []keyword{
 		{"通知内容", "thing1", "您有一条新消息", nil}, {"通知时间", "time2", exampleTime, nil}, {"备注", "thing3", "请查看", nil},

@@ -52,13 +52,15 @@ type Result struct {
 	Items    Hundredths // manual adjustments
 }
 
-// scaledRate returns the score rate in hundredths of a per cent, multiplied by Measured.
+// scaledRate returns the assessment score (考核), in hundredths of a per cent, multiplied by r.Measured, the number of
+// points that could be scored. Leaving out the division keeps the value exact.
 func (r Result) scaledRate() int64 {
 	return min(max(int64(r.Points)*100+int64(r.Items)*r.Measured, 0), int64(Full)*r.Measured)
 }
 
-// Percent returns the assessment's score rate (得分率): the points scored divided by the points possible (Measured), plus
-// the manual adjustments. It is in hundredths of a per cent, rounded down and clamped to 0–100%. It is 0 without data.
+// Percent returns the assessment's score rate (得分率): the points scored as a percentage of the points possible
+// (Measured). Each point of manual bonus or deduction then adds or subtracts one per cent. The result is in hundredths
+// of a per cent, rounded down and clamped to 0–100%. It is 0 without data.
 func (r Result) Percent() Hundredths {
 	if r.Measured == 0 {
 		return 0

@@ -35,9 +35,10 @@ var (
 	ErrTooLarge    = errors.New("the amounts add up to more than can be booked")
 )
 
-// Ask returns the amount that a collection (筹资) asks of each home, as a multiple of unit: one fen or one yuan. A total
-// to be shared must be such a multiple too. An unknown area is passed as 0. Callers pass exempt homes like any other
-// and set them to 0 afterwards, so that nobody pays more for them.
+// Ask returns the amount that a collection (筹资) asks of each home. Each amount is a multiple of unit, which is one fen
+// or one yuan. If the argument amount is a total to be shared, it must be a multiple of unit too. An unknown floor area
+// is passed as 0. Callers include exempt homes in areas, and set those homes' amounts to 0 afterwards, so that an
+// exemption does not raise the other homes' amounts.
 //
 // Choice: a price per m² is rounded half up; a total is shared by largest remainder.
 func Ask(basis Basis, amount, unit quantity.Fen, areas []quantity.Area) ([]quantity.Fen, error) {
@@ -132,8 +133,8 @@ func (p Progress) Meets(target int) bool {
 	return p.Share() >= target
 }
 
-// PublicTenths returns the paid fraction as shown to residents: in whole tenths, at most nine. It is not shown for
-// fewer than ten homes.
+// PublicTenths returns how much of a collection (筹资) has been paid, as shown to residents: in whole tenths, at most
+// nine. shown is false if the collection covers fewer than ten homes.
 //
 // Choice: the exact share and the sum received would reveal the sum asked, and with it the area of an exempt home.
 func (p Progress) PublicTenths(homesInScope int) (tenths int, shown bool) {

@@ -36,7 +36,8 @@ func (r Rules) IsRegularSize(members int) bool {
 	return members%2 == 1 && members >= r.LeastMembers && members <= r.MostMembers
 }
 
-// LatestTermEnd returns the last day of the longest term whose first day is given.
+// LatestTermEnd returns the latest day on which an owners' committee's term of office may end, given the term's first
+// day.
 func (r Rules) LatestTermEnd(first quantity.Date) quantity.Date {
 	return quantity.DateOf(first.Start().AddDate(r.TermYears, 0, -1))
 }

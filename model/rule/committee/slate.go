@@ -16,8 +16,8 @@ type Candidate struct {
 	SealedOn            quantity.Date
 }
 
-// IsSamePerson reports whether two candidates are the same person: by owner ID if both have one, otherwise by name. Two
-// options of one election are always two people.
+// IsSamePerson reports whether two candidates are the same person. Within one election it compares their option codes,
+// so namesakes stay apart. Across elections it compares owner IDs if both have one, and otherwise names.
 func (c Candidate) IsSamePerson(other Candidate) bool {
 	switch {
 	case c.MotionID != "" && c.MotionID == other.MotionID:
@@ -43,9 +43,9 @@ type Slate struct {
 	Members, Alternates []Candidate
 }
 
-// Add returns the winners of an owners' committee election after a further round of voting, r. Candidates who tied in
-// the previous round and lose in r become the first alternates (候补). That applies only if the previous round provided
-// for alternates and r filled all its seats.
+// Add returns the winners of an owners' committee election after a further round of voting, r. A candidate who tied in
+// the previous round and loses in r goes to the top of the list of alternates (候补委员). This happens only if the previous
+// round also elected alternates, and r filled all its seats.
 func (s Slate) Add(r Round) Slate {
 	next := Slate{Rounds: append(slices.Clone(s.Rounds), r), Members: appendNew(s.Members, r.Elected)}
 	var losers []Candidate

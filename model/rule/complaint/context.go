@@ -9,7 +9,9 @@ import "slices"
 const (
 	// contextReach is how many characters on each side of a word the classifier reads.
 	contextReach = 80
-	// dangerScore and calmScore are the classifier's thresholds, chosen by cross-validation.
+	// dangerScore and calmScore are the thresholds of the classifier that looks for a danger (险情) in a complaint. A score
+	// of at least dangerScore indicates a danger, and one of at most calmScore indicates none. Both were chosen by
+	// cross-validation.
 	dangerScore = 100
 	calmScore   = -100
 	// hintWeight is the weight of a danger (险情) keyword that names only an object, without saying that the object is in a

@@ -50,9 +50,9 @@ func FindDangers(text string, day quantity.Date) []string {
 	return kinds
 }
 
-// findDangers returns the kinds of danger (险情) that a complaint's text reports, each with its highest-weighted matching
-// keyword rule. They are sorted by descending weight, and an injury comes last. A rule that names only an object,
-// without a dangerous condition, is used only if no other rule matched.
+// findDangers returns the kinds of danger (险情) that a complaint's text reports, each with the keyword rule that matched
+// best. The highest weight comes first, and an injury comes last. Some rules match the mere mention of an object, with
+// no sign that it is dangerous. Such a rule is used only if no other rule matched.
 func (l *passage) findDangers() (found []danger) {
 	r := l.findWords(dangers())
 	for _, t := range r.rankTerms() {

@@ -117,9 +117,9 @@ func (m mention) isOldHarm() bool {
 	return m.holds("@unhurt", rest) || hasSequel && !m.holds("@fresh", m.lead())
 }
 
-// isDatedEarlier reports whether a complaint's text dates the mentioned injury in the past. A date that belongs to the
-// injury's cause does not count, as in 去年挖的沟. A date given for one injury also applies to the next one mentioned, even
-// in a new sentence.
+// isDatedEarlier reports whether a complaint's text says that the mentioned injury happened in the past. A past date
+// that describes the injury's cause does not count: in 去年挖的沟, it is the ditch that dates from last year. If the text
+// mentions two injuries, a date given for the first also applies to the second, even in a new sentence.
 func (m mention) isDatedEarlier() bool {
 	part := m.lead()
 	if earlier, found := m.findLast("@harm", span{m.state.start - subjectReach, part.start}); found {

@@ -23,8 +23,8 @@ const (
 	timeTail = 4
 )
 
-// exactDay matches a month and day, such as 3月5日. In a complaint's text, a year followed by an exact day suggests a
-// report of a real danger rather than an old memory.
+// exactDay matches a month and day, such as 3月5日. A complaint that mentions a danger together with a long-past year is
+// normally taken as an old memory. If a month and day follow the year, it is usually still treated as a real report.
 var exactDay = regexp.MustCompile(`^\d+月\d+`)
 
 // mention is one occurrence of a danger keyword in a complaint's text. The field state holds the keyword's start and
@@ -55,8 +55,9 @@ func (r *reading) findLast(group string, part span) (span, bool) {
 	return span{}, false
 }
 
-// follows reports whether the danger keyword comes after a word from the keyword list named group, with no word from
-// the list named ending between the two. It looks for the first word within the text span part.
+// follows reports whether the danger keyword m comes after a word from a certain word list. group is the name of that
+// list, and part is the span of text to search. It returns false if a word from a second list, named by ending, stands
+// between that word and the keyword.
 func (m mention) follows(group, ending string, part span) bool {
 	word, found := m.findLast(group, part)
 	return found && !m.holds(ending, span{word.end, m.state.start + 1})
@@ -196,8 +197,9 @@ func (m mention) isSupposed() bool {
 	return unplaced || concluded || m.text[m.state.end] == '时'
 }
 
-// isFeared reports whether the mentioned danger is only feared. A feared falling object is still a danger if the fall
-// is imminent, the object hangs overhead, or the text names damage.
+// isFeared reports whether a complaint's text only fears the danger that it mentions (as with 怕 or 万一), rather than
+// reporting it. For a falling object, the result is false despite such words if the fall is imminent, the object hangs
+// overhead, or the text names damage.
 func (m mention) isFeared() bool {
 	near := span{max(m.before.start, m.state.start-negationReach), m.state.start}
 	suspected := m.text[m.state.end-1] == '了' && m.after.end-m.after.start <= 1 // 怕煤气漏了

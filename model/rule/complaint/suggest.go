@@ -20,13 +20,15 @@ type Match struct {
 const (
 	// maxWordGap is how many characters may lie between the words of one term.
 	maxWordGap = 16
-	// closePercent is the percentage of the best category's score from which another category counts as close.
+	// closePercent decides when a category suggested for a complaint is marked as a close alternative (Match.Close). Its
+	// score must be at least this percentage of the best category's score.
 	closePercent = 85
 	// shortText is the length, in characters, up to which a complaint's text counts as short. In a short text, no danger
 	// keyword is dismissed as mere background (see isBackground).
 	shortText = 40
-	// leastScore is the base of the score that a complaint's best-matching category must reach to be suggested, if the
-	// text is longer than shortText. The threshold rises by one for each character of the text, up to longText characters.
+	// leastScore sets the score that a complaint's best-matching category needs in order to be suggested. The required
+	// score is leastScore plus the text's length in characters, counting at most longText. It applies to texts longer than
+	// shortText.
 	leastScore = 600
 	longText   = 500
 	// mostRepeats is the maximum number of repetitions of a keyword in a case's text that still add to the keyword's
@@ -62,7 +64,8 @@ func Suggest(words string, written quantity.Date) []Match {
 	return l.filterMatches(matches)
 }
 
-// SuggestCategories is like Suggest, but ignores dangers.
+// SuggestCategories returns the likely categories of a complaint's text. Unlike Suggest, it does not look for dangers
+// (险情) in the text.
 func SuggestCategories(text string, day quantity.Date) []Match {
 	l := readLetter(text, day)
 	return l.filterMatches(l.rankCategories())
@@ -108,8 +111,9 @@ func (l *passage) filterMatches(out []Match) []Match {
 	return out
 }
 
-// weighClauses returns, for each character of a complaint's text, the percentage by which a keyword there is weighted.
-// It depends on the character's clause: for example, a clause that asks for something weighs more.
+// weighClauses returns a weight, in per cent, for each character position in a complaint's text. A keyword found at
+// that position is scaled by the weight. The weight depends on the clause: for example, a clause that asks for
+// something weighs more.
 func (r *reading) weighClauses() []int {
 	out := make([]int, 0, len(r.text))
 	for len(out) < len(r.text) {
@@ -174,9 +178,10 @@ func isAccidentalMatch(places []span) bool {
 	})
 }
 
-// findNearby looks for keywords close to a keyword that was already found in a case's text, at the span first. It needs
-// one word from each of the given word lists, inside the span part and without overlaps. It returns first followed by
-// the spans of those words, or nil if one is missing.
+// findNearby looks for further keywords near a keyword that was already found in a case's text. The argument first is
+// that keyword's position, and part is the range of text to search. One word from each of the given word lists must
+// occur, and the words must not overlap. It returns first followed by the positions of those words, or nil if a list
+// has no match.
 func (r *reading) findNearby(lists []int, first, part span) []span {
 	part = span{max(part.start, first.start-maxWordGap-2), min(part.end, first.end+maxWordGap+1)}
 	found := append(make([]span, 0, 4), first)
@@ -191,9 +196,9 @@ func (r *reading) findNearby(lists []int, first, part span) []span {
 	return slices.Clone(found)
 }
 
-// weighCategory scores a category from its matched keyword rules. The heaviest counts in full, the next half, the next
-// a quarter and so on, so that many weak words do not equal a strong one. A match whose words all overlap heavier
-// matches adds nothing.
+// weighCategory scores a complaint category from the keyword rules that matched a complaint's text. The match with the
+// highest weight counts in full, the next counts half, the next a quarter and so on. Many weak keywords therefore do
+// not equal a strong one. A match adds nothing if all its words overlap matches that were already counted.
 func (l *passage) weighCategory(category string, said []foundTerm) Match {
 	slices.SortStableFunc(said, func(a, b foundTerm) int { return cmp.Or(b.weight-a.weight, b.length()-a.length()) })
 	m := Match{Category: category, Reason: l.quote(said[0].places)}

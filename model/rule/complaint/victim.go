@@ -17,7 +17,8 @@ var (
 	ownedThing = regexp.MustCompile(`^[^从踩]*的[^时上里边旁中处口前]+$`)
 	// beforeBodyPart matches the text between a person and a part of their body: 孩子[的一只]脚.
 	beforeBodyPart = regexp.MustCompile(`^(.*[时把]|.*不小心)?[的一两半只条根个截左右大小下]*$`)
-	// circumstance matches text that makes the preceding object the place or cause of a fall: 墙[上], 盖板[一翻]就掉下去了.
+	// circumstance matches the text after a noun in a complaint that shows the noun to be the place or cause of a fall,
+	// not the thing that falls. The match is in brackets: 墙[上], 盖板[一翻]就掉下去了.
 	circumstance = regexp.MustCompile(`^([上下里边旁顶]|一[翻滑歪断晃])`)
 	// timeClause matches text up to the end of a time clause, after which a new subject may follow: 我[做饭的时候]勺子.
 	timeClause = regexp.MustCompile(`^.*(时候?|[以之]后)`)
@@ -35,8 +36,9 @@ const surnames = "王李张刘陈杨赵吴徐孙朱郭罗郑谢宋唐韩冯邓�
 // come. A call this short counts as a sign that a person is hurt.
 const bareCallLength = 7
 
-// belongingLength is the maximum number of unrecognised characters after a person in a complaint's text that are read
-// as the name of a belonging, such as 手链 in 我手链. More characters are read as an activity.
+// belongingLength helps to tell whether a complaint's text is about a person or about that person's belonging. Up to
+// this many unrecognised characters after a word for a person are read as a belonging, such as 手链 in 我手链. A longer run
+// is read as something that the person does.
 const belongingLength = 3
 
 // hasVictim reports whether the mentioned injury happened to a person, and not to an object or an animal.
@@ -169,8 +171,9 @@ func (m mention) isCircumstance(word span) bool {
 	return found && governs.MatchString(m.textAt(span{verb.end, word.start}))
 }
 
-// leadsToState reports whether an injury keyword in a complaint's text describes the grammatical subject that ends at
-// position from. It is false if the words between the two seem to name something else, such as the bracelet in 我手链.
+// leadsToState reports whether an injury keyword in a complaint's text refers to the clause's subject, such as 我. The
+// subject ends at position from. The result is false if the words between the subject and the keyword seem to name
+// something else: in 我手链, the keyword would refer to a bracelet.
 func (m mention) leadsToState(from int) bool {
 	between := span{from, m.state.start}
 	part, found := m.findLast("@body", between)

@@ -58,7 +58,8 @@ type Concern struct {
 	IsForStreet bool // the street must answer, because the community cannot
 }
 
-// OfficialStep is one of the steps that the office records (办理步骤).
+// OfficialStep is one of the official steps of a lift project that staff record (办理步骤), such as the permit or the
+// construction.
 type OfficialStep struct {
 	Code, Name, Department string
 	NeedsPaper             bool
@@ -104,7 +105,8 @@ type HomeMoney struct {
 // PendingCheck lists the IDs of the staff whose entries still await a second person's check (复核).
 type PendingCheck []string
 
-// IsOnlyBy reports whether staffID entered all of the pending entries, and so can check none of them.
+// IsOnlyBy reports whether staffID made all the entries that await a second person's check (复核). Nobody may check their
+// own entry, so that clerk can then check none.
 func (c PendingCheck) IsOnlyBy(staffID string) bool {
 	return len(c) > 0 && !slices.ContainsFunc(c, func(id string) bool { return id != staffID })
 }

@@ -16,14 +16,15 @@ const mostRooms = 12
 var hasOwnJob = []string{"check_withdrawal", "check_revision", "check_signatures", "check_account", "check_vouchers",
 	"check_settlement", "settle_again", "end_hold", way.CheckRecord, way.AnswerRecord}
 
-// IsTask reports whether the lift's next step needs an entry in today's task list (今日待办). It is false if the list
-// already shows that step as a separate kind of task. It is also false if staff can only wait, unless half of the cost
-// is spent with no construction recorded.
+// IsTask reports whether the lift's next step needs an entry in today's task list (今日待办). A step that the list already
+// shows as a separate kind of task needs none. A step in which staff can only wait normally needs none either. Such a
+// waiting step is listed, however, if half of the lift's cost has been spent and no construction is recorded.
 func (w *Way) IsTask() bool {
 	return w.Next != nil && (!w.Next.Waiting || w.PaidWithoutWorks) && !slices.Contains(hasOwnJob, w.Next.Code)
 }
 
-// moneySteps are the next-step codes about money, which remain after a stairwell has dropped a lift plan.
+// moneySteps lists the codes of a lift plan's next steps (下一步) that concern money, such as paying refunds. Staff still
+// have to do these steps after the stairwell has given up the plan.
 var moneySteps = []string{"check_vouchers", "check_settlement", "settle_again", "pay_refunds", "collect_balances",
 	"record_expenses"}
 
@@ -201,8 +202,9 @@ func (f *Facts) nextOfPublicity() *way.Step {
 		f.at("/notices/new?lift="+f.PlanID, "post_publicity", "公示方案", "现行版本尚未公示。", "起草方案公示"))
 }
 
-// nextOfPayment returns the next step for collecting the homes' signed shares of a lift. It returns nil once they are
-// paid, or once the approvals, construction or a settlement (结算) have begun.
+// nextOfPayment returns a lift's next step (下一步) for collecting the money that the homes have agreed to pay. It returns
+// nil if nothing is owed. It also returns nil once the official approvals or the construction have begun, or the lift
+// has a final account (结算).
 func (f *Facts) nextOfPayment() *way.Step {
 	m := &f.Money
 	if m.Owed == 0 || m.SettledOn != "" || f.startedOn("assessment") != "" || f.isBuilding() {

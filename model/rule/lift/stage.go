@@ -160,7 +160,8 @@ func (f *Facts) findStage() (Stage, quantity.Date) {
 	return Planning, f.CreatedOn
 }
 
-// listOmissions returns the missing items of every stage, whether or not a later stage has begun.
+// listOmissions returns what is still missing in each stage of a lift project, such as signatures or payments. It
+// includes the stages that the project has not reached yet.
 func (f *Facts) listOmissions() []Omission {
 	var all []Omission
 	add := func(stage Stage, code, message string) {

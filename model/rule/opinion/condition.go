@@ -61,7 +61,8 @@ func (c *Condition) implies(o *Condition) bool {
 	return c.Question == o.Question && !slices.ContainsFunc(c.Answers(), func(v Value) bool { return !o.isMetBy(v) })
 }
 
-// CanBeMet reports whether each of the condition's answers is a possible answer to q.
+// CanBeMet reports whether the condition for showing a survey question can be met. That is so if every answer that the
+// condition asks for is a possible answer to q, the question on which it depends.
 func (c *Condition) CanBeMet(q *Question) bool {
 	return !slices.ContainsFunc(c.Answers(), func(v Value) bool { return !canMeetCondition(q, v) })
 }

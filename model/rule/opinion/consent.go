@@ -69,8 +69,9 @@ func saysYes(label string) bool {
 	return len(parts) == 2 && !denial.MatchString(parts[0])
 }
 
-// CheckOneYes returns an error for each option of the consent question that means yes but would not be counted as yes,
-// such as 非常同意 beside 同意. Use it on unpublished questionnaires only: a published one is counted as it was.
+// CheckOneYes checks a survey's question on consent to the renewal (改造意愿), in which only one option is counted as yes.
+// It returns an error for each further option that means yes, such as 非常同意 beside 同意. Use it only on unpublished
+// questionnaires, because the counting of a published questionnaire must not change.
 func CheckOneYes(questions []Question, prefix string) []InvalidField {
 	i := FindConsent(questions)
 	if i < 0 || !hasOption(questions[i].Options, AgreeOption) {

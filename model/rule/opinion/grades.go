@@ -112,10 +112,12 @@ func ReadGrades(options []Option) ([]string, error) {
 	return codes, nil
 }
 
-// fitGrades maps the answer labels of a satisfaction question to distinct satisfaction grades, in order. The labels are
-// given in ranks, as sorted indexes into wordings, and from is the best grade still available. It returns nil if no
-// mapping exists. It prefers each label's usual grade, and next a grade that leaves the satisfaction rate (满意率)
-// unchanged.
+// fitGrades assigns a different satisfaction grade to each answer label of a question, keeping the labels' order. ranks
+// holds the labels, as sorted indexes into wordings. from is the best grade that may still be assigned. It returns nil
+// if no assignment is possible.
+//
+// It prefers each label's usual grade. If a label must get another grade, it prefers one that leaves the satisfaction
+// rate (满意率) unchanged.
 func fitGrades(ranks []int, from int) (best []int, leastCost int) {
 	if len(ranks) == 0 {
 		return []int{}, 0
@@ -138,8 +140,9 @@ func fitGrades(ranks []int, from int) (best []int, leastCost int) {
 	return best, leastCost
 }
 
-// Regrade recodes a satisfaction question's options to exactly the grades that their labels mean. It returns a map from
-// each old code to the new one. On an error the question is unchanged.
+// Regrade sets the code of each option of a satisfaction question to the satisfaction grade that the option's label
+// states, such as the grade "dissatisfied" for 不满意. It returns a map from each old code to the new one. On an error the
+// question is unchanged.
 func (q *Question) Regrade() (map[string]string, error) {
 	codes, err := ReadGrades(q.Options)
 	if err != nil {

@@ -15,7 +15,8 @@ func FindOverall(questions []Question) int {
 	return slices.IndexFunc(questions, func(q Question) bool { return q.IsOverall() })
 }
 
-// FindSatisfaction returns the index of the overall question, else of the first satisfaction question, else -1.
+// FindSatisfaction returns the index of a survey's overall satisfaction question. If there is none, it returns the
+// index of the first satisfaction question, or else -1.
 func FindSatisfaction(questions []Question) int {
 	if i := FindOverall(questions); i >= 0 {
 		return i

@@ -6,10 +6,12 @@ import "slices"
 // anonymous survey.
 const FewestShown = 5
 
-// FindHiddenSlices returns which groups of an anonymous survey's results must be hidden, given their sizes; rest is the
-// number of respondents in no group. It hides each group smaller than FewestShown. It also hides the next smallest
-// while the hidden groups and rest total more than 0 but fewer than FewestShown, because their answers could be derived
-// by subtraction.
+// FindHiddenSlices returns which groups of an anonymous survey's results must be hidden, given their sizes. rest is the
+// number of respondents in no group.
+//
+// It hides each group smaller than FewestShown. A reader could still subtract the shown groups from the total, and so
+// get the combined answers of the remaining respondents. If some remain, but fewer than FewestShown, it therefore hides
+// the next smallest group too.
 func FindHiddenSlices(sizes []int64, rest int64) []bool {
 	hidden := make([]bool, len(sizes))
 	order := make([]int, len(sizes))

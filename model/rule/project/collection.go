@@ -19,9 +19,9 @@ type Share struct {
 	IsPassedOver bool
 }
 
-// OwesCollection reports whether a passed scheme includes a residents' contribution for which the office has neither
-// started nor deferred a collection (筹资). This is not a condition of any project step, but the console does not offer
-// to complete the design step meanwhile.
+// OwesCollection reports whether an approved scheme asks residents to pay a share, and the office has neither started
+// nor deferred collecting that money (筹资). The server blocks no project step for this. While it is true, however, the
+// console does not offer to complete the design step.
 func (p *Progress) OwesCollection() bool { return p.nextOfShares() != nil }
 
 func (p *Progress) nextOfShares() *way.Step {
@@ -46,9 +46,10 @@ func (p *Progress) openCollection(s Share) *way.Step {
 	return step
 }
 
-// listUncollected returns a missing item (还缺) for each amount that residents are to contribute but for which no
-// collection (筹资) has started. While the project is in the vote stage, it lists only amounts whose collection was put
-// off (IsPassedOver). For a terminated project it lists none.
+// listUncollected returns an entry for an estate's list of outstanding items (还缺) for each amount that residents are to
+// contribute, if no collection (筹资) has started for it. In the voting stage, starting the collection is normally shown
+// as the next step instead. An amount is then listed only if its collection was put off (IsPassedOver). For a
+// terminated project nothing is listed.
 func (p *Progress) listUncollected(stage Stage) []Lack {
 	var lacking []Lack
 	for _, s := range p.Shares {

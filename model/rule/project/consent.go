@@ -97,8 +97,8 @@ type Sources struct {
 // agreed.
 func IsOverAThird(oppose, homes int64) bool { return 3*oppose > homes }
 
-// Consent is the overall answer of an estate's residents on willingness to renew or on the scheme, with the source of
-// that answer. Source is empty if they were not asked.
+// Consent says whether an estate's residents agree to a renewal (改造意愿), or to its scheme (改造方案). Source says where the
+// answer comes from, such as a vote or a survey. It is empty if the residents were not asked.
 type Consent struct {
 	Matter Matter
 	Source Source
@@ -109,9 +109,10 @@ type Consent struct {
 	ByBuilding                 []PlaceVotes
 }
 
-// FindConsent returns whether an estate's residents have consented. The answer comes from the highest-priority finished
-// vote, survey or offline record (线下登记). If that source did not pass, a running vote can make the answer pending
-// instead. Step conditions, next steps, the progress board (进展表) and reports all use this function.
+// FindConsent returns whether an estate's residents have consented to renewal. It takes the result of the finished
+// vote, survey or offline record (线下登记) with the highest priority. If that result is not a pass and another vote is
+// running, it may report the consent as pending instead. The conditions of project steps, the next steps, the progress
+// board (进展表) and reports all use this function.
 func (s *Sources) FindConsent() Consent {
 	standing := s.findStanding()
 	isOutranked := standing.Source == FromVote && !standing.yields()
@@ -151,10 +152,10 @@ func (s *Sources) findStanding() Consent {
 	return fallback
 }
 
-// yields reports whether this source of an estate's consent (a finished vote, survey or offline record) is so
-// inconclusive that any other source takes priority, whatever its date. Examples are a willingness poll without a
-// quorum, an anonymous survey and a reverted offline record. If all sources are inconclusive, the latest is shown, but
-// a reverted offline record ranks last.
+// yields reports whether this result on an estate's consent is too weak to take priority over any other vote, survey or
+// offline record (线下登记), even an older one. Examples are a willingness poll without a quorum, an anonymous survey and a
+// reverted offline record. If an estate has only such weak results, the latest is shown, but a reverted offline record
+// ranks last.
 func (c Consent) yields() bool {
 	switch c.Source {
 	case FromVote:
@@ -168,9 +169,9 @@ func (c Consent) yields() bool {
 	}
 }
 
-// isRefusedLater reports whether the residents' willingness to renew (改造意愿), shown by the passed result yes, was later
-// reversed. That is so if said contains a later poll, survey or offline record that had a quorum and failed. It is
-// always false for the owners' decision on a renewal scheme.
+// isRefusedLater reports whether residents who had agreed to renewal (改造意愿) later changed their minds. yes is the
+// result in which they agreed, and said holds the results of their polls, surveys and offline records. It is true if a
+// result later than yes had a quorum and failed. It is always false if s concerns the vote on a renewal scheme instead.
 func (s *Sources) isRefusedLater(yes Consent, said []Consent) bool {
 	return s.Matter == OnWillingness &&
 		slices.ContainsFunc(said, func(c Consent) bool { return c.isRefusal() && c.EndedAt.After(yes.EndedAt) })
@@ -180,8 +181,9 @@ func (s *Sources) newConsent(source Source, r Result) Consent {
 	return Consent{Matter: s.Matter, Source: source, Result: r}
 }
 
-// findSurvey returns the residents' consent as measured by a survey: the latest one that at least two thirds of the
-// homes answered. An anonymous survey whose result does not count as consent is used only if no other survey qualifies.
+// findSurvey returns the residents' consent as measured by the latest survey that at least two thirds of the homes
+// answered. The result of some anonymous surveys does not count as consent (see Result.IsVoid). Such a survey is used
+// only if no other survey has enough answers.
 func (s *Sources) findSurvey() Consent {
 	var void Result
 	for _, r := range s.Surveys {
@@ -197,8 +199,8 @@ func (s *Sources) findSurvey() Consent {
 }
 
 // findOutside returns the residents' consent according to the record of a vote or survey held offline (线下登记). If the
-// answers counted in Gongdi show too much opposition (IsOpposed), the record is used only if it failed too; otherwise
-// the result is the zero Consent.
+// answers counted in Gongdi show too much opposition (IsOpposed), the record is believed only if its outcome is "not
+// passed". For any other outcome, findOutside then returns the zero Consent.
 func (s *Sources) findOutside() Consent {
 	if s.IsOpposed && s.Outside.Outcome != NotPassed {
 		return Consent{}
@@ -206,11 +208,13 @@ func (s *Sources) findOutside() Consent {
 	return s.newConsent(FromOutside, s.Outside)
 }
 
-// buildingOutcomes is in order of precedence: the first outcome that any building has becomes the estate's.
+// buildingOutcomes ranks the outcomes for an estate whose buildings vote separately. The estate's outcome is the first
+// in this list that any of its buildings has.
 var buildingOutcomes = []Outcome{NotPassed, Annulled, Replaced, Undetermined, Pending, Passed}
 
-// sumBuildings combines the buildings' votes into the estate's consent: it fails if one building has refused, and
-// passes when all have passed. If isRunning is true, the result is pending whatever the earlier votes said.
+// sumBuildings combines the separate votes of an estate's buildings into the consent of the whole estate. It fails if
+// one building's vote failed, and passes when all have passed. isRunning means that a vote is still in progress; the
+// consent is then pending, whatever the finished votes say.
 func (s *Sources) sumBuildings(isRunning bool) Consent {
 	c := Consent{Matter: s.Matter, Source: FromBuildings, Buildings: len(s.Buildings), ByBuilding: s.Buildings}
 	if !isRunning && !slices.ContainsFunc(s.Buildings, func(b PlaceVotes) bool { return b.Sealed.ID != "" }) {
@@ -250,8 +254,9 @@ func (s *Sources) sumBuildings(isRunning bool) Consent {
 	return c
 }
 
-// RestsOn reports whether the estate's consent is based on the given vote, either directly or as one building's vote in
-// a sum over buildings. The vote must have ended as passed or not passed.
+// RestsOn reports whether the residents' consent to an estate's renewal is based on the given vote. The vote may cover
+// the whole estate, or be one of the buildings' separate votes that are combined. A vote counts only if its outcome is
+// "passed" or "not passed".
 func (c Consent) RestsOn(motionID string) bool {
 	isThis := func(r Result) bool {
 		return r.ID == motionID && slices.Contains([]Outcome{Passed, NotPassed}, r.Outcome)
@@ -266,8 +271,9 @@ func (c Consent) AdmitsBuildings() bool {
 	return c.Source != FromVote || c.yields()
 }
 
-// AdmitsSurvey reports whether a new survey could still decide whether the estate's residents consent to the renewal.
-// It is false if a vote of the whole estate, or the votes of its buildings, take priority over surveys.
+// AdmitsSurvey reports whether a new survey could still establish the residents' consent to an estate's renewal. Votes
+// take priority over surveys. So it is false if c comes from a vote of the whole estate, other than an inconclusive
+// willingness poll (意愿征询). It is also false if c comes from the buildings' separate votes and is no longer pending.
 func (c Consent) AdmitsSurvey() bool {
 	return c.AdmitsBuildings() && (c.Source != FromBuildings || c.Outcome == Pending)
 }

@@ -4,7 +4,7 @@ package project
 // Every consent has exactly one.
 type ConsentState string
 
-// The states of an estate's consent.
+// The states of asking an estate's residents for their consent, as the progress board (进展表) counts them.
 const (
 	StatePassed    ConsentState = "passed"
 	StateNotPassed ConsentState = "not_passed"
@@ -21,7 +21,8 @@ var ConsentStates = []ConsentState{StatePassed, StateNotPassed, StateRunning, St
 var ConsentStateWords = map[ConsentState]string{StatePassed: "通过", StateNotPassed: "未通过", StateRunning: "进行中",
 	StateNotAsked: "尚无结论"}
 
-// State returns the category under which the progress board (进展表) counts the consent.
+// State returns the category, such as passed or running, under which the progress board (进展表) counts this result of
+// asking an estate's residents for their consent.
 //
 // Choice: an undetermined result counts as running. An estate has no conclusion (尚无结论) if its result was annulled,
 // replaced or reverted, or comes from an anonymous survey that does not count or a survey that too few answered.

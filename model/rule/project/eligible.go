@@ -91,7 +91,8 @@ type Point struct {
 	Why    string
 }
 
-// Met reports whether the criterion supports eligibility: a condition is met, or an exclusion does not apply.
+// Met reports whether this criterion favours the estate's eligibility for renewal. A criterion is either a requirement,
+// which must be answered Yes, or a ground for exclusion, which must be answered No.
 func (p Point) Met() bool { return p.Answer == Yes && !p.Excludes || p.Answer == No && p.Excludes }
 
 // CheckEligibility returns whether an estate is eligible for renewal, and the result for each criterion.

@@ -78,12 +78,12 @@ func (p *Progress) hasApprovedPlan() bool {
 }
 
 // nextOfWorks returns what staff should do next on a project that has reached construction, acceptance or evaluation.
-// The argument gate is the project step (关口) for that stage. Normally the earliest unconfirmed project step comes
-// first. The unmet conditions of gate come first instead in two cases:
-//   - the survey or design step was skipped;
-//   - the works were handed over before the construction step was confirmed.
+// gate is the project step (关口) that ends the current stage.
 //
-// A skipped step is then presented as records to complete (补办手续), not as work to redo.
+// Normally staff are sent to the earliest step that is not confirmed yet. But the works may have run ahead of the
+// records: the survey or design step was skipped, or the works were handed over before the construction step was
+// confirmed. Staff are then first asked to meet the conditions of gate. After that, a skipped step is presented as
+// paperwork to catch up on (补办手续).
 func (p *Progress) nextOfWorks(gate Step) *way.Step {
 	open := gate
 	for before, has := open.Before(); has && !p.Done[before]; before, has = open.Before() {
@@ -186,8 +186,8 @@ func nextOfPolls(polls []EstateSurvey) *way.Step {
 	return nil
 }
 
-// nextOfSchemeVote returns the next step between writing the scheme and posting its vote's result, or nil once that is
-// posted.
+// nextOfSchemeVote returns the next step for staff while an estate's renewal scheme (改造方案) is being written and put to
+// the owners' vote. It returns nil once the result of that vote has been posted.
 func (p *Progress) nextOfSchemeVote() *way.Step {
 	vote := p.SchemeVotes.current()
 	switch {

@@ -7,13 +7,14 @@ type Renewal struct {
 	Verdict Verdict // today's eligibility verdict
 	// Entered is true if the estate was found eligible when a project's survey step (摸底调查) was completed.
 	Entered bool
-	// Accepted is the date on which the estate's works first passed their final inspection (竣工验收), or empty. An inspection
-	// counts only once the works were handed over or the project's inspection step was completed.
+	// Accepted is the date on which the estate's works first passed their final inspection (竣工验收). It is empty until the
+	// works have been handed over, or staff have completed the project's inspection step.
 	Accepted quantity.Date
 }
 
-// IsHandedOver reports whether the works have passed acceptance and been handed over, even if documents or
-// confirmations are missing. An imported project ledger has the two dates but no acceptance result.
+// IsHandedOver reports whether the works have passed their final inspection (验收) and been handed over, even if
+// documents or confirmations are missing. It needs both dates and no recorded rejection. It does not need a recorded
+// pass, because an imported project ledger has only the dates.
 func IsHandedOver(acceptedOn, handedOverOn quantity.Date, isRejected bool) bool {
 	return acceptedOn != "" && handedOverOn != "" && !isRejected
 }

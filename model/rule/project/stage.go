@@ -324,9 +324,10 @@ func (p *Progress) listOptional(stage Stage) []Lack {
 }
 
 // listRemainingGaps returns what is still missing from an earlier step of a project:
-//   - for an unfinished step, its unmet conditions, or a reminder to confirm it if there are none;
+//   - for an unfinished step, its unmet conditions, or a reminder to confirm the step if all are met;
 //   - for a step completed with a waiver (放行), its unmet conditions;
-//   - for a step completed normally, only a residents' consent that is no longer valid.
+//   - for a step completed normally, nothing, unless the residents' consent to the renewal or its scheme has since
+//     become invalid.
 func (p *Progress) listRemainingGaps(step Step) []Gap {
 	missing := p.ownGaps(step)
 	switch {

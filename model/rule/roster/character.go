@@ -26,8 +26,9 @@ func StandardCharacter(r rune) rune {
 	return r
 }
 
-// StandardText applies StandardCharacter to a text. Clean and Compact must not do so, because the stored keys of
-// bank movements are derived from their results.
+// StandardText replaces duplicate encodings of Chinese characters in a text with the standard code points (see
+// StandardCharacter). Clean and Compact must not make this replacement: the keys of stored bank transactions were
+// computed from their output, and would no longer match.
 func StandardText(text string) string {
 	return strings.Map(StandardCharacter, strings.ToValidUTF8(text, ""))
 }

@@ -108,8 +108,9 @@ func ClassifyDocument(kind DocumentKind, number, name string, today quantity.Dat
 	return ownerKindOf(kind, name), kind, kind != ""
 }
 
-// ownerKindOf returns Person for a specific personal document. For an empty or other kind it guesses from the name: a
-// person may hold any document, but an organisation may also have an old code of another kind.
+// ownerKindOf decides from the kind of identity document whether an owner is a person or an organisation. It returns
+// Person if the kind is a specific personal document. If the kind is empty or OtherDocument, the holder could be
+// either, so it guesses from the owner's name.
 func ownerKindOf(kind DocumentKind, name string) Kind {
 	if kind == "" || kind == OtherDocument {
 		return NameKind(name)

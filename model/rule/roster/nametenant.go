@@ -19,8 +19,8 @@ const fieldMarks = " 　:：-—－"
 // any colons or dashes that follow it.
 var nameField = regexp.MustCompile(`[(（\[【〔][^)）\]】〕]*[)）\]】〕]?|[^\s　:：\-—－(（\[【〔]+[:：\-—－]*`)
 
-// addEntry adds the people named between two separators, and records which of them a word before or after the name
-// marks as a tenant.
+// addEntry parses one entry of an imported owners' cell, that is, the text between two separators, and adds the names
+// in it. If a word such as 租户 stands before or after a name, it records that person as a tenant.
 func (read *OwnerNames) addEntry(entry string, count int) {
 	marked := read.markRoleWords(entry)
 	start := len(read.Names)

@@ -15,7 +15,8 @@ type Namesake struct {
 	NameMasked string `json:"name_masked"`
 }
 
-// Namesakes are the ownerships of homes that are listed under the same owner name.
+// Namesakes is a group of entries in the owners' list whose owners have the same name. Each entry is one owner of one
+// home.
 type Namesakes []Holding
 
 // FindNamesakes finds the owner names that appear on several homes and lack a document number on at least one. Only

@@ -26,7 +26,8 @@ type Hint struct {
 const hintCharacters = "故世亡死逝殁卖售过让易赠换变"
 
 var (
-	// hintWords matches phrases for a death (the first group) or a sale (the rest).
+	// hintWords matches phrases in a home's remark (备注) that suggest that an owner has died or the home was sold. The
+	// first capture group matches a death; any other match means a sale.
 	hintWords = regexp.MustCompile(`(已经?(?:故|亡|死|逝)|[去过离逝辞]世|[病亡身]故|病逝|死亡|死了|双亡|不在人?世|殁|故于|` +
 		`(?:^|[(,;:])[故亡](?:$|[),;]))|` +
 		`(?:已经?(?:被|办理|办|完成)?(?:法院)?|[0-9年月日])(?:出售|[转出变拍]卖|转让|转售|过户|赠[与予送])|已经?[卖售]|` +

@@ -97,9 +97,9 @@ func isPhoneAfter(lead, digits string) bool {
 	return isValid && (strings.HasSuffix(lead, "TEL") || !documentLead.MatchString(lead))
 }
 
-// readKnownNumber joins consecutive groups of digits in a remark, starting with the first group, into the longest
-// number that matches the pattern knownNumber. It returns that number and its end offset in outline, or "" if none
-// matches.
+// readKnownNumber finds a phone or ID number that a remark writes in several groups of digits, such as 138 0000 0000.
+// groups holds the groups' positions in the text outline. Starting with the first group, it returns the longest join
+// that is such a number, and its end offset. It returns "" if there is none.
 func readKnownNumber(outline string, groups [][]int) (number string, end int) {
 	digits := ""
 	for i, group := range groups {

@@ -31,7 +31,8 @@ const (
 	EmptyWords  = `(?:长期)?(?:空置|空关|闲置|空闲|空房|无人居?住)[中房]?`
 )
 
-// Patterns for whole words, built from those above. A name may contain their characters: 孙子文, 代家属.
+// Patterns for words that state a person's role, such as tenant or relative, built from the lists above. They are meant
+// to match whole words, because a real name may contain the same characters: 孙子文 contains 孙子, and 代家属 contains 家属.
 const (
 	// occupantNouns matches words for a tenant that are also recognised when attached to a name: 租户吴试明.
 	occupantNouns = `(?:` + LodgerWords + `)[人户]?|承租方|(?:实际)?(?:使用|居住|现住)人|非业主`

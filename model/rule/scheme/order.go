@@ -72,9 +72,9 @@ func CheckPriority(catalogue []Content, own Budget, beside ...Budget) *Warning {
 	return w
 }
 
-// whyOpenInAll returns why the kind of renewal work (改造内容) with the given code is still outstanding. It returns "" if
-// one of the budgets funds the work or finds it unnecessary. Otherwise the first budget that lists the work gives the
-// reason.
+// whyOpenInAll returns why one kind of renewal work (改造内容), given by its code, is still outstanding in the given scheme
+// budgets. It returns "" if any budget funds the work or declares it unnecessary. Otherwise it returns the reason from
+// the first budget that lists the work, or NotAssessed if none does.
 func whyOpenInAll(code string, in []Budget) Cause {
 	cause := NotAssessed
 	for _, b := range in {
@@ -104,8 +104,9 @@ func (b Budget) whyOpen(code string) Cause {
 	return ""
 }
 
-// fundingGap returns by how much the estimated cost of a scheme's planned works exceeds its money. While there is a
-// gap, a kind of work counts as funded only if the money earmarked for it covers its estimate.
+// fundingGap returns by how much the estimated cost of a renewal scheme's planned works exceeds the scheme's funds.
+// While the gap is positive, a kind of work counts as funded only if the money earmarked for that work covers its
+// estimate.
 func (b Budget) fundingGap() quantity.Fen {
 	gap := -b.Funds
 	for _, l := range b.Lines {

@@ -27,7 +27,8 @@ func Payable(claims []Claim, available quantity.Fen) ([]quantity.Fen, error) {
 	return parts, err
 }
 
-// quota is one party's weight in an apportionment, with the lower and upper bounds of its part.
+// quota describes one party when an amount of money is divided in proportion: the party's weight, and the least and the
+// most that can be allotted to it.
 type quota struct{ weight, least, most quantity.Fen }
 
 // apportionWithin divides an amount in proportion to the weights, by the largest remainder method. A part outside its

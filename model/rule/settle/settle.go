@@ -42,15 +42,17 @@ type Result struct {
 	Cost    quantity.Fen `json:"cost"`    // the sum of spent, in-kind and unpaid amounts
 	Outside quantity.Fen `json:"outside"` // the outside money that goes towards the cost
 	Burden  quantity.Fen `json:"burden"`
-	// Uncovered is the part of the cost that no home pays, because no agreement came into force.
+	// Uncovered is the part of a lift's cost that no home pays, because no cost-sharing agreement came into force.
 	Uncovered quantity.Fen   `json:"uncovered"`
 	Parts     []quantity.Fen `json:"parts"` // in the order of the parties
 }
 
 // Settle computes a lift's settlement (结算). It deducts subsidies and other third-party money from the cost, and divides
-// the rest among the homes in proportion to their signed shares. Without an agreement in force it divides in proportion
-// to the payments, and nobody owes more than they paid. Labour and goods count both as paid and as cost; they are never
-// refunded, so no party's part is less than their value.
+// the rest among the homes in proportion to their signed shares. If no cost agreement is in force, it divides in
+// proportion to the payments, and nobody owes more than they paid.
+//
+// Contributions of labour or goods are added both to the contributor's payments and to the cost. They are never
+// refunded, so a contributor's part of the cost is at least the value of those contributions.
 func Settle(a Account) (Result, error) {
 	var r Result
 	for _, fen := range a.Spent {
@@ -84,8 +86,8 @@ func Settle(a Account) (Result, error) {
 	return r, err
 }
 
-// countOutsideMoney returns how much of each third-party contribution, such as a subsidy, goes towards a lift's cost.
-// The rest is refunded.
+// countOutsideMoney returns, for each party of a lift's account, how much of its third-party contribution, such as a
+// subsidy or donation, is used for the lift's cost. The unused part is to be refunded. Homes get 0.
 func countOutsideMoney(a Account, spent quantity.Fen) ([]quantity.Fen, error) {
 	used, quotas := make([]quantity.Fen, len(a.Parties)), make([]quota, len(a.Parties))
 	for source, fen := range a.Spent { // the payers of one source share the amount spent from it

@@ -10,9 +10,10 @@ type Move struct {
 	Back   quantity.Fen
 }
 
-// BuyIn returns what the homes that join a lift later pay (后加入), and what the earlier payers are refunded. paid holds
-// each home's contribution so far. The shares in the argument as divide the same total as if the late homes had joined
-// from the start. The late homes' payments equal the refunds, to the fen, and nobody pays twice.
+// BuyIn returns what the homes that join a lift later (后加入) must pay, and what the earlier payers are refunded. The
+// argument paid holds each home's contribution so far. The second argument holds the new shares: the same total,
+// divided as if the late homes had joined from the start. The late homes' payments equal the refunds, to the fen, and
+// nobody pays twice.
 //
 // Choice: dividing again can round a home's share up by one fen. That home is not asked for the fen; the last of the
 // refunded homes gets one fen less.

@@ -52,9 +52,9 @@ type Home struct {
 
 func (h *Home) paysShare() bool { return !h.Out && (h.Coefficient == nil || *h.Coefficient != 0) }
 
-// Share is the amount that one home pays (分摊额), in proportion to its Weight. Weight is in hundredths, multiplied by the
-// area in 0.01 m² if area counts. Under FloorThenArea it is the home's fraction of the total, rounded down to twelve
-// decimals.
+// Share is the amount that one home pays for a lift (分摊额), in proportion to its Weight. Weight is in hundredths. If the
+// cost is also shared by floor area, it is multiplied by the home's area in 0.01 m². In the mode FloorThenArea, Weight
+// is instead the home's fraction of the total cost, rounded down to twelve decimals.
 type Share struct {
 	Home   Home
 	Weight int64

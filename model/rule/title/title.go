@@ -136,14 +136,14 @@ func (h *History) Check(a Act) *Finding {
 }
 
 // covers reports whether an act, such as a ballot, was made by one of the accounts that r unlinked from a home, before
-// they were unlinked. Later acts are not covered, because the office must have verified the account again by then.
+// they were unlinked. A later act is not covered: to act again, the account must have been verified for the home again.
 func (r Removal) covers(a Act) bool {
 	return !a.At.After(r.At) && (slices.Contains(r.Accounts, a.Account) || slices.Contains(r.Accounts, a.Agent))
 }
 
-// checkPaper checks whether an act on paper, such as a ballot, can have come from an owner of the home. The record of a
-// paper does not say which owner signed. It therefore reports a problem only if all owners had died by then and none
-// has an approved heir.
+// checkPaper checks whether an act on paper, such as a ballot, can have come from an owner of the home. Gongdi does not
+// record which owner signed a paper. So checkPaper reports a problem only if all owners had died before the act, and
+// none of them has an approved heir.
 func (h *History) checkPaper(a Act) *Finding {
 	if slices.Contains(h.Testators, "") {
 		return nil
@@ -251,8 +251,8 @@ func (h *History) CheckCandidate(owner string) *Finding {
 }
 
 // Owned reports whether the resident with the given link to the home (绑定) was an owner at the time of an act, such as a
-// ballot, or is such an owner's heir. If the act and a sale fall on the same day, the order in which they were recorded
-// decides. This keeps seller and buyer from reading each other's papers.
+// ballot, or is such an owner's heir. It is used to keep a home's seller and buyer from reading each other's documents.
+// If the act and a sale fall on the same day, the one recorded first counts as earlier.
 func (h *History) Owned(binding Binding, a Act) bool {
 	for _, s := range h.Sales {
 		isEarlier := s.precedes(a)
@@ -297,9 +297,9 @@ func (h *History) FindSaleBefore(a Act) string {
 	return ""
 }
 
-// MayFindFlaw reports whether Check could find any act for this home, such as a ballot, unauthorised. It is true if the
-// home's history has a death, an impostor, an account linked to the home (绑定) or a reverted sale. An ordinary sale
-// alone is not enough.
+// MayFindFlaw reports whether Check could reject any ballot, signature or other act for this home as unauthorised. It
+// is true if the home's history has a death, an impostor, a reverted sale, or an account verified as an owner or
+// representative (绑定). An ordinary sale alone does not make it true.
 func (h *History) MayFindFlaw() bool {
 	isReverted := func(s Sale) bool { return s.RevertedOn != "" }
 	return len(h.Deaths)+len(h.Impostors)+len(h.Bindings) > 0 || slices.ContainsFunc(h.Sales, isReverted)

@@ -31,8 +31,9 @@ func (c Count) Sub(o Count) Count { return Count{Heads: c.Heads - o.Heads, Area:
 type Totals struct {
 	Roll, Agree, Oppose, Abstain, Invalid Count
 
-	// Disputable is the part of Invalid that could arguably count as participation: an entitled owner's unclear paper
-	// ballot (填写不清), or an unsettled dispute among co-owners.
+	// Disputable counts the invalid ballots that could arguably count as participation in the vote. These are paper
+	// ballots from an entitled owner whose marks are unclear (填写不清), and ballots that the home's co-owners still dispute.
+	// They are included in Invalid.
 	Disputable Count
 
 	// Voided counts the voters whose ballots were voided (作废), so that their choice is unknown.

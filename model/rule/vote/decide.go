@@ -25,13 +25,15 @@ type Shortfall struct {
 	QuorumHeads int64
 	QuorumArea  quantity.Area
 
-	// ApprovalHeads and ApprovalArea are the further votes in favour, in voters and in floor area, that the majority needs
-	// from those who have not taken part yet. If approval must be unanimous and somebody has not agreed, they count those
-	// who did not agree instead.
+	// ApprovalHeads and ApprovalArea say how many voters who have not yet taken part, and how much floor area, must still
+	// vote in favour to reach the required majority. Under a rule that requires unanimity, further votes cannot make up
+	// for a voter who did not agree. If there are such voters, the fields hold their number and area instead.
 	ApprovalHeads int64
 	ApprovalArea  quantity.Area
 
-	// ToPassHeads and ToPassArea are the larger of the quorum and approval shortfalls, assuming that all new voters agree.
+	// ToPassHeads and ToPassArea are the further voters and floor area that the motion needs in order to pass, assuming
+	// that all of these voters agree. Each is the larger of two shortfalls: that to the quorum, and that to the required
+	// approval.
 	ToPassHeads int64
 	ToPassArea  quantity.Area
 
@@ -47,9 +49,10 @@ type Result struct {
 	Shortfall                   Shortfall
 }
 
-// Decide evaluates a vote's totals under the rule. Without participants no threshold is met. The Outcome is
-// Undetermined if the result would change by counting the ballots in Totals.Disputable as abstentions, or through the
-// unknown choices of voided ballots (作废). Nothing passes under a rule that is not Valid.
+// Decide evaluates a vote's totals under the rule. Nothing passes if nobody took part, or if the rule is not Valid. The
+// Outcome is Undetermined if either of these could reverse the result:
+//   - counting the arguably valid ballots (Totals.Disputable) as abstentions;
+//   - counting the voided ballots (作废), whose choices are unknown.
 func (r Rule) Decide(t Totals) Result {
 	if !r.Valid() {
 		return Result{Outcome: NotPassed}
@@ -66,9 +69,9 @@ func (r Rule) Decide(t Totals) Result {
 	return res
 }
 
-// couldTurn reports whether the result would change if the arguably valid ballots (Totals.Disputable) counted as
-// abstentions, or if the voided ones counted. For voided ballots it is enough to test the two extremes: all agreed, or
-// all opposed.
+// couldTurn reports whether doubtful ballots could change a vote's result. It tries counting the invalid but arguably
+// valid ballots (Totals.Disputable) as abstentions, counting the ballots that staff voided (作废), and both together. For
+// the voided ballots it is enough to test two extremes: all agreed, or all opposed.
 func (r Rule) couldTurn(t Totals, passed bool) bool {
 	argued := t
 	argued.Abstain = t.Abstain.Add(t.Disputable)
@@ -149,12 +152,13 @@ func (f Fraction) reachedBy(part, whole int64) bool {
 	return partHi > wholeHi || partHi == wholeHi && partLo > wholeLo
 }
 
-// IsMissedBy reports whether a part of a whole falls short of a valid fraction.
+// IsMissedBy reports whether part ÷ whole fails to reach the fraction f. It returns false if f is not Valid.
 func (f Fraction) IsMissedBy(part, whole int64) bool { return f.Valid() && !f.reachedBy(part, whole) }
 
-// A Threshold holds the minimum voters and floor area that reach a required fraction (Least), and how far a vote is
-// short of that (Lacking). It assumes a fixed denominator, unlike Shortfall.ApprovalHeads and Shortfall.ApprovalArea.
-// Areas are 0 if only voters count.
+// A Threshold describes a fraction that a vote must reach, such as its quorum. Least is the smallest number of voters
+// and floor area that reach the fraction. Lacking is how many voters and how much area are still missing. Both assume
+// that the fraction's denominator stays the same, which Shortfall.ApprovalHeads and Shortfall.ApprovalArea do not.
+// Areas are 0 if the rule counts voters only.
 type Threshold struct{ Least, Lacking Count }
 
 // FindThreshold returns the minimum count that reaches fraction f of base, and how much part lacks of it.

@@ -64,7 +64,7 @@ type Place struct {
 }
 
 // A Seating is the result of an election, or of another motion with options. Places has one entry per option, in the
-// order given. Places and OpenSeats are computed without counting invalid ballots as participation. In
+// order given. For Places and OpenSeats, a voter with an invalid ballot is treated as not having taken part. In
 // Result.Shortfall, only the quorum fields are set.
 type Seating struct {
 	Result
@@ -86,9 +86,9 @@ func (r Rule) Elect(terms Seats, t Totals, options []Option) Seating {
 	return s
 }
 
-// couldReseat reports whether the winners of an election would change if uncounted ballots were counted: those that are
-// arguably valid (Totals.Disputable), or those that were voided (作废). For voided ballots it is enough to test the
-// extremes: they all chose nobody, or they all chose the same single candidate.
+// couldReseat reports whether an election could have had other winners if certain uncounted ballots had been counted.
+// These are the ballots that are arguably valid (Totals.Disputable) and the voided ballots (作废). For the voided ballots
+// it tests just the extreme cases: all of them abstained, or all of them chose the same single candidate.
 func (r Rule) couldReseat(terms Seats, t Totals, options []Option, elected []string) bool {
 	differs := func(t Totals, options []Option) bool {
 		return !slices.Equal(r.seat(terms, t, options).ListCodes(Elected), elected)

@@ -8,8 +8,8 @@ import (
 	"gongdi/model/quantity"
 )
 
-// A Part is one exclusive part (专有部分) in scope: a home, and a parking space
-// or storage room only where the motion includes them. IDs do not repeat.
+// A Part is one privately owned unit (专有部分) that a vote covers. It is a home or, if the motion includes them, a parking
+// space or storage room. Each Part has a unique ID.
 type Part struct {
 	ID   string
 	Area quantity.Area

@@ -12,11 +12,12 @@ type ReceiptLine struct {
 	Struck     bool      // the entry was invalidated (作废)
 }
 
-// ProvesTimely reports whether this receipt log entry (收票登记) proves that a paper ballot arrived before voting closed,
-// although it was typed in later. others is the number of ballots that already rely on the entry. The conditions are:
-//   - the entry is valid, and lists more papers than others;
+// ProvesTimely reports whether this entry in the log of received paper ballots (收票登记) proves that a ballot arrived
+// before voting closed, although it was typed in later. The argument others is the number of ballots that already rely
+// on the entry. All of these must hold:
+//   - the entry is not struck out, and its number of papers is greater than that argument;
 //   - the papers were received before the close;
-//   - they were logged before the close, or collected by at least two people.
+//   - the papers were logged before the close, or were collected by at least two people.
 func (l ReceiptLine) ProvesTimely(closes time.Time, others int) bool {
 	noted := l.NotedAt.Before(closes) || l.Collectors >= 2
 	return !l.Struck && noted && l.ReceivedAt.Before(closes) && others < l.Sheets

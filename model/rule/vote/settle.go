@@ -63,13 +63,14 @@ type Entry struct {
 	// it arrived. The ballot has no effect until it is entered with such an entry.
 	Unlogged bool
 
-	// Confirms, if positive, is the earlier version that this entry acts on:
-	//   - for Kind Ballot, the paper that the owner confirms (ConfirmedByOwner) or a second person has checked; Channel
-	//     and Choice are then unused;
-	//   - for Keep, the conflicting paper;
-	//   - for Withdraw and Settle, the co-owners' dispute;
-	//   - for Retract, the retracted paper;
-	//   - for Strike, the paper that loses its receipt log entry (收票登记).
+	// Confirms, if positive, is the number of the earlier ballot version that this entry refers to. Which version that is
+	// depends on the entry's Kind:
+	//   - Ballot: the paper ballot that the owner confirms (ConfirmedByOwner) or that a second person has checked. The
+	//     entry's own Channel and Choice are then unused.
+	//   - Keep: the paper ballot that conflicts with the voter's counted ballot.
+	//   - Withdraw and Settle: the co-owners' dispute.
+	//   - Retract: the paper ballot being retracted.
+	//   - Strike: the paper ballot that loses its entry in the receipt log (收票登记).
 	Confirms         int
 	ConfirmedByOwner bool
 }
@@ -111,8 +112,9 @@ func (l Ledger) Current() Entry { return l.current }
 // Entry.
 func (l Ledger) OpenConflict() Entry { return l.conflicting }
 
-// Unconfirmed returns the paper ballot that awaits a second person's check, or else the one that awaits an entry in the
-// receipt log (收票登记), or the zero Entry. When the result is sealed (封存), such a paper is listed but not counted.
+// Unconfirmed returns the voter's paper ballot that does not count yet, or the zero Entry. The ballot awaits either a
+// second person's check (复核) or an entry in the log of received papers (收票登记). If there is one of each, it returns the
+// former. The vote's final result (封存) lists such a ballot but does not count it.
 func (l Ledger) Unconfirmed() Entry {
 	if l.waiting.Version == 0 {
 		return l.unlogged
@@ -121,8 +123,8 @@ func (l Ledger) Unconfirmed() Entry {
 }
 
 // Unlogged returns the paper ballot that was entered after voting closed and is not yet in the log of received papers
-// (收票登记). It returns the zero Entry if there is none. The entry's Double field (needs a second person's check) is false
-// once that check is done.
+// (收票登记). It returns the zero Entry if there is none. The result's Double field is true only while the ballot also
+// awaits a second person's check (复核).
 func (l Ledger) Unlogged() Entry { return l.unlogged }
 
 // OpenDispute returns a co-owner's unsettled objection to the home's ballot (共有人异议), or the zero Entry if there is
@@ -151,9 +153,11 @@ func Replay(entries []Entry) Ledger {
 	return l
 }
 
-// Apply adds the next version of the voter's ballot and returns its status; for a confirmation, the new status of the
-// confirmed version. A confirmation of nothing pending is Rejected and has no effect. So is a new ballot while a
-// co-owners' dispute is open or after it was settled. A retraction (录错撤回) that takes effect is Counted.
+// Apply adds the next version of the voter's ballot, and returns that version's status. There are these special cases:
+//   - If e confirms a pending ballot, Apply returns the new status of the confirmed ballot.
+//   - If e is a confirmation but nothing is pending, it is Rejected and has no effect.
+//   - A new ballot is Rejected, with no effect, while a co-owners' dispute is open or after it was settled.
+//   - If e retracts a wrongly entered paper (录错撤回) and takes effect, its status is Counted.
 //
 // Choice: a phone ballot has an exact time and its owner's login, whereas a clerk can date a paper. So a paper never
 // replaces a phone ballot by itself, while a phone ballot replaces a paper and ends an open conflict. A later paper
@@ -252,8 +256,9 @@ func (l *Ledger) Retractable(version int) bool {
 	return slices.Contains([]int{l.current.Version, l.conflicting.Version, l.waiting.Version, l.unlogged.Version}, version)
 }
 
-// awaitSecondCheck holds a paper ballot for its second check. A paper that differs from the phone ballot is a conflict
-// at once: the owner is asked first, and the owner's decision replaces the check.
+// awaitSecondCheck marks a paper ballot as waiting for a second person's check (复核), and returns Unconfirmed. If a
+// valid paper differs from the ballot that the voter cast by phone, it returns Conflict instead. The owner is then
+// asked which ballot counts, and that answer takes the place of the second check.
 func (l *Ledger) awaitSecondCheck(paper Entry) Standing {
 	if l.conflicting.Version == l.waiting.Version {
 		l.conflicting = Entry{}
@@ -302,7 +307,8 @@ func (l *Ledger) withdrawDispute(e Entry) Standing {
 	return Counted
 }
 
-// keepPhoneBallot resolves a conflict in favour of the phone ballot.
+// keepPhoneBallot resolves a conflict between a voter's paper ballot and phone ballot (纸质与线上不一致) in favour of the phone
+// ballot.
 func (l *Ledger) keepPhoneBallot(e Entry) Standing {
 	if l.conflicting.Version == 0 || e.Confirms != l.conflicting.Version || l.isDisputedOrSettled() {
 		return Rejected

@@ -151,8 +151,8 @@ func (w VoteWork) serveHomes(page string) ChecklistLine {
 	return line
 }
 
-// enterPapers returns the checklist item for entering paper ballots. It is done when every returned paper is entered.
-// The clerk ticks it only to confirm, after the close, that none was returned.
+// enterPapers returns the checklist item for entering a vote's paper ballots. The item is done automatically when every
+// returned paper has been entered. If no paper was returned, the clerk can tick the item by hand after voting closes.
 func (w VoteWork) enterPapers(page string) ChecklistLine {
 	line := ChecklistLine{Code: EnterPapers, Title: "录入纸质票", Button: "去录入", Link: page + "/papers"}
 	switch {
@@ -254,9 +254,9 @@ func (c Checklist) markCurrent() {
 }
 
 // UpdateStep makes the "next step" hint (下一步) of a vote or survey more specific, using its checklist:
-//   - If the hint only says to wait, it points to the current checklist item, provided that item has missing work or a
+//   - A hint that only says to wait is changed to name the current checklist item, if that item has missing work or a
 //     warning.
-//   - If an owners' vote is being counted and no item is left, it points to finalising the result (封存).
+//   - If an owners' vote is being counted and all items are done, the hint is changed to finalising the result (封存).
 //
 // It does not change step.Waiting.
 func (c Checklist) UpdateStep(step *Step) {

@@ -29,8 +29,10 @@ func (k RecordKind) IsOwnersVote() bool {
 	return k == SchemeRecord || k == LiftRecord || k == ManagerRecord
 }
 
-// Codes of the next steps for offline records (线下登记): confirming one, and answering an objection to one. The task list
-// (今日待办) already shows both as tasks of their own.
+// Codes of an estate's or lift's next step (下一步) when it concerns the record of a vote, survey or publicity period held
+// offline (线下登记). CheckRecord asks a second clerk to confirm the record, and AnswerRecord asks staff to answer an
+// objection to it. Today's task list (今日待办) does not show these next steps, because it already has separate tasks for
+// both.
 const (
 	CheckRecord  = "check_record"
 	AnswerRecord = "answer_record"

@@ -55,7 +55,9 @@ func (v Vote) wordForPoll(step *Step) {
 	}
 }
 
-// wordForClosedPoll sets the next step of a closed poll: first any uncounted answers, then the result.
+// wordForClosedPoll fills in the "next step" hint (下一步) for a poll that has closed. If phone answers or paper forms are
+// still uncounted, the hint asks staff to deal with them. Otherwise it asks staff to finalise the result, or offers an
+// extension if too few homes answered.
 func (v Vote) wordForClosedPoll(step *Step) {
 	u := v.Turnout.Uncounted
 	closed := "“" + v.Title + "”已截止"

@@ -22,8 +22,8 @@ func (u Uncounted) Postpones() bool { return u.Printed || u.Typed+u.Declared+u.A
 // NeedsTyping reports whether staff should still type in answers given on paper before the result is produced.
 func (u Uncounted) NeedsTyping() bool { return u.NoneTyped || u.Declared > 0 }
 
-// Describe returns a Chinese description of a poll's paper forms and phone answers that are not yet counted and so
-// delay its result, or "" if there are none.
+// Describe returns a Chinese description of the paper forms and phone answers that a willingness poll (意愿征询) has not
+// counted yet, or "" if there are none. Such answers delay the poll's result.
 func (u Uncounted) Describe() string {
 	var parts []string
 	if u.Typed > 0 {

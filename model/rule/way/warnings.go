@@ -15,8 +15,9 @@ type ChecklistWarning struct {
 	Link    string   `json:"link" doc:"the console's address where it is mended"`
 }
 
-// remedy says under which checklist item a warning about sealing a vote (封存) appears, and on which page it is fixed. A
-// link without a leading slash is relative to the vote's page.
+// remedy tells the clerk where to fix a warning shown before a vote's result is made final (封存). It names the checklist
+// item that shows the warning, and links to the console page for fixing it. A link without a leading slash is relative
+// to the vote's page.
 type remedy struct {
 	line         LineCode
 	button, link string

@@ -31,8 +31,9 @@ type Answer struct {
 	IsSame    bool     `json:"same" doc:"true rejects the receipt, or lets the twins stand for the row; false also takes that back for a row"`
 }
 
-// AnswerTwins stores a clerk's decision on possible duplicate payments, so that nobody is asked about them again. A
-// receipt declared a duplicate is rejected. Nothing is booked.
+// AnswerTwins stores a clerk's decision on whether entries that look alike are the same payment recorded twice, so that
+// staff are not asked about them again. A receipt voucher that the clerk declares a duplicate is rejected. Nothing is
+// booked to the ledger.
 func (s *Service) AnswerTwins(ctx context.Context, caller model.Caller, in Answer) error {
 	if (in.ReceiptID == "") == (in.ListID == "") {
 		return fault.InvalidField("body.receipt_id", "请指明一张凭证，或者银行流水的一行，二者取一")
@@ -66,8 +67,8 @@ func (s *Service) AnswerTwins(ctx context.Context, caller model.Caller, in Answe
 }
 
 // answerForReceipt validates a clerk's decision on whether the receipt v duplicates other receipts, and rejects v if it
-// does. It returns the ids of the records under which to store the decision. These are v's id and, if v duplicates one
-// whole receipt, the ids of the bank transactions matched to v.
+// does. It returns the ids under which to store the decision, which include v's id. If v duplicates a single receipt in
+// full, they also include the ids of the bank transactions that were matched to v.
 func (s *Service) answerForReceipt(tx *gorm.DB, caller model.Caller, in Answer, v model.Voucher) ([]string, error) {
 	all, err := s.readSimilar(tx, caller.AreaCode, []model.Voucher{v})
 	if err != nil {
@@ -120,8 +121,9 @@ func (s *Service) answerForRow(ctx context.Context, caller model.Caller, in Answ
 	})
 }
 
-// claimMovement checks that the receipts in twinIDs can be the same payment as the bank transaction m, which the caller
-// has locked. It then stores the first receipt's id in the transaction's database row.
+// claimMovement links the bank transaction m to existing receipts that record the same payment (twinIDs). It returns
+// ErrNoTwin if a receipt cannot be that payment. Otherwise it stores the first receipt's id in m's database row. The
+// caller must have locked m.
 func (s *Service) claimMovement(tx *gorm.DB, caller model.Caller, m *model.BankMovement, twinIDs []string) error {
 	rows := []Row{{Movement: *m}}
 	if err := addReceipts(tx, rows); err != nil {

@@ -184,8 +184,9 @@ func pledgesBy(tx *gorm.DB, caller model.Caller, choices []Choice) (map[string]*
 	return out, nil
 }
 
-// lockMovements locks the rows' bank transactions and then their ledgers, and returns the transactions by id. The fixed
-// order makes two clerks wait for each other instead of deadlocking.
+// lockMovements locks the bank transactions of the given bank statement rows, and then the money ledgers of the pledges
+// that those rows pay. It returns the transactions by id. The fixed locking order makes two clerks wait for each other
+// instead of deadlocking.
 func (s *Service) lockMovements(tx *gorm.DB, rows []choiceWithRow) (map[string]*model.BankMovement, error) {
 	ids := make([]string, 0, len(rows))
 	var ledgers []model.Purpose
@@ -250,8 +251,8 @@ func (s *Service) enterRow(ctx context.Context, tx *gorm.DB, caller model.Caller
 	return nil
 }
 
-// enterMovement creates receipts (到账) for an incoming bank transfer, and returns their ids. They cover the amount that
-// earlier receipts for this transfer do not.
+// enterMovement enters an incoming bank transfer as receipts of money (到账), and returns their ids. If part of the
+// transfer was entered earlier, the new receipts are for the remaining amount.
 func (s *Service) enterMovement(ctx context.Context, tx *gorm.DB, caller model.Caller, c *choiceWithRow,
 	m *model.BankMovement) ([]string, error) {
 	if m.Direction != model.MoneyIn {
@@ -336,8 +337,8 @@ func noteReceipt(tx *gorm.DB, m *model.BankMovement, voucherID string) error {
 	return nil
 }
 
-// newReference returns the voucher number for a receipt from this row: the bank's reference, with a counter appended if
-// the pledge already has a receipt from the row.
+// newReference returns the voucher number for a payment receipt made from this bank statement row. It is the bank's
+// reference number. A counter is appended if the given pledge already has a receipt with that number from this row.
 func (r *Row) newReference(pledgeID string) string {
 	ofBank := cmp.Or(r.Movement.Reference, "银行流水-"+r.Movement.Slot[:16])
 	reference := ofBank
@@ -349,8 +350,8 @@ func (r *Row) newReference(pledgeID string) string {
 }
 
 // sourceFor returns the source of money, such as cash or the housing fund (公积金), under which a bank payment is booked
-// on a pledge. It uses the source that the clerk named. If there is none, it infers one from the amount and the payer,
-// except for a pledge to a collection (筹资).
+// on a pledge. It uses the source that the clerk named. If the clerk named none, it infers the source from the amount
+// and the payer. For a pledge to a collection (筹资) it infers nothing, and returns the empty source.
 func (s *Service) sourceFor(tx *gorm.DB, paid Part, m *model.BankMovement,
 	pledge *model.Pledge, mayRoundUp bool) (model.Source, error) {
 	if paid.Source != "" || pledge.CollectionID != "" {

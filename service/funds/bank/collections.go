@@ -19,7 +19,8 @@ type payableCollections map[string]*model.Collection
 
 func (c payableCollections) listIDs() []string { return slices.Sorted(maps.Keys(c)) }
 
-// readCollections returns the running collections of some estates, and the ended ones to which a home may still pay.
+// readCollections returns the fund-raising collections (筹资) of some estates that a bank transfer may pay into: the
+// running ones, and any other for which a home has reported a payment.
 func readCollections(db *gorm.DB, estateIDs []string) (payableCollections, error) {
 	var rows []*model.Collection
 	err := db.Raw(`SELECT * FROM collections WHERE estate_id IN ?
@@ -34,8 +35,9 @@ AND (stage = 'open' OR id IN (SELECT collection_id FROM pledges WHERE said_paid_
 	return byID, nil
 }
 
-// addAskedHomes adds to the index the homes that the collections (筹资) ask to pay, so that bank transfers can be matched
-// to them with or without a pledge. where is an SQL condition on collection_homes h.
+// addAskedHomes adds the homes that fundraising collections (筹资) ask to pay to o, the index against which bank
+// transfers are matched. A transfer can then be matched to such a home even if the home has made no pledge. where is an
+// SQL condition on collection_homes h.
 func (o *openPledges) addAskedHomes(db *gorm.DB, collections payableCollections, where clause.Expr) error {
 	homes, err := dues.ListHomesWhere(db, where)
 	if err != nil {

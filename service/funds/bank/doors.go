@@ -227,9 +227,9 @@ func (r *doorReader) addRoom(room string) {
 	*r = doorReader{doors: append(r.doors, d), afterRoom: true}
 }
 
-// endNumbers is called when a sequence of numbers without words such as 栋 or 室 ends in a bank transfer's text. If
-// enough precedes the last number to give a building or stairwell, it takes that number as the room, as in 1栋2单元3-1.
-// Otherwise it discards the numbers.
+// endNumbers handles the end of a run of bare numbers (without 栋, 室 or the like) in a bank transfer's text. It takes
+// the last number as the room if there are three or more numbers, two after a named building, or one after a named
+// stairwell. Otherwise it discards the numbers.
 func (r *doorReader) endNumbers() {
 	count := len(r.bare)
 	if count > 2 || count > 1 && r.building != "" || count > 0 && r.unit != "" {

@@ -25,8 +25,8 @@ func addsUp(amounts []quantity.Fen, at int, sum quantity.Fen) bool {
 	return slices.Contains(reached, sum)
 }
 
-// canBePartOf reports whether the statement row can be one of several transfers that a clerk entered by hand as the
-// single receipt p.
+// canBePartOf reports whether the bank statement row may be one instalment of the receipt p. That happens when a clerk
+// entered several bank transfers by hand as a single receipt.
 func (r *Row) canBePartOf(p *payment, listings []listing) bool {
 	return r.isNear(p) && !p.isTransfer() && r.OpenAmount() <= p.restFor(listings)
 }
@@ -60,9 +60,9 @@ func (p *payment) isPartOf(whole *payment, all []*payment) bool {
 	return addsUp(amounts, slices.Index(parts, p), whole.restFor(p.listings))
 }
 
-// pickRows returns the bank statement rows, not yet entered, that may be instalments of p, a receipt that a clerk
-// entered by hand. A row is picked if it is part of a set of transfers that add up to p's amount. The set may include
-// transfers entered from earlier statements.
+// pickRows returns those bank statement rows that may be instalments of p, a receipt that a clerk entered by hand. A
+// row is picked if its amount not yet entered, alone or with other transfers, adds up to p's amount. The other
+// transfers may be in rows or come from earlier statements.
 func (p *payment) pickRows(rows []*Row, listings map[string][]listing, all []*payment) (picked []*Row) {
 	if len(rows) == 0 {
 		return nil

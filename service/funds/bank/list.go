@@ -42,7 +42,8 @@ type Counts struct {
 	Rows, Known, Outgoing, Entered int
 }
 
-// Row is one readable row of a bank statement, with its receipts and proposed pledges.
+// Row is one readable row of an imported bank statement. It includes the receipts already entered for the transaction,
+// and the pledges (认缴) that the transaction probably pays.
 type Row struct {
 	Sheet    string
 	Line     int
@@ -300,8 +301,8 @@ func (s *Service) ownedBy(db *gorm.DB, rows []Row) (map[string][]string, error) 
 }
 
 // selectPledges returns an SQL query for the pledges (认缴) of a list of estates, leaving out those that are part of a
-// collection (筹资). Withdrawn pledges to a lift are included, because the lift's settlement (结算) can leave an amount
-// open on them.
+// collection (筹资). Withdrawn pledges to a lift are included, because the home may still owe money under the lift's
+// final account (结算).
 func (s *Service) selectPledges(columns string) string {
 	return "SELECT " + columns + " FROM pledges g" + s.DB.ForceIndex("pledges_estate") + ` WHERE estate_id IN ?
 AND g.collection_id = '' AND (stage <> 'withdrawn' OR purpose_type = 'lift')`

@@ -62,7 +62,8 @@ type openPledge struct {
 	mostRoundedUp quantity.Fen
 }
 
-// openPledges indexes the pledges that can still receive money by remittance code, door number, home, name and amount.
+// openPledges holds the pledges (认缴) that can still receive money, for matching with bank transfers. They are indexed
+// by remittance code, door number, home, name and amount.
 type openPledges struct {
 	byCode, byDoor, byProperty, byName map[string][]*openPledge
 	byLeft                             map[quantity.Fen][]*openPledge
@@ -121,8 +122,9 @@ func (p *openPledge) fittingAmounts() []quantity.Fen {
 // mostCandidates is the maximum number of pledges proposed for one bank statement row.
 const mostCandidates = 5
 
-// proposePledges returns the pledges that a bank transaction may belong to, likeliest first. owned lists the payer's
-// homes. The amount alone leads to a proposal only if few pledges match it.
+// proposePledges returns the pledges (认缴) that a bank transaction may be paying, likeliest first. owned lists the ids
+// of the payer's homes. If nothing but the amount matches, pledges are proposed only when few of them have that amount
+// outstanding.
 func (o *openPledges) proposePledges(m *model.BankMovement, payer, words string, owned []string) []Candidate {
 	found := map[*openPledge][]Reason{}
 	say := func(why Reason, of []*openPledge) {
@@ -201,7 +203,8 @@ var reasonPoints = map[Reason]int{
 	WhyCode: 100, WhyHome: 40, WhyFormerHome: 40, WhyName: 40, WhyNamedOwner: 35, WhyEstate: 5, WhyAmount: 30,
 }
 
-// lowerCertainty lowers a candidate's certainty from high to medium, so that it is not preselected.
+// lowerCertainty lowers from high to medium the confidence that a bank statement row pays this candidate pledge, so
+// that the match is not preselected for the clerk.
 func (c *Candidate) lowerCertainty() {
 	if c.Sure == SureHigh {
 		c.Sure = SureMedium
@@ -278,10 +281,10 @@ func rankCandidates(of []Candidate) []Candidate {
 	return of
 }
 
-// proposeParts suggests how to split one bank transfer that pays several pledges, and returns those pledges or nil.
-// They must belong to one estate and match the transfer by remittance code, address or name. Their unpaid amounts must
-// add up exactly to the transfer. It suggests no split if the first of the ranked candidates is already a highly
-// certain match.
+// proposeParts suggests how to split one bank transfer among several pledges (认缴), and returns those pledges or nil.
+// The pledges must belong to one estate and match the transfer by remittance code, address or name. Their unpaid
+// amounts must add up exactly to the transfer. ranked holds the candidate pledges, best first; if the best alone
+// matches with high certainty, no split is suggested.
 func proposeParts(ranked []Candidate, amount quantity.Fen) []Candidate {
 	if len(ranked) == 0 || ranked[0].Sure == SureHigh {
 		return nil

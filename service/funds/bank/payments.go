@@ -58,18 +58,18 @@ func (p *payment) toTwin() PossibleDuplicate {
 		Reference: p.Reference}
 }
 
-// isDistinctFrom reports whether the bank statement row l is provably a different transaction from the one that the
-// rows in listings show. It is if l and one of those rows are in the same statement, or each has its own unique bank
-// reference (流水号).
+// isDistinctFrom reports whether the bank statement row l is provably a different transaction from the payment that the
+// rows in listings show. Either of two facts proves this: l is in the same statement as one of those rows, or both l
+// and one of those rows have a unique bank reference (流水号).
 func (l listing) isDistinctFrom(listings []listing) bool {
 	return slices.ContainsFunc(listings, func(other listing) bool {
 		return l.ListID == other.ListID || isUniqueReference(l.Reference) && isUniqueReference(other.Reference)
 	})
 }
 
-// restFor returns how much of a receipt's amount could still belong to a certain bank transaction. The argument
-// listings holds the rows that show this transaction in imported statements. Amounts that are already matched to
-// provably different transactions are deducted.
+// restFor returns how much of the recorded payment p could still belong to one bank transaction. listings holds that
+// transaction's rows in imported bank statements. The result is p's amount, less the parts of it that are already
+// matched to provably different transactions.
 func (p *payment) restFor(listings []listing) quantity.Fen {
 	rest := p.Amount
 	isCounted := map[string]bool{}
@@ -82,7 +82,8 @@ func (p *payment) restFor(listings []listing) quantity.Fen {
 	return max(rest, 0)
 }
 
-// isTransfer reports whether a single bank transaction is known to cover the whole receipt.
+// isTransfer reports whether a single transaction on an imported bank statement is known to cover the whole amount of
+// the receipt p.
 func (p *payment) isTransfer() bool {
 	return slices.ContainsFunc(p.listings, func(l listing) bool { return l.Amount >= p.Amount })
 }

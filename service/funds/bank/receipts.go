@@ -123,9 +123,10 @@ func addReceipts(db *gorm.DB, rows []Row) error {
 // pickReceipts returns the receipts already recorded for the bank transaction m. They come from imported statements
 // (ofLists) or were entered by hand (byHand).
 //
-// namesakes are the transactions with the same bank reference as m. One with the same amount is taken to be the same
-// transfer, unless its payer differs. If any is a different transfer, the reference is only a batch number, and a
-// hand-entered receipt then counts only if it has m's exact amount.
+// namesakes are the transactions with the same bank reference as m. A namesake with the same amount and no different
+// payer is m itself, imported again, so its receipts count. Any other namesake shows that the reference is a batch
+// number, shared by several transfers. A hand-entered receipt then counts only if it has m's exact amount; without such
+// a namesake, a smaller one counts too.
 func pickReceipts(m *model.BankMovement, namesakes []model.BankMovement, ofLists map[string][]Receipt,
 	byHand []Receipt) Receipts {
 	found := slices.Clone(ofLists[m.ID])

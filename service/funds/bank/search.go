@@ -17,8 +17,8 @@ import (
 	"gongdi/service/registry/address"
 )
 
-// labelledPledge is a pledge, or a home in a collection, with only the fields that a search compares. Its payments are
-// read only if it matches.
+// labelledPledge is a short form of a pledge (认缴), or of a home that a collection (筹资) asks to pay. It has only the
+// fields that a search compares. The pledge's payments are read later, and only if it matches the search.
 type labelledPledge struct {
 	id, estateID, label string
 	isAsked             bool // a home of a collection
@@ -57,9 +57,9 @@ func (s *Service) SearchCandidates(ctx context.Context, caller model.Caller, wor
 	return open.rankCandidates(fits), nil
 }
 
-// selectEstates returns the ids of the estates to search for a typed text. If the text begins with an estate's name,
-// these are that estate and those whose names include it, such as its 二期. Otherwise, or if the text may contain a
-// remittance code, they are all estates.
+// selectEstates returns the ids of the estates in which to look for pledges that match a clerk's search text. If the
+// text begins with an estate's name, it returns that estate and the estates whose names contain that name, such as its
+// second phase (二期). It returns all estates if the text begins with no estate's name, or may contain a remittance code.
 func (o *openPledges) selectEstates(words string) (ids []string) {
 	text := foldNote(words)
 	mayHaveCode := possibleCode.MatchString(strings.ReplaceAll(text, " ", ""))
@@ -139,8 +139,9 @@ func (o *openPledges) matchLabels(words string,
 	return fitting, fits
 }
 
-// addFitting adds the results of a search to the index to, which holds the pledges (认缴) that can still receive money. A
-// result is a pledge or a home that a collection (筹资) asks to pay. Results that can receive no more money are skipped.
+// addFitting adds search results to the index of pledges (认缴) that can still receive money, which is the argument to.
+// Each search result is either a pledge, or a home that is asked to pay in a collection (筹资). Results that can receive
+// no more money are skipped.
 func (s *Service) addFitting(db *gorm.DB, to *openPledges, collections payableCollections,
 	fitting []labelledPledge) error {
 	ids := map[bool][]string{} // by isAsked

@@ -44,8 +44,8 @@ type bankLine struct {
 	formerly         legacyKeyFields
 }
 
-// legacyKeyFields holds a row's fields as releases up to schema 297001 parsed them. Those releases built the
-// transaction's key from these values.
+// legacyKeyFields holds the fields of a bank statement row as releases up to schema 297001 parsed them. Those releases
+// used these values to build the key that identifies a bank transaction.
 type legacyKeyFields struct{ reference, payer, words string }
 
 // bankSheet is the state of a bank statement while it is being parsed.

@@ -139,8 +139,8 @@ func (paid *paidPledges) listRelated(r *Row, payerIndex string) []*payment {
 	return slices.Compact(related)
 }
 
-// isNamed reports whether a bank statement row points to this candidate pledge specifically. The two must match by more
-// than the amount or the estate, and the transfer's remark must not rule the pledge out.
+// isNamed reports whether a bank statement row points specifically to this candidate pledge. A matching amount or
+// estate alone is not enough. It is false if the transfer's remark rules the pledge out.
 func (c *Candidate) isNamed() bool {
 	namesHome := func(why Reason) bool { return why != WhyAmount && why != WhyEstate }
 	return !c.isRuledOut && slices.ContainsFunc(c.Reasons, namesHome)
@@ -201,8 +201,8 @@ func (r *Row) isNear(p *payment) bool {
 	return r.Open() && !standsForIt && p.isNear(r.Movement.OnDate)
 }
 
-// canHold reports whether the existing receipt p could be the same money as the bank statement row r, or as a part of
-// it. Only the part of the row's amount that is not yet entered is compared.
+// canHold reports whether the existing receipt p could record all or part of the money in the bank statement row r. The
+// receipt must fit within the amount of r for which no receipt has been entered yet.
 func (r *Row) canHold(p *payment, listings []listing) bool {
 	return r.isNear(p) && p.Amount <= r.OpenAmount() && p.restFor(listings) == p.Amount
 }

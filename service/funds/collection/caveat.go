@@ -15,8 +15,8 @@ import (
 )
 
 // FollowCaveat implements voting.CaveatHook. When the vote that adopted a renewal scheme (改造方案) is annulled or
-// challenged, it pauses the running collections (筹资) in the vote's scope. It lifts that pause when the decision is
-// valid again.
+// challenged, it pauses the running collections (筹资) in the vote's scope. It ends that pause when the vote's decision
+// is valid again.
 func (s *Service) FollowCaveat(r *endings.Run, d voting.Decided, before model.Caveat) error {
 	m := d.Motion
 	if !schemes.IsOnScheme(m) {
@@ -37,8 +37,9 @@ func (s *Service) FollowCaveat(r *endings.Run, d voting.Decided, before model.Ca
 	return s.setPauses(r.Tx, r.Describe, within, model.PauseByVote+m.ID, !stands)
 }
 
-// pausesCollections reports whether collections (筹资) should be paused if this decision is annulled or challenged. That
-// is so for a vote on a renewal scheme, unless it rejected the scheme or a later vote replaced it.
+// pausesCollections reports whether fund-raising collections (筹资) should be paused if the vote's decision d is annulled
+// or challenged. That is so for a vote on a renewal scheme. It is not so if the vote rejected the scheme, or if a later
+// vote has replaced its decision.
 func pausesCollections(d voting.Decided) bool {
 	return schemes.IsOnScheme(d.Motion) && !d.WasRejected() && d.Motion.Replacement() == nil
 }
@@ -64,8 +65,9 @@ func (s *Service) lockWithin(tx *gorm.DB, m *model.Motion) ([]model.Collection, 
 }
 
 // saveOpened stores a collection (筹资) that is being published or reopened. The collection starts paused if the vote on
-// its renewal scheme is challenged, that is, if ballots later ruled invalid would change the outcome. An annulled vote
-// causes no pause here, because by opening the collection the clerk has decided to continue.
+// its renewal scheme is challenged, which means that ballots later ruled invalid would change the outcome. It is not
+// paused if that vote was annulled (撤销): a clerk who opens the collection despite the annulment has decided to
+// continue.
 func saveOpened(tx *gorm.DB, c *model.Collection) error {
 	challenged, err := schemes.ListChallenged(tx, c.EstateID)
 	if err != nil {

@@ -251,8 +251,8 @@ func (s *Service) EndCollection(ctx context.Context, caller model.Caller, of *mo
 	})
 }
 
-// ReopenCollection reopens a closed or cancelled collection. Lapsed promises stay lapsed. It returns ErrCannotReopen
-// once refunds of the remaining money have begun.
+// ReopenCollection reopens a closed or cancelled fund-raising collection (筹资). Homes' promises to pay that have lapsed
+// (失效) are not restored. It returns ErrCannotReopen once refunds of the remaining money have begun.
 func (s *Service) ReopenCollection(ctx context.Context, caller model.Caller, of *model.Collection,
 	reason string) error {
 	return s.changeCollection(ctx, caller, of, "restore", reason, func(tx *gorm.DB, c *model.Collection) error {

@@ -81,10 +81,11 @@ AND collection_id IN (SELECT id FROM collections WHERE estate_id = ?)
 AND NOT EXISTS (SELECT 1 FROM ` + registry.ActiveBindings + ` b WHERE b.resident_id = collection_homes.declined_by
 AND b.property_id = collection_homes.property_id AND b.relation = 'owner')`
 
-// EndDeclines returns a handler for change records (变更登记) such as a sale or death. It clears a home's refusal to pay a
-// collection (筹资) if the resident who refused is no longer its verified owner, so that the home is asked again. Ended
-// collections are included, because they may be reopened. It must run after the account bindings have changed and
-// before HandOverAmounts.
+// EndDeclines returns a handler for change records (变更登记) such as a sale or death. It clears a home's refusal to pay
+// into a fund-raising collection (筹资) if the resident who refused is no longer the home's verified owner. The home is
+// then asked again. Refusals in ended collections are cleared too, because a collection may be reopened.
+//
+// The handler must run after the accounts' links to the home (绑定) have changed, and before HandOverAmounts.
 func EndDeclines() endings.Consequence {
 	end := registry.WithDeparture(func(r *endings.Run, d *registry.Departure) error {
 		return r.Tx.Exec(endDeclines, d.Homes, r.EstateID, r.Now).Error

@@ -21,9 +21,10 @@ ORDER BY c.id, h.id`
 ON g.resident_id = b.resident_id AND g.property_id = b.property_id WHERE g.id = ? AND b.relation = 'owner'`
 )
 
-// HandOverAmounts returns the handler that updates running collections (筹资) when an owner's sale or death is recorded
-// (变更登记). The amount asked and the payments stay with the home. That owner's promise to pay lapses, because nobody else
-// agreed to it. It must run after the owner's account bindings have ended.
+// HandOverAmounts returns the handler that updates running fundraising collections (筹资) when a home's sale or an
+// owner's death is recorded (变更登记). The amount that the home is asked for, and its payments so far, stay with the home.
+// The departed owner's promise to pay lapses, because the new owners never made it. The handler must run after the
+// links between that owner's accounts and the home (绑定) have ended.
 func (s *Service) HandOverAmounts() endings.Consequence {
 	return endings.Consequence{Tables: "collection_homes",
 		Apply: registry.WithDeparture(s.handOverAmounts), Revert: registry.WithDeparture(s.restorePromises)}
@@ -84,9 +85,9 @@ func (s *Service) handOverAmounts(r *endings.Run, d *registry.Departure) error {
 	return r.Save(endedPromisesKey, ended)
 }
 
-// restorePromises runs when a recorded sale or death is reverted. It restores the amounts that the former owners had
-// promised to collections (筹资), and ends any promise that a buyer has made since. It skips a home that has since
-// declined to pay.
+// restorePromises runs when the record of a home's sale or an owner's death is reverted. That record had ended the
+// owners' promises to pay to fundraising collections (筹资). restorePromises restores those promises, and ends any
+// promise that a buyer has made since. It skips a home that has since declined to pay.
 func (s *Service) restorePromises(r *endings.Run, d *registry.Departure) error {
 	var ended map[string]quantity.Fen
 	if err := r.Load(endedPromisesKey, &ended); err != nil {

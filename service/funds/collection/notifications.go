@@ -74,8 +74,9 @@ func (s *Service) notifyUnpaid(tx *gorm.DB, c *model.Collection, news string) er
 	return s.notifyAsked(tx, c, homes, news)
 }
 
-// notifySellers tells former owners that a fund-raising collection (筹资) owes them a refund. This concerns sellers who
-// kept their pledge instead of passing it to the buyer of the home.
+// notifySellers tells former owners that a fund-raising collection (筹资) owes them a refund. When a home is sold, its
+// pledge and any refund normally pass to the buyer. This function concerns the sales in which they stayed with the
+// seller.
 func (s *Service) notifySellers(tx *gorm.DB, c *model.Collection, homes []dues.AskedHome) error {
 	var kept []model.Pledge
 	err := tx.Raw("SELECT * FROM pledges WHERE collection_id = ? AND kept_by <> '' ORDER BY id", c.ID).Scan(&kept).Error

@@ -33,9 +33,9 @@ type recordBacking struct {
 	refusedAt        time.Time // when a vote rejected the scheme; zero otherwise
 }
 
-// lockBacking locks an estate's ledger and sorts its running collections (筹资) into two lists: those that the owners'
-// approval of the renewal scheme still covers, and the rest. It does nothing unless a confirmed record of an offline
-// vote (线下登记) passed the estate's scheme.
+// lockBacking locks an estate's money ledger and sorts its running fundraising collections (筹资) into two lists: those
+// that the owners' approval of the renewal scheme still covers, and the rest. It applies only to an estate whose scheme
+// once passed in an offline vote, according to a confirmed record (线下登记). For any other estate it returns empty lists.
 func (s *Service) lockBacking(tx *gorm.DB, estateID string) (b recordBacking, _ error) {
 	records, err := outside.ListByScope(tx, estateID)
 	saidYes := func(r outside.Record) bool { return r.Kind == way.SchemeRecord && r.IsPassed && r.WasConfirmed() }
@@ -80,12 +80,13 @@ func isCoveredByAny(tx *gorm.DB, votes []*model.Motion, c *model.Collection) (bo
 	return false, nil
 }
 
-// followBacking pauses or resumes an estate's collections (筹资) when the owners' approval of its renewal scheme changes.
-// It concerns schemes that once passed in an offline vote (线下登记). Collections that have the owners' approval again are
-// resumed.
+// followBacking pauses or resumes an estate's fundraising collections (筹资) when the owners' approval of its renewal
+// scheme changes. It applies only if the scheme once passed in an offline vote (线下登记). Collections that have the
+// owners' approval again are resumed.
 //
-// Those without approval are paused only if isAgainst is true, meaning that the triggering event counts against the
-// scheme. An unrelated event thus does not undo a clerk's decision to keep collecting.
+// Collections without approval are paused only if isAgainst is true, which means that the event behind this call counts
+// against the scheme. A clerk may have decided to keep collecting without approval, and an unrelated event must not
+// undo that decision.
 func (s *Service) followBacking(tx *gorm.DB, describe describer, estateID string, isAgainst bool) error {
 	b, err := s.lockBacking(tx, estateID)
 	if err != nil {
@@ -97,8 +98,9 @@ func (s *Service) followBacking(tx *gorm.DB, describe describer, estateID string
 	return s.setPauses(tx, describe, b.unbacked, pauseByRecord, true)
 }
 
-// FollowRecord pauses an estate's collections when the offline record (线下登记) of its scheme vote is withdrawn, or a
-// later record shows a rejection. It resumes them when the consent is valid again.
+// FollowRecord reacts to a change in the record of an offline vote (线下登记) on an estate's renewal scheme. It pauses the
+// fund-raising collections (筹资) that have lost the owners' approval, because a passed record was withdrawn or a later
+// record shows a rejection. It resumes them when the scheme is approved again.
 func (s *Service) FollowRecord(r *endings.Run, record *outside.Record) error {
 	if record.Kind != way.SchemeRecord {
 		return nil
@@ -107,8 +109,9 @@ func (s *Service) FollowRecord(r *endings.Run, record *outside.Record) error {
 	return s.followBacking(r.Tx, r.Describe, record.EstateID, isAgainst)
 }
 
-// FollowOutcome implements voting.OutcomeHook. It pauses or resumes collections after a scheme vote is sealed, because
-// a vote held in Gongdi can overturn or replace an offline record (线下登记).
+// FollowOutcome implements voting.OutcomeHook. It pauses or resumes an estate's collections of money (筹资) when the
+// result of a vote on its renewal scheme becomes final (封存). A collection may rely on a vote that was held offline
+// (线下登记), and the new vote can overturn or replace that approval.
 func (s *Service) FollowOutcome(tx *gorm.DB, m *model.Motion) error {
 	if m.Stage != model.StageSealed {
 		return nil

@@ -31,7 +31,7 @@ func (s *Service) followStop(r *endings.Run) error {
 	return s.setPauses(r.Tx, r.Describe, running, r.ID, r.Status != model.EndingReverted)
 }
 
-// lockRunning locks an estate's ledger and returns its running collections.
+// lockRunning locks an estate's money ledger and returns the estate's fundraising collections (筹资) that are still open.
 func (s *Service) lockRunning(tx *gorm.DB, estateID string) ([]model.Collection, error) {
 	if err := s.LockLedger(tx, model.Purpose{Type: model.ForEstate, ID: estateID}); err != nil {
 		return nil, err
@@ -40,7 +40,7 @@ func (s *Service) lockRunning(tx *gorm.DB, estateID string) ([]model.Collection,
 	return slices.DeleteFunc(all, func(c model.Collection) bool { return c.Stage != model.CollectionOpen }), err
 }
 
-// listOtherCauses returns the causes for which a collection is paused, without the given cause.
+// listOtherCauses returns the causes for which a collection of money (筹资) is paused, leaving out the given cause.
 func listOtherCauses(c *model.Collection, cause string) []string {
 	return slices.DeleteFunc(strings.Fields(c.PausedBy), func(other string) bool { return other == cause })
 }
@@ -73,7 +73,8 @@ func (s *Service) setPauses(tx *gorm.DB, describe describer, all []model.Collect
 	return nil
 }
 
-// ContinueCollection resumes a paused collection although the cause of its pause remains.
+// ContinueCollection lets staff resume a paused fund-raising collection (筹资) although the cause of the pause, such as a
+// challenged vote, remains. A reason is required.
 func (s *Service) ContinueCollection(ctx context.Context, caller model.Caller, of *model.Collection,
 	reason string) error {
 	if strings.TrimSpace(reason) == "" {

@@ -84,7 +84,8 @@ type Account struct {
 	left     map[model.Source]quantity.Fen // the balance by source, counting unchecked expenses and refunds as paid
 }
 
-// SumLeft returns the money that the collection still has.
+// SumLeft returns the unspent balance of a fund-raising collection (筹资) over all sources of money. It is never
+// negative.
 func (a *Account) SumLeft() (sum quantity.Fen) {
 	for _, fen := range a.left {
 		sum += fen
@@ -127,7 +128,7 @@ func ReadAccount(tx *gorm.DB, c *model.Collection, without string) (*Account, er
 }
 
 // claimOverpayment sets how much a home can claim back from a collection (筹资) because it paid more than it was asked.
-// What the collection has spent does not lower this claim.
+// The claim stands in full even if the collected money has been spent.
 func claimOverpayment(ofHome []*SourcePayment, hasEnded bool) {
 	home := SumPayments(ofHome)
 	above := home.Received - ofHome[0].Asked

@@ -49,9 +49,10 @@ func (h *AskedHome) IsDeclined() bool {
 // IsDeclineNoted reports whether the home's refusal to pay is only a clerk's note, and not an owner's own answer.
 func (h *AskedHome) IsDeclineNoted() bool { return h.IsDeclined() && h.DeclinedBy == "" }
 
-// MayPayLate reports whether a home's payment may still be recorded although the collection (筹资) has ended. That
-// requires that the collection has refunded nothing yet. The home must also have reported paying (我交了) or have a
-// receipt that awaits its check, since one payment may arrive in several transfers.
+// MayPayLate reports whether a home's payment may still be recorded although the collection (筹资) has ended. The
+// collection must not have refunded anything yet, and more money must be expected from the home. Money is expected if
+// the home has reported paying (我交了). It is also expected if one of its receipts awaits the second check, since one
+// payment may arrive in several transfers.
 func (h *AskedHome) MayPayLate() bool {
 	isExpected := h.SaidPaidOn != "" || h.Arriving > 0
 	return h.AwaitsRefunds && isExpected
@@ -72,8 +73,8 @@ AND COALESCE(p.area, 0) <> COALESCE(h.checked_area, h.area, 0))`
 const HasBegunRefunds = `EXISTS (SELECT 1 FROM collection_outlays ro JOIN vouchers rv ON rv.id = ro.voucher_id
 WHERE ro.collection_id = c.id AND rv.kind = 'refund' AND rv.stage IN ('entered', 'booked'))`
 
-// IsNoteOfHome is the SQL condition that row n, a clerk's note that a home declines to pay, is in effect for row h, a
-// home in a collection (筹资).
+// IsNoteOfHome is the SQL condition that joins h, a home in a fund-raising collection (筹资), to n, a clerk's note that
+// the home declines to pay. Notes that were withdrawn do not match.
 const IsNoteOfHome = "n.property_id = h.property_id AND n.subject_id = h.collection_id AND n.ending_id = ''"
 
 const (
@@ -140,8 +141,9 @@ func ListHomesWhere(tx *gorm.DB, where clause.Expr) (homes []AskedHome, _ error)
 	return homes, nil
 }
 
-// ReadAskedHome returns one home of a published fundraising collection (筹资), with its payments. Any overpayment is set
-// as the refund that the home may claim. RefundDue is not computed, because it depends on the other homes.
+// ReadAskedHome returns one home of a published fund-raising collection (筹资), with its payments. If the home paid more
+// than it was asked, the excess is recorded as refundable. RefundDue, the amount that can actually be refunded, is not
+// computed, because it depends on the other homes.
 func ReadAskedHome(tx *gorm.DB, collectionID, propertyID string) (*AskedHome, error) {
 	h, err := store.One[AskedHome](tx, "home "+propertyID, askedHomes+" AND h.property_id = ?", collectionID, propertyID)
 	if err != nil {
@@ -166,8 +168,8 @@ type AskedPledge struct {
 const askedPledges = `SELECT c.*, h.id AS pledge_id, h.property_id, h.asked FROM collection_homes h
 JOIN collections c ON c.id = h.collection_id WHERE h.id IN ? AND c.stage <> 'draft'`
 
-// FindAskedPledges returns, by pledge id, the collection and home of each given pledge id that belongs to a published
-// collection.
+// FindAskedPledges returns, by pledge id, the fund-raising collection (筹资) and the home that each given pledge (认缴)
+// belongs to. Pledges that are not part of a published collection are left out.
 func FindAskedPledges(tx *gorm.DB, ids ...string) (map[string]*AskedPledge, error) {
 	found := map[string]*AskedPledge{}
 	for some := range slices.Chunk(ids, store.IDsAtOnce) {

@@ -26,9 +26,9 @@ type earmark struct {
 	Amount       quantity.Fen
 }
 
-// SQL that computes how much of an estate's money belongs to each of its collections (筹资). By default a voucher counts
-// for the collection of its pledge, or for no collection. If the voucher has rows in collection_outlays, those amounts
-// are charged to the collections and funding sources named there instead.
+// SQL that computes how much of an estate's money belongs to each of its fund-raising collections (筹资). By default a
+// voucher (凭证) counts for the collection that its pledge belongs to, if any. Rows in collection_outlays override this:
+// each charges part of a voucher's amount to a named collection and funding source.
 const (
 	countedVouchers = ` LEFT JOIN pledges p ON p.id = v.pledge_id
 WHERE v.purpose_type = 'estate' AND v.purpose_id = @estate AND v.id <> @without AND v.source <> 'in_kind'
@@ -70,9 +70,10 @@ func ListPublished(tx *gorm.DB, purposeID string) (rows []model.Collection, _ er
 	return rows, nil
 }
 
-// ChargeCollections stores which collections (筹资) pay for an expense that is being entered. The last argument is the id
-// of the collection to charge. If it is empty, the estate's money outside collections is used first, then the running
-// collections in proportion to their balances. It returns ErrEarmarked if they hold too little.
+// ChargeCollections stores which fund-raising collections (筹资) pay for the expense v, which is being entered. The
+// argument named is the id of the collection to charge. If named is empty, the estate's money that belongs to no
+// collection is used first. The rest is charged to the running collections, in proportion to their balances. It returns
+// ErrEarmarked if the collections to be charged hold too little.
 func ChargeCollections(tx *gorm.DB, v *model.Voucher, named string) error {
 	all, err := ListPublished(tx, v.PurposeID)
 	if err != nil {
@@ -132,9 +133,9 @@ func TakenFromRefunds(tx *gorm.DB, v *model.Voucher) (taken quantity.Fen, _ erro
 	return taken, nil
 }
 
-// insertOutlays records which collections (筹资) pay for amount, a part of the expense voucher v. It divides amount among
-// the collections' balances listed in from, in proportion to their size. It returns ErrEarmarked if together they hold
-// too little.
+// insertOutlays records which fund-raising collections (筹资) pay for an expense. amount is the part of the expense
+// voucher v to be paid from collections, and from lists their available balances. The amount is divided in proportion
+// to those balances. It returns ErrEarmarked if they add up to less than amount.
 func insertOutlays(tx *gorm.DB, v *model.Voucher, amount quantity.Fen, from []earmark) error {
 	weights, missing := make([]int64, len(from)), amount
 	for i, h := range from {
@@ -158,9 +159,9 @@ func insertOutlays(tx *gorm.DB, v *model.Voucher, amount quantity.Fen, from []ea
 	return store.InsertAll(tx, rows)
 }
 
-// ChargeRemainder records that the refund v is paid from the money left in an ended fund-raising collection (筹资). It
-// charges the refund's own source of money first. If that is not enough, it charges the other sources, as far as they
-// hold more than they need for their own refunds.
+// ChargeRemainder records that the refund v is paid from the money left in an ended fund-raising collection (筹资). That
+// money is kept by funding source. The amount is taken first from the funding source named in v. Any rest is taken from
+// the other sources, but not from the money that they need for their own refunds.
 func (a *Account) ChargeRemainder(tx *gorm.DB, c *model.Collection, v *model.Voucher) error {
 	own := max(min(a.left[v.Source], v.Amount), 0)
 	if err := insertOutlays(tx, v, own, []earmark{{c.ID, v.Source, own}}); err != nil {
@@ -179,9 +180,10 @@ func (a *Account) ChargeRemainder(tx *gorm.DB, c *model.Collection, v *model.Vou
 	return insertOutlays(tx, v, v.Amount-own, others)
 }
 
-// CheckEarmarks checks that the booked voucher v has not spent money that is reserved for something else. An estate's
-// money is divided into one pot for each fund-raising collection (筹资) and one for the rest. It returns ErrEarmarked if
-// any pot has a negative balance in some source of money. Receipts and unbooked vouchers are not checked.
+// CheckEarmarks checks that the booked voucher v has not spent money that is reserved for something else. An estate has
+// a separate balance for each fund-raising collection (筹资), and one for its remaining money. Each balance is further
+// split by source of money, such as cash. It returns ErrEarmarked if any of these balances is negative. Receipts and
+// unbooked vouchers are not checked.
 func CheckEarmarks(tx *gorm.DB, v *model.Voucher) error {
 	if v.Kind == model.Receipt || v.Stage != model.VoucherBooked {
 		return nil

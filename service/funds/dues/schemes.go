@@ -29,8 +29,9 @@ type EstateCollection struct {
 // EstateCollections lists the collections of one estate, newest first.
 type EstateCollections []EstateCollection
 
-// collectionsOfEstates selects the collections of some estates. It computes sums only for collections that cover part
-// of an estate, because only those need them.
+// collectionsOfEstates selects the fund-raising collections (筹资) of some estates, except cancelled ones. For a
+// collection that covers a building or stairwell, it also returns the number of homes and the sum of their standard
+// amounts. For a whole estate these are not needed, and are 0.
 const collectionsOfEstates = `SELECT c.id, c.estate_id, c.scope_id, c.stage, c.due_on, c.ended_at, c.whole_yuan,
 COALESCE((SELECT u.building_id FROM units u WHERE u.id = c.scope_id), '') AS building_id,
 CASE WHEN c.scope_id = c.estate_id THEN 0
@@ -53,7 +54,7 @@ func ListEstateCollections(db *gorm.DB, estateIDs []string) (map[string]EstateCo
 }
 
 // FindFor reports whether a published collection (筹资) already asks the residents for their part of the cost of a
-// renewal scheme version. If not, it returns the id of a draft that would, if there is one.
+// renewal scheme version. If not, draftID is the id of a draft collection for that cost, or "" if there is none.
 //
 // Choice: a collection that ended or was due before the scheme was created is taken to be for something else. Any other
 // counts if it covers the scheme's scope. Collections for parts of that scope count once they together ask for the

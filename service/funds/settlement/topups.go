@@ -89,8 +89,8 @@ func describeAnswer(t *model.TopUp) string {
 	return "同意"
 }
 
-// RevokeTopUp revokes a home's latest answer to a top-up request (补交), when it was entered or given by mistake. The row
-// is kept and marked as revoked.
+// RevokeTopUp revokes a home's latest answer to a request to pay more after a lift's final account (补交). It is for an
+// answer that was entered or given by mistake. The answer's row is kept and marked as revoked.
 func (s *Service) RevokeTopUp(ctx context.Context, caller model.Caller, of *model.Pledge, reason string) error {
 	return s.changeTopUp(ctx, of, func(tx *gorm.DB, a *funds.LiftAccount, line *funds.SettledLine) error {
 		t := cmp.Or(line.Refusal, line.TopUp)

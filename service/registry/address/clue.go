@@ -25,9 +25,10 @@ func (c Clue) holdsFor(label string) bool {
 	return !slices.ContainsFunc(strings.Fields(string(c)), isMissing)
 }
 
-// findClues returns sets of words for preselecting the home labels that may match a typed door number. A label must
-// contain all words of one set; the last word typed, usually the rarest, comes first. A room such as 302 adds sets for
-// the spellings 3-2 and 3楼2.
+// findClues turns a typed door number into sets of search words, used to narrow down the homes to compare it with. A
+// home's label is a candidate if it contains every word of one set. Within a set, the last word typed comes first,
+// because it is usually the rarest. A room number such as 302 also yields sets for other spellings, such as 3-2 and
+// 3楼2.
 func findClues(text string) []Clue {
 	isOptional := func(r rune) bool { return strings.ContainsRune(separators+counters+"第门洞梯房户边侧套", r) }
 	var words []string
@@ -54,8 +55,8 @@ func findClues(text string) []Clue {
 	return clues
 }
 
-// Clues returns sets of words with which SQL can preselect the homes for an address search. Any home that matches
-// better than the level given as above has all words of at least one set in its label.
+// Clues returns sets of words with which SQL can preselect the homes for an address search. The argument above is the
+// match level that a home must beat. Every home that beats it has, in its label, all the words of at least one set.
 func (m Matcher) Clues(above MatchLevel) []Clue {
 	q := m.query
 	if above == Exact || above >= Around && placeEnd.MatchString(string(q.text)) {
@@ -78,9 +79,9 @@ func (m Matcher) Clues(above MatchLevel) []Clue {
 	return slices.Compact(clues)
 }
 
-// LastNumbers returns the numbers in which a home's label must end to match the room in a typed door number. For
-// example, 3-2 gives 2 and 302. It does not cover matches on the building or floor alone, and returns nil if the typed
-// text does not end in a number.
+// LastNumbers returns the possible room numbers in a typed address, so that a search can preselect the homes whose
+// label ends in one of them. For example, 3-2 gives 2 and 302. The preselection misses homes that match only by
+// building or floor. It returns nil if the typed text does not end in a number.
 func (q *Query) LastNumbers() []string {
 	m := numberEnd.FindStringSubmatch(string(q.text))
 	if m == nil {

@@ -40,8 +40,8 @@ type Matcher struct {
 	rests  []string // the rest of the typed text after a part that matches the estate's name
 }
 
-// start is a position in a typed search text at which a home's address may begin. limit is the best MatchLevel that a
-// match from there can get, given the text before it.
+// start is a position in a typed search text at which a home's address may begin. Text before that position can make a
+// match less certain, so limit caps the MatchLevel of a match that begins there.
 type start struct {
 	at    int
 	limit MatchLevel

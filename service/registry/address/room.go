@@ -13,11 +13,13 @@ func readRoom(text string) room {
 	return room{rule.ReadDoor(text), text}
 }
 
-// repeatsFloor reports whether the room number states its floor twice, as in 3-301.
+// repeatsFloor reports whether a typed room number states a floor twice. In 3-301, the floor stands before the hyphen
+// and is also the first digit of 301.
 func (r room) repeatsFloor() bool { return rule.ReadDoor(r.AfterFloor).Form == rule.Coded }
 
-// compare returns how well a typed room matches a home's room. The 3 in 3-1 could also be a building or a stairwell, so
-// 3-1 matches 301 only if isPlaced says that the building and stairwell were already given.
+// compare returns how well a room typed in a search matches the room of the home h. A text such as 3-1 is ambiguous:
+// the 3 may be the floor, the building or the stairwell. So 3-1 matches room 301 only if the search has already named
+// the building and stairwell, which isPlaced reports.
 func (r room) compare(h Home, isPlaced bool) MatchLevel {
 	stored := rule.ReadDoor(h.Room)
 	liesOnFloor := r.Form == rule.NamedFloor && h.Floor != nil && *h.Floor == r.Floor

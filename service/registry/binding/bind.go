@@ -19,8 +19,8 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// BindRequest is a resident's request to be bound (绑定) to a home. Only the owner, or a person who acts for an
-// organisation that owns the home, binds as owner.
+// BindRequest is a resident's request to link their account to a home (绑定). The relation "owner" is reserved for the
+// owner in person or, if an organisation owns the home, its representative.
 type BindRequest struct {
 	PropertyID     string
 	Name           string // may be empty if PhoneCode is set: a phone number listed for the home is enough
@@ -80,9 +80,10 @@ func (r *BindRequest) normalizeRequest() error {
 	return r.normalizePhone()
 }
 
-// isTry reports whether a request to link an account to a home (绑定) counts as an attempt to match the owners' list, for
-// the limit on failed attempts. A request as owner counts if it has ID digits or a phone number. A request with a phone
-// number but no name counts too.
+// isTry reports whether a request to link an account to a home (绑定) counts towards the limit on failed attempts to
+// match the owners' list. It counts in two cases:
+//   - the applicant claims to be an owner, and gives ID digits or a phone number;
+//   - the applicant gives no name, and so is matched by phone number alone.
 func (c claim) isTry() bool {
 	return c.Name == "" || c.Relation == model.RelationOwner && (c.IDLast6 != "" || c.phone != "")
 }

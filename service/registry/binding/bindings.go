@@ -42,7 +42,7 @@ type BindingView struct {
 	OfficeHours   string
 }
 
-// PendingReason is the reason why a binding request was not verified at once.
+// PendingReason is the reason why a request to link an account to a home (绑定申请) was not approved automatically.
 type PendingReason string
 
 // The reasons why a binding request is pending.

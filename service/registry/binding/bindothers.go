@@ -50,8 +50,9 @@ func (s *Service) BindOtherHomes(ctx context.Context, caller model.Caller,
 	})
 }
 
-// pickOwnedHomes returns a resident account's links to homes (绑定), and the homes with the given ids, without
-// duplicates. The account has been verified as an owner; a home that does not belong to that owner gives a field error.
+// pickOwnedHomes looks up the homes with the given ids among those that a verified owner owns. It returns all bindings
+// (绑定) of the owner's account, and the requested homes without duplicates. It returns a field error if one of the homes
+// does not belong to that owner.
 func (s *Service) pickOwnedHomes(tx *gorm.DB, residentID string, ids []string) ([]model.Binding, []ownedHome, error) {
 	all, err := readAccountBindings(tx, residentID)
 	if err != nil {

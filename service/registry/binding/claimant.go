@@ -15,7 +15,8 @@ import (
 // Claim identifies a resident account and a home to which it has asked to be bound, in one request or several.
 type Claim struct{ ResidentID, PropertyID string }
 
-// Claimant summarises an account's binding requests for one home and compares them with the owners' list.
+// Claimant is a resident who has asked to link an account to a home (绑定申请). It summarises their requests for that home,
+// and how their details compare with the owners' list.
 type Claimant struct {
 	Request          model.Binding // the latest request for the home, preferring one that is pending or verified
 	Name             string        // the latest name that the applicant gave for the home
@@ -92,7 +93,8 @@ func isStanding(b *model.Binding) bool {
 	return b.Status == model.BindingPending || b.Status == model.BindingVerified
 }
 
-// compareClaimants compares each applicant with the home's listed owners and stores the results in claimants.
+// compareClaimants compares each resident who asks to link an account to a home (绑定申请) with that home's listed owners.
+// It stores the results in the values of claimants.
 func (s *Service) compareClaimants(db *gorm.DB, claimants map[Claim]*Claimant, homes []string) error {
 	owners, err := registry.ReadOwners(db, homes)
 	if err != nil {

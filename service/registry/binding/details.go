@@ -50,9 +50,9 @@ func (s *Service) setDetails(tx *gorm.DB, b *model.Binding, d Details, earlier m
 	return attachPhotos(tx, b.ResidentID, TitlePhotos(b.ID), d.FileIDs)
 }
 
-// AddDetails adds a name, contact number or photos to the caller's pending binding request. It compares nothing with
-// the owners' list, so it does not count as an attempt. It returns ErrBindingDecided if the request is no longer
-// pending.
+// AddDetails adds a name, contact number or photos to the caller's pending request to link their account to a home
+// (绑定申请). It compares nothing with the owners' list, so it does not count towards the limit on failed matching
+// attempts. It returns ErrBindingDecided if the request is no longer pending.
 func (s *Service) AddDetails(ctx context.Context, caller model.Caller, id, name string,
 	d Details) (BindingView, error) {
 	if err := s.CheckOwnBinding(ctx, caller, id); err != nil {
@@ -89,8 +89,9 @@ func (s *Service) storeDetails(tx *gorm.DB, id, name string, d Details) (Binding
 	return s.ReadBinding(tx, id)
 }
 
-// setMissingName sets the applicant's name on a request that was made with a phone number only. It refuses to change a
-// stored name, because a clerk may be deciding on the basis of it.
+// setMissingName adds the applicant's name to a request to link an account to a home (绑定申请) that was made with a phone
+// number only. It refuses to change a name that is already stored, because a clerk may be deciding the request on the
+// basis of that name.
 func (s *Service) setMissingName(b *model.Binding, name string) error {
 	if name == "" {
 		return nil

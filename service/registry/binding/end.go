@@ -28,8 +28,8 @@ const (
 	hasFormerSay = `EXISTS (SELECT 1 FROM former_owners f WHERE f.property_id = b.property_id
 AND f.resident_id = b.resident_id AND f.ending_id = '')`
 	// isEndable is the SQL condition that staff can end b, a link between an account and a home (绑定). It also holds for a
-	// link that the resident has already ended by moving out. This lets staff still dispute that account's earlier ballots
-	// and signatures.
+	// link that the resident has already ended by moving out. Staff may need to end that link too, in order to dispute the
+	// ballots and signatures that the account made earlier.
 	isEndable = "b.ending_id = '' AND (b.status IN ('pending', 'verified') OR b.proof <> '' OR " + hasFormerSay + ")"
 
 	livingOwnersKey = "living_owners"
@@ -66,9 +66,9 @@ func (s *Service) PrepareEnd(r *endings.Run) error {
 	return errors.Join(errName, errOwners, s.LocateAtHome(r, home), r.Save(livingOwnersKey, owners), d.SaveTo(r))
 }
 
-// addEndable prepares the removal of a resident's account from the homes d.Homes. It adds to d the account's bindings
-// (绑定) to those homes that staff can still end. The argument subject is the binding that staff selected. It returns
-// ErrBindingEnded if subject can no longer be ended, unless a binding to another home can.
+// addEndable prepares to unlink a resident's account from the homes d.Homes (解除绑定). It adds to d the account's bindings
+// to those homes that staff can still end. The argument subject is the binding that staff selected. It returns
+// ErrBindingEnded if the added bindings include neither subject nor a binding to another home.
 func addEndable(r *endings.Run, d *registry.Departure, subject *model.Binding) error {
 	var rows []struct {
 		model.Binding
@@ -122,9 +122,9 @@ func (s *Service) PrepareEndRevert(r *endings.Run, d *registry.Departure) error 
 	return registry.CheckNothingStruck(r)
 }
 
-// PointOutRemaining runs when staff unlink an account from a home (解除绑定), and tells the clerk what stays in effect. The
-// account stays linked to its other homes in the estate. Its earlier ballots and signatures stay valid, unless it is an
-// impostor's.
+// PointOutRemaining runs when staff unlink an account from a home (解除绑定), and tells the clerk what stays in effect. It
+// lists the other homes in the estate to which the account stays linked. It also says that the account's earlier
+// ballots and signatures stay valid, except when the account is unlinked for posing as an owner.
 var PointOutRemaining = endings.Consequence{
 	Apply: registry.WithDeparture(func(r *endings.Run, d *registry.Departure) error {
 		if d.Doubt == "" {
@@ -140,9 +140,9 @@ var PointOutRemaining = endings.Consequence{
 	}),
 }
 
-// needsClerk reports whether a clerk must verify the request because staff have ended this account's binding to the
-// home before. With byPhone, an ended binding made with the same phone number counts too, so that a new account cannot
-// bypass the check.
+// needsClerk reports whether a request to link an account to a home (绑定) must be verified by a clerk, because staff
+// have unlinked the same account from that home before. If byPhone is true, it also checks whether staff unlinked
+// another account with the same phone number. The applicant thus cannot avoid the clerk by creating a new account.
 func (s *Service) needsClerk(c claim, byPhone bool) (bool, error) {
 	for _, b := range c.home.removed {
 		phone, err := s.Vault.Decrypt(registry.BoundPhoneField, b.Phone)

@@ -81,8 +81,9 @@ func (s *Service) GuessedHomesOf(ctx context.Context, caller model.Caller) ([]Gu
 	})
 }
 
-// FollowUpTries records that the community has contacted the owners of a home about its failed binding attempts. Those
-// attempts still count towards the limits, but only new ones are listed.
+// FollowUpTries records that the community has contacted a home's owners about failed attempts to link an account to
+// that home (绑定). Those attempts are then no longer listed for staff, but they still count towards the limits on failed
+// attempts.
 func (s *Service) FollowUpTries(ctx context.Context, caller model.Caller, propertyID, reason string) error {
 	reason, err := registry.CheckReason(reason)
 	if err != nil {

@@ -16,14 +16,16 @@ import (
 	"gongdi/service/support/audit"
 )
 
-// ErrOfficeDecides is returned when an owner tries to answer a binding request that only staff can decide.
+// ErrOfficeDecides is returned when an owner tries to approve or reject another person's request to link an account to
+// the home (绑定申请), but only staff can decide that request.
 var ErrOfficeDecides = fault.New(fault.Forbidden, fault.ErrForbidden.Code, "这项申请要由社区核实。不认识申请的人，请联系社区")
 
 // HouseholdWords maps the relations that an owner can confirm (tenant, family) to the Chinese labels shown to
 // residents.
 var HouseholdWords = map[model.Relation]string{model.RelationTenant: "租客", model.RelationFamily: "家里人"}
 
-// HouseholdRequest is another person's request to bind to a home, as displayed to a bound owner of that home.
+// HouseholdRequest is another person's request to link an account to a home (绑定申请), as shown to a verified owner of
+// that home.
 type HouseholdRequest struct {
 	ID          string              `json:"id"`
 	PropertyID  string              `json:"property_id"`
@@ -84,8 +86,9 @@ func (s *Service) HasHouseholdRequest(ctx context.Context, caller model.Caller, 
 	return err
 }
 
-// ShowHouseholdRequest returns another person's binding request for the caller's home. It includes the applicant's name
-// and masked phone number only while the caller can decide the request, and then writes an audit entry.
+// ShowHouseholdRequest returns another person's request to link an account to the caller's home (绑定申请). The applicant's
+// name and masked phone number are included only while the caller can decide the request. Showing these details is
+// recorded in the audit log.
 func (s *Service) ShowHouseholdRequest(ctx context.Context, caller model.Caller, id string) (*HouseholdRequest, error) {
 	request, err := s.findHouseholdRequest(s.DB.Read(ctx), caller.ID, id)
 	if err != nil || !request.CanAnswer {

@@ -10,8 +10,9 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// listLinkedHomes returns the given home, followed by the homes that the account has ever bound with the same proof of
-// identity. All these bindings identify the account as the same owner, so it is an impostor in all of them or in none.
+// listLinkedHomes returns the given home, followed by the other homes to which the resident's account has ever been
+// bound (绑定) with the same proof of identity. All these bindings claim that the resident is one and the same owner. If
+// the claim is false for one home, it is false for all of them.
 func listLinkedHomes(tx *gorm.DB, residentID, propertyID string) ([]string, error) {
 	var links []struct{ Added, Source string }
 	err := tx.Raw(`SELECT b.property_id AS added, f.property_id AS source FROM bindings b
@@ -35,8 +36,9 @@ JOIN bindings f ON f.id = b.source_id WHERE b.resident_id = ? ORDER BY b.id`, re
 	return homes, nil
 }
 
-// refuseLaterImpostor returns an error if an account's link to a home (绑定) must not be restored. That is so if staff
-// have since unlinked the account from another home of the same owner, because it is not that person (不是本人).
+// refuseLaterImpostor runs before an ended link between an account and a home (绑定) is restored. It returns an error if
+// staff have since found that the account's user is not the owner they claimed to be (不是本人), and so unlinked the
+// account from another home of that owner.
 func refuseLaterImpostor(r *endings.Run, residentID string) error {
 	homes, err := listLinkedHomes(r.Tx, residentID, r.PageID)
 	if err != nil {

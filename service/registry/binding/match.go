@@ -59,8 +59,8 @@ func (s *Service) checkMatching(tx *gorm.DB, c claim) (PendingReason, error) {
 	return tries.matchingEnded(len(c.home.owners) > 0), nil
 }
 
-// checkPhoneProof returns the reason why an owner's listed phone number is not sufficient proof, or "" if it is
-// sufficient.
+// checkPhoneProof decides whether a phone number that matches the owners' list is enough to link an account to a home
+// automatically (绑定). It returns "" if so, or else the reason why a clerk must verify the request.
 func (s *Service) checkPhoneProof(tx *gorm.DB, c claim, ownerID string) (PendingReason, error) {
 	if waits, err := s.needsClerk(c, true); err != nil || waits {
 		return ForCommunity, err

@@ -14,8 +14,9 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// KindMending is the kind of change event (变更登记) that verifies an applicant as an owner and corrects the owners' list
-// to include her. Its subject is the binding, its cause is ListCorrection.List, and its input is the ListCorrection.
+// KindMending is the kind of change record (变更登记) that adds a missing owner to the owners' list and approves that
+// owner's request to link an account to the home (绑定申请). The record's subject is the request, its input is a
+// ListCorrection, and its cause is ListCorrection.List.
 const KindMending = "list_mending"
 
 const (
@@ -26,9 +27,9 @@ const (
 
 var errOwnersChanged = fault.New(fault.Conflict, "property_changed", "提交之后，这一户的产权人又有变动；请选“不予通过”，再重新核对")
 
-// PrepareMending validates a clerk's correction of the owners' list for an applicant who is missing from it, and
-// decides whether a second clerk must confirm it. The callback isBusy reports whether a vote or a lift project is in
-// progress at the home.
+// PrepareMending validates a clerk's correction of the owners' list. The correction is for a resident who has asked to
+// link an account to a home (绑定) but is missing from that list. PrepareMending also decides whether a second clerk must
+// confirm the correction. The callback isBusy reports whether a vote or a lift project is in progress at the home.
 func (s *Service) PrepareMending(r *endings.Run, isBusy func(*endings.Run) (bool, error)) error {
 	plan, err := s.planMending(r)
 	if err != nil {
@@ -55,8 +56,9 @@ func (s *Service) PrepareMending(r *endings.Run, isBusy func(*endings.Run) (bool
 	return err
 }
 
-// refuseChangedOwners returns an error if a home's owners have changed since a clerk proposed a correction of the
-// owners' list for it. The second clerk thus cannot confirm an outdated correction.
+// refuseChangedOwners returns an error if a home's owners have changed since a clerk proposed to correct them in the
+// owners' list. Such a correction needs a second clerk's confirmation, and this check keeps an outdated one from being
+// confirmed.
 func refuseChangedOwners(r *endings.Run, owners []model.Owner) error {
 	ids := make([]string, len(owners))
 	for i, o := range owners {

@@ -148,8 +148,9 @@ func (p *mendingPlan) listOwners() (owners []registry.OwnerCorrection) {
 	return append(owners, registry.OwnerCorrection{Name: p.Name, Document: &p.Document, Phone: &p.Phone})
 }
 
-// keepsName reports whether a correction of the owners' list leaves the owner's name as it is: the applicant is
-// identified with a listed owner who already has the corrected name.
+// keepsName reports whether a correction of the owners' list, made while approving a request to link an account to a
+// home (绑定), changes no owner's name. That is so if the applicant was matched to a listed owner who already has the
+// name p.Name.
 func (p *mendingPlan) keepsName() bool {
 	return p.OwnerID != "" && registry.NameKey(p.revision.Before.Owners[p.position].Name) == registry.NameKey(p.Name)
 }

@@ -41,8 +41,8 @@ type ComparedOwner struct {
 }
 
 // ReadRequestDetails returns what a clerk needs to decide a pending request to link an account to a home (绑定申请), and
-// writes an audit entry. It also works for an existing owner's link that matches nobody on the owners' list. For any
-// other link it returns ErrBindingDecided.
+// writes an audit entry. If the request is no longer pending, it returns ErrBindingDecided. The exception is an
+// approved owner who is missing from the owners' list, because the clerk still has to correct the list.
 func (s *Service) ReadRequestDetails(ctx context.Context, caller model.Caller, id string) (*RequestDetails, error) {
 	db := s.DB.Read(ctx)
 	b, err := store.One[model.Binding](db, "binding "+id, bindingByID, id)

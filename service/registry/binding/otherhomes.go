@@ -27,8 +27,8 @@ type OtherHome struct {
 	UnitID     string `json:"unit_id" doc:"of its stairwell; empty where it has none"`
 }
 
-// listing is an owner's entry for one home in the registry. It has the same ID number as the owner to whom a resident's
-// account is linked (绑定), so it may be another home of that person.
+// listing is an entry of the owners' list that may be a further home of a verified resident. The entry has the same ID
+// number as the owner to whom the resident's account is linked (绑定).
 type listing struct {
 	OtherHome
 	OwnerID    string
@@ -56,9 +56,10 @@ CROSS JOIN properties p ON p.id = o.property_id CROSS JOIN estates e ON e.id = p
 WHERE one.id = ? AND one.document_index <> '' AND ` + registry.NotRetired + " AND e.area_code NOT" + access.InPractice +
 	" ORDER BY p.sort_key, p.id"
 
-// ListOtherHomes returns the further homes that a verified owner can bind: those in the same estate that are listed
-// under the same name and full ID number, provided that the owner is alive. It omits homes that the resident has
-// already bound or requested in this way, and homes where staff have ended the account's binding.
+// ListOtherHomes returns the further homes to which a verified owner can link their account (绑定). These are the homes
+// in the same estate that are listed under the same name and full ID number, provided that the owner is alive. It omits
+// a home that the resident has already added or asked to add. It also omits a home where staff have ended the account's
+// link.
 func (s *Service) ListOtherHomes(ctx context.Context, residentID string) ([]OtherHome, error) {
 	db := s.DB.Read(ctx)
 	all, err := readAccountBindings(db, residentID)
@@ -80,8 +81,9 @@ func (s *Service) ListOtherHomes(ctx context.Context, residentID string) ([]Othe
 	return offered, nil
 }
 
-// isAlreadyAdded reports whether a resident already has b's home as an owner, so that it need not be offered among
-// their other homes. That is so if the link b (绑定) is active, or is a pending request made through BindOtherHomes.
+// isAlreadyAdded reports whether b already links a resident's account to a home as its owner (绑定). A pending request
+// made through BindOtherHomes counts too. Such a home is left out when the resident is offered their other homes to
+// link.
 func (s *Service) isAlreadyAdded(b model.Binding) bool {
 	return b.Relation == model.RelationOwner &&
 		(b.ActiveAt(s.Now()) || b.Status == model.BindingPending && b.SourceID != "")
@@ -95,10 +97,10 @@ func readAccountBindings(db *gorm.DB, residentID string) ([]model.Binding, error
 	return all, nil
 }
 
-// findOwnedHomes returns the homes that a resident owns, given the links between their account and homes (绑定). For each
-// link that verifies the resident as a person on the owners' list, it finds that person's homes in the same estate.
-// Each home comes with the link that has the strongest proof of identity. A link held as an owner's representative is
-// skipped, because a representative is not the owner.
+// findOwnedHomes returns the homes that a resident owns. The argument all holds the bindings (绑定) of the resident's
+// account to homes. Where a binding identifies the resident as a person on the owners' list, it finds all of that
+// person's homes in the same estate. Each home is returned with the binding that best proves the resident's identity. A
+// binding as an owner's representative is skipped, because a representative is not the owner.
 func (s *Service) findOwnedHomes(db *gorm.DB, all []model.Binding) ([]ownedHome, error) {
 	sources := slices.DeleteFunc(slices.Clone(all), func(b model.Binding) bool {
 		return !b.ActiveAt(s.Now()) || b.Relation != model.RelationOwner || b.OwnerID == "" || b.RepresentationID != ""
@@ -126,9 +128,9 @@ func (s *Service) findOwnedHomes(db *gorm.DB, all []model.Binding) ([]ownedHome,
 	return owned, nil
 }
 
-// findListings returns the entries in the owners' list that name the same owner as the binding (绑定) source, within the
-// same estate. It returns none if that person's death is recorded anywhere. It also returns none if a spreadsheet has
-// probably rounded the ID number, which then identifies nobody.
+// findListings returns an owner's entries in one estate's owners' list. The argument source is the binding (绑定) that
+// identifies the owner and the estate. It returns no entries if the owner's death is recorded for any home. It also
+// returns none if a spreadsheet has probably rounded the owner's ID number, because a rounded number identifies nobody.
 func (s *Service) findListings(db *gorm.DB, source *model.Binding) ([]listing, error) {
 	var lines []listing
 	if err := db.Raw(listingsOfOwner, source.OwnerID).Scan(&lines).Error; err != nil {

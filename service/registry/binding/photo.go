@@ -40,9 +40,10 @@ func attachPhotos(tx *gorm.DB, residentID string, to model.About, ids []string) 
 	return files.Attach(tx, model.Caller{Kind: model.ResidentSession, ID: residentID}, to, ids, "body.file_ids")
 }
 
-// takePhotos returns the ids of the photos for a resident's new request to be linked to a home (绑定申请). It first
-// detaches the photos of the pending requests in from. If named is nil, these photos are reused; otherwise named is
-// validated and returned. Photos left unattached are later deleted like any unused upload.
+// takePhotos returns the ids of the photos for a resident's new request to be linked to a home (绑定申请). The argument
+// from holds the resident's earlier requests; it detaches the photos of those that are still pending. If named is nil,
+// it returns the detached photos for reuse. Otherwise it validates and returns the photo ids in named. Photos left
+// unattached are later deleted like any unused upload.
 func takePhotos(tx *gorm.DB, residentID string, from []model.Binding, named []string) ([]string, error) {
 	var detached []string
 	for _, b := range from {

@@ -17,20 +17,21 @@ const (
 	requestsAsOwner = `SELECT id, resident_id FROM bindings WHERE resident_id IN ? AND +status = 'pending'
 AND +relation = 'owner' ORDER BY property_id, id`
 
-	// StaysWithClerk is the SQL condition that a clerk must decide a pending request (alias x) to link an account to a
-	// home (绑定), even if its phone number is on the owners' list. That is so if the account was once rejected, unbound or
-	// sent back for verification at this home. A rejection counts even if the resident has removed that request. The
-	// condition reveals nothing that the resident does not already know.
+	// StaysWithClerk is the SQL condition that a pending request (alias x) to link an account to a home (绑定) must be
+	// decided by a clerk. It is then not approved automatically, even if its phone number is on the owners' list. That is
+	// so if, for this home, the account was once rejected, unlinked or made to verify again. A rejected request counts
+	// even if the resident has removed it. The condition uses only the account's own history, so it reveals nothing new to
+	// the resident.
 	StaysWithClerk = `EXISTS (SELECT 1 FROM bindings y WHERE y.resident_id = x.resident_id
 AND y.property_id = x.property_id AND (y.was_reopened = 1 OR y.reason <> '' OR y.ending_id <> ''))`
 
 	groundsListedNumber = "微信确认的号码与名册上新登记的相符"
 )
 
-// MatchAgain rechecks pending binding requests (绑定申请) after phone numbers on the owners' list have changed. It takes
-// the requests to bind as owner from accounts whose WeChat-confirmed number is in phones, verifies those that now
-// match, and returns the ids of their homes. A mismatch changes nothing and is not a failed attempt. Call it after
-// storing all changes to the list.
+// MatchAgain rechecks pending requests to link an account to a home as its owner (绑定申请), after phone numbers on the
+// owners' list have changed. It rechecks the requests of accounts whose WeChat-confirmed number is in phones. It
+// approves those that now match the list, and returns the ids of their homes. A request that still does not match is
+// left unchanged, and does not count as a failed attempt. Call it after storing all changes to the list.
 func (s *Service) MatchAgain(ctx context.Context, tx *gorm.DB, caller model.Caller,
 	phones []string) (homes []string, _ error) {
 	for some := range slices.Chunk(phones, registry.BatchSize) {

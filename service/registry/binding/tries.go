@@ -18,13 +18,14 @@ import (
 // ErrTooManyTries is returned when a resident has made too many failed binding attempts today.
 var ErrTooManyTries = fault.New(fault.TooMany, "too_many_tries", "今天核对不符的次数太多，请明天再试，或者到社区办理")
 
-// Limits on failed binding attempts (核对不符), in which the ID digits or phone number do not match an owner. Ten in a day
-// by one resident block that resident until the next day, Shanghai time. Ten in a day at one home only pause automatic
-// matching there, so that other people's guesses do not lock out those who live there.
+// Limits on failed attempts to link an account to a home (绑定), in which the ID digits or phone number match no owner
+// (核对不符). Ten failures in a day by one resident block that resident until the next day, Shanghai time. Ten in a day at
+// one home only pause automatic matching there, so that other people's guesses do not lock out those who live there.
 //
-// A neighbour can narrow the last six characters of an ID number down to a few dozen possibilities. So thirty failed
-// attempts at a home within sixty days stop automatic matching there, and every request waits for the community. If no
-// owner is bound yet who could be warned, ten attempts by other accounts are enough.
+// A neighbour can narrow the last six characters of an ID number down to a few dozen possibilities. So thirty failures
+// at a home within sixty days stop automatic matching there, and community staff must decide every request. If no owner
+// has linked an account yet, nobody can be warned of the guessing, so ten failures by other accounts already stop
+// automatic matching.
 const (
 	wrongADay       = 10
 	wrongAtHome     = 30
@@ -58,8 +59,8 @@ func (s *Service) countTries(db *gorm.DB, residentID, propertyID string) (tries 
 // counted.
 func (s *Service) triesCountFrom() time.Time { return s.Now().AddDate(0, 0, -wrongWithinDays) }
 
-// checkTries returns the counts of failed binding attempts, and ErrTooManyTries if the resident may not try again
-// today.
+// checkTries returns the counts of failed attempts to link an account to a home (绑定). It returns ErrTooManyTries if the
+// resident has reached today's limit of failed attempts.
 func (s *Service) checkTries(db *gorm.DB, c claim) (wrongTries, error) {
 	now := s.Now()
 	tries, err := s.countTries(db, c.residentID, c.PropertyID)
@@ -92,8 +93,9 @@ func (s *Service) insertTry(tx *gorm.DB, residentID, propertyID string) error {
 
 const textGuessed = "有人多次试着认领您家，不认识的话请联系社区\n%s，近60天内填错多次。今后再有人认领，都由社区当面核实。"
 
-// warnOwners warns the home's bound owners when the failed binding attempts reach the limit that stops automatic
-// matching.
+// warnOwners warns a home's verified owners that there have been too many failed attempts to link an account to their
+// home (绑定). It does so when the attempts reach the limit at which requests are no longer matched automatically with
+// the owners' list.
 func (s *Service) warnOwners(tx *gorm.DB, b *model.Binding, label string) error {
 	tries, err := s.countTries(tx, b.ResidentID, b.PropertyID)
 	if err != nil || tries.AtHome != wrongAtHome {

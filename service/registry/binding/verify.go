@@ -33,8 +33,9 @@ var SeenWords = map[CheckMethod]string{
 
 var errPhotoAlone = fault.InvalidField("body.seen", "证件后六位和电话都没有对上，只看照片不能通过；请当面或者通过视频核对本人和证件")
 
-// Verify approves a pending binding whose resident has proved their identity (核实). The owners' list is not changed, so
-// approving an owner who is missing from it leaves a task for staff.
+// Verify approves a pending request to link an account to a home (绑定), after the resident has proved their identity
+// (核实). It does not change the owners' list. If the approved owner is missing from that list, staff still have to
+// correct it.
 func (s *Service) Verify(ctx context.Context, caller model.Caller, id string, seen CheckMethod) (BindingView, error) {
 	return s.decideBinding(ctx, caller, id, SeenWords[seen], func(tx *gorm.DB, b *model.Binding,
 		p *model.Property) (none messages.Notification, _ error) {
@@ -63,8 +64,9 @@ func (s *Service) Verify(ctx context.Context, caller model.Caller, id string, se
 }
 
 // VerifyAndMend approves an owner's request to link an account to a home (绑定), and corrects the owners' list to include
-// that owner. If the account is already verified but matches no listed owner, it only corrects the list. If the
-// correction needs a second clerk, that clerk confirms it by submitting the same correction.
+// that owner. If the request was approved earlier and the owner is still not listed, it only corrects the list. Some
+// corrections take effect only after a second clerk confirms them, which that clerk does by calling VerifyAndMend with
+// the same correction.
 func (s *Service) VerifyAndMend(ctx context.Context, caller model.Caller, id string, m ListCorrection, reason string,
 	dryRun bool) (BindingView, *endings.View, error) {
 	waiting, err := s.findSameProposal(ctx, caller, id, m)

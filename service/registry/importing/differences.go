@@ -11,9 +11,9 @@ import (
 	"gongdi/service/registry"
 )
 
-// differences collects the largest changes that importing an owners' list would make in one estate. They are summarised
-// for the clerk, and used to detect a list that belongs to another estate. That detection ignores parking spaces and
-// storage rooms, as a voter roll does.
+// differences collects the largest changes that importing an owners' list would make in one estate. The changes are
+// summarised for the clerk. They are also used to detect that the list really belongs to another estate; parking spaces
+// and storage rooms are ignored for that purpose, as on a voter roll.
 type differences struct {
 	owned     int      // number of stored homes whose owners are known
 	replaced  int      // number of owned homes whose owners the list replaces entirely
@@ -76,8 +76,9 @@ const (
 	fewestStanding         = 3
 )
 
-// checkBelongsToEstate returns a finding for the import's report if the list does not seem to belong to the estate: it
-// replaces most owners, nearly doubles the homes, or seems to duplicate generated homes. Otherwise it returns nil.
+// checkBelongsToEstate checks whether an imported owners' list may be the wrong file for the estate. It returns a
+// finding for the import report if the list would replace most owners, would nearly double the homes, or seems to
+// duplicate homes that were generated earlier from an outline of the buildings. Otherwise it returns nil.
 func (d *differences) checkBelongsToEstate(estate string) *workbook.Finding {
 	var why []string
 	if d.replaced >= fewestReplaced && d.replaced*replacedDen > d.owned*replacedNum {

@@ -98,8 +98,9 @@ func communityKey(name string) string {
 	return name
 }
 
-// communityCode returns the area code of the community that an imported row names, adding the community if a street
-// account names a new one. For an empty name it returns the caller's own community or street.
+// communityCode returns the area code of the community that an imported row names. If the community does not exist and
+// the caller is street-level staff, it creates the community. For an empty name it returns the code of the caller's own
+// community or street.
 func (d *division) communityCode(name string) (string, error) {
 	if name == "" {
 		return d.caller.AreaCode, nil
@@ -177,8 +178,8 @@ func (d *division) findSite(l *line) (*listedEstate, error) {
 }
 
 // findStored returns the known estate that an imported row names, or nil; code is the area code of the row's community.
-// A current name takes priority over a former one. A row without a community matches the only non-retired estate of
-// that name. An estate stored without a community also matches a row that gives one.
+// An estate's current name takes priority over a former name. If the row gives no community, it matches when exactly
+// one estate in use has that name. If the stored estate has no community, the row matches whichever community it gives.
 func (d *division) findStored(l *line, code string) *listedEstate {
 	var named []*listedEstate
 	for _, s := range d.sites {
@@ -209,10 +210,12 @@ func (d *division) findStored(l *line, code string) *listedEstate {
 	return nil
 }
 
-// findFormer finds the estate that an imported row names by an earlier name or community. It returns the estate that
-// has had the given name and the given community code, not necessarily at the same time, or nil.
+// findFormer finds the estate that an imported row identifies by a former name or a former community. The estate must
+// have had the given name and the given community code, though not necessarily at the same time. It returns nil if
+// there is none.
 //
-// If streetWide is true and the row or the estate has no community, a unique match of the name is enough.
+// If streetWide is true, the name alone can be enough. This applies when the row or the estate has no community, and
+// exactly one such estate has had the name.
 func (d *division) findFormer(name, code string, streetWide bool) *listedEstate {
 	hadName, hadArea := map[string]bool{}, map[string]bool{}
 	for _, f := range d.former {

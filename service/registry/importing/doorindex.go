@@ -94,8 +94,8 @@ func indexDoors(stock *storedEstate, former formerPlaces) *doorIndex {
 	return x
 }
 
-// add puts a stored home into the import's index under the address p. It parses the address again, because an earlier
-// release may have stored the stairwell as part of the room number, as in 2门301.
+// add puts a stored home into the import's index under the address p. It parses p first, because an earlier release may
+// have stored the stairwell as part of the room number, as in 2门301.
 func (x *doorIndex) add(p rule.Home, h *storedHome) {
 	c := &candidate{readAddress(rule.ParseHome(p.Building, p.Unit, p.Room), h.Floor), h}
 	x.byDoor[c.door] = append(x.byDoor[c.door], c)

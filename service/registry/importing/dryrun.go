@@ -90,9 +90,10 @@ func (s *Service) saveDryRun(
 	return report, nil
 }
 
-// pinSheets fixes the estate of each worksheet of an owners' list at what the dry run showed, so that an estate created
-// before the import is applied cannot change it. answers holds the user's own choices, by worksheet; the result is a
-// copy with the shown estates added. It returns nil if answers is nil.
+// pinSheets makes an import of an owners' list assign each worksheet to the same estate as its dry run did. Without
+// this, an estate created after the dry run could change the assignment. answers maps worksheets to the estates that
+// the user chose. The result is a copy of answers with the dry run's assignments (shown) added, or nil if answers is
+// nil.
 func pinSheets(answers map[string]string, shown []roster.SheetEstate) map[string]string {
 	if answers == nil {
 		return nil
@@ -159,7 +160,8 @@ func (s *Service) ApplyDryRun(ctx context.Context, caller model.Caller, id strin
 	return s.ImportRoster(ctx, caller, bytes.NewReader(content), int64(len(content)), o)
 }
 
-// endDryRun deletes a saved dry run and discards its file. It returns ErrRosterApplied if the dry run no longer exists.
+// endDryRun deletes the saved preview (dry run) of an import of an owners' list, and discards its file. It returns
+// ErrRosterApplied if the preview no longer exists.
 func (s *Service) endDryRun(tx *gorm.DB, id string) error {
 	ended := tx.Exec("DELETE FROM roster_dry_runs WHERE id = ?", id)
 	if ended.Error != nil {

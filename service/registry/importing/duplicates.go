@@ -67,7 +67,8 @@ type duplicateLevel struct {
 	id        func(*holding) string // returns the stored place's id
 }
 
-// duplicateLevels lists the levels at which duplicates are sought, in the order tried. Each new home is reported once.
+// duplicateLevels lists the levels, such as building, stairwell or home, at which an import looks for new homes that
+// duplicate stored homes. The levels are tried in this order, and each new home is reported only once.
 var duplicateLevels = []duplicateLevel{
 	{"building", func(h *holding) string { return h.site.estate.ID + h.place.Unit + "/" + h.place.Room },
 		func(h *holding) string { return h.place.Building }, func(h *holding) string { return h.ids[ofBuilding] }},
@@ -128,9 +129,9 @@ func (e *importRun) newHolding(site *listedEstate, place rule.Home, state regist
 	return h
 }
 
-// collectPastHoldings helps an import recognise a stored home that it lists under a new number and with outdated data,
-// such as the seller's name. It collects the earlier owners and floor areas of the stored homes that were edited by
-// hand and are missing from the imported list.
+// collectPastHoldings helps an import to recognise a stored home that the imported list shows under a new door number
+// and with outdated data, such as the seller's name. It looks at the stored homes that were edited by hand and seem to
+// be missing from the list, and collects their earlier owners and floor areas.
 func (s *estateImport) collectPastHoldings() error {
 	var ids []string
 	for id, h := range s.stock.byID {
@@ -170,8 +171,8 @@ WHERE e.area_code BETWEEN ? AND p.first_import <> ? AND p.area IS NOT NULL`
 // areasQueried is the maximum number of distinct floor areas by which the search for duplicates filters its query.
 const areasQueried = 2000
 
-// readHoldings returns the street's stored homes that the imported owners' list does not mention. They are the
-// candidates when checking whether a new home in that list duplicates a stored one.
+// readHoldings returns the street's stored homes that the imported owners' list does not mention. The import compares
+// each new home in the list with these homes, to detect duplicates.
 func (e *importRun) readHoldings(d *division) (holdings []*holding, _ error) {
 	sites, areas := map[string]*listedEstate{}, map[int64]bool{}
 	for _, site := range d.sites {
@@ -214,18 +215,20 @@ func (e *importRun) readHoldings(d *division) (holdings []*holding, _ error) {
 	return holdings, rows.Err()
 }
 
-// isCandidate reports whether the stored home h may be used as evidence that an imported building, home or other place
-// (see level) is a duplicate. It may not if the imported list also contains h's place under its stored label. When
-// single homes are compared, two more are excluded: a developer's homes, because it owns many alike, and another
-// community's, because the caller may not see their owners.
+// isCandidate reports whether the stored home h is considered when an import looks for places that are already
+// registered under another label. level says which kind of place is compared, such as a building or a single home. h is
+// left out if the imported list also contains h's place under its stored label.
+//
+// When single homes are compared, a developer's homes are left out too, because a developer owns many similar homes. So
+// are homes outside the caller's area, because the caller may not see their owners.
 func (e *importRun) isCandidate(level duplicateLevel, h *holding) bool {
 	return !h.paired && !e.matched[level.id(h)] &&
 		(level.placeType != "property" || !h.developer && e.caller.Covers(h.site.estate.AreaCode))
 }
 
-// reportLevel warns if an import probably adds an existing place again under another label, at one level such as
-// buildings. An imported place is reported if more than half of its homes match homes of a single stored place in
-// owners and floor area.
+// reportLevel warns if an imported owners' list probably adds a stored place again under another label. It checks one
+// level of places, such as buildings. For example, a new building is reported if more than half of its homes have the
+// same owners and floor areas as homes in one stored building.
 func (e *importRun) reportLevel(d *division, level duplicateLevel, added, stored []*holding) {
 	listedPlace := func(h *holding) string { return h.site.estate.ID + level.label(h) }
 	sizes, candidates := map[string]int{}, map[string][]*holding{}

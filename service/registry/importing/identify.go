@@ -68,8 +68,8 @@ func (s *estateImport) identifyLines(former formerPlaces) error {
 	return nil
 }
 
-// preferFullLabel returns the row with a room such as 6 on floor 3 rewritten as 3楼6, if a stored home has that label.
-// Otherwise it returns the row unchanged.
+// preferFullLabel rewrites the room number of an imported row to include the floor, for example 6 on floor 3 as 3楼6, if
+// a stored home has that label. Otherwise it returns the row unchanged.
 func (s *estateImport) preferFullLabel(l *line) *line {
 	if l.home.Floor == nil || !rule.IsDoorOfFloor(l.place.Room) {
 		return l
@@ -116,9 +116,10 @@ func (n *identification) claim(l *openLine, h *storedHome) {
 	n.claimed[h] = true
 }
 
-// rejectWronglyInherited catches an imported row whose blank building or stairwell was wrongly filled in from the row
-// above, probably because a row was deleted. It rejects such a row if its owner is stored with the same door number in
-// another stairwell, and reports whether it did.
+// rejectWronglyInherited rejects an imported row that took the wrong building or stairwell from the row above, and
+// reports whether it did. Blank address cells are filled in from above, which goes wrong if somebody deleted the row
+// that began a new stairwell. The mistake is recognised when the registry has the row's owner at the same door number
+// in another stairwell.
 func (n *identification) rejectWronglyInherited(l *openLine) bool {
 	if !l.carried || len(l.home.Owners) == 0 || l.home.Owners[0].Kind == model.OwnerOrganisation {
 		return false
@@ -170,9 +171,11 @@ func (l *openLine) isAt(c *candidate) bool {
 	return l.at.sharesStairwell(c.address) && registry.EqualValues(l.at.floor, c.floor)
 }
 
-// matchByOwner matches a row of an imported owners' list to a stored home by a common owner, and reports whether it
-// did. Exactly one candidate home must fit. A home on another floor normally does not fit, because one person may own
-// 西户 on two floors. It can fit if a clerk has edited it, or if the row's room name gives no floor.
+// matchByOwner matches a row of an imported owners' list to a stored home that has an owner in common with the row, and
+// reports whether it did. It matches only if there is exactly one such home.
+//
+// Homes on another floor are normally ruled out, because one person may own the west flat (西户) on two floors. The floor
+// is ignored if a clerk has edited the stored home, or if the row's room name gives no floor.
 func (n *identification) matchByOwner(l *openLine) bool {
 	owned := slices.DeleteFunc(n.unclaimed(l.candidates), func(c *candidate) bool {
 		elsewhere := floorsDiffer(l.at.floor, c.floor) && !l.at.bare && !c.home.Edited

@@ -100,7 +100,8 @@ func (s *Service) ImportRoster(ctx context.Context, caller model.Caller, src io.
 }
 
 // runDryRun simulates the import of an owners' list and returns its report, without storing anything. If the real
-// import would be rejected, it returns that error too, unless the user asked only for a preview (o.DryRun).
+// import would be rejected, it also returns the error for that. With o.DryRun, which means that the user asked for a
+// preview, that error is left out.
 func (s *Service) runDryRun(ctx context.Context, caller model.Caller, p *parsedList, o ImportOptions) (Report, error) {
 	e := s.newImport(ctx, s.DB.Read(ctx), caller, p, o)
 	if err := e.runImport(); err != nil {
@@ -292,7 +293,7 @@ func (e *importRun) unstoredReport() Report {
 }
 
 // reportRepeat adds an error to the import report for a row of the owners' list that names the same home as an earlier
-// row. It handles the duplicates that show up only when two spellings turn out to mean the same place.
+// row. It is for duplicates that are found late, because the two rows spell the home's address differently.
 func (e *importRun) reportRepeat(l *line) {
 	code := roster.DuplicateProperty
 	if l.home.Incomplete == "" {
@@ -337,7 +338,8 @@ func insertRows[T any](e *importRun, rows []T) error {
 // has them all.
 const findingsKept = 2000
 
-// toJSON returns the report as it is stored: with limited findings and without the homes' remarks.
+// toJSON returns the import report as it is stored. The lists of errors, warnings and duplicates are cut to
+// findingsKept entries each, and the homes' remarks are left out.
 func (r Report) toJSON() (string, error) {
 	r.Errors, r.Warnings = r.Errors[:min(len(r.Errors), findingsKept)], r.Warnings[:min(len(r.Warnings), findingsKept)]
 	r.Duplicates = r.Duplicates[:min(len(r.Duplicates), findingsKept)]

@@ -106,7 +106,8 @@ func (s *Service) digestLines(lines []*line) error {
 }
 
 // digestLine sets l.digest to the HMAC of an imported row's data, by which a later import recognises an unchanged row.
-// It omits the document type "identity card", because the digests of already stored lists do not include it.
+// If an owner's document type is "identity card", the type is left out of the HMAC. The digests that are already stored
+// were computed without it, and must still match.
 func (s *Service) digestLine(l *line) error {
 	said := l.home
 	said.Note = l.digestedNote
@@ -198,9 +199,11 @@ func (l *line) addRemark(what, text string) {
 
 func (l *line) homeKey() string { return rule.Key(l.place.Building, l.place.Unit, l.place.Room) }
 
-// usePrinted returns the imported row's hint that a home may not be a dwelling, for the checks before a vote is
-// published. The hint is the row's text that suggests a shared facility (公共用房). Without such text it is
-// rule.OtherUsePrinted if the home's use is "other", and otherwise "".
+// usePrinted returns a hint that an imported row's home may not be a dwelling. The checks before a vote is published
+// use the hint. It is the first of these that applies:
+//   - the row's text that suggests a shared facility (公共用房);
+//   - rule.OtherUsePrinted, if the home's use is "other";
+//   - "", meaning no hint.
 func (l *line) usePrinted() string {
 	if l.commonRoom == "" && l.home.Use == model.UseOther {
 		return rule.OtherUsePrinted

@@ -87,11 +87,12 @@ func (e *importRun) readEdits(ids []string) (map[string]history, error) {
 	return past, err
 }
 
-// sameValue reports whether two states of a home agree in one value.
+// sameValue is a function that reports whether one particular field has the same value in two states of a home.
 type sameValue func(a, b registry.HomeState) bool
 
-// untilEdit returns a home's history up to and including a clerk's last manual change of one value, or nil if there was
-// none. The function same tells whether two states agree in that value.
+// untilEdit returns a home's history up to and including the last time that a clerk changed a certain field by hand, or
+// nil if no clerk did. The function same selects the field: it reports whether two states of the home are equal in that
+// field.
 func (h history) untilEdit(same sameValue) history {
 	for i, c := range slices.Backward(h) {
 		if c.manual && !same(c.before, c.after) {
@@ -113,9 +114,9 @@ func (h history) supersedes(agrees func(registry.HomeState) bool) bool {
 	return h[len(h)-1].afterFile || slices.ContainsFunc(h, func(c pastChange) bool { return agrees(c.before) })
 }
 
-// dropOutdated keeps the import of an outdated owners' list from undoing a clerk's edits. It returns the home's
-// imported data (the argument said). Where that has a value that a clerk has since corrected, the stored value is kept
-// instead.
+// dropOutdated keeps the import of an outdated owners' list from undoing a clerk's edits. The argument said is a home's
+// data in the imported list. It returns said, with each value that a clerk has since corrected replaced by the stored
+// value.
 func (h history) dropOutdated(stored, said registry.HomeState) registry.HomeState {
 	if len(h) == 0 {
 		return said
@@ -164,12 +165,12 @@ func (h history) dropOutdated(stored, said registry.HomeState) registry.HomeStat
 	return said
 }
 
-// namesFormerOwners reports whether an imported row lists a home's former owners, judged against a clerk's last change
-// of owners or a recorded death. That is so if the row differs from the owners after that change, and one of these
-// holds:
-//   - it repeats an earlier set of owners;
-//   - it names somebody who is no longer an owner;
-//   - its file was first imported before the change.
+// namesFormerOwners reports whether a row of an imported owners' list is out of date and shows the home's former
+// owners. It takes the home's latest change of owners by a clerk, or its recorded death of an owner. The row is out of
+// date if it differs from the owners after that change, and one of these holds:
+//   - the row repeats an earlier set of owners;
+//   - the row names somebody who is no longer an owner;
+//   - the row's file was first imported before that change.
 //
 // listed holds the row's owners, and corrected the same owners with the clerk's corrections applied.
 func (h history) namesFormerOwners(listed, corrected []registry.Person) bool {
@@ -226,9 +227,10 @@ func (h history) dropOutdatedDetails(stored, listed []registry.Person) []registr
 }
 
 // isOutdatedDetail reports whether an imported owners' list has an old value, such as a phone number, that a clerk has
-// since replaced by hand. The callback value picks the field to compare. The values of all earlier owners count as old,
-// so the seller's number next to the buyer's name is outdated too. If the same file was first imported before the
-// clerk's edit, any value that differs from the clerk's is outdated.
+// since replaced by hand. The callback value picks the field to compare. A listed value that differs from the clerk's
+// is outdated in two cases:
+//   - an owner of the home had that value before, such as the seller's number listed next to the buyer's name;
+//   - this same file was already imported before the clerk's edit.
 func (h history) isOutdatedDetail(ownerID string, listed registry.Person, value func(registry.Person) string) bool {
 	h = h.untilEdit(func(a, b registry.HomeState) bool {
 		was, is := findOwner(a.Owners, ownerID), findOwner(b.Owners, ownerID)
@@ -242,8 +244,9 @@ func (h history) isOutdatedDetail(ownerID string, listed registry.Person, value 
 		slices.ContainsFunc(h, func(c pastChange) bool { return slices.ContainsFunc(c.before.Owners, agrees) })
 }
 
-// identifyOwners returns the stored owner for each imported owner, or nil. It also matches an owner whose name or ID
-// number has since been corrected.
+// identifyOwners matches the owners in an imported list (listed) to a home's owners in the database (stored). It
+// returns the stored owner for each listed owner, or nil where none matches. It uses the home's change history h to
+// match an owner whose name or ID number a clerk has since corrected.
 func (h history) identifyOwners(stored, listed []registry.Person) []*registry.Person {
 	found := matchPeople(listed, stored)
 	for _, c := range slices.Backward(h) {

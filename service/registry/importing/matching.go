@@ -169,8 +169,8 @@ func (l *line) movedTo(p rule.Home) *line {
 }
 
 // chooseHolder picks the home that an imported row means, among the homes that have or once had the row's address. It
-// prefers the home that has the address now, unless the row's owners fit another one better. Otherwise a list made
-// before two homes swapped numbers would swap their owners.
+// prefers the home that has the address now, unless the row's owners match another of these homes better. This matters
+// when two homes have swapped door numbers: importing an older list must not swap their owners.
 func (s *estateImport) chooseHolder(l *line, holders []*storedHome) (chosen *storedHome, _ error) {
 	if len(holders) == 1 {
 		return holders[0], nil
@@ -188,8 +188,9 @@ func (s *estateImport) chooseHolder(l *line, holders []*storedHome) (chosen *sto
 	return chosen, nil
 }
 
-// measureLikeness scores how well an imported row matches a stored home: 0 if none of the row's owners ever owned the
-// home, 2 if one did while it had the row's floor area, and otherwise 1.
+// measureLikeness scores how well a row of an imported owners' list matches a stored home, using the home's whole
+// history. The score is 0 if none of the row's owners ever owned the home. It is 1 if one of them did, and 2 if the
+// home also had the row's floor area at that time.
 func (s *estateImport) measureLikeness(l *line, h *storedHome) (likeness int, _ error) {
 	homes, owners, err := s.lockHomes([]string{h.ID})
 	if err != nil {

@@ -7,9 +7,9 @@ import (
 	"gongdi/service/registry"
 )
 
-// mergeHome returns the state of a stored home after an imported row (the argument said) is applied to it. Imported
-// values replace stored ones, but empty cells do not. A row with an invalid ID number does not replace the owners of a
-// complete record.
+// mergeHome returns the state of a stored home after a row of an imported owners' list (the argument said) is applied
+// to it. Imported values replace stored ones, but empty cells do not. If the row has an invalid ID number and the
+// stored home's data are complete, the stored owners are kept.
 func mergeHome(before, said registry.HomeState) registry.HomeState {
 	after := said
 	if after.Area == nil {

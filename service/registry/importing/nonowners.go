@@ -16,8 +16,8 @@ type NonOwner struct {
 }
 
 // reportNonOwners adds to the import report the people who are stored as owners but seem not to be, such as tenants or
-// relatives (see NonOwner). It also checks homes that the import leaves unchanged. An imported row without an owner
-// removes nobody, so such people stay registered until a clerk corrects the home.
+// relatives (see NonOwner). It checks homes that the import leaves unchanged too. For example, a row that names only a
+// tenant removes no stored owner, so a tenant who is stored as the owner remains so until a clerk corrects the home.
 func (s *estateImport) reportNonOwners(known []match) error {
 	known = slices.DeleteFunc(slices.Clone(known), func(m match) bool {
 		hasOnlyOwners := len(m.home.Owners) > 0 && len(m.nonOwners) == 0 && !m.hasNotes

@@ -52,10 +52,11 @@ func (p *parsedList) acceptOutline(homes int) error {
 	return nil
 }
 
-// reportUnmatchedDoors warns that an import may duplicate homes that were generated from an outline of the buildings
-// (按楼栋建立), because it labels them differently. A new home is suspect in two cases:
-//   - Its building has generated homes that the imported list lacks.
-//   - Its building is new too, and the list lacks a whole generated building.
+// reportUnmatchedDoors warns that an import may create duplicate homes. Staff may have generated homes from an outline
+// of the buildings (按楼栋建立), and the imported list may number the same homes differently. A home that the import would
+// create is a suspected duplicate in two cases:
+//   - Its building has generated homes that are missing from the list.
+//   - Its building is new too, while a whole generated building is missing from the list.
 func (s *estateImport) reportUnmatchedDoors(fresh []*line) {
 	if s.outlined > 0 {
 		return
@@ -80,8 +81,9 @@ func (s *estateImport) reportUnmatchedDoors(fresh []*line) {
 }
 
 // findOutlinedLeft finds the homes that were generated from an outline of the buildings (按楼栋建立) and are missing from
-// the imported list. It returns the first such home of each building, keyed by building id. If some building appears in
-// no import at all, one of its homes is also returned under the key "".
+// the imported list. It returns the first such home of each building, keyed by building id. The key "" is set if a
+// whole generated building appears neither in this list nor in an earlier import; it holds one of that building's
+// homes.
 func (st *storedEstate) findOutlinedLeft() map[string]*storedHome {
 	left := map[string]*storedHome{}
 	listed := map[string]bool{}
@@ -106,8 +108,8 @@ func (st *storedEstate) findOutlinedLeft() map[string]*storedHome {
 }
 
 // dropsFirstOwners reports whether an import would remove an owner from a home whose owners were all entered by hand.
-// In that case, the owner's absence from the imported list is no evidence of a sale. It applies to a home that was
-// created without owners or floor area, and whose owners no import has changed.
+// Such a home was created without owners or floor area, and no import has changed its owners since. For such a home, an
+// owner's absence from the imported list is no evidence of a sale.
 func (h history) dropsFirstOwners(stored, merged []registry.Person) bool {
 	first := h[0].before
 	if len(first.Owners) > 0 || first.Incomplete != string(roster.AreaMissing) {

@@ -19,9 +19,9 @@ import (
 
 var chinese = regexp.MustCompile(`\p{Han}`)
 
-// placeList resolves o.Estate, the id or name of the estate for imported rows that name none, and updates o. An unknown
-// name is accepted, and the import later creates that estate. Every estate name contains a Chinese character, so any
-// other text must be a known id.
+// placeList resolves o.Estate, the default estate for imported rows that name none, and updates o. It may be given as
+// an id or as a name. An unknown name is accepted, and the import later creates that estate. A text without any Chinese
+// character cannot be a new estate's name, so it is rejected unless it identifies a stored estate.
 func (s *Service) placeList(ctx context.Context, caller model.Caller, o *ImportOptions) error {
 	var estates []model.Estate
 	if err := s.DB.Read(ctx).Raw(estatesIn, access.Area(caller.AreaCode)).Scan(&estates).Error; err != nil {

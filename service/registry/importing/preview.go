@@ -12,8 +12,8 @@ import (
 	"gongdi/service/registry"
 )
 
-// HomeChange is the effect of an import on one home. A home can be reported twice: as updated, and as kept if a value
-// entered by hand was not overwritten.
+// HomeChange is the effect that importing an owners' list has on one home. A home can appear in two entries: "updated"
+// for the values that the import changes, and "kept" for values that were entered by hand and are not overwritten.
 type HomeChange struct {
 	Kind         string       `json:"kind" enum:"created,updated,missing,kept,removed" doc:"kept: a value set by hand stays, unless overruled; removed: an outlined home"`
 	PropertyID   string       `json:"property_id,omitempty" doc:"of a home that was stored before"`
@@ -43,9 +43,9 @@ type Difference struct {
 // new, changed or missing. The report's counts include all homes.
 const homesListed = 2000
 
-// listHome adds a home's change to the import report, which lists up to homesListed homes for each kind of change. The
-// limit does not apply to homes whose hand-entered values the import kept, because the clerk can choose to overwrite
-// those.
+// listHome adds a changed home to the import report. The report lists at most homesListed homes for each kind of
+// change. The exception is homes where the import kept values that staff had entered by hand. These are all listed,
+// because the clerk can choose to overwrite those values.
 func (s *estateImport) listHome(kind, id, label string, stored, listed registry.HomeState) {
 	if s.listed[kind]++; kind == HomeKept || s.listed[kind] <= homesListed {
 		s.homes = append(s.homes, HomeChange{Kind: kind, PropertyID: id, Label: label,
@@ -53,7 +53,8 @@ func (s *estateImport) listHome(kind, id, label string, stored, listed registry.
 	}
 }
 
-// describeSale returns the sentences that describe the consequences if the import removes owners from a home, or nil.
+// describeSale returns sentences that tell the clerk what follows when the import removes owners from a home, as after
+// a sale or an inheritance. It returns nil if no owner is removed.
 func (s *estateImport) describeSale(stored, listed registry.HomeState) []string {
 	sellers := registry.RemovedOwners(stored, listed)
 	switch {
@@ -154,7 +155,8 @@ func compareOwners(stored, listed []registry.Person) (found []Difference) {
 }
 
 // listNewAddresses returns, for an import's preview, the masked postal address of each owner that the imported list
-// adds to a home. If it equals the address of an owner whom the list removes, the clerk is asked to check it.
+// adds to a home. If a new owner has the same address as an owner whom the list removes, the text asks the clerk to
+// check that address.
 func listNewAddresses(stored, listed registry.HomeState) (found []Difference) {
 	sellers := registry.RemovedOwners(stored, listed)
 	for i, was := range matchPeople(listed.Owners, stored.Owners) {

@@ -9,8 +9,8 @@ import (
 	"gongdi/service/registry/roster"
 )
 
-// compareRemarks returns the differences between two states of a home in the remark and the spare phone numbers,
-// masked.
+// compareRemarks compares a home's stored remark and spare phone numbers with those in an imported owners' list. It
+// returns the differences, with the values masked.
 func compareRemarks(stored, listed registry.HomeState) (found []Difference) {
 	if stored.Note != listed.Note {
 		found = append(found, Difference{Name: remarkName,
@@ -48,8 +48,9 @@ func (r Report) withoutRemarks() Report {
 	return r
 }
 
-// readSellers returns the ownership histories of homes in an imported owners' list, keyed by home id. It reads them
-// only for rows that have extra phone numbers assigned to no owner.
+// readSellers returns the ownership histories of homes in an imported owners' list, keyed by home id. They are used to
+// keep the import from restoring a seller's spare phone numbers, which belong to no particular owner. So it reads a
+// history only if the home's row has such numbers.
 func (s *estateImport) readSellers(lines []match) (map[string]registry.OwnerHistory, error) {
 	var ids []string
 	for _, l := range lines {

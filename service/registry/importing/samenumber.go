@@ -61,9 +61,11 @@ func (l *line) isApart() bool {
 	return strings.HasPrefix(l.place.Room, storageWord) || strings.HasPrefix(l.place.Room, parkingWord)
 }
 
-// keepAccessoryApart keeps an imported cellar or parking space from overwriting a stored flat, or other property, with
-// the same number. It returns the row with 储藏室 or 车位 prefixed to the room number where needed. A row that states no use
-// is recognised by its area, which must equal that of the stored cellar or parking space and differ from the flat's.
+// keepAccessoryApart keeps an imported cellar or parking space from overwriting another stored property, such as a
+// flat, with the same number. Where needed, it returns the row with 储藏室 or 车位 prefixed to the room number.
+//
+// A row may not state its use. It is then taken for the stored cellar or parking space if it has that property's floor
+// area and not the flat's.
 func (s *estateImport) keepAccessoryApart(l *line) *line {
 	if l.isApart() || l.home.Use != model.UseUnknown && !mayShareNumber(l.home.Use) {
 		return l
@@ -93,10 +95,10 @@ func (l *line) hasAreaOf(h *storedHome) bool {
 }
 
 // dropOtherSpaces filters the stored homes that an imported row may refer to, so that a flat is not matched with a
-// cellar or parking space of the same number. A stored home whose use differs in this way is kept in two cases, both at
-// the row's address:
-//   - it has the row's floor area;
-//   - it had the row's use and floor area until a clerk corrected it.
+// cellar or parking space of the same number. Despite such a difference in use, a stored home at the row's address
+// remains a candidate if:
+//   - it has the same floor area as the row; or
+//   - it had the same use and floor area as the row until a clerk corrected it.
 func (s *estateImport) dropOtherSpaces(l *openLine, candidates []*candidate) ([]*candidate, error) {
 	var same, corrected []*candidate
 	for _, c := range candidates {

@@ -28,7 +28,8 @@ type Renumbering struct {
 	Unit     *string `json:"unit,omitempty"`
 }
 
-// move is one change of a place's position, stored so that it can be reverted.
+// move records one renumbering of a home, stairwell or building, with its old and new position, so that it can be
+// reverted.
 type move struct {
 	ID   string   `json:"id"`
 	From position `json:"from"`
@@ -71,8 +72,9 @@ func (s Service) PrepareRenumberingRevert(r *endings.Run, level model.PlaceType)
 	return err
 }
 
-// planRenumbering returns the estate's layout after the renumbering, and the moves that produce it. The last move is
-// that of the renumbered place itself.
+// planRenumbering works out how to give a building, stairwell or home a new number. It returns the estate's resulting
+// layout and the moves, which are changes of a place's position or number. The last move is that of the renumbered
+// place; a retired place may have to give up the number first.
 func planRenumbering(r *endings.Run, estateID string) (*layout, []move, error) {
 	var in Renumbering
 	if err := r.ReadInput(&in); err != nil {
@@ -212,9 +214,9 @@ func revertRenumbering(r *endings.Run) error {
 	return notifyResidents(r, "您家的门牌改回%s\n之前的更改撤回了，不用重新核实。")
 }
 
-// saveWithFormerLabels saves an estate's buildings, stairwells and homes after a renumbering, and records the old
-// labels of the renumbered place. It records them when a renumbering is reverted too, because an owners' list may
-// already use those labels.
+// saveWithFormerLabels saves an estate's buildings, stairwells and homes after a renumbering, and records the
+// renumbered place's previous labels as former labels. When a renumbering is reverted, it likewise records the labels
+// that are being undone, because an owners' list may already use them.
 func (l *layout) saveWithFormerLabels(r *endings.Run) error {
 	former, err := l.save(r.Tx)
 	if err != nil {

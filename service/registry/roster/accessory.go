@@ -51,7 +51,9 @@ func (t *tableReader) findUse(above []string) {
 	}
 }
 
-// useOf returns a row's use, taken from its use cell, else from its room name, else from the sheet's default.
+// useOf returns the designated use (房屋用途) of the property in a row of an owners' list, such as dwelling or parking
+// space. It is taken from the row's 用途 cell, or else from a word in its room cell, or else from the worksheet's
+// default.
 func (t *tableReader) useOf(r *record) rule.Use {
 	if r.text[use] != "" {
 		return rule.UseOf(r.text[use])
@@ -87,8 +89,9 @@ func isAnotherSpace(use, otherUse rule.Use, areaText, otherAreaText string) bool
 	return err == nil && otherErr == nil && a != b
 }
 
-// secondKey returns the lookup key for a row whose room number is already taken by another space, such as a flat's
-// cellar: the normal key plus the row's use, if that is parking or storage.
+// secondKey returns the lookup key for a row of an owners' list whose room number is already taken, as when a cellar
+// has the same number as a flat. The key is the normal key followed by the row's use, if that use is parking or
+// storage.
 func secondKey(row *Row) homeKey {
 	key := keyOf(row)
 	key.key += "/" + string(accessoryUse(row.Use))

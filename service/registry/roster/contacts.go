@@ -109,9 +109,9 @@ func (l *layout) nameColumns() (all []int) {
 	return all
 }
 
-// findAddressee tells whose address a column of an owners' list holds, by returning the index of that person's name
-// column, or -1. Among the name columns that suit the address column's heading, it takes the nearest to the left, or
-// else the first.
+// findAddressee finds out whose address a column of an owners' list holds. It returns the index of the column with that
+// person's name, or -1. It considers the name columns whose heading can refer to the same person as the address
+// column's heading. Of these it takes the nearest one to the left of the address, or else the first.
 func (l *layout) findAddressee(of column) int {
 	found := -1
 	for _, c := range l.columns {

@@ -8,8 +8,8 @@ import (
 // A Code is the machine-readable identifier of an error or warning about a row or column of an owners' list.
 type Code string
 
-// The codes of errors in a row of an imported owners' list. A row gets at most one. The two errors that keep the row
-// out of the import take priority; the others apply in the order listed here.
+// The codes of errors in a row of an imported owners' list. A row gets at most one. RoomMissing and DuplicateProperty
+// keep the row out of the import, and take priority. The other codes apply in the order listed here.
 const (
 	RoomMissing       Code = "room_missing"       // the room is missing, so the row names no home
 	DuplicateProperty Code = "duplicate_property" // the later of two rows for one home

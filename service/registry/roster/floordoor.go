@@ -66,9 +66,10 @@ func (t *tableReader) findNumbering() (found numbering) {
 	return found
 }
 
-// addFloor adds the floor to an imported room number that lacks it, such as 西户 or 2. A plain number is left unchanged
-// if the sheet's numbers do not repeat and either run through the whole stairwell (1 to 12) or belong to a shop or the
-// like.
+// addFloor adds the floor to an imported room number that lacks it, such as 西户 or 2. A plain number needs no floor if
+// the sheet's room numbers do not repeat, and one of these holds:
+//   - the numbers run through the whole stairwell, such as 1 to 12;
+//   - the room is not a dwelling, but a shop or the like.
 func (t *tableReader) addFloor(row *Row, r *record) {
 	if !rule.IsDoorOfFloor(row.Room) {
 		return

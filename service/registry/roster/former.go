@@ -40,8 +40,8 @@ var (
 	formerSheet = regexp.MustCompile(`^(?:历史|已?注销)(?:记录|数据|产权人?|业主|权利人|信息|登记)*$`)
 )
 
-// findStates finds, by their headings or their cells, the columns that say whether a row is current or a former
-// owner's.
+// findStates finds the columns of an owners' list that say whether a row names the current owner or a former one. It
+// recognises such a column by its heading or by the text in its cells.
 func (t *tableReader) findStates() {
 	t.allFormer = formerSheet.MatchString(rule.Fold(t.grid.name))
 	for _, c := range t.columns {
@@ -160,8 +160,8 @@ func (t *tableReader) withoutStruck(r *record, o ownerColumns) ownerColumns {
 }
 
 // joinsAsFormer reports whether row r of an owners' list should be skipped because it names a former owner of h, the
-// home just above it. If r follows a former owner's row and does not say whether its own owner is current or former, it
-// records an error.
+// home just above it. It also records an error for an ambiguous row: one that follows a former owner's row, and does
+// not say whether the person in it is a current or a former owner.
 func (t *tableReader) joinsAsFormer(r *record, h *listedHome) bool {
 	if !r.empty && !t.sharesRoom(r, h) {
 		return false

@@ -127,8 +127,8 @@ func (t *tableReader) readHome(row int) error {
 	return nil
 }
 
-// joinsEarlierHome merges a co-owner's row into the earlier row for the same home, and reports whether it did. If there
-// is no earlier row, it remembers this one as the first.
+// joinsEarlierHome merges a co-owner's row h of an owners' list into the earlier row for the same home, and reports
+// whether it did. If h is the home's first row, it is remembered so that later rows can be merged into it.
 func (t *tableReader) joinsEarlierHome(h *listedHome) bool {
 	key := keyOf(&h.row)
 	first := t.byKey[key]
@@ -191,15 +191,17 @@ func (t *tableReader) joinsHomeAbove(r *record) bool {
 	return true
 }
 
-// namesOneOf reports whether the home already has an owner with the same name as one in others. The importer uses it
-// for a second row of the same home: if that row has an area and repeats a name, it is not a co-owner's row.
+// namesOneOf reports whether the home already has an owner with the same name as an owner in others. The importer uses
+// it on a second spreadsheet row for the same home. If that row states a floor area and repeats an owner's name, it is
+// not taken as a co-owner's row.
 func (h *listedHome) namesOneOf(others []ownerCells) bool {
 	return slices.ContainsFunc(others, func(o ownerCells) bool {
 		return slices.ContainsFunc(h.owners, func(one ownerCells) bool { return one.names == o.names })
 	})
 }
 
-// sharesRoom reports whether a row shares a merged room cell with the home above, in the same building and stairwell.
+// sharesRoom reports whether row r of an owners' list continues the home h in the row above. That is so if their room
+// cell is merged, and r names no other building or stairwell.
 func (t *tableReader) sharesRoom(r *record, h *listedHome) bool {
 	same := func(f field) bool { return r.text[f] == "" || r.text[f] == h.text[f] }
 	return (r.merged[room] || t.at[room] < 0 && r.merged[address]) && same(building) && same(unit)
@@ -233,8 +235,9 @@ func (h *listedHome) addOwners(r record) {
 }
 
 // namesCoOwner reports whether a second row for the same home in an owners' list adds people to that home, rather than
-// duplicating the first row. That is so if it names different people and either row shows shared ownership (共有情况, 份额).
-// It is also so if a role column (身份) says who owns the home.
+// duplicating the first row. That is so in two cases:
+//   - The rows name different people, and either row shows shared ownership (共有情况, 份额).
+//   - A role column (身份) gives the role of the people in both rows, or shows that one row's people are not owners.
 func (h *listedHome) namesCoOwner(second *listedHome) bool {
 	bothHaveRoles := second.hasRole && h.hasRole
 	lacksOwner := h.ownsNothing && len(h.owners) == 0
@@ -263,7 +266,8 @@ func isShared(text string) bool {
 	}
 }
 
-// releaseHomes validates and emits the homes to which no later row can add anything.
+// releaseHomes validates and passes on the homes read so far from an owners' list. Call it once they are complete,
+// since a home can span several rows, for example one for each co-owner.
 func (t *tableReader) releaseHomes() error {
 	t.homes = slices.DeleteFunc(t.homes, func(h *listedHome) bool {
 		if h.former {
@@ -345,9 +349,9 @@ func (t *tableReader) addressOfHome(r *record) string {
 	return ""
 }
 
-// estateBeside returns the estate name for a row of an owners' list that has no estate cell. It uses the name found in
-// the row's address. If the address has none, or only another spelling of the sheet's estate, it uses the sheet's
-// estate.
+// estateBeside returns the estate name for a row of an owners' list that has no estate cell. It uses the estate named
+// in the row's address. It falls back to the worksheet's estate if the address names none, or names the same estate in
+// a longer or shorter form.
 func (t *tableReader) estateBeside(r *record) string {
 	for _, said := range []string{t.addressOfHome(r), r.text[room], r.text[building]} {
 		if len(said) < 9 {

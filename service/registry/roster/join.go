@@ -18,8 +18,8 @@ type listedOwner struct {
 	fault     Code
 }
 
-// listOwners reads a table of people without homes and stores them by reference number, for the tables that refer to
-// them.
+// listOwners reads a table in an owners' list that names people but no homes. It stores the people by reference number
+// (业主编号), so that the tables of homes can refer to them by that number.
 func (t *tableReader) listOwners() {
 	number := t.at[ownerNumber]
 	if number < 0 {
@@ -42,7 +42,8 @@ func (t *tableReader) listOwners() {
 	}
 }
 
-// ownersByNumber adds to a row the owners whose reference numbers (业主编号) it gives.
+// ownersByNumber adds the owners to a home's row that gives them only by reference number (业主编号). It looks the numbers
+// up in the workbook's separate table of owners.
 func (t *tableReader) ownersByNumber(r *record) {
 	for number := range strings.FieldsFuncSeq(r.text[ownerNumber],
 		func(c rune) bool { return strings.ContainsRune("、,，;；/ ", c) }) {

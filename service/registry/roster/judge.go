@@ -95,9 +95,9 @@ func ungroupYear(text string) string {
 	return text
 }
 
-// firstFault returns the first error that applies to a home, and the field concerned. A missing room and a duplicate
-// row take priority, because such rows are excluded whatever else is wrong. The first row for a home is the one kept,
-// even if it is faulty.
+// firstFault returns the first error in a home's row of an owners' list, and the field concerned. It checks first for a
+// missing room number and for a row that repeats an earlier home, because such rows are excluded whatever else is
+// wrong. Of several rows for one home, the first is kept, even if it has errors.
 func (t *tableReader) firstFault(h *listedHome, owners *owners) (Code, field) {
 	switch {
 	case h.fault == CellIsDate && h.row.Room == "":
@@ -133,8 +133,8 @@ func areaFault(text string) Code {
 	return ""
 }
 
-// columnOf returns the index of the column that holds a field, or of the column used in its place, or -1 if there is
-// none.
+// columnOf returns the index of the column of an owners' list that holds a field, or -1 if there is none. Some fields
+// have a substitute: for example, the address column is used if there is no room column.
 func (t *tableReader) columnOf(f field) int {
 	first := func(columns func(ownerColumns) []int) int {
 		for _, o := range t.owners {

@@ -154,14 +154,14 @@ func (l *layout) placeColumn(c column) {
 	}
 }
 
-// ownerPrecedence returns the rank of a role when choosing which name columns hold the owners. The lowest rank in a
-// table wins.
+// ownerPrecedence ranks the kind of person that a name column's heading refers to, such as 业主 or 户主. If a table has
+// several name columns, those with the lowest rank are taken to hold the owners.
 func ownerPrecedence(w personRole) int {
 	return slices.Index([]personRole{holder, proprietor, anyone, customer, household, coHolder, somebody}, w)
 }
 
-// mayBeSeveral reports whether a column heading with this role explicitly means an owner, such as 产权人 or 共有人. Several
-// such columns in one table may then each name an owner.
+// mayBeSeveral reports whether a column heading with this role explicitly denotes an owner, such as 产权人 or 共有人. An
+// owners' list may have several name columns with such headings, and each of them then names an owner.
 func (w personRole) mayBeSeveral() bool { return w == holder || w == proprietor || w == coHolder }
 
 // chooseOwners selects the columns with the owners' names, ID numbers and phone numbers. Columns about anybody else are
@@ -245,10 +245,12 @@ func (l *layout) assignToNeighbour(persons []column, strange []int) bool {
 	return len(beside) > 0
 }
 
-// nameBeside finds whose ID or phone numbers the column persons[i] of an owners' list holds. It returns the index of
-// that person's name column in persons, or -1. Among adjacent columns about people, it takes the name on the left, or
-// the one on the right if the table puts names last. If no name column is adjacent, it takes an earlier one or else the
-// first.
+// nameBeside finds the name column that belongs to persons[i], an ID number or phone column of an owners' list. It
+// returns the name column's index in persons, or -1.
+//
+// It first looks among the adjacent columns about people. There it takes the name column on the left, or on the right
+// if the table puts names last. If no name column is adjacent, it normally takes the nearest earlier name column, or
+// else the table's first name column.
 func (l *layout) nameBeside(persons []column, i int) int {
 	isName := func(n int) bool { return persons[n].field == owner }
 	start, end := i, i
@@ -329,8 +331,8 @@ func (l *layout) ownerOf(persons []column, c column) int {
 	return max(0, same, nearest)
 }
 
-// poolOwners merges all owners' columns into one group if the headings do not show whose ID number is whose, as in 产权人,
-// 共有人, 身份证号.
+// poolOwners merges the owner columns of an imported list into one group if the headings do not show which ID number
+// belongs to which owner. An example is the headings 产权人, 共有人, 身份证号: two name columns but one ID number column.
 func (l *layout) poolOwners() {
 	full := !slices.ContainsFunc(l.owners, func(o ownerColumns) bool { return len(o.documents) == 0 })
 	if full {

@@ -57,7 +57,9 @@ func (t *tableReader) classifyRow(row int) (lineKind, place) {
 	return homeLine, place{}
 }
 
-// classifyLone classifies a row that has only one non-empty cell.
+// classifyLone decides what a row of an owners' list with only one non-empty cell is: a home, a section heading such as
+// 1栋, a row to ignore, or a row that is not understood. For a section heading it also returns the place that the
+// heading names.
 func (t *tableReader) classifyLone(row, column int, said string) (lineKind, place) {
 	c := t.grid.ownCell(row, column)
 	if c.Kind != workbook.Text {
@@ -127,8 +129,8 @@ func rowText(g *grid, row int, filled []int) string {
 	return strings.TrimSpace(b.String())
 }
 
-// looksLikeHome reports whether a row with several filled cells describes a home. A row that has only merged or
-// pre-filled cells (序号, 小区, 楼栋) is still waiting to be filled in.
+// looksLikeHome reports whether a row of an owners' list describes a home, given the columns that are filled in it. A
+// row in which only cells such as 序号, 小区 and 楼栋 are filled does not: it is an unused row of the template.
 func (t *tableReader) looksLikeHome(filled []int) bool {
 	for _, c := range filled {
 		if t.isHomeColumn(c) || t.isOwnerColumn(c) || c == t.at[certificate] || c == t.at[area] || c == t.at[ownerNumber] {

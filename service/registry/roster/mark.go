@@ -26,8 +26,8 @@ const (
 // programs open such files without asking.
 const openPassword = "VelvetSweatshop"
 
-// maxUnpacked is the maximum unzipped size of a workbook, in bytes. It also keeps the workbook in memory: above its own
-// default limit, excelize writes sheets to temporary files.
+// maxUnpacked is the maximum unzipped size of a workbook, in bytes. It is also given to excelize as the size up to
+// which sheets stay in memory. With its default, excelize would write large sheets to temporary files.
 const maxUnpacked = 192 << 20
 
 // Mark writes to w a copy of an owners' list workbook with the cells of the findings coloured, red for errors and
@@ -85,7 +85,8 @@ type margin struct {
 	stale  []int
 }
 
-// marginsOf returns the position of the message column for each sheet that has findings.
+// marginsOf finds, for each sheet of an owners' list that has errors or warnings, the column in which to write those
+// messages beside the rows.
 func marginsOf(ctx context.Context, src io.ReaderAt, size int64, findings []Finding) (_ map[string]margin, err error) {
 	book, err := workbook.Open(ctx, src, size)
 	if err != nil {

@@ -14,8 +14,9 @@ var requiredColumns = []struct {
 }
 
 // reportMissingColumns reports each required column that an owners' list lacks, once per sheet instead of once per row.
-// It returns true if the row's own error is caused by such a column, and so need not be reported. If that error is a
-// missing floor area, it also reports the row's next error, which would otherwise stay hidden.
+// It returns true if the error in h's row is just the result of a missing column, so that the caller need not report
+// it. A row shows only its first error, so a missing floor area column would hide the row's other errors. In that case
+// it also reports the row's next error.
 func (t *tableReader) reportMissingColumns(h *listedHome, owners *owners) bool {
 	found := h.row.Finding
 	if found == nil || found.Column != "" || t.isJoined {

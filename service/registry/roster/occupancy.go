@@ -130,7 +130,7 @@ func (r *record) dropOccupancyWords() {
 	}
 }
 
-// occupancyColumn returns the first column that can give an occupancy.
+// occupancyColumn returns the index of the first column of an owners' list that can say who lives in a home (居住情况).
 func (t *tableReader) occupancyColumn() int {
 	if len(t.occupancies) > 0 {
 		return t.occupancies[0].index
@@ -138,8 +138,9 @@ func (t *tableReader) occupancyColumn() int {
 	return max(t.at[use], t.at[tenure])
 }
 
-// occupancyCharacters holds the characters common in remarks on who lives in a home. A warning masks all other
-// characters, because such a cell may also hold a tenant's name or number, and reports are not encrypted.
+// occupancyCharacters holds the characters that are common in an owners' list's remarks on who lives in a home, such as
+// 外出务工. When an import warning quotes such a remark, it masks all other characters. The remark may contain a tenant's
+// name or number, and import reports are not encrypted.
 const occupancyCharacters = "在外地出务工打经商上学读书就医住院养老敬服役兵国境省市县城乡镇村回家随跟同与和及或兼由给" +
 	"子女儿父母亲戚属朋友人员孙独居留守自己本主业户客租赁借用寄暂临时常长短期年月季节性周末偶尔间歇候鸟不定" +
 	"空闲置关无没有未非是否已正待拟曾部分半一二两多全群合整转售卖装修毛坯入搬迁离走流动籍挂联系失去世故" +

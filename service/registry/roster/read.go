@@ -52,8 +52,8 @@ type Options struct {
 	Building string   // building for rows that name none
 	Stored   []string // names of the estates that already exist; a sheet may be named after one
 
-	// Sheets maps worksheet names to estates, for rows that name no estate. If it is not nil, a worksheet missing from it
-	// has its own name proposed as the estate's name.
+	// Sheets maps a worksheet's name to the estate of its rows, for rows that name no estate. If the map is not nil but
+	// lacks a worksheet, the import proposes that worksheet's name as the estate's name.
 	Sheets map[string]string
 
 	// Brief shortens the report on an imported owners' list. A missing column is reported once instead of in each row, and
@@ -123,8 +123,9 @@ type toldOnce struct {
 // from the callback stops the parsing and is returned. Hidden sheets are skipped, and so are sheets without a header if
 // another sheet has one.
 //
-// Read returns ErrUnreadable, ErrNoHeader or ErrTooLarge for an unusable file. With ErrEstateUnknown it also returns
-// the report, and the callback has been called for the homes without an estate too.
+// Read returns ErrUnreadable, ErrNoHeader or ErrTooLarge for an unusable file. It returns ErrEstateUnknown if it cannot
+// tell which estate some homes belong to. In that case it still returns the report, and has called hand for those homes
+// too.
 func Read(ctx context.Context, src io.ReaderAt, size int64, options Options,
 	hand func(Row) error) (report Report, err error) {
 	book, err := workbook.Open(ctx, src, size)
@@ -185,8 +186,9 @@ func (r *reader) finishReport() (Report, error) {
 	return r.report, nil
 }
 
-// readSheet reads the tables of a sheet. A table that continues another, on the next page or with reordered columns,
-// inherits the address at which that one ended.
+// readSheet reads the tables in one worksheet of an owners' list. A table may continue an earlier table, on the next
+// page or with reordered columns. It then starts with the address, such as the building and stairwell, that the earlier
+// table had reached.
 func (r *reader) readSheet(g *grid) error {
 	tables := tablesOf(g, func(column int) (field, bool) { return r.options.namedColumn(g.name, column) })
 	if len(tables) == 0 {

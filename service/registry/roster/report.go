@@ -2,8 +2,8 @@ package roster
 
 import "gongdi/model/quantity"
 
-// A Report summarises a parsed owners' list. Rows counts the rows below a header that hold a home: the valid ones
-// (Valid), the faulty ones that still name a home (Incomplete), and the excluded ones.
+// A Report summarises a parsed owners' list. Rows is the number of spreadsheet rows that describe a home. Of these,
+// Valid have no error, and Incomplete have an error but still identify the home. The remaining rows are excluded.
 type Report struct {
 	Rows       int
 	Valid      int
@@ -25,8 +25,8 @@ type Figures struct {
 
 type estateName struct{ community, estate string }
 
-// countRow adds a validated row of an owners' list to the import report's counts. It also adds the row's error to the
-// report, unless reported is true, which means that it is there already.
+// countRow adds a validated row of an owners' list to the import report's counts. It also adds the row's error, if any,
+// to the report. Set reported to true if the report already has that error.
 func (r *reader) countRow(row *Row, reported bool) {
 	r.report.Rows++
 	if row.Finding != nil && !reported {

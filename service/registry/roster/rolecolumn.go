@@ -15,7 +15,8 @@ type roleColumn struct {
 }
 
 var (
-	// roleHeading matches further headings under which a list may call somebody a tenant or relative.
+	// roleHeading matches further column headings of an owners' list whose cells may state a person's role, such as tenant
+	// or relative.
 	roleHeading = regexp.MustCompile(`^(?:人员|人口|住户|居民|居住人?|入住人?|客户|用户|业主|成员|家庭|身份|人[房户]|租住)*` +
 		`(?:身份|角色|关系|类型|类别|种类|分类|性质|属性|标签)[1-3]?$|^[与和同跟]?(?:户主|业主|房[主东屋]|屋主|(?:产权|权利|所有权?)人)的?关系$|` +
 		`^(?:role|relation(?:ship)?|residenttype)$`)
@@ -70,9 +71,9 @@ func (c *column) hasRoleHeading() bool {
 
 func (c *roleColumn) isOfStranger() bool { return c.other != nil && c.other.who == somebody }
 
-// findSubject returns the name column of an owners' list that the role column c (such as 身份) describes. That is the
-// name column which c follows, or which is under the same group heading. It returns nil if there is none, or if it is
-// the first owner's name column.
+// findSubject finds whose role is stated in column c of an owners' list, such as a 身份 column, and returns that person's
+// name column. That is the name column before c, or the name column under the same group heading as c. It returns nil
+// if there is no such column, or if the person is the first owner.
 func (l *layout) findSubject(c column, names []column) *column {
 	group := c.upperHeading()
 	var subject *column
@@ -112,8 +113,9 @@ func (l *layout) canDescribe(c, name column) bool {
 	return !isApart && !strings.HasPrefix(name.word, "户主")
 }
 
-// confirmRoles treats a column with an ambiguous heading as a role column if one of its cells calls somebody a tenant
-// or relative.
+// confirmRoles examines the columns of an owners' list whose heading leaves unclear whether they state a person's
+// relation to the home (身份). It treats such a column as stating that relation if one of its cells calls somebody a
+// tenant or relative.
 func (t *tableReader) confirmRoles() {
 	t.standings = map[string]statedRole{}
 	for _, c := range t.roles {

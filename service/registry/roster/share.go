@@ -67,9 +67,9 @@ func parseShare(text string) *big.Rat {
 	return part
 }
 
-// giveShares assigns the ownership shares to the owners in order, and reports whether they were usable. It assigns none
-// and returns false unless every owner has a share and the sum is at most 1. If no shares are given, or each is the
-// whole (共同共有), it assigns none and returns true.
+// giveShares assigns the ownership shares to the owners in order, and reports whether the shares were valid. They are
+// valid if every owner has a share and the sum is at most 1; invalid shares are not assigned. If no shares are given,
+// or every share is 100% (joint ownership, 共同共有), it assigns nothing and returns true.
 func giveShares(owners []Owner, shares []*big.Rat) bool {
 	whole, sum := big.NewRat(1, 1), new(big.Rat)
 	if len(owners) == 0 || !slices.ContainsFunc(shares, func(s *big.Rat) bool { return s == nil || s.Cmp(whole) != 0 }) {

@@ -77,11 +77,10 @@ func (r *reader) guessEstates(sheets []string) error {
 }
 
 // placeSheet returns the default community, estate and building for the homes on a worksheet of an owners' list, and
-// where the estate's name came from. The estate is, in order of priority:
-//   - the user's choice in Options.Sheets;
-//   - the guess from the sheet's name, if placeOfSheet found no estate, or merely inferred one while several sheets are
-//     named after estates;
-//   - the result of placeOfSheet.
+// where the estate's name came from. The user's choice of estate in Options.Sheets has priority. Otherwise the estate
+// is normally the one that placeOfSheet finds. It is guessed from the worksheet's name instead in two cases:
+//   - placeOfSheet finds no estate;
+//   - placeOfSheet only infers an estate, and several worksheets are named after estates.
 func (r *reader) placeSheet(above []string, sheet string) (place, origin) {
 	p, from := placeOfSheet(above, sheet, r.options)
 	guess := r.guesses[sheet]
@@ -130,8 +129,8 @@ func (r *reader) matchStored(name string) (estate string, similar []string) {
 	return similar[0], nil
 }
 
-// compareNames compares two estate names. isNear reports whether a search for either finds the other, and isSame
-// whether both searches do.
+// compareNames compares two estate names loosely, as a search by name does. isNear is true if searching for a would
+// find b, or searching for b would find a. isSame is true if both searches would succeed.
 func compareNames(a, b string) (isNear, isSame bool) {
 	x, y := reading.ParseName(a), reading.ParseName(b)
 	there, back := x.Compare(y), y.Compare(x)

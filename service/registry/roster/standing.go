@@ -37,8 +37,8 @@ var (
 		rule.RelativeWords)
 	ownsHome  = regexp.MustCompile(`(?:` + rule.OwnerWords + `)(?:本人|代表|居?住|\(.*\)|[一二三四])?$`)
 	headsHome = regexp.MustCompile(`(?:` + rule.HeadWords + `)(?:\(.*\))?$`)
-	// kindOfOwner matches words that only say what kind of person or organisation somebody is, such as 政府 or 开发商. In an
-	// owners' list, such a word does not mean that the person is not an owner.
+	// kindOfOwner matches words for a type of person or organisation, such as 政府 or 开发商. In an owners' list, such a word
+	// says what type of owner somebody is. It must not be read as the role of a non-owner, such as a tenant.
 	kindOfOwner = regexp.MustCompile(`^(?:政府|开发商|建设|` + rule.PersonKindWords + `)*$`)
 )
 
@@ -141,10 +141,12 @@ func (t *tableReader) applyRoles(r *record) {
 	r.owners = nil
 }
 
-// concernsOwners reports whether a role cell (身份, such as "tenant") in an owners' list describes the row's owners as a
-// whole. It does if its column is next to the first owner's name. Next to another name, it normally does only if it
-// says "tenant" and that name is a co-owner's or repeats the first owner's. "Relative" is not enough there, because a
-// co-owner (共有人) may well be the owner's wife.
+// concernsOwners reports whether a role cell (身份, such as "tenant") in an owners' list describes all the people whom
+// the row lists as owners. That depends on the name column to which the role column belongs:
+//   - the first owner's name: it does;
+//   - a co-owner's name (共有人): only if the role is "tenant" or the name is empty, because a role such as "wife"
+//     describes just that co-owner;
+//   - any other name: only if the role is "tenant" and the name repeats the first owner's.
 func (t *tableReader) concernsOwners(r *record, c roleColumn, said statedRole) bool {
 	if c.other == nil {
 		return true

@@ -446,7 +446,8 @@ func (t *table) listsHomes() bool {
 	return len(fields) > 1 && (fields[room] || fields[address]) && (fields[owner] || fields[area] || !others)
 }
 
-// listsOwners reports whether the table lists people by reference number, for homes that another sheet lists.
+// listsOwners reports whether the table lists only owners, each with a reference number. In such a workbook, another
+// sheet lists the homes.
 func (t *table) listsOwners() bool {
 	number := func(c column) bool { return c.field == ownerNumber || c.field == serial }
 	return !t.listsHomes() && t.hasColumn(number) &&

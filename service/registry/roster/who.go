@@ -133,8 +133,9 @@ func dropAttributeWords(word string) string {
 	return strings.Join(names, "/")
 }
 
-// adjustRoleByAside adjusts a name column's role by the text in brackets after its heading. A former owner is not an
-// owner, and 产权人（使用人） is only possibly the owner.
+// adjustRoleByAside takes w, the kind of person that a name column of an owners' list holds, and corrects it by the
+// text in brackets after the column's heading. If that text says "former", the column does not hold the owners. A
+// column headed 产权人（使用人） may or may not hold them.
 func adjustRoleByAside(w personRole, aside string) personRole {
 	switch {
 	case w == somebody || w == anyone || aside == "":

@@ -10,12 +10,13 @@ import (
 	"gongdi/model"
 )
 
-// Area returns the argument of "area_code BETWEEN ?" that matches an area and all its sub-areas. SQLite prefers an
-// index on that column to most others; write +area_code where it should not.
+// Area returns the argument of "area_code BETWEEN ?" that matches an area and all its sub-areas. For this condition
+// SQLite tends to choose the index on area_code. If another index suits the query better, write +area_code to prevent
+// that.
 func Area(code string) clause.Expr { return gorm.Expr("? AND ?", code, code+"~") }
 
-// WhereArea returns an SQL condition that column lies in the given area, with plain arguments that store.Query also
-// accepts.
+// WhereArea returns the SQL condition that the area code in column lies within the area with the given code. It returns
+// plain SQL text and arguments, so that it can also be used with store.Query.
 func WhereArea(column, code string) (condition string, args []any) {
 	codes := Area(code)
 	return column + " BETWEEN " + codes.SQL, codes.Vars

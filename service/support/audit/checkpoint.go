@@ -52,9 +52,11 @@ type logEnd struct {
 	number int64
 }
 
-// findEnd returns the audit log's expected last sequence number, from the checkpoint row or from its copy outside the
-// database, whichever is higher. If lines are numbered but the checkpoint is missing or forged, the end of the log may
-// have been deleted too. findEnd then skips one number, which remains as a visible gap.
+// findEnd returns the sequence number at which the audit log should end. That number is stored in the checkpoint row
+// and in a copy outside the database, and the higher of the two is used.
+//
+// If the log has numbered lines but the checkpoint is missing or forged, somebody may also have deleted the last lines.
+// findEnd then returns at least the last line's number plus one, so that a gap in the numbering stays visible.
 func (l *Log) findEnd(db *gorm.DB) (logEnd, error) {
 	// Read the anchor first, because it is written after the checkpoint.
 	end := logEnd{number: l.readAnchor(db.Statement.Context)}

@@ -166,8 +166,8 @@ func (b *bundle) addDatabase(ctx context.Context, s *store.Snapshot, keys []byte
 	return nil
 }
 
-// addChangedKeys adds a merged key file to the backup if the keys changed while it was written, so that all data in it
-// can be decrypted.
+// addChangedKeys handles a change of the encryption keys while a backup is being written. It then adds a key file with
+// both the old and the new keys, so that all data in the backup can be decrypted.
 func (b *bundle) addChangedKeys(path string, before []byte) error {
 	now, err := os.ReadFile(path)
 	if err != nil {

@@ -89,8 +89,9 @@ WHERE number = ? AND (copy_place <> ? OR copy_state <> ? AND copy_after <= ?)`,
 	return row, won, err
 }
 
-// copyFolder copies the backups that the secondary location lacks, then prunes that location based on its own contents.
-// Deleting a backup on this machine therefore does not delete its copy.
+// copyFolder copies to the secondary backup location (备份副本) the backups that it lacks. It then applies the retention
+// rules to the backups stored there, without regard to the local folder. Deleting a backup on this machine therefore
+// does not delete its copy.
 func (s *Service) copyFolder(ctx context.Context, folder, newest string) (err error) {
 	self, err := s.readInstallation(ctx)
 	if err != nil {
@@ -194,8 +195,8 @@ func (c *copier) ensureRoom(ctx context.Context, b StoredBackup, mayDisplace boo
 }
 
 // copyBlob copies one encrypted upload (blob) to the backup's second location, if it is missing or damaged there. A
-// blob that is damaged at the source too is not copied. If this database lacks the blob's key, as after a restore,
-// damage is detected only by comparing sizes.
+// blob that is damaged at the source too is not copied. If the key that decrypts the blob is unavailable, as after a
+// restore, only a wrong size reveals damage.
 func (c *copier) copyBlob(ctx context.Context, b blob) error {
 	name, hasKey := b.name(), c.keys[b.Key] != ""
 	if c.to.objects[name] == b.Size {

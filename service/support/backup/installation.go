@@ -31,7 +31,7 @@ type RestorePoint struct {
 
 // installation identifies one deployment of the database; each restore starts a new one. Its id is a digest of the
 // signing key or, after a restore, of that restore's audit log entry. As a result, replicas share one id and a test
-// restore gets a new one. An old database also has an id before it is migrated.
+// restore gets a new one. The id is derived and not stored, so it can be read from an old database before migration.
 type installation struct {
 	id        string
 	ancestors []string                // the installations that this one was restored from, oldest first
@@ -133,8 +133,9 @@ func (n *installation) isOrReplaces(id string) bool {
 	return id == n.id || replaces
 }
 
-// ownsBackup reports whether this installation may copy and remove a backup. That excludes backups which a replaced
-// server wrote after the restore point, because they hold data that exists nowhere else.
+// ownsBackup reports whether this installation may copy and remove the stored backup b. An installation that was
+// restored from a backup replaces the server that wrote that backup. It does not own the backups that the old server
+// wrote after that one, because they hold data that exists nowhere else.
 func (n *installation) ownsBackup(b StoredBackup) bool {
 	writer := n.findWriter(b)
 	return writer == n.id || !b.At.After(n.replaced[writer].At) || b.Size == 0

@@ -24,9 +24,9 @@ const acceptedLossSetting = "backup.accepted_loss"
 // that loss.
 func (st Status) HasOpenLoss() bool { return st.Verified.Problem == incomplete && !st.LossAccepted }
 
-// isLossCovered reports whether an administrator's acknowledgement of the data loss reported by backup number still
-// applies to last, the latest verified backup. It does if every verified backup from number to last reports the same
-// loss.
+// isLossCovered reports whether an administrator's acknowledgement of lost data still applies to last, the latest
+// verified backup. The argument number identifies the backup whose report of the loss was acknowledged. The
+// acknowledgement applies if every verified backup from that one to last reports the same loss.
 func (s *Service) isLossCovered(ctx context.Context, last model.Backup, number int64) (bool, error) {
 	if last.Problem != incomplete {
 		return false, nil
@@ -35,8 +35,8 @@ func (s *Service) isLossCovered(ctx context.Context, last model.Backup, number i
 	return first.Number <= number && number <= last.Number, err
 }
 
-// AcceptLoss dismisses the warning about the lost files or records that a backup reported, until a backup reports a
-// different loss. It deletes nothing: an older backup with a good copy is still retained.
+// AcceptLoss dismisses the warning that a backup found files or records to be lost. The warning returns if a backup
+// reports a different loss. AcceptLoss deletes nothing, so an older backup that still has the lost data is retained.
 func (s *Service) AcceptLoss(ctx context.Context, caller model.Caller, number int64) error {
 	last, err := readLast(s.DB.Read(ctx), "state = 'verified'")
 	if err != nil {

@@ -28,9 +28,9 @@ import (
 // passphrase, so it stays valid when they change.
 const PoolFolder = "gongdi-uploads"
 
-// poolKeySetting is the name prefix of the settings that store the keys which encrypt uploads in incremental backups
-// (pool keys). The rest of the name is the data key's ID and the pool key's tag. Each data key gets a new pool key, so
-// that old keys cannot decrypt later uploads.
+// poolKeySetting is the name prefix of the settings that store pool keys, which encrypt the uploads in incremental
+// backups. The rest of the name is the ID of the server's data key and a short digest of the pool key. A new pool key
+// is made when the data key is rotated, so that old keys cannot decrypt later uploads.
 const poolKeySetting = "backup.pool_key."
 
 // errBlobDamaged is returned when a blob cannot be decrypted or holds a different upload.
@@ -48,8 +48,9 @@ type blob struct {
 
 func (b blob) name() string { return path.Join(PoolFolder, files.PathOf(b.ID)+"."+b.Key) }
 
-// recheckBytes is roughly how many bytes of uploads and blobs are re-read each night for verification. They take turns,
-// and each is re-read within recheckDays.
+// recheckBytes is roughly how many bytes of uploaded files and their backup copies are re-read each night to detect
+// damage. A different part of the files is read each night. If there are many files, more is read, so that each is
+// checked within recheckDays.
 var recheckBytes int64 = 4 << 20
 
 const recheckDays = 30
@@ -68,7 +69,8 @@ func sumSizes(blobs []blob) (total int64) {
 	return total
 }
 
-// poolKeys maps key tags to the age identities that encrypt the blobs of incremental backups.
+// poolKeys holds the age private keys for the copies of uploaded files that incremental backups share. The map key is
+// the tag that identifies each private key.
 type poolKeys map[string]string
 
 // poolEntry is the archive entry that an incremental backup holds instead of its uploads: the pool keys and the list of
@@ -99,8 +101,9 @@ func readPoolKeys(stored map[string]string, dataKey string) (keys poolKeys, curr
 	return keys, current
 }
 
-// ensurePoolKey returns the stored pool keys and the tag of the one for the current data key. It generates and stores
-// that pool key if it is missing.
+// ensurePoolKey makes sure that the current data key has a pool key, generating and storing one if needed. A pool key
+// encrypts the uploaded files in the folder that incremental backups share. It returns the pool keys by their short
+// identifier (tag), and the tag of the current data key's pool key.
 func (s *Service) ensurePoolKey(ctx context.Context, stored map[string]string) (poolKeys, string, error) {
 	dataKey := s.Vault.Current()
 	keys, tag := readPoolKeys(stored, dataKey)

@@ -125,8 +125,9 @@ func (w *poolWriter) writeBlob(ctx context.Context, from Source, b *blob, plain 
 	return err
 }
 
-// repairUpload repairs an uploaded file that can no longer be read, by writing content, its copy from the backup, to
-// the file storage. It skips a file that has been erased. A failed write is recorded and does not stop the backup.
+// repairUpload repairs an uploaded file that can no longer be read. The argument content is the file's copy from the
+// backup, which it writes back to the file storage. It skips a file that has been erased. A failed write is recorded
+// and does not stop the backup.
 func (w *poolWriter) repairUpload(ctx context.Context, from Source, id string, content []byte) error {
 	if wanted, err := files.IsWanted(from.DB.Read(ctx), id); err != nil || !wanted {
 		return err

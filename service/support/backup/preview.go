@@ -117,9 +117,9 @@ func ListNewest(ctx context.Context, in files.Objects) (names []string, _ error)
 	return names, nil
 }
 
-// isContinued reports whether the server that wrote backup b seems to have continued on an earlier release, as after a
-// downgrade. The sign is a newer backup in all that has the same key but no installation ID, which earlier releases did
-// not write.
+// isContinued reports whether the server that wrote backup b seems to have gone on running under an earlier release, as
+// after a downgrade. Earlier releases wrote no installation ID into their backups. So it looks in all for a newer
+// backup with the same key as b and no installation ID.
 func isContinued(b StoredBackup, all []StoredBackup) bool {
 	return slices.ContainsFunc(all, func(later StoredBackup) bool {
 		return later.writer == "" && later.key == b.key && later.At.After(b.At)

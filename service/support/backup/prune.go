@@ -21,8 +21,9 @@ const (
 	hourlyKept  = 48 * time.Hour
 )
 
-// periods defines for how many days, weeks and months the last backup of each is retained. Periods without a backup do
-// not count, so that a server that was switched off loses no backups.
+// periods defines which backups are retained: the last backup of each of the latest 7 days, 4 weeks and 12 months. A
+// day, week or month without a backup is not counted, so that switching a server off for a while makes no backups
+// expire.
 var periods = []struct {
 	count int
 	name  func(time.Time) string
@@ -54,9 +55,9 @@ func selectExpired(times []time.Time) []time.Time {
 	return expired
 }
 
-// selectRemovable returns the backups that may be removed, newest first. The newest backup and backups dated in the
-// future must stay. If a file or record is missing from the newest backup, the latest backup that still has a good copy
-// of it must stay too.
+// selectRemovable returns the backups that may be removed, newest first. It keeps the newest backup, and backups dated
+// in the future. For each file or record that the newest backup could not save, it also keeps the latest older backup
+// with a good copy of that item.
 func (p *place) selectRemovable(now time.Time) []StoredBackup {
 	past := slices.DeleteFunc(slices.Clone(p.backups), func(b StoredBackup) bool { return b.At.After(now) })
 	if len(past) == 0 {
@@ -89,8 +90,8 @@ func (p *place) hasBlobsOf(b StoredBackup) bool {
 }
 
 // planRemoval lists the stored files to delete in order to remove the backups in going, and returns their total size in
-// bytes. The backup files come first. Then come this installation's indexes and shared copies of uploads that no
-// remaining backup uses. The copies listed in wanted are kept.
+// bytes. The backup files come first. They are followed by this installation's index files and shared copies of uploads
+// that no remaining backup uses. wanted lists copies of uploads to keep anyway, because the next backup needs them.
 func (p *place) planRemoval(going []StoredBackup, wanted []blob) (names []string, size uint64) {
 	for _, b := range going {
 		names = append(names, b.Name)
@@ -139,8 +140,8 @@ func (p *place) isOwnLeftover(name string) bool {
 	return p.self.poolKeys[tag] != "" || strings.HasPrefix(name, PoolFolder+"/index/")
 }
 
-// removeObjects deletes the named objects in order. It stops at the first error, so that no backup is left without its
-// blobs.
+// removeObjects deletes the named files from a backup location, in order. Callers list a backup before the copies of
+// uploads that it needs. It stops at the first error, so that a backup that could not be deleted keeps those copies.
 func (p *place) removeObjects(ctx context.Context, names []string) error {
 	for _, name := range names {
 		if err := p.RemoveObject(ctx, name); err != nil {
@@ -187,8 +188,9 @@ func (p *place) removeExpired(ctx context.Context, some, all []StoredBackup, now
 	return p.removeObjects(ctx, names)
 }
 
-// pruneSubfolder removes the expired backups in the subfolder that this installation used before it took the backup
-// folder over. It removes none while the newest backup reports lost items.
+// pruneSubfolder removes the expired backups in this installation's subfolder of the backup folder. The subfolder
+// remains from the time when another installation owned the backup folder. Nothing is removed while the newest backup
+// reports lost data.
 func (s *Service) pruneSubfolder(ctx context.Context, top *place) error {
 	path := top.self.subfolderIn(top.folder)
 	if top.folder == "" || isMissing(path) || len(top.backups) == 0 || len(top.backups[0].Lost) > 0 {
@@ -213,12 +215,12 @@ func (s *Service) pruneFolder(ctx context.Context, path string) error {
 	return errors.Join(s.prune(ctx, folder), folder.Close())
 }
 
-// makeRoom removes as few old backups as possible until the disk has need bytes free. It removes none if that cannot be
-// reached. Hourly backups are removed first, and are not counted in removed. wanted lists the backed-up uploads, shared
-// between backups, that must be kept.
+// makeRoom removes as few old backups as possible so that the disk has need bytes free. It removes none if that cannot
+// be reached. Hourly backups are removed first, and are not counted in the result removed. Backups share their copies
+// of uploaded files; the copies listed in wanted are kept.
 //
-// If forHourly is true, only hourly backups are removed. Twice the space is then required, to leave room for the
-// nightly backup.
+// forHourly means that the room is for an hourly backup. Only hourly backups are then removed, and need is doubled to
+// leave room for the nightly backup.
 func (s *Service) makeRoom(ctx context.Context, p *place, need uint64, wanted []blob,
 	forHourly bool) (removed int, fits bool, _ error) {
 	if forHourly {

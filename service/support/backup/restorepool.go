@@ -71,8 +71,8 @@ func (r *restoreRun) restorePlain(ctx context.Context, keys *vault.Vault, id, pl
 	return err
 }
 
-// noteLost adds an uploaded file that cannot be restored to r.lost. It does not if the file is already readable in the
-// target storage, as when an earlier attempt restored it from the other backup location.
+// noteLost adds an uploaded file that cannot be restored to r.lost. It skips a file that is already readable in the
+// target storage. That happens when an earlier restore attempt took the file from the other backup location.
 func (r *restoreRun) noteLost(ctx context.Context, keys *vault.Vault, id string, cause error) error {
 	if _, _, err := readUpload(ctx, r.to.Files, keys, id); !errors.Is(err, errUnreadable) {
 		return err

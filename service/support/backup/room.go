@@ -43,8 +43,8 @@ type Folder struct {
 	Foreign bool // the folder belongs to another installation; set only when a folder is being chosen
 }
 
-// reserve returns the number of bytes that a backup must leave free. On a disk shared with live data, that is the space
-// that uploads need to keep working.
+// reserve returns the number of bytes that a backup must leave free on the folder's disk. If the disk also holds the
+// server's live data, that is files.MinFreeBytes, below which uploads are refused.
 func (f Folder) reserve() uint64 {
 	if f.Shared {
 		return files.MinFreeBytes

@@ -132,8 +132,8 @@ var Columns = append([]Column{
 const fileContent vault.Field = "file.content"
 
 // Reencrypt re-encrypts with the current key all values and uploads that are encrypted with an earlier key, and returns
-// their number. It works in batches while the server keeps running, and leaves values that are changed meanwhile as
-// they were written.
+// their number. It works in batches while the server keeps running. A value that the server changes in the meantime is
+// not overwritten.
 func Reencrypt(ctx context.Context, db *store.DB, folder files.Storage, keys *vault.Vault) (int, error) {
 	done := 0
 	for _, c := range Columns {
@@ -184,7 +184,8 @@ func (c Column) eachEncryptedValue(ctx context.Context, db *store.DB, except str
 	})
 }
 
-// eachText reads in batches the values that match one LIKE pattern and not another.
+// eachText reads the column's encrypted values in batches, and calls work for each batch. It selects the values that
+// match the SQL LIKE pattern like but not the pattern except.
 func (c Column) eachText(ctx context.Context, db *store.DB, like, except string,
 	work func([]encryptedValue) error) error {
 	selected := fmt.Sprintf("SELECT %s, %s FROM %s WHERE %[2]s LIKE '%[4]s' AND %[2]s NOT LIKE ?",

@@ -29,8 +29,8 @@ type Status struct {
 	Warning string
 }
 
-// recentAttempts selects the latest 30 backup attempts. It includes only the newest hourly ones, so that they do not
-// crowd out the others.
+// recentAttempts selects the latest 30 backup attempts. An hourly backup is included only if it is among the last six
+// attempts, so that hourly backups do not crowd out the other kinds.
 const recentAttempts = `SELECT * FROM backups WHERE kind <> 'hourly' OR number > (SELECT MAX(number) FROM backups) - 6
 ORDER BY number DESC LIMIT 30`
 
@@ -144,12 +144,12 @@ func checkBlobs(ctx context.Context, in files.Objects, name string) error {
 	return err
 }
 
-// lossIsNews is how long an unchanged data loss keeps raising an alarm. It is limited because the loss may be
-// irreparable.
+// lossIsNews is how long the alarm about data that a backup found to be lost is repeated, if no further data is lost.
+// The loss may be irreparable, so without this limit the alarm would never stop.
 const lossIsNews = 7 * 24 * time.Hour
 
-// IsDamageNew reports whether a backup found a problem that is new. Any problem counts, except a data loss that backups
-// were already reporting a week earlier.
+// IsDamageNew reports whether the backup b found a problem that counts as new. A data loss is not new if a backup at
+// least a week older already reported the same loss. Any other problem counts as new.
 func (s *Service) IsDamageNew(ctx context.Context, b model.Backup) (bool, error) {
 	if b.Problem != incomplete {
 		return b.Problem != "", nil

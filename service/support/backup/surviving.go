@@ -30,8 +30,8 @@ var (
 	ErrDatabaseBehind = errors.New("the database holds less than the backup: restore into a new one")
 )
 
-// Recovered is the result of restoring keys and uploads for a database that outlived its server: that database's counts
-// of votes and ballots, and the uploads restored or lost.
+// Recovered is the result of restoring keys and uploads from a backup when the server was lost but its database
+// survived. It holds that database's counts of votes and ballots, and the uploads restored or lost.
 type Recovered struct {
 	Votes, Ballots int64
 	Uploads        int // number of uploads restored
@@ -109,8 +109,8 @@ func (r *recovery) proveKey(ctx context.Context) (err error) {
 	return nil
 }
 
-// findAbsent records the uploads that the database lists but the storage lacks. A damaged upload is reported as lost
-// and left unchanged.
+// findAbsent adds to r.absent the uploads that the database lists but the storage lacks. An upload that is in the
+// storage but unreadable is added to r.Lost instead, and its file is left unchanged.
 func (r *recovery) findAbsent(ctx context.Context) error {
 	wanted, err := files.ListWanted(r.to.DB.Read(ctx))
 	if err != nil {
@@ -187,7 +187,8 @@ func (r *recovery) putBack(ctx context.Context, id string, read func() (string, 
 }
 
 // checkNotBehind returns ErrDatabaseBehind if the database is older than the backup, as after a rollback to a snapshot.
-// It relies on the audit log only growing, and on every removal of ballots adding an audit line.
+// The database counts as older if it has fewer audit log lines, or equally many lines but fewer ballots. This works
+// because the audit log only grows, and every removal of ballots adds a line to it.
 func (r *recovery) checkNotBehind(ctx context.Context) error {
 	var lines int64
 	err := r.to.DB.Read(ctx).Raw(`SELECT (SELECT COUNT(*) FROM audit_log), (SELECT COUNT(*) FROM motions),

@@ -36,8 +36,8 @@ type Recompute func(ctx context.Context, tx *gorm.DB, c term.Calendar) error
 
 const holidaysFrom = "SELECT * FROM holidays WHERE notice_year >= ? ORDER BY day"
 
-// Load returns the holiday calendar from the year of the given day onwards. It includes the previous year's notice,
-// because a notice may cover days of a neighbouring year.
+// Load returns the holiday calendar from the year of the given day onwards. It also loads the official holiday schedule
+// (放假通知) of the previous year, because one year's schedule may cover days of a neighbouring year.
 func Load(tx *gorm.DB, from quantity.Date) (term.Calendar, error) {
 	year, err := strconv.Atoi(string(from[:4]))
 	if err != nil {

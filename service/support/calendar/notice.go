@@ -190,8 +190,8 @@ func daysIn(said string, year int) ([]quantity.Date, error) {
 	return out, nil
 }
 
-// holidayIn returns the names of the statutory holidays among days, such as 国庆节、中秋节. If there are none, it returns its
-// second argument, the name of the previous holiday.
+// holidayIn returns the names of the statutory holidays among days, such as 国庆节、中秋节. If there are none, it returns the
+// argument before, which is the name of the previous holiday in the schedule.
 func holidayIn(days []quantity.Date, before string) string {
 	var names []string
 	for _, d := range days {

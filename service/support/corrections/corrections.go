@@ -25,7 +25,8 @@ type Service struct {
 	store.Clock
 }
 
-// Kind is a table whose rows can be corrected.
+// Kind describes one kind of record that staff can correct (更正): its table, the permission required, and how to load a
+// record.
 type Kind struct {
 	Table string
 	Right model.Right
@@ -48,7 +49,7 @@ type Record struct {
 	Saved      func() error
 	Withdrawal *Withdrawal // nil if the record cannot be withdrawn
 	OwnHistory bool        // the caller sees only the corrections that they made
-	// Confidential means that the record names residents. If it is corrected or withdrawn while confidential, only staff
+	// Confidential means that the record contains residents' names. If such a record is corrected or withdrawn, only staff
 	// who may read names can see its history.
 	Confidential bool
 

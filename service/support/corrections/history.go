@@ -59,8 +59,8 @@ func (s *Service) History(ctx context.Context, caller model.Caller, r *Record) (
 	return slices.DeleteFunc(entries, func(e Entry) bool { return hidden[e.recordID] }), nil
 }
 
-// HistoryIn returns the correction history of the withdrawn (deleted) records that belonged directly to the given area
-// or one of its sub-areas, latest first.
+// HistoryIn returns the correction history (更正) of deleted records whose parent was an area rather than another record,
+// latest first. It covers the given area and its sub-areas.
 func (s *Service) HistoryIn(ctx context.Context, areaCode string) ([]Entry, error) {
 	return s.listEntries(ctx, "parent_id BETWEEN ? AND parent_id IN (SELECT code FROM areas)", access.Area(areaCode))
 }

@@ -24,7 +24,7 @@ func (s *Snapshot) Add(name, label string, value any) {
 	*s = append(*s, snapshotValue{name, label, fmt.Sprint(value), !reflect.ValueOf(value).IsZero()})
 }
 
-// AddKnown appends a value that counts as entered even if it is zero.
+// AddKnown is like Add, for a field in which zero is a real value. Add would treat a zero as "not yet entered".
 func (s *Snapshot) AddKnown(name, label string, value any) { s.Add(name, label, fmt.Sprint(value)) }
 
 // Overwrite describes a save through a record's ordinary edit form, with the values before and after.

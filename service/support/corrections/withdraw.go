@@ -14,8 +14,9 @@ import (
 type Withdrawal struct {
 	Name string // the Chinese name of the record type, such as 督查记录
 	Note string // explains the effects of the withdrawal to the clerk
-	// Parent is the ID of the parent record, or an area code, whose correction history keeps the content of the deleted
-	// row. If Parent is empty, the row is not deleted, and Apply must mark it as withdrawn.
+	// Parent says where a withdrawn record's content is kept after its row is deleted: in the correction history (更正记录) of
+	// the parent record with this ID, or of the area with this code. If Parent is empty, the row is not deleted, and Apply
+	// must mark it as withdrawn.
 	Parent string
 	// Apply validates the withdrawal, updates what depends on the record and sends notifications. It may be nil.
 	Apply func(reason string) error

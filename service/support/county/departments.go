@@ -17,8 +17,9 @@ import (
 
 // Directory holds the county's departments with their history.
 //
-// The department "street" means the office of the street that contains the object in question. The rows with that code
-// belong to the first street; every other street's office is stored under the street's nine-digit code.
+// The department code "street" is special: it means the office of whichever street a case or project lies in. In
+// storage, the rows with the code "street" describe the office of the installation's first street. The office of every
+// other street is stored under that street's nine-digit area code.
 type Directory struct {
 	Division
 	rows []model.Department // oldest first

@@ -81,5 +81,6 @@ func (k Setting[T]) Write(tx *gorm.DB, caller model.Caller, code string, value T
 	return k.Save(tx, street, code, value)
 }
 
-// FormerNames maps the former name of each renamed community, which old lists still use, to its code.
+// FormerNames is the setting that maps the former name of each renamed community to the community's area code. Old
+// lists still use the former names.
 const FormerNames Setting[string] = "former_name"

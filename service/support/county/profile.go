@@ -36,7 +36,8 @@ func ReadProfile(db *gorm.DB) (Profile, error) {
 	return Profile{Policy: model.DefaultPolicy}, err
 }
 
-// HideRanks hides the assessment's ranks and points, and leaves the rest of the profile as it is.
+// HideRanks sets the option in the county's profile that hides ranks and points in the assessment (考核) of communities
+// and departments. It leaves the profile's other settings unchanged.
 func HideRanks(tx *gorm.DB) error {
 	p, err := ReadProfile(tx)
 	if err != nil {
@@ -107,8 +108,8 @@ func (s *Service) SetProfile(ctx context.Context, caller model.Caller, p Profile
 	})
 }
 
-// ListDifferences returns Chinese messages about where the server's settings differ from the stored values, which take
-// precedence.
+// ListDifferences returns a Chinese message for each setting, such as the county or street, that differs between the
+// server's configuration and the database. The value in the database is the one that applies.
 func (s *Service) ListDifferences(ctx context.Context) ([]string, error) {
 	db := s.DB.Read(ctx)
 	d, err := ReadDivision(db)

@@ -6,11 +6,13 @@ import (
 	"gongdi/model"
 )
 
-// Kind lists the rows that make up one kind of draft. The first part is the draft's own row.
+// Kind describes where one kind of draft, such as a motion or notice, is stored. Each element selects the draft's rows
+// in one table. The first element selects the draft's main row.
 type Kind []part
 
-// part selects the rows of one table that belong to a draft. The draft's version is computed from all their columns
-// except the ignored ones, so columns added later count automatically.
+// part selects the rows of one table that belong to a draft, such as a draft motion. The draft's version is computed
+// from every column of these rows, except the columns that are explicitly ignored. A column that is added to the table
+// later is therefore included automatically.
 type part struct {
 	table, where string   // the placeholder in where is the draft's ID
 	held         bool     // lock these rows, because they can be written without locking an earlier part

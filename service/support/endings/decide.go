@@ -177,8 +177,9 @@ const closeTasks = "UPDATE ending_tasks SET done_at = ? WHERE ending_id = ? AND 
 // office's to-do list.
 func CloseTasks(r *Run, endingID string) error { return CloseTasksAt(r, endingID, "") }
 
-// CloseTasksAt marks as done the open to-do tasks that the change record (变更登记) endingID created, but only those whose
-// link equals the given console path. An empty link matches every task. r supplies the transaction and the time.
+// CloseTasksAt marks as done the open to-do tasks that were created by the change record (变更登记) endingID. If link is
+// not empty, it closes only the tasks that point to that page of the staff console. r supplies the transaction and the
+// time.
 func CloseTasksAt(r *Run, endingID, link string) error {
 	if err := r.Tx.Exec(closeTasks+" AND ? IN ('', link)", r.Now, endingID, link).Error; err != nil {
 		return fmt.Errorf("close the tasks of ending %s: %w", endingID, err)

@@ -51,8 +51,8 @@ type Request struct {
 	Reason          string
 	FileIDs         []string
 	Input           any // extra input for this kind of event; see Run.ReadInput
-	// ProposedBy is the ID of the clerk who proposed the change elsewhere. If it is set to somebody else, the caller
-	// counts as the confirming second clerk, as when an heir is approved.
+	// ProposedBy is the ID of a clerk who has already proposed this change in another workflow, such as by entering an
+	// heir for approval. If that clerk is not the caller, the caller counts as the second clerk who confirms the change.
 	ProposedBy string
 }
 
@@ -153,8 +153,9 @@ func (s *Service) Record(ctx context.Context, tx *gorm.DB, caller model.Caller, 
 	return s.saveStep(r, "record", r.Reason)
 }
 
-// supersedeProposal handles an earlier change record (变更登记) of the same kind and subject that still awaits a second
-// clerk. It cancels that record if r takes effect immediately, and returns ErrWaiting if r needs confirmation too.
+// supersedeProposal runs when the change record r (变更登记) is entered. It looks for an earlier record of the same kind
+// and subject that still awaits a second clerk's confirmation. If r takes effect immediately, it cancels that earlier
+// record. If r needs a confirmation too, it returns ErrWaiting.
 func (s *Service) supersedeProposal(r *Run, q Request) error {
 	waiting, err := FindProposal(r.Tx, q.Kind, q.SubjectID)
 	if errors.Is(err, ErrNotWaiting) {

@@ -85,7 +85,8 @@ func ListSubjects(db *gorm.DB, kinds ...Kind) (subjects []Subject, err error) {
 	return subjects, nil
 }
 
-// AgeOfOldest returns how long the oldest log entry of the given kinds has been pending, or zero if there is none.
+// AgeOfOldest returns how long the oldest logged change of the given kinds has been waiting for the cached statistics
+// to be recomputed, or zero if none is waiting.
 func AgeOfOldest(db *gorm.DB, kinds ...Kind) (time.Duration, error) {
 	var id *string
 	if err := db.Raw("SELECT MIN(id) FROM figure_changes WHERE kind IN ?", kinds).Row().Scan(&id); err != nil {

@@ -11,8 +11,9 @@ import (
 	"gongdi/model"
 )
 
-// DisableStaff disables an account: it is logged out everywhere at once and cannot log in. It returns ErrOwnAccount if
-// administrators try to disable their own account, which is meant to leave one administrator.
+// DisableStaff disables a staff account: it is logged out everywhere at once and cannot log in. It returns
+// ErrOwnAccount if the caller tries to disable their own account. That rule is meant to ensure that one administrator
+// remains.
 func (s *Service) DisableStaff(ctx context.Context, by model.Caller, id, reason string) error {
 	return s.manageAccount(ctx, by, id, "disable", reason, func(tx *gorm.DB, account model.Staff) error {
 		if account.DisabledAt != nil {

@@ -30,8 +30,8 @@ var Agreement string
 
 // Privacy returns the version and text of the current privacy notice (个人信息保护告知): what is stored about residents, why,
 // for how long, and what they may request. The version is a digest of the text, so no change goes unnoticed. The notice
-// names the area's street; if the area does not identify one of several streets, the general notice is returned, which
-// names none.
+// names the street office of the given area. If the area does not determine a street, the notice uses a general wording
+// instead of a name.
 //
 // Law: PIPL art. 17 (handler and contact, purpose, manner, categories, retention, rights), art. 30 (sensitive data),
 // art. 35 (public bodies).

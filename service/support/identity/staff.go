@@ -50,8 +50,9 @@ const nameMost = 50
 // staffName is the vault field under which a staff member's name is encrypted.
 const staffName vault.Field = "staff.name"
 
-// CreateStaff creates a staff account. An account created by an administrator must lie in their area, and must change
-// its password before doing anything else. Neither applies to an account created by Console.
+// CreateStaff creates a staff account. If an administrator creates it, the account must lie in the administrator's
+// area, and its user must change the password before doing anything else. Neither rule applies if by is Console, the
+// caller that stands for the command line.
 func (s *Service) CreateStaff(ctx context.Context, by model.Caller, n NewStaff) (Account, error) {
 	n.Username = normalUsername(n.Username)
 	if err := n.checkNewStaff(by); err != nil {

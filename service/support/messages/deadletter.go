@@ -49,8 +49,9 @@ func narrowTo(db *gorm.DB, caller model.Caller, where string, args ...any) (stri
 	return where + " AND SUBSTR(" + areaOfMessage + ", 1, 9) = ?", append(args, d.Streets[0].Code, street), nil
 }
 
-// ProgressOf counts inbox messages by the state of their WeChat push. It counts the messages about one object, except
-// those sent to residents who are not yet verified. With a zero About it counts the last week's messages instead.
+// ProgressOf counts the inbox messages about one object, such as a vote, by the state of their WeChat push. Messages to
+// residents who are not yet verified are left out. If the argument about is the zero value, it counts the last week's
+// messages instead.
 func (s *Service) ProgressOf(ctx context.Context, about model.About) (Progress, error) {
 	return s.ProgressFor(ctx, model.Caller{}, about)
 }
@@ -124,7 +125,8 @@ func (s *Service) CountBlocked(ctx context.Context) (blocked []Blocked, _ error)
 	return blocked, nil
 }
 
-// ErrNotDead is returned when resending a message whose push has neither failed nor an unknown outcome.
+// ErrNotDead is returned when staff try to resend a message that needs no resending. A message can be resent only if
+// its WeChat push failed or has an unknown outcome.
 var ErrNotDead = fault.New(fault.Conflict, "message_not_dead", "这条消息不需要重新发送")
 
 const (

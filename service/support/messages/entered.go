@@ -22,8 +22,9 @@ const (
 // owner which button to tap if they did not sign it.
 const DenialAdvice = "不是您签的，请点“不是我签的”。"
 
-// standaloneKinds lists the kinds of message that report an entry made in a resident's name, or answer the resident.
-// Later messages about the same object, such as a vote's result, must not hide them.
+// standaloneKinds lists the kinds of inbox message that a later message about the same object, such as a vote's result,
+// must not hide. They either tell a resident that staff entered something in the resident's name, such as a paper
+// ballot, or reply to the resident, for example to an objection.
 var standaloneKinds = []string{
 	BallotEntered, SignatureEntered, MoneyEntered, CandidateEntered, AnswerEntered, DeclineNoted,
 	"evidence_request", "objection", "payer_changed", "roll_correction", "roll_report", "suggestion",

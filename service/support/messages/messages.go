@@ -57,16 +57,16 @@ type Notification struct {
 	Fields   map[string]string
 	// Until is when the push expires; the zero value means after one day.
 	Until time.Time
-	// Urgent allows a notice to use up the reader's last push consent (订阅授权).
+	// Urgent allows the notification to use the last remaining WeChat push that the recipient has permitted (订阅授权).
 	Urgent bool
 }
 
 // textMost is the maximum length of a message's text, in characters.
 const textMost = 500
 
-// Send adds a notification to residents' inboxes, which also queues its push, inside the transaction of the change that
-// it reports. For a whole audience, record the change in one row instead, and call Send from a background job in
-// batches of a few hundred.
+// Send adds a notification to residents' inboxes and queues its WeChat push. Call it inside the transaction of the
+// change that it reports. Do not notify a large audience, such as a whole street, that way: store one row that marks
+// the work as due, and let a background job call Send for a few hundred residents at a time.
 func Send(tx *gorm.DB, residents []string, notification Notification, at time.Time) error {
 	return SendAll(tx, notification.For(residents, at))
 }

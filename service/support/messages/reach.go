@@ -167,9 +167,9 @@ func readMailing(db *gorm.DB, m Mailing) (all []model.InboxMessage, _ error) {
 	return all, nil
 }
 
-// NoneReached returns an SQL condition that messages did not reach a resident: messages about the given objects were
-// sent since the given time, but none was read or pushed through WeChat. aboutType is a plain value. The other
-// arguments are SQL expressions, and aboutIDs is a comma-separated list of them.
+// NoneReached returns an SQL condition that messages did not reach a resident. It holds if messages about the given
+// objects were sent since the given time, but none was read or pushed through WeChat. aboutType is a plain string,
+// while resident and since are SQL expressions. aboutIDs is a comma-separated list of SQL expressions.
 func NoneReached(resident, aboutType, aboutIDs, since string) string {
 	return fmt.Sprintf(`(SELECT MAX(t.read_at IS NOT NULL OR t.push_state = '%s') FROM resident_tidings t
 WHERE t.resident_id = %s AND t.about_type = '%s' AND t.about_id IN (%s) AND t.at >= %s) = 0`,

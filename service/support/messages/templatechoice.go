@@ -93,8 +93,8 @@ var wordingRules = map[string]string{
 
 const enumRule = "微信后台为这一栏列出的值"
 
-// wordingRule returns the Chinese description of the fixed text that a template key accepts, or "" if it accepts no
-// typed text.
+// wordingRule describes, in Chinese, what fixed text an administrator may type into a field of a WeChat message
+// template. It returns "" if the field accepts no typed text.
 func wordingRule(k wechat.Keyword) string {
 	if len(k.Options) > 0 {
 		return ""

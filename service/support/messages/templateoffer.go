@@ -62,8 +62,9 @@ func OfferTemplate(t wechat.Template, chosen ChosenTemplate, now time.Time) Temp
 	return offer
 }
 
-// fillSamples returns two sample values of a template key, as the outbox would fill it: for a message that has every
-// value, and for one that has few.
+// fillSamples returns two examples of what one field (key) of a WeChat message template would show if it were set to
+// value. The first example is for a vote reminder, which supplies a title, an estate and dates. The second is for a
+// message that has only a short text.
 func fillSamples(key, value string, now time.Time) []string {
 	const day = 24 * time.Hour
 	reminder := Notification{PushText: "两天内截止，您家还没有投票", Fields: map[string]string{
@@ -104,7 +105,8 @@ func proposeValues(t wechat.Template) map[string]string {
 	return values
 }
 
-// findTextKey returns the template key best suited to the message's text, or "" if there is none.
+// findTextKey returns the key of the WeChat template field that is best suited to hold a message's text, or "" if no
+// field can hold text.
 func findTextKey(t wechat.Template) string {
 	things := slices.DeleteFunc(slices.Clone(t.Keywords), func(k wechat.Keyword) bool {
 		return typeOfKey(k.Key) != "thing"

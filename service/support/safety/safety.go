@@ -58,8 +58,8 @@ func (s *Service) Submit(tx *gorm.DB, by model.Caller, item Item) error {
 	return s.SubmitOnce(tx, by, item)
 }
 
-// SubmitOnce queues content for moderation like Submit, but retains existing checks, such as those added by another
-// replica. Use it for content that nobody else changes.
+// SubmitOnce queues content for moderation (内容审核) like Submit, but keeps any checks already stored for the object, such
+// as those that another replica has just added. Use it for content that nobody else changes.
 func (s *Service) SubmitOnce(tx *gorm.DB, by model.Caller, item Item) error {
 	var rows []model.SafetyCheck
 	if item.Words != "" {

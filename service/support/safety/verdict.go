@@ -54,8 +54,9 @@ func RecordEvent(tx *gorm.DB, e wechat.Event, now time.Time) (fresh bool, err er
 	return fresh, nil
 }
 
-// applyVerdict applies WeChat's verdict to a check that is still pending with that trace ID, and reports whether it
-// did. A nil verdict sends the check to manual review.
+// applyVerdict applies WeChat's content moderation (内容审核) verdict v to the moderation record c, and reports whether it
+// did. It does nothing unless c is still pending and has the given trace ID. If v is nil, the content goes to manual
+// review.
 func (s *Service) applyVerdict(c *model.SafetyCheck, trace string, v *wechat.Verdict) bool {
 	if c.State != model.SafetyPending || c.TraceID != trace {
 		return false

@@ -35,8 +35,8 @@ func EncodeRestored(values map[string]string) (name, value string) {
 	return restoredPrefix + store.NewID(), encoded.Encode()
 }
 
-// FindRestored returns the server settings saved from restored backups. If a server was restored again before its
-// settings were put back, the earlier values take precedence unless they are empty.
+// FindRestored returns the server settings that restores have saved from their backups, by name. After several
+// restores, a setting may have several saved values; the earliest non-empty one is returned.
 func FindRestored(stored map[string]string) map[string]string {
 	values := map[string]string{}
 	for _, name := range slices.Sorted(maps.Keys(stored)) {

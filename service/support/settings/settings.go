@@ -47,7 +47,8 @@ const (
 	ReleasedVersion = "mini_program.released_version"
 )
 
-// The settings for the template chosen for all subscribe messages (订阅消息). GONGDI_WECHAT_TEMPLATES takes precedence.
+// The keys of the settings that store the WeChat template used for all subscribe messages (订阅消息). The environment
+// variable GONGDI_WECHAT_TEMPLATES overrides these settings.
 const (
 	MessageTemplate      = "mini_program.template"       // a messages.ChosenTemplate; empty for none
 	MessageTemplateAppID = "mini_program.template_appid" // the AppID that the template belongs to

@@ -19,9 +19,9 @@ const stoppedPause = time.Hour
 // grows through Append, and resumes by itself.
 func (r *Run) IsAutomatic() bool { return r.CreatedBy == "" }
 
-// Append queues an SMS to a mobile number in a system-started batch, and returns the message's ID. The Run argument
-// supplies the batch's ID and text; the batch is created or reopened as needed. A number already in the batch gets no
-// second message, unless its first was skipped.
+// Append queues an SMS to a mobile number in a batch that the system sends automatically, and returns the message's ID.
+// The argument given supplies the batch's ID and text; the batch is created or reopened as needed. If the batch already
+// has a message to this number, no second one is queued. If that earlier message was skipped, it is queued again.
 func (s *Service) Append(tx *gorm.DB, given Run, number string) (string, error) {
 	given.ExpiresAt = store.Millisecond(given.ExpiresAt)
 	run, err := s.holdOrCreateRun(tx, given)

@@ -91,8 +91,8 @@ func queryMessages(db *gorm.DB, where string, args ...any) (found []Message, _ e
 	return found, nil
 }
 
-// FindPullFailure returns the error code of a failed request for a pending SMS delivery receipt, or "" if there is
-// none.
+// FindPullFailure returns the error code with which polling the SMS provider for a delivery receipt (回执) failed, for
+// any one message that still awaits its receipt. It returns "" if there is no such failure.
 func FindPullFailure(db *gorm.DB) (string, error) {
 	found, err := queryMessages(db, "pull_after"+isSet+" AND cause = ? LIMIT 1", PullFailed)
 	if err != nil || len(found) == 0 {

@@ -18,7 +18,8 @@ const (
 	pullPeriod = 6 * 24 * time.Hour
 	// clockSkew is the largest difference that the SMS provider tolerates between our clock and its own.
 	clockSkew = 5 * time.Minute
-	// matchWindow is how soon a delivery receipt must follow a message to be matched to it by time alone.
+	// matchWindow applies to a delivery receipt that cannot be matched to an SMS by serial number or label. The receipt
+	// may still be matched to an SMS if it reports a delivery within this time after the SMS was sent.
 	matchWindow = 10 * time.Minute
 	maxSerial   = 100
 	maxReason   = 100
@@ -114,9 +115,12 @@ func (s *Service) updateAwaited(ctx context.Context, m Message, set string, valu
 	return updated, err
 }
 
-// matchReceipt returns the delivery receipt of the SMS m among the receipts for its phone number, or the zero value. It
-// matches by serial number or batch label. If both are missing it matches by time, ignoring receipts that may belong to
-// other messages to that number (others). Exactly one receipt must then remain.
+// matchReceipt finds the delivery receipt of the SMS m among the receipts for its phone number. It returns the zero
+// value if none matches.
+//
+// It matches by serial number or batch label. If m has no serial number and a receipt has no label, it matches by time
+// instead. Such a match must be unique, and must not also fit one of the other messages to that number (the argument
+// others).
 func matchReceipt(m Message, others []Message, receipts []provider.Receipt) provider.Receipt {
 	var candidates []provider.Receipt
 	for _, r := range receipts {

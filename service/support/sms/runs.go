@@ -136,9 +136,9 @@ func (s *Service) notifyWithReason(tx *gorm.DB, run *Run, headline, reason strin
 		Text: headline + "\n原因：" + reason + "\n" + store.FitColumn(run.Text, 200)}, s.Now())
 }
 
-// CancelRestored cancels the unfinished SMS batches of a restored backup. Messages queued at backup time may have been
-// sent since, so they become Unknown, and their receipts are searched for around the time when they were due. The
-// Service needs only DB and Clock set.
+// CancelRestored cancels the unfinished SMS batches in a database that was restored from a backup. A message that was
+// queued at backup time may have been sent since, so its state becomes Unknown. The provider's delivery receipt for it
+// is later searched for around the time when it was due to be sent. The Service needs only DB and Clock set.
 func (s *Service) CancelRestored(tx *gorm.DB, backedUpAt time.Time) error {
 	runs, err := queryRuns(tx, "due_at IS NOT NULL")
 	if err != nil {

@@ -12,11 +12,13 @@ import (
 
 func refuse(words string) error { return fault.New(fault.Invalid, "practice_refused", words) }
 
-// Admit checks every request to link an account to a home (绑定申请) before it is processed. If the request is a WeChat
-// reviewer's for the fictitious practice estate (体验小区), it assigns the least-used home there.
+// Admit checks every request to link an account to a home (绑定申请) before it is processed. WeChat's app reviewers use a
+// fictitious practice estate (体验小区). For a reviewer's first request, Admit picks the home in that estate with the
+// fewest linked accounts.
 //
-// No clerk sees the practice estate, so a wrong name or number is rejected instead of left pending. An account cannot
-// have both practice and real homes, so that a real complaint is not filed where nobody reads it.
+// No clerk sees the practice estate, so a request for it with a wrong name or ID digits is rejected instead of left
+// pending. An account cannot have both practice and real homes, so that a real complaint is not filed where nobody
+// reads it.
 func (s *Service) Admit(ctx context.Context, caller model.Caller, request *binding.BindRequest) error {
 	claim, err := registry.ReadPracticeClaim(s.DB.Read(ctx), caller.ID, request.PropertyID, s.Now())
 	switch {

@@ -82,8 +82,9 @@ func (s *Service) ReadRound(ctx context.Context) (r Round, _ error) {
 	return r, nil
 }
 
-// Start opens a new practice estate (体验小区) with a new vote, for WeChat's reviewers. It replaces any open one and reuses
-// the six ID-number digits that reviewers must enter, so that instructions already submitted to WeChat still work.
+// Start opens a new practice estate (体验小区) with a new vote, for WeChat's app reviewers. It replaces the open practice
+// estate, if any. Reviewers must enter six digits of a made-up ID number. These digits stay the same, so that the
+// instructions already submitted to WeChat still work.
 func (s *Service) Start(ctx context.Context, caller model.Caller) error {
 	r, err := s.ReadRound(ctx)
 	if err != nil {

@@ -129,8 +129,8 @@ func findOwners(db *gorm.DB, estateID string, o *model.Option) (owners []listedO
 	return owners, nil
 }
 
-// linkCandidate links a candidate to an entry of the owners' list. A candidate copied from an earlier motion is already
-// linked.
+// linkCandidate finds an election candidate in the owners' list (业主名册), and stores the owner, home and building in the
+// ballot option o. It skips a candidate copied from an earlier motion, because that option already has them.
 func (s *Service) linkCandidate(db *gorm.DB, m *model.Motion, o *model.Option) error {
 	if o.OwnerID == "" && o.PropertyID == "" || o.Home != "" {
 		return nil

@@ -21,7 +21,8 @@ type Committees interface {
 }
 
 // fillPurpose validates the purpose of a draft election (选举用途, such as a by-election) and sets the motion's subject
-// from it. A purpose that the program had inferred is cleared, so that a copy does not inherit it.
+// from it. If the purpose was guessed by the program and not chosen by a clerk, it clears the purpose instead. A draft
+// copied from an earlier election therefore does not inherit the guess.
 func fillPurpose(m *model.Motion) error {
 	c := &m.Contest
 	switch {

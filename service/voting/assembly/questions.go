@@ -33,9 +33,9 @@ func CheckBallotSize(m *model.Motion) error {
 	return nil
 }
 
-// StoreQuestions saves the list of motions (议题) of a draft owners' assembly; the last argument is the previous list.
-// New questions get ids, and removed ones are deleted with their attachments. The others keep their links to a scheme
-// or plan version and to an earlier round.
+// StoreQuestions saves the list of motions (议题) of a draft owners' assembly. The last argument is the previous list. A
+// new motion gets an id, and a removed motion is deleted with its attachments. A motion that stays keeps its links to a
+// version of a scheme or lift plan, and to an earlier round of voting.
 func StoreQuestions(tx *gorm.DB, m *model.Motion, before []model.Question) error {
 	dropped := slices.Clone(before)
 	for i := range m.Questions {

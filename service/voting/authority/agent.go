@@ -13,8 +13,8 @@ import (
 )
 
 // grantsForVoter selects the proxy authorisations (委托) with which an agent may vote for a voter. They must be active
-// now, apply to the motion and cover all of the voter's homes. An authorisation given on paper stops covering a home if
-// someone who owned the home at that time is not on the voter roll.
+// now, apply to the motion and cover all of the voter's homes. For an authorisation given on paper, everybody who owned
+// a home when it was given must also be among that home's owners on the voter roll.
 var grantsForVoter = `SELECT g.id, g.principal_id FROM grants g
 WHERE g.agent_id = ? AND g.status = 'active' AND g.from_at <= ? AND g.until_at > ? AND g.motion_id IN ('', ?)
 AND EXISTS (SELECT 1 FROM roll_properties p WHERE p.motion_id = ? AND p.voter_id = ?)

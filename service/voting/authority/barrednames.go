@@ -9,8 +9,8 @@ import (
 	"gongdi/model/rule/roster"
 )
 
-// barredNames holds the queries for the encrypted names of people who may not be agents in an area, keyed by the vault
-// field that decrypts them.
+// barredNames holds the SQL queries for the names of people who may not vote as a proxy (代理人) in an area, such as its
+// staff. The names are encrypted, and each query's key is the vault field that decrypts them.
 var barredNames = map[vault.Field]string{
 	barredName:   "SELECT name FROM barred_agents WHERE ? LIKE CONCAT(area_code, '%')",
 	"staff.name": "SELECT name FROM staff WHERE disabled_at IS NULL AND ? LIKE CONCAT(area_code, '%')",

@@ -26,8 +26,9 @@ func (s *Service) ListCurrent(ctx context.Context, caller model.Caller, endedAft
 	return s.listCurrent(ctx, motionsOfResident, s.valuesOfOwnMotions(caller.ID), endedAfter)
 }
 
-// ListCurrentIn returns the running and recently ended motions of the given estates. It can replace ListCurrent for a
-// resident of those estates who is neither a proxy (代理人) nor a former owner.
+// ListCurrentIn returns the running and recently ended motions of the given estates. Callers can use it instead of
+// ListCurrent for a resident of those estates. They must not do so for a proxy (代理人) or a former owner, who may have
+// votes in other estates.
 func (s *Service) ListCurrentIn(ctx context.Context, estateIDs []string, endedAfter time.Time) ([]model.Motion, error) {
 	if len(estateIDs) == 0 {
 		return nil, nil
@@ -46,9 +47,10 @@ func (s *Service) listCurrent(ctx context.Context, from string, args []any,
 	return motions, nil
 }
 
-// FilterConcerning keeps only the motions that concern the resident: those in which the resident may vote through a
-// home binding, and finished ones in which the resident is a current owner or was an agent. It matches the rule of
-// ResidentsToNotify, and modifies the given slice.
+// FilterConcerning keeps only the motions that concern the calling resident, and modifies the given slice. It uses the
+// same rule as ResidentsToNotify, and keeps:
+//   - motions in which the resident may vote for a home linked to their account (绑定);
+//   - finished motions for a home that the resident now owns, or in which the resident was a voting agent.
 func (s *Service) FilterConcerning(ctx context.Context, caller model.Caller,
 	motions []model.Motion) ([]model.Motion, error) {
 	if len(motions) == 0 {

@@ -71,8 +71,8 @@ func (s *Service) endGrants(r *endings.Run, d *registry.Departure) error {
 	return r.Save(endedGrantsKey, ended)
 }
 
-// isOfNoSurvivor reports whether a paper power of attorney (授权委托书) was signed by somebody who is not a living owner of
-// the homes d.Homes. It compares names.
+// isOfNoSurvivor reports whether the signer of the paper power of attorney g (授权委托书) is not among the living owners of
+// the homes in d.Homes. It compares the signer's name with the owners' names.
 func (s *Service) isOfNoSurvivor(r *endings.Run, d *registry.Departure, g *model.Grant) (bool, error) {
 	name, errName := s.Vault.Decrypt(grantName, g.PrincipalName)
 	living, err := registry.ReadLivingOwners(r.Tx, d.Homes...)

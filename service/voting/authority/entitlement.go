@@ -81,15 +81,16 @@ type voterBinding struct {
 	Former           bool // The home has other owners now.
 }
 
-// Queries for the bindings of voters. A voter id belongs to one voter roll only, so its index alone finds the homes;
-// the motion id is compared afterwards.
+// Queries for the accounts that are linked (绑定) to a voter's homes. They find the homes through the index on the voter
+// id alone, because a voter id belongs to only one voter roll. The motion id is checked after the query.
 var (
 	tiesOfVoter = "SELECT p.motion_id, t.resident_id, t.relation, t.proof, t.representation_id, t.former, " + ownerThen +
 		" AS owner_then FROM roll_properties p JOIN " + registry.ResidentLinks(homesOfOne) +
 		" t ON t.property_id = p.property_id WHERE p.voter_id = ?"
 
 	// bindingsOfVoters is an SQL query for the accounts linked (绑定) to voters' homes. It is cheaper than tiesOfVoter, but
-	// complete only for homes that have never changed owner. The rows of other homes have Former set.
+	// its result is complete only for homes that have never changed owner. It flags the rows of a home that has changed
+	// owner by setting Former.
 	bindingsOfVoters = `SELECT p.motion_id, p.voter_id, IFNULL(b.resident_id, ''), IFNULL(b.relation, ''),
 IFNULL(b.proof, ''), IFNULL(b.representation_id, ''), f.property_id IS NOT NULL,
 IFNULL(` + ownerOfUnsold + `, 0)
@@ -101,8 +102,8 @@ FROM roll_properties p /*! FORCE INDEX (roll_properties_voter) */` +
 type Bindings []*voterBinding
 
 // QueryBindings returns a query that reads the links between resident accounts and the voters' homes (绑定), and appends
-// them to *into. It runs for every ballot, so it uses a cheaper SQL statement. Its result is therefore incomplete for
-// homes that have changed owner.
+// them to *into. The query runs for every ballot, so its SQL is kept simple. As a result, what it reads is incomplete
+// for a home that has changed owner.
 func (s *Service) QueryBindings(into *Bindings, voterIDs ...string) store.Query {
 	where, args := store.WhereIn("p.voter_id", voterIDs)
 	return store.Query{
@@ -153,15 +154,15 @@ func (s *Service) readTies(db *gorm.DB, voterID string) ([]voterBinding, error) 
 
 const homesOfOne = "b.property_id IN (SELECT property_id FROM roll_properties WHERE voter_id = ?)"
 
-// ownerThen is the SQL condition that binding t belongs to a person who owned home p when the voter roll was published,
-// or to that person's heir. If the owner was unknown then, today's owner qualifies. A binding without owner_id stands
-// for the person who owned the home when the binding was made.
+// ownerThen is the SQL condition that the account link (绑定) t belongs to a person who owned home p when the voter roll
+// was published, or to that person's heir. If the roll names no owner for the home, today's owner qualifies. A link
+// with an empty owner_id is taken to belong to whoever owned the home when the link was made.
 var ownerThen = "(t.relation = 'owner' AND (t.former = 0 AND (p.owner_ids = '' OR t.owner_id = '' AND NOT " +
 	registry.SoldBefore("p.owner_ids") + `)
 OR t.owner_id <> '' AND ` + registry.OwnerOrHeir("t", "p.owner_ids") + "))"
 
-// ownerOfUnsold is the SQL condition that binding b (绑定) links an account to a home as one of its owners on the voter
-// roll. It is a simpler form of ownerThen, for a home that has lost no owner.
+// ownerOfUnsold is the SQL condition that the account of binding b (绑定) belongs to an owner whom the voter roll lists
+// for the home. It is a simpler form of ownerThen, for a home from which no owner has been removed.
 const ownerOfUnsold = `(b.relation = 'owner'
 AND (p.owner_ids = '' OR b.owner_id = '' OR INSTR(p.owner_ids, b.owner_id) > 0))`
 
@@ -298,10 +299,12 @@ AND (? = 0 OR v.choice = '' AND (v.unconfirmed = 0 OR ` + motion.CameLate + `)) 
 UNION SELECT g.agent_id FROM motions m CROSS JOIN grants g ON g.estate_id = m.estate_id
 WHERE m.id = ? AND ? = 'result' AND g.agent_id > ? AND ` + helpedIn + " ORDER BY 1 LIMIT ?"
 
-// ResidentsToNotify returns one page of the ids of the residents to notify about a motion; the last two arguments are
-// the final id of the previous page and the page size. These are the residents who may vote through a home binding. For
-// a message about the result, they also include the current owners and the agents who held a proxy grant. If silent is
-// true, homes that have taken part are skipped.
+// ResidentsToNotify returns one page of the ids of the residents to notify about a motion. These are the residents who
+// may vote because their account is linked to a home (绑定). A message about the result also goes to the homes' current
+// owners, and to the agents who held a voting proxy (委托).
+//
+// If silent is true, homes that have already voted are skipped. The argument last is the final id of the previous page,
+// and most is the page size.
 func (s *Service) ResidentsToNotify(tx *gorm.DB, m *model.Motion, kind model.ReminderKind, silent bool, last string,
 	most int) ([]string, error) {
 	var residents []string

@@ -9,9 +9,9 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// barredOnlyBefore is used when an estate moves to another community. It selects the people whom the old community bars
-// from acting as voting agents (不得担任代理人) and the new one does not, so that they can be copied. A street's list needs no
-// copying, because it applies to all its communities.
+// barredOnlyBefore is used when an estate moves to another community. It selects the people who are barred from acting
+// as voting agents (不得担任代理人) in the old community but not in the new one. They are then copied to the new community's
+// list. People barred by the street are not selected, because the street's list already applies to all its communities.
 const barredOnlyBefore = `SELECT * FROM barred_agents WHERE area_code = ? AND LENGTH(area_code) > 9
 AND phone_index NOT IN (SELECT phone_index FROM barred_agents WHERE area_code = ?) ORDER BY id`
 
@@ -62,8 +62,9 @@ func copyBars(r *endings.Run, m registry.Relocation) error {
 	return r.Save("bars", ids)
 }
 
-// dropCopiedBars deletes the barred-agent records that copyBars created, when an estate's move is reverted. It keeps
-// them if another estate was moved to the same community later, because that estate may depend on them.
+// dropCopiedBars runs when an estate's move to another community is reverted. The move had copied the records of people
+// barred from acting as voting agents to the new community (see copyBars), and this function deletes the copies. It
+// keeps them if another estate has since moved to that community, because that estate may need them too.
 func dropCopiedBars(r *endings.Run, m registry.Relocation) error {
 	var ids []string
 	if err := r.Load("bars", &ids); err != nil {

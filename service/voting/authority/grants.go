@@ -148,8 +148,8 @@ func (s *Service) insertGrant(tx *gorm.DB, g model.Grant, motionID, voterID stri
 const (
 	grantByDigest = "SELECT * FROM grants WHERE token_hash = ?"
 	grantByID     = "SELECT * FROM grants WHERE id = ?"
-	// principalOf is the SQL expression that identifies a grant's principal: the resident id or, for a paper grant, the
-	// first home's id.
+	// principalOf is the SQL expression that identifies the owner who gave a voting proxy (委托人). It is the owner's
+	// resident id. For a proxy given on paper, it is the lowest id among the homes that the proxy covers.
 	principalOf = `CASE WHEN principal_id <> '' THEN principal_id ELSE (SELECT MIN(p.property_id)
 FROM grant_properties p WHERE p.grant_id = grants.id) END`
 	principalsOf = "SELECT DISTINCT " + principalOf +
@@ -169,8 +169,9 @@ const principalMasked = `SELECT COALESCE(MIN(o.name_masked), '') FROM ` + regist
 ON o.id = b.owner_id
 JOIN grant_properties g ON g.property_id = b.property_id AND g.grant_id = ? WHERE b.resident_id = ?`
 
-// ReadInvitation returns the proxy grant with the given token to anybody who has the token. If the grant is no longer
-// on offer, it returns ErrGrantEnded to everybody except the grant's agent.
+// ReadInvitation returns an invitation to vote as an owner's agent (委托), to anybody who has the invitation's token.
+// Once the invitation has been accepted, has ended or has expired, only the agent can still read it; other callers get
+// ErrGrantEnded.
 func (s *Service) ReadInvitation(ctx context.Context, caller model.Caller, token string) (*Invitation, error) {
 	db := s.DB.Read(ctx)
 	g, err := readGrant(db, grantByDigest, digestOfToken(token))
@@ -232,8 +233,9 @@ func (s *Service) AcceptGrant(ctx context.Context, caller model.Caller, token st
 	})
 }
 
-// mayBeAgent returns an error if the resident may not be the agent of g. It locks the resident's row, so that
-// concurrent grants are counted against the limit one at a time.
+// mayBeAgent returns an error if the resident may not vote as the agent under the proxy grant g (委托). An agent may
+// represent only a limited number of owners. It locks the resident's row, so that concurrent grants cannot exceed that
+// limit.
 func (s *Service) mayBeAgent(tx *gorm.DB, agentID string, g *model.Grant, now time.Time) error {
 	agent, err := identity.HoldResident(s.DB, tx, agentID)
 	if err != nil {

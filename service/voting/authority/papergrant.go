@@ -92,9 +92,9 @@ func (s *Service) EnterGrant(ctx context.Context, caller model.Caller, p PaperGr
 
 func grantPapers(id string) model.About { return model.About{Type: "grant", ID: id} }
 
-// DecideGrant approves or refuses a paper power of attorney (授权委托书) that another staff member entered. Refusing a grant
-// that is already active revokes it, for use at the owner's request. That returns ErrGrantUsed if the grant is for a
-// single motion and the agent has already voted.
+// DecideGrant approves or refuses a paper power of attorney (授权委托书) that another staff member entered. Staff can also
+// revoke an active one at the owner's request, by refusing it. Revoking fails with ErrGrantUsed if the power of
+// attorney is for a single motion and the agent has already voted.
 func (s *Service) DecideGrant(ctx context.Context, caller model.Caller, id string, approve bool,
 	reason string) (PaperGrantView, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (PaperGrantView, error) {

@@ -48,8 +48,8 @@ func (s *Service) valuesOfOwnMotions(residentID string) []any {
 	return []any{now, residentID, residentID, now, now, residentID, now, residentID}
 }
 
-// FindForResident returns a published motion of an estate where the caller is bound to a home or holds a proxy grant,
-// or in which the caller votes as a former owner.
+// FindForResident returns a published motion if the calling resident may see it. The caller must be linked to a home in
+// the motion's estate (绑定), hold a voting proxy (委托) there, or be entitled to vote in the motion as a former owner.
 func (s *Service) FindForResident(ctx context.Context, caller model.Caller, motionID string) (*model.Motion, error) {
 	db := s.DB.Read(ctx)
 	return motion.OrQuestion(db, motionID, func(id string) (*model.Motion, error) {
@@ -78,9 +78,9 @@ CROSS JOIN roll_voters v ON v.motion_id = p.motion_id AND v.id = p.voter_id
 WHERE p.motion_id IN ?
 ORDER BY v.position`
 
-// votersOfBindings selects the voters for whom a resident may act. It is a cheaper form of votersOfResident, meant for
-// homes that have not changed owner. It sets the column is_unusual if a home has changed owner or the resident holds a
-// proxy grant (委托).
+// votersOfBindings selects the voters for whom a resident may act. It is a cheaper form of votersOfResident for the
+// usual case: the homes have not changed owner, and the resident holds no proxy grant (委托). In any other case it sets
+// the column is_unusual.
 var votersOfBindings = "SELECT v.*, b.relation, " + ownerOfUnsold + " AS owner_then, " +
 	registry.HasFormerOwner("b.property_id") + " OR " + registry.IsFormerOwner + `
 OR EXISTS (SELECT 1 FROM grants g WHERE g.agent_id = ? AND g.status = 'active' AND g.until_at > ?) AS is_unusual
@@ -88,7 +88,8 @@ FROM ` + registry.ActiveBindingsOfOne + ` b CROSS JOIN roll_properties p ON p.pr
 CROSS JOIN roll_voters v /*! FORCE INDEX (PRIMARY) */ ON v.motion_id = p.motion_id AND v.id = p.voter_id
 WHERE p.motion_id IN ?`
 
-// tiedVoter is a voter together with one of a resident's bindings to the voter's homes.
+// tiedVoter is a voter on a voter roll, with the details of a resident's account link (绑定) to one of that voter's
+// homes.
 type tiedVoter struct {
 	model.RollVoter
 	Relation          model.Relation

@@ -129,8 +129,8 @@ func (s *Service) enterAnswer(tx *gorm.DB, m *lockedMotion, a AcceptedAnswer, li
 }
 
 // followAccepted runs when a different version of a voter's ballot becomes the one that counts; before and after are
-// the two version numbers. If either version is an unverified resident's phone answer that a clerk accepted (核对计入), it
-// calls the hook AcceptedChanged to say whether that answer counts now.
+// the two version numbers. A version can come from an unverified resident's phone answer that a clerk accepted (核对计入).
+// If such a version starts or stops counting, followAccepted reports that to the hook AcceptedChanged.
 func (s *Service) followAccepted(tx *gorm.DB, versions []model.Ballot, before, after int) error {
 	for _, b := range versions {
 		hasChanged := (b.Version == before) != (b.Version == after)

@@ -12,10 +12,10 @@ import (
 
 const votersAwaitingReceipt = "SELECT v.* FROM roll_voters v WHERE v.motion_id = ? AND " + motion.AwaitsReceipt
 
-// AdmitUnlogged lifts the need for a receipt log entry (收票登记) from paper ballots after a vote was extended. A paper
-// entered after the close needs such an entry to prove that it arrived in time, but these papers are no longer late.
-// Each is stored as a new ballot version with the same clerk, dates, scans and second check. The caller must have
-// locked the motion.
+// AdmitUnlogged runs after a vote's deadline was extended. A paper ballot entered after the deadline counts only once
+// the log of received papers (收票登记) proves that it arrived in time. The extension makes that proof unnecessary for the
+// papers entered so far, so AdmitUnlogged removes the requirement from them. It stores each paper as a new ballot
+// version with the same clerk, dates, scans and second check. The caller must have locked the motion.
 func (s *Service) AdmitUnlogged(tx *gorm.DB, m *model.Motion) error {
 	var voters []model.RollVoter
 	if err := tx.Raw(votersAwaitingReceipt, m.ID).Scan(&voters).Error; err != nil {

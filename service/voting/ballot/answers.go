@@ -28,8 +28,9 @@ func (s *Service) saveAnswers(tx *gorm.DB, row *model.RollVoter, choice vote.Cho
 	return s.Surveys.SaveAnswers(tx, v, f)
 }
 
-// findQuestionnaireFor returns the questionnaire that a ballot answers, or nil if the motion has none or the ballot is
-// invalid. In those cases, a form with answers is an error.
+// findQuestionnaireFor returns the questionnaire that is attached to a motion and filled in with the ballot. It returns
+// nil if the motion has no questionnaire or the ballot is invalid. It is an error for the form f to contain answers in
+// those two cases.
 func (s *Service) findQuestionnaireFor(tx *gorm.DB, motionID string, choice vote.Choice,
 	f surveys.FilledForm) (*model.Survey, error) {
 	v, err := s.QuestionnaireOf(tx, motionID)
@@ -44,7 +45,9 @@ func (s *Service) findQuestionnaireFor(tx *gorm.DB, motionID string, choice vote
 	return nil, nil
 }
 
-// updateAnswers sets a household's questionnaire answers to those of its currently counted ballot.
+// updateAnswers updates a household's answers to the questionnaire that is filled in together with a ballot (一户一表). It
+// takes the answers that came with the household's currently counted ballot. If the household has no valid ballot, its
+// answers are withdrawn.
 func (s *Service) updateAnswers(tx *gorm.DB, row *model.RollVoter) error {
 	v, err := s.QuestionnaireOf(tx, row.MotionID)
 	if v == nil || err != nil {

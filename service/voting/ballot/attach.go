@@ -24,8 +24,9 @@ var (
 // AttachPapers links paper ballots to an entry of the log of ballots received (收票登记). A paper ballot that was typed in
 // after voting closed needs such an entry in order to count. Each paper keeps its clerk, scans and second check.
 //
-// It links none if the entry was struck out, lacks a required second collector, or lists fewer papers than are to be
-// linked. Thus the order of voterIDs never decides which papers count. Other errors are reported for each paper.
+// It links no paper if the entry was struck out or lacks a required second collector. It also links none if the entry
+// lists too few papers, because linking only some would let the order of voterIDs decide which ballots count. Other
+// errors are reported for each paper.
 func (s *Service) AttachPapers(ctx context.Context, caller model.Caller, motionID, receiptID string,
 	voterIDs []string) ([]BatchResult, error) {
 	return motion.ChangeVotes(ctx, s.Base, motionID, func(tx *gorm.DB) ([]BatchResult, error) {

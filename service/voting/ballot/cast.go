@@ -92,9 +92,9 @@ func (s *Service) Cast(ctx context.Context, caller model.Caller, v Vote) (Cast, 
 	return s.castOf(b, saved.Receipt.Ref)
 }
 
-// savedCast identifies the ballot version that a request to vote created or found already stored. Nothing more is
-// stored with the request's idempotency key. That is enough, because a ballot version never changes, and signing its
-// receipt again gives the same result.
+// savedCast identifies the stored ballot version that results from a request to vote. It is all that is saved under the
+// request's idempotency key. A repeated request can be answered from it, because a ballot version never changes, and
+// signing its receipt (回执) again gives the same result.
 type savedCast struct {
 	Receipt struct {
 		Ref     string `json:"ref"`
@@ -187,9 +187,9 @@ func (m *lockedMotion) checkPhoneBallot(r castRequest, row *model.RollVoter, led
 	return nil
 }
 
-// AnsweredByOwner reports whether an owner's ballot prevents a resident, such as a tenant or relative, from changing
-// the home's vote. The argument as is that resident's relation to the home. An owner is never prevented, and an agent
-// (代理人) may replace a ballot cast by an agent.
+// AnsweredByOwner reports whether a resident, such as a tenant or relative, may not change a home's vote because the
+// current ballot is an owner's. The argument "as" is that resident's relation to the home. It returns false if the
+// resident is an owner, or is an agent (代理人) and the current ballot was also cast by an agent.
 func AnsweredByOwner(row *model.RollVoter, as model.Relation) bool {
 	stands := row.Choice != "" && row.Choice != vote.Invalid
 	replacesProxy := as == model.RelationAgent && row.Channel == vote.Proxy

@@ -26,7 +26,8 @@ var (
 )
 
 // ConfirmPaper records the second check (复核) of an entered paper ballot, made by another staff member or by a
-// scrutineer of the motion. A paper entered after the close also needs a receipt log entry before it counts.
+// scrutineer (监票人) of the motion. A ballot entered after voting closed counts only once the log of received paper
+// ballots (收票登记) also covers it.
 func (s *Service) ConfirmPaper(ctx context.Context, caller model.Caller, motionID,
 	voterID string) (vote.Standing, error) {
 	return motion.ChangeVotes(ctx, s.Base, motionID, func(tx *gorm.DB) (vote.Standing, error) {
@@ -113,8 +114,9 @@ func (s *Service) confirmPaper(ctx context.Context, tx *gorm.DB, caller model.Ca
 	return b.Standing, s.Audit.RecordOn(ctx, tx, caller, model.CheckPaper, &w.Motion, "confirm", "")
 }
 
-// mayCheck returns ErrOwnEntry if the caller entered the paper ballot, through any account, or is a scrutineer who owns
-// the home.
+// mayCheck returns ErrOwnEntry if the caller may not make the second check (复核) of a paper ballot. That is so if the
+// caller entered the ballot, through any of their accounts, or is a resident scrutineer (监票人) and it is their own
+// home's ballot.
 func mayCheck(tx *gorm.DB, caller model.Caller, waiting *model.Ballot, now time.Time) error {
 	err := identity.CheckDifferentPerson(tx, caller, waiting.StaffID, ErrOwnEntry)
 	if err != nil || caller.Kind == model.StaffSession {
@@ -151,7 +153,7 @@ func (s *Service) ListPendingPapers(ctx context.Context, motionID string, offset
 }
 
 // ListUnchecked returns a page of a motion's paper ballots that await their second check (复核). Unlike
-// ListPendingPapers, it omits those that lack only their receipt log entry (收票登记).
+// ListPendingPapers, it omits ballots that wait only for an entry in the log of ballots received (收票登记).
 func (s *Service) ListUnchecked(ctx context.Context, motionID string, offset, limit int) ([]WaitingPaper, int64,
 	error) {
 	return s.listWaiting(ctx, motionID, motion.AwaitsCheck, offset, limit)

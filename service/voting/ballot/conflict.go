@@ -31,8 +31,8 @@ const (
 	PhoneStands ConflictChoice = "phone"
 )
 
-// ResolveConflictOnPhone records an owner's decision, made on the phone, on whether a paper ballot or the conflicting
-// phone ballot counts. It is allowed until counting ends.
+// ResolveConflictOnPhone is for a voter whose paper ballot and phone ballot conflict. It records which of the two
+// ballots counts, as chosen by an owner on the phone. The choice is allowed until counting ends.
 func (s *Service) ResolveConflictOnPhone(ctx context.Context, caller model.Caller, e authority.Entitlement, motionID,
 	voterID string,
 	which ConflictChoice) (vote.Standing, error) {
@@ -45,8 +45,8 @@ func (s *Service) ResolveConflictOnPhone(ctx context.Context, caller model.Calle
 }
 
 // ResolveConflictInPerson records an owner's decision, made before two named witnesses (当面确认), on whether a paper
-// ballot or the conflicting phone ballot counts. If the paper has had no second check, the clerk who entered it may not
-// record this.
+// ballot or the conflicting phone ballot counts. While the paper ballot awaits its second check (复核), the clerk who
+// entered that ballot may not record the decision.
 func (s *Service) ResolveConflictInPerson(ctx context.Context, caller model.Caller, motionID, voterID string,
 	which ConflictChoice,
 	witnesses []string) (vote.Standing, error) {
@@ -95,7 +95,8 @@ func (s *Service) endConflict(ctx context.Context, word conflictDecision) (vote.
 	})
 }
 
-// newVersion returns the ballot version that resolves a voter's conflict between paper and phone.
+// newVersion returns the ballot version that records which of a voter's two conflicting ballots counts: the paper
+// ballot or the phone ballot.
 func (o conflictDecision) newVersion(tx *gorm.DB, row *model.RollVoter, versions []model.Ballot,
 	now time.Time) (model.Ballot, error) {
 	switch {

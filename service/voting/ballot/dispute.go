@@ -136,9 +136,9 @@ type Agreement struct {
 	Scans    []string
 }
 
-// SettleDispute ends a dispute between co-owners about their ballot (共有人异议). It records as the new ballot their
-// agreement, or the decision of the holders of at least two thirds of the shares. If the motion requires a second check
-// of paper ballots, the new ballot waits for it.
+// SettleDispute ends a dispute between a home's co-owners about their ballot (共有人异议), and records the outcome as a new
+// ballot. The outcome is either agreed by the co-owners, or decided by those who own at least two thirds of the home.
+// If the motion requires a second check of paper ballots (复核), the new ballot counts only after that check.
 //
 // Law: Civil Code art. 301.
 func (s *Service) SettleDispute(ctx context.Context, caller model.Caller, a Agreement) (vote.Standing, error) {

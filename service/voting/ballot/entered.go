@@ -120,9 +120,12 @@ func readVoterFile(db *gorm.DB, motionID, voterID string) (voterFile, error) {
 	return voterFile{row, versions, m.Stage == model.StageSealed}, err
 }
 
-// showsScans reports whether the caller may see the scans of a paper ballot, which reveal its choice. It is true once
-// the vote's result is final (封存). Before that, the paper must await a second check (复核) or a decision on conflicting
-// ballots, or the caller must have entered or checked it.
+// showsScans reports whether the caller may see the scans of a paper ballot, which reveal its choice. It is true if any
+// of these holds:
+//   - the vote's result is final (封存);
+//   - the paper awaits its second check (复核);
+//   - the paper conflicts with another ballot, and the conflict is undecided;
+//   - the caller entered or checked the paper.
 func (f voterFile) showsScans(caller model.Caller, paper *model.Ballot) bool {
 	if f.sealed || paper.Version == f.row.Unconfirmed || paper.Version == f.row.OpenConflict {
 		return true
@@ -159,8 +162,8 @@ func scansOf(ballotID string) model.About { return model.About{Type: "ballot", I
 
 func scansOfSheet(id string) model.About { return model.About{Type: "sheet", ID: id} }
 
-// ListScanHolders returns the references under which a paper ballot's scans are attached: its ballot version, and its
-// printed sheet if it has one.
+// ListScanHolders returns the keys under which the scans of a paper ballot are attached. One key is for the stored
+// ballot version. If sheetID is not empty, a second key is for the record of the printed ballot paper.
 func ListScanHolders(ballotID, sheetID string) []model.About {
 	if sheetID == "" {
 		return []model.About{scansOf(ballotID)}

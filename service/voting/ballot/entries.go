@@ -64,8 +64,8 @@ const (
 	sheetsEntered  = "SELECT id, code FROM sheets WHERE id IN (SELECT sheet_id FROM ballots WHERE motion_id = @motion)"
 )
 
-// ListEntries returns, for each voter with a paper ballot, the status of the latest one, in door-to-door order. A paper
-// that was not retracted is preferred.
+// ListEntries returns the status of each voter's latest paper ballot, in door-to-door order. Voters without a paper
+// ballot are left out. A retracted paper is used only if the voter has no other.
 func (s *Service) ListEntries(ctx context.Context, caller model.Caller, motionID string) ([]PaperStatus, error) {
 	var voters []model.RollVoter
 	var ballots []model.Ballot

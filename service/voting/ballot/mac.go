@@ -19,8 +19,9 @@ const (
 	voidedVersions vault.Field = "voided_ballot.versions"
 )
 
-// MAC returns the authentication code of a ballot version. It covers the version's digest, which covers all its fields
-// in the evidence bundle, and also the voter and the person who cast it, which the bundle omits.
+// MAC returns the authentication code of a ballot version. The code covers the version's digest, and so every field
+// that is published in the evidence bundle (证据包). It also covers the IDs of the voter and of the person who cast the
+// ballot, which are not published.
 func MAC(v *vault.Vault, b *model.Ballot) string {
 	return v.Index(ballotMAC,
 		strings.Join([]string{b.Digest, b.VoterID, b.ResidentID, b.StaffID, b.GrantID, b.RepresentationID}, "\n"))
@@ -30,7 +31,8 @@ const (
 	setMAC         = "UPDATE ballots SET mac = ? WHERE motion_id = ? AND voter_id = ? AND version = ?"
 	deleteVersions = "DELETE FROM ballots WHERE motion_id = ? AND voter_id = ?"
 	// detachDisputes is the SQL that ends the co-owners' disputes (共有人异议) over a voter's ballot when that ballot is voided
-	// (作废). It also clears the ballot version that each dispute refers to, because the voter's versions then restart at 1.
+	// (作废). It also clears the ballot version number stored in each dispute. The voter's next ballot is numbered 1 again,
+	// so the old number could refer to the wrong ballot.
 	detachDisputes = `UPDATE disputes SET version = 0, ended_at = COALESCE(ended_at, ?),
 status = CASE WHEN status = 'open' THEN 'withdrawn' ELSE status END WHERE motion_id = ? AND voter_id = ?`
 )
@@ -51,10 +53,10 @@ func (s *Service) AuthenticateAll(tx *gorm.DB, motionID string) (int64, error) {
 	return int64(len(versions)), nil
 }
 
-// Void moves all versions of a voter's ballot to voided_ballots (作废), so that they no longer count and the voter can
-// vote again. If onRoll is true, it also clears the ballot fields of the voter's row on the voter roll. The caller must
-// have locked the motion. Earlier versions are voided too, so that corrupting a later version cannot make an earlier
-// one count again.
+// Void invalidates a voter's ballot (作废), so that it no longer counts and the voter can vote again. It moves all
+// versions of the ballot to voided_ballots. If earlier versions stayed, somebody could make one of them count again by
+// corrupting the latest. If onRoll is true, it also clears the ballot fields of the voter's row on the voter roll. The
+// caller must have locked the motion.
 func (s *Service) Void(tx *gorm.DB, voided model.VoidedBallot, onRoll bool) error {
 	motionID, voterID := voided.MotionID, voided.VoterID
 	versions, err := readBallots(tx, motionID, voterID)
@@ -87,8 +89,9 @@ func (s *Service) Void(tx *gorm.DB, voided model.VoidedBallot, onRoll bool) erro
 	return s.updateAnswers(tx, &model.RollVoter{MotionID: motionID, ID: voterID})
 }
 
-// decryptForArchive decrypts a ballot version's encrypted fields in place, because key rotation does not reach into the
-// archive's JSON. A field that cannot be decrypted is left unchanged.
+// decryptForArchive decrypts a ballot version's encrypted fields in place, before the version is archived as JSON. Key
+// rotation does not re-encrypt values inside that JSON, so they would become unreadable. A field that cannot be
+// decrypted is left unchanged.
 func (s *Service) decryptForArchive(b *model.Ballot) {
 	for field, text := range map[vault.Field]*string{
 		ballotComment: &b.Comment, ballotProxy: &b.Proxy, ballotWitnesses: &b.Witnesses,

@@ -12,8 +12,8 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// marking is the unvalidated content of a ballot: a choice, with the options of a single motion or the answers to an
-// assembly's questions.
+// marking is the content of a ballot before validation. It holds the voter's choice, such as agree, and either the
+// options ticked on a single motion or the answers to each motion of an owners' assembly (业主大会).
 type marking struct {
 	choice  vote.Choice
 	options []string

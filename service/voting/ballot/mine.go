@@ -74,8 +74,8 @@ func (s *Service) addBallots(ctx context.Context, caller model.Caller, mine map[
 	return nil
 }
 
-// openDispute returns the open dispute about a voter's ballot. It returns nil if there is none or the resident is not
-// an owner.
+// openDispute returns the unsettled dispute between co-owners about their home's ballot. It returns nil if there is
+// none, or if the resident who asks is not an owner.
 func (s *Service) openDispute(ctx context.Context, v *OwnVoter) (*model.Dispute, error) {
 	if v.Voter.InvalidReason != model.InvalidDisputed || v.Relation != model.RelationOwner {
 		return nil, nil
@@ -120,9 +120,11 @@ func (s *Service) readStandingBallots(ctx context.Context, voters []model.RollVo
 	return ballots, nil
 }
 
-// standingBallot returns the voter's counted ballot b as the caller may see it, or nil. An owner may always see it;
-// another resident only if they cast it. A poll answer that the caller sent before being verified, and that a clerk
-// then accepted, is marked as cast by the caller.
+// standingBallot returns the voter's counted ballot b for display, or nil if the caller may not see it. An owner may
+// always see the ballot. Any other resident may see only a ballot that they cast.
+//
+// A resident can answer a poll before being verified, and a clerk then enters that answer as a ballot. If the caller
+// gave the answer, the result names the caller as the person who cast the ballot.
 func (s *Service) standingBallot(ctx context.Context, caller model.Caller, v *OwnVoter,
 	b *model.Ballot) (*Cast, error) {
 	if b == nil || v.Relation != model.RelationOwner && b.ResidentID != caller.ID {

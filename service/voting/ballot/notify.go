@@ -17,7 +17,8 @@ func newNotification(b *model.Ballot, kind, text string) messages.Notification {
 }
 
 // describePaper returns the notification that a paper ballot was entered, or that it conflicts with the phone ballot
-// and needs the owners' decision. The message stays in the inbox after the close, so it does not invite a vote.
+// and needs the owners' decision. The text does not ask the reader to vote, because it stays in the inbox after voting
+// has closed.
 func describePaper(m *model.Motion, b *model.Ballot) messages.Notification {
 	if b.Standing == vote.Conflict {
 		n := newNotification(b, "ballot_conflict", "您家投了两次，选的不一样，请您定一个\n"+

@@ -272,8 +272,9 @@ func (s *Service) samePaper(a, b *model.Ballot) (bool, error) {
 		(b.Unlogged || b.ReceiptID != "" || sameInstant(a.ReceivedAt, b.ReceivedAt)), nil
 }
 
-// currentStatusOf returns whether an earlier entry b of a paper ballot now counts, awaits confirmation, is in conflict
-// or is rejected. It decides from the voter's current ballot, given by row and currentMarks.
+// currentStatusOf returns the present status of b, a paper ballot that was entered earlier: counted, awaiting
+// confirmation, in conflict or rejected. It compares b with the voter's current ballot, which is given by row and
+// currentMarks.
 func currentStatusOf(row *model.RollVoter, b *model.Ballot, currentMarks string) vote.Standing {
 	switch {
 	case b.Version == row.OpenConflict:

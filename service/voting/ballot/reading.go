@@ -29,11 +29,12 @@ type Reading struct {
 
 const dropReading = "DELETE FROM paper_readings WHERE motion_id = ? AND voter_id = ? AND version = ? AND read_by = ?"
 
-// RecordReading records that the second checker reads a pending paper ballot differently from how it was entered
-// (复核不一致). The paper stays pending, and the difference appears in the work list of the clerk who entered it. A
-// checker's later reading of the same paper replaces the earlier one.
+// RecordReading records that the person who double-checks a pending paper ballot sees something other on the paper than
+// the clerk entered (复核不一致). The ballot stays pending, and the difference appears in that clerk's work list. A later
+// report by the same checker on the same ballot replaces the earlier report.
 //
-// It returns ErrNothingWaiting or ErrOwnEntry, or a validation error if the reading equals what was entered.
+// It returns ErrNothingWaiting if no ballot is pending, ErrOwnEntry if the caller may not check it, and a validation
+// error if r does not differ from the entry.
 func (s *Service) RecordReading(ctx context.Context, caller model.Caller, r Reading) error {
 	_, err := motion.ChangeVotes(ctx, s.Base, r.MotionID, func(tx *gorm.DB) (bool, error) {
 		m, row, err := s.lockForPaper(tx, r.MotionID, r.VoterID)
@@ -60,8 +61,9 @@ func (s *Service) RecordReading(ctx context.Context, caller model.Caller, r Read
 	return err
 }
 
-// compareReading validates what the second checker read on a paper ballot, and converts it to its stored form. It
-// returns an error if that equals what the clerk entered.
+// compareReading is for a second checker who reads a paper ballot differently from the clerk who entered it. It
+// validates the checker's reading r, and converts it to its stored form. It returns an error if r equals the clerk's
+// entry, because the checker should then simply confirm that entry.
 func (s *Service) compareReading(tx *gorm.DB, m *lockedMotion, row *model.RollVoter, entry *model.Ballot,
 	r Reading) (_ *model.PaperReading, err error) {
 	read := &model.PaperReading{ID: store.NewID(), MotionID: r.MotionID, VoterID: r.VoterID, Version: entry.Version,
@@ -98,7 +100,8 @@ func waitingEntry(tx *gorm.DB, caller model.Caller, m *lockedMotion, row *model.
 	return entry, mayCheck(tx, caller, entry, m.now)
 }
 
-// OpenReading is a checker's differing reading of a paper ballot (复核不一致), with the entry that it differs from.
+// OpenReading is an unresolved disagreement about a paper ballot (复核不一致): what a clerk entered, and what the second
+// checker sees on the paper.
 type OpenReading struct {
 	model.PaperReading
 	Entry model.Ballot

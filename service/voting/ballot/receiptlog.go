@@ -182,9 +182,9 @@ func (s *Service) DecryptNames(field vault.Field, sealed string) ([]string, erro
 const (
 	receiptOfMotion = "SELECT * FROM paper_receipts WHERE motion_id = ? AND id = ?"
 
-	// votersOfReceipt selects the voters whose paper ballots are linked to one entry of the receipt log (收票登记). An entry
-	// states how many papers came in, and each such voter uses up one of them. A paper that was retracted no longer uses
-	// one up, but a paper that a later ballot replaced still does.
+	// votersOfReceipt selects the voters whose paper ballots are linked to one entry of the log of received papers (收票登记).
+	// An entry states how many papers came in, which limits how many voters can be linked to it. A voter whose paper was
+	// retracted is left out. A voter whose paper was replaced by a later ballot is still selected.
 	votersOfReceipt = `SELECT DISTINCT b.voter_id FROM ballots b WHERE b.motion_id = ?
 AND ? IN (b.receipt_id, b.early_receipt_id) AND NOT EXISTS (
 SELECT 1 FROM ballots r WHERE r.motion_id = b.motion_id AND r.voter_id = b.voter_id AND r.confirms = b.version
@@ -192,8 +192,9 @@ AND r.word IN ('retract', 'strike') AND r.standing IN ('counted', 'unconfirmed')
 )
 
 // attachToReceipt links a paper ballot to an entry in the log of received papers (收票登记), and copies the entry's time of
-// receipt. A ballot entered after voting closed needs such an entry to count; without a valid one it is marked
-// Unlogged. An entry is valid for a fixed number of ballots, including those linked before the close.
+// receipt. A ballot that is entered after voting closed counts only if such an entry shows that it arrived in time;
+// otherwise it is marked Unlogged. Each entry states how many papers were received, and is no proof for further ballots
+// once that many are linked to it. Ballots linked before the close count towards that number.
 func (s *Service) attachToReceipt(tx *gorm.DB, m *lockedMotion, b *model.Ballot, receiptID string) error {
 	late := !m.now.Before(m.ClosesAt)
 	b.Unlogged = late

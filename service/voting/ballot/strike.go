@@ -25,8 +25,8 @@ type StrikePlan struct {
 }
 
 // PlanStrike works out how to remove from the count the given versions of a voter's ballot, which were ruled invalid
-// (作废). Removing a version can make an older one count again, so the plan also covers versions that were ruled invalid
-// before. It changes nothing.
+// (作废). Removing a version can make an older version count again. If that older version was itself ruled invalid
+// earlier, the plan removes it too. PlanStrike changes nothing.
 func (s *Service) PlanStrike(tx *gorm.DB, motionID, voterID string, ballotIDs []string) (StrikePlan, error) {
 	var plan StrikePlan
 	versions, err := readBallots(tx, motionID, voterID)
@@ -61,8 +61,9 @@ func (s *Service) PlanStrike(tx *gorm.DB, motionID, voterID string, ballotIDs []
 	return plan, nil
 }
 
-// listStruckEarlier returns the numbers of a voter's ballot versions that staff have already ruled invalid (作废) because
-// they may not be the owner's. A paper entered after such a ruling is not included, even if its content is the same.
+// listStruckEarlier returns the version numbers of a voter's ballots that staff have already ruled invalid (作废), on the
+// ground that somebody other than the owner may have cast them. A ruling does not cover a ballot that was entered after
+// it, even one with the same content.
 func (s *Service) listStruckEarlier(tx *gorm.DB, motionID string, versions []model.Ballot) ([]int, error) {
 	const query = "SELECT acts, decided_at FROM doubts WHERE motion_id = ? AND status = 'struck'"
 	var doubts []model.Doubt
@@ -138,9 +139,9 @@ func (s *Service) RetractStruck(tx *gorm.DB, staffID string, row *model.RollVote
 	return nil
 }
 
-// CheckAuthentic returns motion.ErrEvidenceBroken if any version of a voter's ballot has a wrong MAC. It runs before
-// the ballot is voided, which would hide such tampering. The MAC covers the stored digest; CheckAuthentic does not
-// recompute that digest from the ballot's fields.
+// CheckAuthentic returns motion.ErrEvidenceBroken if any version of a voter's ballot has a wrong MAC, a sign of
+// tampering. Call it before voiding the ballot (作废), because voiding would hide the tampering. It checks the MAC over
+// the stored digest, and does not recompute that digest from the ballot's fields.
 func (s *Service) CheckAuthentic(tx *gorm.DB, row *model.RollVoter) error {
 	versions, err := readBallots(tx, row.MotionID, row.ID)
 	if slices.ContainsFunc(versions, func(b model.Ballot) bool { return MAC(s.Vault, &b) != b.MAC }) {

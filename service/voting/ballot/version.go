@@ -148,9 +148,9 @@ func (s *Service) saveVersion(tx *gorm.DB, b *model.Ballot, row *model.RollVoter
 	return s.updateAnswers(tx, row)
 }
 
-// applyVersion adds the new ballot version b to a voter's ballot history (ledger). It sets b's status and digest, and
-// updates the voter's row in memory. versions holds the earlier versions, and is needed only if one of them may become
-// the counted ballot again.
+// applyVersion adds the new ballot version b to ledger, the history of one voter's ballots. It sets b's status and
+// digest, and updates the voter's row in memory. The argument versions holds the voter's earlier ballot versions. It is
+// needed only if b can make an earlier version count again, as when b retracts a paper ballot.
 func applyVersion(ledger vote.Ledger, versions []model.Ballot, b *model.Ballot, row *model.RollVoter) {
 	b.Standing = ledger.Apply(entryOf(b))
 	row.Version = b.Version

@@ -30,9 +30,10 @@ AND v.choice IN ('agree', 'oppose', 'abstain')`
 
 const firstBallots = "SELECT v.area, b.cast_at FROM roll_voters v" + JoinFirstBallot + " WHERE v.motion_id = ?"
 
-// ReadDailyTurnout returns the cumulative turnout for each day from the opening until today, the close or the seal,
-// whichever is first, plus any later days on which paper ballots were entered. The last day equals the tally. A voter
-// counts from the day of the first ballot, so changing a choice does not change the series.
+// ReadDailyTurnout returns a vote's cumulative turnout for each day since it opened. The series ends today, on the
+// closing day or on the day the result became final (封存), whichever is first. It is extended if paper ballots were
+// entered later, so that its last value equals the tally. A voter counts from the day of their first ballot, even if
+// they change their choice later.
 func ReadDailyTurnout(db *gorm.DB, m *model.Motion, now time.Time) ([]Day, error) {
 	type arrival struct {
 		area quantity.Area

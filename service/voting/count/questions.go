@@ -142,9 +142,9 @@ func onQuestion(voters []Voter, motionID string) []Voter {
 	return out
 }
 
-// markedVoters selects a motion's voters with the answers (marks) on their counted ballots. While choices are hidden,
-// it omits the answers of phone ballots. Those of paper ballots are still needed for the turnout, because only a paper
-// can have a spoiled answer.
+// markedVoters selects a motion's voters with the answers (marks) on their counted ballots. While the voters' choices
+// are still secret, it omits the answers of phone ballots. It still selects those of paper ballots: a paper may have a
+// wrongly filled in answer, which affects the turnout.
 const markedVoters = `SELECT v.building, v.unit, v.channel, v.choice, v.invalid_reason, v.area, v.unconfirmed,
 v.open_conflict, IFNULL(b.proof, ''), b.marks, IFNULL(b.id, '')
 FROM roll_voters v LEFT JOIN ballots b ON (? OR v.channel <> 'online')

@@ -42,8 +42,9 @@ type Tally struct {
 	OpenSeats int      `json:",omitempty"`
 	Lot       *Lot     `json:",omitempty"`
 	Next      NextStep `json:",omitempty"`
-	// Motions are the tallies of each question of an owners' assembly (业主大会). The assembly's own Totals measure only
-	// participation: everybody who handed in a ballot is counted there as abstaining.
+	// Motions are the tallies of each question of an owners' assembly (业主大会). The assembly as a whole has no yes or no, so
+	// its own Totals measure only participation. In those Totals, everybody who handed in a ballot is counted as
+	// abstaining.
 	Motions []*Tally `json:",omitempty"`
 	// Uncorrected is the outcome that a vote with a final result (封存) would have had without the corrections to its voter
 	// roll. It is set only if the roll was corrected after publication.

@@ -32,8 +32,9 @@ type markedPaper struct {
 	Marks    []vote.Mark `gorm:"serializer:json"`
 }
 
-// ReadTurnouts returns the participation in each of the running motions or questions, keyed by id and counted as in
-// their tallies. It runs two SQL statements.
+// ReadTurnouts returns the turnout of each of the given running motions, keyed by motion id. A motion may be one of
+// several in an owners' assembly (业主大会). The turnout is counted in the same way as in the motion's tally. It runs two
+// SQL statements.
 func ReadTurnouts(db *gorm.DB, motions []*model.Motion) (map[string]vote.Count, error) {
 	var voteIDs, assemblyIDs []string
 	for _, m := range motions {

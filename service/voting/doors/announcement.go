@@ -212,9 +212,9 @@ func wordDoors(homes []model.RollProperty) string {
 	return text.String()
 }
 
-// AnnounceUnserved publishes a notice of undelivered ballots (未送达公告). It lists those of voterIDs (or of all voters, if
-// nil) who have not received their ballot and are in no such notice yet. A repeated request returns the existing
-// notice.
+// AnnounceUnserved publishes a notice that lists the voters who have not received their ballot (未送达公告). A non-nil
+// voterIDs limits the notice to those voters. Voters who are already listed in such a notice are left out. A repeated
+// request returns the existing notice.
 func (s *Service) AnnounceUnserved(ctx context.Context, caller model.Caller, m *model.Motion,
 	voterIDs []string) (*Announcement, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*Announcement, error) {

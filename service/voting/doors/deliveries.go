@@ -39,8 +39,10 @@ type NewDelivery struct {
 }
 
 // RecordDelivery records that a voter was given the ballot (送达). A repeated request returns the first record. The
-// caller must have checked RequireVoterAccess. If n.Way is model.Announced it stores nothing: it returns the voter's
-// entry in a published notice of undelivered ballots (未送达公告), or ErrNotAnnounced.
+// caller must have checked RequireVoterAccess.
+//
+// Delivery by public notice (n.Way is model.Announced) is recorded by publishing the notice of undelivered ballots
+// (未送达公告), not here. For that method it only returns the voter's entry in such a notice, or ErrNotAnnounced.
 func (s *Service) RecordDelivery(ctx context.Context, caller model.Caller, m *model.Motion,
 	n NewDelivery) (*Delivery, error) {
 	return s.changeDelivery(ctx, m, func(tx *gorm.DB, m *model.Motion) (*model.Delivery, error) {

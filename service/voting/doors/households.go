@@ -135,8 +135,8 @@ func addVisits(db *gorm.DB, motionID string, byVoter map[string]*Household) erro
 	return nil
 }
 
-// addDeliveries adds the ballot deliveries to each household's contacts. It skips entries in a 未送达公告, which count only
-// while that notice is published.
+// addDeliveries adds the deliveries of a motion's ballots (送达) to each household's record of contacts by staff. It
+// skips delivery by public notice (未送达公告), which counts only while that notice is published.
 func addDeliveries(db *gorm.DB, motionID string, byVoter map[string]*Household) error {
 	const query = `SELECT voter_id, way, at, served_on FROM deliveries
 WHERE motion_id = ? AND withdrawn_at IS NULL AND way <> 'announced' ORDER BY at, id`

@@ -68,8 +68,8 @@ const (
 	ToVisit = "v.choice IN ('', 'invalid') AND v.unconfirmed = 0"
 )
 
-// A page's ids are first found through an index alone, and the rows read afterwards, so that the last page of a long
-// voter roll costs as much as the first.
+// The two queries that read one page of a voter roll. doorPage finds the page's ids from an index alone, and doorRows
+// then reads their rows. This keeps the last page of a long roll as fast as the first.
 const (
 	doorPage = "SELECT id FROM roll_voters v WHERE %s ORDER BY position LIMIT ? OFFSET ?"
 	doorRows = `SELECT motion_id, id, position, building, unit, owners_masked, area, incomplete, choice, channel, version,

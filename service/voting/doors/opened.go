@@ -66,9 +66,10 @@ WHERE p.property_id IN ? AND m.stage = 'published' AND d.opened_as = 'owner' AND
 AND motion_id IN (SELECT id FROM motions WHERE stage = 'published')`
 )
 
-// DoubtOpenings stops counting a ballot as delivered (送达) when it was opened on a phone that may not have been the
-// owner's. It is a step of the change records (变更登记) that reveal this, such as a death or the removal of an impostor.
-// It affects running votes. The ballot counts as delivered again when a real owner opens the vote.
+// DoubtOpenings runs when a change such as an owner's death or the removal of an impostor is recorded (变更登记). Normally
+// a ballot counts as delivered (送达) once the owner has opened the vote on a phone. The change may show that somebody
+// else could have opened it. In running votes, such a ballot then no longer counts as delivered, until a real owner
+// opens the vote.
 var DoubtOpenings = endings.Consequence{
 	Tables: "deliveries",
 	Apply: registry.WithDeparture(func(r *endings.Run, d *registry.Departure) error {

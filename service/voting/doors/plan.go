@@ -37,8 +37,8 @@ type Unit struct {
 	Floors   []Floor `json:"floors" doc:"the top floor first"`
 }
 
-// Floor is one floor of a stairwell in the door plan. Homes whose floor is unknown are grouped in a last Floor without
-// a number.
+// Floor is one floor of a stairwell in the grid of homes that shows who has voted (楼栋户图). Homes whose floor is unknown
+// are grouped in a last Floor without a number.
 type Floor struct {
 	Floor *int   `json:"floor" nullable:"true" doc:"null for the homes whose floor is not known"`
 	Homes []Home `json:"homes"`

@@ -72,7 +72,8 @@ func KeepMatched[T any](rows []T, matches DoorMatches, voterID func(T) string) [
 	return rows
 }
 
-// search returns a page of the voters that match both the query's filters and its door number.
+// search returns a page of a motion's voters who match the filters in d and the door number typed in d.Door, and the
+// total number of matches.
 func (s *Service) search(ctx context.Context, m *model.Motion, d Query) ([]Door, int64, error) {
 	matches, err := s.MatchDoor(ctx, m, d.Door)
 	if err != nil {

@@ -16,7 +16,8 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// The Chinese labels for the states, ways and withdrawal causes of ballot delivery (送达).
+// The Chinese labels for ballot delivery (送达): whether a ballot was delivered, by which method, and why a delivery
+// record was withdrawn.
 var (
 	ServiceStateWords = map[vote.ServiceState]string{vote.Served: "已送达", vote.Announced: "已公告", vote.Unserved: "未送达"}
 	ServiceWayWords   = map[vote.ServiceWay]string{
@@ -169,8 +170,9 @@ func (s *Service) ServiceTable(ctx context.Context, caller model.Caller, m *mode
 	return t, nil
 }
 
-// Queries for ballot delivery. A spoiled or disputed ballot, or a paper that awaits its check, came from the voter and
-// so proves delivery. Other invalid ballots may have come from somebody else.
+// Queries for whether each voter has received the ballot (送达). A ballot that came back from the voter proves delivery
+// even if it does not count: a wrongly filled in ballot, one that co-owners dispute, or a paper that awaits its second
+// check. Other invalid ballots prove nothing, because they may have come from somebody else.
 const (
 	votersForService = `SELECT id, building, unit, area, ` + takesPart + `,
 CASE WHEN invalid_reason IN ('spoiled', 'disputed') THEN 1 WHEN unconfirmed = 0 THEN 0

@@ -215,8 +215,9 @@ func (s *Service) insertSheets(tx *gorm.DB, caller model.Caller, motions []*mode
 // standInCode is a placeholder of the same length as the code that a paper ballot gets when it is printed.
 const standInCode = "0000-0000-0000"
 
-// papersFor returns the printable ballots of the voters, with placeholder codes, and stores nothing. It returns
-// ErrSameScope unless every voter is in every motion, so that nobody gets a question that is not theirs.
+// papersFor returns the voters' printable ballots, each with a placeholder instead of its identifying code, and stores
+// nothing. It returns ErrSameScope unless every voter is on the voter roll of every motion, so that nobody gets a
+// question on which they may not vote.
 func (s *Service) papersFor(tx *gorm.DB, motions []*model.Motion, voters []*sheetVoter) (document.Papers, error) {
 	out, err := s.papersOf(tx, motions)
 	if err != nil {

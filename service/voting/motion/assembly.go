@@ -36,9 +36,9 @@ func AssemblyOf(tx *gorm.DB, questionID string) (string, error) {
 	return id, nil
 }
 
-// OrQuestion looks up a motion with the callback. The motions of an owners' assembly (业主大会的议题) have no row of their
-// own, so if nothing is found and id is such a motion, it looks up the assembly with the callback and returns the
-// motion from it.
+// OrQuestion looks up a motion by id with the function find. The id may also be that of one motion within an owners'
+// assembly (业主大会的议题), which has no database row of its own. In that case OrQuestion loads the assembly with find, and
+// returns that motion from it.
 func OrQuestion(tx *gorm.DB, id string, find func(id string) (*model.Motion, error)) (*model.Motion, error) {
 	m, err := find(id)
 	if !errors.Is(err, fault.ErrNotFound) {

@@ -57,8 +57,9 @@ type BallotLift struct {
 	Drawings []string `json:"drawing_ids,omitempty" doc:"of the version that is voted on"`
 }
 
-// LiftsOnBallot returns the lift plans as shown to the voter with the given homes, including those homes' shares. If
-// one question covers the lifts of several stairwells, a voter who lives in one of them sees only that plan.
+// LiftsOnBallot returns the lift plans to show on the ballot of the voter with the given homes, with those homes'
+// shares of the cost. One question may cover the lifts of several stairwells. A voter with a home in one of those
+// stairwells then sees only that stairwell's plan.
 func LiftsOnBallot(lifts []VotedLift, homes map[string]bool) (shown []BallotLift) {
 	all, concerned := make([]BallotLift, len(lifts)), map[string]bool{}
 	for i, l := range lifts {

@@ -15,8 +15,8 @@ import (
 	"gongdi/model"
 )
 
-// ErrDenialOpen is returned on an attempt to seal, resume or extend a vote while it is blocked by an owner's undecided
-// denial of having cast a ballot (否认).
+// ErrDenialOpen is returned when a vote cannot be finalised (封存), resumed or extended, because an owner has denied
+// casting a ballot (否认) and staff have not yet ruled on it.
 var ErrDenialOpen = fault.New(fault.Conflict, "denial_open", "有业主否认代录的票，请先在“待核实”中作出结论")
 
 // ErrEvidenceBroken is returned when a vote's stored records fail the integrity check, and so may have been altered
@@ -55,10 +55,11 @@ func ReadHistory(tx *gorm.DB, motionID string) (h History, err error) {
 }
 
 // MAC returns a motion's authentication code, which covers its text, rule and dates, the voter roll's digest, and its
-// history. Stored MACs depend on this layout, so a new field may be included only when it is not zero.
+// history. So that stored MACs stay valid, a field that is added later may be included only when its value is not zero.
 //
-// The MAC leaves out a suspension of sealing (暂缓封存) that was caused by a failed integrity check. Such a suspension is
-// placed on a motion whose MAC may be invalid, and must not keep the MAC invalid once the rows are repaired.
+// The MAC does not cover a suspension of sealing (暂缓封存) that was caused by a failed integrity check. The motion's
+// stored MAC may be invalid when such a suspension is recorded. It must become valid again once the damaged rows are
+// repaired, which it could not if the suspension were covered.
 func MAC(v *vault.Vault, m *model.Motion, h History) string {
 	parts := []any{
 		m.ID, m.EstateID, m.ScopeType, m.ScopeID, m.ScopeLabel, m.Kind, m.Subject, m.Convener, m.Title, m.Text,

@@ -13,14 +13,16 @@ AND b.voter_id = v.id AND b.version = v.unconfirmed AND `
 AND s.confirms = b.version AND `
 	unlogged = "(b.unlogged = 1 OR EXISTS (" + decisionOnIt + "s.word = 'strike'))"
 
-	// LacksReceipt is the SQL condition that a voter's pending paper ballot was entered after the close, and has no
-	// receipt log entry (收票登记) or has lost it.
+	// LacksReceipt is the SQL condition that a voter's pending paper ballot has no valid entry in the log of papers
+	// received (收票登记). Either the ballot was entered after voting closed without such an entry, or its entry was voided
+	// later.
 	LacksReceipt = "(" + waitingPaper + unlogged + "))"
-	// AwaitsReceipt is the SQL condition that a voter's pending paper ballot still needs a receipt log entry (收票登记).
-	// Unlike LacksReceipt, it excludes papers entered as handed in late, which never get one.
+	// AwaitsReceipt is the SQL condition that a voter's pending paper ballot still needs an entry in the log of received
+	// papers (收票登记). Unlike LacksReceipt, it is false for a paper that staff marked as handed in after the deadline,
+	// because such a paper never gets a log entry.
 	AwaitsReceipt = "(" + waitingPaper + unlogged + " AND b.invalid_reason <> 'late'))"
-	// CameLate is the SQL condition that a voter's pending paper ballot was entered as handed in after the close. Such a
-	// paper is stored without its choice.
+	// CameLate is the SQL condition that a voter's paper ballot is still pending, and that staff marked it as handed in
+	// after voting closed. The choice on such a ballot is not stored.
 	CameLate = "(" + waitingPaper + "b.invalid_reason = 'late'))"
 	// AwaitsCheck is the SQL condition that a voter's pending paper ballot still needs its second check (复核).
 	AwaitsCheck = "(" + waitingPaper + "b.double_check = 1 AND NOT EXISTS (" + decisionOnIt +
@@ -42,16 +44,19 @@ AND EXISTS (SELECT 1 FROM sheet_ballots p WHERE p.motion_id = v.motion_id AND p.
 	// VotersEntered is the SQL expression for the number of voters whose paper ballot has been entered.
 	VotersEntered = "(SELECT COUNT(DISTINCT b.voter_id) " + papersEntered + ")"
 	// SheetsUnentered is the SQL expression for the number of paper ballots that were received but not yet entered. It is
-	// the papers in the receipt log (收票登记) minus the voters entered, and may be negative. In a willingness poll (意愿征询),
-	// papers need not be logged before the close. There the same difference is also computed for the time since the close,
-	// and the larger value is used.
+	// the number of papers in the receipt log (收票登记) minus the number of voters whose paper was entered, and may be
+	// negative.
+	//
+	// In a willingness poll (意愿征询), papers may be entered without a log entry until voting closes, which makes that
+	// difference too small. So for a poll it also computes the difference for just the time since the close, and uses the
+	// larger of the two.
 	SheetsUnentered = "(CASE WHEN m.kind = 'willingness' AND " + unenteredSinceClose + " > " + unenteredInAll +
 		" THEN " + unenteredSinceClose + " ELSE " + unenteredInAll + " END)"
 	unenteredInAll      = "(" + SheetsLogged + " - " + VotersEntered + ")"
 	unenteredSinceClose = "((SELECT COALESCE(SUM(r.sheets), 0) " + receiptsKept + " AND r.at >= m.closes_at) - " +
 		"(SELECT COUNT(DISTINCT b.voter_id) " + papersEntered + " AND b.cast_at >= m.closes_at))"
-	// PapersExpected is the SQL condition that a motion's paper ballots were printed, and staff have not ticked the
-	// checklist item for entering them (which also confirms that none came back).
+	// PapersExpected is the SQL condition that paper ballots of motion m may still have to be entered: some were printed,
+	// and the checklist item for entering them is not ticked. Staff also tick that item if no paper ballots came back.
 	PapersExpected = `(EXISTS (SELECT 1 FROM sheet_ballots p WHERE p.motion_id = m.id)
 AND COALESCE(m.ticks, '') NOT LIKE '%"` + string(way.EnterPapers) + `"%')`
 	// LatestPaper is the SQL expression for the version number of the last paper ballot entered for voter v and not

@@ -15,7 +15,8 @@ func WithReplaces(text string, c model.Contest) string {
 	return strings.TrimPrefix(text+"\n"+c.ReplacesText, "\n")
 }
 
-// DraftedText returns a motion's text without the sentence about a replaced decision that publication appends.
+// DraftedText returns a motion's text as it was drafted. If the motion replaces an earlier decision, publication
+// appends a sentence that says so; DraftedText removes that sentence.
 func DraftedText(m *model.Motion) string {
 	if m.Contest.ReplacesText == "" {
 		return m.Text

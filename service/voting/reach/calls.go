@@ -68,9 +68,9 @@ func (s *Service) ReadCallList(ctx context.Context, caller model.Caller, m *mode
 	return list, err
 }
 
-// OpenNextCall reveals the next phone number to call, and writes an audit log entry. It returns the same number until
-// the call has an outcome or the number leaves the list. If early is true, it may return a number that is not yet due
-// again.
+// OpenNextCall reveals the next phone number on a vote's telephone reminder list (电话提醒), and writes an audit log entry.
+// It returns the same number until the clerk records the call's outcome or the number leaves the list. If early is
+// true, it may return a number that was called before and is not yet due for another call.
 func (s *Service) OpenNextCall(ctx context.Context, caller model.Caller, m *model.Motion,
 	early bool) (list CallList, _ error) {
 	// Do the long read outside the transaction, so that no writer waits for it.

@@ -13,7 +13,8 @@ import (
 // Service reports how voters can be contacted, and manages the telephone reminder list (电话提醒).
 type Service struct{ *motion.Base }
 
-// Channel is the easiest way to contact a voter. Each voter has exactly one.
+// Channel is the easiest way to contact a voter, such as WeChat, the telephone or a home visit. Each voter is assigned
+// exactly one channel.
 type Channel string
 
 // The ways to contact a voter, easiest first.

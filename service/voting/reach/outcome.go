@@ -13,7 +13,7 @@ import (
 	"gongdi/service/registry"
 )
 
-// ErrCallRecorded is returned when a call already has a different outcome.
+// ErrCallRecorded is returned when a different outcome is already recorded for a reminder phone call (电话提醒).
 var ErrCallRecorded = fault.New(fault.Conflict, "call_recorded", "这通电话已经登记了结果，如需修改请先撤回")
 
 // RecordOutcome stores the outcome of the caller's open call. noSMS, unless nil, sets or clears the owner's opt-out

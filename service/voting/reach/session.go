@@ -18,7 +18,8 @@ import (
 // sessionLength is how long a clerk may see phone numbers after stating a purpose: half a working day.
 const sessionLength = 4 * time.Hour
 
-// ErrPurposeNeeded is returned when a clerk requests a phone number without a running call session for this vote.
+// ErrPurposeNeeded is returned when a clerk requests a voter's phone number without having started a session of
+// reminder calls (电话提醒) for this vote, or after the session has expired.
 var ErrPurposeNeeded = fault.New(fault.Conflict, "call_purpose_needed", "拨打尚未开始，或者已满 4 小时，请重新开始拨打")
 
 // checkCallable returns an error unless reminder calls are allowed, which is from publication until voting closes.
@@ -55,7 +56,8 @@ func (s *Service) StartSession(ctx context.Context, caller model.Caller, m *mode
 	})
 }
 
-// EndSession ends the caller's call session and returns the number on the caller's screen to the call list.
+// EndSession ends a clerk's session of telephone reminders (电话提醒) for a vote. The phone number that the clerk was being
+// shown goes back on the call list, for somebody else to call.
 func (s *Service) EndSession(ctx context.Context, caller model.Caller, m *model.Motion) error {
 	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
 		if err := s.expireSessions(tx, caller, m); err != nil {
@@ -102,5 +104,6 @@ func (s *Service) lockSession(tx *gorm.DB, caller model.Caller, m *model.Motion)
 	return s.findSession(tx, caller, m)
 }
 
-// EraseSessions deletes call sessions with their stated purposes. The audit log has its own copy of each purpose.
+// EraseSessions deletes the sessions in which clerks telephoned voters to remind them (电话提醒). The purpose that the
+// clerk stated for a session is deleted with it, but the audit log has its own copy.
 var EraseSessions = store.DeleteRows("call_sessions")

@@ -71,7 +71,8 @@ func (s *Service) OpenCheck(ctx context.Context, caller model.Caller, id string,
 	})
 }
 
-// Entry is a home as a draft's voter roll will list it, with the voter's other homes and total area.
+// Entry shows an owner how a home will appear on the voter roll of a motion that is still a draft (名册核对). It includes
+// the same voter's other homes and total floor area.
 type Entry struct {
 	MotionID, Title string
 	Until           time.Time
@@ -212,8 +213,8 @@ type ReportView struct {
 }
 
 const (
-	// fromReports is the FROM clause for the errors that owners reported in a motion's draft voter roll (名册核对). If the
-	// draft has moved to another estate, it excludes the reports from the former estate's owners.
+	// fromReports is the FROM clause for the errors that owners reported when checking the voter roll of a draft motion
+	// (名册核对). If staff have since changed the draft's estate, the reports about homes of the previous estate are excluded.
 	fromReports = ` FROM roll_reports r JOIN properties p ON p.id = r.property_id
 JOIN motions m ON m.id = r.motion_id AND m.estate_id = p.estate_id WHERE r.motion_id = ?`
 	reportsOfMotion = "SELECT r.*, p.label" + fromReports + " ORDER BY r.at, r.id"

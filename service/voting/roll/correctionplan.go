@@ -135,8 +135,9 @@ func (p *correctionPlan) lostBallots(tx *gorm.DB) (int, error) {
 	return lost, nil
 }
 
-// sameAsProposed plans a correction again and returns the plan. It returns ErrCorrectionOutdated if the plan differs
-// from the proposal that the approver has read.
+// sameAsProposed recomputes the changes that the proposed correction c would make to a voter roll (名册更正), and returns
+// them. It returns ErrCorrectionOutdated if they differ from the changes stored in the proposal, which the approver has
+// read.
 func (s *Service) sameAsProposed(tx *gorm.DB, m *model.Motion, c *model.RollCorrection) (*correctionPlan, error) {
 	plan, err := s.planCorrection(tx, m, homesIn(c.Changes))
 	var refused *fault.Error

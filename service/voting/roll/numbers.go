@@ -19,10 +19,10 @@ type sharedNumber struct {
 	cut   bool // True if a spreadsheet may have rounded the number, so it is not used to merge homes into one voter.
 }
 
-// separateCutNumbers finds identity document numbers shared by owners with different names in different homes, and
-// returns the homes of each. If a spreadsheet may have rounded such a number, it also clears its DocumentIndex in the
-// owners map, so that those homes are not merged into one voter. The checksum is not enough, because one in eleven
-// rounded numbers passes it by chance.
+// separateCutNumbers finds identity document numbers that are shared by owners with different names in different homes,
+// and returns the homes of each number. Homes whose owners have the same number would be merged into one voter. If a
+// spreadsheet may have rounded the number, the function prevents that by clearing DocumentIndex in the owners map. An
+// ID number's check digit cannot reveal all rounding, because one in eleven rounded numbers passes it by chance.
 func separateCutNumbers(tx *gorm.DB, v *vault.Vault, homes []rollHome,
 	owners map[string][]model.Owner) ([]sharedNumber, error) {
 	holders, labels := map[string][]*model.Owner{}, map[string][]string{}

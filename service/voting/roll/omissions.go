@@ -11,8 +11,8 @@ import (
 )
 
 // retiredHomes selects the homes taken out of use (注销) that a vote's result must list as left off the voter roll. It
-// skips a home that an earlier final result (封存) for the same scope has already listed. For an owners' vote, a listing
-// in a willingness poll's result is not enough.
+// skips a home that an earlier final result (封存) for the same scope has already listed. A home listed only in a
+// willingness poll's result is still selected for a formal owners' vote.
 const retiredHomes = `SELECT p.id, p.label, p.property_use FROM properties p
 WHERE p.estate_id = ? AND %s = ? AND p.retired_at IS NOT NULL AND NOT EXISTS (
 SELECT 1 FROM motions m JOIN roll_omissions o ON o.motion_id = m.id

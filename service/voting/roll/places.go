@@ -16,9 +16,9 @@ UNION ALL SELECT id, label FROM units WHERE estate_id = @estate) x
 WHERE m.estate_id = @estate AND m.stage <> 'draft'
 AND NOT EXISTS (SELECT 1 FROM roll_labels l WHERE l.motion_id = m.id)`
 
-// FreezeLabels returns a handler that must run before a building or stairwell is renumbered. It records which building
-// or stairwell each label on the estate's published voter rolls means, because the rolls keep the old labels and grid
-// workers' access to homes is checked by label.
+// FreezeLabels returns a handler that must run before a building or stairwell is renumbered. A published voter roll
+// keeps the old labels, such as 3栋, and a grid worker's access to its homes is checked by label. So the handler records
+// which building or stairwell each label on the estate's published rolls stands for.
 func (s *Service) FreezeLabels() endings.Consequence {
 	freeze := func(r *endings.Run) error {
 		if err := s.DB.LockRows(r.Tx, "motions", "estate_id = ? AND stage = 'draft'", r.EstateID); err != nil {
@@ -54,8 +54,8 @@ func describeRunningVotes(condition, format string) func(*endings.Run) error {
 }
 
 // DescribeRetirement returns a handler that runs when homes are taken out of use (注销). It changes nothing, but tells
-// the clerk which running votes still have those homes on their voter roll. On revert, it tells which running votes
-// lack them.
+// the clerk which running votes still have those homes on their voter roll. When the homes are put back into use, it
+// tells the clerk which running votes have a roll without those homes.
 func DescribeRetirement() endings.Consequence {
 	return endings.Consequence{
 		Tables: "motions roll_properties",

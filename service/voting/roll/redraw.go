@@ -41,8 +41,8 @@ func newRedrawing(standing []model.RollProperty, fresh *Roll, named []string) *r
 	return d
 }
 
-// redrawHomes updates the homes with the given ids from the current registry, and returns the change for each, in the
-// same order. Homes that already match the registry produce no change.
+// redrawHomes updates the given homes on a vote's voter roll from the current registry of homes. It returns what
+// changed for each home, in the order of the ids. A home that already matches the registry is left out.
 func (d *redrawing) redrawHomes(named []string) ([]model.HomeChange, error) {
 	var changes []model.HomeChange
 	for i, id := range named {
@@ -92,12 +92,14 @@ func kindsOf(was, is model.RollProperty, on bool) []model.ChangeKind {
 	return kinds
 }
 
-// voterFor returns the id of the voter that a home belongs to after a correction. Its arguments are the home's roll
-// entries before and after, and whether it was on the roll.
-//   - If the registry groups the home with homes that are correct on the roll, it joins their voter.
-//   - Otherwise it gets a placeholder id for a new voter if it is being added, all its owners have changed, or it is no
-//     longer grouped with its voter's other unsold homes.
-//   - In the remaining cases it keeps its voter.
+// voterFor returns the id of the voter that a home belongs to after a correction of the voter roll (名册更正). One voter
+// can have several homes. The arguments was and is are the home's roll entries before and after the correction, and on
+// says whether the home was on the roll before.
+//   - If the registry now groups the home with another home whose roll entry is up to date, the home joins that home's
+//     voter.
+//   - Otherwise the home gets a placeholder id for a new voter in three cases: it is being added to the roll, all its
+//     owners have changed, or it has been split from its voter's other unsold homes.
+//   - In the remaining cases the home keeps its voter.
 //
 // Choice: a ballot cast before the correction still counts while one of the earlier owners is still an owner; adding an
 // owner who was unknown does not cancel it.
@@ -118,9 +120,9 @@ func (d *redrawing) voterFor(was, is model.RollProperty, on bool) string {
 	return fmt.Sprintf("new-%d", d.made)
 }
 
-// isSplitFromVoter reports whether the voter of this home also holds another home on the voter roll, whose owners have
-// not changed since the roll was frozen. If the two homes no longer have the same owners, the other home keeps the
-// voter, and this one needs a new voter.
+// isSplitFromVoter helps to correct a voter roll on which one voter holds several homes. It reports whether this home's
+// voter also holds another home whose owners have not changed since the roll was frozen. That other home stays with the
+// existing voter. So this home needs a new voter if its owners now differ.
 func (d *redrawing) isSplitFromVoter(home model.RollProperty) bool {
 	for id, p := range d.standing {
 		if p.VoterID == home.VoterID && id != home.PropertyID && p.OwnerIDs == d.fresh[id].OwnerIDs {

@@ -45,9 +45,9 @@ type rollHome struct {
 	Place    int // The position in door-to-door order, starting at 1.
 }
 
-// rollHomes selects the homes of the estate, building or stairwell that votes on a motion. If the voter roll was
-// published, buildings and stairwells keep the names that they had then. This also applies to a home that a roll
-// correction (名册更正) adds later.
+// rollHomes selects the homes of the estate, building or stairwell that votes on a motion. Once the voter roll is
+// published, it returns the names that buildings and stairwells had at publication. A home added later by a roll
+// correction (名册更正) is listed under those names too.
 const rollHomes = `SELECT p.*, COALESCE(lb.label, b.label) AS building, COALESCE(lu.label, u.label) AS unit
 FROM properties p JOIN buildings b ON b.id = p.building_id JOIN units u ON u.id = p.unit_id
 LEFT JOIN roll_labels lb ON lb.motion_id = ? AND lb.place_id = b.id

@@ -20,8 +20,9 @@ import (
 // Owners who have not bound their home get an SMS when staff enter a paper for it. Each vote and each lift plan has one
 // automatic run with the same id, so a number is notified only once. The run's Stamp is the estate's name.
 
-// enteredLife is how long the automatic SMS about entered papers (录入告知) may wait to be sent, counted from the latest
-// message queued for the same vote or lift plan. Sealing the vote does not shorten it.
+// enteredLife is how long an automatic SMS may wait to be sent if it tells an owner that staff entered a paper in their
+// name (录入告知). The period restarts whenever another such SMS is queued for the same vote or lift plan. Finalising the
+// vote's result (封存) does not shorten it.
 const enteredLife = 30 * 24 * time.Hour
 
 func (s *Service) queueForBallot(tx *gorm.DB, motionID, voterID string) error {
@@ -146,9 +147,9 @@ func (s *Service) readContacts(tx *gorm.DB, run *sms.Run, ids []string) (contact
 	return contacts, err
 }
 
-// checkEntered runs before sending the automatic SMS that tell owners that staff entered their paper ballot (录入告知); see
-// checkBeforeSending. It rewrites the text if the template has changed. Sending continues even if the vote is closed or
-// its final result is postponed (暂缓封存).
+// checkEntered is the check that runs before a batch of automatic SMS is sent, for the SMS that tell owners that staff
+// entered their paper ballot (录入告知); see checkBeforeSending. It updates the SMS text if the template has changed. It
+// does not stop the batch when the vote has closed or its final result is postponed (暂缓封存).
 func (s *Service) checkEntered(tx *gorm.DB, run *sms.Run, due []sms.Message) (v sms.Verdict, _ error) {
 	c, err := s.readSettings(tx)
 	if err != nil || !c.enabled {

@@ -104,8 +104,9 @@ func stampOf(m *model.Motion) string {
 	return m.OpensAt.UTC().Format(time.RFC3339) + " " + m.ClosesAt.UTC().Format(time.RFC3339)
 }
 
-// findSent returns the hashes of the numbers to which this kind of SMS has been sent, may have been sent or is queued.
-// A notice is sent once and a reminder once a day; extending the vote allows both again.
+// findSent returns the hashes of the phone numbers that must not get this kind of SMS again: it has been sent to them,
+// may have been sent or is queued. A vote's notice is sent once, and its reminder once a day. If the vote is extended,
+// the earlier messages are ignored, so both can be sent again.
 func findSent(db *gorm.DB, m *model.Motion, runs []sms.Run, kind Kind, day quantity.Date) (map[string]bool, error) {
 	var ids []string
 	for _, run := range runs {

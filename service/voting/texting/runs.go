@@ -96,8 +96,8 @@ func sortByDoor(db *gorm.DB, m *model.Motion, runID string, messages []sms.Messa
 	return nil
 }
 
-// Stop pauses the sending of an SMS batch (群发). It returns fault.ErrForbidden for the automatic messages about entered
-// papers.
+// Stop pauses the sending of an SMS batch (群发). It returns fault.ErrForbidden for the automatic SMS that tell owners
+// that a paper ballot was entered for them. The clerk who entered a ballot must not be able to stop that notification.
 func (s *Service) Stop(ctx context.Context, caller model.Caller, m *model.Motion, runID string) error {
 	return s.changeRun(ctx, caller, m, runID, "pause_sms", s.sender.Stop)
 }

@@ -17,8 +17,9 @@ import (
 	"gongdi/service/support/sms"
 )
 
-// The keys of the stored SMS settings. The last two store a digest of the values, so that "tested" and "enabled" apply
-// only to those values.
+// The keys of the stored SMS settings. testedSetting and enabledSetting each store a digest of the settings that were
+// tested or enabled. If those settings change, the digest no longer matches, so they no longer count as tested or
+// enabled.
 const (
 	valuesSetting  = "sms.values"
 	testedSetting  = "sms.tested"

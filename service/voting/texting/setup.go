@@ -79,9 +79,9 @@ func (s *Service) SaveSettings(ctx context.Context, caller model.Caller, given S
 	})
 }
 
-// SendTests sends a test SMS for each configured template to the given phone number. The attempt is logged first, and
-// invalidates an earlier test. By default a number receives only two messages a day, so the third template (录入告知) goes
-// to otherPhone if that is given.
+// SendTests sends a test SMS for each configured template to the given phone number. Before sending, it logs the
+// attempt and clears the result of any earlier test. By default the provider delivers only two messages a day to one
+// number. So the third template (录入告知) is sent to otherPhone, if that is given.
 func (s *Service) SendTests(ctx context.Context, caller model.Caller, phone, otherPhone string) error {
 	c, err := s.readSettings(s.DB.Read(ctx))
 	if err != nil {

@@ -21,9 +21,9 @@ const (
 LEFT JOIN motions m ON m.id = w.motion_id LEFT JOIN surveys q ON q.id = w.survey_id`
 
 	// IsInTime is the SQL condition that it is not too late for a clerk to accept an unverified resident's answer (alias
-	// w). For a poll, that is until it is sealed (封存), because the end of counting may be postponed automatically. For a
-	// survey, it is until the results are published or model.LateAnswerDays after closing. Use it with Tables and
-	// Parameters.
+	// w). A poll's answers can be accepted until its result is final (封存); the planned end of counting is not used,
+	// because it may be postponed automatically. A survey's answers can be accepted until its results are published, and
+	// at most model.LateAnswerDays after it closes. Use it with Tables and Parameters.
 	IsInTime = `(CASE WHEN w.motion_id <> '' THEN m.stage = 'published'
 ELSE q.results_open = 0 AND q.closes_at > @late AND (q.closed_at IS NULL OR q.closed_at > @late) END)`
 	// IsWaiting is the SQL condition that an unverified resident's answer (alias w) is undecided and a clerk can still
@@ -98,7 +98,7 @@ func IsAuthor(db *gorm.DB, residentID, entryID string) (bool, error) {
 }
 
 // Parameters returns the named parameters @now and @late for the SQL condition IsInTime. @late is model.LateAnswerDays
-// days before now.
+// days before now. For a survey that closed by then, a clerk can no longer accept unverified residents' answers.
 func Parameters(now time.Time) map[string]any {
 	return map[string]any{"now": now, "late": now.AddDate(0, 0, -model.LateAnswerDays)}
 }
