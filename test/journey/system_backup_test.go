@@ -263,7 +263,7 @@ func eachSource(t *testing.T, look func(*ast.File)) {
 var onlyIndexed = []string{"staff.username", "owner.document_tail", "owner.document_end", "owner.phone_end",
 	"roster.line", "audit.line", "grant.token", "file.content", "staff.recovery", "safety.media", "api.link",
 	"bank_movement.slot", "audit.number", "audit.checkpoint", "ballot.mac", "motion.mac", "wechat.unionid",
-	"login.ticket", "login.token", "idempotency_key.digest"}
+	"login.ticket", "login.token", "idempotency_key.digest", "survey_remark.id"}
 
 // TestEveryFieldThatIsSealedIsSealedAnew finds the fields in the sources.
 func TestEveryFieldThatIsSealedIsSealedAnew(t *testing.T) {
