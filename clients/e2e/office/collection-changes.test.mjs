@@ -131,7 +131,9 @@ test('a stop, a corrected area and a claim reach the clerk and the owner', async
   await dialog.getByLabel('已核实，仍然登记').check()
   await send('登记')
   await bookAll()
-  await openTask('筹资余款待退还')
+  const { items: tasks } = await call(token, 'GET', '/todo')
+  assert.doesNotMatch(JSON.stringify(tasks), /外墙翻新/) // an overpayment is no task while the collection runs
+  await page.evaluate((to) => (globalThis.location.hash = to), '/funds' + path)
   await page.getByText('应退 200 元，结余不足').waitFor()
   await inspect(page, 'collection-short')
   await resident.revisit('home/index')
