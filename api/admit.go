@@ -45,7 +45,8 @@ func HasIdempotencyKey(ctx context.Context) bool {
 const detachedTimeout = time.Minute
 
 // authorize returns the middleware that checks the client's network, the token, the caller's right and the right on the
-// resource, in that order and before the request body is read.
+// resource, in that order and before the request body is read. If Route.HandlerChecks is set, Route.Check is left to
+// the handler.
 func (a *API) authorize(r Route) func(huma.Context, func(huma.Context)) {
 	draft := draftKindOf(r)
 	return func(hc huma.Context, next func(huma.Context)) {
@@ -140,7 +141,8 @@ func (a *API) recordRefusal(ctx context.Context, r Route, err error) {
 }
 
 // readBody returns the middleware that reads the whole request body, up to the route's limit, so that no later step can
-// fail halfway through it. It also puts the request's idempotency key into the context.
+// fail halfway through it. Unless the body is a multipart upload, it also puts the request's idempotency key into the
+// context.
 func (a *API) readBody(r Route) func(huma.Context, func(huma.Context)) {
 	return func(hc huma.Context, next func(huma.Context)) {
 		c := humagin.Unwrap(hc)

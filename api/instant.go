@@ -18,7 +18,8 @@ const (
 
 var instant = reflect.TypeFor[time.Time]()
 
-// holdsType reports whether type t is the wanted type or contains it at any depth.
+// holdsType reports whether type t is the wanted type or contains it at any depth, through pointers, lists and exported
+// fields.
 func holdsType(t, wanted reflect.Type, seen map[reflect.Type]bool) bool {
 	if t == wanted {
 		return true

@@ -208,7 +208,7 @@ func (s *SharedLimits) countInRedis(ctx context.Context, key string) (time.Durat
 	return time.Duration(wait) * time.Microsecond, err
 }
 
-// addressOf returns the rate-limit key of a request without a session: the client's IP address or, for IPv6, its /64
+// addressOf returns the key by which a request's client address is rate-limited: the IP address or, for IPv6, its /64
 // network, which is what one household gets.
 func addressOf(c *gin.Context) string {
 	ip, err := netip.ParseAddr(c.ClientIP())

@@ -101,7 +101,7 @@ func newProblem(e *fault.Error) *Problem {
 }
 
 // problemOf converts any error to an error response. An error that is neither a *Problem nor a *fault.Error is logged,
-// and the client gets only a generic message.
+// and the client does not get its text.
 func problemOf(ctx context.Context, err error) *Problem {
 	var p *Problem
 	var f *fault.Error

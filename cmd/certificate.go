@@ -127,7 +127,7 @@ func (c *certificate) checkHost() error {
 }
 
 // isSameSite reports whether the certificate next may replace old. It may if it covers the public host. If neither
-// certificate covers that host, the two must have a name in common.
+// certificate covers that host, the two must have a name in common, unless old has no names.
 func (c *certificate) isSameSite(old, next *x509.Certificate) bool {
 	if coversAny(next, c.host) {
 		return true

@@ -66,7 +66,8 @@ func (web *webServer) enableTLS(source certificateSource, otherProtocols ...stri
 	return err
 }
 
-// compressClients gzips the files of the two clients, which are large and hold no secrets.
+// compressClients gzips the files of the two clients, which are large and hold no secrets. While maxCompressions
+// responses are being compressed, further ones are sent uncompressed.
 func compressClients(next http.Handler) (http.Handler, error) {
 	wrap, err := gzhttp.NewWrapper(gzhttp.EnableZstd(false))
 	if err != nil {

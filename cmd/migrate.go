@@ -47,8 +47,8 @@ func (c migrateCommand) Run(s *environment) error {
 	return err
 }
 
-// backUpAndMigrate migrates the database. It makes a backup first if the database is SQLite, is in use and has pending
-// migrations.
+// backUpAndMigrate migrates the database. It first tries to make a backup if the database is SQLite, is in use and has
+// pending migrations.
 func backUpAndMigrate(ctx context.Context, db *store.DB, settings config.Settings, now func() time.Time) error {
 	schema, err := store.ReadSchema(ctx, db)
 	if err != nil {

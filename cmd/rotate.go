@@ -59,8 +59,8 @@ type rotation struct {
 	out    *printer
 }
 
-// The waits of a key rotation. keyReloadWait gives running servers time to load the new key. settled gives them time to
-// finish writing data that they encrypted with the old key.
+// The two waits during a rotation of the encryption key. keyReloadWait gives running servers time to load the new key.
+// pendingWritesWait gives the servers time to finish writing data that they encrypted with the old key.
 var (
 	keyReloadWait     = 12 * time.Second
 	pendingWritesWait = writeTimeout + readTimeout

@@ -22,7 +22,7 @@ import (
 )
 
 // Settings holds the server's configuration. It is read from environment variables, or from a settings file that uses
-// the same variable names.
+// the same variable names. WithStored adds the values that were set in the console.
 type Settings struct {
 	Env           Environment `env:"GONGDI_ENV" envDefault:"development"`
 	Listen        string      `env:"GONGDI_LISTEN" envDefault:"127.0.0.1:8080"`
@@ -38,7 +38,7 @@ type Settings struct {
 	FilesAccessKey     string `env:"GONGDI_FILES_ACCESS_KEY" secret:"true"` // the S3 access key, if Files is a bucket
 	FilesSecretKey     string `env:"GONGDI_FILES_SECRET_KEY" secret:"true"`
 	DataKeyFile        string `env:"GONGDI_DATA_KEY_FILE" envDefault:"data/data.key"`
-	// create a missing data key for an empty database, even in production
+	// DataKeyCreate lets the server create a missing data encryption key if the database is empty, even in production.
 	DataKeyCreate bool   `env:"GONGDI_DATA_KEY_CREATE"`
 	BackupDir     string `env:"GONGDI_BACKUP_DIR"`
 	// PublicURL is the server's address on the internet. It is used in plain QR codes, for pictures sent to moderation,
@@ -61,10 +61,12 @@ type Settings struct {
 	BackupCopyAccessKey string `env:"GONGDI_BACKUP_COPY_ACCESS_KEY" secret:"true"`
 	BackupCopySecretKey string `env:"GONGDI_BACKUP_COPY_SECRET_KEY" secret:"true"`
 
-	// URL of the chat group's robot that gets alarms; it contains the robot's key
+	// AlarmWebhook is the URL of the group chat robot (群机器人) to which alarms are sent. The URL contains the robot's secret
+	// key.
 	AlarmWebhook string `env:"GONGDI_ALARM_WEBHOOK" secret:"true"`
 	AlarmSecret  string `env:"GONGDI_ALARM_SECRET" secret:"true"` // DingTalk's signing secret (加签)
-	// Beijing time (HH:MM) of the robot's daily status message
+	// AlarmDaily is the time of day (HH:MM, Beijing time) at which the group chat robot for alarms posts a daily status
+	// message.
 	AlarmDaily string `env:"GONGDI_ALARM_DAILY"`
 
 	// DatabaseConnections and DatabaseBatchConnections are the sizes of one process's connection pools to a MySQL server.
@@ -87,7 +89,8 @@ type Settings struct {
 	StaffTOTP    TOTP          `env:"GONGDI_STAFF_TOTP" envDefault:"optional"`
 	StaffSession time.Duration `env:"GONGDI_STAFF_SESSION" envDefault:"12h"`
 	StaffIdle    time.Duration `env:"GONGDI_STAFF_IDLE" envDefault:"30m"`
-	// StaffPasswordDays is the age at which a password must be changed; 0 is never.
+	// StaffPasswordDays is the number of days after which a staff password must be changed. With 0, passwords do not
+	// expire.
 	StaffPasswordDays int `env:"GONGDI_STAFF_PASSWORD_DAYS" envDefault:"0"`
 	// StaffSecondAdmin requires a second administrator to confirm staff accounts that may read personal data, and resets
 	// of those accounts.
@@ -99,19 +102,20 @@ type Settings struct {
 	// VersionsADay limits how many times a day a resident may cast or change one ballot; 0 means the default.
 	VersionsADay int `env:"GONGDI_VOTE_VERSIONS_A_DAY" envDefault:"30"`
 	BuiltUntil   int `env:"GONGDI_BUILT_UNTIL" envDefault:"2000"`
-	// the number of cases in a year that counts as strong public concern (群众反映强烈)
+	// StrongCases is the number of an estate's complaints and requests for help in one year from which its residents count
+	// as strongly demanding renewal (群众反映强烈).
 	StrongCases int `env:"GONGDI_STRONG_CASES" envDefault:"3"`
 
 	RetentionDays int `env:"GONGDI_RETENTION_DAYS" envDefault:"1095"`
-	// the maximum number of owners (委托人) for whom one agent may vote
+	// Principals is the maximum number of owners (委托人) for whom one agent may vote.
 	Principals int `env:"GONGDI_AGENT_PRINCIPALS" envDefault:"3"`
 
-	// the kinds of notice that a second person must review
+	// NoticeReview lists the kinds of notice that a second person must review.
 	NoticeReview []string `env:"GONGDI_NOTICE_REVIEW"`
-	// working days allowed for answering an objection (异议)
+	// ObjectionDays is the number of working days allowed for answering an objection (异议) to a notice.
 	ObjectionDays int `env:"GONGDI_OBJECTION_DAYS" envDefault:"5"`
 
-	// lets a lift proceed while written objections are unresolved
+	// LiftObjectionsPass lets the installation of a lift (加装电梯) proceed although written objections to it are unresolved.
 	LiftObjectionsPass bool `env:"GONGDI_LIFT_OBJECTIONS_PASS"`
 
 	// PublicityDays holds the length of publicity periods (公示) in days, by subject. The setting is retired: its values are
@@ -144,7 +148,7 @@ type Wechat struct {
 // Environment is the kind of deployment: development or production.
 type Environment string
 
-// The environments.
+// The environments in which the server can run.
 const (
 	Development Environment = "development"
 	Production  Environment = "production"
@@ -153,7 +157,7 @@ const (
 // TOTP is the setting for whether staff must log in with a second factor.
 type TOTP string
 
-// The values of the TOTP setting.
+// The values of the setting that says whether staff must log in with a one-time code (TOTP) as a second factor.
 const (
 	TOTPOptional TOTP = "optional"
 	TOTPRequired TOTP = "required"
@@ -337,7 +341,7 @@ func (s Settings) Warnings() (warnings []string) {
 	return warnings
 }
 
-// checkProduction rejects settings that are only suitable for development.
+// checkProduction rejects settings that are unsafe or invalid in production.
 func (s *Settings) checkProduction(refuse func(bad bool, text string)) {
 	refuse(s.Wechat.BaseURL != "",
 		"GONGDI_WECHAT_BASE_URL must be empty in production: log-ins would be taken from a stand-in")

@@ -13,7 +13,8 @@ import (
 var locations = []string{"GONGDI_DATABASE", "GONGDI_DATABASE_CA", "GONGDI_FILES", "GONGDI_DATA_KEY_FILE"}
 
 // Export returns the settings that a backup includes: the values from the environment and the settings file, and the
-// defaults. It includes secrets. Values set in the console are not included, because they are in the database.
+// defaults of those that the console cannot set. It includes secrets. Values set in the console are not included,
+// because they are in the database.
 func (s Settings) Export() map[string]string { return s.exported }
 
 func (s Settings) exportValues() map[string]string {
@@ -29,7 +30,8 @@ func (s Settings) exportValues() map[string]string {
 	return values
 }
 
-// Compare returns the differences between a backup's settings and these, with secrets hidden.
+// Compare returns the differences between a backup's settings and these, with secrets hidden. A value that has since
+// been set in the console to match the backup is no difference.
 func (s Settings) Compare(backup map[string]string) (differences []settings.Difference) {
 	for _, f := range s.listFields() {
 		then, isKnown := backup[f.name]
@@ -76,7 +78,8 @@ func (s Settings) FormatDifferences(backup map[string]string) string {
 	return strings.Join(lines, "\n") + "\n"
 }
 
-// quoteValue quotes a setting's value where needed, so that systemd and Docker Compose read it literally.
+// quoteValue quotes a setting's value where needed, for systemd and Docker Compose. It escapes nothing, so a value with
+// a single quote may not be read literally.
 func quoteValue(value string) string {
 	switch {
 	case strings.Contains(value, "'"):

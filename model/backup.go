@@ -52,7 +52,8 @@ const (
 	BackupVerified   BackupState = "verified"
 	BackupUnverified BackupState = "unverified" // written with --no-verify
 	BackupFailed     BackupState = "failed"
-	// this database was restored from the backup, which was taken before its own result was stored
+	// BackupRestored marks the backup from which this database was restored. The backup was still running when it copied
+	// the database, so the copy does not record how the backup ended.
 	BackupRestored BackupState = "restored"
 )
 

@@ -71,8 +71,8 @@ type Ballot struct {
 	Word          vote.EntryKind
 	SheetID       string // the printed ballot paper that was entered
 	ReceiptID     string // receipt log entry (收票登记) of a paper ballot entered after voting closed
-	// optional receipt log entry (收票登记) of a paper ballot entered before voting closed; the ballot counts against that
-	// entry's number of papers
+	// EarlyReceiptID optionally links a paper ballot that was entered before voting closed to an entry in the log of
+	// received papers (收票登记). That entry states how many papers came in, and this ballot counts as one of those papers.
 	EarlyReceiptID string
 	Unlogged       bool   // entered after the close without a receipt log entry, so it does not count
 	GrantID        string // the grant (委托) under which an agent cast the ballot

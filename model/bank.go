@@ -34,7 +34,7 @@ type BankMovement struct {
 // Direction is whether money came in or went out.
 type Direction string
 
-// The directions of a bank movement.
+// The values that say whether a bank statement row is money received or money paid out.
 const (
 	MoneyIn  Direction = "in"
 	MoneyOut Direction = "out"

@@ -29,7 +29,8 @@ type Collection struct {
 	CreatedAt       time.Time
 	PublishedAt     *time.Time
 	EndedAt         *time.Time
-	// space-separated IDs of what pauses the collection: project terminations, and votes (prefixed by PauseByVote)
+	// PausedBy lists the causes for which this fundraising collection (筹资) is paused, as IDs separated by spaces. Each ID
+	// is of a project's termination or, with the prefix PauseByVote, of a vote.
 	PausedBy string
 	// OverpaymentsFirst is true if leftover money is refunded first to the homes that overpaid, before the rest is shared
 	// out. It is set when the collection ends. It is false for a collection that ended before this rule was introduced.
@@ -65,7 +66,7 @@ func (c *Collection) Purpose() Purpose { return Purpose{ForEstate, c.EstateID} }
 // CollectionStage is the status of a collection (筹资).
 type CollectionStage string
 
-// The stages of a collection.
+// The stages of a collection of money from an estate's residents (筹资).
 const (
 	CollectionDraft     CollectionStage = "draft"
 	CollectionOpen      CollectionStage = "open"

@@ -10,7 +10,7 @@ import (
 // documents.
 type RecordSource string
 
-// The sources of a committee or manager record.
+// Where the record of an owners' committee or a property manager comes from: a signed vote result, or paper documents.
 const (
 	SourceVote   RecordSource = "vote"   // taken from a signed result
 	SourcePapers RecordSource = "papers" // typed by the office
@@ -45,7 +45,7 @@ type BodyMember struct {
 // MemberOffice is a member's office (职务).
 type MemberOffice string
 
-// The offices in a residents' body.
+// The posts that a member can hold in a residents' body, such as an owners' committee.
 const (
 	OfficeDirector  MemberOffice = "director"
 	OfficeDeputy    MemberOffice = "deputy"
@@ -79,7 +79,7 @@ type Founding struct {
 // FoundingStage is the status of a committee's founding (筹建).
 type FoundingStage string
 
-// The stages of a committee's founding.
+// The stages of setting up an owners' committee (筹建).
 const (
 	FoundingOpen      FoundingStage = "open"
 	FoundingFiled     FoundingStage = "filed"

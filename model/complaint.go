@@ -50,9 +50,11 @@ type Category struct {
 	ResolveDays    int
 	ComplexDays    int
 	ExtensionDays  int // the most days that an extension may add
-	// daily cut-off in minutes after midnight; a later case counts as received on the next working day; 0 for none
+	// Closes is the daily cut-off time for new cases, in minutes after midnight; 0 means no cut-off. A case that is filed
+	// later counts as received on the next working day.
 	Closes int
-	// years after the estate's final acceptance in which the construction agent (代建) handles the case; 0 for none
+	// WarrantyYears is the length of the warranty, in years from the final acceptance (竣工验收) of the estate's renewal.
+	// During the warranty, the construction agent (代建) handles cases of this category. Zero means no warranty.
 	WarrantyYears int
 	Sort          int
 }
@@ -69,7 +71,7 @@ const DisputeCategory = "dispute"
 // CaseKind is the type of a case (诉求类型): complaint, request for help, inquiry or suggestion.
 type CaseKind string
 
-// The kinds of case.
+// The kinds of case that a resident can raise: a complaint, a request for help, an enquiry or a suggestion.
 const (
 	Complaining CaseKind = "complaint"    // 投诉
 	HelpWanted  CaseKind = "help"         // 求助
@@ -80,7 +82,7 @@ const (
 // CaseChannel is the channel through which a case was reported.
 type CaseChannel string
 
-// The channels through which a case is reported.
+// The channels through which a resident's complaint or other case is reported.
 const (
 	ByMiniProgram CaseChannel = "mini_program"
 	ByCall        CaseChannel = "call"
@@ -91,7 +93,7 @@ const (
 // Danger is a kind of emergency (险情), such as a gas leak. A case with a danger must be handled within DangerDue.
 type Danger string
 
-// The kinds of danger.
+// The kinds of danger to people that a case (诉求) can report.
 const (
 	NoDanger       Danger = ""
 	GasDanger      Danger = "gas"      // 燃气泄漏
@@ -169,7 +171,8 @@ type Complaint struct {
 
 	DangerAt    *time.Time // when the danger was raised; nil if at DueFrom
 	DangerDueAt *time.Time // the deadline set by marking a danger or by merging cases; nil after an extension
-	// the earlier deadline taken over from a case that was merged into this one; an extension moves it
+	// MergedDueAt is the deadline of another case that was merged into this case, if that deadline was the earlier of the
+	// two. Extending this case's deadline extends MergedDueAt too.
 	MergedDueAt  *time.Time
 	RobotAfter   *time.Time // when to notify the group chat robot of the danger; nil once accepted or sent
 	RobotProblem string     // why the last attempt to notify the robot failed
@@ -184,7 +187,9 @@ type Complaint struct {
 
 	AboutCommunity bool // the resident says the case is about the community office, which then does not answer it
 	DangerAsked    bool // the reporter has yet to answer the question about the danger
-	// the danger was detected only from the reporter's text, so the reporter's answer may still remove it
+	// DangerLowerable is true while the resident who reported the case may still remove its danger (险情) mark by answering
+	// that the danger is over. This requires that the danger was detected in the report's text, not selected on the form,
+	// and does not involve gas, fire or injury.
 	DangerLowerable bool
 	RatedDepartment string // the department that gave the rated answer; empty means the lead department
 
@@ -193,14 +198,16 @@ type Complaint struct {
 	SurveyID        string // the survey in which an owner denies what staff entered
 	ResponseID      string // the survey response that the owner denies
 
-	// the time limit for objections to a lift plan applies, whatever the category; false up to 0.4.0
+	// HasConcernTerm is true if the case has the time limit for answering an objection to a lift plan, instead of its
+	// category's time limit. It is false in cases stored by releases up to 0.4.0.
 	HasConcernTerm bool
 	VoteClosesAt   *time.Time // closing time of the lift vote that was running when the case was filed
 
 	Unchecked Unchecked `gorm:"embedded;embeddedPrefix:unchecked_"`
 
 	Summary string // a clerk's summary of a report without text; encrypted
-	// since when the reporter awaits a phone call about the answer or refusal; nil if no call is due
+	// UntoldSince is when a phone call became due to tell the reporter that the case was answered or refused. It is nil if
+	// no call is due.
 	UntoldSince *time.Time
 	// VisitHomeID is set if staff created this case from a remark in a survey response, and is the home that made the
 	// remark. If the remark was on paper and there is no phone number, staff visit that home to give the case's answer
@@ -272,7 +279,8 @@ type ComplaintJoin struct {
 // JoinOrigin is how a resident came to follow a case. It is empty in rows of 0.2.0 and earlier.
 type JoinOrigin string
 
-// The ways in which a resident can come to follow a case.
+// The ways in which a resident becomes a follower of somebody else's complaint case: by tapping to join it, or because
+// the resident's own case was merged into it.
 const (
 	JoinedByTap   JoinOrigin = "tap"
 	JoinedByMerge JoinOrigin = "merge"
@@ -281,7 +289,8 @@ const (
 // HandlerState is the progress of one department's assignment to a case.
 type HandlerState string
 
-// The states of a department's assignment. A department that returns a case (退单) is no longer assigned to it.
+// The states of a department's work on a case that was assigned to it. A department that sends the case back (退单) is no
+// longer assigned to it.
 const (
 	PartAssigned HandlerState = "assigned"
 	PartTaken    HandlerState = "taken"
@@ -329,7 +338,8 @@ const (
 	StepMessage complaint.Step = "message" // a message between the reporting resident and the office
 	StepSplit   complaint.Step = "split"
 
-	// a proposed answer to an owner's objection to an offline record (线下登记), which a second person must repeat
+	// StepProposeAnswer records a draft answer (拟答复) to an owner's objection to an offline record (线下登记). The objection
+	// counts as answered once a second member of staff has answered it too.
 	StepProposeAnswer complaint.Step = "propose-answer"
 
 	StepSummarize complaint.Step = "summarize" // a clerk summarises a report without text
@@ -357,13 +367,15 @@ type ComplaintAlert struct {
 // AlertKind is the escalation level of a deadline alert (催办) for a case.
 type AlertKind string
 
-// The kinds of alert, in order of escalation.
+// The kinds of alert about a case (诉求) that nears or misses its deadline, in order of escalation.
 const (
 	AlertDueSoon AlertKind = "due_soon" // to the department, a day before the deadline; an hour before for a danger
 	AlertOverdue AlertKind = "overdue"  // the deadline has passed; to the department's contact
-	// to the street, one working day after the deadline; an hour after for a danger
+	// AlertStreet tells the street office that a case is overdue. It is raised one working day after the deadline, or one
+	// hour after the deadline if the case is a danger (险情).
 	AlertStreet AlertKind = "street"
-	// to the joint meeting (联席会议), three working days after the deadline; a day after for a danger
+	// AlertJoint reports an overdue case to the joint meeting (联席会议), three working days after the deadline. A case that
+	// involves a danger is reported one day after the deadline.
 	AlertJoint AlertKind = "joint_meeting"
 )
 

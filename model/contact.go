@@ -5,7 +5,7 @@ import "time"
 // Occupancy says who lives in a home (居住情况). It has no bearing on who votes.
 type Occupancy string
 
-// The kinds of occupancy.
+// The ways in which a home can be occupied: by its owner, by a tenant or by nobody. The empty value means unknown.
 const (
 	OccupancyUnknown Occupancy = ""
 	OccupancyOwner   Occupancy = "owner_occupied" // 自住

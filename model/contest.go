@@ -17,7 +17,7 @@ type Contest struct {
 	Tie        vote.TieBreak `json:"tie,omitempty"`
 	FollowsID  string        `json:"follows_id,omitempty"` // the motion whose run-off this is
 
-	// Purpose is the purpose of an election. The signed result does not cover it.
+	// Purpose says what an election is held for (选举用途), such as a by-election. It is not part of the vote's signed result.
 	Purpose committee.Purpose `json:"purpose,omitempty"`
 	// PurposeGuessed is true if the election was published without a purpose (选举用途, such as a by-election), so that
 	// Purpose was filled in later. The office may correct such a purpose.
@@ -72,8 +72,8 @@ type OptionRef struct {
 // RefType is the kind of thing that an option stands for.
 type RefType string
 
-// The kinds of thing that a ballot option can stand for. For RefCompany, the option's label names the company. For
-// RefMode, OptionRef.ID is a ManagementMode.
+// The kinds of thing that a ballot option can stand for, such as a renewal scheme. For RefCompany, the option's label
+// names the company. For RefMode, OptionRef.ID is a ManagementMode.
 const (
 	RefScheme   RefType = "scheme"
 	RefLiftPlan RefType = "lift_plan"

@@ -41,8 +41,8 @@ type HomeChange struct {
 	PropertyID string
 	Label      string
 	Kinds      []ChangeKind
-	// Voter is the voter that the home belongs to after the correction: an existing voter of the roll, or a placeholder
-	// name for a new voter.
+	// Voter identifies who votes for the home after the correction. It names a voter who is already on the voter roll, or
+	// is a placeholder for a voter that the correction adds.
 	Voter                   string
 	AreaBefore, AreaAfter   *quantity.Area
 	OwnersBefore            string // owners' names before the correction, masked

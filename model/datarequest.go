@@ -21,7 +21,7 @@ type DataRequest struct {
 // DataRequestStatus is the status of a data correction request.
 type DataRequestStatus string
 
-// The states of a data correction request.
+// The states of a resident's request to correct the data stored about their home.
 const (
 	RequestOpen    DataRequestStatus = "open"
 	RequestDone    DataRequestStatus = "done"

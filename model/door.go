@@ -20,7 +20,7 @@ type DoorVisit struct {
 // VisitResult is the result of a visit to a voter's home.
 type VisitResult string
 
-// The results of a home visit.
+// The results of a staff member's visit to a voter's home.
 const (
 	NobodyHome VisitResult = "nobody_home"
 	LeftForm   VisitResult = "left_form"
@@ -63,7 +63,7 @@ func (d *Delivery) ServedAt() time.Time {
 // DeliveryEnd is the reason why a ballot delivery record was withdrawn.
 type DeliveryEnd string
 
-// The reasons for withdrawing a delivery record.
+// The reasons for withdrawing a record that a ballot was delivered (送达) to a voter.
 const (
 	DeliveryMistaken  DeliveryEnd = "mistake"
 	DeliveryReturned  DeliveryEnd = "returned"  // the letter came back

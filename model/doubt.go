@@ -67,7 +67,8 @@ const (
 // ActKind is the kind of act made in a home's name, such as a ballot, signature or pledge.
 type ActKind string
 
-// The kinds of act.
+// The kinds of action that can be taken in a home's name, such as casting a ballot, signing a lift agreement or
+// pledging money.
 const (
 	ActBallot    ActKind = "ballot"
 	ActSignature ActKind = "signature" // a signature on a lift agreement
@@ -102,7 +103,8 @@ type Act struct {
 	EnteredBy, CheckedBy string // the staff who entered and checked an act on paper
 	OwnerID              string // the candidate, for a candidacy
 	PaperID, SheetID     string // the records to which the paper's scans are attached
-	// an unverified resident's phone answer that a clerk accepted, so there is no paper
+	// IsAccepted is true if the act is an answer that an unverified resident gave on their phone and that a clerk then
+	// accepted. Such an act has no signed paper.
 	IsAccepted  bool `json:",omitempty"`
 	SharesPaper bool // other homes signed on the same paper
 
@@ -126,7 +128,8 @@ type SeenEntry struct {
 // lift, or to spend maintenance funds (维修资金). Spending other money on the basis of the decision only gives a warning.
 type Challenge struct {
 	MotionID string `json:"motion_id"`
-	// the change record (变更登记) that invalidated the ballots; the street's follow-up task belongs to it
+	// EndingID is the ID of the change record (变更登记) that invalidated the ballots. The street office's follow-up task is
+	// attached to that record.
 	EndingID     string        `json:"ending_id"`
 	OfRejection  bool          `json:"of_rejection,omitempty"` // the signed outcome is not_passed
 	UpheldOn     quantity.Date `json:"upheld_on,omitempty"`
@@ -134,8 +137,8 @@ type Challenge struct {
 }
 
 // IsChallenged reports whether the motion's decision is in doubt: ballots were ruled invalid after the result became
-// final (封存), and this would change the outcome. It is false again once the street office has annulled or upheld the
-// decision. For an owners' assembly, it is true if any of its motions is in doubt.
+// final (封存), and this would change the outcome. It is false again once the decision is upheld, annulled or replaced.
+// For an owners' assembly, it is true if any of its motions is in doubt.
 func (m *Motion) IsChallenged() bool { return slices.ContainsFunc(m.Ends.Challenges, m.isUndecided) }
 
 func (m *Motion) isUndecided(c Challenge) bool {

@@ -12,7 +12,8 @@ type Ending struct {
 	ID        string `gorm:"primaryKey"`
 	Kind      string
 	SubjectID string
-	// PageType and PageID identify the property, estate, motion, project or staff account whose history shows this record.
+	// PageType and PageID identify the object on whose history page this change record (变更登记) is shown: a home, an estate,
+	// a motion, a project or a staff account.
 	PageType    string
 	PageID      string
 	Label       string // display text for the subject; never a resident's name

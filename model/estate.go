@@ -48,7 +48,8 @@ type Property struct {
 	FloorPrinted  string
 	FloorPhysical *int // counted from the entrance; hillside blocks have floors below it (吊层)
 	Use           Use  `gorm:"column:property_use"`
-	// the imported list's words for a common room, or roster.OtherUsePrinted for UseOther; otherwise empty
+	// UsePrinted is the wording that the imported owners' list used for a shared facility (公共用房). If the list gave the use
+	// merely as "other", it is roster.OtherUsePrinted. Otherwise it is empty.
 	UsePrinted    string
 	Area          *quantity.Area // nil while the area is unknown
 	AreaSource    AreaSource
@@ -61,7 +62,9 @@ type Property struct {
 	SparePhones   string // phone numbers in the imported list beyond one per owner; encrypted
 	ImportID      string // the last import that changed the property
 	FirstImport   string // the import that created the property
-	// digest of its row in the last imported list, or a marker for a placeholder home; the same row changes nothing again
+	// ListDigest is a digest of the property's row in the last imported owners' list. It lets a later import recognise
+	// that the row is unchanged. It is a fixed marker for a home that was generated from a description of its building and
+	// has not yet appeared in a list.
 	ListDigest string
 	Version    int
 	CreatedAt  time.Time
@@ -141,7 +144,8 @@ const (
 // Tenure is a property's type of ownership (产权性质).
 type Tenure string
 
-// The tenures that voting law distinguishes; others are stored as printed.
+// The kinds of ownership of a home (产权性质) that voting law distinguishes. Any other kind is stored as it is written in
+// the owners' list.
 const (
 	TenurePrivate              Tenure = "private"
 	TenureOrganisation         Tenure = "unit"                  // 单位产权
@@ -185,7 +189,7 @@ type Owner struct {
 // OwnerKind says whether an owner is a person or an organisation.
 type OwnerKind string
 
-// The kinds of owner, by their document number.
+// The kinds of owner: a person, an organisation, or unknown. The kind is inferred from the owner's document number.
 const (
 	OwnerPerson       OwnerKind = "person"
 	OwnerOrganisation OwnerKind = "organisation"

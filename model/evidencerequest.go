@@ -19,7 +19,8 @@ type EvidenceRequest struct {
 // EvidenceStatus is the status of an owner's request to download an evidence bundle.
 type EvidenceStatus string
 
-// The statuses of an evidence request. EvidenceNotAsked is never stored.
+// The statuses of an owner's request for the files with which a vote's result can be verified (核验材料申请).
+// EvidenceNotAsked means that there is no request, and is never stored.
 const (
 	EvidenceNotAsked EvidenceStatus = "none"
 	EvidenceOpen     EvidenceStatus = "open"

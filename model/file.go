@@ -2,8 +2,8 @@ package model
 
 import "time"
 
-// File is an upload, such as a scan or a photo of a certificate. It is visible only through the record that it is
-// attached to.
+// File is an upload, such as a scan or a photo of a certificate. Anybody but its uploader can see it only through the
+// record that it is attached to.
 type File struct {
 	ID        string `gorm:"primaryKey"`
 	OwnerKind SessionKind

@@ -15,7 +15,7 @@ type Purpose struct {
 // PurposeType says whether money is for a lift or for an estate's works.
 type PurposeType string
 
-// The purposes of money.
+// The purposes for which money is raised and spent: a lift, or an estate's renewal works.
 const (
 	ForLift   PurposeType = "lift"
 	ForEstate PurposeType = "estate"
@@ -80,7 +80,7 @@ type PledgePart struct {
 // not stored.
 type PledgeStage string
 
-// The stages of a pledge.
+// The stages of a pledge (认缴), a promise to contribute money.
 const (
 	PledgeMade      PledgeStage = "pledged"
 	PledgeConfirmed PledgeStage = "confirmed" // 确认
@@ -90,7 +90,7 @@ const (
 // Contributor is a kind of contributor (出资人).
 type Contributor string
 
-// The kinds of contributor.
+// The kinds of party that contribute money to renewal works (出资人).
 const (
 	Household       Contributor = "household"
 	AllOwners       Contributor = "all_owners"       // 全体业主, from the income of their common parts
@@ -193,7 +193,7 @@ const (
 // VoucherStage is the status of a voucher (凭证).
 type VoucherStage string
 
-// The stages of a voucher.
+// The stages of a voucher (凭证), the record of money received or paid out.
 const (
 	VoucherEntered  VoucherStage = "entered"
 	VoucherBooked   VoucherStage = "booked"

@@ -40,7 +40,7 @@ type GrantProperty struct {
 // GrantSource says whether a proxy grant (委托) was made on the phone or on paper.
 type GrantSource string
 
-// The sources of a grant: the owner's phone, or a signed paper (授权委托书).
+// The ways in which an owner can authorise an agent to vote (委托): on the owner's phone, or with a signed paper (授权委托书).
 const (
 	GrantByPhone GrantSource = "phone"
 	GrantByPaper GrantSource = "paper"
@@ -49,7 +49,8 @@ const (
 // GrantStatus is the stored status of a proxy grant (委托). A grant past its period has expired, whatever its status.
 type GrantStatus string
 
-// The states of a proxy grant: offered until the agent accepts, pending until the office approves a paper grant.
+// The states of an owner's authorisation for an agent to vote (委托). It is "offered" until the agent accepts it. An
+// authorisation on paper is "pending" until the office approves it.
 const (
 	GrantOffered GrantStatus = "offered"
 	GrantPending GrantStatus = "pending"

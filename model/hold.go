@@ -13,7 +13,8 @@ const (
 	HoldRestored       HoldReason = "restored"        // the database was restored from a backup
 	HoldOutage         HoldReason = "outage"          // no server accepted ballots near the end of voting
 	HoldEvidenceBroken HoldReason = "evidence_broken" // a record failed authentication
-	// counting ended before staff decided on an owner's denial of a ballot (否认)
+	// HoldDenialOpen means that an owner said that a ballot is not theirs (否认), and staff had not ruled on that statement
+	// when the counting period ended.
 	HoldDenialOpen HoldReason = "denial_open"
 )
 
@@ -49,7 +50,8 @@ func ParseHold(detail string) (Hold, bool) {
 const (
 	EventHeld    MotionEventKind = "held"
 	EventResumed MotionEventKind = "resumed"
-	// ballots were voided: they failed authentication or were cast without entitlement
+	// EventVoided records that ballots were voided, because they failed authentication or were cast without the right to
+	// vote.
 	EventVoided MotionEventKind = "voided"
 )
 

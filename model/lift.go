@@ -19,7 +19,8 @@ type LiftIntent struct {
 	WillPay    WillPay
 	MaxFen     *quantity.Fen // the most that the household would pay; nil if not stated
 	Concerns   []Concern     `gorm:"serializer:json"`
-	// the change record (变更登记) by which the author lost the home; if set, the opinion no longer counts
+	// EndingID is the ID of the change record (变更登记), such as a sale, through which the author of this opinion lost the
+	// home. If it is set, the opinion no longer counts.
 	EndingID string
 	At       time.Time
 
@@ -39,7 +40,7 @@ const (
 // WillPay is whether a household would pay towards a lift.
 type WillPay string
 
-// The answers to whether a household would pay.
+// The answers to whether a household would pay towards a lift.
 const (
 	WouldPay    WillPay = "yes"
 	WouldNotPay WillPay = "no"
@@ -137,7 +138,8 @@ const (
 // further homes join the lift (后加入). It is zero for any other version.
 type LiftJoining struct {
 	Keeps []int // the earlier versions that this one continues, oldest first
-	// the oldest version whose signatures still count; this version if the joiners' price needs new signatures
+	// SignedFrom is the oldest version of the lift plan whose signatures still count. If the price for the joining homes
+	// needs the existing homes to sign again, it is the number of this version.
 	SignedFrom int
 	Joiners    []string // the homes that joined since the oldest continued version
 	Judgment   string   // the court document that sets the price in place of consent
@@ -268,7 +270,7 @@ const (
 // LiftPaper is the kind of lift document that a home signs.
 type LiftPaper string
 
-// The lift documents that a home can sign.
+// The documents about a lift's installation that a home can sign.
 const (
 	LiftAgreement LiftPaper = "agreement" // 费用分摊协议
 	LiftConsent   LiftPaper = "consent"   // 占用专有部分同意书

@@ -24,11 +24,12 @@ type Step string
 // notices are read from there, never ticked by hand.
 type Gate string
 
-// The conditions for completing a lift step.
+// The conditions that can be required before a step in a lift's installation procedure is marked as done.
 const (
 	GatePaper  Gate = "paper"  // a file is attached to this step
 	GateMotion Gate = "motion" // the owners' special motion passed this version
-	// all payers have signed, and every owner whose exclusive part is occupied has consented
+	// GateAgreement requires that all paying homes have signed the cost agreement. Every owner whose private property
+	// (专有部分) the lift occupies must also have consented.
 	GateAgreement  Gate = "agreement"
 	GatePublicity  Gate = "publicity"   // a publicity period on this version has ended
 	GateObjections Gate = "objections"  // no written objection is unsettled, if the street requires that

@@ -52,17 +52,19 @@ type Motion struct {
 	ClosedEarly bool       // 提前截止: sealed before closes_at
 	PausedUntil *time.Time // no ballots are accepted until then, while the office closes voting early
 
-	// The next two fields apply to willingness polls. The MAC and the signed result cover neither.
+	// PostponedFrom and LeftUncounted apply to willingness polls (意愿征询). Neither field is covered by the motion's MAC or
+	// by its signed result.
 	PostponedFrom *time.Time // the end of counting before the result was first postponed automatically
-	// what was still uncounted when the result was sealed; nil if nothing, or if it was not stored
+	// LeftUncounted counts the paper forms and phone answers that were left out when a willingness poll's result was made
+	// final (封存). It is nil if there were none, or if the count was not stored.
 	LeftUncounted *way.Uncounted `gorm:"serializer:json"`
 
 	CancelledAt  *time.Time
 	CancelReason string
 
 	Ends DecisionEnds `gorm:"column:decision_ends;serializer:json"`
-	// OtherMatter marks a willingness poll (意愿征询) that is not about consent to the renewal. It neither supersedes another
-	// poll nor counts for a project.
+	// OtherMatter marks a willingness poll (意愿征询) that asks about something other than consent to the renewal. Such a poll
+	// does not replace an earlier poll, and does not count as residents' consent to a project.
 	OtherMatter bool
 	// DoorList is true if the result shows which homes took part, and how (参与情况表).
 	DoorList bool
@@ -85,7 +87,7 @@ type Motion struct {
 	// is empty if they were not generated from one.
 	SchemeWording string
 
-	// HoldReason and the next two fields are set while sealing is suspended (暂缓封存); see Hold.
+	// HoldReason and the next two fields are set while finalising the vote's result is suspended (暂缓封存); see Hold.
 	HoldReason          HoldReason
 	HoldFrom, HoldUntil *time.Time
 
@@ -116,7 +118,7 @@ type Silence struct {
 // ScopeType says whether a motion covers an estate, a building or a stairwell.
 type ScopeType string
 
-// The scopes of a motion.
+// The areas whose owners can be asked to vote on a motion: a whole estate, a building or a stairwell (单元).
 const (
 	ScopeEstate   ScopeType = "estate"
 	ScopeBuilding ScopeType = "building"
@@ -134,7 +136,8 @@ const (
 	Willingness MotionKind = "willingness"
 )
 
-// Subject is the item of Civil Code art. 278 para. 1 that a motion falls under.
+// Subject is what an owners' vote is about, such as "lift". Most subjects correspond to an item of Civil Code art. 278
+// para. 1.
 type Subject string
 
 // Subjects maps each subject of an owners' vote, such as "lift", to the kinds of majority (ordinary or special) that
@@ -166,7 +169,8 @@ type Item struct {
 // LiveTally says how much of the running count is shown before the result is sealed (封存).
 type LiveTally string
 
-// The live tally settings: participation only, so that no voter is influenced, or the full count.
+// The choices of what is shown while a vote is running: the turnout alone, so that no voter is influenced, or the full
+// count.
 const (
 	LiveParticipation LiveTally = "participation"
 	LiveFull          LiveTally = "full"
@@ -184,7 +188,7 @@ const (
 // Stage is the stored state of a motion. Its Status also depends on the time.
 type Stage string
 
-// The stages of a motion.
+// The stages of a motion put to the owners' vote. StageSealed means that its result is final (封存).
 const (
 	StageDraft     Stage = "draft"
 	StagePublished Stage = "published"
@@ -195,7 +199,7 @@ const (
 // Status is the status of a motion at a given time.
 type Status string
 
-// The statuses of a motion.
+// The statuses of an owners' vote or a willingness poll (表决事项).
 const (
 	StatusDraft     Status = "draft"
 	StatusScheduled Status = "scheduled"
@@ -238,7 +242,7 @@ func (m *Motion) CountDue() time.Time {
 	return m.CountUntil
 }
 
-// LatestSeal returns the time at which a poll is sealed (封存) automatically, even if answers remain uncounted.
+// LatestSeal returns the time from which uncounted answers no longer postpone the automatic sealing (封存) of a poll.
 func (m *Motion) LatestSeal() time.Time { return m.CountDue().AddDate(0, 0, 7*mostPostponedWeeks) }
 
 // EndedEarlyAt returns when the office closed voting early, or nil if it did not.
@@ -293,7 +297,8 @@ func (m *Motion) IncludesUse(use Use) bool {
 	return !use.Accessory()
 }
 
-// MotionEvent records an action of the office on a motion, with its reason. The events are printed in the result.
+// MotionEvent records an action on a motion, such as extending or cancelling it, with any reason given. The events are
+// recorded in the result.
 type MotionEvent struct {
 	ID       string `gorm:"primaryKey"`
 	MotionID string
@@ -307,7 +312,7 @@ type MotionEvent struct {
 // MotionEventKind is the type of a MotionEvent.
 type MotionEventKind string
 
-// The main events of a motion.
+// The main events in the history of a motion, a question put to the owners' vote.
 const (
 	EventPublished MotionEventKind = "published"
 	EventExtended  MotionEventKind = "extended"

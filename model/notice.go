@@ -22,8 +22,8 @@ type Notice struct {
 	AudienceID    string
 	AudienceLabel string
 	Buildings     string // space-separated IDs of the estate's buildings that the notice is for; empty for all
-	// HearsID is the ID of a building or estate that contains the notice's audience, or empty. Its other homes may also
-	// open the notice, although it is not addressed to them.
+	// HearsID widens who may read the notice. It is the ID of a building or estate that contains the homes addressed, or
+	// empty. The other homes of that building or estate may open the notice too.
 	HearsID         string
 	PictureID       string // the file shown as the main picture; empty for none
 	Files           FileList
@@ -53,7 +53,7 @@ type Notice struct {
 // NoticeKind is the type of a notice.
 type NoticeKind string
 
-// The kinds of notice. Only a publicity period can be objected to.
+// The kinds of notice. Residents can object only to a notice of kind Publicity (公示).
 const (
 	Announcement NoticeKind = "announcement" // 公告
 	Publicity    NoticeKind = "publicity"    // 公示
@@ -74,7 +74,7 @@ var NoticeKinds = map[string]NoticeKind{
 // AudienceType is the level that a notice addresses, from a street down to a stairwell.
 type AudienceType string
 
-// The audience levels.
+// The levels at which a notice can be addressed to residents, from a whole street down to one stairwell (单元).
 const (
 	ToStreet    AudienceType = "street"
 	ToCommunity AudienceType = "community"
@@ -210,7 +210,7 @@ type Objection struct {
 // ObjectionStatus is the status of an objection to a publicity notice.
 type ObjectionStatus string
 
-// The states of an objection.
+// The states of an objection (异议) to a notice that was posted for public comment (公示).
 const (
 	ObjectionSubmitted   ObjectionStatus = "submitted"
 	ObjectionAccepted    ObjectionStatus = "accepted"

@@ -3,7 +3,7 @@ package model
 // OfferKind says whether a pledge from the source InKind is labour or goods. It is empty for money, or if not stated.
 type OfferKind string
 
-// The kinds of in-kind offer.
+// The kinds of contribution that can be pledged instead of money: labour or goods.
 const (
 	OfferLabour OfferKind = "labour" // 投工投劳
 	OfferGoods  OfferKind = "goods"  // 捐物

@@ -38,7 +38,8 @@ type PaperReceipt struct {
 	StaffID    string
 	At         time.Time
 	OfAnswers  bool // the entry covers phone answers that a clerk accepted, not papers; Way is then meaningless
-	// StruckAt is when the entry was invalidated (作废). It stays in the log but no longer counts.
+	// StruckAt is when this entry in the log of received paper ballots was invalidated (作废). The entry stays in the log
+	// but no longer counts.
 	StruckAt     *time.Time
 	StruckBy     string
 	StruckReason string
@@ -51,7 +52,7 @@ type Scrutineer struct {
 	Name       string // stored encrypted
 	NamedBy    string
 	NamedAt    time.Time
-	// DismissedAt is when the scrutineer was dismissed. Their earlier checks stay valid.
+	// DismissedAt is when the scrutineer (监票人) was dismissed. The checks that the scrutineer made before then stay valid.
 	DismissedAt *time.Time
 }
 
@@ -76,7 +77,7 @@ type Dispute struct {
 // when the result becomes final (封存), the ballot is treated as invalid, like an owner's ballot whose marks are unclear.
 type DisputeStatus string
 
-// The states of a co-owner's dispute.
+// The states of a co-owner's objection to the ballot cast for a shared home (共有人异议).
 const (
 	DisputeOpen      DisputeStatus = "open"
 	DisputeWithdrawn DisputeStatus = "withdrawn"
@@ -86,7 +87,8 @@ const (
 // Settlement is how co-owners settled a dispute about their home's ballot.
 type Settlement string
 
-// The ways to settle a dispute: all co-owners agree, or the holders of at least two thirds of the shares do.
+// The ways to settle a dispute among a home's co-owners over its ballot: all co-owners agree, or the holders of at
+// least two thirds of the shares do.
 //
 // Law: Civil Code art. 301.
 const (
@@ -112,7 +114,8 @@ type RollReport struct {
 // ReportStatus is the status of an owner's report of an error in the voter roll.
 type ReportStatus string
 
-// The states of a RollReport: open, the registry was corrected, or it was left unchanged with an explanation.
+// The states of an owner's report of an error in the voter roll (名册核对). The report is open, has led to a correction
+// (ReportMended), or was answered without a correction (ReportKept).
 const (
 	ReportOpen   ReportStatus = "open"
 	ReportMended ReportStatus = "mended"

@@ -78,8 +78,8 @@ const (
 // BindingStatus is the status of a resident's binding to a home.
 type BindingStatus string
 
-// The states of a binding. A pending binding awaits the community's decision. A binding ends when the resident moves
-// out, the office ends it, or the owner dies.
+// The states of a binding (绑定), the link between a resident's account and a home. A pending binding awaits the
+// community's decision. A binding ends when the resident moves out, the office ends it, or the owner dies.
 const (
 	BindingPending  BindingStatus = "pending"
 	BindingVerified BindingStatus = "verified"
@@ -110,7 +110,7 @@ func (p Proof) Rank() int {
 // SessionKind says whether a session belongs to a resident or to staff.
 type SessionKind string
 
-// The kinds of session.
+// The kinds of login session.
 const (
 	ResidentSession SessionKind = "resident"
 	StaffSession    SessionKind = "staff"
@@ -148,7 +148,8 @@ type InboxMessage struct {
 	PushUntil  *time.Time // the push is useless after this time; nil means one day
 	PushFields string     // the push's content as JSON, keyed by meaning: text, title, closes, …
 	PushClaim  string     // claim of the worker that is sending the push
-	// the push may use the resident's last push permission, which a notice otherwise leaves for other messages
+	// PushUrgent lets the message use the resident's last remaining permission for a WeChat push (订阅授权). An ordinary
+	// announcement may have to leave that permission for other messages, such as a reminder to vote.
 	PushUrgent  bool
 	PushGranted bool   // the push has used up one push permission (订阅授权)
 	PushCode    int64  // WeChat's errcode
@@ -191,7 +192,8 @@ type ConsentEntry struct {
 // ConsentReason is why a resident's balance of push permissions changed.
 type ConsentReason string
 
-// The reasons for a change in push permissions.
+// The reasons why the number of WeChat subscribe messages (订阅消息) that a resident has allowed us to send goes up or
+// down.
 const (
 	ConsentAccepted ConsentReason = "accept"
 	ConsentSent     ConsentReason = "send"
@@ -203,8 +205,8 @@ const (
 // ConsentSource says what caused a change in the number of WeChat push messages that a resident has permitted (订阅授权).
 type ConsentSource string
 
-// The sources of a change in push permissions (订阅授权). When a resident grants one, both the mini program and WeChat
-// report it.
+// The causes of a change in the number of WeChat push messages that a resident has permitted (订阅授权). When a resident
+// permits a message, both the mini-program and WeChat report that permission.
 const (
 	ConsentByPhone  ConsentSource = "phone"
 	ConsentByWeChat ConsentSource = "platform"

@@ -27,7 +27,8 @@ type Project struct {
 	BatchYear int    // 批次
 	EstateID  string
 	AreaCode  string
-	// the street within which Number is unique, except that projects of one renewal zone may share it
+	// StreetCode identifies the street within which the project's Number must be unique. As an exception, the projects of
+	// one renewal zone (片区) may share a Number.
 	StreetCode        string
 	Zone              string // the renewal zone (片区) shared with projects of other estates; empty for none
 	NumberSlot        string // the estate's ID if Number is shared, so that the unique index allows the row
@@ -94,7 +95,7 @@ type ZoneBudget struct {
 // ProjectOrigin says whether a project was entered by hand or imported.
 type ProjectOrigin string
 
-// The origins of a project.
+// The ways in which a renewal project was created: entered by hand, or imported from a file.
 const (
 	ProjectEntered  ProjectOrigin = "entered"
 	ProjectImported ProjectOrigin = "imported"
@@ -133,7 +134,7 @@ const (
 // AcceptanceResult is the result of a project's final inspection (验收结论).
 type AcceptanceResult string
 
-// The results of a final inspection.
+// The results of a renewal project's final inspection (验收).
 const (
 	NotAccepted AcceptanceResult = ""
 	Qualified   AcceptanceResult = "qualified"  // 合格
@@ -154,7 +155,7 @@ type ResidentReview struct {
 // ReviewVerdict is the representatives' overall opinion of the works.
 type ReviewVerdict string
 
-// The verdicts of the residents' representatives.
+// The overall opinions that the residents' representatives can give of an estate's renewal works.
 const (
 	ReviewSatisfied       ReviewVerdict = "satisfied"
 	ReviewMostlySatisfied ReviewVerdict = "mostly_satisfied"
@@ -244,7 +245,7 @@ var InvestedSources = []struct {
 // MoneyGroup is a group of funding sources for which both the planned and the received amounts are known.
 type MoneyGroup string
 
-// The groups of funding sources.
+// The groups into which the funding sources of a renewal project are totalled.
 const (
 	FromTreasury  MoneyGroup = "treasury"  // 财政
 	FromResidents MoneyGroup = "residents" // 居民
@@ -351,7 +352,7 @@ type ProjectPaper struct {
 // PaperReaders says who may open a project document.
 type PaperReaders string
 
-// The reader groups of a project document.
+// The settings for who may read a project document.
 const (
 	AllReaders    PaperReaders = "all"    // everyone who can see the project
 	OfficeReaders PaperReaders = "office" // street and community only, because the document names residents
@@ -466,7 +467,7 @@ type ResidentBody struct {
 // BodyKind says whether a residents' body is an owners' committee or a self-management group.
 type BodyKind string
 
-// The kinds of residents' body.
+// The kinds of body that represent an estate's residents, such as an owners' committee.
 const (
 	Committee BodyKind = "committee" // 业主委员会
 	SelfGroup BodyKind = "group"     // 居民自治小组

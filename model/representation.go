@@ -33,14 +33,14 @@ type Representation struct {
 	DecidedAt  *time.Time
 	EndedBy    string // empty if it expired or a change of owners ended it
 	EndedAt    *time.Time
-	// reason for refusing or ending the representation
+	// Reason says why the right to act for an owner (代表资格) was refused or ended.
 	Reason string `gorm:"serializer:encrypted" vault:"representation.reason"`
 }
 
 // Basis is the legal basis on which a representative votes in an owner's place.
 type Basis string
 
-// The legal bases of a representation.
+// The legal grounds on which a person may act for a home's owner (代表资格).
 const (
 	BasisGuardian     Basis = "guardian"     // 监护人
 	BasisOrganisation Basis = "organisation" // 法人、非法人组织的代表人

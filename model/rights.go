@@ -69,7 +69,8 @@ const (
 	CheckFunds      Right = "funds.check"   // book vouchers that another person entered
 
 	ReadAssessments Right = "assessments.read" // read assessments; a community or department sees only its own score
-	// set weights, adjust scores, freeze tables, answer objections, record visits and meetings
+	// ConductAssessments is the right to run the assessment of departments (考核): to set weights, adjust scores, make score
+	// tables final, answer objections, and record visits and meetings.
 	ConductAssessments Right = "assessments.conduct"
 	ObjectAssessments  Right = "assessments.object"
 	FollowDecisions    Right = "decisions.follow" // mark joint meetings' decisions that are assigned to oneself as done
@@ -87,11 +88,13 @@ const (
 
 	EnterFindings  Right = "estates.judge"   // enter findings on an estate's eligibility
 	ReadCandidates Right = "candidates.read" // see which estates are eligible for renewal, and why
-	// read projects; a department sees those that it carries out or is assigned to
+	// ReadProjects is the right to read renewal projects. A department sees the projects that it carries out or is
+	// assigned to.
 	ReadProjects   Right = "projects.read"
 	EditProjects   Right = "projects.keep"   // edit the entries of the project ledger
 	AssignProjects Right = "projects.assign" // assign departments to a project
-	// enter documents and the final acceptance; a department only for projects that it is assigned to
+	// RecordProjects is the right to enter a project's documents and its final inspection (验收). A department may do so
+	// only for the projects to which it is assigned.
 	RecordProjects   Right = "projects.record"
 	ReportProjects   Right = "projects.report"   // report progress, photos, problems and daily works
 	CompleteSteps    Right = "projects.complete" // complete one of a project's five steps

@@ -28,13 +28,13 @@ type SafetyCheck struct {
 // SafetyKind says whether moderated content is a text or a picture.
 type SafetyKind string
 
-// The kinds of moderated content.
+// The kinds of content that are submitted to content moderation (内容审核).
 const (
 	SafetyText    SafetyKind = "text"
 	SafetyPicture SafetyKind = "picture"
 )
 
-// SafetyState is the status of a moderation check (内容审核). Only content that passed is shown to others.
+// SafetyState is the status of a moderation check (内容审核). Only content that passed is shown to other residents.
 type SafetyState string
 
 // The states of a moderation check. "review" and "risky" are WeChat's verdicts; in both cases a person decides.
@@ -49,7 +49,7 @@ const (
 // SafetyCause is why content awaits manual moderation, or why WeChat's check was skipped.
 type SafetyCause string
 
-// The causes of manual or skipped moderation.
+// The reasons why content awaits moderation by staff, or why WeChat's automatic content check was skipped.
 const (
 	CauseFlagged   SafetyCause = "platform"   // WeChat flagged the content
 	CauseDown      SafetyCause = "down"       // WeChat does not respond

@@ -30,7 +30,7 @@ type Scheme struct {
 // SchemeStage says whether a scheme is active or withdrawn.
 type SchemeStage string
 
-// The stages of a scheme.
+// The stages of a renewal scheme (改造方案).
 const (
 	SchemeOpen      SchemeStage = "open"
 	SchemeWithdrawn SchemeStage = "withdrawn"

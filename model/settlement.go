@@ -20,7 +20,8 @@ type LiftSettlement struct {
 	LiftEnd     LiftEnd // why the lift had ended, if it had, when the settlement was computed
 	LapsedBy    string  // ID of the annulment, or else of the plan, that has since stopped or resumed the lift project
 	Struck      bool    // a signature or an agreement to pay more (同意补缴) has since been invalidated or restored
-	// the settlement was out of date at the last review; recomputed when the lift's account is loaded
+	// Outdated is true if this final account (结算) was out of date when it was last reviewed. The value is recomputed when
+	// the lift's account is loaded.
 	Outdated    bool
 	Basis       settle.Account `gorm:"serializer:json"`
 	Result      settle.Result  `gorm:"serializer:json"`
@@ -55,7 +56,7 @@ func (e LiftEnd) IsByVote() bool { return e == LiftEndVoteEnded || e == LiftEndV
 // SettlementStage is the status of a lift's final account (结算).
 type SettlementStage string
 
-// The stages of a lift settlement. A plan has at most one confirmed settlement.
+// The stages of a lift's final account (结算). A lift plan has at most one confirmed final account.
 const (
 	SettlementProposed  SettlementStage = "proposed"
 	SettlementConfirmed SettlementStage = "confirmed"

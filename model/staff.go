@@ -103,7 +103,8 @@ type AuditEntry struct {
 	Reason     string
 	RequestID  string
 	Seal       string
-	// Number is the entry's sequence number, 0 until a background job assigns it. NumberMAC binds it to the entry.
+	// Number is the audit entry's sequence number. It is 0 until a background job assigns it. NumberMAC authenticates that
+	// this number belongs to this entry.
 	Number    int64
 	NumberMAC string
 }

@@ -35,7 +35,8 @@ type Survey struct {
 	CreatedAt     time.Time
 	UpdatedAt     time.Time
 
-	// the survey ended under an old release, which counted anonymous answers as consent to the renewal
+	// AnonymousYesCounts lets an anonymous survey's answers count as residents' consent to the renewal (改造意愿), which they
+	// normally cannot. It is set for surveys that ended under an old release, which counted such answers.
 	AnonymousYesCounts bool
 
 	Reached string     // the last resident notified of the survey so far
@@ -48,7 +49,7 @@ type Survey struct {
 // SurveyUnit says whether a survey takes one response per household or per person.
 type SurveyUnit string
 
-// The values that say who answers a survey once: each household or each person.
+// The settings for who may hand in one response to a survey: each household or each person.
 const (
 	PerHousehold SurveyUnit = "household" // 一户一表
 	PerPerson    SurveyUnit = "person"
@@ -101,7 +102,8 @@ func (s *Survey) EndsAt() time.Time {
 // answers cannot, because nobody can verify or deny them, unless AnonymousYesCounts is set.
 func (s *Survey) CanGiveConsent() bool { return !s.Anonymous || s.AnonymousYesCounts }
 
-// SurveyHome is a home in a survey's audience as of publication, with the result of visits to it.
+// SurveyHome is a home in a survey's audience, with the result of visits to it. The homes are fixed at publication,
+// unless the survey follows a motion's voter roll.
 type SurveyHome struct {
 	SurveyID   string `gorm:"primaryKey"`
 	PropertyID string `gorm:"primaryKey"`
@@ -117,7 +119,7 @@ type SurveyHome struct {
 // SurveyVisit is the result of a home visit for a survey (入户结果).
 type SurveyVisit string
 
-// The results of a visit.
+// The results of a staff member's visit to a home for a survey (入户结果).
 const (
 	NotVisited      SurveyVisit = ""
 	VisitAnswered   SurveyVisit = "answered"
@@ -191,7 +193,8 @@ type BegunResponse struct {
 // SurveyChannel is the channel through which a survey response arrived.
 type SurveyChannel string
 
-// The channels of a survey response.
+// The ways in which a survey response can arrive: through the mini-program, at a door-to-door visit, or as an
+// unverified resident's answer that a clerk accepted.
 const (
 	SurveyByPhone  SurveyChannel = "mini_program"
 	SurveyAtDoor   SurveyChannel = "door"

@@ -11,9 +11,10 @@ import (
 // invalidated afterwards would change it. It is empty while the outcome is in force.
 type Caveat string
 
-// The caveats (warnings attached to a vote's result) for a decision that is in doubt but has not ended. Challenged
-// means that ballots ruled invalid after the result became final (封存) would change the outcome. PartlyChallenged says
-// the same of a motion within an owners' assembly (业主大会). The other values of Caveat are those of the type Ended.
+// The warnings attached to a vote's result that is in doubt but still in force. Challenged means that ballots were
+// ruled invalid after the result became final (封存), and that the outcome would differ without them. PartlyChallenged
+// marks an owners' assembly (业主大会) in which this happened to a motion. A Caveat can also hold a value of the type
+// Ended.
 const (
 	Challenged       Caveat = "challenged"
 	PartlyChallenged Caveat = "partly_challenged"
@@ -46,7 +47,7 @@ func (m *Motion) Caveat() Caveat {
 
 // Verdict returns the vote's effective outcome today. That is the signed outcome, unless the decision was annulled or
 // replaced. It is vote.Undetermined while the decision is challenged: ballots ruled invalid after the result became
-// final (封存) would change it.
+// final (封存) would change it. A challenged rejection stays a rejection.
 func (m *Motion) Verdict(signed vote.Outcome) vote.Outcome {
 	switch caveat := m.Caveat(); caveat {
 	case Challenged, PartlyChallenged:

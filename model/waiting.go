@@ -16,12 +16,14 @@ type WaitingAnswer struct {
 	DecidedAt          *time.Time
 	DecidedBy          string
 
-	// The following fields are set for an accepted answer.
+	// EntryID identifies the ballot or survey response that was created when a clerk accepted the answer. It and the
+	// following fields are set for an accepted answer.
 	EntryID     string // the resulting ballot or survey response
 	Relation    Relation
 	Name, Phone string // encrypted
 	NameMatched bool
-	// the clerk saw a warning, so the answer was not pre-selected for acceptance; nil if that was not stored
+	// WasFlagged is true if the clerk who decided on this answer was shown a warning about it. Such an answer is not
+	// pre-selected for acceptance. WasFlagged is nil if this was not recorded.
 	WasFlagged *bool
 
 	// HomeHadAnswered is true if a clerk refused this unverified resident's answer when the home had already given another
@@ -32,7 +34,8 @@ type WaitingAnswer struct {
 // AnswerState is the status of a WaitingAnswer.
 type AnswerState string
 
-// The states of a WaitingAnswer.
+// The states of a poll or survey answer that an unverified resident gave, and that waits for a clerk to accept it
+// before it counts.
 const (
 	AnswerWaiting   AnswerState = "waiting"
 	AnswerAccepted  AnswerState = "accepted"
@@ -45,8 +48,8 @@ const (
 // AcceptedWords is the label, on screens and documents, for phone answers that a clerk accepted.
 const AcceptedWords = "手机作答，社区核对"
 
-// LateAnswerDays is the number of days after a survey closes in which a clerk can still accept unverified residents'
-// answers.
+// LateAnswerDays is the maximum number of days after a survey closes in which a clerk can still accept unverified
+// residents' answers.
 const LateAnswerDays = 30
 
 // TakesWaitingAnswers reports whether unverified residents may answer the motion, subject to a clerk's acceptance. It

@@ -62,8 +62,8 @@ type placedHome struct {
 	CameForRuns bool `json:"came_for_runs,omitempty" doc:"it is verified, and what came_for names is not over"`
 }
 
-// taskBody is a running vote, notice, survey or case on the home screen, with the action that the resident is asked to
-// take.
+// taskBody is a running matter on the home screen, such as a vote, notice or survey, with the action that the resident
+// is asked to take.
 type taskBody struct {
 	Type     string     `json:"type" enum:"motion,notice,survey,complaint,roll_check"`
 	ID       string     `json:"id"`
@@ -91,7 +91,8 @@ type recentCase struct {
 	FiledAt time.Time       `json:"filed_at"`
 }
 
-// The most items of each list that the home screen shows. The rest is available from other endpoints.
+// The maximum number of items that a resident's home screen shows in each of its lists. Further items are available
+// from other endpoints.
 const (
 	mostTasks   = 20
 	mostAsked   = 5
@@ -309,7 +310,8 @@ func (h *handlers) readAskedHomes(ctx context.Context,
 	return roll.HomesByVoter(h.Voting.DB.Read(ctx), asked)
 }
 
-// The actions that a motion can ask of a resident.
+// The actions that a resident's home screen can ask for in a vote: cast a ballot, vote as an agent, resolve a conflict
+// between a paper and a phone ballot, or settle a dispute between co-owners.
 const (
 	toVote           = "vote"
 	toHelp           = "help_vote" // vote as an agent under a proxy grant (委托)
@@ -359,7 +361,7 @@ func (h *handlers) addChecks(ctx context.Context, r homeReader, body *homeBody) 
 }
 
 // addCases adds the resident's cases to the home screen, with a task for each case that awaits the resident's reply or
-// rating.
+// rating. It reads at most mostTasks cases.
 func (h *handlers) addCases(ctx context.Context, r homeReader, body *homeBody) error {
 	cases, total, err := h.Complaints.ListMine(ctx, r.caller, 0, mostTasks)
 	body.Asked = ownCases{Total: total}

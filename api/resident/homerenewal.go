@@ -32,7 +32,8 @@ type disruptionBody struct {
 	Until    *time.Time              `json:"until,omitempty"`
 }
 
-// addRenewals adds to the home screen the renewal summary of each estate in which the caller has a verified home.
+// addRenewals adds to the home screen the renewal summaries of the estates in which the caller has a verified home. An
+// estate with nothing to show gets none (see renewalBody).
 func (h *handlers) addRenewals(ctx context.Context, r homeReader, body *homeBody) error {
 	progress, err := h.Projects.WorksDoneIn(ctx, r.Estates)
 	if err != nil {

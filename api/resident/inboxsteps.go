@@ -22,8 +22,8 @@ type unreadMessage struct {
 	At       time.Time                `json:"at"`
 }
 
-// dutySteps are the home-screen steps that require an action from the resident. While one is pending, inbox messages
-// about the same object are shown as needing action (see findDuty).
+// dutySteps are the home-screen steps that make inbox messages about the same object show as needing action, while the
+// step is pending (see findDuty).
 var dutySteps = []stepCode{
 	stepVote, stepHelpVote, stepSettleConflict, stepSettleDispute, stepConsent, stepSign, stepAnswerTopUp, stepPledge,
 	stepPay, stepAnswerBinding, stepAnswerShare,

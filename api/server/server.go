@@ -209,7 +209,8 @@ func (s *Server) addRegistry(o Options) {
 	s.Representations = &representation.Service{Service: s.Bindings}
 }
 
-// addVoting creates the services for surveys, motions, and the QR codes that lead to them.
+// addVoting creates the services for surveys and motions, and related ones, such as SMS and the QR codes that lead to
+// them.
 func (s *Server) addVoting(o Options, key *evidence.Key) {
 	s.Surveys = &surveys.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Clock: o.Now}
 	s.Voting = voting.New(&motion.Base{
@@ -278,7 +279,7 @@ func (s *Server) addCases(o Options) {
 		s.Complaints.Recompute}}
 }
 
-// addRenewal creates the services for lifts, funds, projects and schemes.
+// addRenewal creates the services for an estate's renewal, such as those for lifts, funds, projects and schemes.
 func (s *Server) addRenewal(o Options, key *evidence.Key) {
 	s.Outside = &outside.Service{DB: o.DB, Endings: s.Endings, Registry: s.Registry, Clock: o.Now}
 	s.Lifts = &lifts.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Key: key, Clock: o.Now,

@@ -97,8 +97,8 @@ var demoWords = map[complaint.Step]string{
 	complaint.Merge: "与前一件相同",
 }
 
-// takeStep performs one workflow step of a case (诉求件) as the resident, the department or the street's clerk, whichever
-// the step needs. For complaint.Lapse it runs the deadline job instead.
+// takeStep performs one workflow step of a case (诉求件) as the resident, the water department or the street's clerk,
+// depending on the step and the case's department. For complaint.Lapse it runs the deadline job instead.
 func (s *Street) takeStep(ctx context.Context, resident model.Caller, c model.Complaint,
 	act complaints.StepRequest) error {
 	act.Words = demoWords[act.Step]

@@ -70,8 +70,8 @@ var (
 	}
 )
 
-// createSchemes seeds two renewal schemes (改造方案): one for a building, which its owners have passed, and one for a
-// stairwell, in two versions. The scheme for a whole estate is seeded by schemeOpen.
+// createSchemes seeds renewal schemes (改造方案): those of two buildings, one of which its owners have passed, and one for
+// a stairwell, in two versions. The scheme for a whole estate is seeded by schemeOpen.
 func (s *Street) createSchemes(ctx context.Context) error {
 	if err := s.buildingPassed(ctx); err != nil {
 		return err

@@ -86,8 +86,9 @@ func (m *Manager) ReadStatus() (notAfter time.Time, failure error) {
 	return notAfter, failure
 }
 
-// RenewIfDue orders a certificate if there is none, or in the last third of its life. The listener must be
-// accepting connections. A failure is logged and reported by ReadStatus, and the old certificate stays in use.
+// RenewIfDue orders a certificate if there is none, or in the last third of its life. The listener must be accepting
+// connections. A failure is logged and reported by ReadStatus, and the old certificate stays in use. After a failure,
+// calls do nothing until a pause has passed.
 func (m *Manager) RenewIfDue(ctx context.Context) {
 	if m.config.Now().Before(m.nextTry) {
 		return

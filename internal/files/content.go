@@ -46,7 +46,7 @@ const (
 )
 
 // cleanContent validates an upload by its content, not its name, and returns its media type and the bytes to store. A
-// picture is re-encoded upright, without the camera's metadata such as the location.
+// picture is re-encoded without the camera's metadata, such as the location. A JPEG is also turned upright.
 func cleanContent(ctx context.Context, content []byte) (mediaType string, kept []byte, err error) {
 	switch {
 	case len(content) == 0:

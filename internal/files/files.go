@@ -112,7 +112,7 @@ const filesByID = "SELECT * FROM files WHERE id IN ?"
 
 // Attach attaches the caller's own uploads to the given record, within the transaction that creates the record. Files
 // already attached to that record stay, whoever uploaded them. It returns a field error at location for a file that
-// does not exist, is not the caller's, is attached to another record, or is a Word or Excel file.
+// does not exist, is listed twice, is not the caller's, is attached to another record, or is a Word or Excel file.
 func Attach(tx *gorm.DB, caller model.Caller, about model.About, ids []string, location string) error {
 	return attachUploads(tx, about, ids, location, func(f model.File) bool {
 		return canAttach(f, caller, about) && OfficeExtensions[f.MediaType] == ""
@@ -179,7 +179,8 @@ func (s *Service) IDs(ctx context.Context, about model.About) ([]string, error) 
 }
 
 const (
-	// The + keeps SQLite from reading all files of the type to get them in order.
+	// filesOf selects the files attached to one object, oldest first. The + before created_at stops SQLite from using an
+	// index for the ordering, which would make it read all files of that object type.
 	filesOf = "SELECT * FROM files WHERE about_type = ? AND about_id = ? ORDER BY +created_at, id"
 	ownFile = "SELECT * FROM files WHERE id = ? AND owner_kind = ? AND owner_id = ?"
 	fileOf  = "SELECT * FROM files WHERE id = ? AND about_type = ? AND about_id = ?"
@@ -337,7 +338,7 @@ func Discard(tx *gorm.DB, about model.About) error {
 	return nil
 }
 
-// looseFor is how long an upload may stay unattached before it is removed.
+// looseFor is the age from which an unattached upload is removed. It counts from the time of the upload.
 const looseFor = 48 * time.Hour
 
 const (

@@ -5,7 +5,8 @@ package files
 const (
 	mostScans    = 32
 	mostSegments = 4_000
-	// the maximum pixels of a progressive JPEG, which is held whole in memory while decoding
+	// mostAreaProgressive is the maximum number of pixels in a progressive JPEG. Such an image is held whole in memory
+	// while it is decoded.
 	mostAreaProgressive = 25_000_000
 )
 

@@ -42,7 +42,8 @@ const (
 	longestPartName = 255      // the maximum length of a part's name, and of its content type
 	zipMarker       = "PK\x03\x04"
 
-	// Markup may unpack to freeMarkupBytes, plus mostMarkupRatio times the file's size.
+	// freeMarkupBytes and mostMarkupRatio limit the unpacked size of the XML in a Word or Excel file. The limit is
+	// freeMarkupBytes plus mostMarkupRatio times the file's size.
 	freeMarkupBytes = 4 << 20
 	mostMarkupRatio = 200
 )
@@ -50,7 +51,8 @@ const (
 var (
 	// activeType matches the content types and relationship types of macros, other code and embedded files.
 	activeType = regexp.MustCompile(`(?i)macro|vba|activex|oleobject|jde|/(package|control|afchunk|connections)$`)
-	// localTarget matches a path on the author's own PC, such as Word stores for its template.
+	// localTarget matches a link in an Office document that points to a file on the author's own PC, such as the path of a
+	// Word template. Such a link is no reason to reject the upload.
 	localTarget = regexp.MustCompile(`^((file:///)?[A-Za-z]:[\\/])?[^:\\/%\s][^:]*$`)
 	activeField = regexp.MustCompile(`(?im)^[\s"]*(DDE|DDEAUTO|INCLUDETEXT|LINK)\b`)
 )

@@ -12,7 +12,8 @@ import (
 	"path"
 )
 
-// The placeholders that clients/resident/pack.mjs puts into the build.
+// The placeholders for the server's URL and the speech plugin's version in the built mini-program.
+// clients/resident/pack.mjs puts them there, and Fill replaces them.
 const (
 	urlPlaceholder    = "https://gongdi.invalid"
 	speechPlaceholder = "GONGDI_SPEECH_VERSION"

@@ -13,9 +13,11 @@ import (
 type Options struct {
 	AppID string
 	URL   string // the server's base URL, without a path
-	// Speech is the version of the plugin 微信同声传译; empty leaves reading aloud out.
+	// Speech is the version of the WeChat plugin 微信同声传译, which reads text aloud. If it is empty, the mini-program is built
+	// without that feature.
 	Speech string
-	// Preview switches the developer tools' domain check off, and allows HTTP and IP addresses.
+	// Preview builds the mini-program for testing. It turns off the check of server domains in WeChat's developer tools,
+	// and allows a server address that uses plain HTTP or an IP address.
 	Preview bool
 }
 

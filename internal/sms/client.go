@@ -108,8 +108,8 @@ type Receipt struct {
 	Reason     string `json:"Description"` // the carrier's status code or text, with phone numbers masked
 }
 
-// PullReceipts returns the delivery receipts of the messages sent to a phone number since the given time, which must be
-// within the last seven days. code is OK, or the reason why the request failed.
+// PullReceipts returns up to 100 delivery receipts of the messages sent to a phone number since the given time, which
+// must be within the last seven days. code is OK, or the reason why the request failed.
 func (c Client) PullReceipts(ctx context.Context, a Account, number string,
 	since time.Time) (_ []Receipt, code string) {
 	var answer struct{ PullSmsSendStatusSet []Receipt }

@@ -163,7 +163,7 @@ type keyedInput[In any] struct {
 
 // NewBatchWriter returns a BatchWriter. writeAll writes a batch and returns an outcome for each input, or nil for an
 // input that it skips; it must not wait for row locks (see LockedIfFree and SharedIfFree). Skipped inputs, and all
-// inputs of a failed batch, are passed to writeOne, each in its own transaction.
+// inputs of a batch that is known to have failed, are passed to writeOne, each in its own transaction.
 func NewBatchWriter[In, Out any](db *DB, writeAll func(*gorm.DB, []In) ([]*Out, error),
 	writeOne func(*gorm.DB, In) (Out, error)) *BatchWriter[In, Out] {
 	w := &BatchWriter[In, Out]{db: db, writeAll: writeAll, writeOne: writeOne}

@@ -38,7 +38,7 @@ func (g *txGuard) noteError(err error) error {
 	return err
 }
 
-// Server error numbers of bad data that have no SQLSTATE class of their own.
+// MySQL error numbers that mean that a statement's data is invalid, although their SQLSTATE does not say so.
 const (
 	mysqlNoDefault     = 1364
 	mysqlWrongValue    = 1366

@@ -43,8 +43,8 @@ type keyedOutcome struct {
 
 const (
 	answerField vault.Field = "idempotency_key.answer"
-	// digestField is the vault field under which a request's digest is stored as an HMAC. From a plain digest, a phone
-	// number in the request could be guessed.
+	// digestField is the vault field under which a request's digest is stored as an HMAC. A plain hash would be unsafe:
+	// someone could find a phone number in the request by trying numbers until the hash matches.
 	digestField vault.Field = "idempotency_key.digest"
 )
 

@@ -142,7 +142,8 @@ func ignoreAlreadyApplied(err error) error {
 }
 
 // localizeStatement adapts a migration statement to the database engine. For MySQL it adds a table's storage engine and
-// character set. For SQLite it adds WITHOUT ROWID, drops an index by its name alone, and skips MODIFY COLUMN.
+// character set. For SQLite it adds WITHOUT ROWID, adapts the time columns, drops an index by its name alone, and skips
+// MODIFY COLUMN.
 func (d *DB) localizeStatement(statement string) string {
 	switch {
 	case d.engine == engineSQLite && strings.HasPrefix(statement, "DROP INDEX"):

@@ -152,7 +152,8 @@ func listPlaceholders(n int) string { return "(?" + strings.Repeat(",?", n-1) + 
 
 func isSQLite(tx *gorm.DB) bool { return tx.Name() == string(engineSQLite) }
 
-// execPlain runs a statement without gorm's reflection on each of its values.
+// execPlain runs a statement without gorm's reflection on each of its values. In a pipelined transaction it only queues
+// the statement.
 func execPlain(tx *gorm.DB, statement string, args ...[]any) error {
 	if p, pipelined := tx.Statement.ConnPool.(*pipeline); pipelined {
 		p.queueStatement(statement, args...)
@@ -203,8 +204,8 @@ func InsertNew(tx *gorm.DB, row any) (bool, error) {
 }
 
 // ReplaceFrom inserts a new version of the row with the given code, valid from the given day. The table must have the
-// columns code, valid_from and valid_until. The previous version ends on the day before, and versions that begin on
-// that day or later are deleted.
+// columns code, valid_from and valid_until. The previous version ends on the day before at the latest, and versions
+// that begin on the given day or later are deleted.
 func ReplaceFrom[T any](tx *gorm.DB, row *T, code string, from quantity.Date) error {
 	err := tx.Where("code = ? AND valid_from >= ?", code, from).Delete(new(T)).Error
 	if err == nil {

@@ -137,7 +137,7 @@ func backOff(ctx context.Context, attempt int) error {
 	}
 }
 
-// Server error numbers after which the same transaction may succeed.
+// Database error numbers for temporary failures, after which a retry of the transaction may succeed.
 const (
 	mysqlLockTimeout  = 1205
 	mysqlDeadlock     = 1213

@@ -33,7 +33,7 @@ type Config struct {
 	// Trial makes subscribe messages open the mini-program's trial version (体验版), for as long as there is no released
 	// version.
 	Trial bool
-	// Timeout bounds one call with its retries; zero is ten seconds.
+	// Timeout limits the time of one call to WeChat, including its retries. Zero means ten seconds.
 	Timeout time.Duration
 	// Pause is the wait before retrying when WeChat is busy, doubled for the second retry. Zero means a fifth of a second.
 	Pause time.Duration
@@ -41,7 +41,7 @@ type Config struct {
 	Transport http.RoundTripper
 	// Log receives the reasons for failed WeChat requests. If it is nil, slog's default is used.
 	Log *slog.Logger
-	// Now reads the clock; nil is time.Now.
+	// Now returns the current time. If it is nil, time.Now is used.
 	Now func() time.Time
 }
 

@@ -9,7 +9,7 @@ import (
 	"golang.org/x/sync/singleflight"
 )
 
-// WeChat allows a forced refresh of the access token twenty times a day, at least half a minute apart.
+// WeChat's limits on forced refreshes of the access token: twenty a day, at least half a minute apart.
 const (
 	forcesADay = 20
 	forceGap   = 30 * time.Second
@@ -72,7 +72,7 @@ func (t *tokens) keptToken() string {
 }
 
 // renewToken fetches and caches an access token. WeChat may hand out the same token that it has just rejected in an API
-// call. Only in that case does renewToken ask again with a forced refresh.
+// call. Only in that case does renewToken ask again with a forced refresh, within the rate limits of mayForce.
 func (t *tokens) renewToken(ctx context.Context) (string, error) {
 	if value := t.keptToken(); value != "" {
 		return value, nil

@@ -60,8 +60,8 @@ func openCSV(file *textFile) ([]table, error) {
 }
 
 // paddedWidth detects a CSV file whose lines end with a trailing separator, as some programs write them. It finds the
-// most common number of fields among the first lines. It returns that number if all those lines have a blank last
-// field, and otherwise 0.
+// most common number of fields among the first lines. It returns that number if at least two lines have it and all of
+// them have a blank last field, and otherwise 0.
 func paddedWidth(file *textFile, separator rune) (int, error) {
 	sample, err := io.ReadAll(io.LimitReader(file.newReader(), maxSample))
 	if err != nil {

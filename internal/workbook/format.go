@@ -75,8 +75,8 @@ func plainSection(code string) string {
 	return b.String()
 }
 
-// datePattern returns the date and time parts of a format code in their order, each once: "md" for m"月"d"日", "dm" for
-// d-mmm, "ymd", "hms". It returns "" for a plain number format.
+// datePattern returns the date and time parts of a format code in their order, as one letter each: "md" for m"月"d"日",
+// "dm" for d-mmm, "ymd", "hms". It returns "" for a plain number format.
 func datePattern(code string) string {
 	section := strings.ToLower(plainSection(code))
 	if strings.HasPrefix(section, "general") || strings.HasPrefix(section, "g/") {
@@ -115,8 +115,8 @@ func (f numberFormat) cellOfText(text string, from1904 bool) Cell {
 	return cell
 }
 
-// cellOfDigits returns the cell for a number that is stored as text. A whole number keeps its digits unchanged, so that
-// callers can detect one with too many digits.
+// cellOfDigits returns the cell for a number that is stored as text. A number that consists only of digits, without a
+// leading zero, is not rounded, so that callers can detect one with too many digits.
 func (f numberFormat) cellOfDigits(value string, from1904 bool) (Cell, error) {
 	value = strings.TrimSpace(value)
 	if value == "" {

@@ -166,7 +166,8 @@ func (r *listReader[F]) columnAt(index int, text string) namedColumn[F] {
 	return r.columnNamed(text)
 }
 
-// findColumns maps a row's headings to fields. It returns nil if the row lacks a needed column, and so is not a header.
+// findColumns maps a row's headings to fields. It returns nil if the row is not a header, such as one that lacks a
+// needed column.
 func (r *listReader[F]) findColumns(texts []string) Columns[F] {
 	found, strange := Columns[F]{}, 0
 	for i, text := range texts {

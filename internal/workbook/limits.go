@@ -17,14 +17,15 @@ type Limits struct {
 var (
 	// Large holds the limits that Open applies. They are enough for the owners' list of a whole street.
 	Large = Limits{Rows: 400_000, Cells: 3_000_000, Text: 64 << 20}
-	// Small holds the limits that List.Read and ReadWithMerges apply.
+	// Small holds the limits on a workbook's rows, cells and bytes of text that List.Read and ReadWithMerges apply.
 	Small = Limits{Rows: 30_000, Cells: 500_000, Text: 16 << 20}
 )
 
 // MaxCellLength is the most characters in one cell.
 const MaxCellLength = 10_000
 
-// Limits of a file's structure. A list of 200,000 homes unpacks to some 150 MiB.
+// Limits on the structure and unpacked size of a workbook file. For comparison, a list of 200,000 homes unpacks to some
+// 150 MiB.
 const (
 	maxColumns       = 256 // columns after IV are ignored, because no list is that wide
 	maxParts         = 2_000

@@ -22,8 +22,8 @@ type List[F comparable] struct {
 	// Guess, if not nil, chooses the field for a column whose heading is not in Headings. It gets the whole heading,
 	// normalised by rule.Fold. Such columns rank last.
 	Guess func(heading string) (F, bool)
-	// Grouped accepts a two-row header even if its second row has headings that match no known column, such as 笔数 under
-	// 借方.
+	// Grouped allows a two-row header even if its second row has headings that match no known column, such as 笔数 under 借方
+	// in a bank statement.
 	Grouped bool
 	// Named maps columns to the fields that the file's uploader has assigned to them. They take precedence over all
 	// headings.
@@ -55,7 +55,7 @@ type Header struct {
 	fields int
 }
 
-// Finding is an import error or warning about one spreadsheet cell, as it is reported to staff.
+// Finding is an import error or warning, as it is reported to staff. It usually concerns one spreadsheet cell or row.
 type Finding struct {
 	Sheet   string `json:"sheet"`
 	Row     int    `json:"row"`
@@ -110,10 +110,10 @@ func NormalizeHeading(text string) (name, aside string) {
 	return s, strings.Trim(aside, "()")
 }
 
-// Read calls take for each row below a header, in every sheet, and returns the number of sheets that have a header. A
-// header may have two rows, and a later header applies from its row on. Ditto marks («as above») are resolved, and
-// placeholders for an empty value count as empty. It returns the errors of Open and Rows; an error from take stops it
-// and is returned.
+// Read calls take for each row below a header, in every visible sheet, and returns the number of sheets that have a
+// header. A header may have two rows, and a later header applies from its row on. Ditto marks («as above») are
+// resolved, and placeholders for an empty value count as empty. It returns the errors of Open and Rows; an error from
+// take stops it and is returned.
 func (l *List[F]) Read(ctx context.Context, src io.ReaderAt, size int64,
 	take func(*Record[F]) error) (headers int, err error) {
 	book, err := Open(ctx, src, size)

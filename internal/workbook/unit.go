@@ -11,7 +11,7 @@ import (
 // Measure is the kind of quantity in a column: money, area, a count or a percentage.
 type Measure uint8
 
-// Measures, with the unit in which they are returned.
+// The kinds of quantity that a spreadsheet column can hold, each with the unit in which its values are returned.
 const (
 	Money   Measure = iota + 1 // yuan
 	Area                       // square metres

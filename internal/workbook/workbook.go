@@ -31,7 +31,8 @@ const (
 	Text               // text as it was typed, without surrounding spaces
 	Number             // a number; Text is its plain decimal form, with the zeros that a format like 0000 shows
 	Date               // a date or time that the file stores as a count of days; Text is that count
-	// an error value such as #VALUE! or #N/A; undecodable characters; or, without Text, a formula with no result
+	// Fault is a cell that cannot be read. It holds an error value such as #VALUE! or #N/A, characters that cannot be
+	// decoded, or a formula with no stored result. For such a formula, Text is empty.
 	Fault
 )
 

@@ -15,7 +15,7 @@ import (
 )
 
 // An xls is a workbook of Excel 97 to 2003: a stream of records in the format BIFF8 ([MS-XLS]). The available Go
-// readers do not support merged cells, so this package parses the dozen record types that it needs itself.
+// readers do not support merged cells, so this package parses the record types that it needs itself.
 type xls struct {
 	data     []byte
 	texts    []string

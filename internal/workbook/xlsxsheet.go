@@ -13,7 +13,7 @@ type xlsxSheet struct {
 	scanned mergedRanges // all the sheet's merged ranges, collected before any row is read
 	number  int          // the number of the current row
 
-	// The state of the current cell.
+	// column and the fields below it describe the spreadsheet cell that is being read.
 	column  int // from 0
 	style   int
 	kind    string

@@ -37,7 +37,8 @@ type Service struct {
 
 func (s *Service) today() quantity.Date { return quantity.DateOf(s.Now()) }
 
-// Errors for operations that need an ended period or a frozen (定稿) assessment.
+// Errors for a performance assessment (考核) whose period has not ended yet, or whose results have not been finalised
+// (定稿).
 var (
 	ErrRunning   = fault.New(fault.Conflict, "period_running", "这一期尚未结束")
 	ErrNotFrozen = fault.New(fault.Conflict, "assessment_not_frozen", "这一期考核尚未定稿")
@@ -221,8 +222,8 @@ func (t *Table) ranksKind(kind assess.Kind) bool {
 	return kind == assess.Community || model.StreetOf(t.AreaCode) == ""
 }
 
-// rankUnits ranks the communities and departments in an assessment table (考核) and sorts the rows by rank. One that has
-// no measured indicator gets no rank and comes last.
+// rankUnits ranks the rows of an assessment table (考核) and sorts them by rank. Departments are ranked only in the
+// county's table. A row that has no measured indicator gets no rank and comes last.
 func (t *Table) rankUnits() {
 	results := make([]*assess.Result, len(t.Lines))
 	for i := range t.Lines {

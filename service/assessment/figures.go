@@ -116,7 +116,8 @@ func (s *Service) countDeadlines(db *gorm.DB, f facts, p assess.Period, area str
 }
 
 // turnoutOfMotions counts, for each motion whose voting ended in the period, the voters on the roll, those who took
-// part, and those who were reached by a ballot, a delivery or a door visit. It reveals no voter's choice.
+// part, and those who were reached by a ballot, a delivery or a door visit. It skips cancelled motions and the trial
+// estate. It reveals no voter's choice.
 const turnoutOfMotions = `SELECT m.area_code AS unit, m.id AS id, COUNT(*) AS den,
 SUM(CASE WHEN v.choice IN ('agree', 'oppose', 'abstain') THEN 1 ELSE 0 END) AS num,
 SUM(CASE WHEN v.choice <> '' OR EXISTS (SELECT 1 FROM deliveries d
@@ -168,8 +169,9 @@ func (s *Service) countProgress(db *gorm.DB, f facts, p assess.Period, area stri
 	return nil
 }
 
-// Queries that count, for each unit, the joint meeting decisions and supervision findings that were due in the period
-// and are done or overdue. Those recorded by the county are included.
+// Queries that count the tasks that each community or department had to finish in a period: decisions of joint meetings
+// (联席会议), and faults found on supervision visits. Column den counts the tasks that are done or overdue, and num the
+// tasks done on time. Tasks recorded by the county are included.
 const (
 	promisedByUnit = `SELECT x.unit_code AS unit, COUNT(*) AS den,
 SUM(CASE WHEN x.done_on <> '' AND x.done_on <= x.due_on THEN 1 ELSE 0 END) AS num FROM `

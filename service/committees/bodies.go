@@ -64,7 +64,7 @@ func (s *Service) EnterBody(ctx context.Context, caller model.Caller, e *model.E
 
 // checkTerm validates the term of office of an owners' committee or a residents' self-management group. It rejects a
 // term that ends before it starts, and a committee's term that is too long. It returns ErrCommitteeInOffice if two
-// committees would be in office at once.
+// committees would be in office today.
 func (r *records) checkTerm(b *model.ResidentBody) error {
 	switch latest := r.rules.LatestTermEnd(b.SetUpOn); {
 	case b.TermEndsOn != "" && b.TermEndsOn < b.SetUpOn:

@@ -98,9 +98,9 @@ func (r *records) countPendingSeats() int {
 	return max(r.next.OpenSeats(), r.rules.LeastMembers-len(r.next.Members))
 }
 
-// isHistory reports whether a finished election of an owners' committee is obsolete. That is so if, after the result
-// became final (封存), the office entered a committee from paper documents or abandoned the procedure to set up a
-// committee (筹建).
+// isHistory reports whether a finished election of an owners' committee is obsolete. That is so if the latest committee
+// was entered from paper documents and was set up after the result became final (封存). It is also so if the office has
+// since abandoned a procedure to set up a committee (筹建) that produced none.
 func (r *records) isHistory(e *voting.Decided) bool {
 	if e.Motion.Stage != model.StageSealed {
 		return false

@@ -158,8 +158,8 @@ func (r *records) progressOf(f *model.Founding) committee.Progress {
 
 // findMeeting returns the election that serves as the first owners' assembly (业主大会) in f, the founding of an owners'
 // committee (筹建). Once members of the new committee are elected, this is the first round of their election. Until then
-// it is the latest election for a new committee. That search skips annulled elections, and elections whose result was
-// final before the founding began.
+// it is the latest election for a new committee. That search skips some elections, such as annulled ones and those
+// whose result was final before the founding began.
 func (r *records) findMeeting(f *model.Founding) (found *voting.Decided) {
 	for i := range r.elections {
 		e := &r.elections[i]

@@ -158,7 +158,7 @@ func (s *Service) ReadPage(ctx context.Context, e *model.Estate) (*CommitteePage
 }
 
 // ListPublicBodies returns an estate's owners' committees and residents' groups as shown to residents, without those
-// that have been dissolved.
+// that were dissolved or replaced.
 func (s *Service) ListPublicBodies(ctx context.Context, estateID string) ([]BodyView, error) {
 	tx := s.DB.Read(ctx)
 	r, err := s.readMembers(tx, &model.Estate{ID: estateID})
@@ -305,8 +305,9 @@ func (s *Service) viewFounding(tx *gorm.DB, r *records, f *model.Founding) (v *F
 	return v, err
 }
 
-// listWarnings returns a message for each rule that the founding of an owners' committee (筹建) breaks, such as an even
-// number of people in the preparatory group (筹备组). The warnings block nothing: the founding is recorded as it happened.
+// listWarnings checks the founding of an owners' committee (筹建) against several rules. It returns a message for each
+// breach, such as an even number of people in the preparatory group (筹备组). The warnings block nothing: the founding is
+// recorded as it happened.
 func listWarnings(rules committee.Rules, p committee.Progress, preparers []Preparer, members int) (warnings []string) {
 	roles := map[string]int{}
 	for _, preparer := range preparers {

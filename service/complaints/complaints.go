@@ -269,7 +269,7 @@ func buildingIn(place string) string {
 
 // setDeadlines sets the case's deadlines, counted from c.DueFrom. If the 12345 hotline gave a deadline, that one is
 // used, plus any extension granted. A case marked as a danger (险情) gets the deadline for dangers instead, even if the
-// hotline gave another.
+// hotline gave another. An earlier deadline taken over from a merged case (并案) overrides all of these.
 func setDeadlines(c *model.Complaint, cal term.Calendar) {
 	accept := cal.Deadline(c.DueFrom, 1, term.OfficeHours{Closes: c.Closes})
 	due := cal.Deadline(c.DueFrom, c.ResolveDays+c.ExtensionDays, term.OfficeHours{Closes: c.Closes})

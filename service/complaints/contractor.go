@@ -30,7 +30,8 @@ AND (p.result = 'to_rectify' OR NOT EXISTS (SELECT 1 FROM project_dates d WHERE 
 AND d.milestone IN ('accepted', 'handed_over'))) ORDER BY p.batch_year, p.id`
 
 // addContractors adds to an open case the contractors at work in its estate, and a text for forwarding the case to
-// them. Neighbours' disputes, objections and complaints against the community office are not forwarded.
+// them. Complaints against the community office are not forwarded. Nor are neighbours' disputes and objections, unless
+// the category is still only a guess.
 func (s *Service) addContractors(db *gorm.DB, caller model.Caller, o *CaseView) error {
 	// A guessed category can be wrong: a report of sand dumped at a door reads like a neighbours' dispute.
 	isCategoryGuessed := o.Status == complaint.Submitted && o.CategoryBy != ""

@@ -15,6 +15,7 @@ import (
 )
 
 // maxMessagesPerDay limits how many messages a resident can add to one case in a day, to protect the office's inboxes.
+// A message that reports a new danger (险情), or answers the question about one, is still accepted.
 const maxMessagesPerDay = 30
 
 var (

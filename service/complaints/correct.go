@@ -110,8 +110,8 @@ func (s *Service) applyCorrection(tx *gorm.DB, caller model.Caller, before, c *m
 		PushText: headline, Text: headline + "\n编号" + c.Number + "。" + text}, c.UpdatedAt)
 }
 
-// markCorrectedDanger marks the case as a danger (险情) if the corrected text states a danger that the former text did
-// not. A danger that both texts state may have been cleared by staff, so it is not raised again.
+// markCorrectedDanger marks an open case as a danger (险情) if the corrected text states a danger that the former text
+// did not. A danger that both texts state may have been cleared by staff, so it is not raised again.
 func (s *Service) markCorrectedDanger(tx *gorm.DB, c *model.Complaint, made corrections.Correction) error {
 	i := slices.IndexFunc(made.Changes, func(change corrections.Change) bool { return change.Field == "text" })
 	if i < 0 || !c.Status.Open() {

@@ -97,7 +97,8 @@ func (s *Service) withdrawRefusal(tx *gorm.DB, id string) error {
 	return s.notifyReadersOfStep(tx, c, complaint.Refuse, "您反映的事，重新等受理了")
 }
 
-// stepsToResident are the case steps whose text is shown to the resident in the mini-program.
+// stepsToResident are the case steps whose correction (更正) is notified to the resident, who can read their text in the
+// mini-program.
 var stepsToResident = []complaint.Step{complaint.Contact, complaint.Answer, complaint.Extend,
 	complaint.DecideExtension, complaint.Refuse, model.StepClearDanger, model.StepMessage, model.StepTransfer,
 	model.StepWithdrawAnswer}

@@ -63,8 +63,8 @@ func checkDanger(kind model.Danger) error {
 	return nil
 }
 
-// isUrgent reports whether a case's time limit is counted in hours, which is so for a danger (险情) that has not been
-// granted an extension.
+// isUrgent reports whether a case's time limit is counted in hours. This is so for a danger (险情), unless an extension
+// was granted after it became one.
 func isUrgent(c *model.Complaint) bool {
 	return c.Danger != model.NoDanger && (c.DangerDueAt != nil || c.ExtensionDays == 0)
 }

@@ -16,7 +16,7 @@ import (
 // Work names one of the office's work lists of cases, such as those overdue or due today.
 type Work string
 
-// The office's work lists of cases.
+// The filters for the office's lists of complaint cases to work on, such as those due today or overdue.
 const (
 	AllWork       Work = ""
 	WorkMine      Work = "mine" // Cases that wait for the caller: to accept, assign or decide, or to take and answer.

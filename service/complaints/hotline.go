@@ -179,8 +179,8 @@ type ticketOutcome struct {
 	earlier string           // number of the latest case with the same ticket number but another text
 }
 
-// fileTicket files a hotline ticket as a case, unless it is closed or a case has the same ticket number and text. It
-// returns gorm.ErrDuplicatedKey if somebody else files that ticket number concurrently.
+// fileTicket files a hotline ticket as a case, unless it is closed or a case of the same street has the same ticket
+// number and text. It returns gorm.ErrDuplicatedKey if somebody else files that ticket number concurrently.
 func (t *ticketImport) fileTicket(ctx context.Context, f Filing, r row,
 	closed bool) (out ticketOutcome, err error) {
 	err = store.Tx(ctx, t.DB, func(tx *gorm.DB) error {

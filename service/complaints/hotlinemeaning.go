@@ -36,7 +36,8 @@ func guessTicketColumn(heading string) (column, bool) {
 var (
 	yesWords = strings.Fields(`是 是的 y yes true 1 √ ✓ ✔ 要 需要 要求 同意 愿意 可以 可 允许`)
 	noWords  = strings.Fields(`否 不 不是 n no false 0 × ✗ 不要 不需要 无需 不用 不要求 未要求 无要求 不同意 不愿意 不可以 不允许 拒绝`)
-	// Cell texts that ask for confidentiality, or decline it, under any heading.
+	// secretWords matches a cell of an imported hotline list in which the caller asks for confidentiality (保密), whatever
+	// the column's heading. openWords matches a cell that declines confidentiality.
 	secretWords = regexp.MustCompile(`^(?:是[,(]?)?(?:市民|来电人|诉求人)?(?:要求|需要?|请|希望)?(?:个人)?(?:信息)?` +
 		`(?:保密|匿名|不(?:予|愿意?|同意)?公开)\)?$`)
 	openWords = regexp.MustCompile(`^(?:否[,(]?)?(?:(?:不|非|未|无|无需|不需要?|不用|[不未]要求)(?:保密|匿名)|(?:可以?|同意|愿意)?公开|实名)\)?$`)

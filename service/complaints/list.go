@@ -16,7 +16,7 @@ func openStates() []complaint.State {
 	return slices.DeleteFunc(slices.Clone(complaint.States), func(s complaint.State) bool { return !s.Open() })
 }
 
-// ListedCase is a case as shown in a list. The full text is shown only by ReadCase.
+// ListedCase is a case as shown in a list, with an excerpt of its text.
 type ListedCase struct {
 	model.Complaint
 	Estate       string

@@ -64,7 +64,8 @@ const (
 )
 
 // absorbInto updates the case that remains after a merge (并案), which is the argument other. That case inherits the
-// merged case's danger (险情), and its deadline if that is earlier. The departments assigned to it are notified.
+// merged case's deadline if that is earlier, and may inherit its danger (险情). The departments assigned to it are
+// notified.
 func (d *runningStep) absorbInto(other *model.Complaint) error {
 	due := other.DueAt
 	cal, err := calendar.Load(d.tx, quantity.DateOf(earlierOf(d.c.DueFrom, other.DueFrom)))
@@ -99,8 +100,9 @@ func (d *runningStep) absorbInto(other *model.Complaint) error {
 }
 
 // passOnTerm runs when case c is merged (并案) into the case named by the argument other. That case takes over c's danger
-// (险情), and c's deadline if it is earlier. It also takes over c's ordinary deadline if that is earlier; the ordinary
-// deadline applies again if the danger is cleared. passOnTerm reports whether the receiving case's danger changed.
+// (险情), unless it has a specific one of its own, and c's deadline if it is earlier. It also takes over c's ordinary
+// deadline if that is earlier; the ordinary deadline applies again if the danger is cleared. passOnTerm reports whether
+// the receiving case's danger changed.
 func passOnTerm(c model.Complaint, other *model.Complaint, at time.Time, cal term.Calendar) (marked bool) {
 	calm, calmOther := c, *other
 	for _, one := range []*model.Complaint{&calm, &calmOther} {

@@ -40,8 +40,8 @@ func (s *Service) addProgress(db *gorm.DB, caller model.Caller, o *CaseView, cha
 }
 
 // readHostSteps returns the handling steps to show to a reporter whose case was merged into another case (并案). These
-// are the steps taken on that other case since the merge. They are redacted, because the other case may be a
-// neighbour's.
+// are the main steps taken on that other case since the merge. They are redacted, because the other case may be a
+// neighbour's. A neighbour's private case, such as a dispute, yields none.
 func (s *Service) readHostSteps(db *gorm.DB, caller model.Caller, chain mergeChain) (shown []StepView, _ error) {
 	host := chain.handled()
 	if len(chain) == 1 || isPrivate(host) && host.ResidentID != caller.ID {

@@ -114,8 +114,9 @@ func redactStepForNeighbour(step *StepView, whose string) {
 	}
 }
 
-// openForNeighbour redacts a case for a neighbour who joined it. The building, the category, the steps, the answer and
-// the neighbour's own rating remain. The reporter's identity, text, pictures and voice note are removed.
+// openForNeighbour redacts a case for a neighbour who joined it. The building, the category, the steps that are not
+// private, the answer and the neighbour's own rating remain. The reporter's identity, text, pictures and voice note are
+// removed.
 func (s *Service) openForNeighbour(o *CaseView, j *model.ComplaintJoin) (err error) {
 	o.Steps = slices.DeleteFunc(o.Steps, func(step StepView) bool { return slices.Contains(privateSteps, step.Step) })
 	for i := range o.Steps {

@@ -47,8 +47,8 @@ var (
 	stepsWithoutText = []complaint.Step{complaint.Assign, complaint.Take, model.StepMarkDanger}
 )
 
-// notifyResident notifies the reporter of a case, and the neighbours who joined it, of important steps such as a
-// refusal, an extension, an answer or a merge. Other steps appear only in the case's history.
+// notifyResident notifies the reporter of a case of important steps, such as a refusal, an extension, an answer or a
+// merge. The neighbours who joined the case are notified too, except of an extension or a split.
 func (d *runningStep) notifyResident() error {
 	c := d.c
 	headline, rest := "", "\n编号"+c.Number+"。"+d.step.Detail
@@ -138,8 +138,8 @@ const (
 
 const allDesks = leadDesk | helperDesk | streetDesk | communityDesk
 
-// officeNotifications defines the notification, and its recipients, for each case step that staff must act on. Other
-// steps appear only in the work lists.
+// officeNotifications defines the notification to staff, and its recipients, for steps of a case such as an assignment
+// or a reopening.
 var officeNotifications = map[complaint.Step]struct {
 	kind, words string
 	to          desks

@@ -19,7 +19,8 @@ const estateByID = "SELECT * FROM estates WHERE id = ?"
 
 var errNoEstate = fault.InvalidField("body.estate_id", "没有这个小区")
 
-// ListStreets returns the county's streets. The first one receives the cases that have no location.
+// ListStreets returns the county's streets. The first one receives the residents' cases whose street cannot be
+// determined.
 func (s *Service) ListStreets(ctx context.Context) ([]model.Area, error) {
 	division, err := county.ReadDivision(s.DB.Read(ctx))
 	return division.Streets, err

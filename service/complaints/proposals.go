@@ -33,7 +33,8 @@ SUM(c.category_code <> c.proposed_category AND c.category_code <> c.close_catego
 %s GROUP BY 1, 2`
 
 // CountProposals measures how good the automatic suggestion of case categories is. For the cases that match the filter,
-// it compares the suggested category with the current one.
+// it compares the suggested category with the current one. It skips refused and merged cases, and those not yet
+// accepted.
 func (s *Service) CountProposals(ctx context.Context, caller model.Caller, f Filter) (out ProposalFigures, _ error) {
 	db, q := s.DB.Read(ctx), s.newQuery(caller, f, "complaints_proposed")
 	q.where("c.proposed_category <> '' AND c.status NOT IN ?",

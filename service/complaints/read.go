@@ -15,8 +15,8 @@ import (
 	"gongdi/model/rule/complaint"
 )
 
-// FindForStaff returns a case if the caller may see it. The case must be in the caller's area, and a department must be
-// one of its handlers.
+// FindForStaff returns a case if the caller may see it or the case into which it was merged. That case must be in the
+// caller's area. A department sees only the cases that are routed to it or that it handles.
 func (s *Service) FindForStaff(ctx context.Context, caller model.Caller, id string) (*model.Complaint, error) {
 	db := s.DB.Read(ctx)
 	c, err := readCase(db, id)
@@ -67,8 +67,8 @@ type CaseView struct {
 	SummarySaid string // a clerk's one-line summary of a report without text
 	Gist        string // the list excerpt of a report without text
 
-	// Untold lists the reporters who must still be told the outcome. Like Contractors and ContractorText, it is set only
-	// for the street and the community.
+	// Untold lists the people who reported the case and must still be told its outcome. Untold, Contractors and
+	// ContractorText are set only for staff of the street office or the community.
 	Untold         []UntoldReporter
 	Contractors    []Contractor
 	ContractorText string

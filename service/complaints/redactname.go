@@ -41,7 +41,8 @@ var (
 		regexp.MustCompile(`^(` + surname + `\p{Han}{2})`),
 	}
 	nameAtStart = regexp.MustCompile(`^` + surname + `\p{Han}{1,2}(?:[(（]要求|反映|来电|投诉)`)
-	// ordinaryStart matches ordinary words that begin like a name.
+	// ordinaryStart matches ordinary words whose first character is also a surname, such as 周末 or 高血压, so that they are
+	// not mistaken for a person's name.
 	ordinaryStart = regexp.MustCompile(`^(?:周[一二三四五六日末围边]|高[血龄层空兴度峰压温考中]|白[天内]|马[上路桶]|钱[包财款]|许[多久可]|何[时处]|` +
 		`方[便面案向式法]|常[年住常驻去在]|任[何由职意凭]|张贴|陈[述旧]|谢[谢绝]|严[重禁格正]|万[分一般]|余[下额款]|黄[金昏线]|石[头子板块]|金[额属]|程[度序]|` +
 		`顾[虑及]|毛[病坯]|孙[子女]|范围|夏[天季]|胡[乱同]|杜绝|施[工救]|康复|温[度馨]|文[明件化]|安[全装排置检静]|郑重|曾经|向来|关[于注心闭门窗系]|` +

@@ -27,9 +27,9 @@ type Remark struct {
 }
 
 // FileRemark turns a resident's free-text remark in a survey into a complaint case (转为反映), and returns the case's id.
-// If the remark was written on a phone, its author becomes the case's reporter. Otherwise staff pass on the case's
-// answer by telephoning the owner or visiting the home. Departments see the stairwell, but not which home wrote the
-// remark.
+// If the remark was written on a phone, its author becomes the case's reporter, unless their account is closed.
+// Otherwise staff pass on the case's answer by telephoning the owner or visiting the home. Departments see the
+// stairwell, but not which home wrote the remark.
 func (s *Service) FileRemark(ctx context.Context, tx *gorm.DB, caller model.Caller, r Remark) (_ string, err error) {
 	if hasLeft, err := identity.HasLeft(tx, r.AuthorID); err != nil {
 		return "", err

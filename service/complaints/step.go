@@ -40,15 +40,18 @@ type StepRequest struct {
 	Co         []string     // for assign: the co-handlers; default to the category's
 	Complex    bool         // for assign: use the category's longer time limit for complex cases
 	Reason     string       // for refuse: code of a lawful reason; if empty, it is derived from Words
-	// for return: the clause on who is responsible; defaults to the department's own duties
+	// Clause is used when a department sends a case back (退单). It cites the rule that says who is responsible for the
+	// case, and defaults to the description of the department's own duties.
 	Clause string
-	// for extend and decide-extension: working days; defaults to the most allowed or requested
+	// Days is the length of a deadline extension in working days, for the steps "extend" and "decide-extension". If it is
+	// nil, "extend" uses the most days allowed, and "decide-extension" the days requested.
 	Days      *int
 	Granted   *bool                // for decide-extension: whether the extension is granted; defaults to true
 	Result    model.CallBackResult // for call-back: the result; defaults to resolved
 	Into      string               // for merge: the ID or number of the case to merge into
 	InOwnName bool                 // the street acts in its own name, not for a lead department without an account
-	// for answer: the street or a community directly answers a case not assigned to a department
+	// Direct applies to the step "answer". It means that the street office or a community answers the case itself, without
+	// assigning it to a department.
 	Direct   bool
 	Told     bool // for answer and refuse: the case's own reporter has already been told the outcome
 	Stars    int  // for rate and reopen: the star rating
@@ -73,7 +76,7 @@ type runningStep struct {
 	author string                  // name of the department without an account for which the street enters the step
 }
 
-// rightOf maps each case step to the permission that staff need for it.
+// rightOf maps the case steps that staff take to the permission under which they are taken.
 var rightOf = map[complaint.Step]model.Right{
 	complaint.Accept: model.ConductCases, complaint.Refuse: model.ConductCases, complaint.Assign: model.ConductCases,
 	complaint.DecideExtension: model.ConductCases, complaint.Merge: model.ConductCases,

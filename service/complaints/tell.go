@@ -54,8 +54,8 @@ func (d *runningStep) awaitCalls() error {
 // isToldWithStep reports whether the street or the community ticked "reporter already told" (已告知本人) on the step.
 func (d *runningStep) isToldWithStep() bool { return d.act.Told && d.caller.May(model.CallBackCases) }
 
-// cancelCalls runs when a case is reopened. It cancels the pending telephone calls in which staff were to tell the
-// outcome to its reporter, and to the reporters of cases merged into it. The caller must store c.
+// cancelCalls runs when a case becomes open again. It cancels the pending telephone calls in which staff were to tell
+// the outcome to its reporter, and to the reporters of cases merged into it. The caller must store c.
 func cancelCalls(tx *gorm.DB, c *model.Complaint) error {
 	c.UntoldSince = nil
 	merged, err := listAllMerged(tx, c.ID)

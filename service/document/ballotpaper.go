@@ -106,9 +106,10 @@ func (v *PaperVoter) totalArea() string {
 // papersInPart is how many ballot papers are held in memory before they are written out.
 const papersInPart = 50
 
-// WriteBallotPapers writes the paper ballots as an A4 PDF for single-sided printing. In an owners' vote, a signature
-// list (签名表) precedes each stairwell's ballots. The file is written in parts, each followed by the PDF comment "%papers
-// DONE/TOTAL", from which a client shows the progress.
+// WriteBallotPapers writes the paper ballots as an A4 PDF. Ballots delivered to the door are for single-sided printing;
+// in an owners' vote, a signature list (签名表) precedes each stairwell's ballots. Ballots sent by post are for
+// double-sided printing. The file is written in parts, each followed by the PDF comment "%papers DONE/TOTAL", from
+// which a client shows the progress.
 func WriteBallotPapers(w io.Writer, p Papers) error {
 	return writeInParts(w, p.Estate+p.ballotName(), len(p.Voters), papersInPart, func(s *sheet, from, to int) {
 		s.drawPapers(p, from, to)
@@ -126,6 +127,7 @@ func (s *sheet) drawPapers(p Papers, from, to int) {
 }
 
 // drawVoter draws the ballot of voter i, preceded by the signature list if the voter is the first of a stairwell.
+// Specimens and a willingness poll's forms (征询表) have no signature list.
 func (s *sheet) drawVoter(p Papers, i int) {
 	v := &p.Voters[i]
 	if p.hasPollForms() {
@@ -377,8 +379,8 @@ func (s *sheet) drawExplanation(m PaperMotion) string {
 	return atBoxes
 }
 
-// drawYesOrNo draws the tick boxes for agree, disagree and abstain. When they are enlarged, the hint goes on its own
-// line.
+// drawYesOrNo draws the tick boxes for agree, disagree and abstain. On an enlarged ballot that is not tightly spaced,
+// the hint goes on its own line.
 func (s *sheet) drawYesOrNo() {
 	const choices, hint = "☐ 同意　　☐ 不同意　　☐ 弃权", "（只选一项，打√）"
 	if s.zoom == 1 || s.isTight {

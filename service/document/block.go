@@ -155,7 +155,7 @@ func letterSpacing(m measure, l line, indent float64) float64 {
 	return lacking / float64(gaps)
 }
 
-// A fact is a labelled value, printed as 「name：value」. A fact with an empty value is left out.
+// A fact is a labelled value, printed as 「name：value」. drawFacts leaves out a fact with an empty value.
 type fact struct{ name, value string }
 
 // drawFacts draws labelled values in two columns: the names on the left and the values beside them.

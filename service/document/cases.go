@@ -19,11 +19,13 @@ type CaseFigures struct {
 	Returned, Reopened                  int64
 	CalledBack, Settled                 int64
 	Satisfied, Rated, Median, Ninetieth int64 // Rated is the base of Satisfied
-	// number of answered cases, over which Median and Ninetieth are computed
+	// Answered is the number of complaint cases that have been answered. Median and Ninetieth are computed over these
+	// cases.
 	Answered int64
 }
 
-// CaseFiguresNote explains how case statistics are counted. It is printed on every document that shows them.
+// CaseFiguresNote explains how case statistics are counted. It is printed with them in the statistics workbook and in
+// reports.
 const CaseFiguresNote = "受理为按期办结、逾期（含逾期未办结）、在办未到期、不予受理之和。按期办结率以按期办结与逾期之和为基数。" +
 	"并案的各计一件，是否按期和主办部门随所并入的一件；重办的按重办后的期限计。尚未派单、已退回和不予受理的计在街道；退回和重办计在退回和原答复的部门，合计中一件只计一次。" +
 	"满意为四星以上，基数为评价数。比例向下保留两位小数。"
@@ -128,7 +130,7 @@ type CaseLine struct {
 	Answer, Rating, Overdue string
 }
 
-// CaseList writes cases as .xlsx, with the same filter and order as the list on screen. The column headings are the
+// CaseList writes cases as .xlsx, with the same filter and order as the list on screen. The main column headings are
 // ones that the case import recognises.
 func CaseList(w io.Writer, rows []CaseLine, from model.Provenance) error {
 	b := newBook(from)

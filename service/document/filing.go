@@ -203,7 +203,8 @@ func (s *sheet) drawFirstMeeting(f *Filing) {
 type PreparersNotice struct {
 	Estate, Office, Telephone string
 	FormedOn                  quantity.Date
-	// for each member, whom the member represents (Name) and the member's name (Text)
+	// Preparers lists the members of the preparatory group (筹备组). In each entry, Name says whom the member represents, and
+	// Text is the member's own name.
 	Preparers []NamedText
 }
 

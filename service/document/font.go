@@ -23,8 +23,7 @@ var compressedFont []byte
 
 const family = "NotoSansSC"
 
-// substitute is printed in place of a character that the font lacks. A document that uses it says so in a note on its
-// last page.
+// substitute is printed in place of a character that the font lacks. A document that uses it says so in a note.
 const substitute = '〓'
 
 // boxes are the empty, ticked and crossed check-box characters. They are drawn with lines, because the font lacks them.

@@ -13,7 +13,8 @@ import (
 // LiftPaper holds the data for printing one version of a lift plan (加装电梯方案). It names homes but no persons.
 type LiftPaper struct {
 	Unit, Title string
-	// the title in the signed text; empty unless the title was corrected later
+	// SignedTitle is the title as it appears in the text that the owners signed. It is empty unless the title was
+	// corrected later.
 	SignedTitle                        string
 	CorrectedOn                        quantity.Date // the day on which the title was corrected
 	Works                              model.LiftWorks

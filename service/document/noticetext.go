@@ -14,7 +14,8 @@ type Block struct {
 	Heading int        // heading level from 1 to 6; 0 for a table or a paragraph
 	Text    string     // text of a heading or a paragraph, including its line breaks
 	Rows    [][]string // a table's cells (see HasHead); rows may differ in length
-	// WideTable marks a paragraph that holds the lines of a table with too many columns.
+	// WideTable is true if this paragraph holds the rows of a table as lines of text, because the table has too many
+	// columns to be printed as a table.
 	WideTable bool
 }
 

@@ -8,7 +8,8 @@ import (
 
 // StaffEntries counts how much of a vote's or poll's result depends on paper ballots entered by staff.
 type StaffEntries struct {
-	// counted paper ballots, excluding phone answers accepted by a clerk, and how many of them have no scan
+	// Counted is the number of paper ballots that count; it excludes answers given on a phone and accepted by a clerk.
+	// Unscanned is how many of these paper ballots have no scan.
 	Counted, Unscanned int
 	Replaced           int // phone answers that staff replaced with a paper ballot or retracted
 	AllDenied          int // number of ballots that owners have denied so far, whatever the ruling
@@ -21,7 +22,8 @@ type PaperDoubts struct {
 	Denied, Struck int // paper ballots denied by owners, and those ruled invalid, up to the seal (封存)
 	StruckLater    int
 	Accepted       int64 // phone answers that count because a clerk accepted them
-	// disputed ballots ruled valid jointly by two staff members, because no uninvolved one was available
+	// ByInvolved counts the disputed ballots that were ruled valid by staff who had themselves entered or checked them.
+	// Two such members of staff decide together when the street office has nobody who was not involved.
 	ByInvolved   int
 	PhoneAnswers string // a sentence on the phone answers that awaited a clerk's check; empty if there were none
 	LateNumbers  int    // phone ballots verified with a telephone number that staff entered after the vote was published

@@ -11,8 +11,8 @@ import (
 	"gongdi/model/quantity"
 )
 
-// NoMoneyNote tells residents that a willingness poll (意愿征询) collects no money and is no promise to pay. It is shown
-// wherever residents are asked to answer a poll.
+// NoMoneyNote tells residents that a willingness poll (意愿征询) collects no money and is no promise to pay. It is printed
+// on a poll's posters and paper forms.
 const NoMoneyNote = "这次只问意愿，不收钱，也不算答应出钱。"
 
 // Page layout of a willingness poll's wall poster, in points. Its margins are narrower than those of other documents.

@@ -24,13 +24,14 @@ type ProjectPaper struct {
 	Works                                    []ProjectWork
 	Money                                    []ProjectMoney
 	Total                                    quantity.Fen
-	// share of Total that has been paid; nil if nobody entered it
+	// Paid is the share of Total that has been paid. It is nil if nobody entered it.
 	Paid                                    *quantity.BasisPoints
 	Party, Contractor, Supervisor, Designer string
 	Started, Finished, Accepted, HandedOver quantity.Date
 	Qualified                               bool
 	Opinion, Receiver                       string
-	// how residents took part in the acceptance, without names; empty if unknown
+	// Review describes, without names, how residents took part in the project's final inspection (验收). It is empty if this
+	// is unknown.
 	Review                   string
 	Waterproofing, Equipment quantity.Date // last days of the two warranties
 	OpenProblems             int

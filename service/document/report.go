@@ -17,9 +17,9 @@ type Report struct {
 	From         model.Provenance
 }
 
-// ReportPart is one section of a report: a table with a note and an optional bar chart. A cell is a text, an int64, a
-// quantity.Area in square metres, a quantity.Fen in yuan, a quantity.Amount whose unit is in a neighbouring cell, or a
-// Share.
+// ReportPart is one section of a report: a table with a note and an optional bar chart. A cell is a value such as a
+// text, an int64, a quantity.Area in square metres, a quantity.Fen in yuan, a quantity.Amount whose unit is in a
+// neighbouring cell, or a Share.
 type ReportPart struct {
 	Title, Note string
 	Heads       []WorkHead
@@ -114,7 +114,7 @@ func printedValue(cell any) string {
 	}
 }
 
-// ReportBook writes a statistical report as .xlsx, with one worksheet for each section.
+// ReportBook writes a statistical report as .xlsx, with one worksheet for each section that has rows.
 func ReportBook(w io.Writer, r Report) error {
 	b := newBook(r.From)
 	b.addReport(r)

@@ -60,7 +60,7 @@ type Requirement struct {
 type BreakdownRow struct {
 	Label                                                string
 	Roll, Participating, Agree, Oppose, Abstain, Invalid Figure
-	// Withheld hides the figures of a small group in the posted announcement.
+	// Withheld is true if this row covers so few voters that the posted announcement hides its counts.
 	Withheld bool
 }
 
@@ -109,7 +109,8 @@ type Result struct {
 	Citation string // the legal source of the voting rule, in Chinese
 	Period   Period
 
-	// why the decision is not in force (annulled, replaced or challenged), as a short label and as sentences
+	// Caveat and CaveatText explain why the vote's decision is not in force: it was annulled, replaced or challenged.
+	// Caveat is a short label, and CaveatText the full sentences.
 	Caveat, CaveatText string
 	IsSuspended        bool // the decision is only suspended, and may come into force again
 
@@ -127,7 +128,8 @@ type Result struct {
 
 	Quorum   Requirement // required participation, as a fraction of the voter roll
 	Approval Requirement // required approval, as a fraction of the participants
-	// in a willingness poll: approval is measured against the whole voter roll, not the participants
+	// AgreeOfRoll is true if a willingness poll (意愿征询) measures approval against the whole voter roll, rather than against
+	// those who took part.
 	AgreeOfRoll bool
 
 	Items                      []Item
@@ -138,7 +140,8 @@ type Result struct {
 	Retired     []string // homes that were deregistered (注销) before the voter roll was frozen
 	Conflicts   []string // homes whose paper ballot differs from their phone ballot, without the voter's confirmation
 	Unconfirmed []string // homes whose paper ballot nobody confirmed; not counted
-	// homes whose paper ballot was entered after the deadline, without an entry in the receipt log (收票登记)
+	// Unlogged lists the homes whose paper ballot was entered after the deadline without an entry in the log of received
+	// papers (收票登记).
 	Unlogged  []string
 	Contested []string // homes whose co-owners' dispute was not settled; their ballots are invalid
 	Retracted []string // homes whose paper ballot was retracted, because it was entered by mistake or ruled invalid
@@ -147,7 +150,8 @@ type Result struct {
 	Uncorrected Outcome      // the outcome under the voter roll as first published
 
 	Intake []PaperReceipt // the log of paper ballots received (收票登记)
-	// how many paper ballots were received and counted; nil for results sealed before this was recorded
+	// Papers says how many paper ballots were received and how many were counted. It is nil for old results that became
+	// final (封存) without these numbers.
 	Papers *PaperCount
 
 	Service *DeliveryCounts // ballot delivery counts (送达); nil for results sealed before delivery was recorded
@@ -159,7 +163,8 @@ type Result struct {
 	Holds    []Hold
 	Voidings []Decision // decisions that voided ballots cast without the right to vote
 	Doubts   PaperDoubts
-	// voters who did not vote again after their ballot was voided; nil if no ballot was voided
+	// VoidedMissing counts the voters whose ballot was voided and who did not vote again. It is nil if no ballot was
+	// voided.
 	VoidedMissing          *Figure
 	AuthenticatedAtUpgrade int64 // number of ballot versions that received their MAC only during a system upgrade
 
@@ -173,7 +178,8 @@ type Result struct {
 	Code       []byte // image of the QR code that opens the motion; empty if there is no mini-program
 
 	BallotBox, Telephone string // where the ballot box is, and the number for enquiries; may be empty
-	// address and opening hours of the community office, if it accepts the papers; may be empty
+	// Address and Hours are the community office's address and opening hours, if that office accepts paper ballots. They
+	// may be empty.
 	Address, Hours string
 
 	DoorList  bool         // the result is published with the list of which homes took part (参与情况表)

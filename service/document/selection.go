@@ -19,7 +19,8 @@ type Selection struct {
 	TiesByLot         bool
 	Lot               *Lot // the drawing of lots that broke a tie; nil if there was none
 
-	// who would have been elected under the voter roll as first published; set if the roll was corrected
+	// ElectedUncorrected lists who would have been elected under the voter roll as first published. It is set if the roll
+	// was corrected.
 	ElectedUncorrected []string
 }
 

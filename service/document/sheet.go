@@ -147,7 +147,7 @@ func (s *sheet) newMeasure(size, width, indent float64) measure {
 }
 
 // textStyle is the style of drawn text: the font size, the extra space after each character, and the grey level from 0
-// (black) to 255.
+// (black) to 255. The grey level named bold stands for bold type.
 type textStyle struct {
 	size, spacing float64
 	shade         uint8

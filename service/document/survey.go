@@ -17,7 +17,8 @@ type SurveyReport struct {
 	Base, Responses                     int64
 	Rate                                string
 	Few                                 bool // the survey is anonymous and has fewer than five responses
-	// a sentence on the phone answers that awaited a clerk's check; empty if there were none
+	// PhoneAnswers is the report's sentence about the answers that unverified residents gave on their phones, which count
+	// once a clerk accepts them. It is empty if there were no such answers.
 	PhoneAnswers string
 	Estates      string         // the estates surveyed, for a survey of a community or street
 	Entered      string         // a sentence on how many responses staff entered

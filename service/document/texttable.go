@@ -14,8 +14,9 @@ const cellMargins = 2*cellPad + 2
 
 var startsWithFigure = regexp.MustCompile(`^[-−¥￥]?\d`)
 
-// HasHead reports whether the first row of a table in a notice's text is a header. It is not if it contains numbers, or
-// if the table may be a form with alternating labels and values. The resident client's hasHead follows the same rule.
+// HasHead reports whether the first row of a table in a notice's text is a header. It is not if one of its cells starts
+// with a number, or if the table may be a form with alternating labels and values. The resident client's hasHead
+// follows the same rule.
 func HasHead(rows [][]string) bool {
 	if len(rows) < 2 || slices.ContainsFunc(rows[0], startsWithFigure.MatchString) {
 		return false

@@ -32,8 +32,8 @@ type Service struct {
 	// Account identifies the current mini-program, and is part of the cache key of its QR codes. A code that was cached
 	// for another mini-program must not be used, because it would open that mini-program.
 	Account string
-	// Public is the base URL of plain QR codes, which are used while there is no mini-program. If it is empty, a plain
-	// code contains only the scene value (场景值).
+	// Public is the base URL of the ordinary QR codes that are used while there is no mini-program. If it is empty, such a
+	// code contains only the scene value (场景值), the short text that identifies what to open.
 	Public string
 	// OnPaper means that residents cannot take part by phone yet. Cards and posters then show the ballot box and a
 	// telephone number instead of a QR code.

@@ -213,7 +213,7 @@ func (s *Service) readTitles(db *gorm.DB, estateIDs []string) (registry.Ownershi
 }
 
 // deriveDoubts computes the open disputes (存疑事项) about acts whose author may not have been entitled to act, for example
-// after a sale or a death. It skips acts that already have a ruling.
+// after a sale or a death. It skips acts that were ruled invalid, or ruled valid in a dispute with the same reason.
 func (s *Service) deriveDoubts(db *gorm.DB, estateIDs []string, f Filter, stored []*Doubt) ([]*Doubt, error) {
 	titles, err := s.readTitles(db, estateIDs)
 	if err != nil || len(titles) == 0 {
@@ -285,8 +285,8 @@ var flawWords = map[title.Flaw]string{
 }
 
 // checkAct checks an act made in a home's name, such as a ballot or a signature, against the home's ownership history.
-// If its author may not have been entitled to act, it returns a new open Doubt (存疑事项), whose Acts field is still empty.
-// Otherwise it returns nil.
+// If the act still counts and its author may not have been entitled to act, it returns a new open Doubt (存疑事项), whose
+// Acts field is still empty. Otherwise it returns nil.
 func checkAct(h *title.History, a *model.Act) *Doubt {
 	found := h.Check(newTitleAct(a))
 	if a.Kind == model.ActCandidacy {

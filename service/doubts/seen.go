@@ -21,7 +21,8 @@ type enteredRows struct {
 	from, where string
 	id          string // the act's key, as seenKeyOf returns it
 	amount      string // set if the amount can change under the same ID
-	// SQL condition: the act is still in effect, and is not an answer that the resident submitted by phone
+	// isCurrent is the SQL condition that the record entered by staff, such as a paper ballot or a signature, is still in
+	// effect. It excludes answers that the resident personally submitted by phone.
 	isCurrent string
 	runs      string // condition: the vote, lift or payment is still under way
 }

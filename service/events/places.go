@@ -25,8 +25,8 @@ const (
 	RenumberBuilding = "renumber_building"
 )
 
-// ErrEstateHasHistory is returned when an estate to be retired as a duplicate already has votes, schemes, projects or
-// residents' bodies.
+// ErrEstateHasHistory is returned when an estate to be retired as a duplicate already has a history, such as votes,
+// schemes, projects or residents' bodies.
 var ErrEstateHasHistory = fault.New(fault.Conflict, "estate_has_history",
 	"这个小区已有表决、方案、项目或业主组织，不能按重复登记注销。请注销没有记录的那一个；两个小区都有记录的，不能合并或拆分")
 

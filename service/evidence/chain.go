@@ -7,9 +7,9 @@ import (
 	"github.com/emmansun/gmsm/sm3"
 )
 
-// Chain returns the head of the hash chain over all ballot versions of a motion, and their number. The chain starts
-// from the motion's ID and the voter roll's digest; each link is the SM3 of the previous link and the next recorded
-// digest. Omitting, adding, reordering or changing a version changes the head.
+// Chain returns the head of the hash chain over all ballot versions of a motion in time order, and their number. The
+// chain starts from the motion's ID and the voter roll's digest; each link is the SM3 of the previous link and the next
+// recorded digest. Omitting or adding a version, or changing its digest or its place in that order, changes the head.
 func Chain(motionID, rollDigest string, lines []BallotLine) (head string, count int64) {
 	if !slices.IsSortedFunc(lines, byTime) {
 		lines = slices.SortedStableFunc(slices.Values(lines), byTime)

@@ -11,12 +11,14 @@
 // somebody's receipt can read that voter's choice; a bundle is therefore only for those entitled to it.
 package evidence
 
-// Format identifiers of the published data. A change of meaning needs a new number.
+// Identifiers of the data formats in a vote's evidence, such as its signed result and ballot receipts. If the meaning
+// of a format changes, its identifier needs a new version number.
 const (
 	bundleFormat = "gongdi-evidence/1"
 	resultFormat = "gongdi-result/3"
 	secondFormat = "gongdi-result/2" // without a Merkle root, with choices by channel
-	// signed before results included the question and the receipt log; stays valid for ever
+	// firstFormat is the format of the oldest signed results, which include neither the question nor the log of received
+	// papers (收票登记). Such results stay valid for ever.
 	firstFormat   = "gongdi-result/1"
 	receiptFormat = "gongdi-receipt/1"
 	ballotFormat  = "gongdi-ballot/1"

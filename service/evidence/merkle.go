@@ -48,7 +48,8 @@ type Tree struct {
 
 type node = [sm3.Size]byte
 
-// The prefixes keep a leaf from being read as an inner node.
+// The bytes that are put before the data of a leaf and of an inner node when a Merkle tree is hashed. They differ so
+// that a leaf cannot pass for an inner node.
 const (
 	leafPrefix = 0
 	nodePrefix = 1

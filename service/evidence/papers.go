@@ -11,7 +11,7 @@ import (
 // Papers compares the paper ballots in the receipt log (收票登记) with those that were counted.
 type Papers struct {
 	Logged int64 `json:"logged"` // papers in the log, without invalidated entries
-	// papers that are a voter's current ballot, including invalid ones
+	// Counted is the number of voters whose current ballot is a paper ballot, including invalid ones.
 	Counted      int64         `json:"counted"`
 	TypedLate    int64         `json:"typed_after_close"`      // voters whose paper was entered after the close
 	LateCounting int64         `json:"counted_of_after_close"` // current paper ballots that were entered after the close
@@ -91,8 +91,8 @@ func takenBack(lines []BallotLine, own []int, version int) bool {
 	})
 }
 
-// checkLatePapers verifies every paper ballot entered after the close: it must have a valid entry in the receipt log,
-// or be marked as not counting.
+// checkLatePapers verifies the paper ballots entered after the close: each must have a valid entry in the receipt log,
+// be marked as not counting, or have been retracted. It skips a result that has no receipt log.
 func (c *check) checkLatePapers() {
 	if c.sealed.Format == firstFormat || c.sealed.Papers == nil {
 		return

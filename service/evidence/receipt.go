@@ -9,7 +9,7 @@ import (
 	"gongdi/internal/fault"
 )
 
-// Errors returned when a receipt cannot be parsed or verified.
+// Errors returned when a voter's ballot receipt (回执) cannot be parsed or verified.
 var (
 	ErrReceiptUnreadable = fault.New(fault.Unreadable, "receipt_unreadable", "不是可以读取的回执文件")
 	ErrReceiptForeign    = fault.New(fault.Invalid, "receipt_other_key", "回执是用另一把密钥签发的，用这把公钥不能核对")

@@ -9,7 +9,8 @@ import (
 // ballots, the tally and the outcome.
 type Sealed struct {
 	Format string `json:"format"`
-	// Requires lists the features, beyond the format, that a verifying program must support.
+	// Requires lists the features that a program must support in order to verify this result, in addition to the result's
+	// format.
 	Requires []string `json:"requires,omitempty"`
 
 	Motion  Motion  `json:"motion"`
@@ -19,20 +20,24 @@ type Sealed struct {
 	Tally   Tally   `json:"tally"`
 	Result  Result  `json:"result"`
 	Key     KeyName `json:"key"`
-	// Corrected is set only if the voter roll was corrected after publication.
+	// Corrected describes the corrections made to the voter roll (名册更正) after the vote was published. It is nil if there
+	// were none.
 	Corrected *Corrected `json:"corrected,omitempty"`
 	// Papers summarises the paper ballots and their receipt log. It exists since gongdi-result/2.
 	Papers *Papers `json:"papers,omitempty"`
-	// Annex holds further signed data for the announcement. It exists since gongdi-result/3.
+	// Annex holds further signed data for the announcement of the vote's result. It exists since the format
+	// gongdi-result/3.
 	Annex *Annex `json:"annex,omitempty"`
-	// Questions are the counts of Motion.Questions, in their order.
+	// Questions holds the tally and result of each item that was voted on in the same ballot, in the order of
+	// Motion.Questions.
 	Questions []QuestionResult `json:"questions,omitempty"`
 }
 
 // Annex is additional signed data that the announcement of a vote's result prints beside the count. It cannot be
 // recomputed from an evidence bundle.
 type Annex struct {
-	// Places is the PlacesDigest of the buildings and stairwells by which the result is broken down.
+	// Places is a digest (see PlacesDigest) of the buildings and stairwells for which the vote's result gives separate
+	// counts.
 	Places  string       `json:"places_sm3"`
 	Bases   []BasisTally `json:"representatives,omitempty"`
 	Silence *Silence     `json:"silence,omitempty"`

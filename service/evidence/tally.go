@@ -19,7 +19,8 @@ type Tally struct {
 	ByReason   []ReasonTally  `json:"invalid_by_reason"`
 	ByChannel  []ChannelTally `json:"by_channel"`
 	Items      []ItemTally    `json:"items"`
-	// paper ballots that differ from the phone ballot and were never resolved
+	// Conflicts counts the paper ballots that differ from the same voter's phone ballot, where the difference was never
+	// resolved.
 	Conflicts   int64 `json:"open_conflicts"`
 	Unconfirmed int64 `json:"unconfirmed_papers"` // paper ballots that were never confirmed; they do not count
 	// Voided counts the voters whose ballot was voided and who did not vote again. It is set only if ballots were voided.

@@ -8,7 +8,7 @@ import (
 // BillState says whether a resident is asked to pay a pledge now.
 type BillState string
 
-// The values of BillState.
+// The states of a payment that a home has been asked to make.
 const (
 	BillDue      BillState = "due"
 	BillSaidPaid BillState = "said_paid" // the home reported a payment (我交了), and the office is looking for the money

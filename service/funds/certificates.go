@@ -61,8 +61,8 @@ func (s *Service) BuildCertificates(ctx context.Context, caller model.Caller,
 	return s.makeCertificates(ctx, caller, p, rows, of.ID)
 }
 
-// CertificatesFor returns the contribution certificates (出资证明) of everybody who pledged to an estate or lift, and
-// records the export in the audit log.
+// CertificatesFor returns the contribution certificates (出资证明) for a lift or estate, and records the export in the
+// audit log. Contributors with nothing to certify get none.
 func (s *Service) CertificatesFor(ctx context.Context, caller model.Caller,
 	p *Purpose) ([]document.Certificate, error) {
 	rows, total, err := s.PledgesTo(ctx, p.Purpose, 0, MaxWorkbookRows)
@@ -83,8 +83,8 @@ func (s *Service) CertificatesFor(ctx context.Context, caller model.Caller,
 		ID: p.ID}, p.AreaCode)
 }
 
-// makeCertificates builds one contribution certificate for each payer, in the order of their first pledges. If pledgeID
-// is not empty, it includes only the payers of that pledge.
+// makeCertificates builds one contribution certificate for each payer who has an amount to certify, in the order of
+// their first pledges. If pledgeID is not empty, it includes only the payers of that pledge.
 func (s *Service) makeCertificates(ctx context.Context, caller model.Caller, p *Purpose, rows []PledgeView,
 	pledgeID string) ([]document.Certificate, error) {
 	db := s.DB.Read(ctx)

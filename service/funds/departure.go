@@ -9,7 +9,7 @@ import (
 )
 
 // DescribeUnchangedPledges runs when an owner's sale, death or other departure is recorded (变更登记). It changes no data,
-// and only adds a line to the record's description saying how many of the homes' pledges stay unchanged.
+// and only adds to the record's description, for example how many of the homes' pledges stay unchanged.
 var DescribeUnchangedPledges = endings.Consequence{
 	Tables: "pledges",
 	Apply: registry.WithDeparture(func(r *endings.Run, d *registry.Departure) error {

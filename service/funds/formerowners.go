@@ -19,7 +19,7 @@ import (
 const sharePledges = "+purpose_type = 'lift' AND property_id <> '' AND gift = 0 AND stage <> 'withdrawn'"
 
 // isOfFormerOwner reports whether a home's pledge (认缴) to a lift was made by former owners, all of whom have since sold
-// the home or died.
+// the home or died. It is false for a personal gift, and for a pledge that stays with a former owner (KeptBy).
 func (h *household) isOfFormerOwner(p *model.Pledge) bool {
 	if p.PurposeType != model.ForLift || p.KeptBy != "" || h.isPersonal(p) || h.isOwner(p.ResidentID) {
 		return false
@@ -63,8 +63,8 @@ func (s *Service) LapseIntentions() endings.Consequence {
 	return endings.Consequence{Tables: "pledges", Apply: review, Revert: review}
 }
 
-// ReviewIntentions implements lifts.Pledges. It marks a pledge (认缴) to a lift plan as lapsed if the home has not signed
-// the agreement, and the owners who made the pledge have sold the home or died.
+// ReviewIntentions implements lifts.Pledges. It marks a pledge (认缴) to a lift plan as lapsed if the owners who made it
+// have sold the home or died. A pledge that is signed, paid in full or in the lift's final account (结算) does not lapse.
 func (s *Service) ReviewIntentions(tx *gorm.DB, planID string) error {
 	_, err := s.reviewIntentions(tx, "purpose_type = 'lift' AND purpose_id = ?", planID)
 	return err

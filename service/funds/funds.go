@@ -37,7 +37,7 @@ type Service struct {
 	ListDoubtedActs func(tx *gorm.DB, estateID string) ([]*model.Act, error)
 }
 
-// The encrypted fields.
+// The names under which the vault encrypts the name on a pledge (认缴) and the payee of a payment voucher.
 const (
 	PledgeName   vault.Field = "pledge.name"
 	voucherPayee vault.Field = "voucher.payee"

@@ -57,7 +57,7 @@ func (h *household) nameGiver(p *model.Pledge) error {
 // isApart reports whether a home's new pledge p is kept beside its earlier pledge old, instead of replacing it. If
 // neither is a personal gift (捐资), p replaces old. If either is a gift, p replaces old only if both come from the same
 // person. Even then, a gift and a pledge of the home's share of a lift's cost are both kept once the home has signed
-// for that share.
+// for that share, or has paid on old in the same plan version.
 func (h *household) isApart(old *earlierPledge, p *model.Pledge, state *planState) bool {
 	switch {
 	case !old.IsGift() && !p.IsGift():
@@ -85,8 +85,9 @@ func (h *household) isSameGiver(old *earlierPledge, p *model.Pledge) bool {
 }
 
 // findSharePledges returns the earlier pledges (认缴) that a home's signature on a lift's cost agreement replaces. A
-// voluntary gift (捐资) is normally not replaced. It is replaced if it is the home's only pledge and the signer made it.
-// Such a gift is taken as a statement of how the home's share will be paid, not as extra money.
+// voluntary gift (捐资) is normally not replaced. It is replaced if it is the home's only pledge, the signer made it, and
+// the signer accepts the share. Such a gift is taken as a statement of how the home's share will be paid, not as extra
+// money.
 func (s *Service) findSharePledges(tx *gorm.DB, of model.Purpose, by *model.LiftSignature) ([]earlierPledge, error) {
 	all, err := s.earlierOf(tx, of, by.PropertyID)
 	if err != nil || !by.Accept || len(all) != 1 || !all[0].IsGift() {

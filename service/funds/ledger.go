@@ -110,7 +110,7 @@ func (b *LedgerEntry) Total() Total {
 // GroupBy is the key by which ledger totals are grouped.
 type GroupBy string
 
-// The values of GroupBy.
+// The keys by which the totals of a money ledger can be grouped.
 const (
 	BySource  GroupBy = "source"
 	ByEstate  GroupBy = "estate"

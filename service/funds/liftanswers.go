@@ -34,7 +34,7 @@ func (p *PledgeView) isNotedYes() bool {
 }
 
 // checkNotDeclined returns ErrHomeHasAnswered if a clerk enters a pledge (认缴) to pay a home's share of a lift, although
-// the owner has personally answered that the home will not pay.
+// the owner has personally answered that the home will not pay. A home that has signed or paid is not refused.
 func (s *Service) checkNotDeclined(tx *gorm.DB, p *model.Pledge, parts []model.PledgePart, state *planState) error {
 	if state == nil || p.PropertyID == "" || isGift(p, parts, state) {
 		return nil

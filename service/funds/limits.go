@@ -32,7 +32,7 @@ var (
 	}
 )
 
-// checkSourceLimits returns an error if a pledge uses a source of money that is not allowed for its purpose or exceeds
+// checkSourceLimits returns an error if a pledge uses a source of money that its contributor may not use or exceeds
 // that source's limit, or if it is more than the lift costs.
 //
 // Law: 金府办〔2021〕140号 二(四); 《住宅专项维修资金管理办法》: each home's account is its own; 住房公积金 by owners, for a lift at most the own

@@ -157,8 +157,8 @@ func SumHouseholds(db *gorm.DB, of model.Purpose) (HouseholdSums, error) {
 	return sums, nil
 }
 
-// describeHouseholds returns Chinese sentences for a printed document: one for each collection (筹资) of a purpose, and
-// one for the households' gifts, if any.
+// describeHouseholds returns Chinese sentences for a printed document: one for each published collection (筹资) of a
+// purpose, and one for the households' gifts, if any.
 func (s *Service) describeHouseholds(ctx context.Context, of model.Purpose,
 	describe func(*dues.Summary) string) ([]string, error) {
 	lines, err := s.describeCollections(ctx, of.ID, describe)

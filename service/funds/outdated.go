@@ -131,9 +131,9 @@ func (a *LiftAccount) isUnsigned(id string) bool {
 }
 
 // findAgreed returns the most that a home owes for a lift unless it agrees to pay extra (补交). Normally that is the
-// share that the home signed for. There is one exception: another home joined the lift later (后加入) and then dropped
-// out. This home may have been refunded because of that joining. Its refunds are then deducted from its share, so that
-// it need not pay them back.
+// share that the home signed for, or 0 without a valid signature. It can be less if another home joined the lift later
+// (后加入) and then dropped out. This home may have been refunded because of that joining. Its refunds are then deducted
+// from its share, so that it need not pay them back.
 func (a *LiftAccount) findAgreed(home settle.Party) quantity.Fen {
 	switch p := a.findParty(home.ID); {
 	case a.isUnsigned(home.ID):

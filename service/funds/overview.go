@@ -35,7 +35,7 @@ AND s.property_id = p.property_id), 0))`
 )
 
 // standingCondition returns the SQL WHERE clause and arguments that select the valid pledges to a lift or estate. It
-// applies the same rules as the Go function named standing. The clause is empty if no pledge can be valid.
+// must agree with the rules of computePledgeState. The clause is empty if no pledge can be valid.
 func (s *Service) standingCondition(db *gorm.DB, of model.Purpose) (where string, args []any, err error) {
 	if of.Type != model.ForLift {
 		return standingPledges, []any{of.Type, of.ID, of.Type, of.ID, []string{}}, nil

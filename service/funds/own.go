@@ -141,7 +141,8 @@ func (s *Service) PledgesOfResident(ctx context.Context, caller model.Caller, of
 	return page[:min(limit, len(page))], int64(len(all)), err
 }
 
-// VisiblePledge returns a pledge if the calling resident may see any part of it, and fault.ErrNotFound otherwise.
+// VisiblePledge returns a pledge if the calling resident may see any part of it, and fault.ErrNotFound otherwise. A
+// pledge that the resident sees only as a family member's bill is not found.
 func (s *Service) VisiblePledge(ctx context.Context, caller model.Caller, id string) (*model.Pledge, error) {
 	return s.findOwn(ctx, caller, id, func(*OwnView) bool { return true })
 }

@@ -115,8 +115,8 @@ func (h *household) holderOf(p *model.Pledge) model.Payer {
 }
 
 // recordedPayerOf returns who paid the money of a ledger voucher (凭证). It uses the payer stored with the voucher, if
-// there is one. Failing that, the payer of a personal pledge, such as a gift, is taken to be the person who made the
-// pledge. In the remaining cases it returns the home's owners on the voucher's date.
+// there is one. Failing that, the payer of a personal pledge, such as a gift, is normally taken to be the person who
+// made the pledge. In the remaining cases it returns the home's owners on the voucher's date.
 func (h *household) recordedPayerOf(p *model.Pledge, v *model.Voucher) model.Payer {
 	cameLater := p.ResidentID != "" && !slices.ContainsFunc(h.Accounts, func(a registry.Account) bool {
 		return a.ResidentID == p.ResidentID && !a.CreatedAt.After(v.EnteredAt)

@@ -14,8 +14,9 @@ import (
 var ErrMoneyOutstanding = fault.New(fault.Conflict, "money_stands",
 	"名下还有未退还的到账款、待复核的凭证或维修资金余额，请先退还、复核或更正")
 
-// SQL that finds the money tied to a home or estate (@subject) that is being changed through a change record (变更登记).
-// For an estate, this includes the money of contributors other than households.
+// SQL that finds the money recorded for a home or an estate (@subject), such as its balance and vouchers that await
+// their check. It is used when a change record (变更登记) alters that home or estate. An estate's money includes that of
+// contributors other than households.
 const (
 	ofSubject     = "estate_id = @estate AND @subject IN (property_id, estate_id)"
 	standingMoney = `SELECT EXISTS (SELECT 1 FROM ledger_lines WHERE account = 'assets'

@@ -15,7 +15,7 @@ import (
 	"gongdi/service/registry"
 )
 
-// Errors for changes to pledges.
+// Errors returned when a pledge (认缴), which is a promise to contribute money, cannot be made or changed.
 var (
 	ErrVersionPast     = fault.New(fault.Conflict, "plan_outdated", "方案已有新版本，请看过以后再答应出钱")
 	ErrSigned          = fault.New(fault.Conflict, "agreement_signed", "本户已签署费用分摊协议，答应出的钱不能再撤回或更改")
@@ -72,8 +72,8 @@ type author struct {
 	relation        model.Relation
 }
 
-// PledgeLift stores a home's pledge on the current version of a lift plan, replacing its earlier pledge. A pledge can
-// be replaced until the home has signed the cost agreement.
+// PledgeLift stores a home's pledge on the current version of a lift plan, normally replacing its earlier pledge. The
+// pledge of the home's share cannot be replaced once the home has signed the cost agreement.
 func (s *Service) PledgeLift(ctx context.Context, caller model.Caller, relation model.Relation,
 	d Draft) (*PledgeView, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*PledgeView, error) {

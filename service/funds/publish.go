@@ -13,8 +13,8 @@ import (
 )
 
 // Publish creates and publishes a notice of income and expenses (收支公布) for a lift's stairwell or for an estate. The
-// notice lists totals by source and the individual expenses, and names no home. If the notice needs a second person's
-// review, it is returned unpublished.
+// notice lists totals by source and, unless the ledger is very long, the individual expenses. It names no home. If the
+// notice needs a second person's review, it is returned unpublished.
 func (s *Service) Publish(ctx context.Context, caller model.Caller, n *notices.Service,
 	p *Purpose) (*model.Notice, error) {
 	text, err := s.composeAccountNotice(ctx, p)

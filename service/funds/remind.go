@@ -54,8 +54,9 @@ func (s *Service) Remind(ctx context.Context, caller model.Caller, p *Purpose) (
 	})
 }
 
-// notifyWhoOwes notifies the residents who still owe money on the given pledges. The message starts with the text in
-// the argument why, followed by the due date.
+// notifyWhoOwes notifies the residents who still owe money on the given pledges. It skips some pledges, such as
+// disputed ones and those recently reported as paid. The message starts with the text in the argument why, followed by
+// the due date.
 func (s *Service) notifyWhoOwes(tx *gorm.DB, p *Purpose, all []PledgeView, why string) (ReminderResult, error) {
 	all, err := s.dropDoubted(tx, all)
 	if err != nil {
@@ -95,8 +96,8 @@ func (s *Service) notifyWhoOwes(tx *gorm.DB, p *Purpose, all []PledgeView, why s
 	return told, err
 }
 
-// NotifyDebtors implements lifts.Pledges. It notifies the residents who owe money for a lift plan. The message consists
-// of the text in the argument why and the amount owed.
+// NotifyDebtors implements lifts.Pledges. It notifies the residents who owe money for a lift plan, except on disputed
+// pledges (待核实). The message gives the text in the argument why and the amount owed.
 func (s *Service) NotifyDebtors(tx *gorm.DB, planID, why string) error {
 	return s.notifyOfNewDebts(tx, why, pledgesOfPlan, planID)
 }
@@ -107,8 +108,8 @@ func (p *PledgeView) isInDebt() bool {
 	return isBinding && p.MoneyToAsk() > 0
 }
 
-// notifyOfNewDebts notifies the residents who owe money on the pledges that match an SQL condition. The message
-// consists of the text in the argument why and the amount owed.
+// notifyOfNewDebts notifies the residents who owe money on the pledges that match an SQL condition, except disputed
+// pledges (待核实). The message gives the text in the argument why and the amount owed.
 func (s *Service) notifyOfNewDebts(tx *gorm.DB, why, where string, args ...any) error {
 	rows, err := findPledges(tx, where, args...)
 	if err != nil {

@@ -20,7 +20,8 @@ type earlierPledge struct {
 	ByOwner  bool
 	Refunded bool               `gorm:"-"` // all money received was refunded, so the pledge is closed
 	Parts    []model.PledgePart `gorm:"-"`
-	// the net amount received, plus receipts that await their second check
+	// Money is the amount paid on the pledge from each funding source: receipts less refunds. It includes receipts that
+	// still await a second person's check.
 	Money map[model.Source]quantity.Fen `gorm:"-"`
 }
 
@@ -302,7 +303,8 @@ func moveTopUps(tx *gorm.DB, from []earlierPledge, pledgeID string) error {
 
 // spreadShare splits a home's share of a lift's cost among sources of money, such as cash and the housing fund (公积金),
 // based on the home's earlier pledge (认缴). The share is covered first by the amounts already paid, then by the unpaid
-// amounts pledged from sources other than cash. Any remainder is to be paid in cash.
+// amounts pledged from sources other than cash. Any remainder is to be paid in cash. The unpaid amounts are ignored if
+// the pledge was withdrawn, or lapsed because its owner left.
 func (old *earlierPledge) spreadShare(share quantity.Fen) []model.PledgePart {
 	var parts []model.PledgePart
 	add := func(source model.Source, fen quantity.Fen) {

@@ -93,7 +93,8 @@ func (s PledgeState) OpenBalance() quantity.Fen {
 	return s.Settled.Balance()
 }
 
-// Owed returns the amount that the payer has agreed to and not yet paid. Reminders never ask for more.
+// Owed returns the amount that the payer has agreed to and not yet paid. It returns 0 while payment is not asked for,
+// for example during a pause. Reminders never ask for more.
 func (s PledgeState) Owed() quantity.Fen {
 	switch {
 	case s.NotAsked != "":

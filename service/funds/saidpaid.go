@@ -119,8 +119,8 @@ func returnSaidPaid(tx *gorm.DB, decided *model.Voucher) error {
 }
 
 // clearSellersPaidReports runs when a home is sold. It clears the sellers' unconfirmed claims to have paid (我交了) from
-// the home's pledges, so that the buyer is asked to pay as usual. For each claim, it adds a task to the sale's change
-// record (变更登记) for staff to check whether the money arrived.
+// the home's pledges other than gifts, so that the buyer is asked to pay as usual. For each claim, it adds a task to
+// the sale's change record (变更登记) for staff to check whether the money arrived.
 func clearSellersPaidReports(r *endings.Run, pledges []model.Pledge) error {
 	for i := range pledges {
 		p := &pledges[i]

@@ -16,7 +16,8 @@ import (
 // ErrNothingToSettle refuses to settle a lift that has no bookings and no open bills.
 var ErrNothingToSettle = fault.New(fault.Conflict, "nothing_to_settle", "这个方案没有入账的收支，也没有按协议待付的款项，不需要结算")
 
-// Settlement is the final account of a lift (结算), with a line for each paying home and each outside contributor.
+// Settlement is the final account of a lift (结算), with a line for each paying home and each outside contributor who has
+// paid.
 type Settlement struct {
 	model.LiftSettlement
 	Homes, Givers []SettledLine
@@ -33,7 +34,8 @@ type SettledLine struct {
 	Agreed          quantity.Fen // the most that the home has signed for or accepted
 	TopUp           *model.TopUp
 	Refusal         *model.TopUp // the home's refusal of the requested top-up, while that request is open
-	// no payment is requested: the settlement is outdated, the lift is suspended, or the home has to sign again
+	// IsPaused is true if no payment is requested for now. That happens when the settlement is outdated, the lift project
+	// is suspended, or the household has to sign the lift agreement again.
 	IsPaused  bool
 	RefundDue quantity.Fen // only in the confirmed settlement
 }
@@ -110,7 +112,7 @@ func (a *LiftAccount) ProposeUnpaid() quantity.Fen {
 }
 
 // BuildSettlement builds a Settlement from a stored row, with a line for each party and the amounts paid when the
-// settlement was computed.
+// settlement was computed. An outside contributor who never paid gets no line.
 func (a *LiftAccount) BuildSettlement(row model.LiftSettlement) *Settlement {
 	out := &Settlement{LiftSettlement: row}
 	for i, then := range row.Basis.Parties {

@@ -18,7 +18,7 @@ import (
 // the ledger.
 type Status string
 
-// The values of Status.
+// The statuses of a pledge (认缴), which is a promise to contribute money.
 const (
 	StatusPledged      Status = "pledged"       // 认缴
 	StatusConfirmed    Status = "confirmed"     // 确认
@@ -57,7 +57,8 @@ type PledgeState struct {
 	NotAsked  NotAsked
 
 	Refund LiftRefund
-	// the lift's confirmed settlement, if a home's balance is paid on this pledge; set even after the pledge has ended
+	// Settlement is the lift's confirmed final account (结算). It is set if the home pays its remaining balance through this
+	// pledge (认缴), even after the pledge has ended.
 	Settlement   *Settlement
 	Settled      *SettledLine // the home's settlement line, while the settlement is in effect
 	OutdatedLine *SettledLine // the home's settlement line, while the settlement is outdated
@@ -189,14 +190,15 @@ func lapseOf(p *model.Pledge, state *planState) Lapse {
 type sums struct {
 	in, back quantity.Fen
 	net      map[model.Source]quantity.Fen
-	// the pledge was refunded in full, and another pledge of the home counts instead
+	// superseded is true if the pledge (认缴) was refunded in full, and another pledge of the same home counts instead.
 	superseded bool
 
 	arriving, arrivingInKind quantity.Fen // receipts that await their second check: all, and those for labour or goods
 }
 
 // computePledgeState computes a pledge's status and amounts from its payments and refunds. A lift share that a home has
-// signed for stays binding, even after a full refund. On any other pledge, nothing is owed after a full refund.
+// signed for stays binding until the pledge ends, even after a full refund. On any other pledge, nothing is owed after
+// a full refund.
 func computePledgeState(p *model.Pledge, parts []model.PledgePart, state *planState, got sums) PledgeState {
 	st := PledgeState{Received: got.in, Refunded: got.back, BySource: got.net, LapsesIf: lapsesIf(p)}
 	for _, part := range parts {
@@ -318,7 +320,8 @@ func (s *Service) computeStates(tx *gorm.DB, rows []model.Pledge, states map[str
 }
 
 // computeOwnStates returns the pledges (认缴) with their state, each computed from its own amounts and payments and from
-// its lift plan, if any. Other pledges and vouchers in the same ledger are not taken into account.
+// its lift plan, if any. Unlike computeStates, it does not allow for collections (筹资), a lift's final account (结算) or
+// competing plans.
 func (s *Service) computeOwnStates(tx *gorm.DB, rows []model.Pledge,
 	states map[string]*planState) ([]PledgeView, error) {
 	ids := make([]string, 0, len(rows))
@@ -396,7 +399,7 @@ func (s *Service) listPledges(ctx context.Context, from string, args []any, offs
 	return out, total, s.nameHolders(db, out)
 }
 
-// PledgeNotices holds the Chinese explanatory text that is printed on every pledge, by type of purpose.
+// PledgeNotices holds the Chinese explanatory text that is shown with a pledge, by type of purpose.
 var PledgeNotices = map[model.PurposeType]string{
 	model.ForLift:   "认缴是意向，签署本版协议后生效；表决未通过、方案变更或条件未满足即自动失效。",
 	model.ForEstate: "认缴是意向，到账以前可以撤回。",

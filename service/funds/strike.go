@@ -14,6 +14,7 @@ import (
 
 // StrikePledge withdraws a pledge (认缴) that was ruled invalid (作废) because the home did not really make it. Payments on
 // the pledge stay booked. A pledge to a lift is not withdrawn if the home has since signed the lift's cost agreement.
+// In a collection (筹资), only the promise to pay is cancelled.
 func (s *Service) StrikePledge(r *endings.Run, pledgeID string) error {
 	row, err := readPledge(r.Tx, pledgeByID, pledgeID)
 	if err != nil {

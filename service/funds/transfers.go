@@ -76,9 +76,9 @@ func (s *Service) BookSettlementTransfers(tx *gorm.DB, before *LiftAccount,
 }
 
 // transferFor prepares a lift's account for refunds. The account holds money by source, such as cash or the housing
-// fund (公积金). transferFor books transfers between sources until each holds the amount that needed gives for it. It
-// first moves money that is not due for other refunds. The transfers copy their purpose, reference and staff ids from
-// the template voucher paper.
+// fund (公积金). transferFor books transfers between sources until each holds the amount that needed gives for it, or no
+// money is left to move. It first moves money that is not due for other refunds. The transfers copy their purpose,
+// reference and staff ids from the template voucher paper.
 func (s *Service) transferFor(tx *gorm.DB, a *LiftAccount, needed fenBySource, paper *model.Voucher) error {
 	due := a.sumRefundsDue()
 	maps.Copy(due, needed)

@@ -16,7 +16,8 @@ type NotAsked string
 // The reasons why a home is not asked to pay a valid pledge (认缴).
 const (
 	NotAskedOtherVariant NotAsked = "other_variant" // the home has since chosen another lift plan of its stairwell
-	// the home joins the lift through a plan version that is not fully signed yet
+	// NotAskedJoining means that a home is not yet asked to pay, because it joins the lift later (后加入) and the plan
+	// version that adds it is not fully signed.
 	NotAskedJoining    NotAsked = "joining_pending"
 	NotAskedPaused     NotAsked = "paused"          // the pledge's collection is paused
 	NotAskedChallenged NotAsked = "vote_challenged" // the lift is suspended because its vote is challenged

@@ -90,8 +90,8 @@ func (s *Service) ListUncheckedVouchers(ctx context.Context, caller model.Caller
 	return rows, total, nil
 }
 
-// NewMayCheck returns a function that reports whether the caller may do the second check (复核) of entries made by a
-// given staff account. The function caches its results.
+// NewMayCheck returns a function that reports whether the caller is a different person from a given staff account, as
+// the second check (复核) of that account's entries requires. The function caches its results.
 func (s *Service) NewMayCheck(ctx context.Context, caller model.Caller) func(enteredBy string) (bool, error) {
 	known := map[string]bool{}
 	return func(enteredBy string) (bool, error) {

@@ -72,8 +72,9 @@ func (s *Service) listWarnings(tx *gorm.DB, v *model.Voucher) ([]ExpenseWarning,
 }
 
 // warnOfDecision returns warnings about a new expense from a lift's account. It warns if the expense uses money that is
-// owed as refunds, if the owners' vote for the lift is challenged, or if the lift plan has ended. others is the sum of
-// the other expenses that await their second check (复核).
+// owed as refunds, or if the owners' vote for the lift is challenged. It also warns if the lift plan has ended, unless
+// the expense is within the unpaid bills of its settlement (结算). others is the sum of the other expenses that await
+// their second check (复核).
 func (a *LiftAccount) warnOfDecision(amount, others quantity.Fen) []ExpenseWarning {
 	// The account could not book more than this in addition to the expense.
 	others = max(min(others, a.SumHeld()-amount), 0)
@@ -93,7 +94,7 @@ func (a *LiftAccount) warnOfDecision(amount, others quantity.Fen) []ExpenseWarni
 
 // warnOfWorks returns a warning if a lift's spending would reach half of its cost while no construction work is
 // recorded. The argument waiting is the sum of the expenses not yet booked, which count as spending here. There is no
-// warning once the lift project has ended.
+// warning once the lift project has ended, or once it is settled (结算) and most of its bills are paid.
 func (a *LiftAccount) warnOfWorks(tx *gorm.DB, waiting quantity.Fen) ([]ExpenseWarning, error) {
 	money := lift.Money{Spent: sumFen(a.spent), UnpaidBills: a.unpaidBills()}
 	if a.Confirmed != nil {

@@ -92,7 +92,8 @@ func (s *Service) FindPublicisedVersion(ctx context.Context, n *model.Notice) (*
 	return v, err
 }
 
-// AddDrawings adds to a printed notice the drawings of the lift plan version that it publicises.
+// AddDrawings adds to a printed notice the drawings of the lift plan version that it publicises. Only pictures are
+// added; PDFs are only counted.
 func (s *Service) AddDrawings(ctx context.Context, from *files.Service, n *model.Notice,
 	text *document.NoticeText) error {
 	v, err := s.FindPublicisedVersion(ctx, n)

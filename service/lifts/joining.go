@@ -39,8 +39,9 @@ func (p *Plan) counts(row *model.LiftSignature) bool {
 	return row.Version >= p.As.Joining.SignedFrom && slices.Contains(p.lineage(), row.Version)
 }
 
-// keptSince returns the SQL condition that a signature on lift plan p carries over to the newest version. That is so if
-// every version after the signed one only adds joining homes (后加入). signature is the SQL alias of the signature row.
+// keptSince returns the SQL condition that every version of lift plan p after a signature's version only adds joining
+// homes (后加入). Only such a signature can carry over to the newest version. signature is the SQL alias of the signature
+// row.
 func keptSince(signature string) string {
 	return "NOT EXISTS (SELECT 1 FROM lift_plan_versions n WHERE n.plan_id = p.id AND n.version > " + signature +
 		".version AND JSON_EXTRACT(n.joining, '$.Keeps[0]') IS NULL)"

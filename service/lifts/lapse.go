@@ -56,7 +56,8 @@ func (s *Service) reconcile(tx *gorm.DB, unitID, annulmentID string) error {
 const lapseSignatures = `UPDATE lift_signatures SET lapsed_by = ?
 WHERE plan_id = ? AND version IN ? AND kind = 'agreement' AND lapsed_by = ''`
 
-// storeLapse marks the pledges and signatures on an ended lift plan as lapsed (失效), and notifies its stairwell.
+// storeLapse marks the pledges and signatures on an ended lift plan as lapsed (失效). If there were any, it notifies the
+// plan's stairwell.
 func (s *Service) storeLapse(tx *gorm.DB, state *State, by string) error {
 	p := state.Plan
 	pledges, err := s.Pledges.StoreLapses(tx, state, by)

@@ -34,8 +34,8 @@ type Service struct {
 	// the project until they are resolved.
 	ObjectionsPass bool
 	Pledges        Pledges
-	// TextOwners queues an SMS about a paper signature to the home's owners who have not bound an account, if SMS is
-	// enabled.
+	// TextOwners queues an SMS to say that staff have entered a home's paper signature on a lift plan. It goes to the
+	// owners who have not linked an account to the home (绑定). It does nothing if SMS is disabled.
 	TextOwners func(tx *gorm.DB, plan *model.LiftPlan, propertyID string) error
 
 	opened voting.OpenedResults

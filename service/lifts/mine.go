@@ -24,8 +24,8 @@ type OwnShare struct {
 	//
 	// Law: 金府办〔2021〕140号 二(四), 「用于对拥有产权的既有住宅加装电梯」.
 	HousingFund quantity.Fen
-	// IfMoreJoin lists the highest share that the home would pay if one, two or more further homes joined. The homes that
-	// would reduce the share least are assumed to join first.
+	// IfMoreJoin lists the most that the home would pay for the lift if one, two or more further homes shared the cost. It
+	// assumes the worst case: the homes that would reduce this home's share least join first.
 	IfMoreJoin []MoreJoin
 }
 
@@ -127,7 +127,7 @@ func weighsNothing(by share.Sharing, floor int) bool {
 	return (takesOwnCoefficient(by) || by.Mode == share.FloorThenArea) && set && coefficient == 0
 }
 
-// ifMoreJoin shows what a home's share of a lift's cost would be if more neighbours paid too. It adds the
+// ifMoreJoin shows what a home's share of a lift's cost would be if more neighbours paid too. It adds up to mostJoiners
 // non-participating homes one at a time, starting with the home that would pay least, and returns the share after each
 // addition. It returns an empty list if the amounts are agreed home by home, because they then do not depend on who
 // joins.

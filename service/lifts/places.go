@@ -93,7 +93,7 @@ func DescribeOutdatedPlans() endings.Consequence {
 }
 
 // CompareWithRegistry returns the homes whose data in a lift plan differs from the current registry: removed homes,
-// added homes and changed floor areas.
+// added homes, and homes whose share rests on a floor area that has changed.
 func (s *Service) CompareWithRegistry(ctx context.Context, p *Plan) ([]registry.OutdatedHome, error) {
 	return compareWithRegistry(s.DB.Read(ctx), p)
 }

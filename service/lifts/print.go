@@ -108,8 +108,8 @@ func newLiftPaper(state *State) document.LiftPaper {
 	return p
 }
 
-// weightWords formats a home's weight for display, according to the sharing mode: as a coefficient, a coefficient times
-// square metres, square metres, or a percentage of the whole.
+// weightWords formats a home's weight for display, according to the sharing mode: for example as a coefficient, as
+// square metres, or as a percentage of the whole.
 func weightWords(mode share.Mode, weight, whole int64) string {
 	switch mode {
 	case share.CoefficientArea:

@@ -137,7 +137,7 @@ type AttendeeView struct {
 	Who, Label string
 }
 
-// AttendanceOf lists who came to a meeting, in the order in which they came.
+// AttendanceOf lists who came to a meeting, in the order in which their attendance was recorded.
 func (s *Service) AttendanceOf(ctx context.Context, meetingID string, l Listing) ([]AttendeeView, int64, error) {
 	rows, total, err := store.Page[AttendeeView](s.DB.Read(ctx), store.List{
 		Of: "who came to meeting " + meetingID, Columns: "a.*, COALESCE(p.label, '') AS label", Order: "a.at, a.id",

@@ -20,7 +20,8 @@ type Warning struct{ Code, Message string }
 
 var (
 	relativeDate = regexp.MustCompile(`[今明后昨]天|[本下]周|今明两[天日]|[今明昨](?:[日早晨晚夜]|[上中下]午)`)
-	// noDate matches phrases in which 明 or 今 only seems to begin a relative date, such as 注明日期 or 楼道照明晚上关闭.
+	// noDate matches phrases that look like a relative date, such as 明日 or 明晚, but are not: 注明日期, 楼道照明晚上关闭. They are left
+	// out when a notice is checked for relative dates.
 	noDate = regexp.MustCompile(`[注写标载列证声照文透清]明|说明[日早晨晚夜上中下]|明日期|今日头条`)
 )
 

@@ -28,7 +28,8 @@ var RowsOfEstate = []registry.EstateRows{
 	{Table: "safety_checks", Where: "about_id IN (SELECT id FROM (" + remarksOfEstate + ") remarks)"},
 }
 
-// RefreshLabels updates the audience label of draft notices when their place is renamed.
+// RefreshLabels updates the audience label of draft notices when their place is renamed. It skips notices that are
+// limited to some buildings.
 var RefreshLabels = registry.RefreshLabels("notices", "audience_label", "audience_id",
 	"stage = 'draft' AND notices.buildings = ''")
 

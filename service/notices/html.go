@@ -11,12 +11,13 @@ import (
 
 var (
 	webAddress = regexp.MustCompile(`https?://[A-Za-z0-9][\w\-.~:/?#@&+=%]*[\w/=]`)
-	// collapsing matches blanks that HTML would not show: at the start of a line, or in a run.
+	// collapsing matches white space that HTML would drop or merge: a space at the start of a line, two spaces in a row,
+	// or a tab.
 	collapsing = regexp.MustCompile(`(?m)^ |  |\t`)
 )
 
-// renderHTML renders a notice's body as HTML: every typed character, escaped, with headings, tables, line breaks and
-// links to web addresses. The result has no active content and loads no resources.
+// renderHTML renders a notice's body as HTML: the typed text, escaped, with headings, tables, line breaks and links to
+// web addresses. The result has no active content and loads no resources.
 func renderHTML(body string) string {
 	var out strings.Builder
 	for _, b := range document.ParseText(body) {

@@ -35,9 +35,10 @@ func warnOfOtherTimes(n *model.Notice, today quantity.Date) []Warning {
 	return nil
 }
 
-// findOtherTime returns the first date or time of day in a line of a notice's text that differs from the notice's start
-// and end, or "". A past date, such as the day on which a pipe burst, is usually background and is ignored. It is not
-// ignored in a line with a label such as 时间：.
+// findOtherTime returns a date or time of day in a line of a notice's text that differs from the notice's start and
+// end, or "" if it finds none. A past date, such as the day on which a pipe burst, is usually background and is
+// ignored. It is not ignored in a line with a label such as 时间：. Times of day are checked only if the notice ends
+// within 48 hours of its start.
 func findOtherTime(line string, n *model.Notice, today quantity.Date) string {
 	from := *n.HappensFrom
 	until := from

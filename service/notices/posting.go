@@ -67,7 +67,7 @@ func (s *Service) Postings(ctx context.Context, noticeID string) ([]PostingView,
 	return out, err
 }
 
-// noticeOf maps each type of record to which files are attached to the query for the ID of that record's notice.
+// noticeOf maps the types of record that hold a notice's files to the query for the ID of that record's notice.
 var noticeOf = map[string]string{
 	"notice":         "SELECT id FROM notices WHERE id = ?",
 	"notice_posting": "SELECT notice_id FROM notice_postings WHERE id = ?",

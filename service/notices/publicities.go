@@ -46,8 +46,8 @@ const audiencesOfSchemes = "SELECT DISTINCT audience_id FROM notices WHERE about
 // SchemeSubject is the Subject of a notice that publicises a renewal scheme (改造方案).
 const SchemeSubject = "renovation_scheme"
 
-// ListSchemeNotices returns the notices, in every stage, on the renewal schemes of some estates or buildings. It uses
-// at most two SQL queries.
+// ListSchemeNotices returns the notices, in every stage, on the renewal schemes of some estates or buildings. It also
+// returns withdrawn notices on other subjects to the same audiences. It uses at most two SQL queries.
 func ListSchemeNotices(tx *gorm.DB, placeIDs, schemeIDs []string) (SchemeNotices, error) {
 	var audiences []string
 	if len(schemeIDs) > 0 {

@@ -112,7 +112,8 @@ func (s *Service) MarkRead(ctx context.Context, caller model.Caller, id string, 
 }
 
 const (
-	// forgetEarlier clears the read records that refer to another version of the notice.
+	// forgetEarlier is the SQL that marks a notice as unread again for the given homes, if their read record refers to
+	// another version of the notice.
 	forgetEarlier = `UPDATE notice_reads SET version = ?, read_at = NULL, confirmed_at = NULL, told_at = NULL, told_by = ''
 WHERE notice_id = ? AND property_id IN ? AND version <> ?`
 

@@ -48,7 +48,8 @@ func NotifyOwners(r *endings.Run, record *Record) error {
 // ResidentRecord is a confirmed offline record (线下登记) of an estate, as seen by one of its residents.
 type ResidentRecord struct {
 	*Record
-	// a home that the resident owns in the estate, preferably in the record's stairwell; nil if none
+	// Home is a home that the resident owns in the estate, or nil if there is none. If the offline record concerns a
+	// stairwell, a home in that stairwell is preferred.
 	Home   *registry.BoundHome
 	CaseID string // ID of the complaint (诉求件) in which the resident objected to the record; empty if none
 }

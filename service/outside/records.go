@@ -28,7 +28,8 @@ type Record struct {
 	ProposedBy, ConfirmedBy, RequestedBy string
 	ConfirmedAt                          *time.Time
 	ObjectionID                          string // the oldest unanswered objection; empty if none
-	// another vote or record takes precedence; set by the packages that compare it with votes held in Gongdi
+	// IsOutranked is true if another vote, survey or record supersedes this record of a procedure held offline (线下登记). It
+	// is not stored; the packages that compare the record with votes held in Gongdi set it.
 	IsOutranked bool `gorm:"-"`
 }
 
@@ -109,7 +110,7 @@ func (all Records) Find(kind way.RecordKind) *Record {
 }
 
 // FindOpen returns what staff still have to do about the offline records (线下登记): the kinds of record that await
-// confirmation, and one unanswered objection to a vote or survey that passed.
+// confirmation, and one unanswered objection to a confirmed record whose outcome is "passed".
 func (all Records) FindOpen() way.OpenRecords {
 	var open way.OpenRecords
 	for i := range all {

@@ -41,8 +41,8 @@ func (s *Service) ReadSize(ctx context.Context, caller model.Caller, scope model
 	return readSize(s.DB.Read(ctx), place.EstateID, id)
 }
 
-// compareWithRegistry returns a warning that describes how an offline record's totals differ from the registry, or ""
-// if they agree.
+// compareWithRegistry returns a warning that describes how an offline record's totals differ from the registry. It
+// returns "" if they agree, or if the record is of a publicity period.
 func compareWithRegistry(db *gorm.DB, r *model.OutsideRecord) (string, error) {
 	size, err := readSize(db, r.EstateID, r.ScopeID)
 	if err != nil {

@@ -236,7 +236,7 @@ ORDER BY at`, map[string]vault.Field{"text": "message.text"}},
 WHERE owner_kind = 'resident' AND owner_id = @id ORDER BY created_at`, nil},
 }
 
-// Copy is a decrypted copy of all personal data stored about a resident.
+// Copy is a decrypted copy of all personal data stored about a resident. Some numbers in it are masked.
 type Copy struct {
 	At   time.Time                   `json:"at"`
 	Kept map[string][]map[string]any `json:"kept" doc:"by kind; what each row says"`

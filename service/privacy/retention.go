@@ -26,7 +26,8 @@ import (
 // Every table that holds a resident's ID is listed in one of records, shortLived and expired. The privacy notice
 // (service/support/identity/privacy.md) states the same rules to residents.
 
-// records lists the tables that are never erased automatically: ballots, signatures, objections and money.
+// records lists the tables that are never erased automatically, such as ballots, signatures, objections, money and the
+// audit log.
 var records = []string{
 	"ballots", "scrutineers", "former_owners", // who voted, who scrutinised, who was entitled to vote
 	"lift_signatures", "top_ups",
@@ -69,7 +70,8 @@ const (
 	isAResident = " IN (SELECT id FROM residents)"
 )
 
-// hasNoRecords returns an SQL condition that the given resident has not voted, signed, objected or pledged.
+// hasNoRecords returns an SQL condition that the given resident has left no permanent record, such as a ballot,
+// signature, objection or pledge.
 func hasNoRecords(resident string) string {
 	condition := "1 = 1"
 	for _, table := range []string{"ballots", "lift_signatures", "objections", "disputes", "roll_reports", "pledges",

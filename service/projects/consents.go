@@ -25,7 +25,8 @@ import (
 // satisfaction.
 type Consents struct {
 	Willing, Scheme project.Consent
-	// the latest estate-wide votes, whether or not Willing and Scheme are based on them
+	// WillingVote and SchemeVote are the states of the latest estate-wide votes on willingness to renew (改造意愿) and on the
+	// renewal scheme (改造方案). They are set even if the results in Willing and Scheme come from another source.
 	WillingVote, SchemeVote voting.VoteState
 	Survey                  *surveys.EstateSurvey // the latest closed survey with a consent question
 	Satisfaction            *Rate                 // the satisfaction rate; nil if there is none

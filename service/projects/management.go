@@ -97,8 +97,8 @@ func (s *Service) readManagement(tx *gorm.DB, estateID string) (*Management, err
 }
 
 // SetManagement records an estate's long-term management (长效管理). Self-management requires a registered residents' body,
-// and a property company requires the owners' vote. A fee is never required. If the owners chose among options, the
-// mode and the company must be those that won.
+// and a property company requires the owners' vote. A fee is never required. While the owners' choice among options is
+// binding, the mode and the company must be those that won.
 //
 // Law: 金府办〔2021〕140号 二(五); Civil Code art. 278 (4).
 func (s *Service) SetManagement(ctx context.Context, caller model.Caller, e *model.Estate, m model.EstateManagement,

@@ -13,7 +13,8 @@ type RateSum struct {
 	opinion.GradeCount
 	Homes, Answered   int64
 	Entered, Accepted int64 // responses that staff entered or accepted, in non-anonymous surveys
-	// number of rates added, and how many of them come from outside records and from non-anonymous surveys
+	// Estates is the number of estates whose satisfaction rates were added to the sum. Records counts the rates that come
+	// from surveys held offline (线下登记), and Named those from non-anonymous surveys in this system.
 	Estates, Records, Named int
 
 	countingFairly, ofPersons int

@@ -31,7 +31,8 @@ type records struct {
 	versions    map[string][]schemes.EstateVersion
 	managements map[string][]model.EstateManagement
 	bodies      map[string][]model.ResidentBody
-	// residential buildings, loaded only if a building has its own vote or scheme
+	// buildings holds each estate's residential buildings. They are loaded only if a building has its own vote or renewal
+	// scheme.
 	buildings        map[string][]model.Building
 	collections      map[string]dues.EstateCollections
 	outside          map[string]outside.Records

@@ -21,7 +21,7 @@ func (s *Service) WorksDoneIn(ctx context.Context, estateIDs []string) (map[stri
 	return done, wrapError(err, "read the progress of estates")
 }
 
-// DaysFor lists the scheduled work days (施工安排), from today on, that affect a resident: those at the resident's
+// DaysFor lists up to 200 scheduled work days (施工安排), from today on, that affect a resident: those at the resident's
 // stairwells or buildings, or in the whole estate.
 func (s *Service) DaysFor(ctx context.Context, caller model.Caller, estateID string) ([]Day, error) {
 	var days []Day

@@ -8,8 +8,8 @@ import (
 	"gongdi/model/rule/vote"
 )
 
-// ReadSchemeConsent returns whether an estate's owners have approved its renewal scheme, and the scheme votes that
-// passed in its individual buildings.
+// ReadSchemeConsent returns whether an estate's owners have approved its renewal scheme. It also returns each
+// building's latest scheme vote, if that vote passed.
 func (s *Service) ReadSchemeConsent(tx *gorm.DB, estateID string) (project.Consent, []*model.Motion, error) {
 	all, err := s.readConsents(tx, []string{estateID})
 	if err != nil {

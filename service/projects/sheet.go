@@ -46,13 +46,15 @@ type ledgerRow struct {
 	isPaidMerged bool // the 支付进度 cell is merged with that of the project above
 	titleYear    int  // the year in the title above the row; 0 if none
 
-	// The following fields are set by identifyRows.
+	// number and the following fields say which estate and stored project the imported row refers to. They are set by
+	// identifyRows.
 	number string // the project number; empty if the file has none
 	place  site
 	old    *View             // the stored project; nil for a new one
 	fault  *workbook.Finding // the error for which the row is skipped
 
-	// The following fields are set by groupZones.
+	// isGrouped and the following fields describe the row's renewal zone (片区), in which several estates may share one
+	// budget. They are set by groupZones.
 	isGrouped bool        // the file itself assigns the project to its zone (片区)
 	zone      *zoneImport // nil if the file assigns the project to no zone
 	shared    []int       // the columns whose amounts belong to the zone rather than the project
@@ -134,8 +136,8 @@ func (r *ledgerReader) readProject(row workbook.Row, wide []workbook.Cell) error
 	return nil
 }
 
-// skipRow reports whether a row is not a project: a total, a footnote, the continuation of a merged row, or a section
-// title. For a section title it records the year.
+// skipRow reports whether a row is not imported as a project, such as a total, a footnote, the continuation of a merged
+// row, or a section title. For a section title it records the year.
 func (r *ledgerReader) skipRow(row workbook.Row, p *ledgerRow) bool {
 	number := roster.Fold(p.cellText(numberHead))
 	estate := roster.Fold(p.cellText(estateHead))

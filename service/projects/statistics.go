@@ -40,14 +40,17 @@ type Statistics struct {
 	Started, StartedInMonth int64
 	Stopped, StoppedInMonth int64
 	Invested                quantity.Fen // 完成投资: the paid part of the projects' total investment, from the current ledger
-	// quantity completed for each of WorksCategories, in hundredths of its unit, from the current ledger
+	// Done holds the completed quantity (完成量) for each entry of WorksCategories, in hundredths of that category's unit. It
+	// is taken from the project ledger as it is now.
 	Done []int64
-	// for each of WorksCategories, the work items of finished projects that have no completed quantity
+	// Unmeasured counts the work items of finished projects for which nobody has entered the completed quantity (完成量). It
+	// has one count for each entry of WorksCategories.
 	Unmeasured []int
-	// renewal zones (片区) with a shared budget; Invested omits those whose paid share is unknown or that extend beyond the
-	// area
+	// Zones lists the renewal zones (片区) whose projects share one budget. A zone is left out of the sum Invested if its
+	// payment progress (支付进度) is unknown, or if it extends beyond the area that the statistics cover.
 	Zones []SharedZone
-	// started projects that Invested omits, because they have no total or no paid share respectively
+	// Unbudgeted and Unpaid count the started projects that are missing from the sum Invested. Unbudgeted counts those
+	// with no total budget, and Unpaid those whose payment progress (支付进度) has not been entered.
 	Unbudgeted, Unpaid int
 }
 

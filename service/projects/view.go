@@ -27,7 +27,8 @@ type View struct {
 	Estate, Community, PartyName string
 	Departments                  []Department
 	Register                     Register
-	// money received for the whole estate, by group of sources
+	// Received is the money received for the whole estate, not just this project. It is totalled by group of funding
+	// sources, such as public finance (财政).
 	Received map[model.MoneyGroup]quantity.Fen
 	// SharedWith lists the project numbers of the estate's other projects. The money in Received may belong to them as
 	// well as to this project.

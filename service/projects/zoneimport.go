@@ -18,12 +18,14 @@ type zoneImport struct {
 	stored zone
 	rows   []*ledgerRow
 	groups [][]*ledgerRow // the same rows, grouped as by listGroups
-	// the amounts that the zone's projects share, keyed by the heading of the project's own column
+	// sums holds the amounts of the budget that the projects of the renewal zone (片区) share. Each key is the heading of
+	// the column that holds the same kind of amount for a single project.
 	sums map[string]quantity.Fen
 	paid *int // the zone's payment progress; nil if the file gives none
 
 	isComplete bool // the file contains all the zone's stored projects
-	// isComplete, and every project with its own stored total is assigned to the zone by the file itself
+	// isWhole is true if the imported file describes the whole renewal zone (片区). This requires isComplete. In addition,
+	// the file itself must assign to the zone each project that has its own stored total budget.
 	isWhole bool
 	isSplit bool // the file ends the zone's shared budget
 }

@@ -100,7 +100,8 @@ func (s *Service) followPaid(tx *gorm.DB, before *model.Project) error {
 type ZonePaid struct {
 	Share   *int // in hundredths of a percent; nil if unknown
 	IsGiven bool
-	// a project's payment progress has changed since the zone's value was entered, and the projects have no common value
+	// IsStale is true if the payment progress entered for the whole zone is out of date, because one of its projects has
+	// changed its own progress since. It is false if the projects agree on one value, which can then be used for the zone.
 	IsStale bool
 	On      quantity.Date // the day on which the value was entered; may be empty
 }

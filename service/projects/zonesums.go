@@ -68,9 +68,9 @@ func listAmounts(rows []*ledgerRow, i int) (amounts []int64) {
 }
 
 // shareRepeated finds the amounts in an imported project ledger (项目台账) that belong to a whole renewal zone (片区, several
-// estates) rather than to one estate. rows are the zone's rows. An amount belongs to the zone if only one row fills in
-// its column, or if the rows all give the same value. If the rows give different total investments, no amount is
-// treated as the zone's.
+// estates) rather than to one estate. rows are some or all of the zone's rows. An amount belongs to the zone if only
+// one row fills in its column, or if the rows all give the same value. If the rows give different total investments, no
+// amount is treated as the zone's.
 func (l *loader) shareRepeated(rows []*ledgerRow) {
 	hasTotal := len(listAmounts(rows, totalColumn)) > 0
 	if !hasOneAmount(rows, totalColumn) || !hasTotal && slices.ContainsFunc(rows, (*ledgerRow).hasStoredTotal) {

@@ -51,7 +51,8 @@ type BoundHome struct {
 	Tenure                                             model.Tenure
 	Relation                                           model.Relation
 	Proof                                              model.Proof
-	// the owner row that matched; empty if staff verified the resident by hand
+	// OwnerID identifies the owner in the owners' list whose details the resident matched. It is empty if staff verified
+	// the resident by hand.
 	OwnerID string
 	Name    string // the name given by the resident, encrypted as binding.name
 }

@@ -23,8 +23,8 @@ type HomeContacts struct {
 // entry.
 type OwnerContact struct {
 	ID, Name, NameMasked, Address string
-	// Numbers are the owner's valid phone numbers. The home's first owner also gets the spare numbers that the owners'
-	// list has for the home.
+	// Numbers are the owner's valid phone numbers. For a home's first owner, they include the home's additional numbers
+	// from the owners' list.
 	Numbers []Number
 }
 

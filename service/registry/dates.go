@@ -94,8 +94,8 @@ func (d Dates) checkDates(now time.Time) error {
 	return nil
 }
 
-// SetAcceptanceDay stores the date on which an estate's renovation was accepted (竣工验收), which starts the warranty. It
-// runs in the transaction that records the acceptance.
+// SetAcceptanceDay stores the date on which an estate's renovation was accepted (竣工验收), which starts the warranty. An
+// empty day clears the date.
 func SetAcceptanceDay(tx *gorm.DB, estateID string, day quantity.Date) error {
 	if err := tx.Exec("UPDATE estates SET accepted_on = ? WHERE id = ?", day, estateID).Error; err != nil {
 		return fmt.Errorf("note the acceptance of estate %s: %w", estateID, err)

@@ -59,7 +59,7 @@ type PastBinding struct {
 	DecidedBy        string              `json:"decided_by,omitempty"`
 	DecidedAt        *time.Time          `json:"decided_at,omitempty"`
 	Status           model.BindingStatus `json:"status,omitempty"` // the binding's earlier status; empty means verified
-	// true if the binding ends; false if it must be verified again
+	// Ends is true if the binding (绑定) was ended, and false if it was sent back to be verified again.
 	Ends bool `json:"ends,omitempty"`
 }
 
@@ -75,8 +75,8 @@ func (d *Departure) AddBinding(b *model.Binding, ends bool) {
 	}
 }
 
-// listOwnedHomes returns the homes in d.Homes that a deceased person still owned at death. If d.HadLeft is set, the
-// person was already a former owner of d.Homes[0], so that home is left out.
+// listOwnedHomes returns the homes in d.Homes of which a deceased person was still a registered owner when the death
+// was recorded. If d.HadLeft is set, the person was already a former owner of d.Homes[0], so that home is left out.
 func (d *Departure) listOwnedHomes() []string {
 	if d.HadLeft {
 		return d.Homes[1:]

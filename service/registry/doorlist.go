@@ -56,8 +56,9 @@ type DoorList struct {
 	Caller   model.Caller
 	AreaCode string // the area that contains all homes of the list
 
-	// Tables is the FROM clause and yields one row for each home. Alias names the table that has estate_id, building_id
-	// and unit_id. If that table is not properties p, JoinHomes joins properties p.
+	// Tables is the query's FROM clause, and yields one row for each home. Alias is the alias of the table in it that has
+	// the columns estate_id, building_id and unit_id. If that table is not "properties p", JoinHomes is the JOIN clause
+	// that adds "properties p".
 	Tables, Alias, JoinHomes string
 	Where                    string // SQL condition; may refer to the estate e
 	Args                     []any  // arguments of Tables and Where

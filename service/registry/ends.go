@@ -77,7 +77,8 @@ func (s *Service) recomputeKeys(o model.Owner) ownerIndexes {
 // Operations that erase the personal data in bindings (绑定) and representations (代表资格).
 var (
 	EraseBindingContact = store.EmptyColumns("bindings", "name", "phone", "reason")
-	// erased even if the resident has voted or signed
+	// EraseBindingDetails erases the contact phone number and the stated purpose from a link between an account and a home
+	// (绑定). Unlike EraseBindingContact, it is applied even if the resident has voted or signed.
 	EraseBindingDetails = store.EmptyColumns("bindings", "contact_phone", "came_for")
 	EraseRepresentative = store.EmptyColumns("representations", "name", "phone", "phone_index", "words", "reason")
 )

@@ -98,7 +98,8 @@ type Unit struct {
 }
 
 const (
-	// A building or stairwell whose homes are all retired is neither listed nor counted.
+	// livingUnit is the SQL condition that a stairwell (alias u) has a home that is not retired (注销). A building or
+	// stairwell without such a home is neither listed nor counted.
 	livingUnit     = "EXISTS (SELECT 1 FROM properties p WHERE p.unit_id = u.id AND " + NotRetired + ")"
 	livingBuilding = "EXISTS (SELECT 1 FROM units u WHERE u.building_id = b.id AND " + livingUnit + ")"
 

@@ -26,7 +26,7 @@ type HomeState struct {
 	Owners       []Person         `json:"owners"`
 	Occupancy    model.Occupancy  `json:"occupancy,omitempty"`
 	SparePhones  []string         `json:"spare_phones,omitempty"` // extra phone numbers, beyond one for each owner
-	// the owners' list does not name all the owners, as in 李四等3人
+	// MoreOwners is true if the home has more owners than the owners' list names, as in 李四等3人.
 	MoreOwners bool `json:"-"`
 }
 

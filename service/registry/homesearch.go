@@ -20,7 +20,7 @@ import (
 type HomeSearch struct {
 	Door    string
 	Estates clause.Expr // SQL condition that selects the estates e to search
-	// returns the SQL condition that selects the homes p to search in these estates
+	// Among returns the SQL condition that selects the homes (alias p) to search within the given estates.
 	Among  func(estateIDs []string) clause.Expr
 	RollOf string // id of a motion; the labels frozen in its voter roll are searched too
 	Limit  int    // maximum number of results, at least 2; 0 means no limit

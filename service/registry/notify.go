@@ -4,7 +4,7 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// The kinds of message that residents get about bindings.
+// The kinds of message that residents get about the links between accounts and homes (绑定).
 const (
 	MessageRequested = "binding_requested" // somebody else has applied to bind to the recipient's home
 	MessageGuessed   = "binding_guessed"   // somebody has repeatedly failed verification at the recipient's home

@@ -14,7 +14,8 @@ import (
 	"gongdi/model"
 )
 
-// The audit verbs for setting (true) and clearing (false) each flag of a phone number.
+// The action names that the audit log records when a phone number is marked as wrong, or as not to be sent SMS. The key
+// true is for setting the mark, and false for clearing it.
 var (
 	WrongNumberVerbs = map[bool]string{true: "mark_wrong_number", false: "lift_wrong_number"}
 	NoSMSVerbs       = map[bool]string{true: "stop_sms", false: "allow_sms"}

@@ -200,7 +200,8 @@ func (s *Service) listHomes(ctx context.Context, columns string, h HomeFilter, w
 type ListedHome struct {
 	Property
 	Owners []string
-	// whether a living owner has a postal address, and whether one has a phone number flagged as wrong
+	// HasAddress is true if a living owner of the home has a postal address. WrongNumber is true if a living owner's phone
+	// number is flagged as wrong.
 	HasAddress, WrongNumber bool
 }
 

@@ -35,7 +35,8 @@ type Service struct {
 	Voted func(tx *gorm.DB, properties []string, since time.Time) (bool, error)
 	// OwnerBound is a hook that runs in the transaction that verifies an owner's binding.
 	OwnerBound func(tx *gorm.DB, b *model.Binding) error
-	// RequestChanged is a hook that runs in the transaction that replaces, decides or ends a binding request.
+	// RequestChanged is a hook that runs when a request to link an account to a home (绑定) is replaced, decided or ended.
+	// It runs in the same transaction.
 	RequestChanged func(tx *gorm.DB, bindingID string) error
 	// NumbersChanged is a hook that runs after a transaction has stored all its changes to owners; phones comes from
 	// ListChangedNumbers. It approves the pending requests to link an account to a home (绑定) for which one of these
@@ -69,7 +70,7 @@ type place struct {
 	AreaCode string
 }
 
-// SQL queries that each take one id.
+// SQL queries that read one home or estate by its id.
 const (
 	PropertyByID    = "SELECT * FROM properties WHERE id = ?"
 	placeOfEstate   = "SELECT id, area_code FROM estates WHERE id = ?"

@@ -33,7 +33,8 @@ type OwnerPhones struct {
 func (o *OwnerPhones) RevealName(v *vault.Vault) (string, error) { return v.Decrypt(ownerName, o.name) }
 
 // ReadRollPhones returns the current living owners of all homes on a vote's roll (表决名册) with their phone numbers, keyed
-// by home id. It finds the same numbers as ReadContacts, and is faster because it reads nothing else.
+// by home id. It finds the same numbers as ReadContacts, except those flagged as wrong, and is faster because it reads
+// nothing else.
 func ReadRollPhones(db *gorm.DB, v *vault.Vault, voteID string) (map[string][]*OwnerPhones, error) {
 	var rows []*OwnerPhones
 	err := store.RunQueries(db, store.Query{SQL: phonesOfRoll, Args: []any{voteID},

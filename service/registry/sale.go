@@ -197,8 +197,9 @@ func removeSellers(r *endings.Run, d *Departure) error {
 
 func (sale *homeSale) joinBuyers() string { return strings.Join(sale.Buyers, ",") + "," }
 
-// storeHeirs runs when a change of a home's owners is recorded. If a previous owner has died, it records the new owners
-// as that owner's heirs. They can then vote in the deceased's place in votes that were published before the change.
+// storeHeirs runs when a change of a home's owners is recorded. If a previous owner has died and the change counts as
+// an inheritance (see listTestators), it records the new owners as that owner's heirs. They can then vote in the
+// deceased's place in votes that were published before the change.
 func storeHeirs(r *endings.Run, sales []homeSale, cause string, dead map[string]quantity.Date) error {
 	inherited := false
 	for _, sale := range sales {

@@ -6,7 +6,7 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// Maximum lengths of the sort keys, in characters.
+// Maximum lengths, in characters, of the keys by which labels such as room numbers are sorted.
 const (
 	LabelKeyLimit = 128
 	roomKeyLimit  = 130

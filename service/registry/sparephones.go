@@ -11,7 +11,8 @@ import (
 )
 
 const (
-	// vault field of a home's spare phone numbers, separated by spaces
+	// sparePhonesField is the name under which the vault encrypts a home's spare phone numbers. The numbers are stored as
+	// one text, separated by spaces.
 	sparePhonesField vault.Field = "property.spare_phones"
 	// mostSparePhones is the limit on a home's spare phone numbers. Once a home has this many, a clerk cannot add another.
 	mostSparePhones = 20

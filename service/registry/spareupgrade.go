@@ -13,7 +13,8 @@ import (
 	"gongdi/model"
 )
 
-// Queries for MoveSparePhones. spare_phones is NULL only in homes that an earlier release stored.
+// Queries with which MoveSparePhones moves homes' spare phone numbers out of their remarks. The column spare_phones is
+// NULL only in homes that an earlier release stored.
 const (
 	homesToUpgrade = `SELECT id FROM properties p WHERE spare_phones IS NULL AND id > ?
 AND (note <> '' OR EXISTS (SELECT 1 FROM property_changes c WHERE c.property_id = p.id)) ORDER BY id LIMIT ?`

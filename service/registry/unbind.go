@@ -220,8 +220,8 @@ func (s *Service) restoreBindings(tx *gorm.DB, d *Departure, endingID string) (n
 }
 
 // restoreBinding restores the link between an account and a home (绑定) when a recorded death, sale or unlinking is
-// reverted. It reports whether the link is verified or pending again. The link stays ended if a later decision was made
-// about the same resident and home.
+// reverted. It reports whether the link is verified or pending again. The link stays ended if, for example, a later
+// link between the same resident and home is verified, or was ended by another change record (变更登记).
 func (s *Service) restoreBinding(tx *gorm.DB, past PastBinding, endingID string) (bool, error) {
 	all, err := readBindings(tx, "b.resident_id = ?", past.ResidentID)
 	at := slices.IndexFunc(all, func(b labelledBinding) bool { return b.ID == past.ID })

@@ -83,8 +83,8 @@ func NewAgreement(c project.Consent, turnouts map[string]vote.Count) *Agreement 
 }
 
 // ReadAgreements returns two summaries, for the API, of whether an estate's residents agree to its renewal. The result
-// willing covers their willingness to renew (改造意愿). The result shown is for the progress board (进展表): it covers the
-// vote on the renewal scheme if there is one, and otherwise equals willing.
+// willing covers their willingness to renew (改造意愿). The result shown is for the progress board (进展表): it normally
+// covers the vote on the renewal scheme if there is one, and otherwise equals willing.
 func (s *Service) ReadAgreements(ctx context.Context, c *projects.Consents) (willing, shown *Agreement, err error) {
 	var turnouts map[string]vote.Count
 	if len(c.Running) > 0 {

@@ -80,7 +80,7 @@ func (s *Service) readVoteChecklist(ctx context.Context, m *model.Motion) (way.C
 	return work.Checklist(), nil
 }
 
-// ListSealWarnings returns all the warnings that sealing (封存) a running vote would raise.
+// ListSealWarnings returns the warnings that sealing (封存) a running vote would raise.
 func (s *Service) ListSealWarnings(ctx context.Context, m *model.Motion) (voting.SealCheck, error) {
 	var check voting.SealCheck
 	var err error

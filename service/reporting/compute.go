@@ -61,9 +61,11 @@ type motionFigures struct {
 	Stage                         model.Stage
 	OpensAt, CountUntil, SealedAt time.Time
 	Hold                          model.HoldReason `json:",omitempty"`
-	// key that is equal for motions on the same subject put to the same homes
+	// Question is a key that identifies what the motion asks. Motions on the same subject that are put to the same homes
+	// have the same key.
 	Question string
-	// shortfall in 0.01 % of the roll: to the quorum or, once sealed, to passing
+	// Missing is how far the motion falls short, in hundredths of a percent of the voter roll. Until the result is final
+	// (封存), it is the shortfall to the quorum. After that, it is the shortfall to passing.
 	Missing int64
 	Turnout []Day // participation by the day on which the counted ballot version was cast
 }
@@ -127,7 +129,7 @@ func (s *Service) computeMotions(ctx context.Context, ids []string, byID map[str
 }
 
 // questionKey returns a key that is equal for motions of which the later supersedes the earlier: those with the same
-// scope, kind and subject.
+// scope, kind and subject. A motion marked OtherMatter gets a key of its own.
 func questionKey(m *model.Motion) string {
 	if m.OtherMatter {
 		return m.ID

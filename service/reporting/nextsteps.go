@@ -19,7 +19,7 @@ var nextStepWork = Job{Code: "next_steps", Label: "小区改造的下一步", Li
 var liftStepWork = Job{Code: "lift_steps", Label: "加装电梯的下一步", List: api + "/lift-plans"}
 
 // estatesUnderWay selects the estates whose renewal is in progress: those with a running project, and those without any
-// project that have an eligibility finding, vote, scheme or survey.
+// project that have a record such as an eligibility finding, vote, scheme or survey.
 const estatesUnderWay = `SELECT e.id, e.name FROM estates e WHERE e.area_code BETWEEN @area AND e.retired_at IS NULL
 AND (EXISTS (SELECT 1 FROM projects p WHERE p.estate_id = e.id AND p.stopped_on = ''
   AND NOT EXISTS (SELECT 1 FROM project_steps t WHERE t.project_id = p.id AND t.step = 'evaluation'))
@@ -33,7 +33,8 @@ OR NOT EXISTS (SELECT 1 FROM projects p WHERE p.estate_id = e.id)
     AND v.audience_type IN ('community', 'street') AND v.published_at IS NOT NULL)))
 ORDER BY e.name, e.id`
 
-// addNextSteps adds to today's tasks each estate whose next step the caller can do now.
+// addNextSteps adds to today's tasks the estates under way whose next step counts as a task and is for the caller's
+// role.
 func (s *Service) addNextSteps(ctx context.Context, caller model.Caller, t *Today) error {
 	if !caller.Role.May(model.ReadRegistry) {
 		return nil
@@ -114,7 +115,7 @@ func (s *Service) addDepartmentSteps(ctx context.Context, caller model.Caller, t
 	return nil
 }
 
-// addLiftSteps adds to today's tasks each lift whose next step the caller can do now.
+// addLiftSteps adds to today's tasks the lifts whose next step counts as a task and is for the caller's role.
 func (s *Service) addLiftSteps(ctx context.Context, caller model.Caller, t *Today) error {
 	if !caller.Role.May(model.PlanLifts) {
 		return nil

@@ -31,8 +31,9 @@ ORDER BY p.sort_key, p.id`
 type unboundHome struct{ ID, Label, UnitID, Stairwell string }
 
 // PrintPhoneSheet writes the form for collecting mobile numbers door to door (上门登记电话), and records that in the audit
-// log. It lists the estate's homes to which no owner's account is bound (绑定). building and unit, each a label or an ID,
-// optionally narrow it. The form shows nothing about people who have applied to bind.
+// log. It lists the estate's homes to which no owner's account is bound (绑定), without accessory spaces such as parking.
+// building and unit, each a label or an ID, optionally narrow it. The form shows nothing about people who have applied
+// to bind.
 func (s *Service) PrintPhoneSheet(ctx context.Context, caller model.Caller, at *Estate, building, unit string,
 	w io.Writer) (err error) {
 	db := s.DB.Read(ctx)

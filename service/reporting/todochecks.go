@@ -18,7 +18,8 @@ import (
 // SQL conditions that leave out of today's tasks (今日待办) the second-person reviews (复核) that the user may not do, such
 // as reviewing their own entries. Their parameters come from newParameters.
 const (
-	// Conditions on a row v of roll_voters.
+	// ownPaper is the SQL condition that the pending paper ballot of a voter (roll_voters, alias v) was entered by one of
+	// the staff accounts in @own.
 	ownPaper = `EXISTS (SELECT 1 FROM ballots o WHERE o.motion_id = v.motion_id AND o.voter_id = v.id
 AND o.version = v.unconfirmed AND o.staff_id IN @own)`
 	paperToCheck     = "(" + motion.AwaitsCheck + " AND NOT " + ownPaper + ")"

@@ -23,7 +23,8 @@ type Content struct {
 	ComesLast bool
 }
 
-// The settings that hold one street's changes and additions to the catalogue, when several streets share a server.
+// The settings that hold one street's changes and additions to the catalogue of renewal work (改造内容), when several
+// streets share a server.
 const (
 	ownClasses  county.Setting[model.SchemeClass]   = "scheme_class"
 	ownContents county.Setting[model.SchemeContent] = "scheme_content"

@@ -101,7 +101,8 @@ func (f Financing) DescribeResidents() string {
 }
 
 // DescribeFinancing returns Chinese text with one line each for the amount per home, the total cost and the sources of
-// money. No amount appears twice. Notices, votes and ballots all use this text.
+// money. If no source is planned yet, it returns a single line. No amount appears twice. Notices, votes and ballots all
+// use this text.
 func (v *Version) DescribeFinancing() string {
 	f := v.Financing()
 	if len(f.Sources) == 0 {

@@ -201,8 +201,8 @@ func (v *Version) PublicityDraft(days int) notices.Draft {
 	}
 }
 
-// publicityTitle returns the title of the publicity notice, without repeating 方案 or 公示 if the scheme's own title
-// already has them.
+// publicityTitle returns the title of the publicity notice. It adds 方案 only if the scheme's own title lacks it, and
+// does not repeat a leading 关于 or a final 公示.
 func (v *Version) publicityTitle() string {
 	subject := strings.TrimPrefix(strings.TrimSuffix(strings.TrimSuffix(v.As.Title, "公示"), "的"), "关于")
 	if !strings.Contains(subject, "方案") {
@@ -279,7 +279,7 @@ func (v *Version) worksText() string {
 }
 
 // mayDecide reports whether a motion can be linked to a scheme: it is an owners' vote on a scheme, its scope covers the
-// scheme's scope, and voting has not opened.
+// scheme's scope, and voting has not opened. It returns an error for a vote between options.
 func (s *Service) mayDecide(tx *gorm.DB, motionID string, row *model.Scheme) (bool, error) {
 	m, err := motion.Read(tx, motionID)
 	if errors.Is(err, fault.ErrNotFound) {

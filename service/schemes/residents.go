@@ -29,8 +29,8 @@ type VotedVersion struct {
 const versionOfMotion = `SELECT s.id, v.version, s.estate_id FROM scheme_versions v JOIN schemes s ON s.id = v.scheme_id
 WHERE v.motion_id = ? AND v.published_at IS NOT NULL ORDER BY v.version DESC LIMIT 1`
 
-// FindVotedVersion returns the published version that a motion decides. It returns
-// nil when there is none, or when the caller has no home in its estate and so cannot read it.
+// FindVotedVersion returns the published version that a motion decides. It returns nil when there is none, when the
+// motion has several options, or when the caller has no home in the version's estate and so cannot read it.
 func (s *Service) FindVotedVersion(ctx context.Context, caller model.Caller, m *model.Motion) (*VotedVersion, error) {
 	mayBeLinked := IsOnScheme(m) || m.VersionDigest != ""
 	if !mayBeLinked || m.HasOptions() { // Each option names its own version.

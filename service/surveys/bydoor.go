@@ -85,8 +85,8 @@ func listReadByDoor(all []opinion.Question) (questions []opinion.Question) {
 	return questions
 }
 
-// ExportByDoor writes each home's answers to w as a spreadsheet (逐户答卷), as text and in door-to-door order. It records
-// the export in the audit log.
+// ExportByDoor writes each home's answers to w as a spreadsheet (逐户答卷), as text and in door-to-door order. Sensitive
+// questions are left out. It records the export in the audit log.
 func (s *Service) ExportByDoor(ctx context.Context, caller model.Caller, v *model.Survey, w io.Writer) error {
 	if !isReadByDoor(v) {
 		return errNotByDoor

@@ -24,10 +24,11 @@ type EstateSurvey struct {
 	Homes       int64     // number of the estate's homes at publication; 0 in a draft
 	Answered    int64
 
-	// Consent and the following fields are set only once the survey is closed.
+	// Consent counts the answers on consent to renewal (改造意愿). Consent and the following fields are set only once the
+	// survey is closed.
 	Consent *ConsentCount
-	// counts of the satisfaction levels chosen for Rated; zero if hidden, or if the options' labels contradict their
-	// levels
+	// Grades counts how often each satisfaction level was chosen in the question Rated. It is zero if the survey's results
+	// are withheld, or if the options' labels contradict the satisfaction levels assigned to the options.
 	Grades        opinion.GradeCount
 	LacksValid    bool // the grades were counted, and none is valid
 	IsHidden      bool // the estate's results are withheld to protect anonymity
@@ -121,7 +122,7 @@ func (s *Service) ListRated(tx *gorm.DB, estateIDs []string) (map[string][]Estat
 }
 
 // groupByEstate groups the surveys in asked by the estates that they cover, for the estates in estateIDs. closed lists
-// the surveys that have ended; final results are loaded only for these.
+// those of them that have ended and whose final results must be loaded.
 func (s *Service) groupByEstate(tx *gorm.DB, estateIDs []string,
 	asked, closed []*askedSurvey) (map[string][]EstateSurvey, error) {
 	if err := addEstatesOfWide(tx, asked, estateIDs); err != nil {

@@ -141,10 +141,10 @@ func sayConsent(q *opinion.Question, answers opinion.Answers) string {
 	return opinion.FormatAnswer(q, answer)
 }
 
-// notifyOfEnteredConsent notifies a home's owners that staff have entered the home's answer to a survey's question on
-// consent to renewal (改造意愿). It also notifies the owners if staff replaced an earlier response with one that leaves
-// this question blank. The message goes to owners whose account is linked to the home (绑定), and does not show the
-// answer.
+// notifyOfEnteredConsent notifies a home's owners that staff have entered or accepted the home's answer to a survey's
+// question on consent to renewal (改造意愿). It also notifies the owners if staff replaced an earlier response with one
+// that leaves this question blank. The message goes to owners whose account is linked to the home (绑定), and does not
+// show the answer.
 func (s *Service) notifyOfEnteredConsent(tx *gorm.DB, v *model.Survey, questions []opinion.Question,
 	row *model.SurveyResponse, answers opinion.Answers) error {
 	i := markedConsent(questions)

@@ -23,9 +23,10 @@ func namesDanger(questions []opinion.Question, answers opinion.Answers, written 
 	})
 }
 
-// noteDanger creates a task for staff if a home's free-text survey answers mention a danger (险情). It creates no task if
-// staff have already dealt with the same text, or if the text's author has filed it as a case. The task is stored on
-// the home's row rather than on the response, so it remains if the response is later replaced or rejected.
+// noteDanger creates a task for staff if a home's free-text survey answers mention a danger (险情). It looks only at
+// answers that staff may read home by home. It creates no task if staff have already dealt with the same text, or if
+// the text's author has filed it as a case. The task is stored on the home's row rather than on the response, so it
+// remains if the response is later replaced or rejected.
 func (s *Service) noteDanger(tx *gorm.DB, v *model.Survey, home, authorID string, asked []opinion.Question,
 	answers opinion.Answers) error {
 	questions := listReadByDoor(asked)

@@ -13,8 +13,8 @@ OR v.audience_type = 'building' AND v.audience_id IN (SELECT b.id FROM buildings
 OR v.audience_type = 'unit' AND v.audience_id IN (SELECT u.id FROM units u WHERE u.estate_id = @estate))
 ORDER BY v.closes_at, v.id`
 
-// EndedWithin lists the surveys of an estate, of its buildings and of its
-// stairwells that are over, the earliest first.
+// EndedWithin lists the surveys of an estate, of its buildings and of its stairwells that are over, in the order of
+// their scheduled closing times.
 func (s *Service) EndedWithin(ctx context.Context, estateID string) ([]model.Survey, error) {
 	var rows []model.Survey
 	if err := s.DB.Read(ctx).Raw(endedWithin, map[string]any{"estate": estateID,

@@ -189,7 +189,8 @@ func (s *Service) countChanges(db *gorm.DB, k *storedFigures) error {
 }
 
 // storeFigures brings a survey's cached statistics up to date by applying the logged changes to its responses. It
-// returns figurelog.ErrTaken if another replica has applied them meanwhile.
+// returns figurelog.ErrTaken if another replica has applied them meanwhile. For an anonymous survey it calls
+// releaseAnonymousAnswers instead.
 func (s *Service) storeFigures(ctx context.Context, v *model.Survey) error {
 	if v.Anonymous {
 		return s.releaseAnonymousAnswers(ctx, v)
@@ -260,7 +261,8 @@ func (s *Service) readTallies(db *gorm.DB, k *storedFigures, parts []string) (ma
 }
 
 // openTallies decrypts the stored answer counts of the survey k.survey, and ignores other surveys' rows. The result is
-// keyed by the group of responses that each tally covers.
+// keyed by the group of responses that each tally covers. It is empty if k was recounted from the responses, because
+// the stored counts are then stale.
 func (s *Service) openTallies(k *storedFigures, rows []model.SurveyTally) (map[string]*opinion.Tally, error) {
 	out := make(map[string]*opinion.Tally, len(rows))
 	if k.recounted {

@@ -131,8 +131,8 @@ func readOutcomes(db *gorm.DB, surveyID, home string) (map[string]model.SurveyRe
 	return outcomes, nil
 }
 
-// settleRemark stores how staff dealt with a free-text survey answer that mentions a danger (险情): the case linked to
-// it, or that there is no danger. It then ends the staff's task to follow up that home, unless another remark in ofHome
+// settleRemark stores how staff dealt with a free-text survey answer: the case linked to it, or that there is no danger
+// (险情). If the answer had given staff a task to follow up that home, it ends the task, unless another remark in ofHome
 // still needs it. The caller must have locked the home.
 func settleRemark(tx *gorm.DB, surveyID string, r Remark, ofHome []Remark) error {
 	if err := tx.Exec("DELETE FROM survey_remarks WHERE id = ?", r.Digest).Error; err != nil {

@@ -110,9 +110,9 @@ func (s *Service) readRemarks(db *gorm.DB, v *model.Survey, home string) (Remark
 	return list, nil
 }
 
-// readWritten returns one Remark for each home in a survey, with the home's free-text answers and satisfaction grade.
-// The Remark of a home that has not responded has no text. An unverified resident's answer gets an additional Remark if
-// it mentions a danger (险情).
+// readWritten returns one Remark for each response to a survey, with its free-text answers and satisfaction grade. A
+// home that has not responded gets a Remark without text. An unverified resident's answer gets an additional Remark if
+// it mentions a danger (险情). A non-empty home limits the result to that home.
 func (s *Service) readWritten(db *gorm.DB, surveyID, home string, questions []opinion.Question) ([]Remark, error) {
 	graded := findGraded(questions)
 	waiting, err := s.ReadWaiting(db, surveyID)

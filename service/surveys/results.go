@@ -39,7 +39,8 @@ type Results struct {
 	Rate      opinion.Hundredths
 	Channels  map[string]int64 // number of responses by channel; nil for an anonymous survey
 	Visits    map[string]int64 // number of homes by the outcome of the latest door visit
-	// the figures are withheld because fewer than five responses are counted; only if anonymous, or in public results
+	// Hidden is true if the survey's statistics are withheld because fewer than five responses are counted. This applies
+	// only to anonymous surveys and to results shown to the public.
 	Hidden    bool
 	Questions []opinion.Figure
 	Slices    []Slice

@@ -90,7 +90,7 @@ func (s *Service) SaveDraftAnswers(ctx context.Context, caller model.Caller, v *
 }
 
 // ReadDraftAnswers returns a resident's unfinished response. It returns fault.ErrNotFound if there is none or the
-// survey is not open.
+// survey is not open. For an anonymous survey, it always returns ErrDraftOnPhone.
 func (s *Service) ReadDraftAnswers(ctx context.Context, caller model.Caller, v *model.Survey) (*DraftAnswers, error) {
 	switch {
 	case v.Anonymous:

@@ -103,7 +103,7 @@ type sheetReader struct {
 }
 
 // cellText returns the text of a row's cell in a column. A cell that is merged across several questions applies to
-// each.
+// each, except in the columns for codes and for exclusive options.
 func cellText(row *workbook.Record[column], c column) string {
 	cell := row.Cell(c)
 	if row.Cell(labelColumn).Text != "" && c != optionCodeColumn && c != exclusiveColumn && c != codeColumn {

@@ -88,7 +88,8 @@ func (r *sheetReader) warnOfStrayCells(row *workbook.Record[column]) {
 	}
 }
 
-// warnOfOtherSheets warns of each non-empty worksheet that yielded no question.
+// warnOfOtherSheets warns of each non-empty worksheet that yielded no question, except the sheet of instructions
+// (填写说明).
 func (r *sheetReader) warnOfOtherSheets(ctx context.Context, src io.ReaderAt, size int64) (err error) {
 	book, err := workbook.Open(ctx, src, size)
 	if err != nil {

@@ -21,7 +21,8 @@ type TextAnswer struct {
 }
 
 // Texts returns a page of a survey's free-text answers that contain a search string (the argument holds), optionally
-// for one question. Free text is stored encrypted, so every response that has any is decrypted.
+// for one question. It returns none for an anonymous survey with too few responses to show. Free text is stored
+// encrypted, so every response that has any is decrypted.
 func (s *Service) Texts(ctx context.Context, v *model.Survey, question, holds string,
 	p registry.Page) ([]TextAnswer, int64, error) {
 	questions, err := Questions(v)

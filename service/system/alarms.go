@@ -17,7 +17,7 @@ import (
 // Cause is the reason for a system alarm (告警) to the administrators. It is also the label of the alarm's metric.
 type Cause string
 
-// The causes of alarms.
+// The problems for which the server raises an alarm, such as a failed backup or an expiring certificate.
 const (
 	BackupFailed       Cause = "backup_failed"
 	BackupOld          Cause = "backup_old" // the last backup is too old, or its files are gone

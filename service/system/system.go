@@ -46,7 +46,7 @@ type Settings interface {
 // never restarted.
 type Host struct {
 	StartedAt time.Time
-	// CheckWechat tries an AppID and a secret with WeChat.
+	// CheckWechat asks WeChat whether a mini-program's AppID and secret are valid.
 	CheckWechat func(ctx context.Context, appID, secret string) error
 	// CheckRelease asks WeChat whether the mini-program is released, so that printed codes would open it.
 	CheckRelease func(ctx context.Context) error

@@ -31,7 +31,7 @@ func explainRefusal(err error, account string, general *fault.Error) *fault.Erro
 }
 
 // addBlockedPushes adds an alarm to the system check c if, in the last day, WeChat rejected push notifications because
-// of their template or text.
+// of a deleted template, a ban or a sensitive word.
 func (s *Service) addBlockedPushes(ctx context.Context, c *Check) error {
 	blocked, err := s.Messages.CountBlocked(ctx)
 	if err != nil || len(blocked) == 0 {

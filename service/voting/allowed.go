@@ -6,8 +6,8 @@ import (
 	"gongdi/model"
 )
 
-// officeActions lists the actions that staff can take on a motion, each with its API name, the required right and the
-// statuses in which it is allowed.
+// officeActions lists the usual actions that staff can take on a motion, each with its API name, the required right and
+// the statuses in which it is normally allowed. Allowed applies the exceptions, such as those for a motion on hold.
 var officeActions = []struct {
 	name   string
 	right  model.Right

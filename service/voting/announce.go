@@ -48,8 +48,8 @@ func (s *Service) WriteResultAnnouncementPart(ctx context.Context, caller model.
 const votersWithAcceptedAnswer = `SELECT v.id FROM roll_voters v JOIN ballots b ON b.motion_id = v.motion_id
 AND b.voter_id = v.id AND b.version = v.current_version WHERE v.motion_id = ? AND b.proof = 'accepted'`
 
-// WriteResultWorkbook writes a sealed result as an Excel workbook, including the voter roll and each voter's
-// participation.
+// WriteResultWorkbook writes a sealed result as an Excel workbook. It includes the voter roll and each voter's
+// participation, unless the stored records are found to have been altered.
 func (s *Service) WriteResultWorkbook(ctx context.Context, caller model.Caller, id string, w io.Writer) error {
 	r, err := s.sealedResult(ctx, id)
 	if err != nil {

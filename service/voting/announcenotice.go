@@ -12,9 +12,9 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// AttachResult adds a sealed vote's result to the printable text of a notice that announces this result. The notice
-// then prints as the result announcement (表决结果公告), with the notice's publicity period. The text of any other notice is
-// left unchanged.
+// AttachResult adds a sealed vote's result to the printable text of a notice that announces this result to the vote's
+// scope or estate. The notice then prints as the result announcement (表决结果公告), with the notice's publicity period. The
+// text of any other notice is left unchanged.
 func (s *Service) AttachResult(ctx context.Context, n *model.Notice, text *doorcode.PosterContent) error {
 	if n.AboutType != "motion" || n.Subject != "result" {
 		return nil

@@ -44,8 +44,7 @@ func areaWords(a *quantity.Area) string {
 // WayWords maps each way of receiving paper ballots to its Chinese label.
 var WayWords = map[string]string{"box": "票箱", "visit": "入户", "counter": "窗口", "post": "邮寄"}
 
-// SubjectWords maps each motion subject to its Chinese label, which cites the item of Civil Code art. 278 where one
-// applies.
+// SubjectWords maps each motion subject to its Chinese label. Most labels cite an item of Civil Code art. 278.
 var SubjectWords = map[model.Subject]string{
 	"lift":                  "改建、重建建筑物及其附属设施（加装电梯，第一款第七项）",
 	"alteration":            "改建、重建建筑物及其附属设施（第一款第七项）",

@@ -18,9 +18,10 @@ import (
 // ErrEarlyCloseByStreet is returned when anyone but the street office tries to close a vote early (提前截止).
 var ErrEarlyCloseByStreet = fault.New(fault.Forbidden, "early_close_by_street", "提前截止须由街道办理")
 
-// Seal manually makes a vote's result final (封存). This is allowed at any time during counting. Before voting closes
-// (截止), or while the vote is on hold, only the street office may seal, and must give a reason, which is printed in the
-// result. If a record fails the integrity check, Seal puts the motion on hold and returns ErrEvidenceBroken.
+// Seal manually makes a vote's result final (封存). This is allowed during counting, unless an owner's denial of a ballot
+// (否认) is still undecided. Before voting closes (截止), or while the vote is on hold, only the street office may seal,
+// and must give a reason, which is printed in the result. If a record fails the integrity check, Seal puts the motion
+// on hold and returns ErrEvidenceBroken.
 func (s *Service) Seal(ctx context.Context, caller model.Caller, id, reason string) (*model.Motion, error) {
 	if err := s.DetectOutage(ctx); err != nil {
 		return nil, err

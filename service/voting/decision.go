@@ -14,7 +14,7 @@ import (
 	"gongdi/service/voting/count"
 )
 
-// The outcomes of a Decision that is no longer in force. They never appear in a signed result.
+// The outcomes shown for a vote whose decision was later annulled or replaced. They never appear in a signed result.
 const (
 	OutcomeAnnulled = vote.Outcome(model.Annulled)
 	OutcomeReplaced = vote.Outcome(model.Replaced)
@@ -35,12 +35,12 @@ type Decision struct {
 	signed vote.Outcome // The outcome as signed, ignoring any annulment, replacement or challenge.
 }
 
-// DecisionOf returns what a motion decided, according to its signed result. The outcome is undetermined (待定) in these
-// cases:
+// DecisionOf returns what a motion decided, according to its signed result. The outcome is undetermined (待定) in cases
+// such as these:
 //   - The signed result was altered.
 //   - Its kind, subject, scope or options differ from the stored motion's.
 //   - Ballots that were ruled invalid after the result became final (封存) would change the outcome, and that challenge
-//     is still open.
+//     is still open. A rejected motion stays rejected.
 //
 // An annulled or replaced decision keeps its counts, but elects nobody and adopts nothing.
 func DecisionOf(tx *gorm.DB, key *evidence.Key, m *model.Motion) (Decision, error) {

@@ -171,7 +171,8 @@ func (s *Service) notifyOfStanding(r *endings.Run, whole *model.Motion, n messag
 }
 
 // MarkNoticeTitle returns a notice's title as shown to residents. If the notice is about a vote whose decision is
-// annulled, replaced or challenged, the title gets a prefix that says so. The published notice is not changed.
+// annulled, replaced or suspended by a challenge, the title gets a prefix that says so. The published notice is not
+// changed.
 func (s *Service) MarkNoticeTitle(ctx context.Context, n *model.Notice) (string, error) {
 	if n.AboutType != "motion" {
 		return n.Title, nil

@@ -143,7 +143,8 @@ func (v *EstateVotes) Latest(matches func(*model.Motion) bool) (VoteState, error
 	return latest, nil
 }
 
-// listSealedPolls returns the sealed willingness polls on a motion's subject, the most recently sealed first.
+// listSealedPolls returns the sealed willingness polls on a motion's subject, the most recently sealed first. Polls
+// marked as a separate matter (另一事项) are left out.
 func (v *EstateVotes) listSealedPolls(of *model.Motion) []*model.Motion {
 	wishes := slices.DeleteFunc(slices.Clone(v.Motions), func(m *model.Motion) bool {
 		return m.Stage != model.StageSealed || !isSamePollSubject(m, of)

@@ -21,9 +21,9 @@ import (
 // at the time that ProposeCountUntil returns for the new close.
 //
 // A vote can be extended until it closes, and in two cases afterwards:
-//   - Its final result is postponed (暂缓封存). Only the street office may extend such a vote, and doing so lifts the
-//     postponement.
-//   - It is a willingness poll (意愿征询) that missed its quorum and has no final result (封存) yet.
+//   - Its final result is on hold (暂缓封存), other than for an owner's denial of a ballot (否认). Only the street office may
+//     extend such a vote, and doing so lifts the hold.
+//   - It is a willingness poll (意愿征询) that missed its quorum and is still being counted.
 func (s *Service) Extend(ctx context.Context, caller model.Caller, id string, closesAt time.Time,
 	reason string, inWorkingDays bool) (*model.Motion, error) {
 	closesAt = store.Millisecond(closesAt)

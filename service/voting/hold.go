@@ -204,8 +204,8 @@ type HoldReport struct {
 	Voided   int // The number of voters whose ballots have been voided so far.
 }
 
-// ReportHold returns a motion's holds (暂缓封存) and the records that currently fail the integrity check. It changes
-// nothing, and returns ErrNotHeld if the motion is not on hold.
+// ReportHold returns the holds (暂缓封存) in a motion's event history, and the records that currently fail the integrity
+// check. It changes nothing, and returns ErrNotHeld if the motion is not on hold.
 func (s *Service) ReportHold(ctx context.Context, id string) (report HoldReport, err error) {
 	err = s.DB.ReadSnapshot(ctx, func(db *gorm.DB) error {
 		m, err := motion.Read(db, id)

@@ -16,10 +16,12 @@ import (
 const (
 	// longestGap is the longest time without a running server that does not count as an outage.
 	longestGap = 30 * time.Minute
-	// lastHours is the period before voting closes in which an outage costs votes that cannot be made up for.
+	// lastHours is the final period before voting closes. A server outage in this period leaves the voters who were shut
+	// out too little time to vote afterwards.
 	lastHours = 24 * time.Hour
-	// heartbeatEvery is the minimum interval between heartbeat updates. It stops replicas, and read requests that trigger
-	// a seal, from all writing the same row at once.
+	// heartbeatEvery is the minimum interval between updates of the heartbeat, the database row that shows when a server
+	// was last running. The interval keeps several servers, and requests that finalise a vote's result (封存), from all
+	// writing that row at once.
 	heartbeatEvery = 5 * time.Second
 )
 

@@ -34,7 +34,7 @@ type Preflight struct {
 	Namesakes   []roster.Namesake
 	Unsourced   []string // In an owners' vote, the ids of the homes whose area has no recorded source.
 
-	// The number of homes that cannot vote by phone until a clerk verifies them. Only CheckDraft sets it.
+	// Unverifiable is the number of homes that cannot vote by phone until a clerk verifies them. Only CheckDraft sets it.
 	Unverifiable int64
 }
 

@@ -158,8 +158,8 @@ type resultCache struct {
 // than this.
 const maxCachedVoters = 100_000
 
-// cachedResult returns a sealed motion's verified result. It checks the signature on every call, but the ballots only
-// once.
+// cachedResult returns a sealed motion's verified result. It checks the signature on every call, but caches a
+// successful check of the ballots.
 func (s *Service) cachedResult(ctx context.Context, m *model.Motion) (*checkedResult, error) {
 	signed, err := readResult(s.DB.Read(ctx), s.Key, m.ID)
 	if err != nil {

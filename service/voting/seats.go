@@ -23,7 +23,7 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// Errors for breaking a tie or filling open seats.
+// Errors returned when a vote needs no drawing of lots or run-off vote to break a tie or fill open seats.
 var (
 	ErrNoLot    = fault.New(fault.Conflict, "no_lot", "这项表决不需要抽签，或者抽签结果已经登记")
 	ErrNoRunOff = fault.New(fault.Conflict, "no_run_off", "这项表决没有需要再次投票的名额或选项")

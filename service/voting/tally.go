@@ -13,8 +13,8 @@ import (
 )
 
 const (
-	// maxCountPause is the longest time that a request for a busy motion's tally waits to share one count with other
-	// requests.
+	// maxCountPause is the longest that a request for a vote's tally waits for other such requests, so that the ballots
+	// are counted once for all of them.
 	maxCountPause = 50 * time.Millisecond
 	// countTimeout is the time limit for one count, which may include sealing. It equals the server's limit for any
 	// response.

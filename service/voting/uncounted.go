@@ -26,8 +26,8 @@ AND closes_at <= @now AND hold_reason = ''`
 	leftOutKind   = "office_papers_left_out"
 )
 
-// WarnOfUncounted notifies the street office and the community of ballots or answers that are still uncounted, once on
-// each of the last two days of counting. Votes on hold (暂缓封存) are skipped.
+// WarnOfUncounted notifies the street office and the community of ballots or answers that are still uncounted after
+// voting has closed. It does so at most once a day, in the last two days of counting. Votes on hold (暂缓封存) are skipped.
 func (s *Service) WarnOfUncounted(ctx context.Context) error {
 	var motions []model.Motion
 	values := map[string]any{"now": s.Now(), "soon": s.Now().Add(sealNotice)}

@@ -83,8 +83,9 @@ func isRefusal(err error) bool {
 // findEnd checks whether an unverified resident's answer to a poll or survey has ended without a clerk's decision on
 // it. It returns the answer's final state, or "" if the answer is still pending.
 //   - The answer lapses if the time for accepting it has passed, or if the home has left the voter roll.
-//   - It is refused if staff refused the resident's request to link their account to the home (绑定申请).
-//   - It is withdrawn if that request was withdrawn.
+//   - It is refused if staff refused the resident's request to link their account to the home (绑定申请), or a change
+//     record (变更登记) ended that request.
+//   - It is withdrawn if that request ended in another way.
 func findEnd(a *answer, c *binding.Claimant) model.AnswerState {
 	hasLeftRoll := a.MotionID != "" && a.VoterID == ""
 	switch {

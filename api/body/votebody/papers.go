@@ -12,8 +12,8 @@ import (
 	"gongdi/service/voting/ballot"
 )
 
-// WaitingPaper is a paper ballot that staff have entered and that awaits a second person's check (复核), as shown to the
-// checker who compares it with the scan.
+// WaitingPaper is a paper ballot that staff have entered, as shown to the checker who compares it with the scan. It
+// awaits a second person's check (复核) or its line in the receipt log.
 type WaitingPaper struct {
 	VoterID       string              `json:"voter_id"`
 	Building      string              `json:"building"`
@@ -35,7 +35,7 @@ type WaitingPaper struct {
 	Answers opinion.Answers `json:"answers,omitempty" doc:"to the questionnaire"`
 }
 
-// Reading is the content of a paper ballot as the second checker reads it.
+// Reading is the content of a paper ballot as one person read it, such as the second checker.
 type Reading struct {
 	Choice vote.Choice `json:"choice" enum:"@choice"`
 	Items  []string    `json:"items,omitempty" maxItems:"50"`
@@ -60,7 +60,7 @@ type Home struct {
 	Label string `json:"label"`
 }
 
-// WaitingPaperOf converts a paper ballot that awaits its second check to its response body.
+// WaitingPaperOf converts an entered paper ballot that does not count yet to its response body.
 func WaitingPaperOf(p ballot.WaitingPaper) WaitingPaper {
 	out := WaitingPaper{
 		VoterID: p.VoterID, Building: p.Building, Unit: p.Unit, Channel: p.Channel,

@@ -51,8 +51,9 @@ func newThreshold(r vote.Rule, f vote.Fraction, part, base vote.Count) *Threshol
 	return &Threshold{Least: CountOf(t.Least), Lacking: CountOf(t.Lacking)}
 }
 
-// addRates adds the participation rate and the quorum to a vote's tally. If the tally shows the voters' choices, it
-// also adds the rate of each choice and, for a yes/no vote, the approval threshold.
+// addRates adds the participation rate and the quorum to a vote's tally. If the tally shows the voters' choices and is
+// not that of a whole owners' assembly (业主大会), it also adds the rate of each choice and, for a yes/no vote, the
+// approval threshold.
 func (out *Tally) addRates(t *count.Tally) {
 	totals := t.Totals
 	participating := totals.Participating()

@@ -96,7 +96,7 @@ type ProofTally struct {
 }
 
 // Readings compares three ways of counting the same ballots:
-//   - Literal is the count as the ballots stand, and decides the result.
+//   - Literal says whether the motion passes as the ballots stand.
 //   - Disputable ballots, such as invalid papers from entitled owners, could arguably count as participation. If that
 //     would reverse the result, the outcome is undetermined (待定).
 //   - Silence applies the rule that non-voters follow the majority (从多数), for information only.

@@ -66,8 +66,8 @@ func (h *handlers) registerSessions(a *api.API) {
 		desk.RevokeAll)
 }
 
-// beforePasswordChange returns the route with Renewing set, so that staff who must still change their password can use
-// it.
+// beforePasswordChange returns the route with AllowedBeforePasswordChange set, so that staff who must still change
+// their password can use it.
 func beforePasswordChange(r api.Route) api.Route {
 	r.AllowedBeforePasswordChange = true
 	return r

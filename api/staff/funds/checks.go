@@ -47,8 +47,8 @@ func (h *handlers) describeVouchers(ctx context.Context, bodies []voucherBody, v
 }
 
 // checkVoucher records the second person's check (复核) of a voucher (凭证), which books it. The request may carry a
-// version that identifies the warnings the checker saw. If the voucher now has other warnings, it returns
-// funds.ErrVoucherChanged. Nothing else needs comparing, because a voucher's amount and purpose cannot change.
+// version that identifies the warnings the checker saw. If the voucher now has warnings and they differ from those, it
+// returns funds.ErrVoucherChanged. Nothing else needs comparing, because a voucher's amount and purpose cannot change.
 func (h *handlers) checkVoucher(ctx context.Context, v *model.Voucher, in *struct {
 	IDPath
 	Version string `query:"version" pattern:"^[0-9a-f]{8}$" doc:"as read; a voucher with other warnings by now is refused"`

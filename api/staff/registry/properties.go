@@ -14,7 +14,7 @@ import (
 	"gongdi/service/registry/binding"
 )
 
-// HomeFacts holds the fields that every staff view of a home shares.
+// HomeFacts holds the fields that the staff's list of homes and a home's detail view share.
 type HomeFacts struct {
 	ID         string           `json:"id"`
 	EstateID   string           `json:"estate_id"`

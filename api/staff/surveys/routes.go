@@ -19,7 +19,7 @@ func Register(a *api.API, s Services) {
 }
 
 // onSurvey returns the route with a loader for the survey in the path, which must be in the caller's area. A route with
-// the right ReadSurveys or EnterSurveys also accepts a survey whose audience includes that area.
+// the right ReadSurveys or EnterSurveys also accepts a survey whose audience includes that area, unless it is a draft.
 func (h *handlers) onSurvey(r api.Route) api.RouteOn[*model.Survey] {
 	return api.On(r, func(ctx context.Context, caller model.Caller, param api.Params) (*model.Survey, error) {
 		if r.Right == model.ReadSurveys || r.Right == model.EnterSurveys {

@@ -13,7 +13,8 @@ import (
 	"gongdi/service/support/ticks"
 )
 
-// registerChecklists declares the checklist routes for both votes and surveys, because the same roles conduct them.
+// registerChecklists declares the checklist routes for both votes and surveys, because the same roles conduct them. It
+// also declares the route that adds scans to an entered paper ballot.
 func (h *handlers) registerChecklists(a *api.API) {
 	const tag = "表决管理"
 	owner := api.ByID(h.Reporting.FindChecklistOwner)

@@ -15,8 +15,8 @@ import (
 	"time"
 )
 
-// The webhook paths and the signing secret that the stand-in accepts. The DingTalk robot requires both the signature
-// and the keyword 共缔.
+// The webhook paths and the signing secret that the fake group chat robot accepts in tests. Its DingTalk webhook
+// requires both a signature and the keyword 共缔 in the message.
 const (
 	WeCom    = "/cgi-bin/webhook/send?key=robot-key"
 	DingTalk = "/robot/send?access_token=robot-key"

@@ -33,7 +33,7 @@ type Message struct {
 // Phone is the simulated behaviour of a phone number. The zero value receives every message.
 type Phone string
 
-// The simulated behaviours of a phone number.
+// The ways in which the simulated SMS provider can make a phone number fail to receive messages.
 const (
 	Blacklisted  Phone = "blacklisted"
 	OutOfService Phone = "out_of_service" // the delivery receipt says FAIL

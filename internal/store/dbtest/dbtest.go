@@ -163,7 +163,7 @@ func sharedFolder() string {
 	return work
 }
 
-// template returns the content of a migrated SQLite database. Every test starts from a copy.
+// template returns the content of a migrated SQLite database. Tests on SQLite start from a copy.
 var template = sync.OnceValues(func() ([]byte, error) {
 	work := sharedFolder()
 	if work == "" {

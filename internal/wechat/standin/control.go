@@ -101,7 +101,8 @@ func (p *Platform) orderFault(f Fault) (any, error) {
 	return map[string]bool{"ok": true}, p.Fail(f)
 }
 
-// listMessages responds with the subscribe messages that were sent, and with the rejected ones and their errcode.
+// listMessages responds with the recorded subscribe messages, including rejected ones with their errcode. The query may
+// filter them by openid, template and time.
 func (p *Platform) listMessages(w http.ResponseWriter, r *http.Request) {
 	q := r.URL.Query()
 	var since time.Time

@@ -15,14 +15,15 @@ type OfficialAccount struct {
 	AppID, Secret string
 	// Domain is the one host to which a log-in may return (网页授权域名).
 	Domain string
-	// Linked means that the account shares an Open Platform account with the mini-program, so that unionids exist.
+	// Linked is true if the official account (公众号) and the mini-program belong to the same WeChat Open Platform account.
+	// Users then have a unionid, which identifies them in both.
 	Linked bool
 }
 
 const (
 	authorizePath = "/connect/oauth2/authorize"
-	// PersonCookie is the cookie that identifies a browser's user to the stand-in, by the user's openid in the
-	// mini-program.
+	// PersonCookie is the cookie by which the simulated WeChat recognises the user of a browser. Its value is the user's
+	// openid in the mini-program.
 	PersonCookie = "standin_person"
 	scopeSilent  = "snsapi_base"
 	scopeAsking  = "snsapi_userinfo"
@@ -58,8 +59,8 @@ func (p *Platform) refuseAuthorize(r *http.Request) string {
 	return ""
 }
 
-// serveAuthorize serves the OAuth authorisation page of open.weixin.qq.com. Like WeChat, it shows the consent dialogue
-// only after a tap by the user; otherwise the caller gets a dummy account (快照页).
+// serveAuthorize serves the OAuth authorisation page of open.weixin.qq.com. For a scope that needs consent, it shows
+// the consent dialogue only after a tap by the user, like WeChat; otherwise the caller gets a dummy account (快照页).
 func (p *Platform) serveAuthorize(w http.ResponseWriter, r *http.Request) {
 	page := struct{ Text, Next string }{Text: p.refuseAuthorize(r)}
 	if q := r.URL.Query(); page.Text == "" {

@@ -15,7 +15,8 @@ import (
 const (
 	codeLife  = 5 * time.Minute
 	tokenLife = 2 * time.Hour
-	// a stable token is renewed this long before it expires; a replaced token stays valid this long
+	// tokenEdge is how long before its expiry the simulated WeChat server renews a stable access token (stable_token). It
+	// is also the longest that an access token stays valid after being replaced.
 	tokenEdge = 5 * time.Minute
 )
 
@@ -23,11 +24,11 @@ const (
 type Config struct {
 	// AppID and Secret are the mini-program's credentials, which callers must present.
 	AppID, Secret string
-	// Token and AESKey sign and encrypt the events that the stand-in pushes to the server.
+	// Token and AESKey sign and encrypt the events that the simulated WeChat pushes to the Gongdi server.
 	Token, AESKey string
 	// Official is the official account (公众号) that accompanies the mini-program, if there is one.
 	Official OfficialAccount
-	// Now reads the clock; nil is time.Now.
+	// Now returns the current time. If it is nil, time.Now is used.
 	Now func() time.Time
 	// LoginsPerMinute limits how often one user may log in; further attempts get errcode 45011. Zero means no limit. The
 	// real WeChat allows a hundred.
@@ -118,8 +119,8 @@ func (p *Platform) Messages(openID string) []Message {
 	return list
 }
 
-// Grant permits the given number of further messages of a template to a user. Each delivery uses one permission;
-// without one, a message is rejected with errcode 43101.
+// Grant permits the given number of further messages of a template to a user. Each delivery uses one permission, unless
+// the template is long-term. Without a permission, a message is rejected with errcode 43101.
 func (p *Platform) Grant(openID, template string, messages int) {
 	p.mu.Lock()
 	defer p.mu.Unlock()

@@ -20,7 +20,7 @@ type Indicator struct {
 	Num, Den string
 }
 
-// The codes of the indicators.
+// The codes of the indicators on which communities and departments are assessed (考核指标).
 const (
 	CasesInTime        = "cases_in_time"
 	CasesFirstTime     = "cases_first_time"

@@ -54,7 +54,7 @@ func (r Rules) RenewalDue(termEnds quantity.Date) quantity.Date {
 // Step is a step in founding an owners' committee (筹建).
 type Step string
 
-// The steps in founding a committee.
+// The steps in founding an owners' committee (筹建), from the application to the official filing (备案).
 const (
 	Applied  Step = "applied"
 	Prepared Step = "prepared"

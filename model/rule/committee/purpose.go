@@ -8,7 +8,7 @@ import (
 // Purpose is the purpose of an election.
 type Purpose string
 
-// The purposes of an election.
+// The purposes of an owners' election: a new owners' committee, a by-election (补选) to fill vacancies, or another body.
 const (
 	NewCommittee Purpose = "new_committee" // the first committee, or a new term (换届)
 	ByElection   Purpose = "by_election"

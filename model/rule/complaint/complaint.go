@@ -10,7 +10,7 @@ import (
 // State is the status of a case (诉求).
 type State string
 
-// The states of a case, in lifecycle order.
+// The states of a resident's complaint case, in lifecycle order.
 const (
 	Submitted      State = "submitted"       // 已提交
 	Accepted       State = "accepted"        // 已受理
@@ -89,9 +89,11 @@ const (
 	// a case.
 	MostReopened = 2
 	ReopenDays   = 15
-	// MostReturned is the number of returns (退单) after which the street's next assignment is final.
+	// MostReturned is how many times departments may send a case back to the street office (退单). After that, the street's
+	// next assignment of the case to a department is final.
 	MostReturned = 2
-	// RatingDays is the number of days after an answer at which an unrated case becomes NotRated.
+	// RatingDays is how many days a resident has to rate the answer to a case. A case that is still unrated then changes
+	// to the state NotRated (逾期未评价).
 	RatingDays = 7
 )
 
@@ -105,7 +107,8 @@ type Facts struct {
 	Reopened   int
 	AnsweredAt time.Time // time of the latest answer
 
-	// the case is an objection to an offline record (线下登记), so it cannot be refused, assigned or merged
+	// IsOnlyAnswered is true if the case is an objection to the record of a vote, survey or publicity period held offline
+	// (线下登记). Such a case must be answered; it cannot be refused, assigned or merged.
 	IsOnlyAnswered bool
 }
 

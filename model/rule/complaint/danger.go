@@ -141,7 +141,8 @@ func (r *reading) namesOtherThing(part span) bool {
 }
 
 // isStated reports whether a complaint's text says that the danger (险情) really exists. It is false if the danger
-// keyword is negated (没有倾斜), conditional, only a name or topic, or about a past event that has ended.
+// keyword is negated (没有倾斜), conditional, or only a name or topic. It is also false for a past event that has ended,
+// except a falling object or a plunging lift.
 func (m mention) isStated() bool {
 	state := m.state
 	if whole := m.covering[state.start][0]; whole.end >= state.end {

@@ -102,8 +102,8 @@ func (m mention) isToldAsEvent() bool {
 	return !m.is("@hurt") || m.holds("@person", near) || m.holds("@body", near)
 }
 
-// isOldHarm reports whether the mentioned injury is not recent: it is dated in the past, or the text goes on to
-// describe its aftermath.
+// isOldHarm reports whether the mentioned injury is not a recent harm: it is dated in the past, or the text describes
+// its aftermath or says that nobody was hurt.
 func (m mention) isOldHarm() bool {
 	if m.isDatedEarlier() {
 		return true

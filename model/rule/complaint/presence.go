@@ -18,8 +18,8 @@ const (
 	// sequelReach is how many characters of a complaint's text are searched, after it mentions a past danger, for a sign
 	// that the danger continues.
 	sequelReach = 80
-	// timeTail is how many characters may follow a time expression for its clause still to count as stating only a time.
-	// An example is 冬天， after 2011年.
+	// timeTail is how many characters may follow a time expression in a clause of a complaint that states nothing but a
+	// time. For example, 2011年冬天， still counts as such a clause, although 冬天， follows the year.
 	timeTail = 4
 )
 
@@ -68,7 +68,8 @@ func (m mention) lead() span {
 	return span{max(m.sentence[m.state.start].start, m.state.start-frameReach), m.state.start}
 }
 
-// previousClause returns the clause before the danger keyword's clause, or an empty span at the start of a sentence.
+// previousClause returns the clause before the danger keyword's clause. It returns an empty span at the start of a
+// sentence, or if that clause is out of reach (frameReach).
 func (m mention) previousClause() span {
 	if m.before.start <= m.lead().start {
 		return span{m.before.start, m.before.start}

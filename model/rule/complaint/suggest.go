@@ -18,7 +18,7 @@ type Match struct {
 }
 
 const (
-	// maxWordGap is how many characters may lie between the words of one term.
+	// maxWordGap is how many characters of a complaint's text may lie between keywords that must occur together to match.
 	maxWordGap = 16
 	// closePercent decides when a category suggested for a complaint is marked as a close alternative (Match.Close). Its
 	// score must be at least this percentage of the best category's score.

@@ -13,7 +13,8 @@ var (
 		`有[一两几]个|.{1,2}一[翻滑歪断晃软]|没站稳|(没|过了|不到).{1,2}(分钟|久|会)|很快|想|为了|随后|没注意|` +
 		`[都也又就还全快正在给俩些])`)
 	adverbs = regexp.MustCompile(`^` + adverb.String() + `*$`)
-	// ownedThing matches a phrase that ends in an object, rather than a place or a time: 我[晒的床单]掉下去了.
+	// ownedThing matches a phrase that names a thing belonging to somebody, rather than a place or a time. An example is
+	// 晒的床单 in 我晒的床单掉下去了, where a sheet fell and not a person.
 	ownedThing = regexp.MustCompile(`^[^从踩]*的[^时上里边旁中处口前]+$`)
 	// beforeBodyPart matches the text between a person and a part of their body: 孩子[的一只]脚.
 	beforeBodyPart = regexp.MustCompile(`^(.*[时把]|.*不小心)?[的一两半只条根个截左右大小下]*$`)

@@ -74,7 +74,8 @@ type Money struct {
 
 	Paid, Spent quantity.Fen // Paid is the homes' payments less refunds
 	Asked       quantity.Fen // total asked: the signed shares, or after a settlement the homes' parts
-	// unpaid signed shares, or after a settlement the balances, including top-ups not yet accepted
+	// Owed is what the homes have yet to pay of the cost shares that they signed for. Once the lift has a final account
+	// (结算), it is what they owe under that account, including extra payments that they have not yet agreed to.
 	Owed        quantity.Fen
 	OwingHomes  int
 	Refundable  quantity.Fen // the amount that can be refunded now

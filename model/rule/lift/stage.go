@@ -88,7 +88,7 @@ func rank(stage Stage) int { return slices.Index(Stages, stage) }
 
 // TakesPrecedence reports whether lift plan a, rather than b, should be shown as the plan of a stairwell that has
 // several. Plans rank in this order:
-//   - its vote has passed;
+//   - its vote has passed, even if that result is challenged;
 //   - its vote is running;
 //   - its vote is a draft;
 //   - any other plan, except the following;

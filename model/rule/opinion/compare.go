@@ -53,7 +53,8 @@ func Compare(now, before []Figure, sameRule bool) []Change {
 	return out
 }
 
-// isComparable reports whether two questions use the same type and scale: 4 out of 5 is not 4 out of 10.
+// isComparable reports whether two questions use the same type and scale: 4 out of 5 is not 4 out of 10. It is false if
+// either has option labels that contradict their grades.
 func isComparable(a, b *Question) bool {
 	if a.GradeConflict() != "" || b.GradeConflict() != "" {
 		return false

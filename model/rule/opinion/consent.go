@@ -59,7 +59,7 @@ func (c *checker) checkConsent(all []Question, i int) {
 var (
 	assent = regexp.MustCompile(`同意|赞成|赞同|支持|愿意|认可|认同`)
 	denial = regexp.MustCompile(`[不没未否难]|无法|无所谓|反对|拒绝`)
-	// emphasis matches phrases that contain a negative character but do not negate.
+	// emphasis matches phrases that contain a negative character but do not express refusal, such as 没意见 (no objection).
 	emphasis = regexp.MustCompile(`没有?(?:意见|问题|异议)|毫不犹豫`)
 )
 

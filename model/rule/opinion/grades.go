@@ -7,7 +7,7 @@ import (
 	"strings"
 )
 
-// Indexes into Grades.
+// The positions in Grades of the satisfaction ratings, from best to worst.
 const (
 	bestGrade = iota
 	goodGrade

@@ -14,7 +14,7 @@ import (
 // Type is the type of a survey question.
 type Type string
 
-// The question types.
+// The types of question in a survey's questionnaire.
 const (
 	Single       Type = "single"       // 单选
 	Multiple     Type = "multiple"     // 多选, with a minimum and a maximum number of choices

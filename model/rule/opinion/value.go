@@ -12,7 +12,8 @@ import (
 // Kind is the data type of an answer: text, list, number or boolean.
 type Kind int
 
-// The kinds of answer value. Anything else is Other, which no question accepts.
+// The data types that an answer to a questionnaire can have. A value of any other type has the kind Other, which no
+// question accepts.
 const (
 	Other Kind = iota
 	Word

@@ -117,7 +117,7 @@ func (p *Progress) nextOfBuildingSchemes() *way.Step {
 }
 
 // nextOfBuildingWishes returns the next step (下一步) for an estate whose buildings each hold their own willingness poll
-// (意愿征询). It is the step of the first building whose poll needs one.
+// (意愿征询). It is the step of one building's poll, preferably one that somebody can act on.
 func (p *Progress) nextOfBuildingWishes() *way.Step {
 	return p.nextOfBuildings(func(one *Progress) *way.Step { return one.Willingness.current().Next() })
 }

@@ -20,7 +20,8 @@ const (
 // Source says where the evidence of an estate's consent to its renewal comes from, such as a vote or a survey.
 type Source string
 
-// The sources of consent, highest priority first.
+// The kinds of evidence that an estate's residents consent to its renewal, highest priority first: a vote of the
+// estate, votes of its buildings, a survey, or an offline record (线下登记).
 const (
 	FromVote      Source = "vote"
 	FromBuildings Source = "buildings"
@@ -41,7 +42,8 @@ const (
 	Annulled     Outcome = "annulled"
 	Replaced     Outcome = "replaced"
 	Hidden       Outcome = "hidden" // the result is hidden to protect a survey's anonymity
-	// an anonymous survey passed, but does not count because nobody can verify or deny its answers
+	// NotCounted means that an anonymous survey reached the required consent, but does not count as the residents'
+	// consent. Nobody can verify or deny an anonymous answer.
 	NotCounted Outcome = "not_counted"
 	TooFew     Outcome = "too_few" // too few answered a survey; shown in reports, but not a source of consent
 )
@@ -213,8 +215,9 @@ func (s *Sources) findOutside() Consent {
 var buildingOutcomes = []Outcome{NotPassed, Annulled, Replaced, Undetermined, Pending, Passed}
 
 // sumBuildings combines the separate votes of an estate's buildings into the consent of the whole estate. It fails if
-// one building's vote failed, and passes when all have passed. isRunning means that a vote is still in progress; the
-// consent is then pending, whatever the finished votes say.
+// one building's vote failed, and passes when all have passed. An inconclusive vote (see Result.IsInconclusive) counts
+// as pending. isRunning means that a vote is still in progress; the consent is then pending, whatever the finished
+// votes say.
 func (s *Sources) sumBuildings(isRunning bool) Consent {
 	c := Consent{Matter: s.Matter, Source: FromBuildings, Buildings: len(s.Buildings), ByBuilding: s.Buildings}
 	if !isRunning && !slices.ContainsFunc(s.Buildings, func(b PlaceVotes) bool { return b.Sealed.ID != "" }) {

@@ -7,7 +7,8 @@ import "fmt"
 // Aspect is one of the policy's eligibility criteria for an estate.
 type Aspect string
 
-// The eligibility criteria: first the conditions that an estate must meet, then the exclusions.
+// The criteria that decide whether an estate is eligible for renewal: first the qualifying conditions, then the
+// exclusions.
 const (
 	BuiltBefore       Aspect = "built_before"       // 2000年以前建成
 	PoorConditions    Aspect = "poor_conditions"    // 居住环境条件差
@@ -55,7 +56,8 @@ var Rules = []Rule{
 // Answer is the finding on one eligibility criterion: yes, no or unknown.
 type Answer string
 
-// The findings on a criterion. The zero value means that it has not been checked.
+// The answers to whether an estate meets one criterion of eligibility for renewal. The zero value means that the
+// criterion has not been checked.
 const (
 	Unknown Answer = ""
 	Yes     Answer = "yes"
@@ -65,7 +67,8 @@ const (
 // Estate holds the data from which an estate's eligibility is decided.
 type Estate struct {
 	BuiltYear *int
-	// BuiltUntil is the last year that the street counts as “2000年以前”.
+	// BuiltUntil is the latest year of construction that is eligible for renewal. It is how the street interprets
+	// “2000年以前建成” (built before 2000).
 	BuiltUntil int
 	// Cases is the number of the estate's complaints and requests for help in one year. Strong is the number from which
 	// residents count as strongly demanding renewal (群众反映强烈).

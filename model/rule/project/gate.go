@@ -51,8 +51,8 @@ type Facts struct {
 	Verdict         Verdict
 	Obstacles       []Gap // reasons why the estate is not eligible or is excluded; the codes are Aspect values
 	Willing, Scheme Consent
-	// Answered is how many of the Asked homes answered the latest survey's consent question. Both are set only if too few
-	// answered.
+	// Answered is the number of homes that answered the latest survey's question on consent to renewal, and Asked is the
+	// number of homes asked. Both are set only if too few homes answered.
 	Answered, Asked int64
 
 	Shown     Publicity    // the scheme's publicity period

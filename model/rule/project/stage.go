@@ -74,7 +74,8 @@ type Plan struct {
 	PublishedOn quantity.Date // publication date of the first version
 	IsApproved  bool          // some version was approved
 
-	// The following fields describe the scheme's current version.
+	// IsPublished and the fields below it describe the renewal scheme's current version. IsNewerThanVote is true if that
+	// version was created after the owners' vote on the scheme was published, and was not put to that vote.
 	IsPublished, IsNewerThanVote  bool
 	ShownUntil                    quantity.Date
 	PublicityID, PublicityDraftID string

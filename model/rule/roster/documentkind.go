@@ -11,7 +11,7 @@ import (
 // code.
 type DocumentKind string
 
-// The kinds of documents.
+// The kinds of identity document (证件类型).
 const (
 	IDCard          DocumentKind = "id_card"          // 居民身份证
 	Passport        DocumentKind = "passport"         // 护照, of any country

@@ -26,7 +26,8 @@ const (
 var (
 	narrowNumbers = strings.NewReplacer("０", "0", "１", "1", "２", "2", "３", "3", "４", "4", "５", "5", "６", "6", "７", "7",
 		"８", "8", "９", "9", "－", "-", "—", "-", "＃", "#")
-	// A note in brackets is matched whole, so that it stays unless it has nothing but numbers.
+	// numberOrNote matches a number beside a person's name, or a whole note in brackets. Matching the note whole lets the
+	// caller keep the note, unless it contains nothing but numbers.
 	numberOrNote = regexp.MustCompile(`(?i)[(（][^()（）]*[)）]|(?:[` + circled + `]|` + numberPattern + `)[-.．:：)）]*`)
 	numbersNote  = regexp.MustCompile(`(?i)^[(（](?:` + numberPattern + `|[` + ordinals + `、,，;； ])+[)）]$`)
 	onlyPhone    = regexp.MustCompile(`(?i)^` + numberLabel + `(?:` + phonePattern + `)`)

@@ -9,7 +9,8 @@ import (
 // Placeholders that replace a word for "tenant" while a cell is parsed. No name contains these characters.
 const (
 	tenantMark = "\x00"
-	// the word is in brackets or attached to the preceding name, so it refers to that name
+	// noteMark replaces a word for "tenant" that is in brackets or attached to the preceding name, as in 张三（租户）. Such a
+	// word describes that name.
 	noteMark = tenantMark + "\x01"
 )
 

@@ -77,8 +77,8 @@ func maskSecrets(remark string, secrets []secret) string {
 const anyMask = `\p{Nd}*[*＊]{2,}\p{Nd}*X?|\p{Nd}+[*＊]\p{Nd}{4,}|\p{Han}[*＊]\p{Han}`
 
 // UnmaskRemark restores the hidden numbers in a home's remark that a clerk edited in masked form, such as 138****1234.
-// It takes the original of each mask from the stored remark. If a mask was altered, or could stand for two different
-// numbers, it returns that mask as unresolved.
+// It takes the original of each mask from the stored remark. If a mask was altered, or it cannot tell which number a
+// mask stands for, it returns that mask as unresolved.
 func UnmaskRemark(edited, stored string) (remark, unresolved string) {
 	if edited == MaskRemark(stored) {
 		return stored, ""

@@ -6,7 +6,8 @@ import (
 	"unicode"
 )
 
-// The patterns below match a remark as simplified by outlineRemark.
+// Patterns for the numbers in a home's remark (备注), such as dates and room numbers. They are matched after
+// outlineRemark has simplified the remark.
 const (
 	yearPattern  = `(?:19|20)\d\d`
 	monthPattern = `(?:1[0-2]|0?[1-9])`
@@ -24,13 +25,14 @@ var (
 	// knownNumber matches a mobile number, a landline with its area code, or a resident ID number of 18 or 15 characters.
 	knownNumber = regexp.MustCompile(`^(?:1[3-9]\d{9}|0[1-9]\d{9,10}|` +
 		`[1-8]\d{5}` + yearPattern + monthAndDay + `\d{3}[\dX]|[1-8]\d{7}` + monthAndDay + `\d{3})$`)
-	// readableFigure matches numbers that need no masking: a date, a span of years, a door number, a decimal, or a figure
-	// with its unit.
+	// readableFigure matches the numbers in a home's remark that are not personal data and need no masking: a date, a span
+	// of years, a door number, a decimal, or a figure with its unit.
 	readableFigure = regexp.MustCompile(`^(?:` + datePattern + `|` + yearPattern + `(?:` + monthAndDay +
 		`|-` + yearPattern + `)|[1-9]\d?-(?:\d\d?-){1,2}\d{3,4}|[1-9]\d?-` + roomPattern +
 		`|\d{1,8}(?:\.\d{1,4})?\$|\d{1,6}\.\d\d?)(?:\b|$|[^\dX])`)
-	// documentLead matches text that ends with a document's name, its letter prefix, or the county code of a resident ID
-	// number.
+	// documentLead matches the text before a number in a home's remark, if that text shows the number to belong to a
+	// document and not to a phone. Such text ends with a word such as 证号 or 护照, a capital letter, or six digits, as begin
+	// a resident ID number.
 	documentLead = regexp.MustCompile(`(?:证件?|护照|卡|[账帐]户?)(?:[编号码字第是为:(]|[-0-9])*$|[A-Z]$|\d{6}-?$`)
 
 	dateRange = regexp.MustCompile(`^` + datePattern + `[- ]+` + datePattern + `\b`)

@@ -12,7 +12,7 @@ import (
 // counted.
 type Use string
 
-// The uses of a home.
+// The purposes for which a property is used (房屋用途).
 const (
 	Residential Use = "residential" // 住宅
 	Mixed       Use = "mixed"       // 商住两用

@@ -104,9 +104,9 @@ func (b Budget) whyOpen(code string) Cause {
 	return ""
 }
 
-// fundingGap returns by how much the estimated cost of a renewal scheme's planned works exceeds the scheme's funds.
-// While the gap is positive, a kind of work counts as funded only if the money earmarked for that work covers its
-// estimate.
+// fundingGap returns by how much the estimated cost of a renewal scheme's planned works exceeds the funds that they can
+// use. Earmarked money counts only for its own work. While the gap is positive, a kind of work counts as funded only if
+// the money earmarked for that work covers its estimate.
 func (b Budget) fundingGap() quantity.Fen {
 	gap := -b.Funds
 	for _, l := range b.Lines {

@@ -11,7 +11,8 @@ import (
 // State is a scheme's decision on one kind of work (改造内容): planned, deferred or not needed.
 type State string
 
-// The states of a kind of work. Work that a scheme does not list has not been assessed.
+// The decisions that a renewal scheme can make on one kind of work (改造内容). Work that the scheme does not list has not
+// been assessed.
 const (
 	Planned  State = "planned"  // 纳入本次改造
 	Deferred State = "deferred" // 需要改造，暂缓

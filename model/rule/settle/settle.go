@@ -23,7 +23,8 @@ type Account struct {
 type Party struct {
 	ID      string `json:"id"`
 	Outside bool   `json:"outside,omitempty"`
-	// the money is to be returned, so it counts only as far as it was spent
+	// Recalled is true if an outside contributor's money is to be returned. Only the part that was already spent then
+	// counts towards the lift's cost.
 	Recalled bool                    `json:"recalled,omitempty"`
 	Share    quantity.Fen            `json:"share,omitempty"`    // the share as signed
 	Paid     quantity.Fen            `json:"paid"`               // net of refunds; includes labour and goods

@@ -45,7 +45,8 @@ type Home struct {
 	Floor                *int          // counted from the entrance; nil if unknown
 	Area                 quantity.Area // 0 if unknown
 	Out                  bool          // the home does not join: it pays nothing and does not use the lift
-	// overrides the floor's coefficient, in hundredths; 0 exempts the home in every mode
+	// Coefficient, if set, replaces the factor by which the home's floor is weighted in dividing the lift's cost (楼层系数).
+	// It is in hundredths. With 0 the home pays nothing, whichever method of division is used.
 	Coefficient *int64
 	Fixed       quantity.Fen // the amount that the home pays in mode Fixed
 }

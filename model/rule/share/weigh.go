@@ -11,7 +11,8 @@ import (
 
 const wholePercent = 10_000 // basis points
 
-// weighHomes returns each home's weight under the sharing mode.
+// weighHomes returns each home's weight under the sharing mode. It returns ErrModeUnknown for FloorThenArea, which has
+// no integer weights.
 func (s Sharing) weighHomes(amount quantity.Fen, homes []Home) ([]int64, error) {
 	switch s.Mode {
 	case Coefficient, CoefficientArea:

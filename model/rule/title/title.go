@@ -270,7 +270,7 @@ func (h *History) Owned(binding Binding, a Act) bool {
 }
 
 // ListDeniers returns the accounts that may deny (否认) a ballot, signature or other act made in the home's name. These
-// are the linked accounts of people who owned the home at the time of the act.
+// are the linked accounts of people who owned the home at the time of the act, and of their heirs.
 func (h *History) ListDeniers(a Act) []string {
 	var accounts []string
 	for _, binding := range h.Bindings {

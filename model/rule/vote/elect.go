@@ -28,7 +28,8 @@ const (
 // OptionStanding is the result for one option or candidate, such as elected or alternate.
 type OptionStanding string
 
-// The results for an option. The winner of a ChooseOne question is Elected.
+// The possible results for a candidate, or for an option of a multiple-choice motion. The winner of a ChooseOne
+// question is Elected.
 const (
 	Elected    OptionStanding = "elected"
 	Alternate  OptionStanding = "alternate"

@@ -17,10 +17,12 @@ type Part struct {
 	// Developer marks a property (专有部分) that the developer (建设单位) has not sold, or has sold but not handed over.
 	Developer bool
 
-	// Owners are opaque identity keys of the co-owners, in any order.
+	// Owners holds one key for each owner of the property, in any order. A key identifies a person or organisation, and
+	// its content is not interpreted.
 	Owners []string
 
-	// Known is true only if every owner has an identity document number (证件号), because a name alone proves no identity.
+	// Known is true only if every owner of the property has an identity document number (证件号) on record. A name alone
+	// cannot show that the owners of two properties are the same person.
 	Known bool
 }
 

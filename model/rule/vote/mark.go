@@ -69,7 +69,7 @@ type Question struct {
 // Flaw is the reason why a ballot's answer to a question is invalid; the zero value means that it is valid.
 type Flaw int
 
-// The reasons why an answer is invalid.
+// The reasons why a voter's answer to a question on a ballot is invalid.
 const (
 	NoFlaw Flaw = iota
 	NothingTicked
@@ -79,7 +79,8 @@ const (
 	TicksWithoutAgreeing
 )
 
-// FindFlaw validates an answer: Agree must list 1 to Seats different options, and any other choice must list none.
+// FindFlaw validates an answer: Agree must list 1 to Seats different options, if the question has seats. Any other
+// answer must list none.
 //
 // Law: estates' election rules void a ballot with more ticks than seats and accept one with fewer.
 func (q Question) FindFlaw(m Mark) Flaw {

@@ -26,8 +26,8 @@ func (f Fraction) Valid() bool {
 // Base is the denominator of the approval fraction: the participants or the whole voter roll.
 type Base string
 
-// The bases of approval. An owners' vote always uses the participants (参与表决); a willingness poll may use all households
-// on the roll.
+// The denominators against which the votes in favour are measured. An owners' vote always uses the participants (参与表决);
+// a willingness poll may use all households on the roll.
 const (
 	Participants Base = "participants"
 	Roll         Base = "roll"
@@ -49,7 +49,8 @@ func (r Rule) Valid() bool {
 	return r.Quorum.Valid() && r.Approval.Valid() && (r.Base == Participants || r.Base == Roll)
 }
 
-// Legal citations shared by all owners' votes, in addition to each rule's own sentence of art. 278.
+// The legal citations that apply to every owners' vote. Each voting rule also cites the sentence of Civil Code art. 278
+// that sets its majority.
 const (
 	citeQuorum = "《中华人民共和国民法典》第二百七十八条第二款：" +
 		"“应当由专有部分面积占比三分之二以上的业主且人数占比三分之二以上的业主参与表决”；"
@@ -110,8 +111,8 @@ func Willingness(quorum, approval Fraction, base Base) Rule {
 const CivilCodeFrom quantity.Date = "2021-01-01"
 
 // PropertyLaw is the rule of the former Property Law (物权法). It is used to check the offline record of an owners' vote
-// that ended before the Civil Code took effect, and whose papers say that it passed. That law had no separate quorum,
-// so the quorum here is only the one implied by the majority.
+// that ended before the Civil Code took effect. Such a vote passes only if its papers also say so. That law had no
+// separate quorum, so the quorum here is only the one implied by the majority.
 //
 // Law: 物权法 art. 76 para. 2, 「专有部分占建筑物总面积过半数的业主且占总人数过半数的业主同意」.
 // Choice: that law required two thirds for 改建、重建. Whether a matter fell under those is not decided again years later.

@@ -8,7 +8,8 @@ import (
 // ServiceState says whether a voter was given the ballot (送达).
 type ServiceState string
 
-// The delivery states of a ballot. Each voter is in exactly one.
+// The states of delivering a ballot to a voter (送达): delivered (已送达), announced publicly instead (已公告), or not
+// delivered (未送达). Each voter is in exactly one state.
 const (
 	Served    ServiceState = "served"
 	Announced ServiceState = "announced"
@@ -18,7 +19,8 @@ const (
 // ServiceWay is the evidence that a ballot was delivered to a voter (送达); empty for none.
 type ServiceWay string
 
-// The kinds of delivery evidence. A message, a call and an SMS are only reminders, and do not count.
+// The kinds of evidence that a ballot was delivered to a voter (送达). A message, a call and an SMS are only reminders,
+// and do not count as delivery.
 const (
 	ByTakingPart   ServiceWay = "took_part"
 	ByBallotBack   ServiceWay = "ballot_back" // the ballot was returned, but does not count or does not count yet

@@ -153,7 +153,7 @@ func Replay(entries []Entry) Ledger {
 	return l
 }
 
-// Apply adds the next version of the voter's ballot, and returns that version's status. There are these special cases:
+// Apply adds the next version of the voter's ballot, and returns that version's status. Special cases include these:
 //   - If e confirms a pending ballot, Apply returns the new status of the confirmed ballot.
 //   - If e is a confirmation but nothing is pending, it is Rejected and has no effect.
 //   - A new ballot is Rejected, with no effect, while a co-owners' dispute is open or after it was settled.
@@ -317,8 +317,8 @@ func (l *Ledger) keepPhoneBallot(e Entry) Standing {
 	return Counted
 }
 
-// settleDispute applies the co-owners' settlement of a dispute, made on paper. A later settlement corrects an earlier
-// one.
+// settleDispute applies the signed paper on which a home's co-owners settle their dispute over its ballot. A later
+// settlement corrects an earlier settlement.
 func (l *Ledger) settleDispute(e Entry) Standing {
 	open := l.current.Kind == Dispute && e.Confirms == l.current.Version
 	again := l.settled && e.Confirms == l.current.Confirms

@@ -8,7 +8,7 @@ import (
 	"gongdi/model/quantity"
 )
 
-// Codes of the next steps that have a checklist.
+// The codes of those suggested next steps (下一步) of a vote for which staff get a checklist.
 const (
 	CollectBallots = "collect_ballots"
 	CollectAnswers = "collect_answers"
@@ -152,7 +152,8 @@ func (w VoteWork) serveHomes(page string) ChecklistLine {
 }
 
 // enterPapers returns the checklist item for entering a vote's paper ballots. The item is done automatically when every
-// returned paper has been entered. If no paper was returned, the clerk can tick the item by hand after voting closes.
+// returned paper has been entered. If papers were printed but none was returned, the clerk can tick the item by hand
+// after voting closes.
 func (w VoteWork) enterPapers(page string) ChecklistLine {
 	line := ChecklistLine{Code: EnterPapers, Title: "录入纸质票", Button: "去录入", Link: page + "/papers"}
 	switch {

@@ -10,7 +10,7 @@ const OutsideMark = "线下登记，未经本系统计票"
 // RecordKind is the subject of a record of a vote, survey or publicity period held offline (线下登记).
 type RecordKind string
 
-// The kinds of offline record.
+// The subjects of a record of a vote, survey or publicity period that was held outside Gongdi (线下登记).
 const (
 	WillingnessRecord  RecordKind = "willingness"
 	SchemeRecord       RecordKind = "scheme"

@@ -9,7 +9,7 @@ import (
 // LineCode identifies an item on the checklist of a running vote or survey (办理清单).
 type LineCode string
 
-// The checklist items, in order. The last two appear only when a vote needs them.
+// The items on the staff's checklist for running a vote, in order. The last two appear only when a vote needs them.
 const (
 	PostNotice    LineCode = "post_notice"
 	PrintPapers   LineCode = "print_papers"

@@ -5,7 +5,8 @@ import "gongdi/model/quantity"
 // VoteState is the status or outcome of a vote, as used to compute its next step.
 type VoteState string
 
-// The states of a vote. The zero value means that there is no vote.
+// The statuses and outcomes of a vote, from which the next step for staff is computed. The zero value means that there
+// is no vote.
 const (
 	NoVote       VoteState = ""
 	Draft        VoteState = "draft"

@@ -49,7 +49,7 @@ func CheckWords(t *testing.T, paper string, texts []string) {
 	}
 }
 
-// doubled returns the first sequence of two or more Chinese characters that is immediately repeated, as in 关于关于, 表决的表决
+// doubled returns the first sequence of two to eight Chinese characters that is immediately repeated, as in 关于关于, 表决的表决
 // or 结果：结果. It returns "" if there is none.
 func doubled(text string) string {
 	runes := []rune(text)

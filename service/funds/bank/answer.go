@@ -14,7 +14,7 @@ import (
 	"gongdi/service/funds"
 )
 
-// Errors for a clerk's answer about possible duplicate payments.
+// Errors returned when a clerk decides whether two similar payments are the same payment recorded twice.
 var (
 	ErrNoTwin     = fault.New(fault.Conflict, "not_a_twin", "这两笔对不上，或者其中一笔已经处理，请刷新后查看")
 	ErrTwinBooked = fault.New(fault.Conflict, "twin_booked", "这一笔已经入账；确属重复的，请冲销，或者退回尚未入账的那一笔")

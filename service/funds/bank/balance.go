@@ -76,9 +76,9 @@ func (t *bankTable) inOrderOfTime(entries []*bankEntry) []*bankEntry {
 	return entries
 }
 
-// checkBalances compares each row's amount with the change in the balance, and excludes rows that differ. If the
-// statement lists only incoming payments, a smaller increase is just a warning, because outgoing payments are missing
-// between its rows.
+// checkBalances compares each row's amount with the change in the balance, and excludes rows that differ, allowing for
+// fees and reversals (冲正). If the statement lists only incoming payments, a smaller increase is just a warning, because
+// outgoing payments are missing between its rows.
 func (t *bankTable) checkBalances(entries []*bankEntry) {
 	for e, step := range t.balanceSteps(entries) {
 		fee, err := t.amountAt(e.record, e.record.Column(feeColumn))

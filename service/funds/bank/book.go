@@ -75,8 +75,8 @@ type choiceWithRow struct {
 }
 
 // EnterStatementRows enters rows of a bank statement as receipts for pledges; a second person checks them like any
-// other receipt. A row whose transaction already has a receipt, from any statement or entered by hand, is rejected, and
-// the other rows are still entered. It returns ErrNothingEntered if every row is rejected.
+// other receipt. A row whose transaction is already fully covered by receipts, from any statement or entered by hand,
+// is rejected, and the other rows are still entered. It returns ErrNothingEntered if every row is rejected.
 func (s *Service) EnterStatementRows(ctx context.Context, caller model.Caller, list *model.BankList,
 	choices []Choice) (*Entered, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*Entered, error) {
@@ -338,7 +338,8 @@ func noteReceipt(tx *gorm.DB, m *model.BankMovement, voucherID string) error {
 }
 
 // newReference returns the voucher number for a payment receipt made from this bank statement row. It is the bank's
-// reference number. A counter is appended if the given pledge already has a receipt with that number from this row.
+// reference number, or a generated one if the row has none. A counter is appended if the given pledge already has a
+// receipt with that number from this row.
 func (r *Row) newReference(pledgeID string) string {
 	ofBank := cmp.Or(r.Movement.Reference, "银行流水-"+r.Movement.Slot[:16])
 	reference := ofBank

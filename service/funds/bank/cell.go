@@ -34,8 +34,8 @@ func referenceOf(c workbook.Cell) (reference string, whole bool) {
 	return strings.TrimLeft(rule.Compact(typed), "'`"), true
 }
 
-// isPlaceholder reports whether a reference is a placeholder that banks print instead of a real number: all zeros or
-// all nines.
+// isPlaceholder reports whether a reference is a placeholder that banks print instead of a real number: only zeros and
+// separators, or eight or more nines.
 func isPlaceholder(reference string) bool {
 	return strings.Trim(reference, "0-_./") == "" || len(reference) >= 8 && strings.Trim(reference, "9") == ""
 }

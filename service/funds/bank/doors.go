@@ -37,8 +37,8 @@ func (d door) mayMean(h rule.Home) bool {
 }
 
 // spellsOut reports whether an address parsed from a bank transfer is precise enough to identify the home h. It must
-// name the building, and must not name a section of the estate (期, 区) or a stairwell that h's address lacks. The caller
-// has already checked that the address does not contradict h.
+// name the building, and must not name a section of the estate (期, 区) or a stairwell that h's address lacks, other than
+// 1单元. The caller has already checked that the address does not contradict h.
 func (d door) spellsOut(h rule.Home) bool {
 	zone, building := rule.CutZone(d.Building)
 	homeZone, _ := rule.CutZone(h.Building)

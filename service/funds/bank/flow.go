@@ -159,8 +159,8 @@ func (e *bankEntry) creditsTakenBack(entries []*bankEntry, position int) []*bank
 	})
 }
 
-// warnOfReturns adds a warning to each incoming transfer on a bank statement that may have been returned: a later row
-// pays the same amount out to the same person.
+// warnOfReturns adds a warning to an incoming transfer on a bank statement that may have been returned: a later row
+// pays the same amount out to the same person. If several transfers fit, the latest gets the warning.
 func warnOfReturns(entries []*bankEntry) {
 	type payment struct {
 		payer  string

@@ -9,7 +9,7 @@ import (
 // maxInstalments is the maximum number of a home's bank transfers whose sums are compared with one receipt.
 const maxInstalments = 10
 
-// addsUp reports whether amounts[at], alone or together with some of the other amounts, equals sum.
+// addsUp reports whether amounts[at], alone or together with some of the first maxInstalments amounts, equals sum.
 func addsUp(amounts []quantity.Fen, at int, sum quantity.Fen) bool {
 	reached := []quantity.Fen{amounts[at]}
 	for i, amount := range amounts[:min(len(amounts), maxInstalments)] {

@@ -40,8 +40,8 @@ func removePayer(text, payer string) string {
 	return text
 }
 
-// listPossibleNames returns the sequences of two to four Chinese characters in a bank transfer's remark, as candidates
-// for an owner's name. The payer's own name is removed from the remark first.
+// listPossibleNames returns up to about 120 sequences of two to four Chinese characters in a bank transfer's remark, as
+// candidates for an owner's name. The payer's own name is removed from the remark first.
 func listPossibleNames(payer, words string) (names []string) {
 	const most = 120
 	for _, run := range hanRun.FindAllString(removePayer(foldNote(words), payer), -1) {
@@ -107,8 +107,9 @@ func (n *note) namesOtherEstate(estate string) bool {
 	return len(n.estates) > 0 && !slices.Contains(n.estates, estate)
 }
 
-// rulesOut reports whether a bank transfer's remark (附言) names an estate or home other than that of the pledge p. The
-// transfer is then not matched to p, even if its amount or the payer's name fits.
+// rulesOut reports whether a bank transfer's remark (附言) points away from the pledge p: it names another estate, or an
+// estate together with another home. That outweighs a fitting amount or payer's name. It is false if the remark has p's
+// remittance code.
 func (n *note) rulesOut(p *openPledge, reasons []Reason) bool {
 	if slices.Contains(reasons, WhyCode) {
 		return false

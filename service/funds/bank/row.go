@@ -29,7 +29,7 @@ type bankEntry struct {
 	warnings []Finding
 }
 
-// The maximum lengths of a row's texts, in characters.
+// The maximum lengths of the texts in a bank statement row, in characters.
 const (
 	longestReference = 64
 	longestPayer     = 100

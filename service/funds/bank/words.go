@@ -58,7 +58,8 @@ var (
 	amountWords = regexp.MustCompile(`^(?:本[期次笔]|交易)|(?:发生额|金额|明细|记录|额)$|(?:单位|人民币)?[十百千万亿]*元$|^[万亿分]$|^单位$|^人民币$`)
 	titleIn     = regexp.MustCompile(`收入|贷方|收款|到账|缴款|缴费|交款|转入|来账|入账明细`)
 	titleOut    = regexp.MustCompile(`支出|借方|付款|退款|转出|往账|支付明细|拨付|出账`)
-	// titleNoise matches totals and account details, which are not titles.
+	// titleNoise matches words for totals and account details in a bank statement, such as 合计 or 户名. A text with such a
+	// word is not used as a title that shows whether the money came in or went out.
 	titleNoise = regexp.MustCompile(`合计|总计|总额|笔数|[0-9]笔|户名|账号|帐号|[收付]款(?:人|方|单位|账户)`)
 	// outgoingWords matches words in a row's text which suggest that an unsigned amount may be outgoing.
 	outgoingWords   = regexp.MustCompile(`退|支出|支取|转出|汇出|付款|支付|付给|拨付|取款|取现|扣|手续费|工程款|材料款|定金|消费|冲|借`)

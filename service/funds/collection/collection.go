@@ -189,8 +189,8 @@ func (s *Service) PublishCollection(ctx context.Context, caller model.Caller, of
 	})
 }
 
-// ExtendCollection postpones the due date of a running collection and of its pledges, and notifies the homes that have
-// yet to pay.
+// ExtendCollection postpones the due date of a running collection and of its pledges, and notifies the homes that
+// should be reminded to pay.
 func (s *Service) ExtendCollection(ctx context.Context, caller model.Caller, of *model.Collection, due quantity.Date,
 	reason string) error {
 	note := "至" + due.Words() + "：" + reason

@@ -49,7 +49,7 @@ func storeOwnAnswer(tx *gorm.DB, h *dues.AskedHome, declinedBy string) error {
 }
 
 // NoteDecline stores or deletes a clerk's note that a home will pay nothing to a running collection. It returns an
-// error once the home has answered or paid.
+// error once the home has answered. It stores no note for a home that has paid.
 func (s *Service) NoteDecline(ctx context.Context, caller model.Caller, of *model.Collection, propertyID string,
 	isDeclined bool) error {
 	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error {

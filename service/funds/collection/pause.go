@@ -89,8 +89,8 @@ func (s *Service) ContinueCollection(ctx context.Context, caller model.Caller, o
 	})
 }
 
-// storePause stores the causes for which a collection is paused. Homes that have yet to pay are notified when the pause
-// begins or ends.
+// storePause stores the causes for which a collection is paused. When the pause begins or ends, it notifies the homes
+// that have yet to pay, unless they have declined or recently reported a payment.
 func (s *Service) storePause(tx *gorm.DB, c *model.Collection, causes []string) error {
 	wasPaused := c.IsPaused()
 	c.PausedBy = strings.Join(causes, " ")

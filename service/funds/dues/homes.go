@@ -74,7 +74,7 @@ const HasBegunRefunds = `EXISTS (SELECT 1 FROM collection_outlays ro JOIN vouche
 WHERE ro.collection_id = c.id AND rv.kind = 'refund' AND rv.stage IN ('entered', 'booked'))`
 
 // IsNoteOfHome is the SQL condition that joins h, a home in a fund-raising collection (筹资), to n, a clerk's note that
-// the home declines to pay. Notes that were withdrawn do not match.
+// the home declines to pay. Notes that ended with an owner's sale or death do not match.
 const IsNoteOfHome = "n.property_id = h.property_id AND n.subject_id = h.collection_id AND n.ending_id = ''"
 
 const (

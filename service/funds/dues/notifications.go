@@ -42,7 +42,8 @@ func NotifyOwners(tx *gorm.DB, c *model.Collection, homes []AskedHome, news stri
 	return messages.SendAll(tx, all)
 }
 
-// NotifyBooked notifies a home's owners that one of its vouchers in a collection was booked.
+// NotifyBooked notifies a home's owners that one of its vouchers in a collection was booked. It sends nothing if a
+// former owner gets the home's refunds.
 func NotifyBooked(tx *gorm.DB, c *model.Collection, h *AskedHome, v *model.Voucher, now time.Time) error {
 	if h.SellerKeeps {
 		return nil
@@ -55,8 +56,8 @@ func NotifyBooked(tx *gorm.DB, c *model.Collection, h *AskedHome, v *model.Vouch
 	})
 }
 
-// AnnounceAccount notifies the homes that have yet to pay to an estate's running collections that there is a new
-// receiving bank account.
+// AnnounceAccount announces a new receiving bank account to the homes that should be reminded to pay to an estate's
+// collections. It skips ended and paused collections.
 func AnnounceAccount(tx *gorm.DB, purposeID string, now time.Time) error {
 	all, err := ListPublished(tx, purposeID)
 	if err != nil {

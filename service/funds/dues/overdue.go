@@ -18,8 +18,8 @@ AND (SELECT ` + countedOfHomes + ` * 10000 - SUM(h.asked) * CASE c.target WHEN 0
 FROM collection_homes h JOIN properties p ON p.id = h.property_id
 WHERE h.collection_id = c.id AND ` + isStillAsked + ") < 0"
 
-// IsOverdueOn reports whether the collection is running, past its due date and below its target on the given day. It is
-// the Go form of IsOverdue.
+// IsOverdueOn reports whether the collection is open, not paused, past its due date and below its target on the given
+// day. It is the Go form of IsOverdue.
 func (v *Summary) IsOverdueOn(today quantity.Date) bool {
 	isAsking := v.Stage == model.CollectionOpen && !v.IsPaused() && v.Progress.Asked > 0
 	return isAsking && v.DueOn < today && !v.Progress.Meets(v.Target)

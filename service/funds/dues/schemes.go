@@ -21,7 +21,8 @@ type EstateCollection struct {
 	DueOn                 quantity.Date
 	EndedAt               *time.Time
 	WholeYuan             bool
-	// the sum of all homes' standard amounts, before exemptions; 0 for an estate-wide collection
+	// Standard is the sum of what the collection asks of all its homes, before any exemption is deducted. It is 0 for a
+	// collection that covers the whole estate.
 	Standard quantity.Fen
 	Homes    int
 }
@@ -40,7 +41,8 @@ CASE WHEN c.scope_id = c.estate_id THEN 0
   ELSE (SELECT COUNT(*) FROM collection_homes h WHERE h.collection_id = c.id) END AS homes
 FROM collections c WHERE c.estate_id IN ? AND c.stage <> 'cancelled' ORDER BY c.created_at DESC, c.id`
 
-// ListEstateCollections returns the collections of some estates by the estates' ids, in one statement.
+// ListEstateCollections returns the collections of some estates by the estates' ids, in one statement. Cancelled
+// collections are left out.
 func ListEstateCollections(db *gorm.DB, estateIDs []string) (map[string]EstateCollections, error) {
 	var rows []EstateCollection
 	if err := db.Raw(collectionsOfEstates, estateIDs).Scan(&rows).Error; err != nil {

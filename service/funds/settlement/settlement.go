@@ -21,7 +21,7 @@ import (
 // Service manages the final accounts of lifts (结算), and the extra payments (补交) that they ask of homes.
 type Service struct{ *funds.Service }
 
-// Errors for confirming or discarding settlements.
+// Errors returned when a lift's final account (结算) cannot be confirmed or discarded.
 var (
 	ErrOwnSettlement = fault.New(fault.Forbidden, "own_settlement", "不能复核自己提交的结算，请另一位同事复核")
 	ErrLedgerChanged = fault.New(fault.Conflict, "ledger_changed", "这份结算提交以后，台账、方案或者结算有变动，请重新结算")

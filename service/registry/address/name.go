@@ -12,7 +12,7 @@ import (
 // NameFit is how well a typed name matches an estate's name. A greater value is a better match.
 type NameFit int
 
-// The levels of match between estate names, from worst to best.
+// The levels of how closely two estate names match, from worst to best.
 const (
 	OtherName   NameFit = iota
 	SimilarName         // the distinctive words agree, as in 粮食局小区 and 粮食局宿舍

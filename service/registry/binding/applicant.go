@@ -25,8 +25,9 @@ type applicant struct {
 func (a *applicant) matches(ownerID string) bool { return slices.Contains(a.matched, ownerID) }
 
 // proofOf returns the kind of identity proof to store when a clerk approves a request to link an account to a home
-// (绑定申请). Normally this is model.ProofInPerson. If the clerk saw only a photo of the documents, the proof is instead
-// whatever matched the owners' list: the applicant's ID digits (ProofDocument) or phone number (ProofRosterPhone).
+// (绑定申请). Normally this is model.ProofInPerson. If the clerk saw only a photo of the documents and the applicant has
+// not been verified in person, the proof is instead whatever matched the owners' list: the applicant's ID digits
+// (ProofDocument) or phone number (ProofRosterPhone).
 func (a *applicant) proofOf(seen CheckMethod, ownerID string) model.Proof {
 	switch {
 	case seen != SeenInPhoto || a.Proof == model.ProofInPerson:

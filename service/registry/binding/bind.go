@@ -115,7 +115,7 @@ func (s *Service) preparePhone(ctx context.Context, c claim) (string, error) {
 	return s.Identity.Phone(ctx, c.PhoneCode)
 }
 
-// SQL queries on bindings.
+// SQL queries on the links between residents' accounts and homes (绑定).
 const (
 	PendingOrVerified = `SELECT * FROM bindings WHERE status IN ('pending', 'verified')
 AND resident_id = ? AND property_id = ? ORDER BY id`

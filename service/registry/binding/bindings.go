@@ -32,12 +32,15 @@ type BindingView struct {
 	HasName    bool
 	ToAnswer   bool
 	HasAnswers bool // the account has an answer for the home that awaits verification
-	// the applicant's phone number for staff to call, while the request is pending
+	// Callback is the phone number on which staff can call the applicant, while the request to link an account to a home
+	// (绑定) is pending.
 	Callback string `gorm:"serializer:encrypted" vault:"binding.phone"`
-	// the applicant's photos, while the request is pending
+	// FileIDs identifies the photos that the applicant uploaded. It is set while the request to link the account to a home
+	// (绑定) is pending.
 	FileIDs []string `gorm:"-"`
 	CameFor string
-	// the community office's address, or the street's if the community has entered neither address nor hours
+	// OfficeAddress is the address of the community's office. If the community has entered neither an address nor opening
+	// hours, it is the address of the street office.
 	OfficeAddress string
 	OfficeHours   string
 }
@@ -45,7 +48,7 @@ type BindingView struct {
 // PendingReason is the reason why a request to link an account to a home (绑定申请) was not approved automatically.
 type PendingReason string
 
-// The reasons why a binding request is pending.
+// The reasons why a request to link an account to a home (绑定) is still pending.
 const (
 	NothingMatched PendingReason = "no_match" // the details did not match, perhaps a typo; the request may be sent again
 	MatchingPaused PendingReason = "paused"   // automatic matching is suspended at this home for today

@@ -48,7 +48,8 @@ type caseRow struct {
 	BindingFlags
 	Name, Phone, OwnerID string
 	DigitsOwnerID        string
-	// HMAC of the owner's listed phone number, if this binding reused the proof given for another home
+	// SourcePhone is set if this link between an account and a home (绑定) reused the identity proof given for another home.
+	// It is the HMAC of the phone number that the owners' list holds for the owner of that other home.
 	SourcePhone string
 }
 

@@ -128,8 +128,8 @@ func (s *Service) lockBinding(tx *gorm.DB, id string) (*model.Binding, *model.Pr
 	return &b, home, nil
 }
 
-// lockHome locks a home's row and returns it. No other transaction can change the home's bindings or owners until this
-// one ends.
+// lockHome locks a home's row until the transaction ends, and returns the home. Other transactions that lock the home
+// before changing its bindings or owners must wait.
 func (s *Service) lockHome(tx *gorm.DB, id string) (*model.Property, error) {
 	return store.LockOne[model.Property](s.DB, tx, "home", "properties", id)
 }

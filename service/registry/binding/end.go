@@ -142,7 +142,8 @@ var PointOutRemaining = endings.Consequence{
 
 // needsClerk reports whether a request to link an account to a home (绑定) must be verified by a clerk, because staff
 // have unlinked the same account from that home before. If byPhone is true, it also checks whether staff unlinked
-// another account with the same phone number. The applicant thus cannot avoid the clerk by creating a new account.
+// another account with the same phone number, or one whose verifying number has since been erased. The applicant thus
+// cannot avoid the clerk by creating a new account.
 func (s *Service) needsClerk(c claim, byPhone bool) (bool, error) {
 	for _, b := range c.home.removed {
 		phone, err := s.Vault.Decrypt(registry.BoundPhoneField, b.Phone)

@@ -119,7 +119,8 @@ func (s *Service) ApplyMending(r *endings.Run) error {
 }
 
 // notifyOfMending tells a home's other owners with linked accounts (绑定) that its entry in the owners' list was
-// corrected. It sends nothing if the correction records a sale, which has its own messages.
+// corrected. It sends nothing if the correction changes no owner's name, or if it records a sale, which has its own
+// messages.
 func (s *Service) notifyOfMending(r *endings.Run, plan *mendingPlan) error {
 	if plan.List == ListSold || plan.keepsName() {
 		return nil

@@ -30,8 +30,9 @@ AND y.property_id = x.property_id AND (y.was_reopened = 1 OR y.reason <> '' OR y
 
 // MatchAgain rechecks pending requests to link an account to a home as its owner (绑定申请), after phone numbers on the
 // owners' list have changed. It rechecks the requests of accounts whose WeChat-confirmed number is in phones. It
-// approves those that now match the list, and returns the ids of their homes. A request that still does not match is
-// left unchanged, and does not count as a failed attempt. Call it after storing all changes to the list.
+// approves those that now match the list and need no clerk, and returns the ids of their homes. A request that still
+// does not match is left unchanged, and does not count as a failed attempt. Call it after storing all changes to the
+// list.
 func (s *Service) MatchAgain(ctx context.Context, tx *gorm.DB, caller model.Caller,
 	phones []string) (homes []string, _ error) {
 	for some := range slices.Chunk(phones, registry.BatchSize) {

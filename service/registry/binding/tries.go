@@ -94,8 +94,8 @@ func (s *Service) insertTry(tx *gorm.DB, residentID, propertyID string) error {
 const textGuessed = "有人多次试着认领您家，不认识的话请联系社区\n%s，近60天内填错多次。今后再有人认领，都由社区当面核实。"
 
 // warnOwners warns a home's verified owners that there have been too many failed attempts to link an account to their
-// home (绑定). It does so when the attempts reach the limit at which requests are no longer matched automatically with
-// the owners' list.
+// home (绑定). It does so when the attempts reach wrongAtHome, a limit at which requests are no longer matched
+// automatically with the owners' list.
 func (s *Service) warnOwners(tx *gorm.DB, b *model.Binding, label string) error {
 	tries, err := s.countTries(tx, b.ResidentID, b.PropertyID)
 	if err != nil || tries.AtHome != wrongAtHome {

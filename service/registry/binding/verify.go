@@ -18,11 +18,13 @@ import (
 // CheckMethod is the method by which a clerk checked an applicant and her documents.
 type CheckMethod string
 
-// The methods by which a clerk checks an applicant. An empty value means in person.
+// The methods by which a clerk checks the identity of a resident who asks to link an account to a home (绑定). An empty
+// value means in person.
 const (
 	SeenInPerson CheckMethod = "in_person"
 	SeenByVideo  CheckMethod = "video"
-	// a photo plus a phone call; sufficient only if the ID digits or phone number matched
+	// SeenInPhoto means that the clerk looked at a photo of the applicant's identity document and telephoned the
+	// applicant. That is sufficient only if the applicant's ID digits or phone number also match the owners' list.
 	SeenInPhoto CheckMethod = "photo"
 )
 

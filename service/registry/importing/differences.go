@@ -55,7 +55,7 @@ type group struct {
 
 // addHome counts one more home in a group of homes whose imported data differ from the registry. by is the size of the
 // home's difference in area, and example describes it. The group keeps the example with the largest difference; in a
-// tie, the one that sorts first.
+// tie, the shortest, and then the one that sorts first.
 func (g *group) addHome(by quantity.Area, example string) {
 	first := cmp.Or(cmp.Compare(len(example), len(g.example)), strings.Compare(example, g.example)) < 0
 	if g.homes++; g.homes == 1 || by > g.most || by == g.most && first {
@@ -66,12 +66,14 @@ func (g *group) addHome(by quantity.Area, example string) {
 // The thresholds above which an imported list is suspected to belong to another estate, or to name the same homes
 // differently.
 const (
-	// Suspect a list that replaces the owners of more than half of the homes. In an ordinary year one home in twenty is
-	// sold. A single sale is never suspicious, however small the estate.
+	// replacedNum and replacedDen form a fraction, one half. An imported owners' list is suspicious if it replaces the
+	// owners of a larger share of the homes, because in an ordinary year only one home in twenty is sold. A single sale is
+	// never suspicious, however small the estate.
 	replacedNum, replacedDen = 1, 2
 	fewestReplaced           = 2
-	// Suspect a list that nearly doubles the homes: four new ones for every five stored. Writing the same homes
-	// differently doubles them, less a few that happen to match. With only one or two stored homes, nobody can tell.
+	// doubledNum and doubledDen set the ratio at which an imported owners' list is suspected of duplicating homes: four
+	// new homes for every five stored. A list that writes the stored homes' numbers differently would nearly double the
+	// homes. The check needs at least fewestStanding stored homes.
 	doubledNum, doubledDen = 4, 5
 	fewestStanding         = 3
 )

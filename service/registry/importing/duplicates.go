@@ -46,7 +46,7 @@ type holding struct {
 	paired    bool
 }
 
-// The positions in holding.ids of the ids of a home's building, its stairwell and the home itself.
+// The indexes into holding.ids, which stores three IDs for a home: its building's, its stairwell's and its own.
 const (
 	ofBuilding = iota
 	ofUnit
@@ -172,7 +172,8 @@ WHERE e.area_code BETWEEN ? AND p.first_import <> ? AND p.area IS NOT NULL`
 const areasQueried = 2000
 
 // readHoldings returns the street's stored homes that the imported owners' list does not mention. The import compares
-// each new home in the list with these homes, to detect duplicates.
+// each new home in the list with these homes, to detect duplicates. A stored home may be left out if no new home has
+// its floor area.
 func (e *importRun) readHoldings(d *division) (holdings []*holding, _ error) {
 	sites, areas := map[string]*listedEstate{}, map[int64]bool{}
 	for _, site := range d.sites {

@@ -68,8 +68,8 @@ func (s *estateImport) identifyLines(former formerPlaces) error {
 	return nil
 }
 
-// preferFullLabel rewrites the room number of an imported row to include the floor, for example 6 on floor 3 as 3楼6, if
-// a stored home has that label. Otherwise it returns the row unchanged.
+// preferFullLabel rewrites the room number of an imported row to include the floor, for example 6 on floor 3 as 3楼6. It
+// does so if a stored home in use has that label and no other row names it. Otherwise it returns the row unchanged.
 func (s *estateImport) preferFullLabel(l *line) *line {
 	if l.home.Floor == nil || !rule.IsDoorOfFloor(l.place.Room) {
 		return l
@@ -211,8 +211,8 @@ func (n *identification) matchOnlyCandidate(l *openLine) bool {
 	return true
 }
 
-// assume matches an imported row to a stored home although the addresses do not fully agree, and adds a warning if they
-// visibly differ.
+// assume matches an imported row to a stored home although the addresses do not fully agree. It may add a warning if
+// they visibly differ.
 func (n *identification) assume(l *openLine, h *storedHome) {
 	n.claim(l, h)
 	if h.ListDigest != l.digest && !h.isOutlined() && (h.place() != l.place || floorsDiffer(h.Floor, l.home.Floor)) {

@@ -27,7 +27,8 @@ import (
 type ImportOptions struct {
 	DryRun bool // only report; change nothing in the registry
 	Keep   bool // save a dry run for a day, so that it can be applied by its id
-	// import despite errors: valid rows are stored, and faulty rows that name a home are stored as incomplete
+	// AcceptValid imports an owners' list even if some rows have errors. Valid rows are stored. A faulty row that still
+	// names a home is stored too, as an incomplete record of that home.
 	AcceptValid bool
 	FileName    string // used as the estate's name if the workbook gives none
 
@@ -182,7 +183,8 @@ type importRun struct {
 	removed      removedRows
 	pastHoldings []*holding // the earlier states of hand-edited homes that the list lacks
 
-	// changed phone numbers of stored homes; binding requests are matched against them after the import
+	// changedNumbers lists the mobile numbers of existing homes that the import added, removed or put under a new name.
+	// After the import, requests to link an account to a home (绑定) are matched again for these numbers.
 	changedNumbers []string
 }
 

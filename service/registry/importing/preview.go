@@ -39,8 +39,8 @@ type Difference struct {
 	Codes  string `json:"codes,omitempty" enum:"area_source,use,tenure" doc:"the field whose codes the values are"`
 }
 
-// homesListed is the maximum number of homes that an import report lists individually for each kind of change, such as
-// new, changed or missing. The report's counts include all homes.
+// homesListed is the maximum number of homes that an import report lists individually for one kind of change, such as
+// new, changed or missing. It does not apply to the kind HomeKept. The report's counts include all homes.
 const homesListed = 2000
 
 // listHome adds a changed home to the import report. The report lists at most homesListed homes for each kind of
@@ -72,8 +72,8 @@ func (e *importRun) warn(l *line, code, message string) {
 	})
 }
 
-// reportUpdated counts a changed home and lists it in the import report. It adds a warning for each resident who was
-// verified by a phone number that the import removes.
+// reportUpdated counts a changed home and lists it in the import report, up to the limit homesListed. The home's entry
+// warns of residents who were verified by a phone number that the import replaces.
 func (s *estateImport) reportUpdated(r *registry.Revision) error {
 	s.changes.Updated++
 	s.told.noteChange(r)

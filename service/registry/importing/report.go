@@ -41,12 +41,14 @@ type Report struct {
 	Namesakes  []rule.Namesake      `json:"namesakes,omitempty"`
 	Applied    bool                 `json:"applied"`
 	ExpiresAt  *time.Time           `json:"expires_at,omitempty"` // for a dry run: the time until which it can be applied
-	// ids of the existing estates whose year of completion this import filled in
+	// Dated lists the IDs of the existing estates whose year of completion this import filled in.
 	Dated []string `json:"dated,omitempty"`
-	// the years for Dated; earlier releases did not store them
+	// DatedYears holds the years of completion that the import filled in for the estates in Dated. It is empty in reports
+	// stored by earlier releases.
 	DatedYears []int `json:"dated_years,omitempty"`
 
-	// number of pending binding requests that the imported phone numbers verified
+	// Verified is the number of pending requests to link an account to a home (绑定) that were verified by the imported
+	// phone numbers.
 	Verified int `json:"requests_verified,omitempty"`
 }
 

@@ -10,8 +10,8 @@ import (
 	"gongdi/service/registry/roster"
 )
 
-// A cellar or parking space often has the same number as its flat. It is stored with one of these prefixes, as 储藏室101
-// or 车位101, so that neither overwrites the other, whichever is imported first.
+// The prefixes for the room numbers of imported cellars and parking spaces. These often have the same number as a flat.
+// They are stored as 储藏室101 or 车位101, so that they and flat 101 do not overwrite each other.
 const (
 	storageWord = "储藏室"
 	parkingWord = "车位"
@@ -124,7 +124,8 @@ func (s *estateImport) dropOtherSpaces(l *openLine, candidates []*candidate) ([]
 	return append(same, corrected...), nil
 }
 
-// warnOfAccessory warns if an imported flat would overwrite a stored cellar or parking space with the same number.
+// warnOfAccessory warns if an imported flat would overwrite a stored cellar or parking space with the same number and a
+// different floor area.
 func (s *estateImport) warnOfAccessory(l *line, h *storedHome) {
 	if mayShareNumber(h.Use) && !mayShareNumber(l.home.Use) && !registry.EqualValues(h.Area, l.home.Area) {
 		s.warn(l, string(roster.NumberOfAccessory), roster.NumberOfAccessory.Message())

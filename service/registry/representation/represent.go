@@ -24,7 +24,7 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// Errors returned when deciding or ending a representation (代表资格).
+// Errors returned when staff decide on or end a person's authority to act for an owner (代表资格).
 var (
 	ErrRepresentationDecided = fault.New(fault.Conflict, "representation_decided", "这项代表资格已经审核过或已经结束")
 	ErrOwnRepresentation     = fault.New(fault.Forbidden, "own_representation", "不能审核自己录入的代表资格，请由另一名工作人员审核")

@@ -11,12 +11,12 @@ import (
 
 var saysUnit = regexp.MustCompile(`单元|[0-9a-zA-Z]-[0-9]{3}`)
 
-// carriedPlace holds the address parts that a row inherits from the rows above, because people write a building once
-// and leave the cells below it empty. The rules below have two exceptions. A row that names a different community
-// inherits no estate from the rows above. A building or stairwell named by a section heading or the sheet's name is
-// inherited even in tables that repeat it.
+// carriedPlace holds the address parts that a row of an owners' list inherits from the rows above, because people write
+// a building once and leave the cells below it empty. The rules below have exceptions. A row that names a different
+// community inherits no estate, and a row that names a different estate inherits nothing. A building or stairwell named
+// by a section heading or the sheet's name is inherited even in tables that repeat it.
 //
-// Choice: estate and community are always inherited. A building or stairwell is inherited only in tables that have not
+// Choice: estate and community are inherited. A building or stairwell is inherited only in tables that have not
 // repeated it from one row to the next, where an empty cell must mean "as above". A stairwell is inherited only within
 // its building, and not by shops, garages and the like, which often have none. A parking space inherits no building.
 // Floors, owners and areas are never inherited.

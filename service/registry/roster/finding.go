@@ -43,49 +43,60 @@ const (
 	PhoneInvalid        Code = "phone_invalid"
 	BuiltYearOutOfScope Code = "built_year_out_of_scope"
 	ColumnUnknown       Code = "column_unknown"
-	// the column is headed 户主 (head of household), who may not be the owner
+	// OwnerFromHouseholdHead warns that owners' names were read from a column headed 户主 (head of household). The head of a
+	// household may not be the owner.
 	OwnerFromHouseholdHead Code = "owner_from_household_head"
 	AreaKindMixed          Code = "area_kind_mixed" // the list mixes kinds of area: 建筑面积 with 专有部分面积 or 套内面积
-	// the area is the sum of the inner (套内) and shared (分摊) areas
+	// AreaAddedUp warns that a home's floor area was computed as the sum of its inner (套内) and shared (分摊) areas.
 	AreaAddedUp Code = "area_added_up"
-	// an area had more than two decimals; reported once for each file
+	// AreaRounded warns that a floor area had more than two decimals and was rounded. It is reported once for each file.
 	AreaRounded Code = "area_rounded"
-	// no row gives the area's source (登记, 实测 or 合同); reported once for each file
+	// AreaSourceMissing warns that no row says where its floor area comes from (登记, 实测 or 合同). It is reported once for
+	// each file.
 	AreaSourceMissing Code = "area_source_missing"
-	// the area is the billing area (计费面积), which may differ from the registered one
+	// AreaFromCharges warns that the imported floor area is the billing area (计费面积), which may differ from the registered
+	// floor area.
 	AreaFromCharges Code = "area_from_charges"
 	OwnerUncertain  Code = "owner_uncertain" // the column is headed 户名 or 客户名称, who may not be the owner
 	OwnersUnnamed   Code = "owners_unnamed"  // not all owners are named, as in 李四等3人
-	// a note next to a name, as in 张三（李四代）, was moved to the remark
+	// OwnerNameAside warns that a note beside an owner's name, as in 张三（李四代）, was moved to the home's remark (备注).
 	OwnerNameAside Code = "owner_name_aside"
-	// several names may be run together without a separator, as in 赵甲钱乙孙丙
+	// OwnersTogether warns that an owner's name may be several names written without a separator, as in 赵甲钱乙孙丙.
 	OwnersTogether Code = "owners_together"
 	RoomsTogether  Code = "rooms_together" // one cell names several rooms, as in 101、102
-	// a row with an area but no room was taken as a co-owner of the home above
+	// CoOwnerAssumed warns that a row has a floor area but no room number. The import took the row to name a co-owner of
+	// the home in the row above.
 	CoOwnerAssumed Code = "co_owner_assumed"
 	EstateInferred Code = "estate_reckoned" // the estate was inferred from the name of the sheet or file
 	LineUnknown    Code = "line_unknown"
-	// people whom the 身份 or 与业主关系 column calls tenants, family and the like were not taken as owners
+	// OthersLeftOut warns that some people in the owners' list were not imported as owners, because the 身份 or 与业主关系 column
+	// calls them tenants, relatives or the like.
 	OthersLeftOut Code = "others_left_out"
-	// rows marked 历史 or 已注销 were not taken as owners; reported once for each sheet
+	// FormerLeftOut warns that the people in rows marked 历史 (former) or 已注销 (cancelled) were not imported as owners. It is
+	// reported once for each sheet.
 	FormerLeftOut Code = "former_left_out"
 	NameStruck    Code = "name_struck"
-	// a sheet or file name mentions parking spaces or cellars, but no column gives the use
+	// UseUnclear means that the name of the worksheet or file mentions parking spaces or cellars, but no column says what
+	// each property is used for.
 	UseUnclear        Code = "use_unclear"
 	ShareUnreadable   Code = "share_unreadable"
 	NumberOfAccessory Code = "number_of_accessory" // a stored cellar or parking space has the home's number
-	// the occupancy is not understood; reported once for each wording in a sheet
+	// OccupancyUnclear warns that the import does not understand a cell that says how a home is occupied. Each distinct
+	// wording is reported once for a sheet.
 	OccupancyUnclear Code = "occupancy_unclear"
 	OccupancyDiffers Code = "occupancy_differs"
-	// an answer of "no" leaves two possible occupancies; reported once for each sheet
+	// OccupancyOpen warns that a cell says only "no" (否), which does not show whether the home is owner-occupied, let or
+	// vacant. It is reported once for each sheet.
 	OccupancyOpen Code = "occupancy_open"
-	// the occupancy is on a separate sheet without owners and areas, and was not imported
+	// OccupancyApart means that the homes' occupancy (居住情况) was not imported, because it is on a separate worksheet that
+	// lists no owners or floor areas.
 	OccupancyApart Code = "occupancy_apart"
 	AddressUnclear Code = "address_unclear"
 	CommonRoom     Code = "common_room"  // the home seems to be a common room, such as 物业用房 or 配电室
 	RemarkDeath    Code = "remark_death" // the remark or a note next to a name mentions a death, such as 已故
 	RemarkSale     Code = "remark_sale"  // the remark mentions a sale, such as 已卖 or 已过户
-	// the remark mentions a tenant (租户已搬走), and the name column's heading does not say owner
+	// RemarkTenant warns that the person named in a row may be a tenant. The row's remark mentions a tenant (租户已搬走), and
+	// the heading of the name column does not say that it lists owners.
 	RemarkTenant      Code = "remark_tenant"
 	NameCharacterLost Code = "name_character_lost" // a name contains a question mark for a lost character, as in 吴试?
 )

@@ -160,7 +160,7 @@ var (
 )
 
 // meaningOf returns the meaning of a column from its headings, listed top down, such as 产权人 above 姓名. The lowest
-// heading decides the field; those above it say whose data it is or what it describes.
+// heading normally decides the field; those above it say whose data it is or what it describes.
 func meaningOf(headings []string) meaning {
 	if len(headings) == 0 {
 		return meaning{}
@@ -227,7 +227,7 @@ func wordMeaning(word string) meaning {
 	return meaning{}
 }
 
-// joinedField returns the field for a heading made of several names: two names for one field (楼栋/幢号), or a whole
+// joinedField returns the field for a heading made of several names, such as two names for one field (楼栋/幢号) or a whole
 // address in one column (楼栋-单元-房号).
 func joinedField(word string) field {
 	var parts []field

@@ -76,7 +76,7 @@ func (t *tableReader) readRows() error {
 }
 
 // readStrange handles a row with a single cell that is not understood, and adds a warning. If earlier section headings
-// have named estates, a short text is taken as the next estate's name.
+// have named estates and the table has no estate column, a short text is taken as the next estate's name.
 func (t *tableReader) readStrange(row int) {
 	number := t.grid.rows[row].Number
 	name := rule.PlaceName(rowText(t.grid, row, t.grid.filledColumns(row, 0, maxColumns)))
@@ -266,8 +266,9 @@ func isShared(text string) bool {
 	}
 }
 
-// releaseHomes validates and passes on the homes read so far from an owners' list. Call it once they are complete,
-// since a home can span several rows, for example one for each co-owner.
+// releaseHomes validates and passes on the homes read so far from an owners' list. Some homes, such as those with only
+// former owners, are set aside for later instead. Call it once the homes are complete, since a home can span several
+// rows, for example one for each co-owner.
 func (t *tableReader) releaseHomes() error {
 	t.homes = slices.DeleteFunc(t.homes, func(h *listedHome) bool {
 		if h.former {
@@ -339,7 +340,8 @@ func (t *tableReader) addPhase(row *Row, said string) {
 }
 
 // addressOfHome returns the address cell of a row in an owners' list if it is the address of the listed home, or else
-// "". A column for where the owner lives (现住址) counts only if its text ends in the home's room number.
+// "". If the row gives a room number (房号), a column for where the owner lives (现住址) counts only if its text ends in
+// that number.
 func (t *tableReader) addressOfHome(r *record) string {
 	said, door := r.text[address], r.text[room]
 	if said == "" || door == "" || t.placedColumn(address).rank == 0 || t.placedColumn(room).rank > 0 ||

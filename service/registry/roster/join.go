@@ -98,8 +98,8 @@ func (r *reader) partsInOrder() (withAreas, withOwners, others []*listedHome) {
 	return withAreas, withOwners, others
 }
 
-// lacksOwnersAndAreas reports whether a table names homes but has neither owners nor areas, like a list of payments or
-// visits next to the owners' list.
+// lacksOwnersAndAreas reports whether a table has no column of owners, owners' reference numbers or areas, like a list
+// of payments or visits next to the owners' list.
 func (t *tableReader) lacksOwnersAndAreas() bool {
 	return len(t.owners) == 0 && t.at[area] < 0 && t.at[ownerNumber] < 0
 }

@@ -130,7 +130,8 @@ func (r *record) dropOccupancyWords() {
 	}
 }
 
-// occupancyColumn returns the index of the first column of an owners' list that can say who lives in a home (居住情况).
+// occupancyColumn returns the index of a column of an owners' list that can say who lives in a home (居住情况): the first
+// occupancy column, or else the use or tenure column.
 func (t *tableReader) occupancyColumn() int {
 	if len(t.occupancies) > 0 {
 		return t.occupancies[0].index

@@ -23,8 +23,8 @@ type owners struct {
 	written     string // the text of the name cells
 }
 
-// readOwners parses a home's owners, pairing names, ID numbers and phone numbers in the order written. If there are
-// more or fewer ID numbers than names, none is assigned.
+// readOwners parses a home's owners, pairing names, ID numbers and phone numbers in the order written. If the ID
+// numbers cannot be paired with the names, because there are too many or too few, none is assigned.
 func readOwners(cells []ownerCells, today quantity.Date) owners {
 	o := owners{phonesSound: true}
 	var groups []ownerGroup

@@ -26,7 +26,8 @@ var (
 		`数据|户籍|摸底|调查|副本|资料|收费|物业|共(?:计|有)?[0-9]|[0-9]+[户套]|roster|owners|(?:19|20)[0-9]{2}(?:年|[-.0-9]|$)).*$`)
 	titleStart = regexp.MustCompile(`^(?:\((?:[一二三四五六七八九十]+|[0-9]+)\)|附[件表][0-9一二三四五六七八九十]*[:：、.]?|关于|` +
 		`[一二三四五六七八九十]+、|[0-9]+[、.]|[0-9]{4}年(?:度|[0-9]+月)?|小区[:：]|小区名称[:：])+`)
-	// inTitle matches a title up to the end of the estate's name.
+	// inTitle matches the title of an owners' list from its start to the end of the estate's name, such as 幸福小区 in
+	// 幸福小区业主名册.
 	inTitle      = regexp.MustCompile(`^.*?(?:小区|家属院|家属区|生活区|宿舍区|花园|家园)(?:[一二三四五六七八九十0-9]+期|[A-Z0-9东南西北]区)?`)
 	inBrackets   = regexp.MustCompile(`\(([^()]+)\)$`)
 	district     = regexp.MustCompile(`^.*?(?:街道办事处|街道办|街道|[^村新乡镇]镇|[^村新乡镇]乡)`)

@@ -324,7 +324,7 @@ func (t *tableReader) withoutHeading() []int {
 }
 
 // checkAreaKind warns, once for each sheet, if the sheet uses another kind of floor area than an earlier sheet for the
-// same estate.
+// same estate. It does not warn if the table has several floor area columns.
 func (t *tableReader) checkAreaKind(name estateName) {
 	kind := t.areaKind
 	if kind == totalArea {

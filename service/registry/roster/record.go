@@ -162,8 +162,8 @@ func (r *record) setFault(code Code, f field) {
 	}
 }
 
-// plainText returns a cell's text. It records an error in the record if the cell was turned into a date or is a number
-// that lost its last digits.
+// plainText returns a cell's text. It records an error in the record if the cell was turned into a date, or is a
+// number, other than an area, that lost its last digits.
 func (r *record) plainText(c workbook.Cell, f field) string {
 	switch {
 	case !hasContent(c):

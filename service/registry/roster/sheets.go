@@ -23,7 +23,8 @@ type SheetEstate struct {
 }
 
 var (
-	// contentWords matches sheet names that describe the content, and partWords those that name only a part of an estate.
+	// contentWords matches worksheet names that describe the sheet's content instead of naming an estate, such as 汇总表 or
+	// 商铺. partWords matches worksheet names that name only a part of an estate, such as 东区 or 3栋.
 	contentWords = regexp.MustCompile(`工作[表簿]|表格?$|^表|[总附分]表|合计|总计|目录|封面|说明|备注|模板|示例|样表|打印|导[入出]|查询|结果|` +
 		`原始|最[新终]|定稿|[草初]稿|备份|修改|[补新]录|补充|新增|历史|其[他它]|全部|记录|[页版]$|测绘|面积|联系|电话|人员|客户|租[户客]|[缴欠交]费|` +
 		`出租|自住|空置|^[已未]|^(?:住宅|住房|商铺|商业|门面|店铺|车位|车库|储藏室|地下室|配套|非住宅|高层|多层|平房|别墅|临街)+[房楼区]?$`)
@@ -78,7 +79,8 @@ func (r *reader) guessEstates(sheets []string) error {
 
 // placeSheet returns the default community, estate and building for the homes on a worksheet of an owners' list, and
 // where the estate's name came from. The user's choice of estate in Options.Sheets has priority. Otherwise the estate
-// is normally the one that placeOfSheet finds. It is guessed from the worksheet's name instead in two cases:
+// is normally the one that placeOfSheet finds. If Options.Sheets is not nil, the estate may be guessed from the
+// worksheet's name instead, for example if:
 //   - placeOfSheet finds no estate;
 //   - placeOfSheet only infers an estate, and several worksheets are named after estates.
 func (r *reader) placeSheet(above []string, sheet string) (place, origin) {

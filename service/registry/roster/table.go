@@ -356,7 +356,7 @@ func withSynonymsAlike(columns []column) []column {
 }
 
 // tableStarts returns the indexes of the columns at which side-by-side tables begin: the first column, and each column
-// from which at least two headings repeat.
+// from which at least two headings repeat, including that of the room or address.
 func tableStarts(columns []column) []int {
 	starts := []int{0}
 	for i, c := range columns {

@@ -30,7 +30,7 @@ type Filter struct {
 // Line is an audit log line with the result of verifying its MAC.
 type Line struct {
 	model.AuditEntry
-	// Sound is false if the line was altered after it was written.
+	// Sound is false if this line of the audit log was altered after it was written.
 	Sound bool
 }
 

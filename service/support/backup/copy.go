@@ -194,9 +194,9 @@ func (c *copier) ensureRoom(ctx context.Context, b StoredBackup, mayDisplace boo
 	return err
 }
 
-// copyBlob copies one encrypted upload (blob) to the backup's second location, if it is missing or damaged there. A
-// blob that is damaged at the source too is not copied. If the key that decrypts the blob is unavailable, as after a
-// restore, only a wrong size reveals damage.
+// copyBlob copies one encrypted upload (blob) to the backup's second location, if it is missing or found damaged there.
+// A blob that is found damaged at the source is not copied. The content of an existing copy is checked only on some
+// days. If the key that decrypts the blob is unavailable, as after a restore, only a wrong size reveals damage.
 func (c *copier) copyBlob(ctx context.Context, b blob) error {
 	name, hasKey := b.name(), c.keys[b.Key] != ""
 	if c.to.objects[name] == b.Size {

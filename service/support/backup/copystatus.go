@@ -18,8 +18,8 @@ import (
 type CopyStatus struct {
 	Ownership
 	Folder Folder // zero for a bucket
-	// BesideFirst means that the secondary location is on the same disk as the backup folder, as when a network folder is
-	// not mounted.
+	// BesideFirst is true if the location for the second copy of backups is on the same disk as the main backup folder.
+	// This happens, for example, when a network folder is not mounted.
 	BesideFirst bool
 	// Warning explains in Chinese why the secondary copy is not up to date; it is empty if the copy is current.
 	Warning string

@@ -40,7 +40,7 @@ func OpenDataKey(ctx context.Context, db *store.DB, path string, create bool) (*
 	return keys, nil
 }
 
-// IsInUse reports whether a database holds anything encrypted.
+// IsInUse reports whether a database has been used, that is, whether it holds an encrypted signing key.
 func IsInUse(ctx context.Context, db *store.DB) (bool, error) {
 	sample, err := readSample(ctx, db)
 	return sample != "", err

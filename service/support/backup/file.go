@@ -29,7 +29,8 @@ type FileResult struct {
 	Verified     bool
 	Decrypted    int      // number of encrypted values and files that the verification decrypted
 	DamagedTexts []string // database values that cannot be decrypted
-	// Uploads that were unreadable but are intact in the backup: those written back from it, and those that could not be.
+	// Repaired and Unrepaired list the uploaded files that were unreadable on the server but have an intact copy in the
+	// backup. The Repaired files were restored from that copy. The Unrepaired files could not be written back.
 	Repaired, Unrepaired []string
 	Displaced            int // number of older backups removed early to free space
 }

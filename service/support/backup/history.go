@@ -18,11 +18,12 @@ import (
 	"gongdi/service/support/county"
 )
 
-// Problem codes of a backup attempt, in addition to the codes of fault errors.
+// Codes for the problems of a backup attempt. An attempt can also report the code of an error from package fault.
 const (
 	interrupted = "backup_interrupted"
 	otherCause  = "backup_failed"
-	// Problems of a backup that was verified:
+	// incomplete, repaired and unrepaired are the codes for a backup that passed verification, but during which missing or
+	// damaged data was found.
 	incomplete = "backup_files_missing"
 	repaired   = "backup_files_repaired"
 	unrepaired = "backup_files_damaged"
@@ -46,7 +47,7 @@ func DescribeProblem(b model.Backup) string {
 // namedAtMost is the maximum number of damaged items named in a status line. The log names them all.
 const namedAtMost = 5
 
-// describeDamage returns the code of a backup's most serious problem, and the names of the affected items.
+// describeDamage returns the code of a backup's most serious problem, and the names of the first few affected items.
 func describeDamage(w FileResult) (problem, names string) {
 	ids := slices.Concat(w.Missing, w.Damaged)
 	switch {
@@ -116,8 +117,8 @@ func (s *Service) finish(ctx context.Context, tx *gorm.DB, row model.Backup, w F
 	return s.recordForStreet(ctx, tx, entry)
 }
 
-// recordForStreet writes an audit line with the street's area code, so that both the street's and the county's auditors
-// can read it.
+// recordForStreet writes an audit line with the first street's area code, so that both that street's and the county's
+// auditors can read it.
 func (s *Service) recordForStreet(ctx context.Context, tx *gorm.DB, entry audit.Entry) error {
 	division, err := county.ReadDivision(tx)
 	if err != nil {

@@ -31,7 +31,8 @@ const (
 // itself. A restore does not need it, and a complete, self-contained backup has none.
 type index struct {
 	Blobs []blob `json:"uploads,omitempty"`
-	// Lost maps each item of which the backup has no good copy to its creation time, if that is known.
+	// Lost lists the items of which the backup has no good copy. Each value is the time at which the item was created, if
+	// that is known.
 	Lost map[string]time.Time `json:"lost,omitempty"`
 }
 

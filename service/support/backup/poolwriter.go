@@ -23,8 +23,8 @@ type poolWriter struct {
 	previous  map[string]blob // the blobs of the last backup, by upload ID
 	poolBytes int64
 	rechecks  bool // whether to re-read the blobs that are due for a check today
-	// Uploads that were unreadable while their blob was intact: those written back from the blob, and those that could not
-	// be.
+	// repaired and unrepaired list the uploaded files that were unreadable on the server but have an intact copy in the
+	// backup. The repaired files were restored from that copy. The unrepaired files could not be written back.
 	repaired, unrepaired []string
 }
 

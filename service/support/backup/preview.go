@@ -22,7 +22,8 @@ type Preview struct {
 	Homes   int // number of homes that are not retired
 	Votes   int // including drafts
 	Ballots int // counting every version of a ballot
-	// Settings are the server's settings, including secrets. Releases up to 0.3.0 saved none.
+	// Settings holds the server's settings as saved in the backup, including secrets. Backups made by releases up to 0.3.0
+	// contain none.
 	Settings map[string]string
 }
 
@@ -90,8 +91,9 @@ func (p *Preview) addRows(table string, content []byte) error {
 }
 
 // ListNewest returns the name of the newest backup of each Gongdi installation that has backups in a folder or bucket.
-// The installation that is marked as the location's owner comes first, and the rest follow newest first. Backups of
-// earlier releases name no installation, so they are grouped by their encryption key.
+// The installation that is marked as the location's owner comes first, unless it seems to have been downgraded since.
+// The rest follow newest first. Backups of earlier releases name no installation, so they are grouped by their
+// encryption key.
 func ListNewest(ctx context.Context, in files.Objects) (names []string, _ error) {
 	all, err := listWithHeaders(ctx, in, nil)
 	if err != nil {

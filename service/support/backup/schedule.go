@@ -54,7 +54,7 @@ type Service struct {
 	lookedAt atomic.Int64            // time of the last check for new ballots, in Unix minutes
 }
 
-// console is the audit actor for backups that were not requested in the browser.
+// console is the audit actor for what the server itself or a command does, such as making or restoring a backup.
 var console = model.Caller{Kind: "console"}
 
 // readSettings returns the backup folder in effect and the stored settings.
@@ -90,8 +90,8 @@ func (s *Service) Request(ctx context.Context, caller model.Caller) error {
 	})
 }
 
-// RunDue makes the requested backup, or the nightly or hourly one if it is due, and then copies it to the secondary
-// location. Only one replica does the work.
+// RunDue makes the requested backup, or the nightly or hourly one if it is due. It then updates the secondary location,
+// if a copy is due. Only one replica does the work.
 func (s *Service) RunDue(ctx context.Context) error {
 	folder, stored, err := s.readSettings(ctx)
 	if err != nil || folder == "" || stored[publicSetting] == "" {

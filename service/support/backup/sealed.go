@@ -131,9 +131,9 @@ var Columns = append([]Column{
 
 const fileContent vault.Field = "file.content"
 
-// Reencrypt re-encrypts with the current key all values and uploads that are encrypted with an earlier key, and returns
-// their number. It works in batches while the server keeps running. A value that the server changes in the meantime is
-// not overwritten.
+// Reencrypt re-encrypts with the current key the values and uploads that are encrypted with an earlier key, and returns
+// their number. It skips uploads that are missing or cannot be decrypted. It works in batches while the server keeps
+// running. A value that the server changes in the meantime is not overwritten.
 func Reencrypt(ctx context.Context, db *store.DB, folder files.Storage, keys *vault.Vault) (int, error) {
 	done := 0
 	for _, c := range Columns {

@@ -148,8 +148,8 @@ func checkBlobs(ctx context.Context, in files.Objects, name string) error {
 // The loss may be irreparable, so without this limit the alarm would never stop.
 const lossIsNews = 7 * 24 * time.Hour
 
-// IsDamageNew reports whether the backup b found a problem that counts as new. A data loss is not new if a backup at
-// least a week older already reported the same loss. Any other problem counts as new.
+// IsDamageNew reports whether the backup b found a problem that counts as new. A data loss is not new if the latest
+// verified backup that is at least a week older reported the same loss. Any other problem counts as new.
 func (s *Service) IsDamageNew(ctx context.Context, b model.Backup) (bool, error) {
 	if b.Problem != incomplete {
 		return b.Problem != "", nil
@@ -170,8 +170,9 @@ func (s *Service) FindFirstWithDamage(ctx context.Context, b model.Backup) (firs
 		before.Number)
 }
 
-// DescribeFailure returns in Chinese why the last finished backup attempt failed, or "" if it succeeded. An attempt
-// interrupted by a server stop is ignored, because it is retried within minutes.
+// DescribeFailure returns in Chinese why the last finished backup attempt failed, or "" if it succeeded. Backups made
+// from the command line are ignored. So is an attempt interrupted by a server stop, because it is retried within
+// minutes.
 func (st Status) DescribeFailure() string {
 	i := slices.IndexFunc(st.Recent, func(b model.Backup) bool {
 		hasEnded := b.State == model.BackupVerified || b.State == model.BackupFailed && b.Problem != interrupted

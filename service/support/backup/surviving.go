@@ -67,8 +67,8 @@ type recovery struct {
 	absent map[string]model.File
 }
 
-// proveKey verifies that the database and the backup belong to the same installation, and that no encrypted value needs
-// a key that is unavailable.
+// proveKey verifies that the database and the backup belong to the same installation. If the database's schema is up to
+// date, it also verifies that no encrypted value needs a key that is unavailable.
 func (r *recovery) proveKey(ctx context.Context) (err error) {
 	if r.saved, err = vault.Parse(r.keys); err != nil {
 		return err

@@ -25,7 +25,7 @@ var ErrNotTaken = fault.New(fault.Conflict, "backup_place_unwritable",
 // Place identifies one of the two backup locations: the backup folder or the secondary copy.
 type Place string
 
-// The backup locations.
+// The two places where backups are kept: the backup folder and the secondary copy.
 const (
 	FolderPlace Place = "folder"
 	CopyPlace   Place = "copy"
@@ -51,8 +51,8 @@ func (s *Service) readAddress(ctx context.Context, p Place) (string, error) {
 	return "file:" + folder, nil
 }
 
-// TakeOver makes this installation the owner of a backup location, and requests a backup. The previous owner's files
-// are left untouched.
+// TakeOver makes this installation the owner of a backup location, and requests a backup if backups are set up. The
+// previous owner's files are left untouched.
 func (s *Service) TakeOver(ctx context.Context, caller model.Caller, p Place) error {
 	address, err := s.readAddress(ctx, p)
 	if err != nil {

@@ -152,8 +152,8 @@ func readText(text string) (int, []model.Holiday, error) {
 		func(a, b model.Holiday) int { return strings.Compare(string(a.Day), string(b.Day)) }), nil
 }
 
-// daysIn returns the dates in a text such as 「2月14日、28日」 or 「12月31日至1月2日」. An omitted month is the last one mentioned,
-// and an omitted year is the notice's year.
+// daysIn returns the dates in a text such as 「2月14日、28日」 or 「12月31日至1月2日」. An omitted month is the last one mentioned.
+// An omitted year is normally the notice's year, but a range from December to January starts in the year before.
 func daysIn(said string, year int) ([]quantity.Date, error) {
 	var out []quantity.Date
 	month := ""

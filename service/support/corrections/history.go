@@ -42,7 +42,7 @@ func (s *Service) insertEntry(tx *gorm.DB, k Kind, id string, e *Entry) error {
 	return nil
 }
 
-// History returns the corrections of a record and of its withdrawn child records, latest first.
+// History returns the corrections of a record and of its withdrawn child records that the caller may see, latest first.
 func (s *Service) History(ctx context.Context, caller model.Caller, r *Record) ([]Entry, error) {
 	const ofRecord = "(record_id = ? OR parent_id = ?)"
 	if r.OwnHistory {

@@ -18,7 +18,8 @@ type Withdrawal struct {
 	// the parent record with this ID, or of the area with this code. If Parent is empty, the row is not deleted, and Apply
 	// must mark it as withdrawn.
 	Parent string
-	// Apply validates the withdrawal, updates what depends on the record and sends notifications. It may be nil.
+	// Apply checks that the record may be withdrawn, updates the data that depends on the record, and sends notifications.
+	// It may be nil.
 	Apply func(reason string) error
 }
 

@@ -66,7 +66,8 @@ func (d Division) FindStreet(area string) (model.Area, bool) {
 	return d.Streets[0], true
 }
 
-// Operator returns the name of the installation's operator: the office of the only street, or else the county.
+// Operator returns the name of the installation's operator: the county if several streets share the installation, or
+// else the office of the first street.
 func (d Division) Operator() string {
 	if street, only := d.FindStreet(""); only {
 		return d.County.Name + street.Office()

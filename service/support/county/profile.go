@@ -21,7 +21,7 @@ type Profile struct {
 	// BuiltUntil is the latest year of construction for which an estate is eligible for renewal. Zero means the server's
 	// setting applies.
 	BuiltUntil int
-	// HideRanks hides the assessment's ranks and points.
+	// HideRanks hides the ranks and points in the performance assessment (考核).
 	HideRanks bool
 }
 
@@ -109,7 +109,8 @@ func (s *Service) SetProfile(ctx context.Context, caller model.Caller, p Profile
 }
 
 // ListDifferences returns a Chinese message for each setting, such as the county or street, that differs between the
-// server's configuration and the database. The value in the database is the one that applies.
+// server's configuration and the database. The value in the database is the one that applies. It also adds a message if
+// documents still cite another county's policy.
 func (s *Service) ListDifferences(ctx context.Context) ([]string, error) {
 	db := s.DB.Read(ctx)
 	d, err := ReadDivision(db)

@@ -22,7 +22,8 @@ type part struct {
 // bookkeeping lists the metadata columns that a draft's version ignores in every table.
 var bookkeeping = []string{"lock_version", "created_at", "created_by", "updated_at"}
 
-// The kinds of draft. A Vote is a motion or an assembly.
+// The kinds of draft that staff edit, each with the tables that store it. Vote covers both a single motion and an
+// owners' assembly (业主大会).
 var (
 	Vote = Kind{
 		{table: "motions", where: "id = ?", held: true, ignored: []string{"check_until", "mac", "ticks"}},

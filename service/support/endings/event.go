@@ -26,8 +26,9 @@ type Event struct {
 	// Prepare validates the request for a change record. It locks the row of the object being changed, such as a home, and
 	// calls Run.Locate. It runs again when a second member of staff confirms the change.
 	Prepare func(*Run) error
-	// PrepareRevert locks the subject's row and rejects a reversal that later changes have made impossible. If it is nil,
-	// the change cannot be reverted, and is corrected by recording another one.
+	// PrepareRevert runs before a change record is reverted. It locks the row of the changed object, such as a home, and
+	// returns an error if later changes make reverting impossible. If PrepareRevert is nil, this kind of change cannot be
+	// reverted; a mistake is corrected by recording another change.
 	PrepareRevert func(*Run) error
 	// CheckTask, if set, returns an error when the change record's follow-up tasks may not be closed by hand.
 	CheckTask func(*Run) error

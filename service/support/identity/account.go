@@ -76,7 +76,7 @@ func (s *Service) Accounts(ctx context.Context, by model.Caller, offset, limit i
 // AccountCounts holds counts of the staff accounts that are neither disabled nor awaiting confirmation.
 type AccountCounts struct{ Active, WithTOTP, Admins int }
 
-// CountAccounts counts the accounts of the whole installation.
+// CountAccounts counts the active staff accounts of the whole installation.
 func (s *Service) CountAccounts(ctx context.Context) (AccountCounts, error) {
 	query := s.DB.Read(ctx).Model(&model.Staff{}).Where("disabled_at IS NULL")
 	if s.SecondAdmin {

@@ -8,7 +8,8 @@ import (
 	"gongdi/model"
 )
 
-// ErrNetwork is returned to staff who connect from outside the allowed networks.
+// ErrNetwork is returned to staff who connect from outside the allowed networks, except to grid workers (网格员) with a
+// second factor.
 var ErrNetwork = fault.New(fault.Forbidden, "network_not_allowed",
 	"请在单位的办公网络内使用。网格员须先在办公网络内启用动态口令，才能在外使用")
 
@@ -22,8 +23,8 @@ func WithOutside(ctx context.Context) context.Context {
 func isOutside(ctx context.Context) bool { return ctx.Value(outsideKey{}) != nil }
 
 // checkNetwork returns ErrNetwork for a request from outside the staff networks, unless the account is a grid worker
-// with a second factor. Login checks this before the password, so that nobody outside can guess passwords or lock other
-// accounts.
+// with a second factor. Login checks this before the password, so that nobody outside can guess the passwords of other
+// accounts or lock them.
 //
 // Law: 互联网政务应用安全管理规定 art. 19.
 func checkNetwork(ctx context.Context, account model.Staff) error {

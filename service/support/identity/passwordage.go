@@ -19,7 +19,8 @@ func (s *Service) isExpired(setAt, at time.Time) bool {
 	return s.PasswordDays > 0 && !at.Before(setAt.AddDate(0, 0, s.PasswordDays))
 }
 
-// refuseFormerPassword returns ErrPasswordReused for one of the account's former passwords.
+// refuseFormerPassword returns ErrPasswordReused for one of the account's former passwords, if password expiry is
+// enabled.
 func (s *Service) refuseFormerPassword(ctx context.Context, account model.Staff, password string) error {
 	if s.PasswordDays == 0 {
 		return nil

@@ -21,7 +21,7 @@ import (
 // ErrTokenInvalid is returned for an unknown, expired or revoked session token.
 var ErrTokenInvalid = fault.New(fault.Unauthenticated, "token_invalid", "登录已失效，请重新登录")
 
-// NewSession is the result of a login: the session and its token, which is returned only once and never stored.
+// NewSession is the result of a login: the session and its token. Only the token's hash is stored.
 type NewSession struct {
 	Token   string
 	Session model.Session

@@ -20,7 +20,7 @@ const (
 	// failuresFor is how long failed attempts are stored. It exceeds the longest rate-limit window that counts them, which
 	// is a day.
 	failuresFor = 48 * time.Hour
-	// seenBatch is the maximum number of session uses written in one transaction.
+	// seenBatch is the maximum number of sessions whose time of last use is written in one transaction.
 	seenBatch = 200
 )
 

@@ -23,8 +23,8 @@ var (
 	ErrOwnAccount    = fault.New(fault.Conflict, "own_account", "不能对自己的账号进行这项操作")
 )
 
-// Console is the caller for commands run on the server itself. The accounts that it creates may be in any area and can
-// be used at once.
+// Console is the caller for commands run on the server itself. The accounts that it creates may be in any area and need
+// no second administrator's confirmation.
 var Console = model.Caller{Kind: "console"}
 
 // NewStaff is the input for creating a staff account.
@@ -128,8 +128,8 @@ func checkDepartment(tx *gorm.DB, code string, refuse func(*county.Directory) er
 
 var errAreaUnknown = fault.InvalidField("body.area", "没有这个辖区，或者不在您的辖区之内")
 
-// checkAreaAndDepartment rejects an account whose area or department does not exist, or whose area does not suit its
-// role.
+// checkAreaAndDepartment rejects an account whose area does not exist or does not suit its role, or whose department is
+// unknown or retired.
 func checkAreaAndDepartment(tx *gorm.DB, account model.Staff) error {
 	err := tx.Where("code = ?", account.AreaCode).Take(&model.Area{}).Error
 	if errors.Is(err, gorm.ErrRecordNotFound) {

@@ -62,8 +62,8 @@ func (s *Service) AddArea(ctx context.Context, by model.Caller, code, name strin
 	return area, err
 }
 
-// peopleRoles lists the roles that can see residents' data, and whose accounts must therefore belong to a single
-// street.
+// peopleRoles lists the roles whose accounts must belong to a single street when several streets share the
+// installation, because they can see the data of the residents in their area.
 var peopleRoles = []model.Role{model.RoleStreet, model.RoleCommunity, model.RoleGrid}
 
 func (s *Service) insertArea(ctx context.Context, tx *gorm.DB, by model.Caller, area model.Area) error {

@@ -60,8 +60,8 @@ func (s *Service) BeginWebLogin(callback, page string) (address, ticket string, 
 type WebCallback struct{ Ticket, State, Code, Device string }
 
 // FinishWebLogin completes a resident's browser login. It returns the page at which the login began, even with an error
-// (ErrLoginState or one from WeChat). For a few seconds, repeating the call with the same ticket and code succeeds
-// again.
+// (such as ErrLoginState or one from WeChat), or "/" if the ticket is unreadable. For a few seconds, repeating the call
+// with the same ticket and code succeeds again.
 func (s *Service) FinishWebLogin(ctx context.Context, c WebCallback) (_ NewSession, page string, _ error) {
 	plain, err := s.Vault.Decrypt(loginTicket, c.Ticket)
 	parts := strings.Split(plain, " ")

@@ -14,8 +14,8 @@ import (
 	"gongdi/model"
 )
 
-// WeChat's browser may send a login callback twice, but WeChat redeems its code only once. The repeated callback gets
-// the outcome of the first.
+// Time limits for handling a repeated login callback. WeChat's browser may send the callback twice, but its login code
+// can be redeemed only once. The second callback therefore gets the outcome of the first.
 const (
 	repeatLife      = 10 * time.Second // how long a repeat is accepted after the first callback ends
 	callbackTimeout = 20 * time.Second
@@ -24,7 +24,8 @@ const (
 	loginToken vault.Field = "login.token"
 )
 
-// The stored outcomes of the first callback of a browser login.
+// The stored outcomes of WeChat's first callback for a login in its browser. If WeChat repeats the callback, the repeat
+// gets the same outcome.
 const (
 	outcomeRunning  = ""
 	outcomeLoggedIn = "logged_in"
@@ -65,7 +66,8 @@ FROM used_login_states u LEFT JOIN sessions s ON s.token_hash = u.token_hash WHE
 
 // awaitFirstCallback handles a WeChat OAuth callback that arrives a second time. It waits for the first callback with
 // the same state to finish, and copies the session of that login into pass. It returns ErrLoginState if the OAuth code
-// differs, the repeat comes too late, the login failed or the session has ended.
+// differs, the repeat comes too late, the login failed or the session has ended. If the login failed with
+// wechat.ErrSnapshot, it returns that error instead.
 func (s *Service) awaitFirstCallback(ctx context.Context, state string, pass *NewSession) error {
 	for {
 		var first struct {

@@ -197,7 +197,8 @@ func (s *Service) InboxOf(ctx context.Context, caller model.Caller, offset, limi
 	return in, nil
 }
 
-// ListUnread returns the unread messages of a resident's inbox without their texts, the newest first.
+// ListUnread returns the unread messages of the caller's inbox without their texts, the newest first. It leaves out
+// those that a later message about the same object replaces.
 func (s *Service) ListUnread(ctx context.Context, caller model.Caller) ([]model.InboxMessage, error) {
 	var unread []model.InboxMessage
 	query := "SELECT id, kind, about_type, about_id, at FROM resident_tidings t WHERE read_at IS NULL AND " +
@@ -250,7 +251,8 @@ func (s *Service) MarkAllRead(ctx context.Context, caller model.Caller) error {
 // The operations that erase the personal data in messages and push consents.
 var (
 	EraseMessages = store.DeleteRows("resident_tidings")
-	// for a message that is also in a staff account's inbox
+	// EraseRecipient removes the resident's ID from a message but keeps the message. It is for a message that is also in a
+	// staff account's inbox.
 	EraseRecipient      = store.EmptyColumns("resident_tidings", "resident_id")
 	EraseConsents       = store.DeleteRows("template_consents").By("resident_id")
 	EraseConsentEntries = store.DeleteRows("consent_entries")

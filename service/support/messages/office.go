@@ -73,7 +73,7 @@ func ListStaffedDesks(db *gorm.DB, area string) ([]string, error) {
 	return append(codes, model.StreetDepartment), nil
 }
 
-// NotifyCommunity puts a notification into the inbox of every account of a community.
+// NotifyCommunity puts a notification into the inbox of every active account of a community.
 func NotifyCommunity(tx *gorm.DB, area string, notification Notification, at time.Time) error {
 	return notifyAccounts(tx, communityAccounts, map[string]any{"area": area}, notification, at)
 }
@@ -90,7 +90,8 @@ OR NOT EXISTS (SELECT 1 FROM areas WHERE LENGTH(parent) = 6 AND added_later = 1)
 OR NOT EXISTS (SELECT 1 FROM staff c WHERE c.role = @role AND c.disabled_at IS NULL AND LENGTH(c.area_code) = 6))
 ORDER BY a.id`
 
-// NotifyAdministrators puts a notification into the inboxes of the installation's administrators.
+// NotifyAdministrators puts a notification into the inboxes of the installation's administrators. If streets were added
+// and the county has administrators of its own, only those are notified.
 func NotifyAdministrators(tx *gorm.DB, notification Notification, at time.Time) error {
 	return notifyAccounts(tx, administrators, map[string]any{"role": model.RoleAdmin}, notification, at)
 }

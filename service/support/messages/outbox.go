@@ -25,8 +25,8 @@ type Notifier interface {
 	Notify(ctx context.Context, n wechat.SubscribeMessage) (msgID string, err error)
 }
 
-// The states of a push. A message's row doubles as its outbox entry, and is written in the transaction of the change
-// that it reports.
+// The states of sending an inbox message as a WeChat push. The message's database row also serves as its entry in the
+// sending queue. The row is written in the same transaction as the change that the message reports.
 const (
 	pushNew     = ""
 	pushSending = "sending" // leased to a worker until push_after
@@ -83,8 +83,8 @@ func ReadQuiet(text string, beforeStandIn bool) (QuietHours, error) {
 	return QuietHours{From: first, To: next}, nil
 }
 
-// Push sends the pushes that are due. When ctx ends, it finishes those being sent and releases the other claimed
-// ones. Any number of replicas may push at once.
+// Push sends the pushes that are due, except during quiet hours. When ctx ends, it finishes those being sent and
+// releases the other claimed ones. Any number of replicas may push at once.
 func (s *Service) Push(ctx context.Context) error {
 	for ctx.Err() == nil && !s.Quiet.Contains(s.Now()) {
 		ids, err := s.duePushes(ctx)
@@ -141,8 +141,8 @@ WHERE id IN ? AND push_state IN ('', 'retry', 'sending') AND push_after <= ?`
 	openIDsOf  = "SELECT resident_id, open_id FROM wechat_accounts WHERE app_id = ? AND resident_id IN ?"
 )
 
-// claimPushes leases the given WeChat pushes to this worker. Each push uses up one of the resident's subscribe message
-// (订阅消息) consents. Pushes that are expired or cannot be sent get their final state instead.
+// claimPushes leases the given WeChat pushes to this worker. A push normally uses up one of the resident's subscribe
+// message (订阅消息) consents. Pushes that are expired or cannot be sent get their final state instead.
 func (s *Service) claimPushes(ctx context.Context, ids []string) (mine []pushMessage, err error) {
 	err = store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		mine = nil

@@ -24,8 +24,9 @@ var VoteReminders = []string{"motion_opened", "motion_closing_48h", "motion_clos
 var noticeKinds = []string{"notice", "work_day", KindVoteNotice}
 
 // reservedConsents returns how many of the recipient's WeChat push permissions (订阅授权) a message must leave unused: 0 or
-// 1. Each push uses up one permission for its template. A non-urgent announcement may not use the last one if other
-// kinds of message share the template. That one is kept for a reminder to vote or the answer to a request.
+// 1. Each push uses up one permission for its template, unless the template is long-term. A non-urgent announcement may
+// not use the last one if other kinds of message share the template. That one is kept for a reminder to vote or the
+// answer to a request.
 func (s *Service) reservedConsents(m *model.InboxMessage) int {
 	own, _ := s.templateOf(m.Kind)
 	if m.PushUrgent || own.LongTerm || !slices.Contains(noticeKinds, baseKind(m.Kind)) {

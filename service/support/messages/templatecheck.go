@@ -11,15 +11,17 @@ import (
 
 var (
 	fieldKey = regexp.MustCompile(`^[a-z_]+[0-9]+$`)
-	// instantShape matches the values that WeChat accepts in a time or date key: a day, a time of day, both, or a range.
+	// instantShape matches the values that WeChat accepts in a time or date field of a message template: a day, a time of
+	// day, both, or a range.
 	instantShape = regexp.MustCompile(`^(~?(\d{4}[年/-]\d{1,2}[月/-]\d{1,2}日? ?)?(\d{1,2}:\d\d(:\d\d)?)? ?){1,2}$`)
 
 	// instantMeanings lists the names of the notification values that are times, formatted by FormatInstant.
 	instantMeanings = []string{"time", "opens", "closes"}
-	// fittedTypes lists the template key types to which fitToType can adapt any text.
+	// fittedTypes lists the field types of WeChat message templates for which fitToType can turn any text into a valid
+	// value.
 	fittedTypes = []string{"thing", "short_thing", "phrase", "name", "character_string", "letter", "number"}
 	// fixedShapes maps some field types of WeChat message templates, such as amount and car_number, to their valid
-	// formats. No notification has a value of these types, so such a field can only be filled with fixed text.
+	// formats. Gongdi's notifications supply no values of these types, so such a field can only be filled with fixed text.
 	fixedShapes = map[string]*regexp.Regexp{
 		"amount":       regexp.MustCompile(`^[¥￥$]?\d{1,10}(\.\d{1,2})?元?$`),
 		"phone_number": regexp.MustCompile(`^[0-9+() -]{1,17}$`),

@@ -81,7 +81,7 @@ func fillSamples(key, value string, now time.Time) []string {
 	return samples
 }
 
-// Patterns that guess a template key's content from its Chinese label.
+// Patterns that guess from its Chinese label what a field of a WeChat message template should contain.
 var (
 	textLabel     = regexp.MustCompile(`内容|详情|进度`)
 	titleLabel    = regexp.MustCompile(`标题|名称|主题|事项|项目`)

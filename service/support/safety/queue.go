@@ -36,7 +36,8 @@ const (
 AND cause = ?)`
 )
 
-// Checks returns a page of the moderation checks in the caller's area, oldest first.
+// Checks returns a page of the moderation checks in the caller's area that have the filter's state, oldest first.
+// Without a state, it returns those that staff should review.
 func (s *Service) Checks(ctx context.Context, caller model.Caller, l CheckFilter) ([]DecryptedCheck, int64, error) {
 	from, args := checksOf, []any{access.Area(caller.AreaCode), any(l.State)}
 	if l.State == "" {

@@ -95,7 +95,8 @@ func (s *Service) newCheck(by model.Caller, item Item, part string, kind model.S
 // ReviewStatus is the overall moderation status of an object's text and pictures.
 type ReviewStatus string
 
-// The moderation statuses. An object that was never submitted has the empty status, and is not shown.
+// The statuses of content moderation for an object's text and pictures. An object that was never submitted for
+// moderation has the empty status, and is not shown.
 const (
 	Waiting ReviewStatus = "waiting"
 	Passed  ReviewStatus = "passed"

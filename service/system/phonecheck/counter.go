@@ -10,7 +10,8 @@ import (
 // ErrTooOften is returned when wrong self-check codes or script error reports exceed their rate limit.
 var ErrTooOften = fault.New(fault.TooMany, "phone_reports_limited", "次数太多，请一分钟后再试").WithRetryAfter(time.Minute)
 
-// Rate limits per minute, on each replica.
+// The number of wrong self-check codes or script error reports that a server process accepts from phones per minute:
+// from one client address, and in total.
 const (
 	perAddress = 10
 	perReplica = 120

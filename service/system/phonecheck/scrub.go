@@ -21,7 +21,8 @@ var (
 	// dropped matches the parts of an error text that are always removed: URL queries, hosts, email addresses, and data in
 	// braces.
 	dropped = regexp.MustCompile(`[?#&][\w%/]\S*|\w+://[^/\s]*|\b(?:data|blob):\S+|\S+@\S+|\{.*`)
-	// token matches a labelled error number, such as "errno 5", or else a run of characters other than ASCII punctuation.
+	// token matches one word of an error text that is being cleared of personal data. A word is a labelled error number,
+	// such as "errno 5", or else a run of characters other than spaces and ASCII punctuation.
 	token       = regexp.MustCompile(`\b(?:errno|errCode|HTTP) -?\d{1,7}\b|[\w$%\x00-\x1f\x{7f}-\x{10ffff}]+`)
 	masks       = regexp.MustCompile(`\*(?:[ .+/_-]*\*)+`)
 	frame       = regexp.MustCompile(`([\w-]{1,40})(?:\.[\w-]{8})?\.js(:\d{1,6}:\d{1,7})\b`)
@@ -35,7 +36,8 @@ var (
 // only the common words of error messages and the identifiers in the phone's own scripts.
 type Scrubber struct{ prose, identifiers map[string]bool }
 
-// NewScrubber returns a Scrubber that allows the identifiers found in the scripts whose names match pattern.
+// NewScrubber returns a Scrubber that allows the identifiers found in the scripts whose names match pattern, except
+// those of two letters.
 func NewScrubber(built fs.FS, pattern string) (*Scrubber, error) {
 	s := &Scrubber{prose: map[string]bool{}, identifiers: map[string]bool{}}
 	for word := range strings.FieldsSeq(errorWords) {

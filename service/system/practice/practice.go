@@ -35,7 +35,7 @@ type Service struct {
 	store.Clock
 }
 
-// The names shown to a WeChat reviewer in the practice estate.
+// The names used in the practice estate, a fictitious estate in which WeChat's reviewers try out the mini-program.
 const (
 	EstateName    = "体验小区"
 	CommunityName = "练习社区"
@@ -83,8 +83,8 @@ func (s *Service) ReadRound(ctx context.Context) (r Round, _ error) {
 }
 
 // Start opens a new practice estate (体验小区) with a new vote, for WeChat's app reviewers. It replaces the open practice
-// estate, if any. Reviewers must enter six digits of a made-up ID number. These digits stay the same, so that the
-// instructions already submitted to WeChat still work.
+// estate, if any. Reviewers must enter six digits of a made-up ID number. If an estate is still open, its digits are
+// kept, so that the instructions already submitted to WeChat still work.
 func (s *Service) Start(ctx context.Context, caller model.Caller) error {
 	r, err := s.ReadRound(ctx)
 	if err != nil {

@@ -53,7 +53,8 @@ type Entitlement struct {
 	Proof    model.Proof
 	Others   []string // The other residents bound as owners of the voter's homes.
 	GrantID  string   // The proxy grant (委托) under which an agent votes.
-	// RepresentationID names the approved representation under which the caller votes; empty for none.
+	// RepresentationID is set if the caller votes as an owner's approved representative (代表资格). It is the ID of that
+	// approval's record.
 	RepresentationID string
 }
 

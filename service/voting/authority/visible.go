@@ -63,7 +63,8 @@ func (s *Service) FindForResident(ctx context.Context, caller model.Caller, moti
 
 var motionsOfResident = "FROM motions WHERE stage <> 'draft' AND " + ownMotions
 
-// ForResident returns a page of the motions of the caller's estates, newest first.
+// ForResident returns a page of the motions that the resident may see, such as those of the resident's estates, newest
+// first. Drafts are left out.
 func (s *Service) ForResident(ctx context.Context, caller model.Caller, p motion.Page) ([]model.Motion, int64, error) {
 	filter, args := motion.StatusFilter(p.Status, s.Now())
 	return s.ListMotions(ctx, motionsOfResident+filter, append(s.valuesOfOwnMotions(caller.ID), args...), p)

@@ -30,7 +30,8 @@ import (
 type Service struct {
 	*motion.Base
 	Authority *authority.Service
-	// AcceptedChanged is called when a phone answer that a clerk accepted stops counting, or counts again.
+	// AcceptedChanged is a hook for ballots that a clerk created by accepting an unverified resident's phone answer
+	// (核对计入). It is called when such a ballot stops counting, or counts again.
 	AcceptedChanged func(tx *gorm.DB, ballotID string, counts bool) error
 	casts           *store.BatchWriter[castRequest, savedCast]
 }
@@ -42,7 +43,8 @@ func New(base *motion.Base, who *authority.Service) *Service {
 	return s
 }
 
-// ErrOwnerHasAnswered is returned when a tenant, relative or agent tries to replace an owner's ballot.
+// ErrOwnerHasAnswered is returned when a tenant, relative or agent tries to replace an owner's ballot, or a tenant or
+// relative tries to replace an agent's.
 var ErrOwnerHasAnswered = fault.New(fault.Conflict, "owner_has_answered", "产权人已经作答，不能再由其他人更改")
 
 // Vote is a ballot as a resident submits it on the phone.

@@ -25,7 +25,8 @@ const ballotWitnesses vault.Field = "ballot.witnesses"
 // ConflictChoice is an owner's choice between a paper ballot and a conflicting phone ballot.
 type ConflictChoice string
 
-// The two ways to resolve a conflict: the paper ballot counts, or the phone ballot does.
+// The two ways to resolve a conflict between a voter's paper ballot and phone ballot: the paper ballot counts, or the
+// phone ballot does.
 const (
 	PaperStands ConflictChoice = "paper"
 	PhoneStands ConflictChoice = "phone"

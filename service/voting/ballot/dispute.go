@@ -129,7 +129,8 @@ type Agreement struct {
 	Choice              vote.Choice
 	Options             []string
 	Marks               []vote.Mark // For an assembly, the answer to each question.
-	// If settled by shares: the fraction of ownership held by those who decided, as numerator and denominator.
+	// Shares is set if the co-owners settled their dispute by ownership shares. It is the fraction of the home owned by
+	// those who decided, as numerator and denominator.
 	Shares   [2]int64
 	SignedOn quantity.Date
 	Words    string

@@ -29,7 +29,8 @@ type Paper struct {
 	Choice            vote.Choice
 	Items             []string
 	Options           []string // The chosen option codes, for a motion with options.
-	// For an assembly, the answers to its questions. It must not be nil, although all may be blank.
+	// Marks are the paper ballot's answers to the questions of an owners' assembly (业主大会). For an assembly, Marks must not
+	// be nil, although every answer may be blank.
 	Marks            []vote.Mark
 	InvalidReason    model.InvalidReason
 	SignedOn         quantity.Date
@@ -161,8 +162,8 @@ func (s *Service) lockForPaper(tx *gorm.DB, motionID, voterID string) (*lockedMo
 	return m, row, takesPaper(&m.Motion, m.now)
 }
 
-// takesPaper returns an error if paper ballots cannot be entered now: before the vote opens, or after counting has
-// ended.
+// takesPaper returns an error if paper ballots cannot be entered now, such as before the vote opens or after counting
+// has ended.
 func takesPaper(m *model.Motion, now time.Time) error {
 	if m.HoldReason == model.HoldDenialOpen { // This hold begins only after counting has ended.
 		return motion.ErrNotOpen

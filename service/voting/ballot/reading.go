@@ -106,7 +106,8 @@ type OpenReading struct {
 	model.PaperReading
 	Entry model.Ballot
 	Homes []model.RollProperty
-	// The questionnaire answers as the checker read them, and as the clerk entered them.
+	// Answers are a paper's questionnaire answers as the second checker (复核) read them. EnteredAnswers are those that the
+	// first clerk entered.
 	Answers, EnteredAnswers opinion.Answers
 }
 

@@ -34,8 +34,8 @@ type NewReceipt struct {
 
 const receiptCollectors vault.Field = "paper_receipt.collectors"
 
-// LogReceipt adds an entry to the receipt log (收票登记). It returns ErrPaperLate for papers received after the close,
-// which do not count however early they were signed.
+// LogReceipt adds an entry to the receipt log (收票登记). It returns ErrPaperLate for papers received before publication or
+// after the close. Late papers do not count, however early they were signed.
 func (s *Service) LogReceipt(ctx context.Context, caller model.Caller, in NewReceipt) (*model.PaperReceipt, error) {
 	names, err := s.EncryptNames(receiptCollectors, in.Collectors, "body.collectors")
 	if err != nil {

@@ -47,7 +47,7 @@ func (t *Tally) AddAnnex(a *evidence.Annex) {
 	}
 }
 
-// ReadAnnex reads the data that a vote's signed result holds besides the counts:
+// ReadAnnex reads some of the data that a vote's signed result holds besides the counts:
 //   - a digest of the voters' buildings and stairwells;
 //   - the number of voters represented by a guardian, heir or the like;
 //   - the non-voters who are taken to follow the majority (从多数), if the estate has that rule.

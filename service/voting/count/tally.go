@@ -50,7 +50,7 @@ type Tally struct {
 	// roll. It is set only if the roll was corrected after publication.
 	Uncorrected *evidence.Uncorrected `json:",omitempty"`
 
-	// Papers holds the statistics on paper ballots; set only once the result is sealed.
+	// Papers holds the statistics on paper ballots. It is set only once the vote's result is final (封存).
 	Papers *evidence.Papers `json:",omitempty"`
 	// Altered is true if the stored ballots differ from the signed result. The tally then has no breakdowns.
 	Altered bool `json:",omitempty"`
@@ -63,7 +63,7 @@ type Tally struct {
 	// PhoneAnswers counts the answers that unverified residents gave on their phones. It is set only for a willingness
 	// poll whose result is final (封存).
 	PhoneAnswers answercount.PhoneAnswers `json:"-"`
-	// When and why the motion was cancelled.
+	// CancelledAt and CancelReason say when and why the motion was cancelled.
 	CancelledAt  *time.Time `json:",omitempty"`
 	CancelReason string     `json:",omitempty"`
 	// Open is true if the counts for each choice may be shown. For a motion that shows only turnout while it runs, it is
@@ -326,7 +326,8 @@ WHERE motion_id = ? AND (unconfirmed > 0 OR open_conflict > 0 OR invalid_reason 
 GROUP BY choice, invalid_reason`
 
 // DependsOnUnresolved reports whether the outcome depends on the unresolved ballots (unchecked, conflicting, disputed
-// or spoiled). It compares three cases for those voters: all agree, all oppose, or none takes part.
+// or spoiled). For a single yes/no motion, it compares three cases for those voters: all agree, all oppose, or none
+// takes part.
 func DependsOnUnresolved(db *gorm.DB, m *model.Motion) (bool, error) {
 	if !m.IsPlain() {
 		return marksDependOnUnresolved(db, m)

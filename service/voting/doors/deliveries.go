@@ -34,7 +34,8 @@ type NewDelivery struct {
 	Way            model.DeliveryWay
 	TrackingNumber string        // For a registered letter.
 	ServedOn       quantity.Date // The day of delivery; today if empty.
-	// File ids of the proof: pictures of the signature, the letterbox or the post office's receipt.
+	// Files are the file IDs of pictures that prove the delivery: of the signature, the letterbox or the post office's
+	// receipt.
 	Files []string
 }
 

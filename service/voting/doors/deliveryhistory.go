@@ -104,7 +104,7 @@ type Withdrawal struct {
 }
 
 // WithdrawDelivery withdraws a ballot delivery that was recorded by mistake or whose letter was returned. It is allowed
-// until the seal. The row is kept.
+// until counting ends. The row is kept.
 func (s *Service) WithdrawDelivery(ctx context.Context, caller model.Caller, m *model.Motion,
 	w Withdrawal) (*Delivery, error) {
 	return s.changeDelivery(ctx, m, func(tx *gorm.DB, m *model.Motion) (*model.Delivery, error) {

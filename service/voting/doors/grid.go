@@ -55,7 +55,7 @@ JOIN estates e ON e.id = b.estate_id WHERE s.staff_id = ? ORDER BY e.name, b.sor
 WHERE b.id IN ? AND e.area_code BETWEEN ? AND e.area_code BETWEEN ?`
 )
 
-// ListGridMembers returns the grid workers (网格员) in the caller's area.
+// ListGridMembers returns the grid workers (网格员) in the caller's area whose accounts are not disabled.
 func (s *Service) ListGridMembers(ctx context.Context, caller model.Caller) ([]GridMember, error) {
 	db := s.DB.Read(ctx)
 	var members []GridMember

@@ -11,7 +11,8 @@ import (
 // Action is the next thing that staff should do for one voter.
 type Action string
 
-// The next actions for a voter; ActionWords has their Chinese labels.
+// The things that staff may have to do next for one voter, such as delivering a ballot or telephoning. ActionWords has
+// their Chinese labels.
 const (
 	BringPaper     Action = "bring_paper"
 	MailBallot     Action = "mail"
@@ -41,8 +42,8 @@ const (
 	// mostVainVisits is the number of visits with nobody at home after which a ballot counts as not deliverable at the
 	// door.
 	mostVainVisits = 2
-	// The time until a voter who has the ballot is visited again: revisitEmptyAfter if nobody was at home, and
-	// revisitAfter after any other contact.
+	// revisitEmptyAfter is how long staff wait before visiting a voter again if nobody was at home; revisitAfter is the
+	// wait after any other contact. Both apply to voters whose ballot has been delivered.
 	revisitEmptyAfter = 24 * time.Hour
 	revisitAfter      = 3 * 24 * time.Hour
 )

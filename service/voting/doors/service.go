@@ -39,19 +39,21 @@ type VoterService struct {
 	State      vote.ServiceState `json:"state"`
 	Way        vote.ServiceWay   `json:"way,omitempty"`
 	DeliveryID string            `json:"delivery,omitempty"`
-	// nil if the voter's own ballot proves delivery; that time is in the evidence bundle.
+	// At is the time at which the ballot was delivered to the voter. It is nil if the proof of delivery is that the voter
+	// has voted. The time of voting is in the evidence bundle instead.
 	At           *time.Time `json:"at,omitempty"`
 	RecordedLate bool       `json:"recorded_late,omitempty"` // Delivered in time, but recorded after the close.
-	// Delivered only after the close, which counts as not delivered.
+	// Late is true if the ballot reached the voter only after voting closed. That counts as not delivered.
 	Late     bool `json:"late,omitempty"`
 	Returned bool `json:"returned,omitempty"` // A letter was returned.
 
-	// Only Service.ServiceTable fills in the following fields.
+	// OwnersMasked holds the owners' names, partly hidden. Only Service.ServiceTable fills in this field and the following
+	// ones.
 	OwnersMasked   string   `json:"-"`
 	Homes          []string `json:"-"`
 	TrackingNumber string   `json:"-"`
-	// The voter's first home for which an unverified resident has applied for a binding (绑定) in order to answer. Staff
-	// should verify that resident when they visit.
+	// HomeToVerify is the voter's first home to which an unverified resident has asked to link an account (绑定) in order to
+	// answer. Staff should verify that resident when they visit.
 	HomeToVerify string `json:"-"`
 }
 

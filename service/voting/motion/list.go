@@ -32,7 +32,7 @@ type Page struct {
 }
 
 // ForStaff returns a page of the motions in the caller's area, newest first. Drafts are included only if the caller may
-// write drafts.
+// write drafts. A grid worker (网格员) sees only the estates with an assigned building.
 func (s *Base) ForStaff(ctx context.Context, caller model.Caller, p Page) ([]model.Motion, int64, error) {
 	index := "motions_of_area"
 	if model.StreetOf(caller.AreaCode) == "" { // A county sees all motions, so use the index in the list's order.

@@ -119,8 +119,9 @@ func IsAuthentic(tx *gorm.DB, v *vault.Vault, m *model.Motion) (bool, error) {
 	return err == nil && m.MAC == MAC(v, m, h), err
 }
 
-// Authenticate computes and stores the MAC of a locked motion from its current rows. The caller must have published the
-// motion in this transaction, or verified its MAC before changing it.
+// Authenticate computes and stores the MAC of a locked motion from its current rows. Except in the one-time upgrade
+// that adds MACs, the caller must have published the motion in this transaction, or verified its MAC before changing
+// it.
 func Authenticate(tx *gorm.DB, v *vault.Vault, id string) error {
 	m, err := Read(tx, id)
 	if err != nil {
@@ -136,8 +137,9 @@ func Authenticate(tx *gorm.DB, v *vault.Vault, id string) error {
 	return nil
 }
 
-// KeepAuthentic runs change on a locked motion and recomputes its MAC. It returns ErrEvidenceBroken if a published
-// motion fails the MAC check beforehand, because a new MAC would then cover altered data.
+// KeepAuthentic runs change on a locked motion. If the motion is published and not yet ended, it also recomputes its
+// MAC. It returns ErrEvidenceBroken if such a motion fails the MAC check beforehand, because a new MAC would then cover
+// altered data.
 func KeepAuthentic(tx *gorm.DB, v *vault.Vault, m *model.Motion, change func() error) error {
 	if m.Stage != model.StagePublished {
 		return change()

@@ -41,12 +41,12 @@ type Base struct {
 	// Code returns the QR code image that opens a motion on the phone. It is nil if there is no mini-program, in which
 	// case people vote only on paper.
 	Code func(ctx context.Context, m *model.Motion) ([]byte, error)
-	// TextOwners queues an SMS about an entered paper ballot to a voter's owners who have not bound the home. It does
-	// nothing if SMS is disabled.
+	// TextOwners queues an SMS to say that staff have entered a paper ballot for a voter. It goes to the owners who have
+	// not linked an account to the home (绑定). It does nothing if SMS is disabled.
 	TextOwners func(tx *gorm.DB, motionID, voterID string) error
 
-	// Versions holds, for each type of object that an option can refer to, the function that looks it up in the owning
-	// service.
+	// Versions holds the lookup functions for the objects that a ballot option can stand for, such as a renewal scheme or
+	// a lift plan. Each function comes from the service that manages that type of object.
 	Versions map[model.RefType]FindVersion
 	Lifts    FindLifts
 
@@ -63,7 +63,7 @@ type Terms struct {
 	//
 	// Law: 物业管理条例 art. 14, 「应当于会议召开15日以前通知全体业主」.
 	NoticeDays int
-	// CountingDays is the default number of days between the close of voting and the seal.
+	// CountingDays is the default number of days from the close of voting until the result is made final (封存).
 	CountingDays int
 	// Principals is the number of owners that one agent may vote for at a time; the default is 3.
 	Principals int
@@ -138,8 +138,8 @@ func (s *Base) FindAnyForStaff(ctx context.Context, caller model.Caller, id stri
 	return m, nil
 }
 
-// ChangeMotion runs fn in a transaction with the motion locked, and recomputes its MAC. It waits for ballots in
-// progress, and later ballots wait for it. It returns ErrEvidenceBroken as KeepAuthentic does.
+// ChangeMotion runs fn in a transaction with the motion locked. It waits for ballots in progress, and later ballots
+// wait for it. It recomputes the MAC and returns ErrEvidenceBroken as KeepAuthentic does.
 func (s *Base) ChangeMotion(ctx context.Context, id string,
 	fn func(tx *gorm.DB, m *model.Motion) error) (*model.Motion, error) {
 	return s.changeLocked(ctx, id, func(tx *gorm.DB, m *model.Motion) error {

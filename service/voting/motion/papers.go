@@ -5,7 +5,8 @@ import (
 	"gongdi/model/rule/way"
 )
 
-// SQL conditions on the pending paper ballot of a voter (roll_voters, alias v).
+// SQL conditions on a paper ballot that staff have entered but that does not count yet. The voter is the row of
+// roll_voters with alias v.
 const (
 	waitingPaper = `v.unconfirmed > 0 AND EXISTS (SELECT 1 FROM ballots b WHERE b.motion_id = v.motion_id
 AND b.voter_id = v.id AND b.version = v.unconfirmed AND `
@@ -29,8 +30,8 @@ AND s.confirms = b.version AND `
 		"s.word = '' AND s.relation <> 'owner')))"
 )
 
-// SQL expressions on the paper ballots of a motion (alias m). Accepted phone answers do not count as paper ballots
-// here.
+// SQL expressions on the paper ballots of a motion (alias m). They leave out the phone answers of unverified residents
+// that a clerk accepted (核对计入).
 const (
 	receiptsKept  = "FROM paper_receipts r WHERE r.motion_id = m.id AND r.struck_at IS NULL AND r.of_answers = 0"
 	papersEntered = `FROM ballots b WHERE b.motion_id = m.id AND b.staff_id <> '' AND b.confirms = 0 AND b.word = ''

@@ -34,7 +34,8 @@ func (s *Base) QuestionnaireOf(db *gorm.DB, motionID string) (*model.Survey, err
 	return v, err
 }
 
-// Queries that select a motion's homes. Each takes the motion's id as its only argument.
+// Queries that select the IDs of the homes in a vote: those on its voter roll, or those whose voter has cast a valid
+// ballot. Each query takes the motion's ID as its only argument.
 const (
 	HomesOnRoll     = "SELECT property_id FROM roll_properties WHERE motion_id = ?"
 	homesTakingPart = `SELECT p.property_id FROM roll_properties p JOIN roll_voters v ON v.motion_id = p.motion_id
@@ -42,7 +43,8 @@ AND v.id = p.voter_id
 WHERE p.motion_id = ? AND v.choice NOT IN ('', 'invalid')`
 )
 
-// UpdateQuestionnaire synchronises a motion's questionnaire with the motion's stage, scope and dates.
+// UpdateQuestionnaire synchronises a motion's questionnaire with the motion's stage, scope and dates. If the motion is
+// a draft, it detaches the questionnaire instead.
 func (s *Base) UpdateQuestionnaire(tx *gorm.DB, m *model.Motion) error {
 	v, err := s.Surveys.LockOfMotion(tx, m.ID)
 	switch {

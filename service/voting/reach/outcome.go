@@ -78,8 +78,8 @@ func (s *Service) findOwnCall(tx *gorm.DB, caller model.Caller, m *model.Motion,
 const oneRowPerPerson = "SELECT MIN(id) FROM owners WHERE id IN ? GROUP BY name_index, phone_index"
 
 // saveOutcome replaces the outcome of a telephone call that reminded an owner to vote. It sets or clears the number's
-// "wrong number" flag, and notifies staff if a paper ballot is requested. It writes one audit log entry for each action
-// name in verbs.
+// "wrong number" flag, and notifies staff if a paper ballot is requested while voting has not closed. It writes an
+// audit log entry for each action name in verbs, and for a change of that flag.
 func (s *Service) saveOutcome(ctx context.Context, tx *gorm.DB, caller model.Caller, m *model.Motion,
 	call *model.PhoneCall, outcome model.CallOutcome, verbs ...string) error {
 	if wrong := outcome == model.CallWrongNumber; wrong || call.Outcome == model.CallWrongNumber {

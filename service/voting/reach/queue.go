@@ -14,7 +14,8 @@ import (
 const (
 	// holdLength is how long a phone number shown to one clerk for a reminder call (电话提醒) is withheld from other clerks.
 	holdLength = 15 * time.Minute
-	// retryAfter is the time until a number is due again after no answer, or after a request to call later.
+	// retryAfter is how long to wait before a phone number is offered for another reminder call, if nobody answered or the
+	// person asked to be called later.
 	retryAfter = 2 * time.Hour
 	// remindAfter is the time until a voter who was spoken to, but has not taken part, is due to be called again.
 	remindAfter = 3 * 24 * time.Hour
@@ -179,8 +180,8 @@ func (q *queue) compareEntries(a, b entry) int {
 	return order
 }
 
-// wasRung reports whether the latest reminder call to this voter went to this entry's phone number, rather than to a
-// co-owner's.
+// wasRung reports whether the latest reminder call that applies to this entry went to the entry's own phone number,
+// rather than to another, such as a co-owner's.
 func (e entry) wasRung() bool { return e.last != nil && e.last.Phone == e.Phone }
 
 func (e entry) lastAt() time.Time {

@@ -18,7 +18,8 @@ type Voter struct {
 	// Contacts are the living owners on the voter roll and their registered heirs, never a later buyer. An owner appears
 	// once for each home and phone number, or once without a number if none is known.
 	Contacts []Contact
-	// Residents are the ids of the bound accounts that may vote, including representatives and owners who have since sold.
+	// Residents are the IDs of the residents' accounts that may cast this voter's ballot. They include representatives,
+	// and owners who have sold the home since the voter roll was drawn up.
 	Residents []string
 }
 

@@ -163,7 +163,8 @@ func (s *Service) RequireOpenCheck(ctx context.Context, caller model.Caller, mot
 	return nil
 }
 
-// Report stores an owner's report of an error in their own home's entry on a voter roll that is open for checking.
+// Report stores an owner's report of an error in their own home's entry on a draft voter roll. The caller must first
+// make sure, with RequireOpenCheck, that the roll is open for checking.
 func (s *Service) Report(ctx context.Context, caller model.Caller, motionID, propertyID, words string,
 	pictures []string) (*model.RollReport, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*model.RollReport, error) {

@@ -20,7 +20,8 @@ import (
 const (
 	dropHome  = "DELETE FROM roll_properties WHERE motion_id = ? AND property_id = ?"
 	dropVoter = "DELETE FROM roll_voters WHERE motion_id = ? AND id = ?"
-	// placeOfHome selects the position for an added home: directly after the homes that precede it in door-to-door order.
+	// placeOfHome selects the position at which a home is inserted into a voter roll (表决名册): directly after the homes that
+	// precede it in door-to-door order.
 	placeOfHome = `SELECT COALESCE(MAX(h.position), 0) + 1 FROM roll_properties h JOIN properties p ON p.id = h.property_id
 JOIN properties own ON own.id = ? WHERE h.motion_id = ? AND p.sort_key < own.sort_key`
 	moveHomes = "UPDATE roll_properties SET position = position + 1 WHERE motion_id = ? AND position >= ?"

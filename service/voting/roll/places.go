@@ -88,7 +88,7 @@ JOIN properties p ON p.id = o.property_id WHERE o.motion_id = @id AND ` + regist
 SELECT 1 FROM roll_properties h WHERE h.motion_id = o.motion_id AND h.property_id = p.id) ORDER BY 7, 1`
 
 // CompareWithRegistry returns the differences between a motion's voter roll and the current registry, however the
-// changes were entered.
+// changes were entered. For a sealed or cancelled vote, it lists only the homes that were retired before publication.
 func (s *Service) CompareWithRegistry(ctx context.Context, m *model.Motion) (*RegistryChanges, error) {
 	db, c := s.DB.Read(ctx), &RegistryChanges{}
 	if err := db.Raw(OmittedLabels, m.ID).Scan(&c.Omitted).Error; err != nil {

@@ -16,8 +16,8 @@ import (
 )
 
 // Confirm queues the SMS batch (群发) whose preview had the given digest, and returns the batch's id. It queues nothing
-// and returns an error if the text or recipients have changed since the preview, or another batch was confirmed for the
-// vote.
+// and returns an error if, since the preview, the text or recipients have changed or another batch was confirmed for
+// the vote.
 //
 // Locking the motion blocks ballots, so the voter roll is read before the transaction and the lock is taken last. A
 // recipient who votes in between is skipped by checkBeforeSending, like one who votes later.

@@ -126,7 +126,7 @@ func (b *Meeting) Try(who model.Caller, v ballot.Vote) (ballot.Cast, error) {
 	return b.Ballots.Cast(b.Ctx, who, v)
 }
 
-// StillGranted calls authority.Service.StillGranted in a transaction, to check that an agent's proxy grant (委托) is
+// StillGranted calls authority.Service.LockActiveGrant in a transaction, to check that an agent's proxy grant (委托) is
 // still valid.
 func (b *Meeting) StillGranted(who model.Caller, e authority.Entitlement) error {
 	return store.Tx(b.Ctx, b.DB, func(tx *gorm.DB) error {

@@ -53,13 +53,14 @@ WHERE h.motion_id = w.motion_id AND h.property_id = w.property_id AND b.id = w.e
 AND c.version > b.version AND `
 )
 
-// SQL fragments on a poll (意愿征询).
+// SQL fragments for counting unverified residents' answers to a willingness poll (意愿征询).
 const (
 	// VoterHasAnswer is the SQL condition that a voter on a poll's roll (roll_voters, alias rv) already has a ballot that
 	// counts, is disputed or awaits confirmation.
 	VoterHasAnswer = "(rv.choice NOT IN ('', 'invalid') OR rv.invalid_reason = 'disputed' OR rv.unconfirmed > 0)"
-	// CouldCount is an SQL subquery that counts the unverified residents' undecided answers to a poll (motions, alias m),
-	// for voters who have no ballot yet.
+	// CouldCount is an SQL subquery on a willingness poll (motions, alias m). It counts the answers that unverified
+	// residents gave by phone and that still await a clerk's decision. Answers for a voter who already has a ballot are
+	// left out.
 	CouldCount = "(SELECT COUNT(*) " + waitingOfVoters + "w.motion_id = m.id AND NOT " + VoterHasAnswer + ")"
 
 	waitingOfVoters = `FROM waiting_answers w CROSS JOIN roll_properties rp ON rp.motion_id = w.motion_id
