@@ -127,7 +127,7 @@ func (h *handlers) showMe(ctx context.Context, _ *struct{}) (*api.Body[meBody], 
 
 func newPersonBody(r model.Resident) personBody { return personBody{ID: r.ID, Nickname: r.Nickname} }
 
-func newBindingBody(b binding.BindingView) TieBody {
+func newBindingBody(b binding.View) TieBody {
 	return TieBody{
 		ID: b.ID, PropertyID: b.PropertyID, Label: b.Label, EstateID: b.EstateID, Estate: b.Estate,
 		BuildingID: b.BuildingID, Building: b.Building, UnitID: b.UnitID, Unit: b.Unit, Community: b.Community,

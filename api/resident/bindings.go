@@ -31,7 +31,7 @@ func (h *handlers) registerBindings(a *api.API) {
 
 // describeBindings converts the caller's bindings to homes (绑定) to response bodies. Each includes the poll and survey
 // answers that the resident gave before being verified.
-func (h *handlers) describeBindings(ctx context.Context, bindings ...binding.BindingView) (_ []TieBody, err error) {
+func (h *handlers) describeBindings(ctx context.Context, bindings ...binding.View) (_ []TieBody, err error) {
 	bodies := make([]TieBody, len(bindings))
 	for i, b := range bindings {
 		bodies[i] = newBindingBody(b)
@@ -42,7 +42,7 @@ func (h *handlers) describeBindings(ctx context.Context, bindings ...binding.Bin
 	return bodies, nil
 }
 
-func (h *handlers) answerWithBinding(ctx context.Context, b binding.BindingView) (*api.Body[TieBody], error) {
+func (h *handlers) answerWithBinding(ctx context.Context, b binding.View) (*api.Body[TieBody], error) {
 	bodies, err := h.describeBindings(ctx, b)
 	if err != nil {
 		return nil, err

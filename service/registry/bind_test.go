@@ -212,7 +212,7 @@ func TestAPatientNeighbourNeverBecomesTheOwner(t *testing.T) {
 			}
 			o.now = o.now.Add(24 * time.Hour)
 		}
-		wife := func() binding.BindingView {
+		wife := func() binding.View {
 			b, err := o.bind(o.resident(), door, "阿依古丽·买买提", zhou[12:])
 			o.must(err)
 			return b

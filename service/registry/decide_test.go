@@ -13,7 +13,7 @@ import (
 )
 
 // waiting makes a pending binding of somebody who names an owner.
-func (o *office) waiting() binding.BindingView {
+func (o *office) waiting() binding.View {
 	o.t.Helper()
 	b, err := o.request(o.resident(), binding.BindRequest{
 		PropertyID: o.door(door), Name: "李某某", PhoneCode: phoneOfZhou, Relation: model.RelationOwner,
@@ -26,7 +26,7 @@ func TestTheCommunitySeesWhatARequestMatches(t *testing.T) {
 	each(t, func(t *testing.T, o *office) {
 		o.settle()
 		b := o.waiting()
-		cases, total, err := o.ListBindings(o.ctx, clerkOf(firstCode), binding.BindingFilter{Status: model.BindingPending,
+		cases, total, err := o.ListBindings(o.ctx, clerkOf(firstCode), binding.Filter{Status: model.BindingPending,
 			Page: registry.Page{Limit: 10}})
 		o.must(err)
 		if total != 1 || len(cases) != 1 {
@@ -40,7 +40,7 @@ func TestTheCommunitySeesWhatARequestMatches(t *testing.T) {
 			strings.Contains(second.NameMasked, "依古丽") {
 			t.Errorf("%+v", c.Owners)
 		}
-		for name, of := range map[string]binding.BindingFilter{
+		for name, of := range map[string]binding.Filter{
 			"another status": {Status: model.BindingVerified}, "another estate": {EstateID: "none"},
 		} {
 			of.Limit = 10
@@ -49,7 +49,7 @@ func TestTheCommunitySeesWhatARequestMatches(t *testing.T) {
 			}
 		}
 		if _, total, err := o.ListBindings(o.ctx, clerkOf("520523001009"),
-			binding.BindingFilter{Page: registry.Page{Limit: 10}}); err != nil || total != 0 {
+			binding.Filter{Page: registry.Page{Limit: 10}}); err != nil || total != 0 {
 			t.Errorf("another community sees %d (%v)", total, err)
 		}
 	})
@@ -129,7 +129,7 @@ func TestOfTwoClerksOneDecides(t *testing.T) {
 }
 
 // asking is a request that tries nothing.
-func (o *office) asking() binding.BindingView {
+func (o *office) asking() binding.View {
 	o.t.Helper()
 	b, err := o.request(o.resident(), binding.BindRequest{PropertyID: o.door(door), Name: "王某某",
 		Relation: model.RelationFamily})

@@ -259,14 +259,14 @@ func (o *office) correct(label string, c registry.Correction) registry.HomeRecor
 }
 
 // bind asks to be bound as owner by name and last six.
-func (o *office) bind(who model.Caller, label, name, last6 string) (binding.BindingView, error) {
+func (o *office) bind(who model.Caller, label, name, last6 string) (binding.View, error) {
 	o.t.Helper()
 	return o.request(who, binding.BindRequest{PropertyID: o.door(label), Name: name, IDLast6: last6,
 		Relation: model.RelationOwner})
 }
 
 // request asks with the present privacy notice.
-func (o *office) request(who model.Caller, r binding.BindRequest) (binding.BindingView, error) {
+func (o *office) request(who model.Caller, r binding.BindRequest) (binding.View, error) {
 	o.t.Helper()
 	r.PrivacyVersion = o.privacyVersion()
 	return o.Bind(o.ctx, who, r)

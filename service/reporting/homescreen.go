@@ -41,7 +41,7 @@ type probe struct {
 // PlanHomeScreen finds out, with one SQL statement, which sections of a resident's home screen may have content. ties
 // are the resident's bindings to homes (绑定), as returned by BindingsOf.
 func (s *Service) PlanHomeScreen(ctx context.Context, residentID string,
-	ties []binding.BindingView) (*HomeScreen, error) {
+	ties []binding.View) (*HomeScreen, error) {
 	screen := &HomeScreen{}
 	var homes []string
 	for _, tie := range ties {
@@ -73,7 +73,7 @@ func (s *Service) PlanHomeScreen(ctx context.Context, residentID string,
 	return screen, nil
 }
 
-func (h *HomeScreen) addHome(tie binding.BindingView) {
+func (h *HomeScreen) addHome(tie binding.View) {
 	if !slices.Contains(h.Estates, tie.EstateID) {
 		h.Estates = append(h.Estates, tie.EstateID)
 	}

@@ -66,7 +66,7 @@ UNION ALL SELECT 3, 'collection', c.id, c.title, c.published_at, NULL, c.due_on 
 // readOutlook serves a resident whose request to link her account to a home (绑定申请) awaits verification. It returns the
 // votes, lift plans and fundraising collections (筹资) for which she needs to be verified, and how she can be verified.
 // It uses a single query, because every screen that she sees needs this data.
-func (s *Service) readOutlook(db *gorm.DB, b binding.BindingView) (o VerificationNeeds, _ error) {
+func (s *Service) readOutlook(db *gorm.DB, b binding.View) (o VerificationNeeds, _ error) {
 	var rows []struct {
 		OpenMatter
 		Phone                       string `gorm:"serializer:encrypted" vault:"resident.phone"`

@@ -49,7 +49,7 @@ type Participation struct {
 // lift plans and collections in which only a verified resident can take part. It runs no query if b is verified and the
 // resident gave no answers while unverified.
 func (s *Service) ReadParticipation(ctx context.Context, residentID string,
-	b binding.BindingView) (Participation, error) {
+	b binding.View) (Participation, error) {
 	db := s.DB.Read(ctx)
 	answers, err := s.readLatest(db, residentID, b)
 	if err != nil {
@@ -80,7 +80,7 @@ func (s *Service) ReadParticipation(ctx context.Context, residentID string,
 // readLatest returns the poll and survey answers to show with b, a resident's request to link their account to a home
 // (绑定申请). These are the answers that the resident gave while b was awaiting verification. Answers given during earlier
 // requests for the same home are included if a clerk accepted them.
-func (s *Service) readLatest(db *gorm.DB, residentID string, b binding.BindingView) ([]*answer, error) {
+func (s *Service) readLatest(db *gorm.DB, residentID string, b binding.View) ([]*answer, error) {
 	if !b.HasAnswers {
 		return nil, nil
 	}
@@ -98,7 +98,7 @@ func findAnswer(answers []*answer, subject Subject) *answer {
 	return nil
 }
 
-func (s *Service) describeRecent(db *gorm.DB, answers []*answer, b binding.BindingView) (recent []OwnAnswer, _ error) {
+func (s *Service) describeRecent(db *gorm.DB, answers []*answer, b binding.View) (recent []OwnAnswer, _ error) {
 	for _, a := range answers {
 		if a.DecidedAt != nil && a.DecidedAt.AddDate(0, 0, shownDays).Before(s.Now()) {
 			continue
@@ -117,7 +117,7 @@ func (s *Service) describeRecent(db *gorm.DB, answers []*answer, b binding.Bindi
 
 // describeOwn returns a poll or survey as an unverified resident sees it, with the status of their answer a. a is nil
 // if they have not answered. b is their request to be linked to the home (绑定申请).
-func (s *Service) describeOwn(q Question, a *answer, b binding.BindingView) OwnAnswer {
+func (s *Service) describeOwn(q Question, a *answer, b binding.View) OwnAnswer {
 	own := q.describe(s.Now())
 	own.CanAnswer = own.CanAnswer && b.Status == model.BindingPending
 	if a == nil {

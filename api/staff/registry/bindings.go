@@ -83,7 +83,7 @@ func (h *handlers) listBindings(ctx context.Context, in *struct {
 	Queue      string              `query:"queue" enum:"unlisted,review,decided,to_answer" doc:"owners who were passed and are not on the list; what waits for a second person; what a person decided, the latest first; or the to_answer requests, which status=pending lists only with property_id"`
 	Masked     bool                `query:"masked" doc:"mask the names; else reading them is logged"`
 }) (*api.Body[api.List[caseBody]], error) {
-	cases, total, err := h.Bindings.ListBindings(ctx, api.Caller(ctx), binding.BindingFilter{
+	cases, total, err := h.Bindings.ListBindings(ctx, api.Caller(ctx), binding.Filter{
 		Status: in.Status, EstateID: in.EstateID, PropertyID: in.PropertyID, Queue: in.Queue, Page: toPage(in.Page),
 	})
 	if err != nil {
@@ -118,14 +118,14 @@ func (h *handlers) followUpTries(ctx context.Context, in *struct {
 	return nil, h.Bindings.FollowUpTries(ctx, api.Caller(ctx), in.PropertyID, in.Body.Reason)
 }
 
-func answerWithBinding(b binding.BindingView, err error) (*api.Body[TieBody], error) {
+func answerWithBinding(b binding.View, err error) (*api.Body[TieBody], error) {
 	if err != nil {
 		return nil, err
 	}
 	return api.Answer(newBindingBody(b)), nil
 }
 
-func newBindingBody(b binding.BindingView) TieBody {
+func newBindingBody(b binding.View) TieBody {
 	return TieBody{
 		ID: b.ID, PropertyID: b.PropertyID, Label: b.Label, EstateID: b.EstateID, Estate: b.Estate,
 		Relation: b.Relation,
@@ -134,7 +134,7 @@ func newBindingBody(b binding.BindingView) TieBody {
 	}
 }
 
-func caseOf(c binding.BindingReview) caseBody {
-	return caseBody{TieBody: newBindingBody(c.BindingView), Name: c.Name, PhoneMasked: c.PhoneMasked, Owners: c.Owners,
+func caseOf(c binding.Review) caseBody {
+	return caseBody{TieBody: newBindingBody(c.View), Name: c.Name, PhoneMasked: c.PhoneMasked, Owners: c.Owners,
 		EndedBefore: c.EndedBefore, Unlisted: c.Unlisted, NeedsSecond: c.AwaitsSecond, ToAnswer: c.ToAnswer}
 }

@@ -59,9 +59,9 @@ type pastBinding struct {
 // mostBound is the maximum number of a home's bindings that are loaded, past ones included.
 const mostBound = 1000
 
-func (h *handlers) listBoundTo(ctx context.Context, propertyID string) ([]binding.BindingReview, error) {
+func (h *handlers) listBoundTo(ctx context.Context, propertyID string) ([]binding.Review, error) {
 	cases, _, err := h.Bindings.ListBindings(ctx, api.Caller(ctx),
-		binding.BindingFilter{PropertyID: propertyID, Page: registry.Page{Limit: mostBound}})
+		binding.Filter{PropertyID: propertyID, Page: registry.Page{Limit: mostBound}})
 	return cases, err
 }
 
@@ -155,7 +155,7 @@ func (h *handlers) revealHomeCases(ctx context.Context, in *staff.ReasonBody) (*
 	return api.Answer(api.ListOf(cases, total, casebody.ListedCase(h.Complaints.Now()))), nil
 }
 
-func boundOf(c binding.BindingReview) boundBody {
+func boundOf(c binding.Review) boundBody {
 	return boundBody{
 		ID: c.ID, Relation: c.Relation, Status: c.Status, Proof: c.Proof,
 		NameMasked: roster.MaskName(roster.Person, c.Name), PhoneMasked: c.PhoneMasked, CreatedAt: c.CreatedAt,

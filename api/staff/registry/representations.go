@@ -110,7 +110,7 @@ func (h *handlers) listRepresentations(ctx context.Context, in *struct {
 	api.Page
 	Status model.RepresentationStatus `query:"status" enum:"@representation_status"`
 }) (*api.Body[api.List[representationBody]], error) {
-	rows, total, err := h.Representations.RepresentationsOf(ctx, api.Caller(ctx), representation.RepresentationFilter{
+	rows, total, err := h.Representations.RepresentationsOf(ctx, api.Caller(ctx), representation.Filter{
 		Status: in.Status, Offset: in.Offset(), Limit: in.PageSize,
 	})
 	if err != nil {

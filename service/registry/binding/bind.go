@@ -49,18 +49,18 @@ var lastSix = regexp.MustCompile(`^[0-9A-Z]{5,6}$`)
 // verified by the listed phone number alone. Other requests are left pending, and the response never reveals which part
 // did not match. Even a matching request can be left pending, for example if staff have unbound the account from this
 // home before. It returns ErrTooManyTries or identity.ErrPrivacyNotAccepted where these apply.
-func (s *Service) Bind(ctx context.Context, caller model.Caller, r BindRequest) (BindingView, error) {
+func (s *Service) Bind(ctx context.Context, caller model.Caller, r BindRequest) (View, error) {
 	if err := r.normalizeRequest(); err != nil {
-		return BindingView{}, err
+		return View{}, err
 	}
 	if err := s.Identity.CheckPrivacy(s.DB.Read(ctx), r.PropertyID, r.PrivacyVersion); err != nil {
-		return BindingView{}, err
+		return View{}, err
 	}
 	c := claim{BindRequest: r, residentID: caller.ID}
 	c.phone, c.refused = s.preparePhone(ctx, c)
-	return store.Do(ctx, s.DB, func(tx *gorm.DB) (BindingView, error) {
+	return store.Do(ctx, s.DB, func(tx *gorm.DB) (View, error) {
 		if c.refused != nil {
-			return BindingView{}, c.refused
+			return View{}, c.refused
 		}
 		return s.bindHome(ctx, tx, c)
 	})
@@ -123,25 +123,25 @@ AND resident_id = ? AND property_id = ? ORDER BY id`
 
 // bindHome stores a binding request. It locks the resident and then the home, so that failed attempts are counted
 // exactly even under concurrent requests.
-func (s *Service) bindHome(ctx context.Context, tx *gorm.DB, c claim) (BindingView, error) {
+func (s *Service) bindHome(ctx context.Context, tx *gorm.DB, c claim) (View, error) {
 	if err := s.DB.LockRows(tx, "residents", "id = ?", c.residentID); err != nil {
-		return BindingView{}, err
+		return View{}, err
 	}
 	p, err := s.lockHome(tx, c.PropertyID)
 	if errors.Is(err, fault.ErrNotFound) {
-		return BindingView{}, errUnknownHome
+		return View{}, errUnknownHome
 	}
 	if err != nil {
-		return BindingView{}, err
+		return View{}, err
 	}
 	if p.RetiredAt != nil {
-		return BindingView{}, registry.ErrPropertyRetired
+		return View{}, registry.ErrPropertyRetired
 	}
 	if err := s.storeConsentAndPhone(ctx, tx, c); err != nil {
-		return BindingView{}, err
+		return View{}, err
 	}
 	if c.home, err = s.readHomeBindings(tx, c.residentID, c.PropertyID); err != nil {
-		return BindingView{}, err
+		return View{}, err
 	}
 	for _, b := range c.home.standing {
 		if b.ActiveAt(s.Now()) && b.Relation == c.Relation {
@@ -150,18 +150,18 @@ func (s *Service) bindHome(ctx context.Context, tx *gorm.DB, c claim) (BindingVi
 	}
 	b, because, err := s.makeBinding(tx, c)
 	if err != nil {
-		return BindingView{}, err
+		return View{}, err
 	}
 	b.EstateID = p.EstateID
 	if err := s.ReplaceBinding(tx, b, c.home.standing); err != nil {
-		return BindingView{}, err
+		return View{}, err
 	}
 	if err := s.notifyOtherOwners(tx, b, p.Label, c.home.owners); err != nil {
-		return BindingView{}, err
+		return View{}, err
 	}
 	if because == NothingMatched {
 		if err := s.warnOwners(tx, b, p.Label); err != nil {
-			return BindingView{}, err
+			return View{}, err
 		}
 	}
 	out, err := s.ReadBinding(tx, b.ID)

@@ -13,8 +13,8 @@ import (
 	"gongdi/service/registry"
 )
 
-// BindingView is a resident's binding (绑定) to a home, as displayed to that resident.
-type BindingView struct {
+// View is a resident's binding (绑定) to a home, as displayed to that resident.
+type View struct {
 	ID         string
 	PropertyID string
 	Label      string
@@ -70,19 +70,19 @@ FROM bindings b JOIN properties p ON p.id = b.property_id JOIN estates e ON e.id
 LEFT JOIN buildings g ON g.id = p.building_id LEFT JOIN units u ON u.id = p.unit_id AND p.retired_at IS NULL WHERE `
 
 // ReadBinding returns a binding as displayed to its resident. The caller must have authorized the access.
-func (s *Service) ReadBinding(tx *gorm.DB, id string) (BindingView, error) {
-	var b BindingView
+func (s *Service) ReadBinding(tx *gorm.DB, id string) (View, error) {
+	var b View
 	if err := tx.Raw(boundFrom+"b.id = ?", id).Take(&b).Error; err != nil {
-		return BindingView{}, fmt.Errorf("read binding %s: %w", id, err)
+		return View{}, fmt.Errorf("read binding %s: %w", id, err)
 	}
-	rows := []BindingView{b}
+	rows := []View{b}
 	err := fillPhotos(tx, rows)
 	return rows[0], err
 }
 
 // BindingsOf returns a resident's active, pending and rejected bindings, the oldest first, with retired homes last.
-func (s *Service) BindingsOf(ctx context.Context, residentID string) ([]BindingView, error) {
-	var rows []BindingView
+func (s *Service) BindingsOf(ctx context.Context, residentID string) ([]View, error) {
+	var rows []View
 	err := s.DB.Read(ctx).Raw(boundFrom+"b.resident_id = ? AND (b.status IN ('pending', 'rejected') OR "+
 		registry.ActiveBinding+
 		") ORDER BY p.retired_at, b.created_at, b.id", residentID, s.Now()).Scan(&rows).Error

@@ -19,8 +19,8 @@ import (
 // proof again. A new link stays pending if Bind would also leave it for the community office to verify. If any home is
 // not that owner's, the whole request is rejected. Repeating the request returns the same links.
 func (s *Service) BindOtherHomes(ctx context.Context, caller model.Caller,
-	propertyIDs []string) ([]BindingView, error) {
-	return store.Do(ctx, s.DB, func(tx *gorm.DB) ([]BindingView, error) {
+	propertyIDs []string) ([]View, error) {
+	return store.Do(ctx, s.DB, func(tx *gorm.DB) ([]View, error) {
 		if _, err := identity.HoldResident(s.DB, tx, caller.ID); err != nil {
 			return nil, err
 		}
@@ -40,7 +40,7 @@ func (s *Service) BindOtherHomes(ctx context.Context, caller model.Caller,
 		if err != nil {
 			return nil, err
 		}
-		bound := make([]BindingView, len(homes))
+		bound := make([]View, len(homes))
 		for i := range homes {
 			if bound[i], err = s.bindOwnedHome(tx, &homes[i]); err != nil {
 				return nil, err
@@ -71,18 +71,18 @@ func (s *Service) pickOwnedHomes(tx *gorm.DB, residentID string, ids []string) (
 	return all, slices.DeleteFunc(owned, func(h ownedHome) bool { return !slices.Contains(ids, h.PropertyID) }), nil
 }
 
-func (s *Service) bindOwnedHome(tx *gorm.DB, home *ownedHome) (BindingView, error) {
+func (s *Service) bindOwnedHome(tx *gorm.DB, home *ownedHome) (View, error) {
 	source := home.source
 	bound, err := s.readHomeBindings(tx, source.ResidentID, home.PropertyID)
 	if err != nil {
-		return BindingView{}, err
+		return View{}, err
 	}
 	if i := slices.IndexFunc(bound.standing, s.isAlreadyAdded); i >= 0 {
 		return s.ReadBinding(tx, bound.standing[i].ID)
 	}
 	because, err := s.checkOwnedHome(tx, home, bound)
 	if err != nil {
-		return BindingView{}, err
+		return View{}, err
 	}
 	b := &model.Binding{
 		ID: store.NewID(), ResidentID: source.ResidentID, PropertyID: home.PropertyID, EstateID: home.EstateID,
@@ -97,10 +97,10 @@ func (s *Service) bindOwnedHome(tx *gorm.DB, home *ownedHome) (BindingView, erro
 		b.DecidedAt = &b.CreatedAt
 	}
 	if err := s.ReplaceBinding(tx, b, bound.standing); err != nil {
-		return BindingView{}, err
+		return View{}, err
 	}
 	if err := s.notifyOtherOwners(tx, b, home.Label, bound.owners); err != nil {
-		return BindingView{}, err
+		return View{}, err
 	}
 	out, err := s.ReadBinding(tx, b.ID)
 	out.Pending = because

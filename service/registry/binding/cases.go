@@ -12,21 +12,21 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// BindingReview is a binding request (绑定申请) as displayed to the community staff who decide it. Name is the name that
+// Review is a binding request (绑定申请) as displayed to the community staff who decide it. Name is the name that
 // the resident entered, unmasked, because a clerk compares it with the ID document. Data from the owners' list stays
 // masked.
-type BindingReview struct {
-	BindingView
+type Review struct {
+	View
 	Name        string
 	PhoneMasked string
 	Owners      []OwnerMatch
-	BindingFlags
+	Flags
 	OnOldPhone bool // the binding was verified by a phone number that is no longer listed for that owner
 }
 
-// BindingFlags holds the flags that staff see beside a binding (绑定): whether it can be ended, and what else they should
+// Flags holds the flags that staff see beside a binding (绑定): whether it can be ended, and what else they should
 // know about the account at that home.
-type BindingFlags struct {
+type Flags struct {
 	Endable      bool
 	Former       bool // the account may still vote, as a seller, in votes published before the sale
 	EndedBefore  bool // staff have ended a binding of this account to the home before
@@ -44,8 +44,8 @@ type OwnerMatch struct {
 }
 
 type caseRow struct {
-	BindingView
-	BindingFlags
+	View
+	Flags
 	Name, Phone, OwnerID string
 	DigitsOwnerID        string
 	// SourcePhone is set if this link between an account and a home (绑定) reused the identity proof given for another home.
@@ -72,8 +72,8 @@ AND (b.status <> 'verified' OR ` + registry.ActiveBinding + ")"
 // list that awaits a second clerk's confirmation.
 func AwaitsSecond(alias string) string { return endings.IsProposed(KindMending, alias+".id") }
 
-// BindingFilter is the filter and page for the staff's list of bindings. Empty fields are ignored.
-type BindingFilter struct {
+// Filter is the filter and page for the staff's list of bindings. Empty fields are ignored.
+type Filter struct {
 	Status     model.BindingStatus
 	EstateID   string
 	PropertyID string
@@ -84,7 +84,7 @@ type BindingFilter struct {
 // ListBindings returns a page of the bindings in the caller's area that match the filter, by default the oldest first,
 // and their total number.
 func (s *Service) ListBindings(ctx context.Context, caller model.Caller,
-	c BindingFilter) ([]BindingReview, int64, error) {
+	c Filter) ([]Review, int64, error) {
 	from, args := casesFrom, []any{access.Area(caller.AreaCode), s.Now()}
 	if c.Status != "" {
 		from, args = from+" AND b.status = ?", append(args, c.Status)
@@ -122,7 +122,7 @@ func (s *Service) ListBindings(ctx context.Context, caller model.Caller,
 	return cases, total, err
 }
 
-func (s *Service) newCases(ctx context.Context, rows []caseRow) ([]BindingReview, error) {
+func (s *Service) newCases(ctx context.Context, rows []caseRow) ([]Review, error) {
 	if len(rows) == 0 {
 		return nil, nil
 	}
@@ -134,7 +134,7 @@ func (s *Service) newCases(ctx context.Context, rows []caseRow) ([]BindingReview
 	if err != nil {
 		return nil, err
 	}
-	cases := make([]BindingReview, 0, len(rows))
+	cases := make([]Review, 0, len(rows))
 	for _, r := range rows {
 		c, err := s.compareWithOwners(r, owners[r.PropertyID])
 		if err != nil {
@@ -145,18 +145,18 @@ func (s *Service) newCases(ctx context.Context, rows []caseRow) ([]BindingReview
 	return cases, nil
 }
 
-func (s *Service) compareWithOwners(r caseRow, owners []model.Owner) (BindingReview, error) {
+func (s *Service) compareWithOwners(r caseRow, owners []model.Owner) (Review, error) {
 	name, err := s.Vault.Decrypt(registry.BoundNameField, r.Name)
 	if err != nil {
-		return BindingReview{}, fmt.Errorf("read binding %s: %w", r.ID, err)
+		return Review{}, fmt.Errorf("read binding %s: %w", r.ID, err)
 	}
 	phone, err := s.Vault.Decrypt(registry.BoundPhoneField, r.Phone)
 	if err != nil {
-		return BindingReview{}, fmt.Errorf("read binding %s: %w", r.ID, err)
+		return Review{}, fmt.Errorf("read binding %s: %w", r.ID, err)
 	}
-	c := BindingReview{BindingView: r.BindingView, Name: name, PhoneMasked: rule.MaskPhone(phone),
-		BindingFlags: r.BindingFlags,
-		OnOldPhone:   r.Status == model.BindingVerified && r.Proof == model.ProofRosterPhone}
+	c := Review{View: r.View, Name: name, PhoneMasked: rule.MaskPhone(phone),
+		Flags:      r.Flags,
+		OnOldPhone: r.Status == model.BindingVerified && r.Proof == model.ProofRosterPhone}
 	phoneIndex := s.Vault.Index(registry.OwnerPhoneField, phone)
 	if r.SourcePhone != "" && r.SourcePhone == phoneIndex {
 		c.OnOldPhone = false

@@ -35,10 +35,10 @@ const endOthers = `UPDATE bindings SET status = 'ended', decided_at = ? WHERE st
 AND resident_id = ? AND property_id = ? AND id <> ?`
 
 // Reject rejects a pending binding request and sends the reason to the resident.
-func (s *Service) Reject(ctx context.Context, caller model.Caller, id, reason string) (BindingView, error) {
+func (s *Service) Reject(ctx context.Context, caller model.Caller, id, reason string) (View, error) {
 	reason, err := registry.CheckReason(reason)
 	if err != nil {
-		return BindingView{}, err
+		return View{}, err
 	}
 	return s.decideBinding(ctx, caller, id, reason,
 		func(_ *gorm.DB, b *model.Binding, p *model.Property) (messages.Notification, error) {
@@ -50,17 +50,17 @@ func (s *Service) Reject(ctx context.Context, caller model.Caller, id, reason st
 // decideBinding locks a pending binding request, lets fn decide it, and stores the decision. It locks the home before
 // the binding, to keep the usual lock order.
 func (s *Service) decideBinding(ctx context.Context, caller model.Caller, id, grounds string,
-	fn func(*gorm.DB, *model.Binding, *model.Property) (messages.Notification, error)) (BindingView, error) {
+	fn func(*gorm.DB, *model.Binding, *model.Property) (messages.Notification, error)) (View, error) {
 	if err := s.CheckBindingInArea(ctx, caller, id); err != nil {
-		return BindingView{}, err
+		return View{}, err
 	}
-	return store.Do(ctx, s.DB, func(tx *gorm.DB) (BindingView, error) {
+	return store.Do(ctx, s.DB, func(tx *gorm.DB) (View, error) {
 		b, p, err := s.lockBinding(tx, id)
 		if err != nil {
-			return BindingView{}, err
+			return View{}, err
 		}
 		if b.Status != model.BindingPending {
-			return BindingView{}, ErrBindingDecided
+			return View{}, ErrBindingDecided
 		}
 		now := s.Now()
 		b.DecidedBy = caller.ID
@@ -68,10 +68,10 @@ func (s *Service) decideBinding(ctx context.Context, caller model.Caller, id, gr
 		b.AnsweredAt = &now
 		told, err := fn(tx, b, p)
 		if err != nil {
-			return BindingView{}, err
+			return View{}, err
 		}
 		if err := s.storeDecision(ctx, tx, caller, b, told, grounds); err != nil {
-			return BindingView{}, err
+			return View{}, err
 		}
 		return s.ReadBinding(tx, id)
 	})

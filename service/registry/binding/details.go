@@ -54,37 +54,37 @@ func (s *Service) setDetails(tx *gorm.DB, b *model.Binding, d Details, earlier m
 // (绑定申请). It compares nothing with the owners' list, so it does not count towards the limit on failed matching
 // attempts. It returns ErrBindingDecided if the request is no longer pending.
 func (s *Service) AddDetails(ctx context.Context, caller model.Caller, id, name string,
-	d Details) (BindingView, error) {
+	d Details) (View, error) {
 	if err := s.CheckOwnBinding(ctx, caller, id); err != nil {
-		return BindingView{}, err
+		return View{}, err
 	}
 	if err := d.normalizePhone(); err != nil {
-		return BindingView{}, err
+		return View{}, err
 	}
-	return store.Do(ctx, s.DB, func(tx *gorm.DB) (BindingView, error) { return s.storeDetails(tx, id, name, d) })
+	return store.Do(ctx, s.DB, func(tx *gorm.DB) (View, error) { return s.storeDetails(tx, id, name, d) })
 }
 
-func (s *Service) storeDetails(tx *gorm.DB, id, name string, d Details) (BindingView, error) {
+func (s *Service) storeDetails(tx *gorm.DB, id, name string, d Details) (View, error) {
 	b, _, err := s.lockBinding(tx, id)
 	if err != nil {
-		return BindingView{}, err
+		return View{}, err
 	}
 	if b.Status != model.BindingPending {
-		return BindingView{}, ErrBindingDecided
+		return View{}, ErrBindingDecided
 	}
 	if err := s.setMissingName(b, name); err != nil {
-		return BindingView{}, err
+		return View{}, err
 	}
 	if d.FileIDs, err = takePhotos(tx, b.ResidentID, []model.Binding{*b}, d.FileIDs); err != nil {
-		return BindingView{}, err
+		return View{}, err
 	}
 	if err := s.setDetails(tx, b, d, *b); err != nil {
-		return BindingView{}, err
+		return View{}, err
 	}
 	err = tx.Exec("UPDATE bindings SET name = ?, contact_phone = ?, to_answer = ? WHERE id = ?",
 		b.Name, b.ContactPhone, b.ToAnswer, id).Error
 	if err != nil {
-		return BindingView{}, fmt.Errorf("complete binding %s: %w", id, err)
+		return View{}, fmt.Errorf("complete binding %s: %w", id, err)
 	}
 	return s.ReadBinding(tx, id)
 }

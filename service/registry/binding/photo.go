@@ -68,7 +68,7 @@ func takePhotos(tx *gorm.DB, residentID string, from []model.Binding, named []st
 }
 
 // fillPhotos sets the FileIDs of the bindings that are pending.
-func fillPhotos(db *gorm.DB, bindings []BindingView) error {
+func fillPhotos(db *gorm.DB, bindings []View) error {
 	var pending []string
 	for _, b := range bindings {
 		if b.Status == model.BindingPending {

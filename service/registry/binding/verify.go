@@ -38,7 +38,7 @@ var errPhotoAlone = fault.InvalidField("body.seen", "证件后六位和电话都
 // Verify approves a pending request to link an account to a home (绑定), after the resident has proved their identity
 // (核实). It does not change the owners' list. If the approved owner is missing from that list, staff still have to
 // correct it.
-func (s *Service) Verify(ctx context.Context, caller model.Caller, id string, seen CheckMethod) (BindingView, error) {
+func (s *Service) Verify(ctx context.Context, caller model.Caller, id string, seen CheckMethod) (View, error) {
 	return s.decideBinding(ctx, caller, id, SeenWords[seen], func(tx *gorm.DB, b *model.Binding,
 		p *model.Property) (none messages.Notification, _ error) {
 		if p.RetiredAt != nil {
@@ -70,10 +70,10 @@ func (s *Service) Verify(ctx context.Context, caller model.Caller, id string, se
 // corrections take effect only after a second clerk confirms them, which that clerk does by calling VerifyAndMend with
 // the same correction.
 func (s *Service) VerifyAndMend(ctx context.Context, caller model.Caller, id string, m ListCorrection, reason string,
-	dryRun bool) (BindingView, *endings.View, error) {
+	dryRun bool) (View, *endings.View, error) {
 	waiting, err := s.findSameProposal(ctx, caller, id, m)
 	if err != nil {
-		return BindingView{}, nil, err
+		return View{}, nil, err
 	}
 	var view *endings.View
 	if waiting != "" {
@@ -83,7 +83,7 @@ func (s *Service) VerifyAndMend(ctx context.Context, caller model.Caller, id str
 		view, err = s.Endings.Submit(ctx, caller, q, dryRun)
 	}
 	if err != nil {
-		return BindingView{}, nil, err
+		return View{}, nil, err
 	}
 	bound, err := s.ReadBinding(s.DB.Read(ctx), id)
 	return bound, view, err

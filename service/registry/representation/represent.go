@@ -294,8 +294,8 @@ WHERE id IN ? AND status = 'active'`, ids).Error; err != nil {
 	})
 }
 
-// RepresentationFilter is the filter and page for a list of representations.
-type RepresentationFilter struct {
+// Filter is the filter and page for a list of representations.
+type Filter struct {
 	Status        model.RepresentationStatus
 	Offset, Limit int
 }
@@ -306,7 +306,7 @@ WHERE r.area_code BETWEEN ? AND (? = '' OR r.status = ?)`
 // RepresentationsOf returns a page of the representations in the caller's area, the oldest first, and their total
 // number.
 func (s *Service) RepresentationsOf(ctx context.Context, caller model.Caller,
-	q RepresentationFilter) ([]Representative, int64, error) {
+	q Filter) ([]Representative, int64, error) {
 	db := s.DB.Read(ctx)
 	ids, total, err := store.Page[string](db, store.List{
 		Of: "representations", Columns: "r.id", From: representationsOf, Order: "r.entered_at, r.id",
