@@ -288,7 +288,7 @@ test('without a number button, her name alone leads to a poll, and the code lead
   await page.locator('input:visible').first().fill('周测试')
   for (const words of ['同意条款，去投票', /^\s*同意(?!条款)/]) await button(page, words).tap()
   // She leaves before the page has read her answer back, so the phone's cache still has the open question.
-  await page.route(/\/answer\?/, (route) => route.abort())
+  await page.route(/\/answer\?(?!_method)/, (route) => route.abort())
   await button(page, '提交：同意').tap()
   await sees(page, '核对完，在首页的“消息”里看')
   await page.goto('about:blank')
