@@ -31,7 +31,7 @@ type Scheme struct {
 	PartsBy                   string // citation of the policy clause that defines the six groups of works; may be empty
 }
 
-// SchemeClass is one class of works in a renewal scheme (基础类, 完善类 or 提升类), with its work items.
+// SchemeClass is one class of works in a renewal scheme (such as 基础类, 完善类 or 提升类), with its work items.
 type SchemeClass struct {
 	Name  string
 	Lines []SchemeLine

@@ -111,10 +111,10 @@ type Consent struct {
 	ByBuilding                 []PlaceVotes
 }
 
-// FindConsent returns whether an estate's residents have consented to renewal. It takes the result of the finished
-// vote, survey or offline record (线下登记) with the highest priority. If that result is not a pass and another vote is
-// running, it may report the consent as pending instead. The conditions of project steps, the next steps, the progress
-// board (进展表) and reports all use this function.
+// FindConsent returns whether an estate's residents have consented to renewal. It normally takes the result of the
+// finished vote, survey or offline record (线下登记) with the highest priority; see findStanding for the exceptions. If
+// that result is not a pass and another vote is running, it may report the consent as pending instead. The conditions
+// of project steps, the next steps, the progress board (进展表) and reports all use this function.
 func (s *Sources) FindConsent() Consent {
 	standing := s.findStanding()
 	isOutranked := standing.Source == FromVote && !standing.yields()

@@ -255,7 +255,7 @@ var gateOf = map[Stage]Step{StageScheme: Design, StageVote: Design, StageWorks: 
 	StageAcceptance: Acceptance, StageEvaluation: Evaluation}
 
 // lastStageOf maps each of a project's official steps to the last progress stage (阶段) within that step. The step's
-// unmet conditions are shown under that stage, unless stageOfGap names an earlier one.
+// unmet conditions are shown under that stage, unless stageOfGap or newLack chooses another.
 var lastStageOf = map[Step]Stage{Survey: StageWillingness, Design: StageVote, Construction: StageWorks,
 	Acceptance: StageAcceptance, Evaluation: StageEvaluation}
 

@@ -333,8 +333,8 @@ func sideBySide(columns []column) []table {
 }
 
 // withSynonymsAlike helps to detect tables that stand side by side in a worksheet but use different headings, such as
-// 房号 and 室号. If the room, owner and area columns occur twice in the same order, it returns the columns with synonyms
-// replaced by one heading. Otherwise it returns them unchanged.
+// 房号 and 室号. If the room, owner and area columns occur at least twice in the same order, it returns the columns with
+// synonyms replaced by one heading. Otherwise it returns them unchanged.
 func withSynonymsAlike(columns []column) []column {
 	var order []field
 	for _, c := range columns {

@@ -123,9 +123,10 @@ func (s *Service) enterPaper(ctx context.Context, tx *gorm.DB, caller model.Call
 	return b.Standing, err
 }
 
-// continueEntry is used when staff enter the same paper ballot again, for example to add its receipt log entry (收票登记).
-// The new version b takes over the scans and the printed form's ID from the previous version, last. It also keeps the
-// state of the second check (复核), including any different choice that a checker read from the paper.
+// continueEntry is used when a paper ballot that is missing from the receipt log (收票登记) gets a new version, because it
+// is now logged or is admitted without a log entry. The new version b takes over the scans and the printed form's ID
+// from the previous version, last. It also keeps the state of the second check (复核), including any different choice
+// that a checker read from the paper.
 func continueEntry(tx *gorm.DB, b, last *model.Ballot, unlogged vote.Entry) error {
 	b.DoubleCheck = unlogged.Double
 	if b.SheetID == "" {
