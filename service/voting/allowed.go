@@ -30,8 +30,8 @@ var officeActions = []struct {
 	{"export_evidence", model.ExportEvidence, []model.Status{model.StatusClosed}},
 }
 
-// Allowed returns the actions that the caller may take on a motion now, so that the UI offers no action that would be
-// rejected.
+// Allowed returns the actions that the UI should offer the caller on a motion now. It goes by the caller's role and the
+// motion's status and hold (暂缓封存), so an action's own checks may still reject it.
 func (s *Service) Allowed(caller model.Caller, m *model.Motion) []string {
 	status, allowed := m.StatusAt(s.Now()), []string{}
 	if m.AssemblyID != "" { // These actions apply to the assembly, not to its questions.

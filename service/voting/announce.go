@@ -30,8 +30,8 @@ func (s *Service) WriteResultAnnouncement(ctx context.Context, caller model.Call
 	return s.WriteResultAnnouncementPart(ctx, caller, id, "", w)
 }
 
-// WriteResultAnnouncementPart is like WriteResultAnnouncement, but can write only the page that is posted on the wall,
-// or only the annex.
+// WriteResultAnnouncementPart is like WriteResultAnnouncement, but can write only the pages that are posted on the
+// wall, or only the annex.
 func (s *Service) WriteResultAnnouncementPart(ctx context.Context, caller model.Caller, id string,
 	part document.ResultPart,
 	w io.Writer) error {
@@ -94,7 +94,7 @@ func voterRow(d doors.Door) document.VoterRow {
 	return row
 }
 
-// recordExport writes an audit log entry for the export of a result.
+// recordExport writes an audit log entry for the export of a vote's document, such as its result or evidence.
 func (s *Service) recordExport(ctx context.Context, caller model.Caller, id string, right model.Right, verb,
 	reason string) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {

@@ -51,7 +51,7 @@ func newServiceCounts(sum doors.ServiceSummary, signed *evidence.ServiceRecord) 
 }
 
 // WriteServiceList writes the ballot delivery list (送达情况表). It is provisional until the vote is sealed, and is then
-// based on the signed record.
+// based on the signed record, if there is one.
 func (s *Service) WriteServiceList(ctx context.Context, caller model.Caller, m *model.Motion, w io.Writer) error {
 	m, err := s.SealIfOver(ctx, m)
 	if err != nil {

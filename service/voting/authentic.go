@@ -105,8 +105,8 @@ func (s *Service) lockAndCheck(tx *gorm.DB, m *model.Motion) (*records, Mismatch
 // empty. The reason is printed in the result. The owners are notified and may vote again while voting is open. Sealing
 // stays suspended (暂缓封存).
 //
-// It returns ErrNotHeld, ErrHoldByStreet or ErrNothingToVoid, or ErrEvidenceBroken if the motion or its voter roll was
-// altered.
+// Its errors include ErrNotHeld, ErrHoldByStreet and ErrNothingToVoid, and ErrEvidenceBroken if the motion or its voter
+// roll was altered.
 func (s *Service) VoidBallots(ctx context.Context, caller model.Caller, id string, voterIDs []string,
 	reason string) (*model.Motion, error) {
 	return s.ChangeMotion(ctx, id, func(tx *gorm.DB, m *model.Motion) error {
@@ -179,7 +179,7 @@ func (s *Service) notifyOfVoiding(tx *gorm.DB, m *model.Motion, voided model.Voi
 	return messages.Send(tx, owners, n, voided.VoidedAt)
 }
 
-// voidingsOf groups voided ballots by the street office's decision (same time and reason), in the form used in the
+// voidingsOf groups voided ballots by the decision that voided them (same time and reason), in the form used in the
 // signed result.
 func voidingsOf(voided []model.VoidedBallot) (out []evidence.Voiding) {
 	for _, b := range voided {

@@ -13,8 +13,8 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// CaveatHook is called when the decision of a motion or assembly question becomes, or stops being, annulled, replaced
-// or challenged (see model.Caveat). The last argument is the previous state.
+// CaveatHook is called when the model.Caveat of a motion or assembly question changes, for example because its decision
+// is annulled or replaced. The last argument is the previous caveat.
 type CaveatHook func(r *endings.Run, d Decided, before model.Caveat) error
 
 // saveEnds updates the record of which of a vote's decisions are annulled, replaced or challenged. The callback change
@@ -44,11 +44,12 @@ func (s *Service) saveEnds(r *endings.Run, m *model.Motion, change func(*model.D
 	return changed, nil
 }
 
-// hasEnds is the SQL condition that matches votes with an annulled, replaced or challenged decision.
+// hasEnds is the SQL condition that matches votes with a recorded annulment, replacement or challenge, even if the
+// challenged decision was later upheld.
 const hasEnds = "INSTR(decision_ends, 'motion_id') > 0"
 
 // ListWithCaveats returns an estate's motions and assembly questions whose signed outcome is annulled, replaced or
-// challenged.
+// suspended by a challenge. A challenge does not suspend a rejection.
 func ListWithCaveats(tx *gorm.DB, estateID string) ([]*model.Motion, error) {
 	return readQuestions(tx, func(m *model.Motion) bool { return m.Caveat() != "" },
 		"SELECT * FROM motions WHERE estate_id = ? AND "+hasEnds+" ORDER BY id", estateID)

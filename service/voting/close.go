@@ -18,10 +18,10 @@ import (
 // ErrEarlyCloseByStreet is returned when anyone but the street office tries to close a vote early (提前截止).
 var ErrEarlyCloseByStreet = fault.New(fault.Forbidden, "early_close_by_street", "提前截止须由街道办理")
 
-// Seal manually makes a vote's result final (封存). This is allowed during counting, unless an owner's denial of a ballot
-// (否认) is still undecided. Before voting closes (截止), or while the vote is on hold, only the street office may seal,
-// and must give a reason, which is printed in the result. If a record fails the integrity check, Seal puts the motion
-// on hold and returns ErrEvidenceBroken.
+// Seal manually makes a vote's result final (封存). This is allowed during counting. An owners' vote cannot be sealed
+// while an owner's denial of a ballot (否认) is still undecided. Before voting closes (截止), or while the vote is on hold,
+// only the street office may seal, and must give a reason, which is printed in the result. If a record fails the
+// integrity check, Seal puts the motion on hold and returns ErrEvidenceBroken.
 func (s *Service) Seal(ctx context.Context, caller model.Caller, id, reason string) (*model.Motion, error) {
 	if err := s.DetectOutage(ctx); err != nil {
 		return nil, err
@@ -110,8 +110,9 @@ func (s *Service) pauseVotes(ctx context.Context, caller model.Caller, id, reaso
 const motionsDue = `SELECT id FROM motions WHERE stage = ? AND count_until <= ? AND hold_reason = ''
 ORDER BY count_until LIMIT 100`
 
-// SealDue seals (封存) up to 100 motions whose counting period has ended, and updates the heartbeat used to detect
-// outages. It is safe to run concurrently. If one motion cannot be sealed, it still tries the rest of the batch.
+// SealDue seals (封存) up to 100 motions that are not on hold and whose counting period has ended, and updates the
+// heartbeat used to detect outages. It is safe to run concurrently. If one motion cannot be sealed, it still tries the
+// rest of the batch.
 func (s *Service) SealDue(ctx context.Context) error {
 	if err := s.DetectOutage(ctx); err != nil {
 		return err
@@ -129,9 +130,10 @@ func (s *Service) SealDue(ctx context.Context) error {
 	return errors.Join(failures...)
 }
 
-// sealIfDue finalises (封存) the result of a motion whose counting period has ended, unless it is already final, and
-// returns the motion. It suspends this (暂缓封存) if an owner says that a ballot is not theirs, or if an integrity check
-// fails. It may also postpone a poll's result while answers remain uncounted.
+// sealIfDue finalises (封存) the result of a motion whose counting period has ended, unless it is already final or on
+// hold, and returns the motion. It puts the motion on hold (暂缓封存) if an integrity check fails, or if, in an owners'
+// vote, an owner's denial of a ballot (否认) is undecided. It may also postpone a poll's result while answers remain
+// uncounted.
 func (s *Service) sealIfDue(ctx context.Context, id string) (*model.Motion, error) {
 	if err := s.DetectOutage(ctx); err != nil {
 		return nil, err

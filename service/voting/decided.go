@@ -81,8 +81,8 @@ func ListSealedLiftVotes(tx *gorm.DB, key *evidence.Key, estateID, unitID string
 }
 
 // ReadDecided returns a finished vote and the decision on each of its questions, in printed order. An owners' assembly
-// (业主大会) can have several questions; any other vote has one, the motion itself. It returns ErrResultBroken if the
-// stored texts differ from the signed ones.
+// (业主大会) can have several questions; any other vote has one, the motion itself. Fields such as the title are taken from
+// the signed result. It returns ErrResultBroken if, for example, the stored full text differs from the signed one.
 func ReadDecided(tx *gorm.DB, key *evidence.Key, voteID string) (*model.Motion, []Decided, error) {
 	m, err := motion.Read(tx, voteID)
 	if err != nil {
@@ -113,11 +113,12 @@ func (d Decision) Adopted() *count.Option {
 }
 
 // OutcomeFor returns the vote's outcome for one renewal scheme or lift plan, identified by ref. If the vote chose
-// between several options, the outcome is "passed" only if the winning option refers to ref. A nil ref accepts any
-// winner.
+// between several options, the outcome is "passed" only if the adopted option (see Adopted) refers to ref. A nil ref
+// accepts any adopted option.
 //
 // A vote that passed is suspended if some ballots were later ruled invalid (作废) and its outcome would change without
-// them. OutcomeFor then returns "undetermined" for the winning option and "not passed" for the other options.
+// them. While it is suspended, OutcomeFor returns "undetermined" for the adopted option and "not passed" for the other
+// options.
 func (d Decision) OutcomeFor(ref *model.OptionRef) vote.Outcome {
 	if ref != nil && d.isSuspended() && !d.IsSuspendedFor(ref) {
 		return vote.NotPassed
@@ -139,15 +140,15 @@ func (d Decision) isSuspended() bool {
 
 // IsSuspendedFor reports whether this vote adopted the renewal scheme or lift plan ref, but is now suspended. A vote is
 // suspended when ballots were ruled invalid after its result became final (封存), and its outcome would change without
-// them.
+// them. Upholding the decision (维持决定) lifts the suspension.
 func (d Decision) IsSuspendedFor(ref *model.OptionRef) bool {
 	upheld := d
 	upheld.Outcome = d.signed
 	return d.isSuspended() && upheld.OutcomeFor(ref) == vote.Passed
 }
 
-// LinkOption is called at publication for a ballot option that refers to a version of a scheme or lift plan (ref). It
-// records that the motion decides on that version. The last argument is the request field to name in a validation
+// LinkOption records that a motion decides on the version of a scheme or lift plan that a ballot option refers to
+// (ref). It is called at publication (see linkOptions). The last argument is the request field to name in a validation
 // error.
 type LinkOption func(tx *gorm.DB, m *model.Motion, ref *model.OptionRef, at string) error
 

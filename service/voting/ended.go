@@ -152,7 +152,7 @@ func (s *Service) announceStanding(r *endings.Run, whole, m *model.Motion) error
 }
 
 // notifyOfStanding sends n, a message that a decision's validity has changed, to the residents who receive the vote's
-// result: the voters, and owners who have bought a home since.
+// result, such as the voters and owners who have bought a home since.
 func (s *Service) notifyOfStanding(r *endings.Run, whole *model.Motion, n messages.Notification) error {
 	for last, told := "", 0; ; {
 		residents, err := s.Authority.ResidentsToNotify(r.Tx, whole, model.RemindResult, false, last, notifyBatchSize)
@@ -240,8 +240,8 @@ func (s *Service) checkAnnulments(db *gorm.DB, m *model.Motion) error {
 	return nil
 }
 
-// addCaveats returns the tally with the motion attached, so that it shows whether the decision is annulled, replaced or
-// challenged. It changes a copy, because the signed tally is shared.
+// addCaveats returns the tally with the motion attached if the decision is annulled, replaced or challenged, so that
+// the tally shows this. It changes a copy, because the signed tally is shared.
 func addCaveats(signed *count.Tally, m *model.Motion) *count.Tally {
 	if m == nil || m.Caveat() == "" {
 		return signed

@@ -14,7 +14,8 @@ import (
 	"gongdi/service/evidence"
 )
 
-// EstateVotes holds an estate's votes in every stage, with each assembly expanded into its questions.
+// EstateVotes holds the votes that ReadEstateVotes read for one estate. They can be in any stage, and each assembly is
+// expanded into its questions.
 type EstateVotes struct {
 	Motions     []*model.Motion // Estate-wide votes: the latest published first, then the drafts, newest first.
 	OfBuildings []*model.Motion // Votes of single buildings, in the same order as Motions.
@@ -29,7 +30,7 @@ ORDER BY published_at IS NULL, published_at DESC, id DESC`
 )
 
 // ReadEstateVotes reads the willingness polls, the assemblies and the votes on the given subjects for many estates, in
-// two SQL statements. The returned map has an entry for every estate.
+// up to two SQL statements. Votes of a single stairwell are left out. The returned map has an entry for every estate.
 func ReadEstateVotes(tx *gorm.DB, key *evidence.Key, opened *OpenedResults, estateIDs []string,
 	subjects []model.Subject) (map[string]*EstateVotes, error) {
 	motions, err := readQuestions(tx, func(*model.Motion) bool { return true }, votesOfEstates, estateIDs, subjects)
@@ -101,7 +102,8 @@ func (v *EstateVotes) OutcomeOf(m *model.Motion, ref *model.OptionRef) (vote.Out
 	return d.OutcomeFor(ref), err
 }
 
-// TotalsOf returns a motion's vote totals, which are zero until it is sealed.
+// TotalsOf returns a motion's vote totals, which are zero until it is sealed. If the motion has several options, only
+// the votes for one of them count as agreeing (see NewVoteState).
 func (v *EstateVotes) TotalsOf(m *model.Motion) (vote.Totals, error) {
 	d, err := v.decide(m)
 	return NewVoteState(m, d, nil).Totals, err
@@ -157,8 +159,8 @@ func (v *EstateVotes) listSealedPolls(of *model.Motion) []*model.Motion {
 
 func sealTime(m *model.Motion) time.Time { return *cmp.Or(m.SealedAt, new(time.Time)) }
 
-// ListSealed returns the estate's owners' votes on the given subjects whose result is final (封存), in the order in which
-// they became final.
+// ListSealed returns the owners' votes in v.Motions on the given subjects whose result is final (封存), in the order in
+// which they became final.
 func (v *EstateVotes) ListSealed(subjects ...model.Subject) ([]Decided, error) {
 	var all []Decided
 	for _, m := range v.Motions {

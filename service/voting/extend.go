@@ -20,7 +20,8 @@ import (
 // Extend postpones the close of voting (延期), and with it the end of counting. If inWorkingDays is true, counting ends
 // at the time that ProposeCountUntil returns for the new close.
 //
-// A vote can be extended until it closes, and in two cases afterwards:
+// A vote can be extended until it closes, but normally not while voting is paused. It can also be extended in two cases
+// afterwards:
 //   - Its final result is on hold (暂缓封存), other than for an owner's denial of a ballot (否认). Only the street office may
 //     extend such a vote, and doing so lifts the hold.
 //   - It is a willingness poll (意愿征询) that missed its quorum and is still being counted.

@@ -22,7 +22,8 @@ const (
 
 // AppendFinancing appends a statement of who would pay for a scheme (the argument financing) to the summary and text of
 // a draft motion or draft assembly question. If they contain the previous statement (the argument outdated), that is
-// replaced instead. A published vote is left unchanged.
+// replaced instead. Nothing is appended where the statement's first line is already present. A published vote is left
+// unchanged.
 func (s *Service) AppendFinancing(tx *gorm.DB, motionID, financing, outdated string) error {
 	of, err := motion.Read(tx, motionID)
 	if err != nil || of.Stage != model.StageDraft {

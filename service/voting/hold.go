@@ -42,7 +42,8 @@ var holdMessages = map[model.HoldReason][2]string{
 }
 
 // placeHold postpones the finalising of a published vote's result (暂缓封存). It records an event that is printed in the
-// result, and notifies the voters. It does not postpone if the vote has ended or the hold is redundant (see hadHold).
+// result, and notifies the voters. It does not postpone if the result is already final, the vote was cancelled, or the
+// hold is redundant (see hadHold).
 //
 // The motion stores only one hold, so a new hold normally overwrites the previous hold. A hold caused by restoring a
 // backup is overwritten only by a hold from another restore.
@@ -76,9 +77,9 @@ func (s *Service) notifyOfHold(tx *gorm.DB, m *model.Motion, reason model.HoldRe
 }
 
 // hadHold reports whether it would be redundant to suspend the finalising of a vote's result (暂缓封存) for the reason in
-// hold. For a server outage or a restored backup, it is redundant if another replica has already recorded the same
-// suspension. For a failed integrity check, it is redundant if the vote is suspended for any reason, because the check
-// runs again when the result is finalised.
+// hold. For a server outage or a restored backup, it is redundant if the same suspension was already recorded, for
+// example by another replica. For a failed integrity check, it is redundant if the vote is suspended for any reason,
+// because the check runs again when the result is finalised.
 func hadHold(tx *gorm.DB, m *model.Motion, hold model.Hold) (bool, error) {
 	if hold.Reason == model.HoldEvidenceBroken {
 		return m.HoldReason != "", nil
@@ -148,7 +149,8 @@ func mayDecideHold(caller model.Caller, m *model.Motion, reason string) error {
 const replicaSkew = time.Minute
 
 // endHold ends the suspension that kept a vote's result from being finalised (暂缓封存). The vote's dates stay the same,
-// except that a counting deadline (CountUntil) that has already passed is moved to now.
+// except that a counting deadline (CountUntil) that has already passed is moved to now, or to just after the last
+// ballot if that is later.
 func (s *Service) endHold(tx *gorm.DB, m *model.Motion) error {
 	now := s.Now()
 	m.SetHold(nil)
@@ -162,9 +164,12 @@ func (s *Service) endHold(tx *gorm.DB, m *model.Motion) error {
 	return err
 }
 
-// Resume lifts the suspension that kept a vote's result from becoming final (暂缓封存), and leaves the vote's dates
-// unchanged (按原定时间继续). If the counting period is already over, the result is due to be finalised at once. It returns
-// ErrNotHeld if the vote is not suspended, and ErrHoldByStreet unless the caller is the street office.
+// Resume lifts the suspension that kept a vote's result from becoming final (暂缓封存), and leaves the voting period
+// unchanged (按原定时间继续). If the counting period is already over, the result is due to be finalised at once. Only the
+// street office may resume, and it must give a reason.
+//
+// It returns ErrNotHeld if the vote is not suspended, and ErrDenialOpen if the suspension is for an owner's denial of a
+// ballot (否认).
 func (s *Service) Resume(ctx context.Context, caller model.Caller, id, reason string) (*model.Motion, error) {
 	if err := s.DetectOutage(ctx); err != nil {
 		return nil, err

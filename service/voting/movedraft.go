@@ -14,7 +14,8 @@ import (
 type Unlink func(tx *gorm.DB, m *model.Motion) (bool, error)
 
 // followDraft updates a draft motion's questionnaire, and its links to schemes or lift plans, after the draft was
-// edited. If the draft has moved to another estate, it also clears:
+// edited. If the draft has moved to another estate, it also closes the residents' open reports of errors in the voter
+// roll, and clears:
 //   - the period in which owners can check the voter roll;
 //   - the rule that non-voters follow the majority (从多数);
 //   - the link to an earlier round of voting.

@@ -15,8 +15,8 @@ import (
 
 const usableAccounts = "SELECT role, area_code FROM staff WHERE disabled_at IS NULL AND unconfirmed_by = ''"
 
-// paperWarnings returns the warnings about a draft's paper ballots: problems with the printed content, and the lack of
-// a second account to check the entered ballots.
+// paperWarnings returns the warnings about a draft's paper ballots, such as problems with the printed content or the
+// lack of a second account to check the entered ballots.
 func (s *Service) paperWarnings(tx *gorm.DB, m *model.Motion, homes []model.RollProperty) ([]motion.Remark, error) {
 	out, err := s.Doors.WarnOfPapers(tx, m, homes)
 	if m.HasIDNumber() {
@@ -49,8 +49,8 @@ OR EXISTS (SELECT 1 FROM ballots WHERE motion_id = @motion AND channel <> 'onlin
 AND NOT EXISTS (SELECT 1 FROM paper_receipts WHERE motion_id = @motion AND struck_at IS NULL)
 FROM motions m WHERE m.id = @motion`
 
-// CheckReceiptLog returns a warning for sealing when papers were printed or entered and the
-// receipt log (收票登记) is empty.
+// CheckReceiptLog returns a warning for sealing when paper ballots were entered or are still expected, and the receipt
+// log (收票登记) has no valid entry.
 func (s *Service) CheckReceiptLog(ctx context.Context, m *model.Motion) ([]SealWarning, error) {
 	var unlogged bool
 	if err := s.DB.Read(ctx).Raw(paperInUse, map[string]any{"motion": m.ID}).Scan(&unlogged).Error; err != nil {

@@ -14,8 +14,9 @@ type BallotPath struct {
 	Path []evidence.Step
 }
 
-// FindBallotProof returns the signed result and the Merkle path from one voter's ballot to the signed root. It returns
-// ErrNotClosed before the vote is sealed, and ErrResultBroken if the stored ballots differ from the signed ones.
+// FindBallotProof returns the signed result and the Merkle path from one voter's ballot to the signed root. A result in
+// an old format has no path. It first seals the vote (封存) if that is due. It returns ErrNotClosed if the vote is still
+// to be sealed, and ErrResultBroken if the stored ballots differ from the signed ones.
 func (s *Service) FindBallotProof(ctx context.Context, motionID, voterID string) (BallotPath, error) {
 	m, err := s.EnsureSealed(ctx, motionID)
 	if err != nil {

@@ -24,7 +24,7 @@ COUNT(CASE WHEN v.choice IN ('agree', 'oppose', 'abstain') THEN 1 END) AS heads,
 (SELECT COUNT(*) FROM waiting_answers w WHERE w.motion_id = m.id AND w.state = 'waiting') AS waiting
 FROM motions m LEFT JOIN roll_voters v ON v.motion_id = m.id AND v.version > 0 WHERE m.id IN ? GROUP BY m.id`
 
-// ReadPollTurnouts returns the turnout of each running willingness poll among motions, keyed by id.
+// ReadPollTurnouts returns the turnout of each published, unsealed willingness poll among motions, keyed by id.
 func ReadPollTurnouts(db *gorm.DB, now time.Time, motions ...*model.Motion) (map[string]way.Turnout, error) {
 	polls := slices.DeleteFunc(slices.Clone(motions), func(m *model.Motion) bool {
 		return m.IsOwnersVote() || m.Stage != model.StagePublished
@@ -62,8 +62,8 @@ func (s *Service) isClosedPoll(m *model.Motion) bool {
 	return !m.IsOwnersVote() && m.HoldReason == "" && m.StatusAt(s.Now()) == model.StatusCounting
 }
 
-// FindReopenable returns the ids of the given polls (意愿征询) that closed without reaching their quorum, and whose voting
-// period the caller may therefore still extend.
+// FindReopenable returns the ids of the given polls (意愿征询) that closed without reaching their quorum and are still
+// being counted, so that the caller may extend their voting period. Polls that are on hold (暂缓封存) are left out.
 func (s *Service) FindReopenable(ctx context.Context, caller model.Caller, motions ...model.Motion) ([]string, error) {
 	var closed []*model.Motion
 	for i := range motions {
@@ -81,8 +81,9 @@ func (s *Service) FindReopenable(ctx context.Context, caller model.Caller, motio
 	return ids, err
 }
 
-// checkReopening returns an error unless a motion whose voting has closed may be reopened with a later deadline. That
-// is allowed only for a willingness poll (意愿征询) that has not reached its quorum.
+// checkReopening returns an error unless a motion whose voting has closed may be reopened with a later deadline. It
+// accepts only a willingness poll (意愿征询) that has not reached its quorum and is still being counted. Motions that are
+// on hold (暂缓封存) are checked by mayDecideHold instead.
 func (s *Service) checkReopening(tx *gorm.DB, m *model.Motion) error {
 	if !s.isClosedPoll(m) {
 		return motion.NotOpenError(m)

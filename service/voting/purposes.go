@@ -13,7 +13,8 @@ const votesWithoutPurpose = `SELECT * FROM motions WHERE stage = 'sealed' AND
 OR method = 'assembly' AND questions LIKE '%"election"%' AND questions NOT LIKE '%"purpose":%')
 ORDER BY sealed_at, id`
 
-// BackfillPurposes infers and stores the purpose of each election that an earlier release sealed without one.
+// BackfillPurposes infers and stores the purpose of the owners' committee elections that an earlier release sealed
+// without one.
 func (s *Service) BackfillPurposes(ctx context.Context) error {
 	var votes []*model.Motion
 	if err := s.DB.Read(ctx).Raw(votesWithoutPurpose).Scan(&votes).Error; err != nil {

@@ -15,8 +15,8 @@ import (
 
 const mostQuestions = 12
 
-// fillQuestions validates the questions (议题) in the draft of an owners' assembly (业主大会), and sets them on m. A question
-// keeps the id given in the draft only if the assembly already has a question with that id.
+// fillQuestions validates the questions (议题) in the draft of an owners' assembly (业主大会), and sets them on m. It copies
+// the questions' ids from the draft unchecked; assembly.StoreQuestions checks them later.
 func (s *Service) fillQuestions(db *gorm.DB, m *model.Motion, d Draft) error {
 	if len(d.Motions) == 0 || len(d.Motions) > mostQuestions {
 		return fault.InvalidField("body.motions", "一次业主大会应有 1 至 12 项议题")
@@ -59,7 +59,7 @@ func (s *Service) fillContest(db *gorm.DB, m *model.Motion, d Draft) error {
 	return s.fillReplaces(db, m, d.Replaces)
 }
 
-// optionQuestions holds the default question for each subject when the motion has options.
+// optionQuestions holds, for some subjects, the default question of a motion that has options.
 var optionQuestions = map[model.Subject]string{
 	"committee":       "您选谁当业主委员会委员？",
 	"hire_manager":    "您选哪一家来管小区？",

@@ -44,8 +44,8 @@ WHERE motion_id = ? AND kind = ? AND due_at = ?`
 )
 
 // SendReminders notifies residents that a vote was published, has opened, has a result or was cancelled. Residents
-// whose home has not voted are also reminded two days and four hours before the close. Each message is sent once,
-// however many replicas run this.
+// whose home has not voted are also reminded 48 hours and again 4 hours before the close, if voting has opened by then.
+// Each message is sent at most once, however many replicas run this.
 func (s *Service) SendReminders(ctx context.Context) error {
 	now := s.Now()
 	var motions []model.Motion
@@ -74,8 +74,9 @@ func (s *Service) SendReminders(ctx context.Context) error {
 	return ctx.Err()
 }
 
-// dueOf returns the kind of message that is currently due for a motion, and the time at which it became due. It returns
-// only the latest one, so that a server that was down does not send two at once.
+// dueOf returns the kind of a motion's current message, and the time at which it is due. That time is in the future if
+// voting is about to open and there is no advance notice. Of several due messages it returns only the latest, so that a
+// server that was down does not send two at once.
 func dueOf(m *model.Motion, now time.Time) (model.ReminderKind, time.Time) {
 	switch m.Stage {
 	case model.StageSealed:
@@ -105,12 +106,14 @@ func isNotice(m *model.Motion, r model.MotionReminder) bool {
 	return r.Kind == model.RemindOpened && r.DueAt.Before(m.OpensAt)
 }
 
-// isOvertaken reports whether an unsent reminder has been superseded by a later message.
+// isOvertaken reports whether an unsent reminder has been superseded by the vote's cancellation or, for an advance
+// notice, by the opening of the vote.
 func isOvertaken(m *model.Motion, r model.MotionReminder, now time.Time) bool {
 	return m.Stage == model.StageCancelled && r.Kind != model.RemindResult || isNotice(m, r) && !now.Before(m.OpensAt)
 }
 
-// insertDueReminders inserts a reminder row for each motion whose currently due message has none yet.
+// insertDueReminders inserts a reminder row for each motion whose currently due message has none yet. It skips a
+// message that is more than maxReminderDelay late, unless it is an advance notice.
 func (s *Service) insertDueReminders(ctx context.Context, motions []model.Motion, now time.Time) error {
 	ids := make([]string, 0, len(motions))
 	for _, m := range motions {

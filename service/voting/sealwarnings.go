@@ -12,8 +12,8 @@ import (
 	"gongdi/service/waiting/answercount"
 )
 
-// ListSealWarnings returns the warnings to show before sealing, in addition to the unresolved ballots that CheckSeal
-// reports.
+// ListSealWarnings returns further warnings to show before sealing, in addition to the unresolved ballots that
+// CheckSeal reports.
 func (s *Service) ListSealWarnings(ctx context.Context, m *model.Motion) (warnings []SealWarning, _ error) {
 	for _, check := range []func(context.Context, *model.Motion) ([]SealWarning, error){
 		s.checkWaitingAnswers, s.checkUntyped,

@@ -76,8 +76,8 @@ func (s *Service) withdrawOption(ctx context.Context, tx *gorm.DB, caller model.
 		Text:     options[at].Label + "退出了：" + of.Title + "\n投过的票，截止以前可以改。"})
 }
 
-// RecordLot stores and signs the drawing of lots (抽签) that broke a tie. It returns ErrNoLot if no lot is needed or one
-// is already recorded.
+// RecordLot stores and signs the drawing of lots (抽签) that broke a tie. It returns ErrNoLot if no lot is needed, one is
+// already recorded, or the result is suspended or no longer in force.
 func (s *Service) RecordLot(ctx context.Context, caller model.Caller, of *model.Motion, drawn count.Lot) error {
 	if len(drawn.Witnesses) < 2 {
 		return fault.InvalidField("body.witnesses", "抽签须有两名以上见证人")
@@ -179,8 +179,9 @@ const motionsWithOptions = `SELECT * FROM motions WHERE estate_id = ? AND stage 
 AND method IN ('choose_one', 'election')`
 
 // DraftRunOff creates the draft of a run-off (再次投票) for a sealed election or choose-one motion that has no winner or
-// has unfilled seats. The run-off is a new vote with its own notice, voter roll and quorum. If one already exists, it
-// is returned. DraftRunOff returns ErrNoRunOff if no run-off is needed.
+// has unfilled seats. The run-off is a new vote with its own notice, voter roll and quorum. If one already exists and
+// was not cancelled, it is returned. DraftRunOff returns ErrNoRunOff if no run-off can be held, for example because
+// none is needed or the result was annulled.
 func (s *Service) DraftRunOff(ctx context.Context, caller model.Caller, of *model.Motion) (*model.Motion, error) {
 	if err := s.sealFirst(ctx, of); err != nil {
 		return nil, err

@@ -86,8 +86,8 @@ func (s *Service) loadTally(request context.Context, id string) (*count.Tally, e
 	return t, nil
 }
 
-// addDoubts returns the tally with a summary of the sealed vote's ballots whose authorship is in doubt (待核实). It
-// changes a copy, because other readers may share the tally.
+// addDoubts returns the tally with a summary of the sealed vote's ballots that are in doubt (待核实) or were ruled invalid
+// after the seal. It changes a copy, because other readers may share the tally.
 func (s *Service) addDoubts(ctx context.Context, t *count.Tally, m *model.Motion) (*count.Tally, error) {
 	doubts, err := s.SummarizeDoubts(ctx, m)
 	if err != nil || doubts == nil {

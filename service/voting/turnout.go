@@ -23,8 +23,9 @@ type BuildingTurnout struct {
 	Participating *vote.Count // nil if withheld to protect a small group.
 }
 
-// ReadTurnout returns a published motion's turnout. The numbers of small groups are withheld unless the caller may see
-// who took part. If the stored records differ from the signed result, it returns no breakdowns.
+// ReadTurnout returns a published motion's turnout. A building's turnout may be withheld to protect a small group,
+// unless the caller may see who took part. If the stored records differ from the signed result, it returns no
+// breakdowns.
 func (s *Service) ReadTurnout(ctx context.Context, caller model.Caller, m *model.Motion) (*Turnout, error) {
 	t, err := s.Tally(ctx, m.ID)
 	if err != nil {

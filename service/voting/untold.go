@@ -16,9 +16,10 @@ import (
 )
 
 // checkOwnersNotified returns warnings about homes for which staff entered a paper ballot. They are shown before a
-// vote's result is made final (封存). One warning lists the homes whose phone numbers changed after the vote was
-// published. The other lists the homes whose owners were not told of the ballot by inbox message or SMS. If staff have
-// ticked the checklist item for a spot check with owners (抽查), the owners of ballots entered before then count as told.
+// vote's result is made final (封存). One warning lists the homes whose phone numbers were changed or flagged, for
+// example as wrong, after the vote was published. The other lists the homes whose owners were not told of the ballot by
+// inbox message or SMS. If staff have ticked the checklist item for a spot check with owners (抽查), the owners of
+// ballots entered before then count as told.
 func (s *Service) checkOwnersNotified(db *gorm.DB, m *model.Motion, homes []model.RollProperty,
 	papers []ballot.StaffPaper) ([]SealWarning, error) {
 	told, err := texting.FindTextedOfPaper(db, m.ID)

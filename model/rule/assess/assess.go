@@ -52,8 +52,8 @@ type Result struct {
 	Items    Hundredths // manual adjustments
 }
 
-// scaledRate returns the assessment score (考核), in hundredths of a per cent, multiplied by r.Measured, the number of
-// points that could be scored. Leaving out the division keeps the value exact.
+// scaledRate returns the assessment's score rate (得分率), in hundredths of a per cent, multiplied by r.Measured, the
+// number of points that could be scored. Leaving out the division keeps the value exact.
 func (r Result) scaledRate() int64 {
 	return min(max(int64(r.Points)*100+int64(r.Items)*r.Measured, 0), int64(Full)*r.Measured)
 }

@@ -82,11 +82,11 @@ type Progress struct {
 }
 
 // Due returns the deadline for a step in founding an owners' committee (筹建). It returns "" if that step or a later one
-// is done, or if its time limit has not started. provisional is true if the deadline is counted from a date that may
-// still change.
+// is done, or if the step has no time limit or its limit has not started. provisional is true if the deadline is
+// counted from a date that may still change.
 //
-// Law: Civil Code art. 201, the day on which a period begins is not counted. Choice: the days for filing run from the
-// sealing of the election with which the committee reaches its minimum size.
+// Law: Civil Code art. 201, the day on which a period begins is not counted.
+// Choice: the days for filing run from the sealing of the election with which the committee reaches its minimum size.
 func (r Rules) Due(step Step, p Progress) (due quantity.Date, provisional bool) {
 	if p.hasReached(step) {
 		return "", false

@@ -34,7 +34,7 @@ var (
 	namesByElection = regexp.MustCompile(`补选|增补|增选`)
 )
 
-// Contradicts reports whether an election's title suggests a purpose other than p.
+// Contradicts reports whether an election's title suggests a purpose other than p. It is false if p is empty.
 func (p Purpose) Contradicts(title string) bool {
 	switch {
 	case p == "":
@@ -49,7 +49,7 @@ func (p Purpose) Contradicts(title string) bool {
 	return p == ByElection && strings.Contains(title, "换届")
 }
 
-// GuessPurpose guesses an election's purpose from its title, and then from the number of seats.
+// GuessPurpose guesses an election's purpose from its title and its number of seats.
 //
 // Choice: an election for every seat elects a new committee, even if all members have left.
 func (r Rules) GuessPurpose(c Circumstances) Purpose {

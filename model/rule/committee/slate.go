@@ -45,7 +45,7 @@ type Slate struct {
 
 // Add returns the winners of an owners' committee election after a further round of voting, r. A candidate who tied in
 // the previous round and loses in r goes to the top of the list of alternates (候补委员). This happens only if the previous
-// round also elected alternates, and r filled all its seats.
+// round provided for alternates, and r filled all its seats.
 func (s Slate) Add(r Round) Slate {
 	next := Slate{Rounds: append(slices.Clone(s.Rounds), r), Members: appendNew(s.Members, r.Elected)}
 	var losers []Candidate
@@ -76,8 +76,8 @@ func (s Slate) OpenSeats() int {
 	return max(0, s.Rounds[0].Seats-len(s.Members))
 }
 
-// IsContinuedBy reports whether election round r adds members to the winners so far, rather than electing a whole new
-// committee.
+// IsContinuedBy reports whether election round r, judged by its number of seats, adds members to the winners so far,
+// rather than electing a whole new committee.
 func (s Slate) IsContinuedBy(r Round, rules Rules) bool {
 	return len(s.Rounds) > 0 && (r.Seats < rules.LeastMembers || len(s.Members) > 0 && r.Seats <= s.OpenSeats())
 }

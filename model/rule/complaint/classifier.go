@@ -30,7 +30,8 @@ func (l *passage) gramsAt(i int) []gram {
 var weightsFile string
 
 // gramWeights returns the weights of the naive Bayes danger classifier. A weight is the natural logarithm, in tenths,
-// of how much likelier an n-gram is in a complaint with a danger than in one without.
+// of how much likelier an n-gram is in a complaint with a danger than in one without. An injury does not count as a
+// danger here.
 var gramWeights = sync.OnceValue(func() map[gram]int {
 	weights := map[gram]int{}
 	for line := range strings.Lines(weightsFile) {

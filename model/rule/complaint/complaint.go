@@ -62,8 +62,8 @@ const (
 var Steps = []Step{Accept, Refuse, Assign, Take, Return, Contact, Extend, DecideExtension, Answer, Rate, Lapse,
 	CallBack, Archive, Reopen, Merge}
 
-// Table is the state transition table of a case: it maps a state and a step to the next state. A step that is not in it
-// is not allowed.
+// Table is the state transition table of a case: it maps a state and a step to the next state. Facts.Next refuses a
+// step that is not in it. Some actions, such as withdrawing an answer, change the state without this table.
 //
 // Choice: a second attempt to assign or to take a case is refused, so that two people acting at once cannot undo each
 // other.
@@ -140,7 +140,7 @@ func (f Facts) Next(step Step, at time.Time) (State, bool) {
 	return to, true
 }
 
-// Allowed returns the actions that can be taken on a complaint case at the given time, in the order of Steps. It leaves
+// Allowed returns those of Steps that can be taken on a complaint case at the given time, in the same order. It leaves
 // out Lapse, which happens automatically.
 func (f Facts) Allowed(at time.Time) []Step {
 	allowed := []Step{}
@@ -163,7 +163,8 @@ func (s State) HasAnswer() bool {
 	return slices.Contains([]State{Answered, NotRated, Rated, CalledBack, Archived}, s)
 }
 
-// IsAssigned reports whether the case is currently with its assigned departments.
+// IsAssigned reports whether a case in this state is currently with the departments or the community assigned to handle
+// it.
 func (s State) IsAssigned() bool {
 	return slices.Contains([]State{Assigned, Taken, InProgress, ExtensionAsked, Reopened}, s)
 }

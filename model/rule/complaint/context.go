@@ -31,8 +31,8 @@ func (m mention) readsLikeDanger() bool {
 	return len(m.text) > shortText && m.scoreDanger(m.context()) >= dangerScore
 }
 
-// isBackground reports whether a danger keyword in a complaint is only background: quoted, in the past or hypothetical.
-// This applies only to long texts, and only if the classifier does not find the surrounding words alarming.
+// isBackground reports whether a danger keyword in a complaint is only background, such as quoted, in the past or
+// hypothetical. This applies only to long texts, and only if the classifier finds the surrounding words clearly calm.
 func (m mention) isBackground() bool {
 	clause := span{m.before.start, m.after.end}
 	if len(m.text) <= shortText || m.holds("@witnessed", clause) || m.holds("@pressing", m.context()) {

@@ -41,7 +41,7 @@ func (t *term) kind() string {
 	return kind
 }
 
-// FindDangers returns every kind of danger (险情) that a text reports. The first is the one that Suggest returns.
+// FindDangers returns the kinds of danger (险情) that it finds in a text. The first is the one that Suggest returns.
 func FindDangers(text string, day quantity.Date) []string {
 	var kinds []string
 	for _, d := range readLetter(text, day).findDangers() {
@@ -52,7 +52,7 @@ func FindDangers(text string, day quantity.Date) []string {
 
 // findDangers returns the kinds of danger (险情) that a complaint's text reports, each with the keyword rule that matched
 // best. The highest weight comes first, and an injury comes last. Some rules match the mere mention of an object, with
-// no sign that it is dangerous. Such a rule is used only if no other rule matched.
+// no sign that it is dangerous. Such a rule is used only if no other danger, apart from an injury, is found.
 func (l *passage) findDangers() (found []danger) {
 	r := l.findWords(dangers())
 	for _, t := range r.rankTerms() {
@@ -105,8 +105,8 @@ func (m mention) isPresent() bool {
 }
 
 // findThing finds the object that a danger keyword in a complaint describes, such as 燃气管 for 裂开. state is the keyword's
-// position, and the result holds the positions of both words. The object may be in an earlier clause, as in
-// 燃气管老化了，已经裂开.
+// position. The result holds the positions of both words, or only state if the keyword rule t needs no object. It is
+// nil if t does not match. The object may be in an earlier clause, as in 燃气管老化了，已经裂开.
 func (r *reading) findThing(t *term, state span) []span {
 	clause := r.clause[state.start]
 	if r.excludes(t, clause) {
@@ -141,8 +141,8 @@ func (r *reading) namesOtherThing(part span) bool {
 }
 
 // isStated reports whether a complaint's text says that the danger (险情) really exists. It is false if the danger
-// keyword is negated (没有倾斜), conditional, or only a name or topic. It is also false for a past event that has ended,
-// except a falling object or a plunging lift.
+// keyword is negated (没有倾斜), conditional, or only a name. It is also false for a mere risk or topic, and for a past
+// event that has ended, unless the danger is a fall or collapse (kind "falling") or a plunging lift.
 func (m mention) isStated() bool {
 	state := m.state
 	if whole := m.covering[state.start][0]; whole.end >= state.end {
@@ -187,9 +187,10 @@ func (r *reading) isOver(state span) bool {
 	})
 }
 
-// putDangerFirst reorders the categories suggested for a complaint that reports the danger d (险情). It puts first the
-// likeliest category that can deal with the danger, and marks it with the danger's kind. d.code lists that kind, the
-// default category and any other suitable categories, as in "falling,daily_repair,quality".
+// putDangerFirst puts a category that can deal with the danger d (险情) first among those suggested for a complaint, and
+// marks it with the danger's kind. It takes the likeliest such category if its score is high enough, and otherwise the
+// danger's default category. d.code lists the kind, the default category and any other suitable categories, as in
+// "falling,daily_repair,quality".
 func putDangerFirst(matches []Match, d danger) []Match {
 	names := strings.Split(d.code, ",")
 	first := Match{Category: names[1], Danger: names[0], Reason: d.reason}

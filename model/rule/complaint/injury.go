@@ -53,7 +53,8 @@ func (m mention) surroundings() span {
 	return span{max(0, m.state.start-frameReach), m.state.end + frameReach}
 }
 
-// isUnreal reports whether the mentioned injury is negated, feared, narrowly avoided, habitual or a figure of speech.
+// isUnreal reports whether the mentioned injury is not an actual event, for example because it is negated, feared,
+// narrowly avoided, habitual or a figure of speech.
 func (m mention) isUnreal() bool {
 	no, found := m.findLast("@not", m.before)
 	if found && deniedHarm.MatchString(m.textAt(span{no.end, m.state.start})) {
@@ -71,7 +72,8 @@ func (m mention) isUnreal() bool {
 	return m.holds("@then", m.after) || !m.isCompleted() && (m.holds("@liable", near) || m.isConditional())
 }
 
-// isConditional reports whether the mentioned injury depends on an earlier clause, or is part of a question: 掉下去怎么办.
+// isConditional reports whether the mentioned injury is only supposed, as after a condition or in some questions:
+// 掉下去怎么办.
 func (m mention) isConditional() bool {
 	if m.is("@cry") && m.before.start == m.state.start {
 		return false
@@ -103,7 +105,7 @@ func (m mention) isToldAsEvent() bool {
 }
 
 // isOldHarm reports whether the mentioned injury is not a recent harm: it is dated in the past, or the text describes
-// its aftermath or says that nobody was hurt.
+// its aftermath or says that nobody was hurt. If urgent words follow the injury, only the date counts.
 func (m mention) isOldHarm() bool {
 	if m.isDatedEarlier() {
 		return true
@@ -119,7 +121,8 @@ func (m mention) isOldHarm() bool {
 
 // isDatedEarlier reports whether a complaint's text says that the mentioned injury happened in the past. A past date
 // that describes the injury's cause does not count: in 去年挖的沟, it is the ditch that dates from last year. If the text
-// mentions two injuries, a date given for the first also applies to the second, even in a new sentence.
+// mentions two injuries close together, a date given for the first can also apply to the second, even in a new
+// sentence.
 func (m mention) isDatedEarlier() bool {
 	part := m.lead()
 	if earlier, found := m.findLast("@harm", span{m.state.start - subjectReach, part.start}); found {

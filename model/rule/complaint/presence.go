@@ -83,7 +83,7 @@ func (m mention) isRemote() bool {
 }
 
 // wasPutRight reports whether a complaint's text describes a danger (险情) that is over: the text places it in the past,
-// and then mentions its repair or aftermath.
+// and then mentions its repair or, for a fire, its aftermath.
 func (m mention) wasPutRight() bool {
 	rest := span{m.state.end, m.state.end + sequelReach}
 	if !m.follows("@formerly", "@onwards", m.lead()) || m.holds("@unresolved", rest) || m.holds("@removed", m.state) {
@@ -158,7 +158,8 @@ func (m mention) hasEnded() bool {
 	return (once || !lasts) && !m.holds("@persists", span{m.state.end, m.state.end + sequelReach})
 }
 
-// isImagined reports whether the mentioned danger is hypothetical, planned, feared or a figure of speech.
+// isImagined reports whether the mentioned danger is not real, for example because it is hypothetical, planned, feared
+// or a figure of speech.
 func (m mention) isImagined() bool {
 	return m.isSupposed() || m.isPlanned() || m.isFeared() || m.isFigurative() || m.isNuisance() ||
 		m.kind == "fire" && m.follows("@staged", "@real", m.lead())
@@ -198,9 +199,9 @@ func (m mention) isSupposed() bool {
 	return unplaced || concluded || m.text[m.state.end] == '时'
 }
 
-// isFeared reports whether a complaint's text only fears the danger that it mentions (as with 怕 or 万一), rather than
-// reporting it. For a falling object, the result is false despite such words if the fall is imminent, the object hangs
-// overhead, or the text names damage.
+// isFeared reports whether a complaint's text only fears the danger that it mentions (as with 怕 or 担心), rather than
+// reporting it. For a falling object, some signs make the result false despite such words: for example, the fall is
+// imminent, the object hangs overhead, or the text names damage.
 func (m mention) isFeared() bool {
 	near := span{max(m.before.start, m.state.start-negationReach), m.state.start}
 	suspected := m.text[m.state.end-1] == '了' && m.after.end-m.after.start <= 1 // 怕煤气漏了

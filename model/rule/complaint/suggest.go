@@ -53,8 +53,8 @@ var cuesFile string
 var cues = loadLexicon(cuesFile, false)
 
 // Suggest returns the categories that a complaint's text suggests, the likeliest first. A match with a danger (险情)
-// comes before all others. A long text with only weak keywords gets no category. The argument written is the day of
-// writing, which decides whether a date in the text is past.
+// comes before all others. A long text with no danger and only weak keywords gets no category. The argument written is
+// the day of writing, which decides whether a date in the text is past.
 func Suggest(words string, written quantity.Date) []Match {
 	l := readLetter(words, written)
 	matches := l.rankCategories()

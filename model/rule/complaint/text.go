@@ -75,8 +75,9 @@ type foundWord struct {
 	hidden bool
 }
 
-// findWords finds the lexicon's words in the text. Of two overlapping words the longer wins, or else the first, unless
-// the lexicon allows overlaps: 一楼下水道 contains 下水道, not 楼下.
+// findWords finds the lexicon's words in the text. Of two partly overlapping words the longer wins, or else the first,
+// unless the lexicon allows overlaps: 一楼下水道 contains 下水道, not 楼下. A word that lies wholly inside a longer one may still
+// match.
 func (l *passage) findWords(x *lexicon) *reading {
 	all := l.scanWords(x)
 	covering := make([][]*foundWord, len(l.text))
@@ -139,7 +140,8 @@ func longestFirst(words []foundWord) []*foundWord {
 	return out
 }
 
-// hides reports whether the keyword match w in a text should be ignored because a longer keyword overlaps it.
+// hides reports whether the keyword match w in a text should be ignored because of the match longer, which overlaps w
+// and is at least as long.
 func (l *lexicon) hides(longer, w *foundWord) bool {
 	within := longer.start <= w.start && w.end <= longer.end
 	isResult := l.crossing && longer.end == w.end && strings.Contains("断裂破塌垮", w.text) // 刮断 still matches 断

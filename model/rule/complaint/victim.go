@@ -34,12 +34,13 @@ var (
 const surnames = "王李张刘陈杨赵吴徐孙朱郭罗郑谢宋唐韩冯邓曹彭肖袁潘蒋蔡廖"
 
 // bareCallLength is the maximum length, in characters, of a complaint text that is nothing but a call for somebody to
-// come. A call this short counts as a sign that a person is hurt.
+// come. The length includes the full stop that readPassage appends. A call this short counts as a sign that a person is
+// hurt.
 const bareCallLength = 7
 
 // belongingLength helps to tell whether a complaint's text is about a person or about that person's belonging. Up to
-// this many unrecognised characters after a word for a person are read as a belonging, such as 手链 in 我手链. A longer run
-// is read as something that the person does.
+// this many unrecognised characters after a word for a person are normally read as a belonging, such as 手链 in 我手链. A
+// longer run may be read as something that the person does.
 const belongingLength = 3
 
 // hasVictim reports whether the mentioned injury happened to a person, and not to an object or an animal.
@@ -76,7 +77,7 @@ func (m mention) fitsSetting() bool {
 }
 
 // isCryForPerson reports whether a cry for help (救命) is for a person, rather than for a pet or as a sigh about a
-// nuisance. It counts in any case if a word for a person comes before it, as in 有人喊救命.
+// nuisance. It counts in any case if a word for a person comes before it in the same clause, as in 有人喊救命.
 func (m mention) isCryForPerson() bool {
 	sentence := m.sentence[m.state.start]
 	forPet := m.holds("@animal", sentence) && !m.holds("@person", sentence) && !m.holds("@agent", sentence)
@@ -138,8 +139,8 @@ func (m mention) hasPersonAsObject() bool {
 	})
 }
 
-// findSubject finds the grammatical subject of the injury keyword: the last person, animal or object before it that is
-// neither the cause nor the place.
+// findSubject finds the grammatical subject of the injury keyword: the last person, animal or object shortly before it
+// that is not a mere circumstance, such as the cause or the place.
 func (m mention) findSubject() (span, bool) {
 	words := m.within(m.lists["@subject"], span{m.state.start - subjectReach, m.state.start})
 	for _, word := range slices.Backward(words) {

@@ -43,7 +43,8 @@ type Agreement struct {
 	FirstSignedOn, LastSignedOn quantity.Date
 }
 
-// Publicity holds the latest publicity period (公示) of a lift plan's current version, and the objections to any version.
+// Publicity holds the latest publicity period (公示) that applies to a lift plan's current version, and the blocking
+// objections to any version.
 type Publicity struct {
 	NoticeID, DraftID string
 	BeginsOn, EndsOn  quantity.Date
@@ -172,12 +173,14 @@ func (m *Money) ProvesWorks() bool {
 }
 
 // isBuilding reports whether a lift's construction has evidently begun, even if earlier steps were not recorded. The
-// evidence is a start date, or a settlement (结算) with most bills paid. Spending alone is not enough.
+// evidence is a date recorded for the construction or a later step, or a settlement (结算) with at least three quarters
+// of the bills paid. Spending alone is not enough.
 func (f *Facts) isBuilding() bool {
 	return f.startedOn("construction") != "" || f.Money.ProvesWorks()
 }
 
-// PaidWithoutWorksText is the label for a lift that has been paid for but has no recorded start of construction.
+// PaidWithoutWorksText is the label for a lift that has at least half of its cost spent but no recorded start of
+// construction.
 const PaidWithoutWorksText = "已付款，未登记开工"
 
 // IsHalfSpent reports whether spending has reached half of the cost (一半以上).

@@ -9,7 +9,7 @@ import (
 	"gongdi/model/rule/way"
 )
 
-// mostRooms is the maximum number of rooms listed in a next step's text.
+// mostRooms is the maximum number of rooms in one list within a next step's text.
 const mostRooms = 12
 
 // hasOwnJob lists the step codes that the task list (今日待办) already shows as separate tasks.
@@ -23,13 +23,14 @@ func (w *Way) IsTask() bool {
 	return w.Next != nil && (!w.Next.Waiting || w.PaidWithoutWorks) && !slices.Contains(hasOwnJob, w.Next.Code)
 }
 
-// moneySteps lists the codes of a lift plan's next steps (下一步) that concern money, such as paying refunds. Staff still
-// have to do these steps after the stairwell has given up the plan.
+// moneySteps lists the codes of some next steps (下一步) of a lift plan that concern money already paid or spent, such as
+// paying refunds. Staff still have to do these steps after the stairwell has given up the plan.
 var moneySteps = []string{"check_vouchers", "check_settlement", "settle_again", "pay_refunds", "collect_balances",
 	"record_expenses"}
 
 // IsAboutMoney reports whether a lift needs the office's attention because of money already paid or spent. Either its
-// next step is about that money, such as paying refunds, or money was spent with no construction recorded.
+// next step is one of moneySteps, such as paying refunds, or at least half of its cost was spent with no construction
+// recorded.
 func (w *Way) IsAboutMoney() bool {
 	return w.PaidWithoutWorks || w.Next != nil && slices.Contains(moneySteps, w.Next.Code)
 }
@@ -60,8 +61,9 @@ func (f *Facts) offerRecord(kind way.RecordKind, step *way.Step) *way.Step {
 	return f.Records.Offer(step, kind, f.pageLink(way.CheckRecord))
 }
 
-// findCheck returns the next step for the first entry that awaits a second person's check (复核), with the staff who
-// entered it, or nil. Such a check comes before any other next step.
+// findCheck returns the next step for the first kind of entry that awaits a second person's check (复核), with the staff
+// who made those entries, or nil. Such a check comes before any other next step. It leaves out some entries, such as
+// offline records (线下登记) and the signatures of a withdrawn plan.
 func (f *Facts) findCheck() (*way.Step, PendingCheck) {
 	const detail = "须由登记人以外的同事复核。"
 	const button = "去复核"
@@ -97,8 +99,9 @@ func (f *Facts) findNext() *way.Step {
 }
 
 // putConcernsFirst makes answering an owner's objection the next step of a lift plan, while an objection is unanswered.
-// Otherwise it returns next. Checking an offline record (线下登记) and paying refunds still come before the objection. The
-// step's title names no home, because it appears on the progress board (进展表).
+// Otherwise it returns next. Checking an offline record (线下登记) still comes before the objection. So do refunds, and any
+// new settlement (结算) that must precede them. The step's title names no home, because it appears on the progress board
+// (进展表).
 func (f *Facts) putConcernsFirst(next *way.Step) *way.Step {
 	switch {
 	case len(f.Concerns) == 0, next != nil && next.Code == way.CheckRecord:

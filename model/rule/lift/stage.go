@@ -47,14 +47,15 @@ type Way struct {
 	BegunOn, DoneOn quantity.Date // suggested dates for the official step that Next records, taken from other records
 }
 
-// Omission is something that is still missing from an earlier stage of a lift plan (还缺).
+// Omission is something that a lift plan still lacks (还缺), usually from an earlier stage.
 type Omission struct {
 	Code    string `json:"code" example:"post_publicity"`
 	Message string `json:"message"`
 	Stage   Stage  `json:"stage" enum:"@lift_stage" doc:"the stage that lacks it"`
 }
 
-// FindWay returns the progress of a lift plan: its stage, which is the furthest that has begun, and its next step.
+// FindWay returns the progress of a lift plan: its stage and its next step. The stage is the furthest that has begun,
+// or GivenUp if the plan is withdrawn.
 func FindWay(f *Facts) Way {
 	var w Way
 	w.Next, w.Check = f.findCheck()

@@ -16,8 +16,8 @@ const LongestText = 500
 
 // CheckAnswers validates a complete response to a survey, and returns the valid non-empty answers and the errors. It
 // rejects an answer to an unknown or hidden question, an invalid value and a missing required answer. It also rejects
-// an answer to a sensitive question unless the resident consented separately; ticked lists the codes of the questions
-// with that consent. Errors about answers are located under "body.answers".
+// an answer to a sensitive question unless the resident consented separately. ticked lists the codes of the questions
+// with that consent, and may name only sensitive ones. Errors about answers are located under "body.answers".
 func CheckAnswers(questions []Question, answers Answers, ticked []string) (Answers, []InvalidField) {
 	findings := refuseUnasked(questions, answers)
 	add := func(code, message string) {
@@ -54,8 +54,8 @@ func CheckAnswers(questions []Question, answers Answers, ticked []string) (Answe
 }
 
 // CheckDraftAnswers validates a draft response, and returns the valid non-empty answers and the errors. It rejects an
-// unknown question, an invalid value, and a sensitive answer without its consent in ticked. Missing answers and answers
-// to hidden questions are allowed.
+// unknown question, an invalid value, and a sensitive answer without its consent in ticked. Missing answers, too few
+// choices and answers to hidden questions are allowed.
 func CheckDraftAnswers(questions []Question, answers Answers, ticked []string) (Answers, []InvalidField) {
 	findings := refuseUnasked(questions, answers)
 	kept := Answers{}

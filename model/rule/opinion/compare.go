@@ -25,9 +25,10 @@ type Change struct {
 	Shares             []OptionPair // for the options that both rounds have
 }
 
-// Compare compares two rounds of a survey on the questions that both have, matched by code and type. Differences are
-// calculated from the rounded figures, so that a reader who subtracts them gets the same. The satisfaction rate (满意率)
-// is compared only if sameRule says that both rounds count 基本满意 alike.
+// Compare compares two rounds of a survey on the questions that both have, matched by code, type and scale. It skips a
+// question whose option labels contradict their grades. Differences are calculated from the rounded figures, so that a
+// reader who subtracts them gets the same. The satisfaction rate (满意率) is compared only if sameRule says that both
+// rounds count 基本满意 alike.
 func Compare(now, before []Figure, sameRule bool) []Change {
 	earlier := make(map[string]*Figure, len(before))
 	for i := range before {

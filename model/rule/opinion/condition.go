@@ -53,7 +53,8 @@ func (c *Condition) isMetBy(v Value) bool {
 	return slices.ContainsFunc(c.Answers(), func(wanted Value) bool { return meetsCondition(v, wanted) })
 }
 
-// implies reports whether everybody who meets c also meets o. Everybody meets a nil condition.
+// implies reports whether everybody who meets c also meets o. Everybody meets a nil condition. It is false for
+// conditions on different questions.
 func (c *Condition) implies(o *Condition) bool {
 	if c == nil || o == nil {
 		return o == nil
@@ -61,8 +62,8 @@ func (c *Condition) implies(o *Condition) bool {
 	return c.Question == o.Question && !slices.ContainsFunc(c.Answers(), func(v Value) bool { return !o.isMetBy(v) })
 }
 
-// CanBeMet reports whether the condition for showing a survey question can be met. That is so if every answer that the
-// condition asks for is a possible answer to q, the question on which it depends.
+// CanBeMet reports whether every answer that a display condition asks for is a possible answer to q, the survey
+// question on which it depends.
 func (c *Condition) CanBeMet(q *Question) bool {
 	return !slices.ContainsFunc(c.Answers(), func(v Value) bool { return !canMeetCondition(q, v) })
 }

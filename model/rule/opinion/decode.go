@@ -7,7 +7,7 @@ import (
 	"strings"
 )
 
-// ErrAnswers is returned when stored answers cannot be decoded.
+// ErrAnswers is returned when the fast path of Decode cannot parse stored answers.
 var ErrAnswers = errors.New("answers that cannot be read")
 
 // Encode returns answers in their storage format, one JSON object.

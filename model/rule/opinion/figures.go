@@ -44,8 +44,8 @@ type RankedOption struct {
 	Mean   Hundredths `json:"mean_place"` // mean rank among those who ranked the option; 0 if nobody did
 }
 
-// Figure holds the statistics of one question. Percentages are based on Valid, which excludes "don't know" and blank
-// answers.
+// Figure holds the statistics of one question. Percentages are based on Valid, which excludes blank answers and the
+// built-in "don't know" (Unknown).
 type Figure struct {
 	Question *Question
 	Valid    int64

@@ -76,7 +76,8 @@ type GradeError struct {
 func (e *GradeError) Error() string { return e.Message }
 
 // ReadGrades returns the satisfaction grade code that each option's label means, in any order of options; Unknown for
-// 不了解 and the like. It returns a GradeError for a label that is not a grade, and for two labels with the same grade.
+// 不了解 and the like. It returns a GradeError for any other label that is not a grade, for two labels with the same
+// grade, and if only one label is a grade.
 func ReadGrades(options []Option) ([]string, error) {
 	codes := make([]string, len(options))
 	ranks := make([]int, len(options))
@@ -116,8 +117,8 @@ func ReadGrades(options []Option) ([]string, error) {
 // holds the labels, as sorted indexes into wordings. from is the best grade that may still be assigned. It returns nil
 // if no assignment is possible.
 //
-// It prefers each label's usual grade. If a label must get another grade, it prefers one that leaves the satisfaction
-// rate (满意率) unchanged.
+// It prefers each label's usual grade. Above all it avoids moving a label between the second and the middle grade,
+// because that can change the satisfaction rate (满意率).
 func fitGrades(ranks []int, from int) (best []int, leastCost int) {
 	if len(ranks) == 0 {
 		return []int{}, 0
@@ -141,8 +142,8 @@ func fitGrades(ranks []int, from int) (best []int, leastCost int) {
 }
 
 // Regrade sets the code of each option of a satisfaction question to the satisfaction grade that the option's label
-// states, such as the grade "dissatisfied" for 不满意. It returns a map from each old code to the new one. On an error the
-// question is unchanged.
+// states, such as the grade "dissatisfied" for 不满意. It merges options such as 不了解 and 不适用 into one, and updates
+// q.Grades. It returns a map from each old code to the new one. On an error the question is unchanged.
 func (q *Question) Regrade() (map[string]string, error) {
 	codes, err := ReadGrades(q.Options)
 	if err != nil {
@@ -173,8 +174,8 @@ func (q *Question) namedGrades() []Option {
 // HasFewerGrades reports whether a satisfaction question offers fewer than the five grades.
 func (q *Question) HasFewerGrades() bool { return q.Grades >= FewestGrades && q.Grades < len(Grades) }
 
-// GradeConflict returns a message naming the labels of a satisfaction question that contradict the grades they are
-// counted as, or "" if there are none. Unrecognised labels are not conflicts.
+// GradeConflict returns a message naming the labels of a satisfaction question that are repeated or contradict the
+// grades they are counted as, or "" if there are none. An unrecognised label contradicts no grade.
 func (q *Question) GradeConflict() string {
 	if q.Type != Satisfaction || len(q.Options) == 0 {
 		return ""
@@ -195,7 +196,7 @@ func (q *Question) GradeConflict() string {
 }
 
 // GradeConflicts returns a Chinese message, with the question's printed number, for each satisfaction question whose
-// option labels contradict the grades that they count as.
+// option labels are repeated or contradict the grades that they count as.
 func GradeConflicts(questions []Question) (conflicts []string) {
 	for i, number := range Numbers(questions) {
 		if conflict := questions[i].GradeConflict(); conflict != "" {
@@ -206,8 +207,9 @@ func GradeConflicts(questions []Question) (conflicts []string) {
 }
 
 // RepairGrades changes the option codes of satisfaction questions in which an option's label contradicts the
-// satisfaction grade that its code stands for. Conditions for displaying later questions are updated to the new codes.
-// A question whose labels cannot be graded is left unchanged. Use it only on a questionnaire that nobody has answered.
+// satisfaction grade that its code stands for. It also merges options with the same label. Conditions for displaying
+// later questions are updated to the new codes. A question whose labels cannot be graded keeps its options. Use it only
+// on a questionnaire that nobody has answered.
 func RepairGrades(questions []Question) {
 	recoded := map[string]map[string]string{}
 	for i := range questions {

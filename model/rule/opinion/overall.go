@@ -26,7 +26,7 @@ func FindSatisfaction(questions []Question) int {
 
 // AsksConsent reports whether a questionnaire asks residents to consent to the renewal (改造意愿), whether or not their
 // answers will count as consent. It looks for a question with the Consent flag or with the built-in template's wording,
-// because an anonymous copy of the template lacks the flag.
+// because a copy of the template can lack the flag, as in a survey answered per person.
 func AsksConsent(questions []Question) bool {
 	return slices.ContainsFunc(questions, func(q Question) bool { return q.Consent || q.Label == templateConsentLabel })
 }
@@ -67,8 +67,8 @@ func MarkOverall(title string, questions []Question) bool {
 }
 
 // rateAsOverall scores how clearly a survey question asks about satisfaction with the renewal as a whole; 0 means that
-// it does not. title is the survey's title. In a matrix question (矩阵题) all rows share the question text, so a word like
-// 总体 must be in the row's own label.
+// it does not, or that its Overall is already set. title is the survey's title. In a matrix question (矩阵题) all rows
+// share the question text, so a word like 总体 must be in the row's own label.
 func (q *Question) rateAsOverall(title string) int {
 	switch {
 	case q.Type != Satisfaction, q.Overall != nil, !asAWhole.MatchString(q.Label), beforeRenewal.MatchString(q.Title()):

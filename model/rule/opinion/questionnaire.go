@@ -26,7 +26,7 @@ const (
 	YesNo        Type = "yesno"
 )
 
-// Unknown is the answer "don't know" (不清楚). It is a separate answer, not one of a question's options.
+// Unknown is the built-in answer "don't know" (不清楚). It is counted separately from a question's choices.
 const Unknown = "unknown"
 
 // Option is one choice of a survey question.
@@ -45,7 +45,7 @@ var Grades = []Option{
 // FourGrades is the value of Question.Grades for a satisfaction question that leaves one grade out.
 const FourGrades = 4
 
-// FewestGrades is the minimum value of Question.Grades: 满意 and 不满意.
+// FewestGrades is the minimum number of grades that a satisfaction question may offer, such as 满意 and 不满意.
 const FewestGrades = 2
 
 // Weights are the points of each grade for the satisfaction score (满意度得分), in the order of Grades.

@@ -2,8 +2,8 @@ package opinion
 
 import "slices"
 
-// FewestShown is the minimum number of respondents for showing the results of one group, such as a building, in an
-// anonymous survey.
+// FewestShown is the minimum number of respondents for showing the results of an anonymous survey, or of one group in
+// it, such as a building.
 const FewestShown = 5
 
 // FindHiddenSlices returns which groups of an anonymous survey's results must be hidden, given their sizes. rest is the

@@ -9,8 +9,9 @@ import (
 var dontKnow = regexp.MustCompile(`不清楚|不知道|说不清`)
 
 // MarkUnknownOptions finds choice questions that already list a "don't know" (不清楚) option, and stores its code in
-// UnknownOption. That option then replaces the built-in answer Unknown. It is counted like any other option, because
-// next to 很清楚 it is a real opinion. Call it only on a questionnaire that nobody has answered.
+// UnknownOption. It skips questions that require several choices. The option then replaces the built-in answer Unknown.
+// It is counted like any other option, because next to 很清楚 it is a real opinion. Call it only on a questionnaire that
+// nobody has answered.
 func MarkUnknownOptions(questions []Question) {
 	recoded := map[string]map[string]string{}
 	for i := range questions {

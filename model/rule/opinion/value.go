@@ -160,7 +160,8 @@ func readWords(b []byte) ([]string, bool) {
 	return out, true
 }
 
-// isUnknown reports whether the answer is "don't know". This applies to every question type except text.
+// isUnknown reports whether the answer is "don't know". Do not use it for a text question, where the same word is an
+// ordinary answer.
 func (v Value) isUnknown() bool { return v.Kind == Word && v.Text == Unknown }
 
 // Empty reports whether nothing was filled in.

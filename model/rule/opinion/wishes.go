@@ -17,7 +17,8 @@ type Wish struct {
 }
 
 // Wishes ranks the renewal works chosen in Wish questions: by points as a share of the possible points, then by the
-// share of respondents who chose them, then in questionnaire order. Works that nobody chose are left out.
+// share of respondents who chose them, then in questionnaire order. It leaves out works that nobody chose, and
+// exclusive options such as 都不需要.
 func Wishes(figures []Figure) []Wish {
 	out := []Wish{}
 	for i := range figures {

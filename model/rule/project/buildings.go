@@ -122,7 +122,8 @@ func (p *Progress) nextOfBuildingWishes() *way.Step {
 	return p.nextOfBuildings(func(one *Progress) *way.Step { return one.Willingness.current().Next() })
 }
 
-// askBuildings returns the next step for holding a willingness poll (意愿征询) in the first building where none has passed.
+// askBuildings returns the next step for holding a willingness poll (意愿征询) in the first building that has no passed
+// poll in force.
 func (p *Progress) askBuildings() *way.Step {
 	return p.nextOfBuildings(func(one *Progress) *way.Step {
 		switch vote := one.Willingness.current(); vote.State {

@@ -21,7 +21,7 @@ type Share struct {
 
 // OwesCollection reports whether an approved scheme asks residents to pay a share, and the office has neither started
 // nor deferred collecting that money (筹资). The server blocks no project step for this. While it is true, however, the
-// console does not offer to complete the design step.
+// console's data entry forms do not offer to complete the design step on saving.
 func (p *Progress) OwesCollection() bool { return p.nextOfShares() != nil }
 
 func (p *Progress) nextOfShares() *way.Step {

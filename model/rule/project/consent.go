@@ -54,7 +54,7 @@ type Approval struct {
 	Strict   bool
 }
 
-// Result is the outcome and the counts of one vote or survey.
+// Result is the outcome and the counts of one vote, survey or offline record (线下登记).
 type Result struct {
 	ID                                     string
 	Outcome                                Outcome
@@ -68,12 +68,14 @@ type Result struct {
 
 func (r Result) isRefusal() bool { return r.Outcome == NotPassed && r.HasQuorum }
 
-// IsInconclusive reports whether a vote failed only because too few took part.
+// IsInconclusive reports whether a vote failed because too few took part. It is false if the result is in doubt
+// (IsChallenged), or if over a third of the homes said no in a willingness poll (IsOpposed).
 func (r Result) IsInconclusive() bool {
 	return r.Outcome == NotPassed && !r.HasQuorum && !r.IsChallenged && !r.IsOpposed
 }
 
-// IsVoid reports whether the result does not count as residents' consent because it comes from an anonymous survey.
+// IsVoid reports whether the result is that of an anonymous survey and does not count, because it is hidden or because
+// its consent cannot be verified.
 func (r Result) IsVoid() bool { return r.Outcome == Hidden || r.Outcome == NotCounted }
 
 // PlaceVotes are the votes of an estate or a building on one subject: willingness to renew, or the scheme. A Result
@@ -100,7 +102,8 @@ type Sources struct {
 func IsOverAThird(oppose, homes int64) bool { return 3*oppose > homes }
 
 // Consent says whether an estate's residents agree to a renewal (改造意愿), or to its scheme (改造方案). Source says where the
-// answer comes from, such as a vote or a survey. It is empty if the residents were not asked.
+// answer comes from, such as a vote or a survey. Source is empty if there is nothing to go by, such as when the
+// residents were not asked.
 type Consent struct {
 	Matter Matter
 	Source Source
@@ -111,10 +114,10 @@ type Consent struct {
 	ByBuilding                 []PlaceVotes
 }
 
-// FindConsent returns whether an estate's residents have consented to renewal. It normally takes the result of the
-// finished vote, survey or offline record (线下登记) with the highest priority; see findStanding for the exceptions. If
-// that result is not a pass and another vote is running, it may report the consent as pending instead. The conditions
-// of project steps, the next steps, the progress board (进展表) and reports all use this function.
+// FindConsent returns whether an estate's residents have consented to renewal, or to its scheme. It normally takes the
+// result of the finished vote, survey or offline record (线下登记) with the highest priority; see findStanding for the
+// exceptions. If that result is not a pass and another vote is running, it may report the consent as pending instead.
+// The conditions of project steps, the next steps, the progress board (进展表) and reports all use this function.
 func (s *Sources) FindConsent() Consent {
 	standing := s.findStanding()
 	isOutranked := standing.Source == FromVote && !standing.yields()
@@ -155,9 +158,9 @@ func (s *Sources) findStanding() Consent {
 }
 
 // yields reports whether this result on an estate's consent is too weak to take priority over any other vote, survey or
-// offline record (线下登记), even an older one. Examples are a willingness poll without a quorum, an anonymous survey and a
-// reverted offline record. If an estate has only such weak results, the latest is shown, but a reverted offline record
-// ranks last.
+// offline record (线下登记), even an older one. Examples are an inconclusive willingness poll (see Result.IsInconclusive),
+// an anonymous survey that does not count (see Result.IsVoid) and a reverted offline record. If an estate has only such
+// weak results, the latest is shown, but a reverted offline record ranks last.
 func (c Consent) yields() bool {
 	switch c.Source {
 	case FromVote:
@@ -210,8 +213,8 @@ func (s *Sources) findOutside() Consent {
 	return s.newConsent(FromOutside, s.Outside)
 }
 
-// buildingOutcomes ranks the outcomes for an estate whose buildings vote separately. The estate's outcome is the first
-// in this list that any of its buildings has.
+// buildingOutcomes ranks the outcomes for an estate whose buildings vote separately. The estate's outcome is normally
+// the first in this list that any of its buildings has; see sumBuildings.
 var buildingOutcomes = []Outcome{NotPassed, Annulled, Replaced, Undetermined, Pending, Passed}
 
 // sumBuildings combines the separate votes of an estate's buildings into the consent of the whole estate. It fails if

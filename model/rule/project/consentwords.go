@@ -16,7 +16,8 @@ var OutcomeWords = map[Outcome]string{Pending: "进行中", Passed: "通过", No
 
 var matterWords = map[Matter]string{OnWillingness: "意愿征询", OnScheme: "方案表决", OnLift: "电梯表决"}
 
-// DescribeSource returns the Chinese name of the consent's source.
+// DescribeSource returns the Chinese name of the kind of vote or survey behind the consent, such as 方案表决. It does not
+// say whether that was held offline (线下登记).
 func (c Consent) DescribeSource() string {
 	name := matterWords[c.Matter]
 	switch c.Source {
@@ -115,7 +116,8 @@ func (c Consent) DescribeLack() string {
 	return name + lackWords[c.Outcome]
 }
 
-// mostLabels is the maximum number of building labels in a step's title, so that it fits on one line.
+// mostLabels is the maximum number of building labels listed in a text such as a step's title, so that the title fits
+// on one line.
 const mostLabels = 8
 
 func joinLabels(labels []string) string {

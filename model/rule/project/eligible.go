@@ -28,7 +28,7 @@ type Rule struct {
 	Name     string
 	Clause   string
 	Excludes bool // an estate that meets this criterion is excluded
-	Counted  bool // derived from data (the year built, the number of cases), not from a staff finding
+	Counted  bool // can be derived from data (the year built, the number of cases)
 }
 
 const (
@@ -67,7 +67,7 @@ const (
 // Estate holds the data from which an estate's eligibility is decided.
 type Estate struct {
 	BuiltYear *int
-	// BuiltUntil is the latest year of construction that is eligible for renewal. It is how the street interprets
+	// BuiltUntil is the latest year of construction that is eligible for renewal. It is how the settings interpret
 	// “2000年以前建成” (built before 2000).
 	BuiltUntil int
 	// Cases is the number of the estate's complaints and requests for help in one year. Strong is the number from which
@@ -140,8 +140,8 @@ func (e Estate) judgePoint(r Rule) Point {
 	return p
 }
 
-// judgeYear checks the year of construction, and returns the answer with its reason. The street decides whether 2000
-// itself counts as “2000年以前”: BuiltUntil 1999 excludes it, 2000 includes it.
+// judgeYear checks the year of construction, and returns the answer with its reason. The county's or the server's
+// setting decides whether 2000 itself counts as “2000年以前”: BuiltUntil 1999 excludes it, 2000 includes it.
 func (e Estate) judgeYear() (Answer, string) {
 	switch {
 	case e.BuiltYear == nil:

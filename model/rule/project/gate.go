@@ -28,8 +28,8 @@ var Steps = []Step{Survey, Design, Construction, Acceptance, Evaluation}
 var StepNames = map[Step]string{Survey: "摸底调查", Design: "设计", Construction: "项目建设", Acceptance: "工程验收和移交",
 	Evaluation: "评估完善"}
 
-// ConfirmWords maps each project step to the Chinese label for confirming its completion. The labels use the names of
-// the stages, because the console shows only stages.
+// ConfirmWords maps each project step to the Chinese label for confirming its completion. Most labels use the names of
+// the stages, because the console shows progress in stages.
 var ConfirmWords = map[Step]string{Survey: "确认摸底和意愿", Design: "确认方案", Construction: "确认完工",
 	Acceptance: "确认验收和移交", Evaluation: "确认评估"}
 
@@ -79,7 +79,8 @@ type Facts struct {
 // AllDone is 100% progress of the works, in hundredths of a percent.
 const AllDone = 10_000
 
-// Gap is an unmet condition for completing a project step.
+// Gap is a shortcoming with its code and Chinese message, such as an unmet condition for completing a project step, or
+// a delay.
 type Gap struct {
 	Code    string `json:"code"`
 	Message string `json:"message"`
@@ -88,7 +89,7 @@ type Gap struct {
 // GapEligibility is the Gap code for an estate that has not been found eligible.
 const GapEligibility = "eligibility"
 
-// Missing returns the unmet conditions of a step, or nil if the step may be completed.
+// Missing returns the unmet conditions of a step, or nil if all are met.
 func (f Facts) Missing(step Step) []Gap {
 	var g gaps
 	if before, has := step.Before(); has {

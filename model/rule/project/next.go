@@ -37,7 +37,8 @@ func (p *Progress) findNext(stage Stage) *way.Step {
 	}
 }
 
-// nextOfGaps returns the next step for the first unmet condition of a project step, or nil if all are met.
+// nextOfGaps returns the next step for the first unmet condition of a project step, or nil if all are met. It ignores
+// whether the previous project step is completed.
 func (p *Progress) nextOfGaps(step Step) *way.Step {
 	if missing := p.ownGaps(step); len(missing) > 0 {
 		return p.stepFor(missing[0])
@@ -82,8 +83,8 @@ func (p *Progress) hasApprovedPlan() bool {
 //
 // Normally staff are sent to the earliest step that is not confirmed yet. But the works may have run ahead of the
 // records: the survey or design step was skipped, or the works were handed over before the construction step was
-// confirmed. Staff are then first asked to meet the conditions of gate. After that, a skipped step is presented as
-// paperwork to catch up on (补办手续).
+// confirmed. Staff are then usually first asked to meet the conditions of gate. After that, a skipped step with unmet
+// conditions is presented as paperwork to catch up on (补办手续).
 func (p *Progress) nextOfWorks(gate Step) *way.Step {
 	open := gate
 	for before, has := open.Before(); has && !p.Done[before]; before, has = open.Before() {
@@ -187,7 +188,8 @@ func nextOfPolls(polls []EstateSurvey) *way.Step {
 }
 
 // nextOfSchemeVote returns the next step for staff while an estate's renewal scheme (改造方案) is being written and put to
-// the owners' vote. It returns nil once the result of that vote has been posted.
+// the owners' vote. It returns nil once the scheme has passed and nothing remains to be done about that vote, such as
+// posting its result.
 func (p *Progress) nextOfSchemeVote() *way.Step {
 	vote := p.SchemeVotes.current()
 	switch {
@@ -318,7 +320,8 @@ var ledgerSteps = map[string]struct{ title, button, form string }{
 	"handover":          {"移交街道", "登记移交", "handover"},
 }
 
-// departmentGaps are the codes of the unmet conditions that the departments assigned to a project (参与部门) can resolve.
+// departmentGaps are the codes of the unmet conditions whose next step (下一步) is also offered to the departments
+// assigned to a project (参与部门).
 var departmentGaps = []string{"budget_review", "tender", "started", "finished", "works_done", "problems", "accepted",
 	"qualified", "acceptance_report", "reported", "handover"}
 

@@ -29,8 +29,8 @@ func (p *Progress) offerRecord(step *way.Step) *way.Step {
 	return p.Outside.Offer(step, recordsOfSteps[step.Code], p.estateLink(way.CheckRecord))
 }
 
-// isSchemeRecorded reports whether the record of a vote held offline (线下登记) says that the estate's renewal scheme
-// passed. It is true even while somebody contests that record.
+// isSchemeRecorded reports whether the owners' consent to the estate's renewal scheme rests on the record of a vote
+// that was held offline (线下登记) and passed. It is true even while somebody contests that record.
 func (p *Progress) isSchemeRecorded() bool {
 	return p.Scheme.Source == FromOutside && (p.Scheme.Outcome == Passed || p.Scheme.Outcome == Undetermined)
 }

@@ -8,7 +8,7 @@ import (
 	"gongdi/model/rule/way"
 )
 
-// Stage is the stage that an estate's renewal has reached, from the owners' list to the handover.
+// Stage is the stage that an estate's renewal has reached, such as the owners' vote or the works.
 type Stage string
 
 // The stages of an estate's renewal.
@@ -94,7 +94,7 @@ type Entry struct {
 	Departments []string // names of the departments that enter the project's works
 }
 
-// Lack is an item that is still missing from an earlier stage of an estate's renewal (还缺).
+// Lack is an item that is still missing from the current or an earlier stage of an estate's renewal (还缺).
 type Lack struct {
 	Code    string `json:"code"`
 	Message string `json:"message"`
@@ -162,8 +162,9 @@ func (p *Progress) findStage() (Stage, quantity.Date) {
 	return StageNotStarted, ""
 }
 
-// isDormant reports whether the estate's project was imported and nobody has worked on it since. In the scheme and vote
-// stages, work on the estate itself counts too: an eligibility inspection record (排查记录), a poll or a renewal scheme.
+// isDormant reports whether the estate's project was imported and no work has been recorded on it (see
+// Entry.IsWorkedOn). In the scheme and vote stages, work on the estate itself counts too, such as an eligibility
+// inspection record (排查记录), a poll or a renewal scheme.
 func (p *Progress) isDormant(stage Stage) bool {
 	if !p.Project.IsImported || p.Project.IsWorkedOn {
 		return false
@@ -220,8 +221,8 @@ func (v Votes) firstPublishedOn() quantity.Date {
 	return first
 }
 
-// current returns the most relevant vote: the one that has passed, else a running one, else a draft, else the last that
-// ended.
+// current returns the most relevant vote: v.Counted if it has passed, else a running one, else a draft, else the newest
+// that ended without passing.
 func (v Votes) current() way.Vote {
 	if v.Counted.State == way.Passed {
 		return v.Counted
@@ -249,8 +250,8 @@ func earliest(days ...quantity.Date) quantity.Date {
 	return first
 }
 
-// gateOf maps an estate's renewal stage to the project step that staff must complete next. For the stages before
-// StageScheme, which are not listed, that is the survey step.
+// gateOf maps an estate's renewal stage to the project step that the stage belongs to. The stages of the survey step
+// are not listed.
 var gateOf = map[Stage]Step{StageScheme: Design, StageVote: Design, StageWorks: Construction,
 	StageAcceptance: Acceptance, StageEvaluation: Evaluation}
 

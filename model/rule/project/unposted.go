@@ -12,8 +12,9 @@ func (p *Progress) HasUnpostedResult() bool {
 	return isLatestUnposted(p.Willingness, p.SchemeVotes)
 }
 
-// isLatestUnposted reports whether an estate's latest final result has yet to be posted for residents. It looks at the
-// votes on the renewal scheme or, if none of them has a result, at the willingness polls (意愿征询).
+// isLatestUnposted reports whether the latest final result of an estate or a building has yet to be posted for
+// residents. It looks at the votes on the renewal scheme or, if none of them has a result, at the willingness polls
+// (意愿征询).
 func isLatestUnposted(willingness, scheme Votes) bool {
 	for _, votes := range []Votes{scheme, willingness} {
 		for _, v := range votes.All {

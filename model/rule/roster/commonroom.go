@@ -25,6 +25,6 @@ func FindCommonRoom(text string) string {
 	return commonRoom.FindString(strings.ReplaceAll(Fold(text), "非人防", ""))
 }
 
-// OtherUsePrinted is stored in Property.UsePrinted when an imported owners' list gives a home's use as "other". It
-// records that nothing in the home's row suggested a shared facility (公共用房).
+// OtherUsePrinted is stored in Property.UsePrinted when an imported home's use is "other", and nothing in its row of
+// the owners' list suggested a shared facility (公共用房).
 const OtherUsePrinted = "其他"

@@ -84,8 +84,8 @@ func IsValidOrganisationCode(code string) bool {
 	return code[17] == organisationAlphabet[(31-sum%31)%31]
 }
 
-// CleanDocument normalises an identity document number for comparison: half-width, upper case, without spaces and
-// surrounding punctuation. A placeholder such as 无 becomes "".
+// CleanDocument normalises an identity document number for comparison: half-width, upper case, without spaces, a label
+// before a colon, or surrounding quotes and full stops. A placeholder such as 无 becomes "".
 func CleanDocument(text string) string {
 	s := strings.ToUpper(foldText(text))
 	if _, after, labelled := strings.Cut(s, ":"); labelled {

@@ -7,7 +7,7 @@ import (
 	"gongdi/model/quantity"
 )
 
-// DocumentKind is the type of an owner's identity document (证件种类). It is empty if not stated, and for an organisation's
+// DocumentKind is the type of an owner's identity document (证件种类). It is empty if unknown, and for an organisation's
 // code.
 type DocumentKind string
 
@@ -35,8 +35,9 @@ var documentWords = []word[DocumentKind]{
 	{IDCard, []string{"身份证", "身份證", "公民身份", "idcard", "二代证"}},
 }
 
-// DocumentKindOf parses a document type as owners' lists write it (证件类型): 护照, 士官证, 回乡证. It returns "" for a blank text
-// or the name of an organisation's code, and OtherDocument for an unrecognised text, including 户口簿.
+// DocumentKindOf parses a document type as owners' lists write it (证件类型): 护照, 士官证, 回乡证. It returns "" for a blank text,
+// a social credit code (社会信用代码) or a business licence (营业执照). It returns OtherDocument for an unrecognised text,
+// including 户口簿.
 func DocumentKindOf(text string) DocumentKind {
 	return decideByWords(text, documentWords, OtherDocument)
 }
@@ -59,9 +60,9 @@ var (
 	plainOfficer  = regexp.MustCompile(`^\p{Han}{1,3}字第?[0-9]{4,12}号?$`)
 )
 
-// CheckDocument reports whether a normalised number is valid for the kind of document. Only GB 11643 numbers, which
-// residence permits also use, have a check character; the others are checked by format alone. The empty kind is treated
-// as an identity card.
+// CheckDocument reports whether a normalised number is valid for the kind of document. A number in the format of GB
+// 11643, which residence permits also use, needs a correct check character. The others are checked by format alone. The
+// empty kind is treated as an identity card.
 func CheckDocument(kind DocumentKind, number string, today quantity.Date) bool {
 	core := documentCore(number)
 	switch kind {
@@ -150,9 +151,9 @@ func documentCore(number string) string {
 }
 
 // DocumentKey returns a key for comparing identity documents: two numbers of the same document get the same key.
-// Resident ID numbers and organisation codes are compared whatever kind is given. Other numbers are compared within
-// their kind, without a travel permit's renewal count. The key of an OtherDocument includes the name, because a whole
-// family may share one, such as a 户口簿.
+// Numbers of 18 characters, such as resident ID numbers and organisation codes, are compared by the number alone. Other
+// numbers are compared within their kind, without a travel permit's renewal count. For an OtherDocument, their key
+// includes the name, because a whole family may share one, such as a 户口簿.
 func DocumentKey(kind DocumentKind, number, name string) string {
 	core := documentCore(number)
 	switch {

@@ -20,8 +20,8 @@ var (
 	codedDoor    = regexp.MustCompile(`^([0-9]{1,2})([0-9]{2}|[^0-9]+)$`)
 )
 
-// FoldDoor normalises the width, case and hyphens of a text with a door number. A space is preserved only between two
-// numbers.
+// FoldDoor normalises the width, case and hyphens of a text with a door number. A space is preserved only if it has a
+// number or a Latin letter on each side.
 func FoldDoor(text string) string {
 	const numbers = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ" + Numerals
 	var b strings.Builder

@@ -42,7 +42,8 @@ func foldRune(r rune) rune {
 	return r
 }
 
-// isPlain reports whether s needs no normalising: it has only visible ASCII and common ideographs, as most cells do.
+// isPlain reports whether s clearly needs no normalising, which is true of most cells. Such a text has only common
+// ideographs, 、 and visible ASCII other than square brackets.
 func isPlain(s string) bool {
 	for _, r := range s {
 		common := r >= 0x4e00 && r <= 0x9fff || r == '、'

@@ -39,8 +39,8 @@ var (
 )
 
 // ParseHome parses a home's address from the building, stairwell and room cells of an owners' list. A cell may hold
-// more than its own part: 1栋1单元101, 1-1-101 or 2-301 in the room cell, 1栋2单元 in the building cell. A part's own cell
-// takes precedence over a value found in another cell.
+// more than its own part: 1栋1单元101, 1-1-101 or 2-301 in the room cell, 1栋2单元 in the building cell. The building and
+// stairwell cells take precedence over values found in the room cell.
 //
 // Choice: in a room cell such as 2-301, the first number is the stairwell if the building is known, and otherwise the
 // building. This needs at least three digits in the second number: 3-1 is a room (third floor, first door).
@@ -161,7 +161,7 @@ func readLabel(s string) (Home, string) {
 }
 
 // shortenRoom returns the room part of a compound number, such as 101 from 1-1-101 or 1-101. It stores the leading
-// numbers in h as the building and stairwell.
+// numbers in h as the building or stairwell, where h has none. If they contradict h, it returns room unchanged.
 func (h *Home) shortenRoom(room string) string {
 	if !strings.Contains(room, "-") {
 		return room

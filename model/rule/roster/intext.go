@@ -10,7 +10,8 @@ var (
 	documentLabel = regexp.MustCompile(`身份证|证件号|身份号`)
 )
 
-// MaskNumbersIn masks the resident ID numbers in a public text, including those written in groups. Only the first six
+// MaskNumbersIn masks what look like resident ID numbers in a public text, including those written in groups. A
+// doubtful number may be left alone, for example after a label such as 账号. Of a masked number, only the first six
 // digits (the county) stay visible, because a stranger could pass owner verification (绑定) with the name and the last
 // six.
 func MaskNumbersIn(text string) string {

@@ -150,8 +150,8 @@ func outsideBrackets(text string) []string {
 	})
 }
 
-// joinBrokenNames removes a line break that a narrow cell put inside a name. It relies on no name being a single
-// character.
+// joinBrokenNames removes a line break that a narrow cell put before the last character of a name. It relies on no name
+// being a single character.
 func joinBrokenNames(text string) string {
 	if !strings.ContainsAny(text, "\r\n") {
 		return text
@@ -214,7 +214,7 @@ func (read *OwnerNames) judgeAside(inner string) {
 // besideInWords matches an unbracketed note after a name: 郑三 女.
 var besideInWords = regexp.MustCompile(`[\s　]+(?:男|女|户主|本人|已故)(?:[\s　]*[0-9]+岁)?$`)
 
-// courtesy matches a title such as 先生 after a full name, but not after a surname alone (赵先生).
+// courtesy matches a title such as 先生 after a name of two to four characters, so not in 赵先生.
 var courtesy = regexp.MustCompile(`^(\p{Han}{2,4})(?:先生|女士|同志)$`)
 
 // cleanName removes labels, numbers and references to other people from one name. It returns "" if no owner is named.

@@ -11,8 +11,8 @@ var (
 	namePoints = strings.NewReplacer("·", "", "•", "", "・", "", "‧", "", "∙", "", "⋅", "", ".", "", "●", "")
 )
 
-// shortName is the length in bytes of three Chinese characters. An owner's name of this length is too short to contain
-// an added remark as well.
+// shortName is the length in bytes of three Chinese characters. NameKey does not look for an added remark in a plain
+// Chinese name this short.
 const shortName = 9
 
 // NameKey normalises a name for comparison: one character width, lower case, and without spaces, invisible characters

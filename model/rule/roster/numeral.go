@@ -121,7 +121,8 @@ func shiftDecimalPoint(sign, whole, fraction, power string) string {
 	return sign + whole + "." + fraction
 }
 
-// Digits normalises a text with Fold and converts its Chinese numerals to digits.
+// Digits normalises a text with Fold. It converts a Chinese numeral to digits if it is the whole text, or in some
+// phrases such as 三号 and 门面三.
 func Digits(text string) string {
 	return numeralsToDigits(strings.ReplaceAll(Fold(text), "两", "二"))
 }

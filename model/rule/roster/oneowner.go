@@ -19,9 +19,9 @@ type Namesake struct {
 // home.
 type Namesakes []Holding
 
-// FindNamesakes finds the owner names that appear on several homes and lack a document number on at least one. Only
-// a document number merges an owner's homes into one voter (judicial interpretation of 2020, art. 9), so a clerk has to
-// check these. The input order is preserved.
+// FindNamesakes finds the owner names that appear on several homes and lack a document number on at least one. A name
+// alone does not merge an owner's homes into one voter (judicial interpretation of 2020, art. 9); that takes a document
+// number, so a clerk has to check these. The input order is preserved.
 func FindNamesakes(holdings []Holding) (found []Namesakes) {
 	groups := make(map[string]Namesakes, len(holdings))
 	for _, h := range holdings {

@@ -22,7 +22,8 @@ type secret struct {
 }
 
 // findSecrets returns the pieces of a home's remark (备注) that must be masked, in order of position. These are numbers,
-// such as phone and ID numbers, and the personal names in any owners' cell (产权人) that was copied into the remark.
+// such as phone and ID numbers, and the Chinese personal names in the first owners' cell (产权人) that was copied into the
+// remark.
 func findSecrets(remark string) []secret {
 	found := findNumbers([]rune(remark))
 	_, cell, isCopied := strings.Cut(remark, OwnerCellLead)
@@ -48,8 +49,8 @@ func findSecrets(remark string) []secret {
 	return found
 }
 
-// MaskRemark masks the phone, document and account numbers in a remark (备注), and the names that an import copied
-// into it. Dates, doors, areas and sums stay readable.
+// MaskRemark masks the phone, document and account numbers in a remark (备注), and the Chinese personal names in an
+// owners' cell that an import copied into it. Figures that it recognises as dates, doors, areas or sums stay readable.
 func MaskRemark(remark string) string {
 	if !strings.ContainsFunc(remark, unicode.IsDigit) && !strings.Contains(remark, OwnerCellLead) {
 		return remark
@@ -76,9 +77,9 @@ func maskSecrets(remark string, secrets []secret) string {
 // anyMask matches what looks like a masked number or name, but no product such as 3*4.
 const anyMask = `\p{Nd}*[*＊]{2,}\p{Nd}*X?|\p{Nd}+[*＊]\p{Nd}{4,}|\p{Han}[*＊]\p{Han}`
 
-// UnmaskRemark restores the hidden numbers in a home's remark that a clerk edited in masked form, such as 138****1234.
-// It takes the original of each mask from the stored remark. If a mask was altered, or it cannot tell which number a
-// mask stands for, it returns that mask as unresolved.
+// UnmaskRemark restores the hidden numbers and names in a home's remark that a clerk edited in masked form, such as
+// 138****1234. It takes the original of each mask from the stored remark. If it finds an altered mask, or cannot tell
+// what a mask stands for, it returns that mask as unresolved.
 func UnmaskRemark(edited, stored string) (remark, unresolved string) {
 	if edited == MaskRemark(stored) {
 		return stored, ""

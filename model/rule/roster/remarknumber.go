@@ -39,8 +39,8 @@ var (
 	roomList  = regexp.MustCompile(`^` + roomPattern + `(?:[-./ ]+` + roomPattern + `)+\b`)
 )
 
-// outlineRemark returns the remark's outline, with one ASCII byte for each character: normalised digits and separators,
-// $ for a unit of money or area, and # for anything else.
+// outlineRemark returns the remark's outline, with one ASCII byte for each character: normalised digits, separators and
+// the letter X, $ for the units 元 and ㎡, and # for anything else.
 func outlineRemark(text []rune) string {
 	outline := make([]byte, len(text))
 	for i, r := range text {
@@ -99,9 +99,9 @@ func isPhoneAfter(lead, digits string) bool {
 	return isValid && (strings.HasSuffix(lead, "TEL") || !documentLead.MatchString(lead))
 }
 
-// readKnownNumber finds a phone or ID number that a remark writes in several groups of digits, such as 138 0000 0000.
-// groups holds the groups' positions in the text outline. Starting with the first group, it returns the longest join
-// that is such a number, and its end offset. It returns "" if there is none.
+// readKnownNumber finds a phone or ID number that a remark writes in one or more groups of digits, such as 138 0000
+// 0000. groups holds the groups' positions in the text outline. Starting with the first group, it returns the longest
+// join that is such a number, and its end offset. It returns "" if there is none.
 func readKnownNumber(outline string, groups [][]int) (number string, end int) {
 	digits := ""
 	for i, group := range groups {
@@ -117,9 +117,9 @@ func readKnownNumber(outline string, groups [][]int) (number string, end int) {
 	return number, end
 }
 
-// readOtherNumber reads a number in a home's remark that is split into several groups of digits, and returns the joined
-// digits and where they end. It stops at a word or a comma. It also stops where a phone or ID number (knownNumber) or a
-// harmless figure such as a date (readableFigure) begins.
+// readOtherNumber reads a number in a home's remark that may be split into several groups of digits, and returns the
+// joined digits and where they end. It stops at a word or a comma. It also stops where a mobile or ID number, or a
+// harmless figure such as a date (readableFigure), begins.
 func readOtherNumber(outline string, groups [][]int) (digits string, end int) {
 	for i, group := range groups {
 		if i > 0 {

@@ -65,8 +65,8 @@ func isLatin(s string) bool {
 	return false
 }
 
-// Documents splits the document numbers in one cell (证件号码) and normalises each. Spaces inside a number are removed;
-// spaces between complete numbers separate them.
+// Documents splits the document numbers in one cell (证件号码) and normalises each. Spaces separate numbers only if every
+// piece has at least 15 characters; otherwise they are removed.
 func Documents(text string) []string {
 	var numbers []string
 	for _, part := range splitEntries(text) {

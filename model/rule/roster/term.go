@@ -100,7 +100,7 @@ var (
 	notForHome = strings.NewReplacer("非住宅", "", "非居住", "")
 )
 
-// UseOf parses a home's use (房屋用途). It returns OtherUse for an unrecognised text.
+// UseOf parses a home's use (房屋用途). It returns "" for a blank text and OtherUse for an unrecognised one.
 func UseOf(text string) Use {
 	s := foldText(text)
 	if main := withoutBrackets(s); main != "" && notForHome.Replace(main) != "" {
@@ -118,7 +118,8 @@ func UseOf(text string) Use {
 	return decideByWords(s, uses, OtherUse)
 }
 
-// TenureOf parses a home's type of ownership (产权性质). It returns OtherTenure for an unrecognised text.
+// TenureOf parses a home's type of ownership (产权性质). It returns "" for a blank text and OtherTenure for an unrecognised
+// one.
 func TenureOf(text string) Tenure { return decideByWords(text, tenures, OtherTenure) }
 
 // AreaSourceOf parses the source of a floor area (面积来源). It returns "" for an unrecognised text.

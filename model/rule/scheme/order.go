@@ -35,14 +35,15 @@ type Open struct {
 	Cause Cause
 }
 
-// Warning says that a scheme funds comfort works while priority works (safety or underground) are unresolved.
+// Warning says that a scheme plans to spend on comfort works while priority works (safety or underground) are
+// unresolved.
 type Warning struct {
 	Early []string // codes of the comfort works that are planned and funded
 	Open  []Open
 }
 
-// CheckPriority returns a warning if the scheme funds comfort works (提升类) while safety or underground works are
-// unresolved, and nil otherwise. The argument own is the scheme's budget. Works also count as resolved if a related
+// CheckPriority returns a warning if the scheme plans to spend on comfort works (提升类) while safety or underground works
+// are unresolved, and nil otherwise. The argument own is the scheme's budget. Works also count as resolved if a related
 // scheme in the argument beside resolves them, such as the estate's scheme for one of its buildings.
 //
 // Law: 金府办〔2021〕140号 一(二)2, 「按照“先地下，后地上”、“先民生再提升，先功能后景观”、“先解决房屋安全，后考虑功能提升”的要求」. This is only a warning: the order is a

@@ -32,7 +32,8 @@ func Payable(claims []Claim, available quantity.Fen) ([]quantity.Fen, error) {
 type quota struct{ weight, least, most quantity.Fen }
 
 // apportionWithin divides an amount in proportion to the weights, by the largest remainder method. A part outside its
-// limits is fixed at the limit, and the others share the rest. The parts add up to the amount if the limits allow it.
+// limits is fixed at the limit, and the others share the rest. A party without weight gets its lower limit. The parts
+// add up to the amount if these rules allow it.
 func apportionWithin(amount quantity.Fen, quotas []quota) ([]quantity.Fen, error) {
 	parts, weights, free := make([]quantity.Fen, len(quotas)), make([]int64, len(quotas)), len(quotas)
 	fix := func(i int, part quantity.Fen) {

@@ -45,17 +45,17 @@ type Home struct {
 	Floor                *int          // counted from the entrance; nil if unknown
 	Area                 quantity.Area // 0 if unknown
 	Out                  bool          // the home does not join: it pays nothing and does not use the lift
-	// Coefficient, if set, replaces the factor by which the home's floor is weighted in dividing the lift's cost (楼层系数).
-	// It is in hundredths. With 0 the home pays nothing, whichever method of division is used.
+	// Coefficient, if set, replaces the weight of the home's floor (楼层系数) in the modes Coefficient and CoefficientArea. It
+	// is in hundredths. With 0 the home pays nothing, whichever method of division is used.
 	Coefficient *int64
 	Fixed       quantity.Fen // the amount that the home pays in mode Fixed
 }
 
 func (h *Home) paysShare() bool { return !h.Out && (h.Coefficient == nil || *h.Coefficient != 0) }
 
-// Share is the amount that one home pays for a lift (分摊额), in proportion to its Weight. Weight is in hundredths. If the
-// cost is also shared by floor area, it is multiplied by the home's area in 0.01 m². In the mode FloorThenArea, Weight
-// is instead the home's fraction of the total cost, rounded down to twelve decimals.
+// Share is the amount that one home pays for a lift (分摊额), in proportion to its Weight. The unit of Weight depends on
+// the Mode. For example, it is hundredths in the mode Coefficient, and hundredths times the home's area in 0.01 m² in
+// CoefficientArea. In FloorThenArea, Weight is the home's fraction of the total cost, rounded down to twelve decimals.
 type Share struct {
 	Home   Home
 	Weight int64

@@ -140,8 +140,8 @@ func (s Sharing) checkWhole(on map[int]int64) error {
 	return nil
 }
 
-// fixedShares returns the amount agreed for each home as its weight. It returns ErrFixedNotWhole unless they sum to
-// amount.
+// fixedShares returns the amount agreed for each paying home as its weight. It returns ErrFixedNotWhole unless they sum
+// to amount.
 func fixedShares(amount quantity.Fen, homes []Home) ([]int64, error) {
 	weights, err := weighEach(homes, func(h *Home) (int64, error) {
 		if h.Fixed > quantity.MaxFen {

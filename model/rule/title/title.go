@@ -109,8 +109,8 @@ type Finding struct {
 	Entry
 }
 
-// Check returns why the person who voted, signed or otherwise acted for the home was not entitled to on that day, or
-// nil if nothing suggests that.
+// Check returns why the person who voted, signed or otherwise acted for the home was not entitled to, or nil if nothing
+// suggests that.
 //
 // Law: Civil Code art. 13 (capacity ends with death), art. 209 (a sale takes effect when it is registered) and art. 230
 // (an heir owns from the death on).
@@ -251,8 +251,9 @@ func (h *History) CheckCandidate(owner string) *Finding {
 }
 
 // Owned reports whether the resident with the given link to the home (绑定) was an owner at the time of an act, such as a
-// ballot, or is such an owner's heir. It is used to keep a home's seller and buyer from reading each other's documents.
-// If the act and a sale fall on the same day, the one recorded first counts as earlier.
+// signature, or is such an owner's heir. For a ballot, that time is when the vote was published. It is used to keep a
+// home's seller and buyer from reading each other's documents. If the act and a sale fall on the same day, the one
+// recorded first counts as earlier.
 func (h *History) Owned(binding Binding, a Act) bool {
 	for _, s := range h.Sales {
 		isEarlier := s.precedes(a)
@@ -270,7 +271,8 @@ func (h *History) Owned(binding Binding, a Act) bool {
 }
 
 // ListDeniers returns the accounts that may deny (否认) a ballot, signature or other act made in the home's name. These
-// are the linked accounts of people who owned the home at the time of the act, and of their heirs.
+// are the linked accounts of people who owned the home at the time of the act, and of their heirs. For a ballot, that
+// time is when the vote was published.
 func (h *History) ListDeniers(a Act) []string {
 	var accounts []string
 	for _, binding := range h.Bindings {
@@ -286,7 +288,7 @@ func (s Sale) precedes(a Act) bool {
 	return s.On < day || s.On == day && !s.At.After(at)
 }
 
-// FindSaleBefore returns the ID of the home's last sale before an act, such as a ballot, or "" if there is none.
+// FindSaleBefore returns the ID of the home's last sale before an act, such as a signature, or "" if there is none.
 // Reverted sales are ignored.
 func (h *History) FindSaleBefore(a Act) string {
 	for _, s := range slices.Backward(h.Sales) {

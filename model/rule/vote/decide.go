@@ -50,7 +50,7 @@ type Result struct {
 }
 
 // Decide evaluates a vote's totals under the rule. Nothing passes if nobody took part, or if the rule is not Valid. The
-// Outcome is Undetermined if either of these could reverse the result:
+// Outcome is Undetermined if either or both of these could reverse the result:
 //   - counting the arguably valid ballots (Totals.Disputable) as abstentions;
 //   - counting the voided ballots (作废), whose choices are unknown.
 func (r Rule) Decide(t Totals) Result {
@@ -87,8 +87,8 @@ func (r Rule) couldTurn(t Totals, passed bool) bool {
 	return false
 }
 
-// evaluateTotals evaluates the given totals without setting Outcome. It makes the four comparisons of Civil Code art.
-// 278 para. 2: quorum and approval, each by voters and by area.
+// evaluateTotals evaluates the given totals without setting Outcome. It makes the comparisons of Civil Code art. 278
+// para. 2: quorum and approval, each by voters and by area. Area is skipped if the rule counts voters only.
 func (r Rule) evaluateTotals(t Totals) Result {
 	p := t.Participating()
 	heads := r.judgeMeasure(measure{roll: t.Roll.Heads, taking: p.Heads, agree: t.Agree.Heads})

@@ -57,7 +57,8 @@ type Option struct {
 	Withdrawn bool // the option stays in the count but cannot win
 }
 
-// A Place is an option with its rank and result. Options with equal votes share a Rank, which counts from 1.
+// A Place is an option with its rank and result. Options that tie under the ranking method (Order) share a Rank, which
+// counts from 1.
 type Place struct {
 	Option
 	Rank     int
@@ -226,11 +227,11 @@ func (s Seating) AfterLot(terms Seats, drawn []string) (Seating, bool) {
 }
 
 // RunOff returns the options and terms of the run-off vote (再次投票) for a motion with unfilled seats. It returns no
-// options if no run-off can follow.
+// options if no run-off can follow. Withdrawn options are always left out.
 //
 // For a single choice without a winner, the run-off has the top two options and all that tie for second place. For an
-// election it has the tied candidates, or else all who were not elected. If the result is undetermined or missed its
-// quorum, the vote is repeated with all options that are not withdrawn.
+// election it has the candidates who tied for an open seat, or else all who were not elected. If the result is
+// undetermined or missed its quorum, the vote is repeated with all remaining options.
 func (s Seating) RunOff(method Method, terms Seats) ([]string, Seats) {
 	standing := slices.DeleteFunc(slices.Clone(s.Places), func(p Place) bool { return p.Withdrawn })
 	tied := s.ListCodes(Tied)
@@ -268,8 +269,8 @@ func firstTwo(places []Place) []Place {
 	return slices.DeleteFunc(places, func(p Place) bool { return p.Rank > second })
 }
 
-// Summarise combines the results of the motions of an owners' assembly (业主大会) into one, for lists and messages. The
-// summary has no legal effect.
+// Summarise combines the results of the motions of an owners' assembly (业主大会) into one overall result. The summary has
+// no legal effect.
 func Summarise(attendance Result, questions []Result) Result {
 	r, some := attendance, false
 	r.Passed = len(questions) > 0

@@ -8,8 +8,8 @@ import (
 	"gongdi/model/quantity"
 )
 
-// A Part is one privately owned unit (专有部分) that a vote covers. It is a home or, if the motion includes them, a parking
-// space or storage room. Each Part has a unique ID.
+// A Part is one privately owned unit (专有部分) that a vote covers, such as a home, a shop or, if the motion includes them,
+// a parking space. Each Part has a unique ID.
 type Part struct {
 	ID   string
 	Area quantity.Area
@@ -71,8 +71,9 @@ func groupVoters(parts []Part, key func(Part) string) []Voter {
 
 func soleKey(p Part) string { return "part:" + p.ID }
 
-// headOf returns the key that groups a property (专有部分) with others under one voter. Properties with the same known
-// owners get the same key. Each owner is quoted in the key, so that different sets of owners cannot collide.
+// headOf returns the key that groups a property (专有部分) with others under one voter. All of the developer's properties
+// share one key. Other properties share a key if they have the same known owners. Each owner is quoted in the key, so
+// that different sets of owners cannot collide.
 func headOf(p Part) string {
 	if p.Developer {
 		return "developer"

@@ -356,9 +356,9 @@ func (l *Ledger) confirmPaper(e Entry) Standing {
 	return Rejected
 }
 
-// applyPaper adds a paper ballot to a voter's ballot history, and returns the paper's status. It replaces any earlier
-// paper. It never replaces a ballot cast by phone: a valid paper that differs from that ballot is recorded as a
-// conflict.
+// applyPaper applies a paper ballot to a voter's ballot state, and returns the paper's status. It replaces an earlier
+// paper that counts or is in conflict. It never replaces a ballot cast by phone: a valid paper that differs from that
+// ballot is recorded as a conflict.
 func (l *Ledger) applyPaper(paper Entry) Standing {
 	l.conflicting = Entry{}
 	switch {

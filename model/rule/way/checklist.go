@@ -15,7 +15,8 @@ const (
 	CountAndSeal   = "count_and_seal"
 )
 
-// ChecklistLine is one item on the office's checklist for a vote or survey. An open item blocks nothing.
+// ChecklistLine is one item on the office's checklist for a vote or survey. An open item does not itself block any
+// action by staff.
 type ChecklistLine struct {
 	Code     LineCode           `json:"code" enum:"post_notice,print_papers,tell_group,serve_homes,enter_papers,tell_owners,resolve_doubts"`
 	Title    string             `json:"title" example:"上门送票"`
@@ -255,9 +256,10 @@ func (c Checklist) markCurrent() {
 }
 
 // UpdateStep makes the "next step" hint (下一步) of a vote or survey more specific, using its checklist:
-//   - A hint that only says to wait is changed to name the current checklist item, if that item has missing work or a
-//     warning.
-//   - If an owners' vote is being counted and all items are done, the hint is changed to finalising the result (封存).
+//   - A hint that only says to wait is changed to name the current checklist item, if that item has a count of missing
+//     work or a warning.
+//   - If an owners' vote is being counted and no item is left to work on, the hint is changed to finalising the result
+//     (封存).
 //
 // It does not change step.Waiting.
 func (c Checklist) UpdateStep(step *Step) {

@@ -4,7 +4,7 @@ import (
 	"slices"
 )
 
-// OutsideMark is the label shown wherever the result of an offline record (线下登记) appears.
+// OutsideMark is the label that marks a result as coming from an offline record (线下登记), not from this system's count.
 const OutsideMark = "线下登记，未经本系统计票"
 
 // RecordKind is the subject of a record of a vote, survey or publicity period held offline (线下登记).
@@ -38,8 +38,8 @@ const (
 	AnswerRecord = "answer_record"
 )
 
-// OpenRecords lists the offline records (线下登记) of an estate or a lift that await confirmation or an answer to an
-// objection.
+// OpenRecords says what is still to be done about the offline records (线下登记) of an estate or a lift. It holds the kinds
+// of the records that await confirmation, and at most one objection that awaits an answer.
 type OpenRecords struct {
 	Unconfirmed []RecordKind
 	ObjectionID string // a case in which an owner objects to a record; empty for none

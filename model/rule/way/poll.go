@@ -55,9 +55,9 @@ func (v Vote) wordForPoll(step *Step) {
 	}
 }
 
-// wordForClosedPoll fills in the "next step" hint (下一步) for a poll that has closed. If phone answers or paper forms are
-// still uncounted, the hint asks staff to deal with them. Otherwise it asks staff to finalise the result, or offers an
-// extension if too few homes answered.
+// wordForClosedPoll fills in the "next step" hint (下一步) for a poll that has closed. If phone answers await a clerk's
+// check, or paper forms may still need typing in, the hint asks staff to do that. Otherwise it asks staff to finalise
+// the result, or offers an extension if too few homes answered.
 func (v Vote) wordForClosedPoll(step *Step) {
 	u := v.Turnout.Uncounted
 	closed := "“" + v.Title + "”已截止"
@@ -88,8 +88,8 @@ func (v Vote) wordForClosedPoll(step *Step) {
 	step.IsPostponed = v.IsPostponed
 }
 
-// pollChecklist returns the checklist of a willingness poll (意愿征询): post_notice, enter_papers and, if there are
-// warnings to resolve, resolve_doubts.
+// pollChecklist returns the checklist of a running willingness poll (意愿征询): post_notice, enter_papers and, if there are
+// warnings to resolve, resolve_doubts. For a poll that has ended, it returns only post_notice, if that is ticked.
 func (w VoteWork) pollChecklist(page string) Checklist {
 	list := listPreparations(page, pollPreparations, w.Ticks, w.Photos, w.State == Open && !w.Turnout.HasBallots)
 	if !w.IsRunning() {

@@ -13,7 +13,7 @@ const (
 	Street    Role = "street"
 )
 
-// Step is the next action for an estate, lift or vote (下一步), as shown in the console.
+// Step is the next action (下一步) for something such as an estate, lift or vote, as shown in the console.
 type Step struct {
 	Code     string        `json:"code" example:"post_result"`
 	Title    string        `json:"title" example:"公示表决结果"`
@@ -37,5 +37,5 @@ func (s *Step) IsOverdue(today quantity.Date) bool {
 	return isPastDue || s.IsPostponed
 }
 
-// IsFor reports whether an account of a role can do the step.
+// IsFor reports whether the step falls to an office of the given role. The street can also do a community's steps.
 func (s *Step) IsFor(role Role) bool { return role == s.Role || role == Street }

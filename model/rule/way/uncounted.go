@@ -23,7 +23,7 @@ func (u Uncounted) Postpones() bool { return u.Printed || u.Typed+u.Declared+u.A
 func (u Uncounted) NeedsTyping() bool { return u.NoneTyped || u.Declared > 0 }
 
 // Describe returns a Chinese description of the paper forms and phone answers that a willingness poll (意愿征询) has not
-// counted yet, or "" if there are none. Such answers delay the poll's result.
+// counted yet, or "" if there are none. Such answers can delay the poll's automatic result.
 func (u Uncounted) Describe() string {
 	var parts []string
 	if u.Typed > 0 {

@@ -120,8 +120,8 @@ func (v Vote) postResult() *Step {
 	return step
 }
 
-// AskAgain returns the next step for repeating a vote that failed, or was cancelled, annulled or replaced. The argument
-// link is the page where the new vote is drafted.
+// AskAgain returns the next step for repeating a vote that did not pass, or was cancelled, annulled or replaced. The
+// argument link is the page where the new vote is drafted.
 func (v Vote) AskAgain(link string) *Step {
 	what := "表决"
 	if v.IsPoll {

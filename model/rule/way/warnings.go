@@ -68,8 +68,9 @@ func (r remedy) linkFrom(page string) string {
 	return page + "/" + r.link
 }
 
-// addWarnings attaches each of a vote's warnings to the related item of the staff's checklist. It adds two items where
-// they are needed: spot-checking paper ballots (抽查纸质票) and resolving doubts (核实疑问).
+// addWarnings attaches a vote's warnings to the related items of the staff's checklist. It skips the warning of an
+// empty receipt log while voting is open and no paper has been entered. It adds two items where they are needed:
+// spot-checking paper ballots (抽查纸质票) and resolving doubts (核实疑问).
 func (w VoteWork) addWarnings(list Checklist, page string) Checklist {
 	list = append(list,
 		ChecklistLine{Code: TellOwners, Title: "抽查纸质票", Done: true, Tickable: w.Ticks.Has(TellOwners),

@@ -130,7 +130,8 @@ func findOwners(db *gorm.DB, estateID string, o *model.Option) (owners []listedO
 }
 
 // linkCandidate finds an election candidate in the owners' list (业主名册), and stores the owner, home and building in the
-// ballot option o. It skips a candidate copied from an earlier motion, because that option already has them.
+// ballot option o. It skips a candidate copied from an earlier motion, because that option already has them. It also
+// skips an option that names neither an owner nor a home.
 func (s *Service) linkCandidate(db *gorm.DB, m *model.Motion, o *model.Option) error {
 	if o.OwnerID == "" && o.PropertyID == "" || o.Home != "" {
 		return nil

@@ -68,8 +68,8 @@ func (s *Service) LockActiveGrant(tx *gorm.DB, agentID, grantID string, now time
 	return notBarred(tx, agentID, g.AreaCode)
 }
 
-// strongestProof returns the strongest identity proof with which a resident's account is linked to any home (绑定). If it
-// is linked to none, it returns ProofRosterPhone, because WeChat has verified the resident's phone number.
+// strongestProof returns the strongest identity proof with which a resident's account is linked to any home (绑定). It
+// returns at least ProofRosterPhone, even without such a link, because WeChat has verified the resident's phone number.
 func (s *Service) strongestProof(db *gorm.DB, residentID string) (model.Proof, error) {
 	homes, err := registry.HomesBoundTo(db, residentID, s.Now())
 	best := model.ProofRosterPhone

@@ -56,8 +56,8 @@ type BarredAgent struct {
 }
 
 // BarAgent bars a member of the office or of a property company from voting for owners (不得担任代理人). Barring the same
-// person again has no effect. The person's proxy grants are revoked and the principals notified; ballots already cast
-// under them remain valid.
+// person again has no effect. The active proxy grants that the person holds as agent in the caller's area are revoked,
+// and principals with an account are notified. Ballots already cast under those grants remain valid.
 func (s *Service) BarAgent(ctx context.Context, caller model.Caller, name, phone, why string) (BarredAgent, error) {
 	number, sound := roster.CleanPhone(phone)
 	if !sound {
@@ -155,7 +155,8 @@ func (s *Service) RequireBarredAgent(ctx context.Context, caller model.Caller, i
 	return err
 }
 
-// ListBarredAgents returns the people who are barred from acting as voting agents in the caller's area.
+// ListBarredAgents returns the entries, in the caller's area, of the list of people who are barred from acting as
+// voting agents.
 func (s *Service) ListBarredAgents(ctx context.Context, caller model.Caller) ([]BarredAgent, error) {
 	db := s.DB.Read(ctx)
 	var ids []string

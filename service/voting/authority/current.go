@@ -26,8 +26,8 @@ func (s *Service) ListCurrent(ctx context.Context, caller model.Caller, endedAft
 	return s.listCurrent(ctx, motionsOfResident, s.valuesOfOwnMotions(caller.ID), endedAfter)
 }
 
-// ListCurrentIn returns the running and recently ended motions of the given estates. Callers can use it instead of
-// ListCurrent for a resident of those estates. They must not do so for a proxy (代理人) or a former owner, who may have
+// ListCurrentIn returns up to 100 running and recently ended motions of the given estates. Callers can use it instead
+// of ListCurrent for a resident of those estates. They must not do so for a proxy (代理人) or a former owner, who may have
 // votes in other estates.
 func (s *Service) ListCurrentIn(ctx context.Context, estateIDs []string, endedAfter time.Time) ([]model.Motion, error) {
 	if len(estateIDs) == 0 {

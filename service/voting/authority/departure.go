@@ -12,7 +12,7 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// EndedGrant records the state of a proxy grant (委托) before a change record (变更登记, such as a sale or death) revoked it.
+// EndedGrant records the state of a proxy grant (委托) before a change record (变更登记, such as a death) revoked it.
 type EndedGrant struct {
 	ID      string            `json:"id"`
 	Status  model.GrantStatus `json:"status"`
@@ -22,15 +22,16 @@ type EndedGrant struct {
 const endedGrantsKey = "grants"
 
 // ReadEndedGrants returns the proxy grants (委托) that were revoked by the change record that r processes (变更登记, such as
-// a sale or death).
+// a death).
 func ReadEndedGrants(r *endings.Run) (grants []EndedGrant, err error) {
 	err = r.Load(endedGrantsKey, &grants)
 	return grants, err
 }
 
-// EndGrants returns the handler that revokes proxy grants (委托) when a person leaves a home, for example by a sale or
-// death. It revokes the grants for that home which the person gave or holds as agent, and the grants of a deceased
-// person. Reverting the change restores the grants where possible.
+// EndGrants returns the handler that revokes proxy grants (委托) when an owner dies or an account's link to a home (绑定)
+// is ended. It is not used for a sale. It revokes the grants for that home which the person gave or holds as agent, and
+// those that a deceased person held as agent elsewhere in the estate. Reverting the change restores the grants where
+// possible.
 //
 // Law: Civil Code art. 173, an agency ends with the death of the agent or the principal.
 func (s *Service) EndGrants() endings.Consequence {

@@ -163,7 +163,8 @@ var ownerThen = "(t.relation = 'owner' AND (t.former = 0 AND (p.owner_ids = '' O
 OR t.owner_id <> '' AND ` + registry.OwnerOrHeir("t", "p.owner_ids") + "))"
 
 // ownerOfUnsold is the SQL condition that the account of binding b (绑定) belongs to an owner whom the voter roll lists
-// for the home. It is a simpler form of ownerThen, for a home from which no owner has been removed.
+// for the home. If the roll or the binding names no owner, any binding as an owner qualifies. It is a simpler form of
+// ownerThen, for a home from which no owner has been removed.
 const ownerOfUnsold = `(b.relation = 'owner'
 AND (p.owner_ids = '' OR b.owner_id = '' OR INSTR(p.owner_ids, b.owner_id) > 0))`
 
@@ -175,8 +176,8 @@ func (t voterBinding) mayVote() bool {
 }
 
 // MayCast returns the caller's entitlement to vote for a voter. It returns ErrBoughtLater to an owner who bought the
-// home after publication, ErrNotYourBallot to anybody else without one, and fault.ErrNotFound if the motion or voter
-// does not exist.
+// home after publication, and ErrNotYourBallot to anybody else without an entitlement. It returns fault.ErrNotFound if
+// the motion or voter does not exist, and motion.ErrPartOfAssembly for a single question of an owners' assembly (业主大会).
 func (s *Service) MayCast(ctx context.Context, caller model.Caller, motionID, voterID string) (Entitlement, error) {
 	return s.MayCastIn(s.DB.Read(ctx), caller.ID, motionID, voterID)
 }
@@ -302,10 +303,10 @@ WHERE m.id = ? AND ? = 'result' AND g.agent_id > ? AND ` + helpedIn + " ORDER BY
 
 // ResidentsToNotify returns one page of the ids of the residents to notify about a motion. These are the residents who
 // may vote because their account is linked to a home (绑定). A message about the result also goes to the homes' current
-// owners, and to the agents who held a voting proxy (委托).
+// owners, and to the agents who held a voting proxy (委托) that was not revoked.
 //
-// If silent is true, homes that have already voted are skipped. The argument last is the final id of the previous page,
-// and most is the page size.
+// If silent is true, it skips the homes that have already voted, or whose paper ballot came in time and is still
+// pending. The argument last is the final id of the previous page, and most is the page size.
 func (s *Service) ResidentsToNotify(tx *gorm.DB, m *model.Motion, kind model.ReminderKind, silent bool, last string,
 	most int) ([]string, error) {
 	var residents []string

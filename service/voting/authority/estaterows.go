@@ -16,8 +16,9 @@ const barredOnlyBefore = `SELECT * FROM barred_agents WHERE area_code = ? AND LE
 AND phone_index NOT IN (SELECT phone_index FROM barred_agents WHERE area_code = ?) ORDER BY id`
 
 // CarryBars returns the handler that runs when an estate moves to another community. It copies the former community's
-// list of people who may not act as voting agents to the new one, and revokes the proxy grants (委托) held by people on
-// the new list. It must run after the estate's grants have moved.
+// list of people who may not act as voting agents to the new one, and revokes the proxy grants (委托) that people on the
+// new list hold there. It must run after the estate's grants have moved. For a move that is reverted, see
+// dropCopiedBars.
 func (s *Service) CarryBars() endings.Consequence {
 	return registry.FollowEstate("barred_agents grants", func(r *endings.Run, m registry.Relocation) error {
 		change := copyBars

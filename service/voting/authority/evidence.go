@@ -49,8 +49,8 @@ var firstHomeOnRoll = "SELECT p.label FROM " + registry.ResidentLinks(ofResident
 CROSS JOIN roll_properties p ON p.property_id = t.property_id
 WHERE p.motion_id = ? AND t.relation = 'owner' ORDER BY p.position LIMIT 1`
 
-// FindEvidenceRequest returns the caller's request for a motion's evidence bundle (证据包), with its status. For a
-// scrutineer it returns a granted request, although none was filed.
+// FindEvidenceRequest returns the caller's request for a motion's evidence bundle (证据包). If there is none, the status
+// is model.EvidenceNotAsked. For a scrutineer it always returns a granted request, even if none was filed.
 func (s *Service) FindEvidenceRequest(ctx context.Context, caller model.Caller,
 	motionID string) (*model.EvidenceRequest, error) {
 	if err := s.RequireScrutineer(ctx, caller, motionID); !errors.Is(err, fault.ErrNotFound) {

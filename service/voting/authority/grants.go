@@ -199,7 +199,7 @@ func (s *Service) ReadInvitation(ctx context.Context, caller model.Caller, token
 }
 
 // AcceptGrant makes the caller the agent of the proxy grant with the given token. If the grant names a phone number,
-// only that person may accept; otherwise the first caller does.
+// only that person may accept; otherwise the first caller who may be an agent does (see mayBeAgent).
 func (s *Service) AcceptGrant(ctx context.Context, caller model.Caller, token string) (GrantDetails, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (GrantDetails, error) {
 		g, err := readGrant(tx, s.DB.Locked(grantByDigest), digestOfToken(token))
@@ -258,7 +258,8 @@ func (s *Service) mayBeAgent(tx *gorm.DB, agentID string, g *model.Grant, now ti
 }
 
 // checkPrincipalLimit returns ErrTooManyPrincipals if accepting g would make the agent represent more owners (委托人) than
-// the limit allows. An owner with several grants counts once.
+// the limit allows. Several grants from one account count once. Grants on paper are counted separately, by home (see
+// principalOf).
 func (s *Service) checkPrincipalLimit(tx *gorm.DB, agentID string, g *model.Grant, now time.Time) error {
 	var running []string
 	var one string

@@ -15,7 +15,8 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// ErrNotOnRoll is returned when a proposed scrutineer is not an owner on the motion's voter roll.
+// ErrNotOnRoll is returned when a proposed scrutineer is not a current, verified owner of a home on the motion's voter
+// roll.
 var ErrNotOnRoll = fault.New(fault.Invalid, "not_on_roll", "监票人应是本次表决名册上已核实的产权人")
 
 const scrutineerName vault.Field = "scrutineer.name"

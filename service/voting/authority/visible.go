@@ -49,7 +49,8 @@ func (s *Service) valuesOfOwnMotions(residentID string) []any {
 }
 
 // FindForResident returns a published motion if the calling resident may see it. The caller must be linked to a home in
-// the motion's estate (绑定), hold a voting proxy (委托) there, or be entitled to vote in the motion as a former owner.
+// the motion's estate (绑定), hold a voting proxy (委托) there, or be entitled to vote in the motion as a former owner. An
+// expired proxy also suffices for a closed vote that it covered.
 func (s *Service) FindForResident(ctx context.Context, caller model.Caller, motionID string) (*model.Motion, error) {
 	db := s.DB.Read(ctx)
 	return motion.OrQuestion(db, motionID, func(id string) (*model.Motion, error) {
@@ -70,8 +71,8 @@ func (s *Service) ForResident(ctx context.Context, caller model.Caller, p motion
 	return s.ListMotions(ctx, motionsOfResident+filter, append(s.valuesOfOwnMotions(caller.ID), args...), p)
 }
 
-// votersOfResident selects the voters whose homes a resident is or was bound to. CROSS JOIN makes SQLite start from the
-// resident's few homes, not from the motion's whole voter roll.
+// votersOfResident selects the voters whose homes a resident is bound to or formerly owned. CROSS JOIN makes SQLite
+// start from the resident's few homes, not from the motion's whole voter roll.
 var votersOfResident = "SELECT v.*, t.relation, t.former, " + ownerThen + " AS owner_then FROM " +
 	registry.ResidentLinks(ofResident) + ` t
 CROSS JOIN roll_properties p ON p.property_id = t.property_id
@@ -79,9 +80,9 @@ CROSS JOIN roll_voters v ON v.motion_id = p.motion_id AND v.id = p.voter_id
 WHERE p.motion_id IN ?
 ORDER BY v.position`
 
-// votersOfBindings selects the voters for whom a resident may act. It is a cheaper form of votersOfResident for the
-// usual case: the homes have not changed owner, and the resident holds no proxy grant (委托). In any other case it sets
-// the column is_unusual.
+// votersOfBindings selects the voters whose homes a resident is bound to. It is a cheaper form of votersOfResident for
+// the usual case: the homes have not changed owner, and the resident is not a former owner of any home and holds no
+// proxy grant (委托). In any other case it sets the column is_unusual.
 var votersOfBindings = "SELECT v.*, b.relation, " + ownerOfUnsold + " AS owner_then, " +
 	registry.HasFormerOwner("b.property_id") + " OR " + registry.IsFormerOwner + `
 OR EXISTS (SELECT 1 FROM grants g WHERE g.agent_id = ? AND g.status = 'active' AND g.until_at > ?) AS is_unusual
@@ -98,8 +99,8 @@ type tiedVoter struct {
 	IsUnusual         bool
 }
 
-// readTiedVoters returns the voters whose homes a resident is bound to, in voter roll order, and whether the resident
-// might hold a proxy grant.
+// readTiedVoters returns the voters whose homes a resident is bound to or formerly owned, in voter roll order, and
+// whether the resident might hold a proxy grant.
 func (s *Service) readTiedVoters(db *gorm.DB, residentID string, motionIDs []string) ([]tiedVoter, bool, error) {
 	now := s.Now()
 	var bound, all []tiedVoter

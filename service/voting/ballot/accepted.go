@@ -128,9 +128,9 @@ func (s *Service) enterAnswer(tx *gorm.DB, m *lockedMotion, a AcceptedAnswer, li
 	return s.notifyOfEntry(tx, &m.Motion, versions, &told)
 }
 
-// followAccepted runs when a different version of a voter's ballot becomes the one that counts; before and after are
-// the two version numbers. A version can come from an unverified resident's phone answer that a clerk accepted (核对计入).
-// If such a version starts or stops counting, followAccepted reports that to the hook AcceptedChanged.
+// followAccepted calls the hook AcceptedChanged if a ballot version made from an accepted answer has started or stopped
+// counting. An accepted answer is an unverified resident's phone answer that a clerk accepted (核对计入). The arguments
+// before and after are the numbers of the voter's counted version before and after a change.
 func (s *Service) followAccepted(tx *gorm.DB, versions []model.Ballot, before, after int) error {
 	for _, b := range versions {
 		hasChanged := (b.Version == before) != (b.Version == after)

@@ -12,10 +12,11 @@ import (
 
 const votersAwaitingReceipt = "SELECT v.* FROM roll_voters v WHERE v.motion_id = ? AND " + motion.AwaitsReceipt
 
-// AdmitUnlogged runs after a vote's deadline was extended. A paper ballot entered after the deadline counts only once
-// the log of received papers (收票登记) proves that it arrived in time. The extension makes that proof unnecessary for the
-// papers entered so far, so AdmitUnlogged removes the requirement from them. It stores each paper as a new ballot
-// version with the same clerk, dates, scans and second check. The caller must have locked the motion.
+// AdmitUnlogged runs after the deadline of a willingness poll (意愿征询) was extended. A paper ballot entered after the
+// deadline counts only once the log of received papers (收票登记) proves that it arrived in time. The extension makes that
+// proof unnecessary, so AdmitUnlogged removes the requirement from the papers entered so far. It stores each as a new
+// ballot version with the same clerk, dates, scans and second check. It skips some papers, such as those marked as
+// handed in late. The caller must have locked the motion.
 func (s *Service) AdmitUnlogged(tx *gorm.DB, m *model.Motion) error {
 	var voters []model.RollVoter
 	if err := tx.Raw(votersAwaitingReceipt, m.ID).Scan(&voters).Error; err != nil {

@@ -13,9 +13,9 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// saveAnswers stores the questionnaire answers that came with a ballot (一户一表), and returns the id of the stored form.
-// It runs in the ballot's transaction, with the voter's row locked. It stores nothing if the motion has no
-// questionnaire or the ballot is invalid.
+// saveAnswers stores the questionnaire answers of a ballot (一户一表), as submitted or as a second checker read them, and
+// returns the id of the stored form. The caller must have locked the voter's row. It stores nothing if the motion has
+// no questionnaire or the ballot is invalid.
 func (s *Service) saveAnswers(tx *gorm.DB, row *model.RollVoter, choice vote.Choice,
 	f surveys.FilledForm) (string, error) {
 	v, err := s.findQuestionnaireFor(tx, row.MotionID, choice, f)

@@ -24,9 +24,9 @@ var (
 // AttachPapers links paper ballots to an entry of the log of ballots received (收票登记). A paper ballot that was typed in
 // after voting closed needs such an entry in order to count. Each paper keeps its clerk, scans and second check.
 //
-// It links no paper if the entry was struck out or lacks a required second collector. It also links none if the entry
-// lists too few papers, because linking only some would let the order of voterIDs decide which ballots count. Other
-// errors are reported for each paper.
+// It links no paper if the entry cannot be used, for example because it was struck out or lacks a required second
+// collector. It also links none if the entry lists too few papers, because linking only some would let the order of
+// voterIDs decide which ballots count. A refusal that concerns only one paper is reported in that paper's result.
 func (s *Service) AttachPapers(ctx context.Context, caller model.Caller, motionID, receiptID string,
 	voterIDs []string) ([]BatchResult, error) {
 	return motion.ChangeVotes(ctx, s.Base, motionID, func(tx *gorm.DB) ([]BatchResult, error) {

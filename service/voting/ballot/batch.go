@@ -135,8 +135,9 @@ func (s *Service) lockBatch(tx *gorm.DB, requests []castRequest) (*lockedBatch, 
 }
 
 // ledgerFromRow rebuilds the state of a voter's ballot (vote.Ledger) from the voter roll row, without reading the
-// ballots. known reports whether the row is enough for that. It is enough if the voter has not voted, or if the latest
-// ballot is a counted phone ballot and no paper ballot is pending.
+// ballots. known reports whether the row is enough for that. It is enough if the voter has no ballot version. It is
+// also enough if the latest version is a counted phone ballot, not cast by an agent (代理人), and no paper ballot is
+// pending or in conflict.
 func ledgerFromRow(row *model.RollVoter) (ledger vote.Ledger, known bool) {
 	if row.Version == 0 {
 		return ledger, true

@@ -31,7 +31,8 @@ type Service struct {
 	*motion.Base
 	Authority *authority.Service
 	// AcceptedChanged is a hook for ballots that a clerk created by accepting an unverified resident's phone answer
-	// (核对计入). It is called when such a ballot stops counting, or counts again.
+	// (核对计入). It is called when such a ballot stops counting or counts again, for example after staff retract or replace
+	// it. It is not called when a phone ballot replaces it.
 	AcceptedChanged func(tx *gorm.DB, ballotID string, counts bool) error
 	casts           *store.BatchWriter[castRequest, savedCast]
 }
@@ -43,8 +44,8 @@ func New(base *motion.Base, who *authority.Service) *Service {
 	return s
 }
 
-// ErrOwnerHasAnswered is returned when a tenant, relative or agent tries to replace an owner's ballot, or a tenant or
-// relative tries to replace an agent's.
+// ErrOwnerHasAnswered is returned when a tenant or relative tries to replace an owner's or an agent's valid ballot, or
+// an agent tries to replace an owner's by phone.
 var ErrOwnerHasAnswered = fault.New(fault.Conflict, "owner_has_answered", "产权人已经作答，不能再由其他人更改")
 
 // Vote is a ballot as a resident submits it on the phone.
@@ -72,9 +73,10 @@ type Cast struct {
 }
 
 // Cast stores a vote from a resident's phone as a new version of the voter's ballot, and returns it with its receipt.
-// Earlier versions are kept and the latest counts; repeating the same vote creates no new version. It checks the
-// caller's right to vote and returns the errors of authority.MayCast. It also returns ErrNotOpen outside the voting
-// period, and ErrOwnerHasAnswered if a tenant, relative or agent votes after an owner.
+// Earlier versions are kept and the latest counts; a resident who repeats their own vote normally creates no new
+// version. It checks the caller's right to vote and returns the errors of authority.MayCast. Its other errors include
+// ErrNotOpen outside the voting period, and ErrOwnerHasAnswered if a tenant, relative or agent tries to replace an
+// owner's valid ballot.
 func (s *Service) Cast(ctx context.Context, caller model.Caller, v Vote) (Cast, error) {
 	if max(len(v.MotionID), len(v.VoterID)) > store.IDLength { // The ids go into queries shared with other requests.
 		return Cast{}, fault.ErrNotFound
@@ -189,17 +191,17 @@ func (m *lockedMotion) checkPhoneBallot(r castRequest, row *model.RollVoter, led
 	return nil
 }
 
-// AnsweredByOwner reports whether a resident, such as a tenant or relative, may not change a home's vote because the
-// current ballot is an owner's. The argument "as" is that resident's relation to the home. It returns false if the
-// resident is an owner, or is an agent (代理人) and the current ballot was also cast by an agent.
+// AnsweredByOwner reports whether a resident, such as a tenant or relative, may not change a home's vote because an
+// owner or an agent (代理人) has cast the current, valid ballot. The argument "as" is that resident's relation to the
+// home. It returns false if the resident is an owner, or is an agent and the current ballot was also cast by an agent.
 func AnsweredByOwner(row *model.RollVoter, as model.Relation) bool {
 	stands := row.Choice != "" && row.Choice != vote.Invalid
 	replacesProxy := as == model.RelationAgent && row.Channel == vote.Proxy
 	return row.ByOwner && stands && as != model.RelationOwner && !replacesProxy
 }
 
-// mayReplace returns an error if the voter's ballot is under dispute between co-owners, or was agreed by them. Neither
-// a phone nor a paper ballot may then replace it.
+// mayReplace returns an error if the voter's ballot is under dispute between co-owners, or they have settled such a
+// dispute. No ordinary phone or paper ballot may then replace it.
 func mayReplace(ledger vote.Ledger) error {
 	switch {
 	case ledger.OpenDispute().Version > 0:
@@ -285,7 +287,7 @@ func (m *lockedMotion) checkItems(items []string) error {
 }
 
 // repeatsBallot reports whether the same person is submitting the currently counted ballot again. A repeated tap must
-// not create a second version.
+// not create a second version. It returns false while a paper ballot conflicts with the counted one.
 func (r castRequest) repeatsBallot(standing *model.Ballot, row *model.RollVoter, formID string) bool {
 	if standing == nil || row.Choice != r.Choice || row.Channel != r.entitlement.Channel() || row.OpenConflict > 0 {
 		return false

@@ -115,8 +115,8 @@ func (s *Service) confirmPaper(ctx context.Context, tx *gorm.DB, caller model.Ca
 }
 
 // mayCheck returns ErrOwnEntry if the caller may not make the second check (复核) of a paper ballot. That is so if the
-// caller entered the ballot, through any of their accounts, or is a resident scrutineer (监票人) and it is their own
-// home's ballot.
+// caller entered the ballot, with this account or another linked to the same WeChat. It is also so if the caller is a
+// resident scrutineer (监票人) and one of the voter's owners.
 func mayCheck(tx *gorm.DB, caller model.Caller, waiting *model.Ballot, now time.Time) error {
 	err := identity.CheckDifferentPerson(tx, caller, waiting.StaffID, ErrOwnEntry)
 	if err != nil || caller.Kind == model.StaffSession {
@@ -145,15 +145,16 @@ type WaitingPaper struct {
 	LacksReceipt   bool // The paper was entered after the close and still needs a receipt log entry (收票登记).
 }
 
-// ListPendingPapers returns a page of a motion's paper ballots that await their second check (复核) or their receipt log
-// entry, in door-to-door order.
+// ListPendingPapers returns a page of a motion's pending paper ballots, in door-to-door order. They await their second
+// check (复核) or their receipt log entry, or were marked as handed in late.
 func (s *Service) ListPendingPapers(ctx context.Context, motionID string, offset,
 	limit int) ([]WaitingPaper, int64, error) {
 	return s.listWaiting(ctx, motionID, "unconfirmed > 0", offset, limit)
 }
 
 // ListUnchecked returns a page of a motion's paper ballots that await their second check (复核). Unlike
-// ListPendingPapers, it omits ballots that wait only for an entry in the log of ballots received (收票登记).
+// ListPendingPapers, it omits other pending ballots, such as those that wait only for an entry in the log of ballots
+// received (收票登记).
 func (s *Service) ListUnchecked(ctx context.Context, motionID string, offset, limit int) ([]WaitingPaper, int64,
 	error) {
 	return s.listWaiting(ctx, motionID, motion.AwaitsCheck, offset, limit)

@@ -33,7 +33,8 @@ const (
 )
 
 // ResolveConflictOnPhone is for a voter whose paper ballot and phone ballot conflict. It records which of the two
-// ballots counts, as chosen by an owner on the phone. The choice is allowed until counting ends.
+// ballots counts, as chosen by an owner on the phone. The choice is refused after counting ends, and while co-owners
+// dispute the ballot.
 func (s *Service) ResolveConflictOnPhone(ctx context.Context, caller model.Caller, e authority.Entitlement, motionID,
 	voterID string,
 	which ConflictChoice) (vote.Standing, error) {

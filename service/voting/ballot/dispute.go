@@ -39,8 +39,8 @@ const (
 	disputeWords  vault.Field = "dispute.words"
 )
 
-// Dispute records a co-owner's objection to the home's counted ballot (共有人异议). The ballot is not counted until the
-// dispute is withdrawn or settled.
+// Dispute records a co-owner's objection to the home's counted ballot (共有人异议). While the dispute is open, the ballot is
+// treated as invalid.
 func (s *Service) Dispute(ctx context.Context, caller model.Caller, e authority.Entitlement, motionID, voterID,
 	reason string) (*model.Dispute, error) {
 	if e.Relation != model.RelationOwner {

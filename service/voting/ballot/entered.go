@@ -123,9 +123,9 @@ func readVoterFile(db *gorm.DB, motionID, voterID string) (voterFile, error) {
 // showsScans reports whether the caller may see the scans of a paper ballot, which reveal its choice. It is true if any
 // of these holds:
 //   - the vote's result is final (封存);
-//   - the paper awaits its second check (复核);
+//   - the paper is the voter's unconfirmed ballot, such as one that awaits its second check (复核);
 //   - the paper conflicts with another ballot, and the conflict is undecided;
-//   - the caller entered or checked the paper.
+//   - the caller entered the paper, or recorded an action on it, such as its check.
 func (f voterFile) showsScans(caller model.Caller, paper *model.Ballot) bool {
 	if f.sealed || paper.Version == f.row.Unconfirmed || paper.Version == f.row.OpenConflict {
 		return true

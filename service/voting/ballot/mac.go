@@ -19,9 +19,9 @@ const (
 	voidedVersions vault.Field = "voided_ballot.versions"
 )
 
-// MAC returns the authentication code of a ballot version. The code covers the version's digest, and so every field
-// that is published in the evidence bundle (证据包). It also covers the IDs of the voter and of the person who cast the
-// ballot, which are not published.
+// MAC returns the authentication code of a ballot version. The code covers the version's digest, and so every field of
+// the version that is published in the evidence bundle (证据包). It also covers unpublished IDs, such as those of the
+// voter and of the person who cast the ballot.
 func MAC(v *vault.Vault, b *model.Ballot) string {
 	return v.Index(ballotMAC,
 		strings.Join([]string{b.Digest, b.VoterID, b.ResidentID, b.StaffID, b.GrantID, b.RepresentationID}, "\n"))
@@ -53,10 +53,10 @@ func (s *Service) AuthenticateAll(tx *gorm.DB, motionID string) (int64, error) {
 	return int64(len(versions)), nil
 }
 
-// Void invalidates a voter's ballot (作废), so that it no longer counts and the voter can vote again. It moves all
-// versions of the ballot to voided_ballots. If earlier versions stayed, somebody could make one of them count again by
-// corrupting the latest. If onRoll is true, it also clears the ballot fields of the voter's row on the voter roll. The
-// caller must have locked the motion.
+// Void invalidates a voter's ballot (作废), so that it no longer counts and the voter can vote again while voting is
+// open. It moves all versions of the ballot to voided_ballots. If earlier versions stayed, somebody could make one of
+// them count again by corrupting the latest. If onRoll is true, it also clears the ballot fields of the voter's row on
+// the voter roll. The caller must have locked the motion.
 func (s *Service) Void(tx *gorm.DB, voided model.VoidedBallot, onRoll bool) error {
 	motionID, voterID := voided.MotionID, voided.VoterID
 	versions, err := readBallots(tx, motionID, voterID)

@@ -28,7 +28,8 @@ var flawWords = map[vote.Flaw]string{
 	vote.TicksWithoutAgreeing: "都不同意、弃权或无效时不能再选其他项",
 }
 
-// loadForm loads the questions and options of a locked motion's ballot into m.form.
+// loadForm loads the questions and options of a locked motion's ballot into m.form. It does nothing for a single motion
+// without options.
 func (s *Service) loadForm(tx *gorm.DB, m *lockedMotion) (err error) {
 	if !m.IsPlain() {
 		m.form, err = s.FormOf(tx, m.ID)
@@ -37,8 +38,9 @@ func (s *Service) loadForm(tx *gorm.DB, m *lockedMotion) (err error) {
 }
 
 // checkMarks validates what was marked on a ballot and returns it in its stored form: an overall choice and a list of
-// answers. For an owners' assembly (业主大会) the list has one answer per question, in order. The overall choice is then
-// only a placeholder: "abstain", or "invalid" if every answer is spoiled.
+// answers. For an owners' assembly (业主大会) the list has one answer per question, in order, and the overall choice is
+// only a placeholder, "abstain". If the whole ballot is invalid or every answer is spoiled, the choice is "invalid" and
+// the list is empty.
 func (m *lockedMotion) checkMarks(in marking) (vote.Choice, []vote.Mark, error) {
 	switch {
 	case m.IsAssembly() && in.choice == vote.Invalid:

@@ -74,8 +74,9 @@ func (s *Service) addBallots(ctx context.Context, caller model.Caller, mine map[
 	return nil
 }
 
-// openDispute returns the unsettled dispute between co-owners about their home's ballot. It returns nil if there is
-// none, or if the resident who asks is not an owner.
+// openDispute returns the open dispute between co-owners about their home's ballot. A dispute whose settlement still
+// awaits its second check (复核) counts as open. It returns nil if there is none, or if the resident who asks is not an
+// owner.
 func (s *Service) openDispute(ctx context.Context, v *OwnVoter) (*model.Dispute, error) {
 	if v.Voter.InvalidReason != model.InvalidDisputed || v.Relation != model.RelationOwner {
 		return nil, nil
@@ -120,11 +121,11 @@ func (s *Service) readStandingBallots(ctx context.Context, voters []model.RollVo
 	return ballots, nil
 }
 
-// standingBallot returns the voter's counted ballot b for display, or nil if the caller may not see it. An owner may
-// always see the ballot. Any other resident may see only a ballot that they cast.
+// standingBallot returns the voter's counted ballot b for display, or nil if b is nil or the caller may not see it. An
+// owner may always see the ballot. Any other resident may see only a ballot that they cast.
 //
-// A resident can answer a poll before being verified, and a clerk then enters that answer as a ballot. If the caller
-// gave the answer, the result names the caller as the person who cast the ballot.
+// A resident can answer a poll before being verified, and a clerk then enters that answer as a ballot. If the caller is
+// an owner and gave the answer, the result names the caller as the person who cast the ballot.
 func (s *Service) standingBallot(ctx context.Context, caller model.Caller, v *OwnVoter,
 	b *model.Ballot) (*Cast, error) {
 	if b == nil || v.Relation != model.RelationOwner && b.ResidentID != caller.ID {

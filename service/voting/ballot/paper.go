@@ -199,7 +199,7 @@ func (m *lockedMotion) checkPaper(p Paper) error {
 }
 
 // checkSigner validates the signer of a paper ballot. A tenant or relative may sign only in a willingness poll, and
-// only if no owner has answered.
+// only if no valid answer from an owner or an owner's agent currently counts.
 func (m *lockedMotion) checkSigner(p Paper, row *model.RollVoter) error {
 	switch {
 	case p.Relation == "" || p.Relation == model.RelationOwner:
@@ -252,9 +252,9 @@ func lastPaper(versions []model.Ballot) *model.Ballot {
 	return nil
 }
 
-// samePaper reports whether two entries describe the same paper ballot. Proxy details are decrypted for the comparison,
-// because equal texts encrypt differently. For a paper entered after voting has closed, the time of receipt is not
-// compared, because it comes from the receipt log (收票登记).
+// samePaper reports whether two entries describe the same paper ballot. It is false if either is a phone answer that a
+// clerk accepted (核对计入). Proxy details are decrypted for the comparison, because equal texts encrypt differently. If b
+// was entered after voting closed, the time of receipt is not compared, because it comes from the receipt log (收票登记).
 func (s *Service) samePaper(a, b *model.Ballot) (bool, error) {
 	if a.Proof == model.ProofAccepted || b.Proof == model.ProofAccepted {
 		// Otherwise entering a paper would reveal the accepted answer to the clerk.
@@ -297,7 +297,7 @@ const representationOn = `SELECT r.* FROM representations r JOIN roll_properties
 WHERE r.id = ? AND p.motion_id = ? AND p.voter_id = ? AND r.status IN ('active', 'ended')`
 
 // checkRepresentation validates a paper ballot signed in an owner's place. The approved representation (代表资格) must be
-// for a home of this voter, and in force on the day of signing.
+// for a home of this voter, and must not have ended before the day of signing.
 func checkRepresentation(tx *gorm.DB, p Paper) error {
 	if p.RepresentationID == "" {
 		return nil
@@ -316,7 +316,7 @@ func checkRepresentation(tx *gorm.DB, p Paper) error {
 	return nil
 }
 
-// EnterSheet records all ballots on one printed sheet in a single transaction: all succeed or none.
+// EnterSheet records the given ballots of one printed sheet in a single transaction: all succeed or none.
 func (s *Service) EnterSheet(ctx context.Context, caller model.Caller, sheet *model.Sheet, entries []Paper,
 	scans []string) ([]vote.Standing, error) {
 	standings, err := store.Do(ctx, s.DB, func(tx *gorm.DB) ([]vote.Standing, error) {

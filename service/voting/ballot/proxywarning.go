@@ -13,8 +13,9 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// ProxyWarning is a warning about the proxy paper ballots that name one agent. The ballots still count: two people may
-// share a name, so a clerk has to check.
+// ProxyWarning is a warning about the proxy paper ballots that name one agent. The warning does not stop the ballots
+// from counting: two people may share a name, so a clerk has to check. When a paper is entered, the type also carries a
+// warning that the signer may not have been entitled to sign.
 type ProxyWarning struct {
 	Code    string   `json:"code" doc:"proxy_agent_barred, proxy_agent_many, not_entitled"`
 	Message string   `json:"message"`

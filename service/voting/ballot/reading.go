@@ -86,8 +86,8 @@ func (s *Service) compareReading(tx *gorm.DB, m *lockedMotion, row *model.RollVo
 	return read, nil
 }
 
-// waitingEntry returns the voter's paper ballot that awaits its second check (复核). It returns ErrNothingWaiting if
-// there is none, and ErrOwnEntry if the caller may not check it.
+// waitingEntry returns the voter's paper ballot that awaits its second check (复核) or its receipt log entry (收票登记). It
+// returns ErrNothingWaiting if there is none, and ErrOwnEntry if the caller may not check it.
 func waitingEntry(tx *gorm.DB, caller model.Caller, m *lockedMotion, row *model.RollVoter) (*model.Ballot, error) {
 	if row.Unconfirmed == 0 {
 		return nil, ErrNothingWaiting
@@ -115,8 +115,8 @@ const openReadings = `SELECT r.* FROM paper_readings r
 JOIN roll_voters v ON v.motion_id = r.motion_id AND v.id = r.voter_id AND v.unconfirmed = r.version
 WHERE r.motion_id = ? ORDER BY v.position, r.id`
 
-// ListReadings returns the pending paper ballots that a second checker read differently from how they were entered
-// (复核不一致), in door-to-door order. A caller who may check papers gets all of them; anybody else only the papers they
+// ListReadings returns the second checkers' readings that differ from how a pending paper ballot was entered (复核不一致),
+// in door-to-door order. A caller who may check papers gets all of them; anybody else only those of the papers they
 // entered.
 func (s *Service) ListReadings(ctx context.Context, caller model.Caller, motionID string) ([]OpenReading, error) {
 	db := s.DB.Read(ctx)

@@ -192,9 +192,9 @@ AND r.word IN ('retract', 'strike') AND r.standing IN ('counted', 'unconfirmed')
 )
 
 // attachToReceipt links a paper ballot to an entry in the log of received papers (收票登记), and copies the entry's time of
-// receipt. A ballot that is entered after voting closed counts only if such an entry shows that it arrived in time;
-// otherwise it is marked Unlogged. Each entry states how many papers were received, and is no proof for further ballots
-// once that many are linked to it. Ballots linked before the close count towards that number.
+// receipt. A ballot that is entered after voting closed is linked only if the entry shows that it arrived in time;
+// otherwise it is marked Unlogged and does not count yet. Each entry states how many papers were received, and is no
+// proof for further ballots once that many are linked to it. Ballots linked before the close count towards that number.
 func (s *Service) attachToReceipt(tx *gorm.DB, m *lockedMotion, b *model.Ballot, receiptID string) error {
 	late := !m.now.Before(m.ClosesAt)
 	b.Unlogged = late

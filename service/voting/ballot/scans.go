@@ -16,7 +16,7 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// StaffPaper is the last paper ballot that staff entered for a voter.
+// StaffPaper is the last paper ballot that staff entered for a voter, ignoring late and retracted papers.
 type StaffPaper struct {
 	ID, VoterID, SheetID string
 	CastAt               time.Time
@@ -28,7 +28,8 @@ FROM motions m CROSS JOIN roll_voters v ON v.motion_id = m.id
 CROSS JOIN ballots p ON p.motion_id = m.id AND p.voter_id = v.id AND p.version = ` + motion.LatestPaper + `
 WHERE m.id = ? AND (v.channel IN ('paper', 'proxy') OR v.unconfirmed > 0 OR v.open_conflict > 0) ORDER BY v.position`
 
-// ListStaffPapers returns the paper ballots that count or are pending, in voter roll order.
+// ListStaffPapers returns the latest paper ballot of each voter who has one that counts or is pending, in voter roll
+// order.
 func ListStaffPapers(db *gorm.DB, motionID string) (papers []StaffPaper, _ error) {
 	if err := db.Raw(staffPapers, motionID).Scan(&papers).Error; err != nil {
 		return nil, fmt.Errorf("list the papers of motion %s: %w", motionID, err)
@@ -54,8 +55,8 @@ func ListStaffPapers(db *gorm.DB, motionID string) (papers []StaffPaper, _ error
 	return papers, nil
 }
 
-// AddScans attaches scans to the last paper ballot entered for a voter. It is allowed for as long as paper ballots can
-// be entered.
+// AddScans attaches scans to the last paper ballot that was entered for a voter and not retracted. It is allowed for as
+// long as paper ballots can be entered.
 func (s *Service) AddScans(ctx context.Context, caller model.Caller, motionID, voterID string, scans []string) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		m, row, err := s.lockForPaper(tx, motionID, voterID)

@@ -13,7 +13,7 @@ import (
 )
 
 // ErrRevivesStruck is returned when removing a paper ballot would make an earlier ballot count again, although that
-// ballot was ruled invalid (作废).
+// ballot was ruled invalid (作废), and the earlier ballot cannot be retracted too.
 var ErrRevivesStruck = fault.New(fault.Conflict, "revives_struck_ballot",
 	"这样会让本户已经作废的票重新计入；请把现在这张票改录为无效票，或者登记业主否认后作废")
 
@@ -122,7 +122,7 @@ func (s *Service) listStruckVersions(versions []model.Ballot, ballotIDs []string
 }
 
 // RetractStruck retracts (录错撤回) the paper ballot versions in plan.Retract, which PlanStrike computed, so that they no
-// longer count. The caller must have locked the motion and the voter, and must notify the owners.
+// longer count. The caller must have locked the motion and the voter. RetractStruck does not notify the owners.
 func (s *Service) RetractStruck(tx *gorm.DB, staffID string, row *model.RollVoter, plan StrikePlan,
 	reason string) error {
 	versions, err := readBallots(tx, row.MotionID, row.ID)

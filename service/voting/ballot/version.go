@@ -80,7 +80,7 @@ func (s *Service) insertVersions(tx *gorm.DB, versions ...newVersion) error {
 	return figurelog.Record(tx, figurelog.Motion, motions...)
 }
 
-// newDecisionOn returns a new ballot version that copies the content of version b and refers to it. The caller
+// newDecisionOn returns a new ballot version that copies the answers of version b and refers to it. The caller
 // completes it to record an action on b, such as its second check (复核) or its retraction.
 func newDecisionOn(b *model.Ballot, row *model.RollVoter, now time.Time) model.Ballot {
 	return model.Ballot{
@@ -150,7 +150,7 @@ func (s *Service) saveVersion(tx *gorm.DB, b *model.Ballot, row *model.RollVoter
 
 // applyVersion adds the new ballot version b to ledger, the history of one voter's ballots. It sets b's status and
 // digest, and updates the voter's row in memory. The argument versions holds the voter's earlier ballot versions. It is
-// needed only if b can make an earlier version count again, as when b retracts a paper ballot.
+// needed only if b can make an earlier version count, as when b confirms or retracts a paper ballot.
 func applyVersion(ledger vote.Ledger, versions []model.Ballot, b *model.Ballot, row *model.RollVoter) {
 	b.Standing = ledger.Apply(entryOf(b))
 	row.Version = b.Version

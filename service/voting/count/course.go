@@ -32,8 +32,8 @@ const firstBallots = "SELECT v.area, b.cast_at FROM roll_voters v" + JoinFirstBa
 
 // ReadDailyTurnout returns a vote's cumulative turnout for each day since it opened. The series ends today, on the
 // closing day or on the day the result became final (封存), whichever is first. It is extended if paper ballots were
-// entered later, so that its last value equals the tally. A voter counts from the day of their first ballot, even if
-// they change their choice later.
+// entered later, so that its last value equals the tally. A voter counts from the day on which their first valid ballot
+// was recorded, even if they change their choice later.
 func ReadDailyTurnout(db *gorm.DB, m *model.Motion, now time.Time) ([]Day, error) {
 	type arrival struct {
 		area quantity.Area

@@ -143,8 +143,8 @@ func onQuestion(voters []Voter, motionID string) []Voter {
 }
 
 // markedVoters selects a motion's voters with the answers (marks) on their counted ballots. While the voters' choices
-// are still secret, it omits the answers of phone ballots. It still selects those of paper ballots: a paper may have a
-// wrongly filled in answer, which affects the turnout.
+// are still secret, it omits the answers of phone ballots, except those cast by an agent (代理人). It still selects those
+// of paper ballots: a paper may have a wrongly filled in answer, which affects the turnout.
 const markedVoters = `SELECT v.building, v.unit, v.channel, v.choice, v.invalid_reason, v.area, v.unconfirmed,
 v.open_conflict, IFNULL(b.proof, ''), b.marks, IFNULL(b.id, '')
 FROM roll_voters v LEFT JOIN ballots b ON (? OR v.channel <> 'online')
@@ -168,9 +168,9 @@ func readMarkedVoters(tx *gorm.DB, motionID string, withChoices bool) ([]Voter, 
 	return voters, nil
 }
 
-// countMarks computes the tally of an owners' assembly (业主大会), or of a motion with options, from its voters. The
-// argument unknown counts the voters whose ballots were voided and whose choice is not known. If their choices could
-// change the outcome, the outcome is undetermined.
+// countMarks computes the tally of a motion or an owners' assembly (业主大会) from its voters. The argument unknown counts
+// the voters whose choice is treated as not known, such as those with unresolved ballots. If their choices could change
+// the outcome, the outcome is undetermined.
 func (t *Tally) countMarks(m *model.Motion, voters []Voter, unknown vote.Count) {
 	empty := *t
 	sum := t.addParts(voters)

@@ -45,7 +45,8 @@ type SilenceRuleResult struct {
 const Received = "d.way NOT IN ('letter', 'announced') AND d.withdrawn_at IS NULL"
 
 // silentVoters counts the voters who did not vote, although they provably received the ballot before voting closed.
-// Proof means that the ballot was opened on the phone, or that its delivery record has a signature or a picture.
+// Proof means that the ballot was opened on the phone, or that its delivery record has a signature or a picture. Some
+// deliveries, such as those by post, never count; see Received.
 const silentVoters = `SELECT COUNT(*) AS heads, COALESCE(SUM(v.area), 0) AS area FROM roll_voters v
 WHERE v.motion_id = ? AND v.choice = '' AND EXISTS (SELECT 1 FROM deliveries d
   WHERE d.motion_id = v.motion_id AND d.voter_id = v.id AND d.proven = ? AND d.at < ? AND ` + Received + ")"

@@ -50,7 +50,8 @@ func (t *Tally) AddAnnex(a *evidence.Annex) {
 // ReadAnnex reads some of the data that a vote's signed result holds besides the counts:
 //   - a digest of the voters' buildings and stairwells;
 //   - the number of voters represented by a guardian, heir or the like;
-//   - the non-voters who are taken to follow the majority (从多数), if the estate has that rule.
+//   - the number and area of the non-voters who provably received the ballot, if the vote has the rule that they follow
+//     the majority (从多数).
 func ReadAnnex(tx *gorm.DB, m *model.Motion, voters []model.RollVoter) (*evidence.Annex, error) {
 	bases, err := countBases(tx, m)
 	if err != nil {

@@ -44,7 +44,7 @@ func ListChangedOutcomes(db *gorm.DB, m *model.Motion, ballotIDs []string,
 }
 
 // ResultDoubts summarises, for a result's page, the ballots that may not be the owners' own: those still to be verified
-// (待核实) and those ruled invalid (作废). It names no home.
+// (待核实) and those ruled invalid (作废) after the result was sealed. It names no home.
 type ResultDoubts struct {
 	Open       int      `json:"open"`
 	Struck     int      `json:"struck" doc:"after the seal; the signed count still has them"`

@@ -83,7 +83,7 @@ type Channel struct {
 	Totals  vote.Totals // Totals.Roll is zero.
 }
 
-// Reason counts the ballots that were invalid for one reason.
+// Reason counts the voters whose ballot is invalid for one reason.
 type Reason struct {
 	Reason model.InvalidReason
 	Count  vote.Count
@@ -264,6 +264,7 @@ func countItems(tx *gorm.DB, m *model.Motion) ([]Item, error) {
 // Withheld reports for each building and stairwell of the tally whether its counts are hidden from residents to protect
 // ballot secrecy. Small groups are hidden, and so are groups that would reveal them by subtraction. Buildings are
 // checked against the total and stairwells against their building; the stairwells of a hidden building are hidden too.
+// A tally's only building is never hidden, because it equals the total.
 func (t *Tally) Withheld() (buildings, units []bool) {
 	buildings, units = partsToHide(totalsOf(t.Buildings)), make([]bool, len(t.Units))
 	hidden := map[string]bool{}

@@ -104,7 +104,7 @@ func (s *Service) CheckAnnounceable(m *model.Motion) error {
 	return nil
 }
 
-// AnnouncementDraft is a preview of the notice of undelivered ballots (未送达公告) that AnnounceUnserved would publish now.
+// AnnouncementDraft is a preview of the notice of undelivered ballots (未送达公告) that AnnounceUnserved would create now.
 type AnnouncementDraft struct {
 	Title       string   `json:"title"`
 	Body        string   `json:"body"`
@@ -113,7 +113,7 @@ type AnnouncementDraft struct {
 }
 
 // PreviewAnnouncement drafts the notice of undelivered ballots (未送达公告) for all voters who have not received their
-// ballot and are not yet listed in such a notice.
+// ballot and are not yet listed in such a notice. Withdrawn notices are ignored.
 func (s *Service) PreviewAnnouncement(ctx context.Context, m *model.Motion) (*AnnouncementDraft, error) {
 	db := s.DB.Read(ctx)
 	voters, _, err := s.listToAnnounce(db, m)
@@ -124,8 +124,8 @@ func (s *Service) PreviewAnnouncement(ctx context.Context, m *model.Motion) (*An
 }
 
 // listToAnnounce returns the voters who have not received their ballot and are not yet listed in a public notice of
-// undelivered ballots (未送达公告). It also returns the vote's existing notices of that kind that are not withdrawn,
-// including those that await review.
+// undelivered ballots (未送达公告). It also returns the vote's existing notices of that kind. Withdrawn notices are ignored,
+// but those that await review count.
 func (s *Service) listToAnnounce(db *gorm.DB, m *model.Motion) ([]*VoterService, []Announcement, error) {
 	if err := s.CheckAnnounceable(m); err != nil {
 		return nil, nil, err
@@ -212,9 +212,10 @@ func wordDoors(homes []model.RollProperty) string {
 	return text.String()
 }
 
-// AnnounceUnserved publishes a notice that lists the voters who have not received their ballot (未送达公告). A non-nil
-// voterIDs limits the notice to those voters. Voters who are already listed in such a notice are left out. A repeated
-// request returns the existing notice.
+// AnnounceUnserved publishes a notice that lists the voters who have not received their ballot (未送达公告). The notice
+// stays a draft if announcements require a review. A non-nil voterIDs limits the notice to those voters. Voters who are
+// already listed in such a notice are left out, unless it was withdrawn. A repeated request returns the existing
+// notice.
 func (s *Service) AnnounceUnserved(ctx context.Context, caller model.Caller, m *model.Motion,
 	voterIDs []string) (*Announcement, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*Announcement, error) {

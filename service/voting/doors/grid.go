@@ -15,7 +15,7 @@ import (
 )
 
 // RequireVoterAccess returns fault.ErrNotFound if the voter is not on the motion's voter roll, or if the caller is a
-// grid worker (网格员) who is not assigned to the voter's building.
+// grid worker (网格员) who is not assigned to the building of the voter's first home.
 func (s *Service) RequireVoterAccess(ctx context.Context, caller model.Caller, m *model.Motion, voterID string) error {
 	buildings, err := s.GridBuildings(ctx, caller, m)
 	if err != nil {

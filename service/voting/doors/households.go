@@ -26,7 +26,8 @@ type Household struct {
 	facts contactFacts
 }
 
-// Contact is one delivery, call, SMS or visit: exactly one of the four is set.
+// Contact is one delivery, call, SMS or visit: only one of the four is set. The zero value means that there was no
+// contact.
 type Contact struct {
 	Delivery model.DeliveryWay `json:"delivery,omitempty" enum:"@delivery_way"`
 	Call     model.CallOutcome `json:"call,omitempty" enum:"@call_outcome"`
@@ -35,8 +36,8 @@ type Contact struct {
 	At       time.Time         `json:"at"`
 }
 
-// ListHouseholds returns a published vote's voters in door-to-door order, each with the last contact and the next
-// action.
+// ListHouseholds returns those of a published vote's voters that the caller may see, in door-to-door order, each with
+// the last contact and the next action.
 func (s *Service) ListHouseholds(ctx context.Context, caller model.Caller, m *model.Motion) ([]*Household, error) {
 	table, err := s.ServiceTable(ctx, caller, m)
 	if err != nil {
@@ -135,8 +136,9 @@ func addVisits(db *gorm.DB, motionID string, byVoter map[string]*Household) erro
 	return nil
 }
 
-// addDeliveries adds the deliveries of a motion's ballots (送达) to each household's record of contacts by staff. It
-// skips delivery by public notice (未送达公告), which counts only while that notice is published.
+// addDeliveries adds the deliveries of a motion's ballots (送达) to each household's record of contacts. It skips
+// withdrawn deliveries. It also skips delivery by public notice (未送达公告), which counts only while that notice is
+// published.
 func addDeliveries(db *gorm.DB, motionID string, byVoter map[string]*Household) error {
 	const query = `SELECT voter_id, way, at, served_on FROM deliveries
 WHERE motion_id = ? AND withdrawn_at IS NULL AND way <> 'announced' ORDER BY at, id`

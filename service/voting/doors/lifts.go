@@ -27,8 +27,9 @@ func (s *Service) readLiftNotes(tx *gorm.DB, motions ...*model.Motion) (n liftNo
 	return n, nil
 }
 
-// forHomes returns the notes that a paper ballot prints about lift plans: each plan, and what the given homes would pay
-// for it. They are keyed by the motion's index on the ballot. homes is empty for a specimen ballot.
+// forHomes returns the notes that a paper ballot prints about lift plans: the plans shown to the voter with the given
+// homes, and what those homes would pay. They are keyed by the motion's index on the ballot. homes is empty for a
+// specimen ballot.
 func (n liftNotes) forHomes(homes []model.RollProperty) map[int]string {
 	if len(n.lifts) == 0 {
 		return nil

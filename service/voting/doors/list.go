@@ -49,7 +49,7 @@ type Door struct {
 	IsOwnConflict bool       // In the list of conflicts: true if the caller entered the paper ballot.
 }
 
-// Query selects a page of a voter roll. Empty fields do not filter.
+// Query selects a page of a voter roll. A filter that is left at its zero value is not applied.
 type Query struct {
 	MotionID      string
 	Participation Participation
@@ -105,6 +105,7 @@ func (d Query) buildWhere() (string, []any) {
 }
 
 // ListFor is like List, limited to the voters that the caller may see: a grid worker sees only the assigned buildings.
+// If d.Door is set, it searches by door number and returns the best match first.
 func (s *Service) ListFor(ctx context.Context, caller model.Caller, m *model.Motion, d Query) ([]Door, int64, error) {
 	buildings, err := s.GridBuildings(ctx, caller, m)
 	if err != nil {

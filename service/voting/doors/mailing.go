@@ -31,15 +31,17 @@ type Recipient struct {
 	addresses []reach.Contact
 }
 
-// livesElsewhere reports whether a voter seems not to live in the estate. That is so if the voter is recorded as
-// absent. It is also so if the voter has a postal address, and none of the voter's homes is recorded as owner-occupied.
+// livesElsewhere reports whether a voter seems not to live in the estate. That is so if each of the voter's homes is
+// rented out, empty or sold. It is also so if the voter has a postal address, and none of the voter's homes is recorded
+// as owner-occupied.
 func livesElsewhere(v *reach.Voter) bool {
 	return v.Absent() || len(v.Addresses()) > 0 &&
 		!slices.ContainsFunc(v.Homes, func(h reach.Home) bool { return h.Occupancy == model.OccupancyOwner })
 }
 
 // ListRecipients returns the voters who live elsewhere and have not received their ballot, whether or not their address
-// is known. If voterID is set, it returns that voter only, wherever they live.
+// is known. If voterID is set, it returns that voter only, wherever they live and even if they have received the
+// ballot.
 func (s *Service) ListRecipients(ctx context.Context, m *model.Motion, voterID string) (all []Recipient, _ error) {
 	if m.Stage == model.StageDraft {
 		return nil, motion.ErrNotPublished

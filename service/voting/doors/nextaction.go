@@ -87,8 +87,8 @@ func decideAction(f contactFacts, now time.Time) Action {
 }
 
 // decideDelivery returns what staff should try next to deliver the ballot (送达) to a voter who has not received it. The
-// order is a visit, a letter, one phone call, and finally a public notice (未送达公告). A voter who declines to vote must
-// still be given the ballot.
+// order is a visit, a letter, one phone call, and finally a public notice (未送达公告). Steps that do not apply are skipped,
+// such as visiting a voter who lives elsewhere. A voter who declines to vote must still be given the ballot.
 func decideDelivery(f contactFacts) Action {
 	doorFailed := f.visit == model.Refused || f.visit == model.MovedAway ||
 		f.visit == model.NobodyHome && f.vainVisits >= mostVainVisits

@@ -68,8 +68,8 @@ AND motion_id IN (SELECT id FROM motions WHERE stage = 'published')`
 
 // DoubtOpenings runs when a change such as an owner's death or the removal of an impostor is recorded (变更登记). Normally
 // a ballot counts as delivered (送达) once the owner has opened the vote on a phone. The change may show that somebody
-// else could have opened it. In running votes, such a ballot then no longer counts as delivered, until a real owner
-// opens the vote.
+// else could have opened it. In running votes, that opening then no longer counts as delivery. A later opening by a
+// real owner does.
 var DoubtOpenings = endings.Consequence{
 	Tables: "deliveries",
 	Apply: registry.WithDeparture(func(r *endings.Run, d *registry.Departure) error {

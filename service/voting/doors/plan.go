@@ -23,7 +23,7 @@ const (
 	Untouched   State = "none"
 )
 
-// Plan is the door plan (楼栋户图) of a motion: one building's homes by stairwell and floor.
+// Plan is the door plan (楼栋户图) of a motion: the homes of one or several buildings, by stairwell and floor.
 type Plan struct {
 	Building  string   `json:"building"`
 	Buildings []string `json:"buildings" doc:"those that may be asked for, in walking order"`
@@ -83,7 +83,7 @@ WHERE h.motion_id = ? AND h.building IN ? ORDER BY h.position`
 const AllBuildings = "*"
 
 // Plan returns the door plan (楼栋户图) of one building of a motion, among those that the caller may see. An empty building
-// selects the first. Homes that are not on the voter roll are omitted.
+// selects the first, and AllBuildings selects them all. Homes that are not on the voter roll are omitted.
 func (s *Service) Plan(ctx context.Context, caller model.Caller, m *model.Motion, building string) (*Plan, error) {
 	reach, err := s.GridBuildings(ctx, caller, m)
 	if err != nil {

@@ -18,8 +18,9 @@ var howToAnswer = []string{howToVote[0], "不用手机的，请向社区领取�
 
 var namesItsSort = regexp.MustCompile(`表决|投票|征询|意愿|业主大会`)
 
-// DoorText returns the text of a motion's stairwell poster: the topic, the deadline and how to vote, but never the
-// current count. It returns ErrNotPublished for a draft, and ErrCalledOff for a cancelled motion.
+// DoorText returns the text of a motion's stairwell poster: the topic and, until voting closes, the deadline and how to
+// vote. It never includes the current count. It returns ErrNotPublished for a draft, and ErrCalledOff for a cancelled
+// motion.
 func (s *Service) DoorText(m *model.Motion) (doorcode.PosterContent, error) {
 	m = m.Masked()
 	w := doorcode.PosterContent{Kind: "motion", ID: m.ID, Sort: "业主表决", Title: m.Title, Where: m.ScopeLabel,
@@ -57,8 +58,9 @@ func (s *Service) DoorText(m *model.Motion) (doorcode.PosterContent, error) {
 	return w, nil
 }
 
-// ToRemind returns a page of the voters who have not yet voted in a running motion, in door-to-door order and limited
-// to the buildings that the caller may see. It returns none once voting has closed.
+// ToRemind returns a page of a running motion's voters who have neither a valid ballot nor a paper ballot awaiting its
+// check. They are in door-to-door order, and limited to the buildings that the caller may see. It returns none while
+// voting is paused or once it has closed.
 func (s *Service) ToRemind(ctx context.Context, caller model.Caller, m *model.Motion,
 	d Query) ([]document.Reminder, int64, error) {
 	if status := m.StatusAt(s.Now()); status != model.StatusScheduled && status != model.StatusOpen {

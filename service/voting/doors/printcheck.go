@@ -21,8 +21,8 @@ type PrintCheck struct {
 }
 
 // CheckPrinting counts the paper ballots and pages that printing one motion would produce, without storing any sheet.
-// It includes the warnings of WarnOfPapers, and one if the QR code is missing. It returns ErrNothingToPrint if no voter
-// matches.
+// It includes the warnings of WarnOfPapers, and one if WeChat failed to generate the QR code. It returns
+// ErrNothingToPrint if no voter matches p's building, stairwell and voter id.
 func (s *Service) CheckPrinting(ctx context.Context, m *model.Motion, p Printing) (PrintCheck, error) {
 	db := s.DB.Read(ctx)
 	voters, err := s.sheetVoters(db, []*model.Motion{m}, p)

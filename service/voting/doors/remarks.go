@@ -22,8 +22,8 @@ var hintWarnings = []struct {
 	{rule.HintSale, "remark_sale", "%d 户的备注提到已卖或过户，尚未登记：%s。请核实并登记过户；表决发布后才登记的，表决名册不会自动改变"},
 }
 
-// WarnOfPapers returns warnings for printing the paper ballots of the given homes: owners who, according to a remark,
-// have died or sold, and characters that cannot be printed.
+// WarnOfPapers returns warnings for printing the paper ballots of the given homes: deaths and sales that a home's
+// remark mentions but nobody has recorded, and characters that cannot be printed.
 func (s *Service) WarnOfPapers(db *gorm.DB, m *model.Motion, homes []model.RollProperty) ([]motion.Remark, error) {
 	warnings, err := s.GlyphWarnings(db, m, homes)
 	if err != nil {

@@ -138,8 +138,8 @@ func indexVoters(voters []*VoterService) map[string]*VoterService {
 	return byID
 }
 
-// ServiceTable returns the ballot delivery status (送达) of all voters that the caller may see. After the seal it returns
-// the signed data, or ErrServiceBroken if that fails verification.
+// ServiceTable returns the ballot delivery status (送达) of all voters that the caller may see. If a record of delivery
+// was signed at the seal, it returns the signed data, or ErrServiceBroken if that fails verification.
 func (s *Service) ServiceTable(ctx context.Context, caller model.Caller, m *model.Motion) (*ServiceTable, error) {
 	t, err := s.ServiceStates(ctx, caller, m)
 	if err != nil {

@@ -36,10 +36,11 @@ var (
 	errPrintRepeated  = ErrNothingToPrint.At("body", "这次打印已经提交过，请重新打印")
 )
 
-// privacyLine is the privacy notice printed on every paper ballot.
+// privacyLine is the default privacy notice of a paper ballot. Another is printed if the result will list participation
+// by door number.
 const privacyLine = "个人信息说明：所填信息仅用于本次表决的身份核实、计票与存档，依法保存，不作他用。"
 
-// Printing is a request to print paper ballots for one or several motions of the same scope.
+// Printing is a request to print paper ballots for one or several motions of the same estate.
 type Printing struct {
 	MotionIDs      []string
 	Building, Unit string // Filters; empty selects all.
@@ -47,10 +48,10 @@ type Printing struct {
 	ByPost         bool   // For CheckPrinting only: check the letters of PrepareLetters instead.
 }
 
-// PreparePapers stores a sheet (printed ballot) for each voter, with a code that identifies the voter and the motions,
-// and returns the data to print in door-to-door order. A voter with the same homes in several motions gets one sheet
-// for all of them. If the motions' voter rolls differ, it returns ErrSameScope, and each motion must be printed
-// separately.
+// PreparePapers stores a sheet (printed ballot) for each selected voter, with a code that identifies the voter and the
+// motions, and returns the data to print in door-to-door order. A voter with the same homes in several motions gets one
+// sheet for all of them. If the selected voters differ between the motions, it returns ErrSameScope, and each motion
+// must be printed separately.
 func (s *Service) PreparePapers(ctx context.Context, caller model.Caller, p Printing) (document.Papers, error) {
 	var papers document.Papers
 	var first *model.Motion
@@ -401,8 +402,8 @@ func homesOfVoters(voters []*sheetVoter) []model.RollProperty {
 const heirsName = "已故产权人的继承人"
 
 // ownerNames returns the full names of the owners on the voter roll, keyed by home id, for printing on paper ballots.
-// If the roll has no owner for a home, the registry's owners are used. An owner recorded as dead by the time of
-// printing is replaced by heirsName.
+// If the roll has no owner for a home, the registry's present and former owners are used. An owner recorded as dead by
+// the time of printing is replaced by heirsName.
 func (s *Service) ownerNames(tx *gorm.DB, homes []model.RollProperty, printed time.Time) (map[string][]string, error) {
 	names := map[string][]string{}
 	for chunk := range slices.Chunk(homes, 500) {

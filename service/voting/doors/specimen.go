@@ -32,7 +32,7 @@ func (s *Service) Specimen(ctx context.Context, m *model.Motion) (document.Paper
 	return papers, err
 }
 
-// SelectionOf returns a motion's options and seats in their printed form, or nil for a yes/no motion.
+// SelectionOf returns a motion's options and seats in their printed form, or nil for a motion without options.
 func SelectionOf(m *model.Motion) *document.Selection {
 	if !m.HasOptions() {
 		return nil

@@ -13,8 +13,8 @@ const rolledToVerify = "SELECT voter_id, property_id FROM roll_properties WHERE 
 	registry.HomesToVerify + " ORDER BY position DESC"
 
 // markHomesToVerify sets VoterService.HomeToVerify for each voter who has a home where a resident awaits identity
-// verification. It does nothing once voting has closed. Nor does it apply to a willingness poll (意愿征询) that unverified
-// residents may answer.
+// verification in order to answer a poll or survey. It does nothing once voting has closed. Nor does it apply to a
+// willingness poll (意愿征询) that unverified residents may answer.
 func (s *Service) markHomesToVerify(db *gorm.DB, m *model.Motion, voters map[string]*VoterService) error {
 	status := m.StatusAt(s.Now())
 	isRunning := status == model.StatusScheduled || status == model.StatusOpen

@@ -86,7 +86,7 @@ func (s *Service) TakeBackVisit(ctx context.Context, caller model.Caller, m *mod
 	})
 }
 
-// Record holds the visits to a voter's home, and whether the ballot was delivered.
+// Record holds the visits to a voter's home, and whether a delivery of the ballot to the voter is recorded.
 type Record struct {
 	Visits    []model.DoorVisit // Latest first, with decrypted notes.
 	Delivered bool
@@ -97,7 +97,8 @@ const (
 	deliveriesOfVoters = "SELECT voter_id FROM deliveries d WHERE motion_id = ? AND voter_id IN ? AND " + atDoor
 )
 
-// ReadDoorRecords returns the visits and delivery status of the given voters, keyed by voter id.
+// ReadDoorRecords returns the visits to the given voters and whether a delivery is recorded, keyed by voter id. Voters
+// with neither are omitted.
 func (s *Service) ReadDoorRecords(ctx context.Context, motionID string, voterIDs []string) (map[string]Record, error) {
 	out := map[string]Record{}
 	if len(voterIDs) == 0 {

@@ -14,13 +14,13 @@ import (
 	"gongdi/model/rule/vote"
 )
 
-// ErrPartOfAssembly is returned when a request addresses one motion of an owners' assembly (业主大会), but the action
-// applies only to the assembly as a whole.
+// ErrPartOfAssembly is returned when a request does not treat an owners' assembly (业主大会) as a whole, for example by
+// addressing one of its motions with an action that applies only to the assembly.
 var ErrPartOfAssembly = fault.New(fault.Conflict, "part_of_assembly", "业主大会的各项议题须一并办理、一并提交")
 
 // FindVersion completes an option that refers to an estate's scheme or lift plan: it sets the version number (0 selects
-// the current version), the version's digest and the description shown to voters. It returns fault.ErrNotFound if there
-// is no such version.
+// the current version), the version's digest and, for a scheme, the description of its financing. It returns
+// fault.ErrNotFound if there is no such version.
 type FindVersion func(db *gorm.DB, estateID string, o *model.Option) error
 
 // AssemblyOf returns the id of the owners' assembly (业主大会) to which a motion (议题) belongs, or fault.ErrNotFound if it

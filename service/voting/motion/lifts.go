@@ -58,8 +58,8 @@ type BallotLift struct {
 }
 
 // LiftsOnBallot returns the lift plans to show on the ballot of the voter with the given homes, with those homes'
-// shares of the cost. One question may cover the lifts of several stairwells. A voter with a home in one of those
-// stairwells then sees only that stairwell's plan.
+// shares of the cost. One yes/no question may cover the lifts of several stairwells. A voter with homes in some of
+// those stairwells then sees only their plans.
 func LiftsOnBallot(lifts []VotedLift, homes map[string]bool) (shown []BallotLift) {
 	all, concerned := make([]BallotLift, len(lifts)), map[string]bool{}
 	for i, l := range lifts {

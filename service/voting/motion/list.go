@@ -14,7 +14,7 @@ const openAtPlace = `SELECT * FROM motions WHERE estate_id = ? AND scope_id IN ?
 AND opens_at <= ? AND closes_at > ? ORDER BY closes_at, id`
 
 // OpenAt returns an estate's open motions whose scope id is in scopes, such as a home's estate, building and stairwell.
-// They are ordered by closing time.
+// Motions whose voting is paused are included. They are ordered by closing time.
 func (s *Base) OpenAt(ctx context.Context, estateID string, scopes []string) ([]model.Motion, error) {
 	now := s.Now()
 	var rows []model.Motion
@@ -62,8 +62,8 @@ func (s *Base) ListMotions(ctx context.Context, from string, args []any, p Page)
 // its own index, so that a list's index remains a covering index.
 const Held = "(SELECT id FROM motions WHERE hold_reason > '')"
 
-// StatusFilter returns the SQL condition and arguments that select the motions with a status at time now, as
-// Motion.StatusAt derives it.
+// StatusFilter returns the SQL condition and arguments that select the motions with a status at time now. Unlike
+// Motion.StatusAt, it ignores a pause in voting (PausedUntil).
 func StatusFilter(status model.Status, now time.Time) (string, []any) {
 	switch status {
 	case model.StatusDraft:

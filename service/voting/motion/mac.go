@@ -26,8 +26,8 @@ var ErrEvidenceBroken = fault.New(fault.Conflict, "evidence_broken",
 
 const motionMAC vault.Field = "motion.mac"
 
-// History holds a motion's events, voter roll corrections and voided ballots. The motion's MAC covers them as well as
-// the motion's own row.
+// History holds a motion's events, voter roll corrections and voided ballots. They are part of the input to the
+// motion's MAC.
 type History struct {
 	Events      []model.MotionEvent
 	Corrections []model.RollCorrection // Only the applied corrections.
@@ -112,8 +112,8 @@ func millis(t *time.Time) int64 {
 	return t.UnixMilli()
 }
 
-// IsAuthentic reports whether a published motion and its history match the stored MAC, which shows that they were not
-// altered outside this program.
+// IsAuthentic reports whether a published motion and its history match the stored MAC, which shows that the fields it
+// covers were not altered outside this program.
 func IsAuthentic(tx *gorm.DB, v *vault.Vault, m *model.Motion) (bool, error) {
 	h, err := ReadHistory(tx, m.ID)
 	return err == nil && m.MAC == MAC(v, m, h), err

@@ -164,7 +164,8 @@ func (s *Base) changeLocked(ctx context.Context, id string,
 	return m, err
 }
 
-// ChangeVotes runs fn, which changes a motion's ballots, in a transaction, and then drops the motion's cached tally.
+// ChangeVotes runs fn, which may affect a motion's tally, in a transaction. If that succeeds, it drops the motion's
+// cached tally.
 func ChangeVotes[T any](ctx context.Context, b *Base, motionID string, fn func(tx *gorm.DB) (T, error)) (T, error) {
 	out, err := store.Do(ctx, b.DB, fn)
 	if err == nil {
@@ -173,7 +174,7 @@ func ChangeVotes[T any](ctx context.Context, b *Base, motionID string, fn func(t
 	return out, err
 }
 
-// RecordEvent records a staff action on a motion, both in the motion's history and in the audit log.
+// RecordEvent records an action on a motion, both in the motion's history and in the audit log.
 func (s *Base) RecordEvent(ctx context.Context, tx *gorm.DB, caller model.Caller, m *model.Motion,
 	e model.MotionEvent) error {
 	e.ID, e.MotionID, e.StaffID, e.At = store.NewID(), m.ID, caller.ID, s.Now()

@@ -44,7 +44,8 @@ WHERE p.motion_id = ? AND v.choice NOT IN ('', 'invalid')`
 )
 
 // UpdateQuestionnaire synchronises a motion's questionnaire with the motion's stage, scope and dates. If the motion is
-// a draft, it detaches the questionnaire instead.
+// a draft, it detaches the questionnaire instead. It returns ErrNotReady if a published owners' vote has a
+// questionnaire.
 func (s *Base) UpdateQuestionnaire(tx *gorm.DB, m *model.Motion) error {
 	v, err := s.Surveys.LockOfMotion(tx, m.ID)
 	switch {

@@ -117,7 +117,7 @@ func (s *Service) revealNames(q *queue, chosen *entry) error {
 }
 
 // readDetails returns a Voter that holds the details of all the given homes: their occupancy, their owners' full
-// contact details and the accounts linked to them (绑定).
+// contact details and the linked accounts (绑定) that may vote for them.
 func (s *Service) readDetails(db *gorm.DB, m *model.Motion, homes []Home) (details Voter, _ error) {
 	rows := make([]model.RollProperty, len(homes))
 	for i, home := range homes {

@@ -46,7 +46,8 @@ type OpenCall struct {
 	Remarks     map[string]string `json:"remarks_masked,omitempty" doc:"by property_id, with their numbers masked"`
 }
 
-// ReadCallList returns the counts of the voters who are still to be called. It reveals no phone number.
+// ReadCallList returns a vote's telephone reminder list (电话提醒) with its counts, as the caller sees it. It reveals no
+// phone number.
 func (s *Service) ReadCallList(ctx context.Context, caller model.Caller, m *model.Motion) (CallList, error) {
 	db := s.DB.Read(ctx)
 	voters, err := s.readCallRoll(db, m)
@@ -69,8 +70,8 @@ func (s *Service) ReadCallList(ctx context.Context, caller model.Caller, m *mode
 }
 
 // OpenNextCall reveals the next phone number on a vote's telephone reminder list (电话提醒), and writes an audit log entry.
-// It returns the same number until the clerk records the call's outcome or the number leaves the list. If early is
-// true, it may return a number that was called before and is not yet due for another call.
+// It normally returns the same number until the clerk records the call's outcome. If early is true, it may return a
+// number that is not yet due for another call.
 func (s *Service) OpenNextCall(ctx context.Context, caller model.Caller, m *model.Motion,
 	early bool) (list CallList, _ error) {
 	// Do the long read outside the transaction, so that no writer waits for it.

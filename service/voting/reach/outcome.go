@@ -16,8 +16,9 @@ import (
 // ErrCallRecorded is returned when a different outcome is already recorded for a reminder phone call (电话提醒).
 var ErrCallRecorded = fault.New(fault.Conflict, "call_recorded", "这通电话已经登记了结果，如需修改请先撤回")
 
-// RecordOutcome stores the outcome of the caller's open call. noSMS, unless nil, sets or clears the owner's opt-out
-// from SMS. It reveals no number, so it is accepted even after the call session or the vote has ended.
+// RecordOutcome stores the outcome of the caller's open call. noSMS, unless nil, sets or clears the called number's
+// opt-out from SMS. It reveals no number, so it is accepted even after the call session has expired or the vote has
+// ended.
 func (s *Service) RecordOutcome(ctx context.Context, caller model.Caller, m *model.Motion, callID string,
 	outcome model.CallOutcome, noSMS *bool) error {
 	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
@@ -74,12 +75,12 @@ func (s *Service) findOwnCall(tx *gorm.DB, caller model.Caller, m *model.Motion,
 }
 
 // oneRowPerPerson selects one owner row per person, for marking a phone number as wrong. One row is enough, because the
-// registry marks the number on all of a person's homes at once, and a developer may own hundreds.
+// registry marks the number on all of a person's homes in the estate at once, and a developer may own hundreds.
 const oneRowPerPerson = "SELECT MIN(id) FROM owners WHERE id IN ? GROUP BY name_index, phone_index"
 
 // saveOutcome replaces the outcome of a telephone call that reminded an owner to vote. It sets or clears the number's
-// "wrong number" flag, and notifies staff if a paper ballot is requested while voting has not closed. It writes an
-// audit log entry for each action name in verbs, and for a change of that flag.
+// "wrong number" flag. While reminder calls are allowed, it notifies staff if a paper ballot is requested or that
+// request is undone. It writes an audit log entry for each action name in verbs, and for a change of that flag.
 func (s *Service) saveOutcome(ctx context.Context, tx *gorm.DB, caller model.Caller, m *model.Motion,
 	call *model.PhoneCall, outcome model.CallOutcome, verbs ...string) error {
 	if wrong := outcome == model.CallWrongNumber; wrong || call.Outcome == model.CallWrongNumber {

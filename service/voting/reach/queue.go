@@ -141,7 +141,8 @@ func (q *queue) findDueTime(last *model.PhoneCall) time.Time {
 func (q *queue) isDue(e entry) bool { return !e.dueAt.After(q.now) }
 
 // isOpen reports whether this clerk is still working on e, a phone number in the list of reminder calls (电话提醒). That is
-// so if e is the number currently shown to the clerk, and no colleague has called it since it was shown.
+// so if e is the number currently shown to the clerk, and no call that applies to it has been recorded since it was
+// shown.
 func (q *queue) isOpen(e entry) bool {
 	return q.open != nil && q.open.Phone == e.Phone && strings.Contains(q.open.OwnerIDs, e.OwnerID) &&
 		!e.lastAt().After(q.open.At)
@@ -159,7 +160,7 @@ func (q *queue) pickNext(early bool) (_ entry, found bool) {
 
 // compareEntries orders the list of reminder calls (电话提醒). The call that the clerk has on screen comes first, followed
 // by the phone numbers that are due to be called. The due numbers are ordered as follows: people who asked to be called
-// back, numbers never called, and then the numbers called longest ago.
+// back, numbers never called, and then the numbers called longest ago. A conversation with a co-owner counts as a call.
 func (q *queue) compareEntries(a, b entry) int {
 	prefer := func(is func(entry) bool) int {
 		switch {

@@ -15,8 +15,8 @@ import (
 )
 
 // Read returns a motion's voters with their contact details, in door-to-door order: those in voterIDs, or all if it is
-// empty. A draft's voter roll is built as if it were published now. The caller must authorize access, and log the
-// details that it reveals.
+// empty. For a draft, it ignores voterIDs and builds the voter roll as if it were published now. The caller must
+// authorize access, and log the details that it reveals.
 func Read(db *gorm.DB, v *vault.Vault, m *model.Motion, now time.Time, voterIDs ...string) ([]Voter, error) {
 	rows, homes, err := readRoll(db, v, m, voterIDs)
 	if err != nil {

@@ -22,7 +22,8 @@ const sessionLength = 4 * time.Hour
 // reminder calls (电话提醒) for this vote, or after the session has expired.
 var ErrPurposeNeeded = fault.New(fault.Conflict, "call_purpose_needed", "拨打尚未开始，或者已满 4 小时，请重新开始拨打")
 
-// checkCallable returns an error unless reminder calls are allowed, which is from publication until voting closes.
+// checkCallable returns an error unless reminder calls are allowed, which is while a published vote is waiting to open
+// or is open. They are not allowed while voting is paused.
 func checkCallable(m *model.Motion, now time.Time) error {
 	switch m.StatusAt(now) {
 	case model.StatusScheduled, model.StatusOpen:

@@ -11,7 +11,7 @@ import (
 	"gongdi/service/registry"
 )
 
-// Voter is a voter with the contact details of the people who may vote for it.
+// Voter is a voter on the roll, with their homes and the owners' contact details.
 type Voter struct {
 	model.RollVoter
 	Homes []Home
@@ -40,7 +40,7 @@ type Contact struct {
 	owner *registry.OwnerPhones // Set by readCallRoll instead of Name, which is decrypted later.
 }
 
-// Pending reports whether the voter has yet to vote: they have not taken part, and no paper ballot of theirs awaits
+// Pending reports whether the voter has yet to vote: they have no valid ballot, and no paper ballot of theirs awaits
 // confirmation.
 func (v *Voter) Pending() bool { return !v.tookPart() && v.Unconfirmed == 0 }
 

@@ -243,7 +243,8 @@ func (s *Service) CloseReports(tx *gorm.DB, caller model.Caller, m *model.Motion
 	return nil
 }
 
-// ReportsOn returns owners' reports of errors on a motion's voter roll, oldest first.
+// ReportsOn returns owners' reports of errors on a motion's voter roll, oldest first. If the draft has moved to another
+// estate, reports about the previous estate are left out.
 func (s *Service) ReportsOn(ctx context.Context, motionID string) ([]ReportView, error) {
 	db := s.DB.Read(ctx)
 	var rows []struct {

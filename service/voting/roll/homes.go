@@ -24,7 +24,7 @@ type HomeMotion struct {
 	Voter model.RollVoter
 }
 
-// OfHome returns the motions whose voter roll includes a home, newest first, except cancelled ones.
+// OfHome returns up to limit motions whose voter roll includes a home, newest first, except cancelled ones.
 func (s *Service) OfHome(ctx context.Context, propertyID string, limit int) ([]HomeMotion, error) {
 	db := s.DB.Read(ctx)
 	var motions []model.Motion
@@ -67,7 +67,7 @@ WHERE p.property_id = ? AND m.stage = 'published' AND (m.count_until > ? OR m.ho
 ORDER BY m.closes_at, m.id`
 
 // ListRunningVotesOfHome returns the running votes whose voter roll includes a home. In these votes, the owners at the
-// time of publication keep the right to vote, whatever the registry says now.
+// time of publication keep the right to vote after a sale, unless the roll is corrected (名册更正).
 func (s *Service) ListRunningVotesOfHome(ctx context.Context, propertyID string) ([]model.Motion, error) {
 	var rows []model.Motion
 	if err := s.DB.Read(ctx).Raw(votesThatStay, propertyID, s.Now()).Scan(&rows).Error; err != nil {

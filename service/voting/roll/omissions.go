@@ -34,7 +34,8 @@ func findOmissions(tx *gorm.DB, m *model.Motion) (omitted []model.RollOmission, 
 	return omitted, nil
 }
 
-// WarnOfRetiredHomes returns a warning that lists the homes left off the voter roll because they were retired (注销).
+// WarnOfRetiredHomes returns a warning that lists the retired (注销) homes that the vote's result will name as left off
+// the voter roll.
 func (r *Roll) WarnOfRetiredHomes() []motion.Remark {
 	if len(r.omitted) == 0 {
 		return nil
@@ -56,8 +57,9 @@ const homesOffRoll = `SELECT p.label, p.property_use FROM properties p
 WHERE p.estate_id = ? AND %s = ? AND p.retired_at IS NULL AND p.created_at <= ? AND NOT EXISTS (
 SELECT 1 FROM roll_properties h WHERE h.motion_id = ? AND h.property_id = p.id) ORDER BY p.sort_key, p.id`
 
-// ListRestoredHomes returns the labels of the homes that a published voter roll left out but would now include, because
-// their deregistration (注销) was reverted or their use was changed.
+// ListRestoredHomes returns the labels of the homes that a published voter roll left out but would now include, for
+// example because their deregistration (注销) was reverted or their use was changed. Homes created after publication are
+// not listed.
 func ListRestoredHomes(db *gorm.DB, m *model.Motion) (labels []string, _ error) {
 	var homes []model.Property
 	query := fmt.Sprintf(homesOffRoll, scopeColumn[m.ScopeType])

@@ -71,7 +71,8 @@ func DescribeRenumbering() endings.Consequence {
 	return endings.Consequence{Tables: "roll_properties roll_voters", Apply: describe, Revert: describe}
 }
 
-// RegistryChanges lists the differences between a published voter roll and the current registry.
+// RegistryChanges lists homes that were retired (注销) before a voter roll was published, or that have changed in the
+// registry since.
 type RegistryChanges struct {
 	Omitted    []string                `json:"retired_homes" doc:"retired before publication, and named in the result"`
 	ToCorrect  []registry.OutdatedHome `json:"to_correct" doc:"until the seal: what only a roll correction brings in"`
@@ -87,8 +88,9 @@ UNION ALL SELECT p.id, p.label, p.label, NULL, NULL, 'restored', 0 FROM roll_omi
 JOIN properties p ON p.id = o.property_id WHERE o.motion_id = @id AND ` + registry.NotRetired + ` AND NOT EXISTS (
 SELECT 1 FROM roll_properties h WHERE h.motion_id = o.motion_id AND h.property_id = p.id) ORDER BY 7, 1`
 
-// CompareWithRegistry returns the differences between a motion's voter roll and the current registry, however the
-// changes were entered. For a sealed or cancelled vote, it lists only the homes that were retired before publication.
+// CompareWithRegistry returns the homes in which a motion's voter roll differs from the current registry, such as
+// retired, renumbered or resized ones, however the changes were entered. It does not report changed owners or new
+// homes. For a sealed or cancelled vote, it lists only the homes that were retired before publication.
 func (s *Service) CompareWithRegistry(ctx context.Context, m *model.Motion) (*RegistryChanges, error) {
 	db, c := s.DB.Read(ctx), &RegistryChanges{}
 	if err := db.Raw(OmittedLabels, m.ID).Scan(&c.Omitted).Error; err != nil {

@@ -98,7 +98,7 @@ func kindsOf(was, is model.RollProperty, on bool) []model.ChangeKind {
 //   - If the registry now groups the home with another home whose roll entry is up to date, the home joins that home's
 //     voter.
 //   - Otherwise the home gets a placeholder id for a new voter in three cases: it is being added to the roll, all its
-//     owners have changed, or it has been split from its voter's other unsold homes.
+//     owners have changed, or another home stays with its voter (see isSplitFromVoter).
 //   - In the remaining cases the home keeps its voter.
 //
 // Choice: a ballot cast before the correction still counts while one of the earlier owners is still an owner; adding an
@@ -121,8 +121,8 @@ func (d *redrawing) voterFor(was, is model.RollProperty, on bool) string {
 }
 
 // isSplitFromVoter helps to correct a voter roll on which one voter holds several homes. It reports whether this home's
-// voter also holds another home whose owners have not changed since the roll was frozen. That other home stays with the
-// existing voter. So this home needs a new voter if its owners now differ.
+// voter also holds another home whose owners on the roll match the registry. That other home stays with the existing
+// voter. So this home needs a new voter if the registry no longer groups the two.
 func (d *redrawing) isSplitFromVoter(home model.RollProperty) bool {
 	for id, p := range d.standing {
 		if p.VoterID == home.VoterID && id != home.PropertyID && p.OwnerIDs == d.fresh[id].OwnerIDs {

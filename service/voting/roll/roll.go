@@ -211,7 +211,7 @@ func (r *Roll) Insert(tx *gorm.DB) error {
 	return nil
 }
 
-// ownersListed is the maximum number of people that a warning lists individually; the rest are only counted.
+// ownersListed is the maximum number of individual warnings of one kind about owners; further cases are only counted.
 const ownersListed = 50
 
 // ProbablyOneOwner returns warnings about separate voters who may be one owner: they have the same name, and some of

@@ -39,8 +39,8 @@ func (s *Service) queueForBallot(tx *gorm.DB, motionID, voterID string) error {
 }
 
 // QueueForLiftPaper queues an SMS that tells a home's owners that staff have entered their paper signature or consent
-// for a lift plan (录入告知). Only owners who have not bound the home (绑定) get it. It does nothing if this kind of SMS is
-// disabled.
+// for a lift plan (录入告知). Only owners who have not bound the home (绑定) get it, and a number gets at most one per plan.
+// It does nothing if this kind of SMS is disabled.
 func (s *Service) QueueForLiftPaper(tx *gorm.DB, plan *model.LiftPlan, propertyID string) error {
 	c, err := s.readSettings(tx)
 	if err != nil || !c.sendsEntered() {
@@ -148,8 +148,8 @@ func (s *Service) readContacts(tx *gorm.DB, run *sms.Run, ids []string) (contact
 }
 
 // checkEntered is the check that runs before a batch of automatic SMS is sent, for the SMS that tell owners that staff
-// entered their paper ballot (录入告知); see checkBeforeSending. It updates the SMS text if the template has changed. It
-// does not stop the batch when the vote has closed or its final result is postponed (暂缓封存).
+// entered their paper ballot or lift signature (录入告知); see checkBeforeSending. It updates the SMS text if the template
+// has changed. It does not stop the batch when the vote has closed or its final result is postponed (暂缓封存).
 func (s *Service) checkEntered(tx *gorm.DB, run *sms.Run, due []sms.Message) (v sms.Verdict, _ error) {
 	c, err := s.readSettings(tx)
 	if err != nil || !c.enabled {

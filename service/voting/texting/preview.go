@@ -61,7 +61,7 @@ type plan struct {
 	earlierRuns int
 }
 
-// listKinds returns the kinds of SMS that can be sent for a motion now.
+// listKinds returns the kinds of SMS that a motion's current status allows a clerk to send.
 func listKinds(m *model.Motion, now time.Time) []Kind {
 	switch m.StatusAt(now) {
 	case model.StatusScheduled:

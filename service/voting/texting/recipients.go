@@ -68,8 +68,8 @@ func findReason(v *reach.Voter, c reach.Contact) Reason {
 	return ""
 }
 
-// selectAudience selects one message for each usable phone number. sent holds the hashes of the numbers that have
-// already had this message.
+// selectAudience selects one message for each usable phone number of the voters who still need one. sent holds the
+// hashes of the numbers that must not get this message again.
 func (s *Service) selectAudience(voters []reach.Voter, sent map[string]bool) audience {
 	a, positions := audience{votersOf: map[string][]string{}}, map[string]int{}
 	for i := range voters {

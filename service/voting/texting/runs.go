@@ -16,14 +16,16 @@ import (
 	"gongdi/service/support/sms"
 )
 
-// Status lists a vote's SMS batches (群发), newest first, and the kinds of SMS that can be sent now.
+// Status lists a vote's SMS batches (群发), newest first, and the kinds of SMS that the vote's status allows a clerk to
+// send.
 type Status struct {
 	Enabled bool
 	Kinds   []Kind
 	Runs    []sms.Run
 }
 
-// ReadStatus returns whether SMS is enabled, the SMS batches (群发) of a vote, and the kinds of SMS that can be sent now.
+// ReadStatus returns whether SMS is enabled, the SMS batches (群发) of a vote, and the kinds of SMS that the vote's
+// status allows a clerk to send.
 func (s *Service) ReadStatus(ctx context.Context, m *model.Motion) (Status, error) {
 	c, err := s.readSettings(s.DB.Read(ctx))
 	if err != nil {
@@ -102,7 +104,8 @@ func (s *Service) Stop(ctx context.Context, caller model.Caller, m *model.Motion
 	return s.changeRun(ctx, caller, m, runID, "pause_sms", s.sender.Stop)
 }
 
-// Resume continues sending an SMS batch (群发) that a clerk or the provider has stopped.
+// Resume continues sending an SMS batch (群发) that was stopped, for example by a clerk or because the provider refused
+// it.
 func (s *Service) Resume(ctx context.Context, caller model.Caller, m *model.Motion, runID string) error {
 	return s.changeRun(ctx, caller, m, runID, "resume_sms", func(tx *gorm.DB, id string) error {
 		c, err := s.readSettings(tx)
@@ -179,7 +182,8 @@ const sentToVoters = `SELECT v.voter_id, m.state, m.sent_at FROM sms_runs r JOIN
 JOIN sms_messages m ON m.id = v.message_id WHERE r.motion_id = ? AND m.sent_at IS NOT NULL AND m.state NOT IN (?, ?)
 AND r.kind <> 'entered'`
 
-// ListSent returns the SMS notices and reminders of a vote that have been sent, with one entry per message and voter.
+// ListSent returns the SMS notices and reminders of a vote that were handed to the provider, including failed ones,
+// with one entry per message and voter.
 func ListSent(db *gorm.DB, motionID string) (sent []Sent, _ error) {
 	if err := db.Raw(sentToVoters, motionID, sms.Queued, sms.Skipped).Scan(&sent).Error; err != nil {
 		return nil, fmt.Errorf("list the SMS of motion %s: %w", motionID, err)

@@ -67,7 +67,8 @@ func (s *Service) readSettings(db *gorm.DB) (c storedSettings, _ error) {
 	return c, err
 }
 
-// digestSettings returns a digest of the settings that a test message verifies: all except the daily limit.
+// digestSettings returns a digest of the settings that a test message verifies. It leaves out the daily limit, and the
+// Entered template (录入告知) if that has no id.
 func (s *Service) digestSettings(c SettingsWithKey) (string, error) {
 	values := []any{c.SecretID, c.SecretKey, c.AppID, c.SignName, c.Notice, c.Reminder, c.VariableLimit}
 	if c.Entered.ID != "" { // Included only if set, so that digests stored without this template stay valid.

@@ -54,8 +54,8 @@ func (s *Service) ReadSetup(ctx context.Context) (Setup, error) {
 	return setup, nil
 }
 
-// SaveSettings stores the SMS settings. Changing anything except the daily limit disables SMS until a new test has
-// passed.
+// SaveSettings stores the SMS settings. Changing a setting that test messages verify disables SMS until a new test has
+// passed and SMS is enabled again. Changing the daily limit does not.
 func (s *Service) SaveSettings(ctx context.Context, caller model.Caller, given SettingsWithKey) error {
 	if err := given.normalize(); err != nil {
 		return err
