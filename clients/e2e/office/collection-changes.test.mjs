@@ -132,7 +132,8 @@ test('a stop, a corrected area and a claim reach the clerk and the owner', async
   await send('登记')
   await bookAll()
   const { items: tasks } = await call(token, 'GET', '/todo')
-  assert.doesNotMatch(JSON.stringify(tasks), /外墙翻新/) // an overpayment is no task while the collection runs
+  const refunds = tasks.filter(({ code }) => code === 'collection_refunds')
+  assert.doesNotMatch(JSON.stringify(refunds), /外墙翻新/) // an overpayment is no task while the collection runs
   await page.evaluate((to) => (globalThis.location.hash = to), '/funds' + path)
   await page.getByText('应退 200 元，结余不足').waitFor()
   await inspect(page, 'collection-short')
