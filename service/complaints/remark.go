@@ -9,6 +9,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/registry"
 	"gongdi/service/support/identity"
@@ -113,13 +114,9 @@ AND +estate_id = (SELECT estate_id FROM properties WHERE id = ?) ORDER BY filed_
 
 // ReadNumbers returns the numbers of some cases by their ids.
 func (s *Service) ReadNumbers(ctx context.Context, ids []string) (map[string]string, error) {
-	var cases []model.Complaint
-	if err := s.DB.Read(ctx).Raw("SELECT id, number FROM complaints WHERE id IN ?", ids).Scan(&cases).Error; err != nil {
+	numbers, err := store.ReadNames(s.DB.Read(ctx), "SELECT id, number FROM complaints WHERE id IN ?", ids)
+	if err != nil {
 		return nil, fmt.Errorf("read the numbers of some cases: %w", err)
-	}
-	numbers := map[string]string{}
-	for _, c := range cases {
-		numbers[c.ID] = c.Number
 	}
 	return numbers, nil
 }
