@@ -251,7 +251,9 @@ func (s *Service) FormCommittee(ctx context.Context, caller model.Caller, e *mod
 		}
 		f := s.ensureFounding(r)
 		f.ConvenedOn, f.ElectedOn = r.progressOf(f).OpensOn, electedOn
-		f.BodyID, f.Place, f.Minutes = b.ID, m.Place, s.Vault.Encrypt(minutesField, m.Minutes)
+		f.BodyID = b.ID
+		f.Place = m.Place
+		f.Minutes = s.Vault.Encrypt(minutesField, m.Minutes)
 		return cmp.Or(saveRow(tx, b), saveRow(tx, f), files.Attach(tx, caller, BodyPapers(b.ID), m.Papers, "body.file_ids"))
 	})
 }

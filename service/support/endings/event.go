@@ -91,7 +91,9 @@ var Actions = map[string]string{
 // Locate sets where the change record (变更登记) belongs: the object on whose console page it is listed, that object's
 // area, and the estate. label is the display name of what is changed.
 func (r *Run) Locate(page model.Object, estateID, label string) {
-	r.PageType, r.PageID, r.AreaCode = page.Type, page.ID, page.AreaCode
+	r.PageType = page.Type
+	r.PageID = page.ID
+	r.AreaCode = page.AreaCode
 	r.EstateID, r.Label = estateID, store.FitColumn(label, 300)
 }
 

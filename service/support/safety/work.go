@@ -149,7 +149,10 @@ func (s *Service) settleCheck(c *model.SafetyCheck, v wechat.Verdict) {
 		wechat.SuggestPass: model.SafetyPass, wechat.SuggestReview: model.SafetyReview,
 		wechat.SuggestRisky: model.SafetyRisky,
 	}
-	c.State, c.Cause, c.Label, c.NextAt = states[v.Suggest], model.CauseFlagged, v.Label, nil
+	c.State = states[v.Suggest]
+	c.Cause = model.CauseFlagged
+	c.Label = v.Label
+	c.NextAt = nil
 	if c.State == model.SafetyPass {
 		c.DecidedAt = pointerTo(s.Now())
 	}
