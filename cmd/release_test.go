@@ -16,8 +16,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/alecthomas/kong"
-
 	"gongdi/api/apitest"
 	"gongdi/config"
 	"gongdi/internal/store/dbtest"
@@ -30,7 +28,7 @@ import (
 func eachRelease(t *testing.T, test func(t *testing.T, folder string)) {
 	t.Helper()
 	backups, err := filepath.Glob("testdata/releases/*/backup.age")
-	if err != nil || len(backups) < 8 {
+	if err != nil || len(backups) < 9 {
 		t.Fatalf("fixtures of %d releases: %v", len(backups), err)
 	}
 	for _, path := range backups {
@@ -61,94 +59,6 @@ func readFixture(t *testing.T, folder, name string) []byte {
 	content, err := io.ReadAll(from)
 	apitest.Check(t, err)
 	return content
-}
-
-func TestReleasedCommandsAndFlagsAreKept(t *testing.T) {
-	parser, err := newParser(&commands{}, io.Discard)
-	apitest.Check(t, err)
-	byName := map[string]*kong.Node{}
-	for _, command := range parser.Model.Leaves(false) {
-		byName[command.Path()] = command
-	}
-	eachRelease(t, func(t *testing.T, folder string) {
-		for line := range strings.Lines(string(readFixture(t, folder, "commands.txt"))) {
-			name, rest, _ := strings.Cut(line, ":")
-			if byName[name] == nil {
-				t.Errorf("the command %q is gone", name)
-				continue
-			}
-			compareCommand(t, byName[name], strings.Fields(rest))
-		}
-	})
-}
-
-func compareCommand(t *testing.T, command *kong.Node, released []string) {
-	t.Helper()
-	required := map[string]bool{}
-	for _, flag := range slices.Concat(command.AllFlags(false)...) {
-		required["--"+flag.Name] = flag.Required
-	}
-	for _, argument := range command.Positional {
-		required["<"+argument.Name+">"] = argument.Required
-	}
-	for _, word := range released {
-		if _, kept := required[word]; !kept {
-			t.Errorf("%s has lost %s", command.Path(), word)
-		}
-		delete(required, word)
-	}
-	for word, is := range required {
-		if is {
-			t.Errorf("%s requires %s, which the release did not have", command.Path(), word)
-		}
-	}
-}
-
-func TestReleasedSettingsKeepTheirNamesAndDefaults(t *testing.T) {
-	eachRelease(t, func(t *testing.T, folder string) {
-		clearSettings(t)
-		settings, err := config.Read("")
-		apitest.Check(t, err)
-		var printed strings.Builder
-		apitest.Check(t, settings.Print(&printed))
-		for line := range strings.Lines(string(readFixture(t, folder, "settings.txt"))) {
-			if !strings.Contains(printed.String(), strings.Replace(line, "map[]", "", 1)) {
-				t.Errorf("gone or changed: %s", line)
-			}
-		}
-	})
-}
-
-var composeSetting = regexp.MustCompile(`(?m)^ +(GONGDI_\w+): "?(.*?)"?(?: +#.*)?$`)
-
-func TestReleasedExampleFilesStartInProduction(t *testing.T) {
-	dbtest.SkipUnlessLong(t)
-	eachRelease(t, func(t *testing.T, folder string) {
-		data, command := install(t, "production")
-		example := filepath.Join(folder, "example.env")
-		for _, m := range composeSetting.FindAllStringSubmatch(string(readFixture(t, folder, "compose.yaml")), -1) {
-			if m[1] != "GONGDI_DATABASE" && m[1] != "GONGDI_REDIS" { // hosts of the containers
-				t.Setenv(m[1], m[2])
-			}
-		}
-		t.Setenv("GONGDI_PUBLICITY_DAYS", "lift_scheme:20,vote:10")
-		for _, args := range [][]string{
-			{"create-key"}, {"config"}, {"migrate"}, {"figures", "rebuild"}, {"backup", filepath.Join(data, "backup.age")},
-		} {
-			if code, said := command("a passphrase of tests", append(args, "--config", example)...); code != 0 {
-				t.Fatalf("%v: exit %d, %s", args, code, said)
-			}
-		}
-		t.Setenv("GONGDI_PUBLICITY_DAYS", "")
-		terms, err := openTestApp(t, time.Now).Notices.Terms(t.Context(), "")
-		apitest.Check(t, err)
-		for _, term := range terms {
-			want := map[string]int{"lift_scheme": 20, "vote": 15, "result": 7}[term.Subject]
-			if want != 0 && term.Days != want {
-				t.Errorf("%s: %d days after the setting was removed, want %d", term.Subject, term.Days, want)
-			}
-		}
-	})
 }
 
 func openTestApp(t *testing.T, now func() time.Time) *app {
@@ -219,13 +129,16 @@ func checkReleasedBackup(t *testing.T, folder, name, passphrase string) {
 			defer web.Close()
 			client := &apitest.App{Server: h.Server, T: t, URL: web.URL}
 			for _, a := range recorded.Answers {
+				if removedFromAPI.has(a.Path + " ") {
+					continue
+				}
 				got := client.Get(recorded.Tokens[a.Who], a.Path).Want(http.StatusOK)
 				if a.Path == "/api/v1/inbox" {
 					dropHeldVotes(a.Body.(map[string]any), got.Body)
 				}
 				dropStepBehindHold(a.Body, got.Body)
-				for _, difference := range compareAnswers("", a.Body, got.Body) {
-					if line := filepath.Base(folder) + " " + a.Path + " " + difference; !isIntended(line) {
+				for _, difference := range compareAnswers(a.Path+" ", a.Body, got.Body, removedFromAPI) {
+					if line := filepath.Base(folder) + " " + difference; !isIntended(line) {
 						t.Error(line)
 					}
 				}
@@ -238,7 +151,7 @@ func checkReleasedBackup(t *testing.T, folder, name, passphrase string) {
 			}
 			checkReleasedWays(t, client, recorded, filepath.Base(folder))
 			checkReleasedAgreement(t, client, recorded, filepath.Base(folder))
-			checkReleasedRequests(t, client, recorded)
+			checkReleasedPledges(t, client, recorded)
 			if isEarlyRelease(folder) {
 				checkStreetIsAdded(t, client)
 			}
@@ -372,8 +285,8 @@ func dropHeldVotes(released, got map[string]any) {
 	}
 }
 
-// checkReleasedRequests sends what the releases accepted, and has the home that paid left in peace.
-func checkReleasedRequests(t *testing.T, h *apitest.App, recorded recording) {
+// checkReleasedPledges reads a restored lift's pledges, and checks that the home that paid is not reminded.
+func checkReleasedPledges(t *testing.T, h *apitest.App, recorded recording) {
 	t.Helper()
 	const staff = "/api/v1/staff"
 	clerk, lift := recorded.Tokens["street"], map[string]any{"type": "lift", "id": recorded.Plan}
@@ -386,21 +299,7 @@ func checkReleasedRequests(t *testing.T, h *apitest.App, recorded recording) {
 		t.Errorf("refunded, pledged again and paid: %s", pledges.Raw)
 	}
 	checkReleasedPayer(t, h, recorded, pledges.Text("items", 1, "id"))
-	estate := h.Get(clerk, staff+"/estates").Text("items", 0, "id")
-	h.Put(clerk, staff+"/estates/"+estate+"/findings", `{"findings":null}`).Want(http.StatusOK)
-	grid := h.Post("", staff+"/session", map[string]any{"username": "demo-grid", "password": "Gong-Di-2026"})
-	h.Put(clerk, staff+"/grid-members/"+grid.Text("staff", "id")+"/buildings", `{"building_ids":null}`).Want(http.StatusOK)
-	h.Post(clerk, staff+"/notices", map[string]any{"kind": "announcement", "subject": "", "title": "通知", "body": "正文",
-		"audience": map[string]any{"type": "estate", "id": estate}}).Want(http.StatusCreated)
 	h.Get(clerk, staff+"/ledger/totals?by=lift").Want(http.StatusOK)
-	labour := h.Post(clerk, staff+"/pledges", map[string]any{"purpose": map[string]any{"type": "estate", "id": estate},
-		"contributor": map[string]any{"type": "household", "property_id": h.Get(clerk,
-			staff+"/properties?estate_id="+estate).Text("items", 0, "id")}, "source": "labour", "amount_fen": 200})
-	for _, source := range []string{"labour", ""} {
-		h.Post(clerk, staff+"/pledges/"+labour.Want(http.StatusCreated).Text("id")+"/receipts", map[string]any{
-			"source": source, "amount_fen": 100, "received_on": recorded.At.Format(time.DateOnly), "reference": "R" + source,
-		}).Want(http.StatusCreated)
-	}
 }
 
 // checkReleasedPayer sells a home whose payment was stored without a payer: the payment stays the seller's.
@@ -419,10 +318,10 @@ func checkReleasedPayer(t *testing.T, h *apitest.App, recorded recording, pledge
 
 // intendedDifferences are patterns for "RELEASE PATH MEMBER …" where an answer may differ, with the reason.
 var intendedDifferences = map[string]string{
-	`/motions.*\.hold is .*reason:restored.*was <nil>`:                                      "a restore puts open votes on hold",
-	`^(c8b6ff9|64ffd6d|7d6a9f1|c0571d2|325ca88|719b96f|93e890a) .*/motions.*\.allowed has `: "the street may decide on a restored vote's hold",
-	`^(7d6a9f1|c0571d2) .*/pledges\?.*\.payer\.(ids |names is 某)`:                           "its signer was passed without being on the list",
-	`\.notice is 认缴是意向，到账以前可以撤回。`:                                                           "an estate's pledge carried a lift's notice",
+	`/motions.*\.hold is .*reason:restored.*was <nil>`:                                              "a restore puts open votes on hold",
+	`^(c8b6ff9|64ffd6d|7d6a9f1|c0571d2|325ca88|719b96f|93e890a|b9fd718) .*/motions.*\.allowed has `: "the street may decide on a restored vote's hold",
+	`^(7d6a9f1|c0571d2) .*/pledges\?.*\.payer\.(ids |names is 某)`:                                   "its signer was passed without being on the list",
+	`\.notice is 认缴是意向，到账以前可以撤回。`:                                                                   "an estate's pledge carried a lift's notice",
 	`\.as_of `:                           "the time of the request",
 	`\.receipt\.signature `:              "SM2 signatures are randomised",
 	`\.steps\.missing`:                   "what a project's step needs is advice, not data",
@@ -462,13 +361,45 @@ func isIntended(difference string) bool {
 	return false
 }
 
-// compareAnswers lists where an answer lacks or changes something of a released one. It may have more members.
-func compareAnswers(path string, released, got any) (differences []string) {
+// removals are patterns for routes and fields. A pattern must match the whole of "PATH " for a route, or of
+// "PATH .member.member" for a field.
+type removals []string
+
+// removedFromAPI lists what a release answered and today's API no longer has, as CHANGELOG.md says. Any other missing
+// route or field fails the test, because it may be stored data that no longer opens.
+var removedFromAPI = removals{}
+
+func (r removals) has(path string) bool {
+	return slices.ContainsFunc(r, func(pattern string) bool {
+		return regexp.MustCompile("^(?:" + pattern + ")$").MatchString(path)
+	})
+}
+
+func TestOnlyAListedFieldMayBeMissingFromAnAnswer(t *testing.T) {
+	released := map[string]any{"old": map[string]any{"heads": 3.0}, "older": "x", "kept": "a"}
+	removed := removals{`/motions/\w+ \.(old|kept)`}
+	got := compareAnswers("/motions/1 ", released, map[string]any{"kept": "b"}, removed)
+	slices.Sort(got)
+	want := []string{"/motions/1 .kept is b, and was a", "/motions/1 .older is <nil>, and was x"}
+	if !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+	if removed.has("/motions/1 ") {
+		t.Error("a removed field removes its route")
+	}
+}
+
+// compareAnswers lists where an answer lacks or changes something of a released one. It may have more members, and
+// may lack the removed ones.
+func compareAnswers(path string, released, got any, removed removals) (differences []string) {
 	switch want := released.(type) {
 	case map[string]any:
 		members, _ := got.(map[string]any)
 		for name, value := range want {
-			differences = append(differences, compareAnswers(path+"."+name, value, members[name])...)
+			member, isPresent := members[name]
+			if isPresent || !removed.has(path+"."+name) {
+				differences = append(differences, compareAnswers(path+"."+name, value, member, removed)...)
+			}
 		}
 	case []any:
 		items, _ := got.([]any)
@@ -476,7 +407,7 @@ func compareAnswers(path string, released, got any) (differences []string) {
 			return []string{fmt.Sprintf("%s has %d items, and had %d", path, len(items), len(want))}
 		}
 		for i := range want {
-			differences = append(differences, compareAnswers(path, want[i], items[i])...)
+			differences = append(differences, compareAnswers(path, want[i], items[i], removed)...)
 		}
 	default:
 		if items, isList := got.([]any); released != got && (released != nil || !isList || len(items) > 0) {

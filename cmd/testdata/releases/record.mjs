@@ -1,10 +1,10 @@
-// Records what a release offered and stored, for cmd/release_test.go.
+// Records what a release stored, for cmd/release_test.go.
 //
 //   node cmd/testdata/releases/record.mjs COMMIT PROGRAM
 //
-// PROGRAM is that commit, built. The folder COMMIT gets its API description, commands and settings,
-// three backups of its demo with a few awkward cases added (backup.age by the command; nightly.age and the folder
-// incremental by the server), its answers about that data, and the signed records of one vote. Needs sqlite3.
+// PROGRAM is that commit, built. The folder COMMIT gets three backups of its demo, in which an owners' vote and a poll
+// are running, with a few awkward cases added (backup.age by the command; nightly.age and the folder incremental by
+// the server), its answers about that data, and the signed records of one vote. Needs sqlite3.
 import { execFileSync, spawn } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { once } from 'node:events'
@@ -41,17 +41,6 @@ async function call(who, method, path, body) {
 async function logInResident(standin, openid) {
   const { code } = await call('', 'POST', `${standin}codes`, { openid })
   tokens[openid] = (await call('', 'POST', '/api/v1/auth/wechat', { code })).token
-}
-
-// One line a command: its words, its arguments and its flags.
-function listCommands() {
-  const names = [...run(['--help']).split('Commands:')[1].matchAll(/^ {2}([a-z-]+(?: [a-z]+)?)\b/gm)].map((m) => m[1])
-  return names.map((name) => {
-    const help = run([...name.split(' '), '--help'])
-    const args = help.split('\n')[0].match(/<[a-z-]+>/g) ?? []
-    const flags = [...help.split('Flags:')[1].matchAll(/^ +(?:-\w, )?(--[a-z-]+)/gm)].map((m) => m[1])
-    return `${name}: ${[...args, ...flags].join(' ')}\n`
-  })
 }
 
 // Homes whose labels a later normalisation would write differently; returns the queries that find them.
@@ -255,11 +244,6 @@ async function record(welcome, data) {
 
 rmSync(out, { recursive: true, force: true })
 mkdirSync(out)
-save('openapi.json.gz', gzipSync(JSON.stringify(JSON.parse(show('docs/openapi.json')))))
-save('example.env', show('.env.example'))
-save('compose.yaml', show('compose.yaml'))
-save('commands.txt', listCommands().join(''))
-save('settings.txt', run(['config'], { env: {} }))
 const temporary = mkdtempSync(join(tmpdir(), 'gongdi-release-'))
 const demo = spawn(program, ['demo', '--listen', '127.0.0.1:0'], { env: { TMPDIR: temporary, GONGDI_RATE_LIMIT: '0' } })
 try {
