@@ -9,6 +9,7 @@ import (
 
 	"gongdi/internal/vault"
 	"gongdi/model"
+	rule "gongdi/model/rule/roster"
 )
 
 const (
@@ -18,8 +19,9 @@ UNION SELECT phone_index FROM sms_refusals WHERE at > @since`
 )
 
 // FindChangedNumbers returns the ids of the homes whose phone numbers have changed since the given time; an id may be
-// repeated. A number that was changed and then changed back still counts as changed. So does a number that was flagged
-// "wrong number" or "no SMS" since that time, if the flag is still set. propertyIDs may hold at most BatchSize homes.
+// repeated. A first number is no change. A number that was changed and then changed back still counts as changed. So
+// does a number that was flagged "wrong number" or "no SMS" since that time, if the flag is still set. propertyIDs may
+// hold at most BatchSize homes.
 func FindChangedNumbers(db *gorm.DB, v *vault.Vault, propertyIDs []string, since time.Time) ([]string, error) {
 	changed, err := findMarkedHomes(db, v, propertyIDs, since)
 	if err != nil {
@@ -39,21 +41,32 @@ func FindChangedNumbers(db *gorm.DB, v *vault.Vault, propertyIDs []string, since
 		if err != nil {
 			return nil, err
 		}
-		if !slices.Equal(listNumbers(before), listNumbers(after)) {
+		if hasChangedNumber(before, after) {
 			changed = append(changed, c.PropertyID)
 		}
 	}
 	return changed, nil
 }
 
+// hasChangedNumber reports whether an edit of a home removes one of its numbers, or gives it another spare number.
+// Neither an owner's first number nor the first numbers of a home count.
+func hasChangedNumber(before, after HomeState) bool {
+	had := listNumbers(before)
+	has := listNumbers(after)
+	isLost := func(number string) bool { return !slices.Contains(has, number) }
+	isAdded := func(number string) bool { return !slices.Contains(had, number) }
+	gainsSpare := len(had) > 0 && slices.ContainsFunc(after.SparePhones, isAdded)
+	return slices.ContainsFunc(had, isLost) || gainsSpare
+}
+
+// listNumbers returns a home's phone numbers. What a list has in place of a number, such as 无, is left out.
 func listNumbers(home HomeState) []string {
 	numbers := slices.Clone(home.SparePhones)
 	for _, o := range home.Owners {
-		if o.Phone != "" {
+		if _, isValid := rule.CleanPhone(o.Phone); isValid {
 			numbers = append(numbers, o.Phone)
 		}
 	}
-	slices.Sort(numbers)
 	return numbers
 }
 
