@@ -49,7 +49,12 @@ type Binding struct {
 
 	PhoneEnteredAt *time.Time // Owner.PhoneEnteredAt of the listed phone number that verified the binding
 	WasReopened    bool       // a change of owners once sent the binding back for verification
+	LostNumber     bool       // it ended because staff took back the number that had verified it
 }
+
+// BarsAccount reports whether staff ended the binding in a way that leaves the account's later requests for the home to
+// a clerk. Taking back a typed number corrects the office's own mistake, and bars nobody.
+func (b *Binding) BarsAccount() bool { return b.EndingID != "" && !b.LostNumber }
 
 // BindingTry is a failed attempt to bind to a home with details that do not match its owners (核对不符).
 type BindingTry struct {

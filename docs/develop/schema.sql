@@ -312,7 +312,8 @@ CREATE TABLE bindings (
   answered_at DATETIME(3) NULL,
   to_answer BOOLEAN NOT NULL DEFAULT FALSE,
   phone_entered_at DATETIME(3) NULL,
-  was_reopened BOOLEAN NOT NULL DEFAULT FALSE
+  was_reopened BOOLEAN NOT NULL DEFAULT FALSE,
+  lost_number BOOLEAN NOT NULL DEFAULT FALSE
 );
 CREATE INDEX bindings_decided ON bindings (status, decided_at);
 CREATE INDEX bindings_listed ON bindings (estate_id, status, until_at, created_at, id);

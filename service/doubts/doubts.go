@@ -283,7 +283,7 @@ func listHomes(acts []model.Act) []string {
 var flawWords = map[title.Flaw]string{
 	title.Impostor: "提交的账号不是本人的", title.Dead: "提交时产权人已经去世", title.Sold: "提交人当时已不是产权人",
 	title.NobodyLeft: "签于产权人去世之后，且没有登记继承人", title.NotYetBought: "提交人当时还不是产权人",
-	title.SaleReverted: "提交人取得房屋的登记已撤回",
+	title.SaleReverted: "提交人取得房屋的登记已撤回", title.LostNumber: "核实账号所凭的电话已撤回",
 }
 
 // checkAct checks an act made in a home's name, such as a ballot or a signature, against the home's ownership history.
@@ -300,7 +300,7 @@ func checkAct(h *title.History, a *model.Act) *Doubt {
 	d := &Doubt{raisedBy: found.ID, group: found.ID, Doubt: model.Doubt{Cause: model.DoubtNotEntitled,
 		Status: model.DoubtOpen, Why: flawWords[found.Flaw], RaisedAt: found.At}}
 	switch {
-	case found.Flaw == title.Impostor:
+	case found.Flaw == title.Impostor, found.Flaw == title.LostNumber:
 		d.Cause = model.DoubtImpostor
 	case a.Kind == model.ActCandidacy && found.Flaw == title.Dead:
 		d.Why = "候选人已经去世"

@@ -60,10 +60,18 @@ func (s *Services) bindingEndEvent() endings.Event {
 			return registry.WithDeparture(voting.RequireSecondDuringVote)(r)
 		}
 	}
+	prepare := func(r *endings.Run) error {
+		if r.Cause == registry.CauseNumberTakenBack { // one clerk's entry made the binding, so one clerk can undo it
+			return s.Bindings.PrepareEnd(r)
+		}
+		return duringVote(s.Bindings.PrepareEnd)(r)
+	}
+	causes := maps.Clone(BindingCauses)
+	causes[registry.CauseNumberTakenBack] = "登记的电话已撤回"
 	return endings.Event{
 		Kind: registry.KindBindingEnd, Title: "解除绑定", Right: model.DecideBindings,
-		Causes:        BindingCauses,
-		Prepare:       duringVote(s.Bindings.PrepareEnd),
+		Causes:        causes,
+		Prepare:       prepare,
 		PrepareRevert: duringVote(registry.WithDeparture(s.Bindings.PrepareEndRevert)),
 		Consequences: []endings.Consequence{
 			s.Registry.EndBindings(), registry.EndFormerOwnerVoting, s.Voting.Authority.EndGrants(), lifts.HideIntents,

@@ -56,7 +56,8 @@ const ownerTies = `SELECT b.property_id, b.owner_id FROM ` + registry.ActiveBind
 WHERE b.resident_id = @id AND b.relation = 'owner'
 UNION SELECT property_id, owner_id FROM former_owners WHERE resident_id = @id AND ending_id = '' AND owner_id <> ''
 UNION SELECT a.property_id, a.owner_id FROM seller_accounts a WHERE a.resident_id = @id AND NOT EXISTS
-(SELECT 1 FROM bindings x WHERE x.resident_id = @id AND x.property_id = a.property_id AND x.ending_id <> '')`
+(SELECT 1 FROM bindings x WHERE x.resident_id = @id AND x.property_id = a.property_id AND ` +
+	registry.BarsAccount + ")"
 
 // ownedHomes holds the homes that a resident owns or has sold, for compiling the copy of that resident's personal data.
 type ownedHomes struct {

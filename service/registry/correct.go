@@ -95,6 +95,7 @@ func (s *Service) changeHome(ctx context.Context, caller model.Caller, dryRun bo
 		if sentences, err = s.StoreChange(ctx, tx, caller, r); err != nil {
 			return nil, err
 		}
+		sentences = append(sentences, r.unbound...)
 		verified, err := s.NumbersChanged(ctx, tx, caller, ListChangedNumbers(r))
 		if len(verified) > 0 {
 			sentences = append(sentences, fmt.Sprintf("%d 份待核实的申请，微信确认的号码与名册相符，随即通过并通知本人", len(verified)))

@@ -95,6 +95,9 @@ func (d *Departure) IsDoubted(at time.Time) bool {
 
 const departureKey = "departure"
 
+// LivingOwnersKey is the key under which the ending of a binding saves the ids of its homes' living owners.
+const LivingOwnersKey = "living_owners"
+
 // SaveTo stores d in the data of the change record (变更登记) that is being processed, for its later steps to read.
 func (d *Departure) SaveTo(r *endings.Run) error { return r.Save(departureKey, d) }
 
@@ -138,6 +141,9 @@ func CheckNothingStruck(r *endings.Run) error {
 const EndedByOffice = `EXISTS (SELECT 1 FROM bindings x WHERE x.resident_id = o.resident_id
 AND x.property_id = o.property_id AND x.ending_id <> '' AND NOT EXISTS (SELECT 1 FROM bindings n
 WHERE n.resident_id = x.resident_id AND n.property_id = x.property_id AND n.id > x.id AND n.proof <> ''))`
+
+// BarsAccount is the SQL form of model.Binding.BarsAccount, for a binding aliased x.
+const BarsAccount = "(x.ending_id <> '' AND x.lost_number = 0)"
 
 // LockHome locks a home's row until the transaction ends, so that no other transaction changes its owners or bindings.
 func (s *Service) LockHome(tx *gorm.DB, id string) error {

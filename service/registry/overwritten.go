@@ -145,6 +145,10 @@ func (s *Service) assignNewOwnerIDs(r *Revision, earlier map[string][]Person) er
 func (s *Service) DescribeOldPhones(tx *gorm.DB, r *Revision) (sentences []string, _ error) {
 	bound, err := readBindings(tx, "b.property_id = ? AND b.proof = ? AND "+ActiveBinding, r.Property.ID,
 		model.ProofRosterPhone, s.Now())
+	if err != nil || len(bound) == 0 {
+		return nil, err
+	}
+	ending, err := s.findBindingsToUnbind(tx, r)
 	if err != nil {
 		return nil, err
 	}
@@ -161,7 +165,11 @@ func (s *Service) DescribeOldPhones(tx *gorm.DB, r *Revision) (sentences []strin
 		if err != nil {
 			return nil, err
 		}
-		sentences = append(sentences, who+" 是凭原电话号码绑定的，绑定仍然有效；如果不是本人，请随后解除绑定")
+		effect := " 是凭原电话号码绑定的，绑定仍然有效；如果不是本人，请随后解除绑定"
+		if slices.Contains(ending, b.ID) {
+			effect = " 是凭一天之内录入的电话绑定的，绑定随之解除，投的票、签的字列入“待核实”"
+		}
+		sentences = append(sentences, who+effect)
 	}
 	return sentences, nil
 }

@@ -2,7 +2,6 @@ package registry
 
 import (
 	"context"
-	"fmt"
 	"maps"
 	"slices"
 	"time"
@@ -13,11 +12,12 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
+	"gongdi/service/support/messages"
 )
 
 // Errors returned when staff enter an owner's phone number.
 var (
-	ErrOwnerBound     = fault.New(fault.Conflict, "owner_bound", "这一户已有产权人绑定了手机。要改号码，请到房屋页面更正")
+	ErrOwnerBound     = fault.New(fault.Conflict, "owner_bound", "这位产权人已经绑定了手机。要改号码，请到房屋页面更正")
 	ErrNoPersonListed = fault.New(fault.Conflict, "no_person_listed",
 		"名册上这一户是单位的，或者没有在世的产权人姓名。请到房屋页面办理")
 	ErrPhoneListed = fault.New(fault.Conflict, "phone_listed", "名册上这位产权人已有别的号码，请确认是否换掉")
@@ -27,8 +27,8 @@ var (
 )
 
 // ownEntryPeriod is how long a clerk who entered an owner's phone number can undo that entry. During this period the
-// clerk can also replace the number even if an owner's account is already linked to the home (绑定). The period ends
-// early if somebody else or an import changes the home.
+// clerk can also replace the number even if the owner is bound (绑定). Both rights end early if somebody else or an
+// import changes the home. Whoever removes the number within the period ends the binding that it made.
 const ownEntryPeriod = 24 * time.Hour
 
 // TypedNumber is an owner's mobile number that staff collected on a door-to-door visit (上门登记电话).
@@ -36,13 +36,14 @@ type TypedNumber struct {
 	Phone    string `json:"phone" maxLength:"40" example:"19900000001" doc:"the owner's mobile number"`
 	OwnerID  string `json:"owner_id,omitempty" maxLength:"64" doc:"the id of the owner whose number this is; required if the home has several living owners"`
 	Replace  bool   `json:"replace,omitempty" doc:"if true, replaces the owner's listed number; required if the owner already has another valid number"`
-	TakeBack bool   `json:"take_back,omitempty" doc:"if true, undoes the caller's own entry of this number within a day, and restores the owner's former number"`
+	TakeBack bool   `json:"take_back,omitempty" doc:"if true, undoes the caller's own entry of this number within a day: restores the owner's former number, and ends the binding that this one verified"`
 }
 
 // NumberOutcome is the result of entering an owner's phone number.
 type NumberOutcome struct {
 	Verified bool            `json:"verified" doc:"true if this call verified a pending binding request for the home"`
 	Warnings []NumberWarning `json:"warnings"`
+	Unbound  []string        `json:"unbound" doc:"Chinese sentences on the bindings that this call ended with the number that had verified them, and on their acts that became doubts; empty if it ended none"`
 }
 
 // NumberWarning warns the clerk of a possible problem with an owner's phone number, which was stored nevertheless.
@@ -61,7 +62,7 @@ func (s *Service) EnterOwnerPhone(ctx context.Context, caller model.Caller, prop
 	if !rule.IsMobile(t.Phone) {
 		return NumberOutcome{}, errNotMobile
 	}
-	return store.Do(ctx, s.DB, func(tx *gorm.DB) (NumberOutcome, error) {
+	out, err := store.Do(ctx, s.DB, func(tx *gorm.DB) (NumberOutcome, error) {
 		r, err := s.lockRevision(tx, propertyID, nil)
 		if err != nil {
 			return NumberOutcome{}, err
@@ -76,6 +77,10 @@ func (s *Service) EnterOwnerPhone(ctx context.Context, caller model.Caller, prop
 		}
 		return s.storeNumber(ctx, tx, caller, r, at, t)
 	})
+	if len(out.Unbound) > 0 {
+		s.Endings.AfterCommit()
+	}
+	return out, err
 }
 
 // findNumberOwner returns the index in r.Owners of the owner with the given id, for whom staff are entering a phone
@@ -119,11 +124,11 @@ func (s *Service) chooseNumber(tx *gorm.DB, caller model.Caller, r *Revision, at
 		}
 		return former, nil
 	}
-	bound, err := OwnersOf(tx, []string{r.Property.ID}, s.Now())
+	herself, _, err := s.splitBoundOwners(tx, r, at)
 	if err != nil {
 		return "", err
 	}
-	if len(bound) > 0 && !isOwnEntry {
+	if len(herself) > 0 && !isOwnEntry {
 		return "", ErrOwnerBound
 	}
 	if _, isValid := rule.CleanPhone(listed); isValid && !t.Replace {
@@ -132,15 +137,45 @@ func (s *Service) chooseNumber(tx *gorm.DB, caller model.Caller, r *Revision, at
 	return t.Phone, nil
 }
 
+// splitBoundOwners returns the home's active bindings as owner: those of the owner with index at herself, and those of
+// co-owners and representatives. A binding that names no owner is hers only if she is the sole owner.
+func (s *Service) splitBoundOwners(tx *gorm.DB, r *Revision, at int) (herself, others []labelledBinding, _ error) {
+	bound, err := readBindings(tx, "b.property_id = ? AND b.relation = 'owner' AND "+ActiveBinding, r.Property.ID, s.Now())
+	for _, b := range bound {
+		isOfSoleOwner := b.OwnerID == "" && len(r.Owners) == 1
+		isForHer := b.OwnerID == r.Owners[at].ID || isOfSoleOwner
+		if isForHer && b.RepresentationID == "" {
+			herself = append(herself, b)
+		} else {
+			others = append(others, b)
+		}
+	}
+	return herself, others, err
+}
+
+const textNumberTyped = "社区登记了您家一位房主的手机号，用它也能替家里投票\n%s。有疑问请联系社区。"
+
+// notifyOfNumber tells the home's other bound owners that staff have typed a number for the owner with index at.
+func (s *Service) notifyOfNumber(tx *gorm.DB, r *Revision, at int) error {
+	_, others, err := s.splitBoundOwners(tx, r, at)
+	if err != nil {
+		return err
+	}
+	var told []model.InboxMessage
+	for _, b := range others {
+		told = append(told, b.newMessage(MessageOwnersChanged, textNumberTyped).For([]string{b.ResidentID}, s.Now())...)
+	}
+	return messages.SendAll(tx, told)
+}
+
 // findNumberBeforeOwnEntries returns the phone number that an owner had before the calling clerk's own recent edits. It
 // goes back through the home's history for at most ownEntryPeriod, and stops at the first change made by somebody else
 // or by an import.
 func (s *Service) findNumberBeforeOwnEntries(tx *gorm.DB, caller model.Caller, propertyID string,
 	owner Person) (string, error) {
-	const query = "SELECT * FROM property_changes WHERE property_id = ? AND at > ? ORDER BY version DESC"
-	var changes []model.PropertyChange
-	if err := tx.Raw(query, propertyID, s.Now().Add(-ownEntryPeriod)).Scan(&changes).Error; err != nil {
-		return "", fmt.Errorf("read the history of home %s: %w", propertyID, err)
+	changes, err := s.readRecentChanges(tx, propertyID)
+	if err != nil {
+		return "", err
 	}
 	phone := owner.Phone
 	for _, c := range changes {
@@ -175,6 +210,12 @@ func (s *Service) storeNumber(ctx context.Context, tx *gorm.DB, caller model.Cal
 	sentences, err := s.StoreChange(ctx, tx, caller, r)
 	if err != nil {
 		return out, err
+	}
+	out.Unbound = r.unbound
+	if isNew := r.Before.Owners[at].Phone != t.Phone; isNew && !t.TakeBack {
+		if err := s.notifyOfNumber(tx, r, at); err != nil {
+			return out, err
+		}
 	}
 	verified, err := s.NumbersChanged(ctx, tx, caller, append(ListChangedNumbers(r), t.Phone))
 	if err != nil {

@@ -19,6 +19,7 @@ type Revision struct {
 	Entry         model.PropertyChange
 
 	transfer *Transfer // set if the change was entered as a transfer of ownership
+	unbound  []string  // what follows from ending the bindings of a number that the change takes back
 }
 
 // ReviseHome prepares an edit of a home for saving. From the new state r.After it builds the home's row, the owners'

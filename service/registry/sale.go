@@ -46,7 +46,8 @@ func newHomeSale(r *Revision) homeSale {
 
 // ChangeOwners stores the owners of up to BatchSize revised homes of one estate, whose rows must be locked. If an owner
 // is removed or a home is transferred, it creates one change record (变更登记) of kind KindSale and returns sentences that
-// describe the effects. It may rewrite a revision's Entry, so store the Entry afterwards.
+// describe the effects. It also ends the bindings of typed numbers that are taken back. It may rewrite a revision's
+// Entry, so store the Entry afterwards.
 func (s *Service) ChangeOwners(ctx context.Context, tx *gorm.DB, caller model.Caller,
 	revisions []*Revision) ([]string, error) {
 	if err := s.separateNewOwners(tx, revisions); err != nil {
@@ -67,6 +68,9 @@ func (s *Service) ChangeOwners(ctx context.Context, tx *gorm.DB, caller model.Ca
 		}
 	}
 	if err := s.saveOwners(tx, revisions); err != nil {
+		return nil, err
+	}
+	if err := s.unbindTypedNumbers(ctx, tx, caller, revisions); err != nil {
 		return nil, err
 	}
 	if err := s.linkUnlisted(tx, revisions); err != nil || len(sales) == 0 {

@@ -27,7 +27,7 @@ func (t OwnershipHistories) Of(home string) *title.History {
 }
 
 // AddEnding adds the change record (变更登记) r to the ownership histories of the homes that it affects, which d lists. The
-// record is a sale, a death, or the removal of an account that turned out not to be the owner's. For a death, grants
+// record is a sale, a death, or the removal of an account that may well not be the owner's. For a death, grants
 // holds the ids of the paper voting proxies (委托) that the death ended.
 //
 // Add the sales last, in the order in which they were entered, because a change of owners may count as an inheritance
@@ -40,11 +40,18 @@ func (t OwnershipHistories) AddEnding(r *endings.Run, d *Departure, grants []str
 		return nil
 	}
 	removal := title.Removal{Entry: title.Entry{ID: r.ID, At: *r.EffectiveAt}, Accounts: d.Accounts}
+	var living []string
+	if err := r.Load(LivingOwnersKey, &living); err != nil {
+		return err
+	}
 	for _, home := range d.Homes {
 		h := t.Of(home)
-		if r.Kind == KindDeath {
+		switch {
+		case r.Kind == KindDeath:
 			h.Deaths = append(h.Deaths, title.Death{Removal: removal, On: r.HappenedOn, Owners: d.Owners, Grants: grants})
-		} else {
+		case r.Cause == CauseNumberTakenBack:
+			h.TakeBacks = append(h.TakeBacks, title.TakeBack{Removal: removal, Owners: living})
+		default:
 			h.Impostors = append(h.Impostors, removal)
 		}
 	}
@@ -81,7 +88,7 @@ func (t OwnershipHistories) addSales(r *endings.Run, d *Departure) error {
 }
 
 // ListUnsettled returns the ids of the homes whose ballots or signatures may need to be verified (待核实), because they
-// may not be the owner's. These homes have a recorded death, an impostor account, an inheritance, a reverted sale, or a
+// may not be the owner's. These homes have a recorded death, a doubted account, an inheritance, a reverted sale, or a
 // sale entered after the day on which it happened.
 func (t OwnershipHistories) ListUnsettled() []string {
 	isUnsettling := func(s title.Sale) bool {
@@ -89,7 +96,7 @@ func (t OwnershipHistories) ListUnsettled() []string {
 	}
 	return slices.DeleteFunc(slices.Sorted(maps.Keys(t)), func(home string) bool {
 		h := t[home]
-		return len(h.Deaths)+len(h.Impostors) == 0 && !slices.ContainsFunc(h.Sales, isUnsettling)
+		return !h.HasRemovals() && !slices.ContainsFunc(h.Sales, isUnsettling)
 	})
 }
 
@@ -144,7 +151,7 @@ func (s *Service) addBindings(h *title.History, bindings []model.Binding) {
 		}
 		if b.Proof != model.ProofNone {
 			h.Bindings = append(h.Bindings, title.Binding{ID: b.ID, Account: b.ResidentID, OwnerID: b.OwnerID,
-				Since: *cmp.Or(b.DecidedAt, &b.CreatedAt), IsActive: b.ActiveAt(s.Now())})
+				Since: *cmp.Or(b.DecidedAt, &b.CreatedAt), IsActive: b.ActiveAt(s.Now()), LostNumber: b.LostNumber})
 		}
 	}
 }

@@ -47,20 +47,22 @@ func (s *Service) DescribeBinding(b *model.Binding) (string, error) {
 }
 
 const (
-	endByOffice = "UPDATE bindings SET status = 'ended', ending_id = ?, decided_by = ?, decided_at = ? WHERE id = ?"
-	reopenTies  = `UPDATE bindings SET status = 'pending', owner_id = '', proof = '', representation_id = '',
+	endByOffice = `UPDATE bindings SET status = 'ended', ending_id = ?, lost_number = ?, decided_by = ?, decided_at = ?
+WHERE id = ?`
+	reopenTies = `UPDATE bindings SET status = 'pending', owner_id = '', proof = '', representation_id = '',
 until_at = NULL, decided_by = '', decided_at = NULL, was_reopened = 1 WHERE id IN ?`
 	endRepresentations = "UPDATE representations SET status = 'ended', ended_at = ?, reason = ? WHERE id IN ?"
 	bindAgain          = `UPDATE bindings SET status = ?, owner_id = ?, proof = ?, representation_id = ?, until_at = ?,
-decided_by = ?, decided_at = ?, ending_id = '' WHERE id = ?`
+decided_by = ?, decided_at = ?, ending_id = '', lost_number = 0 WHERE id = ?`
 	representAgain = `UPDATE representations SET status = 'active', ended_at = NULL, reason = ''
 WHERE id IN ? AND status = 'ended'`
 	endRequests = `UPDATE bindings SET status = 'ended', decided_at = ?
 WHERE resident_id = ? AND property_id = ? AND status = 'pending' AND id > ?`
 
-	textReopened = "名册上您房子的产权人变了，请等社区重新核实\n%s。"
-	textUnbound  = "社区不再把您算作这家的人，有疑问请联系社区\n%s。这个微信不能再替这一户投票、签字。"
-	textRebound  = "社区改回来了，您的房子不用重新核实\n%s。"
+	textReopened   = "名册上您房子的产权人变了，请等社区重新核实\n%s。"
+	textUnbound    = "社区不再把您算作这家的人，有疑问请联系社区\n%s。这个微信不能再替这一户投票、签字。"
+	textLostNumber = "社区改了这一户登记的手机号，您要重新核实\n%s。这个微信现在不能替这一户投票、签字。您是房主的话，请把手机号再报给社区。"
+	textRebound    = "社区改回来了，您的房子不用重新核实\n%s。"
 )
 
 var whyRepresentationEnded = map[string]string{KindBindingEnd: "绑定已解除", KindDeath: "产权人去世", KindSale: "产权人有变动"}
@@ -111,9 +113,16 @@ func (s *Service) closeBindings(r *endings.Run, ids []string) error {
 	if err != nil {
 		return err
 	}
+	lostNumber := r.Cause == CauseNumberTakenBack
+	text := textUnbound
+	wayBack := "再次申请须经社区核实"
+	if lostNumber {
+		text = textLostNumber
+		wayBack = "号码没有错的，再录入一次就恢复"
+	}
 	told := map[string]bool{}
 	for _, b := range ended {
-		if err := r.Tx.Exec(endByOffice, r.ID, r.Caller.ID, r.Now, b.ID).Error; err != nil {
+		if err := r.Tx.Exec(endByOffice, r.ID, lostNumber, r.Caller.ID, r.Now, b.ID).Error; err != nil {
 			return fmt.Errorf("end binding %s: %w", b.ID, err)
 		}
 		if err := messages.MarkDecided(r.Tx, "binding", b.ID); err != nil {
@@ -130,8 +139,8 @@ func (s *Service) closeBindings(r *endings.Run, ids []string) error {
 		if err != nil {
 			return err
 		}
-		r.Describe("解除 %s 与%s的绑定，并通知该账号：不能再为本户查看、投票或签署，再次申请须经社区核实", who, b.Label)
-		if err := messages.Send(r.Tx, []string{b.ResidentID}, b.newMessage(messageUnbound, textUnbound), r.Now); err != nil {
+		r.Describe("解除 %s 与%s的绑定，并通知该账号：不能再为本户查看、投票或签署，%s", who, b.Label, wayBack)
+		if err := messages.Send(r.Tx, []string{b.ResidentID}, b.newMessage(messageUnbound, text), r.Now); err != nil {
 			return err
 		}
 	}

@@ -243,8 +243,9 @@ func TestTypingAsksWhereItCannotKnowAndARepeatChangesNothing(t *testing.T) {
 		wantText(t, "entries in the log", fmt.Sprint(logged), "1")
 
 		w.typeNumber(0, "19900000556", nil).Code(409, "phone_listed")
-		w.wantTyped(0, "19900000556", object{"replace": true}, "false [bound_by_old_number]")
-		her.wantStatus("verified")
+		w.wantTyped(0, "19900000556", object{"replace": true}, "false []")
+		her.wantStatus("ended")
+		w.wantTyped(0, confirmed(1), object{"replace": true}, "true []")
 		w.Post(w.second, staffHomes+w.home(0)+"/owner-phone", object{"phone": confirmed(9), "replace": true}).
 			Code(409, "owner_bound")
 
@@ -254,7 +255,7 @@ func TestTypingAsksWhereItCannotKnowAndARepeatChangesNothing(t *testing.T) {
 		w.typeNumber(1, confirmed(2), object{"owner_id": w.owner(0)}).Want(422).Has("body.owner_id")
 		w.wantTyped(1, confirmed(2), object{"owner_id": w.page(1).Text("home", "owners", 1, "id")}, "true []")
 		coOwner.wantStatus("verified")
-		w.typeNumber(1, confirmed(9), object{"owner_id": w.owner(1)}).Code(409, "owner_bound")
+		w.wantTyped(1, confirmed(9), object{"owner_id": w.owner(1)}, "false []")
 
 		w.correct(2, "", object{"name": "金试县粮食局"})
 		w.act(w.second, w.reportDeath(3, 1).Want(200).Text("id"), "confirm").Want(200)

@@ -4,7 +4,7 @@ import { test } from 'node:test'
 import { api, ask, login, makePerson, newNumber } from '../phone/world.mjs'
 import { deskOf } from './desk.mjs'
 import { call, logIn } from './staff.mjs'
-import { fill, inspect } from './tasks.mjs'
+import { inspect } from './tasks.mjs'
 
 const at = deskOf('street')
 const token = await logIn('street')
@@ -78,11 +78,11 @@ test('each line asks its own question, and every mistake has a way back', async 
   await line('单元601', '已存入名册').waitFor()
 
   await press(line('单元101', '已核实'), '改')
-  await press(line('单元101', '改号码不会解除'), '解除绑定')
-  await fill(page.getByRole('dialog'), { 事由: '账号不是本人的', 理由: '不是房主本人' })
-  await press(page, '查看影响')
-  await press(page, '确认')
-  await line('改号码不会解除').waitFor({ state: 'detached' })
+  await page.getByText('凭这个号码绑定的微信随即解除').waitFor()
+  await press(page, '撤回这一行')
+  await line('单元101', '已撤回', '再录入一次就恢复').getByRole('link', { name: '打开房屋页面' }).waitFor()
   assert.deepEqual((await readHome(0)).bindings, [])
   await inspect(page, 'phones-narrow')
+  await page.keyboard.type(`101\n${HERS}\n`)
+  await line('单元101', '已核实').waitFor()
 })

@@ -10,12 +10,13 @@ import (
 )
 
 // History is the ownership history of one home: its owners, sales and deaths, the resident accounts bound to it (绑定),
-// and those removed as impostors.
+// and those removed as impostors or with the number that had verified them.
 type History struct {
 	Owners    []string // the current owners, including deceased ones
 	Sales     []Sale   // oldest first
 	Deaths    []Death
 	Impostors []Removal
+	TakeBacks []TakeBack
 	Bindings  []Binding
 	Testators []string // the owners who have an approved heir; "" if the heir named no owner
 }
@@ -44,6 +45,12 @@ type Removal struct {
 	Accounts []string
 }
 
+// TakeBack is the removal of an account because staff took back the phone number that had verified it.
+type TakeBack struct {
+	Removal
+	Owners []string // the living owners at that time
+}
+
 // Death is an owner's death, with the resident accounts that it unbound from the home and the proxy grants (委托) that it
 // ended.
 type Death struct {
@@ -61,6 +68,8 @@ type Binding struct {
 	IsActive bool
 	SoldBy   string // the sale that ended the binding
 	IsBarred bool   // the office has since removed the account from the home
+
+	LostNumber bool // staff took back the phone number that had verified it
 }
 
 // Holds reports whether t, a resident account's link to a home (绑定), is still active or ended only because the home was
@@ -98,6 +107,7 @@ type Flaw string
 // The reasons why a person was not entitled to act for a home, for example to vote or sign.
 const (
 	Impostor     Flaw = "impostor"
+	LostNumber   Flaw = "lost_number"
 	Dead         Flaw = "dead"
 	NobodyLeft   Flaw = "nobody_left"
 	Sold         Flaw = "sold"
@@ -124,6 +134,11 @@ func (h *History) Check(a Act) *Finding {
 			return &Finding{Impostor, r.Entry}
 		}
 	}
+	for _, t := range h.TakeBacks {
+		if t.covers(a) && !h.isVerifiedAgain(t) {
+			return &Finding{LostNumber, t.Entry}
+		}
+	}
 	for _, d := range h.Deaths {
 		if d.On < a.On && (d.covers(a) || slices.Contains(d.Grants, a.Grant)) {
 			return &Finding{Dead, d.Entry}
@@ -142,6 +157,14 @@ func (h *History) Check(a Act) *Finding {
 // they were unlinked. A later act is not covered: to act again, the account must have been verified for the home again.
 func (r Removal) covers(a Act) bool {
 	return !a.At.After(r.At) && (slices.Contains(r.Accounts, a.Account) || slices.Contains(r.Accounts, a.Agent))
+}
+
+// isVerifiedAgain reports whether the account that t removed has since been verified as one of the owners of that time.
+// Its earlier acts were then an owner's after all.
+func (h *History) isVerifiedAgain(t TakeBack) bool {
+	return slices.ContainsFunc(h.Bindings, func(b Binding) bool {
+		return !b.LostNumber && slices.Contains(t.Accounts, b.Account) && slices.Contains(t.Owners, b.OwnerID)
+	})
 }
 
 // checkPaper checks whether an act on paper, such as a ballot, can have come from an owner of the home. Gongdi does not
@@ -303,10 +326,13 @@ func (h *History) FindSaleBefore(a Act) string {
 }
 
 // MayFindFlaw reports whether Check could find that somebody voted, signed or otherwise acted for this home without
-// being entitled to. If it returns false, callers can skip Check. It is true if the home has a recorded death, impostor
-// or reverted sale. It is also true if any account was linked to the home as an owner (绑定), because its holder may have
-// acted before buying or after selling.
+// being entitled to. If it returns false, callers can skip Check. It is true if the home has a removal or a reverted
+// sale. It is also true if any account was linked to the home as an owner (绑定), because its holder may have acted
+// before buying or after selling.
 func (h *History) MayFindFlaw() bool {
 	isReverted := func(s Sale) bool { return s.RevertedOn != "" }
-	return len(h.Deaths)+len(h.Impostors)+len(h.Bindings) > 0 || slices.ContainsFunc(h.Sales, isReverted)
+	return h.HasRemovals() || len(h.Bindings) > 0 || slices.ContainsFunc(h.Sales, isReverted)
 }
+
+// HasRemovals reports whether the home has a recorded death, an impostor, or an account whose number was taken back.
+func (h *History) HasRemovals() bool { return len(h.Deaths)+len(h.Impostors)+len(h.TakeBacks) > 0 }

@@ -32,28 +32,22 @@ AND f.resident_id = b.resident_id AND f.ending_id = '')`
 	// for a verified binding that the resident has already ended by moving out. The reason is that staff dispute an
 	// impostor's earlier ballots and signatures by unlinking the account.
 	isEndable = "b.ending_id = '' AND (b.status IN ('pending', 'verified') OR b.proof <> '' OR " + hasFormerSay + ")"
-
-	livingOwnersKey = "living_owners"
 )
 
 // PrepareEnd is the first step when staff unbind an account from a home (解除绑定): it collects the account's bindings and
-// representations (代表资格) there. If the reason is that the account's user is an impostor, it includes the other homes
-// that were bound with the same proof of identity.
+// representations (代表资格) there. If the account's user is an impostor, or its number is taken back, it includes the
+// other homes that were bound with the same proof of identity.
 func (s *Service) PrepareEnd(r *endings.Run) error {
 	b, home, err := s.lockBinding(r.Tx, r.SubjectID)
 	if err != nil {
 		return err
 	}
-	d := &registry.Departure{Homes: []string{home.ID}}
-	if r.Cause == CauseNotThePerson {
-		d.Doubt = "提交的账号不是本人的"
-		d.DoubtUntil = r.Now
-		if d.Homes, err = listLinkedHomes(r.Tx, b.ResidentID, home.ID); err != nil {
-			return err
-		}
-		if err := s.DB.LockRows(r.Tx, "properties", "id IN ?", d.Homes); err != nil {
-			return err
-		}
+	d, err := newDeparture(r, b)
+	if err != nil {
+		return err
+	}
+	if err := s.DB.LockRows(r.Tx, "properties", "id IN ?", d.Homes); err != nil {
+		return err
 	}
 	if err := addEndable(r, d, b); err != nil {
 		return err
@@ -64,7 +58,24 @@ func (s *Service) PrepareEnd(r *endings.Run) error {
 		r.Describe("该账号凭同一次核对还绑定过这位产权人的另外 %d 户，一并处理", len(d.Homes)-1)
 	}
 	owners, errOwners := listLivingOwners(r.Tx, d.Homes)
-	return errors.Join(errName, errOwners, s.LocateAtHome(r, home), r.Save(livingOwnersKey, owners), d.SaveTo(r))
+	return errors.Join(errName, errOwners, s.LocateAtHome(r, home), r.Save(registry.LivingOwnersKey, owners), d.SaveTo(r))
+}
+
+// newDeparture returns the homes that the account of binding b loses through r, and why its acts there are doubted.
+func newDeparture(r *endings.Run, b *model.Binding) (d *registry.Departure, err error) {
+	d = &registry.Departure{Homes: []string{b.PropertyID}}
+	switch r.Cause {
+	case CauseNotThePerson:
+		d.Doubt = "提交的账号不是本人的"
+		d.DoubtUntil = r.Now
+		d.Homes, err = listLinkedHomes(r.Tx, b.ResidentID, b.PropertyID)
+	case registry.CauseNumberTakenBack:
+		d.Doubt = "核实账号所凭的电话已撤回"
+		d.DoubtFrom = *b.PhoneEnteredAt
+		d.DoubtUntil = r.Now
+		d.Homes, err = listHomesOnNumber(r.Tx, b)
+	}
+	return d, err
 }
 
 // addEndable adds to d the links between a resident's account and the homes d.Homes that staff can end (解除绑定; see
@@ -114,7 +125,7 @@ func (s *Service) PrepareEndRevert(r *endings.Run, d *registry.Departure) error 
 	}
 	var before []string
 	now, err := listLivingOwners(r.Tx, d.Homes)
-	if err := errors.Join(err, r.Load(livingOwnersKey, &before)); err != nil {
+	if err := errors.Join(err, r.Load(registry.LivingOwnersKey, &before)); err != nil {
 		return err
 	}
 	if slices.ContainsFunc(before, func(id string) bool { return !slices.Contains(now, id) }) {

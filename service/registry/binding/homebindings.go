@@ -13,7 +13,7 @@ import (
 // homeBindings holds those bindings of a home that are relevant to one resident's binding request.
 type homeBindings struct {
 	standing []model.Binding // the resident's own pending or verified bindings
-	removed  []model.Binding // any resident's bindings that staff have ended
+	removed  []model.Binding // any resident's bindings whose ending bars the account
 	owners   []string        // sorted ids of the residents who are bound as owners
 	earlier  model.Binding   // the resident's last pending or rejected request; zero if none
 }
@@ -36,7 +36,7 @@ func (s *Service) readHomeBindings(tx *gorm.DB, residentID, propertyID string) (
 		if b.ResidentID == residentID && (b.Status == model.BindingPending || b.Status == model.BindingRejected) {
 			home.earlier = b
 		}
-		if b.EndingID != "" {
+		if b.BarsAccount() {
 			home.removed = append(home.removed, b)
 		}
 		if b.Relation == model.RelationOwner && b.ActiveAt(now) {

@@ -46,7 +46,7 @@ const (
 	// bound there as an owner, because confirming the request would end that binding.
 	ownerCanAnswer = `(r.status = 'pending' AND r.relation IN ('tenant', 'family') AND ` + registry.NotRetired + `
 AND NOT EXISTS (SELECT 1 FROM bindings x WHERE x.resident_id = r.resident_id AND x.property_id = r.property_id
-AND x.ending_id <> '') AND NOT EXISTS (SELECT 1 FROM ` + registry.ActiveBindingsNow + ` o
+AND ` + registry.BarsAccount + `) AND NOT EXISTS (SELECT 1 FROM ` + registry.ActiveBindingsNow + ` o
 WHERE o.resident_id = r.resident_id AND o.property_id = r.property_id AND o.relation = 'owner'))`
 
 	// requestsToOwner selects the requests that other people have made to link their accounts to an owner's homes (绑定申请).

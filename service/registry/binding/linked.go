@@ -6,6 +6,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/model"
 	"gongdi/service/registry"
 	"gongdi/service/support/endings"
 )
@@ -34,6 +35,19 @@ JOIN bindings f ON f.id = b.source_id WHERE b.resident_id = ? ORDER BY b.id`, re
 		}
 	}
 	return homes, nil
+}
+
+// listHomesOnNumber returns the home of b, a binding that a listed phone number verified, followed by the homes that
+// BindOtherHomes added on the strength of that number. It omits a home for which a clerk has verified the account.
+func listHomesOnNumber(tx *gorm.DB, b *model.Binding) ([]string, error) {
+	const query = `SELECT DISTINCT a.property_id FROM bindings a JOIN bindings f ON f.id = a.source_id
+WHERE a.resident_id = ? AND f.property_id = ? AND a.property_id <> f.property_id AND f.phone_entered_at = ?
+AND a.proof = 'roster_phone' ORDER BY a.property_id`
+	var added []string
+	if err := tx.Raw(query, b.ResidentID, b.PropertyID, b.PhoneEnteredAt).Scan(&added).Error; err != nil {
+		return nil, fmt.Errorf("find the homes bound through binding %s: %w", b.ID, err)
+	}
+	return append([]string{b.PropertyID}, added...), nil
 }
 
 // refuseLaterImpostor runs before an ended link between an account and a home (绑定) is restored. It returns an error if

@@ -71,7 +71,7 @@ func (s *Service) ListOtherHomes(ctx context.Context, residentID string) ([]Othe
 		return nil, err
 	}
 	byHome := store.GroupBy(all, func(b *model.Binding) string { return b.PropertyID })
-	isSettled := func(b model.Binding) bool { return s.isAlreadyAdded(b) || b.EndingID != "" }
+	isSettled := func(b model.Binding) bool { return s.isAlreadyAdded(b) || b.BarsAccount() }
 	var offered []OtherHome
 	for _, home := range owned {
 		if !slices.ContainsFunc(byHome[home.PropertyID], isSettled) {

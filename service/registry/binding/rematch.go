@@ -9,21 +9,26 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/registry"
 )
 
 const (
-	requestsAsOwner = `SELECT id, resident_id FROM bindings WHERE resident_id IN ? AND +status = 'pending'
-AND +relation = 'owner' ORDER BY property_id, id`
+	// requestsAsOwner selects some accounts' pending requests as owner. A binding that ended with its number stands for
+	// a request, until the account asks for that home again.
+	requestsAsOwner = `SELECT b.id, b.resident_id FROM bindings b WHERE b.resident_id IN ? AND +b.relation = 'owner'
+AND (b.status = 'pending' OR b.lost_number = 1 AND NOT EXISTS (SELECT 1 FROM bindings n
+WHERE n.resident_id = b.resident_id AND n.property_id = b.property_id AND n.id > b.id)) ORDER BY b.property_id, b.id`
 
 	// StaysWithClerk is the SQL condition that an owner's pending request (alias x) to link an account to a home (绑定)
 	// must be decided by a clerk. It is then not approved automatically, even if its phone number is on the owners'
-	// list. That is so if, for this home, the account was rejected, made to verify again, or unlinked by staff (unless
-	// they reverted that). A rejection counts until its reason is erased, even if the resident has removed the request.
-	// The condition uses only the account's own history, so it reveals nothing new to the resident.
+	// list. That is so if, for this home, the account was rejected, made to verify again, or barred by staff (see
+	// model.Binding.BarsAccount). A rejection counts until its reason is erased, even if the resident has removed the
+	// request. The condition uses only the account's own history, so it reveals nothing new to the resident.
 	StaysWithClerk = `EXISTS (SELECT 1 FROM bindings y WHERE y.resident_id = x.resident_id
-AND y.property_id = x.property_id AND (y.was_reopened = 1 OR y.reason <> '' OR y.ending_id <> ''))`
+AND y.property_id = x.property_id AND (y.was_reopened = 1 OR y.reason <> ''
+OR y.ending_id <> '' AND y.lost_number = 0))`
 
 	groundsListedNumber = "微信确认的号码与名册上新登记的相符"
 )
@@ -32,7 +37,7 @@ AND y.property_id = x.property_id AND (y.was_reopened = 1 OR y.reason <> '' OR y
 // owners' list have changed. It rechecks the requests of accounts whose WeChat-confirmed number is in phones. It
 // approves those that now match the list and need no clerk, and returns the ids of their homes. A request that still
 // does not match is left unchanged, and does not count as a failed attempt. Call it after storing all changes to the
-// list.
+// list. An account whose number was taken back is verified again in the same way, without a new request.
 func (s *Service) MatchAgain(ctx context.Context, tx *gorm.DB, caller model.Caller,
 	phones []string) (homes []string, _ error) {
 	for some := range slices.Chunk(phones, registry.BatchSize) {
@@ -60,17 +65,25 @@ func (s *Service) MatchAgain(ctx context.Context, tx *gorm.DB, caller model.Call
 	return homes, nil
 }
 
-// verifyByNumber verifies a pending binding request if the phone number proves it. It returns the home's id if so, and
-// "" otherwise.
+// verifyByNumber verifies a pending binding request, or renews a binding that ended with its number, if the phone
+// number proves it. It returns the home's id if so, and "" otherwise.
 func (s *Service) verifyByNumber(ctx context.Context, tx *gorm.DB, caller model.Caller,
 	bindingID, phone string) (string, error) {
 	b, home, err := s.lockBinding(tx, bindingID)
-	if err != nil || b.Status != model.BindingPending || home.RetiredAt != nil {
+	if err != nil || home.RetiredAt != nil {
 		return "", err
+	}
+	if b.Status != model.BindingPending && !b.LostNumber {
+		return "", nil
 	}
 	owner, err := s.findProvenOwner(tx, b, phone)
 	if err != nil || owner == nil {
 		return "", err
+	}
+	if b.LostNumber {
+		if b, err = s.renewRequest(tx, b); err != nil || b == nil {
+			return "", err
+		}
 	}
 	b.Status = model.BindingVerified
 	b.Proof = model.ProofRosterPhone
@@ -81,6 +94,24 @@ func (s *Service) verifyByNumber(ctx context.Context, tx *gorm.DB, caller model.
 	b.AnsweredAt = b.DecidedAt
 	told := registry.NewNotification(registry.MessageVerified, b.ID, fmt.Sprintf(textVerified, home.Label))
 	return home.ID, s.storeDecision(ctx, tx, caller, b, told, groundsListedNumber)
+}
+
+// renewRequest stores and returns a new request in place of a binding that ended with its number; the ended one stays
+// on record. It returns nil if the account has meanwhile asked for the home itself.
+func (s *Service) renewRequest(tx *gorm.DB, ended *model.Binding) (*model.Binding, error) {
+	home, err := s.readHomeBindings(tx, ended.ResidentID, ended.PropertyID)
+	if err != nil || len(home.standing) > 0 {
+		return nil, err
+	}
+	b := &model.Binding{
+		ID: store.NewID(), ResidentID: ended.ResidentID, PropertyID: ended.PropertyID, EstateID: ended.EstateID,
+		Relation: ended.Relation, Status: model.BindingPending, Name: ended.Name, PrivacyVersion: ended.PrivacyVersion,
+		CreatedAt: s.Now(),
+	}
+	if err := tx.Create(b).Error; err != nil {
+		return nil, fmt.Errorf("renew binding %s: %w", ended.ID, err)
+	}
+	return b, nil
 }
 
 // findProvenOwner re-examines b, a pending request to link an account to a home (绑定申请). It returns the listed owner

@@ -1,7 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import BindingEnd from '../registry/BindingEnd.vue'
-import { isStored, readBindings, saveLine, type Line } from './lines'
+import { isStored, saveLine, type Line } from './lines'
 
 // One typed number with its outcome, or with the question that it waits for.
 const props = defineProps<{ estateId: string; line: Line; isCorrected: boolean }>()
@@ -64,11 +63,10 @@ const save = (answer?: Parameters<typeof saveLine>[2]): void => saveLine(props.e
       <button v-if="mayRetry" class="link" @click="save()">再存一次</button>
     </p>
     <p v-for="warning in line.warnings" :key="warning" class="told" role="alert">{{ warning }}。</p>
-    <div v-for="binding in line.bindings" :key="binding.id" class="told">
-      {{ binding.name_masked }}
-      {{ binding.phone_masked }} 已经绑定，回答和投票都算数，改号码不会解除。不是房主本人的，请
-      <BindingEnd :binding="binding" @done="readBindings(line)" />
-    </div>
+    <p v-if="line.unbound.length" class="told" role="alert">
+      <span>{{ line.unbound.join('。') }}。</span>
+      <RouterLink :to="'/homes/' + line.home!.home.id">打开房屋页面</RouterLink>
+    </p>
   </li>
 </template>
 

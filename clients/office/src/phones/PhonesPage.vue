@@ -6,7 +6,7 @@ import DownloadButton from '../parts/DownloadButton.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
 import { count } from '../words'
-import { addLine, findDoor, isStored, linesOf, raiseLine, readBindings, removeLine, saveLine, type Line } from './lines'
+import { addLine, findDoor, isStored, linesOf, raiseLine, removeLine, saveLine, type Line } from './lines'
 import PhoneLine from './PhoneLine.vue'
 import { loadPhoneSheet, mayCollectNumbers } from './sheet'
 
@@ -50,7 +50,6 @@ async function begin(line?: Line): Promise<void> {
   shownDoor.value = form.door
   await nextTick() // the field has its text only now
   select(doorField.value)
-  if (line?.state === 'verified') await readBindings(line)
 }
 
 function submit(): void {
@@ -128,7 +127,10 @@ onUnmounted(() => removeEventListener('beforeunload', warnOfUnsaved))
         }}</span>
       </p>
     </div>
-    <p v-if="unsaved" class="told line" role="alert">有 {{ count(unsaved) }} 行还没有存，请在下面处理。</p>
+    <p v-if="corrected && isStored(corrected)" class="soft line">
+      撤回或者换号码以后，凭这个号码绑定的微信随即解除，它投的票、签的字列入“待核实”。
+    </p>
+    <p v-else-if="unsaved" class="told line" role="alert">有 {{ count(unsaved) }} 行还没有存，请在下面处理。</p>
     <p v-else class="soft line">
       输门牌，回车；输手机号，回车。房主已经用这个号码申请过的，随即核实，她等待核对的回答也就算数；还没申请的，以后扫码就能通过。
     </p>

@@ -16,7 +16,7 @@ export interface Line {
   doors?: FoundHomes // of a door that names no single home
   refused?: Refusal
   warnings: string[]
-  bindings: HomePage['bindings'] // that its number verified; read when the line is corrected
+  unbound: string[] // what followed from ending the binding that its number had made
   corrects?: Line
 }
 
@@ -48,22 +48,17 @@ function send(line: Line, more: { replace?: boolean; take_back?: boolean }): Pro
   return want(api.POST('/api/v1/staff/properties/{id}/owner-phone', { params, body }))
 }
 
-/** A binding that stays is shown with its own button instead. */
-const listWarnings = ({ warnings }: Schema['RegistryNumberOutcome']): string[] =>
-  warnings.filter(({ code }) => code !== 'bound_by_old_number').map(({ message }) => message)
-
-/** Somebody may have bound the home by the number since it was stored. */
-async function markUndone(line: Line): Promise<void> {
+function markUndone(line: Line, unbound: string[]): void {
   line.state = 'undone'
   line.warnings = []
-  await readBindings(line)
+  line.unbound = unbound
 }
 
 async function undo(line: Line): Promise<void> {
   try {
-    await send(line, { take_back: true })
+    const { unbound } = await send(line, { take_back: true })
     line.refused = undefined
-    await markUndone(line)
+    markUndone(line, unbound)
   } catch (error) {
     line.refused = asRefusal(error)
   }
@@ -76,8 +71,9 @@ async function store(line: Line, replace: boolean): Promise<void> {
   if (wrong && !isSameOwner) await undo(wrong)
   const outcome = await send(line, { replace: replace || isSameOwner })
   line.state = outcome.verified ? 'verified' : 'stored'
-  line.warnings = listWarnings(outcome)
-  if (isSameOwner) await markUndone(wrong)
+  line.warnings = outcome.warnings.map(({ message }) => message)
+  if (isSameOwner) markUndone(wrong, outcome.unbound)
+  else line.unbound = outcome.unbound
 }
 
 /** Takes a line as far as it gets without a question. An answer names the home, or allows replacing a number. */
@@ -109,7 +105,7 @@ export function addLine(estateId: string, door: string, phone: string, corrected
   const isReplaced = corrected?.state === 'open'
   if (isReplaced) lines.splice(lines.indexOf(corrected), 1)
   const corrects = isReplaced ? corrected.corrects : corrected
-  lines.unshift({ key: ++lastKey, door, phone, state: 'open', warnings: [], bindings: [], corrects })
+  lines.unshift({ key: ++lastKey, door, phone, state: 'open', warnings: [], unbound: [], corrects })
   saveLine(estateId, lines[0]!)
 }
 
@@ -124,16 +120,4 @@ export function removeLine(estateId: string, line: Line): void {
   const lines = linesOf(estateId)
   if (line.state === 'open') lines.splice(lines.indexOf(line), 1)
   else queue = queue.then(() => undo(line))
-}
-
-/** Reads the bindings that a line's number made, so that the clerk can end them. */
-export async function readBindings(line: Line): Promise<void> {
-  try {
-    const { bindings } = await readHome(line.home!.home.id)
-    line.bindings = bindings.filter(
-      (b) => b.status === 'verified' && b.relation === 'owner' && b.proof === 'roster_phone',
-    )
-  } catch (error) {
-    line.refused = asRefusal(error)
-  }
 }

@@ -40,7 +40,7 @@ const codes: Record<string, Record<string, string>> = {
   offer: { labour: '出力', goods: '出东西' },
   voucher: { receipt: '交的钱', refund: '退的钱' },
   booking: { entered: '等社区核对', booked: '已入账', rejected: '没有入账', reversed: '已作废' },
-  cause: { not_the_person: '账号不是本人的', phone_changed: '手机丢了或换了号', moved_out: '已搬走' },
+  cause: { not_the_person: '账号不是本人的', phone_changed: '手机丢了或换了号', moved_out: '已搬走', number_taken_back: '社区改了登记的手机号' },
 }
 const days = ['on_date', 'since_on', 'accepted_on']
 const moment = (at: string): string => dated(at) + clock(at)
