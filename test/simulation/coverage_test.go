@@ -10,7 +10,7 @@ import (
 	"gongdi/api"
 )
 
-// coverage is what the runs of one seed have met.
+// coverage is what one run has met.
 type coverage struct {
 	happened   map[string]int  // by action
 	doubted    map[string]int  // by kind of doubt and decision

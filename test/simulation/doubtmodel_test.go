@@ -51,8 +51,12 @@ func (a *act) ownershipDay() string {
 	return a.day
 }
 
-// needsOwner is false for a gift, and for a top-up of sellers while they keep the share.
+// needsOwner is false for a tenant's answer to a poll, for a gift, and for a top-up of sellers while they keep the
+// share.
 func (a *act) needsOwner() bool {
+	if a.isOfTenant {
+		return false
+	}
 	return a.stake == nil || a.stake.giver == nil && (a.kind != "top_up" || a.stake.keptBy == nil)
 }
 

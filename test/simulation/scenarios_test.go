@@ -11,9 +11,8 @@ import (
 	"gongdi/internal/store/dbtest"
 )
 
-// playOnLift runs a scripted history on a lift that is in force and fully paid. The seed only chooses its homes and
-// its price.
-func playOnLift(t *testing.T, script func(w *world, p *pot)) {
+// play runs a scripted history. The seed only chooses what the script leaves open, such as homes and prices.
+func play(t *testing.T, script func(w *world)) {
 	named := flag.Lookup("rapid.seed").Value.String()
 	if named == "0" {
 		defer setSeed(t, named)
@@ -21,6 +20,14 @@ func playOnLift(t *testing.T, script func(w *world, p *pot)) {
 	}
 	rapid.Check(t, func(run *rapid.T) {
 		w := openWorld(run, t, dbtest.SQLiteAddress, newCoverage())
+		script(w)
+		w.checkEverything()
+	})
+}
+
+// playOnLift runs a scripted history on a lift that is in force and fully paid.
+func playOnLift(t *testing.T, script func(w *world, p *pot)) {
+	play(t, func(w *world) {
 		for !slices.ContainsFunc(w.pots, (*pot).isInForce) {
 			w.withdraw(w.pickPot(func(p *pot) bool { return p.isLift() && !p.ended }))
 			w.agreeOnLift()
@@ -30,7 +37,6 @@ func playOnLift(t *testing.T, script func(w *world, p *pot)) {
 			w.move(s, s.toCome())
 		}
 		script(w, p)
-		w.checkEverything()
 	})
 }
 
@@ -103,4 +109,25 @@ func TestTheSignaturesOfTwoDeadOwnersAreTwoDoubts(t *testing.T) {
 		open := w.readOpenDoubts(h)
 		w.require(len(open) == 2, "each death is a ground of its own: %v", open)
 	})
+}
+
+func TestAnAcceptedAnswerForADeadOwnersHomeIsADoubtUnlessATenantGaveIt(t *testing.T) {
+	for role, doubts := range map[string]int{"tenant": 0, "owner": 1} {
+		t.Run(role, func(t *testing.T) {
+			play(t, func(w *world) {
+				h := pick(w, w.homes, func(h *home) bool { return h.onPlan && len(h.owners) == 1 })
+				w.focus = h
+				w.recordDeathOf(h, h.owners[0])
+				w.wait(day)
+				p := w.openPoll(h.estate)
+				a := &applicant{account: &account{home: h, role: role}}
+				w.apply(p, a)
+				w.checkPoll(p)
+				w.decideRow(p, a, "accept")
+				w.seal(p.vote)
+				open := w.readOpenDoubts(h)
+				w.require(len(open) == doubts, "want %d doubts: %v", doubts, open)
+			})
+		})
+	}
 }

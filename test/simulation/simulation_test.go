@@ -160,10 +160,13 @@ func simulate(t *testing.T, seed string, newDatabase func(testing.TB) string) {
 	defer setSeed(t, flag.Lookup("rapid.seed").Value.String())
 	setSeed(t, seed)
 	steps := 0
-	met := newCoverage()
+	var met *coverage
 	names := slices.AppendSeq(slices.Collect(maps.Keys(actions)), maps.Keys(moneyActions))
 	names = slices.AppendSeq(names, maps.Keys(liftActions))
 	rapid.Check(t, func(run *rapid.T) {
+		// A history depends on what it has met, so the replay of a failure must begin with nothing.
+		met = newCoverage()
+		steps = 0
 		w := openWorld(run, t, newDatabase, met)
 		decks, seen := []*deck{{actions: actions}, {actions: liftActions}, {actions: moneyActions}}, map[string]bool{}
 		step := func(*rapid.T) {

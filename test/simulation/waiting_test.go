@@ -36,14 +36,19 @@ func (w *world) wait(d time.Duration) {
 	w.elapsed += d
 }
 
-// playPoll leads a poll from its publication to its seal. Its papers and verified accounts stay in the world.
-func (w *world) playPoll() bool {
-	p := &poll{vote: &vote{estate: w.pickHome().estate, kind: "willingness"}, phase: "open"}
+func (w *world) openPoll(e *estate) *poll {
+	p := &poll{vote: &vote{estate: e, kind: "willingness"}, phase: "open"}
 	// Applicants' numbers are not the listed ones. Over many polls such wrong tries would end matching at a home,
 	// which the model does not know.
 	w.check(store.Tx(w.t.Context(), w.app.DB, func(tx *gorm.DB) error { return tx.Exec("DELETE FROM binding_tries").Error }))
 	p.closesAt = w.app.Now().Add(pollPhase)
 	w.openVote(p.vote, object{"door_list": true, "count_until": p.closesAt.Add(pollPhase)})
+	return p
+}
+
+// playPoll leads a poll from its publication to its seal. Its papers and verified accounts stay in the world.
+func (w *world) playPoll() bool {
+	p := w.openPoll(w.pickHome().estate)
 	w.playMoves(p, 3, w.arrive)
 	w.playMoves(p, 24, w.arrive, w.arrive, w.arrive, w.changeAnswer, w.decideAnswer, w.decideAnswer, w.verifyApplicant,
 		w.endRequest, w.typeOver, w.retractAccepted, w.castOverAccepted)
@@ -126,16 +131,23 @@ func (w *world) playMoves(p *poll, n int, moves ...func(*poll)) {
 // arrive has a tenant, a stranger or a listed owner ask for a home without any proof, and answer.
 func (w *world) arrive(p *poll) {
 	h := pick(w, w.livingHomes(p.estate), (*home).isLiving)
-	stranger := w.newPerson()
-	openID := fmt.Sprint("applicant-", w.next())
-	a := &applicant{account: &account{token: w.app.Resident(openID), home: h, role: "owner"}, name: stranger.name,
-		hasNumber: w.draw(2) == 0, request: "pending", state: "waiting"}
+	a := &applicant{account: &account{home: h, role: "owner"}, hasNumber: w.draw(2) == 0}
 	if kind := w.draw(6); kind == 0 {
 		a.role = "tenant"
 	} else if kind > 1 {
 		a.person = h.owners[w.draw(len(h.owners))]
-		a.name = a.person.name
 	}
+	w.apply(p, a)
+}
+
+// apply has an applicant ask for her home, under her listed name if she has one, and answer.
+func (w *world) apply(p *poll, a *applicant) {
+	stranger := w.newPerson()
+	openID := fmt.Sprint("applicant-", w.next())
+	a.token = w.app.Resident(openID)
+	a.name = cmp.Or(a.person, stranger).name
+	a.request = "pending"
+	a.state = "waiting"
 	body := object{"relation": a.role, "name": a.name, "to_answer": true}
 	if a.hasNumber {
 		body["phone_code"] = w.app.Wechat.PhoneCode(openID, stranger.phone)
@@ -171,13 +183,14 @@ func (w *world) changeAnswer(p *poll) {
 	w.sendAnswer(p, a, map[string]string{"agree": "oppose", "oppose": "agree"}[a.choice], "changed")
 }
 
-// decideAnswer accepts or refuses a row, and clicks twice.
 func (w *world) decideAnswer(p *poll) {
-	a := pick(w, p.applicants, (*applicant).isWaiting)
-	if a == nil {
-		return
+	if a := pick(w, p.applicants, (*applicant).isWaiting); a != nil {
+		w.decideRow(p, a, []string{"accept", "accept", "accept", "refuse"}[w.draw(4)])
 	}
-	verb := []string{"accept", "accept", "accept", "refuse"}[w.draw(4)]
+}
+
+// decideRow accepts or refuses a row, and clicks twice.
+func (w *world) decideRow(p *poll, a *applicant, verb string) {
 	obstacle := ""
 	switch {
 	case p.phase == "sealed":
