@@ -52,12 +52,13 @@ type Motion struct {
 	ClosedEarly bool       // 提前截止: sealed before closes_at
 	PausedUntil *time.Time // no ballots are accepted until then, while the office closes voting early
 
-	// The next two fields concern a willingness poll (意愿征询) that still has uncounted answers when its result is due.
-	// PostponedFrom records that the result was put off, and LeftUncounted what was finally left out. Neither field is
-	// covered by the motion's MAC or by its signed result.
-	PostponedFrom *time.Time // the end of counting before the result was first postponed automatically
-	// LeftUncounted counts the paper forms and phone answers that were left out when a willingness poll's result was
-	// made final (封存). It is nil if there was no sign that any were left out, or if the count was not stored.
+	// The next three fields are covered neither by the motion's MAC nor by its signed result.
+
+	// PostponedFrom is the first end of counting. It is nil unless an open matter or a hold has moved CountUntil.
+	PostponedFrom *time.Time
+	WriteOffs     WriteOffs `gorm:"serializer:json"`
+	// LeftUncounted is set only on polls that a release up to 0.7.0 sealed with uncounted forms or answers. Their
+	// results print it.
 	LeftUncounted *way.Uncounted `gorm:"serializer:json"`
 
 	CancelledAt  *time.Time
@@ -235,11 +236,7 @@ func (m *Motion) StatusAt(now time.Time) Status {
 	}
 }
 
-// mostPostponedWeeks is the maximum number of weeks by which a poll's result is postponed automatically while answers
-// remain uncounted.
-const mostPostponedWeeks = 8
-
-// CountDue returns the deadline for counting ballots as it was before any automatic postponement.
+// CountDue returns the deadline for counting ballots as it was before the seal had to wait.
 func (m *Motion) CountDue() time.Time {
 	if m.PostponedFrom != nil {
 		return *m.PostponedFrom
@@ -247,10 +244,11 @@ func (m *Motion) CountDue() time.Time {
 	return m.CountUntil
 }
 
-// LatestSeal returns the latest time to which the result of a willingness poll (意愿征询) is postponed automatically. The
-// result is postponed while paper forms or phone answers may still be uncounted. From this time on, it is made final
-// (封存) without them.
-func (m *Motion) LatestSeal() time.Time { return m.CountDue().AddDate(0, 0, 7*mostPostponedWeeks) }
+// IsLateForReceipts reports whether a new entry in the receipt log (收票登记) needs the street office and a reason. That is
+// so in an owners' vote from the first end of its counting, so that a seal that waits does not lengthen the voting.
+func (m *Motion) IsLateForReceipts(now time.Time) bool {
+	return m.IsOwnersVote() && !now.Before(m.CountDue())
+}
 
 // EndedEarlyAt returns when the office closed voting early, or nil if it did not.
 func (m *Motion) EndedEarlyAt() *time.Time {

@@ -38,6 +38,10 @@ type PaperReceipt struct {
 	StaffID    string
 	At         time.Time
 	OfAnswers  bool // the entry covers phone answers that a clerk accepted, not papers; Way is then meaningless
+	// AlreadyEntered is true if the entry's papers had been typed before they were logged (补登).
+	AlreadyEntered bool
+	// LateReason is the street office's reason for an entry made after the first end of counting; otherwise empty.
+	LateReason string
 	// StruckAt is when this entry in the log of received paper ballots was invalidated (作废). The entry stays in the log
 	// but no longer counts.
 	StruckAt     *time.Time

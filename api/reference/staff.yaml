@@ -230,6 +230,9 @@ staff_tasks:
       - {id: get-staff-motions-id-receipts, summary: 列出收票登记}
       - {id: post-staff-motions-id-receipts-receipt_id-strike, summary: 作废一条收票登记}
       - {id: post-staff-motions-id-receipts-receipt_id-papers, summary: 把截止后录入的票对应到收票登记}
+      - {id: post-staff-motions-id-write-offs, summary: 核销登记了却无法录入的票}
+      - {id: post-staff-motions-id-write-offs-write_off_id-confirm, summary: 确认同事提出的核销}
+      - {id: delete-staff-motions-id-write-offs-write_off_id, summary: 撤回核销}
       - {id: get-staff-sheets-code, summary: 按票面编号查找表决票}
       - {id: get-staff-sheets-code-layout, summary: 获取票面上各题和签名的位置}
       - {id: post-staff-sheets-code, summary: 按票面编号录入整张票}

@@ -38,6 +38,7 @@ func (s *Server) checkHooks() error {
 		"Voting.DoorListCode":        s.Voting.DoorListCode != nil || s.Codes.OnPaper,
 		"Voting.Lifts":               s.Voting.Lifts != nil,
 		"Voting.Links":               len(s.Voting.Links) > 0,
+		"Voting.ListDoubtMatters":    s.Voting.ListDoubtMatters != nil,
 		"Voting.OutcomeHooks":        len(s.Voting.OutcomeHooks) > 0,
 		"Voting.SummarizeDoubts":     s.Voting.SummarizeDoubts != nil,
 		"Voting.TextOwners":          s.Voting.TextOwners != nil,

@@ -335,6 +335,7 @@ func (s *Server) addDoubts(o Options) {
 		Voting: s.Voting, Funds: s.Funds, Clock: o.Now}
 	s.Funds.ListDoubtedActs = s.Doubts.ListDoubtedActs
 	s.Voting.SummarizeDoubts = s.Doubts.Summarize
+	s.Voting.ListDoubtMatters = s.Doubts.ListMatters
 	s.Voting.OutcomeHooks = append(s.Voting.OutcomeHooks, s.Doubts.FollowCancellation)
 }
 
@@ -459,7 +460,7 @@ func (s *Server) RunClockJobs(ctx context.Context) {
 	})
 	runEvery(ctx, 10*time.Second, jobsByName{
 		"seal motions":    s.Voting.SealDue,
-		"warn of papers":  s.Voting.WarnOfUncounted,
+		"warn of papers":  s.Voting.RemindOfMatters,
 		"warn of service": s.Voting.WarnOfUnserved,
 		"remind voters":   s.Voting.SendReminders,
 		"end practice":    s.Practice.UnbindEnded,

@@ -1474,7 +1474,8 @@ CREATE TABLE motions (
   copied_from VARCHAR(26) NOT NULL DEFAULT '',
   scheme_wording VARCHAR(64) NOT NULL DEFAULT '',
   postponed_from DATETIME(3) NULL,
-  left_uncounted TEXT NULL
+  left_uncounted TEXT NULL,
+  write_offs TEXT NULL
 );
 CREATE INDEX motions_area ON motions (area_code, stage);
 CREATE INDEX motions_due ON motions (stage, count_until);
@@ -1715,7 +1716,9 @@ CREATE TABLE paper_receipts (
   struck_by VARCHAR(26) NOT NULL DEFAULT '',
   struck_reason VARCHAR(500) NOT NULL DEFAULT '',
   lock_version INT NOT NULL DEFAULT 0,
-  of_answers BOOLEAN NOT NULL DEFAULT FALSE
+  of_answers BOOLEAN NOT NULL DEFAULT FALSE,
+  already_entered BOOLEAN NOT NULL DEFAULT FALSE,
+  late_reason VARCHAR(200) NOT NULL DEFAULT ''
 );
 CREATE INDEX paper_receipts_motion ON paper_receipts (motion_id, received_at);
 

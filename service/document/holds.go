@@ -70,6 +70,7 @@ func (r *Result) incidentFacts() (facts []fact) {
 		facts = append(facts, fact{"系统升级",
 			fmt.Sprintf("有%d条投票记录提交于系统升级之前，升级时才加上校验码；此前如有改动，只能凭回执发现。", n)})
 	}
+	facts = append(facts, r.listWaitFacts()...)
 	return append(facts, r.listDoubts()...)
 }
 

@@ -162,6 +162,7 @@ type Result struct {
 	Bases   []string // phrases on who voted in an owner's place, by legal basis
 	Silence string   // text on the outcome if non-voters follow the majority (从多数); empty if the estate has no such rule
 
+	Wait     SealWait
 	Holds    []Hold
 	Voidings []Decision // decisions that voided ballots cast without the right to vote
 	Doubts   PaperDoubts

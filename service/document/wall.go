@@ -293,7 +293,7 @@ func (r *Result) listPeculiarities() (notes []string) {
 			notes = append(notes, p.words)
 		}
 	}
-	return notes
+	return append(notes, r.listWaitNotes()...)
 }
 
 func (w wall) footText() string {

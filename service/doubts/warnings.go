@@ -8,24 +8,22 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/model"
+	"gongdi/model/rule/way"
 	"gongdi/service/voting"
 	"gongdi/service/voting/count"
 )
 
-// CheckSeal returns warnings about a vote's disputed ballots and candidacies (存疑事项) that have no ruling yet. They are
-// shown before the result is sealed (封存).
-func (s *Service) CheckSeal(ctx context.Context, m *model.Motion) ([]voting.SealWarning, error) {
-	open, err := s.Find(s.DB.Read(ctx), Filter{MotionID: m.VoteID(), Status: model.DoubtOpen})
+// ListMatters returns a vote's disputed ballots and candidacies (存疑事项) that have no ruling yet, grouped by kind. The
+// seal (封存) of an owners' vote waits for them; that of a poll only warns of them.
+func (s *Service) ListMatters(db *gorm.DB, m *model.Motion) ([]way.Matter, error) {
+	open, err := s.Find(db, Filter{MotionID: m.VoteID(), Status: model.DoubtOpen})
 	if err != nil {
 		return nil, err
 	}
-	denied := voting.SealWarning{Code: "denial_open", Message: "%d 户业主否认代录的票，尚未核实；封存后照常计入"}
-	if m.IsOwnersVote() {
-		denied.Message = "%d 户业主否认代录的票，核实以前不能封存"
-	}
-	ballots := voting.SealWarning{Code: "doubt_open", Message: "%d 户的票可能不是有权的人所投，尚未核实；封存后照常计入"}
-	candidates := voting.SealWarning{Code: "candidate_in_doubt", Message: "%d 名候选人已经去世或不再是产权人；不作废的，仍可能当选"}
-	unwilling := voting.SealWarning{Code: denied.Code, Message: "%d 户业主否认同意过当候选人，核实以前不能封存"}
+	denied := way.Matter{Code: way.DenialOpen, Message: "%d 户业主否认代录的票，尚未核实"}
+	unwilling := way.Matter{Code: way.DenialOpen, Message: "%d 户业主否认同意过当候选人，尚未核实"}
+	ballots := way.Matter{Code: way.DoubtOpen, Message: "%d 户的票可能不是有权的人所投，尚未核实"}
+	candidates := way.Matter{Code: way.CandidateInDoubt, Message: "%d 名候选人已经去世或不再是产权人，尚未核实"}
 	for _, d := range open {
 		switch {
 		case d.Cause == model.DoubtDenied && d.Latest().Kind == model.ActCandidacy:
@@ -38,14 +36,15 @@ func (s *Service) CheckSeal(ctx context.Context, m *model.Motion) ([]voting.Seal
 			ballots.Homes = append(ballots.Homes, d.Label())
 		}
 	}
-	var warnings []voting.SealWarning
-	for _, w := range []voting.SealWarning{denied, unwilling, ballots, candidates} {
-		if len(w.Homes) > 0 {
-			w.Message = fmt.Sprintf(w.Message, len(w.Homes))
-			warnings = append(warnings, w)
+	var matters []way.Matter
+	for _, matter := range []way.Matter{denied, unwilling, ballots, candidates} {
+		matter.Count = len(matter.Homes)
+		if matter.Count > 0 {
+			matter.Message = fmt.Sprintf(matter.Message, matter.Count)
+			matters = append(matters, matter)
 		}
 	}
-	return warnings, nil
+	return matters, nil
 }
 
 // CheckEntry returns a warning for each paper ballot or signed document entered by staff that is disputed (存疑事项)

@@ -16,8 +16,9 @@ type BoardPoll struct {
 	ClosesAt     time.Time    `json:"closes_at"`
 	CountUntil   time.Time    `json:"count_until"`
 	LackingHeads int64        `json:"lacking_heads" doc:"the number of voters still needed for the quorum"`
-	Waiting      int64        `json:"waiting_answers,omitempty" doc:"the number of unverified residents' answers that staff must accept or refuse before the result"`
+	Waiting      int64        `json:"waiting_answers,omitempty" doc:"the number of unverified residents' answers that staff have yet to accept or refuse"`
 	NeedsTyping  bool         `json:"needs_typing,omitempty" doc:"true if the poll has closed and paper forms should still be entered before the result"`
+	OpenMatters  string       `json:"open_matters,omitempty" doc:"once the poll has closed: a Chinese description of the open matters that its result waits for"`
 	Actions      []string     `json:"actions" enum:"post,extend,close,withdraw,resume" doc:"the bulk actions, run for several estates at once, that the caller may apply to this poll"`
 }
 
@@ -29,8 +30,8 @@ func (s *Service) newBoardPoll(caller model.Caller, p *projects.RunningPoll) *Bo
 		return nil
 	}
 	return &BoardPoll{MotionID: p.ID, Status: p.StatusAt(s.Now()), ClosesAt: p.ClosesAt, CountUntil: p.CountUntil,
-		LackingHeads: p.Turnout.Lacking, Waiting: p.Turnout.Waiting, NeedsTyping: p.Turnout.Uncounted.NeedsTyping(),
-		Actions: s.listPollActions(caller, p)}
+		LackingHeads: p.Turnout.Lacking, Waiting: p.Turnout.Waiting, NeedsTyping: p.Turnout.Matters.NeedsTyping(),
+		OpenMatters: p.Turnout.Matters.Describe(), Actions: s.listPollActions(caller, p)}
 }
 
 // listPollActions returns the bulk actions that the progress board (进展表) offers the caller for a willingness poll
@@ -50,7 +51,7 @@ func (s *Service) listPollActions(caller model.Caller, p *projects.RunningPoll) 
 	if slices.Contains(allowed, "extend") || awaitsResult && p.Turnout.Lacking > 0 {
 		actions = append(actions, "extend")
 	}
-	if awaitsResult && p.Turnout.Waiting == 0 {
+	if awaitsResult && !p.Turnout.Matters.AreOpen() {
 		actions = append(actions, "close")
 	}
 	if slices.Contains(allowed, "cancel") && !p.Turnout.HasBallots {

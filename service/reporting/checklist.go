@@ -3,13 +3,11 @@ package reporting
 import (
 	"context"
 	"errors"
-	"slices"
 
 	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/model/rule/way"
 	"gongdi/service/support/ticks"
-	"gongdi/service/voting"
 )
 
 // ChecklistOwner is the vote or the survey that a checklist of staff's to-dos belongs to. One of its two fields is set.
@@ -29,7 +27,7 @@ func (o ChecklistOwner) Ticks() way.Ticks {
 // FindChecklistOwner returns the vote, owners' assembly or survey with the given ID, for showing the staff's checklist
 // of work on it. The vote, assembly or survey must be in the caller's area.
 func (s *Service) FindChecklistOwner(ctx context.Context, caller model.Caller, id string) (ChecklistOwner, error) {
-	m, err := s.Voting.FindForStaff(ctx, caller, id)
+	m, err := s.Voting.FindCurrent(ctx, caller, id)
 	if !errors.Is(err, fault.ErrNotFound) {
 		return ChecklistOwner{Motion: m}, err
 	}
@@ -70,37 +68,12 @@ func (s *Service) readVoteChecklist(ctx context.Context, m *model.Motion) (way.C
 	if !work.IsRunning() {
 		return work.Checklist(), nil
 	}
-	matters, err := s.ListSealWarnings(ctx, m)
+	warnings, err := s.Voting.ListSealWarnings(ctx, m)
 	if err != nil {
 		return nil, err
 	}
-	for _, w := range matters.Matters {
+	for _, w := range warnings {
 		work.Warnings = append(work.Warnings, way.ChecklistWarning{Code: w.Code, Message: w.Message, Homes: w.Homes})
 	}
 	return work.Checklist(), nil
-}
-
-// ListSealWarnings returns the warnings that sealing (封存) a running vote would raise.
-func (s *Service) ListSealWarnings(ctx context.Context, m *model.Motion) (voting.SealCheck, error) {
-	var check voting.SealCheck
-	var err error
-	if status := m.StatusAt(s.Now()); status == model.StatusOpen || status == model.StatusCounting {
-		if check, err = s.Voting.CheckSeal(ctx, m); err != nil {
-			return check, err
-		}
-	}
-	others, err := s.Voting.ListSealWarnings(ctx, m)
-	if err != nil {
-		return check, err
-	}
-	unserved, err := s.Voting.WarnOfUndelivered(ctx, m)
-	if err != nil {
-		return check, err
-	}
-	doubted, err := s.Doubts.CheckSeal(ctx, m)
-	check.Matters = slices.Concat(doubted, check.Matters, others, unserved)
-	if !m.IsOwnersVote() {
-		check = check.ForPoll()
-	}
-	return check, err
 }

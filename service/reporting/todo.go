@@ -51,7 +51,8 @@ type Waiting struct {
 	UnitID       string        `json:"unit_id,omitempty" doc:"the id of the lift's stairwell"`
 	ProjectID    string        `json:"project_id,omitempty" doc:"the id of one project in the zone (片区) that title names"`
 	OnBoard      bool          `json:"on_board,omitempty" doc:"true if the task concerns a poll, survey or result that the board (进展表) can handle for several estates at once"`
-	IsPoll       bool          `json:"is_poll,omitempty" doc:"true if the motion is a willingness poll; set for the tasks on door visits and paper ballots"`
+	IsPoll       bool          `json:"is_poll,omitempty" doc:"true if the motion is a willingness poll; set for the tasks on door visits, paper ballots and open matters"`
+	Detail       string        `json:"detail,omitempty" doc:"for a vote that cannot be sealed yet: a Chinese description of its open matters"`
 }
 
 const api = "/api/v1/staff"
@@ -116,16 +117,6 @@ ORDER BY e.name, m.id`
 (m.hold_reason = 'outage' AND ` + isPoll + `) AS on_board
 FROM motions m JOIN estates e ON e.id = m.estate_id
 WHERE @role = 'street' AND m.id IN ` + motion.Held + ` AND m.area_code BETWEEN @area ORDER BY m.closes_at, m.id`
-	papersUnlogged = `SELECT m.id AS motion_id, m.title, e.id AS estate_id, e.name AS estate, COUNT(*) AS count,
-COUNT(m.postponed_from) AS overdue, m.kind = 'willingness' AS is_poll
-FROM motions m JOIN estates e ON e.id = m.estate_id CROSS JOIN roll_voters v ON v.motion_id = m.id
-WHERE m.area_code BETWEEN @area AND +m.stage = 'published' AND ` + motion.AwaitsReceipt + `
-GROUP BY m.id, m.title, m.kind, m.count_until, e.id, e.name ORDER BY m.count_until, m.id`
-	papersUnentered = `SELECT m.id AS motion_id, m.title, e.id AS estate_id, e.name AS estate, 1 AS count,
-CASE WHEN m.postponed_from IS NULL THEN 0 ELSE 1 END AS overdue, m.kind = 'willingness' AS is_poll
-FROM motions m JOIN estates e ON e.id = m.estate_id
-WHERE m.area_code BETWEEN @area AND +m.stage = 'published' AND m.closes_at <= @now
-AND (` + motion.BoxUnopened + ` OR ` + motion.SheetsUnentered + ` > 0) ORDER BY m.count_until, m.id`
 	answersWaiting = `SELECT e.id AS estate_id, e.name AS estate, COUNT(*) AS count, COUNT(m.postponed_from) AS overdue
 FROM ` + answercount.Tables +
 		" WHERE e.area_code BETWEEN @area AND " + answercount.IsWaiting + " GROUP BY e.id, e.name ORDER BY e.name, e.id"
@@ -199,8 +190,6 @@ WHERE x.area_code BETWEEN @area AND t.done_at IS NULL AND x.kind IN @kinds GROUP
 var workKinds = []workKind{
 	{"survey_dangers", "问卷留言可能有险情，须当天处理", "/surveys", model.ExportSurveys, surveyDangers},
 	{"holds", "表决暂缓封存，待街道处理", "/motions/{id}/hold", model.ConductMotions, votesOnHold},
-	{"papers_unlogged", "截止后录入的缺少收票登记，尚未计入", "/motions/{id}/entries", model.CheckPaper, papersUnlogged},
-	{"papers_unentered", "已截止，收回的尚未录完", "/motions/{id}/receipts", model.CheckPaper, papersUnentered},
 	{"waiting_answers", "手机作答待核对", "/waiting-answers", model.DecideBindings, answersWaiting},
 	{"endings", "变更登记待复核", "/endings?open=true", model.HandleEndings, endingsWaiting},
 	{"ending_tasks", "变更后续事项待处理", "/endings?open=true", model.ReviewEndings, endingTasks},
@@ -256,7 +245,7 @@ var (
 func JobWords() map[string]string {
 	words := map[string]string{}
 	for _, j := range []Job{doorWork, paperWork, conflictWork, contentWork, unservedWork, nextStepWork, liftStepWork,
-		doubtWork, zoneWork} {
+		doubtWork, zoneWork, matterWork} {
 		words[j.Code] = j.Label
 	}
 	for _, j := range committeeWork {
@@ -317,6 +306,9 @@ func (s *Service) Todo(ctx context.Context, caller model.Caller) (*Today, error)
 		return nil, err
 	}
 	if err := s.addLiftSteps(ctx, caller, t); err != nil {
+		return nil, err
+	}
+	if err := s.addOpenMatters(ctx, caller, t); err != nil {
 		return nil, err
 	}
 	if err := s.addCommitteeWork(ctx, caller, t); err != nil || !caller.Role.May(model.ReadComplaints) {

@@ -49,7 +49,7 @@ func (s *Service) Allowed(caller model.Caller, m *model.Motion) []string {
 		}
 	}
 	if m.HoldReason == model.HoldDenialOpen {
-		return slices.DeleteFunc(allowed, func(name string) bool { return name == "enter_paper" || name == "check_paper" })
+		return allowed
 	}
 	if m.HoldReason != "" && caller.Role == model.RoleStreet {
 		allowed = append(allowed, "resume", "extend", "void_ballots")

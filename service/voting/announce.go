@@ -136,6 +136,9 @@ func (s *Service) sealedResult(ctx context.Context, id string) (document.Result,
 	if r.Doubts, err = readPaperDoubts(db, m); err != nil {
 		return document.Result{}, err
 	}
+	if r.Wait, err = readSealWait(db, m); err != nil {
+		return document.Result{}, err
+	}
 	if r.Service, err = s.readServiceCounts(db, m); err != nil {
 		return document.Result{}, err
 	}

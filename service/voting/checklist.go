@@ -15,7 +15,8 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// Tick ticks or unticks an item of a running vote's checklist.
+// Tick ticks or unticks an item of a running vote's checklist. The item for entering papers says that none came (没有纸质的).
+// Before the close only the street office may say so, for an early seal.
 func (s *Service) Tick(ctx context.Context, caller model.Caller, id string, c ticks.Change) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		m, err := s.LockMotion(tx, id)
@@ -26,8 +27,10 @@ func (s *Service) Tick(ctx context.Context, caller model.Caller, id string, c ti
 			return motion.ErrNotPublished
 		case !s.Doors.MayRecordService(m):
 			return motion.ClosedError(m)
-		case c.Code == way.EnterPapers && c.Done && s.Now().Before(m.ClosesAt):
+		case c.Code == way.EnterPapers && c.Done && s.Now().Before(m.ClosesAt) && caller.Role != model.RoleStreet:
 			return fault.InvalidField("body.done", m.Reword("截止后才能确认没有收回纸质票"))
+		case c.Code == way.EnterPapers && c.Done && m.FindNoneCame(s.Now()) != nil:
+			return s.confirmNoneCame(ctx, tx, caller, m)
 		}
 		if err := s.StoreTick(tx, caller, m, c); err != nil {
 			return err
@@ -36,26 +39,39 @@ func (s *Service) Tick(ctx context.Context, caller model.Caller, id string, c ti
 	})
 }
 
-const paperCounts = "SELECT " + motion.VotersPrinted + " AS printed, " + motion.SheetsLogged + " AS logged, " +
-	motion.VotersEntered + " AS entered, " + motion.SheetsUnentered + " AS unentered FROM motions m WHERE m.id = ?"
-
-type paperCount struct{ Printed, Logged, Entered, Unentered int }
-
-func countPapers(db *gorm.DB, motionID string) (papers paperCount, _ error) {
-	if err := db.Raw(paperCounts, motionID).Scan(&papers).Error; err != nil {
-		return papers, fmt.Errorf("count the papers of motion %s: %w", motionID, err)
+// confirmNoneCame records that a colleague also says that no paper came back. It changes nothing if the caller made the
+// statement, or if it needs no confirmation.
+func (s *Service) confirmNoneCame(ctx context.Context, tx *gorm.DB, caller model.Caller, m *model.Motion) error {
+	tick := m.FindNoneCame(s.Now())
+	if tick.StaffID == caller.ID || m.IsConfirmed(tick.ConfirmedBy) {
+		return nil
 	}
-	return papers, nil
+	tick.ConfirmedBy = caller.ID
+	m.Ticks = m.Ticks.With(way.EnterPapers, tick)
+	if err := motion.Save(tx, m); err != nil {
+		return err
+	}
+	return s.Audit.RecordOn(ctx, tx, caller, model.ConductMotions, m, "tick", string(way.EnterPapers))
 }
+
+const paperCounts = "SELECT " + motion.VotersPrinted + " AS printed, " + motion.VotersEntered +
+	" AS entered FROM motions m WHERE m.id = ?"
 
 // ReadChecklistFacts returns the data for the staff's checklist of a published vote. It leaves out the photos, and the
 // warnings that are shown before the result is made final (封存).
 func (s *Service) ReadChecklistFacts(ctx context.Context, m *model.Motion) (way.VoteWork, error) {
 	db := s.DB.Read(ctx)
-	papers, err := countPapers(db, m.ID)
+	var papers struct{ Printed, Entered int }
+	if err := db.Raw(paperCounts, m.ID).Scan(&papers).Error; err != nil {
+		return way.VoteWork{}, fmt.Errorf("count the papers of motion %s: %w", m.ID, err)
+	}
 	work := way.VoteWork{Vote: NewWayVote(m, "", nil, s.Now()), HasOpened: !s.Now().Before(m.OpensAt),
-		Heads: int(m.RollHeads), Printed: papers.Printed, Logged: papers.Logged, Entered: papers.Entered}
-	if err != nil || !work.IsRunning() {
+		Heads: int(m.RollHeads), Printed: papers.Printed, Entered: papers.Entered}
+	if !work.IsRunning() {
+		return work, nil
+	}
+	var err error
+	if work.Matters, err = s.ListOpenMatters(db, m); err != nil {
 		return work, err
 	}
 	if work.IsPoll {

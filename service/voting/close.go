@@ -1,7 +1,6 @@
 package voting
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -12,16 +11,17 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
+	"gongdi/model/rule/way"
 	"gongdi/service/voting/motion"
 )
 
 // ErrEarlyCloseByStreet is returned when anyone but the street office tries to close a vote early (提前截止).
 var ErrEarlyCloseByStreet = fault.New(fault.Forbidden, "early_close_by_street", "提前截止须由街道办理")
 
-// Seal manually makes a vote's result final (封存). This is allowed during counting. An owners' vote cannot be sealed
-// while an owner's denial of a ballot (否认) is still undecided. Before voting closes (截止), or while the vote is on hold,
-// only the street office may seal, and must give a reason, which is printed in the result. If a record fails the
-// integrity check, Seal puts the motion on hold and returns ErrEvidenceBroken.
+// Seal manually makes a vote's result final (封存). This is allowed during counting. It returns ErrResultNotReady while a
+// matter is open, or ErrDenialOpen if one of them is an owner's denial of a ballot (否认). Before voting closes (截止), or
+// while the vote is on hold, only the street office may seal, and must give a reason, which is printed in the result.
+// If a record fails the integrity check, Seal puts the motion on hold and returns ErrEvidenceBroken.
 func (s *Service) Seal(ctx context.Context, caller model.Caller, id, reason string) (*model.Motion, error) {
 	if err := s.DetectOutage(ctx); err != nil {
 		return nil, err
@@ -33,11 +33,15 @@ func (s *Service) Seal(ctx context.Context, caller model.Caller, id, reason stri
 		if err := s.maySeal(caller, m, reason); err != nil {
 			return err
 		}
-		if isDenied, err := hasOpenDenial(tx, m); err != nil || isDenied {
-			return cmp.Or[error](err, motion.ErrDenialOpen)
-		}
 		proof, err := s.checkForSeal(tx, m)
 		if err != nil {
+			return err
+		}
+		matters, err := s.ListOpenMatters(tx, m)
+		if err != nil {
+			return err
+		}
+		if err := refuseSeal(matters); err != nil {
 			return err
 		}
 		if err := s.endHold(tx, m); err != nil {
@@ -51,9 +55,6 @@ func (s *Service) Seal(ctx context.Context, caller model.Caller, id, reason stri
 			return err
 		}
 		if _, err := s.settleReplaced(ctx, tx, m); err != nil {
-			return err
-		}
-		if err := s.reportLeftOut(tx, m); err != nil {
 			return err
 		}
 		return s.UpdateQuestionnaire(tx, m)
@@ -96,14 +97,16 @@ func (s *Service) pauseVotes(ctx context.Context, caller model.Caller, id, reaso
 		if err != nil {
 			return err
 		}
-		if isDenied, err := hasOpenDenial(tx, m); err != nil || isDenied {
+		// If sealing is not allowed, do not pause; Seal itself returns the error.
+		mayCloseEarly := m.StatusAt(s.Now()) == model.StatusOpen && s.maySeal(caller, m, reason) == nil
+		if !mayCloseEarly {
+			return nil
+		}
+		matters, err := s.ListOpenMatters(tx, m)
+		if err != nil || matters.AreOpen() {
 			return err
 		}
-		// If sealing is not allowed, do not pause; Seal itself returns the error.
-		if m.StatusAt(s.Now()) == model.StatusOpen && s.maySeal(caller, m, reason) == nil {
-			err = tx.Exec(pauseMotion, s.Now().Add(longestPause), id).Error
-		}
-		return err
+		return tx.Exec(pauseMotion, s.Now().Add(longestPause), id).Error
 	})
 }
 
@@ -132,8 +135,7 @@ func (s *Service) SealDue(ctx context.Context) error {
 
 // sealIfDue finalises (封存) the result of a motion whose counting period has ended, unless it is already final or on
 // hold, and returns the motion. It puts the motion on hold (暂缓封存) if an integrity check fails, or if, in an owners'
-// vote, an owner's denial of a ballot (否认) is undecided. It may also postpone a poll's result while answers remain
-// uncounted.
+// vote, an owner's denial of a ballot (否认) is undecided. Any other open matter postpones the result.
 func (s *Service) sealIfDue(ctx context.Context, id string) (*model.Motion, error) {
 	if err := s.DetectOutage(ctx); err != nil {
 		return nil, err
@@ -142,31 +144,24 @@ func (s *Service) sealIfDue(ctx context.Context, id string) (*model.Motion, erro
 		if m.Stage != model.StagePublished || m.StatusAt(s.Now()) != model.StatusClosed {
 			return nil
 		}
-		isDenied, err := hasOpenDenial(tx, m)
-		if err != nil {
-			return err
-		}
-		if isDenied {
-			return s.holdForDenials(tx, m)
-		}
-		uncounted, err := CountUncounted(tx, m)
-		if err != nil {
-			return err
-		}
-		if uncounted.Postpones() && s.Now().Before(m.LatestSeal()) {
-			return s.postponeResult(ctx, tx, m, uncounted)
-		}
 		proof, err := s.checkForSeal(tx, m)
 		if err != nil {
 			return err
+		}
+		matters, err := s.ListOpenMatters(tx, m)
+		if err != nil {
+			return err
+		}
+		if matters.Count(way.DenialOpen) > 0 {
+			return s.holdForDenials(tx, m)
+		}
+		if matters.AreOpen() {
+			return s.postponeResult(ctx, tx, m, matters)
 		}
 		if err := s.sealMotion(tx, m, proof); err != nil {
 			return err
 		}
 		if _, err := s.settleReplaced(ctx, tx, m); err != nil {
-			return err
-		}
-		if err := s.reportUncounted(tx, m); err != nil {
 			return err
 		}
 		return s.warnStreetOfProxies(tx, m)
@@ -188,4 +183,21 @@ func (s *Service) SealIfOver(ctx context.Context, m *model.Motion) (*model.Motio
 		return sealed, err
 	}
 	return sealed.FindMotion(m.ID), nil
+}
+
+// FindCurrent is like FindForStaff, but first does what the clock owes a vote whose counting period has ended. So staff
+// can finish a vote's open matters whether or not the job has postponed it yet.
+func (s *Service) FindCurrent(request context.Context, caller model.Caller, id string) (*model.Motion, error) {
+	m, err := s.FindForStaff(request, caller, id)
+	if err != nil {
+		return nil, err
+	}
+	return s.CatchUp(request, m)
+}
+
+// CatchUp calls SealIfOver without the request's idempotency key, which is reserved for the request's own change.
+func (s *Service) CatchUp(request context.Context, m *model.Motion) (*model.Motion, error) {
+	ctx, cancel := detachContext(request)
+	defer cancel()
+	return s.SealIfOver(ctx, m)
 }

@@ -8,24 +8,13 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/model/rule/way"
 	"gongdi/service/document"
 	"gongdi/service/support/endings"
 	"gongdi/service/support/messages"
 	"gongdi/service/voting/motion"
 	"gongdi/service/waiting/answercount"
 )
-
-// hasOpenDenial reports whether an owner has stated that a ballot or candidacy in the vote is not theirs (否认), and
-// staff have not yet ruled on it. The result cannot become final until they do. It is always false for a willingness
-// poll.
-func hasOpenDenial(tx *gorm.DB, m *model.Motion) (bool, error) {
-	const query = "SELECT COUNT(*) FROM doubts WHERE motion_id = ? AND cause = 'denied' AND status = 'open'"
-	var open int
-	if err := tx.Raw(query, m.ID).Scan(&open).Error; err != nil {
-		return false, fmt.Errorf("count the denials of motion %s: %w", m.ID, err)
-	}
-	return open > 0 && m.IsOwnersVote(), nil
-}
 
 // holdForDenials keeps a vote's result from being finalised (暂缓封存), and sends notifications. It is used while staff
 // have yet to rule on owners' statements that a ballot is not theirs (否认). Unlike other suspensions, this one is not
@@ -37,7 +26,7 @@ func (s *Service) holdForDenials(tx *gorm.DB, m *model.Motion) error {
 		return err
 	}
 	n := messages.Notification{Kind: "office_denial", AboutType: "motion", AboutID: m.ID, PushText: "有票尚未核实，表决暂缓封存"}
-	n.Text = n.PushText + "：" + m.Title + "\n核实完最后一项，系统随即封存。"
+	n.Text = n.PushText + "：" + m.Title + "\n核实完，又没有别的待办事项，系统随即封存。"
 	if err := messages.NotifyDesks(tx, []string{model.StreetDepartment}, m.AreaCode, n, s.Now()); err != nil {
 		return err
 	}
@@ -54,10 +43,15 @@ func (s *Service) EndDenialHold(r *endings.Run, motionID string) error {
 	if err != nil || m.HoldReason != model.HoldDenialOpen {
 		return err
 	}
-	if isDenied, err := hasOpenDenial(r.Tx, m); err != nil || isDenied {
+	matters, err := s.ListOpenMatters(r.Tx, m)
+	if err != nil || matters.Count(way.DenialOpen) > 0 {
 		return err
 	}
-	r.Describe("这是最后一项否认，表决“%s”随即封存", m.Title)
+	if matters.AreOpen() {
+		r.Describe("这是最后一项否认，表决“%s”还不能封存：%s", m.Title, matters.Describe())
+	} else {
+		r.Describe("这是最后一项否认，表决“%s”随即封存", m.Title)
+	}
 	return motion.KeepAuthentic(r.Tx, s.Vault, m, func() error {
 		if err := s.endHold(r.Tx, m); err != nil {
 			return err

@@ -43,9 +43,7 @@ func (s *Service) Extend(ctx context.Context, caller model.Caller, id string, cl
 		m.CountUntil = closesAt.Add(m.CountDue().Sub(before))
 		m.UpdatedAt = s.Now()
 		m.PostponedFrom = nil
-		if !m.IsOwnersVote() { // Paper forms can be handed in again.
-			m.Ticks = m.Ticks.With(way.EnterPapers, nil)
-		}
+		m.Ticks = m.Ticks.With(way.EnterPapers, nil) // Papers can be handed in again.
 		m.SetHold(nil)
 		if inWorkingDays {
 			if err := s.allowWorkingDays(tx, m); err != nil {

@@ -38,7 +38,7 @@ var holdMessages = map[model.HoldReason][2]string{
 	model.HoldRestored:       {"系统出过故障，请看您家的票还在不在", "不在的，截止以前请重新投。已经截止的，等街道通知。"},
 	model.HoldOutage:         {"系统停过一段时间，投票结果晚些再出", "还没投的，截止以前还可以投。已经截止的，等街道通知。"},
 	model.HoldEvidenceBroken: {"有投票记录需要核查，结果晚些再出", "您不用做什么。如果要您重新投，会再通知。"},
-	model.HoldDenialOpen:     {"有纸质票需要核实，结果晚些再出", "您不用做什么。核实完就出结果。"},
+	model.HoldDenialOpen:     {"有纸质票需要核实，结果晚些再出", "您不用做什么。核实完、票都数完，就出结果。"},
 }
 
 // placeHold postpones the finalising of a published vote's result (暂缓封存). It records an event that is printed in the
@@ -159,6 +159,7 @@ func (s *Service) endHold(tx *gorm.DB, m *model.Motion) error {
 	if m.UpdatedAt = now; now.Before(m.CountUntil) {
 		return nil
 	}
+	m.PostponedFrom = new(m.CountDue())
 	last, err := ballot.LastCastAt(tx, m.ID, now.Add(replicaSkew))
 	if m.CountUntil = now; !last.Before(now) { // Counting must end after the last ballot.
 		m.CountUntil = last.Add(time.Millisecond)
@@ -167,8 +168,8 @@ func (s *Service) endHold(tx *gorm.DB, m *model.Motion) error {
 }
 
 // Resume lifts the suspension that kept a vote's result from becoming final (暂缓封存), and leaves the voting period
-// unchanged (按原定时间继续). If the counting period is already over, the result is due to be finalised at once. Only the
-// street office may resume, and it must give a reason.
+// unchanged (按原定时间继续). If the counting period is already over, the result is finalised at once, unless a matter
+// is open. Only the street office may resume, and it must give a reason.
 //
 // It returns ErrNotHeld if the vote is not suspended, and ErrDenialOpen if the suspension is for an owner's denial of a
 // ballot (否认).

@@ -81,9 +81,9 @@ func (s *Service) StartHeartbeat(ctx context.Context) error {
 // touchedByOutage selects the unfinished votes affected by a server outage from @from to @until. @soon is 24 hours
 // after the outage. A vote is affected if the outage overlaps its last 24 hours of voting, or the time allowed
 // afterwards for counting ballots. For a willingness poll (意愿征询) that had already closed, only the last 24 hours of
-// counting matter.
+// counting matter. Once a vote's seal has been postponed, an outage takes no time from anybody.
 const touchedByOutage = "SELECT id FROM motions WHERE " + holdable + ` AND count_until > @from
-AND opens_at < @until AND closes_at < @soon
+AND opens_at < @until AND closes_at < @soon AND postponed_from IS NULL
 AND (kind <> 'willingness' OR closes_at > @from OR count_until < @soon) ORDER BY id`
 
 // DetectOutage updates the heartbeat, which records that a server is accepting ballots. If the last heartbeat is older

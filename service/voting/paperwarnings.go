@@ -1,7 +1,6 @@
 package voting
 
 import (
-	"context"
 	"fmt"
 	"strings"
 
@@ -42,25 +41,6 @@ func (s *Service) paperWarnings(tx *gorm.DB, m *model.Motion, homes []model.Roll
 				"请管理员增加街道或社区账号，或者发布后指定监票人"})
 	}
 	return out, nil
-}
-
-const paperInUse = "SELECT (" + motion.PapersExpected + `
-OR EXISTS (SELECT 1 FROM ballots WHERE motion_id = @motion AND channel <> 'online' AND staff_id <> ''))
-AND NOT EXISTS (SELECT 1 FROM paper_receipts WHERE motion_id = @motion AND struck_at IS NULL)
-FROM motions m WHERE m.id = @motion`
-
-// CheckReceiptLog is one of the checks that staff see before they make a vote's result final (封存). It warns if paper
-// ballots were entered or are still expected, but the log of received papers (收票登记) has no valid entry.
-func (s *Service) CheckReceiptLog(ctx context.Context, m *model.Motion) ([]SealWarning, error) {
-	var unlogged bool
-	if err := s.DB.Read(ctx).Raw(paperInUse, map[string]any{"motion": m.ID}).Scan(&unlogged).Error; err != nil {
-		return nil, fmt.Errorf("read the receipt log of motion %s: %w", m.ID, err)
-	}
-	if !unlogged {
-		return nil, nil
-	}
-	return []SealWarning{{Code: "receipt_log_empty",
-		Message: "本次表决使用了纸质票，但收票登记为空，无法证明纸质票的份数和收到时间。请先补登，封存后不能再登记"}}, nil
 }
 
 // warnStreetOfProxies sends the street office, after an automatic seal, the warnings about proxy ballots that it would

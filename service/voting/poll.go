@@ -34,10 +34,7 @@ func ReadPollTurnouts(db *gorm.DB, now time.Time, motions ...*model.Motion) (map
 	if len(polls) == 0 {
 		return turnouts, nil
 	}
-	ids := make([]string, len(polls))
-	for i, m := range polls {
-		ids[i] = m.ID
-	}
+	ids := motion.ListIDs(polls)
 	var rows []struct {
 		MotionID               string
 		Voters, Heads, Waiting int64
@@ -46,7 +43,7 @@ func ReadPollTurnouts(db *gorm.DB, now time.Time, motions ...*model.Motion) (map
 		return nil, fmt.Errorf("count the turnout of running polls: %w", err)
 	}
 	closed := slices.DeleteFunc(slices.Clone(polls), func(m *model.Motion) bool { return now.Before(m.ClosesAt) })
-	uncounted, err := readUncounted(db, closed...)
+	matters, err := readUnfinishedWork(db, now, closed...)
 	if err != nil {
 		return nil, err
 	}
@@ -54,7 +51,7 @@ func ReadPollTurnouts(db *gorm.DB, now time.Time, motions ...*model.Motion) (map
 		m := polls[slices.Index(ids, row.MotionID)]
 		totals := vote.Totals{Roll: vote.Count{Heads: m.RollHeads}, Abstain: vote.Count{Heads: row.Heads}}
 		turnouts[m.ID] = way.Turnout{HasBallots: row.Voters+row.Waiting > 0, Waiting: row.Waiting,
-			Lacking: m.Rule().Attendance(totals).Shortfall.QuorumHeads, Uncounted: uncounted[m.ID]}
+			Lacking: m.Rule().Attendance(totals).Shortfall.QuorumHeads, Matters: matters[m.ID]}
 	}
 	return turnouts, nil
 }
@@ -103,43 +100,4 @@ func (s *Service) notifyOfExtension(tx *gorm.DB, m *model.Motion) error {
 	n.PushText = "时间延长了，您家还没有回答"
 	n.Text = n.PushText + "：" + m.Title + "\n延长到" + messages.FormatInstant(m.ClosesAt) + "截止。"
 	return s.notifyResidents(tx, m, n, true)
-}
-
-// noLongerLate selects the homes whose paper form in a willingness poll (意愿征询) was entered as late, but is on time now
-// that the poll has been extended. The choice on a late form is not stored, so staff must enter these forms again.
-const noLongerLate = labelsOf + `v.choice IN ('', 'invalid') AND EXISTS (SELECT 1 FROM ballots b
-WHERE b.motion_id = v.motion_id AND b.voter_id = v.id AND b.version IN (v.unconfirmed, v.current_version)
-AND b.invalid_reason = 'late' AND b.cast_at < ?)` + byPosition
-
-func (s *Service) checkLatePapers(ctx context.Context, m *model.Motion) ([]SealWarning, error) {
-	if m.IsOwnersVote() {
-		return nil, nil
-	}
-	var homes []string
-	if err := s.DB.Read(ctx).Raw(noLongerLate, m.ID, m.ClosesAt).Scan(&homes).Error; err != nil {
-		return nil, fmt.Errorf("list the late papers of motion %s: %w", m.ID, err)
-	}
-	return warnOfHomes("paper_no_longer_late", "%d 户的征询表曾按逾期录入，延长后不再逾期，请按表上所选重新录入", homes), nil
-}
-
-// guardsOfOwnersVotes lists the codes of the warnings that SealCheck.ForPoll drops for a willingness poll (意愿征询),
-// because only a legally binding owners' vote needs them before its result is made final (封存). They concern ballot
-// delivery, the log of received papers (收票登记), scans and spot checks.
-var guardsOfOwnersVotes = []string{"unserved", "receipt_log_empty", "papers_above_log", "papers_without_scan",
-	"owners_not_told"}
-
-// ForPoll adapts the warnings shown before a result is made final (封存) to a willingness poll (意愿征询). A poll is not
-// legally binding, so it drops warnings about formalities such as ballot delivery and scans. It also drops the warning
-// about spoiled paper ballots, unless the unchecked, conflicting, disputed or spoiled ballots could change the outcome.
-// The remaining warnings are reworded for a poll.
-func (c SealCheck) ForPoll() SealCheck {
-	kept := SealCheck{Decides: c.Decides}
-	for _, matter := range c.Matters {
-		if slices.Contains(guardsOfOwnersVotes, matter.Code) || matter.Code == "paper_spoiled" && !c.Decides {
-			continue
-		}
-		matter.Message = model.PollWords.Replace(matter.Message)
-		kept.Matters = append(kept.Matters, matter)
-	}
-	return kept
 }

@@ -2,101 +2,100 @@ package voting
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"time"
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/way"
 	"gongdi/service/support/identity"
 	"gongdi/service/support/messages"
 	"gongdi/service/voting/motion"
-	"gongdi/service/waiting/answercount"
 )
 
-const uncountedOfPolls = `SELECT m.id, (SELECT COUNT(*) FROM roll_voters v WHERE v.motion_id = m.id
-AND v.unconfirmed > 0 AND NOT ` + motion.CameLate + `) AS typed, ` + motion.SheetsUnentered + ` AS declared, ` +
-	motion.VotersEntered + ` AS entered, ` + motion.PapersExpected + ` AS printed, ` + answercount.CouldCount +
-	` AS answers FROM motions m WHERE m.id IN ?`
+const (
+	// sealNotice is how long before a vote's counting period ends the office is reminded of its open matters.
+	sealNotice = 48 * time.Hour
 
-// readUncounted returns, for each poll, the answers and paper forms that would be left uncounted if it were sealed now,
-// keyed by id.
-func readUncounted(db *gorm.DB, polls ...*model.Motion) (map[string]way.Uncounted, error) {
-	all := make(map[string]way.Uncounted, len(polls))
-	if len(polls) == 0 {
-		return all, nil
-	}
-	ticks := make(map[string]way.Ticks, len(polls))
-	var ids []string
-	for _, m := range polls {
-		ids = append(ids, m.ID)
-		ticks[m.ID] = m.Ticks
-	}
-	var rows []struct {
-		way.Uncounted
-		ID      string
-		Entered int64
-	}
-	if err := db.Raw(uncountedOfPolls, ids).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("count what %d polls would leave out: %w", len(ids), err)
-	}
-	for _, row := range rows {
-		u := row.Uncounted
-		u.Declared = max(0, u.Declared)
-		u.NoneTyped = row.Entered+u.Declared == 0 && !ticks[row.ID].Has(way.EnterPapers)
-		u.Printed = u.Printed && u.NoneTyped
-		all[row.ID] = u
-	}
-	return all, nil
-}
+	sealingSoon = `SELECT * FROM motions WHERE stage = 'published' AND count_until > @now AND count_until <= @soon
+AND closes_at <= @now AND hold_reason = ''`
+	reminderKind = "office_papers_waiting"
+)
 
-// CountUncounted returns the answers and paper forms that would be left uncounted if a poll were sealed now. It returns
-// zero for an owners' vote, whose counting deadline is binding.
-func CountUncounted(db *gorm.DB, m *model.Motion) (way.Uncounted, error) {
-	if m.IsOwnersVote() {
-		return way.Uncounted{}, nil
-	}
-	all, err := readUncounted(db, m)
-	return all[m.ID], err
-}
-
-// postponeResult delays the automatic sealing of a willingness poll that still has uncounted answers, and notifies
-// staff. The end of counting moves in steps of a week, but not beyond m.LatestSeal.
-func (s *Service) postponeResult(ctx context.Context, tx *gorm.DB, m *model.Motion, u way.Uncounted) error {
+// postponeResult moves the end of a vote's counting by whole weeks, because it has open matters, and notifies staff.
+func (s *Service) postponeResult(ctx context.Context, tx *gorm.DB, m *model.Motion, matters way.Matters) error {
 	m.UpdatedAt = s.Now()
 	m.PostponedFrom = new(m.CountDue())
 	for !m.CountUntil.After(m.UpdatedAt) {
 		m.CountUntil = m.CountUntil.AddDate(0, 0, 7)
 	}
-	if m.CountUntil.After(m.LatestSeal()) { // A hold has shifted CountUntil off the weekly steps.
-		m.CountUntil = m.LatestSeal()
-	}
 	if err := motion.Save(tx, m); err != nil {
 		return err
 	}
-	if err := s.notifyOffice(tx, m, newPollWarning(m, u)); err != nil {
+	if err := s.notifyOfMatters(tx, m, matters); err != nil {
 		return err
 	}
-	return s.Audit.RecordOn(ctx, tx, identity.Console, model.ConductMotions, m, "postponed", u.Describe())
+	return s.Audit.RecordOn(ctx, tx, identity.Console, model.ConductMotions, m, "postponed", matters.Describe())
 }
 
-// newPollWarning returns the notification that tells staff which answers to a willingness poll (意愿征询) are still
-// uncounted. It also states the latest time at which the poll's result will be finalised (封存).
-func newPollWarning(m *model.Motion, u way.Uncounted) messages.Notification {
-	advice := "请到它的页面办完。"
-	if u.Printed {
-		advice = "请到它的页面录入，或者点“没有纸质的”。"
+// RemindOfMatters notifies the street office and the community of the open matters of votes that have closed. It does
+// so at most once a day, in the last two days of counting. Votes on hold (暂缓封存) are skipped.
+func (s *Service) RemindOfMatters(ctx context.Context) error {
+	var motions []model.Motion
+	values := map[string]any{"now": s.Now(), "soon": s.Now().Add(sealNotice)}
+	if err := s.DB.Read(ctx).Raw(sealingSoon, values).Scan(&motions).Error; err != nil {
+		return fmt.Errorf("find the votes that are sealed soon: %w", err)
 	}
-	return messages.Notification{Kind: uncountedKind, PushText: "意愿征询还有回答没有计入",
-		Text: fmt.Sprintf("“%s”%s。%s最迟等到%s，届时自动出结果，没办完的不计入。", m.Title, u.Describe(), advice,
-			messages.FormatInstant(m.LatestSeal()))}
+	var failures []error
+	for i := range motions {
+		due, err := s.listMattersToRemind(s.DB.Read(ctx), &motions[i])
+		if err == nil && due.AreOpen() {
+			err = store.Tx(ctx, s.DB, func(tx *gorm.DB) error { return s.remindOffice(tx, motions[i].ID) })
+		}
+		failures = append(failures, err)
+	}
+	return errors.Join(failures...)
 }
 
-// reportLeftOut notifies staff of any answers that were left uncounted when a poll was sealed.
-func (s *Service) reportLeftOut(tx *gorm.DB, m *model.Motion) error {
-	if m.LeftUncounted == nil {
-		return nil
+// listMattersToRemind returns a vote's open matters, or none if staff were told of them within the last day.
+func (s *Service) listMattersToRemind(db *gorm.DB, m *model.Motion) (way.Matters, error) {
+	wasTold, err := messages.OfficeWasTold(db, m.AreaCode, reminderKind, m.ID, s.Now().Add(-24*time.Hour))
+	if err != nil || wasTold {
+		return way.Matters{}, err
 	}
-	return s.notifyOffice(tx, m, messages.Notification{Kind: leftOutKind, PushText: "已出结果的意愿征询有回答未计入",
-		Text: "“" + m.Title + "”已出结果，当时" + m.LeftUncounted.Describe() + "。请在公示结果前核查，必要时重新征询。"})
+	return s.ListOpenMatters(db, m)
+}
+
+func (s *Service) remindOffice(tx *gorm.DB, id string) error {
+	m, err := s.LockMotion(tx, id)
+	if err != nil || m.Stage != model.StagePublished {
+		return err
+	}
+	matters, err := s.listMattersToRemind(tx, m)
+	if err != nil || !matters.AreOpen() {
+		return err
+	}
+	return s.notifyOfMatters(tx, m, matters)
+}
+
+func (s *Service) notifyOfMatters(tx *gorm.DB, m *model.Motion, matters way.Matters) error {
+	n := messages.Notification{Kind: reminderKind, PushText: "表决还有事项没办完，不能出结果"}
+	if !m.IsOwnersVote() {
+		n.PushText = "意愿征询还有事项没办完，不能出结果"
+	}
+	n.Text = fmt.Sprintf("“%s”还不能出结果：%s。请在%s前到它的页面办完，否则结果推迟一周。", m.Title, matters.Describe(),
+		messages.FormatInstant(m.CountUntil))
+	return s.notifyOffice(tx, m, n)
+}
+
+func (s *Service) notifyOffice(tx *gorm.DB, m *model.Motion, n messages.Notification) error {
+	n.AboutType = "motion"
+	n.AboutID = m.ID
+	if err := messages.NotifyDesks(tx, []string{model.StreetDepartment}, m.AreaCode, n, s.Now()); err != nil {
+		return err
+	}
+	return messages.NotifyCommunity(tx, m.AreaCode, n, s.Now())
 }

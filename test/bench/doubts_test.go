@@ -29,7 +29,7 @@ func BenchmarkDoubtsBeforeSeal(b *testing.B) {
 		var doubts, rest []float64
 		for range 31 {
 			began := time.Now()
-			warnings, err := t.Doubts.CheckSeal(b.Context(), m)
+			warnings, err := t.Doubts.ListMatters(t.DB.Read(b.Context()), m)
 			own := time.Since(began)
 			apitest.Check(b, err)
 			if len(warnings) != 2 || len(warnings[0].Homes) != each || len(warnings[1].Homes) != each {

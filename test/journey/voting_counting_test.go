@@ -135,7 +135,7 @@ func TestCountingDayWarnsBeforeAndAfterTheClockSeals(t *testing.T) {
 		d.logBox(5, "甲某", "乙某")
 		for _, words := range []string{"自动封存：", "下列纸质票未计入："} {
 			for range 2 {
-				apitest.Check(t, d.Voting.WarnOfUncounted(t.Context()))
+				apitest.Check(t, d.Voting.RemindOfMatters(t.Context()))
 				apitest.Check(t, d.Voting.SealDue(t.Context()))
 			}
 			inbox := string(d.Get(d.clerk, "/api/v1/staff/inbox").Want(200).Raw)

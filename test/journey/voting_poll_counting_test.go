@@ -133,7 +133,7 @@ func TestFormsTypedBeforeTheCloseDoNotHideAnUnfinishedPile(t *testing.T) {
 		d.Get(d.clerk, d.path+"/seal-preflight").Has("还有 6 张收到的征询表没有录入")
 		d.Get(d.clerk, staffAPI+"todo").Has("papers_unentered")
 		d.waitUntil(24 + 9)
-		apitest.Check(t, d.Voting.WarnOfUncounted(t.Context()))
+		apitest.Check(t, d.Voting.RemindOfMatters(t.Context()))
 		d.Get(d.clerk, staffAPI+"inbox").Has("有 6 张收到的征询表没有录入", "最迟等到")
 
 		for i := range 6 {

@@ -155,7 +155,7 @@ func TestAnswersAcceptedAfterTheCloseRestOnTheirOwnReceiptLine(t *testing.T) {
 		lastAt := last.try("agree").Text("answered_at")
 		w.Wait(24 * time.Hour)
 		w.logStaffIn()
-		apitest.Check(t, w.Voting.WarnOfUncounted(t.Context()))
+		apitest.Check(t, w.Voting.RemindOfMatters(t.Context()))
 		w.Get(w.clerk, staffAPI+"inbox").Has("2 份手机作答未核对")
 		w.Get(w.clerk, staffMotion(w.poll)).Has(`"waiting_answers":2`)
 		w.Get(w.clerk, staffAPI+"checklists/"+w.poll).Has("answers_waiting", "/waiting-answers?motion="+w.poll)

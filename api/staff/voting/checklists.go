@@ -45,7 +45,7 @@ func (h *handlers) showChecklist(ctx context.Context, owner reporting.ChecklistO
 
 func (h *handlers) tickLine(ctx context.Context, owner reporting.ChecklistOwner, in *struct {
 	ChecklistPath
-	Code way.LineCode `path:"code" enum:"post_notice,print_papers,tell_group,enter_papers,tell_owners" doc:"the checklist step. In a vote, enter_papers confirms that no paper ballot came back, and tell_owners that the papers entered so far were checked with their owners"`
+	Code way.LineCode `path:"code" enum:"post_notice,print_papers,tell_group,enter_papers,tell_owners" doc:"the checklist step. In a vote, enter_papers says that no paper ballot came back, which in an owners' vote a colleague confirms by ticking it too, and tell_owners that the papers entered so far were checked with their owners"`
 	Body struct {
 		Done   bool     `json:"done" doc:"true ticks the step and false unticks it; unticking post_notice deletes its photos"`
 		Places int      `json:"places,omitempty" minimum:"1" maximum:"999" doc:"for the step post_notice: the number of places where the notice is posted"`

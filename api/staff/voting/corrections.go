@@ -32,7 +32,7 @@ func (h *handlers) registerCorrections(a *api.API) {
 // also checks that the voter roll correction in the path belongs to that motion.
 func (h *handlers) onCorrection(r api.Route) api.RouteOn[*model.Motion] {
 	return api.On(r, func(ctx context.Context, caller model.Caller, param api.Params) (*model.Motion, error) {
-		m, err := h.Voting.FindForStaff(ctx, caller, param("id"))
+		m, err := h.Voting.FindCurrent(ctx, caller, param("id"))
 		if err != nil {
 			return nil, err
 		}

@@ -16,7 +16,6 @@ import (
 	"gongdi/model/rule/vote"
 	"gongdi/model/rule/way"
 	"gongdi/service/voting"
-	"gongdi/service/voting/ballot"
 	"gongdi/service/voting/motion"
 	"gongdi/service/voting/reach"
 	"gongdi/service/voting/roll"
@@ -66,7 +65,8 @@ type MotionBody struct {
 	Superseded  *votebody.SealedMotion   `json:"superseded_by,omitempty" doc:"the later willingness poll that counts instead of this one; not returned in lists"`
 	Result      *resultNoticeBody        `json:"result_notice,omitempty" doc:"the notice that announces the motion's result; not returned in lists"`
 
-	Uncounted *uncountedBody `json:"uncounted,omitempty" doc:"a willingness poll's uncounted papers and answers, from the end of voting until the seal; not returned in lists"`
+	SealState
+	Uncounted *way.Uncounted `json:"uncounted,omitempty" doc:"a willingness poll's uncounted papers and answers, from the end of voting until the seal; not returned in lists"`
 
 	Tally *listedTallyBody `json:"tally,omitempty" doc:"a summary of the tally; returned in lists, to callers who may read tallies"`
 
@@ -74,11 +74,6 @@ type MotionBody struct {
 	ContestBody
 	Motions    []questionBody `json:"motions,omitempty" doc:"for an assembly: its motions, in printed order"`
 	AssemblyID string         `json:"assembly_id,omitempty" doc:"when one motion of an assembly is read on its own: the id of that assembly"`
-}
-
-type uncountedBody struct {
-	way.Uncounted
-	WaitsUntil *time.Time `json:"waits_until,omitempty" doc:"the latest time to which the automatic result is postponed for uncounted papers and answers"`
 }
 
 type resultNoticeBody struct {
@@ -101,9 +96,6 @@ type officeWorkBody struct {
 	Conflicts   int64 `json:"conflicts" doc:"the number of paper ballots that differ from the voter's ballot on the phone"`
 	Disputes    int64 `json:"disputes" doc:"the number of open disputes between co-owners over a ballot"`
 	Corrections int64 `json:"roll_corrections" doc:"the number of roll corrections, including those already decided"`
-	Unlogged    int64 `json:"papers_unlogged" doc:"the number of papers entered after voting closed that await an entry in the receipt log (收票登记)"`
-	Unentered   int64 `json:"papers_unentered" doc:"the number of papers recorded in the receipt log (收票登记) that have not been entered yet"`
-	BoxUnopened bool  `json:"box_unopened" doc:"in an owners' vote: true if paper ballots were printed, but none has been recorded in the receipt log or entered, and the checklist step enter_papers is not ticked"`
 	Unserved    int   `json:"unserved" doc:"in an owners' vote, from three days before voting closes: the number of voters neither served nor announced (未送达)"`
 }
 
@@ -190,11 +182,12 @@ func (h *handlers) registerMotions(a *api.API) {
 		"extend the voting time; a poll that lacks its quorum can be extended after its close, until the seal",
 		model.ConductMotions)), h.extendMotion)
 	api.Handle(a, h.onMotion(staff.PostRoute("/motions/{id}/close", tag,
-		"seal the result; papers that await their check are left out, so read seal-preflight first", model.ConductMotions)),
+		"seal the result; refused with result_not_ready while a matter is open", model.ConductMotions)),
 		h.closeMotion)
 	api.Handle(a, h.onMotion(staff.PostRoute("/motions/{id}/cancel", tag, "cancel a motion without a result",
 		model.ConductMotions)),
 		h.cancelMotion)
+	h.registerWriteOffs(a)
 	h.registerDecisions(a)
 }
 
@@ -218,6 +211,10 @@ func (h *handlers) discardMotion(ctx context.Context, in *MotionPath) (*api.Noth
 }
 
 func (h *handlers) showMotion(ctx context.Context, m *model.Motion, _ *MotionPath) (*api.Body[MotionBody], error) {
+	m, err := h.Voting.CatchUp(ctx, m)
+	if err != nil {
+		return nil, err
+	}
 	v, err := h.Voting.FindQuestionnaire(ctx, m.ID)
 	if err != nil {
 		return nil, err
@@ -262,7 +259,7 @@ func (h *handlers) showMotion(ctx context.Context, m *model.Motion, _ *MotionPat
 		return nil, err
 	}
 	body.WaitingCounts = surveybody.NewWaitingCounts(phoned)
-	if body.Uncounted, err = h.readUncounted(ctx, m); err != nil {
+	if err := h.addSealState(ctx, m, &body); err != nil {
 		return nil, err
 	}
 	if api.Caller(ctx).May(model.ReadRegistry) {
@@ -273,21 +270,6 @@ func (h *handlers) showMotion(ctx context.Context, m *model.Motion, _ *MotionPat
 		body.Registry = (*rollChangesBody)(changes)
 	}
 	return api.Answer(body), nil
-}
-
-// readUncounted returns how many paper forms and answers from unverified residents are still uncounted in a willingness
-// poll (意愿征询). It applies between the end of voting and the finalising of the result (封存). At any other time, and for
-// an owners' vote, it returns nil.
-func (h *handlers) readUncounted(ctx context.Context, m *model.Motion) (*uncountedBody, error) {
-	if m.IsOwnersVote() || m.Stage != model.StagePublished || h.Voting.Now().Before(m.ClosesAt) {
-		return nil, nil
-	}
-	uncounted, err := voting.CountUncounted(h.Voting.DB.Read(ctx), m)
-	body := &uncountedBody{Uncounted: uncounted}
-	if uncounted.Postpones() {
-		body.WaitsUntil = new(m.LatestSeal())
-	}
-	return body, err
 }
 
 // allowReopening adds "extend" to the motion's allowed actions if its ID is in reopenable. That list holds the
@@ -356,26 +338,6 @@ func (h *handlers) showPreflight(ctx context.Context, m *model.Motion,
 		CommonRooms: found.CommonRooms, Unsourced: found.Unsourced, Unverifiable: found.Unverifiable,
 		CountUntil: countUntil, Namesakes: found.Namesakes,
 	}), nil
-}
-
-type sealPreflightBody struct {
-	Warnings []voting.SealWarning `json:"warnings" doc:"the warnings before the seal. Codes include denial_open, doubt_open, candidate_in_doubt, paper_unconfirmed, receipt_missing, paper_conflict, ballot_disputed, paper_spoiled, proxy_agent_barred, proxy_agent_many, papers_above_log, receipt_log_empty, unserved, papers_unentered, homes_restored, papers_without_scan, owners_not_told, numbers_changed, candidates_alike, paper_no_longer_late, answers_waiting, papers_untyped, numbers_entered_later"`
-	Decides  bool                 `json:"would_decide" doc:"true if the unresolved ballots, such as unchecked or disputed ones, could change the outcome"`
-
-	Own *ballot.OwnTotals `json:"own_papers,omitempty" doc:"for a yes/no willingness poll after voting closes: the totals of the papers that the caller entered, excluding accepted phone answers"`
-}
-
-func (h *handlers) sealPreflight(ctx context.Context, m *model.Motion,
-	_ *MotionPath) (*api.Body[sealPreflightBody], error) {
-	if status := m.StatusAt(h.Voting.Now()); status != model.StatusOpen && status != model.StatusCounting {
-		return nil, motion.NotOpenError(m)
-	}
-	found, err := h.Reporting.ListSealWarnings(ctx, m)
-	if err != nil {
-		return nil, err
-	}
-	own, err := h.Voting.Ballots.SumOwnPapers(ctx, api.Caller(ctx), m)
-	return api.Answer(sealPreflightBody{Warnings: found.Matters, Decides: found.Decides, Own: own}), err
 }
 
 type publishedBody struct {
@@ -528,7 +490,7 @@ func (h *handlers) setSilence(ctx context.Context, in *struct {
 // checks the caller's access to the voter in the path.
 func (h *handlers) onVoter(r api.Route) api.RouteOn[*model.Motion] {
 	return api.On(r, func(ctx context.Context, caller model.Caller, param api.Params) (*model.Motion, error) {
-		m, err := h.Voting.FindForStaff(ctx, caller, param("id"))
+		m, err := h.Voting.FindCurrent(ctx, caller, param("id"))
 		if err != nil {
 			return nil, err
 		}

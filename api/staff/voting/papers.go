@@ -144,12 +144,16 @@ type receiptBody struct {
 	Room   int    `json:"room,omitempty" doc:"how many more papers entered after voting closes this log entry can cover; returned in the list"`
 
 	Accepted bool `json:"accepted,omitempty" doc:"true if the log entry covers accepted phone answers and no paper; way then has no meaning"`
+
+	AlreadyEntered bool   `json:"already_entered,omitempty" doc:"true if the papers had been typed before they were logged (补登)"`
+	LateReason     string `json:"late_reason,omitempty" doc:"the street office's reason for logging the papers after the first end of counting"`
 }
 
 func receiptOf(r ballot.LoggedReceipt) receiptBody {
 	return receiptBody{
 		ID: r.ID, Way: r.Way, Place: r.Place, Sheets: r.Sheets, Collectors: r.Names,
 		ReceivedAt: r.ReceivedAt, NotedAt: r.At, Struck: r.StruckReason, Accepted: r.OfAnswers,
+		AlreadyEntered: r.AlreadyEntered, LateReason: r.LateReason,
 	}
 }
 
@@ -161,11 +165,15 @@ func (h *handlers) receivePapers(ctx context.Context, in *struct {
 		Sheets     int       `json:"sheets" minimum:"1" maximum:"100000"`
 		Collectors []string  `json:"collectors" minItems:"1" maxItems:"6" doc:"the names of the people who collected the papers"`
 		ReceivedAt time.Time `json:"received_at"`
+
+		AlreadyEntered bool   `json:"already_entered,omitempty" doc:"says that these papers were typed before they are logged (补登), so that the seal does not wait for them"`
+		Reason         string `json:"reason,omitempty" maxLength:"200" doc:"why the papers are logged only now; required after the first end of an owners' vote's counting, and printed in the result"`
 	}
 }) (*api.Body[receiptBody], error) {
 	r, err := h.Voting.Ballots.LogReceipt(ctx, api.Caller(ctx), ballot.NewReceipt{
 		MotionID: in.ID, Way: in.Body.Way, Place: in.Body.Place, Sheets: in.Body.Sheets,
 		Collectors: in.Body.Collectors, ReceivedAt: in.Body.ReceivedAt,
+		AlreadyEntered: in.Body.AlreadyEntered, Reason: in.Body.Reason,
 	})
 	if err != nil {
 		return nil, err

@@ -43,5 +43,5 @@ func Register(a *api.API, s Services) {
 // onMotion makes a route load the motion or owners' assembly (业主大会) whose ID is in its path before the handler runs.
 // The caller must be allowed to see it. A single motion within an assembly is rejected; see onQuestion.
 func (h *handlers) onMotion(r api.Route) api.RouteOn[*model.Motion] {
-	return api.On(r, api.ByID(h.Voting.FindForStaff))
+	return api.On(r, api.ByID(h.Voting.FindCurrent))
 }

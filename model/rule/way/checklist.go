@@ -28,7 +28,7 @@ type ChecklistLine struct {
 	Button   string             `json:"button,omitempty" doc:"the label of the line's button; omitted if there is nothing to open now"`
 	Link     string             `json:"link,omitempty" doc:"the console address where the line's action is done"`
 	FileIDs  []string           `json:"file_ids,omitempty" doc:"the file ids of the photos of the posted notice"`
-	Warnings []ChecklistWarning `json:"warnings,omitempty" doc:"the warnings for this line that sealing the vote would raise"`
+	Warnings []ChecklistWarning `json:"warnings,omitempty" doc:"this line's open matters, and the warnings that sealing the vote would raise"`
 }
 
 // ChecklistProgress is the progress of one checklist item.
@@ -58,9 +58,9 @@ type VoteWork struct {
 	Heads    int             // number of voters on the roll
 	Printed  int             // number of voters whose paper ballot is printed
 	Unserved []BuildingCount // voters without delivery or announcement, by building in walking order
-	Logged   int             // number of papers in the receipt log
 	Entered  int             // number of voters whose paper ballot is entered
 
+	Matters  Matters
 	Warnings []ChecklistWarning // the warnings that sealing the result (封存) would raise, with code, message and homes
 }
 
@@ -154,17 +154,18 @@ func (w VoteWork) serveHomes(page string) ChecklistLine {
 }
 
 // enterPapers returns the checklist item for entering a vote's paper ballots. Once any paper is logged or entered, the
-// item is done if the voters with an entered paper are at least as many as the logged papers. If papers were printed
-// but none was returned, the clerk can tick the item by hand after voting closes.
+// item is done if no logged paper is left to enter. If papers were printed but none was returned, the clerk can tick
+// the item by hand after voting closes, and a colleague confirms that.
 func (w VoteWork) enterPapers(page string) ChecklistLine {
 	line := ChecklistLine{Code: EnterPapers, Title: "录入纸质票", Button: "去录入", Link: page + "/papers"}
+	unentered := w.Matters.Count(PapersUnentered)
 	switch {
-	case w.Logged > 0 || w.Entered > 0:
-		line.Done = w.Entered >= w.Logged
+	case unentered > 0 || w.Entered > 0:
+		line.Done = unentered == 0
 		line.Detail = "连同照片或扫描件一起录入"
-		line.Progress = &ChecklistProgress{Done: w.Entered, Total: max(w.Logged, w.Entered), Unit: "张"}
+		line.Progress = &ChecklistProgress{Done: w.Entered, Total: w.Entered + unentered, Unit: "张"}
 		if !line.Done {
-			line.Progress.Lacking = fmt.Sprintf("%d 张收回未录", w.Logged-w.Entered)
+			line.Progress.Lacking = fmt.Sprintf("%d 张收回未录", unentered)
 		}
 	case !w.HasOpened:
 		line.Detail = w.OpensOn.Words() + "开始投票后录入"
@@ -172,17 +173,17 @@ func (w VoteWork) enterPapers(page string) ChecklistLine {
 		line.Link = ""
 	case w.State == Open:
 		line.Detail = "收回后先做收票登记，再连同照片录入"
+	case w.Matters.Count(PapersUntyped) > 0:
+		line.Tickable = true
+		line.Detail = "请开箱登记，再连同照片录入"
+		line.Button = "开箱计票"
 	case w.Ticks.Has(EnterPapers):
 		line.Done = true
 		line.Tickable = true
 		line.Detail = joinDetails(w.Ticks[EnterPapers].describe(), "没有收回纸质票")
-	case w.Printed == 0:
-		line.Done = true
-		line.Detail = "没有使用纸质票"
 	default:
-		line.Tickable = true
-		line.Detail = "请开箱登记，再连同照片录入"
-		line.Button = "开箱计票"
+		line.Done = true
+		line.Detail = "没有要录入的纸质票"
 	}
 	return line
 }

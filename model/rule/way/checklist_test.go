@@ -41,6 +41,7 @@ func TestTheStreetPreparesItsOwnSurvey(t *testing.T) {
 
 func TestTheStepLeadsToWhatIsLeft(t *testing.T) {
 	unserved := []way.BuildingCount{{Building: "2栋", Heads: 5}, {Building: "3栋", Heads: 15}}
+	unentered := way.Matters{Open: []way.Matter{{Code: way.PapersUnentered, Count: 4}}}
 	warn := func(code string) []way.ChecklistWarning { return []way.ChecklistWarning{{Code: code}} }
 	for _, c := range []struct {
 		name  string
@@ -48,13 +49,11 @@ func TestTheStepLeadsToWhatIsLeft(t *testing.T) {
 		work  way.VoteWork
 		want  string
 	}{
-		{"unserved homes come first", way.Open, way.VoteWork{Unserved: unserved, Logged: 4},
+		{"unserved homes come first", way.Open, way.VoteWork{Unserved: unserved, Matters: unentered},
 			"上门送票，还有 20 户 /motions/v?do=serve_homes"},
-		{"then the papers that came back", way.Open, way.VoteWork{Logged: 12, Entered: 8}, "录入纸质票，还有 4 张 /motions/v/papers"},
+		{"then the papers that came back", way.Open, way.VoteWork{Matters: unentered, Entered: 8}, "录入纸质票，还有 4 张 /motions/v/papers"},
 		{"a missing scan is mended in its form", way.Open, way.VoteWork{Entered: 1, Warnings: warn("papers_without_scan")},
 			"录入纸质票 /motions/v?do=add_scans"},
-		{"an empty log is no warning before a paper is back", way.Open, way.VoteWork{Warnings: warn("receipt_log_empty")},
-			"收集表决票 /motions/v"},
 		{"a doubt is not hidden behind papers that may still come", way.Open, way.VoteWork{Warnings: warn("denial_open")},
 			"核实疑问 /doubts"},
 		{"an open doubt keeps the seal's button away", way.Counting, way.VoteWork{Warnings: warn("doubt_open")},

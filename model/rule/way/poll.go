@@ -11,7 +11,7 @@ type Turnout struct {
 	Lacking    int64 // number of homes still needed for the quorum
 	Waiting    int64 // answers that a clerk has yet to accept or refuse
 
-	Uncounted Uncounted // set once the poll has closed
+	Matters Matters // set once the poll has closed
 }
 
 // waitingAnswersOf is the console URL of a poll's pending answers; append the poll's ID.
@@ -55,28 +55,32 @@ func (v Vote) wordForPoll(step *Step) {
 	}
 }
 
-// wordForClosedPoll fills in the "next step" hint (下一步) for a poll that has closed. If phone answers await a clerk's
-// check, or paper forms may still need typing in, the hint asks staff to do that. Otherwise it asks staff to finalise
-// the result, or offers an extension if too few homes answered.
+// wordForClosedPoll fills in the "next step" hint (下一步) for a poll that has closed. If a matter is open, or paper forms
+// may still need typing in, the hint asks staff to do that. Otherwise it asks staff to finalise the result, or offers
+// an extension if too few homes answered.
 func (v Vote) wordForClosedPoll(step *Step) {
-	u := v.Turnout.Uncounted
+	matters := v.Turnout.Matters
 	closed := "“" + v.Title + "”已截止"
 	byClock := "到期未办理的，系统自动出结果。"
-	if u.Postpones() {
-		byClock = "办完以前，系统最多推迟八周出结果。"
+	if matters.AreOpen() {
+		closed += "，" + matters.Describe()
+		byClock = "办完才能出结果。"
 	}
 	switch {
-	case v.Turnout.Waiting > 0 && u.Declared == 0:
+	case matters.Count(AnswersWaiting) > 0 && matters.Count(PapersUnentered) == 0:
 		step.Title = "核对手机作答"
-		step.Detail = fmt.Sprintf("%s，核对完 %d 份手机作答再出结果。%s", closed, v.Turnout.Waiting, byClock)
+		step.Detail = closed + "。" + byClock
 		step.Link = waitingAnswersOf + v.ID
-	case u.NeedsTyping():
+	case matters.NeedsTyping():
 		step.Title = "录入征询表"
-		step.Detail = closed + "。请录入收回的征询表再出结果；没有收回的，点“没有纸质的”。" + byClock
-		if u.Declared > 0 {
-			step.Detail = closed + "，" + u.Describe() + "。" + byClock
+		step.Detail = closed + "。" + byClock
+		if matters.NoneTyped {
+			step.Detail = closed + "。请录入收回的征询表；没有收回的，点“没有纸质的”。" + byClock
 		}
 		step.Link = linkToLine(step.Link, EnterPapers)
+	case matters.AreOpen():
+		step.Title = "办完再出结果"
+		step.Detail = closed + "。"
 	case v.Turnout.Lacking > 0:
 		step.Title = "延长或出结果"
 		step.Detail = fmt.Sprintf("%s，还差 %d 户。%s", closed, v.Turnout.Lacking, byClock)
@@ -85,7 +89,6 @@ func (v Vote) wordForClosedPoll(step *Step) {
 		step.Detail = closed + "。" + byClock
 	}
 	step.Button = step.Title
-	step.IsPostponed = v.IsPostponed
 }
 
 // pollChecklist returns the staff's checklist for a willingness poll (意愿征询). While the poll runs, the items are posting
@@ -98,9 +101,9 @@ func (w VoteWork) pollChecklist(page string) Checklist {
 	}
 	entering := ChecklistLine{Code: EnterPapers, Title: "录入征询表",
 		Detail: fmt.Sprintf("已录入 %d 户", w.Entered), Button: "去录入", Link: linkToLine(page, EnterPapers)}
-	if u := w.Turnout.Uncounted; w.State == Counting {
-		entering.Done = !u.NeedsTyping()
-		entering.Tickable = w.Entered == 0 && u.Declared == 0
+	if w.State == Counting {
+		entering.Done = !w.Matters.NeedsTyping()
+		entering.Tickable = w.Entered == 0 && w.Matters.Count(PapersUnentered) == 0
 		if entering.Done && entering.Tickable {
 			entering.Detail = "没有纸质的"
 		}

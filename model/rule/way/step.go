@@ -25,7 +25,7 @@ type Step struct {
 	Button   string        `json:"button" doc:"the label of the step's button"`
 	Link     string        `json:"link" doc:"the console address where the step is done; its parameter do= names the form to open there"`
 
-	IsPostponed bool       `json:"postponed,omitempty" doc:"true if the poll's automatic result has been postponed, which makes the step overdue"`
+	IsPostponed bool       `json:"postponed,omitempty" doc:"true if the vote's seal has been postponed, which makes the step overdue"`
 	IsPoll      bool       `json:"poll,omitempty" doc:"true if the step belongs to a willingness poll (意愿征询)"`
 	Departments []string   `json:"departments,omitempty" doc:"the names of the project's departments, if they can also do the step"`
 	Outside     RecordKind `json:"outside,omitempty" enum:"@outside_kind" doc:"the kind of outside record (线下登记) that can replace the step"`

@@ -25,6 +25,8 @@ type Tick struct {
 	StaffID string    `json:"staff,omitempty"` // empty for papers printed before ticks were stored
 	At      time.Time `json:"at,omitzero"`
 	Places  int       `json:"places,omitempty"` // number of places where the notice is posted; 0 if not stated
+	// ConfirmedBy is the colleague who confirmed that no paper came back in an owners' vote.
+	ConfirmedBy string `json:"confirmed_by,omitempty"`
 }
 
 // Ticks holds the ticked checklist items of a vote or survey.

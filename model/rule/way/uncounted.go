@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// Uncounted counts the paper forms and phone answers that the result of a willingness poll (意愿征询) would leave out if it
-// were produced now. Its JSON is a stored format.
+// Uncounted counts the paper forms and phone answers of a willingness poll (意愿征询) that do not count yet. Its JSON is a
+// stored format.
 type Uncounted struct {
 	Typed     int64 `json:"typed" doc:"the number of entered paper forms that still lack their entry in the receipt log or their second check"`
 	Declared  int64 `json:"declared" doc:"the number of paper forms that are in the receipt log but have not been entered"`
@@ -15,15 +15,7 @@ type Uncounted struct {
 	Answers   int64 `json:"answers" doc:"the number of phone answers that await a check, from homes that have no other answer"`
 }
 
-// Postpones reports whether the automatic result of a willingness poll (意愿征询) should wait, because paper forms or phone
-// answers may still be uncounted. The caller limits how long it waits.
-func (u Uncounted) Postpones() bool { return u.Printed || u.Typed+u.Declared+u.Answers > 0 }
-
-// NeedsTyping reports whether staff should still type in answers given on paper before the result is produced.
-func (u Uncounted) NeedsTyping() bool { return u.NoneTyped || u.Declared > 0 }
-
-// Describe returns a Chinese description of the paper forms and phone answers that a willingness poll (意愿征询) has not
-// counted yet, or "" if there are none. Such answers can delay the poll's automatic result.
+// Describe returns a Chinese description of the uncounted forms and answers, or "" if there are none.
 func (u Uncounted) Describe() string {
 	var parts []string
 	if u.Typed > 0 {

@@ -33,7 +33,7 @@ type Vote struct {
 
 	PublishedOn, OpensOn, ClosesOn, CountUntil, SealedOn quantity.Date
 
-	IsPostponed   bool   // the poll's automatic result is postponed beyond CountUntil
+	IsPostponed   bool   // the seal has had to wait beyond CountUntil
 	IsChallenged  bool   // ballots invalidated after the seal would change the outcome
 	ResultPosted  bool   // a notice of its result is published
 	ResultDraftID string // the draft notice of the result
@@ -82,9 +82,10 @@ func (v Vote) findStep() *Step {
 	case Counting:
 		step.Code = CountAndSeal
 		step.Title = "计票并封存"
-		step.Detail = name + "已截止。请录完纸质票后封存；计票期满，系统自动封存。"
+		step.Detail = name + "已截止。收回的票都录入、核对完，才能封存。"
 		step.Button = "去计票"
 		step.DueOn = v.CountUntil
+		step.IsPostponed = v.IsPostponed
 	case Passed, Failed, Undetermined:
 		if !v.IsChallenged {
 			return v.postResult()

@@ -6,7 +6,8 @@ import (
 	"strings"
 )
 
-// ChecklistWarning is a warning that sealing (封存) the vote would raise, with a link to the page that fixes it.
+// ChecklistWarning is an open matter, or a warning that sealing (封存) the vote would raise, with a link to the page that
+// fixes it.
 type ChecklistWarning struct {
 	Code    string   `json:"code" doc:"the warning's code, the same as in the preflight check of the seal"`
 	Message string   `json:"message"`
@@ -27,7 +28,6 @@ type remedy struct {
 var remedies = map[string]remedy{
 	"unserved":            {ServeHomes, "查看名单", "?tab=reach&state=unserved", false},
 	"papers_unentered":    {EnterPapers, "去录入", "papers", false},
-	"papers_untyped":      {EnterPapers, "去录入", "?do=enter_papers", false},
 	"receipt_log_empty":   {EnterPapers, "收票登记", "receipts", false},
 	"receipt_missing":     {EnterPapers, "补办登记", "receipts", false},
 	"papers_above_log":    {EnterPapers, "核对登记", "receipts", false},
@@ -44,6 +44,7 @@ var remedies = map[string]remedy{
 	"doubt_open":          {ResolveDoubts, "去核实", "/doubts", false},
 	"candidate_in_doubt":  {ResolveDoubts, "去核实", "/doubts", false},
 	"answers_waiting":     {ResolveDoubts, "去核对", waitingAnswersOf, false},
+	"correction_waiting":  {ResolveDoubts, "去复核", "", false},
 	"homes_restored":      {ResolveDoubts, "更正名册", "", false},
 
 	"paper_no_longer_late": {EnterPapers, "重新录入", "?do=enter_papers", false},
@@ -68,19 +69,26 @@ func (r remedy) linkFrom(page string) string {
 	return page + "/" + r.link
 }
 
-// addWarnings attaches each of the vote's warnings to the checklist item that deals with it. It adds the items for
-// spot-checking paper ballots (抽查纸质票) and for investigating doubts about ballots (核实疑问) where they are needed. While
-// voting is open and no paper has been entered, it skips the warning that no returned paper has been logged. page is
-// the console URL of the vote.
+// listWarnings returns the vote's open matters, followed by its warnings. That no printed paper is typed is left out,
+// because the checklist's item for entering papers says so itself.
+func (w VoteWork) listWarnings() (warnings []ChecklistWarning) {
+	for _, m := range w.Matters.Open {
+		if m.Code != PapersUntyped {
+			warnings = append(warnings, ChecklistWarning{Code: string(m.Code), Message: m.Message, Homes: m.Homes})
+		}
+	}
+	return append(warnings, w.Warnings...)
+}
+
+// addWarnings attaches each of the vote's open matters and warnings to the checklist item that deals with it. It adds
+// the items for spot-checking paper ballots (抽查纸质票) and for investigating doubts about ballots (核实疑问) where they are
+// needed. page is the console URL of the vote.
 func (w VoteWork) addWarnings(list Checklist, page string) Checklist {
 	list = append(list,
 		ChecklistLine{Code: TellOwners, Title: "抽查纸质票", Done: true, Tickable: w.Ticks.Has(TellOwners),
 			Detail: joinDetails(w.Ticks[TellOwners].describe(), "电话或上门向业主核实")},
 		ChecklistLine{Code: ResolveDoubts, Title: "核实疑问", Done: true, Detail: "封存前请核实"})
-	for _, warning := range w.Warnings {
-		if warning.Code == "receipt_log_empty" && w.Entered == 0 && w.State == Open {
-			continue // no paper has come back yet
-		}
+	for _, warning := range w.listWarnings() {
 		r := findRemedy(warning.Code)
 		warning.Button = r.button
 		warning.Link = r.linkFrom(page)

@@ -73,6 +73,7 @@ var Verbs = map[string]string{ //nolint:gosec // words of actions, no passwords
 	"note_decline": "代记不出资", "take_back_decline": "撤回代记的不出资",
 	"skip_collection": "暂不筹资", "unskip_collection": "撤回暂不筹资",
 	"tick": "清单打勾", "untick": "清单取消打勾", "add_scans": "补传纸质票照片",
+	"write_off": "核销没录入的票", "confirm_write_off": "确认核销", "withdraw_write_off": "撤回核销",
 	"attach_receipt": "对应收票登记",
 	"solve":          "问题已解决", "step_": "办理步骤", "strike_item": "收回加减分", "strike_receipt": "作废收票", "suggestion_": "建议",
 	"surveys.answered": "录入答卷", "surveys.nobody_home": "没人在家", "surveys.refused": "不愿填",

@@ -126,10 +126,11 @@ func TestPapersTypedBeforeTheCloseTakeTheSheetsOfTheirLine(t *testing.T) {
 		if second != vote.Counted || third != vote.Unconfirmed {
 			t.Errorf("of two sheets the second paper is %s, the third %s", second, third)
 		}
-		found, err := o.CheckSeal(o.Ctx, b.Motion)
+		b.WantMatters("receipt_missing 1")
+		warnings, err := o.ListSealWarnings(o.Ctx, b.Motion)
 		o.Must(err)
-		if m := found.Matters; len(m) != 2 || m[1].Code != "papers_above_log" || len(m[1].Homes) != 1 {
-			t.Errorf("three papers count and two are logged: %+v", m)
+		if w := warnings[0]; w.Code != "papers_above_log" || len(w.Homes) != 1 {
+			t.Errorf("three papers count and two are logged: %+v", warnings)
 		}
 		_, err = o.Ballots.StrikeReceipt(o.Ctx, Clerk, b.Motion.ID, line, "登记错了")
 		o.Must(err)

@@ -92,6 +92,9 @@ func (s *Service) enterPaper(ctx context.Context, tx *gorm.DB, caller model.Call
 	if err := mayReplace(ledger); err != nil {
 		return "", err
 	}
+	if err := checkNotWrittenOff(tx, w, p); err != nil {
+		return "", err
+	}
 	b, err := s.newPaperBallot(caller, p, w, row)
 	if err != nil {
 		return "", err
@@ -168,9 +171,6 @@ func (s *Service) lockForPaper(tx *gorm.DB, motionID, voterID string) (*lockedMo
 // takesPaper returns an error if paper ballots cannot be entered now, such as before the vote opens or after counting
 // has ended.
 func takesPaper(m *model.Motion, now time.Time) error {
-	if m.HoldReason == model.HoldDenialOpen { // This hold begins only after counting has ended.
-		return motion.ErrNotOpen
-	}
 	if status := m.StatusAt(now); status != model.StatusOpen && status != model.StatusCounting {
 		return motion.NotOpenError(m)
 	}

@@ -18,6 +18,7 @@ import (
 	"gongdi/model/rule/vote"
 	"gongdi/service/evidence"
 	"gongdi/service/registry"
+	"gongdi/service/voting/motion"
 	"gongdi/service/voting/roll"
 )
 
@@ -30,9 +31,16 @@ type NewReceipt struct {
 	Sheets     int
 	Collectors []string
 	ReceivedAt time.Time
+
+	AlreadyEntered bool   // The papers were typed before they were logged (补登).
+	Reason         string // Needed after the first end of an owners' vote's counting, and otherwise ignored.
 }
 
 const receiptCollectors vault.Field = "paper_receipt.collectors"
+
+// ErrLateReceiptByStreet is returned when anyone but the street office logs papers after the first end of an owners'
+// vote's counting.
+var ErrLateReceiptByStreet = fault.New(fault.Forbidden, "late_receipt_by_street", "原定计票期已过，新的收票登记须由街道办理")
 
 // LogReceipt adds an entry to the receipt log (收票登记). It returns ErrPaperLate for papers received before publication or
 // after the close. Late papers do not count, however early they were signed.
@@ -57,15 +65,35 @@ func (s *Service) LogReceipt(ctx context.Context, caller model.Caller, in NewRec
 		case !w.inTime(received):
 			return nil, ErrPaperLate.At("body.received_at", "应在发布后、截止前")
 		}
+		lateReason, err := checkLateReceipt(caller, w, in.Reason)
+		if err != nil {
+			return nil, err
+		}
 		r := &model.PaperReceipt{
 			ID: store.NewID(), MotionID: m.ID, Way: in.Way, Place: strings.TrimSpace(in.Place), Sheets: in.Sheets,
 			Collectors: names, ReceivedAt: received, StaffID: caller.ID, At: w.now,
+			AlreadyEntered: in.AlreadyEntered, LateReason: lateReason,
 		}
 		if err := tx.Create(r).Error; err != nil {
 			return nil, fmt.Errorf("note papers of motion %s: %w", m.ID, err)
 		}
-		return r, s.Audit.RecordOn(ctx, tx, caller, model.EnterPaper, m, "receive", "")
+		return r, s.Audit.RecordOn(ctx, tx, caller, model.EnterPaper, m, "receive", lateReason)
 	})
+}
+
+// checkLateReceipt authorizes a new entry in the receipt log. It returns the reason to store with the entry, which is
+// empty unless the entry is late.
+func checkLateReceipt(caller model.Caller, m *lockedMotion, reason string) (string, error) {
+	reason = strings.TrimSpace(reason)
+	switch {
+	case !m.IsLateForReceipts(m.now):
+		return "", nil
+	case caller.Role != model.RoleStreet:
+		return "", ErrLateReceiptByStreet
+	case reason == "":
+		return "", fault.InvalidField("body.reason", "原定计票期已过，请说明为什么现在才登记")
+	}
+	return reason, nil
 }
 
 // ErrReceiptStruck is returned when a receipt log entry has already been struck out (作废).
@@ -73,7 +101,8 @@ var ErrReceiptStruck = fault.New(fault.Conflict, "receipt_struck", "这条收票
 
 // StrikeReceipt strikes out (作废) a wrong entry of the receipt log (收票登记), with a reason. The entry no longer counts in
 // the totals, but stays on record and is printed; staff log the correct data as a new entry. Paper ballots that were
-// entered after the close and linked to it stop counting until they are linked to another entry.
+// entered after the close and linked to it stop counting until they are linked to another entry. The
+// write-offs (核销) are withdrawn, because they rest on the numbers in the log.
 func (s *Service) StrikeReceipt(ctx context.Context, caller model.Caller, motionID, id,
 	reason string) (*LoggedReceipt, error) {
 	var line LoggedReceipt
@@ -104,6 +133,10 @@ func (s *Service) StrikeReceipt(ctx context.Context, caller model.Caller, motion
 			return fmt.Errorf("strike papers of motion %s: %w", motionID, err)
 		}
 		if err := s.detachFromReceipt(tx, caller, m, &line.PaperReceipt); err != nil {
+			return err
+		}
+		m.WriteOffs = nil
+		if err := motion.Save(tx, m); err != nil {
 			return err
 		}
 		if line.Names, err = s.DecryptNames(receiptCollectors, line.Collectors); err != nil {

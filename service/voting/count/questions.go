@@ -169,20 +169,17 @@ func readMarkedVoters(tx *gorm.DB, motionID string, withChoices bool) ([]Voter, 
 	return voters, nil
 }
 
-// countMarks computes the tally of a motion or an owners' assembly (业主大会) from its voters. The argument unknown counts
-// the voters whose choice is treated as not known, such as those with unresolved ballots. If their choices could change
-// the outcome, the outcome is undetermined.
-func (t *Tally) countMarks(m *model.Motion, voters []Voter, unknown vote.Count) {
+// countMarks computes the tally of a motion or an owners' assembly (业主大会) from its voters.
+func (t *Tally) countMarks(m *model.Motion, voters []Voter) {
 	empty := *t
 	sum := t.addParts(voters)
 	t.Totals, t.Reasons = sum.Totals, sum.Reasons
-	t.Totals.Voided = unknown
 	switch {
 	case m.IsAssembly():
 		for _, one := range m.Motions() {
 			q := empty
 			q.MotionID, q.Method, q.Rule = one.ID, one.Method, one.Rule()
-			q.countMarks(one, onQuestion(voters, one.ID), unknown)
+			q.countMarks(one, onQuestion(voters, one.ID))
 			t.Motions = append(t.Motions, &q)
 		}
 		t.summarise()
@@ -207,24 +204,4 @@ func countTicks(m *model.Motion, voters []Voter) []vote.Option {
 		options[i] = vote.Option{Code: o.Code, Count: ticks[o.Code], Withdrawn: o.Withdrawn}
 	}
 	return options
-}
-
-// marksDependOnUnresolved reports whether unresolved ballots, such as unchecked papers or conflicts, could change a
-// vote's outcome. It treats those voters' choices as unknown. It implements DependsOnUnresolved for owners' assemblies
-// and motions with options.
-func marksDependOnUnresolved(db *gorm.DB, m *model.Motion) (bool, error) {
-	voters, err := readMarkedVoters(db, m.ID, true)
-	if err != nil {
-		return false, err
-	}
-	var unknown vote.Count
-	for i, v := range voters {
-		if v.Unconfirmed > 0 || v.OpenConflict > 0 || v.InvalidReason.Disputable() {
-			unknown = unknown.Add(vote.Count{Heads: 1, Area: v.Area})
-			voters[i] = Voter{RollVoter: &model.RollVoter{Area: v.Area}}
-		}
-	}
-	t := &Tally{Rule: m.Rule(), Open: true}
-	t.countMarks(m, voters, unknown)
-	return t.Result.Outcome == vote.Undetermined, nil
 }

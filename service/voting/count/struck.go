@@ -20,7 +20,7 @@ func ListChangedOutcomes(db *gorm.DB, m *model.Motion, ballotIDs []string,
 	}
 	recount := func() *Tally {
 		t := &Tally{MotionID: m.ID, Method: m.Method, Rule: m.Rule(), Open: true}
-		t.countMarks(m, voters, vote.Count{})
+		t.countMarks(m, voters)
 		return t
 	}
 	before := recount()

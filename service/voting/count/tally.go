@@ -138,7 +138,7 @@ func Votes(tx *gorm.DB, m *model.Motion, now time.Time) (*Tally, error) {
 
 func (t *Tally) countMarked(tx *gorm.DB, m *model.Motion) error {
 	voters, err := readMarkedVoters(tx, m.ID, t.Open)
-	t.countMarks(m, voters, vote.Count{})
+	t.countMarks(m, voters)
 	return err
 }
 
@@ -322,41 +322,4 @@ func countBases(tx *gorm.DB, m *model.Motion) ([]Basis, error) {
 		return nil, fmt.Errorf("count the representatives of motion %s: %w", m.ID, err)
 	}
 	return rows, nil
-}
-
-const openVoters = `SELECT choice, invalid_reason, COUNT(*) AS heads, SUM(area) AS area FROM roll_voters
-WHERE motion_id = ? AND (unconfirmed > 0 OR open_conflict > 0 OR invalid_reason IN ('disputed', 'spoiled'))
-GROUP BY choice, invalid_reason`
-
-// DependsOnUnresolved reports whether the outcome depends on the unresolved ballots (unchecked, conflicting, disputed
-// or spoiled). For a single yes/no motion, it compares three cases for those voters: all agree, all oppose, or none
-// takes part.
-func DependsOnUnresolved(db *gorm.DB, m *model.Motion) (bool, error) {
-	if !m.IsPlain() {
-		return marksDependOnUnresolved(db, m)
-	}
-	var all, open []tallyRow
-	err := db.Raw(tallyRows, m.ID).Scan(&all).Error
-	if err == nil {
-		err = db.Raw(openVoters, m.ID).Scan(&open).Error
-	}
-	if err != nil {
-		return false, fmt.Errorf("weigh what is open in motion %s: %w", m.ID, err)
-	}
-	var whole, doubtful vote.Totals
-	for _, r := range all {
-		addTo(&whole, r)
-	}
-	for _, r := range open {
-		addTo(&doubtful, r)
-	}
-	none := vote.Totals{
-		Roll: whole.Roll, Agree: whole.Agree.Sub(doubtful.Agree), Oppose: whole.Oppose.Sub(doubtful.Oppose),
-		Abstain: whole.Abstain.Sub(doubtful.Abstain),
-		Invalid: whole.Invalid.Sub(doubtful.Invalid), Disputable: whole.Disputable.Sub(doubtful.Disputable),
-	}
-	agree, oppose := none, none
-	agree.Agree, oppose.Oppose = agree.Agree.Add(doubtful.Roll), oppose.Oppose.Add(doubtful.Roll)
-	outcome := m.Rule().Decide(none).Outcome
-	return m.Rule().Decide(agree).Outcome != outcome || m.Rule().Decide(oppose).Outcome != outcome, nil
 }

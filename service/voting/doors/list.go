@@ -239,35 +239,21 @@ func (s *Service) CountLeft(ctx context.Context, caller model.Caller, m *model.M
 
 // OfficeWork counts what awaits staff in a running motion, such as paper ballots to check, conflicts and disputes.
 type OfficeWork struct {
-	Bindings, Papers, Conflicts, Disputes, Corrections, Unlogged, Unentered int64
-	BoxUnopened                                                             bool
-	Unserved                                                                int
+	Bindings, Papers, Conflicts, Disputes, Corrections int64
+	Unserved                                           int
 }
 
 const officeWork = `SELECT
 (SELECT COUNT(*) FROM roll_voters v WHERE motion_id = @motion AND ` + motion.AwaitsCheck + `) AS papers,
-(SELECT COUNT(*) FROM roll_voters v WHERE motion_id = @motion AND ` + motion.AwaitsReceipt + `) AS unlogged,
-(SELECT ` + motion.SheetsUnentered + ` FROM motions m WHERE m.id = @motion) AS unentered,
-(SELECT ` + motion.BoxUnopened + ` FROM motions m WHERE m.id = @motion) AS box_unopened,
 (SELECT COUNT(*) FROM roll_voters WHERE motion_id = @motion AND open_conflict > 0) AS conflicts,
 (SELECT COUNT(*) FROM disputes WHERE motion_id = @motion AND status = 'open') AS disputes,
 (SELECT COUNT(*) FROM roll_corrections WHERE motion_id = @motion) AS corrections`
 
-// CountOfficeWork counts what awaits staff in a motion, such as paper ballots to check. Unlike OfficeWorkOn, it leaves
-// the Bindings and Unserved fields zero.
-func CountOfficeWork(db *gorm.DB, motionID string) (w OfficeWork, _ error) {
-	if err := db.Raw(officeWork, map[string]any{"motion": motionID}).Scan(&w).Error; err != nil {
-		return w, fmt.Errorf("count what motion %s waits for: %w", motionID, err)
-	}
-	w.Unentered = max(0, w.Unentered)
-	return w, nil
-}
-
 // OfficeWorkOn counts a motion's pending staff tasks, and the corrections of its voter roll.
 func (s *Service) OfficeWorkOn(ctx context.Context, m *model.Motion) (w OfficeWork, err error) {
 	db := s.DB.Read(ctx)
-	if w, err = CountOfficeWork(db, m.ID); err != nil {
-		return w, err
+	if err := db.Raw(officeWork, map[string]any{"motion": m.ID}).Scan(&w).Error; err != nil {
+		return w, fmt.Errorf("count what motion %s waits for: %w", m.ID, err)
 	}
 	if m.IsOwnersVote() && m.Stage == model.StagePublished && m.ClosesAt.Sub(s.Now()) <= UnservedNotice {
 		unserved, err := s.ListUnserved(db, m)

@@ -1,9 +1,6 @@
 package motion
 
-import (
-	"gongdi/internal/store"
-	"gongdi/model/rule/way"
-)
+import "gongdi/internal/store"
 
 // SQL conditions on a paper ballot that staff have entered but that does not count yet. The voter is the row of
 // roll_voters with alias v.
@@ -33,40 +30,19 @@ AND s.confirms = b.version AND `
 // SQL fragments that count or check the paper ballots of a motion (alias m). Phone answers that a clerk accepted from
 // unverified residents (核对计入) are stored like paper ballots, but are not counted as papers here.
 const (
-	receiptsKept  = "FROM paper_receipts r WHERE r.motion_id = m.id AND r.struck_at IS NULL AND r.of_answers = 0"
-	papersEntered = `FROM ballots b WHERE b.motion_id = m.id AND b.staff_id <> '' AND b.confirms = 0 AND b.word = ''
-AND b.invalid_reason <> 'late' AND b.proof <> 'accepted' AND NOT EXISTS (` + decisionOnIt + "s.word = 'retract')"
+	isEnteredPaper = `b.staff_id <> '' AND b.confirms = 0 AND b.word = '' AND b.invalid_reason <> 'late'
+AND b.proof <> 'accepted' AND NOT EXISTS (` + decisionOnIt + "s.word = 'retract')"
+	papersEntered = "FROM ballots b WHERE b.motion_id = m.id AND " + isEnteredPaper
 
 	// VotersPrinted is the SQL expression for the number of voters who have a printed paper ballot.
 	VotersPrinted = `(SELECT COUNT(*) FROM roll_voters v WHERE v.motion_id = m.id
 AND EXISTS (SELECT 1 FROM sheet_ballots p WHERE p.motion_id = v.motion_id AND p.voter_id = v.id))`
-	// SheetsLogged is the SQL expression for the number of paper ballots that the receipt log (收票登记) records as received.
-	SheetsLogged = "(SELECT COALESCE(SUM(r.sheets), 0) " + receiptsKept + ")"
 	// VotersEntered is the SQL expression for the number of voters whose paper ballot has been entered. It ignores
 	// papers that were retracted or marked as handed in late.
 	VotersEntered = "(SELECT COUNT(DISTINCT b.voter_id) " + papersEntered + ")"
-	// SheetsUnentered is the SQL expression for the number of paper ballots that were received but not yet entered: the
-	// papers in the receipt log (收票登记) minus the voters whose paper was entered. It may be negative.
-	//
-	// Until a willingness poll (意愿征询) closes, staff may enter papers without logging them, which makes this difference
-	// too small. For a poll, the difference is therefore also calculated for the time since the close, and the larger
-	// of the two is used.
-	SheetsUnentered = "(CASE WHEN m.kind = 'willingness' AND " + unenteredSinceClose + " > " + unenteredInAll +
-		" THEN " + unenteredSinceClose + " ELSE " + unenteredInAll + " END)"
-	unenteredInAll      = "(" + SheetsLogged + " - " + VotersEntered + ")"
-	unenteredSinceClose = "((SELECT COALESCE(SUM(r.sheets), 0) " + receiptsKept + " AND r.at >= m.closes_at) - " +
-		"(SELECT COUNT(DISTINCT b.voter_id) " + papersEntered + " AND b.cast_at >= m.closes_at))"
-	// PapersExpected is the SQL condition that paper ballots of motion m may still have to be entered: some were printed,
-	// and the checklist item for entering them is not ticked. Staff also tick that item if no paper ballots came back.
-	PapersExpected = `(EXISTS (SELECT 1 FROM sheet_ballots p WHERE p.motion_id = m.id)
-AND COALESCE(m.ticks, '') NOT LIKE '%"` + string(way.EnterPapers) + `"%')`
 	// LatestPaper is the SQL expression for the version number of the last paper ballot entered for voter v, or NULL.
 	// It ignores papers that were retracted or marked as handed in late.
 	LatestPaper = "(SELECT MAX(b.version) " + papersEntered + " AND b.voter_id = v.id)"
-	// BoxUnopened is the SQL condition that an owners' vote expects paper ballots, but none has been logged or entered.
-	// Voided log entries, retracted papers and papers marked as late do not count.
-	BoxUnopened = "(m.kind <> 'willingness' AND " + PapersExpected + " AND NOT EXISTS (SELECT 1 " + receiptsKept +
-		") AND NOT EXISTS (SELECT 1 " + papersEntered + "))"
 )
 
 // DefaultBallotBox returns the default place for handing in paper ballots: the convener's office.

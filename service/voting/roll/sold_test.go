@@ -126,39 +126,28 @@ func TestTheSealTakesASecondLook(t *testing.T) {
 		b.Cast("1-1-1", vote.Agree)
 		b.Cast("1-1-2", vote.Agree)
 		b.Cast("1-1-3", vote.Agree)
-		check := func(decides bool, want ...string) {
+		wantFirstWarning := func(want string) {
 			t.Helper()
-			found, err := o.CheckSeal(o.Ctx, b.Motion)
+			warnings, err := o.ListSealWarnings(o.Ctx, b.Motion)
 			o.Must(err)
-			var got []string
-			for _, m := range found.Matters {
-				got = append(got, m.Code)
-			}
-			if len(got) != len(want) || found.Decides != decides {
-				t.Errorf("found %v, decides %v; want %v, %v", got, found.Decides, want, decides)
-			}
-			for i := range min(len(got), len(want)) {
-				if got[i] != want[i] {
-					t.Errorf("found %v, want %v", got, want)
-				}
+			if warnings[0].Code != want {
+				t.Errorf("found %v, want %s", warnings, want)
 			}
 		}
-		check(false)
+		b.WantMatters()
 		b.Enter("1-1-4", vote.Agree)
-		check(false, "paper_unconfirmed") // three of four agree, or all four
+		b.WantMatters("paper_unconfirmed 1") // although three of four agree without it
 		b.Enter("1-1-3", vote.Oppose)
-		check(true, "paper_unconfirmed", "paper_conflict")
+		b.WantMatters("paper_unconfirmed 2")
+		wantFirstWarning("paper_conflict")
 		o.Time.Set(b.Motion.ClosesAt)
 		b.Enter("1-1-4", vote.Oppose, Because("更正"))
-		check(true, "paper_unconfirmed", "paper_conflict")
+		b.WantMatters("paper_unconfirmed 2")
 
-		b = o.Open(o.Build(Flats(9)...)) // six must take part, and three quarters of them agree
-		for i, choice := range []vote.Choice{vote.Agree, vote.Agree, vote.Agree, vote.Agree, vote.Agree, vote.Oppose} {
-			b.Cast(fmt.Sprintf("1-1-%d", i+1), choice)
-		}
-		check(false)
+		b = o.Open(o.Build(Flats(9)...))
 		b.Enter("1-1-7", vote.Invalid, Invalid("spoiled"))
-		check(true, "paper_spoiled") // five of seven are fewer than three quarters
+		b.WantMatters()
+		wantFirstWarning("paper_spoiled")
 	})
 }
 

@@ -122,6 +122,7 @@ func newVoting(b *motion.Base) *voting.Service {
 	doubted := &doubts.Service{DB: b.DB, Vault: b.Vault, Voting: s, Clock: b.Clock,
 		Endings: &endings.Service{DB: b.DB, Vault: b.Vault, Clock: b.Clock}}
 	s.SummarizeDoubts = doubted.Summarize
+	s.ListDoubtMatters = doubted.ListMatters
 	texting.New(b, &sms.Service{DB: b.DB, Vault: b.Vault, Clock: b.Clock}) // sets b.TextOwners
 	return s
 }

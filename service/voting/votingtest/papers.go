@@ -2,6 +2,8 @@ package votingtest
 
 import (
 	"bytes"
+	"fmt"
+	"slices"
 
 	"github.com/xuri/excelize/v2"
 
@@ -67,6 +69,20 @@ func (b *Meeting) Receive(sheets int, collectors ...string) string {
 	})
 	b.Must(err)
 	return line.ID
+}
+
+// WantMatters asserts the vote's open matters, each written as its code and count.
+func (b *Meeting) WantMatters(want ...string) {
+	b.T.Helper()
+	matters, err := b.ListOpenMatters(b.Store.Read(b.Ctx), b.Reread())
+	b.Must(err)
+	var got []string
+	for _, m := range matters.Open {
+		got = append(got, fmt.Sprint(m.Code, " ", m.Count))
+	}
+	if !slices.Equal(got, want) {
+		b.T.Errorf("open matters %v, want %v", got, want)
+	}
 }
 
 // WantValidBundle asserts that the evidence bundle passes verification.

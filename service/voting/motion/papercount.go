@@ -1,0 +1,117 @@
+package motion
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/model/rule/vote"
+)
+
+// PaperCount compares a vote's receipt log (收票登记) with the papers that staff have typed.
+type PaperCount struct {
+	Logged    int // the papers on the log's valid lines
+	Unentered int // the logged papers that are not typed, written off or not
+
+	typedAt map[string]time.Time // when each voter's latest paper was typed, by voter ID
+}
+
+// HasTyped reports whether a paper of the voter accounts for a logged sheet already.
+func (c PaperCount) HasTyped(voterID string) bool { return !c.typedAt[voterID].IsZero() }
+
+// IsEmpty reports whether no paper is logged or typed.
+func (c PaperCount) IsEmpty() bool { return c.Logged == 0 && len(c.typedAt) == 0 }
+
+const (
+	validReceipts = `SELECT motion_id, sheets, received_at, at, already_entered FROM paper_receipts
+WHERE motion_id IN ? AND struck_at IS NULL AND of_answers = 0`
+	typedPapers  = "SELECT b.motion_id, b.voter_id, b.cast_at FROM ballots b WHERE b.motion_id IN ? AND " + isEnteredPaper
+	struckDoubts = "SELECT acts FROM doubts WHERE motion_id IN ? AND status = 'struck'"
+)
+
+// CountPapers returns the paper count of each motion, by ID. A voter's papers count once. A paper that was retracted or
+// entered as late does not count as typed, but one that was ruled invalid (作废) does.
+func CountPapers(db *gorm.DB, motions ...*model.Motion) (map[string]PaperCount, error) {
+	ids := ListIDs(motions)
+	var lines []model.PaperReceipt
+	if err := db.Raw(validReceipts, ids).Scan(&lines).Error; err != nil {
+		return nil, fmt.Errorf("read the receipt logs of %d motions: %w", len(ids), err)
+	}
+	typed, err := readTypedPapers(db, ids)
+	if err != nil {
+		return nil, err
+	}
+	linesOf := store.GroupBy(lines, func(r *model.PaperReceipt) string { return r.MotionID })
+	typedOf := store.GroupBy(typed, func(p *typedPaper) string { return p.MotionID })
+	counts := make(map[string]PaperCount, len(motions))
+	for _, m := range motions {
+		counts[m.ID] = newPaperCount(m, linesOf[m.ID], typedOf[m.ID])
+	}
+	return counts, nil
+}
+
+// ListIDs returns the IDs of the motions.
+func ListIDs(motions []*model.Motion) []string {
+	ids := make([]string, len(motions))
+	for i, m := range motions {
+		ids[i] = m.ID
+	}
+	return ids
+}
+
+type typedPaper struct {
+	MotionID, VoterID string
+	CastAt            time.Time
+}
+
+func readTypedPapers(db *gorm.DB, motionIDs []string) ([]typedPaper, error) {
+	var papers []typedPaper
+	if err := db.Raw(typedPapers, motionIDs).Scan(&papers).Error; err != nil {
+		return nil, fmt.Errorf("read the typed papers of %d motions: %w", len(motionIDs), err)
+	}
+	var struck []model.Doubt
+	if err := db.Raw(struckDoubts, motionIDs).Scan(&struck).Error; err != nil {
+		return nil, fmt.Errorf("read the struck papers of %d motions: %w", len(motionIDs), err)
+	}
+	for _, d := range struck {
+		for _, a := range d.Acts {
+			if a.Kind == model.ActBallot && a.EnteredBy != "" && !a.IsAccepted {
+				papers = append(papers, typedPaper{MotionID: a.MotionID, VoterID: a.VoterID, CastAt: a.At})
+			}
+		}
+	}
+	return papers, nil
+}
+
+func newPaperCount(m *model.Motion, lines []model.PaperReceipt, papers []typedPaper) PaperCount {
+	count := PaperCount{typedAt: make(map[string]time.Time, len(papers))}
+	for _, p := range papers {
+		if p.CastAt.After(count.typedAt[p.VoterID]) {
+			count.typedAt[p.VoterID] = p.CastAt
+		}
+	}
+	batches := make([]vote.Batch, len(lines))
+	for i, line := range lines {
+		count.Logged += line.Sheets
+		batches[i] = vote.Batch{Sheets: line.Sheets, From: findFirstTyping(m, &line)}
+	}
+	count.Unentered = vote.CountUntyped(batches, slices.Collect(maps.Values(count.typedAt)))
+	return count
+}
+
+// findFirstTyping returns the earliest time at which a paper of the line can have been typed. The papers of a line that
+// was logged after the close are typed after the close, unless the clerk said that they had been typed already.
+func findFirstTyping(m *model.Motion, line *model.PaperReceipt) time.Time {
+	switch {
+	case line.AlreadyEntered:
+		return time.Time{}
+	case !line.At.Before(m.ClosesAt):
+		return m.ClosesAt
+	}
+	return line.ReceivedAt
+}
