@@ -62,7 +62,6 @@ func TestADenialAfterTheCloseHoldsTheSealUntilItIsDecided(t *testing.T) {
 		for _, verb := range []string{"/resume", "/close"} {
 			w.Post(w.clerk, decisionPath+motion+verb, fields{"reason": "不等了"}).Code(409, "denial_open")
 		}
-		w.Put(w.clerk, staffAPI+w.ballotOf(motion, 2), fields{"channel": "paper", "choice": "oppose", "signed_on": w.day(0)}).Want(409)
 
 		w.decideDoubt(w.clerk, ids[0], "stands").Want(422)
 		w.decideDoubt(w.clerk, ids[0], "stands", w.paperPicture(t)).Want(202) // both accounts had a part in it

@@ -34,10 +34,13 @@ func TestStruckPaperNeverCountsAgain(t *testing.T) {
 			switch removal {
 			case "retracted":
 				w.retractPaper(motion).Want(200)
+				w.confirmWriteOff(motion, 1)
 			case "struck":
 				w.decideDoubt(w.second, w.deny(owner, motion, 0).Want(201).Text("id"), "struck").Want(200)
 			case "unlogged":
 				w.Post(w.clerk, decisionPath+motion+"/receipts/"+line+"/strike", fields{"reason": "记错了"}).Want(200)
+				w.wantTurnout(motion, 1)
+				w.retractPaper(motion).Want(200) // The seal waits for a paper without its line.
 			}
 			w.wantTurnout(motion, 1)
 			w.closeAndVerify(motion, "未通过")

@@ -129,6 +129,7 @@ func TestAPublishedVoteIsATaskUntilResidentsWereAsked(t *testing.T) {
 		d.Get(d.clerk, checklists+d.motion+"/files/"+photo).Want(404)
 		d.wantText(d.Get(d.clerk, d.path).Header.Get("ETag"), version)
 
+		d.confirmNoneCame(d.motion)
 		d.sealVote() // an open line blocks nothing, and ticks break no MAC
 		d.wantChecklist(d.motion, "print_papers✓ tell_group✓")
 		d.tick("post_notice", true).Code(409, "motion_closed")
@@ -153,7 +154,7 @@ func followChecklist(t *testing.T, h *apitest.App) {
 
 	d.enterPaper(0)
 	d.wantChecklist(d.motion, prepared+"serve_homes✓ "+
-		"enter_papers!paper_unconfirmed!receipt_log_empty!papers_without_scan tell_owners!owners_not_told")
+		"enter_papers!paper_unconfirmed!papers_without_scan tell_owners!owners_not_told")
 	d.wantSealWarnings("paper_unconfirmed", "receipt_log_empty", "papers_without_scan", "owners_not_told")
 	d.Post(colleague, d.ballotPath(0)+"/confirm", nil).Want(200)
 	receipt := d.Post(d.clerk, d.path+"/receipts", object{"way": "box", "place": "门厅", "sheets": 2,
@@ -186,22 +187,21 @@ func TestTheClerkSaysAfterTheCloseThatNoPaperCameBack(t *testing.T) {
 		d := openSchemeVote(t, h, "", "")
 		d.printPapers("")
 		d.serve(0, 1)
-		d.tick("enter_papers", true).Want(422)
 		d.waitUntil(48 + 19)
 		const step = "vote count_and_seal"
 		way := d.wantCard("临江里", step, "计票并封存", "/motions/"+d.motion, false)
 		d.wantText(describeLines(way.Items("next", "checklist")),
-			"post_notice print_papers✓ tell_group serve_homes✓ enter_papers!receipt_log_empty")
-		d.wantText(d.Get(d.clerk, d.path).At("waiting", "box_unopened"), "true")
+			"post_notice print_papers✓ tell_group serve_homes✓ enter_papers")
+		d.wantMatters(d.motion, "papers_untyped 1")
 
-		d.tick("enter_papers", true).Want(204)
+		d.confirmNoneCame(d.motion)
 		d.wantSealWarnings()
-		d.wantText(d.Get(d.clerk, d.path).At("waiting", "box_unopened"), "false")
-		d.Get(d.clerk, staffAPI+"todo").Want(200).Lacks("开箱")
+		d.wantMatters(d.motion)
+		d.Get(d.clerk, staffAPI+"todo").Want(200).Lacks("一张也没有录入")
 		d.wantCard("临江里", step, "计票并封存", "/motions/"+d.motion+"?do=seal", false)
 
 		d.enterPaper(0) // one turns up after all
-		d.Get(d.clerk, checklists+d.motion).Want(200).Has("receipt_log_empty")
+		d.Get(d.clerk, checklists+d.motion).Want(200).Has("receipt_missing")
 	})
 }
 

@@ -64,9 +64,10 @@ func (d countingDay) wantWaiting(states string, unchecked, unlogged int) {
 		jobs[todo.Text("items", i, "code")] = int(todo.Number("items", i, "count"))
 	}
 	page, queue := d.Get(d.clerk, d.path).Want(200), d.Get(d.checker, d.path+"/papers?unchecked=true").Want(200)
+	words := fmt.Sprintf("%d 张纸质票在截止后录入", unlogged)
 	got := fmt.Sprint(listed, page.Number("waiting", "papers"), queue.Number("total"), jobs["papers"],
-		page.Number("waiting", "papers_unlogged"), jobs["papers_unlogged"])
-	if want := fmt.Sprint(strings.Fields(states), unchecked, unchecked, unchecked, unlogged, unlogged); got != want {
+		strings.Contains(string(page.Raw), words), strings.Contains(string(todo.Raw), words))
+	if want := fmt.Sprint(strings.Fields(states), unchecked, unchecked, unchecked, unlogged > 0, unlogged > 0); got != want {
 		d.T.Fatalf("got %s, want %s", got, want)
 	}
 }
@@ -111,6 +112,7 @@ func TestCountingDayAttachesPapersToOneReceipt(t *testing.T) {
 			apitest.Each(t, func(t *testing.T, h *apitest.App) {
 				d := openCountingDay(t, h, assembly)
 				d.attachAndCorrect()
+				d.confirmWriteOff(d.id, 9+2+3-2)
 				d.Post(d.clerk, d.staff+"/close", fields{"reason": "计票完毕"}).Want(200)
 				if tally := d.Get(d.clerk, d.path+"/tally").Want(200); tally.Number("participating", "heads") != 2 {
 					t.Errorf("%s", tally.Raw)
@@ -128,19 +130,19 @@ func TestCountingDayAttachesPapersToOneReceipt(t *testing.T) {
 	}
 }
 
-func TestCountingDayWarnsBeforeAndAfterTheClockSeals(t *testing.T) {
+func TestCountingDayRemindsOnceADayAndWhenTheClockPostpones(t *testing.T) {
 	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		d := openCountingDay(t, h, true)
 		d.logBox(5, "甲某", "乙某")
-		for _, words := range []string{"自动封存：", "下列纸质票未计入："} {
+		for times := 1; times <= 2; times++ {
 			for range 2 {
 				apitest.Check(t, d.Voting.RemindOfMatters(t.Context()))
 				apitest.Check(t, d.Voting.SealDue(t.Context()))
 			}
 			inbox := string(d.Get(d.clerk, "/api/v1/staff/inbox").Want(200).Raw)
-			if strings.Count(inbox, words+"3 张缺少收票登记；4 张未经第二人核对；2 张已登记收票但未录入") != 1 {
-				t.Errorf("want %s once: %s", words, inbox)
+			if strings.Count(inbox, "还不能出结果：2 张纸质票登记了还没录入；3 张纸质票在截止后录入") != times {
+				t.Errorf("want %d reminders: %s", times, inbox)
 			}
 			d.Wait(10 * time.Minute)
 		}
@@ -158,8 +160,6 @@ func TestCountingDayFindsQuestionsAndSignatureOnThePaper(t *testing.T) {
 			got.Text("pages", 1, "bands", 1, "name") != "signature" {
 			t.Errorf("%s", got.Raw)
 		}
-		if page := v.Get(v.clerk, v.staff).Want(200); page.At("waiting", "box_unopened") != true {
-			t.Errorf("%s", page.Raw)
-		}
+		v.wantMatters(v.id, "papers_untyped 1")
 	})
 }

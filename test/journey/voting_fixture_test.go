@@ -112,6 +112,23 @@ func (v *twelveOwners) seal() {
 	v.Post(v.clerk, v.staff+"/close", fields{"reason": "都投了"}).Want(200)
 }
 
+// confirmNoneCame has two accounts of the street say that no printed paper came back.
+func (s *street) confirmNoneCame(motion string) {
+	s.T.Helper()
+	for range 2 {
+		s.Put(s.Staff(model.RoleStreet, apitest.Street), checklists+motion+"/enter_papers", object{"done": true}).Want(204)
+	}
+}
+
+// confirmWriteOff has two accounts of the street write off logged papers.
+func (s *street) confirmWriteOff(motion string, sheets int) {
+	s.T.Helper()
+	path := staffMotion(motion) + "/write-offs"
+	list := s.Post(s.clerk, path, object{"sheets": sheets, "reason": "多数了"}).Want(200)
+	id := list.Text("items", len(list.Items("items"))-1, "id")
+	s.Post(s.Staff(model.RoleStreet, apitest.Street), path+"/"+id+"/confirm", nil).Want(200)
+}
+
 const checklists = staffAPI + "checklists/"
 
 // prepare ticks the three lines after which a vote or survey waits for residents.

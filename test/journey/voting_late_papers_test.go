@@ -66,7 +66,14 @@ func TestALatePaperNeedsItsLineOfTheReceiptLog(t *testing.T) {
 			t.Errorf("listed: %s", waiting.Raw)
 		}
 
-		s.Post(s.clerk, staff+"/close", nil).Want(200) // the clock waits for a poll's typed papers
+		s.wantMatters(motion, "papers_unentered 7", "receipt_missing 2")
+		for _, i := range []int{3, 4} { // They came after the close.
+			voter, _ := homeOf(voters[i])
+			s.Put(s.clerk, staff+"/ballots/"+voter, object{"channel": "paper", "choice": "invalid", "invalid_reason": "late",
+				"signed_on": signed, "reason": "截止后才送来"}).Want(200)
+		}
+		s.confirmWriteOff(motion, 7)
+		s.Post(s.clerk, staff+"/close", nil).Want(200)
 		tally := s.Get(s.clerk, staff+"/tally").Want(200)
 		if tally.Number("agree", "heads") != 3 || tally.Number("papers", "typed_after_close") != 4 ||
 			tally.Number("papers", "counted_of_after_close") != 2 ||

@@ -55,6 +55,8 @@ func TestPapersAreWarnedOfBeforePublishingPrintingAndSealing(t *testing.T) {
 			t.Error("a vote without papers needs no receipt log")
 		}
 		s.Post(s.clerk, "/api/v1/staff/sheets/print", map[string]any{"motion_ids": []string{published.Text("id")}}).Want(200)
+		voter, _ := homeOf(s.voters(published.Text("id"))[0])
+		s.Put(s.clerk, path+"/ballots/"+voter, object{"channel": "paper", "choice": "agree", "signed_on": s.today()}).Want(200)
 		if !unlogged() {
 			t.Error("no warning of the empty receipt log")
 		}

@@ -77,8 +77,8 @@ func TestTheClockGivesNoResultWhileTypedFormsWait(t *testing.T) {
 			apitest.Check(t, d.Voting.SealDue(t.Context()))
 			d.wantText(d.Get(d.clerk, d.path).Text("status"), "counting")
 		}
-		d.Get(d.clerk, staffAPI+"inbox").Has("有 18 张征询表已录入，还没有计入").Lacks("封存", "纸质票")
-		d.Get(d.clerk, staffAPI+"todo").Has("papers_unlogged", `"is_poll":true`, "出结果")
+		d.Get(d.clerk, staffAPI+"inbox").Has("18 张征询表在截止后录入").Lacks("封存", "纸质票")
+		d.Get(d.clerk, staffAPI+"todo").Has("18 张征询表在截止后录入", "出结果", `"overdue":1`)
 
 		line := d.Post(d.clerk, d.path+"/receipts", object{"way": "box", "place": "门厅", "sheets": 18,
 			"collectors": []string{"甲某", "乙某"}, "received_at": received}).Want(201).Text("id")
@@ -89,7 +89,7 @@ func TestTheClockGivesNoResultWhileTypedFormsWait(t *testing.T) {
 	})
 }
 
-func TestTheClockWaitsForASecondCheckButNotForALatePaperOrInAnOwnersVote(t *testing.T) {
+func TestTheClockWaitsForASecondCheckOrALineButNotForALatePaper(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct {
 		terms, paper object
@@ -97,7 +97,7 @@ func TestTheClockWaitsForASecondCheckButNotForALatePaperOrInAnOwnersVote(t *test
 	}{
 		"unchecked":   {object{"paper_check": "double"}, nil, "counting"},
 		"late":        {nil, object{"choice": "invalid", "invalid_reason": "late"}, "closed"},
-		"owners vote": {object{"kind": "ordinary"}, object{}, "closed"},
+		"owners vote": {object{"kind": "ordinary"}, object{}, "counting"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -129,29 +129,33 @@ func TestFormsTypedBeforeTheCloseDoNotHideAnUnfinishedPile(t *testing.T) {
 		for i := range 4 {
 			d.Put(d.clerk, d.ballotPath(10+i), paper).Want(200)
 		}
-		d.Get(d.clerk, d.path).Has(`"papers_unentered":6`)
-		d.Get(d.clerk, d.path+"/seal-preflight").Has("还有 6 张收到的征询表没有录入")
-		d.Get(d.clerk, staffAPI+"todo").Has("papers_unentered")
+		d.wantMatters(d.motion, "papers_unentered 6")
+		d.Get(d.clerk, staffAPI+"todo").Has("6 张征询表登记了还没录入")
 		d.waitUntil(24 + 9)
 		apitest.Check(t, d.Voting.RemindOfMatters(t.Context()))
-		d.Get(d.clerk, staffAPI+"inbox").Has("有 6 张收到的征询表没有录入", "最迟等到")
+		d.Get(d.clerk, staffAPI+"inbox").Has("6 张征询表登记了还没录入", "推迟一周")
 
 		for i := range 6 {
 			d.Put(d.clerk, d.ballotPath(14+i), paper).Want(200)
 		}
-		d.Get(d.clerk, d.path).Has(`"papers_unentered":0`)
-		d.Get(d.clerk, d.path+"/seal-preflight").Want(200).Lacks("papers_unentered")
+		d.wantMatters(d.motion)
 	})
 }
 
-func TestAResultByHandReportsTheFormsThatItLeftOut(t *testing.T) {
+func TestOneClerkWritesOffAPollsForms(t *testing.T) {
 	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		d := openPoll(t, h, nil)
-		d.typeAfterTheClose(2)
-		d.Get(d.clerk, d.path+"/seal-preflight").Has("2 户的征询表在截止后录入")
+		received := d.Now()
+		voters := d.typeAfterTheClose(2)
+		d.wantMatters(d.motion, "receipt_missing 2")
+		line := d.Post(d.clerk, d.path+"/receipts", object{"way": "box", "place": "门厅", "sheets": 3,
+			"collectors": []string{"甲某", "乙某"}, "received_at": received}).Want(201).Text("id")
+		d.Post(d.clerk, d.path+"/receipts/"+line+"/papers", object{"voter_ids": voters}).Want(200)
+		d.wantMatters(d.motion, "papers_unentered 1")
+		d.Post(d.clerk, d.path+"/write-offs", object{"sheets": 1, "reason": "没写门牌"}).Want(200).Has(`"confirmed":true`)
 		d.Post(d.clerk, d.path+"/close", nil).Want(200)
-		d.Get(d.clerk, staffAPI+"inbox").Has("已出结果，当时有 2 张征询表已录入，还没有计入")
+		wantPrinted(t, d.Get(d.clerk, d.path+"/result.pdf"), "1张登记过的征询表没有录入，已核销", "没写门牌")
 	})
 }
 

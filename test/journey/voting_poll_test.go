@@ -178,13 +178,14 @@ func TestAnExtensionKeepsThePapersTypedAfterTheClose(t *testing.T) {
 			d.Put(d.clerk, d.ballotPath(home), withFields(paper, more)).Want(200)
 		}
 		d.Post(d.clerk, d.path+"/receipts/"+struck+"/strike", object{"reason": "记错"}).Want(200)
-		d.wantSealWarnings("receipt_missing")
+		d.wantMatters(d.motion, "receipt_missing 4")
 
 		d.extendPoll(d.clerk, d.hour(18)).Want(200)
 		entries := d.Get(d.clerk, d.path+"/entries").Want(200)
 		d.wantText(columnOfItems(entries, "state"), "[counted counted counted unconfirmed conflict counted]")
 		d.wantText(entries.At("items", 0, "scan_missing"), "<nil>")
-		d.wantSealWarnings("paper_conflict", "paper_no_longer_late")
+		d.wantSealWarnings("paper_conflict")
+		d.wantMatters(d.motion, "paper_no_longer_late 1")
 		d.Get(lateOwner, "/api/v1/inbox").Want(200).Has("延长到")
 		d.Put(d.clerk, d.ballotPath(3), withFields(paper, object{"signed_on": d.today(), "reason": "不再逾期"})).Want(200)
 		d.Post(d.clerk, d.ballotPath(5)+"/retraction", object{"reason": "录错户"}).Want(200)

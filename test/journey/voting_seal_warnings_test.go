@@ -18,7 +18,7 @@ func TestTheSealWarnsOfMissingPapersAndScans(t *testing.T) {
 		d.enterPaper(0)
 		d.Put(d.clerk, d.ballotPath(1), object{"channel": "paper", "choice": "agree", "signed_on": d.today(),
 			"scan_file_ids": []string{d.paperPicture(t)}}).Want(200)
-		d.Get(d.clerk, preflight).Want(200).Has("收票登记 3 张，只录入 2 张")
+		d.Get(d.clerk, preflight).Want(200).Has("1 张纸质票登记了还没录入")
 		d.enterPaper(2)
 		d.Get(d.clerk, preflight).Want(200).Lacks("papers_unentered")
 		d.wantWarning("papers_without_scan", "1栋101", "1栋103")

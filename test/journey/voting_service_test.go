@@ -42,7 +42,7 @@ func TestServiceNamesAndAnnouncesExactlyTheUnserved(t *testing.T) {
 		}
 		check := v.Get(v.clerk, v.path+"/seal-preflight").Want(200)
 		if at := slices.Index(warningCodes(check.At("warnings")), "unserved"); at < 0 ||
-			!slices.Equal(check.Items("warnings", at, "homes"), homes) || check.At("would_decide") != false {
+			!slices.Equal(check.Items("warnings", at, "homes"), homes) {
 			t.Fatalf("want %v: %s", homes, check.Raw)
 		}
 		if got := v.Get(v.clerk, v.path+"/service/voters?q="+url.QueryEscape(homes[0].(string))); got.Number("total") != 1 {

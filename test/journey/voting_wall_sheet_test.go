@@ -90,6 +90,7 @@ func TestAnIDNumberInAVoteIsWarnedOfAndMasked(t *testing.T) {
 			others := fmt.Sprintf("%s%s%s%s%s", d.Get(owner, "/api/v1/me/home").Want(200).Raw,
 				d.Get(owner, "/api/v1/inbox").Want(200).Raw, d.Get("", "/api/v1/public/codes/m:"+id).Want(200).Raw,
 				d.Get(d.clerk, path+"/kit").Want(200).Raw, printedWords(t, d.Get(d.clerk, path+"/authorisation.pdf")))
+			d.confirmNoneCame(id)
 			d.Post(d.clerk, path+"/close", object{"reason": "无人参与"}).Want(200)
 			shown = append(shown, printedWords(t, d.Get(d.clerk, path+"/result.pdf")))
 			for j, text := range shown {

@@ -99,8 +99,10 @@ func TestAnAcceptedAnswerWeighsAsAPaperAndIsNotShownToItsClerk(t *testing.T) {
 		later, _ := w.claim("later", 5, "己", "document", "verified")
 		w.cast(later, w.poll, 5, "oppose").Want(200)
 
+		w.wantMatters(w.poll, "answers_waiting 1")
+		w.decide("refuse", "refused", all[len(all)-1])
 		const words = "手机作答，社区核对后计入2份。核对通过的5份中，姓名与名册对不上的1份，后被工作人员撤回或改录的2份，" +
-			"后由已核实的住户更改的1份；另有不予计入或本人撤回的1份，未核对的1份。"
+			"后由已核实的住户更改的1份；另有不予计入或本人撤回的2份，未核对的0份。"
 		w.wantResult(2, 2, words, "1份由工作人员按征询表录入，其中1份没有扫描件")
 		w.Get(bound, "/api/v1/motions/"+w.poll+"/participation").Has(`"took_part":"paper","accepted":true`)
 		all[2].read("/me/bindings/" + all[2].request + "/answer?motion_id=" + w.poll).Has(`"outcome":"not_passed"`)
@@ -156,7 +158,7 @@ func TestAnswersAcceptedAfterTheCloseRestOnTheirOwnReceiptLine(t *testing.T) {
 		w.Wait(24 * time.Hour)
 		w.logStaffIn()
 		apitest.Check(t, w.Voting.RemindOfMatters(t.Context()))
-		w.Get(w.clerk, staffAPI+"inbox").Has("2 份手机作答未核对")
+		w.Get(w.clerk, staffAPI+"inbox").Has("2 份手机作答还没核对")
 		w.Get(w.clerk, staffMotion(w.poll)).Has(`"waiting_answers":2`)
 		w.Get(w.clerk, staffAPI+"checklists/"+w.poll).Has("answers_waiting", "/waiting-answers?motion="+w.poll)
 		w.Get(w.clerk, staffAPI+"board").Has(`"waiting_answers":2`, "核对手机作答").Lacks(`"close"`)
@@ -168,7 +170,7 @@ func TestAnswersAcceptedAfterTheCloseRestOnTheirOwnReceiptLine(t *testing.T) {
 		receipts := staffMotion(w.poll) + "/receipts"
 		line := w.Get(w.clerk, receipts).Has(`"total":1`, `"sheets":2`, `"collectors":[]`, `"received_at":"`+lastAt,
 			`"noted_at":"`+lastAt).Lacks("room").Text("items", 0, "id")
-		w.Get(w.clerk, staffMotion(w.poll)).Has(`"papers_unentered":0`)
+		w.Get(w.clerk, staffMotion(w.poll)).Lacks("papers_unentered")
 		w.Post(w.second, receipts+"/"+line+"/strike", object{"reason": "有误"}).Code(409, "receipt_of_answers")
 		w.typePaper(2, "oppose", object{"signed_on": answeredOn, "receipt_id": line}).Has(`"receipt_missing":true`)
 
@@ -202,7 +204,7 @@ func TestTwoClerksWhoAcceptAtOnceEnterOneAnswerForEachHome(t *testing.T) {
 	})
 }
 
-func TestAnAnswerThatRacesTheSealIsInTheResultOrTooLate(t *testing.T) {
+func TestAnAnswerThatRacesTheSealIsInTheResult(t *testing.T) {
 	t.Parallel()
 	eachNamesOnly(t, func(t *testing.T, w *namesOnly) {
 		var ids []string
@@ -210,6 +212,7 @@ func TestAnAnswerThatRacesTheSealIsInTheResultOrTooLate(t *testing.T) {
 			ids = append(ids, w.arrive(home, nil).choose("agree").id())
 		}
 		afterwards := w.arrive(6, nil).choose("agree")
+		w.typePaper(6, "agree", nil).Want(200)
 		w.passClose()
 		outcomes := make([]string, len(ids))
 		var all sync.WaitGroup
@@ -217,15 +220,15 @@ func TestAnAnswerThatRacesTheSealIsInTheResultOrTooLate(t *testing.T) {
 			all.Go(func() {
 				outcomes[i] = string(w.Post(w.second, waitingAnswers+"/decide", object{"accept": []string{id}}).Raw)
 			})
-			if i == 2 {
-				all.Go(func() { w.Post(w.clerk, staffMotion(w.poll)+"/close", object{}).Has(`"closed"`) })
-			}
+			all.Go(func() { w.Post(w.clerk, staffMotion(w.poll)+"/close", object{}) })
 		}
 		all.Wait()
+		w.Post(w.clerk, staffMotion(w.poll)+"/close", object{}) // unless one of those came last
 		w.decide("accept", "too_late", afterwards)
-		accepted := strings.Count(fmt.Sprint(outcomes), `"accepted"`)
-		late := strings.Count(fmt.Sprint(outcomes), `"too_late"`)
-		w.tally().Has(fmt.Sprintf(`"participating":{"heads":%d,`, accepted), fmt.Sprintf(`"undecided":%d,`, late+1))
+		if accepted := strings.Count(fmt.Sprint(outcomes), `"accepted"`); accepted != len(ids) {
+			t.Errorf("the answers are %v", outcomes)
+		}
+		w.tally().Has(`"status":"closed"`, `"participating":{"heads":7,`, `"undecided":1,`)
 		w.verifyResult(w.poll)
 	})
 }

@@ -201,7 +201,8 @@ func TestWaitingAnswersAndTheirRequestsExpire(t *testing.T) {
 		w.decide("refuse", "refused", w.arrive(2, object{"to_answer": false}).choose("agree"))
 		w.Do("DELETE", w.arrive(3, nil).choose("agree").token, "/api/v1/me", nil).Want(204)
 		w.wantList("201 ticked")
-		w.wantResult(1, 0)
+		w.typePaper(0, "agree", nil).Want(200) // so that the seal does not wait for her answer
+		w.wantResult(2, 0)
 		undecided.wantState("not_counted")
 		wantStored(0, "contents 1, accounts 3, names 1, requests 3")
 		undecided.read("/inbox").Has("没有单独计入")

@@ -82,7 +82,7 @@ func TestWaitingAnswersLastUntilTheSealInEitherOrderOfTheJobs(t *testing.T) {
 				all[0].token = w.Resident(all[0].openID)
 				all[0].wantState("waiting")
 				w.acceptAll(all)
-				w.Get(w.clerk, staffAPI+"inbox").Has("有 6 份手机作答未核对")
+				w.Get(w.clerk, staffAPI+"inbox").Has("6 份手机作答还没核对")
 				w.wantStatusByClock("closed")
 				w.tally().Has(`"outcome":"passed"`, `"undecided":0`)
 				w.verifyResult(w.poll)
@@ -91,22 +91,25 @@ func TestWaitingAnswersLastUntilTheSealInEitherOrderOfTheJobs(t *testing.T) {
 	}
 }
 
-func TestTheClockWaitsEightWeeksAndTheResultPrintsWhatWasLeft(t *testing.T) {
+func TestTheClockWaitsForAnswersWithoutLimit(t *testing.T) {
 	t.Parallel()
 	eachNamesOnly(t, func(t *testing.T, w *namesOnly) {
 		w.poll = w.put("变迁里", object{"door_list": true, "count_until": w.Now().Add(48 * time.Hour)})
 		all := w.answerAll(6, "agree")
-		for range 8 {
+		for range 10 {
 			w.wantStatusByClock("counting")
 			w.runJobs()
-			w.Get(w.clerk, staffMotion(w.poll)).Has(`"answers":6`, `"waits_until"`)
+			w.Get(w.clerk, staffMotion(w.poll)).Has(`"answers":6`)
 			w.Get(w.clerk, staffAPI+"todo").Has(`"count":6,"overdue":6`)
 		}
+		w.wantMatters(w.poll, "answers_waiting 6")
+		w.Get(w.clerk, boardPath).Has("6 份手机作答还没核对").Lacks(`"close"`)
+		w.acceptAll(all)
 		w.wantStatusByClock("closed")
-		w.runJobs()
-		w.Get(w.clerk, staffAPI+"inbox").Has("已出结果，当时有 6 份手机作答未核对")
+		w.verifyResult(w.poll, "出结果推迟70天")
+
+		w.exec(`UPDATE motions SET left_uncounted = '{"answers":6}' WHERE id = ?`, w.poll) // as 0.7.0 stored it
 		w.verifyResult(w.poll, "出结果时，有6份手机作答未核对")
-		all[0].wantLastMessage("没有单独计入")
 	})
 }
 
@@ -132,14 +135,14 @@ func TestTheClockWaitsForDeclaredForms(t *testing.T) {
 		d.Put(d.clerk, d.ballotPath(0), paper).Want(200)
 		d.Get(d.clerk, staffAPI+"board").Has(`"overdue":false`)
 		d.wantStatusByClock(2, "counting").Has(`"declared":17`)
-		d.Get(d.clerk, staffAPI+"inbox").Has("有 17 张收到的征询表没有录入")
-		d.wantPollStep("count_and_seal", "录入征询表").Has("有 17 张收到的征询表没有录入")
+		d.Get(d.clerk, staffAPI+"inbox").Has("17 张征询表登记了还没录入")
+		d.wantPollStep("count_and_seal", "录入征询表").Has("17 张征询表登记了还没录入")
 		d.Get(d.clerk, staffAPI+"board").Has(`"overdue":true`)
 
 		for i := 1; i < 18; i++ {
 			d.Put(d.clerk, d.ballotPath(i), paper).Want(200)
 		}
-		d.Get(d.clerk, d.path).Lacks("waits_until")
+		d.wantMatters(d.motion)
 		d.wantStatusByClock(7, "closed")
 		d.wantText(d.Get(d.clerk, d.path+"/tally").Text("outcome"), "passed")
 		d.wantSoundBundle(18)
@@ -157,7 +160,7 @@ func TestAClosedPollWithoutATypedFormLeadsToTheTyping(t *testing.T) {
 		d.waitUntil(72 + 9)
 		way := d.wantPollStep("count_and_seal", "录入征询表").Has("?do=enter_papers")
 		d.wantText(fmt.Sprint(way.At("next", "checklist", 1, "done"), way.At("next", "checklist", 1, "tickable")), "false true")
-		d.Get(d.clerk, d.path).Has(`"none_typed":true`).Lacks("waits_until")
+		d.Get(d.clerk, d.path).Has(`"none_typed":true`).Lacks("open_matters")
 		sayNoPapers()
 		d.wantPollStep("count_and_seal", "延长或出结果").Has("没有纸质的")
 
@@ -182,8 +185,9 @@ func TestAnExtensionEndsAPostponement(t *testing.T) {
 		d.wantStatusByClock(3, "counting")
 		d.Get(d.clerk, staffAPI+"board").Has(`"overdue":false`)
 		d.wantStatusByClock(1+7*7, "counting")
+		d.confirmNoneCame(d.motion)
 		d.wantStatusByClock(7, "closed")
-		wantPrinted(t, d.Get(d.clerk, d.path+"/result.pdf"), "出结果时，征询表已打印，一张也没有录入")
+		wantPrinted(t, d.Get(d.clerk, d.path+"/result.pdf"), "出结果推迟56天")
 	})
 }
 

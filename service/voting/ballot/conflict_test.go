@@ -113,10 +113,13 @@ func TestAConflictIsTheOwnersBeforeAnybodyChecks(t *testing.T) {
 		}
 		_, err = o.Ballots.ConfirmPaper(o.Ctx, Colleague, b.Motion.ID, b.Voters["1-1-2"])
 		o.Refuses(err, ballot.ErrNothingWaiting, "")
+		b.WantMatters("paper_unconfirmed 1")
+		_, err = o.Ballots.ConfirmPaper(o.Ctx, Colleague, b.Motion.ID, b.Voters["1-1-3"])
+		o.Must(err)
 		if tally := b.Finish(); tally.Totals.Agree.Heads != 2 || tally.Totals.Oppose.Heads != 1 {
 			t.Errorf("counted as %+v", tally.Totals)
 		}
-		if sealed := b.SealedResult(); sealed.Tally.Unconfirmed != 1 || sealed.Tally.Conflicts != 2 {
+		if sealed := b.SealedResult(); sealed.Tally.Unconfirmed != 0 || sealed.Tally.Conflicts != 2 {
 			t.Errorf("%d unconfirmed, %d conflicts are listed", sealed.Tally.Unconfirmed, sealed.Tally.Conflicts)
 		}
 	})
@@ -198,6 +201,7 @@ func TestAScrutineerChecksPapersButNotTheOwn(t *testing.T) {
 		o.Must(o.Authority.NameScrutineer(o.Ctx, Clerk, b.Motion.ID, binding(e.Of("1-1-3")))) // again
 		o.Must(o.Authority.RequireScrutineer(o.Ctx, e.Of("1-1-3"), b.Motion.ID))
 		o.Must(o.Authority.DismissScrutineer(o.Ctx, Clerk, b.Motion.ID, e.Of("1-1-3").ID))
+		b.CheckAllPapers()
 		b.Finish()
 		o.Refuses(o.Authority.DismissScrutineer(o.Ctx, Clerk, b.Motion.ID, e.Of("1-1-2").ID), motion.ErrClosed, "")
 		// Who checked papers is named though dismissed, who checked none is not.

@@ -59,6 +59,10 @@ func TestAPaperTypedAfterTheCloseCountsOnlyWithItsLineOfTheReceiptLog(t *testing
 
 		_, err = o.Ballots.StrikeReceipt(o.Ctx, Clerk, b.Motion.ID, noted, "登记错了")
 		o.Must(err)
+		b.WantMatters("papers_unentered 3", "receipt_missing 2")
+		b.RetractAndWant(Clerk, "1-1-2", "")
+		b.RetractAndWant(Clerk, "1-1-4", "")
+		b.WriteOff(5)
 		sealed := b.Finish()
 		if got := sealed.Totals; got.Agree.Heads != 1 || got.Oppose.Heads != 1 {
 			t.Errorf("its line struck, counted %+v", got)
@@ -82,6 +86,7 @@ func TestAVoteThatCountedBeforeLinesWereNeededVerifies(t *testing.T) {
 		if got := b.Enter("1-1-2", vote.Agree); got != vote.Unconfirmed {
 			t.Errorf("a later one stands %s", got)
 		}
+		b.RetractAndWant(Clerk, "1-1-2", "")
 		if sealed := b.Finish(); sealed.Totals.Agree.Heads != 1 || sealed.Papers != nil {
 			t.Errorf("%+v", sealed)
 		}
@@ -134,6 +139,9 @@ func TestPapersTypedBeforeTheCloseTakeTheSheetsOfTheirLine(t *testing.T) {
 		}
 		_, err = o.Ballots.StrikeReceipt(o.Ctx, Clerk, b.Motion.ID, line, "登记错了")
 		o.Must(err)
+		b.WantMatters("receipt_missing 2")
+		b.RetractAndWant(Clerk, "1-1-3", "")
+		b.RetractAndWant(Clerk, "1-1-4", "")
 		if got := b.Finish().Totals.Agree.Heads; got != 2 {
 			t.Errorf("without the line %d count, not the two that were typed in time", got)
 		}

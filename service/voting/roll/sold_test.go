@@ -2,7 +2,6 @@ package roll_test
 
 import (
 	"errors"
-	"fmt"
 	"io"
 	"strings"
 	"testing"

@@ -57,18 +57,44 @@ func On(receiptID string) func(*ballot.Paper) {
 }
 
 // Receive logs the arrival of the given number of paper ballots in the receipt log (收票登记), and returns the entry's id.
-// They are logged as received now or, if voting has closed, just before the close.
+// They are logged as received now or, if voting has closed, just before the close. The street logs them once a clerk
+// may not.
 func (b *Meeting) Receive(sheets int, collectors ...string) string {
 	b.T.Helper()
 	received := b.Time.Now()
 	if !received.Before(b.Motion.ClosesAt) {
 		received = b.Motion.ClosesAt.Add(-Millisecond)
 	}
-	line, err := b.Ballots.LogReceipt(b.Ctx, Clerk, ballot.NewReceipt{
+	by := Clerk
+	if b.Reread().IsLateForReceipts(b.Time.Now()) {
+		by = Street
+	}
+	line, err := b.Ballots.LogReceipt(b.Ctx, by, ballot.NewReceipt{
 		MotionID: b.Motion.ID, Way: "box", Place: "门厅", Sheets: sheets, Collectors: collectors, ReceivedAt: received,
+		Reason: "票箱刚找到",
 	})
 	b.Must(err)
 	return line.ID
+}
+
+// CheckAllPapers has a colleague confirm every paper that awaits its second check.
+func (b *Meeting) CheckAllPapers() {
+	b.T.Helper()
+	papers, _, err := b.Ballots.ListUnchecked(b.Ctx, b.Motion.ID, 0, 1000)
+	b.Must(err)
+	for _, p := range papers {
+		_, err := b.Ballots.ConfirmPaper(b.Ctx, Colleague, b.Motion.ID, p.VoterID)
+		b.Must(err)
+	}
+}
+
+// WriteOff writes off logged papers, with a colleague's confirmation.
+func (b *Meeting) WriteOff(sheets int) {
+	b.T.Helper()
+	m, err := b.Ballots.WriteOff(b.Ctx, Clerk, b.Motion.ID, sheets, "多数了")
+	b.Must(err)
+	_, err = b.Ballots.ConfirmWriteOff(b.Ctx, Colleague, b.Motion.ID, m.WriteOffs[len(m.WriteOffs)-1].ID)
+	b.Must(err)
 }
 
 // WantMatters asserts the vote's open matters, each written as its code and count.
