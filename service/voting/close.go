@@ -71,6 +71,8 @@ func (s *Service) maySeal(caller model.Caller, m *model.Motion, reason string) e
 		return motion.ErrNotOpen
 	case status == model.StatusClosed, status == model.StatusCancelled:
 		return motion.ClosedError(m)
+	case m.HoldReason == model.HoldDenialOpen:
+		return nil // The denial is an open matter, and Seal names it with the others.
 	case m.HoldReason != "":
 		return mayDecideHold(caller, m, reason)
 	case !now.Before(m.ClosesAt):

@@ -8,6 +8,7 @@ import (
 	"gongdi/model"
 	"gongdi/service/voting/assembly"
 	"gongdi/service/voting/ballot"
+	"gongdi/service/voting/motion"
 	"gongdi/service/voting/roll"
 )
 
@@ -103,7 +104,8 @@ func (s *Service) checkProxies(ctx context.Context, m *model.Motion) (warnings [
 
 const (
 	loggedAndCounted = `SELECT COUNT(*) AS counted, (SELECT COALESCE(SUM(sheets), 0) FROM paper_receipts
-WHERE motion_id = @motion AND struck_at IS NULL) AS logged
+WHERE motion_id = @motion AND struck_at IS NULL) AS logged,
+(SELECT ` + motion.VotersEntered + ` FROM motions m WHERE m.id = @motion) AS entered
 FROM roll_voters v JOIN ballots b ON b.motion_id = v.motion_id AND b.voter_id = v.id AND b.version = v.current_version
 WHERE v.motion_id = @motion AND b.signed_on <> '' AND b.word = ''`
 	typedLateOf = labelsOf + `EXISTS (SELECT 1 FROM ballots b WHERE b.motion_id = v.motion_id AND b.voter_id = v.id
@@ -114,16 +116,16 @@ AND b.version = v.current_version AND b.receipt_id <> '')` + byPosition
 // have left their logged sheets to papers that were typed after the close.
 func (s *Service) checkReceiptLog(ctx context.Context, m *model.Motion) ([]SealWarning, error) {
 	db := s.DB.Read(ctx)
-	var papers struct{ Counted, Logged int64 }
+	var papers struct{ Counted, Logged, Entered int64 }
 	if err := db.Raw(loggedAndCounted, map[string]any{"motion": m.ID}).Scan(&papers).Error; err != nil {
 		return nil, fmt.Errorf("count the papers of motion %s: %w", m.ID, err)
 	}
-	if papers.Counted <= papers.Logged {
-		return nil, nil
-	}
-	if papers.Logged == 0 {
+	if papers.Logged == 0 && papers.Entered > 0 {
 		return []SealWarning{{Code: "receipt_log_empty",
 			Message: "本次表决使用了纸质票，但收票登记为空，无法证明纸质票的份数和收到时间。请先补登，封存后不能再登记"}}, nil
+	}
+	if papers.Counted <= papers.Logged {
+		return nil, nil
 	}
 	var homes []string
 	if err := db.Raw(typedLateOf, m.ID).Scan(&homes).Error; err != nil {

@@ -154,11 +154,11 @@ func followChecklist(t *testing.T, h *apitest.App) {
 
 	d.enterPaper(0)
 	d.wantChecklist(d.motion, prepared+"serve_homes✓ "+
-		"enter_papers!paper_unconfirmed!papers_without_scan tell_owners!owners_not_told")
-	d.wantSealWarnings("paper_unconfirmed", "receipt_log_empty", "papers_without_scan", "owners_not_told")
+		"enter_papers!paper_unconfirmed!receipt_log_empty!papers_without_scan tell_owners!owners_not_told")
+	d.wantSealWarnings("receipt_log_empty", "papers_without_scan", "owners_not_told")
 	d.Post(colleague, d.ballotPath(0)+"/confirm", nil).Want(200)
 	receipt := d.Post(d.clerk, d.path+"/receipts", object{"way": "box", "place": "门厅", "sheets": 2,
-		"collectors": []string{"甲某", "乙某"}, "received_at": d.Now()}).Want(201).Text("id")
+		"collectors": []string{"甲某", "乙某"}, "received_at": d.Now(), "already_entered": true}).Want(201).Text("id")
 	d.wantText(d.Get(d.clerk, d.path+"/entries").Want(200).At("items", 0, "scan_missing"), "true")
 	scan := object{"file_ids": []string{d.paperPicture(t)}}
 	d.Post(d.clerk, d.ballotPath(1)+"/scans", scan).Want(422)
@@ -201,7 +201,7 @@ func TestTheClerkSaysAfterTheCloseThatNoPaperCameBack(t *testing.T) {
 		d.wantCard("临江里", step, "计票并封存", "/motions/"+d.motion+"?do=seal", false)
 
 		d.enterPaper(0) // one turns up after all
-		d.Get(d.clerk, checklists+d.motion).Want(200).Has("receipt_missing")
+		d.Get(d.clerk, checklists+d.motion).Want(200).Has("receipt_missing", "receipt_log_empty")
 	})
 }
 

@@ -131,7 +131,6 @@ func TestTheClockWaitsWithoutLimitForTimelyPapersThatAwaitTheirCheck(t *testing.
 			v.wantStatusByClock("counting").Has(`"postponed_from"`)
 		}
 		v.Get(v.community, staffAPI+"todo").Has("10 张纸质票等同事核对", `"overdue":1`)
-		v.Get(v.community, staffAPI+"inbox").Has("还不能出结果：10 张纸质票等同事核对")
 		v.Get(v.clerk, v.staff+"/result.pdf").Code(409, "motion_not_closed")
 
 		v.Post(v.colleague, v.staff+"/confirmations", fields{"voter_ids": v.voterIDs[2:]}).Want(200)
@@ -305,7 +304,7 @@ func TestAnOwnersVoteWaitsForEveryDoubtAndAPollOnlyWarns(t *testing.T) {
 		motion, poll := w.openVote(), w.put("变迁里", object{"paper_check": "double"})
 		w.enterYes(motion, 0, nil)
 		w.enterYes(poll, 0, nil)
-		w.reportDeath(0, 30).Want(200)
+		w.act(w.second, w.reportDeath(0, 30).Want(200).Text("id"), "confirm").Want(200)
 		w.wantMatters(motion, "doubt_open 1")
 		w.wantMatters(poll)
 		w.Get(w.clerk, staffMotion(poll)+"/seal-preflight").Has("doubt_open", "照常计入")

@@ -81,7 +81,7 @@ func TestAnAcceptedAnswerWeighsAsAPaperAndIsNotShownToItsClerk(t *testing.T) {
 		all = append(all, w.arrive(3, object{"name": "测试庚"}).choose("agree"))
 		w.decide("accept", "accepted accepted accepted accepted accepted", all...)
 		w.decide("refuse", "refused", w.arrive(4, nil).choose("agree"))
-		w.arrive(6, nil).choose("agree")
+		last := w.arrive(6, nil).choose("agree")
 
 		w.Get(w.clerk, staffAPI+w.ballotOf(w.poll, 0)).Has(`"own":false`, `"own_acceptance":true`).Lacks("agree")
 		w.Get(w.clerk, staffMotion(w.poll)+"/entries").Has(`"accepted":true`).Lacks("scan_missing")
@@ -100,7 +100,7 @@ func TestAnAcceptedAnswerWeighsAsAPaperAndIsNotShownToItsClerk(t *testing.T) {
 		w.cast(later, w.poll, 5, "oppose").Want(200)
 
 		w.wantMatters(w.poll, "answers_waiting 1")
-		w.decide("refuse", "refused", all[len(all)-1])
+		w.decide("refuse", "refused", last)
 		const words = "手机作答，社区核对后计入2份。核对通过的5份中，姓名与名册对不上的1份，后被工作人员撤回或改录的2份，" +
 			"后由已核实的住户更改的1份；另有不予计入或本人撤回的2份，未核对的0份。"
 		w.wantResult(2, 2, words, "1份由工作人员按征询表录入，其中1份没有扫描件")
