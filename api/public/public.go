@@ -63,6 +63,7 @@ type motionBody struct {
 	ClosesAt   time.Time                `json:"closes_at"`
 	EndedEarly *time.Time               `json:"ended_early_at,omitempty" doc:"when the office ended the voting, if it did so before closes_at"`
 	CountUntil time.Time                `json:"count_until"`
+	Postponed  bool                     `json:"postponed,omitempty" doc:"true if the result has had to wait beyond the first end of counting; count_until then does not say when it will come"`
 	Cancelled  *votebody.Cancelled      `json:"cancelled,omitempty"`
 	Hold       api.Maybe[votebody.Hold] `json:"hold" doc:"the reason why sealing the result is on hold (暂缓封存) until the street decides; null if there is no hold"`
 	RollDigest string                   `json:"roll_sm3"`
@@ -131,7 +132,7 @@ func (h *handlers) showMotion(ctx context.Context, in *struct {
 		At:      *at, Kind: m.Kind, Subject: m.Subject, TakesWaitingAnswers: m.TakesWaitingAnswers(),
 		Scope: scopeBody{Type: m.ScopeType, Label: m.ScopeLabel}, Convener: m.Convener,
 		Status: m.StatusAt(h.Voting.Now()), OpensAt: m.OpensAt, ClosesAt: m.ClosesAt,
-		EndedEarly: m.EndedEarlyAt(), CountUntil: m.CountUntil,
+		EndedEarly: m.EndedEarlyAt(), CountUntil: m.CountUntil, Postponed: m.PostponedFrom != nil,
 		Cancelled:  votebody.CancelledAt(m.CancelledAt, m.CancelReason),
 		RollDigest: m.RollDigest, HowToBind: m.Reword(h.howToBind()), Hold: votebody.HoldOf(m), Agenda: votebody.AgendaOf(m),
 	}

@@ -288,6 +288,9 @@ func (h *handlers) addVoteTasks(ctx context.Context, r homeReader, motions []mod
 func newVoteTask(m *model.Motion, do string, homes []model.RollProperty, end time.Time) taskBody {
 	m = m.Masked()
 	task := taskBody{Type: "motion", ID: m.ID, Do: do, Title: m.Title, Question: m.Question, EndsAt: &end}
+	if m.PostponedFrom != nil { // The result comes as soon as the office has finished, on no known day.
+		task.EndsAt = nil
+	}
 	for _, home := range homes {
 		task.Homes = append(task.Homes, home.Label)
 	}

@@ -41,6 +41,7 @@ type motionBody struct {
 	ClosesAt    time.Time                `json:"closes_at"`
 	EndedEarly  *time.Time               `json:"ended_early_at,omitempty" doc:"when the office ended voting, if it did so before closes_at"`
 	CountUntil  time.Time                `json:"count_until"`
+	Postponed   bool                     `json:"postponed,omitempty" doc:"true if the result has had to wait beyond the first end of counting; count_until then does not say when it will come"`
 	Cancelled   *votebody.Cancelled      `json:"cancelled,omitempty"`
 	Hold        api.Maybe[votebody.Hold] `json:"hold" doc:"the hold (暂缓封存) that keeps the result from being sealed until the street office decides"`
 	WhyNot      string                   `json:"why_not,omitempty" doc:"why the caller, although an owner, has no vote in the motion; returned when a single motion is read, not in lists"`
@@ -326,7 +327,7 @@ func (h *handlers) newMotionBody(caller model.Caller, m *model.Motion, mine []ba
 		Scope: scopeBody{Type: m.ScopeType, ID: m.ScopeID, Label: m.ScopeLabel}, Convener: m.Convener,
 		Status: m.StatusAt(h.Voting.Now()), Rule: votebody.RuleOf(m.Rule()),
 		PublishedAt: m.PublishedAt, OpensAt: m.OpensAt, ClosesAt: m.ClosesAt,
-		EndedEarly: m.EndedEarlyAt(), CountUntil: m.CountUntil, Hold: votebody.HoldOf(m),
+		EndedEarly: m.EndedEarlyAt(), CountUntil: m.CountUntil, Postponed: m.PostponedFrom != nil, Hold: votebody.HoldOf(m),
 		Cancelled: votebody.CancelledAt(m.CancelledAt, m.CancelReason),
 		Roll:      rollBody{Heads: m.RollHeads, Area: m.RollArea, Digest: m.RollDigest},
 		Agenda:    votebody.AgendaOf(m),

@@ -592,7 +592,7 @@ func officeWords() map[string]WordList {
 			{"audio/webm", "录音"}, {"audio/ogg", "录音"},
 		}),
 		"deadline": listOf([]word[string]{
-			{"opens", "开始投票"}, {"closes", "截止"}, {"count_ends", "计票结束，封存结果"}, {"publicity_ends", "公示期满"},
+			{"opens", "开始投票"}, {"closes", "截止"}, {"count_ends", "都办完的自动封存"}, {"publicity_ends", "公示期满"},
 			{"objection_due", "异议答复期限"}, {"begins", "开会"}, {"problem_due", "问题整改期限"},
 			{"founding_due", "业委会筹建期限"}, {"renewal_due", "换届选举期限"},
 		}),

@@ -16,7 +16,7 @@ import (
 )
 
 // Tick ticks or unticks an item of a running vote's checklist. The item for entering papers says that none came (没有纸质的).
-// Before the close only the street office may say so, for an early seal.
+// Before the close only the street office may say so, for an early seal; any colleague may confirm it.
 func (s *Service) Tick(ctx context.Context, caller model.Caller, id string, c ticks.Change) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		m, err := s.LockMotion(tx, id)
@@ -27,10 +27,10 @@ func (s *Service) Tick(ctx context.Context, caller model.Caller, id string, c ti
 			return motion.ErrNotPublished
 		case !s.Doors.MayRecordService(m):
 			return motion.ClosedError(m)
-		case c.Code == way.EnterPapers && c.Done && s.Now().Before(m.ClosesAt) && caller.Role != model.RoleStreet:
-			return fault.InvalidField("body.done", m.Reword("截止后才能确认没有收回纸质票"))
 		case c.Code == way.EnterPapers && c.Done && m.FindNoneCame(s.Now()) != nil:
 			return s.confirmNoneCame(ctx, tx, caller, m)
+		case c.Code == way.EnterPapers && c.Done && s.Now().Before(m.ClosesAt) && caller.Role != model.RoleStreet:
+			return fault.InvalidField("body.done", m.Reword("截止后才能确认没有收回纸质票"))
 		}
 		if err := s.StoreTick(tx, caller, m, c); err != nil {
 			return err

@@ -64,14 +64,15 @@ type rollCorrectionBody struct {
 	Files        []string               `json:"file_ids"`
 	Answer       string                 `json:"answer,omitempty"`
 	ProposedAt   time.Time              `json:"proposed_at"`
+	Own          bool                   `json:"own" doc:"true if the caller proposed the correction, and so can withdraw it but not apply it"`
 	DecidedAt    *time.Time             `json:"decided_at,omitempty"`
 }
 
-func correctionOf(c roll.CorrectionView) rollCorrectionBody {
+func correctionOf(caller model.Caller, c roll.CorrectionView) rollCorrectionBody {
 	body := rollCorrectionBody{
 		ID: c.ID, Number: c.Number, Status: c.Status, Reason: c.Reason,
 		DigestBefore: c.DigestBefore, DigestAfter: c.DigestAfter, Files: c.Files, Answer: c.Answer,
-		ProposedAt: c.ProposedAt, DecidedAt: c.DecidedAt,
+		ProposedAt: c.ProposedAt, DecidedAt: c.DecidedAt, Own: c.ProposedBy == caller.ID,
 	}
 	for _, change := range c.Changes {
 		home := homeChangeBody{
@@ -99,7 +100,7 @@ func (h *handlers) proposeCorrection(ctx context.Context, in *struct {
 	if err != nil {
 		return nil, err
 	}
-	body := correctionOf(c)
+	body := correctionOf(api.Caller(ctx), c)
 	body.LostBallots = &c.LostBallots
 	return api.Answer(body), nil
 }
@@ -110,7 +111,9 @@ func (h *handlers) listCorrections(ctx context.Context,
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(api.AllOf(rows, correctionOf)), nil
+	return api.Answer(api.AllOf(rows, func(c roll.CorrectionView) rollCorrectionBody {
+		return correctionOf(api.Caller(ctx), c)
+	})), nil
 }
 
 // CorrectionPath holds the path parameters that identify a correction of a motion's voter roll (表决名册).

@@ -269,6 +269,7 @@ async function enterPaper(ballots, vote) {
   await pressAnyColour('收票登记', page.getByLabel('下一步'))
   await page.getByLabel('方式').selectOption('box')
   await enter(page, { 张数: '1', 地点: '门厅', 经手人: '甲某、乙某' })
+  await page.getByRole('checkbox', { name: '补登' }).check()
   await pressAnyColour('登记')
   await page.getByText('登记成功').waitFor()
   if (vote.paper_check === 'double') {

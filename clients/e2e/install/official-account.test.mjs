@@ -328,6 +328,8 @@ test('with a mini-program the printed code still works, and the unionid joins th
 })
 
 test('both ballots are counted, and the access log holds neither choice nor code', async () => {
+  for (const token of [clerk, await logInFirst('second')])
+    await ask('PUT', `/staff/checklists/${motion.id}/enter_papers`, { done: true }, token) // no printed ballot came back
   await ask('POST', `/staff/motions/${motion.id}/close`, { reason: '全体业主已投票' }, clerk)
   const tally = await ask('GET', `/staff/motions/${motion.id}/tally`, undefined, clerk)
   assert.equal(tally.agree.heads, 2)

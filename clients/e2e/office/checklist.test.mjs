@@ -7,7 +7,7 @@ import { choose } from './menus.mjs'
 import { call } from './staff.mjs'
 import { download, fill, inDays, inspect, makeEstate, openPicture, PICTURE, today } from './tasks.mjs'
 
-const at = deskOf('street')
+const at = deskOf('street', 'community')
 const staff = async (...request) => call(await office(), ...request)
 const lineOf = (page, code) => page.locator(`[data-line=${code}]`)
 const wantDone = (page, code) => page.locator(`[data-line=${code}].done`).waitFor()
@@ -82,6 +82,7 @@ test('what the seal would warn of is mended from the checklist', async () => {
   await page.getByRole('link', { name: '收票登记' }).click()
   await page.getByLabel('方式').selectOption('box')
   await fill(page, { 张数: '1', 地点: '门厅', 经手人: '甲某、乙某' })
+  await page.getByRole('checkbox', { name: '补登' }).check()
   await click('登记')
   await page.getByText('登记成功').waitFor()
 
@@ -93,7 +94,7 @@ test('what the seal would warn of is mended from the checklist', async () => {
   await send('取消表决')
 })
 
-test('where no paper came back, the clerk says so and is led to the seal', async () => {
+test('where no paper came back, two clerks say so and are led to the seal', async () => {
   const closesAt = new Date(Date.now() + 12_000)
   await publishVote(closesAt.toISOString())
   const items = (await staff('GET', motion + '/voters')).items.map(({ voter_id }) => ({ voter_id }))
@@ -102,9 +103,15 @@ test('where no paper came back, the clerk says so and is led to the seal', async
   await send('生成 PDF')
   await page.waitForTimeout(closesAt - Date.now())
   await at('street', '/estates/' + estate.id)
-  await page.getByRole('button', { name: '没有收回纸质票' }).waitFor()
+  await page.getByRole('link', { name: '没有收回纸质票' }).waitFor()
   await inspect(page, 'checklist-counting')
-  await page.getByRole('button', { name: '没有收回纸质票' }).click()
+  await page.getByRole('link', { name: '没有收回纸质票' }).click()
+  await page.getByRole('button', { name: '没有纸质的' }).click()
+  await page.getByText('请同事登录确认').waitFor()
+  const colleague = await at('community', motion)
+  await colleague.click('确认属实')
+  await colleague.page.getByText('已生效').waitFor()
+  await at('street', '/estates/' + estate.id)
   await page.getByRole('link', { name: '封存结果' }).click()
   await dialog.getByText('封存后结果不能更改').waitFor()
   await send('封存结果')

@@ -208,10 +208,11 @@ test('papers that were entered and checked without a receipt say so, and are att
   await checker.page.getByText('没有待您核对的纸质票').waitFor()
 
   await at('street', single.path)
-  await page.getByText('2 处房屋的纸质票在截止后录入，没有对应的收票登记').waitFor()
+  await page.getByText('2 张纸质票在截止后录入，还没有对应的收票登记').waitFor()
   await inspect(page, 'counting-vote')
   await at('street', '/today')
-  await page.getByRole('link', { name: '去办理：截止后录入的缺少收票登记' }).click()
+  await page.getByRole('row', { name: /修缮屋面.*还没有对应的收票登记/ }).getByRole('link').click()
+  await page.getByRole('link', { name: '补办登记' }).click()
   await clerk.click('补办开箱登记')
   await logBox(clerk, 2)
   await clerk.dialog.getByLabel(room(1)).waitFor()

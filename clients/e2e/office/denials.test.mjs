@@ -59,7 +59,8 @@ test('three forged papers are struck: of a bound owner, an unbound one, and one 
   let scansOpened = 0
   page.on('request', (request) => (scansOpened += request.url().includes('/scans/')))
   await choose(page, '更多', '提前封存')
-  await dialog.getByText('核实以前不能封存').waitFor()
+  await dialog.getByText('现在还不能封存').waitFor()
+  await dialog.getByText('1 户业主否认代录的票，尚未核实').waitFor()
   assert.equal(await dialog.getByRole('button', { name: '封存结果' }).count(), 0)
   await inspect(page, 'doubt-seal')
   await at('street', '/today')
@@ -148,10 +149,10 @@ test('a true paper that is denied after the close holds the seal, and stands', a
   await sleep(Date.parse(vote.count_until) - Date.now())
 
   const street = await at('street', '/motions/' + vote.id)
-  await street.page.getByText('系统随即封存').waitFor()
-  assert.equal(await street.page.getByRole('link', { name: '录入纸质票' }).count(), 0)
+  await street.page.getByText('1 户业主否认代录的票，尚未核实').waitFor()
+  await street.page.getByRole('link', { name: '录入纸质票' }).waitFor()
   await p.go('motion/detail?id=' + vote.id)
-  await p.sees('核实完就出结果')
+  await p.sees('核实完、数完票，才出结果')
   await savePicture(p.page, 'doubt-held')
   await street.click('核实')
   await inspect(street.page, 'doubt-held')

@@ -78,7 +78,8 @@ test('a running vote and a lift plan point out what has changed', async () => {
   await click('更正这一户：1栋1单元102')
   await fill(dialog, { 更正原因: '重复登记', 证明材料: PICTURE })
   await send('提出')
-  await page.getByRole('button', { name: '复核无误，更正' }).waitFor()
+  await page.getByText('请同事登录复核').waitFor()
+  assert.equal(await page.getByRole('button', { name: '复核无误，更正' }).count(), 0)
 
   await at('street', '/lifts/' + units[0].id)
   await page.getByText('方案仍按原面积分摊').waitFor()

@@ -50,7 +50,7 @@ test('the code on a ballot paper opens its vote, also before the opening', async
   const { publish, owner } = await newEstate()
   const p = await phone(t, owner.openid)
   const vote = await publish(shed, 0)
-  t.after(() => seal(vote.id)) // other journeys take the newest open vote for the demo's
+  t.after(() => asClerk('POST', `/motions/${vote.id}/cancel`, { reason: '测试结束' })) // other journeys take the newest open vote for the demo's
   await p.go(await scanBallot(vote.id, [400, 105]))
   await p.tap(/^\s*同意/)
   await p.tap('提交：同意')

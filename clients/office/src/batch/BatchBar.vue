@@ -66,7 +66,7 @@ const polls = computed((): BoardItem[] => props.estates.filter((row) => row.poll
 const summary = computed((): string => {
   const states = {
     已截止: polls.value.filter(isClosed).length,
-    核对完手机作答才能出结果: polls.value.filter((row) => isClosed(row) && row.poll!.waiting_answers).length,
+    还不能出结果: polls.value.filter((row) => row.poll!.open_matters).length,
     进行中: polls.value.filter(({ poll }) => poll!.status === 'open').length,
     未开始: polls.value.filter(({ poll }) => poll!.status === 'scheduled').length,
   }

@@ -1,5 +1,4 @@
 import { api, type Schema } from '../api/client'
-import { Refusal } from '../api/refusal'
 import { hasPassed } from '../motions/hold'
 import { describeOwnPapers, IN_WORKING_DAYS } from '../polls/poll'
 import { fullDayAndTime } from '../words'
@@ -13,7 +12,7 @@ export interface PollForm {
   until: string // of an extension
 }
 
-const ANSWERS_WAIT = '还有手机作答没有核对，核对完才能出结果'
+const describeWait = (matters: string): string => `还不能出结果：${matters}。请到它的页面办完`
 
 const describeTurnout = (poll: Poll): string =>
   poll.lacking_heads ? `还差 ${poll.lacking_heads} 户` : '已达到参与比例'
@@ -29,24 +28,16 @@ function planExtension(poll: Poll, form: PollForm): Plan {
   }
 }
 
-const UNCOUNTED = ['receipt_missing', 'paper_unconfirmed', 'papers_unentered', 'papers_untyped']
-
-/**
- * A result is final. So one that would fail for its turnout, hangs on open ballots or leaves out forms needs a
- * tick of its own.
- */
+/** A result is final, so one that would fail for its turnout needs a tick of its own. */
 async function checkResult(poll: Poll): Promise<Omit<Plan, 'run'>> {
   const found = await send(() => api.GET('/api/v1/staff/motions/{id}/seal-preflight', byId(poll.motion_id)))
-  if (found.warnings.some(({ code }) => code === 'answers_waiting')) throw new Refusal(409, '', ANSWERS_WAIT)
   const warnings = found.warnings.map(({ message }) => message)
-  if (found.would_decide) warnings.push('这些票可能改变结果，请先到它的页面处理')
   if (poll.lacking_heads) warnings.unshift('参与不足，结果将是未通过。出结果后不能再延长')
-  const leavesOut = found.warnings.some(({ code }) => UNCOUNTED.includes(code))
   const own = found.own_papers ? '。' + describeOwnPapers(found.own_papers) : ''
   return {
     note: `${fullDayAndTime(poll.closes_at)}截止，${describeTurnout(poll)}${own}`,
     warnings,
-    isDoubtful: found.would_decide || leavesOut || poll.lacking_heads > 0,
+    isDoubtful: poll.lacking_heads > 0,
   }
 }
 
@@ -72,10 +63,11 @@ async function planResumption(poll: Poll, form: PollForm): Promise<Plan> {
     run: () => send(() => api.POST('/api/v1/staff/motions/{id}/resume', { ...byId(poll.motion_id), body })),
   }
   if (!hasPassed(poll.count_until)) return plan
+  if (poll.open_matters) return { ...plan, warnings: [describeWait(poll.open_matters)] }
   const { warnings = [], isDoubtful } = await checkResult(poll)
   return {
     ...plan,
-    warnings: ['录入期限已过，结束暂缓后立即出结果；还有没计入的，先推迟一周', ...warnings],
+    warnings: ['录入期限已过，结束暂缓后立即出结果', ...warnings],
     isDoubtful,
   }
 }
@@ -97,7 +89,7 @@ export const POLL_ACTIONS: Record<PollAction, Action> = {
 export function newPollBatch(action: PollAction, form: PollForm): Batch {
   async function plan({ estate_id }: Estate): Promise<Plan> {
     const row = await loadRow(estate_id)
-    if (action === 'close' && row.poll?.waiting_answers) return { note: ANSWERS_WAIT }
+    if (action === 'close' && row.poll?.open_matters) return { note: describeWait(row.poll.open_matters) }
     if (!row.poll?.actions.includes(action)) return { note: POLL_ACTIONS[action].skipped }
     return POLL_ACTIONS[action].plan(row.poll, form)
   }

@@ -3,10 +3,13 @@ import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
 import { session } from '../api/session'
 import ActionNote from '../parts/ActionNote.vue'
+import type { Matter } from '../seal/matters'
+import { omitMatters } from './checklist'
 import ChecklistRows from './ChecklistRows.vue'
 
 // The checklist on the page of its vote. It is loaded again whenever `version` changes.
-const props = defineProps<{ id: string; version?: unknown; note?: string }>()
+// It leaves out `shownMatters`, which the page names elsewhere.
+const props = defineProps<{ id: string; version?: unknown; note?: string; shownMatters?: Matter[] }>()
 const emit = defineEmits<{ changed: [] }>()
 const { data, failed, refresh } = useQuery(async () => {
   void props.version
@@ -26,7 +29,7 @@ function reload(): void {
     <h2>
       办理清单 <small>{{ note }}</small>
     </h2>
-    <ChecklistRows :id="id" of="motions" :lines="data.items" @changed="reload" />
+    <ChecklistRows :id="id" of="motions" :lines="omitMatters(data.items, shownMatters ?? [])" @changed="reload" />
   </section>
 </template>
 

@@ -7,7 +7,7 @@ import { fullDayAndTime } from '../words'
 import type { Line, Owner } from './checklist'
 import LineAction from './LineAction.vue'
 
-const props = defineProps<{ line: Line; of: Owner }>()
+const props = defineProps<{ id: string; line: Line; of: Owner }>()
 defineEmits<{ open: [form: string]; toggle: []; leave: [] }>()
 const MOST_HOMES = 4
 const COUNTED = ['unserved', 'papers_unentered'] // the line's figures say these already
@@ -18,6 +18,7 @@ const tickedBy = computed(() => {
   return staff && at ? `${staff.name}，${fullDayAndTime(at)}` : undefined
 })
 const warnings = computed(() => props.line.warnings?.filter((warning) => !COUNTED.includes(warning.code)) ?? [])
+// That takes two people, who say so on the vote's page.
 const saysNoneCame = computed(() => {
   const { code, tickable, done } = props.line
   return props.of === 'motions' && code === 'enter_papers' && tickable && !done
@@ -49,7 +50,7 @@ const nameHomes = (homes: string[]): string =>
     </span>
     <span v-else class="state soft" :title="tickedBy">
       {{ line.detail }}
-      <button v-if="saysNoneCame" type="button" class="link" @click="$emit('toggle')">没有收回纸质票</button>
+      <RouterLink v-if="saysNoneCame" :to="'/motions/' + id" @click="$emit('leave')">没有收回纸质票</RouterLink>
     </span>
     <LineAction
       v-if="line.button && line.link"

@@ -53,6 +53,7 @@ function close(): void {
     <ol>
       <ChecklistRow
         v-for="line in lines"
+        :id="id"
         :key="line.code"
         :line="line"
         :of="of"

@@ -17,6 +17,21 @@ export async function tick(
   await want(api.PUT('/api/v1/staff/checklists/{id}/{code}', { params, body }))
 }
 
+/**
+ * Returns the lines without the open matters, for a page that names those itself. A line that was about a matter stays
+ * only for its other warnings.
+ */
+export function omitMatters(lines: Line[], matters: Schema['StaffOpenMatterBody'][]): Line[] {
+  const codes: string[] = matters.map((matter) => matter.code)
+  return lines.flatMap((line): Line[] => {
+    const warnings = line.warnings?.filter((warning) => !codes.includes(warning.code)) ?? []
+    const awaitsBox = line.code === 'enter_papers' && codes.includes('papers_untyped')
+    if (!awaitsBox && warnings.length === (line.warnings?.length ?? 0)) return [line]
+    const progress = line.progress && { ...line.progress, lacking: undefined }
+    return warnings.length ? [{ ...line, warnings, progress, button: undefined, tickable: false }] : []
+  })
+}
+
 /** Requests the sheet that is posted at the stairwells. */
 export function loadNotice(of: Owner, id: string) {
   const params = { path: { id } }

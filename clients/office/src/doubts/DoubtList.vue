@@ -5,6 +5,7 @@ import { useQuery } from '../api/query'
 import { endingsVersion } from '../endings/endings'
 import LoadState from '../parts/LoadState.vue'
 import PageTurner from '../parts/PageTurner.vue'
+import { useAskedSection } from '../way/errand'
 import { CODES } from '../words'
 import DoubtCase from './DoubtCase.vue'
 import { describeAct, mayHandleDoubts, type Doubt } from './doubts'
@@ -18,6 +19,7 @@ const pageSize = isOfArea ? 20 : 5
 const page = ref(1)
 const openedId = ref('')
 const isUnfolded = ref(isOfArea)
+const section = useAskedSection('resolve_doubts')
 
 const { data, failed, refresh } = useQuery(async (): Promise<{ items: Doubt[]; total: number }> => {
   if (!isOfArea && !mayHandleDoubts()) return { items: [], total: 0 }
@@ -44,7 +46,7 @@ function toggle(doubt: Doubt, click: MouseEvent): void {
 </script>
 
 <template>
-  <section v-if="isOfArea || failed || data?.total" class="card doubts" aria-label="待核实">
+  <section v-if="isOfArea || failed || data?.total" ref="section" class="card doubts" aria-label="待核实">
     <h2 v-if="!isOfArea && isUnfolded">{{ page > 1 || items[0]?.status === 'open' ? '待核实' : '已核实' }}</h2>
     <LoadState :data="data" :failed="failed" @again="refresh">
       <p v-if="!data?.total">{{ onlyOpen ? '没有待核实的事项。' : '尚无存疑的投票或签字。' }}</p>

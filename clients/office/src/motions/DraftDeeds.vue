@@ -61,8 +61,8 @@ async function discard() {
       发布后不能修改内容和名册，已绑定的业主可在手机首页看到，其他业主须另行通知。
     </p>
     <p>
-      <b>{{ startWords(draft.opens_at) }}</b>，{{ fullDayAndTime(draft.closes_at) }} 截止。截止前收到的，可以录入到
-      {{ fullDayAndTime(preflight!.proposed_count_until) }}。
+      <b>{{ startWords(draft.opens_at) }}</b>，{{ fullDayAndTime(draft.closes_at) }} 截止。截止前收到的，请在
+      {{ fullDayAndTime(preflight!.proposed_count_until) }} 前录完。
     </p>
     <FrozenWording :id="id" />
     <p v-for="w in preflight!.warnings.filter((w) => REPEATED.includes(w.code))" :key="w.message" class="told">

@@ -66,7 +66,7 @@ const SHOWN = CODES.live_tally as Record<'participation' | 'full', string>
       <DoorListField v-model="draft.door_list" />
       <label class="w">{{ isPoll ? '交表地点' : '票箱地点' }}<input v-model="draft.ballot_box" maxlength="200" :placeholder="isPoll ? '印在公告和征询表上；默认为社区办公室' : '印在公告和表决票上；默认为召集人办公室'" /><span v-if="error('ballot_box')" class="late">{{ error('ballot_box') }}</span></label>
     </div>
-    <p class="hint">截止后至少留 {{ isPoll ? 10 : 3 }} 个工作日录入{{ paper }}<template v-if="countUntil">，{{ fullDayAndTime(countUntil) }} {{ isPoll ? '都已计入的自动出结果' : '封存结果' }}</template>。</p>
+    <p class="hint">截止后至少留 {{ isPoll ? 10 : 3 }} 个工作日录入{{ paper }}<template v-if="countUntil">，{{ fullDayAndTime(countUntil) }} 都办完的自动{{ isPoll ? '出结果' : '封存' }}</template>。</p>
   </section>
 </template>
 

@@ -7,14 +7,15 @@ import { useKept } from '../drafts/useKept'
 import ActionNote from '../parts/ActionNote.vue'
 import DateField from '../parts/DateField.vue'
 import { IN_WORKING_DAYS, nounOf, sealOf } from '../polls/poll'
+import { isSealWaiting } from '../seal/matters'
 import SealDialog from './SealDialog.vue'
 import { daysAhead } from './draft'
 import { fullInstant, hasPassed, type Motion } from './hold'
-import type { Tally } from './tally'
+import { describeMissedQuorum, type Tally } from './tally'
 
 // The three ways to end a hold. There is no form, so that Enter decides nothing.
 const props = defineProps<{ motion: Motion; tally: Tally; voided: number }>()
-const emit = defineEmits<{ decided: []; refused: [] }>()
+const emit = defineEmits<{ decided: []; changed: [] }>()
 const noun = nounOf(props.motion)
 const sealVerb = sealOf(props.motion)
 const params = { path: { id: props.motion.id } }
@@ -25,12 +26,7 @@ const kept = useKept(`hold ${props.motion.id} ${props.motion.hold?.from}`, { unt
 kept.open()
 const sealing = ref(false)
 
-// Invalid and voided ballots can make it undetermined, so the verdict is not foretold.
-const shortOf = computed(() => {
-  const short = props.tally.shortfall
-  const measures = [short?.quorum_heads && '人数', short?.quorum_area_m2 && '面积'].filter(Boolean)
-  return measures.length ? `参与${measures.join('和')}未达到规定比例，按现有票数不能通过。` : ''
-})
+const shortOf = computed(() => describeMissedQuorum(props.tally))
 
 const extend = useAction(async () => {
   const body = { closes_at: until.value, reason: reasons.value.extend.trim() }
@@ -48,7 +44,7 @@ const resume = useAction(async () => {
   <div class="cols decisions">
     <section v-if="!hasPassed(motion.count_until)" class="card">
       <h2>按原定时间继续</h2>
-      <p>截止时间不变，{{ fullInstant(motion.count_until) }} 自动{{ sealVerb }}。系统通知全体业主。</p>
+      <p>截止时间不变，计票到 {{ fullInstant(motion.count_until) }}，都办完的自动{{ sealVerb }}。系统通知全体业主。</p>
       <label class="reason">
         继续理由（必填，向业主公布）
         <textarea v-model="reasons.resume" rows="2" maxlength="500" placeholder="请说明不需要延长的依据" />
@@ -62,7 +58,7 @@ const resume = useAction(async () => {
       <h2>延长{{ noun }}</h2>
       <p>现有 {{ tally.participating.heads }} 户的投票继续有效，系统通知全体业主核对并补投。</p>
       <DateField v-model="until" time class="until" label="新的截止时间" />
-      <p class="hint">自动{{ sealVerb }}的时间按工作日顺延</p>
+      <p class="hint">计票期按工作日顺延</p>
       <label class="reason">
         延长理由（必填，向业主公布）
         <textarea v-model="reasons.extend" rows="2" maxlength="500" placeholder="请说明延长的原因" />
@@ -74,7 +70,11 @@ const resume = useAction(async () => {
         </button>
       </p>
     </section>
-    <section v-if="motion.allowed.includes('close')" class="card">
+    <section v-if="isSealWaiting(motion)" class="card">
+      <h2>按现有票数{{ sealVerb }}</h2>
+      <p>先办完“还不能出结果”里的事，才能{{ sealVerb }}。</p>
+    </section>
+    <section v-else-if="motion.allowed.includes('close')" class="card">
       <h2>按现有票数{{ sealVerb }}</h2>
       <p>仅按现有 {{ tally.participating.heads }} 户的投票计票，缺失的投票不再补录。</p>
       <p v-if="shortOf" class="late consequence">{{ shortOf }}</p>
@@ -95,7 +95,7 @@ const resume = useAction(async () => {
     :reason="reasons.seal.trim()"
     @close="sealing = false"
     @sealed="emit('decided')"
-    @refused="emit('refused')"
+    @changed="emit('changed')"
   />
 </template>
 

@@ -6,6 +6,7 @@ import { api, want, type Schema } from '../api/client'
 import { session } from '../api/session'
 import ActionNote from '../parts/ActionNote.vue'
 import MenuButton from '../parts/MenuButton.vue'
+import { isSealWaiting } from '../seal/matters'
 import { onAskedForm } from '../way/errand'
 import DecisionActions from './DecisionActions.vue'
 import MotionChanges from './MotionChanges.vue'
@@ -21,8 +22,9 @@ const may = (deed: Schema['StaffMotionBody']['allowed'][number]) => props.motion
 const conducts = session.member!.rights.includes('motions.conduct')
 const here = computed(() => '/motions/' + props.motion.id)
 const state = computed(() => (props.motion.hold && props.motion.status !== 'cancelled' ? 'held' : props.motion.status))
+const maySeal = computed(() => state.value === 'counting' && may('close') && !isSealWaiting(props.motion))
 
-onAskedForm(['seal'], () => (isSealing.value = state.value === 'counting' && may('close')))
+onAskedForm(['seal'], () => (isSealing.value = maySeal.value))
 
 const copy = useAction(async () => {
   const draft = await want(api.POST('/api/v1/staff/motions/{id}/copy', { params: { path: { id: props.motion.id } } }))
@@ -47,12 +49,12 @@ const copy = useAction(async () => {
   </MenuButton>
   <RouterLink v-if="state === 'scheduled' && conducts" class="button go" :to="here + '?tab=reach'">送达表决票</RouterLink>
   <RouterLink v-if="state === 'open' && may('enter_paper')" class="button go" :to="here + '/papers'">录入纸质票</RouterLink>
-  <button v-if="state === 'counting' && may('close')" class="go" @click="isSealing = true">封存结果</button>
+  <button v-if="maySeal" class="go" @click="isSealing = true">封存结果</button>
   <template v-if="state === 'closed' && may('export_result')">
     <RouterLink v-if="!motion.result_notice" class="button go" :to="'/notices/new?motion=' + motion.id">{{ motion.annulled ? '起草撤销公告' : '起草结果公示' }}</RouterLink>
     <RouterLink v-else-if="motion.result_notice.draft" class="button go" :to="`/notices/${motion.result_notice.id}/draft`">打开公示草稿</RouterLink>
     <RouterLink v-else class="button" :to="'/notices/' + motion.result_notice.id">查看结果公示</RouterLink>
   </template>
   <button v-if="state === 'cancelled' && may('copy')" class="go" :disabled="copy.busy.value" @click="copy.run">复制为新表决</button>
-  <SealDialog v-if="isSealing" :motion="motion" @close="isSealing = false" @sealed="emit('changed')" @refused="emit('changed')" />
+  <SealDialog v-if="isSealing" :motion="motion" @close="isSealing = false" @sealed="emit('changed')" @changed="emit('changed')" />
 </template>

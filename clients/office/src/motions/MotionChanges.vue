@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { api, want, type Schema } from '../api/client'
+import type { Schema } from '../api/client'
 import { session } from '../api/session'
 import { hasQuestions } from '../assemblies/questions'
-import DeedDialog from '../parts/DeedDialog.vue'
 import { isPoll, nounOf } from '../polls/poll'
+import CancelDialog from './CancelDialog.vue'
 import ExtendDialog from './ExtendDialog.vue'
 import ReceiptFinder from './ReceiptFinder.vue'
 import ScrutineerDialog from './ScrutineerDialog.vue'
@@ -13,16 +13,11 @@ import SilenceDialog from './SilenceDialog.vue'
 
 // What is seldom needed while a vote runs: entries of 更多.
 const props = defineProps<{ motion: Schema['StaffMotionBody']; lacksQuorum?: boolean }>()
-const emit = defineEmits<{ changed: [] }>()
+defineEmits<{ changed: [] }>()
 const asked = ref<'' | 'extend' | 'seal' | 'cancel' | 'scrutineers' | 'silence' | 'receipt'>('')
 const may = (deed: Schema['StaffMotionBody']['allowed'][number]) => props.motion.allowed.includes(deed)
 const noun = nounOf(props.motion)
 const findsReceipts = session.member!.rights.includes('paper.check')
-
-async function cancel(reason: string) {
-  await want(api.POST('/api/v1/staff/motions/{id}/cancel', { params: { path: { id: props.motion.id } }, body: { reason } }))
-  emit('changed')
-}
 </script>
 
 <template>
@@ -36,8 +31,6 @@ async function cancel(reason: string) {
   <ScrutineerDialog v-if="asked === 'scrutineers'" :id="motion.id" @close="asked = ''" />
   <SilenceDialog v-if="asked === 'silence'" :motion="motion" @close="asked = ''" @changed="$emit('changed')" />
   <ExtendDialog v-if="asked === 'extend'" :motion="motion" :lacks-quorum="lacksQuorum" @close="asked = ''" @changed="$emit('changed')" />
-  <SealDialog v-if="asked === 'seal'" :motion="motion" @close="asked = ''" @sealed="$emit('changed')" @refused="$emit('changed')" />
-  <DeedDialog v-if="asked === 'cancel'" :title="`取消这次${noun}？`" :deed="'取消' + noun" stay="不取消" reason="取消原因（向业主公布）" :run="cancel" @close="asked = ''">
-    <p>{{ motion.title }}，名册上 {{ motion.roll?.heads }} 户。取消后不能恢复，不产生{{ noun }}结果，已绑定的业主可在手机首页看到，其他业主须另行通知。</p>
-  </DeedDialog>
+  <SealDialog v-if="asked === 'seal'" :motion="motion" @close="asked = ''" @sealed="$emit('changed')" @changed="$emit('changed')" />
+  <CancelDialog v-if="asked === 'cancel'" :motion="motion" @close="asked = ''" @cancelled="$emit('changed')" />
 </template>

@@ -92,7 +92,7 @@ async function refresh() {
     :tally="tally"
     :voided="report.data.value?.voided ?? 0"
     @decided="emit('changed')"
-    @refused="report.refresh"
+    @changed="refresh"
   />
 </template>
 

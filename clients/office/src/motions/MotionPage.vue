@@ -18,6 +18,9 @@ import PhoneOffer from '../phones/PhoneOffer.vue'
 import { isPoll } from '../polls/poll'
 import PollPage from '../polls/PollPage.vue'
 import ReachTab from '../reach/ReachTab.vue'
+import { isSealWaiting } from '../seal/matters'
+import NotReadyCard from '../seal/NotReadyCard.vue'
+import PaperStatements from '../seal/PaperStatements.vue'
 import UnreleasedNote from '../system/UnreleasedNote.vue'
 import { daysLeft, fullDay, fullDayAndTime } from '../words'
 import DecisionState from './DecisionState.vue'
@@ -53,13 +56,14 @@ const steps = computed(() => {
     '草稿', fullDay(m.published_at ?? m.opens_at) + ' 公布',
     m.status === 'open' ? `投票中 · ${left > 0 ? `还有 ${left} 天` : '今天截止'}` : fullDay(m.opens_at) + ' 开始投票',
     m.closed_early ? '提前结束' : fullDay(m.closes_at) + ' 计票',
-    m.sealed_at ? fullDay(m.sealed_at) + ' 已封存' : fullDay(m.count_until) + ' 封存',
+    m.sealed_at ? fullDay(m.sealed_at) + ' 已封存' : m.postponed_from ? '办完后封存' : `预计${fullDay(m.count_until)} 封存`,
   ]
 })
 const isRunning = computed(() => STEPS.slice(0, 3).includes(motion.value?.status ?? ''))
 const sealNote = computed(() => {
   const m = motion.value
-  return m?.status === 'counting' && !m.hold ? `${fullDayAndTime(m.count_until)} 自动封存，届时未办完的票不计入结果` : undefined
+  const sealsItself = m?.status === 'counting' && !m.hold && !isSealWaiting(m)
+  return sealsItself ? `没有未办完的事项，${fullDayAndTime(m.count_until)} 自动封存` : undefined
 })
 const now = computed(() => 1 + STEPS.indexOf(motion.value?.status ?? ''))
 </script>
@@ -75,10 +79,12 @@ const now = computed(() => 1 + STEPS.indexOf(motion.value?.status ?? ''))
       <DecisionState :motion="motion" />
       <p v-if="motion.status === 'cancelled'" class="told">这次表决已经取消，没有结果。</p>
       <p v-else-if="motion.hold?.reason === 'denial_open'" class="told denied" role="status">
-        <b>暂缓封存</b>　有业主否认代录的票。街道或社区在“待核实”中办完最后一项否认，系统随即封存；其间不能延期，也不再录入纸质票。
+        <b>暂缓封存</b>　有业主否认代录的票。街道或社区在“待核实”中办完否认，其他事项也都办完，才能封存。其间不能延期；已登记的纸质票照常录入、核对。
       </p>
       <MotionHold v-else-if="motion.hold" :motion="motion" :hold="motion.hold" :tally="page.data.value.tally" @changed="page.refresh" />
       <StepBar v-else :steps="steps" :now="now" />
+      <NotReadyCard v-if="isSealWaiting(motion)" :class="{ below: motion.hold }" :motion="motion" :tally="page.data.value.tally" @changed="page.refresh" />
+      <PaperStatements v-else class="card stated" :motion="motion" @changed="page.refresh" />
       <ResultDoubts v-if="page.data.value.tally.doubts" :motion="motion" :doubts="page.data.value.tally.doubts" />
       <DoubtList :motion-id="motion.id" @changed="page.refresh" />
       <nav v-if="hasTabs" class="tabs" aria-label="本次表决">
@@ -88,7 +94,7 @@ const now = computed(() => 1 + STEPS.indexOf(motion.value?.status ?? ''))
         </RouterLink>
       </nav>
       <!-- Once the vote has ended, the checklist is a record of how the owners were told. -->
-      <ChecklistCard v-if="isRunning !== onReach" :id="motion.id" :version="motion" :note="sealNote" @changed="page.refresh" />
+      <ChecklistCard v-if="isRunning !== onReach" :id="motion.id" :version="motion" :note="sealNote" :shown-matters="isSealWaiting(motion) ? motion.open_matters : undefined" @changed="page.refresh" />
       <PhoneOffer v-if="['scheduled', 'open'].includes(motion.status)" :estate-id="motion.estate_id" :scope="motion.scope" />
       <ReachTab v-if="onReach" :motion="motion" @changed="page.refresh" />
       <AssemblyResult v-else-if="motion.status === 'closed' && hasQuestions(motion)" :motion="motion" :tally="page.data.value.tally" @changed="page.refresh" />
@@ -99,7 +105,7 @@ const now = computed(() => 1 + STEPS.indexOf(motion.value?.status ?? ''))
       <template v-if="!onReach">
         <MotionTurnout v-if="motion.status === 'closed'" :tally="page.data.value.tally" :closes-at="motion.closes_at" />
         <EndingList v-if="motion.status === 'closed'" class="endings" :of="motion.id" @changed="page.refresh" />
-        <RollCorrections v-if="readsRoll" :id="motion.id" :estate-id="motion.estate_id" :changes="motion.registry_changes" :there="motion.waiting?.roll_corrections ?? 0" :open="isRunning" @applied="page.refresh" />
+        <RollCorrections v-if="readsRoll" :id="motion.id" :estate-id="motion.estate_id" :changes="motion.registry_changes" :there="motion.waiting?.roll_corrections ?? 0" :open="isRunning" @changed="page.refresh" />
         <p v-if="motion.file_ids?.length" class="hint"><FileLinks :paths="motion.file_ids.map((file) => `/api/v1/staff/motions/${id}/files/${file}`)" words="附件" /></p>
         <p v-if="motion.silence_rule" class="hint">从多数规则（仅供参考）：《{{ motion.silence_rule.rule }}》{{ motion.silence_rule.clause }}，“{{ motion.silence_rule.quote }}”</p>
         <UnreleasedNote v-if="motion.allowed.includes('print_papers')" />
@@ -111,6 +117,6 @@ const now = computed(() => 1 + STEPS.indexOf(motion.value?.status ?? ''))
 <style scoped>
 .tabs { padding: 0 0 10px; border: 0; }
 .steps + .tabs { margin-top: -6px; }
-.denied { margin-bottom: 16px; }
-.endings { margin-top: 16px; }
+.denied, .stated { margin-bottom: 16px; }
+.endings, .below { margin-top: 16px; }
 </style>

@@ -24,8 +24,6 @@ const waiting = computed(() => {
   return [
     { count: of?.unserved, words: '户的表决票未送达，也未公告', link: linkToUnserved(props.motion.id), act: '查看名单' },
     bindings,
-    { count: of?.papers_unentered, words: '张纸质票已登记收票，待录入', link: here + '/papers', act: '去录入' },
-    { count: of?.papers_unlogged, words: '张纸质票待对应收票登记，尚未计入', link: here + '/receipts', act: '去对应' },
     { count: of?.papers, words: '张纸质票待第二人核对', link: here + '/checks', act: '去核对' },
     { count: of?.conflicts, words: '张纸质票与手机票不一致，待业主确认', link: here + '/conflicts', act: '查看' },
     { count: of?.disputes, words: '户共有人意见不一', link: here + '/conflicts', act: '查看' },

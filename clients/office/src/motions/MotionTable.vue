@@ -12,7 +12,7 @@ function whenWords(m: Motion): string {
   if (m.status === 'scheduled') return fullDay(m.opens_at) + '开始'
   if (m.status === 'open') return `${fullDay(m.closes_at)}截止，还有 ${daysLeft(m.closes_at)} 天`
   const seal = m.kind === 'willingness' ? '出结果' : '封存'
-  if (m.status === 'counting') return fullDay(m.count_until) + seal
+  if (m.status === 'counting') return `计票中，办完才能${seal}`
   return m.sealed_at ? fullDay(m.sealed_at) + seal : ''
 }
 

@@ -10,14 +10,16 @@ import FileField from '../parts/FileField.vue'
 import FileLinks from '../parts/FileLinks.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import HomeField from '../registry/HomeField.vue'
+import { useAskedSection } from '../way/errand'
 import { area, day } from '../words'
 
 // A published roll follows a mended registry only through a correction that one
 // person proposes and another applies.
 type Correction = Schema['StaffRollCorrectionBody']
 const props = defineProps<{ id: string; estateId: string; open: boolean; there: number; changes?: Schema['StaffRollChangesBody'] }>()
-const emit = defineEmits<{ applied: [] }>()
+const emit = defineEmits<{ changed: [] }>()
 const path = { id: props.id }
+const section = useAskedSection('check_roll')
 const made = ref(false)
 const corrections = useQuery(async () =>
   props.there || made.value ? want(api.GET('/api/v1/staff/motions/{id}/roll-corrections', { params: { path } })) : { items: [], total: 0 },
@@ -41,15 +43,17 @@ async function propose() {
   await want(api.POST('/api/v1/staff/motions/{id}/roll-corrections', { params: { path }, body }))
   made.value = true
   await corrections.refresh()
+  emit('changed')
 }
 const apply = useAction(async (correction_id: string) => {
   await want(api.POST('/api/v1/staff/motions/{id}/roll-corrections/{correction_id}/apply', { params: { path: { ...path, correction_id } } }))
   await corrections.refresh()
-  emit('applied')
+  emit('changed')
 })
 async function refuse(reason: string) {
   await want(api.POST('/api/v1/staff/motions/{id}/roll-corrections/{correction_id}/refuse', { params: { path: { ...path, correction_id: refused.value!.id } }, body: { reason } }))
   await corrections.refresh()
+  emit('changed')
 }
 const size = (m2: number | null) => (m2 === null ? '没有' : area(m2) + ' ㎡')
 </script>
@@ -59,7 +63,7 @@ const size = (m2: number | null) => (m2 === null ? '没有' : area(m2) + ' ㎡')
     <h2>已注销的房屋 <small>发布前经两人核实注销，不计入名册</small></h2>
     <p>{{ changes.retired_homes.join('、') }}</p>
   </section>
-  <section v-if="open || corrections.data.value?.total" class="card">
+  <section v-if="open || corrections.data.value?.total" ref="section" class="card">
     <h2>名册更正 <small>名册发布时固定；登记有误的，由一人提出、另一人复核后更正{{ applied ? `。已经更正 ${applied} 次` : '' }}</small><button v-if="open" class="link propose" @click="write()">提出更正</button></h2>
     <p v-for="d in toCorrect" :key="d.property_id" class="told"><b>{{ d.label }}</b>　{{ d.message }}。<button v-if="open" class="link" :aria-label="'更正这一户：' + d.label" @click="write(d)">更正这一户</button></p>
     <details v-if="changes?.renumbered.length">
@@ -69,7 +73,8 @@ const size = (m2: number | null) => (m2 === null ? '没有' : area(m2) + ' ㎡')
     <div v-for="c in proposed" :key="c.id" class="told">
       <p v-for="h in c.changes" :key="h.property_id"><b>{{ h.label }}</b>　{{ h.owners_before_masked || '没有' }}，{{ size(h.area_before_m2) }} → {{ h.owners_after_masked || '没有' }}，{{ size(h.area_after_m2) }}</p>
       <p class="soft">{{ day(c.proposed_at) }}提出：{{ c.reason }} <FileLinks :paths="c.file_ids.map((file) => `/api/v1/staff/motions/${id}/roll-corrections/${c.id}/files/${file}`)" /></p>
-      <p class="ends"><button @click="refused = c">不更正</button><button class="go" :disabled="apply.busy.value" @click="apply.run(c.id)">复核无误，更正</button></p>
+      <p v-if="c.own" class="ends"><span>请同事登录复核</span><button @click="refused = c">撤回</button></p>
+      <p v-else class="ends"><button @click="refused = c">不更正</button><button class="go" :disabled="apply.busy.value" @click="apply.run(c.id)">复核无误，更正</button></p>
     </div>
     <ActionNote :refused="apply.refused.value" />
     <FormDialog v-if="writing" title="提出名册更正" deed="提出" :run="propose" @close="writing = false">
@@ -79,11 +84,12 @@ const size = (m2: number | null) => (m2 === null ? '没有' : area(m2) + ' ㎡')
       <label class="w">更正原因（向业主公布）<input v-model="form.reason" required maxlength="500" placeholder="例如：不动产权证登记的面积不同" /></label>
       <FileField v-model="files" class="w" label="证明材料（照片或者 PDF）" />
     </FormDialog>
-    <DeedDialog v-if="refused" title="不更正名册？" deed="不更正" stay="返回" reason="原因" :run="refuse" @close="refused = undefined" />
+    <DeedDialog v-if="refused" :title="refused.own ? '撤回这项更正？' : '不更正名册？'" :deed="refused.own ? '撤回' : '不更正'" stay="返回" reason="原因" :run="refuse" @close="refused = undefined" />
   </section>
 </template>
 
 <style scoped>
 .told { margin-bottom: 8px; }
+.ends { align-items: center; }
 .propose { margin-left: auto; font-size: 13px; font-weight: 400; }
 </style>

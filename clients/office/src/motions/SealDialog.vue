@@ -1,40 +1,49 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
-import { api, want, type Schema } from '../api/client'
+import { computed } from 'vue'
+import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
-import { Refusal } from '../api/refusal'
 import DeedDialog from '../parts/DeedDialog.vue'
 import LoadState from '../parts/LoadState.vue'
 import OwnTotals from '../polls/OwnTotals.vue'
-import { isPoll, nounOf } from '../polls/poll'
+import { isPoll, type Motion } from '../polls/poll'
+import HomeNames from '../seal/HomeNames.vue'
+import { findRemedy, needsColleague } from '../seal/matters'
+import NoneCameButton from '../seal/NoneCameButton.vue'
+import PaperStatements from '../seal/PaperStatements.vue'
+import SealTurnout from '../seal/SealTurnout.vue'
 import { linkToUnserved } from '../service/service'
+import { describeMissedQuorum, loadCounted } from './tally'
 
-// Names what is still open, and whether it could turn the result.
-const props = defineProps<{ motion: Schema['StaffMotionBody']; reason?: string }>()
-const emit = defineEmits<{ close: []; sealed: []; refused: [] }>()
+// Shows the turnout and the warnings before the seal. While a matter is open it names that, and does not seal.
+const props = defineProps<{ motion: Motion; reason?: string }>()
+const emit = defineEmits<{ close: []; sealed: []; changed: [] }>()
 const params = { path: { id: props.motion.id } }
-const open = useQuery(() => want(api.GET('/api/v1/staff/motions/{id}/seal-preflight', { params })))
 const words = isPoll(props.motion)
-  ? { title: '现在出结果？', deed: '出结果', verb: '出结果', stay: '返回' }
-  : { title: '封存这次表决的结果？', deed: '封存结果', verb: '封存', stay: '暂不封存' }
-const FEW = 6
-const unfolded = ref('') // the code of the warning that shows all its homes
-const isFolded = (w: Schema['StaffSealPreflightBody']['warnings'][number]): boolean => w.homes.length > FEW && unfolded.value !== w.code
+  ? { title: '现在出结果？', deed: '出结果', verb: '出结果', stay: '返回', after: '出结果后', unit: '户' }
+  : { title: '封存这次表决的结果？', deed: '封存结果', verb: '封存', stay: '暂不封存', after: '封存后结果', unit: '套' }
 const DOUBTS = ['denial_open', 'doubt_open', 'candidate_in_doubt']
-const isDenied = computed(() => props.motion.kind !== 'willingness' && open.data.value?.warnings.some((w) => w.code === 'denial_open'))
-const hasWaitingAnswers = computed(() => open.data.value?.warnings.some((w) => w.code === 'answers_waiting'))
-const isBlocked = computed(() => isDenied.value || hasWaitingAnswers.value)
 
-async function seal(reason: string) {
-  if (isPoll(props.motion)) {
-    await open.refresh() // an open poll may have got an answer meanwhile
-    if (open.failed.value) throw open.failed.value
-    if (hasWaitingAnswers.value) throw new Refusal(409, '', '没有出结果：请先核对手机作答。')
-  }
+const { data, failed, refresh } = useQuery(async () => {
+  const [counted, preflight] = await Promise.all([
+    loadCounted(params.path.id),
+    want(api.GET('/api/v1/staff/motions/{id}/seal-preflight', { params })),
+  ])
+  return { ...counted, ...preflight }
+})
+const isWaiting = computed(() => !!data.value?.open_matters.length)
+const isEarly = computed(() => props.motion.status === 'open')
+const missedQuorum = computed(() => data.value && describeMissedQuorum(data.value.tally))
+
+async function reload(): Promise<void> {
+  emit('changed')
+  await refresh()
+}
+
+async function seal(reason: string): Promise<void> {
   try {
     await want(api.POST('/api/v1/staff/motions/{id}/close', { params, body: { reason: props.reason ?? reason } }))
   } catch (error) {
-    emit('refused') // the vote may be on hold now
+    await reload() // a matter may have opened, or the vote be on hold now
     throw error
   }
   emit('sealed')
@@ -42,22 +51,77 @@ async function seal(reason: string) {
 </script>
 
 <template>
-  <DeedDialog :title="isBlocked ? '现在还不能' + words.verb : words.title" :blocked="isBlocked" :deed="words.deed" :stay="words.stay" :reason="!reason && motion.status === 'open' ? `提前${words.verb}原因（载入结果公告）` : undefined" :run="seal" @close="$emit('close')">
-    <p v-if="!isBlocked">{{ motion.title }}。{{ motion.status === 'open' ? '投票立即结束。' : '' }}{{ isPoll(motion) ? '出结果后' : '封存后结果' }}不能更改。</p>
-    <LoadState :data="open.data.value" :failed="open.failed.value" @again="open.refresh">
-      <OwnTotals class="totals" :totals="open.data.value?.own_papers" />
-      <p v-for="w in open.data.value?.warnings" :key="w.message" class="told">{{ w.message }}<br /><small>{{ (unfolded === w.code ? w.homes : w.homes.slice(0, FEW)).join('、') }}{{ isFolded(w) ? `等 ${w.homes.length} ${isPoll(motion) ? '户' : '套'}` : '' }}</small>
-        <RouterLink v-if="w.code === 'unserved'" :to="linkToUnserved(motion.id)" @click="$emit('close')">查看名单</RouterLink>
-        <RouterLink v-else-if="w.code === 'answers_waiting'" :to="'/waiting-answers?motion=' + motion.id">去核对</RouterLink>
-        <RouterLink v-else-if="DOUBTS.includes(w.code)" to="/doubts" @click="$emit('close')">去核实</RouterLink>
-        <button v-else-if="isFolded(w)" type="button" class="link" @click="unfolded = w.code">显示全部</button>
-      </p>
+  <DeedDialog
+    :title="isWaiting ? '现在还不能' + words.verb : words.title"
+    :blocked="!data || isWaiting"
+    :deed="words.deed"
+    :stay="words.stay"
+    :reason="!reason && isEarly ? `提前${words.verb}原因（载入结果公告）` : undefined"
+    :run="seal"
+    @close="$emit('close')"
+  >
+    <LoadState :data="data" :failed="failed" @again="refresh">
+      <div v-if="data" class="findings">
+        <SealTurnout :tally="data.tally" :counts-area="!isPoll(motion)" />
+        <p v-if="missedQuorum" class="late">{{ missedQuorum }}</p>
+        <template v-if="isWaiting">
+          <div v-for="matter in data.open_matters" :key="matter.message" class="told" :data-matter="matter.code">
+            {{ matter.message }}
+            <span v-if="needsColleague(matter)" class="way">请同事登录核对</span>
+            <RouterLink v-else class="way" :to="findRemedy(motion, matter).link" @click="$emit('close')">
+              {{ findRemedy(motion, matter).words }}
+            </RouterLink>
+            <NoneCameButton
+              v-if="matter.code === 'papers_untyped' && !data.motion.none_came"
+              :id="motion.id"
+              class="link way"
+              @said="reload"
+            />
+            <small><HomeNames :homes="matter.homes" :unit="words.unit" /></small>
+          </div>
+        </template>
+        <template v-else>
+          <p>{{ motion.title }}。{{ isEarly ? '投票立即结束。' : '' }}{{ words.after }}不能更改。</p>
+          <OwnTotals :totals="data.own_papers" />
+        </template>
+        <PaperStatements :motion="data.motion" @changed="reload" />
+          <p v-for="warning in data.warnings" :key="warning.message" class="told">
+            {{ warning.message }}
+            <RouterLink
+              v-if="warning.code === 'unserved'"
+              class="way"
+              :to="linkToUnserved(motion.id)"
+              @click="$emit('close')"
+            >
+              查看名单
+            </RouterLink>
+            <RouterLink v-else-if="DOUBTS.includes(warning.code)" class="way" to="/doubts" @click="$emit('close')">
+              去核实
+            </RouterLink>
+            <small><HomeNames :homes="warning.homes" :unit="words.unit" /></small>
+          </p>
+      </div>
     </LoadState>
-    <p v-if="open.data.value?.would_decide" class="late">这些票可能改变{{ nounOf(motion) }}结果，请处理后再{{ words.verb }}。</p>
   </DeedDialog>
 </template>
 
 <style scoped>
-.told, .totals { margin-top: 8px; }
-.told a, .told .link { margin-left: 8px; text-decoration: underline; }
+.findings {
+  display: grid;
+  gap: 8px;
+  margin-bottom: 8px;
+}
+.told + .told {
+  margin-top: 0;
+}
+.told small {
+  display: block;
+}
+.told :deep(.way) {
+  margin-left: 8px;
+}
+a.way,
+.told :deep(.link) {
+  text-decoration: underline;
+}
 </style>

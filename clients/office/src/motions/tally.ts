@@ -20,6 +20,12 @@ export async function loadCounted(id: string) {
 export const findAgreeRate = ({ rule, rates }: Tally): Schema['Rate'] | undefined =>
   rule.agree_base === 'roll' ? rates.agree_of_roll : rates.agree
 
+/** Says that the turnout misses the quorum, if it does. Invalid ballots can leave the verdict open, so it names none. */
+export function describeMissedQuorum({ shortfall }: Tally): string {
+  const measures = [shortfall?.quorum_heads && '人数', shortfall?.quorum_area_m2 && '面积'].filter(Boolean)
+  return measures.length ? `参与${measures.join('和')}未达到规定比例，按现有票数不能通过。` : ''
+}
+
 /** A verdict after its caveat: 已撤销（原为通过）. */
 export const withCaveat = (tally: Tally, verdict: string): string =>
   tally.caveat ? `${CODES.caveat[tally.caveat]}（原为${verdict}）` : verdict

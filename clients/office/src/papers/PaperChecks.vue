@@ -7,6 +7,7 @@ import { session } from '../api/session'
 import ActionNote from '../parts/ActionNote.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
+import { countMatter } from '../seal/matters'
 import ChoiceKeys from './ChoiceKeys.vue'
 import { CHOICES, type Entry } from './choices'
 import CountingDesk from './CountingDesk.vue'
@@ -58,7 +59,7 @@ const OUTCOMES = {
   counted: '核对成功，已计入。', invalid: '核对成功，按无效票处理。', conflict: '已核对，待业主确认，尚未计入。', unconfirmed: '已核对，但缺少收票登记，尚未计入。',
 }
 const outcome = ref({ words: '', settled: true }) // of the paper before
-const unlogged = computed(() => motion.data.value?.waiting?.papers_unlogged)
+const unlogged = computed(() => countMatter(motion.data.value, 'receipt_missing'))
 const confirm = useAction(async () => {
   const late = paper.value!.invalid_reason === 'late'
   const { standing } = await want(api.POST('/api/v1/staff/motions/{id}/ballots/{voter_id}/confirm', { params: params.value }))

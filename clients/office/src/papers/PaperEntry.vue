@@ -9,6 +9,7 @@ import FormDialog from '../parts/FormDialog.vue'
 import MenuButton from '../parts/MenuButton.vue'
 import PageHead from '../parts/PageHead.vue'
 import ProgressLine from '../parts/ProgressLine.vue'
+import { countMatter } from '../seal/matters'
 import BoxDialog from './BoxDialog.vue'
 import CountingDesk from './CountingDesk.vue'
 import DifferentReadings from './DifferentReadings.vue'
@@ -17,7 +18,7 @@ import PaperForm, { type Entered } from './PaperForm.vue'
 import PaperView from './PaperView.vue'
 import { describeState } from './choices'
 import { storePicture, type Picture } from './pictures'
-import { findPileReceipt, loadReceipts } from './receipts'
+import { findLineToType, loadReceipts, LOGGED_BY_STREET, mayLogReceipts } from './receipts'
 import { usePile } from './usePile'
 
 const props = defineProps<{ id: string }>()
@@ -30,6 +31,7 @@ const receipts = useQuery(async () => {
   return log.filter((r) => !r.struck)
 })
 const late = computed(() => motion.data.value?.status === 'counting')
+const mayLog = computed(() => mayLogReceipts(motion.data.value))
 const route = useRoute()
 
 // The pile's line of the receipt log. After the close it is preselected, or the clerk is led to note it.
@@ -40,11 +42,11 @@ const stopPreselecting = watch([late, receipts.data], ([, log]) => {
   if (!late.value || !log) return
   stopPreselecting()
   const before = log.find((r) => r.room && r.id === sessionStorage.getItem(RECEIPT))
-  receipt.value = (before ?? findPileReceipt(log, motion.data.value!.closes_at))?.id ?? ''
-  openingBox.value = !receipt.value && !log.some((r) => r.way === 'box') && !route.query.voter
+  receipt.value = (before ?? findLineToType(log, motion.data.value!))?.id ?? ''
+  openingBox.value = mayLog.value && !receipt.value && !log.some((r) => r.way === 'box') && !route.query.voter
 })
 watch(receipt, (id) => sessionStorage.setItem(RECEIPT, id))
-const unlogged = computed(() => motion.data.value?.waiting?.papers_unlogged ?? 0)
+const unlogged = computed(() => countMatter(motion.data.value, 'receipt_missing'))
 async function boxClosed() {
   openingBox.value = false
   await Promise.all([receipts.refresh(), motion.refresh()])
@@ -109,7 +111,7 @@ onUnmounted(() => removeEventListener('keydown', key))
     <template #crumb><RouterLink to="/motions">表决</RouterLink> / <RouterLink :to="'/motions/' + id">{{ motion.data.value?.title }}</RouterLink></template>
     <button @click="(home = undefined), (finding = true)">按门牌查找</button>
     <MenuButton words="更多">
-      <button v-if="late && readsReceipts" @click="openingBox = true">开箱登记</button>
+      <button v-if="late && readsReceipts && mayLog" @click="openingBox = true">开箱登记</button>
       <RouterLink v-if="readsReceipts" class="button" :to="`/motions/${id}/receipts`">收票登记</RouterLink>
     </MenuButton>
     <RouterLink class="button" :to="'/motions/' + id">结束录入</RouterLink>
@@ -157,6 +159,7 @@ onUnmounted(() => removeEventListener('keydown', key))
       </section>
     </template>
     <DifferentReadings ref="readings" :motion-id="id" @correct="(voter) => form?.correct(voter)" />
+    <p v-if="!mayLog && !receipt" class="told">{{ LOGGED_BY_STREET }}</p>
     <p v-if="unlogged" class="told" role="alert">
       {{ unlogged }} 张票未计入：没有收票登记，或者超出了登记的张数。<RouterLink class="mend" :to="`/motions/${id}/receipts`">补办登记</RouterLink>
     </p>

@@ -1,4 +1,6 @@
 import { api, want, type Schema } from '../api/client'
+import { session } from '../api/session'
+import type { Motion } from '../polls/poll'
 import { dayAndTime, toInput } from '../words'
 
 export type Receipt = Schema['StaffReceiptBody']
@@ -17,6 +19,17 @@ export const findPileReceipt = (log: Receipt[], closesAt: string): Receipt | und
   log
     .filter((r) => r.room && (r.way === 'box' || Date.parse(r.noted_at) >= Date.parse(closesAt)))
     .sort((a, b) => Date.parse(b.noted_at) - Date.parse(a.noted_at))[0]
+
+/** The line to type against after the close: that of a pile, or else one whose papers are still to be typed. */
+export function findLineToType(log: Receipt[], motion: Motion): Receipt | undefined {
+  const awaitsTyping = motion.open_matters?.some((matter) => matter.code === 'papers_unentered')
+  return findPileReceipt(log, motion.closes_at) ?? (awaitsTyping ? log.filter((line) => line.room).pop() : undefined)
+}
+
+/** After the first end of an owners' vote's counting, only the street adds to the log. */
+export const mayLogReceipts = (motion?: Motion): boolean => !motion?.late_receipts || session.member!.role === 'street'
+
+export const LOGGED_BY_STREET = '原定计票期已过，新的收票登记须由街道办理。'
 
 /** What lay in a box that was closed at the deadline had come in just before it. */
 export const receivedBy = (instant: string, closesAt: string) =>

@@ -28,6 +28,8 @@ import hardHat from 'lucide-static/icons/hard-hat.svg?raw'
 import heading from 'lucide-static/icons/heading.svg?raw'
 import hourglass from 'lucide-static/icons/hourglass.svg?raw'
 import house from 'lucide-static/icons/house.svg?raw'
+import inbox from 'lucide-static/icons/inbox.svg?raw'
+import keyboard from 'lucide-static/icons/keyboard.svg?raw'
 import layers from 'lucide-static/icons/layers.svg?raw'
 import listChecks from 'lucide-static/icons/list-checks.svg?raw'
 import listOrdered from 'lucide-static/icons/list-ordered.svg?raw'
@@ -87,6 +89,8 @@ export const icons = {
   heading,
   hourglass,
   house,
+  inbox,
+  keyboard,
   layers,
   'list-checks': listChecks,
   'list-ordered': listOrdered,

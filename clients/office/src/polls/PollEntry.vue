@@ -7,7 +7,7 @@ import { useQuery } from '../api/query'
 import { asRefusal, type Refusal } from '../api/refusal'
 import { tick } from '../checklist/checklist'
 import PaperForm, { type Entered } from '../papers/PaperForm.vue'
-import { awaitsReceipt, findPileReceipt, type Receipt } from '../papers/receipts'
+import { awaitsReceipt, findLineToType, type Receipt } from '../papers/receipts'
 import RetractDialog from '../papers/RetractDialog.vue'
 import ActionNote from '../parts/ActionNote.vue'
 import BigFigure from '../parts/BigFigure.vue'
@@ -48,7 +48,8 @@ const isClosed = computed(() => props.motion.status === 'counting')
 const entered = computed(() => props.papers.filter((paper) => paper.state !== 'retracted' && !paper.accepted))
 const findPaper = (voterId: string): Paper | undefined => props.papers.find((paper) => paper.voter_id === voterId)
 const unlogged = computed(() => (isClosed.value && mayEnter.value ? entered.value.filter(awaitsReceipt) : []))
-const pileReceipt = computed(() => findPileReceipt(props.receipts, props.motion.closes_at)?.id ?? '')
+const line = computed(() => (isClosed.value ? findLineToType(props.receipts, props.motion) : undefined))
+const pileReceipt = computed(() => line.value?.id ?? '')
 const lacksLine = computed(() => isClosed.value && !pileReceipt.value && !pile.value)
 const asksFirst = computed(() => props.isOpened && lacksLine.value && !isCorrecting.value)
 const isDone = computed((): boolean => {
@@ -221,8 +222,10 @@ defineExpose({ openVoter })
         ref="receiptForm"
         :motion="motion"
         :papers="unlogged"
+        :logged="line"
         :takes-focus="false"
         @logged="beginPile"
+        @attached="resume"
       />
       <RetractDialog
         v-if="retracting"

@@ -108,7 +108,7 @@ onScopeDispose(() => {
     :changes="motion.registry_changes"
     :there="corrections"
     :open="!isSealed && !isCancelled"
-    @applied="refresh"
+    @changed="refresh"
   />
   <p v-if="attachments.length" class="hint"><FileLinks :paths="attachments" words="附件" /></p>
 </template>

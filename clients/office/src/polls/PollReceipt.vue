@@ -5,14 +5,15 @@ const lastCollectors = ['', ''] // the same two people go from estate to estate
 <script setup lang="ts">
 import { onMounted, reactive, ref } from 'vue'
 import { useAction } from '../api/action'
+import { describeReceipt, type Receipt } from '../papers/receipts'
 import ActionNote from '../parts/ActionNote.vue'
 import { attachForms, logPile, type Pile } from './pile'
 import type { Motion, Paper } from './poll'
 
 // The line of the receipt log for the forms that are typed after the close. With `papers` it is for those, which were
-// typed without one; otherwise it comes before the first of a pile.
-const props = defineProps<{ motion: Motion; papers: Paper[]; takesFocus: boolean }>()
-const emit = defineEmits<{ logged: [pile: Pile] }>()
+// typed without one; otherwise it comes before the first of a pile. `logged` is a line that they may belong to.
+const props = defineProps<{ motion: Motion; papers: Paper[]; logged?: Receipt; takesFocus: boolean }>()
+const emit = defineEmits<{ logged: [pile: Pile]; attached: [] }>()
 const pile = reactive({
   collectors: [...lastCollectors],
   place: props.motion.ballot_box || props.motion.convener || props.motion.scope.label!,
@@ -28,6 +29,12 @@ const log = useAction(async () => {
   Object.assign(lastCollectors, pile.collectors)
   await attachForms(props.motion, line.id, voterIds)
   emit('logged', pile)
+})
+
+const attach = useAction(async () => {
+  const voterIds = props.papers.map((paper) => paper.voter_id)
+  await attachForms(props.motion, props.logged!.id, voterIds)
+  emit('attached')
 })
 
 function focus(): void {
@@ -57,7 +64,11 @@ defineExpose({ focus })
       <label>收表地点<input v-model="pile.place" required maxlength="200" /></label>
       <button class="go" :disabled="log.busy.value">确认是截止前收到的</button>
     </div>
-    <ActionNote :refused="log.refused.value" />
+    <p v-if="logged && (logged.room ?? 0) >= papers.length">
+      已有一条登记：{{ describeReceipt(logged) }}。
+      <button type="button" :disabled="attach.busy.value" @click="attach.run">就是这一批，不另登记</button>
+    </p>
+    <ActionNote :refused="log.refused.value ?? attach.refused.value" />
   </form>
 </template>
 

@@ -7,11 +7,15 @@ import { session } from '../api/session'
 import type { Tally } from '../motions/tally'
 import { loadReceipts } from '../papers/receipts'
 import LoadState from '../parts/LoadState.vue'
+import { countMatter, isSealWaiting } from '../seal/matters'
+import NotReadyCard from '../seal/NotReadyCard.vue'
+import PaperStatements from '../seal/PaperStatements.vue'
 import { onAskedForm } from '../way/errand'
 import { count, fullDay, fullDayAndTime } from '../words'
 import type { Motion } from './poll'
 import PollEnding from './PollEnding.vue'
 import PollEntry from './PollEntry.vue'
+import PollExtension from './PollExtension.vue'
 import PollPosting from './PollPosting.vue'
 import PollResult from './PollResult.vue'
 import PollStep from './PollStep.vue'
@@ -21,14 +25,7 @@ import StepColumns from './StepColumns.vue'
 // A willingness poll is post, enter, result. One step is opened; who takes part stands beside them.
 const props = defineProps<{ motion: Motion; tally: Tally; refresh: () => Promise<void> }>()
 const STEPS: Record<string, number> = { post_notice: 1, enter_papers: 2, seal: 3 }
-const SHOWN_ELSEWHERE = [
-  'receipt_missing',
-  'denial_open',
-  'doubt_open',
-  'answers_waiting',
-  'papers_unentered',
-  'papers_untyped',
-]
+const SHOWN_ELSEWHERE = ['denial_open', 'doubt_open', 'answers_waiting', 'papers_unentered']
 const MOST_HOMES = 4
 const router = useRouter()
 const conducts = session.member!.rights.includes('motions.conduct')
@@ -64,12 +61,16 @@ async function reload(): Promise<void> {
 
 const posting = computed(() => work.data.value?.lines.find((line) => line.code === 'post_notice'))
 const warnings = computed(() => work.data.value?.lines.flatMap((line) => line.warnings ?? []) ?? [])
-const notes = computed(() => warnings.value.filter((warning) => !SHOWN_ELSEWHERE.includes(warning.code)))
+const isWaiting = computed(() => isSealWaiting(props.motion))
+const notes = computed(() => {
+  const onCard: string[] = isWaiting.value ? props.motion.open_matters!.map((matter) => matter.code) : []
+  return warnings.value.filter(({ code }) => !SHOWN_ELSEWHERE.includes(code) && !onCard.includes(code))
+})
 const onPaper = computed(() => work.data.value?.papers.filter((p) => p.state === 'counted' && !p.accepted).length)
 const typesFirst = computed((): boolean => {
-  const { uncounted, waiting_answers: answers, hold } = props.motion
-  if (uncounted?.declared) return true
-  return !!uncounted?.none_typed && !answers && !hold
+  const { uncounted, hold } = props.motion
+  if (uncounted?.declared || countMatter(props.motion, 'receipt_missing')) return true
+  return !!uncounted?.none_typed && !uncounted.answers && !hold
 })
 const may = (deed: Motion['allowed'][number]): boolean => props.motion.allowed.includes(deed)
 const mayEnd = computed(() => props.motion.status === 'counting' && !props.motion.hold && may('close'))
@@ -90,12 +91,9 @@ const ending = computed((): { title: string; detail: string } => {
   if (hold) return { title: '出结果', detail: '街道处理暂缓后办理' }
   if (status !== 'counting') return { title: '出结果', detail: fullDayAndTime(closesAt) + ' 截止后办理' }
   const lacking = props.tally.shortfall?.quorum_heads
-  const byClock = uncounted?.waits_until
-    ? `没办完的，最迟等到${fullDayAndTime(uncounted.waits_until)} 自动出结果。`
-    : `到${fullDayAndTime(countUntil)} 还未办理，将自动出结果。`
-  if (uncounted?.typed) return { title: `已截止，${count(uncounted.typed)} 张征询表还没有计入`, detail: byClock }
-  if (uncounted?.declared) return { title: `已截止，${count(uncounted.declared)} 张征询表还没有录入`, detail: byClock }
-  if (props.motion.waiting_answers) return { title: '已截止，先核对手机作答', detail: byClock }
+  const byClock = `到${fullDayAndTime(countUntil)} 还未办理，都办完的自动出结果。`
+  if (uncounted?.typed || uncounted?.declared || uncounted?.answers)
+    return { title: '已截止，还不能出结果', detail: '社区还有没办完的事，办完才能出结果。' }
   if (uncounted?.none_typed) return { title: '已截止，先录入征询表', detail: byClock }
   if (!lacking) return { title: '已截止，可以出结果', detail: byClock }
   return { title: `已截止，还差 ${count(lacking)} 户`, detail: (mayEnd.value ? '请延长或出结果。' : '') + byClock }
@@ -150,7 +148,11 @@ const nameHomes = (homes: string[]): string =>
         {{ note.message }}<small v-if="note.homes.length">（{{ nameHomes(note.homes) }}）</small>
         <RouterLink class="mend" :to="note.link">{{ note.button }}</RouterLink>
       </p>
-      <PollStep :number="3" v-bind="ending" :is-opened="opened === 3">
+      <PaperStatements v-if="!isWaiting" class="card" :motion="motion" @changed="reload" />
+      <NotReadyCard v-if="isWaiting" :motion="motion" :tally="tally" :number="3" :is-typing="opened === 2" @changed="reload">
+        <PollExtension v-if="mayEnd && may('extend')" :motion="motion" :tally="tally" is-quiet @extended="showStep(0, true)" />
+      </NotReadyCard>
+      <PollStep v-else :number="3" v-bind="ending" :is-opened="opened === 3">
         <template v-if="mayEnd && opened !== 3" #aside>
           <button class="link" @click="showStep(3)">{{ may('extend') ? '延长或出结果' : '去出结果' }}</button>
         </template>

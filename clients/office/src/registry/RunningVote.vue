@@ -27,10 +27,10 @@ const shownBuildings = computed(() => {
 })
 
 const term = computed((): [string, string] => {
-  const { hold, status, opens_at: opensAt, closes_at: closesAt, count_until: countUntil } = props.motion
+  const { hold, status, opens_at: opensAt, closes_at: closesAt } = props.motion
   if (hold) return ['暂缓' + sealOf(props.motion), '待街道处理']
   if (status === 'scheduled') return ['尚未开始', fullDayAndTime(opensAt) + ' 开始']
-  if (status === 'counting') return ['已截止', `${fullDayAndTime(countUntil)} ${sealOf(props.motion)}`]
+  if (status === 'counting') return ['已截止', '计票中，办完才能' + sealOf(props.motion)]
   const days = daysLeft(closesAt)
   return [days > 0 ? `还有 ${days} 天` : '今天截止', fullDayAndTime(closesAt) + ' 截止']
 })

@@ -14,7 +14,7 @@ const PAGES: Record<Deadline['type'], (id: string) => string> = {
 }
 const soon = (d: Deadline) => daysLeft(d.at) <= 1
 
-const POLL_EVENTS: Record<string, string> = { opens: '开始', closes: '截止', count_ends: '都已计入的自动出结果' }
+const POLL_EVENTS: Record<string, string> = { opens: '开始', closes: '截止', count_ends: '都办完的自动出结果' }
 const eventWords = (d: Deadline): string | undefined => (d.board_estate_id && POLL_EVENTS[d.event]) || CODES.deadline[d.event]
 
 const GROUPS: Record<string, string> = { motion: '意愿征询', survey: '满意度调查', notice: '结果公示' }

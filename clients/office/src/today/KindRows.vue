@@ -57,7 +57,10 @@ function leadOn(task: Job): void {
       <b v-if="!folds || task.count > 1" :class="{ late: task.overdue }">{{ task.count }}</b>
     </td>
     <td>{{ folds && task.label === kind.label ? '' : task.label }}</td>
-    <td :class="{ soft: !folds }">{{ placeWords(task) }}</td>
+    <td :class="{ soft: !folds }">
+      {{ placeWords(task) }}
+      <span v-if="task.places[0]?.detail" class="detail">{{ task.places[0].detail }}</span>
+    </td>
     <td>
       <span v-if="task.overdue" class="late">{{ task.overdue }} 件超期</span>
       <span v-else-if="task.places[0]?.step?.due_on" class="soft">期限 {{ fullDay(task.places[0].step.due_on) }}</span>
@@ -77,6 +80,10 @@ function leadOn(task: Job): void {
 </template>
 
 <style scoped>
+.detail {
+  display: block;
+  color: var(--ink);
+}
 td.n:first-child {
   width: 34px;
 }

@@ -18,20 +18,17 @@ const LISTS: Partial<Record<Job['code'], string>> = {
 
 /** What follows a vote's address for the work that is done on another of its pages. */
 const VOTE_PAGES: Partial<Record<Job['code'], string>> = {
-  papers: '/checks', papers_unlogged: '/receipts', papers_unentered: '/papers', paper_readings: '/papers',
+  papers: '/checks', paper_readings: '/papers',
   conflicts: '/conflicts', disputes: '/conflicts', roll_reports: '/draft',
 }
 
-const ON_POLL_PAGE = ['papers_unlogged', 'papers_unentered']
-
 /** Each place of these is a task of its own, which its title names. */
-const TASKS = ['collection_refunds', 'collections_paused', 'collections_overdue', 'collection_areas', 'foundings', 'committee_members', 'committee_terms', 'managers', 'unserved']
+const TASKS = ['collection_refunds', 'collections_paused', 'collections_overdue', 'collection_areas', 'foundings', 'committee_members', 'committee_terms', 'managers', 'unserved', 'open_matters']
 
 function linkToPlace(code: Job['code'], place: Place | undefined): string | undefined {
   if (LISTS[code] || !place) return LISTS[code]
   if (place.step) return place.step.link
   if (code === 'bindings_needed') return '/bindings?tab=to_answer&estate=' + place.estate_id
-  if (place.is_poll && ON_POLL_PAGE.includes(code)) return `/motions/${place.motion_id}?do=enter_papers`
   if (place.motion_id) return code === 'unserved' ? linkToUnserved(place.motion_id) : `/motions/${place.motion_id}${VOTE_PAGES[code] ?? ''}`
   if (code === 'zone_payments') return `/projects/${place.project_id}?do=zone_paid`
   if (code === 'survey_dangers') return `/surveys/${place.survey_id}?do=read_results`

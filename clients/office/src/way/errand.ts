@@ -1,4 +1,4 @@
-import { onMounted, shallowRef, watch } from 'vue'
+import { onMounted, shallowRef, watch, type ShallowRef } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import { api, want, type Schema } from '../api/client'
 import { session } from '../api/session'
@@ -63,4 +63,11 @@ export function onAskedForm(codes: string[], open: (code: string) => void): void
   }
   onMounted(openAsked)
   watch(() => route.query.do, openAsked)
+}
+
+/** Returns a ref for a part of a page, which is scrolled into view when the address names it (?do=code). */
+export function useAskedSection(code: string): ShallowRef<HTMLElement | undefined> {
+  const section = shallowRef<HTMLElement>()
+  onAskedForm([code], () => section.value?.scrollIntoView({ block: 'center' }))
+  return section
 }

@@ -14,7 +14,7 @@ const causes: Record<Hold['reason'], (hold: Hold) => string> = {
 /** sayHold explains a hold; `open` is true while ballots are still taken. */
 export function sayHold(hold: Hold, open: boolean): string {
   const cause = causes[hold.reason]?.(hold) ?? '' // a newer server may know other reasons
-  if (hold.reason === 'denial_open') return cause + '核实完就出结果。'
+  if (hold.reason === 'denial_open') return cause + '核实完、数完票，才出结果。'
   const meanwhile = hold.reason === 'restored' ? '这里没写“投好了”，就请再投一次。' : '现在照常可以投。'
   return `${cause}${open ? meanwhile : ''}街道定了怎么办，才出结果。`
 }

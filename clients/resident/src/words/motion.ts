@@ -52,6 +52,9 @@ export function ballotToAsk(m: Motion, whose?: string): Ballot | undefined {
 export const endOfVote = (m: Motion | PublicMotion): string =>
   m.ended_early_at ? `${day(m.ended_early_at)}提前结束` : `${endDay(m.closes_at)}截止`
 
+/** beforeResult is until when a home can settle its ballot: 12月31日前, or 出结果前 once the result has had to wait. */
+export const beforeResult = (m: Motion): string => (m.postponed ? '出结果前' : `${endDay(m.count_until)}前`)
+
 /** stateOf says how a vote stands that is not open. */
 export function stateOf(m: Motion | PublicMotion): { head: string; line: string } {
   const closed = m.ended_early_at ? endOfVote(m) + '。' : `${endMoment(m.closes_at)}截止。`
@@ -62,7 +65,8 @@ export function stateOf(m: Motion | PublicMotion): { head: string; line: string 
       return { head: '这次投票取消了', line: m.cancelled?.reason ?? '' }
     case 'counting':
       if (m.hold) return { head: '投票截止了，结果要晚些出来', line: closed + sayHold(m.hold, false) }
-      return { head: '投票已经截止了', line: `${closed}正在数票，${m.kind === 'willingness' ? '预计' : '最晚'}${endDay(m.count_until)}有结果。` }
+      if (m.postponed) return { head: '投票截止了，结果要晚些出来', line: closed + '还有票没数完、没核实完，办完就出结果。' }
+      return { head: '投票已经截止了', line: `${closed}正在数票，预计${endDay(m.count_until)}有结果。` }
   }
   if (m.caveat) return { head: sayResult(m), line: m.caveat === 'challenged' ? whyChallenged : m.caveat_text! }
   const yesOrNo = (m.method ?? 'yes_no') === 'yes_no'

@@ -14,8 +14,8 @@ import { go, replaceBy } from '../../platform/navigate'
 import { onPageLoad } from '../../platform/params'
 import { useQuery } from '../../use/query'
 import { useWrite } from '../../use/write'
-import { day, endDay } from '../../words/dates'
-import { choiceWord, homesOf } from '../../words/motion'
+import { day } from '../../words/dates'
+import { beforeResult, choiceWord, homesOf } from '../../words/motion'
 
 const id = ref('')
 const stands = ref<'phone' | 'paper'>()
@@ -78,7 +78,7 @@ function handIn() {
     <view class="lead">不选，就以手机上的为准。</view>
     <button class="more" @click="go('doubts/entered')">那张纸不是我签的 ›</button>
     <template #foot>
-      <view :class="['say', refused ? 'now' : '']">{{ refused || `${endDay(motion.count_until)}前都可以选` }}</view>
+      <view :class="['say', refused ? 'now' : '']">{{ refused || `${beforeResult(motion)}都可以选` }}</view>
       <button :class="['do', stands && !running ? '' : 'off']" @click="handIn">{{ chosen ? `提交：${chosen}` : '先选一个' }}</button>
     </template>
   </Screen>

@@ -38,7 +38,7 @@ import { endDay, endMoment, moment } from '../../words/dates'
 import type { Answers } from '../../words/form'
 import { sayAddress, withPlace } from '../../words/homes'
 import {
-  ballotOf, ballotToAsk, casterOf, choices, choiceWord, countedOf, formAnswersOf, formOf, homesOf, isOwnPaper, isToCast, sayDoorList, sayDoubt, stateOf, type Choice,
+  ballotOf, ballotToAsk, beforeResult, casterOf, choices, choiceWord, countedOf, formAnswersOf, formOf, homesOf, isOwnPaper, isToCast, sayDoorList, sayDoubt, stateOf, type Choice,
 } from '../../words/motion'
 import { phrases, shortTitle } from '../../words/plain'
 import OtherHomes from '../bind/OtherHomes.vue'
@@ -264,7 +264,7 @@ function goOn() {
     :aloud="['您家的票先不算', '家里有房主不同意']"
   >
     <view class="ask">您家的票先不算</view>
-    <view class="lead plain">家里有房主不同意投的票。{{ endDay(motion.count_until) }}前商量好，就算数。</view>
+    <view class="lead plain">家里有房主不同意投的票。{{ beforeResult(motion) }}商量好，就算数。</view>
     <template #foot><button class="do" @click="go('motion/dispute', { id, voter: ballot.voter_id })">怎么商量</button></template>
   </Screen>
   <Screen v-else-if="motion && ballot && shows === 'answered'" title="投票" :who="homesOf(ballot)" :aloud="['房主已经投了', '以房主投的为准，您不用再投。']">

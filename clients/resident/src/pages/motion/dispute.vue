@@ -11,8 +11,7 @@ import Screen from '../../parts/Screen.vue'
 import { onPageLoad } from '../../platform/params'
 import { useQuery } from '../../use/query'
 import { useWrite } from '../../use/write'
-import { endDay } from '../../words/dates'
-import { choiceWord, homesOf } from '../../words/motion'
+import { beforeResult, choiceWord, homesOf } from '../../words/motion'
 
 const place = ref({ id: '', voter_id: '' })
 const reason = ref('')
@@ -41,7 +40,7 @@ const withdraw = () =>
   <NotHandedIn v-if="held" title="投票" :who="ballot ? homesOf(ballot) : ' '" :words="held.words" :no-network="noNetwork" @again="again" />
   <Screen v-else-if="motion && ballot?.disputed" title="投票" :who="homesOf(ballot)" :aloud="['您家的意见还不一样']">
     <view class="ask">您家的意见还不一样</view>
-    <view class="lead plain">商量好以前，您家这一票先不算。{{ endDay(motion.count_until) }}前商量好就行。</view>
+    <view class="lead plain">商量好以前，您家这一票先不算。{{ beforeResult(motion) }}商量好就行。</view>
     <template v-if="ballot.dispute?.own">
       <view class="lead">商量好了，您收回意见，原来的票就算数。</view>
       <button class="more" @click="withdraw">商量好了，收回我的意见 ›</button>

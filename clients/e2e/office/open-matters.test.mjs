@@ -1,0 +1,158 @@
+// A closed owners' vote is not sealed while a matter is open, and its page leads through each of them.
+import assert from 'node:assert/strict'
+import { before, test } from 'node:test'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { bind, makePerson, phone } from '../phone/world.mjs'
+import { deskOf } from './desk.mjs'
+import { choose } from './menus.mjs'
+import { call, logIn } from './staff.mjs'
+import { download, fill, inDays, inspect, makeEstate, today } from './tasks.mjs'
+
+const at = deskOf('street', 'community')
+const ROOMS = [1, 2, 3, 4, 5, 6].flatMap((floor) => [floor + '01', floor + '02'])
+const YES = { channel: 'paper', choice: 'agree', signed_on: today }
+const inSeconds = (seconds) => new Date(Date.now() + seconds * 1000)
+const waitUntil = (instant) => sleep(Math.max(0, Date.parse(instant) - Date.now() + 50))
+const tileOf = (page, code) => page.locator(`[data-matter=${code}]`)
+const cardOf = (page) => page.getByRole('region', { name: '还不能出结果' })
+let street, community
+
+before(async () => {
+  street = await logIn('street')
+  community = await logIn('community')
+})
+
+async function publishVote(estate, terms) {
+  const scope = { type: 'estate', id: estate.id }
+  const draft = { scope, kind: 'ordinary', title: '改造方案表决', text: '是否同意？', opens_at: inDays(-0.01) }
+  const { id } = await call(street, 'POST', '/motions', { ...draft, paper_check: 'double', ...terms })
+  const path = '/motions/' + id
+  const vote = await call(street, 'POST', path + '/publish')
+  return { ...vote, path, voters: (await call(street, 'GET', path + '/voters?page_size=50')).items }
+}
+
+function logBox(vote, sheets) {
+  const received_at = new Date(Date.parse(vote.closes_at) - 1)
+  const line = { way: 'box', place: '门厅', collectors: ['甲某', '乙某'], sheets, received_at }
+  return call(community, 'POST', vote.path + '/receipts', line)
+}
+
+async function typePaper(page, voter) {
+  const { label } = voter.properties[0]
+  await page.getByLabel('纸上的编号').fill(label)
+  await page.keyboard.press('Enter')
+  await page.getByText('尚未投票').waitFor()
+  await page.keyboard.type('1\n')
+  await page.getByRole('button', { name: '更正' + label }).waitFor()
+}
+
+async function checkPapers(page, count) {
+  await page.getByRole('link', { name: `核对这 ${count} 张` }).click()
+  for (let left = count; left > 0; left--) {
+    await page.getByText(`尚有 ${left} 张`).waitFor()
+    await page.getByRole('radio', { name: /^\d? ?同意/ }).click()
+  }
+  await page.getByText('没有待您核对的纸质票').waitFor()
+  await page.getByRole('link', { name: '回到这次表决' }).click()
+}
+
+test('untyped and unchecked papers are typed, checked and written off, and then the vote is sealed', async () => {
+  const vote = await publishVote(await makeEstate(street, '粮食局', { rooms: ROOMS }), { closes_at: inSeconds(5) })
+  await waitUntil(vote.closes_at)
+  const line = await logBox(vote, 23)
+  for (const [i, { voter_id }] of vote.voters.slice(0, 15).entries()) {
+    const ballot = `${vote.path}/ballots/${voter_id}`
+    await call(community, 'PUT', ballot, { ...YES, receipt_id: line.id })
+    if (i < 13) await call(street, 'POST', ballot + '/confirm', {})
+  }
+
+  const typist = await at('community', vote.path)
+  await tileOf(typist.page, 'paper_unconfirmed').getByText('请同事登录核对').waitFor()
+  assert.equal(await tileOf(typist.page, 'paper_unconfirmed').getByRole('link').count(), 0)
+
+  const { page, dialog, click, send } = await at('street', '/today')
+  const task = page.getByRole('row', { name: /8 张纸质票登记了还没录入；2 张纸质票等同事核对/ })
+  await task.waitFor()
+  await inspect(page, 'matters-today')
+  await task.getByRole('link').click()
+  await cardOf(page).getByText('已计入 13/24 户，还差 3 户').waitFor()
+  await page.getByRole('region', { name: '办理清单' }).waitFor()
+  assert.equal(await page.getByRole('button', { name: '封存结果' }).count(), 0)
+  assert.equal(await page.getByText('等同事核对').count(), 1)
+  await inspect(page, 'matters-card')
+  await checkPapers(page, 2)
+
+  await typist.page.getByRole('link', { name: '录入这 8 张' }).click()
+  for (const voter of vote.voters.slice(15, 20)) await typePaper(typist.page, voter)
+  await typist.page.getByRole('link', { name: '结束录入' }).click()
+  await typist.click('有的无法录入')
+  await fill(typist.dialog, { 张数: '3', 理由: '被雨水泡烂' })
+  await inspect(typist.page, 'matters-write-off')
+  await typist.send('核销')
+  await typist.page.getByText('请同事登录确认').waitFor()
+  assert.equal(await typist.page.getByRole('button', { name: '确认属实' }).count(), 0)
+
+  await at('street', vote.path)
+  await checkPapers(page, 5)
+  await cardOf(page).getByText('核销 3 张：被雨水泡烂').waitFor()
+  await inspect(page, 'matters-confirm')
+  await click('确认属实')
+  await click('封存结果')
+  await dialog.getByText('已计入 20/24 户，已达到').waitFor()
+  await dialog.getByRole('button', { name: '撤回' }).waitFor()
+  await inspect(page, 'matters-seal')
+  await send('封存结果')
+  await page.getByRole('heading', { name: '通过', exact: true }).waitFor()
+  await page.getByRole('button', { name: '打印', exact: true }).click()
+  assert.match((await download(page, '打印结果公告')).replace(/\s/g, ''), /被雨水泡烂/)
+})
+
+test('once the seal has had to wait, only the street logs papers, and owners are told no date', async (t) => {
+  const estate = await makeEstate(street, '推迟')
+  const owner = makePerson()
+  await bind(owner, estate.homes[0].id)
+  const vote = await publishVote(estate, { closes_at: inSeconds(5), count_until: inSeconds(6) })
+  await call(community, 'PUT', `${vote.path}/ballots/${vote.voters[1].voter_id}`, YES)
+  await waitUntil(vote.count_until)
+
+  const clerk = await at('community', vote.path)
+  await cardOf(clerk.page).getByText('结果一直在等').waitFor()
+  await clerk.page.getByRole('link', { name: '张数登记错了' }).click()
+  await clerk.page.getByText('新的收票登记须由街道办理').waitFor()
+  assert.equal(await clerk.page.getByRole('button', { name: /登记$/ }).count(), 0)
+  const p = await phone(t, owner)
+  await p.go('motion/detail?id=' + vote.id)
+  await p.sees('办完就出结果')
+
+  const { page, dialog, click, send } = await at('street', vote.path + '/receipts')
+  const form = { 方式: '票箱', 张数: '1', 地点: '门厅', 经手人: '甲某、乙某', 为什么现在才登记: '当时漏登' }
+  await page.getByRole('checkbox', { name: '补登' }).check()
+  await fill(page, form)
+  await inspect(page, 'matters-late-receipt')
+  await click('登记')
+  await page.getByText('计票期后登记：当时漏登').waitFor()
+  await at('street', vote.path)
+  await checkPapers(page, 1)
+  await click('封存结果')
+  await dialog.getByText('按现有票数不能通过').waitFor()
+  await send('封存结果')
+})
+
+test('an early seal waits until two people have said that none of the printed papers came', async () => {
+  const vote = await publishVote(await makeEstate(street, '提前'), { closes_at: inDays(5) })
+  await call(street, 'POST', '/sheets/print', { motion_ids: [vote.id] })
+  const { page, dialog, click, send } = await at('street', vote.path)
+  await choose(page, '更多', '提前封存')
+  await click('没有纸质的')
+  await dialog.getByText('请同事登录确认').waitFor()
+  assert.equal(await dialog.getByRole('button', { name: '封存结果' }).count(), 0)
+  await inspect(page, 'matters-early')
+
+  const clerk = await at('community', vote.path)
+  await clerk.click('确认属实')
+  await clerk.page.getByText('已生效').waitFor()
+  await at('street', vote.path)
+  await choose(page, '更多', '提前封存')
+  await fill(dialog, { 提前封存原因: '演练' })
+  await send('封存结果')
+})
