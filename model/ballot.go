@@ -77,6 +77,7 @@ type Ballot struct {
 	// received papers (收票登记). That entry states how many papers came in, and this ballot counts as one of those papers.
 	EarlyReceiptID string
 	Unlogged       bool   // entered after the close with no proof of timely arrival, so it does not count yet
+	Outranks       bool   // an owner's paper that replaces a tenant's or relative's phone ballot
 	GrantID        string // the grant (委托) under which an agent cast the ballot
 	FormID         string // the questionnaire answers given with the ballot; empty if it carries none
 	// RepresentationID is the representation (代表资格) under which somebody cast or signed the ballot for an owner.
@@ -136,4 +137,18 @@ type Result struct {
 	Signature  string
 	KeyName    string
 	PublicKey  string // PEM
+
+	Irregularities Irregularities `gorm:"serializer:json"`
+}
+
+// Irregularities are the departures from procedure that were known when a vote was sealed. They are printed with the
+// result, do not change its count, and are not signed.
+type Irregularities struct {
+	// AgentPapers has one number for each agent who signed more than AgentLimit paper ballots: how many.
+	AgentPapers []int `json:"agent_papers,omitempty"`
+	AgentLimit  int   `json:"agent_limit,omitempty"`
+	// BarredPapers is the number of paper ballots whose agent has the name of a member of staff or a barred person.
+	BarredPapers int `json:"barred_papers,omitempty"`
+	// PublicityUntil is the last day of the scheme's publicity period (公示), if voting overlapped that period.
+	PublicityUntil quantity.Date `json:"publicity_until,omitempty"`
 }

@@ -81,6 +81,10 @@ const (
 	RelationAgent  Relation = "agent" // votes under an owner's grant (委托)
 )
 
+// IsNonOwner reports whether r is a tenant or relative, whose answer to a poll or survey yields to an owner's. It is
+// false for an agent, and for the empty relation of a paper that names no signer.
+func (r Relation) IsNonOwner() bool { return r == RelationTenant || r == RelationFamily }
+
 // BindingStatus is the status of a resident's binding to a home.
 type BindingStatus string
 

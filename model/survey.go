@@ -151,6 +151,25 @@ type SurveyResponse struct {
 	UpdatedAt  time.Time
 }
 
+// ReplacedResponse is a household's survey response in whose place staff entered a paper or accepted a waiting answer.
+// It is restored if staff take that entry back.
+type ReplacedResponse struct {
+	ID         string `gorm:"primaryKey"`
+	SurveyID   string
+	PropertyID string
+	ResponseID string
+	ResidentID string
+	Relation   Relation
+	Channel    SurveyChannel
+	Answers    string // as in SurveyResponse
+	Sealed     string
+	Version    int
+	Late       bool
+	EnteredBy  string
+	AnsweredAt time.Time
+	ScanIDs    []string `gorm:"serializer:json"`
+}
+
 // SurveyRemark stores what staff decided about a remark that a home wrote in a survey (问卷留言): it became a case (诉求件),
 // or it reports no real danger (险情). A row may have neither decision. Release 0.6.0 stored such rows when a clerk
 // merely read a remark about a danger.

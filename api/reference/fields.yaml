@@ -176,6 +176,7 @@ schemas:
     state: waiting 等社区核对，accepted 已计入，not_counted 没有计入；回答以前没有
     answered_at: 回答时间
     decided_at: 核对时间
+    instead: 已核实身份而回答没有计入时，说明计入的是哪一份、能否再答
   PhoneAnswers:
     counted: 核对通过且现在计入的份数；在意愿征询中属于 paper 渠道
     accepted: 核对通过的份数
@@ -508,6 +509,7 @@ schemas:
     records_altered: 库中的票与签名结果不符，不提供明细
     voided: 票被作废后没有重投的部分
     doubts: 封存后待核实和已作废的票，没有则不返回
+    irregularities: 封存时已知的程序问题，每项一句话，没有则不返回
     rates: 各项占比，与打印件一致
     quorum_threshold: 参与须达到的数
     approval_threshold: 按现有参与者计算，同意须达到的数

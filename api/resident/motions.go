@@ -345,7 +345,7 @@ func (h *handlers) newMotionBody(caller model.Caller, m *model.Motion, mine []ba
 
 func newBallotBody(caller model.Caller, v ballot.OwnVoter) ballotBody {
 	body := ballotBody{VoterID: v.Voter.ID, As: v.Relation,
-		Answered: ballot.AnsweredByOwner(&v.Voter, v.Relation), Area: v.Voter.Area,
+		Answered: v.IsOutranked, Area: v.Voter.Area,
 		Conflict: v.Voter.OpenConflict > 0, Disputed: v.Voter.InvalidReason == model.InvalidDisputed}
 	for _, p := range v.Properties {
 		body.Properties = append(body.Properties, propertyBody{ID: p.PropertyID, Label: p.Label})

@@ -2,6 +2,7 @@ package document
 
 import (
 	"fmt"
+	"strings"
 
 	"gongdi/model/quantity"
 )
@@ -30,6 +31,8 @@ type PaperDoubts struct {
 	LeftOut      string // a sentence on the answers that a poll had not counted at its seal (封存); empty if none
 	Challenges   []string
 	LastStruckOn quantity.Date // the latest day on which a ballot was ruled invalid after the seal (封存)
+
+	Irregularities []string // a sentence for each departure from procedure that was known at the seal
 }
 
 // describeStaffPapers returns a sentence on how many counted ballots staff entered, and how many of those have no scan.
@@ -76,6 +79,9 @@ func (r *Result) listDoubts() []fact {
 	}
 	if p.ByInvolved > 0 {
 		facts = append(facts, fact{"核实人员", fmt.Sprintf("有%d张存疑的票，因街道没有未参与录入、核对的人员，由两名工作人员共同认定有效。", p.ByInvolved)})
+	}
+	if len(p.Irregularities) > 0 {
+		facts = append(facts, fact{"程序", r.adaptToPoll(strings.Join(p.Irregularities, ""))})
 	}
 	if p.StruckLater > 0 {
 		facts = append(facts, fact{"封存以后", fmt.Sprintf("另有%d张票在封存后查实作废，封存的票数不变。", p.StruckLater)})

@@ -281,7 +281,8 @@ func (r *Result) listPeculiarities() (notes []string) {
 		{r.Period.EarlyReason != "", "提前截止"},
 		{len(r.Period.Extensions) > 0, "曾延期"},
 		{len(r.Holds) > 0, "曾暂缓封存"},
-		{len(r.Voidings) > 0 || r.VoidedMissing != nil || r.Doubts.Struck+r.Doubts.StruckLater > 0, "有票被作废"},
+		{len(r.Voidings) > 0 || r.VoidedMissing != nil || r.Doubts.Struck > 0, "有票被作废"},
+		{r.Doubts.StruckLater > 0, fmt.Sprintf("封存后有票被作废（%d张），所列票数未减", r.Doubts.StruckLater)},
 		{len(r.Doubts.Challenges) > 0, "封存后作废的票足以改变结论"},
 		{len(r.Corrections) > 0, "名册发布后有更正"},
 		{len(r.Unconfirmed)+len(r.Unlogged) > 0, "有纸质票未计入"},
@@ -292,6 +293,10 @@ func (r *Result) listPeculiarities() (notes []string) {
 		if p.applies {
 			notes = append(notes, p.words)
 		}
+	}
+	const mostIrregularities = 3 // the annex has all
+	for _, sentence := range r.Doubts.Irregularities[:min(len(r.Doubts.Irregularities), mostIrregularities)] {
+		notes = append(notes, strings.TrimSuffix(sentence, "。"))
 	}
 	return append(notes, r.listWaitNotes()...)
 }

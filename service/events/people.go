@@ -42,7 +42,7 @@ func unaffectedByPeople(more map[string]string) map[string]string {
 		"it records what happened": `binding_tries notice_reads meeting_attendees lift_campaigns lift_hearings
 			roll_omissions vouchers seller_accounts phone_calls survey_remarks`,
 		"it stands, and no other resident reads it": `objections roll_reports data_requests survey_responses
-			survey_forms`,
+			survey_forms replaced_responses`,
 		"it is read only for present, living owners":        "wrong_numbers",
 		"the committee's page derives who has sold or died": "body_members",
 		"its owner is the account that uploaded it":         "files",

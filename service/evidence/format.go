@@ -13,6 +13,9 @@ import (
 // format that this program cannot verify.
 var ErrNewerFormat = fault.New(fault.Unreadable, "format_newer", "这份文件的格式比本程序新，请使用新版本的程序核对")
 
+// knownFeatures lists the names in a result's "requires" that this program can verify.
+var knownFeatures = []string{optionsFeature, ownerFirstFeature}
+
 // isNewer reports whether format is a later version of own, the format that this program writes.
 func isNewer(format, own string) bool {
 	name, number, _ := strings.Cut(format, "/")
@@ -30,6 +33,6 @@ func needsNewerProgram(text []byte, own string) bool {
 		Format   string   `json:"format"`
 		Requires []string `json:"requires"`
 	}
-	unknown := func(feature string) bool { return own != resultFormat || feature != optionsFeature }
+	unknown := func(feature string) bool { return own != resultFormat || !slices.Contains(knownFeatures, feature) }
 	return json.Unmarshal(text, &head) == nil && (isNewer(head.Format, own) || slices.ContainsFunc(head.Requires, unknown))
 }

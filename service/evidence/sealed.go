@@ -153,6 +153,7 @@ func composeAs(format string, m Motion, rule vote.Rule, roll []RollLine, correct
 		s.Tally.hideChannelChoices()
 	}
 	s.addQuestions(rule, roll, corrections, lines)
+	s.requireOwnerFirst(lines)
 	s.Corrected = correctedOf(m, rule, roll, corrections, lines)
 	if format != firstFormat && !m.BeforeLog {
 		s.Papers = papersOf(s.Motion, roll, lines, log)

@@ -65,6 +65,9 @@ func (c *check) ballotLine(l *BallotLine, where string) {
 func isPlausible(v Version) bool {
 	known := v.Version > 0 && slices.Contains([]vote.Channel{vote.Online, vote.Paper, vote.Proxy}, v.Channel) &&
 		slices.Contains([]vote.Choice{vote.Agree, vote.Oppose, vote.Abstain, vote.Invalid}, v.Choice)
+	if v.Outranks && !v.MayOutrank() {
+		return false
+	}
 	if v.Word != vote.Ballot {
 		return known && isPlausibleDecision(v)
 	}

@@ -40,6 +40,10 @@ type Version struct {
 	Receipt  string `json:"receipt,omitempty"`
 	Unlogged bool   `json:"unlogged,omitempty"`
 
+	// Outranks marks an owner's paper that replaces a tenant's or relative's phone ballot. A result with such a version
+	// requires ownerFirstFeature.
+	Outranks bool `json:"outranks,omitempty"`
+
 	// Marks are the ticked options, or the answers to an assembly's questions.
 	Marks []vote.Mark `json:"marks,omitempty"`
 }
@@ -123,6 +127,9 @@ func (v Version) Digest() string {
 			r.addField("option", code)
 		}
 	}
+	if v.Outranks {
+		r.addBool("outranks", true)
+	}
 	return r.sumDigest()
 }
 
@@ -143,6 +150,8 @@ func (v Version) Entry() vote.Entry {
 		Reason:           string(v.InvalidReason),
 		Double:           v.DoubleCheck,
 		Unlogged:         v.Unlogged,
+		NonOwner:         v.Relation.IsNonOwner(),
+		Outranks:         v.Outranks,
 		Confirms:         v.Confirms,
 		ConfirmedByOwner: v.Confirms > 0 && v.Relation == model.RelationOwner,
 	}

@@ -11,6 +11,7 @@ import (
 	"hash"
 	"io"
 	"iter"
+	"slices"
 	"strings"
 	"time"
 
@@ -131,6 +132,9 @@ func explainBundle(s Sealed) string {
 	}
 	if len(s.Questions) > 0 {
 		text += questionsExplanation
+	}
+	if slices.Contains(s.Requires, ownerFirstFeature) {
+		text += ownerFirstExplanation
 	}
 	return strings.NewReplacer(
 		"{title}", s.Motion.Title,

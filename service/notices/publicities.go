@@ -63,6 +63,21 @@ func ListSchemeNotices(tx *gorm.DB, placeIDs, schemeIDs []string) (SchemeNotices
 	return rows, nil
 }
 
+const schemePublicityEnd = `SELECT COALESCE(MAX(ends_on), '') FROM notices WHERE audience_id = ? AND kind = ?
+AND stage = ? AND (subject = ? OR about_type = 'scheme') AND ends_on >= ? AND begins_on <= ?`
+
+// FindSchemePublicityEnd returns the last day of the latest publicity period (公示) of a place's renewal scheme that
+// includes a day between from and until, or "" if there is none. Withdrawn notices are ignored.
+func FindSchemePublicityEnd(tx *gorm.DB, placeID string, from, until quantity.Date) (quantity.Date, error) {
+	var last string
+	err := tx.Raw(schemePublicityEnd, placeID, model.Publicity, model.NoticePublished, SchemeSubject, from, until).
+		Scan(&last).Error
+	if err != nil {
+		return "", fmt.Errorf("find the publicity of the schemes of %s: %w", placeID, err)
+	}
+	return quantity.Date(last), nil
+}
+
 // Publicity summarises the publicity periods (公示) of a scheme: when the latest one ends, and the unresolved objections.
 type Publicity struct {
 	LastDay   quantity.Date // last day of the latest period; empty if never publicised

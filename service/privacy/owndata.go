@@ -212,6 +212,9 @@ WHERE t.resident_id = @id ORDER BY t.id`, nil},
 	{"survey_responses", `SELECT s.title, r.relation, r.answers, r.sealed AS words, r.version, r.answered_at
 FROM survey_responses r JOIN surveys s ON s.id = r.survey_id WHERE r.resident_id = @id ORDER BY r.answered_at`,
 		map[string]vault.Field{"words": "survey_response.sealed"}},
+	{"replaced_responses", `SELECT s.title, r.relation, r.answers, r.sealed AS words, r.version, r.answered_at
+FROM replaced_responses r JOIN surveys s ON s.id = r.survey_id WHERE r.resident_id = @id ORDER BY r.answered_at`,
+		map[string]vault.Field{"words": "survey_response.sealed"}},
 	{"survey_forms", `SELECT s.title, b.version AS ballot_version, f.answers, f.sealed AS words, f.laid_at
 FROM ballots b JOIN survey_forms f ON f.id = b.form_id JOIN surveys s ON s.id = f.survey_id
 WHERE b.resident_id = @id ORDER BY b.cast_at`, map[string]vault.Field{"words": "survey_response.sealed"}},

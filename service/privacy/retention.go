@@ -134,6 +134,7 @@ OR contact_name <> '' OR contact_phone <> '' OR summary <> '' OR visit_home_id <
 	{surveys.EraseForm, "laid_at < @before AND sealed <> ''"},
 	{surveys.EraseDraft, "updated_at < @before"},
 	{surveys.EraseRemarkOutcome, oldSurveys + " OR complaint_id" + oldCases},
+	{surveys.EraseReplaced, oldSurveys},
 	{surveys.EraseRespondent, "resident_id <> '' AND " + oldSurveys},
 	{surveys.UnlinkRespondents, "party_id" + isAResident + " AND " + oldSurveys},
 	{surveys.UnlinkParticipants, "party_id" + isAResident + " AND " + oldSurveys},

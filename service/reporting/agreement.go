@@ -14,6 +14,7 @@ import (
 	"gongdi/service/projects"
 	"gongdi/service/voting"
 	"gongdi/service/voting/count"
+	"gongdi/service/voting/motion"
 	"gongdi/service/waiting/answercount"
 )
 
@@ -166,6 +167,20 @@ func (s *Service) describePhoneAnswers(ctx context.Context, title string, f answ
 		return "", err
 	}
 	return "“" + title + "”中，" + counts.Describe(), nil
+}
+
+// describeStruck returns a sentence on a vote's ballots that were ruled invalid after its seal (封存), or "" if there are
+// none.
+func (s *Service) describeStruck(ctx context.Context, motionID string) (string, error) {
+	m, err := motion.Read(s.DB.Read(ctx), motionID)
+	if err != nil {
+		return "", err
+	}
+	doubts, err := s.Doubts.Summarize(ctx, m)
+	if err != nil || doubts == nil || doubts.Struck == 0 {
+		return "", err
+	}
+	return fmt.Sprintf("“%s”有%d张票在封存后查实作废，表中仍是封存的票数。", m.Title, doubts.Struck), nil
 }
 
 // readEntriesPart returns the report section on ballots entered by staff (工作人员录入的情况). For each of an estate's votes and

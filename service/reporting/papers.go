@@ -357,7 +357,11 @@ func (s *Service) consentReport(ctx context.Context, at *Estate) (document.Repor
 		if err != nil {
 			return report, err
 		}
-		people.Note += phoned
+		struck, err := s.describeStruck(ctx, rows[i].Motion.MotionID)
+		if err != nil {
+			return report, err
+		}
+		people.Note += phoned + struck
 		agreed, agreedRate, agreedArea, areaRate := any("—"), any("—"), any("—"), any("—")
 		if f.Agree != nil {
 			agreed, agreedRate = f.Agree.Heads, document.Share{Part: f.Agree.Heads, Base: f.Part.Heads}

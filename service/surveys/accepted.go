@@ -3,12 +3,12 @@ package surveys
 import (
 	"context"
 	"errors"
+	"fmt"
 	"time"
 
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
-	"gongdi/internal/files"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/support/identity"
@@ -59,9 +59,10 @@ func (s *Service) AdmitWaiting(tx *gorm.DB, v *model.Survey, residentID string, 
 	return s.noteDanger(tx, v, f.PropertyID, residentID, questions, answers)
 }
 
-// RespondIn stores a resident's response to a non-anonymous survey within the given transaction. If it rejects the
-// form, the home's earlier response is unchanged.
-func (s *Service) RespondIn(tx *gorm.DB, residentID, surveyID string, f FilledForm) error {
+// RespondWaiting stores, within the given transaction, the answer that a resident gave at answeredAt, before she was
+// verified. It returns ErrOwnerAnswered if the home has an owner's response or, if she is no owner, a response that was
+// recorded after hers. If it rejects the form, the home's earlier response is unchanged.
+func (s *Service) RespondWaiting(tx *gorm.DB, residentID, surveyID string, f FilledForm, answeredAt time.Time) error {
 	v, err := readSurvey(tx, surveyByID, surveyID)
 	if err != nil {
 		return err
@@ -73,12 +74,24 @@ func (s *Service) RespondIn(tx *gorm.DB, residentID, surveyID string, f FilledFo
 	if err != nil {
 		return err
 	}
+	if err := s.lockHome(tx, v.ID, row.PropertyID); err != nil {
+		return err
+	}
+	var earlier model.SurveyResponse
+	if err := tx.Raw(s.DB.Locked(responseOfParty), v.ID, row.PartyID).Scan(&earlier).Error; err != nil {
+		return fmt.Errorf("read an answer of survey %s: %w", v.ID, err)
+	}
+	isOwners := earlier.ID != "" && !earlier.Relation.IsNonOwner()
+	yieldsToNewer := row.Relation.IsNonOwner() && earlier.UpdatedAt.After(answeredAt)
+	if isOwners || yieldsToNewer {
+		return ErrOwnerAnswered
+	}
 	return s.saveResponse(tx, v, row, f)
 }
 
 // EnterAccepted stores an unverified resident's answer as the home's survey response, after a clerk has checked it
 // (核对计入). The caller must have locked the survey, and checked that it is not too late and that the home has no
-// response.
+// response, or one that the answer outranks.
 func (s *Service) EnterAccepted(tx *gorm.DB, v *model.Survey, f FilledForm, a Acceptance) error {
 	h, err := store.One[model.SurveyHome](tx, "a home of survey "+v.ID,
 		"SELECT * FROM survey_homes WHERE survey_id = ? AND property_id = ?", v.ID, f.PropertyID)
@@ -93,39 +106,48 @@ func (s *Service) EnterAccepted(tx *gorm.DB, v *model.Survey, f FilledForm, a Ac
 	return s.saveResponse(tx, v, row, f)
 }
 
-// takeBack deletes a home's survey response if staff entered it, or if it is an unverified resident's answer that a
-// clerk accepted (核对计入). A verified resident's own response is left in place. isLate means that the survey has closed;
-// then only a response entered after the close (补录) can be deleted.
+// takeBack removes a home's survey response if staff entered it, or if it is an unverified resident's answer that a
+// clerk accepted (核对计入). The response that it had replaced counts again, and is returned; nil means that there was
+// none. A verified resident's own response is left in place. isLate means that the survey has closed; then only a
+// response entered after the close (补录) can be removed.
 func (s *Service) takeBack(ctx context.Context, tx *gorm.DB, caller model.Caller, v *model.Survey, home string,
-	isLate bool) error {
+	isLate bool) (*model.SurveyResponse, error) {
+	if err := s.lockHome(tx, v.ID, home); err != nil {
+		return nil, err
+	}
 	row, err := store.One[model.SurveyResponse](tx, "a response", s.DB.Locked(responseOfParty), v.ID, home)
 	if errors.Is(err, fault.ErrNotFound) {
-		return nil
+		return nil, nil
 	}
 	if err != nil || row.Channel == model.SurveyByPhone {
-		return err
+		return nil, err
 	}
-	if isLate && !row.Late {
+	if err := authorizeTakeBack(tx, caller, row, isLate); err != nil {
+		return nil, err
+	}
+	restored, err := s.restoreReplaced(tx, v, row)
+	if err != nil {
+		return nil, err
+	}
+	for _, changed := range []*model.SurveyResponse{row, restored} {
+		if changed == nil || changed.Channel != model.SurveyAccepted {
+			continue
+		}
+		if err := s.AcceptedChanged(tx, changed.ID, changed == restored); err != nil {
+			return nil, err
+		}
+	}
+	return restored, s.Audit.RecordOn(ctx, tx, caller, model.EnterSurveys, v, "retract", "")
+}
+
+func authorizeTakeBack(tx *gorm.DB, caller model.Caller, row *model.SurveyResponse, isLate bool) error {
+	switch {
+	case isLate && !row.Late:
 		return ErrNotOpen.WithDetail("截止后只能撤回补录的问卷")
+	case row.Channel != model.SurveyAccepted:
+		return nil
+	case !caller.May(model.DecideBindings):
+		return fault.ErrForbidden.WithDetail("这户的手机作答已经社区核对，须由社区或街道撤回")
 	}
-	if row.Channel == model.SurveyAccepted {
-		if !caller.May(model.DecideBindings) {
-			return fault.ErrForbidden.WithDetail("这户的手机作答已经社区核对，须由社区或街道撤回")
-		}
-		if err := identity.CheckDifferentPerson(tx, caller, row.EnteredBy, ErrOwnAcceptance); err != nil {
-			return err
-		}
-	}
-	if err := files.DetachExcept(tx, FilesOf(row.ID), nil); err != nil {
-		return err
-	}
-	if err := s.WithdrawHousehold(tx, v, home); err != nil {
-		return err
-	}
-	if row.Channel == model.SurveyAccepted {
-		if err := s.AcceptedChanged(tx, row.ID, false); err != nil {
-			return err
-		}
-	}
-	return s.Audit.RecordOn(ctx, tx, caller, model.EnterSurveys, v, "retract", "")
+	return identity.CheckDifferentPerson(tx, caller, row.EnteredBy, ErrOwnAcceptance)
 }

@@ -19,7 +19,7 @@ type Door struct {
 	Floor      *int              `json:"floor,omitempty"`
 	Visit      model.SurveyVisit `json:"visit,omitempty" enum:"@survey_visit"`
 	Answered   bool              `json:"answered"`
-	Final      bool              `json:"final,omitempty" doc:"true if staff cannot replace the response because it is anonymous, was accepted by a clerk, or was given by an owner in the mini-program"`
+	Final      bool              `json:"final,omitempty" doc:"true if staff cannot replace the response because it is anonymous, or was given by an owner in the mini-program, verified or accepted by a clerk"`
 	Certain    bool              `json:"certain,omitempty" doc:"true if the search text q identifies this home unambiguously among the homes of the list"`
 
 	Channel       model.SurveyChannel `json:"channel,omitempty" enum:"@survey_channel" doc:"the channel through which the home's response came; omitted for an anonymous survey"`
@@ -46,7 +46,7 @@ func answerColumns(v *model.Survey) string {
 COALESCE(r.late, 0) AS late, CASE WHEN r.channel = 'door' THEN r.relation ELSE '' END AS relation,
 EXISTS (SELECT 1 FROM waiting_answers w WHERE w.property_id = h.property_id AND w.survey_id = h.survey_id
 AND w.state = 'waiting') AS waiting,
-COALESCE(r.channel = 'accepted' OR r.channel = 'mini_program' AND r.relation = 'owner', 0) AS final`
+COALESCE(r.channel <> 'door' AND r.relation = 'owner', 0) AS final`
 }
 
 // joinAnswer returns the SQL join from a survey's homes (alias h) to their responses, or to their participation rows if

@@ -125,6 +125,9 @@ var (
 	EraseForm  = store.EmptyColumns("survey_forms", "sealed")
 	EraseDraft = store.DeleteRows("begun_responses")
 
+	EraseReplaced       = store.DeleteRows("replaced_responses")
+	EraseReplacedAuthor = store.EmptyColumns("replaced_responses", "resident_id", "sealed")
+
 	EraseRemarkOutcome = store.DeleteRows("survey_remarks")
 
 	EraseRespondent    = store.EmptyColumns("survey_responses", "resident_id")

@@ -38,8 +38,8 @@ func (s *Service) holdForReply(tx *gorm.DB, v *model.Survey, r Reply) (isLate bo
 }
 
 // checkLatePaper checks a paper survey form that staff enter after the survey has closed (补录). It rejects the form if
-// the home already has a response. It also rejects the form if two thirds of the surveyed homes in the estate have
-// answered the question on consent to the renewal (改造意愿), because the outcome is then final.
+// the home has a response that the form does not outrank. It also rejects the form if two thirds of the surveyed homes
+// in the estate have answered the question on consent to the renewal (改造意愿), because the outcome is then final.
 func (s *Service) checkLatePaper(tx *gorm.DB, v *model.Survey, questions []opinion.Question,
 	paper *model.SurveyResponse) error {
 	const ofEstate = " WHERE survey_id = ? AND estate_id = ?"
@@ -51,10 +51,9 @@ func (s *Service) checkLatePaper(tx *gorm.DB, v *model.Survey, questions []opini
 	tally := opinion.NewTally(questions, v.FairlyCounts)
 	for _, row := range rows {
 		if row.PropertyID == paper.PropertyID {
-			if isFinal(&row) {
-				return ErrOwnerAnswered
+			if err := checkLateReplacement(&row, paper); err != nil {
+				return err
 			}
-			return ErrNotOpen.WithDetail("这户已有回答，截止后只能补录没有作答的户")
 		}
 		answers, err := s.answersOf(&row)
 		if err != nil {
@@ -76,6 +75,18 @@ func (s *Service) checkLatePaper(tx *gorm.DB, v *model.Survey, questions []opini
 		return ErrNotOpen.WithDetail("这个小区已有三分之二的户回答了改造意愿，结论已定，不能再补录")
 	}
 	return nil
+}
+
+// checkLateReplacement returns an error unless the home's earlier response is a tenant's or relative's, and the late
+// paper an owner's.
+func checkLateReplacement(earlier, paper *model.SurveyResponse) error {
+	switch {
+	case yields(earlier, paper.Relation):
+		return nil
+	case isFinal(earlier), earlier.Channel == model.SurveyAccepted:
+		return ErrOwnerAnswered
+	}
+	return ErrNotOpen.WithDetail("这户已有回答。截止后只能补录没有作答的户，或者用产权人的问卷替换租户、家里人的")
 }
 
 // describeLate returns a sentence on how many responses staff entered or accepted after the close, or "" if there are

@@ -26,7 +26,7 @@ type Reply struct {
 	Relation   model.Relation // for a door visit: the respondent's relation to the home
 	Visit      model.SurveyVisit
 	Scans      []string // file IDs of scans of the paper form
-	TakeBack   bool     // for a visit without an answer: delete the response that staff entered earlier
+	TakeBack   bool     // for a visit without an answer: take back the response that staff entered
 	Late       bool     // the reply may be entered after the survey closed (补录)
 
 	attach func(tx *gorm.DB, responseID string) error
@@ -126,8 +126,8 @@ func (s *Service) EnterPaper(ctx context.Context, caller model.Caller, v *model.
 	r.attach = func(tx *gorm.DB, responseID string) error {
 		return files.Attach(tx, caller, FilesOf(responseID), r.Scans, "body.scan_file_ids")
 	}
-	note := func(tx *gorm.DB) error {
-		if err := tx.Exec(noteVisit, r.Visit, caller.ID, s.Now(), v.ID, h.PropertyID).Error; err != nil {
+	note := func(tx *gorm.DB, visit model.SurveyVisit) error {
+		if err := tx.Exec(noteVisit, visit, caller.ID, s.Now(), v.ID, h.PropertyID).Error; err != nil {
 			return fmt.Errorf("note a visit of survey %s: %w", v.ID, err)
 		}
 		return s.Audit.RecordOn(ctx, tx, caller, model.EnterSurveys, v, cmp.Or(string(r.Visit), "correct"), "")
@@ -138,18 +138,23 @@ func (s *Service) EnterPaper(ctx context.Context, caller model.Caller, v *model.
 			if err != nil {
 				return nil, err
 			}
+			visit := r.Visit
 			if r.TakeBack {
-				if err := s.takeBack(ctx, tx, caller, v, h.PropertyID, isLate); err != nil {
+				restored, err := s.takeBack(ctx, tx, caller, v, h.PropertyID, isLate)
+				if err != nil {
 					return nil, err
 				}
+				if restored != nil && restored.Channel == model.SurveyAtDoor {
+					visit = model.VisitAnswered
+				}
 			}
-			return &Receipt{PropertyID: h.PropertyID, Anonymous: v.Anonymous, Visit: r.Visit}, note(tx)
+			return &Receipt{PropertyID: h.PropertyID, Anonymous: v.Anonymous, Visit: visit}, note(tx, visit)
 		})
 	}
 	return s.takeReply(ctx, v, r, func(tx *gorm.DB) (*model.SurveyResponse, error) {
 		row := newResponse(h, r.Relation, model.SurveyAtDoor)
 		row.EnteredBy = caller.ID
-		return row, note(tx)
+		return row, note(tx, r.Visit)
 	})
 }
 
@@ -252,34 +257,6 @@ func (s *Service) afterResponse(tx *gorm.DB, v *model.Survey, questions []opinio
 	return s.notifyOfEnteredConsent(tx, v, questions, row, answers)
 }
 
-const responseOfParty = "SELECT * FROM survey_responses WHERE survey_id = ? AND party_id = ?"
-
-// insertResponse stores the single response of a household or person, replacing an earlier one where that is allowed.
-// The caller must have locked the home's row.
-func (s *Service) insertResponse(tx *gorm.DB, row *model.SurveyResponse) error {
-	var earlier model.SurveyResponse
-	err := tx.Raw(s.DB.Locked(responseOfParty), row.SurveyID, row.PartyID).Take(&earlier).Error
-	switch {
-	case errors.Is(err, gorm.ErrRecordNotFound):
-		row.Version = 1
-		if err := tx.Create(row).Error; err != nil {
-			return fmt.Errorf("keep an answer of survey %s: %w", row.SurveyID, err)
-		}
-		return s.recordResponse(tx, row, &earlier)
-	case err != nil:
-		return fmt.Errorf("read an answer of survey %s: %w", row.SurveyID, err)
-	case earlier.Channel == model.SurveyAccepted && row.Channel != model.SurveyByPhone:
-		return ErrOwnerAnswered.WithDetail("这户已在手机上作答并经社区核对，不能再录入")
-	case outranks(&earlier, row.Relation), row.Channel == model.SurveyAtDoor && isFinal(&earlier):
-		return ErrOwnerAnswered
-	}
-	row.ID, row.Version = earlier.ID, earlier.Version+1
-	if err := tx.Select("*").Where("id = ?", row.ID).UpdateColumns(row).Error; err != nil {
-		return fmt.Errorf("keep a later answer of survey %s: %w", row.SurveyID, err)
-	}
-	return s.recordResponse(tx, row, &earlier)
-}
-
 // fillAnswers writes answers into a response row: coded answers in plain text, so that they can be counted, and free
 // text and sensitive answers encrypted.
 func (s *Service) fillAnswers(row *model.SurveyResponse, questions []opinion.Question,
@@ -323,17 +300,4 @@ func (s *Service) answersOf(row *model.SurveyResponse) (opinion.Answers, error) 
 		answers[code] = v
 	}
 	return answers, err
-}
-
-// outranks reports whether an earlier survey response may not be replaced by a new respondent, whose relation to the
-// home is the argument next. Only an owner may replace an owner's response for the household.
-func outranks(earlier *model.SurveyResponse, next model.Relation) bool {
-	return earlier.Relation == model.RelationOwner && next != model.RelationOwner && earlier.PartyID == earlier.PropertyID
-}
-
-// isFinal reports whether staff may not overwrite a survey response. That is so if an owner gave it in the
-// mini-program, or if a clerk checked and counted it for an unverified resident (核对计入).
-func isFinal(r *model.SurveyResponse) bool {
-	isOwnersOwn := r.Channel == model.SurveyByPhone && r.Relation == model.RelationOwner
-	return isOwnersOwn || r.Channel == model.SurveyAccepted
 }

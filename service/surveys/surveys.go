@@ -28,9 +28,8 @@ type Service struct {
 	Audit *audit.Log
 	Codes *doorcode.Service
 	store.Clock
-	// AcceptedChanged is a hook that tells an unverified resident that their survey response no longer counts. It is
-	// called when staff retract a response that a clerk had accepted (核对计入). The argument counts is always false here.
-	// It exists because the same function serves ballots, which can be made to count again.
+	// AcceptedChanged is a hook that tells an unverified resident whether their survey response counts. It is called
+	// when staff retract, replace or restore a response that a clerk had accepted (核对计入).
 	AcceptedChanged func(tx *gorm.DB, responseID string, counts bool) error
 	// ReadWaiting is a hook that returns, by home id, the survey answers of unverified residents that no clerk has
 	// accepted or rejected.

@@ -136,6 +136,7 @@ func (s *Service) sealedResult(ctx context.Context, id string) (document.Result,
 	if r.Doubts, err = readPaperDoubts(db, m); err != nil {
 		return document.Result{}, err
 	}
+	r.Doubts.Irregularities = checked.tally.Irregularities
 	if r.Wait, err = readSealWait(db, m); err != nil {
 		return document.Result{}, err
 	}

@@ -26,11 +26,13 @@ type signedResult struct {
 	seal      evidence.Seal
 	lots      []evidence.Lot
 	witnesses map[string]string // The encrypted names of each lot's witnesses, by motion id.
+
+	irregularities model.Irregularities // Stored at the seal, and not signed.
 }
 
 func (r *signedResult) signedTally() *count.Tally { return count.Signed(r.Sealed, r.lots...) }
 
-const resultOfMotion = "SELECT sealed_text, signature FROM results WHERE motion_id = ?"
+const resultOfMotion = "SELECT sealed_text, signature, irregularities FROM results WHERE motion_id = ?"
 
 // readResult reads a sealed result and verifies its signature. It never uses the tally or the public key stored beside
 // the signed text.
@@ -55,7 +57,7 @@ func openResult(tx *gorm.DB, key *evidence.Key, motionID string, row model.Resul
 	if err != nil {
 		return nil, err
 	}
-	r := &signedResult{Sealed: sealed, seal: evidence.Seal{
+	r := &signedResult{Sealed: sealed, irregularities: row.Irregularities, seal: evidence.Seal{
 		Text: row.SealedText, Signature: row.Signature, KeyName: key.Name, PublicKey: key.Public().PEM(),
 	}}
 	return r, r.readLots(tx, key)
@@ -98,6 +100,7 @@ func (s *Service) checkResult(db *gorm.DB, m *model.Motion, signed *signedResult
 		return nil, err
 	}
 	r := &checkedResult{signedResult: signed, tally: signed.signedTally()}
+	r.tally.Irregularities = describeIrregularities(signed.irregularities)
 	if r.tally.PhoneAnswers, err = answercount.CountInPoll(db, m, s.Now()); err != nil {
 		return nil, err
 	}

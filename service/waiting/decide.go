@@ -47,8 +47,8 @@ var outcomes = map[model.AnswerState]DecisionResult{
 }
 
 // Decide accepts and rejects unverified residents' answers, in one transaction for each poll or survey. An answer that
-// is already decided is not changed. If several answers in d.Accept could count for the same home, only the one listed
-// first is accepted.
+// is already decided is not changed. If several answers in d.Accept could count for the same home, only one is accepted:
+// an owner's before a tenant's or relative's, and otherwise the one listed first.
 func (s *Service) Decide(ctx context.Context, caller model.Caller, d Decisions) ([]DecisionResult, error) {
 	ids := slices.Concat(d.Accept, d.Refuse)
 	bySubject, err := s.groupDecisions(ctx, caller, d)
@@ -137,11 +137,11 @@ func (s *Service) decideSubject(ctx context.Context, tx *gorm.DB, caller model.C
 	if err != nil {
 		return nil, err
 	}
-	slices.SortFunc(answers, func(a, b *answer) int { return slices.Index(ids, a.ID) - slices.Index(ids, b.ID) })
 	claimants, err := s.readClaimants(tx, answers)
 	if err != nil {
 		return nil, err
 	}
+	sortOwnersFirst(answers, ids, claimants)
 	var accepted []*answer
 	for _, a := range answers {
 		c := claimants[a.claim()]
@@ -162,6 +162,17 @@ func (s *Service) decideSubject(ctx context.Context, tx *gorm.DB, caller model.C
 		}
 	}
 	return answers, s.accept(ctx, tx, caller, q, accepted)
+}
+
+// sortOwnersFirst puts owners' answers before those of tenants and relatives, and each group in the order of ids.
+func sortOwnersFirst(answers []*answer, ids []string, claimants map[binding.Claim]*binding.Claimant) {
+	place := func(a *answer) int {
+		if c := claimants[a.claim()]; c != nil && c.Request.Relation.IsNonOwner() {
+			return len(ids) + slices.Index(ids, a.ID)
+		}
+		return slices.Index(ids, a.ID)
+	}
+	slices.SortFunc(answers, func(a, b *answer) int { return place(a) - place(b) })
 }
 
 // lockSubject locks a poll or survey and returns it. It also locks the homes or voters to which the answers with the

@@ -60,22 +60,35 @@ func (s *Service) follow(tx *gorm.DB, a *answer, c *binding.Claimant) error {
 		return s.settle(tx, a, end)
 	}
 	a.BindingID = c.Request.ID
-	if c.Request.Status == model.BindingVerified {
-		err := s.submitAsOwn(tx, a)
-		if err == nil {
-			return s.settle(tx, a, model.AnswerOwn)
-		}
-		if !isRefusal(err) {
-			return err
-		}
+	if c.Request.Status != model.BindingVerified {
+		return saveAnswer(tx, &a.WaitingAnswer)
 	}
-	return saveAnswer(tx, &a.WaitingAnswer)
+	err := s.submitAsOwn(tx, a)
+	if err == nil {
+		return s.settle(tx, a, model.AnswerOwn)
+	}
+	if !isRefusal(err) {
+		return err
+	}
+	return s.leaveWaiting(tx, a)
+}
+
+// leaveWaiting stores an answer that could not become its verified author's own, and tells her if another answer counts
+// instead. It stays in the clerk's list, because that other answer may yet be taken back.
+func (s *Service) leaveWaiting(tx *gorm.DB, a *answer) error {
+	if err := saveAnswer(tx, &a.WaitingAnswer); err != nil {
+		return err
+	}
+	saved, err := s.readAnswers(tx, "w.id = @key", a.ID) // its rank is that of the request which it now refers to
+	if err != nil || !saved[0].IsAnswered {
+		return err
+	}
+	return s.notifyAuthor(tx, a, false)
 }
 
 // isRefusal reports whether err is a refusal rather than a system failure. err comes from submitting an answer that a
 // resident gave while unverified, now that the resident is verified. The answer is refused if, for example, the poll or
-// survey has closed, or the resident bought the home after the voter roll was frozen. It then keeps waiting for a clerk
-// to accept or reject it.
+// survey has closed, or an owner has answered for the home. It then keeps waiting for a clerk to accept or reject it.
 func isRefusal(err error) bool {
 	var refusal *fault.Error
 	return errors.As(err, &refusal) && refusal.Kind != fault.Unavailable
@@ -106,9 +119,9 @@ func (s *Service) submitAsOwn(tx *gorm.DB, a *answer) error {
 		return err
 	}
 	if a.MotionID != "" {
-		return s.Ballots.CastIn(tx, a.ResidentID, c.toVote(a.MotionID, a.VoterID))
+		return s.Ballots.CastWaiting(tx, a.ResidentID, c.toVote(a.MotionID, a.VoterID), a.AnsweredAt)
 	}
-	return s.Surveys.RespondIn(tx, a.ResidentID, a.SurveyID, c.toForm(a.PropertyID))
+	return s.Surveys.RespondWaiting(tx, a.ResidentID, a.SurveyID, c.toForm(a.PropertyID), a.AnsweredAt)
 }
 
 // FollowEntry tells an unverified resident that their answer, which a clerk had accepted, no longer counts because

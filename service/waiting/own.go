@@ -23,6 +23,7 @@ type OwnAnswer struct {
 	State      string     `json:"state,omitempty" enum:"waiting,accepted,not_counted" doc:"the state of the caller's answer; omitted until the caller answers"`
 	AnsweredAt *time.Time `json:"answered_at,omitempty"`
 	DecidedAt  *time.Time `json:"decided_at,omitempty"`
+	Instead    string     `json:"instead,omitempty" doc:"for a verified caller whose answer is not counted: Chinese sentences that say which answer counts, and whether she can answer again"`
 }
 
 const (
@@ -111,9 +112,29 @@ func (s *Service) describeRecent(db *gorm.DB, answers []*answer, b binding.View)
 		if err != nil {
 			return nil, err
 		}
-		recent = append(recent, s.describeOwn(q, a, b))
+		own := s.describeOwn(q, a, b)
+		standing, err := s.explainUncounted(db, &own, a, b)
+		if err != nil {
+			return nil, err
+		}
+		if standing == nil || !standing.isAuthors {
+			recent = append(recent, own)
+		}
 	}
 	return recent, nil
+}
+
+// explainUncounted sets own.Instead if the author of a is verified and another answer counts in its place. It returns
+// that answer, or nil.
+func (s *Service) explainUncounted(db *gorm.DB, own *OwnAnswer, a *answer, b binding.View) (*standingAnswer, error) {
+	if own.State != stateNotCounted || b.Status != model.BindingVerified {
+		return nil, nil
+	}
+	standing, err := s.readStanding(db, a)
+	if standing != nil {
+		own.Instead = standing.describe()
+	}
+	return standing, err
 }
 
 // describeOwn returns a poll or survey as an unverified resident sees it, with the status of their answer a. a is nil
@@ -127,8 +148,9 @@ func (s *Service) describeOwn(q Question, a *answer, b binding.View) OwnAnswer {
 	own.CanAnswer = own.CanAnswer && !isFinal(&a.WaitingAnswer, b.ID)
 	own.AnsweredAt = &a.AnsweredAt
 	own.DecidedAt = a.DecidedAt
+	hasYielded := a.IsAnswered && b.Status == model.BindingVerified // only a verified author may learn that
 	switch {
-	case a.State == model.AnswerWaiting && a.IsInTime:
+	case a.State == model.AnswerWaiting && a.IsInTime && !hasYielded:
 		own.State = stateWaiting
 	case a.State == model.AnswerAccepted && !a.IsOverridden:
 		own.State = stateAccepted
@@ -169,7 +191,8 @@ func (s *Service) ReadForm(ctx context.Context, residentID, bindingID string, su
 	}
 	form := &Form{Question: q, Own: s.describeOwn(q, a, b)}
 	if form.Own.State != stateWaiting {
-		return form, nil
+		_, err := s.explainUncounted(db, &form.Own, a, b)
+		return form, err
 	}
 	given, err := s.decryptContent(a)
 	form.Given = &given

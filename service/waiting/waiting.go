@@ -4,7 +4,6 @@
 package waiting
 
 import (
-	"cmp"
 	"encoding/json"
 	"fmt"
 
@@ -14,12 +13,10 @@ import (
 	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
-	"gongdi/model/rule/roster"
 	"gongdi/model/rule/vote"
 	"gongdi/service/registry"
 	"gongdi/service/registry/binding"
 	"gongdi/service/support/audit"
-	"gongdi/service/support/messages"
 	"gongdi/service/surveys"
 	"gongdi/service/voting"
 	"gongdi/service/voting/ballot"
@@ -73,7 +70,7 @@ type answer struct {
 	VoterID      string // the home's voter in a poll; empty if the home is no longer on the voter roll
 	IsInTime     bool
 	IsOverridden bool
-	IsAnswered   bool // the home already has an answer that counts or awaits confirmation
+	IsAnswered   bool // the home has a counted or pending answer that this one does not outrank
 	HasRival     bool // another account also has an undecided answer for the home
 	WasRefused   bool // an earlier answer of this account was rejected although its home had no other answer
 }
@@ -82,8 +79,7 @@ const (
 	answerColumns = "w.*, " + registry.EstateColumns + `, p.label, COALESCE(m.title, q.title) AS title,
 COALESCE(rv.id, '') AS voter_id, ` + answercount.IsInTime + ` AS is_in_time,
 ` + answercount.IsOverridden + ` AS is_overridden,
-(COALESCE(` + answercount.VoterHasAnswer + `, 0)
-OR EXISTS (SELECT 1 FROM survey_responses r WHERE r.survey_id = w.survey_id AND r.party_id = p.id)) AS is_answered,
+(COALESCE(` + answercount.VoterHasAnswer + `, 0) OR ` + answercount.HomeHasResponse + `) AS is_answered,
 EXISTS (SELECT 1 FROM waiting_answers o WHERE o.state = 'waiting' AND o.property_id = p.id AND o.id <> w.id
 AND +o.motion_id = w.motion_id AND +o.survey_id = w.survey_id) AS has_rival,
 EXISTS (SELECT 1 FROM waiting_answers o WHERE o.resident_id = w.resident_id AND +o.state = 'refused'
@@ -178,17 +174,4 @@ func (s *Service) settle(tx *gorm.DB, a *answer, state model.AnswerState) error 
 		return err
 	}
 	return s.notifyAuthor(tx, a, state == model.AnswerAccepted || state == model.AnswerOwn)
-}
-
-// notifyAuthor tells a resident whether the poll or survey answer that they gave while unverified has been counted. The
-// message never gives the reason for the decision.
-func (s *Service) notifyAuthor(tx *gorm.DB, a *answer, counts bool) error {
-	n := messages.Notification{Kind: "answer_decided", AboutType: "waiting_answer", AboutID: a.ID, PushText: "您的回答已计入"}
-	advice := ""
-	if !counts {
-		n.PushText = "这一份没有单独计入"
-		advice = "每户只算一份，您家可能已经交过。没交过，或者不是您的意思，请打电话" + cmp.Or(a.Telephone, "给社区") + "。"
-	}
-	n.Text = fmt.Sprintf("%s\n%s%s，%s。%s", n.PushText, a.Estate, a.Label, roster.MaskNumbersIn(a.Title), advice)
-	return messages.Send(tx, []string{a.ResidentID}, n, s.Now())
 }

@@ -59,6 +59,8 @@ type Tally struct {
 
 	Doubts *count.ResultDoubts `json:"doubts,omitempty" doc:"the summary of a sealed vote's doubted ballots (待核实), if there are any; for an assembly, only in the overall tally"`
 
+	Irregularities []string `json:"irregularities,omitempty" doc:"Chinese sentences on the departures from procedure that were known at the seal, such as an agent with too many papers; for an assembly, only in the overall tally"`
+
 	PhoneAnswers answercount.PhoneAnswers `json:"phone_answers,omitzero" doc:"the counts of unverified residents' answers, for a sealed poll that had any"`
 
 	DecisionEnd
@@ -213,7 +215,7 @@ func RuleOf(r vote.Rule) Rule {
 // TallyOf converts a tally to its response body, without the counts that are still secret.
 func TallyOf(motionID string, t *count.Tally) Tally {
 	out := Tally{
-		Doubts: t.Doubts, PhoneAnswers: t.PhoneAnswers,
+		Doubts: t.Doubts, Irregularities: t.Irregularities, PhoneAnswers: t.PhoneAnswers,
 		MotionID: motionID, Status: t.Status, AsOf: api.Time(t.AsOf), Rule: RuleOf(t.Rule),
 		Roll: CountOf(t.Totals.Roll), Participating: CountOf(t.Totals.Participating()), QuorumMet: t.Result.QuorumMet,
 		Cancelled: CancelledAt(t.CancelledAt, t.CancelReason), Altered: t.Altered, DecisionEnd: endOf(t.Ended),

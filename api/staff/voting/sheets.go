@@ -129,7 +129,10 @@ type printedLineBody struct {
 	Survey      *surveybody.Questionnaire `json:"survey,omitempty" doc:"the survey that is on the same form as the ballot"`
 	ReceiptID   string                    `json:"receipt_id,omitempty" doc:"the id of the receipt log (收票登记) entry of the voter's latest paper ballot"`
 	ClosesAt    time.Time                 `json:"closes_at"`
-	AnswerWaits bool                      `json:"answer_waits,omitempty" doc:"true if an unverified resident's answer for the home awaits a decision; entering a paper keeps that answer from counting"`
+	AnswerWaits bool                      `json:"answer_waits,omitempty" doc:"true if an unverified resident's answer for the home awaits a decision; entering a paper keeps that answer from counting, unless it is an owner's and the paper is not"`
+	IsPoll      bool                      `json:"poll,omitempty" doc:"true in a willingness poll (意愿征询), whose paper a tenant or relative may sign"`
+	ByNonOwner  bool                      `json:"by_non_owner,omitempty" doc:"true if the answer that counts is a tenant's or relative's, which an owner's paper replaces"`
+	Signer      model.Relation            `json:"signer,omitempty" enum:"@relation" doc:"the relation to the home of whoever signed the voter's latest paper ballot"`
 	ballot.PaperWaits
 	ballot.AcceptedMark
 	doors.PaperDeaths
@@ -156,6 +159,7 @@ func (h *handlers) newPrintedLine(ctx context.Context, l doors.SheetLine) (line 
 		VoterID: l.Voter.ID, OwnersMasked: l.Voter.OwnersMasked, Area: l.Voter.Area,
 		Participation: doors.ParticipationOf(&l.Voter), Unconfirmed: l.Voter.Unconfirmed > 0,
 		Conflict: l.Voter.OpenConflict > 0, Agenda: votebody.AgendaOf(l.Motion), ClosesAt: l.Motion.ClosesAt,
+		IsPoll: !l.Motion.IsOwnersVote(), ByNonOwner: l.Voter.CurrentVersion > 0 && !l.Voter.ByOwner,
 	}
 	for _, i := range l.Motion.Items {
 		line.Items = append(line.Items, itemBody(i))
@@ -166,6 +170,7 @@ func (h *handlers) newPrintedLine(ctx context.Context, l doors.SheetLine) (line 
 	switch entered, err := h.Voting.Ballots.PaperOf(ctx, api.Caller(ctx), l.Motion.ID, l.Voter.ID); {
 	case err == nil:
 		line.PaperState, line.PaperWaits = entered.State, entered.Waits
+		line.Signer = entered.SignedBy()
 		line.AcceptedMark = ballot.MarkAccepted(&entered.Ballot, api.Caller(ctx))
 		if !line.Accepted {
 			line.ReceiptID = cmp.Or(entered.ReceiptID, entered.EarlyReceiptID)

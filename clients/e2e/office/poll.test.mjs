@@ -259,3 +259,27 @@ test('the county reads the turnout, and is shown nothing to press', async () => 
   await page.getByText('还差 9 户').waitFor()
   assert.equal(await page.locator('main .poll').getByRole('button').count(), 0)
 })
+
+test('the clerk marks a tenant’s paper, and the owner’s replaces it without being marked', async () => {
+  const own = await publishPoll()
+  const { page } = await openDesk(own.path + '?do=enter_papers')
+  await waitForDoorField(page)
+  await page.keyboard.type(DOORS[0] + '\n')
+  await page.getByRole('radio', { name: '房主', checked: true }).waitFor()
+  await page.getByRole('radio', { name: '租户' }).click()
+  await page.locator('[role=radiogroup]:focus').waitFor()
+  await page.keyboard.type('1\n')
+  await seeTurnout(page, 1)
+  assert.equal((await choiceOf(own, DOORS[0])).relation, 'tenant')
+
+  await waitForDoorField(page)
+  await page.keyboard.type(DOORS[0] + '\n')
+  await page.getByText('租户或家里人答过').waitFor()
+  await page.getByRole('radio', { name: '房主', checked: true }).waitFor()
+  await look(page, 'signer')
+  await page.keyboard.press('ArrowDown') // a door with a paper stops the keys
+  await page.keyboard.type('2\n')
+  await waitForDoorField(page)
+  const { relation, choice } = await choiceOf(own, DOORS[0])
+  assert.deepEqual([relation, choice], ['owner', 'oppose'])
+})

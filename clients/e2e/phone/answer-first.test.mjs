@@ -6,6 +6,7 @@ import { savePicture } from '../pictures.mjs'
 import { decideAll, makeThinList, publishPoll, RECEIVED } from './names-only.mjs'
 import { seal } from './receipts.mjs'
 import { asClerk, residentOf } from './renewal-world.mjs'
+import { applyFor } from './requests.mjs'
 import { publishSurvey } from './surveys.mjs'
 import { findBarriers } from './unsighted.mjs'
 import { ask, login, makePerson, newNumber, phone } from './world.mjs'
@@ -316,4 +317,25 @@ test('a list without IDs asks for no digits; she adds her WeChat number, and is 
   }
   await p.follow('我家', '我出的钱')
   await p.reads('money', '核实身份后才能看')
+})
+
+test('once verified, she is told that her paper counts, and can answer again', async (t) => {
+  const { estate, homes } = await makeThinList()
+  const poll = await publishPoll(estate)
+  const she = await applyFor(homes[0].id, { name: '赵测试', relation: 'owner', to_answer: true })
+  await ask('PUT', `/me/bindings/${she.id}/answer`, { motion_id: poll.id, choice: 'agree' }, she.token)
+  const [{ voter_id }] = (await asClerk('GET', `/motions/${poll.id}/voters`)).items
+  const paper = { channel: 'paper', choice: 'oppose', signed_on: poll.published_at.slice(0, 10) }
+  await asClerk('PUT', `/motions/${poll.id}/ballots/${voter_id}`, paper)
+  await asClerk('POST', `/bindings/${she.id}/verify`, {})
+
+  const p = await phone(t, she.openid, { size: { width: 375, height: 667 } })
+  await p.go('home/index')
+  await p.sees('房主在纸上填的那一份')
+  await p.page.getByText('房主在纸上填的那一份').scrollIntoViewIfNeeded()
+  await savePicture(p.page, 'answer-instead')
+  await p.tap('这一份没有单独计入')
+  await p.sees('不同意')
+  await p.settled()
+  await savePicture(p.page, 'answer-again')
 })

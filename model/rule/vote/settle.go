@@ -63,6 +63,12 @@ type Entry struct {
 	// papers (收票登记) to prove that it arrived in time. Such a version does not count.
 	Unlogged bool
 
+	// NonOwner marks the ballot of a tenant or relative, who may answer a willingness poll.
+	NonOwner bool
+	// Outranks marks an owner's paper ballot that replaces a NonOwner's phone ballot instead of conflicting with it.
+	// Papers stored without the mark still conflict, so that their histories replay as they were recorded.
+	Outranks bool
+
 	// Confirms, if positive, is the number of the earlier ballot version that this entry refers to. Which version that is
 	// depends on the entry's Kind:
 	//   - Ballot: the paper ballot that the owner confirms (ConfirmedByOwner) or that a second person has checked. The
@@ -76,6 +82,8 @@ type Entry struct {
 }
 
 func (e Entry) saysSame(o Entry) bool { return e.Choice == o.Choice && e.Marks == o.Marks }
+
+func (e Entry) isValid() bool { return e.Version > 0 && e.Choice != Invalid }
 
 // A Ledger is the state that results from all versions of one voter's ballot (表决记录). The zero Ledger has no ballot.
 // Apply an entry to a copy to preview its effect.
@@ -140,6 +148,14 @@ func (l Ledger) OpenDispute() Entry {
 // settlement can correct the first.
 func (l Ledger) Settled() bool { return l.settled }
 
+// HasOwnersAnswer reports whether a valid ballot of an owner or an owner's agent counts, or awaits its second check or
+// its receipt log entry. A tenant or relative may not answer then.
+func (l Ledger) HasOwnersAnswer() bool {
+	return slices.ContainsFunc([]Entry{l.current, l.waiting, l.unlogged}, func(e Entry) bool {
+		return e.isValid() && !e.NonOwner
+	})
+}
+
 // Replay applies all versions of one ballot in version order, and returns the final state. The entries may be passed in
 // any order.
 func Replay(entries []Entry) Ledger {
@@ -162,7 +178,8 @@ func Replay(entries []Entry) Ledger {
 // Choice: a ballot cast by phone is stronger evidence, because it has an exact time and a login, whereas a paper's date
 // is typed in by a clerk. So a paper ballot replaces a phone ballot only if the owner confirms the paper. A phone
 // ballot replaces a paper and ends an open conflict. A later paper that counts replaces an earlier paper, even one that
-// awaits its second check.
+// awaits its second check. An owner's paper needs no confirmation to replace a tenant's or relative's phone ballot; see
+// Entry.Outranks.
 func (l *Ledger) Apply(e Entry) Standing {
 	switch e.Kind {
 	case Retract:
@@ -266,11 +283,17 @@ func (l *Ledger) awaitSecondCheck(paper Entry) Standing {
 		l.conflicting = Entry{}
 	}
 	l.waiting = paper
-	if !l.current.Phone || paper.Choice == Invalid || paper.saysSame(l.current) {
+	if !l.yieldsToPhone(paper) || paper.Choice == Invalid || paper.saysSame(l.current) {
 		return Unconfirmed
 	}
 	l.conflicting = paper
 	return Conflict
+}
+
+// yieldsToPhone reports whether the counted ballot was cast by phone, and the paper cannot replace it unconfirmed.
+func (l *Ledger) yieldsToPhone(paper Entry) bool {
+	outranks := paper.Outranks && l.current.NonOwner
+	return l.current.Phone && !outranks
 }
 
 // clearConflict ends the conflict between a voter's paper ballot and phone ballot (纸质与线上不一致), and returns the paper
@@ -359,12 +382,12 @@ func (l *Ledger) confirmPaper(e Entry) Standing {
 }
 
 // applyPaper applies a paper ballot to a voter's ballot state, and returns the paper's status. It replaces an earlier
-// paper that counts or is in conflict. It never replaces a ballot cast by phone: a valid paper that differs from that
-// ballot is recorded as a conflict.
+// paper that counts or is in conflict. It replaces a ballot cast by phone only if it outranks it; otherwise a valid
+// paper that differs from that ballot is recorded as a conflict.
 func (l *Ledger) applyPaper(paper Entry) Standing {
 	l.conflicting = Entry{}
 	switch {
-	case !l.current.Phone:
+	case !l.yieldsToPhone(paper):
 		return l.takeEntry(paper)
 	case paper.Choice == Invalid:
 		return Rejected

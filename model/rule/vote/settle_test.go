@@ -36,6 +36,16 @@ func late(e Entry) Entry {
 	return e
 }
 
+func tenant(e Entry) Entry {
+	e.NonOwner = true
+	return e
+}
+
+func outranking(e Entry) Entry {
+	e.Outranks = true
+	return e
+}
+
 func same(a, b Ledger) bool {
 	return slices.Equal(a.history.listEntries(), b.history.listEntries()) && alike(a, b)
 }
@@ -72,6 +82,18 @@ func TestWhichVersionCounts(t *testing.T) {
 		{"a paper replaces an earlier paper", []Entry{paper(Agree), paper(Oppose)}, Counted, came{current: 2}},
 		{"an agent's paper replaces a paper", []Entry{paper(Agree), agent(Oppose)}, Counted, came{current: 2}},
 		{"the phone replaces a paper", []Entry{paper(Agree), phone(Oppose)}, Counted, came{current: 2}},
+
+		{"an owner's paper replaces a tenant's phone",
+			[]Entry{tenant(phone(Agree)), outranking(paper(Oppose))}, Counted, came{current: 2}},
+		{"an owner's paper that is not marked conflicts with a tenant's phone, as earlier releases recorded it",
+			[]Entry{tenant(phone(Agree)), paper(Oppose)}, Conflict, came{current: 1, conflict: 2}},
+		{"an owner's paper replaces a tenant's phone only after its check",
+			[]Entry{tenant(phone(Agree)), outranking(twice(Oppose))}, Unconfirmed, came{current: 1, unconfirmed: 2}},
+		{"a marked paper conflicts with an owner's phone that came before its check",
+			[]Entry{tenant(phone(Agree)), outranking(twice(Oppose)), phone(Agree), check(2)}, Conflict,
+			came{current: 3, conflict: 2}},
+		{"retracting an owner's paper restores the tenant's phone",
+			[]Entry{tenant(phone(Agree)), outranking(paper(Oppose)), retract(2)}, Counted, came{current: 1}},
 
 		{"a paper that says the same as the phone counts and leaves the phone's",
 			[]Entry{phone(Agree), paper(Agree)}, Counted, came{current: 1}},

@@ -86,6 +86,7 @@ var Columns = append([]Column{
 	{"complaints", []string{"id"}, "summary", "complaint.summary"},
 	{"complaint_joins", []string{"complaint_id", "resident_id"}, "rating_words", "complaint.rating_words"},
 	{"survey_responses", []string{"id"}, "sealed", "survey_response.sealed"},
+	{"replaced_responses", []string{"id"}, "sealed", "survey_response.sealed"},
 	{"survey_forms", []string{"id"}, "sealed", "survey_response.sealed"},
 	{"figure_changes", []string{"kind", "subject_id", "id"}, "delta", "figure_change.delta"},
 	{"begun_responses", []string{"id"}, "content", "survey_draft.content"},

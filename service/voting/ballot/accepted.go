@@ -3,6 +3,7 @@ package ballot
 import (
 	"fmt"
 	"slices"
+	"time"
 
 	"gorm.io/gorm"
 
@@ -37,9 +38,11 @@ func (s *Service) ValidateVote(tx *gorm.DB, v Vote) error {
 	return err
 }
 
-// CastIn is like Cast, within the caller's transaction. If the vote is rejected, the voter's ballot is unchanged.
-func (s *Service) CastIn(tx *gorm.DB, residentID string, v Vote) error {
-	_, err := s.castOne(tx, castRequest{Vote: v, residentID: residentID})
+// CastWaiting casts the answer that a resident gave at answeredAt, before she was verified. It is like Cast, within the
+// caller's transaction, but returns ErrOwnerHasAnswered if the answer yields to the home's (see yieldsToStanding). If
+// the vote is rejected, the voter's ballot is unchanged.
+func (s *Service) CastWaiting(tx *gorm.DB, residentID string, v Vote, answeredAt time.Time) error {
+	_, err := s.castOne(tx, castRequest{Vote: v, residentID: residentID, waitedSince: answeredAt})
 	// A tally counted before the commit stays cached for a second, as it does on other replicas.
 	s.Tallies.Drop(v.MotionID)
 	return err
@@ -61,7 +64,8 @@ type AcceptedAnswer struct {
 }
 
 // EnterAccepted stores unverified residents' phone answers that a clerk has accepted, as paper ballots with
-// model.ProofAccepted. The caller must have locked the poll and checked that these voters have no ballot.
+// model.ProofAccepted. The caller must have locked the poll and checked that these voters have no ballot, or
+// one that the answer outranks.
 func (s *Service) EnterAccepted(tx *gorm.DB, poll *model.Motion, answers []AcceptedAnswer) error {
 	m := &lockedMotion{Motion: *poll, now: s.Now()}
 	if err := takesPaper(poll, m.now); err != nil {

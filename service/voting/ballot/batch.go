@@ -138,12 +138,13 @@ func (s *Service) lockBatch(tx *gorm.DB, requests []castRequest) (*lockedBatch, 
 // ledgerFromRow rebuilds the state of a voter's ballot (vote.Ledger) from the voter roll row, without reading the
 // ballots. known reports whether the row is enough for that. It is enough if the voter has no ballot version. It is
 // also enough if the latest version is a counted phone ballot, not cast by an agent (代理人), and no paper ballot is
-// pending or in conflict.
+// pending or in conflict. Otherwise the ledger has only the counted ballot's channel, choice and rank.
 func ledgerFromRow(row *model.RollVoter) (ledger vote.Ledger, known bool) {
-	if row.Version == 0 {
-		return ledger, true
+	if row.CurrentVersion == 0 {
+		return ledger, row.Version == 0
 	}
-	ledger.Apply(vote.Entry{Version: row.Version, Channel: row.Channel, Choice: row.Choice, Phone: true})
+	ledger.Apply(vote.Entry{Version: row.CurrentVersion, Channel: row.Channel, Choice: row.Choice, Phone: true,
+		NonOwner: !row.ByOwner})
 	return ledger, row.CurrentVersion == row.Version && row.Channel == vote.Online && row.Choice != vote.Invalid &&
 		row.Unconfirmed == 0 && row.OpenConflict == 0
 }

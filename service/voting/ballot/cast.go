@@ -45,7 +45,8 @@ func New(base *motion.Base, who *authority.Service) *Service {
 }
 
 // ErrOwnerHasAnswered is returned when a tenant or relative tries to replace a valid ballot cast by an owner or an
-// agent (代理人). It is also returned when an agent votes by phone although the owner has cast a valid ballot.
+// agent (代理人), even one that is still pending. It is also returned when an agent votes by phone although the owner has
+// cast a valid ballot.
 var ErrOwnerHasAnswered = fault.New(fault.Conflict, "owner_has_answered", "产权人已经作答，不能再由其他人更改")
 
 // Vote is a ballot as a resident submits it on the phone.
@@ -120,6 +121,7 @@ type castRequest struct {
 	Vote
 	residentID  string
 	entitlement authority.Entitlement // The resident's right to vote; determined inside the transaction.
+	waitedSince time.Time             // When the vote was given, if it is a waiting answer; otherwise zero.
 }
 
 func (s *Service) castOne(tx *gorm.DB, r castRequest) (none savedCast, err error) {
@@ -142,6 +144,9 @@ func (s *Service) castOne(tx *gorm.DB, r castRequest) (none savedCast, err error
 	}
 	if err := m.checkPhoneBallot(r, row, ledger); err != nil {
 		return none, err
+	}
+	if r.yieldsToStanding(standing, ledger) {
+		return none, ErrOwnerHasAnswered
 	}
 	formID, err := s.saveAnswers(tx, row, r.Choice, r.Form)
 	if err != nil {
@@ -186,19 +191,10 @@ func (m *lockedMotion) checkPhoneBallot(r castRequest, row *model.RollVoter, led
 	switch {
 	case m.DemandProof != "" && r.entitlement.Proof.Rank() < m.DemandProof.Rank():
 		return ErrProofTooWeak
-	case AnsweredByOwner(row, r.entitlement.Relation):
+	case isOutranked(row, ledger, r.entitlement.Relation):
 		return ErrOwnerHasAnswered
 	}
 	return nil
-}
-
-// AnsweredByOwner reports whether a resident, such as a tenant or relative, may not change a home's vote because an
-// owner or an agent (代理人) has cast the current, valid ballot. The argument "as" is that resident's relation to the
-// home. It returns false if the resident is an owner, or is an agent and the current ballot was also cast by an agent.
-func AnsweredByOwner(row *model.RollVoter, as model.Relation) bool {
-	stands := row.Choice != "" && row.Choice != vote.Invalid
-	replacesProxy := as == model.RelationAgent && row.Channel == vote.Proxy
-	return row.ByOwner && stands && as != model.RelationOwner && !replacesProxy
 }
 
 // mayReplace returns an error if the voter's ballot is under dispute between co-owners, or they have settled such a

@@ -22,6 +22,8 @@ type OwnVoter struct {
 	Standing   *Cast          // The counted ballot; nil if there is none that the resident may see.
 	Dispute    *model.Dispute // The open dispute between co-owners; set only for owners.
 	OwnDispute bool
+	// IsOutranked is true if the resident may not answer, because an owner or an owner's agent has.
+	IsOutranked bool
 }
 
 // ListOwnVoters returns, by motion id, the entries of the voter roll (业主户) for which the caller may vote, with their
@@ -69,9 +71,22 @@ func (s *Service) addBallots(ctx context.Context, caller model.Caller, mine map[
 				return err
 			}
 			v.OwnDispute = v.Dispute != nil && v.Dispute.ResidentID == caller.ID
+			if v.IsOutranked, err = s.readOutranked(ctx, v); err != nil {
+				return err
+			}
 		}
 	}
 	return nil
+}
+
+// readOutranked reports whether an owner's answer keeps the resident from answering for v. It reads the voter's ballots
+// only for a tenant or relative whose home has a pending paper.
+func (s *Service) readOutranked(ctx context.Context, v *OwnVoter) (_ bool, err error) {
+	ledger, _ := ledgerFromRow(&v.Voter)
+	if v.Relation.IsNonOwner() && v.Voter.Unconfirmed > 0 {
+		_, ledger, err = ledgerOf(s.DB.Read(ctx), &v.Voter)
+	}
+	return isOutranked(&v.Voter, ledger, v.Relation), err
 }
 
 // openDispute returns the open dispute between co-owners about their home's ballot. A dispute whose settlement still

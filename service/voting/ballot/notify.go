@@ -39,7 +39,7 @@ func describePaper(m *model.Motion, b *model.Ballot) messages.Notification {
 // notifyOfEntry notifies the owners of a newly entered paper ballot, without waiting for its second check.
 func (s *Service) notifyOfEntry(tx *gorm.DB, m *model.Motion, versions []model.Ballot, b *model.Ballot) error {
 	n := describePaper(m, b)
-	if b.Standing != vote.Conflict && hasPhoneBallot(versions) {
+	if b.Standing != vote.Conflict && !b.Outranks && hasPhoneBallot(versions) {
 		n.Text = m.Reword("您家在手机上投过，社区又录了一张纸质票\n工作人员会知道两张票选的是不是一样。") + messages.DenialAdvice
 	}
 	if err := notifyOwners(tx, b, n); err != nil {

@@ -79,7 +79,7 @@ func (s *Service) enterPaper(ctx context.Context, tx *gorm.DB, caller model.Call
 	if err != nil {
 		return "", err
 	}
-	if err := errors.Join(w.checkPaper(p), w.checkItems(p.Items), w.checkSigner(p, row)); err != nil {
+	if err := errors.Join(w.checkPaper(p), w.checkItems(p.Items), w.checkSigner(p)); err != nil {
 		return "", fault.First(err)
 	}
 	if err := cmp.Or(w.checkPaperMarks(&p), checkRepresentation(tx, p)); err != nil {
@@ -95,6 +95,9 @@ func (s *Service) enterPaper(ctx context.Context, tx *gorm.DB, caller model.Call
 	if err := checkNotWrittenOff(tx, w, p); err != nil {
 		return "", err
 	}
+	if p.Relation.IsNonOwner() && ledger.HasOwnersAnswer() {
+		return "", ErrOwnerHasAnswered
+	}
 	b, err := s.newPaperBallot(caller, p, w, row)
 	if err != nil {
 		return "", err
@@ -105,7 +108,7 @@ func (s *Service) enterPaper(ctx context.Context, tx *gorm.DB, caller model.Call
 	if b.FormID, err = s.saveAnswers(tx, row, p.Choice, p.Form); err != nil {
 		return "", err
 	}
-	if last := lastPaper(versions); last != nil {
+	if last := lastPaper(versions); last != nil && !outranksPaper(&b, last) {
 		same, err := s.samePaper(last, &b)
 		if err != nil {
 			return "", err
@@ -116,6 +119,7 @@ func (s *Service) enterPaper(ctx context.Context, tx *gorm.DB, caller model.Call
 			if err := continueEntry(tx, &b, last, unlogged); err != nil {
 				return "", err
 			}
+		case same && row.OpenConflict == last.Version && outranksPhone(&b, versions): // A conflict of an earlier release.
 		case same: // A repeated entry, perhaps now with a scan.
 			return currentStatusOf(row, last, ledger.Current().Marks),
 				files.Attach(tx, caller, scansOf(last.ID), p.Scans, "body.scan_file_ids")
@@ -200,16 +204,10 @@ func (m *lockedMotion) checkPaper(p Paper) error {
 	return nil
 }
 
-// checkSigner validates the signer of a paper ballot. A tenant or relative may sign only in a willingness poll, and
-// only if no valid answer from an owner or an owner's agent currently counts.
-func (m *lockedMotion) checkSigner(p Paper, row *model.RollVoter) error {
-	switch {
-	case p.Relation == "" || p.Relation == model.RelationOwner:
-		return nil
-	case m.Kind != model.Willingness:
+// checkSigner validates the signer of a paper ballot. A tenant or relative may sign only in a willingness poll.
+func (m *lockedMotion) checkSigner(p Paper) error {
+	if p.Relation.IsNonOwner() && m.Kind != model.Willingness {
 		return fault.InvalidField("body.relation", "业主表决须由产权人签名")
-	case row.ByOwner && row.Choice != "" && row.Choice != vote.Invalid:
-		return ErrOwnerHasAnswered
 	}
 	return nil
 }

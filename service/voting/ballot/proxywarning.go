@@ -51,6 +51,28 @@ func (s *Service) ProxyWarnings(db *gorm.DB, m *model.Motion) ([]ProxyWarning, e
 	return s.warnOfProxies(db, m, "")
 }
 
+// FindAgentIrregularities returns what ProxyWarnings warns of, as numbers without names or homes for the result.
+func (s *Service) FindAgentIrregularities(db *gorm.DB, m *model.Motion) (found model.Irregularities, _ error) {
+	agents, err := s.papersByAgent(db, m.ID)
+	if err != nil || len(agents) == 0 {
+		return found, err
+	}
+	barred, err := s.Authority.BarredNames(db, m.AreaCode)
+	if err != nil {
+		return found, err
+	}
+	for _, a := range agents {
+		if barred[roster.NameKey(a.name)] {
+			found.BarredPapers += len(a.voters)
+		}
+		if most := s.Terms.MaxPrincipals(); len(a.voters) > most {
+			found.AgentPapers = append(found.AgentPapers, len(a.voters))
+			found.AgentLimit = most
+		}
+	}
+	return found, nil
+}
+
 // WarningsOnEntry returns the ProxyWarnings that concern a paper which was just entered.
 func (s *Service) WarningsOnEntry(ctx context.Context, p Paper) ([]ProxyWarning, error) {
 	if p.Proxy == nil {

@@ -62,6 +62,8 @@ type Tally struct {
 	// the result became final (封存). It is set only if there are any and the result is final. It is not set for a single
 	// motion within an owners' assembly.
 	Doubts *ResultDoubts `json:"-"`
+	// Irregularities has a sentence for each departure from procedure that was known at the seal (封存).
+	Irregularities []string `json:"-"`
 	// PhoneAnswers counts the answers that unverified residents gave on their phones. It is set only for a willingness
 	// poll whose result is final (封存).
 	PhoneAnswers answercount.PhoneAnswers `json:"-"`

@@ -56,17 +56,29 @@ AND c.version > b.version AND `
 
 // SQL fragments for counting unverified residents' answers to a willingness poll (意愿征询).
 const (
-	// VoterHasAnswer is the SQL condition that a voter on a poll's roll (roll_voters, alias rv) already has a ballot that
-	// counts, is disputed or awaits confirmation.
-	VoterHasAnswer = "(rv.choice NOT IN ('', 'invalid') OR rv.invalid_reason = 'disputed' OR rv.unconfirmed > 0)"
+	// VoterHasAnswer is the SQL condition that the waiting answer w cannot be accepted, because its voter on a poll's roll
+	// (roll_voters, alias rv) has a disputed ballot, or a valid one that counts or is pending. An owner's waiting answer
+	// outranks a tenant's or relative's ballot, so such a ballot does not stand in its way.
+	VoterHasAnswer = `(rv.invalid_reason = 'disputed' OR EXISTS (SELECT 1 FROM ballots sb WHERE sb.motion_id = rv.motion_id
+AND sb.voter_id = rv.id AND sb.version IN (rv.current_version, rv.unconfirmed) AND sb.choice <> 'invalid'
+AND (sb.relation NOT IN ` + nonOwners + " OR " + isByNonOwner + ")))"
 	// CouldCount is an SQL subquery on a willingness poll (motions, alias m). It counts the answers that unverified
-	// residents gave by phone and that still await a clerk's decision. Answers are left out if their voter already has
-	// a ballot that counts, is disputed or awaits confirmation.
+	// residents gave by phone and that still await a clerk's decision. Answers are left out if VoterHasAnswer.
 	CouldCount = "(SELECT COUNT(*) " + waitingOfVoters + "w.motion_id = m.id AND NOT " + VoterHasAnswer + ")"
 
 	waitingOfVoters = `FROM waiting_answers w CROSS JOIN roll_properties rp ON rp.motion_id = w.motion_id
 AND rp.property_id = w.property_id CROSS JOIN roll_voters rv ON rv.motion_id = rp.motion_id AND rv.id = rp.voter_id
 WHERE w.state = 'waiting' AND `
+)
+
+// HomeHasResponse is to a survey what VoterHasAnswer is to a poll: the SQL condition that the home of the waiting
+// answer w has a response which w does not outrank.
+const HomeHasResponse = `EXISTS (SELECT 1 FROM survey_responses sr WHERE sr.survey_id = w.survey_id
+AND sr.party_id = w.property_id AND (sr.relation NOT IN ` + nonOwners + " OR " + isByNonOwner + "))"
+
+const (
+	nonOwners    = "('tenant', 'family')"
+	isByNonOwner = "EXISTS (SELECT 1 FROM bindings wb WHERE wb.id = w.binding_id AND wb.relation IN " + nonOwners + ")"
 )
 
 // WaitsFor reports whether an unverified resident has answered a poll for the given voter's home, and the answer still

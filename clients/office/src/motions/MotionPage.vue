@@ -85,6 +85,7 @@ const now = computed(() => 1 + STEPS.indexOf(motion.value?.status ?? ''))
       <StepBar v-else :steps="steps" :now="now" />
       <NotReadyCard v-if="isSealWaiting(motion)" :class="{ below: motion.hold }" :motion="motion" :tally="page.data.value.tally" @changed="page.refresh" />
       <PaperStatements v-else class="card stated" :motion="motion" @changed="page.refresh" />
+      <p v-if="page.data.value.tally.irregularities" class="told gap">{{ page.data.value.tally.irregularities.join('') }}</p>
       <ResultDoubts v-if="page.data.value.tally.doubts" :motion="motion" :doubts="page.data.value.tally.doubts" />
       <DoubtList :motion-id="motion.id" @changed="page.refresh" />
       <nav v-if="hasTabs" class="tabs" aria-label="本次表决">

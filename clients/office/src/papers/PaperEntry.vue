@@ -164,7 +164,7 @@ onUnmounted(() => removeEventListener('keydown', key))
       {{ unlogged }} 张票未计入：没有收票登记，或者超出了登记的张数。<RouterLink class="mend" :to="`/motions/${id}/receipts`">补办登记</RouterLink>
     </p>
     <p v-for="warning in entered[0]?.warnings" :key="warning" class="told" role="alert">{{ entered[0]!.label }}：{{ warning }}</p>
-    <PaperForm ref="form" v-model:receipt="receipt" :motion-id="id" :survey="motion.data.value?.kind === 'willingness'" :picture="picture" :receipts="receipts.data.value" :late="late" @entered="next" @aside="putAside" />
+    <PaperForm ref="form" v-model:receipt="receipt" :motion-id="id" :picture="picture" :receipts="receipts.data.value" :late="late" @entered="next" @aside="putAside" />
   </CountingDesk>
   <BoxDialog v-if="openingBox" :motion="motion.data.value!" :papers-wait="unlogged > 0" @logged="receipt = $event" @close="boxClosed" />
   <FormDialog v-if="finding" title="按门牌查找" deed="确定" :run="async () => form?.openVoter(home!.voter_id)" @close="finding = false">

@@ -24,6 +24,7 @@ import DoorChoices from './DoorChoices.vue'
 import { entryOf, isComplete, newMarks, questionsOn, type Line, type Marks } from './marks'
 import PaperAnswers from './PaperAnswers.vue'
 import { storePicture, type Picture } from './pictures'
+import PaperSigner from './PaperSigner.vue'
 import QuestionMarks from './QuestionMarks.vue'
 import { describeReceipt, type Receipt } from './receipts'
 import { useTypeAhead } from './useTypeAhead'
@@ -31,7 +32,6 @@ import { useTypeAhead } from './useTypeAhead'
 // One paper: its code or door, what was ticked for each question on it, who signed when.
 const props = defineProps<{
   motionId?: string // whose papers are being entered
-  survey?: boolean // a tenant or a relative may sign
   picture?: Picture
   receipts?: Receipt[] // lines of the receipt log
   late?: boolean // after the close a paper counts by its line alone
@@ -76,7 +76,8 @@ const STANDS = { none: '尚未投票', online: '已在手机上投票', paper: '
 const PLAIN_STANDS = { none: '还未参与', online: '已在手机上回答', paper: '已经录入过', proxy: '已由代理人回答' }
 const isAccepted = computed(() => !!home.value?.accepted && home.value.paper_state === 'counted')
 const REPLACES_ACCEPTED = ACCEPTED + '；再录入就按纸质的算'
-const ANSWER_WAITS = '这户有手机作答，请先核对；录入征询表后它就不能计入'
+const ANSWER_WAITS = '这户有手机作答，请先核对；录入房主签的征询表后它就不能计入'
+const BY_NON_OWNER = '租户或家里人答过；再录入房主签的，就按房主的算'
 const describePlainly = (line: Line) => (again.value && line.participation !== 'online' ? PLAIN_STANDS.paper : PLAIN_STANDS[line.participation])
 watch(home, (line) => emit('shown', line?.voter_id))
 const describeHome = (line: Line) =>
@@ -106,6 +107,8 @@ const find = useAction(async (voter_id?: string) => {
   offered.value = undefined
   entries.value = found.lines.map(newMarks)
   sheet.value = found
+  const earlier = home.value!.signer
+  if (correcting.value && (earlier === 'tenant' || earlier === 'family')) signer.value = earlier
   const findReceipt = (id?: string) => props.receipts?.find((r) => r.id === id)
   ownReceipt.value = again.value ? findReceipt(home.value!.receipt_id)?.id : undefined
   const lastDay = dateOf(findReceipt(receipt.value)?.received_at ?? home.value!.closes_at)
@@ -245,14 +248,13 @@ onMounted(() => {
       </label>
       <p v-if="home && plain" class="home">
         <b>{{ home.properties.map((p) => p.label).join('、') }}</b><br />
-        <span :class="again ? 'amber' : 'soft'">{{ home.owners_masked }} · {{ isAccepted ? REPLACES_ACCEPTED : describePlainly(home) }}</span>
+        <span :class="again ? 'amber' : 'soft'">{{ home.owners_masked }} · {{ home.by_non_owner ? BY_NON_OWNER : isAccepted ? REPLACES_ACCEPTED : describePlainly(home) }}</span>
         <slot v-if="again" name="correction" :voter-id="home.voter_id" :label="home.properties[0]!.label" />
-        <button v-if="!showsSigning" type="button" class="link" @click="showsSigning = true">签名人和日期</button>
       </p>
       <p v-else-if="plain" class="home onward"><span class="soft">如 1-2-301</span><span><slot name="idle" /></span></p>
       <p v-else-if="home" class="home">
         <b>{{ home.properties?.map((p) => p.label).join('、') }}</b>　{{ home.owners_masked }}<br />
-        <span class="soft">{{ homeArea(home.area_m2) }}，{{ isAccepted ? REPLACES_ACCEPTED : describeHome(home) }}</span>
+        <span class="soft">{{ homeArea(home.area_m2) }}，{{ home.by_non_owner && !home.unconfirmed && !home.conflict ? BY_NON_OWNER : isAccepted ? REPLACES_ACCEPTED : describeHome(home) }}</span>
       </p>
       <p v-else-if="motionId" class="home hint">如 1-1-102，回车；按数字选择，再回车保存。</p>
     </div>
@@ -278,9 +280,10 @@ onMounted(() => {
           </template>
         </fieldset>
       </div>
-      <div v-if="showsSigning" class="form">
+      <PaperSigner v-if="!showsSigning" v-model="signer" class="signed-by" @chosen="choiceLists[0]?.focus()" @more="showsSigning = true" />
+      <div v-else class="form">
         <DateField v-model="signedOn" label="签名日期" required />
-        <label>签名人<select v-model="signer"><option value="paper">本人</option><option value="proxy">代理人</option><template v-if="survey"><option value="tenant">承租人</option><option value="family">家庭成员</option></template></select></label>
+        <label>签名人<select v-model="signer"><option value="paper">本人</option><option value="proxy">代理人</option><template v-if="home.poll"><option value="tenant">承租人</option><option value="family">家庭成员</option></template></select></label>
         <template v-if="signer === 'proxy'">
           <label>代理人姓名<input v-model="agent" required maxlength="100" /></label>
           <DateField v-model="grantedUntil" label="授权书的期限" required />
@@ -325,7 +328,7 @@ legend { padding: 10px 0 0; font-weight: 600; }
 .plain > * { flex: 0 0 100%; }
 .plain > .asked { flex: 1 1 400px; }
 .plain > .enter { flex: none; height: 44px; margin-top: 34px; font-size: 15px; }
-.plain > .form, .plain > .asked ~ .told { order: 1; }
+.plain > .form, .plain > .signed-by, .plain > .asked ~ .told { order: 1; }
 .plain .code { height: 44px; margin-top: 3px; font-size: 19px; font-weight: 600; }
 .plain .home .link { margin-left: 12px; font-size: 13px; }
 .plain .onward { display: flex; flex-wrap: wrap; justify-content: space-between; padding-bottom: 10px; }

@@ -181,7 +181,6 @@ defineExpose({ openVoter })
       v-else
       ref="form"
       plain
-      survey
       :motion-id="id"
       :receipt="pileReceipt"
       :receipts="receipts"

@@ -87,6 +87,7 @@ onScopeDispose(() => {
   <div v-else-if="motion.hold" class="gap">
     <MotionHold :motion="motion" :hold="motion.hold" :tally="tally" @changed="refresh" />
   </div>
+  <p v-if="tally.irregularities" class="told gap">{{ tally.irregularities.join('') }}</p>
   <ResultDoubts v-if="tally.doubts" :motion="motion" :doubts="tally.doubts" />
   <DoubtList :motion-id="motion.id" @changed="refresh" />
   <ReachTab v-if="tab === 'reach'" :motion="motion" @changed="refresh" />

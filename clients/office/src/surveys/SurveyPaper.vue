@@ -86,7 +86,8 @@ async function correct(door: Door): Promise<void> {
   paper.clear()
   pick(door)
   if (props.readsAnswers && door.channel === 'door') await paper.loadEarlier(door)
-  relation.value = (door.relation ?? '') as typeof relation.value
+  // After the close only an owner's paper replaces an answer.
+  relation.value = (props.survey.late_until ? '' : (door.relation ?? '')) as typeof relation.value
   isCorrecting.value = true
 }
 

@@ -26,8 +26,15 @@ export const awaitsAnswers = (survey: Survey): boolean => !!survey.late_until &&
 export const nameDoor = (survey: Listed, door: Pick<Door, 'estate' | 'label'>): string =>
   (isWide(survey) ? door.estate : '') + door.label
 
+/** Whether the door's answer is a tenant's or relative's, which the owner's paper replaces. */
+function isByNonOwner(door: Door): boolean {
+  if (!door.answered || door.final) return false
+  return door.channel !== 'door' || door.relation === 'tenant' || door.relation === 'family'
+}
+
 export function mayEnterAt(survey: Listed, door: Door): boolean {
-  return takesPapers(survey) && !(survey.late_until ? door.answered : door.final)
+  const isTaken = survey.late_until ? door.answered && !isByNonOwner(door) : door.final
+  return takesPapers(survey) && !isTaken
 }
 
 export function mayTakeBackAt(survey: Listed, door: Door): boolean {
@@ -37,11 +44,11 @@ export function mayTakeBackAt(survey: Listed, door: Door): boolean {
 }
 
 export function describeAnswered(survey: Listed, door: Door): string {
-  if (!door.answered) return door.waiting ? '这户有手机作答，请先核对；录入问卷后它就不能计入' : '还未作答'
+  if (!door.answered) return door.waiting ? '这户有手机作答，请先核对；录入产权人的问卷后它就不能计入' : '还未作答'
   if (survey.anonymous) return '已作答，匿名问卷不能更改'
+  if (isByNonOwner(door)) return `家里人或租户已${door.channel === 'door' ? '' : '在手机上'}作答；产权人的问卷可以替换它`
   if (door.channel === 'accepted') return '已在手机上作答，经社区核对计入，不用录入'
   if (door.final) return '业主已在手机上作答，不用录入'
-  if (door.channel !== 'door') return '家里人或租户已在手机上作答'
   return survey.late_until && !door.late ? '已作答，截止前录入的不能再改' : '已作答'
 }
 

@@ -22,12 +22,14 @@ export function findMatter(requests: Binding[], ids: (string | undefined)[]): Ow
 }
 
 export function openMatter(own: OwnMatter, open: (page: string, params: Record<string, string>) => void): void {
-  open(own.matter.motion_id ? 'motion/detail' : 'survey/fill', { id: idOf(own.matter), request: own.request.id })
+  const page = own.matter.motion_id ? 'motion/detail' : 'survey/fill'
+  const id = idOf(own.matter)
+  open(page, own.request.status === 'verified' ? { id } : { id, request: own.request.id })
 }
 
 export const isBeforeClose = (matter: Matter): boolean => Date.parse(matter.closes_at) > Date.now()
 
-/** sayState never gives a cause: that would tell her what the list or another answer says. */
+/** sayState gives a cause only once she is verified: it tells her what the list or another answer says. */
 export function sayState(matter: Matter): { head: string; line: string } {
   const { state, decided_at } = matter
   switch (state) {
@@ -38,7 +40,7 @@ export function sayState(matter: Matter): { head: string; line: string } {
     case 'not_counted':
       return {
         head: '这一份没有单独计入',
-        line: '每户只算一份，您家可能已经交过。没交过，或者不是您的意思，请打电话。',
+        line: matter.instead ?? '每户只算一份，您家可能已经交过。没交过，或者不是您的意思，请打电话。',
       }
     default:
       return { head: '现在不能答了', line: '您这次没有在手机上回答。' }

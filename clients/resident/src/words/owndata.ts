@@ -13,6 +13,7 @@ const lists: Record<string, string> = {
   maintenance_balances: '维修资金余额', maintenance_payments: '交的维修资金',
   former_homes: '以前的房子', sold_homes: '有出资记录的旧房子', ballots: '手机上投的票', paper_ballots: '纸上投的票', disputes: '对票的不同意见', sms_refusals: '不收短信的设置', words_on_ballots: '对票的确认',
   waiting_answers: '交给社区核对的回答',
+  replaced_responses: '填过、后来被替换的调查',
   entries_seen: '看过的替我登记的事', denials: '说不是我签的', roll_reports: '说名册不对的', grants_given: '请人帮忙投票', grants_held: '帮家人投票', complaints: '反映的问题', complaints_joined: '一起反映的问题',
   complaint_messages: '反映问题后补充的话', objections: '提的意见', suggestions: '提的建议', survey_responses: '填的调查', survey_forms: '填的调查表', survey_drafts: '没填完的调查', pledges: '愿意出的钱和力',
   lift_intents: '对电梯的想法', lift_signatures: '签的字', meetings: '参加的会', visits: '上门走访', data_requests: '请社区改的资料', files: '照片和录音',

@@ -31,6 +31,7 @@ export interface Tally {
   caveat_text?: string
   replaced_by?: string
   doubts?: { notes: string[] } // of the whole vote
+  irregularities?: string[] | null // of the whole vote
   options?: OptionCount[] | null
   open_seats?: number | null
   motions?: Tally[] | null // of an assembly's questions, in their order

@@ -96,6 +96,7 @@ const answers = computed(() => listMatters(home.value?.homes ?? [], 'answers'))
 const topAnswer = computed(() => (verified.value || steps.value.length || topRequest.value ? undefined : answers.value[0]))
 const otherAnswers = computed(() => answers.value.filter((a) => a !== topAnswer.value))
 function sayAnswered({ request, matter }: OwnMatter): string {
+  if (matter.instead) return `${request.label}，${matter.title}。${matter.instead}`
   const number = matter.state === 'not_counted' && request.telephone ? `。社区电话 ${request.telephone}` : ''
   return `${request.label}，${matter.title}${number}`
 }
@@ -164,7 +165,7 @@ function openList(section: string) {
         :key="a.request.id + idOf(a.matter)"
         :head="sayState(a.matter).head"
         :line="sayAnswered(a)"
-        :still="a.request.status !== 'pending'"
+        :still="a.request.status !== 'pending' && !a.matter.instead"
         @open="openMatter(a, go)"
       />
     </view>

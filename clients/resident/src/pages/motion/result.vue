@@ -51,7 +51,7 @@ const rows = computed(() =>
     id: r.question.id, name: `第${i + 1}题　${shortTitle(r.question.title)}`, outcome: sayOutcome(r.question, r.tally), reason: sayReason(r.question, r.tally),
   })),
 )
-const doubts = computed(() => count.data.value?.doubts?.notes.join('') ?? '')
+const doubts = computed(() => [...(count.data.value?.doubts?.notes ?? []), ...(count.data.value?.irregularities ?? [])].join(''))
 const aloud = computed(() => {
   const one = shown.value
   if (!one) return [m.value?.title ?? '', doubts.value, ...rows.value.flatMap((r) => [r.name, r.outcome, r.reason])]
