@@ -34,7 +34,7 @@ type Grant struct {
 type GrantProperty struct {
 	GrantID    string `gorm:"primaryKey"`
 	PropertyID string `gorm:"primaryKey"`
-	OwnerIDs   string // the owners on the voter roll for which the grant was given
+	OwnerIDs   string // the owners to whom the grant was attributed at its entry
 }
 
 // GrantSource says whether a proxy grant (委托) was made on the phone or on paper.

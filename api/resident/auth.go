@@ -56,7 +56,7 @@ type TieBody struct {
 	Pending    binding.PendingReason `json:"pending_because,omitempty" enum:"@pending_because" doc:"for a binding request that was just made: why it is pending, for example because nothing matched or staff must check it"`
 
 	InReview      bool     `json:"in_review,omitempty" doc:"true if one clerk has checked the applicant and a second clerk has yet to confirm"`
-	NeedsName     bool     `json:"needs_name,omitempty" doc:"true if the binding request is pending and was made without a name"`
+	NeedsName     bool     `json:"needs_name,omitempty" doc:"true if the binding request is pending and was made without a name; never for a seller"`
 	ContactPhone  string   `json:"contact_phone_masked,omitempty" doc:"the masked phone number on which the office calls the applicant while the binding request is pending"`
 	FileIDs       []string `json:"file_ids,omitempty" doc:"the ids of the applicant's photos, while the binding request is pending"`
 	CameFor       string   `json:"came_for,omitempty" doc:"for a binding request that had to wait: the vote or scanned code to which the applicant returns once verified"`

@@ -38,6 +38,7 @@ func (h *handlers) describeBindings(ctx context.Context, bindings ...binding.Vie
 		if bodies[i].Participation, err = h.Waiting.ReadParticipation(ctx, api.Caller(ctx).ID, b); err != nil {
 			return nil, err
 		}
+		bodies[i].NeedsName = bodies[i].NeedsName && !bodies[i].Sold
 	}
 	return bodies, nil
 }

@@ -18,6 +18,7 @@ import (
 	"gongdi/service/system"
 	"gongdi/service/voting/authority"
 	"gongdi/service/voting/roll"
+	"gongdi/service/waiting"
 )
 
 // homeBody is the response with all the data of a resident's home screen.
@@ -258,12 +259,15 @@ func (h *handlers) addVoteTasks(ctx context.Context, r homeReader, motions []mod
 	for i := range motions {
 		m := &motions[i]
 		open, homes := m.StatusAt(h.Voting.Now()) == model.StatusOpen, map[string][]model.RollProperty{}
+		isOnPaper := false
 		for _, v := range mine[m.ID] {
 			do := pendingBallotAction(v, open)
-			if do == "" {
-				continue
+			switch {
+			case do == toVote && body.isPaperVote(m.ID, asked[v.Voter.ID]):
+				isOnPaper = true
+			case do != "":
+				homes[do] = append(homes[do], asked[v.Voter.ID]...)
 			}
-			homes[do] = append(homes[do], asked[v.Voter.ID]...)
 		}
 		for _, do := range []string{toVote, toHelp} {
 			if len(homes[do]) > 0 {
@@ -275,7 +279,7 @@ func (h *handlers) addVoteTasks(ctx context.Context, r homeReader, motions []mod
 				body.Waiting = append(body.Waiting, newVoteTask(m, do, homes[do], m.CountUntil))
 			}
 		}
-		if open && len(mine[m.ID]) > 0 && len(homes) == 0 {
+		if open && len(mine[m.ID]) > 0 && len(homes) == 0 && !isOnPaper {
 			body.Running = append(body.Running, newVoteTask(m, toVote, nil, m.ClosesAt))
 		}
 	}
@@ -283,6 +287,14 @@ func (h *handlers) addVoteTasks(ctx context.Context, r homeReader, motions []mod
 		return nil
 	}
 	return h.noteDoubts(ctx, mine, body)
+}
+
+// isPaperVote reports whether the resident has sold a voter's homes and can cast their vote only on paper.
+func (b *homeBody) isPaperVote(motionID string, homes []model.RollProperty) bool {
+	return slices.ContainsFunc(b.Homes, func(home placedHome) bool {
+		isOfVoter := slices.ContainsFunc(homes, func(h model.RollProperty) bool { return h.PropertyID == home.PropertyID })
+		return isOfVoter && slices.ContainsFunc(home.PaperVotes, func(v waiting.OpenMatter) bool { return v.ID == motionID })
+	})
 }
 
 func newVoteTask(m *model.Motion, do string, homes []model.RollProperty, end time.Time) taskBody {

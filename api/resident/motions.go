@@ -44,7 +44,8 @@ type motionBody struct {
 	Postponed   bool                     `json:"postponed,omitempty" doc:"true if the result has had to wait beyond the first end of counting; count_until then does not say when it will come"`
 	Cancelled   *votebody.Cancelled      `json:"cancelled,omitempty"`
 	Hold        api.Maybe[votebody.Hold] `json:"hold" doc:"the hold (暂缓封存) that keeps the result from being sealed until the street office decides"`
-	WhyNot      string                   `json:"why_not,omitempty" doc:"why the caller, although an owner, has no vote in the motion; returned when a single motion is read, not in lists"`
+	WhyNot      string                   `json:"why_not,omitempty" doc:"why the caller, although an owner or agent, has no vote in the motion; returned when a single motion is read, not in lists"`
+	WhyNotAs    model.Relation           `json:"why_not_as,omitempty" enum:"owner,agent" doc:"the role in which why_not addresses the caller"`
 	Roll        rollBody                 `json:"roll"`
 	MyBallots   []ballotBody             `json:"my_ballots"`
 	DoorList    bool                     `json:"door_list" doc:"true if the result shows which homes took part, and by which channel"`
@@ -248,7 +249,7 @@ func (h *handlers) showMotion(ctx context.Context, m *model.Motion, _ *struct {
 		return nil, err
 	}
 	if len(body.MyBallots) == 0 && m.AssemblyID == "" {
-		if body.WhyNot, err = h.Voting.Authority.ExplainBoughtLater(ctx, api.Caller(ctx), m.ID); err != nil {
+		if err := h.addWhyNot(ctx, m.ID, &body); err != nil {
 			return nil, err
 		}
 	}
@@ -256,6 +257,23 @@ func (h *handlers) showMotion(ctx context.Context, m *model.Motion, _ *struct {
 		return nil, err
 	}
 	return api.Answer(body), h.addDoubts(ctx, mine, body)
+}
+
+// addWhyNot explains to an owner who is not on a motion's roll, or to such an owner's agent, why there is no ballot.
+func (h *handlers) addWhyNot(ctx context.Context, motionID string, body *motionBody) (err error) {
+	if body.WhyNot, err = h.Voting.Authority.ExplainBoughtLater(ctx, api.Caller(ctx), motionID); err != nil {
+		return err
+	}
+	if body.WhyNot != "" {
+		body.WhyNotAs = model.RelationOwner
+		return nil
+	}
+	isAgent, err := h.Voting.Authority.HoldsGrantOffRoll(ctx, api.Caller(ctx), motionID)
+	if isAgent {
+		body.WhyNot = authority.ErrGrantOffRoll.Detail
+		body.WhyNotAs = model.RelationAgent
+	}
+	return err
 }
 
 // addQuestionnaire adds the survey attached to a motion, and the caller's own answers, to body.

@@ -228,11 +228,17 @@ func (s *Service) deriveDoubts(db *gorm.DB, estateIDs []string, f Filter, stored
 	for i := range acts {
 		acts[i].EnteredBy = "" // The doubt is about the candidate, not a paper, so no scan is needed.
 	}
-	for homes := range slices.Chunk(titles.ListUnsettled(), registry.BatchSize) {
+	ofBuyers, err := s.findBuyersBallots(db, titles)
+	if err != nil {
+		return nil, err
+	}
+	for homes := range slices.Chunk(ofBuyers.addHomesTo(titles.ListUnsettled()), registry.BatchSize) {
 		if err := s.Registry.CompleteTitles(db, titles, homes); err != nil {
 			return nil, err
 		}
-		homes = slices.DeleteFunc(homes, func(home string) bool { return !titles.Of(home).MayFindFlaw() })
+		homes = slices.DeleteFunc(homes, func(home string) bool {
+			return !titles.Of(home).MayFindFlaw() && ofBuyers[home] == nil
+		})
 		some, err := listActs(db, homes, f.MotionID)
 		if err != nil {
 			return nil, err
@@ -242,7 +248,7 @@ func (s *Service) deriveDoubts(db *gorm.DB, estateIDs []string, f Filter, stored
 	decided := listDecidedActs(stored)
 	var all []*Doubt
 	for _, act := range acts {
-		d := checkAct(titles.Of(act.PropertyID), &act)
+		d := checkAct(titles.Of(act.PropertyID), &act, ofBuyers[act.PropertyID][act.ID])
 		if d != nil && !decided[keyOf(&act)] && !decided[keyOf(&act)+d.Why] {
 			all = addActToDoubts(all, *d, act)
 		}
@@ -288,9 +294,9 @@ var flawWords = map[title.Flaw]string{
 
 // checkAct checks an act made in a home's name, such as a ballot or a signature, against the home's ownership history.
 // If the act still counts and its author may not have been entitled to act, it returns a new open Doubt (存疑事项), whose
-// Acts field is still empty. Otherwise it returns nil.
-func checkAct(h *title.History, a *model.Act) *Doubt {
-	found := h.Check(newTitleAct(a))
+// Acts field is still empty. Otherwise it returns nil. byName is what the author's name has shown, or nil.
+func checkAct(h *title.History, a *model.Act, byName *title.Finding) *Doubt {
+	found := cmp.Or(h.Check(newTitleAct(a)), byName)
 	if a.Kind == model.ActCandidacy {
 		found = h.CheckCandidate(a.OwnerID)
 	}

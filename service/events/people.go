@@ -82,7 +82,7 @@ func (s *Services) bindingEndEvent() endings.Event {
 		},
 		Columns: peopleColumns,
 		Unaffected: unaffectedByPeople(map[string]string{
-			"the owners stay who they are": "owners deaths property_changes roll_properties noted_declines",
+			"the owners stay who they are": "owners deaths purchases property_changes roll_properties noted_declines",
 		}),
 	}
 }
@@ -102,7 +102,8 @@ func (s *Services) deathEvent() endings.Event {
 		},
 		Columns: peopleColumns,
 		Unaffected: unaffectedByPeople(map[string]string{
-			"the owner stays on list and rolls until the heirs are registered": "owners property_changes roll_properties",
+			"the owner stays on list and rolls until the heirs are registered": `owners purchases property_changes
+				roll_properties`,
 		}),
 	}
 }

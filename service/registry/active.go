@@ -163,7 +163,7 @@ b.lost_at AS since, 1 AS former FROM former_owners b WHERE b.resident_id <> '' A
 
 // HasFormerOwner returns the SQL condition that a home has a row in the table former_owners. The argument property
 // names the SQL column that holds the home's id. Not every past owner has such a row: only those on a vote's voter roll
-// (表决名册), and those who inherited the home from such a person and later ceased to own it.
+// (表决名册), their heirs, and those who left while the home was on the roll of a running vote.
 func HasFormerOwner(property string) string {
 	return "EXISTS (SELECT 1 FROM former_owners f WHERE f.property_id = " + property + ")"
 }
@@ -191,13 +191,28 @@ WHERE h.property_id = %[1]s.property_id AND INSTR(%[2]s, h.owner_id) > 0 AND INS
 		row, owners)
 }
 
-// LostOwner returns the SQL condition that a home lost an owner between two snapshots of its owners. The arguments are
-// column names: property holds the home's id, and before and after hold the two lists of owner ids. The condition is
-// true if a former owner's id is in the first list but not in the second.
-func LostOwner(property, before, after string) string {
-	return "EXISTS (SELECT 1 FROM former_owners f WHERE f.property_id = " + property +
-		" AND INSTR(" + before + ", f.owner_id) > 0 AND INSTR(" + after + ", f.owner_id) = 0)"
+// BoughtSince returns the SQL condition that the owner t.owner_id acquired the home at or after an instant, other than
+// by inheritance. The argument instant is an SQL expression.
+func BoughtSince(instant string) string {
+	return "EXISTS (SELECT 1 FROM purchases u WHERE u.owner_id = t.owner_id AND u.bought_at >= " + instant + ")"
 }
+
+// LinksOfBinding is an SQL subquery of the rows of ResidentLinks for the account, home and relation of one binding, with
+// the encrypted name on that binding. Its arguments are the binding's id, the current time, and the id twice more.
+var LinksOfBinding = "(SELECT l.*, x.name FROM " +
+	ResidentLinks("b.resident_id = (SELECT y.resident_id FROM bindings y WHERE y.id = ?)") +
+	" l JOIN bindings x ON x.id = ? AND x.property_id = l.property_id AND x.relation = l.relation)"
+
+// OwnerLinks is an SQL subquery of the present and recorded former owners of some homes, with their encrypted names. Its
+// other columns mean the same as in ResidentLinks. It takes the homes' ids twice.
+const OwnerLinks = `(SELECT id AS owner_id, property_id, name, position, 'owner' AS relation, NULL AS since, 0 AS former
+FROM owners WHERE property_id IN ?
+UNION SELECT owner_id, property_id, name, 0, 'owner', lost_at, 1 FROM former_owners WHERE property_id IN ?)`
+
+// RepresentativeLinks is an SQL subquery of the approved representatives (代表资格), including those whose right has
+// ended. Its columns are those of the table, and those of ResidentLinks that say whose place a person takes.
+const RepresentativeLinks = `(SELECT r.*, 'owner' AS relation, r.decided_at AS since, 0 AS former FROM representations r
+WHERE r.status IN ('active', 'ended'))`
 
 // Dwelling is the SQL condition that a property p counts as a household: its use (model.Use) is residential, mixed or
 // unknown.

@@ -50,13 +50,9 @@ func (s *Service) DeathsOf(ctx context.Context, propertyID string) (map[string]q
 }
 
 // ListDeadAt returns the ids of those given owners, present or former, whose death had been recorded by the given time.
-func ListDeadAt(db *gorm.DB, owners []model.Owner, at time.Time) (dead []string, _ error) {
-	ids := make([]string, len(owners))
-	for i := range owners {
-		ids[i] = owners[i].ID
-	}
+func ListDeadAt(db *gorm.DB, ownerIDs []string, at time.Time) (dead []string, _ error) {
 	err := db.Raw(`SELECT d.owner_id FROM deaths d JOIN endings n ON n.id = d.ending_id
-WHERE d.owner_id IN ? AND n.effective_at <= ?`, ids, at).Scan(&dead).Error
+WHERE d.owner_id IN ? AND n.effective_at <= ?`, ownerIDs, at).Scan(&dead).Error
 	if err != nil {
 		return nil, fmt.Errorf("read the deaths of owners: %w", err)
 	}

@@ -148,6 +148,8 @@ AND status = 'active' ORDER BY id`, sold, d.Owners).Scan(&d.Representations).Err
 
 // SQL that removes the sellers of a home from the owners table. A seller who is on a vote's voter roll (表决名册), or is
 // the heir of somebody who is, is first copied to former_owners, and so keeps the right to take part in that vote.
+// While a vote is running, any other seller is copied too: its roll may name nobody for the home, and a buyer who sells
+// on must still be recognised as one.
 const (
 	forgetFormer       = "DELETE FROM former_owners WHERE owner_id IN ?"
 	insertFormerOwners = `INSERT INTO former_owners (owner_id, resident_id, property_id, name, proof, lost_at)
@@ -156,7 +158,8 @@ LEFT JOIN bindings b ON b.property_id = o.property_id AND b.owner_id IN (o.id, '
 AND b.relation = 'owner' AND (b.representation_id = '' OR b.until_at IS NULL AND EXISTS (
   SELECT 1 FROM representations r WHERE r.id = b.representation_id AND r.basis = 'heir'))
 WHERE o.id IN ? AND (
-  EXISTS (SELECT 1 FROM roll_properties p WHERE p.property_id = o.property_id AND INSTR(p.owner_ids, o.id) > 0)
+  EXISTS (SELECT 1 FROM roll_properties p CROSS JOIN motions m ON m.id = p.motion_id WHERE p.property_id = o.property_id
+  AND (INSTR(p.owner_ids, o.id) > 0 OR m.stage = 'published'))
   OR EXISTS (SELECT 1 FROM former_owners h WHERE h.property_id = o.property_id AND INSTR(h.heir_ids, o.id) > 0))
 GROUP BY o.id, b.resident_id, o.property_id, o.name`
 	addHeirs = `UPDATE former_owners SET heir_ids = CONCAT(heir_ids, ?)
@@ -167,8 +170,8 @@ WHERE property_id = ? AND (owner_id = ? OR INSTR(heir_ids, ?) > 0)`
 // ReplaceOwners returns the handler that removes the sellers from the owners' list when a home's sale is recorded
 // (变更登记). It must run before the links between the sellers' accounts and the home (绑定) are ended.
 func (s *Service) ReplaceOwners() endings.Consequence {
-	return endings.Consequence{Tables: "owners former_owners property_changes", Apply: WithDeparture(removeSellers),
-		Revert: s.restoreSellers}
+	return endings.Consequence{Tables: "owners former_owners property_changes purchases",
+		Apply: WithDeparture(removeSellers), Revert: s.restoreSellers}
 }
 
 func removeSellers(r *endings.Run, d *Departure) error {
@@ -191,12 +194,38 @@ func removeSellers(r *endings.Run, d *Departure) error {
 			return fmt.Errorf("remove owners: %w", err)
 		}
 	}
+	if err := storePurchases(r, sales, dead); err != nil {
+		return err
+	}
 	isDead := func(id string) bool { return dead[id] != "" }
 	if r.Cause == CauseInheritance && len(d.Owners) > 0 && !slices.ContainsFunc(d.Owners, isDead) {
 		r.Describe("原产权人没有登记去世。登记并经第二人复核以前，继承人不能参加正在进行的表决，原产权人的手机再投的票列入“待核实”")
 		return r.AddTask("房屋已按继承过户，请补登原产权人去世", linkToFormerOwners(d.Homes[0]))
 	}
 	return storeHeirs(r, sales, r.Cause, dead)
+}
+
+// storePurchases records when the new owners acquired their homes, unless they inherited them. See BoughtSince. A
+// transfer that is entered on its own day is dated at its entry, and an earlier one at the start of its day.
+func storePurchases(r *endings.Run, sales []homeSale, dead map[string]quantity.Date) error {
+	var buyers []string
+	for _, sale := range sales {
+		if r.Cause != CauseInheritance && len(sale.listTestators(r.Cause, dead)) == 0 {
+			buyers = append(buyers, sale.Buyers...)
+		}
+	}
+	at := r.Now
+	if r.HappenedOn < quantity.DateOf(r.Now) {
+		at = r.HappenedOn.Start()
+	}
+	const insert = `INSERT INTO purchases (owner_id, bought_at) SELECT o.id, ? FROM owners o
+WHERE o.id IN ? AND NOT EXISTS (SELECT 1 FROM purchases u WHERE u.owner_id = o.id)`
+	for some := range slices.Chunk(buyers, BatchSize) {
+		if err := r.Tx.Exec(insert, at, some).Error; err != nil {
+			return fmt.Errorf("store purchases: %w", err)
+		}
+	}
+	return nil
 }
 
 func (sale *homeSale) joinBuyers() string { return strings.Join(sale.Buyers, ",") + "," }

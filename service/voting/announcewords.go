@@ -62,6 +62,7 @@ var SubjectWords = map[model.Subject]string{
 
 // ProofWords maps each way of proving a voter's identity to its Chinese label.
 var ProofWords = map[model.Proof]string{
+	model.ProofNone:        "代理人身份未核实",
 	model.ProofRosterPhone: "姓名与名册手机号相符",
 	model.ProofDocument:    "姓名与证件号码相符",
 	model.ProofInPerson:    "当面核实证件",

@@ -11,7 +11,6 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/registry"
-	"gongdi/service/registry/binding"
 	"gongdi/service/support/audit"
 	"gongdi/service/surveys"
 	"gongdi/service/voting/ballot"
@@ -29,13 +28,16 @@ const mostDecisions = 500
 // the answer had already been decided, it reports that earlier outcome.
 type DecisionResult struct {
 	ID      string  `json:"id"`
-	Outcome outcome `json:"outcome" enum:"accepted,refused,home_has_answered,too_late,gone"`
+	Outcome outcome `json:"outcome" enum:"accepted,refused,home_has_answered,not_on_roll,too_late,gone"`
 	Message string  `json:"message"`
 }
 
 type outcome string
 
-const homeHasAnswered outcome = "home_has_answered"
+const (
+	homeHasAnswered outcome = "home_has_answered"
+	notOnRoll       outcome = "not_on_roll"
+)
 
 var outcomes = map[model.AnswerState]DecisionResult{
 	model.AnswerWaiting:   {Outcome: homeHasAnswered, Message: "这户已有回答，这一份没有计入，请打电话核实"},
@@ -72,6 +74,9 @@ func (s *Service) Decide(ctx context.Context, caller model.Caller, d Decisions) 
 		for _, a := range answers {
 			i := slices.Index(ids, a.ID)
 			decided[i] = outcomes[a.State]
+			if a.offRoll != "" {
+				decided[i] = DecisionResult{Outcome: notOnRoll, Message: a.offRoll}
+			}
 			decided[i].ID = a.ID
 		}
 	}
@@ -137,22 +142,24 @@ func (s *Service) decideSubject(ctx context.Context, tx *gorm.DB, caller model.C
 	if err != nil {
 		return nil, err
 	}
-	claimants, err := s.readClaimants(tx, answers)
+	applicants, err := s.readApplicants(tx, answers)
 	if err != nil {
 		return nil, err
 	}
-	sortOwnersFirst(answers, ids, claimants)
+	sortOwnersFirst(answers, ids, applicants)
 	var accepted []*answer
 	for _, a := range answers {
-		c := claimants[a.claim()]
+		c := applicants[a.ID]
 		isTaken := slices.ContainsFunc(accepted, func(other *answer) bool { return other.PropertyID == a.PropertyID })
-		switch end := findEnd(a, c); {
+		switch end := findEnd(a, &c.Claimant); {
 		case a.State != model.AnswerWaiting:
 		case end != "":
 			err = s.settle(tx, a, end)
 		case slices.Contains(refused, a.ID):
-			a.HomeHadAnswered = a.IsAnswered
+			a.HomeHadAnswered = a.IsAnswered || c.OffRoll != ""
 			err = s.recordDecision(ctx, tx, caller, a, model.AnswerRefused)
+		case c.OffRoll != "":
+			a.offRoll = c.OffRoll
 		case !a.IsAnswered && !isTaken:
 			s.noteAuthor(a, c)
 			accepted = append(accepted, a)
@@ -165,9 +172,9 @@ func (s *Service) decideSubject(ctx context.Context, tx *gorm.DB, caller model.C
 }
 
 // sortOwnersFirst puts owners' answers before those of tenants and relatives, and each group in the order of ids.
-func sortOwnersFirst(answers []*answer, ids []string, claimants map[binding.Claim]*binding.Claimant) {
+func sortOwnersFirst(answers []*answer, ids []string, applicants map[string]*applicant) {
 	place := func(a *answer) int {
-		if c := claimants[a.claim()]; c != nil && c.Request.Relation.IsNonOwner() {
+		if applicants[a.ID].Request.Relation.IsNonOwner() {
 			return len(ids) + slices.Index(ids, a.ID)
 		}
 		return slices.Index(ids, a.ID)
@@ -199,7 +206,7 @@ func (s *Service) lockSubject(tx *gorm.DB, subject Subject, ids []string) (q Que
 // noteAuthor is used when a clerk accepts an answer that a resident gave before being verified. It copies the
 // resident's name, phone number and relation to the home onto the answer, to record the details on which the clerk
 // decided.
-func (s *Service) noteAuthor(a *answer, c *binding.Claimant) {
+func (s *Service) noteAuthor(a *answer, c *applicant) {
 	a.EntryID = store.NewID()
 	a.Relation = c.Request.Relation
 	a.Name = s.Vault.Encrypt(registry.BoundNameField, c.Name)

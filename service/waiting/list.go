@@ -10,7 +10,6 @@ import (
 	"gongdi/model"
 	"gongdi/model/rule/roster"
 	"gongdi/service/registry"
-	"gongdi/service/registry/binding"
 	"gongdi/service/support/access"
 	"gongdi/service/waiting/answercount"
 )
@@ -29,7 +28,7 @@ type Row struct {
 	Name        string         `json:"name" doc:"the name that the applicant entered"`
 	Relation    model.Relation `json:"relation" enum:"owner,tenant,family"`
 	Phone       string         `json:"phone" doc:"the phone number on which to call the applicant; may be empty"`
-	ListedNames []string       `json:"listed_names"`
+	ListedNames []string       `json:"listed_names" doc:"the names of the home's owners; for a poll, of those on its roll"`
 	AnsweredAt  time.Time      `json:"answered_at"`
 	DecidedAt   *time.Time     `json:"decided_at,omitempty"`
 	Overridden  bool           `json:"overridden,omitempty" doc:"true if the answer was accepted and staff later retracted or overwrote it"`
@@ -78,20 +77,20 @@ func (s *Service) List(ctx context.Context, caller model.Caller, f Filter, page 
 	if err != nil || len(answers) == 0 {
 		return nil, total, err
 	}
-	claimants, err := s.readClaimants(db, answers)
+	applicants, err := s.readApplicants(db, answers)
 	if err != nil {
 		return nil, 0, err
 	}
 	rows := make([]Row, len(answers))
 	for i, a := range answers {
-		if rows[i], err = s.newRow(a, claimants[a.claim()]); err != nil {
+		if rows[i], err = s.newRow(a, applicants[a.ID]); err != nil {
 			return nil, 0, err
 		}
 	}
 	return rows, total, s.Bindings.LogReading(ctx, caller, "", fmt.Sprintf("%d 份手机作答的姓名、电话和名册上的姓名", len(rows)))
 }
 
-func (s *Service) newRow(a *answer, c *binding.Claimant) (row Row, err error) {
+func (s *Service) newRow(a *answer, c *applicant) (row Row, err error) {
 	row = Row{ID: a.ID, Subject: a.subject(), Title: a.Title, EstateID: a.EstateID, Estate: a.Estate,
 		PropertyID: a.PropertyID, Label: a.Label, BindingID: a.BindingID, Name: c.Name, Relation: c.Request.Relation,
 		Phone: c.Phone, ListedNames: c.ListedNames, AnsweredAt: a.AnsweredAt, DecidedAt: a.DecidedAt, Group: "ticked"}
@@ -106,7 +105,7 @@ func (s *Service) newRow(a *answer, c *binding.Claimant) (row Row, err error) {
 	}
 	row.Reasons = listReasons(a, c)
 	row.Proposed = len(row.Reasons) == 0
-	row.CanAccept = !a.IsAnswered
+	row.CanAccept = !a.IsAnswered && c.OffRoll == ""
 	if slices.ContainsFunc(row.Reasons, func(r Reason) bool { return !r.isLack }) {
 		row.Group = "look"
 	} else if !row.Proposed {
@@ -117,11 +116,14 @@ func (s *Service) newRow(a *answer, c *binding.Claimant) (row Row, err error) {
 
 // listReasons returns the reasons why a clerk should check an unverified resident's answer before accepting it, the
 // most serious first. An answer without any is preselected for acceptance.
-func listReasons(a *answer, c *binding.Claimant) (reasons []Reason) {
+func listReasons(a *answer, c *applicant) (reasons []Reason) {
 	add := func(applies bool, r Reason) {
 		if applies {
 			reasons = append(reasons, r)
 		}
+	}
+	if c.OffRoll != "" {
+		return []Reason{{Code: string(notOnRoll), Message: c.OffRoll}}
 	}
 	add(a.IsAnswered, Reason{Code: string(homeHasAnswered), Message: "这户已有回答"})
 	if c.Request.Status == model.BindingVerified {
@@ -129,7 +131,7 @@ func listReasons(a *answer, c *binding.Claimant) (reasons []Reason) {
 	}
 	isOwner := c.Request.Relation == model.RelationOwner
 	isListed := len(c.ListedNames) > 0
-	add(a.HasRival, Reason{Code: "several_answers", Message: "这户还有别人作答"})
+	add(c.HasRival, Reason{Code: "several_answers", Message: "这户还有别人作答"})
 	add(c.HasBoundOwner, Reason{Code: "owner_bound", Message: "这户已有房主核实过身份"})
 	add(c.WasRefused || a.WasRefused, Reason{Code: "refused_before", Message: "这个账号以前被拒绝或解除过"})
 	add(c.UsedOtherName, Reason{Code: "other_name", Message: "这个账号还填过别的姓名"})
@@ -138,6 +140,7 @@ func listReasons(a *answer, c *binding.Claimant) (reasons []Reason) {
 	add(slices.Contains(c.Hints, roster.HintDeath), Reason{Code: "remark_death", Message: "名册备注提到去世，尚未登记"})
 	add(slices.Contains(c.Hints, roster.HintSale), Reason{Code: "remark_sale", Message: "名册备注提到已卖或过户，尚未登记"})
 	isUnmatched := isOwner && isListed && !c.NameMatches && !c.NamesDeceased
+	add(c.HasNewcomer && !c.NameMatches, Reason{Code: "home_sold", Message: "这户已过户或产权人有变动，新房主不能回答这次征询"})
 	add(isUnmatched && !c.FitsPartial, Reason{Code: "name_differs", Message: "姓名和名册不一样"})
 	add(isUnmatched && c.FitsPartial, Reason{Code: "listed_name_partial", Message: "名册上的姓名不全，写出的字对得上", isLack: true})
 	add(!isListed, Reason{Code: "no_listed_name", Message: "名册上没有姓名", isLack: true})

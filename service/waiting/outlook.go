@@ -16,12 +16,15 @@ import (
 
 // VerificationNeeds tells an applicant with a pending binding request (绑定申请) which votes, lift plans and collections at
 // her home require verification, and how she can be verified. It reveals nothing about the home's owners or what they
-// have done.
+// have done, except to a seller that a vote is still hers.
 type VerificationNeeds struct {
 	Concerns        []OpenMatter `json:"concerns,omitempty" doc:"for a pending binding request: the matters under way for the home; votes first, then lift plans, then collections"`
 	NumberCanVerify bool         `json:"number_can_verify,omitempty" doc:"true if the request can be verified automatically when the owners' list gets the phone number that WeChat confirmed for the applicant"`
 	ConfirmedPhone  string       `json:"confirmed_phone_masked,omitempty" doc:"the masked phone number that WeChat confirmed for the applicant, while the request is pending"`
 	NoDocuments     bool         `json:"no_documents,omitempty" doc:"true if the estate's owners' list has no document numbers, so that id_last6 cannot match"`
+
+	Sold       bool         `json:"sold,omitempty" doc:"true if the applicant is known to have sold the home; she then needs no verification, and concerns is empty"`
+	PaperVotes []OpenMatter `json:"paper_votes,omitempty" doc:"for a seller: the votes that are still hers and that her phone cannot cast, so that she votes on paper"`
 }
 
 // OpenMatter is an owners' vote, a lift plan or a collection of money (筹资) that is in progress for a home.
@@ -56,7 +59,8 @@ const NeedsVerifying = "x.relation <> 'tenant' AND (EXISTS (SELECT 1 FROM " + vo
 // It returns one row for each vote, lift plan or collection of money (筹资). If nothing is in progress, it returns a
 // single row whose kind column has no value.
 var outlookOfRequest = "SELECT k.*, r.phone, " + registry.LacksDocuments("@estate") + " AS no_documents, " +
-	binding.StaysWithClerk + ` AS stays_with_clerk FROM bindings x JOIN residents r ON r.id = x.resident_id LEFT JOIN (
+	binding.StaysWithClerk + " AS stays_with_clerk, x.name, " + registry.HasFormerOwner("x.property_id") + ` AS was_sold
+FROM bindings x JOIN residents r ON r.id = x.resident_id LEFT JOIN (
 SELECT 1 AS place, 'vote' AS kind, m.id, m.title, m.opens_at AS begins_at, m.closes_at, '' AS due_on
 FROM ` + votesOfHome + `@home
 UNION ALL SELECT 2, 'lift', l.id, v.title, l.created_at, NULL, '' FROM ` + liftsOfHome + `@home
@@ -65,12 +69,13 @@ UNION ALL SELECT 3, 'collection', c.id, c.title, c.published_at, NULL, c.due_on 
 
 // readOutlook serves a resident whose request to link her account to a home (绑定申请) awaits verification. It returns the
 // votes, lift plans and fundraising collections (筹资) for which she needs to be verified, and how she can be verified.
-// It uses a single query, because every screen that she sees needs this data.
-func (s *Service) readOutlook(db *gorm.DB, b binding.View) (o VerificationNeeds, _ error) {
+// It normally uses one query, because every screen that she sees needs this data.
+func (s *Service) readOutlook(db *gorm.DB, residentID string, b binding.View) (o VerificationNeeds, _ error) {
 	var rows []struct {
 		OpenMatter
-		Phone                       string `gorm:"serializer:encrypted" vault:"resident.phone"`
-		NoDocuments, StaysWithClerk bool
+		Phone                                string `gorm:"serializer:encrypted" vault:"resident.phone"`
+		Name                                 string `gorm:"serializer:encrypted" vault:"binding.name"`
+		NoDocuments, StaysWithClerk, WasSold bool
 	}
 	values := map[string]any{"id": b.ID, "home": b.PropertyID, "estate": b.EstateID, "now": s.Now()}
 	if err := db.Raw(outlookOfRequest, values).Scan(&rows).Error; err != nil {
@@ -84,6 +89,18 @@ func (s *Service) readOutlook(db *gorm.DB, b binding.View) (o VerificationNeeds,
 			row.Title = roster.MaskNumbersIn(row.Title)
 			o.Concerns = append(o.Concerns, row.OpenMatter)
 		}
+	}
+	if len(rows) == 0 || !rows[0].WasSold || b.Relation != model.RelationOwner {
+		return o, nil
+	}
+	seller, err := s.Voting.Authority.FindSellerVotes(db, residentID, b.PropertyID, rows[0].Name)
+	if err != nil || !seller.IsSeller {
+		return o, err
+	}
+	o = VerificationNeeds{Sold: true, ConfirmedPhone: o.ConfirmedPhone, NoDocuments: o.NoDocuments}
+	for _, m := range seller.OnPaper {
+		o.PaperVotes = append(o.PaperVotes, OpenMatter{Kind: "vote", ID: m.ID, Title: m.Masked().Title,
+			BeginsAt: m.OpensAt, ClosesAt: &m.ClosesAt})
 	}
 	return o, nil
 }

@@ -11,6 +11,7 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/service/registry/binding"
+	"gongdi/service/voting/roll"
 )
 
 // OwnAnswer is a poll or survey as displayed to an unverified applicant, with the status of her answer.
@@ -69,13 +70,37 @@ func (s *Service) ReadParticipation(ctx context.Context, residentID string,
 			p.Unanswered = append(p.Unanswered, own)
 		}
 	}
-	if p.VerificationNeeds, err = s.readOutlook(db, b); err != nil {
+	if p.VerificationNeeds, err = s.readOutlook(db, residentID, b); err != nil {
 		return p, err
+	}
+	if p.Sold {
+		if p.Unanswered, err = s.keepSellersPolls(db, residentID, b, p.Unanswered); err != nil {
+			return p, err
+		}
 	}
 	if b.ToAnswer && b.Relation != model.RelationTenant && len(p.Concerns) > 0 {
 		p.VerifyFor = p.Concerns[0].Kind
 	}
 	return p, nil
+}
+
+// keepSellersPolls removes what a seller should not be asked through her request: surveys, which ask the present
+// household, and polls that her account answers directly.
+func (s *Service) keepSellersPolls(db *gorm.DB, residentID string, b binding.View,
+	asked []OwnAnswer) (polls []OwnAnswer, _ error) {
+	for _, own := range asked {
+		if own.MotionID == "" {
+			continue
+		}
+		accounts, err := roll.ListAccounts(db, own.MotionID, []string{b.PropertyID}, s.Now())
+		if err != nil {
+			return nil, err
+		}
+		if b.HasName && !slices.Contains(accounts, roll.Account{PropertyID: b.PropertyID, ResidentID: residentID}) {
+			polls = append(polls, own)
+		}
+	}
+	return polls, nil
 }
 
 // readLatest returns the poll and survey answers that a resident gave for a home while unverified, newest first. b is

@@ -73,6 +73,8 @@ type answer struct {
 	IsAnswered   bool // the home has a counted or pending answer that this one does not outrank
 	HasRival     bool // another account also has an undecided answer for the home
 	WasRefused   bool // an earlier answer of this account was rejected although its home had no other answer
+
+	offRoll string // why a clerk has just failed to accept the answer of an owner who is not on the poll's roll
 }
 
 const (

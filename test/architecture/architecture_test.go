@@ -239,7 +239,7 @@ var owners = map[string]string{
 zone_budgets`,
 	"service/committees": "body_members foundings resident_bodies",
 	"service/registry": `deaths former_labels binding_tries bindings buildings estates former_owners owners properties
-		property_changes representations roster_dry_runs roster_import_homes roster_imports sms_refusals units wrong_numbers`,
+		property_changes purchases representations roster_dry_runs roster_import_homes roster_imports sms_refusals units wrong_numbers`,
 	"service/reporting":      "figure_versions figures overview_days",
 	"service/support/safety": "platform_events safety_checks",
 	"service/schemes":        "scheme_classes scheme_contents scheme_funds scheme_lines scheme_versions schemes",

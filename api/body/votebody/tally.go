@@ -92,7 +92,7 @@ type Papers struct {
 // ProofTally is the participation of the voters who proved their identity by one method. Small groups are withheld from
 // residents, as in PartTally.
 type ProofTally struct {
-	Proof         model.Proof      `json:"proof" enum:"@proof"`
+	Proof         model.Proof      `json:"proof,omitempty" enum:"@proof" doc:"omitted for agents who have neither a bound home nor a confirmed phone number"`
 	Withheld      bool             `json:"withheld,omitempty"`
 	Participating api.Maybe[Count] `json:"participating"`
 }

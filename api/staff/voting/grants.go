@@ -44,13 +44,14 @@ type grantBody struct {
 	Until      time.Time         `json:"until"`
 	Files      []string          `json:"file_ids"`
 	Reason     string            `json:"reason,omitempty"`
+	NotOnRoll  string            `json:"not_on_roll,omitempty" doc:"a sentence that names the running votes in which the agent cannot vote, because the principal is not an owner on their roll"`
 }
 
 func grantOf(g authority.PaperGrantView) grantBody {
 	body := grantBody{
 		ID: g.ID, Status: g.Status, Principal: g.Principal, Agent: g.Agent,
 		MotionID: g.MotionID,
-		Scope:    g.Scope, Until: g.UntilAt, Files: g.Pictures, Reason: g.Reason,
+		Scope:    g.Scope, Until: g.UntilAt, Files: g.Pictures, Reason: g.Reason, NotOnRoll: g.OffRoll,
 	}
 	for _, p := range g.Homes {
 		body.Properties = append(body.Properties, propertyBody{ID: p.PropertyID, Label: p.Label})
@@ -76,11 +77,7 @@ func (h *handlers) enterGrant(ctx context.Context, in *struct {
 		Scope: b.Scope,
 		Until: b.Until, Pictures: b.Files,
 	})
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(grantOf(authority.PaperGrantView{GrantDetails: g, Principal: b.Principal, Agent: b.Agent,
-		Pictures: b.Files})), nil
+	return answerWithGrant(g, err)
 }
 
 func (h *handlers) listGrants(ctx context.Context, in *struct {
@@ -98,14 +95,14 @@ func (h *handlers) listGrants(ctx context.Context, in *struct {
 func (h *handlers) approveGrant(ctx context.Context, in *struct {
 	ID string `path:"id"`
 }) (*api.Body[grantBody], error) {
-	return decidedGrant(h.Voting.Authority.DecideGrant(ctx, api.Caller(ctx), in.ID, true, ""))
+	return answerWithGrant(h.Voting.Authority.DecideGrant(ctx, api.Caller(ctx), in.ID, true, ""))
 }
 
 func (h *handlers) rejectGrant(ctx context.Context, in *staff.ReasonBody) (*api.Body[grantBody], error) {
-	return decidedGrant(h.Voting.Authority.DecideGrant(ctx, api.Caller(ctx), in.ID, false, in.Body.Reason))
+	return answerWithGrant(h.Voting.Authority.DecideGrant(ctx, api.Caller(ctx), in.ID, false, in.Body.Reason))
 }
 
-func decidedGrant(g authority.PaperGrantView, err error) (*api.Body[grantBody], error) {
+func answerWithGrant(g authority.PaperGrantView, err error) (*api.Body[grantBody], error) {
 	if err != nil {
 		return nil, err
 	}

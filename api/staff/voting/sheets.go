@@ -135,7 +135,7 @@ type printedLineBody struct {
 	Signer      model.Relation            `json:"signer,omitempty" enum:"@relation" doc:"the relation to the home of whoever signed the voter's latest paper ballot"`
 	ballot.PaperWaits
 	ballot.AcceptedMark
-	doors.PaperDeaths
+	doors.PaperOwners
 	votebody.Agenda
 }
 
@@ -178,7 +178,8 @@ func (h *handlers) newPrintedLine(ctx context.Context, l doors.SheetLine) (line 
 	case !errors.Is(err, fault.ErrNotFound):
 		return line, err
 	}
-	if line.PaperDeaths, err = h.Voting.Doors.FindDeaths(ctx, api.Caller(ctx), l.Homes); err != nil {
+	line.PaperOwners, err = h.Voting.Doors.FindOwnerChanges(ctx, api.Caller(ctx), l.Motion.VoteID(), l.Homes)
+	if err != nil {
 		return line, err
 	}
 	line.AnswerWaits, err = answercount.WaitsFor(h.Voting.DB.Read(ctx), l.Motion, l.Voter.ID)

@@ -23,14 +23,19 @@ type Claimant struct {
 	Phone            string        // the phone number that WeChat confirmed, or else the one that the applicant typed
 	IsPhoneConfirmed bool
 
-	ListedNames   []string
-	NameMatches   bool // Name equals the name of a living listed owner
-	FitsPartial   bool // Name fits a living owner's name that is listed with asterisks or lost characters
-	NamesDeceased bool
+	NameMatch
 	HasBoundOwner bool
 	Hints         []rule.HintKind // deaths and sales that the home's remark mentions and nobody has recorded
 
 	UsedOtherName, WasRefused bool // whether the account has used another name, or was rejected or unbound, at any home
+}
+
+// NameMatch is the result of comparing a claimant's name with the names of some owners.
+type NameMatch struct {
+	ListedNames   []string
+	NameMatches   bool // the name equals that of a living owner
+	FitsPartial   bool // the name fits a living owner's name that is listed with asterisks or lost characters
+	NamesDeceased bool
 }
 
 // ReadClaimants returns, for each pair of account and home, the applicant's details compared with the owners' list. The
@@ -122,13 +127,14 @@ func (s *Service) compareClaimants(db *gorm.DB, claimants map[Claim]*Claimant, h
 			return err
 		}
 		for _, o := range home.Owners {
-			c.compareOwner(o.Name, deaths[o.ID] != "")
+			c.CompareOwner(o.Name, deaths[o.ID] != "")
 		}
 	}
 	return nil
 }
 
-func (c *Claimant) compareOwner(name string, hasDied bool) {
+// CompareOwner adds the comparison with one more owner to c.NameMatch.
+func (c *Claimant) CompareOwner(name string, hasDied bool) {
 	if name == "" {
 		return
 	}

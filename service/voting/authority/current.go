@@ -8,6 +8,7 @@ import (
 
 	"gongdi/model"
 	"gongdi/service/registry"
+	"gongdi/service/voting/roll"
 )
 
 const currentOnly = ` AND (stage = 'published' OR sealed_at > ? OR cancelled_at > ?)
@@ -15,7 +16,7 @@ ORDER BY stage = 'published' DESC, opens_at > ?, created_at DESC, id DESC LIMIT 
 
 var motionsConcerning = "SELECT DISTINCT m.id FROM " + registry.ResidentLinks(ofResident) + ` t
 CROSS JOIN roll_properties p ON p.property_id = t.property_id CROSS JOIN motions m ON m.id = p.motion_id
-WHERE p.motion_id IN ? AND (` + ownerThen + ` OR t.relation <> 'owner' AND m.kind = 'willingness'
+WHERE p.motion_id IN ? AND (` + roll.IsOwner + ` OR t.relation <> 'owner' AND m.kind = 'willingness'
 OR t.relation = 'owner' AND t.former = 0 AND m.stage <> 'published')
 UNION SELECT m.id FROM grants g CROSS JOIN motions m ON m.estate_id = g.estate_id
 WHERE g.agent_id = ? AND m.id IN ? AND m.stage <> 'published' AND ` + helpedIn

@@ -77,7 +77,7 @@ func (s *Service) endGrants(r *endings.Run, d *registry.Departure) error {
 // isOfNoSurvivor reports whether the signer of the paper power of attorney g (授权委托书) is not among the living owners of
 // the homes in d.Homes. It compares the signer's name with the owners' names.
 func (s *Service) isOfNoSurvivor(r *endings.Run, d *registry.Departure, g *model.Grant) (bool, error) {
-	name, errName := s.Vault.Decrypt(grantName, g.PrincipalName)
+	name, errName := s.Vault.Decrypt(GrantNameField, g.PrincipalName)
 	living, err := registry.ReadLivingOwners(r.Tx, d.Homes...)
 	index := registry.NameIndex(s.Vault, name)
 	signed := func(o model.Owner) bool { return o.NameIndex == index }

@@ -30,6 +30,7 @@ import (
 	"gongdi/model/rule/vote"
 	"gongdi/service/registry"
 	"gongdi/service/voting/motion"
+	"gongdi/service/voting/roll"
 )
 
 // Service decides who may act for a voter.
@@ -48,6 +49,10 @@ var ErrNotYourBallot = fault.New(fault.Forbidden, "not_your_ballot", "这不是�
 // owner votes.
 var ErrBoughtLater = fault.New(fault.Forbidden, "not_your_ballot", boughtLater)
 
+// ErrGrantOffRoll is returned to an agent whose principal is not an owner on the voter roll, such as a later buyer.
+var ErrGrantOffRoll = fault.New(fault.Forbidden, "not_your_ballot",
+	"这套房的产权人有变动，委托您的人不在这次表决的名册上，本次不能代投")
+
 const boughtLater = "这次表决的名册在您成为产权人之前已经公布，本次仍由名册上的原产权人参加；以后的表决由您参加"
 
 // Entitlement describes the basis on which a resident may vote for a voter, and lists the voter's other owners.
@@ -59,6 +64,7 @@ type Entitlement struct {
 	// RepresentationID is set if the caller votes as an owner's approved representative (代表资格). It is the ID of that
 	// approval's record.
 	RepresentationID string
+	HasSold          bool // The caller is on the roll, and no longer owns the home.
 }
 
 // Channel returns the channel under which a phone ballot cast with this entitlement is counted: proxy for an agent,
@@ -88,7 +94,7 @@ type voterBinding struct {
 // voter id belongs to only one motion's voter roll. The caller must check that the returned motion id is the expected
 // one.
 var (
-	tiesOfVoter = "SELECT p.motion_id, t.resident_id, t.relation, t.proof, t.representation_id, t.former, " + ownerThen +
+	tiesOfVoter = "SELECT p.motion_id, t.resident_id, t.relation, t.proof, t.representation_id, t.former, " + roll.IsOwner +
 		" AS owner_then FROM roll_properties p JOIN " + registry.ResidentLinks(homesOfOne) +
 		" t ON t.property_id = p.property_id WHERE p.voter_id = ?"
 
@@ -96,7 +102,7 @@ var (
 	// but its result is complete only for homes without a recorded former owner (see registry.HasFormerOwner). It flags
 	// the rows of the other homes by setting Former.
 	bindingsOfVoters = `SELECT p.motion_id, p.voter_id, IFNULL(b.resident_id, ''), IFNULL(b.relation, ''),
-IFNULL(b.proof, ''), IFNULL(b.representation_id, ''), f.property_id IS NOT NULL,
+IFNULL(b.proof, ''), IFNULL(b.representation_id, ''), f.property_id IS NOT NULL OR IFNULL(` + hasUnlistedOwner + `, 0),
 IFNULL(` + ownerOfUnsold + `, 0)
 FROM roll_properties p /*! FORCE INDEX (roll_properties_voter) */` +
 		registry.JoinBindingsAndSales("p.property_id") + " WHERE "
@@ -162,25 +168,16 @@ func (s *Service) readTies(db *gorm.DB, voterID string) ([]voterBinding, error) 
 
 const homesOfOne = "b.property_id IN (SELECT property_id FROM roll_properties WHERE voter_id = ?)"
 
-// ownerThen is the SQL condition that the account link (绑定) t belongs to a person who owned home p when the voter roll
-// was published, or to that person's heir.
-//
-// Two cases lack the owner ids to compare:
-//   - If the roll names no owner for the home, every account currently linked as an owner qualifies.
-//   - An account can be linked as a current owner without saying which owner it is. It qualifies, unless an owner on
-//     the roll had already sold the home when the link was made.
-var ownerThen = "(t.relation = 'owner' AND (t.former = 0 AND (p.owner_ids = '' OR t.owner_id = '' AND NOT " +
-	registry.SoldBefore("p.owner_ids") + `)
-OR t.owner_id <> '' AND ` + registry.OwnerOrHeir("t", "p.owner_ids") + "))"
-
-// ownerOfUnsold is the SQL condition that the account link (绑定) b belongs to an owner whom the voter roll lists for
-// home p. If the roll or the link names no particular owner, it is enough that the account is linked as an owner. The
-// condition is valid only for a home that has no former owners; ownerThen handles the others.
-const ownerOfUnsold = `(b.relation = 'owner'
-AND (p.owner_ids = '' OR b.owner_id = '' OR INSTR(p.owner_ids, b.owner_id) > 0))`
+// ownerOfUnsold and hasUnlistedOwner let the queries behind every phone ballot skip roll.IsOwner, which is costly to plan.
+// They are SQL conditions on an account link (绑定) b and its home p on the roll. For a home without a former owner,
+// ownerOfUnsold gives the same result unless hasUnlistedOwner holds.
+const (
+	ownerOfUnsold    = "(b.relation = 'owner' AND (b.owner_id = '' OR INSTR(p.owner_ids, b.owner_id) > 0))"
+	hasUnlistedOwner = "(p.owner_ids = '' AND b.owner_id <> '')"
+)
 
 // mayVote reports whether an account's link to a home (绑定) gives the right to vote. A person who owned the home when
-// the voter roll was frozen may vote, even after selling; a later buyer normally may not (see ownerThen). A tenant or
+// the voter roll was frozen may vote, even after selling; a later buyer normally may not (see roll.IsOwner). A tenant or
 // relative may vote only in a willingness poll (意愿征询).
 func (t voterBinding) mayVote() bool {
 	return t.OwnerThen || t.Relation != model.RelationOwner && t.Kind == model.Willingness
@@ -207,27 +204,29 @@ func (s *Service) MayCastIn(db *gorm.DB, residentID, motionID, voterID string) (
 		ties[i].Kind = kind
 	}
 	e := entitlementByTies(ties, residentID, motionID)
-	if e.Relation != model.RelationOwner {
-		agent, granted, err := s.asAgent(db, residentID, motionID, voterID, ties)
-		if err != nil {
-			return Entitlement{}, err
-		}
-		if granted {
-			agent.Others = e.Others
-			return agent, nil
-		}
+	if e.Relation == model.RelationOwner {
+		return e, nil
+	}
+	agent, holdsGrant, err := s.asAgent(db, residentID, motionID, voterID, ties)
+	if err != nil {
+		return Entitlement{}, err
 	}
 	bought := func(t voterBinding) bool {
 		return t.ResidentID == residentID && t.MotionID == motionID && t.Relation == model.RelationOwner && !t.Former
 	}
-	if e.Relation == "" && slices.ContainsFunc(ties, bought) {
+	switch {
+	case agent.GrantID != "":
+		agent.Others = e.Others
+		return agent, nil
+	case e.Relation != "":
+		return e, nil
+	case slices.ContainsFunc(ties, bought):
 		return e, ErrBoughtLater
+	case holdsGrant:
+		return e, ErrGrantOffRoll
 	}
-	if e.Relation == "" {
-		// The voter is somebody else's, or does not exist.
-		return e, cmp.Or(hasVoter(db, motionID, voterID), error(ErrNotYourBallot))
-	}
-	return e, nil
+	// The voter is somebody else's, or does not exist.
+	return e, cmp.Or(hasVoter(db, motionID, voterID), error(ErrNotYourBallot))
 }
 
 // entitlementByTies returns a resident's right to vote in a motion, as given by the links between their own account and
@@ -239,6 +238,7 @@ func entitlementByTies(ties []voterBinding, residentID, motionID string) (e Enti
 		case t.ResidentID == residentID:
 			if e.Relation == "" || t.Relation == model.RelationOwner {
 				e.Relation, e.Proof, e.RepresentationID = t.Relation, t.Proof, t.RepresentationID
+				e.HasSold = t.Former
 			}
 		case t.Relation == model.RelationOwner && !slices.Contains(e.Others, t.ResidentID):
 			e.Others = append(e.Others, t.ResidentID)
@@ -280,7 +280,7 @@ func hasVoter(db *gorm.DB, motionID, voterID string) error {
 
 const ofResident = "b.resident_id = ?"
 
-var ownerOnRoll = "SELECT t.relation, t.former, " + ownerThen + " AS owner_then, m.kind FROM " +
+var ownerOnRoll = "SELECT t.relation, t.former, " + roll.IsOwner + " AS owner_then, m.kind FROM " +
 	registry.ResidentLinks(ofResident) + ` t
 CROSS JOIN roll_properties p ON p.property_id = t.property_id JOIN motions m ON m.id = p.motion_id
 WHERE p.motion_id = ? AND t.relation = 'owner'`
@@ -306,7 +306,7 @@ ON v.motion_id = p.motion_id
 AND v.id = p.voter_id
 JOIN ` + registry.ResidentLinks("b.property_id IN (SELECT property_id FROM roll_properties WHERE motion_id = ?)") +
 	` t ON t.property_id = p.property_id
-WHERE p.motion_id = ? AND (` + ownerThen +
+WHERE p.motion_id = ? AND (` + roll.IsOwner +
 	` OR t.relation <> 'owner' AND ? = 'willingness' OR t.relation = 'owner' AND t.former = 0 AND ? = 'result')
 AND (? = 0 OR v.choice = '' AND (v.unconfirmed = 0 OR ` + motion.CameLate + `)) AND t.resident_id > ?
 UNION SELECT g.agent_id FROM motions m CROSS JOIN grants g ON g.estate_id = m.estate_id
@@ -331,7 +331,7 @@ func (s *Service) ResidentsToNotify(tx *gorm.DB, m *model.Motion, kind model.Rem
 
 var boundOwners = "SELECT DISTINCT t.resident_id FROM roll_properties p JOIN " + registry.ResidentLinks(homesOfOne) +
 	` t ON t.property_id = p.property_id
-WHERE p.motion_id = ? AND p.voter_id = ? AND ` + ownerThen
+WHERE p.motion_id = ? AND p.voter_id = ? AND ` + roll.IsOwner
 
 // OwnersBound returns the ids of the resident accounts of a voter's owners. These are normally the people who owned the
 // homes when the voter roll was published, or their heirs.

@@ -17,6 +17,7 @@ import (
 	"gongdi/service/support/corrections"
 	"gongdi/service/support/messages"
 	"gongdi/service/voting/motion"
+	"gongdi/service/voting/roll"
 )
 
 const evidenceAnswer vault.Field = "evidence_request.answer"
@@ -47,7 +48,7 @@ WHERE id = ? AND status = 'open'`
 
 var firstHomeOnRoll = "SELECT p.label FROM " + registry.ResidentLinks(ofResident) + ` t
 CROSS JOIN roll_properties p ON p.property_id = t.property_id
-WHERE p.motion_id = ? AND t.relation = 'owner' ORDER BY p.position LIMIT 1`
+WHERE p.motion_id = ? AND ` + roll.IsOwner + " ORDER BY p.position LIMIT 1"
 
 // FindEvidenceRequest returns the caller's request for a motion's evidence bundle (证据包). If there is none, the status
 // is model.EvidenceNotAsked. For a scrutineer it always returns a granted request, even if none was filed.

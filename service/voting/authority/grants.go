@@ -136,8 +136,11 @@ func (s *Service) insertGrant(tx *gorm.DB, g model.Grant, motionID, voterID stri
 	if err := tx.Create(&g).Error; err != nil {
 		return out, fmt.Errorf("keep grant %s: %w", g.ID, err)
 	}
-	for _, h := range out.Homes {
-		home := model.GrantProperty{GrantID: g.ID, PropertyID: h.PropertyID, OwnerIDs: h.OwnerIDs}
+	covered, err := s.attributeGrant(tx, &g, motionID, out.Homes)
+	if err != nil {
+		return out, err
+	}
+	for _, home := range covered {
 		if err := tx.Create(&home).Error; err != nil {
 			return out, fmt.Errorf("keep the homes of grant %s: %w", g.ID, err)
 		}

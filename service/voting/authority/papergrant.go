@@ -28,7 +28,8 @@ var (
 	ErrOwnGrantWork = fault.New(fault.Forbidden, "own_grant_entry", "不能审核自己录入的委托书")
 )
 
-const grantName vault.Field = "grant.name"
+// GrantNameField is the vault field of the names on a paper grant.
+const GrantNameField vault.Field = "grant.name"
 
 // PaperGrant is a signed power of attorney (授权委托书) that was photographed.
 //
@@ -43,36 +44,36 @@ type PaperGrant struct {
 }
 
 // EnterGrant records a power of attorney on paper. Another staff member must approve it; see DecideGrant.
-func (s *Service) EnterGrant(ctx context.Context, caller model.Caller, p PaperGrant) (GrantDetails, error) {
+func (s *Service) EnterGrant(ctx context.Context, caller model.Caller, p PaperGrant) (PaperGrantView, error) {
 	motionID, err := s.motionOfVoter(ctx, p.VoterID)
 	if err != nil {
-		return GrantDetails{}, err
+		return PaperGrantView{}, err
 	}
 	if p.MotionID != "" && p.MotionID != motionID {
-		return GrantDetails{}, fault.InvalidField("body.motion_id", "这一户不在该表决的名册上")
+		return PaperGrantView{}, fault.InvalidField("body.motion_id", "这一户不在该表决的名册上")
 	}
 	number, sound := roster.CleanPhone(p.AgentPhone)
 	if !sound {
-		return GrantDetails{}, fault.InvalidField("body.agent_phone", "手机号不正确")
+		return PaperGrantView{}, fault.InvalidField("body.agent_phone", "手机号不正确")
 	}
 	if len(p.Pictures) == 0 {
-		return GrantDetails{}, fault.InvalidField("body.file_ids", "请上传授权委托书的照片")
+		return PaperGrantView{}, fault.InvalidField("body.file_ids", "请上传授权委托书的照片")
 	}
-	return store.Do(ctx, s.DB, func(tx *gorm.DB) (GrantDetails, error) {
+	return store.Do(ctx, s.DB, func(tx *gorm.DB) (PaperGrantView, error) {
 		m, err := motion.Read(tx, motionID)
 		if err != nil {
-			return GrantDetails{}, err
+			return PaperGrantView{}, err
 		}
 		now := s.Now()
 		switch {
 		case !caller.Covers(m.AreaCode):
-			return GrantDetails{}, fault.InvalidField("body.voter_id", "没有这一户")
+			return PaperGrantView{}, fault.InvalidField("body.voter_id", "没有这一户")
 		case !p.Until.After(now) || p.Until.After(now.Add(longestGrant)):
-			return GrantDetails{}, ErrGrantUntil.At("body.until", "应在现在之后、三年之内")
+			return PaperGrantView{}, ErrGrantUntil.At("body.until", "应在现在之后、三年之内")
 		}
 		g := model.Grant{
-			ID: store.NewID(), PrincipalName: s.Vault.Encrypt(grantName, strings.TrimSpace(p.Principal)),
-			AgentName:       s.Vault.Encrypt(grantName, strings.TrimSpace(p.Agent)),
+			ID: store.NewID(), PrincipalName: s.Vault.Encrypt(GrantNameField, strings.TrimSpace(p.Principal)),
+			AgentName:       s.Vault.Encrypt(GrantNameField, strings.TrimSpace(p.Agent)),
 			AgentPhoneIndex: s.Vault.Index(residentPhone, number),
 			EstateID:        m.EstateID, AreaCode: m.AreaCode, MotionID: p.MotionID, Scope: p.Scope, Source: model.GrantByPaper,
 			Status: model.GrantPending, FromAt: now, UntilAt: store.Millisecond(p.Until), CreatedAt: now, EnteredBy: caller.ID,
@@ -80,11 +81,14 @@ func (s *Service) EnterGrant(ctx context.Context, caller model.Caller, p PaperGr
 		// The token is never handed out; it only keeps the column unique.
 		g.TokenHash = digestOfToken(s.tokenOf(g.ID))
 		if err := files.Attach(tx, caller, grantPapers(g.ID), p.Pictures, "body.file_ids"); err != nil {
-			return GrantDetails{}, err
+			return PaperGrantView{}, err
 		}
-		out, err := s.insertGrant(tx, g, motionID, p.VoterID)
+		if _, err := s.insertGrant(tx, g, motionID, p.VoterID); err != nil {
+			return PaperGrantView{}, err
+		}
+		out, err := s.paperGranted(tx, g)
 		if err != nil {
-			return GrantDetails{}, err
+			return PaperGrantView{}, err
 		}
 		return out, s.Audit.RecordOn(ctx, tx, caller, model.CheckPaper, m, "enter_grant", "")
 	})
@@ -153,8 +157,16 @@ func (s *Service) activateGrant(tx *gorm.DB, g *model.Grant, now time.Time) erro
 		return err
 	}
 	g.AgentID, g.Status, g.AcceptedAt = agents[0], model.GrantActive, &now
+	offRoll, err := s.explainOffRoll(tx, g)
+	if err != nil {
+		return err
+	}
+	terms := "委托书社区已经审核，有效期内都可以投。"
+	if offRoll != "" {
+		terms = "委托书社区已经审核。" + roster.MaskNumbersIn(offRoll) + "。"
+	}
 	return messages.Send(tx, agents[:1], messages.Notification{
-		Kind: "grant_approved", AboutType: "grant", AboutID: g.ID, Text: "有人请您代投票，请打开投票看一看\n委托书社区已经审核，有效期内都可以投。",
+		Kind: "grant_approved", AboutType: "grant", AboutID: g.ID, Text: "有人请您代投票，请打开投票看一看\n" + terms,
 		PushText: "有人请您代投票",
 	}, now)
 }
@@ -170,6 +182,7 @@ type PaperGrantView struct {
 	GrantDetails
 	Principal, Agent string
 	Pictures         []string
+	OffRoll          string // In which running votes the agent cannot vote, and why; see explainOffRoll.
 }
 
 const paperGrants = "FROM grants WHERE source = 'paper' AND area_code BETWEEN ? AND (? = '' OR status = ?)"
@@ -202,11 +215,14 @@ func (s *Service) paperGranted(db *gorm.DB, row model.Grant) (PaperGrantView, er
 		return PaperGrantView{}, err
 	}
 	out := PaperGrantView{GrantDetails: g}
-	if out.Principal, err = s.Vault.Decrypt(grantName, row.PrincipalName); err != nil {
+	if out.Principal, err = s.Vault.Decrypt(GrantNameField, row.PrincipalName); err != nil {
 		return out, fmt.Errorf("read grant %s: %w", row.ID, err)
 	}
-	if out.Agent, err = s.Vault.Decrypt(grantName, row.AgentName); err != nil {
+	if out.Agent, err = s.Vault.Decrypt(GrantNameField, row.AgentName); err != nil {
 		return out, fmt.Errorf("read grant %s: %w", row.ID, err)
+	}
+	if out.OffRoll, err = s.explainOffRoll(db, &row); err != nil {
+		return out, err
 	}
 	pictures, err := files.List(db, grantPapers(row.ID))
 	for _, f := range pictures {

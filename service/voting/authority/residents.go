@@ -8,11 +8,12 @@ import (
 
 	"gongdi/model"
 	"gongdi/service/registry"
+	"gongdi/service/voting/roll"
 )
 
 var residentsOfHomes = "SELECT DISTINCT p.property_id, t.resident_id FROM " +
 	registry.ResidentLinks("b.property_id IN ?") +
-	" t CROSS JOIN roll_properties p ON p.motion_id = ? AND p.property_id = t.property_id WHERE " + ownerThen +
+	" t CROSS JOIN roll_properties p ON p.motion_id = ? AND p.property_id = t.property_id WHERE " + roll.IsOwner +
 	" OR t.relation <> 'owner' AND ? = 'willingness' ORDER BY t.resident_id"
 
 const residentsOfDraftHomes = "SELECT DISTINCT b.property_id, b.resident_id FROM " + registry.ActiveBindings +

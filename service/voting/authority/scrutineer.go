@@ -13,18 +13,21 @@ import (
 	"gongdi/model"
 	"gongdi/service/registry"
 	"gongdi/service/voting/motion"
+	"gongdi/service/voting/roll"
 )
 
-// ErrNotOnRoll is returned when a proposed scrutineer is not a current, verified owner of a home on the motion's voter
-// roll.
+// ErrNotOnRoll is returned when a proposed scrutineer is not a verified owner on the motion's voter roll.
 var ErrNotOnRoll = fault.New(fault.Invalid, "not_on_roll", "监票人应是本次表决名册上已核实的产权人")
 
 const scrutineerName vault.Field = "scrutineer.name"
 
-const ownerBinding = `SELECT b.resident_id, b.name, b.id FROM ` + registry.ActiveBindings + ` b
-JOIN roll_properties p ON p.property_id = b.property_id WHERE b.id = ? AND b.relation = 'owner' AND p.motion_id = ?`
+// ownerBinding selects an owner's binding to a home on a voter roll, and says whether the owner is on that roll. It finds
+// a seller's binding too, although the sale has sent it back for verification.
+var ownerBinding = "SELECT t.resident_id, t.name, " + roll.IsOwner + " AS is_on_roll FROM " + registry.LinksOfBinding + ` t
+JOIN roll_properties p ON p.property_id = t.property_id WHERE t.relation = 'owner' AND p.motion_id = ?
+ORDER BY is_on_roll DESC LIMIT 1`
 
-// NameScrutineer appoints the owner with the given verified binding as a scrutineer (监票人) of a motion. A scrutineer may
+// NameScrutineer appoints the owner with the given binding as a scrutineer (监票人) of a motion. A scrutineer may
 // check entered paper ballots against their scans on the phone.
 func (s *Service) NameScrutineer(ctx context.Context, caller model.Caller, motionID, bindingID string) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
@@ -35,13 +38,19 @@ func (s *Service) NameScrutineer(ctx context.Context, caller model.Caller, motio
 		if m.Stage != model.StagePublished {
 			return motion.ErrNotPublished
 		}
-		var owner struct{ ResidentID, Name string }
-		err = tx.Raw(ownerBinding, s.Now(), bindingID, motionID).Take(&owner).Error
+		var owner struct {
+			ResidentID, Name string
+			IsOnRoll         bool
+		}
+		err = tx.Raw(ownerBinding, bindingID, s.Now(), bindingID, bindingID, motionID).Take(&owner).Error
 		if errors.Is(err, gorm.ErrRecordNotFound) {
 			return ErrNotOnRoll.At("body.binding_id", "没有这个绑定，或者不是名册上的产权人")
 		}
 		if err != nil {
 			return fmt.Errorf("find a scrutineer of motion %s: %w", motionID, err)
+		}
+		if !owner.IsOnRoll {
+			return ErrNotOnRoll.At("body.binding_id", "这户已过户或产权人有变动，这位产权人不在本次表决的名册上")
 		}
 		name, err := s.Vault.Decrypt("binding.name", owner.Name)
 		if err != nil {

@@ -13,6 +13,7 @@ import (
 	"gongdi/model"
 	"gongdi/service/registry"
 	"gongdi/service/voting/motion"
+	"gongdi/service/voting/roll"
 )
 
 // helpedIn is the SQL condition that proxy authorisation (委托) g covered a home on the voter roll of motion m during
@@ -32,7 +33,7 @@ UNION SELECT m.id FROM grants g CROSS JOIN motions m ON m.estate_id = g.estate_i
 WHERE g.agent_id = ? AND g.status = 'active'
 AND (g.until_at > ? OR (m.closes_at <= ? OR m.stage <> 'published') AND ` + helpedIn + `)
 UNION SELECT p.motion_id FROM ` + registry.ResidentLinks(ofResident) + ` t
-CROSS JOIN roll_properties p ON p.property_id = t.property_id WHERE t.former = 1 AND ` + ownerThen + `) own)`
+CROSS JOIN roll_properties p ON p.property_id = t.property_id WHERE t.former = 1 AND ` + roll.IsOwner + `) own)`
 	motionSeen = "SELECT * FROM motions WHERE id = ? AND stage <> 'draft' AND " + ownMotions
 )
 
@@ -73,7 +74,7 @@ func (s *Service) ForResident(ctx context.Context, caller model.Caller, p motion
 
 // votersOfResident selects the voters whose homes a resident is bound to or formerly owned. CROSS JOIN makes SQLite
 // start from the resident's few homes, not from the motion's whole voter roll.
-var votersOfResident = "SELECT v.*, t.relation, t.former, " + ownerThen + " AS owner_then FROM " +
+var votersOfResident = "SELECT v.*, t.relation, t.former, " + roll.IsOwner + " AS owner_then FROM " +
 	registry.ResidentLinks(ofResident) + ` t
 CROSS JOIN roll_properties p ON p.property_id = t.property_id
 CROSS JOIN roll_voters v ON v.motion_id = p.motion_id AND v.id = p.voter_id
@@ -84,7 +85,7 @@ ORDER BY v.position`
 // the usual case: the homes have no recorded former owner, and the resident is not a recorded former owner of any home
 // and holds no proxy grant (委托). In any other case it sets the column is_unusual.
 var votersOfBindings = "SELECT v.*, b.relation, " + ownerOfUnsold + " AS owner_then, " +
-	registry.HasFormerOwner("b.property_id") + " OR " + registry.IsFormerOwner + `
+	registry.HasFormerOwner("b.property_id") + " OR " + hasUnlistedOwner + " OR " + registry.IsFormerOwner + `
 OR EXISTS (SELECT 1 FROM grants g WHERE g.agent_id = ? AND g.status = 'active' AND g.until_at > ?) AS is_unusual
 FROM ` + registry.ActiveBindingsOfOne + ` b CROSS JOIN roll_properties p ON p.property_id = b.property_id
 CROSS JOIN roll_voters v /*! FORCE INDEX (PRIMARY) */ ON v.motion_id = p.motion_id AND v.id = p.voter_id

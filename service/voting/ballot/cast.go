@@ -188,8 +188,11 @@ func (m *lockedMotion) checkPhoneBallot(r castRequest, row *model.RollVoter, led
 	if err := cmp.Or(m.checkItems(r.Items), mayReplace(ledger)); err != nil {
 		return err
 	}
+	lacksProof := m.DemandProof != "" && r.entitlement.Proof.Rank() < m.DemandProof.Rank()
 	switch {
-	case m.DemandProof != "" && r.entitlement.Proof.Rank() < m.DemandProof.Rank():
+	case lacksProof && r.entitlement.HasSold:
+		return ErrSellerOnPaper
+	case lacksProof:
 		return ErrProofTooWeak
 	case isOutranked(row, ledger, r.entitlement.Relation):
 		return ErrOwnerHasAnswered

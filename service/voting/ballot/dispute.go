@@ -31,6 +31,7 @@ var (
 	ErrOwnBallot        = fault.New(fault.Conflict, "own_ballot", "这是您自己提交的，可以直接重新提交")
 	ErrDisputeEnded     = fault.New(fault.Conflict, "dispute_ended", "这项异议已经撤回或解决")
 	ErrSharesTooFew     = fault.New(fault.Invalid, "shares_too_few", "同意的共有人所占份额不足三分之二")
+	ErrSellerOnPaper    = fault.New(fault.Conflict, "proof_too_weak", "这次仍由您投，请填纸票")
 	ErrProofTooWeak     = fault.New(fault.Conflict, "proof_too_weak", "本次表决要求更高的身份核实，请持证件到社区当面核实后再提交，或在纸上填写")
 )
 

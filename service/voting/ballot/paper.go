@@ -18,8 +18,10 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
+	"gongdi/service/registry"
 	"gongdi/service/surveys"
 	"gongdi/service/voting/motion"
+	"gongdi/service/voting/roll"
 )
 
 // Paper is a signed paper ballot (纸质表决票) as a staff member enters it.
@@ -294,23 +296,29 @@ func sameInstant(a, b *time.Time) bool {
 	return a == nil && b == nil || a != nil && b != nil && a.Equal(*b)
 }
 
-const representationOn = `SELECT r.* FROM representations r JOIN roll_properties p ON p.property_id = r.property_id
-WHERE r.id = ? AND p.motion_id = ? AND p.voter_id = ? AND r.status IN ('active', 'ended')`
+var representationOn = "SELECT t.status, t.until_at, t.ended_at, " + roll.IsOwner + " AS is_on_roll FROM " +
+	registry.RepresentativeLinks + ` t JOIN roll_properties p ON p.property_id = t.property_id
+WHERE t.id = ? AND p.motion_id = ? AND p.voter_id = ?`
 
 // checkRepresentation validates a paper ballot that a representative, such as a guardian or heir, signed for the owner.
-// Staff must have approved that person's right to act (代表资格) for a home of this voter, and the right must not have
+// Staff must have approved that person's right to act (代表资格) for an owner on the roll, and the right must not have
 // ended before the day of signing. It returns nil if p names no representative.
 func checkRepresentation(tx *gorm.DB, p Paper) error {
 	if p.RepresentationID == "" {
 		return nil
 	}
-	var rows []model.Representation
+	var rows []struct {
+		model.Representation
+		IsOnRoll bool
+	}
 	if err := tx.Raw(representationOn, p.RepresentationID, p.MotionID, p.VoterID).Scan(&rows).Error; err != nil {
 		return fmt.Errorf("find representation %s: %w", p.RepresentationID, err)
 	}
 	switch {
 	case len(rows) == 0:
 		return fault.InvalidField("body.representation_id", "没有经审核的、对这一户的代表资格")
+	case !rows[0].IsOnRoll:
+		return fault.InvalidField("body.representation_id", "这户已过户，他代表的产权人不在本次表决的名册上")
 	case rows[0].UntilAt != nil && p.SignedOn > quantity.DateOf(*rows[0].UntilAt),
 		rows[0].Status == model.RepresentationEnded && p.SignedOn > quantity.DateOf(*rows[0].EndedAt):
 		return fault.InvalidField("body.representation_id", "签署时代表资格已经结束")

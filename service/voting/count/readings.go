@@ -45,12 +45,13 @@ type SilenceRuleResult struct {
 const Received = "d.way NOT IN ('letter', 'announced') AND d.withdrawn_at IS NULL"
 
 // silentVoters counts the voters who have no ballot in the tally, valid or invalid, although proof that they received
-// the ballot was recorded before voting closed. Proof means that the ballot was opened on the phone, or that its
-// delivery record has a picture, such as one of a signature. Some deliveries, such as those by post, never count; see
-// Received.
+// the ballot was recorded before voting closed. Proof means that an owner opened the ballot on the phone, or that
+// its delivery record has a picture, such as one of a signature. Some deliveries, such as those by post, never count;
+// see Received.
 const silentVoters = `SELECT COUNT(*) AS heads, COALESCE(SUM(v.area), 0) AS area FROM roll_voters v
 WHERE v.motion_id = ? AND v.choice = '' AND EXISTS (SELECT 1 FROM deliveries d
-  WHERE d.motion_id = v.motion_id AND d.voter_id = v.id AND d.proven = ? AND d.at < ? AND ` + Received + ")"
+  WHERE d.motion_id = v.motion_id AND d.voter_id = v.id AND d.proven = ? AND d.at < ?
+  AND (d.way <> 'opened' OR d.opened_as = 'owner') AND ` + Received + ")"
 
 // addSilence adds to each yes/no question its result under the rule that non-voters follow the majority (从多数). The rule
 // does not apply to questions with options.

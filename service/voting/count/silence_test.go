@@ -85,3 +85,22 @@ func TestTheResultCountsByHowPeopleWereProven(t *testing.T) {
 		}
 	})
 }
+
+func TestOnlyAnOwnersOpeningMakesHerSilent(t *testing.T) {
+	EachRow(t, func(t *testing.T, o *Office) {
+		b := o.Open(o.Build(Flats(4)...))
+		_, err := o.SetSilenceRule(o.Ctx, Clerk, b.Motion.ID, majority("2020-05-01"), []string{o.Scan(Clerk)})
+		o.Must(err)
+		b.Cast("1-1-1", vote.Agree)
+		agent := o.NewVerifiedResident("19900000001")
+		b.GrantTo(agent, "1-1-2")
+		for _, reader := range []model.Caller{agent, b.Estate.Of("1-1-3")} {
+			mine, err := o.Ballots.ListOwnVoters(o.Ctx, reader, []model.Motion{*b.Motion})
+			o.Must(err)
+			o.Must(o.Doors.RecordOpened(o.Ctx, b.Reread(), mine[b.Motion.ID]))
+		}
+		if silent := b.Finish().Silence.Silent.Heads; silent != 1 {
+			t.Errorf("%d owners are silent, want 1", silent)
+		}
+	})
+}

@@ -3,12 +3,14 @@ package doors
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 
 	"gorm.io/gorm"
 
 	"gongdi/model"
 	"gongdi/service/document"
+	"gongdi/service/registry"
 	"gongdi/service/voting/motion"
 	"gongdi/service/voting/roll"
 )
@@ -62,10 +64,37 @@ func (s *Service) CheckPrinting(ctx context.Context, m *model.Motion, p Printing
 	return PrintCheck{Papers: len(voters), PageCount: pages, Warnings: warnings}, nil
 }
 
+// namesToPrint returns the owners' names for a motion's paper ballots, by home id. A draft has no stored roll yet, and
+// will get the present owners.
+func (s *Service) namesToPrint(tx *gorm.DB, m *model.Motion, homes []model.RollProperty) (map[string][]string, error) {
+	if m.Stage != model.StageDraft {
+		return s.ownerNames(tx, homes, s.Now())
+	}
+	names := map[string][]string{}
+	for chunk := range slices.Chunk(homes, registry.BatchSize) {
+		var ids []string
+		for _, h := range chunk {
+			ids = append(ids, h.PropertyID)
+		}
+		owners, err := registry.ReadLivingOwners(tx, ids...)
+		if err != nil {
+			return nil, err
+		}
+		for _, o := range owners {
+			name, err := s.Vault.Decrypt("owner.name", o.Name)
+			if err != nil {
+				return nil, fmt.Errorf("read an owner to print: %w", err)
+			}
+			names[o.PropertyID] = append(names[o.PropertyID], name)
+		}
+	}
+	return names, nil
+}
+
 // GlyphWarnings warns of characters that cannot be printed on a motion's paper ballots. It checks the motion's text and
 // the labels of the given homes. For an owners' vote, it also checks the names of those homes' owners.
 func (s *Service) GlyphWarnings(tx *gorm.DB, m *model.Motion, homes []model.RollProperty) ([]motion.Remark, error) {
-	names, err := s.ownerNames(tx, homes, s.Now())
+	names, err := s.namesToPrint(tx, m, homes)
 	if err != nil {
 		return nil, err
 	}

@@ -401,26 +401,13 @@ func homesOfVoters(voters []*sheetVoter) []model.RollProperty {
 // heirsName is printed on a paper ballot in place of a deceased owner's name.
 const heirsName = "已故产权人的继承人"
 
-// ownerNames returns the full names of the owners on the voter roll, keyed by home id, for printing on paper ballots.
-// If the roll has no owner for a home, the registry's present and former owners are used. An owner recorded as dead by
-// the time of printing is replaced by heirsName.
+// ownerNames returns the full names of the owners on a vote's roll, keyed by home id, for printing on paper ballots. An
+// owner recorded as dead by the time of printing is replaced by heirsName, which also stands for the heirs.
 func (s *Service) ownerNames(tx *gorm.DB, homes []model.RollProperty, printed time.Time) (map[string][]string, error) {
 	names := map[string][]string{}
-	for chunk := range slices.Chunk(homes, 500) {
-		ids := make([]string, 0, len(chunk))
-		for _, h := range chunk {
-			ids = append(ids, h.PropertyID)
-		}
-		owners, err := registry.ReadPresentAndFormerOwners(tx, ids)
-		if err != nil {
-			return nil, err
-		}
-		dead, err := registry.ListDeadAt(tx, owners, printed)
-		if err != nil {
-			return nil, err
-		}
-		for _, h := range chunk {
-			if names[h.PropertyID], err = s.nameOwnersOf(&h, owners, dead); err != nil {
+	for voteID, some := range store.GroupBy(homes, func(h *model.RollProperty) string { return h.MotionID }) {
+		for chunk := range slices.Chunk(some, registry.BatchSize) {
+			if err := s.addOwnerNames(tx, names, voteID, chunk, printed); err != nil {
 				return nil, err
 			}
 		}
@@ -428,19 +415,35 @@ func (s *Service) ownerNames(tx *gorm.DB, homes []model.RollProperty, printed ti
 	return names, nil
 }
 
-func (s *Service) nameOwnersOf(h *model.RollProperty, owners []model.Owner, dead []string) (names []string, _ error) {
-	for _, o := range owners {
-		if o.PropertyID != h.PropertyID || h.OwnerIDs != "" && !slices.Contains(strings.Split(h.OwnerIDs, ","), o.ID) {
-			continue
-		}
-		name, err := s.Vault.Decrypt("owner.name", o.Name)
-		if err != nil {
-			return nil, fmt.Errorf("read an owner to print: %w", err)
-		}
-		if slices.Contains(dead, o.ID) {
-			name = heirsName
-		}
-		names = append(names, name)
+func (s *Service) addOwnerNames(tx *gorm.DB, names map[string][]string, voteID string, homes []model.RollProperty,
+	printed time.Time) error {
+	var homeIDs, ownerIDs []string
+	for _, h := range homes {
+		homeIDs = append(homeIDs, h.PropertyID)
 	}
-	return names, nil
+	byHome, err := roll.ListOwners(tx, s.Vault, voteID, homeIDs)
+	if err != nil {
+		return err
+	}
+	for _, owners := range byHome {
+		ownerIDs = append(ownerIDs, owners.IDs()...)
+	}
+	dead, err := registry.ListDeadAt(tx, ownerIDs, printed)
+	if err != nil {
+		return err
+	}
+	for id, owners := range byHome {
+		var own []string
+		for _, o := range owners.OnRoll() {
+			switch {
+			case o.IsHeir || o.Name == "":
+			case slices.Contains(dead, o.ID):
+				own = append(own, heirsName)
+			default:
+				own = append(own, o.Name)
+			}
+		}
+		names[id] = own
+	}
+	return nil
 }

@@ -71,7 +71,7 @@ func (v *Voter) addPhones(propertyID string, owners []*registry.OwnerPhones) {
 }
 
 // readPhones returns the owners and phone numbers of a voter roll's homes, keyed by home id. People who bought after
-// publication are left out, unless the roll names no owner for the home.
+// publication are left out.
 func (s *Service) readPhones(db *gorm.DB, m *model.Motion,
 	homes []*model.RollProperty) (map[string][]*registry.OwnerPhones, error) {
 	owners, err := registry.ReadRollPhones(db, s.Vault, m.VoteID())
@@ -86,7 +86,7 @@ func (s *Service) readPhones(db *gorm.DB, m *model.Motion,
 		}
 	}
 	var facts homeFacts
-	if err := facts.readBuyers(db, m, changed); err != nil {
+	if err := facts.readBuyers(db, s.Vault, m, changed); err != nil {
 		return nil, err
 	}
 	for id, buyers := range facts.buyers {

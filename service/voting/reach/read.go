@@ -70,12 +70,6 @@ type homeFacts struct {
 	owners    map[string]int      // For a home with buyers, the number of its owners, including deceased ones.
 }
 
-var laterBuyers = `SELECT t.property_id, t.owner_id,
-(SELECT COUNT(*) FROM owners a WHERE a.property_id = t.property_id) AS owners
-FROM (SELECT id AS owner_id, property_id FROM owners WHERE property_id IN ?) t
-CROSS JOIN roll_properties p ON p.motion_id = ? AND p.property_id = t.property_id
-WHERE p.owner_ids <> '' AND NOT ` + registry.OwnerOrHeir("t", "p.owner_ids")
-
 func readHomeFacts(db *gorm.DB, v *vault.Vault, m *model.Motion, homes []model.RollProperty,
 	now time.Time) (f homeFacts, err error) {
 	ids := make([]string, len(homes))
@@ -85,30 +79,24 @@ func readHomeFacts(db *gorm.DB, v *vault.Vault, m *model.Motion, homes []model.R
 	if f.contacts, err = registry.ReadContacts(db, v, ids); err != nil {
 		return f, err
 	}
-	if err := f.readBuyers(db, m, ids); err != nil {
+	if err := f.readBuyers(db, v, m, ids); err != nil {
 		return f, err
 	}
 	f.residents, err = authority.ResidentsByHome(db, m, ids, now)
 	return f, err
 }
 
-func (f *homeFacts) readBuyers(db *gorm.DB, m *model.Motion, homeIDs []string) error {
+func (f *homeFacts) readBuyers(db *gorm.DB, v *vault.Vault, m *model.Motion, homeIDs []string) error {
 	f.buyers = map[string][]string{}
 	f.owners = map[string]int{}
-	for some := range slices.Chunk(homeIDs, registry.BatchSize) {
-		var buyers []struct {
-			PropertyID, OwnerID string
-			Owners              int
-		}
-		if err := db.Raw(laterBuyers, some, m.VoteID()).Scan(&buyers).Error; err != nil {
-			return fmt.Errorf("find who bought after motion %s was published: %w", m.ID, err)
-		}
-		for _, b := range buyers {
-			f.buyers[b.PropertyID] = append(f.buyers[b.PropertyID], b.OwnerID)
-			f.owners[b.PropertyID] = b.Owners
+	byHome, err := roll.ListOwners(db, v, m.VoteID(), homeIDs)
+	for id, owners := range byHome {
+		if buyers := owners.Newcomers(); len(buyers) > 0 {
+			f.buyers[id] = buyers.IDs()
+			f.owners[id] = len(owners.Present())
 		}
 	}
-	return nil
+	return err
 }
 
 func (f *homeFacts) addHome(v *Voter, p model.RollProperty) {

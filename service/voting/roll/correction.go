@@ -122,6 +122,10 @@ func (s *Service) applyCorrection(ctx context.Context, tx *gorm.DB, caller model
 	if err != nil {
 		return err
 	}
+	say, err := readFormerSay(tx, plan, s.Now())
+	if err != nil {
+		return err
+	}
 	if err := s.applyPlan(tx, plan, c.ID); err != nil {
 		return err
 	}
@@ -132,7 +136,7 @@ func (s *Service) applyCorrection(ctx context.Context, tx *gorm.DB, caller model
 	if err := errors.Join(s.saveCorrection(tx, caller, m, c, before, after), s.UpdateQuestionnaire(tx, m)); err != nil {
 		return err
 	}
-	if err := notifyOfCorrection(tx, m, c, *c.DecidedAt); err != nil {
+	if err := followCorrection(tx, plan, say, *c.DecidedAt); err != nil {
 		return err
 	}
 	return s.RecordEvent(ctx, tx, caller, m, model.MotionEvent{Kind: model.EventCorrected, Reason: c.Reason,

@@ -5,15 +5,12 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"time"
 
 	"gorm.io/gorm"
 
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/evidence"
-	"gongdi/service/registry"
-	"gongdi/service/support/messages"
 	"gongdi/service/voting/motion"
 )
 
@@ -161,20 +158,4 @@ func linesNotIn(lines, others []evidence.RollLine) []evidence.RollLine {
 		known[l] = true
 	}
 	return slices.DeleteFunc(slices.Clone(lines), func(l evidence.RollLine) bool { return known[l] })
-}
-
-func notifyOfCorrection(tx *gorm.DB, m *model.Motion, c *model.RollCorrection, now time.Time) error {
-	bound, err := registry.OwnersOf(tx, homesIn(c.Changes), now)
-	if err != nil {
-		return err
-	}
-	var owners []string // Ordered by id, so that Compact removes duplicates.
-	for _, o := range bound {
-		owners = append(owners, o.ResidentID)
-	}
-	return messages.Send(tx, slices.Compact(owners), messages.Notification{
-		Kind: "roll_correction", AboutType: "motion", AboutID: m.ID,
-		Text:     "名册改了，请看您家的票还在不在：" + m.Title + "\n不在了就重新投一次。",
-		PushText: "名册改了，请看您家的票还在不在",
-	}, now)
 }

@@ -36,7 +36,7 @@ const dismiss = useAction(async (resident_id: string) => {
 
 <template>
   <ModalDialog title="监票人" @close="$emit('close')">
-    <p class="soft">监票人从已绑定并核实的产权人中指定，可在手机上核对纸质票，姓名印在结果公告上。</p>
+    <p class="soft">监票人从本次名册上已绑定的产权人中指定，可在手机上核对纸质票，姓名印在结果公告上。</p>
     <LoadState :data="named.data.value" :failed="named.failed.value" @again="named.refresh">
       <ul class="queue">
         <li v-for="person in named.data.value!.items" :key="person.resident_id">

@@ -265,6 +265,7 @@ onMounted(() => {
     <template v-if="sheet && home">
       <p v-if="motionId && !sheet.lines.some((line) => line.motion_id === motionId)" class="told">这张票属于另一事项：{{ home.title }}</p>
       <p v-if="home.answer_waits" class="told" role="status">{{ ANSWER_WAITS }}</p>
+      <p v-if="home.sold" class="told" role="status">这户已过户或产权人有变动。本次仍由名册上的业主投票，新业主签的票和委托书不能计入，请核对是谁签的名。</p>
       <p v-if="home.owner_died || home.death_in_note" class="told" role="status">{{ home.owner_died ? '这户有产权人已故' : '这户的备注提到去世，尚未登记' }}，请核对是谁签的名。</p>
       <p v-if="correcting && picture" class="told">正在更正此前录入的票，左侧照片不会附上。</p>
       <p v-else-if="otherPaper" class="told">{{ sheet.code ? '编号' : '门牌' }}与照片上的不同，照片不会附上。</p>

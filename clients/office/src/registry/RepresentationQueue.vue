@@ -52,7 +52,7 @@ const act = (kind: 'representations' | 'grants', id: string) => ({
         <thead><tr><th>房屋</th><th>业主</th><th>代理人</th><th>结束时间</th><th>状态</th><td /></tr></thead>
         <tbody>
           <tr v-for="g in grants.data.value.items" :key="g.id">
-            <td>{{ g.properties.map((p) => p.label).join('、') }}</td><td>{{ g.principal }}</td><td>{{ g.agent }}</td><td>{{ day(g.until) }}</td>
+            <td>{{ g.properties.map((p) => p.label).join('、') }}</td><td>{{ g.principal }}<p v-if="g.not_on_roll" class="hint amber">{{ g.not_on_roll }}</p></td><td>{{ g.agent }}</td><td>{{ day(g.until) }}</td>
             <td><span class="tag" :class="g.status === 'pending' ? 'wait' : g.status === 'active' ? 'done' : 'none'">{{ CODES.grant_status[g.status] }}</span></td>
             <td class="n"><DecisionButtons :files="g.file_ids.map((file) => `/api/v1/staff/grants/${g.id}/files/${file}`)" :status="g.status" :name="g.agent ?? ''" v-bind="{ ...act('grants', g.id), end: act('grants', g.id).reject }" @decided="grants.refresh" /></td>
           </tr>

@@ -31,6 +31,7 @@ function toggle(rows: Answer[]): void {
 }
 
 const isAnswered = (answer: Answer): boolean => answer.reasons.some(({ code }) => code === 'home_has_answered')
+const isOffRoll = (answer: Answer): boolean => answer.reasons.some(({ code }) => code === 'not_on_roll')
 
 function linkToEarlier(answer: Answer): string {
   if (answer.motion_id) return `/motions/${answer.motion_id}?do=enter_papers`
@@ -75,6 +76,7 @@ function linkToEarlier(answer: Answer): string {
           <td class="findings">
             <p v-for="reason in answer.reasons" :key="reason.code" class="amber">{{ reason.message }}</p>
             <span v-if="!answer.reasons.length" class="soft">对得上</span>
+            <small v-if="isOffRoll(answer)" class="soft">这一份不能计入，请点“不计入”；名册有误的，先更正名册。</small>
             <small v-if="isAnswered(answer)" class="soft">
               请向这户问清。原来的才是业主的意思，就点“不计入”；否则{{ answer.survey_id ? '截止前可' : '先'
               }}<RouterLink :to="linkToEarlier(answer)">撤回原来的</RouterLink

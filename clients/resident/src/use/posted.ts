@@ -9,7 +9,8 @@ const sceneOf = (home: Binding): string => (home.unit_id ? 'u:' + home.unit_id :
 /** listScenes leaves out a stairwell in which she has a verified home too. */
 function listScenes(homes: Binding[]): string[] {
   const verified = homes.filter((home) => home.status === 'verified').map(sceneOf)
-  return [...new Set(listOpenRequests(homes).map(sceneOf))].filter((scene) => !verified.includes(scene))
+  const requests = listOpenRequests(homes).filter((request) => !request.sold)
+  return [...new Set(requests.map(sceneOf))].filter((scene) => !verified.includes(scene))
 }
 
 async function loadScene(scene: string): Promise<PostedVote[]> {

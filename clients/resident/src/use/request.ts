@@ -26,7 +26,7 @@ export const isNewAccount = (): boolean => Date.now() - (readStored<number>('new
 
 /** isOnlyToAnswer reports whether nobody waits for anybody: she only answers polls and surveys. */
 export const isOnlyToAnswer = (b: Binding): boolean =>
-  b.status === 'pending' && !!b.to_answer && !b.verify_for && !b.needs_name && !b.in_review
+  b.status === 'pending' && !!b.to_answer && !b.verify_for && !b.needs_name && !b.in_review && !b.paper_votes
 
 export function formatCameFor({ motion, scene }: AfterBinding): string | undefined {
   if (motion) return 'motion:' + motion

@@ -41,10 +41,18 @@ export function sayWays(binding: Binding): string {
   return '想在手机上办，可以到社区核实。'
 }
 
+export const sayPaperVote = (vote: Concern): string => `${vote.title}，${sayDate(vote)}`
+
+function saySold({ paper_votes: votes = [] }: Binding): { head: string; line: string; button: string } {
+  if (!votes.length) return { head: '名册上，这套房换了房主', line: '', button: '看一看' }
+  return { head: '这次仍由您投，请填纸票', line: votes.map(sayPaperVote).join('；'), button: '看怎么投' }
+}
+
 /** sayRequest says how a request stands. */
 export function sayRequest(binding: Binding): { head: string; line: string; button: string } {
   if (binding.status !== 'pending') return { head: '您的申请没有通过', line: '', button: '看原因，再申请' }
   if (binding.in_review) return { head: '等社区再看一遍', line: '您先不用再来。', button: '看进度' }
+  if (binding.sold) return saySold(binding)
   if (binding.needs_name) return { head: '还差您的姓名', line: '', button: '去填姓名' }
   if (isOnlyToAnswer(binding)) return { head: '现在不用去社区', line: '', button: '想核实身份' }
   const head = binding.relation === 'owner' ? '还没有核实身份' : '等房主确认'

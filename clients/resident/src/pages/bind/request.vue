@@ -22,6 +22,7 @@ import {
 import { readAfter, type AfterBinding } from '../../use/scanned'
 import { sayStale } from '../../words/stale'
 import ContactForm from './ContactForm.vue'
+import SellerScreen from './SellerScreen.vue'
 import VerifyOffer from './VerifyOffer.vue'
 import WaitingScreen from './WaitingScreen.vue'
 
@@ -103,6 +104,7 @@ const withdraw = () => go('me/move', { id: binding.value!.id })
       @skip="closeContact"
       @edit="applyAgain"
     />
+    <SellerScreen v-else-if="binding.sold" :binding="binding" @edit="applyAgain" />
     <VerifyOffer
       v-else-if="isOnlyToAnswer(binding)"
       :binding="binding"

@@ -81,6 +81,7 @@ const onlyReads = computed(() => place.value?.type === 'notice' && request.value
 const requestNote = computed(() => {
   if (trouble.value) return trouble.value.message
   if (!request.value || takesAnswers.value || onlyReads.value) return ''
+  if (request.value.sold) return sayRequest(request.value).head
   if (vote.value && request.value.relation !== 'owner') return '这次由房主投票'
   if (vote.value && request.value.status === 'pending') return '还没有核实身份，在纸上办也算数'
   return isOnlyToAnswer(request.value) ? '这件事，要先核实身份' : sayRequest(request.value).head
@@ -88,7 +89,7 @@ const requestNote = computed(() => {
 const requestButton = computed(() => {
   if (trouble.value) return '再试一次'
   if (!request.value || takesAnswers.value) return ''
-  return isOnlyToAnswer(request.value) ? '看怎么核实' : sayRequest(request.value).button
+  return isOnlyToAnswer(request.value) && !request.value.sold ? '看怎么核实' : sayRequest(request.value).button
 })
 // Without these answers, she might be sent to the office or to step 1 for nothing.
 const trouble = computed(() => [motion, requests].find((query) => query.failed.value instanceof Unanswered && !query.data.value)?.failed.value)

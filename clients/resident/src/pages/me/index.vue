@@ -40,7 +40,7 @@ const rows = [
       <view v-for="b in me.bindings" :key="b.id" class="row still">
         <view>
           <view class="strong">{{ b.estate }} {{ b.label }}</view>
-          <view class="small">{{ relationWords[b.relation] }}，{{ states[b.status] }}</view>
+          <view class="small">{{ b.sold ? '原来的房主' : `${relationWords[b.relation]}，${states[b.status]}` }}</view>
           <view v-if="b.telephone" class="small">社区电话 {{ b.telephone }}</view>
           <button v-if="b.status === 'verified'" class="more" @click="go('renewal/committee', { id: b.estate_id })">业委会和物业 ›</button>
           <button v-else class="more" @click="go('bind/request', { id: b.id })">{{ sayRequest(b).button }} ›</button>

@@ -20,6 +20,7 @@ import NextButton from '../../next/NextButton.vue'
 import ChoiceButton from '../../parts/Choice.vue'
 import HoldNote from '../../parts/HoldNote.vue'
 import NotHandedIn from '../../parts/NotHandedIn.vue'
+import MessageScreen from '../../parts/MessageScreen.vue'
 import Opening from '../../parts/Opening.vue'
 import Questions from '../../parts/Questions.vue'
 import Screen from '../../parts/Screen.vue'
@@ -308,6 +309,7 @@ function goOn() {
       <button v-if="next" class="do" @click="goOn">接着投</button><NextButton v-else />
     </template>
   </Screen>
+  <MessageScreen v-else-if="motion?.why_not_as === 'agent'" title="投票" :who="shortTitle(motion.title)" head="这次不能代投" :line="motion.why_not" />
   <Screen v-else-if="motion?.why_not" title="投票" :who="shortTitle(motion.title)" :aloud="['这次投票，由原来的房主投', '以后的投票，由您投。']">
     <view class="ask">这次投票，由原来的房主投</view>
     <view class="lead plain">投票名册上还是原来的房主。以后的投票，由您投。发起这次投票以前就过户了的，请找社区改名册。</view>
