@@ -64,6 +64,8 @@ staff_tasks:
       - {id: patch-staff-estates-id, summary: 修改小区的名称、所属社区、日期或面积来源}
       - {id: get-staff-estates-id-buildings, summary: 列出小区的楼栋}
       - {id: get-staff-estates-id-units, summary: 列出小区的单元}
+      - {id: get-staff-estates-id-roll-answers, summary: 查看名册待确认的问题和已有的答复}
+      - {id: post-staff-estates-id-roll-answers, summary: 答复或改答名册的问题}
       - {id: post-staff-buildings-id-renumber, summary: 更改楼栋号}
       - {id: post-staff-units-id-renumber, summary: 更改单元号}
       - {id: post-staff-estates-id-retire, summary: 申请注销小区及其房屋}

@@ -642,6 +642,8 @@ var who = map[string]string{
 	"GET /api/v1/staff/estates":                                                       "street community",
 	"PATCH /api/v1/staff/estates/{id}":                                                "street community",
 	"GET /api/v1/staff/estates/{id}/buildings":                                        "street community",
+	"GET /api/v1/staff/estates/{id}/roll-answers":                                     "street community",
+	"POST /api/v1/staff/estates/{id}/roll-answers":                                    "street community",
 	"GET /api/v1/staff/estates/{id}/units":                                            "street community",
 	"GET /api/v1/staff/properties":                                                    "street community",
 	"GET /api/v1/staff/properties/{id}":                                               "street community",

@@ -22,6 +22,7 @@ import (
 	"gongdi/api/staff/surveys"
 	"gongdi/api/staff/system"
 	"gongdi/api/staff/voting"
+	"gongdi/service/registry/rollquestion"
 )
 
 // catalog returns the OpenAPI catalog that all servers of this process share.
@@ -40,6 +41,7 @@ func (s *Server) registerRoutes() {
 	registry.Register(s.API, registry.Services{
 		Bindings: s.Bindings, Collections: s.Collections, Complaints: s.Complaints, Endings: s.Endings, Files: s.Files,
 		Funds: s.Funds, Imports: s.Imports, Projects: s.Projects, Registry: s.Registry, Reporting: s.Reporting,
+		Questions:       &rollquestion.Service{Service: s.Registry},
 		Representations: s.Representations, Voting: s.Voting, Waiting: s.Waiting,
 	})
 	voting.Register(s.API, voting.Services{

@@ -128,6 +128,9 @@ func homeWords() map[string]WordList {
 		"binding_seen": sortWords(binding.SeenWords),
 		"binding_queue": sortWords(map[string]string{"unlisted": "待改名册", "review": "待复核", "decided": "已办理",
 			"to_answer": "只为作答"}),
+		"roll_question": listOf([]word[model.RollQuestionKind]{
+			{model.AskSameOwner, "同一业主"}, {model.AskCommonRoom, "公共用房"}, {model.AskIsOwner, "产权人"},
+		}),
 		"area_source": listOf([]word[model.AreaSource]{
 			{model.AreaRegistered, "登记"}, {model.AreaSurveyed, "实测"}, {model.AreaContracted, "合同"},
 			{model.AreaDeclared, "申报"},

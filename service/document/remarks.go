@@ -37,11 +37,17 @@ func (a *announcement) drawRemarks() {
 	r := a.r
 	homes := r.toExplain()
 	invalid := len(r.InvalidReasons) > 0 && !r.isAssembly() // An assembly lists invalid ballots with each question.
-	if invalid || len(homes)+len(r.Proofs)+len(r.Bases) > 0 {
+	if invalid || len(homes)+len(r.Proofs)+len(r.Bases)+r.JoinedByAnswer+r.LeftOutByAnswer > 0 {
 		a.drawHeading("需要说明的情况")
 	}
 	if invalid {
 		a.drawTable(r.invalidReasons())
+	}
+	if r.JoinedByAnswer > 0 {
+		a.drawPlain(fmt.Sprintf("发布前经工作人员确认属于同一业主的房屋：共%d套，同一业主的按一人计算。", r.JoinedByAnswer))
+	}
+	if r.LeftOutByAnswer > 0 {
+		a.drawPlain(fmt.Sprintf("发布前经工作人员确认为公共用房的房屋：共%d%s，不计入名册。", r.LeftOutByAnswer, r.homeUnit()))
 	}
 	for _, e := range homes {
 		a.writeAnnotatedHomes(e)

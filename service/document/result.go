@@ -138,6 +138,9 @@ type Result struct {
 	Buildings, Units, Channels []BreakdownRow
 	InvalidReasons             []InvalidReason
 
+	JoinedByAnswer  int // homes that staff confirmed before publication as having the same owners as others
+	LeftOutByAnswer int // homes that staff confirmed before publication as common rooms
+
 	Incomplete  []string // homes on the voter roll whose owner or area data are incomplete
 	Retired     []string // homes that were deregistered (注销) before the voter roll was frozen
 	Conflicts   []string // homes whose paper ballot differs from their phone ballot, without the voter's confirmation

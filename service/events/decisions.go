@@ -49,7 +49,7 @@ func (s *Services) newDecisionEvent(kind, title string, consequences ...endings.
 		Unaffected: map[string]string{
 			"the signed count and its evidence stay": `results motion_lots motion_events assembly_motions roll_voters
 				roll_properties roll_corrections struck_voters ballots voided_ballots paper_receipts scrutineers
-				roll_labels roll_omissions service_records`,
+				roll_bases roll_labels roll_omissions service_records`,
 			"it ended with the seal": `sheet_ballots paper_readings disputes grants roll_reports door_visits deliveries
 				motion_reminders sms_runs surveys waiting_answers`,
 			"calling ended with the vote":      "call_sessions phone_calls",

@@ -43,9 +43,10 @@ func unaffectedByPeople(more map[string]string) map[string]string {
 			roll_omissions vouchers seller_accounts phone_calls survey_remarks`,
 		"it stands, and no other resident reads it": `objections roll_reports data_requests survey_responses
 			survey_forms replaced_responses`,
-		"it is read only for present, living owners":        "wrong_numbers",
-		"the committee's page derives who has sold or died": "body_members",
-		"its owner is the account that uploaded it":         "files",
+		"it is read only while the home has the same owners": "roll_answers questioned_owners",
+		"it is read only for present, living owners":         "wrong_numbers",
+		"the committee's page derives who has sold or died":  "body_members",
+		"its owner is the account that uploaded it":          "files",
 	}
 	maps.Copy(all, more)
 	return all

@@ -40,7 +40,8 @@ var RetireCauses = map[string]string{"duplicate": "重复登记", causeDemolishe
 // signed lift agreement prevents the retirement (homeMoney).
 const (
 	homeHistory = `owners former_owners property_changes roster_import_homes binding_tries data_requests notice_reads
-		objections meeting_attendees lift_campaigns lift_hearings body_members roll_omissions seller_accounts`
+		objections meeting_attendees lift_campaigns lift_hearings body_members roll_omissions seller_accounts
+		roll_answers questioned_owners`
 	homeVotes = `grant_properties representations roll_reports survey_homes survey_responses survey_forms waiting_answers
 		survey_remarks replaced_responses`
 	homeMoney = "vouchers fund_raises maintenance_balances lift_signatures"

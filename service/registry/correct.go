@@ -210,6 +210,11 @@ func (s *Service) lockRevision(tx *gorm.DB, id string, version *int) (*Revision,
 	return r, nil
 }
 
+// LockRevision locks a home's row and returns a revision of it in which nothing is changed yet.
+func (s *Service) LockRevision(tx *gorm.DB, id string) (*Revision, error) {
+	return s.lockRevision(tx, id, nil)
+}
+
 func (s *Service) correctHome(tx *gorm.DB, id string, c Correction) (*Revision, error) {
 	r, err := s.lockRevision(tx, id, c.Version)
 	if err != nil {

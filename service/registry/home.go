@@ -77,15 +77,15 @@ var (
 )
 
 // AssessCompleteness sets h.Incomplete to the error code of the first defect in the home's data, or clears it if there
-// is none. It checks in this order: no area, no owner, an invalid ID number. A defect can have several codes: an area
-// may be missing, unreadable or not positive. The first code in "told" that fits the defect is used, so callers can
-// keep a more exact code found earlier, such as during an import.
+// is none. It checks in this order: no area, no owner (except in a common room), an invalid ID number. A defect can
+// have several codes: an area may be missing, unreadable or not positive. The first code in "told" that fits the defect
+// is used, so callers can keep a more exact code found earlier, such as during an import.
 func (h *HomeState) AssessCompleteness(told ...string) {
 	unsound := slices.ContainsFunc(h.Owners, func(p Person) bool { return p.Document != "" && !p.Sound })
 	switch {
 	case h.Area == nil:
 		h.Incomplete = chooseFaultCode(areaFaults, told)
-	case len(h.Owners) == 0:
+	case len(h.Owners) == 0 && h.Use != model.UseCommon:
 		h.Incomplete = string(roster.OwnerMissing)
 	case unsound:
 		h.Incomplete = chooseFaultCode(numberFaults, told)

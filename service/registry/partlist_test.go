@@ -52,7 +52,7 @@ func TestARowMeansItsHomeWhateverStandsBesideIt(t *testing.T) {
 			{"a corrected floor", through, "", "1,1,4,5,,85,钱乙", "1栋1单元5=85 home_assumed"},
 			{"another floor and owner", through, "", "1,1,4,5,,85,孙丙", "home_ambiguous"},
 			{"an old label, then the whole", "1,1,3,西户,,80,吴己", "西户", "1,1,2,西户,,70,吴己|1,1,3,西户,,85,吴己",
-				"+1栋1单元2楼西户=70 1栋1单元西户=85 probably_one_owner"},
+				"+1栋1单元2楼西户=70 1栋1单元西户=85"},
 			{"an old label, then another floor", "1,1,3,西户,,80,吴己", "西户", "1,1,2,西户,,70,李丁",
 				"+1栋1单元2楼西户=70 home_similar"},
 			{"no floor, but the owner", sides, "", "1,1,,西户,,85,吴己", "1栋1单元3楼西户=85 home_assumed"},

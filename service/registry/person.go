@@ -1,6 +1,7 @@
 package registry
 
 import (
+	"fmt"
 	"strings"
 	"unicode/utf8"
 
@@ -9,6 +10,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	rule "gongdi/model/rule/roster"
+	"gongdi/service/registry/heads"
 )
 
 // Person is the decrypted record of one owner. Sound is false if the ID number is not valid under any standard; such a
@@ -119,6 +121,21 @@ func (s *Service) NameIndex(name string) string { return NameIndex(s.Vault, name
 
 // NameIndex returns the HMAC by which owners with the given name are looked up.
 func NameIndex(v *vault.Vault, name string) string { return v.Index(ownerName, NameKey(name)) }
+
+// DecryptOwnerName returns the name in an owner's database row.
+func DecryptOwnerName(v *vault.Vault, o *model.Owner) (string, error) {
+	name, err := v.Decrypt(ownerName, o.Name)
+	if err != nil {
+		return "", fmt.Errorf("read the name of owner %s: %w", o.ID, err)
+	}
+	return name, nil
+}
+
+// NewHeadsOwner returns the keys by which an owner is compared with the owners of other homes.
+func NewHeadsOwner(o *model.Owner) heads.Owner {
+	return heads.Owner{Name: o.NameIndex, Number: o.DocumentIndex, Code: o.DocumentTailIndex,
+		IsOrganisation: o.Kind == model.OwnerOrganisation}
+}
 
 // decryptOwner decrypts an owner's database row.
 func (s *Service) decryptOwner(o model.Owner) (p Person, err error) {

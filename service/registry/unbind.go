@@ -250,6 +250,14 @@ func (s *Service) restoreBinding(tx *gorm.DB, past PastBinding, endingID string)
 		status = model.BindingEnded
 		past.DecidedAt = b.DecidedAt
 	}
+	isQuestioned, err := IsOwnerQuestioned(tx, past.OwnerID)
+	if err != nil {
+		return false, err
+	}
+	if isQuestioned && status == model.BindingVerified {
+		status = model.BindingPending
+		past = PastBinding{}
+	}
 	err = tx.Exec(bindAgain, status, past.OwnerID, past.Proof, past.RepresentationID, past.UntilAt, past.DecidedBy,
 		past.DecidedAt, b.ID).Error
 	if err != nil || status != model.BindingVerified && status != model.BindingPending {

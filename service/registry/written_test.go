@@ -7,7 +7,6 @@ import (
 	"strings"
 	"testing"
 
-	"gongdi/internal/workbook"
 	"gongdi/model"
 	"gongdi/model/migration"
 	"gongdi/service/registry"
@@ -191,7 +190,7 @@ func TestWhoeverIsOnlyWrittenDifferentlyStaysBound(t *testing.T) {
 	}
 }
 
-func TestTheReportNamesWhoIsProbablyOneOwner(t *testing.T) {
+func TestTheReportJoinsNoPersonsHomesByNameOrTelephone(t *testing.T) {
 	each(t, func(t *testing.T, o *office) {
 		with := func(room, owner, number, phone string) row {
 			r := home(room).owned(owner, number)
@@ -204,16 +203,6 @@ func TestTheReportNamesWhoIsProbablyOneOwner(t *testing.T) {
 			with("301", "吴某某", "", ""), with("302", "吴某某", "", ""), // without a telephone
 			with("401", "郑某某", "", "19900000004"), with("402", "冯某某", "", "19900000004"), // a family's telephone
 		)
-		var found []workbook.Finding
-		for _, w := range report.Warnings {
-			if w.Code == "probably_one_owner" {
-				found = append(found, w)
-			}
-		}
-		if len(found) != 2 || found[1].Row != 6 || found[0].Row != 3 || !strings.Contains(found[0].Message, door+"、"+neighbour) ||
-			strings.Contains(found[0].Message, filterByName) {
-			t.Errorf("%+v", found)
-		}
 		if report.Estates[0].Heads != 8 {
 			t.Errorf("%d heads, want 8: only numbers join", report.Estates[0].Heads)
 		}

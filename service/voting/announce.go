@@ -336,7 +336,12 @@ func (s *Service) addHomes(db *gorm.DB, m *model.Motion, r *document.Result) err
 			return fmt.Errorf("list the homes to explain of motion %s: %w", m.ID, err)
 		}
 	}
-	return nil
+	basis, err := roll.FindBasis(db, m.VoteID())
+	if basis != nil {
+		r.JoinedByAnswer = basis.Joined
+		r.LeftOutByAnswer = basis.LeftOut
+	}
+	return err
 }
 
 // WriteVoteNotice writes the notice by which a published motion is announced (表决公告).

@@ -13,8 +13,8 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/model/rule/roster"
 	"gongdi/service/notices"
+	"gongdi/service/registry/rollquestion"
 	"gongdi/service/support/messages"
 	"gongdi/service/voting/assembly"
 	"gongdi/service/voting/motion"
@@ -30,9 +30,8 @@ type Preflight struct {
 	Incomplete int
 	Lifts      []motion.BallotLift
 
-	CommonRooms []roll.CommonRoom
-	Namesakes   []roster.Namesake
-	Unsourced   []string // In an owners' vote, the ids of the homes whose area has no recorded source.
+	Questions []rollquestion.RollQuestion // The open questions of the roll, which prevent publication too.
+	Unsourced []string                    // In an owners' vote, the ids of the homes whose area has no recorded source.
 
 	// Unverifiable is the number of homes that cannot vote by phone until a clerk verifies them. Only CheckDraft sets it.
 	Unverifiable int64
@@ -92,6 +91,9 @@ func (s *Service) PublishWithCountingDays(ctx context.Context, caller model.Call
 		if len(found.Missing) > 0 {
 			return Publication{}, motion.ErrNotReady.WithExtra("missing", found.Missing)
 		}
+		if len(found.Questions) > 0 {
+			return Publication{}, roll.ErrUndecided.WithExtra("questions", found.Questions)
+		}
 		if err := s.linkOptions(tx, m); err != nil {
 			return Publication{}, err
 		}
@@ -127,7 +129,7 @@ func (s *Service) publishRoll(ctx context.Context, tx *gorm.DB, caller model.Cal
 const reportsOpen = "SELECT COUNT(*) FROM roll_reports WHERE motion_id = ? AND status = 'open'"
 
 func (s *Service) checkBeforePublish(tx *gorm.DB, m *model.Motion, r *roll.Roll, now time.Time) (Preflight, error) {
-	f := Preflight{Heads: int64(len(r.Voters)), Area: r.Area, Incomplete: len(r.Incomplete), CommonRooms: r.CommonRooms}
+	f := Preflight{Heads: int64(len(r.Voters)), Area: r.Area, Incomplete: len(r.Incomplete), Questions: r.Questions}
 	if len(r.Voters) == 0 {
 		f.Missing = append(f.Missing, motion.Remark{Code: "roll_empty", Message: "名册是空的，请先导入该范围内的房屋"})
 	}
@@ -147,11 +149,7 @@ func (s *Service) checkBeforePublish(tx *gorm.DB, m *model.Motion, r *roll.Roll,
 		return f, err
 	}
 	f.Missing = append(f.Missing, missing...)
-	var ofNames []motion.Remark
-	if m.IsOwnersVote() {
-		ofNames, f.Namesakes = r.ProbablyOneOwner()
-	}
-	f.Warnings = slices.Concat(s.publishWarnings(m, r, now), ofNames, ofPapers, ofContests)
+	f.Warnings = slices.Concat(s.publishWarnings(m, r, now), ofPapers, ofContests)
 	if err := cmp.Or(s.checkEarlierVotes(tx, m, &f), s.checkMatters(tx, m, &f)); err != nil {
 		return f, err
 	}
@@ -174,7 +172,7 @@ func (s *Service) checkBeforePublish(tx *gorm.DB, m *model.Motion, r *roll.Roll,
 }
 
 func (s *Service) publishWarnings(m *model.Motion, r *roll.Roll, now time.Time) []motion.Remark {
-	out := append(r.WarnOfRetiredHomes(), r.WarnOfCommonRooms()...)
+	out := r.WarnOfRetiredHomes()
 	if m.IsOwnersVote() && m.OpensAt.Before(now.AddDate(0, 0, s.Terms.NoticeDays)) {
 		out = append(out, motion.NewRemark("notice_short", "发布至开始不足 %d 日（《物业管理条例》第十四条），结果可能被质疑", s.Terms.NoticeDays))
 	}
@@ -194,7 +192,7 @@ func (s *Service) publishWarnings(m *model.Motion, r *roll.Roll, now time.Time) 
 	if n := countLacking(r, unknown); n > 0 {
 		out = append(out, motion.NewRemark("owner_unknown", "%d 套房屋产权人不明，各按一人计算", n))
 	}
-	return append(out, r.WarnOfSharedNumbers()...)
+	return out
 }
 
 func listUnsourced(m *model.Motion, r *roll.Roll) (ids []string) {

@@ -4,7 +4,6 @@ import (
 	"errors"
 	"reflect"
 	"slices"
-	"strings"
 	"testing"
 
 	"gongdi/internal/fault"
@@ -197,7 +196,7 @@ func TestWhatTheOfficeDoesToAMotionIsOnRecord(t *testing.T) {
 	})
 }
 
-func TestTheCheckNamesWhoIsProbablyOneOwner(t *testing.T) {
+func TestTheCheckAsksWhoMayBeOneOwner(t *testing.T) {
 	const named = `UPDATE owners SET name_masked = '赵*甲', name_index = ?, phone_index = ?, document_index = ?
 WHERE property_id = ?`
 	for _, c := range []struct {
@@ -206,12 +205,12 @@ WHERE property_id = ?`
 		want          []string
 	}{
 		{"a number with one home only", [3]string{"zhao", "1", "n"}, [3]string{"zhao", "1", ""},
-			[]string{"probably_one_owner"}},
-		{"no number with either", [3]string{"zhao", "1", ""}, [3]string{"zhao", "1", ""}, []string{"probably_one_owner"}},
+			[]string{"same_owner"}},
+		{"no number with either", [3]string{"zhao", "1", ""}, [3]string{"zhao", "1", ""}, []string{"same_owner"}},
 		{"two numbers", [3]string{"zhao", "1", "n"}, [3]string{"zhao", "1", "m"}, nil},
 		{"one number: one head already", [3]string{"zhao", "1", "n"}, [3]string{"zhao", "1", "n"}, nil},
-		{"another telephone", [3]string{"zhao", "1", "n"}, [3]string{"zhao", "2", ""}, []string{"probably_one_owner"}},
-		{"no telephone", [3]string{"zhao", "", "n"}, [3]string{"zhao", "", ""}, []string{"probably_one_owner"}},
+		{"another telephone", [3]string{"zhao", "1", "n"}, [3]string{"zhao", "2", ""}, []string{"same_owner"}},
+		{"no telephone", [3]string{"zhao", "", "n"}, [3]string{"zhao", "", ""}, []string{"same_owner"}},
 		{"another name", [3]string{"zhao", "1", "n"}, [3]string{"qian", "1", ""}, nil},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -222,16 +221,18 @@ WHERE property_id = ?`
 				}
 				found, err := o.CheckDraft(o.Ctx, o.Draft(e))
 				o.Must(err)
-				if !slices.Equal(codes(found.Warnings), c.want) {
-					t.Fatalf("warns of %v", found.Warnings)
-				}
-				for _, w := range found.Warnings {
-					if !strings.Contains(w.Message, "赵*甲") || !strings.Contains(w.Message, "、") {
-						t.Errorf("%s names no homes or nobody", w.Message)
+				var kinds []string
+				for _, q := range found.Questions {
+					kinds = append(kinds, string(q.Kind))
+					if len(q.Homes) != 2 || q.Homes[0].OwnersMasked != "赵*甲" {
+						t.Errorf("%v names no homes or nobody", q)
 					}
 				}
-				if found, err = o.CheckDraft(o.Ctx, o.Draft(e, Survey)); err != nil || len(found.Warnings) > 0 {
-					t.Errorf("a survey of households warns of %v (%v)", found.Warnings, err)
+				if !slices.Equal(kinds, c.want) {
+					t.Fatalf("asks %v", found.Questions)
+				}
+				if found, err = o.CheckDraft(o.Ctx, o.Draft(e, Survey)); err != nil || len(found.Questions) > 0 {
+					t.Errorf("a survey of households asks %v (%v)", found.Questions, err)
 				}
 			})
 		})

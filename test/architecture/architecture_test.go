@@ -33,13 +33,13 @@ var layers = [][]string{
 	{"internal/fault", "internal/durable", "internal/robot", "internal/sms"},
 	{"internal/acme"},
 	{"internal/workbook", "internal/capacity", "internal/cache", "internal/accesslog", "internal/miniprogram"},
-	{"internal/vault", "service/registry/address"},
+	{"internal/vault", "service/registry/address", "service/registry/heads"},
 	{"internal/store", "internal/wechat", "service/document", "service/registry/roster", "service/support/access"},
 	{"service/support/audit", "service/support/settings", "service/support/figurelog", "service/evidence", "internal/files", "internal/upgrade"},
 	{"service/support/corrections", "service/support/ticks", "service/support/county", "service/support/endings", "service/waiting/answercount"},
 	{"service/support/identity", "service/support/messages", "service/support/calendar", "service/doorcode"},
 	{"service/registry", "service/support/safety", "service/support/sms", "service/system/phonecheck"},
-	{"service/registry/importing", "service/registry/places", "service/registry/binding"},
+	{"service/registry/importing", "service/registry/places", "service/registry/binding", "service/registry/rollquestion"},
 	{"service/registry/representation", "service/outside"},
 	{"service/notices", "service/complaints", "service/surveys"},
 	{"service/voting/count"},
@@ -239,7 +239,8 @@ var owners = map[string]string{
 zone_budgets`,
 	"service/committees": "body_members foundings resident_bodies",
 	"service/registry": `deaths former_labels binding_tries bindings buildings estates former_owners owners properties
-		property_changes purchases representations roster_dry_runs roster_import_homes roster_imports sms_refusals units wrong_numbers`,
+		property_changes representations roster_dry_runs roster_import_homes roster_imports sms_refusals units wrong_numbers
+		purchases questioned_owners roll_answers`,
 	"service/reporting":      "figure_versions figures overview_days",
 	"service/support/safety": "platform_events safety_checks",
 	"service/schemes":        "scheme_classes scheme_contents scheme_funds scheme_lines scheme_versions schemes",
@@ -251,7 +252,7 @@ zone_budgets`,
 	"service/voting": `ballots barred_agents deliveries disputes door_visits grant_properties grants motion_events
 		motion_reminders motions paper_receipts results roll_corrections roll_properties roll_reports roll_voters
 		evidence_requests paper_readings scrutineers service_records sheet_ballots sheets staff_buildings struck_voters
-		voided_ballots heartbeats assembly_motions motion_lots roll_labels roll_omissions`,
+		voided_ballots heartbeats assembly_motions motion_lots roll_labels roll_omissions roll_bases`,
 }
 
 // readsAll are the packages that read the whole by trade. They join whatever

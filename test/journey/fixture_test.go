@@ -65,8 +65,27 @@ func (s *street) put(estate string, more map[string]any) (motion string) {
 		body[k] = v
 	}
 	id := s.Post(s.clerk, "/api/v1/staff/motions", body).Want(http.StatusCreated).Text("id")
-	s.Post(s.clerk, "/api/v1/staff/motions/"+id+"/publish", nil).Want(http.StatusOK)
+	s.publishAsListed(id).Want(http.StatusOK)
 	return id
+}
+
+// publishAsListed publishes a motion. If its roll has questions, it first gives the answers that change nothing.
+func (s *street) publishAsListed(motion string) apitest.Answer {
+	s.T.Helper()
+	path := "/api/v1/staff/motions/" + motion
+	published := s.Post(s.clerk, path+"/publish", nil)
+	if published.At("code") != "roll_undecided" {
+		return published
+	}
+	var answers []object
+	for i := range published.Items("questions") {
+		kind := published.Text("questions", i, "kind")
+		answers = append(answers,
+			object{"kind": kind, "property_ids": published.At("questions", i, "property_ids"), "yes": kind == "is_owner"})
+	}
+	estate := s.Get(s.clerk, path).Want(http.StatusOK).Text("estate_id")
+	s.Post(s.clerk, "/api/v1/staff/estates/"+estate+"/roll-answers", object{"answers": answers}).Want(http.StatusOK)
+	return s.Post(s.clerk, path+"/publish", nil)
 }
 
 // bind ties a new resident to a home as a tenant whom the community verifies.

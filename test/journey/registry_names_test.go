@@ -37,37 +37,6 @@ func listField(a apitest.Answer, list, field string) string {
 	return strings.Join(values, " ")
 }
 
-func TestOneNameOnSeveralHomesIsWarnedOfUntilEachHasItsNumber(t *testing.T) {
-	t.Parallel()
-	apitest.Each(t, func(t *testing.T, h *apitest.App) {
-		const bureau = "金试县粮食局"
-		first, second := inventedPerson("甲"), inventedPerson("乙")
-		names := []string{bureau, "周试兰," + first.document(), bureau, "周试兰," + second.document(), "吴试明"}
-		w, done := importNames(h, names...)
-		done.Has("probably_one_owner", "1栋1单元201、1栋1单元401的产权人").Lacks(bureau)
-		wantText(t, "where to type", listField(done, "namesakes", "property_id"), w.home(0)+" "+w.home(2))
-
-		part := []byte("小区,楼栋,单元,房号,登记面积,产权人,电话\n变迁里,1栋,1单元,701,70,吴试明,19900000007\n")
-		preview := w.Upload(w.clerk, importsPath+"?dry_run=true", "part.csv", part).Want(200)
-		preview.Has("1栋1单元601、1栋1单元701的产权人").Lacks("1栋1单元201、")
-		wantText(t, "a new home has no page", listField(preview, "namesakes", "property_id"), w.home(4)+" ")
-
-		draft := w.Post(w.clerk, staffAPI+"motions", object{"title": "更换物业", "text": "更换物业", "kind": "ordinary",
-			"scope":    object{"type": "estate", "id": w.estates["变迁里"]},
-			"opens_at": w.Now().AddDate(0, 0, 16), "closes_at": w.Now().AddDate(0, 0, 30)}).Want(201).Text("id")
-		check := func() apitest.Answer { return w.Get(w.clerk, staffMotion(draft)+"/preflight").Want(200) }
-		check().Has("1栋1单元201、1栋1单元401的产权人", `"heads":5`)
-		wantText(t, "where to type", listField(check(), "namesakes", "property_id"), w.home(0)+" "+w.home(2))
-
-		coded := bureau + ",91350100M000100Y43"
-		w.sendNames("", coded).Want(201).Has("probably_one_owner")
-		wantText(t, "what is left", listField(check(), "namesakes", "property_id"), w.home(2))
-		w.sendNames("", coded, names[1], coded).Want(201).Lacks("probably_one_owner")
-		check().Has(`"heads":4`).Lacks("probably_one_owner")
-		w.sendNames("?dry_run=true", names...).Want(200).Lacks("probably_one_owner")
-	})
-}
-
 func TestAWordOrHalfANameReplacesNoOwner(t *testing.T) {
 	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
@@ -81,7 +50,7 @@ func TestAWordOrHalfANameReplacesNoOwner(t *testing.T) {
 				w.column("SELECT status FROM bindings"), w.column("SELECT note FROM properties WHERE room = '501'"))
 		}
 		before := stored()
-		for _, word := range []string{"出租", "自住", "家中无人", "租户"} {
+		for _, word := range []string{"出租", "自住", "家中无人", "租户", "门面", "一楼商铺"} {
 			w.sendNames("?accept_valid=true", word+numbers, "吴试?"+rare, "郑??华", word).Want(201).
 				Has("name_character_lost").Lacks("non_owner")
 			wantText(t, "after "+word, stored(), before)
@@ -102,7 +71,7 @@ func TestAPreviewNamesStoredOwnersWhoAreTenantsOrNobody(t *testing.T) {
 			{named("周试兰"), named("自住")}} { // as 0.6.0 stored them
 			w.correct(home, "", people...)
 		}
-		preview := w.sendNames("?dry_run=true", names...).Want(200).Has("stored_non_owner")
+		preview := w.sendNames("?dry_run=true", names...).Want(200)
 		wantText(t, "who is named", listField(preview, "non_owners", "name_masked"), "吴*明 郑*华 租* 出* 自*")
 	})
 }

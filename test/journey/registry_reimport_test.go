@@ -68,7 +68,7 @@ func TestReimportOffersToRenameInsteadOfAdding(t *testing.T) {
 			offer := func(field string) string { return preview.Text("duplicates", 0, "offer", field) }
 			wantText(t, c[1], fmt.Sprintf("%d %s %s %s", len(preview.Items("duplicates")), offer("place_type"), offer("from"), offer("to")), "1 "+c[2])
 		}
-		d.wantReport(d.send(d.clerk, "dry_run=true", "5011,82", "501,99"), "created=1 missing=1 probably_one_owner")
+		d.wantReport(d.send(d.clerk, "dry_run=true", "5011,82", "501,99"), "created=1 missing=1")
 		neighbour := d.send(d.Staff(model.RoleCommunity, apitest.Street+"002"), "dry_run=true", "东试", "西试")
 		d.wantReport(neighbour, "created=4 buildings=2 probably_duplicate")
 		if strings.Contains(string(neighbour.Raw), d.estate) {

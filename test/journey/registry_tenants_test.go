@@ -59,16 +59,91 @@ func TestAPreviewNamesStoredOwnersWhoAreTenantsOrRelatives(t *testing.T) {
 		preview := send("?dry_run=true").Want(200)
 		wantText(t, "the tenant's home", preview.Text("non_owners", 0, "property_id"), w.home(1))
 		wantText(t, "the son's home", preview.Text("non_owners", 1, "label"), "变迁里1栋1单元401")
-		preview.Has("stored_non_owner")
 		preview.Lacks("测试乙")
 		send("?accept_valid=true").Want(201)
 		wantText(t, "after an import", send("?dry_run=true").Text("non_owners", 0, "property_id"), w.home(1))
 
 		w.correct(1, "", inventedPerson("戊").asOwner()...)
 		w.correct(2, "", inventedPerson("丙").asOwner()...)
-		ending := w.Post(w.clerk, binding+"/end", object{"cause": "not_the_person", "reason": "是租户"}).Want(200)
-		w.act(h.Staff(model.RoleStreet, apitest.Street), ending.Text("id"), "confirm").Want(200)
+		w.Post(w.clerk, binding+"/end", object{"cause": "not_the_person", "reason": "是租户"}).Want(200)
+		w.Get(w.clerk, staffAPI+"doubts?status=open&motion_id="+vote).Want(200).Has("impostor")
 		w.cast(tenant, vote, 1, "oppose").Want(403)
 		send("?dry_run=true").Want(200).Lacks("non_owner")
+	})
+}
+
+// importOwnerThenTenant stores 甲 as the owner of 201, and a neighbour. Its function imports a list that calls her a
+// tenant.
+func importOwnerThenTenant(h *apitest.App, neighbour string) (*households, func() apitest.Answer) {
+	her := inventedPerson("甲")
+	entry := her.name() + "," + her.document() + "," + her.phone()
+	w, _ := importNames(h, entry, neighbour, "吴试明")
+	return w, func() apitest.Answer {
+		return w.sendNames("?accept_valid=true", her.name()+"（租户）", neighbour, "吴试明").Want(201)
+	}
+}
+
+func TestNothingVerifiesAStoredOwnerWhomANewerListCallsATenant(t *testing.T) {
+	t.Parallel()
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		w, callTenant := importOwnerThenTenant(h, "测试甲,"+inventedPerson("甲").document())
+		callTenant()
+		w.wantRoll(2, "is_owner 201")
+		w.claim("by phone", 0, "甲", "phone", "pending")
+		her, request := w.claim("her", 0, "甲", "document", "pending")
+		w.Post(w.clerk, request+"/verify", nil).Code(409, "owner_questioned")
+		w.claim("her", 1, "甲", "document", "verified")
+		w.Post(her, "/api/v1/me/other-homes", object{"property_ids": []string{w.home(0)}}).Has(`"pending"`)
+		for _, phone := range []string{"19900000999", inventedPerson("甲").phone()} {
+			w.correct(0, "", object{"id": w.owner(0), "phone": phone})
+		}
+		if n := w.count("SELECT COUNT(*) FROM bindings WHERE status = 'verified'"); n != 1 {
+			t.Errorf("%d bindings are verified", n)
+		}
+	})
+}
+
+func TestTheAnswerDecidesWhetherAListedTenantVotes(t *testing.T) {
+	t.Parallel()
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		w, callTenant := importOwnerThenTenant(h, "周试兰")
+		her, _ := w.claim("her", 0, "甲", "document", "verified")
+		vote := w.openVote()
+		mistaken := callTenant().Text("id")
+		w.cast(her, vote, 0, "agree").Want(403)
+		w.Post(w.clerk, importsPath+"/"+mistaken+"/revert", object{"reason": "传错了"}).Want(200)
+		w.wantRoll(3, "")
+		w.cast(her, vote, 0, "agree").Want(200)
+
+		callTenant()
+		w.Post(w.clerk, staffMotion(w.draftVote())+"/publish", nil).Code(409, "roll_undecided")
+		w.answerRoll("is_owner", true, 0).Want(200)
+		callTenant().Lacks("non_owners")
+		w.wantRoll(3, "")
+		w.cast(her, vote, 0, "agree").Want(200)
+
+		w.answerRoll("is_owner", false, 0).Want(200)
+		callTenant()
+		w.wantRoll(3, "")
+		w.claim("again", 0, "甲", "document", "pending")
+		w.cast(her, vote, 0, "agree").Want(403)
+
+		w.answerRoll("is_owner", true, 0).Want(200)
+		callTenant()
+		w.wantRoll(3, "")
+		w.claim("at last", 0, "甲", "document", "verified")
+	})
+}
+
+func TestATenantWhomTheListReplacesKeepsNoSellersVote(t *testing.T) {
+	t.Parallel()
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		p := inventedPerson("甲")
+		w, _ := importNames(h, p.name()+","+p.document(), "吴试明", "郑试华")
+		her, _ := w.claim("her", 0, p, "document", "verified")
+		vote := w.openVote()
+		w.sendNames("", "周试兰、"+p.name()+"（租户）", "吴试明", "郑试华").Want(201)
+		w.wantRoll(3, "")
+		w.cast(her, vote, 0, "agree").Want(403)
 	})
 }

@@ -31,13 +31,15 @@ func TestANumberThatExcelCutJoinsNoHomes(t *testing.T) {
 		} {
 			s.owned(homes[i]["property_id"].(string), map[string]any{"name": owner[0], "document": owner[1]})
 		}
-		if n := heads(); n != 3 {
-			t.Errorf("%d voters: two with a cut number, and one with a whole number and two spellings", n)
-		}
 		draft := s.Post(s.clerk, "/api/v1/staff/motions", s.motionFor("小区", map[string]any{"kind": "special"})).Want(201)
 		checks := s.Get(s.clerk, "/api/v1/staff/motions/"+draft.Text("id")+"/preflight").Want(200)
-		if bytes.Count(checks.Raw, []byte("number_shared")) != 2 {
+		if len(checks.Items("questions")) != 2 {
 			t.Errorf("%s", checks.Raw)
+		}
+		spellings := object{"kind": "same_owner", "yes": true, "property_ids": checks.At("questions", 1, "property_ids")}
+		s.Post(s.clerk, staffAPI+"estates/"+s.estates["小区"]+"/roll-answers", object{"answers": []object{spellings}}).Want(200)
+		if n := heads(); n != 3 {
+			t.Errorf("%d voters: two with a cut number, and one with a whole number and two spellings", n)
 		}
 	})
 }

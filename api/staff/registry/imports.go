@@ -12,7 +12,6 @@ import (
 	"gongdi/api/staff"
 	"gongdi/internal/workbook"
 	"gongdi/model"
-	rule "gongdi/model/rule/roster"
 	"gongdi/service/registry"
 	"gongdi/service/registry/importing"
 	"gongdi/service/registry/roster"
@@ -34,7 +33,6 @@ type reportBody struct {
 	Changes    importing.Changes         `json:"changes"`
 	Duplicates []importing.Duplicate     `json:"duplicates,omitempty" doc:"the places in the list that seem to duplicate stored ones; each also appears in warnings"`
 	NonOwners  []importing.NonOwner      `json:"non_owners,omitempty" doc:"the stored owners whom the list calls tenants or relatives, or whose stored name is not a name; each also appears in warnings"`
-	Namesakes  []rule.Namesake           `json:"namesakes,omitempty" doc:"the homes and owners for which the probably_one_owner warnings ask for a document number"`
 	Applied    bool                      `json:"applied"`
 	RevertedAt *time.Time                `json:"reverted_at,omitempty"`
 	ExpiresAt  *time.Time                `json:"expires_at,omitempty" doc:"the time until which a dry run can be applied by its id"`
@@ -118,7 +116,7 @@ func (h *handlers) importRoster(ctx context.Context, in *struct {
 	Replace     bool   `query:"replace" doc:"import the list even if it changes the owners of most homes or nearly doubles the number of homes; requires reason"`
 	Reason      string `query:"reason" maxLength:"500" doc:"the reason for setting replace"`
 	Overrule    string `query:"overrule" maxLength:"6000" doc:"the comma-separated ids of the homes whose rows may also overwrite values that were entered by hand"`
-	OmitCommon  bool   `query:"omit_common_rooms" doc:"store the homes that have the warning common_room as common rooms, which have no vote"`
+	OmitCommon  bool   `query:"omit_common_rooms" doc:"store every home whose row suggests a common room, even one with an owner, as a common room without a vote"`
 }) (*importAnswer, error) {
 	content, size, name, err := in.Content()
 	if err != nil {
@@ -186,7 +184,7 @@ func (h *handlers) applyRoster(ctx context.Context, in *struct {
 		Replace     bool     `json:"replace,omitempty" doc:"import the list even if it changes the owners of most homes or nearly doubles the number of homes; requires reason"`
 		Reason      string   `json:"reason,omitempty" maxLength:"500" doc:"the reason for setting replace"`
 		Overrule    []string `json:"overrule,omitempty" maxItems:"2000" doc:"the ids of the homes whose rows may also overwrite values that were entered by hand, in addition to those given in the dry run"`
-		OmitCommon  bool     `json:"omit_common_rooms,omitempty" doc:"store the homes that have the warning common_room as common rooms, which have no vote"`
+		OmitCommon  bool     `json:"omit_common_rooms,omitempty" doc:"store every home whose row suggests a common room, even one with an owner, as a common room without a vote"`
 	}
 }) (*api.Body[reportBody], error) {
 	var o importing.ImportOptions
@@ -272,6 +270,6 @@ func reportOf(r importing.Report) reportBody {
 	return reportBody{
 		ID: r.ID, Rows: r.Rows, Valid: r.Valid, Incomplete: r.Incomplete, Errors: r.Errors, Warnings: r.Warnings,
 		Estates: r.Estates, Changes: r.Changes, Applied: r.Applied, ExpiresAt: r.ExpiresAt, Duplicates: r.Duplicates,
-		Sheets: r.Sheets, NonOwners: r.NonOwners, Verified: r.Verified, Namesakes: r.Namesakes,
+		Sheets: r.Sheets, NonOwners: r.NonOwners, Verified: r.Verified,
 	}
 }

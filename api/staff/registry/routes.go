@@ -13,6 +13,7 @@ func Register(a *api.API, s Services) {
 	h := &handlers{Services: s}
 	h.registerImports(a)
 	h.registerEstates(a)
+	h.registerRollAnswers(a)
 	h.registerProperties(a)
 	h.registerContacts(a)
 	h.registerOwnerPhones(a)

@@ -10,6 +10,7 @@ import (
 	"gongdi/service/registry/binding"
 	"gongdi/service/registry/importing"
 	"gongdi/service/registry/representation"
+	"gongdi/service/registry/rollquestion"
 	"gongdi/service/reporting"
 	"gongdi/service/support/endings"
 	"gongdi/service/voting"
@@ -26,6 +27,7 @@ type Services struct {
 	Funds           *funds.Service
 	Imports         *importing.Service
 	Projects        *projects.Service
+	Questions       *rollquestion.Service
 	Registry        *registry.Service
 	Reporting       *reporting.Service
 	Representations *representation.Service

@@ -12,9 +12,9 @@ import (
 	"gongdi/api/staff"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/model/rule/roster"
 	"gongdi/model/rule/vote"
 	"gongdi/model/rule/way"
+	"gongdi/service/registry/rollquestion"
 	"gongdi/service/voting"
 	"gongdi/service/voting/motion"
 	"gongdi/service/voting/reach"
@@ -307,9 +307,8 @@ type preflightBody struct {
 
 	Lifts []motion.BallotLift `json:"lift_plans,omitempty" doc:"the lift plans that the ballots will name"`
 
-	CommonRooms []roll.CommonRoom `json:"common_rooms,omitempty" doc:"the homes that may be common rooms (公共用房) without a vote; setting a home's use to common takes it off the roll"`
-	Namesakes   []roster.Namesake `json:"namesakes,omitempty" doc:"the same-named owners for whom the probably_one_owner warnings ask for an identity document number"`
-	Unsourced   []string          `json:"without_area_source,omitempty" doc:"in an owners' vote: the ids of the homes whose area has no recorded source"`
+	Questions []rollquestion.RollQuestion `json:"questions" doc:"the open questions of an owners' vote's roll; publishing is refused with roll_undecided until they are answered"`
+	Unsourced []string                    `json:"without_area_source,omitempty" doc:"in an owners' vote: the ids of the homes whose area has no recorded source"`
 
 	Unverifiable int64 `json:"unverifiable_homes,omitempty" doc:"the number of homes whose residents only a clerk can verify; omitted for a poll that takes answers from unverified residents"`
 
@@ -335,8 +334,8 @@ func (h *handlers) showPreflight(ctx context.Context, m *model.Motion,
 		Reach:   reachable,
 		Roll:    rollBody{Heads: found.Heads, Area: found.Area, Incomplete: found.Incomplete},
 		Missing: orEmptyRemarks(found.Missing), Warnings: orEmptyRemarks(found.Warnings), Lifts: found.Lifts,
-		CommonRooms: found.CommonRooms, Unsourced: found.Unsourced, Unverifiable: found.Unverifiable,
-		CountUntil: countUntil, Namesakes: found.Namesakes,
+		Questions: found.Questions, Unsourced: found.Unsourced, Unverifiable: found.Unverifiable,
+		CountUntil: countUntil,
 	}), nil
 }
 

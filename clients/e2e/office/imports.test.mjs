@@ -122,27 +122,34 @@ test('an owners’ list asks which area counts, and names former owners and othe
   assert.ok(await store.isEnabled())
 })
 
-test('common rooms are left off the roll at import, or before publishing', async () => {
-  async function store(room, omits) {
-    const { page, click } = await at('street', '/estates/import')
-    const rows = ['101,出租', '102,自住', '103,空置', room].map(
-      (row) => `临江社区,公房试苑,1栋,${row},${parseInt(row)},赵甲`,
-    )
-    await choose(page.locator('input[type=file]'), csv('社区,小区,楼栋,房号,房屋用途,登记面积,产权人', ...rows))
-    await finding(page, 'E5', '像是公共用房')
-    await page.getByLabel('1 户公共用房不计入表决').setChecked(omits)
-    await inspect(page, 'common-import')
-    const [stored] = await Promise.all([page.waitForResponse(/\/apply$/), click('存入 4 户')])
-    await page.waitForURL(/estates(\?|$)/)
-    return (await stored.json()).estates[0].id
-  }
-  await store('104,配电室', true)
-  const { page, click, send } = await at('street', '/motions/new?estate=' + (await store('105,物业管理用房', false)))
+test('the questions of the roll are answered where the vote is published, and changed later', async () => {
+  const rows = ['101,出租,赵甲', '102,自住,赵甲', '103,空置,赵甲', '104,配电室,', '105,物业管理用房,钱乙'].map(
+    (row) => `临江社区,公房试苑,1栋,${parseInt(row)},${row}`,
+  )
+  const importing = await at('street', '/estates/import')
+  await choose(importing.page.locator('input[type=file]'), csv('社区,小区,楼栋,登记面积,房号,房屋用途,产权人', ...rows))
+  const [stored] = await Promise.all([importing.page.waitForResponse(/\/apply$/), importing.click('存入 5 户')])
+  await importing.page.waitForURL(/estates(\?|$)/)
+  const { page, click } = await at('street', '/motions/new?estate=' + (await stored.json()).estates[0].id)
+  const press = (name) => page.getByRole('button', { name, exact: true }).click()
   await fill(page, { 表决事项: '管理规约' })
   await click('保存草稿')
   await page.getByText('业主名册 4 户').waitFor()
-  await click('核实公共用房')
-  await inspect(page, 'common-rooms')
-  await send('1 户不计入表决')
+  assert.ok(await page.getByRole('button', { name: '发布', exact: true }).isDisabled())
+  await inspect(page, 'roll-questions')
+  await press('是公共用房')
+  await page.getByText('业主名册 3 户').waitFor()
+  await page.getByLabel('1栋103').uncheck()
+  await press('勾选的 2 户是同一个人')
+  await page.getByText('业主名册 2 户').waitFor()
+  await press('都不是同一个人')
+  await page.getByRole('region', { name: '名册确认' }).waitFor({ state: 'detached' })
+  assert.ok(await page.getByRole('button', { name: '发布', exact: true }).isEnabled())
+
+  await page.getByRole('link', { name: '名册确认' }).click()
+  await press('改为不是公共用房')
+  await page.getByRole('button', { name: '改为是公共用房' }).waitFor()
+  await inspect(page, 'roll-answers')
+  await page.goBack()
   await page.getByText('业主名册 3 户').waitFor()
 })

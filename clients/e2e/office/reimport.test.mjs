@@ -94,8 +94,8 @@ test('the preview leads from a stored owner who is a tenant to the correction', 
   assert.equal(await row.count(), 0)
 })
 
-test('one name on two homes leads to where the code is typed', async () => {
-  const { page, click, dialog } = await preview(
+test('an organisation’s two homes are one head, and a lost character is pointed out', async () => {
+  const { page, click } = await preview(
     '同名苑',
     '1,101,70,金试县粮食局',
     '1,102,70,金试县粮食局',
@@ -103,13 +103,7 @@ test('one name on two homes leads to where the code is typed', async () => {
   )
   await page.getByLabel('同名苑属于哪个社区').selectOption({ label: '暂不划入（社区账号看不到）' })
   await click('照这样再核对')
-  await page.getByText('1栋101、1栋102的产权人都是').waitFor()
   await page.getByText('导出时丢了生僻字').waitFor()
-  await click('存入 3 户')
-  await page.getByRole('link', { name: '去补证件号码' }).click()
-  const link = dialog.getByRole('row', { name: '同名苑1栋102' }).getByRole('link', { name: '去补证件号码' })
-  const [tab] = await Promise.all([page.waitForEvent('popup'), link.click()])
-  await tab.getByRole('button', { name: '更正', exact: true }).click()
-  await tab.getByLabel('证件号码').waitFor()
-  await tab.close()
+  const [stored] = await Promise.all([page.waitForResponse(/\/apply$/), click('存入 3 户')])
+  assert.equal((await stored.json()).estates[0].heads, 2)
 })

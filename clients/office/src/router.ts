@@ -40,6 +40,7 @@ export const router = createRouter({
     { path: '/estates/import', component: () => import('./registry/RosterImport.vue') },
     { path: '/estates/outline', component: () => import('./registry/OutlineImport.vue') },
     { path: '/estates/:id/committee', component: () => import('./committees/CommitteePage.vue'), props: true },
+    { path: '/estates/:id/roll', component: () => import('./registry/RollAnswers.vue'), props: true },
     { path: '/estates/:id/phones', component: () => import('./phones/PhonesPage.vue'), props: true },
     { path: '/estates/:id', component: () => import('./registry/EstatePage.vue'), props: true },
     { path: '/homes', component: () => import('./registry/HomeList.vue') },

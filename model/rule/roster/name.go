@@ -90,7 +90,7 @@ func (read *OwnerNames) addPart(part string, count int) {
 	case joinedNames.MatchString(strings.TrimSpace(part)):
 		read.Names = append(read.Names, strings.FieldsFunc(part, func(r rune) bool { return !unicode.Is(unicode.Han, r) })...)
 		return
-	case NameKind(part) == Organisation && !IsRoleWord(part):
+	case NameKind(part) == Organisation && !NamesNobody(part):
 		read.Names = append(read.Names, bySpaces(part, count)...)
 		return
 	}
@@ -120,7 +120,7 @@ func isPlainName(text string) bool {
 		}
 		n++
 	}
-	return (n == 2 || n == 3) && !IsRoleWord(text)
+	return (n == 2 || n == 3) && !NamesNobody(text)
 }
 
 // LooksLikeSeveralNames reports whether a person's name is so long that it is probably several names without a
@@ -243,7 +243,7 @@ func (read *OwnerNames) cleanName(name string) string {
 	}
 	read.Notes = read.Notes || s != strings.TrimSpace(name)
 	read.Aside = read.Aside || strings.ContainsAny(s, ":：")
-	if IsRoleWord(s) || IsBlank(s) || strings.IndexFunc(s, unicode.IsLetter) < 0 {
+	if NamesNobody(s) || IsBlank(s) || strings.IndexFunc(s, unicode.IsLetter) < 0 {
 		return ""
 	}
 	return s

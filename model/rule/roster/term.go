@@ -106,7 +106,7 @@ func UseOf(text string) Use {
 	if main := withoutBrackets(s); main != "" && notForHome.Replace(main) != "" {
 		s = main
 	}
-	if s == "公共用房" || s == string(Common) { // our own label; other words for common rooms only cause a warning
+	if s == "公共用房" || s == string(Common) { // our own label; see FindCommonRoom for other words
 		return Common
 	}
 	if bothUses.MatchString(s) {

@@ -225,9 +225,18 @@ func (s *Service) ReplaceBinding(tx *gorm.DB, b *model.Binding, standing []model
 	return s.followBinding(tx, b)
 }
 
+// followBinding runs for every binding that is stored or decided. It returns registry.ErrOwnerQuestioned if the binding
+// verifies an account as a questioned owner, so that no path can do so.
 func (s *Service) followBinding(tx *gorm.DB, b *model.Binding) error {
 	if b.Status != model.BindingVerified || b.Relation != model.RelationOwner {
 		return nil
+	}
+	isQuestioned, err := registry.IsOwnerQuestioned(tx, b.OwnerID)
+	if err != nil {
+		return err
+	}
+	if isQuestioned {
+		return registry.ErrOwnerQuestioned
 	}
 	return s.OwnerBound(tx, b)
 }

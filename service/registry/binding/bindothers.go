@@ -110,6 +110,9 @@ func (s *Service) bindOwnedHome(tx *gorm.DB, home *ownedHome) (View, error) {
 // checkOwnedHome decides whether a verified owner's account can be linked at once to another home of that owner (绑定).
 // It returns "" if so, or else the reason why the community office must verify the link.
 func (s *Service) checkOwnedHome(tx *gorm.DB, home *ownedHome, bound homeBindings) (PendingReason, error) {
+	if isQuestioned, err := registry.IsOwnerQuestioned(tx, home.OwnerID); err != nil || isQuestioned {
+		return ForCommunity, err
+	}
 	phone, err := s.Vault.Decrypt(registry.BoundPhoneField, home.source.Phone)
 	if err != nil {
 		return "", fmt.Errorf("read binding %s: %w", home.source.ID, err)

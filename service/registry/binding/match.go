@@ -33,6 +33,9 @@ func (s *Service) matchClaim(tx *gorm.DB, c claim) (*model.Binding, PendingReaso
 	if proof == model.ProofNone {
 		return b, NothingMatched, s.insertTry(tx, c.residentID, c.PropertyID)
 	}
+	if isQuestioned, err := registry.IsOwnerQuestioned(tx, owner.ID); err != nil || isQuestioned {
+		return b, ForCommunity, err
+	}
 	if proof == model.ProofRosterPhone {
 		if because, err := s.checkPhoneProof(tx, c, owner.ID); err != nil || because != "" {
 			return b, because, err

@@ -131,6 +131,9 @@ func (s *Service) findProvenOwner(tx *gorm.DB, b *model.Binding, phone string) (
 	if err != nil || proof == model.ProofNone {
 		return nil, err
 	}
+	if isQuestioned, err := registry.IsOwnerQuestioned(tx, owner.ID); err != nil || isQuestioned {
+		return nil, err
+	}
 	var stays bool
 	if err := tx.Raw("SELECT "+StaysWithClerk+" FROM bindings x WHERE x.id = ?", b.ID).Scan(&stays).Error; err != nil {
 		return nil, fmt.Errorf("read the earlier requests beside binding %s: %w", b.ID, err)

@@ -124,7 +124,7 @@ func (d *differences) compareStock(st *storedEstate, lines, fresh []*line) {
 		if h.Use.Accessory() {
 			continue
 		}
-		if len(h.numbers) > 0 {
+		if len(h.owners) > 0 {
 			d.owned++
 		}
 		if h.said || spoken[h.Building] {

@@ -42,7 +42,7 @@ func (e *importRun) enterSite(site *listedEstate) error {
 	if err != nil {
 		return err
 	}
-	if err := s.reportNonOwners(known); err != nil {
+	if err := s.questionNonOwners(known); err != nil {
 		return err
 	}
 	site.added = fresh
@@ -75,7 +75,6 @@ func (e *importRun) enterSite(site *listedEstate) error {
 	if err := insertRows(s.importRun, s.found); err != nil {
 		return fmt.Errorf("note what the import found: %w", err)
 	}
-	s.reportNamesakes(known, fresh)
 	figures := s.count.toFigures(site, e.isStoring())
 	figures.Changes, figures.Largest, figures.Homes = s.changes, s.told.largestChanges(), s.homes
 	if finding := s.told.checkBelongsToEstate(site.estate.Name); finding != nil {

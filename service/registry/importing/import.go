@@ -45,7 +45,7 @@ type ImportOptions struct {
 
 	Overrule []string // ids of the homes whose rows may overwrite values entered by hand
 
-	OmitCommonRooms bool // set the use "common" on homes that have the warning common_room
+	OmitCommonRooms bool // set the use "common" on every home whose row suggests a common room, even with an owner
 
 	placedIn string   // id of the estate named by Estate, if it already exists
 	stored   []string // names of the estates in the caller's area, and former names of estates in its street

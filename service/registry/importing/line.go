@@ -31,6 +31,7 @@ type line struct {
 	carried           bool   // the building or stairwell was inherited from the row above
 	builtYear         int
 	commonRoom        string // the words that suggest that the home is a common room
+	isCommonByWords   bool   // the use "common" comes from those words and the lack of an owner
 	home              registry.HomeState
 	nonOwners         []registry.Person // tenants and relatives, who are not stored
 	hasNotes          bool              // the owners' name cell contained more than names
@@ -146,6 +147,10 @@ func lineOf(row *roster.Row) *line {
 			Certificate: row.Certificate, Tenure: model.Tenure(row.Tenure), Note: row.Note,
 			MoreOwners: row.MoreOwners, Occupancy: row.Occupancy,
 		},
+	}
+	if row.IsCommonRoom && row.Use != rule.Common {
+		l.isCommonByWords = true
+		l.home.Use = model.UseCommon
 	}
 	if row.BuiltYear != nil {
 		l.builtYear = *row.BuiltYear

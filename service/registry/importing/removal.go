@@ -12,7 +12,9 @@ import (
 )
 
 // ofHomes lists the tables whose rows are deleted together with a home when the import that created it is reverted.
-var ofHomes = []string{"owners", "bindings", "property_changes", "roster_import_homes"}
+var ofHomes = []string{
+	"owners", "bindings", "property_changes", "roster_import_homes", "roll_answers", "questioned_owners",
+}
 
 // tableWords maps the tables that most often block the deletion of a place to the Chinese labels used in the error
 // message.

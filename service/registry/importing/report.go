@@ -7,7 +7,6 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/internal/workbook"
 	"gongdi/model/quantity"
-	rule "gongdi/model/rule/roster"
 	"gongdi/service/registry/roster"
 )
 
@@ -39,7 +38,6 @@ type Report struct {
 	Changes    Changes              `json:"changes"`
 	Duplicates []Duplicate          `json:"duplicates,omitempty"`
 	NonOwners  []NonOwner           `json:"non_owners,omitempty"`
-	Namesakes  []rule.Namesake      `json:"namesakes,omitempty"`
 	Applied    bool                 `json:"applied"`
 	ExpiresAt  *time.Time           `json:"expires_at,omitempty"` // for a dry run: the time until which it can be applied
 	// Dated lists the IDs of the existing estates whose year of completion this import filled in.

@@ -61,7 +61,8 @@ func (s *Service) RevertImport(ctx context.Context, caller model.Caller, id, rea
 
 func (r *reversal) runReversal() error {
 	for _, step := range []func() error{
-		r.checkReversible, r.restoreHomes, r.restoreRemoved, r.restoreYears, r.notifyBound, r.removePlaces,
+		r.checkReversible, r.restoreHomes, r.withdrawQuestions, r.restoreRemoved, r.restoreYears, r.notifyBound,
+		r.removePlaces,
 	} {
 		if err := step(); err != nil {
 			return err
@@ -151,6 +152,8 @@ func (r *reversal) restoreHomes() error {
 	}
 	return r.RevertSales(r.ctx, r.tx, r.caller, r.id, r.reason)
 }
+
+func (r *reversal) withdrawQuestions() error { return r.WithdrawQuestions(r.tx, r.id) }
 
 func (r *reversal) restoreBatch(changed []model.RosterImportHome) error {
 	ids := make([]string, 0, len(changed))

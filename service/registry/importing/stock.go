@@ -10,7 +10,8 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	rule "gongdi/model/rule/roster"
-	"gongdi/model/rule/vote"
+	"gongdi/service/registry"
+	"gongdi/service/registry/heads"
 )
 
 // storedEstate holds the stored homes, buildings and stairwells of an estate, with just the data needed to compare them
@@ -31,15 +32,15 @@ type storedHome struct {
 	Floor                    *int
 	Retired                  bool
 	Edited                   bool // edited by hand, or changed and an owner has died; may differ from its last row
+	IsNoCommonRoom           bool // a clerk's latest answer says that it is no common room
 	ListDigest               string
 	Use                      model.Use `gorm:"column:property_use"`
 	Area                     *quantity.Area
 	Tenure                   model.Tenure
 	Incomplete               string
-	numbers                  []string // HMACs of the owners' ID numbers
 	names                    []string // HMACs of the owners' names
-	masked                   []string // the owners' masked names
-	withoutDocument          int      // owners whose ID number's last six characters are unknown, except the developer
+	owners                   []heads.Owner
+	withoutDocument          int // owners whose ID number's last six characters are unknown, except the developer
 	said                     bool
 	replaced                 bool // the home was generated from an outline and this import deletes it
 }
@@ -50,9 +51,8 @@ func (h *storedHome) place() rule.Home {
 func (h *storedHome) label() string { return labelOf(h.place()) }
 
 func (h *storedHome) addOwner(o *model.Owner) {
-	h.numbers = append(h.numbers, o.DocumentIndex)
 	h.names = append(h.names, o.NameIndex)
-	h.masked = append(h.masked, o.NameMasked)
+	h.owners = append(h.owners, registry.NewHeadsOwner(o))
 	if o.DocumentTailIndex == "" && !h.Tenure.Developer() {
 		h.withoutDocument++
 	}
@@ -64,12 +64,13 @@ const (
 WHERE u.estate_id = ?`
 	stockHomes = `SELECT p.id, b.label AS building, u.label AS unit, p.room, p.list_digest, p.property_use, p.area,
 p.tenure, p.incomplete, p.building_id, p.unit_id, p.sort_key, p.retired_at IS NOT NULL AS retired,
-p.floor, p.label_printed,
+p.floor, p.label_printed, COALESCE((SELECT NOT a.yes FROM roll_answers a WHERE a.property_id = p.id
+AND a.kind = 'common_room' ORDER BY a.number DESC LIMIT 1), 0) AS is_no_common_room,
 EXISTS (SELECT 1 FROM property_changes c WHERE c.property_id = p.id AND (c.import_id = '' OR EXISTS
 (SELECT 1 FROM endings n JOIN deaths d ON d.ending_id = n.id WHERE n.page_id = p.id) OR EXISTS
 (SELECT 1 FROM owners o JOIN deaths d ON d.owner_id = o.id WHERE o.property_id = p.id))) AS edited
 FROM properties p JOIN buildings b ON b.id = p.building_id JOIN units u ON u.id = p.unit_id WHERE p.estate_id = ?`
-	stockNumbers = `SELECT o.property_id, o.document_index, o.document_tail_index, o.name_index, o.name_masked
+	stockNumbers = `SELECT o.property_id, o.document_index, o.document_tail_index, o.name_index, o.kind
 FROM owners o JOIN properties p ON p.id = o.property_id
 WHERE p.estate_id = ? ORDER BY o.property_id, o.position`
 )
@@ -136,33 +137,44 @@ func (st *storedEstate) readHomes(tx *gorm.DB, estateID string) error {
 // count accumulates an estate's statistics for the import report. A home that lacks a floor area or an owner, or has an
 // invalid ID number, counts as incomplete and adds nothing to the area or the voters.
 type count struct {
-	homes      []*storedHome
-	parts      []vote.Part
-	area       quantity.Area
-	incomplete int
+	complete     int
+	voting       []heads.Home // the complete homes, except common rooms and the developer's
+	hasDeveloper bool
+	area         quantity.Area
+	incomplete   int
 
 	withoutDocument int
 }
 
 func (c *count) addStocked(h *storedHome) {
-	c.homes = append(c.homes, h)
 	c.withoutDocument += h.withoutDocument
 	if h.Incomplete != "" || h.Area == nil {
 		c.incomplete++
 		return
 	}
-	part := vote.Part{ID: h.ID, Area: *h.Area, Developer: h.Tenure.Developer(), Owners: h.numbers,
-		Known: len(h.numbers) > 0}
-	for _, n := range h.numbers {
-		part.Known = part.Known && n != ""
+	c.complete++
+	c.area += *h.Area
+	if h.Tenure.Developer() {
+		c.hasDeveloper = true
+	} else if h.Use != model.UseCommon {
+		c.voting = append(c.voting, heads.Home{ID: h.ID, Owners: h.owners})
 	}
-	c.parts = append(c.parts, part)
-	c.area += part.Area
+}
+
+// countHeads returns the number of voters that the list shows, without the answers to questions of the roll.
+func (c *count) countHeads() int {
+	keys := map[string]bool{}
+	for _, key := range heads.GroupByList(c.voting) {
+		keys[key] = true
+	}
+	if c.hasDeveloper {
+		return len(keys) + 1
+	}
+	return len(keys)
 }
 
 func (c *count) addRow(p *model.Property, owners []model.Owner) {
-	h := storedHome{ID: p.ID, Area: p.Area, Tenure: p.Tenure, Incomplete: p.Incomplete,
-		Room: p.Label, SortKey: p.SortKey, Use: p.Use}
+	h := storedHome{ID: p.ID, Area: p.Area, Tenure: p.Tenure, Incomplete: p.Incomplete, Use: p.Use}
 	for _, o := range owners {
 		h.addOwner(&o)
 	}
@@ -171,8 +183,8 @@ func (c *count) addRow(p *model.Property, owners []model.Owner) {
 
 func (c *count) toFigures(site *listedEstate, stored bool) EstateFigures {
 	f := EstateFigures{
-		Name: site.estate.Name, Community: site.community, Properties: len(c.parts), Area: c.area,
-		Heads: len(vote.GroupOwners(c.parts)), Incomplete: c.incomplete, WithoutDocument: c.withoutDocument,
+		Name: site.estate.Name, Community: site.community, Properties: c.complete, Area: c.area,
+		Heads: c.countHeads(), Incomplete: c.incomplete, WithoutDocument: c.withoutDocument,
 	}
 	if stored || !site.fresh {
 		f.ID = site.estate.ID

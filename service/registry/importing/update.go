@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"gongdi/model"
+	rule "gongdi/model/rule/roster"
 	"gongdi/service/registry"
 )
 
@@ -85,6 +86,9 @@ func (s *estateImport) compareLine(l match, p model.Property, owners []model.Own
 	if l.commonRoom != "" && before.Use == model.UseCommon { // staff have already classified it as a common room
 		l.home.Use = model.UseCommon
 	}
+	if l.isCommonByWords && (l.stored.IsNoCommonRoom || hasOwnOwner(before)) { // the row alone is not enough then
+		l.home.Use = before.Use
+	}
 	if l.commonRoom != "" || l.home.Use != model.UseUnknown {
 		r.Property.UsePrinted = l.usePrinted()
 	}
@@ -107,6 +111,13 @@ func (s *estateImport) compareLine(l match, p model.Property, owners []model.Own
 	}
 	r.Entry.ImportID, r.Entry.StaffID, r.Entry.Reason = s.id, s.caller.ID, reason
 	return r, nil
+}
+
+// hasOwnOwner reports whether a home is stored with an owner other than 全体业主.
+func hasOwnOwner(h registry.HomeState) bool {
+	return slices.ContainsFunc(h.Owners, func(p registry.Person) bool {
+		return !rule.IsAllOwners(p.Name) && !rule.NamesNobody(p.Name)
+	})
 }
 
 // saveRevisions stores a batch of revised homes and their history entries. Their owners must already be stored.

@@ -100,16 +100,22 @@ func secondKey(row *Row) homeKey {
 	return key
 }
 
-// warnOfCommonRoom flags and warns of a home that would get a vote although its use, tenure or name suggests a common
-// room.
-func (t *tableReader) warnOfCommonRoom(h *listedHome) {
-	if accessoryUse(h.row.Use) != "" || h.row.Use == rule.Common {
+// findCommonRoom notes the words in a row's use, tenure, room or name cell that suggest a common room. If the row also
+// names no owner, or only 全体业主, the home is one. Otherwise it stays a home, and is a question of the roll.
+func (h *listedHome) findCommonRoom(nameCell string) {
+	row := &h.row
+	if row.Use == rule.Common || accessoryUse(row.Use) != "" {
 		return
 	}
 	for _, f := range []field{use, tenure, room} {
-		if h.row.CommonRoom = rule.FindCommonRoom(h.text[f]); h.row.CommonRoom != "" {
-			t.addWarning(t.cellFinding(CommonRoom, h, f))
-			return
-		}
+		row.CommonRoom = cmp.Or(row.CommonRoom, rule.FindCommonRoom(h.text[f]))
 	}
+	if rule.IsCommonRoomName(nameCell) {
+		row.CommonRoom = cmp.Or(row.CommonRoom, nameCell)
+	}
+	hasOwner := slices.ContainsFunc(row.Owners, func(o Owner) bool { return !rule.IsAllOwners(o.Name) })
+	row.IsCommonRoom = row.CommonRoom != "" && !hasOwner && h.doubt == nil
 }
+
+// needsOwner reports whether it is an error for the row to name no owner. A common room belongs to all owners.
+func (r *Row) needsOwner() bool { return !r.IsCommonRoom && r.Use != rule.Common }

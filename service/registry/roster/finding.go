@@ -93,7 +93,6 @@ const (
 	// lists no owners or floor areas.
 	OccupancyApart Code = "occupancy_apart"
 	AddressUnclear Code = "address_unclear"
-	CommonRoom     Code = "common_room"  // the home seems to be a common room, such as 物业用房 or 配电室
 	RemarkDeath    Code = "remark_death" // the remark or a note next to a name mentions a death, such as 已故
 	RemarkSale     Code = "remark_sale"  // the remark or a note next to a name mentions a sale, such as 已卖
 	// RemarkTenant warns that the person named in a row may be a tenant. The row's remark mentions a tenant (租户已搬走), and
@@ -150,7 +149,6 @@ var messages = map[Code]string{
 	OccupancyDiffers:       "同一户的居住情况前后不一致，没有录入；房屋照常导入",
 	OccupancyOpen:          "只填“否”的行看不出是自住、出租还是空置，居住情况保持原样；请直接填写自住、出租或空置",
 	OccupancyApart:         "这张工作表的居住情况没有录入，请把这一列放到有产权人的工作表中",
-	CommonRoom:             "像是公共用房：业主共有的房屋没有表决权，核实后可以不计入表决",
 	RemarkDeath:            "产权人可能已故：房屋照常导入；尚未登记的，请核实后到房屋页面登记去世",
 	RemarkSale:             "房屋可能已卖或已过户：照常导入；名册上仍是原产权人的，请核实后到房屋页面登记过户",
 	RemarkTenant:           "备注提到租住，这一行的人已按产权人导入；如果是租户，请在姓名后写上“（租户）”再导入",
@@ -168,7 +166,7 @@ var warnings = []Code{
 	AreaFromCharges,
 	OwnerUncertain, OwnersUnnamed, OwnerNameAside, CoOwnerAssumed, EstateInferred, LineUnknown,
 	OthersLeftOut, OwnersTogether, RoomsTogether, FormerLeftOut, NameStruck, UseUnclear, ShareUnreadable,
-	NumberOfAccessory, OccupancyUnclear, OccupancyDiffers, OccupancyOpen, OccupancyApart, AddressUnclear, CommonRoom,
+	NumberOfAccessory, OccupancyUnclear, OccupancyDiffers, OccupancyOpen, OccupancyApart, AddressUnclear,
 	RemarkDeath, RemarkSale, RemarkTenant, NameCharacterLost,
 }
 

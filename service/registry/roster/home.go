@@ -102,9 +102,6 @@ func (t *tableReader) makeLines() {
 func (t *tableReader) readHome(row int) error {
 	clear(t.line)
 	r := t.readRecord(row)
-	if len(t.owners) == 0 {
-		t.ownersByNumber(&r)
-	}
 	t.above, t.line = t.line, t.above
 	if t.joinsHomeAbove(&r) {
 		for i, before := range t.line { // a ditto mark below repeats the home's first row

@@ -43,8 +43,14 @@ func (t *tableReader) listOwners() {
 }
 
 // ownersByNumber adds the owners to a home's row that gives them only by reference number (业主编号). It looks the numbers
-// up in the workbook's separate table of owners.
+// up in the workbook's separate table of owners. A number that is struck through counts like a struck name.
 func (t *tableReader) ownersByNumber(r *record) {
+	if t.at[ownerNumber] < 0 {
+		return
+	}
+	if left := t.withoutStruck(r, ownerColumns{names: []int{t.at[ownerNumber]}}); len(left.names) == 0 {
+		return
+	}
 	for number := range strings.FieldsFuncSeq(r.text[ownerNumber],
 		func(c rune) bool { return strings.ContainsRune("、,，;；/ ", c) }) {
 		listed := t.people[numberKey(number)]

@@ -31,6 +31,7 @@ func (t *tableReader) validateHome(h *listedHome) error {
 	others := readOwners(h.nonOwners, t.options.Today)
 	row.NonOwners = slices.Concat(owners.tenants, others.list, others.tenants)
 	row.HasNotes = owners.Notes
+	h.findCommonRoom(owners.written)
 	if owners.unsound || owners.mismatched {
 		row.RawDocument = rule.Clean(owners.documents, documentLimit)
 	}
@@ -52,7 +53,6 @@ func (t *tableReader) validateHome(h *listedHome) error {
 	t.checkAreaKind(estateName{row.Community, row.Estate})
 	t.countRow(row, h.doubt != nil || t.options.Brief && t.reportMissingColumns(h, &owners))
 	t.warnAboutHome(h, &owners)
-	t.warnOfCommonRoom(h)
 	t.warnOfHints(h, besideNames)
 	t.warnOfTenant(h)
 	return t.hand(*row)
@@ -116,6 +116,9 @@ func (t *tableReader) firstFault(h *listedHome, owners *owners) (Code, field) {
 	}
 	if h.fault != "" {
 		return h.fault, h.at
+	}
+	if len(owners.list) == 0 && !h.row.needsOwner() {
+		return "", unknown
 	}
 	return owners.firstFault()
 }

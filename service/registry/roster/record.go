@@ -84,6 +84,9 @@ func (t *tableReader) readRecord(row int) record {
 		return r
 	}
 	t.readOwners(&r)
+	if len(t.owners) == 0 {
+		t.ownersByNumber(&r)
+	}
 	t.applyRoles(&r)
 	r.former = r.former || r.struck && len(r.owners) == 0
 	if len(r.owners) > 0 {

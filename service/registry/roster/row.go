@@ -39,6 +39,7 @@ type Row struct {
 	FloorLabel   string
 	Use          rule.Use
 	CommonRoom   string // the words that suggest that the home is a common room
+	IsCommonRoom bool   // the row has such words, and names no owner but 全体业主
 	Area         *quantity.Area
 	AreaSource   rule.AreaSource
 

@@ -152,3 +152,39 @@ func TestAnUnclearTenantAndALostCharacterAreWarnedOfAtTheirRows(t *testing.T) {
 		t.Error(got)
 	}
 }
+
+func TestAWordForPremisesInTheNameCellIsNobody(t *testing.T) {
+	for word := range strings.FieldsSeq("门面 门面房 商铺 临街商铺 一楼门市部 1号门面 门面2 仓库 车库 商业用房 配电室 物业管理用房 门面（出租）") {
+		wantPeople(t, "产权人|"+word, "/")
+	}
+	for _, name := range strings.Fields("房试文 商试 车试库 金试门市部 金试社区居委会 金试物业管理有限公司") {
+		wantPeople(t, "产权人|"+name, name+"/")
+	}
+	wantPeople(t, "产权人|周试兰 门面", "周试兰/")
+	wantPeople(t, "产权人|周试兰（门面）", "周试兰/")
+}
+
+func TestAnOwnersReferenceNumberBringsBackNoFormerOwnerOrTenant(t *testing.T) {
+	people := tab{name: "业主", rows: [][]any{{"业主编号", "业主姓名"}, {"A1", "周试兰"}, {"A2", "吴试明"}}}
+	for _, c := range []struct{ heading, other, current string }{{"权属状态", "历史", "现势"}, {"身份", "租户", "业主"}} {
+		for name, rows := range map[string][][]any{
+			"before the owner": {{"101", 80, "A1", c.other}, {"101", 80, "A2", c.current}},
+			"after the owner":  {{"101", 80, "A2", c.current}, {"101", 80, "A1", c.other}},
+			"alone":            {{"101", 80, "A1", c.other}, {"102", 80, "A2", c.current}},
+		} {
+			homes := tab{name: "房屋", rows: append([][]any{{"房号", "建筑面积", "业主编号", c.heading}}, rows...)}
+			for _, tabs := range [][]tab{{homes, people}, {people, homes}} {
+				read, _ := readWith(t, Options{Estate: "金园小区"}, tabs...)
+				got := ""
+				for _, row := range read {
+					for _, o := range row.Owners {
+						got += o.Name
+					}
+				}
+				if got != "吴试明" {
+					t.Errorf("%s %s: the owners are %q", c.other, name, got)
+				}
+			}
+		}
+	}
+}

@@ -14,10 +14,10 @@ import (
 	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	rule "gongdi/model/rule/roster"
 	"gongdi/model/rule/vote"
 	"gongdi/service/evidence"
 	"gongdi/service/registry"
+	"gongdi/service/registry/rollquestion"
 	"gongdi/service/voting/motion"
 )
 
@@ -28,14 +28,14 @@ type Service struct{ *motion.Base }
 type Roll struct {
 	Voters     []model.RollVoter
 	owners     map[string][]model.Owner // Keyed by home id.
-	shared     []sharedNumber
+	basis      model.RollBasis
 	omitted    []model.RollOmission
 	Properties []model.RollProperty
 	Digest     string
 	Area       quantity.Area
 	Incomplete []model.RollProperty
 
-	CommonRooms []CommonRoom
+	Questions []rollquestion.RollQuestion // The open questions; a poll has none.
 }
 
 type rollHome struct {
@@ -71,20 +71,20 @@ func BuildFromRegistry(tx *gorm.DB, v *vault.Vault, m *model.Motion) (*Roll, err
 	if err != nil {
 		return nil, fmt.Errorf("read the homes of motion %s: %w", m.ID, err)
 	}
-	homes = slices.DeleteFunc(homes, func(h rollHome) bool { return !m.IncludesUse(h.Use) })
 	owners, err := ownersByHome(tx, m)
 	if err != nil {
 		return nil, err
 	}
-	var shared []sharedNumber
-	if m.IsOwnersVote() {
-		if shared, err = separateCutNumbers(tx, v, homes, owners); err != nil {
-			return nil, err
-		}
+	estate, err := readEstate(tx, v, m)
+	if err != nil {
+		return nil, err
 	}
-	r := composeRoll(m, homes, owners)
-	r.shared = shared
-	r.CommonRooms = findCommonRooms(homes)
+	var r *Roll
+	if estate != nil {
+		r = composeWithAnswers(m, estate, homes, owners)
+	} else if r, err = composeByNumbers(tx, v, m, homes, owners); err != nil {
+		return nil, err
+	}
 	r.omitted, err = findOmissions(tx, m)
 	return r, err
 }
@@ -101,11 +101,13 @@ func ownersByHome(tx *gorm.DB, m *model.Motion) (map[string][]model.Owner, error
 	return owners, nil
 }
 
-func composeRoll(m *model.Motion, homes []rollHome, owners map[string][]model.Owner) *Roll {
+// composeRoll groups the homes into voters. keysOf returns the keys of a home's owners; see vote.Part.
+func composeRoll(m *model.Motion, homes []rollHome, owners map[string][]model.Owner,
+	keysOf func(homeID string) []string) *Roll {
 	parts, byID := make([]vote.Part, 0, len(homes)), make(map[string]rollHome, len(homes))
 	for i, h := range homes {
 		h.Place = i + 1
-		parts = append(parts, partOf(h, owners[h.ID]))
+		parts = append(parts, partOf(h, keysOf(h.ID)))
 		byID[h.ID] = h
 	}
 	gather := vote.GroupOwners
@@ -182,14 +184,10 @@ func describeVoter(row *model.RollVoter, own []model.RollProperty, owners map[st
 	row.OwnersMasked = store.FitColumn(strings.Join(masked, "、"), 400)
 }
 
-func partOf(h rollHome, owners []model.Owner) vote.Part {
-	part := vote.Part{ID: h.ID, Developer: h.Tenure.Developer(), Known: len(owners) > 0}
+func partOf(h rollHome, keys []string) vote.Part {
+	part := vote.Part{ID: h.ID, Developer: h.Tenure.Developer(), Owners: keys, Known: len(keys) > 0}
 	if h.Area != nil {
 		part.Area = *h.Area
-	}
-	for _, o := range owners {
-		part.Owners = append(part.Owners, o.DocumentIndex)
-		part.Known = part.Known && o.DocumentIndex != ""
 	}
 	return part
 }
@@ -208,46 +206,10 @@ func (r *Roll) Insert(tx *gorm.DB) error {
 	if err := store.InsertAll(tx, r.omitted); err != nil {
 		return fmt.Errorf("freeze the roll's retired homes: %w", err)
 	}
+	if err := tx.Create(&r.basis).Error; err != nil {
+		return fmt.Errorf("freeze the roll's answers: %w", err)
+	}
 	return nil
-}
-
-// ownersListed is the maximum number of individual warnings of one kind about owners; further cases are only counted.
-const ownersListed = 50
-
-// ProbablyOneOwner returns warnings about separate voters who may be one owner: they have the same name, and some of
-// their homes lack an identity document number. It also returns the homes where the number is missing.
-func (r *Roll) ProbablyOneOwner() (out []motion.Remark, unnumbered []rule.Namesake) {
-	var holdings []rule.Holding
-	voters := make(map[string]string, len(r.Properties))
-	for _, p := range r.Properties {
-		voters[p.PropertyID] = p.VoterID
-		for _, o := range r.owners[p.PropertyID] {
-			holdings = append(holdings, rule.Holding{Home: p.PropertyID, Label: p.Label, Name: o.NameIndex,
-				NameMasked: o.NameMasked, Document: o.DocumentIndex})
-		}
-	}
-	more := 0
-	for _, group := range rule.FindNamesakes(holdings) {
-		heads := map[string]bool{}
-		for _, h := range group {
-			heads[voters[h.Home]] = true
-		}
-		if len(heads) < 2 { // The homes already form one voter, as a developer's do in an owners' vote.
-			continue
-		}
-		unnumbered = append(unnumbered, group.Unnumbered()...)
-		if len(out) == ownersListed {
-			more++
-			continue
-		}
-		out = append(out, motion.NewRemark("probably_one_owner",
-			"%s的产权人都是 %s，可能是同一业主，现按 %d 人计算；请补填身份证号或单位的信用代码",
-			strings.Join(group.Labels(), "、"), group[0].NameMasked, len(heads)))
-	}
-	if more > 0 {
-		out = append(out, motion.NewRemark("probably_one_owner", "另有 %d 位产权人的情况相同", more))
-	}
-	return out, unnumbered
 }
 
 const (

@@ -126,7 +126,7 @@ const preflight = computed(() => {
     reach: checked.value.reach,
     proposed_count_until: checked.value.proposed_count_until,
     unverifiable_homes: checked.value.unverifiable_homes,
-    common_rooms: checked.value.common_rooms,
+    questions: checked.value.questions,
     without_area_source: checked.value.without_area_source,
     missing: [...missing, ...warnings.filter((w) => REQUIRED.includes(w.code))],
     warnings: [...warnings.filter((w) => !REQUIRED.includes(w.code)), ...textless],
@@ -135,7 +135,7 @@ const preflight = computed(() => {
 const settled = computed(() => !!stored.id && !changed.value && !save.busy.value && !files.value?.busy)
 const asks = ref<'' | 'publish' | 'check' | 'discard'>('')
 const isUntouched = computed(() => !stored.id && !unfilled.value && !changed.value && !save.busy.value)
-const ready = computed(() => settled.value && preflight.value?.missing.length === 0)
+const ready = computed(() => settled.value && preflight.value?.missing.length === 0 && !preflight.value.questions.length)
 
 /** Opens a confirmation; a form that nobody has changed is stored first. */
 async function ask(what: 'publish' | 'check'): Promise<void> {
@@ -159,6 +159,7 @@ function remove() {
       </template>
       <span v-if="unfilled" class="lacking">{{ unfilled }}</span>
       <span v-else-if="preflight?.missing.length" class="lacking">尚有 {{ preflight.missing.length }} 项必办事项</span>
+      <span v-else-if="preflight?.questions.length" class="lacking">名册尚有 {{ preflight.questions.length }} 项待确认</span>
       <button :disabled="!!unfilled || save.busy.value" @click="save.run()">保存草稿</button>
       <button :disabled="!settled && !isUntouched" @click="ask('check')">请业主核对名册</button>
       <MenuButton words="更多"><button v-if="stored.id" @click="asks = 'discard'">删除草稿</button></MenuButton>

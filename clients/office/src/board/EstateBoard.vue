@@ -21,9 +21,9 @@ import SatisfactionPapers from './SatisfactionPapers.vue'
 import { useTicked } from './ticked'
 
 // An import leads here with its number of homes, its first estate, the votes that keep their earlier owners,
-// and its own id if it has namesakes without a document number.
+// and its own id if it calls stored owners tenants.
 const route = useRoute()
-const { stored, estate: storedEstate, name: storedName, votes, verified, namesakes } = route.query
+const { stored, estate: storedEstate, name: storedName, votes, verified, tenants } = route.query
 const keepsRegistry = may('registry.read')
 const { data: board, failed, refresh } = useBoard('/api/v1/staff/board')
 const { ticked, refused: tickedRefused } = useTicked(board)
@@ -67,9 +67,9 @@ const { data: firstDay } = useQuery(async () =>
       <p v-if="Number(verified)" class="told ok stored" role="status">
         名册里的手机号核实了 {{ count(Number(verified)) }} 位等待的居民，已经通知本人。
       </p>
-      <p v-if="namesakes" class="told stored" role="status">
-        有几户的产权人同名，又缺证件号码，业主表决时会各按一人计算。
-        <RouterLink class="button" :to="`/estates/import?details=${namesakes}`">去补证件号码</RouterLink>
+      <p v-if="tenants" class="told stored" role="status">
+        有原先登记的产权人，在这份名册里是租户或家属；确认之前不能作为产权人核实身份。
+        <RouterLink class="button" :to="`/estates/import?details=${tenants}`">去查看</RouterLink>
       </p>
       <p v-if="votes" class="told stored" role="status">
         正在进行的表决（{{ votes }}）照旧，由名册公布时的产权人参加。

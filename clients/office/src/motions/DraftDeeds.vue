@@ -18,7 +18,6 @@ const emit = defineEmits<{ discarding: [] }>()
 const asks = defineModel<string>({ required: true })
 const router = useRouter()
 const REPEATED = [
-  'common_rooms',
   'remark_death',
   'remark_sale',
   'reach_short',
@@ -67,9 +66,6 @@ async function discard() {
     <FrozenWording :id="id" />
     <p v-for="w in preflight!.warnings.filter((w) => REPEATED.includes(w.code))" :key="w.message" class="told">
       {{ w.message }}
-    </p>
-    <p v-if="preflight!.namesakes?.length" class="told">
-      有几户的产权人同名，又缺证件号码，现各按一人计算。是同一业主的，请返回补上号码，否则人数会算错。
     </p>
     <p v-if="preflight!.unverifiable_homes" class="told">{{ describeUnverifiable(preflight!.unverifiable_homes) }}</p>
   </DeedDialog>

@@ -108,7 +108,7 @@ async function draftOnScheme(schemeId: string) {
   }
 }
 
-const ready = computed(() => !!preflight.value && !preflight.value.missing?.length && !changed.value && !save.busy.value && !files.value?.busy)
+const ready = computed(() => !!preflight.value && !preflight.value.missing?.length && !preflight.value.questions.length && !changed.value && !save.busy.value && !files.value?.busy)
 const isUntouched = computed(() => !id.value && complete.value && !changed.value && !save.busy.value)
 const asks = ref<'' | 'publish' | 'check' | 'discard'>('')
 

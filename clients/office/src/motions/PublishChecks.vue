@@ -1,29 +1,25 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import ModalDialog from '../parts/ModalDialog.vue'
 import ReachSummary from '../reach/ReachSummary.vue'
-import NamesakeHomes from '../registry/NamesakeHomes.vue'
+import RollQuestions from '../registry/RollQuestions.vue'
 import { describeUnverifiable } from '../registry/unverifiable'
 import { homeArea, count, fullDay } from '../words'
 import AreaSource from './AreaSource.vue'
-import CommonRooms from './CommonRooms.vue'
 import type { Preflight } from './draft'
 
 const props = defineProps<{ estate: string; back: string; preflight?: Preflight; lawfulStart: string; byOwner: boolean; recheck: () => Promise<void> }>()
 defineEmits<{ postpone: [] }>()
 
-const checksRooms = ref(false)
 const asksSource = ref(false)
-const showsNamesakes = ref(false)
-async function closeNamesakes(): Promise<void> {
-  showsNamesakes.value = false
-  await props.recheck()
-}
 const missingHomes = computed(() => `/homes?estate=${props.estate}&incomplete=any&back=${props.back}`)
 const allHomes = computed(() => `/homes?estate=${props.estate}&back=${props.back}`)
 </script>
 
 <template>
+  <section v-if="preflight?.questions.length" class="card" aria-label="名册确认">
+    <h2>名册确认<small>确认这 {{ count(preflight.questions.length) }} 项后才能发布</small></h2>
+    <RollQuestions :estate="estate" :questions="preflight.questions" :recheck="recheck" />
+  </section>
   <section class="card">
     <h2>发布前核对</h2>
     <p v-if="!preflight" class="hint">填好范围和内容，点“保存草稿”或“发布”，此处列出待办事项。</p>
@@ -36,9 +32,7 @@ const allHomes = computed(() => `/homes?estate=${props.estate}&back=${props.back
       <li v-for="w in preflight.warnings" :key="w.message">
         <span class="tag wait">提醒</span><span>{{ w.message }}</span>
         <button v-if="w.code === 'notice_short'" class="link below" @click="$emit('postpone')">改到{{ fullDay(lawfulStart) }}</button>
-        <button v-else-if="w.code === 'common_rooms'" class="link below" @click="checksRooms = true">核实公共用房</button>
         <button v-else-if="w.code === 'area_source_missing' && preflight.without_area_source" class="link below" @click="asksSource = true">注明面积来源</button>
-        <button v-else-if="w.code === 'probably_one_owner'" class="link below" @click="showsNamesakes = true">补证件号码</button>
         <RouterLink v-else-if="w.code.startsWith('remark_')" :to="allHomes + '&only=note_hints'">去核实</RouterLink>
         <RouterLink v-else-if="w.code === 'roll_incomplete'" :to="missingHomes">查看</RouterLink>
       </li>
@@ -52,14 +46,10 @@ const allHomes = computed(() => `/homes?estate=${props.estate}&back=${props.back
         <RouterLink :to="allHomes">查看名册</RouterLink>
       </li>
     </ul>
+    <p v-if="preflight && byOwner" class="hint">同一业主、公共用房等的确认，可以到<RouterLink :to="`/estates/${estate}/roll`">名册确认</RouterLink>查看、更改。</p>
     <p class="hint">发布后不能修改内容和名册，只能延长截止时间或取消。</p>
   </section>
-  <CommonRooms v-if="checksRooms" :rooms="preflight?.common_rooms ?? []" :recheck="recheck" @close="checksRooms = false" />
   <AreaSource v-if="asksSource" :estate="estate" :homes="preflight?.without_area_source ?? []" :recheck="recheck" @close="asksSource = false" />
-  <ModalDialog v-if="showsNamesakes" title="产权人同名，缺证件号码" @close="closeNamesakes">
-    <NamesakeHomes :homes="preflight?.namesakes ?? []" />
-    <p class="ends"><button @click="closeNamesakes">返回并重新核对</button></p>
-  </ModalDialog>
   <ReachSummary v-if="preflight?.roll.heads" :id="back" :reach="preflight.reach" />
 </template>
 

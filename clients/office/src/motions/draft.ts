@@ -8,8 +8,7 @@ export type Draft = Schema['StaffDraftBody']
 export interface Preflight {
   roll: Schema['StaffPreflightBody']['roll']
   reach: Schema['ReachSummary']
-  common_rooms?: Schema['StaffPreflightBody']['common_rooms']
-  namesakes?: Schema['Namesake'][]
+  questions: Schema['RollQuestion'][]
   without_area_source?: string[]
   unverifiable_homes?: number
   proposed_count_until: string

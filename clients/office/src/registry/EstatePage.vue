@@ -102,6 +102,7 @@ const NEW_THINGS = {
           <button @click="asked = 'open_project'">立项</button>
           <button v-if="mayEnterFinished(page.way)" @click="asked = 'finished'">早已完工</button>
           <RouterLink v-if="mayCollectNumbers()" class="button" :to="`/estates/${id}/phones`">上门登记电话</RouterLink>
+          <RouterLink class="button" :to="`/estates/${id}/roll`">名册确认</RouterLink>
           <OutsideButton :owner="newEstateOwner(id, e.name)" words="线下登记" />
           <template v-if="!isAccepted">
             <button @click="management?.ask('management')">登记管理方式</button>

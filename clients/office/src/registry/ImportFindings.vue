@@ -18,7 +18,7 @@ const sheets = computed(() => {
 })
 const open = ref(sheets.value[0]?.[0] ?? '')
 const errors = computed(() => sheets.value.find(([name]) => name === open.value)?.[1].filter((e) => !e.code.endsWith('_column_missing')) ?? [])
-const SHOWN_APART = ['probably_duplicate', 'manual_value_kept', 'stored_non_owner']
+const SHOWN_APART = ['probably_duplicate', 'manual_value_kept']
 const isAsked = (w: Finding) => w.code === 'estate_reckoned' && !w.value // the sheet's estate stands in its field
 const allWarnings = computed(() => props.report.warnings.filter((w) => !SHOWN_APART.includes(w.code) && !isAsked(w)).map(withEstate))
 const warnings = computed(() => allWarnings.value.filter((w) => w.sheet === open.value))

@@ -12,7 +12,6 @@ import PageTurner from '../parts/PageTurner.vue'
 import { count, fullDay, fullDayAndTime } from '../words'
 import ImportHomes from './ImportHomes.vue'
 import ImportNonOwners from './ImportNonOwners.vue'
-import NamesakeHomes from './NamesakeHomes.vue'
 
 // The owners' lists that were imported, each with what it changed and the button that takes it back.
 const PAGE_SIZE = 10
@@ -96,8 +95,7 @@ async function revert(id: string, reason: string): Promise<void> {
       :style="{ width: 'min(860px, calc(100vw - 40px))' }"
       @close="opened = undefined"
     >
-      <ImportNonOwners v-if="opened.non_owners?.length" class="people" :people="opened.non_owners" />
-      <NamesakeHomes v-if="opened.namesakes?.length && opened.applied" class="people" :homes="opened.namesakes" />
+      <ImportNonOwners v-if="opened.non_owners?.length" class="people" :people="opened.non_owners" :is-stored="opened.applied" />
       <ImportHomes :report="opened" />
       <p class="ends"><button @click="opened = undefined">返回</button></p>
     </ModalDialog>

@@ -16,7 +16,6 @@ import ImportHistory from './ImportHistory.vue'
 import ImportHomes from './ImportHomes.vue'
 import ImportNonOwners from './ImportNonOwners.vue'
 import ImportQuestions, { type Answers } from './ImportQuestions.vue'
-import NamesakeHomes from './NamesakeHomes.vue'
 import StoreCard from './StoreCard.vue'
 import { readWorkbook, type Workbook } from './workbook'
 
@@ -70,7 +69,7 @@ function chosen(event: Event) {
 async function stored(homes: number, done: Schema['StaffReportBody']) {
   const votes = (done.votes_unchanged ?? []).map((vote) => vote.title)
   const first = done.estates[0]
-  if (route.path === '/estates/import') await router.push({ path: '/estates', query: { stored: homes, estate: first?.id, name: first?.name, verified: done.requests_verified, ...(done.namesakes?.length && { namesakes: done.id }), ...(votes.length && { votes: votes.join('、') }) } }) // unless one went elsewhere meanwhile
+  if (route.path === '/estates/import') await router.push({ path: '/estates', query: { stored: homes, estate: first?.id, name: first?.name, verified: done.requests_verified, ...(done.non_owners?.length && { tenants: done.id }), ...(votes.length && { votes: votes.join('、') }) } }) // unless one went elsewhere meanwhile
 }
 const mark = useAction(() =>
   saveFile(api.POST('/api/v1/staff/roster-imports/marked', { params: { query: reading.value }, body: formOf(file.value!), parseAs: 'blob' }), '标好的' + file.value!.name),
@@ -111,10 +110,6 @@ const checkWords = computed(() => (report.value?.errors?.length && !lacksEstate.
       <ActionNote :refused="check.refused.value" />
       <ImportDuplicates v-if="report.duplicates?.length" :duplicates="report.duplicates" @renamed="check.run" />
       <ImportFindings v-if="!lacksEstate" :key="report.id" :report="report" :workbook="workbook" />
-      <section v-if="report.namesakes?.length" class="card">
-        <h2>产权人同名，缺证件号码</h2>
-        <NamesakeHomes :key="report.id" :homes="report.namesakes" />
-      </section>
       <section v-if="report.estates.length" class="card">
         <h2>与现有名册相比</h2>
         <ImportHomes :key="report.id" v-model="overruled" :report="report" />

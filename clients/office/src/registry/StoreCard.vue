@@ -20,13 +20,11 @@ const updated = computed(() => {
   const anyway = new Set(idsOf('updated'))
   return props.report.changes.updated + overrule.value.filter((id) => !anyway.has(id)).length
 })
-const commonRooms = computed(() => props.report.warnings.filter((w) => w.code === 'common_room').length)
-const omitsCommon = ref(false)
 const doubts = computed(() => props.report.errors.filter((e) => e.code === 'roster_replaces_estate'))
 const replaces = computed(() => store.refused.value?.code === 'roster_replaces_estate' || doubts.value.length > 0)
 
 const store = useAction(async () => {
-  const body = { accept_valid: true, overrule: overrule.value, omit_common_rooms: omitsCommon.value, ...(replaces.value && { replace: true, reason: reason.value.trim() }) }
+  const body = { accept_valid: true, overrule: overrule.value, ...(replaces.value && { replace: true, reason: reason.value.trim() }) }
   const done = await want(api.POST('/api/v1/staff/roster-imports/{id}/apply', { params: { path: { id: props.report.id } }, body }))
   emit('stored', homes.value, done)
 })
@@ -50,10 +48,6 @@ const store = useAction(async () => {
         <p v-if="!doubts.length" class="late">这份名册会改掉小区里大多数房屋的产权人，或者让房屋多出近一倍。</p>
         <ul v-for="e in report.estates" :key="e.name" class="hint"><li v-for="change in e.largest_changes" :key="change">{{ change }}</li></ul>
         <label>确实要换，写明原因<input v-model="reason" required maxlength="500" placeholder="例如：按不动产登记重新核对过" /></label>
-      </template>
-      <template v-if="commonRooms">
-        <label class="confirm"><input v-model="omitsCommon" type="checkbox" />左边提醒的 {{ count(commonRooms) }} 户公共用房不计入表决</label>
-        <p class="hint">拿不准可以先不勾，发布表决前还能逐户核实。</p>
       </template>
       <label v-if="duplicates" class="confirm late"><input type="checkbox" required />已核实：可能重复的 {{ count(duplicates) }} 户是另外的房屋</label>
       <button class="go" :disabled="store.busy.value || !homes || !!openQuestion">

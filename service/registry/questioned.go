@@ -1,0 +1,93 @@
+package registry
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/service/support/messages"
+)
+
+// ErrOwnerQuestioned is returned on an attempt to verify an account as an owner whom a newer list calls a tenant.
+var ErrOwnerQuestioned = fault.New(fault.Conflict, "owner_questioned",
+	"新导入的名册说这个人是租户或家属；请先在小区页面的“名册确认”中确认是不是产权人")
+
+// IsQuestioned is the SQL condition that a list calls the owner o a tenant or relative, and no clerk has confirmed her.
+const IsQuestioned = "EXISTS (SELECT 1 FROM questioned_owners q WHERE q.owner_id = o.id AND q.is_confirmed = 0)"
+
+// IsOwnerQuestioned reports whether IsQuestioned holds for the owner with the given id.
+func IsOwnerQuestioned(db *gorm.DB, ownerID string) (isQuestioned bool, _ error) {
+	err := db.Raw("SELECT COUNT(*) > 0 FROM owners o WHERE o.id = ? AND "+IsQuestioned, ownerID).Scan(&isQuestioned).Error
+	if err != nil {
+		return false, fmt.Errorf("check whether owner %s is questioned: %w", ownerID, err)
+	}
+	return isQuestioned, nil
+}
+
+const textQuestioned = "新的名册没有把您写成房主，请等社区重新核实\n%s。"
+
+// QuestionOwner stores that a list calls an owner a tenant or relative. It sends the bindings that were verified as
+// that owner back for verification, and notifies their accounts. The caller must have locked the home.
+func (s *Service) QuestionOwner(tx *gorm.DB, q model.QuestionedOwner) error {
+	bound, err := readBindings(tx, "b.property_id = ? AND b.owner_id = ? AND "+ActiveBinding, q.PropertyID, q.OwnerID,
+		s.Now())
+	if err != nil {
+		return err
+	}
+	var d Departure
+	var told []model.InboxMessage
+	for _, b := range bound {
+		d.AddBinding(&b.Binding, false)
+		told = append(told, b.newMessage(messageReopened, textQuestioned).For([]string{b.ResidentID}, s.Now())...)
+	}
+	reopened, err := json.Marshal(d)
+	if err != nil {
+		return fmt.Errorf("write down the bindings of owner %s: %w", q.OwnerID, err)
+	}
+	q.Reopened = string(reopened)
+	if err := tx.Create(&q).Error; err != nil {
+		return fmt.Errorf("question owner %s: %w", q.OwnerID, err)
+	}
+	if err := tx.Exec(reopenTies, d.listBindings(false)).Error; err != nil {
+		return fmt.Errorf("reopen the bindings of owner %s: %w", q.OwnerID, err)
+	}
+	return messages.SendAll(tx, told)
+}
+
+// ConfirmOwners records that questioned owners are owners after all, and restores their bindings.
+func (s *Service) ConfirmOwners(tx *gorm.DB, ownerIDs []string) error {
+	return s.endQuestions(tx, "UPDATE questioned_owners SET is_confirmed = 1", "owner_id IN ?", ownerIDs)
+}
+
+// WithdrawQuestions deletes the open questions about owners that an import raised, and restores their bindings.
+func (s *Service) WithdrawQuestions(tx *gorm.DB, importID string) error {
+	return s.endQuestions(tx, "DELETE FROM questioned_owners", "import_id = ?", importID)
+}
+
+func (s *Service) endQuestions(tx *gorm.DB, statement, condition string, value any) error {
+	where := " WHERE is_confirmed = 0 AND " + condition
+	var open []model.QuestionedOwner
+	if err := tx.Raw("SELECT * FROM questioned_owners"+where, value).Scan(&open).Error; err != nil {
+		return fmt.Errorf("read questioned owners: %w", err)
+	}
+	if err := tx.Exec(statement+where, value).Error; err != nil {
+		return fmt.Errorf("end the questions about owners: %w", err)
+	}
+	for _, q := range open {
+		living, err := ReadLivingOwners(tx, q.PropertyID)
+		if err != nil {
+			return err
+		}
+		if !slices.ContainsFunc(living, func(o model.Owner) bool { return o.ID == q.OwnerID }) {
+			continue
+		}
+		if err := s.RestoreReopened(tx, q.Reopened); err != nil {
+			return err
+		}
+	}
+	return nil
+}

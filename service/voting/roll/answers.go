@@ -1,0 +1,71 @@
+package roll
+
+import (
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/vault"
+	"gongdi/model"
+	"gongdi/service/registry/rollquestion"
+)
+
+// ErrUndecided is returned when an owners' vote is published while questions of its roll are open.
+var ErrUndecided = fault.New(fault.Conflict, "roll_undecided", "名册上还有会改变表决人数的问题，请先在“发布前核对”中确认")
+
+// FindBasis returns the answers with which a motion's roll was published. It returns nil for a draft, and for a vote
+// that was published by a release without questions of the roll.
+func FindBasis(db *gorm.DB, motionID string) (*model.RollBasis, error) {
+	var rows []model.RollBasis
+	if err := db.Raw("SELECT * FROM roll_bases WHERE motion_id = ?", motionID).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read the basis of the roll of motion %s: %w", motionID, err)
+	}
+	if len(rows) == 0 {
+		return nil, nil
+	}
+	return &rows[0], nil
+}
+
+// readEstate reads the motion's estate with the answers that apply to its roll: all of them for a draft, and otherwise
+// those given before publication. It returns nil for a vote that was published without any basis.
+func readEstate(tx *gorm.DB, v *vault.Vault, m *model.Motion) (*rollquestion.Estate, error) {
+	if m.PublishedAt == nil {
+		return rollquestion.ReadEstate(tx, v, m.EstateID, rollquestion.AllAnswers)
+	}
+	basis, err := FindBasis(tx, m.ID)
+	if err != nil || basis == nil {
+		return nil, err
+	}
+	return rollquestion.ReadEstate(tx, v, m.EstateID, basis.LastAnswer)
+}
+
+// composeWithAnswers builds a roll from the homes in the motion's scope. In an owners' vote it groups them as the list
+// and the answers say, and finds the open questions.
+func composeWithAnswers(m *model.Motion, e *rollquestion.Estate, homes []rollHome,
+	owners map[string][]model.Owner) *Roll {
+	basis := model.RollBasis{MotionID: m.ID, LastAnswer: e.LastAnswer}
+	var included []rollHome
+	var ids []string
+	for _, h := range homes {
+		if !e.Has(h.ID) { // a concurrent import added it
+			continue
+		}
+		if m.IncludesUse(h.Use) {
+			included = append(included, h)
+			ids = append(ids, h.ID)
+		} else if use, isAnswered := e.FindUseBefore(h.ID); isAnswered && m.IncludesUse(use) {
+			basis.LeftOut++
+		}
+	}
+	r := composeRoll(m, included, owners, func(id string) []string { return []string{e.KeyOf(id)} })
+	if m.IsOwnersVote() {
+		basis.Joined = len(slices.Concat(e.ListJoined(ids)...))
+		r.Questions = slices.DeleteFunc(e.ListQuestions(ids), func(q rollquestion.RollQuestion) bool {
+			return q.Kind == model.AskCommonRoom && m.IncludesUse(model.UseCommon) // it votes either way
+		})
+	}
+	r.basis = basis
+	return r
+}
