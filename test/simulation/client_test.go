@@ -25,6 +25,15 @@ func (o object) list(key string) (items []object) {
 	return items
 }
 
+func (o object) sortedTexts(key string) (texts []string) {
+	values, _ := o[key].([]any)
+	for _, value := range values {
+		texts = append(texts, value.(string))
+	}
+	slices.Sort(texts)
+	return texts
+}
+
 func (o object) number(key string) int { n, _ := o[key].(float64); return int(n) }
 
 func (o object) child(key string) object { child, _ := o[key].(map[string]any); return child }

@@ -16,11 +16,13 @@ type coverage struct {
 	doubted    map[string]int  // by kind of doubt and decision
 	refused    map[string]int  // by predicted code
 	answered   map[string]int  // by phase of a poll and what happened to a waiting answer
+	reached    map[string]int  // by situation of a vote
 	operations map[string]bool // each writing operation, as "POST /pledges/*/top-up", and whether it succeeded
 }
 
 func newCoverage() *coverage {
-	return &coverage{map[string]int{}, map[string]int{}, map[string]int{}, map[string]int{}, map[string]bool{}}
+	return &coverage{happened: map[string]int{}, doubted: map[string]int{}, refused: map[string]int{},
+		answered: map[string]int{}, reached: map[string]int{}, operations: map[string]bool{}}
 }
 
 // listOperations takes the writing operations from the server's routes.

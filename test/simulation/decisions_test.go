@@ -6,8 +6,6 @@ import (
 	"time"
 )
 
-func isRunning(v *vote) bool { return v.sealed == 0 }
-
 func (w *world) pickVote(fits func(*vote) bool) *vote {
 	v := pick(w, w.votes, fits)
 	if v != nil {
@@ -44,14 +42,19 @@ func (w *world) replaceDecision() bool {
 	return old != nil
 }
 
-// publish opens a vote, and enters the papers of most homes.
+// publish opens a vote, and enters the papers of most homes. If they need a second check, most get it.
 func (w *world) publish(v *vote) {
 	v.closesAt = w.app.Now().Add(8*longPause - 2*time.Hour)
+	v.countUntil = v.closesAt.Add(time.Hour)
+	v.needsCheck = w.draw(4) == 0
 	w.openVote(v, nil)
 	choice := w.drawChoice()
 	for _, h := range w.livingHomes(v.estate) {
 		if w.draw(5) > 0 {
 			w.enterPaper(v, h, choice, w.today())
+		}
+		if w.draw(5) > 0 {
+			w.checkPaper(v)
 		}
 	}
 }
@@ -60,10 +63,15 @@ func (w *world) publish(v *vote) {
 func (w *world) openVote(v *vote, terms object) {
 	e, now := v.estate, w.app.Now()
 	v.publishedOn = w.today()
+	v.phase = phaseOpen
+	v.firstEnd = v.countUntil
 	body := object{"scope": object{"type": "estate", "id": e.id}, "kind": v.kind, "title": "改造", "text": "是否同意？",
-		"opens_at": now, "closes_at": v.closesAt, "count_until": v.closesAt.Add(time.Hour), "paper_check": "single",
+		"opens_at": now, "closes_at": v.closesAt, "count_until": v.countUntil, "paper_check": "single",
 		"other_matter": v.otherMatter}
 	maps.Copy(body, terms)
+	if v.needsCheck {
+		body["paper_check"] = "double"
+	}
 	if v.kind == "ordinary" {
 		body["subject"] = "scheme"
 	}
@@ -74,33 +82,17 @@ func (w *world) openVote(v *vote, terms object) {
 		body["replaces"] = v.replaces.id
 	}
 	v.id = w.must(w.clerk(e), "POST /staff/motions", body).text("id")
-	path := "/staff/motions/" + v.id
-	w.must(w.clerk(e), "POST "+path+"/publish", nil)
-	w.votes, e.votes, e.work = append(w.votes, v), append(e.votes, v), append(e.work, path)
-	w.checkNewRoll(v)
-}
-
-func (w *world) enterPaper(v *vote, h *home, choice, signedOn string) {
-	body := v.newBallot(choice)
-	body["channel"] = "paper"
-	body["signed_on"] = signedOn
-	if v.roll[h].standing() != nil {
-		body["reason"] = "又交了一张"
-	}
-	entered := w.must(w.clerk(v.estate), "PUT /staff/motions/"+v.id+"/ballots/"+v.roll[h].voter, body)
-	paper := w.addAct(&act{kind: "ballot", home: h, vote: v, day: signedOn})
-	v.roll[h].addBallot(paper, choice)
-	isWarned := entered.by("warnings", "code")["not_entitled"] != nil
-	w.require(isWarned != paper.wasEntitled(), "the warning on %+v: %s", paper, entered)
+	w.publishDraft(v)
+	w.votes, e.votes, e.work = append(w.votes, v), append(e.votes, v), append(e.work, v.path())
+	w.checkNewRoll(v, w.livingHomes(e))
 }
 
 // enterLatePaper enters a paper of an earlier day for a home that has not voted.
 func (w *world) enterLatePaper() bool {
 	for _, v := range filter(w.votes, isRunning) {
-		if h := pick(w, w.homes, func(h *home) bool { return v.roll[h] != nil && len(v.roll[h].ballots) == 0 }); h != nil {
+		if h := pick(w, v.homes, func(h *home) bool { return v.takesPaper(v.roll[h], false) && !v.roll[h].hasAnswer() }); h != nil {
 			w.focus = h
-			w.enterPaper(v, h, "agree", w.drawPastDay(v.publishedOn))
-			return true
+			return w.tryPaper(&act{vote: v, home: h, choice: "agree", day: w.drawPastDay(v.publishedOn)})
 		}
 	}
 	return false
@@ -115,13 +107,22 @@ func (w *world) tryCasting(a *account, v *vote, choice string) answer {
 	return w.try(a.token, "PUT /motions/"+v.id+"/ballots/"+v.roll[a.home].voter, v.newBallot(choice))
 }
 
+// castFor casts on an account's phone. It leaves a home alone whose pending paper that ballot would conflict with.
 func (w *world) castFor(a *account, v *vote) bool {
 	line, choice := v.roll[a.home], []string{"agree", "oppose"}[w.draw(2)]
+	if line.pending != nil && !line.outranks(a) {
+		return false
+	}
+	other := line.standing()
+	isTenant := a.role == "tenant"
+	if other != nil && other.sender() == nil && other.isOfTenant != isTenant {
+		w.noteRanks(isTenant, "phone", "paper")
+	}
 	if !w.expect(refuseIf(line.outranks(a), "owner_has_answered"), w.tryCasting(a, v, choice)) {
 		return false
 	}
-	if line.choice != choice || line.standing().by != a { // the same ballot again is no new one
-		line.addBallot(w.addAct(&act{kind: "ballot", home: a.home, vote: v, by: a}), choice)
+	if line.choice() != choice || other.by != a { // the same ballot again is no new one
+		w.addBallot(&act{home: a.home, vote: v, by: a, choice: choice})
 	}
 	return true
 }
@@ -132,12 +133,6 @@ func (w *world) sealEarly() bool {
 		w.seal(v)
 	}
 	return v != nil
-}
-
-func (w *world) seal(v *vote) {
-	w.clearDenials(v)
-	w.must(w.street, "POST /staff/motions/"+v.id+"/close", object{"reason": "提前截止"})
-	w.noteSeal(v)
 }
 
 func (w *world) annul() bool {

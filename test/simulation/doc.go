@@ -1,5 +1,5 @@
 // Package simulation runs two years of random events and ordinary work in two communities through the API, and compares
-// the responses with a small model that shares no code with the services.
+// the responses with a small model that shares no code with the services. A second test holds contested votes.
 //
 // # What it checks
 //
@@ -26,7 +26,7 @@
 //
 // Sales, deaths, paper ballots and lift signatures on paper are dated up to half a year back. From who owned a home and
 // was alive on each day, the model derives the disputed acts, and GET /staff/doubts must list exactly those. The model
-// also predicts who may deny an act, which vote's sealing must wait, and which invalidated act blocks a project step.
+// also predicts who may deny an act, and which invalidated act blocks a project step.
 //
 // Some polls accept answers from unverified residents, which wait for a clerk. Owners, tenants and strangers answer,
 // change their answers and claim the same home. Before and after voting closes, clerks accept or refuse answers and
@@ -37,19 +37,48 @@
 // whichever background job runs first: the one that seals polls (SealDue) or the one that ends overdue answers
 // (EndOverdue). The fixed seeds must produce every situation listed in answerCases.
 //
+// # The oracle of a vote
+//
+// Both tests hold every vote to three rules:
+//   - No vote is sealed with an open matter. The model counts them from what was done: papers that are printed, logged,
+//     unchecked or without a receipt line, waiting answers that could count, waiting roll corrections, and an owners'
+//     vote's doubts. The vote's page and the refusal of close must name exactly those. At the end of counting the job or
+//     a reader must hold, postpone or seal the vote as the model says.
+//   - Every vote can be brought to its seal, by the ways out of its matters in a random order, or be cancelled.
+//   - Each counted ballot is that of somebody on the roll, or of her agent or heir, or in a poll of a tenant where no
+//     owner has answered. The model draws the roll itself, and the server must count the same ballot for each head: from
+//     the same account, with the same choice.
+//
+// TestContestedVotes gives each poll or owners' vote a new estate, and draws its troubles in any order, before the
+// publication, while it is open, during its counting and in the weeks for which it is postponed:
+//   - lists with an organisation's several homes, common rooms, a copied ID number, a shared name, or an owner whom a
+//     newer list calls a tenant; and the questions of the roll, which are answered either way and changed;
+//   - sales dated before and after the publication, their roll corrections, deaths, heirs, and taking these back;
+//   - papers that are logged, typed, checked, retracted, denied, written off or said not to have come;
+//   - an owner and a tenant who answer for one home, on paper, by phone or by a waiting answer;
+//   - a seller's and a buyer's waiting answers and proxies on paper, for one vote or for all;
+//   - typed numbers that verify the author of a waiting answer, or a stranger until they are taken back.
+//
+// Its fixed seed must produce everything listed in situations.
+//
 // # What it leaves out
 //
 // It plays no concurrent requests, owners' assemblies, rival lift plans, lost or replaced lift votes, housing or
 // maintenance funds, or labour with a price. It revises a lift plan only to let a home join. It never invalidates a
-// gift, confirms no correction of a voter roll, and enters each home's sales in their order. No unverified answer waits
-// in a survey, or during a sale or death, and an applicant asks for one home under one name. It clears a home's failed
-// binding attempts (核对不符) before each poll.
+// gift, and enters each home's sales in their order. No unverified answer waits in a survey or during a death, and an
+// applicant asks for one home under one name. It clears a home's failed binding attempts (核对不符) before each poll.
+//
+// Its votes have no relatives, representatives other than heirs, scrutineers, co-owners' disputes, invalid papers,
+// extensions or outages, and no paper that conflicts with a phone ballot of its own rank. No receipt line is struck.
+// Only a sale corrects a roll, a buyer does nothing before his sale is entered, and no home of an odd list is sold. A
+// number that was taken back is not typed again. Whether voided ballots leave an election undetermined is the one
+// answer that the model takes from the server.
 //
 // # Running it
 //
 // A run has about 90 steps, or about 190 with GONGDI_TEST_LONG=1. The flag -v logs how many of the API's writing
-// operations succeeded. With -stride=10, everything but money is checked only after every tenth step. TestTwoYears
-// plays fixed seeds. To play more histories, or to replay the seed that a failure prints, run:
+// operations succeeded. With -stride=10, everything but money is checked only after every tenth step. Both tests
+// play fixed seeds. To play more histories, or to replay the seed that a failure prints, run:
 //
 //	go test ./test/simulation -v -timeout 0 -rapid.checks=500 -rapid.seed=7
 //

@@ -1,6 +1,9 @@
 package simulation
 
-import "slices"
+import (
+	"slices"
+	"time"
+)
 
 // This file is the model of doubts. Like the rest of the model it imports nothing of the program.
 
@@ -17,12 +20,21 @@ type act struct {
 	stake *stake // the money that rests on it
 	fen   int    // what a top-up or a pledge to a collection agrees to
 
-	isOfTenant bool // an accepted answer that a tenant gave
-	isReplaced bool // by a later ballot
-	isGone     bool // lapsed or voided
-	isStruck   bool
-	isDenied   bool
-	decided    []string // the causes of its decided doubts
+	line        *rollLine // of a ballot, like the rest of this group
+	choice      string
+	at          time.Time // when it was stored
+	applicant   *account  // who gave an accepted answer
+	receipt     *receiptLine
+	isOfTenant  bool
+	isUnchecked bool
+	isUnlogged  bool
+	isRetracted bool // as typed by mistake
+	isOut       bool // of the count, before the seal
+
+	isGone   bool // lapsed or voided
+	isStruck bool
+	isDenied bool
+	decided  []string // the causes of its decided doubts
 }
 
 // doubt gathers the acts of one home on one matter that are doubtful for one cause.
@@ -75,15 +87,22 @@ func (a *act) author() *account {
 	return a.by
 }
 
+// couldBeSigned reports whether the home had somebody who could sign a paper.
+func (a *act) couldBeSigned() bool {
+	return !a.needsOwner() || a.home.oddity != nil || slices.ContainsFunc(a.home.listEverOwners(), func(p *person) bool {
+		return p.ownedOn(a.ownershipDay()) && (p.livedOn(a.day) || p.hasHeir)
+	})
+}
+
 func (a *act) wasEntitled() bool {
 	by := a.author()
 	switch {
 	case a.candidate != nil:
 		return !isRunning(a.vote) || isAlive(a.candidate) && slices.Contains(a.home.owners, a.candidate)
 	case by == nil: // a paper names no signer
-		return !a.needsOwner() || slices.ContainsFunc(a.home.listEverOwners(), func(p *person) bool {
-			return p.ownedOn(a.ownershipDay()) && (p.livedOn(a.day) || p.hasHeir)
-		})
+		return a.couldBeSigned()
+	case a.by.isByPaper:
+		return by.person.livedOn(a.day) && a.couldBeSigned()
 	case by.role == "tenant":
 		return true
 	case by.role == "heir": // registering the inheritance takes nothing from an approved heir
@@ -99,7 +118,7 @@ func (a *act) listOpenCauses() (causes []string) {
 		causes = append(causes, "denied")
 	}
 	switch {
-	case !a.isInEffect() || a.isReplaced || a.kind == "pledge" && a.home.retired:
+	case !a.isInEffect() || a.isReplaced() || a.kind == "pledge" && a.home.retired:
 	case a.by != nil && a.author().isImpostor:
 		causes = append(causes, "impostor")
 	case !a.wasEntitled():
@@ -143,11 +162,6 @@ func listOpenDoubts(acts []*act) (open []*doubt) {
 	return open
 }
 
-// holdsSeal: only a denial keeps a vote from its seal, and only an owners' vote.
-func (d *doubt) holdsSeal(v *vote) bool {
-	return d.cause == "denied" && d.latest().vote == v && v.kind != "willingness"
-}
-
 // needsTwoToStrike is false for a denied paper before the seal, which a clerk retracts.
 func (d *doubt) needsTwoToStrike() bool {
 	v := d.latest().vote
@@ -173,20 +187,13 @@ func (a *act) strike() {
 	if a.kind != "ballot" {
 		return
 	}
-	v := a.vote
-	line := v.roll[a.home]
 	switch {
-	case !isRunning(v):
-		v.isUpheld = false
-	case line.standing() != a:
-	case a.isPaper():
-		line.choice = ""
+	case !isRunning(a.vote):
+		a.vote.isUpheld = false
+	case a.by != nil && a.line.standing() == a:
+		a.line.void()
 	default:
-		line.choice = ""
-		v.hasVoided = true
-		for _, b := range line.ballots {
-			b.isGone = true
-		}
+		a.line.takeOut(a)
 	}
 }
 

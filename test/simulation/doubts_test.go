@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"time"
 )
 
 // addAct notes an act, which is today's unless it has a day.
@@ -13,6 +12,9 @@ func (w *world) addAct(a *act) *act {
 		a.day = w.today()
 	}
 	w.acts = append(w.acts, a)
+	if a.vote != nil {
+		a.vote.acts = append(a.vote.acts, a)
+	}
 	if a.stake != nil {
 		a.stake.acts = append(a.stake.acts, a)
 	}
@@ -85,7 +87,8 @@ func (w *world) learnLate() bool {
 }
 
 func isDeniable(a *act) bool {
-	return a.isPaper() && a.kind != "top_up" && a.isInEffect() && !a.isDenied
+	isEntered := a.isPaper() && a.kind != "top_up" && a.home.oddity == nil
+	return isEntered && a.isInEffect() && !a.isOverwritten() && !a.isDenied
 }
 
 func (a *act) denialPath() string {
@@ -194,6 +197,9 @@ func (w *world) decideAs(d *doubt, outcome string) {
 	if a.stake != nil {
 		w.checkPot(a.stake.pot)
 	}
+	if a.vote != nil {
+		w.releaseHold(a.vote)
+	}
 }
 
 // answerChallenge: the gates are shut until two people uphold the decision, which they do half of the time.
@@ -224,20 +230,5 @@ func (w *world) checkCaveat(v *vote) {
 	for _, path := range []string{"/staff/motions/" + v.id + "/tally", "/public/motions/" + v.id} {
 		got := w.get(w.street, path)
 		w.require(v.kind == "election" || got.text("caveat") == v.caveat(), "want the caveat %q: %s", v.caveat(), got)
-	}
-}
-
-// clearDenials: a vote cannot be sealed before its last denial is decided.
-func (w *world) clearDenials(v *vote) {
-	for _, d := range filter(listOpenDoubts(w.acts), func(d *doubt) bool { return d.holdsSeal(v) }) {
-		w.get(w.street, "/staff/motions/"+v.id+"/tally") // its reader seals a vote that is due
-		shown := w.get(w.street, "/staff/motions/"+v.id)
-		isHeld := shown.child("hold").text("reason") == "denial_open"
-		w.require(isHeld == w.app.Now().After(v.closesAt), "the hold: %s", shown)
-		closed := w.try(w.street, "POST /staff/motions/"+v.id+"/close", object{"reason": "不等了"})
-		w.require(closed.text("code") == "denial_open", "%s", closed)
-		w.doubted["seal refused"]++
-		w.decide(d)
-		w.app.Wait(time.Second)
 	}
 }

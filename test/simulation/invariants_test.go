@@ -28,6 +28,9 @@ func (w *world) checkAfterStep() {
 			w.checkOwnMoney(a)
 		}
 	}
+	for _, v := range filter(e.votes, isRunning) {
+		w.checkMatters(v)
+	}
 	w.checkGates(e)
 	w.checkAccess(e, e.work[turn%len(e.work)])
 	if sealed := filter(e.votes, func(v *vote) bool { return !isRunning(v) }); len(sealed) > 0 {
@@ -91,13 +94,12 @@ func (w *world) checkRights(a *account) {
 		signed := w.trySigning(a, 99) // who may sign is told that there is no such version
 		w.require((signed.status == 422) == a.maySign(), "%+v signs: %s", a, signed)
 	}
-	for _, v := range filter(a.home.estate.votes, isRunning) {
+	for _, v := range filter(a.home.estate.votes, isOpen) {
 		if a.mayCast(v) {
 			shown := w.get(a.token, "/motions/"+v.id)
 			w.require(len(shown.list("my_ballots")) == 1, "%+v has no ballot: %s", a, shown)
 		} else if v.roll[a.home] != nil {
-			cast := w.tryCasting(a, v, "agree")
-			w.require(cast.status == 403, "%+v casts: %s", a, cast)
+			w.refuseCasting(a, v)
 		}
 	}
 }
@@ -120,31 +122,19 @@ func (w *world) checkOwners(h *home) {
 	}), "want %d owners, first %+v: %s", len(h.owners), h.owners[0], sheet)
 }
 
-// checkNewRoll: a new roll has each living home once, with its present area and owners. The model copies it.
-func (w *world) checkNewRoll(v *vote) {
-	roll, homes := w.get(w.street, "/staff/motions/"+v.id+"/voters"), w.livingHomes(v.estate)
-	w.require(len(roll.list("items")) == len(homes), "want %d voters: %s", len(homes), roll)
-	voters := map[string]object{}
-	for _, voter := range roll.list("items") {
-		voters[voter.list("properties")[0].text("id")] = voter
-	}
-	v.roll = map[*home]*rollLine{}
-	for _, h := range homes {
-		voter := voters[h.id]
-		w.require(voter["area_m2"] == float64(h.area) && voter.list("properties")[0]["label"] == h.label(), "%+v: %s", h, roll)
-		for _, p := range h.owners {
-			w.require(strings.Contains(fmt.Sprint(voter["owners_masked"]), p.name[:3]+"*"+p.name[6:]), "%+v: %s", p, roll)
-		}
-		h.rolls++
-		v.roll[h] = &rollLine{voter: voter.text("voter_id"), area: h.area, owners: h.owners}
-	}
-}
-
-// noteSeal compares a result with the model's count, and verifies its bundle.
+// noteSeal compares a result with the model's count, and verifies its bundle. No matter was open, and each counted
+// ballot is that of somebody who may speak for its home.
 func (w *world) noteSeal(v *vote) {
-	tally := w.get(w.street, "/staff/motions/"+v.id+"/tally")
-	v.sealed, v.undetermined = w.next(), v.hasVoided && tally.text("outcome") == "undetermined"
+	tally := w.get(w.street, v.path()+"/tally")
 	w.require(tally.text("status") == "closed", "%s", tally)
+	w.require(len(v.countMatters()) == 0, "%s was sealed with the open matters %v", v.id, v.countMatters())
+	w.checkCounted(v)
+	for _, b := range v.listCounted() {
+		w.require(b.mayCount(), "%s was sealed with the ballot %+v from %+v", v.id, b, b.sender())
+	}
+	v.phase = phaseSealed
+	v.sealed = w.next()
+	w.noteOddities(v)
 	if v.kind == "election" {
 		w.checkElected(v, tally)
 	} else {
@@ -157,6 +147,8 @@ func (w *world) noteSeal(v *vote) {
 }
 
 func (w *world) checkVerdict(v *vote, tally answer) {
+	v.undetermined = v.couldTurn()
+	w.require((tally.text("outcome") == "undetermined") == v.undetermined, "%s", tally)
 	w.require((tally.text("outcome") == "passed") == v.hasPassed(), "%s", tally)
 	for _, choice := range []string{"agree", "oppose"} {
 		heads, area := v.count(choice)

@@ -130,16 +130,19 @@ func (w *world) passLiftVote(p *pot, stairs *stairwell) {
 	path := "/staff/motions/" + id
 	w.must(w.street, "PUT "+p.path()+"/motion", object{"motion_id": id})
 	w.must(w.street, "POST "+path+"/publish", nil)
-	v := &vote{id: id, kind: "special", estate: p.estate, publishedOn: w.today(), roll: map[*home]*rollLine{}}
-	for _, voter := range w.get(w.street, path+"/voters").list("items") {
-		h := filter(w.homes, func(h *home) bool { return h.id == voter.list("properties")[0].text("id") })[0]
-		h.rolls++
-		v.roll[h] = &rollLine{voter: voter.text("voter_id"), area: h.area}
+	v := &vote{id: id, kind: "special", estate: p.estate, publishedOn: w.today()}
+	w.checkNewRoll(v, p.homes)
+	for _, h := range v.homes {
 		w.enterPaper(v, h, "agree", w.today())
 	}
+	for _, d := range listOpenDoubts(v.acts) { // the papers of homes whose owners are dead
+		w.refuseSeal(v)
+		w.decideAs(d, "stands")
+	}
+	w.must(w.street, "POST "+path+"/close", object{"reason": "都投了"})
+	w.checkCounted(v)
 	v.sealed = w.next()
 	p.vote = v
-	w.must(w.street, "POST "+path+"/close", object{"reason": "都投了"})
 }
 
 // addOutsideMoney books a company's money or a resident's donation, before or after a settlement.

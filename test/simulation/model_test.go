@@ -1,6 +1,7 @@
 package simulation
 
 import (
+	"maps"
 	"slices"
 	"time"
 )
@@ -15,6 +16,9 @@ type person struct {
 	hasHeir               bool      // an approved one
 	boughtOn, soldOn      string    // empty for a first owner, and for a present one
 	neverOwned            bool      // their purchase was taken back
+
+	isQuestioned   bool // a list calls them a tenant, and no clerk has said otherwise
+	hasTypedNumber bool
 }
 
 type estate struct {
@@ -26,6 +30,7 @@ type estate struct {
 	project   string
 	lists     [][]byte // owners' lists of earlier days
 	work      []string // paths that only its community may open
+	oddities  []*oddity
 }
 
 // stairwell is the only one of its building.
@@ -46,6 +51,10 @@ type home struct {
 	rolls    int // how many were drawn with it
 
 	formerOwners []*person
+	typed        *typedNumber // the wrong number, until the home is sold
+
+	oddity  *oddity  // nil for a plain home
+	account *account // of an oddity's owner
 }
 
 func (h *home) label() string  { return h.building + h.unit + h.room }
@@ -53,12 +62,14 @@ func (h *home) isLiving() bool { return !h.retired && !h.estate.retired }
 
 // account is a resident with one tie to one home.
 type account struct {
+	id             string
 	token, binding string
 	home           *home
 	role           string   // owner, tenant, heir or agent
 	person         *person  // whom an owner is bound as, or an heir follows
 	principal      *account // of an agent
-	vote           *vote    // for which an agent holds a grant
+	vote           *vote    // for which an agent holds a grant; nil for all
+	isByPaper      bool     // the grant is on paper, so its principal has no token
 	ended          bool
 	hasSold        bool // it was bound when its person sold the home
 	isImpostor     bool
@@ -72,7 +83,10 @@ func (a *account) isVerified() bool {
 // isBound reports whether the account may read for its home.
 func (a *account) isBound() bool { return a.isVerified() && a.home.isLiving() }
 
-func (a *account) isValid() bool { return !a.ended && (a.role != "owner" || !a.person.dead) }
+func (a *account) isValid() bool {
+	return !a.ended && (a.role != "owner" || !a.person.dead && !a.person.isQuestioned)
+}
+
 func (a *account) maySign() bool { return a.isBound() && a.role != "tenant" }
 
 // mayCast: a running vote belongs to the owners on its roll, whoever owns the home now.
@@ -82,69 +96,26 @@ func (a *account) mayCast(v *vote) bool {
 	case line == nil || !a.isValid():
 		return false
 	case a.role == "agent":
-		return a.vote == v && a.principal.mayCast(v)
+		return (a.vote == nil || a.vote == v) && a.principal.mayCast(v)
 	case a.role == "tenant":
-		return v.kind == "willingness"
+		return v.isPoll()
 	}
-	return line.belongsTo(a.person)
-}
-
-// rank: an owner's own ballot or paper goes before an agent's, and that before a tenant's.
-func (a *account) rank() int {
-	switch {
-	case a != nil && a.role == "tenant":
-		return 0
-	case a != nil && a.role == "agent":
-		return 1
-	}
-	return 2
-}
-
-type rollLine struct {
-	voter   string
-	area    int
-	owners  []*person
-	choice  string
-	ballots []*act
-}
-
-// standing returns the ballot that counts, or nil.
-func (l *rollLine) standing() *act {
-	if l.choice == "" {
-		return nil
-	}
-	return l.ballots[len(l.ballots)-1]
-}
-
-// outranks reports whether the ballot that counts keeps an account from casting.
-func (l *rollLine) outranks(a *account) bool {
-	b := l.standing()
-	return b != nil && !b.isOfTenant && b.by.rank() > a.rank()
-}
-
-func (l *rollLine) addBallot(b *act, choice string) {
-	for _, earlier := range l.ballots {
-		earlier.isReplaced = true
-	}
-	l.ballots = append(l.ballots, b)
-	l.choice = choice
-}
-
-func (l *rollLine) belongsTo(p *person) bool {
-	return slices.Contains(l.owners, p) || slices.ContainsFunc(p.follows, l.belongsTo)
+	return line.belongsTo(a.person) && !a.person.neverOwned
 }
 
 type vote struct {
+	counting
 	id, kind     string
 	estate       *estate
 	publishedOn  string
 	closesAt     time.Time
 	roll         map[*home]*rollLine
+	homes        []*home // those of the roll
+	applicants   []*applicant
 	otherMatter  bool
 	replaces     *vote
 	sealed       int // its place among the seals; 0 while it runs
 	annulled     bool
-	hasVoided    bool
 	undetermined bool // the voided ballots could turn the verdict
 	bundle       []byte
 	candidacies  []*act
@@ -154,8 +125,8 @@ type vote struct {
 
 // count sums heads and area of the ballots with some choices; "" is no ballot.
 func (v *vote) count(choices ...string) (heads, area int) {
-	for _, line := range v.roll {
-		if slices.Contains(choices, line.choice) {
+	for _, line := range v.listLines() {
+		if slices.Contains(choices, line.choice()) {
 			heads, area = heads+1, area+line.area
 		}
 	}
@@ -185,6 +156,24 @@ func (v *vote) hasPassed() bool {
 		return yes >= 2*no
 	}
 	return yes > no && yesArea > noArea
+}
+
+// countWithVoided returns the vote as it would be if each voided ballot had had a choice.
+func (v *vote) countWithVoided(choice string) *vote {
+	with := *v
+	with.roll = maps.Clone(v.roll)
+	for h, line := range v.roll {
+		if line.isVoided && line.standing() == nil {
+			with.roll[h] = &rollLine{area: line.area, ballots: []*act{{choice: choice}}}
+		}
+	}
+	return &with
+}
+
+// couldTurn reports whether the voided ballots, whose choices nobody knows, could turn the verdict.
+func (v *vote) couldTurn() bool {
+	return v.countWithVoided("agree").hasPassed() != v.hasPassed() ||
+		v.countWithVoided("oppose").hasPassed() != v.hasPassed()
 }
 
 // hasEnded reports whether a decision was annulled or replaced.

@@ -32,11 +32,16 @@ func (w *world) claim(a *account) answer {
 func (w *world) bind() bool {
 	h := w.pickHome()
 	if w.draw(5) == 0 {
-		a, _ := w.newAccount(h, "tenant", nil)
-		a.binding = w.requestBinding(a, object{"relation": "tenant", "name": "租户"}).text("id")
-		return w.must(w.clerk(h.estate), "POST /staff/bindings/"+a.binding+"/verify", nil).isOK()
+		return w.bindTenant(h) != nil
 	}
 	return !w.bindOwner(h, h.owners[w.draw(len(h.owners))]).ended
+}
+
+func (w *world) bindTenant(h *home) *account {
+	a, _ := w.newAccount(h, "tenant", nil)
+	a.binding = w.requestBinding(a, object{"relation": "tenant", "name": "租户"}).text("id")
+	w.must(w.clerk(h.estate), "POST /staff/bindings/"+a.binding+"/verify", nil)
+	return a
 }
 
 func (w *world) bindOwner(h *home, p *person) *account {
@@ -56,7 +61,7 @@ func (w *world) pickAccount(fits func(*account) bool) *account {
 }
 
 func (w *world) runningVotesOf(a *account) []*vote {
-	return filter(w.votes, func(v *vote) bool { return v.sealed == 0 && a.mayCast(v) })
+	return filter(w.votes, func(v *vote) bool { return isOpen(v) && a.mayCast(v) })
 }
 
 func (w *world) grant() bool {
@@ -204,6 +209,8 @@ func (w *world) approveHeir() bool {
 func (w *world) sell(h *home, on string) (owners []object, undo func()) {
 	buyer := w.newPerson()
 	buyer.boughtOn = on
+	soldAt := w.app.Now()
+	h.typed = nil
 	for _, p := range h.owners {
 		p.soldOn = on
 	}
@@ -232,6 +239,9 @@ func (w *world) sell(h *home, on string) (owners []object, undo func()) {
 		for _, s := range filter(w.stakes, func(s *stake) bool { return slices.Equal(s.keptBy, h.owners) }) {
 			s.keptBy = nil
 		}
+		for _, v := range filter(h.estate.votes, isRunning) {
+			v.followRevert(h, soldAt)
+		}
 	}
 }
 
@@ -259,6 +269,9 @@ func (w *world) transfer(h *home) bool {
 	sale.refusal = h.watchSale()
 	later := filter(w.votes, func(v *vote) bool { return isRunning(v) && v.roll[h] != nil && on < v.publishedOn })
 	w.require(bytes.Count(sale.preview.raw, []byte("，提出名册更正")) == len(later), "want %d corrections: %s", len(later), sale.preview)
+	for _, v := range later {
+		v.proposeCorrection(h)
+	}
 	return true
 }
 

@@ -37,8 +37,15 @@ func (w *world) importEstate(community, buildings int) *estate {
 
 // saveList writes the owners' list of an estate as it is today.
 func (w *world) saveList(e *estate) []byte {
+	list := writeList(w.livingHomes(e))
+	e.lists = append(e.lists, list)
+	return list
+}
+
+func writeList(homes []*home) []byte {
 	list := []byte("社区,小区,楼栋,单元,房号,建筑面积,产权人,身份证号,联系电话,备注\n")
-	for _, h := range w.livingHomes(e) {
+	for _, h := range homes {
+		e := h.estate
 		var names, documents, phones []string
 		for _, p := range h.owners {
 			names, documents, phones = append(names, p.name), append(documents, p.document), append(phones, p.phone)
@@ -46,7 +53,6 @@ func (w *world) saveList(e *estate) []byte {
 		list = fmt.Appendf(list, "%s,%s,%s,%s,%s,%d,%s,%s,%s,\n", communityNames[e.community], e.name, h.building, h.unit,
 			h.room, h.area, strings.Join(names, "、"), strings.Join(documents, "、"), strings.Join(phones, "、"))
 	}
-	e.lists = append(e.lists, list)
 	return list
 }
 

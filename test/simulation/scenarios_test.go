@@ -124,7 +124,7 @@ func TestAnAcceptedAnswerForADeadOwnersHomeIsADoubtUnlessATenantGaveIt(t *testin
 				w.apply(p, a)
 				w.checkPoll(p)
 				w.decideRow(p, a, "accept")
-				w.seal(p.vote)
+				w.seal(p)
 				open := w.readOpenDoubts(h)
 				w.require(len(open) == doubts, "want %d doubts: %v", doubts, open)
 			})

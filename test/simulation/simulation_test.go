@@ -16,6 +16,7 @@ import (
 
 const (
 	day      = 24 * time.Hour
+	week     = 7 * day
 	twoYears = 731 * day
 )
 
@@ -92,6 +93,8 @@ var actions = map[string]action{
 	"deny after seal":    {1, (*world).denyAfterSeal},
 	"deny a signature":   {1, (*world).denySignature},
 	"decide a doubt":     {3, (*world).decideSomeDoubt},
+	"handle papers":      {2, (*world).handlePapers},
+	"correct a roll":     {1, (*world).correctRoll},
 }
 
 // longPause is the longest time between two steps. The short run has fewer steps in its two years.
@@ -115,17 +118,31 @@ func TestMain(m *testing.M) {
 // fixedSeeds are known to meet every action and case. Another seed need only hold the invariants.
 var fixedSeeds = []string{"90215", "1"}
 
-// TestTwoYears plays fixed seeds, or the one that -rapid.seed names. MySQL takes only the first.
-func TestTwoYears(t *testing.T) {
-	seeds := fixedSeeds
-	if named := flag.Lookup("rapid.seed").Value.String(); named != "0" {
+func TestTwoYears(t *testing.T) { playSeeds(t, fixedSeeds, simulate) }
+
+// playSeeds plays fixed seeds, or the one that -rapid.seed names. MySQL takes only the first.
+func playSeeds(t *testing.T, seeds []string, play func(*testing.T, string, func(testing.TB) string)) {
+	named := flag.Lookup("rapid.seed").Value.String()
+	defer setSeed(t, named)
+	if named != "0" {
 		seeds = []string{named}
 	}
 	for _, seed := range seeds {
-		t.Run("sqlite/"+seed, func(t *testing.T) { simulate(t, seed, dbtest.SQLiteAddress) })
+		setSeed(t, seed)
+		t.Run("sqlite/"+seed, func(t *testing.T) { play(t, seed, dbtest.SQLiteAddress) })
 	}
 	if os.Getenv("GONGDI_TEST_MYSQL") != "" {
-		t.Run("mysql/"+seeds[0], func(t *testing.T) { simulate(t, seeds[0], dbtest.ServerAddress) })
+		setSeed(t, seeds[0])
+		t.Run("mysql/"+seeds[0], func(t *testing.T) { play(t, seeds[0], dbtest.ServerAddress) })
+	}
+}
+
+// reportGap fails the run of a fixed seed that has missed something. For another seed it only logs that.
+func reportGap(t *testing.T, fixed []string, seed, format, name string) {
+	if slices.Contains(fixed, seed) {
+		t.Errorf(format, name)
+	} else {
+		t.Logf(format, name)
 	}
 }
 
@@ -157,8 +174,6 @@ func openWorld(run *rapid.T, t *testing.T, newDatabase func(testing.TB) string, 
 }
 
 func simulate(t *testing.T, seed string, newDatabase func(testing.TB) string) {
-	defer setSeed(t, flag.Lookup("rapid.seed").Value.String())
-	setSeed(t, seed)
 	steps := 0
 	var met *coverage
 	names := slices.AppendSeq(slices.Collect(maps.Keys(actions)), maps.Keys(moneyActions))
@@ -209,16 +224,12 @@ func simulate(t *testing.T, seed string, newDatabase func(testing.TB) string) {
 	t.Logf("waiting answers: %v", met.answered)
 	t.Logf("predicted refusals: %v", met.refused)
 	t.Logf("%d of %d writing operations succeeded", met.countCalled(), len(met.operations))
-	reportGap := t.Logf
-	if slices.Contains(fixedSeeds, seed) {
-		reportGap = t.Errorf
-	}
 	for _, name := range met.listUnmetCases() {
-		reportGap("no waiting answer met the case %q", name)
+		reportGap(t, fixedSeeds, seed, "no waiting answer met the case %q", name)
 	}
 	for _, name := range names {
 		if met.happened[name] == 0 {
-			reportGap("%q never succeeded", name)
+			reportGap(t, fixedSeeds, seed, "%q never succeeded", name)
 		}
 	}
 }

@@ -28,7 +28,7 @@ func (c *coverage) listUnmetCases() []string {
 	return slices.DeleteFunc(slices.Clone(answerCases), func(name string) bool { return c.answered[name] > 0 })
 }
 
-func (w *world) meet(p *poll, event string) { w.answered[p.phase+": "+event]++ }
+func (w *world) meet(p *vote, event string) { w.answered[p.phase+": "+event]++ }
 func (w *world) drawChoice() string         { return []string{"agree", "agree", "oppose"}[w.draw(3)] }
 
 func (w *world) wait(d time.Duration) {
@@ -36,13 +36,17 @@ func (w *world) wait(d time.Duration) {
 	w.elapsed += d
 }
 
-func (w *world) openPoll(e *estate) *poll {
-	p := &poll{vote: &vote{estate: e, kind: "willingness"}, phase: "open"}
-	// Applicants' numbers are not the listed ones. Over many polls such wrong tries would end matching at a home,
-	// which the model does not know.
+// clearBindingTries: applicants' numbers are not the listed ones. Over many polls such wrong tries would end matching
+// at a home, which the model does not know.
+func (w *world) clearBindingTries() {
 	w.check(store.Tx(w.t.Context(), w.app.DB, func(tx *gorm.DB) error { return tx.Exec("DELETE FROM binding_tries").Error }))
-	p.closesAt = w.app.Now().Add(pollPhase)
-	w.openVote(p.vote, object{"door_list": true, "count_until": p.closesAt.Add(pollPhase)})
+}
+
+func (w *world) openPoll(e *estate) *vote {
+	w.clearBindingTries()
+	p := &vote{estate: e, kind: "willingness", closesAt: w.app.Now().Add(pollPhase)}
+	p.countUntil = p.closesAt.Add(pollPhase)
+	w.openVote(p, object{"door_list": true})
 	return p
 }
 
@@ -53,15 +57,14 @@ func (w *world) playPoll() bool {
 	w.playMoves(p, 24, w.arrive, w.arrive, w.arrive, w.changeAnswer, w.decideAnswer, w.decideAnswer, w.verifyApplicant,
 		w.endRequest, w.typeOver, w.retractAccepted, w.castOverAccepted)
 	w.wait(pollPhase)
-	p.phase = "closed"
+	w.followClock()
 	w.playMoves(p, 6, w.changeAnswer, w.decideAnswer, w.decideAnswer, w.decideAnswer, w.verifyApplicant, w.endRequest,
 		w.retractAccepted)
 	if w.draw(2) == 0 {
-		w.seal(p.vote)
+		w.seal(p)
 	} else {
 		w.passCounting(p)
 	}
-	p.phase = "sealed"
 	w.checkPoll(p)
 	w.playMoves(p, 2, w.decideAnswer)
 	return true
@@ -69,7 +72,7 @@ func (w *world) playPoll() bool {
 
 // passCounting lets the clock's two jobs find that counting has ended, in either order. If they postpone the result,
 // the clerk decides more answers and seals.
-func (w *world) passCounting(p *poll) {
+func (w *world) passCounting(p *vote) {
 	w.wait(pollPhase)
 	jobs := []func(context.Context) error{w.app.Voting.SealDue, w.app.Waiting.EndOverdue}
 	event := "postponed, seal first"
@@ -80,21 +83,21 @@ func (w *world) passCounting(p *poll) {
 	for _, run := range jobs {
 		w.check(run(w.t.Context()))
 	}
-	if !p.hasUncounted() {
-		w.noteSeal(p.vote)
+	w.followClock()
+	if !isRunning(p) {
 		return
 	}
 	w.meet(p, event)
 	w.checkPoll(p)
 	w.playMoves(p, 2, w.decideAnswer)
-	w.seal(p.vote)
+	w.seal(p)
 }
 
 // checkNoAnswerIsLost holds that every acknowledged answer is counted or waits, unless a person's recorded act, the
 // end of its request or the seal has ended it. It first runs the job that ends overdue answers.
-func (w *world) checkNoAnswerIsLost(p *poll) {
+func (w *world) checkNoAnswerIsLost(p *vote) {
 	w.check(w.app.Waiting.EndOverdue(w.t.Context()))
-	const query = `SELECT w.state, w.decided_by <> '' AS is_decided, m.stage = 'sealed' AS is_sealed,
+	const query = `SELECT w.state, w.decided_by <> '' AS is_decided, m.stage <> 'published' AS is_sealed,
 b.status IN ('rejected', 'ended') AS has_request_ended,
 EXISTS (SELECT 1 FROM audit_log l WHERE l.object_id = w.binding_id AND l.action LIKE '%_answer') AS is_logged,
 EXISTS (SELECT 1 FROM ballots x WHERE x.motion_id = m.id AND (x.id = w.entry_id OR x.resident_id = w.resident_id))
@@ -120,37 +123,39 @@ WHERE m.id = ?`
 	}
 }
 
-func (w *world) playMoves(p *poll, n int, moves ...func(*poll)) {
+func (w *world) playMoves(p *vote, n int, moves ...func(*vote)) {
 	for range n {
 		w.wait(time.Second)
 		moves[w.draw(len(moves))](p)
-		w.checkPoll(p)
+		w.checkVote(p)
 	}
 }
 
-// arrive has a tenant, a stranger or a listed owner ask for a home without any proof, and answer.
-func (w *world) arrive(p *poll) {
+// arrive has a tenant, a stranger, or an owner of today or of the roll ask for a home without any proof, and answer.
+func (w *world) arrive(p *vote) {
 	h := pick(w, w.livingHomes(p.estate), (*home).isLiving)
+	owners := slices.Concat(h.owners, p.roll[h].owners)
 	a := &applicant{account: &account{home: h, role: "owner"}, hasNumber: w.draw(2) == 0}
 	if kind := w.draw(6); kind == 0 {
 		a.role = "tenant"
 	} else if kind > 1 {
-		a.person = h.owners[w.draw(len(h.owners))]
+		a.person = owners[w.draw(len(owners))]
 	}
 	w.apply(p, a)
 }
 
 // apply has an applicant ask for her home, under her listed name if she has one, and answer.
-func (w *world) apply(p *poll, a *applicant) {
+func (w *world) apply(p *vote, a *applicant) {
 	stranger := w.newPerson()
 	openID := fmt.Sprint("applicant-", w.next())
 	a.token = w.app.Resident(openID)
 	a.name = cmp.Or(a.person, stranger).name
+	a.phone = stranger.phone
 	a.request = "pending"
 	a.state = "waiting"
 	body := object{"relation": a.role, "name": a.name, "to_answer": true}
 	if a.hasNumber {
-		body["phone_code"] = w.app.Wechat.PhoneCode(openID, stranger.phone)
+		body["phone_code"] = w.app.Wechat.PhoneCode(openID, a.phone)
 	}
 	a.binding = w.requestBinding(a.account, body).text("id")
 	p.applicants = append(p.applicants, a)
@@ -160,17 +165,18 @@ func (w *world) apply(p *poll, a *applicant) {
 	}
 }
 
-func (w *world) sendAnswer(p *poll, a *applicant, choice, event string) {
-	refusal := cmp.Or(refuseIf(p.phase != "open", "motion_not_open"), refuseIf(!a.isWaiting(), "answer_decided"))
+func (w *world) sendAnswer(p *vote, a *applicant, choice, event string) {
+	refusal := cmp.Or(refuseIf(!isOpen(p), "motion_not_open"), refuseIf(!a.isWaiting(), "answer_decided"))
 	if w.expect(refusal, w.try(a.token, "PUT /me/bindings/"+a.binding+"/answer", object{"motion_id": p.id, "choice": choice})) {
 		a.choice = choice
 		a.day = w.today()
+		a.answeredAt = w.app.Now()
 		w.meet(p, event)
 	}
 }
 
 // changeAnswer gives the other choice, sometimes after a new request, which the answer survives.
-func (w *world) changeAnswer(p *poll) {
+func (w *world) changeAnswer(p *vote) {
 	a := pick(w, p.applicants, (*applicant).isPending)
 	if a == nil {
 		return
@@ -183,27 +189,34 @@ func (w *world) changeAnswer(p *poll) {
 	w.sendAnswer(p, a, map[string]string{"agree": "oppose", "oppose": "agree"}[a.choice], "changed")
 }
 
-func (w *world) decideAnswer(p *poll) {
+func (w *world) decideAnswer(p *vote) {
 	if a := pick(w, p.applicants, (*applicant).isWaiting); a != nil {
-		w.decideRow(p, a, []string{"accept", "accept", "accept", "refuse"}[w.draw(4)])
+		w.decideRow(p, a, w.drawVerb())
 	}
 }
 
+func (w *world) drawVerb() string { return []string{"accept", "accept", "accept", "refuse"}[w.draw(4)] }
+
 // decideRow accepts or refuses a row, and clicks twice.
-func (w *world) decideRow(p *poll, a *applicant, verb string) {
+func (w *world) decideRow(p *vote, a *applicant, verb string) {
 	obstacle := ""
 	switch {
-	case p.phase == "sealed":
+	case !isRunning(p):
 		obstacle = "too_late"
 	case verb == "refuse":
 		a.state = "refused"
-	case p.hasAnswer(a.home):
+	case p.isOffRoll(a):
+		obstacle = "not_on_roll"
+		if slices.Contains(a.home.owners, a.person) {
+			w.reach("a buyer's waiting answer cannot be accepted")
+		}
+	case p.hasAnswer(a):
 		obstacle = "home_has_answered"
 	default:
 		a.wasFlagged = p.groupOf(a, w.accounts) != "ticked"
 		a.state = "accepted"
-		a.paper = w.addAct(&act{kind: "ballot", home: a.home, vote: p.vote, day: a.day, isOfTenant: a.role == "tenant"})
-		p.roll[a.home].addBallot(a.paper, a.choice)
+		a.wasMatched = p.nameMatches(a)
+		a.paper = w.addBallot(&act{home: a.home, vote: p, day: a.day, applicant: a.account, choice: a.choice})
 	}
 	outcome := cmp.Or(obstacle, a.state)
 	for range 2 {
@@ -214,10 +227,10 @@ func (w *world) decideRow(p *poll, a *applicant, verb string) {
 }
 
 // verifyApplicant has a clerk pass a tenant, or an owner give her six digits.
-func (w *world) verifyApplicant(p *poll) {
+func (w *world) verifyApplicant(p *vote) {
 	a := pick(w, p.applicants, func(a *applicant) bool {
-		canPass := a.role == "tenant" || a.nameMatches()
-		return a.isPending() && canPass
+		canPass := a.role == "tenant" || slices.Contains(a.home.owners, a.person) && !a.person.dead
+		return a.isPending() && canPass && p.takesOwn(a)
 	})
 	if a == nil {
 		return
@@ -228,17 +241,21 @@ func (w *world) verifyApplicant(p *poll) {
 		a.binding = w.claim(a.account).text("id")
 		a.beganAnew = a.state == "refused"
 	}
+	w.noteVerified(p, a)
+}
+
+func (w *world) noteVerified(p *vote, a *applicant) {
 	a.request = "verified"
 	w.accounts = append(w.accounts, a.account)
-	if line := p.roll[a.home]; a.isWaiting() && p.phase == "open" && !line.outranks(a.account) {
+	if p.becomesOwn(a) {
 		a.state = "own"
-		line.addBallot(w.addAct(&act{kind: "ballot", home: a.home, vote: p.vote, by: a.account}), a.choice)
+		w.addBallot(&act{home: a.home, vote: p, by: a.account, choice: a.choice})
 	}
 	w.meet(p, "verified, "+a.state)
 }
 
 // endRequest refuses or withdraws a request. An answer that was accepted stays.
-func (w *world) endRequest(p *poll) {
+func (w *world) endRequest(p *vote) {
 	a := pick(w, p.applicants, (*applicant).isPending)
 	if a == nil {
 		return
@@ -255,37 +272,35 @@ func (w *world) endRequest(p *poll) {
 	}
 }
 
-func (w *world) typeOver(p *poll) {
+func (w *world) typeOver(p *vote) {
 	if a := pick(w, p.applicants, p.isCounted); a != nil {
-		w.enterPaper(p.vote, a.home, w.drawChoice(), w.today())
-		a.paper.isGone = true
-		a.isOverridden = true
+		w.enterPaper(p, a.home, w.drawChoice(), w.today())
 		w.meet(p, "typed over")
 	}
 }
 
 // retractAccepted: only another account than the accepting one takes an answer back.
-func (w *world) retractAccepted(p *poll) {
-	if a := pick(w, p.applicants, p.isCounted); a != nil {
+func (w *world) retractAccepted(p *vote) {
+	a := pick(w, p.applicants, func(a *applicant) bool { return p.isCounted(a) && a.paper.line.pending == nil })
+	if a != nil {
 		request := "POST /staff/motions/" + p.id + "/ballots/" + p.roll[a.home].voter + "/retraction"
 		body := object{"reason": "不是这户答的"}
 		w.expect("own_entry", w.try(w.clerk(p.estate), request, body))
 		w.must(w.second, request, body)
 		a.paper.strike()
-		a.isOverridden = true
 		w.meet(p, "taken back")
 	}
 }
 
-func (w *world) castOverAccepted(p *poll) {
+func (w *world) castOverAccepted(p *vote) {
 	a := pick(w, p.applicants, func(a *applicant) bool { return p.isCounted(a) && isAlive(a.home.owners[0]) })
-	if a != nil && w.castFor(w.bindOwner(a.home, a.home.owners[0]), p.vote) {
+	if a != nil && w.castFor(w.bindOwner(a.home, a.home.owners[0]), p) {
 		w.meet(p, "replaced by a phone")
 	}
 }
 
 // checkPoll compares the turnout, the counts of answers, the clerk's list and every applicant's phone.
-func (w *world) checkPoll(p *poll) {
+func (w *world) checkPoll(p *vote) {
 	w.checkNoAnswerIsLost(p)
 	shown := w.get(w.street, "/staff/motions/"+p.id)
 	tally := w.get(w.street, "/staff/motions/"+p.id+"/tally")
@@ -293,7 +308,7 @@ func (w *world) checkPoll(p *poll) {
 	w.expectFigures(tally.child("participating"), map[string]int{"heads": heads}, p.id)
 	w.expectFigures(shown.child("phone_answers"), p.countAnswers(), p.id)
 	waiting := filter(p.applicants, (*applicant).isWaiting)
-	if p.phase == "sealed" {
+	if !isRunning(p) {
 		waiting = nil
 		w.expectFigures(tally.child("phone_answers"), p.countAnswers(), p.id)
 	}
@@ -305,9 +320,12 @@ func (w *world) checkPoll(p *poll) {
 		a.row = row.text("id")
 		group := p.groupOf(a, w.accounts)
 		got := fmt.Sprintln(row["property_id"], row["name"], row["relation"], row["group"], row["can_accept"])
-		want := fmt.Sprintln(a.home.id, a.name, a.role, group, !p.hasAnswer(a.home))
+		want := fmt.Sprintln(a.home.id, a.name, a.role, group, !p.hasAnswer(a) && !p.isOffRoll(a))
 		w.require(got == want, "want the row %s: %v", want, row)
 		w.meet(p, group)
+		if group == "ticked" && a.person != nil && a.person.soldOn != "" {
+			w.reach("a seller's waiting answer is ticked")
+		}
 	}
 	for _, a := range p.applicants {
 		own := w.get(a.token, "/me/bindings").by("items", "id")[a.binding]

@@ -101,6 +101,14 @@ func pick[T any](w *world, things []*T, fits func(*T) bool) *T {
 	return things[w.draw(len(things))]
 }
 
+// prefer draws one of the things, mostly one of the best. It returns nil if there are none.
+func prefer[T any](w *world, things []*T, isBest func(*T) bool) *T {
+	if best := pick(w, things, isBest); best != nil && w.draw(4) > 0 {
+		return best
+	}
+	return pick(w, things, func(*T) bool { return true })
+}
+
 func filter[T any](things []*T, fits func(*T) bool) []*T {
 	return slices.DeleteFunc(slices.Clone(things), func(thing *T) bool { return !fits(thing) })
 }
@@ -128,11 +136,9 @@ func (w *world) drawPastDay(earliest string) string {
 
 func (w *world) advanceClock() {
 	w.wait([]time.Duration{0, day, longPause}[w.draw(3)] + time.Minute)
-	for _, v := range w.votes {
-		if v.sealed == 0 && w.app.Now().After(v.closesAt) {
-			w.clearDenials(v)
-			w.noteSeal(v)
-		}
+	w.followClock()
+	for _, v := range filter(w.votes, isClosed) {
+		w.seal(v)
 	}
 }
 
@@ -143,7 +149,7 @@ func (w *world) newPerson() *person {
 	for _, digit := range document {
 		sum = (sum + int(digit-'0')) * 2 % 11
 	}
-	return &person{name: string([]rune{[]rune("赵钱孙李周吴郑王")[n/400], letters[n/20%20], letters[n%20]}),
+	return &person{name: string([]rune{[]rune("赵钱孙李周吴郑王冯陈蒋沈韩杨朱秦许何吕张孔曹严魏陶姜谢邹苏潘")[n/400], letters[n/20%20], letters[n%20]}),
 		document: document + "10X98765432"[sum:sum+1], phone: fmt.Sprintf("1990%07d", n)}
 }
 

@@ -1,0 +1,98 @@
+package simulation
+
+import (
+	"fmt"
+	"slices"
+)
+
+// This file is the model of who is on a roll. Like the rest of the model it imports nothing of the program.
+
+// The oddities of an owners' list.
+const (
+	organisation = "one organisation has several homes"
+	commonRooms  = "common rooms name no owner"
+	namedRoom    = "a common room names an owner"
+	copiedNumber = "one ID number is under several names"
+	sharedName   = "one name is on two homes, once without a number"
+	calledTenant = "a newer list calls an owner a tenant"
+)
+
+// oddity is a building whose homes are not simply one head each. Its homes are not among the world's, so no sale or
+// death befalls them.
+type oddity struct {
+	kind     string
+	homes    []*home
+	question string // what only a person knows of it; empty while there is nothing to ask
+	answer   string // yes, no, or empty
+}
+
+func (o *oddity) isUndecided() bool { return o.question != "" && o.answer == "" }
+
+// listHeads groups its homes by head. Until a question is answered, homes stay apart and a room stays a home.
+func (o *oddity) listHeads() [][]*home {
+	isYes := o.answer == "yes"
+	switch {
+	case o.kind == commonRooms, o.question == "common_room" && isYes:
+		return nil
+	case o.kind == organisation, o.question == "same_owner" && isYes:
+		return [][]*home{o.homes}
+	}
+	return slices.Collect(slices.Chunk(o.homes, 1))
+}
+
+func listIDs(homes []*home) (ids []string) {
+	for _, h := range homes {
+		ids = append(ids, h.id)
+	}
+	slices.Sort(ids)
+	return ids
+}
+
+// listQuestions returns what keeps a vote from its publication. A poll asks nothing.
+func (v *vote) listQuestions() (questions []string) {
+	for _, o := range filter(v.estate.oddities, (*oddity).isUndecided) {
+		if !v.isPoll() {
+			questions = append(questions, fmt.Sprint(o.question, listIDs(o.homes)))
+		}
+	}
+	slices.Sort(questions)
+	return questions
+}
+
+// drawRoll gives a vote one line for each head.
+func (v *vote) drawRoll(plain []*home) {
+	heads := slices.Collect(slices.Chunk(plain, 1))
+	for _, o := range v.estate.oddities {
+		heads = append(heads, o.listHeads()...)
+	}
+	v.roll = map[*home]*rollLine{}
+	for _, homes := range heads {
+		line := &rollLine{}
+		for _, h := range homes {
+			h.rolls++
+			line.area += h.area
+			line.owners = append(line.owners, h.owners...)
+			v.roll[h] = line
+			v.homes = append(v.homes, h)
+		}
+	}
+}
+
+// listLines returns each head once.
+func (v *vote) listLines() (lines []*rollLine) {
+	for _, h := range v.homes {
+		if !slices.Contains(lines, v.roll[h]) {
+			lines = append(lines, v.roll[h])
+		}
+	}
+	return lines
+}
+
+func (v *vote) listCounted() (ballots []*act) {
+	for _, line := range v.listLines() {
+		if b := line.standing(); b != nil {
+			ballots = append(ballots, b)
+		}
+	}
+	return ballots
+}

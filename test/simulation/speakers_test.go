@@ -1,0 +1,123 @@
+package simulation
+
+import (
+	"slices"
+	"time"
+)
+
+// typedNumber is an owner's number that a clerk typed for a stranger's account.
+type typedNumber struct {
+	account       *account
+	phone, former string
+	at            time.Time
+}
+
+// enterProxy registers a power of attorney on paper, for one vote or for all. A present or former owner has signed it,
+// by preference one who is not on the roll. The agent then tries to cast.
+func (w *world) enterProxy(v *vote) {
+	w.focus = prefer(w, w.homes, func(h *home) bool { return len(h.formerOwners) > 0 })
+	h := w.focus
+	signers := filter(h.listEverOwners(), func(p *person) bool { return !p.dead && !p.neverOwned })
+	signer := prefer(w, signers, func(p *person) bool { return !v.roll[h].belongsTo(p) })
+	if signer == nil {
+		return
+	}
+	agent, openID := w.newAccount(h, "agent", nil)
+	agent.principal = &account{home: h, role: "owner", person: signer}
+	agent.isByPaper = true
+	named := w.newPerson()
+	// Asking for a home is how an account confirms its number.
+	w.requestBinding(agent, object{"relation": "family", "name": named.name,
+		"phone_code": w.app.Wechat.PhoneCode(openID, named.phone)})
+	clerk := w.clerk(h.estate)
+	body := object{"voter_id": v.roll[h].voter, "principal": signer.name, "agent": named.name, "agent_phone": named.phone,
+		"scope": "代为投票", "until": v.closesAt.Add(day), "file_ids": w.uploadPaper(clerk)}
+	reach := "for all votes"
+	if w.draw(2) == 0 {
+		reach = "for this vote"
+		agent.vote = v
+		body["motion_id"] = v.id
+	}
+	w.must(w.second, "POST /staff/grants/"+w.must(clerk, "POST /staff/grants", body).text("id")+"/approve", nil)
+	if agent.mayCast(v) {
+		w.castFor(agent, v)
+		return
+	}
+	w.refuseCasting(agent, v)
+	if slices.Contains(h.owners, signer) {
+		w.reach("the agent of a buyer's proxy " + reach + " cannot cast")
+	}
+}
+
+// mayGetNumber reports whether the model lets a clerk type an owner's number: she is alive and not bound, and none has
+// been typed for her.
+func (w *world) mayGetNumber(h *home, p *person) bool {
+	isBound := slices.ContainsFunc(w.accounts, func(a *account) bool { return a.person == p && a.isVerified() })
+	return slices.Contains(h.owners, p) && !p.dead && !p.hasTypedNumber && !isBound
+}
+
+// typeNumber lists a number that a pending request has confirmed, which verifies that request.
+func (w *world) typeNumber(a *account, phone string) {
+	typed := w.must(w.clerk(a.home.estate), "POST /staff/properties/"+a.home.id+"/owner-phone",
+		object{"phone": phone, "owner_id": w.ownerID(a.home, a.person), "replace": true})
+	w.require(typed.object["verified"] == true, "the number did not verify %+v: %s", a, typed)
+	a.person.phone = phone
+	a.person.hasTypedNumber = true
+}
+
+// typeWrongNumber gives an owner a stranger's number. The stranger is verified as her, and casts.
+func (w *world) typeWrongNumber(v *vote) {
+	h := w.pickHome()
+	p := pick(w, h.owners, func(p *person) bool { return w.mayGetNumber(h, p) })
+	if p == nil || h.typed != nil {
+		return
+	}
+	a, openID := w.newAccount(h, "owner", p)
+	h.typed = &typedNumber{account: a, phone: w.newPerson().phone, former: p.phone, at: w.app.Now()}
+	a.binding = w.requestBinding(a, object{"relation": "owner", "name": p.name,
+		"phone_code": w.app.Wechat.PhoneCode(openID, h.typed.phone)}).text("id")
+	w.typeNumber(a, h.typed.phone)
+	if a.mayCast(v) {
+		w.castFor(a, v)
+	}
+}
+
+// takeNumberBack ends, within the typist's day, the binding that a wrong number made. Its ballots become doubts.
+func (w *world) takeNumberBack(v *vote) {
+	h := pick(w, w.homes, func(h *home) bool {
+		return h.typed != nil && h.typed.account.isVerified() && w.app.Now().Sub(h.typed.at) < day
+	})
+	if h == nil {
+		return
+	}
+	w.focus = h
+	a := h.typed.account
+	w.must(w.clerk(h.estate), "POST /staff/properties/"+h.id+"/owner-phone",
+		object{"phone": h.typed.phone, "owner_id": w.ownerID(h, a.person), "take_back": true})
+	a.person.phone = h.typed.former
+	a.ended = true
+	a.isImpostor = true
+	if b := v.roll[h].standing(); isOpen(v) && b != nil && b.by == a {
+		w.refuseCasting(a, v)
+		w.reach("an account whose number is taken back cannot cast again")
+	}
+}
+
+// verifyByNumber types the number of an owner whose answer waits, by preference one who has signed a paper since.
+func (w *world) verifyByNumber(v *vote) {
+	hasSignedOtherwise := func(a *applicant) bool {
+		paper := v.roll[a.home].standing()
+		return paper.isOfOwner() && paper.sender() == nil && paper.at.After(a.answeredAt) && paper.choice != a.choice
+	}
+	a := prefer(w, filter(v.applicants, func(a *applicant) bool {
+		return a.isPending() && a.isWaiting() && a.hasNumber && w.mayGetNumber(a.home, a.person) && v.takesOwn(a)
+	}), hasSignedOtherwise)
+	if a == nil {
+		return
+	}
+	if isOpen(v) && hasSignedOtherwise(a) {
+		w.reach("an owner's number is typed after she answered by phone and signed otherwise")
+	}
+	w.typeNumber(a.account, a.phone)
+	w.noteVerified(v, a)
+}
