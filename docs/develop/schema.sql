@@ -205,6 +205,7 @@ CREATE TABLE ballots (
   early_receipt_id VARCHAR(26) NOT NULL DEFAULT '',
   mac VARCHAR(64) NOT NULL DEFAULT '',
   marks TEXT,
+  outranks BOOLEAN NOT NULL DEFAULT FALSE,
   PRIMARY KEY (motion_id, voter_id, version)
 );
 CREATE INDEX ballots_grant ON ballots (grant_id);
@@ -2040,6 +2041,22 @@ CREATE TABLE publicity_terms (
   least_days INT NOT NULL
 );
 
+CREATE TABLE purchases (
+  owner_id CHAR(26) NOT NULL PRIMARY KEY,
+  bought_at DATETIME(3) NOT NULL
+);
+
+CREATE TABLE questioned_owners (
+  owner_id CHAR(26) NOT NULL,
+  row_digest VARCHAR(100) NOT NULL,
+  property_id CHAR(26) NOT NULL,
+  import_id CHAR(26) NOT NULL,
+  reopened TEXT NOT NULL,
+  is_confirmed BOOLEAN NOT NULL,
+  PRIMARY KEY (owner_id, row_digest)
+);
+CREATE INDEX questioned_owners_property ON questioned_owners (property_id);
+
 CREATE TABLE record_corrections (
   id CHAR(26) NOT NULL PRIMARY KEY,
   kind VARCHAR(24) NOT NULL,
@@ -2051,6 +2068,25 @@ CREATE TABLE record_corrections (
 );
 CREATE INDEX record_corrections_parent ON record_corrections (parent_id);
 CREATE INDEX record_corrections_record ON record_corrections (record_id);
+
+CREATE TABLE replaced_responses (
+  id CHAR(26) NOT NULL PRIMARY KEY,
+  survey_id CHAR(26) NOT NULL,
+  property_id CHAR(26) NOT NULL,
+  response_id CHAR(26) NOT NULL,
+  resident_id VARCHAR(26) NOT NULL,
+  relation VARCHAR(12) NOT NULL,
+  channel VARCHAR(16) NOT NULL,
+  answers MEDIUMTEXT NOT NULL,
+  sealed MEDIUMTEXT NOT NULL,
+  version INT NOT NULL,
+  late BOOLEAN NOT NULL,
+  entered_by VARCHAR(26) NOT NULL,
+  answered_at DATETIME(3) NOT NULL,
+  scan_ids TEXT NOT NULL
+);
+CREATE INDEX replaced_responses_home ON replaced_responses (survey_id, property_id);
+CREATE INDEX replaced_responses_resident ON replaced_responses (resident_id);
 
 CREATE TABLE representations (
   id CHAR(26) NOT NULL PRIMARY KEY,
@@ -2156,7 +2192,29 @@ CREATE TABLE results (
   sealed_text MEDIUMTEXT NOT NULL,
   signature VARCHAR(200) NOT NULL,
   key_name VARCHAR(32) NOT NULL,
-  public_key VARCHAR(2000) NOT NULL
+  public_key VARCHAR(2000) NOT NULL,
+  irregularities TEXT
+);
+
+CREATE TABLE roll_answers (
+  property_id CHAR(26) NOT NULL,
+  number INT NOT NULL,
+  kind VARCHAR(16) NOT NULL,
+  yes BOOLEAN NOT NULL,
+  owner_ids TEXT NOT NULL,
+  use_before VARCHAR(16) NOT NULL,
+  change_id VARCHAR(26) NOT NULL,
+  staff_id VARCHAR(26) NOT NULL,
+  at DATETIME(3) NOT NULL,
+  PRIMARY KEY (property_id, number)
+);
+
+CREATE TABLE roll_bases (
+  motion_id CHAR(26) NOT NULL,
+  last_answer INT NOT NULL,
+  joined INT NOT NULL,
+  left_out INT NOT NULL,
+  PRIMARY KEY (motion_id)
 );
 
 CREATE TABLE roll_corrections (
