@@ -195,6 +195,8 @@ schemas:
     number_can_verify: 名册登记了微信为本账号验证的手机号，申请就会通过
     confirmed_phone_masked: 待核实时，微信为本账号验证的手机号，隐去部分数字
     no_documents: 这个小区的名册里没有任何证件号码，填后六位不可能对上
+    sold: 申请人已把这一户卖掉，不必再核实身份
+    paper_votes: 仍由卖房人参加、但只能填纸票的表决
     to_answer: 只为作答而申请，没有请社区核实身份
     verify_for: 现在为何需要核实身份：vote 业主表决，lift 加装电梯，collection 筹资
     unanswered: 待核实的申请可以回答而尚未回答的意愿征询和问卷
@@ -353,7 +355,9 @@ schemas:
     scheme: 所表决的方案，列表中不返回
     survey: 随票填写的问卷，列表中不返回
     superseded_by: 取代本次结果的后一次意愿征询
-    why_not: 业主没有表决权的原因
+    why_not: 业主或代理人没有表决权的原因
+    why_not_as: why_not 针对的身份：owner 业主，agent 代理人
+    postponed: 计票期满时还有没办完的事，结果已经推迟
   Annulment:
     by: court 法院，government 政府
     document: 撤销文书

@@ -1,6 +1,7 @@
 package voting_test
 
 import (
+	"reflect"
 	"sync"
 	"testing"
 
@@ -24,7 +25,7 @@ func TestSealingTwiceIsSealingOnce(t *testing.T) {
 		o.Must(err)
 		_, err = o.Seal(o.Ctx, Street, b.Motion.ID, "x")
 		o.Refuses(err, motion.ErrClosed, "")
-		if again := b.Result(); again != first {
+		if again := b.Result(); !reflect.DeepEqual(again, first) {
 			t.Errorf("first %+v, again %+v", first, again)
 		}
 	})

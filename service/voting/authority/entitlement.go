@@ -51,7 +51,7 @@ var ErrBoughtLater = fault.New(fault.Forbidden, "not_your_ballot", boughtLater)
 
 // ErrGrantOffRoll is returned to an agent whose principal is not an owner on the voter roll, such as a later buyer.
 var ErrGrantOffRoll = fault.New(fault.Forbidden, "not_your_ballot",
-	"这套房的产权人有变动，委托您的人不在这次表决的名册上，本次不能代投")
+	"这户的产权人有变动，委托您的人不在这次表决的名册上，本次不能代投")
 
 const boughtLater = "这次表决的名册在您成为产权人之前已经公布，本次仍由名册上的原产权人参加；以后的表决由您参加"
 

@@ -91,7 +91,7 @@ func (p *correctionPlan) newNotice(headline, propertyID string, before *formerSa
 	at := slices.IndexFunc(p.changes, func(c model.HomeChange) bool { return c.PropertyID == propertyID })
 	text := fmt.Sprintf("%s\n%s，%s。", headline, p.changes[at].Label, p.motion.Masked().Title)
 	if before.hadVoted[propertyID] && p.changesVoter(propertyID) {
-		text += "这套房原来投的票不再计入。"
+		text += "这户原来投的票不再计入。"
 	}
 	return messages.Notification{Kind: "roll_correction", AboutType: "motion", AboutID: p.motion.ID,
 		Text: text + "有疑问请联系社区。", PushText: headline}

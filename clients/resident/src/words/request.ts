@@ -44,7 +44,7 @@ export function sayWays(binding: Binding): string {
 export const sayPaperVote = (vote: Concern): string => `${vote.title}，${sayDate(vote)}`
 
 function saySold({ paper_votes: votes = [] }: Binding): { head: string; line: string; button: string } {
-  if (!votes.length) return { head: '名册上，这套房换了房主', line: '', button: '看一看' }
+  if (!votes.length) return { head: '名册上，这户换了房主', line: '', button: '看一看' }
   return { head: '这次仍由您投，请填纸票', line: votes.map(sayPaperVote).join('；'), button: '看怎么投' }
 }
 
