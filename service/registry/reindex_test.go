@@ -26,7 +26,8 @@ func (o *office) wantBinding(want model.BindingStatus, label, name, lastSix stri
 
 func (o *office) drawOwnersRoll() *roll.Roll {
 	o.t.Helper()
-	motion := &model.Motion{ID: "vote", Kind: model.Special, ScopeType: model.ScopeEstate, ScopeID: o.text("SELECT id FROM estates")}
+	estate := o.text("SELECT id FROM estates")
+	motion := &model.Motion{ID: "vote", Kind: model.Special, ScopeType: model.ScopeEstate, ScopeID: estate, EstateID: estate}
 	drawn, err := roll.BuildFromRegistry(o.db.Read(o.ctx), o.Vault, motion)
 	o.must(err)
 	return drawn

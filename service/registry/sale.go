@@ -158,7 +158,7 @@ LEFT JOIN bindings b ON b.property_id = o.property_id AND b.owner_id IN (o.id, '
 AND b.relation = 'owner' AND (b.representation_id = '' OR b.until_at IS NULL AND EXISTS (
   SELECT 1 FROM representations r WHERE r.id = b.representation_id AND r.basis = 'heir'))
 WHERE o.id IN ? AND (
-  EXISTS (SELECT 1 FROM roll_properties p CROSS JOIN motions m ON m.id = p.motion_id WHERE p.property_id = o.property_id
+  EXISTS (SELECT 1 FROM roll_properties p LEFT JOIN motions m ON m.id = p.motion_id WHERE p.property_id = o.property_id
   AND (INSTR(p.owner_ids, o.id) > 0 OR m.stage = 'published'))
   OR EXISTS (SELECT 1 FROM former_owners h WHERE h.property_id = o.property_id AND INSTR(h.heir_ids, o.id) > 0))
 GROUP BY o.id, b.resident_id, o.property_id, o.name`

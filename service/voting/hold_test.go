@@ -128,8 +128,10 @@ func TestAVoteThatClosedDuringAnOutageCanBeExtended(t *testing.T) {
 		}
 		b.Cast("1-1-3", vote.Agree)
 		b.Cast("1-1-4", vote.Agree)
+		b.WantMatters("receipt_missing 1")
+		b.Enter("1-1-5", vote.Agree) // voting is open again, so it needs no line
 		o.RunUntil(m.CountUntil)
-		if tally := b.Finish(); tally.Result.Outcome != vote.Passed || tally.Totals.Agree.Heads != 4 {
+		if tally := b.Finish(); tally.Result.Outcome != vote.Passed || tally.Totals.Agree.Heads != 5 {
 			t.Errorf("%+v", tally.Totals)
 		}
 		b.ReadBundle()

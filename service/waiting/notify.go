@@ -10,6 +10,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/roster"
+	"gongdi/service/registry"
 	"gongdi/service/support/messages"
 )
 
@@ -48,7 +49,7 @@ type standingAnswer struct {
 }
 
 const (
-	authorsBinding = `bindings x WHERE x.resident_id = @author AND x.property_id = @home AND x.status = 'verified'`
+	authorsBinding = registry.ActiveBindingsNow + " x WHERE x.resident_id = @author AND x.property_id = @home"
 	standingBallot = `SELECT b.relation, b.resident_id, b.proof = 'paper' AS is_paper, b.channel = 'proxy' AS is_proxy,
 b.signed_on, b.cast_at AS recorded_at, x.relation AS author_relation FROM roll_voters v CROSS JOIN ballots b
 CROSS JOIN ` + authorsBinding + ` AND v.motion_id = @motion AND v.id = @voter AND b.motion_id = v.motion_id
@@ -68,7 +69,7 @@ func (s *Service) readStanding(db *gorm.DB, a *answer) (*standingAnswer, error) 
 	}
 	var found []*standingAnswer
 	values := map[string]any{"author": a.ResidentID, "home": a.PropertyID, "motion": a.MotionID, "voter": a.VoterID,
-		"survey": a.SurveyID}
+		"survey": a.SurveyID, "now": s.Now()}
 	if err := db.Raw(query, values).Scan(&found).Error; err != nil {
 		return nil, fmt.Errorf("read what counts instead of waiting answer %s: %w", a.ID, err)
 	}

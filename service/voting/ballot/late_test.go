@@ -67,7 +67,7 @@ func TestAPaperTypedAfterTheCloseCountsOnlyWithItsLineOfTheReceiptLog(t *testing
 		if got := sealed.Totals; got.Agree.Heads != 1 || got.Oppose.Heads != 1 {
 			t.Errorf("its line struck, counted %+v", got)
 		}
-		if p := sealed.Papers; p.Logged != 7 || p.Counted != 1 || p.TypedLate != 4 || p.LateCounting != 1 {
+		if p := sealed.Papers; p.Logged != 7 || p.Counted != 1 || p.TypedLate != 2 || p.LateCounting != 1 {
 			t.Errorf("%+v", p)
 		}
 		b.WantValidBundle()

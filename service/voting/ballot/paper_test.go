@@ -230,7 +230,7 @@ func TestADoubleCheckedPaperCountsAfterAnotherPersonsWord(t *testing.T) {
 		if standing, err = confirm(Colleague, "1-1-2"); err != nil || standing != vote.Conflict {
 			t.Errorf("it stands %s (%v)", standing, err)
 		}
-		b.WantPaperStatus("1-1-3", vote.Oppose, vote.Unconfirmed, "") // never confirmed
+		b.WantPaperStatus("1-1-3", vote.Oppose, vote.Unconfirmed, "") // confirmed last
 		b.WantPaperStatus("1-1-4", vote.Oppose, vote.Unconfirmed, "") // corrected before it is
 		b.WantPaperStatus("1-1-4", vote.Agree, vote.Unconfirmed, "")
 		o.Time.Set(b.Motion.CountUntil.Add(-Millisecond))
@@ -242,11 +242,13 @@ func TestADoubleCheckedPaperCountsAfterAnotherPersonsWord(t *testing.T) {
 		if standing, err = confirm(Colleague, "1-1-5"); err != nil || standing != vote.Rejected {
 			t.Errorf("it stands %s (%v)", standing, err)
 		}
+		b.WantMatters("paper_unconfirmed 1")
+		b.CheckAllPapers()
 		tally := b.Finish()
-		if got := tally.Totals; got.Agree.Heads != 3 || got.Oppose.Heads != 0 || got.Invalid.Heads != 1 {
+		if got := tally.Totals; got.Agree.Heads != 3 || got.Oppose.Heads != 1 || got.Invalid.Heads != 1 {
 			t.Errorf("counted as %+v", got)
 		}
-		if sealed := b.SealedResult(); sealed.Tally.Unconfirmed != 1 || sealed.Tally.Conflicts != 1 {
+		if sealed := b.SealedResult(); sealed.Tally.Unconfirmed != 0 || sealed.Tally.Conflicts != 1 {
 			t.Errorf("%d unconfirmed, %d conflicts are listed", sealed.Tally.Unconfirmed, sealed.Tally.Conflicts)
 		}
 		_, err = confirm(Colleague, "1-1-3")

@@ -17,6 +17,7 @@ func TestARollHasEachHomeOnceAndAnOwnersHomesTogether(t *testing.T) {
 	homes := []rollHome{home("a", area(8_000), ""), home("b", area(9_000), ""), home("c", area(7_000), ""),
 		home("d", nil, "area_missing")}
 	owners := map[string][]model.Owner{"a": owner("1", "x"), "b": owner("2", "y"), "c": owner("3", "x")}
+	numbersOf := func(id string) []string { return map[string][]string{"a": {"x"}, "b": {"y"}, "c": {"x"}}[id] }
 	for _, c := range []struct {
 		kind   model.MotionKind
 		voters [][]string
@@ -24,7 +25,7 @@ func TestARollHasEachHomeOnceAndAnOwnersHomesTogether(t *testing.T) {
 		{model.Special, [][]string{{"a", "c"}, {"b"}, {"d"}}},
 		{model.Willingness, [][]string{{"a"}, {"b"}, {"c"}, {"d"}}}, // asks households
 	} {
-		r := composeRoll(&model.Motion{ID: "m", Kind: c.kind}, homes, owners)
+		r := composeRoll(&model.Motion{ID: "m", Kind: c.kind}, homes, owners, numbersOf)
 		var got [][]string
 		for _, v := range r.Voters {
 			var own []string
