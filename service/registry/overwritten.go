@@ -7,6 +7,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/vault"
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
 )
@@ -20,8 +21,12 @@ func (h HomeState) findOwner(id string) (Person, bool) {
 }
 
 // DecryptState decrypts and parses a snapshot from a home's change history.
-func (s *Service) DecryptState(sealed string) (h HomeState, _ error) {
-	text, err := s.Vault.Decrypt(PastStateField, sealed)
+func (s *Service) DecryptState(sealed string) (HomeState, error) {
+	return decryptState(s.Vault, sealed)
+}
+
+func decryptState(v *vault.Vault, sealed string) (h HomeState, _ error) {
+	text, err := v.Decrypt(PastStateField, sealed)
 	if err == nil {
 		err = json.Unmarshal([]byte(text), &h)
 	}
@@ -30,6 +35,24 @@ func (s *Service) DecryptState(sealed string) (h HomeState, _ error) {
 	}
 	h.standardizeOwners()
 	return h, nil
+}
+
+// ListPastOwners returns the owners that the history of some homes shows before each change, in no order and with
+// repeats. Unlike OwnerLinks, it includes those who left while no vote was running.
+func ListPastOwners(db *gorm.DB, v *vault.Vault, homeIDs []string) (owners []Person, _ error) {
+	const query = "SELECT before_state FROM property_changes WHERE property_id IN ? AND before_state <> ''"
+	var states []string
+	if err := db.Raw(query, homeIDs).Scan(&states).Error; err != nil {
+		return nil, fmt.Errorf("read the history of %d homes: %w", len(homeIDs), err)
+	}
+	for _, sealed := range states {
+		state, err := decryptState(v, sealed)
+		if err != nil {
+			return nil, err
+		}
+		owners = append(owners, state.Owners...)
+	}
+	return owners, nil
 }
 
 // differsInBoth reports whether p has both a different name and a different ID number from an earlier record of the

@@ -148,6 +148,20 @@ func TestASellersAgentCastsOnlyWhereTheSellerIsOnTheRoll(t *testing.T) {
 	})
 }
 
+func TestTheAgentOfOneWhoSoldBeforeTheVoteCannotCast(t *testing.T) {
+	t.Parallel()
+	eachHouseholds(t, func(t *testing.T, w *households) {
+		w.transfer(0, "", "戊")
+		motion := w.openVote()
+		agent := w.verifiedPhone("paper agent", paperAgentPhone, w.home(1))
+		w.enterGrant(motion, 0, "测试甲", true).Has("not_on_roll")
+		w.cast(agent, motion, 0, "agree").Code(403, "not_your_ballot")
+
+		w.enterGrant(motion, 0, "测试戊", false).Lacks("not_on_roll")
+		w.cast(agent, motion, 0, "agree").Want(200)
+	})
+}
+
 func TestTheAgentOfAnHeirCasts(t *testing.T) {
 	t.Parallel()
 	eachHouseholds(t, func(t *testing.T, w *households) {

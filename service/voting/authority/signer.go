@@ -8,6 +8,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/model"
+	"gongdi/service/registry"
 	"gongdi/service/voting/roll"
 )
 
@@ -94,8 +95,12 @@ func (s *Service) attributeGrant(db *gorm.DB, g *model.Grant, motionID string,
 	if err != nil {
 		return nil, err
 	}
+	signers, err := s.findSigners(db, name, owners, ids)
+	if err != nil {
+		return nil, err
+	}
 	for _, id := range ids {
-		givers := owners.Named(name)
+		givers := signers
 		if len(givers) == 0 {
 			givers = slices.DeleteFunc(owners.Present(), func(o roll.Owner) bool { return o.PropertyID != id })
 		}
@@ -103,6 +108,22 @@ func (s *Service) attributeGrant(db *gorm.DB, g *model.Grant, motionID string,
 			OwnerIDs: strings.Join(givers.IDs(), ",")})
 	}
 	return covered, nil
+}
+
+// findSigners returns those of the homes' owners who have the signed name. If none has, it looks in the homes' history
+// for somebody who sold before the vote.
+func (s *Service) findSigners(db *gorm.DB, name string, owners roll.Owners, homeIDs []string) (roll.Owners, error) {
+	if named := owners.Named(name); len(named) > 0 || name == "" {
+		return named, nil
+	}
+	people, err := registry.ListPastOwners(db, s.Vault, homeIDs)
+	var past roll.Owners
+	for _, p := range people {
+		if owner := (roll.Owner{ID: p.ID, Name: p.Name}); !slices.Contains(past, owner) {
+			past = append(past, owner)
+		}
+	}
+	return past.Named(name), err
 }
 
 const runningVotersOfGrant = `SELECT DISTINCT m.id AS motion_id, m.title, p.voter_id FROM grant_properties gp
