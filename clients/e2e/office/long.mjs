@@ -1,6 +1,7 @@
 // The longest that people may write, in one of each thing: no screen may break by it.
 import { BASE } from '../browser.mjs'
 import { thisYear } from '../dates.mjs'
+import { denyNamesakes } from '../phone/world.mjs'
 import { call } from './staff.mjs'
 
 const WORDS = '关于金沙县鼓场街道一九八六年建成的原供销合作社联合社第二职工宿舍老旧小区改造及配套基础设施提升'
@@ -16,6 +17,7 @@ export async function makeLongest(token) {
   list.append('file', new Blob([['小区,社区,楼栋,单元,楼层,房号,用途,面积,产权人', ...homes].join('\n')]), '名册.csv')
   await fetch(BASE + '/api/v1/staff/roster-imports?accept_valid=true', { method: 'POST', headers: { Authorization: 'Bearer ' + token }, body: list })
   const { id } = (await call(token, 'GET', '/estates?page_size=200')).items.find((e) => e.name === ESTATE)
+  await denyNamesakes(id, token)
   const [unit] = (await call(token, 'GET', `/estates/${id}/units`)).items
   const [home] = (await call(token, 'GET', `/properties?estate_id=${id}`)).items
   const [scope, audience] = [{ type: 'estate', id }, { type: 'estate', id }]

@@ -31,10 +31,10 @@ async function publishVote(estate, terms) {
   return { ...vote, path, voters: (await call(street, 'GET', path + '/voters?page_size=50')).items }
 }
 
-function logBox(vote, sheets) {
+function logBox(vote, sheets, clerk = community, reason) {
   const received_at = new Date(Date.parse(vote.closes_at) - 1)
-  const line = { way: 'box', place: '门厅', collectors: ['甲某', '乙某'], sheets, received_at }
-  return call(community, 'POST', vote.path + '/receipts', line)
+  const line = { way: 'box', place: '门厅', collectors: ['甲某', '乙某'], sheets, received_at, reason }
+  return call(clerk, 'POST', vote.path + '/receipts', line)
 }
 
 async function typePaper(page, voter) {
@@ -136,6 +136,47 @@ test('once the seal has had to wait, only the street logs papers, and owners are
   await click('封存结果')
   await dialog.getByText('按现有票数不能通过').waitFor()
   await send('封存结果')
+})
+
+test('the result says what was joined, written off, logged late and irregular', async () => {
+  const estate = await makeEstate(street, '载明')
+  const joined = { kind: 'same_owner', property_ids: estate.homes.slice(-2).map((home) => home.id), yes: true }
+  await call(street, 'POST', `/estates/${estate.id}/roll-answers`, { answers: [joined] })
+  const vote = await publishVote(estate, { closes_at: inSeconds(5), count_until: inSeconds(10) })
+  await waitUntil(vote.closes_at)
+  const box = await logBox(vote, 9)
+  await waitUntil(vote.count_until)
+  const late = await logBox(vote, 2, street, '落在门卫室')
+  const byAgent = { channel: 'proxy', proxy: { agent: '丙某', matter: vote.title, scope: '代为投票', until: today } }
+  for (const [i, { voter_id }] of vote.voters.slice(0, 10).entries()) {
+    const ballot = `${vote.path}/ballots/${voter_id}`
+    await call(community, 'PUT', ballot, { ...YES, ...(i < 4 && byAgent), receipt_id: i < 8 ? box.id : late.id })
+    await call(street, 'POST', ballot + '/confirm', {})
+  }
+  await call(community, 'POST', vote.path + '/write-offs', { sheets: 1, reason: '认不出是哪一户' })
+
+  const { page, click, send } = await at('street', vote.path)
+  await click('确认属实')
+  await click('封存结果')
+  await send('封存结果')
+  await page.getByText('有一名代理人签了4张委托票').waitFor()
+  await inspect(page, 'matters-result')
+  await click('打印')
+  const sheet = (await download(page, '打印结果公告')).replace(/\s/g, '')
+  const printed = ['封存推迟', '2张纸质票在原定计票期过后才登记', '1张登记过的纸质票没有录入', '代理人签了4张', '同一业主的房屋：共2套']
+  for (const words of printed) assert.ok(sheet.includes(words), words)
+})
+
+test('a vote whose matter nobody can finish is cancelled from the card', async () => {
+  const vote = await publishVote(await makeEstate(street, '取消'), { closes_at: inSeconds(5) })
+  await waitUntil(vote.closes_at)
+  await logBox(vote, 3)
+  const { page, dialog, click, send } = await at('street', vote.path)
+  await click('办不完，取消表决')
+  await fill(dialog, { 取消原因: '票箱遗失' })
+  await send('取消表决')
+  await page.getByText('这次表决已经取消').waitFor()
+  assert.equal(await cardOf(page).count(), 0)
 })
 
 test('an early seal waits until two people have said that none of the printed papers came', async () => {

@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { findViolations } from '../axe.mjs'
 import { BASE } from '../browser.mjs'
-import { ask, bind, makePerson } from '../phone/world.mjs'
+import { ask, bind, denyNamesakes, makePerson } from '../phone/world.mjs'
 import { savePicture } from '../pictures.mjs'
 import { call } from './staff.mjs'
 
@@ -54,6 +54,7 @@ export async function makeEstate(
   const answer = await fetch(BASE + '/api/v1/staff/roster-imports', { method: 'POST', headers, body })
   assert.equal(answer.status, 201, await answer.clone().text())
   const [{ id }] = (await answer.json()).estates
+  await denyNamesakes(id, token)
   const { items: units } = await call(token, 'GET', `/estates/${id}/units`)
   const { items: homes } = await call(token, 'GET', '/properties?estate_id=' + id)
   return { id, name, units, homes }

@@ -1,7 +1,7 @@
 // An estate in which one person owns two homes.
 import assert from 'node:assert/strict'
 import { residentOf, stairwell } from './renewal-world.mjs'
-import { api, ask, newNumber, office } from './world.mjs'
+import { api, ask, denyNamesakes, newNumber, office } from './world.mjs'
 
 const DOCUMENT = 'E19900001'
 
@@ -23,7 +23,8 @@ export async function makeEstate(moreRows = []) {
   )
   const headers = { Authorization: 'Bearer ' + (await office()) }
   const answer = await fetch(api + '/staff/roster-imports', { method: 'POST', headers, body })
-  assert.equal(answer.status, 201, await answer.text())
+  assert.equal(answer.status, 201, await answer.clone().text())
+  await denyNamesakes((await answer.json()).estates[0].id, await office())
   return { name, number, near: await stairwell(name, 0), far: await stairwell(name, 1) }
 }
 

@@ -38,6 +38,14 @@ export async function login(openid) {
   return (await ask('POST', '/auth/wechat', { code })).token
 }
 
+/** denyNamesakes says 都不是同一个人 of an estate whose list repeats a name, so that its owners' votes can be published. */
+export async function denyNamesakes(estateId, token) {
+  const path = `/staff/estates/${estateId}/roll-answers`
+  const { questions } = await ask('GET', path, undefined, token)
+  const answers = questions.filter((q) => q.kind === 'same_owner').map(({ kind, property_ids }) => ({ kind, property_ids, yes: false }))
+  if (answers.length) await ask('POST', path, { answers }, token)
+}
+
 let people = 0
 export const makePerson = () => `journey-${Date.now().toString(36)}-${++people}`
 
