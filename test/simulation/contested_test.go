@@ -151,7 +151,7 @@ func (w *world) holdContest() {
 	anyTime := slices.Concat(papers, w.listAnyTimeMoves(v))
 	w.playContest(v, 20+w.draw(30), slices.Concat(anyTime, w.listOpenMoves(v)))
 	if w.draw(6) > 0 {
-		w.passTime(v, v.closesAt.Sub(w.app.Now())+time.Minute)
+		w.passTime(v, v.closesAt.Sub(w.app.Now()).Round(day)+time.Minute) // the draws must not depend on real time
 		w.playContest(v, 5, anyTime)
 		for range w.draw(3) {
 			w.passTime(v, []time.Duration{4 * day, 9 * week}[w.draw(2)])

@@ -173,7 +173,7 @@ func (w *world) writeOff(v *vote) {
 // printPapers prints one ballot, so that papers are expected.
 func (w *world) printPapers(v *vote) {
 	w.must(w.clerk(v.estate), "POST /staff/sheets/print",
-		object{"motion_ids": []string{v.id}, "voter_ids": []string{v.roll[v.homes[0]].voter}})
+		object{"motion_ids": []string{v.id}, "voter_id": v.roll[v.homes[0]].voter})
 	v.isPrinted = true
 }
 

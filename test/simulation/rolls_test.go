@@ -64,7 +64,7 @@ func (e *estate) findOddity(kind string) *oddity {
 }
 
 func (w *world) importHomes(homes []*home) {
-	imported := w.upload(w.street, "/staff/roster-imports", "list.csv", writeList(homes))
+	imported := w.upload(w.street, "/staff/roster-imports?accept_valid=true", "list.csv", writeList(homes))
 	w.require(imported.isOK(), "%s", imported)
 }
 
