@@ -63,6 +63,26 @@ func (s *Service) ConfirmOwners(tx *gorm.DB, ownerIDs []string) error {
 	return s.endQuestions(tx, "UPDATE questioned_owners SET is_confirmed = 1", "owner_id IN ?", ownerIDs)
 }
 
+// QuestionOwnersAgain undoes ConfirmOwners for a home, and returns the ids of the owners concerned.
+func (s *Service) QuestionOwnersAgain(tx *gorm.DB, propertyID string) (ownerIDs []string, _ error) {
+	const confirmed = " FROM questioned_owners WHERE property_id = ? AND is_confirmed = 1"
+	var questions []model.QuestionedOwner
+	if err := tx.Raw("SELECT *"+confirmed, propertyID).Scan(&questions).Error; err != nil {
+		return nil, fmt.Errorf("read the confirmed owners of home %s: %w", propertyID, err)
+	}
+	if err := tx.Exec("DELETE"+confirmed, propertyID).Error; err != nil {
+		return nil, fmt.Errorf("undo the confirmation of the owners of home %s: %w", propertyID, err)
+	}
+	for _, q := range questions {
+		q.IsConfirmed = false
+		if err := s.QuestionOwner(tx, q); err != nil {
+			return nil, err
+		}
+		ownerIDs = append(ownerIDs, q.OwnerID)
+	}
+	return ownerIDs, nil
+}
+
 // WithdrawQuestions deletes the open questions about owners that an import raised, and restores their bindings.
 func (s *Service) WithdrawQuestions(tx *gorm.DB, importID string) error {
 	return s.endQuestions(tx, "DELETE FROM questioned_owners", "import_id = ?", importID)

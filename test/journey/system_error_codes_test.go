@@ -107,6 +107,10 @@ func TestRefusalsOfAVoteAreAnsweredByTheirCodes(t *testing.T) {
 		if got := s.Get(colleague, staff+"/papers").Want(200); got.Text("items", 0, "relation") != "family" {
 			t.Errorf("%s", got.Raw)
 		}
+		for _, typed := range voters[1:5] {
+			signed, _ := homeOf(typed)
+			s.Post(colleague, staff+"/ballots/"+signed+"/confirm", nil).Want(200)
+		}
 		owner := s.bind("owner", home, "owner")
 		tenant := s.bind("tenant", home, "tenant")
 		ballot := "/ballots/" + voter
@@ -130,6 +134,8 @@ func TestRefusalsOfAVoteAreAnsweredByTheirCodes(t *testing.T) {
 			{"one's own entry", s.clerk, "POST", staff + ballot + "/confirm", nil, 403, "own_entry"},
 			{"a changed entry without a reason", s.clerk, "PUT", staff + ballot, with(map[string]any{"choice": "abstain"}), 422,
 				"reason_required"},
+			{"a seal before the check", s.clerk, "POST", staff + "/close", map[string]any{"reason": "演示"}, 409,
+				"result_not_ready"},
 			{"the check", colleague, "POST", staff + ballot + "/confirm", nil, 200, ""},
 			{"one witness", s.clerk, "POST", staff + ballot + "/conflict",
 				map[string]any{"stands": "paper", "witnesses": []string{"甲某", "甲某"}}, 422, "invalid_request"},

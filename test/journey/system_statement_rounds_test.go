@@ -78,6 +78,7 @@ func (p *countedPhone) playVote(motion string) {
 	p.read("/me/entries/{entry_id}/scans/{file_id}", entry, scan)
 	p.send("PUT /me/entries/{entry_id}/seen", object{}, entry)
 	p.send("POST /motions/{id}/ballots/{voter_id}/conflict", object{"stands": "phone"}, motion, voter)
+	p.enterYes(motion, 1, object{"choice": "oppose", "reason": "照监票人读的更正"})
 	p.Post(p.clerk, staffMotion(motion)+"/close", object{"reason": "都投了"}).Want(200)
 	p.send("GET /motions/{id} (sealed)", nil, motion)
 	p.send("GET /motions/{id}/tally (sealed)", nil, motion)

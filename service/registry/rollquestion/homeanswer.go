@@ -45,10 +45,10 @@ func (r *answering) answerIsOwner(h *home, yes bool, field string) error {
 		return nil
 	case isAnswered && yes:
 		return r.enterOwnersAgain(h, earlier)
-	case isAnswered:
-		err := r.tx.Raw(confirmedOwners, h.ID).Scan(&ids).Error
-		if err != nil {
-			return fmt.Errorf("read the confirmed owners of home %s: %w", h.ID, err)
+	case isAnswered: // with a verified binding she would leave as a seller, who keeps her vote
+		var err error
+		if ids, err = r.QuestionOwnersAgain(r.tx, h.ID); err != nil {
+			return err
 		}
 	case len(ids) == 0:
 		return fault.InvalidField(field, "没有名册说这一户的产权人是租户或家属，不用确认；产权人有误的，请到房屋页面更正")
@@ -64,10 +64,7 @@ func (r *answering) answerIsOwner(h *home, yes bool, field string) error {
 	})
 }
 
-const (
-	confirmedOwners = "SELECT owner_id FROM questioned_owners WHERE property_id = ?"
-	moveQuestions   = "UPDATE questioned_owners SET owner_id = ?, is_confirmed = 1, reopened = '' WHERE owner_id = ?"
-)
+const moveQuestions = "UPDATE questioned_owners SET owner_id = ?, is_confirmed = 1, reopened = '' WHERE owner_id = ?"
 
 // enterOwnersAgain gives a home the owners that it had before the earlier answer. Those who return get new ids, like
 // any owner who is entered after a removal.
