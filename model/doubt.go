@@ -109,6 +109,9 @@ type Act struct {
 	IsAccepted  bool `json:",omitempty"`
 	SharesPaper bool // other homes signed on the same paper
 
+	// IsOfRepresentative is true for a ballot that an approved heir or other representative gave in an owner's right.
+	IsOfRepresentative bool `json:",omitempty"`
+
 	NeedsOwner  bool       // only an owner may make this act, unlike a gift or a tenant's answer
 	Counts      bool       // the act counts or is waiting to count; false for a replaced or invalid ballot
 	PublishedAt *time.Time // when the ballot's vote was published; the owners of that day are its voters

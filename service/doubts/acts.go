@@ -23,7 +23,7 @@ var actQueries = map[string]string{
 	"ballots": `SELECT 'ballot' AS kind, b.id, m.estate_id, p.property_id, p.label, m.title, b.motion_id, b.voter_id,
 b.signed_on AS day, b.cast_at AS at, b.resident_id, b.grant_id, g.principal_id, b.staff_id AS entered_by,
 (SELECT MAX(c.staff_id) ` + onBallot + ` AND c.word = '') AS checked_by, b.id AS paper_id, b.sheet_id,
-b.proof = 'accepted' AS is_accepted,
+b.proof = 'accepted' AS is_accepted, b.representation_id <> '' AS is_of_representative,
 b.relation IN ('owner', 'agent') AS needs_owner, m.published_at, p.owner_ids AS roll_owners, m.decision_ends,
 b.version IN (v.current_version, v.unconfirmed, v.open_conflict) AND (b.choice <> 'invalid' OR b.staff_id = '')
   AS counts

@@ -322,6 +322,7 @@ func checkAct(h *title.History, a *model.Act, byName *title.Finding) *Doubt {
 func newTitleAct(a *model.Act) title.Act {
 	act := title.Act{Account: a.ResidentID, Grant: a.GrantID, On: a.Day, At: a.At, NeedsOwner: a.NeedsOwner,
 		PublishedAt: a.PublishedAt, RollOwners: strings.FieldsFunc(a.RollOwners, func(r rune) bool { return r == ',' })}
+	act.IsOfRepresentative = a.IsOfRepresentative
 	if a.GrantID != "" {
 		act.Agent = a.ResidentID
 		act.Account = a.PrincipalID

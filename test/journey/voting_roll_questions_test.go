@@ -11,7 +11,8 @@ import (
 // draftVote drafts an owners' vote of the whole estate, open at once, and returns its id.
 func (w *households) draftVote() string {
 	w.T.Helper()
-	return w.Post(w.clerk, staffAPI+"motions", w.motionFor("变迁里", object{"kind": "ordinary"})).Want(201).Text("id")
+	terms := object{"kind": "ordinary", "paper_check": "single"}
+	return w.Post(w.clerk, staffAPI+"motions", w.motionFor("变迁里", terms)).Want(201).Text("id")
 }
 
 func (w *households) rollAnswersPath() string {

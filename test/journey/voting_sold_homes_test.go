@@ -175,6 +175,22 @@ func TestTheAgentOfAnHeirCasts(t *testing.T) {
 	})
 }
 
+func TestAnHeirsBallotIsDoubtedWhenHerInheritanceIsTakenBack(t *testing.T) {
+	t.Parallel()
+	eachHouseholds(t, func(t *testing.T, w *households) {
+		motion := w.openVote()
+		w.act(w.second, w.reportDeath(0, 3).Want(200).Text("id"), "confirm").Want(200)
+		w.passOn(0, "inheritance", "戊")
+		inheritance := w.Get(w.clerk, staffAPI+"endings?of="+w.home(0)).Want(200).Text("items", 0, "id")
+		heir, _ := w.claim("heir", 0, "戊", "document", "verified")
+		w.cast(heir, motion, 0, "agree").Want(200)
+		w.wantMatters(motion)
+
+		w.act(w.clerk, inheritance, "revert").Want(200)
+		w.wantMatters(motion, "doubt_open 1")
+	})
+}
+
 func TestTheBuyerOfOneHomeGetsNoSayOverTheSellersOther(t *testing.T) {
 	t.Parallel()
 	eachHouseholds(t, func(t *testing.T, w *households) {

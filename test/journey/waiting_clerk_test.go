@@ -106,7 +106,7 @@ func TestAnAcceptedAnswerWeighsAsAPaperAndIsNotShownToItsClerk(t *testing.T) {
 		w.wantResult(2, 2, words, "1份由工作人员按征询表录入，其中1份没有扫描件")
 		w.Get(bound, "/api/v1/motions/"+w.poll+"/participation").Has(`"took_part":"paper","accepted":true`)
 		all[2].read("/me/bindings/" + all[2].request + "/answer?motion_id=" + w.poll).Has(`"outcome":"not_passed"`)
-		w.tally().Has(`"phone_answers":{"counted":2,"accepted":5,"unmatched":1,"refused":1,"undecided":1,"overridden":2,"flagged":2}`)
+		w.tally().Has(`"phone_answers":{"counted":2,"accepted":5,"unmatched":1,"refused":2,"undecided":0,"overridden":2,"flagged":2}`)
 		wantPrinted(t, w.Get(w.clerk, staffAPI+"estates/"+w.estates["变迁里"]+"/consent.pdf"), words)
 		book := w.Get(w.clerk, staffMotion(w.poll)+"/result.xlsx").Want(200).Raw
 		var ways []string

@@ -77,12 +77,15 @@ func (l *rollLine) takeOut(b *act) {
 	}
 }
 
-// void takes out a ballot from a phone, with all that it had replaced.
+// void takes out a ballot from a phone, with all that it had replaced. A paper among those must be typed again.
 func (l *rollLine) void() {
 	l.isVoided = true
 	endActs(l.ballots)
 	for _, b := range l.ballots {
 		b.isOut = true
+		if b.sender() == nil && !b.isStruck {
+			b.isRetracted = true
+		}
 	}
 }
 

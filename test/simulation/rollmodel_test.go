@@ -28,12 +28,14 @@ type oddity struct {
 
 func (o *oddity) isUndecided() bool { return o.question != "" && o.answer == "" }
 
-// listHeads groups its homes by head. Until a question is answered, homes stay apart and a room stays a home.
-func (o *oddity) listHeads() [][]*home {
+// listHeads groups its homes by head. Until a question is answered, homes stay apart and a room stays a home. A poll
+// counts homes, whoever owns them.
+func (o *oddity) listHeads(isPoll bool) [][]*home {
 	isYes := o.answer == "yes"
 	switch {
 	case o.kind == commonRooms, o.question == "common_room" && isYes:
 		return nil
+	case isPoll:
 	case o.kind == organisation, o.question == "same_owner" && isYes:
 		return [][]*home{o.homes}
 	}
@@ -63,7 +65,7 @@ func (v *vote) listQuestions() (questions []string) {
 func (v *vote) drawRoll(plain []*home) {
 	heads := slices.Collect(slices.Chunk(plain, 1))
 	for _, o := range v.estate.oddities {
-		heads = append(heads, o.listHeads()...)
+		heads = append(heads, o.listHeads(v.isPoll())...)
 	}
 	v.roll = map[*home]*rollLine{}
 	for _, homes := range heads {

@@ -329,7 +329,14 @@ func (w *world) checkPoll(p *vote) {
 	}
 	for _, a := range p.applicants {
 		own := w.get(a.token, "/me/bindings").by("items", "id")[a.binding]
-		w.require(a.request == "withdrawn" || own.text("status") == a.request, "the request of %+v: %v", a, own)
-		w.require(own.by("answers", "motion_id")[p.id].text("state") == p.stateOnPhone(a), "the answer of %+v: %v", a, own)
+		status := a.request
+		if status == "verified" && !a.isBound() { // a sale has sent it back to the clerk
+			status = "pending"
+		}
+		w.require(status == "withdrawn" || own.text("status") == status, "the request of %+v: %v", a, own)
+		state := own.by("answers", "motion_id")[p.id].text("state")
+		isDecided := !a.isWaiting() || !isRunning(p)
+		hasExpired := state == "" && isDecided && w.app.Now().Sub(a.answeredAt) > 30*day // the phone lists it no longer
+		w.require(hasExpired || state == p.stateOnPhone(a), "the answer of %+v: %v", a, own)
 	}
 }

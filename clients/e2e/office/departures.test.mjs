@@ -29,7 +29,7 @@ async function confirmLatest(page, home) {
 async function castByPhone(openid, property_id) {
   const number = newNumber()
   const owners = [{ name: '测试甲', phone: number }, { name: '测试乙' }]
-  await call(token, 'PATCH', '/properties/' + property_id, { owners, reason: '补录电话' })
+  await call(second, 'PATCH', '/properties/' + property_id, { owners, reason: '补录电话' })
   const made = await fetch(BASE + '/_standin/phone-codes', {
     method: 'POST',
     headers: { 'Content-Type': 'application/json' },

@@ -103,8 +103,7 @@ test('untyped and unchecked papers are typed, checked and written off, and then 
   await inspect(page, 'matters-seal')
   await send('封存结果')
   await page.getByRole('heading', { name: '通过', exact: true }).waitFor()
-  await page.getByRole('button', { name: '打印', exact: true }).click()
-  assert.match((await download(page, '打印结果公告')).replace(/\s/g, ''), /被雨水泡烂/)
+  assert.match((await download(page, '下载公告附件')).replace(/\s/g, ''), /被雨水泡烂/)
 })
 
 test('once the seal has had to wait, only the street logs papers, and owners are told no date', async (t) => {
@@ -163,8 +162,9 @@ test('the result says what was joined, written off, logged late and irregular', 
   await inspect(page, 'matters-result')
   await click('打印')
   const sheet = (await download(page, '打印结果公告')).replace(/\s/g, '')
-  const printed = ['封存推迟', '2张纸质票在原定计票期过后才登记', '1张登记过的纸质票没有录入', '代理人签了4张', '同一业主的房屋：共2套']
+  const printed = ['封存推迟', '2张纸质票在原定计票期过后才登记', '1张登记过的纸质票没有录入', '代理人签了4张']
   for (const words of printed) assert.ok(sheet.includes(words), words)
+  assert.match((await download(page, '下载公告附件')).replace(/\s/g, ''), /同一业主的房屋：共2套/)
 })
 
 test('a vote whose matter nobody can finish is cancelled from the card', async () => {

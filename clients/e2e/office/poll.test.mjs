@@ -242,7 +242,7 @@ test('an unfinished pile is still open when she comes back', async () => {
   await page.reload()
   await page.getByText('3 张征询表登记了还没录入').waitFor()
   await waitForDoorField(page)
-  await look(page, 'unfinished')
+  await inspect(page, 'poll-unfinished')
   assert.equal(await page.getByRole('button', { name: '出结果' }).count(), 0)
   await page.getByRole('button', { name: '延长', exact: true }).waitFor()
   await click('有的无法录入')

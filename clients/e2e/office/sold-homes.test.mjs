@@ -55,9 +55,15 @@ test('a bound seller votes from her home screen, and is told when a correction r
   await buyer.sees('这次投票，由原来的房主投')
 
   const { page, dialog, click, send } = await at('street', '/motions/' + vote.id)
-  await page.getByRole('button', { name: '更正这一户' }).click()
-  await fill(dialog, { 更正原因: '发布前已经过户', 证明材料: PICTURE })
-  await send('提出')
+  const propose = async () => {
+    await click('提出更正')
+    await dialog.getByLabel('门牌', { exact: true }).fill(homes[0].label)
+    await dialog.getByLabel('门牌', { exact: true }).press('Tab')
+    await dialog.locator('option:not([disabled])').first().waitFor({ state: 'attached' })
+    await fill(dialog, { 更正原因: '发布前已经过户', 证明材料: PICTURE })
+    await send('提出')
+  }
+  await propose()
   await choose(page, '更多', '提前封存')
   await dialog.getByText('现在还不能封存').waitFor()
   await inspect(page, 'sold-seal')
@@ -65,9 +71,7 @@ test('a bound seller votes from her home screen, and is told when a correction r
   await click('撤回')
   await fill(dialog, { 原因: '材料传错了' })
   await send('撤回')
-  await page.getByRole('button', { name: '更正这一户' }).click()
-  await fill(dialog, { 更正原因: '发布前已经过户', 证明材料: PICTURE })
-  await send('提出')
+  await propose()
 
   const colleague = await at('community', '/motions/' + vote.id)
   await colleague.click('复核无误，更正')
@@ -113,6 +117,6 @@ test('in a poll the seller’s waiting answer is ticked, and the buyer’s canno
   const buyers = page.getByRole('row', { name: /已过户/ })
   await buyers.getByText('这一份不能计入').waitFor()
   assert.ok(await buyers.getByRole('checkbox').isDisabled())
-  assert.ok(await page.getByRole('row', { name: /对得上/ }).getByRole('checkbox').isChecked())
+  assert.ok(await page.getByLabel('赵测试').isChecked())
   await inspect(page, 'sold-answers')
 })

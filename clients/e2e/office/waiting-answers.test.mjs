@@ -133,11 +133,15 @@ test('a denial leads to who gave the answer', async () => {
 })
 
 test('an open poll is not sealed while an answer waits, and its result counts the answers', async () => {
+  await answer(estate.homes[10], { motion_id: poll.id, choice: 'agree' }, { name: '测试晚' })
   const { page, dialog, click, send } = await at('street', poll.path)
   await choose(page, '更多', '提前出结果')
   await dialog.getByText('现在还不能出结果').waitFor()
   assert.equal(await dialog.getByRole('button', { name: '出结果' }).count(), 0)
   await link(dialog, '核对手机作答').click()
+  await rowOf(page, '测试晚').getByRole('button', { name: '不计入' }).click()
+  await send('不计入')
+  await page.getByText('测试晚：没有计入').waitFor()
   await click('不计入')
   await send('不计入')
   await link(page, '回到征询').click()
@@ -145,7 +149,7 @@ test('an open poll is not sealed while an answer waits, and its result counts th
   await fill(dialog, { 提前出结果原因: '演练' })
   await send('出结果')
   await page
-    .getByText('手机作答，社区核对 5 户；有疑点或无法比对仍计入 3 份；不计入 2 份；计入后撤回或改录 2 份。')
+    .getByText('手机作答，社区核对 5 户；有疑点或无法比对仍计入 3 份；不计入 3 份；计入后撤回或改录 2 份。')
     .waitFor()
 })
 

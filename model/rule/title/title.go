@@ -84,6 +84,8 @@ type Act struct {
 	At           time.Time // when the act was recorded
 	NeedsOwner   bool
 
+	IsOfRepresentative bool // the account acted under an approved representation, not as an owner
+
 	// PublishedAt and RollOwners are set only for a ballot. PublishedAt is when the vote was published; the right to
 	// vote belongs to those who owned the home on that day. RollOwners holds the IDs of the home's owners on the vote's
 	// roll (表决名册).
@@ -225,7 +227,8 @@ func (h *History) checkAccount(a Act) *Finding {
 	}
 	for _, s := range h.Sales { // reverting a sale leaves its buyers without a binding
 		isOnRoll := slices.ContainsFunc(s.Buyers, func(id string) bool { return slices.Contains(a.RollOwners, id) })
-		if quantity.DateOf(s.At) <= a.On && a.On <= s.RevertedOn && (a.PublishedAt == nil || isOnRoll) {
+		isAsHeir := (s.IsInheritance || s.BuyersAreHeirs) && !a.IsOfRepresentative // an heir casts without being on the roll
+		if quantity.DateOf(s.At) <= a.On && a.On <= s.RevertedOn && (a.PublishedAt == nil || isOnRoll || isAsHeir) {
 			return &Finding{SaleReverted, s.Entry}
 		}
 	}

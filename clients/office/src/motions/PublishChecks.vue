@@ -46,7 +46,7 @@ const allHomes = computed(() => `/homes?estate=${props.estate}&back=${props.back
         <RouterLink :to="allHomes">查看名册</RouterLink>
       </li>
     </ul>
-    <p v-if="preflight && byOwner" class="hint">同一业主、公共用房等的确认，可以到<RouterLink :to="`/estates/${estate}/roll`">名册确认</RouterLink>查看、更改。</p>
+    <p v-if="preflight && byOwner" class="hint">同一业主、公共用房等的确认，可以到<RouterLink class="in-text" :to="`/estates/${estate}/roll`">名册确认</RouterLink>查看、更改。</p>
     <p class="hint">发布后不能修改内容和名册，只能延长截止时间或取消。</p>
   </section>
   <AreaSource v-if="asksSource" :estate="estate" :homes="preflight?.without_area_source ?? []" :recheck="recheck" @close="asksSource = false" />
@@ -54,5 +54,6 @@ const allHomes = computed(() => `/homes?estate=${props.estate}&back=${props.back
 </template>
 
 <style scoped>
+.in-text { text-decoration: underline; }
 .below { grid-column: 2; justify-self: start; }
 </style>

@@ -213,7 +213,7 @@ defineExpose({ openVoter })
     >
     <ActionNote :refused="surplusRefused ?? goOn.refused.value ?? next.failed.value" />
     <OwnTotals v-if="entered.length" :totals="totals" />
-    <PollPapers :papers="entered" :few="unlogged.length ? 2 : 4" @correct="openVoter" />
+    <PollPapers :papers="entered" :few="unlogged.length ? 2 : 3" @correct="openVoter" />
     <template #foot>
       <ActionNote :refused="pass.refused.value" />
       <PollReceipt

@@ -91,7 +91,7 @@ const ending = computed((): { title: string; detail: string } => {
   if (hold) return { title: '出结果', detail: '街道处理暂缓后办理' }
   if (status !== 'counting') return { title: '出结果', detail: fullDayAndTime(closesAt) + ' 截止后办理' }
   const lacking = props.tally.shortfall?.quorum_heads
-  const byClock = `到${fullDayAndTime(countUntil)} 还未办理，都办完的自动出结果。`
+  const byClock = `到${fullDayAndTime(countUntil)} 还未办理，将自动出结果。`
   if (uncounted?.typed || uncounted?.declared || uncounted?.answers)
     return { title: '已截止，还不能出结果', detail: '社区还有没办完的事，办完才能出结果。' }
   if (uncounted?.none_typed) return { title: '已截止，先录入征询表', detail: byClock }

@@ -4,11 +4,12 @@ import { useAction } from '../api/action'
 import { api, want, type Schema } from '../api/client'
 import { tick } from '../checklist/checklist'
 import ActionNote from '../parts/ActionNote.vue'
-import { paperOf, type Motion } from '../polls/poll'
+import { isPoll, type Motion } from '../polls/poll'
 import { count } from '../words'
 
 // What staff have said of papers that will not be typed: write-offs (核销), and that none came (没有纸质的).
-// A colleague confirms these in an owners' vote, and anybody can withdraw them until the seal.
+// A colleague confirms these in an owners' vote, and anybody can withdraw them until the seal. A poll's second
+// step says itself that none came.
 const props = defineProps<{ motion: Motion }>()
 const emit = defineEmits<{ changed: [] }>()
 const { id } = props.motion
@@ -32,10 +33,10 @@ function describeWriteOff(writeOff: Schema['StaffWriteOffBody']): Statement {
 const statements = computed((): Statement[] => {
   const { write_offs: writeOffs = [], none_came: noneCame } = props.motion
   const all = writeOffs.map(describeWriteOff)
-  if (noneCame) {
+  if (noneCame && !isPoll(props.motion)) {
     all.push({
       ...noneCame,
-      words: '没有收回' + paperOf(props.motion),
+      words: '没有收回纸质票',
       confirm: () => tick(id, 'enter_papers'),
       withdraw: () => tick(id, 'enter_papers', { done: false }),
     })
