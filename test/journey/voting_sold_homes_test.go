@@ -162,6 +162,18 @@ func TestTheAgentOfOneWhoSoldBeforeTheVoteCannotCast(t *testing.T) {
 	})
 }
 
+func TestABuyersDeathLeavesTheSellersProxy(t *testing.T) {
+	t.Parallel()
+	eachHouseholds(t, func(t *testing.T, w *households) {
+		motion := w.openVote()
+		agent := w.verifiedPhone("paper agent", paperAgentPhone, w.home(1))
+		w.enterGrant(motion, 0, "测试甲", false)
+		w.transfer(0, "", "戊")
+		w.act(w.second, w.reportDeath(0, 0).Want(200).Text("id"), "confirm").Want(200)
+		w.cast(agent, motion, 0, "agree").Want(200)
+	})
+}
+
 func TestTheAgentOfAnHeirCasts(t *testing.T) {
 	t.Parallel()
 	eachHouseholds(t, func(t *testing.T, w *households) {

@@ -188,10 +188,11 @@ func (w *world) listOpenMoves(v *vote) []move {
 	moves := []move{anyVote(w.bind), anyVote(w.cast), anyVote(w.cast), anyVote(w.grant), w.enterProxy, w.enterProxy,
 		w.typeWrongNumber, w.castAsListed, w.passDay}
 	if v.isPoll() {
-		moves = append(moves, w.castAgainstPaper, w.castAgainstPaper, w.castAsTenant)
+		moves = append(moves, w.castAgainstPaper, w.castAgainstPaper, w.castAsTenant, w.signAsTenant)
 	}
 	if v.takesAnswers() {
-		return append(moves, w.arrive, w.arrive, w.arrive, w.arrive, w.arrive, w.changeAnswer)
+		return append(moves, w.arrive, w.arrive, w.arrive, w.changeAnswer, w.answerAndSignOtherwise,
+			w.sellAndAnswer)
 	}
 	return append(moves, anyVote(w.strike), anyVote(w.learnLate))
 }

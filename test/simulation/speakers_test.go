@@ -121,3 +121,49 @@ func (w *world) verifyByNumber(v *vote) {
 	w.typeNumber(a.account, a.phone)
 	w.noteVerified(v, a)
 }
+
+// pickUnanswered returns a home without an answer that its owner on the roll still owns, or nil.
+func (w *world) pickUnanswered(v *vote) *home {
+	return pick(w, w.homes, func(h *home) bool {
+		line := v.roll[h]
+		return !line.hasAnswer() && !line.isVoided && isAlive(h.owners[0]) && line.belongsTo(h.owners[0])
+	})
+}
+
+func (w *world) applyAsOwner(v *vote, h *home, p *person) *applicant {
+	a := &applicant{account: &account{home: h, role: "owner", person: p}, hasNumber: true}
+	w.apply(v, a)
+	w.checkPoll(v)
+	return a
+}
+
+// signAsTenant types a tenant's paper, against which somebody then casts.
+func (w *world) signAsTenant(v *vote) {
+	h := w.pickUnanswered(v)
+	if h != nil && w.tryPaper(&act{vote: v, home: h, choice: w.drawChoice(), day: w.today(), isOfTenant: true}) {
+		w.castAgainstPaper(v)
+	}
+}
+
+// answerAndSignOtherwise has an owner leave a waiting answer, and then sign the opposite.
+func (w *world) answerAndSignOtherwise(v *vote) {
+	h := w.pickUnanswered(v)
+	if h == nil {
+		return
+	}
+	a := w.applyAsOwner(v, h, h.owners[0])
+	w.wait(time.Second)
+	w.enterPaper(v, h, map[string]string{"agree": "oppose", "oppose": "agree"}[a.choice], w.today())
+}
+
+// sellAndAnswer sells a home, for which both its seller and its buyer then leave a waiting answer.
+func (w *world) sellAndAnswer(v *vote) {
+	h := w.pickUnanswered(v)
+	if h == nil {
+		return
+	}
+	seller := h.owners[0]
+	w.transfer(h)
+	w.applyAsOwner(v, h, seller)
+	w.decideRow(v, w.applyAsOwner(v, h, h.owners[0]), w.drawVerb())
+}

@@ -329,11 +329,7 @@ func (w *world) checkPoll(p *vote) {
 	}
 	for _, a := range p.applicants {
 		own := w.get(a.token, "/me/bindings").by("items", "id")[a.binding]
-		status := a.request
-		if status == "verified" && !a.isBound() { // a sale has sent it back to the clerk
-			status = "pending"
-		}
-		w.require(status == "withdrawn" || own.text("status") == status, "the request of %+v: %v", a, own)
+		w.require(a.request == "withdrawn" || own.text("status") == a.status(), "the request of %+v: %v", a, own)
 		state := own.by("answers", "motion_id")[p.id].text("state")
 		isDecided := !a.isWaiting() || !isRunning(p)
 		hasExpired := state == "" && isDecided && w.app.Now().Sub(a.answeredAt) > 30*day // the phone lists it no longer

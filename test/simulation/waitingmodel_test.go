@@ -26,6 +26,14 @@ type applicant struct {
 func (a *applicant) isWaiting() bool { return a.state == "waiting" }
 func (a *applicant) isPending() bool { return a.request == "pending" }
 
+// status is that of her request now. A sale sends a verified one back to the clerk.
+func (a *applicant) status() string {
+	if a.request == "verified" && !a.isBound() {
+		return "pending"
+	}
+	return a.request
+}
+
 // isOverridden reports whether staff have undone an accepted answer: taken it back, entered another, or corrected the
 // roll.
 func (a *applicant) isOverridden() bool {
@@ -87,7 +95,7 @@ func (v *vote) groupOf(a *applicant, accounts []*account) string {
 	switch {
 	case v.hasAnswer(a), v.isOffRoll(a):
 		return "look"
-	case a.request == "verified":
+	case a.status() == "verified":
 		return "ticked"
 	case a.role != "owner", !v.nameMatches(a), v.hasRival(a), hasBoundOwner:
 		return "look"
@@ -99,7 +107,7 @@ func (v *vote) groupOf(a *applicant, accounts []*account) string {
 
 // stateOnPhone is empty where her phone lists no such answer. Only a verified author learns that another one counts.
 func (v *vote) stateOnPhone(a *applicant) string {
-	isVerified := a.request == "verified"
+	isVerified := a.status() == "verified"
 	isTooLate := a.isWaiting() && !isRunning(v)
 	hasYielded := a.isWaiting() && isVerified && v.hasAnswer(a)
 	isUncounted := a.state == "refused" || a.isOverridden() || isTooLate || hasYielded

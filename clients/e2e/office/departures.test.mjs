@@ -8,11 +8,12 @@ import { call, logIn } from './staff.mjs'
 import { fill, inDays, inspect, makeEstate, PICTURE, today } from './tasks.mjs'
 
 const at = deskOf('street')
+const number = newNumber()
 let token, second, estate, motion
 before(async () => {
   token = await logIn('street')
   second = await colleague()
-  estate = await makeEstate(token, '变迁')
+  estate = await makeEstate(token, '变迁', { phones: [number] })
   const time = { opens_at: inDays(-0.01), closes_at: inDays(1) }
   const draft = { scope: { type: 'estate', id: estate.id }, kind: 'ordinary', subject: 'scheme', ...time }
   motion = (await call(token, 'POST', '/motions', { ...draft, title: '变迁小区方案', text: '是否同意？' })).id
@@ -25,11 +26,8 @@ async function confirmLatest(page, home) {
   await page.reload()
 }
 
-/** Puts a number on the list, and has its holder bind the home and vote. */
+/** Has the holder of the listed number bind the home and vote. */
 async function castByPhone(openid, property_id) {
-  const number = newNumber()
-  const owners = [{ name: '测试甲', phone: number }, { name: '测试乙' }]
-  await call(second, 'PATCH', '/properties/' + property_id, { owners, reason: '补录电话' })
   const made = await fetch(BASE + '/_standin/phone-codes', {
     method: 'POST',
     headers: { 'Content-Type': 'application/json' },

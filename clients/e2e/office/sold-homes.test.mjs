@@ -4,7 +4,7 @@ import { test } from 'node:test'
 import { makeThinList, publishPoll } from '../phone/names-only.mjs'
 import { asClerk } from '../phone/renewal-world.mjs'
 import { applyFor } from '../phone/requests.mjs'
-import { ask, bind, makePerson, phone } from '../phone/world.mjs'
+import { ask, bind, makePerson, newNumber, phone } from '../phone/world.mjs'
 import { savePicture } from '../pictures.mjs'
 import { deskOf } from './desk.mjs'
 import { choose } from './menus.mjs'
@@ -109,7 +109,7 @@ test('in a poll the seller’s waiting answer is ticked, and the buyer’s canno
   const poll = await publishPoll(estate)
   await sell(homes[0])
   for (const [name, choice] of Object.entries({ 赵测试: 'agree', [BUYER]: 'oppose' })) {
-    const { id, token } = await applyFor(homes[0].id, { name, relation: 'owner', to_answer: true })
+    const { id, token } = await applyFor(homes[0].id, { name, relation: 'owner', to_answer: true }, newNumber())
     await ask('PUT', `/me/bindings/${id}/answer`, { motion_id: poll.id, choice }, token)
   }
 

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"gongdi/model"
 	"gongdi/service/registry"
@@ -32,7 +33,7 @@ func ReadEndedGrants(r *endings.Run) (grants []EndedGrant, err error) {
 // is ended. It is not used for a sale.
 //
 // It revokes the grants for that home which the person gave in the mini-program or holds as agent. After a death, it
-// also revokes the home's paper grants that no living owner signed, and the grants that the deceased held as agent
+// also revokes the home's paper grants that the deceased may have signed, and the grants that the deceased held as agent
 // elsewhere in the estate. Reverting the change restores the grants where possible.
 //
 // Law: Civil Code art. 173, an agency ends with the death of the agent or the principal.
@@ -74,9 +75,19 @@ func (s *Service) endGrants(r *endings.Run, d *registry.Departure) error {
 	return r.Save(endedGrantsKey, ended)
 }
 
-// isOfNoSurvivor reports whether the signer of the paper power of attorney g (授权委托书) is not among the living owners of
-// the homes in d.Homes. It compares the signer's name with the owners' names.
+// isOfNoSurvivor reports whether the paper power of attorney g (授权委托书) may be that of the deceased. It is not if it is
+// attributed to other owners, such as a seller, or if a living owner of the homes in d.Homes has the signer's name.
 func (s *Service) isOfNoSurvivor(r *endings.Run, d *registry.Departure, g *model.Grant) (bool, error) {
+	var attributed []string
+	const query = "SELECT owner_ids FROM grant_properties WHERE grant_id = ? AND owner_ids <> ''"
+	if err := r.Tx.Raw(query, g.ID).Scan(&attributed).Error; err != nil {
+		return false, fmt.Errorf("read who gave grant %s: %w", g.ID, err)
+	}
+	givers := strings.Split(strings.Join(attributed, ","), ",")
+	hasDied := func(id string) bool { return slices.Contains(d.Owners, id) }
+	if len(attributed) > 0 && !slices.ContainsFunc(givers, hasDied) {
+		return false, nil
+	}
 	name, errName := s.Vault.Decrypt(GrantNameField, g.PrincipalName)
 	living, err := registry.ReadLivingOwners(r.Tx, d.Homes...)
 	index := registry.NameIndex(s.Vault, name)
