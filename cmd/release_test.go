@@ -367,7 +367,9 @@ type removals []string
 
 // removedFromAPI lists what a release answered and today's API no longer has, as CHANGELOG.md says. Any other missing
 // route or field fails the test, because it may be stored data that no longer opens.
-var removedFromAPI = removals{}
+var removedFromAPI = removals{
+	`\S*/motions\S* \S*\.waiting\.(papers_unlogged|papers_unentered|box_unopened)`,
+}
 
 func (r removals) has(path string) bool {
 	return slices.ContainsFunc(r, func(pattern string) bool {

@@ -83,7 +83,7 @@ func (l *rollLine) void() {
 	endActs(l.ballots)
 	for _, b := range l.ballots {
 		b.isOut = true
-		if b.sender() == nil && !b.isStruck {
+		if b.sender() == nil {
 			b.isRetracted = true
 		}
 	}

@@ -56,9 +56,12 @@ func isClosed(v *vote) bool  { return v.phase == phaseClosed }
 
 func (v *vote) isPoll() bool { return v.kind == "willingness" }
 
-// listTyped returns the real papers that staff have typed and not retracted as a mistake.
+// listTyped returns the real papers that staff have typed and not retracted as a mistake. One that was ruled invalid
+// is among them.
 func (v *vote) listTyped() []*act {
-	return filter(v.acts, func(a *act) bool { return a.line != nil && a.sender() == nil && !a.isRetracted })
+	return filter(v.acts, func(a *act) bool {
+		return a.line != nil && a.sender() == nil && (!a.isRetracted || a.isStruck)
+	})
 }
 
 // countTypedAfter counts a head once, however many papers it has.

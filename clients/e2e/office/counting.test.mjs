@@ -211,7 +211,10 @@ test('papers that were entered and checked without a receipt say so, and are att
   await page.getByText('2 张纸质票在截止后录入，还没有对应的收票登记').waitFor()
   await inspect(page, 'counting-vote')
   await at('street', '/today')
-  await page.getByRole('row', { name: /修缮屋面.*还没有对应的收票登记/ }).getByRole('link').click()
+  await page
+    .getByRole('row', { name: /修缮屋面.*还没有对应的收票登记/ })
+    .getByRole('link')
+    .click()
   await page.getByRole('link', { name: '补办登记' }).click()
   await clerk.click('补办开箱登记')
   await logBox(clerk, 2)

@@ -72,6 +72,19 @@ async function openHeld(id) {
   return banner
 }
 
+async function checkPapers(vote) {
+  const call = async (token, path, body) => {
+    const headers = { 'Content-Type': 'application/json', ...(token && { Authorization: 'Bearer ' + token }) }
+    const request = { method: body ? 'POST' : 'GET', headers, body: JSON.stringify(body) }
+    const answer = await fetch(base + '/api/v1/staff' + path, request)
+    assert.ok(answer.ok, await answer.clone().text())
+    return answer.json()
+  }
+  const { token } = await call('', '/session', { username: 'demo-street', password: 'Gong-Di-2026' })
+  const { items } = await call(token, vote + '/papers?unchecked=true')
+  for (const { voter_id } of items) await call(token, `${vote}/ballots/${voter_id}/confirm`, {})
+}
+
 test('today’s work names the votes on hold', async () => {
   await desk.page.getByText('表决暂缓封存，待街道处理').first().waitFor()
 })
@@ -87,7 +100,10 @@ test('the street extends a restored poll, with a reason', async () => {
   await desk.page.getByText('进行中', { exact: true }).waitFor()
 })
 
-test('the street seals a restored vote, after a confirmation', async () => {
+test('the street seals a restored vote, once its papers are checked', async () => {
+  await openHeld(held[1])
+  await desk.page.getByText('先办完“还不能出结果”里的事').waitFor()
+  await checkPapers('/motions/' + held[1])
   await openHeld(held[1])
   await desk.page.getByLabel('封存理由').fill('备份之后没有人投票')
   await desk.page.getByRole('button', { name: '按现有票数封存' }).click()

@@ -95,12 +95,7 @@ test('the preview leads from a stored owner who is a tenant to the correction', 
 })
 
 test('an organisation’s two homes are one head, and a lost character is pointed out', async () => {
-  const { page, click } = await preview(
-    '同名苑',
-    '1,101,70,金试县粮食局',
-    '1,102,70,金试县粮食局',
-    '1,103,70,吴试?',
-  )
+  const { page, click } = await preview('同名苑', '1,101,70,金试县粮食局', '1,102,70,金试县粮食局', '1,103,70,吴试?')
   await page.getByLabel('同名苑属于哪个社区').selectOption({ label: '暂不划入（社区账号看不到）' })
   await click('照这样再核对')
   await page.getByText('导出时丢了生僻字').waitFor()

@@ -197,7 +197,8 @@ test('papers are handed over, and one that was ticked by mistake is taken back',
 
 test('the seal warns of the last two, who are announced in the words of the preview', async () => {
   const { page, dialog, click, send } = await at('street', '/motions/' + motion)
-  for (const role of ['street', 'community']) // nobody sent a printed ballot back
+  for (const role of ['street', 'community'])
+    // nobody sent a printed ballot back
     await call(await office(role), 'PUT', `/checklists/${motion}/enter_papers`, { done: true })
   await choose(page, '更多', '提前封存')
   await dialog.getByText(`${door(201)}、${door(EMPTY)}`).waitFor()

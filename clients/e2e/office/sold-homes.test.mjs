@@ -15,7 +15,11 @@ const BUYER = '吴测试'
 const size = { width: 375, height: 667 }
 
 const sell = (home) =>
-  asClerk('POST', `/properties/${home.id}/transfer`, { owners: [{ name: BUYER }], transferred_on: today, reason: '买卖' })
+  asClerk('POST', `/properties/${home.id}/transfer`, {
+    owners: [{ name: BUYER }],
+    transferred_on: today,
+    reason: '买卖',
+  })
 
 async function publishVote(t, estate) {
   const time = { opens_at: inDays(-0.01), closes_at: inDays(5) }

@@ -135,7 +135,9 @@ const preflight = computed(() => {
 const settled = computed(() => !!stored.id && !changed.value && !save.busy.value && !files.value?.busy)
 const asks = ref<'' | 'publish' | 'check' | 'discard'>('')
 const isUntouched = computed(() => !stored.id && !unfilled.value && !changed.value && !save.busy.value)
-const ready = computed(() => settled.value && preflight.value?.missing.length === 0 && !preflight.value.questions.length)
+const ready = computed(
+  () => settled.value && preflight.value?.missing.length === 0 && !preflight.value.questions.length,
+)
 
 /** Opens a confirmation; a form that nobody has changed is stored first. */
 async function ask(what: 'publish' | 'check'): Promise<void> {
@@ -159,7 +161,9 @@ function remove() {
       </template>
       <span v-if="unfilled" class="lacking">{{ unfilled }}</span>
       <span v-else-if="preflight?.missing.length" class="lacking">尚有 {{ preflight.missing.length }} 项必办事项</span>
-      <span v-else-if="preflight?.questions.length" class="lacking">名册尚有 {{ preflight.questions.length }} 项待确认</span>
+      <span v-else-if="preflight?.questions.length" class="lacking"
+        >名册尚有 {{ preflight.questions.length }} 项待确认</span
+      >
       <button :disabled="!!unfilled || save.busy.value" @click="save.run()">保存草稿</button>
       <button :disabled="!settled && !isUntouched" @click="ask('check')">请业主核对名册</button>
       <MenuButton words="更多"><button v-if="stored.id" @click="asks = 'discard'">删除草稿</button></MenuButton>

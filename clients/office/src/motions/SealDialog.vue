@@ -85,21 +85,21 @@ async function seal(reason: string): Promise<void> {
           <OwnTotals :totals="data.own_papers" />
         </template>
         <PaperStatements :motion="data.motion" @changed="reload" />
-          <p v-for="warning in data.warnings" :key="warning.message" class="told">
-            {{ warning.message }}
-            <RouterLink
-              v-if="warning.code === 'unserved'"
-              class="way"
-              :to="linkToUnserved(motion.id)"
-              @click="$emit('close')"
-            >
-              查看名单
-            </RouterLink>
-            <RouterLink v-else-if="DOUBTS.includes(warning.code)" class="way" to="/doubts" @click="$emit('close')">
-              去核实
-            </RouterLink>
-            <small><HomeNames :homes="warning.homes" :unit="words.unit" /></small>
-          </p>
+        <p v-for="warning in data.warnings" :key="warning.message" class="told">
+          {{ warning.message }}
+          <RouterLink
+            v-if="warning.code === 'unserved'"
+            class="way"
+            :to="linkToUnserved(motion.id)"
+            @click="$emit('close')"
+          >
+            查看名单
+          </RouterLink>
+          <RouterLink v-else-if="DOUBTS.includes(warning.code)" class="way" to="/doubts" @click="$emit('close')">
+            去核实
+          </RouterLink>
+          <small><HomeNames :homes="warning.homes" :unit="words.unit" /></small>
+        </p>
       </div>
     </LoadState>
   </DeedDialog>

@@ -12,7 +12,14 @@ import { receivedBy } from './receipts'
 const props = defineProps<{ motion: Schema['StaffMotionBody']; papersWait: boolean; unlogged?: number }>()
 const emit = defineEmits<{ close: []; logged: [receiptId: string] }>()
 const { id, closes_at, ballot_box } = props.motion
-const form = reactive({ closedAt: closes_at, place: ballot_box, witnesses: ['', ''], sheets: '', isEntered: false, reason: '' })
+const form = reactive({
+  closedAt: closes_at,
+  place: ballot_box,
+  witnesses: ['', ''],
+  sheets: '',
+  isEntered: false,
+  reason: '',
+})
 const receivedAt = computed(() => receivedBy(form.closedAt, closes_at))
 const tooLate = computed(() => Date.parse(receivedAt.value) >= Date.parse(closes_at))
 const logged = ref(false)
@@ -20,7 +27,14 @@ const logged = ref(false)
 async function log() {
   const { place, witnesses: collectors, sheets } = form
   const extras = { already_entered: form.isEntered, reason: form.reason }
-  const body = { way: 'box' as const, place, collectors, sheets: Number(sheets), received_at: receivedAt.value, ...extras }
+  const body = {
+    way: 'box' as const,
+    place,
+    collectors,
+    sheets: Number(sheets),
+    received_at: receivedAt.value,
+    ...extras,
+  }
   emit('logged', (await want(api.POST('/api/v1/staff/motions/{id}/receipts', { params: { path: { id } }, body }))).id)
   logged.value = props.papersWait
 }
@@ -42,7 +56,12 @@ async function log() {
       time
       :error="tooLate ? '晚于截止时间，无法证明箱内的票系按时交回，不能登记。' : undefined"
     />
-    <ReceiptExtras v-model:is-entered="form.isEntered" v-model:reason="form.reason" :motion="motion" :unlogged="unlogged ?? 0" />
+    <ReceiptExtras
+      v-model:is-entered="form.isEntered"
+      v-model:reason="form.reason"
+      :motion="motion"
+      :unlogged="unlogged ?? 0"
+    />
     <label class="w attest"><input type="checkbox" required />两名见证人确认：封箱后没有再投入或补收表决票</label>
     <p class="w hint">截止后才交来的票不计入张数，请按无效票（逾期）录入。本登记将列入结果公告。</p>
   </FormDialog>

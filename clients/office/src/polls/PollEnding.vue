@@ -28,9 +28,7 @@ const mayExtend = computed(() => props.motion.allowed.includes('extend'))
         </p>
       </template>
       <p v-else class="soft">征询表都录完了，就可以出结果。出结果后不能再录入。</p>
-      <button class="deed" :class="{ go: !mayExtend }" @click="isAsking = true">
-        <LineIcon name="flag" /> 出结果
-      </button>
+      <button class="deed" :class="{ go: !mayExtend }" @click="isAsking = true"><LineIcon name="flag" /> 出结果</button>
     </div>
     <SealDialog
       v-if="isAsking"

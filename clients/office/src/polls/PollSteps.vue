@@ -149,8 +149,21 @@ const nameHomes = (homes: string[]): string =>
         <RouterLink class="mend" :to="note.link">{{ note.button }}</RouterLink>
       </p>
       <PaperStatements v-if="!isWaiting" class="card" :motion="motion" @changed="reload" />
-      <NotReadyCard v-if="isWaiting" :motion="motion" :tally="tally" :number="3" :is-typing="opened === 2" @changed="reload">
-        <PollExtension v-if="mayEnd && may('extend')" :motion="motion" :tally="tally" is-quiet @extended="showStep(0, true)" />
+      <NotReadyCard
+        v-if="isWaiting"
+        :motion="motion"
+        :tally="tally"
+        :number="3"
+        :is-typing="opened === 2"
+        @changed="reload"
+      >
+        <PollExtension
+          v-if="mayEnd && may('extend')"
+          :motion="motion"
+          :tally="tally"
+          is-quiet
+          @extended="showStep(0, true)"
+        />
       </NotReadyCard>
       <PollStep v-else :number="3" v-bind="ending" :is-opened="opened === 3">
         <template v-if="mayEnd && opened !== 3" #aside>

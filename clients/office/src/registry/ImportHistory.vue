@@ -95,7 +95,12 @@ async function revert(id: string, reason: string): Promise<void> {
       :style="{ width: 'min(860px, calc(100vw - 40px))' }"
       @close="opened = undefined"
     >
-      <ImportNonOwners v-if="opened.non_owners?.length" class="people" :people="opened.non_owners" :is-stored="opened.applied" />
+      <ImportNonOwners
+        v-if="opened.non_owners?.length"
+        class="people"
+        :people="opened.non_owners"
+        :is-stored="opened.applied"
+      />
       <ImportHomes :report="opened" />
       <p class="ends"><button @click="opened = undefined">返回</button></p>
     </ModalDialog>

@@ -23,7 +23,9 @@ const shown = computed(() => props.people.slice((page.value - 1) * PAGE_SIZE, pa
       <tbody>
         <tr v-for="(person, i) in shown" :key="i">
           <td>
-            <RouterLink :to="`/homes/${person.property_id}`" target="_blank" rel="opener">{{ person.label }}</RouterLink>
+            <RouterLink :to="`/homes/${person.property_id}`" target="_blank" rel="opener">{{
+              person.label
+            }}</RouterLink>
           </td>
           <td>{{ person.name_masked }}</td>
           <td class="n">

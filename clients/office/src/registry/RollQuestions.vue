@@ -52,7 +52,13 @@ async function denyAll(): Promise<void> {
       @answer="store.run([$event])"
     />
   </ul>
-  <PageTurner v-if="questions.length > PAGE_SIZE" v-model="page" :total="questions.length" :size="PAGE_SIZE" unit="项" />
+  <PageTurner
+    v-if="questions.length > PAGE_SIZE"
+    v-model="page"
+    :total="questions.length"
+    :size="PAGE_SIZE"
+    unit="项"
+  />
 </template>
 
 <style scoped>

@@ -46,7 +46,8 @@ export function mayTakeBackAt(survey: Listed, door: Door): boolean {
 export function describeAnswered(survey: Listed, door: Door): string {
   if (!door.answered) return door.waiting ? '这户有手机作答，请先核对；录入产权人的问卷后它就不能计入' : '还未作答'
   if (survey.anonymous) return '已作答，匿名问卷不能更改'
-  if (isByNonOwner(door)) return `家里人或租户已${door.channel === 'door' ? '' : '在手机上'}作答；产权人的问卷可以替换它`
+  if (isByNonOwner(door))
+    return `家里人或租户已${door.channel === 'door' ? '' : '在手机上'}作答；产权人的问卷可以替换它`
   if (door.channel === 'accepted') return '已在手机上作答，经社区核对计入，不用录入'
   if (door.final) return '业主已在手机上作答，不用录入'
   return survey.late_until && !door.late ? '已作答，截止前录入的不能再改' : '已作答'

@@ -9,7 +9,9 @@ const props = defineProps<{ request: Binding; concern?: Concern }>()
 defineOptions({ options: { virtualHost: true } })
 const words = computed(() => sayRequest(props.request))
 const matter = computed(() => props.concern && sayConcern(props.concern, props.request))
-const needsHer = computed(() => props.request.status !== 'pending' || props.request.needs_name || props.request.paper_votes)
+const needsHer = computed(
+  () => props.request.status !== 'pending' || props.request.needs_name || props.request.paper_votes,
+)
 </script>
 <template>
   <view class="paper first top-card">
