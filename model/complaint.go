@@ -124,7 +124,7 @@ type Complaint struct {
 	Place          string      // stored encrypted
 	ContactName    string      // stored encrypted
 	ContactPhone   string      // stored encrypted
-	Anonymous      bool        // the reporter's identity is hidden from departments
+	Anonymous      bool        // the reporter's name and numbers are hidden from departments
 	CategoryCode   string
 	CategoryBy     string // the keyword that matched the category; empty if none did or a person chose
 	DepartmentCode string // the lead department (主办)
@@ -214,6 +214,14 @@ type Complaint struct {
 	// remark. If the remark was on paper and there is no phone number, staff visit that home to give the case's answer
 	// (上门告知).
 	VisitHomeID string
+
+	// Secret (保密) hides the reporter's door from departments too. A secret case is always Anonymous, and a case that is
+	// AboutCommunity is always secret.
+	Secret bool
+	// OutwardText and OutwardPlace are what the assigning clerk wrote for departments to read instead of the report with
+	// its reporter hidden. They are encrypted, and empty if the clerk changed nothing.
+	OutwardText  string
+	OutwardPlace string
 }
 
 // NeedsVisit reports whether staff must visit the reporter at home to pass on the case's answer. This is so if the case

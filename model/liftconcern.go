@@ -6,7 +6,6 @@ import "time"
 // period (公示). It holds the objection's text and how far it has been handled.
 type LiftConcern struct {
 	CaseID, PlanID, ResidentID string
-	Words, Place               string // encrypted
 	FiledAt                    time.Time
 
 	HandledAs    string // ID of this case, or of the case that it was merged into

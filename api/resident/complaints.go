@@ -116,7 +116,8 @@ func (h *handlers) fileComplaint(ctx context.Context, in *struct {
 		Street   string         `json:"street_code,omitempty" maxLength:"12" doc:"the code of the street, used if estate_id is omitted. If both are omitted, the case goes to the estate or street of the caller's homes, or else to the first street"`
 		Phone    string         `json:"phone,omitempty" maxLength:"40" doc:"if contact is phone: the number to call; if omitted, the account's number is used"`
 
-		AboutCommunity bool `json:"about_community,omitempty" doc:"true marks the case as being about the community office, which then does not answer the case"`
+		Secret         bool `json:"secret,omitempty" doc:"true asks for secrecy (保密): departments get no name, number or door of the reporter, whatever contact says. The text may ask for it too"`
+		AboutCommunity bool `json:"about_community,omitempty" doc:"true marks the case as being about the community office. The case is then secret, also from the community, which does not answer it"`
 
 		LiftPlanID string `json:"lift_plan_id,omitempty" maxLength:"64" doc:"the id of the lift plan to which an owner objects. The case is filed as a dispute with the owner's name and home, regardless of category, place and contact"`
 		PropertyID string `json:"property_id,omitempty" maxLength:"64" doc:"with lift_plan_id or survey_id: the id of the caller's home for which the objection is made"`
@@ -130,7 +131,7 @@ func (h *handlers) fileComplaint(ctx context.Context, in *struct {
 		Kind: b.Kind, Channel: model.ByMiniProgram, Words: b.Text, Category: b.Category, EstateID: b.EstateID,
 		Place: b.Place, Street: b.Street, Phone: b.Phone, NoDanger: b.NoDanger, AboutCommunity: b.AboutCommunity,
 		Files: b.Files, Voice: b.Voice, Danger: b.Danger, SharePhone: b.Contact == "phone", LiftPlanID: b.LiftPlanID,
-		OutsideRecordID: b.OutsideRecordID, SurveyID: b.SurveyID,
+		OutsideRecordID: b.OutsideRecordID, SurveyID: b.SurveyID, Secret: b.Secret,
 	})
 	if err != nil {
 		return nil, err

@@ -38,6 +38,7 @@ func (s *Server) DataUpgrades() upgrade.List {
 		{Number: 16, Name: "mark the overall questions of surveys", Run: s.Surveys.BackfillOverall},
 		{Number: 17, Name: "lapse the unsigned pledges of former owners", Run: s.Funds.BackfillIntentions},
 		{Number: 18, Name: "settle the dangers in remarks that were read or reported", Run: s.Surveys.BackfillDangers},
+		{Number: 19, Name: "find the cases whose words ask for secrecy", Run: s.Complaints.BackfillSecrets},
 	}}
 }
 

@@ -62,6 +62,9 @@ func (s *Service) addStaffActions(db *gorm.DB, caller model.Caller, o *CaseView,
 			return err
 		}
 	}
+	if audienceOf(caller, c) == accusedCommunity {
+		o.Allowed = slices.DeleteFunc(o.Allowed, func(step complaint.Step) bool { return step == complaint.CallBack })
+	}
 	if c.AwaitsCheck() {
 		refusal, err := findRuleOutRefusal(db, caller, c)
 		if err != nil {
@@ -82,6 +85,9 @@ func (s *Service) addStaffActions(db *gorm.DB, caller model.Caller, o *CaseView,
 	}
 	if !caller.May(model.ConductCases) {
 		return s.offerMerges(db, caller, o, chain)
+	}
+	if err := s.addOutward(db, o); err != nil {
+		return err
 	}
 	o.offer("record-reply", slices.ContainsFunc(o.WithoutAccount, func(h PaperHandler) bool { return !h.Answered }))
 	o.offer("handover", c.Status.IsAssigned() && (c.DepartmentCode != model.StreetDepartment || len(o.WithoutAccount) > 0))

@@ -14,6 +14,9 @@ import (
 // the case, so that later changes to the category do not affect it.
 func (d *runningStep) assignCase() error {
 	c := d.c
+	if err := d.editOutward(); err != nil {
+		return err
+	}
 	if d.act.Category != "" && d.act.Category != c.CategoryCode {
 		if err := d.changeCategory(); err != nil {
 			return err

@@ -8,6 +8,7 @@ import (
 
 	"gongdi/internal/fault"
 	"gongdi/model"
+	"gongdi/model/rule/complaint"
 	"gongdi/service/support/county"
 	"gongdi/service/support/messages"
 )
@@ -74,8 +75,8 @@ func isAboutCommunity(db *gorm.DB, c *model.Complaint) (bool, error) {
 }
 
 // checkNotAboutCaller returns fault.ErrForbidden if the caller is community (社区) staff and the case is a complaint
-// about the community itself. It keeps those staff from summarising such a complaint, and from recording a call that
-// tells the complainant the outcome.
+// about the community itself. It keeps those staff from summarising such a complaint, and from all that needs the
+// complainant's identity: calls to her, and mediation.
 func checkNotAboutCaller(caller model.Caller, c *model.Complaint) error {
 	if caller.Role == model.RoleCommunity && c.AboutCommunity {
 		return fault.ErrForbidden
@@ -96,8 +97,12 @@ func (d *runningStep) giveToCommunity() error {
 }
 
 // checkCommunityStep returns fault.ErrForbidden if community staff try an action reserved for the case's handler
-// (承办单位), such as answering, when the case is not assigned to their community.
+// (承办单位), such as answering, when the case is not assigned to their community. Nor do they call back (回访) somebody
+// who complained about them.
 func (d *runningStep) checkCommunityStep() error {
+	if d.act.Step == complaint.CallBack {
+		return checkNotAboutCaller(d.caller, d.c)
+	}
 	isHandling := d.caller.Role == model.RoleCommunity && rightOf[d.act.Step] == model.HandleCases
 	if isHandling && d.c.DepartmentCode != model.CommunityHandler(d.c.AreaCode) {
 		return fault.ErrForbidden

@@ -69,12 +69,12 @@ type Filing struct {
 	Danger   model.Danger
 	NoDanger bool // the resident was asked and said that nobody is in danger now
 	// SharePhone lets departments see Phone, or the resident's own number if Phone is empty. If it is false, a resident's
-	// case is anonymous. Three kinds of case are not anonymous even then: an objection to a lift plan, an objection to an
-	// offline record (线下登记), and a resident's claim that a survey response in their name is not theirs.
+	// case is anonymous. An objection to a lift plan or to an offline record (线下登记) is not anonymous even then. A
+	// secret case is always anonymous.
 	SharePhone bool
-	// Name and Phone identify the reporter. If staff file the case, Anonymous hides both from departments.
+	// Name and Phone identify the reporter.
 	Name, Phone string
-	Anonymous   bool
+	Secret      bool      // the reporter asks for secrecy (保密); her words may ask for it too
 	Ticket      string    // ticket number of the 12345 hotline
 	At          time.Time // when the 12345 hotline received the case; zero means now
 	Due         time.Time // the 12345 hotline's deadline; if zero, the category's time limit applies
@@ -227,13 +227,16 @@ const (
 func (s *Service) setFiler(tx *gorm.DB, caller model.Caller, c *model.Complaint, f Filing) error {
 	if caller.Kind == model.ResidentSession {
 		c.ResidentID = caller.ID
-		c.Anonymous = !f.SharePhone && f.LiftPlanID == "" && f.OutsideRecordID == "" && f.SurveyID == ""
+		c.Anonymous = !f.SharePhone && f.LiftPlanID == "" && f.OutsideRecordID == ""
 		if f.Phone != "" && !f.SharePhone {
 			return fault.ErrInvalid.At("body.contact", "留了电话的，请选“可以给我打电话”")
 		}
 	} else {
 		c.FiledBy = caller.ID
-		c.Anonymous = f.Anonymous
+		c.Anonymous = f.remark != nil
+	}
+	if f.Secret || f.AboutCommunity || slices.ContainsFunc([]string{f.Words, f.Place, f.Name}, asksForSecrecy) {
+		setSecret(c)
 	}
 	c.ContactName = s.Vault.Encrypt(contactName, f.Name)
 	if f.Phone != "" {

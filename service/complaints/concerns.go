@@ -58,21 +58,22 @@ func newConcern(c, handled *model.Complaint) model.LiftConcern {
 	hasDanger := handled.Danger != model.NoDanger || handled.SuspectedDanger != model.NoDanger
 	return model.LiftConcern{
 		CaseID: c.ID, PlanID: c.LiftPlanID, ResidentID: c.ResidentID, HandledAs: handled.ID, DueAt: handled.DueAt,
-		Words: c.Words, Place: c.Place, FiledAt: c.FiledAt,
+		FiledAt:      c.FiledAt,
 		IsUnanswered: handled.Status.Open() && !hasAnswer,
 		IsRefused:    handled.Status == complaint.Refused,
 		IsForStreet:  isWithDepartment || hasDanger || handled.AboutCommunity,
 	}
 }
 
-// RevealConcern decrypts an owner's objection to a lift plan (有意见). It returns the text, with phone and ID numbers
-// masked, and the label of the owner's home.
-func (s *Service) RevealConcern(c model.LiftConcern) (text, home string, err error) {
-	if text, err = s.Vault.Decrypt(caseWords, c.Words); err != nil {
-		return "", "", fmt.Errorf("read case %s: %w", c.CaseID, err)
+// RevealConcern returns an owner's objection to a lift plan (有意见) as the caller may read it: the text, with phone and
+// ID numbers masked, and the label of the owner's home.
+func (s *Service) RevealConcern(ctx context.Context, caller model.Caller,
+	concern model.LiftConcern) (text, home string, _ error) {
+	db := s.DB.Read(ctx)
+	c, err := readCase(db, concern.CaseID)
+	if err != nil {
+		return "", "", err
 	}
-	if home, err = s.Vault.Decrypt(casePlace, c.Place); err != nil {
-		return "", "", fmt.Errorf("read the place of case %s: %w", c.CaseID, err)
-	}
-	return maskNumbers(text), home, nil
+	m, err := s.readMatter(db, c, audienceOf(caller, c))
+	return redactReporter(m.words, redaction{}), m.place, err
 }

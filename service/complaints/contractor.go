@@ -1,7 +1,6 @@
 package complaints
 
 import (
-	"cmp"
 	"fmt"
 	"strings"
 
@@ -10,7 +9,6 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/complaint"
-	"gongdi/service/registry"
 )
 
 // Contractor is a firm that is at work in a case's estate.
@@ -47,39 +45,15 @@ func (s *Service) addContractors(db *gorm.DB, caller model.Caller, o *CaseView) 
 	if len(o.Contractors) == 0 || lacksMatter {
 		return nil
 	}
-	names, err := s.listReporterNames(db, &o.Complaint)
+	m, err := s.readMatter(db, &o.Complaint, outsiders)
 	if err != nil {
 		return err
 	}
 	o.ContractorText = strings.Join([]string{
-		"居民反映：" + redactReporter(cmp.Or(o.SummarySaid, o.Said), names),
-		"地点：" + strings.TrimSpace(o.Estate+" "+redactReporter(o.Where, names)),
+		"居民反映：" + m.text(),
+		"地点：" + strings.TrimSpace(o.Estate+" "+m.place),
 		"反映日期：" + quantity.DateOf(o.FiledAt).Words(),
 		"请处理后回复，编号 " + o.Number + "。",
 	}, "\n")
 	return nil
-}
-
-// listReporterNames returns the contact name stored in a case, and the names that the reporting resident entered when
-// binding homes.
-func (s *Service) listReporterNames(db *gorm.DB, c *model.Complaint) ([]string, error) {
-	name, err := s.Vault.Decrypt(contactName, c.ContactName)
-	if err != nil {
-		return nil, fmt.Errorf("read the contact of case %s: %w", c.ID, err)
-	}
-	names := []string{name}
-	if c.ResidentID == "" {
-		return names, nil
-	}
-	given, err := registry.ListBoundNames(db, c.ResidentID)
-	if err != nil {
-		return nil, err
-	}
-	for _, encrypted := range given {
-		if name, err = s.Vault.Decrypt(registry.BoundNameField, encrypted); err != nil {
-			return nil, fmt.Errorf("read the name of who reported case %s: %w", c.ID, err)
-		}
-		names = append(names, name)
-	}
-	return names, nil
 }

@@ -201,10 +201,14 @@ func (d *runningStep) notifyOfAddition(history []model.ComplaintStep) error {
 	return d.notifyOf(d.tx, c, to, messages.Notification{Kind: "case_message", Text: text, PushText: "一件诉求有补充"}, d.at)
 }
 
-// readAdditions returns the full texts that the resident added to a case. For a department, phone and ID numbers in an
-// anonymous case are masked.
+// readAdditions returns the full texts that the resident added to a case. The reporter is hidden in them if the caller
+// may not learn who she is.
 func (s *Service) readAdditions(db *gorm.DB, caller model.Caller, c *model.Complaint) (texts []string, _ error) {
 	history, err := readHistory(db, c.ID)
+	if err != nil {
+		return nil, err
+	}
+	r, err := s.readStepRedaction(db, caller, c)
 	if err != nil {
 		return nil, err
 	}
@@ -216,8 +220,8 @@ func (s *Service) readAdditions(db *gorm.DB, caller model.Caller, c *model.Compl
 		if err != nil {
 			return nil, fmt.Errorf("read a message of case %s: %w", c.ID, err)
 		}
-		if caller.Role == model.RoleDepartment && c.Anonymous {
-			text = maskNumbers(text)
+		if audienceOf(caller, c).isDenied(c) {
+			text = redactReporter(text, r)
 		}
 		texts = append(texts, text)
 	}

@@ -36,6 +36,9 @@ func (s *Service) CaseRecord(db *gorm.DB, caller model.Caller, id string) (*corr
 	if err != nil {
 		return nil, err
 	}
+	if audienceOf(caller, c) != insiders {
+		return &corrections.Record{Final: aboutCommunityWords + "，请由街道更正", OwnHistory: true}, nil
+	}
 	var estates []corrections.Choice
 	if err := db.Raw(estateChoices, access.Area(caller.AreaCode), c.EstateID).Scan(&estates).Error; err != nil {
 		return nil, fmt.Errorf("list the estates for case %s: %w", id, err)
@@ -62,6 +65,10 @@ func (s *Service) CaseRecord(db *gorm.DB, caller model.Caller, id string) (*corr
 				Masked(roster.MaskPhone).Checked("号码不正确", roster.CleanPhone),
 			corrections.Files("files", "照片", FilesOf(id)).Optional())
 	}
+	if c.OutwardText != "" && caller.May(model.ConductCases) {
+		r.Fields = append(r.Fields,
+			corrections.Text("outward_text", "给承办单位看的事项", &c.OutwardText, wordsMost).Optional().Encrypted(outwardText))
+	}
 	return r, nil
 }
 
@@ -78,9 +85,13 @@ func (s *Service) applyCorrection(tx *gorm.DB, caller model.Caller, before, c *m
 	c.UpdatedAt = s.Now()
 	text := "更正了" + made.Labels() + "。"
 	for _, change := range made.Changes {
+		if err := s.followWish(tx, c, change.After); err != nil {
+			return err
+		}
 		switch change.Field {
 		case "place":
 			c.Building = buildingIn(change.After)
+			c.OutwardPlace = "" // It stood for the wrong place.
 		case "estate_id":
 			text += "小区由“" + change.Before + "”改为“" + change.After + "”。"
 			if err := s.moveCase(tx, caller, c); err != nil {
@@ -177,6 +188,9 @@ func (s *Service) MediationRecord(db *gorm.DB, caller model.Caller, id string) (
 	}
 	c, err := readCaseInArea(db, caller, m.ComplaintID)
 	if err != nil {
+		return nil, err
+	}
+	if err := checkNotAboutCaller(caller, c); err != nil {
 		return nil, err
 	}
 	if m.FollowedAt != nil {

@@ -34,25 +34,33 @@ func (s *Service) StepRecord(db *gorm.DB, caller model.Caller, id string) (*corr
 	if err != nil {
 		return nil, err
 	}
-	isDepartment := caller.Role == model.RoleDepartment
+	hidden, err := s.readStepRedaction(db, caller, c)
+	if err != nil {
+		return nil, err
+	}
+	isRedacted := mustRedactStep(caller, c, step.Step, hidden)
 	switch {
 	case step.ActorKind != string(model.StaffSession) || step.Step == model.StepFiled:
-		return &corrections.Record{Final: "只有工作人员填写的办理内容可以更正"}, nil
+		return &corrections.Record{Final: "只有工作人员填写的办理内容可以更正", OwnHistory: isRedacted}, nil
 	case step.Step == model.StepSummarize:
-		return &corrections.Record{Final: "请点诉求标题下的“修改记录”", OwnHistory: isDepartment}, nil
+		return &corrections.Record{Final: "请点诉求标题下的“修改记录”", OwnHistory: isRedacted}, nil
 	case step.WithdrawnAt != nil:
-		return &corrections.Record{Final: "这条答复已撤回，不能再更正", OwnHistory: isDepartment}, nil
+		return &corrections.Record{Final: "这条答复已撤回，不能再更正", OwnHistory: isRedacted}, nil
 	case step.ActorID != caller.ID && step.ActorName != office && step.TypedOffice != office:
 		return &corrections.Record{Final: "这一步请由" + cmp.Or(step.TypedOffice, step.ActorName) + "更正",
-			OwnHistory: isDepartment}, nil
+			OwnHistory: isRedacted}, nil
 	}
 	text := corrections.Text("text", "办理内容", &step.Words, wordsMost).Encrypted(stepWords)
-	if isDepartment {
-		text = text.Masked(maskNumbers)
+	if isRedacted {
+		text = text.Masked(func(words string) string { return redactReporter(words, hidden) }).
+			Checked("请完整填写，不能带 "+redacted, func(words string) (string, bool) {
+				return words, !strings.Contains(words, redacted)
+			})
 	}
 	r := &corrections.Record{Row: step, Audited: c, Final: explainFinal(c), Note: "办理状态、时间和期限不变。",
-		Fields: []corrections.Field{text, corrections.Files("files", "照片", FilesOfStep(id)).Optional()},
-		Apply:  func(corrections.Correction) error { return s.applyStepCorrection(db, c, step) },
+		OwnHistory: hidden.hidesPerson,
+		Fields:     []corrections.Field{text, corrections.Files("files", "照片", FilesOfStep(id)).Optional()},
+		Apply:      func(corrections.Correction) error { return s.applyStepCorrection(db, c, step) },
 	}
 	if slices.Contains(stepsToResident, step.Step) {
 		r.Note += "用手机反映的居民可在“消息”里看到这一步更正过，其他诉求人请另行告知。"

@@ -6,7 +6,7 @@ import "gongdi/internal/store"
 // statistics.
 var (
 	EraseCase = store.EmptyColumns("complaints", "resident_id", "words", "place", "rating_words", "contact_name",
-		"contact_phone", "summary", "visit_home_id")
+		"contact_phone", "summary", "visit_home_id", "outward_text", "outward_place")
 	EraseStepText   = store.EmptyColumns("complaint_steps", "words")
 	EraseStepAuthor = store.EmptyColumns("complaint_steps", "actor_id", "actor_name")
 	EraseJoinText   = store.EmptyColumns("complaint_joins", "rating_words").By("complaint_id")

@@ -2,7 +2,6 @@ package complaints
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"io"
 
@@ -29,8 +28,9 @@ WHERE s.step = 'answer' AND s.withdrawn_at IS NULL AND s.complaint_id IN ? ORDER
 var KindWords = map[model.CaseKind]string{model.Complaining: "投诉", model.HelpWanted: "求助", model.Consulting: "咨询",
 	model.Suggesting: "建议"}
 
-// Export writes the filtered cases to w as .xlsx, with their 12345 hotline ticket numbers and latest answers. It masks
-// mobile and ID numbers in the texts, records the export in the audit log and calls progress after each case.
+// Export writes the filtered cases to w as .xlsx, with their 12345 hotline ticket numbers and latest answers. The file
+// leaves the office, so its texts are those that a department reads. Export records the export in the audit log and
+// calls progress after each case.
 func (s *Service) Export(ctx context.Context, caller model.Caller, f Filter, w io.Writer,
 	progress func(done, total int64)) error {
 	f.Offset, f.Limit = 0, mostExported
@@ -50,12 +50,16 @@ func (s *Service) Export(ctx context.Context, caller model.Caller, f Filter, w i
 	if err != nil {
 		return fmt.Errorf("read the categories: %w", err)
 	}
+	matters, err := s.readListedMatters(db, rows, always(departments))
+	if err != nil {
+		return err
+	}
 	lines := make([]document.CaseLine, 0, len(rows))
 	for i := range rows {
 		if err := ctx.Err(); err != nil {
 			return err
 		}
-		line, err := s.newCaseLine(&rows[i], answers[rows[i].ID])
+		line, err := s.newCaseLine(db, &rows[i], matters[i], answers[rows[i].ID])
 		if err != nil {
 			return fmt.Errorf("write case %s: %w", rows[i].ID, err)
 		}
@@ -90,16 +94,30 @@ func (s *Service) latestAnswers(db *gorm.DB, rows []ListedCase) (map[string]stri
 	return answers, nil
 }
 
-func (s *Service) newCaseLine(c *ListedCase, answer string) (document.CaseLine, error) {
-	words, summary, errWords := s.revealMatter(&c.Complaint)
-	place, errPlace := s.Vault.Decrypt(casePlace, c.Place)
-	said, errSaid := s.Vault.Decrypt(stepWords, answer)
+// readOutwardAnswer decrypts an answer to a case, and hides in it what departments may not read.
+func (s *Service) readOutwardAnswer(db *gorm.DB, c *model.Complaint, encrypted string) (string, error) {
+	answer, err := s.Vault.Decrypt(stepWords, encrypted)
+	if err != nil || answer == "" {
+		return "", err
+	}
+	r, err := s.readStepRedaction(db, model.Caller{Kind: model.StaffSession, Role: model.RoleDepartment}, c)
+	if err != nil {
+		return "", err
+	}
+	return redactReporter(answer, r), nil
+}
+
+func (s *Service) newCaseLine(db *gorm.DB, c *ListedCase, m matter, answer string) (document.CaseLine, error) {
+	said, err := s.readOutwardAnswer(db, &c.Complaint, answer)
+	if err != nil {
+		return document.CaseLine{}, err
+	}
 	line := document.CaseLine{
 		Ticket: c.Ticket, Number: c.Number, Kind: KindWords[c.Kind], Estate: c.Estate,
-		Words:      maskNumbers(describeMatter(words, summary)),
-		Place:      maskNumbers(place),
+		Words:      describeMatter(m.words, m.summary),
+		Place:      m.place,
 		Department: c.DepartmentName, Status: StatusWords[c.Status], FiledAt: c.FiledAt, DueAt: c.DueAt,
-		Answer: maskNumbers(said),
+		Answer: said,
 	}
 	if c.Provisional && c.Status.Open() {
 		line.DueAt = quantity.InstantWords(c.DueAt) + "（暂定）"
@@ -116,5 +134,5 @@ func (s *Service) newCaseLine(c *ListedCase, answer string) (document.CaseLine, 
 	if c.Status.HasAnswer() && c.AnsweredAt != nil && c.AnsweredAt.After(c.DueAt) {
 		line.Overdue = "逾期答复"
 	}
-	return line, errors.Join(errWords, errPlace, errSaid)
+	return line, nil
 }

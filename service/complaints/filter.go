@@ -131,19 +131,27 @@ func (s *Service) newQuery(caller model.Caller, f Filter, index string) *caseQue
 		q.index = ""
 		q.where("c.resident_id IN (SELECT b.resident_id FROM "+registry.ActiveBindings+" b WHERE b.property_id = ?)",
 			s.Now(), f.PropertyID)
+		if caller.Role == model.RoleCommunity {
+			q.where("c.about_community = 0")
+		}
 	}
 	return q
 }
 
 // newListQuery builds the query for a list of cases (诉求). It is newQuery with one addition: a department's account sees
-// only the cases that its department leads, is proposed to lead, or helps with (协办).
+// only the cases that its department has been given to lead or to help with (协办), and its dangers.
 func (s *Service) newListQuery(caller model.Caller, f Filter) *caseQuery {
 	q := s.newQuery(caller, f, listIndex)
 	if caller.Role == model.RoleDepartment {
-		q.where("(c.department_code = ? OR "+handledBy+" AND lead_part = 0))", caller.Department, caller.Department)
+		q.where("(c.department_code = ? AND "+isGiven+" OR "+handledBy+" AND lead_part = 0))",
+			caller.Department, proposalStates, caller.Department)
 	}
 	return q
 }
+
+// isGiven is the SQL condition that the lead department may read case c. Its parameter is proposalStates.
+const isGiven = `(c.danger <> '' OR c.status NOT IN ?
+OR EXISTS (SELECT 1 FROM complaint_handlers h WHERE h.complaint_id = c.id))`
 
 // handledBy is the SQL condition that a department, its parameter, is a handler of case c. Its bracket is left open, so
 // that a further condition can be appended before closing it.
@@ -163,6 +171,7 @@ func (q *caseQuery) matchCommunityWork() {
 	q.where("c.status IN ?", slices.Concat(unassigned, handlersStates, over))
 	q.where("(c.status NOT IN ? OR "+isOrdinary+")", unassigned)
 	q.where("(c.status NOT IN ? OR "+ledByCommunity+")", handlersStates)
+	q.where("c.about_community = 0")
 }
 
 // matchMergeable narrows a query for open cases to those that the caller may merge (并案). It is the SQL counterpart of

@@ -176,7 +176,7 @@ func (t *ticketImport) importRow(ctx context.Context, r row) error {
 type ticketOutcome struct {
 	filed   Filed
 	same    *model.Complaint // the existing case with the same ticket number and text
-	hidden  bool             // the existing case was made anonymous
+	hidden  bool             // the existing case was made secret
 	earlier string           // number of the latest case with the same ticket number but another text
 }
 
@@ -186,8 +186,7 @@ func (t *ticketImport) fileTicket(ctx context.Context, f Filing, r row,
 	closed bool) (out ticketOutcome, err error) {
 	err = store.Tx(ctx, t.DB, func(tx *gorm.DB) error {
 		var cases []model.Complaint
-		err := tx.Raw("SELECT id, number, words, anonymous, area_code FROM complaints WHERE ticket = ? ORDER BY id",
-			f.Ticket).Scan(&cases).Error
+		err := tx.Raw("SELECT * FROM complaints WHERE ticket = ? ORDER BY id", f.Ticket).Scan(&cases).Error
 		if err != nil {
 			return fmt.Errorf("look for a ticket: %w", err)
 		}
@@ -196,15 +195,15 @@ func (t *ticketImport) fileTicket(ctx context.Context, f Filing, r row,
 			street := model.StreetOf(t.caller.AreaCode)
 			return street != "" && model.StreetOf(c.AreaCode) != "" && !model.IsWithinArea(c.AreaCode, street)
 		})
-		if out, err = t.compareCases(cases, f.Words, r.Text(wordsColumn)); err != nil {
+		if out, err = t.compareCases(tx, cases, f.Words, r.Text(wordsColumn)); err != nil {
 			return err
 		}
 		switch {
-		case out.same != nil && f.Anonymous && !out.same.Anonymous && t.caller.Covers(out.same.AreaCode):
+		case out.same != nil && f.Secret && !out.same.Secret && t.caller.Covers(out.same.AreaCode):
 			out.hidden, err = true, t.hideCaller(tx, out.same.ID)
 		case out.same == nil && !closed:
 			// A ticket that comes back with nothing about confidentiality may be from the same caller.
-			f.Anonymous = f.Anonymous || len(cases) > 0 && cases[len(cases)-1].Anonymous &&
+			f.Secret = f.Secret || len(cases) > 0 && cases[len(cases)-1].Secret &&
 				!r.HasValue(anonymousColumn, publicColumn)
 			out.filed, err = t.insertTicket(ctx, tx, f, taken)
 		}
@@ -221,10 +220,11 @@ func (t *ticketImport) fileTicket(ctx context.Context, f Filing, r row,
 
 // compareCases checks whether one of cases has the same text as a hotline ticket. words is the ticket's text with its
 // title, and withoutTitle is the text alone; either may match. The outcome holds the matching case or, if none matches,
-// the number of the last case in the list. Mobile and ID numbers are masked before comparing, because exported files
-// mask them.
-func (t *ticketImport) compareCases(cases []model.Complaint, words, withoutTitle string) (out ticketOutcome, _ error) {
-	plain := func(text string) string { return roster.Fold(maskNumbers(document.PlainText(text))) }
+// the number of the last case in the list. A case also matches by its outward text, and mobile and ID numbers are
+// masked before comparing, because exported files have those.
+func (t *ticketImport) compareCases(tx *gorm.DB, cases []model.Complaint,
+	words, withoutTitle string) (out ticketOutcome, _ error) {
+	plain := func(text string) string { return roster.Fold(redactReporter(document.PlainText(text), redaction{})) }
 	said := []string{plain(words), plain(withoutTitle)}
 	for i := range cases {
 		stored, err := t.Vault.Decrypt(caseWords, cases[i].Words)
@@ -232,7 +232,12 @@ func (t *ticketImport) compareCases(cases []model.Complaint, words, withoutTitle
 			return out, fmt.Errorf("read case %s: %w", cases[i].ID, err)
 		}
 		_, body, titled := strings.Cut(stored, "\n")
-		if slices.Contains(said, plain(stored)) || titled && plain(body) == said[0] {
+		outward, err := t.readMatter(tx, &cases[i], departments)
+		if err != nil {
+			return out, err
+		}
+		isSameText := slices.Contains(said, plain(stored)) || slices.Contains(said, plain(outward.words))
+		if isSameText || titled && plain(body) == said[0] {
 			return ticketOutcome{same: &cases[i]}, nil
 		}
 		out.earlier = cases[i].Number
@@ -240,14 +245,13 @@ func (t *ticketImport) compareCases(cases []model.Complaint, words, withoutTitle
 	return out, nil
 }
 
-// hideCaller makes a case anonymous, so that departments do not see who called the hotline.
+// hideCaller makes a case secret, so that departments do not see who called the hotline.
 func (t *ticketImport) hideCaller(tx *gorm.DB, id string) error {
 	c, err := t.lockCase(tx, id)
 	if err != nil {
 		return err
 	}
-	c.Anonymous = true
-	return t.updateCase(tx, c)
+	return t.makeSecret(tx, c)
 }
 
 // insertTicket files a 12345 hotline ticket as a case. It also inserts a unique key for the ticket, so that two

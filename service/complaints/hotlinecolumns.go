@@ -81,7 +81,8 @@ func listUnknownColumns(headings []workbook.FoundHeading) []workbook.Finding {
 			continue
 		}
 		f := workbook.Finding{Sheet: h.Sheet, Row: h.Row, Column: workbook.ColumnLetters(h.Index),
-			Cell: workbook.CellName(h.Index, h.Row), Heading: maskNumbers(h.Heading), Code: "column_unknown",
+			Cell: workbook.CellName(h.Index, h.Row), Heading: redactReporter(h.Heading, redaction{}),
+			Code:    "column_unknown",
 			Message: "不认识这一列，说明它是什么内容后才会导入"}
 		for _, likely := range likelyColumns {
 			if likely.form.MatchString(h.Heading) {

@@ -41,10 +41,6 @@ var (
 	secretWords = regexp.MustCompile(`^(?:是[,(]?)?(?:市民|来电人|诉求人)?(?:要求|需要?|请|希望)?(?:个人)?(?:信息)?` +
 		`(?:保密|匿名|不(?:予|愿意?|同意)?公开)\)?$`)
 	openWords = regexp.MustCompile(`^(?:否[,(]?)?(?:(?:不|非|未|无|无需|不需要?|不用|[不未]要求)(?:保密|匿名)|(?:可以?|同意|愿意)?公开|实名)\)?$`)
-	// wishInText matches a request for confidentiality inside a sentence. The match includes a 不, 未 or 无 before a verb
-	// such as 要求, so that isWish can recognise a negated request.
-	wishInText = regexp.MustCompile(`[不未无]?(?:要求|请|希望|需要?)[^,。;不]{0,10}(?:保密|匿名)|[(【](?:保密|匿名)件?[)】]|` +
-		`匿名(?:举报|投诉|反映)|不愿意?(?:透露|公开)`)
 )
 
 // parseSecrecyCell reports whether a cell asks for confidentiality, and whether the cell was understood. aboutPublic
@@ -85,17 +81,12 @@ func (r row) readSecrecy() (secret bool, odd []workbook.Finding) {
 		if secret || c.Kind != workbook.Text {
 			continue
 		}
-		text := roster.Fold(c.Text)
-		if secretWords.MatchString(text) || slices.ContainsFunc(wishInText.FindAllString(text, 5), isWish) {
+		if secretWords.MatchString(roster.Fold(c.Text)) || asksForSecrecy(c.Text) {
 			secret = true
 			odd = append(odd, r.findingAt(wordsColumn, at, "secrecy_assumed", "这一格提到保密或匿名，已按保密处理"))
 		}
 	}
 	return secret, odd
-}
-
-func isWish(words string) bool {
-	return strings.HasPrefix(words, "不愿") || !strings.ContainsAny(string([]rune(words)[:1]), "不未无")
 }
 
 var (

@@ -106,9 +106,10 @@ func (r row) findingAt(what column, at int, code, message string) workbook.Findi
 		f.Value = roster.MaskPhone(text)
 	case wordsColumn, titleColumn, nameColumn, placeColumn:
 	default:
-		f.Value = maskNumbers(text)
+		f.Value = redactReporter(text, redaction{})
 	}
-	f.Value, f.Label = store.FitColumn(f.Value, ticketMost), maskNumbers(f.Label)
+	f.Value = store.FitColumn(f.Value, ticketMost)
+	f.Label = redactReporter(f.Label, redaction{})
 	return f
 }
 
@@ -131,7 +132,7 @@ func (r row) toFiling(now time.Time, cal term.Calendar) (f Filing, wrong, odd []
 		shifted := r.findingAt(wordsColumn, len(r.Header.Headings), "row_overflows", workbook.OverflowMessage)
 		return f, append(wrong, shifted), nil
 	}
-	f.Anonymous, odd = r.readSecrecy()
+	f.Secret, odd = r.readSecrecy()
 	if title := r.Text(titleColumn); title != "" && !strings.Contains(f.Words, title) {
 		f.Words = strings.TrimSpace(title + "\n" + f.Words)
 	}

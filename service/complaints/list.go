@@ -6,6 +6,8 @@ import (
 	"slices"
 	"time"
 
+	"gorm.io/gorm"
+
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -46,15 +48,28 @@ func (s *Service) describeRows(ctx context.Context, caller model.Caller, rows []
 	if err != nil {
 		return fmt.Errorf("read the labels of categories: %w", err)
 	}
-	for i := range rows {
+	reader := readerOf(caller)
+	if caller.Kind == model.ResidentSession { // ListMine replaces the excerpt of a neighbour's case.
+		reader = always(insiders)
+	}
+	matters, err := s.readListedMatters(s.DB.Read(ctx), rows, reader)
+	if err != nil {
+		return err
+	}
+	for i, m := range matters {
 		rows[i].CategoryName = labels[rows[i].CategoryCode]
-		words, summary, err := s.revealMatter(&rows[i].Complaint)
-		if err != nil {
-			return err
-		}
-		rows[i].Gist = makeGist(caller, words, summary, rows[i].FiledAt, s.Now())
+		rows[i].Gist = makeGist(caller, m.words, m.summary, rows[i].FiledAt, s.Now())
 	}
 	return nil
+}
+
+func (s *Service) readListedMatters(db *gorm.DB, rows []ListedCase,
+	audienceFor func(*model.Complaint) audience) ([]matter, error) {
+	cases := make([]model.Complaint, len(rows))
+	for i := range rows {
+		cases[i] = rows[i].Complaint
+	}
+	return s.readMatters(db, cases, audienceFor)
 }
 
 // List returns a page of the cases that the caller may see, and their total. Most work lists put dangers (险情) first and

@@ -59,6 +59,9 @@ func (s *Service) Mediate(ctx context.Context, caller model.Caller, id string,
 		if err != nil {
 			return row, err
 		}
+		if err := checkNotAboutCaller(caller, c); err != nil {
+			return row, err
+		}
 		var last int
 		if err := tx.Raw("SELECT COALESCE(MAX(number), 0) FROM mediations WHERE complaint_id = ?",
 			id).Scan(&last).Error; err != nil {
@@ -77,7 +80,12 @@ func (s *Service) Mediate(ctx context.Context, caller model.Caller, id string,
 }
 
 // ListMediations returns the mediation sessions (调解) of a case, decrypted, in the order in which they were recorded.
-func (s *Service) ListMediations(ctx context.Context, id string) ([]MediationSession, error) {
+// They name the parties, so a community gets none of a case about itself.
+func (s *Service) ListMediations(ctx context.Context, caller model.Caller, id string) ([]MediationSession, error) {
+	c, err := readCase(s.DB.Read(ctx), id)
+	if err != nil || audienceOf(caller, c) != insiders {
+		return nil, err
+	}
 	var rows []model.Mediation
 	if err := s.DB.Read(ctx).Raw("SELECT * FROM mediations WHERE complaint_id = ? ORDER BY number",
 		id).Scan(&rows).Error; err != nil {
@@ -100,8 +108,9 @@ func (s *Service) ListMediations(ctx context.Context, id string) ([]MediationSes
 }
 
 // FindMediation returns one mediation session of a case, or fault.ErrNotFound.
-func (s *Service) FindMediation(ctx context.Context, id, mediationID string) (MediationSession, error) {
-	all, err := s.ListMediations(ctx, id)
+func (s *Service) FindMediation(ctx context.Context, caller model.Caller,
+	id, mediationID string) (MediationSession, error) {
+	all, err := s.ListMediations(ctx, caller, id)
 	if err != nil {
 		return MediationSession{}, err
 	}

@@ -1,7 +1,6 @@
 package complaints
 
 import (
-	"fmt"
 	"slices"
 
 	"gorm.io/gorm"
@@ -52,17 +51,13 @@ func (s *Service) readHostSteps(db *gorm.DB, caller model.Caller, chain mergeCha
 		return nil, err
 	}
 	merge := findLastStep(history, complaint.Merge)
-	steps, err := s.readSteps(db, caller, host.ID)
+	steps, err := s.readSteps(db, caller, host)
 	if err != nil {
 		return nil, err
 	}
-	reporter, err := s.Vault.Decrypt(contactName, host.ContactName)
-	if err != nil {
-		return nil, fmt.Errorf("read case %s: %w", host.ID, err)
-	}
 	for _, step := range steps {
 		if slices.Contains(progressSteps, step.Step) && (merge == nil || !step.At.Before(merge.At)) {
-			redactStepForNeighbour(&step, reporter)
+			redactStepForNeighbour(&step)
 			shown = append(shown, step)
 		}
 	}

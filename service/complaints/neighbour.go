@@ -3,7 +3,6 @@ package complaints
 import (
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"gorm.io/gorm"
@@ -102,31 +101,24 @@ var stepsForNeighbours = []complaint.Step{complaint.Accept, complaint.Refuse, co
 // privateSteps are the case steps that are hidden entirely from neighbours who joined the case.
 var privateSteps = []complaint.Step{complaint.Rate, model.StepMessage, model.StepSplit}
 
-// redactStepForNeighbour redacts a step of a case's history for a neighbour who joined the case (我也遇到). The argument
-// whose is the reporter's name, which is replaced with 反映人 in the step's text.
-func redactStepForNeighbour(step *StepView, whose string) {
+// redactStepForNeighbour removes the text and files of a step that is not for a neighbour who joined the case (我也遇到).
+func redactStepForNeighbour(step *StepView) {
 	if !slices.Contains(stepsForNeighbours, step.Step) {
 		step.Said, step.Files = "", []string{}
 		step.Voice = ""
 	}
-	step.Said = maskNumbers(step.Said)
-	if whose != "" {
-		step.Said = strings.ReplaceAll(step.Said, whose, "反映人")
-	}
 }
 
 // openForNeighbour redacts a case for a neighbour who joined it. The building, the category, the steps that are not
-// private, the answer and the neighbour's own rating remain. The reporter's identity, text, pictures and voice note are
-// removed.
+// private, the answer and the neighbour's own rating remain. The reporter's pictures and voice note are removed;
+// decryptCase has left out her identity and text.
 func (s *Service) openForNeighbour(o *CaseView, j *model.ComplaintJoin) (err error) {
 	o.Steps = slices.DeleteFunc(o.Steps, func(step StepView) bool { return slices.Contains(privateSteps, step.Step) })
 	for i := range o.Steps {
-		redactStepForNeighbour(&o.Steps[i], o.Contact)
+		redactStepForNeighbour(&o.Steps[i])
 	}
-	o.Said, o.Where, o.Contact, o.Phone, o.Files = "", o.Estate+o.Building, "", "", nil
-	o.Wordless = false
-	o.SummarySaid = ""
-	o.Gist = ""
+	o.Where = o.Estate + o.Building
+	o.Files = nil
 	o.Allowed = []complaint.Step{}
 	if asksNeighbour(o.Status, j) {
 		o.Allowed = append(o.Allowed, complaint.Rate)
@@ -146,6 +138,7 @@ func useNeighbourRating(c *model.Complaint, j *model.ComplaintJoin) {
 	c.SuspectedDanger = model.NoDanger
 	c.ContactPhone = ""
 	c.AboutCommunity = false
+	c.Secret = false
 	c.Unchecked = model.Unchecked{}
 	c.RatedDepartment = ""
 	c.Stars, c.Resolved, c.RatedAt = j.Stars, j.Resolved, j.RatedAt

@@ -136,6 +136,9 @@ const (
 	communityDesk                   // accounts of the case's community
 )
 
+// dangerLiftedKind is the kind of message that calls off everybody who was alarmed.
+const dangerLiftedKind = "case_danger_lifted"
+
 const allDesks = leadDesk | helperDesk | streetDesk | communityDesk
 
 // officeNotifications defines the notification to staff, and its recipients, for steps of a case such as an assignment
@@ -151,7 +154,7 @@ var officeNotifications = map[complaint.Step]struct {
 	complaint.Reopen:          {"case_reopened", "诉求人要求重办", leadDesk | streetDesk},
 	model.StepCoAnswer:        {"case_co_answered", "协办部门已答复", leadDesk},
 	model.StepNote:            {"case_note", "有督办意见", leadDesk},
-	model.StepClearDanger:     {"case_danger_lifted", "已解除险情", allDesks},
+	model.StepClearDanger:     {dangerLiftedKind, "已解除险情", allDesks},
 	model.StepAbsorbed:        {"case_due_earlier", "因并案期限提前", leadDesk | helperDesk},
 	model.StepTransfer:        {"case_transferred", "由其他街道转来，请受理", streetDesk},
 	model.StepUnmerge:         {"case_unmerged", "已撤销并案", leadDesk | helperDesk | streetDesk},
@@ -192,7 +195,11 @@ func (s *Service) notifyOf(tx *gorm.DB, c *model.Complaint, to desks, notificati
 			return fmt.Errorf("read who helps with case %s: %w", c.ID, err)
 		}
 	}
-	if to&leadDesk != 0 {
+	switch {
+	case to&leadDesk == 0:
+	case isOnlyProposed(c) && notification.Kind != dangerLiftedKind: // The department could not open the case.
+		to |= streetDesk
+	default:
 		codes = append(codes, c.DepartmentCode)
 	}
 	if to&streetDesk != 0 {

@@ -16,7 +16,7 @@ import (
 )
 
 // FindForStaff returns a case that the caller may see, or else fault.ErrNotFound. Staff see the cases in their own
-// area, but a department sees only those that are routed to it or that it handles. Staff who may see a case may also
+// area, but a department sees only those that it has been given, and its dangers. Staff who may see a case may also
 // see the cases merged into it.
 func (s *Service) FindForStaff(ctx context.Context, caller model.Caller, id string) (*model.Complaint, error) {
 	db := s.DB.Read(ctx)
@@ -73,6 +73,8 @@ type CaseView struct {
 	Untold         []UntoldReporter
 	Contractors    []Contractor
 	ContractorText string
+
+	Outward *Outward // for the street: what departments read of an anonymous case
 }
 
 // AwaitsCheck reports whether a clerk must still listen to a recording or look at photos that came without text
@@ -110,7 +112,7 @@ type HandlerView struct {
 }
 
 // ReadCase returns the detail view of a case for the caller. The reporter sees the public steps, a neighbour who joined
-// sees less, and a department sees the case with personal data masked.
+// sees less, and a department sees the outward text.
 func (s *Service) ReadCase(ctx context.Context, caller model.Caller, c *model.Complaint) (CaseView, error) {
 	db := s.DB.Read(ctx)
 	o, err := s.readReport(db, caller, c)
@@ -174,7 +176,7 @@ func (s *Service) restrictToNeighbour(db *gorm.DB, caller model.Caller, o *CaseV
 // readReport returns a case with its text, files and steps, masked for the reader.
 func (s *Service) readReport(db *gorm.DB, caller model.Caller, c *model.Complaint) (o CaseView, err error) {
 	o.Complaint = *c
-	if err := s.decryptCase(caller, &o); err != nil {
+	if err := s.decryptCase(db, caller, &o); err != nil {
 		return o, fmt.Errorf("read case %s: %w", c.ID, err)
 	}
 	if o.Files, err = files.List(db, FilesOf(c.ID)); err != nil {
@@ -184,12 +186,40 @@ func (s *Service) readReport(db *gorm.DB, caller model.Caller, c *model.Complain
 		Scan(&o.Estate).Error; err != nil {
 		return o, fmt.Errorf("name the estate of case %s: %w", c.ID, err)
 	}
-	o.Steps, err = s.readSteps(db, caller, c.ID)
+	r, err := s.readStepRedaction(db, caller, c)
+	if err != nil {
+		return o, err
+	}
+	if audienceOf(caller, c) != insiders {
+		o.RatingSaid = redactReporter(o.RatingSaid, r)
+	}
+	o.Steps, err = s.readRedactedSteps(db, caller, c, r)
 	return o, err
 }
 
-func (s *Service) readSteps(db *gorm.DB, caller model.Caller, id string) ([]StepView, error) {
-	rows, err := readHistory(db, id)
+// readSteps returns the steps of a case as the caller may read them.
+func (s *Service) readSteps(db *gorm.DB, caller model.Caller, c *model.Complaint) ([]StepView, error) {
+	r, err := s.readStepRedaction(db, caller, c)
+	if err != nil {
+		return nil, err
+	}
+	return s.readRedactedSteps(db, caller, c, r)
+}
+
+// mustRedactStep reports whether the text of a step goes through the redaction r before the caller reads it.
+func mustRedactStep(caller model.Caller, c *model.Complaint, step complaint.Step, r redaction) bool {
+	switch {
+	case audienceOf(caller, c) != insiders:
+		return true
+	case caller.Kind == model.ResidentSession: // She is a neighbour to the reporters of merged cases.
+		return r.hidesPerson && !slices.Contains(privateSteps, step) && step != complaint.Reopen
+	}
+	return r.hidesPerson // A case about the community is merged into this one.
+}
+
+func (s *Service) readRedactedSteps(db *gorm.DB, caller model.Caller, c *model.Complaint,
+	r redaction) ([]StepView, error) {
+	rows, err := readHistory(db, c.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -209,12 +239,12 @@ func (s *Service) readSteps(db *gorm.DB, caller model.Caller, id string) ([]Step
 		step := StepView{ComplaintStep: row, Files: []string{}}
 		if caller.Kind != model.ResidentSession || !slices.Contains(stepsWithoutText, row.Step) {
 			if step.Said, err = s.Vault.Decrypt(stepWords, row.Words); err != nil {
-				return nil, fmt.Errorf("read a step of case %s: %w", id, err)
+				return nil, fmt.Errorf("read a step of case %s: %w", c.ID, err)
 			}
 			step.addFiles(papers)
 		}
-		if caller.Role == model.RoleDepartment {
-			step.Said = maskNumbers(step.Said)
+		if mustRedactStep(caller, c, row.Step, r) {
+			step.Said = redactReporter(step.Said, r)
 		}
 		if caller.Kind == model.StaffSession && row.TypedOffice != "" {
 			step.TypedBy = row.ActorID
@@ -230,7 +260,7 @@ func (s *Service) readSteps(db *gorm.DB, caller model.Caller, id string) ([]Step
 func (s *Service) FileAbout(ctx context.Context, caller model.Caller, c *model.Complaint,
 	fileID string) (model.About, error) {
 	neighbour := caller.Kind == model.ResidentSession && c.ResidentID != caller.ID
-	steps, err := s.readSteps(s.DB.Read(ctx), caller, c.ID)
+	steps, err := s.readSteps(s.DB.Read(ctx), caller, c)
 	if err != nil {
 		return model.About{}, err
 	}
@@ -247,7 +277,7 @@ func (s *Service) FileAbout(ctx context.Context, caller model.Caller, c *model.C
 	}
 	for _, step := range steps {
 		if neighbour {
-			redactStepForNeighbour(&step, "")
+			redactStepForNeighbour(&step)
 		}
 		if slices.Contains(step.Files, fileID) {
 			return FilesOfStep(step.ID), nil

@@ -2,12 +2,11 @@ package complaints
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 	"unicode"
 
 	"golang.org/x/text/width"
-
-	"gongdi/service/registry/address"
 )
 
 const (
@@ -15,30 +14,81 @@ const (
 	titles   = `(?:阿姨|大姐|大哥|大爷|大妈|奶奶|婆婆|爷爷|孃孃|叔叔|女士|先生|老师|师傅|姐|哥|姨|叔)`
 )
 
-var (
-	fullWidthPart = regexp.MustCompile(`[０-９Ａ-Ｚａ-ｚ－]+`)
-	longNumber    = regexp.MustCompile(address.Digit + `(?:[-—.()（）\s\p{Zs}]{0,2}` + address.Digit + `){6,}[Xx]?`)
-)
+var fullWidthPart = regexp.MustCompile(`[０-９Ａ-Ｚａ-ｚ－]+`)
 
-// redactReporter removes from a text the details that it recognises as identifying its writer: the names passed in,
-// names that follow a label such as 我叫, telephone and document numbers, and door numbers. It can miss some, such as a
-// name with a rare surname. Buildings, stairwells and floors remain.
-func redactReporter(text string, names []string) string {
+// redaction says what redactReporter hides, and what is known about the reporter. The zero value is for a reader who
+// may reveal the reporter: it only masks the middle of mobile and identity card numbers.
+type redaction struct {
+	hidesPerson bool // names, and whole numbers
+	doors       doorRule
+
+	names     []string
+	rooms     []string // as address.ReadRoom writes them
+	knowsHome bool     // the registry says where in the case's estate the reporter lives
+}
+
+// redactReporter removes from a text the details that it recognises as identifying a case's reporter: the known names,
+// names that follow a label such as 我叫, telephone and document numbers, and doors. It can miss some, such as an unknown
+// name without a label. Buildings, stairwells and floors remain.
+func redactReporter(text string, r redaction) string {
 	text = fullWidthPart.ReplaceAllStringFunc(text, width.Narrow.String)
-	for _, name := range names {
-		if secretWords.MatchString(name) { // A hotline ticket may have 保密 in its name column.
-			continue
-		}
-		for _, part := range strings.FieldsFunc(name, func(r rune) bool { return !unicode.IsLetter(r) }) {
-			text = matchName(part).ReplaceAllString(text, redacted)
-		}
+	if !r.hidesPerson {
+		return replaceNumbers(text, maskMiddle)
+	}
+	for _, name := range r.names {
+		text = matchName(name).ReplaceAllString(text, redacted)
 	}
 	for _, name := range findIntroducedNames(text) {
 		text = strings.ReplaceAll(text, name, redacted)
 	}
 	text = ownSurname.ReplaceAllString(text, "${1}"+redacted)
-	text = longNumber.ReplaceAllString(text, redacted)
-	return address.RedactDoors(text, redacted)
+	return r.hideDoors(replaceNumbers(text, hideNumber))
+}
+
+func hideNumber(string) string { return redacted }
+
+// addNames adds known names of the reporter. One entry may hold several, as in 王试兰、李试明.
+func (r *redaction) addNames(names ...string) {
+	for _, name := range names {
+		if secretWords.MatchString(name) { // A hotline ticket may have 保密 in its name column.
+			continue
+		}
+		for _, part := range strings.FieldsFunc(name, func(r rune) bool { return !unicode.IsLetter(r) }) {
+			if !slices.Contains(r.names, part) {
+				r.names = append(r.names, part)
+			}
+		}
+	}
+	// The longest comes first, or 王试 would leave the end of 王试兰.
+	slices.SortStableFunc(r.names, func(a, b string) int { return len(b) - len(a) })
+}
+
+// learnFrom adds the names and doors that the reporter gives in a text, so that they are hidden in other texts too.
+func (r *redaction) learnFrom(text string) {
+	r.addNames(findIntroducedNames(text)...)
+	if r.doors != keepDoors {
+		r.addOwnRooms(redactReporter(text, r.keepingDoors()))
+	}
+}
+
+func (r redaction) keepingDoors() redaction {
+	r.doors = keepDoors
+	return r
+}
+
+// include widens r, so that it also hides what other hides.
+func (r *redaction) include(other redaction) {
+	if !other.hidesPerson {
+		return
+	}
+	r.hidesPerson = true
+	r.addNames(other.names...)
+	if other.doors == keepDoors {
+		return
+	}
+	r.knowsHome = other.knowsHome && (r.knowsHome || r.doors == keepDoors)
+	r.doors = max(r.doors, other.doors)
+	r.rooms = slices.Concat(r.rooms, other.rooms)
 }
 
 // matchName returns a pattern that matches a person's full name, the surname in forms of address (such as 王阿姨 or 老王),
@@ -46,9 +96,12 @@ func redactReporter(text string, names []string) string {
 // given name. name must consist of letters.
 func matchName(name string) *regexp.Regexp {
 	letters := strings.Split(name, "")
-	forms := []string{letters[0] + titles, "[老小姓]" + letters[0]}
+	forms := []string{letters[0] + titles}
+	if !strings.Contains("区路房车门时", letters[0]) { // 小区 and 老房 are no people.
+		forms = append(forms, "[老小姓]"+letters[0])
+	}
 	if len(letters) > 1 {
-		forms = append([]string{strings.Join(letters, `\s*`)}, forms...)
+		forms = append([]string{strings.Join(letters, `[\s\p{Zs}]*`)}, forms...)
 	}
 	if len(letters) > 2 {
 		forms = append(forms, strings.Join(letters[1:], ""))

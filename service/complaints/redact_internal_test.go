@@ -1,9 +1,57 @@
 package complaints
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 )
+
+func hideAll(names ...string) redaction {
+	r := redaction{hidesPerson: true, doors: hideAllDoors}
+	r.addNames(names...)
+	return r
+}
+
+// hideBraces returns a text without its braces, and the same with what stands in them hidden.
+func hideBraces(marked string) (text, want string) {
+	return strings.NewReplacer("{", "", "}", "").Replace(marked),
+		regexp.MustCompile(`\{[^}]*\}`).ReplaceAllString(marked, redacted)
+}
+
+func TestANumberIsHiddenInAnySpelling(t *testing.T) {
+	for marked := range strings.SplitSeq("打{199 0000 0771}|打{199-0000-0771}|打{１９９００００0771}|打{199，0000，0771}|"+
+		"打{199/0000/0771}|打+{86 199 0000 0771}|打{一九九 零零零零 零七七一}|打{199****0771}|打{0857 7200123}|打{7200123}|"+
+		"{19900000771}、{19900000772}|证号{522424 19500101 002X}|301、302、303都没水|12-2-1301漏水|"+
+		"2026-10-12 14:30停的水|打过12345和119", "|") {
+		text, want := hideBraces(marked)
+		if got := redactReporter(text, redaction{hidesPerson: true}); got != want {
+			t.Errorf("%s becomes %s, want %s", text, got, want)
+		}
+	}
+	const listed = "199 0000 0771，工单20260101，0857-7200000"
+	if got := redactReporter(listed, redaction{}); got != "199****0771，工单20260101，0857-7200000" {
+		t.Errorf("a list shows %s", got)
+	}
+}
+
+func TestASecretCaseLosesHerDoorAndKeepsTheMatter(t *testing.T) {
+	unknown := redaction{hidesPerson: true, doors: hideOwnDoor}
+	bound := redaction{hidesPerson: true, doors: hideOwnDoor, rooms: []string{"301"}, knowsHome: true}
+	for texts, r := range map[string]redaction{
+		"住3栋2单元{301}，楼上401在楼顶搭棚|市民反映3-2-{301}漏水|我是楼上{501}的|我住他隔壁{302}|举报3栋2单元401违建|" +
+			"{401}漏水，楼下{301}被泡了|三楼{一}号，三单元{西户}|2单元{301}天天漏水|2026-10-12打了110": unknown,
+		"401在楼顶搭棚，{301}漏水|{三零一}、{0301}、{3-1}|{301}多次反映|楼上{301}|我妈住{502}，{502}没水|花了301元": bound,
+	} {
+		for marked := range strings.SplitSeq(texts, "|") {
+			text, want := hideBraces(marked)
+			r := r
+			r.learnFrom(text)
+			if got := redactReporter(text, r); got != want {
+				t.Errorf("%s becomes %s, want %s", text, got, want)
+			}
+		}
+	}
+}
 
 func TestTheContractorsTextLosesNamesNumbersAndDoors(t *testing.T) {
 	for text, want := range map[string]string{
@@ -11,7 +59,7 @@ func TestTheContractorsTextLosesNamesNumbersAndDoors(t *testing.T) {
 		"打199 0000 0302或0857-7200123找王阿姨": "打××或××找××",
 		"电话１９９－００００－０３０２，住５０１室":           "电话××，住××室",
 		"幺九九零零零零零三零二，五零一的桂芳":              "××，××的××",
-		"2-1-501楼下的路挖开了":                  "××楼下的路挖开了",
+		"2-1-501楼下的路挖开了":                  "2-1-××楼下的路挖开了",
 		"3栋2单元5-1门口，还有2单元12号":             "3栋2单元××门口，还有2单元××号",
 		"我是2栋501的李明，路挖开了":                 "我是2栋××的××，路挖开了",
 		"五楼东户，我叫李明。":                      "五楼××，我叫××。",
@@ -19,7 +67,7 @@ func TestTheContractorsTextLosesNamesNumbersAndDoors(t *testing.T) {
 		"老王说3栋一直没水，沟有200米，挖了2-3天":         "××说3栋一直没水，沟有200米，挖了2-3天",
 		"12号楼1单元5楼的灯，10月8号就坏了，打过12345":    "12号楼1单元5楼的灯，10月8号就坏了，打过12345",
 	} {
-		if got := redactReporter(text, []string{"", "王桂芳"}); got != want {
+		if got := redactReporter(text, hideAll("", "王桂芳")); got != want {
 			t.Errorf("%s becomes %s, want %s", text, got, want)
 		}
 	}
@@ -31,12 +79,8 @@ func TestANameAfterALabelIsHidden(t *testing.T) {
 		"市民{吴试明}（要求保密）反映路灯不亮|{吴试明}（要求保密）反映路灯不亮|市民{张先生}来电|投诉人 {欧阳试兰}|举报人:{和试兰}|"+
 		"落款：{周试兰}、{吴明}|我是2栋业主{郑试华}，路挖开了|本人系2栋住户{高试兰}|我叫{周试兰}住2栋|我叫{门试}，路灯坏了|我是{房试明}，路灯坏了|我姓{周}，路灯坏了|"+
 		"联系人{王试英}电话见上|姓名：{阿依古丽·买买提}|路灯坏了——{周试兰}|来电人：{周一鸣}|报修人{方试}，{方试}白天在家|业主代表{孙试文}反映", "|") {
-		want := text
-		for strings.Contains(want, "{") {
-			want = want[:strings.Index(want, "{")] + redacted + want[strings.Index(want, "}")+1:]
-		}
-		text = strings.NewReplacer("{", "", "}", "").Replace(text)
-		if got := redactReporter(text, []string{"保密"}); got != want {
+		text, want := hideBraces(text)
+		if got := redactReporter(text, hideAll("保密")); got != want {
 			t.Errorf("%s becomes %s, want %s", text, got, want)
 		}
 	}
@@ -48,7 +92,7 @@ func TestOrdinaryWordsAfterALabelStay(t *testing.T) {
 		"居民房屋开裂 业主和物业吵架 住户门口有坑 业主要求整改 反映人要求保密 反映人：不详 反映人：全体业主 反映人：屋顶漏水严重 " +
 		"联系人电话打不通 我是业主，路挖开了 我是残疾人，出不了门 我叫了物业，没人来 我是2栋的住户，停水了 居民楼外墙脱落 居民于3月反映 " +
 		"本人马桶堵了 业主任意停车 本人腿脚不好 本人姓名保密 本人房屋，漏水 居民车辆，被划") {
-		if got := redactReporter(text, nil); got != text {
+		if got := redactReporter(text, hideAll()); got != text {
 			t.Errorf("%s becomes %s", text, got)
 		}
 	}

@@ -38,7 +38,7 @@ func (s *Service) FileRemark(ctx context.Context, tx *gorm.DB, caller model.Call
 		r.AuthorID = ""
 	}
 	f := Filing{Kind: model.Complaining, Channel: model.ByWalkIn, Words: r.Words, EstateID: r.EstateID,
-		Place: r.Stairwell, Anonymous: true, NoDanger: r.NoDanger, remark: &r}
+		Place: r.Stairwell, NoDanger: r.NoDanger, remark: &r}
 	if !r.NoDanger {
 		f.Danger = readDanger(r.Words, r.WrittenAt)
 	}

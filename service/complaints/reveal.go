@@ -2,9 +2,7 @@ package complaints
 
 import (
 	"context"
-	"errors"
 	"fmt"
-	"regexp"
 	"strings"
 
 	"gorm.io/gorm"
@@ -16,50 +14,47 @@ import (
 	"gongdi/service/support/audit"
 )
 
-// decryptCase decrypts the texts and contact details of a case into o, masked for the caller.
-func (s *Service) decryptCase(caller model.Caller, o *CaseView) error {
-	var errs [5]error
-	o.Said, o.SummarySaid, errs[0] = s.revealMatter(&o.Complaint)
-	o.Where, errs[1] = s.Vault.Decrypt(casePlace, o.Place)
-	o.Contact, errs[2] = s.Vault.Decrypt(contactName, o.ContactName)
-	o.Phone, errs[3] = s.Vault.Decrypt(contactPhone, o.ContactPhone)
-	o.RatingSaid, errs[4] = s.Vault.Decrypt(ratingWords, o.RatingWords)
-	if err := errors.Join(errs[:]...); err != nil {
-		return err
-	}
-	o.Wordless = isWordless(o.Said)
-	if o.Wordless {
-		o.Gist = makeGist(caller, o.Said, o.SummarySaid, o.FiledAt, s.Now())
-	}
-	if !caller.May(model.FileComplaints) {
-		o.SummarySaid = maskNumbers(o.SummarySaid)
-	}
-	if caller.Kind == model.ResidentSession {
-		o.Phone = roster.MaskPhone(o.Phone)
+// decryptCase decrypts the texts and contact details of a case into o, as the caller may read them.
+func (s *Service) decryptCase(db *gorm.DB, caller model.Caller, o *CaseView) error {
+	c := &o.Complaint
+	reader := audienceOf(caller, c)
+	if reader == outsiders { // A neighbour reads nothing of the report.
 		return nil
 	}
-	o.Contact, o.Phone = roster.MaskName(roster.Person, o.Contact), roster.MaskPhone(o.Phone)
-	if caller.Role == model.RoleDepartment {
-		o.Said, o.Where, o.RatingSaid = maskNumbers(o.Said), maskNumbers(o.Where), maskNumbers(o.RatingSaid)
-		o.ResidentID = ""
-		if o.Anonymous {
-			o.Contact, o.Phone = "", ""
-		}
+	m, err := s.readMatter(db, c, reader)
+	if err != nil {
+		return err
 	}
-	return nil
+	o.Said = m.words
+	o.SummarySaid = m.summary
+	o.Where = m.place
+	o.Wordless = isWordless(m.words)
+	if o.Wordless {
+		o.Gist = makeGist(caller, m.words, m.summary, o.FiledAt, s.Now())
+	}
+	if caller.Kind == model.ResidentSession {
+		o.SummarySaid = redactReporter(m.summary, redaction{})
+	}
+	if o.RatingSaid, err = s.Vault.Decrypt(ratingWords, c.RatingWords); err != nil || reader.isDenied(c) {
+		return err
+	}
+	name, phone, err := s.decryptContact(c)
+	o.Contact = name
+	o.Phone = roster.MaskPhone(phone)
+	if caller.Kind == model.StaffSession {
+		o.Contact = roster.MaskName(roster.Person, name)
+	}
+	return err
 }
 
-var personalNumber = regexp.MustCompile(`[0-9]{17}[0-9Xx]|1[3-9][0-9]{9}`)
-
-// maskNumbers masks the 11-digit mobile phone numbers and the 18-character identity card numbers in a text. It misses
-// numbers that are written with spaces, hyphens or full-width digits.
-func maskNumbers(text string) string {
-	return personalNumber.ReplaceAllStringFunc(text, func(number string) string {
-		if len(number) > 11 {
-			return roster.MaskDocument(number)
-		}
-		return roster.MaskPhone(number)
-	})
+func (s *Service) decryptContact(c *model.Complaint) (name, phone string, err error) {
+	if name, err = s.Vault.Decrypt(contactName, c.ContactName); err != nil {
+		return "", "", fmt.Errorf("read the contact of case %s: %w", c.ID, err)
+	}
+	if phone, err = s.Vault.Decrypt(contactPhone, c.ContactPhone); err != nil {
+		return "", "", fmt.Errorf("read the number of case %s: %w", c.ID, err)
+	}
+	return name, phone, nil
 }
 
 // Revealed holds the text, place and contact details of one case, unmasked as far as the reader may see them.
@@ -82,7 +77,8 @@ type RevealedCase struct {
 }
 
 // RevealHome lists, up to limit, the cases in the caller's area that the residents bound to a home reported, including
-// anonymous ones. It records the caller and the required purpose in the audit log.
+// anonymous ones. A community does not get those about itself. It records the caller and the required purpose in the
+// audit log.
 func (s *Service) RevealHome(ctx context.Context, caller model.Caller, propertyID, purpose string,
 	limit int) (cases []ListedCase, total int64, err error) {
 	if strings.TrimSpace(purpose) == "" {
@@ -101,8 +97,7 @@ func (s *Service) RevealHome(ctx context.Context, caller model.Caller, propertyI
 var errPurpose = fault.ErrInvalid.At("body.reason", "请填写用途")
 
 // Reveal returns the unmasked text and contact details of a case, and records the caller and the required purpose in
-// the audit log. A department does not get the contact of an anonymous case, and mobile and ID numbers in that case's
-// text stay masked.
+// the audit log. A caller from whom the reporter is hidden gets only the outward text.
 func (s *Service) Reveal(ctx context.Context, caller model.Caller, c *model.Complaint,
 	purpose string) (RevealedCase, error) {
 	if strings.TrimSpace(purpose) == "" {
@@ -130,27 +125,28 @@ func (s *Service) Reveal(ctx context.Context, caller model.Caller, c *model.Comp
 
 func (s *Service) revealReport(db *gorm.DB, caller model.Caller, c *model.Complaint) (out Revealed, err error) {
 	out.Number = c.Number
-	var errs [4]error
-	out.Said, errs[0] = s.Vault.Decrypt(caseWords, c.Words)
-	out.Where, errs[1] = s.Vault.Decrypt(casePlace, c.Place)
-	out.Contact, errs[2] = s.Vault.Decrypt(contactName, c.ContactName)
-	out.Phone, errs[3] = s.Vault.Decrypt(contactPhone, c.ContactPhone)
-	if err := errors.Join(errs[:]...); err != nil {
-		return out, fmt.Errorf("reveal case %s: %w", c.ID, err)
+	reader := audienceOf(caller, c)
+	if !reader.isDenied(c) {
+		reader = insiders
 	}
-	if caller.Role == model.RoleDepartment && c.Anonymous {
-		out.Contact = ""
-		out.Phone = ""
-		out.Said = maskNumbers(out.Said)
-		out.Where = maskNumbers(out.Where)
+	m, err := s.readMatter(db, c, reader)
+	if err != nil {
+		return out, err
+	}
+	out.Said = m.words
+	out.Where = m.place
+	if out.Additions, err = s.readAdditions(db, caller, c); err != nil || reader != insiders {
+		return out, err
+	}
+	if out.Contact, out.Phone, err = s.decryptContact(c); err != nil {
+		return out, err
 	}
 	if c.VisitHomeID != "" && caller.May(model.ExportSurveys) {
 		if err := db.Raw(doorOfHome, c.VisitHomeID).Scan(&out.Door).Error; err != nil {
 			return out, fmt.Errorf("find the door of case %s: %w", c.ID, err)
 		}
 	}
-	out.Additions, err = s.readAdditions(db, caller, c)
-	return out, err
+	return out, nil
 }
 
 // EraseContact is the erasure rule for the contact name, phone number and home of a case.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -12,6 +13,7 @@ import (
 
 	"gongdi/internal/vault"
 	"gongdi/model"
+	"gongdi/service/registry"
 	"gongdi/service/registry/address"
 	"gongdi/service/support/access"
 )
@@ -39,7 +41,7 @@ func (s *Service) matchWords(db *gorm.DB, caller model.Caller, q *caseQuery, que
 	found := []string{}
 	if caller.May(model.ReadComplaints) { // A caller who may only read statistics must not learn what was written.
 		var err error
-		if found, err = s.searchTexts(db, q, words); err != nil {
+		if found, err = s.searchTexts(db, caller, q, words); err != nil {
 			return fmt.Errorf("search the texts of cases: %w", err)
 		}
 	}
@@ -64,13 +66,13 @@ OR c.estate_id IN (SELECT id FROM estates WHERE area_code BETWEEN ? AND INSTR(na
 }
 
 // searchTexts returns the IDs of the cases selected by q whose text, place, summary and messages together contain all
-// the search words. If the words are a door number, cases that mention that door number match too. Digits that
-// maskNumbers hides cannot be searched for. It decrypts the cases one by one, because a search index would leak their
-// content and would remain after they are erased.
-func (s *Service) searchTexts(db *gorm.DB, q *caseQuery, words []string) ([]string, error) {
+// the search words. If the words are a door number, cases that mention that door number match too. Nothing that is
+// hidden from the caller, or masked in lists, can be searched for. It decrypts the cases one by one, because a search
+// index would leak their content and would remain after they are erased.
+func (s *Service) searchTexts(db *gorm.DB, caller model.Caller, q *caseQuery, words []string) ([]string, error) {
 	conversations := map[string]string{}
 	// CROSS JOIN makes SQLite begin with the few messages.
-	selectMessages := "SELECT c.id, s.words, '', '' FROM complaint_steps s CROSS JOIN complaints c " +
+	selectMessages := "SELECT c.id, s.words, '', '', '', '' FROM complaint_steps s CROSS JOIN complaints c " +
 		"WHERE s.step = 'message' AND c.id = s.complaint_id AND " + strings.Join(q.conditions, " AND ")
 	err := s.scanTexts(db.Raw(selectMessages, q.args...), stepWords, func(id, text string) { conversations[id] += text })
 	if err != nil {
@@ -80,18 +82,71 @@ func (s *Service) searchTexts(db *gorm.DB, q *caseQuery, words []string) ([]stri
 	for i := range words {
 		words[i] = foldText(words[i])
 	}
-	hasDigits := strings.ContainsFunc(strings.Join(words, ""), unicode.IsDigit)
+	matches := func(text string) bool { return containsAll(text, words) || mentionsDoor(text) }
+	hasDigits := someDigit.MatchString(strings.Join(words, ""))
 	found := []string{}
-	cases := db.Raw("SELECT c.id, c.words, c.place, c.summary "+s.fromCases(q), q.args...)
-	err = s.scanTexts(cases, caseWords, func(id, text string) {
+	const columns = "c.id, c.words, c.place, c.summary, COALESCE(c.outward_text, ''), COALESCE(c.outward_place, '') "
+	err = s.scanTexts(db.Raw("SELECT "+columns+s.fromCases(q), q.args...), caseWords, func(id, text string) {
 		text += conversations[id]
 		// Masked numbers must not be guessed digit by digit. Masking is slow, so it comes last.
-		if containsAll(text, words) && (!hasDigits || containsAll(maskNumbers(text), words)) ||
-			mentionsDoor(text) && mentionsDoor(maskNumbers(text)) {
+		if matches(text) && (!hasDigits || matches(redactReporter(text, redaction{}))) {
 			found = append(found, id)
 		}
 	})
-	return found, err
+	if err != nil || caller.Role == model.RoleStreet {
+		return found, err
+	}
+	missed := map[string]bool{}
+	err = s.visitOutwardTexts(db, caller, found, func(id, text string) { missed[id] = !matches(text) })
+	return slices.DeleteFunc(found, func(id string) bool { return missed[id] }), err
+}
+
+var someDigit = regexp.MustCompile(address.Digit)
+
+// visitOutwardTexts calls visit with the report and the messages, as the caller reads them, of those among some cases
+// that may hide something from the caller.
+func (s *Service) visitOutwardTexts(db *gorm.DB, caller model.Caller, ids []string, visit func(id, text string)) error {
+	query := "SELECT * FROM complaints WHERE id IN ?"
+	if caller.Role == model.RoleCommunity {
+		query += " AND about_community = 1"
+	}
+	for some := range slices.Chunk(ids, registry.BatchSize) {
+		var cases []model.Complaint
+		if err := db.Raw(query, some).Scan(&cases).Error; err != nil {
+			return err
+		}
+		matters, err := s.readMatters(db, cases, readerOf(caller))
+		if err != nil {
+			return err
+		}
+		var withMessages []string
+		const talked = "SELECT complaint_id FROM complaint_steps WHERE complaint_id IN ? AND +step = 'message'"
+		if err := db.Raw(talked, some).Scan(&withMessages).Error; err != nil {
+			return err
+		}
+		for i, m := range matters {
+			var conversation string
+			if slices.Contains(withMessages, cases[i].ID) {
+				if conversation, err = s.readConversation(db, caller, &cases[i]); err != nil {
+					return err
+				}
+			}
+			visit(cases[i].ID, m.words+"。"+m.place+"。"+m.summary+"。"+conversation)
+		}
+	}
+	return nil
+}
+
+// readConversation returns the messages of a case in one text, as the caller reads them.
+func (s *Service) readConversation(db *gorm.DB, caller model.Caller, c *model.Complaint) (string, error) {
+	steps, err := s.readSteps(db, caller, c)
+	var texts []string
+	for _, step := range steps {
+		if step.Step == model.StepMessage {
+			texts = append(texts, step.Said)
+		}
+	}
+	return strings.Join(texts, "。"), err
 }
 
 // matchMentions returns a test of whether a text mentions the stairwell or door that a query names, even if it is spelt
@@ -105,29 +160,27 @@ func matchMentions(query string) func(text string) bool {
 	return func(text string) bool { return slices.ContainsFunc(address.FindMentions(text), fits) }
 }
 
-// scanTexts runs a query that selects id, text, place and summary, and calls visit with each row's decrypted texts
-// joined.
+// scanTexts runs a query that selects id, text, place, summary, outward text and outward place, and calls visit with
+// each row's decrypted texts joined.
 func (s *Service) scanTexts(query *gorm.DB, field vault.Field, visit func(id, text string)) error {
 	rows, err := query.Rows()
 	if err != nil {
 		return err
 	}
 	defer rows.Close()
+	fields := []vault.Field{field, casePlace, caseSummary, outwardText, outwardPlace}
+	texts := make([]string, len(fields))
 	for rows.Next() {
-		var id, text, place, summary string
-		if err := rows.Scan(&id, &text, &place, &summary); err != nil {
+		var id string
+		if err := rows.Scan(&id, &texts[0], &texts[1], &texts[2], &texts[3], &texts[4]); err != nil {
 			return err
 		}
-		if text, err = s.Vault.Decrypt(field, text); err != nil {
-			return fmt.Errorf("case %s: %w", id, err)
+		for i := range texts {
+			if texts[i], err = s.Vault.Decrypt(fields[i], texts[i]); err != nil {
+				return fmt.Errorf("case %s: %w", id, err)
+			}
 		}
-		if place, err = s.Vault.Decrypt(casePlace, place); err != nil {
-			return fmt.Errorf("case %s: %w", id, err)
-		}
-		if summary, err = s.Vault.Decrypt(caseSummary, summary); err != nil {
-			return fmt.Errorf("case %s: %w", id, err)
-		}
-		visit(id, text+"。"+place+"。"+summary+"。")
+		visit(id, strings.Join(texts, "。"))
 	}
 	return rows.Err()
 }

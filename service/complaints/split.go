@@ -90,7 +90,7 @@ func (d *runningStep) newSecondCase(categoryCode string) (*model.Complaint, erro
 		ResidentID: first.ResidentID, FiledBy: first.FiledBy, Anonymous: first.Anonymous,
 		ContactName: first.ContactName, ContactPhone: first.ContactPhone, AboutCommunity: first.AboutCommunity,
 		FiledAt: first.FiledAt, FiledMonth: first.FiledMonth, DueFrom: first.DueFrom, CentreDueAt: first.CentreDueAt,
-		VisitHomeID: first.VisitHomeID,
+		VisitHomeID: first.VisitHomeID, Secret: first.Secret,
 	}
 	d.r.setCategory(c, category, estate)
 	setDeadlines(c, d.cal)

@@ -56,6 +56,9 @@ type StepRequest struct {
 	Told     bool // for answer and refuse: the case's own reporter has already been told the outcome
 	Stars    int  // for rate and reopen: the star rating
 	Resolved bool // for rate: whether the problem is resolved
+
+	// OutwardText and OutwardPlace are for assign: what departments read of the report. If nil, the proposed ones go.
+	OutwardText, OutwardPlace *string
 }
 
 // runningStep holds the state of one step on a case while its transaction runs.
@@ -320,8 +323,8 @@ func needsNoWords(step complaint.Step) bool {
 // checkOwnCase returns fault.ErrNotFound unless the caller may access the case. It also loads the caller's row in
 // complaint_handlers or complaint_joins, if any. Staff who can open a case can open those that are merged into it.
 //
-// Choice: a department may access a case while it is the case's lead (主办) or a co-handler (协办). A proposed lead has
-// access even before the street office assigns the case (docs/adr/0018).
+// Choice: a department may access a case while it is the case's lead (主办) or a co-handler (协办). Before the street office
+// assigns the case, a proposed lead has access only if the case is a danger (docs/adr/0018).
 func (d *runningStep) checkOwnCase() error {
 	err := d.findOwnPart()
 	if !errors.Is(err, fault.ErrNotFound) || d.caller.Kind != model.StaffSession || d.c.MergedInto == "" {
@@ -357,10 +360,18 @@ func (d *runningStep) findOwnPart() error {
 	switch {
 	case len(parts) > 0:
 		d.part = &parts[0]
-	case d.c.DepartmentCode != d.caller.Department:
+	case d.c.DepartmentCode != d.caller.Department || isOnlyProposed(d.c):
 		return fault.ErrNotFound
 	}
 	return nil
+}
+
+// proposalStates are the states in which a case's lead department may be a mere proposal.
+var proposalStates = []complaint.State{complaint.Submitted, complaint.Accepted, complaint.Refused, complaint.Merged}
+
+// isOnlyProposed reports whether the lead department of a case may not read it, unless it has a part in it.
+func isOnlyProposed(c *model.Complaint) bool {
+	return c.Danger == model.NoDanger && slices.Contains(proposalStates, c.Status)
 }
 
 const partOf = "SELECT * FROM complaint_handlers WHERE complaint_id = ? AND department_code = ?"
@@ -398,6 +409,11 @@ ORDER BY number DESC LIMIT 1`, d.c.ID, d.c.Status, model.StepMessage).Scan(&last
 // concerned.
 func (d *runningStep) saveStep() error {
 	c := d.c
+	if isReportersText(c, d.act.Step, d.caller.ID) {
+		if err := d.followWish(d.tx, c, d.act.Words); err != nil {
+			return err
+		}
+	}
 	if err := d.updateCase(d.tx, c); err != nil {
 		return err
 	}

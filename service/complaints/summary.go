@@ -46,6 +46,7 @@ func (s *Service) Summarize(ctx context.Context, caller model.Caller, id, line s
 			return nil
 		}
 		d.c.Summary = s.Vault.Encrypt(caseSummary, line)
+		d.c.OutwardText = "" // It stood for the former line.
 		if err := d.saveSideStep(model.StepSummarize, line); err != nil {
 			return err
 		}
@@ -83,9 +84,9 @@ func describeMatter(words, summary string) string {
 func makeGist(caller model.Caller, words, summary string, filedAt, now time.Time) string {
 	switch {
 	case summary != "":
-		return describeMatter(words, maskNumbers(summary))
+		return describeMatter(words, redactReporter(summary, redaction{}))
 	case caller.Kind == model.StaffSession:
-		words = maskNumbers(words)
+		words = redactReporter(words, redaction{})
 	case isWordless(words):
 		return nameByDay(words, filedAt, now)
 	}

@@ -138,13 +138,13 @@ func (s *Service) listUntold(db *gorm.DB, caller model.Caller, o *CaseView) (unt
 func (s *Service) readOutcome(db *gorm.DB, caller model.Caller, o *CaseView) (_ string, err error) {
 	steps := o.Steps
 	if o.Host != nil {
-		if steps, err = s.readSteps(db, caller, o.Host.ID); err != nil {
+		if steps, err = s.readSteps(db, caller, o.Host); err != nil {
 			return "", err
 		}
 	}
 	for _, step := range slices.Backward(steps) {
 		if step.Step == complaint.Answer || step.Step == complaint.Refuse {
-			return step.ActorName + StepWords[step.Step] + "：" + maskNumbers(step.Said), nil
+			return step.ActorName + StepWords[step.Step] + "：" + redactReporter(step.Said, redaction{}), nil
 		}
 	}
 	return "", nil

@@ -159,9 +159,10 @@ JOIN notices n ON n.id = s.notice_id WHERE s.resident_id = @id ORDER BY s.at`,
 WHERE author_id = @id ORDER BY made_at`,
 		map[string]vault.Field{"words": "safety_check.words", "reason": "safety_check.reason"}},
 	{"complaints", `SELECT number, kind, words, place, contact_phone, status, filed_at, answered_at, stars, rating_words,
-summary FROM complaints WHERE resident_id = @id ORDER BY filed_at`,
+summary, outward_text, outward_place FROM complaints WHERE resident_id = @id ORDER BY filed_at`,
 		map[string]vault.Field{"words": "complaint.words", "place": "complaint.place", "summary": "complaint.summary",
-			"contact_phone": "complaint.contact_phone", "rating_words": "complaint.rating_words"}},
+			"contact_phone": "complaint.contact_phone", "rating_words": "complaint.rating_words",
+			"outward_text": "complaint.outward_text", "outward_place": "complaint.outward_place"}},
 	{"complaint_messages", `SELECT c.number, s.words, s.at FROM complaints c
 CROSS JOIN complaint_steps s ON s.complaint_id = c.id
 WHERE c.resident_id = @id AND s.actor_id = @id AND s.step IN ('message', 'reopen') ORDER BY s.at, s.number`,

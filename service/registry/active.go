@@ -81,14 +81,6 @@ func HomesBoundTo(db *gorm.DB, residentID string, now time.Time) ([]BoundHome, e
 	return homes, nil
 }
 
-// ListBoundNames returns the encrypted names that a resident has given in her bindings, whatever their status.
-func ListBoundNames(db *gorm.DB, residentID string) (names []string, _ error) {
-	if err := db.Raw("SELECT name FROM bindings WHERE resident_id = ?", residentID).Scan(&names).Error; err != nil {
-		return nil, fmt.Errorf("list the names that a resident has given: %w", err)
-	}
-	return names, nil
-}
-
 const homesInEstate = "SELECT COUNT(*) > 0 FROM " + ActiveBindings + " b WHERE b.resident_id = ? AND b.estate_id = ?"
 
 // LivesIn reports whether a resident has an active binding to any home of an estate, as owner, tenant or family.

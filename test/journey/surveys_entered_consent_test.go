@@ -85,6 +85,8 @@ func TestAnOwnerDeniesTheConsentThatStaffEnteredAlsoAfterTheClose(t *testing.T) 
 		e.Post(owner, path, object{"survey_id": id, "property_id": e.homes[0][1], "text": "那几天我在外地"}).Want(201)
 
 		e.Get(e.clerk, cases+filed).Want(200).Has(id, "改造意愿（是）不是我答的", "101")
+		e.Post(e.Staff(model.RoleCommunity, e.community), cases+filed+"/reveal", object{"reason": "核对"}).Want(200).
+			Has("不是我答的").Lacks("某人", "101\"")
 		if todo := counted(e.Get(e.clerk, staffAPI+"todo").Want(200)); todo["cases"] != 2 {
 			t.Errorf("the denials are not among the street's tasks: %v", todo)
 		}

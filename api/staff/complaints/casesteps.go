@@ -65,6 +65,9 @@ type actBody struct {
 	InOwnName  bool                 `json:"in_own_name,omitempty" doc:"for take, return, extend and answer: records the step in the street's own name, not on behalf of a lead department that has no account"`
 	Direct     bool                 `json:"direct,omitempty" doc:"for answer: lets the street or a community directly answer a case that is not assigned to a department"`
 	Told       bool                 `json:"told,omitempty" doc:"for answer and refuse: records that the street or a community has already told the reporter the outcome"`
+
+	OutwardText  *string `json:"outward_text,omitempty" doc:"for assign: the text that departments read, at most 2,000 characters; if omitted, the case's outward_text. A hidden reporter's names and numbers are hidden in it too"`
+	OutwardPlace *string `json:"outward_place,omitempty" doc:"for assign: the place that departments read, at most 200 characters; if omitted, the case's outward_place"`
 }
 
 func (b *actBody) toAct(step complaint.Step) complaints.StepRequest {
@@ -75,6 +78,7 @@ func (b *actBody) toAct(step complaint.Step) complaints.StepRequest {
 		Step: step, Words: b.Text, Files: b.Files, Category: b.Category, Department: b.Department, Co: b.Co,
 		Complex: b.Complex, Reason: b.Reason, Danger: b.Danger, InOwnName: b.InOwnName, Direct: b.Direct,
 		Clause: b.Clause, Days: b.Days, Granted: b.Granted, Result: b.Result, Into: b.Into, Told: b.Told,
+		OutwardText: b.OutwardText, OutwardPlace: b.OutwardPlace,
 	}
 }
 

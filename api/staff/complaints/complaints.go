@@ -70,6 +70,9 @@ type openedCase struct {
 	NeedsVisit     bool                        `json:"needs_visit,omitempty" doc:"true if staff must visit the reporter at home to pass on the answer"`
 	Contractors    []complaints.Contractor     `json:"contractors,omitempty" doc:"for an open case: the contractors at work in the case's estate"`
 	ContractorText string                      `json:"contractor_text,omitempty" doc:"the case's text for forwarding to a contractor, without the reporter's name, phone number and door number"`
+
+	OutwardText  *string `json:"outward_text,omitempty" doc:"for street staff, if the case is anonymous: the text that departments read"`
+	OutwardPlace *string `json:"outward_place,omitempty" doc:"with outward_text: the place that departments read"`
 }
 
 // mergedReport is the original report of a case that was merged into another (并案).
@@ -104,6 +107,10 @@ func (h *handlers) openedCase(ctx context.Context, c *model.Complaint) (*api.Bod
 		Robot: h.Complaints.DescribeRobot(c), StreetCode: model.StreetOf(c.AreaCode), WithoutAccount: o.WithoutAccount,
 		StreetOnly: o.StreetOnly, Untold: o.Untold, Contractors: o.Contractors, ContractorText: o.ContractorText,
 		NeedsVisit: c.NeedsVisit(),
+	}
+	if o.Outward != nil {
+		body.OutwardText = &o.Outward.Text
+		body.OutwardPlace = &o.Outward.Place
 	}
 	if o.Community != nil {
 		body.Community = &casebody.DepartmentBody{Code: o.Community.Code, Name: o.Community.Name}
@@ -140,7 +147,7 @@ func (h *handlers) fileComplaint(ctx context.Context, in *struct {
 		Place     string            `json:"place,omitempty" maxLength:"200"`
 		Name      string            `json:"name,omitempty" maxLength:"50"`
 		Phone     string            `json:"phone,omitempty" maxLength:"40"`
-		Anonymous bool              `json:"anonymous,omitempty" doc:"hides the reporter's name and phone number from departments"`
+		Anonymous bool              `json:"anonymous,omitempty" doc:"true makes the case secret (保密): departments get no name, number or door of the reporter"`
 		Files     []string          `json:"file_ids,omitempty" maxItems:"9"`
 		Voice     string            `json:"voice_id,omitempty" maxLength:"64"`
 		Danger    model.Danger      `json:"danger,omitempty" enum:"@danger"`
@@ -150,7 +157,7 @@ func (h *handlers) fileComplaint(ctx context.Context, in *struct {
 	filed, err := h.Complaints.FileCase(ctx, api.Caller(ctx), complaints.Filing{
 		Kind: b.Kind, Channel: b.Channel, Words: b.Text, Category: b.Category,
 		EstateID: b.EstateID, Place: b.Place,
-		Files: b.Files, Voice: b.Voice, Danger: b.Danger, Name: b.Name, Phone: b.Phone, Anonymous: b.Anonymous,
+		Files: b.Files, Voice: b.Voice, Danger: b.Danger, Name: b.Name, Phone: b.Phone, Secret: b.Anonymous,
 	})
 	if err != nil {
 		return nil, err

@@ -48,7 +48,7 @@ type ticketBody struct {
 	Label      string                  `json:"category_label"`
 	Department casebody.DepartmentBody `json:"department"`
 	DueAt      time.Time               `json:"due_at"`
-	Anonymous  bool                    `json:"anonymous" doc:"true if the caller's name and phone number are hidden from departments"`
+	Anonymous  bool                    `json:"anonymous" doc:"true if the case is secret (保密): the caller's name, numbers and door are hidden from departments"`
 	EstateID   string                  `json:"estate_id,omitempty"`
 }
 

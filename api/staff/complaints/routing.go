@@ -65,7 +65,7 @@ func (h *handlers) onMediation(r api.Route) api.RouteOn[mediationWithCase] {
 		if err != nil {
 			return mediationWithCase{}, err
 		}
-		m, err := h.Complaints.FindMediation(ctx, c.ID, param("mediation_id"))
+		m, err := h.Complaints.FindMediation(ctx, caller, c.ID, param("mediation_id"))
 		return mediationWithCase{c, m}, err
 	})
 }
@@ -268,7 +268,7 @@ type mediationBody struct {
 }
 
 func (h *handlers) listMediations(ctx context.Context, in *CasePath) (*api.Body[api.List[mediationBody]], error) {
-	rows, err := h.Complaints.ListMediations(ctx, in.ID)
+	rows, err := h.Complaints.ListMediations(ctx, api.Caller(ctx), in.ID)
 	if err != nil {
 		return nil, err
 	}

@@ -1,8 +1,10 @@
 package lifts
 
 import (
+	"context"
 	"time"
 
+	"gongdi/api"
 	"gongdi/model/quantity"
 	"gongdi/service/reporting"
 )
@@ -16,9 +18,9 @@ type concernBody struct {
 	DueOn   quantity.Date `json:"due_on" format:"date" doc:"the last day for answering the concern" example:"2026-10-15"`
 }
 
-func (h *handlers) listUnansweredConcerns(w *reporting.LiftWay) (bodies []concernBody, _ error) {
+func (h *handlers) listUnansweredConcerns(ctx context.Context, w *reporting.LiftWay) (bodies []concernBody, _ error) {
 	for _, c := range w.Concerns {
-		text, home, err := h.Complaints.RevealConcern(c)
+		text, home, err := h.Complaints.RevealConcern(ctx, api.Caller(ctx), c)
 		if err != nil {
 			return nil, err
 		}

@@ -103,7 +103,7 @@ func (h *handlers) liftPage(ctx context.Context, p *model.LiftPlan, in *LiftPath
 	if err := h.addPapersAndVotes(ctx, &body, append([]lifts.VotedState{w.State}, w.Variants...)); err != nil {
 		return nil, err
 	}
-	if body.Concerns, err = h.listUnansweredConcerns(w); err != nil {
+	if body.Concerns, err = h.listUnansweredConcerns(ctx, w); err != nil {
 		return nil, err
 	}
 	m := &w.Facts.Money

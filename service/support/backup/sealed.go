@@ -84,6 +84,8 @@ var Columns = append([]Column{
 	{"complaints", []string{"id"}, "contact_phone", "complaint.contact_phone"},
 	{"complaints", []string{"id"}, "rating_words", "complaint.rating_words"},
 	{"complaints", []string{"id"}, "summary", "complaint.summary"},
+	{"complaints", []string{"id"}, "outward_text", "complaint.outward_text"},
+	{"complaints", []string{"id"}, "outward_place", "complaint.outward_place"},
 	{"complaint_joins", []string{"complaint_id", "resident_id"}, "rating_words", "complaint.rating_words"},
 	{"survey_responses", []string{"id"}, "sealed", "survey_response.sealed"},
 	{"replaced_responses", []string{"id"}, "sealed", "survey_response.sealed"},

@@ -1,0 +1,65 @@
+package complaints
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"gongdi/model/rule/roster"
+)
+
+// The parts of a wish for secrecy that does without the word 保密. They match a text after roster.Fold.
+const (
+	inClause = `[^,。;!?]`
+	reporter = `(?:我的|我家的?|本人的?|个人|私人|自己的|[他她]的|其|市民的?|(?:来电|诉求|反映|举报|投诉|当事)[人者]的?)`
+	details  = `(?:信息|资料|情况|电话|手机|号码|联系方式|[住地]址|门牌|房号|隐私)`
+	// identity matches who the reporter is, or how to reach her.
+	identity = `(?:` + reporter + `(?:个人|真实)?` + details + `|姓名|名字|身份(?:[^证]|$)|` +
+		`是(?:我|谁|哪个|哪家)家?(?:[说讲报告打]|反映|举报|投诉|$)|[我谁](?:反映|举报|投诉)的|我是谁|我住哪)`
+	plea     = `(?:不要|不得|不能|不可|不准|不许|不愿|不想|不希望|不方?便|不同意|不允许|拒绝|[请切]?勿|别|莫|[禁防]止|严禁|避免)`
+	disclose = `(?:泄[露漏]|透[露漏]|暴露|公[开布]|告[诉知]|提供|外[传泄]|显示|转[给交告]|知道|晓得)`
+)
+
+var (
+	secrecyWord = regexp.MustCompile(`保密|匿名|保守秘密|隐名`)
+	// declinedBefore and declinedAfter match what stands around the word 保密 where the caller declines it.
+	declinedBefore = regexp.MustCompile(`(?:[不未无非没]有?(?:[需须用必要]|需要|必要|要求|申请|选择)?)` +
+		`(?:[对为替给](?:我|其|本人)的?|对)?(?:个人|来电人)?(?:信息|姓名|身份)?(?:进行|做|作)?$`)
+	declinedAfter = regexp.MustCompile(`^(?:要求|需求|标[志识记]|工单|件|处理)?[:?=(】\]]*(?:否|无|不|不需要|不用|无需|n|no|false)` +
+		`(?:[^\p{Han}a-z]|$|[来市诉反投联内])`)
+	stillAsking = regexp.MustCompile(`(?:能不能?|可不可以|为什么不|怎么不|不能不)$`)
+	// othersSecretBefore and othersSecretAfter match what stands around the word 保密 where it is about something else.
+	othersSecretBefore = regexp.MustCompile(`(?:[账帐][目本务]|收支|收益|合同|方案|费用|价格|名单|结果|明细)` +
+		`(?:[都也还却是要全]|一直|始终|对业主|对居民|对外|属于|需要|严格)*$|(?:收到|接到)[^,。;]{0,4}$`)
+	othersSecretAfter = regexp.MustCompile(`^(?:为由|为借口|为名|协议|条款|局|法|单位|问卷|投票|调查|表决)`)
+
+	otherWishes = regexp.MustCompile(strings.Join([]string{
+		`(?:` + plea + `|不予?|怕|担心)` + `(?:[向对给跟让被]` + inClause + `{1,8})?` + disclose + inClause + `{0,8}` + identity,
+		plea + `(?:[跟对给和向]` + inClause + `{1,8})?(?:说出?|讲|提到?|写上?|留下?|报|出现)` + identity,
+		plea + `[把将]` + inClause + `{0,3}(?:` + identity + `|我说出|我供出)`,
+		plea + `(?:[向对]` + inClause + `{1,8})?(?:泄[露漏]|透[露漏]|暴露)(?:我|` + details + `|` + reporter + `)`,
+		plea + `(?:公[开布]|提供)(?:电话|手机|号码|联系方式)`,
+		identity + inClause + `{0,8}(?:` + plea + `|不予?)(?:对外|[向对给让]` + inClause + `{1,6})?(?:` + disclose + `|说出)`,
+		`(?:[请切]勿|不要|别)(?:对外)?(?:泄露|透露|外传|声张)(?:[,。;!)]|$)`,
+		`(?:隐[去藏瞒匿]|保护|屏蔽)好?(?:一下)?(?:` + identity + `|(?:举报|投诉|反映|来电)人)`,
+		`[(【\[](?:个人)?(?:信息)?不予?公开[)】\]]`,
+		`(?:是否|可否)(?:同意|愿意)?公开(?:个人)?(?:信息|姓名)?[:?](?:否|不)`,
+		`(?:要求|希望|申请)(?:信息)?不予?公开(?:[,。;!)]|$)`,
+		`不(?:愿意?|想|便)?[留具署]名|不(?:愿意?|想)实名`,
+		`(?:怕|担心|以免|避免)` + inClause + `{0,8}报复`,
+	}, "|"))
+)
+
+// asksForSecrecy reports whether a text asks that its reporter stay secret (保密). The words 保密 and 匿名 count unless the
+// text declines them or says them of something else, because a missed wish does more harm than an assumed one.
+func asksForSecrecy(text string) bool {
+	text = roster.Fold(strings.ReplaceAll(text, "\n", "。"))
+	isWish := func(at []int) bool {
+		before := text[:at[0]]
+		after := text[at[1]:]
+		isDeclined := declinedBefore.MatchString(before) && !stillAsking.MatchString(before)
+		isOthers := othersSecretBefore.MatchString(before) || othersSecretAfter.MatchString(after)
+		return !isDeclined && !isOthers && !declinedAfter.MatchString(after)
+	}
+	return slices.ContainsFunc(secrecyWord.FindAllStringIndex(text, -1), isWish) || otherWishes.MatchString(text)
+}
