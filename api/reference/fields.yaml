@@ -670,16 +670,17 @@ schemas:
     category: 类别代码，不传则根据文字判断
     kind: complaint 投诉，consultation 咨询，help 求助，suggestion 建议
     place: 具体位置
-    contact: 为 none 时，承办部门看不到反映人
+    contact: 为 none 时，承办部门看不到反映人的姓名和电话
     file_ids: 已上传照片的编号
     voice_id: 已上传录音的编号
     street_code: 不传小区时所选街道的代码；都不传则按绑定的房屋，再无则交给第一个街道
     phone: contact 为 phone 时的联系电话，不传则用账号已有的号码
     no_danger: 已询问本人，答复现在没有人处于危险中；同时传 danger 的，以 danger 为准
-    about_community: 这是对社区的意见，社区不能答复
+    secret: 请为我保密，承办部门看不到姓名、电话和门牌；文字里要求保密的也算
+    about_community: 这是对社区的意见，按保密办理；社区看不到反映人，也不能答复
     lift_plan_id: 业主对这个电梯方案有意见；按邻里纠纷办理，并附上姓名和房号
     property_id: 传 lift_plan_id 或 survey_id 时，说的是本人的哪一套房屋
-    survey_id: 业主否认工作人员在这份问卷里代录的改造意愿；同样附上姓名和房号，text 可以不传
+    survey_id: 业主否认工作人员在这份问卷里代录的改造意愿；姓名和房号只有街道看得到，text 可以不传
     outside_record_id: 业主对这项线下登记有异议；同样附上姓名和房号
   DangerQuestion:
     text: 问题
@@ -690,6 +691,7 @@ schemas:
     label: 回答的文字
   FiledBody:
     gist: 诉求开头的几个字；邻居的诉求为类别和楼栋
+    secret: 按保密办理
     about_community: 这是对社区的意见
     lift_plan_id: 业主有意见的电梯方案
     outside_record_id: 业主有异议的线下登记

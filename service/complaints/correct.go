@@ -67,7 +67,7 @@ func (s *Service) CaseRecord(db *gorm.DB, caller model.Caller, id string) (*corr
 	}
 	if c.OutwardText != "" && caller.May(model.ConductCases) {
 		r.Fields = append(r.Fields,
-			corrections.Text("outward_text", "给承办单位看的事项", &c.OutwardText, wordsMost).Optional().Encrypted(outwardText))
+			corrections.Text("outward_text", "对外事项", &c.OutwardText, wordsMost).Optional().Encrypted(outwardText))
 	}
 	return r, nil
 }

@@ -171,7 +171,7 @@ func (d *runningStep) editOutward() error {
 	place := strings.TrimSpace(*cmp.Or(d.act.OutwardPlace, &shown.place))
 	switch {
 	case text == "":
-		return fault.InvalidField("body.outward_text", "请填写给承办单位看的事项")
+		return fault.InvalidField("body.outward_text", "请填写对外事项")
 	case d.act.OutwardText != nil && utf8.RuneCountInString(text) > wordsMost:
 		return fault.InvalidField("body.outward_text", "最多 2000 个字")
 	case d.act.OutwardPlace != nil && utf8.RuneCountInString(place) > placeMost:

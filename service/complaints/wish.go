@@ -10,11 +10,12 @@ import (
 
 // The parts of a wish for secrecy that does without the word 保密. They match a text after roster.Fold.
 const (
-	inClause = `[^,。;!?]`
-	reporter = `(?:我的|我家的?|本人的?|个人|私人|自己的|[他她]的|其|市民的?|(?:来电|诉求|反映|举报|投诉|当事)[人者]的?)`
-	details  = `(?:信息|资料|情况|电话|手机|号码|联系方式|[住地]址|门牌|房号|隐私)`
-	// identity matches who the reporter is, or how to reach her.
-	identity = `(?:` + reporter + `(?:个人|真实)?` + details + `|姓名|名字|身份(?:[^证]|$)|` +
+	inClause     = `[^,。;!?]`
+	reportersOwn = `(?:我的|我家的?|本人的?|个人|私人|自己的|[他她]的|其|市民的?|(?:来电|诉求|反映|举报|投诉|当事)[人者]的?)`
+	personalData = `(?:信息|资料|情况|电话|手机|号码|联系方式|[住地]址|门牌|房号|隐私)`
+	// ownIdentity matches who the reporter is, or how to reach her.
+	ownIdentity = `(?:` + reportersOwn + `(?:个人|真实)?` + personalData + `|` +
+		reportersOwn + `?(?:真实)?(?:姓名|名字|身份(?:[^证]|$))|` +
 		`是(?:我|谁|哪个|哪家)家?(?:[说讲报告打]|反映|举报|投诉|$)|[我谁](?:反映|举报|投诉)的|我是谁|我住哪)`
 	plea     = `(?:不要|不得|不能|不可|不准|不许|不愿|不想|不希望|不方?便|不同意|不允许|拒绝|[请切]?勿|别|莫|[禁防]止|严禁|避免)`
 	disclose = `(?:泄[露漏]|透[露漏]|暴露|公[开布]|告[诉知]|提供|外[传泄]|显示|转[给交告]|知道|晓得)`
@@ -34,14 +35,15 @@ var (
 	othersSecretAfter = regexp.MustCompile(`^(?:为由|为借口|为名|协议|条款|局|法|单位|问卷|投票|调查|表决)`)
 
 	otherWishes = regexp.MustCompile(strings.Join([]string{
-		`(?:` + plea + `|不予?|怕|担心)` + `(?:[向对给跟让被]` + inClause + `{1,8})?` + disclose + inClause + `{0,8}` + identity,
-		plea + `(?:[跟对给和向]` + inClause + `{1,8})?(?:说出?|讲|提到?|写上?|留下?|报|出现)` + identity,
-		plea + `[把将]` + inClause + `{0,3}(?:` + identity + `|我说出|我供出)`,
-		plea + `(?:[向对]` + inClause + `{1,8})?(?:泄[露漏]|透[露漏]|暴露)(?:我|` + details + `|` + reporter + `)`,
+		`(?:` + plea + `|不予?|怕|担心)` + `(?:[向对给跟让被]` + inClause + `{1,8})?` + disclose + inClause + `{0,8}` + ownIdentity,
+		plea + `(?:[跟对给和向]` + inClause + `{1,8})?(?:说出?|讲|提到?|写上?|留下?|报|出现)` + ownIdentity,
+		plea + inClause + `{1,8}(?:知道|晓得|看到)` + ownIdentity,
+		plea + `[把将]` + inClause + `{0,3}(?:` + ownIdentity + `|我说出|我供出)`,
+		plea + `(?:[向对]` + inClause + `{1,8})?(?:泄[露漏]|透[露漏]|暴露)(?:我|` + personalData + `|` + reportersOwn + `)`,
 		plea + `(?:公[开布]|提供)(?:电话|手机|号码|联系方式)`,
-		identity + inClause + `{0,8}(?:` + plea + `|不予?)(?:对外|[向对给让]` + inClause + `{1,6})?(?:` + disclose + `|说出)`,
+		ownIdentity + inClause + `{0,8}(?:` + plea + `|不予?)(?:对外|[向对给让]` + inClause + `{1,6})?(?:` + disclose + `|说出)`,
 		`(?:[请切]勿|不要|别)(?:对外)?(?:泄露|透露|外传|声张)(?:[,。;!)]|$)`,
-		`(?:隐[去藏瞒匿]|保护|屏蔽)好?(?:一下)?(?:` + identity + `|(?:举报|投诉|反映|来电)人)`,
+		`(?:隐[去藏瞒匿]|保护|屏蔽)好?(?:一下)?(?:` + ownIdentity + `|(?:举报|投诉|反映|来电)人)`,
 		`[(【\[](?:个人)?(?:信息)?不予?公开[)】\]]`,
 		`(?:是否|可否)(?:同意|愿意)?公开(?:个人)?(?:信息|姓名)?[:?](?:否|不)`,
 		`(?:要求|希望|申请)(?:信息)?不予?公开(?:[,。;!)]|$)`,

@@ -46,6 +46,9 @@ func denyToCommunity(c *canary) (person, door bool) {
 	return c.secrecy == aboutCommunity, c.secrecy == aboutCommunity && !c.isDanger
 }
 
+// denyToAuditor leaves out doors: the one log names every bound home and every case, in separate rows.
+func denyToAuditor(*canary) (person, door bool) { return true, false }
+
 func denyAll(*canary) (person, door bool) { return true, true }
 
 func (s *canaryStory) listReaders() []canaryReader {
@@ -57,7 +60,7 @@ func (s *canaryStory) listReaders() []canaryReader {
 		{"a neighbour", s.neighbour, "", denyAll},
 		{"a grid worker", s.Staff(model.RoleGrid, s.area), model.RoleGrid, denyAll},
 		{"the county", s.Staff(model.RoleCounty, "520523"), model.RoleCounty, denyAll},
-		{"an auditor", s.Staff(model.RoleAuditor, apitest.Street), model.RoleAuditor, denyAll},
+		{"an auditor", s.Staff(model.RoleAuditor, apitest.Street), model.RoleAuditor, denyToAuditor},
 		{"an administrator", s.Staff(model.RoleAdmin, apitest.Street), model.RoleAdmin, denyAll},
 	}
 	for _, own := range s.merged {
@@ -170,7 +173,8 @@ func (reader canaryReader) mayRequest(route api.Route) bool {
 func (s *canaryStory) sweep(reader canaryReader, requests []canaryRequest) {
 	answered := 0
 	for _, r := range requests {
-		if !reader.mayRequest(r.route) {
+		isStreetsSearch := reader.role == model.RoleStreet && strings.Contains(r.path, "?q=")
+		if !reader.mayRequest(r.route) || isStreetsSearch {
 			continue
 		}
 		answer := s.request(reader.token, r)

@@ -43,8 +43,8 @@ func TestACaseFromItsFilingToTheLastWord(t *testing.T) {
 		h.Get(other, "/api/v1/complaints/"+id+"/files/"+picture).Code(404, "not_found")
 		h.Get(resident, "/api/v1/complaints/"+id+"/files/"+picture).Want(200)
 		lift, water := h.Department("market_regulation", apitest.Street), h.Department("water", apitest.Street)
-		h.Get(lift, cases+id).Want(200) // its duty, though it can do nothing yet
-		h.Post(lift, cases+id+"/take", "").Code(409, "step_not_allowed")
+		h.Get(lift, cases+id).Code(404, "not_found") // its duty, but not yet given to it
+		h.Post(lift, cases+id+"/take", "").Code(404, "not_found")
 		h.Get(water, cases+id).Code(404, "not_found")
 
 		refused := h.Post(s.clerk, cases+id+"/answer", "").Code(409, "step_not_allowed")
@@ -56,7 +56,7 @@ func TestACaseFromItsFilingToTheLastWord(t *testing.T) {
 		h.Post(lift, cases+id+"/accept", word()).Code(403, "forbidden")
 		s.steps(s.clerk, id, "accept", "assign")
 		seen := h.Get(lift, cases+id).Want(200)
-		if strings.Contains(seen.Text("text"), "13900001234") || !strings.Contains(seen.Text("text"), "139****1234") {
+		if seen.Text("text") != "电梯异响，请联系 ××" {
 			t.Errorf("a department reads %s", seen.Raw)
 		}
 		h.Get(lift, cases+id+"/files/"+picture).Want(200)

@@ -32,8 +32,9 @@ func TestDuringTheWorksACaseIsPassedOnToTheContractor(t *testing.T) {
 		d.read(spoken).Has("测试建筑公司").Lacks("contractor_text")
 		d.summarize(d.clerk, spoken, "302门口有坑").Want(200).Has("居民反映：××门口有坑")
 		d.read(d.report("楼上太吵", "category", "dispute")).Lacks("contractor")
-		d.Get(d.Department("water", apitest.Street), cases+d.report("下水道堵了", "category", "water_drain_works")).
-			Want(200).Lacks("contractor")
+		drain := d.report("下水道堵了", "category", "water_drain_works")
+		d.steps(d.clerk, drain, "accept", "assign")
+		d.Get(d.Department("water", apitest.Street), cases+drain).Want(200).Lacks("contractor")
 		d.answerDirectly(d.clerk, id).Want(200).Lacks("contractor")
 		d.Get(d.clerk, staffAPI+"complaints?list=open").Want(200).Has(bound, spoken).Lacks(id)
 

@@ -60,8 +60,10 @@ func TestACommunityLeavesSomeCasesToTheStreet(t *testing.T) {
 		d.answerDirectly(community, d.Post(d.resident, ownCasesPath, word()).Text("id")).Want(404)
 
 		assigned := d.report("下水道堵了", "category", "water_drain_works")
+		d.answerDirectly(d.Department("water", apitest.Street), assigned).Want(404)
+		d.steps(d.clerk, assigned, "accept", "assign")
 		d.answerDirectly(d.Department("water", apitest.Street), assigned).Want(409)
-		d.steps(d.clerk, assigned, "accept", "assign", "take")
+		d.steps(d.clerk, assigned, "take")
 		d.answerDirectly(community, assigned).Want(409)
 		d.answerDirectly(d.clerk, assigned).Want(409)
 		d.Post(community, cases+assigned+"/answer", word()).Want(403)

@@ -90,7 +90,7 @@ func (s *street) exported(number string) {
 	apitest.Check(t, err)
 	rows, err := book.GetRows("诉求件")
 	apitest.Check(t, err)
-	if len(rows) != 2 || rows[1][0] != "BJ-1" || rows[1][1] != number || rows[1][12] != "灯已修好，师傅 139****1234" ||
+	if len(rows) != 2 || rows[1][0] != "BJ-1" || rows[1][1] != number || rows[1][12] != "灯已修好，师傅 ××" ||
 		rows[1][8] != "已答复，待评价" {
 		t.Errorf("%q", rows)
 	}

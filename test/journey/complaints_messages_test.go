@@ -116,7 +116,7 @@ func TestACaseIsFoundByItsWordsWithinOnesRights(t *testing.T) {
 	eachDangerDesk(t, func(t *testing.T, d dangerDesk) {
 		id := d.report("屋顶一直漏水，ＰＶＣ管裂了，电话19900001234", "category", "other", "place", "东门旁")
 		d.addMessage(id, object{"text": "天花板发霉"}).Want(201)
-		d.report("水表漏水", "category", "water_drain_works")
+		d.steps(d.clerk, d.report("水表漏水", "category", "water_drain_works"), "accept", "assign")
 		d.Post(d.resident, ownCasesPath, object{"text": "桥下漏水", "category": "other"}).Want(201)
 		water := d.Department("water", apitest.Street)
 		community := d.Staff(model.RoleCommunity, d.column("SELECT area_code FROM complaints WHERE id = ?", id)[0])
@@ -136,7 +136,7 @@ func TestACaseIsFoundByItsWordsWithinOnesRights(t *testing.T) {
 			}
 		}
 		query := "q=" + url.QueryEscape("漏水")
-		wantCase(d.Get(d.clerk, staffAPI+"complaints?list=mine&page_size=1&"+query), "total", 3.0)
+		wantCase(d.Get(d.clerk, staffAPI+"complaints?list=mine&page_size=1&"+query), "total", 2.0)
 		d.Get(d.clerk, staffAPI+"complaint-statistics?"+query).Has(`"received":3`)
 		wantCase(d.Get(d.Staff(model.RoleCounty, "520523"), staffAPI+"complaint-statistics?"+query), "total", 0.0)
 	})

@@ -36,8 +36,9 @@ func TestASpokenCaseIsKnownByTheClerksLine(t *testing.T) {
 		d.readOwn(id).Has("井盖松了").Lacks("summarize", "𠮷", "19900005678")
 		d.Get(neighbour, ownCasesPath).Want(200).Lacks("井盖", "说的事")
 		d.Get(neighbour, ownCasesPath+"/"+id).Want(200).Lacks("井盖", "说的事", "wordless")
+		const outward = "井盖松了，找××（工作人员记录）"
 		sheet := fmt.Sprint(cells(t, d.Get(d.clerk, staffAPI+"complaints.xlsx").Want(200)))
-		if !strings.Contains(sheet, marked) || strings.Contains(sheet, "请听录音") {
+		if !strings.Contains(sheet, outward) || strings.Contains(sheet, "请听录音") {
 			t.Errorf("the workbook: %s", sheet)
 		}
 
@@ -45,7 +46,7 @@ func TestASpokenCaseIsKnownByTheClerksLine(t *testing.T) {
 		d.act(photographed, "merge", "into", id).Want(200)
 		d.summarize(d.clerk, photographed, "井盖边上塌了").Want(200)
 		d.steps(d.clerk, id, "accept", "assign")
-		wantPrinted(t, d.Get(d.clerk, cases+id+"/handover.pdf"), marked, "井盖边上塌了（工作人员记录）")
+		wantPrinted(t, d.Get(d.clerk, cases+id+"/handover.pdf"), outward, "井盖边上塌了（工作人员记录）")
 		wantCase(d.summarize(d.clerk, id, gasLeak).Want(200), "danger", "gas")
 	})
 }

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"gongdi/api/apitest"
+	"gongdi/model"
 )
 
 func TestAVoiceNoteIsKeptBesideTheWords(t *testing.T) {
@@ -31,7 +32,12 @@ func TestAVoiceNoteIsKeptBesideTheWords(t *testing.T) {
 		}
 		h.Get(other, "/api/v1/complaints/"+id+"/files/"+voice).Code(404, "not_found")
 		h.Get(h.Department("market_regulation", apitest.Street), cases+id+"/files/"+voice).Code(404, "not_found")
-		h.Get(h.Department("water", apitest.Street), cases+id+"/files/"+voice).Want(200)
+		water := h.Department("water", apitest.Street)
+		h.Get(water, cases+id+"/files/"+voice).Code(404, "not_found")
+		clerk := h.Staff(model.RoleStreet, apitest.Street)
+		h.Post(clerk, cases+id+"/accept", word()).Want(200)
+		h.Post(clerk, cases+id+"/assign", word()).Want(200)
+		h.Get(water, cases+id+"/files/"+voice).Want(200)
 		for name, fields := range map[string]map[string]any{
 			"一分钟": {"voice_id": upload(recording(2_400_001))},
 			"一段":  {"voice_id": upload(recording(100)), "file_ids": []string{upload(recording(100))}},
