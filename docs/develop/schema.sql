@@ -589,7 +589,10 @@ CREATE TABLE complaints (
   vote_closes_at DATETIME(3) NULL,
   summary VARCHAR(500) NOT NULL DEFAULT '',
   untold_since DATETIME(3) NULL,
-  visit_home_id VARCHAR(26) NOT NULL DEFAULT ''
+  visit_home_id VARCHAR(26) NOT NULL DEFAULT '',
+  secret BOOLEAN NOT NULL DEFAULT FALSE,
+  outward_text TEXT,
+  outward_place TEXT
 );
 CREATE INDEX complaints_listed ON complaints (area_code, filed_at, id, status, due_at, danger, department_code, category_code, kind, estate_id, building, department_name);
 CREATE INDEX complaints_merged ON complaints (merged_into);
