@@ -149,8 +149,9 @@ func (s *Service) Alerts(ctx context.Context, caller model.Caller, kind model.Al
 	from := "FROM complaint_alerts a WHERE " + inArea + " AND (? = '' OR a.kind = ?)"
 	args = append(args, kind, kind)
 	if caller.Role == model.RoleDepartment {
-		from += " AND a.department_code = ?"
-		args = append(args, caller.Department)
+		from += " AND a.department_code = ? AND EXISTS (SELECT 1 FROM complaints c WHERE c.id = a.complaint_id AND " +
+			isGiven + ")"
+		args = append(args, caller.Department, proposalStates)
 	}
 	db := s.DB.Read(ctx)
 	alerts, total, err := store.Page[AlertedCase](db, store.List{
