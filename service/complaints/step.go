@@ -323,8 +323,8 @@ func needsNoWords(step complaint.Step) bool {
 // checkOwnCase returns fault.ErrNotFound unless the caller may access the case. It also loads the caller's row in
 // complaint_handlers or complaint_joins, if any. Staff who can open a case can open those that are merged into it.
 //
-// Choice: a department may access a case while it is the case's lead (主办) or a co-handler (协办). Before the street office
-// assigns the case, a proposed lead has access only if the case is a danger (docs/adr/0018).
+// Choice: a department may access a case while it is the case's lead (主办) or a co-handler (协办). Before the street
+// office assigns the case, a proposed lead has access only if the case is a danger (docs/adr/0018).
 func (d *runningStep) checkOwnCase() error {
 	err := d.findOwnPart()
 	if !errors.Is(err, fault.ErrNotFound) || d.caller.Kind != model.StaffSession || d.c.MergedInto == "" {

@@ -18,7 +18,7 @@ const (
 		reportersOwn + `?(?:真实)?(?:姓名|名字|身份(?:[^证]|$))|` +
 		`是(?:我|谁|哪个|哪家)家?(?:[说讲报告打]|反映|举报|投诉|$)|[我谁](?:反映|举报|投诉)的|我是谁|我住哪)`
 	plea     = `(?:不要|不得|不能|不可|不准|不许|不愿|不想|不希望|不方?便|不同意|不允许|拒绝|[请切]?勿|别|莫|[禁防]止|严禁|避免)`
-	disclose = `(?:泄[露漏]|透[露漏]|暴露|公[开布]|告[诉知]|提供|外[传泄]|显示|转[给交告]|知道|晓得)`
+	disclose = `(?:泄[露漏]|透[露漏]|暴露|公[开布]|告[诉知]|提供|外[传泄]|显示|转[给交告])`
 )
 
 var (
@@ -37,7 +37,8 @@ var (
 	otherWishes = regexp.MustCompile(strings.Join([]string{
 		`(?:` + plea + `|不予?|怕|担心)` + `(?:[向对给跟让被]` + inClause + `{1,8})?` + disclose + inClause + `{0,8}` + ownIdentity,
 		plea + `(?:[跟对给和向]` + inClause + `{1,8})?(?:说出?|讲|提到?|写上?|留下?|报|出现)` + ownIdentity,
-		plea + inClause + `{1,8}(?:知道|晓得|看到)` + ownIdentity,
+		`(?:` + plea + `|怕|担心)` + inClause + `{0,8}(?:知道|晓得|看到)` + ownIdentity,
+		ownIdentity + inClause + `{0,4}` + plea + `[让给被]` + inClause + `{1,6}(?:知道|晓得|看到)`,
 		plea + `[把将]` + inClause + `{0,3}(?:` + ownIdentity + `|我说出|我供出)`,
 		plea + `(?:[向对]` + inClause + `{1,8})?(?:泄[露漏]|透[露漏]|暴露)(?:我|` + personalData + `|` + reportersOwn + `)`,
 		plea + `(?:公[开布]|提供)(?:电话|手机|号码|联系方式)`,
