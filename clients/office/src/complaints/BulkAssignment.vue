@@ -41,8 +41,12 @@ async function assign() {
       <label v-for="c in cases" :key="c.id" class="w">
         <input v-model="ids" type="checkbox" :value="c.id" />
         {{ c.number }} {{ c.estate }} {{ c.gist || c.category_label }} <span class="soft">{{ c.department.name }}</span>
+        <span v-if="c.secret" class="tag late">保密</span>
       </label>
     </div>
+    <p v-if="cases.some((c) => c.secret)" class="w hint">
+      保密件自动隐去认得出的姓名、电话和本人门牌。要先看一遍或修改的，请打开那一件单独派单。
+    </p>
     <p v-if="(waiting.data.value?.total ?? 0) > cases.length" class="w hint">
       共 {{ waiting.data.value?.total }} 件，这里是前 {{ cases.length }} 件，派单后显示其余。
     </p>

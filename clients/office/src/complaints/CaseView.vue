@@ -18,7 +18,7 @@ import HandoverNote from './HandoverNote.vue'
 import MediationCard from './MediationCard.vue'
 import MergedReport from './MergedReport.vue'
 import ReportFiles from './ReportFiles.vue'
-import { isByStaff, isOpen, isUnassigned, isUnresolved, stepsFor, stepWords, type Case, type Step } from './steps'
+import { isByStaff, isOpen, isUnassigned, isUnresolved, sayHidden, stepsFor, stepWords, type Case, type Step } from './steps'
 import StepForm from './StepForm.vue'
 import UncheckedNote from './UncheckedNote.vue'
 import UntoldNote from './UntoldNote.vue'
@@ -66,6 +66,8 @@ const days = useQuery(async () => {
 })
 const running = computed(() => !!c.value && isOpen(c.value))
 const isSharedWithStreet = computed(() => session.member!.role === 'community' && !!c.value && isUnassigned(c.value) && !c.value.outside_record_id && steps.value.includes('direct-answer'))
+const isAccused = computed(() => session.member!.role === 'community' && !!c.value?.about_community)
+const hasOtherOutward = computed(() => c.value?.outward_text !== undefined && (c.value.outward_text !== (c.value.summary || c.value.text) || c.value.outward_place !== (c.value.place ?? '')))
 const additions = computed(() => c.value?.steps.filter((s) => s.step === 'message' && s.by === 'resident') ?? [])
 // The note on unchecked reports then has the report's own files.
 const isFilingUnchecked = computed(() => !!c.value?.unchecked && c.value.steps[0]?.by === 'resident' && Date.parse(c.value.steps[0].at) >= Date.parse(c.value.unchecked.since))
@@ -106,8 +108,9 @@ async function changed() {
   <section class="card">
     <LoadState :data="c" :failed="opened.failed.value" thing="这件投诉" @again="opened.refresh">
       <template v-if="c">
-        <p class="soft">{{ c.number }}　{{ placeOf(c) }}　{{ c.anonymous ? '对部门不显示姓名' : c.contact_masked }} <span v-if="c.callable" class="tag done">可以打电话</span> <span v-if="c.about_community" class="tag note">对社区的意见</span> <span v-if="c.lift_plan_id" class="tag note">对电梯方案的意见</span></p>
+        <p class="soft">{{ c.number }}　{{ placeOf(c) }}　{{ c.anonymous ? sayHidden(c) : c.contact_masked }} <span v-if="c.secret" class="tag late">保密</span> <span v-if="c.callable" class="tag done">可以打电话</span> <span v-if="c.about_community" class="tag note">对社区的意见</span> <span v-if="c.lift_plan_id" class="tag note">对电梯方案的意见</span></p>
         <h2 class="words">{{ c.summary || c.text }} <span v-if="c.summary" class="tag note">工作人员记录</span> <span class="tag wait">{{ CODES.complaint_status[c.status] }}</span> <span v-if="c.danger" class="tag late">险情：{{ CODES.danger[c.danger] }}</span></h2>
+        <p v-if="hasOtherOutward && taking !== 'assign'" class="soft said outward">部门看到的：{{ c.outward_text }}{{ c.outward_place && `（${c.outward_place}）` }}</p>
         <ReportFiles v-if="!isFilingUnchecked" :id="id" :files="c.files" />
         <UncheckedNote v-if="c.unchecked" :case="c" :unchecked="c.unchecked" @mark="begin('mark-danger')" @changed="changed" />
         <CaseSummary v-if="c.actions.includes('summarize')" :id="id" :summary="c.summary" :asks="running" @changed="changed" />
@@ -153,10 +156,10 @@ async function changed() {
         <StepForm v-else-if="taking && !writingTo" :key="taking" :case="c" :step="taking" @taken="taken" @close="taking = undefined" />
         <p v-else class="acts">
           <button v-for="step in steps.slice(0, MOST_BUTTONS)" :key="step" :class="{ go: step === offer?.next && !taking }" @click="begin(step)">{{ stepWords(step).words }} <span v-if="keyOf(step)" class="key-cap" aria-hidden="true">{{ keyOf(step) }}</span></button>
-          <MenuButton words="更多" class="more-steps">
+          <MenuButton v-if="!isAccused || steps.length > MOST_BUTTONS" words="更多" class="more-steps">
             <button v-for="step in steps.slice(MOST_BUTTONS)" :key="step" @click="begin(step)">{{ stepWords(step).words }}</button>
-            <button @click="revealing = true">查看联系方式</button>
-            <CorrectButton v-if="session.member!.rights.includes('complaints.file')" :id="id" of="complaints" :name="c.number" @corrected="taken" />
+            <button v-if="!isAccused" @click="revealing = true">查看联系方式</button>
+            <CorrectButton v-if="session.member!.rights.includes('complaints.file') && !isAccused" :id="id" of="complaints" :name="c.number" @corrected="taken" />
           </MenuButton>
         </p>
         <MergedReport v-for="report in c.merged_reports" :key="report.id" :report="report">
@@ -169,7 +172,7 @@ async function changed() {
           <button v-if="c.steps.some(isByStaff)" class="link" :aria-pressed="correcting" @click="correcting = !correcting">记录有误</button>
         </div>
         <CaseHistory :id="id" :steps="c.steps" :correcting="correcting" @corrected="changed" />
-        <MediationCard v-if="session.member!.rights.includes('complaints.mediate')" :id="id" />
+        <MediationCard v-if="session.member!.rights.includes('complaints.mediate') && !isAccused" :id="id" />
         <RevealDialog v-if="revealing" title="联系方式" :headings="[...(hasMerged ? ['编号'] : []), '姓名', '电话', '地点', ...(revealsDoor ? ['留言的住户'] : []), ...(revealsAdditions ? ['居民的补充'] : [])]" :reveal="reveal" @close="revealing = false" />
       </template>
     </LoadState>
@@ -184,7 +187,7 @@ async function changed() {
 .more-steps :deep(.entries) { right: auto; left: 0; }
 .more-steps .correct { align-self: stretch; margin: 0; }
 .more-steps .correct :deep(button) { width: 100%; padding: 6px 15px; color: inherit; text-align: left; text-decoration: none; }
-.related, .told { margin-bottom: 12px; }
+.related, .told, .outward { margin-bottom: 12px; }
 .related { display: flex; flex-wrap: wrap; gap: 14px; }
 .history-head { display: flex; align-items: baseline; justify-content: space-between; }
 summary { cursor: pointer; }

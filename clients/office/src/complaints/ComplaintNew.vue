@@ -15,7 +15,7 @@ import DangerChoice from './DangerChoice.vue'
 // the words.
 const router = useRouter()
 const NO_ESTATE = 'no-estate'
-const form = reactive({ kind: 'complaint' as const, channel: '' as 'call' | 'walk_in', estate_id: '', place: '', name: '', phone: '', text: '', danger: '' })
+const form = reactive({ kind: 'complaint' as const, channel: '' as 'call' | 'walk_in', estate_id: '', place: '', name: '', phone: '', text: '', danger: '', anonymous: false })
 const kept = useKept('complaints', form)
 kept.open()
 const estates = useQuery(() => want(allPages.GET('/api/v1/staff/estates')))
@@ -43,7 +43,15 @@ const file = useAction(async () => {
       <label>来源渠道<select v-model="form.channel" required><option value="" disabled>请选择</option><option v-for="code in ['call', 'walk_in']" :key="code" :value="code">{{ CODES.complaint_channel[code] }}</option></select></label>
       <DangerChoice v-model="form.danger" none="由系统按文字判断" />
     </div>
+    <p class="ticks secrecy">
+      <label><input v-model="form.anonymous" type="checkbox" /> 本人要求保密</label>
+      <span class="soft">部门和交办单上隐去姓名、电话和本人门牌（险情保留门牌）；街道和社区照常联系。</span>
+    </p>
     <ActionNote :refused="file.refused.value" />
     <p class="ends"><RouterLink class="button" to="/complaints">返回</RouterLink><button class="go" :disabled="file.busy.value">登记</button></p>
   </form>
 </template>
+
+<style scoped>
+.secrecy { display: flex; flex-wrap: wrap; align-items: center; gap: 10px; margin-top: 14px; }
+</style>

@@ -12,6 +12,7 @@ import FileField from '../parts/FileField.vue'
 import { CODES } from '../words'
 import CategoryChoice from './CategoryChoice.vue'
 import DangerChoice from './DangerChoice.vue'
+import OutwardFields from './OutwardFields.vue'
 import ReporterPhone from './ReporterPhone.vue'
 import { isLeadOnPaper, stepWords, type Act, type Case, type Step } from './steps'
 
@@ -27,6 +28,8 @@ if (sorts) {
   form.category = props.case.category_choices?.length ? '' : props.case.category
   form.danger = ''
 }
+const proposed = props.step === 'assign' ? { outward_text: props.case.outward_text, outward_place: props.case.outward_place } : {}
+Object.assign(form, proposed)
 if (words.needs === 'category') form.category = ''
 const repliers = props.case.without_account?.filter((d) => !d.answered) ?? []
 if (words.needs === 'replier') form.department = (repliers.find((d) => d.lead) ?? repliers[0])?.code
@@ -53,6 +56,9 @@ function followCategory(code?: string) {
 const take = useAction(async (more: Act = {}) => {
   const params = { path: { id } }
   const body = { ...form, ...more, file_ids: words.files ? await uploadFiles(files.value) : undefined }
+  // Only an edit is sent: the server's own proposal follows a danger that is marked in this step.
+  if (body.outward_text === proposed.outward_text) delete body.outward_text
+  if (body.outward_place === proposed.outward_place) delete body.outward_place
   const route = props.step === 'message' ? 'messages' : props.step === 'direct-answer' ? 'answer' : props.step
   await want(api.POST(`/api/v1/staff/complaints/{id}/${route}`, { params, body }))
   kept.finish()
@@ -85,6 +91,7 @@ const take = useAction(async (more: Act = {}) => {
     <DangerChoice v-if="sorts || words.needs === 'danger'" v-model="form.danger" :none="!sorts ? undefined : props.case.danger ? '不变：' + CODES.danger[props.case.danger] : props.case.unchecked ? '暂不确认' : '不是险情'" />
     <p v-if="words.effect && !(form.direct && props.case.outside_record_id)">{{ words.effect }}</p>
     <p v-if="form.in_own_name">这将记为街道自己的答复。{{ props.case.department.name }}交回的答复，请返回后点“登记部门答复”。</p>
+    <OutwardFields v-if="proposed.outward_text !== undefined" v-model:text="form.outward_text" v-model:place="form.outward_place" :is-secret="props.case.secret" />
     <label>{{ words.label }}<textarea v-model="form.text" rows="3" required maxlength="2000" autofocus /></label>
     <FileField v-if="words.files" v-model="files" :label="words.files" accept="image/jpeg,image/png" />
     <p v-if="mayTell" class="ticks tell">

@@ -61,6 +61,12 @@ export const isOpen = (c: Pick<Case, 'status'>) => OPEN.includes(c.status)
 
 export const isUnassigned = (c: Pick<Case, 'status'>): boolean => ['submitted', 'accepted'].includes(c.status)
 
+/** Who does not get what of the reporter of an anonymous case. */
+export function sayHidden(c: Case): string {
+  const readers = c.about_community ? '对部门和社区' : '对部门'
+  return readers + (c.secret && !c.danger ? '隐去姓名、电话和本人门牌' : '隐去姓名和电话')
+}
+
 export const isLeadOnPaper = (c: Case) => !!c.without_account?.some((d) => d.lead)
 
 export const isByStaff = (step: Schema['CaseStep']): boolean => step.by === 'staff' && step.step !== 'file'

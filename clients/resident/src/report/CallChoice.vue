@@ -5,11 +5,12 @@ import ChoiceButton from '../parts/Choice.vue'
 import { scrollPage } from '../platform/screen'
 import { isSecondTap, shieldFromSecondTap } from '../platform/taps'
 import { report } from '../use/report'
+import { sayWhoCalls } from '../words/readers'
 import { readTelephone } from './telephone'
 
 const props = defineProps<{ known?: string }>() // the account's number, masked
 defineOptions({ options: { virtualHost: true } })
-const note = computed(() => (report.callable ? `办事的人能看到${props.known || '您的电话'}` : ''))
+const note = computed(() => (report.callable ? `${sayWhoCalls(report)}能看到${props.known || '您的电话'}` : ''))
 
 async function toggle() {
   if (isSecondTap('callable')) return

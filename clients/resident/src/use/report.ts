@@ -15,6 +15,7 @@ const blank = {
   at: undefined as Place | undefined, // once chosen
   place: undefined as string | undefined, // once typed; until then the stairwell
   injury: false,
+  secret: false,
   aboutCommunity: false,
   callable: false,
   phone: '',

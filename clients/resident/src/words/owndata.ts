@@ -29,7 +29,7 @@ const fields: Record<string, string> = {
   title: '名称', plan: '方案', voucher: '交还是退', asked: '要出', amount: '金额', booking: '入账', cause: '情况',
   survey: '调查', meeting: '开会', choice: '选的', words: '说的', text: '内容', answer: '答复', reason: '原因', number: '编号', device: '手机',
   offer: '出什么', comment: '意见', note: '备注', agent_name: '帮忙的人', principal_name: '帮谁', place: '地点',
-  answer_state: '情况', summary: '工作人员记的',
+  answer_state: '情况', summary: '工作人员记的', outward_text: '给部门看的', outward_place: '给部门看的地点',
   contact_phone: '留的电话', address: '通讯地址', occupancy: '谁在住', wrong_number_since: '号码不对', no_sms_since: '不收短信',
 }
 const codes: Record<string, Record<string, string>> = {

@@ -28,9 +28,11 @@ import { finishRecording, mostPictures, photos, recording, releaseMicrophoneOnLe
 import { sayLacking, withoutTerms, type Filed } from '../../words/complaint'
 import { hasWords, type Wordless } from '../../words/danger'
 import { near } from '../../words/dates'
+import { sayWhoReads } from '../../words/readers'
 
 const sameThing = '邻居反映过这些，您遇到的是同一件吗？'
 const aboutCommunity = '这是对社区的意见，请街道答复'
+const keepSecret = '请为我保密'
 const longestText = 2000
 const { pictures, ids, take, send, remove } = photos
 releaseMicrophoneOnLeave()
@@ -63,6 +65,7 @@ const handler = computed(() => {
   if (!items.length || !at.value?.estate_id) return ''
   return items.some((s) => s.close) ? '街道看了再定谁办' : `交给${items[0].department.name}办`
 })
+const whoReads = computed(() => sayWhoReads(report))
 const failed = computed(() => photos.failed.value || !!voice.value?.failed)
 const files = computed(() => [...pictures.value, ...(voice.value ? [voice.value] : [])])
 const ready = computed(() => !shrinking.value && (!!report.text.trim() || report.injury || recording.value || files.value.some((f) => !f.refused)))
@@ -93,7 +96,7 @@ async function findLike() {
   const found = await call('get', '/api/v1/estates/{id}/like-complaints', ask).catch(() => undefined)
   if (id === at.value?.estate_id) like.value = found?.items.filter((c) => c.category !== 'other').slice(0, 3) ?? [] // 其他 tells nothing
 }
-function toggle(mark: 'injury' | 'aboutCommunity') {
+function toggle(mark: 'injury' | 'secret' | 'aboutCommunity') {
   if (!isSecondTap(mark)) report[mark] = !report[mark]
 }
 /** meToo sends no words, so words that may be about a danger are filed as a report instead. */
@@ -142,6 +145,7 @@ async function handIn() {
     file_ids: ids.value,
     voice_id: voice.value?.id,
     danger: tapped.value,
+    secret: report.secret || undefined,
     about_community: report.aboutCommunity || undefined,
     contact: report.callable ? ('phone' as const) : undefined,
     phone,
@@ -175,7 +179,7 @@ const openCase = () => replaceBy('report/case', { id: filed.value?.id, fresh: '1
   />
   <PlaceScreen v-else-if="choosing === 'place'" :known="listPlaces(bindings)" :chosen="at?.name" @choose="choosePlace" @spot="choosing = 'spot'" @back="choosing = undefined" />
   <SpotScreen v-else-if="choosing === 'spot'" v-model="place" :within="at?.name ?? ''" @done="keepSpot" />
-  <Screen v-else title="反映问题" :who="who" :aloud="[question, report.text, where, '有人可能受伤', '可以给我打电话', aboutCommunity, ...(like.length ? [sameThing, ...like.flatMap((c) => [c.category_label, placeOf(c)])] : [])]">
+  <Screen v-else title="反映问题" :who="who" :aloud="[question, report.text, where, '有人可能受伤', '可以给我打电话', keepSecret, whoReads, aboutCommunity, ...(like.length ? [sameThing, ...like.flatMap((c) => [c.category_label, placeOf(c)])] : [])]">
     <view class="ask">{{ question }}</view>
     <view class="field said">
       <textarea
@@ -198,6 +202,8 @@ const openCase = () => replaceBy('report/case', { id: filed.value?.id, fresh: '1
     </view>
     <ChoiceButton label="有人可能受伤" :note="report.injury ? '按急事办。要救人，先打120' : ''" many :on="report.injury" @choose="toggle('injury')" />
     <CallChoice :known="knownPhone" />
+    <ChoiceButton :label="keepSecret" many :on="report.secret" @choose="toggle('secret')" />
+    <view class="small who-reads" role="status">{{ whoReads }}</view>
     <button v-if="voice?.failed" class="more now" aria-live="assertive" @click="sendUp(voice)">录音没传上去，再传一次 ›</button>
     <view v-else-if="voice" class="lead" role="status">{{ voice.id ? '录音已经传上去了' : '录音' + sayUpload(voice) }}</view>
     <button v-if="voice" class="more" @click="removeVoice">不要这段录音</button>
@@ -210,7 +216,7 @@ const openCase = () => replaceBy('report/case', { id: filed.value?.id, fresh: '1
       </button>
       <button class="do calm" @click="take">拍张照片</button>
     </view>
-    <ChoiceButton :label="aboutCommunity" note="社区也看得到" many :on="report.aboutCommunity" @choose="toggle('aboutCommunity')" />
+    <ChoiceButton :label="aboutCommunity" note="社区看得到这件事，看不到姓名" many :on="report.aboutCommunity" @choose="toggle('aboutCommunity')" />
     <template v-if="like.length">
       <view class="part">{{ sameThing }}</view>
       <view class="paper list first">
@@ -234,6 +240,7 @@ const openCase = () => replaceBy('report/case', { id: filed.value?.id, fresh: '1
 .phone .where { margin-top: 10px; }
 .phone .said .input.words { min-height: 106px; }
 .said { margin-top: 14px; }
+.who-reads { margin-top: 8px; }
 .met { flex: none; }
 .more-said { margin-top: 12px; }
 </style>

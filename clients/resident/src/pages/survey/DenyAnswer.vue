@@ -17,7 +17,7 @@ const emit = defineEmits<{ filed: []; back: [] }>()
 defineOptions({ options: { virtualHost: true } })
 
 const question = '这个不是您答的？'
-const advice = '也问问家里人答过没有。街道和社区会看到您的姓名和房号，邻居看不到。'
+const advice = '也问问家里人答过没有。街道会看到您的姓名和房号，社区和邻居看不到。'
 const entered = computed(
   (): string => `${props.home.accepted ? '手机上' : '工作人员'}填的是“${props.home.entered_consent}”`,
 )
