@@ -5,6 +5,7 @@ import { deskOf } from '../office/desk.mjs'
 import { download, fill, inspect, makeEstate } from '../office/tasks.mjs'
 import { inspect as inspectPhone, typeReport } from '../phone/reporter.mjs'
 import { ask, bind, makePerson, office, phone } from '../phone/world.mjs'
+import { savePicture } from '../pictures.mjs'
 import { takeStep } from './steps.mjs'
 
 const street = await office()
@@ -35,6 +36,8 @@ test('she ticks 请为我保密, and the department, the 交办单 and a neighbo
   await her.tap('请为我保密')
   await her.sees('部门看不到您的姓名、电话、门牌')
   await her.sees('照片和录音原样转交')
+  await her.settled()
+  await savePicture(her.page, 'report-secret-ticked')
   await inspectPhone(her, 'secret')
   await her.tap(/^交上去$/)
   await her.sees('一步一步')

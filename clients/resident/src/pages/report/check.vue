@@ -9,7 +9,8 @@ import Screen from '../../parts/Screen.vue'
 import { shrinking } from '../../platform/media'
 import { replaceBy } from '../../platform/navigate'
 import { onPageLoad } from '../../platform/params'
-import { isSecondTap } from '../../platform/taps'
+import { scrollPage } from '../../platform/screen'
+import { isSecondTap, shieldFromSecondTap } from '../../platform/taps'
 import TermsPrompt from '../../platform/TermsPrompt.vue'
 import CallChoice from '../../report/CallChoice.vue'
 import EmergencyNumbers from '../../report/EmergencyNumbers.vue'
@@ -96,8 +97,15 @@ async function findLike() {
   const found = await call('get', '/api/v1/estates/{id}/like-complaints', ask).catch(() => undefined)
   if (id === at.value?.estate_id) like.value = found?.items.filter((c) => c.category !== 'other').slice(0, 3) ?? [] // 其他 tells nothing
 }
-function toggle(mark: 'injury' | 'secret' | 'aboutCommunity') {
+function toggle(mark: 'injury' | 'aboutCommunity') {
   if (!isSecondTap(mark)) report[mark] = !report[mark]
+}
+function toggleSecret() {
+  if (isSecondTap('secret')) return
+  report.secret = !report.secret
+  if (!report.secret) return
+  shieldFromSecondTap()
+  scrollPage(340) // on a small phone the line on who reads what stands behind the foot
 }
 /** meToo sends no words, so words that may be about a danger are filed as a report instead. */
 function meToo(id: string) {
@@ -202,7 +210,7 @@ const openCase = () => replaceBy('report/case', { id: filed.value?.id, fresh: '1
     </view>
     <ChoiceButton label="有人可能受伤" :note="report.injury ? '按急事办。要救人，先打120' : ''" many :on="report.injury" @choose="toggle('injury')" />
     <CallChoice :known="knownPhone" />
-    <ChoiceButton :label="keepSecret" many :on="report.secret" @choose="toggle('secret')" />
+    <ChoiceButton :label="keepSecret" many :on="report.secret" @choose="toggleSecret" />
     <view class="small who-reads" role="status">{{ whoReads }}</view>
     <button v-if="voice?.failed" class="more now" aria-live="assertive" @click="sendUp(voice)">录音没传上去，再传一次 ›</button>
     <view v-else-if="voice" class="lead" role="status">{{ voice.id ? '录音已经传上去了' : '录音' + sayUpload(voice) }}</view>
