@@ -222,18 +222,29 @@ const (
 	SurveyAccepted SurveyChannel = "accepted" // a WaitingAnswer that a clerk accepted
 )
 
-// SurveyParticipant records only that a household or person has answered an anonymous survey. It stores neither the
-// answers nor the time.
+// SurveyParticipant records only that a household or person has answered an anonymous survey by phone. It stores
+// neither the answers nor the time, and staff never read it.
 type SurveyParticipant struct {
 	SurveyID string `gorm:"primaryKey"`
 	PartyID  string `gorm:"primaryKey"`
 }
 
-// SurveyAnswer is one response to an anonymous survey. Its ID is random, and is replaced as further responses arrive,
+// SurveyAnswer is one phone answer to an anonymous survey. Its ID is random, and is replaced as further answers arrive,
 // so that the IDs do not reveal who answered when.
 type SurveyAnswer struct {
 	ID       int64 `gorm:"primaryKey;autoIncrement:false"`
 	SurveyID string
 	Content  string // the answers only, padded to hide their length; encrypted
-	Released bool   // the response is included in the statistics
+	// Released makes the answer count even if fewer than five came by phone. It is set only on answers from releases up
+	// to 0.7.0, which stored papers here too.
+	Released bool
+}
+
+// SurveyPaper is a paper of an anonymous survey that staff entered. It has no door.
+type SurveyPaper struct {
+	ID        string `gorm:"primaryKey"`
+	SurveyID  string
+	Content   string // as in SurveyAnswer; empty after the retention period
+	EnteredBy string
+	EnteredAt time.Time
 }

@@ -451,6 +451,9 @@ staff_tasks:
       - {id: put-staff-surveys-id-responses-property_id, summary: 录入一户的答卷或入户结果}
       - {id: get-staff-surveys-id-responses-property_id, summary: 查看一户的答卷（留记录）}
       - {id: get-staff-surveys-id-responses-property_id-scans-file_id, summary: 查看答卷的扫描件}
+      - {id: post-staff-surveys-id-papers, summary: 录入一份匿名的纸质问卷（不记门牌）}
+      - {id: get-staff-surveys-id-papers, summary: 列出可以撤回的匿名纸质问卷}
+      - {id: delete-staff-surveys-id-papers-paper_id, summary: 撤回一份匿名的纸质问卷}
       - {id: get-staff-surveys-id-results, summary: 查看问卷结果}
       - {id: get-staff-surveys-id-wishes, summary: 查看居民希望改造的内容排序}
       - {id: get-staff-surveys-id-texts, summary: 查看和搜索文字答案}

@@ -20,7 +20,7 @@ type BlankForm struct {
 
 const (
 	draftFormMark     = "样张：问卷尚未发布，请勿发放"
-	anonymousFormNote = "本问卷匿名，请不要写姓名和房号。填好后请当面交给工作人员录入。"
+	anonymousFormNote = "本问卷匿名，请不要写姓名和房号。工作人员录入时看得到答案，但不记是哪一户。"
 	whoFilledIn       = "填写人：☐ 产权人　☐ 家里人　☐ 租户"
 )
 

@@ -16,7 +16,7 @@ type SurveyReport struct {
 	Title, Audience, Period, Unit, Rule string // Rule says how 满意率 and 满意度得分 were computed
 	Base, Responses                     int64
 	Rate                                string
-	Few                                 bool // the survey is anonymous and has fewer than five responses
+	Withheld                            string // a sentence on why an anonymous survey has no figures; empty if it has them
 	// PhoneAnswers is the report's sentence about the answers that unverified residents gave on their phones, which count
 	// once a clerk accepts them. It is empty if there were no such answers.
 	PhoneAnswers string
@@ -32,7 +32,7 @@ type SurveyReport struct {
 type SurveyRound struct {
 	Title, Period, Rate, Rule string // Rule says what is not compared and why
 	Base, Responses           int64
-	Few                       bool // one of the two rounds has too few responses to be compared
+	Few                       bool // one of the two rounds is anonymous and withholds its figures
 	Changes                   []SurveyChange
 }
 
@@ -129,7 +129,7 @@ func SurveyBook(w io.Writer, r SurveyReport, c CodedAnswers) error {
 	t.addRow("", "", "", "（空）", "应答而未作答", "")
 	t.addRow("", "", "", "NA", "按前面的回答未显示", "")
 	t.finishSheet()
-	writeAboutSheet(b, r.Title, r.From, r.Entered+r.PhoneAnswers+r.Rule)
+	writeAboutSheet(b, r.Title, r.From, r.Withheld+r.Entered+r.PhoneAnswers+r.Rule)
 	return b.writeFile(w)
 }
 
@@ -184,8 +184,8 @@ func SurveyPDF(w io.Writer, r SurveyReport) error {
 		fact{"调查时间", r.Period}, fact{"作答单位", r.Unit},
 		fact{"应答与收回", fmt.Sprintf("应答 %d 户，收回 %d 份，应答率 %s", r.Base, r.Responses, r.Rate)},
 		fact{"录入情况", r.Entered}, fact{"手机作答", r.PhoneAnswers}, fact{"计算口径", r.Rule})
-	if r.Few {
-		s.drawPlain("匿名问卷收回不足五份，不公布结果。")
+	if r.Withheld != "" {
+		s.drawPlain(r.Withheld)
 	} else if r.Consent != nil {
 		s.drawSurveyConsent(r.Consent)
 	}
@@ -302,7 +302,7 @@ func (s *sheet) drawRound(now SurveyReport, e *SurveyRound) {
 	s.drawNote("本轮" + now.Period + "，应答 " + baseText(now.Base, now.Responses, now.Rate) + "；上一轮《" + e.Title + "》" +
 		e.Period + "，应答 " + baseText(e.Base, e.Responses, e.Rate) + "。" + e.Rule)
 	if e.Few {
-		s.drawPlain("匿名问卷其中一轮收回不足五份，不作比较。")
+		s.drawPlain("其中一轮是匿名问卷，还没有截止或不足五份，不作比较。")
 		return
 	}
 	t := table{columns: []column{{"题目", 34, flushLeft}, {"指标或选项", 22, flushLeft}, {"上一轮", 13, centred},
@@ -336,7 +336,7 @@ func (e *SurveyRound) writeSheet(b *book, now SurveyReport) {
 	t.addRow("", e.Title+"（"+e.Period+"）", "上一轮应答", baseText(e.Base, e.Responses, e.Rate), "", "", "", "")
 	t.addRow("", now.Title+"（"+now.Period+"）", "本轮应答", "", baseText(now.Base, now.Responses, now.Rate), "", "", "")
 	if e.Rule != "" || e.Few {
-		t.addRow("", e.Rule, map[bool]string{true: "其中一轮不足五份，不作比较", false: ""}[e.Few], "", "", "", "", "")
+		t.addRow("", e.Rule, map[bool]string{true: "其中一轮还没有截止或不足五份，不作比较", false: ""}[e.Few], "", "", "", "", "")
 	}
 	for _, c := range e.Changes {
 		t.addRow(c.Code, c.Label, c.Name, c.Before, c.Now, hundredths(c.Change), c.ValidBefore, c.Valid)

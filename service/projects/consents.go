@@ -382,7 +382,8 @@ func (r *records) addSurveys(p *project.Progress, c *Consents) {
 		poll := project.EstateSurvey{IsDraft: v.Stage == model.SurveyDraft, IsOver: r.isOver(e),
 			IsShared: v.AudienceType != model.ToEstate, PublishedOn: dayOf(v.PublishedAt)}
 		poll.Survey = way.Survey{ID: v.ID, Title: v.Title, ClosesOn: quantity.DateOf(v.ClosesAt.Add(-time.Millisecond)),
-			Ticks: v.Ticks, ByStreet: v.AudienceType == model.ToStreet, HasAnswers: e.Answered > 0}
+			Ticks: v.Ticks, ByStreet: v.AudienceType == model.ToStreet, HasAnswers: e.Answered > 0,
+			IsAnonymous: v.Anonymous}
 		if v.MotionID != "" || poll.IsDraft && poll.IsShared { // Its next steps belong to its vote, or to the draft's author.
 			continue
 		}

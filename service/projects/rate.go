@@ -39,7 +39,7 @@ func (r *Rate) rank(acceptedOn quantity.Date) int {
 	const noRate, other, otherAfter, record, overall, recordAfter, overallAfter = 0, 1, 2, 3, 4, 5, 6
 	isAfter := r.followsAcceptance(acceptedOn)
 	switch {
-	case r.Answered == 0, r.LacksValid:
+	case r.Answered == 0, r.LacksValid, r.LacksPlaces:
 		return noRate
 	case r.Record != nil && isAfter:
 		return recordAfter
@@ -99,7 +99,8 @@ func (r *records) listRates(estateID string) (rates []*Rate) {
 // objection.
 func (r *records) isEvaluated(estateID string, acceptedOn quantity.Date) bool {
 	rate := r.findRate(estateID, acceptedOn, quantity.DateOf(r.now))
-	return rate != nil && rate.Answered > 0 && rate.followsAcceptance(acceptedOn) && !rate.Record.IsObjected()
+	return rate != nil && rate.Answered > 0 && !rate.LacksPlaces && rate.followsAcceptance(acceptedOn) &&
+		!rate.Record.IsObjected()
 }
 
 const acceptances = `SELECT e.id, e.accepted_on, d.actual FROM estates e LEFT JOIN projects p ON p.estate_id = e.id
@@ -180,7 +181,7 @@ func (r *Rate) HasAnswers() bool {
 	if r == nil {
 		return false
 	}
-	return r.Answered > 0 || r.IsHidden
+	return r.Answered > 0 || r.IsHidden || r.LacksPlaces
 }
 
 // DescribeLack returns the reason why a satisfaction rate has no figure to show, or "" if it has one. r may be nil.
@@ -190,8 +191,12 @@ func (r *Rate) DescribeLack() string {
 		return "没有已截止的满意度调查"
 	case r.GradeConflict != "":
 		return "分级有误"
+	case r.LacksPlaces:
+		return "匿名问卷没有各小区完整的数字"
 	case r.IsHidden:
 		return "为保护匿名不公布"
+	case r.LacksPhones:
+		return "匿名问卷的手机作答不足5份，未能计入"
 	case r.Grades.Valid == 0:
 		return "没有有效回答"
 	}

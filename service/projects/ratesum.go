@@ -109,7 +109,7 @@ func (s RateSum) Describe() string {
 		words += fmt.Sprintf("，工作人员录入%d%s", s.Entered, s.Unit())
 	}
 	if s.Named+s.Records < s.Estates {
-		words += "，匿名问卷不记录由谁录入"
+		words += "，匿名问卷同一户可能答了两次"
 	}
 	return words
 }

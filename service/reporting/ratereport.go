@@ -190,7 +190,10 @@ func listEstateNotes(r *projects.Rate) []string {
 		notes = append(notes, round)
 	}
 	if r.Survey.Anonymous {
-		notes = append(notes, "匿名问卷不记录由谁录入")
+		notes = append(notes, "匿名问卷不记门牌，作答为份数，同一户可能答了两次")
+	}
+	if r.PhonesLeftOut {
+		notes = append(notes, "手机作答不足5份，为保护匿名没有计入")
 	}
 	if r.Survey.Unit == model.PerPerson {
 		notes = append(notes, "按人作答，作答、录入和不满意为份数")

@@ -19,13 +19,6 @@ import (
 
 const sheetField vault.Field = "survey_answer.content"
 
-// anonymousAnswer is a response to an anonymous survey before it is stored.
-type anonymousAnswer struct {
-	answers  opinion.Answers
-	findings []opinion.InvalidField
-	visit    model.SurveyVisit
-}
-
 // content is the stored form of an anonymous answer. It contains nothing about who gave it or where they live.
 type content struct {
 	Answers json.RawMessage `json:"a"`
@@ -42,16 +35,16 @@ const (
 	numbersTaken     = "SELECT id FROM survey_answers WHERE id IN ?"
 )
 
-// takeAnonymous stores that a household or person took part in an anonymous survey and, separately, the answers. It
-// stores no idempotency key, since that would link the sender to the request body. A second answer returns ErrAnswered.
-func (s *Service) takeAnonymous(ctx context.Context, v *model.Survey, a anonymousAnswer,
-	open func(*gorm.DB) (*model.SurveyResponse, error)) (receipt *Receipt, err error) {
-	var from placedAnswer
+// takeAnonymous stores that a household or person answered an anonymous survey by phone and, separately, the answers.
+// It stores no idempotency key, since that would link the sender to the request body. A second answer returns
+// ErrAnswered.
+func (s *Service) takeAnonymous(ctx context.Context, caller model.Caller, v *model.Survey,
+	r Reply) (receipt *Receipt, err error) {
 	save := func(tx *gorm.DB) error {
 		if err := s.holdOpen(tx, v); err != nil {
 			return err
 		}
-		row, err := open(tx)
+		row, err := s.newOwnResponse(tx, v, caller, r.PropertyID)
 		if err != nil {
 			return err
 		}
@@ -62,7 +55,8 @@ func (s *Service) takeAnonymous(ctx context.Context, v *model.Survey, a anonymou
 		if before > 0 {
 			return ErrAnswered
 		}
-		if err := refuseFindings(a.findings); err != nil {
+		_, answers, err := FilledForm{Answers: r.Answers, Ticked: r.Ticked}.Validate(v)
+		if err != nil {
 			return err
 		}
 		if err := tx.Create(&model.SurveyParticipant{SurveyID: v.ID, PartyID: row.PartyID}).Error; err != nil {
@@ -71,15 +65,11 @@ func (s *Service) takeAnonymous(ctx context.Context, v *model.Survey, a anonymou
 		if err := s.noteAnswered(tx, v.ID, row.ResidentID); err != nil {
 			return err
 		}
-		receipt = &Receipt{PropertyID: row.PropertyID, Anonymous: true, Visit: a.visit}
-		from = placedAnswer{row.EstateID, row.BuildingID, false, a.answers}
-		return s.insertAmongOthers(tx, v.ID, a.answers)
+		receipt = &Receipt{PropertyID: row.PropertyID, Anonymous: true}
+		return s.insertAmongOthers(tx, v.ID, answers)
 	}
 	if err = store.Tx(ctx, s.DB, save); errors.Is(err, gorm.ErrDuplicatedKey) { // A random ID collided; retry once.
 		err = store.Tx(ctx, s.DB, save)
-	}
-	if err == nil {
-		s.pending.addAnswer(v.ID, from)
 	}
 	return receipt, err
 }
@@ -87,15 +77,11 @@ func (s *Service) takeAnonymous(ctx context.Context, v *model.Survey, a anonymou
 // insertAmongOthers stores an anonymous answer so that its ID and position in the table do not show when it was given.
 // It removes some existing answers, and inserts them and the new one, shuffled, under new random IDs.
 func (s *Service) insertAmongOthers(tx *gorm.DB, surveyID string, answers opinion.Answers) error {
-	text, err := opinion.Encode(answers)
+	encrypted, err := s.encryptAnonymousAnswer(answers)
 	if err != nil {
 		return err
 	}
-	plain, err := json.Marshal(content{json.RawMessage(text)})
-	if err != nil {
-		return fmt.Errorf("write down an answer: %w", err)
-	}
-	laid := []model.SurveyAnswer{{SurveyID: surveyID, Content: s.Vault.Encrypt(sheetField, padText(string(plain)))}}
+	laid := []model.SurveyAnswer{{SurveyID: surveyID, Content: encrypted}}
 	some, err := s.removeForReshuffle(tx, surveyID)
 	if err != nil {
 		return err
@@ -180,6 +166,30 @@ func drawNumbers(tx *gorm.DB, n int) ([]int64, error) {
 		numbers = append(numbers, number)
 	}
 	return numbers, nil
+}
+
+func (s *Service) encryptAnonymousAnswer(answers opinion.Answers) (string, error) {
+	text, err := opinion.Encode(answers)
+	if err != nil {
+		return "", err
+	}
+	plain, err := json.Marshal(content{json.RawMessage(text)})
+	if err != nil {
+		return "", fmt.Errorf("write down an answer: %w", err)
+	}
+	return s.Vault.Encrypt(sheetField, padText(string(plain))), nil
+}
+
+func (s *Service) decryptAnonymousAnswer(surveyID, sealed string) (opinion.Answers, error) {
+	plain, err := s.Vault.Decrypt(sheetField, sealed)
+	if err != nil {
+		return nil, fmt.Errorf("open an answer of survey %s: %w", surveyID, err)
+	}
+	var c content
+	if err := json.Unmarshal([]byte(strings.TrimSpace(plain)), &c); err != nil {
+		return nil, fmt.Errorf("read an answer of survey %s: %w", surveyID, err)
+	}
+	return opinion.Decode(string(c.Answers))
 }
 
 // block is the size in bytes to whose multiple anonymous answers are padded, so that the ciphertext's length reveals

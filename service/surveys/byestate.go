@@ -33,6 +33,9 @@ type EstateSurvey struct {
 	LacksValid    bool // the grades were counted, and none is valid
 	IsHidden      bool // the estate's results are withheld to protect anonymity
 	GradeConflict string
+	PhonesLeftOut bool // the anonymous survey has phone answers that are too few to count
+	LacksPhones   bool // those are over a tenth of its answers, so it gives no rate
+	LacksPlaces   bool // the anonymous survey covers several estates, and has no complete figures for each
 }
 
 // questionnaire says which of a survey's questions ask for consent to renewal and for satisfaction, and holds an empty
@@ -48,6 +51,7 @@ type questionnaire struct {
 type askedSurvey struct {
 	*model.Survey
 	questionnaire
+	turnout opinion.Turnout           // of an anonymous survey
 	estates []askedEstate             // in the order of the survey's results
 	tallies map[string]*opinion.Tally // by part key: the total and, for a community's or street's survey, each estate
 }
@@ -60,14 +64,13 @@ type askedEstate struct {
 // Queries for the surveys that cover some estates. They read the surveys of every community in an estate's street, not
 // just of its own, because the estate may have belonged to another community when it was surveyed.
 const (
-	surveysOverEstates = `SELECT v.*, (SELECT COUNT(*) FROM survey_responses r WHERE r.survey_id = v.id)
-+ (SELECT COUNT(*) FROM survey_participants p WHERE p.survey_id = v.id) AS answered
-FROM surveys v WHERE v.audience_type = 'estate' AND v.audience_id IN @estates
-UNION ALL SELECT v.*, 0 FROM surveys v WHERE v.audience_type IN ('community', 'street')
+	surveysOverEstates = `SELECT v.*, (SELECT COUNT(*) FROM survey_responses r WHERE r.survey_id = v.id) AS answered,
+` + turnoutColumns + ` FROM surveys v WHERE v.audience_type = 'estate' AND v.audience_id IN @estates
+UNION ALL SELECT v.*, 0, ` + turnoutColumns + ` FROM surveys v WHERE v.audience_type IN ('community', 'street')
 AND SUBSTR(v.audience_id, 1, 9) IN (SELECT SUBSTR(e.area_code, 1, 9) FROM estates e WHERE e.id IN @estates)`
 	// estatesOfSurveys counts the homes and responses of each survey in @surveys, by estate. It covers the estates in
-	// @estates or, for an anonymous survey, all estates of the street. An anonymous survey's results are hidden for an
-	// estate if they could expose a few respondents, and that also depends on the other estates' counts.
+	// @estates or, for an anonymous survey, all estates of the street. An anonymous survey's stored results are hidden
+	// for an estate if they could expose a few respondents, and that also depends on the other estates' counts.
 	estatesOfSurveys = `SELECT v.id AS survey_id, e.id AS estate_id, e.area_code,
 (SELECT COUNT(*) FROM survey_homes h WHERE h.survey_id = v.id AND h.estate_id = e.id) AS homes,
 CASE WHEN v.anonymous = 1 THEN (SELECT COUNT(*) FROM survey_homes h CROSS JOIN survey_participants p
@@ -87,14 +90,23 @@ func isWide(v *model.Survey) bool {
 // needsTallies reports whether this closed survey's answer counts must be loaded to check the conditions of a project's
 // step (关口). Usually the number of responses is enough. The answer counts are needed in two cases:
 //   - the survey asks for consent to renewal (改造意愿);
-//   - it is an anonymous per-person survey of several estates, so that only the answer counts show which estates
-//     responded.
-func (a *askedSurvey) needsTallies() bool {
-	return a.consent >= 0 || isWide(a.Survey) && a.Anonymous && a.Unit != model.PerHousehold
+//   - it is anonymous, so that only the answer counts show how many answers count.
+func (a *askedSurvey) needsTallies() bool { return a.consent >= 0 || a.Anonymous }
+
+// isUnplaced reports whether the survey is anonymous, covers several estates and has no figures by estate. Only
+// releases up to 0.7.0 stored such figures.
+func (a *askedSurvey) isUnplaced() bool {
+	return a.Anonymous && isWide(a.Survey) && a.countPlaced() == 0
+}
+
+// countPlaced returns the number of answers in the tallies of single estates.
+func (a *askedSurvey) countPlaced() int64 {
+	return countAll(a.tallies) - cmp.Or(a.tallies[whole], a.blank).N
 }
 
 // ListByEstate returns, by estate ID, the surveys on consent to renewal or on satisfaction that cover the whole estate,
-// alone or as part of a community or street. Drafts are included, and the survey that ends last comes first. It uses a
+// alone or as part of a community or street. Drafts are included, and the survey that ends last comes first. An
+// anonymous survey of several estates says nothing about one of them, and is left out. ListByEstate uses a
 // fixed number of SQL queries and writes nothing. For the satisfaction counts, use ListRated.
 func (s *Service) ListByEstate(tx *gorm.DB, estateIDs []string) (map[string][]EstateSurvey, error) {
 	asked, err := readAskedSurveys(tx, estateIDs)
@@ -105,7 +117,10 @@ func (s *Service) ListByEstate(tx *gorm.DB, estateIDs []string) (map[string][]Es
 	closed := slices.DeleteFunc(slices.Clone(asked), func(a *askedSurvey) bool {
 		return a.StatusAt(now) != model.SurveyClosed || !a.needsTallies()
 	})
-	return s.groupByEstate(tx, estateIDs, asked, closed)
+	if err := s.addEstatesAndTallies(tx, estateIDs, asked, closed); err != nil {
+		return nil, err
+	}
+	return groupByEstate(estateIDs, slices.DeleteFunc(asked, (*askedSurvey).isUnplaced)), nil
 }
 
 // ListRated returns, by estate ID, the closed surveys that cover the whole estate and can yield a satisfaction rate
@@ -119,20 +134,22 @@ func (s *Service) ListRated(tx *gorm.DB, estateIDs []string) (map[string][]Estat
 	asked = slices.DeleteFunc(asked, func(a *askedSurvey) bool {
 		return a.StatusAt(now) != model.SurveyClosed || a.rated == nil
 	})
-	return s.groupByEstate(tx, estateIDs, asked, asked)
+	if err := s.addEstatesAndTallies(tx, estateIDs, asked, asked); err != nil {
+		return nil, err
+	}
+	return groupByEstate(estateIDs, asked), nil
 }
 
-// groupByEstate returns, for each estate in estateIDs, those of the surveys in asked that cover it. The argument closed
-// is a subset of asked. For these closed surveys, groupByEstate also loads the answer counts and includes them in the
-// result.
-func (s *Service) groupByEstate(tx *gorm.DB, estateIDs []string,
-	asked, closed []*askedSurvey) (map[string][]EstateSurvey, error) {
+// addEstatesAndTallies loads the estates of the surveys in asked, and the answer counts of those in its subset closed.
+func (s *Service) addEstatesAndTallies(tx *gorm.DB, estateIDs []string, asked, closed []*askedSurvey) error {
 	if err := addEstatesOfWide(tx, asked, estateIDs); err != nil {
-		return nil, err
+		return err
 	}
-	if err := s.addFinalTallies(tx, closed); err != nil {
-		return nil, err
-	}
+	return s.addFinalTallies(tx, closed)
+}
+
+// groupByEstate returns, for each estate in estateIDs, those of the surveys in asked that cover it.
+func groupByEstate(estateIDs []string, asked []*askedSurvey) map[string][]EstateSurvey {
 	out := make(map[string][]EstateSurvey, len(estateIDs))
 	for _, id := range estateIDs {
 		out[id] = nil
@@ -145,12 +162,13 @@ func (s *Service) groupByEstate(tx *gorm.DB, estateIDs []string,
 			}
 		}
 	}
-	return out, nil
+	return out
 }
 
 func readAskedSurveys(tx *gorm.DB, estateIDs []string) ([]*askedSurvey, error) {
 	var rows []struct {
 		model.Survey
+		opinion.Turnout
 		Answered int64
 	}
 	if err := tx.Raw(surveysOverEstates, map[string]any{"estates": estateIDs}).Scan(&rows).Error; err != nil {
@@ -167,10 +185,10 @@ func readAskedSurveys(tx *gorm.DB, estateIDs []string) ([]*askedSurvey, error) {
 		if q.consent < 0 && q.satisfaction < 0 {
 			continue
 		}
-		a := &askedSurvey{Survey: v, questionnaire: q}
+		a := &askedSurvey{Survey: v, questionnaire: q, turnout: rows[i].Turnout}
 		if !isWide(v) {
 			a.estates = []askedEstate{
-				{EstateID: v.AudienceID, Homes: v.Base, Answered: rows[i].Answered},
+				{EstateID: v.AudienceID, Homes: v.Base, Answered: rows[i].Answered + a.turnout.CountShown()},
 			}
 		}
 		asked = append(asked, a)
@@ -253,11 +271,22 @@ func (a *askedSurvey) describeEstates() []EstateSurvey {
 		out[i] = EstateSurvey{Survey: a.Survey, Rated: a.rated, AsksConsent: a.consent >= 0,
 			EndedAt: a.EndsAt(), Homes: e.Homes, Answered: e.Answered}
 	}
+	if a.isUnplaced() {
+		for i := range out {
+			out[i].Answered = 0
+			out[i].LacksPlaces = true
+		}
+		return out
+	}
 	if a.tallies == nil {
 		return out
 	}
+	counted := cmp.Or(a.tallies[whole], a.blank).N
 	for i, t := range a.shownTallies() {
 		e := &out[i]
+		if !isWide(a.Survey) && a.Anonymous {
+			e.Answered = counted
+		}
 		if t != nil { // In an anonymous per-person survey, only the tally shows how many answered.
 			e.Answered = max(e.Answered, t.N)
 		}
@@ -265,8 +294,15 @@ func (a *askedSurvey) describeEstates() []EstateSurvey {
 			e.Consent = a.countConsent(t, a.estates[i])
 		}
 		e.GradeConflict = a.gradeConflict
-		mayHaveAnswered := e.Answered > 0 || a.Unit == model.PerPerson
-		e.IsHidden = t == nil && mayHaveAnswered
+		if a.Anonymous {
+			e.IsHidden = t == nil && a.mayHaveAnswered(e)
+			e.PhonesLeftOut = a.turnout.CountLeftOut(counted) > 0
+			e.LacksPhones = a.turnout.LacksRate(counted)
+			e.LacksPlaces = isWide(a.Survey) && a.countPlaced() != counted
+		}
+		if e.LacksPhones || e.LacksPlaces {
+			continue
+		}
 		if e.Rated != nil && t != nil && a.gradeConflict == "" {
 			figure := t.Figure(a.satisfaction)
 			e.Grades = figure.CountGrades()
@@ -274,6 +310,14 @@ func (a *askedSurvey) describeEstates() []EstateSurvey {
 		}
 	}
 	return out
+}
+
+// mayHaveAnswered reports whether anybody in the estate may have answered an anonymous survey.
+func (a *askedSurvey) mayHaveAnswered(e *EstateSurvey) bool {
+	if isWide(a.Survey) {
+		return e.Answered > 0 || a.Unit == model.PerPerson
+	}
+	return a.turnout.Papers+a.turnout.Phones > 0
 }
 
 // shownTallies returns a survey's tally for each estate. An entry is nil if it must be hidden to keep answers
@@ -306,5 +350,9 @@ func (a *askedSurvey) countConsent(t *opinion.Tally, e askedEstate) *ConsentCoun
 	if t == nil {
 		return &ConsentCount{IsHidden: true}
 	}
-	return new(countFinalConsent(t.Figure(a.consent), e.Homes, e.Answered))
+	answered := e.Answered
+	if a.Anonymous && !isWide(a.Survey) {
+		answered = a.turnout.Papers + a.turnout.Phones
+	}
+	return new(countFinalConsent(t.Figure(a.consent), e.Homes, answered))
 }

@@ -44,7 +44,7 @@ func (s *Service) ReadWork(ctx context.Context, caller model.Caller, v *model.Su
 	status := v.StatusAt(s.Now())
 	work := way.SurveyWork{Survey: way.Survey{ID: v.ID, Title: v.Title, Ticks: v.Ticks},
 		HasOpened: status == model.SurveyOpen, HasEnded: status == model.SurveyClosed}
-	if work.HasEnded || v.Unit != model.PerHousehold {
+	if work.HasEnded || v.Anonymous || v.Unit != model.PerHousehold {
 		return work, nil
 	}
 	_, left, err := s.Doors(ctx, caller, v, registry.DoorFilter{Pending: true, Page: registry.Page{Limit: 1}})

@@ -13,7 +13,7 @@ import (
 type Comparison struct {
 	Earlier  *Results
 	SameRule bool // both surveys compute the satisfaction rate (满意率) by the same rule
-	// Hidden is true if either of the compared surveys is anonymous and has fewer than five counted responses. Nothing
+	// Hidden is true if either of the compared surveys is anonymous and withholds its figures. Nothing
 	// else needs hiding: the two surveys share no answers, so subtracting one from the other reveals no individual's
 	// answer.
 	Hidden  bool

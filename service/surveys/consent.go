@@ -47,8 +47,8 @@ func markedConsent(questions []opinion.Question) int {
 // countFinalConsent counts an estate's answers on consent to the renewal (改造意愿) in a closed survey. f is the estate's
 // tally, and answered is how many of its homes took part.
 //
-// An anonymous answer's estate is kept only in memory until the answer is counted, so after a restart f may lack a few
-// answers. If those could change the outcome, the result has IsHidden set and no counts.
+// In an anonymous survey f may lack a few answers: phone answers that are too few to count, or answers whose estate an
+// earlier release lost. If those could change the outcome, the result has IsHidden set and no counts.
 func countFinalConsent(f opinion.Figure, homes, answered int64) ConsentCount {
 	participating, agree := f.CountConsent()
 	lacking := max(answered-participating-f.Missing, 0)
@@ -89,6 +89,9 @@ func (s *Service) ReadConsent(ctx context.Context, r *Results, by Slicing) (*Con
 	if !r.Hidden {
 		out.Whole.Participating, out.Whole.Agree = r.Questions[i].CountConsent()
 	}
+	if r.PhonesLeftOut && !r.Hidden && out.Whole.IsFinal {
+		out.Whole.ConsentCount = countFinalConsent(r.Questions[i], r.Base, r.turnout.Papers+r.turnout.Phones)
+	}
 	if door := r.entered; door != nil {
 		figure := door.Figure(i)
 		out.ByStaff, _ = figure.CountConsent()
@@ -107,10 +110,14 @@ func (s *Service) ReadConsent(ctx context.Context, r *Results, by Slicing) (*Con
 
 func readEstateConsents(db *gorm.DB, r *Results, question int, isClosed bool) ([]PlaceConsent, error) {
 	answered := map[string]int64{}
-	if isClosed {
+	if isClosed && r.Kept {
 		var rows []askedEstate
-		query := "SELECT h.estate_id, COUNT(r.party_id) AS answered FROM survey_homes h" + joinAnswer(r.Survey) +
-			" WHERE h.survey_id = ? GROUP BY h.estate_id"
+		table := "survey_responses"
+		if r.Survey.Anonymous {
+			table = "survey_participants"
+		}
+		query := "SELECT h.estate_id, COUNT(*) AS answered FROM survey_homes h JOIN " + table + ` r
+ON r.survey_id = h.survey_id AND r.party_id = h.property_id WHERE h.survey_id = ? GROUP BY h.estate_id`
 		if err := db.Raw(query, r.Survey.ID).Scan(&rows).Error; err != nil {
 			return nil, fmt.Errorf("count who answered survey %s by estate: %w", r.Survey.ID, err)
 		}

@@ -12,7 +12,10 @@ const consentRule = "一个小区三分之二以上的住户回答本题，其�
 
 // AnonymousConsentWarning is the warning shown for an anonymous survey whose consent question cannot count as consent
 // to renewal.
-const AnonymousConsentWarning = "匿名问卷的回答无法核对，所以同意不计入小区的改造意愿，不同意照常计入。要取得改造意愿，请发起意愿征询或实名问卷。"
+const AnonymousConsentWarning = "匿名问卷的回答无法核对，所以同意不计入小区的改造意愿；只问一个小区的，不同意照常计入。要取得改造意愿，请发起意愿征询或实名问卷。"
+
+// UnplacedWarning is the warning shown for the draft of an anonymous survey of a community or street.
+const UnplacedWarning = "匿名问卷只有一套全体的数字，不分小区统计，也不计入各小区的满意率。要各小区的满意率，请每个小区各发一份。"
 
 // Verdict returns the Chinese label of the outcome of an estate's final consent count, or "" if the count is not final.
 func (p PlaceConsent) Verdict() string {

@@ -21,14 +21,17 @@ const (
 	toErase = `SELECT s.* FROM surveys s WHERE s.stage = 'published' AND COALESCE(s.closed_at, s.closes_at) < @before
 AND s.id > @after AND (
 EXISTS (SELECT 1 FROM survey_responses r WHERE r.survey_id = s.id AND (r.answers <> '{}' OR r.sealed <> ''))
-OR EXISTS (SELECT 1 FROM survey_answers a WHERE a.survey_id = s.id AND a.released = 1)) ORDER BY s.id LIMIT 1`
+OR EXISTS (SELECT 1 FROM survey_answers a WHERE a.survey_id = s.id)
+OR EXISTS (SELECT 1 FROM survey_papers p WHERE p.survey_id = s.id AND p.content <> '')) ORDER BY s.id LIMIT 1`
 	partsKept      = "SELECT * FROM survey_tallies WHERE survey_id = ? AND id <> ?"
 	replaceTally   = "UPDATE survey_tallies SET state = ? WHERE id = ?"
 	eraseResponses = `UPDATE survey_responses SET answers = '{}', sealed = '' WHERE id IN (SELECT id FROM (
 SELECT id FROM survey_responses WHERE survey_id = ? AND (answers <> '{}' OR sealed <> '')
 LIMIT 500) AS due)`
 	eraseAnonymous = `DELETE FROM survey_answers WHERE id IN (SELECT id FROM (SELECT id FROM survey_answers
-WHERE survey_id = ? AND released = 1 LIMIT 500) AS due)`
+WHERE survey_id = ? LIMIT 500) AS due)`
+	erasePapers = `UPDATE survey_papers SET content = '' WHERE id IN (SELECT id FROM (SELECT id FROM survey_papers
+WHERE survey_id = ? AND content <> '' LIMIT 500) AS due)`
 )
 
 // Erase deletes the answers of surveys that ended before the given time. It also deletes the tallies of subgroups with
@@ -59,18 +62,25 @@ func (s *Service) eraseAnswers(ctx context.Context, v *model.Survey) error {
 	if err != nil {
 		return err
 	}
-	erase := eraseAnonymous
-	if !v.Anonymous { // An anonymous survey's figures are already complete once its answers are released.
-		erase = eraseResponses
-		if err := s.storeFigures(ctx, v); errors.Is(err, figurelog.ErrTaken) {
-			return nil // Try again on the next run.
-		} else if err != nil {
-			return err
-		}
+	if err := s.storeFigures(ctx, v); errors.Is(err, figurelog.ErrTaken) {
+		return nil // Try again on the next run.
+	} else if err != nil {
+		return err
 	}
 	if err := s.eraseParts(ctx, k); err != nil {
 		return err
 	}
+	if !v.Anonymous {
+		return s.eraseInBatches(ctx, v, eraseResponses)
+	}
+	if err := s.eraseInBatches(ctx, v, eraseAnonymous); err != nil {
+		return err
+	}
+	return s.eraseInBatches(ctx, v, erasePapers)
+}
+
+// eraseInBatches repeats the statement erase, whose argument is the survey's ID, until it changes no row.
+func (s *Service) eraseInBatches(ctx context.Context, v *model.Survey, erase string) error {
 	for more := true; more; {
 		err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 			done := tx.Exec(erase, v.ID)

@@ -51,10 +51,10 @@ func newSurveyReport(r *Results, earlier *Comparison) document.SurveyReport {
 	v := r.Survey
 	out := document.SurveyReport{
 		Title: v.Title, Audience: v.AudienceLabel, Base: r.Base, Responses: r.Responses, Rate: decimalText(r.Rate) + "%",
-		Few:    r.Hidden,
-		Period: periodOf(v),
-		Unit:   map[model.SurveyUnit]string{model.PerHousehold: "一户一表", model.PerPerson: "按人"}[v.Unit],
-		Rule:   sayRateRule(r.Questions), Entered: sayEntered(r),
+		Withheld: sayWithheld(r),
+		Period:   periodOf(v),
+		Unit:     map[model.SurveyUnit]string{model.PerHousehold: "一户一表", model.PerPerson: "按人"}[v.Unit],
+		Rule:     sayRateRule(r.Questions), Entered: sayEntered(r),
 	}
 	if v.Anonymous {
 		out.Unit += "，匿名"
@@ -83,6 +83,9 @@ func newSurveyReport(r *Results, earlier *Comparison) document.SurveyReport {
 			if m.value != nil {
 				q.Marks = append(q.Marks, document.SurveyMark{Name: m.name, Value: decimalText(*m.value) + m.unit})
 			}
+		}
+		if r.LacksRate && q.IsGraded {
+			q.Marks = []document.SurveyMark{{Name: "满意率", Value: "不计算"}}
 		}
 		if f.Question.GradeConflict() != "" {
 			q.Marks = []document.SurveyMark{{Name: "满意率", Value: "分级有误"}}
@@ -196,7 +199,7 @@ func decimalText(h opinion.Hundredths) string {
 
 // Export returns a survey's results, and its responses as rows of answer codes with free text verbatim. It records the
 // export in the audit log, and calls progress after each response. For an anonymous survey, the rows name no estate or
-// building. An anonymous survey with fewer than five responses yields no rows.
+// building. An anonymous survey yields no rows until it has closed with at least five responses.
 func (s *Service) Export(ctx context.Context, caller model.Caller, v *model.Survey,
 	progress func(done, total int64)) (*Results, document.CodedAnswers, error) {
 	r, err := s.Results(ctx, v, Unsliced)

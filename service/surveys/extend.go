@@ -72,12 +72,21 @@ func checkExtension(v *model.Survey, closesAt, now time.Time) error {
 // if any.
 func readInvitation(tx *gorm.DB, v *model.Survey) (messages.Notification, error) {
 	invitation := newNotification(v)
-	var reason string
-	if err := tx.Raw("SELECT extension_reason FROM surveys WHERE id = ?", v.ID).Scan(&reason).Error; err != nil {
-		return invitation, fmt.Errorf("read the extension of survey %s: %w", v.ID, err)
+	reason, err := readExtensionReason(tx, v.ID)
+	if err != nil {
+		return invitation, err
 	}
 	if reason != "" {
 		invitation.Text = "请您填一份问卷：" + v.Title + "\n延长到" + messages.FormatInstant(v.ClosesAt) + "截止。原因：" + reason
 	}
 	return invitation, nil
+}
+
+// readExtensionReason returns the reason for a survey's latest extension, or "" if it was never extended.
+func readExtensionReason(db *gorm.DB, surveyID string) (string, error) {
+	var reason string
+	if err := db.Raw("SELECT extension_reason FROM surveys WHERE id = ?", surveyID).Scan(&reason).Error; err != nil {
+		return "", fmt.Errorf("read the extension of survey %s: %w", surveyID, err)
+	}
+	return reason, nil
 }

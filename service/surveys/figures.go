@@ -39,6 +39,8 @@ type storedFigures struct {
 	entries   []figurelog.Change // the change log entries that are counted in changes
 	changes   map[string]*opinion.Tally
 	recounted bool // changes cover every response, so the stored tallies must be ignored
+	isClosed  bool
+	turnout   opinion.Turnout // of an anonymous survey
 }
 
 func (s *Service) newStoredFigures(v *model.Survey) (*storedFigures, error) {
@@ -47,7 +49,7 @@ func (s *Service) newStoredFigures(v *model.Survey) (*storedFigures, error) {
 		return nil, err
 	}
 	return &storedFigures{survey: v, questions: questions, blank: opinion.NewTally(questions, v.FairlyCounts),
-		changes: map[string]*opinion.Tally{}}, nil
+		changes: map[string]*opinion.Tally{}, isClosed: v.StatusAt(s.Now()) == model.SurveyClosed}, nil
 }
 
 func (k *storedFigures) tallyID(part string) string { return k.survey.ID + "/" + part }
@@ -69,9 +71,6 @@ func (k *storedFigures) countReply(r reply, do func(*opinion.Tally, opinion.Answ
 		do(k.tallyOf(partOf(by, r.sliceKey(by))), r.answers)
 	}
 }
-
-// countAnonymousAnswer adds an anonymous answer to the total only, since it belongs to no known subgroup.
-func (k *storedFigures) countAnonymousAnswer(r reply) { k.tallyOf(whole).Add(r.answers) }
 
 // delta is a change log record of a response that is added to a survey's figures or removed from them.
 type delta struct {
@@ -175,7 +174,7 @@ func (s *Service) readFigures(db *gorm.DB, surveys ...*model.Survey) (all []*sto
 // or if a logged change does not say how the counts differ.
 func (s *Service) countChanges(db *gorm.DB, k *storedFigures) error {
 	if k.survey.Anonymous {
-		return s.addHeldBack(db, k)
+		return s.countAnonymous(db, k)
 	}
 	if k.whole == nil || slices.ContainsFunc(k.entries, func(c figurelog.Change) bool { return c.Delta == "" }) {
 		k.whole, k.recounted = nil, true
@@ -191,10 +190,10 @@ func (s *Service) countChanges(db *gorm.DB, k *storedFigures) error {
 
 // storeFigures brings a survey's cached statistics up to date by applying the logged changes to its responses. It
 // returns figurelog.ErrTaken if another replica has applied them meanwhile. For an anonymous survey it calls
-// releaseAnonymousAnswers instead.
+// storeFinalTotal instead.
 func (s *Service) storeFigures(ctx context.Context, v *model.Survey) error {
 	if v.Anonymous {
-		return s.releaseAnonymousAnswers(ctx, v)
+		return s.storeFinalTotal(ctx, v)
 	}
 	var read []*storedFigures
 	err := s.DB.ReadSnapshot(ctx, func(db *gorm.DB) (err error) {
@@ -332,15 +331,12 @@ func (k *storedFigures) addChanges(kept map[string]*opinion.Tally, prefix string
 	}
 }
 
-// toCatchUp selects the surveys whose stored tallies need updating: the surveys in @ids, and the anonymous surveys with
-// enough untallied answers. Enough means at least @fewest while the survey is open, and at least one after it has
-// closed.
-//
-// Anonymous surveys need their own condition because their answers are not written to the change log. Such log entries
-// would reveal when each answer arrived.
-const toCatchUp = `SELECT s.* FROM surveys s WHERE s.id IN @ids OR s.anonymous = 1 AND s.stage = 'published'
-AND (SELECT COUNT(*) FROM survey_answers a WHERE a.survey_id = s.id AND a.released = 0)
->= CASE WHEN s.closes_at <= @now OR s.closed_at IS NOT NULL THEN 1 ELSE @fewest END ORDER BY s.id`
+// toCatchUp selects the surveys whose stored tallies need updating: the named surveys in @ids, and the anonymous
+// surveys that have closed and lack their total. One that closed by the clock waits until @settled, when no replica
+// accepts answers any more.
+const toCatchUp = `SELECT s.* FROM surveys s WHERE s.id IN @ids AND s.anonymous = 0
+OR s.anonymous = 1 AND s.stage = 'published' AND (s.closes_at <= @settled OR s.closed_at IS NOT NULL)
+AND NOT EXISTS (SELECT 1 FROM survey_tallies t WHERE t.id = CONCAT(s.id, '/` + whole + `')) ORDER BY s.id`
 
 // RefreshFigures brings the stored tallies of surveys up to date, so that a request for results has few answers left to
 // count.
@@ -349,12 +345,12 @@ func (s *Service) RefreshFigures(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	ids := s.pending.surveys()
+	var ids []string
 	for _, subject := range changed {
 		ids = append(ids, subject.ID)
 	}
 	var behind []model.Survey
-	values := map[string]any{"now": s.Now(), "fewest": opinion.FewestShown, "ids": ids}
+	values := map[string]any{"settled": s.Now().Add(-extensionMargin), "ids": ids}
 	if err := s.DB.Read(ctx).Raw(toCatchUp, values).Scan(&behind).Error; err != nil {
 		return fmt.Errorf("find whose figures have fallen behind: %w", err)
 	}

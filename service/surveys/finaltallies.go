@@ -13,11 +13,8 @@ import (
 	"gongdi/service/support/figurelog"
 )
 
-const (
-	withWaitingAnswers = "SELECT DISTINCT survey_id FROM survey_answers WHERE survey_id IN ? AND released = 0"
-	responsesOfSurveys = "SELECT id, survey_id, estate_id, answers, sealed FROM survey_responses WHERE survey_id IN ?"
-	answersOfSurveys   = "SELECT survey_id, content FROM survey_answers WHERE survey_id IN ?"
-)
+const responsesOfSurveys = `SELECT id, survey_id, estate_id, answers, sealed FROM survey_responses
+WHERE survey_id IN ?`
 
 // addFinalTallies fills in the answer counts of closed surveys, in total and per estate. It uses the stored counts if
 // they are up to date, and otherwise recounts the answers. Unlike readFigures, it needs no database snapshot and waits
@@ -31,38 +28,27 @@ func (s *Service) addFinalTallies(tx *gorm.DB, closed []*askedSurvey) error {
 		a.tallies = map[string]*opinion.Tally{}
 		byID[a.ID] = a
 	}
-	// While a release is running, the answers in memory may or may not be stored yet. They are then treated as missing.
-	unplaced := slices.DeleteFunc(s.pending.surveys(), func(id string) bool { return byID[id] == nil })
-	if len(unplaced) > 0 && s.pending.letting.TryLock() {
-		defer s.pending.letting.Unlock()
-	} else {
-		unplaced = nil
-	}
-	isBehind, err := findBehind(tx, closed)
+	isBehind, err := findBehind(tx)
 	if err != nil {
 		return err
 	}
 	if err := s.addStoredTallies(tx, byID); err != nil {
 		return err
 	}
-	for _, id := range unplaced {
-		byID[id].placeInEstates(s.pending.copyAnswers(id))
-	}
 	needsRecount := func(a *askedSurvey) bool {
 		return isBehind[a.ID] ||
 			a.tallies[whole] == nil && slices.ContainsFunc(a.estates, func(e askedEstate) bool { return e.Answered > 0 })
 	}
 	named := surveyIDs(closed, func(a *askedSurvey) bool { return !a.Anonymous && needsRecount(a) })
-	anonymous := surveyIDs(closed, func(a *askedSurvey) bool { return a.Anonymous && needsRecount(a) })
 	if err := s.recountResponses(tx, byID, named); err != nil {
 		return err
 	}
-	return s.recountAnonymous(tx, byID, anonymous)
+	return s.countMissingTotals(tx, byID)
 }
 
-// findBehind reports, by survey ID, which of the closed surveys have changes that the background job has not yet
-// applied to the stored tallies. The map may include other surveys too.
-func findBehind(tx *gorm.DB, closed []*askedSurvey) (map[string]bool, error) {
+// findBehind reports, by survey ID, which surveys have changes that the background job has not yet applied to the
+// stored tallies.
+func findBehind(tx *gorm.DB) (map[string]bool, error) {
 	isBehind := map[string]bool{}
 	changed, err := figurelog.ListSubjects(tx, figurelog.Survey)
 	if err != nil {
@@ -70,17 +56,6 @@ func findBehind(tx *gorm.DB, closed []*askedSurvey) (map[string]bool, error) {
 	}
 	for _, subject := range changed {
 		isBehind[subject.ID] = true
-	}
-	anonymous := surveyIDs(closed, func(a *askedSurvey) bool { return a.Anonymous })
-	if len(anonymous) == 0 {
-		return isBehind, nil
-	}
-	var waiting []string
-	if err := tx.Raw(withWaitingAnswers, anonymous).Scan(&waiting).Error; err != nil {
-		return nil, fmt.Errorf("find the anonymous answers that wait: %w", err)
-	}
-	for _, id := range waiting {
-		isBehind[id] = true
 	}
 	return isBehind, nil
 }
@@ -128,23 +103,6 @@ func (a *askedSurvey) tallyOf(part string) *opinion.Tally {
 	return a.tallies[part]
 }
 
-// placeInEstates adds anonymous survey answers to the tallies of their respondents' estates. waiting holds the answers
-// that this process keeps in memory with their estate, which the database does not store. It skips those that the
-// background job has already added to an estate's tally. To protect anonymity, it then drops every estate's tally that
-// has fewer than five answers.
-func (a *askedSurvey) placeInEstates(waiting []placedAnswer) {
-	for _, p := range waiting {
-		if !p.inEstate {
-			a.tallyOf(partOf(ByEstate, p.estate)).Add(p.answers)
-		}
-	}
-	for part, t := range a.tallies {
-		if part != whole && t.N < opinion.FewestShown {
-			delete(a.tallies, part)
-		}
-	}
-}
-
 func (s *Service) recountResponses(tx *gorm.DB, byID map[string]*askedSurvey, ids []string) error {
 	if len(ids) == 0 {
 		return nil
@@ -168,25 +126,18 @@ func (s *Service) recountResponses(tx *gorm.DB, byID map[string]*askedSurvey, id
 	return nil
 }
 
-// recountAnonymous recomputes the overall tally of each given anonymous survey from its stored answers. It does not
-// recompute the tallies for each estate, because an anonymous answer stores no location.
-func (s *Service) recountAnonymous(tx *gorm.DB, byID map[string]*askedSurvey, ids []string) error {
-	if len(ids) == 0 {
+// countMissingTotals counts the answers of the closed anonymous surveys whose total is not stored yet.
+func (s *Service) countMissingTotals(tx *gorm.DB, byID map[string]*askedSurvey) error {
+	turnouts := map[string]opinion.Turnout{}
+	for id, a := range byID {
+		if a.Anonymous && a.tallies[whole] == nil {
+			turnouts[id] = a.turnout
+		}
+	}
+	if len(turnouts) == 0 {
 		return nil
 	}
-	var rows []model.SurveyAnswer
-	if err := tx.Raw(answersOfSurveys, ids).Scan(&rows).Error; err != nil {
-		return fmt.Errorf("read the answers of surveys: %w", err)
-	}
-	for _, id := range ids {
-		delete(byID[id].tallies, whole)
-	}
-	for _, row := range rows {
-		answers, err := s.decryptAnonymousAnswer(row.SurveyID, row.Content)
-		if err != nil {
-			return err
-		}
-		byID[row.SurveyID].tallyOf(whole).Add(answers)
-	}
-	return nil
+	return s.eachCountedAnswer(tx, turnouts, func(surveyID string, answers opinion.Answers) {
+		byID[surveyID].tallyOf(whole).Add(answers)
+	})
 }

@@ -44,7 +44,9 @@ const surveysToMark = `SELECT s.id FROM surveys s WHERE s.stage = 'published' AN
 AND s.questions LIKE '%"satisfaction"%' AND (
 EXISTS (SELECT 1 FROM survey_responses r WHERE r.survey_id = s.id AND (r.answers <> '{}' OR r.sealed <> ''))
 OR EXISTS (SELECT 1 FROM survey_answers a WHERE a.survey_id = s.id)
+OR EXISTS (SELECT 1 FROM survey_papers p WHERE p.survey_id = s.id AND p.content <> '')
 OR NOT EXISTS (SELECT 1 FROM survey_responses r WHERE r.survey_id = s.id)
+AND NOT EXISTS (SELECT 1 FROM survey_papers p WHERE p.survey_id = s.id)
 AND NOT EXISTS (SELECT 1 FROM survey_participants p WHERE p.survey_id = s.id)) ORDER BY s.id`
 
 // BackfillOverall marks which question measures overall satisfaction (总体评价题) in surveys that earlier releases

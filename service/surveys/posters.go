@@ -20,21 +20,24 @@ func (s *Service) DoorText(v *model.Survey) (doorcode.PosterContent, error) {
 	w.Lines = append(w.Lines, "填写时间："+messages.FormatInstant(v.OpensAt)+"至"+messages.FormatInstant(v.ClosesAt))
 	switch {
 	case v.Anonymous:
-		w.Lines = append(w.Lines, "匿名填写：填了什么与谁填的分开保存，提交以后不能更改。")
+		w.Lines = append(w.Lines, "匿名填写：用手机填的，工作人员看不到谁填过、谁填了什么；提交以后不能更改。")
 	case v.Unit == model.PerHousehold:
 		w.Lines = append(w.Lines, "一户一表，截止以前可以更改，以业主的回答为准。")
 	default:
 		w.Lines = append(w.Lines, "每人一份，截止以前可以更改。")
 	}
 	w.How = []string{"不用手机的，工作人员会入户登记，也可以联系社区填写。"}
+	if v.Anonymous {
+		w.How = []string{"不用手机的，请到社区领纸质问卷，不写姓名和房号。"}
+	}
 	return w, nil
 }
 
 // ToRemind lists the homes that the caller looks after and that must still be asked in an open survey, in door-to-door
-// order.
+// order. It returns ErrNoDoors for an anonymous survey.
 func (s *Service) ToRemind(ctx context.Context, caller model.Caller, v *model.Survey,
 	q registry.DoorFilter) ([]document.Reminder, int64, error) {
-	if v.StatusAt(s.Now()) != model.SurveyOpen {
+	if !v.Anonymous && v.StatusAt(s.Now()) != model.SurveyOpen {
 		return nil, 0, nil
 	}
 	q.Pending = true

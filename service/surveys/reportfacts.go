@@ -42,12 +42,10 @@ func sayRateRule(figures []opinion.Figure) string {
 	return strings.Join(append(formulas, conflicts...), "；")
 }
 
-// sayEntered returns the survey report's sentence on how many responses were entered by staff. An anonymous response
-// does not record who entered it. For an anonymous survey, the sentence therefore gives the number of home visits at
-// which the household answered.
+// sayEntered returns the survey report's sentence on how many responses were entered by staff.
 func sayEntered(r *Results) string {
 	if r.Survey.Anonymous {
-		return fmt.Sprintf("按入户记录，工作人员录入 %d 份。", r.Visits[string(model.VisitAnswered)])
+		return sayPapersAndPhones(r)
 	}
 	accepted := r.Channels[string(model.SurveyAccepted)]
 	text := fmt.Sprintf("工作人员录入 %d 份", r.Channels[string(model.SurveyAtDoor)]+accepted)
@@ -55,6 +53,37 @@ func sayEntered(r *Results) string {
 		text += fmt.Sprintf("，其中 %d 份是“%s”", accepted, model.AcceptedWords)
 	}
 	return text + "。"
+}
+
+// sayPapersAndPhones returns the report's sentences on how an anonymous survey was answered.
+func sayPapersAndPhones(r *Results) string {
+	phones := r.Channels[string(model.SurveyByPhone)]
+	text := fmt.Sprintf("纸质 %d 份，由工作人员录入；", r.Channels[string(model.SurveyAtDoor)])
+	switch {
+	case r.IsRunning && phones == 0:
+		text += "手机作答满 5 份才显示份数。"
+	case r.PhonesLeftOut && phones == 0:
+		text += "手机作答不足 5 份，为保护匿名没有计入。"
+	case r.PhonesLeftOut:
+		text += fmt.Sprintf("手机 %d 份，其后的手机作答太少，为保护匿名没有计入。", phones)
+	default:
+		text += fmt.Sprintf("手机 %d 份。", phones)
+	}
+	if r.LacksRate {
+		text += "没有计入的超过全部答卷的十分之一，所以不计算满意率。"
+	}
+	return text + "纸质问卷不记门牌，同一户可能答了两次。"
+}
+
+// sayWithheld returns the report's sentence on why an anonymous survey has no figures, or "" if it has them.
+func sayWithheld(r *Results) string {
+	switch {
+	case r.IsRunning:
+		return "匿名问卷截止后才有结果。"
+	case r.Hidden:
+		return "匿名问卷计入的答卷不足五份，不公布结果。"
+	}
+	return ""
 }
 
 // nameEstates returns the names of the estates that a community's or street's survey covered. It returns "" for other

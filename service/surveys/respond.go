@@ -48,6 +48,9 @@ type Receipt struct {
 // but only an owner can replace an owner's response for the household. An anonymous response cannot be replaced, and is
 // stored apart from the record of who took part.
 func (s *Service) Respond(ctx context.Context, caller model.Caller, v *model.Survey, r Reply) (*Receipt, error) {
+	if v.Anonymous {
+		return s.takeAnonymous(ctx, caller, v, r)
+	}
 	return s.takeReply(ctx, v, r, func(tx *gorm.DB) (*model.SurveyResponse, error) {
 		return s.newOwnResponse(tx, v, caller, r.PropertyID)
 	})
@@ -110,18 +113,21 @@ WHERE survey_id = ? AND property_id = ?`
 // EnterPaper records the outcome of a door-to-door visit for a survey, and the household's answers if it gave any.
 func (s *Service) EnterPaper(ctx context.Context, caller model.Caller, v *model.Survey, h *model.SurveyHome,
 	r Reply) (*Receipt, error) {
+	if v.Anonymous {
+		return nil, ErrNoDoors
+	}
 	if r.Visit == model.NotVisited && !r.TakeBack {
 		return nil, fault.InvalidField("body.visit", "请选择入户结果")
 	}
 	if r.Visit != model.VisitAnswered && len(r.Answers) > 0 {
 		return nil, fault.InvalidField("body.answers", "没有作答的入户不应有答案")
 	}
-	if len(r.Scans) > 0 && (r.Visit != model.VisitAnswered || v.Anonymous) {
-		return nil, fault.InvalidField("body.scan_file_ids", "没有作答的入户没有扫描件；匿名问卷不留存扫描件")
+	if len(r.Scans) > 0 && r.Visit != model.VisitAnswered {
+		return nil, fault.InvalidField("body.scan_file_ids", "没有作答的入户没有扫描件")
 	}
-	canTakeBack := r.Visit != model.VisitAnswered && !v.Anonymous && v.MotionID == ""
+	canTakeBack := r.Visit != model.VisitAnswered && v.MotionID == ""
 	if r.TakeBack && !canTakeBack {
-		return nil, fault.InvalidField("body.take_back", "只有实名问卷能撤回录入，且不能同时录入答案；随征询表的问卷请在意愿征询中撤回")
+		return nil, fault.InvalidField("body.take_back", "撤回时不能同时录入答案；随征询表的问卷请在意愿征询中撤回")
 	}
 	r.attach = func(tx *gorm.DB, responseID string) error {
 		return files.Attach(tx, caller, FilesOf(responseID), r.Scans, "body.scan_file_ids")
@@ -148,7 +154,7 @@ func (s *Service) EnterPaper(ctx context.Context, caller model.Caller, v *model.
 					visit = model.VisitAnswered
 				}
 			}
-			return &Receipt{PropertyID: h.PropertyID, Anonymous: v.Anonymous, Visit: visit}, note(tx, visit)
+			return &Receipt{PropertyID: h.PropertyID, Visit: visit}, note(tx, visit)
 		})
 	}
 	return s.takeReply(ctx, v, r, func(tx *gorm.DB) (*model.SurveyResponse, error) {
@@ -171,19 +177,11 @@ func (s *Service) holdOpen(tx *gorm.DB, v *model.Survey) error {
 	return err
 }
 
-// takeReply validates a survey response and stores it atomically.
+// takeReply validates a response to a named survey and stores it atomically.
 func (s *Service) takeReply(ctx context.Context, v *model.Survey, r Reply,
 	from func(*gorm.DB) (*model.SurveyResponse, error)) (*Receipt, error) {
 	if v.MotionID != "" {
 		return nil, ErrWithMotion.WithExtra("motion_id", v.MotionID)
-	}
-	if v.Anonymous {
-		questions, err := Questions(v)
-		if err != nil {
-			return nil, err
-		}
-		answers, findings := opinion.CheckAnswers(questions, r.Answers, r.Ticked)
-		return s.takeAnonymous(ctx, v, anonymousAnswer{answers, findings, r.Visit}, from)
 	}
 	save := func(tx *gorm.DB) (*Receipt, error) {
 		isLate, err := s.holdForReply(tx, v, r)

@@ -3,11 +3,9 @@ package surveys
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 
 	"gorm.io/gorm"
 
@@ -19,7 +17,8 @@ import (
 // Slicing is the dimension by which survey results are broken down.
 type Slicing string
 
-// The dimensions by which survey results can be broken down. An anonymous survey supports only estate and building.
+// The dimensions by which survey results can be broken down. An anonymous survey has no breakdown, except
+// those by estate and building that releases up to 0.7.0 stored.
 const (
 	Unsliced     Slicing = ""
 	ByEstate     Slicing = "estate"
@@ -34,19 +33,24 @@ const (
 type Results struct {
 	Survey    *model.Survey
 	Base      int64 // number of homes in the audience
-	Responses int64
-	Counted   int64 // number of responses included in the figures; below Responses only while an anonymous survey is open
+	Responses int64 // in an anonymous survey, without phone answers that are too few to count
+	Counted   int64 // number of responses included in the figures; 0 until an anonymous survey closes
 	Rate      opinion.Hundredths
-	Channels  map[string]int64 // number of responses by channel; nil for an anonymous survey
+	Channels  map[string]int64 // number of responses by channel
 	Visits    map[string]int64 // number of homes by the outcome of the latest door visit
-	// Hidden is true if the survey's statistics are withheld because fewer than five responses are counted. This applies
-	// only to anonymous surveys and to results shown to the public.
+	// Hidden is true if the survey's statistics are withheld because IsRunning is set, or fewer than five responses are
+	// counted. This applies only to anonymous surveys and to results shown to the public.
 	Hidden    bool
 	Questions []opinion.Figure
 	Slices    []Slice
 	Kept      bool // the survey supports the requested breakdown
 
-	entered *opinion.Tally // tally of the responses that staff entered at the door; nil if there are none
+	IsRunning     bool // the survey is anonymous and has not closed
+	PhonesLeftOut bool // the anonymous survey closed with phone answers that are too few to count
+	LacksRate     bool // those are over a tenth of all answers, so Questions has no satisfaction rates
+
+	turnout opinion.Turnout // of an anonymous survey; not for staff
+	entered *opinion.Tally  // tally of the responses that staff entered at the door; nil if there are none
 }
 
 // Slice holds the survey results of one subgroup of the audience, such as a building.
@@ -89,14 +93,12 @@ func (r reply) sliceKey(by Slicing) string {
 // Results returns a survey's current results, broken down by the given dimension, such as building. It adds the latest
 // responses to the stored tallies in memory and writes nothing.
 func (s *Service) Results(ctx context.Context, v *model.Survey, by Slicing) (r *Results, err error) {
-	err = s.readAtOnce(ctx, v.Anonymous, func(db *gorm.DB) error {
+	err = s.DB.ReadSnapshot(ctx, func(db *gorm.DB) error {
 		read, err := s.readFigures(db, v)
 		if err != nil {
 			return err
 		}
-		if r, err = wholeResults(db, read[0]); err != nil {
-			return err
-		}
+		r = wholeResults(read[0])
 		return s.addParts(db, read[0], by, r)
 	})
 	return r, err
@@ -109,54 +111,36 @@ func (s *Service) WholeResults(ctx context.Context, surveys []*model.Survey) ([]
 		return nil, nil
 	}
 	results := make([]*Results, len(surveys))
-	anonymous := slices.ContainsFunc(surveys, func(v *model.Survey) bool { return v.Anonymous })
-	return results, s.readAtOnce(ctx, anonymous, func(db *gorm.DB) error {
+	return results, s.DB.ReadSnapshot(ctx, func(db *gorm.DB) error {
 		read, err := s.readFigures(db, surveys...)
 		if err != nil {
 			return err
 		}
 		for i, k := range read {
-			if results[i], err = wholeResults(db, k); err != nil {
-				return err
-			}
+			results[i] = wholeResults(k)
 		}
 		return nil
 	})
 }
 
-// readAtOnce calls read on a consistent database snapshot. Pass anonymous as true to read an anonymous survey, some of
-// whose answers wait in memory to be tallied. It then holds a lock that stops this server from moving those answers
-// into the stored tallies during the read.
-func (s *Service) readAtOnce(ctx context.Context, anonymous bool, read func(db *gorm.DB) error) error {
-	if anonymous {
-		s.pending.letting.Lock()
-		defer s.pending.letting.Unlock()
-	}
-	return s.DB.ReadSnapshot(ctx, read)
-}
-
-// wholeResults returns a survey's results over all responses, not split by subgroup. In an anonymous survey, the newest
-// answers may not be tallied yet, so Responses can exceed Counted.
-func wholeResults(db *gorm.DB, k *storedFigures) (*Results, error) {
-	v, all := k.survey, k.wholeNow()
-	r := &Results{Survey: v, Base: v.Base, Visits: map[string]int64{}, Counted: all.N, Responses: all.N}
+// wholeResults returns a survey's results over all responses, not split by subgroup.
+func wholeResults(k *storedFigures) *Results {
+	v := k.survey
 	if v.Anonymous {
-		r.Hidden = r.Counted < opinion.FewestShown
-		const query = "SELECT COUNT(*) FROM survey_participants WHERE survey_id = ?"
-		if err := db.Raw(query, v.ID).Scan(&r.Responses).Error; err != nil {
-			return nil, fmt.Errorf("count who took part in survey %s: %w", v.ID, err)
-		}
+		return anonymousResults(k)
 	}
-	r.Rate = opinion.Percent(r.Responses, r.Base)
-	if !r.Hidden {
-		r.Questions = all.Figures()
-	}
-	return r, nil
+	all := k.wholeNow()
+	return &Results{Survey: v, Base: v.Base, Counted: all.N, Responses: all.N, Rate: opinion.Percent(all.N, v.Base),
+		Questions: all.Figures()}
 }
 
 // addParts adds to r the response counts by channel, the requested breakdown and the door visit counts.
-func (s *Service) addParts(db *gorm.DB, k *storedFigures, by Slicing, r *Results) (err error) {
+func (s *Service) addParts(db *gorm.DB, k *storedFigures, by Slicing, r *Results) error {
 	v := k.survey
+	r.Kept = !v.Anonymous || by == Unsliced
+	if r.IsRunning {
+		return nil
+	}
 	if !v.Anonymous {
 		channels, err := s.talliesBy(db, k, ByChannel)
 		if err != nil {
@@ -168,10 +152,15 @@ func (s *Service) addParts(db *gorm.DB, k *storedFigures, by Slicing, r *Results
 			r.Channels[channel] = t.N
 		}
 	}
-	r.Kept = !v.Anonymous || by == ByEstate || by == ByBuilding || by == Unsliced
-	if by != Unsliced && r.Kept {
-		if r.Slices, err = s.readSlices(db, k, by, r.Counted); err != nil {
+	if by != Unsliced {
+		parts, err := s.talliesBy(db, k, by)
+		if err != nil {
 			return err
+		}
+		if r.Kept = r.Kept || len(parts) > 0; r.Kept {
+			if r.Slices, err = s.readSlices(db, k, by, parts, r); err != nil {
+				return err
+			}
 		}
 	}
 	return s.countVisits(db, v, r)
@@ -186,6 +175,7 @@ func (s *Service) countVisits(db *gorm.DB, v *model.Survey, r *Results) error {
 		v.ID).Scan(&rows).Error; err != nil {
 		return fmt.Errorf("count visits of survey %s: %w", v.ID, err)
 	}
+	r.Visits = map[string]int64{}
 	for _, row := range rows {
 		if row.Visit != "" {
 			r.Visits[row.Visit] = row.N
@@ -200,7 +190,7 @@ func (s *Service) countVisits(db *gorm.DB, v *model.Survey, r *Results) error {
 func (s *Service) eachResponse(db *gorm.DB, v *model.Survey, questions []opinion.Question, and string,
 	fn func(reply)) (err error) {
 	if v.Anonymous {
-		return s.eachAnonymousAnswer(db, v.ID, true, v.StatusAt(s.Now()) == model.SurveyClosed, fn)
+		return s.eachShownAnswer(db, v, fn)
 	}
 	open := slices.ContainsFunc(questions, func(q opinion.Question) bool { return q.Sensitive })
 	rows, err := db.Raw(`SELECT id, estate_id, building_id, unit_id, floor_group, relation, channel, answers, sealed
@@ -227,43 +217,6 @@ FROM survey_responses WHERE survey_id = ?`+and, v.ID).Rows()
 	return rows.Err()
 }
 
-// eachAnonymousAnswer calls fn for the stored answers of an anonymous survey. If released is true, it includes the
-// answers already counted in the survey's results. If waiting is true, it includes those not yet counted.
-func (s *Service) eachAnonymousAnswer(db *gorm.DB, surveyID string, released, waiting bool,
-	fn func(reply)) (err error) {
-	rows, err := db.Raw(`SELECT content FROM survey_answers
-WHERE survey_id = ? AND (released = 1 AND ? OR released = 0 AND ?) ORDER BY id`,
-		surveyID, released, waiting).Rows()
-	if err != nil {
-		return fmt.Errorf("read the answers of survey %s: %w", surveyID, err)
-	}
-	defer func() { err = errors.Join(err, rows.Close()) }()
-	for rows.Next() {
-		var sealed string
-		if err := rows.Scan(&sealed); err != nil {
-			return fmt.Errorf("read the answers of survey %s: %w", surveyID, err)
-		}
-		answers, err := s.decryptAnonymousAnswer(surveyID, sealed)
-		if err != nil {
-			return err
-		}
-		fn(reply{&model.SurveyResponse{}, answers})
-	}
-	return rows.Err()
-}
-
-func (s *Service) decryptAnonymousAnswer(surveyID, sealed string) (opinion.Answers, error) {
-	plain, err := s.Vault.Decrypt(sheetField, sealed)
-	if err != nil {
-		return nil, fmt.Errorf("open an answer of survey %s: %w", surveyID, err)
-	}
-	var c content
-	if err := json.Unmarshal([]byte(strings.TrimSpace(plain)), &c); err != nil {
-		return nil, fmt.Errorf("read an answer of survey %s: %w", surveyID, err)
-	}
-	return opinion.Decode(string(c.Answers))
-}
-
 var basesOf = map[Slicing]string{
 	ByEstate: `SELECT h.estate_id AS slice, e.name AS label, '' AS around, COUNT(*) AS base FROM survey_homes h
 JOIN estates e ON e.id = h.estate_id WHERE h.survey_id = ? GROUP BY h.estate_id, e.name ORDER BY e.name, h.estate_id`,
@@ -287,11 +240,9 @@ var sliceWords = map[string]string{
 	"accepted": model.AcceptedWords,
 }
 
-func (s *Service) readSlices(db *gorm.DB, k *storedFigures, by Slicing, counted int64) ([]Slice, error) {
-	parts, err := s.talliesBy(db, k, by)
-	if err != nil {
-		return nil, err
-	}
+// readSlices returns the breakdown of the results r, given the tallies of its subgroups by key.
+func (s *Service) readSlices(db *gorm.DB, k *storedFigures, by Slicing, parts map[string]*opinion.Tally,
+	r *Results) (_ []Slice, err error) {
 	v := k.survey
 	var bases []struct {
 		Slice, Label, Around string
@@ -329,8 +280,9 @@ func (s *Service) readSlices(db *gorm.DB, k *storedFigures, by Slicing, counted 
 				return nil, err
 			}
 		}
-		hideSmallSlices(out, by, estates, counted)
+		hideSmallSlices(out, by, estates, r.Counted)
 	}
+	addsUp := countAll(parts) == r.Counted && !r.LacksRate
 	for i := range out {
 		switch t := parts[out[i].Key]; {
 		case out[i].Hidden:
@@ -340,8 +292,19 @@ func (s *Service) readSlices(db *gorm.DB, k *storedFigures, by Slicing, counted 
 		default:
 			out[i].Questions = t.Figures()
 		}
+		if v.Anonymous && !addsUp {
+			removeRates(out[i].Questions)
+		}
 	}
 	return out, nil
+}
+
+// countAll returns the number of answers that the tallies cover together.
+func countAll(tallies map[string]*opinion.Tally) (n int64) {
+	for _, t := range tallies {
+		n += t.N
+	}
+	return n
 }
 
 // hideSmallSlices protects anonymity when a survey's results are broken down by estate or building. It marks as hidden

@@ -37,9 +37,6 @@ type Service struct {
 	// FindReports is a hook that returns the ids of the cases that a resident has filed in a home's estate since the given
 	// time, and that contain all of texts.
 	FindReports func(db *gorm.DB, residentID, propertyID string, texts []string, since time.Time) ([]string, error)
-	// pending holds in memory the estate and building of anonymous answers, until there are enough of them to count
-	// without exposing anybody.
-	pending pending
 }
 
 // Errors that reject an operation on a survey.

@@ -22,19 +22,13 @@ type TextAnswer struct {
 
 // Texts returns a page of a survey's free-text answers. If the argument question is not empty, it returns only the
 // answers to the question with that code. The argument holds is a search string that each answer must contain. It
-// returns no answers for an anonymous survey with too few responses to show. Free text is stored encrypted, so every
+// returns no answers for an anonymous survey that is running or has too few. Free text is stored encrypted, so every
 // response that has any is decrypted.
 func (s *Service) Texts(ctx context.Context, v *model.Survey, question, holds string,
 	p registry.Page) ([]TextAnswer, int64, error) {
 	questions, err := Questions(v)
 	if err != nil {
 		return nil, 0, err
-	}
-	if v.Anonymous {
-		r, err := s.WholeResults(ctx, []*model.Survey{v})
-		if err != nil || r[0].Hidden {
-			return nil, 0, err
-		}
 	}
 	var found []TextAnswer
 	err = s.eachDecryptedResponse(ctx, v, " AND sealed <> ''", func(one reply) {

@@ -93,6 +93,10 @@ func (s *Service) WishesOf(ctx context.Context, level model.AudienceType, id str
 	if err != nil {
 		return nil, WishPart{}, err
 	}
+	if v.Anonymous && v.AudienceID == id {
+		w.Whole.Key = id
+		return &v, w.Whole, nil
+	}
 	for _, part := range w.Parts {
 		if part.Key == id {
 			return &v, part, nil

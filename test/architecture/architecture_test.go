@@ -246,7 +246,7 @@ zone_budgets`,
 	"service/schemes":        "scheme_classes scheme_contents scheme_funds scheme_lines scheme_versions schemes",
 	"internal/store":         "idempotency_keys",
 	"service/surveys": `begun_responses replaced_responses survey_answers survey_forms survey_homes survey_participants
-		survey_remarks survey_responses survey_tallies surveys`,
+		survey_papers survey_remarks survey_responses survey_tallies surveys`,
 	"service/voting/reach":   "call_sessions phone_calls",
 	"service/voting/texting": "sms_voters",
 	"service/voting": `ballots barred_agents deliveries disputes door_visits grant_properties grants motion_events

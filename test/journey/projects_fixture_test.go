@@ -44,7 +44,7 @@ func (s *street) fillSurvey(survey, estate string, homes int, answers fields) {
 	s.T.Helper()
 	const query = "SELECT id FROM properties WHERE estate_id = ? AND property_use <> 'commercial' ORDER BY sort_key"
 	for _, home := range s.column(query, s.estates[estate])[:homes] {
-		s.Put(s.clerk, staffAPI+"surveys/"+survey+"/responses/"+home, fields{"visit": "answered", "answers": answers}).Want(200)
+		s.enterPaper(survey, home, answers)
 	}
 	s.Post(s.clerk, staffAPI+"surveys/"+survey+"/close", nil).Want(200)
 	s.Wait(time.Minute)

@@ -54,8 +54,7 @@ func (r *rater) ask(more object, grades ...string) string {
 			if i < 3 {
 				answers["other"] = "satisfied"
 			}
-			r.Put(r.clerk, staffAPI+"surveys/"+id+"/responses/"+r.homes[estate][i],
-				object{"visit": "answered", "answers": answers}).Want(200)
+			r.enterPaper(id, r.homes[estate][i], answers)
 		}
 	}
 	r.closeSurvey(id)
@@ -217,24 +216,20 @@ func TestTheCountysPageAddsUpRatesByOneFormula(t *testing.T) {
 
 func TestNoSumOfRatesRevealsWhatAnonymityHides(t *testing.T) {
 	eachRater(t, func(t *testing.T, r *rater) {
-		// The survey's own total less the other two would give away the first estate, so the second is hidden too.
-		r.ask(object{"audience": wholeStreet, "anonymous": true}, "55", "11114", "111344")
+		r.ask(object{"anonymous": true}, "55")
+		r.ask(object{"audience": object{"type": "estate", "id": r.ids[1]}, "anonymous": true}, "", "111344")
 		const figures = ",6,6,,0.5,0.6667,2,6,3,1"
 		for range 2 { // before and after the job
-			for _, hidden := range [][]string{r.ids[:1], r.ids[1:2], r.ids[:2]} {
-				query := "?estate_ids=" + strings.Join(hidden, ",")
-				r.wantRows(query, "合计,0,0,,,,,0,0")
-				r.wantRows(query+","+r.ids[2], "小区02"+figures, "合计"+figures)
-			}
-			r.wantRows("", "小区02"+figures, "合计"+figures)
-			wantPrinted(t, r.Get(r.clerk, ratesReport+".pdf"), "未列入（为保护匿名不公布）：小区00、小区01")
-			r.Get(r.clerk, boardPath+"?estate_ids="+r.ids[1]).Has(`"satisfied_percent":null,"satisfied":0,"valid":0`)
-			if percent, note := r.readAssessed("2026-10"); percent != 50.0 || !strings.Contains(fmt.Sprint(note), "小区01未计入") {
+			r.wantRows("?estate_ids="+r.ids[0], "合计,0,0,,,,,0,0")
+			r.wantRows("", "小区01"+figures, "合计"+figures)
+			wantPrinted(t, r.Get(r.clerk, ratesReport+".pdf"), "未列入（为保护匿名不公布）：小区00")
+			r.Get(r.clerk, boardPath+"?estate_ids="+r.ids[0]).Has(`"satisfied_percent":null,"satisfied":0,"valid":0`)
+			if percent, note := r.readAssessed("2026-10"); percent != 50.0 || !strings.Contains(fmt.Sprint(note), "小区00未计入") {
 				t.Errorf("the assessment has %v, %v", percent, note)
 			}
 			apitest.Check(t, r.Surveys.RefreshFigures(t.Context()))
 		}
-	}, 6, 6, 6)
+	}, 6, 6)
 }
 
 func TestARateIsAssessedInThePeriodOfItsSurvey(t *testing.T) {

@@ -66,18 +66,16 @@ func TestPagesOfDoorsRunThroughTheEstatesOfAStreet(t *testing.T) {
 			t.Errorf("the units of the community miss %d homes, not %d", missing, len(ofCommunity))
 		}
 
-		for _, anonymous := range []bool{false, true} {
-			survey := "/api/v1/staff/surveys/" + s.survey("临江花园", map[string]any{"audience": everybody, "anonymous": anonymous})
-			s.Put(s.clerk, survey+"/responses/"+left[0], map[string]any{"visit": "nobody_home"}).Want(200)
-			s.Put(s.clerk, survey+"/responses/"+done[0], map[string]any{"visit": "refused"}).Want(200)
-			for _, home := range done[1:] {
-				s.Put(s.clerk, survey+"/responses/"+home,
-					map[string]any{"visit": "answered", "answers": map[string]any{"s": "satisfied"}}).Want(200)
-			}
-			s.wantPages(s.clerk, survey+"/doors?", "property_id", all)
-			s.wantPages(s.clerk, survey+"/doors?open=true", "property_id", left)
-			s.wantPages(clerk, survey+"/doors?open=true", "property_id", ofCommunity)
+		survey := "/api/v1/staff/surveys/" + s.survey("临江花园", map[string]any{"audience": everybody})
+		s.Put(s.clerk, survey+"/responses/"+left[0], map[string]any{"visit": "nobody_home"}).Want(200)
+		s.Put(s.clerk, survey+"/responses/"+done[0], map[string]any{"visit": "refused"}).Want(200)
+		for _, home := range done[1:] {
+			s.Put(s.clerk, survey+"/responses/"+home,
+				map[string]any{"visit": "answered", "answers": map[string]any{"s": "satisfied"}}).Want(200)
 		}
+		s.wantPages(s.clerk, survey+"/doors?", "property_id", all)
+		s.wantPages(s.clerk, survey+"/doors?open=true", "property_id", left)
+		s.wantPages(clerk, survey+"/doors?open=true", "property_id", ofCommunity)
 	})
 }
 

@@ -304,25 +304,11 @@ func TestWhoAnsweredWhatCannotBeJoined(t *testing.T) {
 			}
 		}
 
-		// By place: one household of a building that alone took part is in no answer's
-		// or figure's place; what is kept by place is of five or more.
+		// By place: only the whole survey has figures.
+		s.Post(s.clerk, "/api/v1/staff/surveys/"+id+"/close", nil).Want(200)
 		apitest.Check(t, h.Surveys.RefreshFigures(t.Context()))
-		s.Get(s.clerk, "/api/v1/staff/surveys/"+id+"/results?by=building").Want(200)
-		var kept []struct{ ID, State string }
-		apitest.Check(t, h.DB.Read(t.Context()).Raw("SELECT id, state FROM survey_tallies WHERE survey_id = ?",
-			id).Scan(&kept).Error)
-		for _, row := range kept {
-			plain, err := h.Vault.Decrypt("survey_tally.state", row.State)
-			apitest.Check(t, err)
-			var of int
-			_, err = fmt.Sscanf(plain, "%d", &of)
-			apitest.Check(t, err)
-			if of < 5 {
-				t.Errorf("%s holds figures of %d", row.ID, of)
-			}
-		}
-		if len(kept) < 3 {
-			t.Errorf("only %d figures are kept", len(kept))
+		if kept := s.column("SELECT id FROM survey_tallies WHERE survey_id = ?", id); !slices.Equal(kept, []string{id + "/all"}) {
+			t.Errorf("stored figures: %v", kept)
 		}
 
 		// By order: as rows are numbered and laid down, they do not follow each other as they came.
@@ -369,63 +355,6 @@ func correlation(values []float64) float64 {
 		xy, xx, yy = xy+dx*dy, xx+dx*dx, yy+dy*dy
 	}
 	return xy / math.Sqrt(xx*yy)
-}
-
-func TestFewAreNotShownInAnAnonymousSurvey(t *testing.T) {
-	t.Parallel()
-	apitest.Each(t, func(t *testing.T, h *apitest.App) {
-		s := open(t, h)
-		homes := s.dwellingsIn("临江花园")
-		building := homes[0]["building"]
-		var here, there []map[string]any
-		for _, home := range homes {
-			if home["building"] == building {
-				here = append(here, home)
-			} else {
-				there = append(there, home)
-			}
-		}
-		if len(here) < 7 || len(there) < 3 {
-			t.Fatalf("%d and %d homes", len(here), len(there))
-		}
-		id := s.survey("临江花园", map[string]any{"anonymous": true})
-		results := "/api/v1/staff/surveys/" + id + "/results"
-		homes = append(slices.Clone(here[:4]), there[:2]...)
-		s.anonymously(id, homes[:4], 4)
-		if got := s.Get(s.clerk, results).Want(200); got.At("suppressed") != true || got.Number("responses") != 4 ||
-			len(got.Items("questions")) != 0 {
-			t.Errorf("%s", got.Raw)
-		}
-		for i, home := range append(slices.Clone(here[4:7]), there[:2]...) {
-			token := s.bind(fmt.Sprint("more", i), home["property_id"].(string), "owner")
-			s.Put(token, "/api/v1/surveys/"+id+"/response",
-				map[string]any{"answers": map[string]any{"s": "satisfied"}}).Want(200)
-		}
-		apitest.Check(t, h.Surveys.RefreshFigures(t.Context()))
-		got := s.Get(s.clerk, results+"?by=building").Want(200)
-		if got.Number("counted") != 9 || got.Number("questions", 0, "valid") != 9 {
-			t.Errorf("%s", got.Raw)
-		}
-		for i := range got.Items("slices") {
-			if got.At("slices", i, "suppressed") != true || len(got.Items("slices", i, "questions")) != 0 ||
-				got.At("slices", i, "responses") != nil {
-				t.Errorf("nine less seven are two: %s", got.Raw)
-			}
-		}
-		token := s.bind("last", there[2]["property_id"].(string), "owner")
-		s.Put(token, "/api/v1/surveys/"+id+"/response", map[string]any{"answers": map[string]any{"s": "fairly"}}).Want(200)
-		apitest.Check(t, h.Surveys.RefreshFigures(t.Context()))
-		if got := s.Get(s.clerk, results).Want(200); got.Number("counted") != 9 || got.Number("responses") != 10 {
-			t.Errorf("two looks differ by one answer: %s", got.Raw)
-		}
-		if got := s.Get(s.clerk, results+"?by=relation").Want(200); got.At("slices_kept") != false {
-			t.Errorf("%s", got.Raw)
-		}
-		s.Post(s.clerk, "/api/v1/staff/surveys/"+id+"/close", nil).Want(200)
-		if got := s.Get(s.clerk, results).Want(200); got.Number("counted") != 10 {
-			t.Errorf("%s", got.Raw)
-		}
-	})
 }
 
 // TestFiguresAreThoseOfTheCodedData counts what is exported once more.

@@ -117,42 +117,23 @@ func TestACommunitysSurveyIsCountedForEachEstate(t *testing.T) {
 func TestAnAnonymousSurveyHidesFromTheGatesWhatItsResultsHide(t *testing.T) {
 	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
-		e := openSmallEstates(t, h, 6, 6, 6, 3)
-		id := e.askCommunity(true)
-		for estate, marks := range []string{"yyyyyy", "yyyynn", "nnnnnn", "yyy"} {
-			e.enterForms(id, estate, marks)
-		}
-		e.closeSurvey(id)
-		// The estate of three is hidden, and with it the first of the next size.
-		want := []string{"6 of 6, hidden 0", "6 of 6, agree 4/6", "6 of 6, agree 0/6", "3 of 3, hidden 0"}
-		const hidden = "<nil> 不公布，不计入改造意愿"
-		for _, when := range []string{"before the job", "after the job", "erased"} {
-			e.wantByEstate(h.Surveys, when, want...)
-			e.wantVerdicts(id, hidden, "4 匿名，同意不计入", "0 同意不足三分之二", hidden)
-			if when == "after the job" {
-				apitest.Check(t, h.Surveys.Erase(t.Context(), h.Now().Add(time.Hour)))
-			}
-			apitest.Check(t, h.Surveys.RefreshFigures(t.Context()))
-		}
-	})
-}
-
-func TestAnswersThatARestartLeftWithoutAPlaceDecideNothing(t *testing.T) {
-	t.Parallel()
-	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		e := openSmallEstates(t, h, 9, 9)
-		id := e.askCommunity(true)
-		e.enterForms(id, 0, "yyyynn")
-		e.enterForms(id, 1, "yyyyyy")
-		apitest.Check(t, h.Surveys.RefreshFigures(t.Context()))
-		for estate := range e.homes {
-			e.homes[estate] = e.homes[estate][6:]
-			e.enterForms(id, estate, "nnn")
+		wide := e.askCommunity(true)
+		e.enterForms(wide, 0, "nnnnnn")
+		e.closeSurvey(wide)
+		e.wantByEstate(h.Surveys, "a community's survey", "", "")
+		e.Get(e.clerk, staffAPI+"surveys/"+wide+"/results").Has(`"participating":6`, `"estates":[]`)
+
+		// A phone answer that is left out could change the first estate's outcome, and not the second's.
+		for estate, marks := range []string{"yyyynn", "nnnnnn"} {
+			id := e.askEstate(estate, consentAndRate, true)
+			e.enterForms(id, estate, marks)
+			owner := e.bind(marks, e.homes[estate][8], "owner")
+			e.Put(owner, "/api/v1/surveys/"+id+"/response", object{"answers": object{"c": false}}).Want(200)
+			e.closeSurvey(id)
+			e.Get(e.clerk, staffAPI+"surveys/"+id+"/results").Has([]string{"不公布，不计入改造意愿", "同意不足三分之二"}[estate])
 		}
-		e.closeSurvey(id)
-		e.wantByEstate(h.Surveys, "running on", "9 of 9, agree 4/9", "9 of 9, agree 6/9")
-		restarted := &surveys.Service{DB: h.DB, Vault: h.Surveys.Vault, Clock: h.Surveys.Clock}
-		e.wantByEstate(restarted, "restarted", "9 of 9, hidden 0", "9 of 9, agree 6/6")
+		e.wantByEstate(h.Surveys, "the estates' surveys", "6 of 9, hidden 0", "6 of 9, agree 0/6")
 	})
 }
 

@@ -115,7 +115,7 @@ func TestAPaperFromTheDoorKeepsItsScans(t *testing.T) {
 			"not_found")
 		s.Get(h.Staff(model.RoleCommunity, apitest.Street+"002"), response+home+"/scans/"+scan).Code(404, "not_found")
 		hidden := s.survey("临江花园", map[string]any{"anonymous": true})
-		s.Put(s.clerk, "/api/v1/staff/surveys/"+hidden+"/responses/"+home, entry).Code(422, "invalid_request")
+		s.Put(s.clerk, "/api/v1/staff/surveys/"+hidden+"/responses/"+home, entry).Code(409, "survey_anonymous")
 		s.Get(s.clerk, "/api/v1/staff/surveys/"+hidden+"/responses/"+home).Code(404, "not_found")
 	})
 }

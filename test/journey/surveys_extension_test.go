@@ -43,8 +43,8 @@ func TestAnExtendedSurveyAsksTheSilentAgainAndAnEndedOneStaysEnded(t *testing.T)
 				t.Errorf("after the former close: %s", inbox.Raw)
 			}
 			apitest.Check(t, h.Surveys.RefreshFigures(t.Context()))
-			if s.count("SELECT COUNT(*) FROM survey_answers WHERE survey_id = ? AND released = 1", id) != 0 {
-				t.Error("the former close released a single anonymous answer")
+			if anonymous && s.count("SELECT COUNT(*) FROM survey_tallies WHERE survey_id = ?", id) != 0 {
+				t.Error("the former close made an anonymous survey's figures final")
 			}
 			s.Put(silent, "/api/v1/surveys/"+id+"/response", reply).Want(200)
 			for _, left := range []time.Duration{30 * time.Second, -time.Second} {

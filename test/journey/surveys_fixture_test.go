@@ -42,6 +42,21 @@ func (s *street) survey(estate string, more map[string]any) string {
 	return id
 }
 
+func (s *street) addPaper(survey string, answers map[string]any) apitest.Answer {
+	s.T.Helper()
+	return s.Post(s.clerk, staffAPI+"surveys/"+survey+"/papers", object{"answers": answers})
+}
+
+// enterPaper enters a home's paper: at its door, or without one in an anonymous survey.
+func (s *street) enterPaper(survey, home string, answers map[string]any) {
+	s.T.Helper()
+	if s.count("SELECT anonymous FROM surveys WHERE id = ?", survey) == 1 {
+		s.addPaper(survey, answers).Want(201)
+		return
+	}
+	s.Put(s.clerk, staffAPI+"surveys/"+survey+"/responses/"+home, object{"visit": "answered", "answers": answers}).Want(200)
+}
+
 func answersOf(home string, answers map[string]any) map[string]any {
 	return map[string]any{"property_id": home, "answers": answers}
 }
@@ -112,8 +127,7 @@ func (e *smallEstates) enterForms(survey string, estate int, marks string) {
 		'?': {"c": "unknown", "pay": true}, '-': {"pay": true},
 	}
 	for i, mark := range marks {
-		e.Put(e.clerk, staffAPI+"surveys/"+survey+"/responses/"+e.homes[estate][i],
-			object{"visit": "answered", "answers": forms[mark]}).Want(200)
+		e.enterPaper(survey, e.homes[estate][i], forms[mark])
 	}
 }
 

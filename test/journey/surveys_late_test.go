@@ -38,7 +38,7 @@ func TestPapersTypedOnTheMorningAfterTheCloseJoinTheirSurvey(t *testing.T) {
 
 		paper := latePaper(object{"s": "satisfied"})
 		e.putPaper(id, homes[18], object{"visit": "answered", "answers": paper["answers"]}).Code(409, "survey_not_open")
-		e.putPaper(anonymous, homes[18], paper).Code(409, "survey_not_open")
+		e.addPaper(anonymous, object{"s": "satisfied"}).Code(409, "survey_not_open")
 		e.putPaper(id, homes[17], paper).Code(409, "survey_not_open")
 		for _, home := range homes[18:21] {
 			e.putPaper(id, home, paper).Want(200)

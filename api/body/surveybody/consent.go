@@ -63,10 +63,14 @@ type SurveyWarning struct {
 }
 
 // ListWarnings returns a warning if the survey asks households to consent to the renewal but its answers cannot count
-// as consent, as in an anonymous survey.
-func ListWarnings(v *model.Survey, questions []opinion.Question) []SurveyWarning {
-	if v.CanGiveConsent() || !slices.ContainsFunc(questions, func(q opinion.Question) bool { return q.Consent }) {
-		return nil
+// as consent, as in an anonymous survey. It also warns that an anonymous draft for several estates gives none a rate.
+func ListWarnings(v *model.Survey, questions []opinion.Question) (warnings []SurveyWarning) {
+	if !v.CanGiveConsent() && slices.ContainsFunc(questions, func(q opinion.Question) bool { return q.Consent }) {
+		warnings = append(warnings, SurveyWarning{Code: "anonymous_consent", Message: surveys.AnonymousConsentWarning})
 	}
-	return []SurveyWarning{{Code: "anonymous_consent", Message: surveys.AnonymousConsentWarning}}
+	isWide := v.AudienceType == model.ToCommunity || v.AudienceType == model.ToStreet
+	if v.Anonymous && isWide && v.Stage == model.SurveyDraft {
+		warnings = append(warnings, SurveyWarning{Code: "anonymous_no_estates", Message: surveys.UnplacedWarning})
+	}
+	return warnings
 }

@@ -85,21 +85,23 @@ type SliceBody struct {
 
 // ResultsBody holds the statistics of a survey.
 type ResultsBody struct {
-	Base         int64              `json:"base" doc:"the number of homes in the survey's audience"`
-	Responses    int64              `json:"responses"`
-	Rate         opinion.Hundredths `json:"response_rate" doc:"responses as a percentage of base"`
-	Counted      int64              `json:"counted" doc:"the number of responses included in the figures; equal to responses, except that an open anonymous survey adds new ones in batches of at least five"`
-	Suppressed   bool               `json:"suppressed" doc:"true if the figures are withheld because fewer than five responses are counted; applies to anonymous surveys and to public results"`
-	FairlyCounts bool               `json:"fairly_counts" doc:"whether 基本满意 counts as satisfied"`
-	Weights      map[string]int64   `json:"weights" doc:"the points of each grade in the satisfaction score, by grade code"`
-	Channels     map[string]int64   `json:"channels,omitempty"`
-	Visits       map[string]int64   `json:"visits,omitempty" doc:"the number of homes by the outcome of their latest door visit"`
-	Questions    []FigureBody       `json:"questions"`
-	By           surveys.Slicing    `json:"by,omitempty" enum:"@survey_slice"`
-	SlicesKept   bool               `json:"slices_kept" doc:"true if the breakdown requested with by is available; an anonymous survey has only estate and building"`
-	Slices       []SliceBody        `json:"slices,omitempty"`
-	Compared     *ComparedBody      `json:"compared,omitempty" doc:"for staff: the comparison with the previous round, or with the survey named in the parameter compare"`
-	Consent      *SurveyConsentBody `json:"consent,omitempty" doc:"for staff: the result of the consent question (改造意愿), if the survey has one"`
+	Base          int64              `json:"base" doc:"the number of homes in the survey's audience"`
+	Responses     int64              `json:"responses" doc:"the number of responses; in an anonymous survey, phone answers are included from five on"`
+	Rate          opinion.Hundredths `json:"response_rate" doc:"responses as a percentage of base"`
+	Counted       int64              `json:"counted" doc:"the number of responses included in the figures; equal to responses, but 0 until an anonymous survey closes"`
+	Suppressed    bool               `json:"suppressed" doc:"true if the figures are withheld: in an anonymous survey until it has closed with five counted responses, and in public results with fewer than five"`
+	PhonesLeftOut bool               `json:"phones_left_out,omitempty" doc:"true if an anonymous survey closed with fewer than five phone answers, which are in no figure"`
+	LacksRate     bool               `json:"lacks_rate,omitempty" doc:"true if the phone answers left out are over a tenth of all answers; the questions then have no satisfaction rate or score"`
+	FairlyCounts  bool               `json:"fairly_counts" doc:"whether 基本满意 counts as satisfied"`
+	Weights       map[string]int64   `json:"weights" doc:"the points of each grade in the satisfaction score, by grade code"`
+	Channels      map[string]int64   `json:"channels,omitempty" doc:"the number of responses by channel; an anonymous survey has door for its papers, and mini_program once phone answers count"`
+	Visits        map[string]int64   `json:"visits,omitempty" doc:"the number of homes by the outcome of their latest door visit"`
+	Questions     []FigureBody       `json:"questions"`
+	By            surveys.Slicing    `json:"by,omitempty" enum:"@survey_slice"`
+	SlicesKept    bool               `json:"slices_kept" doc:"true if the breakdown requested with by is available; an anonymous survey has only those by estate and building that a release up to 0.7.0 stored"`
+	Slices        []SliceBody        `json:"slices,omitempty"`
+	Compared      *ComparedBody      `json:"compared,omitempty" doc:"for staff: the comparison with the previous round, or with the survey named in the parameter compare"`
+	Consent       *SurveyConsentBody `json:"consent,omitempty" doc:"for staff: the result of the consent question (改造意愿), if the survey has one"`
 }
 
 // SurveyResults converts a survey's statistics to their response body.
@@ -109,7 +111,7 @@ func SurveyResults(r *surveys.Results, by surveys.Slicing) ResultsBody {
 		FairlyCounts: r.Survey.FairlyCounts,
 		Weights:      map[string]int64{}, Channels: r.Channels, Visits: r.Visits, Questions: Figures(r.Questions),
 		By:         by,
-		SlicesKept: r.Kept,
+		SlicesKept: r.Kept, PhonesLeftOut: r.PhonesLeftOut, LacksRate: r.LacksRate,
 	}
 	for i, g := range opinion.Grades {
 		body.Weights[g.Code] = opinion.Weights[i]
@@ -155,7 +157,7 @@ type ComparedBody struct {
 	Responses    int64              `json:"responses"`
 	Rate         opinion.Hundredths `json:"response_rate"`
 	FairlyCounts bool               `json:"fairly_counts"`
-	Suppressed   bool               `json:"suppressed" doc:"true if the comparison is withheld because one of the surveys is anonymous and has fewer than five counted responses"`
+	Suppressed   bool               `json:"suppressed" doc:"true if the comparison is withheld because one of the surveys is anonymous and withholds its figures"`
 	Questions    []ChangeBody       `json:"questions" doc:"the comparison of the questions that both rounds have, matched by code, type and scale; questions with a grade_conflict are left out"`
 }
 
@@ -201,7 +203,7 @@ type WishPartBody struct {
 type WishesBody struct {
 	Whole     WishPartBody    `json:"whole"`
 	By        surveys.Slicing `json:"by,omitempty" enum:"estate,building,unit"`
-	PartsKept bool            `json:"parts_kept" doc:"true if the breakdown requested with by is available; an anonymous survey has only estate and building"`
+	PartsKept bool            `json:"parts_kept" doc:"true if the breakdown requested with by is available; an anonymous survey has only those by estate and building that a release up to 0.7.0 stored"`
 	Parts     []WishPartBody  `json:"parts,omitempty"`
 }
 

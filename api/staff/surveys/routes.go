@@ -14,6 +14,7 @@ type handlers struct{ Services }
 func Register(a *api.API, s Services) {
 	h := &handlers{Services: s}
 	h.registerSurveys(a)
+	h.registerPapers(a)
 	h.registerExtension(a)
 	h.registerStart(a)
 }

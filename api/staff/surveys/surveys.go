@@ -42,7 +42,7 @@ func (h *handlers) registerSurveys(a *api.API) {
 	api.Handle(a, h.onSurvey(staff.PostRoute("/surveys/{id}/results-page", staff.SurveysTag,
 		"make a survey's results public, or private again", model.WriteSurveys)), h.openResults)
 	api.HandleOn(a, h.onSurvey(staff.GetRoute("/surveys/{id}/doors", staff.SurveysTag,
-		"list a survey's homes in walking order, with the outcomes of visits", model.EnterSurveys)), h.surveyDoors)
+		"list a named survey's homes in walking order, with the outcomes of visits", model.EnterSurveys)), h.surveyDoors)
 	api.HandleOn(a, h.onSurveyDoor(staff.NewRoute(http.MethodPut, "/surveys/{id}/responses/{property_id}",
 		staff.SurveysTag,
 		"enter a visit, and what was answered at the door", model.EnterSurveys)), h.enterResponse)
@@ -212,7 +212,7 @@ func (h *handlers) enterResponse(ctx context.Context, door surveyDoor, in *struc
 		Visit    model.SurveyVisit `json:"visit,omitempty" enum:"@survey_visit" doc:"the outcome of the door visit; required unless take_back is set"`
 		Relation model.Relation    `json:"relation,omitempty" enum:"owner,tenant,family" doc:"the respondent's relation to the home"`
 		Ticked   []string          `json:"sensitive_consents,omitempty" maxItems:"100"`
-		Scans    []string          `json:"scan_file_ids,omitempty" maxItems:"20" doc:"the file ids of scans of the paper form; not allowed in an anonymous survey"`
+		Scans    []string          `json:"scan_file_ids,omitempty" maxItems:"20" doc:"the file ids of scans of the paper form"`
 		TakeBack bool              `json:"take_back,omitempty" doc:"deletes the response that staff entered or accepted for the home; visit must not be answered"`
 		Late     bool              `json:"late,omitempty" doc:"allows the request after the survey's close, until late_until, to enter a response for a home that has none or to take back a late response"`
 	}

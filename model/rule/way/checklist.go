@@ -193,7 +193,7 @@ type SurveyWork struct {
 	Survey
 	HasOpened, HasEnded bool
 	Photos              []string // file IDs of photos of the poster
-	Homes               int      // number of homes; 0 in a per-person survey, which has no home visits
+	Homes               int      // number of homes; 0 in a per-person or anonymous survey, which has no home visits
 	Left                int      // homes that have neither answered nor refused
 }
 

@@ -97,7 +97,8 @@ type Survey struct {
 	Ticks    Ticks
 	ByStreet bool // the survey covers several communities, so only the street can tick its checklist
 
-	HasAnswers bool // existing answers show that the notice was already posted
+	HasAnswers  bool // existing answers show that the notice was already posted
+	IsAnonymous bool // its papers have no door
 }
 
 // Next returns the staff's next step for a published survey. The step's code is always CollectAnswers. At first the
@@ -107,6 +108,9 @@ func (v Survey) Next() *Step {
 	name := "“" + v.Title + "”"
 	step := &Step{Code: CollectAnswers, Title: "录入问卷", Detail: name + "已发布。收回的问卷，请按门牌录入。",
 		Role: Community, Waiting: true, DueOn: v.ClosesOn, TargetID: v.ID, Button: "去录入", Link: "/surveys/" + v.ID}
+	if v.IsAnonymous {
+		step.Detail = name + "已发布。收回的问卷，请逐份录入，不记门牌。"
+	}
 	if !v.HasAnswers {
 		step.leadToPreparation(name, pollPreparations, v.Ticks)
 	}

@@ -93,6 +93,7 @@ var Columns = append([]Column{
 	{"figure_changes", []string{"kind", "subject_id", "id"}, "delta", "figure_change.delta"},
 	{"begun_responses", []string{"id"}, "content", "survey_draft.content"},
 	{"survey_answers", []string{"id"}, "content", "survey_answer.content"},
+	{"survey_papers", []string{"id"}, "content", "survey_answer.content"},
 	{"survey_tallies", []string{"id"}, "state", "survey_tally.state"},
 	{"mediations", []string{"id"}, "present", "mediation.present"},
 	{"mediations", []string{"id"}, "facts", "mediation.facts"},

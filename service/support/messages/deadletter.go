@@ -38,10 +38,16 @@ WHERE b.resident_id = resident_tidings.resident_id ORDER BY b.status = 'verified
 const outsidePractice = " AND (resident_id NOT IN (SELECT resident_id FROM bindings WHERE estate_id IN " +
 	access.PracticeEstates + ") OR " + areaOfMessage + " NOT" + access.InPractice + ")"
 
+// outsideAnonymous is an SQL condition that excludes the messages about an anonymous survey that was extended. They
+// went again to those who had not answered, so their number and recipients would show who had.
+const outsideAnonymous = ` AND NOT (about_type = 'survey'
+AND about_id IN (SELECT x.id FROM surveys x WHERE x.anonymous = 1 AND x.extension_reason <> ''))`
+
 // narrowTo extends an SQL condition on messages. If there are several streets and the caller belongs to one, it selects
 // only that street's messages; a message without an area counts as the first street's. Otherwise it only excludes the
-// messages of the practice estate (体验小区).
+// messages of the practice estate (体验小区). It always applies outsideAnonymous.
 func narrowTo(db *gorm.DB, caller model.Caller, where string, args ...any) (string, []any, error) {
+	where += outsideAnonymous
 	d, err := county.ReadDivision(db)
 	street := d.ScopeOf(caller)
 	if street == "" {
@@ -116,7 +122,8 @@ func (s *Service) ListDead(ctx context.Context, caller model.Caller,
 type Blocked struct{ Code, Messages int64 }
 
 const countBlocked = `SELECT push_code AS code, COUNT(*) AS messages FROM resident_tidings
-WHERE push_state = 'dead' AND at > ? AND push_code IN (40037, 43107, 45168) GROUP BY push_code ORDER BY push_code`
+WHERE push_state = 'dead' AND at > ? AND push_code IN (40037, 43107, 45168)` + outsideAnonymous + `
+GROUP BY push_code ORDER BY push_code`
 
 // CountBlocked counts, by errcode, the last day's pushes that WeChat rejected because of a deleted template, a ban or a
 // sensitive word.
