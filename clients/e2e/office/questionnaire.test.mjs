@@ -216,6 +216,7 @@ test('an anonymous survey from a workbook says so, shows no door and offers no c
   await p.tap(/去填|物业服务评价/)
   await p.sees('想听听您的心里话。')
   await p.sees('这份问卷是匿名的')
+  await p.sees('用手机填的不到5份时')
   await picture(p, 'intro')
   for (const words of ['开始填', '不满意']) await p.tap(words)
   await p.sees('交上去以后不能再改')

@@ -138,8 +138,8 @@ test('an anonymous survey with a consent question says that its yes does not cou
   const body = { title: '匿名问卷', anonymous: true, audience: { ...audience, id: other.id }, questions, unit }
   const path = '/surveys/' + (await call(token, 'POST', '/surveys', { ...body, opens_at, closes_at })).id
   await call(token, 'POST', path + '/publish')
-  const form = { visit: 'answered', answers: { [questions[0].code]: 'agree' } }
-  for (const home of other.homes) await call(token, 'PUT', `${path}/responses/${home.id}`, form)
+  const form = { answers: { [questions[0].code]: 'agree' } }
+  for (let i = 0; i < other.homes.length; i++) await call(token, 'POST', path + '/papers', form)
   await call(token, 'POST', path + '/close')
   for (const [name, address, words] of [
     ['warned', path, '同意不计入小区的改造意愿'],

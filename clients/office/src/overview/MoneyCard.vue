@@ -33,8 +33,9 @@ const overall = computed(() => survey.value?.questions?.find((q) => q.code === s
           <td class="n">到账 {{ yuan(row.received) }} / {{ yuan(row.pledged) }} 元</td>
         </tr>
         <tr v-if="overall">
-          <td>居民满意</td><td class="gb"><BarLine v-if="!overall.grade_conflict" :whole="100" :parts="[{ value: overall.satisfaction_rate! }]" /></td>
+          <td>居民满意</td><td class="gb"><BarLine v-if="!overall.grade_conflict" :whole="100" :parts="[{ value: overall.satisfaction_rate ?? 0 }]" /></td>
           <td v-if="overall.grade_conflict" class="n late">问卷分级有误，满意率不可采用</td>
+          <td v-else-if="overall.satisfaction_rate === undefined" class="n soft">匿名问卷的手机作答未能计入，不计算满意率</td>
           <td v-else class="n">{{ overall.satisfaction_rate }}%，{{ count(overall.valid) }} 份有效回答</td>
         </tr>
       </tbody>

@@ -26,8 +26,7 @@ const scans = computed(() =>
 <template>
   <ModalDialog :title="door.label + ' 的答卷'" @close="$emit('close')">
     <LoadState :data="response.data.value" :failed="response.failed.value" @again="response.refresh">
-      <p v-if="response.data.value!.anonymous">匿名问卷不保存各户的答案。</p>
-      <table v-else class="t tight">
+      <table class="t tight">
         <tbody>
           <tr v-for="q in questions" :key="q.code">
             <td>{{ titleOf(q) }}</td>

@@ -13,5 +13,5 @@ const satisfied = computed(() => props.other ?? rateOf(props.survey, props.figur
     <b>{{ satisfied.rate.toFixed(2) }}%</b>
     <small class="soft">{{ ` ${count(satisfied.count)}/${count(figure!.valid)} ${unitOf(survey)}` }}</small>
   </span>
-  <span v-else class="soft">暂无</span>
+  <span v-else class="soft">{{ figure?.valid ? '不计算' : '暂无' }}</span>
 </template>

@@ -16,8 +16,9 @@ import RemindDialog from '../parts/RemindDialog.vue'
 import { count, fullDayAndTime } from '../words'
 import { blocksOf, headingOf } from './blocks'
 import { sayConsentUse, withoutConsent } from './consent'
+import { NO_ESTATE_FIGURES } from './estateRate'
 import ExtendSurvey from './ExtendSurvey.vue'
-import { awaitsAnswers, type Results, type Survey } from './survey'
+import { awaitsAnswers, awaitsClose, isWide, sayPapersAndPhones, type Results, type Survey } from './survey'
 
 // The buttons in the head of a survey's page, for whoever manages it.
 const props = defineProps<{ survey: Survey; results: Results; refresh: () => Promise<void> }>()
@@ -89,6 +90,7 @@ async function end(): Promise<void> {
       >打印空白问卷</DownloadButton
     >
     <DownloadButton
+      v-if="!awaitsClose(survey)"
       :name="survey.title + '报告.pdf'"
       :load="() => api.GET('/api/v1/staff/surveys/{id}/report.pdf', asFile)"
       >打印报告</DownloadButton
@@ -107,12 +109,13 @@ async function end(): Promise<void> {
     <ActionNote v-if="show.refused.value" :refused="show.refused.value" />
     <button v-if="hasScores" @click="showsScores = !showsScores">{{ showsScores ? '收起得分' : '得分' }}</button>
     <button v-if="survey.status === 'closed'" @click="confirming = true">再发起一轮</button>
-    <RouterLink v-if="survey.status !== 'draft'" class="button" :to="`/surveys/${id}/doors`">逐户走访</RouterLink>
+    <RouterLink v-if="survey.status !== 'draft' && !survey.anonymous" class="button" :to="`/surveys/${id}/doors`">逐户走访</RouterLink>
     <button v-if="['open', 'scheduled'].includes(survey.status) && !survey.motion_id" @click="extending = true">
       延长
     </button>
     <button v-if="survey.status === 'open' && !survey.motion_id" @click="ending = true">提前结束</button>
     <DownloadButton
+      v-if="!awaitsClose(survey)"
       :name="survey.title + '.xlsx'"
       :load="() => api.GET('/api/v1/staff/surveys/{id}/results.xlsx', asFile)"
       >下载表格</DownloadButton
@@ -126,7 +129,7 @@ async function end(): Promise<void> {
       >下载题目表格</DownloadButton
     >
     <DownloadButton
-      v-if="results.responses"
+      v-if="results.responses && !results.suppressed"
       :name="survey.title + '编码数据.csv'"
       :load="() => api.GET('/api/v1/staff/surveys/{id}/answers.csv', asFile)"
       >下载编码数据</DownloadButton
@@ -149,6 +152,7 @@ async function end(): Promise<void> {
     <p v-if="survey.anonymous && survey.status === 'closed'">
       {{ sayConsentUse(withoutConsent(survey.questions), survey.audience.type, true) }}
     </p>
+    <p v-if="survey.anonymous && survey.status === 'closed' && isWide(survey)">{{ NO_ESTATE_FIGURES }}</p>
     <p v-for="warning in survey.status === 'draft' ? survey.warnings : []" :key="warning.code" class="amber">
       {{ warning.message }}
     </p>
@@ -157,8 +161,8 @@ async function end(): Promise<void> {
     </ol>
   </PublishDialog>
   <ExtendSurvey v-if="extending" :id="id" :closes-at="survey.closes_at" @changed="refresh" @close="extending = false" />
-  <RemindDialog v-if="reminding" :id="id" of="surveys" title="提醒未填写的住户" @close="reminding = false" />
+  <RemindDialog v-if="reminding" :id="id" of="surveys" title="提醒未填写的住户" :has-no-list="survey.anonymous" @close="reminding = false" />
   <DeedDialog v-if="ending" title="提前结束这份问卷？" deed="结束" stay="不结束" :run="end" @close="ending = false"
-    ><p>{{ survey.title }}，已有 {{ count(results.responses) }} 户作答。结束后住户不能再填。</p></DeedDialog
+    ><p v-if="survey.anonymous">{{ sayPapersAndPhones(survey, results) }}结束后住户不能再填，纸质问卷也不能再录入或撤回。</p><p v-else>{{ survey.title }}，已有 {{ count(results.responses) }} 户作答。结束后住户不能再填。</p></DeedDialog
   >
 </template>

@@ -8,7 +8,7 @@ import GradeTable from './GradeTable.vue'
 import MatrixFigures from './MatrixFigures.vue'
 import OtherAnswers from './OtherAnswers.vue'
 import SatisfiedRate from './SatisfiedRate.vue'
-import { countChannels, isWide, unitOf, type Figure, type Results, type Survey } from './survey'
+import { awaitsClose, countChannels, isWide, sayPapersAndPhones, unitOf, type Figure, type Results, type Survey } from './survey'
 import SurveyConsent from './SurveyConsent.vue'
 import SurveyWishes from './SurveyWishes.vue'
 
@@ -17,6 +17,9 @@ const props = defineProps<{ survey: Survey; results: Results; showsScores: boole
 const { id, questions } = props.survey
 const overall = questions.find((q) => q.overall)
 const texts = questions.filter((q) => q.type === 'text')
+
+// Only an earlier release stored an anonymous survey's figures by place.
+const hasWishes = computed(() => questions.some((q) => q.wish) && props.results.slices_kept)
 
 const rated = computed(() => props.results.questions.filter((f) => f.type === 'satisfaction' && !f.grade_conflict))
 const leading = computed(() => rated.value.find((f) => f.code === overall?.code) ?? rated.value[0])
@@ -51,7 +54,7 @@ const others = computed(() =>
           <h2><LineIcon name="smile" />满意率</h2>
           <p v-if="leading.code !== overall?.code" class="soft">{{ leading.label }}</p>
           <p class="leading"><SatisfiedRate :survey="survey" :figure="leading" /></p>
-          <p v-if="leading.valid && leading.labels.fairly">
+          <p v-if="leading.with_fairly && leading.labels.fairly">
             {{ (survey.fairly_counts ? '不算' : '算上') + leading.labels.fairly }}
             <SatisfiedRate
               :survey="survey"
@@ -65,8 +68,11 @@ const others = computed(() =>
             results.response_rate.toFixed(2)
           }}%）
         </p>
-        <p><ChannelCounts :id="id" of="survey" v-bind="countChannels(survey, results)" /></p>
-        <p v-if="results.suppressed">这是匿名问卷，收到 5 份以后才显示结果。</p>
+        <p v-if="survey.anonymous" class="soft">{{ sayPapersAndPhones(survey, results) }}</p>
+        <p v-else><ChannelCounts :id="id" of="survey" v-bind="countChannels(survey, results)" /></p>
+        <p v-if="awaitsClose(survey)">匿名问卷截止后才有结果。</p>
+        <p v-else-if="results.suppressed">匿名问卷计入的答卷不足 5 份，不显示结果。</p>
+        <p v-else-if="results.lacks_rate" class="amber">没有计入的超过全部答卷的十分之一，所以不计算满意率。</p>
       </div>
       <div v-if="leading" class="stack tables">
         <GradeTable
@@ -95,7 +101,7 @@ const others = computed(() =>
         </tbody>
       </table>
     </section>
-    <SurveyWishes v-if="questions.some((q) => q.wish)" :id="id" />
+    <SurveyWishes v-if="hasWishes" :id="id" />
     <template v-for="{ block, figures } in others" :key="block[0].code">
       <MatrixFigures v-if="block[0].matrix" :block="block" :figures="figures" />
       <OtherAnswers

@@ -25,7 +25,7 @@ import FinishedFields from '../projects/FinishedFields.vue'
 import { choicesOf } from './answers'
 import { blocksOf, byNumber, headingOf } from './blocks'
 import { isPartOfEstate, sayConsentUse, withoutConsent } from './consent'
-import { sayRateUse } from './estateRate'
+import { NO_ESTATE_FIGURES, sayRateUse } from './estateRate'
 import QuestionEditor from './QuestionEditor.vue'
 
 // A questionnaire begins from a ready one or from nothing. Its questions are edited here, or as a table.
@@ -78,10 +78,11 @@ const kept = useKept('surveys', { form, questions: own, finished }, { draftId: (
 const written = computed(() => own.value ?? template.value?.questions ?? [])
 const questions = computed(() => (form.anonymous ? withoutConsent(written.value) : written.value))
 const unit = computed(() => (template.value?.unit ?? 'household') as 'household' | 'person')
+const isUnplaced = computed(() => form.anonymous && ['street', 'community'].includes(form.audience.type))
 const consentUse = computed(
   () =>
     sayConsentUse(questions.value, form.audience.type, form.anonymous) +
-    sayRateUse(questions.value, isPartOfEstate(form.audience.type)),
+    (isUnplaced.value ? NO_ESTATE_FIGURES : sayRateUse(questions.value, isPartOfEstate(form.audience.type))),
 )
 /** The words of the middle grade, of each question that offers one. */
 const middleGrades = computed(() => {
@@ -160,7 +161,7 @@ async function publish() {
           <div class="w form"><AudienceFields :model-value="form.audience" :own="given.data.value!.own" label="调查范围" @update:model-value="change({ audience: $event })" /></div>
           <DateField v-model="form.opens_at" time label="开始" />
           <DateField v-model="form.closes_at" time label="截止" />
-          <div class="w ticks"><label><input v-model="form.anonymous" type="checkbox" /> 匿名（查不到各户的答案）</label><label v-if="!form.anonymous"><input v-model="form.by_door" type="checkbox" /> 可按房号导出（卷首告知居民）</label></div>
+          <div class="w ticks"><label><input v-model="form.anonymous" type="checkbox" /> 匿名（看不到谁答过，截止后才有结果）</label><label v-if="!form.anonymous"><input v-model="form.by_door" type="checkbox" /> 可按房号导出（卷首告知居民）</label></div>
           <div v-if="middleGrades" class="w ticks"><label><input v-model="form.fairly_counts" type="checkbox" /> {{ middleGrades }}计入满意率</label></div>
           <template v-if="unfinished.data.value?.length">
             <p class="w"><b>早已完工</b>（选填）：填上日期，发布时一并登记。{{ FINISHED_EFFECT }}</p>

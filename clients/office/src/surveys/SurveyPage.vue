@@ -35,7 +35,7 @@ async function loadResults() {
 const page = useQuery(async () => {
   const [survey, results] = await Promise.all([want(api.GET('/api/v1/staff/surveys/{id}', { params })), loadResults()])
   const hasChecklist = results && survey.status !== 'draft' && !survey.motion_id
-  const hasDoors = takesPapers(survey) && !isWide(survey) && (results?.base ?? 0) <= MOST_DRAWN
+  const hasDoors = takesPapers(survey) && !survey.anonymous && !isWide(survey) && (results?.base ?? 0) <= MOST_DRAWN
   const [checklist, doors] = await Promise.all([
     hasChecklist ? want(api.GET('/api/v1/staff/checklists/{id}', { params })) : undefined,
     hasDoors ? want(allPages.GET('/api/v1/staff/surveys/{id}/doors', { params })) : undefined,

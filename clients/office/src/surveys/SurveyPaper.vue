@@ -6,17 +6,15 @@ import KeptNote from '../drafts/KeptNote.vue'
 import { useTypeAhead } from '../papers/useTypeAhead'
 import ActionNote from '../parts/ActionNote.vue'
 import AnswerFields from './AnswerFields.vue'
-import type { Question } from './answers'
 import KeyedForm from './KeyedForm.vue'
 import ShortFields from './ShortFields.vue'
-import { describeAnswered, isWide, mayEnterAt, mayTakeBackAt, nameDoor, RELATIONS, searchDoors } from './survey'
+import { describeAnswered, isShortForm, isWide, mayEnterAt, mayTakeBackAt, nameDoor, RELATIONS, searchDoors } from './survey'
 import type { Door, Survey } from './survey'
 import { usePaper } from './usePaper'
 
 // One paper after another: the door, Enter, a digit for each question, Enter. The slot stands beside an empty door.
 const props = defineProps<{ survey: Survey; readsAnswers: boolean; goOn: () => Promise<void> }>()
 const emit = defineEmits<{ entered: [door: Door]; refused: []; shown: [homeId?: string]; takeBack: [door: Door] }>()
-const STRAY_KEYS = /^[\d-]{1,10}$/ // a digit too many, or the next door; a mobile number is longer
 const root = ref<HTMLElement>()
 const field = ref<HTMLInputElement>()
 const keys = useTypeAhead(root, field, ['Enter', 'PageDown'])
@@ -26,11 +24,7 @@ const typed = ref(chosen.value?.label ?? '')
 const found = ref<Awaited<ReturnType<typeof searchDoors>>>()
 const isCorrecting = ref(false)
 
-const fitsShortForm = (q: Question, i: number, all: Question[]): boolean => {
-  if (q.show_if || q.sensitive) return false
-  return q.type === 'text' ? i === all.length - 1 : q.type === 'satisfaction' && q.matrix === all[0]!.matrix
-}
-const isShort = props.survey.questions[0]!.type === 'satisfaction' && props.survey.questions.every(fitsShortForm)
+const isShort = isShortForm(props.survey.questions)
 
 /** The door that the keys are for. One that has an answer, also a waiting one, waits for 改. */
 const openDoor = computed((): Door | undefined => {
@@ -92,10 +86,7 @@ async function correct(door: Door): Promise<void> {
 }
 
 async function save(): Promise<void> {
-  const given = paper.listGiven()
-  if (!given.length) throw new Refusal(422, '', '一题也没有填，没有录入。')
-  if (isShort && given.some((q) => q.type === 'text' && STRAY_KEYS.test(String(answers[q.code]))))
-    throw new Refusal(422, '', '最后一栏只有数字，可能多按或少按了一个键。请对照问卷改正。')
+  paper.checkTyped()
   try {
     emit('entered', await paper.save(openDoor.value!, 'answered'))
   } catch (error) {
@@ -156,7 +147,7 @@ defineExpose({ pick, clear, chosen, correct: (door: Door) => run(() => correct(d
         <span v-if="found.total > found.items.length" class="soft"> 等 {{ found.total }} 户，请写全门牌。</span>
       </p>
       <p v-else-if="!typed"><slot /></p>
-      <div v-if="openDoor && !survey.anonymous" class="author">
+      <div v-if="openDoor" class="author">
         <label>
           <b>填写人</b>
           <select v-model="relation" class="in" aria-label="填写人">

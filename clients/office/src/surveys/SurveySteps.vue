@@ -6,7 +6,8 @@ import PollStep from '../polls/PollStep.vue'
 import StepColumns from '../polls/StepColumns.vue'
 import WaitingNote from '../waiting/WaitingNote.vue'
 import { dayAndTime, fullDayAndTime } from '../words'
-import { awaitsAnswers, takesPapers, type Door, type Results, type Survey } from './survey'
+import AnonymousTyping from './AnonymousTyping.vue'
+import { awaitsAnswers, awaitsClose, takesPapers, type Door, type Results, type Survey } from './survey'
 import SurveyFigures from './SurveyFigures.vue'
 import SurveyRemarks from './SurveyRemarks.vue'
 import SurveyTurnout from './SurveyTurnout.vue'
@@ -30,8 +31,10 @@ const opened = computed((): number => {
   const entry = takesPapers(survey) ? 2 : 0
   if (!results) return entry
   if (chosen.value === 2 && entry) return entry
-  if (chosen.value === 3 || survey.status === 'closed') return 3
-  const isPostingNext = chosen.value === 1 || !results.visits?.answered
+  if (survey.status === 'closed') return 3
+  if (chosen.value === 3 && !survey.anonymous) return 3
+  const papers = survey.anonymous ? results.channels?.door : results.visits?.answered
+  const isPostingNext = chosen.value === 1 || !papers
   return isPostingNext && !posting?.done ? 1 : entry
 })
 
@@ -41,6 +44,7 @@ const ending = computed((): string => {
   if (opened.value === 2 && survey.late_until)
     return `${close}。公开结果前，可以补录到${dayAndTime(survey.late_until)}。`
   if (!results) return `${close}。答卷和统计请向街道了解。`
+  if (awaitsClose(survey)) return `${close}。匿名问卷截止后才有结果。`
   return opened.value === 3 && !survey.anonymous ? close + '。问卷上没有写明按门牌查看，所以不列出各户。' : close
 })
 </script>
@@ -56,7 +60,16 @@ const ending = computed((): string => {
         @changed="refresh"
         @posted="refresh"
       />
+      <AnonymousTyping
+        v-if="survey.anonymous"
+        :survey="survey"
+        :results="results"
+        :is-opened="opened === 2"
+        :refresh="refresh"
+        @open="chosen = 2"
+      />
       <SurveyTyping
+        v-else
         ref="typing"
         :survey="survey"
         :results="results"
@@ -76,7 +89,7 @@ const ending = computed((): string => {
     />
     <SurveyRemarks v-if="opened === 3 && survey.by_door" :survey="survey" />
     <PollStep v-else :number="3" title="看结果" :detail="ending">
-      <template v-if="results && opened !== 3" #aside>
+      <template v-if="results && opened !== 3 && !awaitsClose(survey)" #aside>
         <button class="link" @click="((chosen = 3), refresh())">
           {{ survey.status === 'closed' ? '去看结果' : '看目前的结果' }}
         </button>

@@ -6,7 +6,7 @@ import TurnoutCard from '../polls/TurnoutCard.vue'
 import ChannelCounts from '../waiting/ChannelCounts.vue'
 import WaitingNote from '../waiting/WaitingNote.vue'
 import { count } from '../words'
-import { countChannels, takesPapers, type Door, type Results, type Survey } from './survey'
+import { countChannels, sayPapersAndPhones, takesPapers, type Door, type Results, type Survey } from './survey'
 
 // Who has answered. Whoever reads no results sees the doors that she looks after.
 const props = defineProps<{ survey: Survey; results?: Results; doors?: Door[]; homeId?: string }>()
@@ -19,6 +19,7 @@ watch(
 
 const figure = computed((): { value: number; whole?: number; unit: string } | undefined => {
   const { survey, results, doors } = props
+  if (survey.anonymous) return results && { value: results.responses, unit: '份答卷' }
   if (survey.unit === 'person') return results && { value: results.responses, unit: '人已作答' }
   if (results) return { value: results.responses, whole: results.base, unit: '户已作答' }
   return doors && { value: doors.filter((door) => door.answered).length, whole: doors.length, unit: '户已作答' }
@@ -65,7 +66,7 @@ const plan = computed(() => {
     @pick="$emit('pick', $event)"
     @building="chosen = $event"
   >
-    <template v-if="takesPapers(survey)" #link>
+    <template v-if="takesPapers(survey) && !survey.anonymous" #link>
       <RouterLink :to="`/surveys/${survey.id}/doors`">{{
         left ? `未作答的 ${count(left)} 户` : '逐户走访'
       }}</RouterLink>
@@ -77,7 +78,11 @@ const plan = computed(() => {
       :whole="figure.whole"
       :parts="[{ value: figure.value, look: 'half' }]"
     />
-    <p><ChannelCounts :id="survey.id" of="survey" v-bind="countChannels(survey, results)" /></p>
+    <template v-if="survey.anonymous">
+      <p v-if="results" class="soft">{{ sayPapersAndPhones(survey, results) }}</p>
+      <p class="hint">匿名问卷看不到哪些户答过。没有答的住户，手机首页上一直有提醒。</p>
+    </template>
+    <p v-else><ChannelCounts :id="survey.id" of="survey" v-bind="countChannels(survey, results)" /></p>
     <WaitingNote :id="survey.id" of="survey" :waiting="survey.waiting_answers" />
   </TurnoutCard>
 </template>

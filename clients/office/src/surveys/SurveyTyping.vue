@@ -30,7 +30,7 @@ const takingBack = ref<Door>()
 let timer = 0
 onScopeDispose(() => clearTimeout(timer))
 
-// What was typed here is listed at once, also where the page has no doors or the survey stores no time.
+// What was typed here is listed at once, also where the page has no doors.
 const papers = reactive(new Map<string, Door & { entered_at: string }>())
 const listPaper = (door: Door) =>
   papers.set(door.property_id, { ...door, entered_at: door.answered_at ?? new Date().toISOString() })
@@ -42,10 +42,7 @@ function listDoors(doors: Door[] = []): void {
 }
 watch(() => props.doors, listDoors, { immediate: true })
 
-const entered = computed(
-  () =>
-    props.results && ((props.survey.anonymous ? props.results.visits?.answered : props.results.channels?.door) ?? 0),
-)
+const entered = computed(() => props.results && (props.results.channels?.door ?? 0))
 const isDecided = computed(
   () => !!props.survey.late_until && !isWide(props.survey) && props.results?.consent?.has_quorum,
 )

@@ -10,6 +10,9 @@ export const sayBase = (rate: Rate): string => `${count(rate.satisfied)}/${count
 export const sayRate = (rate?: Rate | null): string =>
   rate?.valid ? `满意率 ${rate.satisfied_percent}%（${sayBase(rate)}）` : ''
 
+export const NO_ESTATE_FIGURES =
+  '匿名问卷只有一套全体的数字，不分小区统计，也不计入各小区的满意率。要各小区的满意率，请每个小区各发一份。'
+
 /** Says which question of a draft gives the estate its rate. */
 export function sayRateUse(questions: Question[], isOfPart: boolean): string {
   if (!questions.some((q) => q.type === 'satisfaction')) return ''

@@ -1,6 +1,7 @@
 import { allPages, api, want, type Schema } from '../api/client'
 import { pickNext } from '../polls/poll'
-import { CODES } from '../words'
+import { CODES, count } from '../words'
+import type { Question } from './answers'
 
 type Listed = Schema['SurveyBody']
 export type Survey = Schema['StaffSurveyPageBody']
@@ -14,10 +15,26 @@ export const VISITS = { nobody_home: CODES.survey_visit.nobody_home!, refused: C
 export const isWide = (survey: Listed): boolean => ['street', 'community'].includes(survey.audience.type)
 
 /** What one answer is counted as. */
-export const unitOf = (survey: Listed): string => (survey.unit === 'person' ? '人' : '户')
+export const unitOf = (survey: Listed): string => {
+  if (survey.anonymous) return '份' // a home may have answered twice
+  return survey.unit === 'person' ? '人' : '户'
+}
 
 export const takesPapers = (survey: Listed): boolean =>
   survey.status === 'open' ? !survey.motion_id : !!survey.late_until
+
+/** Whether a survey is anonymous and has not closed, so that it has no figures. */
+export const awaitsClose = (survey: Listed): boolean => survey.anonymous && survey.status !== 'closed'
+
+/** Whether the questions are one matrix of grades, with at most a remark at the end. */
+export function isShortForm(questions: Question[]): boolean {
+  const fits = (q: Question, i: number): boolean => {
+    if (q.show_if || q.sensitive) return false
+    if (q.type === 'text') return i === questions.length - 1
+    return q.type === 'satisfaction' && q.matrix === questions[0]!.matrix
+  }
+  return questions[0]!.type === 'satisfaction' && questions.every(fits)
+}
 
 /** Whether waiting answers keep the results from being made public. */
 export const awaitsAnswers = (survey: Survey): boolean => !!survey.late_until && !!survey.waiting_answers
@@ -45,7 +62,6 @@ export function mayTakeBackAt(survey: Listed, door: Door): boolean {
 
 export function describeAnswered(survey: Listed, door: Door): string {
   if (!door.answered) return door.waiting ? '这户有手机作答，请先核对；录入产权人的问卷后它就不能计入' : '还未作答'
-  if (survey.anonymous) return '已作答，匿名问卷不能更改'
   if (isByNonOwner(door))
     return `家里人或租户已${door.channel === 'door' ? '' : '在手机上'}作答；产权人的问卷可以替换它`
   if (door.channel === 'accepted') return '已在手机上作答，经社区核对计入，不用录入'
@@ -61,9 +77,18 @@ interface Channels {
 
 /** Returns the figures of the line that says how a survey was answered. */
 export function countChannels(survey: Survey, results?: Results): Channels {
-  if (!results || survey.anonymous) return { accepted: survey.phone_answers?.counted }
+  if (!results) return { accepted: survey.phone_answers?.counted }
   const { accepted, mini_program: verified = 0, door: paper = 0 } = results.channels ?? {}
   return { accepted, others: { verified, paper }, unit: unitOf(survey) }
+}
+
+/** Says how an anonymous survey was answered. */
+export function sayPapersAndPhones(survey: Listed, results: Results): string {
+  const { door: papers = 0, mini_program: phones = 0 } = results.channels ?? {}
+  const paper = `纸质 ${count(papers)} 份，`
+  if (phones) return paper + `手机 ${count(phones)} 份。同一户可能答了两次。`
+  if (awaitsClose(survey)) return paper + '手机作答满 5 份才显示、才计入。'
+  return paper + (results.phones_left_out ? '手机作答不足 5 份，为保护匿名没有计入。' : '手机 0 份。')
 }
 
 /** Returns the rate of a satisfaction question by its survey's formula, with its numerator. */

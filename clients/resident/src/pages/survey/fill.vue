@@ -75,7 +75,7 @@ const longestTitle = 8 // characters that fit the bar
 const subject = computed(() => survey.value?.title.replace(survey.value.audience.label ?? '', '') ?? '')
 const title = computed(() => (subject.value && subject.value.length <= longestTitle ? subject.value : '问卷调查'))
 const thanks = computed(() => (survey.value?.unit === 'person' ? '您已经填好了' : '您家已经填好了'))
-const anonymity = ['这份问卷是匿名的', '工作人员只知道您填过，查不到哪份是您填的。所以交上去以后不能再改。']
+const anonymity = ['这份问卷是匿名的', '工作人员看不到谁填过，也看不到哪份是您填的。所以交上去以后不能再改。', '用手机填的不到5份时，为了保密，这几份都不算进结果。']
 const whichHome = computed(() => {
   const done = homes.value.filter((r) => r.answered).length
   return survey.value?.unit === 'household' && homes.value.length > 1 ? `${done ? `已经交了${done}份。` : ''}每户填一份，现在填${home.value!.label}的。` : ''
@@ -198,6 +198,7 @@ function finish(answers: Answers, ticked: string[]) {
     <view v-if="survey.anonymous" class="paper">
       <view class="strong">{{ anonymity[0] }}</view>
       <view>{{ anonymity[1] }}</view>
+      <view>{{ anonymity[2] }}</view>
     </view>
     <view v-if="survey.intro" class="lead plain text">{{ survey.intro }}</view>
     <ForwardButton :link="link" />
