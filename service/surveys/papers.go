@@ -50,7 +50,7 @@ func (s *Service) AddPaper(ctx context.Context, caller model.Caller, v *model.Su
 		if err := tx.Create(&paper).Error; err != nil {
 			return "", fmt.Errorf("store a paper of survey %s: %w", v.ID, err)
 		}
-		return paper.ID, s.Audit.RecordOn(ctx, tx, caller, model.EnterSurveys, v, "answered", "")
+		return paper.ID, s.Audit.RecordOn(ctx, tx, caller, model.EnterSurveys, v, "add_unnamed_paper", "")
 	})
 }
 
@@ -92,6 +92,6 @@ func (s *Service) DeletePaper(ctx context.Context, caller model.Caller, v *model
 		if deleted.RowsAffected == 0 {
 			return fault.ErrNotFound
 		}
-		return s.Audit.RecordOn(ctx, tx, caller, model.EnterSurveys, v, "withdraw", "纸质问卷")
+		return s.Audit.RecordOn(ctx, tx, caller, model.EnterSurveys, v, "delete_unnamed_paper", "")
 	})
 }

@@ -215,7 +215,9 @@ func TestAnOwnerIsAskedAndToldOfTheConsentThatStaffEnter(t *testing.T) {
 		newest := func(who string) apitest.Answer { return e.Get(who, "/api/v1/inbox").Want(200) }
 		const entered = "SELECT COUNT(*) FROM resident_tidings WHERE kind = 'answer_entered'"
 
-		e.enterForms(e.askCommunity(true), 0, "y")
+		anonymous := e.askCommunity(true)
+		e.enterForms(anonymous, 0, "y")
+		e.closeSurvey(anonymous)
 		id := e.askCommunity(false)
 		apitest.Check(t, h.Surveys.Deliver(t.Context()))
 		home := e.Get(owner, "/api/v1/me/home").Want(200)

@@ -114,8 +114,9 @@ type sweeper struct {
 
 func openSweeper(t *testing.T, h *apitest.App) *sweeper {
 	t.Helper()
-	w := &sweeper{smallEstates: openSmallEstates(t, h, 8, 6), t: t, tokens: map[model.Role]string{},
+	w := &sweeper{smallEstates: openSmallEstates(t, h, 8), t: t, tokens: map[model.Role]string{},
 		found: map[string][]string{}, reads: map[string]string{}}
+	w.addEstates(6) // apart, so that the estates' IDs are in the same order in each run
 	var names []string
 	for i, home := range slices.Concat(w.homes...) {
 		w.phones = append(w.phones, w.bind(fmt.Sprint("owner", i), home, "owner"))
@@ -172,7 +173,9 @@ func (w *sweeper) answer(run swapRun, from, to int) {
 func (w *sweeper) sweep(stage string) {
 	apitest.Check(w.t, w.Surveys.Deliver(w.t.Context()))
 	apitest.Check(w.t, w.Surveys.RefreshFigures(w.t.Context()))
-	for _, route := range w.API.Routes() {
+	routes := w.API.Routes()
+	slices.SortFunc(routes, func(a, b api.Route) int { return strings.Compare(a.Path, b.Path) })
+	for _, route := range routes {
 		if route.Method != http.MethodGet || route.Audience != api.Staff {
 			continue
 		}
@@ -182,7 +185,8 @@ func (w *sweeper) sweep(stage string) {
 			}
 			for _, address := range w.findAddresses(route, w.tokens[role]) {
 				key := fmt.Sprint(stage, " ", role, " ", w.names.Replace(address))
-				w.reads[key] = w.describe(w.Get(w.tokens[role], address))
+				w.Wait(time.Millisecond) // Each read is logged at an instant of its own.
+				w.reads[key] = w.describe(route, w.Get(w.tokens[role], address))
 			}
 		}
 	}
@@ -200,8 +204,9 @@ func (w *sweeper) findAddresses(route api.Route, token string) []string {
 		paths = nil
 		for _, thing := range w.things {
 			filled := pathParameter.ReplaceAllString(strings.Replace(route.Path, first, thing, 1), w.homes[0][0])
-			if w.Get(token, filled).Status != http.StatusNotFound || slices.Contains(w.surveys, thing) &&
-				strings.Contains(route.Path, "/surveys/") {
+			w.Wait(time.Millisecond)
+			isOfSurvey := slices.Contains(w.surveys, thing) && strings.Contains(route.Path, "/surveys/")
+			if isOfSurvey || w.Get(token, filled).Status != http.StatusNotFound {
 				paths = append(paths, filled)
 			}
 		}
@@ -242,11 +247,22 @@ func (w *sweeper) listQueries(operation *huma.Operation) (queries []string) {
 // idsAndTimes matches IDs, hashes, signed links, instants and times of day.
 var idsAndTimes = regexp.MustCompile(`[\w+/=-]{26,}|\d{4}-\d\d-\d\dT[\d:.]+|\d\d?:\d\d(:\d\d)?|\d+时(\d+分)?`)
 
+// sizes matches the sizes of disks and files.
+var sizes = regexp.MustCompile(`[\d.]+ [KMGT]B`)
+
 // describe returns the text of a response, without its IDs and times.
-func (w *sweeper) describe(got apitest.Answer) string {
-	text := w.names.Replace(w.readText(got.Raw))
-	return fmt.Sprint(got.Status, " ", idsAndTimes.ReplaceAllString(text, "*"))
+func (w *sweeper) describe(route api.Route, got apitest.Answer) string {
+	text := idsAndTimes.ReplaceAllString(w.names.Replace(w.readText(got.Raw)), "*")
+	switch route.Path {
+	case staffAPI + "system/status":
+		text = sizes.ReplaceAllString(text, "*")
+	case staffAPI + "lift-presets", staffAPI + "audit", staffAPI + "audit.xlsx": // Rows of one instant are ordered by ID.
+		text = strings.Join(slices.Sorted(strings.FieldsFuncSeq(text, isSeparator)), " ")
+	}
+	return fmt.Sprint(got.Status, " ", text)
 }
+
+func isSeparator(r rune) bool { return strings.ContainsRune("{}[],", r) }
 
 func (w *sweeper) readText(content []byte) string {
 	switch {

@@ -79,6 +79,7 @@ var Verbs = map[string]string{ //nolint:gosec // words of actions, no passwords
 	"attach_receipt": "对应收票登记",
 	"solve":          "问题已解决", "step_": "办理步骤", "strike_item": "收回加减分", "strike_receipt": "作废收票", "suggestion_": "建议",
 	"surveys.answered": "录入答卷", "surveys.nobody_home": "没人在家", "surveys.refused": "不愿填",
+	"add_unnamed_paper": "录入匿名的纸质问卷", "delete_unnamed_paper": "撤回匿名的纸质问卷",
 	"start_calls": "开始电话提醒", "record_call": "登记通话结果", "undo_call": "撤回通话结果",
 	"take_back_visit": "收回走访", "take_export": "下载导出的文件", "telephone": "查看电话", "registry.telephone": "修改联系方式",
 	"tell_in_person": "当面告知", "tend": "处理没有送达的消息", "tie_motion": "对应表决", "unbar": "恢复代理", "unlink_wechat": "解绑微信",
