@@ -2755,6 +2755,15 @@ CREATE INDEX survey_homes_danger ON survey_homes (danger_at);
 CREATE INDEX survey_homes_listed ON survey_homes (survey_id, estate_id, building_id, unit_id, property_id, visit);
 CREATE INDEX survey_homes_property ON survey_homes (property_id);
 
+CREATE TABLE survey_papers (
+  id CHAR(26) NOT NULL PRIMARY KEY,
+  survey_id CHAR(26) NOT NULL,
+  content MEDIUMTEXT NOT NULL,
+  entered_by VARCHAR(26) NOT NULL,
+  entered_at DATETIME(3) NOT NULL
+);
+CREATE INDEX survey_papers_survey ON survey_papers (survey_id, entered_at);
+
 CREATE TABLE survey_participants (
   survey_id CHAR(26) NOT NULL,
   party_id CHAR(26) NOT NULL,
@@ -2836,7 +2845,8 @@ CREATE TABLE surveys (
   extension_reason VARCHAR(200) NOT NULL DEFAULT '',
   ticks TEXT,
   by_door BOOLEAN NOT NULL DEFAULT FALSE,
-  anonymous_yes_counts BOOLEAN NOT NULL DEFAULT FALSE
+  anonymous_yes_counts BOOLEAN NOT NULL DEFAULT FALSE,
+  earlier_papers INT NOT NULL DEFAULT 0
 );
 CREATE INDEX surveys_area ON surveys (area_code, created_at);
 CREATE INDEX surveys_audience ON surveys (audience_type, audience_id);
