@@ -109,7 +109,9 @@ async function end(): Promise<void> {
     <ActionNote v-if="show.refused.value" :refused="show.refused.value" />
     <button v-if="hasScores" @click="showsScores = !showsScores">{{ showsScores ? '收起得分' : '得分' }}</button>
     <button v-if="survey.status === 'closed'" @click="confirming = true">再发起一轮</button>
-    <RouterLink v-if="survey.status !== 'draft' && !survey.anonymous" class="button" :to="`/surveys/${id}/doors`">逐户走访</RouterLink>
+    <RouterLink v-if="survey.status !== 'draft' && !survey.anonymous" class="button" :to="`/surveys/${id}/doors`"
+      >逐户走访</RouterLink
+    >
     <button v-if="['open', 'scheduled'].includes(survey.status) && !survey.motion_id" @click="extending = true">
       延长
     </button>
@@ -161,8 +163,18 @@ async function end(): Promise<void> {
     </ol>
   </PublishDialog>
   <ExtendSurvey v-if="extending" :id="id" :closes-at="survey.closes_at" @changed="refresh" @close="extending = false" />
-  <RemindDialog v-if="reminding" :id="id" of="surveys" title="提醒未填写的住户" :has-no-list="survey.anonymous" @close="reminding = false" />
+  <RemindDialog
+    v-if="reminding"
+    :id="id"
+    of="surveys"
+    title="提醒未填写的住户"
+    :has-no-list="survey.anonymous"
+    @close="reminding = false"
+  />
   <DeedDialog v-if="ending" title="提前结束这份问卷？" deed="结束" stay="不结束" :run="end" @close="ending = false"
-    ><p v-if="survey.anonymous">{{ sayPapersAndPhones(survey, results) }}结束后住户不能再填，纸质问卷也不能再录入或撤回。</p><p v-else>{{ survey.title }}，已有 {{ count(results.responses) }} 户作答。结束后住户不能再填。</p></DeedDialog
+    ><p v-if="survey.anonymous">
+      {{ sayPapersAndPhones(survey, results) }}结束后住户不能再填，纸质问卷也不能再录入或撤回。
+    </p>
+    <p v-else>{{ survey.title }}，已有 {{ count(results.responses) }} 户作答。结束后住户不能再填。</p></DeedDialog
   >
 </template>

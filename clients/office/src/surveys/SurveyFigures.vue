@@ -8,7 +8,16 @@ import GradeTable from './GradeTable.vue'
 import MatrixFigures from './MatrixFigures.vue'
 import OtherAnswers from './OtherAnswers.vue'
 import SatisfiedRate from './SatisfiedRate.vue'
-import { awaitsClose, countChannels, isWide, sayPapersAndPhones, unitOf, type Figure, type Results, type Survey } from './survey'
+import {
+  awaitsClose,
+  countChannels,
+  isWide,
+  sayPapersAndPhones,
+  unitOf,
+  type Figure,
+  type Results,
+  type Survey,
+} from './survey'
 import SurveyConsent from './SurveyConsent.vue'
 import SurveyWishes from './SurveyWishes.vue'
 

@@ -8,7 +8,16 @@ import ActionNote from '../parts/ActionNote.vue'
 import AnswerFields from './AnswerFields.vue'
 import KeyedForm from './KeyedForm.vue'
 import ShortFields from './ShortFields.vue'
-import { describeAnswered, isShortForm, isWide, mayEnterAt, mayTakeBackAt, nameDoor, RELATIONS, searchDoors } from './survey'
+import {
+  describeAnswered,
+  isShortForm,
+  isWide,
+  mayEnterAt,
+  mayTakeBackAt,
+  nameDoor,
+  RELATIONS,
+  searchDoors,
+} from './survey'
 import type { Door, Survey } from './survey'
 import { usePaper } from './usePaper'
 

@@ -57,9 +57,7 @@ export function usePaper(id: string, readSurvey: () => Survey) {
     const late = !!readSurvey().late_until
     const answered = visit === 'answered'
     const request = { params: paramsOf(door), body: { visit, late, ...(answered && form) } }
-    const { channel, answered_at } = await want(
-      api.PUT('/api/v1/staff/surveys/{id}/responses/{property_id}', request),
-    )
+    const { channel, answered_at } = await want(api.PUT('/api/v1/staff/surveys/{id}/responses/{property_id}', request))
       .catch((error: unknown) => noteOwnersAnswer(door, error))
       .catch(byNumber(readSurvey().questions))
     return { ...door, answered, late, channel, answered_at, final: false, relation: form.relation }
