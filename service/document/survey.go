@@ -16,7 +16,7 @@ type SurveyReport struct {
 	Title, Audience, Period, Unit, Rule string // Rule says how 满意率 and 满意度得分 were computed
 	Base, Responses                     int64
 	Rate                                string
-	Withheld                            string // a sentence on why an anonymous survey has no figures; empty if it has them
+	Withheld                            string // why an anonymous survey has no figures, or empty
 	// PhoneAnswers is the report's sentence about the answers that unverified residents gave on their phones, which count
 	// once a clerk accepts them. It is empty if there were no such answers.
 	PhoneAnswers string
