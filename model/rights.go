@@ -131,7 +131,7 @@ var rights = map[Right][]Role{
 	PrintPapers:    {RoleStreet, RoleCommunity},
 	ReadTally:      {RoleStreet, RoleCommunity, RoleCounty},
 	ExportResult:   {RoleStreet, RoleCommunity},
-	ExportEvidence: {RoleStreet, RoleCommunity},
+	ExportEvidence: {RoleStreet},
 	AnswerEvidence: {RoleStreet},
 	UploadFiles:    {RoleStreet, RoleCommunity, RoleGrid, RoleDepartment},
 	ReadAudit:      {RoleAuditor},

@@ -61,8 +61,8 @@ type Requirement struct {
 type BreakdownRow struct {
 	Label                                                string
 	Roll, Participating, Agree, Oppose, Abstain, Invalid Figure
-	// Withheld is true if the posted announcement hides this row's counts to keep ballots secret: the group is small,
-	// or its counts would reveal those of a small group by subtraction.
+	// Withheld is true if the group is small, or its counts would reveal those of a small group by subtraction. The
+	// posted announcement then hides the row's counts, and the workbook its choices.
 	Withheld bool
 }
 

@@ -3,6 +3,7 @@ package document
 import (
 	"fmt"
 	"io"
+	"slices"
 
 	"gongdi/model"
 )
@@ -116,13 +117,20 @@ func (b *book) writeParts(name, head string, r *Result, parts []BreakdownRow) {
 	addCounts(agree, oppose, "弃权", "无效")
 	t := b.newSheet(name, fields...)
 	for _, p := range parts {
-		t.addRow(p.Label, p.Roll.Heads, areaInBook(p.Roll.Heads, p.Roll.Area),
+		row := []any{p.Label, p.Roll.Heads, areaInBook(p.Roll.Heads, p.Roll.Area),
 			p.Participating.Heads, areaInBook(p.Participating.Heads, p.Participating.Area),
-			proportion{p.Participating.Heads, p.Roll.Heads}, proportion{int64(p.Participating.Area), int64(p.Roll.Area)},
-			p.Agree.Heads, areaInBook(p.Agree.Heads, p.Agree.Area),
-			p.Oppose.Heads, areaInBook(p.Oppose.Heads, p.Oppose.Area),
-			p.Abstain.Heads, areaInBook(p.Abstain.Heads, p.Abstain.Area),
-			p.Invalid.Heads, areaInBook(p.Invalid.Heads, p.Invalid.Area))
+			proportion{p.Participating.Heads, p.Roll.Heads}, proportion{int64(p.Participating.Area), int64(p.Roll.Area)}}
+		for _, choice := range []Figure{p.Agree, p.Oppose, p.Abstain, p.Invalid} {
+			if p.Withheld {
+				row = append(row, "不显示", "不显示")
+			} else {
+				row = append(row, choice.Heads, areaInBook(choice.Heads, choice.Area))
+			}
+		}
+		t.addRow(row...)
+	}
+	if slices.ContainsFunc(parts, func(p BreakdownRow) bool { return p.Withheld }) {
+		t.writeAcrossColumns("说明", "参与不足5人的，以及会使其选择可以推算出来的，不显示各项选择，计入总数。")
 	}
 	t.finishSheet()
 }

@@ -207,14 +207,7 @@ func (out *Tally) addOptions(t *count.Tally) {
 		return
 	}
 	out.Agree, out.Oppose, out.Abstain = api.Maybe[Count]{}, api.Maybe[Count]{}, api.Maybe[Count]{}
-	for _, parts := range [][]PartTally{out.ByBuilding, out.ByUnit} {
-		for i := range parts {
-			parts[i].hideChoices(false)
-		}
-	}
-	for i, c := range out.ByChannel {
-		out.ByChannel[i] = ChannelTally{Channel: c.Channel, Participating: c.Participating}
-	}
+	out.hideChoicesOfParts()
 }
 
 // AssemblyTally holds the participation in an owners' assembly (业主大会) and the tally of each of its motions.

@@ -162,13 +162,13 @@ type Shortfall struct {
 }
 
 // PartTally is the vote count of one building or stairwell. For residents, Agree, Oppose and the other choices are
-// null. If Withheld is set, Participating is hidden from residents too. This protects ballot secrecy in groups of fewer
-// than five participants (see count.Tally.Withheld).
+// null. If Withheld is set, the choices are null for staff too, and Participating is null for residents. This protects
+// ballot secrecy in groups of fewer than five participants (see count.Tally.Withheld).
 type PartTally struct {
 	Building      string           `json:"building"`
 	Unit          string           `json:"unit,omitempty"`
 	Roll          Count            `json:"roll"`
-	Withheld      bool             `json:"withheld,omitempty"`
+	Withheld      bool             `json:"withheld,omitempty" doc:"true if fewer than five took part here, or the choices of so few could be found by subtraction; the choices are then null for staff too"`
 	Participating api.Maybe[Count] `json:"participating"`
 	Agree         api.Maybe[Count] `json:"agree"`
 	Oppose        api.Maybe[Count] `json:"oppose"`
@@ -176,11 +176,10 @@ type PartTally struct {
 	Invalid       api.Maybe[Count] `json:"invalid"`
 }
 
-// ChannelTally is the vote count of one channel: online, paper or proxy. Residents see how many voters used the
-// channel, but not how they voted. Withheld means that this number is hidden too, to protect a small group of voters.
+// ChannelTally is the vote count of one channel: online, paper or proxy. It hides the same counts as PartTally.
 type ChannelTally struct {
 	Channel       vote.Channel     `json:"channel" enum:"online,paper,proxy"`
-	Withheld      bool             `json:"withheld,omitempty"`
+	Withheld      bool             `json:"withheld,omitempty" doc:"true if fewer than five took part here, or the choices of so few could be found by subtraction; the choices are then null for staff too"`
 	Participating api.Maybe[Count] `json:"participating"`
 	Agree         api.Maybe[Count] `json:"agree"`
 	Oppose        api.Maybe[Count] `json:"oppose"`
@@ -212,7 +211,8 @@ func RuleOf(r vote.Rule) Rule {
 	}
 }
 
-// TallyOf converts a tally to its response body, without the counts that are still secret.
+// TallyOf converts a tally to its response body, without the counts that are still secret and the choices of small
+// groups.
 func TallyOf(motionID string, t *count.Tally) Tally {
 	out := Tally{
 		Doubts: t.Doubts, Irregularities: t.Irregularities, PhoneAnswers: t.PhoneAnswers,
@@ -247,13 +247,21 @@ func TallyOf(motionID string, t *count.Tally) Tally {
 }
 
 func (out *Tally) addParts(t *count.Tally) {
-	out.ByBuilding, out.ByUnit = partsOf(t.Buildings), partsOf(t.Units)
+	buildings, units := t.Withheld()
+	out.ByBuilding = partsOf(t.Buildings, buildings)
+	out.ByUnit = partsOf(t.Units, units)
 	out.ByChannel, out.ByReason, out.Items = []ChannelTally{}, []ReasonTally{}, []ItemTally{}
-	for _, c := range t.Channels {
-		out.ByChannel = append(out.ByChannel, ChannelTally{
-			Channel: c.Channel, Participating: countBody(c.Totals.Participating()), Agree: countBody(c.Totals.Agree),
-			Oppose: countBody(c.Totals.Oppose), Abstain: countBody(c.Totals.Abstain), Invalid: countBody(c.Totals.Invalid),
-		})
+	for i, isWithheld := range t.WithheldChannels() {
+		c := t.Channels[i]
+		channel := ChannelTally{
+			Channel: c.Channel, Withheld: isWithheld, Participating: countBody(c.Totals.Participating()),
+			Agree: countBody(c.Totals.Agree), Oppose: countBody(c.Totals.Oppose), Abstain: countBody(c.Totals.Abstain),
+			Invalid: countBody(c.Totals.Invalid),
+		}
+		if isWithheld {
+			channel.hideChoices()
+		}
+		out.ByChannel = append(out.ByChannel, channel)
 	}
 	for _, r := range t.Reasons {
 		out.ByReason = append(out.ByReason, ReasonTally{Reason: r.Reason, Count: CountOf(r.Count)})
@@ -272,14 +280,18 @@ func shortfallOf(s vote.Shortfall) Shortfall {
 
 func countBody(c vote.Count) api.Maybe[Count] { return api.Some(CountOf(c)) }
 
-func partsOf(parts []count.Part) []PartTally {
+func partsOf(parts []count.Part, withheld []bool) []PartTally {
 	out := make([]PartTally, 0, len(parts))
-	for _, p := range parts {
-		out = append(out, PartTally{
-			Building: p.Building, Unit: p.Unit, Roll: CountOf(p.Totals.Roll), Participating: countBody(p.Totals.Participating()),
-			Agree: countBody(p.Totals.Agree), Oppose: countBody(p.Totals.Oppose), Abstain: countBody(p.Totals.Abstain),
-			Invalid: countBody(p.Totals.Invalid),
-		})
+	for i, p := range parts {
+		part := PartTally{
+			Building: p.Building, Unit: p.Unit, Roll: CountOf(p.Totals.Roll), Withheld: withheld[i],
+			Participating: countBody(p.Totals.Participating()), Agree: countBody(p.Totals.Agree),
+			Oppose: countBody(p.Totals.Oppose), Abstain: countBody(p.Totals.Abstain), Invalid: countBody(p.Totals.Invalid),
+		}
+		if part.Withheld {
+			part.hideChoices()
+		}
+		out = append(out, part)
 	}
 	return out
 }
@@ -288,19 +300,18 @@ func partsOf(parts []count.Part) []PartTally {
 // choice from the breakdowns by building, stairwell and channel, because the total floor area of a few voters would
 // identify their homes. For small groups it removes the turnout too.
 func (out *Tally) hideFromResidents(t *count.Tally) {
-	buildings, units := t.Withheld()
-	for i, small := range buildings {
-		out.ByBuilding[i].hideChoices(small)
-	}
-	for i, small := range units {
-		out.ByUnit[i].hideChoices(small)
-	}
-	for i, small := range t.WithheldChannels() {
-		shown := ChannelTally{Channel: out.ByChannel[i].Channel, Withheld: small}
-		if !small {
-			shown.Participating = out.ByChannel[i].Participating
+	out.hideChoicesOfParts()
+	for _, parts := range [][]PartTally{out.ByBuilding, out.ByUnit} {
+		for i := range parts {
+			if parts[i].Withheld {
+				parts[i].Participating = api.Maybe[Count]{}
+			}
 		}
-		out.ByChannel[i] = shown
+	}
+	for i := range out.ByChannel {
+		if out.ByChannel[i].Withheld {
+			out.ByChannel[i].Participating = api.Maybe[Count]{}
+		}
 	}
 	for i, hidden := range t.WithheldProofs() {
 		if hidden {
@@ -309,12 +320,23 @@ func (out *Tally) hideFromResidents(t *count.Tally) {
 	}
 }
 
-func (p *PartTally) hideChoices(small bool) {
-	shown := PartTally{Building: p.Building, Unit: p.Unit, Roll: p.Roll, Withheld: small}
-	if !small {
-		shown.Participating = p.Participating
+func (out *Tally) hideChoicesOfParts() {
+	for _, parts := range [][]PartTally{out.ByBuilding, out.ByUnit} {
+		for i := range parts {
+			parts[i].hideChoices()
+		}
 	}
-	*p = shown
+	for i := range out.ByChannel {
+		out.ByChannel[i].hideChoices()
+	}
+}
+
+func (p *PartTally) hideChoices() {
+	*p = PartTally{Building: p.Building, Unit: p.Unit, Roll: p.Roll, Withheld: p.Withheld, Participating: p.Participating}
+}
+
+func (c *ChannelTally) hideChoices() {
+	*c = ChannelTally{Channel: c.Channel, Withheld: c.Withheld, Participating: c.Participating}
 }
 
 // TallyPages briefly caches the encoded JSON and ETag of each tally, so that repeated requests need not encode it

@@ -24,14 +24,9 @@ func TestResidentsSeeNoSmallChannel(t *testing.T) {
 		Proofs: []count.Proof{{Proof: model.ProofDocument, Count: heads(10)},
 			{Proof: model.ProofPaper, Count: heads(5)}},
 	}
-	for _, c := range []struct {
-		residents bool
-		hidden    map[string]bool
-	}{
-		{true, map[string]bool{"paper": true, "proxy": true}},
-		{false, nil},
-	} {
-		pages := votebody.TallyPages{ForResidents: c.residents}
+	hidden := map[string]bool{"paper": true, "proxy": true}
+	for _, forResidents := range []bool{true, false} {
+		pages := votebody.TallyPages{ForResidents: forResidents}
 		answer, err := pages.Answer("m", tally, "")
 		if err != nil {
 			t.Fatal(err)
@@ -51,10 +46,11 @@ func TestResidentsSeeNoSmallChannel(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, channel := range page.ByChannel {
-			hidden := c.hidden[channel.Channel]
-			if channel.Withheld != hidden || (string(channel.Participating) == "null") != hidden ||
-				(string(channel.Oppose) == "null") != c.residents {
-				t.Errorf("for residents %v: %+v", c.residents, channel)
+			isSmall := hidden[channel.Channel]
+			isTurnoutRight := (string(channel.Participating) == "null") == (isSmall && forResidents)
+			isChoiceRight := (string(channel.Oppose) == "null") == (isSmall || forResidents)
+			if channel.Withheld != isSmall || !isTurnoutRight || !isChoiceRight {
+				t.Errorf("for residents %v: %+v", forResidents, channel)
 			}
 		}
 		if len(page.ByChannel) != 3 || len(page.ByProof) != 2 || page.ByProof[0].Withheld {

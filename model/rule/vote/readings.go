@@ -21,8 +21,8 @@ func FollowMajority(t Totals, silent Count) (Totals, bool) {
 	return t, true
 }
 
-// LeastShown is the minimum number of participants for showing a breakdown, such as one building's totals, to
-// residents. With fewer, neighbours could infer each other's choice.
+// LeastShown is the minimum number of participants for showing a breakdown, such as one building's totals. With
+// fewer, neighbours or staff could infer a home's choice.
 const LeastShown = 5
 
 // Shown returns which subtotals of a vote, such as those of buildings, may be shown without revealing how individuals

@@ -265,10 +265,10 @@ func countItems(tx *gorm.DB, m *model.Motion) ([]Item, error) {
 	return counts, nil
 }
 
-// Withheld reports for each building and stairwell of the tally whether its counts are hidden from residents to protect
-// ballot secrecy. Small groups are hidden, and so are groups that would reveal them by subtraction. Buildings are
-// checked against the total and stairwells against their building; the stairwells of a hidden building are hidden too.
-// A tally's only building is never hidden, because it equals the total.
+// Withheld reports for each building and stairwell of the tally whether it is hidden to protect ballot secrecy: staff
+// then see no choices, and residents no counts at all. Small groups are hidden, and so are groups that would reveal
+// them by subtraction. Buildings are checked against the total and stairwells against their building; the stairwells of
+// a hidden building are hidden too. A tally's only building is never hidden, because it equals the total.
 func (t *Tally) Withheld() (buildings, units []bool) {
 	buildings, units = partsToHide(totalsOf(t.Buildings)), make([]bool, len(t.Units))
 	hidden := map[string]bool{}
@@ -288,7 +288,7 @@ func (t *Tally) Withheld() (buildings, units []bool) {
 	return buildings, units
 }
 
-// WithheldChannels reports for each voting channel of the tally whether its counts are hidden from residents.
+// WithheldChannels reports for each voting channel of the tally whether it is hidden, as in Withheld.
 func (t *Tally) WithheldChannels() []bool {
 	totals := make([]vote.Totals, 0, len(t.Channels))
 	for _, c := range t.Channels {

@@ -12,8 +12,6 @@ const props = defineProps<{ motion: Schema['StaffMotionBody']; tally: Tally }>()
 const CHANNELS = { online: '手机', paper: reword(props.motion, props.motion.paper_check === 'double' ? '纸质票，两人核对' : '纸质票'), proxy: '代理人' }
 if (props.tally.phone_answers?.counted) CHANNELS.paper += `和“${ACCEPTED}”`
 const heads = (c: Count | null) => (c ? count(c.heads) : '')
-const total = (pick: 'agree' | 'oppose' | 'abstain' | 'invalid') =>
-  count((props.tally.by_channel ?? []).reduce((sum, c) => sum + (c[pick]?.heads ?? 0), 0))
 </script>
 
 <template>
@@ -26,15 +24,21 @@ const total = (pick: 'agree' | 'oppose' | 'abstain' | 'invalid') =>
           <thead><tr><td /><th class="n">同意</th><th class="n">不同意</th><th class="n">弃权</th><th class="n">无效</th><th class="n">参与面积（㎡）</th></tr></thead>
           <tbody>
             <tr v-for="c in tally.by_channel" :key="c.channel">
-              <td>{{ CHANNELS[c.channel] }}</td><td class="n">{{ heads(c.agree) }}</td><td class="n">{{ heads(c.oppose) }}</td>
-              <td class="n">{{ heads(c.abstain) }}</td><td class="n">{{ heads(c.invalid) }}</td><td class="n">{{ c.participating && votersArea(c.participating) }}</td>
+              <td>{{ CHANNELS[c.channel] }}</td>
+              <td v-if="c.withheld" class="n soft" colspan="4">{{ heads(c.participating) }} 户参与，不显示选择</td>
+              <template v-else>
+                <td class="n">{{ heads(c.agree) }}</td><td class="n">{{ heads(c.oppose) }}</td>
+                <td class="n">{{ heads(c.abstain) }}</td><td class="n">{{ heads(c.invalid) }}</td>
+              </template>
+              <td class="n">{{ c.participating && votersArea(c.participating) }}</td>
             </tr>
             <tr class="sum">
-              <td>合计</td><td class="n">{{ total('agree') }}</td><td class="n">{{ total('oppose') }}</td><td class="n">{{ total('abstain') }}</td>
-              <td class="n">{{ total('invalid') }}</td><td class="n">{{ votersArea(tally.participating) }}</td>
+              <td>合计</td><td class="n">{{ heads(tally.agree) }}</td><td class="n">{{ heads(tally.oppose) }}</td><td class="n">{{ heads(tally.abstain) }}</td>
+              <td class="n">{{ heads(tally.invalid) }}</td><td class="n">{{ votersArea(tally.participating) }}</td>
             </tr>
           </tbody>
         </table>
+        <p v-if="tally.by_channel?.some((c) => c.withheld)" class="hint">参与不足 5 户的，以及会使其选择可以推算出来的，只计入合计。</p>
       </section>
     </div>
     <div class="stack"><ResultFiles :motion="motion" /></div>

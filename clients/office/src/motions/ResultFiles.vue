@@ -41,10 +41,14 @@ const file = useAction((name: 'annex' | 'doors' | 'result.xlsx' | 'evidence.zip'
 const FILES = [
   ['doors', '参与情况表', '已附在结果公示后，按楼栋张贴；可单独补印'],
   ['annex', '公告附件', '全文、分项统计和说明，盖章后备查'],
-  ['result.xlsx', '计票明细', '含各楼栋、单元的选择，不得张贴'],
-  ['evidence.zip', '核验材料', '可重新计票；可能凭面积认出住户，不得公开'],
+  ['result.xlsx', '计票明细', '含 5 户以上参与的楼栋、单元的选择，不得张贴'],
+  ['evidence.zip', '核验材料', '可重新计票；可能凭面积和时间认出住户，不得公开'],
 ] as const
-const offered = FILES.filter(([name]) => name !== 'doors' || props.motion.door_list)
+const hasEvidence = session.member!.rights.includes('evidence.export')
+const offered = FILES.filter(([name]) => {
+  if (name === 'doors') return props.motion.door_list
+  return name !== 'evidence.zip' || hasEvidence
+})
 </script>
 
 <template>
@@ -61,6 +65,7 @@ const offered = FILES.filter(([name]) => name !== 'doors' || props.motion.door_l
       </li>
     </ul>
     <p v-if="!motion.door_list" class="hint">本次不公布参与情况表：发布时未选用。</p>
+    <p v-if="!hasEvidence" class="hint">核验材料可能认出住户的选择，由街道下载存档。</p>
     <ActionNote :refused="file.refused.value" />
   </section>
   <ServiceFiles v-if="motion.allowed.includes('export_result')" :motion="motion" />

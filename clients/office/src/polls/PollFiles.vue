@@ -17,7 +17,9 @@ const files = [
   { name: '核验材料.zip', isPrivate: true, load: () => api.GET('/api/v1/staff/motions/{id}/evidence.zip', request) },
   { name: '送达情况表.pdf', isPrivate: true, load: () => loadServiceList(path.id) },
   { name: '送达记录.json', load: () => api.GET('/api/v1/staff/motions/{id}/service-record.json', request) },
-].slice(props.motion.door_list ? 0 : 1)
+]
+  .slice(props.motion.door_list ? 0 : 1)
+  .filter(({ name }) => name !== '核验材料.zip' || props.motion.allowed.includes('export_evidence'))
 </script>
 
 <template>
