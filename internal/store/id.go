@@ -4,6 +4,7 @@ import (
 	"crypto/rand"
 	"encoding/base32"
 	"encoding/binary"
+	"strings"
 	"time"
 )
 
@@ -30,3 +31,15 @@ func TimeOfID(id string) time.Time {
 
 // IDLength is how many characters an id has.
 const IDLength = 26
+
+// idTimeLength is the number of leading characters of an id that hold its creation time.
+const idTimeLength = 10
+
+// WithoutTime returns an id with zeros in place of its creation time. The random rest still identifies the row. A
+// string that is not an id is returned unchanged.
+func WithoutTime(id string) string {
+	if len(id) != IDLength {
+		return id
+	}
+	return strings.Repeat("0", idTimeLength) + id[idTimeLength:]
+}

@@ -148,7 +148,7 @@ func (s *Service) Find(db *gorm.DB, f Filter) ([]*Doubt, error) {
 	}
 	all := slices.DeleteFunc(slices.Concat(stored, derived), func(d *Doubt) bool { return !f.matches(d) })
 	slices.SortFunc(all, func(a, b *Doubt) int { // "open" also sorts first alphabetically.
-		return cmp.Or(cmp.Compare(a.Status, b.Status), a.RaisedAt.Compare(b.RaisedAt), cmp.Compare(a.ID, b.ID))
+		return cmp.Or(cmp.Compare(a.Status, b.Status), a.shownRaisedAt().Compare(b.shownRaisedAt()), cmp.Compare(a.ID, b.ID))
 	})
 	return all, nil
 }

@@ -80,13 +80,23 @@ func (d *Doubt) listShownPapers(toOwner bool) []model.About {
 	return papers
 }
 
+// shownRaisedAt returns the time at which the doubt arose, as it is shown and sorted. A ballot may be in doubt from the
+// moment it was cast, so only the day is given, unless an owner denied it.
+func (d *Doubt) shownRaisedAt() time.Time {
+	if d.RaisedAt.IsZero() || d.Latest().Kind != model.ActBallot || d.Cause == model.DoubtDenied {
+		return d.RaisedAt
+	}
+	return model.HideTimeOfDay(d.RaisedAt)
+}
+
 func (s *Service) newEntry(db *gorm.DB, d *Doubt, papers []model.About) (EnteredAct, error) {
 	a := d.Latest()
 	e := EnteredAct{ID: d.ID, Act: a.Kind, PropertyID: a.PropertyID, Label: d.Label(),
 		Title: roster.MaskNumbersIn(a.Title), Accepted: a.IsAccepted,
 
 		MotionID: a.MotionID, VoterID: a.VoterID, PlanID: a.PlanID, Amount: a.Amount, SignedOn: a.Day,
-		SharesPaper: a.SharesPaper, Status: d.Status, RaisedAt: d.RaisedAt, DecidedAt: d.DecidedAt, ByInvolved: d.ByInvolved}
+		SharesPaper: a.SharesPaper, Status: d.Status, RaisedAt: d.shownRaisedAt(), DecidedAt: d.DecidedAt,
+		ByInvolved: d.ByInvolved}
 	var err error
 	if e.Reason, err = s.Vault.Decrypt(answerField, d.Answer); err != nil {
 		return e, fmt.Errorf("decrypt doubt %s: %w", d.ID, err)

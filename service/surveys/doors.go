@@ -56,6 +56,9 @@ func (s *Service) Doors(ctx context.Context, caller model.Caller, v *model.Surve
 	doors, total, err := s.readDoors(ctx, caller, v, q)
 	for i, d := range doors {
 		doors[i].OwnAcceptance = d.Channel == model.SurveyAccepted && d.EnteredBy == caller.ID
+		if v.MotionID != "" && d.AnsweredAt != nil { // The answers came with a ballot.
+			doors[i].AnsweredAt = new(model.HideTimeOfDay(*d.AnsweredAt))
+		}
 	}
 	return doors, total, err
 }

@@ -40,6 +40,9 @@ func (s *Service) Response(ctx context.Context, caller model.Caller, v *model.Su
 		return nil, fault.ErrNotFound
 	}
 	a := &HouseholdAnswer{SurveyResponse: rows[0], ScanIDs: []string{}}
+	if v.MotionID != "" { // The answers came with a ballot.
+		a.AnsweredAt = model.HideTimeOfDay(a.AnsweredAt)
+	}
 	scans, err := files.List(db, FilesOf(a.ID))
 	if err != nil {
 		return nil, err

@@ -29,7 +29,7 @@ type Row struct {
 	Relation    model.Relation `json:"relation" enum:"owner,tenant,family"`
 	Phone       string         `json:"phone" doc:"the phone number on which to call the applicant; may be empty"`
 	ListedNames []string       `json:"listed_names" doc:"the names of the home's owners; for a poll, of those on its roll"`
-	AnsweredAt  time.Time      `json:"answered_at"`
+	AnsweredAt  time.Time      `json:"answered_at" doc:"when the resident answered; for a poll, the start of that day"`
 	DecidedAt   *time.Time     `json:"decided_at,omitempty"`
 	Overridden  bool           `json:"overridden,omitempty" doc:"true if the answer was accepted and staff later retracted or overwrote it"`
 
@@ -94,6 +94,9 @@ func (s *Service) newRow(a *answer, c *applicant) (row Row, err error) {
 	row = Row{ID: a.ID, Subject: a.subject(), Title: a.Title, EstateID: a.EstateID, Estate: a.Estate,
 		PropertyID: a.PropertyID, Label: a.Label, BindingID: a.BindingID, Name: c.Name, Relation: c.Request.Relation,
 		Phone: c.Phone, ListedNames: c.ListedNames, AnsweredAt: a.AnsweredAt, DecidedAt: a.DecidedAt, Group: "ticked"}
+	if a.MotionID != "" {
+		row.AnsweredAt = model.HideTimeOfDay(a.AnsweredAt)
+	}
 	if a.State == model.AnswerAccepted {
 		row.Overridden = a.IsOverridden
 		row.Relation = a.Relation

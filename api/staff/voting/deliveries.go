@@ -30,7 +30,7 @@ type deliveredBody struct {
 	ID     string            `json:"id"`
 	Way    model.DeliveryWay `json:"way" enum:"@delivery_way"`
 	Proven bool              `json:"proven"`
-	At     time.Time         `json:"at"`
+	At     time.Time         `json:"at" doc:"when the delivery was recorded; for an opening on the phone, the start of its day, as in served_at"`
 	Staff  *api.StaffName    `json:"staff,omitempty" doc:"the staff member who delivered the ballot; omitted if the resident's phone reported the delivery"`
 
 	ServedAt       time.Time        `json:"served_at" doc:"when the ballot was delivered; the end of the day of delivery if it was recorded on a later day"`

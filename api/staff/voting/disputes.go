@@ -36,8 +36,8 @@ type disputeBody struct {
 	Reason     string              `json:"reason"`
 	Status     model.DisputeStatus `json:"status" enum:"@dispute_status"`
 	SettledBy  model.Settlement    `json:"settled_by,omitempty" enum:"@settlement"`
-	OpenedAt   time.Time           `json:"opened_at"`
-	EndedAt    *time.Time          `json:"ended_at,omitempty"`
+	OpenedAt   time.Time           `json:"opened_at" doc:"the start of the day on which the dispute was opened"`
+	EndedAt    *time.Time          `json:"ended_at,omitempty" doc:"the start of the day on which the dispute ended"`
 }
 
 func (h *handlers) listDisputes(ctx context.Context, in *MotionPath) (*api.Body[api.List[disputeBody]], error) {

@@ -15,7 +15,7 @@ type householdBody struct {
 	Service    voterServiceBody `json:"service"`
 	PropertyID string           `json:"property_id" doc:"the id of the voter's first home"`
 	Sold       bool             `json:"sold,omitempty" doc:"true if the home property_id has been sold, so that its present owners are not the voter"`
-	Remark     string           `json:"note_masked,omitempty" doc:"the remark on the home property_id, with the numbers in it masked"`
+	Remark     string           `json:"note_masked,omitempty" doc:"the remark on the home property_id, with the names and numbers in it masked"`
 	Last       *doors.Contact   `json:"last_contact,omitempty"`
 	Next       doors.Action     `json:"next" enum:"@household_action"`
 }

@@ -115,7 +115,7 @@ type numberedBody struct {
 	Properties []propertyBody `json:"properties" doc:"the voter's homes; empty for a voter who was removed from the roll"`
 	Version    int            `json:"version"`
 	Channel    vote.Channel   `json:"channel" enum:"online,paper,proxy"`
-	CastAt     time.Time      `json:"cast_at"`
+	CastAt     time.Time      `json:"cast_at" doc:"the start of the day on which the ballot was cast"`
 	Current    bool           `json:"current" doc:"true if this version of the ballot is the one that counts"`
 }
 

@@ -101,7 +101,7 @@ type voterServiceBody struct {
 	State          vote.ServiceState `json:"state" enum:"@service_state"`
 	Way            vote.ServiceWay   `json:"way,omitempty" enum:"@service_way"`
 	DeliveryID     string            `json:"delivery_id,omitempty"`
-	At             *time.Time        `json:"at,omitempty" doc:"the time of the delivery; omitted if the voter's own ballot is the proof of service"`
+	At             *time.Time        `json:"at,omitempty" doc:"the time of the delivery, or the start of the day of an opening on the phone; omitted if the voter's own ballot is the proof of service"`
 	RecordedLate   bool              `json:"recorded_late" doc:"true if the voter was served in time, but the delivery was recorded after voting closed"`
 	Late           bool              `json:"late" doc:"true if the voter is unserved because the ballot was delivered only after voting closed"`
 	Returned       bool              `json:"returned" doc:"true if a letter to the voter was returned and the voter has not taken part"`

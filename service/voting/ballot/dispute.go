@@ -230,12 +230,12 @@ type DisputeView struct {
 	Properties []model.RollProperty
 }
 
-// DisputesOf lists the disputes between co-owners about their ballots (共有人异议) in a motion, the oldest first.
+// DisputesOf lists the disputes between co-owners about their ballots (共有人异议) in a motion, the oldest day
+// first. A dispute begins and ends with a ballot version, so the list has days instead of times.
 func (s *Service) DisputesOf(ctx context.Context, motionID string) ([]DisputeView, error) {
 	db := s.DB.Read(ctx)
 	var rows []model.Dispute
-	if err := db.Raw("SELECT * FROM disputes WHERE motion_id = ? ORDER BY opened_at, id",
-		motionID).Scan(&rows).Error; err != nil {
+	if err := db.Raw("SELECT * FROM disputes WHERE motion_id = ?", motionID).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("list the disputes of motion %s: %w", motionID, err)
 	}
 	voters := make([]model.RollVoter, 0, len(rows))
@@ -252,8 +252,16 @@ func (s *Service) DisputesOf(ctx context.Context, motionID string) ([]DisputeVie
 		if err != nil {
 			return nil, fmt.Errorf("read dispute %s: %w", d.ID, err)
 		}
+		d.ID = store.WithoutTime(d.ID)
+		d.OpenedAt = model.HideTimeOfDay(d.OpenedAt)
+		if d.EndedAt != nil {
+			d.EndedAt = new(model.HideTimeOfDay(*d.EndedAt))
+		}
 		out = append(out, DisputeView{Dispute: d, Reason: reason, Properties: properties[d.VoterID]})
 	}
+	slices.SortFunc(out, func(a, b DisputeView) int {
+		return cmp.Or(a.OpenedAt.Compare(b.OpenedAt), cmp.Compare(a.VoterID, b.VoterID), cmp.Compare(a.Version, b.Version))
+	})
 	return out, nil
 }
 
@@ -263,9 +271,18 @@ func (s *Service) HasDispute(ctx context.Context, motionID, id string) error {
 	return err
 }
 
+// readDispute returns one of a motion's disputes. The id may lack its time, as in DisputesOf.
 func readDispute(tx *gorm.DB, id, motionID string) (*model.Dispute, error) {
-	return store.One[model.Dispute](tx, "dispute "+id, "SELECT * FROM disputes WHERE id = ? AND motion_id = ?", id,
-		motionID)
+	var rows []model.Dispute
+	if err := tx.Raw("SELECT * FROM disputes WHERE motion_id = ?", motionID).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read dispute %s: %w", id, err)
+	}
+	for i, d := range rows {
+		if d.ID == id || store.WithoutTime(d.ID) == id {
+			return &rows[i], nil
+		}
+	}
+	return nil, fault.ErrNotFound
 }
 
 func endDispute(tx *gorm.DB, motionID, voterID string, version int, status model.DisputeStatus,

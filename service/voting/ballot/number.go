@@ -18,7 +18,7 @@ type NumberedBallot struct {
 	VoterID string
 	Version int
 	Channel vote.Channel
-	CastAt  time.Time
+	CastAt  time.Time            // The start of the day.
 	Current bool                 // True if this version is the one that counts.
 	Homes   []model.RollProperty `gorm:"-"`
 }
@@ -26,7 +26,7 @@ type NumberedBallot struct {
 const ballotsByNumber = `SELECT b.voter_id, b.version, b.channel, b.cast_at,
 COALESCE(v.current_version = b.version, 0) AS ` + "`current`" + ` FROM ballots b
 LEFT JOIN roll_voters v ON v.motion_id = b.motion_id AND v.id = b.voter_id
-WHERE b.motion_id = ? AND b.digest LIKE ? ORDER BY b.cast_at`
+WHERE b.motion_id = ? AND b.digest LIKE ? ORDER BY v.position, b.version`
 
 // FindByNumber returns the ballot versions with a receipt number (回执号), ignoring case, spaces and hyphens. Two versions
 // may share a number.
@@ -41,6 +41,7 @@ func (s *Service) FindByNumber(ctx context.Context, motionID, number string) ([]
 		return nil, fmt.Errorf("find a receipt number in motion %s: %w", motionID, err)
 	}
 	for i := range found {
+		found[i].CastAt = model.HideTimeOfDay(found[i].CastAt)
 		var err error
 		if found[i].Homes, err = roll.HomesOf(db, motionID, found[i].VoterID); err != nil {
 			return nil, err

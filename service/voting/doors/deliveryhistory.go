@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"gorm.io/gorm"
@@ -34,6 +35,7 @@ type Delivery struct {
 }
 
 func (s *Service) revealDelivery(db *gorm.DB, row model.Delivery) (*Delivery, error) {
+	hideOpeningTime(&row)
 	d := &Delivery{Delivery: row}
 	var errNumber, errReason error
 	d.TrackingNumber, errNumber = s.Vault.Decrypt(trackingNumber, row.TrackingNumber)
@@ -56,9 +58,18 @@ func readDeliveries(db *gorm.DB, motionID string, voterIDs ...string) (rows []mo
 	return rows, nil
 }
 
+// findDelivery returns one of a voter's deliveries. The id may lack its time, as that of an opening does for staff.
 func findDelivery(db *gorm.DB, motionID, voterID, id string) (*model.Delivery, error) {
-	return store.One[model.Delivery](db, "delivery "+id,
-		"SELECT * FROM deliveries WHERE id = ? AND motion_id = ? AND voter_id = ?", id, motionID, voterID)
+	rows, err := readDeliveries(db, motionID, voterID)
+	if err != nil {
+		return nil, err
+	}
+	for i, d := range rows {
+		if d.ID == id || store.WithoutTime(d.ID) == id {
+			return &rows[i], nil
+		}
+	}
+	return nil, fault.ErrNotFound
 }
 
 // FindDeliveryFiles returns the key for looking up the photos attached to one record of delivering a ballot to a voter
@@ -93,6 +104,7 @@ func (s *Service) ListDeliveries(ctx context.Context, motionID, voterID string) 
 		}
 		all = append(all, d)
 	}
+	slices.SortStableFunc(all, func(a, b *Delivery) int { return a.At.Compare(b.At) })
 	return all, nil
 }
 

@@ -33,7 +33,7 @@ type Contact struct {
 	Call     model.CallOutcome `json:"call,omitempty" enum:"@call_outcome"`
 	SMS      sms.State         `json:"sms,omitempty" enum:"@sms_state"`
 	Visit    model.VisitResult `json:"visit,omitempty" enum:"@visit"`
-	At       time.Time         `json:"at"`
+	At       time.Time         `json:"at" doc:"the time of the contact; for an opening on the phone, the start of its day"`
 }
 
 // ListHouseholds returns those of a published vote's voters that the caller may see, in door-to-door order, each with
@@ -151,6 +151,7 @@ WHERE motion_id = ? AND withdrawn_at IS NULL AND way <> 'announced' ORDER BY at,
 		if h == nil {
 			continue
 		}
+		hideOpeningTime(&d)
 		h.noteContact(Contact{Delivery: d.Way, At: d.ServedAt()})
 		if d.Way != model.Opened && d.Way != model.Message {
 			h.notePaper(d.ServedAt())

@@ -10,6 +10,7 @@ import (
 
 	"gongdi/internal/store"
 	"gongdi/model"
+	"gongdi/model/rule/vote"
 	"gongdi/service/registry"
 	"gongdi/service/support/endings"
 	"gongdi/service/support/figurelog"
@@ -56,6 +57,23 @@ func (s *Service) RecordOpened(ctx context.Context, m *model.Motion, mine []ball
 		return nil
 	}
 	return err
+}
+
+// hideOpeningTime prepares a delivery for staff. If it records an opening on the phone, only its day remains.
+func hideOpeningTime(d *model.Delivery) {
+	if d.Way == model.Opened {
+		d.ID = store.WithoutTime(d.ID)
+		d.At = model.HideTimeOfDay(d.At)
+	}
+}
+
+// hideOpeningTime prepares a voter's status for staff. If an opening on the phone served the ballot, only its day
+// remains.
+func (v *VoterService) hideOpeningTime() {
+	if v.Way == vote.ByOpening && v.At != nil {
+		v.DeliveryID = store.WithoutTime(v.DeliveryID)
+		v.At = new(model.HideTimeOfDay(*v.At))
+	}
 }
 
 const (

@@ -40,8 +40,8 @@ type VoterService struct {
 	Way        vote.ServiceWay   `json:"way,omitempty"`
 	DeliveryID string            `json:"delivery,omitempty"`
 	// At is the time at which the ballot was delivered to the voter, or announced in a public notice (未送达公告) instead.
-	// It is nil if neither happened in time, or if the proof of delivery is that the voter has handed in a ballot. The
-	// time of voting is in the evidence bundle instead.
+	// It is nil if neither happened in time, or if the proof of delivery is that the voter has handed in a ballot. Of
+	// an opening on the phone, staff get only the day.
 	At           *time.Time `json:"at,omitempty"`
 	RecordedLate bool       `json:"recorded_late,omitempty"` // Delivered in time, but recorded after the close.
 	// Late is true if the ballot was first delivered or publicly announced after voting closed. That counts as not
@@ -111,6 +111,9 @@ func (s *Service) ServiceStates(ctx context.Context, caller model.Caller, m *mod
 	}
 	if buildings != nil {
 		t.Voters = slices.DeleteFunc(t.Voters, func(v *VoterService) bool { return !slices.Contains(buildings, v.Building) })
+	}
+	for _, v := range t.Voters {
+		v.hideOpeningTime()
 	}
 	t.ServiceSummary = summarizeService(t.Voters)
 	return t, err

@@ -3,7 +3,7 @@ import { onMounted, ref } from 'vue'
 import { api, want } from '../api/client'
 import ScanView from '../papers/ScanView.vue'
 import { mayDecideAnswers } from '../waiting/answers'
-import { fullDayAndTime } from '../words'
+import { fullDay, fullDayAndTime } from '../words'
 import DoubtDecision from './DoubtDecision.vue'
 import type { Doubt } from './doubts'
 
@@ -44,7 +44,7 @@ function loadScan(file_id: string): Promise<unknown> {
     </p>
     <div class="findings">
       <p v-if="doubt.raised_at">
-        <span class="soft">{{ fullDayAndTime(doubt.raised_at) }}</span>
+        <span class="soft">{{ fullDay(doubt.raised_at) }}</span>
         {{ doubt.cause !== 'denied' ? '列入待核实' : doubt.name ? doubt.name + '当面否认' : '业主提出否认' }}
       </p>
       <p v-if="doubt.words">业主说明：“{{ doubt.words }}”</p>

@@ -4,7 +4,7 @@ import { useAction } from '../api/action'
 import { api, want } from '../api/client'
 import ActionNote from '../parts/ActionNote.vue'
 import ModalDialog from '../parts/ModalDialog.vue'
-import { fullDayAndTime } from '../words'
+import { fullDay } from '../words'
 
 // Whether the ballot of a receipt number (回执号) is stored and still stands; never what it says.
 const props = defineProps<{ id: string }>()
@@ -30,8 +30,8 @@ const find = useAction(async () => {
       <label>回执号<input v-model="typed" required maxlength="20" autocomplete="off" /></label>
       <p class="hint">请先向来电人核对门牌。查询结果不显示投票内容。</p>
       <div role="status">
-        <p v-for="ballot in found" :key="ballot.homes + ballot.at" class="told" :class="{ ok: ballot.current }">
-          <b>{{ ballot.homes }}</b> {{ fullDayAndTime(ballot.at) }} 提交，{{
+        <p v-for="(ballot, i) in found" :key="i" class="told" :class="{ ok: ballot.current }">
+          <b>{{ ballot.homes }}</b> {{ fullDay(ballot.at) }} 提交，{{
             ballot.current ? '是该户现行的一票' : '已不是该户现行的一票'
           }}。
         </p>

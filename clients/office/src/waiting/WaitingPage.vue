@@ -6,7 +6,7 @@ import { useQuery } from '../api/query'
 import LineIcon from '../parts/LineIcon.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
-import { count, dayAndTime } from '../words'
+import { count, day, dayAndTime } from '../words'
 import AnswerCells from './AnswerCells.vue'
 import { countHomes } from './answers'
 import WaitingList from './WaitingList.vue'
@@ -64,7 +64,7 @@ const extent = computed((): string => {
         <tbody>
           <tr v-for="answer in answers" :key="answer.id">
             <AnswerCells :answer="answer" />
-            <td class="soft" data-label="作答">{{ dayAndTime(answer.answered_at) }}</td>
+            <td class="soft" data-label="作答">{{ day(answer.answered_at) }}</td>
             <td class="soft" data-label="计入">
               {{ dayAndTime(answer.decided_at!) }}
               <span v-if="answer.overridden" class="tag wait">后来撤回或改录</span>
