@@ -146,13 +146,14 @@ func (h *handlers) showNotice(ctx context.Context, in *struct {
 	if err != nil {
 		return nil, err
 	}
+	n = n.Masked()
 	title, err := h.Voting.MarkNoticeTitle(ctx, n)
 	if err != nil {
 		return nil, err
 	}
 	return api.Answer(noticeBody{
-		ID: n.ID, Kind: n.Kind, Title: roster.MaskNumbersIn(title), HTML: roster.MaskNumbersIn(n.HTML),
-		Audience: n.AudienceLabel, Published: n.PublishedAt, Reference: roster.MaskNumbersIn(n.Reference),
+		ID: n.ID, Kind: n.Kind, Title: title, HTML: n.HTML,
+		Audience: n.AudienceLabel, Published: n.PublishedAt, Reference: n.Reference,
 		Issuer: n.Issuer, From: n.HappensFrom, Until: n.HappeningEnd(),
 		BeginsOn: n.BeginsOn, EndsOn: n.EndsOn, At: *at,
 	}), nil

@@ -69,7 +69,7 @@ func (h *handlers) addNotices(ctx context.Context, r homeReader, body *homeBody)
 }
 
 // addPostedNotices adds to the home screen the titles of the current notices for homes whose binding (绑定) the resident
-// has requested but staff have not approved. ID numbers in the titles are masked.
+// has requested but staff have not approved.
 func (h *handlers) addPostedNotices(ctx context.Context, r homeReader, body *homeBody) error {
 	posted, _, err := h.Notices.ListCurrent(ctx, r.Walls, mostCurrentNotices)
 	if err != nil {
@@ -80,17 +80,17 @@ func (h *handlers) addPostedNotices(ctx context.Context, r homeReader, body *hom
 		return err
 	}
 	for _, n := range posted {
-		n.Title = roster.MaskNumbersIn(n.Title)
 		body.PostedNotices = append(body.PostedNotices, newCurrentNotice(&n))
 	}
 	return nil
 }
 
 func newCurrentNotice(n *model.Notice) currentNotice {
-	return currentNotice{ID: n.ID, Title: n.Title, Issuer: n.Issuer, PublishedAt: *n.PublishedAt,
+	return currentNotice{ID: n.ID, Title: roster.MaskNumbersIn(n.Title), Issuer: n.Issuer, PublishedAt: *n.PublishedAt,
 		From: n.HappensFrom, Until: n.HappeningEnd()}
 }
 
 func newNoticeTask(n *model.Notice) taskBody {
-	return taskBody{Type: "notice", ID: n.ID, Do: "read", Title: n.Title, Urgent: n.Urgent, EndsAt: findEndOfDay(n.EndsOn)}
+	return taskBody{Type: "notice", ID: n.ID, Do: "read", Title: roster.MaskNumbersIn(n.Title), Urgent: n.Urgent,
+		EndsAt: findEndOfDay(n.EndsOn)}
 }

@@ -29,7 +29,7 @@ func (h *handlers) listMeetings(ctx context.Context,
 		return nil, err
 	}
 	return api.Answer(api.ListOf(rows, total,
-		func(m model.Meeting) noticebody.MeetingBody { return noticebody.Meeting(&m, h.Notices.Now()) })), nil
+		func(m model.Meeting) noticebody.MeetingBody { return noticebody.Meeting(m.Masked(), h.Notices.Now()) })), nil
 }
 
 type shownMeeting struct {
@@ -39,7 +39,7 @@ type shownMeeting struct {
 }
 
 func (h *handlers) shownMeeting(ctx context.Context, m *model.Meeting) (*api.Body[shownMeeting], error) {
-	body := shownMeeting{MeetingBody: noticebody.Meeting(m, h.Notices.Now())}
+	body := shownMeeting{MeetingBody: noticebody.Meeting(m.Masked(), h.Notices.Now())}
 	var err error
 	if body.Came, err = h.Notices.AttendanceCount(ctx, m.ID); err != nil {
 		return nil, err

@@ -63,7 +63,7 @@ func (h *handlers) listNotices(ctx context.Context, in *struct {
 		return nil, err
 	}
 	return api.Answer(api.ListOf(rows, total,
-		func(n model.Notice) noticebody.NoticeBody { return noticebody.Notice(&n, h.Notices.Now()) })), nil
+		func(n model.Notice) noticebody.NoticeBody { return noticebody.Notice(n.Masked(), h.Notices.Now()) })), nil
 }
 
 type shownNotice struct {
@@ -82,10 +82,14 @@ func (h *handlers) showNotice(ctx context.Context, n *model.Notice, in *struct {
 	ID string `path:"id"`
 }) (*api.Body[shownNotice], error) {
 	caller := api.Caller(ctx)
+	n = n.Masked()
 	body := shownNotice{NoticeBody: noticebody.Notice(n, h.Notices.Now())}
 	versions, err := h.Notices.Versions(ctx, in.ID)
 	if err != nil {
 		return nil, err
+	}
+	for i := range versions {
+		versions[i] = *versions[i].Masked()
 	}
 	body.Versions = noticebody.Versions(versions)
 	if body.Title, err = h.Voting.MarkNoticeTitle(ctx, n); err != nil {

@@ -6,6 +6,7 @@ import (
 
 	"gongdi/api"
 	"gongdi/model"
+	"gongdi/model/rule/roster"
 )
 
 // ownObjection is the resident's own objection (异议) to a publicity notice, listed beside their cases.
@@ -22,8 +23,8 @@ type ownObjection struct {
 func (h *handlers) listOwnObjections(ctx context.Context) (bodies []ownObjection, _ error) {
 	all, err := h.Notices.ListOwnObjections(ctx, api.Caller(ctx).ID)
 	for _, o := range all {
-		bodies = append(bodies, ownObjection{ID: o.ID, NoticeID: o.NoticeID, Title: o.Title, Text: o.Said,
-			Status: o.Status, Overdue: h.Notices.IsUnansweredLate(o.Objection), At: o.At})
+		bodies = append(bodies, ownObjection{ID: o.ID, NoticeID: o.NoticeID, Title: roster.MaskNumbersIn(o.Title),
+			Text: o.Said, Status: o.Status, Overdue: h.Notices.IsUnansweredLate(o.Objection), At: o.At})
 	}
 	return bodies, err
 }

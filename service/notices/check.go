@@ -43,7 +43,7 @@ func refuseBlanks(title, body string) error {
 func CheckText(title, body string) ([]Warning, error) {
 	var out []Warning
 	if text := title + "\n" + body; roster.MaskNumbersIn(text) != text {
-		out = append(out, Warning{"id_number", "文中有完整的身份证号码，请删去。公开页面和打印件会遮住号码，但已绑定的居民仍能看到全文"})
+		out = append(out, Warning{"id_number", "文中有完整的身份证号码，请删去。居民的手机和张贴的打印件上会遮住号码，附件和图片里的不会"})
 	}
 	missing, err := document.MissingWarning("标题或正文", title+body)
 	if err != nil {

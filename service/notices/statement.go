@@ -54,9 +54,9 @@ func (s *Service) Statement(ctx context.Context, caller model.Caller, n *model.N
 		return err
 	}
 	p := document.PublicityStatement{
-		Title: n.Title, Audience: n.AudienceLabel, Days: n.PublicityDays, BeginsOn: n.BeginsOn, EndsOn: n.EndsOn,
-		Provisional: n.EndsProvisional,
-		Homes:       reach.Homes, Read: reach.Read, Confirmed: reach.Confirmed, InPerson: reach.Told,
+		Title: n.Masked().Title, Audience: n.AudienceLabel, Days: n.PublicityDays, BeginsOn: n.BeginsOn,
+		EndsOn: n.EndsOn, Provisional: n.EndsProvisional,
+		Homes: reach.Homes, Read: reach.Read, Confirmed: reach.Confirmed, InPerson: reach.Told,
 	}
 	if p.From, err = identity.Maker(s.DB.Read(ctx), s.Vault, caller.ID, s.Now()); err != nil {
 		return err

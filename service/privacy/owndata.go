@@ -302,6 +302,9 @@ func (s *Service) decryptFields(row map[string]any, sealed map[string]vault.Fiel
 			row[name] = at.In(quantity.Shanghai)
 		}
 	}
+	if title, ok := row["notice"].(string); ok {
+		row["notice"] = roster.MaskNumbersIn(title)
+	}
 	for _, name := range slices.Sorted(maps.Keys(sealed)) {
 		text, ok := row[name].(string)
 		if !ok {
