@@ -8,7 +8,6 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	rule "gongdi/model/rule/roster"
 )
 
 // Change is one entry of a home's change history. Personal data is masked in Before and After, but not in Reason.
@@ -68,6 +67,6 @@ func (s *Service) readState(sealed string) (State, error) {
 	}
 	return State{
 		Area: h.Area, AreaSource: h.AreaSource, Floor: h.Floor, Use: h.Use, Incomplete: h.Incomplete,
-		Owners: maskOwners(h.Owners), Occupancy: h.Occupancy, Note: rule.MaskRemark(h.Note),
+		Owners: maskOwners(h.Owners), Occupancy: h.Occupancy, Note: h.MaskedRemark(),
 	}, nil
 }

@@ -282,7 +282,7 @@ func (s *Service) readSheet(db *gorm.DB, caller model.Caller, id string) (HomeRe
 		return HomeRecord{}, err
 	}
 	return HomeRecord{Property: p, CertificateMasked: rule.MaskCertificate(h.Certificate), Owners: maskOwners(h.Owners),
-		NoteMasked: rule.MaskRemark(h.Note), SparePhonesMasked: h.MaskedSparePhones()}, nil
+		NoteMasked: h.MaskedRemark(), SparePhonesMasked: h.MaskedSparePhones()}, nil
 }
 
 func maskOwners(people []Person) []Owner {

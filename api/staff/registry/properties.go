@@ -125,12 +125,12 @@ func (h *handlers) listHomes(ctx context.Context, in *struct {
 		return nil, err
 	}
 	ids := make([]string, len(homes))
-	remarks := map[string]string{}
 	for i, home := range homes {
 		ids[i] = home.ID
-		if remarks[home.ID], err = h.Registry.MaskedRemark(&home.Property.Property); err != nil {
-			return nil, err
-		}
+	}
+	remarks, err := registry.ReadMaskedRemarks(h.Registry.DB.Read(ctx), h.Registry.Vault, ids)
+	if err != nil {
+		return nil, err
 	}
 	hints, err := h.Registry.OpenHintsOf(ctx, ids...)
 	if err != nil {

@@ -31,6 +31,36 @@ func TestARemarksNumbersAreMasked(t *testing.T) {
 	}
 }
 
+// The remarks are invented and model-labelled.
+func TestARemarksNamesAreMasked(t *testing.T) {
+	for remark, want := range map[string]string{
+		"女儿李试梅住":             "女儿李*梅住",
+		"租户：吴试明 19900000001": "租户：吴*明 199****0001",
+		"张三（李四代）":            "张*（李*代）",
+		"已卖给欧阳试兰，未过户":        "已卖给欧阳**，未过户",
+		"赵试甲已故，由其子赵乙继承":      "赵*甲已故，由其子赵*继承",
+		"联系人周试兰、孙试文":         "联系人周*兰、孙*文",
+		"钥匙在房试兰那里":           "钥匙在房*兰那里",
+		"实际居住人阿依·买买提电话不详":    "实际居住人阿****提电话不详",
+		"原业主王试兰2020年去世":      "原业主王*兰2020年去世",
+		"房试兰的儿子陈试强常年在外，找王阿姨": "房*兰的儿子陈*强常年在外，找王阿姨",
+	} {
+		shown := MaskRemark(remark, "房试兰")
+		if shown != want {
+			t.Errorf("%s is shown as %s, want %s", remark, shown, want)
+		}
+		if got, unresolved := UnmaskRemark(shown+"；已核", remark, "房试兰"); got != remark+"；已核" || unresolved != "" {
+			t.Errorf("%s is saved as %s, unresolved %q", remark, got, unresolved)
+		}
+	}
+	for remark := range strings.FieldsSeq("常年在外 白天不在家，周末在 高龄独居，高血压 安置房 毛坯 孙子住 钱已交 女儿住 党员 已故，于2020年过户 " +
+		"张先生代管 李某 卫生间漏水 单位自管房 门面房，文具店 尚未办证 曾经出租 老人行动不便，需上门 人在江苏") {
+		if got := MaskRemark(remark); got != remark {
+			t.Errorf("%s is shown as %s", remark, got)
+		}
+	}
+}
+
 func TestARemarksDatesDoorsAndAreasStayReadable(t *testing.T) {
 	for _, remark := range []string{"2023年5月1日去世", "2023-05-01 10:30", "2019.3.15-2023.12.31", "20230501过户",
 		"２０２３／０５／０１", "2019-2023出租", "住12-2-1101", "1-1-101 1-1-102", "101、102、103", "1101 1102打通",

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 	"unicode"
-	"unicode/utf8"
 )
 
 // OwnerCellLead is the prefix for the text of an owners' cell (产权人) that an import copies into the home's remark,
@@ -21,49 +20,32 @@ type secret struct {
 	isContact  bool // a name or a phone number
 }
 
-// findSecrets returns the pieces of a home's remark (备注) that must be masked, in order of position. These are numbers,
-// such as phone and ID numbers, and some Chinese personal names. Names are looked for only after the first 产权人栏：
-// (OwnerCellLead), with which an import introduces text that it copied from the spreadsheet's column of owners.
-func findSecrets(remark string) []secret {
-	found := findNumbers([]rune(remark))
-	_, cell, isCopied := strings.Cut(remark, OwnerCellLead)
-	if !isCopied {
-		return found
-	}
-	from := len(remark) - len(cell)
-	if end := strings.IndexAny(cell, "；。"); end >= 0 {
-		cell = cell[:end]
-	}
-	for _, name := range ReadNames(cell, 0).Names {
-		name = withoutHints(name)
-		at := strings.Index(remark[from:], name)
-		if at < 0 || !personsName.MatchString(name) {
-			continue
+// findSecrets returns the pieces of a home's remark (备注) that must be masked, in order of position: numbers, such as
+// phone and ID numbers, and personal names.
+func findSecrets(remark string, owners []string) (found []secret) {
+	all := append(findNumbers([]rune(remark)), findNames(remark, owners)...)
+	slices.SortStableFunc(all, func(a, b secret) int { return a.start - b.start })
+	for _, s := range all {
+		if len(found) == 0 || s.start >= found[len(found)-1].end {
+			found = append(found, s)
 		}
-		start := utf8.RuneCountInString(remark[:from+at])
-		end := start + utf8.RuneCountInString(name)
-		found = append(found, secret{start: start, end: end, mask: MaskName(Person, name), isContact: true})
-		from += at + len(name)
 	}
-	slices.SortFunc(found, func(a, b secret) int { return a.start - b.start })
 	return found
 }
 
-// MaskRemark masks the phone, document and account numbers in a home's remark (备注). It also masks the Chinese names of
-// owners and tenants that it finds in text that an import copied from the spreadsheet's column of owners (see
-// OwnerCellLead). Other names, such as 李四 in 张三（李四代）, stay readable. So do figures that it recognises as dates, door
-// numbers, areas or sums.
-func MaskRemark(remark string) string {
-	if !strings.ContainsFunc(remark, unicode.IsDigit) && !strings.Contains(remark, OwnerCellLead) {
-		return remark
+// MaskRemark masks the phone, document and account numbers in a home's remark (备注), the names of its owners, and the
+// other personal names that it recognises (see findNames). Dates, door numbers, areas and sums stay readable.
+func MaskRemark(remark string, owners ...string) string {
+	if remark == "" {
+		return ""
 	}
-	return maskSecrets(remark, findSecrets(remark))
+	return maskSecrets(remark, findSecrets(remark, owners))
 }
 
 // MaskRemarkDocuments masks the document and account numbers in a remark. Names stay readable, as do the numbers that
 // it recognises as phone numbers.
 func MaskRemarkDocuments(remark string) string {
-	return maskSecrets(remark, slices.DeleteFunc(findSecrets(remark), func(s secret) bool { return s.isContact }))
+	return maskSecrets(remark, slices.DeleteFunc(findNumbers([]rune(remark)), func(s secret) bool { return s.isContact }))
 }
 
 func maskSecrets(remark string, secrets []secret) string {
@@ -84,14 +66,14 @@ const anyMask = `\p{Nd}*[*＊]{2,}\p{Nd}*X?|\p{Nd}+[*＊]\p{Nd}{4,}|\p{Han}[*＊
 // UnmaskRemark restores the hidden numbers and names in a home's remark that a clerk edited in masked form, such as
 // 138****1234. It takes the original of each mask from the stored remark. If it finds an altered mask, or cannot tell
 // what a mask stands for, it returns that mask as unresolved.
-func UnmaskRemark(edited, stored string) (remark, unresolved string) {
-	if edited == MaskRemark(stored) {
+func UnmaskRemark(edited, stored string, owners ...string) (remark, unresolved string) {
+	if edited == MaskRemark(stored, owners...) {
 		return stored, ""
 	}
 	text := []rune(stored)
 	originals := map[string][]string{}
 	var patterns []string
-	for _, s := range findSecrets(stored) {
+	for _, s := range findSecrets(stored, owners) {
 		originals[s.mask] = append(originals[s.mask], string(text[s.start:s.end]))
 		if !strings.ContainsFunc(s.mask, unicode.IsDigit) {
 			patterns = append(patterns, regexp.QuoteMeta(s.mask))

@@ -105,8 +105,8 @@ func (s *Service) addList(db *gorm.DB, a *applicant, file *RequestDetails) error
 			Deceased: slices.ContainsFunc(members, hasDied), Organisation: o.Kind == model.OwnerOrganisation,
 		})
 	}
-	file.Remark, err = s.MaskedRemark(p)
-	return err
+	file.Remark = home.MaskedRemark()
+	return nil
 }
 
 // LogReading records in the audit log that a clerk has viewed the personal data of a binding request, or of a list of

@@ -4,17 +4,16 @@ import (
 	"slices"
 	"strings"
 
-	rule "gongdi/model/rule/roster"
 	"gongdi/service/registry"
 	"gongdi/service/registry/roster"
 )
 
 // compareRemarks compares a home's stored remark and spare phone numbers with those in an imported owners' list. It
-// returns the differences, with the values masked, although a remark may still show names.
+// returns the differences, with the values masked.
 func compareRemarks(stored, listed registry.HomeState) (found []Difference) {
 	if stored.Note != listed.Note {
 		found = append(found, Difference{Name: remarkName,
-			Stored: rule.MaskRemark(stored.Note), Listed: rule.MaskRemark(listed.Note)})
+			Stored: stored.MaskedRemark(), Listed: listed.MaskedRemark()})
 	}
 	if !slices.Equal(stored.SparePhones, listed.SparePhones) {
 		found = append(found, Difference{Name: "其他电话",

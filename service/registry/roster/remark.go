@@ -12,6 +12,10 @@ var hintCodes = map[rule.HintKind]Code{rule.HintDeath: RemarkDeath, rule.HintSal
 // cell.
 func (t *tableReader) warnOfHints(h *listedHome, besideNames []rule.Hint) {
 	var warned []rule.HintKind
+	var names []string
+	for _, o := range h.row.Owners {
+		names = append(names, o.Name)
+	}
 	inRemark := rule.FindHints(h.row.Note)
 	for _, hint := range slices.Concat(besideNames, inRemark) {
 		if slices.Contains(warned, hint.Kind) {
@@ -23,7 +27,7 @@ func (t *tableReader) warnOfHints(h *listedHome, besideNames []rule.Hint) {
 			column = owner
 		}
 		finding := t.cellFinding(hintCodes[hint.Kind], h, column)
-		finding.Value = rule.MaskRemark(h.row.Note)
+		finding.Value = rule.MaskRemark(h.row.Note, names...)
 		t.addWarning(finding)
 	}
 }
