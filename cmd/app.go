@@ -113,7 +113,20 @@ func (h *app) startServices(ctx context.Context) error {
 	if err := h.seedAreas(ctx, effective); err != nil {
 		return err
 	}
+	if err := h.followRehearsal(ctx); err != nil {
+		return err
+	}
 	return h.warnOfDifferences(ctx)
+}
+
+// followRehearsal rebuilds the services if finishing a killed restore has just made this server a rehearsal (演练), so
+// that no job sends anything before the next reload.
+func (h *app) followRehearsal(ctx context.Context) error {
+	effective, err := h.readEffective(ctx)
+	if err != nil || effective.IsRehearsal() == h.effective.IsRehearsal() {
+		return err
+	}
+	return h.newServices(ctx, effective)
 }
 
 func (h *app) readEffective(ctx context.Context) (config.Settings, error) {

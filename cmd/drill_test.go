@@ -69,7 +69,7 @@ func TestTheRecoverySheetAloneBringsEverythingBack(t *testing.T) {
 	dbtest.SkipUnlessLong(t)
 	root, command := install(t, "development")
 	data, folder := filepath.Join(root, "data"), filepath.Join(root, "other disk")
-	if exit, said := command("a passphrase of tests", "restore", copyWithCheapLock(t, releasedBackup)); exit != 0 {
+	if exit, said := command("a passphrase of tests", "restore", "--replace", copyWithCheapLock(t, releasedBackup)); exit != 0 {
 		t.Fatal(said)
 	}
 	now := time.Now()
@@ -91,10 +91,10 @@ func TestTheRecoverySheetAloneBringsEverythingBack(t *testing.T) {
 		t.Run(engine, func(t *testing.T) {
 			apitest.Check(t, os.RemoveAll(data))
 			t.Setenv("GONGDI_DATABASE", address)
-			if exit, _ := command("R8KD-5MWT-Q2HX-9FCN-J7VA-3PGF", "restore", status.Verified.Path); exit == 0 {
+			if exit, _ := command("R8KD-5MWT-Q2HX-9FCN-J7VA-3PGF", "restore", "--replace", status.Verified.Path); exit == 0 {
 				t.Fatal("a wrong passphrase opens the backup")
 			}
-			if exit, said := command(strings.ToLower(sheetPassphrase), "restore", status.Verified.Path); exit != 0 {
+			if exit, said := command(strings.ToLower(sheetPassphrase), "restore", "--replace", status.Verified.Path); exit != 0 {
 				t.Fatal(said)
 			}
 			restored := openTestApp(t, func() time.Time { return now })

@@ -42,6 +42,8 @@ var refusalWords = []struct {
 	{errNoPassphrase, "备份口令至少 12 个字符，请重新执行并输入。"},
 	{errPassphrasesDiffer, "两次输入的口令不一致，没有备份，请重新执行。"},
 	{errNoBackupNamed, "请写出备份文件的完整路径（不是目录），或加 --from-copy。"},
+	{errNoPurpose, "没有恢复：替换原服务器请加 --replace，演练请加 --rehearse，或在提问时输入 1 或 2。"},
+	{errRehearsal, "本系统是演练，不能更换密钥：上传文件可能与正式系统共用。请先在工作台转为正式使用。"},
 	{errCopyUnset, "请先在配置文件中填写备份副本的位置 GONGDI_BACKUP_COPY。"},
 	{errNoCopy, "备份副本的位置里没有要找的备份，请检查文件名、地址和挂载。"},
 	{errEmptyNewest, "没有恢复：最新的备份里没有房屋，另一套系统的有。请用 --from-copy 文件名 指定。"},

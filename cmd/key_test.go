@@ -91,7 +91,7 @@ func TestAProductionInstallBeginsWithItsKey(t *testing.T) {
 	if err := os.RemoveAll(filepath.Join(folder, "data")); err != nil {
 		t.Fatal(err)
 	}
-	code, said = command(passphrase, "restore", backup)
+	code, said = command(passphrase, "restore", "--replace", backup)
 	if after, err := os.ReadFile(key); code != 0 || err != nil || !bytes.Equal(before, after) {
 		t.Errorf("on an empty machine a backup does not bring its key: %s, %v", said, err)
 	}

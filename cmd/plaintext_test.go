@@ -54,7 +54,7 @@ func TestPlainTextsOf020AreEncryptedWithoutRemainsAndSurviveAKeyRotation(t *test
 		t.Run(engine, func(t *testing.T) {
 			_, command := install(t, "development")
 			t.Setenv("GONGDI_DATABASE", address)
-			if code, said := command(releasePassphrase, "restore", copyWithCheapLock(t, folder+"/backup.age")); code != 0 {
+			if code, said := command(releasePassphrase, "restore", "--replace", copyWithCheapLock(t, folder+"/backup.age")); code != 0 {
 				t.Fatalf("restore: %s", said)
 			}
 			home := storePlainReasons(t, address)
@@ -63,6 +63,7 @@ func TestPlainTextsOf020AreEncryptedWithoutRemainsAndSurviveAKeyRotation(t *test
 			web := httptest.NewServer(h.API.Handler())
 			defer web.Close()
 			client := &apitest.App{Server: h.Server, T: t, URL: web.URL}
+			logInAgain(client, recorded)
 			clerk := recorded.Tokens["street"]
 			path := "/api/v1/staff/properties/" + home
 			client.Post(clerk, path+"/reveal", map[string]any{"reason": plainReasons[2]}).Want(200) // a new audit line

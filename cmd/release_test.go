@@ -128,6 +128,7 @@ func checkReleasedBackup(t *testing.T, folder, name, passphrase string) {
 			web := httptest.NewServer(h.API.Handler())
 			defer web.Close()
 			client := &apitest.App{Server: h.Server, T: t, URL: web.URL}
+			logInAgain(client, recorded)
 			for _, a := range recorded.Answers {
 				if removedFromAPI.has(a.Path + " ") {
 					continue
@@ -159,6 +160,18 @@ func checkReleasedBackup(t *testing.T, folder, name, passphrase string) {
 			saveSignedRecords(t, client, recorded, data)
 			checkSignedRecords(t, command, folder, data)
 		})
+	}
+}
+
+// logInAgain replaces the recorded tokens of staff, whose sessions a restore ends.
+func logInAgain(h *apitest.App, recorded recording) {
+	h.T.Helper()
+	for who, username := range map[string]string{"street": "demo-street", "checker": "checker", "admin": "demo-admin"} {
+		if token := recorded.Tokens[who]; token != "" {
+			h.Get(token, sessionPath).Want(http.StatusUnauthorized)
+			login := map[string]any{"username": username, "password": "Gong-Di-2026"}
+			recorded.Tokens[who] = h.Post("", sessionPath, login).Want(http.StatusOK).Text("token")
+		}
 	}
 }
 
@@ -223,13 +236,13 @@ func restoreReleasedBackup(t *testing.T, command commandRunner, folder, name, pa
 	path := filepath.Join(place, filepath.Base(name))
 	apitest.Check(t, os.WriteFile(path, readFixture(t, folder, name), 0o600))
 	if name == incrementalBackup {
-		if code, _ := command(passphrase, "restore", path); code == 0 {
+		if code, _ := command(passphrase, "restore", "--replace", path); code == 0 {
 			t.Fatal("it restores without its folder, so it is not incremental")
 		}
 		pool := os.DirFS(filepath.Join(folder, filepath.Dir(name), backup.PoolFolder))
 		apitest.Check(t, os.CopyFS(filepath.Join(place, backup.PoolFolder), pool))
 	}
-	if code, said := command(passphrase, "restore", path); code != 0 {
+	if code, said := command(passphrase, "restore", "--replace", path); code != 0 {
 		t.Fatalf("restore: %s", said)
 	}
 }

@@ -23,7 +23,7 @@ type restoreCommand struct {
 	FromCopy            bool   `help:"Read it from GONGDI_BACKUP_COPY, by its name; without a name, its owner's newest."`
 	AllowMissingUploads bool   `help:"Restore an incremental backup although some of its uploads are lost."`
 	Replace             bool   `xor:"purpose" help:"This replaces the server: take over its places of backups, and keep its database if that has survived."`
-	Rehearse            bool   `xor:"purpose" help:"This is a rehearsal: leave the server's backups alone. So is a restore that gets no answer."`
+	Rehearse            bool   `xor:"purpose" help:"This is a rehearsal: the restored server sends nothing, removes nothing, and leaves the real one's backups alone."`
 
 	pipe  io.ReadCloser     // the open backup, if From is not a regular file
 	saved map[string]string // the settings in the backup
@@ -41,7 +41,8 @@ func (restoreCommand) Help() string {
 		"or with --replace this installation's own, which is then kept. A " +
 		"backup of one engine restores into the other. An incremental backup needs the folder " + backup.PoolFolder +
 		" beside it. The passphrase comes on standard input. It says what the backup holds, and asks whether this " +
-		"replaces the server or rehearses.\n\nExample:\n  " +
+		"replaces the server or rehearses; without an answer it restores nothing. Staff must log in again." +
+		"\n\nExample:\n  " +
 		"GONGDI_DATABASE=sqlite:new/gongdi.db gongdi restore --replace gongdi-2026-11-24.age < passphrase.txt"
 }
 
@@ -113,7 +114,7 @@ func (c restoreCommand) Run(s *environment) error {
 // lists the settings that differ from the backup's.
 //
 // Only this step records that this server replaces the one that wrote the backup. So a restore into an empty database
-// that is killed earlier counts as a rehearsal (演练), and this server leaves the other one's backups alone.
+// that is killed earlier counts as a rehearsal (演练), which sends nothing and leaves the backups alone.
 func (c restoreCommand) finish(s *environment, settings config.Settings, out *printer,
 	record func(*backup.Service) error) (err error) {
 	keys, err := vault.Open(settings.DataKeyFile, false)
@@ -142,8 +143,8 @@ func (c restoreCommand) finish(s *environment, settings config.Settings, out *pr
 // backup folder and backup copy.
 func (c restoreCommand) resumeBackups(ctx context.Context, backups *backup.Service, out *printer) error {
 	if !c.Replace {
-		out.printLine("这是演练：本机不改动原服务器的备份。以后要正式使用，请管理员在“系统状态”中点“接管”。")
-		out.printLine("演练的系统启动后，同样会向居民发微信提醒和短信，请先断开它的外网。")
+		out.printLine("这是演练：本机不发微信提醒、短信和群消息，不删除到期的数据和上传文件，不改动原服务器的备份。")
+		out.printLine("以后要正式使用，请管理员在工作台顶部点“转为正式使用”。")
 		return backups.ResumeAfterRestore(ctx)
 	}
 	out.printLine("本机已替换原服务器，请不要再启动原服务器。")

@@ -57,7 +57,7 @@ func TestAnUpgradedInstallationWritesOneFileUntilItSwitches(t *testing.T) {
 	}
 	root, command := install(t, "development")
 	t.Setenv("GONGDI_BACKUP_COPY", "file:"+filepath.Join(root, "second"))
-	if exit, said := command("a passphrase of tests", "restore", copyWithCheapLock(t, releasedBackup)); exit != 0 {
+	if exit, said := command("a passphrase of tests", "restore", "--replace", copyWithCheapLock(t, releasedBackup)); exit != 0 {
 		t.Fatal(said)
 	}
 	now, folder := time.Now(), filepath.Join(root, "nightly")
@@ -86,7 +86,7 @@ func TestAnUpgradedInstallationWritesOneFileUntilItSwitches(t *testing.T) {
 	} {
 		installMigrated(t)
 		t.Setenv("GONGDI_BACKUP_COPY", "file:"+filepath.Join(root, "second"))
-		exit, said := command(strings.ReplaceAll(sheetPassphrase, "-", ""), append([]string{"restore"}, c.args...)...)
+		exit, said := command(strings.ReplaceAll(sheetPassphrase, "-", ""), append([]string{"restore", "--replace"}, c.args...)...)
 		if (exit == 0) != c.ok || c.ok && strings.Contains(said, "不在文件夹里") == c.complete {
 			t.Errorf("%v: exit %d, %s", c.args, exit, said)
 		}

@@ -3,6 +3,7 @@ package cmd
 import (
 	"bufio"
 	"context"
+	"errors"
 	"time"
 )
 
@@ -13,8 +14,10 @@ const (
 	pipePatience     = 2 * time.Second
 )
 
+var errNoPurpose = errors.New("give --replace or --rehearse, or answer the question")
+
 // askWhetherReplacing asks the user whether the restore replaces the old server or is a rehearsal (演练), and reports
-// whether it replaces. No answer means a rehearsal.
+// whether it replaces. Without an answer it returns errNoPurpose.
 func askWhetherReplacing(ctx context.Context, in *bufio.Reader, out *printer, onTerminal bool) (bool, error) {
 	patience := pipePatience
 	if onTerminal {
@@ -22,9 +25,9 @@ func askWhetherReplacing(ctx context.Context, in *bufio.Reader, out *printer, on
 	}
 	out.printLine("这次恢复是替换原服务器，还是演练？")
 	out.printLine("  1 替换（--replace）：原服务器不再使用，它的备份目录和备份副本由本机接着写入")
-	out.printLine("  2 演练（--rehearse）：原服务器的备份保持原样")
+	out.printLine("  2 演练（--rehearse）：本机不发消息和短信，不删除文件，原服务器的备份保持原样")
 	for range 3 {
-		out.printLine("请输入 1 或 2 并回车，按 Ctrl+C 放弃；%d 秒内不回答，按演练恢复。", patience/time.Second)
+		out.printLine("请输入 1 或 2 并回车，按 Ctrl+C 放弃；%d 秒内不回答，不恢复。", patience/time.Second)
 		line := awaitLine(ctx, in, patience)
 		if ctx.Err() != nil {
 			return false, ctx.Err()
@@ -39,6 +42,5 @@ func askWhetherReplacing(ctx context.Context, in *bufio.Reader, out *printer, on
 			break
 		}
 	}
-	out.printLine("没有收到 1 或 2，按演练恢复。")
-	return false, nil
+	return false, errNoPurpose
 }

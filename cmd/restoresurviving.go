@@ -45,6 +45,19 @@ func (c restoreCommand) keepDatabase(s *environment, passphrase string, settings
 			audit.ObjectWords(f.AboutType), f.AboutID)
 	}
 	return c.finish(s, settings, out, func(backups *backup.Service) error {
+		if err := finishKilledRestore(s, backups.DB, settings, out); err != nil {
+			return err
+		}
 		return backups.RecordRecovery(s, filepath.Base(c.From), got)
 	})
+}
+
+// finishKilledRestore does the follow-up work of an earlier restore that was killed after it had filled the database.
+// If that work were left to the next start, it would make this server a rehearsal.
+func finishKilledRestore(s *environment, db *store.DB, settings config.Settings, out *printer) error {
+	backedUpAt, err := store.ReadRestoreMark(s, db)
+	if err != nil || backedUpAt.IsZero() {
+		return err
+	}
+	return holdRestoredVotes(s, settings, out)
 }

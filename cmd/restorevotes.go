@@ -16,6 +16,7 @@ import (
 	"gongdi/service/evidence"
 	"gongdi/service/support/audit"
 	"gongdi/service/support/identity"
+	"gongdi/service/support/settings"
 	"gongdi/service/support/sms"
 	"gongdi/service/voting"
 	"gongdi/service/voting/motion"
@@ -94,11 +95,12 @@ func holdRestoredVotes(s *environment, settings config.Settings, out *printer) (
 
 // finishRestore does the follow-up work of restoring a backup, if the database is marked as just restored. It puts the
 // unfinished votes, except practice votes, on hold (暂缓封存), so that their results are not made final automatically, and
-// returns those votes. It also cancels pending bulk SMS and writes the audit entry.
+// returns those votes. It also cancels pending bulk SMS, ends the staff's sessions and writes the audit entry. It marks
+// the server as a rehearsal (演练); the last step of a restore with --replace removes that mark.
 //
 // Killing the restore cannot skip this work. The database is marked in the transaction that restores its rows, and a
 // server calls finishRestore at every start, before it serves the application.
-func finishRestore(ctx context.Context, votes *voting.Service, settings config.Settings) ([]*model.Motion, error) {
+func finishRestore(ctx context.Context, votes *voting.Service, given config.Settings) ([]*model.Motion, error) {
 	backedUpAt, err := store.ReadRestoreMark(ctx, votes.DB)
 	if err != nil || backedUpAt.IsZero() {
 		return nil, err
@@ -107,7 +109,7 @@ func finishRestore(ctx context.Context, votes *voting.Service, settings config.S
 	if err != nil {
 		return nil, err
 	}
-	county, _, err := config.ParseDivision(settings.County, 6)
+	county, _, err := config.ParseDivision(given.County, 6)
 	if err != nil {
 		return nil, err
 	}
@@ -121,6 +123,12 @@ func finishRestore(ctx context.Context, votes *voting.Service, settings config.S
 			return err
 		}
 		if err := (&sms.Service{DB: votes.DB, Clock: votes.Clock}).CancelRestored(tx, backedUpAt); err != nil {
+			return err
+		}
+		if err := identity.EndStaffSessions(tx); err != nil {
+			return err
+		}
+		if err := settings.SetRehearsal(tx, votes.Vault, true); err != nil {
 			return err
 		}
 		return votes.Audit.Record(ctx, tx, audit.Entry{Actor: identity.Console, Right: model.ManageSystem,

@@ -29,7 +29,7 @@ func TestVotesOfARestoredBackupWaitForTheStreet(t *testing.T) {
 				t.Setenv("GONGDI_DATABASE", address)
 				t.Setenv("GONGDI_RATE_LIMIT", "0")
 				said := restoreOnceUnused(t, address, func() (int, string) {
-					return command("a passphrase of tests", "restore", copyWithCheapLock(t, filepath.Join(folder, "backup.age")))
+					return command("a passphrase of tests", "restore", "--replace", copyWithCheapLock(t, filepath.Join(folder, "backup.age")))
 				})
 				h := openTestApp(t, func() time.Time { return time.Now().AddDate(1, 0, 0) }) // all votes have ended
 				apitest.Check(t, h.Voting.StartHeartbeat(t.Context()))

@@ -10,6 +10,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
 	"gongdi/service/support/backup"
+	"gongdi/service/support/settings"
 )
 
 type rotateCommand struct {
@@ -41,6 +42,9 @@ func (c rotateCommand) Run(s *environment) (err error) {
 	if err != nil {
 		return err
 	}
+	if err := refuseInRehearsal(s, db, keys); err != nil {
+		return err
+	}
 	r := rotation{db: db, folder: folder, keys: keys, out: &printer{to: s.out}}
 	if err := r.rotateKey(s, c); err != nil {
 		return err
@@ -50,6 +54,18 @@ func (c rotateCommand) Run(s *environment) (err error) {
 		slog.WarnContext(s, "the key is changed, but no backup was requested", "error", err)
 	}
 	return r.out.err
+}
+
+var errRehearsal = errors.New("this server is a rehearsal, and may share its uploads with the real one")
+
+// refuseInRehearsal returns errRehearsal on a rehearsal (演练). The real server could not read uploads that a rehearsal
+// had encrypted with a new key.
+func refuseInRehearsal(ctx context.Context, db *store.DB, keys *vault.Vault) error {
+	stored, err := settings.Load(ctx, db, keys)
+	if err == nil && stored[settings.Rehearsal] != "" {
+		return errRehearsal
+	}
+	return err
 }
 
 type rotation struct {

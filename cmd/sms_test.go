@@ -41,7 +41,7 @@ func TestARestoreEmptiesTheSMSQueue(t *testing.T) {
 		t.Run(engine, func(t *testing.T) {
 			install(t, "development")
 			t.Setenv("GONGDI_DATABASE", address)
-			if code, said := command(sheetPassphrase, "restore", archive); code != 0 {
+			if code, said := command(sheetPassphrase, "restore", "--replace", archive); code != 0 {
 				t.Fatal(said)
 			}
 			got, err := sms.FindRun(openTestApp(t, time.Now).db.Read(t.Context()), run.ID)

@@ -22,24 +22,25 @@ import (
 	"gongdi/service/system"
 )
 
-func TestARestoreWithoutAnAnswerIsARehearsal(t *testing.T) {
+func TestARestoreNeedsAnAnswer(t *testing.T) {
 	for _, c := range []struct {
 		name, typed          string
 		onTerminal, replaces bool
+		err                  error
 	}{
-		{"an open, silent pipe", "", false, false},
-		{"a silent terminal", "", true, false},
-		{"a script's answer", "replace\r\n", false, true},
-		{"a note below the passphrase", "yes\n1\n", false, false},
-		{"a person is asked again", "\ny\n１\n", true, true},
-		{"a person rehearses", "2\n", true, false},
+		{"an open, silent pipe", "", false, false, errNoPurpose},
+		{"a silent terminal", "", true, false, errNoPurpose},
+		{"a script's answer", "replace\r\n", false, true, nil},
+		{"a note below the passphrase", "yes\n1\n", false, false, errNoPurpose},
+		{"a person is asked again", "\ny\n１\n", true, true, nil},
+		{"a person rehearses", "2\n", true, false, nil},
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			silent, open := io.Pipe()
 			defer open.Close()
 			in := bufio.NewReader(io.MultiReader(strings.NewReader(c.typed), silent))
 			got, err := askWhetherReplacing(t.Context(), in, &printer{to: io.Discard}, c.onTerminal)
-			if got != c.replaces || err != nil {
+			if got != c.replaces || !errors.Is(err, c.err) {
 				t.Errorf("%s: replaces %t, %v", c.name, got, err)
 			}
 		})
@@ -56,7 +57,7 @@ func TestARestoreWithoutAnAnswerIsARehearsal(t *testing.T) {
 func openReleased(t *testing.T, second string) (h *app, backUp func() string) {
 	root, command := install(t, "development")
 	t.Setenv("GONGDI_BACKUP_COPY", second)
-	if exit, said := command(releasePassphrase, "restore", copyWithCheapLock(t, "testdata/releases/7d6a9f1/backup.age")); exit != 0 {
+	if exit, said := command(releasePassphrase, "restore", "--replace", copyWithCheapLock(t, "testdata/releases/7d6a9f1/backup.age")); exit != 0 {
 		t.Fatal(said)
 	}
 	now := time.Now().Add(-time.Hour)
@@ -113,7 +114,8 @@ func TestANewSetupAfterALossDoesNotPassForTheBackup(t *testing.T) {
 	}
 	holds := fmt.Sprintf("房屋 %d 套，表决 %d 项，投票记录 %d 条", countRows(t, first.db, "properties WHERE retired_at IS NULL"),
 		countRows(t, first.db, "motions"), countRows(t, first.db, "ballots"))
-	restore(0, holds)
+	restore(1, "没有恢复")
+	restore(0, holds, "--rehearse")
 	wantAlarm(openTestApp(t, time.Now), "按演练恢复")
 	wantAlarm(first, "")
 

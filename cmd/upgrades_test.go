@@ -29,7 +29,7 @@ func TestDataUpgradesRunOnceAndAgainAfterARestoreThatNeedsThem(t *testing.T) {
 	dbtest.SkipUnlessLong(t)
 	restoreAndStart := func(path string) (h *app, backUp func() string) {
 		root, command := install(t, "development")
-		if code, said := command(releasePassphrase, "restore", path); code != 0 {
+		if code, said := command(releasePassphrase, "restore", "--replace", path); code != 0 {
 			t.Fatal(said)
 		}
 		return openTestApp(t, time.Now), func() string {

@@ -127,7 +127,9 @@ type Settings struct {
 	given    map[string]string // the raw values from the environment and the settings file
 	exported map[string]string // the values that Export returns
 	restored map[string]string // the settings that came with a restored backup
-	repeated []string          // names that the file sets more than once
+
+	isRehearsal bool
+	repeated    []string // names that the file sets more than once
 }
 
 // Wechat holds the settings of the WeChat mini-program.

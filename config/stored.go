@@ -57,9 +57,13 @@ func (s Settings) WithStored(stored map[string]string) Settings {
 		s.Wechat.chosenTemplate = stored[settings.MessageTemplate]
 	}
 	s.restored = settings.FindRestored(stored)
+	s.isRehearsal = stored[settings.Rehearsal] != ""
 	s.keepLongerRetention()
 	return s
 }
+
+// IsRehearsal reports whether this server was restored as a rehearsal (演练) and has not been made the real one.
+func (s Settings) IsRehearsal() bool { return s.isRehearsal }
 
 // MiniProgramReleased reports whether there is a mini-program that residents can open.
 func (s Settings) MiniProgramReleased() bool { return s.Wechat.AppID != "" && !s.Wechat.unreleased }

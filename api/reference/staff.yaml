@@ -854,6 +854,7 @@ staff_tasks:
       - {id: put-staff-system-backup-settings, summary: 设置备份文件夹和口令}
       - {id: post-staff-system-backup-takeover, summary: 接管另一套系统使用的备份位置}
       - {id: post-staff-system-accepted-loss, summary: 确认备份报告的文件丢失}
+      - {id: delete-staff-system-rehearsal, summary: 把演练的系统转为正式使用}
       - {id: delete-staff-system-restored-settings, summary: 恢复备份后，确认沿用本机的设置}
   - name: 微信和短信接入
     description: 小程序、消息模板、手机自检和短信

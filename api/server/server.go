@@ -19,7 +19,6 @@ import (
 	"gongdi/internal/capacity"
 	"gongdi/internal/fault"
 	"gongdi/internal/files"
-	"gongdi/internal/robot"
 	provider "gongdi/internal/sms"
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
@@ -103,6 +102,8 @@ type Server struct {
 	DB   *store.DB
 	keys *vault.Vault
 	now  func() time.Time
+
+	isRehearsal bool
 }
 
 // New creates a server with all its services and routes. The database must already be migrated. Each group of services
@@ -115,7 +116,7 @@ func New(ctx context.Context, o Options) (*Server, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := &Server{DB: o.DB, keys: o.Vault, now: o.Now}
+	s := &Server{DB: o.DB, keys: o.Vault, now: o.Now, isRehearsal: o.Settings.IsRehearsal()}
 	s.Audit = &audit.Log{DB: o.DB, Vault: o.Vault, Now: o.Now}
 	if o.Settings.DataKeyFile != "" {
 		s.Audit.AnchorFile = o.Settings.DataKeyFile + ".audit"
@@ -126,7 +127,8 @@ func New(ctx context.Context, o Options) (*Server, error) {
 	s.Endings = &endings.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Clock: o.Now,
 		OtherThan: identity.CheckDifferentPerson}
 	s.Corrections = &corrections.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Clock: o.Now}
-	s.SMS = &sms.Service{DB: o.DB, Vault: o.Vault, Clock: o.Now, Client: o.SMS, AnyHour: o.Settings.SMSAnyHour}
+	s.SMS = &sms.Service{DB: o.DB, Vault: o.Vault, Clock: o.Now, Client: o.SMS, AnyHour: o.Settings.SMSAnyHour,
+		IsMuted: s.isRehearsal}
 	s.System = &system.Service{} // The routes keep this pointer; AddSystem fills it in.
 	s.addRegistry(o)
 	s.addVoting(o, key)
@@ -192,6 +194,7 @@ func (s *Server) addRegistry(o Options) {
 		RequireTOTP: o.Settings.StaffTOTP == config.TOTPRequired, SecondAdmin: o.Settings.StaffSecondAdmin,
 		RetentionDays: o.Settings.RetentionDays, PasswordDays: o.Settings.StaffPasswordDays,
 	}
+	s.Identity.IsRehearsal = s.isRehearsal
 	s.Identity.DataHandler = o.Settings.Site.DataHandler
 	s.Identity.Official = identity.OfficialAccount{OAuth: o.OAuth, AppID: o.Settings.Web.AppID,
 		WithUnionID: o.Settings.Web.UnionID || o.Settings.Wechat.AppID != ""}
@@ -272,7 +275,7 @@ func (s *Server) addNotices(o Options) error {
 // addCases creates the complaint service and the working-day calendar for the deadlines of cases and notices.
 func (s *Server) addCases(o Options) {
 	s.Complaints = &complaints.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Files: s.Files, Clock: o.Now,
-		Robot: robot.Robot{Webhook: o.Settings.AlarmWebhook, Secret: o.Settings.AlarmSecret}}
+		Robot: newRobot(o.Settings)}
 	s.Complaints.DangerReported = s.Surveys.FollowReport
 	s.Surveys.FindReports = s.Complaints.FindReports
 	s.Calendar = &calendar.Service{DB: o.DB, Audit: s.Audit, Changed: []calendar.Recompute{s.Notices.Recompute,
@@ -439,13 +442,12 @@ func (s *Server) RunClockJobs(ctx context.Context) {
 	worker := store.NewID()
 	beside.Go(func() {
 		runEvery(ctx, time.Second, jobsByName{
-			"push messages": s.Messages.Push,
-			"exports":       func(ctx context.Context) error { return s.Jobs.RunQueued(ctx, worker) },
+			"exports": func(ctx context.Context) error { return s.Jobs.RunQueued(ctx, worker) },
 		})
 	})
-	beside.Go(func() {
-		runEvery(ctx, 2*time.Second, jobsByName{"send SMS": s.SMS.SendDue, "moderate content": s.Safety.RunDue})
-	})
+	if !s.isRehearsal {
+		beside.Go(func() { s.sendAndRemove(ctx) })
+	}
 	beside.Go(func() { s.watchSystem(ctx) })
 	beside.Go(func() { s.watchWrites(ctx) })
 	beside.Go(func() { s.checkpointAudit(ctx) })
@@ -466,24 +468,37 @@ func (s *Server) RunClockJobs(ctx context.Context) {
 		"end practice":    s.Practice.UnbindEnded,
 		"end terms":       s.Representations.EndExpired,
 		"cases":           s.Complaints.HandleDue,
-		"send dangers":    s.Complaints.SendUnaccepted,
 		"tell audiences":  s.Notices.Deliver,
 		"tell of surveys": s.Surveys.Deliver,
 		"tend sessions":   s.Identity.MaintainSessions,
 		"forget answers":  s.deleteIdempotencyKeys,
 		"end waiting":     s.Waiting.EndOverdue,
 		"forget tries":    s.Bindings.ForgetTries,
-		"erase":           s.Privacy.Erase,
-		"SMS receipts":    s.SMS.PullReceipts,
-		"erase SMS":       s.SMS.EraseNumbers,
 		"keep the day":    s.Reporting.SaveDailySnapshots,
-		"sweep uploads":   s.Files.RemoveUnused,
 		"forget dry runs": s.Imports.ForgetDryRuns,
 		"finish moves":    func(ctx context.Context) error { return s.Registry.FinishMoves(ctx, events.RowsOfEstate) },
 		"expire exports":  s.Jobs.Expire,
 		"expire checks":   s.PhoneChecks.DeleteExpired,
 		"forget events":   s.Safety.DeleteOldEvents,
 		"measure storage": func(context.Context) error { _, err := s.freeStorage(); return err },
+	})
+}
+
+// sendAndRemove runs the jobs that send something to the outside, or remove expired data or uploads, until ctx ends. A
+// rehearsal (演练) runs none of them: it has the real server's residents, and may share its bucket.
+func (s *Server) sendAndRemove(ctx context.Context) {
+	var beside sync.WaitGroup
+	defer beside.Wait()
+	beside.Go(func() { runEvery(ctx, time.Second, jobsByName{"push messages": s.Messages.Push}) })
+	beside.Go(func() {
+		runEvery(ctx, 2*time.Second, jobsByName{"send SMS": s.SMS.SendDue, "moderate content": s.Safety.RunDue})
+	})
+	runEvery(ctx, 10*time.Second, jobsByName{
+		"send dangers":  s.Complaints.SendUnaccepted,
+		"SMS receipts":  s.SMS.PullReceipts,
+		"erase":         s.Privacy.Erase,
+		"erase SMS":     s.SMS.EraseNumbers,
+		"sweep uploads": s.Files.RemoveUnused,
 	})
 }
 

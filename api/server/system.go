@@ -7,6 +7,7 @@ import (
 
 	"gongdi/api"
 	"gongdi/clients"
+	"gongdi/config"
 	"gongdi/internal/files"
 	"gongdi/internal/robot"
 	"gongdi/model"
@@ -46,7 +47,7 @@ func (s *Server) AddSystem(o Options, host system.Host) {
 		Templates:     o.Platform,
 		DailyLineAt:   o.Settings.AlarmDaily,
 		StaffNetworks: o.Settings.StaffNetworks, TrustsProxy: len(o.Settings.TrustedProxies) > 0,
-		County: s.County, Robot: robot.Robot{Webhook: o.Settings.AlarmWebhook, Secret: o.Settings.AlarmSecret},
+		County: s.County, Robot: newRobot(o.Settings),
 		Backups: &backup.Service{
 			Source: backup.Source{DB: o.DB, Files: o.Files, KeyFile: o.Settings.DataKeyFile, Now: o.Now,
 				Settings: o.Settings.Export()},
@@ -55,6 +56,10 @@ func (s *Server) AddSystem(o Options, host system.Host) {
 			Copy:        o.Settings.BackupCopy, CopyKeys: files.Keys{Access: access, Secret: secret},
 		},
 	}
+}
+
+func newRobot(s config.Settings) robot.Robot {
+	return robot.Robot{Webhook: s.AlarmWebhook, Secret: s.AlarmSecret, IsMuted: s.IsRehearsal()}
 }
 
 // RunBackups makes the backups that fall due, until ctx ends. Every replica may do it.

@@ -26,6 +26,7 @@ const maxTextBytes = 2048
 type Robot struct {
 	Webhook string // the robot's URL, which contains its secret key
 	Secret  string // DingTalk's signing secret (加签); optional
+	IsMuted bool   // true on a rehearsal (演练), which sends nothing
 }
 
 var client = &http.Client{Timeout: 10 * time.Second,
@@ -38,6 +39,9 @@ var adviceByCode = map[int]string{
 // Send posts a text message to the group chat. Its errors are in Chinese, for the administrator, and never contain the
 // webhook's URL.
 func (r Robot) Send(ctx context.Context, text string) error {
+	if r.IsMuted {
+		return errors.New("本系统是演练，不向群机器人发送消息")
+	}
 	request, err := r.newRequest(ctx, text)
 	if err != nil {
 		return errors.New("群机器人的地址格式不正确")

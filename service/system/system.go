@@ -44,6 +44,8 @@ type Settings interface {
 	ListUnrestored() []settings.Difference
 	// ListRepeated returns the names that the settings file sets more than once.
 	ListRepeated() []string
+	// IsRehearsal reports whether this server is a rehearsal (演练), which sends and removes nothing.
+	IsRehearsal() bool
 }
 
 // Host holds the functions and state that the server process provides to Service.

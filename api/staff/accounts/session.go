@@ -36,6 +36,8 @@ type memberBody struct {
 	Rights     []model.Right `json:"rights" doc:"the rights of the account's role; a menu should show only what they allow. New rights may be added"`
 
 	IdleSeconds int `json:"idle_seconds" doc:"the number of seconds without use after which the session ends; a request with X-Unattended: true does not count as use"`
+
+	Rehearsal bool `json:"rehearsal,omitempty" doc:"true if this server was restored as a rehearsal (演练), and so sends and removes nothing"`
 }
 
 func (h *handlers) registerSessions(a *api.API) {
@@ -144,5 +146,5 @@ func (h *handlers) newMemberBody(a identity.Account) memberBody {
 	return memberBody{ID: a.ID, Username: a.Username, Name: a.Name, Role: a.Role, Area: a.AreaCode,
 		MustChange: a.MustChange, TOTP: a.TOTP, WechatAt: a.WechatLinkedAt, Department: a.Department,
 		PasswordExpired: a.PasswordExpired, MustEnrol: a.MustEnrol, IdleSeconds: int(h.Identity.IdleLimit().Seconds()),
-		Rights: model.Caller{Role: a.Role, AmongStreets: a.AmongStreets}.Rights()}
+		Rights: model.Caller{Role: a.Role, AmongStreets: a.AmongStreets}.Rights(), Rehearsal: h.Identity.IsRehearsal}
 }

@@ -41,13 +41,17 @@ func Register(a *api.API, s Services) {
 	api.Handle(a, staff.PostRoute("/system/backup-folder", tag, "test whether a folder can take backups",
 		model.ManageSystem), h.checkFolder)
 	api.Handle(a, staff.WithStatusNoContent(staff.PostRoute("/system/backup-takeover", tag,
-		"take over a backup location from another installation", model.ManageSystem)), h.takeOverPlace)
+		"take over a backup location from another installation; this also ends a rehearsal", model.ManageSystem)),
+		h.takeOverPlace)
 	api.Handle(a, staff.GetRoute("/system/backup-warning", tag, "why there is no recent backup", model.ReadBackupGap),
 		h.showBackupWarning)
 	api.Handle(a, staff.WithStatusNoContent(staff.PostRoute("/system/robot-test", tag,
 		"send a test message to the group robot", model.ManageSystem)), h.testRobot)
 	api.Handle(a, staff.WithStatusNoContent(staff.NewRoute(http.MethodDelete, "/system/restored-settings", tag,
 		"accept this server's settings after a restore", model.ManageSystem)), h.acceptSettings)
+	api.Handle(a, staff.WithStatusNoContent(staff.NewRoute(http.MethodDelete, "/system/rehearsal", tag,
+		"make a rehearsal the real server, which sends messages and removes expired data", model.ManageSystem)),
+		h.endRehearsal)
 	api.Handle(a, put("/system/backup-settings", "set the backups' folder and passphrase"), h.setBackups)
 	api.Handle(a, put("/system/wechat", "set the mini-program's registration"), h.setWechat)
 	api.Handle(a, put("/system/official-account", "set the official account"), h.setOfficialAccount)
@@ -142,6 +146,10 @@ func (h *handlers) acceptSettings(ctx context.Context, _ *struct{}) (*api.Nothin
 	return nil, h.System.AcceptSettings(ctx, api.Caller(ctx))
 }
 
+func (h *handlers) endRehearsal(ctx context.Context, _ *struct{}) (*api.Nothing, error) {
+	return nil, h.System.EndRehearsal(ctx, api.Caller(ctx))
+}
+
 func (h *handlers) testRobot(ctx context.Context, _ *struct{}) (*api.Nothing, error) {
 	return nil, h.System.TestRobot(ctx, api.Caller(ctx))
 }
@@ -163,7 +171,7 @@ type takeoverBody struct {
 }
 
 func (h *handlers) takeOverPlace(ctx context.Context, in *struct{ Body takeoverBody }) (*api.Nothing, error) {
-	return nil, h.System.Backups.TakeOver(ctx, api.Caller(ctx), in.Body.Place)
+	return nil, h.System.TakeOverPlace(ctx, api.Caller(ctx), in.Body.Place)
 }
 
 type backupFolderBody struct {

@@ -212,6 +212,6 @@ test('the printed passphrase restores the backup on an empty machine', () => {
     folder,
     readdirSync(folder).find((name) => name.endsWith('.age')),
   )
-  execFileSync(program, ['restore', backup], { env: Object.fromEntries(fresh), input: passphrase })
+  execFileSync(program, ['restore', '--rehearse', backup], { env: Object.fromEntries(fresh), input: passphrase })
   assert.deepEqual(readFileSync(join(root, 'fresh/data.key')), readFileSync(join(state, 'data.key')))
 })

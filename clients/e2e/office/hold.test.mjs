@@ -34,7 +34,8 @@ before(async () => {
     GONGDI_FILES: 'file:' + join(folder, 'files'),
     GONGDI_DATA_KEY_FILE: join(folder, 'data.key'),
   }
-  const restored = spawnSync(program, [...first, 'restore', 'cmd/testdata/releases/c8b6ff9/backup.age'], {
+  const backup = 'cmd/testdata/releases/c8b6ff9/backup.age'
+  const restored = spawnSync(program, [...first, 'restore', '--rehearse', backup], {
     cwd: root,
     env,
     input: 'a passphrase of tests',
@@ -48,12 +49,16 @@ before(async () => {
     await sleep(200)
   }
   desk = await open({ width: 1366, height: 650 })
+  await logIn('demo-street')
+})
+
+async function logIn(username) {
   await desk.page.goto(base + '/office/')
-  await desk.page.locator('[autocomplete=username]').fill('demo-street')
+  await desk.page.locator('[autocomplete=username]').fill(username)
   await desk.page.locator('[type=password]').fill('Gong-Di-2026')
   await desk.page.keyboard.press('Enter')
   await desk.page.locator('.nav').waitFor()
-})
+}
 
 after(async () => {
   await desk?.browser.close()
@@ -109,4 +114,20 @@ test('the street seals a restored vote, once its papers are checked', async () =
   await desk.page.getByRole('button', { name: '按现有票数封存' }).click()
   await desk.page.getByRole('dialog').getByRole('button', { name: '封存结果' }).click()
   await desk.page.getByRole('link', { name: '起草结果公示' }).waitFor()
+})
+
+test('the console says that it is a rehearsal, until the administrator makes it the real server', async () => {
+  const { page } = desk
+  const note = page.getByText('这是从备份恢复的演练系统')
+  const makeReal = page.getByRole('button', { name: '转为正式使用', exact: true })
+  await note.waitFor()
+  assert.equal(await makeReal.count(), 0)
+  await page.evaluate(() => sessionStorage.clear())
+  await logIn('demo-admin')
+  await makeReal.click()
+  await page.getByLabel('原服务器已经停用').check()
+  await inspect(page, 'rehearsal')
+  await Promise.all([page.waitForEvent('load'), page.getByRole('button', { name: '确认转为正式使用' }).click()])
+  await page.locator('.nav').waitFor()
+  assert.equal(await note.count(), 0)
 })

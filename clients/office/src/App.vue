@@ -12,6 +12,7 @@ import SecureAccount from './session/SecureAccount.vue'
 import ModalDialog from './parts/ModalDialog.vue'
 import SideMenu from './parts/SideMenu.vue'
 import BackupWarning from './system/BackupWarning.vue'
+import RehearsalNote from './system/RehearsalNote.vue'
 import SponsorLine from './system/SponsorLine.vue'
 import ErrandBar from './way/ErrandBar.vue'
 
@@ -54,6 +55,7 @@ onErrorCaptured((error) => {
       <main id="content">
         <p v-if="broken" class="told" role="alert">页面部分内容显示失败，请刷新。</p>
         <p v-if="unanswered.size" class="told" role="status">部分内容加载失败，正在重试。您填写的内容还在。</p>
+        <RehearsalNote />
         <BackupWarning v-if="session.member.rights.includes('backup_warning.read')" :may-manage="session.member.rights.includes('system.manage')" />
         <UnsavedHints />
         <ErrandBar />

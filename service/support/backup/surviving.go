@@ -19,6 +19,7 @@ import (
 	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/service/support/audit"
+	"gongdi/service/support/identity"
 	"gongdi/service/support/settings"
 )
 
@@ -219,9 +220,16 @@ func (r *recovery) placeKey(ctx context.Context) error {
 }
 
 // RecordRecovery writes the audit line saying that keys and uploads were restored from the named backup for an existing
-// database. Unlike a full restore, this does not change the installation's ID.
+// database. Unlike a full restore, this does not change the installation's ID. Like a full restore with --replace, it
+// ends the staff's sessions and leaves a server that is no rehearsal.
 func (s *Service) RecordRecovery(ctx context.Context, name string, r Recovered) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+		if err := identity.EndStaffSessions(tx); err != nil {
+			return err
+		}
+		if err := settings.SetRehearsal(tx, s.Vault, false); err != nil {
+			return err
+		}
 		return s.recordForStreet(ctx, tx, audit.Entry{Actor: console, Right: model.ManageSystem, Verb: "restore_files",
 			ObjectType: "backup", Reason: fmt.Sprintf("%s：取回文件 %d 个，丢失 %d 个", name, r.Uploads, len(r.Lost))})
 	})

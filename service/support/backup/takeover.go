@@ -159,6 +159,9 @@ func (s *Service) RecordReplacement(ctx context.Context, from RestorePoint) erro
 		if err := settings.Add(tx, s.Vault, replacedSetting+replaced, string(point)); err != nil {
 			return err
 		}
+		if err := settings.SetRehearsal(tx, s.Vault, false); err != nil {
+			return err
+		}
 		return s.recordForStreet(ctx, tx, audit.Entry{Actor: console, Right: model.ManageSystem,
 			Verb: "replace_server", ObjectType: "backup", Reason: from.Name})
 	})

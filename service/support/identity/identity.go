@@ -38,6 +38,8 @@ type Service struct {
 	// DataHandler is the organisation responsible for personal data (个人信息处理者) in every street. If it is empty, each
 	// street's office is.
 	DataHandler string
+	// IsRehearsal is true if this server is a rehearsal (演练), which the console shows to all staff.
+	IsRehearsal bool
 	// Official is the WeChat official account (公众号) used for browser login; the zero value if there is none.
 	Official OfficialAccount
 	store.Clock

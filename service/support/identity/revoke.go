@@ -68,3 +68,12 @@ func (s *Service) revokeSessions(ctx context.Context, caller model.Caller, verb 
 func endSessions(tx *gorm.DB, kind model.SessionKind, subjectID, keep string) error {
 	return tx.Exec("DELETE FROM sessions WHERE kind = ? AND subject_id = ? AND id <> ?", kind, subjectID, keep).Error
 }
+
+// EndStaffSessions ends the sessions of all staff. A restore calls it, because a backup holds sessions that have been
+// revoked since.
+func EndStaffSessions(tx *gorm.DB) error {
+	if err := tx.Exec("DELETE FROM sessions WHERE kind = ?", model.StaffSession).Error; err != nil {
+		return fmt.Errorf("end the staff's sessions: %w", err)
+	}
+	return nil
+}

@@ -56,6 +56,19 @@ const (
 	MessageTemplateAppID = "mini_program.template_appid" // the AppID that the template belongs to
 )
 
+// Rehearsal is the setting that is not empty while this server is a rehearsal (演练): a restored copy that does not
+// replace the real server. A rehearsal sends nothing and removes nothing.
+const Rehearsal = "backup.rehearsal"
+
+// SetRehearsal stores whether this server is a rehearsal.
+func SetRehearsal(tx *gorm.DB, keys *vault.Vault, isRehearsal bool) error {
+	value := ""
+	if isRehearsal {
+		value = "true"
+	}
+	return Save(tx, keys, map[string]string{Rehearsal: value})
+}
+
 // Load returns all stored settings, decrypted.
 func Load(ctx context.Context, db *store.DB, keys *vault.Vault) (map[string]string, error) {
 	return Read(db.Read(ctx), keys)

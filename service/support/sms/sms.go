@@ -20,6 +20,8 @@ type Service struct {
 	Vault *vault.Vault
 	store.Clock
 	Client provider.Client
+	// IsMuted is true on a rehearsal (演练). It refuses test messages; the server does not run SendDue there.
+	IsMuted bool
 	// AnyHour allows sending at night, for tests against a simulated provider.
 	AnyHour bool
 	// ReadConfig returns the current settings, and whether SMS is switched on.

@@ -23,6 +23,9 @@ func (s *Service) SendTest(ctx context.Context, account Account, number, templat
 	if !roster.IsMobile(number) {
 		return fault.InvalidField("body.phone", "请填写 11 位手机号")
 	}
+	if s.IsMuted {
+		return ErrTestFailed.WithDetail("本系统是演练，不发送短信")
+	}
 	if s.NextSendingTime(now).After(now) {
 		return ErrNight
 	}

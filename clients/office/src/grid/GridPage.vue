@@ -12,6 +12,7 @@ import { logOut } from '../session/reopen'
 import DoorOccupancy from './DoorOccupancy.vue'
 import DoorTap from './DoorTap.vue'
 import GridDoors from './GridDoors.vue'
+import RehearsalNote from '../system/RehearsalNote.vue'
 import GridMessages from './GridMessages.vue'
 import { isKept, readKept, writeKept, type Contacts, type Result, type Visit } from './kept'
 import { keepPage } from './offline'
@@ -100,6 +101,7 @@ function note(result: Result) {
   <div class="phone">
     <header><RouterLink to="/account" class="account">账号</RouterLink><h1>{{ plan.data.value?.titles.find((t) => t.id === plan.data.value?.id)?.estate || '我的楼栋' }}</h1><button class="link" @click="leave">退出</button></header>
     <main>
+      <RehearsalNote />
       <GridMessages />
       <LoadState :data="plan.data.value" :failed="plan.failed.value" @again="plan.refresh">
         <select v-if="(plan.data.value?.titles.length ?? 0) > 1" v-model="motion" class="in" aria-label="哪一次表决">

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { api, want, type Schema } from '../api/client'
+import { session } from '../api/session'
 import FormDialog from '../parts/FormDialog.vue'
 import { CODES, dateOf, timeOf } from '../words'
 
@@ -13,6 +14,7 @@ const isOpen = ref(false)
 
 async function takeOver() {
   await want(api.POST('/api/v1/staff/system/backup-takeover', { body: { place: foreign.value!.place } }))
+  if (session.member?.rehearsal) return location.reload() // it is the real server now
   emit('taken')
 }
 </script>
@@ -34,6 +36,7 @@ async function takeOver() {
         <p class="w">
           接管后，本系统的备份写到这里。对方的备份和上传文件全部保留；对方如仍在运行，将失去这个位置，并每天告警。
         </p>
+        <p v-if="session.member?.rehearsal" class="w">本系统同时转为正式使用，开始发送消息、删除到期的数据。</p>
         <p class="w told">
           <b>接管不会找回数据。</b>原服务器损坏后重新安装、现在看不到原有数据的，请安装人员按恢复单恢复，不要接管。
         </p>
