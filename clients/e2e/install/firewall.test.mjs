@@ -84,6 +84,16 @@ test('the default rules refuse PUT and ordinary Chinese, and pass _method', asyn
   assert.deepEqual(await send('POST', '?_method=PUT', GAS), [403, false])
 })
 
+test('the audit log does not quote a blocked text', async (t) => {
+  const { address, readAuditLog } = await startFirewall(t, setupLink.origin, [EXCEPTIONS])
+  const body = JSON.stringify({ text: '电话19900000771<script>alert(1)</script>' })
+  const options = { method: 'POST', headers: { 'Content-Type': 'application/json' }, body }
+  assert.equal((await fetch(address + '/api/v1/complaints?q=19900000771', options)).status, 403)
+  await fetch(address + '/healthz') // nginx has one worker, which has then written the entry
+  assert.match(readAuditLog(), /-Z--/)
+  assert.doesNotMatch(readAuditLog(), /19900000771|script/)
+})
+
 test('the installation is set up, and a clerk changes her first password', async () => {
   await page.goto(firewall.address + setupLink.pathname + setupLink.hash)
   await fill(page, {

@@ -49,7 +49,7 @@ http {
 
 /**
  * Starts the firewall before a server, until the test ends. `exceptions` are rule files that come before the rules.
- * Returns its address, and a function that returns the log's lines about refused requests.
+ * Returns its address, and functions that return the error log's lines about refused requests, and the audit log.
  */
 export async function startFirewall(t, upstream, exceptions = []) {
   const folder = mkdtempSync(join(tmpdir(), 'gongdi-firewall-'))
@@ -68,5 +68,9 @@ export async function startFirewall(t, upstream, exceptions = []) {
     await sleep(100)
   }
   const readLog = () => readFileSync(join(folder, 'error.log'), 'utf8').split('\n')
-  return { address, readRefusals: () => readLog().filter((line) => /ModSecurity: (Access denied|Warning)/.test(line)) }
+  return {
+    address,
+    readRefusals: () => readLog().filter((line) => /ModSecurity: (Access denied|Warning)/.test(line)),
+    readAuditLog: () => readFileSync(join(folder, 'audit.log'), 'utf8'),
+  }
 }
