@@ -41,7 +41,7 @@ export function sayWhyNot(c: Collection, home: Home): string {
     return (c.status === 'open' ? '' : '筹资已经停了。') + '交过的，带上回单或收据问社区，不要再交一次。'
   }
   if (c.status !== 'open') return `原因：${c.end_reason}`
-  if (!home.asked_fen) return (home.refund_claim_fen ? '这次您家不用出。' : '') + '只有您家和社区知道，别家不用多出。'
+  if (!home.asked_fen) return (home.refund_claim_fen ? '这次您家不用出。' : '') + '邻居看不到，别家不用多出。'
   if (c.paused_by_vote) return '改造方案的投票结果现在不算数，还筹不筹，等社区通知。'
   if (c.paused) return '小区的改造项目停了，还筹不筹，等社区通知。'
   const noted = home.decline_noted_at && `这是社区${dated(home.decline_noted_at)}记的`

@@ -55,7 +55,7 @@ const button = computed(() => (nameless.value ? '' : '同意条款，') + (answe
 const offered = computed(() => relations.filter((r) => r.relation !== relation.value))
 const keptWords = computed(() => {
   if (relation.value !== 'owner' && after.value.answer) return '姓名会加密保存，社区和房主能看到。'
-  if (relation.value !== 'owner') return `姓名会加密保存，房主能看到。核实以后${sayHowTold('binding_verified')}。`
+  if (relation.value !== 'owner') return `姓名会加密保存，社区和房主能看到。核实以后${sayHowTold('binding_verified')}。`
   if (asks.value === 'phone') return '用微信里的手机号核对，加密保存。微信可能要您填验证码。'
   if (!asksDigits.value) return `${inWechatBrowser ? '姓名' : '姓名、手机号'}会加密保存，社区核对时用。`
   const spared = after.value.answer ? '等社区核对' : '等社区核实'

@@ -15,7 +15,7 @@ import { useWrite } from '../../use/write'
 
 const TITLE = '数票的材料'
 const WHY_ASKED = '材料里可能认出谁家选了什么，所以要街道同意。'
-const CAUTION = '材料里有每一户的面积和选择，可能认出是谁家。只用来数票，不要发给别人。'
+const CAUTION = '材料里有每一户的面积、投票时间和选择，可能认出是谁家。只用来数票，不要发给别人。'
 const id = ref('')
 const reason = ref('')
 const asksAgain = ref(false)

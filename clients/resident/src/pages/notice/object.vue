@@ -39,12 +39,12 @@ function handIn() {
 </script>
 <template>
   <NotHandedIn v-if="held" title="提意见" who="公示" :words="held.words" :no-network="noNetwork" @again="again" />
-  <Screen v-else title="提意见" who="公示" :aloud="['您不同意哪一点？', '社区要查看、答复，有了答复' + sayHowTold('objection') + '。邻居看不到是谁提的。']">
+  <Screen v-else title="提意见" who="公示" :aloud="['您不同意哪一点？', '社区要查看、答复，有了答复' + sayHowTold('objection') + '。您的话可能公开，不写是谁提的。']">
     <view class="ask">您不同意哪一点？</view>
     <view class="field"><textarea v-model="text" class="input words" aria-label="您不同意哪一点" :maxlength="500" /></view>
     <Pictures :pictures="pictures" :most="3" @take="take" @send="send" @remove="remove" />
     <button v-if="isOwner && !pictures.length" class="do calm snap" @click="take">拍张照片</button>
-    <view class="lead">社区要查看、答复，有了答复{{ sayHowTold('objection') }}。邻居看不到是谁提的。</view>
+    <view class="lead">社区要查看、答复，有了答复{{ sayHowTold('objection') }}。您的话可能公开，不写是谁提的。</view>
     <template #foot>
       <view v-if="refused" class="say now">{{ refused }}</view>
       <button :class="['do', text.trim() && !running && !pending ? '' : 'off']" data-eventsync="true" @click="handIn">
