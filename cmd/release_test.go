@@ -362,6 +362,8 @@ var intendedDifferences = map[string]string{
 
 	`/staff/schemes/\w+ \.publicity\.text is `: "the proposed text of a publicity names each sum once",
 
+	`/staff/.*/tally \.(motions\.)?by_(building|unit|channel)\.((agree|oppose|abstain|invalid)\.\w+ is <nil>),`: "small parts show no choices",
+
 	`/projects/.* \.way\.next\.(waiting is true,|detail is .*完工后再登记。,)`: "完工后登记 waits during the works",
 }
 

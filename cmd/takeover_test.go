@@ -114,7 +114,7 @@ func TestANewSetupAfterALossDoesNotPassForTheBackup(t *testing.T) {
 	}
 	holds := fmt.Sprintf("房屋 %d 套，表决 %d 项，投票记录 %d 条", countRows(t, first.db, "properties WHERE retired_at IS NULL"),
 		countRows(t, first.db, "motions"), countRows(t, first.db, "ballots"))
-	restore(1, "没有恢复")
+	restore(1, "不回答，不恢复")
 	restore(0, holds, "--rehearse")
 	wantAlarm(openTestApp(t, time.Now), "按演练恢复")
 	wantAlarm(first, "")
