@@ -26,8 +26,8 @@ type WaitingAnswer struct {
 	// resident's name differs from the owner's. It is nil if this was not recorded.
 	WasFlagged *bool
 
-	// HomeHadAnswered is true if a clerk refused this unverified resident's answer when it could not have counted anyway, as
-	// when the home had answered. Such a refusal does not mark the resident's account as suspect.
+	// HomeHadAnswered is true if a clerk refused this unverified resident's answer when it could not have counted anyway,
+	// as when the home had answered. Such a refusal does not mark the resident's account as suspect.
 	HomeHadAnswered bool
 }
 

@@ -11,10 +11,7 @@ import (
 const (
 	// surname matches the common Chinese surnames. It leaves out surnames that more often begin ordinary words, such as 房
 	// (房屋) and 路 (路灯). nameForms accepts a name with such a surname only if the text shows clearly where the name ends.
-	surname = `(?:欧阳|司马|上官|诸葛|皇甫|令狐|司徒|慕容|夏侯|[` +
-		`王李张刘陈杨黄赵吴周徐孙马朱胡郭何高林罗郑梁谢宋唐许韩冯邓曹彭曾肖萧田董袁潘于蒋蔡余杜叶程苏魏吕丁任沈姚卢姜崔钟谭陆汪范金石廖贾夏韦付傅方白邹孟熊秦邱江尹薛闫阎段雷侯龙` +
-		`史陶黎贺顾毛郝龚邵万钱严覃武戴莫孔向汤常温康施文牛樊葛邢安齐易乔伍庞颜倪庄聂章鲁岳翟殷詹申耿关兰焦俞左柳甘祝包宁尚符舒阮柯纪梅童凌毕季裴霍涂苗谷盛曲翁冉骆蓝游辛靳柴蒙鲍` +
-		`华喻祁蒲滕屈饶牟艾穆卓古吉缪简项芦麦褚娄窦戚岑景党宫费卜冷晏席卫米柏宗瞿桂佟臧闵苟邬卞姬仇栾隋刁沙荣巫寇桑郎甄丛仲虞敖巩佘池麻苑迟邝封谈匡鞠惠荆冀郁胥储栗燕楚鄢谌奚粟冼蔺])`
+	surname      = `(?:欧阳|司马|上官|诸葛|皇甫|令狐|司徒|慕容|夏侯|[` + roster.CommonSurnames + `])`
 	signerLabels = `(?:反映|反应|投诉|举报|来电|来信|来访|诉求|申请|报修|建议|提议|留言|写信|求助|联系|联络|信访|当事|提交|填表|落款|署名|签名)[人者]|` +
 		`落款|署名|签名|签字|姓名|名字`
 	selfLabels = `本人|我本人|我是|我叫|我系|名叫|市民|居民|业主|住户|户主|房主|产权人|租户|租客|群众|网友|—{2}|-{2}`

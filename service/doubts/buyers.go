@@ -39,8 +39,8 @@ func (found buyersBallots) addHomesTo(homes []string) []string {
 	return homes
 }
 
-// findBuyersBallots returns the ballots of running votes that were made in the name of a later buyer. The server accepts
-// such a ballot only while the sale has not been entered, and so cannot know whose name it is.
+// findBuyersBallots returns the ballots of running votes that were made in the name of a later buyer. The server
+// accepts such a ballot only while the sale has not been entered, and so cannot know whose name it is.
 func (s *Service) findBuyersBallots(db *gorm.DB, titles registry.OwnershipHistories) (buyersBallots, error) {
 	var sold []string
 	for home, h := range titles {

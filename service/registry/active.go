@@ -189,14 +189,14 @@ func BoughtSince(instant string) string {
 	return "EXISTS (SELECT 1 FROM purchases u WHERE u.owner_id = t.owner_id AND u.bought_at >= " + instant + ")"
 }
 
-// LinksOfBinding is an SQL subquery of the rows of ResidentLinks for the account, home and relation of one binding, with
-// the encrypted name on that binding. Its arguments are the binding's id, the current time, and the id twice more.
+// LinksOfBinding is an SQL subquery of the rows of ResidentLinks for the account, home and relation of one binding,
+// with the encrypted name on that binding. Its arguments are the binding's id, the current time, and the id twice more.
 var LinksOfBinding = "(SELECT l.*, x.name FROM " +
 	ResidentLinks("b.resident_id = (SELECT y.resident_id FROM bindings y WHERE y.id = ?)") +
 	" l JOIN bindings x ON x.id = ? AND x.property_id = l.property_id AND x.relation = l.relation)"
 
-// OwnerLinks is an SQL subquery of the present and recorded former owners of some homes, with their encrypted names. Its
-// other columns mean the same as in ResidentLinks. It takes the homes' ids twice.
+// OwnerLinks is an SQL subquery of the present and recorded former owners of some homes, with their encrypted names.
+// Its other columns mean the same as in ResidentLinks. It takes the homes' ids twice.
 const OwnerLinks = `(SELECT id AS owner_id, property_id, name, position, 'owner' AS relation, NULL AS since, 0 AS former
 FROM owners WHERE property_id IN ?
 UNION SELECT owner_id, property_id, name, 0, 'owner', lost_at, 1 FROM former_owners WHERE property_id IN ?)`

@@ -110,24 +110,32 @@ func (s *Service) FindHome(ctx context.Context, caller model.Caller, v *model.Su
 const noteVisit = `UPDATE survey_homes SET visit = ?, visited_by = ?, visited_at = ?
 WHERE survey_id = ? AND property_id = ?`
 
+// checkVisit returns an error if the fields of a reply contradict the outcome of its visit.
+func checkVisit(v *model.Survey, r Reply) error {
+	if r.Visit == model.NotVisited && !r.TakeBack {
+		return fault.InvalidField("body.visit", "请选择入户结果")
+	}
+	if r.Visit != model.VisitAnswered && len(r.Answers) > 0 {
+		return fault.InvalidField("body.answers", "没有作答的入户不应有答案")
+	}
+	if len(r.Scans) > 0 && r.Visit != model.VisitAnswered {
+		return fault.InvalidField("body.scan_file_ids", "没有作答的入户没有扫描件")
+	}
+	canTakeBack := r.Visit != model.VisitAnswered && v.MotionID == ""
+	if r.TakeBack && !canTakeBack {
+		return fault.InvalidField("body.take_back", "撤回时不能同时录入答案；随征询表的问卷请在意愿征询中撤回")
+	}
+	return nil
+}
+
 // EnterPaper records the outcome of a door-to-door visit for a survey, and the household's answers if it gave any.
 func (s *Service) EnterPaper(ctx context.Context, caller model.Caller, v *model.Survey, h *model.SurveyHome,
 	r Reply) (*Receipt, error) {
 	if v.Anonymous {
 		return nil, ErrNoDoors
 	}
-	if r.Visit == model.NotVisited && !r.TakeBack {
-		return nil, fault.InvalidField("body.visit", "请选择入户结果")
-	}
-	if r.Visit != model.VisitAnswered && len(r.Answers) > 0 {
-		return nil, fault.InvalidField("body.answers", "没有作答的入户不应有答案")
-	}
-	if len(r.Scans) > 0 && r.Visit != model.VisitAnswered {
-		return nil, fault.InvalidField("body.scan_file_ids", "没有作答的入户没有扫描件")
-	}
-	canTakeBack := r.Visit != model.VisitAnswered && v.MotionID == ""
-	if r.TakeBack && !canTakeBack {
-		return nil, fault.InvalidField("body.take_back", "撤回时不能同时录入答案；随征询表的问卷请在意愿征询中撤回")
+	if err := checkVisit(v, r); err != nil {
+		return nil, err
 	}
 	r.attach = func(tx *gorm.DB, responseID string) error {
 		return files.Attach(tx, caller, FilesOf(responseID), r.Scans, "body.scan_file_ids")

@@ -15,8 +15,8 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// Tick ticks or unticks an item of a running vote's checklist. The item for entering papers says that none came (没有纸质的).
-// Before the close only the street office may say so, for an early seal; any colleague may confirm it.
+// Tick ticks or unticks an item of a running vote's checklist. The item for entering papers says that none came
+// (没有纸质的). Before the close only the street office may say so, for an early seal; any colleague may confirm it.
 func (s *Service) Tick(ctx context.Context, caller model.Caller, id string, c ticks.Change) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		m, err := s.LockMotion(tx, id)

@@ -49,8 +49,8 @@ var outcomes = map[model.AnswerState]DecisionResult{
 }
 
 // Decide accepts and rejects unverified residents' answers, in one transaction for each poll or survey. An answer that
-// is already decided is not changed. If several answers in d.Accept could count for the same home, only one is accepted:
-// an owner's before a tenant's or relative's, and otherwise the one listed first.
+// is already decided is not changed. If several answers in d.Accept could count for the same home, only one is
+// accepted: an owner's before a tenant's or relative's, and otherwise the one listed first.
 func (s *Service) Decide(ctx context.Context, caller model.Caller, d Decisions) ([]DecisionResult, error) {
 	ids := slices.Concat(d.Accept, d.Refuse)
 	bySubject, err := s.groupDecisions(ctx, caller, d)

@@ -192,8 +192,6 @@ func (w *sweeper) sweep(stage string) {
 	}
 }
 
-var pathParameter = regexp.MustCompile(`\{\w+\}`)
-
 // findAddresses fills a route's path with each thing that it accepts, and varies each of its query parameters.
 func (w *sweeper) findAddresses(route api.Route, token string) []string {
 	if found, isKnown := w.found[route.Path]; isKnown {

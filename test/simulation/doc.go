@@ -42,12 +42,12 @@
 // Both tests hold every vote to three rules:
 //   - No vote is sealed with an open matter. The model counts them from what was done: papers that are printed, logged,
 //     unchecked or without a receipt line, waiting answers that could count, waiting roll corrections, and an owners'
-//     vote's doubts. The vote's page and the refusal of close must name exactly those. At the end of counting the job or
-//     a reader must hold, postpone or seal the vote as the model says.
+//     vote's doubts. The vote's page and the refusal of close must name exactly those. At the end of counting the job
+//     or a reader must hold, postpone or seal the vote as the model says.
 //   - Every vote can be brought to its seal, by the ways out of its matters in a random order, or be cancelled.
 //   - Each counted ballot is that of somebody on the roll, or of her agent or heir, or in a poll of a tenant where no
-//     owner has answered. The model draws the roll itself, and the server must count the same ballot for each head: from
-//     the same account, with the same choice.
+//     owner has answered. The model draws the roll itself, and the server must count the same ballot for each head:
+//     from the same account, with the same choice.
 //
 // TestContestedVotes gives each poll or owners' vote a new estate, and draws its troubles in any order, before the
 // publication, while it is open, during its counting and in the weeks for which it is postponed:

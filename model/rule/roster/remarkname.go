@@ -8,8 +8,8 @@ import (
 )
 
 const (
-	// commonSurnames leaves out the surnames that more often begin ordinary words, such as 房 and 路.
-	commonSurnames = "王李张刘陈杨黄赵吴周徐孙马朱胡郭何高林罗郑梁谢宋唐许韩冯邓曹彭曾肖萧田董袁潘于蒋蔡余杜叶程苏魏吕丁任" +
+	// CommonSurnames leaves out the surnames that more often begin ordinary words, such as 房 and 路.
+	CommonSurnames = "王李张刘陈杨黄赵吴周徐孙马朱胡郭何高林罗郑梁谢宋唐许韩冯邓曹彭曾肖萧田董袁潘于蒋蔡余杜叶程苏魏吕丁任" +
 		"沈姚卢姜崔钟谭陆汪范金石廖贾夏韦付傅方白邹孟熊秦邱江尹薛闫阎段雷侯龙史陶黎贺顾毛郝龚邵万钱严覃武戴莫" +
 		"孔向汤常温康施文牛樊葛邢安齐易乔伍庞颜倪庄聂章鲁岳翟殷詹申耿关兰焦俞左柳甘祝包宁尚符舒阮柯纪梅童凌毕" +
 		"季裴霍涂苗谷盛曲翁冉骆蓝游辛靳柴蒙鲍华喻祁蒲滕屈饶牟艾穆卓古吉缪简项芦麦褚娄窦戚岑景党宫费卜冷晏席卫" +
@@ -26,7 +26,7 @@ const (
 
 var (
 	nameLead     = regexp.MustCompile(`(?:^|\P{Han}|` + nameLeads + `)$`)
-	surnameStart = `^((?:` + strings.Join(compoundSurnames, "|") + `|[` + commonSurnames + `])`
+	surnameStart = `^((?:` + strings.Join(compoundSurnames, "|") + `|[` + CommonSurnames + `])`
 	// nameShapes match a name at the start of a text. The first that matches decides where the name ends.
 	nameShapes = []*regexp.Regexp{
 		regexp.MustCompile(`^(` + givenLetter + `{2,6}(?:·\p{Han}{3}|·\p{Han}{2})(?:·?` + givenLetter + `){0,8})`),

@@ -61,8 +61,8 @@ func (s *Service) asAgent(db *gorm.DB, residentID, motionID, voterID string,
 	return Entitlement{}, len(grants) > 0, nil
 }
 
-// HoldsGrantOffRoll reports whether the caller cannot vote as an agent in a motion because the person who gave the proxy
-// grant (委托) is not on its roll.
+// HoldsGrantOffRoll reports whether the caller cannot vote as an agent in a motion because the person who gave the
+// proxy grant (委托) is not on its roll.
 func (s *Service) HoldsGrantOffRoll(ctx context.Context, caller model.Caller, motionID string) (bool, error) {
 	var granted []model.RollVoter
 	if err := s.DB.Read(ctx).Raw(votersGranted, caller.ID, s.Now(), []string{motionID}).Scan(&granted).Error; err != nil {

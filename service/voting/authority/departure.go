@@ -33,8 +33,8 @@ func ReadEndedGrants(r *endings.Run) (grants []EndedGrant, err error) {
 // is ended. It is not used for a sale.
 //
 // It revokes the grants for that home which the person gave in the mini-program or holds as agent. After a death, it
-// also revokes the home's paper grants that the deceased may have signed, and the grants that the deceased held as agent
-// elsewhere in the estate. Reverting the change restores the grants where possible.
+// also revokes the home's paper grants that the deceased may have signed, and the grants that the deceased held as
+// agent elsewhere in the estate. Reverting the change restores the grants where possible.
 //
 // Law: Civil Code art. 173, an agency ends with the death of the agent or the principal.
 func (s *Service) EndGrants() endings.Consequence {

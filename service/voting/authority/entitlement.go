@@ -94,8 +94,8 @@ type voterBinding struct {
 // voter id belongs to only one motion's voter roll. The caller must check that the returned motion id is the expected
 // one.
 var (
-	tiesOfVoter = "SELECT p.motion_id, t.resident_id, t.relation, t.proof, t.representation_id, t.former, " + roll.IsOwner +
-		" AS owner_then FROM roll_properties p JOIN " + registry.ResidentLinks(homesOfOne) +
+	tiesOfVoter = "SELECT p.motion_id, t.resident_id, t.relation, t.proof, t.representation_id, t.former, " +
+		roll.IsOwner + " AS owner_then FROM roll_properties p JOIN " + registry.ResidentLinks(homesOfOne) +
 		" t ON t.property_id = p.property_id WHERE p.voter_id = ?"
 
 	// bindingsOfVoters is an SQL query for the accounts linked (绑定) to voters' homes. It is cheaper than tiesOfVoter,
@@ -168,17 +168,17 @@ func (s *Service) readTies(db *gorm.DB, voterID string) ([]voterBinding, error) 
 
 const homesOfOne = "b.property_id IN (SELECT property_id FROM roll_properties WHERE voter_id = ?)"
 
-// ownerOfUnsold and hasUnlistedOwner let the queries behind every phone ballot skip roll.IsOwner, which is costly to plan.
-// They are SQL conditions on an account link (绑定) b and its home p on the roll. For a home without a former owner,
-// ownerOfUnsold gives the same result unless hasUnlistedOwner holds.
+// ownerOfUnsold and hasUnlistedOwner let the queries behind every phone ballot skip roll.IsOwner, which is costly to
+// plan. They are SQL conditions on an account link (绑定) b and its home p on the roll. For a home without a former
+// owner, ownerOfUnsold gives the same result unless hasUnlistedOwner holds.
 const (
 	ownerOfUnsold    = "(b.relation = 'owner' AND (b.owner_id = '' OR INSTR(p.owner_ids, b.owner_id) > 0))"
 	hasUnlistedOwner = "(p.owner_ids = '' AND b.owner_id <> '')"
 )
 
 // mayVote reports whether an account's link to a home (绑定) gives the right to vote. A person who owned the home when
-// the voter roll was frozen may vote, even after selling; a later buyer normally may not (see roll.IsOwner). A tenant or
-// relative may vote only in a willingness poll (意愿征询).
+// the voter roll was frozen may vote, even after selling; a later buyer normally may not (see roll.IsOwner). A tenant
+// or relative may vote only in a willingness poll (意愿征询).
 func (t voterBinding) mayVote() bool {
 	return t.OwnerThen || t.Relation != model.RelationOwner && t.Kind == model.Willingness
 }

@@ -21,9 +21,10 @@ var ErrNotOnRoll = fault.New(fault.Invalid, "not_on_roll", "监票人应是本�
 
 const scrutineerName vault.Field = "scrutineer.name"
 
-// ownerBinding selects an owner's binding to a home on a voter roll, and says whether the owner is on that roll. It finds
-// a seller's binding too, although the sale has sent it back for verification.
-var ownerBinding = "SELECT t.resident_id, t.name, " + roll.IsOwner + " AS is_on_roll FROM " + registry.LinksOfBinding + ` t
+// ownerBinding selects an owner's binding to a home on a voter roll, and says whether the owner is on that roll. It
+// finds a seller's binding too, although the sale has sent it back for verification.
+var ownerBinding = "SELECT t.resident_id, t.name, " + roll.IsOwner + " AS is_on_roll FROM " +
+	registry.LinksOfBinding + ` t
 JOIN roll_properties p ON p.property_id = t.property_id WHERE t.relation = 'owner' AND p.motion_id = ?
 ORDER BY is_on_roll DESC LIMIT 1`
 

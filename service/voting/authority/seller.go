@@ -24,9 +24,9 @@ var formerLinks = "SELECT p.motion_id, t.proof, " + roll.IsOwner + " AS owner_th
 	registry.ResidentLinks(ofResident+" AND b.property_id = ?") + ` t
 CROSS JOIN roll_properties p ON p.property_id = t.property_id WHERE t.former = 1`
 
-// FindSellerVotes reports whether a resident who asks to be bound to a home has sold it, and which of its votes she must
-// cast on paper. She is known by her account if it was bound before the sale. Otherwise she is known by the name in her
-// request, as long as a vote with her on its roll is under way. Somebody who has a present owner's name
+// FindSellerVotes reports whether a resident who asks to be bound to a home has sold it, and which of its votes she
+// must cast on paper. She is known by her account if it was bound before the sale. Otherwise she is known by the name
+// in her request, as long as a vote with her on its roll is under way. Somebody who has a present owner's name
 // is no seller.
 func (s *Service) FindSellerVotes(db *gorm.DB, residentID, propertyID, name string) (found SellerVotes, _ error) {
 	var links []voterBinding

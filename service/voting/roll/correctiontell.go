@@ -50,7 +50,8 @@ func readFormerSay(tx *gorm.DB, p *correctionPlan, now time.Time) (*formerSay, e
 }
 
 // followCorrection runs after a roll correction was applied. It tells the residents who no longer speak for a home,
-// such as a seller, and dismisses them as scrutineers if they have left the roll. It then tells the homes' other owners.
+// such as a seller, and dismisses them as scrutineers if they have left the roll. It then tells the homes' other
+// owners.
 func followCorrection(tx *gorm.DB, p *correctionPlan, before *formerSay, now time.Time) error {
 	remaining, err := ListAccounts(tx, p.motion.ID, homesIn(p.changes), now)
 	if err != nil {
@@ -80,7 +81,8 @@ func followCorrection(tx *gorm.DB, p *correctionPlan, before *formerSay, now tim
 	return notifyOwners(tx, p, remaining, removed, now)
 }
 
-// changesVoter reports whether the correction takes a home away from its voter, whose ballot then does not count for it.
+// changesVoter reports whether the correction takes a home away from its voter, whose ballot then does not count for
+// it.
 func (p *correctionPlan) changesVoter(propertyID string) bool {
 	return slices.ContainsFunc(p.before, func(h model.RollProperty) bool {
 		return h.PropertyID == propertyID && h.VoterID != p.standing[propertyID].VoterID
@@ -108,7 +110,8 @@ func dismissIfOffRoll(tx *gorm.DB, motionID, residentID string, now time.Time) e
 	return nil
 }
 
-// notifyOwners asks the corrected homes' owners, present or on the roll, to check their ballots. It skips those in told.
+// notifyOwners asks the corrected homes' owners, present or on the roll, to check their ballots. It skips those in
+// told.
 func notifyOwners(tx *gorm.DB, p *correctionPlan, onRoll, told []Account, now time.Time) error {
 	bound, err := registry.OwnersOf(tx, homesIn(p.changes), now)
 	if err != nil {

@@ -40,14 +40,15 @@ type Owner struct {
 // Owners is a list of present and former owners.
 type Owners []Owner
 
-var ownersOfHomes = `SELECT t.owner_id AS id, t.property_id, t.name, t.former AS is_former, ` + IsOwner + ` AS is_on_roll,
+var ownersOfHomes = `SELECT t.owner_id AS id, t.property_id, t.name, t.former AS is_former,
+` + IsOwner + ` AS is_on_roll,
 p.owner_ids <> '' AND INSTR(p.owner_ids, t.owner_id) = 0 AS is_heir FROM ` + registry.OwnerLinks + ` t
 CROSS JOIN roll_properties p ON p.motion_id = ? AND p.property_id = t.property_id
 ORDER BY t.former, t.position, t.owner_id`
 
 // ListOwners returns the present and then the former owners of the given homes, by home id, and says which of them are
-// on a vote's roll. Homes that are not on the roll are left out. The names are decrypted, so a caller that displays them
-// must write an audit entry.
+// on a vote's roll. Homes that are not on the roll are left out. The names are decrypted, so a caller that displays
+// them must write an audit entry.
 func ListOwners(db *gorm.DB, v *vault.Vault, voteID string, homeIDs []string) (map[string]Owners, error) {
 	owners := map[string]Owners{}
 	for some := range slices.Chunk(homeIDs, registry.BatchSize) {

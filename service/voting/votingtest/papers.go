@@ -46,7 +46,8 @@ func (b *Meeting) Object(name string) (*model.Dispute, error) {
 
 func (b *Meeting) Agreed(d *model.Dispute, choice vote.Choice) ballot.Agreement {
 	return ballot.Agreement{
-		MotionID: b.Motion.ID, DisputeID: d.ID, By: model.ByAgreement, Choice: choice, SignedOn: quantity.DateOf(b.Time.Now()),
+		MotionID: b.Motion.ID, DisputeID: d.ID, By: model.ByAgreement, Choice: choice,
+		SignedOn: quantity.DateOf(b.Time.Now()),
 	}
 }
 
