@@ -21,12 +21,12 @@ func TestATextArrivesOrTheRefusalIsNamedWithoutTheKey(t *testing.T) {
 		robot   Robot
 		refusal string
 	}{
-		"WeCom takes it":              {Robot{web.URL + robottest.WeCom, ""}, ""},
-		"DingTalk takes it signed":    {Robot{web.URL + robottest.DingTalk, robottest.Secret}, ""},
-		"DingTalk wants a signature":  {Robot{web.URL + robottest.DingTalk, ""}, "310000"},
-		"a removed robot refuses":     {Robot{web.URL + robottest.WeCom + "x", ""}, "93000"},
-		"status 200 alone is no word": {Robot{other.URL + robottest.WeCom, ""}, "无法识别"},
-		"nobody answers":              {Robot{gone.URL + robottest.WeCom, ""}, "无法连接"},
+		"WeCom takes it":              {Robot{Webhook: web.URL + robottest.WeCom}, ""},
+		"DingTalk takes it signed":    {Robot{Webhook: web.URL + robottest.DingTalk, Secret: robottest.Secret}, ""},
+		"DingTalk wants a signature":  {Robot{Webhook: web.URL + robottest.DingTalk}, "310000"},
+		"a removed robot refuses":     {Robot{Webhook: web.URL + robottest.WeCom + "x"}, "93000"},
+		"status 200 alone is no word": {Robot{Webhook: other.URL + robottest.WeCom}, "无法识别"},
+		"nobody answers":              {Robot{Webhook: gone.URL + robottest.WeCom}, "无法连接"},
 	} {
 		err := c.robot.Send(t.Context(), strings.Repeat("共缔", 400))
 		got := group.Drain()

@@ -13,7 +13,8 @@ var holdsNoAct = map[string]string{
 	"it says who an account is, or may act for": `bindings binding_tries former_owners grants representations scrutineers
 		seller_accounts privacy_acceptances wechat_accounts`,
 	"it binds nobody": `complaints complaint_joins data_requests evidence_requests lift_campaigns lift_intents
-		meeting_attendees objections roll_reports suggestions survey_responses begun_responses replaced_responses`,
+		meeting_attendees objections roll_reports suggestions survey_responses begun_responses replaced_responses
+		survey_papers`,
 	"it becomes an act as the ballot that a clerk accepts": "waiting_answers",
 	"it is about messages":                                 "consent_entries resident_tidings sms_refusals template_consents",
 	"it is a word on an act":                               "disputes doubts paper_readings seen_entries",
