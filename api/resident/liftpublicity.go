@@ -46,7 +46,7 @@ func (h *handlers) listObjectable(ctx context.Context, planID string) (bodies []
 	all, err := h.Notices.ListLiftPublicities(ctx, api.Caller(ctx).ID, planID)
 	for _, p := range all {
 		if p.MayObject {
-			bodies = append(bodies, noticebody.Notice(p.Notice.Masked(), h.Notices.Now()))
+			bodies = append(bodies, noticebody.Notice(p.Masked(), h.Notices.Now()))
 		}
 	}
 	return bodies, err

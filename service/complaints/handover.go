@@ -136,6 +136,10 @@ func (s *Service) addIssuer(db *gorm.DB, caller model.Caller, h *document.CaseAs
 }
 
 func (s *Service) addContact(o *CaseView, h *document.CaseAssignmentReport) error {
+	if o.Secret {
+		h.Contact = "保密，请勿向被反映人出示本单；请通过交办单位联系"
+		return nil
+	}
 	if o.Anonymous || o.ContactPhone == "" {
 		h.Contact = "未向承办单位留电话，请通过交办单位联系"
 		return nil

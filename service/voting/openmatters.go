@@ -129,12 +129,17 @@ func (w unfinishedWork) listMatters(m *model.Motion, now time.Time) way.Matters 
 	if matters.NoneTyped && w.IsPrinted {
 		matters.Open = []way.Matter{{Code: way.PapersUntyped, Count: 1, Message: m.Reword("表决票已打印，一张也没有录入")}}
 	}
-	unentered := w.papers.Unentered - m.ListConfirmedWriteOffs().SumSheets()
+	writtenOff := m.ListConfirmedWriteOffs().SumSheets()
+	unentered := w.papers.Unentered - writtenOff
+	unenteredWords := "%d 张纸质票登记了还没录入"
+	if m.WriteOffs.SumSheets() > writtenOff {
+		unenteredWords += "，核销等同事确认"
+	}
 	for _, kind := range []struct {
 		matter way.Matter
 		words  string
 	}{
-		{way.Matter{Code: way.PapersUnentered, Count: unentered}, "%d 张纸质票登记了还没录入"},
+		{way.Matter{Code: way.PapersUnentered, Count: unentered}, unenteredWords},
 		{w.gatherPapers(way.ReceiptMissing), "%d 张纸质票在截止后录入，还没有对应的收票登记"},
 		{w.gatherPapers(way.PaperUnconfirmed), "%d 张纸质票等同事核对"},
 		{w.gatherPapers(way.PaperNoLongerLate), "%d 张纸质票曾按逾期录入，延长后不再逾期，须重新录入"},

@@ -40,7 +40,7 @@ test('she ticks 请为我保密, and the department, the 交办单 and a neighbo
   await savePicture(her.page, 'report-secret-ticked')
   await inspectPhone(her, 'secret')
   await her.tap(/^交上去$/)
-  await her.sees('一步一步')
+  await her.sees('这件事为您保密')
   const filed = await her.newestCase()
 
   const neighbour = await openPhone(t, 0, '测试丙')
@@ -60,6 +60,7 @@ test('she ticks 请为我保密, and the department, the 交办单 and a neighbo
   const paper = await download(clerk, '打印交办单')
   assert.match(paper, /1栋1单元主管道[^]*楼上401把下水道堵了/)
   assert.doesNotMatch(paper, REPORTER)
+  assert.match(paper, /诉求人：\s*保密/)
   await takeStep(clerk, '退回', { 为什么不归本单位: '归水务局' })
   await takeStep(clerk, '派单', { 承办单位: '水务' })
 

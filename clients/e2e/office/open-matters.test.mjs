@@ -179,6 +179,23 @@ test('a vote whose matter nobody can finish is cancelled from the card', async (
   assert.equal(await cardOf(page).count(), 0)
 })
 
+test('papers are written off from the dialog of an early seal, and the colleague’s tasks say so', async () => {
+  const vote = await publishVote(await makeEstate(street, '核销'), { closes_at: inDays(5) })
+  const line = { way: 'box', place: '门厅', collectors: ['甲某', '乙某'], sheets: 2, received_at: new Date() }
+  await call(street, 'POST', vote.path + '/receipts', line)
+  const { page, click } = await at('street', vote.path)
+  await choose(page, '更多', '提前封存')
+  await click('有的无法录入')
+  await page.getByLabel('张数').fill('2')
+  await page.getByLabel('理由').fill('字迹不清')
+  await click('核销')
+  await page.getByText('2 张纸质票登记了还没录入，核销等同事确认').first().waitFor()
+  await inspect(page, 'matters-early-write-off')
+  const colleague = await at('community', '/today')
+  await colleague.page.getByText('核销等同事确认').waitFor()
+  await call(street, 'POST', vote.path + '/cancel', { reason: '测试结束' })
+})
+
 test('an early seal waits until two people have said that none of the printed papers came', async () => {
   const vote = await publishVote(await makeEstate(street, '提前'), { closes_at: inDays(5) })
   await call(street, 'POST', '/sheets/print', { motion_ids: [vote.id] })

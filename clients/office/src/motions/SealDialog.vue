@@ -11,6 +11,7 @@ import { findRemedy, needsColleague } from '../seal/matters'
 import NoneCameButton from '../seal/NoneCameButton.vue'
 import PaperStatements from '../seal/PaperStatements.vue'
 import SealTurnout from '../seal/SealTurnout.vue'
+import WriteOffButton from '../seal/WriteOffButton.vue'
 import { linkToUnserved } from '../service/service'
 import { describeMissedQuorum, loadCounted } from './tally'
 
@@ -77,6 +78,9 @@ async function seal(reason: string): Promise<void> {
               class="link way"
               @said="reload"
             />
+            <span v-if="matter.code === 'papers_unentered'" class="way" @submit.stop>
+              <WriteOffButton :motion="data.motion" @changed="reload" />
+            </span>
             <small><HomeNames :homes="matter.homes" :unit="words.unit" /></small>
           </div>
         </template>

@@ -65,7 +65,9 @@ const misread = useQuery(async (): Promise<number> => {
   <div class="matter" :data-matter="matter.code">
     <span class="badge desk-only"><LineIcon :name="ICONS[matter.code] ?? 'user-round-search'" /></span>
     <h3>{{ matter.message }}</h3>
-    <p v-if="matter.homes.length" class="soft"><HomeNames :homes="matter.homes" unit="户" /></p>
+    <p v-if="matter.homes.length" class="soft">
+      <HomeNames :homes="matter.homes" :unit="isPoll(motion) ? '户' : '套'" />
+    </p>
     <p class="soft">{{ advice }}</p>
     <p v-if="misread.data.value" class="amber">
       其中 {{ misread.data.value }} 张两人读得不一样。<RouterLink :to="page + '/papers'">对照原件更正</RouterLink>

@@ -71,6 +71,7 @@ const lacking = computed(() => {
   return c && fresh.value && mayAdd.value && !c.last_message ? sayLacking(!c.estate_id && !c.place, lacksPhone.value) : ''
 })
 const strip = computed(() => (findWaiting('report.addition.' + ownId.value) ? '您补充的还没发出去，请打电话' : lateFilesNote.value))
+const secrecy = computed((): string => (data.value?.secret && !data.value.joined ? '这件事为您保密。' : ''))
 const rating = computed(() => (data.value ? ownRatingOf(data.value) : ''))
 const mayRate = computed(() => !!data.value?.allowed.includes('rate'))
 const mayReopen = computed(() => !!data.value?.allowed.includes('reopen'))
@@ -193,7 +194,7 @@ function reportAnew() {
       <button v-else :class="['do', ready ? '' : 'off']" @click="handIn">{{ running ? '正在交' : label ? `提交：${label}` : '先选一个' }}</button>
     </template>
   </Screen>
-  <Screen v-else-if="data" :title="title" :who="'编号 ' + number" :strip="strip" :aloud="[headOf(data), question?.said ?? '', ...advice, what, dueOf(data), office && !urgesInFoot ? urge : '', lacking, rating, ...events.map((e) => e.words), office && urgesInFoot ? urge : '']">
+  <Screen v-else-if="data" :title="title" :who="'编号 ' + number" :strip="strip" :aloud="[headOf(data), question?.said ?? '', ...advice, what, secrecy, dueOf(data), office && !urgesInFoot ? urge : '', lacking, rating, ...events.map((e) => e.words), office && urgesInFoot ? urge : '']">
     <view :class="['ask', late && !question ? 'now' : '']">{{ headOf(data) }}</view>
     <view v-if="question" class="paper">
       <view class="small">{{ question.by }}{{ moment(question.at) }}说</view>
@@ -205,6 +206,7 @@ function reportAnew() {
     </view>
     <view v-if="data.progress" class="lead plain">{{ mergedNote }}</view>
     <view v-if="what" class="lead plain">{{ what }}</view>
+    <view v-if="secrecy" class="lead">{{ secrecy }}</view>
     <view v-if="dueOf(data)" :class="['lead', late ? 'plain' : '']">{{ dueOf(data) }}</view>
     <button v-if="office && !urgesInFoot" class="more" @click="dial(office.number)">{{ urge }} {{ office.number }}</button>
     <view v-else-if="late && !office" class="lead">可以到社区问一问，报上面的编号。</view>
