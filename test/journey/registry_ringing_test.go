@@ -56,7 +56,7 @@ func TestARemarkOfADeathMarksTheHomeAndHidesNoNumber(t *testing.T) {
 		wantInText(t, fmt.Sprint(rung), widow.phone()+" -said_dead")
 		for _, call := range rung {
 			if strings.Contains(call, widow.phone()) {
-				wantInText(t, call, "death_in_note:true 丈夫李明（已故）")
+				wantInText(t, call, "death_in_note:true 丈夫李*（已故）")
 			}
 		}
 	})

@@ -213,6 +213,8 @@ func simulate(t *testing.T, seed string, newDatabase func(testing.TB) string) {
 		for w.elapsed < twoYears || len(seen) < len(names) && w.elapsed < 2*twoYears {
 			run.Repeat(map[string]func(*rapid.T){"step": step})
 		}
+		w.postponePoll()
+		w.postponePoll() // the clock's jobs run in the other order
 		for i := 0; i < 20 && len(met.listUnmetCases()) > 0; i++ {
 			w.addHome() // one without a bound owner
 			w.playPoll()

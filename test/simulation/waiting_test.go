@@ -70,6 +70,15 @@ func (w *world) playPoll() bool {
 	return true
 }
 
+// postponePoll holds a poll whose only answer still waits when counting ends.
+func (w *world) postponePoll() {
+	p := w.openPoll(w.pickHome().estate)
+	w.playMoves(p, 1, w.arrive)
+	w.wait(pollPhase)
+	w.followClock()
+	w.passCounting(p)
+}
+
 // passCounting lets the clock's two jobs find that counting has ended, in either order. If they postpone the result,
 // the clerk decides more answers and seals.
 func (w *world) passCounting(p *vote) {

@@ -92,6 +92,8 @@ test('untyped and unchecked papers are typed, checked and written off, and then 
   await typist.page.getByText('请同事登录确认').waitFor()
   assert.equal(await typist.page.getByRole('button', { name: '确认属实' }).count(), 0)
 
+  await at('street', '/today')
+  await page.getByText('3 张纸质票登记了还没录入，核销等同事确认').waitFor()
   await at('street', vote.path)
   await checkPapers(page, 5)
   await cardOf(page).getByText('核销 3 张：被雨水泡烂').waitFor()
@@ -179,7 +181,7 @@ test('a vote whose matter nobody can finish is cancelled from the card', async (
   assert.equal(await cardOf(page).count(), 0)
 })
 
-test('papers are written off from the dialog of an early seal, and the colleague’s tasks say so', async () => {
+test('papers are written off from the dialog of an early seal', async () => {
   const vote = await publishVote(await makeEstate(street, '核销'), { closes_at: inDays(5) })
   const line = { way: 'box', place: '门厅', collectors: ['甲某', '乙某'], sheets: 2, received_at: new Date() }
   await call(street, 'POST', vote.path + '/receipts', line)
@@ -191,8 +193,6 @@ test('papers are written off from the dialog of an early seal, and the colleague
   await click('核销')
   await page.getByText('2 张纸质票登记了还没录入，核销等同事确认').first().waitFor()
   await inspect(page, 'matters-early-write-off')
-  const colleague = await at('community', '/today')
-  await colleague.page.getByText('核销等同事确认').waitFor()
   await call(street, 'POST', vote.path + '/cancel', { reason: '测试结束' })
 })
 
