@@ -22,7 +22,7 @@ async function toggle() {
 }
 </script>
 <template>
-  <view>
+  <view class="call-choice">
     <ChoiceButton label="可以给我打电话" :note="note" many :on="report.callable" @choose="toggle" />
     <view v-if="report.callable && !known" class="field">
       <view class="name">您的电话</view>

@@ -246,7 +246,7 @@ const openCase = () => replaceBy('report/case', { id: filed.value?.id, fresh: '1
 </template>
 <style>
 .phone .where { margin-top: 10px; }
-.phone .where ~ .choice { min-height: 64px; margin-top: 6px; padding-top: 6px; padding-bottom: 6px; } /* 请为我保密 stays in sight */
+.phone .where ~ .choice, .phone .call-choice .choice { min-height: 64px; margin-top: 6px; padding-top: 6px; padding-bottom: 6px; } /* 请为我保密 stays in sight */
 .phone .said .input.words { min-height: 106px; }
 .said { margin-top: 14px; }
 .who-reads { margin-top: 8px; }
