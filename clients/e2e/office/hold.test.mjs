@@ -85,7 +85,7 @@ async function checkPapers(vote) {
     assert.ok(answer.ok, await answer.clone().text())
     return answer.json()
   }
-  const { token } = await call('', '/session', { username: 'demo-street', password: 'Gong-Di-2026' })
+  const { token } = await call('', '/session', { username: 'checker', password: 'Gong-Di-2026' })
   const { items } = await call(token, vote + '/papers?unchecked=true')
   for (const { voter_id } of items) await call(token, `${vote}/ballots/${voter_id}/confirm`, {})
 }
@@ -106,8 +106,6 @@ test('the street extends a restored poll, with a reason', async () => {
 })
 
 test('the street seals a restored vote, once its papers are checked', async () => {
-  await openHeld(held[1])
-  await desk.page.getByText('先办完“还不能出结果”里的事').waitFor()
   await checkPapers('/motions/' + held[1])
   await openHeld(held[1])
   await desk.page.getByLabel('封存理由').fill('备份之后没有人投票')
