@@ -90,7 +90,7 @@ func (v *vote) hasRival(a *applicant) bool {
 // groupOf says where the clerk's list has a waiting answer.
 func (v *vote) groupOf(a *applicant, accounts []*account) string {
 	hasBoundOwner := slices.ContainsFunc(accounts, func(b *account) bool {
-		return b.home == a.home && b.person != nil && b.mayCast(v)
+		return b != a.account && b.home == a.home && b.person != nil && b.mayCast(v)
 	})
 	switch {
 	case v.hasAnswer(a), v.isOffRoll(a):
