@@ -55,7 +55,8 @@ func (s *Service) takeAnonymous(ctx context.Context, caller model.Caller, v *mod
 		if before > 0 {
 			return ErrAnswered
 		}
-		_, answers, err := FilledForm{Answers: r.Answers, Ticked: r.Ticked}.Validate(v)
+		form := FilledForm{Answers: r.Answers, Ticked: r.Ticked}
+		_, answers, err := form.Validate(v)
 		if err != nil {
 			return err
 		}
