@@ -11,6 +11,7 @@ import { onAskedForm } from '../way/errand'
 import DecisionActions from './DecisionActions.vue'
 import MotionChanges from './MotionChanges.vue'
 import MotionPapers from './MotionPapers.vue'
+import PostResultButton from './PostResultButton.vue'
 import SealDialog from './SealDialog.vue'
 
 // The head of a vote's page: the deed of its present state in green, papers under 打印, rare actions under 更多.
@@ -42,7 +43,6 @@ const copy = useAction(async () => {
   <MenuButton words="更多">
     <template v-if="state === 'closed'">
       <button v-if="may('copy')" :disabled="copy.busy.value" @click="copy.run">复制为新表决</button>
-      <RouterLink v-if="may('export_result') && motion.result_notice" class="button" :to="'/notices/new?motion=' + motion.id">重新起草结果公示</RouterLink>
       <DecisionActions :motion="motion" />
     </template>
     <MotionChanges :motion="motion" @changed="emit('changed')" />
@@ -50,11 +50,7 @@ const copy = useAction(async () => {
   <RouterLink v-if="state === 'scheduled' && conducts" class="button go" :to="here + '?tab=reach'">送达表决票</RouterLink>
   <RouterLink v-if="state === 'open' && may('enter_paper')" class="button go" :to="here + '/papers'">录入纸质票</RouterLink>
   <button v-if="maySeal" class="go" @click="isSealing = true">封存结果</button>
-  <template v-if="state === 'closed' && may('export_result')">
-    <RouterLink v-if="!motion.result_notice" class="button go" :to="'/notices/new?motion=' + motion.id">{{ motion.annulled ? '起草撤销公告' : '起草结果公示' }}</RouterLink>
-    <RouterLink v-else-if="motion.result_notice.draft" class="button go" :to="`/notices/${motion.result_notice.id}/draft`">打开公示草稿</RouterLink>
-    <RouterLink v-else class="button" :to="'/notices/' + motion.result_notice.id">查看结果公示</RouterLink>
-  </template>
+  <PostResultButton :motion="motion" @posted="emit('changed')" />
   <button v-if="state === 'cancelled' && may('copy')" class="go" :disabled="copy.busy.value" @click="copy.run">复制为新表决</button>
   <SealDialog v-if="isSealing" :motion="motion" @close="isSealing = false" @sealed="emit('changed')" @changed="emit('changed')" />
 </template>

@@ -47,13 +47,6 @@ const copy = useAction(async () => {
     </template>
     <template v-if="motion.status === 'closed'">
       <PollFiles :motion="motion" />
-      <RouterLink
-        v-if="may('export_result') && motion.result_notice"
-        class="button"
-        :to="'/notices/new?motion=' + motion.id"
-      >
-        重新起草结果公示
-      </RouterLink>
       <DecisionActions :motion="motion" />
     </template>
     <button v-if="hasEnded && may('copy')" :disabled="copy.busy.value" @click="copy.run">复制为新征询</button>

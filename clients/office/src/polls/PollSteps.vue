@@ -169,7 +169,7 @@ const nameHomes = (homes: string[]): string =>
         <template v-if="mayEnd && opened !== 3" #aside>
           <button class="link" @click="showStep(3)">{{ may('extend') ? '延长或出结果' : '去出结果' }}</button>
         </template>
-        <PollResult v-if="motion.status === 'closed'" :motion="motion" :tally="tally" />
+        <PollResult v-if="motion.status === 'closed'" :motion="motion" :tally="tally" @changed="reload" />
         <PollEnding
           v-else
           :motion="motion"
