@@ -133,6 +133,9 @@ type printedLineBody struct {
 	IsPoll      bool                      `json:"poll,omitempty" doc:"true in a willingness poll (意愿征询), whose paper a tenant or relative may sign"`
 	ByNonOwner  bool                      `json:"by_non_owner,omitempty" doc:"true if the answer that counts is a tenant's or relative's, which an owner's paper replaces"`
 	Signer      model.Relation            `json:"signer,omitempty" enum:"@relation" doc:"the relation to the home of whoever signed the voter's latest paper ballot"`
+
+	Representatives  []ballot.PaperRepresentative `json:"representatives,omitempty" doc:"those who may sign in the owner's place; not returned to grid workers"`
+	RepresentationID string                       `json:"representation_id,omitempty" doc:"the representation (代表资格) under which the voter's latest paper ballot was signed"`
 	ballot.PaperWaits
 	ballot.AcceptedMark
 	doors.PaperOwners
@@ -171,6 +174,7 @@ func (h *handlers) newPrintedLine(ctx context.Context, l doors.SheetLine) (line 
 	case err == nil:
 		line.PaperState, line.PaperWaits = entered.State, entered.Waits
 		line.Signer = entered.SignedBy()
+		line.RepresentationID = entered.RepresentationID
 		line.AcceptedMark = ballot.MarkAccepted(&entered.Ballot, api.Caller(ctx))
 		if !line.Accepted {
 			line.ReceiptID = cmp.Or(entered.ReceiptID, entered.EarlyReceiptID)
@@ -181,6 +185,12 @@ func (h *handlers) newPrintedLine(ctx context.Context, l doors.SheetLine) (line 
 	line.PaperOwners, err = h.Voting.Doors.FindOwnerChanges(ctx, api.Caller(ctx), l.Motion.VoteID(), l.Homes)
 	if err != nil {
 		return line, err
+	}
+	if api.Caller(ctx).May(model.ReadRegistry) {
+		line.Representatives, err = h.Voting.Ballots.ListRepresentatives(ctx, l.Motion.ID, l.Voter.ID, *l.Motion.PublishedAt)
+		if err != nil {
+			return line, err
+		}
 	}
 	line.AnswerWaits, err = answercount.WaitsFor(h.Voting.DB.Read(ctx), l.Motion, l.Voter.ID)
 	if err != nil {
@@ -232,6 +242,8 @@ func (h *handlers) enterSheet(ctx context.Context, found foundSheet, in *struct 
 		Entries    []entryBody    `json:"entries" minItems:"1" maxItems:"5"`
 		Scans      []string       `json:"scan_file_ids,omitempty" maxItems:"20"`
 		Reason     string         `json:"reason,omitempty" maxLength:"500" doc:"the reason for changing a paper ballot that was entered earlier"`
+
+		RepresentationID string `json:"representation_id,omitempty" maxLength:"64" doc:"the id of the representation (代表资格) of the person who signed in the owner's place"`
 	}
 }) (*api.Body[enteredSheetBody], error) {
 	voters := map[string]string{}
@@ -252,7 +264,7 @@ func (h *handlers) enterSheet(ctx context.Context, found foundSheet, in *struct 
 			InvalidReason: e.InvalidReason, SignedOn: in.Body.SignedOn,
 			ReceivedAt: in.Body.ReceivedAt,
 			ReceiptID:  cmp.Or(e.ReceiptID, in.Body.ReceiptID), Reason: in.Body.Reason,
-			Relation: in.Body.Relation, Form: e.ToForm(),
+			Relation: in.Body.Relation, RepresentationID: in.Body.RepresentationID, Form: e.ToForm(),
 		}
 		if in.Body.Proxy != nil {
 			p.Proxy = in.Body.Proxy.toProxy()

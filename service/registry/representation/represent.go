@@ -32,8 +32,10 @@ var (
 		"代表人尚未在微信里验证这个手机号，请其先登录并验证；只用纸质投票的，不填手机号")
 )
 
+// NameField is the vault field of a representative's name.
+const NameField vault.Field = "representation.name"
+
 const (
-	representativeName  vault.Field = "representation.name"
 	representativePhone vault.Field = "representation.phone"
 	representationWords vault.Field = "representation.words"
 	residentPhone       vault.Field = "resident.phone" // the same vault field as in package identity
@@ -117,7 +119,7 @@ func (s *Service) insertRepresentation(ctx context.Context, tx *gorm.DB, caller 
 	}
 	r := model.Representation{
 		ID: store.NewID(), EstateID: p.EstateID, AreaCode: area, PropertyID: p.ID, OwnerID: n.OwnerID, Basis: n.Basis,
-		Name: s.Vault.Encrypt(representativeName, n.Name), Phone: s.Vault.Encrypt(representativePhone, n.Phone),
+		Name: s.Vault.Encrypt(NameField, n.Name), Phone: s.Vault.Encrypt(representativePhone, n.Phone),
 		PhoneIndex: s.Vault.Index(residentPhone, n.Phone), Words: s.Vault.Encrypt(representationWords, n.Words),
 		Status: model.RepresentationPending, EnteredBy: caller.ID, EnteredAt: s.Now(), DiedOn: n.DiedOn,
 	}
@@ -233,7 +235,7 @@ func (s *Service) bindRepresentative(tx *gorm.DB, r *model.Representation) error
 		return ErrRepresentativeUnknown
 	}
 	r.ResidentID = residents[0]
-	name, err := s.Vault.Decrypt(representativeName, r.Name)
+	name, err := s.Vault.Decrypt(NameField, r.Name)
 	if err != nil {
 		return fmt.Errorf("read representation %s: %w", r.ID, err)
 	}
@@ -338,7 +340,7 @@ JOIN properties p ON p.id = r.property_id LEFT JOIN owners o ON o.id = r.owner_i
 	}
 	out := Representative{Representation: row.Representation, Label: row.Label, OwnerMasked: row.OwnerMasked,
 		Papers: []string{}}
-	name, errName := s.Vault.Decrypt(representativeName, row.Name)
+	name, errName := s.Vault.Decrypt(NameField, row.Name)
 	phone, errPhone := s.Vault.Decrypt(representativePhone, row.Phone)
 	words, errWords := s.Vault.Decrypt(representationWords, row.Words)
 	if err := errors.Join(errName, errPhone, errWords); err != nil {
