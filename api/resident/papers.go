@@ -76,7 +76,7 @@ func (h *handlers) papersToCheck(ctx context.Context, in *struct {
 	ID string `path:"id"`
 	api.Page
 }) (*api.Body[api.List[votebody.WaitingPaper]], error) {
-	papers, total, err := h.Voting.Ballots.ListPendingPapers(ctx, in.ID, in.Offset(), in.PageSize)
+	papers, total, err := h.Voting.Ballots.ListPendingPapers(ctx, in.ID, ballot.PendingFilter{}, in.Offset(), in.PageSize)
 	if err != nil {
 		return nil, err
 	}

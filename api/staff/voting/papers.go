@@ -88,13 +88,9 @@ func (h *handlers) retractPaper(ctx context.Context, in *struct {
 func (h *handlers) papersToCheck(ctx context.Context, in *struct {
 	MotionPath
 	api.Page
-	Unchecked bool `query:"unchecked" doc:"leaves out the papers that lack only their entry in the receipt log (收票登记)"`
+	ballot.PendingFilter
 }) (*api.Body[api.List[votebody.WaitingPaper]], error) {
-	list := h.Voting.Ballots.ListPendingPapers
-	if in.Unchecked {
-		list = h.Voting.Ballots.ListUnchecked
-	}
-	papers, total, err := list(ctx, in.ID, in.Offset(), in.PageSize)
+	papers, total, err := h.Voting.Ballots.ListPendingPapers(ctx, in.ID, in.PendingFilter, in.Offset(), in.PageSize)
 	if err != nil {
 		return nil, err
 	}

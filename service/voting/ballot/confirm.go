@@ -145,29 +145,27 @@ type WaitingPaper struct {
 	LacksReceipt   bool // The paper was entered after the close and still needs a receipt log entry (收票登记).
 }
 
+// PendingFilter narrows the list of pending paper ballots.
+type PendingFilter struct {
+	Unchecked bool   `query:"unchecked" doc:"leaves out the papers that lack only their entry in the receipt log (收票登记)"`
+	VoterID   string `query:"voter_id" maxLength:"64" doc:"returns only this voter's paper"`
+}
+
 // ListPendingPapers returns a page of a motion's pending paper ballots, in door-to-door order. They await their second
 // check (复核) or their receipt log entry, or were marked as handed in late.
-func (s *Service) ListPendingPapers(ctx context.Context, motionID string, offset,
+func (s *Service) ListPendingPapers(ctx context.Context, motionID string, f PendingFilter, offset,
 	limit int) ([]WaitingPaper, int64, error) {
-	return s.listWaiting(ctx, motionID, "unconfirmed > 0", offset, limit)
-}
-
-// ListUnchecked returns a page of a motion's paper ballots that await their second check (复核). Unlike
-// ListPendingPapers, it omits other pending ballots, such as those that wait only for an entry in the log of ballots
-// received (收票登记).
-func (s *Service) ListUnchecked(ctx context.Context, motionID string, offset, limit int) ([]WaitingPaper, int64,
-	error) {
-	return s.listWaiting(ctx, motionID, motion.AwaitsCheck, offset, limit)
-}
-
-func (s *Service) listWaiting(ctx context.Context, motionID, condition string, offset, limit int) ([]WaitingPaper,
-	int64, error) {
+	list := store.List{Of: "the papers to check of motion " + motionID, Columns: "*",
+		From: "FROM roll_voters v WHERE motion_id = ? AND unconfirmed > 0", Order: "position", Args: []any{motionID}}
+	if f.Unchecked {
+		list.From += " AND " + motion.AwaitsCheck
+	}
+	if f.VoterID != "" {
+		list.From += " AND v.id = ?"
+		list.Args = append(list.Args, f.VoterID)
+	}
 	db := s.DB.Read(ctx)
-	voters, total, err := store.Page[model.RollVoter](db, store.List{
-		Of: "the papers to check of motion " + motionID, Columns: "*",
-		From: "FROM roll_voters v WHERE motion_id = ? AND " + condition, Order: "position",
-		Args: []any{motionID},
-	}, offset, limit)
+	voters, total, err := store.Page[model.RollVoter](db, list, offset, limit)
 	if err != nil {
 		return nil, 0, err
 	}
