@@ -32,7 +32,8 @@ type PaperDoubts struct {
 	Challenges   []string
 	LastStruckOn quantity.Date // the latest day on which a ballot was ruled invalid after the seal (封存)
 
-	Irregularities []string // a sentence for each departure from procedure that was known at the seal
+	SpotCheckedOn  quantity.Date // the day on which staff recorded a spot check of the papers (抽查); empty if none
+	Irregularities []string      // a sentence for each departure from procedure that was known at the seal
 }
 
 // describeStaffPapers returns a sentence on how many counted ballots staff entered, and how many of those have no scan.
@@ -57,13 +58,25 @@ func DescribeLateNumbers(ballots int) string {
 	return fmt.Sprintf("手机票中有%d张，是凭表决发布后工作人员登记的电话核实身份的。", ballots)
 }
 
+// describeSpotCheck returns a sentence on whether staff asked owners about their papers. A poll needs no such check, so
+// it says nothing of a missing one.
+func (r *Result) describeSpotCheck() string {
+	switch {
+	case r.Doubts.SpotCheckedOn != "":
+		return r.Doubts.SpotCheckedOn.Words() + "登记了抽查。"
+	case r.isPoll():
+		return ""
+	}
+	return "没有登记抽查。"
+}
+
 func (r *Result) listDoubts() []fact {
 	p := r.Doubts
 	var facts []fact
 	if p.Counted+p.Denied > 0 {
 		facts = append(facts, fact{r.adaptToPoll("纸质票核实"), r.adaptToPoll(fmt.Sprintf(
 			"截至封存，计入的%d张纸质票中有%d张录入时没有扫描件；业主否认%d张，其中查实作废%d张。",
-			p.Counted, p.Unscanned, p.Denied, p.Struck))})
+			p.Counted, p.Unscanned, p.Denied, p.Struck)) + r.describeSpotCheck()})
 	}
 	if p.Replaced > 0 {
 		facts = append(facts, fact{"改录", fmt.Sprintf("手机作答被工作人员改录或撤回的%d份。", p.Replaced)})

@@ -75,6 +75,9 @@ AND b.proof <> 'accepted'`
 // signed result.
 func readPaperDoubts(db *gorm.DB, m *model.Motion) (document.PaperDoubts, error) {
 	p := document.PaperDoubts{Challenges: m.DescribeChallenges()}
+	if m.Ticks.Has(way.TellOwners) {
+		p.SpotCheckedOn = quantity.DateOf(m.Ticks[way.TellOwners].At)
+	}
 	entries, err := CountStaffEntries(db, m.ID, *m.SealedAt)
 	if err != nil {
 		return p, err
