@@ -193,7 +193,7 @@ func votingWords() map[string]WordList {
 		"channel":        listOf([]word[string]{{"phone", "手机"}, {"paper", "纸质"}}),
 		"checklist_line": listOf([]word[way.LineCode]{
 			{way.PostNotice, "张贴公告"}, {way.PrintPapers, "打印表决票"}, {way.TellGroup, "发到群里"}, {way.ServeHomes, "上门送票"},
-			{way.EnterPapers, "录入纸质票"}, {way.TellOwners, "抽查纸质票"}, {way.ResolveDoubts, "核实疑问"},
+			{way.EnterPapers, "录入表决票"}, {way.TellOwners, "抽查纸质票"}, {way.ResolveDoubts, "核实疑问"},
 		}),
 		"open_matter": listOf([]word[way.MatterCode]{
 			{way.PapersUnentered, "登记了还没录入"}, {way.PapersUntyped, "已打印，一张也没有录入"}, {way.ReceiptMissing, "缺少收票登记"},

@@ -54,19 +54,18 @@ func (s *Service) confirmNoneCame(ctx context.Context, tx *gorm.DB, caller model
 	return s.Audit.RecordOn(ctx, tx, caller, model.ConductMotions, m, "tick", string(way.EnterPapers))
 }
 
-const paperCounts = "SELECT " + motion.VotersPrinted + " AS printed, " + motion.VotersEntered +
-	" AS entered FROM motions m WHERE m.id = ?"
+const papersEntered = "SELECT " + motion.VotersEntered + " FROM motions m WHERE m.id = ?"
 
 // ReadChecklistFacts returns the data for the staff's checklist of a published vote. It leaves out the photos, and the
 // warnings that are shown before the result is made final (封存).
 func (s *Service) ReadChecklistFacts(ctx context.Context, m *model.Motion) (way.VoteWork, error) {
 	db := s.DB.Read(ctx)
-	var papers struct{ Printed, Entered int }
-	if err := db.Raw(paperCounts, m.ID).Scan(&papers).Error; err != nil {
+	var entered int
+	if err := db.Raw(papersEntered, m.ID).Scan(&entered).Error; err != nil {
 		return way.VoteWork{}, fmt.Errorf("count the papers of motion %s: %w", m.ID, err)
 	}
 	work := way.VoteWork{Vote: NewWayVote(m, "", nil, s.Now()), HasOpened: !s.Now().Before(m.OpensAt),
-		Heads: int(m.RollHeads), Printed: papers.Printed, Entered: papers.Entered}
+		Heads: int(m.RollHeads), Entered: entered}
 	if !work.IsRunning() {
 		return work, nil
 	}

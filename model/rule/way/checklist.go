@@ -56,7 +56,6 @@ type VoteWork struct {
 	Photos    []string // file IDs of photos of the posted notice
 
 	Heads    int             // number of voters on the roll
-	Printed  int             // number of voters whose paper ballot is printed
 	Unserved []BuildingCount // voters without delivery or announcement, by building in walking order
 	Entered  int             // number of voters whose paper ballot is entered
 
@@ -71,19 +70,23 @@ func (w VoteWork) Checklist() Checklist {
 	if w.IsPoll {
 		return w.pollChecklist(page)
 	}
-	list := listPreparations(page, votePreparations, w.Ticks, w.Photos, w.State == Open)
-	if printing := list.find(PrintPapers); printing.Done && w.Printed > 0 {
-		printing.Detail = joinDetails(printing.Detail, fmt.Sprintf("%d 张", w.Printed))
-	} else if w.Printed > 0 {
-		printing.Detail = fmt.Sprintf("已打印 %d 张，还有 %d 户没有打印", w.Printed, w.Heads-w.Printed)
-	}
+	list := listPreparations(page, []preparation{posting}, w.Ticks, w.Photos, w.State == Open)
 	if !w.IsRunning() {
-		return list.keepDone()
+		return append(list, w.listSpotCheck()...).keepDone()
 	}
 	list = append(list, w.serveHomes(page), w.enterPapers(page))
-	list = w.addWarnings(list, page)
+	list = w.addWarnings(append(list, w.listSpotCheck()...), page)
 	list.markCurrent()
 	return list
+}
+
+// listSpotCheck returns the item for the spot check of paper ballots (抽查), once staff have recorded one.
+func (w VoteWork) listSpotCheck() Checklist {
+	if !w.Ticks.Has(TellOwners) {
+		return nil
+	}
+	detail := joinDetails(w.Ticks[TellOwners].describe(), "电话或上门向业主核实")
+	return Checklist{{Code: TellOwners, Title: "抽查纸质票", Done: true, Tickable: true, Detail: detail}}
 }
 
 func listPreparations(page string, preparations []preparation, ticks Ticks, photos []string, isOpen bool) Checklist {
@@ -103,11 +106,11 @@ func listPreparations(page string, preparations []preparation, ticks Ticks, phot
 		}
 		list = append(list, line)
 	}
-	if posting := list.find(PostNotice); posting.Done && len(photos) > 0 {
-		posting.Detail = joinDetails(posting.Detail, "有照片")
-		posting.FileIDs = photos
-		posting.Button = "看照片"
-		posting.Link = linkToLine(page, PostNotice)
+	if line := list.find(PostNotice); line.Done && len(photos) > 0 {
+		line.Detail = joinDetails(line.Detail, "有照片")
+		line.FileIDs = photos
+		line.Button = "看照片"
+		line.Link = linkToLine(page, PostNotice)
 	}
 	return list
 }
@@ -157,12 +160,12 @@ func (w VoteWork) serveHomes(page string) ChecklistLine {
 // item is done if no logged paper is left to enter. If papers were printed but none was returned, the clerk can tick
 // the item by hand after voting closes, and a colleague confirms that.
 func (w VoteWork) enterPapers(page string) ChecklistLine {
-	line := ChecklistLine{Code: EnterPapers, Title: "录入纸质票", Button: "去录入", Link: page + "/papers"}
+	line := ChecklistLine{Code: EnterPapers, Title: "录入表决票", Button: "去录入", Link: linkToLine(page, EnterPapers)}
 	unentered := w.Matters.Count(PapersUnentered)
 	switch {
 	case unentered > 0 || w.Entered > 0:
 		line.Done = unentered == 0
-		line.Detail = "连同照片或扫描件一起录入"
+		line.Detail = "照着表决票，按门牌录入"
 		line.Progress = &ChecklistProgress{Done: w.Entered, Total: w.Entered + unentered, Unit: "张"}
 		if !line.Done {
 			line.Progress.Lacking = fmt.Sprintf("%d 张收回未录", unentered)
@@ -172,10 +175,10 @@ func (w VoteWork) enterPapers(page string) ChecklistLine {
 		line.Button = ""
 		line.Link = ""
 	case w.State == Open:
-		line.Detail = "收回后先做收票登记，再连同照片录入"
+		line.Detail = "收回后登记张数，再按门牌录入"
 	case w.Matters.Count(PapersUntyped) > 0:
 		line.Tickable = true
-		line.Detail = "请开箱登记，再连同照片录入"
+		line.Detail = "请开箱，登记张数，再按门牌录入"
 		line.Button = "开箱计票"
 	case w.Ticks.Has(EnterPapers):
 		line.Done = true
@@ -268,8 +271,8 @@ func (c Checklist) UpdateStep(step *Step) {
 	i := slices.IndexFunc(c, func(line ChecklistLine) bool { return line.Current })
 	switch {
 	case step.Code == CountAndSeal && i < 0 && !step.IsPoll:
-		step.Detail = "投票已截止，各项都已办完，可以封存；计票期满，系统自动封存。"
-		step.Button = "封存结果"
+		step.Detail = "投票已截止，各项都已办完，可以出结果；计票期满，系统自动出结果。"
+		step.Button = "出结果"
 		step.Link += "?do=seal"
 	case i >= 0 && step.Waiting:
 		c[i].lead(step)

@@ -2,7 +2,6 @@ package way
 
 import (
 	"fmt"
-	"slices"
 )
 
 // Turnout is the progress of the answers to a running willingness poll (意愿征询).
@@ -16,10 +15,6 @@ type Turnout struct {
 
 // waitingAnswersOf is the console URL of a poll's pending answers; append the poll's ID.
 const waitingAnswersOf = "/waiting-answers?motion="
-
-var pollPreparations = []preparation{
-	{PostNotice, "张贴公告", "打印公告，贴到各单元门口", "张贴公告", "补登照片"},
-}
 
 // wordForPoll rewrites the text and link of a vote's next step for a willingness poll (意愿征询). The step's code is
 // unchanged.
@@ -38,7 +33,7 @@ func (v Vote) wordForPoll(step *Step) {
 		step.Link = page
 		step.Waiting = true
 		if !v.Turnout.HasBallots { // existing answers show that the notice was already posted
-			step.leadToPreparation(name, pollPreparations, v.Ticks)
+			step.leadToPosting(name, v.Ticks)
 		}
 		if step.Waiting {
 			step.Link = linkToLine(page, EnterPapers)
@@ -95,7 +90,7 @@ func (v Vote) wordForClosedPoll(step *Step) {
 // the notice, entering the paper forms and, if there are warnings about doubts, resolving them. After the poll has
 // ended, only the posting is listed, and only if it was ticked. page is the console URL of the poll.
 func (w VoteWork) pollChecklist(page string) Checklist {
-	list := listPreparations(page, pollPreparations, w.Ticks, w.Photos, w.State == Open && !w.Turnout.HasBallots)
+	list := listPreparations(page, []preparation{posting}, w.Ticks, w.Photos, w.State == Open && !w.Turnout.HasBallots)
 	if !w.IsRunning() {
 		return list.keepDone()
 	}
@@ -114,10 +109,6 @@ func (w VoteWork) pollChecklist(page string) Checklist {
 		entering.Link = ""
 	}
 	list = w.addWarnings(append(list, entering), page)
-	list = slices.DeleteFunc(list, func(line ChecklistLine) bool { return line.Code == TellOwners })
-	if doubts := list.find(ResolveDoubts); doubts != nil {
-		doubts.Detail = "出结果前请核实"
-	}
 	list.markCurrent()
 	return list
 }

@@ -59,34 +59,28 @@ type preparation struct {
 	title, advice, button, again string
 }
 
-var votePreparations = []preparation{
-	{PostNotice, "张贴公告", "打印公告贴到各单元门口，并拍照留存", "张贴公告", "补登照片"},
-	{PrintPapers, "打印表决票", "一户一张，供不用手机的住户填写", "打印表决票", "补打"},
-	{TellGroup, "发到群里", "复制写好的通知，发到居民群", "复制通知", "再发一次"},
-}
+// posting is the only preparation that is a next step (下一步). A vote's page prints its papers beside it.
+var posting = preparation{PostNotice, "张贴公告", "打印公告，贴到各单元门口", "张贴公告", "补登照片"}
 
 var surveyPreparations = []preparation{
-	pollPreparations[0],
+	posting,
 	{PrintPapers, "打印纸质问卷", "供不用手机的住户填写", "打印纸质问卷", "补打"},
 	{TellGroup, "发到群里", "复制写好的通知，发到居民群", "复制通知", "再发一次"},
 }
 
 func linkToLine(page string, code LineCode) string { return page + "?do=" + string(code) }
 
-// leadToPreparation makes the next step (下一步) of a published vote or survey point to its first unticked preparation
-// task, such as posting the notice. It replaces the step's text and link, and clears Waiting. It does nothing if all
-// tasks are ticked.
-func (s *Step) leadToPreparation(name string, preparations []preparation, ticks Ticks) {
-	for _, p := range preparations {
-		if !ticks.Has(p.code) {
-			s.Title = p.title
-			s.Detail = name + "已发布。" + p.advice + "。"
-			s.Button = p.button
-			s.Link = linkToLine(s.Link, p.code)
-			s.Waiting = false
-			return
-		}
+// leadToPosting makes the next step (下一步) of a published vote or survey point to posting its notice, unless that is
+// ticked. It replaces the step's text and link, and clears Waiting.
+func (s *Step) leadToPosting(name string, ticks Ticks) {
+	if ticks.Has(PostNotice) {
+		return
 	}
+	s.Title = posting.title
+	s.Detail = name + "已发布。" + posting.advice + "。"
+	s.Button = posting.button
+	s.Link = linkToLine(s.Link, PostNotice)
+	s.Waiting = false
 }
 
 // Survey holds the stored data from which a running survey's next step is computed.
@@ -112,7 +106,7 @@ func (v Survey) Next() *Step {
 		step.Detail = name + "已发布。收回的问卷，请逐份录入，不记门牌。"
 	}
 	if !v.HasAnswers {
-		step.leadToPreparation(name, pollPreparations, v.Ticks)
+		step.leadToPosting(name, v.Ticks)
 	}
 	if step.Waiting {
 		step.Link = linkToLine(step.Link, EnterPapers)

@@ -72,17 +72,17 @@ func (v Vote) findStep() *Step {
 		step.Button = "查看表决进度"
 		step.Waiting = true
 		step.DueOn = v.ClosesOn
-		step.leadToPreparation(name, votePreparations, v.Ticks)
+		step.leadToPosting(name, v.Ticks)
 	case Held:
 		step.Code = "end_hold"
-		step.Title = "处理暂缓封存的表决"
-		step.Detail = name + "已暂缓封存，须由街道处理。"
+		step.Title = "处理暂缓的表决"
+		step.Detail = name + "已暂缓出结果，须由街道处理。"
 		step.Button = "去处理"
 		step.Role = Street
 	case Counting:
 		step.Code = CountAndSeal
-		step.Title = "计票并封存"
-		step.Detail = name + "已截止。收回的票都录入、核对完，才能封存。"
+		step.Title = "计票，出结果"
+		step.Detail = name + "已截止。收回的票都录入、核对完，才能出结果。"
 		step.Button = "去计票"
 		step.DueOn = v.CountUntil
 		step.IsPostponed = v.IsPostponed

@@ -25,30 +25,34 @@ type remedy struct {
 	isNote       bool // the clerk cannot clear the warning, so it does not keep its item open
 }
 
-var remedies = map[string]remedy{
-	"unserved":            {ServeHomes, "查看名单", "?tab=reach&state=unserved", false},
-	"papers_unentered":    {EnterPapers, "去录入", "papers", false},
-	"receipt_log_empty":   {EnterPapers, "收票登记", "receipts", false},
-	"receipt_missing":     {EnterPapers, "补办登记", "receipts", false},
-	"papers_above_log":    {EnterPapers, "核对登记", "receipts", false},
-	"papers_without_scan": {EnterPapers, "补传照片", "?do=add_scans", false},
-	"paper_unconfirmed":   {EnterPapers, "去核对", "checks", false},
-	"paper_spoiled":       {EnterPapers, "重新录入", "papers", true},
-	"owners_not_told":     {TellOwners, "登记抽查", "?do=tell_owners", false},
-	"numbers_changed":     {ResolveDoubts, "查看各户", "?tab=reach", true},
-	"paper_conflict":      {ResolveDoubts, "去处理", "conflicts", false},
-	"ballot_disputed":     {ResolveDoubts, "去处理", "conflicts", false},
-	"proxy_agent_barred":  {ResolveDoubts, "更正录入", "papers", true},
-	"proxy_agent_many":    {ResolveDoubts, "更正录入", "papers", true},
-	"denial_open":         {ResolveDoubts, "去核实", "/doubts", false},
-	"doubt_open":          {ResolveDoubts, "去核实", "/doubts", false},
-	"candidate_in_doubt":  {ResolveDoubts, "去核实", "/doubts", false},
-	"answers_waiting":     {ResolveDoubts, "去核对", waitingAnswersOf, false},
-	"correction_waiting":  {ResolveDoubts, "去复核", "", false},
-	"homes_restored":      {ResolveDoubts, "更正名册", "", false},
+const toTyping = "?do=enter_papers"
 
-	"paper_no_longer_late": {EnterPapers, "重新录入", "?do=enter_papers", false},
+var remedies = map[string]remedy{
+	"unserved":           {ServeHomes, "查看名单", "?tab=reach&state=unserved", false},
+	"papers_unentered":   {EnterPapers, "去录入", toTyping, false},
+	"receipt_log_empty":  {EnterPapers, "收票登记", "?tab=receipts", false},
+	"receipt_missing":    {EnterPapers, "补办登记", toTyping, false},
+	"papers_above_log":   {EnterPapers, "核对登记", "?tab=receipts", false},
+	"paper_unconfirmed":  {EnterPapers, "去核对", "?do=check_papers", false},
+	"paper_spoiled":      {EnterPapers, "重新录入", toTyping, true},
+	"numbers_changed":    {ResolveDoubts, "查看各户", "?tab=reach", true},
+	"paper_conflict":     {ResolveDoubts, "去处理", "?tab=conflicts", false},
+	"ballot_disputed":    {ResolveDoubts, "去处理", "?tab=conflicts", false},
+	"proxy_agent_barred": {ResolveDoubts, "更正录入", toTyping, true},
+	"proxy_agent_many":   {ResolveDoubts, "更正录入", toTyping, true},
+	"denial_open":        {ResolveDoubts, "去核实", "/doubts", false},
+	"doubt_open":         {ResolveDoubts, "去核实", "/doubts", false},
+	"candidate_in_doubt": {ResolveDoubts, "去核实", "/doubts", false},
+	"answers_waiting":    {ResolveDoubts, "去核对", waitingAnswersOf, false},
+	"correction_waiting": {ResolveDoubts, "去复核", "", false},
+	"homes_restored":     {ResolveDoubts, "更正名册", "", false},
+
+	"paper_no_longer_late": {EnterPapers, "重新录入", toTyping, false},
 }
+
+// optionalGuards are the warnings of the seal about photos and spot checks. Neither is required, so they put nothing on
+// the checklist.
+var optionalGuards = []string{"papers_without_scan", "owners_not_told"}
 
 func findRemedy(code string) remedy {
 	if r, isKnown := remedies[code]; isKnown {
@@ -63,10 +67,8 @@ func (r remedy) linkFrom(page string) string {
 		return r.link + path.Base(page)
 	case strings.HasPrefix(r.link, "/"):
 		return r.link
-	case r.link == "" || strings.HasPrefix(r.link, "?"):
-		return page + r.link
 	}
-	return page + "/" + r.link
+	return page + r.link
 }
 
 // listWarnings returns the vote's open matters, followed by its warnings. That no printed paper is typed is left out,
@@ -77,17 +79,18 @@ func (w VoteWork) listWarnings() (warnings []ChecklistWarning) {
 			warnings = append(warnings, ChecklistWarning{Code: string(m.Code), Message: m.Message, Homes: m.Homes})
 		}
 	}
-	return append(warnings, w.Warnings...)
+	for _, warning := range w.Warnings {
+		if !slices.Contains(optionalGuards, warning.Code) {
+			warnings = append(warnings, warning)
+		}
+	}
+	return warnings
 }
 
 // addWarnings attaches each of the vote's open matters and warnings to the checklist item that deals with it. It adds
-// the items for spot-checking paper ballots (抽查纸质票) and for investigating doubts about ballots (核实疑问) where they are
-// needed. page is the console URL of the vote.
+// the item for investigating doubts about ballots (核实疑问) where it is needed. page is the console URL of the vote.
 func (w VoteWork) addWarnings(list Checklist, page string) Checklist {
-	list = append(list,
-		ChecklistLine{Code: TellOwners, Title: "抽查纸质票", Done: true, Tickable: w.Ticks.Has(TellOwners),
-			Detail: joinDetails(w.Ticks[TellOwners].describe(), "电话或上门向业主核实")},
-		ChecklistLine{Code: ResolveDoubts, Title: "核实疑问", Done: true, Detail: "封存前请核实"})
+	list = append(list, ChecklistLine{Code: ResolveDoubts, Title: "核实疑问", Done: true, Detail: "出结果前请核实"})
 	for _, warning := range w.listWarnings() {
 		r := findRemedy(warning.Code)
 		warning.Button = r.button
@@ -100,7 +103,6 @@ func (w VoteWork) addWarnings(list Checklist, page string) Checklist {
 		}
 	}
 	return slices.DeleteFunc(list, func(line ChecklistLine) bool {
-		isOptional := line.Code == TellOwners || line.Code == ResolveDoubts
-		return isOptional && len(line.Warnings) == 0 && !line.Tickable
+		return line.Code == ResolveDoubts && len(line.Warnings) == 0
 	})
 }
