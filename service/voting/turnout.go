@@ -5,15 +5,12 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/rule/vote"
-	"gongdi/service/voting/count"
 )
 
-// Turnout is the participation in a vote or an assembly, by building and by day. It contains no choices.
+// Turnout is the participation in a vote or an assembly, by building. It contains no choices.
 type Turnout struct {
 	Quorum    vote.Count // The minimum participation; its area is zero if the rule counts only voters.
-	Roll      vote.Count
 	Buildings []BuildingTurnout
-	Days      []count.Day
 }
 
 // BuildingTurnout is the participation of one building in a vote.
@@ -32,7 +29,7 @@ func (s *Service) ReadTurnout(ctx context.Context, caller model.Caller, m *model
 		return nil, err
 	}
 	needed := t.Rule.Attendance(vote.Totals{Roll: t.Totals.Roll}).Shortfall
-	turnout := &Turnout{Quorum: vote.Count{Heads: needed.QuorumHeads, Area: needed.QuorumArea}, Roll: t.Totals.Roll}
+	turnout := &Turnout{Quorum: vote.Count{Heads: needed.QuorumHeads, Area: needed.QuorumArea}}
 	if t.Altered {
 		return turnout, nil
 	}
@@ -44,6 +41,5 @@ func (s *Service) ReadTurnout(ctx context.Context, caller model.Caller, m *model
 		}
 		turnout.Buildings = append(turnout.Buildings, building)
 	}
-	turnout.Days, err = count.ReadDailyTurnout(s.DB.Read(ctx), m, s.Now())
-	return turnout, err
+	return turnout, nil
 }

@@ -22,8 +22,7 @@ func TestTheTurnoutIsTheSameWhateverWasChosen(t *testing.T) {
 		agreed := readAfter("agree")
 		readAfter("oppose").Has(string(agreed.Raw))
 		area := s.Get(s.clerk, path+"/tally").Number("participating", "area_m2")
-		if area == 0 || agreed.Number("buildings", 0, "participating", "area_m2") != area ||
-			agreed.Number("days", len(agreed.Items("days"))-1, "participating", "area_m2") != area {
+		if area == 0 || agreed.Number("buildings", 0, "participating", "area_m2") != area {
 			t.Errorf("the tally has %v m²: %s", area, agreed.Raw)
 		}
 		county := s.Get(h.Staff(model.RoleCounty, apitest.Street[:6]), path+"/turnout").Want(200)

@@ -16,7 +16,7 @@ func (h *handlers) registerResults(a *api.API) {
 	api.Handle(a, h.onQuestion(staff.GetRoute("/motions/{id}/tally", tag,
 		"the tally of a motion: its progress or its result", model.ReadTally)), h.showTally)
 	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/turnout", tag,
-		"turnout by building and by day, without choices", model.ReadTally)), h.showTurnout)
+		"turnout by building, without choices", model.ReadTally)), h.showTurnout)
 	api.Handle(a, h.onMotion(staff.GetRoute("/motions/{id}/result.pdf", tag, "the announcement of the result, A4",
 		model.ExportResult)), h.writeAnnouncement)
 	api.Handle(a, h.onMotion(staff.GetRoute("/motions/{id}/result.xlsx", tag, "the result as a workbook",

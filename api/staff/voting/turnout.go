@@ -6,7 +6,6 @@ import (
 	"gongdi/api"
 	"gongdi/api/body/votebody"
 	"gongdi/model"
-	"gongdi/model/quantity"
 	"gongdi/service/reporting"
 	"gongdi/service/voting"
 )
@@ -64,7 +63,6 @@ func NewMotionBodies(ctx context.Context, s *voting.Service, reports *reporting.
 type motionTurnoutBody struct {
 	Quorum    votebody.Count        `json:"quorum" doc:"the minimum that must take part; the area is 0 if only the number of voters counts"`
 	Buildings []buildingTurnoutBody `json:"buildings" doc:"the turnout by building; a voter with homes in several buildings is counted in the first"`
-	Days      []dayTurnoutBody      `json:"days" doc:"the turnout by day since voting opened; the last day's figure equals the tally"`
 }
 
 type buildingTurnoutBody struct {
@@ -72,12 +70,6 @@ type buildingTurnoutBody struct {
 	Roll          votebody.Count  `json:"roll"`
 	Participating *votebody.Count `json:"participating,omitempty" doc:"the voters of the building who took part; for a small group, this is withheld from the county"`
 	Rate          votebody.Rate   `json:"rate,omitzero"`
-}
-
-type dayTurnoutBody struct {
-	Day           quantity.Date  `json:"day" format:"date"`
-	Participating votebody.Count `json:"participating" doc:"the voters who took part up to this day, each counted from the day of their first valid ballot"`
-	Rate          votebody.Rate  `json:"rate"`
 }
 
 func (h *handlers) showTurnout(ctx context.Context, m *model.Motion,
@@ -94,10 +86,6 @@ func (h *handlers) showTurnout(ctx context.Context, m *model.Motion,
 			building.Rate = votebody.RateOf(*b.Participating, b.Roll)
 		}
 		body.Buildings = append(body.Buildings, building)
-	}
-	for _, d := range turnout.Days {
-		body.Days = append(body.Days, dayTurnoutBody{Day: d.Date, Participating: votebody.CountOf(d.Participating),
-			Rate: votebody.RateOf(d.Participating, turnout.Roll)})
 	}
 	return api.Answer(body), nil
 }
