@@ -13,7 +13,6 @@ export default defineConfig({
     target: ['chrome' + CHROMIUM],
     cssTarget: ['chrome' + CHROMIUM],
     assetsInlineLimit: 0, // the content policy wants no data: scripts
-    rollupOptions: { output: { manualChunks: (id) => (/node_modules\/(echarts|zrender)\//.test(id) ? 'charts' : undefined) } },
   },
   server: { host: '127.0.0.1', proxy: { '/api': api, '/_demo': api } },
 })

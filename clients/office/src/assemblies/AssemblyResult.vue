@@ -1,7 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import type { Schema } from '../api/client'
-import ResultFiles from '../motions/ResultFiles.vue'
 import ResultVerdict from '../motions/ResultVerdict.vue'
 import { talliesOf, type Tally } from '../motions/tally'
 import ModalDialog from '../parts/ModalDialog.vue'
@@ -36,57 +35,52 @@ const detailed = ref<(typeof rows.value)[number]>()
 </script>
 
 <template>
-  <div class="cols">
-    <div class="stack">
-      <section class="card">
-        <h2>
-          表决结果 <small>名册 {{ count(tally.roll.heads) }} 户，{{ area(tally.roll.area_m2) }} ㎡</small>
-        </h2>
-        <p v-if="tally.records_altered" class="told late">
-          数据库中的名册或表决票在封存后被改动过。所列数字取自签署的结果。
-        </p>
-        <table class="t tight cards">
-          <thead>
-            <tr>
-              <th>议题</th>
-              <th class="n">参与（户）</th>
-              <th class="n">参与面积（㎡）</th>
-              <th class="n">同意（户）</th>
-              <th class="n">同意面积（㎡）</th>
-              <th>结果</th>
-              <td />
-            </tr>
-          </thead>
-          <tbody>
-            <tr v-for="row in rows" :key="row.question.id">
-              <td>{{ row.title }}</td>
-              <td class="n" data-label="参与（户）">{{ count(row.tally.participating.heads) }}</td>
-              <td class="n" data-label="面积（㎡）">{{ area(row.tally.participating.area_m2) }}</td>
-              <td class="n" data-label="同意（户）">{{ row.agree ? count(row.agree.heads) : '—' }}</td>
-              <td class="n" data-label="面积（㎡）">{{ row.agree ? area(row.agree.area_m2) : '—' }}</td>
-              <td class="verdict" :class="row.tally.caveat ?? row.tally.outcome">
-                {{ verdictOf(row.question, row.tally) }}
-              </td>
-              <td class="n">
-                <button class="link" :aria-label="'明细：' + row.title" @click="detailed = row">明细</button>
-              </td>
-            </tr>
-          </tbody>
-        </table>
-      </section>
-      <OptionVotes
-        v-for="row in contests"
-        :key="row.question.id"
-        :title="row.title"
-        :question="row.question"
-        :tally="row.tally"
-        @changed="$emit('changed')"
-      />
-    </div>
-    <div class="stack">
-      <NextSteps :motion="motion" :rows="rows.filter((row) => !row.tally.caveat)" />
-      <ResultFiles :motion="motion" />
-    </div>
+  <div class="stack">
+    <section class="card">
+      <h2>
+        表决结果 <small>名册 {{ count(tally.roll.heads) }} 户，{{ area(tally.roll.area_m2) }} ㎡</small>
+      </h2>
+      <p v-if="tally.records_altered" class="told late">
+        数据库中的名册或表决票在封存后被改动过。所列数字取自签署的结果。
+      </p>
+      <table class="t tight cards">
+        <thead>
+          <tr>
+            <th>议题</th>
+            <th class="n">参与（户）</th>
+            <th class="n">参与面积（㎡）</th>
+            <th class="n">同意（户）</th>
+            <th class="n">同意面积（㎡）</th>
+            <th>结果</th>
+            <td />
+          </tr>
+        </thead>
+        <tbody>
+          <tr v-for="row in rows" :key="row.question.id">
+            <td>{{ row.title }}</td>
+            <td class="n" data-label="参与（户）">{{ count(row.tally.participating.heads) }}</td>
+            <td class="n" data-label="面积（㎡）">{{ area(row.tally.participating.area_m2) }}</td>
+            <td class="n" data-label="同意（户）">{{ row.agree ? count(row.agree.heads) : '—' }}</td>
+            <td class="n" data-label="面积（㎡）">{{ row.agree ? area(row.agree.area_m2) : '—' }}</td>
+            <td class="verdict" :class="row.tally.caveat ?? row.tally.outcome">
+              {{ verdictOf(row.question, row.tally) }}
+            </td>
+            <td class="n">
+              <button class="link" :aria-label="'明细：' + row.title" @click="detailed = row">明细</button>
+            </td>
+          </tr>
+        </tbody>
+      </table>
+    </section>
+    <OptionVotes
+      v-for="row in contests"
+      :key="row.question.id"
+      :title="row.title"
+      :question="row.question"
+      :tally="row.tally"
+      @changed="$emit('changed')"
+    />
+    <NextSteps :motion="motion" :rows="rows.filter((row) => !row.tally.caveat)" />
   </div>
   <ModalDialog v-if="detailed" class="details" :title="detailed.title" @close="detailed = undefined">
     <ResultVerdict :tally="detailed.tally" :verdict="verdictOf(detailed.question, detailed.tally)" />
@@ -95,9 +89,6 @@ const detailed = ref<(typeof rows.value)[number]>()
 </template>
 
 <style scoped>
-.cols {
-  grid-template-columns: minmax(0, 1fr) 290px;
-}
 .verdict {
   font-weight: 600;
 }

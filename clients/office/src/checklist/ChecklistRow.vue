@@ -4,33 +4,23 @@ import BarLine from '../parts/BarLine.vue'
 import BigFigure from '../parts/BigFigure.vue'
 import LineIcon from '../parts/LineIcon.vue'
 import { fullDayAndTime } from '../words'
-import type { Line, Owner } from './checklist'
+import type { Line } from './checklist'
 import LineAction from './LineAction.vue'
 
-const props = defineProps<{ id: string; line: Line; of: Owner }>()
+const props = defineProps<{ line: Line }>()
 defineEmits<{ open: [form: string]; toggle: []; leave: [] }>()
-const MOST_HOMES = 4
-const COUNTED = ['unserved', 'papers_unentered'] // the line's figures say these already
 
 const icon = computed(() => (props.line.done ? 'circle-check' : props.line.current ? 'circle-arrow-right' : 'circle'))
 const tickedBy = computed(() => {
   const { ticked_by: staff, ticked_at: at } = props.line
   return staff && at ? `${staff.name}，${fullDayAndTime(at)}` : undefined
 })
-const warnings = computed(() => props.line.warnings?.filter((warning) => !COUNTED.includes(warning.code)) ?? [])
-// That takes two people, who say so on the vote's page.
-const saysNoneCame = computed(() => {
-  const { code, tickable, done } = props.line
-  return props.of === 'motions' && code === 'enter_papers' && tickable && !done
-})
-const nameHomes = (homes: string[]): string =>
-  homes.slice(0, MOST_HOMES).join('、') + (homes.length > MOST_HOMES ? `等 ${homes.length} 户` : '')
 </script>
 
 <template>
   <li :class="{ done: line.done, current: line.current }" :data-line="line.code">
     <button
-      v-if="line.tickable && !saysNoneCame"
+      v-if="line.tickable"
       type="button"
       class="mark"
       role="checkbox"
@@ -48,10 +38,7 @@ const nameHomes = (homes: string[]): string =>
       <BigFigure size="small" :value="line.progress.done" :whole="line.progress.total" :unit="line.progress.unit" />
       <span class="amber">{{ line.progress.lacking }}</span>
     </span>
-    <span v-else class="state soft" :title="tickedBy">
-      {{ line.detail }}
-      <RouterLink v-if="saysNoneCame" :to="'/motions/' + id" @click="$emit('leave')">没有收回纸质票</RouterLink>
-    </span>
+    <span v-else class="state soft" :title="tickedBy">{{ line.detail }}</span>
     <LineAction
       v-if="line.button && line.link"
       :words="line.button"
@@ -60,18 +47,6 @@ const nameHomes = (homes: string[]): string =>
       @open="$emit('open', $event)"
       @leave="$emit('leave')"
     />
-    <p v-for="warning in warnings" :key="warning.message" class="warning" :data-warning="warning.code">
-      <span>
-        {{ warning.message }}<small v-if="warning.homes.length">（{{ nameHomes(warning.homes) }}）</small>
-      </span>
-      <LineAction
-        :words="warning.button"
-        :link="warning.link"
-        is-plain
-        @open="$emit('open', $event)"
-        @leave="$emit('leave')"
-      />
-    </p>
   </li>
 </template>
 
@@ -116,17 +91,6 @@ li > b {
 }
 .bar {
   width: 150px;
-}
-.warning {
-  display: flex;
-  grid-column: 2 / -1;
-  justify-content: space-between;
-  align-items: baseline;
-  gap: 12px;
-  padding: 5px 10px;
-  border-radius: var(--radius);
-  background: var(--wait-soft);
-  font-size: 13px;
 }
 @media screen and (max-width: 600px) {
   li {

@@ -39,7 +39,7 @@ async function save(): Promise<void> {
         />
       </LoadState>
     </div>
-    <p class="w hint">照片应能看清选项和签名。可以分几次补传，封存后不能再传。</p>
+    <p class="w hint">照片应能看清选项和签名。可以分几次补传，出结果后不能再传。</p>
   </FormDialog>
 </template>
 

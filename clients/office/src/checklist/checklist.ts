@@ -17,21 +17,6 @@ export async function tick(
   await want(api.PUT('/api/v1/staff/checklists/{id}/{code}', { params, body }))
 }
 
-/**
- * Returns the lines without the open matters, for a page that names those itself. A line that was about a matter stays
- * only for its other warnings.
- */
-export function omitMatters(lines: Line[], matters: Schema['StaffOpenMatterBody'][]): Line[] {
-  const codes: string[] = matters.map((matter) => matter.code)
-  return lines.flatMap((line): Line[] => {
-    const warnings = line.warnings?.filter((warning) => !codes.includes(warning.code)) ?? []
-    const awaitsBox = line.code === 'enter_papers' && codes.includes('papers_untyped')
-    if (!awaitsBox && warnings.length === (line.warnings?.length ?? 0)) return [line]
-    const progress = line.progress && { ...line.progress, lacking: undefined }
-    return warnings.length ? [{ ...line, warnings, progress, button: undefined, tickable: false }] : []
-  })
-}
-
 /** Requests the sheet that is posted at the stairwells. */
 export function loadNotice(of: Owner, id: string) {
   const params = { path: { id } }
@@ -45,5 +30,8 @@ export async function printQuestionnaire(id: string): Promise<void> {
   await tick(id, 'print_papers')
 }
 
+/** The forms that a checklist opens in place. */
+export const FORMS = ['post_notice', 'print_papers', 'tell_group']
+
 /** Returns the form that a link opens (?do=), or undefined if it leads to a page. */
-export const formOf = (link: string): string | undefined => /\?do=(\w+)$/.exec(link)?.[1]
+export const formOf = (link: string): string | undefined => FORMS.find((form) => link.endsWith('?do=' + form))

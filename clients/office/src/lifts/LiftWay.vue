@@ -105,13 +105,6 @@ function leadOn(): void {
 .card.next-step > :deep(header) {
   padding: 9px 20px;
 }
-/* The step is the checklist's present line, and opens its form. The vote's own page lists them all. */
-.next-step :deep(.checklist > ol) {
-  display: none;
-}
-.next-step :deep(.checklist) {
-  padding: 0;
-}
 .quiet > :deep(header .go) {
   border-color: var(--none);
   background: var(--surface);

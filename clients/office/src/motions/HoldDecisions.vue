@@ -6,7 +6,7 @@ import KeptNote from '../drafts/KeptNote.vue'
 import { useKept } from '../drafts/useKept'
 import ActionNote from '../parts/ActionNote.vue'
 import DateField from '../parts/DateField.vue'
-import { IN_WORKING_DAYS, nounOf, sealOf } from '../polls/poll'
+import { IN_WORKING_DAYS, nounOf } from '../polls/poll'
 import { isSealWaiting } from '../seal/matters'
 import SealDialog from './SealDialog.vue'
 import { daysAhead } from './draft'
@@ -17,7 +17,6 @@ import { describeMissedQuorum, type Tally } from './tally'
 const props = defineProps<{ motion: Motion; tally: Tally; voided: number }>()
 const emit = defineEmits<{ decided: []; changed: [] }>()
 const noun = nounOf(props.motion)
-const sealVerb = sealOf(props.motion)
 const params = { path: { id: props.motion.id } }
 
 const until = ref(daysAhead(5, '18:00', hasPassed(props.motion.closes_at) ? new Date() : props.motion.closes_at))
@@ -44,7 +43,7 @@ const resume = useAction(async () => {
   <div class="cols decisions">
     <section v-if="!hasPassed(motion.count_until)" class="card">
       <h2>按原定时间继续</h2>
-      <p>截止时间不变，计票到 {{ fullInstant(motion.count_until) }}，都办完的自动{{ sealVerb }}。系统通知全体业主。</p>
+      <p>截止时间不变，计票到 {{ fullInstant(motion.count_until) }}，都办完的自动出结果。系统通知全体业主。</p>
       <label class="reason">
         继续理由（必填，向业主公布）
         <textarea v-model="reasons.resume" rows="2" maxlength="500" placeholder="请说明不需要延长的依据" />
@@ -71,21 +70,21 @@ const resume = useAction(async () => {
       </p>
     </section>
     <section v-if="isSealWaiting(motion)" class="card">
-      <h2>按现有票数{{ sealVerb }}</h2>
-      <p>先办完“还不能出结果”里的事，才能{{ sealVerb }}。</p>
+      <h2>按现有票数出结果</h2>
+      <p>先办完“还不能出结果”里的事，才能出结果。</p>
     </section>
     <section v-else-if="motion.allowed.includes('close')" class="card">
-      <h2>按现有票数{{ sealVerb }}</h2>
+      <h2>按现有票数出结果</h2>
       <p>仅按现有 {{ tally.participating.heads }} 户的投票计票，缺失的投票不再补录。</p>
       <p v-if="shortOf" class="late consequence">{{ shortOf }}</p>
       <p v-if="voided" class="late consequence">作废的票足以改变结论的，结果为待定。</p>
-      <p class="hint">{{ sealVerb }}后不可撤销，也不能再延长。</p>
+      <p class="hint">出结果后不可撤销，也不能再延长。</p>
       <label class="reason">
-        {{ sealVerb }}理由（必填，向业主公布）
+        出结果理由（必填，向业主公布）
         <textarea v-model="reasons.seal" rows="2" maxlength="500" :placeholder="`请说明不延长${noun}的依据`" />
       </label>
       <p class="ends">
-        <button class="bad" :disabled="!reasons.seal.trim()" @click="sealing = true">按现有票数{{ sealVerb }}</button>
+        <button class="bad" :disabled="!reasons.seal.trim()" @click="sealing = true">按现有票数出结果</button>
       </p>
     </section>
   </div>

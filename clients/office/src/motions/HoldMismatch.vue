@@ -20,12 +20,12 @@ async function voidBallots(reason: string) {
 <template>
   <section v-if="report.motion_altered" class="card">
     <h2>表决事项或名册未通过校验</h2>
-    <p class="late">表决内容、时间、办理记录或名册在数据库中被改动过，不能继续、延长或封存。</p>
+    <p class="late">表决内容、时间、办理记录或名册在数据库中被改动过，不能继续、延长或出结果。</p>
     <p class="hint">请系统管理员查明原因并恢复原状；无法恢复的，请取消本次表决，重新发起。</p>
   </section>
   <section v-else-if="voters.length" class="card">
     <h2>{{ voters.length }} 户的票未通过校验</h2>
-    <p class="late">这些票不是本系统写入的，或者被改动过，作废之前不能封存。</p>
+    <p class="late">这些票不是本系统写入的，或者被改动过，作废之前不能出结果。</p>
     <ul class="homes">
       <li v-for="voter in voters" :key="voter.voter_id">{{ voter.homes?.join('、') || '不在名册上的记录' }}</li>
     </ul>

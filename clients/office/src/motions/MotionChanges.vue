@@ -25,7 +25,7 @@ const findsReceipts = session.member!.rights.includes('paper.check')
   <button v-if="may('cancel') && (!isPoll(motion) || motion.paper_check === 'double')" @click="asked = 'scrutineers'">监票人</button>
   <button v-if="may('cancel') && motion.kind !== 'willingness' && !hasQuestions(motion) && motion.status !== 'counting'" @click="asked = 'silence'">从多数规则</button>
   <button v-if="findsReceipts" @click="asked = 'receipt'">查询回执号</button>
-  <button v-if="may('close') && motion.status === 'open' && !motion.hold" @click="asked = 'seal'">提前{{ isPoll(motion) ? '出结果' : '封存' }}</button>
+  <button v-if="may('close') && motion.status === 'open' && !motion.hold" @click="asked = 'seal'">提前出结果</button>
   <button v-if="may('cancel')" @click="asked = 'cancel'">取消{{ noun }}</button>
   <ReceiptFinder v-if="asked === 'receipt'" :id="motion.id" @close="asked = ''" />
   <ScrutineerDialog v-if="asked === 'scrutineers'" :id="motion.id" @close="asked = ''" />

@@ -5,7 +5,7 @@ import { useQuery } from '../api/query'
 import { session } from '../api/session'
 import ActionNote from '../parts/ActionNote.vue'
 import ConsentMeter from '../parts/ConsentMeter.vue'
-import { nounOf, reword, sealOf } from '../polls/poll'
+import { nounOf, reword } from '../polls/poll'
 import HoldDecisions from './HoldDecisions.vue'
 import HoldMismatch from './HoldMismatch.vue'
 import { causeOf, duration, fullInstant, timelineOf, type Hold, type Motion } from './hold'
@@ -34,9 +34,9 @@ async function refresh() {
 
 <template>
   <p class="told banner" role="status">
-    <b>暂缓{{ sealOf(motion) }}</b>
+    <b>暂缓出结果</b>
     <span>
-      {{ causeOf(motion, hold) }}本次{{ nounOf(motion) }}不会自动{{ sealOf(motion) }}，{{
+      {{ causeOf(motion, hold) }}本次{{ nounOf(motion) }}不会自动出结果，{{
         decides ? '请选择一种处理方式并填写理由。' : '须由街道处理。'
       }}
     </span>
@@ -79,9 +79,7 @@ async function refresh() {
         :heads-only="headsOnly"
       />
       <p class="hint">
-        {{
-          tally.agree ? '' : sealOf(motion) + '前不显示同意和不同意的票数。'
-        }}所选处理方式、理由和经办人将载入结果公告。
+        {{ tally.agree ? '' : '出结果前不显示同意和不同意的票数。' }}所选处理方式、理由和经办人将载入结果公告。
       </p>
     </section>
   </div>

@@ -1,123 +1,136 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, onScopeDispose } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import { useQuery } from '../api/query'
 import { session } from '../api/session'
-import AssemblyAgenda from '../assemblies/AssemblyAgenda.vue'
-import AssemblyResult from '../assemblies/AssemblyResult.vue'
-import { hasQuestions } from '../assemblies/questions'
-import ChecklistCard from '../checklist/ChecklistCard.vue'
 import DoubtList from '../doubts/DoubtList.vue'
 import ResultDoubts from '../doubts/ResultDoubts.vue'
 import EndingList from '../endings/EndingList.vue'
+import PaperConflicts from '../papers/PaperConflicts.vue'
+import ReceiptLog from '../papers/ReceiptLog.vue'
 import FileLinks from '../parts/FileLinks.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
-import StepBar from '../parts/StepBar.vue'
-import PhoneOffer from '../phones/PhoneOffer.vue'
-import { isPoll } from '../polls/poll'
-import PollPage from '../polls/PollPage.vue'
+import { nounOf } from '../polls/poll'
+import PollActions from '../polls/PollActions.vue'
+import PollDoors from '../polls/PollDoors.vue'
+import PollSteps from '../polls/PollSteps.vue'
 import ReachTab from '../reach/ReachTab.vue'
-import { isSealWaiting } from '../seal/matters'
-import NotReadyCard from '../seal/NotReadyCard.vue'
-import PaperStatements from '../seal/PaperStatements.vue'
-import UnreleasedNote from '../system/UnreleasedNote.vue'
-import { daysLeft, fullDay, fullDayAndTime } from '../words'
+import { count } from '../words'
 import DecisionState from './DecisionState.vue'
-import MotionActions from './MotionActions.vue'
+import EvidenceRequests from './EvidenceRequests.vue'
+import MotionDetails from './MotionDetails.vue'
 import MotionHold from './MotionHold.vue'
-import MotionProgress from './MotionProgress.vue'
-import MotionResult from './MotionResult.vue'
-import MotionTurnout from './MotionTurnout.vue'
 import RollCorrections from './RollCorrections.vue'
 import { loadCounted } from './tally'
 
+// The page of a published poll, owners' vote or assembly: its steps, or a view from 更多 (?tab=) in their place.
 const props = defineProps<{ id: string }>()
+const STATES: Record<string, [string, string]> = {
+  scheduled: ['未开始', 'none'],
+  open: ['进行中', 'note'],
+  counting: ['已截止', 'wait'],
+  closed: ['已出结果', 'done'],
+  cancelled: ['已取消', 'none'],
+  held: ['暂缓', 'wait'],
+}
 const route = useRoute()
 const router = useRouter()
+const { rights } = session.member!
+const conducts = rights.includes('motions.conduct')
+const TABS = conducts ? ['details', 'reach', 'doors', 'receipts', 'conflicts'] : ['details']
 
-const page = useQuery(async () => {
+const { data, failed, refresh } = useQuery(async () => {
   const counted = await loadCounted(props.id)
-  const { assembly_id } = counted.motion
-  return assembly_id ? void (await router.replace({ path: '/motions/' + assembly_id, query: route.query })) : counted // a question is shown in its assembly
+  if (!counted.motion.assembly_id) return counted
+  await router.replace({ path: '/motions/' + counted.motion.assembly_id, query: route.query }) // it shows its questions
+  return undefined
 })
+const motion = computed(() => data.value!.motion)
+const tally = computed(() => data.value!.tally)
 
-const motion = computed(() => page.data.value?.motion)
+const isSealed = computed(() => motion.value.status === 'closed')
+const isCancelled = computed(() => motion.value.status === 'cancelled')
+const state = computed(() => STATES[motion.value.hold && !isCancelled.value ? 'held' : motion.value.status]!)
+const tab = computed(() => TABS.find((name) => name === route.query.tab))
+const corrections = computed(() => motion.value.waiting?.roll_corrections ?? 0)
+const showsRoll = computed((): boolean => {
+  const needsAct = !!motion.value.registry_changes?.to_correct.length || corrections.value > 0
+  return conducts && (tab.value ? tab.value === 'details' : needsAct)
+})
+const attachments = computed(() =>
+  (motion.value.file_ids ?? []).map((file) => `/api/v1/staff/motions/${props.id}/files/${file}`),
+)
 
-const readsRoll = session.member!.rights.includes('motions.conduct')
-const hasTabs = computed(() => readsRoll && !!motion.value?.published_at)
-const onReach = computed(() => hasTabs.value && route.query.tab === 'reach')
-const STEPS = ['scheduled', 'open', 'counting', 'closed']
-const steps = computed(() => {
-  const m = motion.value
-  if (!m) return []
-  const left = daysLeft(m.closes_at)
-  return [
-    '草稿', fullDay(m.published_at ?? m.opens_at) + ' 公布',
-    m.status === 'open' ? `投票中 · ${left > 0 ? `还有 ${left} 天` : '今天截止'}` : fullDay(m.opens_at) + ' 开始投票',
-    m.closed_early ? '提前结束' : fullDay(m.closes_at) + ' 计票',
-    m.sealed_at ? fullDay(m.sealed_at) + ' 已封存' : m.postponed_from ? '办完后封存' : `预计${fullDay(m.count_until)} 封存`,
-  ]
+// Residents answer while the clerk is in another window.
+function catchUp(): void {
+  if (data.value?.motion.status === 'open' && !session.ended) void refresh()
+}
+const awaitReturn = (): void => addEventListener('focus', catchUp, { once: true })
+addEventListener('blur', awaitReturn) // a page that takes the focus as it opens has just been loaded
+onScopeDispose(() => {
+  removeEventListener('blur', awaitReturn)
+  removeEventListener('focus', catchUp)
 })
-const isRunning = computed(() => STEPS.slice(0, 3).includes(motion.value?.status ?? ''))
-const sealNote = computed(() => {
-  const m = motion.value
-  const sealsItself = m?.status === 'counting' && !m.hold && !isSealWaiting(m)
-  return sealsItself ? `没有未办完的事项，${fullDayAndTime(m.count_until)} 自动封存` : undefined
-})
-const now = computed(() => 1 + STEPS.indexOf(motion.value?.status ?? ''))
 </script>
 
 <template>
-  <LoadState :data="page.data.value" :failed="page.failed.value" thing="这次表决" @again="page.refresh">
-    <PollPage v-if="motion && isPoll(motion)" :motion="motion" :tally="page.data.value!.tally" :refresh="page.refresh" />
-    <template v-else-if="motion && page.data.value">
-      <PageHead :title="motion.title" :estate-id="motion.estate_id">
-        <template #crumb><RouterLink to="/motions">表决</RouterLink> / {{ motion.scope.label }}</template>
-        <MotionActions :motion="motion" @changed="page.refresh" />
-      </PageHead>
-      <DecisionState :motion="motion" />
-      <p v-if="motion.status === 'cancelled'" class="told">这次表决已经取消，没有结果。</p>
-      <p v-else-if="motion.hold?.reason === 'denial_open'" class="told denied" role="status">
-        <b>暂缓封存</b>　有业主否认代录的票。街道或社区在“待核实”中办完否认，其他事项也都办完，才能封存。其间不能延期；已登记的纸质票照常录入、核对。
-      </p>
-      <MotionHold v-else-if="motion.hold" :motion="motion" :hold="motion.hold" :tally="page.data.value.tally" @changed="page.refresh" />
-      <StepBar v-else :steps="steps" :now="now" />
-      <NotReadyCard v-if="isSealWaiting(motion)" :class="{ below: motion.hold }" :motion="motion" :tally="page.data.value.tally" @changed="page.refresh" />
-      <PaperStatements v-else class="card stated" :motion="motion" @changed="page.refresh" />
-      <p v-if="page.data.value.tally.irregularities" class="told gap">{{ page.data.value.tally.irregularities.join('') }}</p>
-      <ResultDoubts v-if="page.data.value.tally.doubts" :motion="motion" :doubts="page.data.value.tally.doubts" />
-      <DoubtList :motion-id="motion.id" @changed="page.refresh" />
-      <nav v-if="hasTabs" class="tabs" aria-label="本次表决">
-        <RouterLink :to="{ query: {} }" :class="{ on: !onReach }" :aria-current="!onReach">概况</RouterLink>
-        <RouterLink :to="{ query: { tab: 'reach' } }" :class="{ on: onReach }" :aria-current="onReach">
-          通知与送达
-        </RouterLink>
-      </nav>
-      <!-- Once the vote has ended, the checklist is a record of how the owners were told. -->
-      <ChecklistCard v-if="isRunning !== onReach" :id="motion.id" :version="motion" :note="sealNote" :shown-matters="isSealWaiting(motion) ? motion.open_matters : undefined" @changed="page.refresh" />
-      <PhoneOffer v-if="['scheduled', 'open'].includes(motion.status)" :estate-id="motion.estate_id" :scope="motion.scope" />
-      <ReachTab v-if="onReach" :motion="motion" @changed="page.refresh" />
-      <AssemblyResult v-else-if="motion.status === 'closed' && hasQuestions(motion)" :motion="motion" :tally="page.data.value.tally" @changed="page.refresh" />
-      <MotionResult v-else-if="motion.status === 'closed'" :motion="motion" :tally="page.data.value.tally" />
-      <MotionProgress v-else-if="motion.status !== 'cancelled'" :motion="motion" :tally="page.data.value.tally" @changed="page.refresh">
-        <AssemblyAgenda v-if="hasQuestions(motion)" :motion="motion" :tally="page.data.value.tally" @changed="page.refresh" />
-      </MotionProgress>
-      <template v-if="!onReach">
-        <MotionTurnout v-if="motion.status === 'closed'" :tally="page.data.value.tally" :closes-at="motion.closes_at" />
-        <EndingList v-if="motion.status === 'closed'" class="endings" :of="motion.id" @changed="page.refresh" />
-        <RollCorrections v-if="readsRoll" :id="motion.id" :estate-id="motion.estate_id" :changes="motion.registry_changes" :there="motion.waiting?.roll_corrections ?? 0" :open="isRunning" @changed="page.refresh" />
-        <p v-if="motion.file_ids?.length" class="hint"><FileLinks :paths="motion.file_ids.map((file) => `/api/v1/staff/motions/${id}/files/${file}`)" words="附件" /></p>
-        <p v-if="motion.silence_rule" class="hint">从多数规则（仅供参考）：《{{ motion.silence_rule.rule }}》{{ motion.silence_rule.clause }}，“{{ motion.silence_rule.quote }}”</p>
-        <UnreleasedNote v-if="motion.allowed.includes('print_papers')" />
+  <LoadState :data="data" :failed="failed" thing="这次表决" @again="refresh">
+    <PageHead :title="motion.title">
+      <template #crumb>
+        <template v-if="rights.includes('registry.read')">
+          <RouterLink to="/estates">小区</RouterLink> /
+          <RouterLink :to="'/estates/' + motion.estate_id">{{ motion.scope.label }}</RouterLink>
+        </template>
+        <template v-else>{{ motion.scope.label }}</template>
+        · {{ count(tally.roll.heads) }} 户
       </template>
+      <template #tag>
+        <span class="tag" :class="state[1]">{{ state[0] }}</span>
+      </template>
+      <RouterLink v-if="tab" class="button" :to="{ query: {} }">回到{{ nounOf(motion) }}</RouterLink>
+      <PollActions :motion="motion" :lacks-quorum="!tally.quorum_met" @changed="refresh" />
+    </PageHead>
+    <DecisionState :motion="motion" />
+    <p v-if="isCancelled" class="told gap">这次{{ nounOf(motion) }}已经取消，没有结果。</p>
+    <p v-else-if="motion.hold?.reason === 'denial_open'" class="told gap" role="status">
+      <b>暂缓出结果</b> 有业主否认代录的票，须先核实。其间不能延期；已登记的票照常录入、核对。
+    </p>
+    <div v-else-if="motion.hold && !tab" class="gap">
+      <MotionHold :motion="motion" :hold="motion.hold" :tally="tally" @changed="refresh" />
+    </div>
+    <p v-if="tally.irregularities" class="told gap">{{ tally.irregularities.join('') }}</p>
+    <ResultDoubts v-if="tally.doubts" :motion="motion" :doubts="tally.doubts" />
+    <DoubtList :motion-id="id" @changed="refresh" />
+    <ReachTab v-if="tab === 'reach'" :motion="motion" @changed="refresh" />
+    <PollDoors v-else-if="tab === 'doors'" :motion="motion" />
+    <ReceiptLog v-else-if="tab === 'receipts'" :motion="motion" :refresh="refresh" />
+    <PaperConflicts v-else-if="tab === 'conflicts'" :motion="motion" @changed="refresh" />
+    <MotionDetails v-else-if="tab && !isCancelled" :motion="motion" :tally="tally" @changed="refresh" />
+    <PollSteps v-else-if="!isCancelled" :motion="motion" :tally="tally" :refresh="refresh" />
+    <template v-if="isSealed && !tab">
+      <EvidenceRequests v-if="rights.includes('evidence.answer')" :id="id" />
+      <EndingList class="endings" :of="id" @changed="refresh" />
     </template>
+    <RollCorrections
+      v-if="showsRoll"
+      :id="id"
+      :estate-id="motion.estate_id"
+      :changes="motion.registry_changes"
+      :there="corrections"
+      :open="!isSealed && !isCancelled"
+      @changed="refresh"
+    />
+    <p v-if="attachments.length && tab === 'details'" class="hint"><FileLinks :paths="attachments" words="附件" /></p>
   </LoadState>
 </template>
 
 <style scoped>
-.tabs { padding: 0 0 10px; border: 0; }
-.steps + .tabs { margin-top: -6px; }
-.denied, .stated { margin-bottom: 16px; }
-.endings, .below { margin-top: 16px; }
+.gap {
+  margin-bottom: 16px;
+}
+.endings,
+.stack + :deep(.card) {
+  margin-top: 16px;
+}
 </style>

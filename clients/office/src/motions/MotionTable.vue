@@ -8,12 +8,11 @@ type Motion = Schema['StaffMotionBody']
 defineProps<{ motions: Motion[] }>()
 
 function whenWords(m: Motion): string {
-  if (m.hold) return '暂缓封存，待街道处理'
+  if (m.hold) return '暂缓出结果，待街道处理'
   if (m.status === 'scheduled') return fullDay(m.opens_at) + '开始'
   if (m.status === 'open') return `${fullDay(m.closes_at)}截止，还有 ${daysLeft(m.closes_at)} 天`
-  const seal = m.kind === 'willingness' ? '出结果' : '封存'
-  if (m.status === 'counting') return `计票中，办完才能${seal}`
-  return m.sealed_at ? fullDay(m.sealed_at) + seal : ''
+  if (m.status === 'counting') return '计票中，办完才能出结果'
+  return m.sealed_at ? fullDay(m.sealed_at) + '出结果' : ''
 }
 
 function outcomeWords({ tally, caveat, status }: Motion): string {

@@ -19,7 +19,9 @@ const loadNotice = (id: string) => want(api.GET('/api/v1/staff/notices/{id}', by
 
 const mayPost = computed(() => props.motion.status === 'closed' && props.motion.allowed.includes('export_result'))
 const stored = computed(() => props.motion.result_notice)
-const { data: notice, failed } = useQuery(async () => (mayPost.value && stored.value ? loadNotice(stored.value.id) : null))
+const { data: notice, failed } = useQuery(async () =>
+  mayPost.value && stored.value ? loadNotice(stored.value.id) : null,
+)
 const awaitsReview = computed(() => notice.value?.status === 'draft' && !notice.value.allowed.includes('publish'))
 const words = computed(() => (props.motion.annulled ? '公示撤销' : '公示结果'))
 const who = computed(() => (props.motion.kind === 'willingness' ? '居民' : '业主'))

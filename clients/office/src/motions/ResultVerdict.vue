@@ -11,6 +11,7 @@ import { findAgreeRate, withCaveat, type Tally } from './tally'
 const props = defineProps<{ tally: Tally; headsOnly?: boolean; verdict?: string; withoutTurnout?: boolean }>()
 const { headsOnly } = props
 const hasOptions = !!props.tally.options?.length
+const isBrief = props.withoutTurnout && !headsOnly // an owners' vote in its step: the meter has the rates
 const who = headsOnly ? '居民' : '业主'
 
 const agreeRate = computed(() => findAgreeRate(props.tally))
@@ -20,7 +21,7 @@ const shares = computed(() => {
   const { agree, roll, participating, rule, rates } = props.tally
   const base = rule.agree_base === 'roll' ? roll : participating
   const of = rule.agree_base === 'roll' ? '全体' : '参与'
-  if (hasOptions || !agree || !base.heads) return []
+  if (hasOptions || isBrief || !agree || !base.heads) return []
   const byHeads = { value: rateWords(agreeRate.value?.heads_bp), base: `同意户数占${of}户数` }
   const byArea = { value: rateWords(agreeRate.value?.area_bp), base: `同意面积占${of}面积` }
   if (!headsOnly) return [byHeads, byArea]
@@ -58,45 +59,51 @@ const why = computed(() => {
 </script>
 
 <template>
-  <div class="verdict">
-    <h2 :class="tally.caveat ?? tally.outcome">{{ verdict ?? withCaveat(tally, CODES.verdict[tally.outcome!]!) }}</h2>
-    <span>{{ why }}</span>
-  </div>
-  <p v-if="tally.records_altered" class="told late">
-    数据库中的名册或表决票在封存后被改动过。所列数字取自签署的结果，分项统计不予显示。
-  </p>
-  <div v-if="shares.length" class="shares" role="group" aria-label="同意比例">
-    <p v-for="figure in shares" :key="figure.base">
-      <BigFigure :value="figure.value" size="large" />
-      <small>{{ figure.base }}</small>
+  <div :class="{ brief: isBrief }">
+    <div class="verdict">
+      <h2 :class="tally.caveat ?? tally.outcome">{{ verdict ?? withCaveat(tally, CODES.verdict[tally.outcome!]!) }}</h2>
+      <span>{{ why }}</span>
+    </div>
+    <p v-if="tally.records_altered" class="told late">
+      数据库中的名册或表决票在封存后被改动过。所列数字取自签署的结果，分项统计不予显示。
     </p>
+    <div v-if="shares.length" class="shares" role="group" aria-label="同意比例">
+      <p v-for="figure in shares" :key="figure.base">
+        <BigFigure :value="figure.value" size="large" />
+        <small>{{ figure.base }}</small>
+      </p>
+    </div>
+    <h3 v-if="!withoutTurnout">全体{{ who }}的参与情况</h3>
+    <ConsentMeter
+      v-if="!withoutTurnout"
+      :part="tally.participating"
+      :whole="tally.roll"
+      :ratio="tally.rule.quorum"
+      :threshold="tally.quorum_threshold"
+      :rate="tally.rates.participating"
+      :heads-only="headsOnly"
+    />
+    <h3 v-if="!hasOptions && !isBrief">
+      {{ tally.rule.agree_base === 'roll' ? '全体' : '参与' }}{{ who }}的同意情况
+      <small v-if="tally.rule.approval_strict">须过半数</small>
+    </h3>
+    <ConsentMeter
+      v-if="!hasOptions"
+      v-bind="isBrief ? { role: 'group', 'aria-label': '同意比例' } : {}"
+      :part="tally.agree!"
+      :whole="tally.rule.agree_base === 'roll' ? tally.roll : tally.participating"
+      :ratio="tally.rule.approval"
+      :threshold="tally.approval_threshold"
+      :rate="agreeRate"
+      :strict="tally.rule.approval_strict"
+      agreed
+      :heads-only="headsOnly"
+    />
   </div>
-  <h3 v-if="!withoutTurnout">全体{{ who }}的参与情况</h3>
-  <ConsentMeter
-    v-if="!withoutTurnout"
-    :part="tally.participating"
-    :whole="tally.roll"
-    :ratio="tally.rule.quorum"
-    :threshold="tally.quorum_threshold"
-    :rate="tally.rates.participating"
-    :heads-only="headsOnly"
-  />
-  <h3 v-if="!hasOptions">
-    {{ tally.rule.agree_base === 'roll' ? '全体' : '参与' }}{{ who }}的同意情况
-    <small v-if="tally.rule.approval_strict">须过半数</small>
-  </h3>
-  <ConsentMeter
-    v-if="!hasOptions"
-    :part="tally.agree!"
-    :whole="tally.rule.agree_base === 'roll' ? tally.roll : tally.participating"
-    :ratio="tally.rule.approval"
-    :threshold="tally.approval_threshold"
-    :rate="agreeRate"
-    :strict="tally.rule.approval_strict"
-    agreed
-    :heads-only="headsOnly"
-  />
   <p v-if="verdict || withoutTurnout" class="hint">
+    <template v-if="isBrief"
+      >共 {{ count(tally.roll.heads) }} 户，{{ count(tally.participating.heads) }} 户参与；</template
+    >
     {{ hasOptions ? '都不同意' : '不同意' }} {{ count(tally.oppose!.heads) }} 户，弃权
     {{ count(tally.abstain!.heads) }} 户，无效 {{ count(tally.invalid!.heads) }} 户。
   </p>
@@ -124,6 +131,22 @@ const why = computed(() => {
   max-width: 100%;
   font-size: 30px;
   line-height: 1.3;
+}
+.brief {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 0 24px;
+}
+.brief > * {
+  flex: 1 1 300px;
+}
+.brief > .verdict {
+  flex: 0 1 210px;
+  font-size: 14px;
+}
+.brief h2.passed {
+  font-size: 52px;
 }
 .passed {
   color: var(--brand);

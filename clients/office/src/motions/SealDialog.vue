@@ -19,9 +19,8 @@ import { describeMissedQuorum, loadCounted } from './tally'
 const props = defineProps<{ motion: Motion; reason?: string }>()
 const emit = defineEmits<{ close: []; sealed: []; changed: [] }>()
 const params = { path: { id: props.motion.id } }
-const words = isPoll(props.motion)
-  ? { title: '现在出结果？', deed: '出结果', verb: '出结果', stay: '返回', after: '出结果后', unit: '户' }
-  : { title: '封存这次表决的结果？', deed: '封存结果', verb: '封存', stay: '暂不封存', after: '封存后结果', unit: '套' }
+const unit = isPoll(props.motion) ? '户' : '套'
+const ON_RESULT = ['papers_without_scan', 'owners_not_told'] // the last step has one line on these
 const DOUBTS = ['denial_open', 'doubt_open', 'candidate_in_doubt']
 
 const { data, failed, refresh } = useQuery(async () => {
@@ -32,6 +31,7 @@ const { data, failed, refresh } = useQuery(async () => {
   return { ...counted, ...preflight }
 })
 const isWaiting = computed(() => !!data.value?.open_matters.length)
+const warnings = computed(() => data.value?.warnings.filter((warning) => !ON_RESULT.includes(warning.code)))
 const isEarly = computed(() => props.motion.status === 'open')
 const missedQuorum = computed(() => data.value && describeMissedQuorum(data.value.tally))
 
@@ -53,11 +53,11 @@ async function seal(reason: string): Promise<void> {
 
 <template>
   <DeedDialog
-    :title="isWaiting ? '现在还不能' + words.verb : words.title"
+    :title="isWaiting ? '现在还不能出结果' : '现在出结果？'"
     :blocked="!data || isWaiting"
-    :deed="words.deed"
-    :stay="words.stay"
-    :reason="!reason && isEarly ? `提前${words.verb}原因（载入结果公告）` : undefined"
+    deed="出结果"
+    stay="返回"
+    :reason="!reason && isEarly ? '提前出结果原因（载入结果公告）' : undefined"
     :run="seal"
     @close="$emit('close')"
   >
@@ -81,15 +81,15 @@ async function seal(reason: string): Promise<void> {
             <span v-if="matter.code === 'papers_unentered'" class="way" @submit.stop>
               <WriteOffButton :motion="data.motion" @changed="reload" />
             </span>
-            <small><HomeNames :homes="matter.homes" :unit="words.unit" /></small>
+            <small><HomeNames :homes="matter.homes" :unit="unit" /></small>
           </div>
         </template>
         <template v-else>
-          <p>{{ motion.title }}。{{ isEarly ? '投票立即结束。' : '' }}{{ words.after }}不能更改。</p>
+          <p>{{ motion.title }}。{{ isEarly ? '投票立即结束。' : '' }}出结果后不能更改。</p>
           <OwnTotals :totals="data.own_papers" />
         </template>
         <PaperStatements :motion="data.motion" @changed="reload" />
-        <p v-for="warning in data.warnings" :key="warning.message" class="told">
+        <p v-for="warning in warnings" :key="warning.message" class="told">
           {{ warning.message }}
           <RouterLink
             v-if="warning.code === 'unserved'"
@@ -102,7 +102,7 @@ async function seal(reason: string): Promise<void> {
           <RouterLink v-else-if="DOUBTS.includes(warning.code)" class="way" to="/doubts" @click="$emit('close')">
             去核实
           </RouterLink>
-          <small><HomeNames :homes="warning.homes" :unit="words.unit" /></small>
+          <small><HomeNames :homes="warning.homes" :unit="unit" /></small>
         </p>
       </div>
     </LoadState>

@@ -1,5 +1,5 @@
 import type { Schema } from '../api/client'
-import { nounOf, reword, sealOf } from '../polls/poll'
+import { nounOf, reword } from '../polls/poll'
 import { toInput } from '../words'
 
 export type Motion = Schema['StaffMotionBody']
@@ -24,7 +24,7 @@ export function duration(from: string, until: string): string {
 /** The banner's sentence on why a vote is held. */
 export function causeOf(motion: Motion, hold: Hold): string {
   if (hold.reason === 'restored') return '系统已从备份恢复，备份之后的投票可能缺失。'
-  if (hold.reason === 'evidence_broken') return '封存前校验发现，有记录不是本系统写入的，或者被改动过。'
+  if (hold.reason === 'evidence_broken') return '出结果前校验发现，有记录不是本系统写入的，或者被改动过。'
   const closes = Date.parse(motion.closes_at)
   if (Date.parse(hold.until) < closes) return '临近截止时服务曾经中断，部分业主可能未能投票。'
   if (Date.parse(hold.from) < closes) return '服务中断期间已到截止时间，部分业主可能未能投票。'
@@ -32,10 +32,10 @@ export function causeOf(motion: Motion, hold: Hold): string {
 }
 
 const LINES: Record<Hold['reason'], { from?: string; until: string }> = {
-  restored: { from: '所用备份的时间，此前的投票均已恢复', until: '系统从备份恢复，表决暂缓封存' },
-  outage: { from: '服务中断', until: '服务恢复，表决暂缓封存' },
-  denial_open: { until: '业主否认的票尚未核实，表决暂缓封存' },
-  evidence_broken: { until: '发现记录未通过校验，表决暂缓封存' },
+  restored: { from: '所用备份的时间，此前的投票均已恢复', until: '系统从备份恢复，表决暂缓出结果' },
+  outage: { from: '服务中断', until: '服务恢复，表决暂缓出结果' },
+  denial_open: { until: '业主否认的票尚未核实，表决暂缓出结果' },
+  evidence_broken: { until: '发现记录未通过校验，表决暂缓出结果' },
 }
 
 /** What happened when, the latest first. */
@@ -43,7 +43,7 @@ export function timelineOf(motion: Motion, holds: Hold[]): { at: string; text: s
   const lines = [{ at: motion.closes_at, text: '原定截止时间' }]
   for (const hold of holds) {
     const { from, until } = LINES[hold.reason]
-    lines.push({ at: hold.until, text: until.replace('表决', nounOf(motion)).replace('封存', sealOf(motion)) })
+    lines.push({ at: hold.until, text: until.replace('表决', nounOf(motion)) })
     if (from) lines.push({ at: hold.from, text: from })
   }
   return lines.sort((a, b) => Date.parse(b.at) - Date.parse(a.at))

@@ -3,6 +3,8 @@ import { ref } from 'vue'
 
 // A paper beside its form, together as high as the window leaves. The paper follows the focus: an element of
 // the form names its place on the paper in data-band. Only the form's part of class "asked" scrolls.
+// With `isOff` the form stands alone.
+defineProps<{ isOff: boolean }>()
 const band = ref('question:0')
 
 function follow(event: FocusEvent) {
@@ -12,13 +14,17 @@ function follow(event: FocusEvent) {
 </script>
 
 <template>
-  <div class="desk">
-    <div class="column"><slot name="paper" :band="band" /></div>
+  <div :class="isOff ? 'alone' : 'desk'">
+    <div v-if="!isOff" class="column"><slot name="paper" :band="band" /></div>
     <div class="column entry" @focusin="follow"><slot /></div>
   </div>
 </template>
 
 <style scoped>
+.alone,
+.alone > .column {
+  display: contents;
+}
 .desk {
   display: grid;
   gap: 12px;
@@ -32,27 +38,21 @@ function follow(event: FocusEvent) {
 .column > :deep(.card) {
   margin: 0;
 }
-.entry > :deep(.card) {
-  padding: 10px 16px;
-}
 @media (min-width: 961px) {
   .desk {
     flex: 1 1 auto;
     grid-template: minmax(0, 1fr) / minmax(0, 1fr) min(560px, 50%);
     height: 0;
-    min-height: 400px;
+    min-height: 380px;
   }
   .column {
     overflow-y: auto;
   }
-  .entry > :deep(.card) {
-    display: flex;
-    flex-direction: column;
-    min-height: 100px;
-    overflow-y: auto;
+  .desk .entry {
+    padding: 0 10px;
   }
-  .entry :deep(.asked) {
-    min-height: 120px;
+  .desk :deep(.asked) {
+    min-height: 90px;
     margin: 0 -10px;
     padding: 0 10px 6px;
     overflow-y: auto;

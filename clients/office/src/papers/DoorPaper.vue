@@ -43,7 +43,11 @@ async function retracted() {
     >
   </p>
   <p class="actions">
-    <RouterLink v-if="may('enter_paper')" class="button" :to="`/motions/${motion.id}/papers?voter=${home.voter_id}`">
+    <RouterLink
+      v-if="may('enter_paper')"
+      class="button"
+      :to="`/motions/${motion.id}?do=enter_papers&voter=${home.voter_id}`"
+    >
       {{ retractable ? '更正本户的票' : '录入本户的票' }}
     </RouterLink>
     <button v-if="may('print_papers')" @click="asked = 'print'">补打{{ paperOf(motion) }}</button>

@@ -7,17 +7,24 @@ export interface Entered {
   waits: Waits
   warnings: string[] // of a proxy paper, or one that nobody could have signed
 }
+
+/** Makes the form a colleague's check of papers that are typed already. */
+export interface Checker {
+  open: (line: Line) => Promise<void> // refuses a paper that she cannot check
+  compare: (line: Line, marks: Marks) => Promise<boolean> // whether she has read what was typed
+}
 </script>
 
 <script setup lang="ts">
 import { computed, nextTick, onMounted, ref, shallowRef, watch } from 'vue'
 import { useAction } from '../api/action'
 import { api, want } from '../api/client'
+import { Refusal } from '../api/refusal'
 import ActionNote from '../parts/ActionNote.vue'
 import DateField from '../parts/DateField.vue'
 import { findVoters, type FoundHomes } from '../registry/findHomes'
 import { ACCEPTED } from '../waiting/answers'
-import { homeArea, dateOf } from '../words'
+import { CODES, dateOf, homeArea } from '../words'
 import ChoiceKeys from './ChoiceKeys.vue'
 import { bareCode, CHOICES, describeState, INVALID, isWholeCode, type Entry, type Waits } from './choices'
 import DoorChoices from './DoorChoices.vue'
@@ -34,8 +41,9 @@ const props = defineProps<{
   motionId?: string // whose papers are being entered
   picture?: Picture
   receipts?: Receipt[] // lines of the receipt log
-  late?: boolean // after the close a paper counts by its line alone
-  plain?: boolean // on a poll's page: door and choice only
+  plain?: boolean // on a vote's page: door and choice only
+  isPoll?: boolean
+  checker?: Checker
   goOn?: () => Promise<unknown> // to the next estate, by Page Down
 }>()
 const emit = defineEmits<{ entered: [paper: Entered, picture?: Picture]; aside: []; shown: [voterId?: string] }>()
@@ -46,7 +54,7 @@ const sheet = shallowRef<{ code: string; lines: Line[] }>() // without a code wh
 const entries = ref<Marks[]>([])
 const correcting = ref(false) // an earlier entry, to which the picture on the screen does not belong
 const reason = ref('')
-const signer = ref<'paper' | 'proxy' | 'tenant' | 'family'>('paper')
+const signer = ref('paper') // or proxy, tenant, family, or the id of a representation
 const agent = ref('')
 const grantedUntil = ref('')
 const ownReceipt = ref<string>() // of an earlier entry, which its correction keeps
@@ -72,18 +80,29 @@ const otherPaper = computed(() => {
   return !!pictured.value && !pictured.value.some((line) => line.voter_id === home.value!.voter_id)
 })
 const again = computed(() => !!sheet.value?.lines.some((l) => l.paper_state && l.paper_state !== 'retracted'))
-const STANDS = { none: '尚未投票', online: '已在手机上投票', paper: '已录入，更正须填写原因', proxy: '代理人已投票' }
+const STANDS = { none: '还未参与', online: '已在手机上投票', paper: '已录入，更正须填写原因', proxy: '代理人已投票' }
 const PLAIN_STANDS = { none: '还未参与', online: '已在手机上回答', paper: '已经录入过', proxy: '已由代理人回答' }
 const isAccepted = computed(() => !!home.value?.accepted && home.value.paper_state === 'counted')
 const REPLACES_ACCEPTED = ACCEPTED + '；再录入就按纸质的算'
 const ANSWER_WAITS = '这户有手机作答，请先核对；录入房主签的征询表后它就不能计入'
 const BY_NON_OWNER = '租户或家里人答过；再录入房主签的，就按房主的算'
-const describePlainly = (line: Line) => (again.value && line.participation !== 'online' ? PLAIN_STANDS.paper : PLAIN_STANDS[line.participation])
 watch(home, (line) => emit('shown', line?.voter_id))
-const describeHome = (line: Line) =>
-  ['unconfirmed', 'conflict', 'invalid'].includes(line.paper_state ?? '')
-    ? `已录入，${describeState(line.paper_state!, line)}；更正须填写原因`
-    : STANDS[line.participation]
+function describeHome(line: Line): string {
+  if (line.by_non_owner && !line.unconfirmed && !line.conflict) return BY_NON_OWNER
+  if (isAccepted.value) return REPLACES_ACCEPTED
+  if (props.isPoll) return again.value && line.participation !== 'online' ? PLAIN_STANDS.paper : PLAIN_STANDS[line.participation]
+  const isPending = ['unconfirmed', 'conflict', 'invalid'].includes(line.paper_state ?? '')
+  return isPending ? `已录入，${describeState(line.paper_state!, line)}；更正须填写原因` : STANDS[line.participation]
+}
+const representatives = computed(() =>
+  Object.fromEntries(home.value?.representatives?.map((r) => [r.id, `${CODES.basis[r.basis]} ${r.name_masked}`]) ?? []),
+)
+const signers = computed((): Record<string, string> => ({
+  ...(home.value?.poll ? { paper: '房主', family: '家里人', tenant: '租户' } : { paper: '业主本人' }),
+  ...representatives.value,
+}))
+const paperWords = props.isPoll ? '征询表上勾的是' : '表决票上勾的是'
+const asksReason = computed(() => again.value && !props.isPoll && !props.checker)
 // A paper that came late takes no sheet of the log, unless it must displace an entry that has one.
 const cameLate = computed(() => entries.value.every((e) => e.choice === 'invalid' && e.invalid_reason === 'late') && (!again.value || home.value?.receipt_missing))
 
@@ -103,12 +122,18 @@ const find = useAction(async (voter_id?: string) => {
     const answer = api.GET('/api/v1/staff/sheets/{code}', { params })
     pictured.value = (await answer).response.status === 404 ? undefined : (await want(answer)).lines
   }
+  if (props.checker) {
+    found.lines = found.lines.filter((line) => line.motion_id === props.motionId)
+    if (!found.lines[0]) throw new Refusal(409, 'other_motion', '这张票不属于这次表决。')
+    await props.checker.open(found.lines[0])
+  }
   if (typed !== code.value) return true // outdated
   offered.value = undefined
   entries.value = found.lines.map(newMarks)
   sheet.value = found
   const earlier = home.value!.signer
   if (correcting.value && (earlier === 'tenant' || earlier === 'family')) signer.value = earlier
+  if (again.value && home.value!.representation_id) signer.value = home.value!.representation_id
   const findReceipt = (id?: string) => props.receipts?.find((r) => r.id === id)
   ownReceipt.value = again.value ? findReceipt(home.value!.receipt_id)?.id : undefined
   const lastDay = dateOf(findReceipt(receipt.value)?.received_at ?? home.value!.closes_at)
@@ -122,7 +147,7 @@ async function findCode() {
 function openDoor(voterId?: string) {
   return keys.holdDuring(async () => {
     await find.run(voterId)
-    const isTwice = props.plain && again.value // no reason is asked there, so a slip would replace a paper unseen
+    const isTwice = props.isPoll && again.value && !props.checker // no reason is asked there, so a slip would replace a paper unseen
     if (isDoor.value && (!sheet.value || isTwice)) keys.halt()
   })
 }
@@ -138,15 +163,19 @@ function choose(i: number, choice: Entry['choice']) {
   entries.value[i] = { ...entries.value[i]!, choice, invalid_reason: undefined }
   if (choice !== 'invalid') choiceLists.value[i + 1]?.focus()
 }
-const complete = computed(() => !!sheet.value && entries.value.length > 0 && entries.value.every(isComplete))
+const isRead = (marks: Marks) => isComplete(marks) || (!!props.checker && marks.choice === 'invalid')
+const complete = computed(() => !!sheet.value && entries.value.length > 0 && entries.value.every(isRead))
+
+const check = useAction(async () => props.checker!.compare(home.value!, entries.value[0]!))
 
 const save = useAction(async () => {
   const { code: printed, lines } = sheet.value!
   const picture = correcting.value || otherPaper.value ? undefined : props.picture
-  const why = reason.value.trim() || (props.plain && home.value!.paper_state ? '更正录入' : '')
+  const why = reason.value.trim() || (props.isPoll && home.value!.paper_state ? '更正录入' : '')
   const body = {
     channel: signer.value === 'proxy' ? ('proxy' as const) : ('paper' as const), signed_on: signedOn.value,
-    ...((signer.value === 'tenant' || signer.value === 'family') && { relation: signer.value }),
+    ...((signer.value === 'tenant' || signer.value === 'family') && { relation: signer.value as 'tenant' | 'family' }),
+    ...(signer.value in representatives.value && { representation_id: signer.value }),
     ...(signer.value === 'proxy' && { proxy: { agent: agent.value.trim(), matter: home.value!.title, scope: '代为投票', until: grantedUntil.value } }),
     ...(props.receipts && receipt.value && !cameLate.value && { receipt_id: receipt.value }),
     ...(picture && { scan_file_ids: await storePicture(picture) }), ...(why && { reason: why }),
@@ -166,7 +195,7 @@ const save = useAction(async () => {
 })
 
 function submit() {
-  if (sheet.value && complete.value) void keys.holdDuring(savePaper)
+  if (sheet.value && complete.value) void keys.holdDuring(props.checker ? checkPaper : savePaper)
   else if (sheet.value && isDoor.value) keys.halt()
   else if (isDoor.value) void openDoor()
   else if (!sheet.value && code.value.trim()) void find.run()
@@ -175,6 +204,13 @@ async function savePaper() {
   await save.run()
   if (save.refused.value && isDoor.value) keys.halt()
   else if (save.refused.value || props.picture) keys.discard() // nobody has read the next picture yet
+}
+
+async function checkPaper() {
+  const hadDoor = isDoor.value
+  const isSame = await check.run()
+  if (!isSame && hadDoor) keys.halt()
+  else if (sheet.value) keys.discard() // nobody has read the next picture yet
 }
 
 const MOST_CHOICE_KEYS = 3 // a choice followed by a room's number has more
@@ -213,6 +249,7 @@ async function clear() {
 }
 async function reset() {
   save.refused.value = undefined
+  check.refused.value = undefined
   code.value = reason.value = agent.value = ''
   signer.value = 'paper'
   showsSigning.value = !props.plain
@@ -230,7 +267,7 @@ async function correct(voterId: string, printed = '') {
   await reset()
   code.value = printed
 }
-defineExpose({ clear, openVoter, correct })
+defineExpose({ clear, openVoter, correct, holdDuring: keys.holdDuring })
 onMounted(() => {
   codeField.value?.focus()
   code.value = props.picture?.code ?? ''
@@ -246,16 +283,12 @@ onMounted(() => {
           @keydown.enter.prevent="$event.isComposing || submit()" @keydown.down.prevent="offers?.moveFocus(1)"
         />
       </label>
-      <p v-if="home && plain" class="home">
+      <p v-if="home" class="home">
         <b>{{ home.properties.map((p) => p.label).join('、') }}</b><br />
-        <span :class="again ? 'amber' : 'soft'">{{ home.owners_masked }} · {{ home.by_non_owner ? BY_NON_OWNER : isAccepted ? REPLACES_ACCEPTED : describePlainly(home) }}</span>
+        <span :class="again && !checker ? 'amber' : 'soft'">{{ [home.owners_masked, !home.poll && homeArea(home.area_m2), !checker && describeHome(home)].filter(Boolean).join(' · ') }}</span>
         <slot v-if="again" name="correction" :voter-id="home.voter_id" :label="home.properties[0]!.label" />
       </p>
-      <p v-else-if="plain" class="home onward"><span class="soft">如 1-2-301</span><span><slot name="idle" /></span></p>
-      <p v-else-if="home" class="home">
-        <b>{{ home.properties?.map((p) => p.label).join('、') }}</b>　{{ home.owners_masked }}<br />
-        <span class="soft">{{ homeArea(home.area_m2) }}，{{ home.by_non_owner && !home.unconfirmed && !home.conflict ? BY_NON_OWNER : isAccepted ? REPLACES_ACCEPTED : describeHome(home) }}</span>
-      </p>
+      <p v-else-if="plain" class="home onward"><span class="soft">如 1-2-301，或扫票上的码</span><span><slot name="idle" /></span></p>
       <p v-else-if="motionId" class="home hint">如 1-1-102，回车；按数字选择，再回车保存。</p>
     </div>
     <DoorChoices v-if="offered" ref="offers" :found="offered" @choose="openDoor" />
@@ -267,46 +300,47 @@ onMounted(() => {
       <p v-if="home.answer_waits" class="told" role="status">{{ ANSWER_WAITS }}</p>
       <p v-if="home.sold" class="told" role="status">这户已过户或产权人有变动。本次仍由名册上的业主投票，新业主签的票和委托书不能计入，请核对是谁签的名。</p>
       <p v-if="home.owner_died || home.death_in_note" class="told" role="status">{{ home.owner_died ? '这户有产权人已故' : '这户的备注提到去世，尚未登记' }}，请核对是谁签的名。</p>
+      <p v-if="home.representatives && !checker" class="told" role="status">这户登记了{{ Object.values(representatives).join('、') }}，请在下面选是谁签的名。</p>
       <p v-if="correcting && picture" class="told">正在更正此前录入的票，左侧照片不会附上。</p>
       <p v-else-if="otherPaper" class="told">{{ sheet.code ? '编号' : '门牌' }}与照片上的不同，照片不会附上。</p>
       <div class="asked" data-band="question:0" @keydown="haltOnStrayKey">
         <fieldset v-for="(line, i) in sheet.lines" :key="line.motion_id">
           <legend v-if="sheet.lines!.length > 1">{{ line.title }}</legend>
-          <legend v-else-if="plain">征询表上勾的是</legend>
+          <legend v-else-if="plain">{{ paperWords }}</legend>
           <QuestionMarks v-if="entries[i]?.ticks.length" ref="choiceLists" v-model="entries[i]" :questions="questionsOn(line)" @enter="submit" />
           <template v-else>
             <ChoiceKeys ref="choiceLists" :model-value="entries[i]?.choice" :choices="CHOICES" :label="line.title" @keydown.enter.prevent="submit" @update:model-value="(c) => choose(i, c!)" />
-            <ChoiceKeys v-if="entries[i]?.choice === 'invalid'" v-model="entries[i]!.invalid_reason" :choices="INVALID" label="无效原因" takes-focus @keydown.enter.prevent="submit" />
+            <ChoiceKeys v-if="entries[i]?.choice === 'invalid' && !checker" v-model="entries[i]!.invalid_reason" :choices="INVALID" label="无效原因" takes-focus @keydown.enter.prevent="submit" />
             <PaperAnswers v-if="entries[i] && entries[i].choice !== 'invalid'" v-model="entries[i]" :line="line" />
           </template>
         </fieldset>
       </div>
-      <PaperSigner v-if="!showsSigning" v-model="signer" class="signed-by" @chosen="choiceLists[0]?.focus()" @more="showsSigning = true" />
-      <div v-else class="form">
+      <PaperSigner v-if="!showsSigning && !checker" v-model="signer" class="signed-by" :signers="signers" :signed-on="signedOn" @chosen="choiceLists[0]?.focus()" @more="showsSigning = true" />
+      <div v-if="showsSigning" class="form">
         <DateField v-model="signedOn" label="签名日期" required />
-        <label>签名人<select v-model="signer"><option value="paper">本人</option><option value="proxy">代理人</option><template v-if="home.poll"><option value="tenant">承租人</option><option value="family">家庭成员</option></template></select></label>
+        <label>签名人<select v-model="signer"><option v-for="(words, value) in signers" :key="value" :value="value">{{ words }}</option><option value="proxy">代理人</option></select></label>
         <template v-if="signer === 'proxy'">
           <label>代理人姓名<input v-model="agent" required maxlength="100" /></label>
           <DateField v-model="grantedUntil" label="授权书的期限" required />
         </template>
-        <label v-if="!plain && (late || receipts?.length) && !cameLate" :class="{ late: late && !receipt }">对应的收票登记
-          <select v-model="receipt"><option value="">{{ late ? '未登记，暂不计入' : '无法确定' }}</option><option v-for="r in receipts" :key="r.id" :value="r.id">{{ describeReceipt(r) }}</option></select>
+        <label v-if="receipts?.length && !cameLate">对应的收票登记
+          <select v-model="receipt"><option value="">未登记</option><option v-for="r in receipts" :key="r.id" :value="r.id">{{ describeReceipt(r) }}</option></select>
         </label>
-        <label v-if="again && !plain" class="w">更正的原因<input v-model="reason" required maxlength="200" /></label>
       </div>
+      <label v-if="asksReason" class="why">更正的原因<input v-model="reason" required maxlength="200" /></label>
     </template>
     <fieldset v-else-if="plain" class="asked">
-      <legend>征询表上勾的是</legend>
+      <legend>{{ paperWords }}</legend>
       <ChoiceKeys :choices="CHOICES" label="先输入门牌" disabled />
     </fieldset>
-    <ActionNote :refused="save.refused.value" />
-    <button v-if="plain" class="go enter" :disabled="!complete || save.busy.value">录入 <span class="key-cap">回车</span></button>
+    <ActionNote class="refusal" :refused="save.refused.value ?? check.refused.value" />
+    <button v-if="plain" class="go enter" :disabled="!complete || save.busy.value || check.busy.value">{{ checker ? '核对' : '录入' }} <span class="key-cap">回车</span></button>
     <p v-else class="ends">
       <button class="go" :disabled="!complete || save.busy.value">保存，下一张　回车</button>
       <button type="button" @click="$emit('aside')">跳过</button>
     </p>
     <p v-if="keys.isHalted.value" class="told" role="alert">
-      {{ plain && again ? `这一户${isAccepted ? '已有手机作答' : '已经录入过'}，其后的按键未录入。要改的` : '这张票尚未保存，其后的按键未录入。核对后' }}按方向键继续，或按 Esc 跳过。
+      {{ isPoll && again && !checker ? `这一户${isAccepted ? '已有手机作答' : '已经录入过'}，其后的按键未录入。要改的` : `这张票尚未${checker ? '核对' : '保存'}，其后的按键未录入。核对后` }}按方向键继续，或按 Esc 跳过。
     </p>
   </form>
 </template>
@@ -324,20 +358,25 @@ legend { padding: 10px 0 0; font-weight: 600; }
 .ends { margin-top: 8px; }
 .ends .go { flex: 1; }
 
-/* On a poll's page the choices stand in a row, with the button beside them. */
+/* On a vote's page the choices stand in a row, with the button beside them. */
 .plain { display: flex; flex-wrap: wrap; align-items: flex-start; gap: 0 12px; }
 .plain > * { flex: 0 0 100%; }
 .plain > .asked { flex: 1 1 400px; }
 .plain > .enter { flex: none; height: 44px; margin-top: 34px; font-size: 15px; }
-.plain > .form, .plain > .signed-by, .plain > .asked ~ .told { order: 1; }
+.plain > .form, .plain > .signed-by, .plain > .why, .plain > .refusal, .plain > .asked ~ .told { order: 1; }
 .plain .code { height: 44px; margin-top: 3px; font-size: 19px; font-weight: 600; }
-.plain .home .link { margin-left: 12px; font-size: 13px; }
 .plain .onward { display: flex; flex-wrap: wrap; justify-content: space-between; padding-bottom: 10px; }
 .plain .onward :deep(.key-cap) { margin-left: 6px; }
-.plain .home :deep(.amber + .link) { margin-left: 12px; font-size: 13px; }
+.plain .home :deep(.link) { margin-left: 12px; font-size: 13px; }
 .plain legend { height: 34px; padding-top: 11px; color: var(--ink-2); font-size: 13px; font-weight: 400; }
 .plain .keys { grid-template-columns: repeat(auto-fit, minmax(100px, 1fr)); gap: 8px; margin-top: 0; }
 .plain .keys + .keys { grid-template-columns: repeat(auto-fit, minmax(220px, 1fr)); margin-top: 10px; }
 .plain .keys :deep(button) { height: 44px; }
 .plain .keys :deep(button:disabled) { border-color: var(--line); background: none; }
+
+/* Beside a scan only the questions scroll. */
+.desk .plain { flex-flow: column nowrap; align-items: stretch; min-height: 100px; }
+.desk .plain > * { flex: none; }
+.desk .plain > .asked { flex: 0 1 auto; }
+.desk .plain > .enter { order: 2; margin-top: 8px; }
 </style>

@@ -1,8 +1,10 @@
 <script setup lang="ts">
-// Who signed a poll's paper. The owner is preset, so that the usual paper needs no key for it.
-const signer = defineModel<'paper' | 'proxy' | 'tenant' | 'family'>({ required: true })
+import { fullDay } from '../words'
+
+// Who signed a paper, and when. The owner is preset, so that the usual paper needs no key for it.
+defineProps<{ signers: Record<string, string>; signedOn: string }>()
+const signer = defineModel<string>({ required: true })
 const emit = defineEmits<{ chosen: []; more: [] }>()
-const SIGNERS = { paper: '房主', family: '家里人', tenant: '租户' }
 
 /** A click hands the focus back to the choices. Arrow keys click too, with no count, and must stay in the group. */
 function noteClick(event: MouseEvent): void {
@@ -13,9 +15,10 @@ function noteClick(event: MouseEvent): void {
 <template>
   <fieldset class="signers" aria-label="谁签的名">
     <span class="soft">谁签的名</span>
-    <label v-for="(words, value) in SIGNERS" :key="value" @click="noteClick">
+    <label v-for="(words, value) in signers" :key="value" @click="noteClick">
       <input v-model="signer" type="radio" name="signer" :value="value" />{{ words }}
     </label>
+    <span class="soft">{{ fullDay(signedOn) }}签</span>
     <button type="button" class="link" @click="emit('more')">代理人、签名日期</button>
   </fieldset>
 </template>

@@ -1,6 +1,7 @@
 import { api, want, type Schema } from '../api/client'
 import { session } from '../api/session'
-import type { Motion } from '../polls/poll'
+import type { Motion, Paper } from '../polls/poll'
+import { countMatter } from '../seal/matters'
 import { dayAndTime, toInput } from '../words'
 
 export type Receipt = Schema['StaffReceiptBody']
@@ -20,10 +21,19 @@ export const findPileReceipt = (log: Receipt[], closesAt: string): Receipt | und
     .filter((r) => r.room && (r.way === 'box' || Date.parse(r.noted_at) >= Date.parse(closesAt)))
     .sort((a, b) => Date.parse(b.noted_at) - Date.parse(a.noted_at))[0]
 
-/** The line to type against after the close: that of a pile, or else one whose papers are still to be typed. */
+/** The line to type against: after the close that of a pile, or else the latest whose papers are still to be typed. */
 export function findLineToType(log: Receipt[], motion: Motion): Receipt | undefined {
-  const awaitsTyping = motion.open_matters?.some((matter) => matter.code === 'papers_unentered')
-  return findPileReceipt(log, motion.closes_at) ?? (awaitsTyping ? log.filter((line) => line.room).pop() : undefined)
+  const ofPile = motion.status === 'counting' ? findPileReceipt(log, motion.closes_at) : undefined
+  return ofPile ?? (countMatter(motion, 'papers_unentered') ? log.filter((line) => line.room).pop() : undefined)
+}
+
+/** Counts the papers that were typed before the close, and that no line of the log accounts for. */
+export function countTypedAhead(motion: Motion, log: Receipt[], papers: Paper[]): number {
+  const sum = (rows: { sheets: number }[] = []) => rows.reduce((sheets, row) => sheets + row.sheets, 0)
+  const writtenOff = sum(motion.write_offs?.filter((writeOff) => writeOff.confirmed))
+  const accounted = sum(log.filter((line) => !line.struck)) - countMatter(motion, 'papers_unentered') - writtenOff
+  const typed = papers.filter((p) => !p.accepted && p.state !== 'retracted' && !p.late && !p.receipt_missing)
+  return Math.max(0, typed.length - accounted)
 }
 
 /** After the first end of an owners' vote's counting, only the street adds to the log. */

@@ -2,7 +2,7 @@
 import { computed, ref } from 'vue'
 
 // The papers of a poll or survey, the latest first. The slot draws a paper's cells.
-const props = defineProps<{ papers: Paper[]; few: number }>()
+const props = defineProps<{ papers: Paper[]; few: number; unit?: string }>()
 const showsAll = ref(false)
 const shown = computed((): Paper[] => {
   const latestFirst = [...props.papers].sort((a, b) => Date.parse(b.entered_at) - Date.parse(a.entered_at))
@@ -15,7 +15,7 @@ const shown = computed((): Paper[] => {
     <p class="heading">
       <b>{{ showsAll ? '已录入的' : '刚录入的' }}</b>
       <button v-if="papers.length > few" class="link" @click="showsAll = !showsAll">
-        {{ showsAll ? '收起' : `全部 ${papers.length} 户` }}
+        {{ showsAll ? '收起' : `全部 ${papers.length} ${unit ?? '户'}` }}
       </button>
     </p>
     <table class="t tight">
@@ -33,6 +33,10 @@ const shown = computed((): Paper[] => {
   margin: auto -20px -8px;
   padding: 8px 20px 0;
   border-top: 1px solid var(--line);
+}
+.desk .lately {
+  margin: auto 0 0;
+  padding: 4px 0 0;
 }
 .heading {
   display: flex;

@@ -10,9 +10,9 @@ import ReminderLines from '../reach/ReminderLines.vue'
 import OwnerPhones from '../registry/OwnerPhones.vue'
 import { opening } from '../registry/reveal'
 import RevealPurpose from '../registry/RevealPurpose.vue'
-import { reword, type Motion } from './poll'
+import { paperOf, reword, type Motion } from './poll'
 
-// The homes that have not answered a poll, with what a clerk needs to ring them.
+// The homes that have not answered a vote, with what a clerk needs to ring them.
 const props = defineProps<{ motion: Motion }>()
 const PAGE_SIZE = 50
 const search = ref('')
@@ -50,7 +50,7 @@ const homesToRing = computed(() => rows.value.filter((row) => !row.sold).map((ro
             <td>
               <RouterLink :to="'/homes/' + row.property_id">{{ labelOf(row) }}</RouterLink>
               <span v-if="row.next === 'check_paper'" class="tag wait">已录入，尚未计入</span>
-              <span v-else-if="row.next === 'bring_paper'" class="tag wait">要征询表</span>
+              <span v-else-if="row.next === 'bring_paper'" class="tag wait">要{{ paperOf(motion) }}</span>
             </td>
             <td>
               <template v-if="row.sold">

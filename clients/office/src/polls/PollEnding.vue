@@ -1,85 +1,96 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed } from 'vue'
 import type { Schema } from '../api/client'
-import SealDialog from '../motions/SealDialog.vue'
+import AssemblyResult from '../assemblies/AssemblyResult.vue'
+import { hasQuestions } from '../assemblies/questions'
+import PostResultButton from '../motions/PostResultButton.vue'
+import ResultVerdict from '../motions/ResultVerdict.vue'
 import type { Tally } from '../motions/tally'
-import LineIcon from '../parts/LineIcon.vue'
-import OwnTotals from './OwnTotals.vue'
-import type { Motion } from './poll'
+import { isSealWaiting } from '../seal/matters'
+import NotReadyCard from '../seal/NotReadyCard.vue'
+import PaperStatements from '../seal/PaperStatements.vue'
+import { count, fullDayAndTime } from '../words'
+import { isPoll, type Motion } from './poll'
 import PollExtension from './PollExtension.vue'
+import PollStep from './PollStep.vue'
+import SealChoice from './SealChoice.vue'
 
-// A closed poll without open matters is extended while it lacks its quorum, or gets its result.
-const props = defineProps<{ motion: Motion; tally: Tally; totals?: Schema['OwnTotals']; hasWarnings: boolean }>()
-const emit = defineEmits<{ extended: []; changed: [] }>()
-const isAsking = ref(false)
-const mayExtend = computed(() => props.motion.allowed.includes('extend'))
+// The last step: what the seal waits for, then the seal, then the result and its posting. The slot is its last line.
+const props = defineProps<{
+  number: number
+  motion: Motion
+  tally: Tally
+  totals?: Schema['OwnTotals']
+  hasWarnings: boolean
+  isOpened: boolean
+}>()
+defineEmits<{ open: []; extended: []; changed: [] }>()
+const may = (deed: Motion['allowed'][number]): boolean => props.motion.allowed.includes(deed)
+const isWaiting = computed(() => isSealWaiting(props.motion))
+const isSealed = computed(() => props.motion.status === 'closed')
+const mayEnd = computed(() => props.motion.status === 'counting' && !props.motion.hold && may('close'))
+const mayExtend = computed(() => mayEnd.value && may('extend'))
+
+const heading = computed((): { title: string; detail: string } => {
+  const { status, hold, closes_at: closesAt, count_until: countUntil, sealed_at: sealedAt, uncounted } = props.motion
+  if (isSealed.value)
+    return { title: '已出结果', detail: sealedAt ? fullDayAndTime(sealedAt) + ' 办结，不能再改。' : '' }
+  if (isWaiting.value)
+    return { title: '还不能出结果', detail: props.motion.open_matters!.map((matter) => matter.message).join('；') }
+  if (hold) return { title: '出结果', detail: '街道处理暂缓后办理' }
+  if (status !== 'counting') return { title: '出结果', detail: fullDayAndTime(closesAt) + ' 截止后办理' }
+  const isUnfinished = !!(uncounted?.typed || uncounted?.declared || uncounted?.answers)
+  if (isUnfinished || !may('close')) return { title: '已截止，正在计票', detail: '社区办完计票，就出结果。' }
+  const lacking = props.tally.shortfall?.quorum_heads
+  const byClock = `到${fullDayAndTime(countUntil)} 还未办理，将自动出结果。`
+  if (uncounted?.none_typed) return { title: '已截止，先录入征询表', detail: byClock }
+  if (!lacking) return { title: '已截止，可以出结果', detail: byClock }
+  return { title: `已截止，还差 ${count(lacking)} 户`, detail: (mayExtend.value ? '请延长或出结果。' : '') + byClock }
+})
+const wayIn = computed((): string => {
+  if (isWaiting.value) return mayExtend.value ? '查看或延长' : '查看'
+  if (!mayEnd.value) return ''
+  return mayExtend.value ? '延长或出结果' : '去出结果'
+})
 </script>
 
 <template>
-  <OwnTotals :totals="totals" />
-  <div class="either" :class="{ both: mayExtend }">
-    <PollExtension v-if="mayExtend" :motion="motion" :tally="tally" @extended="emit('extended')" />
-    <div>
-      <template v-if="mayExtend">
-        <h3>不再等了</h3>
-        <p class="soft">出结果后不能再延长，要再问只能重新征询。</p>
-        <p v-if="!hasWarnings" class="outcome">
-          <small>结果将是</small><b>未通过</b> 参与不足 {{ tally.rule.quorum.join('/') }}
-        </p>
-      </template>
-      <p v-else class="soft">征询表都录完了，就可以出结果。出结果后不能再录入。</p>
-      <button class="deed" :class="{ go: !mayExtend }" @click="isAsking = true"><LineIcon name="flag" /> 出结果</button>
-    </div>
-    <SealDialog
-      v-if="isAsking"
+  <NotReadyCard
+    v-if="isWaiting && isOpened"
+    :motion="motion"
+    :tally="tally"
+    :number="number"
+    @changed="$emit('changed')"
+  >
+    <PollExtension v-if="mayExtend" :motion="motion" :tally="tally" is-quiet @extended="$emit('extended')" />
+  </NotReadyCard>
+  <PollStep v-else :number="number" v-bind="heading" :is-opened="isOpened && (isSealed || mayEnd)">
+    <template v-if="wayIn && !isOpened" #aside>
+      <button class="link" @click="$emit('open')">{{ wayIn }}</button>
+    </template>
+    <template v-if="isSealed">
+      <AssemblyResult v-if="hasQuestions(motion)" :motion="motion" :tally="tally" @changed="$emit('changed')" />
+      <div v-else><ResultVerdict :tally="tally" :heads-only="isPoll(motion)" without-turnout /></div>
+      <PostResultButton :motion="motion" @posted="$emit('changed')" />
+    </template>
+    <SealChoice
+      v-else
       :motion="motion"
-      @close="isAsking = false"
-      @sealed="emit('changed')"
-      @changed="emit('changed')"
+      :tally="tally"
+      :totals="totals"
+      :has-warnings="hasWarnings"
+      @extended="$emit('extended')"
+      @changed="$emit('changed')"
     />
-  </div>
+    <template #foot>
+      <PaperStatements v-if="!isWaiting" class="stated" :motion="motion" @changed="$emit('changed')" />
+      <slot v-if="isOpened" />
+    </template>
+  </PollStep>
 </template>
 
 <style scoped>
-.either {
-  display: flex;
-  flex-wrap: wrap;
-  gap: 16px;
-}
-.both {
-  flex: 1;
-}
-.either > form,
-.either > div {
-  display: flex;
-  flex-direction: column;
-  gap: 8px;
-}
-.both > form,
-.both > div {
-  flex: 1 1 220px;
-  padding: 14px 18px 18px;
-  border: 1px solid var(--line);
-  border-radius: 8px;
-}
-h3 {
-  font-size: 19px;
-}
-.outcome,
-.outcome small {
-  display: block;
-  color: var(--ink-2);
-  font-size: 14px;
-}
-.outcome b {
-  margin-right: 6px;
-  color: var(--ink);
-  font-size: 24px;
-}
-.deed {
-  margin-top: auto;
-  padding: 9px 14px;
-  font-size: 15px;
-  text-align: center;
+.stated {
+  padding: 0 20px 14px;
 }
 </style>

@@ -1,27 +1,42 @@
 <script setup lang="ts">
-import { computed, nextTick, onScopeDispose, ref, shallowRef, watch } from 'vue'
-import { useRouter } from 'vue-router'
+import { computed, nextTick, onMounted, onScopeDispose, reactive, ref, shallowRef, watch } from 'vue'
+import { useRoute, useRouter } from 'vue-router'
 import { useAction } from '../api/action'
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
 import { asRefusal, type Refusal } from '../api/refusal'
 import { tick } from '../checklist/checklist'
+import { attachPapers, logBatch, type Batch } from '../papers/batch'
+import BatchForm from '../papers/BatchForm.vue'
+import CountingDesk from '../papers/CountingDesk.vue'
+import DifferentReadings from '../papers/DifferentReadings.vue'
 import PaperForm, { type Entered } from '../papers/PaperForm.vue'
-import { awaitsReceipt, findLineToType, type Receipt } from '../papers/receipts'
+import { storePicture, type Picture } from '../papers/pictures'
+import {
+  awaitsReceipt,
+  countTypedAhead,
+  findLineToType,
+  LOGGED_BY_STREET,
+  mayLogReceipts,
+  type Receipt,
+} from '../papers/receipts'
 import RetractDialog from '../papers/RetractDialog.vue'
+import ScanDesk from '../papers/ScanDesk.vue'
+import { usePile } from '../papers/usePile'
 import ActionNote from '../parts/ActionNote.vue'
 import BigFigure from '../parts/BigFigure.vue'
+import { countMatter } from '../seal/matters'
 import { errand } from '../way/errand'
-import { dayAndTime } from '../words'
+import { count, dayAndTime } from '../words'
 import OwnTotals from './OwnTotals.vue'
-import { attachForms, logPile, type Pile } from './pile'
-import { findNextPoll, type Motion, type Paper } from './poll'
+import { findNextPoll, isPoll, paperOf, PAUSE, type Motion, type Paper } from './poll'
 import PollPapers from './PollPapers.vue'
-import PollReceipt from './PollReceipt.vue'
 import PollStep from './PollStep.vue'
 
-// Step 2: the papers are typed by door, and Page Down goes on to the next estate.
+// The papers are typed by door or code, alone or beside their scans. An owners' vote first asks for the batch's line
+// of the receipt log, and a poll does so after its close. In a poll, Page Down goes on to the next estate.
 const props = defineProps<{
+  number: number
   motion: Motion
   papers: Paper[]
   receipts: Receipt[]
@@ -30,15 +45,21 @@ const props = defineProps<{
   reload: () => Promise<void>
 }>()
 const emit = defineEmits<{ open: []; passed: []; shown: [voterId?: string] }>()
-const PAUSE = 250 // milliseconds without a paper, after which the page is loaded again
+const showsScans = defineModel<boolean>('showsScans', { required: true })
+const route = useRoute()
 const router = useRouter()
 const { id } = props.motion
+const isVote = !isPoll(props.motion)
+const unit = isVote ? '张' : '户'
 const form = ref<InstanceType<typeof PaperForm>>()
-const receiptForm = ref<InstanceType<typeof PollReceipt>>()
+const receiptForm = ref<InstanceType<typeof BatchForm>>()
+const readings = ref<InstanceType<typeof DifferentReadings>>()
 const latest = ref<Entered>()
 const retracting = ref<{ voterId: string; label: string }>()
 const isCorrecting = ref(false)
-const pile = ref<Pile>() // once it is confirmed on this page
+const batch = ref<Batch>() // once it is logged on this page
+const isLineAsked = ref<boolean>() // where the clerk has said so herself
+let pickedVoter: string | undefined // while the line is asked
 const surplus = new Set<string>() // voters whose form was not among those that she counted in it
 let timer = 0
 onScopeDispose(() => clearTimeout(timer))
@@ -48,42 +69,92 @@ const isClosed = computed(() => props.motion.status === 'counting')
 const entered = computed(() => props.papers.filter((paper) => paper.state !== 'retracted' && !paper.accepted))
 const findPaper = (voterId: string): Paper | undefined => props.papers.find((paper) => paper.voter_id === voterId)
 const unlogged = computed(() => (isClosed.value && mayEnter.value ? entered.value.filter(awaitsReceipt) : []))
-const line = computed(() => (isClosed.value ? findLineToType(props.receipts, props.motion) : undefined))
-const pileReceipt = computed(() => line.value?.id ?? '')
-const lacksLine = computed(() => isClosed.value && !pileReceipt.value && !pile.value)
-const asksFirst = computed(() => props.isOpened && lacksLine.value && !isCorrecting.value)
+const line = computed(() => findLineToType(props.receipts, props.motion))
+const mayLog = computed(() => mayLogReceipts(props.motion))
+const unentered = computed(() => countMatter(props.motion, 'papers_unentered'))
+const lacksLine = computed((): boolean => {
+  const needsLine = isVote ? !latest.value : isClosed.value
+  return needsLine && !line.value && !batch.value
+})
+const asksFirst = computed(
+  () => props.isOpened && mayLog.value && !isCorrecting.value && (isLineAsked.value ?? lacksLine.value),
+)
 const isDone = computed((): boolean => {
   const { status, uncounted } = props.motion
-  if (!uncounted) return status === 'closed'
-  return !unlogged.value.length && !uncounted.declared && !uncounted.none_typed
+  if (!isClosed.value) return status === 'closed'
+  const isUntyped = !!uncounted?.none_typed || countMatter(props.motion, 'papers_untyped') > 0
+  return !unlogged.value.length && !unentered.value && !isUntyped
 })
 const detail = computed((): string => {
-  if (asksFirst.value) return '补录截止前收到的征询表。'
-  if (props.isOpened) return '照着征询表：输门牌，回车；按数字，回车。'
+  const { length } = entered.value
+  if (asksFirst.value) return isVote ? '收回的表决票，一批登记一次，再逐张录入。' : '补录截止前收到的征询表。'
+  if (props.isOpened) return `照着${paperOf(props.motion)}：输门牌，回车；按数字，回车。`
   if (props.motion.status === 'scheduled') return dayAndTime(props.motion.opens_at) + ' 开始后录入'
-  if (isClosed.value && isDone.value && !entered.value.length) return '没有纸质的'
+  if (isDone.value && !length) return '没有纸质的'
+  if (isVote)
+    return length + unentered.value ? `已录入 ${count(length)}/${count(length + unentered.value)} 张` : '还没有录入'
   const waiting = entered.value.filter((paper) => paper.state === 'unconfirmed').length
-  return `已录入 ${entered.value.length} 户` + (waiting ? `，其中 ${waiting} 户没有计入` : '')
+  return `已录入 ${length} 户` + (waiting ? `，其中 ${waiting} 户没有计入` : '')
+})
+const progress = computed((): { label: string; value: number } => {
+  const sheets = isVote && unentered.value ? (line.value?.sheets ?? 0) : 0
+  if (sheets < unentered.value || !sheets) return { label: '已录入', value: entered.value.length }
+  return { label: `这一批 ${count(sheets)} 张，已录入`, value: sheets - unentered.value }
 })
 
-const isTyping = computed(() => props.isOpened)
-const next = useQuery(async () => (isTyping.value ? findNextPoll(id) : null))
+const few = computed((): number => {
+  if (unlogged.value.length || showsScans.value) return 1
+  return isVote ? 2 : 3
+})
 
-function noteEntry(paper: Entered): void {
+const pile = reactive(usePile(id))
+const isByDoor = ref(false) // a paper that was picked takes no picture of the pile
+const picture = computed(() => (showsScans.value && !isByDoor.value ? pile.current : undefined))
+watch([() => !!pile.current, () => props.isOpened], ([hasPictures, isOpened]) => {
+  if (hasPictures && isOpened) showsScans.value = true
+})
+watch(
+  () => picture.value?.pages[0]!.source,
+  () => {
+    // It goes up while the clerk reads it. Saving tries again, and reports a failure.
+    if (picture.value) void Promise.allSettled([storePicture(picture.value)])
+    if (!isByDoor.value) void nextTick(() => form.value?.clear())
+  },
+)
+
+const leadsOn = computed(() => props.isOpened && !isVote)
+const next = useQuery(async () => (leadsOn.value ? findNextPoll(id) : null))
+
+function noteEntry(paper: Entered, withPicture?: Picture): void {
   latest.value = paper
   isCorrecting.value = false
-  if (pile.value && paper.waits.receipt_missing && !paper.waits.late) surplus.add(paper.voterId)
-  emit('open') // it stays open when the poll closes meanwhile
+  isByDoor.value = false
+  void readings.value?.refresh()
+  if (withPicture) pile.finish(withPicture, paper.voterId)
+  const isSurplus = !!batch.value && paper.waits.receipt_missing && !paper.waits.late
+  if (isSurplus && !isVote) surplus.add(paper.voterId)
   clearTimeout(timer)
   timer = window.setTimeout(catchUp, PAUSE)
 }
 
-/** A pile that was larger than she said gets a further line of the same two people. */
+function noteShown(voterId?: string): void {
+  if (voterId) emit('open') // it stays open when the vote closes meanwhile
+  emit('shown', voterId)
+}
+
+function putAside(): void {
+  if (picture.value) pile.putAside()
+  isCorrecting.value = false
+  isByDoor.value = false
+  void form.value?.clear()
+}
+
+/** A poll's batch that was larger than she said gets a further line of the same two people. */
 async function logSurplus(): Promise<void> {
   const voterIds = [...surplus]
   surplus.clear()
   if (!voterIds.length) return
-  await attachForms(props.motion, await logPile(props.motion, pile.value!, voterIds.length), voterIds)
+  await attachPapers(props.motion, await logBatch(props.motion, batch.value!, voterIds.length), voterIds)
 }
 
 const surplusRefused = shallowRef<Refusal>()
@@ -113,19 +184,37 @@ const pass = useAction(async () => {
   emit('passed')
 })
 
+/** Empties the form first, so that the next door can be typed while the page loads. */
 async function resume(): Promise<void> {
-  await props.reload()
   isCorrecting.value = false
-  await nextTick()
+  isByDoor.value = false
   await form.value?.clear()
+  await props.reload()
 }
 
-async function beginPile(confirmed: Pile): Promise<void> {
-  await props.reload()
-  pile.value = confirmed
-  surplusRefused.value = undefined
+async function beginTyping(): Promise<void> {
+  isLineAsked.value = false
   await nextTick()
-  await form.value?.clear()
+  await (pickedVoter ? form.value?.openVoter(pickedVoter) : form.value?.clear())
+  pickedVoter = undefined
+}
+
+/** Stores a batch's line. Keys that are typed meanwhile wait for its first paper. */
+async function saveBatch(store: () => Promise<Batch | undefined>): Promise<void> {
+  const field = document.activeElement as HTMLElement
+  field.blur()
+  emit('open')
+  await form.value!.holdDuring(async () => {
+    try {
+      batch.value = await store()
+    } catch (error) {
+      field.focus()
+      throw error
+    }
+    surplusRefused.value = undefined
+    await props.reload()
+    await beginTyping()
+  })
 }
 
 const retract = useAction(async (voterId: string) => {
@@ -143,88 +232,108 @@ function takeBack(voterId: string, label: string): void {
 
 async function openVoter(voterId: string): Promise<void> {
   isCorrecting.value = entered.value.some((paper) => paper.voter_id === voterId) || !!findPaper(voterId)?.accepted
+  isByDoor.value = true
   emit('open')
   await nextTick()
-  await form.value?.openVoter(voterId)
+  if (asksFirst.value) pickedVoter = voterId
+  else if (isCorrecting.value) await form.value?.correct(voterId)
+  else await form.value?.openVoter(voterId)
 }
-watch(isTyping, () => emit('shown', undefined))
+onMounted(() => typeof route.query.voter === 'string' && mayEnter.value && openVoter(route.query.voter))
 defineExpose({ openVoter })
 </script>
 
 <template>
-  <PollStep :number="2" title="录入征询表" :detail="detail" :is-done="isDone" :is-opened="isOpened">
+  <PollStep :number="number" :title="'录入' + paperOf(motion)" :detail="detail" :is-done="isDone" :is-opened="isOpened">
     <template #aside>
       <button v-if="mayEnter && motion.uncounted?.none_typed" :disabled="pass.busy.value" @click="pass.run">
         没有纸质的
       </button>
-      <BigFigure v-if="isOpened" size="small" label="已录入" :value="entered.length" unit="户" />
+      <p v-if="isOpened" class="n">
+        <BigFigure size="small" v-bind="progress" :unit="unit" />
+        <small class="links">
+          <button v-if="showsScans" class="link" @click="showsScans = false">收起照片</button>
+          <button v-if="isVote && mayLog && !asksFirst" class="link" @click="isLineAsked = true">登记下一批</button>
+        </small>
+      </p>
       <button v-else-if="mayEnter" class="link" @click="emit('open')">
         {{ isClosed ? '补录截止前收到的' : '去录入' }}
       </button>
     </template>
-    <template v-if="asksFirst">
-      <PollReceipt
-        ref="receiptForm"
-        class="first"
-        :motion="motion"
-        :papers="unlogged"
-        :takes-focus="!latest"
-        @logged="beginPile"
-        @keydown.page-down.prevent="goOn.run"
-      />
-      <p v-if="next.data.value" class="n">
-        <button class="link" @click="goOn.run">下一个小区：{{ next.data.value.scope.label }}</button>
-        <span class="key-cap">PgDn</span>
-      </p>
-    </template>
-    <PaperForm
-      v-else
-      ref="form"
-      plain
-      :motion-id="id"
-      :receipt="pileReceipt"
-      :receipts="receipts"
-      :go-on="goOn.run"
-      @entered="noteEntry"
-      @shown="emit('shown', $event)"
-      @aside="((isCorrecting = false), form?.clear())"
-    >
-      <template #correction="{ voterId, label }">
-        <small v-if="findPaper(voterId)?.own_acceptance" class="soft">（您计入的，要撤回须由同事办理）</small>
-        <button
-          v-else-if="motion.paper_check === 'single'"
-          type="button"
-          class="link"
-          @click="takeBack(voterId, label)"
+    <CountingDesk :is-off="!showsScans">
+      <template #paper="{ band }"><ScanDesk :pile="pile" :picture="picture" :band="band" /></template>
+      <DifferentReadings v-if="motion.paper_check === 'double'" ref="readings" :motion-id="id" @correct="openVoter" />
+      <template v-if="asksFirst">
+        <BatchForm
+          ref="receiptForm"
+          :motion="motion"
+          :papers="unlogged"
+          :typed-ahead="isVote ? countTypedAhead(motion, receipts, papers) : 0"
+          :takes-focus="!latest || isLineAsked"
+          :save="saveBatch"
+          @keydown.page-down.prevent="isVote || goOn.run()"
         >
-          {{ findPaper(voterId)?.accepted ? '计错了' : '录错户了' }}，撤回
-        </button>
+          <button type="button" class="link skip" @click="beginTyping">
+            {{ line ? '返回录入' : isClosed ? '录入截止后才交来的' : '先录入，以后补登' }}
+          </button>
+        </BatchForm>
+        <p v-if="next.data.value" class="n">
+          <button class="link" @click="goOn.run">下一个小区：{{ next.data.value.scope.label }}</button>
+          <span class="key-cap">PgDn</span>
+        </p>
       </template>
-      <template v-if="next.data.value" #idle>
-        <button type="button" class="link" @click="goOn.run">下一个小区：{{ next.data.value.scope.label }}</button>
-        <span class="key-cap">PgDn</span>
-      </template>
-    </PaperForm>
-    <p v-for="warning in latest?.warnings" :key="warning" class="told" role="alert">
-      {{ latest!.label }}：{{ warning }}
-    </p>
-    <ActionNote :refused="retract.refused.value" :done="retract.done.value"
-      >已撤回，请按正确的门牌重新录入。</ActionNote
-    >
-    <ActionNote :refused="surplusRefused ?? goOn.refused.value ?? next.failed.value" />
-    <OwnTotals v-if="entered.length" :totals="totals" />
-    <PollPapers :papers="entered" :few="unlogged.length ? 2 : 3" @correct="openVoter" />
+      <p v-if="!mayLog && !line" class="told">{{ LOGGED_BY_STREET }}</p>
+      <PaperForm
+        v-show="!asksFirst"
+        ref="form"
+        plain
+        :is-poll="!isVote"
+        :motion-id="id"
+        :picture="picture"
+        :receipt="line?.id ?? ''"
+        :receipts="receipts.filter((one) => !one.struck)"
+        :go-on="isVote ? undefined : goOn.run"
+        @entered="noteEntry"
+        @shown="noteShown"
+        @aside="putAside"
+      >
+        <template #correction="{ voterId, label }">
+          <small v-if="findPaper(voterId)?.own_acceptance" class="soft">（您计入的，要撤回须由同事办理）</small>
+          <button
+            v-else-if="motion.paper_check === 'single'"
+            type="button"
+            class="link"
+            @click="takeBack(voterId, label)"
+          >
+            {{ findPaper(voterId)?.accepted ? '计错了' : '录错户了' }}，撤回
+          </button>
+          <small v-else class="soft">（录错户的，请同事核对时撤回）</small>
+        </template>
+        <template v-if="next.data.value" #idle>
+          <button type="button" class="link" @click="goOn.run">下一个小区：{{ next.data.value.scope.label }}</button>
+          <span class="key-cap">PgDn</span>
+        </template>
+      </PaperForm>
+      <p v-for="warning in latest?.warnings" :key="warning" class="told" role="alert">
+        {{ latest!.label }}：{{ warning }}
+      </p>
+      <ActionNote :refused="retract.refused.value" :done="retract.done.value">
+        已撤回，请按正确的门牌重新录入。
+      </ActionNote>
+      <ActionNote :refused="surplusRefused ?? goOn.refused.value ?? next.failed.value" />
+      <OwnTotals v-if="entered.length" :totals="totals" />
+      <PollPapers :papers="entered" :few="few" :unit="unit" @correct="openVoter" />
+    </CountingDesk>
     <template #foot>
       <ActionNote :refused="pass.refused.value" />
-      <PollReceipt
-        v-if="unlogged.length && !asksFirst"
+      <BatchForm
+        v-if="isOpened && unlogged.length && mayLog && !asksFirst"
         ref="receiptForm"
+        class="after"
         :motion="motion"
         :papers="unlogged"
         :logged="line"
-        :takes-focus="false"
-        @logged="beginPile"
-        @attached="resume"
+        :save="saveBatch"
       />
       <RetractDialog
         v-if="retracting"
@@ -239,8 +348,18 @@ defineExpose({ openVoter })
 </template>
 
 <style scoped>
-.first {
-  border-radius: 8px;
+.after {
+  padding: 10px 20px 14px;
+  background: var(--wait-soft);
+}
+.skip {
+  margin-left: auto;
+}
+.links {
+  display: flex;
+  justify-content: flex-end;
+  gap: 14px;
+  font-size: 13px;
 }
 .n .key-cap {
   margin-left: 6px;

@@ -4,7 +4,7 @@ import DownloadButton from '../parts/DownloadButton.vue'
 import { loadServiceList } from '../service/service'
 import type { Motion } from './poll'
 
-// The entries of 更多 that download a sealed poll's other files.
+// The entries of 更多 that download a sealed vote's other files.
 const props = defineProps<{ motion: Motion }>()
 const path = { id: props.motion.id }
 const request = { params: { path }, parseAs: 'blob' as const }

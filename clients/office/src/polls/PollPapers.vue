@@ -6,19 +6,20 @@ import LatelyEntered from './LatelyEntered.vue'
 import type { Paper } from './poll'
 
 // The papers that were entered, the latest first, without what they say.
-defineProps<{ papers: Paper[]; few: number }>()
+defineProps<{ papers: Paper[]; few: number; unit: string }>()
 defineEmits<{ correct: [voterId: string] }>()
 
 function describe(paper: Paper): string {
   if (paper.state === 'replaced') return '按手机上的算'
   if (paper.state === 'conflict') return '与手机上的不同，待业主确认'
   if (paper.receipt_missing && !paper.late) return '尚未计入'
+  if (paper.check_missing && !paper.late) return '等同事核对'
   return paper.state === 'counted' ? '' : describeState(paper.state, paper)
 }
 </script>
 
 <template>
-  <LatelyEntered v-slot="{ paper }" :papers="papers" :few="few">
+  <LatelyEntered v-slot="{ paper }" :papers="papers" :few="few" :unit="unit">
     <td>
       <LineIcon v-if="paper.state === 'counted'" class="met-w" name="check" /><LineIcon v-else name="clock" />
       {{ paper.homes.join('、') }}

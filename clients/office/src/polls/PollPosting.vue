@@ -12,7 +12,7 @@ import LineIcon from '../parts/LineIcon.vue'
 import UnreleasedNote from '../system/UnreleasedNote.vue'
 import { onAskedForm } from '../way/errand'
 import { day, fullDayAndTime } from '../words'
-import type { Motion } from './poll'
+import { paperOf, type Motion } from './poll'
 import PollStep from './PollStep.vue'
 
 // Step 1: print the notice and say that it hangs. A poll or survey that has ended has the line only if it was ticked.
@@ -28,7 +28,7 @@ const isCopied = ref(false)
 const { id } = props.subject
 const poll = computed(() => ('allowed' in props.subject ? props.subject : undefined))
 const owner = poll.value ? 'motions' : 'surveys'
-const paper = poll.value ? '征询表' : '问卷'
+const paper = poll.value ? paperOf(poll.value) : '问卷'
 const mayPrint = computed(() => poll.value?.allowed.includes('print_papers') ?? props.subject.status !== 'closed')
 
 const open = useAction(async (code: string) => {
@@ -70,7 +70,7 @@ function close(): void {
         <LineIcon name="megaphone" /> {{ isCopied ? '已复制，请粘贴' : '复制群消息' }}
       </button>
     </template>
-    <p>公告上写明了怎样参加。不用手机的住户，请发给{{ paper }}，收回后在第 2 步录入。</p>
+    <p>公告上写明了怎样参加。不用手机的住户，请发给{{ paper }}，收回后在这一页录入。</p>
     <UnreleasedNote />
     <ActionNote :refused="post.refused.value" />
     <p>

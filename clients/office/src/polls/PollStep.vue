@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import LineIcon from '../parts/LineIcon.vue'
 
-// One of a poll's three steps. The opened one shows its slot; `aside` stands at the right of the heading.
+// One step of a vote or survey. The opened one shows its slot; `aside` stands at the right of the heading.
 defineProps<{ number: number; title: string; detail: string; isDone?: boolean; isOpened?: boolean }>()
 </script>
 
@@ -72,6 +72,34 @@ em {
 }
 .words h2 + p {
   margin-top: 0;
+}
+.many > .poll-step:not(.opened) header {
+  min-height: 50px;
+  padding: 6px 20px 6px 23px;
+}
+.many > .poll-step:not(.opened) em {
+  width: 28px;
+  height: 28px;
+  margin-right: 3px;
+  font-size: 14px;
+}
+.many > .poll-step:not(.opened) .words {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: baseline;
+  column-gap: 12px;
+}
+.many > .poll-step:not(.opened) h2 {
+  min-width: 88px;
+}
+.many > .poll-step:not(.opened) p {
+  flex: 1 1 100px;
+}
+.many > .opened header {
+  padding: 10px 20px;
+}
+.wide > .opened .body {
+  padding: 8px 10px 8px 20px;
 }
 .aside {
   display: flex;

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed, nextTick, ref, watch } from 'vue'
 import { useRouter } from 'vue-router'
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
@@ -7,44 +7,59 @@ import { session } from '../api/session'
 import type { Tally } from '../motions/tally'
 import { loadReceipts } from '../papers/receipts'
 import LoadState from '../parts/LoadState.vue'
-import { countMatter, isSealWaiting } from '../seal/matters'
-import NotReadyCard from '../seal/NotReadyCard.vue'
-import PaperStatements from '../seal/PaperStatements.vue'
+import HomeNames from '../seal/HomeNames.vue'
+import { countMatter, findMatter } from '../seal/matters'
+import UnguardedPapers from '../seal/UnguardedPapers.vue'
+import { loadService } from '../service/service'
 import { onAskedForm } from '../way/errand'
-import { count, fullDay, fullDayAndTime } from '../words'
-import type { Motion } from './poll'
+import { isPoll, type Motion } from './poll'
+import PollCheck from './PollCheck.vue'
 import PollEnding from './PollEnding.vue'
 import PollEntry from './PollEntry.vue'
-import PollExtension from './PollExtension.vue'
 import PollPosting from './PollPosting.vue'
-import PollResult from './PollResult.vue'
-import PollStep from './PollStep.vue'
+import PollServing from './PollServing.vue'
 import PollTurnout from './PollTurnout.vue'
 import StepColumns from './StepColumns.vue'
 
-// A willingness poll is post, enter, result. One step is opened; who takes part stands beside them.
+// A poll is post, enter, result. An owners' vote adds the delivery of its ballots and a colleague's check.
+// One step is opened; who takes part stands beside them.
+type Step = 'post_notice' | 'serve_homes' | 'enter_papers' | 'check_papers' | 'seal'
 const props = defineProps<{ motion: Motion; tally: Tally; refresh: () => Promise<void> }>()
-const STEPS: Record<string, number> = { post_notice: 1, enter_papers: 2, seal: 3 }
-const SHOWN_ELSEWHERE = ['denial_open', 'doubt_open', 'answers_waiting', 'papers_unentered']
-const MOST_HOMES = 4
+const SHOWN_ELSEWHERE = ['denial_open', 'doubt_open', 'unserved']
 const router = useRouter()
 const conducts = session.member!.rights.includes('motions.conduct')
+const isVote = !isPoll(props.motion)
+const isCheckedTwice = props.motion.paper_check === 'double'
+const steps: Step[] = [
+  'post_notice',
+  ...(isVote ? ['serve_homes' as const] : []),
+  'enter_papers',
+  ...(isCheckedTwice ? ['check_papers' as const] : []),
+  'seal',
+]
+const numberOf = (step: Step): number => steps.indexOf(step) + 1
 const entry = ref<InstanceType<typeof PollEntry>>()
-const chosen = ref(0)
+const check = ref<InstanceType<typeof PollCheck>>()
+const chosen = ref<Step>()
 const isExtended = ref(false)
 const shownVoter = ref<string>()
-onAskedForm(Object.keys(STEPS), (code) => (chosen.value = STEPS[code]!))
+const showsScans = ref(false)
+onAskedForm(steps, (code) => choose(code as Step))
 
 async function loadWork({ id, status }: Motion) {
-  if (!conducts) return { lines: [], papers: [], receipts: [], totals: undefined }
+  if (!conducts) return { lines: [], papers: [], receipts: [] }
   const params = { path: { id } }
-  const [checklist, entries, receipts, preflight] = await Promise.all([
+  const needsLog = status === 'counting' || (isVote && status === 'open')
+  const [checklist, entries, receipts, preflight, service] = await Promise.all([
     want(api.GET('/api/v1/staff/checklists/{id}', { params })),
     want(api.GET('/api/v1/staff/motions/{id}/entries', { params })),
-    status === 'counting' ? loadReceipts(id) : [],
-    status === 'counting' ? want(api.GET('/api/v1/staff/motions/{id}/seal-preflight', { params })) : undefined,
+    needsLog ? loadReceipts(id) : [],
+    status === 'counting' && !isVote
+      ? want(api.GET('/api/v1/staff/motions/{id}/seal-preflight', { params }))
+      : undefined,
+    isVote ? loadService(id) : undefined,
   ])
-  return { lines: checklist.items, papers: entries.items, receipts, totals: preflight?.own_papers }
+  return { lines: checklist.items, papers: entries.items, receipts, totals: preflight?.own_papers, service }
 }
 let loading: Promise<unknown> | undefined
 const work = useQuery(() => {
@@ -53,135 +68,165 @@ const work = useQuery(() => {
   return request
 })
 
-/** Loads the poll again, and then its work, which follows it. */
+/** Loads the vote again, and then its work, which follows it. */
 async function reload(): Promise<void> {
   await props.refresh()
   await Promise.allSettled([loading]) // work.failed shows a refusal
 }
 
-const posting = computed(() => work.data.value?.lines.find((line) => line.code === 'post_notice'))
+const findLine = (code: string): Schema['ChecklistLineBody'] | undefined =>
+  work.data.value?.lines.find((line) => line.code === code)
+const papers = computed(() => work.data.value?.papers ?? [])
 const warnings = computed(() => work.data.value?.lines.flatMap((line) => line.warnings ?? []) ?? [])
-const isWaiting = computed(() => isSealWaiting(props.motion))
 const notes = computed(() => {
-  const onCard: string[] = isWaiting.value ? props.motion.open_matters!.map((matter) => matter.code) : []
-  return warnings.value.filter(({ code }) => !SHOWN_ELSEWHERE.includes(code) && !onCard.includes(code))
+  const inSteps: string[] = props.motion.open_matters?.map((matter) => matter.code) ?? []
+  return warnings.value.filter(({ code }) => !SHOWN_ELSEWHERE.includes(code) && !inSteps.includes(code))
 })
-const onPaper = computed(() => work.data.value?.papers.filter((p) => p.state === 'counted' && !p.accepted).length)
-const typesFirst = computed((): boolean => {
-  const { uncounted, hold } = props.motion
-  if (uncounted?.declared || countMatter(props.motion, 'receipt_missing')) return true
-  return !!uncounted?.none_typed && !uncounted.answers && !hold
-})
+const onPaper = computed(() => papers.value.filter((paper) => paper.state === 'counted' && !paper.accepted).length)
 const may = (deed: Motion['allowed'][number]): boolean => props.motion.allowed.includes(deed)
-const mayEnd = computed(() => props.motion.status === 'counting' && !props.motion.hold && may('close'))
+const mayServe = computed(() => !!work.data.value?.service?.may_record && work.data.value.service.unserved.heads > 0)
+const mayCheck = computed(() => findMatter(props.motion, 'paper_unconfirmed')?.own === false)
 
-const opened = computed((): number => {
-  if (props.motion.status === 'closed') return 3
-  if (chosen.value === 2 && may('enter_paper')) return 2
-  if (typesFirst.value && chosen.value !== 3 && may('enter_paper')) return 2
-  if (mayEnd.value) return 3
-  if (props.motion.hold) return 0
-  if (isExtended.value || posting.value?.current) return 1
-  return may('enter_paper') ? 2 : 0
+/** A closed poll leads to its typing while some is left. An owners' vote names all that its seal waits for. */
+function findStepAfterClose(): Step | undefined {
+  const { uncounted, hold, open_matters: matters } = props.motion
+  const isUnfinished = !!uncounted?.declared || countMatter(props.motion, 'receipt_missing') > 0
+  const isUntyped = !!uncounted?.none_typed && !uncounted.answers && !hold
+  if (!isVote && may('enter_paper') && (isUnfinished || isUntyped)) return 'enter_papers'
+  return matters?.length || (may('close') && !hold) ? 'seal' : undefined
+}
+
+function findStepBeforeClose(): Step | undefined {
+  const { hold, status } = props.motion
+  const service = work.data.value?.service
+  const hasPapers = papers.value.length > 0 || !!work.data.value?.receipts.length
+  if (hold || !conducts) return undefined
+  if (isExtended.value) return 'post_notice'
+  if (mayCheck.value) return 'check_papers'
+  const isUnposted = isVote ? !hasPapers && !findLine('post_notice')?.done : findLine('post_notice')?.current
+  if (isUnposted) return 'post_notice'
+  const hasDelivered = service?.ways.some(({ way, heads }) => heads && way !== 'took_part' && way !== 'opened')
+  const isServing = status === 'scheduled' || !(hasPapers || hasDelivered)
+  if (mayServe.value && isServing) return 'serve_homes'
+  return may('enter_paper') ? 'enter_papers' : undefined
+}
+
+const opened = computed((): Step | undefined => {
+  const { status } = props.motion
+  const isStillChecking = status === 'open' || mayCheck.value
+  if (status === 'closed') return 'seal'
+  if (chosen.value === 'serve_homes' && mayServe.value) return 'serve_homes'
+  if (chosen.value === 'enter_papers' && may('enter_paper')) return 'enter_papers'
+  if (chosen.value === 'check_papers' && may('check_paper') && isCheckedTwice && isStillChecking) return 'check_papers'
+  if (status !== 'counting') return findStepBeforeClose()
+  return chosen.value === 'seal' && conducts ? 'seal' : findStepAfterClose()
 })
+watch(
+  opened,
+  () => {
+    shownVoter.value = undefined
+    showsScans.value = false
+  },
+  { flush: 'sync' },
+)
 
-const ending = computed((): { title: string; detail: string } => {
-  const { status, hold, closes_at: closesAt, count_until: countUntil, sealed_at: sealedAt, uncounted } = props.motion
-  if (status === 'closed') return { title: '结果', detail: sealedAt ? fullDay(sealedAt) + '已出结果' : '' }
-  if (hold) return { title: '出结果', detail: '街道处理暂缓后办理' }
-  if (status !== 'counting') return { title: '出结果', detail: fullDayAndTime(closesAt) + ' 截止后办理' }
-  const lacking = props.tally.shortfall?.quorum_heads
-  const byClock = `到${fullDayAndTime(countUntil)} 还未办理，将自动出结果。`
-  if (uncounted?.typed || uncounted?.declared || uncounted?.answers)
-    return { title: '已截止，还不能出结果', detail: '社区还有没办完的事，办完才能出结果。' }
-  if (uncounted?.none_typed) return { title: '已截止，先录入征询表', detail: byClock }
-  if (!lacking) return { title: '已截止，可以出结果', detail: byClock }
-  return { title: `已截止，还差 ${count(lacking)} 户`, detail: (mayEnd.value ? '请延长或出结果。' : '') + byClock }
-})
+function choose(step?: Step): void {
+  chosen.value = step
+  isExtended.value = false
+}
 
-async function showStep(step: number, extended = false): Promise<void> {
+async function showStep(step?: Step, extended = false): Promise<void> {
   await reload()
   chosen.value = step
   isExtended.value = extended
 }
 
-function openEntry(): void {
-  chosen.value = 2
-  isExtended.value = false
+async function pickDoor(home: Schema['DoorsHome']): Promise<void> {
+  if (opened.value === 'check_papers') await check.value?.openVoter(home.voter_id)
+  else if (may('enter_paper')) await entry.value?.openVoter(home.voter_id)
+  else await router.push('/homes/' + home.property_id)
 }
 
-function pickDoor(home: Schema['DoorsHome']): void {
-  if (may('enter_paper')) void entry.value?.openVoter(home.voter_id)
-  else void router.push('/homes/' + home.property_id)
+async function openScans(): Promise<void> {
+  choose('enter_papers')
+  await nextTick()
+  showsScans.value = true
 }
-
-const nameHomes = (homes: string[]): string =>
-  homes.slice(0, MOST_HOMES).join('、') + (homes.length > MOST_HOMES ? `等 ${homes.length} 户` : '')
+onAskedForm(['enter_scans'], () => void openScans())
 </script>
 
 <template>
   <LoadState :data="work.data.value" :failed="work.failed.value" @again="work.refresh">
-    <StepColumns>
+    <StepColumns :has-many="steps.length > 3" :is-wide="showsScans">
       <template v-if="conducts">
         <PollPosting
           :subject="motion"
-          :line="posting"
-          :is-opened="opened === 1"
+          :line="findLine('post_notice')"
+          :is-opened="opened === 'post_notice'"
           :is-extended="isExtended"
           @changed="reload"
-          @posted="showStep(0)"
+          @posted="showStep()"
+        />
+        <PollServing
+          v-if="work.data.value!.service"
+          :motion="motion"
+          :service="work.data.value!.service"
+          :line="findLine('serve_homes')"
+          :is-opened="opened === 'serve_homes'"
+          @changed="reload"
         />
         <PollEntry
           ref="entry"
+          v-model:shows-scans="showsScans"
+          :number="numberOf('enter_papers')"
           :motion="motion"
-          :papers="work.data.value!.papers"
+          :papers="papers"
           :receipts="work.data.value!.receipts"
           :totals="work.data.value!.totals"
-          :is-opened="opened === 2"
+          :is-opened="opened === 'enter_papers'"
           :reload="reload"
-          @open="openEntry"
-          @passed="showStep(3)"
+          @open="choose('enter_papers')"
+          @passed="showStep('seal')"
+          @shown="shownVoter = $event"
+        />
+        <PollCheck
+          v-if="isCheckedTwice"
+          ref="check"
+          v-model:shows-scans="showsScans"
+          :number="numberOf('check_papers')"
+          :motion="motion"
+          :papers="papers"
+          :is-opened="opened === 'check_papers'"
+          :reload="reload"
+          @open="choose('check_papers')"
           @shown="shownVoter = $event"
         />
       </template>
       <p v-for="note in notes" :key="note.message" class="told" :data-warning="note.code">
-        {{ note.message }}<small v-if="note.homes.length">（{{ nameHomes(note.homes) }}）</small>
+        {{ note.message }}<small v-if="note.homes.length">（<HomeNames :homes="note.homes" unit="户" />）</small>
         <RouterLink class="mend" :to="note.link">{{ note.button }}</RouterLink>
       </p>
-      <PaperStatements v-if="!isWaiting" class="card" :motion="motion" @changed="reload" />
-      <NotReadyCard
-        v-if="isWaiting"
+      <PollEnding
+        :number="numberOf('seal')"
         :motion="motion"
         :tally="tally"
-        :number="3"
-        :is-typing="opened === 2"
+        :totals="work.data.value!.totals"
+        :has-warnings="warnings.length > 0"
+        :is-opened="opened === 'seal'"
+        @open="showStep('seal')"
+        @extended="showStep(undefined, true)"
         @changed="reload"
       >
-        <PollExtension
-          v-if="mayEnd && may('extend')"
+        <UnguardedPapers
+          v-if="isVote"
           :motion="motion"
-          :tally="tally"
-          is-quiet
-          @extended="showStep(0, true)"
+          :papers="papers"
+          :spot-checked-at="findLine('tell_owners')?.ticked_at"
         />
-      </NotReadyCard>
-      <PollStep v-else :number="3" v-bind="ending" :is-opened="opened === 3">
-        <template v-if="mayEnd && opened !== 3" #aside>
-          <button class="link" @click="showStep(3)">{{ may('extend') ? '延长或出结果' : '去出结果' }}</button>
-        </template>
-        <PollResult v-if="motion.status === 'closed'" :motion="motion" :tally="tally" @changed="reload" />
-        <PollEnding
-          v-else
-          :motion="motion"
-          :tally="tally"
-          :totals="work.data.value!.totals"
-          :has-warnings="warnings.length > 0"
-          @extended="showStep(0, true)"
-          @changed="reload"
-        />
-      </PollStep>
+      </PollEnding>
       <template #turnout>
         <PollTurnout
+          v-if="!showsScans"
           :motion="motion"
           :tally="tally"
           :on-paper="conducts ? onPaper : undefined"

@@ -10,8 +10,8 @@ import BarLine from '../parts/BarLine.vue'
 import LineIcon from '../parts/LineIcon.vue'
 import ChannelCounts from '../waiting/ChannelCounts.vue'
 import WaitingNote from '../waiting/WaitingNote.vue'
-import { count } from '../words'
-import type { Motion } from './poll'
+import { area, count } from '../words'
+import { isPoll, type Motion } from './poll'
 import TurnoutCard from './TurnoutCard.vue'
 
 // Who has taken part, in figures and door by door. `onPaper` is unknown to whoever may not read the papers.
@@ -26,6 +26,7 @@ const plan = useQuery(async () => {
   return readsVoters ? want(api.GET('/api/v1/staff/motions/{id}/doors', { params })) : undefined
 })
 
+const isVote = !isPoll(props.motion)
 const answered = computed(() => props.tally.participating.heads)
 const accepted = computed(() => props.motion.phone_answers?.counted ?? 0)
 const others = computed(() => {
@@ -35,6 +36,8 @@ const others = computed(() => {
 const left = computed(() => props.tally.roll.heads - answered.value)
 const lacking = computed(() => props.tally.shortfall?.quorum_heads ?? 0)
 const quorum = computed(() => props.tally.rule.quorum)
+const lackingArea = computed(() => props.tally.shortfall?.quorum_area_m2 ?? 0)
+const line = computed(() => (100 * quorum.value[0]!) / quorum.value[1]!)
 const lineWords = computed(
   () =>
     `须达 ${quorum.value.join('/')}` +
@@ -47,7 +50,7 @@ const closesAt = computed(() => (props.motion.closed_early ? props.motion.sealed
   <TurnoutCard
     verb="参与"
     icon="vote"
-    :figure="{ value: answered, whole: tally.roll.heads, unit: '户已参与' }"
+    :figure="{ value: answered, whole: tally.roll.heads, unit: isVote ? '户已计入' : '户已参与' }"
     :period="{ ...motion, closes_at: closesAt }"
     :plan="plan.data.value"
     :is-picked="(home) => home.voter_id === voterId"
@@ -56,22 +59,38 @@ const closesAt = computed(() => (props.motion.closed_early ? props.motion.sealed
   >
     <template #link>
       <RouterLink v-if="conducts && left && motion.status !== 'closed'" :to="{ query: { tab: 'doors' } }">
-        未参与的 {{ count(left) }} 户
+        未{{ isVote ? '计入' : '参与' }}的 {{ count(left) }} 户
       </RouterLink>
     </template>
-    <BarLine
-      class="bar"
-      size="thick"
-      :whole="tally.roll.heads"
-      :parts="[{ value: answered, look: 'half' }]"
-      :line="(100 * quorum[0]!) / quorum[1]!"
-      :line-words="lineWords"
-    />
-    <p class="across">
-      <ChannelCounts :id="motion.id" of="motion" :accepted="accepted" :others="others" />
-      <span v-if="lacking" class="amber">还差 {{ count(lacking) }} 户</span>
-      <span v-else class="met-w">已达到</span>
-    </p>
+    <div class="meter" :class="{ named: isVote }">
+      <b v-if="isVote">户数</b>
+      <BarLine
+        size="thick"
+        :whole="tally.roll.heads"
+        :parts="[{ value: answered, look: 'half' }]"
+        :line="line"
+        :line-words="lineWords"
+      />
+      <p class="across">
+        <ChannelCounts :id="motion.id" of="motion" :accepted="accepted" :others="others" />
+        <span v-if="lacking" class="amber">还差 {{ count(lacking) }} 户</span>
+        <span v-else class="met-w">已达到</span>
+      </p>
+      <template v-if="isVote">
+        <b>面积</b>
+        <BarLine
+          size="thick"
+          :whole="tally.roll.area_m2"
+          :parts="[{ value: tally.participating.area_m2, look: 'half' }]"
+          :line="line"
+        />
+        <p class="across">
+          <span class="soft">{{ area(tally.participating.area_m2) }} / {{ area(tally.roll.area_m2) }} ㎡</span>
+          <span v-if="lackingArea" class="amber">还差 {{ area(lackingArea) }} ㎡</span>
+          <span v-else class="met-w">已达到</span>
+        </p>
+      </template>
+    </div>
     <WaitingNote :id="motion.id" of="motion" :waiting="motion.waiting_answers" />
     <p v-if="readsVoters && motion.waiting?.bindings && motion.status === 'open'" class="hint">
       {{ motion.waiting.bindings }} 位居民申请核对身份。
@@ -85,8 +104,17 @@ const closesAt = computed(() => (props.motion.closed_early ? props.motion.sealed
 </template>
 
 <style scoped>
-.bar {
-  margin: 26px 0 8px;
+.meter {
+  display: grid;
+  align-items: center;
+  gap: 8px 10px;
+  margin-top: 26px;
+}
+.named {
+  grid-template-columns: auto minmax(0, 1fr);
+}
+.named p {
+  grid-column: 2;
 }
 .check {
   text-decoration: underline;

@@ -1,7 +1,12 @@
+<script setup lang="ts">
+// The steps of a vote or survey, and beside them who takes part. Of many steps, a folded one is one line.
+// With `isWide` the opened step has the whole page.
+defineProps<{ hasMany?: boolean; isWide?: boolean }>()
+</script>
+
 <template>
-  <!-- The three steps of a poll or survey, and beside them who takes part. -->
   <div class="cols poll">
-    <div class="three"><slot /></div>
+    <div class="three" :class="{ many: hasMany, wide: isWide }"><slot /></div>
     <slot name="turnout" />
   </div>
 </template>
@@ -16,6 +21,12 @@
   display: flex;
   flex-direction: column;
   gap: 12px;
+}
+.many {
+  gap: 8px;
+}
+.wide > :deep(:not(.opened)) {
+  display: none;
 }
 .three > :deep(:not(dialog)) {
   margin: 0 !important;

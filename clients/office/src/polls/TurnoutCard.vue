@@ -103,7 +103,7 @@ const time = computed((): [string, string] => {
 }
 .large :deep(.floor .door) {
   min-width: 72px;
-  height: 42px;
+  height: 38px;
   font-size: 15px;
 }
 .plan :deep(.legend) {

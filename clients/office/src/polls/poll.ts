@@ -4,13 +4,13 @@ import { daysAhead } from '../motions/draft'
 export type Motion = Schema['StaffMotionBody']
 export type Paper = Schema['PaperStatus']
 
+/** Milliseconds without a typed paper, after which the page is loaded again. */
+export const PAUSE = 250
+
 export const isPoll = (motion: Pick<Motion, 'kind'>): boolean => motion.kind === 'willingness'
 
 /** What a motion is called in a sentence. */
 export const nounOf = (motion: Pick<Motion, 'kind'>): string => (isPoll(motion) ? '征询' : '表决')
-
-/** What the office calls the seal of a poll or a vote. */
-export const sealOf = (motion: Pick<Motion, 'kind'>): string => (isPoll(motion) ? '出结果' : '封存')
 
 /** What its paper is called. */
 export const paperOf = (motion: Pick<Motion, 'kind'>): string => (isPoll(motion) ? '征询表' : '表决票')

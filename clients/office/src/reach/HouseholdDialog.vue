@@ -47,7 +47,9 @@ const isChanged = ref(false) // the advice is then out of date
       <p class="row-actions">
         <RouterLink :to="'/homes/' + household.property_id">查看房屋</RouterLink>
         <RouterLink v-if="household.next === 'call'" :to="`/motions/${motion.id}/calls`">打电话</RouterLink>
-        <RouterLink v-if="household.next === 'check_paper'" :to="`/motions/${motion.id}/checks`">去核对</RouterLink>
+        <RouterLink v-if="household.next === 'check_paper'" :to="`/motions/${motion.id}?do=check_papers`"
+          >去核对</RouterLink
+        >
       </p>
     </template>
   </DeliveryDialog>

@@ -6,7 +6,6 @@ import BarLine from '../parts/BarLine.vue'
 import BigFigure from '../parts/BigFigure.vue'
 import ConsentMeter from '../parts/ConsentMeter.vue'
 import LineIcon from '../parts/LineIcon.vue'
-import { sealOf } from '../polls/poll'
 import { CODES, count, daysLeft, fullDayAndTime } from '../words'
 
 // The turnout of a published vote that is not sealed. It shows no choices.
@@ -28,9 +27,9 @@ const shownBuildings = computed(() => {
 
 const term = computed((): [string, string] => {
   const { hold, status, opens_at: opensAt, closes_at: closesAt } = props.motion
-  if (hold) return ['暂缓' + sealOf(props.motion), '待街道处理']
+  if (hold) return ['暂缓出结果', '待街道处理']
   if (status === 'scheduled') return ['尚未开始', fullDayAndTime(opensAt) + ' 开始']
-  if (status === 'counting') return ['已截止', '计票中，办完才能' + sealOf(props.motion)]
+  if (status === 'counting') return ['已截止', '计票中，办完才能出结果']
   const days = daysLeft(closesAt)
   return [days > 0 ? `还有 ${days} 天` : '今天截止', fullDayAndTime(closesAt) + ' 截止']
 })

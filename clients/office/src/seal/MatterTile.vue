@@ -12,8 +12,8 @@ import { findRemedy, linkToTyping, needsColleague, type Matter } from './matters
 import NoneCameButton from './NoneCameButton.vue'
 import WriteOffButton from './WriteOffButton.vue'
 
-// One open matter with its homes and its ways out. `isTyping` says that a poll's typing is open on the same page.
-const props = defineProps<{ motion: Motion; matter: Matter; isFirst: boolean; isTyping?: boolean }>()
+// One open matter with its homes and its ways out.
+const props = defineProps<{ motion: Motion; matter: Matter; isFirst: boolean }>()
 defineEmits<{ changed: [] }>()
 const ICONS: Partial<Record<Matter['code'], IconName>> = {
   papers_unentered: 'inbox',
@@ -26,7 +26,6 @@ const ICONS: Partial<Record<Matter['code'], IconName>> = {
 }
 const page = '/motions/' + props.motion.id
 const remedy = computed(() => findRemedy(props.motion, props.matter))
-const isDoneAbove = computed(() => props.isTyping && remedy.value.link === linkToTyping(props.motion))
 
 const advice = computed((): string => {
   const { code, own, staff } = props.matter
@@ -70,13 +69,13 @@ const misread = useQuery(async (): Promise<number> => {
     </p>
     <p class="soft">{{ advice }}</p>
     <p v-if="misread.data.value" class="amber">
-      其中 {{ misread.data.value }} 张两人读得不一样。<RouterLink :to="page + '/papers'">对照原件更正</RouterLink>
+      其中 {{ misread.data.value }} 张两人读得不一样。<RouterLink :to="linkToTyping(motion)">对照原件更正</RouterLink>
     </p>
     <ActionNote :refused="misread.failed.value" />
     <div class="others">
       <template v-if="matter.code === 'papers_unentered'">
         <WriteOffButton :motion="motion" @changed="$emit('changed')" />
-        <RouterLink :to="page + '/receipts'">这批票登记前就录过了</RouterLink>
+        <RouterLink :to="page + '?tab=receipts'">这批票登记前就录过了</RouterLink>
       </template>
       <NoneCameButton
         v-else-if="matter.code === 'papers_untyped' && !motion.none_came && !isPoll(motion)"
@@ -86,8 +85,7 @@ const misread = useQuery(async (): Promise<number> => {
       />
     </div>
     <p v-if="needsColleague(matter)" class="way instead">请同事登录核对</p>
-    <p v-else-if="isDoneAbove" class="way instead">请在上面第 2 步办理</p>
-    <RouterLink v-else class="way button" :class="{ go: isFirst && !isTyping }" :to="remedy.link">
+    <RouterLink v-else class="way button" :class="{ go: isFirst }" :to="remedy.link">
       <LineIcon :name="remedy.icon" /> {{ remedy.words }}
     </RouterLink>
   </div>

@@ -3,8 +3,7 @@ import { computed, ref } from 'vue'
 import CancelDialog from '../motions/CancelDialog.vue'
 import { hasPassed } from '../motions/hold'
 import type { Tally } from '../motions/tally'
-import LineIcon from '../parts/LineIcon.vue'
-import { isPoll, nounOf, type Motion } from '../polls/poll'
+import { nounOf, type Motion } from '../polls/poll'
 import { fullDayAndTime } from '../words'
 import { needsColleague } from './matters'
 import MatterTile from './MatterTile.vue'
@@ -12,7 +11,7 @@ import PaperStatements from './PaperStatements.vue'
 import SealTurnout from './SealTurnout.vue'
 
 // 还不能出结果: what the seal of a closed poll, owners' vote or assembly waits for. The slot is for a further tile.
-const props = defineProps<{ motion: Motion; tally: Tally; number?: number; isTyping?: boolean }>()
+const props = defineProps<{ motion: Motion; tally: Tally; number: number }>()
 defineEmits<{ changed: [] }>()
 const isCancelling = ref(false)
 const first = computed(() => props.motion.open_matters?.find((matter) => !needsColleague(matter)))
@@ -29,13 +28,12 @@ const term = computed((): string => {
 <template>
   <section class="card flat not-ready" aria-label="还不能出结果">
     <header>
-      <em v-if="number">{{ number }}</em>
-      <em v-else><LineIcon name="hourglass" /></em>
+      <em>{{ number }}</em>
       <div class="words">
         <h2>还不能出结果</h2>
         <p class="soft">下面的事还没办完，可能改变结果。</p>
       </div>
-      <SealTurnout :tally="tally" :counts-area="!isPoll(motion)" />
+      <SealTurnout :tally="tally" />
     </header>
     <div class="tiles">
       <MatterTile
@@ -44,7 +42,6 @@ const term = computed((): string => {
         :motion="motion"
         :matter="matter"
         :is-first="matter === first"
-        :is-typing="isTyping"
         @changed="$emit('changed')"
       />
       <slot />
@@ -52,7 +49,7 @@ const term = computed((): string => {
     <PaperStatements class="stated" :motion="motion" @changed="$emit('changed')" />
     <footer>
       <span class="soft term">{{ term }}</span>
-      <RouterLink :to="`/motions/${motion.id}/receipts`">张数登记错了</RouterLink>
+      <RouterLink :to="`/motions/${motion.id}?tab=receipts`">张数登记错了</RouterLink>
       <button v-if="motion.allowed.includes('cancel')" class="link quiet" @click="isCancelling = true">
         办不完，取消{{ nounOf(motion) }}
       </button>
@@ -63,7 +60,9 @@ const term = computed((): string => {
 
 <style scoped>
 .not-ready {
-  margin-bottom: 16px;
+  display: flex;
+  flex: 1;
+  flex-direction: column;
   border-color: #ecd5a6;
 }
 header,
@@ -72,7 +71,7 @@ footer {
   flex-wrap: wrap;
   align-items: center;
   gap: 6px 14px;
-  padding: 14px 20px;
+  padding: 10px 20px;
 }
 header {
   background: var(--wait-soft);
@@ -103,6 +102,7 @@ em {
 }
 .tiles {
   display: flex;
+  flex: 1;
   flex-wrap: wrap;
   gap: 16px;
   padding: 18px 20px;

@@ -4,7 +4,7 @@ import BigFigure from '../parts/BigFigure.vue'
 import { area, count } from '../words'
 
 // How many homes count so far, and what the quorum still lacks. An owners' vote needs the area too.
-defineProps<{ tally: Tally; countsArea: boolean }>()
+defineProps<{ tally: Tally; countsArea?: boolean }>()
 </script>
 
 <template>

@@ -1,5 +1,4 @@
 import type { Schema } from '../api/client'
-import { mayLogReceipts } from '../papers/receipts'
 import type { IconName } from '../parts/icons'
 import { isPoll, type Motion } from '../polls/poll'
 import { count } from '../words'
@@ -26,14 +25,13 @@ export interface Remedy {
   link: string
 }
 
-export const linkToTyping = (motion: Motion): string =>
-  `/motions/${motion.id}${isPoll(motion) ? '?do=enter_papers' : '/papers'}`
+export const linkToTyping = (motion: Motion): string => `/motions/${motion.id}?do=enter_papers`
 
 export function findRemedy(motion: Motion, matter: Matter): Remedy {
   const page = '/motions/' + motion.id
   const typing = linkToTyping(motion)
   const these = '这 ' + count(matter.count)
-  const opensBox = motion.status === 'counting' && !isPoll(motion) && mayLogReceipts(motion)
+  const opensBox = motion.status === 'counting' && !isPoll(motion)
   switch (matter.code) {
     case 'papers_unentered':
       return { icon: 'keyboard', words: `录入${these} 张`, link: typing }
@@ -42,9 +40,9 @@ export function findRemedy(motion: Motion, matter: Matter): Remedy {
     case 'paper_no_longer_late':
       return { icon: 'keyboard', words: `重新录入${these} 张`, link: typing }
     case 'receipt_missing':
-      return { icon: 'clipboard-list', words: '补办登记', link: isPoll(motion) ? typing : page + '/receipts' }
+      return { icon: 'clipboard-list', words: '补办登记', link: typing }
     case 'paper_unconfirmed':
-      return { icon: 'check-check', words: `核对${these} 张`, link: page + '/checks' }
+      return { icon: 'check-check', words: `核对${these} 张`, link: page + '?do=check_papers' }
     case 'answers_waiting':
       return { icon: 'check-check', words: '核对手机作答', link: '/waiting-answers?motion=' + motion.id }
     case 'correction_waiting':

@@ -41,7 +41,7 @@ const print = useAction((id: string, name: string) => {
           <td class="estate">{{ name }}</td>
           <td>
             <p v-for="places in votes" :key="places[0]!.motion_id" class="vote">
-              <RouterLink :to="'/motions/' + places[0]!.motion_id + (places[0]!.is_poll ? '?tab=doors' : '')">
+              <RouterLink :to="'/motions/' + places[0]!.motion_id + '?tab=doors'">
                 {{ votes.length > 1 ? places[0]!.title + '：' : '' }}还有 {{ count(sumOf(places)) }} 户
               </RouterLink>
               <RouterLink

@@ -16,10 +16,10 @@ const LISTS: Partial<Record<Job['code'], string>> = {
   cases_untold: '/complaints?list=untold', waiting_answers: '/waiting-answers',
 }
 
-/** What follows a vote's address for the work that is done on another of its pages. */
+/** What follows a vote's address for the work that its page may not open by itself. */
 const VOTE_PAGES: Partial<Record<Job['code'], string>> = {
-  papers: '/checks', paper_readings: '/papers',
-  conflicts: '/conflicts', disputes: '/conflicts', roll_reports: '/draft',
+  papers: '?do=check_papers', paper_readings: '?do=enter_papers',
+  conflicts: '?tab=conflicts', disputes: '?tab=conflicts', roll_reports: '/draft',
 }
 
 /** Each place of these is a task of its own, which its title names. */

@@ -22,8 +22,10 @@ const canDo = (step: NextStep | null): step is NextStep => !!step && step.allowe
 const offer = computed(() => {
   const { asked, next = null } = latest.data.value ?? {}
   if (!asked || asked !== errand.value || keyOf(next) === keyOf(asked.step)) return undefined
-  const page = next?.poll ? next.link.split('?')[0] : next?.link // a poll's page opens its step by itself
-  const isDoneHere = canDo(next) && page === route.path // such as a draft that has just saved itself
+  const isOfVote = !!next?.link.startsWith('/motions/')
+  const page = isOfVote ? next!.link.split('?')[0] : next?.link // a vote's page opens its step by itself
+  const hasWayBack = isOfVote && asked.owner.of === 'estates' // in its heading
+  const isDoneHere = page === route.path && (hasWayBack || canDo(next)) // also a draft that has just saved itself
   const isInForm = /\/(new|draft)$/.test(route.path)
   return isDoneHere || isInForm || route.path === asked.owner.home ? undefined : { owner: asked.owner, next }
 })

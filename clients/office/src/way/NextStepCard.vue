@@ -6,7 +6,7 @@ import LineIcon from '../parts/LineIcon.vue'
 import { CODES, fullDay } from '../words'
 import { beginErrand, type NextStep, type WayOwner } from './errand'
 
-// 下一步 with the page's one green button, and the checklist of a running owners' vote or survey.
+// 下一步 with the page's one green button, and the checklist of a running survey.
 // The slot is for grey buttons.
 const props = defineProps<{ step: NextStep; owner: WayOwner }>()
 defineEmits<{ changed: [] }>()
@@ -49,9 +49,8 @@ const terms = computed((): string => {
       <span v-else class="tag wait">{{ isCheck ? '等待复核' : `等待${CODES.role[step.role]}办理` }}</span>
     </header>
     <ChecklistRows
-      v-if="step.checklist && !step.poll"
+      v-if="step.checklist && step.code === 'collect_answers'"
       :id="step.target_id!"
-      :of="step.code === 'collect_answers' ? 'surveys' : 'motions'"
       :lines="step.checklist"
       @changed="$emit('changed')"
       @leave="beginErrand(owner, step)"
