@@ -43,6 +43,12 @@ const phoneAnswers = computed((): string => {
   return [`${ACCEPTED} ${count(counted)} 户`, ...parts].join('；') + '。'
 })
 
+const others = computed((): string => {
+  const { oppose, abstain, invalid } = props.tally
+  const against = hasOptions ? '都不同意' : '不同意'
+  return `${against} ${count(oppose!.heads)} 户，弃权 ${count(abstain!.heads)} 户，无效 ${count(invalid!.heads)} 户`
+})
+
 const why = computed(() => {
   if (props.tally.caveat === 'challenged') return '以下是封存时的票数，含此后作废的票。'
   if (hasOptions && props.tally.outcome !== 'undetermined') return ''
@@ -62,7 +68,11 @@ const why = computed(() => {
   <div :class="{ brief: isBrief }">
     <div class="verdict">
       <h2 :class="tally.caveat ?? tally.outcome">{{ verdict ?? withCaveat(tally, CODES.verdict[tally.outcome!]!) }}</h2>
-      <span>{{ why }}</span>
+      <span v-if="!isBrief || tally.outcome !== 'passed' || tally.caveat">{{ why }}</span>
+      <p v-if="isBrief">
+        共 {{ count(tally.roll.heads) }} 户，{{ count(tally.participating.heads) }} 户参与<br />
+        <small class="soft">{{ others }}</small>
+      </p>
     </div>
     <p v-if="tally.records_altered" class="told late">
       数据库中的名册或表决票在封存后被改动过。所列数字取自签署的结果，分项统计不予显示。
@@ -89,7 +99,7 @@ const why = computed(() => {
     </h3>
     <ConsentMeter
       v-if="!hasOptions"
-      v-bind="isBrief ? { role: 'group', 'aria-label': '同意比例' } : {}"
+      v-bind="isBrief ? { role: 'group', 'aria-label': '同意比例', lineLead: '同意须' } : {}"
       :part="tally.agree!"
       :whole="tally.rule.agree_base === 'roll' ? tally.roll : tally.participating"
       :ratio="tally.rule.approval"
@@ -100,13 +110,7 @@ const why = computed(() => {
       :heads-only="headsOnly"
     />
   </div>
-  <p v-if="verdict || withoutTurnout" class="hint">
-    <template v-if="isBrief"
-      >共 {{ count(tally.roll.heads) }} 户，{{ count(tally.participating.heads) }} 户参与；</template
-    >
-    {{ hasOptions ? '都不同意' : '不同意' }} {{ count(tally.oppose!.heads) }} 户，弃权
-    {{ count(tally.abstain!.heads) }} 户，无效 {{ count(tally.invalid!.heads) }} 户。
-  </p>
+  <p v-if="!isBrief && (verdict || withoutTurnout)" class="hint">{{ others }}。</p>
   <p v-if="phoneAnswers" class="hint">{{ phoneAnswers }}</p>
   <details class="hint">
     <summary>
@@ -142,7 +146,7 @@ const why = computed(() => {
   flex: 1 1 300px;
 }
 .brief > .verdict {
-  flex: 0 1 210px;
+  flex: 0 1 230px;
   font-size: 14px;
 }
 .brief h2.passed {

@@ -14,6 +14,7 @@ const props = defineProps<{
   rate?: Schema['Rate']
   headsOnly?: boolean
   agreed?: boolean // the part agreed, and is drawn dark; otherwise it took part, and is pale
+  lineLead?: string // stands before the line's words, where no heading names the part
   strict?: boolean // the line must be passed
 }>()
 
@@ -32,7 +33,7 @@ const rows = computed(() =>
 )
 const line = computed(() => (100 * props.ratio[0]!) / props.ratio[1]!)
 const lineWords = computed(() => {
-  const words = (props.strict ? '超过' : '') + ratioWords(props.ratio)
+  const words = (props.lineLead ?? '') + (props.strict ? '超过' : '') + ratioWords(props.ratio)
   return props.threshold?.lacking.heads ? `${words}，即 ${count(props.threshold.least.heads)} 户` : words
 })
 </script>

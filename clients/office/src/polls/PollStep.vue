@@ -98,6 +98,13 @@ em {
 .many > .opened header {
   padding: 10px 20px;
 }
+.many > .poll-step.done:not(.opened) header {
+  min-height: 42px;
+}
+.many > .opened .body {
+  gap: 10px;
+  padding: 12px 20px 10px;
+}
 .wide > .opened .body {
   padding: 8px 10px 8px 20px;
 }

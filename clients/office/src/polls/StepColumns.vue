@@ -23,7 +23,7 @@ defineProps<{ hasMany?: boolean; isWide?: boolean }>()
   gap: 12px;
 }
 .many {
-  gap: 8px;
+  gap: 6px;
 }
 .wide > :deep(:not(.opened)) {
   display: none;

@@ -103,8 +103,13 @@ const time = computed((): [string, string] => {
 }
 .large :deep(.floor .door) {
   min-width: 72px;
-  height: 38px;
+  height: 42px;
   font-size: 15px;
+}
+@media (max-height: 800px) {
+  .large :deep(.floor .door) {
+    height: 32px;
+  }
 }
 .plan :deep(.legend) {
   flex-wrap: wrap;

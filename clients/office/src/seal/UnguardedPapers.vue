@@ -32,7 +32,7 @@ const summary = computed((): string => {
 
 <style scoped>
 .unguarded {
-  padding: 10px 20px;
+  padding: 7px 20px;
   border-top: 1px solid var(--line);
 }
 summary {
