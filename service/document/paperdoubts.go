@@ -45,7 +45,7 @@ func (r *Result) describeStaffPapers() string {
 		entered = "计入的回答中，%d份由工作人员按征询表录入"
 	}
 	return fmt.Sprintf(entered+"，其中%d份没有扫描件；手机作答被工作人员改录或撤回的%d份，录入后被业主否认的%d份。",
-		p.Counted, p.Unscanned, p.Replaced, p.AllDenied)
+		p.Counted, p.Unscanned, p.Replaced, p.AllDenied) + r.describeSpotCheck()
 }
 
 // DescribeLateNumbers returns a sentence for a vote's result. It says how many phone ballots came from owners verified

@@ -163,6 +163,6 @@ test('a scheme is voted on with few clicks, on the pages of its estate and its v
   const pages = ['', '/estates/' + estate.id, '/motions/' + vote.id, `/motions/${vote.id}/draft`]
   assert.deepEqual([...visited].filter((path) => !pages.includes(path)), [])
   const sheet = (await download(page, '打印结果公示')).replace(/\s/g, '')
-  assert.match(sheet, /20张录入时没有扫描件.*没有登记抽查/)
+  assert.match(sheet, /20份没有扫描件.*没有登记抽查/)
   assert.deepEqual(seen.errors.filter((error) => !error.includes('Failed to load resource')), [])
 })
