@@ -63,8 +63,10 @@ func ListSchemeNotices(tx *gorm.DB, placeIDs, schemeIDs []string) (SchemeNotices
 	return rows, nil
 }
 
-const schemePublicityEnd = `SELECT COALESCE(MAX(ends_on), '') FROM notices WHERE audience_id = ? AND kind = ?
-AND stage = ? AND (subject = ? OR about_type = 'scheme') AND ends_on >= ? AND begins_on <= ?`
+// schemePublicityEnd selects the column itself, because SQLite's driver would return MAX(ends_on) as an instant.
+const schemePublicityEnd = `SELECT ends_on FROM notices WHERE audience_id = ? AND kind = ?
+AND stage = ? AND (subject = ? OR about_type = 'scheme') AND ends_on >= ? AND begins_on <= ?
+ORDER BY ends_on DESC LIMIT 1`
 
 // FindSchemePublicityEnd returns the last day of the latest publicity period (公示) of a place's renewal scheme that
 // includes a day between from and until, or "" if there is none. Withdrawn notices are ignored.

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"gongdi/api/apitest"
+	"gongdi/model/quantity"
 )
 
 func TestTheResultSaysWhenOneAgentSignedTooManyPapers(t *testing.T) {
@@ -36,12 +37,13 @@ func TestTheResultSaysWhenAVoteRanDuringItsSchemesPublicity(t *testing.T) {
 			return staffMotion(id)
 		}
 		before := seal("scheme")
-		s.publicity(estate, object{"subject": "renovation_scheme"})
+		notice := s.publicity(estate, object{"subject": "renovation_scheme"})
+		lastDay := quantity.Date(s.Get(s.clerk, staffAPI+"notices/"+notice).Want(200).Text("ends_on"))
 		during := seal("scheme")
 		unrelated := seal("other")
 		wantPrinted(t, s.Get(s.clerk, during+"/result.pdf?part=wall"), "改造方案的公示尚未结束")
 		wantPrinted(t, s.Get(s.clerk, during+"/result.pdf?part=annex"), "改造方案的公示尚未结束")
-		s.Get(s.clerk, during+"/tally").Has("公示尚未结束")
+		s.Get(s.clerk, during+"/tally").Has("公示尚未结束（公示到" + lastDay.Words() + "）")
 
 		s.Wait(12 * 24 * time.Hour)
 		s.clerk = s.Staff("street", apitest.Street)
