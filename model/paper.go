@@ -15,7 +15,8 @@ type Sheet struct {
 	IsEnlarged bool // printed enlarged to fill the page; scans are read with the layout that was printed
 	IsShort    bool // printed with the compact layout: half a page for a poll form, one page for a ballot on a scheme
 
-	HasSmallCode bool // on an owners' vote, the clerk's code is printed small and the resident's code large
+	HasSmallCode  bool // on an owners' vote, the clerk's code is printed small and the resident's code large
+	HasLargeBoxes bool // a ballot on a scheme has the type sizes and tick boxes of a poll form
 }
 
 // SheetBallot links a printed ballot paper to one motion on it, and to the voter.

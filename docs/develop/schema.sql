@@ -2555,7 +2555,8 @@ CREATE TABLE sheets (
   printed_at DATETIME(3) NOT NULL,
   is_enlarged BOOLEAN NOT NULL DEFAULT FALSE,
   is_short BOOLEAN NOT NULL DEFAULT FALSE,
-  has_small_code BOOLEAN NOT NULL DEFAULT FALSE
+  has_small_code BOOLEAN NOT NULL DEFAULT FALSE,
+  has_large_boxes BOOLEAN NOT NULL DEFAULT FALSE
 );
 CREATE UNIQUE INDEX sheets_code ON sheets (code);
 

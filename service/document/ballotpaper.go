@@ -19,7 +19,7 @@ type Papers struct {
 	Title            string // Title is set for an assembly or a motion with options, whose ballots have their own layout.
 	Specimen         bool   // a sample ballot (样张), printed without a signature list
 	IsCompact        bool   // do not enlarge the text to fill the page, as on ballots printed before 0.4.0
-	IsFullLength     bool   // give a willingness poll's form a whole page, as printed before 0.6.0
+	IsFullLength     bool   // give a poll or a scheme the layout of other ballots, as printed before 0.6.0
 	HasLargeCode     bool   // make the clerk's QR code the large one on a ballot, as printed before 0.7.0
 	BallotBox        string // where the ballot box is; may be empty
 	Address          string // address of the ballot box; may be empty
@@ -45,7 +45,7 @@ type PaperMotion struct {
 	Form        *PaperForm // the questionnaire printed with the motion; nil if none
 	Selection   *Selection // the options to choose from; nil for a yes-or-no motion
 
-	IsScheme   bool // the motion decides a renewal scheme (改造方案), whose long text is printed compactly
+	IsScheme   bool // the motion decides a renewal scheme (改造方案), whose ballot has its own layout
 	IsRestated bool // Text already contains everything in Summary
 }
 
@@ -147,6 +147,10 @@ func (s *sheet) drawPaper(p Papers, v *PaperVoter) {
 	s.beginPage()
 	if p.hasPollForms() {
 		s.drawPollForm(p, v)
+		return
+	}
+	if p.hasSchemeForms() {
+		s.drawSchemeForm(p, v)
 		return
 	}
 	if p.Title != "" {
@@ -308,10 +312,6 @@ func (s *sheet) drawBallot(p Papers, v *PaperVoter) {
 func (s *sheet) drawMotions(p Papers, v *PaperVoter) {
 	advice := adviceSize * min(s.zoom, 1.2)
 	instructions := strings.Join(p.fillingInstructions(), "\n")
-	if s.isTight {
-		advice = smallSize
-		instructions = strings.ReplaceAll(instructions, "\n", "")
-	}
 	signing := s.sizedHeight(advice, instructions) + 4 + signingHeight + smallLead*math.Ceil(s.zoom-1)
 	if len(s.missing) > 0 {
 		signing += bodyLead/2 + s.noteHeight(missingNote(s.missing))
@@ -372,19 +372,17 @@ func (s *sheet) drawMotions(p Papers, v *PaperVoter) {
 // such as the amount that a home would pay, and returns them.
 func (s *sheet) drawExplanation(m PaperMotion) string {
 	text, atBoxes := m.explanation()
-	if s.isTight {
-		s.drawPlain(text)
-	} else if text != "" {
+	if text != "" {
 		s.drawParagraph(text)
 	}
 	return atBoxes
 }
 
-// drawYesOrNo draws the tick boxes for agree, disagree and abstain. On an enlarged ballot that is not tightly spaced,
-// the hint goes on its own line.
+// drawYesOrNo draws the tick boxes for agree, disagree and abstain. On an enlarged ballot, the hint goes on its own
+// line.
 func (s *sheet) drawYesOrNo() {
 	const choices, hint = "☐ 同意　　☐ 不同意　　☐ 弃权", "（只选一项，打√）"
-	if s.zoom == 1 || s.isTight {
+	if s.zoom == 1 {
 		s.writeInSize(largeSize, choices+"　"+hint)
 		return
 	}

@@ -9,12 +9,7 @@ import (
 
 // size returns the font size of body text at the current zoom.
 func (s *sheet) size() float64 { return bodySize * s.zoom }
-func (s *sheet) lead() float64 {
-	if s.isTight {
-		return s.size() * formLead
-	}
-	return bodyLead * s.zoom
-}
+func (s *sheet) lead() float64 { return bodyLead * s.zoom }
 
 // findZoom returns the largest scale factor at which the output of draw, starting at the current height, fits on the
 // given number of pages. The arguments least and most bound the body font size, which is tried in half points. It
@@ -29,7 +24,6 @@ func (s *sheet) findZoom(least, most float64, pages int, draw func(trial *sheet)
 		}
 		trial.isTrial = true
 		trial.isFitting = true
-		trial.isTight = s.isTight
 		trial.y = s.y
 		trial.missing = slices.Clone(s.missing)
 		trial.zoom = zoomOf(step)
@@ -42,41 +36,23 @@ func (s *sheet) findZoom(least, most float64, pages int, draw func(trial *sheet)
 	return zoomOf(sort.Search(int(2*(most-least)), func(step int) bool { return overflows(step + 1) }))
 }
 
-// A ballotFit is the zoom and line spacing with which a ballot fills its pages.
-type ballotFit struct {
-	zoom    float64 // 0 if no zoom fits
-	isTight bool
-}
-
 // fillBallot calls draw to draw the body of a paper ballot, in the largest font that fits on one page, or else on two.
 // It keeps the normal font size if a questionnaire is printed with the ballot, or if p.IsCompact is set.
 func (s *sheet) fillBallot(p Papers, v *PaperVoter, draw func(*sheet)) {
 	key := fmt.Sprint(s.y, v.Notes, len(s.missing))
 	if _, isKnown := s.fitted[key]; !isKnown && !p.IsCompact && !p.hasQuestionnaire() {
-		s.fitted[key] = s.fitBallot(p, draw)
+		s.fitted[key] = s.fitBallot(draw)
 	}
-	s.zoom = cmp.Or(s.fitted[key].zoom, 1)
-	s.isTight = s.fitted[key].isTight
+	s.zoom = cmp.Or(s.fitted[key], 1)
 	draw(s)
 	s.zoom = 1
-	s.isTight = false
 }
 
-// fitBallot finds the largest zoom at which a ballot fits on one page, or else on two. For a renewal scheme it tries
-// tight spacing and a slightly smaller font before allowing a second page, unless p.HasLargeCode asks for the older
-// layout.
-func (s *sheet) fitBallot(p Papers, draw func(*sheet)) ballotFit {
-	const smallest, largest = 10.5, 20.0
-	zoom := s.findZoom(bodySize, largest, 1, draw)
-	if zoom == 0 && !p.HasLargeCode && p.Motions[0].IsScheme {
-		s.isTight = true
-		if zoom = s.findZoom(smallest, largest, 1, draw); zoom > 0 {
-			return ballotFit{zoom: zoom, isTight: true}
-		}
-		s.isTight = false
+// fitBallot returns the largest zoom at which a ballot fits on one page, or else on two. It returns 0 if none fits.
+func (s *sheet) fitBallot(draw func(*sheet)) float64 {
+	const largest = 20.0
+	if zoom := s.findZoom(bodySize, largest, 1, draw); zoom > 0 {
+		return zoom
 	}
-	if zoom == 0 {
-		zoom = s.findZoom(bodySize, largest, 2, draw)
-	}
-	return ballotFit{zoom: zoom}
+	return s.findZoom(bodySize, largest, 2, draw)
 }

@@ -74,7 +74,7 @@ type PageCount struct {
 // CountPages returns the number of pages that WriteBallotPapers would write, without writing a file.
 func CountPages(p Papers) (PageCount, error) {
 	var pages, halves int
-	fitted := map[string]ballotFit{}
+	fitted := map[string]float64{}
 	for from := 0; from < len(p.Voters); from += papersInPart {
 		s, err := newSheet(p.Estate + p.ballotName())
 		if err != nil {

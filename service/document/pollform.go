@@ -116,18 +116,28 @@ func (f *pollForm) write(width float64, k textStyle, text string) {
 // drawHead draws the header of a willingness poll's paper form (征询表): the title, the home, and the small QR code by
 // which a clerk identifies the form.
 func (f *pollForm) drawHead() {
-	const numberSize, numberWidth = 9.0, 96.0
 	from := f.y
-	codeLeft := f.x + f.width - clerkCodeSide
-	f.drawCode(f.v.Code, codeLeft, from, clerkCodeSide)
-	for i, text := range []string{"社区录入用", f.v.Code} {
-		x := codeLeft - 10 - f.newMeasure(numberSize, 0, 0).textLength(text)
-		f.drawLine(x, from+9+smallLead*float64(i), smallLead, text, textStyle{size: numberSize})
-	}
-	width := f.width - clerkCodeSide - numberWidth
+	width := f.drawClerkCode()
 	f.write(width, textStyle{size: 15, shade: bold}, f.p.formTitle())
 	f.write(width, textStyle{size: 22, shade: bold}, shorten(joinLabels(f.v.homeLabels()), 80))
-	f.y = max(f.y, from+clerkCodeSide) + 6
+	f.drawRuleBelow(from)
+}
+
+// drawClerkCode draws the clerk's QR code at the right margin, and returns the width that is left beside it.
+func (f *pollForm) drawClerkCode() float64 {
+	const numberSize, numberWidth = 9.0, 96.0
+	codeLeft := f.x + f.width - clerkCodeSide
+	f.drawCode(f.v.Code, codeLeft, f.y, clerkCodeSide)
+	for i, text := range []string{"社区录入用", f.v.Code} {
+		x := codeLeft - 10 - f.newMeasure(numberSize, 0, 0).textLength(text)
+		f.drawLine(x, f.y+9+smallLead*float64(i), smallLead, text, textStyle{size: numberSize})
+	}
+	return f.width - clerkCodeSide - numberWidth
+}
+
+// drawRuleBelow ends the header with a line, below the clerk's code that begins at the height codeTop.
+func (f *pollForm) drawRuleBelow(codeTop float64) {
+	f.y = max(f.y, codeTop+clerkCodeSide) + 6
 	f.drawStroke(1.6, f.x, f.y, f.x+f.width, f.y)
 	f.y += 8
 }
@@ -168,10 +178,7 @@ func (f *pollForm) drawQuestions() {
 func (f *pollForm) drawQuestion(index int, width float64) {
 	m := f.p.Motions[index]
 	question := orElse(m.Question, m.Title)
-	questionStyle := textStyle{size: f.textSize + 9, shade: bold}
-	if len([]rune(question)) > 28 {
-		questionStyle.size = f.textSize + 3
-	}
+	questionStyle := f.questionStyle(question)
 	above, below := m.explanation()
 	text := strings.Join([]string{above, below, f.v.Notes[index], m.Replaces}, "\n")
 	text = strings.TrimSpace(blankLines.ReplaceAllString(strings.ReplaceAll(text, NoMoneyNote, ""), "\n"))
@@ -190,8 +197,19 @@ func (f *pollForm) drawQuestion(index int, width float64) {
 	endBand()
 }
 
+func (f *pollForm) questionStyle(question string) textStyle {
+	if len([]rune(question)) > 28 {
+		return textStyle{size: f.textSize + 3, shade: bold}
+	}
+	return textStyle{size: f.textSize + 9, shade: bold}
+}
+
 func (f *pollForm) drawBoxes(m PaperMotion, width float64) {
 	f.write(width, textStyle{size: f.textSize, shade: bold}, NoMoneyNote)
+	f.drawChoiceBoxes(m, width)
+}
+
+func (f *pollForm) drawChoiceBoxes(m PaperMotion, width float64) {
 	f.y += f.textSize - 8
 	f.write(width, textStyle{size: 23, shade: bold}, "☐ 同意　☐ 不同意　☐ 弃权")
 	f.write(width, textStyle{size: bodySize}, "只选一个，打√")

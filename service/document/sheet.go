@@ -39,12 +39,11 @@ type sheet struct {
 	layout    *BallotLayout // nil unless a ballot is being measured
 	lastLines []flowLine    // lines of the current page that are positioned but not yet drawn
 
-	zoom      float64              // factor by which body text and tables are enlarged
-	isTight   bool                 // use tighter line spacing, to keep a ballot on one page
-	isFitting bool                 // this is a trial layout run by findZoom
-	halves    int                  // number of poll forms that took half a page
-	isTrial   bool                 // only measure whether the content fits; draw no text
-	fitted    map[string]ballotFit // cache of the zoom found for ballots with the same layout
+	zoom      float64            // factor by which body text and tables are enlarged
+	isFitting bool               // this is a trial layout run by findZoom
+	halves    int                // number of poll forms that took half a page
+	isTrial   bool               // only measure whether the content fits; draw no text
+	fitted    map[string]float64 // cache of the zoom found for ballots with the same layout
 }
 
 // subdocument is one of several documents in a PDF file, such as one voter's ballot. By default, its pages carry its
@@ -72,7 +71,7 @@ func newSheetOfSize(name string, size gopdf.Rect) (*sheet, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := &sheet{pdf: &gopdf.GoPdf{}, face: face, zoom: 1, fitted: map[string]ballotFit{}}
+	s := &sheet{pdf: &gopdf.GoPdf{}, face: face, zoom: 1, fitted: map[string]float64{}}
 	s.pdf.Start(gopdf.Config{PageSize: size})
 	if err := s.pdf.AddTTFFontFromFontContainer(family, &face.container); err != nil {
 		return nil, fmt.Errorf("start sheet: %w", err)

@@ -10,8 +10,8 @@ import (
 
 // MeasureSheet returns the positions of the questions and the signature on a printed paper ballot, so that the console
 // can crop its scan. The layout is empty if the positions cannot be reconstructed: for a paper that combines separate
-// votes, whose printed order is not stored, and for a scheme's ballot printed by release 0.6.0. The console then shows
-// the whole scan.
+// votes, whose printed order is not stored, and for a scheme's ballot printed by release 0.6.0 or 0.7.0. The console
+// then shows the whole scan.
 func (s *Service) MeasureSheet(ctx context.Context, sheet *model.Sheet,
 	lines []SheetLine) (layout document.BallotLayout, _ error) {
 	if len(lines) != 1 {
@@ -30,8 +30,8 @@ func (s *Service) MeasureSheet(ctx context.Context, sheet *model.Sheet,
 	if err != nil {
 		return layout, err
 	}
-	isOfRelease060 := sheet.IsShort && !sheet.HasSmallCode
-	if isOfRelease060 && papers.Motions[0].IsScheme {
+	hasOldSchemeLayout := sheet.IsShort && !sheet.HasLargeBoxes
+	if hasOldSchemeLayout && papers.Motions[0].IsScheme {
 		return layout, nil
 	}
 	papers.HasLargeCode = !sheet.HasSmallCode

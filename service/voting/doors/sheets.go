@@ -308,7 +308,7 @@ func (s *Service) insertSheet(tx *gorm.DB, caller model.Caller, m *model.Motion,
 	}
 	sheet := model.Sheet{
 		ID: store.NewID(), Code: string(code), EstateID: m.EstateID, AreaCode: m.AreaCode, PrintedBy: caller.ID,
-		PrintedAt: s.Now(), IsEnlarged: true, IsShort: true, HasSmallCode: true,
+		PrintedAt: s.Now(), IsEnlarged: true, IsShort: true, HasSmallCode: true, HasLargeBoxes: true,
 	}
 	if err := tx.Create(&sheet).Error; err != nil {
 		return "", fmt.Errorf("keep a sheet: %w", err)

@@ -1,0 +1,2 @@
+-- compatible
+ALTER TABLE sheets ADD COLUMN has_large_boxes BOOLEAN NOT NULL DEFAULT FALSE;
