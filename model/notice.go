@@ -120,6 +120,11 @@ func (n *Notice) StatusAt(now time.Time) NoticeStatus {
 	return NoticeIsPublished
 }
 
+// IsResult reports whether the notice is the publicity (公示) of a vote's result.
+func (n *Notice) IsResult() bool {
+	return n.Kind == Publicity && n.Subject == "result" && n.AboutType == "motion"
+}
+
 // ListBuildings returns the buildings that a notice to an estate is limited to.
 func (n *Notice) ListBuildings() []string { return strings.Fields(n.Buildings) }
 

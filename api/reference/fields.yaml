@@ -358,6 +358,18 @@ schemas:
     why_not: 业主或代理人没有表决权的原因
     why_not_as: why_not 针对的身份：owner 业主，agent 代理人
     postponed: 计票期满时还有没办完的事，结果已经推迟
+    scheme_terms: 方案摘要的表格形式；摘要经人改过的没有，列表中不返回
+    result_notice: 结果公示，列表中不返回
+  BallotTerm:
+    name: 项目
+    value: 内容
+    note: 补充说明
+    sum: 内容是否为平均每户的出资
+  ResidentPostedResult:
+    id: 公示编号
+    ends_on: 公示的最后一天
+    running: 是否还能提意见
+    spoken: 我是否提过意见
   Annulment:
     by: court 法院，government 政府
     document: 撤销文书

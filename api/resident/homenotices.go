@@ -28,7 +28,8 @@ type currentNotice struct {
 }
 
 // addNotices adds the current notices to the home screen: publicity notices (公示) and unread urgent notices as tasks,
-// and the first few others by title.
+// and the first few others by title. The publicity of a vote's result is never a task, and has no row while the result
+// has one.
 func (h *handlers) addNotices(ctx context.Context, r homeReader, body *homeBody) error {
 	all, total, err := h.Notices.ListCurrent(ctx, r.Audiences, mostCurrentNotices)
 	if err != nil {
@@ -49,6 +50,11 @@ func (h *handlers) addNotices(ctx context.Context, r homeReader, body *homeBody)
 	for _, n := range all {
 		task := newNoticeTask(&n)
 		switch {
+		case n.IsResult():
+			isShown := slices.ContainsFunc(body.Results, func(v finishedVote) bool { return v.ID == n.AboutID })
+			if !isShown && len(others) < mostNotices {
+				others = append(others, n)
+			}
 		case !slices.Contains(read, n.ID) && (n.Urgent || n.Kind == model.Publicity):
 			body.Waiting = append(body.Waiting, task)
 		case n.Kind == model.Publicity:

@@ -55,6 +55,9 @@ type motionBody struct {
 	Scheme *schemes.VotedVersion     `json:"scheme,omitempty" doc:"the scheme version that is voted on; returned when a single motion is read, not in lists"`
 	Survey *surveybody.Questionnaire `json:"survey,omitempty" doc:"the questionnaire that is asked on the same form as the motion; omitted in lists of motions"`
 
+	Terms  []schemes.BallotTerm `json:"scheme_terms,omitempty" doc:"the facts of summary as table rows, if it was generated from a scheme and not edited; omitted in lists of motions"`
+	Posted *postedResult        `json:"result_notice,omitempty" doc:"the publicity notice (公示) of the result; omitted in lists of motions"`
+
 	WithFiles []string `json:"ids_with_files,omitempty" doc:"the ids, among the motion and its questions, of those that have attachments; omitted in lists of motions"`
 	votebody.Agenda
 }
@@ -237,15 +240,7 @@ func (h *handlers) showMotion(ctx context.Context, m *model.Motion, _ *struct {
 	if err := h.addOutcome(ctx, &body); err != nil {
 		return nil, err
 	}
-	later, err := h.Voting.FindSuperseding(ctx, m)
-	if err != nil {
-		return nil, err
-	}
-	body.Superseded = votebody.SealedMotionOf(later)
-	if body.WithFiles, err = h.Voting.ListWithAttachments(ctx, m); err != nil {
-		return nil, err
-	}
-	if body.Scheme, err = h.Schemes.FindVotedVersion(ctx, api.Caller(ctx), m); err != nil {
+	if err := h.addRelated(ctx, m, &body); err != nil {
 		return nil, err
 	}
 	if len(body.MyBallots) == 0 && m.AssemblyID == "" {
@@ -257,6 +252,26 @@ func (h *handlers) showMotion(ctx context.Context, m *model.Motion, _ *struct {
 		return nil, err
 	}
 	return api.Answer(body), h.addDoubts(ctx, mine, body)
+}
+
+// addRelated adds what other records say of a motion: a later poll, its attachments, its scheme and result notice.
+func (h *handlers) addRelated(ctx context.Context, m *model.Motion, body *motionBody) error {
+	later, err := h.Voting.FindSuperseding(ctx, m)
+	if err != nil {
+		return err
+	}
+	body.Superseded = votebody.SealedMotionOf(later)
+	if body.WithFiles, err = h.Voting.ListWithAttachments(ctx, m); err != nil {
+		return err
+	}
+	if body.Scheme, err = h.Schemes.FindVotedVersion(ctx, api.Caller(ctx), m); err != nil {
+		return err
+	}
+	if body.Terms, err = h.Schemes.ListTerms(ctx, m); err != nil {
+		return err
+	}
+	body.Posted, err = h.findPostedResult(ctx, m)
+	return err
 }
 
 // addWhyNot explains to an owner who is not on a motion's roll, or to such an owner's agent, why there is no ballot.

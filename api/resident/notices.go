@@ -73,6 +73,8 @@ type shownNotice struct {
 	Objections  []noticebody.ObjectionBody  `json:"my_objections"`
 	Suggestions []noticebody.SuggestionBody `json:"suggestions" doc:"the caller's own suggestions, and other residents' suggestions that are answered and have passed moderation"`
 
+	ResultOf string `json:"result_of,omitempty" doc:"the id of the vote that has this notice as its result_notice"`
+
 	Lift *publicisedLift `json:"lift,omitempty" doc:"details of the lift plan, if the notice is the publicity (公示) of a version of that plan"`
 
 	Telephone *casebody.OfficeTelephone `json:"overdue_telephone,omitempty" doc:"the office telephone to call if one of the caller's objections is overdue"`
@@ -99,6 +101,9 @@ func (h *handlers) showNotice(ctx context.Context, n *model.Notice, in *struct {
 		return nil, err
 	}
 	if body.Lift, err = h.readPublicisedLift(ctx, n); err != nil {
+		return nil, err
+	}
+	if body.ResultOf, err = h.findVoteOfResult(ctx, n); err != nil {
 		return nil, err
 	}
 	objections, err := h.Notices.ObjectionsTo(ctx, in.ID, caller.ID)

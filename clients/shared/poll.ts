@@ -1,4 +1,4 @@
-// What a willingness poll says beside its question, on the phone and in the console's preview of it.
+// What a willingness poll says beside its question.
 
 interface Asked {
   kind: string

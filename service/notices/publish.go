@@ -15,7 +15,7 @@ import (
 )
 
 // Publish publishes a draft notice to its audience, now or at the given time, and starts its publicity period (公示期) if
-// it has one. Residents are notified in the background.
+// it has one. Residents are notified in the background, except of a vote's result, of which the seal has told them.
 func (s *Service) Publish(ctx context.Context, caller model.Caller, id string, at *time.Time) (*model.Notice, error) {
 	return s.changeNotice(ctx, caller, id, "publish", "", func(tx *gorm.DB, n *model.Notice) error {
 		return s.publishNotice(tx, caller, n, at)
@@ -77,6 +77,9 @@ func (s *Service) publishNotice(tx *gorm.DB, caller model.Caller, n *model.Notic
 	n.Stage, n.PublishedAt, n.PublishedBy = model.NoticePublished, &from, caller.ID
 	if err := insertVersion(tx, n, caller, "", from); err != nil {
 		return err
+	}
+	if n.IsResult() {
+		return nil
 	}
 	return s.announceVersion(tx, n, formatFirstNews(n), from)
 }

@@ -48,7 +48,7 @@ func (s *Service) ListCurrent(ctx context.Context, audiences []string, limit int
 	filter, args := Current.filter(s.Now())
 	args = append([]any{audiences, audiences, s.Now(), "", ""}, args...)
 	var rows []model.Notice
-	query := "SELECT id, kind, title, issuer, urgent, ends_on, published_at, about_type, about_id, " +
+	query := "SELECT id, kind, subject, title, issuer, urgent, ends_on, published_at, about_type, about_id, " +
 		"happens_from, happens_until " + noticesForHomes + filter + " ORDER BY " + pinnedFirst + ", id DESC"
 	if err := s.DB.Read(ctx).Raw(query, args...).Scan(&rows).Error; err != nil {
 		return nil, 0, fmt.Errorf("list current notices: %w", err)

@@ -1,6 +1,7 @@
 package notices
 
 import (
+	"context"
 	"fmt"
 	"time"
 
@@ -27,4 +28,16 @@ func ListResultNotices(tx *gorm.DB, motionIDs []string) ([]ResultNotice, error) 
 		return nil, fmt.Errorf("find the notices of results: %w", err)
 	}
 	return rows, nil
+}
+
+const hasSpoken = `SELECT EXISTS (SELECT 1 FROM objections WHERE notice_id = ? AND resident_id = ?
+AND status <> 'withdrawn') OR EXISTS (SELECT 1 FROM suggestions WHERE notice_id = ? AND resident_id = ?)`
+
+// HasSpoken reports whether a resident has an objection to a notice that is not withdrawn, or a suggestion on it.
+func (s *Service) HasSpoken(ctx context.Context, noticeID, residentID string) (bool, error) {
+	var found bool
+	if err := s.DB.Read(ctx).Raw(hasSpoken, noticeID, residentID, noticeID, residentID).Scan(&found).Error; err != nil {
+		return false, fmt.Errorf("find the objections to notice %s: %w", noticeID, err)
+	}
+	return found, nil
 }

@@ -134,12 +134,13 @@ func (v *Version) describeEstimate() string {
 		return "费用还没有估算"
 	}
 	words := "总共预计花" + v.As.Estimate.Words()
-	isUnknown := func(l model.SchemeLine) bool { return l.State == scheme.Planned && l.Estimate == 0 }
-	if slices.ContainsFunc(v.Lines, isUnknown) {
+	if slices.ContainsFunc(v.Lines, isUnestimated) {
 		return words + "（不含还没有估算的内容）"
 	}
 	return words
 }
+
+func isUnestimated(l model.SchemeLine) bool { return l.State == scheme.Planned && l.Estimate == 0 }
 
 // sourceWords returns the label of a source of money for residents. It prefixes 直接出资 with 居民, because residents may not
 // know that it means their own money.

@@ -119,11 +119,12 @@ type Vote struct {
 	DoorList          bool
 }
 
-// MotionWording holds the title, summary and text of the motion on a scheme's current version.
+// MotionWording holds the title, question, summary and text of the motion on a scheme's current version.
 type MotionWording struct {
-	Title   string `json:"title"`
-	Summary string `json:"summary"`
-	Text    string `json:"text"`
+	Title    string `json:"title"`
+	Question string `json:"question"`
+	Summary  string `json:"summary"`
+	Text     string `json:"text"`
 
 	digest string
 }
@@ -143,8 +144,9 @@ func (s *Service) ComposeMotion(ctx context.Context, row *model.Scheme) (MotionW
 		return MotionWording{}, err
 	}
 	return MotionWording{
-		Title:   store.FitColumn("关于"+strings.TrimPrefix(v.As.Title, "关于")+"的表决", 100),
-		Summary: joinWithin(v.summarizeWorks(), "\n"+v.DescribeFinancing()+v.summarizeDates(), 300),
+		Title:    store.FitColumn("关于"+strings.TrimPrefix(v.As.Title, "关于")+"的表决", 100),
+		Question: "您同意这个改造方案吗？",
+		Summary:  v.summarize(),
 		Text: joinWithin(v.titledWorks(), "\n\n"+v.DescribeFinancing(), 4800) + "\n\n请各位业主就是否同意上述方案（第 " +
 			fmt.Sprint(v.As.Version) + " 版）表示同意、不同意或者弃权。",
 		digest: v.As.Digest,
@@ -161,7 +163,8 @@ func (s *Service) DraftMotion(ctx context.Context, caller model.Caller, row *mod
 	}
 	m, err := s.Voting.CreateDraft(ctx, caller, voting.Draft{
 		ScopeType: row.ScopeType, ScopeID: row.ScopeID, Kind: d.Kind, Subject: "scheme", OpensAt: d.OpensAt,
-		ClosesAt: d.ClosesAt, Title: w.Title, Text: w.Text, Summary: w.Summary, DoorList: d.DoorList, FromScheme: true,
+		ClosesAt: d.ClosesAt, Title: w.Title, Question: w.Question, Text: w.Text, Summary: w.Summary,
+		DoorList: d.DoorList, FromScheme: true,
 	})
 	if err != nil {
 		return nil, err
@@ -194,12 +197,25 @@ func (v *Version) PublicityDraft(days int) notices.Draft {
 	about := model.SchemeMatter(v.Scheme.ID, v.As.Version)
 	return notices.Draft{
 		Kind: model.Publicity, Subject: notices.SchemeSubject, Title: v.publicityTitle(),
-		Body: fmt.Sprintf("%s全体居民：\n\n现将《%s》（第 %d 版）予以公示，征求意见。\n\n# 资金来源\n\n%s\n\n# 改造安排\n\n%s",
-			v.Scheme.ScopeLabel, v.As.Title, v.As.Version, strings.ReplaceAll(v.DescribeFinancing(), "\n", "\n\n"),
-			v.worksText()),
+		Body:         v.publicityText(),
 		AudienceType: model.AudienceType(v.Scheme.ScopeType), AudienceID: v.Scheme.ScopeID, PublicityDays: days,
 		AboutType: about.Type, AboutID: about.ID, AboutVersion: about.Version,
 	}
+}
+
+// publicityText returns the text of the publicity notice: the works, then the money, then everything else.
+func (v *Version) publicityText() string {
+	text := fmt.Sprintf("%s全体居民：\n\n现将《%s》（第 %d 版）予以公示，征求意见。", v.Scheme.ScopeLabel, v.As.Title, v.As.Version)
+	for _, section := range []struct{ heading, text string }{
+		{"改造内容", v.listWorks()},
+		{"资金来源", strings.ReplaceAll(v.DescribeFinancing(), "\n", "\n\n")},
+		{"改造安排", v.describeArrangements()},
+	} {
+		if section.text != "" {
+			text += "\n\n# " + section.heading + "\n\n" + section.text
+		}
+	}
+	return text
 }
 
 // publicityTitle returns the title of the publicity notice. It adds 方案 only if the scheme's own title lacks it, and
@@ -218,9 +234,18 @@ func joinWithin(works, money string, characters int) string {
 	return store.FitColumn(works, characters-utf8.RuneCountInString(money)) + money
 }
 
-// summarizeWorks returns a Chinese sentence that lists the planned works. It names only the first six, so that a long
-// list does not push the cost off a small screen.
-func (v *Version) summarizeWorks() string {
+// summarize returns the summary of a motion on the version: the works, the money and the months.
+func (v *Version) summarize() string {
+	rest := "\n" + v.DescribeFinancing()
+	if v.As.StartsOn != "" {
+		rest += "\n" + v.describeMonths() + "施工。"
+	}
+	return joinWithin("改造"+v.nameWorks()+"。", rest, 300)
+}
+
+// nameWorks returns the names of the planned works. It names only the first six, so that a long list does not push the
+// cost off a small screen.
+func (v *Version) nameWorks() string {
 	const mostNamed = 6
 	var names []string
 	for _, l := range v.Lines {
@@ -228,42 +253,32 @@ func (v *Version) summarizeWorks() string {
 			names = append(names, l.Name)
 		}
 	}
-	text := "改造" + strings.Join(names[:min(len(names), mostNamed)], "、")
+	text := strings.Join(names[:min(len(names), mostNamed)], "、")
 	if len(names) > mostNamed {
 		text += fmt.Sprintf("等%d项", len(names))
 	}
-	return text + "。"
+	return text
 }
 
-// summarizeDates returns a newline and a Chinese sentence with the months in which the works start and end. It returns
-// "" if they are not scheduled yet.
-func (v *Version) summarizeDates() string {
-	if v.As.StartsOn == "" {
-		return ""
-	}
+// describeMonths returns the months in which the works start and end. The version must have a start date.
+func (v *Version) describeMonths() string {
 	if v.As.EndsOn == "" {
-		return "\n" + monthOf(v.As.StartsOn) + "起施工。"
+		return monthOf(v.As.StartsOn) + "起"
 	}
 	year := string(v.As.StartsOn[:4]) + "年"
-	return "\n" + monthOf(v.As.StartsOn) + "到" + strings.TrimPrefix(monthOf(v.As.EndsOn), year) + "施工。"
+	return monthOf(v.As.StartsOn) + "到" + strings.TrimPrefix(monthOf(v.As.EndsOn), year)
 }
 
 // monthOf formats the month of a date in Chinese, such as 2027年1月.
 func monthOf(d quantity.Date) string { return d.Start().In(quantity.Shanghai).Format("2006年1月") }
 
 func (v *Version) titledWorks() string {
-	return fmt.Sprintf("改造方案：%s（%s，第 %d 版）\n\n%s", v.As.Title, v.Scheme.ScopeLabel, v.As.Version, v.worksText())
+	title := fmt.Sprintf("改造方案：%s（%s，第 %d 版）\n\n", v.As.Title, v.Scheme.ScopeLabel, v.As.Version)
+	return strings.TrimSpace(title + labelParagraph("改造内容", v.listWorks()) + v.describeArrangements())
 }
 
-func (v *Version) worksText() string {
-	var b strings.Builder
-	put := func(name, text string) {
-		if text != "" {
-			b.WriteString(name + "：" + text + "\n\n")
-		}
-	}
-	put("改造范围", v.As.Coverage)
-	put("改造重点", v.As.Focus)
+// listWorks returns all planned works with their quantities.
+func (v *Version) listWorks() string {
 	var names []string
 	for _, l := range v.Lines {
 		switch {
@@ -274,10 +289,20 @@ func (v *Version) worksText() string {
 			names = append(names, l.Name+strings.TrimSuffix(l.Amount().String(), ".00")+l.Unit)
 		}
 	}
-	put("改造内容", strings.Join(names, "；"))
-	put("计划工期", quantity.PeriodWords(v.As.StartsOn, v.As.EndsOn))
-	put("推进措施", v.As.Measures)
-	return strings.TrimSpace(b.String())
+	return strings.Join(names, "；")
+}
+
+func (v *Version) describeArrangements() string {
+	return strings.TrimSpace(labelParagraph("改造范围", v.As.Coverage) + labelParagraph("改造重点", v.As.Focus) +
+		labelParagraph("计划工期", quantity.PeriodWords(v.As.StartsOn, v.As.EndsOn)) + labelParagraph("推进措施", v.As.Measures))
+}
+
+// labelParagraph returns a paragraph that begins with a label, or "" if the text is empty.
+func labelParagraph(label, text string) string {
+	if text == "" {
+		return ""
+	}
+	return label + "：" + text + "\n\n"
 }
 
 // mayDecide reports whether a motion can be linked to a scheme: it is an owners' vote on a scheme, its scope covers the

@@ -28,20 +28,17 @@ func NewWayVote(m *model.Motion, outcome vote.Outcome, results []notices.ResultN
 		v.SealedOn = quantity.DateOf(*m.SealedAt)
 	}
 	for _, n := range results {
-		switch {
-		case n.MotionID != v.ID && n.MotionID != m.ID:
-		case n.IsDraft:
-			v.ResultDraftID = n.ID
-		default:
+		isOwn := n.MotionID == v.ID || n.MotionID == m.ID
+		if isOwn && !n.IsDraft {
 			v.ResultPosted = true
 		}
 	}
 	return v
 }
 
-// FindResultNotice returns the notice that announces a vote's final result (封存): a published notice, else a draft, else
-// nil. If the decision was annulled (撤销), notices created before the annulment are ignored, because the owners must be
-// informed again.
+// FindResultNotice returns the notice that announces a vote's final result (封存): the latest published one, else a
+// draft, else nil. If the decision was annulled (撤销), notices created before the annulment are ignored, because the
+// owners must be informed again.
 func (s *Service) FindResultNotice(ctx context.Context, m *model.Motion) (*notices.ResultNotice, error) {
 	if m.SealedAt == nil {
 		return nil, nil
@@ -52,7 +49,8 @@ func (s *Service) FindResultNotice(ctx context.Context, m *model.Motion) (*notic
 		isOutdated := slices.ContainsFunc(m.Ends.Annulments, func(a model.Annulment) bool {
 			return n.CreatedAt.Before(a.RecordedAt)
 		})
-		if !isOutdated && (found == nil || found.IsDraft) {
+		isPreferred := found == nil || found.IsDraft || !n.IsDraft
+		if !isOutdated && isPreferred {
 			found = &n
 		}
 	}

@@ -128,8 +128,9 @@ func TestABallotOfAnEarlierReleaseIsStillEntered(t *testing.T) {
 		e.Post(e.clerk, decisionPath+id+"/publish", nil).Want(200)
 		e.Post(e.clerk, staffAPI+"sheets/print", fields{"motion_ids": []string{id}}).Want(200)
 		sheet := staffAPI + "sheets/" + codesOf(t, h, id)[0]
-		e.Get(e.clerk, sheet+"/layout").Want(200).Has(`"code_x":110,`)
+		e.Get(e.clerk, sheet+"/layout").Want(200).Has(`"code_x":530,`, `"name":"question:0"`, `"name":"signature"`)
 		for _, c := range []struct{ release, change, layout string }{
+			{"0.7.0, whose layout of a scheme is unknown", "UPDATE sheets SET has_large_boxes = FALSE", `"pages":[]`},
 			{"0.6.0, whose layout of a scheme is unknown", "UPDATE sheets SET has_small_code = FALSE", `"pages":[]`},
 			{"0.5.0", "UPDATE sheets SET is_short = FALSE", `"code_x":477,`},
 		} {
@@ -141,5 +142,46 @@ func TestABallotOfAnEarlierReleaseIsStillEntered(t *testing.T) {
 		e.exec("UPDATE sheets SET is_short = TRUE")
 		e.Post(e.clerk, sheet, fields{"channel": "paper", "signed_on": e.day(0),
 			"entries": []fields{{"motion_id": id, "choice": "agree"}}}).Want(200)
+	})
+}
+
+func TestAPhoneShowsASchemesFrozenFactsUnlessAClerkWroteTheSummary(t *testing.T) {
+	t.Parallel()
+	for name, addition := range map[string]string{"as drafted": "", "edited": "改造期间不停水。"} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			apitest.Each(t, func(t *testing.T, h *apitest.App) {
+				e := openSmallEstate(h)
+				owner := e.bind("owner", e.homes[0], "owner")
+				draft := e.draftSchemeVote(financedScheme(3_600_000))
+				id := draft.Text("id")
+				e.saveSchemeVote(t, id, draft.Text("summary")+addition, draft.Text("text"))
+				e.Post(e.clerk, decisionPath+id+"/publish", nil).Want(200)
+				path := schemeOffice + "/" + e.Get(owner, "/api/v1/motions/"+id).Want(200).Text("scheme", "id")
+				second := e.schemeFor(smallName, fields{"reason": "另一种做法"})
+				delete(second, "scope")
+				e.Put(e.clerk, path, second).Want(200)
+
+				onPhone := e.Get(owner, "/api/v1/motions/"+id).Want(200)
+				if addition != "" {
+					if onPhone.Has(addition).At("scheme_terms") != nil {
+						t.Errorf("a table stands in for her words: %s", onPhone.Raw)
+					}
+					return
+				}
+				onPhone.Has(`{"name":"改什么","value":"屋面防水修缮"}`, `{"name":"每户出多少","value":"约3,000元","sum":true}`,
+					`{"name":"总共","value":"66万元","note":"政府出61.2万元\n1.2万元还没着落"}`)
+			})
+		})
+	}
+}
+
+func TestASchemesPublicityNamesTheWorksFirst(t *testing.T) {
+	t.Parallel()
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		e := openSmallEstate(h)
+		text := e.Get(e.clerk, schemeOffice+"/"+e.scheme(smallName, financedScheme(4_800_000)).Text("id")).Want(200).
+			Text("publicity", "text")
+		wantPlainMoney(t, "the notice", text, "屋面防水", toldOwnPart, toldSources, "改造范围")
 	})
 }

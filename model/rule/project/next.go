@@ -160,7 +160,9 @@ func (p *Progress) nextOfWillingness() *way.Step {
 }
 
 func (p *Progress) askWillingness() *way.Step {
-	return p.newEstateStep("ask_willingness", "征询改造意愿", p.describeUnwilling()+"。", "征询意愿")
+	step := p.newEstateStep("ask_willingness", "征询改造意愿", p.describeUnwilling()+"。", "征询意愿")
+	step.Link = p.newWishLink()
+	return step
 }
 
 func (p *Progress) newWishLink() string {

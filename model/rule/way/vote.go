@@ -33,10 +33,9 @@ type Vote struct {
 
 	PublishedOn, OpensOn, ClosesOn, CountUntil, SealedOn quantity.Date
 
-	IsPostponed   bool   // the seal has had to wait beyond CountUntil
-	IsChallenged  bool   // ballots invalidated after the seal would change the outcome
-	ResultPosted  bool   // a notice of its result is published
-	ResultDraftID string // the draft notice of the result
+	IsPostponed  bool // the seal has had to wait beyond CountUntil
+	IsChallenged bool // ballots invalidated after the seal would change the outcome
+	ResultPosted bool // a notice of its result is published
 }
 
 // IsRunning reports whether the vote is published and has not ended.
@@ -112,13 +111,8 @@ func (v Vote) postResult() *Step {
 	if v.ResultPosted {
 		return nil
 	}
-	step := &Step{Code: "post_result", Title: "公示表决结果", Detail: v.DescribeEnd() + "结果尚未向居民公示。",
-		Role: Community, TargetID: v.ID, Button: "起草结果公示", Link: "/notices/new?motion=" + v.ID}
-	if v.ResultDraftID != "" {
-		step.Button = "打开公示草稿"
-		step.Link = "/notices/" + v.ResultDraftID + "/draft"
-	}
-	return step
+	return &Step{Code: "post_result", Title: "公示表决结果", Detail: v.DescribeEnd() + "结果尚未向居民公示。",
+		Role: Community, TargetID: v.ID, Button: "去公示", Link: "/motions/" + v.ID}
 }
 
 // AskAgain returns the next step for repeating a vote that did not pass, or was cancelled, annulled or replaced. The

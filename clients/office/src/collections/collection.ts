@@ -50,6 +50,13 @@ export function toDraft(c: Detail): Draft {
 
 const DAYS_TO_PAY = 30
 
+/** The first of a scheme's works. Residents read the collection's title as what their money is for. */
+function nameWorks(scheme: Scheme): string {
+  const MOST_NAMED = 3
+  const names = [...new Set(scheme.contents.filter((line) => line.state === 'planned').map((line) => line.name))]
+  return names.slice(0, MOST_NAMED).join('、') + (names.length > MOST_NAMED ? `等${names.length}项` : '')
+}
+
 /**
  * The collection of a scheme's residents' part: each home is asked for the average that the owners were told,
  * rounded up to a yuan.
@@ -57,7 +64,7 @@ const DAYS_TO_PAY = 30
 export function proposeDraft(scheme: Scheme): Draft {
   return {
     scope: { type: scheme.scope.type, id: scheme.scope.id },
-    title: [...scheme.title.replace(/方案$/, '')].slice(0, 96).join('') + '居民出资',
+    title: nameWorks(scheme) + '改造居民出资',
     basis: 'per_home',
     amount_fen: Math.ceil((scheme.residents_part?.per_home_fen ?? 0) / 100) * 100,
     due_on: dateOf(new Date(Date.now() + DAYS_TO_PAY * 86_400_000)),

@@ -19,10 +19,7 @@ export interface Origin {
   motionId?: string
 }
 
-type Scheme = Pick<
-  Schema['SchemeListBody'],
-  'id' | 'estate_id' | 'scope' | 'status' | 'title' | 'version' | 'published_at' | 'motion_id' | 'verdict'
->
+type Scheme = Pick<Schema['SchemeListBody'], 'id' | 'scope' | 'verdict'>
 
 const needsVote = (scheme: Scheme): boolean => !['pending', 'passed', 'undetermined'].includes(scheme.verdict)
 
@@ -40,10 +37,9 @@ async function findWaitingScheme(estate_id: string, scope: Draft['scope']): Prom
 }
 
 async function loadWording(scheme: Scheme): Promise<VotedScheme> {
-  const { id, scope, title, version } = scheme
-  const wording = await want(api.GET('/api/v1/staff/schemes/{id}/motion-wording', { params: { path: { id } } }))
-  const question = `您是否同意按“${[...title].slice(0, 70).join('')}”（第 ${version} 版）实施改造？`
-  return { id, scope: { type: scope.type, id: scope.id }, words: { ...wording, question } }
+  const { id, scope } = scheme
+  const words = await want(api.GET('/api/v1/staff/schemes/{id}/motion-wording', { params: { path: { id } } }))
+  return { id, scope: { type: scope.type, id: scope.id }, words }
 }
 
 async function loadSchemeOrigin(id: string): Promise<Origin> {

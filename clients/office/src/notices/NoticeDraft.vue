@@ -34,7 +34,7 @@ const editor = useEditor()
 const { draft, purpose, isTemplateText, telephone, terms, earlierTimes, fill, findLack } = editor
 const { reach, body, facts, hasOwnText, oldTimesWarning, isReviewedKind, estateId } = editor
 const asked = { ...route.query }
-const offersTemplates = !props.id && !asked.motion && !asked.scheme && !asked.lift
+const offersTemplates = !props.id && !asked.scheme && !asked.lift
 const variant = JSON.stringify(asked)
 const kept = useKept('notices', { draft, purpose, isTemplateText }, { draftId: () => id.value, variant })
 const isOtherNew = () => route.path === '/notices/new' && JSON.stringify(route.query) !== variant
@@ -59,6 +59,7 @@ const stored = useQuery(async () => {
   const [areas, given] = await Promise.all([want(api.GET('/api/v1/staff/areas')), want(api.GET('/api/v1/staff/publicity-terms'))])
   const own = areas![0]!
   terms.value = given.items
+  if (asked.motion) return void (await router.replace(`/motions/${asked.motion}`)) // where a result is posted
   if (props.id) {
     const notice = await want(api.GET('/api/v1/staff/notices/{id}', { params: { path: { id: props.id } } }))
     if (notice.status !== 'draft') return void (await router.replace('/notices/' + notice.id))
@@ -107,20 +108,18 @@ const printsToo = ref(true)
 const findStoredId = async () => ((await isStored()) ? id.value : undefined)
 const lacking = computed(() => findLack())
 const needsReview = computed(() => isReviewedKind.value && (!isReviewed.value || changed.value))
-const resultOf = computed(() => (draft.about?.type === 'motion' && body.value.subject === 'result' ? draft.about.id : undefined))
+const isResult = computed(() => draft.about?.type === 'motion' && body.value.subject === 'result')
 const check = useAction(async () => {
   if (lacking.value) throw new Refusal(422, 'invalid', lacking.value)
-  const isSealedText = !!asked.motion && !id.value && !changed.value // nobody has typed in it, and its sheet is on the screen
   if (!(await isStored())) return
   if (needsReview.value) await (mayReview.value ? review() : leaveForReview())
-  else if (isSealedText) await publish()
   else confirming.value = true
 })
 watch(lacking, () => (check.refused.value = undefined))
 async function publish() {
   await want(api.POST('/api/v1/staff/notices/{id}/publish', { params: { path: { id: id.value! } }, body: {} }))
   kept.finish()
-  if (confirming.value && printsToo.value) toPrint.add(id.value!)
+  if (printsToo.value) toPrint.add(id.value!)
   await router.push('/notices/' + id.value)
 }
 const deed = computed(() => {
@@ -153,9 +152,9 @@ const refused = computed(() => check.refused.value ?? save.refused.value ?? disc
       <div class="ticks urgent">
         <label><input v-model="draft.urgent" type="checkbox" /> 紧急：排在居民首页最前，可以用掉居民最后一次微信提醒</label>
       </div>
-      <template #wall><NoticePoster :id="id" :result-of="resultOf" :saves="saves" :outdated="changed" /></template>
+      <template #wall><NoticePoster :id="id" :is-result="isResult" :saves="saves" :outdated="changed" /></template>
       <template v-if="draft.title && draft.body" #below>
-        <NoticeDownloads :title="draft.title" is-draft :is-result="!!resultOf" :find-id="findStoredId" />
+        <NoticeDownloads :title="draft.title" is-draft :is-result="isResult" :find-id="findStoredId" />
         <p class="hint">发布前，图片和文件带“草稿”字样，没有二维码。</p>
       </template>
     </NoticeEditor>

@@ -4,24 +4,21 @@ import { useQuery } from '../api/query'
 import LoadState from '../parts/LoadState.vue'
 import PdfView from '../parts/PdfView.vue'
 
-// The real PDF of the stored draft, loaded again after each save. A result's notice is printed as the result's sheet,
-// which is shown before anything is stored.
-const props = defineProps<{ id?: string; resultOf?: string; saves: number; outdated: boolean }>()
+// The real PDF of the stored draft, loaded again after each save. A result's notice is printed as the result's sheet.
+const props = defineProps<{ id?: string; isResult?: boolean; saves: number; outdated: boolean }>()
 
 const pdf = useQuery(async () => {
-  const { id, resultOf, saves } = props
-  if (!id && !resultOf) return null
-  const file = id
-    ? await want(api.GET('/api/v1/staff/notices/{id}/preview.pdf', { params: { path: { id } }, parseAs: 'blob' }))
-    : await want(api.GET('/api/v1/staff/motions/{id}/result.pdf', { params: { path: { id: resultOf! }, query: { part: 'wall' } }, parseAs: 'blob' }))
+  const { id, saves } = props
+  if (!id) return null
+  const file = await want(api.GET('/api/v1/staff/notices/{id}/preview.pdf', { params: { path: { id } }, parseAs: 'blob' }))
   return { file: file as unknown as Blob, saves }
 })
 </script>
 
 <template>
   <figure>
-    <p v-if="resultOf" class="hint">张贴的是这份结果公告，按封存的结果生成，发布后加印公示期。标题和正文显示在居民的手机上。</p>
-    <p v-if="!id && !resultOf" class="card soft">选好范围、写下正文，此处就显示打印效果。</p>
+    <p v-if="isResult" class="hint">张贴的是这份结果公告，按封存的结果生成，发布后加印公示期。</p>
+    <p v-if="!id" class="card soft">选好范围、写下正文，此处就显示打印效果。</p>
     <LoadState v-else :data="pdf.data.value ?? undefined" :failed="pdf.failed.value" @again="pdf.refresh">
       <PdfView :file="pdf.data.value!.file" label="打印预览" />
     </LoadState>

@@ -1,18 +1,16 @@
 <script setup lang="ts">
-import { computed, ref, watch } from 'vue'
+import { ref, watch } from 'vue'
 import { useAction } from '../api/action'
 import { allPages, want } from '../api/client'
 import { useQuery } from '../api/query'
 import ActionNote from '../parts/ActionNote.vue'
 import ChoiceBar from '../parts/ChoiceBar.vue'
 import DeedDialog from '../parts/DeedDialog.vue'
-import { fullDay } from '../words'
 import type { NoticeDraft } from './kinds'
-import { resultNotice } from './resultNotice'
 import { schemeNotice } from './schemeNotice'
 import { fillTemplate, PURPOSES, type Facts, type Purpose } from './templates'
 
-// What a new notice is for. The publicity of a scheme or a result can be filled in from its record.
+// What a new notice is for. The publicity of a scheme can be filled in from its record.
 const props = defineProps<{
   facts: Facts
   estateId?: string
@@ -29,23 +27,14 @@ const choices = Object.fromEntries(
 ) as typeof PURPOSES
 
 const sources = useQuery(async () => {
-  const { estateId } = props
-  if (purpose.value === 'scheme') {
-    const query = { estate_id: estateId || undefined }
-    const { items } = await want(allPages.GET('/api/v1/staff/schemes', { params: { query } }))
-    return items
-      .filter((scheme) => scheme.status !== 'withdrawn' && scheme.published_at)
-      .filter((scheme) => !props.partId || scheme.scope.id === props.partId)
-      .map((scheme) => ({ id: scheme.id, words: `${scheme.title}（第 ${scheme.version} 版）` }))
-  }
-  if (purpose.value !== 'result') return []
-  const query = { status: 'closed' as const }
-  const { items } = await want(allPages.GET('/api/v1/staff/motions', { params: { query } }))
+  if (purpose.value !== 'scheme') return []
+  const query = { estate_id: props.estateId || undefined }
+  const { items } = await want(allPages.GET('/api/v1/staff/schemes', { params: { query } }))
   return items
-    .filter((motion) => !motion.assembly_id && (!estateId || motion.estate_id === estateId))
-    .map((motion) => ({ id: motion.id, words: `${motion.title}（${fullDay(motion.sealed_at ?? motion.closes_at)}）` }))
+    .filter((scheme) => scheme.status !== 'withdrawn' && scheme.published_at)
+    .filter((scheme) => !props.partId || scheme.scope.id === props.partId)
+    .map((scheme) => ({ id: scheme.id, words: `${scheme.title}（第 ${scheme.version} 版）` }))
 })
-const sourceName = computed(() => ({ scheme: '方案', result: '表决' })[purpose.value as string])
 
 const replacement = ref<() => Promise<unknown>>() // waits for the clerk's consent
 function replaceText(replace: () => Promise<unknown>): void {
@@ -62,9 +51,8 @@ function choosePurpose(chosen: Purpose): void {
 }
 
 const load = useAction(async (id: string) => {
-  const asked = purpose.value
-  const fields = await (asked === 'scheme' ? schemeNotice(id) : resultNotice(id))
-  if (asked === purpose.value) emit('fill', fields)
+  const fields = await schemeNotice(id)
+  if (purpose.value === 'scheme') emit('fill', fields)
 })
 watch(sources.data, (found) => {
   const isOnly = !!props.estateId && found?.length === 1
@@ -82,13 +70,16 @@ function chooseSource(event: Event): void {
   <div class="w">
     <p class="soft caption">从模板开始</p>
     <ChoiceBar :model-value="purpose" :choices="choices" label="模板" @update:model-value="choosePurpose" />
-    <label v-if="sourceName && !sources.loading.value && sources.data.value?.length" class="source">
-      从已有的{{ sourceName }}填入
+    <label v-if="purpose === 'scheme' && !sources.loading.value && sources.data.value?.length" class="source">
+      从已有的方案填入
       <select :value="sourceId ?? ''" :disabled="load.busy.value" @change="chooseSource">
         <option value="" disabled>请选择</option>
         <option v-for="source in sources.data.value" :key="source.id" :value="source.id">{{ source.words }}</option>
       </select>
     </label>
+    <p v-if="purpose === 'result'" class="hint">
+      用于线下办的表决。本系统里的，请到<RouterLink to="/motions">它的页面</RouterLink>点“公示结果”。
+    </p>
     <p v-if="purpose === 'meeting'" class="hint">
       需要扫码签到和会议纪要的，请到<RouterLink to="/meetings">居民会议</RouterLink>通知开会。
     </p>

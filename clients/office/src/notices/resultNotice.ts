@@ -8,7 +8,7 @@ import { withoutRepeats } from '../titles'
 import { area, CODES, count, fullDay, fullDayAndTime } from '../words'
 import type { NoticeDraft } from './kinds'
 
-/** The publicity notice of a vote's result, in words that a person then reads over. */
+/** The publicity notice of a vote's result, worded from its count. */
 export async function resultNotice(id: string): Promise<Partial<NoticeDraft>> {
   const { motion, tally } = await loadCounted(id)
   return {
@@ -18,7 +18,7 @@ export async function resultNotice(id: string): Promise<Partial<NoticeDraft>> {
   }
 }
 
-/** What residents read on the phone. On paper the notice is the result's own sheet. */
+/** The notice's text. On paper it is the result's own sheet, which has the fingerprints. */
 function wordsOf(m: Schema['StaffMotionBody'], t: Tally): string {
   const headsOnly = m.kind === 'willingness'
   const name = headsOnly ? '征询' : '表决'
@@ -39,16 +39,15 @@ function wordsOf(m: Schema['StaffMotionBody'], t: Tally): string {
   }
   const end = m.closed_early ? fullDayAndTime(m.sealed_at!) + '（提前截止）' : fullDayAndTime(m.closes_at)
   const period = `${name}时间：${fullDayAndTime(m.opens_at)}至${end}`
-  const digest = `名册指纹：${m.roll?.sm3?.slice(0, 8) ?? ''}…`
   if (hasQuestions(m)) {
     const questions = questionsOf(m).flatMap((q, i, all) => {
       const own = talliesOf(t)[i]!
       return [`# ${numbered(q.title, i, all.length)}：${verdictOf(q, own)}`, listFigures(own)]
     })
-    return [period, roll, ...questions, digest].join('\n\n')
+    return [period, roll, ...questions].join('\n\n')
   }
   return [
     `# 结果：${withCaveat(t, CODES.verdict[t.outcome!]!)}`, roll + '\n' + listFigures(t),
-    ...(m.question && !m.text.includes(m.question) ? [`${name}问题：${m.question}`] : []), `${name}事项：${m.text}`, period, digest,
+    ...(m.question && !m.text.includes(m.question) ? [`${name}问题：${m.question}`] : []), `${name}事项：${m.text}`, period,
   ].join('\n\n')
 }

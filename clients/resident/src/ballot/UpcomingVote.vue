@@ -12,6 +12,7 @@ import LiftCost from './LiftCost.vue'
 import LiftObjection from './LiftObjection.vue'
 import { sayLifts } from './lifts'
 import { isAssembly } from './marks'
+import SchemeTerms from './SchemeTerms.vue'
 import { sayAbout } from '../../../shared/poll'
 
 const props = defineProps<{ vote: Motion | PublicMotion; first?: boolean; unbound?: boolean }>()
@@ -35,7 +36,8 @@ const ballot = computed(() => ('my_ballots' in props.vote ? props.vote.my_ballot
       <view class="strong">{{ state.head }}</view>
       <view class="small">{{ state.line }}</view>
     </view>
-    <view v-if="summary" class="lead plain text">{{ summary }}</view>
+    <SchemeTerms v-if="'my_ballots' in vote && vote.scheme_terms" :vote="vote" />
+    <view v-else-if="summary" class="lead plain text">{{ summary }}</view>
     <AgendaList v-if="isAssembly(vote)" :vote="vote" />
     <template v-if="ballot">
       <LiftCost v-for="(lift, i) in ballot.lift_plans" :key="i" :lift="lift" />

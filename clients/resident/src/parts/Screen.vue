@@ -9,6 +9,7 @@ import { dialog } from '../platform/dialog'
 import { useFoot } from '../platform/foot'
 import { readTypeScale } from '../platform/typescale'
 import { hideUnopened } from '../platform/unopened'
+import { splitClauses } from '../words/plain'
 import DialogBox from './DialogBox.vue'
 import LineIcon from './LineIcon.vue'
 
@@ -68,7 +69,9 @@ const back = () => (props.inner ? emit('back') : goBack())
       @keyup="notePress(false)"
     >
       <view :class="['who', band ?? '', motto ? 'motto' : '']">
-        <view id="who" :role="band ? 'alert' : undefined" :class="whose ? 'strong' : ''">{{ who }}</view>
+        <view id="who" :role="band ? 'alert' : undefined" :class="whose ? 'strong' : ''">
+          <text v-for="(part, i) in splitClauses(who)" :key="i" :class="part.trim() ? 'whole' : ''">{{ part }}</text>
+        </view>
         <view class="tools">
           <slot name="tools" />
           <button v-if="speaks" class="tool" @click="readAloud(aloud!)">

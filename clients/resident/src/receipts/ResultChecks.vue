@@ -56,5 +56,11 @@ function noteOf(voter: string): string {
       line="向街道要数票的材料"
       @open="go('motion/evidence', { id: motion.id })"
     />
+    <ListRow
+      v-if="isOwner"
+      :head="'名册指纹 ' + motion.roll.sm3.slice(0, 8)"
+      line="和墙上公示的开头一样，名册就没改过"
+      still
+    />
   </view>
 </template>

@@ -113,7 +113,7 @@ export const formAnswersOf = (b: Ballot, items?: string[] | null): Answers => ({
 /** sayDoorList tells a voter beforehand that the result lists the doors; it is empty if it does not. */
 export function sayDoorList(m: Motion): string {
   if (!m.door_list) return ''
-  return m.kind === 'willingness' ? '会公布哪家投了，不写选了什么。' : '结果会公布哪家投了、怎么交的，不写选了什么。'
+  return m.kind === 'willingness' ? '会公布哪家投了，不写选了什么。' : '会公布哪家投了、怎么交的，不写选了什么'
 }
 
 /** isOwnPaper reports whether an owner's standing ballot is a paper, which she can deny. */

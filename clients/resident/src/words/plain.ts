@@ -8,3 +8,6 @@ export const phrases = (headline: string): string => headline.replace(starts, (w
 
 /** shortTitle is 临江花园改造方案 of 关于临江花园改造方案的表决. */
 export const shortTitle = (title: string): string => title.replace(/^关于(.+)的表决$/, '$1')
+
+/** splitClauses cuts a text at its spaces and after its commas. A clause is shown with the class `whole`. */
+export const splitClauses = (text = ''): string[] => text.match(/\s+|[^\s，、]+[，、]?|[，、]/g) ?? []

@@ -16,6 +16,7 @@ import MarkList from '../../ballot/MarkList.vue'
 import { isAssembly, isYesOrNo, listMarks, sayAssembly, sayMark, type Mark } from '../../ballot/marks'
 import { isPoll, sayAbout, sayGist, sayLater } from '../../../../shared/poll'
 import PollNotes from '../../ballot/PollNotes.vue'
+import SchemeTerms from '../../ballot/SchemeTerms.vue'
 import NextButton from '../../next/NextButton.vue'
 import ChoiceButton from '../../parts/Choice.vue'
 import HoldNote from '../../parts/HoldNote.vue'
@@ -29,6 +30,7 @@ import { askForNews, learnNews } from '../../platform/news'
 import { address, go, goHome, replaceBy } from '../../platform/navigate'
 import ShareButton from '../../platform/ShareButton.vue'
 import { onPageLoad } from '../../platform/params'
+import { large } from '../../platform/screen'
 import { shareCard } from '../../platform/share'
 import { forgetBallotDraft, keepBallotDraft, keepMarks, readBallotDraft, readMarks } from '../../use/draft'
 import { useOtherHomes } from '../../use/otherhomes'
@@ -41,7 +43,7 @@ import { sayAddress, withPlace } from '../../words/homes'
 import {
   ballotOf, ballotToAsk, beforeResult, casterOf, choices, choiceWord, countedOf, formAnswersOf, formOf, homesOf, isOwnPaper, isToCast, sayDoorList, sayDoubt, stateOf, type Choice,
 } from '../../words/motion'
-import { phrases, shortTitle } from '../../words/plain'
+import { phrases, shortTitle, splitClauses } from '../../words/plain'
 import OtherHomes from '../bind/OtherHomes.vue'
 
 const id = ref('')
@@ -83,6 +85,9 @@ const offer = useOtherHomes()
 watch(shows, (screen) => screen === 'done' && !helps.value && offer.show()) // nothing stands before the ballot
 const words = computed(() => choices.flatMap((c) => [c.label, c.note ?? '']).filter(Boolean))
 const deadline = computed(() => `${endDay(motion.value!.closes_at)}截止，${requestId.value ? '社区核对前' : '之前'}可以改`)
+// A scheme's ballot has its facts where other ballots have the deadline, and a line in the foot says what 弃权 means.
+const isScheme = computed(() => motion.value?.subject === 'scheme')
+const footLine = computed(() => choices.find((c) => c.choice === chosen.value)?.note ?? (large.value ? '' : deadline.value))
 const button = computed(() =>
   running.value ? `正在交：${choiceWord(chosen.value)}` : chosen.value ? `${helps.value ? '替家里人提交' : '提交'}：${choiceWord(chosen.value)}` : '先选一个',
 )
@@ -170,35 +175,39 @@ function goOn() {
   <Screen
     v-if="motion && ballot && shows === 'question'"
     title="投票"
-    :who="helps || !ballot.area_m2 || isPoll(motion) ? who : who + '　' + area(ballot.area_m2)"
+    :who="helps || !ballot.area_m2 || isPoll(motion) || isScheme ? who : who + '　' + area(ballot.area_m2)"
     :whose="helps"
     :aloud="[sayDoubt(ballot), motion.question, sayLifts(ballot.lift_plans), ...(isPoll(motion) ? [sayAbout(motion), deadline] : [deadline, sayAbout(motion)]), sayDoorList(motion), ...(slow ? [] : words), button]"
   >
-    <view class="ask phrased">{{ phrases(motion.question) }}</view>
+    <view :class="['ask', 'phrased', isScheme ? 'above-terms' : '']">{{ phrases(motion.question) }}</view>
     <view v-if="sayDoubt(ballot)" class="paper warning">{{ sayDoubt(ballot) }}。请您自己投。</view>
     <HoldNote :hold="motion.hold" open />
     <LiftCost v-for="lift in ballot.lift_plans" :key="lift.plan_id" :lift="lift" />
     <PollNotes v-if="isPoll(motion)" :vote="motion" />
-    <view class="lead small">{{ deadline }}</view>
-    <view v-if="motion.summary && !isPoll(motion)" class="lead plain text">{{ motion.summary }}</view>
-    <view v-if="motion.door_list" class="small">{{ sayDoorList(motion) }}</view>
+    <view v-if="!isScheme" class="lead small">{{ deadline }}</view>
+    <SchemeTerms v-if="motion.scheme_terms" :vote="motion" />
+    <view v-else-if="motion.summary && !isPoll(motion)" class="lead plain text">{{ motion.summary }}</view>
+    <view v-if="motion.door_list && !isScheme" class="small">{{ sayDoorList(motion) }}</view>
     <view v-if="helps" class="lead">先问问家里人的意思，再替他们选。家里人打开就能看到，也可以自己改。</view>
     <LiftObjection :ballot="ballot" />
     <view class="links">
-      <button v-if="voteHasMore(motion)" class="more" @click="go('text/index', { motion: id })">{{ isPoll(motion) ? '看全文' : '看方案全文' }} ›</button>
-      <button v-if="motion.scheme" class="more" @click="go('renewal/scheme', { id: motion.scheme.id, version: String(motion.scheme.version) })">看图纸 ›</button>
+      <button v-if="voteHasMore(motion)" class="more" @click="go('text/index', { motion: id })">{{ isPoll(motion) ? '看全文' : '看完整方案' }} ›</button>
+      <button v-if="request" class="more" @click="go('me/move', { id: requestId })">不是这一户，去掉 ›</button>
+      <button v-else-if="!helps && !inWechatBrowser" class="more" @click="go('help/ask', { motion: id, voter: ballot.voter_id })">请孩子帮我投 ›</button>
     </view>
-    <button v-if="request" class="more" @click="go('me/move', { id: requestId })">不是这一户，去掉 ›</button>
-    <button v-else-if="!helps && !inWechatBrowser" class="more" @click="go('help/ask', { motion: id, voter: ballot.voter_id })">请孩子帮我投 ›</button>
+    <view v-if="isScheme" class="small"><text v-for="part in splitClauses(sayDoorList(motion))" :key="part" class="whole">{{ part }}</text></view>
+    <view v-if="isScheme && large" class="small">{{ deadline }}</view>
+    <button v-if="motion.scheme" class="more" @click="go('renewal/scheme', { id: motion.scheme.id, version: String(motion.scheme.version) })">看图纸 ›</button>
     <template #foot>
       <view v-if="slow" class="say strong">网慢，还在交。不用再按</view>
       <view v-else-if="refused" class="say now">{{ refused }}</view>
-      <view v-if="!slow" class="answers">
+      <view v-else-if="isScheme && footLine" class="say">{{ footLine }}</view>
+      <view v-if="!slow" :class="['answers', isScheme ? 'bare' : '']">
         <ChoiceButton
           v-for="c in choices"
           :key="c.choice"
           :label="c.label"
-          :note="c.note"
+          :note="isScheme ? '' : c.note"
           :on="chosen === c.choice"
           @choose="choose(c.choice)"
         />
@@ -318,6 +327,6 @@ function goOn() {
   <Opening v-else title="投票" :failed="failed ?? waiting.failed.value" @again="open" />
 </template>
 <style>
-.links { display: flex; flex-wrap: wrap; justify-content: space-between; }
+.large .ask.above-terms { font-size: calc(29 * var(--px)); }
 .counted { margin: 8px 0 26px; font-size: var(--say); line-height: 1.4; }
 </style>

@@ -5,6 +5,7 @@ import { isPoll } from '../../../../shared/poll'
 import { call } from '../../api/call'
 import DenialLink from '../../ballot/DenialLink.vue'
 import { findMark, hasOptions, isAssembly, isElection, listMarks, listQuestions, sayMark } from '../../ballot/marks'
+import ResultPosting from '../../ballot/ResultPosting.vue'
 import StandingList from '../../ballot/StandingList.vue'
 import { listStandings, sayMajority, sayOutcome, sayReason, sayStamp } from '../../ballot/standings'
 import UpcomingVote from '../../ballot/UpcomingVote.vue'
@@ -15,6 +16,7 @@ import { go, goBack, goHome, replaceBy } from '../../platform/navigate'
 import { onPageLoad } from '../../platform/params'
 import ResultChecks from '../../receipts/ResultChecks.vue'
 import { useQuery } from '../../use/query'
+import { useWrite } from '../../use/write'
 import { moment } from '../../words/dates'
 import { casterOf, countedOf, endOfVote, homesOf, isOwnPaper, stateOf, type Ballot } from '../../words/motion'
 import { restOf, sayPhoneAnswers, stagesOf, type Tally } from '../../words/result'
@@ -69,6 +71,15 @@ const later = computed(() => m.value?.superseded_by?.id ?? shown.value?.tally.re
 const mine = computed(() => m.value?.my_ballots ?? [])
 const state = computed(() => stateOf(m.value!))
 
+const read = useWrite(() => 'read.' + m.value?.result_notice?.id, () => undefined)
+/** leave tells the office that the household knows of the posted result; what fails goes up by itself later. */
+function leave() {
+  const posted = m.value?.result_notice
+  if (posted?.running) read.submit('知道了', 'motion/result', 'post', '/api/v1/notices/{id}/confirm', { path: { id: posted.id } })
+  if (questionId.value) goBack()
+  else goHome()
+}
+
 onPageLoad((q) => {
   id.value = q.id ?? ''
   questionId.value = q.question
@@ -117,6 +128,7 @@ async function open() {
       <view v-if="mine.length > 1" class="small">{{ homesOf(b) }}</view>
       <DenialLink :ballot="b" />
     </view>
+    <ResultPosting v-if="m.result_notice" :posted="m.result_notice" />
     <ResultChecks :motion="m" />
     <view v-for="(s, i) in shown?.stages ?? []" :key="s.title" class="paper">
       <view class="sub">{{ s.title }}</view>
@@ -136,7 +148,7 @@ async function open() {
       <view v-for="line in sayPhoneAnswers(shown.tally.phone_answers)" :key="line" class="small">{{ line }}</view>
     </view>
     <view v-if="!m.door_list" class="small rest">这次不公布哪些家交了票。</view>
-    <template #foot><button class="do" @click="questionId ? goBack() : goHome()">知道了</button></template>
+    <template #foot><button class="do" @click="leave">知道了</button></template>
   </Screen>
   <UpcomingVote v-else-if="m?.status === 'scheduled'" :vote="m" />
   <Screen v-else-if="m && (m.status !== 'closed' || count.data.value)" title="投票" :who="shortTitle(m.title)" :aloud="[state.head, state.line]">

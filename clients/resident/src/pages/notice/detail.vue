@@ -40,7 +40,7 @@ const happening = computed(() => (notice.value && notice.value.kind !== 'meeting
 const corrections = computed(() => listCorrections(notice.value?.versions ?? []))
 const isMoved = computed(() => !!notice.value?.versions.some((v) => v.from && sayHappening(v) !== happening.value))
 const publicity = computed(() => notice.value?.kind === 'publicity' && notice.value.status === 'published')
-const head = computed(() => notice.value!.title + (publicity.value ? '，您有意见吗？' : ''))
+const head = computed(() => notice.value!.title + (publicity.value && notice.value!.subject !== 'result' ? '，您有意见吗？' : ''))
 const who = computed(() => (notice.value?.status === 'withdrawn' ? '这份通知已经撤回' : publicity.value && notice.value?.ends_on ? `公示到${day(notice.value.ends_on)}${notice.value.ends_provisional ? '（暂定）' : ''}，${left(notice.value.ends_on + 'T23:59:00+08:00')}` : `${near(notice.value?.published_at ?? 0)}发的`))
 const read = useWrite(() => 'read.' + id.value, () => undefined)
 const knows = ref(false)
@@ -58,6 +58,10 @@ onPageLoad(async (q) => {
   learnNews()
   await show()
   if (failed.value instanceof Refused) return replaceBy('door/index', { scene: 'n:' + id.value }) // its public text
+  // A result has one page. Her own words on it, attachments and corrections are shown here.
+  const { result_of: vote, file_ids: files = [], version = 1 } = notice.value ?? {}
+  const hasMore = hasSpoken.value || files.length > 0 || version > 1
+  if (vote && !q.full && !hasMore) return replaceBy('motion/result', { id: vote })
   // Whoever has objected or suggested has read the notice, and is not asked for 知道了.
   if (hasSpoken.value && readSeenHome()?.waiting.some((task) => task.id === id.value))
     read.submit('知道了', 'notice/detail', 'post', '/api/v1/notices/{id}/read', { path: { id: id.value } })
