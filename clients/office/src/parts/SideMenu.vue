@@ -6,7 +6,7 @@ import { api } from '../api/client'
 import { usePolling } from '../api/polling'
 import { useQuery } from '../api/query'
 import type { StaffMember } from '../api/session'
-import { isWithin, menuOf, type Entry } from '../menu'
+import { findCurrent, menuOf, type Entry } from '../menu'
 import { preloadPages } from '../router'
 import { logOut } from '../session/reopen'
 import { useStatus } from '../system/status'
@@ -37,7 +37,8 @@ const counts = computed<Record<string, { count?: number; late?: boolean }>>(() =
   '/complaints': { count: countOf('cases_overdue'), late: true },
 }))
 const countUnder = (entries: Entry[]): number => entries.reduce((sum, e) => sum + (counts.value[e.path]?.count ?? 0), 0)
-const isUnderMore = computed(() => more.some((entry) => isWithin(entry, route.path)))
+const current = computed(() => findCurrent({ front, more }, route.path))
+const isUnderMore = computed(() => more.some((entry) => entry === current.value))
 const leaving = useAction(logOut)
 
 const FIRST_SCREEN = 1000 // milliseconds that it has for itself
@@ -58,10 +59,9 @@ onScopeDispose(() => clearTimeout(later))
           </button>
         </template>
         <template v-for="entry in group" :key="entry.path">
-          <RouterLink :to="entry.path" :class="{ on: isWithin(entry, route.path), under: i > 0 }" @click="showsMore = i > 0">
+          <RouterLink :to="entry.path" :class="{ on: entry === current, under: i > 0 }" @click="showsMore = i > 0">
             <LineIcon :name="entry.icon" />{{ entry.words }}<em v-if="counts[entry.path]?.count" :class="{ late: counts[entry.path]!.late }">{{ counts[entry.path]!.count }}</em>
           </RouterLink>
-          <hr v-if="entry.path === '/estates'" />
         </template>
       </template>
     </nav>
