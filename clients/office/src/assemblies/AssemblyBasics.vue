@@ -1,11 +1,9 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import DoorListField from '../motions/DoorListField.vue'
+import CountingFields from '../motions/CountingFields.vue'
 import ScopeFields from '../motions/ScopeFields.vue'
-import LiveTallyWarning from '../motions/LiveTallyWarning.vue'
 import DateField from '../parts/DateField.vue'
 import DeedDialog from '../parts/DeedDialog.vue'
-import { CODES } from '../words'
 import { fromTemplate, movePlace, type AssemblyDraft } from './draft'
 import { TEMPLATES, type TemplateName } from './templates'
 
@@ -61,29 +59,15 @@ function close() {
       <DateField v-model="draft.opens_at" class="w" label="开始时间" time />
       <DateField v-model="draft.closes_at" class="w" label="截止时间" time />
     </div>
-    <details>
-      <summary>召集人、票箱和计票方式</summary>
+    <details class="settings">
+      <summary>更多设置</summary>
       <div class="form">
         <label class="w"
           >召集人<input v-model="draft.convener" maxlength="100" placeholder="默认为社区居民委员会"
         /></label>
-        <label class="w"
-          >票箱地点<input v-model="draft.ballot_box" maxlength="200" placeholder="默认为召集人办公室"
-        /></label>
-        <label
-          >纸质票<select v-model="draft.paper_check">
-            <option v-for="(words, code) in CODES.paper_check" :key="code" :value="code">{{ words }}</option>
-          </select></label
-        >
-        <label
-          >投票期间公布<select v-model="draft.live_tally">
-            <option v-for="(words, code) in CODES.live_tally" :key="code" :value="code">{{ words }}</option>
-          </select></label
-        >
+        <CountingFields v-model="draft" />
       </div>
     </details>
-    <LiveTallyWarning v-if="draft.live_tally === 'full'" />
-    <DoorListField v-model="draft.door_list" />
     <DeedDialog v-if="confirming" title="更换模板？" deed="更换" stay="不更换" :run="apply" @close="close">
       <p>现有议题及其候选人、选项和全文将被替换。</p>
     </DeedDialog>
@@ -94,10 +78,7 @@ function close() {
 .form {
   gap: 8px 12px;
 }
-summary {
-  margin: 10px 0 4px;
-  color: var(--brand);
-  font-size: 13px;
-  cursor: pointer;
+.settings .form {
+  grid-template-columns: 1fr;
 }
 </style>

@@ -8,7 +8,6 @@ import { lawfulStart, postpone } from '../motions/draft'
 import DraftDeeds from '../motions/DraftDeeds.vue'
 import MotionFiles from '../motions/MotionFiles.vue'
 import { loadEstateName } from '../motions/origin'
-import PhonePreview from '../motions/PhonePreview.vue'
 import PublishChecks from '../motions/PublishChecks.vue'
 import RollCheck from '../motions/RollCheck.vue'
 import KeptNote from '../drafts/KeptNote.vue'
@@ -207,14 +206,6 @@ function remove() {
       </div>
       <div class="stack">
         <PaperPreview :id="stored.id" :disabled="!settled" />
-        <PhonePreview
-          :question="question.question"
-          :summary="question.summary"
-          :closes-at="draft.closes_at"
-          :options="question.method === 'yes_no' ? undefined : question.options"
-          :seats="question.seats"
-          :home="`第 ${at + 1} 题，共 ${draft.motions.length} 题`"
-        />
         <MotionFiles
           v-if="stored.questions[question.key]"
           :id="stored.questions[question.key]!"

@@ -3,9 +3,8 @@ import { reactive } from 'vue'
 import { allPages, want } from '../api/client'
 import { useQuery } from '../api/query'
 import { newDraft, setMatter } from '../motions/draft'
-import RenewalField from '../motions/RenewalField.vue'
+import PollFields from '../motions/PollFields.vue'
 import ActionNote from '../parts/ActionNote.vue'
-import DateField from '../parts/DateField.vue'
 import { ESTATE_NAME, type Estate } from './batch'
 import BatchDialog from './BatchDialog.vue'
 import PrintBatch from './PrintBatch.vue'
@@ -47,11 +46,7 @@ const { data: models, failed } = useQuery(async () => {
       沿用它的文字、日期、比例和附件，不含所附问卷。小区名称、落款和交表地点换成各小区自己的。
     </p>
     <template v-else>
-      <label class="w">标题<input v-model="form.draft.title" required maxlength="100" /></label>
-      <label class="w">问居民的话<input v-model="form.draft.question" required maxlength="100" /></label>
-      <RenewalField v-model="form.draft.summary" />
-      <DateField v-model="form.draft.opens_at" label="开始" time required />
-      <DateField v-model="form.draft.closes_at" label="截止" time required :min="form.draft.opens_at" />
+      <PollFields v-model="form.draft" />
       <p class="w soft">
         {{
           ESTATE_NAME

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import type { Schema } from '../api/client'
 import { seenBody } from '../drafts/versions'
+import { CODES } from '../words'
 import { ratioWords } from './ratios'
 
 // What publishing freezes, as the server stores it under the version that is sent along.
@@ -21,6 +22,9 @@ const wordingOf = (q: (typeof questions)[number]) =>
     </p>
     <p v-if="motion.kind === 'willingness'" class="soft">
       参与比例 {{ ratioWords(motion.rule.quorum) }}，同意比例 {{ ratioWords(motion.rule.approval) }}
+    </p>
+    <p v-if="motion.include_uses.length" class="soft">
+      名册另计入：{{ motion.include_uses.map((use) => CODES.use[use]).join('、') }}
     </p>
     <div v-for="(q, i) in questions" :key="q.id">
       <b v-if="isAssembly">{{ i + 1 }}. {{ q.title }}</b>

@@ -1,7 +1,6 @@
 <script setup lang="ts">
 import { computed, reactive, ref, shallowRef, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
-import { sayAbout } from '../../../shared/poll'
 import { api, want, type Schema } from '../api/client'
 import { useDraft } from '../api/draft'
 import { useQuery } from '../api/query'
@@ -18,8 +17,8 @@ import DraftDeeds from './DraftDeeds.vue'
 import DraftForm from './DraftForm.vue'
 import MotionFiles from './MotionFiles.vue'
 import { loadOrigin, type VotedScheme } from './origin'
-import PhonePreview from './PhonePreview.vue'
 import PublishChecks from './PublishChecks.vue'
+import QuestionnaireField from './QuestionnaireField.vue'
 import RollCheck from './RollCheck.vue'
 import { matterOf } from './subjects'
 
@@ -29,6 +28,7 @@ const router = useRouter()
 
 const id = ref('')
 const fileIds = ref<string[]>([])
+const surveyId = ref<string>()
 const files = ref<InstanceType<typeof MotionFiles>>()
 let known = '' // the draft that the form already holds
 const estate = ref('')
@@ -72,6 +72,7 @@ const stored = useQuery(async () => {
   id.value = motion.id
   estate.value = motion.estate_id
   fileIds.value = motion.file_ids ?? []
+  surveyId.value = motion.survey_id
   Object.assign(draft, draftOf(motion))
   opened()
   await askPreflight()
@@ -87,7 +88,7 @@ async function askPreflight() {
   preflight.value = await want(api.GET('/api/v1/staff/motions/{id}/preflight', { params: { path: { id: id.value } } }))
 }
 
-const { save, changed, saveSoon, opened } = useDraft(draft, kept, () => complete.value, async () => {
+const { save, changed, saveSoon, opened, stored: isStored } = useDraft(draft, kept, () => complete.value, async () => {
   const body = { ...draft, text: draft.text.trim() ? draft.text : wordingOf(draft) }
   if (!id.value && isOnScheme.value) await draftOnScheme(scheme.value!.id)
   if (id.value) await want(api.PUT('/api/v1/staff/motions/{id}', { params: { path: { id: id.value } }, body }))
@@ -119,13 +120,7 @@ async function ask(what: 'publish' | 'check') {
 }
 
 const isPoll = computed(() => draft.kind === 'willingness')
-const lifts = computed(() => (preflight.value?.lift_plans ?? []).map((l) => `您家出（各户金额）元。${l.title}（第${l.version}版），总价${yuan(l.cost_fen)}元`))
-
-// The server words the sentence about a replaced decision, once the draft is saved.
-const replacing = useQuery(async () => {
-  if (!draft.replaces || !id.value || changed.value) return ''
-  return (await want(api.GET('/api/v1/staff/motions/{id}', { params: { path: { id: id.value } } }))).replaces_text
-})
+const storeForId = async () => ((await isStored()) ? id.value : '')
 </script>
 
 <template>
@@ -133,18 +128,22 @@ const replacing = useQuery(async () => {
     <PageHead :title="draft.title || (isPoll ? '新建意愿征询' : '新建表决')" :estate-id="estate">
       <template #crumb><RouterLink to="/motions">表决</RouterLink> / 新建 <span v-if="id && !changed" role="status">· 已保存</span></template>
       <button :disabled="!complete || save.busy.value" @click="save.run()">保存草稿</button>
-      <button :disabled="(!id || changed) && !isUntouched" @click="ask('check')">请业主核对名册</button>
-      <MenuButton words="更多"><button v-if="id" @click="asks = 'discard'">删除草稿</button></MenuButton>
+      <MenuButton words="更多">
+        <button :disabled="(!id || changed) && !isUntouched" @click="ask('check')">请业主核对名册</button>
+        <button v-if="id" @click="asks = 'discard'">删除草稿</button>
+      </MenuButton>
       <button class="go" :disabled="!ready && !isUntouched" @click="ask('publish')">发布</button>
     </PageHead>
     <ActionNote class="note" :refused="save.refused.value" />
     <KeptNote :kept="kept" />
+    <p v-for="lift in preflight?.lift_plans" :key="lift.plan_id" class="soft note">票上另写明各户的出资：{{ lift.title }}（第{{ lift.version }}版），总价{{ yuan(lift.cost_fen) }}元。</p>
     <div :key="kept.turn" class="cols">
-      <DraftForm v-model="draft" v-model:estate="estate" :refused="save.refused.value" :count-until="changed ? undefined : preflight?.proposed_count_until" @placed="saveSoon(0)" />
-      <PhonePreview :question="draft.question ?? ''" :summary="[...lifts, sayAbout(draft), replacing.data.value].join(' ').trim()" :closes-at="draft.closes_at" :items="draft.items" :home="isPoll ? '1栋1单元101' : undefined" />
+      <DraftForm v-model="draft" v-model:estate="estate" :refused="save.refused.value" @placed="saveSoon(0)">
+        <template #poll><QuestionnaireField :draft="draft" :survey-id="surveyId" :store="storeForId" :disabled="!complete" /></template>
+        <template #more><MotionFiles v-if="id" :id="id" ref="files" v-model="fileIds" class="w" /></template>
+      </DraftForm>
       <div class="stack">
         <PublishChecks :estate="estate" :back="id" :preflight="preflight" :lawful-start="lawfulStart()" :by-owner="!isPoll" :recheck="askPreflight" @postpone="postpone(draft)" />
-        <MotionFiles v-if="id" :id="id" ref="files" v-model="fileIds" />
         <RollCheck v-if="id" :id="id" :asking="asks === 'check'" :asked="askPreflight" @close="asks = ''" />
       </div>
     </div>
@@ -153,6 +152,6 @@ const replacing = useQuery(async () => {
 </template>
 
 <style scoped>
-.cols { grid-template-columns: minmax(0, 1fr) 264px 318px; }
+.cols { grid-template-columns: minmax(0, 1fr) 400px; }
 .note { margin-bottom: 14px; }
 </style>

@@ -6,7 +6,7 @@ export interface Matter {
   words: string
   kind: Draft['kind']
   subject?: Draft['subject']
-  rule: string
+  rule?: string // of an owners' vote
   title: (place: string) => string
   question: (place: string, scope: Draft['scope']['type']) => string
 }
@@ -14,7 +14,6 @@ export interface Matter {
 // Law: Civil Code art. 278. The server refuses a subject with another majority.
 const ORDINARY = '三分之二以上业主参与，参与的业主过半数同意，方为通过。人数和面积均须达到。'
 const SPECIAL = '三分之二以上业主参与，参与的业主四分之三以上同意，方为通过。人数和面积均须达到。'
-const SURVEY = '每户一份，不是业主表决。参与和同意均达到下列比例，即可进入下一步。'
 const HERE = { estate: '本小区', building: '本楼', unit: '本单元' }
 
 const vote = (words: string, kind: Draft['kind'], subject: Draft['subject'], question: (place: string) => string): Matter => ({
@@ -25,7 +24,7 @@ const vote = (words: string, kind: Draft['kind'], subject: Draft['subject'], que
 export const MATTERS: Record<string, Matter> = {
   scheme: vote('改造方案', 'ordinary', 'scheme', (place) => `您是否同意${place}的改造方案？`),
   willingness: {
-    words: '改造意愿征询', kind: 'willingness', rule: SURVEY,
+    words: '改造意愿征询', kind: 'willingness',
     title: (place) => place + '改造意愿征询', question: (_, scope) => `您家同意改造${HERE[scope]}吗？`,
   },
   lift: vote('加装电梯', 'special', 'lift', (place) => `您是否同意${place}加装电梯？`),

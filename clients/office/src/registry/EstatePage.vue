@@ -21,7 +21,6 @@ import FinishedDialog from '../projects/FinishedDialog.vue'
 import ProjectOpening from '../projects/ProjectOpening.vue'
 import { newEstateOwner, onAskedForm } from '../way/errand'
 import EstateWay from '../way/EstateWay.vue'
-import WillingnessDialog from '../way/WillingnessDialog.vue'
 import { homeArea, count, fullDay } from '../words'
 import { findRunningVote } from './affairs'
 import EstateAffairs from './EstateAffairs.vue'
@@ -60,7 +59,7 @@ const openFindings = useAction(async () => {
   findings.value = await want(api.GET('/api/v1/staff/estates/{id}/eligibility', { params }))
 })
 onAskedForm(['fill_findings'], () => openFindings.run())
-onAskedForm(['ask_willingness', 'open_project', 'finished'], (form) => (asked.value = form))
+onAskedForm(['open_project', 'finished'], (form) => (asked.value = form))
 
 const management = ref<InstanceType<typeof EstateManagement>>()
 const corrections = ref(0) // the card with papers loads again after each
@@ -98,7 +97,7 @@ const NEW_THINGS = {
         <MenuButton v-if="!e.retired_at" words="更多">
           <RouterLink v-if="page.way.project_id" class="button" :to="'/projects/' + page.way.project_id">项目台账</RouterLink>
           <button @click="openFindings.run">摸底排查</button>
-          <button @click="asked = 'ask_willingness'">征询意愿</button>
+          <RouterLink class="button" :to="`/motions/new?estate=${id}&kind=willingness`">征询意愿</RouterLink>
           <button @click="asked = 'open_project'">立项</button>
           <button v-if="mayEnterFinished(page.way)" @click="asked = 'finished'">早已完工</button>
           <RouterLink v-if="mayCollectNumbers()" class="button" :to="`/estates/${id}/phones`">上门登记电话</RouterLink>
@@ -139,7 +138,6 @@ const NEW_THINGS = {
         <EndingList :of="id" />
       </div>
       <EstateFindings v-if="findings" :estate="findings" @close="findings = undefined" />
-      <WillingnessDialog v-if="asked === 'ask_willingness'" :id="id" :name="e.name" @close="asked = ''" />
       <FinishedDialog v-if="asked === 'finished'" :estate-id="id" :name="e.name" :accepted-on="e.accepted_on" @close="asked = ''" />
       <ProjectOpening v-if="asked === 'open_project'" :estate-id="id" :name="e.name" @close="asked = ''" />
     </template>
