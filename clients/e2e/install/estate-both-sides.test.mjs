@@ -328,6 +328,12 @@ async function readPublicity(owner, words, picture) {
   await Promise.all([owner.page.waitForResponse('**/confirm'), owner.tap('知道了')])
 }
 
+async function readResult(owner, vote, picture) {
+  await owner.opensRow(vote.title.replace(/^关于(.+)的表决$/, '$1'))
+  await owner.reads('结果公示到', picture)
+  await Promise.all([owner.page.waitForResponse('**/confirm'), owner.tap('知道了')])
+}
+
 /** Lets a vote open, has everybody vote, seals it without a warning and posts its result. */
 async function holdVote(stage, ballots, owner, castOwn) {
   const [vote] = (await asClerk('GET', '/motions')).items.filter(({ status }) => status !== 'closed')
@@ -351,13 +357,13 @@ async function holdVote(stage, ballots, owner, castOwn) {
     await doStep('封存结果', '封存结果')
   }
   await page.getByRole('group', { name: '同意比例' }).getByText('83.33%').first().waitFor()
-  await doStep('起草结果公示')
-  await press('发布公示')
+  await press('公示结果')
+  await submit('公示')
   await forResidents(async () => {
-    const sheet = await download('打印公告')
+    const sheet = await download('打印结果公示')
     for (const words of ['83.33%', '参与情况表']) assertPrinted(sheet, words)
   })
-  await readPublicity(owner, /83\.33%/, stage + '-result')
+  await readResult(owner, vote, stage + '-result')
 }
 
 async function askWillingness(owner) {
@@ -366,9 +372,6 @@ async function askWillingness(owner) {
   await submit('保存', { 建成年份: '1994', 排查依据: '房屋档案，入户排查' })
   await expectStep('摸底', 'ask_willingness')
   await doStep('征询意愿')
-  await dialog.getByLabel('只问是否同意改造').check()
-  counted.fields++
-  await submit('起草')
   const notice = await publishPoll()
   await holdVote('意愿', null, owner, async (vote) => {
     await comeInByCode(owner, notice)
@@ -408,7 +411,7 @@ async function passScheme(owner) {
     for (const words of [SHARE, '612,000元']) assertPrinted(paper, words)
     assert.doesNotMatch(readPDF(paper), /已落实/)
   }
-  await holdVote('表决', ballots, owner, () => castBallot(owner, 'scheme-vote', SHARE))
+  await holdVote('表决', ballots, owner, () => castBallot(owner, 'scheme-vote', '约8,000元'))
   await doStep('按方案填写台账', '填入台账', { 责任单位: '县住建局', 责任人: '测试' })
 }
 

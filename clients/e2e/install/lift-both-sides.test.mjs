@@ -5,6 +5,7 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { after, test } from 'node:test'
 import { makeClock } from '../clock.mjs'
+import { openMainMenu } from '../office/menus.mjs'
 
 const CLAUSE = '一楼住户不承担电费和维护费。'
 const SITE = { 电梯位置: '单元门北侧，离101的窗户3米', 规格和停靠站: '井道2米见方，停3站' }
@@ -375,17 +376,17 @@ test('green buttons lead the office and two owners from a lift’s plan to its s
   await passDays(0)
   await clerk.next('计票并封存')
   await clerk.send('封存结果')
-  await clerk.goOn('公示表决结果')
-  await clerk.click('发布公示')
+  await clerk.click('公示结果')
+  await clerk.send('公示')
   await clerk.goOn('还差 4 户签字')
   await clerk.page.getByRole('region', { name: '异议和意见' }).getByText('全部 1 件').waitFor()
   await agreeOnStage('签字', clerk, upstairs)
   await sign(upstairs)
-  await upstairs.sees('下一件：去看看公示')
-  for (const owner of [ground, upstairs]) await readPublicity(owner, '表决结果')
+  for (const owner of [ground, upstairs]) await owner.hasNothingToDo() // the posted result is no task
   await clerk.page.reload()
 
   await enterSheet(clerk)
+  await openMainMenu(colleague.page)
   await press(colleague.page.locator('.nav').getByRole('link', { name: '加装电梯' })) // once, on taking over
   await press(colleague.page.getByRole('link', { name: estate.name + '1栋1单元' }))
   await colleague.next('复核签字')

@@ -46,6 +46,12 @@ export async function openOwner(t, openid, name, options) {
       await goHome()
       assert.match(await card.innerText(), /^(您家核实好了\s+)?今天没有要办的事$/)
     },
+    /** Opens a row of the home screen, which informs and asks for nothing. */
+    async opensRow(words) {
+      await goHome()
+      assert.doesNotMatch(await card.innerText(), new RegExp(words))
+      await p.tap(words)
+    },
     /** Opens the lift's page by its row on the home screen. That is for reading: every act starts with `begin`. */
     async looksAtLift(stage) {
       await goHome()

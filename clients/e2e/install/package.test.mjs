@@ -9,7 +9,7 @@ import { join } from 'node:path'
 import { after, before, test } from 'node:test'
 import { open } from '../browser.mjs'
 import { thisYear } from '../dates.mjs'
-import { choose, goTo } from '../office/menus.mjs'
+import { choose, goTo, openSettings } from '../office/menus.mjs'
 import { workbookOf } from '../office/workbook.mjs'
 import { buildPackage } from './machine.mjs'
 
@@ -195,6 +195,7 @@ test('a street’s clerk imports a list, and the community publishes a vote', as
   await page.getByRole('link', { name: '试点小区', exact: true }).click()
   await choose(page, '新建', '表决')
   await page.getByLabel('表决事项').selectOption('scheme')
+  await openSettings(page)
   await page.getByLabel('票箱地点').fill('门卫室')
   await click('发布')
   await page.getByRole('dialog').getByRole('button', { name: '发布' }).click()

@@ -7,9 +7,9 @@ import { BASE } from '../browser.mjs'
 import { voteInAssembly } from '../phone/assemblies.mjs'
 import { ask, bind, makePerson, phone } from '../phone/world.mjs'
 import { deskOf } from './desk.mjs'
-import { choose, openMenu } from './menus.mjs'
+import { choose, openMenu, openSettings } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
-import { download, fill, inspect, today } from './tasks.mjs'
+import { download, fill, inspect, postResult, today } from './tasks.mjs'
 
 const at = deskOf('street', 'community')
 const OWNERS = [...'甲乙丙丁戊己庚辛壬癸子丑'].map((letter) => '测试' + letter)
@@ -242,9 +242,11 @@ test('a withdrawal and a lot decide the committee, whose filing papers are print
   for (const words of ['备案申请表', '第一条不得占用楼道', ...OWNERS.slice(0, 6)])
     assert.ok(filing.includes(words), words)
 
-  await at('street', '/notices/new?motion=' + id)
+  await at('street', '/motions/' + id)
+  await postResult(page)
+  const { result_notice } = await call(token, 'GET', '/motions/' + id)
   assert.match(
-    await page.getByLabel('正文').innerText(),
+    (await call(token, 'GET', '/notices/' + result_notice.id)).body,
     /测试己：6 户，占参与户数的 [\d.]+%；420.00 平方米，占参与面积的 [\d.]+%，抽签当选/,
   )
 })
@@ -256,8 +258,8 @@ test('without a winner the run-off is drafted with one click, and entered as a s
     await page.getByLabel('选项名称').fill(company)
     await press(page, 'Enter')
   }
-  await page.getByText('召集人、票箱和计票方式').click()
-  await page.getByLabel(/^纸质票/).selectOption('single')
+  await openSettings(page)
+  await page.getByRole('radiogroup', { name: '纸质票' }).getByRole('radio', { name: /一人/ }).click()
   const first = await publishNow(desk)
   const [question] = (await call(token, 'GET', '/assemblies/' + first)).motions
   for (const [i, { voter_id }] of (await call(token, 'GET', `/motions/${first}/voters`)).items.entries()) {

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { before, test } from 'node:test'
 import { bind, colleague, makePerson, phone } from '../phone/world.mjs'
 import { deskOf } from './desk.mjs'
-import { choose, openMenu } from './menus.mjs'
+import { choose, openMenu, openSettings } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
 import { download, inDays, inspect, makeEstate, today } from './tasks.mjs'
 
@@ -67,8 +67,10 @@ test('a replacing vote says so on its ballot, and its annulment restores the old
   await choose(page, '更多', '重新表决')
   await send('起草')
   await page.getByRole('option', { name: '建车棚', selected: true }).waitFor({ state: 'attached' })
-  await page.locator('figure').getByText('如果通过，就取代').waitFor()
   await inspect(page, 'replaces-draft')
+  await click('发布')
+  await dialog.getByText('如果通过，就取代').waitFor()
+  await send('返回检查')
 
   const next = await publish(question('改建花园', { replaces: old.id }))
   await at('street', '/motions/' + next.id)
@@ -83,7 +85,7 @@ test('a replacing vote says so on its ballot, and its annulment restores the old
 
   await annul(next.id)
   await page.getByRole('heading', { name: '已撤销（原为通过）' }).waitFor()
-  await page.getByRole('link', { name: '起草撤销公告' }).waitFor()
+  await page.getByRole('button', { name: '公示撤销' }).waitFor()
   await inspect(page, 'annulled')
   await openMenu(page, '打印')
   assert.match(await download(page, '打印结果公告'), /已撤销[^]*人民法院[^]*全体业主/)
@@ -122,6 +124,7 @@ test('a willingness vote is asked again, or marked as another matter', async () 
   const warning = page.getByText('以这次征询为准')
   await warning.waitFor()
   await inspect(page, 'ask-again')
+  await openSettings(page)
   await page.getByLabel('另一事项').check()
   await warning.waitFor({ state: 'detached' })
 })

@@ -157,7 +157,7 @@ test('a true paper that is denied after the close holds the seal, and stands', a
   await street.click('核实')
   await inspect(street.page, 'doubt-held')
   await decide(street, '认定有效', { 理由: '是共有人所签', 扫描件: SCAN })
-  await street.page.getByRole('link', { name: '起草结果公示' }).waitFor()
+  await street.page.getByRole('button', { name: '公示结果' }).waitFor()
   assert.equal((await asClerk('GET', `/motions/${vote.id}/tally`)).participating.heads, 6)
   await p.tap('看核实的情况')
   await p.sees('这一项仍然算数')

@@ -6,7 +6,8 @@ import { dayAhead, thisYear } from '../dates.mjs'
 import { ask, bind, makePerson } from '../phone/world.mjs'
 import { deskOf } from './desk.mjs'
 import { call, logIn } from './staff.mjs'
-import { inDays, inspect, makeEstate, PICTURE } from './tasks.mjs'
+import { inDays, inspect, makeEstate, PICTURE, postResult } from './tasks.mjs'
+import { choose } from './menus.mjs'
 
 const at = deskOf('street')
 const readCard = (page, name) => page.getByRole('region', { name, exact: true }).innerText()
@@ -109,7 +110,7 @@ test('a residents’ part that is passed over stands under 还缺', async () => 
   const { page, click } = await at('street', '/estates/' + estate.id)
   assert.match(await readCard(page, '居民同意情况'), /方案表决通过[^]*按面积：全部面积中 100\.00% 参与/)
   await page.locator('[data-step=post_result] .go').click()
-  await click('发布公示')
+  await postResult(page)
   await page.getByRole('link', { name: '回到' + estate.name }).click()
   await page.locator('[data-step=open_collection]').waitFor()
   await inspect(page, 'estate-collect')
@@ -149,12 +150,25 @@ test('a time is Chinese time in any zone, and chosen files are added and removed
 test('willingness can be asked by a vote that carries the questionnaire', async () => {
   const token = await logIn('street')
   const estate = await makeEstate(token, '附卷')
-  const { page, dialog, send } = await at('street', `/estates/${estate.id}?do=ask_willingness`)
-  await dialog.getByLabel('并附调查问卷').check()
-  await send('起草')
-  await page.waitForURL(/\/draft$/)
+  const { page, dialog, click, send } = await at('street', '/estates/' + estate.id)
+  await choose(page, '更多', '征询意愿')
+  const box = page.getByLabel('附入户调查问卷')
+  async function attach() {
+    await box.click()
+    await box.and(page.locator(':checked:enabled')).waitFor()
+  }
+  await attach()
+  await page.getByLabel('截止', { exact: true }).fill(inDays(25).slice(0, 10) + 'T18:00')
+  await box.click()
+  await send('删除问卷')
+  await box.and(page.locator(':not(:checked)')).waitFor()
+  await attach()
+  await click('发布')
+  await dialog.getByText('所附问卷一并发布').waitFor()
   const [, motionId] = page.url().match(/motions\/(.+)\/draft/)
   const { id } = (await call(token, 'GET', '/surveys')).items.find((survey) => survey.motion_id === motionId)
   const { questions } = await call(token, 'GET', '/surveys/' + id)
   assert.ok(questions.length > 0 && questions.every(({ code }) => code !== 'agree'), 'the vote asks for the consent')
+  await send('发布')
+  await call(token, 'POST', `/motions/${motionId}/cancel`, { reason: '测试结束' })
 })

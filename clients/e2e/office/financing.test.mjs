@@ -2,10 +2,11 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { bind, makePerson, phone } from '../phone/world.mjs'
+import { savePicture } from '../pictures.mjs'
 import { deskOf } from './desk.mjs'
 import { choose } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
-import { download, fill, inspect, makeEstate, today } from './tasks.mjs'
+import { download, fill, inspect, makeEstate, postResult, today } from './tasks.mjs'
 
 const at = deskOf('street')
 const squeeze = (text) => text.replace(/\s/g, '')
@@ -46,9 +47,21 @@ test('owners read their share, vote, and are asked for that share', async (t) =>
   const ballots = await download(page, '生成 PDF')
   assert.equal(ballots.match(/第1页\/共1页/g).length, 14)
   assert.equal(squeeze(ballots).match(/660,000|66万/g).length, 12)
-  const resident = await phone(t, openid)
+  const resident = await phone(t, openid, { size: { width: 375, height: 667 } })
   await resident.go('home/index')
   await resident.tap('去投票')
+  for (const words of [name, '约4,000元', '66万元', '政府出61.2万元']) await resident.sees(words)
+  await savePicture(resident.page, 'scheme-ballot')
+  await resident.tap('弃权')
+  await resident.sees('算投了票，不算同意')
+  await resident.tap('大字')
+  await resident.tap(/^\s*同意/)
+  await savePicture(resident.page, 'scheme-ballot-large')
+  for (const part of await resident.page.locator('#who .whole').all()) {
+    assert.ok((await part.boundingBox()).height < 40, 'the grey line breaks between estate and door only')
+  }
+  await resident.tap('小字')
+  await resident.tap('看完整方案')
   await resident.sees(OWN_PART)
   await resident.sees('财政资金612,000元')
 
@@ -64,12 +77,23 @@ test('owners read their share, vote, and are asked for that share', async (t) =>
   const shares = squeeze(await page.getByRole('group', { name: '同意比例' }).innerText())
   assert.equal(shares, '90.00%同意户数占参与户数90.00%同意面积占参与面积')
   await inspect(page, 'financing-result')
-  await page.getByRole('link', { name: '起草结果公示' }).click()
-  await page.getByRole('img', { name: '打印预览，第 2 页' }).waitFor()
+  await postResult(page)
   await inspect(page, 'financing-result-notice')
-  await click('发布公示')
-  assert.match(squeeze(await download(page, '打印公告')), /同意990\.00%.*不同意110\.00%.*公示期到.*参与情况表/)
+  assert.match(squeeze(await download(page, '打印结果公示')), /同意990\.00%.*不同意110\.00%.*公示期到.*参与情况表/)
+  await page.getByRole('link', { name: '查看结果公示' }).click()
   await page.getByText('同意：9 户，占参与户数的 90.00%').waitFor()
+
+  await resident.revisit('notice/detail?id=' + page.url().split('/').pop()) // it leads to the result's one page
+  await resident.sees('结果公示到')
+  assert.doesNotMatch(await resident.page.locator('body').innerText(), /您有意见吗|指纹/)
+  await resident.page.getByText('结果公示到').scrollIntoViewIfNeeded()
+  await savePicture(resident.page, 'scheme-result')
+  await resident.tap('查查票数对不对')
+  await resident.sees('名册指纹')
+  await resident.tap('我有意见')
+  await resident.page.locator('textarea').fill('我家的票没有人来收')
+  await resident.tap('交给社区')
+  await resident.sees('您的意见，社区收到了')
 
   await at('street', `/funds/estate/${estate.id}?do=new_collection&scheme=${scheme}`)
   await dialog.getByText('共 12 户').waitFor()
@@ -79,6 +103,7 @@ test('owners read their share, vote, and are asked for that share', async (t) =>
   await resident.revisit('home/index')
   await resident.sees('您家愿意出4,000元吗')
   await resident.tap('去回话')
+  await resident.sees(name + '改造居民出资')
   await resident.tap('愿意出4,000元')
   await resident.sees('到社区交')
 })

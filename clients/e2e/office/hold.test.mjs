@@ -111,7 +111,7 @@ test('the street seals a restored vote, once its papers are checked', async () =
   await desk.page.getByLabel('封存理由').fill('备份之后没有人投票')
   await desk.page.getByRole('button', { name: '按现有票数封存' }).click()
   await desk.page.getByRole('dialog').getByRole('button', { name: '封存结果' }).click()
-  await desk.page.getByRole('link', { name: '起草结果公示' }).waitFor()
+  await desk.page.getByRole('button', { name: '公示结果' }).waitFor()
 })
 
 test('the console says that it is a rehearsal, until the administrator makes it the real server', async () => {

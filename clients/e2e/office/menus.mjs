@@ -28,3 +28,9 @@ export async function goTo(page, name) {
   const named = { hasText: new RegExp(`^\\s*${name}\\d*\\s*$`) } // a count may follow
   await (await openMainMenu(page)).filter(named).click()
 }
+
+/** Unfolds 更多设置 in the draft of a poll, a vote or an assembly. */
+export async function openSettings(page) {
+  const fold = page.locator('details.settings')
+  if ((await fold.getAttribute('open')) === null) await fold.locator('summary').click()
+}

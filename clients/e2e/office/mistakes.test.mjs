@@ -8,6 +8,7 @@ import { thisYear } from '../dates.mjs'
 import { deskOf } from './desk.mjs'
 import { call, logIn } from './staff.mjs'
 import { choosePublicity, fill, fillTimes, inspect } from './tasks.mjs'
+import { openSettings } from './menus.mjs'
 
 const at = deskOf('street', 'admin')
 const SHEET = new URL('testdata/roster.xlsx', import.meta.url).pathname
@@ -90,6 +91,7 @@ test('a willingness vote takes ratios and a text; another matter returns to the 
   await form.getByLabel('小区', { exact: true }).selectOption('石岭小区')
   await fill(form, { 表决事项: '改造方案' })
   await page.waitForURL(/draft/)
+  await openSettings(page)
   const token = await logIn('street')
   async function save(values) {
     await fill(form, values)

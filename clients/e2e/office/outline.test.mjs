@@ -53,9 +53,7 @@ test('an estate begins from its buildings, and a later list fills in the same ho
   await look('estate')
 
   await page.getByRole('main').getByText('更多', { exact: true }).first().click()
-  await click('征询意愿')
-  await dialog.getByLabel('只问是否同意改造').check()
-  await send('起草')
+  await page.locator('.entries.open').getByRole('link', { name: '征询意愿' }).click()
   await click('发布')
   await dialog.getByLabel('将要发布的内容').waitFor()
   await look('publish')

@@ -7,7 +7,7 @@ import { savePicture } from '../pictures.mjs'
 import { deskOf } from './desk.mjs'
 import { choose, openMenu } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
-import { download, inDays, inspect } from './tasks.mjs'
+import { download, inDays, inspect, postResult } from './tasks.mjs'
 
 const running = new Set()
 const staff = async (...request) => call(await office(), ...request)
@@ -212,14 +212,9 @@ test('after the close one line of the receipt log is asked for first, and the re
   await page.getByRole('heading', { name: '通过', exact: true }).waitFor()
   running.delete(late.path)
   await look(page, 'result')
-  assert.equal(await page.getByRole('button', { name: '打印结果公告' }).count(), 0)
-  const result = page.url()
-  await page.getByRole('link', { name: '起草结果公示' }).click()
-  await page.getByRole('img', { name: '打印预览，第 1 页' }).waitFor()
-  await click('发布公示')
-  await page.getByRole('button', { name: '打印公告' }).waitFor()
-  await page.goto(result)
-  const sheet = (await download(page, '打印结果公告')).replace(/\s/g, '')
+  assert.equal(await page.getByRole('button', { name: '打印结果公' }).count(), 0)
+  await postResult(page)
+  const sheet = (await download(page, '打印结果公示')).replace(/\s/g, '')
   assert.match(sheet, /18份由工作人员按征询表录入，其中18份没有扫描件/)
   const downloads = (await openMenu(page, '更多')).getByRole('button', { name: '下载' })
   assert.equal(await downloads.count(), 5)

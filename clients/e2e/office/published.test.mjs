@@ -5,8 +5,8 @@ import { before, test } from 'node:test'
 import { BASE, open } from '../browser.mjs'
 import { lastMonth, thisYear } from '../dates.mjs'
 import { deskOf } from './desk.mjs'
-import { choosePublicity } from './tasks.mjs'
-import { choose } from './menus.mjs'
+import { choosePublicity, postResult } from './tasks.mjs'
+import { choose, openSettings } from './menus.mjs'
 import { call, logIn, showRanks } from './staff.mjs'
 
 const at = deskOf('street')
@@ -35,6 +35,7 @@ test('on 26 December a start moved from 11 to 18 January stays in the next year'
   await start.fill('') // an instant cannot be emptied
   await start.blur()
   assert.equal(await start.inputValue(), `${NEXT}-01-18T09:00`)
+  await openSettings(page)
   await page.getByLabel('票箱地点').fill('门卫室')
   await page.getByRole('button', { name: '发布', exact: true }).click()
   await page.getByRole('dialog').getByText(`${NEXT}年1月18日 09:00 开始，${NEXT}年1月26日 18:00 截止`).waitFor()
@@ -127,8 +128,9 @@ test('the notice of a result has its result and whole dates', async () => {
   })
   await call(token, 'POST', `/motions/${id}/publish`)
   await call(token, 'POST', `/motions/${id}/close`, { reason: '演练' })
-  const { page, click } = await at('street', '/notices/new?motion=' + id)
-  await click('发布公示')
+  const { page } = await at('street', '/motions/' + id)
+  await postResult(page)
+  await page.getByRole('link', { name: '查看结果公示' }).click()
   await page.getByRole('button', { name: '打印公告' }).waitFor()
   const poster = await call(token, 'GET', `/notices/${page.url().split('/').pop()}/poster.pdf`)
   const printed = execFileSync('pdftotext', ['-raw', '-', '-'], { input: Buffer.from(poster) }).toString()

@@ -11,6 +11,7 @@ import { BASE, open } from '../browser.mjs'
 import { ask, login, makePerson } from '../phone/world.mjs'
 import { choose } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
+import { postResult } from './tasks.mjs'
 
 let browser, page, motion, voter, home, code, resident
 before(async () => {
@@ -70,14 +71,8 @@ test('the result is sealed early, printed and posted', async () => {
   await page.getByRole('dialog').getByRole('button', { name: '出结果' }).click()
   await page.getByRole('heading', { name: /^(通过|未通过|暂不能认定)$/ }).waitFor()
 
-  const result = page.url()
-  await page.getByRole('link', { name: '起草结果公示' }).click()
-  await page.getByRole('img', { name: '打印预览，第 1 页' }).waitFor()
-  await page.getByRole('button', { name: '发布公示' }).click()
-  await page.getByRole('button', { name: '打印公告' }).waitFor()
-  await page.goto(result)
-  await page.getByRole('link', { name: '查看结果公示' }).waitFor()
-  assert.equal(await page.locator('main .acts .go').count(), 0)
-  const [printed] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: '打印结果公告' }).click()])
+  await postResult(page)
+  assert.equal(await page.getByRole('button', { name: '公示结果' }).count(), 0)
+  const [printed] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: '打印结果公示' }).click()])
   assert.match(printed.suggestedFilename(), /\.pdf$/)
 })

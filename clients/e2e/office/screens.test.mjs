@@ -33,7 +33,7 @@ before(async () => {
   behind.street = [
     '/assemblies/new', `/assemblies/${agenda.id}/draft`, ...assemblies.map((id) => '/motions/' + id), `/motions/${assemblies[0]}/checks`,
     `/motions/${open}`, `/motions/${closed}`, `/motions/${draft.id}/draft`, `/motions/${open}/papers`, `/motions/${open}/checks`, `/motions/${open}/conflicts`, `/motions/${open}/receipts`,
-    `/notices/new?motion=${closed}`, `/notices/${notice}`, '/meetings', '/content-checks', '/complaints/new', '/complaints/statistics', '/surveys/new', `/surveys/${survey}`, `/surveys/${survey}/doors`,
+    `/notices/${notice}`, '/meetings', '/content-checks', '/complaints/new', '/complaints/statistics', '/surveys/new', `/surveys/${survey}`, `/surveys/${survey}/doors`,
     '/lifts/new', `/lifts/${lift.unit_id}`, `/lifts/plans/${lift.id}`, '/estates/import', `/estates/${estate}`, `/estates/${estate}/committee`, `/estates/${estate}/phones`, `/homes?estate=${estate}`, '/homes?incomplete=any', `/homes/${home}`,
     '/doubts', '/bindings', '/waiting-answers', '/representations', '/data-requests', '/grid-members', `/schemes/${scheme}`, `/schemes/${scheme}/draft`, '/projects/candidates', `/projects/${project}`,
     `/funds/lift/${lift.id}`, '/funds/bank-list', '/assessments/meetings', '/assessments/visits', '/account', '/parts',

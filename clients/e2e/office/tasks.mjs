@@ -107,6 +107,13 @@ export async function fill(form, values) {
   }
 }
 
+/** Posts the sealed result whose page is open. */
+export async function postResult(page) {
+  await page.getByRole('button', { name: '公示结果' }).click()
+  await page.getByRole('dialog').getByRole('button', { name: '公示', exact: true }).click()
+  await page.getByRole('link', { name: '查看结果公示' }).waitFor()
+}
+
 /** Makes the open notice a publicity of that subject. */
 export async function choosePublicity(page, subject) {
   await page.getByRole('radio', { name: '公示', exact: true }).click()

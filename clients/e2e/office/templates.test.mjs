@@ -4,7 +4,8 @@ import { before, test } from 'node:test'
 import { thisYear } from '../dates.mjs'
 import { deskOf } from './desk.mjs'
 import { call, logIn } from './staff.mjs'
-import { download, fill, fillTimes, inDays, inspect, makeEstate } from './tasks.mjs'
+import { download, fill, fillTimes, inDays, inspect, makeEstate, postResult } from './tasks.mjs'
+import { openSettings } from './menus.mjs'
 
 const at = deskOf('street')
 const DATE = `${thisYear + 1}-03-02`
@@ -74,12 +75,10 @@ test('forms that open filled in store nothing, and are published as they are', a
     (await call(token, 'GET', '/notices')).total + (await call(token, 'GET', '/surveys')).total
 
   const forms = {
-    [`notices/new?motion=${motion.id}`]: ['车棚结果公示', { publicity_days: 15, subject: 'result' }],
     [`notices/new?scheme=${scheme.id}`]: [
       '关于屋面方案的公示',
       { about: { type: 'scheme', id: scheme.id, version: 1 } },
     ],
-    [`notices/new?estate=${estate.id}&template=result`]: ['车棚结果公示', { publicity_days: 15 }],
     [`surveys/new?estate=${estate.id}&template=willingness`]: [estate.name + '入户意愿调查表', { status: 'open' }],
     [`surveys/new?estate=${estate.id}&template=satisfaction_short`]: [
       estate.name + '改造满意度问卷',
@@ -99,16 +98,24 @@ test('forms that open filled in store nothing, and are published as they are', a
     assert.equal(await page.getByText(/已找回|已存为草稿/).count(), 0, address)
     assert.equal(await countStored(), count, address)
     await click(/^发布(公示)?$/)
-    if (!address.includes('?motion=')) await send('确认发布')
+    await send('确认发布')
     await publishedAt(page, address.split('/')[0])
     const stored = await readShown(page)
     assert.deepEqual(stored, { ...stored, ...fields, title, audience: { ...scope, label: estate.name } })
   }
+
+  const { page } = await at('street', '/notices/new?motion=' + motion.id) // an address of earlier releases
+  await postResult(page)
+  await page.getByRole('link', { name: '查看结果公示' }).click()
+  await page.getByRole('button', { name: '打印公告' }).waitFor()
+  const { title, publicity_days, subject } = await readShown(page)
+  assert.deepEqual([title, publicity_days, subject], ['车棚结果公示', 15, 'result'])
 })
 
 test('what the server filled in is no conflict, and a real one is answered before publishing', async () => {
   const { page, dialog, click, send } = await at('street', '/motions/new?estate=' + estate.id)
   const loadLatest = () => send('载入最新内容')
+  await openSettings(page)
   await fill(page, { 表决事项: '管理规约', 票箱地点: '门卫室' })
   await click('保存草稿')
   await page.waitForURL(/draft/)
@@ -126,6 +133,7 @@ test('what the server filled in is no conflict, and a real one is answered befor
   assert.deepEqual([await valueOf(page, '标题'), await valueOf(page, '全文')], ['同事的标题', '我写的全文'])
 
   await call(token, 'PUT', path, { ...theirs, text: '同事的全文' })
+  await openSettings(page)
   await fill(page, { 全文: '我改的全文' })
   await click('保存草稿')
   await loadLatest()

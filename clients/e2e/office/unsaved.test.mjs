@@ -5,6 +5,7 @@ import { methodOf } from '../calls.mjs'
 import { BASE } from '../browser.mjs'
 import { deskOf } from './desk.mjs'
 import { call, logIn } from './staff.mjs'
+import { openSettings } from './menus.mjs'
 
 const at = deskOf('street')
 const colleague = await logIn('street')
@@ -47,6 +48,7 @@ test("a colleague's text is not published unseen", async () => {
   await seeChange(page, /900|9 00/)
   assert.equal((await call(colleague, 'GET', path)).status, 'draft')
   const picture = { name: 'a.png', mimeType: 'image/png', buffer: await page.screenshot() }
+  await openSettings(page)
   await page.locator('input[type=file]').setInputFiles(picture)
   await field(page, '标题').fill('新车棚') // her own writes do not refuse each other
   await click('发布')

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
 import { BASE, open } from '../browser.mjs'
-import { choose } from './menus.mjs'
+import { choose, openSettings } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
 
 const ROSTER = new URL('testdata/roster.xlsx', import.meta.url).pathname
@@ -46,8 +46,9 @@ test('an Excel list becomes a published vote in 粮食局家属院', async () =>
     await page.getByText(`${size} ㎡，已保存`).waitFor()
   }
   await click('link', '回到表决')
+  await openSettings(page)
   await fill(page.getByLabel('票箱地点'), '家属院门卫室')
-  await click('button', '请业主核对名册')
+  await choose(page, '更多', '请业主核对名册')
   await click('button', '请业主核对')
   await page.getByText('已经请业主核对').waitFor()
   await page.getByText('同一业主的多套房屋计为一户').waitFor()

@@ -63,9 +63,9 @@ test('a newcomer without sight', async (t) => {
 
   await t.test('votes', async () => {
     await p.page.getByRole('button', { name: '先选一个', disabled: true }).waitFor()
-    await keys.press(/^看方案全文$/)
+    await keys.press(/^看完整方案$/)
     await keys.press('看完了')
-    await keys.isOn('button', '看方案全文')
+    await keys.isOn('button', '看完整方案')
     await keys.check('radio', '不同意')
     await p.page.keyboard.press('ArrowLeft')
     await savePicture(p.page, 'keyboard-ballot')

@@ -5,7 +5,7 @@ import { test } from 'node:test'
 import { thisYear } from '../dates.mjs'
 import { BOOK, findEntry } from '../office/cash.mjs'
 import { deskOf } from '../office/desk.mjs'
-import { choose } from '../office/menus.mjs'
+import { choose, goTo } from '../office/menus.mjs'
 import { fill, inspect, makeEstate, PICTURE } from '../office/tasks.mjs'
 import { office } from '../phone/world.mjs'
 
@@ -27,7 +27,6 @@ async function sitDown(role) {
   return desk
 }
 
-const goTo = (page, name) => page.getByRole('navigation', { name: '主菜单' }).getByRole('link', { name }).click()
 const nextOf = ({ page }, title) => page.getByRole('region', { name: '下一步' }).filter({ hasText: title })
 
 async function enterRecord(clerk, title, values) {

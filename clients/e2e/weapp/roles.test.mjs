@@ -15,7 +15,7 @@ test('a ballot has roles, names and states', async (t) => {
   await p.sees('弃权')
   for (const words of p.buttons())
     assert.equal(p.button(words).attrs.ariaRole, /^(不?同意|弃权)/.test(words) ? 'radio' : 'button', words)
-  assert.equal(p.button('看方案全文').attrs.ariaLabel, '看方案全文')
+  assert.equal(p.button('看完整方案').attrs.ariaLabel, '看完整方案')
   assert.equal(p.button('先选一个').attrs.ariaDisabled, true)
   assert.equal(p.button('弃权').attrs.ariaChecked, false)
   await p.tap('弃权')
