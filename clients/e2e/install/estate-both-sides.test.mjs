@@ -102,12 +102,6 @@ async function doStep(button, deed, values) {
   if (deed) await submit(deed, values)
 }
 
-/** Does a line of the checklist, whose form opens on the estate's page. */
-async function doLine(button, deed, values) {
-  await pressAnyColour(button, page.locator('[data-line]'))
-  await submit(deed, values)
-}
-
 async function download(name, within) {
   const [file] = await Promise.all([page.waitForEvent('download'), pressAnyColour(name, within)])
   return readFileSync(await file.path())
@@ -123,7 +117,7 @@ async function expectStep(stage, code) {
 }
 
 async function backTo(stage, code) {
-  await pressAnyColour('回到试点小区')
+  await pressAnyColour(/^(回到)?试点小区$/)
   await expectStep(stage, code)
 }
 
@@ -225,20 +219,20 @@ async function typePollPaper() {
   await page.goBack()
 }
 
-/** Publishes the open draft and prepares the vote as its checklist says. Returns what was printed. */
+/** Publishes the open draft, posts it and hands out its ballots. Returns what was printed. */
 async function publishVote(stage) {
   await publishDraft()
   const printed = {}
   await forResidents(async () => {
-    await doStep('张贴公告')
-    printed.notice = await download('打印公告', dialog)
-    await submit('已张贴', { 张贴照片: PICTURE })
-    await doStep('打印表决票')
+    const posting = page.getByRole('region', { name: '张贴公告' })
+    printed.notice = await download('打印公告', posting)
+    await pressAnyColour('打印表决票', posting)
     printed.ballots = await download('生成 PDF', dialog)
-    await doStep('复制通知', '复制')
+    await press('已张贴', posting)
+    await press('这 6 户今天都已当面送到')
+    await page.getByText('已送 6/6 户').waitFor()
   })
   await backTo(stage, 'collect_ballots')
-  await forResidents(() => doLine('登记送票', '登记已当面送达', { 全选: true }))
   return printed
 }
 
@@ -252,32 +246,27 @@ function scanBallot(ballots, room) {
   return { name: '表决票.jpg', mimeType: 'image/jpeg', buffer }
 }
 
-/** Types one home's ballot in from its paper, and follows the checklist until nothing is left. */
+/** Types one home's ballot from its scan, and records a spot check. */
 async function enterPaper(ballots, vote) {
-  const backToEstate = async () => {
-    await page.goBack()
-    await page.locator('[data-step=collect_ballots]').waitFor()
-  }
-  await pressAnyColour('去录入', page.locator('[data-line]'))
+  await doStep('查看表决进度')
+  await enter(page, { 这一批几张: '1' })
+  await press('登记这一批')
+  await page.locator('input.code:focus').waitFor()
+  await pressAnyColour('更多', page.locator('main'))
+  await pressAnyColour('连同照片录入')
   await page.setInputFiles('input[type=file]', scanBallot(ballots, ROOMS[1]))
-  await page.getByText('尚未投票').waitFor()
+  await page.getByText('还未参与').waitFor()
   await page.keyboard.press('1')
   await page.keyboard.press('Enter')
-  await page.getByText('本次已录入 1 张').waitFor()
-  await backToEstate()
-  await inspect(page, 'estate-warnings')
-  await pressAnyColour('收票登记', page.getByLabel('下一步'))
-  await page.getByLabel('方式').selectOption('box')
-  await enter(page, { 张数: '1', 地点: '门厅', 经手人: '甲某、乙某' })
-  await page.getByRole('checkbox', { name: '补登' }).check()
-  await pressAnyColour('登记')
-  await page.getByText('登记成功').waitFor()
+  await page.getByText('1 张已全部处理').waitFor()
   if (vote.paper_check === 'double') {
     const [{ voter_id: voter }] = (await asClerk('GET', `/motions/${vote.id}/papers`)).items
     await ask('POST', `/staff/motions/${vote.id}/ballots/${voter}/confirm`, {}, await tokenOf('second'))
   }
-  await backToEstate()
-  await doLine('登记抽查', '已抽查')
+  await pressAnyColour('更多', page.locator('main'))
+  await pressAnyColour('登记抽查')
+  await submit('已抽查')
+  await pressAnyColour('试点小区')
 }
 
 async function bindOthers(estateId) {
@@ -349,13 +338,9 @@ async function holdVote(stage, ballots, owner, castOwn) {
   await logInAgain()
   await expectStep(stage, 'count_and_seal')
   assert.deepEqual((await asClerk('GET', `/motions/${vote.id}/seal-preflight`)).warnings, [])
-  if (isPoll) {
-    await doStep('出结果')
-    await press('出结果', page.locator('.poll-step'))
-    await submit('出结果')
-  } else {
-    await doStep('封存结果', '封存结果')
-  }
+  await doStep('出结果')
+  await press('出结果', page.locator('.poll-step'))
+  await submit('出结果')
   await page.getByRole('group', { name: '同意比例' }).getByText('83.33%').first().waitFor()
   await press('公示结果')
   await submit('公示')
