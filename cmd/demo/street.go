@@ -369,12 +369,7 @@ func (s *Street) announceVote(ctx context.Context, id string) (*model.Motion, er
 	if err != nil {
 		return nil, err
 	}
-	for _, line := range []way.LineCode{way.PostNotice, way.PrintPapers, way.TellGroup} {
-		if err := s.Voting.Tick(ctx, s.clerk, id, ticks.Change{Code: line, Done: true}); err != nil {
-			return nil, err
-		}
-	}
-	return p.Motion, nil
+	return p.Motion, s.Voting.Tick(ctx, s.clerk, id, ticks.Change{Code: way.PostNotice, Done: true})
 }
 
 // castBallots casts a motion's ballots by a repeating pattern, one character per voter: a agrees, o opposes, b agrees

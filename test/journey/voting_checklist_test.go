@@ -101,23 +101,18 @@ func TestAPublishedVoteIsATaskUntilResidentsWereAsked(t *testing.T) {
 		version := d.Get(d.clerk, d.path).Want(200).Header.Get("ETag")
 		way := d.wantCard(estate, step, "张贴公告", page+"?do=post_notice", false)
 		d.wantText(describeLines(way.Items("next", "checklist")),
-			"post_notice print_papers tell_group serve_homes!unserved enter_papers")
+			"post_notice serve_homes!unserved enter_papers")
 
 		photo := d.paperPicture(t)
 		d.Put(d.clerk, checklists+d.motion+"/post_notice",
 			object{"done": true, "places": 3, "file_ids": []string{photo}}).Want(204)
 		d.Get(d.clerk, checklists+d.motion+"/files/"+photo).Want(200)
-		voter, _ := homeOf(d.roll[0])
-		d.printPapers(voter)
-		way = d.wantCard(estate, step, "打印表决票", page+"?do=print_papers", false)
+		way = d.wantCard(estate, step, "上门送票，还有 3 户", page+"?do=serve_homes", true)
 		d.wantText(way.Text("next", "checklist", 0, "detail"), "2026年10月13日 · 3 处 · 有照片")
-		d.wantText(way.Text("next", "checklist", 1, "detail"), "已打印 1 张，还有 2 户没有打印")
 		if way.Text("next", "checklist", 0, "ticked_by", "name") == "" {
 			t.Errorf("nobody ticked: %s", way.Raw)
 		}
 		d.printPapers("")
-		d.wantCard(estate, step, "发到群里", page+"?do=tell_group", false)
-		d.tick("tell_group", true).Want(204)
 		d.serve(0)
 		way = d.wantCard(estate, step, "上门送票，还有 2 户", page+"?do=serve_homes", true)
 		d.wantText(way.Text("next", "detail"), "1栋还有 2 户。")
@@ -131,7 +126,7 @@ func TestAPublishedVoteIsATaskUntilResidentsWereAsked(t *testing.T) {
 
 		d.confirmNoneCame(d.motion)
 		d.sealVote() // an open line blocks nothing, and ticks break no MAC
-		d.wantChecklist(d.motion, "print_papers✓ tell_group✓")
+		d.wantChecklist(d.motion, "")
 		d.tick("post_notice", true).Code(409, "motion_closed")
 	})
 }
@@ -146,15 +141,14 @@ func followChecklist(t *testing.T, h *apitest.App) {
 	d := openSMSDesk(t, h, "", "", "", "")
 	d.publishWith(object{"paper_check": "double"})
 	colleague := h.Staff(model.RoleStreet, apitest.Street)
-	const prepared = "post_notice✓ print_papers✓ tell_group✓ "
+	const prepared = "post_notice✓ "
 	d.printPapers("")
 	d.prepare(d.motion)
 	d.wantChecklist(d.motion, prepared+"serve_homes!unserved enter_papers")
 	d.serve(0, 1, 2, 3)
 
 	d.enterPaper(0)
-	d.wantChecklist(d.motion, prepared+"serve_homes✓ "+
-		"enter_papers!paper_unconfirmed!receipt_log_empty!papers_without_scan tell_owners!owners_not_told")
+	d.wantChecklist(d.motion, prepared+"serve_homes✓ enter_papers!paper_unconfirmed!receipt_log_empty")
 	d.wantSealWarnings("receipt_log_empty", "papers_without_scan", "owners_not_told")
 	d.Post(colleague, d.ballotPath(0)+"/confirm", nil).Want(200)
 	receipt := d.Post(d.clerk, d.path+"/receipts", object{"way": "box", "place": "门厅", "sheets": 2,
@@ -165,7 +159,7 @@ func followChecklist(t *testing.T, h *apitest.App) {
 	d.Post(d.clerk, d.ballotPath(0)+"/scans", scan).Want(204)
 	d.tick("tell_owners", true).Want(204)
 	list := d.wantChecklist(d.motion, prepared+"serve_homes✓ enter_papers!papers_unentered tell_owners✓")
-	d.wantText(list.Text("items", 4, "progress", "lacking"), "1 张收回未录")
+	d.wantText(list.Text("items", 2, "progress", "lacking"), "1 张收回未录")
 
 	d.Wait(61 * time.Minute)
 	d.clerk = h.Staff(model.RoleStreet, apitest.Street)
@@ -178,6 +172,7 @@ func followChecklist(t *testing.T, h *apitest.App) {
 	d.wantChecklist(d.motion, prepared+"serve_homes✓ enter_papers✓ tell_owners✓")
 	d.wantSealWarnings()
 	d.sealVote()
+	d.wantChecklist(d.motion, prepared+"tell_owners✓")
 	d.Post(d.clerk, d.ballotPath(0)+"/scans", object{"file_ids": []string{d.paperPicture(t)}}).Want(409)
 }
 
@@ -189,16 +184,16 @@ func TestTheClerkSaysAfterTheCloseThatNoPaperCameBack(t *testing.T) {
 		d.serve(0, 1)
 		d.waitUntil(48 + 19)
 		const step = "vote count_and_seal"
-		way := d.wantCard("临江里", step, "计票并封存", "/motions/"+d.motion, false)
+		way := d.wantCard("临江里", step, "计票，出结果", "/motions/"+d.motion, false)
 		d.wantText(describeLines(way.Items("next", "checklist")),
-			"post_notice print_papers✓ tell_group serve_homes✓ enter_papers")
+			"post_notice serve_homes✓ enter_papers")
 		d.wantMatters(d.motion, "papers_untyped 1")
 
 		d.confirmNoneCame(d.motion)
 		d.wantSealWarnings()
 		d.wantMatters(d.motion)
 		d.Get(d.clerk, staffAPI+"todo").Want(200).Lacks("一张也没有录入")
-		d.wantCard("临江里", step, "计票并封存", "/motions/"+d.motion+"?do=seal", false)
+		d.wantCard("临江里", step, "计票，出结果", "/motions/"+d.motion+"?do=seal", false)
 
 		d.enterPaper(0) // one turns up after all
 		d.Get(d.clerk, checklists+d.motion).Want(200).Has("receipt_missing", "receipt_log_empty")

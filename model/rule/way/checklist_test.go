@@ -7,15 +7,11 @@ import (
 	"gongdi/model/rule/way"
 )
 
-var prepared = way.Ticks{way.PostNotice: {}, way.PrintPapers: {}, way.TellGroup: {}}
+var prepared = way.Ticks{way.PostNotice: {}}
 
-func TestAStepWaitsOnlyWhenTheFirstThreeLinesAreTicked(t *testing.T) {
-	for _, code := range []way.LineCode{way.PostNotice, way.PrintPapers, way.TellGroup} {
-		ticks := prepared.With(code, nil)
-		step := way.Vote{State: way.Open, Ticks: ticks}.Next()
-		if step.Waiting || !strings.HasSuffix(step.Link, "?do="+string(code)) {
-			t.Errorf("without %s: %+v", code, step)
-		}
+func TestAVoteWaitsOnceItIsPosted(t *testing.T) {
+	if step := (way.Vote{State: way.Open}).Next(); step.Waiting || !strings.HasSuffix(step.Link, "?do=post_notice") {
+		t.Errorf("before posting: %+v", step)
 	}
 	if !(way.Vote{State: way.Open, Ticks: prepared}).Next().Waiting {
 		t.Error("a prepared vote does not wait")
@@ -51,15 +47,15 @@ func TestTheStepLeadsToWhatIsLeft(t *testing.T) {
 	}{
 		{"unserved homes come first", way.Open, way.VoteWork{Unserved: unserved, Matters: unentered},
 			"上门送票，还有 20 户 /motions/v?do=serve_homes"},
-		{"then the papers that came back", way.Open, way.VoteWork{Matters: unentered, Entered: 8}, "录入纸质票，还有 4 张 /motions/v/papers"},
-		{"a missing scan is mended in its form", way.Open, way.VoteWork{Entered: 1, Warnings: warn("papers_without_scan")},
-			"录入纸质票 /motions/v?do=add_scans"},
+		{"then the papers that came back", way.Open, way.VoteWork{Matters: unentered, Entered: 8}, "录入表决票，还有 4 张 /motions/v?do=enter_papers"},
+		{"a missing scan is no step", way.Open, way.VoteWork{Entered: 1, Warnings: warn("papers_without_scan")},
+			"收集表决票 /motions/v"},
 		{"a doubt is not hidden behind papers that may still come", way.Open, way.VoteWork{Warnings: warn("denial_open")},
 			"核实疑问 /doubts"},
 		{"an open doubt keeps the seal's button away", way.Counting, way.VoteWork{Warnings: warn("doubt_open")},
-			"计票并封存 /motions/v"},
+			"计票，出结果 /motions/v"},
 		{"a spoiled paper does not", way.Counting, way.VoteWork{Entered: 1, Warnings: warn("paper_spoiled")},
-			"计票并封存 /motions/v?do=seal"},
+			"计票，出结果 /motions/v?do=seal"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			c.work.Vote = way.Vote{ID: "v", State: c.state, Ticks: prepared}

@@ -16,12 +16,10 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/paper"
-	"gongdi/model/rule/way"
 	"gongdi/service/document"
 	"gongdi/service/registry"
 	"gongdi/service/support/county"
 	"gongdi/service/support/identity"
-	"gongdi/service/support/ticks"
 	"gongdi/service/surveys"
 	"gongdi/service/voting/count"
 	"gongdi/service/voting/motion"
@@ -69,11 +67,6 @@ func (s *Service) PreparePapers(ctx context.Context, caller model.Caller, p Prin
 			return err
 		}
 		for _, m := range motions {
-			if err := s.tickIfAllPrinted(tx, caller, m); err != nil {
-				return err
-			}
-		}
-		for _, m := range motions {
 			if err := s.Audit.RecordOn(ctx, tx, caller, model.PrintPapers, m, "print", ""); err != nil {
 				return err
 			}
@@ -87,27 +80,6 @@ func (s *Service) PreparePapers(ctx context.Context, caller model.Caller, p Prin
 		papers.PhoneCode, err = s.phoneCode(ctx, first)
 	}
 	return papers, err
-}
-
-const allPrinted = "SELECT " + motion.VotersPrinted + " >= m.roll_heads FROM motions m WHERE m.id = ?"
-
-// tickIfAllPrinted ticks the checklist's item for printing once every voter has a printed paper ballot.
-func (s *Service) tickIfAllPrinted(tx *gorm.DB, caller model.Caller, m *model.Motion) error {
-	if m.Ticks.Has(way.PrintPapers) {
-		return nil
-	}
-	var isComplete bool
-	if err := tx.Raw(allPrinted, m.ID).Scan(&isComplete).Error; err != nil {
-		return fmt.Errorf("count the printed papers of motion %s: %w", m.ID, err)
-	}
-	if !isComplete {
-		return nil
-	}
-	locked, err := s.LockMotion(tx, m.ID)
-	if err != nil {
-		return err
-	}
-	return s.StoreTick(tx, caller, locked, ticks.Change{Code: way.PrintPapers, Done: true})
 }
 
 func (s *Service) findPrintable(tx *gorm.DB, caller model.Caller, ids []string) ([]*model.Motion, error) {

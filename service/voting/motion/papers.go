@@ -34,9 +34,6 @@ const (
 AND b.proof <> 'accepted' AND NOT EXISTS (` + decisionOnIt + "s.word = 'retract')"
 	papersEntered = "FROM ballots b WHERE b.motion_id = m.id AND " + isEnteredPaper
 
-	// VotersPrinted is the SQL expression for the number of voters who have a printed paper ballot.
-	VotersPrinted = `(SELECT COUNT(*) FROM roll_voters v WHERE v.motion_id = m.id
-AND EXISTS (SELECT 1 FROM sheet_ballots p WHERE p.motion_id = v.motion_id AND p.voter_id = v.id))`
 	// VotersEntered is the SQL expression for the number of voters whose paper ballot has been entered. It ignores
 	// papers that were retracted or marked as handed in late.
 	VotersEntered = "(SELECT COUNT(DISTINCT b.voter_id) " + papersEntered + ")"

@@ -99,7 +99,7 @@ em {
   padding: 10px 20px;
 }
 .many > .poll-step.done:not(.opened) header {
-  min-height: 42px;
+  min-height: 40px;
 }
 .many > .opened .body {
   gap: 10px;

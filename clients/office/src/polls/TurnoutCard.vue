@@ -108,7 +108,7 @@ const time = computed((): [string, string] => {
 }
 @media (max-height: 800px) {
   .large :deep(.floor .door) {
-    height: 32px;
+    height: 30px;
   }
 }
 .plan :deep(.legend) {
