@@ -89,7 +89,11 @@ test('a vote and an assembly count parking spaces once they are ticked', async (
   const token = await logIn('street')
   const estate = await makeEstate(token, '车位')
   const space = { building: '1栋', unit: '1单元', room: '车位1', use: 'parking', area_m2: 12.5 }
-  await call(token, 'POST', `/estates/${estate.id}/properties`, { ...space, reason: '补登车位', owners: [{ name: '测试丙' }] })
+  await call(token, 'POST', `/estates/${estate.id}/properties`, {
+    ...space,
+    reason: '补登车位',
+    owners: [{ name: '测试丙' }],
+  })
   for (const address of ['/motions/new?estate=', '/assemblies/new?template=company&estate=']) {
     const { page, click } = await at('street', address + estate.id)
     if (address.startsWith('/motions')) await page.getByLabel('表决事项').selectOption('rules')

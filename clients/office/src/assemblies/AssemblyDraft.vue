@@ -14,7 +14,6 @@ import KeptNote from '../drafts/KeptNote.vue'
 import { useKept } from '../drafts/useKept'
 import ActionNote from '../parts/ActionNote.vue'
 import LoadState from '../parts/LoadState.vue'
-import MenuButton from '../parts/MenuButton.vue'
 import PageHead from '../parts/PageHead.vue'
 import AssemblyBasics from './AssemblyBasics.vue'
 import { draftOf, movePlace, nameQuestions, newAssembly, questionsOf, storeDraft } from './draft'
@@ -121,28 +120,14 @@ const preflight = computed(() => {
     .filter((q) => q.subject === 'rules' && !q.text.trim() && !fileIds[q.key]?.length)
     .map((q) => ({ code: 'text_missing', message: `“${q.title}”尚未填写草案全文或上传附件，业主无法查阅` }))
   return {
-    roll: checked.value.roll,
-    reach: checked.value.reach,
-    proposed_count_until: checked.value.proposed_count_until,
-    unverifiable_homes: checked.value.unverifiable_homes,
-    questions: checked.value.questions,
-    without_area_source: checked.value.without_area_source,
+    ...checked.value,
     missing: [...missing, ...warnings.filter((w) => REQUIRED.includes(w.code))],
     warnings: [...warnings.filter((w) => !REQUIRED.includes(w.code)), ...textless],
   }
 })
-const settled = computed(() => !!stored.id && !changed.value && !save.busy.value && !files.value?.busy)
-const asks = ref<'' | 'publish' | 'check' | 'discard'>('')
-const isUntouched = computed(() => !stored.id && !unfilled.value && !changed.value && !save.busy.value)
-const ready = computed(
-  () => settled.value && preflight.value?.missing.length === 0 && !preflight.value.questions.length,
-)
-
-/** Opens a confirmation; a form that nobody has changed is stored first. */
-async function ask(what: 'publish' | 'check'): Promise<void> {
-  if (!stored.id) await save.run()
-  if (what === 'check' ? settled.value : ready.value) asks.value = what
-}
+const isUnsaved = computed(() => changed.value || save.busy.value || !!files.value?.busy)
+const settled = computed(() => !!stored.id && !isUnsaved.value)
+const isCheckingRoll = ref(false)
 
 function remove() {
   const removed = at.value
@@ -163,10 +148,16 @@ function remove() {
       <span v-else-if="preflight?.questions.length" class="lacking"
         >名册尚有 {{ preflight.questions.length }} 项待确认</span
       >
-      <button :disabled="!!unfilled || save.busy.value" @click="save.run()">保存草稿</button>
-      <button :disabled="!settled && !isUntouched" @click="ask('check')">请业主核对名册</button>
-      <MenuButton words="更多"><button v-if="stored.id" @click="asks = 'discard'">删除草稿</button></MenuButton>
-      <button class="go" :disabled="!ready && !isUntouched" @click="ask('publish')">发布</button>
+      <DraftDeeds
+        :id="stored.id"
+        :draft="draft"
+        :preflight="preflight"
+        :save="save.run"
+        :may-save="!unfilled && !save.busy.value"
+        :is-unsaved="isUnsaved"
+        @discarding="changed = false"
+        @check-roll="isCheckingRoll = true"
+      />
     </PageHead>
     <ActionNote class="note" :refused="save.refused.value" />
     <KeptNote :kept="kept" />
@@ -202,7 +193,13 @@ function remove() {
           :recheck="check"
           @postpone="postpone(draft)"
         />
-        <RollCheck v-if="stored.id" :id="stored.id" :asking="asks === 'check'" :asked="check" @close="asks = ''" />
+        <RollCheck
+          v-if="stored.id"
+          :id="stored.id"
+          :asking="isCheckingRoll"
+          :asked="check"
+          @close="isCheckingRoll = false"
+        />
       </div>
       <div class="stack">
         <PaperPreview :id="stored.id" :disabled="!settled" />
@@ -217,7 +214,6 @@ function remove() {
         />
       </div>
     </div>
-    <DraftDeeds :id="stored.id" v-model="asks" :draft="draft" :preflight="preflight" @discarding="changed = false" />
   </LoadState>
 </template>
 

@@ -3,7 +3,7 @@ import { reactive } from 'vue'
 import { allPages, want } from '../api/client'
 import { useQuery } from '../api/query'
 import { newDraft, setMatter } from '../motions/draft'
-import PollFields from '../motions/PollFields.vue'
+import WordingFields from '../motions/WordingFields.vue'
 import ActionNote from '../parts/ActionNote.vue'
 import { ESTATE_NAME, type Estate } from './batch'
 import BatchDialog from './BatchDialog.vue'
@@ -46,7 +46,7 @@ const { data: models, failed } = useQuery(async () => {
       沿用它的文字、日期、比例和附件，不含所附问卷。小区名称、落款和交表地点换成各小区自己的。
     </p>
     <template v-else>
-      <PollFields v-model="form.draft" />
+      <WordingFields v-model="form.draft" />
       <p class="w soft">
         {{
           ESTATE_NAME

@@ -1,6 +1,6 @@
 import { api, type Schema } from '../api/client'
 import { proposeDays, type NoticeDraft } from '../notices/kinds'
-import { resultNotice } from '../notices/resultNotice'
+import { findOrDraftResultNotice } from '../notices/resultNotice'
 import { fullDay } from '../words'
 import {
   byId,
@@ -19,11 +19,7 @@ type Listed = EstatePage['notices'][number]
 
 export const isPosted = ({ status }: Listed): boolean => status !== 'draft' && status !== 'withdrawn'
 
-async function publish(draftId: string | undefined, write: () => Promise<NoticeDraft>): Promise<void> {
-  const create = async (body: NoticeDraft) => (await send(() => api.POST('/api/v1/staff/notices', { body }))).id
-  const id = draftId ?? (await create(await write()))
-  await send(() => api.POST('/api/v1/staff/notices/{id}/publish', { ...byId(id), body: {} }))
-}
+const publish = (id: string) => send(() => api.POST('/api/v1/staff/notices/{id}/publish', { ...byId(id), body: {} }))
 
 /** Finds the estate's newest notice that says the same, drafted or published. */
 async function findTwin(page: EstatePage, draft: NoticeDraft): Promise<Listed | undefined> {
@@ -51,7 +47,11 @@ export function newNoticeBatch(readForm: () => Omit<NoticeDraft, 'audience'>, on
     if (isRepeated) warnings.unshift(`${fullDay(twin.published_at!)}已经发布过同样的通知`)
     const { bound } = page.residents
     if (!bound) warnings.push('还没有住户绑定手机，请打印张贴')
-    const run = () => publish(isRepeated ? undefined : twin?.id, async () => draft).then(onPublished)
+    async function run(): Promise<void> {
+      const stored = isRepeated ? undefined : twin
+      await publish((stored ?? (await send(() => api.POST('/api/v1/staff/notices', { body: draft })))).id)
+      onPublished()
+    }
     return { note: `“${text.title}”，${bound} 户能在手机上看到`, warnings, isDoubtful: isRepeated, run }
   }
   return { plan: planByPage(plan) }
@@ -73,10 +73,7 @@ export function newResultsBatch(): Batch {
     const warnings = drafts.length ? [...caveats, `已有草稿${joinTitles(drafts)}，按草稿发布`] : caveats
 
     async function run(): Promise<void> {
-      for (const { id } of unposted) {
-        const write = async () => ({ ...(await retry(() => resultNotice(id))), publicity_days }) as NoticeDraft
-        await publish(draftOf(id)?.id, write)
-      }
+      for (const { id } of unposted) await publish(await retry(() => findOrDraftResultNotice(id, publicity_days)))
     }
     const sealedOn = fullDay(unposted[0]!.sealed_at!)
     return {

@@ -1,21 +1,26 @@
 <script setup lang="ts">
+import { computed, nextTick, ref } from 'vue'
 import { useRouter } from 'vue-router'
 import { api, want } from '../api/client'
 import DeedDialog from '../parts/DeedDialog.vue'
+import MenuButton from '../parts/MenuButton.vue'
 import { IN_WORKING_DAYS } from '../polls/poll'
 import { describeUnverifiable } from '../registry/unverifiable'
 import { homeArea, count, fullDayAndTime, startWords } from '../words'
 import type { Draft, Preflight } from './draft'
 import FrozenWording from './FrozenWording.vue'
 
-// The confirmations before a draft is published or deleted.
+// The buttons of a draft's head, with the confirmations before it is published or deleted.
 const props = defineProps<{
   id: string
   draft: Pick<Draft, 'title' | 'opens_at' | 'closes_at'> & { kind?: string }
   preflight?: Preflight
+  maySave: boolean
+  isUnsaved: boolean // something is changed, or on its way to the server
+  save: () => Promise<unknown>
 }>()
-const emit = defineEmits<{ discarding: [] }>()
-const asks = defineModel<string>({ required: true })
+const emit = defineEmits<{ discarding: []; checkRoll: [] }>()
+const asks = ref('')
 const router = useRouter()
 const REPEATED = [
   'remark_death',
@@ -32,6 +37,19 @@ const REPEATED = [
   'lift_outdated',
 ]
 
+const isSettled = computed(() => !!props.id && !props.isUnsaved)
+const isUntouched = computed(() => !props.id && props.maySave && !props.isUnsaved)
+const isReady = computed(
+  () => isSettled.value && props.preflight?.missing.length === 0 && !props.preflight.questions.length,
+)
+
+/** Opens a confirmation; a form that nobody has changed is stored first. */
+async function ask(what: 'publish' | 'check'): Promise<void> {
+  if (!props.id) await props.save().then(() => nextTick())
+  if (what === 'check' && isSettled.value) emit('checkRoll')
+  if (what === 'publish' && isReady.value) asks.value = what
+}
+
 async function publish() {
   await want(
     api.POST('/api/v1/staff/motions/{id}/publish', { params: { path: { id: props.id }, query: IN_WORKING_DAYS } }),
@@ -47,6 +65,12 @@ async function discard() {
 </script>
 
 <template>
+  <button :disabled="!maySave" @click="save()">保存草稿</button>
+  <MenuButton words="更多">
+    <button :disabled="!isSettled && !isUntouched" @click="ask('check')">请业主核对名册</button>
+    <button v-if="id" @click="asks = 'discard'">删除草稿</button>
+  </MenuButton>
+  <button class="go" :disabled="!isReady && !isUntouched" @click="ask('publish')">发布</button>
   <DeedDialog
     v-if="asks === 'publish'"
     :title="draft.kind === 'willingness' ? '发布这次意愿征询？' : '发布这次表决？'"

@@ -1,14 +1,13 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import type { Refusal } from '../api/refusal'
-import DateField from '../parts/DateField.vue'
 import { CONSENT_RULE } from '../surveys/consent'
 import CountingFields from './CountingFields.vue'
 import type { Draft } from './draft'
 import MatterFields from './MatterFields.vue'
-import PollFields from './PollFields.vue'
 import RatioFields from './RatioFields.vue'
 import ReplacesField from './ReplacesField.vue'
+import WordingFields from './WordingFields.vue'
 
 // What nearly every poll or vote needs, and the rest folded. The slot `poll` ends a poll's fields, `more` the fold.
 const props = defineProps<{ refused?: Refusal }>()
@@ -31,27 +30,9 @@ watch(
   <section class="card">
     <div class="form">
       <MatterFields v-if="!foldsMatter" v-model="draft" v-model:estate="estate" @placed="$emit('placed')" />
-      <template v-if="isPoll">
-        <PollFields v-model="draft" :refused="refused" />
-        <slot name="poll" />
-      </template>
-      <template v-else>
-        <label class="w">
-          标题<input v-model="draft.title" maxlength="100" />
-          <span v-if="error('title')" class="late">{{ error('title') }}</span>
-        </label>
-        <label class="w">
-          表决问题<input v-model="draft.question" maxlength="100" />
-          <span v-if="error('question')" class="late">{{ error('question') }}</span>
-        </label>
-        <label class="w">
-          摘要（选填：内容、费用、时间）<textarea v-model="draft.summary" rows="5" maxlength="300" />
-          <span v-if="error('summary')" class="late">{{ error('summary') }}</span>
-        </label>
-        <ReplacesField v-model="draft.replaces" :estate="estate" :scope="draft.scope.id" :kind="draft.kind" />
-        <DateField v-model="draft.opens_at" time label="开始" :error="error('opens_at')" />
-        <DateField v-model="draft.closes_at" time label="截止" :error="error('closes_at')" />
-      </template>
+      <WordingFields v-model="draft" :refused="refused" />
+      <slot v-if="isPoll" name="poll" />
+      <ReplacesField v-else v-model="draft.replaces" :estate="estate" :scope="draft.scope.id" :kind="draft.kind" />
     </div>
     <details ref="fold" class="settings">
       <summary>更多设置</summary>

@@ -9,7 +9,6 @@ import KeptNote from '../drafts/KeptNote.vue'
 import { useKept } from '../drafts/useKept'
 import ActionNote from '../parts/ActionNote.vue'
 import LoadState from '../parts/LoadState.vue'
-import MenuButton from '../parts/MenuButton.vue'
 import PageHead from '../parts/PageHead.vue'
 import { yuan } from '../words'
 import { draftOf, lawfulStart, newDraft, postpone, setMatter, wordingOf, type Draft } from './draft'
@@ -109,16 +108,7 @@ async function draftOnScheme(schemeId: string) {
   }
 }
 
-const ready = computed(() => !!preflight.value && !preflight.value.missing?.length && !preflight.value.questions.length && !changed.value && !save.busy.value && !files.value?.busy)
-const isUntouched = computed(() => !id.value && complete.value && !changed.value && !save.busy.value)
-const asks = ref<'' | 'publish' | 'check' | 'discard'>('')
-
-/** Opens a confirmation; a form that nobody has changed is stored first. */
-async function ask(what: 'publish' | 'check') {
-  if (!id.value) await save.run()
-  if (what === 'check' ? id.value : ready.value) asks.value = what
-}
-
+const isCheckingRoll = ref(false)
 const isPoll = computed(() => draft.kind === 'willingness')
 const storeForId = async () => ((await isStored()) ? id.value : '')
 </script>
@@ -127,12 +117,10 @@ const storeForId = async () => ((await isStored()) ? id.value : '')
   <LoadState :data="stored.data.value" :failed="stored.failed.value" thing="这份草稿" @again="stored.refresh">
     <PageHead :title="draft.title || (isPoll ? '新建意愿征询' : '新建表决')" :estate-id="estate">
       <template #crumb><RouterLink to="/motions">表决</RouterLink> / 新建 <span v-if="id && !changed" role="status">· 已保存</span></template>
-      <button :disabled="!complete || save.busy.value" @click="save.run()">保存草稿</button>
-      <MenuButton words="更多">
-        <button :disabled="(!id || changed) && !isUntouched" @click="ask('check')">请业主核对名册</button>
-        <button v-if="id" @click="asks = 'discard'">删除草稿</button>
-      </MenuButton>
-      <button class="go" :disabled="!ready && !isUntouched" @click="ask('publish')">发布</button>
+      <DraftDeeds
+        :id="id" :draft="draft" :preflight="preflight" :save="save.run" :may-save="complete && !save.busy.value"
+        :is-unsaved="changed || save.busy.value || !!files?.busy" @discarding="changed = false" @check-roll="isCheckingRoll = true"
+      />
     </PageHead>
     <ActionNote class="note" :refused="save.refused.value" />
     <KeptNote :kept="kept" />
@@ -144,10 +132,9 @@ const storeForId = async () => ((await isStored()) ? id.value : '')
       </DraftForm>
       <div class="stack">
         <PublishChecks :estate="estate" :back="id" :preflight="preflight" :lawful-start="lawfulStart()" :by-owner="!isPoll" :recheck="askPreflight" @postpone="postpone(draft)" />
-        <RollCheck v-if="id" :id="id" :asking="asks === 'check'" :asked="askPreflight" @close="asks = ''" />
+        <RollCheck v-if="id" :id="id" :asking="isCheckingRoll" :asked="askPreflight" @close="isCheckingRoll = false" />
       </div>
     </div>
-    <DraftDeeds :id="id" v-model="asks" :draft="draft" :preflight="preflight" @discarding="changed = false" />
   </LoadState>
 </template>
 

@@ -3,8 +3,8 @@ import { computed, ref } from 'vue'
 import { useAction } from '../api/action'
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
-import { proposeDays, type NoticeDraft } from '../notices/kinds'
-import { resultNotice } from '../notices/resultNotice'
+import { proposeDays } from '../notices/kinds'
+import { findOrDraftResultNotice } from '../notices/resultNotice'
 import ActionNote from '../parts/ActionNote.vue'
 import DownloadButton from '../parts/DownloadButton.vue'
 import FormDialog from '../parts/FormDialog.vue'
@@ -32,16 +32,8 @@ const ask = useAction(async () => {
   days.value = notice.value?.publicity_days || proposeDays(items, 'result')
 })
 
-/** Reads the vote again first: a colleague, or an attempt whose answer was lost, may have stored the notice. */
-async function findOrDraftNotice(): Promise<string> {
-  const { result_notice } = await want(api.GET('/api/v1/staff/motions/{id}', byId(props.motion.id)))
-  if (result_notice) return result_notice.id
-  const body = { ...(await resultNotice(props.motion.id)), publicity_days: days.value } as NoticeDraft
-  return (await want(api.POST('/api/v1/staff/notices', { body }))).id
-}
-
 async function post(): Promise<void> {
-  const { id, allowed } = await loadNotice(await findOrDraftNotice())
+  const { id, allowed } = await loadNotice(await findOrDraftResultNotice(props.motion.id, days.value))
   if (allowed.includes('publish')) await want(api.POST('/api/v1/staff/notices/{id}/publish', { ...byId(id), body: {} }))
   emit('posted')
 }

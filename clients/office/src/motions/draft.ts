@@ -5,16 +5,8 @@ import { MATTERS, matterOf } from './subjects'
 export type Draft = Schema['StaffDraftBody']
 
 /** What publishing would meet. */
-export interface Preflight {
-  roll: Schema['StaffPreflightBody']['roll']
-  reach: Schema['ReachSummary']
-  questions: Schema['RollQuestion'][]
-  without_area_source?: string[]
-  unverifiable_homes?: number
-  proposed_count_until: string
-  missing: { code: string; message: string }[]
-  warnings: { code: string; message: string }[]
-}
+export type Preflight = Omit<Schema['StaffPreflightBody'], 'missing' | 'warnings'> &
+  Record<'missing' | 'warnings', { code: string; message: string }[]>
 
 /** Some days ahead at an hour, in Chinese time. */
 export function daysAhead(days: number, hour: string, from: string | Date = new Date()): string {

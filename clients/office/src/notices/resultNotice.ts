@@ -1,4 +1,4 @@
-import type { Schema } from '../api/client'
+import { api, want, type Schema } from '../api/client'
 import { questionsOf } from '../assemblies/draft'
 import { hasQuestions, numbered } from '../assemblies/questions'
 import { ranked, standingInWords, verdictOf } from '../assemblies/result'
@@ -8,14 +8,17 @@ import { withoutRepeats } from '../titles'
 import { area, CODES, count, fullDay, fullDayAndTime } from '../words'
 import type { NoticeDraft } from './kinds'
 
-/** The publicity notice of a vote's result, worded from its count. */
-export async function resultNotice(id: string): Promise<Partial<NoticeDraft>> {
+/** Returns the id of the notice of a vote's result, and drafts it unless a colleague or an earlier attempt has. */
+export async function findOrDraftResultNotice(id: string, publicity_days: number): Promise<string> {
   const { motion, tally } = await loadCounted(id)
-  return {
-    kind: 'publicity', subject: 'result', about: { type: 'motion', id }, audience: { type: motion.scope.type, id: motion.scope.id, label: motion.scope.label },
+  if (motion.result_notice) return motion.result_notice.id
+  const body: NoticeDraft = {
+    publicity_days,
+    kind: 'publicity', subject: 'result', about: { type: 'motion', id }, audience: { type: motion.scope.type, id: motion.scope.id },
     title: withoutRepeats([...motion.title].slice(0, 96).join('') + (motion.annulled ? '撤销公告' : '结果公示')),
     body: [motion.caveat_text || `“${motion.title}”已计票完毕，现将结果公示如下。`, ...(tally.doubts?.notes ?? []), wordsOf(motion, tally)].filter(Boolean).join('\n\n'),
   }
+  return (await want(api.POST('/api/v1/staff/notices', { body }))).id
 }
 
 /** The notice's text. On paper it is the result's own sheet, which has the fingerprints. */

@@ -12,7 +12,9 @@ defineProps<{ vote: Motion }>()
         <view class="small term-name">{{ term.name }}</view>
         <view class="term-value">
           <view :class="term.sum ? 'term-sum' : ''">
-            <text v-for="(word, i) in splitClauses(term.value)" :key="i" :class="word.trim() ? 'whole' : ''">{{ word }}</text>
+            <text v-for="(word, i) in splitClauses(term.value)" :key="i" :class="word.trim() ? 'whole' : ''">{{
+              word
+            }}</text>
           </view>
           <view v-if="term.note" class="small text">{{ term.note }}</view>
         </view>

@@ -86,7 +86,7 @@ watch(shows, (screen) => screen === 'done' && !helps.value && offer.show()) // n
 const words = computed(() => choices.flatMap((c) => [c.label, c.note ?? '']).filter(Boolean))
 const deadline = computed(() => `${endDay(motion.value!.closes_at)}截止，${requestId.value ? '社区核对前' : '之前'}可以改`)
 // A scheme's ballot has its facts where other ballots have the deadline, and a line in the foot says what 弃权 means.
-const isScheme = computed(() => motion.value?.subject === 'scheme')
+const isScheme = computed(() => motion.value?.subject === 'scheme' && !isPoll(motion.value))
 const footLine = computed(() => choices.find((c) => c.choice === chosen.value)?.note ?? (large.value ? '' : deadline.value))
 const button = computed(() =>
   running.value ? `正在交：${choiceWord(chosen.value)}` : chosen.value ? `${helps.value ? '替家里人提交' : '提交'}：${choiceWord(chosen.value)}` : '先选一个',
