@@ -78,9 +78,7 @@ test("a scheme's vote shows the works, then what a home pays, then the cost", as
   await p.go('motion/detail?id=' + vote.id)
   await p.sees('每户')
   assert.deepEqual(await findFaults(p, 'scheme'), [])
-  await p.sees(
-    /改造供水管网[^]*每户约1,000元[^]*总共预计花660,000元[^]*财政资金648,000元；居民直接出资12,000元。\s2030年3月到9月施工/,
-  )
+  await p.sees(/供水管网[^]*每户出多少\s*约1,000元\s*总共\s*66万元\s*政府出64.8万元\s*什么时候\s*2030年3月到9月/)
   await p.tap('看图纸')
   await p.sees('平均每户约1,000元（按12户算）')
 })

@@ -174,7 +174,7 @@ test('the ballot leads to the drawings and suggestions of its scheme, and 往期
   const p = await atHome(t, await ownerBound(motion.id), '去投票', '看图纸')
   await p.sees('管网示意图')
   await picturesLoad(p, 1)
-  await p.follow('看完整方案')
+  await p.follow('看方案全文')
   await assertOpensPdf(p)
   const isModerated = async () => (await made.asClerk('GET', suggestions)).items.find((s) => s.id === id).shown
   for (let tries = 0; tries < 100 && !(await isModerated()); tries++) await p.page.waitForTimeout(200)

@@ -1,6 +1,7 @@
 // From the scan to a counted ballot, and how many taps that takes.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { savePicture } from '../pictures.mjs'
 import { setWechatType } from './measure.mjs'
 import { ask, BASE, formMotion, login, makePerson, office, openMotion, ownerBound, phone, sampleOwner, voterWithPhone } from './world.mjs'
 
@@ -91,13 +92,15 @@ const inSight = (locator) =>
   })
 
 for (const large of [false, true])
-  test(`a small phone shows summary, deadline, answers and button at once${large ? ', in large type' : ''}`, async (t) => {
+  test(`a small phone shows a home's part, answers and button at once${large ? ', in large type' : ''}`, async (t) => {
     const motion = await openMotion()
     const p = await phone(t, (await ownerBound(motion.id)).openid, { size: small })
     await p.context.addInitScript((on) => localStorage.setItem('gongdi.large', on), large)
     await p.go('door/index?scene=m:' + motion.id)
     await p.choose('不同意')
-    const parts = [p.page.getByText(/总共预计花/).first(), p.page.getByText(/截止/).first(), p.button('弃权'), p.button('提交：不同意')]
+    await savePicture(p.page, 'small-ballot' + (large ? '-large' : ''))
+    const deadline = large ? [] : [p.page.getByText(/截止/).first()] // in large type it follows the links
+    const parts = [p.page.getByText('每户出多少'), ...deadline, p.button('弃权'), p.button('提交：不同意')]
     for (const part of parts) assert.ok(await inSight(part), await part.innerText())
   })
 

@@ -327,6 +327,6 @@ function goOn() {
   <Opening v-else title="投票" :failed="failed ?? waiting.failed.value" @again="open" />
 </template>
 <style>
-.large .ask.above-terms { font-size: calc(29 * var(--px)); }
+.large .ask.above-terms { font-size: var(--say); }
 .counted { margin: 8px 0 26px; font-size: var(--say); line-height: 1.4; }
 </style>
