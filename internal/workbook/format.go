@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"math"
+	"regexp"
 	"strconv"
 	"strings"
 	"time"
@@ -71,6 +72,23 @@ func plainSection(code string) string {
 		default:
 			b.WriteByte(c)
 		}
+	}
+	return b.String()
+}
+
+// formatToken matches one piece of a format code. Groups 1 to 4 hold text that is shown: quoted, a currency as in
+// [$€-407], escaped, or bare.
+var formatToken = regexp.MustCompile(`"([^"]*)"|\[\$([^\]-]*)[^\]]*\]|\[[^\]]*\]|G/通用格式|[_*].|[\\!](.)|([^ -#%-~])|.`)
+
+// readLiterals returns the text that the first section of a format code shows beside the digits. A space stands for
+// whatever lies between two pieces of it.
+func readLiterals(code string) string {
+	var b strings.Builder
+	for _, token := range formatToken.FindAllStringSubmatch(code, -1) {
+		if token[0] == ";" {
+			break
+		}
+		b.WriteString(cmp.Or(strings.Trim(strings.Join(token[1:], ""), "."), " "))
 	}
 	return b.String()
 }

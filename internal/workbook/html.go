@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"io"
+	"math"
 	"regexp"
 	"strconv"
 	"strings"
@@ -220,19 +221,58 @@ func (p *htmlPage) endCell() {
 }
 
 // newCell converts an HTML table cell's displayed text to a Cell. HTML written by Excel may hold the exact number in an
-// attribute. newCell uses that if the text is a number but not plain digits: 5.22424E+17 may stand for
-// 522424195001010008.
+// attribute, which prevails over a rounded text: 5.22424E+17 may stand for 522424195001010008, and 63 for 62.85.
 func (p *htmlPage) newCell(text string) Cell {
-	if p.isValue && isDigits(text) {
+	if !p.isValue {
+		return textCell(text)
+	}
+	if isDigits(text) && !isRoundedFrom(text, p.value) {
 		return Cell{Kind: Number, Text: text, Format: generalFormat}
 	}
-	commasGroup := p.value != "" || !strings.Contains(text, ",") || grouped.MatchString(strings.TrimPrefix(text, "-"))
-	if _, err := strconv.ParseFloat(strings.ReplaceAll(text, ",", ""), 64); p.isValue && commasGroup && err == nil {
-		if p.value == "" {
-			p.value = strings.ReplaceAll(text, ",", "")
-		}
-		if cell, err := (numberFormat{}).cellOfDigits(p.value, false); err == nil {
+	digits := strings.ReplaceAll(text, ",", "")
+	commasGroup := p.value != "" || digits == text || grouped.MatchString(strings.TrimPrefix(text, "-"))
+	_, err := strconv.ParseFloat(digits, 64)
+	isPlain := err == nil && commasGroup
+	isTooWide := p.value != "" && strings.HasPrefix(text, "##")
+	if isPlain || isTooWide {
+		if cell, err := (numberFormat{}).cellOfDigits(cmp.Or(p.value, digits), false); err == nil {
 			return cell
+		}
+	}
+	return restoreDecimals(text, p.value)
+}
+
+// isRoundedFrom reports whether the digits shown differ from the exact value. Digits that only add leading zeros, or
+// that are more than a spreadsheet's number holds, do not.
+func isRoundedFrom(digits, value string) bool {
+	exact, err := strconv.ParseFloat(value, 64)
+	return err == nil && len(digits) <= 15 && strings.TrimLeft(plainNumber(exact), "0") != strings.TrimLeft(digits, "0")
+}
+
+// numberWithUnit matches a number with text around it, such as ¥4,800 or 12.5万元. Group 3 holds its decimals.
+var numberWithUnit = regexp.MustCompile(`^([^0-9]*)([0-9][0-9,]*(?:\.([0-9]+))?)([^0-9]*)$`)
+
+// restoreDecimals returns the cell for a text such as 12.5万元 or 85%, with its rounded number replaced by the exact
+// value. A text that does not show that value, such as a date, stays as it is.
+func restoreDecimals(text, value string) Cell {
+	parts := numberWithUnit.FindStringSubmatch(text)
+	exact, err := strconv.ParseFloat(value, 64)
+	if parts == nil || err != nil {
+		return textCell(text)
+	}
+	shown, err := strconv.ParseFloat(strings.ReplaceAll(parts[2], ",", ""), 64)
+	if err != nil {
+		return textCell(text)
+	}
+	isShown := func(number float64) bool { return math.Abs(number-shown) <= 0.501*math.Pow10(-len(parts[3])) }
+	size := math.Abs(exact)
+	if parts[4] == "%" && isShown(size*100) {
+		return formatOf(0, "0%").cellOfNumber(exact, false)
+	}
+	// A number format may show yuan as 万元.
+	for _, number := range []float64{size, size / math.Pow10(parseUnit(parts[4], Money).Power)} {
+		if isShown(number) && number != shown {
+			return textCell(parts[1] + plainNumber(number) + parts[4])
 		}
 	}
 	return textCell(text)

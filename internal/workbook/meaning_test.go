@@ -257,3 +257,26 @@ func TestALineWithMoreFieldsThanItsHeaderIsKnown(t *testing.T) {
 		}
 	}
 }
+
+func TestTheUnitOfACellsFormatPrevailsOverItsColumns(t *testing.T) {
+	column := UnitOf("总投资（万元）", Money)
+	read := func(format string) (int64, error) {
+		return Cell{Kind: Number, Text: "4800", Format: format}.Hundredths(Money, column)
+	}
+	for yuan, formats := range map[int64][]string{
+		4800:       {`0.00"元"`, `#,##0.00\元`, `0元`, `0" 元整";[Red]-0"元"`, `G/通用格式"元"`, `0.0,"千元"`, `0!.0,"万元"`},
+		4_800_000:  {`0"千元"`},
+		48_000_000: {`0.00`, `#,##0.00_);[Red](#,##0.00)`, `0"万元"`, `0\万\元`, `"¥"#,##0.00`, `[$¥-804]0.00`, `[$-804]0`, `"约"0`},
+	} {
+		for _, format := range formats {
+			if fen, err := read(format); err != nil || fen != yuan*100 {
+				t.Errorf("%s: %d fen, %v; want %d yuan", format, fen, err, yuan)
+			}
+		}
+	}
+	for _, format := range []string{`0.00"美元"`, `0"万美元"`, `[$$-409]#,##0.00`, `\$0.00`, `0.00\ [$€-407]`, `"US$"0`, `[$USD] 0`, `"HK$"0`} {
+		if fen, err := read(format); !errors.Is(err, ErrUnit) {
+			t.Errorf("%s: %d fen, %v; want ErrUnit", format, fen, err)
+		}
+	}
+}

@@ -27,11 +27,10 @@ var (
 	// three digits.
 	blankInNumber = regexp.MustCompile(`[0-9][\s\x{a0}\x{3000}]+(?:[0-9]{1,2}(?:[^0-9]|$)|[0-9]{4})`)
 	currencySigns = strings.NewReplacer("人民币", "", "rmb", "", "cny", "", "¥", "")
-	formatWords   = regexp.MustCompile(`[十百千]?[万亿]`)
 )
 
 // Hundredths parses the cell as a number in hundredths of its measure: fen, 0.01 m² or basis points. A unit in the cell
-// (12.5万元, 85%), or a 万, 亿 or % in its format, takes precedence over the column's unit. Brackets mean a negative
+// (12.5万元, 85%) or in its number format (0.00"元") takes precedence over the column's unit. Brackets mean a negative
 // number. It returns ErrUnit for a unit that it recognises but cannot convert, such as 美元, ErrComma for digits wrongly
 // grouped by commas, and ErrNumber for any other invalid value. Too many decimals are invalid, except that
 // floating-point error is ignored and a percentage in a number cell is rounded.
@@ -92,23 +91,29 @@ func (c Cell) parseNumber(m Measure) (*big.Rat, Unit, error) {
 	return value, unit.Or(c.unitOfFormat(m)), nil
 }
 
-// unitOfFormat returns the unit that a %, 万 or 亿 in the cell's number format gives, as in 0%, 0"%" or 0.00"万元". Other
-// units in the format, such as 元, are ignored.
+// scaledDisplay matches a number format that shows a fraction of the stored number, such as 0\.0,"万" or 0.00,"千元".
+var scaledDisplay = regexp.MustCompile(`[!\\]\.[0#?]|"\."[0#?]|[0#?],+(?:[^0#?,]|$)`)
+
+// unitOfFormat returns the unit that the cell's number format shows, as in 0%, 0.00"元" or 0.00"万元".
 func (c Cell) unitOfFormat(m Measure) Unit {
-	multiplier := formatWords.FindString(c.Format)
 	switch {
+	case c.Format == "", c.Format == generalFormat:
+		return Unit{}
 	case strings.Contains(c.Format, "%") && m != Percent:
 		return Unit{Written: true, Unknown: "%"}
 	case strings.Contains(plainSection(c.Format), "%"):
 		return Unit{Written: true, Power: 2}
 	case strings.Contains(c.Format, "%"):
 		return Unit{Written: true}
-	case multiplier == "":
-		return Unit{}
-	case strings.Contains(c.Format, "!.") || strings.Contains(c.Format, `\.`) || strings.Contains(c.Format, `"."`):
-		return Unit{Written: true} // a format like 0\.0,"万" only changes the display; the stored number is not scaled
 	}
-	return parseUnit(multiplier, m)
+	var unit Unit
+	for _, word := range unitWords(readLiterals(c.Format)) {
+		unit = combineUnits(unit, parseUnit(strings.TrimSuffix(word, "整"), m), word)
+	}
+	if scaledDisplay.MatchString(c.Format) {
+		unit.Power = 0
+	}
+	return unit
 }
 
 // Whole parses the cell as a whole number from 0 to 1,000,000, such as 12, 12栋 or 1,200 户. The argument is the unit

@@ -76,6 +76,12 @@ func TestPagesWithTables(t *testing.T) {
 		{"numbers of Excel",
 			`<table><tr><td x:num="522424195001010000">5.22424E+17<td x:num="80.45">80.5<td x:num>1,234.5<td x:num="101">0101<td x:num="45292">1月1日<td x:str>0102`,
 			"1: #522424195001010000 #80.45 #1234.5 #0101 1月1日 0102"},
+		{"the exact number prevails over its rounded text",
+			`<table><tr><td x:num="62850.82">62851<td x:num="4800.45">¥4,800<td x:num="12.54">12.5万元<td x:num="48123">4.8万元<td x:num="0.8512">85%<td x:num="7.5">####`,
+			"1: #62850.82 ¥4800.45 12.54万元 4.8123万元 #0.8512<0%> #7.5"},
+		{"a text that is not rounded stays",
+			`<table><tr><td x:num="5.2242419500101E+17">522424195001010008<td x:num="3">3栋<td x:num="46023">2026年`,
+			"1: #522424195001010008 3栋 2026年"},
 		{"words that are not shown", "<style>td{}</style><table><tr><td><script>x</script>a<!-- b --></table>", "1: a"},
 	} {
 		if got, want := read(t, []byte(c.file)), lines("[Sheet1]", strings.ReplaceAll(c.want, "|", "\n")); got != want {
