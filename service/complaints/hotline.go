@@ -22,7 +22,7 @@ import (
 	"gongdi/model/rule/term"
 	"gongdi/service/document"
 	"gongdi/service/registry"
-	"gongdi/service/support/access"
+	"gongdi/service/registry/address"
 	"gongdi/service/support/calendar"
 )
 
@@ -106,7 +106,7 @@ type ticketImport struct {
 	dry        bool
 	now        time.Time
 	cal        term.Calendar
-	estates    estateNames
+	estates    *address.Estates
 	categories map[string]string
 	seen       map[[2]string]bool // pairs of ticket number and sheet, and of ticket number and text, seen so far
 	out        TicketImportResult
@@ -296,23 +296,19 @@ func ticketRows(ctx context.Context, src io.ReaderAt, size int64,
 	return rows, err
 }
 
-// estatesAndCategories returns the IDs of the caller's estates by name, and the codes of today's case categories by
+// estatesAndCategories returns the names of the caller's estates, and the codes of today's case categories by
 // label and by code.
 func (s *Service) estatesAndCategories(ctx context.Context,
-	caller model.Caller) (estates estateNames, categories map[string]string, err error) {
-	var known []struct{ ID, Name string }
-	if err := s.DB.Read(ctx).Raw("SELECT id, name FROM "+registry.EstatesByName+" e WHERE area_code BETWEEN ?",
-		access.Area(caller.AreaCode)).Scan(&known).Error; err != nil {
-		return nil, nil, fmt.Errorf("read the estates: %w", err)
+	caller model.Caller) (*address.Estates, map[string]string, error) {
+	estates, err := registry.ReadKnownEstates(s.DB.Read(ctx), caller.AreaCode)
+	if err != nil {
+		return nil, nil, err
 	}
 	routed, err := s.Categories(ctx, caller, "")
 	if err != nil {
 		return nil, nil, err
 	}
-	estates, categories = estateNames{}, map[string]string{}
-	for _, e := range known {
-		estates[e.Name] = e.ID
-	}
+	categories := map[string]string{}
 	for _, r := range routed {
 		categories[r.Category.Label], categories[r.Category.Code] = r.Category.Code, r.Category.Code
 	}

@@ -1,7 +1,6 @@
 package complaints
 
 import (
-	"cmp"
 	"regexp"
 	"slices"
 	"strconv"
@@ -262,38 +261,4 @@ func addYear(c workbook.Cell, limit time.Time) workbook.Cell {
 		}
 	}
 	return c
-}
-
-// estateNames maps the names of an area's estates to their IDs.
-type estateNames map[string]string
-
-// nameIn returns the longest estate name whose shortName occurs in text. It returns "" if the text names no estate, or
-// also names one whose shortName is not part of that longest name.
-func (e estateNames) nameIn(text string) string {
-	text = roster.Fold(text)
-	var found []string
-	for name := range e {
-		if short := shortName(name); strings.Contains(text, short) {
-			found = append(found, name)
-		}
-	}
-	slices.SortFunc(found, func(a, b string) int { return cmp.Or(cmp.Compare(len(b), len(a)), cmp.Compare(a, b)) })
-	for _, other := range found[min(1, len(found)):] {
-		if !strings.Contains(found[0], shortName(other)) {
-			return ""
-		}
-	}
-	if len(found) == 0 {
-		return ""
-	}
-	return found[0]
-}
-
-// shortName returns an estate's normalised name without the suffix 小区, if at least three characters remain.
-func shortName(name string) string {
-	name = roster.Fold(name)
-	if short := strings.TrimSuffix(name, "小区"); len([]rune(short)) >= 3 {
-		return short
-	}
-	return name
 }

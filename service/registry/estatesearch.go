@@ -9,6 +9,7 @@ import (
 
 	"gongdi/internal/store"
 	"gongdi/service/registry/address"
+	"gongdi/service/support/access"
 )
 
 // namedEstate holds an estate's id and its names. The first element of names is the current name; the others are former
@@ -35,6 +36,20 @@ func readEstateNames(db *gorm.DB, from string, args ...any) ([]namedEstate, erro
 	estates := make([]namedEstate, len(present))
 	for i, e := range present {
 		estates[i] = namedEstate{e.ID, append([]string{e.Name}, aliases[e.ID]...)}
+	}
+	return estates, nil
+}
+
+// ReadKnownEstates returns an area's estates under their current and former names, for finding them in a text.
+func ReadKnownEstates(db *gorm.DB, area string) (*address.Estates, error) {
+	var rows []struct{ ID, Name string }
+	query := "SELECT id, name FROM " + EstatesByName + " e WHERE area_code BETWEEN ? ORDER BY name, id"
+	if err := db.Raw(query, access.Area(area)).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read the names of the estates in area %s: %w", area, err)
+	}
+	estates := &address.Estates{}
+	for _, row := range rows {
+		estates.Add(row.ID, row.Name)
 	}
 	return estates, nil
 }

@@ -50,7 +50,7 @@ func (o *openPledges) addAskedHomes(db *gorm.DB, collections payableCollections,
 			continue
 		}
 		p := &openPledge{PledgeView: funds.NewHomePledge(c, h.ID, h.PropertyID, h.Label), whole: h.Unpaid(),
-			left: map[model.Source]quantity.Fen{}, home: readLabel(h.Label), estate: o.foldedNames[c.EstateID]}
+			left: map[model.Source]quantity.Fen{}, home: readLabel(h.Label)}
 		p.Parts = []model.PledgePart{{Source: model.Cash, Amount: h.Asked}}
 		o.addPledge(p)
 	}

@@ -24,6 +24,7 @@ const (
 	payeeColumn   // the payee, in a statement that also has a payer column
 	accountColumn // the number of the statement's own account
 	goodsColumn   // the payer's remark, as payment apps label it (商品)
+	remarkColumn  // a remark under any other heading that contains a word such as 附言
 	balanceColumn
 	feeColumn
 	stateColumn
@@ -86,6 +87,8 @@ var bankForms = []struct {
 
 var (
 	aboutDirection = regexp.MustCompile(`借/?贷|收/?支|方向|进出|出入`)
+	aboutRemark    = regexp.MustCompile(`附言|备注|摘要|用途|留言`)
+	aboutCode      = regexp.MustCompile(`(?:附言|备注|摘要|用途)(?:[代编]?码|编号)$`)
 	notDirection   = regexp.MustCompile(`额|名|号|摘要|说明|项目|明细|日期|时间|备注|用途|不计`)
 )
 
@@ -98,6 +101,9 @@ func guessBankColumn(heading string) (bankColumn, bool) {
 		if f.form.MatchString(name) || f.form.MatchString(whole) {
 			return f.column, true
 		}
+	}
+	if aboutRemark.MatchString(whole) && !aboutCode.MatchString(whole) {
+		return remarkColumn, true
 	}
 	return signColumn, aboutDirection.MatchString(name) && !notDirection.MatchString(name)
 }

@@ -2,7 +2,6 @@ package bank
 
 import (
 	"fmt"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -17,8 +16,9 @@ import (
 
 type namedMovement struct {
 	model.BankMovement
-	row       model.BankRow
-	firstSlot string // the key computed as older releases did, under which the transaction may already be stored
+	row        model.BankRow
+	words      string
+	olderSlots []string // the keys computed as older releases did, under which the transaction may already be stored
 }
 
 // isUniqueReference reports whether a bank's reference number uniquely identifies a transaction. A short reference is
@@ -45,7 +45,10 @@ func movementFacts(l *bankLine, said legacyKeyFields, unique bool, times map[str
 // A line whose key already occurred in the file is skipped and reported in findings. Identical lines that have no
 // unique bank reference (流水号) count as separate transactions.
 func (s *Service) keyMovements(sheet *bankSheet, list *model.BankList) (out []namedMovement, findings []Finding) {
-	times, firstTimes, seen := map[string]int{}, map[string]int{}, map[string]bool{}
+	times := map[string]int{}
+	listedTimes := map[string]int{}
+	firstTimes := map[string]int{}
+	seen := map[string]bool{}
 	for _, l := range sheet.lines {
 		facts := movementFacts(&l, legacyKeyFields{l.reference, l.payer, l.words}, isUniqueReference(l.reference), times)
 		m := model.BankMovement{
@@ -63,9 +66,13 @@ func (s *Service) keyMovements(sheet *bankSheet, list *model.BankList) (out []na
 		}
 		seen[m.Slot] = true
 		first := movementFacts(&l, l.formerly, len(l.formerly.reference) >= 8, firstTimes)
-		out = append(out, namedMovement{m,
-			model.BankRow{ListID: list.ID, Position: len(out), Sheet: l.sheet, Line: l.row, MovementID: m.ID},
-			s.Vault.Index(bankMovement, first)})
+		listed := movementFacts(&l, legacyKeyFields{l.reference, l.payer, l.listedWords}, isUniqueReference(l.reference),
+			listedTimes)
+		out = append(out, namedMovement{
+			BankMovement: m, words: l.words,
+			row:        model.BankRow{ListID: list.ID, Position: len(out), Sheet: l.sheet, Line: l.row, MovementID: m.ID},
+			olderSlots: []string{s.Vault.Index(bankMovement, listed), s.Vault.Index(bankMovement, first)},
+		})
 	}
 	return out, findings
 }
@@ -78,28 +85,35 @@ const sameMovementWithin = 10
 // detected by a key (Slot), which older releases computed differently. If a row's transaction is stored under the old
 // key and with the same date, the row is given that key, so that the payment is not booked twice. It returns a warning
 // for each row that is stored under the current key with a very different date.
-func matchStored(tx *gorm.DB, rows []namedMovement) (warnings []Finding, err error) {
-	taken, days := map[string]bool{}, map[string]quantity.Date{}
+func (s *Service) matchStored(tx *gorm.DB, rows []namedMovement) (warnings []Finding, _ error) {
+	taken := map[string]bool{}
 	var slots []string
 	for i := range rows {
 		taken[rows[i].Slot] = true
-		slots = append(slots, rows[i].Slot, rows[i].firstSlot)
+		slots = append(append(slots, rows[i].Slot), rows[i].olderSlots...)
 	}
-	for some := range slices.Chunk(slices.Compact(slots), store.IDsAtOnce) {
-		var stored []model.BankMovement
-		if err := tx.Raw("SELECT slot, on_date FROM bank_movements WHERE slot IN ?", some).Scan(&stored).Error; err != nil {
-			return nil, fmt.Errorf("find stored bank movements: %w", err)
-		}
-		for _, m := range stored {
-			days[m.Slot] = m.OnDate
-		}
+	stored, err := groupRows(tx, "SELECT slot, on_date, words FROM bank_movements WHERE slot IN ?", slots,
+		func(m *model.BankMovement) string { return m.Slot })
+	if err != nil {
+		return nil, err
 	}
 	for i := range rows {
 		r := &rows[i]
-		switch day, stored := days[r.Slot]; {
-		case !stored && !taken[r.firstSlot] && days[r.firstSlot] == r.OnDate:
-			r.Slot, taken[r.firstSlot] = r.firstSlot, true
-		case stored && (day > r.OnDate.AddDays(sameMovementWithin) || r.OnDate > day.AddDays(sameMovementWithin)):
+		for _, older := range r.olderSlots {
+			isStoredThere := len(stored[older]) > 0 && stored[older][0].OnDate == r.OnDate
+			if len(stored[r.Slot]) == 0 && isStoredThere && !taken[older] {
+				r.Slot = older
+				taken[older] = true
+			}
+		}
+		if len(stored[r.Slot]) == 0 {
+			continue
+		}
+		known := &stored[r.Slot][0]
+		if err := s.completeRemark(tx, known, r); err != nil {
+			return nil, err
+		}
+		if day := known.OnDate; day > r.OnDate.AddDays(sameMovementWithin) || r.OnDate > day.AddDays(sameMovementWithin) {
 			warnings = append(warnings, Finding{Warning: true, Finding: workbook.Finding{
 				Sheet: r.row.Sheet, Row: r.row.Line, Code: "reference_known",
 				Message: "流水号、付款人和金额与 " + string(day) + " 的一笔相同，按同一笔处理；如果是另一笔，请手工登记",
@@ -107,4 +121,20 @@ func matchStored(tx *gorm.DB, rows []namedMovement) (warnings []Finding, err err
 		}
 	}
 	return warnings, nil
+}
+
+// completeRemark replaces the remark of a stored transaction if the row r continues it, because the earlier statement
+// lacked a column or was read without it.
+func (s *Service) completeRemark(tx *gorm.DB, known *model.BankMovement, r *namedMovement) error {
+	words, err := s.Vault.Decrypt(bankWords, known.Words)
+	if err != nil {
+		return fmt.Errorf("read the remark of a stored bank movement: %w", err)
+	}
+	if words == r.words || !strings.Contains(r.words, words) {
+		return nil
+	}
+	if err := tx.Exec("UPDATE bank_movements SET words = ? WHERE slot = ?", r.Words, known.Slot).Error; err != nil {
+		return fmt.Errorf("complete the remark of a bank movement: %w", err)
+	}
+	return nil
 }

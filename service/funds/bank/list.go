@@ -18,7 +18,6 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/registry"
-	"gongdi/service/registry/address"
 	"gongdi/service/support/access"
 )
 
@@ -106,7 +105,7 @@ func (s *Service) insertBankList(ctx context.Context, tx *gorm.DB, caller model.
 	sheet *bankSheet) (*model.BankList, error) {
 	list := &model.BankList{ID: store.NewID(), AreaCode: caller.AreaCode, CreatedBy: caller.ID, CreatedAt: s.Now()}
 	rows, findings := s.keyMovements(sheet, list)
-	warnings, err := matchStored(tx, rows)
+	warnings, err := s.matchStored(tx, rows)
 	if err != nil {
 		return nil, err
 	}
@@ -343,13 +342,8 @@ func readEstates(db *gorm.DB, area string) (*openPledges, error) {
 	}
 	out := newOpenPledges()
 	out.estateNames = names
-	for id, name := range names {
-		folded := foldNote(name)
-		out.foldedNames[id] = folded
-		out.shortNames[folded] = address.Shorten(folded)
-	}
-	out.estates = slices.SortedFunc(maps.Values(out.foldedNames), func(a, b string) int { return len(b) - len(a) })
-	return out, nil
+	out.estates, err = registry.ReadKnownEstates(db, area)
+	return out, err
 }
 
 // addOpenPledges adds the pledges (认缴) in rows to the index to, which is used to match bank statement rows. It skips
@@ -369,8 +363,7 @@ func (s *Service) addOpenPledges(db *gorm.DB, to *openPledges, rows []model.Pled
 	}
 	entered := store.GroupBy(held, func(h *model.PledgePart) string { return h.PledgeID })
 	for i := range all {
-		p := &openPledge{PledgeView: &all[i], left: map[model.Source]quantity.Fen{}, home: readLabel(all[i].Label),
-			estate: to.foldedNames[all[i].EstateID]}
+		p := &openPledge{PledgeView: &all[i], left: map[model.Source]quantity.Fen{}, home: readLabel(all[i].Label)}
 		for _, part := range p.Parts {
 			p.left[part.Source] = max(p.RoomFor(part.Source)-waits[p.ID+string(part.Source)], 0)
 			p.whole += p.left[part.Source]

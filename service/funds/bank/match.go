@@ -10,6 +10,7 @@ import (
 	"gongdi/model/quantity"
 	rule "gongdi/model/rule/roster"
 	"gongdi/service/funds"
+	"gongdi/service/registry/address"
 )
 
 // Reason is a reason why a row of a bank statement may belong to a pledge.
@@ -54,10 +55,9 @@ type Candidate struct {
 // openPledge is a pledge with the data for matching it to bank statement rows. Normally it can still receive money.
 type openPledge struct {
 	*funds.PledgeView
-	left   map[model.Source]quantity.Fen
-	whole  quantity.Fen
-	home   rule.Home
-	estate string // the estate's name, normalised by foldNote
+	left  map[model.Source]quantity.Fen
+	whole quantity.Fen
+	home  rule.Home
 
 	mostRoundedUp quantity.Fen
 }
@@ -70,10 +70,8 @@ type openPledges struct {
 	byFormerDoor                       map[string][]formerDoor
 
 	all         []*openPledge
-	estateNames map[string]string   // by estate id
-	foldedNames map[string]string   // the normalised names, by estate id
-	estates     []string            // the estates' normalised names, longest first
-	shortNames  map[string]string   // the estates' short names, by normalised name
+	estateNames map[string]string // by estate id
+	estates     *address.Estates
 	homesOf     map[string][]string // home ids by owner name, for the names found in payers and remarks
 }
 
@@ -81,7 +79,7 @@ func newOpenPledges() *openPledges {
 	return &openPledges{
 		byCode: map[string][]*openPledge{}, byDoor: map[string][]*openPledge{}, byProperty: map[string][]*openPledge{},
 		byName: map[string][]*openPledge{}, byLeft: map[quantity.Fen][]*openPledge{},
-		estateNames: map[string]string{}, foldedNames: map[string]string{}, shortNames: map[string]string{},
+		estateNames: map[string]string{}, estates: &address.Estates{},
 	}
 }
 
@@ -186,13 +184,13 @@ func (o *openPledges) findByDoor(d door, isClear map[*openPledge]bool) (found []
 			continue
 		}
 		found = append(found, p)
-		if other := meant[p.estate]; other != "" && other != p.PropertyID {
-			isAmbiguous[p.estate] = true
+		if other := meant[p.EstateID]; other != "" && other != p.PropertyID {
+			isAmbiguous[p.EstateID] = true
 		}
-		meant[p.estate] = p.PropertyID
+		meant[p.EstateID] = p.PropertyID
 	}
 	for _, p := range found {
-		if !isAmbiguous[p.estate] && d.fits(p.home) && d.spellsOut(p.home) {
+		if !isAmbiguous[p.EstateID] && d.fits(p.home) && d.spellsOut(p.home) {
 			isClear[p] = true
 		}
 	}
@@ -212,7 +210,7 @@ func (c *Candidate) lowerCertainty() {
 }
 
 func (p *openPledge) newCandidate(amount quantity.Fen, payer string, n *note, why []Reason) Candidate {
-	if slices.Contains(n.estates, p.estate) {
+	if n.namesEstate(p.EstateID) {
 		why = append(why, WhyEstate)
 	}
 	exact := slices.Contains(p.fittingAmounts(), amount)

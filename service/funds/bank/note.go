@@ -6,17 +6,18 @@ import (
 	"strings"
 
 	"gongdi/model"
-	rule "gongdi/model/rule/roster"
+	"gongdi/service/registry/address"
 )
 
 // note is the parsed remark (附言) of a bank transfer: the hints on whom the payment is for.
 type note struct {
-	coded      []*openPledge // the pledges whose remittance codes appear in the remark
-	doors      []door
-	estates    []string
-	homesNamed []string // the homes of the owners named in the remark, other than the payer
-	forAnother bool
-	forSeveral bool
+	coded              []*openPledge // the pledges whose remittance codes appear in the remark
+	doors              []door
+	estates            []address.EstateMention
+	namesUnknownEstate bool
+	homesNamed         []string // the homes of the owners named in the remark, other than the payer
+	forAnother         bool
+	forSeveral         bool
 }
 
 var (
@@ -25,7 +26,6 @@ var (
 	forAnother    = regexp.MustCompile(`[代替帮幫]|垫[付交缴资]|委托|之托|[给为].{1,16}[交缴付出转]|` +
 		`[爸妈爷奶婆哥姐弟妹叔姨舅姑]|父母|[父母]亲|岳[父母]|儿子|女儿|邻居|隔壁|对门|房东|朋友|亲戚`)
 	forSeveral = regexp.MustCompile(`(?:[两俩二三四五六几多]|(?:^|[^0-9])[2-9])[户套家]`)
-	beginsDoor = regexp.MustCompile(`^(?:小区)?\p{P}?(?:[0-9A-Z]+|[` + rule.Numerals + `]+)[-#号栋幢座单]`)
 	hanRun     = regexp.MustCompile(`\p{Han}{2,}`)
 )
 
@@ -66,16 +66,13 @@ func (o *openPledges) readNote(m *model.BankMovement, payer, words string) *note
 			text = strings.ReplaceAll(text, code, filler)
 		}
 	}
-	for _, estate := range o.estates {
-		if strings.Contains(text, estate) {
-			n.estates = append(n.estates, estate)
-			text = strings.ReplaceAll(text, estate, filler)
-		}
+	n.estates = o.estates.Find(text)
+	withNames := text
+	for _, m := range n.estates {
+		text = strings.ReplaceAll(text, withNames[m.Start:m.End], filler)
 	}
 	text = removePayer(text, payer)
-	if len(n.estates) == 0 {
-		n.estates = o.findByShortName(text)
-	}
+	n.namesUnknownEstate = len(n.estates) == 0 && address.NamesSomeEstate(text)
 	for _, name := range listPossibleNames(payer, text) {
 		n.homesNamed = append(n.homesNamed, o.homesOf[name]...)
 	}
@@ -85,27 +82,11 @@ func (o *openPledges) readNote(m *model.BankMovement, payer, words string) *note
 	return n
 }
 
-// findByShortName returns the estates that a text names without their suffix. Such a short name may be an ordinary
-// word, so it counts only directly before a door number, and only the longest match counts.
-func (o *openPledges) findByShortName(text string) (found []string) {
-	longest := len("两字")
-	for estate, short := range o.shortNames {
-		_, rest, isThere := strings.Cut(text, short)
-		switch {
-		case !isThere || len(short) < longest || !beginsDoor.MatchString(rest):
-		case len(short) > longest:
-			longest = len(short)
-			found = []string{estate}
-		default:
-			found = append(found, estate)
-		}
-	}
-	return found
+func (n *note) namesEstate(id string) bool {
+	return slices.ContainsFunc(n.estates, func(m address.EstateMention) bool { return m.ID == id })
 }
 
-func (n *note) namesOtherEstate(estate string) bool {
-	return len(n.estates) > 0 && !slices.Contains(n.estates, estate)
-}
+func (n *note) namesOtherEstate(id string) bool { return len(n.estates) > 0 && !n.namesEstate(id) }
 
 // rulesOut reports whether a bank transfer's remark (附言) shows that the transfer is not for the pledge p. That is so if
 // the remark names only other estates. For a home's pledge, it is also so if it names p's estate and an address, but
@@ -117,7 +98,7 @@ func (n *note) rulesOut(p *openPledge, reasons []Reason) bool {
 	}
 	isAtDoor := p.PropertyID == "" || slices.Contains(reasons, WhyFormerHome) ||
 		slices.ContainsFunc(n.doors, func(d door) bool { return d.mayMean(p.home) })
-	return n.namesOtherEstate(p.estate) || len(n.estates) > 0 && len(n.doors) > 0 && !isAtDoor
+	return n.namesOtherEstate(p.EstateID) || len(n.estates) > 0 && len(n.doors) > 0 && !isAtDoor
 }
 
 // findCaution checks n, the remark (附言) of a bank transfer, for signs that the transfer may not be for the pledge p,
@@ -139,12 +120,16 @@ func (n *note) findCaution(p *openPledge, reasons []Reason, isClear bool) string
 		return "可能是替别人交的"
 	case has(WhyCode):
 		return ""
-	case n.namesOtherEstate(p.estate):
+	case n.namesOtherEstate(p.EstateID):
 		return "附言写的是另一个小区"
 	case len(n.homesNamed) > 0 && !has(WhyNamedOwner):
 		return "附言写了别户业主的姓名"
 	case has(WhyName), !has(WhyHome):
 		return ""
+	case len(n.estates) > 1:
+		return "附言写的小区不止一个对得上"
+	case n.namesUnknownEstate:
+		return "附言写的小区与名册对不上"
 	case !isClear:
 		return "房号没有写全，或与名册写法不同"
 	}

@@ -6,21 +6,19 @@ import (
 	"testing"
 
 	"gongdi/model"
-	"gongdi/model/quantity"
 	"gongdi/service/funds"
 )
 
 // newEstate has homes that each have 800 yuan left to pay. The code of the first is CODE0000.
 func newEstate() *openPledges {
-	o := &openPledges{
-		byCode: map[string][]*openPledge{}, byDoor: map[string][]*openPledge{}, byProperty: map[string][]*openPledge{},
-		byLeft: map[quantity.Fen][]*openPledge{}, estates: []string{"时代二区", "江花园"},
-		homesOf: map[string][]string{"韩试东": {"1栋1单元102"}, "代试三": {"1栋1单元101"}},
-	}
+	o := newOpenPledges()
+	o.estates.Add("own", "时代二区")
+	o.estates.Add("other", "江花园")
+	o.homesOf = map[string][]string{"韩试东": {"1栋1单元102"}, "代试三": {"1栋1单元101"}}
 	for i, label := range strings.Fields(`1栋1单元101 1栋1单元102 1栋1单元301 1栋2单元301 1栋1单元1301 2栋1单元301 11栋1单元301
 A栋1单元301 A1栋1单元301 5栋B单元301 6栋401 2期7栋1单元301 3期7栋1单元301 8栋1单元3-1 综合楼1单元301 1栋1单元301附1`) {
-		pledge := model.Pledge{ID: fmt.Sprintf("code%04d", i), Label: label, PropertyID: label}
-		o.addPledge(&openPledge{PledgeView: &funds.PledgeView{Pledge: pledge}, whole: 80000, home: readLabel(label), estate: "时代二区"})
+		pledge := model.Pledge{ID: fmt.Sprintf("code%04d", i), Label: label, PropertyID: label, EstateID: "own"}
+		o.addPledge(&openPledge{PledgeView: &funds.PledgeView{Pledge: pledge}, whole: 80000, home: readLabel(label)})
 	}
 	return o
 }
@@ -50,7 +48,7 @@ func TestADoorIsMatchedOnAllItsWords(t *testing.T) {
 二栋一单元三零一|贰栋壹单元301|二号楼一门301|二栋一-301|2棟1單元301號|02栋01单元0301|2/1/301|2.1.301|2_1_301|2 1 301|2 栋 1 单元 301
 2一1一301|2杠1杠301|2栋1单元3楼301|2栋1单元3楼1号|2-1-3-301|2-1单元301|2栋301|2楼1单元301|第2栋第1单元301|2栋，1单元，301
 张三2栋1-301|2栋1-301 800元|2栋1-301 800|2栋1-301,800.00|2026年5月2栋1-301|2026-05-01 2-1-301|2栋电梯款1-301|2号1-301
-人民路12号2栋1-301|时代二区2栋1-301|2栋1-301 19900000001|替2栋1-301交|2栋1-301第二期|ATM 2-1-301|2#1#301|2栋1-301 2栋1-301`,
+人民路12号2栋1-301|老旧小区改造2栋1-301|时代二区2栋1-301|2栋1-301 19900000001|替2栋1-301交|2栋1-301第二期|ATM 2-1-301|2#1#301|2栋1-301 2栋1-301`,
 		"1栋1单元301":   "1栋1-301|1-1-301",
 		"11栋1单元301":  "11栋1-301|十一栋一单元301|11-1-301",
 		"1栋1单元1301":  "1栋1-1301|1栋1单元13楼1301|1栋1301",
@@ -65,7 +63,7 @@ func TestADoorIsMatchedOnAllItsWords(t *testing.T) {
 		"1栋1单元101":   "code0000|101CODE0000|CODE 0000",
 		"": `3栋1-301|21栋1-301|111栋1-301|二十一栋1-301|B栋1-301|B1栋1-301|B-1-301|2栋2-301|2栋11-301|2栋1-1301|2栋1-3011|2栋1-301A
 1栋301|1-301|1单元301|301|3楼301|7栋1-301|四期7栋1-301|二期2栋1-301|东楼1-301|商住楼1-301|1-2栋1-301|2栋1-301-2|9-2-1-301
-江花园2栋1-301|2栋车位301|6栋2-401|6-401 2栋|1栋1单元101和102|1栋1、2单元301|2栋1-301两户|CODE0000 2栋1-301|CODE0000 CODE0001`,
+江花园2栋1-301|别处小区2栋1-301|2栋车位301|6栋2-401|6-401 2栋|1栋1单元101和102|1栋1、2单元301|2栋1-301两户|CODE0000 2栋1-301|CODE0000 CODE0001`,
 	})
 	if found := newEstate().proposePledges(&model.BankMovement{Amount: 80000}, "路人", "3栋1-301", nil); len(found) > 0 {
 		t.Errorf("a building that does not exist has candidates: %v", found)

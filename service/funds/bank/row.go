@@ -81,7 +81,9 @@ func (t *bankTable) readEntry(r *bankRow, today quantity.Date) *bankEntry {
 	e.readMarks()
 	e.readState()
 	e.readReference()
-	e.words = joinTexts(r, slices.Concat(r.Columns[wordsColumn], r.Columns[goodsColumn])...)
+	listed := slices.Concat(r.Columns[wordsColumn], r.Columns[goodsColumn])
+	e.words = joinTexts(r, slices.Concat(listed, r.Columns[remarkColumn])...)
+	e.listedWords = joinTexts(r, listed...)
 	e.formerly.words = joinTexts(r, r.Columns[wordsColumn]...)
 	e.formerly.payer = rule.Clean(cmp.Or(r.Text(payerColumn), r.Text(nameColumn)), longestPayer)
 	return e

@@ -68,14 +68,13 @@ func (s *Service) SearchCandidates(ctx context.Context, caller model.Caller, wor
 func (o *openPledges) selectEstates(words string) (ids []string) {
 	text := foldNote(words)
 	mayHaveCode := possibleCode.MatchString(strings.ReplaceAll(text, " ", ""))
-	named := o.readNote(&model.BankMovement{}, "", words).estates
-	beginsText := func(estate string) bool {
-		return strings.HasPrefix(text, estate) || strings.HasPrefix(text, o.shortNames[estate])
-	}
-	isNarrowed := !mayHaveCode && slices.ContainsFunc(named, beginsText)
-	for id, estate := range o.foldedNames {
-		isIncluded := func(name string) bool { return strings.Contains(o.shortNames[estate], o.shortNames[name]) }
-		if !isNarrowed || slices.ContainsFunc(named, isIncluded) {
+	named := o.estates.Find(text)
+	isNarrowed := !mayHaveCode && len(named) > 0 && named[0].Start == 0
+	for id, name := range o.estateNames {
+		fits := func(m address.EstateMention) bool {
+			return m.ID == id || address.ParseName(text[m.Start:m.End]).Compare(address.ParseName(name)) != address.OtherName
+		}
+		if !isNarrowed || slices.ContainsFunc(named, fits) {
 			ids = append(ids, id)
 		}
 	}
@@ -120,6 +119,7 @@ func (o *openPledges) matchLabels(words string,
 	n := o.readNote(&model.BankMovement{}, "", withoutCodes)
 	typed := address.Parse(words)
 	matchers := map[string]address.Matcher{}
+	foldedNames := map[string]string{}
 	fits := map[string]address.MatchLevel{}
 	var fitting []labelledPledge
 	// Labels recur in every estate, so each is parsed once.
@@ -130,11 +130,11 @@ func (o *openPledges) matchLabels(words string,
 		for _, p := range labelled {
 			if _, known := matchers[p.estateID]; !known {
 				matchers[p.estateID] = typed.MatcherFor(o.estateNames[p.estateID])
+				foldedNames[p.estateID] = foldNote(o.estateNames[p.estateID])
 			}
-			estate := o.foldedNames[p.estateID]
 			fit := matchers[p.estateID].Compare(home)
-			isAtDoor := isNoted && !n.namesOtherEstate(estate)
-			containsText := len(n.doors) == 0 && strings.Contains(estate+label, text)
+			isAtDoor := isNoted && !n.namesOtherEstate(p.estateID)
+			containsText := len(n.doors) == 0 && strings.Contains(foldedNames[p.estateID]+label, text)
 			if fit > address.Literal || isAtDoor || isCoded[p.id] || containsText {
 				fitting = append(fitting, p)
 				fits[p.id] = fit

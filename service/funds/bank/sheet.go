@@ -41,6 +41,7 @@ type bankLine struct {
 	amount           quantity.Fen
 	reference, payer string
 	words            string
+	listedWords      string // the remark without remarkColumn, from which releases up to 0.7.0 built the key
 	formerly         legacyKeyFields
 }
 

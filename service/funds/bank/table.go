@@ -40,7 +40,7 @@ func (t *bankTable) readLayout() {
 			t.plain = append(t.plain, at)
 		}
 	}
-	t.texts = slices.Concat(r.Columns[wordsColumn], r.Columns[goodsColumn], r.Unnamed())
+	t.texts = slices.Concat(r.Columns[wordsColumn], r.Columns[goodsColumn], r.Columns[remarkColumn], r.Unnamed())
 	t.findMarks()
 	t.readUnits()
 	t.title = flowOfTitle(r.Sheet)
@@ -75,7 +75,7 @@ func (t *bankTable) findMarks() {
 	if t.marks = r.Columns[signColumn]; len(t.marks) > 0 || len(t.in) > 0 && len(t.out) > 0 {
 		return
 	}
-	unnamed := r.Unnamed()
+	unnamed := slices.Concat(r.Unnamed(), r.Columns[remarkColumn])
 	for _, at := range slices.Concat(unnamed, r.Columns[stateColumn], r.Columns[wordsColumn]) {
 		filled, flows := 0, 0
 		for _, row := range t.rows {

@@ -101,13 +101,12 @@ type paidPledges struct {
 func newPaidPledges(open *openPledges, all []*payment) *paidPledges {
 	paid := &paidPledges{newOpenPledges(), map[string][]*payment{}, map[string][]*payment{}}
 	paid.estates = open.estates
-	paid.shortNames = open.shortNames
 	paid.homesOf = open.homesOf
 	paid.byFormerDoor = open.byFormerDoor
 	for _, p := range all {
 		if paid.byPledge[p.PledgeID] == nil {
 			pledge := &funds.PledgeView{Pledge: model.Pledge{ID: p.PledgeID, PropertyID: p.PropertyID, EstateID: p.EstateID}}
-			paid.addPledge(&openPledge{PledgeView: pledge, whole: p.Amount, home: readLabel(p.Home), estate: foldNote(p.Estate)})
+			paid.addPledge(&openPledge{PledgeView: pledge, whole: p.Amount, home: readLabel(p.Home)})
 		}
 		paid.byPledge[p.PledgeID] = append(paid.byPledge[p.PledgeID], p)
 		for _, name := range p.payers {

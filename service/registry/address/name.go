@@ -18,6 +18,7 @@ const (
 	SimilarName         // the distinctive words agree, as in 粮食局小区 and 粮食局宿舍
 	PartOfName
 	SameName
+	sameBuilding // a text also names one of the buildings that the name lists
 )
 
 var (
@@ -73,6 +74,3 @@ func (n Name) Compare(stored Name) NameFit {
 	}
 	return SimilarName
 }
-
-// Shorten returns an estate's name without generic words such as 小区 or 宿舍, as people write it before a door number.
-func Shorten(name string) string { return commonEnding.ReplaceAllString(name, "") }
