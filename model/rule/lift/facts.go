@@ -80,8 +80,10 @@ type Money struct {
 	// (结算), it is what they owe under that account, including extra payments that they have not yet agreed to.
 	Owed        quantity.Fen
 	OwingHomes  int
-	Refundable  quantity.Fen // the amount that can be refunded now
+	Refundable  quantity.Fen // the amount that can be refunded now, without what homes have merely rounded up
 	UnpaidBills quantity.Fen // unpaid bills according to the settlement in effect
+
+	HasOverpayment bool // Refundable includes what a home paid above its share of a lift that goes on unsettled
 
 	FirstPaidOn, LastPaidOn quantity.Date
 

@@ -78,7 +78,7 @@ func (f *Facts) findCheck() (*way.Step, PendingCheck) {
 	case isOpen && f.RivalID == "" && !f.Vote.IsChallenged && len(f.Signatures) > 0:
 		return f.onPage("check_signatures", "复核签字", detail, button), f.Signatures
 	case len(m.Account) > 0:
-		return f.inLedger("check_account", "复核收款账户", detail, button), m.Account
+		return f.onPage("check_account", "复核收款账户", detail, button), m.Account
 	case len(m.Vouchers) > 0:
 		return f.onPage("check_vouchers", fmt.Sprintf("复核 %d 张凭证", len(m.Vouchers)), detail, button), m.Vouchers
 	case len(m.Settlement) > 0:
@@ -95,6 +95,9 @@ func (f *Facts) findNext() *way.Step {
 		return cmp.Or(f.settleAgain(), f.payRefunds(), f.at("/lifts/"+f.UnitID+"?plan="+f.RivalID,
 			"follow_variant", "办理已生效的方案",
 			"本单元另一个方案已经生效。本方案可以撤回。", "打开已生效的方案"))
+	}
+	if f.Money.HasOverpayment { // It waits for no vote and no signature.
+		return f.payRefunds()
 	}
 	return cmp.Or(f.Records.AnswerObjection(), f.nextOfVote(), f.nextOfAgreement(), f.settleAgain(), f.payRefunds(),
 		f.nextOfPublicity(), f.nextOfPayment(), f.nextOfficialStep(), f.settle(), f.collectBalances(), f.payBills())
@@ -219,7 +222,7 @@ func (f *Facts) nextOfPayment() *way.Step {
 		return nil
 	}
 	if !m.HasAccount && m.Paid == 0 && !f.IsVoteOutside { // homes that agreed on paper may know where to pay
-		return f.inLedger("name_account", "登记收款账户", "复核以后，各户在手机上看到交到哪里、何时交。", "登记收款账户")
+		return f.onPage("name_account", "登记收款账户", "复核以后，各户在手机上看到交到哪里、何时交。", "登记收款账户")
 	}
 	step := f.onPage("collect_payments", "收取各户出资",
 		fmt.Sprintf("已交 %s 元，还有 %d 户共 %s 元未交。", m.Paid, m.OwingHomes, m.Owed), "登记交款")
@@ -300,7 +303,11 @@ func (f *Facts) payRefunds() *way.Step {
 	if f.Money.Refundable == 0 {
 		return nil
 	}
-	return f.inLedger("pay_refunds", "退还余款", fmt.Sprintf("现在可退 %s 元，原路退回。", f.Money.Refundable), "登记退还")
+	title := "退还余款"
+	if f.Money.HasOverpayment {
+		title = "退还多交的钱"
+	}
+	return f.inLedger("pay_refunds", title, fmt.Sprintf("现在可退 %s 元，原路退回。", f.Money.Refundable), "登记退还")
 }
 
 func (f *Facts) collectBalances() *way.Step {

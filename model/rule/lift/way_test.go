@@ -153,6 +153,10 @@ func TestStageAndNextStep(t *testing.T) {
 		{"an expected subsidy is recorded", all(built, subsidised), "settlement record_step subsidy"},
 		{"expenses come before the settlement", all(built, spent(0)), "settlement record_expenses"},
 		{"a registered lift is settled", built, "settlement settle"},
+		{"an overpayment is refunded while signatures are missing", all(agreed, refundable, func(f *lift.Facts) {
+			f.Agreement = lift.Agreement{Missing: []string{"101"}}
+			f.Money.HasOverpayment = true
+		}), "agreement pay_refunds"},
 		{"a surplus is refunded", all(built, settled, refundable), "settlement pay_refunds"},
 		{"an overrun is collected", all(built, settled, owed(20), billsOpen), "settlement collect_balances …"},
 		{"and then its bills are paid", all(built, settled, billsOpen), "settlement record_expenses"},

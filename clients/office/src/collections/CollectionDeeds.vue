@@ -83,7 +83,7 @@ const printBuilding = (): Promise<void> =>
     <MenuButton :words="c.paused ? '结束或取消' : '更多'">
       <template v-if="!c.paused">
         <RouterLink class="button" to="/funds/bank-list">对银行流水</RouterLink>
-        <RouterLink class="button" :to="`/funds/estate/${c.estate_id}?do=name_account`">收款账户</RouterLink>
+        <RouterLink class="button" :to="{ query: { do: 'name_account' } }" replace>收款账户</RouterLink>
         <FormButton words="延长期限" :run="extend">
           <DateField v-model="extension.due_on" label="新的期限" :min="c.due_on" required />
           <label class="w">原因<input v-model="extension.reason" maxlength="200" required /></label>

@@ -4,6 +4,7 @@ import { allPages, api, want } from '../api/client'
 import { useQuery } from '../api/query'
 import CashEntry from '../funds/CashEntry.vue'
 import OfferList from '../funds/OfferList.vue'
+import PayAccount from '../funds/PayAccount.vue'
 import { shortYuan, type Till } from '../funds/till'
 import VoucherChecks from '../funds/VoucherChecks.vue'
 import LoadState from '../parts/LoadState.vue'
@@ -37,6 +38,7 @@ const unpaid = computed((): string => {
 const ledger = computed((): string => '/funds/estate/' + c.value?.estate_id)
 const entry = ref<InstanceType<typeof CashEntry>>()
 const checks = ref<InstanceType<typeof VoucherChecks>>()
+const account = ref<InstanceType<typeof PayAccount>>()
 const chosen = ref<string>()
 const reversing = computed((): string[] => checks.value?.reversals.map((reversal) => reversal.pledge_id!) ?? [])
 const changed = () => Promise.all([refresh(), checks.value?.refresh()])
@@ -67,9 +69,12 @@ watch(entry, (shown) => shown?.begin())
           c.ended_at ? '请' : '可以等新的交款到账，或者'
         }}在小区台账冲销支出，改由其他资金支付。
       </p>
+      <PayAccount ref="account" :key="c.estate_id" :purpose="{ type: 'estate', id: c.estate_id }" @changed="refresh" />
       <div class="hints">
-        <p v-if="!c.ended_at && !c.pay_to" class="soft no-account">
-          尚未登记收款账户，居民只能到社区交款。<RouterLink :to="ledger + '?do=name_account'">登记收款账户</RouterLink>
+        <p v-if="!c.ended_at && !c.pay_to && !account?.named?.waiting" class="soft no-account">
+          尚未登记收款账户，居民只能到社区交款。<RouterLink :to="{ query: { do: 'name_account' } }" replace
+            >登记收款账户</RouterLink
+          >
         </p>
         <PhoneOffer v-if="c.status === 'open'" :estate-id="c.estate_id" :scope="c.scope" />
       </div>

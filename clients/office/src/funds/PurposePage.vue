@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, reactive, ref, watch, watchEffect } from 'vue'
+import { computed, reactive, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import { useAction } from '../api/action'
 import { api, want, type Schema } from '../api/client'
@@ -17,11 +17,10 @@ import MenuButton from '../parts/MenuButton.vue'
 import PageHead from '../parts/PageHead.vue'
 import { onAskedForm } from '../way/errand'
 import { fullDay, yuan } from '../words'
-import AccountChecks from './AccountChecks.vue'
-import AccountForm from './AccountForm.vue'
 import CashEntry from './CashEntry.vue'
 import ExpenseForm from './ExpenseForm.vue'
 import LedgerTable from './LedgerTable.vue'
+import PayAccount from './PayAccount.vue'
 import PledgeForm from './PledgeForm.vue'
 import PledgeTable from './PledgeTable.vue'
 import type { Purpose } from './purpose'
@@ -38,10 +37,10 @@ const route = useRoute()
 const router = useRouter()
 const purpose = computed<Purpose>(() => ({ type: props.type, id: props.id }))
 const query = computed(() => ({ purpose_type: props.type, purpose_id: props.id }))
-type Form = '' | 'pledge' | 'expense' | 'account' | 'publish' | 'collection' | 'scheme' | 'receipts' | 'refunds'
+type Form = '' | 'pledge' | 'expense' | 'publish' | 'collection' | 'scheme' | 'receipts' | 'refunds'
 const asked = ref<Form>('')
 const FORMS: Record<string, Form> = {
-  name_account: 'account', collect_balances: 'receipts', pay_refunds: 'refunds',
+  collect_balances: 'receipts', pay_refunds: 'refunds',
   record_expenses: 'expense', ...(props.type === 'estate' && { new_collection: 'collection' }),
 }
 onAskedForm(Object.keys(FORMS), (code) => (asked.value = code === 'new_collection' && route.query.scheme ? 'scheme' : FORMS[code]!))
@@ -60,15 +59,13 @@ watch([asked, entry], () => {
   asked.value = ''
   void entry.value.begin(String(route.query.door ?? ''))
 })
-const accountChecks = ref<InstanceType<typeof AccountChecks>>()
 const settlement = ref<InstanceType<typeof LiftSettlement>>()
-const account = useQuery(() => want(api.GET('/api/v1/staff/ledger/account', { params: { query: query.value } })))
-const checksAccount = ref(false) // stays set, so that the check can say whom it has told
-watchEffect(() => account.data.value?.waiting && (checksAccount.value = true))
+const payAccount = ref<InstanceType<typeof PayAccount>>()
+const account = computed(() => payAccount.value?.named)
 const sums = computed(() => ledger.data.value?.overview)
 const published = computed(() => ledger.data.value?.collections?.filter((c) => c.status !== 'draft') ?? [])
 const running = computed(() => published.value.filter((c) => c.status === 'open').map((c) => c.title))
-const changed = () => Promise.all([ledger.refresh(), pledges.refresh(), account.refresh(), accountChecks.value?.refresh(), checks.value?.refresh(), settlement.value?.refresh()])
+const changed = () => Promise.all([ledger.refresh(), pledges.refresh(), checks.value?.refresh(), settlement.value?.refresh()])
 
 const table = useAction(() => saveFile(api.GET('/api/v1/staff/ledger.xlsx', { params: { query: query.value }, parseAs: 'blob' }), name.value + '收支.xlsx'))
 const print = useAction(() => saveFile(api.GET('/api/v1/staff/ledger.pdf', { params: { query: query.value }, parseAs: 'blob' }), name.value + '收支.pdf'))
@@ -104,9 +101,7 @@ const remindAll = async () => (reminded.value = await remind.run())
     <h2>交款提醒 <small>今天已经提醒过的不再发送，也不计入</small></h2>
     <SplitTable :rows="{ 本次: reminded }" />
   </section>
-  <ActionNote class="note" :refused="account.failed.value" />
-  <p v-if="account.data.value?.waiting" class="note">{{ account.data.value.waiting.entered_staff.name }}填的收款账户 {{ account.data.value.waiting.account.number }} 尚未核对，住户看不到。请另一位同事核对。</p>
-  <AccountChecks v-if="checksAccount" ref="accountChecks" class="note" :purpose-id="id" @confirmed="account.refresh" />
+  <PayAccount ref="payAccount" :key="id" :purpose="purpose" @changed="changed" />
   <LoadState :data="ledger.data.value" :failed="ledger.failed.value" thing="这本台账" @again="ledger.refresh">
     <CollectionsCard :collections="ledger.data.value!.collections" />
     <section v-if="sums" class="card">
@@ -116,12 +111,13 @@ const remindAll = async () => (reminded.value = await remind.run())
           <tr v-if="published.length"><td>全部来源</td><td colspan="2" class="n">到账 {{ yuan(sums.in_fen - sums.refunded_fen) }} 元，认缴 {{ yuan(sums.pledged_fen) }} 元（不含未认缴的应出金额）</td></tr>
           <tr v-else><td>认缴 {{ sums.pledges }} 笔</td><td class="gb"><BarLine :whole="sums.pledged_fen" :parts="[{ value: sums.in_fen - sums.refunded_fen }]" /></td><td class="n">到账 {{ yuan(sums.in_fen - sums.refunded_fen) }} / {{ yuan(sums.pledged_fen) }} 元</td></tr>
           <tr><td>已用</td><td class="gb"><BarLine :whole="sums.in_fen" :parts="[{ value: sums.out_fen }, { value: sums.refunded_fen, look: 'grey' }]" /></td><td class="n">支出 {{ yuan(sums.out_fen) }} 元，退还 {{ yuan(sums.refunded_fen) }} 元</td></tr>
+          <tr><td>结余</td><td colspan="2" class="n">{{ yuan(sums.in_fen - sums.refunded_fen - sums.out_fen) }} 元<span v-if="sums.in_kind_fen" class="soft">（另有捐物、投工投劳折价 {{ yuan(sums.in_kind_fen) }} 元，不计入到账和结余）</span></td></tr>
         </tbody>
       </table>
-      <p v-if="account.data.value" class="soft">
-        <template v-if="account.data.value.account">交到 {{ account.data.value.account.holder }}，{{ account.data.value.account.bank }}，{{ account.data.value.account.number }}，{{ fullDay(account.data.value.due_on!) }}前。</template>
+      <p v-if="account" class="soft">
+        <template v-if="account.account">交到 {{ account.account.holder }}，{{ account.account.bank }}，{{ account.account.number }}，{{ fullDay(account.due_on!) }}前。</template>
         <template v-else>住户还不知道交到哪里。</template>
-        <button class="link" @click="asked = 'account'">收款账户</button>
+        <button class="link" @click="router.replace({ query: { do: 'name_account' } })">收款账户</button>
       </p>
     </section>
     <CashEntry v-if="till" ref="entry" :till="till" @changed="changed" />
@@ -135,9 +131,8 @@ const remindAll = async () => (reminded.value = await remind.run())
     </LedgerTable>
   </LoadState>
   <PledgeForm v-if="asked === 'pledge' && place" :purpose="purpose" :estate-id="place.estate_id" @close="asked = ''" @stored="changed" />
-  <AccountForm v-if="asked === 'account' && account.data.value" :purpose="purpose" :named="account.data.value" @close="asked = ''" @stored="changed" />
   <CollectionForm v-if="asked === 'collection'" :estate-id="id" @close="asked = ''" />
-  <SchemeCollection v-if="asked === 'scheme' && account.data.value" :scheme-id="String(route.query.scheme)" :has-account="!!account.data.value.account" :running="running" @close="asked = ''" />
+  <SchemeCollection v-if="asked === 'scheme' && account" :scheme-id="String(route.query.scheme)" :has-account="!!account.account" :running="running" @close="asked = ''" />
   <PublishDialog v-if="asked === 'publish' && place" :title="name + '收支公布'" :audience="place.unit_id ? { type: 'unit', id: place.unit_id } : { type: 'estate', id: place.estate_id }" :run="publish" @close="asked = ''">
     <p>以公告公布本台账的收支，不写住户的门牌。</p>
   </PublishDialog>

@@ -24,7 +24,7 @@ function showEntered(): void {
   <CashEntry ref="entry" :till="till" :is-primary="!checks?.hasTicks" @changed="showEntered" />
   <p v-if="!page.money.due_on" class="soft">
     还没有复核过的收款账户，住户在手机上看不到账号。
-    <RouterLink :to="`/funds/lift/${till.id}?do=name_account`">登记收款账户</RouterLink>
+    <RouterLink :to="{ query: { ...$route.query, do: 'name_account' } }" replace>登记收款账户</RouterLink>
   </p>
   <VoucherChecks
     ref="checks"

@@ -4,6 +4,7 @@ import { useRoute } from 'vue-router'
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
 import DoubtList from '../doubts/DoubtList.vue'
+import PayAccount from '../funds/PayAccount.vue'
 import VoucherChecks from '../funds/VoucherChecks.vue'
 import OutsideRecords from '../outside/OutsideRecords.vue'
 import ActionNote from '../parts/ActionNote.vue'
@@ -96,7 +97,12 @@ const menu = ref<InstanceType<typeof LiftMenu>>()
     <LiftPapers :id="id" :plan="plan" />
     <LiftMenu ref="menu" :page="page" @changed="changed" @requested="chosen = 'settlement'" />
   </PageHead>
-  <LiftWay :page="page" :is-quiet="view !== 'homes'" @sign="menu?.sign()" @changed="changed">
+  <LiftWay
+    :page="page"
+    :is-quiet="view !== 'homes' || next?.code === 'check_account'"
+    @sign="menu?.sign()"
+    @changed="changed"
+  >
     <button
       v-if="viewOfCheck && !next?.allowed && view !== viewOfCheck && view !== 'payments'"
       @click="chosen = viewOfCheck"
@@ -104,6 +110,7 @@ const menu = ref<InstanceType<typeof LiftMenu>>()
       查看
     </button>
   </LiftWay>
+  <PayAccount :purpose="{ type: 'lift', id }" @changed="changed" />
   <DoubtList :plan-id="id" @changed="changed" />
   <div v-if="view === 'homes'" class="cols">
     <LiftHomes :homes="page.homes" :page="page" :objections="objections" @changed="changed">
