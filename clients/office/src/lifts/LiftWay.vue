@@ -21,6 +21,8 @@ const codes = LIFT_STAGES.along
 const stages = codes.map((code) => CODES.lift_stage[code]!)
 const now = computed((): number => indexOfStage(LIFT_STAGES, way.value.stage))
 const lacking = computed((): number[] => way.value.lacking.map(({ stage }) => codes.indexOf(stage)))
+const omissions = computed((): string => way.value.lacking.map(({ message }) => message).join('；'))
+const isDone = computed((): boolean => way.value.stage === 'done' && !way.value.next)
 const isHeld = computed(
   () =>
     (way.value.next?.code === 'answer_objections' || way.value.lacking.some(({ code }) => code === 'objections')) &&
@@ -72,13 +74,16 @@ function leadOn(): void {
   <NextStepCard v-if="way.next" :step="way.next" :owner="owner" :class="{ quiet: isQuiet }" @changed="emit('changed')"
     ><slot
   /></NextStepCard>
-  <section v-else-if="way.stage === 'done'" class="card ended">
-    <h2>已完成</h2>
-    <p class="soft">{{ way.since ? fullDay(way.since) + '起' : '' }}没有待办的步骤，也没有应补、应退的款项。</p>
+  <section v-else-if="isDone" class="card ended">
+    <h2>{{ omissions ? '已完成，记录不全' : '已完成' }}</h2>
+    <p v-if="omissions" class="soft">
+      账已结清，还缺：{{ omissions }}。<RouterLink :to="{ query: { ...$route.query, do: 'steps' } }" replace
+        >补登手续</RouterLink
+      >
+    </p>
+    <p v-else class="soft">{{ way.since ? fullDay(way.since) + '起' : '' }}没有待办的步骤，也没有应补、应退的款项。</p>
   </section>
-  <p v-if="way.lacking.length" class="told lacking-line">
-    还缺：{{ way.lacking.map(({ message }) => message).join('；') }}。
-  </p>
+  <p v-if="omissions && !isDone" class="told lacking-line">还缺：{{ omissions }}。</p>
   <LiftVote v-if="isVoting" :plan="page.plan" @close="isVoting = false" @drafted="leadOn" @named="emit('changed')" />
   <StepDialog v-if="recorded" :id="id" :step="recorded" @close="recorded = undefined" @stored="emit('changed')" />
 </template>
@@ -98,6 +103,9 @@ function leadOn(): void {
 }
 .card.ended h2 + p {
   margin-top: 0;
+}
+.ended a {
+  text-decoration: underline;
 }
 .lacking-line {
   padding: 3px 20px;
