@@ -174,12 +174,12 @@ type Voucher struct {
 	CheckedAt   *time.Time
 
 	SaidPaidOn quantity.Date // the day of the resident's report of payment (我交了) that this receipt settles
-	AboveShare quantity.Fen  // the part of a receipt by which a home rounded up its lift share
+	AboveShare quantity.Fen  // the part of a receipt that exceeded what was open of the home's lift share
 }
 
-// MostAboveShare is the most that a home may overpay its share of a lift's cost, in total, by rounding up cash
-// payments.
-const MostAboveShare quantity.Fen = 100_00
+// MostRoundedUp is the largest excess over a lift share that counts as rounding up. It can be refunded like any other,
+// but that is nobody's task while the lift goes on unsettled.
+const MostRoundedUp quantity.Fen = 100_00
 
 // VoucherKind is the type of a voucher (凭证), such as receipt, refund or expense.
 type VoucherKind string

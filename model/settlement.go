@@ -79,8 +79,8 @@ type TopUp struct {
 	RevokedAt    *time.Time
 }
 
-// LiftWithdrawal is a pending request to withdraw a lift plan for which money has already been received. Unless that
-// money is fully refunded, the plan is withdrawn only when a second member of staff makes the same request.
+// LiftWithdrawal holds the reason for withdrawing a lift plan. While the plan is open, it is a request that awaits a
+// second person because money has been received, and a new version of the plan cancels it.
 type LiftWithdrawal struct {
 	PlanID      string `gorm:"primaryKey"`
 	Version     int

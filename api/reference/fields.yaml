@@ -215,9 +215,13 @@ schemas:
     pending_because: 刚提交的申请为何待核实：no_match 与名册不符，paused 自动核对已暂停，community 须社区核实
     reason: 未通过的原因
     telephone: 社区电话，可能为空
+  ResidentWithdrawnLift:
+    id: 电梯方案编号
+    reason: 撤回的原因
   ResidentPlacedHome:
     <<: *binding
     lift_plans: 本单元的电梯方案
+    withdrawn_lift: 已撤回而本户钱款未结的方案；没有进行中的方案时，也含近 90 天撤回的
     came_for_runs: 已经核实，而且 came_for 所指的事项尚未结束
   ResidentUnreadMessage:
     kind: 消息的种类，以后可能增加
@@ -630,6 +634,8 @@ schemas:
     received_fen: 已到账，分
     refunded_fen: 已退款，分
     refund_claim_fen: 应退总额，含账户暂时无力支付的部分，分
+    leaving_fen: 已登记、待复核的退还，分
+    awaits_settlement: 电梯已终止且有支出，尚未结算，应退金额是估计数
     settlement: 本户的电梯结算
     bill: 我要缴的款和缴款办法
   ContributorBody:

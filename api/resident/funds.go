@@ -160,6 +160,16 @@ func (h *handlers) fundsOverview(ctx context.Context, purpose *funds.Purpose,
 	if body.Uses, err = h.Funds.UsesOf(ctx, purpose.Purpose); err != nil {
 		return nil, err
 	}
+	if purpose.Type == model.ForEstate {
+		works, err := h.Funds.ReadWorksMoney(ctx, purpose.ID)
+		if err != nil {
+			return nil, err
+		}
+		body.AwaitsExpenses = works.AwaitsExpenses
+		for _, sum := range works.Planned {
+			body.Planned = append(body.Planned, fundbody.PlannedSumBody(sum))
+		}
+	}
 	notice, err := h.Notices.LatestAnnouncement(ctx, api.Caller(ctx),
 		model.About{Type: string(purpose.Type), ID: purpose.ID})
 	if notice != nil {

@@ -53,6 +53,7 @@ type homeBody struct {
 	Site        system.Site            `json:"site"`
 
 	currentNoticeIDs []string // IDs of current notices, also of those that Notices leaves out
+	openPurposeIDs   []string // IDs of the lift plans and estates for which the caller has money to pay or to get back
 }
 
 // placedHome is a resident's binding to a home. If the binding is verified, it includes the stairwell's open lift
@@ -60,6 +61,8 @@ type homeBody struct {
 type placedHome struct {
 	TieBody
 	LiftPlans []planTitle `json:"lift_plans"`
+
+	WithdrawnLift *withdrawnLift `json:"withdrawn_lift,omitempty" doc:"the stairwell's withdrawn plan for which the caller has money to pay or to get back; if there is no open plan, also one that was withdrawn in the last 90 days"`
 
 	CameForRuns bool `json:"came_for_runs,omitempty" doc:"true if the binding is verified and the vote, survey or notice that came_for names is still current for the caller; for the QR code of a vote's list of participating homes (参与情况表), true if that vote is in results"`
 }
@@ -155,6 +158,7 @@ func (h *handlers) readHome(ctx context.Context) (*homeBody, error) {
 		{plan.IsScrutineer, h.addScrutinies},
 		{plan.HasCollections, h.addCollections},
 		{plan.HasLiftPlans, h.addLiftPlans},
+		{plan.HasWithdrawnLifts, h.addWithdrawnLifts},
 		{plan.HasHouseholdRequests, h.addHouseholdRequests},
 		{true, addTaskSteps},
 		{true, markRunningTargets},

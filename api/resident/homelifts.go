@@ -55,6 +55,50 @@ func (h *handlers) addLiftPlans(ctx context.Context, r homeReader, body *homeBod
 	return nil
 }
 
+type withdrawnLift struct {
+	ID     string `json:"id" doc:"the id of the lift plan"`
+	Reason string `json:"reason,omitempty" doc:"the reason that the office gave for the withdrawal"`
+}
+
+// withdrawalDays is how long the home screen tells of a withdrawn lift plan once the caller's money is settled.
+const withdrawalDays = 90
+
+// addWithdrawnLifts adds its stairwell's withdrawn lift plan to each verified home, while the caller has money in it or
+// it is the stairwell's latest news. It must run after addPayments and addLiftPlans.
+func (h *handlers) addWithdrawnLifts(ctx context.Context, r homeReader, body *homeBody) error {
+	plans, err := h.Lifts.ListWithdrawn(ctx, r.Units...)
+	since := h.Lifts.Now().AddDate(0, 0, -withdrawalDays)
+	for i := range body.Homes {
+		home := &body.Homes[i]
+		at := slices.IndexFunc(plans, func(p lifts.WithdrawnPlan) bool {
+			return p.UnitID == home.UnitID && slices.Contains(body.openPurposeIDs, p.ID)
+		})
+		if at < 0 && len(home.LiftPlans) == 0 {
+			at = slices.IndexFunc(plans, func(p lifts.WithdrawnPlan) bool {
+				return p.UnitID == home.UnitID && p.WithdrawnAt.After(since)
+			})
+		}
+		if at >= 0 && home.Status == model.BindingVerified {
+			home.WithdrawnLift = &withdrawnLift{ID: plans[at].ID, Reason: plans[at].Reason}
+		}
+	}
+	return err
+}
+
+// findWithdrawalReason returns why a lift plan was withdrawn, or "" if it is open.
+func (h *handlers) findWithdrawalReason(ctx context.Context, p *model.LiftPlan) (string, error) {
+	if p.Stage == model.LiftOpen {
+		return "", nil
+	}
+	plans, err := h.Lifts.ListWithdrawn(ctx, p.UnitID)
+	for _, withdrawn := range plans {
+		if withdrawn.ID == p.ID {
+			return withdrawn.Reason, nil
+		}
+	}
+	return "", err
+}
+
 func newPlanTitle(v reporting.LiftVariant, home *placedHome) planTitle {
 	own := v.Home(home.PropertyID)
 	maySign := home.Relation == model.RelationOwner && own != nil && !v.HasEnded() && !v.IsSuspended()

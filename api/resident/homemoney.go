@@ -31,6 +31,7 @@ func (h *handlers) addPayments(ctx context.Context, r homeReader, body *homeBody
 	today := quantity.DateOf(h.Funds.Now())
 	for i := range pledges {
 		p := &pledges[i]
+		body.openPurposeIDs = append(body.openPurposeIDs, p.PurposeID)
 		body.addBill(p)
 		if step := body.newPledgeStep(p, today); step != nil {
 			body.Next = append(body.Next, *step)
@@ -71,14 +72,43 @@ func (b *homeBody) newPledgeStep(p *funds.PledgeView, today quantity.Date) *next
 		step.Title = "电梯算完账，您家同意多出" + step.Amount.Words() + "吗？"
 	case p.BillState().IsAsked():
 		step.askToPay(fundbody.NewBillBody(p), today, b.findTelephone(p.PropertyID))
-	case line != nil && line.Balance() < 0:
+	case line != nil && -line.Balance() > p.Standing.SumLeaving():
 		step.Code = stepCollectRefund
-		step.Amount = -line.Balance()
+		step.Amount = -line.Balance() - p.Standing.SumLeaving()
 		step.Title = "电梯算完账，该退给您家" + step.Amount.Words()
+	case p.HasUnsettledClaim():
+		step.offerRefund(p)
 	default:
 		return nil
 	}
 	return step
+}
+
+// offerRefund makes s the step of getting money back from a lift that is not settled. Its advice is what the office is
+// told: to settle first if money was spent.
+func (s *nextStep) offerRefund(p *funds.PledgeView) {
+	s.Code = stepCollectRefund
+	claim, due := p.OpenRefund()
+	s.Amount = claim
+	cause := "电梯的钱"
+	switch st := p.Standing; {
+	case st.Because == funds.LapseWithdrawn:
+		cause = "电梯方案撤回了，"
+	case st.Refund.IsOverpayment:
+		cause = "电梯的钱交多了，"
+	case st.Because != "":
+		cause = "答应的电梯钱作废了，"
+	}
+	s.Title = cause + "该退给您家" + claim.Words()
+	switch {
+	case p.Standing.Refund.AwaitsSettlement:
+		s.Title = cause + "估计退您家" + claim.Words()
+		s.Detail = "社区先算账，再退钱。花掉的钱由各户分担"
+	case due < claim:
+		s.Detail = "账上的钱不够，现在退不全"
+	default:
+		s.Detail = "请找社区办退钱"
+	}
 }
 
 // findTelephone returns the telephone number of a home's community or, failing that, of its street office. It returns

@@ -256,6 +256,8 @@ type myShareBody struct {
 
 	SharesHidden bool `json:"shares_hidden,omitempty" doc:"true if the caller is a tenant; the home's amounts are then 0, and the owner's answers are omitted" example:"true"`
 
+	WithdrawalReason string `json:"withdrawal_reason,omitempty" doc:"for a withdrawn plan: the reason that the office gave"`
+
 	OtherInForce string        `json:"other_in_force,omitempty" doc:"the id of the rival lift plan that is in force instead of this one"`
 	Note         string        `json:"note,omitempty" doc:"a note for the resident on what applies and what to do, such as after a lapsed signature, during a buy-in, or when another plan is in force"`
 	SignsLast    bool          `json:"signs_last,omitempty" doc:"true if only this home has yet to sign, so its signature becomes final at once"`
@@ -317,6 +319,9 @@ func (h *handlers) myShare(ctx context.Context, p *lifts.SeenPlan, in *struct {
 	body.Relation = tie.Relation
 	body.OutsideRecords = outsidebody.ListConfirmed(state.ListRecords())
 	body.Ended = state.HasEnded()
+	if body.WithdrawalReason, err = h.findWithdrawalReason(ctx, &state.Plan.Plan); err != nil {
+		return nil, err
+	}
 	body.Suspended = state.IsSuspended()
 	body.VoteEnded = state.Verdict.HasEnded()
 	if state.Rival != nil {

@@ -45,8 +45,8 @@ var (
 	}
 	// otherUnits matches the units that are recognised but never converted, such as foreign currencies and 亩.
 	otherUnits = map[Measure]*regexp.Regexp{
-		Money: regexp.MustCompile(`^[十百千万亿]*(?:[^单]{1,3}元|[港台外美韩]币|美金|英镑|卢布|法郎|泰铢|厘|块|w|k|usd|hkd|eur|jpy|gbp|[a-z]{0,3}[$€£])$|` +
-			`^[十百千万亿兆]{2,}元?$`),
+		Money: regexp.MustCompile(`^[十百千万亿]*(?:[^单]{1,3}元|[港台外美韩]币|美金|英镑|卢布|法郎|泰铢|厘|块|w|k|usd|hkd|eur|jpy|gbp)$|` +
+			`^[十百千万亿]*[a-z]{0,3}[$€£]$|^[十百千万亿兆]{2,}元?$`),
 		Area: regexp.MustCompile(`^[十百千万亿]*(?:公?亩|公顷|坪|平方.{1,2}|km2|hm2|ha|ft2|sqft|米)$`),
 	}
 	currencyWords = strings.NewReplacer("人民币", "", "rmb", "", "cny", "", "¥", "", "+", "", "-", "")

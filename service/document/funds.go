@@ -104,7 +104,7 @@ func PledgeBook(w io.Writer, l PledgeList) error {
 	t := b.newSheet("认缴清单", field{"序号", 8}, field{"出资人", 30}, field{"产权人", 16}, field{"资金来源", 14}, field{"认缴（元）", 16},
 		field{"净到账（元）", 16}, field{"计入有效认缴", 14},
 		field{"状态", 12}, field{"认缴日期", 16}, field{"说明", 30})
-	received := quantity.Fen(0)
+	var pledged, received quantity.Fen
 	for _, p := range l.Lines {
 		row := []any{int64(p.Number), p.Contributor, p.Owners, p.Source, yuan(p.Pledged), yuan(p.Received),
 			yesNo(p.Counts && !p.Unpriced), p.Status, p.On, p.Notes}
@@ -114,8 +114,11 @@ func PledgeBook(w io.Writer, l PledgeList) error {
 		}
 		t.addRow(row...)
 		received += p.Received
+		if p.Counts {
+			pledged += p.Pledged
+		}
 	}
-	t.addRow("", "有效认缴合计", "", "", yuan(sumSources(l.Sources).Pledged), yuan(received), "", "", "", pledgeNote)
+	t.addRow("", "有效认缴合计", "", "", yuan(pledged), yuan(received), "", "", "", pledgeNote)
 	t.finishSheet()
 	bySource(b, l.Sources, true)
 	writeAboutSheet(b, l.Purpose+"认缴清单", l.From, append([]string{pledgeWords(l.Lift)}, l.Collections...)...)

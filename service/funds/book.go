@@ -124,5 +124,5 @@ func (s *Service) markReversed(tx *gorm.DB, v *model.Voucher) (*model.Voucher, e
 	if err != nil {
 		return nil, fmt.Errorf("reverse voucher %s: %w", first.ID, err)
 	}
-	return first, nil
+	return first, refillShare(tx, first)
 }

@@ -19,8 +19,6 @@ type Receivable struct {
 	Asked    quantity.Fen // the amount that the pledge's collection asks for, or else the pledged amount
 	Open     quantity.Fen // still to pay, less receipts awaiting their check; can be negative
 	BySource []model.PledgePart
-
-	MostRoundedUp quantity.Fen
 }
 
 // Warn returns a warning for the clerk who is to check the receipt v (复核), if the pledge that r describes would be
@@ -63,7 +61,6 @@ func (s *Service) ReadReceivables(ctx context.Context, ids []string) (map[string
 func newReceivable(p *PledgeView, collected *dues.AskedPledge, entered []model.PledgePart) Receivable {
 	st := p.Standing
 	r := Receivable{Asked: st.Pledged, Open: max(st.StillToCome(), st.lateBalance())}
-	r.MostRoundedUp = p.MostRoundedUp(entered)
 	if collected != nil {
 		r.Asked = collected.Asked
 		r.Open = collected.Asked - st.Received + st.Refunded
@@ -73,7 +70,8 @@ func newReceivable(p *PledgeView, collected *dues.AskedPledge, entered []model.P
 	}
 	parts := p.Parts
 	advance := max(p.MayAdvance()-amountFrom(entered, model.HousingFund), 0)
-	if advance > 0 && !hasSource(parts, model.Cash) {
+	mayPayCash := advance > 0 || p.IsLiftShare()
+	if mayPayCash && !hasSource(parts, model.Cash) {
 		parts = append([]model.PledgePart{{Source: model.Cash}}, parts...)
 	}
 	for _, part := range parts {

@@ -36,6 +36,8 @@ type Filter struct {
 	Purpose  model.Purpose
 	Area     string
 	EstateID string // includes the estate's lifts
+
+	WithInKind bool // Totals by source also has a row for the value of labour and goods
 }
 
 // applyTo appends the filter's conditions to a query over ledger_lines (alias l), and returns the query and its
@@ -126,20 +128,45 @@ const (
 SUM(CASE WHEN l.kind = 'refund' THEN l.credit - l.debit ELSE 0 END) AS refunded,
 SUM(CASE WHEN l.kind = 'expense' THEN l.credit - l.debit ELSE 0 END) AS ` + "`out`" +
 		` FROM ledger_lines l WHERE l.account = 'assets'`
+	moneyMovedOf = movedOf + " AND l.source <> 'in_kind'"
 )
 
 var totals = map[GroupBy]string{
 	BySource:  "SELECT l.source AS `key`, " + movedOf,
-	ByEstate:  "SELECT l.estate_id AS `key`, " + movedOf,
-	ByPurpose: "SELECT l.purpose_id AS `key`, " + movedOf,
-	ByLift:    "SELECT l.purpose_id AS `key`, " + movedOf + " AND l.purpose_type = 'lift'",
-	ByMonth:   "SELECT SUBSTR(l.on_date, 1, 7) AS `key`, " + movedOf,
+	ByEstate:  "SELECT l.estate_id AS `key`, " + moneyMovedOf,
+	ByPurpose: "SELECT l.purpose_id AS `key`, " + moneyMovedOf,
+	ByLift:    "SELECT l.purpose_id AS `key`, " + moneyMovedOf + " AND l.purpose_type = 'lift'",
+	ByMonth:   "SELECT SUBSTR(l.on_date, 1, 7) AS `key`, " + moneyMovedOf,
 }
 
-// Totals returns the sums of the ledger entries that match f, grouped by the given key. If f names one lift or estate
-// as its Purpose and the key is BySource, the filter's other fields are ignored.
+// Totals returns the sums of the money in the ledger entries that match f, grouped by the given key. Labour and goods
+// are not money. If f names one lift or estate as its Purpose and the key is BySource, f's area and estate are ignored.
 func (s *Service) Totals(ctx context.Context, f Filter, by GroupBy) ([]Total, error) {
-	return totalsOf(s.DB.Read(ctx), f, by)
+	all, err := totalsOf(s.DB.Read(ctx), f, by)
+	if !f.WithInKind {
+		all, _ = splitInKind(all)
+	}
+	return all, err
+}
+
+// splitInKind takes the row for labour and goods out of totals by source, and returns their value apart.
+func splitInKind(all []Total) (money []Total, inKind quantity.Fen) {
+	for _, t := range all {
+		if model.Source(t.Key) == model.InKind {
+			inKind = t.In - t.Refunded
+		} else {
+			money = append(money, t)
+		}
+	}
+	return money, inKind
+}
+
+// describeInKind returns the sentence that papers print about labour and goods of the given value; none for 0.
+func describeInKind(value quantity.Fen) []string {
+	if value == 0 {
+		return nil
+	}
+	return []string{fmt.Sprintf("捐物、投工投劳折价%s元，算作出资，但不是钱，不计入收入和结余。", value)}
 }
 
 const balancesOfPurpose = "SELECT l.source AS `key`, " + movedOf +
@@ -163,7 +190,8 @@ func totalsOf(db *gorm.DB, f Filter, by GroupBy) ([]Total, error) {
 type Overview struct {
 	Pledged    quantity.Fen // the sum of the valid pledges
 	Pledges    int
-	Sources    []Total // the amounts received, refunded and spent, by source
+	Sources    []Total      // the money received, refunded and spent, by source
+	InKind     quantity.Fen // the value of the labour and goods received
 	Households HouseholdSums
 }
 
@@ -178,7 +206,8 @@ func (s *Service) OverviewOf(ctx context.Context, of model.Purpose) (*Overview, 
 	if o.Households, err = SumHouseholds(db, of); err != nil {
 		return nil, err
 	}
-	o.Sources, err = totalsOf(db, Filter{Purpose: of}, BySource)
+	all, err := totalsOf(db, Filter{Purpose: of}, BySource)
+	o.Sources, o.InKind = splitInKind(all)
 	return o, err
 }
 

@@ -41,8 +41,7 @@ type party struct {
 	payable  quantity.Fen // the part of claim that can be refunded now
 	capped   bool         // no refund above payable is allowed
 
-	refundedAt time.Time    // when the party's last refund was entered
-	roundedUp  quantity.Fen // the amount paid above the share by rounding up, on a valid pledge
+	refundedAt time.Time // when the party's last refund was entered
 }
 
 // holding is the net amount that a party has paid on one pledge (认缴) from one funding source, such as cash: receipts
@@ -262,15 +261,10 @@ func (a *LiftAccount) applyVouchers(vouchers []model.Voucher, byPledge map[strin
 		case v.Stage == model.VoucherEntered:
 			a.Waiting++
 		case v.Stage != model.VoucherBooked || v.Source == model.InKind || payer == nil:
-		case v.Kind == model.Receipt: // Money that is paid in again reduces the amount that counts as refunded on a claim.
-			payer.Received[string(v.Source)] += v.Amount
-			payer.Refunded = max(payer.Refunded-v.Amount, 0)
-			if v.AboveShare > 0 && !a.FindPledge(v.PledgeID).Standing.Ended {
-				payer.roundedUp += v.AboveShare
-			}
+		case v.Kind == model.Receipt:
+			payer.addReceipt(v)
 		case v.Kind == model.Refund:
-			payer.Refunded += v.Amount
-			payer.refundedAt = v.EnteredAt
+			payer.addRefund(v)
 		}
 	}
 	a.Bookings = len(vouchers) - a.Waiting

@@ -137,7 +137,10 @@ func (a *LiftAccount) addPledgeSums(m *lift.Money) {
 	m.Homes = map[string]lift.HomeMoney{}
 	for i := range a.pledges {
 		p := &a.pledges[i]
-		m.Refundable += p.Standing.RefundDue
+		if refund := p.Standing.Refund; !refund.IsRounding() {
+			m.Refundable += p.Standing.RefundDue
+			m.HasOverpayment = m.HasOverpayment || refund.IsOverpayment && p.Standing.RefundDue > 0
+		}
 		if p.PropertyID == "" || p.IsGift() {
 			continue
 		}

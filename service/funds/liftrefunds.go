@@ -22,11 +22,19 @@ var ErrAboveRefundDue = fault.New(fault.Conflict, "above_refund_due", "退还的
 type LiftRefund struct {
 	Claim    quantity.Fen // the whole refund owed (应退), including the part that cannot be paid yet
 	BySource fenBySource  // the amounts that can be refunded now
-	capped   bool
+	// IsOverpayment means that the whole claim was paid above the share of a lift that goes on and is not settled.
+	IsOverpayment bool
+	// AwaitsSettlement means that the lift has ended with money spent, and that staff are to settle it before refunding.
+	AwaitsSettlement bool
+	capped           bool
 }
 
-// computeRefunds sets the amount that can be refunded now on each of a lift's pledges. Outside contributors, such as
-// donors, are refunded before the homes, so that a shortfall left by a home that has not paid falls on the homes first.
+// IsRounding reports whether the claim only results from rounding up a payment, so that nobody is asked to act on it.
+func (r LiftRefund) IsRounding() bool { return r.IsOverpayment && r.Claim <= model.MostRoundedUp }
+
+// computeRefunds sets the amount that can be refunded now on each of a lift's pledges. What a home paid above its share
+// goes back first. Outside contributors, such as donors, are refunded before the homes' other claims, so that a
+// shortfall left by a home that has not paid falls on the homes first.
 func (a *LiftAccount) computeRefunds() (err error) {
 	available := sumFen(a.held) - a.unpaidBills()
 	if a.Current() == nil {
@@ -34,7 +42,11 @@ func (a *LiftAccount) computeRefunds() (err error) {
 			return err
 		}
 	}
-	if available, err = a.payClaims(true, available); err != nil {
+	overpaid, err := a.payOverpayments()
+	if err != nil {
+		return err
+	}
+	if available, err = a.payClaims(true, available-overpaid); err != nil {
 		return err
 	}
 	if a.isJoinedOnly() {
@@ -47,7 +59,7 @@ func (a *LiftAccount) computeRefunds() (err error) {
 		a.pledges[i].Standing.RefundDue, a.pledges[i].Standing.Refund = 0, LiftRefund{BySource: fenBySource{}}
 	}
 	for _, p := range a.parties {
-		p.spreadClaim()
+		a.spreadClaim(p)
 	}
 	if a.Confirmed != nil {
 		a.notePayable(a.Confirmed.Homes)
@@ -59,9 +71,18 @@ func (a *LiftAccount) computeRefunds() (err error) {
 func (a *LiftAccount) notePayable(lines []SettledLine) {
 	for i := range lines {
 		if p := a.findParty(lines[i].ID); p != nil {
-			lines[i].RefundDue = p.payable
+			lines[i].Leaving = p.sumLeaving()
+			lines[i].RefundDue = max(p.payable-lines[i].Leaving, 0)
 		}
 	}
+}
+
+// sumLeaving returns the payer's refunds that await their second check.
+func (p *party) sumLeaving() (sum quantity.Fen) {
+	for _, h := range p.holdings {
+		sum += min(h.pledge.Standing.Leaving[h.source], h.fen)
+	}
+	return sum
 }
 
 // claimWithoutSettlement sets each payer's claim, the refund owed to them (应退), for a lift that has no valid final
@@ -82,7 +103,7 @@ func (a *LiftAccount) claimWithoutSettlement() (quantity.Fen, error) {
 	isFrozen := a.isOutdated() || a.hasLostJoiner()
 	for i, p := range a.parties {
 		unspent := p.Paid - result.Parts[i]
-		p.claim = min(p.claimableExcess(), p.Money())
+		p.claim = min(p.excess, p.Money())
 		switch {
 		case p.Outside:
 			p.claim, p.capped = min(p.claim, unspent), p.Recalled
@@ -116,7 +137,7 @@ func (a *LiftAccount) sumJoinersMoney() (sum quantity.Fen) {
 		switch {
 		case p.Outside:
 		case slices.Contains(a.agreed.Joiners, p.ID):
-			sum += p.Money()
+			sum += p.Money() - p.overpaid()
 		case p.Share > 0 && p.claim >= 0:
 			sum -= p.Refunded
 		}
@@ -128,7 +149,7 @@ func (a *LiftAccount) sumJoinersMoney() (sum quantity.Fen) {
 	open := quantity.Fen(0)
 	for _, p := range a.parties {
 		if !p.Outside {
-			open += p.claim
+			open += p.claim - p.overpaid()
 		}
 	}
 	return max(sum, open)
@@ -141,7 +162,7 @@ func (a *LiftAccount) payClaims(outside bool, available quantity.Fen) (quantity.
 	claims := make([]settle.Claim, len(a.parties))
 	for i, p := range a.parties {
 		if p.Outside == outside {
-			claims[i] = settle.Claim{Open: min(p.claim, p.Money()), Refunded: p.Refunded}
+			claims[i] = settle.Claim{Open: min(p.claim, p.Money()) - p.overpaid(), Refunded: p.Refunded}
 		}
 	}
 	payable, err := settle.Payable(claims, available)
@@ -158,19 +179,47 @@ func refundOrder(h holding) int {
 	return -slices.Index([]model.Source{model.HousingFund, model.MaintenanceFund}, h.source)
 }
 
-func (p *party) spreadClaim() {
+// spreadClaim divides a payer's claim, and the part of it that is payable, among its pledges and sources of money. What
+// it paid above its share was cash, and goes back as cash.
+func (a *LiftAccount) spreadClaim(p *party) {
 	slices.SortStableFunc(p.holdings, func(a, b holding) int {
 		return cmp.Or(cmp.Compare(rankPledge(a.pledge), rankPledge(b.pledge)), cmp.Compare(refundOrder(a), refundOrder(b)))
 	})
-	claim, payable := max(p.claim, p.expected, 0), p.payable
+	var excess, others []holding
+	overpaid := p.overpaid()
 	for _, h := range p.holdings {
+		if h.source == model.Cash && overpaid > 0 {
+			fen := min(overpaid, h.fen)
+			excess = append(excess, holding{h.pledge, h.source, fen})
+			overpaid -= fen
+			h.fen -= fen
+		}
+		others = append(others, h)
+	}
+	claim := max(p.claim, p.expected, 0)
+	payable := p.payable
+	isOverpayment := claim > 0 && claim == p.overpaid()
+	for _, h := range slices.Concat(excess, others) {
 		st := &h.pledge.Standing
 		st.Refund.capped = st.Refund.capped || p.capped || p.payable < p.claim
+		st.Refund.IsOverpayment = isOverpayment && a.Confirmed == nil && !a.state.HasEnded()
+		st.Refund.AwaitsSettlement = !isOverpayment && a.Confirmed == nil && a.needsSettlement()
 		st.Refund.Claim += min(claim, h.fen)
 		st.Refund.BySource[h.source] += min(payable, h.fen)
 		st.RefundDue += min(payable, h.fen)
-		claim, payable = max(claim-h.fen, 0), max(payable-h.fen, 0)
+		claim = max(claim-h.fen, 0)
+		payable = max(payable-h.fen, 0)
 	}
+}
+
+// OpenRefund returns the pledge's refund less the refunds that await their second check, so that none is entered
+// twice. due is the part of the claim that can be entered now. A collection has deducted those refunds already.
+func (p *PledgeView) OpenRefund() (claim, due quantity.Fen) {
+	st := p.Standing
+	if p.CollectionID != "" {
+		return st.Refund.Claim, st.RefundDue
+	}
+	return max(st.Refund.Claim-st.SumLeaving(), 0), max(st.RefundDue-st.SumLeaving(), 0)
 }
 
 const refundsEntered = `SELECT COALESCE(SUM(amount), 0) FROM vouchers

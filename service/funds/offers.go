@@ -131,7 +131,7 @@ AND ? IN ('', p.purpose_id)`
 	return s.listPledges(ctx, from, []any{access.Area(caller.AreaCode), estateID}, offset, limit)
 }
 
-// HouseholdSums holds the amounts that households have paid towards an estate's works, less refunds. Gifts are counted
+// HouseholdSums holds the money that households have paid towards an estate's works, less refunds. Gifts are counted
 // separately from payments to collections (筹资).
 type HouseholdSums struct {
 	Collected quantity.Fen `json:"collected_fen,omitempty" doc:"the amount that households paid to the estate's collections, less refunds"`
@@ -142,7 +142,8 @@ const sumsOfHouseholds = `SELECT
 COALESCE(SUM(CASE WHEN p.collection_id <> '' THEN l.debit - l.credit ELSE 0 END), 0) AS collected,
 COALESCE(SUM(CASE WHEN p.collection_id = '' THEN l.debit - l.credit ELSE 0 END), 0) AS gifts
 FROM ledger_lines l CROSS JOIN pledges p ON p.id = l.pledge_id
-WHERE l.account = 'assets' AND l.purpose_type = 'estate' AND l.purpose_id = ? AND p.property_id <> ''`
+WHERE l.account = 'assets' AND l.purpose_type = 'estate' AND l.purpose_id = ? AND p.property_id <> ''
+AND l.source <> 'in_kind'`
 
 // SumHouseholds returns two sums for an estate: what its households paid to collections (筹资), and what they gave
 // voluntarily. Both are 0 if the purpose is a lift rather than an estate.

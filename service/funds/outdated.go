@@ -83,7 +83,7 @@ func (a *LiftAccount) applyOutdatedLine(p *party, line *SettledLine) {
 			least -= min(line.Refunded, p.pledge.Standing.Refunded, least)
 		}
 	}
-	p.setPledged(max(least, min(p.Paid, max(signed, p.Share, line.Part))))
+	p.setPledged(max(least, min(p.Paid-p.AboveShare, max(signed, p.Share, line.Part))))
 }
 
 // hasSignedSince reports whether the home p signed the lift's cost agreement after the confirmed settlement (结算) was

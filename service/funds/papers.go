@@ -126,7 +126,7 @@ func (s *Service) BuildPledgeList(ctx context.Context, caller model.Caller, p *P
 		}
 	}
 	list.Sources = sourceTotals(pledged, came)
-	if list.Collections, err = s.describeHouseholds(ctx, p.Purpose, (*dues.Summary).DescribeProgress); err != nil {
+	if list.Collections, err = s.describeTotals(ctx, p.Purpose, came); err != nil {
 		return list, err
 	}
 	if list.From, err = s.NewProvenance(db, caller); err != nil {
@@ -136,13 +136,20 @@ func (s *Service) BuildPledgeList(ctx context.Context, caller model.Caller, p *P
 		p.AreaCode)
 }
 
+// describeTotals returns the sentences that a paper for staff prints above a ledger's totals by source.
+func (s *Service) describeTotals(ctx context.Context, of model.Purpose, bySource []Total) ([]string, error) {
+	lines, err := s.describeHouseholds(ctx, of, (*dues.Summary).DescribeProgress)
+	_, inKind := splitInKind(bySource)
+	return append(lines, describeInKind(inKind)...), err
+}
+
 func linesOf(number int, p *PledgeView) []document.PledgeLine {
 	who, masked := contributorName(p.Contributor, p.ContributorName), ""
 	if p.Holder != nil {
 		who, masked = p.Label, p.Holder.Names
 	}
 	lines := make([]document.PledgeLine, 0, len(p.Parts))
-	for _, part := range p.Parts {
+	for _, part := range p.ListPartsInUse() {
 		lines = append(lines, document.PledgeLine{
 			Number: number, Contributor: who, Owners: masked, Source: model.Sources[part.Source],
 			Status: StatusWords[p.Standing.Status], Notes: notesOn(p),
@@ -198,10 +205,13 @@ func notesOn(p *PledgeView) string {
 }
 
 // sourceTotals returns the pledged, received, refunded and spent amounts of each source of money that has any, in the
-// order of model.SourceOrder.
+// order of model.SourceOrder. It leaves out labour and goods.
 func sourceTotals(pledged map[model.Source]quantity.Fen, came []Total) []document.SourceTotal {
 	var out []document.SourceTotal
 	for _, source := range model.SourceOrder {
+		if source == model.InKind {
+			continue
+		}
 		t := document.SourceTotal{Source: model.Sources[source], Pledged: pledged[source]}
 		for _, c := range came {
 			if c.Key == string(source) {
@@ -260,7 +270,7 @@ func (s *Service) BuildLedgerList(ctx context.Context, caller model.Caller, f Fi
 		return list, err
 	}
 	list.Sources = sourceTotals(nil, sums)
-	if list.Collections, err = s.describeHouseholds(ctx, f.Purpose, (*dues.Summary).DescribeProgress); err != nil {
+	if list.Collections, err = s.describeTotals(ctx, f.Purpose, sums); err != nil {
 		return list, err
 	}
 	return list, s.RecordExport(ctx, caller, model.ReadFunds, thing, area)
@@ -271,6 +281,12 @@ func entryOf(r *LedgerEntry) document.LedgerEntry {
 	e := document.LedgerEntry{
 		On: r.OnDate, Kind: VoucherWords[r.ShownKind()], Source: model.Sources[r.Source], Who: r.Label, Note: r.Note,
 		Reference: r.Reference, In: adds.In, Refunded: adds.Refunded, Out: adds.Out, Ground: GroundWords[r.Ground],
+	}
+	if r.Source == model.InKind { // Its value stays out of the columns of money.
+		e.Note = strings.TrimSpace(fmt.Sprintf("折价%s元 %s", e.In+e.Refunded+e.Out, e.Note))
+		e.In = 0
+		e.Refunded = 0
+		e.Out = 0
 	}
 	switch {
 	case r.Payee != "":

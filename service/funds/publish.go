@@ -58,7 +58,7 @@ func (s *Service) composeAccountNotice(ctx context.Context, p *Purpose) (string,
 		return "", err
 	}
 	var b strings.Builder
-	for _, line := range collections {
+	for _, line := range append(collections, describeInKind(view.InKind)...) {
 		b.WriteString(line + "\n\n")
 	}
 	fmt.Fprintf(&b, "已答应出资 %d 笔，共 %s 元。\n\n| 资金来源 | 收入（元） | 退还（元） | 支出（元） | 结余（元） |\n|---|---|---|---|---|\n",
@@ -72,7 +72,7 @@ func (s *Service) composeAccountNotice(ctx context.Context, p *Purpose) (string,
 	}
 	b.WriteString("\n支出明细：\n\n| 日期 | 事由 | 金额（元） | 凭证号 |\n|---|---|---|---|\n")
 	for _, r := range rows {
-		if r.Kind == model.Expense && r.Stage == model.VoucherBooked {
+		if r.Kind == model.Expense && r.Stage == model.VoucherBooked && r.Source != model.InKind {
 			fmt.Fprintf(&b, "| %s | %s | %s | %s |\n", r.OnDate, cellText(r.Note), r.Amount, cellText(r.Reference))
 		}
 	}

@@ -20,7 +20,8 @@ type Use struct {
 // usesOfPurpose selects the note and amount of each booked expense of one lift or estate renewal. A reversed expense
 // (冲销) is left out, because its voucher is no longer in the stage "booked".
 const usesOfPurpose = `SELECT v.note, v.amount FROM ledger_lines l JOIN vouchers v ON v.id = l.voucher_id
-WHERE l.account = 'assets' AND l.purpose_type = ? AND l.purpose_id = ? AND v.kind = 'expense' AND v.stage = 'booked'`
+WHERE l.account = 'assets' AND l.purpose_type = ? AND l.purpose_id = ? AND v.kind = 'expense' AND v.stage = 'booked'
+AND v.source <> 'in_kind'`
 
 // UsesOf sums the booked expenses of a lift or estate by their stated reason (事由), and returns the 200 largest sums,
 // largest first. Payees are not included.
@@ -50,25 +51,43 @@ WHERE t.pledge_id = p.id) <= (SELECT COALESCE(SUM(l.debit - l.credit), 0) FROM l
 WHERE l.pledge_id = p.id AND l.account = 'assets' AND l.kind IN ('receipt', 'refund'))
 AND NOT ` + lifts.WasJoined("p.purpose_id") + ")"
 
+// mayHaveClaim is the SQL condition that money was paid on the lift pledge p, and that it was too much, or the pledge
+// or its plan has ended.
+const mayHaveClaim = `p.purpose_type = 'lift' AND EXISTS (SELECT 1 FROM vouchers v WHERE v.pledge_id = p.id
+AND v.stage = 'booked' AND (v.above_share > 0 OR p.lapse <> '' OR p.stage = 'withdrawn'
+OR EXISTS (SELECT 1 FROM lift_plans n WHERE n.id = p.purpose_id AND n.stage = 'withdrawn')))`
+
 var dueOrSettled = ` AND (p.stage <> 'withdrawn' AND (p.due_on <> '' OR p.said_paid_on <> ''
 OR EXISTS (SELECT 1 FROM vouchers v WHERE v.pledge_id = p.id AND v.stage = 'entered')
 OR ` + isOffer + " AND NOT (" + IsWaitingOffer + `)
 OR EXISTS (SELECT 1 FROM ledgers l WHERE l.purpose_type = 'lift' AND l.purpose_id = p.purpose_id AND l.due_on <> ''))
 AND NOT ` + isPaidUp + `
+OR ` + mayHaveClaim + `
 OR EXISTS (SELECT 1 FROM lift_settlements t WHERE t.plan_id = p.purpose_id)) ORDER BY p.due_on, p.id`
 
-// ListOpenPledges returns a resident's pledges (认缴) that are now being asked for, or that have a balance from a lift's
-// final account (结算), sorted by due date. Disputed pledges (待核实) are left out. A confirmed relative of the owner gets
-// the home's pledges that are to be paid, but not those with just a refund.
+// ListOpenPledges returns a resident's pledges (认缴) that are now being asked for, or that have a refund or a balance
+// from a lift, sorted by due date. Disputed pledges (待核实) are left out. A confirmed relative of the owner gets the
+// home's pledges that are to be paid, but not those with just a refund.
 func (s *Service) ListOpenPledges(ctx context.Context, caller model.Caller) ([]PledgeView, error) {
 	all, err := s.listWithRelatives(s.DB.Read(ctx), caller.ID, " AND NOT "+IsBalanced("p.purpose_id")+dueOrSettled)
 	if err != nil {
 		return nil, err
 	}
 	open := slices.DeleteFunc(all, func(p PledgeView) bool {
-		return p.BillState() == "" && (p.Own.isRelative || p.Standing.OpenBalance() == 0)
+		isOpen := p.Standing.OpenBalance() != 0 || p.HasUnsettledClaim()
+		return p.BillState() == "" && (p.Own.isRelative || !isOpen)
 	})
 	return s.dropDoubted(s.DB.Read(ctx), open)
+}
+
+// HasUnsettledClaim reports whether the resident who is viewing a lift pledge is to get money back, although no
+// settlement (结算) has a line for it. A rounded-up payment does not count, nor does money that a new signature on a
+// revised plan would carry over.
+func (p *PledgeView) HasUnsettledClaim() bool {
+	st := p.Standing
+	claim, _ := p.OpenRefund()
+	isUnsettled := p.PurposeType == model.ForLift && st.Line() == nil
+	return isUnsettled && claim > 0 && !st.Refund.IsRounding() && st.Because != LapseChanged && !p.Own.isRelative
 }
 
 // AsksForTopUp reports whether to ask the resident who is viewing the pledge to accept or decline a top-up (补交), the

@@ -38,7 +38,8 @@ type SettledLine struct {
 	// IsPaused means that no payment is requested for now, because the settlement is outdated, the lift project is
 	// suspended, or the household has to sign the lift agreement again.
 	IsPaused  bool
-	RefundDue quantity.Fen // only in the confirmed settlement
+	RefundDue quantity.Fen // the refund that can be entered now; only in the confirmed settlement
+	Leaving   quantity.Fen // the refunds that await their second check; likewise
 }
 
 // Balance returns the party's share in a lift's final account (结算), less what it has paid. A positive result is still

@@ -51,6 +51,7 @@ type PledgeState struct {
 	Refunded  quantity.Fen
 	BySource  map[model.Source]quantity.Fen // the amounts received, less refunds
 	RefundDue quantity.Fen                  // the refund payable now, e.g. on an ended or overpaid pledge
+	Leaving   map[model.Source]quantity.Fen // the refunds that await their second check
 	LapsesIf  []Lapse
 	Because   Lapse // the reason, if a lift pledge has lapsed
 	Ended     bool  // withdrawn, lapsed or superseded: no more money may be received, except a settlement's balance
@@ -68,6 +69,9 @@ type PledgeState struct {
 // Line returns the home's row in the lift's confirmed final settlement (结算), even if that settlement is outdated. It
 // returns nil if no row applies to this pledge.
 func (s PledgeState) Line() *SettledLine { return cmp.Or(s.Settled, s.OutdatedLine) }
+
+// SumLeaving returns the total of the refunds that await their second check.
+func (s PledgeState) SumLeaving() quantity.Fen { return sumFen(s.Leaving) }
 
 // isOver reports whether a pledge (认缴) has ended or has the status StatusRefunded. A full refund alone does not give a
 // signed lift share that status. Nor is the status final: if the pledge has not ended, a new payment makes it valid
@@ -197,13 +201,16 @@ type sums struct {
 	superseded bool
 
 	arriving, arrivingInKind quantity.Fen // receipts that await their second check: all, and those for labour or goods
+
+	leaving map[model.Source]quantity.Fen // refunds that await their second check
 }
 
 // computePledgeState computes a pledge's status and amounts from its payments and refunds. A lift share that a home has
 // signed for stays binding until the pledge ends, even after a full refund. On any other pledge, nothing is owed after
 // a full refund.
 func computePledgeState(p *model.Pledge, parts []model.PledgePart, state *planState, got sums) PledgeState {
-	st := PledgeState{Received: got.in, Refunded: got.back, BySource: got.net, LapsesIf: lapsesIf(p)}
+	st := PledgeState{Received: got.in, Refunded: got.back, BySource: got.net, Leaving: got.leaving,
+		LapsesIf: lapsesIf(p)}
 	for _, part := range parts {
 		st.Pledged += part.Amount
 	}
@@ -233,10 +240,11 @@ func computePledgeState(p *model.Pledge, parts []model.PledgePart, state *planSt
 	return st
 }
 
-const sumsOfPledges = "SELECT l.pledge_id, l.source, 0 AS arriving, " + movedOf +
+const sumsOfPledges = "SELECT l.pledge_id, l.source, 0 AS arriving, 0 AS leaving, " + movedOf +
 	` AND l.pledge_id IN ? GROUP BY l.pledge_id, l.source
-UNION ALL SELECT pledge_id, source, amount, 0, 0, 0 FROM vouchers
-WHERE pledge_id IN ? AND +stage = 'entered' AND kind = 'receipt'`
+UNION ALL SELECT pledge_id, source, CASE kind WHEN 'receipt' THEN amount ELSE 0 END,
+CASE kind WHEN 'refund' THEN amount ELSE 0 END, 0, 0, 0 FROM vouchers
+WHERE pledge_id IN ? AND +stage = 'entered' AND kind IN ('receipt', 'refund')`
 
 func sumsOf(tx *gorm.DB, ids []string) (map[string]sums, error) {
 	var rows []struct {
@@ -245,6 +253,7 @@ func sumsOf(tx *gorm.DB, ids []string) (map[string]sums, error) {
 		In       quantity.Fen
 		Refunded quantity.Fen
 		Arriving quantity.Fen
+		Leaving  quantity.Fen
 	}
 	out := map[string]sums{}
 	for some := range slices.Chunk(ids, store.IDsAtOnce) {
@@ -258,9 +267,11 @@ func sumsOf(tx *gorm.DB, ids []string) (map[string]sums, error) {
 		s := out[r.PledgeID]
 		if s.net == nil {
 			s.net = map[model.Source]quantity.Fen{}
+			s.leaving = map[model.Source]quantity.Fen{}
 		}
 		s.in, s.back = s.in+r.In, s.back+r.Refunded
 		s.arriving += r.Arriving
+		s.leaving[r.Source] += r.Leaving
 		if r.Source == model.InKind {
 			s.arrivingInKind += r.Arriving
 		}

@@ -147,8 +147,13 @@ func (a *LiftAccount) sumRefundableAfter(spending quantity.Fen) quantity.Fen {
 	for i := range a.pledges {
 		claims += a.pledges[i].Standing.Refund.Claim
 	}
+	var overpaid quantity.Fen // It goes back before any bill is paid.
+	for _, p := range a.parties {
+		overpaid += p.overpaid()
+	}
+	overpaid = min(overpaid, max(a.SumHeld()-spending, 0))
 	if a.Current() != nil || !a.state.HasEnded() { // the claims already allow for these bills
 		spending = max(spending, a.unpaidBills())
 	}
-	return min(claims, max(a.SumHeld()-spending, 0))
+	return max(min(claims, a.SumHeld()-spending), overpaid)
 }

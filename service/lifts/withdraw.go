@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"time"
 
 	"gorm.io/gorm"
 	"gorm.io/gorm/clause"
@@ -41,6 +42,9 @@ func (s *Service) Withdraw(ctx context.Context, caller model.Caller, id, reason 
 			case err != nil:
 				return false, err
 			}
+		}
+		if err := s.storeWithdrawal(tx, caller, p, reason); err != nil {
+			return false, err
 		}
 		if err := s.withdrawPlan(tx, p, "原因："+reason+"\n"+next); err != nil {
 			return false, err
@@ -90,12 +94,20 @@ func checkSecondPerson(tx *gorm.DB, caller model.Caller, p *model.LiftPlan) erro
 	}
 }
 
-func (s *Service) requestWithdrawal(ctx context.Context, tx *gorm.DB, caller model.Caller, p *model.LiftPlan,
-	reason string) error {
+// storeWithdrawal stores a withdrawal or the request for one, in place of any earlier request.
+func (s *Service) storeWithdrawal(tx *gorm.DB, caller model.Caller, p *model.LiftPlan, reason string) error {
 	row := model.LiftWithdrawal{PlanID: p.ID, Version: p.Version, Reason: reason, RequestedBy: caller.ID,
 		RequestedAt: s.Now()}
 	if err := tx.Clauses(clause.OnConflict{UpdateAll: true}).Create(&row).Error; err != nil {
 		return fmt.Errorf("store the withdrawal of lift plan %s: %w", p.ID, err)
+	}
+	return nil
+}
+
+func (s *Service) requestWithdrawal(ctx context.Context, tx *gorm.DB, caller model.Caller, p *model.LiftPlan,
+	reason string) error {
+	if err := s.storeWithdrawal(tx, caller, p, reason); err != nil {
+		return err
 	}
 	return s.Audit.RecordOn(ctx, tx, caller, model.PlanLifts, p, "request_withdrawal", reason)
 }
@@ -116,6 +128,25 @@ func findWithdrawal(tx *gorm.DB, p *model.LiftPlan) (*model.LiftWithdrawal, erro
 		return nil, nil
 	}
 	return &rows[0], nil
+}
+
+// WithdrawnPlan is a lift plan that was withdrawn.
+type WithdrawnPlan struct {
+	ID, UnitID  string
+	Reason      string // empty if a release up to 0.7.0 withdrew a plan that had no money
+	WithdrawnAt time.Time
+}
+
+const withdrawnPlans = `SELECT p.id, p.unit_id, COALESCE(w.reason, '') AS reason, p.updated_at AS withdrawn_at
+FROM lift_plans p LEFT JOIN lift_withdrawals w ON w.plan_id = p.id AND w.version = p.version
+WHERE p.unit_id IN ? AND p.stage = 'withdrawn' ORDER BY p.updated_at DESC, p.id DESC`
+
+// ListWithdrawn returns the withdrawn lift plans of some stairwells, the latest first.
+func (s *Service) ListWithdrawn(ctx context.Context, unitIDs ...string) (plans []WithdrawnPlan, _ error) {
+	if err := s.DB.Read(ctx).Raw(withdrawnPlans, unitIDs).Scan(&plans).Error; err != nil {
+		return nil, fmt.Errorf("list the withdrawn lift plans: %w", err)
+	}
+	return plans, nil
 }
 
 // DropWithdrawal discards a pending request to withdraw a lift plan; the plan stays open.

@@ -280,7 +280,7 @@ func (s *Service) computePurpose(ctx context.Context, id string) (*figures, erro
 	if err != nil {
 		return nil, err
 	}
-	totals, err := s.Funds.Totals(ctx, funds.Filter{Purpose: of}, funds.BySource)
+	totals, err := s.Funds.Totals(ctx, funds.Filter{Purpose: of, WithInKind: true}, funds.BySource)
 	if err != nil {
 		return nil, err
 	}

@@ -224,6 +224,7 @@ var workKinds = []workKind{
 	{"lift_withdrawals", "加装电梯方案撤回待复核", "/lift-plans", model.PlanLifts, fmt.Sprintf(liftAccounts, withdrawalWaits)},
 	{"lifts_unsettled", "加装电梯待结算", "/lift-plans", model.EnterFunds, fmt.Sprintf(liftAccounts, settlementNeeded)},
 	{"lift_settlements", "加装电梯结算待复核", "/lift-plans", model.CheckFunds, fmt.Sprintf(liftAccounts, settlementWaits)},
+	{"estate_expenses", "改造已完工，居民出的钱待登记去向", "/ledger", model.EnterFunds, expensesAwaited},
 	{"collection_refunds", "筹资余款待退还", "/collections", model.EnterFunds, collectionRefunds},
 	{"collections_paused", "筹资已暂停，待结束或继续", "/collections", model.EnterFunds, collectionsPaused},
 	{"collections_overdue", "筹资已过期限，待催缴或结束", "/collections", model.EnterFunds, collectionsOverdue},

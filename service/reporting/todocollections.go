@@ -1,6 +1,9 @@
 package reporting
 
-import "gongdi/service/funds/dues"
+import (
+	"gongdi/service/funds"
+	"gongdi/service/funds/dues"
+)
 
 // The queries that count pending tasks of fundraising collections (筹资).
 const (
@@ -26,6 +29,10 @@ GROUP BY c.id, c.title, e.id, e.name ORDER BY e.name, c.id`
 FROM collections c JOIN estates e ON e.id = c.estate_id
 WHERE c.area_code BETWEEN @area AND ` + dues.IsOverdue + " ORDER BY c.due_on, c.id"
 )
+
+// expensesAwaited selects the estates whose works are finished while their ledger still holds the residents' money.
+const expensesAwaited = `SELECT e.id AS estate_id, e.name AS estate, 1 AS count FROM estates e
+WHERE e.area_code BETWEEN @area AND ` + funds.AwaitsExpenses + " ORDER BY e.name, e.id"
 
 // paymentsSaidPaid counts the pledges that residents have marked as paid (我交了) in the last model.SaidPaidDays days,
 // except in collections that have begun to refund. They are grouped by the page on which staff enter the receipt: a

@@ -61,6 +61,9 @@ func TestOwnersReadWhatTheyWillPayBeforeTheyVote(t *testing.T) {
 			toldOwnPart, toldSources)
 		wantTold(t, "the scheme", printedWords(t, e.Get(e.clerk, path+"/scheme.pdf")), "平均每户4,000.00元")
 
+		funds := e.Get(owner, "/api/v1/estates/"+e.estates[smallName]+"/funds").Want(200)
+		funds.Has(`"planned":[{"source":"fiscal","amount_fen":61200000},{"source":"cash","amount_fen":4800000}]`)
+
 		// The owners are told the same at the vote, although the registry has changed.
 		e.exec("UPDATE properties SET property_use = 'storage' WHERE id = ?", e.homes[11])
 		vote := e.Post(e.clerk, path+"/motion",

@@ -85,6 +85,7 @@ func (c *planChecker) readParts(caller model.Caller, plan *reporting.HomeScreen)
 		"HasDoubts":        slices.ContainsFunc(entries, func(e doubts.OwnEntry) bool { return e.Status != "" }),
 
 		"HasOutsideRecords":    hasRows(outside.ListByScope(c.DB.Read(ctx), plan.Estates...)),
+		"HasWithdrawnLifts":    hasRows(c.Lifts.ListWithdrawn(ctx, plan.Units...)),
 		"HasPostedNotices":     posted > 0,
 		"HasObjections":        hasRows(c.Notices.ListOwnObjections(ctx, caller.ID)),
 		"HasHouseholdRequests": hasRows(c.Bindings.ListHouseholdRequests(ctx, caller.ID)),
@@ -118,6 +119,8 @@ func TestTheHomeScreenSkipsOnlyWhatItsGeneralQueriesFindEmpty(t *testing.T) {
 		p.Post(p.clerk, staffAPI+"bindings/"+tenancy.Text("id")+"/verify", nil).Want(200)
 		p.playRound(0)
 		p.playSingleEvents()
+		p.exec("UPDATE lift_plans SET stage = 'withdrawn'")
+		c.checkResidents("the lift plans were withdrawn")
 		p.exec("UPDATE properties SET retired_at = ? WHERE id = ?", p.Now().UTC(), p.home(0))
 		c.checkResidents("a home was retired")
 		p.Wait(3 * 365 * 24 * time.Hour)

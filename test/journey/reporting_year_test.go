@@ -27,7 +27,8 @@ func TestEveryStampedFigureOfAnOrdinaryYearIsTrue(t *testing.T) {
 		y.wantConsentSummaries()
 		y.wantSatisfactionTable()
 		y.wantLaterEntries()
-		y.wantOverdueCollection() // last, because it lets days pass
+		y.wantOverdueCollection() // late, because it lets days pass
+		y.wantAllMoneyInTheBooks()
 	})
 }
 

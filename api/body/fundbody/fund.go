@@ -66,7 +66,7 @@ type PledgeBody struct {
 	Received    quantity.Fen       `json:"received_fen"`
 	Refunded    quantity.Fen       `json:"refunded_fen"`
 	ToCome      quantity.Fen       `json:"to_come_fen" doc:"the amount that may still be received; 0 for a pledge that has ended, unless a settlement (结算) asks for more"`
-	RefundDue   quantity.Fen       `json:"refund_due_fen" doc:"the refund payable now, for example because the pledge has ended or was overpaid, or under a settlement (结算)"`
+	RefundDue   quantity.Fen       `json:"refund_due_fen" doc:"the refund that can be entered now, for example because the pledge has ended or was overpaid, or under a settlement (结算); leaving_fen is deducted"`
 	OnlyIf      *OnlyIfBody        `json:"only_if,omitempty"`
 	LapsesWhen  []string           `json:"lapses_when" enum:"@lapse"`
 	Because     funds.Lapse        `json:"lapsed_because,omitempty" enum:"@lapse"`
@@ -87,6 +87,9 @@ type PledgeBody struct {
 
 	Claim      quantity.Fen       `json:"refund_claim_fen,omitempty" doc:"for a pledge to a lift or a collection: refund_due_fen plus the refund that the account cannot pay yet"`
 	Settlement *OwnSettlementBody `json:"settlement,omitempty" doc:"the lift's settlement (结算) with the home's balance; amount_fen then normally follows the home's part of the cost, up to what the home has agreed to or paid"`
+
+	Leaving          quantity.Fen `json:"leaving_fen,omitempty" doc:"the total of the refunds that await the second check"`
+	AwaitsSettlement bool         `json:"awaits_settlement,omitempty" doc:"true if the lift has ended with money spent and is not settled yet, so that the refund is an estimate"`
 
 	Gift  bool              `json:"gift,omitempty" doc:"true if the pledge is a personal gift (捐资), which stays with its giver when the home is sold"`
 	Payer *funds.PayerNames `json:"payer,omitempty" doc:"for staff: the people of the home who owe the pledge and receive its refunds"`
@@ -131,13 +134,14 @@ type PartBody struct {
 // Pledge converts a pledge to its response body.
 func Pledge(p *funds.PledgeView) PledgeBody {
 	st := p.Standing
+	claim, due := p.OpenRefund()
 	b := PledgeBody{
 		ID: p.ID, Status: st.Status, Purpose: PurposeBody{Type: p.PurposeType, ID: p.PurposeID},
 		Version:     p.PlanVersion,
 		Contributor: ContributorBody{Type: p.Contributor, PropertyID: p.PropertyID, Label: p.Label, Name: p.ContributorName},
 		Amount:      st.Pledged, Received: st.Received, Refunded: st.Refunded,
-		ToCome: st.StillToCome(), RefundDue: st.RefundDue,
-		Claim: st.Refund.Claim, Settlement: ownSettlement(st.Settlement, st.Line()),
+		ToCome: st.StillToCome(), RefundDue: due, Leaving: st.SumLeaving(), AwaitsSettlement: st.Refund.AwaitsSettlement,
+		Claim: claim, Settlement: ownSettlement(st.Settlement, st.Line()),
 		Owed: st.Owed(), NotAsked: st.NotAsked,
 		Because: st.Because, DueOn: p.DueOn, Ground: p.Ground,
 		PayTo: AccountOf(p.PayTo), RemitCode: funds.RemitCode(p.ID), Words: funds.PledgeNotices[p.PurposeType],
@@ -150,9 +154,9 @@ func Pledge(p *funds.PledgeView) PledgeBody {
 		b.DueOn = ""
 		b.PayTo = nil
 	}
-	for _, part := range p.Parts {
-		b.Sources = append(b.Sources, PartBody{Source: part.Source, Amount: part.Amount,
-			Received: st.BySource[part.Source], RefundDue: st.Refund.BySource[part.Source]})
+	for _, part := range p.ListPartsInUse() {
+		b.Sources = append(b.Sources, PartBody{Source: part.Source, Amount: part.Amount, Received: st.BySource[part.Source],
+			RefundDue: max(st.Refund.BySource[part.Source]-st.Leaving[part.Source], 0)})
 	}
 	for _, l := range st.LapsesIf {
 		b.LapsesWhen = append(b.LapsesWhen, string(l))
@@ -183,15 +187,25 @@ func AnswerWithPledge(p *funds.PledgeView, err error) (*api.Body[PledgeBody], er
 type OverviewBody struct {
 	Pledged  quantity.Fen            `json:"pledged_fen" doc:"the total of the pledges that are still valid"`
 	Pledges  int                     `json:"pledges"`
-	In       quantity.Fen            `json:"in_fen" doc:"the total received; an amount reversed by a correction is not counted in any figure"`
+	In       quantity.Fen            `json:"in_fen" doc:"the money received; an amount reversed by a correction is not counted in any figure"`
 	Refunded quantity.Fen            `json:"refunded_fen" doc:"the total refunded to contributors"`
 	Out      quantity.Fen            `json:"out_fen" doc:"the total spent"`
-	Balances map[string]quantity.Fen `json:"balances" doc:"the remaining balance, keyed by funding source"`
+	Balances map[string]quantity.Fen `json:"balances" doc:"the remaining money, keyed by funding source"`
+	InKind   quantity.Fen            `json:"in_kind_fen,omitempty" doc:"the value of the labour and goods received; of the other figures, only pledged_fen includes them"`
 	funds.HouseholdSums
 
 	Sources   []SourceTotalBody `json:"sources" doc:"the amounts received, refunded and spent, by funding source"`
 	Uses      []funds.Use       `json:"uses,omitempty" doc:"for residents: the expenses totalled by reason, limited to the 200 largest totals"`
 	Published *PublishedLedger  `json:"published,omitempty" doc:"for residents: the notice in which the ledger was last published"`
+
+	Planned        []PlannedSumBody `json:"planned,omitempty" doc:"for residents of an estate: the sums that its published schemes plan for, the largest first; most of them never enter this ledger"`
+	AwaitsExpenses bool             `json:"awaits_expenses,omitempty" doc:"for residents of an estate: true if its works are finished, and the office has yet to record where some of the residents' money went"`
+}
+
+// PlannedSumBody is the money that a renewal scheme plans from one source.
+type PlannedSumBody struct {
+	Source model.Source `json:"source" enum:"@source"`
+	Amount quantity.Fen `json:"amount_fen"`
 }
 
 // SourceTotalBody holds the income, refunds and expenses of one funding source.
@@ -211,7 +225,7 @@ type PublishedLedger struct {
 // Overview converts the money totals of an estate or lift to their response body.
 func Overview(o *funds.Overview) OverviewBody {
 	b := OverviewBody{Pledged: o.Pledged, Pledges: o.Pledges, Balances: Balances(o.Sources),
-		HouseholdSums: o.Households}
+		HouseholdSums: o.Households, InKind: o.InKind}
 	for _, t := range o.Sources {
 		b.In, b.Refunded, b.Out = b.In+t.In, b.Refunded+t.Refunded, b.Out+t.Out
 		b.Sources = append(b.Sources, SourceTotalBody{Source: model.Source(t.Key), In: t.In, Refunded: t.Refunded,

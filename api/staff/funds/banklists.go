@@ -94,7 +94,7 @@ type bankCandidateBody struct {
 	Sure        bank.Certainty           `json:"sure" enum:"@certainty"`
 	Reasons     []string                 `json:"reasons" enum:"@bank_reason"`
 
-	MostCash quantity.Fen `json:"most_above_share_fen,omitempty" doc:"for a lift share: the largest cash receipt that can be entered if the request sets above_share"`
+	MayExceed bool `json:"may_exceed,omitempty" doc:"true for a lift share, for which above_share allows more than left_fen"`
 }
 
 type bankListAnswer struct {
@@ -192,7 +192,7 @@ func newBankCandidateBody(c bank.Candidate) bankCandidateBody {
 	p := c.Pledge
 	body := bankCandidateBody{
 		PledgeID: p.ID, Purpose: fundbody.PurposeBody{Type: p.PurposeType, ID: p.PurposeID}, Source: c.Source,
-		Left: c.Left, Sure: c.Sure, Collection: p.CollectionTitle, Estate: c.Estate, MostCash: c.MostRoundedUp,
+		Left: c.Left, Sure: c.Sure, Collection: p.CollectionTitle, Estate: c.Estate, MayExceed: p.IsLiftShare(),
 		Contributor: fundbody.ContributorBody{Type: p.Contributor, PropertyID: p.PropertyID, Label: p.Label,
 			Name: p.ContributorName},
 	}
@@ -230,7 +230,7 @@ func (h *handlers) bookBankList(ctx context.Context, bankList *model.BankList, i
 			Parts    []bankPartRequest `json:"parts,omitempty" maxItems:"100" doc:"divides the row among pledges, instead of pledge_id; the amounts must add up to open_fen, and all parts are entered or none"`
 			Source   string            `json:"source,omitempty" maxLength:"24" doc:"the source of the money, for a pledge that has several sources"`
 
-			AboveShare bool `json:"above_share,omitempty" doc:"allows a home's cash payments to exceed its lift share, by at most 100 yuan in total"`
+			AboveShare bool `json:"above_share,omitempty" doc:"allows any amount of cash for a home's lift share; the excess is owed back to the home"`
 		} `json:"rows" minItems:"1" maxItems:"200"`
 	}
 }) (*api.Body[bank.Entered], error) {

@@ -13,9 +13,8 @@ import (
 
 type listedPledge struct {
 	fundbody.PledgeBody
-	Certain  bool         `json:"certain,omitempty" doc:"true if q clearly identifies this pledge's home and no other home in the list"`
-	Open     []openSource `json:"open,omitempty" doc:"with q: the amounts for which receipts can still be entered, by source"`
-	MostCash quantity.Fen `json:"most_above_share_fen,omitempty" doc:"with q: the largest cash receipt that can be entered with above_share"`
+	Certain bool         `json:"certain,omitempty" doc:"true if q clearly identifies this pledge's home and no other home in the list"`
+	Open    []openSource `json:"open,omitempty" doc:"with q: the amounts for which receipts can still be entered, by source"`
 }
 
 type openSource struct {
@@ -53,7 +52,6 @@ func (h *handlers) listPledgesAtDoor(ctx context.Context, of *funds.Purpose, doo
 	for i := range list.Items {
 		p := &list.Items[i]
 		p.Certain = p.Contributor.PropertyID == certain
-		p.MostCash = receivables[p.ID].MostRoundedUp
 		for _, part := range receivables[p.ID].BySource {
 			p.Open = append(p.Open, openSource{Source: part.Source, Amount: part.Amount})
 		}

@@ -107,7 +107,7 @@ type entryRequest struct {
 		Note      string        `json:"note,omitempty" maxLength:"200"`
 		Files     []string      `json:"file_ids,omitempty" maxItems:"20"`
 
-		AboveShare bool `json:"above_share,omitempty" doc:"for a receipt: allows a home's cash payments to exceed its lift share, by at most 100 yuan in total"`
+		AboveShare bool `json:"above_share,omitempty" doc:"for a receipt: allows any amount of cash for a home's lift share; the excess is owed back to the home"`
 	}
 }
 
@@ -217,7 +217,7 @@ func (h *handlers) registerLedger(a *api.API) {
 
 type ledgerBody struct {
 	api.List[ledgerItem]
-	Balances map[string]quantity.Fen `json:"balances" doc:"the remaining balance in fen, by source"`
+	Balances map[string]quantity.Fen `json:"balances" doc:"the remaining money in fen, by source; labour and goods have no balance"`
 	Overview *fundbody.OverviewBody  `json:"overview,omitempty" doc:"if one lift or estate is requested: the amounts pledged and the amounts received"`
 	Purpose  *ledgerPurpose          `json:"purpose,omitempty" doc:"if one lift or estate is requested: its name and location"`
 
@@ -328,7 +328,7 @@ func (h *handlers) showLedger(ctx context.Context, in *struct {
 
 type totalBody struct {
 	Key      string       `json:"key"`
-	In       quantity.Fen `json:"in_fen" doc:"the money received; reversed (冲销) entries count in none of these totals"`
+	In       quantity.Fen `json:"in_fen" doc:"the money received; labour, goods and reversed (冲销) entries count in none of these totals"`
 	Refunded quantity.Fen `json:"refunded_fen" doc:"the money refunded to contributors"`
 	Out      quantity.Fen `json:"out_fen" doc:"the money spent"`
 	Balance  quantity.Fen `json:"balance_fen"`

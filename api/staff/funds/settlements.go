@@ -70,14 +70,15 @@ type settledPartyBody struct {
 	PledgeID   string `json:"pledge_id"`
 	Label      string `json:"label"`
 	fundbody.SettledLineBody
-	RefundDue quantity.Fen `json:"refund_due_fen,omitempty" doc:"in the settlement that is in effect: the refund that can be paid now"`
+	RefundDue quantity.Fen `json:"refund_due_fen,omitempty" doc:"in the settlement that is in effect: the refund that can be entered now"`
+	Leaving   quantity.Fen `json:"leaving_fen,omitempty" doc:"in the settlement that is in effect: the refunds that await their second check"`
 	Files     []string     `json:"file_ids,omitempty" doc:"the ids of the scans of the home's answers to top-ups (补交)"`
 }
 
 func newSettlementBody(s *funds.Settlement, scans map[string][]string) settlementBody {
 	show := func(l funds.SettledLine) settledPartyBody {
 		b := settledPartyBody{PledgeID: l.PledgeID, Label: l.Label, SettledLineBody: fundbody.SettledLine(&l),
-			RefundDue: l.RefundDue}
+			RefundDue: l.RefundDue, Leaving: l.Leaving}
 		if !l.Outside {
 			b.PropertyID = l.ID
 		}

@@ -31,6 +31,10 @@ type Party struct {
 	InKind   quantity.Fen            `json:"in_kind,omitempty"`  // labour and goods
 	Refunded quantity.Fen            `json:"refunded,omitempty"` // refunded and not paid in again
 	Received map[string]quantity.Fen `json:"received,omitempty"` // money before refunds, by source
+
+	// AboveShare is the part of Paid that a home paid beyond what it was asked for. It bears none of the cost, so it is
+	// not in Received, and its refund is not in Refunded.
+	AboveShare quantity.Fen `json:"above_share,omitempty"`
 }
 
 // Money returns the party's net payments without labour and goods, which is the most that can be refunded to it.
@@ -75,7 +79,8 @@ func Settle(a Account) (Result, error) {
 		case a.InForce:
 			quotas[i] = quota{weight: p.Share, least: p.InKind, most: math.MaxInt64}
 		default:
-			quotas[i] = quota{weight: p.Paid + p.Refunded, least: p.InKind, most: p.Paid}
+			paid := p.Paid - p.AboveShare
+			quotas[i] = quota{weight: paid + p.Refunded, least: p.InKind, most: paid}
 		}
 	}
 	r.Cost = r.Spent + r.InKind + a.Unpaid

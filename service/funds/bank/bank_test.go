@@ -89,6 +89,7 @@ func TestListsOfManyBanksAreRead(t *testing.T) {
 			}
 			for i := range got.lines {
 				got.lines[i].sheet, got.lines[i].row, got.lines[i].formerly = "", 0, legacyKeyFields{}
+				got.lines[i].listedWords = ""
 			}
 			if !slices.Equal(got.lines, want) {
 				t.Errorf("%+v", got.lines)
@@ -163,22 +164,18 @@ func TestWhatIsNoBankListIsRefused(t *testing.T) {
 // TestProposalsSayWhyAndHowSure has rows that lead to one pledge, to several
 // and to none.
 func TestProposalsSayWhyAndHowSure(t *testing.T) {
-	open := &openPledges{
-		byCode: map[string][]*openPledge{}, byDoor: map[string][]*openPledge{}, byProperty: map[string][]*openPledge{},
-		byName: map[string][]*openPledge{},
-		byLeft: map[quantity.Fen][]*openPledge{},
-	}
+	open := newOpenPledges()
 	add := func(id, label, home, called, estate string, parts ...model.PledgePart) {
 		p := &openPledge{
-			PledgeView: &funds.PledgeView{Pledge: model.Pledge{ID: id, Label: label, PropertyID: home}, Parts: parts, ContributorName: called},
-			left:       map[model.Source]quantity.Fen{}, home: readLabel(label), estate: estate,
+			PledgeView: &funds.PledgeView{Pledge: model.Pledge{ID: id, Label: label, PropertyID: home, EstateID: estate}, Parts: parts, ContributorName: called},
+			left:       map[model.Source]quantity.Fen{}, home: readLabel(label),
 		}
 		for _, part := range parts {
 			p.left[part.Source] = part.Amount
 			p.whole += part.Amount
 		}
 		open.addPledge(p)
-		open.estates = append(open.estates, estate)
+		open.estates.Add(estate, estate)
 	}
 	cash := func(fen quantity.Fen) model.PledgePart { return model.PledgePart{Source: model.Cash, Amount: fen} }
 	add("01aaaaaaaaaaaaaaaaaaaaaaa1", "3栋2单元501", "h1", "", "金园小区", cash(500))

@@ -30,7 +30,7 @@ type Choice struct {
 	Row   int
 	Parts []Part
 
-	AboveShare bool // the clerk confirms that a home has rounded up its lift share
+	AboveShare bool // the clerk confirms cash that exceeds what is open of a lift share
 }
 
 // Part is the portion of a bank statement row that is assigned to one pledge.
@@ -310,7 +310,7 @@ func (s *Service) enterPart(ctx context.Context, tx *gorm.DB, caller model.Calle
 	pledge := c.pledges[i]
 	m := &row.Movement
 	part.Amount = cmp.Or(part.Amount, row.OpenAmount())
-	source, err := s.sourceFor(tx, part, m, pledge, c.AboveShare)
+	source, err := s.sourceFor(tx, part, m, pledge)
 	if err != nil {
 		return "", err
 	}
@@ -355,9 +355,8 @@ func (r *Row) newReference(pledgeID string) string {
 // sourceFor returns the source of money, such as cash or the housing fund (公积金), to record for a bank payment towards a
 // pledge (认缴). It uses the source that the clerk named. Failing that, it compares the payment with the pledge's unpaid
 // amount from each source. It returns "" if the source stays unclear, and makes no guess for a pledge to a collection
-// (筹资). mayRoundUp allows a cash payment slightly above the home's share of a lift's cost.
-func (s *Service) sourceFor(tx *gorm.DB, paid Part, m *model.BankMovement,
-	pledge *model.Pledge, mayRoundUp bool) (model.Source, error) {
+// (筹资).
+func (s *Service) sourceFor(tx *gorm.DB, paid Part, m *model.BankMovement, pledge *model.Pledge) (model.Source, error) {
 	if paid.Source != "" || pledge.CollectionID != "" {
 		return paid.Source, nil
 	}
@@ -367,11 +366,9 @@ func (s *Service) sourceFor(tx *gorm.DB, paid Part, m *model.BankMovement,
 	}
 	p := &all[0]
 	open := openPledge{PledgeView: p, left: map[model.Source]quantity.Fen{}}
-	if mayRoundUp {
-		open.mostRoundedUp = p.MostRoundedUp(nil)
-	}
 	for _, part := range p.Parts {
 		open.left[part.Source] = p.RoomFor(part.Source)
+		open.whole += max(open.left[part.Source], 0)
 	}
 	payer, err := s.Vault.Decrypt(bankPayer, m.Payer)
 	return open.sourceFor(paid.Amount, payer), err

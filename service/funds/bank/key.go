@@ -10,7 +10,6 @@ import (
 	"gongdi/internal/store"
 	"gongdi/internal/workbook"
 	"gongdi/model"
-	"gongdi/model/quantity"
 	rule "gongdi/model/rule/roster"
 )
 

@@ -347,7 +347,8 @@ func readEstates(db *gorm.DB, area string) (*openPledges, error) {
 }
 
 // addOpenPledges adds the pledges (认缴) in rows to the index to, which is used to match bank statement rows. It skips
-// those that can receive no more money. A receipt that awaits its second check (复核) counts as received.
+// those that can receive no more money. A lift share always can, but one that has ended gives way to a valid one of its
+// home. A receipt that awaits its second check (复核) counts as received.
 func (s *Service) addOpenPledges(db *gorm.DB, to *openPledges, rows []model.Pledge) error {
 	all, err := s.ReadStandings(db, rows)
 	if err != nil {
@@ -361,18 +362,26 @@ func (s *Service) addOpenPledges(db *gorm.DB, to *openPledges, rows []model.Pled
 	for _, h := range held {
 		waits[h.PledgeID+string(h.Source)] = h.Amount
 	}
-	entered := store.GroupBy(held, func(h *model.PledgePart) string { return h.PledgeID })
+	hasValidShare := map[string]bool{} // by home
+	for i := range all {
+		if all[i].IsLiftShare() && !all[i].Standing.Ended {
+			hasValidShare[all[i].PropertyID] = true
+		}
+	}
 	for i := range all {
 		p := &openPledge{PledgeView: &all[i], left: map[model.Source]quantity.Fen{}, home: readLabel(all[i].Label)}
 		for _, part := range p.Parts {
 			p.left[part.Source] = max(p.RoomFor(part.Source)-waits[p.ID+string(part.Source)], 0)
 			p.whole += p.left[part.Source]
 		}
-		p.mostRoundedUp = p.MostRoundedUp(entered[p.ID])
 		if p.Standing.Settled != nil {
 			p.whole = min(p.whole, p.Standing.StillToCome())
 		}
-		if p.whole > 0 && (!p.Standing.Ended || p.Standing.Settled != nil) {
+		if p.Standing.Ended && p.Standing.Settled == nil {
+			p.whole = 0
+		}
+		isLatest := !p.Standing.Ended || !hasValidShare[p.PropertyID]
+		if p.whole > 0 || p.IsLiftShare() && isLatest {
 			to.addPledge(p)
 		}
 	}

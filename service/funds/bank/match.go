@@ -46,8 +46,6 @@ type Candidate struct {
 	Estate  string
 	Caution string // the reason, in Chinese for staff, why the candidate is not preselected
 
-	MostRoundedUp quantity.Fen // the largest cash receipt for a lift share, if the clerk confirms its excess
-
 	points     int
 	isRuledOut bool // the transfer's remark contradicts this candidate
 }
@@ -58,8 +56,6 @@ type openPledge struct {
 	left  map[model.Source]quantity.Fen
 	whole quantity.Fen
 	home  rule.Home
-
-	mostRoundedUp quantity.Fen
 }
 
 // openPledges holds pledges (认缴) for matching with bank transfers, normally those that can still receive money. They
@@ -84,18 +80,19 @@ func newOpenPledges() *openPledges {
 }
 
 // addPledge adds a pledge to the in-memory indexes that match bank statement rows to pledges. A pledge with nothing
-// left to pay is indexed only by its remittance code and door number.
+// left to pay is indexed only by its remittance code and door number, and a lift share by its home too.
 func (o *openPledges) addPledge(p *openPledge) {
 	o.all = append(o.all, p)
 	o.byCode[funds.RemitCode(p.ID)] = append(o.byCode[funds.RemitCode(p.ID)], p)
 	if p.home.Room != "" {
 		o.byDoor[p.home.Room] = append(o.byDoor[p.home.Room], p)
 	}
+	mayBePaid := p.whole > 0 || p.IsLiftShare()
+	if p.PropertyID != "" && mayBePaid {
+		o.byProperty[p.PropertyID] = append(o.byProperty[p.PropertyID], p)
+	}
 	if p.whole == 0 {
 		return
-	}
-	if p.PropertyID != "" {
-		o.byProperty[p.PropertyID] = append(o.byProperty[p.PropertyID], p)
 	}
 	if p.ContributorName != "" {
 		o.byName[rule.NameKey(p.ContributorName)] = append(o.byName[rule.NameKey(p.ContributorName)], p)
@@ -218,14 +215,12 @@ func (p *openPledge) newCandidate(amount quantity.Fen, payer string, n *note, wh
 		why = append(why, WhyAmount)
 	}
 	c := Candidate{Pledge: p.PledgeView, Source: p.sourceFor(amount, payer), Left: p.whole, Reasons: why, Sure: SureLow}
-	c.MostRoundedUp = p.mostRoundedUp
 	for _, r := range why {
 		c.points += reasonPoints[r]
 	}
 	has := func(r Reason) bool { return slices.Contains(why, r) }
-	mayOverpay := p.CollectionID != "" && p.whole > 0 && has(WhyCode)
-	switch fits := amount <= max(p.whole, p.mostRoundedUp) || mayOverpay; {
-	case !fits:
+	switch {
+	case !p.isPlausible(amount, has(WhyCode)):
 		c.points -= 20
 	case has(WhyCode), has(WhyHome) && has(WhyName), (has(WhyHome) || has(WhyName)) && exact:
 		c.Sure = SureHigh
@@ -235,18 +230,33 @@ func (p *openPledge) newCandidate(amount quantity.Fen, payer string, n *note, wh
 	return c
 }
 
+// isPlausible reports whether a transfer's amount fits the pledge well enough to preselect it. More than is open fits a
+// lift share if it is rounded up, and a share or a collection if the transfer has the remittance code.
+func (p *openPledge) isPlausible(amount quantity.Fen, hasCode bool) bool {
+	switch {
+	case amount <= p.whole:
+		return true
+	case p.whole == 0:
+		return false
+	case p.IsLiftShare():
+		return hasCode || amount <= p.whole+model.MostRoundedUp
+	}
+	return hasCode && p.CollectionID != ""
+}
+
 // sourceFor returns the source of money, such as cash or the housing fund (公积金), under which a bank payment on this
 // pledge is booked. It returns "" if that is unclear. The first rule that applies decides:
+//   - Cash, if the payer is not a fund and the payment exceeds what is open of a lift share.
 //   - Cash, if the home may pay its housing fund part in cash instead, the payment fits within the unpaid cash and
 //     housing fund parts together, and the payer is not the fund itself.
 //   - The pledge's only source, if it has just one.
 //   - The one source whose unpaid amount equals the payment.
 //   - Cash, if the payment fits within the cash still to be paid.
-//
-// Both limits on cash allow for a home that rounds up its share of a lift's cost.
 func (p *openPledge) sourceFor(amount quantity.Fen, payer string) model.Source {
-	mostCash := max(p.left[model.Cash]+p.left[model.HousingFund], p.mostRoundedUp)
-	if p.MayAdvance() > 0 && amount <= mostCash && !strings.Contains(payer, "公积金") {
+	isFromFund := strings.Contains(payer, "公积金") || strings.Contains(payer, "维修")
+	isAboveShare := p.IsLiftShare() && amount > p.whole
+	isAdvance := p.MayAdvance() > 0 && amount <= p.left[model.Cash]+p.left[model.HousingFund]
+	if !isFromFund && (isAboveShare || isAdvance) {
 		return model.Cash
 	}
 	if len(p.Parts) == 1 {
@@ -261,7 +271,7 @@ func (p *openPledge) sourceFor(amount quantity.Fen, payer string) model.Source {
 	switch {
 	case n == 1:
 		return found
-	case max(p.left[model.Cash], p.mostRoundedUp) >= amount:
+	case p.left[model.Cash] >= amount:
 		return model.Cash
 	}
 	return ""

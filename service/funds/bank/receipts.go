@@ -66,7 +66,7 @@ func groupRows[T any](db *gorm.DB, query string, keys []string, keyOf func(*T) s
 	for some := range slices.Chunk(slices.Compact(keys), store.IDsAtOnce) {
 		var rows []T
 		if err := db.Raw(query, some).Scan(&rows).Error; err != nil {
-			return nil, fmt.Errorf("look for the receipts of a bank's list: %w", err)
+			return nil, fmt.Errorf("look for what is stored of a bank's list: %w", err)
 		}
 		all = append(all, rows...)
 	}

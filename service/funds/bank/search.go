@@ -171,8 +171,7 @@ func (o *openPledges) rankCandidates(fits map[string]address.MatchLevel) (found 
 	for _, p := range o.all {
 		estate := o.estateNames[p.EstateID]
 		sortKeys[p.ID] = rule.SortKey(estate + p.Label)
-		found = append(found, Candidate{Pledge: p.PledgeView, Left: p.whole, Sure: SureLow, Estate: estate,
-			MostRoundedUp: p.mostRoundedUp})
+		found = append(found, Candidate{Pledge: p.PledgeView, Left: p.whole, Sure: SureLow, Estate: estate})
 	}
 	slices.SortFunc(found, func(a, b Candidate) int {
 		first := a.Pledge.ID

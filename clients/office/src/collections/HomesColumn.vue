@@ -56,6 +56,7 @@ const stairwells = computed(() => groupByStairwell(props.homes))
               <small v-if="home.refund_claim_fen > home.refund_due_fen" class="short">
                 应退 {{ shortYuan(home.refund_claim_fen) }} 元，结余不足
               </small>
+              <small v-if="home.leaving_fen" class="short">另有 {{ shortYuan(home.leaving_fen) }} 元退还待复核</small>
             </template>
             <small v-else-if="home.leaving_fen">退还待复核</small>
             <small v-else-if="home.refunded_fen">已退 {{ shortYuan(home.refunded_fen) }} 元</small>

@@ -9,8 +9,9 @@ import ImportPreview from '../parts/ImportPreview.vue'
 import PageHead from '../parts/PageHead.vue'
 import { formOf, snapshotOf, TABLE_FILES } from '../parts/tables'
 import { fullDay, yuan } from '../words'
-import { describeCandidate, findRounding, nameCandidate, type BankRow as Row, type Part } from './bank'
+import { describeCandidate, findExcess, nameCandidate, type BankRow as Row, type Part } from './bank'
 import BankParts from './BankParts.vue'
+import { MOST_ROUNDED_UP } from './till'
 import TwinList from './TwinList.vue'
 import { answerTwins, listUnanswered } from './twins'
 
@@ -24,8 +25,8 @@ const keyOf = (row: { sheet: string; row: number }) => `${row.sheet}!${row.row}`
 const open = computed(() => list.value?.items.filter((row) => row.status === 'open' && row.direction === 'in') ?? [])
 const isDoubted = (row: Row): boolean => listUnanswered(row.twins).length > 0
 const confirmed = ref<Record<string, number>>({}) // the excess over lift shares that the clerk has ticked
-const isConfirmed = (row: Row): boolean => confirmed.value[keyOf(row)] === sumRounding(row)
-const lacksTick = (row: Row): boolean => sumRounding(row) > 0 && !isConfirmed(row)
+const isConfirmed = (row: Row): boolean => confirmed.value[keyOf(row)] === sumExcess(row)
+const lacksTick = (row: Row): boolean => sumExcess(row) > MOST_ROUNDED_UP && !isConfirmed(row)
 const ready = computed(() => open.value.filter((row) => !isDoubted(row) && !lacksTick(row) && findParts(row).length))
 
 const receipts = computed(() => open.value.reduce((sum, row) => sum + row.open_fen, 0))
@@ -53,7 +54,7 @@ const read = useAction(async () => {
   chosen.value = Object.fromEntries(open.value.map((row) => [keyOf(row), proposed(row)]))
 })
 const book = useAction(async () => {
-  const all = ready.value.map((row) => ({ sheet: row.sheet, row: row.row, parts: listParts(row), above_share: isConfirmed(row) }))
+  const all = ready.value.map((row) => ({ sheet: row.sheet, row: row.row, parts: listParts(row), above_share: sumExcess(row) > 0 }))
   const params = { path: { id: await storeList() } }
   left.value = []
   let entered = 0
@@ -96,7 +97,18 @@ function findParts(row: Row): Part[] {
   return divided.value[keyOf(row)] ?? (to ? [{ to, amount_fen: row.open_fen }] : [])
 }
 const listParts = (row: Row) => findParts(row).map(({ to, amount_fen }) => ({ pledge_id: to.pledge_id, amount_fen }))
-const sumRounding = (row: Row): number => findParts(row).reduce((fen, part) => fen + findRounding(part), 0)
+/** By row, what its parts exceed lift shares by. A home may have paid twice within one list. */
+const excesses = computed(() => {
+  const earlier: Part[] = []
+  const byRow = new Map<string, number>()
+  for (const row of open.value.filter((each) => !isDoubted(each))) {
+    const shares = findParts(row).filter((part) => part.to.may_exceed)
+    byRow.set(keyOf(row), shares.reduce((fen, part) => fen + findExcess(part, earlier), 0))
+    earlier.push(...shares)
+  }
+  return byRow
+})
+const sumExcess = (row: Row): number => excesses.value.get(keyOf(row)) ?? 0
 
 function divide(row: Row, parts: Part[]) {
   divided.value[keyOf(row)] = parts
@@ -135,10 +147,11 @@ function divide(row: Row, parts: Part[]) {
               <small v-if="row.caution" class="late">{{ row.caution }}，请核实</small>
               <small v-else-if="row.words && !chosen[keyOf(row)]" class="soft">交给已结束的筹资的，请先恢复那项筹资，再读取一次</small>
             </template>
-            <label v-if="sumRounding(row) && !isDoubted(row)" class="rounded amber">
-              <input v-model="confirmed[keyOf(row)]" type="checkbox" :true-value="sumRounding(row)" :false-value="-1" />
-              比应出多 {{ yuan(sumRounding(row)) }} 元，照实登记
+            <label v-if="sumExcess(row) > MOST_ROUNDED_UP" class="rounded amber">
+              <input v-model="confirmed[keyOf(row)]" type="checkbox" :true-value="sumExcess(row)" :false-value="-1" />
+              比应出多 {{ yuan(sumExcess(row)) }} 元，照实登记，多的退还本户
             </label>
+            <small v-else-if="sumExcess(row)" class="soft">比应出多 {{ yuan(sumExcess(row)) }} 元，照实登记</small>
           </td>
           <td class="n row-actions">
             <template v-if="divided[keyOf(row)]">

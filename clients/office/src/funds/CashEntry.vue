@@ -7,7 +7,7 @@ import HundredthsInput from '../parts/HundredthsInput.vue'
 import LineIcon from '../parts/LineIcon.vue'
 import { dateOf, fullDay } from '../words'
 import { SOURCES, type Source } from './purpose'
-import { MOST_ABOVE_SHARE, shortYuan, type Due, type Till } from './till'
+import { shortYuan, type Due, type Till } from './till'
 import type { Voucher } from './twins'
 import { useCashEntry } from './useCashEntry'
 
@@ -17,7 +17,9 @@ const emit = defineEmits<{ changed: []; chosen: [propertyId?: string] }>()
 const MOST_CHOICES = 8
 const entry = useCashEntry(props.till)
 const { form, day, due, choices, corrected, entered, isConfirmed, open, excess, mayExceed, search, saving } = entry
-const LIFT_LIMIT = `电梯的分摊款只有现金、转账可以多收，每户合计不超过 ${shortYuan(MOST_ABOVE_SHARE)} 元。`
+const { isRoundedUp } = entry
+const isDoubtful = computed((): boolean => excess.value > 0 && !isRoundedUp.value)
+const LIFT_LIMIT = '只有用现金、转账交的分摊款可以多收。'
 const doorField = ref<HTMLInputElement>()
 const amountLabel = ref<HTMLElement>()
 const isDating = ref(false)
@@ -68,7 +70,7 @@ async function submit(): Promise<void> {
   if (!due.value) return showHome()
   if (saving.busy.value) return
   lacksAmount.value = !form.amount
-  if (!form.amount || (excess.value && !isConfirmed.value)) return selectAmount()
+  if (!form.amount || (isDoubtful.value && !isConfirmed.value)) return selectAmount()
   select(doorField.value)
   lastSave = saving.run()
   await lastSave
@@ -137,7 +139,7 @@ defineExpose({ begin, correct })
         </template>
       </p>
       <label ref="amountLabel" class="amount">
-        金额（元）<HundredthsInput v-model="form.amount" unit="元" :class="{ doubt: excess }" />
+        金额（元）<HundredthsInput v-model="form.amount" unit="元" :class="{ doubt: isDoubtful }" />
       </label>
       <label class="reference">收据号（选填）<input v-model="form.reference" maxlength="64" /></label>
       <button :class="{ go: isPrimary }">登记<span class="key-cap">回车</span></button>
@@ -165,7 +167,7 @@ defineExpose({ begin, correct })
       </template>
     </div>
     <ActionNote v-if="refused" class="line" :refused="refused" />
-    <div v-if="excess" class="told line" role="alert">
+    <div v-if="isDoubtful" class="told line" role="alert">
       <span class="amber">
         <LineIcon name="triangle-alert" /> 比应出多 {{ shortYuan(excess) }} 元，{{
           mayExceed ? '是不是填错了？' : LIFT_LIMIT
@@ -178,6 +180,7 @@ defineExpose({ begin, correct })
         <input v-model="isConfirmed" type="checkbox" @change="selectAmount" />确实收了 {{ shortYuan(form.amount!) }} 元
       </label>
     </div>
+    <p v-else-if="excess" class="soft line">比应出多 {{ shortYuan(excess) }} 元，照实登记，多的仍归本户。</p>
     <p v-else-if="lacksAmount" class="told line" role="alert">请填金额。</p>
     <p v-else-if="choices?.length" class="told line" role="alert">
       是哪一户？

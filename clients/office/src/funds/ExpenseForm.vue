@@ -13,6 +13,7 @@ import { SOURCES, type Purpose, type Source } from './purpose'
 
 const props = defineProps<{ purpose: Purpose; collections?: Collection[]; balances: Record<string, number> }>()
 const emit = defineEmits<{ close: []; stored: [] }>()
+const { in_kind: _, ...MONEY_SOURCES } = SOURCES
 const held = (Object.keys(SOURCES) as Source[]).filter((source) => props.balances[source])
 const onlySource = (held.length === 1 ? held[0] : '') as Source // among several, the clerk chooses
 const form = reactive({ amount_fen: 0, paid_on: dateOf(), payee: '', reference: '', note: '', collection_id: '', source: onlySource })
@@ -36,7 +37,7 @@ async function store() {
     <YuanField v-model="form.amount_fen" label="金额" required />
     <DateField v-model="form.paid_on" label="日期" required />
     <label>收款方<input v-model="form.payee" required maxlength="100" /></label>
-    <label>资金来源<select v-model="form.source" required><option value="" disabled>请选择</option><option v-for="(words, source) in SOURCES" :key="source" :value="source">{{ words }}{{ balances[source] ? `，结余 ${yuan(balances[source])} 元` : '' }}</option></select></label>
+    <label>资金来源<select v-model="form.source" required><option value="" disabled>请选择</option><option v-for="(words, source) in MONEY_SOURCES" :key="source" :value="source">{{ words }}{{ balances[source] ? `，结余 ${yuan(balances[source])} 元` : '' }}</option></select></label>
     <label>发票或者流水号<input v-model="form.reference" required maxlength="64" /></label>
     <label>支出用途（向居民公开，勿写姓名、房号）<input v-model="form.note" required maxlength="200" /></label>
     <label v-if="collections?.length" class="w">从哪笔钱支出

@@ -24,7 +24,8 @@ async function reverse(reason: string) {
       <tbody>
         <tr v-for="i in items" :key="i.id">
           <td>{{ day(i.on) }}</td><td>{{ CODES.voucher[i.kind] }} <span class="soft">{{ CODES.source[i.source] }}</span></td><td>{{ i.label || i.name || i.payee }} <span class="soft">{{ i.note }}</span></td><td>{{ i.reference }}</td>
-          <td class="n">{{ i.in_fen ? yuan(i.in_fen) : '' }}</td><td class="n">{{ i.out_fen ? yuan(i.out_fen) : '' }}</td>
+          <td v-if="i.source === 'in_kind'" colspan="2" class="n soft">折价 {{ yuan(i.in_fen || i.out_fen) }} 元，不是钱</td>
+          <template v-else><td class="n">{{ i.in_fen ? yuan(i.in_fen) : '' }}</td><td class="n">{{ i.out_fen ? yuan(i.out_fen) : '' }}</td></template>
           <td class="n"><span v-if="i.reversed" class="soft">已冲销</span><button v-else-if="i.kind !== 'reversal' && i.kind !== 'transfer'" class="link" :aria-label="'冲销 ' + i.reference" @click="wrong = i">冲销</button></td>
         </tr>
       </tbody>

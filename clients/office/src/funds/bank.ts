@@ -19,6 +19,9 @@ export function nameCandidate(c: Candidate): string {
 export const describeCandidate = (c: Candidate): string =>
   nameCandidate(c) + (c.left_fen ? `，还差 ${yuan(c.left_fen)} 元` : '，不用再交')
 
-/** By how much a part rounds up a lift share, which needs the clerk's tick; 0 if it does not, or is too large. */
-export const findRounding = ({ to, amount_fen }: Part): number =>
-  amount_fen <= (to.most_above_share_fen ?? 0) ? Math.max(amount_fen - to.left_fen, 0) : 0
+/** By how much a part exceeds what is open of a lift share after the earlier parts; 0 for any other pledge. */
+export function findExcess({ to, amount_fen }: Part, earlier: Part[]): number {
+  if (!to.may_exceed) return 0
+  const paid = earlier.reduce((fen, part) => fen + (part.to.pledge_id === to.pledge_id ? part.amount_fen : 0), 0)
+  return Math.max(amount_fen - Math.max(to.left_fen - paid, 0), 0)
+}

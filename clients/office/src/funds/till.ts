@@ -18,7 +18,6 @@ export interface Due {
   isGift?: boolean
   asked: number
   open: { source: Source; amount_fen: number }[] // less receipts that wait for their check
-  mostCash?: number // of a lift share that the home rounds up
 }
 
 interface Receipt {
@@ -32,7 +31,8 @@ interface Receipt {
   above_share?: boolean
 }
 
-export const MOST_ABOVE_SHARE = 100_00
+/** Up to this excess over a lift share, a payment counts as rounded up and needs no confirmation. */
+export const MOST_ROUNDED_UP = 100_00
 const COLLECTED: Source[] = ['cash', 'hpf', 'maintenance_fund', 'in_kind']
 
 /** A sum without the decimals of whole yuan. */
@@ -68,24 +68,17 @@ export async function findDues(till: Till, q: string, corrected?: Voucher): Prom
     isCertain: !!pledge.certain,
     isGift: pledge.gift,
     asked: pledge.amount_fen,
-    ...describeRoom(pledge, corrected?.source, freed(pledge.id)),
+    open: listRoom(pledge, corrected?.source, freed(pledge.id)),
   }))
 }
 
 /** What a lift's pledge can still take, once a receipt that is being corrected has freed its sum. */
-function describeRoom(
-  pledge: Schema['StaffListedPledge'],
-  freedSource: Source | undefined,
-  freed: number,
-): Pick<Due, 'open' | 'mostCash'> {
-  const isShare = !pledge.gift
-  const mostCash = isShare ? (pledge.most_above_share_fen ?? 0) + (freedSource === 'cash' ? freed : 0) : 0
-  const open = (pledge.open ?? []).map(({ source, amount_fen }) => {
-    if (source !== freedSource || !freed) return { source, amount_fen }
-    const isRoundable = isShare && source === 'cash' // the corrected receipt may have been above the share
-    return { source, amount_fen: isRoundable ? Math.max(mostCash - MOST_ABOVE_SHARE, 0) : amount_fen + freed }
+function listRoom(pledge: Schema['StaffListedPledge'], freedSource: Source | undefined, freed: number): Due['open'] {
+  const excess = Math.max((pledge.arriving_fen ?? 0) - pledge.to_come_fen, 0) // It frees no room.
+  return (pledge.open ?? []).map(({ source, amount_fen }) => {
+    if (source !== freedSource) return { source, amount_fen }
+    return { source, amount_fen: amount_fen ? amount_fen + freed : Math.max(freed - excess, 0) }
   })
-  return { open, mostCash }
 }
 
 /** Narrows what a door fits to what the clerk must choose from. A pledge with nothing open stands for its home only. */

@@ -3,7 +3,7 @@ import { useAction } from '../api/action'
 import { uploadFiles } from '../api/files'
 import { dateOf } from '../words'
 import type { Source } from './purpose'
-import { enterReceipt, findDues, listChoices, proposeSource, type Due, type Till } from './till'
+import { enterReceipt, findDues, listChoices, MOST_ROUNDED_UP, proposeSource, type Due, type Till } from './till'
 import type { Voucher } from './twins'
 
 const newForm = () => ({
@@ -33,10 +33,10 @@ export function useCashEntry(till: Till) {
 
   const open = computed((): number => due.value?.open.find((part) => part.source === form.source)?.amount_fen ?? 0)
   const excess = computed((): number => (due.value ? Math.max((form.amount ?? 0) - open.value, 0) : 0))
-  const mayExceed = computed((): boolean => {
-    const isRoundedUp = form.source === 'cash' && (form.amount ?? 0) <= (due.value?.mostCash ?? 0)
-    return till.of === 'collection' || isRoundedUp
-  })
+  const isCashForShare = computed((): boolean => till.of === 'lift' && form.source === 'cash' && !due.value?.isGift)
+  const mayExceed = computed((): boolean => till.of === 'collection' || isCashForShare.value)
+  /** Rounding up a lift share is no typing mistake. A payment for which nothing is open may be one. */
+  const isRoundedUp = computed((): boolean => isCashForShare.value && open.value > 0 && excess.value <= MOST_ROUNDED_UP)
   watch([() => form.amount, () => form.source, due], () => (isConfirmed.value = false))
 
   function choose(chosen: Due): void {
@@ -97,7 +97,7 @@ export function useCashEntry(till: Till) {
   const saving = useAction(async (): Promise<void> => {
     const sent = { ...form }
     const paid = due.value!
-    const isAboveShare = till.of === 'lift' && isConfirmed.value
+    const isAboveShare = isCashForShare.value && excess.value > 0
     try {
       fileIds ??= await uploadFiles(sent.files)
       const voucher = await enterReceipt(till, paid, {
@@ -122,5 +122,5 @@ export function useCashEntry(till: Till) {
   })
 
   const actions = { choose, changeSource, forgetDue, clear, correct, search, saving }
-  return { form, day, due, choices, corrected, entered, isConfirmed, open, excess, mayExceed, ...actions }
+  return { form, day, due, choices, corrected, entered, isConfirmed, open, excess, mayExceed, isRoundedUp, ...actions }
 }

@@ -17,7 +17,11 @@ defineEmits<{ settle: [] }>()
 const id = props.page.plan.id!
 const rows = computed(() => listRows(props.page.homes, props.page))
 const payers = computed(() => rows.value.filter((row) => row.due > 0))
-const paid = computed((): number => sumOf(rows.value.map((row) => row.paid_fen)))
+/** What homes have paid above their shares pays for no other home. A settlement shows it as a balance instead. */
+const excess = computed((): number =>
+  sumOf(rows.value.map((row) => (row.part_fen === undefined && row.due ? Math.max(row.paid_fen - row.due, 0) : 0))),
+)
+const paid = computed((): number => sumOf(rows.value.map((row) => row.paid_fen)) - excess.value)
 const due = computed((): number => sumOf(rows.value.map((row) => row.due)))
 const lines = computed(() => {
   const { plan, money } = props.page
@@ -26,6 +30,7 @@ const lines = computed(() => {
     [`总价（${subsidy}）`]: plan.cost_fen,
     ...(!money.booked && !!plan.compensation_fen && { 另加补偿: plan.compensation_fen }),
     ...(!money.booked && !!plan.other_fen && { 其他资金: plan.other_fen }),
+    ...(excess.value > 0 && { 另有多交: excess.value }),
     ...(money.booked && { 已支出: money.spent_fen, 账上结余: money.held_fen }),
   }
 })

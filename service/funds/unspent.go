@@ -1,0 +1,40 @@
+package funds
+
+import (
+	"context"
+	"fmt"
+
+	"gongdi/service/schemes"
+)
+
+// AwaitsExpenses is the SQL condition that the works of estate e are finished, while its ledger still holds money that
+// residents paid. Expenses and refunds count once they are entered. Money that arrives later than the year after the
+// works is taken to be for something else.
+const AwaitsExpenses = `EXISTS (SELECT 1 FROM projects j CROSS JOIN project_dates d ON d.project_id = j.id
+WHERE j.estate_id = e.id AND d.milestone IN ('finished', 'accepted', 'handed_over') AND d.actual <> ''
+AND (SELECT SUM(CASE v.kind WHEN 'receipt' THEN v.amount ELSE -v.amount END) FROM vouchers v
+  WHERE v.purpose_type = 'estate' AND v.purpose_id = e.id
+  AND v.source IN ('cash', 'hpf', 'maintenance_fund', 'donation')
+  AND (v.kind = 'receipt' AND v.stage = 'booked' AND SUBSTR(v.on_date, 1, 4) - SUBSTR(d.actual, 1, 4) <= 1
+    OR v.kind IN ('refund', 'expense') AND v.stage IN ('entered', 'booked'))) > 0)`
+
+// WorksMoney is what residents need to know beside an estate's ledger, which seldom holds the whole cost of the works.
+type WorksMoney struct {
+	Planned        []schemes.SourceSum
+	AwaitsExpenses bool // see the constant of that name
+}
+
+// ReadWorksMoney returns the planned funding of an estate's works, and whether their expenses are yet to be recorded.
+func (s *Service) ReadWorksMoney(ctx context.Context, estateID string) (WorksMoney, error) {
+	db := s.DB.Read(ctx)
+	financing, err := schemes.ReadEstateFinancing(db, s.Lifts.Key, estateID)
+	if err != nil {
+		return WorksMoney{}, err
+	}
+	money := WorksMoney{Planned: financing.Sources}
+	err = db.Raw("SELECT "+AwaitsExpenses+" FROM estates e WHERE e.id = ?", estateID).Scan(&money.AwaitsExpenses).Error
+	if err != nil {
+		return money, fmt.Errorf("look for unspent money of estate %s: %w", estateID, err)
+	}
+	return money, nil
+}
