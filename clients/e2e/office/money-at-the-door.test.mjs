@@ -88,7 +88,7 @@ test('a no is noted and taken back, and slips and the printed table follow what 
   await owner.sees('您家的出资收到了')
 })
 
-test('a lift’s row takes a yes and a no and shows 我交了, and a rounded share is booked after a tick', async (t) => {
+test('a lift’s row takes a yes and a no and shows 我交了, and a rounded share is booked as it came', async (t) => {
   const { units, homes } = await makeEstate(await office(), '凑整')
   const terms = { title: '均摊', cost_fen: 6 * 37_254_90, sharing: { mode: 'equal' } }
   const plan = await asClerk('POST', '/lift-plans', { unit_id: units[0].id, ...terms })
@@ -137,10 +137,10 @@ test('a lift’s row takes a yes and a no and shows 我交了, and a rounded sha
   await page.getByRole('row', { name: '1栋1单元101' }).getByText('说已交').waitFor()
   await typeDoor(page, '101')
   await page.keyboard.type('37400')
-  await findEntry(page).getByText('每户合计不超过 100 元').waitFor()
+  await findEntry(page).getByLabel('确实收了 37,400 元').waitFor()
   await findEntry(page).getByLabel('金额').fill('37255')
   await findEntry(page).getByLabel('收据号').fill('收据9')
-  await findEntry(page).getByLabel('确实收了 37,255 元').check()
+  await findEntry(page).getByText('比应出多 0.10 元，照实登记').waitFor()
   await inspect(page, 'lift-rounded')
   await page.keyboard.press('Enter')
   await findEntry(page).getByText('已登记 1栋1单元101 37,255 元').waitFor()
@@ -150,7 +150,7 @@ test('a lift’s row takes a yes and a no and shows 我交了, and a rounded sha
   await owner.revisit('inbox/index')
   await owner.reads('您家的出资收到了', 'inbox')
   await owner.tap('您家的出资收到了')
-  await owner.reads('37,255元收到了，多的0.10元最后一起算', 'rounded')
+  await owner.reads('您家多交了，应退0.10元', 'rounded')
 
   const [other] = (await ask('GET', '/pledges', undefined, neighbour.token)).items
   await at('street', '/funds/bank-list')
@@ -159,8 +159,7 @@ test('a lift’s row takes a yes and a no and shows 我交了, and a rounded sha
     .getByLabel(/^银行流水/)
     .setInputFiles({ name: '流水.csv', mimeType: 'text/csv', buffer: Buffer.from(list) })
   await click('读取')
-  await page.getByRole('button', { name: '登记 0 笔到账' }).waitFor()
-  await page.getByLabel('比应出多 45.10 元，照实登记').check()
+  await page.getByText('比应出多 45.10 元，照实登记').waitFor()
   await inspect(page, 'bank-rounded')
   await click('登记 1 笔到账')
   await page.getByText('登记成功').waitFor()

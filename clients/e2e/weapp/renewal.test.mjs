@@ -24,7 +24,7 @@ test('a tenant sees the work of the day, enlarges a picture and dials the builde
   await p.tap(p.buttons().find((words) => words.includes('的照片')))
   assert.match((await lastCall(p, 'previewImage')).urls[0], /\/works\/files\/\w+\?key=/)
   await p.tap('改造的钱')
-  await p.sees('现在的账')
+  await p.sees('钱从哪里来')
   await p.tap('知道了')
   await p.tap('自愿出一份')
   await p.tap('出力')

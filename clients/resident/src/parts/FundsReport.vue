@@ -1,26 +1,47 @@
 <script setup lang="ts">
 // The booked money of a renewal or a lift: the balance, the receipts by source and the expenses by use.
+// Beside them stands what the renewal's scheme plans for the whole works.
 import { computed } from 'vue'
 import { go, goBack } from '../platform/navigate'
 import { yuanAndFen } from '../words/amounts'
 import { dated } from '../words/dates'
-import { listBalance, listExpenses, listHouseholdSums, listReceipts, type Funds } from '../words/funds'
+import {
+  explainBalance,
+  explainExpenses,
+  listBalance,
+  listExpenses,
+  listHouseholdSums,
+  listPlanned,
+  listReceipts,
+  type Funds,
+} from '../words/funds'
 import CallRow from './CallRow.vue'
 import ListRow from './ListRow.vue'
 import Screen from './Screen.vue'
 import SumList from './SumList.vue'
 
-const props = defineProps<{ title: string; who: string; funds: Funds; strip: string; telephone?: string }>()
+const props = defineProps<{
+  title: string
+  who: string
+  ledger: string // whose money the ledger holds
+  funds: Funds
+  strip: string
+  telephone?: string
+}>()
 defineOptions({ options: { virtualHost: true } })
 const head = '钱从哪里来，花到哪里去'
-const parts = computed(() => [
-  { name: '现在的账', note: '', sums: listBalance(props.funds) },
-  { name: '从哪里来', note: props.funds.in_fen ? '已经到账的数' : '还没有钱到账', sums: listReceipts(props.funds) },
-  ...(props.funds.gifts_fen
-    ? [{ name: '其中居民出的', note: '退回的已经减掉', sums: listHouseholdSums(props.funds) }]
-    : []),
-  { name: '花到哪里去', note: props.funds.out_fen ? '已经付出去的数' : '还没有花钱', sums: listExpenses(props.funds) },
-])
+const parts = computed(() => {
+  const { funds } = props
+  const balance = { name: props.ledger, note: explainBalance(funds), sums: listBalance(funds) }
+  const isAllCash = funds.sources.every((s) => s.source === 'cash') // Its one line would repeat the sum above.
+  const lists = [
+    { name: '从哪里来', note: '已经到账的数', sums: isAllCash ? [] : listReceipts(funds) },
+    { name: '其中居民出的', note: '退回的已经减掉', sums: funds.gifts_fen ? listHouseholdSums(funds) : [] },
+  ].filter((part) => part.sums.length)
+  const expenses = { name: '花到哪里去', note: explainExpenses(funds), sums: listExpenses(funds) }
+  const planned = { name: '整个改造的钱', note: '方案里定的数，不是实际花的数', sums: listPlanned(funds) }
+  return [balance, ...lists, ...(funds.in_fen ? [expenses] : []), ...(planned.sums.length ? [planned] : [])]
+})
 const aloud = computed(() =>
   parts.value.flatMap((part) => [part.name, part.note, ...part.sums.map((sum) => sum.name + yuanAndFen(sum.fen))]),
 )
@@ -33,8 +54,13 @@ const aloud = computed(() =>
       <view v-if="part.note" class="small">{{ part.note }}</view>
       <SumList :sums="part.sums" />
     </view>
-    <view class="paper list">
-      <ListRow :head="`各方答应出${yuanAndFen(funds.pledged_fen)}`" line="到账了才算进上面的账" still />
+    <view v-if="funds.pledged_fen || funds.published || telephone" class="paper list">
+      <ListRow
+        v-if="funds.pledged_fen"
+        :head="`各方答应出${yuanAndFen(funds.pledged_fen)}`"
+        line="到账了才算进上面的账"
+        still
+      />
       <ListRow
         v-if="funds.published"
         head="看公布的账目"

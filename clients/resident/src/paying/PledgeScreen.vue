@@ -5,7 +5,7 @@ import DeniedList from '../entries/DeniedList.vue'
 import NextButton from '../next/NextButton.vue'
 import Screen from '../parts/Screen.vue'
 import { sayPledgeInDoubt, type Entry } from '../words/entries'
-import { whyNothingToPay, type Share } from '../words/liftsteps'
+import { sayEnded, sayReason, whyNothingToPay, type Share } from '../words/liftsteps'
 import { adviseOnPledge, headOfPledge, sayWhosePledge, sayWhyNotAsked, type Pledge } from '../words/pledge'
 
 const props = defineProps<{ pledge?: Pledge; share?: Share; denied: Entry[]; strip: string; trouble: string }>()
@@ -19,10 +19,12 @@ const head = computed(() => {
   return whyNothingToPay(share!) || '您家现在不用交钱'
 })
 const lines = computed(() => {
-  const { pledge } = props
-  if (!pledge) return []
+  const { pledge, share } = props
+  const reason = sayReason(share?.withdrawal_reason)
+  if (!pledge) return [reason].filter(Boolean)
+  const withdrawal = reason && `${sayEnded(share!)}。${reason}`
   const advice = doubt.value ? '' : adviseOnPledge(pledge, isSigned.value)
-  return [sayWhyNotAsked(pledge), sayWhosePledge(pledge), advice].filter(Boolean)
+  return [sayWhyNotAsked(pledge), sayWhosePledge(pledge), advice, withdrawal].filter(Boolean)
 })
 </script>
 <template>

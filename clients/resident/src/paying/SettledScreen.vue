@@ -10,7 +10,7 @@ import { showDialog } from '../platform/dialog'
 import { go } from '../platform/navigate'
 import { yuan, yuanAndFen } from '../words/amounts'
 import { dated } from '../words/dates'
-import { hasCertificate, sayWhosePledge, type Pledge } from '../words/pledge'
+import { hasCertificate, sayLeaving, sayWhosePledge, type Pledge } from '../words/pledge'
 import { listBurden, listOwnPart, sayNext, sayOwnBalance, sayShare, type Settlement } from '../words/settlement'
 import { isAsked, sayWaiting } from './bill'
 
@@ -24,7 +24,7 @@ const props = defineProps<{
 const emit = defineEmits<{ answer: [accepts: boolean]; pay: [] }>()
 defineOptions({ options: { virtualHost: true } })
 const head = computed(() => sayOwnBalance(props.settlement))
-const next = computed(() => sayNext(props.settlement, props.pledge.refund_due_fen))
+const next = computed(() => sayLeaving(props.pledge) || sayNext(props.settlement, props.pledge.refund_due_fen))
 const parts = computed(() => {
   const s = props.settlement
   return [

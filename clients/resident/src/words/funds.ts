@@ -1,5 +1,6 @@
 // The money of a renewal or a lift: where it came from and what it was spent on.
 import type { Schema } from '../api/call'
+import { yuan } from './amounts'
 
 export type Funds = Schema['OverviewBody']
 export type Source = Schema['PartBody']['source']
@@ -28,14 +29,36 @@ export const addUp = (sums: Sum[]): number => sums.reduce((all, sum) => all + su
 export const withTotal = (sums: Sum[]): Sum[] =>
   sums.length > 1 ? [...sums, { name: '一共', fen: addUp(sums), total: true }] : sums
 
+/** listBalance leaves out what was spent until some is recorded, because the ledger cannot tell that it is 0. */
 export function listBalance(funds: Funds): Sum[] {
+  if (!funds.in_fen) return []
+  const rest = funds.in_fen - funds.out_fen - funds.refunded_fen
   return [
     { name: '已经到账', fen: funds.in_fen },
-    { name: '已经花了', fen: funds.out_fen },
+    ...(funds.out_fen ? [{ name: '已经花了', fen: funds.out_fen }] : []),
     ...(funds.refunded_fen ? [{ name: '退给出资人', fen: funds.refunded_fen }] : []),
-    { name: '还剩', fen: funds.in_fen - funds.out_fen - funds.refunded_fen, total: true },
+    { name: funds.awaits_expenses ? '还没登记去向' : '账上还剩', fen: rest, total: true },
   ]
 }
+
+const RESIDENTS_SOURCES: Source[] = ['cash', 'hpf', 'maintenance_fund', 'donation']
+
+/** nameLedger says whose money an estate's ledger holds. It is seldom all that the works cost. */
+export const nameLedger = ({ sources }: Funds): string =>
+  sources.every((s) => RESIDENTS_SOURCES.includes(s.source)) ? '居民出的钱' : '社区经手的钱'
+
+export function explainBalance({ in_fen: received, in_kind_fen: inKind }: Funds): string {
+  const labour = inKind ? `出工、出物折合${yuan(inKind)}，不是现钱，不算在里面。` : ''
+  return (received ? '' : '还没有登记到账的钱。') + labour
+}
+
+export function explainExpenses(funds: Funds): string {
+  if (funds.awaits_expenses) return `改造完工了，社区还没有登记${funds.out_fen ? '完' : ''}这些钱花到哪里`
+  return funds.out_fen ? '已经付出去的数' : '社区还没有登记支出'
+}
+
+export const listPlanned = ({ planned = [] }: Funds): Sum[] =>
+  withTotal(planned.map((sum) => ({ name: sourceWords[sum.source], fen: sum.amount_fen })))
 
 export const listReceipts = (funds: Funds): Sum[] =>
   withTotal(funds.sources.filter((s) => s.in_fen).map((s) => ({ name: sourceWords[s.source], fen: s.in_fen })))

@@ -17,6 +17,9 @@ export function sayEnded(mine: Share): string {
   return mine.vote_ended ? '这个方案的投票已撤销或被取代' : '这个方案投票没有通过'
 }
 
+/** sayReason says why a plan was withdrawn; it is empty if that is not known. */
+export const sayReason = (reason?: string): string => (reason ? '原因：' + reason : '')
+
 export const liftSuspended = '装电梯暂停了，先不用签字、交钱'
 
 /** priceOf is what a signature commits a home to. A settlement can lower it; what it adds is asked for separately. */

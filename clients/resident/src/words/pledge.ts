@@ -38,10 +38,15 @@ export function sayWhyNotAsked(p: Pledge): string {
 }
 
 /** sayClaim says how much of a pledge's claim can be refunded now. */
-export function sayClaim({ refund_claim_fen: claim = 0, refund_due_fen: due, settlement }: Pledge): string {
+export function sayClaim(p: Pledge): string {
+  const { refund_claim_fen: claim = 0, refund_due_fen: due, settlement } = p
+  if (p.awaits_settlement) return '社区先算账，再退钱。花掉的钱由各户分担，最后退多少，算完账才定。'
   if (!settlement?.outdated || due >= claim) return sayRefund(claim, due)
   return due ? `现在能退${yuan(due)}，请找社区办；其余的等重新算账。` : '退钱要等重新算账以后。'
 }
+
+/** sayLeaving tells of a refund that awaits its check; else it is empty. */
+export const sayLeaving = ({ leaving_fen: fen }: Pledge): string => (fen ? `退给您家${yuan(fen)}，社区正在核对` : '')
 
 /** headOfPledge says in one sentence where a pledge stands. */
 export function headOfPledge(p: Pledge, signed: boolean): string {
@@ -50,15 +55,16 @@ export function headOfPledge(p: Pledge, signed: boolean): string {
   if (p.not_asked_because && p.to_come_fen) return '这笔钱现在不用交'
   if (p.bill && sayWaiting(p.bill)) return sayWaiting(p.bill)
   if (p.bill?.arriving_fen) return `社区登记了${yuan(p.bill.arriving_fen)}，还差${yuan(p.bill.to_come_fen)}`
+  if (p.leaving_fen && !p.refund_claim_fen) return sayLeaving(p)
   if (p.settlement && !p.settlement.outdated) return sayOwnBalance(p.settlement)
   if (p.settlement && p.refund_claim_fen) return sayExpectedRefund(p.refund_claim_fen)
   if (p.settlement && !p.owed_fen) return '电梯的账要重算，现在不用交钱'
   if (p.status === 'refunded') return `${yuan(p.refunded_fen)}退给您了`
   const claim = p.refund_claim_fen ?? p.refund_due_fen
+  if (claim && p.awaits_settlement) return `答应的钱作废了，估计退您家${yuan(claim)}`
   if (isEnded(p)) return (p.status === 'lapsed' ? '答应的钱作废了' : '收回了') + (claim ? `，${yuan(claim)}要退给您` : paid(p) ? '，现在没有能退的钱' : '，不用出了')
   if (p.refund_claim_fen && p.collection_id) return `该退给您家${yuan(p.refund_claim_fen)}` // also when it has ended
   if (p.refund_claim_fen) return `您家多交了，应退${yuan(p.refund_claim_fen)}`
-  if (paid(p) > p.amount_fen && p.purpose.type === 'lift') return `${yuan(paid(p))}收到了，多的${yuan(paid(p) - p.amount_fen)}最后一起算`
   if (paid(p) >= p.amount_fen) return `${yuan(paid(p))}收到了`
   if (paid(p)) return `收到了${yuan(paid(p))}，还差${yuan(p.amount_fen - paid(p))}`
   if (signed && !p.gift) return `签好了，您家出${yuan(p.amount_fen)}`

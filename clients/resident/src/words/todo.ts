@@ -3,7 +3,7 @@ import type { Schema } from '../api/call'
 import { isAsked, nameMatter, sayWaiting, type Bill } from '../paying/bill'
 import { yuan } from './amounts'
 import { dayOfWeek } from './dates'
-import { sayAdvance } from './liftsteps'
+import { sayAdvance, sayReason } from './liftsteps'
 import { sayResult } from './motion'
 import { shortTitle } from './plain'
 import { sayBalance, sayExpectedRefund } from './settlement'
@@ -27,17 +27,23 @@ export const listDoubted = ({ running }: Overview): Way[] =>
 export const findLeadingPlan = ({ lift_plans: plans }: Home): Home['lift_plans'][number] | undefined =>
   plans.find((p) => p.leading) ?? plans[0]
 
-/** listLiftWays leads, for each stairwell, to its lift's page or, without a plan, an owner to the question. */
+function listWithdrawnLift({ withdrawn_lift: plan, lift_plans: open, property_id: home }: Home, where: string): Way[] {
+  if (!plan) return []
+  const head = open.length ? '另一个电梯方案撤回了' : '电梯方案撤回了'
+  return [{ key: plan.id, head, line: where + (sayReason(plan.reason) || '看看详情'), page: 'lift/steps', params: { id: plan.id, home } }]
+}
+
+/** listLiftWays leads, for each stairwell, to its open or just withdrawn lift, or else an owner to the question. */
 export function listLiftWays(all: Home[]): Way[] {
-  const homes = all.filter((h) => h.lift_plans.length || h.relation === 'owner')
+  const homes = all.filter((h) => h.lift_plans.length || h.withdrawn_lift || h.relation === 'owner')
   const stairwells = homes.filter((h, i) => h.unit_id && homes.findIndex((o) => o.unit_id === h.unit_id) === i)
-  return stairwells.map((h) => {
+  return stairwells.flatMap((h) => {
     const plan = findLeadingPlan(h)
     const where = stairwells.length > 1 ? `${h.building}${h.unit}，` : ''
     const way = { key: h.unit_id, params: { id: plan?.id ?? h.unit_id, home: h.property_id } }
-    if (!plan) return { ...way, head: '想装电梯吗？', line: where + '说说您家的想法', page: 'lift/wish' }
-    const line = sayAdvance(plan) || '办到哪一步了'
-    return { ...way, head: '我们单元的电梯', line: where + line, page: 'lift/steps' }
+    const withdrawn = listWithdrawnLift(h, where)
+    if (plan) return [{ ...way, head: '我们单元的电梯', line: where + (sayAdvance(plan) || '办到哪一步了'), page: 'lift/steps' }, ...withdrawn]
+    return withdrawn.length ? withdrawn : [{ ...way, head: '想装电梯吗？', line: where + '说说您家的想法', page: 'lift/wish' }]
   })
 }
 

@@ -21,6 +21,7 @@ onPageLoad(show)
     v-if="data"
     title="电梯的钱"
     :who="`${plan?.unit ?? '加装电梯'}，算到${dated(at)}`"
+    ledger="现在的账"
     :funds="data"
     :strip="sayStale(failed, at)"
     :telephone="mine?.telephone"

@@ -16,7 +16,7 @@ import { useHome } from '../../use/home'
 import { usePledges, useShare } from '../../use/lift'
 import { yuan } from '../../words/amounts'
 import { sayPledgeInDoubt } from '../../words/entries'
-import { maySign, sayAdvance, sayAnswer, sayIdle, sayStanding, whyNothingToPay } from '../../words/liftsteps'
+import { maySign, sayAdvance, sayAnswer, sayIdle, sayReason, sayStanding, whyNothingToPay } from '../../words/liftsteps'
 import { headOfPledge, pledgeFor } from '../../words/pledge'
 import { sayStale } from '../../words/stale'
 
@@ -45,6 +45,7 @@ const advance = computed(() => {
 })
 const advice = computed(() => {
   const own = mine.value!
+  if (own.withdrawal_reason) return sayReason(own.withdrawal_reason)
   if (sayStanding(own) || own.ended) return sayStanding(own)
   return step.value?.code === 'sign' ? '先看协议再签，也可以不签。' : whyNothingToPay(own)
 })
@@ -57,6 +58,11 @@ const link = computed(() => {
   if (!pledge.value) return undefined
   const words = sayPledgeInDoubt(pledge.value, own.denied) || headOfPledge(pledge.value, !!own.agreement?.accept)
   return { words, page: 'lift/pay' }
+})
+// The home screen leads here instead of to the question while a withdrawal is news.
+const withoutPlan = computed(() => {
+  const own = home.value?.homes.find((h) => h.property_id === mine.value!.property_id)
+  return own?.withdrawn_lift && !own.lift_plans.length && own.relation === 'owner' ? own : undefined
 })
 const aloud = computed(() => {
   const { way, ended } = mine.value!
@@ -102,6 +108,12 @@ onPageLoad((page) => {
         icon="messageSquareWarning"
         head="有意见"
         @open="go('lift/object', { id, home: mine.property_id })"
+      />
+      <ListRow
+        v-if="withoutPlan"
+        icon="arrowUpDown"
+        head="还想装电梯"
+        @open="go('lift/wish', { id: withoutPlan.unit_id, home: withoutPlan.property_id })"
       />
       <CallRow v-if="mine.telephone" name="问社区" :number="mine.telephone" brief />
     </view>

@@ -10,6 +10,7 @@ import { onPageLoad } from '../../platform/params'
 import { useHousehold } from '../../use/household'
 import { useQuery } from '../../use/query'
 import { dated } from '../../words/dates'
+import { nameLedger } from '../../words/funds'
 import { sayStale } from '../../words/stale'
 
 const { id, home, overview, readParams, show: showHome } = useHousehold('estate_id')
@@ -30,6 +31,7 @@ onPageLoad((params) => {
     v-if="data"
     title="改造的钱"
     :who="`${home?.estate ?? '小区改造'}，算到${dated(at)}`"
+    :ledger="nameLedger(data)"
     :funds="data"
     :strip="sayStale(failed, at)"
     :telephone="home?.telephone"
