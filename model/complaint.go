@@ -193,6 +193,7 @@ type Complaint struct {
 	// and does not involve gas, fire or injury.
 	DangerLowerable bool
 	RatedDepartment string // the department that gave the rated answer; empty means the lead department
+	LateDepartment  string // the department that first answered late, stored when that answer is reopened
 
 	LiftPlanID      string // the lift plan to which an owner objects with this case
 	OutsideRecordID string // the offline record (线下登记) to which an owner objects with this case

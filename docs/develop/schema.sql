@@ -592,7 +592,8 @@ CREATE TABLE complaints (
   visit_home_id VARCHAR(26) NOT NULL DEFAULT '',
   secret BOOLEAN NOT NULL DEFAULT FALSE,
   outward_text TEXT,
-  outward_place TEXT
+  outward_place TEXT,
+  late_department VARCHAR(32) NOT NULL DEFAULT ''
 );
 CREATE INDEX complaints_listed ON complaints (area_code, filed_at, id, status, due_at, danger, department_code, category_code, kind, estate_id, building, department_name);
 CREATE INDEX complaints_merged ON complaints (merged_into);
@@ -606,7 +607,7 @@ CREATE INDEX complaints_proposed ON complaints (area_code, filed_at, status, pro
 CREATE INDEX complaints_resident ON complaints (resident_id, filed_at);
 CREATE INDEX complaints_robot ON complaints (robot_after);
 CREATE INDEX complaints_split ON complaints (split_from);
-CREATE INDEX complaints_statistics ON complaints (area_code, filed_at, filed_month, department_code, category_code, estate_id, status, due_at, answered_at, days_taken, returns, reopened, stars, call_back, rated_department);
+CREATE INDEX complaints_statistics ON complaints (area_code, filed_at, filed_month, department_code, category_code, estate_id, status, due_at, answered_at, days_taken, returns, reopened, stars, call_back, rated_department, late_department);
 CREATE INDEX complaints_ticket ON complaints (ticket);
 CREATE INDEX complaints_unchecked ON complaints (unchecked_count, status, area_code);
 CREATE INDEX complaints_untold ON complaints (untold_since, area_code);

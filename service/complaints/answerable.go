@@ -16,8 +16,9 @@ import (
 
 // responsibleDepartment is an SQL expression for the department under which the statistics count case c. A case that is
 // not yet assigned counts for the street office, even though its category suggests a department. So does a case that a
-// department has handed back (退单).
-const responsibleDepartment = "CASE WHEN c.status IN ('submitted', 'accepted', 'refused', 'returned') THEN '" +
+// department has handed back (退单). A late answer counts for the department that gave it, whoever has the case now.
+const responsibleDepartment = "CASE WHEN c.late_department <> '' THEN c.late_department " +
+	"WHEN c.status IN ('submitted', 'accepted', 'refused', 'returned') THEN '" +
 	model.StreetDepartment + "' ELSE c.department_code END"
 
 // host is a case into which another is merged (并案), with its responsible department and deadline.
@@ -74,6 +75,12 @@ func (s *Service) followHosts(db *gorm.DB, groups []caseGroup, by GroupBy) (next
 	for i := range groups {
 		h, isMerged := hosts[groups[i].HostID]
 		if !isMerged {
+			continue
+		}
+		if groups[i].Standing == answeredLate { // It was answered late and reopened before the merge.
+			if h.Standing.isOpen() {
+				groups[i].Standing = reopenedLate
+			}
 			continue
 		}
 		groups[i].Standing = h.Standing

@@ -1,6 +1,7 @@
 package complaints
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -218,9 +219,24 @@ func (d *runningStep) callBack() error {
 	return nil
 }
 
-// reopenCase reopens a case (重办) and starts a new time limit.
+// isAnsweredLate reports whether a case's standing answer, or one that was reopened, came after its deadline.
+func isAnsweredLate(c *model.Complaint) bool {
+	isLastLate := c.AnsweredAt != nil && c.AnsweredAt.After(c.DueAt)
+	return isLastLate || c.LateDepartment != ""
+}
+
+// findLateDepartment returns the first department that answered a case late, or "" if none has.
+func findLateDepartment(c *model.Complaint) string {
+	if !isAnsweredLate(c) {
+		return ""
+	}
+	return cmp.Or(c.LateDepartment, c.DepartmentCode)
+}
+
+// reopenCase reopens a case (重办) and starts a new time limit. A late answer stays late in the statistics.
 func (d *runningStep) reopenCase() error {
 	c := d.c
+	c.LateDepartment = findLateDepartment(c)
 	c.Reopened++
 	c.Round++
 	c.Extended, c.AskedDays = false, 0

@@ -128,10 +128,10 @@ func (s *Service) newCaseLine(db *gorm.DB, c *ListedCase, m matter, answer strin
 	if c.HasRating() {
 		line.Rating = ratingOf(c.Stars, c.Resolved)
 	}
-	if c.Overdue(s.Now()) {
+	switch {
+	case c.Overdue(s.Now()):
 		line.Overdue = "是"
-	}
-	if c.Status.HasAnswer() && c.AnsweredAt != nil && c.AnsweredAt.After(c.DueAt) {
+	case isAnsweredLate(&c.Complaint):
 		line.Overdue = "逾期答复"
 	}
 	return line, nil

@@ -27,7 +27,7 @@ type Figures struct {
 	Label         string `json:"label"`
 	Received      int64  `json:"received"`
 	InTime        int64  `json:"in_time" doc:"the number of cases answered by the deadline; in_time + late + open + unanswered = received"`
-	Late          int64  `json:"late" doc:"the number of cases answered after the deadline, or overdue and still awaiting an answer"`
+	Late          int64  `json:"late" doc:"the number of cases answered after the deadline, even if reopened since, or overdue and still awaiting an answer"`
 	Open          int64  `json:"open" doc:"the number of cases that await an answer and are not yet overdue"`
 	Unanswered    int64  `json:"unanswered" doc:"the number of refused cases"`
 	Merged        int64  `json:"merged" doc:"the number of received cases that were merged into another case; each counts as in_time, late, open or unanswered according to that case"`
@@ -43,6 +43,7 @@ type Figures struct {
 
 	InTimeRate *quantity.BasisPoints `json:"in_time_bp" nullable:"true" doc:"the on-time completion rate (按期办结率) in basis points: in_time ÷ (in_time + late); null if both are 0"`
 
+	Unfinished   int64     `json:"-"` // the cases that await an answer, overdue or not
 	FirstAnswers int64     `json:"-"` // the denominator for Reopened
 	HostDueAt    time.Time `json:"-"` // total row only: the next deadline of a case into which counted cases were merged
 }
@@ -105,12 +106,18 @@ const (
 	answeredLate standing = "late"
 	notYetDue    standing = "open"
 	overdue      standing = "overdue"
+	reopenedLate standing = "reopened_late" // answered late, open again and not yet due
 )
 
-// standingOf is an SQL expression for the deadline status of case c: open, overdue, in_time or late. It is empty for a
-// case that was refused or merged without ever being answered. Its parameters come from standingArguments.
-const standingOf = `CASE WHEN c.status IN ? THEN CASE WHEN c.due_at < ? THEN 'overdue' ELSE 'open' END
-WHEN c.answered_at > c.due_at THEN 'late' WHEN c.answered_at IS NOT NULL THEN 'in_time' ELSE '' END`
+// isOpen reports whether the case awaits an answer.
+func (s standing) isOpen() bool { return s == notYetDue || s == overdue || s == reopenedLate }
+
+// standingOf is an SQL expression for the standing of case c. It is empty for a case that was refused or merged without
+// ever being answered. Its parameters come from standingArguments.
+const standingOf = `CASE WHEN c.status IN ? THEN CASE WHEN c.due_at < ? THEN 'overdue'
+WHEN c.late_department <> '' THEN 'reopened_late' ELSE 'open' END
+WHEN c.answered_at > c.due_at OR c.late_department <> '' THEN 'late'
+WHEN c.answered_at IS NOT NULL THEN 'in_time' ELSE '' END`
 
 func (s *Service) standingArguments(more ...any) []any {
 	return append([]any{openStates(), s.Now()}, more...)
@@ -246,7 +253,7 @@ type caseCounts struct {
 func (f *caseCounts) addGroup(g caseGroup) {
 	f.Received += g.Cases
 	switch g.Standing {
-	case answeredLate, overdue:
+	case answeredLate, overdue, reopenedLate:
 		f.Late += g.Cases
 	case notYetDue:
 		f.Open += g.Cases
@@ -254,6 +261,9 @@ func (f *caseCounts) addGroup(g caseGroup) {
 		f.InTime += g.Cases
 	default:
 		f.Unanswered += g.Cases
+	}
+	if g.Standing.isOpen() {
+		f.Unfinished += g.Cases
 	}
 	if g.HostID != "" {
 		f.Merged += g.Cases
@@ -265,7 +275,7 @@ func (f *caseCounts) addGroup(g caseGroup) {
 	}
 	f.FirstAnswers += g.Cases
 	f.days = append(f.days, slices.Repeat([]int64{g.DaysTaken}, int(g.Cases))...)
-	if g.Standing != notYetDue && g.Standing != overdue {
+	if !g.Standing.isOpen() {
 		f.Settled += g.Cases
 		f.CalledBack += g.CalledBack
 	}

@@ -26,6 +26,7 @@ type ListedCase struct {
 	Gist         string // staff's summary or the start of the text; for a joined case, its category and building
 	Joins        bool   // this is a neighbour's case that the reader joined
 	OwnCaseID    string // ID of the reader's own case that was merged into this one
+	OverdueWords string // how long the case is overdue, such as 超期 3 天; empty if it is not
 }
 
 // AsksForRating reports whether a case returned by ListMine is waiting for the reader to rate the answer.
@@ -60,7 +61,7 @@ func (s *Service) describeRows(ctx context.Context, caller model.Caller, rows []
 		rows[i].CategoryName = labels[rows[i].CategoryCode]
 		rows[i].Gist = makeGist(caller, m.words, m.summary, rows[i].FiledAt, s.Now())
 	}
-	return nil
+	return s.describeOverdue(s.DB.Read(ctx), rows)
 }
 
 func (s *Service) readListedMatters(db *gorm.DB, rows []ListedCase,

@@ -185,6 +185,8 @@ func (d *runningStep) reopenMerged() error {
 	}
 	c.AssignedAt = &d.at
 	setAnswered(c, *host.AnsweredAt)
+	c.DueAt = host.DueAt // The answer was late or in time as the main case's was. The reopening sets a new deadline.
+	c.LateDepartment = cmp.Or(c.LateDepartment, host.LateDepartment)
 	if c.Danger != model.NoDanger && host.Danger == model.NoDanger { // The street cleared the danger on the host.
 		clearDanger(c)
 	}

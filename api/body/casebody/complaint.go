@@ -92,6 +92,8 @@ type CaseBody struct {
 	Stars       int             `json:"stars,omitempty"`
 	Resolved    *bool           `json:"resolved,omitempty"`
 
+	OverdueWords string `json:"overdue_words,omitempty" example:"超期 3 天" doc:"in a list: how long the case is overdue, in working days, or for a danger in hours"`
+
 	Suspected   model.Danger `json:"suspected_danger,omitempty" enum:"@danger" doc:"the danger that the report's text suggests, although the resident said that nobody is in danger"`
 	LastMessage string       `json:"last_message,omitempty" enum:"staff,resident" doc:"who wrote the last message, while the case is open or merged into another"`
 
@@ -140,6 +142,7 @@ func ListedCase(now time.Time) func(complaints.ListedCase) CaseBody {
 		body := Case(&l.Complaint, l.Estate, now)
 		body.CategoryIs, body.Gist, body.Joins = l.CategoryName, l.Gist, l.Joins
 		body.OwnCaseID = l.OwnCaseID
+		body.OverdueWords = l.OverdueWords
 		return body
 	}
 }

@@ -70,6 +70,16 @@ func (c Calendar) WorkingDays(from quantity.Date, n int) End {
 	return end
 }
 
+// CountWorkingDays returns the number of working days after one day, up to and including another.
+func (c Calendar) CountWorkingDays(after, until quantity.Date) (n int) {
+	for day := after.AddDays(1); day <= until; day = day.AddDays(1) {
+		if rest, _ := c.IsDayOff(day); !rest {
+			n++
+		}
+	}
+	return n
+}
+
 // PublicityEnd returns the last day of a publicity period (公示期) of the given calendar days. The first day is not
 // counted. An end on a non-working day moves to the next working day, which may be a working weekend day.
 //

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { Schema } from '../api/client'
-import { CODES, day, daysLeft, timeOf } from '../words'
+import { CODES, day, timeOf } from '../words'
 import { isOpen } from './steps'
 
 const props = defineProps<{ case: Schema['CaseBody']; open: boolean }>()
@@ -10,8 +10,8 @@ const title = computed(() => (props.case.danger ? CODES.danger[props.case.danger
 const isSuspected = computed(() => props.case.suspected_danger && !props.case.danger)
 const hasAddition = computed(() => props.case.last_message === 'resident')
 const due = computed(() => {
-  const { danger, overdue, due_at, provisional } = props.case
-  if (overdue) return `超期 ${Math.max(1, -daysLeft(due_at))} 天`
+  const { danger, overdue_words, due_at, provisional } = props.case
+  if (overdue_words) return overdue_words
   return danger ? timeOf(due_at) + ' 前' : day(due_at) + (provisional ? '（暂定）' : '') + '到期'
 })
 </script>
