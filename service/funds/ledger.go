@@ -35,7 +35,8 @@ const (
 type Filter struct {
 	Purpose  model.Purpose
 	Area     string
-	EstateID string // includes the estate's lifts
+	EstateID string        // includes the estate's lifts
+	Until    quantity.Date // the last day of the vouchers
 
 	WithInKind bool // Totals by source also has a row for the value of labour and goods
 }
@@ -47,6 +48,10 @@ func (f Filter) applyTo(query string) (string, []any) {
 	query += " AND " + inArea
 	if f.EstateID != "" {
 		query, args = query+" AND l.estate_id = ?", append(args, f.EstateID)
+	}
+	if f.Until != "" {
+		query += " AND l.on_date <= ?"
+		args = append(args, f.Until)
 	}
 	switch of := f.Purpose; {
 	case of.Type != "" && of.ID != "":

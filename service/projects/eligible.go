@@ -80,17 +80,16 @@ WHEN 0 THEN ` + complaints.SupportingCases + ` ELSE 0 END AS cases FROM estates 
 // evaluateEligibility evaluates the renewal eligibility of the given estates, and returns them in no particular order.
 // It does not count their homes.
 func (s *Service) evaluateEligibility(tx *gorm.DB, ids ...string) ([]Candidate, error) {
-	return s.evaluateByQueries(tx, candidates, findings, ids)
+	return s.evaluateByQueries(tx, gorm.Expr(candidates, s.Now().AddDate(-1, 0, 0), ids), gorm.Expr(findings, ids))
 }
 
-func (s *Service) evaluateByQueries(tx *gorm.DB, estatesQuery, findingsQuery string,
-	ids []string) ([]Candidate, error) {
+func (s *Service) evaluateByQueries(tx *gorm.DB, estatesQuery, findingsQuery clause.Expr) ([]Candidate, error) {
 	var rows []Candidate
-	if err := tx.Raw(estatesQuery, s.Now().AddDate(-1, 0, 0), ids).Scan(&rows).Error; err != nil {
+	if err := tx.Raw(estatesQuery.SQL, estatesQuery.Vars...).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("list candidates: %w", err)
 	}
 	var found []model.EstateFinding
-	if err := tx.Raw(findingsQuery, ids).Scan(&found).Error; err != nil {
+	if err := tx.Raw(findingsQuery.SQL, findingsQuery.Vars...).Scan(&found).Error; err != nil {
 		return nil, fmt.Errorf("list findings: %w", err)
 	}
 	of := map[string]map[project.Aspect]*model.EstateFinding{}

@@ -76,7 +76,8 @@ func (r *records) readDependents(tx *gorm.DB, estateIDs []string) (err error) {
 // also loads which documents and reports they have, and who manages the estates in the long term (长效管理). It shares no
 // fields with addConsents, so the two can run concurrently.
 func (s *Service) addOfficeRecords(tx *gorm.DB, r *records, estateIDs []string, views []View) error {
-	judged, err := s.evaluateByQueries(tx, briefCandidates, briefFindings, estateIDs)
+	judged, err := s.evaluateByQueries(tx, gorm.Expr(briefCandidates, s.Now().AddDate(-1, 0, 0), estateIDs),
+		gorm.Expr(briefFindings, estateIDs))
 	if err != nil {
 		return err
 	}

@@ -35,10 +35,9 @@ var WorksCategories = []WorksCategory{
 
 const metres = "米"
 
-// Statistics holds the totals of an area's project ledger for a monthly report. Started and stopped projects are
+// Statistics holds the totals of an area's project ledger for a monthly report. Stopped projects are
 // counted up to the month's end; the other figures are current.
 type Statistics struct {
-	Started, StartedInMonth int64
 	Stopped, StoppedInMonth int64
 	Invested                quantity.Fen // 完成投资: the paid part of the projects' total investment, from the current ledger
 	// Done holds the completed quantity (完成量) for each entry of WorksCategories, in hundredths of that category's unit. It
@@ -73,10 +72,6 @@ func (v *View) lacksPaid() bool {
 }
 
 const (
-	startsIn = `SELECT COUNT(*) AS started, COALESCE(SUM(CASE WHEN d.actual >= @first THEN 1 ELSE 0 END),
-0) AS started_in_month
-FROM projects p JOIN project_dates d ON d.project_id = p.id
-WHERE p.area_code BETWEEN @area AND d.milestone = @milestone AND d.actual <> '' AND d.actual <= @last`
 	stopsIn = `SELECT COUNT(*), COALESCE(SUM(CASE WHEN stopped_on >= @first THEN 1 ELSE 0 END), 0) FROM projects
 WHERE area_code BETWEEN @area AND stopped_on <> '' AND stopped_on <= @last`
 	paidIn = `SELECT p.total, p.paid, ` + lacksPaid + ` AS lacks_paid FROM projects p
@@ -88,18 +83,13 @@ AND d.milestone IN ('finished', 'accepted'))) AS unmeasured
 FROM project_works w JOIN projects p ON p.id = w.project_id WHERE p.area_code BETWEEN @area GROUP BY w.item, w.unit`
 )
 
-// StatisticsOf returns an area's project statistics for the month between the dates first and last. Started and stopped
+// StatisticsOf returns an area's project statistics for the month between the dates first and last. Stopped
 // projects are counted both up to the month's end and within the month. The investment paid and the works completed are
 // the current totals.
 func (s *Service) StatisticsOf(ctx context.Context, areaCode string, first, last quantity.Date) (Statistics, error) {
 	out := Statistics{Done: make([]int64, len(WorksCategories)), Unmeasured: make([]int, len(WorksCategories))}
-	db, values := s.DB.Read(ctx), map[string]any{"area": access.Area(areaCode), "first": first, "last": last,
-		"milestone": model.Started}
-	var starts struct{ Started, StartedInMonth int64 }
-	if err := db.Raw(startsIn, values).Scan(&starts).Error; err != nil {
-		return out, fmt.Errorf("count the starts of area %s: %w", areaCode, err)
-	}
-	out.Started, out.StartedInMonth = starts.Started, starts.StartedInMonth
+	db := s.DB.Read(ctx)
+	values := map[string]any{"area": access.Area(areaCode), "first": first, "last": last}
 	if err := db.Raw(stopsIn, values).Row().Scan(&out.Stopped, &out.StoppedInMonth); err != nil {
 		return out, fmt.Errorf("count the stopped projects of area %s: %w", areaCode, err)
 	}

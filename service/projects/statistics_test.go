@@ -27,7 +27,7 @@ func TestAWorkIsCountedUnderItsHeading(t *testing.T) {
 	}
 }
 
-// TestTheLedgerIsAddedUp counts starts to the day and works of the area alone.
+// TestTheLedgerIsAddedUp counts the investment and works of the area alone.
 func TestTheLedgerIsAddedUp(t *testing.T) {
 	dbtest.Each(t, func(t *testing.T, db *store.DB) {
 		s := &Service{DB: db}
@@ -64,9 +64,6 @@ func TestTheLedgerIsAddedUp(t *testing.T) {
 		got, err := s.StatisticsOf(t.Context(), "520523001", "2026-04-01", "2026-04-30")
 		if err != nil {
 			t.Fatal(err)
-		}
-		if got.Started != 3 || got.StartedInMonth != 2 {
-			t.Errorf("%d started, %d in the month", got.Started, got.StartedInMonth)
 		}
 		if got.Invested != 5*255_000 {
 			t.Errorf("%s invested", got.Invested)

@@ -328,9 +328,9 @@ func (s *Service) computeEstate(ctx context.Context, id string) (*figures, error
 	if e.Rank, f.Expires, err = s.Projects.RankOf(ctx, id); err != nil {
 		return nil, err
 	}
-	renewal, err := s.Projects.RenewalOf(ctx, id, e.Verdict)
+	courses, err := s.Projects.ListCourses(ctx, []string{id})
 	if row.Name != TrialEstate {
-		e.Due, e.RenewedOn = renewal.Counts()
+		e.Due, e.RenewedOn = projects.FindRenewal(e.Verdict, courses, quantity.DateOf(s.Now())).Counts()
 	}
 	e.Name, e.Criteria = row.Name, criteria
 	return f, err

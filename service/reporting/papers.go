@@ -17,7 +17,9 @@ import (
 	"gongdi/model/rule/vote"
 	"gongdi/service/complaints"
 	"gongdi/service/document"
+	"gongdi/service/funds"
 	"gongdi/service/funds/dues"
+	"gongdi/service/projects"
 	"gongdi/service/support/access"
 	"gongdi/service/waiting/answercount"
 )
@@ -58,6 +60,9 @@ func (m Month) lastDay() quantity.Date {
 func (m Month) monthText() string {
 	return string(m[:4]) + "年" + strings.TrimPrefix(string(m[5:]), "0") + "月"
 }
+
+// isPast reports whether a month has ended.
+func (s *Service) isPast(m Month) bool { return m.lastDay() < quantity.DateOf(s.Now()) }
 
 func workHeads(names ...string) []document.WorkHead {
 	out := make([]document.WorkHead, 0, len(names))
@@ -101,30 +106,57 @@ func (s *Service) writeReport(ctx context.Context, caller model.Caller, verb, ar
 }
 
 type stockRow struct {
-	Name                                                 string
-	Estates, Buildings, Households                       int64
-	Area                                                 quantity.Area
-	DoneEstates, DoneHouseholds, MonthEstates, MonthDone int64
-	WithoutArea                                          int64 // number of homes whose area is unknown
+	Name                           string
+	Estates, Buildings, Households int64
+	Area                           quantity.Area
+	DoneEstates, DoneHouseholds    int64
+	WithoutArea                    int64 // number of homes whose area is unknown
 }
 
-// countStock returns, for the monthly report, each community's totals of the estates that are due for renewal (应改造) and
-// of those completed.
-func (s *Service) countStock(ctx context.Context, area string, all []*figures, month Month) (rows []stockRow, _ error) {
-	byArea, first, last := map[string]stockRow{}, month.firstDay(), month.lastDay()
+// readTally reads the projects of an area's estates. It leaves out retired estates and the trial estate.
+func (s *Service) readTally(ctx context.Context, all []*figures) (tally projectTally, err error) {
+	tally.registered = map[string]int64{}
 	for _, f := range all {
-		e, r := f.Estate, byArea[f.Area]
-		if e == nil || !e.Due {
+		if f.Estate != nil && f.Estate.Name != TrialEstate {
+			tally.registered[f.subject.ID] = int64(f.Estate.Households)
+		}
+	}
+	tally.courses, err = s.Projects.ListCourses(ctx, tally.listEstateIDs())
+	return tally, err
+}
+
+// countStock returns, for the monthly report, each community's totals of the estates that were due for renewal (应改造) at
+// the month's end, and of those completed.
+func (s *Service) countStock(ctx context.Context, area string, all []*figures, tally projectTally,
+	month Month) (rows []stockRow, _ error) {
+	at := month.lastDay().AddDays(1).Start().Add(-time.Millisecond).UTC()
+	if !s.isPast(month) {
+		at = s.Now()
+	}
+	verdicts, err := s.Projects.FindVerdictsAt(ctx, tally.listEstateIDs(), at)
+	if err != nil {
+		return nil, err
+	}
+	courses := store.GroupBy(tally.courses, func(c *projects.Course) string { return c.EstateID })
+	byArea := map[string]stockRow{}
+	for _, f := range all {
+		verdict, isCounted := verdicts[f.subject.ID]
+		if f.Estate == nil || !isCounted {
 			continue
 		}
-		r.Estates, r.Buildings = r.Estates+1, r.Buildings+int64(e.Buildings)
-		r.Households, r.Area = r.Households+int64(e.Households), r.Area+e.Area
-		r.WithoutArea += e.WithoutArea
-		if e.RenewedOn != "" && e.RenewedOn <= last {
-			r.DoneEstates, r.DoneHouseholds = r.DoneEstates+1, r.DoneHouseholds+int64(e.Households)
+		isDue, renewedOn := projects.FindRenewal(verdict, courses[f.subject.ID], month.lastDay()).Counts()
+		if !isDue {
+			continue
 		}
-		if e.RenewedOn >= first && e.RenewedOn <= last {
-			r.MonthEstates, r.MonthDone = r.MonthEstates+1, r.MonthDone+int64(e.Households)
+		r := byArea[f.Area]
+		r.Estates++
+		r.Buildings += int64(f.Estate.Buildings)
+		r.Households += int64(f.Estate.Households)
+		r.Area += f.Estate.Area
+		r.WithoutArea += f.Estate.WithoutArea
+		if renewedOn != "" {
+			r.DoneEstates++
+			r.DoneHouseholds += int64(f.Estate.Households)
 		}
 		byArea[f.Area] = r
 	}
@@ -151,7 +183,11 @@ func (s *Service) WriteMonthly(ctx context.Context, caller model.Caller, area mo
 	if err != nil {
 		return err
 	}
-	rows, err := s.countStock(ctx, area.Code, present, month)
+	tally, err := s.readTally(ctx, present)
+	if err != nil {
+		return err
+	}
+	rows, err := s.countStock(ctx, area.Code, present, tally, month)
 	if err != nil {
 		return err
 	}
@@ -162,7 +198,6 @@ func (s *Service) WriteMonthly(ctx context.Context, caller model.Caller, area mo
 		all.Estates, all.Buildings, all.Households, all.Area = all.Estates+r.Estates, all.Buildings+r.Buildings,
 			all.Households+r.Households, all.Area+r.Area
 		all.DoneEstates, all.DoneHouseholds = all.DoneEstates+r.DoneEstates, all.DoneHouseholds+r.DoneHouseholds
-		all.MonthEstates, all.MonthDone = all.MonthEstates+r.MonthEstates, all.MonthDone+r.MonthDone
 		all.WithoutArea += r.WithoutArea
 		stock.Bars = append(stock.Bars, document.ReportBar{Label: r.Name,
 			Share: document.Share{Part: r.DoneHouseholds, Base: r.Households}})
@@ -177,12 +212,12 @@ func (s *Service) WriteMonthly(ctx context.Context, caller model.Caller, area mo
 	if all.WithoutArea > 0 {
 		stock.Note += fmt.Sprintf("有 %d 户的面积未填，没有计入建筑面积。", all.WithoutArea)
 	}
-	index, err := s.monthlyIndex(ctx, area, month, all, present)
+	index, err := s.monthlyIndex(ctx, area, month, all, tally)
 	if err != nil {
 		return err
 	}
-	money := monthlyMoney(sumFigures(present, s.Now()).Money)
-	if err := s.addCollections(ctx, &money, present); err != nil {
+	money, err := s.readMonthlyMoney(ctx, area.Code, month, present, tally.listEstateIDs())
+	if err != nil {
 		return err
 	}
 	return s.writeReport(ctx, caller, "monthly", area.Code, area.Code,
@@ -192,16 +227,19 @@ func (s *Service) WriteMonthly(ctx context.Context, caller model.Caller, area mo
 
 // monthlyIndex returns the monthly report's table of indicators (统计指标), with the month's and the cumulative figures.
 func (s *Service) monthlyIndex(ctx context.Context, area model.Area, month Month, all stockRow,
-	present []*figures) (document.ReportPart, error) {
+	tally projectTally) (document.ReportPart, error) {
 	index := document.ReportPart{Title: "统计指标", Heads: workHeads("指标", "单位", "本月", "累计")}
+	doneInMonth, done := tally.countMonth(projects.Course.RenewedOn, "", month)
+	startedInMonth, started := tally.countMonth(projects.Course.StartedOn, "", month)
 	index.Rows = [][]any{
-		{"完工小区", "个", all.MonthEstates, all.DoneEstates}, {"完工户数", "户", all.MonthDone, all.DoneHouseholds},
+		{"完工小区", "个", doneInMonth.estates, done.estates},
+		{"完工户数", "户", doneInMonth.households, done.households},
+		{"开工项目", "个", startedInMonth.projects, started.projects},
 	}
 	ledger, err := s.Projects.StatisticsOf(ctx, area.Code, month.firstDay(), month.lastDay())
 	if err != nil {
 		return index, err
 	}
-	index.Rows = append(index.Rows, []any{"开工项目", "个", ledger.StartedInMonth, ledger.Started})
 	// The ledger has only current totals. They are used for a report made in its month or the next, and left out of a
 	// later one.
 	cumulative := newLedgerRows(&ledger)
@@ -222,9 +260,36 @@ func (s *Service) monthlyIndex(ctx context.Context, area model.Area, month Month
 		index.Rows = append(index.Rows, []any{"终止项目", "个", ledger.StoppedInMonth, ledger.Stopped})
 		index.Note += "终止项目在终止前的开工、投资和工程量仍然计入。"
 	}
-	starts, err := s.countStarts(ctx, area.Code, present, month)
-	index.Rows, index.Note = append(index.Rows, starts...), index.Note+startsNote
-	return index, err
+	index.Rows = append(index.Rows, tally.listStarts(month)...)
+	index.Note += startsNote
+	if done.estates != all.DoneEstates || done.households != all.DoneHouseholds {
+		index.Note += "本表含不符合条件而列入台账的小区，户数按台账；“小区与户数”只计应改造小区，户数按名册，所以两表的完工数不同。"
+	}
+	return index, nil
+}
+
+// readMonthlyMoney returns the monthly report's table of money. A past month has the ledger's totals at its end, and
+// neither pledges nor rates, because those are known only as they stand today.
+func (s *Service) readMonthlyMoney(ctx context.Context, area string, month Month, present []*figures,
+	estateIDs []string) (document.ReportPart, error) {
+	if !s.isPast(month) {
+		part := monthlyMoney(sumFigures(present, s.Now()).Money)
+		err := s.addCollections(ctx, &part, estateIDs)
+		return part, err
+	}
+	part := document.ReportPart{Title: "资金（分来源，截至月底）", Heads: workHeads("来源", "到账（元）", "退还（元）", "支出（元）"),
+		Note: "按凭证日期统计，含加装电梯的款项。支出只含经本系统记账的，不等于完成投资。到账已扣除退还。"}
+	totals, err := s.Funds.Totals(ctx, funds.Filter{Area: area, Until: month.lastDay()}, funds.BySource)
+	var sums Sums
+	for _, t := range totals {
+		sums.Money = append(sums.Money,
+			Money{Source: model.Source(t.Key), Received: t.In, Refunded: t.Refunded, Spent: t.Out})
+	}
+	for _, m := range sums.withTotals().Money {
+		name := cmp.Or(model.Sources[m.Source], "合计")
+		part.Rows = append(part.Rows, []any{name, m.Received - m.Refunded, m.Refunded, m.Spent})
+	}
+	return part, err
 }
 
 func monthlyMoney(bySource []Money) document.ReportPart {
@@ -248,13 +313,7 @@ func monthlyMoney(bySource []Money) document.ReportPart {
 //
 // The report's other money rates divide by the amount pledged. For a collection that would give too high a rate,
 // because a home that neither pledges nor pays would not be counted.
-func (s *Service) addCollections(ctx context.Context, part *document.ReportPart, all []*figures) error {
-	var ids []string
-	for _, f := range all {
-		if f.Estate != nil && f.Estate.Name != TrialEstate {
-			ids = append(ids, f.subject.ID)
-		}
-	}
+func (s *Service) addCollections(ctx context.Context, part *document.ReportPart, ids []string) error {
 	var asked, counted quantity.Fen
 	for some := range slices.Chunk(ids, waysAtOnce) {
 		sums, err := dues.SumEstates(s.DB.Read(ctx), some)

@@ -1,26 +1,12 @@
 package reporting
 
 import (
-	"context"
-	"fmt"
+	"maps"
+	"slices"
 
-	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/support/access"
+	"gongdi/service/projects"
 )
-
-// plannedProjects selects an area's projects that count as planned on a given day. It leaves out those that never
-// started and were stopped by that day.
-const plannedProjects = `SELECT p.estate_id, p.batch_year, p.households, d.actual AS started_on
-FROM projects p LEFT JOIN project_dates d ON d.project_id = p.id AND d.milestone = ?
-WHERE p.area_code BETWEEN ? AND (p.stopped_on = '' OR p.stopped_on > ? OR d.actual <> '')`
-
-type plannedProject struct {
-	EstateID   string
-	BatchYear  int
-	Households *int64 // nil if the project uses the registry's number
-	StartedOn  quantity.Date
-}
 
 // coverage is the number of households that some projects cover, by estate ID.
 type coverage map[string]int64
@@ -30,7 +16,7 @@ type coverage map[string]int64
 //
 // Several projects may cover the same households, so their sum is capped at registered. If a single project states more
 // than registered, that higher number becomes the cap.
-func (c coverage) addProject(p plannedProject, registered int64) {
+func (c coverage) addProject(p projects.Course, registered int64) {
 	own, before := registered, c[p.EstateID]
 	if p.Households != nil {
 		own = *p.Households
@@ -47,45 +33,70 @@ func (c coverage) countHouseholds() (n int64) {
 	return n
 }
 
-const startsNote = "计划改造按项目的批次年份统计，不含开工前终止的；新开工按实际开工日期统计；同一小区的多个项目不重复计算。"
+const startsNote = "计划改造按项目的批次年份统计，不含开工前终止的；开工按实际开工日期统计，没有填的按完工、验收中最早的日期；" +
+	"完工从验收合格并且移交之日算起；同一小区的多个项目不重复计算。"
 
-// countStarts returns the monthly report's rows of estates and households planned (计划改造) and started (新开工).
-func (s *Service) countStarts(ctx context.Context, area string, all []*figures, month Month) ([][]any, error) {
-	first, last := month.firstDay(), month.lastDay()
-	var rows []plannedProject
-	if err := s.DB.Read(ctx).Raw(plannedProjects, model.Started, access.Area(area), last).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read the projects of area %s: %w", area, err)
-	}
-	registered := map[string]int64{}
-	for _, f := range all {
-		if f.Estate != nil {
-			registered[f.subject.ID] = int64(f.Estate.Households)
+// projectTally counts the projects of an area's estates for the monthly report.
+type projectTally struct {
+	courses    []projects.Course
+	registered map[string]int64 // the number of dwellings, by estate ID
+}
+
+func (t projectTally) listEstateIDs() []string { return slices.Sorted(maps.Keys(t.registered)) }
+
+// projectCount is how many projects, estates and households have reached something.
+type projectCount struct{ projects, estates, households int64 }
+
+func (t projectTally) count(counts func(projects.Course) bool) (n projectCount) {
+	covered := coverage{}
+	for _, p := range t.courses {
+		if counts(p) {
+			n.projects++
+			covered.addProject(p, t.registered[p.EstateID])
 		}
 	}
-	cover := func(counts func(plannedProject) bool) coverage {
-		c := coverage{}
-		for _, p := range rows {
-			if counts(p) {
-				c.addProject(p, registered[p.EstateID])
-			}
-		}
-		return c
+	n.estates = covered.countEstates()
+	n.households = covered.countHouseholds()
+	return n
+}
+
+// countMonth counts the projects whose day lies between since and the month's end. The month's own figure is what that
+// total has gained since the month before, so the two always add up.
+func (t projectTally) countMonth(dayOf func(projects.Course) quantity.Date, since quantity.Date,
+	month Month) (inMonth, total projectCount) {
+	countUntil := func(last quantity.Date) projectCount {
+		return t.count(func(p projects.Course) bool { return isBetween(dayOf(p), since, last) })
 	}
-	startedSince := func(day quantity.Date) coverage {
-		return cover(func(p plannedProject) bool { return p.StartedOn != "" && day <= p.StartedOn && p.StartedOn <= last })
-	}
-	year := first.Start().In(quantity.Shanghai).Year()
-	planned := cover(func(p plannedProject) bool { return p.BatchYear <= year })
-	batch := cover(func(p plannedProject) bool { return p.BatchYear == year })
-	ever, inYear, inMonth := startedSince(""), startedSince(first[:4]+"-01-01"), startedSince(first)
+	total = countUntil(month.lastDay())
+	before := countUntil(month.firstDay().AddDays(-1))
+	return projectCount{projects: total.projects - before.projects, estates: total.estates - before.estates,
+		households: total.households - before.households}, total
+}
+
+func isBetween(day, first, last quantity.Date) bool { return day != "" && first <= day && day <= last }
+
+// listStarts returns the monthly report's rows of estates and households planned (计划改造) and started (新开工). A
+// project that has started is planned, whatever its year and even if it was stopped.
+func (t projectTally) listStarts(month Month) [][]any {
+	last := month.lastDay()
+	year := last.Start().In(quantity.Shanghai).Year()
+	hasStarted := func(p projects.Course) bool { return isBetween(p.StartedOn(), "", last) }
+	isStanding := func(p projects.Course) bool { return hasStarted(p) || !isBetween(p.StoppedOn, "", last) }
+	planned := t.count(func(p projects.Course) bool {
+		isDue := p.BatchYear <= year || hasStarted(p)
+		return isDue && isStanding(p)
+	})
+	batch := t.count(func(p projects.Course) bool { return p.BatchYear == year && isStanding(p) })
+	inMonth, ever := t.countMonth(projects.Course.StartedOn, "", month)
+	inYearsMonth, inYear := t.countMonth(projects.Course.StartedOn, last[:4]+"-01-01", month)
 	return [][]any{
-		{"计划改造小区", "个", "—", planned.countEstates()},
-		{"计划改造户数", "户", "—", planned.countHouseholds()},
-		{"新开工小区", "个", inMonth.countEstates(), ever.countEstates()},
-		{"新开工户数", "户", inMonth.countHouseholds(), ever.countHouseholds()},
-		{"本年计划改造小区", "个", "—", batch.countEstates()},
-		{"本年计划改造户数", "户", "—", batch.countHouseholds()},
-		{"本年新开工小区", "个", inMonth.countEstates(), inYear.countEstates()},
-		{"本年新开工户数", "户", inMonth.countHouseholds(), inYear.countHouseholds()},
-	}, nil
+		{"计划改造小区", "个", "—", planned.estates},
+		{"计划改造户数", "户", "—", planned.households},
+		{"新开工小区", "个", inMonth.estates, ever.estates},
+		{"新开工户数", "户", inMonth.households, ever.households},
+		{"本年计划改造小区", "个", "—", batch.estates},
+		{"本年计划改造户数", "户", "—", batch.households},
+		{"本年新开工小区", "个", inYearsMonth.estates, inYear.estates},
+		{"本年新开工户数", "户", inYearsMonth.households, inYear.households},
+	}
 }

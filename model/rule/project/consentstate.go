@@ -1,6 +1,6 @@
 package project
 
-// ConsentState is the category under which the progress board (进展表) and its weekly table count an estate's consent.
+// ConsentState is the category under which the progress board (进展表) and its print count an estate's consent.
 // Every consent has exactly one.
 type ConsentState string
 

@@ -1,17 +1,59 @@
 package project
 
-import "gongdi/model/quantity"
+import (
+	"cmp"
+
+	"gongdi/model/quantity"
+)
 
 // Renewal holds the facts about an estate and its projects that the cumulative completion rate (应改造户数累计完成率) needs.
 type Renewal struct {
-	Verdict Verdict // today's eligibility verdict
+	Verdict Verdict // the eligibility verdict
 	// Entered is true if the estate was eligible for renewal when the first step (摸底调查) of one of its projects was
 	// completed. It stays true if the estate later stops meeting the criteria.
 	Entered bool
-	// Accepted is the date on which the estate's works first passed their final inspection (竣工验收). It is empty until
-	// the works have been handed over, or staff have completed the project's inspection step. If that step was
-	// completed without an inspection date, the day of completing it is used.
-	Accepted quantity.Date
+	// RenewedOn is the earliest Course.RenewedOn among the estate's projects; empty if none is complete.
+	RenewedOn quantity.Date
+}
+
+// Course holds the days that a project's works have reached. A day that is not recorded is empty.
+type Course struct {
+	Started, Finished, Accepted, HandedOver quantity.Date
+	Confirmed                               quantity.Date // the day on which staff completed the acceptance step
+	IsRejected                              bool          // the acceptance is to be repeated (整改后复验)
+}
+
+// StartedOn returns the day from which the project counts as started: the first day that shows that it had begun. A
+// project that was entered when it was long finished (早已完工) has only its acceptance.
+func (c Course) StartedOn() quantity.Date {
+	return Earliest(c.Started, c.Finished, c.Accepted, c.HandedOver, c.Confirmed)
+}
+
+// RenewedOn returns the day from which the project counts as complete (完工), or "" if it is not. That is the later of
+// acceptance and handover. Where the county waived either, the completed step stands in for it. No fact counts before
+// its own day, so a later one never changes an earlier month.
+func (c Course) RenewedOn() quantity.Date {
+	if c.IsRejected {
+		return ""
+	}
+	if c.Accepted == "" {
+		return c.Confirmed
+	}
+	handed := Earliest(c.HandedOver, c.Confirmed)
+	if handed == "" {
+		return ""
+	}
+	return max(c.Accepted, handed)
+}
+
+// Earliest returns the first of the days that are not empty, or "" if all are.
+func Earliest(days ...quantity.Date) (first quantity.Date) {
+	for _, day := range days {
+		if day != "" {
+			first = min(cmp.Or(first, day), day)
+		}
+	}
+	return first
 }
 
 // IsHandedOver reports whether the works have passed their final inspection (验收) and been handed over, even if
@@ -37,12 +79,12 @@ func IsHandedOver(acceptedOn, handedOverOn quantity.Date, isRejected bool) bool 
 //     excluded before it is renewed.
 func (r Renewal) Counts() (due bool, done quantity.Date) {
 	switch {
-	case r.Entered && r.Accepted != "":
+	case r.Entered && r.RenewedOn != "":
 	case r.Verdict == Excluded:
 		return false, ""
 	case r.Entered:
 	case r.Verdict != Eligible && r.Verdict != Incomplete:
 		return false, ""
 	}
-	return true, r.Accepted
+	return true, r.RenewedOn
 }
