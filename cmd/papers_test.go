@@ -295,6 +295,7 @@ func TestEveryPaperOfTheDemoCanBePosted(t *testing.T) {
 		}
 		c := newClerk(t, h)
 		c.checkStages()
+		c.checkCountySheet()
 		c.readPapers(made)
 	})
 	settings.Wechat = config.Wechat{}

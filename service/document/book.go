@@ -355,6 +355,8 @@ func (b *book) newCell(value any) excelize.Cell {
 		return excelize.Cell{StyleID: b.styles.area, Value: float64(v) / 100}
 	case yuan:
 		return excelize.Cell{StyleID: b.styles.money, Value: float64(v) / 100}
+	case TenThousandYuan:
+		return excelize.Cell{StyleID: b.styles.money, Value: float64(v) / fenInTenThousand}
 	case hundredths:
 		return excelize.Cell{StyleID: b.styles.area, Value: float64(v) / 100}
 	case proportion:

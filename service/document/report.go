@@ -170,6 +170,8 @@ func inBook(cell any) any {
 		return squareMetres(v)
 	case quantity.Fen:
 		return hundredths(v)
+	case ShortYuan:
+		return yuan(v)
 	case quantity.Amount:
 		if n, ok := v.Count(); ok {
 			return n

@@ -7,21 +7,21 @@ import (
 	"gongdi/model/quantity"
 )
 
-// Weekly is a summary table: the progress table for the weekly meeting (进展表), or the table of satisfaction rates
+// Weekly is a summary table: the county's sheet of all estates (进展表), or the table of satisfaction rates
 // (满意度汇总表). Both the PDF and the workbook are made from it.
 type Weekly struct {
-	Title     string
-	Sheet     string // name of the worksheet in a workbook
-	IsSealed  bool   // print in portrait and larger type, with room for an official stamp below
-	From      model.Provenance
-	Telephone string        // may be empty
-	Counts    []WeeklyCount // summary figures above the table; the first is the total; may be empty
-	Heads     []WeeklyHead
-	Printed   int            // number of leading columns printed in the PDF; the others are only in the workbook
-	Rows      [][]WeeklyCell // each row has one cell for each entry of Heads
-	Totals    []WeeklyCell
-	Footnote  string   // explains the Marked cells
-	Notes     []string // printed below the table
+	Title      string
+	Sheet      string // name of the worksheet in a workbook
+	IsPortrait bool   // print in larger type, with the official stamp below the notes instead of beside them
+	From       model.Provenance
+	Telephone  string        // may be empty
+	Counts     []WeeklyCount // summary figures above the table; the first is the total; may be empty
+	Heads      []WeeklyHead
+	Printed    int            // number of leading columns printed in the PDF; the others are only in the workbook
+	Rows       [][]WeeklyCell // each row has one cell for each entry of Heads
+	Totals     []WeeklyCell
+	Footnote   string   // explains the Marked cells
+	Notes      []string // printed below the table
 }
 
 // WeeklyCount is a summary figure above the weekly progress table, such as 通过 4 个.
@@ -37,6 +37,7 @@ type WeeklyHead struct {
 	Group, Name string
 	Base        string // for a rate, the text that names its denominator
 	IsText      bool   // the column's cells are left-aligned
+	IsSum       bool   // the column's cells are right-aligned in print
 }
 
 // WeeklyCell is a cell of the weekly progress table: a value of any type that ReportPart allows, above a line of small
@@ -93,7 +94,9 @@ func (t *Weekly) measureColumns(m measure, small float64) []float64 {
 		for line := range strings.SplitSeq(c.text(), "\n") {
 			widths[column] = max(widths[column], m.textLength(line))
 		}
-		widths[column] = max(widths[column], small*m.textLength(c.Below))
+		if !t.Heads[column].IsSum { // The small print under a sum may wrap.
+			widths[column] = max(widths[column], small*m.textLength(c.Below))
+		}
 	}
 	for i, h := range t.Heads {
 		widen(i, h.asCell())
@@ -102,10 +105,17 @@ func (t *Weekly) measureColumns(m measure, small float64) []float64 {
 			widen(i, row[i])
 		}
 	}
+	for i, h := range t.Heads {
+		group := widths[i : i+t.countGroup(i)]
+		lacking := max(m.textLength(h.Group)-sumWidths(group), 0)
+		for j := range group {
+			group[j] += lacking / float64(len(group))
+		}
+	}
 	return widths
 }
 
-func (t *Weekly) describeUnit() string { return "填报单位（盖章）：" + t.From.Unit }
+func (t *Weekly) describeUnit() string { return "填报单位：" + t.From.Unit }
 
 func (t *Weekly) describeDate() string { return "截至" + quantity.InstantWords(t.From.At) }
 

@@ -72,7 +72,7 @@ func (s weeklySheet) writeCaption() {
 
 	line := make([]any, s.table.Printed)
 	line[0] = s.table.describeUnit()
-	line[len(line)-2] = s.table.describeDate()
+	line[len(line)-3] = s.table.describeDate()
 	s.setRow(line, 1)
 
 	var counts []any
@@ -82,7 +82,7 @@ func (s weeklySheet) writeCaption() {
 			counts = append(counts, s.book.newCell(c.Unit))
 		}
 	}
-	s.setRow(counts, 2)
+	s.setRow(counts, min(len(counts)+1, 2))
 }
 
 func (s weeklySheet) newHead(text string) excelize.Cell {
@@ -94,7 +94,7 @@ func (s weeklySheet) newHead(text string) excelize.Cell {
 func (s weeklySheet) writeHeads() {
 	var upper, lower []any
 	for _, h := range s.table.Heads {
-		name := s.newHead(h.Name + "\n" + h.Base)
+		name := s.newHead(strings.ReplaceAll(h.Name, "\n", "") + "\n" + h.Base)
 		lower = append(lower, name)
 		if h.Group != "" {
 			name = s.newHead(h.Group)

@@ -15,12 +15,13 @@ import (
 
 // Page layout of the weekly progress table, in points.
 const (
-	wideMargin              = 30.0
-	weeklySize, weeklySmall = 9.5, 8.0
-	weeklyLeading           = 1.22 // line height as a multiple of the font size
-	weeklyPad               = 3.0
-	weeklyRow               = 27.0 // minimum row height; twelve rows fit on the first page
-	weeklyShade             = 236
+	wideMargin                = 30.0
+	weeklySize, weeklySmall   = 9.5, 8.0
+	weeklyLeading             = 1.22 // line height as a multiple of the font size
+	weeklyPad                 = 3.0
+	weeklyRow                 = 27.0 // minimum row height
+	issuerWidth, issuerHeight = 190.0, 100.0
+	weeklyShade               = 236
 )
 
 // weeklyPage holds the state for drawing one weekly progress table in a PDF.
@@ -32,38 +33,30 @@ type weeklyPage struct {
 	hasMark       bool      // the current page has a cell that refers to the footnote
 }
 
-// WeeklyPDF writes weekly progress tables (进展表) as an A4 PDF, each starting on a new page. A page that continues the
-// rows repeats the title, the date and the column headings. The footnote is printed on each page with a cell that
-// refers to it.
-func WeeklyPDF(w io.Writer, tables ...*Weekly) error {
-	first := tables[0]
+// WeeklyPDF writes a summary table as an A4 PDF. A page that continues the rows repeats the title, the date and the
+// column headings. The footnote is printed on each page with a cell that refers to it.
+func WeeklyPDF(w io.Writer, table *Weekly) error {
 	size := gopdf.Rect{W: pageHeight, H: pageWidth}
 	zoom := 1.0
-	if first.IsSealed {
+	if table.IsPortrait {
 		size = gopdf.Rect{W: pageWidth, H: pageHeight}
 		zoom = 1.15
 	}
-	s, err := newSheetOfSize(first.Title, size)
+	s, err := newSheetOfSize(table.Title, size)
 	if err != nil {
 		return err
 	}
 	s.zoom = zoom
-	p := &weeklyPage{sheet: s, width: size.W - 2*wideMargin, bottom: size.H - 58}
+	p := &weeklyPage{sheet: s, table: table, width: size.W - 2*wideMargin, bottom: size.H - 58}
 	s.pdf.SetNoCompression() // joinedPDF compresses the pages, and draws their bold type
 	const blank = "＿＿＿＿＿＿＿"
-	by := "填表人：" + s.printableText(cmp.Or(first.From.By, blank))
-	telephone := "联系电话：" + s.printableText(cmp.Or(first.Telephone, blank))
+	by := "填表人：" + s.printableText(cmp.Or(table.From.By, blank))
+	telephone := "联系电话：" + s.printableText(cmp.Or(table.Telephone, blank))
 	s.copies = []subdocument{{first: 1, footer: func(page, pages int) {
 		p.drawSpread(p.bottom+22, by, "审核人："+blank, telephone, fmt.Sprintf("第%d页，共%d页", page, pages))
 	}}}
-	for i, table := range tables {
-		if i > 0 {
-			s.newPage()
-		}
-		p.table = table
-		p.fitWidths()
-		p.draw()
-	}
+	p.fitWidths()
+	p.draw()
 	var plain bytes.Buffer
 	if err := s.writeFile(&plain); err != nil {
 		return err
@@ -75,15 +68,22 @@ func WeeklyPDF(w io.Writer, tables ...*Weekly) error {
 	return file.finish()
 }
 
-// fitWidths narrows the widest columns until all fit the page, and shares out the room that is left.
+// fitWidths makes the columns fit the page, and shares out the room that is left. Names wrap first, and then the type
+// gets smaller, so that no number wraps.
 func (p *weeklyPage) fitWidths() {
-	m := p.newMeasure(weeklySize*p.zoom, 0, 0)
-	p.widths = p.table.measureColumns(m, weeklySmall/weeklySize)[:p.table.Printed]
+	const leastName, leastZoom = 7 * weeklySize, 0.7
+	p.widths = p.table.measureColumns(p.newMeasure(weeklySize*p.zoom, 0, 0), weeklySmall/weeklySize)[:p.table.Printed]
 	columns := float64(len(p.widths))
-	for most := p.width; sumWidths(p.widths) > p.width-2*weeklyPad*columns; most-- {
-		for i, width := range p.widths {
-			p.widths[i] = min(width, most)
+	room := p.width - (2*weeklyPad+0.5)*columns
+	for i, width := range p.widths {
+		if over := sumWidths(p.widths) - room; over > 0 && p.table.Heads[i].IsText {
+			p.widths[i] = max(width-over, min(width, leastName))
 		}
+	}
+	scale := min(room/sumWidths(p.widths), 1)
+	p.zoom *= max(scale, leastZoom)
+	for i := range p.widths {
+		p.widths[i] *= scale
 	}
 	spare := (p.width - sumWidths(p.widths)) / columns
 	for i := range p.widths {
@@ -167,7 +167,7 @@ func (p *weeklyPage) drawCounts() {
 }
 
 func (p *weeklyPage) drawHeads() {
-	const upper = 17.0
+	const upper = 20.0
 	x := wideMargin
 	for i, width := range p.widths {
 		h := p.table.Heads[i]
@@ -230,8 +230,8 @@ func (p *weeklyPage) measureRow(row []WeeklyCell) (most float64) {
 }
 
 type cellBox struct {
-	x, y, width, height float64
-	isShaded, isLeft    bool
+	x, y, width, height       float64
+	isShaded, isLeft, isRight bool
 }
 
 // drawCells draws a table row, using the height and shading given in box.
@@ -240,7 +240,9 @@ func (p *weeklyPage) drawCells(row []WeeklyCell, box cellBox) {
 	box.y = p.y
 	for i := 0; i < len(p.widths); i += 1 + row[i].Covers {
 		box.width = sumWidths(p.widths[i : i+1+row[i].Covers])
+		_, isWord := row[i].Value.(string)
 		box.isLeft = p.table.Heads[i].IsText
+		box.isRight = p.table.Heads[i].IsSum && !isWord
 		p.drawCell(box, row[i])
 		box.x += box.width
 	}
@@ -258,9 +260,13 @@ func (p *weeklyPage) drawCell(box cellBox, c WeeklyCell) {
 		p.drawShade(box.x+weeklyPad, y-2, box.width-2*weeklyPad, height+4, 0)
 	}
 	for _, l := range lines {
-		x := box.x + weeklyPad
-		if !box.isLeft {
-			x = box.x + (box.width-p.measureText(l.text, l.style))/2
+		spare := box.width - p.measureText(l.text, l.style)
+		x := box.x + spare/2
+		switch {
+		case box.isLeft:
+			x = box.x + weeklyPad
+		case box.isRight:
+			x = box.x + spare - weeklyPad
 		}
 		p.drawLine(x, y, l.style.size*weeklyLeading, l.text, l.style)
 		y += l.style.size * weeklyLeading
@@ -276,9 +282,11 @@ func (p *weeklyPage) drawFootnote() {
 	p.hasMark = false
 }
 
-// drawEnding draws the table's notes, the list of characters that the font lacks and, if IsSealed is set, the area for
-// the official stamp.
+// drawEnding draws the table's notes, the list of characters that the font lacks and the area for the official stamp.
 func (p *weeklyPage) drawEnding() {
+	if !p.table.IsPortrait {
+		p.drawIssuer()
+	}
 	text := p.printableText(strings.Join(p.table.Notes, "\n"))
 	if len(p.missing) > 0 {
 		text = strings.TrimSpace(text + "\n" + missingNote(p.missing))
@@ -291,27 +299,42 @@ func (p *weeklyPage) drawEnding() {
 		p.drawLine(wideMargin, p.y+4, smallLead, l.text, textStyle{size: weeklySize})
 		p.y += smallLead
 	}
-	if p.table.IsSealed {
+	if p.table.IsPortrait {
 		p.drawStampPlace(p.table.From.Unit, dayText(quantity.DateOf(p.table.From.At)))
 	}
-	p.missing = nil
+}
+
+// drawIssuer draws the office and the date, for the official stamp, to the right of the notes.
+func (p *weeklyPage) drawIssuer() {
+	const size, lead = 12.0, 18.0
+	centre := wideMargin + p.width - issuerWidth/2
+	y := p.y + 14
+	p.drawCentred(centre, y, "（盖章处）", textStyle{size: smallSize, shade: 130})
+	lines := p.newMeasure(size, issuerWidth-2*size, 0).wrapText(p.printableText(p.table.From.Unit))
+	for _, l := range append(lines, line{text: dayText(quantity.DateOf(p.table.From.At))}) {
+		y += lead
+		p.drawCentred(centre, y, l.text, textStyle{size: size})
+	}
 }
 
 func (p *weeklyPage) wrapNotes(text string) []line {
 	if text == "" {
 		return nil
 	}
-	return p.newMeasure(weeklySize, p.width, 0).wrapText(text)
+	width := p.width
+	if !p.table.IsPortrait {
+		width -= issuerWidth
+	}
+	return p.newMeasure(weeklySize, width, 0).wrapText(text)
 }
 
-// measureEnding returns the height needed at the end of the weekly progress table: the totals row and, if the table is
-// to bear an official stamp (公章), the notes and the stamp. This keeps the stamp from landing on a page with no table
-// row.
+// measureEnding returns the height of the totals row, the notes and the official stamp (公章). They stay on one page
+// with the last row, so that the stamp never lands on a page without the table.
 func (p *weeklyPage) measureEnding() float64 {
-	height := p.measureRow(p.table.Totals)
-	if p.table.IsSealed {
-		lines := len(p.wrapNotes(strings.Join(p.table.Notes, "\n"))) + 2 // the footnote and the gaps
-		height += float64(lines)*smallLead + sealHeight
+	lines := len(p.wrapNotes(strings.Join(p.table.Notes, "\n"))) + 2 // the footnote and the gaps
+	notes := float64(lines) * smallLead
+	if p.table.IsPortrait {
+		return p.measureRow(p.table.Totals) + notes + sealHeight
 	}
-	return height
+	return p.measureRow(p.table.Totals) + max(notes, issuerHeight)
 }

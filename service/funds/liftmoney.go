@@ -144,6 +144,7 @@ func (a *LiftAccount) addPledgeSums(m *lift.Money) {
 		if p.PropertyID == "" || p.IsGift() {
 			continue
 		}
+		m.Received += sumFen(p.Standing.BySource) - p.Standing.BySource[model.InKind]
 		home := m.Homes[p.PropertyID]
 		home.Paid += p.Standing.Received - p.Standing.Refunded
 		home.SaidPaidOn = max(home.SaidPaidOn, p.SaidPaidOn)

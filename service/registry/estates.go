@@ -162,6 +162,15 @@ func SumHomes(db *gorm.DB, estateIDs []string) (map[string]HomeSums, error) {
 	return byEstate, nil
 }
 
+// CountHomes returns the number of non-retired homes that the given estates have together.
+func CountHomes(db *gorm.DB, estateIDs []string) (homes int64, _ error) {
+	const query = "SELECT COUNT(*) FROM properties p WHERE p.estate_id IN ? AND " + NotRetired
+	if err := db.Raw(query, estateIDs).Scan(&homes).Error; err != nil {
+		return 0, fmt.Errorf("count the homes of %d estates: %w", len(estateIDs), err)
+	}
+	return homes, nil
+}
+
 // EstateSize holds an estate's numbers of buildings, stairwells and households, and its floor area.
 type EstateSize struct {
 	Buildings, Units int

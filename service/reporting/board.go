@@ -58,6 +58,8 @@ type BoardRow struct {
 	Asked   quantity.Fen          `json:"asked_fen" doc:"the amount, in fen, asked by an estate's open and closed collections, or asked of a lift's homes once one of them has signed"`
 	Counted quantity.Fen          `json:"counted_fen" doc:"the total of the homes' booked payments, in fen, counting each home up to the amount asked of it"`
 
+	Lifts int `json:"lifts,omitempty" doc:"for an estate: the number of its stairwells whose lift has not been given up"`
+
 	PaidWithoutWorks bool `json:"paid_without_works,omitempty" doc:"for a lift that has not been given up: true if at least half of its cost is spent and no works are recorded" example:"true"`
 
 	OverdueCollections []string `json:"overdue_collection_ids,omitempty" doc:"the ids of the running collections that are past their due date and below their target"`
@@ -85,7 +87,11 @@ type BoardRow struct {
 	Consent   *BoardConsent  `json:"-"`
 	Agreement *Agreement     `json:"-"`
 	Rate      *projects.Rate `json:"-"`
+	Money     *BoardMoney    `json:"-"`
+	LiftMoney *BoardMoney    `json:"-"`
 
+	step       *way.Step
+	project    *projects.View // nil if the estate has none, or it is stopped
 	stageWords string
 	vote       voting.VoteState
 	shown      project.Consent  // the row's consent result; of an estate, projects.Consents.Shown
@@ -126,6 +132,25 @@ func (s *Service) newBoardStep(step *way.Step, caller model.Caller) *BoardStep {
 	return shown
 }
 
+// addChecklistSteps makes the next step of each row as specific as on the page of its estate or lift. Only a step that
+// waits for the residents of a vote or survey changes its title by its checklist.
+func (s *Service) addChecklistSteps(ctx context.Context, caller model.Caller, rows []*BoardRow) error {
+	updated := map[string]*way.Step{} // by TargetID, because several estates may wait for one survey
+	for _, row := range rows {
+		if row.step == nil || !row.step.FollowsChecklist() {
+			continue
+		}
+		if updated[row.step.TargetID] == nil {
+			if _, _, err := s.ApplyChecklist(ctx, caller, row.step); err != nil {
+				return err
+			}
+			updated[row.step.TargetID] = row.step
+		}
+		row.Next = s.newBoardStep(updated[row.step.TargetID], caller)
+	}
+	return nil
+}
+
 func (r *BoardRow) setStage(code, words string, since quantity.Date) {
 	r.Stage = code
 	r.stageWords = words
@@ -134,18 +159,16 @@ func (r *BoardRow) setStage(code, words string, since quantity.Date) {
 	}
 }
 
-func (r *BoardRow) setMoney(asked, counted quantity.Fen) {
-	r.Asked = asked
-	r.Counted = counted
-	if asked > 0 {
-		r.Paid = new(quantity.ShareOf(counted, asked))
-	}
+func (r *BoardRow) hasLateCases() bool { return r.OverdueCases != nil && *r.OverdueCases > 0 }
+
+// hasLateWork reports whether the next step, or a problem of the project, is past its date.
+func (r *BoardRow) hasLateWork() bool {
+	isStepLate := r.Next != nil && r.Next.Overdue
+	return isStepLate || r.LateProblems > 0
 }
 
 func (r *BoardRow) hasOverdue() bool {
-	hasLateCases := r.OverdueCases != nil && *r.OverdueCases > 0
-	isStepLate := r.Next != nil && r.Next.Overdue
-	return hasLateCases || isStepLate || r.LateProblems > 0 || len(r.OverdueCollections) > 0
+	return r.hasLateCases() || r.hasLateWork() || len(r.OverdueCollections) > 0
 }
 
 // findShortVote returns the running vote of a progress board (进展表) row if it has not reached its quorum, otherwise nil.
@@ -183,6 +206,9 @@ func (r *BoardRow) rankAttention() int {
 	}
 	return 4
 }
+
+// needsAttention reports whether the row counts under 需要关注.
+func (r *BoardRow) needsAttention() bool { return r.rankAttention() <= 3 }
 
 // compareAttention orders rows of the progress board (进展表), the most urgent first. Among equally urgent rows, the one
 // that has been in its stage longest comes first.

@@ -10,7 +10,6 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/project"
 	"gongdi/model/rule/vote"
-	"gongdi/model/rule/way"
 )
 
 // ConsentBar is the bar that shows residents' consent in a row of the progress board (进展表), whether it comes from a
@@ -115,24 +114,22 @@ func describeMiss(f vote.Fraction) string {
 }
 
 // describeCount returns the Chinese detail text shown with an estate's or lift's consent result on the progress board
-// (进展表). For example, it says how many homes took part, and what share of the total floor area took part and agreed.
+// (进展表), such as why it gives no verdict. It names the area only where that is what the quorum lacked.
 func describeCount(c project.Consent) string {
 	var parts []string
-	if c.HasCount() {
+	switch {
+	case c.Outcome == project.TooFew:
+		parts = append(parts, fmt.Sprintf("%d 户作答，不到三分之二", c.Participating))
+	case !c.HasCount() || c.HasQuorum:
+	case c.RollArea > 0 && 3*c.ParticipatingArea < 2*c.RollArea:
+		share := quantity.ShareOf(c.ParticipatingArea, c.RollArea)
+		parts = append(parts, fmt.Sprintf("参与 %d 户，占面积 %s", c.Participating, share))
+	default:
 		parts = append(parts, fmt.Sprintf("参与 %d 户", c.Participating))
 	}
 	switch {
-	case c.Outcome == project.TooFew:
-		parts = append(parts, "不到三分之二，尚无结论")
-	case c.HasCount() && !c.HasQuorum:
-		parts = append(parts, "参与不足")
-	}
-	if c.HasCount() && c.RollArea > 0 {
-		parts = append(parts, describeAreaShares(c))
-	}
-	switch {
 	case c.Source == project.FromOutside:
-		parts = append(parts, way.OutsideMark)
+		parts = append(parts, "未经本系统计票") // the label says 线下登记
 	case c.Outcome == project.Hidden:
 		parts = append(parts, "问卷匿名")
 	case c.Outcome == project.NotCounted:
@@ -141,11 +138,6 @@ func describeCount(c project.Consent) string {
 		parts = append(parts, "封存的结果未通过核验")
 	}
 	return strings.Join(parts, "；")
-}
-
-func describeAreaShares(c project.Consent) string {
-	return fmt.Sprintf("全体面积中 %s 参与、%s 同意", quantity.ShareOf(c.ParticipatingArea, c.RollArea),
-		quantity.ShareOf(c.AgreeArea, c.RollArea))
 }
 
 func (s *Service) setTurnout(bar *ConsentBar, m *model.Motion, turnout vote.Count) {
@@ -163,14 +155,12 @@ func (s *Service) setTurnout(bar *ConsentBar, m *model.Motion, turnout vote.Coun
 		bar.Detail = quantity.DateOf(m.OpensAt).Words() + "开始"
 		return
 	}
-	var lacks []string
-	if c.LackingHeads > 0 {
-		lacks = append(lacks, fmt.Sprintf("还差 %d 户", c.LackingHeads))
-	}
-	if c.LackingArea > 0 {
-		lacks = append(lacks, "面积还差 "+c.LackingArea.Grouped()+" ㎡")
-	}
-	if bar.Lacks = strings.Join(lacks, "，"); bar.Lacks == "" {
+	switch {
+	case c.LackingHeads > 0:
+		bar.Lacks = fmt.Sprintf("还差 %d 户", c.LackingHeads)
+	case c.LackingArea > 0:
+		bar.Lacks = "面积还差 " + c.LackingArea.Grouped() + " ㎡"
+	default:
 		bar.Detail = "已达到参与比例"
 	}
 }

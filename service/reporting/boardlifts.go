@@ -68,3 +68,10 @@ func listLiftVoteCells(b *ConsentBar) []any {
 	}
 	return []any{"电梯", b.Label, roll, cellOf(b.Participating), agree, b.State}
 }
+
+// sortByPlace returns the rows sorted by street, community and name, so that their order does not imply a ranking.
+func sortByPlace(rows []*BoardRow) []*BoardRow {
+	return slices.SortedStableFunc(slices.Values(rows), func(a, b *BoardRow) int {
+		return cmp.Or(cmp.Compare(a.Street, b.Street), cmp.Compare(a.Community, b.Community), cmp.Compare(a.Name, b.Name))
+	})
+}

@@ -14,36 +14,36 @@ import (
 	"gongdi/service/document"
 )
 
-// WriteBoard writes the progress of the estates and lifts of an area, or of one renewal zone (片区) in it, as the table
-// for the weekly meeting (进展表). form selects a PDF or a workbook, which has additional worksheets with the details.
+// WriteBoard writes the progress of the estates of an area, or of one renewal zone (片区) in it, as the county's sheet
+// (进展表). form selects a PDF or a workbook, which has additional worksheets with the details of estates and lifts.
 func (s *Service) WriteBoard(ctx context.Context, caller model.Caller, f BoardFilter, form ReportFormat,
 	w io.Writer) error {
 	estates, err := s.ReadEstateBoard(ctx, caller, f)
 	if err != nil {
 		return err
 	}
-	lifts, err := s.ReadLiftBoard(ctx, caller, f)
+	sheet, err := s.readCountySheet(ctx, caller, f, estates, form)
 	if err != nil {
 		return err
 	}
-	listed := listEstateIDs(estates.Rows)
-	lifts.Rows = slices.DeleteFunc(lifts.Rows, func(row *BoardRow) bool { return !slices.Contains(listed, row.EstateID) })
 	from, err := s.recordReport(ctx, caller, "board", f.Area.Code, f.Area.Code, form)
 	if err != nil {
 		return err
 	}
 	report := document.Report{Title: "老旧小区改造进展表", Scope: f.Area.Name + f.Zone, From: from}
-	liftTitle := report.Scope + "加装电梯进展表"
-	table := newWeeklyTable(report.Scope+report.Title, estates, f.Area, from)
-	switch {
-	case form == AsPDF && len(lifts.Rows) == 0:
+	table := sheet.newTable(report.Scope+report.Title, from)
+	if form == AsPDF {
 		return document.WeeklyPDF(w, table)
-	case form == AsPDF:
-		return document.WeeklyPDF(w, table, newWeeklyTable(liftTitle, lifts, f.Area, from))
 	}
+	lifts, err := s.ReadLiftBoard(ctx, caller, f)
+	if err != nil {
+		return err
+	}
+	listed := indexByEstate(estates.Rows)
+	lifts.Rows = slices.DeleteFunc(lifts.Rows, func(row *BoardRow) bool { return listed[row.EstateID] == nil })
 	var grids []document.Grid
 	if len(lifts.Rows) > 0 {
-		grids = append(grids, newLiftGrid(liftTitle, lifts.Rows, from.At))
+		grids = append(grids, newLiftGrid(report.Scope+"加装电梯进展表", lifts.Rows, from.At))
 	}
 	changes, err := s.readWeek(ctx, f.Area.Code)
 	if err != nil {
@@ -82,7 +82,7 @@ func (r *BoardRow) listWarnings() []string {
 	if r.DangerCases > 0 {
 		warnings = append(warnings, fmt.Sprintf("%d 件险情", r.DangerCases))
 	}
-	if r.OverdueCases != nil && *r.OverdueCases > 0 {
+	if r.hasLateCases() {
 		warnings = append(warnings, fmt.Sprintf("%d 件投诉超期", *r.OverdueCases))
 	}
 	if r.Refusal != "" {
@@ -91,10 +91,6 @@ func (r *BoardRow) listWarnings() []string {
 	if r.DoubtedID != "" {
 		warnings = append(warnings, doubtedWords)
 	}
-	return append(warnings, r.listDelays()...)
-}
-
-func (r *BoardRow) listDelays() (warnings []string) {
 	if r.Next != nil && r.Next.Overdue {
 		warnings = append(warnings, "下一步已超期")
 	}

@@ -49,13 +49,32 @@ func (s *Service) ReadEstateBoard(ctx context.Context, caller model.Caller, f Bo
 		return nil, err
 	}
 	board.selectPage(slices.Clone(rows), f) // the fields loaded below do not affect the order
-	err = capacity.RunBoth(func() error { return s.addWaitingOffers(ctx, f.Area.Code, board.Rows) },
-		func() error { return s.addRates(ctx, board.Rows) })
+	err = capacity.RunBoth(func() error { return s.addPageDetails(ctx, caller, f.Area.Code, board.Rows) },
+		func() error { return s.addLiftMoney(ctx, f.Area.Code, rows) })
 	if err != nil {
 		return nil, err
 	}
-	return board, capacity.RunBoth(func() error { return s.addSummary(ctx, board, rows) },
-		func() error { return s.addCollected(ctx, board.Rows) })
+	err = capacity.RunBoth(func() error { return s.addRates(ctx, board.Rows) },
+		func() error { return s.addCollected(ctx, rows) })
+	if err != nil {
+		return nil, err
+	}
+	return board, s.addSummary(ctx, board, rows)
+}
+
+func (s *Service) addPageDetails(ctx context.Context, caller model.Caller, area string, page []*BoardRow) error {
+	if err := s.addWaitingOffers(ctx, area, page); err != nil {
+		return err
+	}
+	return s.addChecklistSteps(ctx, caller, page)
+}
+
+func indexByEstate(rows []*BoardRow) map[string]*BoardRow {
+	byID := make(map[string]*BoardRow, len(rows))
+	for _, row := range rows {
+		byID[row.EstateID] = row
+	}
+	return byID
 }
 
 func listEstateIDs(rows []*BoardRow) []string {
@@ -74,6 +93,7 @@ func (s *Service) addEstateWays(ctx context.Context, caller model.Caller, rows [
 	for _, row := range rows {
 		w := ways[row.EstateID]
 		row.setStage(string(w.Stage), project.StageNames[w.Stage], w.Since)
+		row.step = w.Next
 		row.Next = s.newBoardStep(w.Next, caller)
 		row.vote = cmp.Or(w.Consents.SchemeVote, w.Consents.WillingVote)
 		row.shown = w.Consents.Shown()
@@ -86,6 +106,7 @@ func (s *Service) addEstateWays(ctx context.Context, caller model.Caller, rows [
 		if w.Project == nil || w.Stage == project.StageStopped {
 			continue
 		}
+		row.project = w.Project
 		row.ProjectID = w.Project.ID
 		row.Zone = w.Project.Zone
 		row.LateProblems = int64(w.Project.LateProblems)
@@ -161,14 +182,6 @@ func (s *Service) addRates(ctx context.Context, rows []*BoardRow) error {
 	return err
 }
 
-func (s *Service) addCollected(ctx context.Context, rows []*BoardRow) error {
-	money, err := dues.SumEstates(s.DB.Read(ctx), listEstateIDs(rows))
-	for _, row := range rows {
-		row.setMoney(money[row.EstateID].Asked, money[row.EstateID].Counted)
-	}
-	return err
-}
-
 func (s *Service) addOverdueCollections(ctx context.Context, area string, rows []*BoardRow) error {
 	overdue, err := dues.ListOverdue(s.DB.Read(ctx), area, quantity.DateOf(s.Now()))
 	for _, row := range rows {
@@ -188,10 +201,7 @@ func (s *Service) ReadLiftBoard(ctx context.Context, caller model.Caller, f Boar
 	if err != nil {
 		return nil, err
 	}
-	byID := make(map[string]*BoardRow, len(estates))
-	for _, estate := range estates {
-		byID[estate.EstateID] = estate
-	}
+	byID := indexByEstate(estates)
 	var rows []*BoardRow
 	for i := range ways {
 		if w := &ways[i]; w.PlanID == w.LeadingID && byID[w.EstateID] != nil {
@@ -202,21 +212,20 @@ func (s *Service) ReadLiftBoard(ctx context.Context, caller model.Caller, f Boar
 		return nil, err
 	}
 	board.selectPage(rows, f)
-	return board, nil
+	return board, s.addChecklistSteps(ctx, caller, board.Rows)
 }
 
 func (s *Service) newLiftRow(caller model.Caller, estate *BoardRow, w *LiftWay) *BoardRow {
 	row := &BoardRow{EstateID: w.EstateID, UnitID: w.UnitID, LiftPlanID: w.PlanID, Name: w.Unit, Street: estate.Street,
 		Community: estate.Community, Homes: int64(len(w.State.Homes)), Next: s.newBoardStep(w.Next, caller),
-		PaidWithoutWorks: w.PaidWithoutWorks, vote: w.State.VoteState()}
+		PaidWithoutWorks: w.PaidWithoutWorks, vote: w.State.VoteState(), step: w.Next}
 	row.setStage(string(w.Stage), lift.StageNames[w.Stage], w.Since)
 	row.setLiftConsent(w.State)
 	if w.Check.IsOnlyBy(caller.ID) {
 		row.Next.Link = ""
 	}
-	if w.Facts.Money.Asked > 0 && !w.State.HasEnded() {
-		row.setMoney(w.Facts.Money.Asked+w.sumUnsigned(), w.Facts.Money.Asked-w.Facts.Money.Owed)
-	}
+	row.LiftMoney = newLiftMoney(w.State, w.Facts.Money)
+	row.setShare(row.LiftMoney)
 	return row
 }
 
@@ -234,21 +243,4 @@ func (r *BoardRow) setLiftConsent(state lifts.VotedState) {
 	if r.vote.Stage == model.StagePublished {
 		r.running = []*model.Motion{r.vote.Motion}
 	}
-}
-
-// sumUnsigned returns the total cost share of the homes that have not yet signed a lift's cost agreement. It returns 0
-// once the agreement is in force or the lift has a final account (结算). The progress board (进展表) adds this total to the
-// amount that the homes are asked to pay. Without it, the lift would show as 100 % paid as soon as the first home had
-// signed and paid.
-func (w *LiftWay) sumUnsigned() quantity.Fen {
-	if w.State.VersionInForce() != nil || w.Facts.Money.SettledOn != "" {
-		return 0
-	}
-	var sum quantity.Fen
-	for i := range w.State.Homes {
-		if home := &w.State.Homes[i]; !home.Signed() {
-			sum += home.Share.Fen
-		}
-	}
-	return sum
 }

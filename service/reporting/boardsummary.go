@@ -2,7 +2,6 @@ package reporting
 
 import (
 	"context"
-	"fmt"
 	"slices"
 
 	"gongdi/model/rule/project"
@@ -12,12 +11,9 @@ import (
 // BoardSummary holds the totals shown above the progress board (进展表) of estates. They follow the filters by area,
 // renewal zone (片区) and estate, but not those by stage and consent.
 type BoardSummary struct {
-	Estates         int   `json:"estates"`
-	Communities     int   `json:"communities"`
-	Homes           int64 `json:"homes"`
-	BoundHomes      int64 `json:"bound_homes"`
-	OpenWishes      int64 `json:"open_willingness_votes"`
-	OpenOwnersVotes int64 `json:"open_owners_votes"`
+	Estates     int   `json:"estates"`
+	Communities int   `json:"communities"`
+	Homes       int64 `json:"homes"`
 
 	Consents map[project.ConsentState]int `json:"consent_states" example:"{\"passed\":4,\"not_passed\":1,\"running\":3,\"not_asked\":2}" doc:"the number of estates with each consent_state; the four numbers add up to the field estates"`
 
@@ -27,6 +23,14 @@ type BoardSummary struct {
 	Overdue   int `json:"overdue"`
 	Refused   int `json:"refused" example:"1" doc:"the number of estates whose vote or survey on consent did not pass, and whose renewal process has not ended"`
 	Doubted   int `json:"doubted" doc:"the number of estates whose row has a doubted_motion_id"`
+
+	LateCases    int `json:"late_cases" doc:"of overdue: the number of estates with an overdue case"`
+	LatePayments int `json:"late_payments" doc:"of overdue: the number of estates with a collection past its date"`
+	LateWork     int `json:"late_work" doc:"of overdue: the number of estates whose next step, or a problem of whose project, is past its date"`
+
+	Lifts     int         `json:"lifts" doc:"the number of these estates' lifts that have not been given up"`
+	Money     *BoardMoney `json:"-"`
+	LiftMoney *BoardMoney `json:"-"`
 }
 
 // selectZone stores the names of the rows' renewal zones (片区) in b.Zones. It returns the rows of the given zone, or all
@@ -41,29 +45,25 @@ func (b *Board) selectZone(rows []*BoardRow, zone string) []*BoardRow {
 	return slices.DeleteFunc(rows, func(row *BoardRow) bool { return zone != "" && row.Zone != zone })
 }
 
-const reachAndVotes = `SELECT (SELECT COUNT(DISTINCT x.property_id) FROM ` + registry.ActiveBindingsNow + ` x
-  WHERE x.estate_id IN @ids) AS bound,
-COALESCE(SUM(kind = 'willingness'), 0) AS wishes, COALESCE(SUM(kind <> 'willingness'), 0) AS votes
-FROM motions WHERE estate_id IN @ids AND +stage = 'published' AND opens_at <= @now AND closes_at > @now`
-
-// addSummary loads the number of homes of every row, and computes the board's summary totals.
+// addSummary loads the homes of the rows on the page, and computes the board's summary totals.
 func (s *Service) addSummary(ctx context.Context, board *Board, rows []*BoardRow) error {
 	sum := &BoardSummary{Estates: len(rows), Consents: map[project.ConsentState]int{}}
 	for _, state := range project.ConsentStates {
 		sum.Consents[state] = 0
 	}
-	for some := range slices.Chunk(rows, waysAtOnce) {
+	for some := range slices.Chunk(board.Rows, waysAtOnce) {
 		if err := s.addHomes(ctx, some); err != nil {
 			return err
 		}
-		var n struct{ Bound, Wishes, Votes int64 }
-		values := map[string]any{"ids": listEstateIDs(some), "now": s.Now()}
-		if err := s.DB.Read(ctx).Raw(reachAndVotes, values).Scan(&n).Error; err != nil {
-			return fmt.Errorf("count bound homes and open votes: %w", err)
+	}
+	onPage := indexByEstate(board.Rows)
+	others := slices.DeleteFunc(listEstateIDs(rows), func(id string) bool { return onPage[id] != nil })
+	for some := range slices.Chunk(others, waysAtOnce) {
+		homes, err := registry.CountHomes(s.DB.Read(ctx), some)
+		if err != nil {
+			return err
 		}
-		sum.BoundHomes += n.Bound
-		sum.OpenWishes += n.Wishes
-		sum.OpenOwnersVotes += n.Votes
+		sum.Homes += homes
 	}
 	communities := map[string]bool{}
 	for _, row := range rows {
@@ -80,22 +80,22 @@ func (s *Service) addSummary(ctx context.Context, board *Board, rows []*BoardRow
 func (sum *BoardSummary) addRow(row *BoardRow) {
 	sum.Homes += row.Homes
 	sum.Consents[row.ConsentState]++
-	if row.DangerCases > 0 {
-		sum.InDanger++
-	}
-	if row.isAtRisk() {
-		sum.AtRisk++
-	}
-	if row.hasOverdue() {
-		sum.Overdue++
-	}
-	if row.Refusal != "" {
-		sum.Refused++
-	}
-	if row.DoubtedID != "" {
-		sum.Doubted++
-	}
-	if len(row.listAttention()) > 0 {
-		sum.Attention++
+	sum.Lifts += row.Lifts
+	sum.Money = addMoney(sum.Money, row.Money)
+	sum.LiftMoney = addMoney(sum.LiftMoney, row.LiftMoney)
+	countIf(&sum.InDanger, row.DangerCases > 0)
+	countIf(&sum.AtRisk, row.isAtRisk())
+	countIf(&sum.Overdue, row.hasOverdue())
+	countIf(&sum.LateCases, row.hasLateCases())
+	countIf(&sum.LatePayments, len(row.OverdueCollections) > 0)
+	countIf(&sum.LateWork, row.hasLateWork())
+	countIf(&sum.Refused, row.Refusal != "")
+	countIf(&sum.Doubted, row.DoubtedID != "")
+	countIf(&sum.Attention, row.needsAttention())
+}
+
+func countIf(n *int, holds bool) {
+	if holds {
+		*n++
 	}
 }

@@ -3,6 +3,7 @@ package reporting
 import (
 	"context"
 	"errors"
+	"slices"
 
 	"gongdi/internal/fault"
 	"gongdi/model"
@@ -76,4 +77,28 @@ func (s *Service) readVoteChecklist(ctx context.Context, m *model.Motion) (way.C
 		work.Warnings = append(work.Warnings, way.ChecklistWarning{Code: w.Code, Message: w.Message, Homes: w.Homes})
 	}
 	return work.Checklist(), nil
+}
+
+var stepsWithChecklist = []string{way.CollectBallots, way.CountAndSeal, way.CollectAnswers}
+
+// ApplyChecklist updates a next step from the checklist of its vote or survey, and returns that checklist with its
+// ticks. It does nothing if the step has none, or if the caller may not open it.
+func (s *Service) ApplyChecklist(ctx context.Context, caller model.Caller,
+	step *way.Step) (way.Checklist, way.Ticks, error) {
+	if !slices.Contains(stepsWithChecklist, step.Code) {
+		return nil, nil, nil
+	}
+	owner, err := s.FindChecklistOwner(ctx, caller, step.TargetID)
+	if errors.Is(err, fault.ErrNotFound) { // A community cannot open the street's survey.
+		return nil, nil, nil
+	}
+	if err != nil {
+		return nil, nil, err
+	}
+	lines, err := s.ReadChecklist(ctx, caller, owner)
+	if err != nil {
+		return nil, nil, err
+	}
+	lines.UpdateStep(step)
+	return lines, owner.Ticks(), nil
 }

@@ -104,7 +104,7 @@ var rateHeads = []document.WeeklyHead{{Name: "小区", IsText: true}, {Name: "�
 	{Name: "不满意\n户数"}, {Name: "有效回答"}, {Name: "满意"}, {Name: "基本满意"}}
 
 func newRateTable(estates []Estate, rates map[string]*projects.Rate) *document.Weekly {
-	table := &document.Weekly{Sheet: "满意度汇总表", IsSealed: true, Heads: rateHeads, Printed: len(rateHeads) - 3,
+	table := &document.Weekly{Sheet: "满意度汇总表", IsPortrait: true, Heads: rateHeads, Printed: len(rateHeads) - 3,
 		Footnote: "※ " + way.OutsideMark + "。"}
 	var listed []*projects.Rate
 	namesByNote := map[string][]string{}

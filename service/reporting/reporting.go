@@ -21,6 +21,7 @@ import (
 	"gongdi/service/complaints"
 	"gongdi/service/doubts"
 	"gongdi/service/funds"
+	"gongdi/service/funds/dues"
 	"gongdi/service/notices"
 	"gongdi/service/projects"
 	"gongdi/service/registry"
@@ -50,6 +51,8 @@ type Service struct {
 	Files      *files.Service
 	Notices    *notices.Service
 	store.Clock
+
+	collected dues.EstateSums
 
 	cache  figureCache
 	recent atomic.Pointer[snapshot] // the latest snapshot; set only if there are more than manyEstates estates

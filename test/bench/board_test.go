@@ -20,10 +20,11 @@ import (
 	"gongdi/service/support/figurelog"
 )
 
-const boardRounds = 41
+// Processor time is counted in steps of 10 ms, so each round adds up several calls.
+const boardRounds, boardCalls = 11, 4
 
-// BenchmarkBoard measures the board's first page in a street of 300 estates and 50,000 homes, after a year of work.
-// Every fifth estate has a collection, and one community has answered a survey on willingness. It compares the page
+// BenchmarkBoard measures the board's first page in a street of 200 estates and 32,000 homes, after a year of work.
+// It has 60 collections and 24 lifts that are paid for, and one community has answered a survey on willingness. It compares the page
 // with the list of those estates, with the same street before that survey, and with GONGDI_BENCH_BASELINE. Each
 // program serves its own copy of the same rows. The figures named rated are of a page on which every row has a
 // satisfaction rate.
@@ -42,10 +43,12 @@ func BenchmarkBoard(b *testing.B) {
 			arms = append(arms, func() {
 				before := p.readMetric("process_cpu_seconds_total")
 				began := time.Now()
-				apitest.Check(b, p.call("GET /staff/"+list+"page_size=50", p.clerk, nil, nil))
-				figures[name+"ms"] = append(figures[name+"ms"], time.Since(began).Seconds()*1000)
+				for range boardCalls {
+					apitest.Check(b, p.call("GET /staff/"+list+"page_size=50", p.clerk, nil, nil))
+				}
+				figures[name+"ms"] = append(figures[name+"ms"], time.Since(began).Seconds()*1000/boardCalls)
 				used := p.readMetric("process_cpu_seconds_total") - before
-				figures[name+"cpu-ms"] = append(figures[name+"cpu-ms"], used*1000)
+				figures[name+"cpu-ms"] = append(figures[name+"cpu-ms"], used*1000/boardCalls)
 			})
 		}
 		addArm("list-", served[""], "estates?")
@@ -66,7 +69,7 @@ func BenchmarkBoard(b *testing.B) {
 
 func fillStreet(b *testing.B, address string) *town {
 	t := found(b, address, 64, 0)
-	size := county.Size{County: "520523", First: 1, Streets: 1, Estates: 300, Homes: 167, Until: t.Now(), Seed: 1}
+	size := county.Size{County: "520523", First: 1, Streets: 1, Estates: 193, Homes: 167, Until: t.Now(), Seed: 1}
 	_, err := county.Fill(b.Context(), t.DB, t.Voting.Base, size, func(int) {})
 	apitest.Check(b, err)
 	t.Get(t.clerk, "/api/v1/staff/board?stage=evaluation").Want(200).Has(`"satisfied_percent":`)
@@ -76,6 +79,10 @@ func fillStreet(b *testing.B, address string) *town {
 			"scope":  object{"type": "estate", "id": estates.Text("items", i, "id")},
 			"due_on": t.Now().AddDate(0, 1, 0).Format(time.DateOnly)}).Want(201).Text("id")
 		t.Post(t.clerk, "/api/v1/staff/collections/"+id+"/publish", nil).Want(200)
+	}
+	work := t.beginWork(b, apitest.Street)
+	for _, homes := range work.importStairwells("电梯", 24) {
+		work.payForLift(homes)
 	}
 	return t
 }
@@ -128,7 +135,7 @@ func (t *town) serveCopy(b *testing.B, path string) *program {
 	p := startProgram(b, path, address, key)
 	var board struct{ Total int }
 	apitest.Check(b, p.call("GET /staff/board", p.clerk, nil, &board))
-	if board.Total != 301 {
+	if board.Total != 200 {
 		b.Fatalf("%s lists %d estates", path, board.Total)
 	}
 	return p

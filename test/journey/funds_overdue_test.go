@@ -132,10 +132,10 @@ func (y *ordinaryYear) wantOverdueCollection() {
 
 	wantAt(y.t, y.Get(y.clerk, boardPath).Want(200), int(before)+1, "summary", "attention")
 	y.Get(y.clerk, staffAPI+"todo").Want(200).Has("collections_overdue").Lacks("collection_refunds")
-	rows := y.readShown("board.xlsx", "进展表")
+	rows := y.readShown("board.xlsx", "小区")
 	row := rows[slices.IndexFunc(rows, func(row []string) bool { return slices.Contains(row, "2号院") })]
-	if got := fmt.Sprint(row[11:13]); got != "[11.11% 筹资已过期限]" {
-		y.t.Errorf("the weekly table says %s of 2号院", got)
+	if got := fmt.Sprint(row[16:19]); got != "[11.11% 0 筹资已过期限]" {
+		y.t.Errorf("the board's workbook says %s of 2号院", got)
 	}
 	// 2,400 + 1,111 of 6,000 + 10,000.
 	y.wantPaper("reports/monthly.pdf", "小区筹资出资率21.94%", "应出16,000.00元，已交3,511.00元")

@@ -41,13 +41,16 @@ func (s *street) wantConsent(path, motion string, outcome any, lines ...string) 
 			s.T.Errorf("%s is %v, want %v", field, got[field], value)
 		}
 	}
+	if path != boardPath { // The county's sheet has a row for each estate, and none for a lift.
+		return
+	}
 	printed := strings.Join(strings.Fields(printedWords(s.T.(*testing.T), s.Get(s.clerk, boardPath+".pdf"))), "")
-	turnout := tally.At("participating", "heads")
-	cells := []string{fmt.Sprintf("%v/%v户未计票", turnout, tally.At("roll", "heads")), "进行中—"}
+	roll := tally.At("roll", "heads")
+	cells := []string{fmt.Sprintf("未计票参与%v/%v户进行中—", tally.At("participating", "heads"), roll)}
 	if outcome != nil {
-		agreement := fmt.Sprintf("%v/%v户", tally.At("agree", "heads"), turnout)
-		cells = map[any][]string{"passed": {agreement, "通过"}, "undetermined": {agreement, "进行中待定"},
-			"annulled": {"————尚无结论已撤销"}}[outcome]
+		agreement := fmt.Sprintf("%v/%v户", tally.At("agree", "heads"), roll)
+		cells = map[any][]string{"passed": {agreement + "通过"}, "undetermined": {agreement + "进行中待定"},
+			"annulled": {"—尚无结论已撤销"}}[outcome]
 	}
 	for _, cell := range cells {
 		if !strings.Contains(printed, cell) {
@@ -172,7 +175,7 @@ func TestTheBoardPutsWhatNeedsAttentionFirst(t *testing.T) {
 			}
 		}
 		s.wantBoardCells("小区", "须关注", "1 件险情", "近七天变化", "新增投诉 1 件")
-		wantRows(s.clerk, "?page=2&page_size=4", "[新进里 未动里] 6")
+		wantAt(t, wantRows(s.clerk, "?page=2&page_size=4", "[新进里 未动里] 6"), 36, "summary", "homes")
 		wantRows(s.clerk, "?page=9", "[] 6")
 		wantRows(s.clerk, "?stage=survey", "[久等里 新进里] 2").Has(`{"not_started":3,"survey":2,"vote":1}`)
 		s.Get(s.clerk, boardPath+"?stage=payment").Want(422)

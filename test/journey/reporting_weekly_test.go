@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -22,9 +21,9 @@ import (
 type consentCase struct {
 	name      string
 	state     string // as the board counts it
-	matter    string // the weekly table's 事项
+	matter    string // the county's sheet's 来源
 	counts    string // roll, participants and agreement, as far as they are known
-	rates     string // the four cells of rates
+	rates     string // the four rates of the workbook's details
 	result    string
 	attention string
 	happen    func(estate string)
@@ -88,12 +87,12 @@ func (r recorder) listConsentCases() []consentCase {
 			func(e string) { r.record(e, "scheme", fields{"agree": newCount(3, 300), "special": true}) }},
 		{"收回里", "not_asked", "意愿征询\n※线下登记", "", none, "尚无结论\n已撤销", "",
 			func(e string) { r.takeBack(r.record(e, "willingness", nil).Text("id")) }},
-		{"停办里", "not_passed", "意愿征询", "6 4 0", "66.66% 0.00% — —", "未通过", "", func(e string) {
+		{"停办里", "not_passed", "意愿征询", "6 4 0", "66.66% 0.00% — —", "未通过\n同意不足2/3", "", func(e string) {
 			poll("oppose oppose oppose oppose")(e)
 			r.openProject(e)
 			r.exec("UPDATE projects SET stopped_on = ? WHERE estate_id = ?", r.day(0), r.estates[e])
 		}},
-		{"太新里", "not_asked", "—", "", none, "尚无结论\n尚未征询", "", func(e string) {
+		{"太新里", "not_asked", "—", "", none, "尚未征询", "", func(e string) {
 			r.Do("PATCH", r.clerk, staffAPI+"estates/"+r.estates[e], fields{"built_year": 2005, "reason": "档案"}).Want(200)
 		}},
 	}
@@ -124,16 +123,28 @@ func joinCells(cells []string) string {
 
 func dropSpaces(text string) string { return strings.Join(strings.Fields(text), "") }
 
-// describePrinted returns the estate's row in the print, from its matter to its attention.
-func (c consentCase) describePrinted() string {
-	rates := strings.Fields(c.rates)
+// describeCount returns the sheet's cell 同意/全部.
+func (c consentCase) describeCount() string {
 	counts := strings.Fields(c.counts)
-	for i := 1; i < len(counts); i++ {
-		if counts[i-1] != "0" {
-			rates[i-1] += counts[i] + "/" + counts[i-1] + "户"
-		}
+	switch {
+	case strings.HasPrefix(c.rates, "各栋"):
+		return strings.TrimPrefix(c.rates, "各栋分别表决，已通过") + "\n各栋分别表决"
+	case len(counts) == 0:
+		return "—"
+	case len(counts) == 2:
+		return "未计票\n参与" + counts[1] + "/6户"
+	case counts[1] < "4":
+		return counts[2] + "/6户\n参与" + counts[1] + "户"
 	}
-	return dropSpaces(c.matter + strings.Join(rates, "") + c.result + "—" + c.attention)
+	return counts[2] + "/6户"
+}
+
+// describeResult returns the sheet's cell 结果, which says why an estate has not passed.
+func (c consentCase) describeResult() string {
+	if c.result == "未通过" {
+		return c.result + "\n" + c.attention
+	}
+	return c.result
 }
 
 // listKnownRates returns the four rates as a report without the table's words has them.
@@ -161,21 +172,13 @@ func (r recorder) wantOnBoard(t *testing.T, c consentCase) {
 func (c consentCase) wantInBook(t *testing.T, book []byte) {
 	t.Helper()
 	row := findRow(t, readShownRows(t, book, "进展表"), c.name)
-	counts := joinCells(slices.DeleteFunc(slices.Clone(row[14:17]), func(cell string) bool { return cell == "—" }))
-	rates := row[6:10]
-	if strings.HasPrefix(c.rates, "各栋") {
-		rates = rates[:1]
-	}
-	got := []string{row[5], counts, joinCells(rates), row[10], row[12]}
-	if want := []string{c.matter, c.counts, c.rates, c.result, c.attention}; !slices.Equal(got, want) {
+	counts := joinCells(slices.DeleteFunc(slices.Clone(row[20:23]), func(cell string) bool { return cell == "—" }))
+	got := []string{row[4], row[5], row[6], counts}
+	if want := []string{c.matter, c.describeCount(), c.describeResult(), c.counts}; !slices.Equal(got, want) {
 		t.Errorf("%s: the first sheet has %q, want %q", c.name, got, want)
 	}
-	stored := findRow(t, table(t, book, "进展表"), c.name)
 	detail := findRow(t, readShownRows(t, book, "小区"), c.name)
 	for i, rate := range c.listKnownRates() {
-		if _, err := strconv.ParseFloat(stored[6+i], 64); (err == nil) != (rate != "—") {
-			t.Errorf("%s: the rate %s is stored as %q", c.name, rate, stored[6+i])
-		}
 		if got := cmp.Or(detail[[]int{8, 10, 9, 11}[i]], "—"); got != rate {
 			t.Errorf("%s: the sheet 小区 has %s for %s", c.name, got, rate)
 		}
@@ -199,7 +202,7 @@ func (r recorder) wantInSummary(t *testing.T, c consentCase) {
 	wantPrinted(t, r.getSummary(c.name), dropSpaces(strings.Join(row, "")))
 }
 
-func TestBoardWeeklyTableWorkbookAndSummaryHaveTheSameFigures(t *testing.T) {
+func TestBoardCountySheetWorkbookAndSummaryHaveTheSameFigures(t *testing.T) {
 	eachRecorder(t, func(t *testing.T, r recorder) {
 		cases := r.listConsentCases()
 		byState := map[string][]string{}
@@ -215,17 +218,18 @@ func TestBoardWeeklyTableWorkbookAndSummaryHaveTheSameFigures(t *testing.T) {
 			r.wantOnBoard(t, c)
 			c.wantInBook(t, book)
 			r.wantInSummary(t, c)
-			stage := findRow(t, table(t, book, "进展表"), c.name)[4]
-			if want := c.name + "6" + stage + c.describePrinted(); !strings.Contains(printed, want) {
+			stage := findRow(t, table(t, book, "进展表"), c.name)[3]
+			want := dropSpaces(c.name + "社区6" + stage + c.matter + c.describeCount() + c.describeResult())
+			if !strings.Contains(printed, want) {
 				t.Errorf("the print lacks %s: %s", want, printed)
 			}
 		}
 
-		const counts = "共 24 个小区 通过 6 未通过 8 进行中 4 尚无结论 6"
-		if got := joinCells(table(t, book, "进展表")[2]); got != counts {
+		const counts = "合计（24个）144通过6个未通过8个，进行中4个，尚无结论6个"
+		if got := dropSpaces(joinCells(findRow(t, table(t, book, "进展表"), "合计（24个）")[:7])); got != counts {
 			t.Errorf("the workbook counts %s", got)
 		}
-		wantPrinted(t, pdf, "共24个小区通过6个未通过8个进行中4个尚无结论6个", "合计24个小区144各小区分别计票，不合计")
+		wantPrinted(t, pdf, counts)
 		for state, names := range byState {
 			slices.Sort(names)
 			var listed []string
@@ -251,12 +255,12 @@ func TestADisputedOrPartialResultIsCountedAsRunning(t *testing.T) {
 		c.strikePaper(c.voteOnScheme(nil, "agree", "agree", "agree"), 1)
 		s, buildings := openBuildings(c.App, "三栋苑")
 		s.voteInBuilding(buildings[0], nil, "agree", "agree")
-		wantPrinted(t, c.Get(c.clerk, boardPath+".pdf"), "通过0个未通过0个进行中2个", "进行中待定", "各栋分别表决，已通过1/3栋进行中")
+		wantPrinted(t, c.Get(c.clerk, boardPath+".pdf"), "通过0个未通过0个，进行中2个", "进行中待定", "1/3栋各栋分别表决进行中")
 	})
 }
 
 func TestTheMarkOfAnOutsideRecordStandsOnItsOwnRow(t *testing.T) {
-	names := strings.Fields("一里 二里 三里 四里 五里 六里 七里 八里 九里 十里 冬里 腊里")
+	names := strings.Fields("一里 二里 三里 四里 五里 六里 七里 八里 九里")
 	eachRecorder(t, func(t *testing.T, r recorder) {
 		r.carry("一里", nil)
 		if printed := printedWords(t, r.Get(r.clerk, boardPath+".pdf")); strings.Contains(printed, "线下登记") {
@@ -264,10 +268,9 @@ func TestTheMarkOfAnOutsideRecordStandsOnItsOwnRow(t *testing.T) {
 		}
 		r.record("五里", "willingness", nil)
 		pdf := r.Get(r.clerk, boardPath+".pdf")
-		wantPrinted(t, pdf, "共12个小区通过2个", "五里6意愿意愿征询※线下登记83.33%5/6户100.00%5/5户", "第1页，共1页")
-		rows, below, _ := strings.Cut(dropSpaces(printedWords(t, pdf)), "不合计")
-		footnote, _, _ := strings.Cut(below, "填表人")
-		if strings.Count(rows, "线下登记") != 1 || footnote != "※"+outsideMark+"：该行的数字按纸质材料登记。" {
+		wantPrinted(t, pdf, "合计（9个）54通过2个", "五里社区6意愿意愿征询※线下登记5/6户通过", "第1页，共1页")
+		rows, below, _ := strings.Cut(dropSpaces(printedWords(t, pdf)), "合计（9个）")
+		if strings.Count(rows, "线下登记") != 1 || !strings.Contains(below, "※"+outsideMark+"：数字按纸质材料登记。") {
 			t.Errorf("the table reads %s, and below it %s", rows, below)
 		}
 	}, names...)
@@ -282,7 +285,7 @@ func TestAnEstateThatSaysNoNeedsAttentionUntilItIsAskedAgain(t *testing.T) {
 		wantAt(t, board, "同意不足2/3", "items", 0, "refusal")
 		wantAt(t, board, 1, "summary", "attention")
 		wantAt(t, board, 1, "summary", "refused")
-		wantPrinted(t, r.Get(r.clerk, boardPath+".pdf"), "未通过—同意不足2/3")
+		wantPrinted(t, r.Get(r.clerk, boardPath+".pdf"), "未通过同意不足2/3")
 		r.wantBoardCells("小区", "须关注", "同意不足2/3")
 
 		r.carry("说不里", nil)
@@ -297,7 +300,7 @@ func TestARecordThatWasTakenBackDoesNotHideTheEstatesOwnPoll(t *testing.T) {
 			r.takeBack(r.record(estate, kind, fields{"ended_on": r.day(0)}).Text("id"))
 			r.wantAgreement(r.estates[estate], "vote passed 同意 4/6 户")
 			r.wantWay(estate, "willingness post_result")
-			wantPrinted(t, r.Get(r.clerk, boardPath+".pdf"), estate+"6意愿意愿征询66.66%4/6户100.00%4/4户——通过")
+			wantPrinted(t, r.Get(r.clerk, boardPath+".pdf"), estate+"社区6意愿意愿征询4/6户通过")
 			wantPrinted(t, r.getSummary(estate), "改造意愿意愿征询通过同意4/6户")
 			book := r.Get(r.clerk, boardPath+".xlsx").Want(200).Raw
 			if got := findRow(t, table(t, book, "小区"), estate)[7]; got != "意愿征询通过" {
@@ -309,7 +312,7 @@ func TestARecordThatWasTakenBackDoesNotHideTheEstatesOwnPoll(t *testing.T) {
 	}, "甲里", "乙里", "丙里")
 }
 
-func TestTheWeeklyTableOfManyEstatesRepeatsItsHeadForEveryReader(t *testing.T) {
+func TestTheCountysSheetOfManyEstatesRepeatsItsHeadForEveryReader(t *testing.T) {
 	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		e := openSmallEstates(t, h, slices.Repeat([]int{1}, 30)...)
@@ -317,8 +320,8 @@ func TestTheWeeklyTableOfManyEstatesRepeatsItsHeadForEveryReader(t *testing.T) {
 		newLiftAccount(h, threeShares...)
 		e.exec("UPDATE estates SET name = ? WHERE id = ?", long, e.ids[7])
 		for reader, c := range map[string]struct{ token, place string }{
-			"community": {h.Staff(model.RoleCommunity, e.community), "临江小区00"},
-			"county":    {h.Staff(model.RoleCounty, "520523"), "鼓场街道临江社区小区00"},
+			"community": {h.Staff(model.RoleCommunity, e.community), "小区00临江社区"},
+			"county":    {h.Staff(model.RoleCounty, "520523"), "小区00鼓场街道临江社区"},
 		} {
 			pdf := e.Get(c.token, boardPath+".pdf")
 			wantPrinted(t, pdf, c.place, long, "小区29")
@@ -328,7 +331,7 @@ func TestTheWeeklyTableOfManyEstatesRepeatsItsHeadForEveryReader(t *testing.T) {
 				for _, piece := range page {
 					text += piece.Text
 				}
-				if len(pages) < 3 || !strings.Contains(text, "同意率占参与户数") ||
+				if len(pages) < 3 || !strings.Contains(text, "同意/全部") ||
 					!strings.HasSuffix(text, fmt.Sprintf("第%d页，共%d页", i+1, len(pages))) {
 					t.Errorf("%s: page %d of %d reads %s", reader, i+1, len(pages), text)
 				}

@@ -18,7 +18,7 @@ func TestEveryStampedFigureOfAnOrdinaryYearIsTrue(t *testing.T) {
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		y := playOrdinaryYear(t, h)
 		y.wantNextStepsAndMeters()
-		y.wantWeeklyTable()
+		y.wantCountySheet()
 		y.wantMonthlyReport()
 		y.wantBulletin()
 		y.wantAssessments()
@@ -27,8 +27,9 @@ func TestEveryStampedFigureOfAnOrdinaryYearIsTrue(t *testing.T) {
 		y.wantConsentSummaries()
 		y.wantSatisfactionTable()
 		y.wantLaterEntries()
-		y.wantOverdueCollection() // late, because it lets days pass
-		y.wantAllMoneyInTheBooks()
+		y.wantOverdueCollection() // from here on, because it lets days pass
+		y.wantTheReportsToHoldOverNewYear()
+		y.wantAllMoneyInTheBooks() // last, because it adds an estate
 	})
 }
 
@@ -86,29 +87,27 @@ func (y *ordinaryYear) wantNextStepsAndMeters() {
 	}
 }
 
-func (y *ordinaryYear) wantWeeklyTable() {
+func (y *ordinaryYear) wantCountySheet() {
 	rows := y.readShown("board.xlsx", "进展表")
-	// Passed are 1, 2, 8 and 9. No verdict have 0, 3, 4 and 5, where nobody was asked, and 7.
-	y.wantRows("the counts", rows[2:3], "共|10|个小区|通过|4|未通过|1|进行中|0|尚无结论|5")
-	const unasked = "—|—|—|—|—|尚无结论/尚未征询|—"
-	y.wantRows("the weekly table", rows[5:],
-		// 2,400 of 6 × 1,000 are paid.
-		"1|东|1号院|6|已完成|业主表决|100.00%|100.00%|100.00%|100.00%|通过|40.00%||—|6|6|6",
-		// 5/6 and 4/5 by heads; 350/450 and 260/350 by area.
-		"2|东|2号院|6|评估|业主表决|83.33%|80.00%|77.77%|74.28%|通过|—||开展满意度调查/社区|6|5|4",
-		"3|东|3号院|6|评估|"+unasked+"||开展满意度调查/社区|—|—|—",
-		"4|东|4号院|6|评估|"+unasked+"||开展满意度调查/社区|—|—|—",
-		"5|东|5号院|6|评估|"+unasked+"||确定长效管理方式/社区|—|—|—",
-		"6|西|0号院|6|已终止|"+unasked+"||—|—|—|—",
-		// 8/10 and 2/8.
-		"7|西|6号院|10|意愿|意愿征询|80.00%|25.00%|—|—|未通过|—|同意不足2/3|公示征询结果/社区|10|8|2",
-		// 3/6 and 0/3.
-		"8|西|7号院|6|意愿|问卷|50.00%|0.00%|—|—|尚无结论/作答不足|—||征询改造意愿/社区|6|3|0",
-		"9|西|8号院|6|意愿|意愿征询|100.00%|100.00%|—|—|通过|—|改录或被否认的票足以改变结论|公示征询结果/社区|6|6|6",
-		"10|西|9号院|6|意愿|意愿征询|100.00%|100.00%|—|—|通过|—|改录或被否认的票足以改变结论|公示征询结果/社区|6|6|6",
-		// 9 × 6 + 10.
-		"合计||10个小区|64|||各小区分别计票，不合计")
-	y.wantPaper("board.pdf", "尚无结论5个", "3/6户", "0/3户")
+	for i, row := range rows[5:16] {
+		rows[5+i] = row[:18] // the printed columns
+	}
+	const unasked, noMoney = "—|—|尚未征询|", "—|—|—|—|—|"
+	y.wantRows("the county's sheet", rows[5:16],
+		// 2,400 of 6 × 1,000 are paid. 300,000 + 150,000 are the government's. Its one case was merged and is answered.
+		"1|1号院|6|已完成|业主表决|6/6户|通过|6,000.00|2,400.00|—|—|—|50.00|45.00|已完工/8月2日|1|0|66.67%",
+		"2|2号院|6|评估|业主表决|4/6户|通过|"+noMoney+"50.00|45.00|已完工/8月3日|0|0|—",
+		"3|3号院|6|评估|"+unasked+noMoney+"900.00|900.00|已完工/7月20日|0|0|—",
+		"4|4号院|6|评估|"+unasked+noMoney+"—/片区投资见第3行|—|已完工/7月20日|0|0|—",
+		"5|5号院|6|评估|"+unasked+noMoney+"—/片区投资见第3行|—|已完工/7月20日|0|0|75.00%",
+		"6|6号院|10|意愿|意愿征询|2/10户|未通过/同意不足2/3|"+noMoney+"—|—|—|8|0|—",
+		"7|7号院|6|意愿|问卷|0/6户/参与3户|尚无结论/作答不足|"+noMoney+"—|—|—|5|1|—",
+		"8|8号院|6|意愿|意愿征询|6/6户|通过/须核查|"+noMoney+"—|—|—|0|0|—",
+		"9|9号院|6|意愿|意愿征询|6/6户|通过/须核查|"+noMoney+"—|—|—|0|0|—",
+		"10|0号院|6|已终止|"+unasked+noMoney+"—|—|—|0|0|—",
+		// 9 × 6 + 10 homes. Passed are 1, 2, 8 and 9. 4 + 3 of 6 + 4 are satisfied.
+		"合计（10个）||64||通过4个/未通过1个，进行中0个，尚无结论5个|||6,000.00|2,400.00|—|—|—|1,000.00|990.00|完工5个|14|1|70.00%")
+	y.wantPaper("board.pdf", "6,0002,400", "900.0含河东片区共用", "1,000.0990.0完工5个14170.00%7/10户", "“须核查”：改录或被否认的票足以改变结论")
 	summary := y.Get(y.clerk, boardPath).Want(200)
 	wantAt(y.t, summary, 3, "summary", "attention") // 6, 8 and 9
 	wantAt(y.t, summary, 2, "summary", "doubted")

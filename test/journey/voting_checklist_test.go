@@ -44,6 +44,9 @@ func (s *street) wantCard(estate, step, title, link string, isWaiting bool) apit
 	if way.Text("next", "title") != title || way.Text("next", "link") != link || way.At("next", "waiting") != isWaiting {
 		s.T.Fatalf("want %s at %s, waiting %v: %v", title, link, isWaiting, way.At("next"))
 	}
+	if onBoard := s.readBoardRow(s.clerk, estate).Text("items", 0, "next", "title"); onBoard != title {
+		s.T.Errorf("the board names %s as the next step, and the estate %s", onBoard, title)
+	}
 	if isWaiting {
 		s.wantNextSteps(s.clerk)
 	} else {

@@ -2,12 +2,9 @@ package waybody
 
 import (
 	"context"
-	"errors"
-	"slices"
 	"time"
 
 	"gongdi/api"
-	"gongdi/internal/fault"
 	"gongdi/model/rule/way"
 	"gongdi/service/reporting"
 )
@@ -32,8 +29,6 @@ func NewChecklist(lines way.Checklist, ticks way.Ticks) []ChecklistLineBody {
 	return bodies
 }
 
-var stepsWithChecklist = []string{way.CollectBallots, way.CountAndSeal, way.CollectAnswers}
-
 // ReadNextStep returns the next step (下一步) in the progress of an estate or lift, as the caller sees it, or JSON null if
 // step is nil. If the step is to collect or count the ballots of a vote, or to collect the answers to a survey, the
 // response includes the checklist of that vote or survey, provided that the caller may open it.
@@ -43,21 +38,9 @@ func ReadNextStep(ctx context.Context, s *reporting.Service, step *way.Step) (ap
 	}
 	caller := api.Caller(ctx)
 	next := api.Some(NextStepBody{Step: *step, Allowed: step.IsFor(way.Role(caller.Role))})
-	if !slices.Contains(stepsWithChecklist, step.Code) {
-		return next, nil
+	lines, ticks, err := s.ApplyChecklist(ctx, caller, &next.Value.Step)
+	if len(lines) > 0 {
+		next.Value.Checklist = NewChecklist(lines, ticks)
 	}
-	owner, err := s.FindChecklistOwner(ctx, caller, step.TargetID)
-	if errors.Is(err, fault.ErrNotFound) { // A community cannot open the street's survey.
-		return next, nil
-	}
-	if err != nil {
-		return next, err
-	}
-	lines, err := s.ReadChecklist(ctx, caller, owner)
-	if err != nil {
-		return next, err
-	}
-	lines.UpdateStep(&next.Value.Step)
-	next.Value.Checklist = NewChecklist(lines, owner.Ticks())
-	return next, nil
+	return next, err
 }

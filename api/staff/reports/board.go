@@ -21,7 +21,7 @@ func (h *handlers) registerBoard(a *api.API) {
 		h.listLiftBoard)
 	for _, form := range []reporting.ReportFormat{reporting.AsPDF, reporting.AsBook} {
 		name := "board." + string(form)
-		route := staff.GetRoute("/"+name, tag, "the weekly table of all estates and lifts", model.ExportReports)
+		route := staff.GetRoute("/"+name, tag, "the county's sheet of all estates", model.ExportReports)
 		api.Handle(a, route, func(ctx context.Context, in *ZoneQuery) (*api.File, error) {
 			area, err := h.Reporting.Area(ctx, api.Caller(ctx), in.Area)
 			if err != nil {
@@ -51,12 +51,30 @@ type boardBody struct {
 	Estates int            `json:"estates" doc:"the number of estates in the area"`
 	Lifts   int            `json:"lifts" doc:"the number of stairwells in the area that have a lift plan"`
 
-	Zones   []string                `json:"zones,omitempty" doc:"on the board of estates: the names of the zones (片区) of the area's estates, limited to estate_ids if that is given"`
-	Summary *reporting.BoardSummary `json:"summary,omitempty" doc:"on the board of estates: the totals for the estates selected by area, zone and estate_ids"`
+	Zones   []string      `json:"zones,omitempty" doc:"on the board of estates: the names of the zones (片区) of the area's estates, limited to estate_ids if that is given"`
+	Summary *boardSummary `json:"summary,omitempty" doc:"on the board of estates: the totals for the estates selected by area, zone and estate_ids"`
+}
+
+type boardSummary struct {
+	reporting.BoardSummary
+	Money     api.Maybe[reporting.BoardMoney] `json:"money" doc:"the sum of the estates' money; null if nothing is asked"`
+	LiftMoney api.Maybe[reporting.BoardMoney] `json:"lift_money" doc:"the sum of the estates' lift_money; null if nothing is asked"`
+}
+
+func newBoardSummary(sum *reporting.BoardSummary) *boardSummary {
+	if sum == nil {
+		return nil
+	}
+	body := &boardSummary{BoardSummary: *sum}
+	body.Money.Value = sum.Money
+	body.LiftMoney.Value = sum.LiftMoney
+	return body
 }
 
 type boardItem struct {
 	reporting.BoardRow
+	Money     api.Maybe[reporting.BoardMoney]   `json:"money" doc:"the money of an estate's collections (筹资), without lifts; null if none asks for anything"`
+	LiftMoney api.Maybe[reporting.BoardMoney]   `json:"lift_money" doc:"the money of a lift, or of an estate's lifts; null until a home has signed, and for a lift that has ended"`
 	Next      api.Maybe[reporting.BoardStep]    `json:"next" doc:"the next step; null if nothing is to be done"`
 	Consent   api.Maybe[reporting.BoardConsent] `json:"consent" doc:"the figures of one vote: on the scheme or the lift, else on willingness. Use it only for percentages and areas; it may not be the result that counts, which consent_state and bar give"`
 	Agreement api.Maybe[reporting.Agreement]    `json:"agreement" doc:"an estate's consent to its scheme, else its willingness, or a lift's outside record (线下登记); a running survey and a lift's vote are left out. Use it only for matter and words, and otherwise read consent_state and bar"`
@@ -102,12 +120,15 @@ func (h *handlers) answerBoard(ctx context.Context, read boardReader, where Area
 	return api.Answer(boardBody{
 		Items: api.AllOf(board.Rows, newBoardItem).Items, Total: board.Total, AsOf: board.AsOf,
 		Area: overviewAreaOf(area), Parts: api.AllOf(board.Parts, overviewAreaOf).Items,
-		Stages: board.Stages, Estates: board.Estates, Lifts: board.Lifts, Zones: board.Zones, Summary: board.Summary,
+		Stages: board.Stages, Estates: board.Estates, Lifts: board.Lifts, Zones: board.Zones,
+		Summary: newBoardSummary(board.Summary),
 	}), nil
 }
 
 func newBoardItem(row *reporting.BoardRow) boardItem {
 	item := boardItem{BoardRow: *row}
+	item.Money.Value = row.Money
+	item.LiftMoney.Value = row.LiftMoney
 	item.Next.Value = row.Next
 	item.Consent.Value = row.Consent
 	item.Agreement.Value = row.Agreement

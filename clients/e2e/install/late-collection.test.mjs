@@ -58,6 +58,6 @@ test('the passed date is the task, and the printed list has the names and number
   assert.doesNotMatch(await printTable('late-collection-closed'), /测试|1990/)
 
   await openBoard()
-  await page.getByRole('link', { name: '筹资已过期限' }).waitFor()
+  await page.getByRole('link', { name: '交款已过期限' }).waitFor()
   await inspect(page, 'late-collection-board')
 })

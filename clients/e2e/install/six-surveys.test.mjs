@@ -159,7 +159,7 @@ test('six estates go from asking to the county’s page in at most 25 clicks', a
   await clock.passDays(5, page)
   await comeToWork()
   await openBoard()
-  await findRow(WITH_LATE).getByRole('link', { name: '满意度调查已截止' }).click()
+  await findRow(WITH_LATE).locator('.rate').getByRole('link').click()
   await press('补录', page)
   await typePaper('301', 2)
   await openBoard()

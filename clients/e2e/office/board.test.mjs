@@ -42,22 +42,44 @@ test('a stage filters the board, and a figure leads to its vote, ledger or cases
 test('each count above the board filters it, and the print has the same counts', async () => {
   const rows = await readRows()
   const { page } = await at('street', '/estates?stage=works')
-  const counts = page.getByRole('group', { name: '按居民意见筛选' })
+  const counts = page.getByRole('group', { name: '按居民同意筛选' })
   const printed = (await download(page, '打印进展表')).replace(/\s/g, '')
   const states = { passed: '通过', not_passed: '未通过', running: '进行中', not_asked: '尚无结论' }
   for (const [state, words] of Object.entries(states)) {
     const counted = rows.filter((row) => row.consent_state === state)
-    await counts.getByRole('button', { name: `${words} ${counted.length} 个`, exact: true }).click()
-    await counts.getByRole('button', { name: new RegExp('^' + words), pressed: true }).waitFor()
+    await counts.getByRole('button', { name: `${counted.length} 个 ${words}`, exact: true }).click()
+    await counts.getByRole('button', { name: new RegExp(' ' + words), pressed: true }).waitFor()
     for (const row of rows) await rowOf(page, row).waitFor({ state: counted.includes(row) ? 'visible' : 'detached' })
     assert.ok(printed.includes(`${words}${counted.length}个`), printed)
   }
-  await counts.getByRole('button', { name: `共 ${rows.length} 个小区` }).click()
+  await page.getByRole('button', { name: `全部 ${rows.length}` }).click()
   await page
     .locator('tbody tr')
     .nth(rows.length - 1)
     .waitFor()
   await inspect(page, 'board-counts')
+})
+
+test('the board shows each estate’s yuan and their sums, and the print has the same', async () => {
+  const rows = await readRows()
+  const { page } = await at('street', '/estates')
+  const printed = (await download(page, '打印进展表')).replace(/\s/g, '')
+  const yuan = (fen) => (fen / 100).toLocaleString('en', { minimumFractionDigits: fen % 100 ? 2 : 0 })
+  const read = async (part) => (await part.innerText()).replace(/\s/g, '')
+  const tile = await read(page.getByRole('region', { name: '居民出资' }))
+  const lifts = rows.reduce((n, row) => n + (row.lifts ?? 0), 0)
+  for (const [field, name] of Object.entries({ money: '小区改造', lift_money: `加装电梯${lifts}部` })) {
+    const sum = (part) => yuan(rows.reduce((fen, row) => fen + (row[field]?.[part] ?? 0), 0))
+    assert.ok(tile.includes(name + sum('asked_fen') + sum('received_fen') + sum('open_fen')), tile)
+    assert.ok(printed.includes(sum('asked_fen') + sum('received_fen')), printed)
+  }
+  const paying = rows.find((row) => row.money?.open_fen)
+  const { asked_fen: asked, received_fen: received, open_fen: open } = paying.money
+  assert.equal(await read(rowOf(page, paying).locator('.paid')), `已收${yuan(received)}/${yuan(asked)}元还差${yuan(open)}`)
+  const rated = rows.find((row) => row.satisfaction?.valid)
+  const { satisfied_percent: percent, satisfied, valid } = rated.satisfaction
+  assert.equal(await read(rowOf(page, rated).locator('.rate')), `${percent}%${satisfied}/${valid}户`)
+  assert.ok(printed.includes(`${satisfied}/${valid}户`), printed)
 })
 
 test('the county reads both tables, and is led only to votes and projects', async () => {

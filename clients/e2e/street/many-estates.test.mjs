@@ -180,7 +180,7 @@ test('each estate has its own result, posted and printed at once', async () => {
   )
   await dialog.getByText('跳过 1 个').waitFor()
   await click('关闭')
-  assert.match(await download(page, '打印进展表'), /合计\s+30个小区\s+90/)
+  assert.match(await download(page, '打印进展表'), /合计（30个）\s+90/)
 })
 
 test("one estate's vote is the model for another, with a questionnaire", async () => {

@@ -93,6 +93,8 @@ type Money struct {
 
 	Account, Vouchers, Settlement PendingCheck
 
+	Received quantity.Fen // the homes' payments less refunds, without labour and goods
+
 	Held  quantity.Fen
 	Homes map[string]HomeMoney // by property id
 }

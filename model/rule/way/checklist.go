@@ -262,7 +262,7 @@ func (c Checklist) markCurrent() {
 
 // UpdateStep makes the "next step" hint (下一步) of a vote or survey more specific, using its checklist:
 //   - A hint that only says to wait is changed to name the current checklist item, if that item has a count of missing
-//     work or a warning.
+//     work or a warning. See FollowsChecklist.
 //   - If an owners' vote is being counted and no item is left to work on, the hint is changed to finalising the result
 //     (封存).
 //
@@ -274,9 +274,16 @@ func (c Checklist) UpdateStep(step *Step) {
 		step.Detail = "投票已截止，各项都已办完，可以出结果；计票期满，系统自动出结果。"
 		step.Button = "出结果"
 		step.Link += "?do=seal"
-	case i >= 0 && step.Waiting:
+	case i >= 0 && step.FollowsChecklist():
 		c[i].lead(step)
 	}
+}
+
+// FollowsChecklist reports whether UpdateStep may change the step's title. That of an open poll stays: the board lists
+// many polls at once, and must name the same step without reading the warnings of each.
+func (s *Step) FollowsChecklist() bool {
+	isCollecting := s.Code == CollectBallots || s.Code == CollectAnswers
+	return isCollecting && s.Waiting && !s.IsPoll
 }
 
 func (l ChecklistLine) lead(step *Step) {

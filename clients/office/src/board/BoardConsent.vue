@@ -2,10 +2,10 @@
 import { computed } from 'vue'
 import type { Schema } from '../api/client'
 import BarLine, { type Look } from '../parts/BarLine.vue'
-import BigFigure from '../parts/BigFigure.vue'
+import { count } from '../words'
 import FigureLink from './FigureLink.vue'
 
-// A row's consent: its source, its figure with its own base, and its bar. home is the row's page.
+// A row's consent: its figure with its own base, its outcome, its bar and its source. home is the row's page.
 type Bar = Schema['ReportingConsentBar']
 const props = defineProps<{ bar: Bar; buildings?: Bar[]; home: string }>()
 
@@ -18,7 +18,7 @@ const link = computed((): { to: string; right: string } => {
 })
 
 const figure = computed(() => {
-  const { agree, participating, roll } = props.bar
+  const { agree, participating, roll = 0 } = props.bar
   if (props.buildings) {
     const passed = props.buildings.filter(({ outcome }) => outcome === 'passed')
     return { label: '通过', value: passed.length, whole: props.buildings.length, unit: '栋' }
@@ -26,6 +26,14 @@ const figure = computed(() => {
   if (participating === undefined) return undefined
   return { label: agree === undefined ? '参与' : '同意', value: agree ?? participating, whole: roll, unit: '户' }
 })
+
+const note = computed((): string => {
+  const { lacks, state_words: state, detail } = props.bar
+  return [lacks && state, detail].filter(Boolean).join('，')
+})
+
+const describeBuilding = ({ label, agree, roll, state_words: state }: Bar): string =>
+  agree === undefined ? `${label} ${state}` : `${label} ${state}，同意 ${agree}/${roll} 户`
 
 const partsOf = ({ agree = 0, participating = 0 }: Bar): { value: number; look?: Look }[] => [
   { value: agree },
@@ -35,71 +43,62 @@ const partsOf = ({ agree = 0, participating = 0 }: Bar): { value: number; look?:
 
 <template>
   <div class="consent-bar">
-    <FigureLink v-bind="link" class="source">
-      <span class="tag none">{{ bar.label }}</span>
-      <BigFigure v-if="figure" v-bind="figure" size="small" />
+    <FigureLink v-if="figure" v-bind="link" class="counted">
+      <small>{{ figure.label }}</small> <b>{{ count(figure.value) }}/{{ count(figure.whole) }}</b>
+      <small>{{ ' ' + figure.unit }}</small>
     </FigureLink>
-    <div v-if="buildings" class="buildings">
-      <div v-for="b in buildings" :key="b.label">
-        <BarLine :whole="b.roll ?? 0" :parts="partsOf(b)" />
-        <small>
-          {{ b.label }} {{ b.agree === undefined ? '' : `${b.agree}/${b.roll}` }}
-          {{ b.outcome === 'passed' ? '' : b.state_words }}
-        </small>
-      </div>
-    </div>
-    <div v-else>
+    <small v-else>—</small>
+    <b :class="{ amber: bar.lacks, passed: bar.outcome === 'passed' }">{{ bar.lacks ?? bar.state_words }}</b>
+    <div class="bars" :class="{ hatched: bar.source === 'outside' }">
       <BarLine
-        v-if="figure"
-        :class="{ hatched: bar.source === 'outside' }"
-        :whole="bar.roll!"
-        :parts="partsOf(bar)"
-        :line="bar.quorum_bp && bar.quorum_bp / 100"
+        v-for="b in buildings ?? (figure ? [bar] : [])"
+        :key="b.label"
+        :title="buildings && describeBuilding(b)"
+        :whole="b.roll ?? 0"
+        :parts="partsOf(b)"
+        :line="b.quorum_bp && b.quorum_bp / 100"
       />
-      <small>
-        <strong :class="{ amber: bar.lacks, passed: bar.outcome === 'passed' }"
-          >{{ bar.state_words }}{{ bar.lacks && '，' + bar.lacks }}</strong
-        >
-        {{ bar.detail && '· ' + bar.detail }}
-      </small>
     </div>
+    <p>
+      <FigureLink v-bind="link" class="tag none">{{ bar.label }}</FigureLink> <small>{{ note }}</small>
+    </p>
   </div>
 </template>
 
 <style scoped>
 .consent-bar {
-  display: flex;
-  flex-wrap: wrap;
-  align-items: center;
-  gap: 4px 8px;
-}
-.consent-bar > div {
-  flex: 1 1 220px;
-  padding-top: 5px;
-}
-.source {
   display: grid;
-  grid-template-columns: 70px auto;
+  grid-template-columns: minmax(108px, max-content) minmax(0, 1fr);
   align-items: center;
-  justify-items: start;
-  min-width: 190px;
+  column-gap: 14px;
+}
+.consent-bar b {
+  font-size: 15px;
+  font-weight: 600;
+}
+.counted {
+  color: var(--ink);
+  white-space: nowrap;
 }
 .tag {
   margin: 0;
 }
 small {
-  display: block;
-  margin-top: 4px;
   color: var(--ink-2);
-  font-size: 12px;
+  font-size: 13px;
 }
 .passed {
   color: var(--brand);
 }
-.buildings {
+.bars {
   display: grid;
-  grid-template-columns: repeat(auto-fit, minmax(66px, 1fr));
-  gap: 5px;
+  grid-template-columns: repeat(auto-fit, minmax(10px, 1fr));
+  gap: 3px;
+  width: 108px;
+}
+.bars :deep(.g) {
+  min-width: 0;
+  height: 8px;
 }
 .hatched :deep(i:first-child) {
   background: repeating-linear-gradient(135deg, var(--brand) 0 4px, #4d948e 4px 7px);

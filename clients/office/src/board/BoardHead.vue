@@ -1,16 +1,22 @@
 <script setup lang="ts">
+import { computed } from 'vue'
 import { useRoute } from 'vue-router'
 import { api } from '../api/client'
 import type { saveFile } from '../api/files'
 import DownloadButton from '../parts/DownloadButton.vue'
 import LineIcon from '../parts/LineIcon.vue'
 import PageHead from '../parts/PageHead.vue'
-import { dateOf, fullDayAndTime } from '../words'
+import { count, dateOf, fullDayAndTime } from '../words'
 import type { Board } from './board'
 
 // The head of the board with its papers, which hold all estates and lifts of the area or zone.
 const props = defineProps<{ board: Board; title: string }>()
 const route = useRoute()
+
+const crumb = computed((): string => {
+  const homes = props.board.summary?.homes
+  return '截至 ' + fullDayAndTime(props.board.as_of) + (homes ? ` · 共 ${count(homes)} 户` : '')
+})
 
 const PAPERS = { pdf: '打印进展表', xlsx: '下载 Excel' }
 
@@ -21,7 +27,7 @@ function loadPaper(type: keyof typeof PAPERS): Parameters<typeof saveFile>[0] {
 </script>
 
 <template>
-  <PageHead :title="title" :crumb="'截至 ' + fullDayAndTime(board.as_of)">
+  <PageHead :title="title" :crumb="crumb">
     <template v-if="board.estates">
       <DownloadButton
         v-for="(words, type) in PAPERS"

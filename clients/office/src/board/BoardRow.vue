@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { sayRate } from '../surveys/estateRate'
+import { sayBase } from '../surveys/estateRate'
 import { beginErrand, newEstateOwner, newLiftOwner, type WayOwner } from '../way/errand'
 import { indexOfStage, type Stages } from '../way/stages'
-import { CODES, count, day, daysLeft, fullDay, yuan } from '../words'
-import { percentOf, type BoardItem } from './board'
+import { CODES, count, day, daysLeft, fullDay } from '../words'
+import { percentOf, shortYuan, type BoardItem } from './board'
 import BoardConsent from './BoardConsent.vue'
 import FigureLink from './FigureLink.vue'
 
@@ -25,12 +25,28 @@ const SURVEY_STATES: Record<string, string> = { scheduled: '未开始', open: '�
 
 const dueWords = computed((): string => (props.row.next?.code === 'count_and_seal' ? '前办理' : '截止'))
 
-const stageWords = computed((): string => {
-  const { stage, since, works_done_bp: built } = props.row
-  const name = props.stages.words[stage] + (built ? ' ' + percentOf(built) : '')
-  if (!since) return name
-  if (!props.stages.along.includes(stage)) return `${name} · ${fullDay(since)}`
-  return daysLeft(since) < 0 ? `${name} · 已 ${-daysLeft(since)} 天` : `${name} · ${day(since)}起`
+const money = computed(() => (isLift.value ? props.row.lift_money : props.row.money))
+
+const isRatedBySurvey = computed((): boolean => {
+  const { satisfaction, survey } = props.row
+  return !!satisfaction?.valid && satisfaction.survey_id === survey?.survey_id
+})
+
+const rateLink = computed((): { to: string; right: string } => {
+  const id = props.row.satisfaction?.survey_id
+  return id ? { to: '/surveys/' + id, right: 'surveys.read' } : { to: owner.value.home, right: 'registry.read' }
+})
+
+const stageName = computed((): string => {
+  const { stage, works_done_bp: built } = props.row
+  return props.stages.words[stage] + (built ? ' ' + percentOf(built) : '')
+})
+
+const stageAge = computed((): string => {
+  const { stage, since } = props.row
+  if (!since) return ''
+  if (!props.stages.along.includes(stage)) return fullDay(since)
+  return daysLeft(since) < 0 ? `已 ${-daysLeft(since)} 天` : `${day(since)}起`
 })
 </script>
 
@@ -67,7 +83,7 @@ const stageWords = computed((): string => {
         :to="'/funds/collections/' + id"
         right="funds.read"
       >
-        筹资已过期限
+        交款已过期限
       </FigureLink>
       <FigureLink v-if="row.paid_without_works" class="tag wait" :to="owner.home" right="lifts.read">
         已付款，未登记开工
@@ -101,37 +117,46 @@ const stageWords = computed((): string => {
       <span v-if="!row.community && !isLift" class="tag wait">未划入社区，社区账号看不到</span>
     </td>
     <td class="stage">
-      <small>{{ stageWords }}</small>
+      <b>{{ stageName }}</b> <small>{{ stageAge }}</small>
       <span class="marks" aria-hidden="true">
         <i v-for="(stage, i) in stages.along" :key="stage" :class="{ passed: i < now, present: i === now }" />
       </span>
     </td>
     <td class="consent">
       <BoardConsent v-if="row.bar" :bar="row.bar" :buildings="row.building_bars" :home="owner.home" />
-      <span v-else-if="!row.satisfaction && !row.survey" class="soft">尚未征询</span>
-      <div v-if="row.satisfaction?.valid">
-        <b>{{ sayRate(row.satisfaction) }}</b>
-        <small>{{ [row.satisfaction.formula, row.satisfaction.source_note].filter(Boolean).join(' · ') }}</small>
-      </div>
-      <small v-else-if="row.satisfaction">满意率：{{ row.satisfaction.lack }}</small>
-      <small v-if="row.survey">
+      <small v-else>尚未征询</small>
+    </td>
+    <td class="paid" :class="{ nothing: !money }">
+      <template v-if="money">
+        <FigureLink :to="`/funds/${isLift ? 'lift' : 'estate'}/${owner.id}`" right="funds.read">
+          <small>已收</small> <b>{{ shortYuan(money.received_fen) }}</b>
+          <small>{{ ` / ${shortYuan(money.asked_fen)} 元` }}</small>
+        </FigureLink>
+        <small v-if="money.open_fen" :class="row.overdue_collection_ids ? 'overdue' : 'owed'">
+          还差 {{ shortYuan(money.open_fen) }}
+        </small>
+        <small v-else>已收齐</small>
+      </template>
+      <small v-else>—</small>
+    </td>
+    <td v-if="!isLift" class="rate" :class="{ nothing: !row.satisfaction && !row.survey }">
+      <template v-if="row.satisfaction?.valid">
+        <span class="on-card">满意率 </span>
+        <b :title="row.satisfaction.formula">{{ row.satisfaction.satisfied_percent }}%</b>
+        <small>
+          <FigureLink :to="rateLink.to" :right="rateLink.right">{{ sayBase(row.satisfaction) }}</FigureLink>
+        </small>
+        <small v-if="row.satisfaction.source_note">{{ row.satisfaction.source_note }}</small>
+      </template>
+      <small v-else-if="row.satisfaction">{{ row.satisfaction.lack }}</small>
+      <small v-else-if="!row.survey">—</small>
+      <small v-if="row.survey && !isRatedBySurvey">
         <FigureLink :to="'/surveys/' + row.survey.survey_id" right="surveys.read">
-          满意度调查{{ SURVEY_STATES[row.survey.status] }}
+          调查{{ SURVEY_STATES[row.survey.status] }}
         </FigureLink>
       </small>
     </td>
-    <td class="n paid">
-      <template v-if="row.paid_bp !== null">
-        <FigureLink
-          :to="`/funds/${isLift ? 'lift' : 'estate'}/${owner.id}`"
-          right="funds.read"
-          :title="`应出 ${yuan(row.asked_fen)} 元`"
-        >
-          <span class="on-card">出资率 </span>{{ percentOf(row.paid_bp) }}
-        </FigureLink>
-      </template>
-    </td>
-    <td class="next">
+    <td class="next" :class="{ nothing: !row.next }">
       <template v-if="row.next">
         <RouterLink v-if="row.next.link" :to="row.next.link" @click="beginErrand(owner, row.next)">{{
           row.next.title
@@ -143,34 +168,45 @@ const stageWords = computed((): string => {
           <span v-if="row.next.overdue" class="late">，已超期</span>
         </small>
       </template>
+      <small v-else>—</small>
     </td>
   </tr>
 </template>
 
 <style scoped>
-tr > td {
+.t tr > td {
+  height: 72px;
   vertical-align: middle;
+  line-height: 24px;
 }
-.name {
-  min-width: 11em;
+.t b,
+.title,
+.next > :first-child:not(small) {
+  font-size: 15px;
+  font-weight: 600;
 }
 .title {
   margin-right: 6px;
-  font-weight: 600;
+  color: var(--ink);
 }
 small {
-  display: block;
   color: var(--ink-2);
   font-size: 13px;
 }
-small a {
+td:not(.stage) > small {
+  display: block;
+}
+.stage small {
+  display: inline-block;
+}
+.name small a {
   white-space: nowrap;
   text-decoration: underline;
 }
 .marks {
   display: flex;
   gap: 3px;
-  margin: 4px 0;
+  margin: 9px 0 10px;
 }
 .marks i {
   width: 11px;
@@ -186,18 +222,43 @@ small a {
 }
 .tag {
   display: inline-block;
+  margin: 0 4px 0 0;
+  line-height: 1.5;
+}
+.stage {
+  width: 13%;
 }
 .consent {
-  width: 47%;
+  width: 28%;
 }
 .paid {
+  width: 16%;
   white-space: nowrap;
 }
-.next > a {
-  font-weight: 600;
+.paid b {
+  color: var(--ink);
+}
+.owed {
+  color: var(--wait);
+}
+.overdue {
+  color: var(--seal);
+}
+.rate {
+  width: 9%;
 }
 .next {
-  max-width: 14em;
+  width: 16%;
+}
+.next > a::after {
+  content: '';
+  display: inline-block;
+  width: 6px;
+  height: 6px;
+  margin: 0 0 2px 4px;
+  border: solid;
+  border-width: 1.5px 1.5px 0 0;
+  transform: rotate(45deg);
 }
 .on-card {
   display: none;
@@ -219,6 +280,7 @@ small a {
     min-width: 0;
     max-width: none;
     width: auto;
+    height: auto;
     padding: 0;
     border: 0;
     overflow-wrap: anywhere;
@@ -230,8 +292,8 @@ small a {
     grid-column: 2;
     text-align: right;
   }
-  .t tr > .paid {
-    text-align: left;
+  .t tr > .nothing {
+    display: none;
   }
   .marks {
     justify-content: end;
@@ -243,7 +305,9 @@ small a {
     padding: 6px 0 2px;
   }
   .on-card,
-  .next small {
+  .t .paid > small,
+  .t .rate > small,
+  .t .next > small {
     display: inline;
   }
   td:not(.name, .stage) > span {

@@ -38,7 +38,7 @@ function filterBy(change: { area?: string; zone?: string; stage?: string; page?:
 </script>
 
 <template>
-  <section class="card board">
+  <section class="card flat board">
     <div class="caption">
       <div v-if="board[of]" class="stages" role="group" aria-label="按阶段筛选">
         <button :aria-pressed="!route.query.stage && !route.query.consent" @click="filterBy({ stage: undefined })">
@@ -113,14 +113,11 @@ function filterBy(change: { area?: string; zone?: string; stage?: string; page?:
               @change="tick(board.items, !isAllTicked)"
             />
           </th>
-          <th>{{ of === 'lifts' ? '单元' : '小区' }}（需要关注的在前）</th>
+          <th>{{ of === 'lifts' ? '单元' : '小区' }}</th>
           <th>阶段</th>
-          <th>
-            居民意见
-            <span class="colours"><i class="agree" />同意 <i class="part" />参与 <i class="quorum" />参与须达到</span>
-          </th>
-          <th class="n">出资率</th>
-
+          <th>居民同意</th>
+          <th>{{ of === 'lifts' ? '住户出资' : '居民出资（不含电梯）' }}</th>
+          <th v-if="of === 'estates'">满意率</th>
           <th>下一步</th>
         </tr>
       </thead>
@@ -179,12 +176,26 @@ function filterBy(change: { area?: string; zone?: string; stage?: string; page?:
   display: flex;
   align-items: center;
   gap: 12px;
-  margin-bottom: 8px;
+  padding: 9px 14px;
+}
+.t th {
+  padding-top: 7px;
+  border: 0;
+  background: var(--ground);
+}
+.t :deep(tr > :first-child) {
+  padding-left: 18px;
+}
+.t :deep(tr > :last-child) {
+  padding-right: 14px;
+}
+.board > :deep(:not(.caption, table)) {
+  margin: 12px 18px;
 }
 .t tr > .choose:first-child {
-  width: 30px;
+  width: 50px;
   min-width: 0;
-  padding: 0 8px 0 2px;
+  padding: 0 8px 0 18px;
   vertical-align: middle;
 }
 .choose input {
@@ -195,26 +206,6 @@ function filterBy(change: { area?: string; zone?: string; stage?: string; page?:
 }
 .ticked {
   background: #f0f7f6;
-}
-.colours {
-  margin-left: 128px;
-  font-size: 12px;
-}
-.colours i {
-  display: inline-block;
-  width: 12px;
-  height: 9px;
-  margin: 0 4px 0 12px;
-}
-.colours .agree {
-  background: var(--brand);
-}
-.colours .part {
-  background: var(--half);
-}
-.colours .quorum {
-  width: 2px;
-  background: var(--ink);
 }
 .caption select {
   width: auto;
@@ -250,6 +241,10 @@ function filterBy(change: { area?: string; zone?: string; stage?: string; page?:
   .caption {
     flex-wrap: wrap;
     gap: 6px;
+    padding: 0 0 8px;
+  }
+  .board .t :deep(tr > td) {
+    padding: 0;
   }
   table,
   tbody {

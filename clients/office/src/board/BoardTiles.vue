@@ -1,58 +1,83 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import { useRoute, useRouter } from 'vue-router'
 import type { Schema } from '../api/client'
 import BigFigure from '../parts/BigFigure.vue'
-import type { IconName } from '../parts/icons'
 import LineIcon from '../parts/LineIcon.vue'
-import { count } from '../words'
-import BoardCounts from './BoardCounts.vue'
+import { CODES } from '../words'
+import { shortYuan } from './board'
 
-// The figures above the board.
-const props = defineProps<{ summary: Schema['ReportingBoardSummary'] }>()
+// The figures above the board. Each count of consent filters it, in the place of a stage.
+const props = defineProps<{ summary: Schema['StaffBoardSummary'] }>()
+const route = useRoute()
+const router = useRouter()
 
-type Tile = {
-  icon: IconName
-  name: string
-  value: number
-  unit: string
-  notes: string[]
-  isAlarm?: boolean
+function toggleConsent(state: string): void {
+  const { area, zone, consent } = route.query
+  void router.replace({ query: { area, zone, consent: consent === state ? undefined : state } })
 }
 
-const tiles = computed((): Tile[] => {
+const sums = computed(() => [
+  { name: '小区改造', note: '', money: props.summary.money },
+  { name: '加装电梯', note: props.summary.lifts ? `${props.summary.lifts} 部` : '', money: props.summary.lift_money },
+])
+
+const causes = computed((): string[] => {
   const s = props.summary
-  const causes = Object.entries({
+  const counts = {
     有险情: s.in_danger,
     参与不足: s.at_risk,
-    有超期: s.overdue,
+    投诉超期: s.late_cases,
+    交款过期: s.late_payments,
+    办理超期: s.late_work,
     未通过: s.refused,
     结论存疑: s.doubted,
-  })
-  return [
-    { icon: 'house', name: '总户数', value: s.homes, unit: '户', notes: ['已绑定手机', `${count(s.bound_homes)} 户`] },
-    {
-      icon: 'triangle-alert',
-      name: '需要关注',
-      value: s.attention,
-      unit: '个小区',
-      isAlarm: s.attention > 0,
-      notes: causes.filter(([, n]) => n).map(([cause, n]) => `${n} 个${cause}`),
-    },
-  ]
+  }
+  return Object.entries(counts).flatMap(([cause, n]) => (n ? [`${n} 个${cause}`] : []))
 })
 </script>
 
 <template>
   <div class="summary" role="group" aria-label="概况">
-    <BoardCounts :summary="summary" />
-    <div v-for="tile in tiles" :key="tile.name" class="card tile desk-only" :class="{ alarm: tile.isAlarm }">
-      <span class="badge"><LineIcon :name="tile.icon" /></span>
+    <section class="card consents">
+      <h2><LineIcon name="vote" />居民同意</h2>
+      <div role="group" aria-label="按居民同意筛选">
+        <button
+          v-for="(words, state) in CODES.consent_state"
+          :key="state"
+          :aria-pressed="route.query.consent === state"
+          @click="toggleConsent(String(state))"
+        >
+          <BigFigure :value="summary.consent_states[state] ?? 0" unit="个" /> <small>{{ words }}</small>
+        </button>
+      </div>
+    </section>
+    <section class="card sums" aria-label="居民出资">
+      <h2>
+        <LineIcon name="wallet" /><span>居民出资<small>（元）</small></span>
+      </h2>
+      <small>应收</small> <small>已收</small> <small>还差</small>
+      <template v-for="{ name, note, money } in sums" :key="name">
+        <span
+          >{{ name }} <small>{{ note }}</small></span
+        >
+        <template v-if="money">
+          <b>{{ shortYuan(money.asked_fen) }}</b>
+          <b>{{ shortYuan(money.received_fen) }}</b>
+          <b :class="{ amber: money.open_fen }">{{ shortYuan(money.open_fen) }}</b>
+        </template>
+        <template v-else><small v-for="column in 3" :key="column">—</small></template>
+      </template>
+    </section>
+    <section class="card attention desk-only" :class="{ alarm: summary.attention }">
+      <h2><LineIcon name="triangle-alert" />需要关注</h2>
       <p>
-        {{ tile.name }}
-        <br /><BigFigure :value="tile.value" :unit="tile.unit" />
+        <BigFigure :value="summary.attention" unit="个小区" />
+        <small>
+          <span v-for="(cause, i) in causes" :key="cause">{{ cause }}{{ i < causes.length - 1 ? '，' : '' }}</span>
+        </small>
       </p>
-      <small>{{ tile.notes.join('\n') }}</small>
-    </div>
+    </section>
   </div>
 </template>
 
@@ -63,43 +88,94 @@ const tiles = computed((): Tile[] => {
   gap: 14px;
   margin-bottom: 14px;
 }
-.summary > .tile {
-  display: flex;
-  flex: 1 1 270px;
-  align-items: center;
-  gap: 12px;
+.summary > .card {
+  min-width: 0;
   margin: 0;
-  padding: 12px 14px;
+  padding: 13px 18px 8px;
 }
-.badge {
-  display: grid;
-  flex: none;
-  place-items: center;
-  width: 46px;
-  height: 46px;
-  border-radius: 12px;
-  background: var(--brand-soft);
-  color: var(--brand);
-  font-size: 21px;
+.summary h2 {
+  flex-wrap: nowrap;
+  font-size: 15px;
+  white-space: nowrap;
 }
 small {
-  margin-left: auto;
   color: var(--ink-2);
   font-size: 13px;
-  line-height: 1.45;
+}
+.consents {
+  flex: 1 1 320px;
+}
+.consents > div {
+  display: grid;
+  grid-template-columns: repeat(4, 1fr);
+  margin: 6px -8px 0;
+}
+.consents button {
+  padding: 4px 8px;
+  border: 0;
+  background: none;
+  text-align: left;
+  white-space: nowrap;
+}
+.consents button:hover,
+.consents [aria-pressed='true'] {
+  background: var(--brand-soft);
+}
+.consents small,
+.attention small {
+  display: block;
+}
+.summary > .sums {
+  display: grid;
+  flex: 2 1 470px;
+  grid-template-columns: repeat(4, auto);
+  align-content: start;
+  align-items: baseline;
+  gap: 8px 12px;
   text-align: right;
-  white-space: pre-line;
+  white-space: nowrap;
+}
+.sums > :nth-child(4n + 1) {
+  text-align: left;
+}
+.summary > .sums > small {
+  margin: 0;
+}
+.sums b {
+  font-size: 20px;
+  font-weight: 700;
+}
+.attention {
+  flex: 1 1 240px;
+}
+.attention small span {
+  display: inline-block;
 }
 .summary > .alarm {
   border-color: #eec5bc;
   background: var(--seal-soft);
 }
-.alarm .badge {
-  background: var(--seal);
-  color: #fff;
-}
 .alarm small,
-.alarm :deep(b) {
+.alarm :deep(b),
+.summary .alarm h2 > .icon {
   color: var(--seal);
+}
+@media screen and (max-width: 600px) {
+  .summary > .card {
+    padding: 12px;
+  }
+  .summary > .sums {
+    grid-template-columns: repeat(3, 1fr);
+    gap: 0 6px;
+  }
+  .sums > :nth-child(4n + 1) {
+    grid-column: 1 / -1;
+  }
+  .sums b {
+    font-size: 14px;
+  }
+  .consents :deep(b) {
+    font-size: 20px;
+  }
 }
 </style>

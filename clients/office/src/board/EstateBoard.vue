@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed } from 'vue'
 import { useRoute } from 'vue-router'
 import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
@@ -14,7 +14,6 @@ import RetiredEstates from '../registry/RetiredEstates.vue'
 import { count } from '../words'
 import { may, useBoard } from './board'
 import BoardHead from './BoardHead.vue'
-import BoardMoney from './BoardMoney.vue'
 import BoardTable from './BoardTable.vue'
 import BoardTiles from './BoardTiles.vue'
 import SatisfactionPapers from './SatisfactionPapers.vue'
@@ -27,7 +26,6 @@ const { stored, estate: storedEstate, name: storedName, votes, verified, tenants
 const keepsRegistry = may('registry.read')
 const { data: board, failed, refresh } = useBoard('/api/v1/staff/board')
 const { ticked, refused: tickedRefused } = useTicked(board)
-const showsMoney = ref(false)
 const loadMonthly = () => api.GET('/api/v1/staff/reports/monthly.xlsx', { parseAs: 'blob' })
 const isEmpty = computed((): boolean => board.value?.estates === 0)
 
@@ -54,6 +52,7 @@ const { data: firstDay } = useQuery(async () =>
             <RouterLink class="button" to="/data-requests">居民申请更正</RouterLink>
             <RouterLink v-if="!isEmpty" class="button" to="/estates/import">导入名册</RouterLink>
             <RouterLink class="button" to="/estates/outline">按楼栋建立小区</RouterLink>
+            <RouterLink v-if="!isEmpty" class="button" to="/overview">完成率和各项资金</RouterLink>
             <DownloadButton name="本月报表.xlsx" :load="loadMonthly">下载本月报表</DownloadButton>
             <PracticeEstate v-if="!isEmpty" /> </template
         ></MenuButton>
@@ -86,10 +85,6 @@ const { data: firstDay } = useQuery(async () =>
         <p v-else>街道或社区导入名册以后，小区列在这里。</p>
       </BoardTable>
       <template v-if="keepsRegistry">
-        <details v-if="!isEmpty" class="card money" @toggle="showsMoney = true">
-          <summary>全辖区的完成情况、资金和筹资</summary>
-          <BoardMoney v-if="showsMoney" />
-        </details>
         <RetiredEstates />
         <div v-if="isEmpty" class="acts"><PracticeEstate /></div>
       </template>
@@ -99,9 +94,6 @@ const { data: firstDay } = useQuery(async () =>
 </template>
 
 <style scoped>
-.money summary {
-  cursor: pointer;
-}
 .stored {
   margin-bottom: 14px;
 }

@@ -3,6 +3,7 @@ import { useRoute } from 'vue-router'
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
 import { session } from '../api/session'
+import { yuan } from '../words'
 
 export type Board = Schema['StaffBoardBody']
 export type BoardItem = Schema['StaffBoardItem']
@@ -13,6 +14,9 @@ export const may = (right: string): boolean => session.member!.rights.includes(r
 
 /** 62.50%, or 70% for a whole number, as the print has it. */
 export const percentOf = (basisPoints: number): string => (basisPoints / 100).toFixed(basisPoints % 100 ? 2 : 0) + '%'
+
+/** 12,000, or 62,850.82 for a sum with fen, as the print has it. */
+export const shortYuan = (fen: number): string => yuan(fen).replace(/\.00$/, '')
 
 /** The board with some estates ticked. */
 export const linkToTicked = (estateIds: string[]): string => '/estates?ticked=' + estateIds.join()

@@ -1,0 +1,80 @@
+package reporting
+
+import (
+	"fmt"
+
+	"gongdi/model/rule/project"
+	"gongdi/service/document"
+)
+
+// newSourceCell names the source of a row's consent on the county's sheet.
+func (r *BoardRow) newSourceCell() sheetCell {
+	cell := sheetCell{Value: "业主表决"}
+	switch c := r.reported; {
+	case c.Source == "":
+		cell.Value = notKnown
+	case c.Source == project.FromSurvey:
+		cell.Value = "问卷"
+	case c.Matter == project.OnWillingness:
+		cell.Value = "意愿征询"
+	}
+	if r.reported.Source == project.FromOutside {
+		cell.Below = "※线下登记"
+		cell.Look = document.Marked
+	}
+	return cell
+}
+
+// newCountCell returns the figure that the board shows for a row's consent, with the same base.
+func (r *BoardRow) newCountCell() sheetCell {
+	switch bar := r.Bar; {
+	case r.reported.Source == project.FromBuildings:
+		return sheetCell{Value: fmt.Sprintf("%d/%d栋", r.reported.BuildingsPassed, r.reported.Buildings),
+			Below: "各栋分别表决", Look: document.Strong}
+	case bar == nil || bar.Participating == nil:
+		return sheetCell{Value: notKnown}
+	case bar.Agree == nil:
+		return sheetCell{Value: "未计票", Below: fmt.Sprintf("参与%d/%d户", *bar.Participating, bar.Roll)}
+	case !r.reported.HasQuorum:
+		return sheetCell{Value: fmt.Sprintf("%d/%d户", *bar.Agree, bar.Roll), Look: document.Strong,
+			Below: fmt.Sprintf("参与%d户", *bar.Participating)}
+	default:
+		return sheetCell{Value: fmt.Sprintf("%d/%d户", *bar.Agree, bar.Roll), Look: document.Strong}
+	}
+}
+
+// listCountCells returns a row's roll, participants and agreement as numbers.
+func (r *BoardRow) listCountCells() []sheetCell {
+	cells := []sheetCell{{Value: notKnown}, {Value: notKnown}, {Value: notKnown}}
+	if rate := findRates(r.reported).participating; rate.Base > 0 {
+		cells[0].Value = rate.Base
+		cells[1].Value = rate.Part
+	}
+	if r.reported.HasCount() {
+		cells[2].Value = r.reported.Agree
+	}
+	return cells
+}
+
+var resultLooks = map[project.ConsentState]document.WeeklyLook{project.StatePassed: document.Strong,
+	project.StateNotPassed: document.Inverted}
+
+// newResultCell says whether the residents have consented, with a detail below it where needed.
+func (r *BoardRow) newResultCell() sheetCell {
+	words := project.ConsentStateWords[r.ConsentState]
+	cell := sheetCell{Value: words, Look: resultLooks[r.ConsentState]}
+	switch c := r.reported; {
+	case c.Source == "":
+		cell.Value = "尚未征询"
+	case r.DoubtedID != "":
+		cell.Below = "须核查"
+	case c.Outcome == project.NotPassed:
+		cell.Below = describeRefusal(c)
+	case c.Source == project.FromBuildings && c.Outcome == project.Pending:
+	case c.IsVoid():
+		cell.Below = "匿名，" + r.Bar.State
+	case r.Bar != nil && r.Bar.State != words:
+		cell.Below = r.Bar.State
+	}
+	return cell
+}

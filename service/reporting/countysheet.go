@@ -1,0 +1,296 @@
+package reporting
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/project"
+	"gongdi/model/rule/way"
+	"gongdi/service/complaints"
+	"gongdi/service/document"
+	"gongdi/service/projects"
+)
+
+const notKnown = "—"
+
+type sheetCell = document.WeeklyCell
+
+// countyHeads are the printed columns of the county's sheet (进展表).
+var countyHeads = []document.WeeklyHead{
+	{Name: "序\n号"}, {Name: "小区", IsText: true}, {Name: "户数"}, {Name: "阶段"},
+	{Group: "居民同意", Name: "来源"}, {Group: "居民同意", Name: "同意/全部"}, {Group: "居民同意", Name: "结果"},
+	{Group: "居民出资（元）", Name: "应收", IsSum: true}, {Group: "居民出资（元）", Name: "已收", IsSum: true},
+	{Group: "加装电梯（元）", Name: "部数"}, {Group: "加装电梯（元）", Name: "应收", IsSum: true},
+	{Group: "加装电梯（元）", Name: "已收", IsSum: true},
+	{Group: "计划投资（万元）", Name: "总额", IsSum: true}, {Group: "计划投资（万元）", Name: "政府出", IsSum: true},
+	{Name: "施工\n进度"}, {Group: "投诉（件）", Name: "收到"}, {Group: "投诉（件）", Name: "未办结"}, {Name: "满意率"},
+}
+
+// countyBookHeads follow countyHeads in the workbook, where a number has no small print.
+var countyBookHeads = []document.WeeklyHead{
+	{Name: "街道"}, {Name: "社区"}, {Name: "应参与户数"}, {Name: "参与户数"}, {Name: "同意户数"},
+	{Group: "还差（元）", Name: "居民出资"}, {Group: "还差（元）", Name: "加装电梯"},
+	{Name: "满意"}, {Name: "有效回答"}, {Name: "投资说明", IsText: true},
+}
+
+// countySheet holds the data of the one sheet that a street hands the county, and adds up its rows.
+type countySheet struct {
+	area       model.Area
+	form       ReportFormat
+	today      quantity.Date
+	rows       []*BoardRow
+	summary    *BoardSummary
+	cases      map[string]complaints.Figures // by estate id
+	otherCases int64                         // the area's cases that belong to none of its estates
+	reportDays map[string]quantity.Date      // by project id
+	investment *investmentColumns
+
+	renewed              int
+	received, unfinished int64
+	rates                []*projects.Rate
+}
+
+func (s *Service) readCountySheet(ctx context.Context, caller model.Caller, f BoardFilter, board *Board,
+	form ReportFormat) (*countySheet, error) {
+	c := &countySheet{area: f.Area, form: form, today: quantity.DateOf(board.AsOf), summary: board.Summary,
+		rows: slices.SortedFunc(slices.Values(board.Rows), compareOnSheet), cases: map[string]complaints.Figures{}}
+	planned, err := s.Projects.ListPlanned(ctx, f.Area.Code)
+	if err != nil {
+		return nil, err
+	}
+	c.investment = &investmentColumns{zoneRows: map[[2]string]int{},
+		planned: store.GroupBy(planned, func(p *projects.PlannedProject) string { return p.EstateID })}
+	if c.reportDays, err = s.Projects.ReadReportDays(ctx, f.Area.Code); err != nil {
+		return nil, err
+	}
+	caller.AreaCode = f.Area.Code
+	cases, err := s.Complaints.Figures(ctx, caller, complaints.Filter{}, complaints.ByEstate)
+	if err != nil {
+		return nil, err
+	}
+	listed := indexByEstate(c.rows)
+	for _, ofEstate := range cases[:len(cases)-1] { // The last row is the total.
+		c.cases[ofEstate.Part] = ofEstate
+		if listed[ofEstate.Part] == nil && f.Zone == "" {
+			c.otherCases += ofEstate.Received
+		}
+	}
+	return c, nil
+}
+
+// compareOnSheet orders the estates of each street by stage: the furthest first, and stopped and ineligible ones last.
+func compareOnSheet(a, b *BoardRow) int {
+	rank := func(r *BoardRow) int {
+		i := slices.Index(project.Stages, project.Stage(r.Stage))
+		if i <= slices.Index(project.Stages, project.StageDone) {
+			return -i
+		}
+		return i
+	}
+	return cmp.Or(cmp.Compare(a.Street, b.Street), rank(a)-rank(b), cmp.Compare(a.Community, b.Community),
+		cmp.Compare(a.Name, b.Name), cmp.Compare(a.EstateID, b.EstateID))
+}
+
+// newTable returns the sheet as a table. Call it once, because it adds up the rows.
+func (c *countySheet) newTable(title string, from model.Provenance) *document.Weekly {
+	table := &document.Weekly{Title: title, Sheet: "进展表", From: from, Telephone: c.area.Telephone,
+		Heads: slices.Concat(countyHeads, countyBookHeads), Printed: len(countyHeads),
+		Footnote: "※ " + way.OutsideMark + "：数字按纸质材料登记。"}
+	for i, row := range c.rows {
+		table.Rows = append(table.Rows, c.newRow(i+1, row))
+	}
+	table.Totals = c.newTotals()
+	for i, note := range c.listNotes() {
+		table.Notes = append(table.Notes, fmt.Sprintf("%d. %s", i+1, note))
+	}
+	return table
+}
+
+func (c *countySheet) newRow(number int, r *BoardRow) []sheetCell {
+	cases := c.cases[r.EstateID]
+	c.received += cases.Received
+	c.unfinished += cases.Unfinished
+	c.rates = append(c.rates, r.Rate)
+	rate := projects.SumRates(r.Rate)
+	total, treasury := c.investment.addEstate(number, r.EstateID)
+	return slices.Concat(
+		[]sheetCell{{Value: int64(number)}, c.newNameCell(r), {Value: r.Homes}, {Value: r.stageWords},
+			r.newSourceCell(), r.newCountCell(), r.newResultCell()},
+		listMoneyCells(r.Money, r.Lifts, r.LiftMoney),
+		[]sheetCell{total, treasury, c.newWorksCell(r), {Value: cases.Received}, {Value: cases.Unfinished},
+			newSatisfactionCell(rate), {Value: r.Street}, {Value: r.Community}},
+		r.listCountCells(), listBookCells(r.Money, r.LiftMoney, rate, total))
+}
+
+func (c *countySheet) newTotals() []sheetCell {
+	sum := c.summary
+	var counts []string
+	for _, state := range project.ConsentStates {
+		counts = append(counts, fmt.Sprintf("%s%d个", project.ConsentStateWords[state], sum.Consents[state]))
+	}
+	rate := projects.SumRates(c.rates...)
+	total := c.investment.total.newTotalCell()
+	cells := slices.Concat(
+		[]sheetCell{{Value: fmt.Sprintf("合计（%d个）", sum.Estates), Covers: 1}, {}, {Value: sum.Homes}, {},
+			{Value: counts[0], Below: strings.Join(counts[1:], "，"), Covers: 2}, {}, {}},
+		listMoneyCells(sum.Money, sum.Lifts, sum.LiftMoney),
+		[]sheetCell{total, c.investment.treasury.newTotalCell(), {Value: fmt.Sprintf("完工%d个", c.renewed)},
+			{Value: c.received}, {Value: c.unfinished}, newSatisfactionCell(rate), {}, {}, {}, {}, {}},
+		listBookCells(sum.Money, sum.LiftMoney, rate, total))
+	for i := range cells {
+		cells[i].Look = document.Strong
+	}
+	return cells
+}
+
+func (c *countySheet) newNameCell(r *BoardRow) sheetCell {
+	cell := sheetCell{Value: r.Name, Look: document.Strong}
+	switch {
+	case c.form == AsBook: // Street and community have their own columns.
+	case c.area.Type == model.County:
+		cell.Below = r.Street + r.Community
+	default:
+		cell.Below = r.Community
+	}
+	return cell
+}
+
+func listMoneyCells(money *BoardMoney, lifts int, ofLifts *BoardMoney) []sheetCell {
+	cells := slices.Repeat([]sheetCell{{Value: notKnown}}, 5)
+	if money != nil {
+		cells[0].Value = document.ShortYuan(money.Asked)
+		cells[1].Value = document.ShortYuan(money.Received)
+	}
+	if lifts > 0 {
+		cells[2].Value = int64(lifts)
+	}
+	if ofLifts != nil {
+		cells[3].Value = document.ShortYuan(ofLifts.Asked)
+		cells[4].Value = document.ShortYuan(ofLifts.Received)
+	}
+	return cells
+}
+
+// listBookCells returns the last cells of a row, which only the workbook has.
+func listBookCells(money, ofLifts *BoardMoney, rate projects.RateSum, investment sheetCell) []sheetCell {
+	cells := slices.Repeat([]sheetCell{{Value: notKnown}}, 4)
+	if money != nil {
+		cells[0].Value = document.ShortYuan(money.Open)
+	}
+	if ofLifts != nil {
+		cells[1].Value = document.ShortYuan(ofLifts.Open)
+	}
+	if rate.Valid > 0 {
+		cells[2].Value = rate.Numerator()
+		cells[3].Value = rate.Valid
+	}
+	return append(cells, sheetCell{Value: investment.Below})
+}
+
+func newSatisfactionCell(rate projects.RateSum) sheetCell {
+	if rate.Valid == 0 {
+		return sheetCell{Value: notKnown}
+	}
+	cell := newRateCell(rate, rate.Numerator())
+	if rate.Records == rate.Estates {
+		cell.Below = "※" + cell.Below
+		cell.Look = document.Marked
+	}
+	return cell
+}
+
+// newWorksCell says how far the works are. 已完工 means what it does in the monthly report: accepted and handed over.
+func (c *countySheet) newWorksCell(r *BoardRow) sheetCell {
+	if r.project == nil {
+		return sheetCell{Value: notKnown}
+	}
+	course := r.project.FindCourse()
+	switch {
+	case course.RenewedOn() != "":
+		c.renewed++
+		return sheetCell{Value: "已完工", Below: c.describeDay(course.RenewedOn(), "")}
+	case course.IsRejected:
+		return sheetCell{Value: "待复验"}
+	case course.Accepted != "":
+		return sheetCell{Value: "待移交", Below: c.describeDay(course.Accepted, "验收")}
+	case course.Finished != "":
+		return sheetCell{Value: "待验收", Below: c.describeDay(course.Finished, "起")}
+	case r.project.WorksDone > 0:
+		return sheetCell{Value: quantity.BasisPoints(r.project.WorksDone).String(),
+			Below: c.describeDay(c.reportDays[r.ProjectID], "报")}
+	case course.Started != "":
+		return sheetCell{Value: document.NotGiven, Below: c.describeDay(course.Started, "开工")}
+	}
+	return sheetCell{Value: notKnown}
+}
+
+// describeDay returns a day, without its year if that is the sheet's, followed by a word. It returns "" for no day.
+func (c *countySheet) describeDay(day quantity.Date, word string) string {
+	if day == "" {
+		return ""
+	}
+	return strings.TrimPrefix(day.Words(), string(c.today[:4])+"年") + word
+}
+
+func (c *countySheet) listNotes() []string {
+	notes := []string{
+		"“—”是没有这一项或还没到这一步；“未填”是还没有人填写，不计入合计。“已完工”是验收合格并已移交。",
+		"各小区分别计票，同意户数不相加。业主表决的结果按户数和面积一起算。",
+		"居民出资和计划投资都不含按单元办理的加装电梯，已收不含自愿捐款。出资、投诉都是累计数。",
+	}
+	if note := c.describeRates(); note != "" {
+		notes = append(notes, note)
+	}
+	if slices.ContainsFunc(c.rows, (*BoardRow).hasUnevenMoney) {
+		notes = append(notes, "多交的钱计入已收，不抵别户；投工投劳和捐物抵应收，不计入已收。按户算，"+describeOpen(c.summary)+"。")
+	}
+	if slices.ContainsFunc(c.rows, func(r *BoardRow) bool { return r.DoubtedID != "" }) {
+		notes = append(notes, "“须核查”："+doubtedWords+"。")
+	}
+	if c.otherCases > 0 {
+		notes = append(notes, fmt.Sprintf("另有%d件投诉不属于表中的小区。", c.otherCases))
+	}
+	return notes
+}
+
+// describeRates says how the satisfaction rates were computed, or returns "" if there is none.
+func (c *countySheet) describeRates() string {
+	sum := projects.SumRates(c.rates...)
+	if sum.Estates == 0 {
+		return ""
+	}
+	note := "满意率" + sum.DescribeFormula() + "；“不清楚”不进分母。"
+	var others []string
+	for _, r := range c.rows {
+		if projects.SumRates(r.Rate).CountsFairly() && !sum.CountsFairly() {
+			others = append(others, r.Name)
+		}
+	}
+	if len(others) > 0 {
+		note += strings.Join(others, "、") + "的本行含基本满意，合计不含。"
+	}
+	return note
+}
+
+// hasUnevenMoney reports whether a reader who subtracts what is received from what is asked would not get what is open.
+func (r *BoardRow) hasUnevenMoney() bool {
+	isUneven := func(m *BoardMoney) bool { return m != nil && m.Asked-m.Received != m.Open }
+	return isUneven(r.Money) || isUneven(r.LiftMoney)
+}
+
+func describeOpen(sum *BoardSummary) string {
+	var parts []string
+	if sum.Money != nil {
+		parts = append(parts, "居民出资还差"+sum.Money.Open.Words())
+	}
+	if sum.LiftMoney != nil {
+		parts = append(parts, "加装电梯还差"+sum.LiftMoney.Open.Words())
+	}
+	return strings.Join(parts, "，")
+}
