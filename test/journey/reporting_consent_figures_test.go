@@ -167,7 +167,7 @@ func TestTheMonthlyReportCountsPlansAndStarts(t *testing.T) {
 		s.exec("UPDATE projects SET stopped_on = '2024-04-02' WHERE id = ?", stopped)
 		for month, wants := range map[string][]string{
 			"2023-12": {"计划改造户数 户 — 12", "新开工小区 个 1 1", "新开工户数 户 12 12"},
-			"2024-03": {"计划改造小区 个 — 3", "计划改造户数 户 — 49", "本年计划改造户数 户 — 42", "新开工户数 户 5 12"},
+			"2024-03": {"计划改造小区 个 — 3", "计划改造户数 户 — 49", "本年计划改造户数 户 — 42", "新开工户数 户 0 12", "本年新开工户数 户 5 5"},
 			"2024-04": {"本年计划改造小区 个 — 2", "新开工小区 个 1 2", "新开工户数 户 30 42", "本年新开工户数 户 30 35"},
 		} {
 			const report = "/api/v1/staff/reports/monthly"
