@@ -22,7 +22,7 @@ for (const [name, vote, attaches, links] of [
     const p = weapp(t, owner.openid)
     p.go('motion/detail?id=' + id)
     await p.sees(summary)
-    assert.equal(p.words().includes('全文'), links)
+    assert.equal(p.words().includes('看完整方案'), links)
   })
 
 test('a result has one row for its ways of checking', async (t) => {

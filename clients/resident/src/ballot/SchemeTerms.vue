@@ -8,7 +8,7 @@ defineProps<{ vote: Motion }>()
 <template>
   <view>
     <view class="paper scheme-terms">
-      <view v-for="term in vote.scheme_terms" :key="term.name" class="term">
+      <view v-for="term in vote.scheme_terms" :key="term.name" :class="['term', term.value.length > 12 ? 'long' : '']">
         <view class="small term-name">{{ term.name }}</view>
         <view class="term-value">
           <view :class="term.sum ? 'term-sum' : ''">
