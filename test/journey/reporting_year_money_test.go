@@ -27,11 +27,11 @@ func (y *ordinaryYear) wantAllMoneyInTheBooks() {
 		"600,,测试丙,1号院1-1-301", "1200,,测试丁,1号院1-1-401", // the rest of a share, and too much
 		"60150,,测试甲,"+lift+"101", "90000,,测试乙,"+lift+"201", "90000,,测试乙,"+lift+"201", // too much, and twice
 		"3.21,,银行,季度结息", ",25,银行,账户管理费")
-	y.wantSameYuan(owner, "estate", y.estates["1号院"], 2400_00+600_00+1200_00)
-	y.wantSameYuan(l.owners[0], "lift", l.plan, 60_150_00+2*90_000_00)
+	y.wantPhoneAndLedgerToAgree(owner, "estate", y.estates["1号院"], 2400_00+600_00+1200_00)
+	y.wantPhoneAndLedgerToAgree(l.owners[0], "lift", l.plan, 60_150_00+2*90_000_00)
 	l.pay(-150, -90_000)
 	l.spend("cash", 20_000)
-	y.wantSameYuan(l.owners[0], "lift", l.plan, 130_000_00)
+	y.wantPhoneAndLedgerToAgree(l.owners[0], "lift", l.plan, 130_000_00)
 }
 
 // bookOrPutAside books each incoming row of a bank's list for the home that its remark names. The rows with the
@@ -64,8 +64,8 @@ func (y *ordinaryYear) bookOrPutAside(l *liftAccount, aside []string, rows ...st
 	wantText(y.t, "the rows that are not booked", strings.Join(open, " "), strings.Join(aside, " "))
 }
 
-// wantSameYuan compares the money that is left on an owner's phone, in the ledger, in the list 资金 and on paper.
-func (y *ordinaryYear) wantSameYuan(owner, kind, id string, fen int) {
+// wantPhoneAndLedgerToAgree compares the money that is left on an owner's phone, in the ledger, in the list 资金 and on paper.
+func (y *ordinaryYear) wantPhoneAndLedgerToAgree(owner, kind, id string, fen int) {
 	y.t.Helper()
 	query := "?purpose_type=" + kind + "&purpose_id=" + id
 	phone := y.Get(owner, map[string]string{"estate": "/api/v1/estates/", "lift": "/api/v1/lift-plans/"}[kind]+id+"/funds").Want(200)
