@@ -35,11 +35,11 @@ var WorksCategories = []WorksCategory{
 
 const metres = "米"
 
-// Statistics holds the totals of an area's project ledger for a monthly report. Stopped projects are
-// counted up to the month's end; the other figures are current.
+// Statistics holds the totals of an area's project ledger for a monthly report. Stopped projects and
+// progress reports count up to the month's end; the other figures are current.
 type Statistics struct {
 	Stopped, StoppedInMonth int64
-	Invested                quantity.Fen // 完成投资: the paid part of the projects' total investment, from the current ledger
+	Invested                quantity.Fen // 完成投资: the paid part of the projects' total investment
 	// Done holds the completed quantity (完成量) for each entry of WorksCategories, in hundredths of that category's unit. It
 	// is taken from the project ledger as it is now.
 	Done []int64
@@ -74,9 +74,15 @@ func (v *View) lacksPaid() bool {
 const (
 	stopsIn = `SELECT COUNT(*), COALESCE(SUM(CASE WHEN stopped_on >= @first THEN 1 ELSE 0 END), 0) FROM projects
 WHERE area_code BETWEEN @area AND stopped_on <> '' AND stopped_on <= @last`
-	paidIn = `SELECT p.total, p.paid, ` + lacksPaid + ` AS lacks_paid FROM projects p
-WHERE p.area_code BETWEEN @area AND ` + hasBegun + ` AND (p.total > 0
+	paidIn = `SELECT p.id, p.total, p.paid, ` + lacksPaid + ` AS lacks_paid FROM projects p
+WHERE p.area_code BETWEEN @area AND ` + hasBegun + ` AND NOT EXISTS (SELECT 1 FROM project_dates s
+WHERE s.project_id = p.id AND s.milestone = 'started' AND s.actual > @last) AND (p.total > 0
 OR NOT EXISTS (SELECT 1 FROM zone_budgets z WHERE z.zone = p.zone AND z.street_code = p.street_code AND z.total > 0))`
+	// reportsAround lists the progress reports of the projects that have one after the month.
+	reportsAround = `SELECT r.project_id, r.on_date, r.paid, r.paid_given, r.paid_before FROM project_reports r
+JOIN projects p ON p.id = r.project_id WHERE p.area_code BETWEEN @area
+AND EXISTS (SELECT 1 FROM project_reports l WHERE l.project_id = p.id AND l.on_date > @last)
+ORDER BY r.on_date, r.made_at, r.id`
 	worksIn = `SELECT w.item, w.unit, SUM(w.done) AS done,
 SUM(w.done = 0 AND EXISTS (SELECT 1 FROM project_dates d WHERE d.project_id = p.id AND d.actual <> ''
 AND d.milestone IN ('finished', 'accepted'))) AS unmeasured
@@ -84,8 +90,8 @@ FROM project_works w JOIN projects p ON p.id = w.project_id WHERE p.area_code BE
 )
 
 // StatisticsOf returns an area's project statistics for the month between the dates first and last. Stopped
-// projects are counted both up to the month's end and within the month. The investment paid and the works completed are
-// the current totals.
+// projects are counted both up to the month's end and within the month. The investment paid leaves out later
+// starts and progress reports. The works completed are the current totals.
 func (s *Service) StatisticsOf(ctx context.Context, areaCode string, first, last quantity.Date) (Statistics, error) {
 	out := Statistics{Done: make([]int64, len(WorksCategories)), Unmeasured: make([]int, len(WorksCategories))}
 	db := s.DB.Read(ctx)
@@ -93,7 +99,7 @@ func (s *Service) StatisticsOf(ctx context.Context, areaCode string, first, last
 	if err := db.Raw(stopsIn, values).Row().Scan(&out.Stopped, &out.StoppedInMonth); err != nil {
 		return out, fmt.Errorf("count the stopped projects of area %s: %w", areaCode, err)
 	}
-	if err := out.addInvested(db, values); err != nil {
+	if err := out.addInvested(db, values, last); err != nil {
 		return out, fmt.Errorf("add up what is paid for the projects of area %s: %w", areaCode, err)
 	}
 	if err := out.addWorks(db, values); err != nil {
@@ -109,8 +115,33 @@ func (s *Service) StatisticsOf(ctx context.Context, areaCode string, first, last
 	return out, err
 }
 
-func (s *Statistics) addInvested(db *gorm.DB, values map[string]any) error {
+// readEarlierPaid returns the payment progress on the day last of each project that has a later progress report. That is
+// the progress of its last report until then, or else what the ledger had before its first. Nil means none was entered.
+func readEarlierPaid(db *gorm.DB, values map[string]any, last quantity.Date) (map[string]*int, error) {
+	var reports []model.ProjectReport
+	if err := db.Raw(reportsAround, values).Scan(&reports).Error; err != nil {
+		return nil, err
+	}
+	earlier := map[string]*int{}
+	for _, r := range reports {
+		if _, isKnown := earlier[r.ProjectID]; !isKnown {
+			earlier[r.ProjectID] = r.PaidBefore
+		}
+		hasPaid := r.PaidGiven || r.Paid > 0
+		if r.OnDate <= last && hasPaid {
+			earlier[r.ProjectID] = &r.Paid
+		}
+	}
+	return earlier, nil
+}
+
+func (s *Statistics) addInvested(db *gorm.DB, values map[string]any, last quantity.Date) error {
+	earlier, err := readEarlierPaid(db, values, last)
+	if err != nil {
+		return err
+	}
 	var paid []struct {
+		ID        string
 		Total     quantity.Fen
 		Paid      int64 // hundredths of a percent
 		LacksPaid bool
@@ -119,6 +150,10 @@ func (s *Statistics) addInvested(db *gorm.DB, values map[string]any) error {
 		return err
 	}
 	for _, p := range paid {
+		if then, hasChanged := earlier[p.ID]; hasChanged {
+			p.LacksPaid = then == nil
+			p.Paid = int64(*cmp.Or(then, new(0)))
+		}
 		s.Invested += p.Total * quantity.Fen(p.Paid) / project.AllDone
 		switch {
 		case p.LacksPaid:

@@ -248,7 +248,7 @@ func (s *Service) monthlyIndex(ctx context.Context, area model.Area, month Month
 	}
 	index.Rows = append(index.Rows, cumulative.rows...)
 	index.Note = "开工、投资和工程量取自项目台账。完成投资为各项目总投资乘以支付进度，片区共用的投资只计一次，不含未填总投资的项目；" +
-		"投资和工程量为截至数据日的累计数，台账不按月登记，本月数和早于上月的累计数以“—”表示。" + cumulative.note
+		"投资不含月底以后上传的进度，工程量为截至数据日的累计数；台账不按月登记，本月数和早于上月的累计数以“—”表示。" + cumulative.note
 	built, err := s.countBuiltLifts(ctx, area.Code)
 	if err != nil {
 		return index, err

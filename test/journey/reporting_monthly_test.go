@@ -60,3 +60,28 @@ func TestWhatIsFinishedWasPlannedAndStarted(t *testing.T) {
 		wantPrinted(t, s.Get(s.clerk, staffAPI+"reports/monthly.pdf"), "50.00%", "两表的完工数不同")
 	})
 }
+
+func TestALaterProgressReportLeavesTheMonthsInvestment(t *testing.T) {
+	t.Parallel()
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		s := openBoard(h, "甲园", "乙园")
+		begin := func(estate, day string) string {
+			return projects + "/" + s.Post(s.clerk, projects, s.renewal(fields{"estate_id": s.estates[estate],
+				"paid_bp": 2500,
+				"dates":   fields{"started": fields{"actual": day}}})).Want(201).Text("id")
+		}
+		wantInvested := func(month, yuan string) {
+			t.Helper()
+			wantPrinted(t, s.Get(s.clerk, staffAPI+"reports/monthly.pdf?month="+month), "完成投资元—"+yuan)
+		}
+		project := begin("甲园", "2026-08-03")
+		wantInvested("2026-09", "125,000.00")
+		begin("乙园", "2026-10-08")
+		s.Post(s.clerk, project+"/reports", fields{"on": "2026-10-09", "works_done_bp": 6000, "paid_bp": 6000}).Want(201)
+		wantInvested("2026-09", "125,000.00")
+		wantInvested("2026-10", "425,000.00")
+		s.Post(s.clerk, project+"/reports", fields{"on": "2026-09-30", "works_done_bp": 4000, "paid_bp": 4000}).Want(201)
+		wantInvested("2026-09", "200,000.00")
+		wantInvested("2026-10", "425,000.00")
+	})
+}

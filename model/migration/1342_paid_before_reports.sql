@@ -1,0 +1,2 @@
+-- compatible
+ALTER TABLE project_reports ADD COLUMN paid_before INT NULL;
