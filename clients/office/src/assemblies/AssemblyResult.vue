@@ -48,9 +48,9 @@ const detailed = ref<(typeof rows.value)[number]>()
           <tr>
             <th>议题</th>
             <th class="n">参与（户）</th>
-            <th class="n">参与面积（㎡）</th>
+            <th class="n">面积（㎡）</th>
             <th class="n">同意（户）</th>
-            <th class="n">同意面积（㎡）</th>
+            <th class="n">面积（㎡）</th>
             <th>结果</th>
             <td />
           </tr>
@@ -89,7 +89,13 @@ const detailed = ref<(typeof rows.value)[number]>()
 </template>
 
 <style scoped>
+.stack > .card {
+  padding: 0;
+  border: 0;
+  box-shadow: none;
+}
 .verdict {
+  min-width: 7em;
   font-weight: 600;
 }
 .passed {

@@ -47,6 +47,7 @@ const untick = useAction(async () => {
     <label>贴了几处（选填）<input v-model.number="places" type="number" min="1" max="999" /></label>
     <FileField v-model="photos" class="w" label="张贴照片（选填）" accept="image/jpeg,image/png" />
     <p v-if="line.done" class="w stored">
+      <span class="soft">{{ line.detail }}</span>
       <FileLinks :paths="stored" words="查看照片" />
       <button type="button" class="link" @click="untick.run">撤销登记{{ stored.length ? '并删除照片' : '' }}</button>
     </p>

@@ -21,6 +21,7 @@ import DecisionState from './DecisionState.vue'
 import EvidenceRequests from './EvidenceRequests.vue'
 import MotionDetails from './MotionDetails.vue'
 import MotionHold from './MotionHold.vue'
+import PostingRecord from './PostingRecord.vue'
 import RollCorrections from './RollCorrections.vue'
 import { loadCounted } from './tally'
 
@@ -54,9 +55,11 @@ const isCancelled = computed(() => motion.value.status === 'cancelled')
 const state = computed(() => STATES[motion.value.hold && !isCancelled.value ? 'held' : motion.value.status]!)
 const tab = computed(() => TABS.find((name) => name === route.query.tab))
 const corrections = computed(() => motion.value.waiting?.roll_corrections ?? 0)
+// A cancelled vote has no 各户和统计, so its roll and attachments stand on its page.
+const showsRest = computed(() => (tab.value ? tab.value === 'details' : isCancelled.value))
 const showsRoll = computed((): boolean => {
   const needsAct = !!motion.value.registry_changes?.to_correct.length || corrections.value > 0
-  return conducts && (tab.value ? tab.value === 'details' : needsAct)
+  return conducts && (showsRest.value || (!tab.value && needsAct))
 })
 const attachments = computed(() =>
   (motion.value.file_ids ?? []).map((file) => `/api/v1/staff/motions/${props.id}/files/${file}`),
@@ -108,6 +111,7 @@ onScopeDispose(() => {
     <PaperConflicts v-else-if="tab === 'conflicts'" :motion="motion" @changed="refresh" />
     <MotionDetails v-else-if="tab && !isCancelled" :motion="motion" :tally="tally" @changed="refresh" />
     <PollSteps v-else-if="!isCancelled" :motion="motion" :tally="tally" :refresh="refresh" />
+    <PostingRecord v-else-if="conducts" :motion="motion" />
     <template v-if="isSealed && !tab">
       <EvidenceRequests v-if="rights.includes('evidence.answer')" :id="id" />
       <EndingList class="endings" :of="id" @changed="refresh" />
@@ -121,7 +125,7 @@ onScopeDispose(() => {
       :open="!isSealed && !isCancelled"
       @changed="refresh"
     />
-    <p v-if="attachments.length && tab === 'details'" class="hint"><FileLinks :paths="attachments" words="附件" /></p>
+    <p v-if="attachments.length && showsRest" class="hint"><FileLinks :paths="attachments" words="附件" /></p>
   </LoadState>
 </template>
 

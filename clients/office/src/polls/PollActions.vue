@@ -59,12 +59,13 @@ const copy = useAction(async () => {
     <template v-if="motion.status === 'closed'">
       <PollFiles :motion="motion" />
       <DecisionActions :motion="motion" />
+      <button v-if="may('copy')" :disabled="copy.busy.value" @click="copy.run">复制为新{{ nounOf(motion) }}</button>
     </template>
-    <button v-if="hasEnded && may('copy')" :disabled="copy.busy.value" @click="copy.run">
-      复制为新{{ nounOf(motion) }}
-    </button>
     <MotionChanges :motion="motion" :lacks-quorum="lacksQuorum" @changed="emit('changed')" />
   </MenuButton>
+  <button v-if="motion.status === 'cancelled' && may('copy')" class="go" :disabled="copy.busy.value" @click="copy.run">
+    复制为新{{ nounOf(motion) }}
+  </button>
   <ScansDialog v-if="form === 'add_scans'" :id="motion.id" @close="close" />
   <SpotCheckDialog v-if="form === 'tell_owners'" :motion="motion" @close="close" />
 </template>

@@ -17,7 +17,7 @@ import SealChoice from './SealChoice.vue'
 
 // The last step: what the seal waits for, then the seal, then the result and its posting. The slot is its last line.
 const props = defineProps<{
-  number: number
+  number?: number
   motion: Motion
   tally: Tally
   totals?: Schema['OwnTotals']

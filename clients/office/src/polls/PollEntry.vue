@@ -203,7 +203,7 @@ async function beginTyping(): Promise<void> {
 async function saveBatch(store: () => Promise<Batch | undefined>): Promise<void> {
   const field = document.activeElement as HTMLElement
   field.blur()
-  emit('open')
+  if (!unlogged.value.length) emit('open') // a line for typed papers may finish the step
   await form.value!.holdDuring(async () => {
     try {
       batch.value = await store()

@@ -73,8 +73,9 @@ function close(): void {
     <p>公告上写明了怎样参加。不用手机的住户，请发给{{ paper }}，收回后在这一页录入。</p>
     <UnreleasedNote />
     <ActionNote :refused="post.refused.value" />
-    <p>
+    <p class="posting">
       <button class="go posted" :disabled="post.busy.value" @click="post.run"><LineIcon name="pin" /> 已张贴</button>
+      <button v-if="line?.tickable && !line.done" class="link" @click="form = 'post_notice'">登记处数和照片</button>
     </p>
     <template #foot>
       <ActionNote :refused="open.refused.value" />
@@ -86,6 +87,12 @@ function close(): void {
 </template>
 
 <style scoped>
+.posting {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 8px 18px;
+}
 .posted {
   padding: 9px 32px;
   font-size: 15px;

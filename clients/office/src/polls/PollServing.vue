@@ -6,7 +6,6 @@ import type { Line } from '../checklist/checklist'
 import ServeDialog from '../checklist/ServeDialog.vue'
 import ActionNote from '../parts/ActionNote.vue'
 import LineIcon from '../parts/LineIcon.vue'
-import PhoneOffer from '../phones/PhoneOffer.vue'
 import { linkToUnserved, recordDeliveries, type Service } from '../service/service'
 import { count, dateOf } from '../words'
 import type { Motion } from './poll'
@@ -50,7 +49,6 @@ function close(): void {
     <p class="soft">
       {{ line?.detail }}。不在家或住在外地的，<RouterLink :to="linkToUnserved(id)">放信箱、邮寄或公告</RouterLink>。
     </p>
-    <PhoneOffer :estate-id="motion.estate_id" :scope="motion.scope" />
     <ActionNote :refused="serveAll.refused.value" />
     <p class="acts">
       <button class="go" :disabled="serveAll.busy.value" @click="serveAll.run">

@@ -2,14 +2,16 @@
 import LineIcon from '../parts/LineIcon.vue'
 
 // One step of a vote or survey. The opened one shows its slot; `aside` stands at the right of the heading.
-defineProps<{ number: number; title: string; detail: string; isDone?: boolean; isOpened?: boolean }>()
+// A step that is shown alone has no number.
+defineProps<{ number?: number; title: string; detail: string; isDone?: boolean; isOpened?: boolean }>()
 </script>
 
 <template>
   <section class="card flat poll-step" :class="{ opened: isOpened, done: isDone && !isOpened }" :aria-label="title">
     <header>
       <em v-if="isDone && !isOpened" role="img" aria-label="已办"><LineIcon name="check" /></em>
-      <em v-else>{{ number }}</em>
+      <em v-else-if="number">{{ number }}</em>
+      <em v-else><LineIcon name="flag" /></em>
       <div class="words">
         <h2>{{ title }}</h2>
         <p class="soft">{{ detail }} <slot name="detail" /></p>

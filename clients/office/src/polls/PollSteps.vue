@@ -4,6 +4,7 @@ import { useRouter } from 'vue-router'
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
 import { session } from '../api/session'
+import MotionTurnout from '../motions/MotionTurnout.vue'
 import type { Tally } from '../motions/tally'
 import { loadReceipts } from '../papers/receipts'
 import LoadState from '../parts/LoadState.vue'
@@ -207,7 +208,7 @@ onAskedForm(['enter_scans'], () => void openScans())
         <RouterLink class="mend" :to="note.link">{{ note.button }}</RouterLink>
       </p>
       <PollEnding
-        :number="numberOf('seal')"
+        :number="conducts ? numberOf('seal') : undefined"
         :motion="motion"
         :tally="tally"
         :totals="work.data.value!.totals"
@@ -224,6 +225,7 @@ onAskedForm(['enter_scans'], () => void openScans())
           :spot-checked-at="findLine('tell_owners')?.ticked_at"
         />
       </PollEnding>
+      <MotionTurnout v-if="!conducts" :tally="tally" />
       <template #turnout>
         <PollTurnout
           v-if="!showsScans"

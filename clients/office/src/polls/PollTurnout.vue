@@ -8,6 +8,7 @@ import type { Tally } from '../motions/tally'
 import ActionNote from '../parts/ActionNote.vue'
 import BarLine from '../parts/BarLine.vue'
 import LineIcon from '../parts/LineIcon.vue'
+import PhoneOffer from '../phones/PhoneOffer.vue'
 import ChannelCounts from '../waiting/ChannelCounts.vue'
 import WaitingNote from '../waiting/WaitingNote.vue'
 import { area, count } from '../words'
@@ -96,9 +97,16 @@ const closesAt = computed(() => (props.motion.closed_early ? props.motion.sealed
       {{ motion.waiting.bindings }} 位居民申请核对身份。
       <RouterLink class="check" :to="'/bindings?estate=' + motion.estate_id">核对身份</RouterLink>
     </p>
+    <PhoneOffer
+      v-if="isVote && ['scheduled', 'open'].includes(motion.status)"
+      :estate-id="motion.estate_id"
+      :scope="motion.scope"
+    />
     <ActionNote :refused="plan.failed.value" />
     <template #legend>
-      <span v-if="!tally.agree" class="secret"><LineIcon name="lock" />出结果前不显示选择</span>
+      <span v-if="!tally.agree && motion.status !== 'closed'" class="secret"
+        ><LineIcon name="lock" />出结果前不显示选择</span
+      >
     </template>
   </TurnoutCard>
 </template>

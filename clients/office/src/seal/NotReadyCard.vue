@@ -11,7 +11,7 @@ import PaperStatements from './PaperStatements.vue'
 import SealTurnout from './SealTurnout.vue'
 
 // 还不能出结果: what the seal of a closed poll, owners' vote or assembly waits for. The slot is for a further tile.
-const props = defineProps<{ motion: Motion; tally: Tally; number: number }>()
+const props = defineProps<{ motion: Motion; tally: Tally; number?: number }>()
 defineEmits<{ changed: [] }>()
 const isCancelling = ref(false)
 const first = computed(() => props.motion.open_matters?.find((matter) => !needsColleague(matter)))
