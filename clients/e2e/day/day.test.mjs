@@ -49,12 +49,17 @@ test('a community checks papers, hears the owners, reads what others will see, a
     while (await none.or(next).first().waitFor().then(() => next.count())) await deed()
   }
 
-  const paper = page.getByText(/^尚有 \d+ 张$/)
-  await until(await open('纸质票待复核', '没有待您核对的纸质票'), paper, async () => {
-    const [left, id] = [await paper.textContent(), page.url().split('/').at(-2)]
-    const { items: [{ choice }] } = await call(token, 'GET', `/motions/${id}/papers`)
+  const paper = page.getByText(/^等核对：/)
+  await until(await open('纸质票待复核', /没有等核对的票了|张是您录入的/), paper, async () => {
+    const left = await page.getByText(/^尚有 \d+ 张$/).textContent()
+    const [, id] = page.url().match(/motions\/(\w+)/)
+    const { items } = await call(token, 'GET', `/motions/${id}/papers?unchecked=true`)
+    const { choice, properties } = items.find(({ own }) => !own)
+    await page.getByLabel('门牌', { exact: true }).fill(properties[0].label)
+    await page.keyboard.press('Enter')
     await page.getByRole('radio', { name: { agree: /^\d? ?同意/, oppose: '不同意', abstain: '弃权', invalid: '无效' }[choice] }).click()
-    await page.waitForFunction((words) => !document.body.innerText.includes(words), left)
+    await page.getByRole('button', { name: '核对 回车' }).click()
+    await page.getByText(left, { exact: true }).waitFor({ state: 'detached' })
   })
 
   const owners = page.getByPlaceholder('见证人')

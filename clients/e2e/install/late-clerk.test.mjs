@@ -88,7 +88,7 @@ test('forms typed on the Monday after the close count as they are typed, in the 
   await page.getByRole('link', { name: '去办理：录入征询表' }).waitFor()
   await page.goto(`${base}/office/#/motions/${poll.id}`)
   await waitForFocus('经手人一')
-  assert.equal(await page.getByLabel('门牌', { exact: true }).count(), 0)
+  assert.equal(await page.getByLabel('门牌', { exact: true }).isVisible(), false)
   await inspect(page, 'late-asked')
   await confirmPile('甲某', '乙某', '8')
   await typeEightYeses()

@@ -38,7 +38,7 @@ test('each screen that the manual shows opens without an error', async (t) => {
   await shoot('estate', `/estates/${estate.id}`)
   await shoot('roster', '/estates/import')
   await shoot('vote', `/motions/${running.id}`)
-  await shoot('papers', `/motions/${running.id}/papers`)
+  await shoot('papers', `/motions/${running.id}?do=enter_scans`)
   await shoot('result', `/motions/${sealed.id}`)
   await shoot('notices', `/notices/${notice.id}`)
   await shoot('complaints', '/complaints')

@@ -75,7 +75,7 @@ test('owners read their share, vote, and are asked for that share', async (t) =>
   await call(token, 'POST', `/motions/${vote.id}/close`, { reason: '演练' })
   await at('street', '/motions/' + vote.id)
   const shares = squeeze(await page.getByRole('group', { name: '同意比例' }).innerText())
-  assert.equal(shares, '90.00%同意户数占参与户数90.00%同意面积占参与面积')
+  assert.match(shares, /户数.*90\.00%9\/10户.*面积90\.00%720\.00\/800\.00㎡/)
   await inspect(page, 'financing-result')
   await postResult(page)
   await inspect(page, 'financing-result-notice')

@@ -108,9 +108,10 @@ test('the street extends a restored poll, with a reason', async () => {
 test('the street seals a restored vote, once its papers are checked', async () => {
   await checkPapers('/motions/' + held[1])
   await openHeld(held[1])
-  await desk.page.getByLabel('封存理由').fill('备份之后没有人投票')
-  await desk.page.getByRole('button', { name: '按现有票数封存' }).click()
-  await desk.page.getByRole('dialog').getByRole('button', { name: '封存结果' }).click()
+  await inspect(desk.page, 'hold-vote')
+  await desk.page.getByLabel('出结果理由').fill('备份之后没有人投票')
+  await desk.page.getByRole('button', { name: '按现有票数出结果' }).click()
+  await desk.page.getByRole('dialog').getByRole('button', { name: '出结果' }).click()
   await desk.page.getByRole('button', { name: '公示结果' }).waitFor()
 })
 

@@ -39,11 +39,14 @@ test('today’s work fits, and the estates are one tap away', async () => {
 test('a running vote shows the turnout of its tally, and a door opens in sight', async () => {
   await show('/motions', '参与还差')
   await assertFits('votes')
-  await show('/motions/' + running.id, '每日累计参与')
-  await page.getByText('查看每天的数字').tap()
+  await show('/motions/' + running.id, '户已计入')
+  await assertFits('vote-steps')
   const { participating } = await call(token, 'GET', `/motions/${running.id}/tally`)
   const readColumn = (name, n) => page.getByRole('table', { name }).locator(`tbody td:nth-child(${n})`).allInnerTexts()
-  assert.equal(Number((await readColumn('每日累计参与', 2)).at(-1)), participating.heads)
+  assert.equal(parseInt(await page.locator('.yard .big-figure').innerText()), participating.heads)
+  await tap('更多')
+  await page.getByRole('link', { name: '各户和统计' }).tap()
+  await page.getByRole('table', { name: '各楼栋参与' }).waitFor()
   const buildings = await readColumn('各楼栋参与', 3)
   assert.equal(
     buildings.reduce((sum, cell) => sum + parseInt(cell), 0),
@@ -56,6 +59,7 @@ test('a running vote shows the turnout of its tally, and a door opens in sight',
   await tap(/延长/)
   await assertFits('vote-dialog')
   await tap('返回')
+  await tap('更多')
   await page.getByRole('link', { name: '通知与送达' }).tap()
   await page.getByText('逐户名单').waitFor()
   await assertFits('households')
@@ -66,7 +70,7 @@ test('the results of a vote and of an assembly fit', async () => {
   for (const method of ['yes_no', 'assembly']) {
     const { id, title } = sealed.findLast((m) => m.method === method && m.kind !== 'willingness')
     await show('/motions/' + id, title)
-    await page.locator('.chart svg').waitFor()
+    await page.getByRole('region', { name: '已出结果' }).waitFor()
     await assertFits('result-' + method)
   }
 })
@@ -99,5 +103,6 @@ test('the county reads a running vote’s turnout, without doors', async () => {
   await page.waitForURL(/#\/\w/)
   await show('/motions/' + running.id, '各楼栋参与')
   await assertFits('county')
+  assert.equal(await page.locator('.door').count(), 0)
   assert.equal(await page.getByText('门牌').count(), 0)
 })

@@ -4,7 +4,7 @@ import { before, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { bind, makePerson, phone } from '../phone/world.mjs'
 import { deskOf } from './desk.mjs'
-import { choose } from './menus.mjs'
+import { choose, openMenu } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
 import { download, fill, inDays, inspect, makeEstate, today } from './tasks.mjs'
 
@@ -39,21 +39,21 @@ function logBox(vote, sheets, clerk = community, reason) {
 
 async function typePaper(page, voter) {
   const { label } = voter.properties[0]
-  await page.getByLabel('纸上的编号').fill(label)
+  await page.getByLabel('门牌', { exact: true }).fill(label)
   await page.keyboard.press('Enter')
-  await page.getByText('尚未投票').waitFor()
+  await page.getByText('还未参与').waitFor()
   await page.keyboard.type('1\n')
-  await page.getByRole('button', { name: '更正' + label }).waitFor()
+  await page.getByRole('button', { name: '改' + label }).waitFor()
 }
 
-async function checkPapers(page, count) {
-  await page.getByRole('link', { name: `核对这 ${count} 张` }).click()
-  for (let left = count; left > 0; left--) {
-    await page.getByText(`尚有 ${left} 张`).waitFor()
-    await page.getByRole('radio', { name: /^\d? ?同意/ }).click()
+async function checkPapers(page, voters) {
+  await page.getByRole('link', { name: `核对这 ${voters.length} 张` }).click()
+  for (const [i, voter] of voters.entries()) {
+    await page.getByText(`尚有 ${voters.length - i} 张`).waitFor()
+    await page.getByLabel('门牌', { exact: true }).fill(voter.properties[0].label)
+    await page.keyboard.type('\n1\n')
   }
-  await page.getByText('没有待您核对的纸质票').waitFor()
-  await page.getByRole('link', { name: '回到这次表决' }).click()
+  await page.getByText('尚有').waitFor({ state: 'detached' })
 }
 
 test('untyped and unchecked papers are typed, checked and written off, and then the vote is sealed', async () => {
@@ -76,15 +76,15 @@ test('untyped and unchecked papers are typed, checked and written off, and then 
   await inspect(page, 'matters-today')
   await task.getByRole('link').click()
   await cardOf(page).getByText('已计入 13/24 户，还差 3 户').waitFor()
-  await page.getByRole('region', { name: '办理清单' }).waitFor()
-  assert.equal(await page.getByRole('button', { name: '封存结果' }).count(), 0)
+  await page.getByRole('region', { name: '同事核对' }).getByText('已核对 13/15 张').waitFor()
+  assert.equal(await page.getByRole('button', { name: '出结果', exact: true }).count(), 0)
   assert.equal(await page.getByText('等同事核对').count(), 1)
   await inspect(page, 'matters-card')
-  await checkPapers(page, 2)
+  await checkPapers(page, vote.voters.slice(13, 15))
 
   await typist.page.getByRole('link', { name: '录入这 8 张' }).click()
   for (const voter of vote.voters.slice(15, 20)) await typePaper(typist.page, voter)
-  await typist.page.getByRole('link', { name: '结束录入' }).click()
+  await typist.click('查看')
   await typist.click('有的无法录入')
   await fill(typist.dialog, { 张数: '3', 理由: '被雨水泡烂' })
   await inspect(typist.page, 'matters-write-off')
@@ -95,16 +95,17 @@ test('untyped and unchecked papers are typed, checked and written off, and then 
   await at('street', '/today')
   await page.getByText('3 张纸质票登记了还没录入，核销等同事确认').waitFor()
   await at('street', vote.path)
-  await checkPapers(page, 5)
+  await checkPapers(page, vote.voters.slice(15, 20))
   await cardOf(page).getByText('核销 3 张：被雨水泡烂').waitFor()
   await inspect(page, 'matters-confirm')
   await click('确认属实')
-  await click('封存结果')
+  await click('出结果')
   await dialog.getByText('已计入 20/24 户，已达到').waitFor()
   await dialog.getByRole('button', { name: '撤回' }).waitFor()
   await inspect(page, 'matters-seal')
-  await send('封存结果')
+  await send('出结果')
   await page.getByRole('heading', { name: '通过', exact: true }).waitFor()
+  await openMenu(page, '更多')
   assert.match((await download(page, '下载公告附件')).replace(/\s/g, ''), /被雨水泡烂/)
 })
 
@@ -120,23 +121,23 @@ test('once the seal has had to wait, only the street logs papers, and owners are
   await cardOf(clerk.page).getByText('结果一直在等').waitFor()
   await clerk.page.getByRole('link', { name: '张数登记错了' }).click()
   await clerk.page.getByText('新的收票登记须由街道办理').waitFor()
-  assert.equal(await clerk.page.getByRole('button', { name: /登记$/ }).count(), 0)
+  assert.equal(await clerk.page.getByRole('button', { name: '确认是截止前收到的' }).count(), 0)
   const p = await phone(t, owner)
   await p.go('motion/detail?id=' + vote.id)
   await p.sees('办完就出结果')
 
-  const { page, dialog, click, send } = await at('street', vote.path + '/receipts')
-  const form = { 方式: '票箱', 张数: '1', 地点: '门厅', 经手人: '甲某、乙某', 为什么现在才登记: '当时漏登' }
+  const { page, dialog, click, send } = await at('street', vote.path + '?tab=receipts')
+  const form = { 这一批几张: '1', 地点: '门厅', 经手人一: '甲某', 经手人二: '乙某', 为什么现在才登记: '当时漏登' }
   await page.getByRole('checkbox', { name: '补登' }).check()
   await fill(page, form)
   await inspect(page, 'matters-late-receipt')
-  await click('登记')
+  await click('确认是截止前收到的')
   await page.getByText('计票期后登记：当时漏登').waitFor()
   await at('street', vote.path)
-  await checkPapers(page, 1)
-  await click('封存结果')
+  await checkPapers(page, [vote.voters[1]])
+  await click('出结果')
   await dialog.getByText('按现有票数不能通过').waitFor()
-  await send('封存结果')
+  await send('出结果')
 })
 
 test('the result says what was joined, written off, logged late and irregular', async () => {
@@ -158,14 +159,15 @@ test('the result says what was joined, written off, logged late and irregular', 
 
   const { page, click, send } = await at('street', vote.path)
   await click('确认属实')
-  await click('封存结果')
-  await send('封存结果')
+  await click('出结果')
+  await send('出结果')
   await page.getByText('有一名代理人签了4张委托票').waitFor()
   await inspect(page, 'matters-result')
   await click('打印')
   const sheet = (await download(page, '打印结果公告')).replace(/\s/g, '')
   const printed = ['封存推迟', '2张纸质票在原定计票期过后才登记', '1张登记过的纸质票没有录入', '代理人签了4张']
   for (const words of printed) assert.ok(sheet.includes(words), words)
+  await openMenu(page, '更多')
   assert.match((await download(page, '下载公告附件')).replace(/\s/g, ''), /同一业主的房屋：共2套/)
 })
 
@@ -186,7 +188,7 @@ test('papers are written off from the dialog of an early seal', async () => {
   const line = { way: 'box', place: '门厅', collectors: ['甲某', '乙某'], sheets: 2, received_at: new Date() }
   await call(street, 'POST', vote.path + '/receipts', line)
   const { page, click } = await at('street', vote.path)
-  await choose(page, '更多', '提前封存')
+  await choose(page, '更多', '提前出结果')
   await click('有的无法录入')
   await page.getByLabel('张数').fill('2')
   await page.getByLabel('理由').fill('字迹不清')
@@ -200,17 +202,17 @@ test('an early seal waits until two people have said that none of the printed pa
   const vote = await publishVote(await makeEstate(street, '提前'), { closes_at: inDays(5) })
   await call(street, 'POST', '/sheets/print', { motion_ids: [vote.id] })
   const { page, dialog, click, send } = await at('street', vote.path)
-  await choose(page, '更多', '提前封存')
+  await choose(page, '更多', '提前出结果')
   await click('没有纸质的')
   await dialog.getByText('请同事登录确认').waitFor()
-  assert.equal(await dialog.getByRole('button', { name: '封存结果' }).count(), 0)
+  assert.equal(await dialog.getByRole('button', { name: '出结果', exact: true }).count(), 0)
   await inspect(page, 'matters-early')
 
   const clerk = await at('community', vote.path)
   await clerk.click('确认属实')
   await clerk.page.getByText('已生效').waitFor()
   await at('street', vote.path)
-  await choose(page, '更多', '提前封存')
-  await fill(dialog, { 提前封存原因: '演练' })
-  await send('封存结果')
+  await choose(page, '更多', '提前出结果')
+  await fill(dialog, { 提前出结果原因: '演练' })
+  await send('出结果')
 })

@@ -30,7 +30,7 @@ test('the dialog states the sheets, and the lower half of one is read by its sma
   const lowerHalf = ['-f', '1', '-l', '1', '-r', '150', '-y', '877', '-H', '877']
   const [home] = String(execFileSync('pdftotext', [...lowerHalf, '-W', '1240', file, '-'])).match(/\d栋\d单元\d+/)
   const buffer = execFileSync('pdftoppm', [...lowerHalf, '-jpeg', file])
-  await at('street', path + '/papers')
+  await at('street', path + '?do=enter_scans')
   await page.locator('input[type=file]').first().setInputFiles({ name: 'half.jpg', mimeType: 'image/jpeg', buffer })
   await page.getByText(home).first().waitFor()
   await page.getByRole('button', { name: '整页' }).waitFor()

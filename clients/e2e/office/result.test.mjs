@@ -48,21 +48,21 @@ test('a resident whose telephone is not in the list is recognised, and votes', a
 
 test('the same owner has signed a paper that says otherwise: the owner tells which stands', async () => {
   await page.goto(`${BASE}/office/#/motions/${motion.id}`)
-  await choose(page, '更多', '连同扫描件录入')
-  await page.getByLabel('纸上的编号').fill(code.toLowerCase())
-  await page.getByText('已在手机上投票').waitFor()
+  await choose(page, '更多', '连同照片录入')
+  await page.getByLabel('门牌', { exact: true }).fill(code.toLowerCase())
+  await page.getByText('已在手机上回答').waitFor()
   await page.keyboard.press('1')
   await page.keyboard.press('Enter')
   await page.getByText('待业主确认').waitFor()
-  await page.getByRole('link', { name: '结束录入' }).click()
+  await page.getByRole('button', { name: '收起照片' }).click()
   await page.locator('[data-warning=paper_conflict]').getByRole('link', { name: '去处理' }).click()
   await page.getByText('这一份是您录入的').waitFor()
   const colleague = await (await browser.newContext()).newPage()
-  await colleague.goto(`${BASE}/office/?demo=colleague#/motions/${motion.id}/conflicts`)
+  await colleague.goto(`${BASE}/office/?demo=colleague#/motions/${motion.id}?tab=conflicts`)
   await colleague.getByLabel(home.label + '见证人').fill('刘一、陈二')
   await colleague.getByRole('button', { name: '业主确认以纸质票为准' }).click()
   await colleague.getByRole('button', { name: '业主确认以纸质票为准' }).waitFor({ state: 'detached' })
-  await page.getByRole('link', { name: '回到这次征询' }).click()
+  await page.getByRole('link', { name: '回到征询' }).click()
 })
 
 test('the result is sealed early, printed and posted', async () => {

@@ -50,8 +50,9 @@ test('a vote’s doors, and its paper entry', async (t) => {
   const page = await ringFrom(`/motions/${id}?tab=reach`, 'vote')
   await page.getByText('19900007206').waitFor()
 
-  await at('community', `/motions/${id}/papers`)
-  await page.getByLabel('门牌或纸上的编号').fill('1-1-101')
+  await at('community', `/motions/${id}?do=enter_papers`)
+  await page.getByRole('button', { name: '先录入，以后补登' }).click()
+  await page.getByLabel('门牌', { exact: true }).fill('1-1-101')
   await page.keyboard.press('Enter')
   await page.getByText('这户的备注提到去世').waitFor()
   await inspect(page, 'ringing-paper')

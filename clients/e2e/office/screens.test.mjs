@@ -31,8 +31,8 @@ before(async () => {
   const assemblies = await Promise.all(['open', 'closed'].map(async (status) => (await call(token, 'GET', '/assemblies?status=' + status)).items.at(-1).id)) // the demo's own
   const agenda = await call(token, 'POST', `/motions/${assemblies[1]}/copy`)
   behind.street = [
-    '/assemblies/new', `/assemblies/${agenda.id}/draft`, ...assemblies.map((id) => '/motions/' + id), `/motions/${assemblies[0]}/checks`,
-    `/motions/${open}`, `/motions/${closed}`, `/motions/${draft.id}/draft`, `/motions/${open}/papers`, `/motions/${open}/checks`, `/motions/${open}/conflicts`, `/motions/${open}/receipts`,
+    '/assemblies/new', `/assemblies/${agenda.id}/draft`, ...assemblies.map((id) => '/motions/' + id), `/motions/${assemblies[0]}?do=check_papers`,
+    `/motions/${open}`, `/motions/${closed}`, `/motions/${draft.id}/draft`, ...['do=enter_scans', 'do=check_papers', 'tab=conflicts', 'tab=receipts', 'tab=details'].map((view) => `/motions/${original.id}?${view}`),
     `/notices/${notice}`, '/meetings', '/content-checks', '/complaints/new', '/complaints/statistics', '/surveys/new', `/surveys/${survey}`, `/surveys/${survey}/doors`,
     '/lifts/new', `/lifts/${lift.unit_id}`, `/lifts/plans/${lift.id}`, '/estates/import', `/estates/${estate}`, `/estates/${estate}/committee`, `/estates/${estate}/phones`, `/homes?estate=${estate}`, '/homes?incomplete=any', `/homes/${home}`,
     '/doubts', '/bindings', '/waiting-answers', '/representations', '/data-requests', '/grid-members', `/schemes/${scheme}`, `/schemes/${scheme}/draft`, '/projects/candidates', `/projects/${project}`,

@@ -71,7 +71,7 @@ test('co-owners who differ sign a paper, and the office enters it', async () => 
   await ask('PUT', path, { choice: 'agree' }, owner.token)
   await ask('POST', path + '/dispute', { reason: '我们还没有商量' }, coOwner)
 
-  const { page } = await at('street', `/motions/${vote.id}/conflicts`)
+  const { page } = await at('street', `/motions/${vote.id}?tab=conflicts`)
   const dispute = page.locator('form').filter({ hasText: '我们还没有商量' })
   await dispute.getByLabel('共有人协商结果').selectOption({ label: '不同意' })
   await dispute.getByRole('button', { name: '按书面意见登记' }).click()

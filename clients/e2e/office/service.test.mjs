@@ -66,7 +66,7 @@ test('the list is imported, the vote published, and the clerk warned of the unse
   await at('street', `/motions/${motion}/draft`)
   await click('发布')
   await send('发布')
-  await page.getByText('20 户未送').waitFor()
+  await page.getByText('已送 0/20 户').waitFor()
   await inspect(page, 'service-warning')
 
   await at('street', '/today')
@@ -183,7 +183,7 @@ test('papers are handed over, and one that was ticked by mistake is taken back',
   await send('登记')
   await wantCounts(page, 19, 0, 1)
 
-  await page.getByRole('link', { name: '概况' }).click()
+  await choose(page, '更多', '各户和统计')
   await page.getByRole('button', { name: door(203) }).click()
   await openPicture(page, page.getByRole('button', { name: '查看照片' }))
   await page.getByRole('button', { name: door(EMPTY) + '，已送达' }).click()
@@ -191,8 +191,9 @@ test('papers are handed over, and one that was ticked by mistake is taken back',
   await fill(dialog, { 撤回原因: '空置房，勾错了' })
   await send('撤回登记')
   await page.getByText('登记有误：空置房，勾错了').waitFor()
-  await page.getByText('2 户未送').waitFor()
   await inspect(page, 'service-door')
+  await page.getByRole('link', { name: '回到表决' }).click()
+  await page.getByText('已送 18/20 户').waitFor()
 })
 
 test('the seal warns of the last two, who are announced in the words of the preview', async () => {
@@ -200,7 +201,7 @@ test('the seal warns of the last two, who are announced in the words of the prev
   for (const role of ['street', 'community'])
     // nobody sent a printed ballot back
     await call(await office(role), 'PUT', `/checklists/${motion}/enter_papers`, { done: true })
-  await choose(page, '更多', '提前封存')
+  await choose(page, '更多', '提前出结果')
   await dialog.getByText(`${door(201)}、${door(EMPTY)}`).waitFor()
   await inspect(page, 'service-seal')
   await dialog.getByRole('link', { name: '查看名单' }).click()
@@ -220,19 +221,24 @@ test('the seal warns of the last two, who are announced in the words of the prev
 
 test('the sealed result has every voter served or announced', async () => {
   const { page, dialog, send } = await at('street', '/motions/' + motion)
-  await choose(page, '更多', '提前封存')
-  await fill(dialog, { 提前封存原因: '测试' })
-  await send('封存结果')
+  await choose(page, '更多', '提前出结果')
+  await fill(dialog, { 提前出结果原因: '测试' })
+  await send('出结果')
+  await page.getByRole('region', { name: '已出结果' }).waitFor()
+  await choose(page, '更多', '通知与送达')
   await wantCounts(page, 18, 2, 0)
   await inspect(page, 'service-result')
   await openMenu(page, '打印')
   assert.match(squeeze(await download(page, '打印结果公告')), /已送达18人，已公告2人，未送达0人.*共1页/)
 
+  await openMenu(page, '更多')
   const record = JSON.parse(await download(page, '下载送达记录'))
   const ways = Object.fromEntries(record.ways.filter((w) => w.heads).map((w) => [w.way, w.heads]))
   assert.deepEqual(ways, { took_part: 2, opened: 1, handed: 10, posted: 1, letter: 4, announced: 2 })
-  const list = squeeze(await download(page, '下载送达情况表'))
+  await openMenu(page, '更多')
+  const list = squeeze(await download(page, '下载送达情况表（不得公开）'))
   assert.match(list, new RegExp(record.table + '.*XA00000000104.*曾有信件退回'))
   assert.doesNotMatch(list, /暂定|测试|XA00000000999/)
+  await openMenu(page, '更多')
   assert.match(squeeze(await download(page, '下载公告附件')), new RegExp('挂号信4人.*' + record.table))
 })
