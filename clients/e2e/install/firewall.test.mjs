@@ -180,7 +180,6 @@ test('one home votes by phone, and another on paper', async (t) => {
   await owner.sees('投好了')
 
   await openPage(`/motions/${id}?do=enter_papers`)
-  await page.getByRole('button', { name: '先录入，以后补登' }).click()
   await page.locator('input.code:focus').waitFor()
   await Promise.all([page.waitForResponse('**/ballots/*'), page.keyboard.type('1-1-102\n1\n')])
   await asClerk('POST', `/motions/${id}/close`, { reason: '全部收齐' })

@@ -115,12 +115,14 @@ test('a meeting is called with the notice that calls it; a questionnaire is sent
 })
 
 test('papers that came in are noted, and a wrong line is struck', async () => {
-  const { page, dialog, click } = await at('street', `/motions/${vote.id}/receipts`)
+  const { page, dialog, click } = await at('street', `/motions/${vote.id}?tab=receipts`)
+  await click('改方式、时间')
   await page.getByLabel('方式').selectOption('visit')
-  await page.getByLabel('张数').fill('7')
+  await page.getByLabel('这一批几张').fill('7')
   await page.getByLabel('地点').fill('3栋')
-  await page.getByLabel('经手人').fill('刘一、陈二')
-  await click('登记')
+  await page.getByLabel('经手人一').fill('刘一')
+  await page.getByLabel('经手人二').fill('陈二')
+  await click('登记这一批')
   const row = page.getByRole('row', { name: /3栋.*刘一、陈二/ })
   await row.getByRole('button', { name: '作废' }).click()
   await dialog.getByLabel('作废的原因').fill('写错了')

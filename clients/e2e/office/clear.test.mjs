@@ -45,23 +45,23 @@ test('bodies without a rank stand apart, without a score', async () => {
 
 test('only a decision of the owners speaks of the court', async () => {
   const closed = await motions('closed')
-  const survey = await at('street', '/motions/' + closed.find((m) => m.kind === 'willingness').id)
+  const survey = await at('street', `/motions/${closed.find((m) => m.kind === 'willingness').id}?tab=details`)
   await survey.page.getByText('参与居民的同意情况').waitFor()
   assert.equal(await survey.page.getByText(/法院|业主本人/).count(), 0)
-  const decision = await at('street', '/motions/' + closed.find((m) => m.kind !== 'willingness').id)
+  const decision = await at('street', `/motions/${closed.find((m) => m.kind !== 'willingness').id}?tab=details`)
   await decision.page.getByText('请求法院撤销').waitFor()
 })
 
 test('the entry of papers asks for the receipt log only for those who may read it', async () => {
-  const [{ id }] = await motions('open')
+  const { id } = (await motions('open')).find((m) => m.kind !== 'willingness')
   for (const [role, reads] of [['street', true], ['county', false]]) {
     const { page } = await at(role, '/account')
     await page.waitForLoadState('networkidle')
     const calls = []
     page.on('request', (r) => calls.push(methodOf(r) + ' ' + new URL(r.url()).pathname))
-    await Promise.all([page.waitForResponse('**/motions/' + id), page.evaluate((to) => (location.hash = to), `/motions/${id}/papers`)])
-    await page.getByLabel('纸上的编号').waitFor()
+    await Promise.all([page.waitForResponse('**/motions/' + id), page.evaluate((to) => (location.hash = to), `/motions/${id}?do=enter_papers`)])
+    await page.getByRole('heading', { name: '参与情况' }).waitFor()
     assert.equal(calls.some((c) => c.endsWith('/receipts')), reads, role)
-    assert.deepEqual(tooManyCalls(calls), [])
+    assert.deepEqual(tooManyCalls(calls, reads ? 10 : 3), [])
   }
 })

@@ -7,7 +7,7 @@ import { asClerk, residentOf } from '../phone/renewal-world.mjs'
 import { ask, colleague, office, phone } from '../phone/world.mjs'
 import { savePicture } from '../pictures.mjs'
 import { deskOf } from './desk.mjs'
-import { choose } from './menus.mjs'
+import { choose, openMenu } from './menus.mjs'
 import { call } from './staff.mjs'
 import { fill, inspect, makeEstate } from './tasks.mjs'
 
@@ -58,10 +58,10 @@ test('three forged papers are struck: of a bound owner, an unbound one, and one 
   const { page, dialog, click } = street
   let scansOpened = 0
   page.on('request', (request) => (scansOpened += request.url().includes('/scans/')))
-  await choose(page, '更多', '提前封存')
-  await dialog.getByText('现在还不能封存').waitFor()
+  await choose(page, '更多', '提前出结果')
+  await dialog.getByText('现在还不能出结果').waitFor()
   await dialog.getByText('1 户业主否认代录的票，尚未核实').waitFor()
-  assert.equal(await dialog.getByRole('button', { name: '封存结果' }).count(), 0)
+  assert.equal(await dialog.getByRole('button', { name: '出结果' }).count(), 0)
   await inspect(page, 'doubt-seal')
   await at('street', '/today')
   await page.getByRole('link', { name: '去办理：待核实的投票和签字' }).click()
@@ -98,7 +98,8 @@ test('three forged papers are struck: of a bound owner, an unbound one, and one 
   await at('street', address)
   await click('核实')
   await decide(street, '复核', {})
-  await page.getByRole('button', { name: '登记撤销' }).waitFor()
+  await (await openMenu(page, '更多')).getByRole('button', { name: '登记撤销' }).waitFor()
+  await page.keyboard.press('Escape')
   await page.getByText('已作废', { exact: true }).nth(2).waitFor()
   await inspect(page, 'doubt-challenged')
   await decide(street, '维持决定', { 理由: '两户已书面追认' }, '提交复核')
@@ -150,7 +151,7 @@ test('a true paper that is denied after the close holds the seal, and stands', a
 
   const street = await at('street', '/motions/' + vote.id)
   await street.page.getByText('1 户业主否认代录的票，尚未核实').waitFor()
-  await street.page.getByRole('link', { name: '录入纸质票' }).waitFor()
+  await street.page.getByRole('button', { name: '补录截止前收到的' }).waitFor()
   await p.go('motion/detail?id=' + vote.id)
   await p.sees('核实完、数完票，才出结果')
   await savePicture(p.page, 'doubt-held')

@@ -63,7 +63,7 @@ test('the words for the group are copied', async () => {
 
 test('JPEG 2000 pages are read, and a damaged one is named and not called blank', async () => {
   const { page } = pc
-  await page.goto(`${OFFICE}#/motions/${motion.id}/papers`)
+  await page.goto(`${OFFICE}#/motions/${motion.id}?do=enter_scans`)
   // Its pages: a tick, white, a stream that is cut off.
   await page.setInputFiles('input[type=file]', new URL('testdata/jpeg2000.pdf', import.meta.url).pathname)
   await page.getByText(/共 1 页.*另有 1 页空白/).waitFor({ timeout: 60_000 })

@@ -9,6 +9,7 @@ import { savePicture } from '../pictures.mjs'
 import { deskOf } from './desk.mjs'
 import { choose } from './menus.mjs'
 import { fill, inDays, inspect, PICTURE, today } from './tasks.mjs'
+import { openDoor, skipBatch } from './typing.mjs'
 
 const at = deskOf('street', 'community')
 const BUYER = '吴测试'
@@ -60,6 +61,7 @@ test('a bound seller votes from her home screen, and is told when a correction r
 
   const { page, dialog, click, send } = await at('street', '/motions/' + vote.id)
   const propose = async () => {
+    await choose(page, '更多', '名册更正')
     await click('提出更正')
     await dialog.getByLabel('门牌', { exact: true }).fill(homes[0].label)
     await dialog.getByLabel('门牌', { exact: true }).press('Tab')
@@ -68,8 +70,8 @@ test('a bound seller votes from her home screen, and is told when a correction r
     await send('提出')
   }
   await propose()
-  await choose(page, '更多', '提前封存')
-  await dialog.getByText('现在还不能封存').waitFor()
+  await choose(page, '更多', '提前出结果')
+  await dialog.getByText('现在还不能出结果').waitFor()
   await inspect(page, 'sold-seal')
   await dialog.getByRole('link', { name: '查看或撤回' }).click()
   await click('撤回')
@@ -101,9 +103,9 @@ test('a seller who was never bound is sent to the paper, and its typist is told 
   await look(seller, 'paper')
   assert.equal(await seller.page.getByText('核实').locator('visible=true').count(), 0)
 
-  const { page } = await at('street', `/motions/${vote.id}/papers`)
-  await page.getByLabel('纸上的编号').fill(homes[0].label)
-  await page.keyboard.press('Enter')
+  const { page } = await at('street', `/motions/${vote.id}?do=enter_papers`)
+  await skipBatch(page)
+  await openDoor(page, homes[0].label)
   await page.getByText('新业主签的票和委托书不能计入').waitFor()
   await inspect(page, 'sold-paper')
 })

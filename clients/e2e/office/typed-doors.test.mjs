@@ -4,6 +4,7 @@ import { after, before, test } from 'node:test'
 import { deskOf } from './desk.mjs'
 import { call, logIn } from './staff.mjs'
 import { fill, inDays, inspect, makeEstate, PICTURE } from './tasks.mjs'
+import { skipBatch, waitForTyped } from './typing.mjs'
 
 const at = deskOf('street')
 let token, estate, path
@@ -34,9 +35,10 @@ async function readPapers() {
 }
 
 async function openEntry() {
-  const { page } = await at('street', path + '/papers')
+  const { page } = await at('street', path + '?do=enter_papers')
+  await skipBatch(page)
   await page.locator('input.code:focus').waitFor()
-  return { page, field: page.getByLabel('门牌或纸上的编号') }
+  return { page, field: page.getByLabel('门牌', { exact: true }) }
 }
 
 test('papers typed faster than the server answers each reach their own home', async () => {
@@ -46,7 +48,7 @@ test('papers typed faster than the server answers each reach their own home', as
   await page.route(/voters\?/, (route) => typed.then(() => route.continue()))
   await page.keyboard.type('1-1-102\n1\n1.2.102\n2\n1 2 301\n3\n')
   answer()
-  await page.getByText('本次已录入 3 张').waitFor()
+  await waitForTyped(page, 3)
   await page.locator('input.code:focus').waitFor()
   assert.equal(await field.inputValue(), '')
   assert.deepEqual(await readPapers(), { '1栋1单元102': 'agree', '1栋2单元102': 'oppose', '1栋2单元301': 'abstain' })
@@ -58,9 +60,9 @@ test('after a slip the door stays, and the following keys enter nothing', async 
   for (const [door, keys, reason] of [
     ['1-1-20', '1\n', '有 2 户可能相符'],
     ['1-1-909', '1\n', '名册中没有这个门牌'],
-    ['1-1-201', '\n', '尚未投票'], // no choice
-    ['1-1-202', '2', '尚未投票'], // no Enter
-    ['1-1-301', '2311\n', '尚未投票'], // no Enter before room 311
+    ['1-1-201', '\n', '还未参与'], // no choice
+    ['1-1-202', '2', '还未参与'], // no Enter
+    ['1-1-301', '2311\n', '还未参与'], // no Enter before room 311
     ['1-1-102', '2\n', '更正须填写原因'],
   ]) {
     await page.keyboard.type(`${door}\n${keys}1-2-202\n1\n`)
@@ -82,7 +84,7 @@ test('of several homes the clerk chooses one with the arrow keys', async () => {
   await page.keyboard.press('ArrowDown')
   await inspect(page, 'door-offered')
   await page.keyboard.type('\n2\n')
-  await page.getByText('本次已录入 1 张').waitFor()
+  await waitForTyped(page, 4)
   assert.equal((await readPapers())['1栋2单元201'], 'oppose')
 })
 
