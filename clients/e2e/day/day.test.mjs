@@ -5,6 +5,7 @@ import { test } from 'node:test'
 import { BASE } from '../browser.mjs'
 import { deskOf } from '../office/desk.mjs'
 import { call, logIn } from '../office/staff.mjs'
+import { openDoor } from '../office/typing.mjs'
 
 const at = deskOf('community', 'department')
 
@@ -50,16 +51,14 @@ test('a community checks papers, hears the owners, reads what others will see, a
   }
 
   const paper = page.getByText(/^等核对：/)
-  await until(await open('纸质票待复核', /没有等核对的票了|张是您录入的/), paper, async () => {
-    const left = await page.getByText(/^尚有 \d+ 张$/).textContent()
-    const [, id] = page.url().match(/motions\/(\w+)/)
-    const { items } = await call(token, 'GET', `/motions/${id}/papers?unchecked=true`)
-    const { choice, properties } = items.find(({ own }) => !own)
-    await page.getByLabel('门牌', { exact: true }).fill(properties[0].label)
-    await page.keyboard.press('Enter')
+  await until(await open('纸质票待复核', '没有等核对的票了'), paper, async () => {
+    const left = await page.getByText(/^尚有 \d+ 张$/).innerText()
+    const id = page.url().match(/motions\/(\w+)/)[1]
+    const { items: [{ choice, properties, scan_file_ids: scans }] } = await call(token, 'GET', `/motions/${id}/papers`)
+    if (!scans?.length) await openDoor(page, properties[0].label) // a scanned one comes by itself
     await page.getByRole('radio', { name: { agree: /^\d? ?同意/, oppose: '不同意', abstain: '弃权', invalid: '无效' }[choice] }).click()
-    await page.getByRole('button', { name: '核对 回车' }).click()
-    await page.getByText(left, { exact: true }).waitFor({ state: 'detached' })
+    await page.keyboard.press('Enter')
+    await page.waitForFunction((words) => !document.body.innerText.includes(words), left)
   })
 
   const owners = page.getByPlaceholder('见证人')

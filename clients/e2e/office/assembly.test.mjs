@@ -10,6 +10,7 @@ import { deskOf } from './desk.mjs'
 import { choose, openMenu, openSettings } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
 import { download, fill, inspect, postResult, today } from './tasks.mjs'
+import { skipBatch, waitForTyped } from './typing.mjs'
 
 const at = deskOf('street', 'community')
 const OWNERS = [...'甲乙丙丁戊己庚辛壬癸子丑'].map((letter) => '测试' + letter)
@@ -45,9 +46,9 @@ async function publishNow({ page, click, dialog }) {
 }
 
 async function seal({ page, dialog, send }) {
-  await choose(page, '更多', '提前封存')
-  await dialog.getByLabel('提前封存原因').fill('演练')
-  await send('封存结果')
+  await choose(page, '更多', '提前出结果')
+  await dialog.getByLabel('提前出结果原因').fill('演练')
+  await send('出结果')
   await page.getByRole('heading', { name: '表决结果' }).waitFor()
 }
 
@@ -139,7 +140,8 @@ test('owners vote on the phone, and the office finds a receipt that is read out'
 })
 
 test('a scanned pile is entered by keyboard, with a tick too many and a paper against the phone', async () => {
-  const { page } = await at('street', `/motions/${id}/papers`)
+  const { page } = await at('street', `/motions/${id}?do=enter_scans`)
+  await skipBatch(page)
   const pile = Array.from({ length: 7 }, (_, i) => ({
     name: i + '.png',
     mimeType: 'image/png',
@@ -157,7 +159,7 @@ test('a scanned pile is entered by keyboard, with a tick too many and a paper ag
       await inspect(page, 'assembly-paper')
     }
     await press(page, 'Enter')
-    await page.getByText(`本次已录入 ${i + 1} 张`).waitFor()
+    await waitForTyped(page, i + 1)
   }
   const { marks } = await call(token, 'GET', `/motions/${id}/ballots/${voters[6].voter_id}`)
   assert.deepEqual(
@@ -167,7 +169,7 @@ test('a scanned pile is entered by keyboard, with a tick too many and a paper ag
 })
 
 test('the second check finds a slip, which is corrected, and the owner settles the conflict', async () => {
-  const second = await at('community', `/motions/${id}/checks`)
+  const second = await at('community', `/motions/${id}?do=check_papers`)
   const check = async (owner, keys) => {
     await second.page.locator('.home', { hasText: label(owner) }).waitFor()
     await press(second.page, keys + ' Enter')
@@ -181,32 +183,34 @@ test('the second check finds a slip, which is corrected, and the owner settles t
   }
   await second.page.getByText('1 张已登记不一致').waitFor()
 
-  const { page, click } = await at('street', `/motions/${id}/papers`)
+  const { page, click } = await at('street', `/motions/${id}?do=enter_papers`)
   await page.getByText('读作“选聘物业服务企业：澄溪物业服务有限公司”').waitFor()
   await click('更正' + label(1))
   await page.locator('.home', { hasText: label(1) }).waitFor()
   await press(page, '1 0 2 ' + PAPERS[1])
   await page.getByLabel('更正的原因').fill('看错了一格')
+  await inspect(page, 'assembly-correction')
   await press(page, 'Enter')
-  await page.getByText('本次已录入 1 张').waitFor()
+  await page.getByText('复核不一致，待更正').waitFor({ state: 'detached' })
   await second.page.reload()
   await check(1, '1 0 2 ' + PAPERS[1])
-  await second.page.getByText('没有待您核对的纸质票').waitFor()
+  await second.page.getByText('没有等核对的票了').waitFor()
 
-  await at('community', `/motions/${id}/conflicts`)
+  await at('community', `/motions/${id}?tab=conflicts`)
   await second.page.getByLabel(label(6) + '见证人').fill('刘一、陈二')
   await second.click('业主确认以手机票为准')
   await second.page.getByLabel(label(6) + '见证人').waitFor({ state: 'detached' })
 })
 
 test('a withdrawal and a lot decide the committee, whose filing papers are printed', async () => {
-  const desk = await at('street', '/motions/' + id)
+  const desk = await at('street', `/motions/${id}?tab=details`)
   const { page, click, dialog, send } = desk
   await page.getByText('四、选举业主委员会委员').click()
   await inspect(page, 'assembly-progress')
   await click('登记退出：测试庚')
   await dialog.getByLabel('退出原因').fill('迁居外地')
   await send('登记退出')
+  await page.getByRole('link', { name: '回到表决' }).click()
   await seal(desk)
   await page.getByText('测试戊、测试己票数相同，须抽签决定').waitFor()
   await page.getByText('尚缺 1 名').waitFor()
@@ -227,11 +231,13 @@ test('a withdrawal and a lot decide the committee, whose filing papers are print
   await page.getByText('抽签当选').waitFor()
   await openMenu(page, '打印')
   assert.match(await download(page, '打印结果公告'), /经抽签确定[^]*第1页\/共1页/)
+  await openMenu(page, '更多')
   const result = (await download(page, '下载公告附件')).replace(/\s/g, '')
   for (const words of ['660.00%420.0058.33%候补', '经抽签，测试己当选（见证人：刘一、陈二）', '原因：迁居外地']) {
     assert.ok(result.includes(words), words)
   }
-  assert.match(await download(page, '下载计票明细'), /测试己（1栋）/)
+  await openMenu(page, '更多')
+  assert.match(await download(page, '下载计票明细（不得公开）'), /测试己（1栋）/)
 
   await page.getByRole('link', { name: '成立业委会' }).click()
   await click('成立业委会')
@@ -253,7 +259,7 @@ test('a withdrawal and a lot decide the committee, whose filing papers are print
 
 test('without a winner the run-off is drafted with one click, and entered as a single motion', async () => {
   const desk = await at('street', `/assemblies/new?estate=${estate.id}&template=company`)
-  const { page, click, dialog, send } = desk
+  const { page, click } = desk
   for (const company of ['甲公司', '乙公司', '丙公司']) {
     await page.getByLabel('选项名称').fill(company)
     await press(page, 'Enter')
@@ -276,13 +282,11 @@ test('without a winner the run-off is drafted with one click, and entered as a s
   assert.equal(await page.getByLabel(/公司的简介/).count(), 2)
   const runOff = await publishNow(desk)
 
-  await page.getByRole('link', { name: '录入纸质票' }).click()
-  await click('按门牌查找')
-  await fill(dialog, { 门牌: label(0) })
-  await send('确定')
+  await page.getByRole('button', { name: label(0) }).click()
+  await skipBatch(page)
   await page.getByRole('checkbox', { name: '乙公司' }).click()
   await press(page, 'Enter')
-  await page.getByText('本次已录入 1 张').waitFor()
+  await waitForTyped(page, 1)
   const [{ voter_id }] = (await call(token, 'GET', `/motions/${runOff}/voters`)).items
   const { options } = await call(token, 'GET', `/motions/${runOff}/ballots/${voter_id}`)
   assert.deepEqual(options, [question.options[1].code])

@@ -8,8 +8,10 @@ import { after, before, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { BASE } from '../browser.mjs'
 import { deskOf } from './desk.mjs'
+import { choose } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
 import { inspect } from './tasks.mjs'
+import { findStep, skipBatch } from './typing.mjs'
 
 const PAPERS = 60
 const open = deskOf('street', 'community')
@@ -97,11 +99,10 @@ async function turnFile(page, file, quarters) {
   writeFileSync(file, turned, 'base64')
 }
 
-async function logBox({ dialog }, sheets) {
-  const fields = { 票箱地点: '门卫室', 清点张数: `${sheets}`, 封箱见证人一: '刘一', 封箱见证人二: '陈二' }
-  for (const [label, value] of Object.entries(fields)) await dialog.getByLabel(label).fill(value)
-  await dialog.getByLabel('两名见证人确认').check()
-  await dialog.getByRole('button', { name: '登记', exact: true }).click()
+async function logBox(page, sheets) {
+  const fields = { 收票地点: '门卫室', 这一批几张: `${sheets}`, 经手人一: '刘一', 经手人二: '陈二' }
+  for (const [label, value] of Object.entries(fields)) await page.getByLabel(label).fill(value)
+  await page.getByRole('button', { name: '确认是截止前收到的' }).click()
 }
 
 const waitForPaper = (page, i) =>
@@ -122,7 +123,7 @@ async function assertInView(page, vote, words) {
     ['.signature image', vote.depthOf('产权人签名') + 0.05],
     ['.asked :focus', 0.05],
     ['.asked :focus', 0.95],
-    ['.desk .ends', 0.9],
+    ['.desk .enter', 0.9],
   ]
   const hidden = await page.evaluate((all) => {
     const { document, scrollY } = globalThis
@@ -148,10 +149,15 @@ async function assertUpright(page) {
   assert.ok(grey < 170, 'the page is not upright')
 }
 
-async function keyInPile(page, name) {
+/** Halfway the page is reloaded, and the link `wayBack` leads on to the next picture. */
+async function keyInPile(page, name, wayBack) {
   for (let i = 0; i < PAPERS; i++) {
     await waitForPaper(page, i)
-    if (i === PAPERS / 2) await page.reload().then(() => waitForPaper(page, i))
+    if (i === PAPERS / 2) {
+      await page.reload()
+      await page.getByRole('link', { name: wayBack }).click()
+      await waitForPaper(page, i)
+    }
     if (i < 3) await assertUpright(page)
     await assertInView(page, assembly, ['议事规则', '不同意'])
     await page.keyboard.type(`${i % 4 ? 1 : 2}12`)
@@ -166,26 +172,28 @@ test('60 assembly papers are entered and checked by keyboard, without scrolling 
   await turnFile(clerk.page, assembly.files[1], 2)
   await turnFile(clerk.page, assembly.files[2], 1)
   await clerk.page.getByRole('link', { name: '开箱计票' }).click()
-  await clerk.dialog.waitFor()
+  const batch = clerk.page.getByRole('form', { name: '收票登记' })
+  await batch.waitFor()
   await inspect(clerk.page, 'counting-box')
-  await logBox(clerk, PAPERS)
-  await clerk.dialog.waitFor({ state: 'detached' })
+  await logBox(clerk.page, PAPERS)
+  await batch.waitFor({ state: 'detached' })
+  await choose(clerk.page, '更多', '连同照片录入')
   await clerk.page.setInputFiles('input[type=file]', assembly.files)
-  await keyInPile(clerk.page, 'counting-entry')
+  await keyInPile(clerk.page, 'counting-entry', `录入这 ${PAPERS / 2} 张`)
   await clerk.page.getByText(`${PAPERS} 张已全部处理`).waitFor()
 
-  const { page } = await at('community', assembly.path + '/checks')
-  await keyInPile(page, 'counting-check')
-  await page.getByText('没有待您核对的纸质票').waitFor()
+  const { page } = await at('community', assembly.path + '?do=check_papers')
+  await keyInPile(page, 'counting-check', `核对这 ${PAPERS / 2} 张`)
+  await findStep(page, '同事核对').getByText(`已核对 ${PAPERS}/${PAPERS} 张`).waitFor()
   await call(token, 'POST', assembly.path + '/close', { reason: '计票完毕' })
   const { participating, agree } = await call(token, 'GET', `/motions/${assembly.motions[0].id}/tally`)
   assert.deepEqual([participating.heads, agree.heads], [PAPERS, PAPERS * 0.75])
 })
 
 test('papers that were entered and checked without a receipt say so, and are attached at once', async () => {
-  const clerk = await at('street', single.path + '/papers')
+  const clerk = await at('street', single.path + '?do=enter_scans')
   const { page } = clerk
-  await clerk.send('返回')
+  await skipBatch(page, '录入截止后才交来的')
   for (const [i, keys] of ['1\n', '1\n', '45\n'].entries()) {
     if (i) await clerk.click('清空') // the same files, chosen again, go on where they were left
     await page.setInputFiles('input[type=file]', single.files)
@@ -196,16 +204,18 @@ test('papers that were entered and checked without a receipt say so, and are att
       .getByRole('row', { name: room(i) })
       .getByText(i < 2 ? '缺少收票登记' : '逾期交回，不计入')
       .waitFor()
+    if (i === 1) await inspect(page, 'counting-unlogged')
   }
 
-  const checker = await at('community', single.path + '/checks')
+  const checker = await at('community', single.path + '?do=check_papers')
   for (const i of [0, 1, 2]) {
     await waitForPaper(checker.page, i)
     if (i) await checker.page.getByText('已核对，但缺少收票登记，尚未计入').waitFor()
     if (i === 1) await inspect(checker.page, 'counting-single')
-    await checker.page.keyboard.type(i < 2 ? '1' : '4')
+    await checker.page.keyboard.type(i < 2 ? '1\n' : '4\n')
   }
-  await checker.page.getByText('没有待您核对的纸质票').waitFor()
+  await findStep(checker.page, '还不能出结果').waitFor()
+  assert.equal((await call(token, 'GET', single.path + '/papers?unchecked=true')).total, 0)
 
   await at('street', single.path)
   await page.getByText('2 张纸质票在截止后录入，还没有对应的收票登记').waitFor()
@@ -216,8 +226,12 @@ test('papers that were entered and checked without a receipt say so, and are att
     .getByRole('link')
     .click()
   await page.getByRole('link', { name: '补办登记' }).click()
-  await clerk.click('补办开箱登记')
-  await logBox(clerk, 2)
+  await page.getByText('截止后录入的 2 张还没有计入').waitFor()
+  await inspect(page, 'counting-mend')
+  await choose(page, '更多', '收票登记') // where she can choose among the papers
+  await page.getByRole('heading', { name: '新增登记' }).waitFor()
+  await logBox(page, 2)
+  await clerk.click('对应收票登记')
   await clerk.dialog.getByLabel(room(1)).waitFor()
   await inspect(page, 'counting-attach')
   await clerk.send('对应这 2 张')

@@ -8,6 +8,7 @@ import { join } from 'node:path'
 import { after, before, test } from 'node:test'
 import { BASE, open } from '../browser.mjs'
 import { call, logIn } from './staff.mjs'
+import { waitForTyped } from './typing.mjs'
 
 const PAPERS = process.env.GONGDI_TEST_LONG ? 60 : 3 // in one sitting
 const MOST_KEYS = 6 // each, beside the code
@@ -41,16 +42,16 @@ after(async () => {
 test('papers are entered with few keys, the code read from the picture', async () => {
   let keys = 0
   const press = async (key) => { keys++; await page.keyboard.press(key) }
-  await page.goto(`${BASE}/office/?demo=street#/motions/${motion.id}/papers`)
+  await page.goto(`${BASE}/office/?demo=street#/motions/${motion.id}?do=enter_scans`)
   const pictures = readdirSync(folder).filter((name) => name.endsWith('.jpg')).map((name) => join(folder, name))
   await page.route('**/staff/files', (upload) => upload.abort(), { times: 1 }) // the first one goes up again with its paper
   await page.setInputFiles('input[type=file]', pictures)
 
   for (let entered = 1; entered <= PAPERS; entered++) {
-    await page.getByText('尚未投票').waitFor()
+    await page.getByText('还未参与').waitFor()
     await press(String(1 + (entered % 3)))
     await press('Enter')
-    await page.getByText(`本次已录入 ${entered} 张`).waitFor()
+    await waitForTyped(page, entered)
   }
   console.log(`keys for ${PAPERS} papers: ${keys}`)
   assert.ok(keys <= MOST_KEYS * PAPERS)
@@ -65,11 +66,13 @@ test('another member of staff reads the same papers once more, and only then the
   assert.equal(total, PAPERS)
   const right = { agree: '同意', oppose: '不同意', abstain: '弃权' }[first.choice]
   const wrong = right === '同意' ? '不同意' : '同意'
-  await second.page.goto(`${BASE}/office/?demo=community#/motions/${motion.id}/checks`)
+  await second.page.goto(`${BASE}/office/?demo=community#/motions/${motion.id}?do=check_papers`)
   await second.page.getByText(`尚有 ${total} 张`).waitFor()
   await second.page.getByRole('radio', { name: new RegExp(`^\\d ?${wrong}`) }).click()
+  await second.page.keyboard.press('Enter')
   await second.page.getByText(`录入内容为“${right}”`).waitFor()
   await second.page.getByRole('radio', { name: new RegExp(`^\\d ?${right}`) }).click()
+  await second.page.keyboard.press('Enter')
   await second.page.getByRole('status').getByText('核对成功').waitFor()
   assert.equal((await waiting()).total, total - 1)
 })

@@ -12,6 +12,7 @@ import { deskOf } from './desk.mjs'
 import { choose } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
 import { inspect, today } from './tasks.mjs'
+import { openDoor, pressEnterButton, skipBatch } from './typing.mjs'
 
 const at = deskOf('street', 'community')
 const PICTURE = new URL('testdata/hard-code.png', import.meta.url).pathname
@@ -68,32 +69,32 @@ async function download({ page, send }, name) {
 }
 
 test('a paper is found by its door, entered with its ticked items, and says that it waits', async () => {
-  const { page, dialog, click, send } = await at('street', path + '/papers')
+  const { page, click } = await at('street', path + '?do=enter_papers')
+  await skipBatch(page)
   for (const voter of voters.slice(0, 2)) {
-    await click('按门牌查找')
-    await chooseDoor(dialog, voter)
-    await send('确定')
+    await page.getByRole('button', { name: labelOf(voter) }).click()
     await page.getByRole('radio', { name: /^\d? ?同意/ }).click()
     await page.getByLabel('雨污分流').check()
-    await page.getByRole('button', { name: '保存，下一张' }).click()
+    await pressEnterButton(page, '录入')
     await page
       .getByRole('row', { name: labelOf(voter) })
-      .getByText('待第二人核对')
+      .getByText('等同事核对')
       .waitFor()
     const { state, choice, items: ticked } = await paperOf(voter)
     assert.deepEqual([state, choice, ticked], ['unconfirmed', 'agree', ['pipes']])
   }
-  await click('更正' + labelOf(voters[0]))
+  await click('改' + labelOf(voters[0]))
   await page.getByText('已录入，待第二人核对，尚未计入').waitFor()
 })
 
 test('a different reading reaches the first clerk, who corrects the entry', async () => {
-  const checker = await at('community', path + '/checks')
+  const checker = await at('community', path + '?do=check_papers')
+  await openDoor(checker.page, labelOf(voters[0]))
   await checker.page.getByRole('radio', { name: /^\d? ?同意/ }).click()
   await checker.page.getByLabel('屋面防水').check()
-  await checker.click('核对')
+  await pressEnterButton(checker.page, '核对')
   await checker.click('纸上确为“同意（屋面防水）”，通知录入人')
-  await checker.page.getByText('已登记不一致').waitFor()
+  await checker.page.getByRole('status').getByText('已登记不一致').waitFor()
   await checker.page.getByText(labelOf(voters[1])).waitFor()
 
   const { page, click } = await at('street', '/today')
@@ -103,24 +104,27 @@ test('a different reading reaches the first clerk, who corrects the entry', asyn
     .first()
     .click()
   await page.getByText(/您录入“同意（雨污分流）”，.*读作“同意（屋面防水）”/).waitFor()
+  await inspect(page, 'paper-misread')
   await click('更正' + labelOf(voters[0]))
   await page.getByRole('radio', { name: /^\d? ?同意/ }).click()
   await page.getByLabel('屋面防水').check()
   await page.getByLabel('更正的原因').fill('看错行')
-  await page.getByRole('button', { name: '保存，下一张' }).click()
+  await inspect(page, 'paper-correction')
+  await pressEnterButton(page, '录入')
   await page.getByText('复核不一致，待更正').waitFor({ state: 'detached' })
 
   await checker.page.reload()
+  await openDoor(checker.page, labelOf(voters[0]))
   await checker.page.getByRole('radio', { name: /^\d? ?同意/ }).click()
   await checker.page.getByLabel('屋面防水').check()
-  await checker.click('核对')
+  await pressEnterButton(checker.page, '核对')
   await checker.page.getByText('核对成功').waitFor()
   const { state, items: ticked } = await paperOf(voters[0])
   assert.deepEqual([state, ticked], ['counted', ['roof']])
 })
 
 test('a paper entered for the wrong voter is taken back at its door, and a lost one is printed again', async () => {
-  const desk = await at('community', path)
+  const desk = await at('community', path + '?tab=details')
   await desk.page.getByRole('button', { name: labelOf(voters[1]) }).click()
   await desk.page.getByText('纸质票待第二人核对，尚未计入').waitFor()
   await desk.click('录错撤回')
@@ -178,7 +182,8 @@ test('one building is printed, and its scanned pile is split and grouped by code
   await scanner.close()
   writeFileSync(join(folder, 'broken.pdf'), '%PDF-1.7 half')
 
-  const { page, click } = await at('street', path + '/papers')
+  const { page, click } = await at('street', path + '?do=enter_scans')
+  await skipBatch(page)
   await page.setInputFiles('input[type=file]', [join(folder, 'pile.pdf'), join(folder, 'broken.pdf')])
   await page.getByRole('progressbar').waitFor()
   await page.getByText('共 5 页，归并为 3 张，其中 1 张未识别到编号；另有 1 页空白').waitFor({ timeout: 120_000 })
@@ -190,8 +195,9 @@ test('one building is printed, and its scanned pile is split and grouped by code
     await page.locator('form').getByText(labelOf(voter)).waitFor()
     if (scanned === 3) await click('是本张的续页，并入本张')
     await page.getByText(`本张 ${scanned} 页`).waitFor()
+    if (scanned === 2) await inspect(page, 'paper-pile')
     await page.getByRole('radio', { name: '不同意' }).click()
-    await page.getByRole('button', { name: '保存，下一张' }).click()
+    await pressEnterButton(page, '录入')
     await page.getByRole('row', { name: labelOf(voter) }).waitFor()
     assert.equal((await paperOf(voter)).scan_file_ids.length, scanned)
   }
@@ -201,17 +207,17 @@ test('the answers of a questionnaire are entered with the choice', async () => {
   const form = await formMotion()
   const of = '/motions/' + form.id
   const [voter] = (await call(token, 'GET', of + '/voters')).items
-  const { page } = await at('street', `${of}/papers?voter=${voter.voter_id}`)
+  const { page } = await at('street', `${of}?do=enter_papers&voter=${voter.voter_id}`)
   await page.getByRole('radio', { name: /^\d? ?同意/ }).click()
   await page.getByLabel('停车位').check()
   await page.getByLabel('同意填写本题').check()
   await page.getByRole('spinbutton').fill('2')
-  await page.getByLabel('签名人').selectOption('承租人')
+  await page.getByRole('radio', { name: '租户' }).check()
   const [sent] = await Promise.all([
     page.waitForRequest((r) => methodOf(r) === 'PUT'),
-    page.getByRole('button', { name: '保存，下一张' }).click(),
+    pressEnterButton(page, '录入'),
   ])
-  await page.getByText('已计入').waitFor()
+  await page.getByRole('row', { name: labelOf(voter) }).locator('.met-w').waitFor()
   assert.deepEqual(sent.postDataJSON().answers, { works: ['w4'], old: 2 })
   assert.equal((await paperOf(voter, of)).relation, 'tenant')
   await call(token, 'POST', of + '/close', { reason: '演练' })
@@ -232,13 +238,14 @@ test('the second check reads the answers too, and the grid worker corrects them 
   const entry = { channel: 'paper', choice: 'agree', signed_on: today, answers: { rooms: 2 } }
   await call(await logIn('grid'), 'PUT', `${of}/ballots/${voter.voter_id}`, entry)
 
-  const checker = await at('community', of + '/checks')
+  const checker = await at('community', of + '?do=check_papers')
+  await openDoor(checker.page, labelOf(voter))
   const read = async (page) => {
     await page.getByRole('radio', { name: /^\d? ?同意/ }).click()
     await page.getByRole('spinbutton').fill('3')
   }
   await read(checker.page)
-  await checker.click('核对')
+  await pressEnterButton(checker.page, '核对')
   await checker.click('纸上确为“漏水的房间数：3”，通知录入人')
   await checker.page.getByText('1 张已登记不一致').waitFor()
 
@@ -254,15 +261,16 @@ test('the second check reads the answers too, and the grid worker corrects them 
   await page.getByText('复核不一致，待更正').waitFor({ state: 'detached' })
 
   await checker.page.reload()
+  await openDoor(checker.page, labelOf(voter))
   await read(checker.page)
-  await checker.click('核对')
+  await pressEnterButton(checker.page, '核对')
   await checker.page.getByText('核对成功').waitFor()
   assert.equal((await paperOf(voter, of)).state, 'counted')
 })
 
 test('a scrutineer is named and dismissed, and the silence rule is recorded', async () => {
   const { voter } = await ownerBound(motion.id)
-  const { page, dialog, click, send } = await at('street', path)
+  const { page, dialog, click, send } = await at('street', path + '?tab=details')
   await choose(page, '更多', '监票人')
   await chooseDoor(dialog, voter)
   await click('指定为监票人')
@@ -285,13 +293,14 @@ test('a scrutineer is named and dismissed, and the silence rule is recorded', as
 
 test('sealing warns of an empty receipt log; a cancelled vote is copied and published with an attachment', async () => {
   const { page, dialog, click, send } = await at('street', path)
-  await choose(page, '更多', '提前封存')
+  await choose(page, '更多', '提前出结果')
   await dialog.getByText('收票登记为空').waitFor()
-  await send('暂不封存')
+  await send('返回')
   await choose(page, '更多', '取消表决')
   await dialog.getByLabel('取消原因').fill('演练')
   await send('取消表决')
-  await click('复制为新表决')
+  await page.getByText('这次表决已经取消').waitFor()
+  await choose(page, '更多', '复制为新表决')
   await page.getByLabel('添加附件').setInputFiles(PICTURE)
   await page.getByRole('button', { name: '删除附件 1' }).waitFor()
   await click('发布')

@@ -47,6 +47,7 @@ const listVoters = (): string[] => props.papers.map((paper) => paper.voter_id)
 let line: { id: string; sheets: number } | undefined // a second try after an error uses it again
 
 async function store(): Promise<Batch> {
+  if (!showsAll.value && !isClosed.value) form.receivedAt = new Date().toISOString() // the page may be old
   const voterIds = listVoters()
   const sheets = asksSheets.value ? form.sheets! : voterIds.length
   const batch: Batch = {

@@ -1,6 +1,5 @@
 <script lang="ts">
 export interface Entered {
-  code: string // empty for one that was found by its door
   voterId: string
   label: string
   standing: 'counted' | 'unconfirmed' | 'conflict' | 'invalid'
@@ -46,15 +45,15 @@ const props = defineProps<{
   checker?: Checker
   goOn?: () => Promise<unknown> // to the next estate, by Page Down
 }>()
-const emit = defineEmits<{ entered: [paper: Entered, picture?: Picture]; aside: []; shown: [voterId?: string] }>()
+const emit = defineEmits<{ entered: [paper: Entered, picture?: Picture]; aside: []; shown: [voterId?: string]; marked: [] }>()
 const pileReceipt = defineModel<string>('receipt', { default: '' }) // stays from paper to paper
 
 const code = ref('')
 const sheet = shallowRef<{ code: string; lines: Line[] }>() // without a code where it was found by its door
 const entries = ref<Marks[]>([])
-const correcting = ref(false) // an earlier entry, to which the picture on the screen does not belong
+const correcting = ref(false) // an earlier entry
 const reason = ref('')
-const signer = ref('paper') // or proxy, tenant, family, or the id of a representation
+const signer = ref('paper') // or proxy, tenant, family, or the id of a representation; empty until she says which
 const agent = ref('')
 const grantedUntil = ref('')
 const ownReceipt = ref<string>() // of an earlier entry, which its correction keeps
@@ -94,9 +93,11 @@ function describeHome(line: Line): string {
   const isPending = ['unconfirmed', 'conflict', 'invalid'].includes(line.paper_state ?? '')
   return isPending ? `已录入，${describeState(line.paper_state!, line)}；更正须填写原因` : STANDS[line.participation]
 }
-const representatives = computed(() =>
-  Object.fromEntries(home.value?.representatives?.map((r) => [r.id, `${CODES.basis[r.basis]} ${r.name_masked}`]) ?? []),
-)
+const representatives = computed((): Record<string, string> => {
+  const { representatives: listed, representation_id: earlier } = home.value ?? {}
+  const named = Object.fromEntries((listed ?? []).map((r) => [r.id, `${CODES.basis[r.basis]} ${r.name_masked}`]))
+  return earlier && again.value ? { [earlier]: '原来录入的代表人', ...named } : named // a grid worker gets no list
+})
 const signers = computed((): Record<string, string> => ({
   ...(home.value?.poll ? { paper: '房主', family: '家里人', tenant: '租户' } : { paper: '业主本人' }),
   ...representatives.value,
@@ -105,6 +106,14 @@ const paperWords = props.isPoll ? '征询表上勾的是' : '表决票上勾的�
 const asksReason = computed(() => again.value && !props.isPoll && !props.checker)
 // A paper that came late takes no sheet of the log, unless it must displace an entry that has one.
 const cameLate = computed(() => entries.value.every((e) => e.choice === 'invalid' && e.invalid_reason === 'late') && (!again.value || home.value?.receipt_missing))
+
+/** A correction keeps who signed. Where the owner has a representative, only the paper can tell. */
+function proposeSigner({ signer: earlier, representation_id: representation, representatives: listed }: Line): string {
+  if (again.value && representation) return representation
+  const isOfNonOwner = earlier === 'tenant' || earlier === 'family'
+  if (correcting.value && isOfNonOwner) return earlier
+  return listed?.length && !again.value ? '' : 'paper'
+}
 
 const find = useAction(async (voter_id?: string) => {
   const typed = code.value
@@ -131,9 +140,7 @@ const find = useAction(async (voter_id?: string) => {
   offered.value = undefined
   entries.value = found.lines.map(newMarks)
   sheet.value = found
-  const earlier = home.value!.signer
-  if (correcting.value && (earlier === 'tenant' || earlier === 'family')) signer.value = earlier
-  if (again.value && home.value!.representation_id) signer.value = home.value!.representation_id
+  signer.value = proposeSigner(home.value!)
   const findReceipt = (id?: string) => props.receipts?.find((r) => r.id === id)
   ownReceipt.value = again.value ? findReceipt(home.value!.receipt_id)?.id : undefined
   const lastDay = dateOf(findReceipt(receipt.value)?.received_at ?? home.value!.closes_at)
@@ -164,13 +171,14 @@ function choose(i: number, choice: Entry['choice']) {
   if (choice !== 'invalid') choiceLists.value[i + 1]?.focus()
 }
 const isRead = (marks: Marks) => isComplete(marks) || (!!props.checker && marks.choice === 'invalid')
-const complete = computed(() => !!sheet.value && entries.value.length > 0 && entries.value.every(isRead))
+const complete = computed(() => !!sheet.value && !!signer.value && entries.value.length > 0 && entries.value.every(isRead))
+watch(entries, () => emit('marked'), { deep: true })
 
 const check = useAction(async () => props.checker!.compare(home.value!, entries.value[0]!))
 
 const save = useAction(async () => {
   const { code: printed, lines } = sheet.value!
-  const picture = correcting.value || otherPaper.value ? undefined : props.picture
+  const picture = otherPaper.value ? undefined : props.picture
   const why = reason.value.trim() || (props.isPoll && home.value!.paper_state ? '更正录入' : '')
   const body = {
     channel: signer.value === 'proxy' ? ('proxy' as const) : ('paper' as const), signed_on: signedOn.value,
@@ -190,7 +198,7 @@ const save = useAction(async () => {
       : await want(api.PUT('/api/v1/staff/motions/{id}/ballots/{voter_id}', { params, body: { ...body, ...marks[0]! } }))
   const notes = warnings?.map((w) => w.message) ?? []
   if (home.value?.answer_waits) notes.push('这户还有手机作答没有核对，请到“手机作答”里处理')
-  emit('entered', { code: printed, voterId: voter_id, label: properties[0]?.label ?? '', standing, waits, warnings: notes }, picture)
+  emit('entered', { voterId: voter_id, label: properties[0]?.label ?? '', standing, waits, warnings: notes }, picture)
   await clear()
 })
 
@@ -261,11 +269,9 @@ async function openVoter(voterId: string) {
   await reset()
   await find.run(voterId)
 }
-async function correct(voterId: string, printed = '') {
+async function correct(voterId: string) {
   correcting.value = true
-  if (!printed) return openVoter(voterId)
-  await reset()
-  code.value = printed
+  await openVoter(voterId)
 }
 defineExpose({ clear, openVoter, correct, holdDuring: keys.holdDuring })
 onMounted(() => {
@@ -293,7 +299,7 @@ onMounted(() => {
     </div>
     <DoorChoices v-if="offered" ref="offers" :found="offered" @choose="openDoor" />
     <p v-if="find.refused.value" class="late" role="alert">
-      {{ find.refused.value.status === 404 ? '没有这个编号，请对照纸面重新输入，或者按门牌查找。' : find.refused.value.message }}
+      {{ find.refused.value.status === 404 ? `没有这个编号，请对照纸面重新输入，或者${motionId ? '改输门牌' : '按门牌查找'}。` : find.refused.value.message }}
     </p>
     <template v-if="sheet && home">
       <p v-if="motionId && !sheet.lines.some((line) => line.motion_id === motionId)" class="told">这张票属于另一事项：{{ home.title }}</p>
@@ -301,8 +307,7 @@ onMounted(() => {
       <p v-if="home.sold" class="told" role="status">这户已过户或产权人有变动。本次仍由名册上的业主投票，新业主签的票和委托书不能计入，请核对是谁签的名。</p>
       <p v-if="home.owner_died || home.death_in_note" class="told" role="status">{{ home.owner_died ? '这户有产权人已故' : '这户的备注提到去世，尚未登记' }}，请核对是谁签的名。</p>
       <p v-if="home.representatives && !checker" class="told" role="status">这户登记了{{ Object.values(representatives).join('、') }}，请在下面选是谁签的名。</p>
-      <p v-if="correcting && picture" class="told">正在更正此前录入的票，左侧照片不会附上。</p>
-      <p v-else-if="otherPaper" class="told">{{ sheet.code ? '编号' : '门牌' }}与照片上的不同，照片不会附上。</p>
+      <p v-if="otherPaper" class="told">{{ sheet.code ? '编号' : '门牌' }}与照片上的不同，照片不会附上。</p>
       <div class="asked" data-band="question:0" @keydown="haltOnStrayKey">
         <fieldset v-for="(line, i) in sheet.lines" :key="line.motion_id">
           <legend v-if="sheet.lines!.length > 1">{{ line.title }}</legend>

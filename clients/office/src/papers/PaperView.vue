@@ -57,7 +57,10 @@ const tools = computed(() =>
 function key(event: KeyboardEvent) {
   const typing = (event.target as Element).closest('input, textarea, select, dialog')
   if (typing || event.ctrlKey || event.metaKey || event.altKey) return
-  tools.value.find((tool) => tool.key === event.key.toUpperCase().replace('=', '+'))?.run()
+  const tool = tools.value.find(({ key }) => key === event.key.toUpperCase().replace('=', '+'))
+  if (!tool) return
+  event.preventDefault() // the form must not take it for a slip
+  tool.run()
 }
 onMounted(() => addEventListener('keydown', key))
 onUnmounted(() => removeEventListener('keydown', key))

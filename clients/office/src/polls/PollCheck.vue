@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, onScopeDispose, ref, shallowRef, watch } from 'vue'
+import { computed, onScopeDispose, reactive, ref, shallowRef, watch } from 'vue'
 import { useAction } from '../api/action'
 import { api, want, type Schema } from '../api/client'
 import { Refusal } from '../api/refusal'
@@ -67,24 +67,31 @@ function loadWaiting(query: { voter_id?: string; page?: number }): Promise<{ ite
   return want(api.GET('/api/v1/staff/motions/{id}/papers', { params }))
 }
 
+const misread = reactive(new Set<string>()) // the voters whose papers she has read differently
 const shownScans = new Set<string>()
 let scanned: string[] = [] // the voters whose scans come next
+
+async function loadMisread(): Promise<void> {
+  const { items } = await want(api.GET('/api/v1/staff/motions/{id}/readings', { params: { path: { id } } }))
+  misread.clear()
+  for (const reading of items) if (reading.read_by.id === session.member!.id) misread.add(reading.voter_id)
+}
 
 /** Returns some of the colleagues' scanned papers that she has neither seen here nor read differently before. */
 async function listScanned(): Promise<string[]> {
   if (!props.papers.some((one) => one.check_missing && !one.scan_missing)) return []
-  const readings = await want(api.GET('/api/v1/staff/motions/{id}/readings', { params: { path: { id } } }))
-  for (const reading of readings.items) if (reading.read_by.id === session.member!.id) shownScans.add(reading.voter_id)
+  const isNew = (voterId: string): boolean => !shownScans.has(voterId) && !misread.has(voterId)
   for (let page = 1; ; page++) {
     const { items, total } = await loadWaiting({ page })
-    const fresh = items.filter((one) => !one.own && one.scan_file_ids?.length && !shownScans.has(one.voter_id))
+    const fresh = items.filter((one) => !one.own && one.scan_file_ids?.length && isNew(one.voter_id))
     if (fresh.length || page * PAGE_SIZE >= total) return fresh.map((one) => one.voter_id)
   }
 }
 
-const next = useAction(async () => {
+const next = useAction(async (isFirst: boolean) => {
   isRetracting.value = false
   await form.value?.clear()
+  if (isFirst) await loadMisread()
   if (!scanned.length) scanned = await listScanned()
   const voterId = scanned.shift()
   showsScans.value = !!voterId
@@ -92,8 +99,8 @@ const next = useAction(async () => {
   shownScans.add(voterId)
   await form.value?.openVoter(voterId)
 })
-const goOn = (): Promise<void> | undefined => form.value?.holdDuring(next.run)
-watch(form, (mounted) => mounted && void goOn())
+const goOn = (): Promise<void> | undefined => form.value?.holdDuring(() => next.run(false))
+watch(form, (mounted) => void mounted?.holdDuring(() => next.run(true)))
 
 async function finish(words: string, isSettled: boolean): Promise<void> {
   outcome.value = { words: `${labelOf(paper.value!)}：${words}`, isSettled }
@@ -106,6 +113,7 @@ async function finish(words: string, isSettled: boolean): Promise<void> {
 async function confirm(): Promise<void> {
   const params = { path: toPaper() }
   const { standing } = await want(api.POST('/api/v1/staff/motions/{id}/ballots/{voter_id}/confirm', { params }))
+  misread.delete(params.path.voter_id)
   const words = paper.value!.invalid_reason === 'late' ? '已核对，逾期交回，不计入。' : OUTCOMES[standing]
   await finish(words, ['counted', 'invalid'].includes(standing))
 }
@@ -113,9 +121,15 @@ async function confirm(): Promise<void> {
 async function report(): Promise<void> {
   const request = { params: { path: toPaper() }, body: difference.value!.reading }
   await want(api.PUT('/api/v1/staff/motions/{id}/ballots/{voter_id}/reading', request))
+  misread.add(paper.value!.voter_id)
   await finish('已登记不一致，录入人会在今日待办中看到。', false)
 }
-const noteRetraction = (): Promise<void> => finish('已撤回，请按正确的门牌重新录入。', false)
+
+function noteRetraction(): Promise<void> {
+  misread.delete(paper.value!.voter_id)
+  return finish('已撤回，请按正确的门牌重新录入。', false)
+}
+
 const decide = useAction((decision: () => Promise<void>) => decision())
 
 const checker: Checker = {
@@ -146,10 +160,13 @@ const checker: Checker = {
 }
 
 function noteShown(voterId?: string): void {
-  difference.value = undefined
-  if (voterId)
+  if (voterId) {
     emit('open') // it stays open whatever a reload finds
-  else paper.value = undefined
+    showsScans.value = !!paper.value?.scan_file_ids?.length
+  } else {
+    paper.value = undefined
+    difference.value = undefined
+  }
   emit('shown', voterId)
 }
 
@@ -190,6 +207,7 @@ defineExpose({ openVoter: (voterId: string) => form.value?.openVoter(voterId) })
         :motion-id="id"
         :checker="checker"
         @shown="noteShown"
+        @marked="difference = undefined"
         @aside="goOn"
       >
         <template v-if="paper" #correction>
@@ -211,6 +229,9 @@ defineExpose({ openVoter: (voterId: string) => form.value?.openVoter(voterId) })
       </div>
       <p v-else-if="outcome" class="told" :class="{ ok: outcome.isSettled }" role="status">{{ outcome.words }}</p>
       <ActionNote :refused="decide.refused.value ?? next.refused.value" />
+      <p v-if="misread.size && !difference" class="soft">
+        {{ misread.size }} 张已登记不一致，待录入人更正；输门牌可再次核对。
+      </p>
       <p v-if="!matter" class="soft">没有等核对的票了。</p>
       <p v-else-if="matter.own" class="soft">其余 {{ count(left) }} 张是您录入的，请同事登录核对。</p>
       <p v-else-if="!difference" class="soft">等核对：<HomeNames :homes="matter.homes" unit="户" /></p>

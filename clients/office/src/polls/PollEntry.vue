@@ -27,7 +27,7 @@ import ActionNote from '../parts/ActionNote.vue'
 import BigFigure from '../parts/BigFigure.vue'
 import { countMatter } from '../seal/matters'
 import { errand } from '../way/errand'
-import { count, dayAndTime } from '../words'
+import { CODES, count, dayAndTime } from '../words'
 import OwnTotals from './OwnTotals.vue'
 import { findNextPoll, isPoll, paperOf, PAUSE, type Motion, type Paper } from './poll'
 import PollPapers from './PollPapers.vue'
@@ -50,11 +50,11 @@ const route = useRoute()
 const router = useRouter()
 const { id } = props.motion
 const isVote = !isPoll(props.motion)
-const unit = isVote ? '张' : '户'
 const form = ref<InstanceType<typeof PaperForm>>()
 const receiptForm = ref<InstanceType<typeof BatchForm>>()
 const readings = ref<InstanceType<typeof DifferentReadings>>()
 const latest = ref<Entered>()
+const warned = reactive(new Set<string>())
 const retracting = ref<{ voterId: string; label: string }>()
 const isCorrecting = ref(false)
 const batch = ref<Batch>() // once it is logged on this page
@@ -79,6 +79,7 @@ const lacksLine = computed((): boolean => {
 const asksFirst = computed(
   () => props.isOpened && mayLog.value && !isCorrecting.value && (isLineAsked.value ?? lacksLine.value),
 )
+const takesLatePapers = computed(() => isClosed.value && lacksLine.value && isLineAsked.value === false)
 const isDone = computed((): boolean => {
   const { status, uncounted } = props.motion
   if (!isClosed.value) return status === 'closed'
@@ -114,6 +115,10 @@ watch([() => !!pile.current, () => props.isOpened], ([hasPictures, isOpened]) =>
   if (hasPictures && isOpened) showsScans.value = true
 })
 watch(
+  () => pile.sorted,
+  () => (isByDoor.value = false),
+)
+watch(
   () => picture.value?.pages[0]!.source,
   () => {
     // It goes up while the clerk reads it. Saving tries again, and reports a failure.
@@ -127,6 +132,8 @@ const next = useQuery(async () => (leadsOn.value ? findNextPoll(id) : null))
 
 function noteEntry(paper: Entered, withPicture?: Picture): void {
   latest.value = paper
+  if (paper.warnings.length) warned.add(paper.voterId)
+  else warned.delete(paper.voterId)
   isCorrecting.value = false
   isByDoor.value = false
   void readings.value?.refresh()
@@ -250,7 +257,7 @@ defineExpose({ openVoter })
         没有纸质的
       </button>
       <p v-if="isOpened" class="n">
-        <BigFigure size="small" v-bind="progress" :unit="unit" />
+        <BigFigure size="small" v-bind="progress" :unit="isVote ? '张' : '户'" />
         <small class="links">
           <button v-if="showsScans" class="link" @click="showsScans = false">收起照片</button>
           <button v-if="isVote && mayLog && !asksFirst" class="link" @click="isLineAsked = true">登记下一批</button>
@@ -261,7 +268,7 @@ defineExpose({ openVoter })
       </button>
     </template>
     <CountingDesk :is-off="!showsScans">
-      <template #paper="{ band }"><ScanDesk :pile="pile" :picture="picture" :band="band" /></template>
+      <template #paper="{ band }"><ScanDesk :pile="pile" :picture="picture" :band="band" @aside="putAside" /></template>
       <DifferentReadings v-if="motion.paper_check === 'double'" ref="readings" :motion-id="id" @correct="openVoter" />
       <template v-if="asksFirst">
         <BatchForm
@@ -283,6 +290,7 @@ defineExpose({ openVoter })
         </p>
       </template>
       <p v-if="!mayLog && !line" class="told">{{ LOGGED_BY_STREET }}</p>
+      <p v-else-if="takesLatePapers" class="soft">截止后才交来的，请选“无效”，原因选“{{ CODES.invalid_reason.late }}”。</p>
       <PaperForm
         v-show="!asksFirst"
         ref="form"
@@ -322,7 +330,7 @@ defineExpose({ openVoter })
       </ActionNote>
       <ActionNote :refused="surplusRefused ?? goOn.refused.value ?? next.failed.value" />
       <OwnTotals v-if="entered.length" :totals="totals" />
-      <PollPapers :papers="entered" :few="few" :unit="unit" @correct="openVoter" />
+      <PollPapers :papers="entered" :few="few" :is-vote="isVote" :warned="warned" @correct="openVoter" />
     </CountingDesk>
     <template #foot>
       <ActionNote :refused="pass.refused.value" />
