@@ -50,9 +50,9 @@ test('a community checks papers, hears the owners, reads what others will see, a
     while (await none.or(next).first().waitFor().then(() => next.count())) await deed()
   }
 
-  const paper = page.getByText(/^等核对：/)
+  const paper = page.getByText(/^尚有 [1-9]\d* 张$/)
   await until(await open('纸质票待复核', '没有等核对的票了'), paper, async () => {
-    const left = await page.getByText(/^尚有 \d+ 张$/).innerText()
+    const left = await paper.innerText()
     const id = page.url().match(/motions\/(\w+)/)[1]
     const { items: [{ choice, properties, scan_file_ids: scans }] } = await call(token, 'GET', `/motions/${id}/papers`)
     if (!scans?.length) await openDoor(page, properties[0].label) // a scanned one comes by itself

@@ -306,7 +306,7 @@ onMounted(() => {
       <p v-if="home.answer_waits" class="told" role="status">{{ ANSWER_WAITS }}</p>
       <p v-if="home.sold" class="told" role="status">这户已过户或产权人有变动。本次仍由名册上的业主投票，新业主签的票和委托书不能计入，请核对是谁签的名。</p>
       <p v-if="home.owner_died || home.death_in_note" class="told" role="status">{{ home.owner_died ? '这户有产权人已故' : '这户的备注提到去世，尚未登记' }}，请核对是谁签的名。</p>
-      <p v-if="home.representatives && !checker" class="told" role="status">这户登记了{{ Object.values(representatives).join('、') }}，请在下面选是谁签的名。</p>
+      <p v-if="home.representatives && !again" class="told" role="status">这户登记了{{ Object.values(representatives).join('、') }}，请在下面选是谁签的名。</p>
       <p v-if="otherPaper" class="told">{{ sheet.code ? '编号' : '门牌' }}与照片上的不同，照片不会附上。</p>
       <div class="asked" data-band="question:0" @keydown="haltOnStrayKey">
         <fieldset v-for="(line, i) in sheet.lines" :key="line.motion_id">
@@ -369,6 +369,7 @@ legend { padding: 10px 0 0; font-weight: 600; }
 .plain > .asked { flex: 1 1 400px; }
 .plain > .enter { flex: none; height: 44px; margin-top: 34px; font-size: 15px; }
 .plain > .form, .plain > .signed-by, .plain > .why, .plain > .refusal, .plain > .asked ~ .told { order: 1; }
+.plain > .why { margin-top: 8px; }
 .plain .code { height: 44px; margin-top: 3px; font-size: 19px; font-weight: 600; }
 .plain .onward { display: flex; flex-wrap: wrap; justify-content: space-between; padding-bottom: 10px; }
 .plain .onward :deep(.key-cap) { margin-left: 6px; }
@@ -382,6 +383,7 @@ legend { padding: 10px 0 0; font-weight: 600; }
 /* Beside a scan only the questions scroll. */
 .desk .plain { flex-flow: column nowrap; align-items: stretch; min-height: 100px; }
 .desk .plain > * { flex: none; }
+.desk .plain > .whose { padding-bottom: 6px; }
 .desk .plain > .asked { flex: 0 1 auto; }
 .desk .plain > .enter { order: 2; margin-top: 8px; }
 </style>

@@ -8,7 +8,6 @@ import type { usePile } from './usePile'
 
 // The pile of photos or scans beside the typing. `picture` is the one that belongs to the paper in the form.
 const props = defineProps<{ pile: Reactive<ReturnType<typeof usePile>>; picture?: Picture; band: string }>()
-defineEmits<{ aside: [] }>()
 const chooser = ref<HTMLInputElement>()
 
 function choose(event: Event): void {
@@ -50,7 +49,6 @@ const position = computed((): string => {
   <PaperView :pages="picture?.pages ?? []" :band="band" @turn="pile.turn">
     <template #head>
       <span class="on">{{ position }}</span>
-      <button v-if="picture" @click="$emit('aside')">跳过 <span class="key-cap">Esc</span></button>
       <button v-if="picture" :disabled="pile.choose.busy" @click="chooser?.click()">更换文件</button>
       <button v-if="picture || pile.progress" @click="pile.discard">清空</button>
     </template>

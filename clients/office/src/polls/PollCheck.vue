@@ -56,6 +56,7 @@ const labelOf = (waiting: Waiting): string => waiting.properties.map((home) => h
 const toPaper = (): { id: string; voter_id: string } => ({ id, voter_id: paper.value!.voter_id })
 
 const detail = computed((): string => {
+  if (props.isOpened && showsScans.value) return '照着左边的照片再录一遍：按数字，回车。'
   if (props.isOpened) return '照着原件再录一遍：输门牌，回车；按数字，回车。'
   const isChecking = left.value > 0 && props.motion.status === 'open'
   if (isChecking || !total.value) return '同事照着票再录一遍，一致才计入'
@@ -185,6 +186,7 @@ defineExpose({ openVoter: (voterId: string) => form.value?.openVoter(voterId) })
     </template>
     <template #aside>
       <template v-if="isOpened">
+        <button v-if="paper" class="link" @click="goOn">跳过这张</button>
         <button v-if="showsScans" class="link" @click="showsScans = false">收起照片</button>
         <BigFigure size="small" label="尚有" :value="left" unit="张" />
       </template>
@@ -215,7 +217,6 @@ defineExpose({ openVoter: (voterId: string) => form.value?.openVoter(voterId) })
             · {{ fullDay(paper.signed_on) }}{{ paper.relation === 'owner' ? '' : CODES.relation[paper.relation] }}签名
           </span>
           <button type="button" class="link" @click="isRetracting = true">录错撤回</button>
-          <button type="button" class="link" @click="goOn">跳过</button>
         </template>
       </PaperForm>
       <div v-if="difference" class="told differs" role="alert">
@@ -234,7 +235,7 @@ defineExpose({ openVoter: (voterId: string) => form.value?.openVoter(voterId) })
       </p>
       <p v-if="!matter" class="soft">没有等核对的票了。</p>
       <p v-else-if="matter.own" class="soft">其余 {{ count(left) }} 张是您录入的，请同事登录核对。</p>
-      <p v-else-if="!difference" class="soft">等核对：<HomeNames :homes="matter.homes" unit="户" /></p>
+      <p v-else-if="!difference && !showsScans" class="soft">等核对：<HomeNames :homes="matter.homes" unit="户" /></p>
     </CountingDesk>
     <RetractDialog
       v-if="isRetracting && paper"

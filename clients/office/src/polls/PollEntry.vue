@@ -89,6 +89,7 @@ const isDone = computed((): boolean => {
 const detail = computed((): string => {
   const { length } = entered.value
   if (asksFirst.value) return isVote ? '收回的表决票，一批登记一次，再逐张录入。' : '补录截止前收到的征询表。'
+  if (picture.value) return '照着左边的照片：按数字，回车。'
   if (props.isOpened) return `照着${paperOf(props.motion)}：输门牌，回车；按数字，回车。`
   if (props.motion.status === 'scheduled') return dayAndTime(props.motion.opens_at) + ' 开始后录入'
   if (isDone.value && !length) return '没有纸质的'
@@ -259,6 +260,7 @@ defineExpose({ openVoter })
       <p v-if="isOpened" class="n">
         <BigFigure size="small" v-bind="progress" :unit="isVote ? '张' : '户'" />
         <small class="links">
+          <button v-if="picture" class="link" @click="putAside">跳过这张</button>
           <button v-if="showsScans" class="link" @click="showsScans = false">收起照片</button>
           <button v-if="isVote && mayLog && !asksFirst" class="link" @click="isLineAsked = true">登记下一批</button>
         </small>
@@ -268,7 +270,7 @@ defineExpose({ openVoter })
       </button>
     </template>
     <CountingDesk :is-off="!showsScans">
-      <template #paper="{ band }"><ScanDesk :pile="pile" :picture="picture" :band="band" @aside="putAside" /></template>
+      <template #paper="{ band }"><ScanDesk :pile="pile" :picture="picture" :band="band" /></template>
       <DifferentReadings v-if="motion.paper_check === 'double'" ref="readings" :motion-id="id" @correct="openVoter" />
       <template v-if="asksFirst">
         <BatchForm
