@@ -192,7 +192,7 @@ test('the second check finds a slip, which is corrected, and the owner settles t
   await inspect(page, 'assembly-correction')
   await press(page, 'Enter')
   await page.getByText('复核不一致，待更正').waitFor({ state: 'detached' })
-  await second.page.reload()
+  await second.page.reload() // the corrected paper has kept its scan, and so comes by itself
   await check(1, '1 0 2 ' + PAPERS[1])
   await second.page.getByText('没有等核对的票了').waitFor()
 

@@ -60,7 +60,7 @@ test('the printed list leads a newcomer to the paper that was entered for her', 
   await savePicture(desk, 'office-seal-warnings')
   await desk.getByRole('dialog').getByRole('button', { name: '出结果' }).click()
   const download = desk.waitForEvent('download')
-  await desk.getByRole('heading', { name: '已出结果' }).waitFor()
+  await desk.getByRole('heading', { name: '已出结果', exact: true }).waitFor()
   await choose(desk, '更多', '下载参与情况表')
   const code = scan(readFileSync(await (await download).path()), '-r 150 -x 800 -W 400')
 

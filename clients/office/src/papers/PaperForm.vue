@@ -269,9 +269,11 @@ async function openVoter(voterId: string) {
   await reset()
   await find.run(voterId)
 }
-async function correct(voterId: string) {
+async function correct(voterId: string, printed = '') {
   correcting.value = true
-  await openVoter(voterId)
+  if (!printed) return openVoter(voterId)
+  await reset()
+  code.value = printed
 }
 defineExpose({ clear, openVoter, correct, holdDuring: keys.holdDuring })
 onMounted(() => {

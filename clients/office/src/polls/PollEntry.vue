@@ -238,13 +238,19 @@ function takeBack(voterId: string, label: string): void {
   else void retract.run(voterId)
 }
 
+/** A scan belongs to its printed sheet, so a correction keeps it only by that sheet's code. */
+function findScannedCode(voterId: string): string | undefined {
+  const { accepted, scan_missing: lacksScan, codes } = findPaper(voterId)!
+  return accepted || lacksScan ? undefined : codes?.slice(-1)[0]
+}
+
 async function openVoter(voterId: string): Promise<void> {
   isCorrecting.value = entered.value.some((paper) => paper.voter_id === voterId) || !!findPaper(voterId)?.accepted
   isByDoor.value = true
   emit('open')
   await nextTick()
   if (asksFirst.value) pickedVoter = voterId
-  else if (isCorrecting.value) await form.value?.correct(voterId)
+  else if (isCorrecting.value) await form.value?.correct(voterId, findScannedCode(voterId))
   else await form.value?.openVoter(voterId)
 }
 onMounted(() => typeof route.query.voter === 'string' && mayEnter.value && openVoter(route.query.voter))
