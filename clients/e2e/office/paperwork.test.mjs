@@ -213,11 +213,11 @@ test('the answers of a questionnaire are entered with the choice', async () => {
   await page.getByLabel('同意填写本题').check()
   await page.getByRole('spinbutton').fill('2')
   await page.getByRole('radio', { name: '租户' }).check()
-  const [sent] = await Promise.all([
-    page.waitForRequest((r) => methodOf(r) === 'PUT'),
-    pressEnterButton(page, '录入'),
-  ])
-  await page.getByRole('row', { name: labelOf(voter) }).locator('.met-w').waitFor()
+  const [sent] = await Promise.all([page.waitForRequest((r) => methodOf(r) === 'PUT'), pressEnterButton(page, '录入')])
+  await page
+    .getByRole('row', { name: labelOf(voter) })
+    .locator('.met-w')
+    .waitFor()
   assert.deepEqual(sent.postDataJSON().answers, { works: ['w4'], old: 2 })
   assert.equal((await paperOf(voter, of)).relation, 'tenant')
   await call(token, 'POST', of + '/close', { reason: '演练' })

@@ -103,7 +103,14 @@ test('a guardian is chosen on her paper, by door and by code, and a correction k
 
 /** Opens and closes a dialog from each menu. After each, one of the papers is typed at once. */
 async function typeAfterDialogs({ page, dialog, send }, [first, second]) {
-  await choose(page, '打印', await page.getByText(/^打印(表决票|征询表)$/).first().textContent())
+  await choose(
+    page,
+    '打印',
+    await page
+      .getByText(/^打印(表决票|征询表)$/)
+      .first()
+      .textContent(),
+  )
   await send('生成 PDF')
   await page.keyboard.type(first)
   await page.getByRole('radio', { checked: true, name: /同意/ }).waitFor()

@@ -95,7 +95,8 @@ defineExpose({ focus })
     <p v-else><b>先点清这一批有几张。</b>登记的张数都录完，才能出结果。</p>
     <div class="fields">
       <label v-for="(name, i) in ['经手人一', '经手人二']" :key="name">
-        {{ name }}{{ isClosed || !i ? '' : '（选填）' }}<input v-model="form.collectors[i]" :required="isClosed || !i" maxlength="50" />
+        {{ name }}{{ isClosed || !i ? '' : '（选填）'
+        }}<input v-model="form.collectors[i]" :required="isClosed || !i" maxlength="50" />
       </label>
       <label v-if="asksSheets">
         {{ words.sheets }}

@@ -45,4 +45,7 @@ export const LOGGED_BY_STREET = '原定计票期已过，新的收票登记须�
 export const receivedBy = (instant: string, closesAt: string) =>
   toInput(instant) === toInput(closesAt) ? new Date(Date.parse(closesAt) - 1).toISOString() : instant
 
+/** Whether a paper can be checked although the seal does not name that: it lacks its line, or came late. */
+export const isUnloggedAndUnchecked = (paper: Paper): boolean => !!paper.check_missing && !!paper.receipt_missing
+
 export const awaitsReceipt = (paper: Schema['PaperStatus']) => !!paper.receipt_missing && !paper.late

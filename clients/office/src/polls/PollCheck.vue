@@ -8,6 +8,7 @@ import { session } from '../api/session'
 import CountingDesk from '../papers/CountingDesk.vue'
 import { differenceInWords, entryOf, type Line, type Marks } from '../papers/marks'
 import PaperForm, { type Checker } from '../papers/PaperForm.vue'
+import { isUnloggedAndUnchecked } from '../papers/receipts'
 import RetractDialog from '../papers/RetractDialog.vue'
 import ScanView from '../papers/ScanView.vue'
 import ActionNote from '../parts/ActionNote.vue'
@@ -48,10 +49,12 @@ let timer = 0
 onScopeDispose(() => clearTimeout(timer))
 
 const matter = computed(() => findMatter(props.motion, 'paper_unconfirmed'))
-const left = computed(() => matter.value?.count ?? 0)
-const total = computed(
-  () => props.papers.filter((one) => one.state !== 'retracted' && !one.accepted && !one.late).length,
-)
+const unlogged = computed(() => props.papers.filter(isUnloggedAndUnchecked))
+const left = computed(() => (matter.value?.count ?? 0) + unlogged.value.length)
+const homes = computed(() => [...(matter.value?.homes ?? []), ...unlogged.value.flatMap((one) => one.homes)])
+const isRestOwn = computed(() => !!matter.value?.own && !unlogged.value.length)
+const mayOpen = computed(() => left.value > 0 && !isRestOwn.value && props.motion.allowed.includes('check_paper'))
+const total = computed(() => props.papers.filter((one) => one.state !== 'retracted' && !one.accepted).length)
 const labelOf = (waiting: Waiting): string => waiting.properties.map((home) => home.label).join('、')
 const toPaper = (): { id: string; voter_id: string } => ({ id, voter_id: paper.value!.voter_id })
 
@@ -190,7 +193,7 @@ defineExpose({ openVoter: (voterId: string) => form.value?.openVoter(voterId) })
         <button v-if="showsScans" class="link" @click="showsScans = false">收起照片</button>
         <BigFigure size="small" label="尚有" :value="left" unit="张" />
       </template>
-      <button v-else-if="matter && !matter.own" class="link" @click="emit('open')">去核对</button>
+      <button v-else-if="mayOpen" class="link" @click="emit('open')">去核对</button>
     </template>
     <CountingDesk :is-off="!showsScans">
       <template #paper="{ band }">
@@ -233,9 +236,9 @@ defineExpose({ openVoter: (voterId: string) => form.value?.openVoter(voterId) })
       <p v-if="misread.size && !difference" class="soft">
         {{ misread.size }} 张已登记不一致，待录入人更正；输门牌可再次核对。
       </p>
-      <p v-if="!matter" class="soft">没有等核对的票了。</p>
-      <p v-else-if="matter.own" class="soft">其余 {{ count(left) }} 张是您录入的，请同事登录核对。</p>
-      <p v-else-if="!difference && !showsScans" class="soft">等核对：<HomeNames :homes="matter.homes" unit="户" /></p>
+      <p v-if="!left" class="soft">没有等核对的票了。</p>
+      <p v-else-if="isRestOwn" class="soft">其余 {{ count(left) }} 张是您录入的，请同事登录核对。</p>
+      <p v-else-if="!difference && !showsScans" class="soft">等核对：<HomeNames :homes="homes" unit="户" /></p>
     </CountingDesk>
     <RetractDialog
       v-if="isRetracting && paper"

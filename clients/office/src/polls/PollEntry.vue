@@ -298,7 +298,9 @@ defineExpose({ openVoter })
         </p>
       </template>
       <p v-if="!mayLog && !line" class="told">{{ LOGGED_BY_STREET }}</p>
-      <p v-else-if="takesLatePapers" class="soft">截止后才交来的，请选“无效”，原因选“{{ CODES.invalid_reason.late }}”。</p>
+      <p v-else-if="takesLatePapers" class="soft">
+        截止后才交来的，请选“无效”，原因选“{{ CODES.invalid_reason.late }}”。
+      </p>
       <PaperForm
         v-show="!asksFirst"
         ref="form"

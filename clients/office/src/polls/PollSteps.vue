@@ -6,7 +6,7 @@ import { useQuery } from '../api/query'
 import { session } from '../api/session'
 import MotionTurnout from '../motions/MotionTurnout.vue'
 import type { Tally } from '../motions/tally'
-import { loadReceipts } from '../papers/receipts'
+import { isUnloggedAndUnchecked, loadReceipts } from '../papers/receipts'
 import LoadState from '../parts/LoadState.vue'
 import HomeNames from '../seal/HomeNames.vue'
 import { countMatter, findMatter } from '../seal/matters'
@@ -114,7 +114,7 @@ function findStepBeforeClose(): Step | undefined {
 
 const opened = computed((): Step | undefined => {
   const { status } = props.motion
-  const isStillChecking = status === 'open' || mayCheck.value
+  const isStillChecking = status === 'open' || mayCheck.value || papers.value.some(isUnloggedAndUnchecked)
   if (status === 'closed') return 'seal'
   if (chosen.value === 'serve_homes' && mayServe.value) return 'serve_homes'
   if (chosen.value === 'enter_papers' && may('enter_paper')) return 'enter_papers'
