@@ -69,9 +69,9 @@ const wayIn = computed((): string => {
       <button class="link" @click="$emit('open')">{{ wayIn }}</button>
     </template>
     <template v-if="isSealed">
-      <AssemblyResult v-if="hasQuestions(motion)" :motion="motion" :tally="tally" @changed="$emit('changed')" />
-      <div v-else><ResultVerdict :tally="tally" :heads-only="isPoll(motion)" without-turnout /></div>
+      <div v-if="!hasQuestions(motion)"><ResultVerdict :tally="tally" :heads-only="isPoll(motion)" without-turnout /></div>
       <PostResultButton :motion="motion" @posted="$emit('changed')" />
+      <AssemblyResult v-if="hasQuestions(motion)" :motion="motion" :tally="tally" @changed="$emit('changed')" />
     </template>
     <SealChoice
       v-else
