@@ -59,7 +59,10 @@ async function expectFit(name) {
 }
 
 async function draftVote() {
-  const rows = HOMES.map(({ unit, room }, i) => `${ESTATE},城东社区,1栋,${unit}单元,${room[0]},${room},75.40,测试${'甲乙'[unit - 1]}${'子丑寅卯辰巳午未申酉戌亥'[i % 12]}`)
+  const rows = HOMES.map(
+    ({ unit, room }, i) =>
+      `${ESTATE},城东社区,1栋,${unit}单元,${room[0]},${room},75.40,测试${'甲乙'[unit - 1]}${'子丑寅卯辰巳午未申酉戌亥'[i % 12]}`,
+  )
   const body = new FormData()
   body.append('file', new Blob([['小区,社区,楼栋,单元,楼层,房号,面积,产权人', ...rows].join('\n')]), '名册.csv')
   const headers = { Authorization: 'Bearer ' + (await newToken()) }
@@ -102,7 +105,9 @@ async function publishAndDeliver() {
   await press('打印表决票')
   assert.match(await download(page, '生成 PDF'), /1栋2单元602/)
   await press('已张贴')
-  await step('送票').getByRole('button', { name: /都已当面送到/ }).waitFor()
+  await step('送票')
+    .getByRole('button', { name: /都已当面送到/ })
+    .waitFor()
   await expectFit('serving')
   await press('这 24 户今天都已当面送到')
   await step('送票').getByText('已送 24/24 户').waitFor()
@@ -145,7 +150,10 @@ async function checkAndPost() {
   assert.equal(await dialog.locator('.told').count(), 0, 'nothing is warned of')
   await press('出结果', dialog)
   await page.getByRole('heading', { name: '通过', exact: true }).waitFor()
-  assert.match(await page.getByRole('group', { name: '同意比例' }).innerText(), /18 \/ 20 户[^]*1,357\.20 \/ 1,508\.00 ㎡/)
+  assert.match(
+    await page.getByRole('group', { name: '同意比例' }).innerText(),
+    /18 \/ 20 户[^]*1,357\.20 \/ 1,508\.00 ㎡/,
+  )
   await page.getByText('20 张纸质票没有照片，也没有抽查').waitFor()
   await expectFit('result')
   await press('公示结果')
@@ -161,8 +169,14 @@ test('a scheme is voted on with few clicks, on the pages of its estate and its v
   t.diagnostic(`${clicks} clicks`)
   assert.ok(clicks <= MOST_CLICKS, `${clicks} clicks`)
   const pages = ['', '/estates/' + estate.id, '/motions/' + vote.id, `/motions/${vote.id}/draft`]
-  assert.deepEqual([...visited].filter((path) => !pages.includes(path)), [])
+  assert.deepEqual(
+    [...visited].filter((path) => !pages.includes(path)),
+    [],
+  )
   const sheet = (await download(page, '打印结果公示')).replace(/\s/g, '')
   assert.match(sheet, /20份没有扫描件.*没有登记抽查/)
-  assert.deepEqual(seen.errors.filter((error) => !error.includes('Failed to load resource')), [])
+  assert.deepEqual(
+    seen.errors.filter((error) => !error.includes('Failed to load resource')),
+    [],
+  )
 })

@@ -12,9 +12,9 @@ import FileLinks from '../parts/FileLinks.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
 import { nounOf } from '../polls/poll'
-import PollActions from '../polls/PollActions.vue'
-import PollDoors from '../polls/PollDoors.vue'
-import PollSteps from '../polls/PollSteps.vue'
+import VoteActions from './VoteActions.vue'
+import MissingHomes from './MissingHomes.vue'
+import MotionSteps from '../steps/MotionSteps.vue'
 import ReachTab from '../reach/ReachTab.vue'
 import { count } from '../words'
 import DecisionState from './DecisionState.vue'
@@ -92,7 +92,7 @@ onScopeDispose(() => {
         <span class="tag" :class="state[1]">{{ state[0] }}</span>
       </template>
       <RouterLink v-if="tab" class="button" :to="{ query: {} }">回到{{ nounOf(motion) }}</RouterLink>
-      <PollActions :motion="motion" :lacks-quorum="!tally.quorum_met" @changed="refresh" />
+      <VoteActions :motion="motion" :lacks-quorum="!tally.quorum_met" @changed="refresh" />
     </PageHead>
     <DecisionState :motion="motion" />
     <p v-if="isCancelled" class="told gap">这次{{ nounOf(motion) }}已经取消，没有结果。</p>
@@ -106,11 +106,11 @@ onScopeDispose(() => {
     <ResultDoubts v-if="tally.doubts" :motion="motion" :doubts="tally.doubts" />
     <DoubtList :motion-id="id" @changed="refresh" />
     <ReachTab v-if="tab === 'reach'" :motion="motion" @changed="refresh" />
-    <PollDoors v-else-if="tab === 'doors'" :motion="motion" />
+    <MissingHomes v-else-if="tab === 'doors'" :motion="motion" />
     <ReceiptLog v-else-if="tab === 'receipts'" :motion="motion" :refresh="refresh" />
     <PaperConflicts v-else-if="tab === 'conflicts'" :motion="motion" @changed="refresh" />
     <MotionDetails v-else-if="tab && !isCancelled" :motion="motion" :tally="tally" @changed="refresh" />
-    <PollSteps v-else-if="!isCancelled" :motion="motion" :tally="tally" :refresh="refresh" />
+    <MotionSteps v-else-if="!isCancelled" :motion="motion" :tally="tally" :refresh="refresh" />
     <PostingRecord v-else-if="conducts" :motion="motion" />
     <template v-if="isSealed && !tab">
       <EvidenceRequests v-if="rights.includes('evidence.answer')" :id="id" />

@@ -3,7 +3,7 @@ import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
 import ActionNote from '../parts/ActionNote.vue'
 import type { Motion } from '../polls/poll'
-import PollPosting from '../polls/PollPosting.vue'
+import PostingStep from '../steps/PostingStep.vue'
 
 // Of a cancelled vote's steps only the posting is left, with its photos.
 const props = defineProps<{ motion: Motion }>()
@@ -15,5 +15,5 @@ const { data: line, failed } = useQuery(async () => {
 
 <template>
   <ActionNote :refused="failed" />
-  <PollPosting v-if="line" :subject="motion" :line="line" :is-opened="false" />
+  <PostingStep v-if="line" :subject="motion" :line="line" :is-opened="false" />
 </template>

@@ -12,7 +12,7 @@ import BigFigure from '../parts/BigFigure.vue'
 import DeedButton from '../parts/DeedButton.vue'
 import LineIcon from '../parts/LineIcon.vue'
 import PageTurner from '../parts/PageTurner.vue'
-import PollStep from '../polls/PollStep.vue'
+import StepCard from '../steps/StepCard.vue'
 import { count, dayAndTime } from '../words'
 import AnswerFields from './AnswerFields.vue'
 import KeyedForm from './KeyedForm.vue'
@@ -84,7 +84,7 @@ const goOn = useAction(async () => {
 </script>
 
 <template>
-  <PollStep :number="2" title="录入问卷" :detail="detail" :is-done="survey.status === 'closed'" :is-opened="isOpened">
+  <StepCard :number="2" title="录入问卷" :detail="detail" :is-done="survey.status === 'closed'" :is-opened="isOpened">
     <template #aside>
       <BigFigure v-if="isOpened && entered !== undefined" size="small" label="已录入" :value="entered" unit="份" />
       <button v-if="!isOpened && takesPapers(survey)" class="link" @click="emit('open')">去录入</button>
@@ -140,7 +140,7 @@ const goOn = useAction(async () => {
         unit="份"
       />
     </div>
-  </PollStep>
+  </StepCard>
 </template>
 
 <style scoped>

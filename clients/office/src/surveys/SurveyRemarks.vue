@@ -8,7 +8,7 @@ import ActionNote from '../parts/ActionNote.vue'
 import LineIcon from '../parts/LineIcon.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageTurner from '../parts/PageTurner.vue'
-import PollStep from '../polls/PollStep.vue'
+import StepCard from '../steps/StepCard.vue'
 import { count } from '../words'
 import { nameDoor, unitOf, type Survey } from './survey'
 
@@ -51,7 +51,7 @@ function decideOnce(click: MouseEvent, remark: Schema['SurveysRemark'], outcome:
 </script>
 
 <template>
-  <PollStep class="remarks" :number="3" :title="title" :detail="data?.total ? '要办的事，请转为反映。' : ''" is-opened>
+  <StepCard class="remarks" :number="3" :title="title" :detail="data?.total ? '要办的事，请转为反映。' : ''" is-opened>
     <template #aside
       ><small class="soft"><LineIcon name="eye" /> 查看会留下记录</small></template
     >
@@ -117,7 +117,7 @@ function decideOnce(click: MouseEvent, remark: Schema['SurveysRemark'], outcome:
       </table>
       <PageTurner v-if="data!.total > SIZE" v-model="page" :total="data!.total" :size="SIZE" />
     </LoadState>
-  </PollStep>
+  </StepCard>
 </template>
 
 <style scoped>

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import type { Line } from '../checklist/checklist'
-import PollPosting from '../polls/PollPosting.vue'
-import PollStep from '../polls/PollStep.vue'
-import StepColumns from '../polls/StepColumns.vue'
+import PostingStep from '../steps/PostingStep.vue'
+import StepCard from '../steps/StepCard.vue'
+import StepColumns from '../steps/StepColumns.vue'
 import WaitingNote from '../waiting/WaitingNote.vue'
 import { dayAndTime, fullDayAndTime } from '../words'
 import AnonymousTyping from './AnonymousTyping.vue'
@@ -52,7 +52,7 @@ const ending = computed((): string => {
 <template>
   <StepColumns>
     <div class="first-two" :class="{ behind: opened === 3 }">
-      <PollPosting
+      <PostingStep
         v-if="results"
         :subject="survey"
         :line="posting"
@@ -88,13 +88,13 @@ const ending = computed((): string => {
       :blocks="awaitsAnswers(survey) ? '公开结果' : undefined"
     />
     <SurveyRemarks v-if="opened === 3 && survey.by_door" :survey="survey" />
-    <PollStep v-else :number="3" title="看结果" :detail="ending">
+    <StepCard v-else :number="3" title="看结果" :detail="ending">
       <template v-if="results && opened !== 3 && !awaitsClose(survey)" #aside>
         <button class="link" @click="((chosen = 3), refresh())">
           {{ survey.status === 'closed' ? '去看结果' : '看目前的结果' }}
         </button>
       </template>
-    </PollStep>
+    </StepCard>
     <SurveyFigures v-if="opened === 3" :survey="survey" :results="results!" :shows-scores="showsScores" />
     <template v-if="opened !== 3" #turnout>
       <SurveyTurnout

@@ -2,7 +2,7 @@
 import { computed, ref, watch } from 'vue'
 import BarLine from '../parts/BarLine.vue'
 import type { PlanHome } from '../parts/doorRows'
-import TurnoutCard from '../polls/TurnoutCard.vue'
+import TurnoutCard from '../steps/TurnoutCard.vue'
 import ChannelCounts from '../waiting/ChannelCounts.vue'
 import WaitingNote from '../waiting/WaitingNote.vue'
 import { count } from '../words'

@@ -5,8 +5,8 @@ import { useQuery } from '../api/query'
 import ActionNote from '../parts/ActionNote.vue'
 import BigFigure from '../parts/BigFigure.vue'
 import LineIcon from '../parts/LineIcon.vue'
-import LatelyEntered from '../polls/LatelyEntered.vue'
-import PollStep from '../polls/PollStep.vue'
+import LatelyEntered from '../steps/LatelyEntered.vue'
+import StepCard from '../steps/StepCard.vue'
 import { errand } from '../way/errand'
 import { count, dayAndTime } from '../words'
 import { findNextSurvey, isWide, mayEnterAt, mayTakeBackAt, nameDoor, takesPapers } from './survey'
@@ -95,7 +95,7 @@ defineExpose({ pick })
 </script>
 
 <template>
-  <PollStep :number="2" title="录入问卷" :detail="detail" :is-done="survey.status === 'closed'" :is-opened="isOpened">
+  <StepCard :number="2" title="录入问卷" :detail="detail" :is-done="survey.status === 'closed'" :is-opened="isOpened">
     <template #aside>
       <BigFigure v-if="isOpened && entered !== undefined" size="small" label="已录入" :value="entered" unit="户" />
       <button v-if="!isOpened && takesPapers(survey) && !isDecided" class="link" @click="emit('open')">
@@ -149,7 +149,7 @@ defineExpose({ pick })
         @close="takingBack = undefined"
       />
     </template>
-  </PollStep>
+  </StepCard>
 </template>
 
 <style scoped>

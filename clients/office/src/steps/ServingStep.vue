@@ -8,8 +8,8 @@ import ActionNote from '../parts/ActionNote.vue'
 import LineIcon from '../parts/LineIcon.vue'
 import { linkToUnserved, recordDeliveries, type Service } from '../service/service'
 import { count, dateOf } from '../words'
-import type { Motion } from './poll'
-import PollStep from './PollStep.vue'
+import type { Motion } from '../polls/poll'
+import StepCard from './StepCard.vue'
 
 // 送票: each owner gets her ballot. Letters, mailboxes and the public announcement are under 通知与送达.
 const props = defineProps<{ motion: Motion; service: Service; line?: Line; isOpened: boolean }>()
@@ -41,7 +41,7 @@ function close(): void {
 </script>
 
 <template>
-  <PollStep :number="2" title="送票" :detail="detail" :is-done="!left" :is-opened="isOpened">
+  <StepCard :number="2" title="送票" :detail="detail" :is-done="!left" :is-opened="isOpened">
     <template v-if="mayRecord && !isOpened" #aside>
       <button class="link" @click="isChoosing = true"><LineIcon name="clipboard-check" /> 登记送票</button>
     </template>
@@ -57,7 +57,7 @@ function close(): void {
       <button @click="isChoosing = true">只送了一部分，或不是今天</button>
     </p>
     <template #foot><ServeDialog v-if="isChoosing" :id="id" @close="close" /></template>
-  </PollStep>
+  </StepCard>
 </template>
 
 <style scoped>

@@ -29,9 +29,9 @@ import { countMatter } from '../seal/matters'
 import { errand } from '../way/errand'
 import { CODES, count, dayAndTime } from '../words'
 import OwnTotals from './OwnTotals.vue'
-import { findNextPoll, isPoll, paperOf, PAUSE, type Motion, type Paper } from './poll'
-import PollPapers from './PollPapers.vue'
-import PollStep from './PollStep.vue'
+import { findNextPoll, isPoll, paperOf, PAUSE, type Motion, type Paper } from '../polls/poll'
+import TypedPapers from './TypedPapers.vue'
+import StepCard from './StepCard.vue'
 
 // The papers are typed by door or code, alone or beside their scans. An owners' vote first asks for the batch's line
 // of the receipt log, and a poll does so after its close. In a poll, Page Down goes on to the next estate.
@@ -258,7 +258,7 @@ defineExpose({ openVoter })
 </script>
 
 <template>
-  <PollStep :number="number" :title="'录入' + paperOf(motion)" :detail="detail" :is-done="isDone" :is-opened="isOpened">
+  <StepCard :number="number" :title="'录入' + paperOf(motion)" :detail="detail" :is-done="isDone" :is-opened="isOpened">
     <template #aside>
       <button v-if="mayEnter && motion.uncounted?.none_typed" :disabled="pass.busy.value" @click="pass.run">
         没有纸质的
@@ -340,7 +340,7 @@ defineExpose({ openVoter })
       </ActionNote>
       <ActionNote :refused="surplusRefused ?? goOn.refused.value ?? next.failed.value" />
       <OwnTotals v-if="entered.length" :totals="totals" />
-      <PollPapers :papers="entered" :few="few" :is-vote="isVote" :warned="warned" @correct="openVoter" />
+      <TypedPapers :papers="entered" :few="few" :is-vote="isVote" :warned="warned" @correct="openVoter" />
     </CountingDesk>
     <template #foot>
       <ActionNote :refused="pass.refused.value" />
@@ -362,7 +362,7 @@ defineExpose({ openVoter })
         @retracted="resume"
       />
     </template>
-  </PollStep>
+  </StepCard>
 </template>
 
 <style scoped>

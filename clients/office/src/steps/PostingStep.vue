@@ -12,8 +12,8 @@ import LineIcon from '../parts/LineIcon.vue'
 import UnreleasedNote from '../system/UnreleasedNote.vue'
 import { onAskedForm } from '../way/errand'
 import { day, fullDayAndTime } from '../words'
-import { paperOf, type Motion } from './poll'
-import PollStep from './PollStep.vue'
+import { paperOf, type Motion } from '../polls/poll'
+import StepCard from './StepCard.vue'
 
 // Step 1: print the notice and say that it hangs. A poll or survey that has ended has the line only if it was ticked.
 const props = defineProps<{
@@ -55,7 +55,7 @@ function close(): void {
 </script>
 
 <template>
-  <PollStep :number="1" title="张贴公告" :detail="detail" :is-done="line?.done" :is-opened="isOpened">
+  <StepCard :number="1" title="张贴公告" :detail="detail" :is-done="line?.done" :is-opened="isOpened">
     <template #detail>
       <button v-if="!isOpened && (line?.tickable || line?.file_ids)" class="link" @click="form = 'post_notice'">
         {{ line.file_ids ? '看照片' : line.done ? '更正' : '补登' }}
@@ -83,7 +83,7 @@ function close(): void {
       <PrintDialog v-if="form === 'print_papers' && poll" :motion="poll" @close="close" />
       <GroupDialog v-if="form === 'tell_group'" :id="id" :of="owner" @copied="isCopied = true" @close="close" />
     </template>
-  </PollStep>
+  </StepCard>
 </template>
 
 <style scoped>

@@ -13,13 +13,13 @@ import { countMatter, findMatter } from '../seal/matters'
 import UnguardedPapers from '../seal/UnguardedPapers.vue'
 import { loadService } from '../service/service'
 import { onAskedForm } from '../way/errand'
-import { isPoll, type Motion } from './poll'
-import PollCheck from './PollCheck.vue'
-import PollEnding from './PollEnding.vue'
-import PollEntry from './PollEntry.vue'
-import PollPosting from './PollPosting.vue'
-import PollServing from './PollServing.vue'
-import PollTurnout from './PollTurnout.vue'
+import { isPoll, type Motion } from '../polls/poll'
+import CheckStep from './CheckStep.vue'
+import EndingStep from './EndingStep.vue'
+import EntryStep from './EntryStep.vue'
+import PostingStep from './PostingStep.vue'
+import ServingStep from './ServingStep.vue'
+import VoteTurnout from './VoteTurnout.vue'
 import StepColumns from './StepColumns.vue'
 
 // A poll is post, enter, result. An owners' vote adds the delivery of its ballots and a colleague's check.
@@ -39,8 +39,8 @@ const steps: Step[] = [
   'seal',
 ]
 const numberOf = (step: Step): number => steps.indexOf(step) + 1
-const entry = ref<InstanceType<typeof PollEntry>>()
-const check = ref<InstanceType<typeof PollCheck>>()
+const entry = ref<InstanceType<typeof EntryStep>>()
+const check = ref<InstanceType<typeof CheckStep>>()
 const chosen = ref<Step>()
 const isExtended = ref(false)
 const shownVoter = ref<string>()
@@ -160,7 +160,7 @@ onAskedForm(['enter_scans'], () => void openScans())
   <LoadState :data="work.data.value" :failed="work.failed.value" @again="work.refresh">
     <StepColumns :has-many="steps.length > 3" :is-wide="showsScans">
       <template v-if="conducts">
-        <PollPosting
+        <PostingStep
           :subject="motion"
           :line="findLine('post_notice')"
           :is-opened="opened === 'post_notice'"
@@ -168,7 +168,7 @@ onAskedForm(['enter_scans'], () => void openScans())
           @changed="reload"
           @posted="showStep()"
         />
-        <PollServing
+        <ServingStep
           v-if="work.data.value!.service"
           :motion="motion"
           :service="work.data.value!.service"
@@ -176,7 +176,7 @@ onAskedForm(['enter_scans'], () => void openScans())
           :is-opened="opened === 'serve_homes'"
           @changed="reload"
         />
-        <PollEntry
+        <EntryStep
           ref="entry"
           v-model:shows-scans="showsScans"
           :number="numberOf('enter_papers')"
@@ -190,7 +190,7 @@ onAskedForm(['enter_scans'], () => void openScans())
           @passed="showStep('seal')"
           @shown="shownVoter = $event"
         />
-        <PollCheck
+        <CheckStep
           v-if="isCheckedTwice"
           ref="check"
           v-model:shows-scans="showsScans"
@@ -207,7 +207,7 @@ onAskedForm(['enter_scans'], () => void openScans())
         {{ note.message }}<small v-if="note.homes.length">（<HomeNames :homes="note.homes" unit="户" />）</small>
         <RouterLink class="mend" :to="note.link">{{ note.button }}</RouterLink>
       </p>
-      <PollEnding
+      <EndingStep
         :number="conducts ? numberOf('seal') : undefined"
         :motion="motion"
         :tally="tally"
@@ -224,10 +224,10 @@ onAskedForm(['enter_scans'], () => void openScans())
           :papers="papers"
           :spot-checked-at="findLine('tell_owners')?.ticked_at"
         />
-      </PollEnding>
+      </EndingStep>
       <MotionTurnout v-if="!conducts" :tally="tally" />
       <template #turnout>
-        <PollTurnout
+        <VoteTurnout
           v-if="!showsScans"
           :motion="motion"
           :tally="tally"

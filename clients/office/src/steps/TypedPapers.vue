@@ -3,7 +3,7 @@ import { describeState } from '../papers/choices'
 import LineIcon from '../parts/LineIcon.vue'
 import { dayAndTime } from '../words'
 import LatelyEntered from './LatelyEntered.vue'
-import type { Paper } from './poll'
+import type { Paper } from '../polls/poll'
 
 // The papers that were entered, the latest first, without what they say.
 // `warned` are the voters whose signer was doubted as the paper was typed.

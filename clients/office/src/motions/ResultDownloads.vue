@@ -2,7 +2,7 @@
 import { api } from '../api/client'
 import DownloadButton from '../parts/DownloadButton.vue'
 import { loadServiceList } from '../service/service'
-import type { Motion } from './poll'
+import type { Motion } from '../polls/poll'
 
 // The entries of 更多 that download a sealed vote's other files.
 const props = defineProps<{ motion: Motion }>()

@@ -16,8 +16,8 @@ import BigFigure from '../parts/BigFigure.vue'
 import HomeNames from '../seal/HomeNames.vue'
 import { findMatter } from '../seal/matters'
 import { CODES, count, fullDay } from '../words'
-import { isPoll, PAUSE, type Motion, type Paper } from './poll'
-import PollStep from './PollStep.vue'
+import { isPoll, PAUSE, type Motion, type Paper } from '../polls/poll'
+import StepCard from './StepCard.vue'
 
 // 同事核对: a colleague types each paper again, without seeing what the first clerk typed. She goes by door or code.
 // Papers with scans come by themselves, one after the other, beside their picture.
@@ -183,7 +183,7 @@ defineExpose({ openVoter: (voterId: string) => form.value?.openVoter(voterId) })
 </script>
 
 <template>
-  <PollStep :number="number" title="同事核对" :detail="detail" :is-done="total > 0 && !left" :is-opened="isOpened">
+  <StepCard :number="number" title="同事核对" :detail="detail" :is-done="total > 0 && !left" :is-opened="isOpened">
     <template #detail>
       <span v-if="left && !isOpened && motion.status === 'open'" class="amber">{{ count(left) }} 张等核对</span>
     </template>
@@ -248,7 +248,7 @@ defineExpose({ openVoter: (voterId: string) => form.value?.openVoter(voterId) })
       @close="isRetracting = false"
       @retracted="noteRetraction"
     />
-  </PollStep>
+  </StepCard>
 </template>
 
 <style scoped>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { Schema } from '../api/client'
-import { describeOwnPapers } from './poll'
+import { describeOwnPapers } from '../polls/poll'
 
 // What the clerk typed herself, to compare with her pile.
 defineProps<{ totals?: Schema['OwnTotals'] }>()

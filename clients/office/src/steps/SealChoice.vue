@@ -5,8 +5,8 @@ import SealDialog from '../motions/SealDialog.vue'
 import type { Tally } from '../motions/tally'
 import LineIcon from '../parts/LineIcon.vue'
 import OwnTotals from './OwnTotals.vue'
-import { paperOf, type Motion } from './poll'
-import PollExtension from './PollExtension.vue'
+import { paperOf, type Motion } from '../polls/poll'
+import PollExtension from '../polls/PollExtension.vue'
 
 // A closed vote without open matters gets its result. A poll may be extended instead while it lacks its quorum.
 const props = defineProps<{ motion: Motion; tally: Tally; totals?: Schema['OwnTotals']; hasWarnings: boolean }>()

@@ -10,7 +10,7 @@ import ReminderLines from '../reach/ReminderLines.vue'
 import OwnerPhones from '../registry/OwnerPhones.vue'
 import { opening } from '../registry/reveal'
 import RevealPurpose from '../registry/RevealPurpose.vue'
-import { paperOf, reword, type Motion } from './poll'
+import { paperOf, reword, type Motion } from '../polls/poll'
 
 // The homes that have not answered a vote, with what a clerk needs to ring them.
 const props = defineProps<{ motion: Motion }>()

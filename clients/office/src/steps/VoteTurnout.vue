@@ -12,7 +12,7 @@ import PhoneOffer from '../phones/PhoneOffer.vue'
 import ChannelCounts from '../waiting/ChannelCounts.vue'
 import WaitingNote from '../waiting/WaitingNote.vue'
 import { area, count } from '../words'
-import { isPoll, type Motion } from './poll'
+import { isPoll, type Motion } from '../polls/poll'
 import TurnoutCard from './TurnoutCard.vue'
 
 // Who has taken part, in figures and door by door. `onPaper` is unknown to whoever may not read the papers.

@@ -6,15 +6,15 @@ import { api, want } from '../api/client'
 import { session } from '../api/session'
 import { hasQuestions } from '../assemblies/questions'
 import ScansDialog from '../checklist/ScansDialog.vue'
-import DecisionActions from '../motions/DecisionActions.vue'
-import MotionChanges from '../motions/MotionChanges.vue'
-import MotionPapers from '../motions/MotionPapers.vue'
+import DecisionActions from './DecisionActions.vue'
+import MotionChanges from './MotionChanges.vue'
+import MotionPapers from './MotionPapers.vue'
 import ActionNote from '../parts/ActionNote.vue'
 import MenuButton from '../parts/MenuButton.vue'
 import SpotCheckDialog from '../seal/SpotCheckDialog.vue'
 import { onAskedForm } from '../way/errand'
-import { nounOf, type Motion } from './poll'
-import PollFiles from './PollFiles.vue'
+import { nounOf, type Motion } from '../polls/poll'
+import ResultDownloads from './ResultDownloads.vue'
 
 // The head of a vote's page: its papers under 打印, and under 更多 all that is seldom needed.
 const props = defineProps<{ motion: Motion; lacksQuorum: boolean }>()
@@ -57,7 +57,7 @@ const copy = useAction(async () => {
       <button @click="form = 'tell_owners'">登记抽查</button>
     </template>
     <template v-if="motion.status === 'closed'">
-      <PollFiles :motion="motion" />
+      <ResultDownloads :motion="motion" />
       <DecisionActions :motion="motion" />
       <button v-if="may('copy')" :disabled="copy.busy.value" @click="copy.run">复制为新{{ nounOf(motion) }}</button>
     </template>

@@ -10,9 +10,9 @@ import { isSealWaiting } from '../seal/matters'
 import NotReadyCard from '../seal/NotReadyCard.vue'
 import PaperStatements from '../seal/PaperStatements.vue'
 import { count, fullDayAndTime } from '../words'
-import { isPoll, type Motion } from './poll'
-import PollExtension from './PollExtension.vue'
-import PollStep from './PollStep.vue'
+import { isPoll, type Motion } from '../polls/poll'
+import PollExtension from '../polls/PollExtension.vue'
+import StepCard from './StepCard.vue'
 import SealChoice from './SealChoice.vue'
 
 // The last step: what the seal waits for, then the seal, then the result and its posting. The slot is its last line.
@@ -64,12 +64,14 @@ const wayIn = computed((): string => {
   >
     <PollExtension v-if="mayExtend" :motion="motion" :tally="tally" is-quiet @extended="$emit('extended')" />
   </NotReadyCard>
-  <PollStep v-else :number="number" v-bind="heading" :is-opened="isOpened && (isSealed || mayEnd)">
+  <StepCard v-else :number="number" v-bind="heading" :is-opened="isOpened && (isSealed || mayEnd)">
     <template v-if="wayIn && !isOpened" #aside>
       <button class="link" @click="$emit('open')">{{ wayIn }}</button>
     </template>
     <template v-if="isSealed">
-      <div v-if="!hasQuestions(motion)"><ResultVerdict :tally="tally" :heads-only="isPoll(motion)" without-turnout /></div>
+      <div v-if="!hasQuestions(motion)">
+        <ResultVerdict :tally="tally" :heads-only="isPoll(motion)" without-turnout />
+      </div>
       <PostResultButton :motion="motion" @posted="$emit('changed')" />
       <AssemblyResult v-if="hasQuestions(motion)" :motion="motion" :tally="tally" @changed="$emit('changed')" />
     </template>
@@ -86,7 +88,7 @@ const wayIn = computed((): string => {
       <PaperStatements v-if="!isWaiting" class="stated" :motion="motion" @changed="$emit('changed')" />
       <slot v-if="isOpened" />
     </template>
-  </PollStep>
+  </StepCard>
 </template>
 
 <style scoped>
