@@ -1909,7 +1909,8 @@ CREATE TABLE project_reports (
   department VARCHAR(32) NOT NULL,
   made_at DATETIME(3) NOT NULL,
   corrected_at DATETIME(3) NULL,
-  paid_given BOOLEAN NOT NULL DEFAULT FALSE
+  paid_given BOOLEAN NOT NULL DEFAULT FALSE,
+  paid_before INT NULL
 );
 CREATE INDEX project_reports_project ON project_reports (project_id, on_date, made_at);
 
