@@ -1,1 +1,0 @@
-import{d as a,o as s,c as o,e as t,t as n,a as r,_ as c}from"./index-BFOibQPE.js";const l={class:"progress"},d=["value","max"],_=a({__name:"ProgressLine",props:{label:{},done:{},total:{}},setup(e){return(i,m)=>(s(),o("label",l,[t(n(e.label),1),r("progress",{value:e.done,max:e.total||1},null,8,d)]))}}),u=c(_,[["__scopeId","data-v-7fdb331b"]]);export{u as P};
