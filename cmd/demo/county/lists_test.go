@@ -407,6 +407,7 @@ WHERE c.area_code LIKE ? GROUP BY c.estate_id, e.name, c.building`, street+"%").
 var openStates = slices.DeleteFunc(slices.Clone(complaint.States), func(s complaint.State) bool { return !s.Open() })
 
 const statisticsOfCases = `SELECT COUNT(*) AS received, SUM(status IN @open AND due_at >= @now) AS open,
+SUM(status IN @open) AS unfinished,
 SUM(status NOT IN @open AND answered_at <= due_at) AS in_time,
 SUM(status NOT IN @open AND answered_at > due_at OR status IN @open AND due_at < @now) AS late,
 SUM(status NOT IN @open AND answered_at IS NULL) AS unanswered, COUNT(answered_at) AS answered,

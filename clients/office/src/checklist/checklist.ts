@@ -29,9 +29,3 @@ export async function printQuestionnaire(id: string): Promise<void> {
   await saveFile(api.GET('/api/v1/staff/surveys/{id}/questionnaire.pdf', { params, parseAs: 'blob' }), '纸质问卷.pdf')
   await tick(id, 'print_papers')
 }
-
-/** The forms that a checklist opens in place. */
-export const FORMS = ['post_notice', 'print_papers', 'tell_group']
-
-/** Returns the form that a link opens (?do=), or undefined if it leads to a page. */
-export const formOf = (link: string): string | undefined => FORMS.find((form) => link.endsWith('?do=' + form))

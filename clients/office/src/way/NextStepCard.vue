@@ -1,13 +1,11 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import ChecklistRows from '../checklist/ChecklistRows.vue'
 import OutsideButton from '../outside/OutsideButton.vue'
 import LineIcon from '../parts/LineIcon.vue'
 import { CODES, fullDay } from '../words'
 import { beginErrand, type NextStep, type WayOwner } from './errand'
 
-// 下一步 with the page's one green button, and the checklist of a running survey.
-// The slot is for grey buttons.
+// 下一步 with the page's one green button. The slot is for grey buttons.
 const props = defineProps<{ step: NextStep; owner: WayOwner }>()
 defineEmits<{ changed: [] }>()
 
@@ -48,13 +46,6 @@ const terms = computed((): string => {
       </RouterLink>
       <span v-else class="tag wait">{{ isCheck ? '等待复核' : `等待${CODES.role[step.role]}办理` }}</span>
     </header>
-    <ChecklistRows
-      v-if="step.checklist && step.code === 'collect_answers'"
-      :id="step.target_id!"
-      :lines="step.checklist"
-      @changed="$emit('changed')"
-      @leave="beginErrand(owner, step)"
-    />
   </section>
 </template>
 
