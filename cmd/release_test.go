@@ -365,6 +365,10 @@ var intendedDifferences = map[string]string{
 	`/staff/.*/tally \.(motions\.)?by_(building|unit|channel)\.((agree|oppose|abstain|invalid)\.\w+ is <nil>),`: "small parts show no choices",
 
 	`/projects/.* \.way\.next\.(waiting is true,|detail is .*完工后再登记。,)`: "完工后登记 waits during the works",
+
+	`/projects/.* \S+ is (去公示, and was 起草结果公示|/motions/\w+, and was /notices/new\?motion=\w+)$`: "a vote's page posts its result",
+
+	`/projects/.* \.steps\.links\.willingness is /motions/new\S+, and was \S+do=ask_willingness$`: "a poll has one form",
 }
 
 func isIntended(difference string) bool {
