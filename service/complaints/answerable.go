@@ -77,7 +77,7 @@ func (s *Service) followHosts(db *gorm.DB, groups []caseGroup, by GroupBy) (next
 		if !isMerged {
 			continue
 		}
-		if groups[i].Standing == answeredLate { // It was answered late and reopened before the merge.
+		if groups[i].Standing == onceLate { // It was answered late and reopened before the merge.
 			if h.Standing.isOpen() {
 				groups[i].Standing = reopenedLate
 			}

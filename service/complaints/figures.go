@@ -107,6 +107,7 @@ const (
 	notYetDue    standing = "open"
 	overdue      standing = "overdue"
 	reopenedLate standing = "reopened_late" // answered late, open again and not yet due
+	onceLate     standing = "once_late"     // answered late, reopened, and no longer open
 )
 
 // isOpen reports whether the case awaits an answer.
@@ -116,7 +117,7 @@ func (s standing) isOpen() bool { return s == notYetDue || s == overdue || s == 
 // ever being answered. Its parameters come from standingArguments.
 const standingOf = `CASE WHEN c.status IN ? THEN CASE WHEN c.due_at < ? THEN 'overdue'
 WHEN c.late_department <> '' THEN 'reopened_late' ELSE 'open' END
-WHEN c.answered_at > c.due_at OR c.late_department <> '' THEN 'late'
+WHEN c.late_department <> '' THEN 'once_late' WHEN c.answered_at > c.due_at THEN 'late'
 WHEN c.answered_at IS NOT NULL THEN 'in_time' ELSE '' END`
 
 func (s *Service) standingArguments(more ...any) []any {
@@ -253,7 +254,7 @@ type caseCounts struct {
 func (f *caseCounts) addGroup(g caseGroup) {
 	f.Received += g.Cases
 	switch g.Standing {
-	case answeredLate, overdue, reopenedLate:
+	case answeredLate, overdue, reopenedLate, onceLate:
 		f.Late += g.Cases
 	case notYetDue:
 		f.Open += g.Cases

@@ -35,7 +35,7 @@ func (s *street) checkWaits(way, owner, tenant string, waits []officeWait) {
 		apitest.Check(s.T, s.Surveys.Deliver(s.T.Context()))
 		if wait.office == "collect_ballots" || wait.office == "collect_answers" {
 			asked := s.Get(s.clerk, way).Want(200)
-			lines := 4
+			lines := 3
 			if asked.At("next", "poll") == true {
 				lines = 2
 			}

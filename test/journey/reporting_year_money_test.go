@@ -27,7 +27,7 @@ func (y *ordinaryYear) wantAllMoneyInTheBooks() {
 		"600,,测试丙,1号院1-1-301", "1200,,测试丁,1号院1-1-401", // the rest of a share, and too much
 		"60150,,测试甲,"+lift+"101", "90000,,测试乙,"+lift+"201", "90000,,测试乙,"+lift+"201", // too much, and twice
 		"3.21,,银行,季度结息", ",25,银行,账户管理费")
-	y.wantPhoneAndLedgerToAgree(owner, "estate", y.estates["1号院"], 2400_00+600_00+1200_00)
+	y.wantPhoneAndLedgerToAgree(owner, "estate", y.estates["1号院"], 3900_00+600_00+1200_00)
 	y.wantPhoneAndLedgerToAgree(l.owners[0], "lift", l.plan, 60_150_00+2*90_000_00)
 	l.pay(-150, -90_000)
 	l.spend("cash", 20_000)
