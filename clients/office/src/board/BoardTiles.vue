@@ -56,7 +56,7 @@ const causes = computed((): string[] => {
       <h2>
         <LineIcon name="wallet" /><span>居民出资<small>（元）</small></span>
       </h2>
-      <small>应收</small> <small>已收</small> <small>还差</small>
+      <small>应收</small> <small>已收</small> <small title="按户相加，一户多交不抵别户">各户还差</small>
       <template v-for="{ name, note, money } in sums" :key="name">
         <span
           >{{ name }} <small>{{ note }}</small></span

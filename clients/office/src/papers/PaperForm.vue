@@ -63,6 +63,7 @@ const receipt = computed({
 })
 const signedOn = ref(dateOf()) // stays from paper to paper
 const codeField = ref<HTMLInputElement>()
+const reasonField = ref<HTMLInputElement>()
 const choiceLists = ref<{ focus: () => void }[]>([])
 const root = ref<HTMLElement>()
 const keys = useTypeAhead(root, codeField, props.goOn ? ['Enter', 'PageDown'] : undefined)
@@ -210,7 +211,8 @@ function submit() {
 }
 async function savePaper() {
   await save.run()
-  if (save.refused.value && isDoor.value) keys.halt()
+  if (save.refused.value?.code === 'reason_required') reasonField.value?.focus()
+  else if (save.refused.value && isDoor.value) keys.halt()
   else if (save.refused.value || props.picture) keys.discard() // nobody has read the next picture yet
 }
 
@@ -334,7 +336,7 @@ onMounted(() => {
           <select v-model="receipt"><option value="">未登记</option><option v-for="r in receipts" :key="r.id" :value="r.id">{{ describeReceipt(r) }}</option></select>
         </label>
       </div>
-      <label v-if="asksReason" class="why">更正的原因<input v-model="reason" required maxlength="200" /></label>
+      <label v-if="asksReason" class="why">更正的原因<input ref="reasonField" v-model="reason" required maxlength="200" /></label>
     </template>
     <fieldset v-else-if="plain" class="asked">
       <legend>{{ paperWords }}</legend>

@@ -103,7 +103,10 @@ function findStepBeforeClose(): Step | undefined {
   const hasPapers = papers.value.length > 0 || !!work.data.value?.receipts.length
   if (hold || !conducts) return undefined
   if (isExtended.value) return 'post_notice'
-  if (mayCheck.value) return 'check_papers'
+  const typists = findMatter(props.motion, 'paper_unconfirmed')?.staff ?? []
+  const isMidBatch =
+    countMatter(props.motion, 'papers_unentered') > 0 && typists.some(({ id }) => id === session.member!.id)
+  if (mayCheck.value && !isMidBatch) return 'check_papers'
   const isUnposted = isVote ? !hasPapers && !findLine('post_notice')?.done : findLine('post_notice')?.current
   if (isUnposted) return 'post_notice'
   const hasDelivered = service?.ways.some(({ way, heads }) => heads && way !== 'took_part' && way !== 'opened')
@@ -244,5 +247,6 @@ onAskedForm(['enter_scans'], () => void openScans())
 .mend {
   margin-left: 8px;
   text-decoration: underline;
+  white-space: nowrap;
 }
 </style>
