@@ -104,7 +104,7 @@ const next = useAction(async (isFirst: boolean) => {
   await form.value?.openVoter(voterId)
 })
 const goOn = (): Promise<void> | undefined => form.value?.holdDuring(() => next.run(false))
-watch(form, (mounted) => void mounted?.holdDuring(() => next.run(true)))
+watch(form, (mounted) => mounted && void next.run(true)) // holding keys here would reorder a door that is typed in Chinese
 
 async function finish(words: string, isSettled: boolean): Promise<void> {
   outcome.value = { words: `${labelOf(paper.value!)}：${words}`, isSettled }
