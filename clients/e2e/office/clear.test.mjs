@@ -62,6 +62,7 @@ test('the entry of papers asks for the receipt log only for those who may read i
     await Promise.all([page.waitForResponse('**/motions/' + id), page.evaluate((to) => (location.hash = to), `/motions/${id}?do=enter_papers`)])
     await page.getByRole('heading', { name: '参与情况' }).waitFor()
     assert.equal(calls.some((c) => c.endsWith('/receipts')), reads, role)
-    assert.deepEqual(tooManyCalls(calls, reads ? 10 : 3), [])
+    const usual = calls.filter((c) => !c.endsWith('/roll-corrections')) // an earlier journey may have proposed one
+    assert.deepEqual(tooManyCalls(usual, reads ? 10 : 3), [])
   }
 })

@@ -5,6 +5,7 @@ import { BASE, launch, open } from '../browser.mjs'
 import { ask, bind, makePerson } from '../phone/world.mjs'
 import { savePicture } from '../pictures.mjs'
 import { deskOf } from './desk.mjs'
+import { openSettings } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
 import { fill, inDays, inspect, makeEstate, today } from './tasks.mjs'
 
@@ -75,6 +76,7 @@ test('JPEG 2000 pages are read, and a damaged one is named and not called blank'
 test('the form warns of a live tally', async () => {
   const { page } = pc
   await page.goto(OFFICE + '#/motions/new')
+  await openSettings(page)
   await page.getByText('全部票数', { exact: true }).click()
   await page.getByText('就能推算出').waitFor()
   await inspect(page, 'live-tally')

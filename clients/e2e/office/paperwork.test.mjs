@@ -9,7 +9,7 @@ import { methodOf } from '../calls.mjs'
 import { BASE, open } from '../browser.mjs'
 import { ask, formMotion, ownerBound } from '../phone/world.mjs'
 import { deskOf } from './desk.mjs'
-import { choose, openMenu } from './menus.mjs'
+import { choose, openMenu, openSettings } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
 import { inspect, today } from './tasks.mjs'
 import { openDoor, pressEnterButton, skipBatch } from './typing.mjs'
@@ -302,6 +302,7 @@ test('sealing warns of an empty receipt log; a cancelled vote is copied and publ
   await page.getByText('这次表决已经取消').waitFor()
   await openMenu(page, '更多')
   await click('复制为新表决')
+  await openSettings(page)
   await page.getByLabel('添加附件').setInputFiles(PICTURE)
   await page.getByRole('button', { name: '删除附件 1' }).waitFor()
   await click('发布')
