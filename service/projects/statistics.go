@@ -115,8 +115,8 @@ func (s *Service) StatisticsOf(ctx context.Context, areaCode string, first, last
 	return out, err
 }
 
-// readEarlierPaid returns the payment progress on the day last of each project that has a later progress report. That is
-// the progress of its last report until then, or else what the ledger had before its first. Nil means none was entered.
+// readEarlierPaid returns the payment progress on the day last of each project that has a later progress report: that
+// of its last report until then, or else what the ledger had before its first. Nil means that none was entered.
 func readEarlierPaid(db *gorm.DB, values map[string]any, last quantity.Date) (map[string]*int, error) {
 	var reports []model.ProjectReport
 	if err := db.Raw(reportsAround, values).Scan(&reports).Error; err != nil {

@@ -65,7 +65,7 @@ func TestAfterTheWorksRecordingTheResidentsMoneyIsATask(t *testing.T) {
 		c.Wait(2 * 366 * 24 * time.Hour) // What is paid years later is for something else.
 		c.clerk = c.Staff(model.RoleStreet, apitest.Street)
 		c.colleague = c.Staff(model.RoleStreet, apitest.Street)
-		c.day = string(today(c.App))
+		c.day = today(c.App)
 		c.check(c.pay(2, 100_00, "cash")).Want(200)
 		c.wantTask(task, false)
 	})
