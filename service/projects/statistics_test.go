@@ -65,7 +65,7 @@ func TestTheLedgerIsAddedUp(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got.Invested != 5*255_000 {
+		if got.Invested != 4*255_000 { // without the one that starts in May
 			t.Errorf("%s invested", got.Invested)
 		}
 		if got.Done[0] != 5*60_050/1000 || got.Done[1] != (0+1+2+3+4)*100 {
